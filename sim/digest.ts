@@ -6,6 +6,7 @@
  * Mixing follows MurmurHash3 (A. Appleby, public domain), in two 32-bit lanes with different seeds.
  */
 import type { RngKeyArray } from "../models/base/random.ts";
+import { TWO_POW_32 } from "../models/base/units.ts";
 
 /** Kinds of hashed events. */
 export const OBSERVED = {
@@ -20,7 +21,6 @@ export const OBSERVED = {
 const KINDS = 1 + Math.max(...Object.values(OBSERVED));
 /** 0xe6546b64 as a signed integer; V8 would store the unsigned value as a double. */
 const ADDEND = -430675100;
-const TWO_POW_32 = 4294967296;
 
 export class Digest {
   /** Each node's chain: low word, then high word. */

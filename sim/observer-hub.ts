@@ -1,6 +1,8 @@
 /** Forwards a run's observable events to the digest and the observers, neither of which can affect the run. */
-import type { RngKeyArray } from "../models/base/random.ts";
+
 import type { NameIndex } from "../models/base/name-index.ts";
+import type { RngKeyArray } from "../models/base/random.ts";
+import { TWO_POW_32 } from "../models/base/units.ts";
 import { type Digest, hashBytes, OBSERVED } from "./digest.ts";
 import type { Fact, Host } from "./host.ts";
 import type { Kernel } from "./kernel/kernel.ts";
@@ -9,7 +11,6 @@ import { PublishedValues } from "./node/published-values.ts";
 import type { Observer } from "./observer.ts";
 import type { NodeSpec } from "./world-spec.ts";
 
-const TWO_POW_32 = 4294967296;
 const OUTCOME_NUMBER = new Map(FRAME_OUTCOMES.map((outcome, number) => [outcome, number]));
 const RECEIVED = 0;
 const BROADCAST_WORD = -1;

@@ -4,8 +4,23 @@
  * exception is a bug in this library.
  */
 
-export type { StudyAdvice } from "./views/study/advice.ts";
 export type { TableOptions } from "../reports/terminal-text.ts";
+export { type AdviceOn, advise } from "./features/advise/index.ts";
+export type { AdviseOptions, AdviseProgress, RadioComparison } from "./features/advise/log-advice.ts";
+export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/run-report.ts";
+export { type ExplainOptions, explain } from "./features/explain/index.ts";
+export { type ChainQuestion, type ChainStudy, studyChains } from "./features/por/chain-study.ts";
+export { type GainStudy, type SoloAnswer, studyGain, type TurnsAnswer } from "./features/por/gain-study.ts";
+export { studyVectors, type VectorQuestion, type VectorStudy } from "./features/por/vector-study.ts";
+export { type DrawnChart, renderCharts, renderPage, writeResults } from "./features/run/results.ts";
+export { type Run, type RunOptions, run } from "./features/run/run.ts";
+export type { PageSource } from "./features/run/run-record.ts";
+export { type SweepOptions, sweep } from "./features/sweep/index.ts";
+export type { SweepProgress } from "./features/sweep/progress.ts";
+export type { StudyResult } from "./features/sweep/study-report.ts";
+export { type LoadedScenario, type LoadOptions, loadScenario, ScenarioError } from "./platform/node/load-scenario.ts";
+export { FolderError } from "./platform/node/result-folder.ts";
+export type { GivenProtocols } from "./platform/node/user-modules/protocol-objects.ts";
 export { type Explained, QuestionError } from "./run/explain/explain.ts";
 export type { Finding, Survey } from "./run/explain/incident-survey.ts";
 export type {
@@ -24,7 +39,6 @@ export type {
 export type { Manifest } from "./run/store/manifest.ts";
 export { openResults, type StoredRun } from "./run/store/open-results.ts";
 export { StoreError } from "./run/store/store-error.ts";
-export type { Study } from "./study/store/study.ts";
 export {
   type ColumnDescription,
   type RunTables,
@@ -33,20 +47,6 @@ export {
   type TableName,
 } from "./run/tables/table-schemas.ts";
 export { VERSION } from "./run/version.ts";
-export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/run-report.ts";
-export type { AdviseOptions, AdviseProgress, RadioComparison } from "./features/advise/log-advice.ts";
-export { type AdviceOn, advise } from "./features/advise/index.ts";
-export { type ExplainOptions, explain } from "./features/explain/index.ts";
-export type { PageSource } from "./features/run/run-record.ts";
-export { type LoadedScenario, type LoadOptions, loadScenario, ScenarioError } from "./platform/node/load-scenario.ts";
-export type { GivenProtocols } from "./platform/node/user-modules/protocol-objects.ts";
-export { type ChainQuestion, type ChainStudy, studyChains } from "./features/por/chain-study.ts";
-export { type GainStudy, type SoloAnswer, studyGain, type TurnsAnswer } from "./features/por/gain-study.ts";
-export { studyVectors, type VectorQuestion, type VectorStudy } from "./features/por/vector-study.ts";
-export { FolderError } from "./platform/node/result-folder.ts";
-export { type DrawnChart, renderCharts, renderPage, writeResults } from "./features/run/results.ts";
-export { type Run, type RunOptions, run } from "./features/run/run.ts";
-export type { SweepProgress } from "./features/sweep/progress.ts";
-export type { StudyResult } from "./features/sweep/study-report.ts";
-export { type SweepOptions, sweep } from "./features/sweep/index.ts";
 export type { ScenarioProblem } from "./scenario/problem.ts";
+export type { Study } from "./study/store/study.ts";
+export type { StudyAdvice } from "./views/study/advice.ts";

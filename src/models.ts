@@ -2,7 +2,10 @@
  * Entry point resonance-sim/models, for custom boards, sensors, encoders, batteries, accelerators, topologies, placements and radios. Each
  * is the default export of a file that a scenario names: `radio: { from: ./my-radio.ts }`.
  */
-export type { OwnPart } from "../models/own/validation.ts";
+
+// Unlike those of `Math`, these give identical results on every machine.
+export { cos, erfc, exp, ln, pow, sin } from "../models/base/maths.ts";
+export type { Parameters, Values } from "../models/base/parameters.ts";
 export { defineEncoder, type EncoderDefinition } from "../models/own/encoder.ts";
 export {
   type AcceleratorDefinition,
@@ -19,8 +22,6 @@ export {
   type PlacementDefinition,
   type TopologyDefinition,
 } from "../models/own/topology-and-placement.ts";
+export type { OwnPart } from "../models/own/validation.ts";
 export type { Position } from "../models/placement/placement.ts";
-// Unlike those of `Math`, these give identical results on every machine.
-export { cos, erfc, exp, ln, pow, sin } from "../models/base/maths.ts";
-export type { Parameters, Values } from "../models/base/parameters.ts";
 export { defineRadio, type RadioDefinition } from "../sim/radio/catalogue.ts";

@@ -1,6 +1,7 @@
 /** Builds an accelerator's catalogue entry and settings from published figures. */
 
 import { defineModel, describe } from "../base/parameters.ts";
+import { BITS_PER_BYTE } from "../base/units.ts";
 import type { Board } from "../board/board.ts";
 import type { AcceleratorContext, Processor } from "./processor.ts";
 
@@ -15,7 +16,6 @@ export const POWER_SCOPES = {
 } as const;
 export type PowerScope = keyof typeof POWER_SCOPES;
 
-const BITS_PER_BYTE = 8;
 /** Rate at which a model loads from external flash. */
 export const FLASH_LOAD_RATE = {
   default: "40 MB/s",

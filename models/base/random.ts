@@ -7,6 +7,7 @@
 import seedrandom from "seedrandom";
 import { normalFromUniforms } from "./maths.ts";
 import { lanes, threefry, threefryEach } from "./threefry.ts";
+import { TWO_POW_32 } from "./units.ts";
 
 /** The RNG streams. Each has its own key, so no two share a random number. */
 export type RngPurpose =
@@ -36,7 +37,6 @@ export interface RngKey {
   readonly k1: number;
 }
 
-const TWO_POW_32 = 4294967296;
 const TWO_POW_53 = 9007199254740992;
 /** Exceeds the high word of any time below 2^53, so the counters of repeats and first draws never collide. */
 const REPEAT_COUNTER_TAG = 0x72707400;

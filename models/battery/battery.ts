@@ -5,8 +5,8 @@
 
 import type { Values } from "../base/parameters.ts";
 import { describe } from "../base/parameters.ts";
+import { S_PER_DAY } from "../base/units.ts";
 
-const S_PER_DAY = 86_400;
 const S_PER_YEAR = 365 * S_PER_DAY;
 
 /** Self-discharge and shelf life of a battery. */

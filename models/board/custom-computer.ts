@@ -1,4 +1,6 @@
 /** Custom computers: a catalogue computer with user-specified memory, bandwidth or power. */
+
+import { BITS_PER_BYTE } from "../base/units.ts";
 import type { Board, BoardRadios } from "./board.ts";
 import { type ComputerName, computers } from "./computer/catalogue.ts";
 
@@ -12,7 +14,6 @@ export interface CustomComputer {
   readonly power?: number | undefined;
 }
 
-const BITS_PER_BYTE = 8;
 /** Fraction of the data-sheet bandwidth achieved when reading a model; 73 to 94 % are published for GPUs and Macs. */
 const BANDWIDTH_EFFICIENCY = 0.8;
 

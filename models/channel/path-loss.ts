@@ -4,9 +4,10 @@
  * the directions differ by N(0, σ_asym²).
  * Draws are keyed by the two nodes' RNG keys, so a link's shadowing does not depend on the other nodes.
  */
-import { deriveKeyFrom, keyPrecedes, normal, type RngKey } from "../base/random.ts";
+
 import { log10, PI } from "../base/maths.ts";
 import { defineModel } from "../base/parameters.ts";
+import { deriveKeyFrom, keyPrecedes, normal, type RngKey } from "../base/random.ts";
 import { memoiseByDistance } from "./distance-cache.ts";
 
 /** Each node's RNG key for the "shadowing" stream. */

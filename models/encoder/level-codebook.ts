@@ -6,9 +6,10 @@
  * Sources: A. Rahimi et al., "Hyperdimensional biosignal processing", ICRC 2016; P. Kanerva, "Hyperdimensional computing", Cognitive
  * Computation 1(2), 2009.
  */
-import { bits32, deriveKey, type RngKey, uniformBelow } from "../base/random.ts";
+
 import { cosineDistance } from "../base/cosine-distance.ts";
 import type { Codeword } from "../base/encoder.ts";
+import { bits32, deriveKey, type RngKey, uniformBelow } from "../base/random.ts";
 
 /** An interned codeword: one object per level and codebook. */
 export class LevelCodeword implements Codeword {

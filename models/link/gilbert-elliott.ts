@@ -15,9 +15,10 @@
  * Neighbouring epochs share a border, so nothing jumps there: the law is the chain's own everywhere, up to e^(−37).
  * Every instant is the middle of exactly one interval, or a border: it keys its own draw.
  */
-import { type RngKey, uniform } from "../base/random.ts";
+
 import { exp, expm1 } from "../base/maths.ts";
 import { defineModel, describe } from "../base/parameters.ts";
+import { type RngKey, uniform } from "../base/random.ts";
 import type { LossModel } from "./loss-model.ts";
 
 /** e^-37 < 2^-53: a state's remaining influence is below double precision. */

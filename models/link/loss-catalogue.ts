@@ -1,6 +1,7 @@
 /** Loss models available to a scenario, by kind. */
-import { uniformAt } from "../base/random.ts";
+
 import { defineModel, describe } from "../base/parameters.ts";
+import { uniformAt } from "../base/random.ts";
 import { gilbertElliott } from "./gilbert-elliott.ts";
 import type { LossModel } from "./loss-model.ts";
 

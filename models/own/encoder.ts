@@ -3,9 +3,9 @@ import { cosineDistance } from "../base/cosine-distance.ts";
 import type { Codeword, Encoder } from "../base/encoder.ts";
 import type { Parameters, Values } from "../base/parameters.ts";
 import { type EncoderContext, requireReadings } from "../encoder/encoder-model.ts";
+import { createDraws, type Draws } from "./sensor.ts";
 import type { BySettings, OwnPart, WithSettings } from "./validation.ts";
 import * as is from "./validation.ts";
-import { createDraws, type Draws } from "./sensor.ts";
 
 export interface EncoderFigures {
   /** Lowest and highest distinguishable value. */

@@ -1,6 +1,7 @@
 /** User-defined boards, batteries and accelerators, specified by data-sheet figures. */
-import type { Parameters } from "../base/parameters.ts";
+
 import type { AcceleratorContext, Processor } from "../accelerator/processor.ts";
+import type { Parameters } from "../base/parameters.ts";
 import { type Curve, defineCell, defineRechargeableCell } from "../battery/cell-model.ts";
 import type { Board, RadioFigures } from "../board/board.ts";
 import { boardCatalogue } from "../board/catalogue.ts";

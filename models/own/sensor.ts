@@ -1,7 +1,8 @@
 /** User-defined sensors. */
-import { type RngKey, uniform } from "../base/random.ts";
+
 import { normalFromUniforms } from "../base/maths.ts";
 import type { Parameters, Values } from "../base/parameters.ts";
+import { type RngKey, uniform } from "../base/random.ts";
 import { periodicTimes } from "../sensor/periodic-times.ts";
 import type { Sensor } from "../sensor/sensor.ts";
 import { vibrationParameters } from "../sensor/vibration.ts";

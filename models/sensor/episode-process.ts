@@ -1,8 +1,8 @@
 /** Anomaly episodes of one node: start, end and offset, drawn from an alternating renewal process. */
 
-import { deriveKey, type RngKey, uniform } from "../base/random.ts";
 import { exp, exponentialFromUniform } from "../base/maths.ts";
 import { describe } from "../base/parameters.ts";
+import { deriveKey, type RngKey, uniform } from "../base/random.ts";
 import { SettingError } from "../base/setting-error.ts";
 import type { TimeWindow } from "./alarm-windows.ts";
 

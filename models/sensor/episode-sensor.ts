@@ -1,15 +1,15 @@
 /** Sensor with anomaly episodes in continuous time, independent of the sampling. */
 
+import { defineModel, describe } from "../base/parameters.ts";
 import type { RngKey } from "../base/random.ts";
 import { deriveKey, normal } from "../base/random.ts";
-import { defineModel, describe } from "../base/parameters.ts";
+import type { TimeWindow } from "./alarm-windows.ts";
+import { clipWindows } from "./alarm-windows.ts";
 import type { EpisodeProcess, Episodes } from "./episode-process.ts";
 import { drawEpisodes, firstEndingAfter, missedEpisodeWarnings } from "./episode-process.ts";
 import { periodicInstantsBefore } from "./periodic-times.ts";
 import type { Sensor, SensorContext, SensorSeries } from "./sensor.ts";
 import { PUBLISHED_PROCESS, vibrationParameters } from "./vibration.ts";
-import type { TimeWindow } from "./alarm-windows.ts";
-import { clipWindows } from "./alarm-windows.ts";
 
 // Cache of generated samples, which every protocol and its metrics read several times.
 

@@ -2,11 +2,11 @@
 
 import { defineModel } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
+import { labelledSeries } from "./alarm-windows.ts";
 import { Mt19937 } from "./mt19937.ts";
 import { periodicTimes } from "./periodic-times.ts";
 import type { Sensor, SensorContext } from "./sensor.ts";
 import { PUBLISHED_PROCESS } from "./vibration.ts";
-import { labelledSeries } from "./alarm-windows.ts";
 
 const PUBLISHED_SEED = 42;
 /** Source of the default sampling interval. */

@@ -1,10 +1,10 @@
 /** Vibration with independent single-sample anomalies: the published benchmark's process with any seed. */
 
-import { deriveKey, uniform } from "../base/random.ts";
 import { defineModel, describe } from "../base/parameters.ts";
+import { deriveKey, uniform } from "../base/random.ts";
+import { labelledSeries } from "./alarm-windows.ts";
 import { periodicTimes } from "./periodic-times.ts";
 import type { Sensor, SensorContext } from "./sensor.ts";
-import { labelledSeries } from "./alarm-windows.ts";
 
 /** Source of the process and its defaults. The defaults have no unit and take the scenario's sensor unit. */
 export const PUBLISHED_PROCESS =

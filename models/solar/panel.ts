@@ -1,9 +1,11 @@
 /** Solar panel that charges a node's battery: settings and charging current per time step. */
-import type { RngKey } from "../base/random.ts";
-import { normal } from "../base/random.ts";
+
 import { cos, erfc, exp, expm1, ln, PI, sin } from "../base/maths.ts";
 import type { Values } from "../base/parameters.ts";
 import { describe, setting } from "../base/parameters.ts";
+import type { RngKey } from "../base/random.ts";
+import { normal } from "../base/random.ts";
+import { MS_PER_DAY, US_PER_MIN } from "../base/units.ts";
 
 // Daily clearness index: the fraction of extraterrestrial irradiation that reaches the ground, common to all nodes.
 // Its distribution depends only on its mean (B. Liu, R. Jordan, Solar Energy 4, 1960) and is exponential between an overcast and a clear
@@ -226,8 +228,6 @@ export const solar = setting({
 });
 
 const STEP_MIN = 10;
-const US_PER_MIN = 60_000_000;
-const MS_PER_DAY = 86_400_000;
 const STEPS_PER_DAY = 1440 / STEP_MIN;
 /** Irradiance at which peak power is rated, W/m². */
 const PEAK_IRRADIANCE = 1000;

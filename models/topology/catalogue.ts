@@ -1,7 +1,7 @@
 /** Topologies available to a scenario, by kind. */
 import { chords } from "./chords.ts";
-import { file } from "./file-topology.ts";
 import { complete, grid, line, ring } from "./deterministic-topologies.ts";
+import { file } from "./file-topology.ts";
 import { randomGeometric } from "./random-geometric.ts";
 import { randomRegular } from "./random-regular.ts";
 import { scaleFree } from "./scale-free.ts";

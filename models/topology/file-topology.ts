@@ -6,9 +6,9 @@
  */
 
 import { defineModel, describe } from "../base/parameters.ts";
+import { parseQuality, type Quality, type QualityKind } from "../data/site/link-quality.ts";
 import type { MeasuredLink } from "../data/site/mesh.ts";
 import { neighbourTable } from "../data/site/neighbour-table.ts";
-import { parseQuality, type Quality, type QualityKind } from "../data/site/link-quality.ts";
 import { EdgeCollection } from "./graph.ts";
 import { type MeasuredGraph, type TopologyContext, TopologyError } from "./topology.ts";
 

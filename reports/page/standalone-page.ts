@@ -1,7 +1,8 @@
 /** Standalone simulator page, which simulates a user's log or a bundled example in the browser. */
-import { Html, html, pageStart } from "./html.ts";
+
 import { buildContentSecurityPolicy } from "./content-security-policy.ts";
 import { type PageSimulator, packedParts } from "./embedded-simulator.ts";
+import { Html, html, pageStart } from "./html.ts";
 import { STYLE } from "./style.ts";
 
 /** A bundled example for users without a log. */

@@ -1,6 +1,7 @@
 /** Template of self-contained pages without scripts. */
-import { Html, html, pageStart } from "./html.ts";
+
 import { buildContentSecurityPolicy } from "./content-security-policy.ts";
+import { Html, html, pageStart } from "./html.ts";
 import { STYLE } from "./style.ts";
 
 /**

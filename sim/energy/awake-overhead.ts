@@ -3,8 +3,8 @@
  * full when the message is sent.
  */
 
-import type { SampleDraw } from "../../models/part/peripheral.ts";
 import { US_PER_S } from "../../models/base/units.ts";
+import type { SampleDraw } from "../../models/part/peripheral.ts";
 
 interface AwakeNode {
   /** Draw per message, if any. */

@@ -11,6 +11,8 @@
  * available charge at death is exact to (1 − c)(1 + k'S)/8 of what the maximum current draws in S. A load booked in closed form within a
  * long stretch (a sample's computation or peripheral draw, a wake-up for another node's frame) adds at most (1 − c) of its own charge.
  */
+
+import { US_PER_S } from "../../models/base/units.ts";
 import type { BatteryModel, Load } from "../../models/battery/battery.ts";
 import { allocateCacheLines } from "../cache-lines.ts";
 import type { Kernel } from "../kernel/kernel.ts";
@@ -33,7 +35,6 @@ const DOWN = 3;
 /** Outlasts the run even at the maximum current, so it is evaluated only on demand. */
 const SAFE = 4;
 
-const US_PER_S = 1e6;
 /** With less time left at the maximum current, loads are tracked individually. */
 const NEAR_S = 60;
 /** Changing loads within this time may be settled together, at their mean current. */

@@ -5,9 +5,9 @@
  * accumulated but computed as Σ residency × current, plus a fixed charge per radio wake-up.
  */
 import type { Processor } from "../../models/accelerator/processor.ts";
+import { US_PER_S } from "../../models/base/units.ts";
 import type { Board, BoardRadio, RadioFigures } from "../../models/board/board.ts";
 import { radioFiguresForMedium } from "../../models/board/board.ts";
-import { US_PER_S } from "../../models/base/units.ts";
 import { allocateCacheLines, LINE_BITS } from "../cache-lines.ts";
 
 /**

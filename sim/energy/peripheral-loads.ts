@@ -1,8 +1,8 @@
 /** Charge drawn by peripherals. It is a closed form of a node's uptime and sample count, so it needs no events. */
 
+import { US_PER_S } from "../../models/base/units.ts";
 import type { PeripheralDraw, SampleDraw } from "../../models/part/peripheral.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
-import { US_PER_S } from "../../models/base/units.ts";
 
 export interface NodePeripherals {
   readonly parts?: readonly PeripheralDraw[] | undefined;

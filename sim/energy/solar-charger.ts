@@ -1,8 +1,8 @@
 /** Combines a panel's charging current with a node's load on its battery, step by step. */
 
+import { US_PER_S } from "../../models/base/units.ts";
 import type { BatteryModel, Load } from "../../models/battery/battery.ts";
 import type { Panel } from "../../models/solar/panel.ts";
-import { US_PER_S } from "../../models/base/units.ts";
 import type { PowerSupply } from "./loads.ts";
 
 export class SolarCharger {

@@ -1,7 +1,7 @@
 /** Scheduled fault events, which change a node or the network at an instant, and their trace rows. */
 import { NO_ROW, NOBODY, type Trace } from "../trace/trace.ts";
-import type { NodeFailures } from "./node-failures.ts";
 import { isPowerFault, type WorldFault } from "./fault.ts";
+import type { NodeFailures } from "./node-failures.ts";
 
 /** Prefixes of the trace row kinds. */
 const BEGINS = "fault begins: ";

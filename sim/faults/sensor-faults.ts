@@ -2,12 +2,11 @@
  * Applies sensor faults to the series that nodes read. The world specification keeps the ground truth, against which estimates are scored.
  */
 
-import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import { deriveKey, deriveKeyFrom, normal, type RngKey, streamKey } from "../../models/base/random.ts";
 import { setAndReturn } from "../../models/base/set-and-return.ts";
+import { TWO_POW_32 } from "../../models/base/units.ts";
+import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import { faultsOfKind, type SensorFault, type WorldFault } from "./fault.ts";
-
-const TWO_POW_32 = 4294967296;
 
 /** The part of a series that nodes can read. */
 export type MeasuredSeries = Pick<SensorSeries, "count" | "timeUs" | "countBefore" | "read">;

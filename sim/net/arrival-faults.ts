@@ -3,15 +3,15 @@
 import type { RngKeyArray } from "../../models/base/random.ts";
 import { deriveKeyFrom, uniformAt } from "../../models/base/random.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
-import type { DuplicateMonitor } from "../faults/duplicate-monitor.ts";
 import { type ActiveFault, ActiveFaults, affectedNodeMask } from "../faults/active-faults.ts";
+import type { DuplicateMonitor } from "../faults/duplicate-monitor.ts";
 import { type ArrivalFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Address, SendOutcome } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import type { FrameReceiver } from "./link-layer.ts";
 import { LinkFrameCounter } from "./link-frame-counter.ts";
-import type { LinkFaultsParts } from "./loss-faults.ts";
 import type { LinkKeyCache } from "./link-keys.ts";
+import type { FrameReceiver } from "./link-layer.ts";
+import type { LinkFaultsParts } from "./loss-faults.ts";
 import { copyFrame } from "./packet-cache.ts";
 
 export interface ArrivalParts extends Pick<LinkFaultsParts, "effectiveFaults"> {

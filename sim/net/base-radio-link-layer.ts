@@ -1,13 +1,14 @@
 /** Base class of the radios' link layers: neighbours, frame loss and radio state in the energy ledger. */
-import type { LossModel } from "../../models/link/loss-model.ts";
+
 import type { RngKeyArray } from "../../models/base/random.ts";
+import type { LossModel } from "../../models/link/loss-model.ts";
 import type { PowerState } from "../energy/ledger.ts";
 import type { Address, SendOutcome } from "../host.ts";
 import { TO_ALL } from "./air/channel-types.ts";
 import type { RadioRows } from "./air/power-rows.ts";
 import { findLink, reportedDbm } from "./air/power-rows.ts";
-import { combineFrameLoss, type FrameLossTest } from "./loss-faults.ts";
 import { LinkKeyCache } from "./link-keys.ts";
+import { combineFrameLoss, type FrameLossTest } from "./loss-faults.ts";
 import type { LinkLayerParts } from "./medium.ts";
 import { deriveNodeKeys } from "./purpose-keys.ts";
 

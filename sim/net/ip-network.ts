@@ -24,8 +24,8 @@ import {
   UDP_PORT_BASE,
   uncompressedBytes,
 } from "./sixlowpan/iphc.ts";
-import { TcpStreams } from "./tcp-streams.ts";
 import type { SegmentSizes } from "./tcp/send-buffer.ts";
+import { TcpStreams } from "./tcp-streams.ts";
 
 // Tracks datagrams in flight, and derives each one's outcome from those of its frames.
 

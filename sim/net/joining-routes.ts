@@ -3,10 +3,10 @@
  * as a relay only if there is no other route, which then works once it joins.
  */
 import { faultsOfKind, type JoinFault, type WorldFault } from "../faults/fault.ts";
+import { etxTree, NO_PARENT } from "./etx-tree.ts";
 import type { StochasticLinkLayer } from "./link-layer.ts";
 import type { Medium } from "./medium.ts";
 import type { Routes, RoutingRole } from "./routes.ts";
-import { etxTree, NO_PARENT } from "./etx-tree.ts";
 
 interface JoiningRoutesParts {
   readonly nodes: readonly RoutingRole[];

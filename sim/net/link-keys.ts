@@ -1,7 +1,8 @@
 /** RNG keys of a radio's links, derived lazily from the keys of their endpoints. */
-import type { LinkRngKeys } from "../../models/link/loss-model.ts";
+
 import type { RngKeyArray } from "../../models/base/random.ts";
 import { deriveKeyFrom, keyPrecedes, type RngKey, type RngPurpose, streamKey } from "../../models/base/random.ts";
+import type { LinkRngKeys } from "../../models/link/loss-model.ts";
 
 export class LinkKeyCache {
   private readonly nodeKeys: RngKeyArray;

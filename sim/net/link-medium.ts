@@ -1,10 +1,11 @@
 /** Creates the medium for abstract links, whose receivers are always on. */
+
+import { PACKET_BYTES, PACKET_HEADER_BYTES } from "./ethernet-overhead.ts";
 import { InstantLinks } from "./instant-links.ts";
 import type { LinkMediumSpec, SwitchedSpec } from "./link-spec.ts";
-import { QueuedLinks } from "./queued-links.ts";
 import type { LinkLayerParts, Medium } from "./medium.ts";
+import { QueuedLinks } from "./queued-links.ts";
 import { SwitchedLinks } from "./switched-links.ts";
-import { PACKET_BYTES, PACKET_HEADER_BYTES } from "./ethernet-overhead.ts";
 
 export function linkMedium(spec: LinkMediumSpec): Medium {
   const { switched } = spec;

@@ -3,18 +3,18 @@
  * Keys are stored per edge in CSR order, and derived when a vertex first sends.
  */
 
-import type { LinkRngKeys, LossModel } from "../../models/link/loss-model.ts";
-import type { Graph } from "../../models/topology/topology.ts";
 import type { RngKeyArray } from "../../models/base/random.ts";
 import { deriveKeyFrom, type RngKey, streamKey, uniformsAt } from "../../models/base/random.ts";
+import { TWO_POW_32 } from "../../models/base/units.ts";
+import type { LinkRngKeys, LossModel } from "../../models/link/loss-model.ts";
+import type { Graph } from "../../models/topology/topology.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import type { LinkFaults } from "./loss-faults.ts";
 import { undirectedKey } from "./link-keys.ts";
 import type { LinkMediumSpec } from "./link-spec.ts";
+import type { LinkFaults } from "./loss-faults.ts";
 
 export const NO_EDGE = -1;
 const KEY_WORDS = 2;
-const TWO_POW_32 = 4294967296;
 
 export class LinkSampler {
   /** CSR offsets into {@link target}: each vertex's first edge, then the edge count. */

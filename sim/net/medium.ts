@@ -1,10 +1,11 @@
 /** A medium (abstract links or a radio): its static properties, and a factory of its link layer. */
-import type { Board } from "../../models/board/board.ts";
+
 import type { RngKeyArray } from "../../models/base/random.ts";
+import type { Board } from "../../models/board/board.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import type { LinkLayerListener, StochasticLinkLayer } from "./link-layer.ts";
 import type { DuplicateFilter } from "./duplicate-filter.ts";
+import type { LinkLayerListener, StochasticLinkLayer } from "./link-layer.ts";
 import type { LinkFaults } from "./loss-faults.ts";
 import type { Reachability } from "./reachability.ts";
 import type { Routes } from "./routes.ts";

@@ -6,24 +6,24 @@ import { faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import { FrameTrace } from "../trace/frame-trace.ts";
 import type { WorldSpec } from "../world-spec.ts";
-import type { FrameReceiver, LinkLayerListener, StochasticLinkLayer } from "./link-layer.ts";
-import type { DuplicateFilter } from "./duplicate-filter.ts";
-import { IpNetwork, type IpNetworkParts } from "./ip-network.ts";
-import { JoiningRoutes } from "./joining-routes.ts";
 import { withArrivalFaults } from "./arrival-faults.ts";
 import { startBabbling } from "./babble-faults.ts";
+import { withCorruptionFaults } from "./corruption-faults.ts";
+import type { DuplicateFilter } from "./duplicate-filter.ts";
+import { expectedTransmissions, type LinkLoss } from "./etx-tree.ts";
+import { IpNetwork, type IpNetworkParts } from "./ip-network.ts";
+import { JoiningRoutes } from "./joining-routes.ts";
+import type { FrameReceiver, LinkLayerListener, StochasticLinkLayer } from "./link-layer.ts";
 import { LinkFaults } from "./loss-faults.ts";
-import { createReplayLayer } from "./replay-faults.ts";
 import type { Medium } from "./medium.ts";
 import type { Network, NetworkListener } from "./network.ts";
 import { deriveNodeKeys } from "./purpose-keys.ts";
+import { createReplayLayer } from "./replay-faults.ts";
 import { buildRoutes, type Routes } from "./routes.ts";
-import { expectedTransmissions, type LinkLoss } from "./etx-tree.ts";
 import { Rpl } from "./rpl/rpl.ts";
-import { TlsNetwork } from "./security/tls-network.ts";
 import { SecureLinkLayer, SecureReceiver } from "./security/secure-link-layer.ts";
+import { TlsNetwork } from "./security/tls-network.ts";
 import { computeSegmentSizes } from "./tcp/segment-sizes.ts";
-import { withCorruptionFaults } from "./corruption-faults.ts";
 
 /** Dependencies and listeners of the stack. */
 export interface NetworkParts {

@@ -7,6 +7,7 @@
  */
 
 import { arenaBytes } from "../../models/base/arena.ts";
+import { US_PER_S } from "../../models/base/units.ts";
 import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
 import type { StochasticLinkLayer } from "./link-layer.ts";
@@ -16,7 +17,6 @@ import type { LinkLayerParts } from "./medium.ts";
 import { NO_TRANSMISSION, type Transmission, TransmissionPool, TransmissionQueues } from "./transmission-pool.ts";
 
 const TO_ALL = -1;
-const US_PER_S = 1e6;
 
 export class QueuedLinks implements StochasticLinkLayer {
   readonly sharedMedium: boolean;

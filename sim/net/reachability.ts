@@ -1,7 +1,8 @@
 /** Connectivity graph and link loss rates, from which routes and neighbour lists are derived. */
+
+import { exp } from "../../models/base/maths.ts";
 import type { LossModel } from "../../models/link/loss-model.ts";
 import type { Graph } from "../../models/topology/topology.ts";
-import { exp } from "../../models/base/maths.ts";
 import type { SpreadLayer } from "./air/physical-layer.ts";
 import type { RadioRows } from "./air/power-rows.ts";
 import { findLink } from "./air/power-rows.ts";

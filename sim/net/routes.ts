@@ -4,8 +4,8 @@
  * They are static unless RPL (`rpl/`) changes them.
  */
 import type { Graph } from "../../models/topology/topology.ts";
-import type { Reachability } from "./reachability.ts";
 import { etxTree, type LinkLoss, NO_PARENT } from "./etx-tree.ts";
+import type { Reachability } from "./reachability.ts";
 import { ADDRESS_MAX } from "./sixlowpan/address-and-checksum.ts";
 
 export interface RoutingRole {

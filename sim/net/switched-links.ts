@@ -9,14 +9,14 @@ import { pow } from "../../models/base/maths.ts";
 import { BITS_PER_BYTE, US_PER_S } from "../../models/base/units.ts";
 import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
+import { countTcpPackets, PACKET_BYTES, WINDOW_BYTES, wireBytes } from "./ethernet-overhead.ts";
+import type { FrameOutcome } from "./frame-outcome.ts";
+import { LinkFrameCounter } from "./link-frame-counter.ts";
 import type { StochasticLinkLayer } from "./link-layer.ts";
 import { LinkSampler, NO_EDGE } from "./link-sampler.ts";
-import { LinkFrameCounter } from "./link-frame-counter.ts";
 import type { LinkMediumSpec, SwitchedSpec } from "./link-spec.ts";
 import type { LinkLayerParts } from "./medium.ts";
-import type { FrameOutcome } from "./frame-outcome.ts";
 import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "./transmission-pool.ts";
-import { countTcpPackets, PACKET_BYTES, WINDOW_BYTES, wireBytes } from "./ethernet-overhead.ts";
 
 // Port occupancy in a switched LAN: each machine's own port, and the switch's output port towards it. Times are fractional µs.
 

@@ -4,8 +4,8 @@ import type { Kernel } from "../kernel/kernel.ts";
 import type { NetworkListener } from "./network.ts";
 import type { Routes } from "./routes.ts";
 import { NO_TIMER } from "./tcp/connection.ts";
-import { type TcpEnvironment, TcpStack } from "./tcp/stack.ts";
 import type { SegmentSizes } from "./tcp/send-buffer.ts";
+import { type TcpEnvironment, TcpStack } from "./tcp/stack.ts";
 
 /** A gateway accepts connections from its whole network. */
 const GATEWAY_CONNECTIONS = 65_535;

@@ -1,5 +1,6 @@
 /** Per-node clocks with constant drift, and a variant with injected clock faults. */
 
+import { US_PER_MS } from "../../models/base/units.ts";
 import { ActiveFaults, affectedNodeMask } from "../faults/active-faults.ts";
 import type { ClockFault, WorldFault } from "../faults/fault.ts";
 import { faultsOfKind } from "../faults/fault.ts";
@@ -7,7 +8,6 @@ import type { Kernel } from "../kernel/kernel.ts";
 import type { WorldSpec } from "../world-spec.ts";
 
 const PER_MILLION = 1e6;
-const US_PER_MS = 1000;
 
 export class Clocks {
   /** Copied from the spec for memory locality. */

@@ -1,20 +1,21 @@
 /** The `Host` API of a simulated node: a small per-node object that delegates to the world's components. */
-import type { LorawanHost, LorawanRadio } from "../protocol/mesh/lorawan-radio.ts";
+
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { Address, Fact, PlainData, StreamId, Timing, Work } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import type { StochasticLinkLayer } from "../net/link-layer.ts";
 import type { DuplicateFilter } from "../net/duplicate-filter.ts";
+import type { StochasticLinkLayer } from "../net/link-layer.ts";
 import type { Network } from "../net/network.ts";
 import type { ObserverHub } from "../observer-hub.ts";
+import type { LorawanHost, LorawanRadio } from "../protocol/mesh/lorawan-radio.ts";
 import type { WorldSpec } from "../world-spec.ts";
 import type { Backhaul } from "./backhaul.ts";
 import type { Clocks } from "./clocks.ts";
 import type { NodeRng } from "./node-rng.ts";
 import type { Processors } from "./processor.ts";
-import type { WakeSchedules } from "./wake-schedules.ts";
 import type { SampleScheduler } from "./sample-scheduler.ts";
 import type { Timers } from "./timers.ts";
+import type { WakeSchedules } from "./wake-schedules.ts";
 
 export interface HostDependencies {
   readonly spec: WorldSpec;

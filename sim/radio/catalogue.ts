@@ -4,9 +4,9 @@ import { ieee802154 } from "./ieee802154/radio.ts";
 import { lora } from "./lora/radio.ts";
 import { wifi } from "./wifi/radio.ts";
 
+export { defineRadio } from "./packet/define-radio.ts";
 // For user-defined radios.
 export type { RadioDefinition } from "./packet/definition.ts";
-export { defineRadio } from "./packet/define-radio.ts";
 
 export const radioCatalogue = { ieee802154, lora, wifi, ble };
 

@@ -1,6 +1,7 @@
 /** The interface that every radio in `catalogue.ts` implements. */
-import type { Board } from "../../models/board/board.ts";
+
 import type { Parameters, Values } from "../../models/base/parameters.ts";
+import type { Board } from "../../models/board/board.ts";
 import type { Protocol } from "../host.ts";
 import type { PhysicalLayer } from "../net/air/physical-layer.ts";
 import type { Medium } from "../net/medium.ts";

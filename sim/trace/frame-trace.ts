@@ -7,8 +7,8 @@
 
 import { setAndReturn } from "../../models/base/set-and-return.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import { decorateLinkLayer, type LinkLayer, type LinkLayerListener } from "../net/link-layer.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "../net/frame-outcome.ts";
+import { decorateLinkLayer, type LinkLayer, type LinkLayerListener } from "../net/link-layer.ts";
 import { NO_ROW, type Trace } from "./trace.ts";
 
 const TO_ALL = -1;

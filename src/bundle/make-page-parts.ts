@@ -1,7 +1,7 @@
 /** Builds the scripts of pages that simulate. */
 import { resolve } from "node:path";
-import { packForPage } from "../../reports/page/pack.ts";
 import { cspHash, escapeInlineScript } from "../../reports/page/content-security-policy.ts";
+import { packForPage } from "../../reports/page/pack.ts";
 import { bundledPackages, licenceNotices } from "./bundle.ts";
 import { classicScript, engineChunk, type PageKind } from "./live.ts";
 

@@ -3,8 +3,8 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { wrongInput } from "./failure.ts";
-import { logOptions } from "./log-options.ts";
 import { argument, json, optional, textFlag, withLog } from "./flags.ts";
+import { logOptions } from "./log-options.ts";
 
 const log = argument("log", "A log of readings, such as a CSV file; or a file that describes a mesh");
 

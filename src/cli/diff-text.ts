@@ -1,11 +1,12 @@
 /** Formats the comparison of two runs as text or JSON. */
+
+import { US_PER_S } from "../../models/base/units.ts";
 import type { FirstDifference, Pair } from "../features/diff/compare-runs.ts";
 import { type Observable, observableDocument } from "../features/diff/observable.ts";
 import { formatObservable } from "../features/diff/observable-text.ts";
 import { VERSION } from "../run/version.ts";
 import type { DiffResult } from "./worker-messages.ts";
 
-const US_PER_S = 1e6;
 /** Maximum names shown per list. */
 const SHOWN_NAMES = 10;
 

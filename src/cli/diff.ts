@@ -3,9 +3,9 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { EXIT, Failure, wrongInput } from "./failure.ts";
-import type { DiffResult } from "./worker-messages.ts";
 import { argument, json, listFlag, parseTimeFlag, textFlag } from "./flags.ts";
 import { jsonText, print } from "./terminal.ts";
+import type { DiffResult } from "./worker-messages.ts";
 
 const run = (name: string) => argument(name, "A scenario file, a result folder or a checkpoint.json");
 const set = (side: "a" | "b") =>

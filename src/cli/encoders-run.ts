@@ -1,18 +1,18 @@
 /** Implementation of `resonance encoders`: measures the encoders and prints the result. */
 import { join } from "node:path";
 import * as Effect from "effect/Effect";
-import type { Backend, MeaningEncoder } from "../../models/encoder/text/text-encoder.ts";
-import { renderEncoderSummary } from "../features/encoders/encoder-text.ts";
-import { count } from "../../reports/number-format.ts";
-import type { EncodersResult } from "../features/encoders/encoder-results.ts";
-import { REPORT_FILE } from "../run/store/result-folder.ts";
 import { baseName } from "../../models/data/recording/windows-file.ts";
+import type { Backend, MeaningEncoder } from "../../models/encoder/text/text-encoder.ts";
+import { count } from "../../reports/number-format.ts";
 import { normalizeDecimalCommas } from "../features/draft/parse-amounts.ts";
+import type { EncodersResult } from "../features/encoders/encoder-results.ts";
+import { renderEncoderSummary } from "../features/encoders/encoder-text.ts";
 import { type EncoderBenchmarkOptions, measureEncoders } from "../features/encoders/measure-encoders.ts";
 import { MESSAGE_PAIRS } from "../features/encoders/message-pairs.ts";
 import { ENCODER_NAMES, openEncoder } from "../features/encoders/open-encoder.ts";
 import { readPairs } from "../features/encoders/pairs-file.ts";
 import { defaultCacheFolder } from "../platform/node/encoder/vector-cache.ts";
+import { REPORT_FILE } from "../run/store/result-folder.ts";
 import { parseQuantity } from "../scenario/quantity.ts";
 import { attempt, attemptSync, type Failure, noNeuralEncoderError, wrongInput } from "./failure.ts";
 import { logFailure } from "./inspect-file.ts";

@@ -1,6 +1,7 @@
 /** Formats V-Frames as JSON, as text, or as an annotated hex dump. */
 import { createHash } from "node:crypto";
 import { decodeFrame } from "../../sim/protocol/resonance/vframe/decode.ts";
+import type { Opener } from "../../sim/protocol/resonance/vframe/encryption.ts";
 import { FrameError } from "../../sim/protocol/resonance/vframe/frame-error.ts";
 import type { DecodedFrame, Slice } from "../../sim/protocol/resonance/vframe/frame-format.ts";
 import {
@@ -16,7 +17,6 @@ import {
   SLICE_LEN_BYTES,
   TYPE_NAMES,
 } from "../../sim/protocol/resonance/vframe/frame-format.ts";
-import type { Opener } from "../../sim/protocol/resonance/vframe/encryption.ts";
 
 /** 64-bit numbers are decimal strings, since JSON numbers are doubles. */
 export interface FrameDocument {

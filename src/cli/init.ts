@@ -2,8 +2,8 @@
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { attemptSync, wrongInput } from "./failure.ts";
-import { logOptions, toLogReadOptions } from "./log-options.ts";
 import { argument, textFlag } from "./flags.ts";
+import { logOptions, toLogReadOptions } from "./log-options.ts";
 import { print, printToStderr, programName } from "./terminal.ts";
 
 const file = argument("file", "A log of readings, such as a CSV file");

@@ -1,16 +1,16 @@
 /** Reads and summarises log and mesh files for commands. */
 import * as Effect from "effect/Effect";
 import { SettingError } from "../../models/base/setting-error.ts";
-import type { LogHints } from "../input/log/log-hints.ts";
-import type { ParsedMesh } from "../input/mesh/parse-mesh.ts";
 import { baseName } from "../../models/data/recording/windows-file.ts";
 import { inspectLogText } from "../features/draft/inspect-log.ts";
 import type { LogSummary } from "../features/draft/log-summary.ts";
 import type { TextLogInspection } from "../features/draft/text-log-summary.ts";
 import { type MeshSummary, readMeshFile as meshInFile, summarizeMesh } from "../features/mesh/mesh-summary.ts";
+import type { LogHints } from "../input/log/log-hints.ts";
+import type { ParsedMesh } from "../input/mesh/parse-mesh.ts";
 import { openLog } from "../platform/node/open-log.ts";
-import { runBlocking } from "./interruption.ts";
 import { attemptSync, type Failure, toFailure, wrongInput } from "./failure.ts";
+import { runBlocking } from "./interruption.ts";
 
 /** Summarises a log. A failure names the cause and the remedy. */
 export function inspectLogFile(file: string, wishes: LogHints): Effect.Effect<LogSummary | TextLogInspection, Failure> {

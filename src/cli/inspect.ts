@@ -1,8 +1,8 @@
 /** `resonance inspect`: shows how a log of readings or a mesh file is interpreted. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { logOptions, toLogReadOptions } from "./log-options.ts";
 import { argument, json } from "./flags.ts";
+import { logOptions, toLogReadOptions } from "./log-options.ts";
 import { jsonText, print, printToStderr } from "./terminal.ts";
 
 const log = argument("log", "A table of readings, such as CSV, or a file that describes a mesh");

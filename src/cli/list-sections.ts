@@ -1,10 +1,11 @@
 /** The contents of `resonance list`: model catalogues, and scenario sections without kinds. */
-import type { Board } from "../../models/board/board.ts";
+
 import type { Group, Parameter, Parameters, Variant } from "../../models/base/parameters.ts";
+import type { Board } from "../../models/board/board.ts";
+import { builtInCatalogues } from "../scenario/built-in-catalogues.ts";
 import { faultTargetSettings } from "../scenario/describe-faults.ts";
 import { describeLink, describeTopologyShared } from "../scenario/describe-topology.ts";
 import { scenarioDescription } from "../scenario/description.ts";
-import { builtInCatalogues } from "../scenario/built-in-catalogues.ts";
 import { acceptedUnits, expectedQuantity } from "../scenario/quantity.ts";
 import { STUDY_SECTION_DOCS, STUDY_SYNTAX_EXAMPLES } from "../scenario/sweep/describe-sweep.ts";
 import { UNITS } from "../scenario/units.ts";

@@ -7,12 +7,12 @@ import * as Effect from "effect/Effect";
 import * as Option from "effect/Option";
 import { isModulePath } from "../../sim/protocol/own/custom-kind.ts";
 import { formatAlternatives } from "../scenario/value-error.ts";
-import { type ListLookup, loadCatalogue, lookUp } from "./list-query.ts";
-import { type Catalogue, type CatalogueName, catalogueNames, SINGULARS } from "./list-catalogues.ts";
 import { wrongInput } from "./failure.ts";
-import { loadUserModule } from "./user-module.ts";
 import { json } from "./flags.ts";
+import { type Catalogue, type CatalogueName, catalogueNames, SINGULARS } from "./list-catalogues.ts";
+import { type ListLookup, loadCatalogue, lookUp } from "./list-query.ts";
 import { print, terminalStyle } from "./terminal.ts";
+import { loadUserModule } from "./user-module.ts";
 
 const what = Argument.String("what").pipe(
   Argument.withDescription(

@@ -1,9 +1,16 @@
 /** Formats catalogues for `resonance list`, as text and as JSON. */
+
+import type { Parameters } from "../../models/base/parameters.ts";
 import type { BoardRadios } from "../../models/board/board.ts";
 import { wrap } from "../../reports/terminal-text.ts";
-import type { Parameters } from "../../models/base/parameters.ts";
+import {
+  type Catalogue,
+  type CatalogueEntry,
+  type CatalogueName,
+  fullSettingPath,
+  sectionPath,
+} from "./list-catalogues.ts";
 import type { ListQuery } from "./list-query.ts";
-import { type Catalogue, type CatalogueEntry, type CatalogueName, fullSettingPath, sectionPath } from "./list-catalogues.ts";
 import { type SettingRow, settingRows } from "./setting-rows.ts";
 
 /** A kind as data. Boards have figures instead of settings. */

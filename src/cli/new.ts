@@ -16,7 +16,9 @@ export const create = Command.make(
   "new",
   { what, folder },
   Effect.fnUntraced(function* ({ what, folder }) {
-    const { scaffoldProject: writeProject } = yield* Effect.promise(() => import("../platform/node/user-modules/scaffold-project.ts"));
+    const { scaffoldProject: writeProject } = yield* Effect.promise(
+      () => import("../platform/node/user-modules/scaffold-project.ts"),
+    );
     const { shellQuote: quoted } = yield* Effect.promise(() => import("../platform/node/command.ts"));
     const [module, ...others] = writeProject(what, folder);
     yield* printToStderr(

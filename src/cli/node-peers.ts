@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { problemLines } from "../platform/node/scenario-file.ts";
 import { systemReason } from "../platform/node/system-reason.ts";
 import { parseYaml, toPlainData } from "../scenario/parse-yaml.ts";
-import type { Peer } from "../transport/links.ts";
 import { type Endpoint, formatEndpoint, parseEndpoint, type SocketTransport } from "../transport/endpoint.ts";
+import type { Peer } from "../transport/links.ts";
 import { type Failure, wrongInput } from "./failure.ts";
 import type { PlannedNode } from "./node-plan.ts";
 

@@ -1,5 +1,10 @@
 /** Output of `resonance node`: text lines or JSON Lines. */
-import { formatSampleValue, isSymbolic, type SampleSymbols, sampleValueToJson } from "../../models/base/symbolic-samples.ts";
+import {
+  formatSampleValue,
+  isSymbolic,
+  type SampleSymbols,
+  sampleValueToJson,
+} from "../../models/base/symbolic-samples.ts";
 import { oneLine, quotedText } from "../../models/base/text-table.ts";
 import type { HostObserver } from "../transport/socket-host.ts";
 import type { NodeCounts } from "../transport/socket-node.ts";

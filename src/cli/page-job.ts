@@ -1,10 +1,10 @@
 /** Worker job of `resonance report`: renders the page for stored results. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { FolderFiles } from "../run/store/result-folder.ts";
-import { openResults, type StoredRun } from "../run/store/open-results.ts";
-import { StoreError } from "../run/store/store-error.ts";
 import { renderPageFiles } from "../features/run/page-files.ts";
+import { openResults, type StoredRun } from "../run/store/open-results.ts";
+import type { FolderFiles } from "../run/store/result-folder.ts";
+import { StoreError } from "../run/store/store-error.ts";
 import type { PageJob, PostMessage } from "./worker-messages.ts";
 
 /** Reports the page's files, or an error. */

@@ -1,11 +1,12 @@
 /** Formats the output of `--profile`. */
+
+import { US_PER_S } from "../../models/base/units.ts";
 import { count, duration, number, percent } from "../../reports/number-format.ts";
 import { alignedLines } from "../../reports/terminal-text.ts";
 import type { ProtocolProfile } from "../run/trace/instruments.ts";
 
 const NS_PER_MS = 1e6;
 const NS_PER_S = 1e9;
-const US_PER_S = 1e6;
 const BYTES_PER_MB = 1e6;
 
 /** Each protocol's profile, and the process's peak memory. */

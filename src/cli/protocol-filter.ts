@@ -1,11 +1,11 @@
 /** `--only`: restricts a scenario to some of its protocols. */
 import { dirname, relative, resolve } from "node:path";
-import { joinList } from "../views/protocols/metric-text.ts";
-import { parseExpectations } from "../run/expect/parse-expectation.ts";
 import type { Request } from "../platform/node/command.ts";
 import { readScenario } from "../platform/node/scenario-file.ts";
+import { parseExpectations } from "../run/expect/parse-expectation.ts";
 import { collectFiles, withFilePaths } from "../scenario/file-references.ts";
 import { parseScenario } from "../scenario/load.ts";
+import { joinList } from "../views/protocols/metric-text.ts";
 
 /** Returns the restricted request, or an error message for unknown names. An invalid scenario is left for the run to report. */
 export function restrictProtocols(request: Request, names: readonly string[]): Request | string {

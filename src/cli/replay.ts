@@ -1,14 +1,13 @@
 /** `resonance replay`: repeats a run and compares its digests. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
+import { US_PER_S } from "../../models/base/units.ts";
 import { versionSentence } from "../run/result-changes.ts";
 import { VERSION } from "../run/version.ts";
 import { wrongResult } from "./failure.ts";
-import { differingProtocols, type ReplayResult } from "./worker-messages.ts";
 import { argument, json, parseTimeFlag, switchFlag, textFlag } from "./flags.ts";
 import { jsonText, print, printToStderr } from "./terminal.ts";
-
-const US_PER_S = 1e6;
+import { differingProtocols, type ReplayResult } from "./worker-messages.ts";
 
 const run = argument("run", "A scenario file, a result folder or a checkpoint.json");
 const until = textFlag("until", "time", 'Run up to this simulated time only, e.g. "2 h"');

@@ -7,9 +7,9 @@ import * as Effect from "effect/Effect";
 import { REPORT_FILE } from "../run/store/result-folder.ts";
 import type { Study } from "../study/store/study.ts";
 import { attempt, wrongInput } from "./failure.ts";
-import { replaceFolderPage } from "./result-folders.ts";
-import { outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
 import { argument, switchFlag, withLog } from "./flags.ts";
+import { outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
+import { replaceFolderPage } from "./result-folders.ts";
 import { analyseStudy, printConclusion, writeReportPage } from "./study-output.ts";
 import { print, printToStderr } from "./terminal.ts";
 

@@ -1,14 +1,16 @@
 /** Worker jobs of `resonance replay`, `diff` and `explain`, which repeat runs. */
-import type { BuiltScenario } from "../run/setup/build.ts";
-import { checkInstant } from "../run/checkpoint/fork.ts";
-import { replayDigests } from "../run/checkpoint/replay.ts";
+
 import { ComparedRun, compareRuns, type Pair } from "../features/diff/compare-runs.ts";
-import { explainRun as explanationOf, QuestionError } from "../run/explain/explain.ts";
-import { changesSince } from "../run/result-changes.ts";
-import { VERSION } from "../run/version.ts";
 import { verifyManifest } from "../features/run/manifest.ts";
 import { type OpenedRun, openRun, RunError, storedVersion } from "../features/run/opened-run.ts";
 import { buildRun, runToEnd } from "../features/run/simulation.ts";
+import { checkInstant } from "../run/checkpoint/fork.ts";
+import { replayDigests } from "../run/checkpoint/replay.ts";
+import { explainRun as explanationOf, QuestionError } from "../run/explain/explain.ts";
+import { changesSince } from "../run/result-changes.ts";
+import type { BuiltScenario } from "../run/setup/build.ts";
+import { VERSION } from "../run/version.ts";
+import { errorToMessage } from "./worker-errors.ts";
 import type {
   DiffJob,
   DiffResult,
@@ -22,7 +24,6 @@ import type {
   ReplayResult,
   RerunJob,
 } from "./worker-messages.ts";
-import { errorToMessage } from "./worker-errors.ts";
 
 /** An opened and built run. */
 interface PreparedRun {

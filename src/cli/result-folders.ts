@@ -1,7 +1,7 @@
 /** Effect wrappers for result folders, which load the library lazily. */
 import * as Effect from "effect/Effect";
-import type { FolderFiles } from "../run/store/result-folder.ts";
 import type { StagingFolder } from "../platform/node/result-folder.ts";
+import type { FolderFiles } from "../run/store/result-folder.ts";
 import { attempt, type Failure } from "./failure.ts";
 import { printToStderr } from "./terminal.ts";
 

@@ -1,9 +1,9 @@
 /** `resonance run FOLDER --cell N --seed S`: repeats a run of a sweep and verifies its digests. */
 import * as Effect from "effect/Effect";
 import { codeIdentity } from "../bundle/code-identity.ts";
-import type { RunResult } from "../run/result.ts";
-import type { Request } from "../platform/node/command.ts";
 import { readStoredCell } from "../features/sweep/stored-cell.ts";
+import type { Request } from "../platform/node/command.ts";
+import type { RunResult } from "../run/result.ts";
 import { type Failure, wrongResult } from "./failure.ts";
 import { printToStderr } from "./terminal.ts";
 

@@ -1,17 +1,19 @@
 /** Worker job of `resonance run` and `resume`: simulates a scenario. */
+
+import { US_PER_S } from "../../models/base/units.ts";
 import { count } from "../../reports/number-format.ts";
-import { Instruments, type TraceFile } from "../run/trace/instruments.ts";
-import { runWithFaults } from "../features/run/fault-runs.ts";
 import { formatLogSummary } from "../features/draft/log-summary.ts";
 import { formatMessageSummary } from "../features/draft/text-log-summary.ts";
+import { runWithFaults } from "../features/run/fault-runs.ts";
 import { type OpenedRun, scenarioRun } from "../features/run/opened-run.ts";
 import type { PageOptions } from "../features/run/page-files.ts";
 import { resumeRun } from "../features/run/resumed-run.ts";
-import { sweepOnlyKeys } from "../platform/node/scenario-file.ts";
 import { runToEnd, type SimulationOptions, type SimulationOutput, simulation } from "../features/run/simulation.ts";
+import { sweepOnlyKeys } from "../platform/node/scenario-file.ts";
+import { Instruments, type TraceFile } from "../run/trace/instruments.ts";
 import { summariseCsvSensor, summariseMessageSensor } from "./sensor-log-summary.ts";
-import type { DiagnosticOptions, PostMessage, RunFolderFiles, RunJob, RunOutcome } from "./worker-messages.ts";
 import { errorToMessage } from "./worker-errors.ts";
+import type { DiagnosticOptions, PostMessage, RunFolderFiles, RunJob, RunOutcome } from "./worker-messages.ts";
 
 const NS_PER_MS = 1e6;
 
@@ -97,8 +99,6 @@ async function createInstruments({ traceRows, traceFromUs, isProfiled }: Diagnos
   const { encodeParquetTrace: parquetOfTrace } = await import("../run/trace/write-trace.ts");
   return new Instruments({ clockNs, trace: { rows: traceRows, fromUs: traceFromUs, write: parquetOfTrace } });
 }
-
-const US_PER_S = 1e6;
 
 /** A note for each truncated trace. */
 function traceNotes(traces: readonly TraceFile[]): readonly string[] {

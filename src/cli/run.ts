@@ -5,21 +5,19 @@ import { join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
+import { US_PER_S } from "../../models/base/units.ts";
 import type { Backend } from "../../models/encoder/text/text-encoder.ts";
+import type { Request } from "../platform/node/command.ts";
+import { formatCommand, shellQuote } from "../platform/node/command.ts";
+import type { StagingFolder } from "../platform/node/result-folder.ts";
 import { formatClock } from "../run/explain/time-format.ts";
 import type { Violation } from "../run/invariants/violation.ts";
 import { INVARIANTS } from "../run/invariants/violation.ts";
 import type { RunResult } from "../run/result.ts";
 import { REPORT_FILE } from "../run/store/result-folder.ts";
 import { RESULTS_FILE } from "../study/store/store-file.ts";
-import type { Request } from "../platform/node/command.ts";
-import { formatCommand, shellQuote } from "../platform/node/command.ts";
-import type { StagingFolder } from "../platform/node/result-folder.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, Failure, toFailure, wrongInput, wrongResult } from "./failure.ts";
-import { discardDraft, publishFolder, reserveFolder } from "./result-folders.ts";
-import type { DiagnosticOptions, RunFolderFiles, RunJob, RunOutcome } from "./worker-messages.ts";
-import type { RepeatedCell } from "./run-cell.ts";
 import type { FlagValues } from "./flags.ts";
 import {
   argument,
@@ -35,11 +33,13 @@ import {
   textFlag,
   withLog,
 } from "./flags.ts";
+import { discardDraft, publishFolder, reserveFolder } from "./result-folders.ts";
+import type { RepeatedCell } from "./run-cell.ts";
 import { ignoredSectionsNote, print, printToStderr, terminalStyle } from "./terminal.ts";
+import type { DiagnosticOptions, RunFolderFiles, RunJob, RunOutcome } from "./worker-messages.ts";
 
 // Reports the invariant violations that `--check` found, with commands to investigate them.
 
-const US_PER_S = 1e6;
 /** The suggested trace starts this long before a violation. Our choice. */
 const BEFORE_S = 60;
 

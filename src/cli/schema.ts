@@ -3,8 +3,8 @@
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { loadUserModule } from "./user-module.ts";
 import { print } from "./terminal.ts";
+import { loadUserModule } from "./user-module.ts";
 
 const modules = Argument.String("module").pipe(
   Argument.withDescription("Custom modules whose settings to include in the schema"),

@@ -1,14 +1,14 @@
 /** Summarises a scenario's sensor log (readings, texts or several quantities) for `validate` and `run`. */
 import { streamKey } from "../../models/base/random.ts";
 import { formatSampleValue } from "../../models/base/symbolic-samples.ts";
-import type { FileTexts } from "../run/setup/file-texts.ts";
-import { buildSensor } from "../run/setup/sensor.ts";
 import { toRecordings } from "../../models/data/recording/recording.ts";
 import { readRows } from "../../models/data/recording/rows.ts";
 import { baseName } from "../../models/data/recording/windows-file.ts";
 import { defaultFormat } from "../../models/data/table/default-format.ts";
 import { type LogSummary, summarizeLog } from "../features/draft/log-summary.ts";
 import type { MessageLogSummary } from "../features/draft/text-log-summary.ts";
+import type { FileTexts } from "../run/setup/file-texts.ts";
+import { buildSensor } from "../run/setup/sensor.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 
 /** Summary of a CSV file of readings, in the file's own time base. */

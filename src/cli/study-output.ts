@@ -1,8 +1,8 @@
 /** Prints a study's conclusion and writes its page, for `sweep`, `merge` and `report`. */
 import * as Effect from "effect/Effect";
-import type { Study } from "../study/store/study.ts";
 import type { StudyReport } from "../features/sweep/study-report.ts";
 import type { StudyPageOptions } from "../features/sweep/write-page.ts";
+import type { Study } from "../study/store/study.ts";
 import { attempt, EXIT, Failure, toFailure } from "./failure.ts";
 import { print, printToStderr, terminalStyle } from "./terminal.ts";
 

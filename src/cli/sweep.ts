@@ -5,23 +5,13 @@ import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { count } from "../../reports/number-format.ts";
 import { displayWidth, truncate } from "../../reports/terminal-text.ts";
-import type { SweepOptions, SweepProgress } from "../features/sweep/run-sweep.ts";
 import type { SweepListeners } from "../features/sweep/run-study.ts";
+import type { SweepOptions, SweepProgress } from "../features/sweep/run-sweep.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
+import { backend, changesOf, file, json, listFlag, optional, switchFlag, textFlag, withLog } from "./flags.ts";
 import { checkOutput, isFigure, outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
 import { progressLine } from "./progress.ts";
-import {
-  backend,
-  changesOf,
-  file,
-  json,
-  listFlag,
-  optional,
-  switchFlag,
-  textFlag,
-  withLog,
-} from "./flags.ts";
 import { analyseStudy, printConclusion, writeReportPage } from "./study-output.ts";
 import { jsonText, print, printToStderr, stderrColumns } from "./terminal.ts";
 

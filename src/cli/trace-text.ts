@@ -1,13 +1,13 @@
 /** Formats causal chains from a trace for `resonance trace`. */
 import { formatSampleValue, isSymbolic } from "../../models/base/symbolic-samples.ts";
-import { buildWorld } from "../run/setup/world.ts";
+import { type OpenedRun, openRun, RunError, runFileTexts } from "../features/run/opened-run.ts";
 import { CheckpointError } from "../run/checkpoint/checkpoint.ts";
 import { formatElapsedTime } from "../run/explain/run-dates.ts";
+import { buildWorld } from "../run/setup/world.ts";
 import { StoreError } from "../run/store/store-error.ts";
-import { causeChain, findLastRow, findMessageRows } from "../run/trace/trace-queries.ts";
 import type { OpenedTrace, StoredTrace } from "../run/trace/read-trace.ts";
+import { causeChain, findLastRow, findMessageRows } from "../run/trace/trace-queries.ts";
 import { formatTraceRow, messageName } from "../run/trace/trace-text.ts";
-import { type OpenedRun, openRun, RunError, runFileTexts } from "../features/run/opened-run.ts";
 import { parseQuantity } from "../scenario/quantity.ts";
 import { wrongInput } from "./failure.ts";
 

@@ -1,9 +1,9 @@
 /** `resonance validate`: checks a scenario without running it. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { runBlocking } from "./interruption.ts";
 import { wrongInput } from "./failure.ts";
 import { backend, changesOf, file, json, set, switchFlag } from "./flags.ts";
+import { runBlocking } from "./interruption.ts";
 import { ignoredSectionsNote, jsonText, print, printToStderr } from "./terminal.ts";
 
 const resolved = switchFlag("resolved", "Print the scenario with all defaults filled in");

@@ -5,9 +5,9 @@ import * as Effect from "effect/Effect";
 import type { FolderFiles } from "../run/store/result-folder.ts";
 import { acquireThread, type Program } from "./early-thread.ts";
 import { type Failure, toFailure, wrongInput, wrongResult } from "./failure.ts";
-import type { JobStage, PageJob, RerunAnswer, RerunJob, RunJob, RunOutcome, WorkerMessage } from "./worker-messages.ts";
 import { createProgress } from "./progress.ts";
 import { printToStderr } from "./terminal.ts";
+import type { JobStage, PageJob, RerunAnswer, RerunJob, RunJob, RunOutcome, WorkerMessage } from "./worker-messages.ts";
 
 /** The part of `Worker` that commands use. */
 export type Thread = Pick<Worker, "on" | "postMessage" | "terminate"> & Partial<Pick<Worker, "unref">>;

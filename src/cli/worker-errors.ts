@@ -1,8 +1,9 @@
 /** Converts errors from opening or simulating a run into worker messages. */
-import { CheckpointError } from "../run/checkpoint/checkpoint.ts";
-import { StoreError } from "../run/store/store-error.ts";
+
 import { type OpenedRun, RunError } from "../features/run/opened-run.ts";
 import { problemLines, setupProblem } from "../platform/node/scenario-file.ts";
+import { CheckpointError } from "../run/checkpoint/checkpoint.ts";
+import { StoreError } from "../run/store/store-error.ts";
 import type { WorkerMessage } from "./worker-messages.ts";
 
 /**

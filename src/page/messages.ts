@@ -3,10 +3,11 @@
  * Each {@link EngineRequest} has an id chosen by the page, which every {@link EngineResponse} repeats. The last response to a request is
  * `done` or `refused`.
  */
-import type { LogTime } from "../run/explain/time-format.ts";
-import type { RunResult } from "../run/result.ts";
+
 import type { AdviceInput } from "../features/advise/advice-options.ts";
 import type { SweepAnswer, SweepJob } from "../features/sweep/worker-messages.ts";
+import type { LogTime } from "../run/explain/time-format.ts";
+import type { RunResult } from "../run/result.ts";
 import type { FaultTimeline } from "./faults.ts";
 import type { LogDescription, UnpackResult, UploadedArchive, UploadedLog, UploadedMesh } from "./given.ts";
 import type { TraceChunk } from "./trace-chunk.ts";

@@ -3,29 +3,34 @@ import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
 import { EstimateRecord } from "./estimates/estimate-record.ts";
 import { evaluateEstimates } from "./estimates/evaluate.ts";
-import { NOT_A_SUBSCRIBER } from "./setup/subscribers.ts";
-import type { BuiltProtocol } from "./setup/protocol.ts";
-import type { BuiltWorld } from "./setup/world.ts";
 import { Invariants } from "./invariants/invariants.ts";
 import { AlignmentRecord } from "./metrics/alignment-record.ts";
-import { CoherenceRecord } from "./metrics/phase-coherence.ts";
-import { computeMetricGroup } from "./metrics/metric-declaration.ts";
-import { SUPPRESSION_METRICS } from "./metrics/declared/estimation-metrics.ts";
-import { DELIVERY_METRICS, DIRECT_MESSAGE_METRICS, RECOVERY_METRICS } from "./metrics/declared/delivery-metrics.ts";
 import { ENCODING_METRICS, INFERENCE_METRICS } from "./metrics/declared/compute-metrics.ts";
+import { DELIVERY_METRICS, DIRECT_MESSAGE_METRICS, RECOVERY_METRICS } from "./metrics/declared/delivery-metrics.ts";
 import { ENERGY_METRICS } from "./metrics/declared/energy-metrics.ts";
-import { ALIGNMENT_METRICS, COHERENCE_METRICS, SET_UP_METRICS, STARTUP_METRICS } from "./metrics/declared/startup-metrics.ts";
+import { SUPPRESSION_METRICS } from "./metrics/declared/estimation-metrics.ts";
+import {
+  ALIGNMENT_METRICS,
+  COHERENCE_METRICS,
+  SET_UP_METRICS,
+  STARTUP_METRICS,
+} from "./metrics/declared/startup-metrics.ts";
 import { TRAFFIC_METRICS } from "./metrics/declared/traffic-metrics.ts";
 import { totalBatteryEnergyJ } from "./metrics/energy-timeline.ts";
-import { findFirstDepleted } from "./metrics/first-depleted-node.ts";
-import { snapshotNodeTotals } from "./metrics/node-energy.ts";
-import { RunRecord } from "./metrics/run-record.ts";
 import { NO_FAULTS, RecoveryRecord } from "./metrics/fault-recovery.ts";
-import { collectRunWarnings } from "./metrics/run-warnings.ts";
+import { findFirstDepleted } from "./metrics/first-depleted-node.ts";
+import { computeMetricGroup } from "./metrics/metric-declaration.ts";
+import { snapshotNodeTotals } from "./metrics/node-energy.ts";
+import { CoherenceRecord } from "./metrics/phase-coherence.ts";
+import { RunRecord } from "./metrics/run-record.ts";
 import { collectRunTotals } from "./metrics/run-totals.ts";
+import { collectRunWarnings } from "./metrics/run-warnings.ts";
 import { SetUpRecord } from "./metrics/setup-overhead.ts";
 import { StartupRecord, startupWarnings } from "./metrics/startup-cost.ts";
 import type { ObservedMetrics, ProtocolResult } from "./result.ts";
+import type { BuiltProtocol } from "./setup/protocol.ts";
+import { NOT_A_SUBSCRIBER } from "./setup/subscribers.ts";
+import type { BuiltWorld } from "./setup/world.ts";
 import { runInSlices, SLICES, type TimedCallback } from "./slices.ts";
 import type { Tabulation } from "./tables/run-tables.ts";
 import type { Instruments } from "./trace/instruments.ts";

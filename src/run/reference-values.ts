@@ -1,8 +1,8 @@
 /** Converts a scenario's `references` to metric values. */
 import { US_PER_S } from "../../models/base/units.ts";
 import type { Settings } from "../scenario/resolved.ts";
-import { buildBoard } from "./setup/board.ts";
 import type { Reference } from "./result.ts";
+import { buildBoard } from "./setup/board.ts";
 
 /** The `references` field of a result or study; absent if the scenario has none. */
 export function referenceValues({ references = [], nodes }: Settings): { readonly references?: readonly Reference[] } {

@@ -4,11 +4,14 @@ import type { FaultImpactReport } from "./common-faults/fault-impact.ts";
 import type { DrawnFault } from "./drawn-fault.ts";
 import type { CheckedExpectation } from "./expect/expectation-result.ts";
 import type { Violation } from "./invariants/violation.ts";
-import type { MetricsOf } from "./metrics/metric-declaration.ts";
-import type { ESTIMATION_METRICS, SUPPRESSION_METRICS } from "./metrics/declared/estimation-metrics.ts";
-import type { DELIVERY_METRICS, DIRECT_MESSAGE_METRICS, RECOVERY_METRICS } from "./metrics/declared/delivery-metrics.ts";
 import type { ENCODING_METRICS, INFERENCE_METRICS } from "./metrics/declared/compute-metrics.ts";
+import type {
+  DELIVERY_METRICS,
+  DIRECT_MESSAGE_METRICS,
+  RECOVERY_METRICS,
+} from "./metrics/declared/delivery-metrics.ts";
 import type { ENERGY_METRICS } from "./metrics/declared/energy-metrics.ts";
+import type { ESTIMATION_METRICS, SUPPRESSION_METRICS } from "./metrics/declared/estimation-metrics.ts";
 import type {
   ALIGNMENT_METRICS,
   COHERENCE_METRICS,
@@ -17,6 +20,7 @@ import type {
 } from "./metrics/declared/startup-metrics.ts";
 import type { TRAFFIC_METRICS } from "./metrics/declared/traffic-metrics.ts";
 import type { FirstBattery } from "./metrics/first-depleted-node.ts";
+import type { MetricsOf } from "./metrics/metric-declaration.ts";
 
 /**
  * The outcome of one logged alarm at one node in one run, as seen by the sink or the first subscriber.

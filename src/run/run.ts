@@ -2,16 +2,11 @@
 
 import { US_PER_S } from "../../models/base/units.ts";
 import type { Observer } from "../../sim/observer.ts";
-import { hasExampleAlarms } from "../scenario/example-alarms.ts";
-import { findUnspecifiedInputs } from "../scenario/unspecified.ts";
 import type { CustomKindUse } from "../scenario/custom-modules.ts";
 import { findCustomKindUses } from "../scenario/custom-modules.ts";
+import { hasExampleAlarms } from "../scenario/example-alarms.ts";
 import type { Scenario } from "../scenario/resolved.ts";
-import { describeAssumptions, describeParts } from "./setup/assumptions.ts";
-import type { BuiltScenario } from "./setup/build.ts";
-import { decisiveSettings } from "./setup/decisive-settings.ts";
-import type { FileTexts } from "./setup/file-texts.ts";
-import { SetupError } from "./setup/setup-error.ts";
+import { findUnspecifiedInputs } from "../scenario/unspecified.ts";
 import type { Fork } from "./checkpoint/fork.ts";
 import { buildForked, checkInstant } from "./checkpoint/fork.ts";
 import { describeFaults } from "./common-faults/happened.ts";
@@ -22,9 +17,14 @@ import type { DigestMark } from "./protocol-run.ts";
 import { runProtocol } from "./protocol-run.ts";
 import { referenceValues } from "./reference-values.ts";
 import type { ProtocolResult, RunResult } from "./result.ts";
+import { describeAssumptions, describeParts } from "./setup/assumptions.ts";
+import type { BuiltScenario } from "./setup/build.ts";
+import { decisiveSettings } from "./setup/decisive-settings.ts";
+import type { FileTexts } from "./setup/file-texts.ts";
+import { SetupError } from "./setup/setup-error.ts";
 import { mapYields, SLICES } from "./slices.ts";
-import type { RunTables } from "./tables/table-schemas.ts";
 import { Tabulation } from "./tables/run-tables.ts";
+import type { RunTables } from "./tables/table-schemas.ts";
 import type { Instruments } from "./trace/instruments.ts";
 import { VERSION } from "./version.ts";
 

@@ -1,6 +1,7 @@
 /** Inputs for estimating a node's lifetime with a scaled solar panel. */
-import { createFullState } from "../../models/battery/battery.ts";
+
 import { S_PER_DAY, US_PER_S } from "../../models/base/units.ts";
+import { createFullState } from "../../models/battery/battery.ts";
 import type { BuiltWorld } from "./setup/world.ts";
 
 export interface PanelLifetimeOptions {

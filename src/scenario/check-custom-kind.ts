@@ -4,11 +4,11 @@ import * as SchemaParser from "effect/SchemaParser";
 import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 import type { CustomKind } from "../../sim/protocol/own/custom-kind.ts";
 import { compileSetting } from "./compile-schema.ts";
-import { formatExpected } from "./expected-text.ts";
-import { describeValue, formatAlternatives, type InvalidValue } from "./value-error.ts";
 import { inheritedParameters } from "./custom-kinds.ts";
+import { formatExpected } from "./expected-text.ts";
 import { isSettings } from "./shape.ts";
 import { UNITS } from "./units.ts";
+import { describeValue, formatAlternatives, type InvalidValue } from "./value-error.ts";
 
 const REQUIRED_MEMBER: { readonly [type in Parameter["type"]]: string } = {
   integer: "type",

@@ -22,13 +22,21 @@ import type {
   Text,
   Variant,
 } from "../../models/base/parameters.ts";
-import type { CompiledSchema } from "./schema-combinators.ts";
-import { dispatchSchema, optional, required, struct, toSchemaIssue, transformSchema, withDefault } from "./schema-combinators.ts";
 import { checkBounds, formatExpected, formatKinds } from "./expected-text.ts";
+import { parseQuantity, printQuantity } from "./quantity.ts";
+import type { CompiledSchema } from "./schema-combinators.ts";
+import {
+  dispatchSchema,
+  optional,
+  required,
+  struct,
+  toSchemaIssue,
+  transformSchema,
+  withDefault,
+} from "./schema-combinators.ts";
+import { acceptsDecoded, acceptsShape, isOption, isSettings } from "./shape.ts";
 import type { InvalidValue } from "./value-error.ts";
 import { describeValue, didYouMean, formatAlternatives } from "./value-error.ts";
-import { parseQuantity, printQuantity } from "./quantity.ts";
-import { acceptsDecoded, acceptsShape, isOption, isSettings } from "./shape.ts";
 
 /** A setting that holds a single value. */
 export type LeafParameter = Quantity | Numeric | Flag | Text | FilePath | Choice;

@@ -1,9 +1,9 @@
 /** Validation that involves more than one setting of a scenario. */
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
-import type { DecodedScenario } from "./description.ts";
-import { describeValue, formatAlternatives, type InvalidSetting } from "./value-error.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
+import type { DecodedScenario } from "./description.ts";
 import { isSettings } from "./shape.ts";
+import { describeValue, formatAlternatives, type InvalidSetting } from "./value-error.ts";
 
 /** Protocol names are used as keys, columns and file names. */
 const PROTOCOL_NAME = /^[a-z][a-z0-9-]{0,63}$/i;

@@ -1,8 +1,8 @@
 /** Registry of user-defined model kinds. They are found by name like built-in kinds, but are not listed. */
 import { describe, type VariantCatalogue } from "../../models/base/parameters.ts";
 import type { CustomFamily, CustomKind } from "../../sim/protocol/own/custom-kind.ts";
-import { scenarioDescription } from "./description.ts";
 import { builtInCatalogues as known } from "./built-in-catalogues.ts";
+import { scenarioDescription } from "./description.ts";
 
 export interface CustomKindEntry {
   readonly model: CustomKind;

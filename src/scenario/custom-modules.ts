@@ -4,9 +4,9 @@
  */
 import { relative, resolve, sep } from "node:path";
 import { CUSTOM_FAMILIES, type CustomFamily, isModulePath } from "../../sim/protocol/own/custom-kind.ts";
-import { describeValue, type InvalidSetting, type InvalidValue } from "./value-error.ts";
 import { type CustomKindEntry, findCustomKind, isBuiltIn, registerCustomKind } from "./custom-kinds.ts";
 import { isSettings } from "./shape.ts";
+import { describeValue, type InvalidSetting, type InvalidValue } from "./value-error.ts";
 
 /** Loads a module by absolute path, or returns an error. */
 export type LoadModule = (absolute: string) => CustomKindEntry | InvalidValue;

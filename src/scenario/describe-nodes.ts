@@ -1,8 +1,8 @@
 /** The `nodes` section: number, hardware, power supply, groups and placement. */
 
-import { partCatalogue } from "../../models/part/catalogue.ts";
 import type { VariantCatalogue } from "../../models/base/parameters.ts";
 import { setting } from "../../models/base/parameters.ts";
+import { partCatalogue } from "../../models/part/catalogue.ts";
 import { catalogueNames } from "./catalogues.ts";
 
 // `nodes.currents`: overrides for a custom board.

@@ -1,9 +1,9 @@
 /** Declarative description of a scenario file, from which validation, defaults, error messages and the JSON Schema are derived. */
 
-import { pathLosses } from "../../models/channel/path-loss.ts";
-import { lossCatalogue } from "../../models/link/loss-catalogue.ts";
 import type { VariantCatalogue } from "../../models/base/parameters.ts";
 import { describe, setting } from "../../models/base/parameters.ts";
+import { pathLosses } from "../../models/channel/path-loss.ts";
+import { lossCatalogue } from "../../models/link/loss-catalogue.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import type { Catalogues } from "./catalogues.ts";
 import { withSharedSettings } from "./catalogues.ts";

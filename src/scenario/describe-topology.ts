@@ -1,5 +1,5 @@
 /** The `topology` section: graph kinds and link models. */
-import { localNetworks } from "../../models/link/local-networks.ts";
+
 import {
   describe,
   type Parameter,
@@ -7,6 +7,7 @@ import {
   setting,
   type VariantCatalogue,
 } from "../../models/base/parameters.ts";
+import { localNetworks } from "../../models/link/local-networks.ts";
 import { withSharedSettings } from "./catalogues.ts";
 import { parseQuantity } from "./quantity.ts";
 

@@ -1,8 +1,8 @@
 /** The scenario description for the built-in catalogues, and the types it decodes to. */
 import type { Value, Values, Variant } from "../../models/base/parameters.ts";
+import { builtInCatalogues } from "./built-in-catalogues.ts";
 import { describeProtocol, describeScenario } from "./describe-scenario.ts";
 import type { describeLink, describeTopologyShared } from "./describe-topology.ts";
-import { builtInCatalogues } from "./built-in-catalogues.ts";
 
 export const scenarioDescription = {
   settings: describeScenario(builtInCatalogues),

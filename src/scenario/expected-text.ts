@@ -1,8 +1,8 @@
 /** Describes the values that a setting accepts, for error messages, tables and the JSON Schema. */
 import type { Choice, Numeric, Parameter, Quantity, VariantCatalogue } from "../../models/base/parameters.ts";
-import { formatAlternatives } from "./value-error.ts";
 import { expectedQuantity, printQuantity } from "./quantity.ts";
 import { unitsOf } from "./units.ts";
+import { formatAlternatives } from "./value-error.ts";
 
 /** Returns a noun phrase: "a time such as 10 s", "always-on or when-addressed". */
 export function formatExpected(parameter: Parameter): string {

@@ -1,5 +1,12 @@
 /** Generates the JSON Schema of scenario files, for editors, from the description that validates them. */
-import type { Numeric, Parameter, Parameters, Quantity, Variant, VariantCatalogue } from "../../models/base/parameters.ts";
+import type {
+  Numeric,
+  Parameter,
+  Parameters,
+  Quantity,
+  Variant,
+  VariantCatalogue,
+} from "../../models/base/parameters.ts";
 import { CUSTOM_FAMILIES } from "../../sim/protocol/own/custom-kind.ts";
 import { settingDefault } from "./compile-schema.ts";
 import { allParameters, type CustomKindEntry } from "./custom-kinds.ts";

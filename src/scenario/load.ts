@@ -3,11 +3,11 @@ import { createHash } from "node:crypto";
 import { dirname, resolve } from "node:path";
 import * as Result from "effect/Result";
 import type { Parameter } from "../../models/base/parameters.ts";
+import { BoundedCache } from "./bounded-cache.ts";
 import { checkSettings, checkStructure, parseEpochMs, reportIncompatibleEncoders } from "./cross-checks.ts";
+import { loadCustomModules } from "./custom-modules.ts";
 import { type DecodedScenario, type FreeSettings, scenarioDescription } from "./description.ts";
-import { describeValue, formatAlternatives, type InvalidSetting } from "./value-error.ts";
 import { rebaseFiles } from "./file-references.ts";
-import { YamlLocator } from "./yaml-locator.ts";
 import {
   applyOverride,
   findOverrideOf,
@@ -17,14 +17,14 @@ import {
   readOverrides,
   staleKindHint,
 } from "./overrides.ts";
-import { loadCustomModules } from "./custom-modules.ts";
+import { MAXIMUM_PROBLEMS, parseYaml, toPlainData } from "./parse-yaml.ts";
 import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "./problem.ts";
-import { BoundedCache } from "./bounded-cache.ts";
 import { deepFreeze, type Scenario, type Settings, type TopologySettings } from "./resolved.ts";
 import { createSchema, type ScenarioSchema } from "./schema.ts";
 import { isSettings } from "./shape.ts";
 import { expandScenario } from "./short-forms.ts";
-import { MAXIMUM_PROBLEMS, parseYaml, toPlainData } from "./parse-yaml.ts";
+import { describeValue, formatAlternatives, type InvalidSetting } from "./value-error.ts";
+import { YamlLocator } from "./yaml-locator.ts";
 
 const LOG_EXTENSION = /\.(csv|tsv)$/i;
 

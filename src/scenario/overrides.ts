@@ -1,9 +1,10 @@
 /** Parses and applies the overrides `--set path=value` and `--seed`. */
-import { describeValue, type InvalidSetting } from "./value-error.ts";
+
+import { parseYaml, toPlainData } from "./parse-yaml.ts";
 import type { ScenarioProblem } from "./problem.ts";
 import { isSettings } from "./shape.ts";
 import { expandShortForm } from "./short-forms.ts";
-import { parseYaml, toPlainData } from "./parse-yaml.ts";
+import { describeValue, type InvalidSetting } from "./value-error.ts";
 
 /** A parsed override; `place` names it in messages. */
 export interface Override {

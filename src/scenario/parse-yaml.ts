@@ -2,9 +2,9 @@
 
 import type { Document, Node, Pair } from "yaml";
 import { Composer, isAlias, isMap, isScalar, isSeq, Lexer, LineCounter, Parser } from "yaml";
-import { excerpt } from "./value-error.ts";
 import type { ScenarioProblem } from "./problem.ts";
 import { decodeUnicode } from "./unicode-text.ts";
+import { excerpt } from "./value-error.ts";
 
 /** Far above any readable scenario, far below what exhausts memory. */
 export const MAXIMUM_BYTES = 4 * 1024 * 1024;

@@ -7,8 +7,8 @@ import * as BigDecimal from "effect/BigDecimal";
 import * as Option from "effect/Option";
 import { log10 } from "../../models/base/maths.ts";
 import type { Dimension } from "../../models/base/parameters.ts";
-import { didYouMean, type InvalidValue } from "./value-error.ts";
 import { unitsOf } from "./units.ts";
+import { didYouMean, type InvalidValue } from "./value-error.ts";
 
 /** A value with its unit as written (`undefined` if none), or an error. */
 export type ParsedQuantity =

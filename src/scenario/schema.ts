@@ -3,6 +3,7 @@ import * as Result from "effect/Result";
 import * as Schema from "effect/Schema";
 import * as SchemaParser from "effect/SchemaParser";
 import type { Parameter, Parameters, Variant } from "../../models/base/parameters.ts";
+import { BoundedCache } from "./bounded-cache.ts";
 import type { SensorUnit } from "./compile-schema.ts";
 import { compileMembers, compileSetting } from "./compile-schema.ts";
 import {
@@ -16,9 +17,8 @@ import {
   type Transform,
   transformSchema,
 } from "./schema-combinators.ts";
-import { didYouMean, formatAlternatives, type InvalidSetting } from "./value-error.ts";
-import { BoundedCache } from "./bounded-cache.ts";
 import { isSettings } from "./shape.ts";
+import { didYouMean, formatAlternatives, type InvalidSetting } from "./value-error.ts";
 
 /** The top-level settings, and the description of an entry of `protocols`. */
 export interface ScenarioDescription {

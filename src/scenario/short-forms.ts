@@ -1,8 +1,9 @@
 /** Expands the short forms of a scenario file, so that later steps see one form. */
+
+import type { Parameter, Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
 import type { Board } from "../../models/board/board.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
 import { BAND_HZ, defaultReferenceLoss } from "../../models/channel/path-loss.ts";
-import type { Parameter, Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
 import { DEFAULT_RADIO } from "../../sim/radio/catalogue.ts";
 import { findRadio } from "../../sim/radio/medium-factory.ts";
 import { expandExpect } from "./describe-expect.ts";

@@ -1,8 +1,8 @@
 /** Finds the line and column of a setting in a YAML document. */
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, type YAMLMap } from "yaml";
-import type { InvalidSetting } from "./value-error.ts";
 import type { ParsedYaml } from "./parse-yaml.ts";
 import { nodeOffset } from "./parse-yaml.ts";
+import type { InvalidSetting } from "./value-error.ts";
 
 export interface YamlLocation {
   readonly line: number;

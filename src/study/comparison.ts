@@ -1,16 +1,16 @@
 /** The comparison of a study's protocols, as data: estimates for each arm, ratios to MQTT, and what causes them. */
 
 import type { RunResult } from "../run/result.ts";
-import type { Arm, Measures, Parameters, Study } from "./store/study.ts";
 import { protocolFamily } from "./conclusion/contestants.ts";
 import type { CostMetric } from "./conclusion/cost-metric.ts";
 import { chooseCostMetric } from "./conclusion/cost-metric.ts";
-import { runAsStudy } from "./conclusion/single-run-study.ts";
+import { completedRuns } from "./conclusion/quartiles.ts";
 import type { TargetFailure } from "./conclusion/reliability-target.ts";
 import { bestReliability, checkReliabilityTarget, sumReliability } from "./conclusion/reliability-target.ts";
-import { completedRuns } from "./conclusion/quartiles.ts";
+import { runAsStudy } from "./conclusion/single-run-study.ts";
 import type { Estimate, IntervalMethod } from "./estimate.ts";
 import { estimateMetric, estimateRatio, intervalMethod, MISSED_ALARMS } from "./estimate.ts";
+import type { Arm, Measures, Parameters, Study } from "./store/study.ts";
 
 // A cause of the difference between MQTT and Resonance, isolated by the intermediate protocols.
 

@@ -1,12 +1,12 @@
 /** Estimates of metrics and their ratios over seeds, with 95 % intervals. The seed is the unit of replication. */
 import tQuantile from "@stdlib/stats-base-dists-t-quantile";
 import { exp } from "../../models/base/maths.ts";
-import { logRatios } from "../run/statistics/paired-comparison.ts";
 import type { Interval } from "../run/statistics/confidence-sequence.ts";
 import { anytimeValidInterval, summarizeSample } from "../run/statistics/confidence-sequence.ts";
-import type { Arm, Measures, Study } from "./store/study.ts";
-import { missStatistics } from "./conclusion/missed-alarms.ts";
+import { logRatios } from "../run/statistics/paired-comparison.ts";
 import { countRunMisses } from "./conclusion/miss-count.ts";
+import { missStatistics } from "./conclusion/missed-alarms.ts";
+import type { Arm, Measures, Study } from "./store/study.ts";
 
 const ALPHA = 0.05;
 

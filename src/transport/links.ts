@@ -1,8 +1,8 @@
 /** Interface of socket-based links to neighbours, implemented for UDP and TCP. */
 import { type EventEmitter, once } from "node:events";
 import type { Address } from "../../sim/host.ts";
-import type { InteropAdapter, InteropMessage } from "./published/interop.ts";
 import { type Endpoint, formatEndpoint } from "./endpoint.ts";
+import type { InteropAdapter, InteropMessage } from "./published/interop.ts";
 
 export interface Peer {
   readonly address: Address;

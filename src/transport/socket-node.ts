@@ -4,11 +4,11 @@ import { US_PER_MS } from "../../models/base/units.ts";
 import type { Address, Fact, Protocol, ProtocolNode, SampleBlock } from "../../sim/host.ts";
 import { formatSpaceMismatch } from "../../sim/protocol/resonance/handshake/handshake-port.ts";
 import type { Clock, ClockTimer } from "./clock/clock.ts";
+import type { Endpoint } from "./endpoint.ts";
 import type { LinkCounts, LinkListener, Links, Peer, RejectReason } from "./links.ts";
 import type { InteropAdapter, InteropMessage } from "./published/interop.ts";
 import type { HostObserver, SocketHostOptions } from "./socket-host.ts";
 import { SocketHost } from "./socket-host.ts";
-import type { Endpoint } from "./endpoint.ts";
 import { TcpLinks } from "./tcp/tcp-links.ts";
 import { UdpLinks } from "./udp/udp-links.ts";
 

@@ -1,8 +1,8 @@
 /** What worlds that an answer never saw say about one of its claims, with 95 %. */
 import type { Interval } from "../../src/run/statistics/confidence-sequence.ts";
 import { wilsonInterval } from "../../src/run/statistics/wilson-interval.ts";
-import type { Measures } from "../../src/study/store/study.ts";
 import type { ClaimedQuantity } from "../../src/study/conclusion/claims.ts";
+import type { Measures } from "../../src/study/store/study.ts";
 
 /** What protocols are compared by. */
 export type Need = "energy" | "power" | "bytes" | "firstBattery" | "batteries";

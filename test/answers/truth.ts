@@ -4,8 +4,8 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parse, stringify } from "yaml";
 import { codeIdentity } from "../../src/bundle/code-identity.ts";
-import type { Arm, Measures } from "../../src/study/store/study.ts";
 import { sweep } from "../../src/features/sweep/run-sweep.ts";
+import type { Arm, Measures } from "../../src/study/store/study.ts";
 import type { Worlds } from "./fresh.ts";
 
 /** A scenario as it is written. */

@@ -2,12 +2,13 @@
  * A flood as network simulators are compared by: one message a second from random nodes of an 8-regular random graph,
  * forwarded at once on first receipt, 1 to 10 ms a hop, 5 % loss, TTL 12. Real Resonance nodes exchange encoded events.
  */
+
+import { setupStream, streamKey } from "../../models/base/random.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
 import { levelHdc } from "../../models/encoder/level-hdc.ts";
 import { createBernoulli } from "../../models/link/loss-catalogue.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import type { Graph } from "../../models/topology/topology.ts";
-import { setupStream, streamKey } from "../../models/base/random.ts";
 import type { Protocol } from "../../sim/host.ts";
 import { resonance } from "../../sim/protocol/resonance/resonance.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";

@@ -3,9 +3,9 @@
  * Usage: node test/bench/start.ts real-pairs [--seeds 40] > test/run/statistics/real-pairs.json
  */
 import { resolve } from "node:path";
-import type { Metrics } from "../../src/run/result.ts";
-import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import { run } from "../../src/features/run/run.ts";
+import { loadScenario } from "../../src/platform/node/load-scenario.ts";
+import type { Metrics } from "../../src/run/result.ts";
 import { numberOf, optionsOf } from "./options.ts";
 
 type Quantity = "energyJ" | "bytesOnAir";

@@ -5,9 +5,9 @@
  */
 import { decodeFrame } from "../../sim/protocol/resonance/vframe/decode.ts";
 import { type EncodeOptions, encodeFrame } from "../../sim/protocol/resonance/vframe/encode.ts";
+import { Opener, type SealedSession, Sealer } from "../../sim/protocol/resonance/vframe/encryption.ts";
 import type { Frame } from "../../sim/protocol/resonance/vframe/frame-format.ts";
 import { think } from "../../sim/protocol/resonance/vframe/message.ts";
-import { Opener, type SealedSession, Sealer } from "../../sim/protocol/resonance/vframe/encryption.ts";
 import { f16Slice, sliceValues } from "../../sim/protocol/resonance/vframe/tensor.ts";
 import { gaussians } from "./hidden-states.ts";
 import { optionsOf } from "./options.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { describe as described } from "../../models/base/parameters.ts";
 import { catalogueNames, sectionPath } from "../../src/cli/list-catalogues.ts";
-import type { ListedKind } from "../../src/cli/listing.ts";
 import { sections } from "../../src/cli/list-sections.ts";
+import type { ListedKind } from "../../src/cli/listing.ts";
 import { searchableRows } from "../../src/cli/setting-rows.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
 import { called } from "./call.ts";

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { describe as described } from "../../models/base/parameters.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
-import { loadCatalogue, lookUp } from "../../src/cli/list-query.ts";
 import { type Catalogue, type CatalogueName, catalogueNames } from "../../src/cli/list-catalogues.ts";
+import { loadCatalogue, lookUp } from "../../src/cli/list-query.ts";
 import { formatCatalogue, listKinds, listMatchingKinds } from "../../src/cli/listing.ts";
 import { settingRows } from "../../src/cli/setting-rows.ts";
-import { scenarioDescription } from "../../src/scenario/description.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
+import { scenarioDescription } from "../../src/scenario/description.ts";
 
 const parameters = described({
   period: { type: "quantity", dimension: "time", doc: "How often.", default: "10 s", source: "own definition" },

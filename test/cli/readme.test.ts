@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { METRICS } from "../../src/run/metrics/catalogue.ts";
 import { checkScenario, problemLines } from "../../src/platform/node/scenario-file.ts";
+import { METRICS } from "../../src/run/metrics/catalogue.ts";
 import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 import { read, root } from "../house/project.ts";
 import { called } from "./call.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Parameter, Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
-import { scenarioDescription } from "../../src/scenario/description.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
+import { scenarioDescription } from "../../src/scenario/description.ts";
 
 interface Entry {
   readonly summary?: unknown;

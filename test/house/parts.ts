@@ -17,7 +17,14 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/input/log/": ["src/input/", "models/base/"],
   "src/input/packed/": ["src/input/"],
   "src/input/mesh/": ["src/input/", "models/base/"],
-  "models/": ["models/", "models/data/table/", "models/data/site/", "models/data/recording/", "models/base/", "sim/host.ts"],
+  "models/": [
+    "models/",
+    "models/data/table/",
+    "models/data/site/",
+    "models/data/recording/",
+    "models/base/",
+    "sim/host.ts",
+  ],
   "sim/": ["sim/", "models/"],
   // What all radios share knows none of them.
   "sim/net/": [
@@ -73,7 +80,12 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/features/": ["src/features/", "src/study/", "src/study/conclusion/", "src/run/", "reports/", "models/base/"],
   // Swept values are read as the scenario writes them.
   "src/features/plot/": ["src/features/", "src/study/", "src/run/", "src/scenario/", "reports/"],
-  "reports/answer/": ["reports/answer/", "reports/number-format.ts", "reports/terminal-text.ts", "reports/page/html.ts"],
+  "reports/answer/": [
+    "reports/answer/",
+    "reports/number-format.ts",
+    "reports/terminal-text.ts",
+    "reports/page/html.ts",
+  ],
   "reports/": [
     "reports/",
     "src/study/conclusion/",
@@ -131,7 +143,12 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "sim/host.ts",
   ],
   // What pages show and ask knows the engine by its messages only.
-  "src/page/animation/": ["src/page/animation/", "src/page/dom.ts", "src/page/messages.ts", "src/run/explain/time-format.ts"],
+  "src/page/animation/": [
+    "src/page/animation/",
+    "src/page/dom.ts",
+    "src/page/messages.ts",
+    "src/run/explain/time-format.ts",
+  ],
   "src/page/ask/": ["src/page/ask/", "src/page/dom.ts", "src/page/messages.ts"],
   "test/validation/": [
     "test/validation/",

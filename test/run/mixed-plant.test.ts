@@ -1,7 +1,7 @@
 /** A plant whose relays and leaves are of different makes, from its file to the answer. */
 import { describe, expect, it } from "vitest";
-import { run } from "../../src/run/run.ts";
 import { renderSummary } from "../../src/features/compare/run-report.ts";
+import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
 /** Relays on large batteries check the channel; leaves on coin cells sleep, and measure CO2. */

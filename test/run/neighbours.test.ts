@@ -3,11 +3,11 @@
  * What a protocol comes to depends neither on its name nor on its neighbours.
  */
 import { describe, expect, it } from "vitest";
+import { runProtocol } from "../../src/run/protocol-run.ts";
+import type { ProtocolResult } from "../../src/run/result.ts";
 import { build } from "../../src/run/setup/build.ts";
 import type { BuiltProtocol } from "../../src/run/setup/protocol.ts";
 import type { BuiltWorld } from "../../src/run/setup/world.ts";
-import { runProtocol } from "../../src/run/protocol-run.ts";
-import type { ProtocolResult } from "../../src/run/result.ts";
 import { RANDOM_WORLDS, type RandomWorld } from "../support/random-worlds.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 import { toyProtocol } from "../support/toy-protocols.ts";

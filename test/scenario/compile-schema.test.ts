@@ -2,8 +2,8 @@ import { Result, SchemaParser } from "effect";
 import { describe, expect, it } from "vitest";
 import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 import { compileMembers, compileSetting } from "../../src/scenario/compile-schema.ts";
-import { flattenIssue, PARSE_OPTIONS, struct } from "../../src/scenario/schema-combinators.ts";
 import { formatSettingPath } from "../../src/scenario/problem.ts";
+import { flattenIssue, PARSE_OPTIONS, struct } from "../../src/scenario/schema-combinators.ts";
 
 const time: Parameter = { type: "quantity", dimension: "time", doc: "A time.", minimum: 1 };
 const celsius: Parameter = { type: "quantity", dimension: "sensor", doc: "A reading." };

@@ -3,9 +3,9 @@ import { describe, expect, it } from "vitest";
 import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 import { withSharedSettings } from "../../src/scenario/catalogues.ts";
 import { compileSetting, settingDefault } from "../../src/scenario/compile-schema.ts";
-import { PARSE_OPTIONS } from "../../src/scenario/schema-combinators.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
 import { formatExpected } from "../../src/scenario/expected-text.ts";
+import { PARSE_OPTIONS } from "../../src/scenario/schema-combinators.ts";
 
 /** Every setting of a description with its path, kinds included. */
 function* everySetting(parameters: Parameters, path = ""): Generator<readonly [string, Parameter]> {

@@ -1,8 +1,8 @@
 /** What the digest covers: everything that is observed, in the order in which each node sees it, and nothing else. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { deriveKey, RngKeyArray } from "../../models/base/random.ts";
 import { NameIndex } from "../../models/base/name-index.ts";
+import { deriveKey, RngKeyArray } from "../../models/base/random.ts";
 import { Digest } from "../../sim/digest.ts";
 import { FRAME_OUTCOMES } from "../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../sim/observer.ts";

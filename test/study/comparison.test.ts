@@ -6,11 +6,11 @@ import { answerMarkdown } from "../../reports/answer/markdown.ts";
 import { answerText } from "../../reports/answer/terminal.ts";
 import { comparisonAnswer } from "../../src/features/compare/answer.ts";
 import { compareStudy, LIFETIME } from "../../src/study/comparison.ts";
-import { intervalMethod, meanEstimate, ratioEstimate } from "../../src/study/estimate.ts";
 import { runAsStudy } from "../../src/study/conclusion/single-run-study.ts";
-import { CASES } from "../views/study/cases.ts";
+import { intervalMethod, meanEstimate, ratioEstimate } from "../../src/study/estimate.ts";
 import { circumstancesOf, madeUp } from "../support/made-studies.ts";
 import { runShipped } from "../support/scenarios.ts";
+import { CASES } from "../views/study/cases.ts";
 
 describe("an estimate over seeds", () => {
   it("has Student's interval, as R's t.test gives for the sleep data of Student (1908)", () => {

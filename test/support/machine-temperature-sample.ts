@@ -3,8 +3,9 @@
  * five minutes, with a slow drift, a daily cycle, noise that remembers, two failures and one clock that was set back.
  * Nothing in it was measured.
  */
-import { deriveKey, streamKey, uniform } from "../../models/base/random.ts";
+
 import { normalFromUniforms, sin, TWO_PI } from "../../models/base/maths.ts";
+import { deriveKey, streamKey, uniform } from "../../models/base/random.ts";
 
 const ROWS = 2016;
 const ROWS_PER_DAY = 288;

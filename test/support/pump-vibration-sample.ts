@@ -3,8 +3,9 @@
  * level of its own, drift and noise; now and then one cavitates, and vibrates much more at once, or its load grows, and it creeps up.
  * Nothing in it was measured.
  */
-import { deriveKey, streamKey, uniform } from "../../models/base/random.ts";
+
 import { normalFromUniforms } from "../../models/base/maths.ts";
+import { deriveKey, streamKey, uniform } from "../../models/base/random.ts";
 
 const PUMPS = 12;
 const ROWS = 1440;

@@ -1,12 +1,12 @@
 /** Small worlds of radios made at random, beside those of links in `worlds.ts`. */
 
 import fc from "fast-check";
+import { deriveKey, streamKey } from "../../models/base/random.ts";
 import { logDistance } from "../../models/channel/path-loss.ts";
 import { createBernoulli } from "../../models/link/loss-catalogue.ts";
 import type { Position } from "../../models/placement/placement.ts";
-import { deriveKey, streamKey } from "../../models/base/random.ts";
-import { buildRowsFromPositions } from "../../sim/net/air/rows-from-positions.ts";
 import { aboveNoiseDb, noiseFloorDbm } from "../../sim/net/air/physical-layer.ts";
+import { buildRowsFromPositions } from "../../sim/net/air/rows-from-positions.ts";
 import { Routes } from "../../sim/net/routes.ts";
 import { layer } from "../../sim/radio/ieee802154/phy.ts";
 import type { Ieee802154Spec, ListeningSpec } from "../../sim/radio/ieee802154/spec.ts";

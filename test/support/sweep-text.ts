@@ -1,9 +1,9 @@
 /** What `resonance sweep` prints of a study. */
 import { answerText } from "../../reports/answer/terminal.ts";
-import { buildStudyView } from "../../src/views/study/view.ts";
-import type { Study } from "../../src/study/store/study.ts";
 import { sweepAnswer } from "../../src/features/compare/sweep-answer.ts";
 import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
+import type { Study } from "../../src/study/store/study.ts";
+import { buildStudyView } from "../../src/views/study/view.ts";
 
 export function sweepText(study: Study): string {
   const verdict = concludeStudy(study);

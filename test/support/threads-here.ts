@@ -6,8 +6,8 @@ import { EventEmitter } from "node:events";
 import { syncBuiltinESMExports } from "node:module";
 import threads, { type WorkerOptions } from "node:worker_threads";
 import { afterAll, beforeAll, vi } from "vitest";
-import { poolThreads } from "../../src/features/sweep/sweep-pool.ts";
 import { simulateJob } from "../../src/features/sweep/simulate-job.ts";
+import { poolThreads } from "../../src/features/sweep/sweep-pool.ts";
 
 /** Like a thread that does jobs, one by one. Jobs and what is told are copied. */
 export function threadHere(work: (job: never, tell: (message: unknown) => void) => unknown) {

@@ -3,8 +3,9 @@
  * their number and the spread of their signal-to-noise ratios are those of a real town (meshtastic/Meshtasticator,
  * docs/batumi_radio_calibration.md, commit cc27875: 296 directed links in 30 days).
  */
-import { deriveKey, streamKey, uniform } from "../../models/base/random.ts";
+
 import { log10, normalFromUniforms } from "../../models/base/maths.ts";
+import { deriveKey, streamKey, uniform } from "../../models/base/random.ts";
 
 const NODES = 92;
 const PAIRS = 148;

@@ -1,10 +1,10 @@
 /** Small worlds made at random, for properties that must hold in every one of them. */
 import fc from "fast-check";
+import { deriveKey, streamKey, uniform } from "../../models/base/random.ts";
 import { createLinearBattery } from "../../models/battery/linear.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
 import { createBernoulli } from "../../models/link/loss-catalogue.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
-import { deriveKey, streamKey, uniform } from "../../models/base/random.ts";
 import type { NodeSpec, WorldSpec } from "../../sim/world-spec.ts";
 
 /** What a random world is made of; printed by fast-check where a property fails. */

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, expectTypeOf, it } from "vitest";
 import type { Host, Protocol, ProtocolNode } from "../../sim/host.ts";
 import type { VirtualHost } from "../../sim/node/virtual-host.ts";
-import { build } from "../../src/run/setup/build.ts";
 import { openScenario } from "../../src/platform/node/scenario-file.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 import { SteppedClock } from "../../src/transport/clock/stepped-clock.ts";
 import { NoStreamsError, SocketHost } from "../../src/transport/socket-host.ts";

@@ -1,10 +1,10 @@
 /** Keeps what links tell of, and lets a test wait for it. */
 
 import { trit5 } from "../../sim/protocol/resonance/vector/packings.ts";
+import type { Endpoint } from "../../src/transport/endpoint.ts";
 import type { LinkListener, Peer, RejectReason } from "../../src/transport/links.ts";
 import type { EventAdapter, InteropMessage } from "../../src/transport/published/interop.ts";
 import { REFERENCE_CAPABILITIES } from "../../src/transport/published/udp-interop.ts";
-import type { Endpoint } from "../../src/transport/endpoint.ts";
 
 export class Listening implements LinkListener {
   readonly frames: (readonly [from: number, frame: Uint8Array])[] = [];

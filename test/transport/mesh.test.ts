@@ -1,8 +1,8 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { World } from "../../sim/world.ts";
-import { build } from "../../src/run/setup/build.ts";
-import { splitFrameByLayer } from "../../src/run/metrics/layer-breakdown.ts";
 import { openScenario } from "../../src/platform/node/scenario-file.ts";
+import { splitFrameByLayer } from "../../src/run/metrics/layer-breakdown.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
 import { type Heard, Mesh } from "./mesh.ts";
 

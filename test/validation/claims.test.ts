@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { EncoderError, UnusableEncoderError } from "../../models/encoder/encoder-model.ts";
 import { loadScenario, ScenarioError } from "../../src/platform/node/load-scenario.ts";
+import { outcomeOf as calledOutcome, called as calledResonance } from "../cli/call.ts";
+import { isInstalled } from "../support/installed.ts";
 import { chapters } from "./claims/catalogue.ts";
 import type { Case, Claim, Found } from "./claims/claim.ts";
 import { judged, outcomeOf } from "./claims/judge.ts";
@@ -11,8 +13,6 @@ import { systemChapters } from "./claims/systems.ts";
 import { arithmetic, simulation } from "./claims/trials.ts";
 import { verdictWithReason } from "./claims/words.ts";
 import { commandLine } from "./command-line.ts";
-import { outcomeOf as calledOutcome, called as calledResonance } from "../cli/call.ts";
-import { isInstalled } from "../support/installed.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "claims-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { commandLine } from "./command-line.ts";
 import { outcomeOf } from "../cli/call.ts";
+import { commandLine } from "./command-line.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "validation-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,9 +4,9 @@ import type { Host, Protocol } from "../../sim/host.ts";
 import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
-import { build } from "../../src/run/setup/build.ts";
 import type { RunResult } from "../../src/run/result.ts";
 import { run } from "../../src/run/run.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { builtInScenario } from "../../src/scenario/load.ts";
 
 /**

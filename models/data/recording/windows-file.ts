@@ -1,7 +1,7 @@
 /** Reads labelled windows: the ground-truth intervals in which a machine was in an alarm state. */
 import { SettingError } from "../../base/setting-error.ts";
-import { US_PER_DAY } from "../../base/units.ts";
 import type { TimeWindow } from "../../base/time-window.ts";
+import { US_PER_DAY } from "../../base/units.ts";
 import { type DateOrder, epochDays, parseTimeOfDay, splitDate } from "../table/calendar.ts";
 import type { TableFormat } from "../table/format.ts";
 import { SEPARATORS } from "../table/format.ts";

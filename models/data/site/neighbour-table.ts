@@ -2,9 +2,9 @@
 
 import { SettingError } from "../../base/setting-error.ts";
 import { isGap } from "../table/number.ts";
+import { MEASURE_HINTS, type Measure, parseMeasure } from "./link-quality.ts";
 import type { MeasuredLink } from "./mesh.ts";
 import { type ColumnAliases, type NamedRow, type NamedTable, namedColumns, readNamedTable } from "./named-columns.ts";
-import { MEASURE_HINTS, type Measure, parseMeasure } from "./link-quality.ts";
 
 type Column = "hearer" | "heard" | "time" | "hopsAtStart" | "hopsLeft" | Measure;
 

@@ -4,8 +4,9 @@
  * inner), and computes attention between all tokens. Sums, normalisation and softmax add a few percent and are ignored.
  * Source: A. Vaswani et al., "Attention is all you need", NeurIPS 2017, 3.
  */
-import { BITS_PER_BYTE } from "../../base/units.ts";
+
 import type { Work } from "../../../sim/host.ts";
+import { BITS_PER_BYTE } from "../../base/units.ts";
 
 export interface TransformerShape {
   readonly layers: number;

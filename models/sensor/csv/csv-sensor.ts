@@ -8,12 +8,12 @@ import { toRecordings } from "../../data/recording/recording.ts";
 import { readRows } from "../../data/recording/rows.ts";
 import { baseName, readWindows } from "../../data/recording/windows-file.ts";
 import { formatParameters } from "../../data/table/format.ts";
-import type { Sensor, SensorContext } from "../sensor.ts";
 import type { TimeWindow } from "../alarm-windows.ts";
 import { mergeWindows } from "../alarm-windows.ts";
+import type { Sensor, SensorContext } from "../sensor.ts";
 import type { ListedWindows } from "./csv-warnings.ts";
-import { ABSENT_PERIODS, logSensor } from "./log-sensor.ts";
 import { partsParameter } from "./log-excerpts.ts";
+import { ABSENT_PERIODS, logSensor } from "./log-sensor.ts";
 
 // Derives ground truth for unlabelled series by detecting changes of state.
 

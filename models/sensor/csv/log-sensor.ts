@@ -3,8 +3,8 @@
 import { SettingError } from "../../base/setting-error.ts";
 import type { Recording, Recordings } from "../../data/recording/recording.ts";
 import { didYouMean, quotedList as listedNames, quoted } from "../../data/table/name-text.ts";
-import type { LogMapping, Sensor, SensorSeries } from "../sensor.ts";
 import { lazily } from "../alarm-windows.ts";
+import type { LogMapping, Sensor, SensorSeries } from "../sensor.ts";
 import { findGaps, type TraceWarningInput, traceWarnings } from "./csv-warnings.ts";
 import {
   checkParts,

@@ -1,6 +1,7 @@
 /** Sensor of several quantities at once, such as temperature, humidity and vibration bands. */
-import { defineModel, describe, type Values } from "../../base/parameters.ts";
+
 import { maxStepsPerQuantity, PackedQuantities } from "../../base/packed-quantities.ts";
+import { defineModel, describe, type Values } from "../../base/parameters.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import { EventColumn, eventWindows } from "../../data/recording/event-column.ts";
 import { type Recording, toRecordings } from "../../data/recording/recording.ts";
@@ -12,8 +13,8 @@ import { numberReader } from "../../data/table/number.ts";
 import { csvParameters } from "../csv/csv-sensor.ts";
 import { logSensor } from "../csv/log-sensor.ts";
 import type { Sensor, SensorContext } from "../sensor.ts";
-import { createSyntheticReadingSensor, type QuantitySpec, syntheticReadingParameters } from "./synthetic-readings.ts";
 import { ReadingRange } from "./quantisation-steps.ts";
+import { createSyntheticReadingSensor, type QuantitySpec, syntheticReadingParameters } from "./synthetic-readings.ts";
 
 /** With this many quantities packed into one number, each has 90 steps, about 1 % of its range. */
 const MAX_QUANTITIES = 8;

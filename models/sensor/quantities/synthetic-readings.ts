@@ -1,7 +1,9 @@
 /** Synthetic machines with several measured quantities: Gaussian noise, plus anomalies that shift one quantity or all of them. */
-import { deriveKey, normal, type RngKey, uniform, uniformBelow } from "../../base/random.ts";
-import { describe, type Values } from "../../base/parameters.ts";
+
 import { PackedQuantities } from "../../base/packed-quantities.ts";
+import { describe, type Values } from "../../base/parameters.ts";
+import { deriveKey, normal, type RngKey, uniform, uniformBelow } from "../../base/random.ts";
+import { clipWindows } from "../alarm-windows.ts";
 import {
   drawEpisodes,
   type Episodes,
@@ -11,7 +13,6 @@ import {
 } from "../episode-process.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorSeries, Subjects } from "../sensor.ts";
-import { clipWindows } from "../alarm-windows.ts";
 import { finestSteps } from "./quantisation-steps.ts";
 
 export const syntheticReadingParameters = describe({

@@ -1,14 +1,14 @@
 /** Synthetic machine log messages: mostly routine status in varying wording, with occasional machine faults. */
 
-import type { RngKey } from "../../base/random.ts";
-import { deriveKey, uniform, uniformBelow } from "../../base/random.ts";
 import type { Values } from "../../base/parameters.ts";
 import { describe } from "../../base/parameters.ts";
+import type { RngKey } from "../../base/random.ts";
+import { deriveKey, uniform, uniformBelow } from "../../base/random.ts";
 import { TextTable } from "../../base/text-table.ts";
+import { clipWindows } from "../alarm-windows.ts";
 import { drawEpisodes, episodeAt, episodeTimingSettings, missedEpisodeWarnings } from "../episode-process.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorSeries, Subjects } from "../sensor.ts";
-import { clipWindows } from "../alarm-windows.ts";
 
 // Corpus of machine log messages, with several wordings per topic. A language model wrote them in the style of maintenance logs.
 

@@ -4,8 +4,8 @@
  * without drift. A row lists first the receivers that can lock on the transmitter, then those that only suffer interference.
  */
 
-import type { Graph } from "../../../models/topology/topology.ts";
 import { fromDecibel, toDecibel } from "../../../models/base/maths.ts";
+import type { Graph } from "../../../models/topology/topology.ts";
 
 /** Received power between radios, as a sparse matrix (CSR) with one row per transmitter. */
 export interface RadioRows {

@@ -4,11 +4,11 @@
  * channel activity, to each receiver's noise.
  */
 
+import { fromDecibel } from "../../../models/base/maths.ts";
 import { memoiseByDistance } from "../../../models/channel/distance-cache.ts";
 import type { PathLoss } from "../../../models/channel/path-loss.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import { distanceM } from "../../../models/placement/placement.ts";
-import { fromDecibel } from "../../../models/base/maths.ts";
 import type { RadioRows, RowSource } from "./power-rows.ts";
 import { buildRows } from "./power-rows.ts";
 

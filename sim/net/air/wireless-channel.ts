@@ -6,20 +6,20 @@
  * A node sends one frame at a time, so a transmission is identified by its transmitter.
  */
 
-import type { RngKeyArray } from "../../../models/base/random.ts";
 import { fromDecibel } from "../../../models/base/maths.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
 import type { FrameOutcome } from "../frame-outcome.ts";
 import { frameOutcomeIndex } from "../frame-outcome.ts";
 import type { EndedReceptions, WirelessChannelListener, WirelessChannelOptions } from "./channel-types.ts";
 import { allocateEndedReceptions, NOT_REPORTED, RADIO_MODE, TO_ALL } from "./channel-types.ts";
+import { DenseInterference, PowerMatrix } from "./dense-interference.ts";
 import { FrameErrorModel, PowerThresholds } from "./frame-error-model.ts";
 import type { Interference } from "./interference.ts";
 import { NOBODY } from "./interference.ts";
-import { DenseInterference, PowerMatrix } from "./dense-interference.ts";
-import { Receptions } from "./receptions.ts";
-import { SparseInterference } from "./sparse-interference.ts";
 import type { RadioRows } from "./power-rows.ts";
 import { findLink, longestRow, NOISE_UNITS } from "./power-rows.ts";
+import { Receptions } from "./receptions.ts";
+import { SparseInterference } from "./sparse-interference.ts";
 
 // Fast path for frames without interference: their outcome is known at the start, so receivers need no tracking.
 

@@ -1,6 +1,7 @@
 /** Link-layer wrapper that adds the overhead of per-hop encryption and authentication to each frame. */
-import { LINK_SECURITY_BYTES } from "../../../models/security/security-overhead.ts";
+
 import { arenaBytes } from "../../../models/base/arena.ts";
+import { LINK_SECURITY_BYTES } from "../../../models/security/security-overhead.ts";
 import type { Address, SendOutcome } from "../../host.ts";
 import type { FrameReceiver, LinkLayer } from "../link-layer.ts";
 import { copyCachedPacket } from "../packet-cache.ts";

@@ -1,7 +1,7 @@
 /** One end of a TLS 1.3 connection. Message sizes and order are realistic; cryptographic fields are zeros. */
 
-import { TLS } from "../../../models/security/security-overhead.ts";
 import { concatBytes } from "../../../models/base/bytes.ts";
+import { TLS } from "../../../models/security/security-overhead.ts";
 
 const HANDSHAKE = 22;
 const APPLICATION = 23;

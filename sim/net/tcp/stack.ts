@@ -1,6 +1,7 @@
 /** A node's TCP stack: listening ports, connections and segment demultiplexing. */
 
 import { catchExpected } from "../../../models/base/codec-errors.ts";
+import { TWO_POW_32 } from "../../../models/base/units.ts";
 import type { ConnectionPort, ConnectionState, TcpCloseReason, TcpPeer } from "./connection.ts";
 import { NO_TIMER, TcpConnection } from "./connection.ts";
 import type { Segment } from "./segment.ts";
@@ -105,7 +106,6 @@ export interface TcpOptions {
 /** The ephemeral ports (RFC 6335 §6). */
 const FIRST_EPHEMERAL_PORT = 49_152;
 const EPHEMERAL_PORT_COUNT = 16_384;
-const TWO_POW_32 = 4_294_967_296;
 
 /** Caches the segment on its immutable encoded bytes, so that a receiver of the same array skips decoding. See `packet-cache.ts`. */
 const SEGMENT = Symbol("segment");

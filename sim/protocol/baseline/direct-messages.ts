@@ -1,6 +1,8 @@
 /** Direct text messages from users to one node: settings, traffic source and counters. */
-import type { RngKey } from "../../../models/base/random.ts";
+
 import { describe, setting, type Values } from "../../../models/base/parameters.ts";
+import type { RngKey } from "../../../models/base/random.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { Host, PlainData } from "../../host.ts";
 import { ProtocolSettingError } from "../mesh/protocol-model.ts";
 import { createRoleAssigner, nodeSelectionSetting } from "./node-selection.ts";
@@ -41,7 +43,6 @@ export const DIRECT_MESSAGE_COUNTERS = {
   "message-acknowledged": "the sender of a direct message received its acknowledgement",
 } as const;
 
-const US_PER_S = 1e6;
 /** Our choice: beyond this many unacknowledged messages, the oldest is forgotten. */
 const PENDING_ACKS_MAX = 8;
 

@@ -2,6 +2,7 @@
 import type { Codeword } from "../../../models/base/encoder.ts";
 import type { Quantity, Values } from "../../../models/base/parameters.ts";
 import { describe } from "../../../models/base/parameters.ts";
+import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
 import type { Comparison } from "../mesh/change-comparison.ts";
 import { floodParameters, heartbeatUs, meshHeartbeats } from "../mesh/forwarding-settings.ts";
@@ -102,7 +103,6 @@ class ReadingSelector {
 }
 
 /** How long something takes, for sentences to users. */
-const US_PER_MIN = 60e6;
 const US_PER_HOUR = 60 * US_PER_MIN;
 /** Longer intervals are shown in hours. */
 const HOURS_FROM_US = 10 * US_PER_HOUR;
@@ -209,7 +209,6 @@ export function reportHeartbeats(report: ReportSetting, context: ProtocolContext
 
 /** ID of the node timer reserved for reporting. */
 export const REPORT_TIMER = 2;
-const US_PER_S = 1e6;
 
 export type MeshReporterState = {
   /** Timestamp of the last reading, Unix seconds. */

@@ -1,6 +1,7 @@
 /** A setting that selects nodes for a role: by name, or as a random fraction of all nodes. */
-import { deriveKey, type RngKey, streamKey, uniform } from "../../../models/base/random.ts";
+
 import { setting, type Value } from "../../../models/base/parameters.ts";
+import { deriveKey, type RngKey, streamKey, uniform } from "../../../models/base/random.ts";
 
 export function nodeSelectionSetting<const D extends string>(doc: string, defaultValue: D, source: string) {
   return setting({

@@ -1,9 +1,10 @@
 /** Payload codec for sensor samples (numbers, texts or several quantities) in five forms. */
 
 import { utf8Bytes } from "../../../models/base/bytes.ts";
-import { roundForText } from "../../../models/base/reading-precision.ts";
 import type { PackedQuantities } from "../../../models/base/packed-quantities.ts";
+import { roundForText } from "../../../models/base/reading-precision.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
+import { TWO_POW_32 } from "../../../models/base/units.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";
 import { ProtocolSettingError } from "../mesh/protocol-model.ts";
 
@@ -201,7 +202,6 @@ type BytesWithJson = Uint8Array & { [JSON_SOURCE]?: object };
 const fromUtf8 = new TextDecoder();
 const TIME_BYTES = 6;
 const FLOAT_BYTES = 4;
-const TWO_POW_32 = 4_294_967_296;
 
 /** Encodes readings; several become a JSON array or are concatenated in binary. */
 export function encodeReadings(readings: readonly Reading[], format: PayloadFormat): Uint8Array {

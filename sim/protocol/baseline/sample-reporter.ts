@@ -1,8 +1,8 @@
 /** Selects, timestamps, batches and encodes samples for publication. */
 
 import type { Host, PlainData, SampleBlock } from "../../host.ts";
-import type { Comparison } from "../mesh/change-comparison.ts";
 import { BaseNode } from "../mesh/base-node.ts";
+import type { Comparison } from "../mesh/change-comparison.ts";
 import { type RateLimitSettings, ReportRateLimiter } from "../mesh/report-rate-limit.ts";
 import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
 import {

@@ -13,6 +13,7 @@
  * Batched readings follow, oldest first, each as a 4-byte age in ms and a value.
  */
 import { CodedError } from "../../../models/base/codec-errors.ts";
+import { TWO_POW_32 } from "../../../models/base/units.ts";
 import { DecodeCache } from "../mesh/decode-cache.ts";
 import { type Message, type MessageCodec, messageIdentity } from "../mesh/relay.ts";
 
@@ -25,7 +26,6 @@ const NAME_BYTES_MAX = 255;
 const TTL_MAX = 255;
 /** Times are below 2^48. */
 const TIME_LIMIT = 281_474_976_710_656;
-const TWO_POW_32 = 4_294_967_296;
 
 export type ScalarErrorCode =
   | "wrong-length" // size does not match the name length

@@ -1,9 +1,9 @@
 /** A node that sends plain sensor values (all, or only changes) over the same mesh as Resonance. */
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
-import type { Comparison } from "../mesh/change-comparison.ts";
-import { createRelay, type FloodSettings } from "../mesh/forwarding-settings.ts";
 import { BaseNode } from "../mesh/base-node.ts";
+import type { Comparison } from "../mesh/change-comparison.ts";
 import { DuplicateFilter } from "../mesh/duplicate-filter.ts";
+import { createRelay, type FloodSettings } from "../mesh/forwarding-settings.ts";
 import { hopCount, type Relay } from "../mesh/relay.ts";
 import { type RateLimitSettings, ReportRateLimiter, type Urgency } from "../mesh/report-rate-limit.ts";
 import type { MessageIdTable } from "../mesh/seen-cache.ts";

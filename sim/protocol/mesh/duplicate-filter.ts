@@ -1,13 +1,7 @@
 /** First stage of a node's receive path: decodes frames and drops duplicates. */
 import { hashName } from "../../../models/base/name-index.ts";
 import type { Address, Host } from "../../host.ts";
-import {
-  type Message,
-  type MessageCodec,
-  messageIdentity,
-  type OverhearingHooks,
-  type SeenMessages,
-} from "./relay.ts";
+import { type Message, type MessageCodec, messageIdentity, type OverhearingHooks, type SeenMessages } from "./relay.ts";
 import { SeenCache, type SeenCacheSettings } from "./seen-cache.ts";
 
 /** Extends SeenCache instead of holding one, which saves an object on each of up to a million nodes. */

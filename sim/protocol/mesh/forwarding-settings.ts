@@ -5,11 +5,11 @@ import { describe, setting } from "../../../models/base/parameters.ts";
 import type { Host, PlainData, Protocol } from "../../host.ts";
 import type { CountedForward, ForwardingStrategy } from "./gossip.ts";
 import { CounterGossip, fanoutForwarding, flooding, Gossip, probabilisticForwarding } from "./gossip.ts";
-import type { Message, MessageCodec, PendingForward, Relay } from "./relay.ts";
 import type { PlumtreeState } from "./plumtree.ts";
 import { Plumtree } from "./plumtree.ts";
 import type { ProtocolContext, SignOfLife } from "./protocol-model.ts";
 import { ProtocolSettingError } from "./protocol-model.ts";
+import type { Message, MessageCodec, PendingForward, Relay } from "./relay.ts";
 import { defaultHeartbeatUs } from "./report-rate-limit.ts";
 import { TreeRoute } from "./tree-route.ts";
 

@@ -7,11 +7,10 @@
  */
 
 import type { Address, Host } from "../../host.ts";
+import { DecodeCache } from "./decode-cache.ts";
 import { EventError } from "./event-error.ts";
 import type { Forwarder } from "./forward-queue.ts";
 import { FORWARD_TIMER, ForwardQueue } from "./forward-queue.ts";
-import { DecodeCache } from "./decode-cache.ts";
-import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay, SeenMessages } from "./relay.ts";
 import {
   fieldTag,
   LENGTH_DELIMITED,
@@ -22,6 +21,7 @@ import {
   VARINT,
   writeMessage,
 } from "./protobuf-fields.ts";
+import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay, SeenMessages } from "./relay.ts";
 
 // Control frames: a zero byte, then (proto3)
 // `message GossipControl { uint32 kind = 1; string node_id = 2; int64 timestamp = 3; }`

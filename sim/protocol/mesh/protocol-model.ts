@@ -1,8 +1,8 @@
 /** The interface of protocol definitions: a settings schema and a factory for a {@link Protocol}. */
 
-import type { RngKey } from "../../../models/base/random.ts";
 import type { Encoder } from "../../../models/base/encoder.ts";
 import type { Model, Parameters, Values } from "../../../models/base/parameters.ts";
+import type { RngKey } from "../../../models/base/random.ts";
 import { ModelError } from "../../../models/base/setting-error.ts";
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { Protocol } from "../../host.ts";

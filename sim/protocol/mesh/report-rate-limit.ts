@@ -1,5 +1,6 @@
 /** Rate limit on reports, bypassed when an alarm starts or ends. As in firmware, nodes are configured with the alarm limits. */
 import { RateOfChangeAlarm } from "../../../models/base/rate-of-change-alarm.ts";
+import { US_PER_MS } from "../../../models/base/units.ts";
 import type { PlainData } from "../../host.ts";
 
 /** Bounds on report intervals, applied equally to all protocols. */
@@ -52,7 +53,6 @@ export type Urgency = "now" | "soon" | "later";
 
 /** Stands for infinity, which JSON lacks. */
 const INDEFINITE_US = Number.MAX_SAFE_INTEGER;
-const US_PER_MS = 1000;
 
 type RateLimiterState = {
   readonly toldUs: number | null;

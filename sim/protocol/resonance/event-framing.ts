@@ -1,6 +1,7 @@
 /** Wire framing of semantic events: bare protobuf, or the single I8 slice of a Think V-Frame. */
-import { EventError } from "../mesh/event-error.ts";
+
 import { DecodeCache } from "../mesh/decode-cache.ts";
+import { EventError } from "../mesh/event-error.ts";
 import type { MessageCodec } from "../mesh/relay.ts";
 import { decodeEventOrError, forwardedCopy, type SemanticEvent } from "./semantic-event.ts";
 import { STREAM } from "./stream-ids.ts";

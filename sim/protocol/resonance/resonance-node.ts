@@ -3,10 +3,10 @@
  */
 import type { Codeword, Encoder } from "../../../models/base/encoder.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
-import type { Comparison } from "../mesh/change-comparison.ts";
-import { createRelay, type FloodSettings } from "../mesh/forwarding-settings.ts";
 import { BaseNode } from "../mesh/base-node.ts";
+import type { Comparison } from "../mesh/change-comparison.ts";
 import { DuplicateFilter } from "../mesh/duplicate-filter.ts";
+import { createRelay, type FloodSettings } from "../mesh/forwarding-settings.ts";
 import { hopCount, type Relay } from "../mesh/relay.ts";
 import { type RateLimitSettings, ReportRateLimiter } from "../mesh/report-rate-limit.ts";
 import type { MessageIdTable } from "../mesh/seen-cache.ts";

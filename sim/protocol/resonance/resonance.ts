@@ -6,8 +6,8 @@ import type { Encoder } from "../../../models/base/encoder.ts";
 import { xxh3Hex } from "../../../models/base/hashes.ts";
 import { describe, type Values } from "../../../models/base/parameters.ts";
 import type { Protocol } from "../../host.ts";
-import { EVENT_BYTES_MAX } from "../mesh/event-error.ts";
 import { type Facts, FORWARDING_COUNTERS } from "../mesh/counters.ts";
+import { EVENT_BYTES_MAX } from "../mesh/event-error.ts";
 import {
   checkForward,
   floodParameters,

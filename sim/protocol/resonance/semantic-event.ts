@@ -5,9 +5,9 @@
  * Source: nick-yudin/resonance-protocol, SEP Level 1. Default values are omitted, and `meta` is sorted by key so that the encoding is
  * canonical. Unknown fields are skipped and not forwarded.
  */
-import { EventError } from "../mesh/event-error.ts";
+
 import { DecodeCache } from "../mesh/decode-cache.ts";
-import { messageIdentity } from "../mesh/relay.ts";
+import { EventError } from "../mesh/event-error.ts";
 import {
   fieldTag,
   LENGTH_DELIMITED,
@@ -21,6 +21,7 @@ import {
   type Writer,
   writeMessage,
 } from "../mesh/protobuf-fields.ts";
+import { messageIdentity } from "../mesh/relay.ts";
 
 /** An event's fields. */
 export interface EventContent {

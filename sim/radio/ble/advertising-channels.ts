@@ -2,13 +2,13 @@
 
 import type { RngKeyArray } from "../../../models/base/random.ts";
 import { uniformBelow } from "../../../models/base/random.ts";
-import { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import {
   RADIO_MODE,
   type RadioMode,
   type WirelessChannelListener,
   type WirelessChannelOptions,
 } from "../../net/air/channel-types.ts";
+import { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import type { FrameOutcome } from "../../net/frame-outcome.ts";
 import { layer } from "./phy.ts";
 import { type BleSpec, SCAN } from "./spec.ts";

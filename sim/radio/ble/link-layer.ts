@@ -7,13 +7,13 @@ import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts
 import type { RadioRows } from "../../net/air/power-rows.ts";
 import { findLink, longestRow } from "../../net/air/power-rows.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
+import { frameOutcomeIndex } from "../../net/frame-outcome.ts";
 import type { StochasticLinkLayer } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
-import { frameOutcomeIndex } from "../../net/frame-outcome.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
 import type { Transmission } from "../../net/transmission-pool.ts";
-import { AdvertisingChannels } from "./advertising-channels.ts";
 import { Advertiser, type AdvertiserListener } from "./advertiser.ts";
+import { AdvertisingChannels } from "./advertising-channels.ts";
 import { bleNeighbours } from "./reachability.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
 import { airtimeUs, BEACON_BYTES, ELEMENT_PAYLOAD_BYTES, frameBytes } from "./standard.ts";

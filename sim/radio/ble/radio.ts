@@ -1,10 +1,10 @@
 /** The Bluetooth LE radio model: its scenario settings and catalogue entry. */
 
-import type { Board } from "../../../models/board/board.ts";
-import { boardRadio } from "../../../models/board/board.ts";
 import type { Values } from "../../../models/base/parameters.ts";
 import { describe } from "../../../models/base/parameters.ts";
 import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
+import type { Board } from "../../../models/board/board.ts";
+import { boardRadio } from "../../../models/board/board.ts";
 import { transmitCurrentA } from "../../energy/ledger.ts";
 import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import { receiverQueries } from "../../net/air/power-rows.ts";
@@ -12,8 +12,8 @@ import type { Medium } from "../../net/medium.ts";
 import { defineRadio, FEWER_FRAMES } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
 import { RadioError } from "../radio-site.ts";
-import { BleLinkLayer } from "./link-layer.ts";
 import { INTER_FRAME_SPACE_US } from "./advertiser.ts";
+import { BleLinkLayer } from "./link-layer.ts";
 import { layer } from "./phy.ts";
 import { bleReachability } from "./reachability.ts";
 import type { BleSpec } from "./spec.ts";

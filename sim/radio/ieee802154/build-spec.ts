@@ -1,13 +1,14 @@
 /** Builds an IEEE 802.15.4 network spec from the settings: received powers and each node's MAC mode. */
-import { type Board, boardRadio } from "../../../models/board/board.ts";
+
 import type { Values } from "../../../models/base/parameters.ts";
+import { type Board, boardRadio } from "../../../models/board/board.ts";
 import { aboveNoiseDb, noiseFloorDbm } from "../../net/air/physical-layer.ts";
-import type { Reachability } from "../../net/reachability.ts";
 import { etxTree, NO_PARENT } from "../../net/etx-tree.ts";
+import type { Reachability } from "../../net/reachability.ts";
 import { RadioError, type RadioSite } from "../radio-site.ts";
 import { driftUs, SHORTEST_WINDOW_US } from "./csl-timing.ts";
-import { layer } from "./phy.ts";
 import { ieee802154Medium } from "./medium.ts";
+import { layer } from "./phy.ts";
 import type { parameters } from "./settings.ts";
 import type { Ieee802154Spec, ListeningSpec } from "./spec.ts";
 import { MAX_FRAME_RETRIES } from "./standard.ts";

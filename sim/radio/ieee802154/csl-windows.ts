@@ -9,15 +9,15 @@
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_EVENT } from "../../kernel/kernel.ts";
-import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import { RADIO_MODE } from "../../net/air/channel-types.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
+import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import * as csl from "./csl-timing.ts";
-import type { ListeningPolicy, WakeSchedule } from "./wake-schedule.ts";
 import { ATTACH_ATTEMPT_US, ParentSearch } from "./parent-search.ts";
 import type { LeafOptions } from "./polling.ts";
 import { dataRequest, ForwardingListener, FRAME_WAIT_US } from "./polling.ts";
 import * as phy from "./standard.ts";
+import type { ListeningPolicy, WakeSchedule } from "./wake-schedule.ts";
 
 // Energy accounting for windows widened by clock drift. Charged at each resynchronisation, because empty windows have no events.
 

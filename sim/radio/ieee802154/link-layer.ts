@@ -5,16 +5,16 @@ import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
 import type { RadioListener, RadioState } from "../../net/air/radio-listener.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
+import type { FrameOutcome } from "../../net/frame-outcome.ts";
 import type { StochasticLinkLayer, WakeSchedule } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
-import type { FrameOutcome } from "../../net/frame-outcome.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
 import { type RadioField, radioNeighbours } from "../../net/reachability.ts";
 import type { Routes } from "../../net/routes.ts";
-import type { ListeningPolicy } from "./wake-schedule.ts";
 import { RadioNetwork } from "./radio-network.ts";
 import type { Ieee802154Spec, ListeningSpec } from "./spec.ts";
 import { MAX_PAYLOAD_BYTES } from "./standard.ts";
+import type { ListeningPolicy } from "./wake-schedule.ts";
 
 export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implements StochasticLinkLayer, RadioListener {
   readonly mtuBytes = MAX_PAYLOAD_BYTES;

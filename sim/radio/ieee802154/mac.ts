@@ -7,17 +7,17 @@
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_EVENT } from "../../kernel/kernel.ts";
-import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import { RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
+import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import type { FrameOutcome } from "../../net/frame-outcome.ts";
-import type { ListenTimeAccount } from "./listen-time-account.ts";
 import type { Backoff } from "./backoff.ts";
 import { WINDOW_RETRIES } from "./csl-timing.ts";
+import type { CslWindows } from "./csl-windows.ts";
 import type { FrameQueue } from "./frame-queue.ts";
 import { NO_FRAME } from "./frame-queue.ts";
 import { isIndirectToken } from "./indirect-queue.ts";
-import type { WakeSchedule } from "./wake-schedule.ts";
+import type { ListenTimeAccount } from "./listen-time-account.ts";
 import {
   BURST_WAIT_US,
   LOCKED_STROBE_US,
@@ -25,10 +25,10 @@ import {
   SENDER_CHECKS,
   SHORTEST_STROBED_MPDU_BYTES,
 } from "./lpl-timing.ts";
-import type { CslWindows } from "./csl-windows.ts";
 import * as phy from "./standard.ts";
 import { ACK_WAIT_US, airtimeUs, CCA_US, LONG_INTERFRAME_US, MAX_MPDU_BYTES, TURNAROUND_US } from "./standard.ts";
 import type { Strobing } from "./strobing.ts";
+import type { WakeSchedule } from "./wake-schedule.ts";
 
 // Per-node MAC state: the current frame, its phase and its pending events.
 

@@ -1,15 +1,16 @@
 /** The IEEE 802.15.4 medium: reachability, listening costs, modelling assumptions and link layer. */
 
-import type { Board } from "../../../models/board/board.ts";
 import { fromDecibel } from "../../../models/base/maths.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
+import type { Board } from "../../../models/board/board.ts";
 import { NOISE_UNITS, receiverQueries } from "../../net/air/power-rows.ts";
 import type { Medium } from "../../net/medium.ts";
 import type { RadioField } from "../../net/reachability.ts";
 import { radioReachability } from "../../net/reachability.ts";
 import { SHORTEST_WINDOW_US } from "./csl-timing.ts";
-import { layer } from "./phy.ts";
-import { ASSESSMENT_PAUSE_US, samplingFraction } from "./lpl-timing.ts";
 import { RadioLinkLayer } from "./link-layer.ts";
+import { ASSESSMENT_PAUSE_US, samplingFraction } from "./lpl-timing.ts";
+import { layer } from "./phy.ts";
 import type { Ieee802154Spec, ListeningSpec } from "./spec.ts";
 import { MAX_FRAME_RETRIES, MAX_PAYLOAD_BYTES, MIN_BACKOFF_EXPONENT, UNIT_BACKOFF_US } from "./standard.ts";
 import { checkC, emptyWindowC, frameWakeC } from "./wake-up-charge.ts";
@@ -78,7 +79,6 @@ function percent(share: number): string {
   return String(Number((share * 100).toPrecision(2)));
 }
 
-const US_PER_S = 1e6;
 /** Mean back-off before a frame's first CCA. */
 const MEAN_BACKOFF_US = (((1 << MIN_BACKOFF_EXPONENT) - 1) * UNIT_BACKOFF_US) / 2;
 

@@ -5,14 +5,14 @@
  * instants.
  */
 import type { Kernel } from "../../kernel/kernel.ts";
-import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import { RADIO_MODE } from "../../net/air/channel-types.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
-import type { ListenTimeAccount } from "./listen-time-account.ts";
+import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import type { Backoff } from "./backoff.ts";
 import type { FrameQueue } from "./frame-queue.ts";
-import type { WakeSchedule } from "./wake-schedule.ts";
+import type { ListenTimeAccount } from "./listen-time-account.ts";
 import * as phy from "./standard.ts";
+import type { WakeSchedule } from "./wake-schedule.ts";
 
 const NO_PAYLOAD = new Uint8Array(0);
 const ACK_AIRTIME_US = phy.airtimeUs(phy.ACK_MPDU_BYTES);

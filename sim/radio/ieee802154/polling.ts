@@ -8,18 +8,18 @@ import { LINK_SECURITY_BYTES } from "../../../models/security/security-overhead.
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_EVENT } from "../../kernel/kernel.ts";
-import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import { RADIO_MODE } from "../../net/air/channel-types.ts";
 import type { RadioListener, RadioState } from "../../net/air/radio-listener.ts";
+import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import type { FrameOutcome } from "../../net/frame-outcome.ts";
 import { FAILED_POLLS, POLL_RETRY_US } from "./csl-timing.ts";
 import type { FrameQueue } from "./frame-queue.ts";
 import { IndirectQueue, isIndirectToken } from "./indirect-queue.ts";
-import type { WakeSchedule } from "./wake-schedule.ts";
 import { ATTACH_ATTEMPT_US, ParentSearch } from "./parent-search.ts";
 import { ACKNOWLEDGED_AFTER_US } from "./poll-fast-path.ts";
 import * as phy from "./standard.ts";
 import { DATA_REQUEST_COMMAND } from "./standard.ts";
+import type { WakeSchedule } from "./wake-schedule.ts";
 
 /**
  * Creates the payload of a data request (poll). Receivers recognise it by object identity.

@@ -6,7 +6,6 @@
 
 import type { RngKeyArray } from "../../../models/base/random.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
-import { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import type { EndedReceptions } from "../../net/air/channel-types.ts";
 import {
   NOT_REPORTED,
@@ -15,20 +14,21 @@ import {
   type WirelessChannelListener,
   type WirelessChannelOptions,
 } from "../../net/air/channel-types.ts";
-import type { RadioListener } from "../../net/air/radio-listener.ts";
 import { longestRow } from "../../net/air/power-rows.ts";
+import type { RadioListener } from "../../net/air/radio-listener.ts";
+import { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import { FRAME_OUTCOMES, type FrameOutcome, frameOutcomeIndex } from "../../net/frame-outcome.ts";
-import { ListenTimeAccount } from "./listen-time-account.ts";
 import { Backoff } from "./backoff.ts";
-import { FrameQueue } from "./frame-queue.ts";
-import { layer } from "./phy.ts";
-import { type ListeningPolicy, WakeSchedule } from "./wake-schedule.ts";
-import { Mac, Transmitter } from "./mac.ts";
-import { Polling } from "./polling.ts";
-import { PollFastPath } from "./poll-fast-path.ts";
 import { CslWindows } from "./csl-windows.ts";
+import { FrameQueue } from "./frame-queue.ts";
+import { ListenTimeAccount } from "./listen-time-account.ts";
+import { Mac, Transmitter } from "./mac.ts";
+import { layer } from "./phy.ts";
+import { PollFastPath } from "./poll-fast-path.ts";
+import { Polling } from "./polling.ts";
 import { MAX_FRAME_RETRIES, MAX_PAYLOAD_BYTES } from "./standard.ts";
 import { Strobing } from "./strobing.ts";
+import { type ListeningPolicy, WakeSchedule } from "./wake-schedule.ts";
 
 /** Per-node RNG keys for "frame-error", "mac-backoff" and "listening-phase". */
 export interface RadioKeys {

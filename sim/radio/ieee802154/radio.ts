@@ -1,9 +1,9 @@
 /** The IEEE 802.15.4 radio model: its entry in the radio catalogue. */
 
 import { type DecisiveSetting, defineRadio, FEWER_FRAMES } from "../radio-model.ts";
-import { layer } from "./phy.ts";
-import { ieee802154Medium } from "./medium.ts";
 import { planIeee802154 } from "./build-spec.ts";
+import { ieee802154Medium } from "./medium.ts";
+import { layer } from "./phy.ts";
 import { parameters } from "./settings.ts";
 import { checkOnUs } from "./wake-up-charge.ts";
 

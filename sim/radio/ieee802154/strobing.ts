@@ -7,18 +7,18 @@
  */
 import { allocateCacheLines } from "../../cache-lines.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
-import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import { RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
-import type { RadioListener } from "../../net/air/radio-listener.ts";
 import { findLink } from "../../net/air/power-rows.ts";
+import type { RadioListener } from "../../net/air/radio-listener.ts";
+import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import type { FrameOutcome } from "../../net/frame-outcome.ts";
 import type { ListenTimeAccount } from "./listen-time-account.ts";
-import type { WakeSchedule } from "./wake-schedule.ts";
 import * as lpl from "./lpl-timing.ts";
 import { COPY_GAP_US } from "./lpl-timing.ts";
 import * as phy from "./standard.ts";
 import { TURNAROUND_US } from "./standard.ts";
 import { UNKNOWN, WakePredictor } from "./wake-predictor.ts";
+import type { WakeSchedule } from "./wake-schedule.ts";
 
 // State of each node's strobe, packed into half a cache line: in a large network it is evicted between one receiver's wake-up and the next.
 

@@ -10,9 +10,9 @@
 import { TO_ALL } from "../../net/air/channel-types.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
 import { findLink } from "../../net/air/power-rows.ts";
-import type { WakeSchedule } from "./wake-schedule.ts";
 import { MISSES_MAX, MISSING_MAX_US } from "./lpl-timing.ts";
 import { MIN_BACKOFF_EXPONENT, UNIT_BACKOFF_US } from "./standard.ts";
+import type { WakeSchedule } from "./wake-schedule.ts";
 
 // Per link: time of the last ACK, and misses since. Most nodes send only to their parent, so the first receiver is stored in an array and
 // any others in a map.

@@ -1,7 +1,8 @@
 /** Charge needed to wake a sleeping board's IEEE 802.15.4 radio. */
+
+import { US_PER_S } from "../../../models/base/units.ts";
 import { type Board, boardRadio } from "../../../models/board/board.ts";
 
-const US_PER_S = 1e6;
 /** A channel check is two clear-channel assessments (A. Dunkels, SICS T2011:13). */
 const ASSESSMENTS = 2;
 

@@ -1,8 +1,8 @@
 /** LoRaWAN adaptive data rate (ADR): each device's data rate and power, as set by the network server during a run. */
 
-import type { DataRates, LorawanRadio } from "../../protocol/mesh/lorawan-radio.ts";
 import { fromDecibel } from "../../../models/base/maths.ts";
 import type { EnergyLedger } from "../../energy/ledger.ts";
+import type { DataRates, LorawanRadio } from "../../protocol/mesh/lorawan-radio.ts";
 import { demodulationThresholdDb } from "./demodulation.ts";
 
 /** The range that ADR chooses from. */

@@ -5,9 +5,9 @@
  * however many nodes receive it.
  */
 
+import { fromDecibel, toDecibel } from "../../../models/base/maths.ts";
 import type { RngKeyArray } from "../../../models/base/random.ts";
 import { deriveKeyFrom, uniform } from "../../../models/base/random.ts";
-import { fromDecibel, toDecibel } from "../../../models/base/maths.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
 import { findLink, findLinkInRange, longestRow } from "../../net/air/power-rows.ts";
@@ -15,12 +15,12 @@ import { frameOutcomeIndex } from "../../net/frame-outcome.ts";
 import type { CaptureRule } from "./capture.ts";
 import { captureRatioDb, LOCKING_SYMBOLS } from "./capture.ts";
 import { chanceInNoise, DEMODULATION_WIDTH_DB, demodulationThresholdDb } from "./demodulation.ts";
-import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
-import { LoraTransmissionPool } from "./transmission.ts";
 import { SPREADING_FACTORS, symbolUs } from "./modulation.ts";
 import type { Mode } from "./receivers.ts";
 import { LoraReceivers, MODE } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
+import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
+import { LoraTransmissionPool } from "./transmission.ts";
 
 // Received power by node pair, for the random access that interference calculation needs.
 

@@ -1,8 +1,9 @@
 /** Resolves LoRa settings into a full configuration, with defaults from the preset and the region. */
 
+import type { Values } from "../../../models/base/parameters.ts";
+import { US_PER_MS } from "../../../models/base/units.ts";
 import type { Board } from "../../../models/board/board.ts";
 import { boardRadio } from "../../../models/board/board.ts";
-import type { Values } from "../../../models/base/parameters.ts";
 import { RadioError } from "../radio-site.ts";
 import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
 import type { DownlinkConfig } from "./class-a-timing.ts";
@@ -43,7 +44,6 @@ export interface LoraConfig {
 
 const NO_LIMIT: SubBand = { fromHz: 0, toHz: Number.POSITIVE_INFINITY, share: 1, mostDbm: Number.POSITIVE_INFINITY };
 const KHZ = 1000;
-const US_PER_MS = 1000;
 /** From this bandwidth on, frequency hopping is not required (47 CFR 15.247 (a)(2)). */
 const WIDE_HZ = 500_000;
 const MHZ = 1e6;

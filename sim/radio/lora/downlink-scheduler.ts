@@ -6,8 +6,8 @@
 import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { RECEIVE_DELAYS_US } from "./class-a-timing.ts";
-import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
 import type { ReceiveWindows } from "./receive-windows.ts";
+import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
 
 /** Parameters of a device's last uplink. */
 export type Uplink = Pick<LoraTxParameters, "spreadingFactor" | "channel">;

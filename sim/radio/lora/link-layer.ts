@@ -1,7 +1,6 @@
 /** LoRa link layer: adapts the channel and the MAC to the network layer and the energy ledger. */
 
 import type { RngKeyArray } from "../../../models/base/random.ts";
-import type { LorawanRadio } from "../../protocol/mesh/lorawan-radio.ts";
 import type { PowerState } from "../../energy/ledger.ts";
 import { POWER_STATE } from "../../energy/ledger.ts";
 import type { Address, SendOutcome } from "../../host.ts";
@@ -10,19 +9,20 @@ import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
 import type { StochasticLinkLayer } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
-import type { LoraMacListener } from "./mac.ts";
-import { ACKNOWLEDGEMENT_BYTES, LoraArq, LoraMac } from "./mac.ts";
+import type { LorawanRadio } from "../../protocol/mesh/lorawan-radio.ts";
+import { AdrState } from "./adaptive-data-rate.ts";
 import type { LoraAirListener } from "./air.ts";
 import { LoraAir } from "./air.ts";
 import { airtimeUs } from "./airtime.ts";
 import type { Uplink } from "./downlink-scheduler.ts";
 import { DownlinkScheduler } from "./downlink-scheduler.ts";
-import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
-import { AdrState } from "./adaptive-data-rate.ts";
+import type { LoraMacListener } from "./mac.ts";
+import { ACKNOWLEDGEMENT_BYTES, LoraArq, LoraMac } from "./mac.ts";
 import { loraNeighbours, reportedSnrDb } from "./reachability.ts";
+import { ReceiveWindows, RX2_CHANNEL, rx1Channel, tuneAll } from "./receive-windows.ts";
 import { MODE } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
-import { ReceiveWindows, RX2_CHANNEL, rx1Channel, tuneAll } from "./receive-windows.ts";
+import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
 
 /**
  * A node's transmission parameters. LoRaWAN gateways use those of RX2, to which class C devices listen.

@@ -1,8 +1,8 @@
 /** LoRaWAN data rates, and conversion of mesh settings to a LoRaWAN network. */
 import type { Values } from "../../../models/base/parameters.ts";
 import type { NetworkServer } from "../radio-model.ts";
-import { type Preset, type PresetName, presetsByRegion } from "./presets.ts";
 import { LORAWAN_DBM } from "./config.ts";
+import { type Preset, type PresetName, presetsByRegion } from "./presets.ts";
 import { findBand, type RegionName, regions } from "./regions.ts";
 import type { parameters } from "./settings.ts";
 import type { LoraSpec } from "./spec.ts";

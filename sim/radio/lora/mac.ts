@@ -13,11 +13,11 @@ import type { LoraAir } from "./air.ts";
 import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
 import { LOCKING_SYMBOLS } from "./capture.ts";
 import { createDutyCycle } from "./duty-cycle.ts";
-import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
 import type { Modulation } from "./modulation.ts";
 import { SPREADING_FACTORS, symbolUs } from "./modulation.ts";
 import { MODE } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
+import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
 
 // Channel activity detection (CAD): detects LoRa chirps, even below the noise floor, where energy detection fails.
 

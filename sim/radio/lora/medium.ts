@@ -1,8 +1,8 @@
 /** Creates the LoRa medium: reachability, airtime limits and link layer. */
 
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { Board } from "../../../models/board/board.ts";
 import { boardRadio } from "../../../models/board/board.ts";
-import { US_PER_S } from "../../../models/base/units.ts";
 import { receiverQueries } from "../../net/air/power-rows.ts";
 import type { Medium, SlowRadio } from "../../net/medium.ts";
 import { airtimeUs } from "./airtime.ts";

@@ -1,15 +1,18 @@
 /** The LoRa radio model: its entry in the radio catalogue. */
 
-import { DEFAULT_MESH_FIRMWARE } from "../../../models/board/mesh-firmware.ts";
 import { fromDecibel } from "../../../models/base/maths.ts";
 import type { Values } from "../../../models/base/parameters.ts";
+import { DEFAULT_MESH_FIRMWARE } from "../../../models/board/mesh-firmware.ts";
 import type { PhysicalLayer } from "../../net/air/physical-layer.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
 import { defineRadio } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
+import type { RateRange } from "./adaptive-data-rate.ts";
 import { airtimeUs } from "./airtime.ts";
 import type { CaptureRule } from "./capture.ts";
 import { captureRatioDb, captureRules } from "./capture.ts";
+import type { LoraConfig } from "./config.ts";
+import { defaultPowerDbm, resolveLoraConfig } from "./config.ts";
 import {
   chanceInNoise,
   DEMODULATION_WIDTH_DB,
@@ -20,9 +23,6 @@ import {
 import { isLorawan, lorawanServer, payloadsByFactor, toLorawanSettings } from "./lorawan.ts";
 import { loraMedium } from "./medium.ts";
 import { symbolUs } from "./modulation.ts";
-import type { RateRange } from "./adaptive-data-rate.ts";
-import type { LoraConfig } from "./config.ts";
-import { defaultPowerDbm, resolveLoraConfig } from "./config.ts";
 import type { Region } from "./regions.ts";
 import { regions } from "./regions.ts";
 import { parameters } from "./settings.ts";

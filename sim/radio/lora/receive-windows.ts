@@ -2,10 +2,10 @@
 
 import type { Kernel } from "../../kernel/kernel.ts";
 import { type DownlinkConfig, JOIN_ACCEPT_EXTRA_US, RECEIVE_DELAYS_US, receiveWindow } from "./class-a-timing.ts";
-import type { LoraTransmission } from "./transmission.ts";
 import { type Modulation, symbolUs } from "./modulation.ts";
 import type { LoraReceivers } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
+import type { LoraTransmission } from "./transmission.ts";
 
 /** Channel number of RX2. Dedicated RX1 channels are numbered above it. */
 export const RX2_CHANNEL = 64;

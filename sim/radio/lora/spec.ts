@@ -1,11 +1,11 @@
 /** Serialisable description of a LoRa network. */
 import type { LossModel } from "../../../models/link/loss-model.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
+import type { RateRange } from "./adaptive-data-rate.ts";
 import type { CaptureRule } from "./capture.ts";
 import type { DownlinkConfig } from "./class-a-timing.ts";
 import type { DutyRule } from "./duty-cycle.ts";
 import type { Modulation } from "./modulation.ts";
-import type { RateRange } from "./adaptive-data-rate.ts";
 
 /**
  * `aloha`: send at once. `cad`: channel activity detection with random back-off. `receiving`: a protocol that drives the radio can only

@@ -1,10 +1,11 @@
 /** User-defined packet radios: builds the radio model, physical layer and medium from a definition. */
 
+import { exp, fromDecibel, ln, toDecibel } from "../../../models/base/maths.ts";
+import type { Parameters, Values } from "../../../models/base/parameters.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { Board } from "../../../models/board/board.ts";
 import type { OwnPart } from "../../../models/own/validation.ts";
 import * as is from "../../../models/own/validation.ts";
-import { exp, fromDecibel, ln, toDecibel } from "../../../models/base/maths.ts";
-import type { Parameters, Values } from "../../../models/base/parameters.ts";
 import type { SpreadLayer } from "../../net/air/physical-layer.ts";
 import { receiverQueries } from "../../net/air/power-rows.ts";
 import { SuccessTable } from "../../net/air/success-table.ts";
@@ -13,11 +14,9 @@ import { radioReachability } from "../../net/reachability.ts";
 import type { RadioModel } from "../radio-model.ts";
 import { FEWER_FRAMES } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
-import { PacketLinkLayer } from "./link-layer.ts";
 import type { PacketFigures, PacketSpec, RadioDefinition } from "./definition.ts";
 import { FIXED_FIGURE_RULES, MIN_PAYLOAD_BYTES, PACKET_RADIO_SETTINGS, VARYING_FIGURE_RULES } from "./definition.ts";
-
-const US_PER_S = 1e6;
+import { PacketLinkLayer } from "./link-layer.ts";
 
 function packetMedium(spec: PacketSpec): Medium {
   const { rows, layer, sleeps, wakeUs, wakeA, sleepA } = spec;

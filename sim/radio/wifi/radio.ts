@@ -1,8 +1,8 @@
 /** The 2.4 GHz Wi-Fi radio model, including ESP-NOW: its scenario settings, network spec and catalogue entry. */
 
-import { boardRadio } from "../../../models/board/board.ts";
 import type { Values } from "../../../models/base/parameters.ts";
 import { describe } from "../../../models/base/parameters.ts";
+import { boardRadio } from "../../../models/board/board.ts";
 import type { Protocol } from "../../host.ts";
 import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import { receiverQueries } from "../../net/air/power-rows.ts";

@@ -1,6 +1,6 @@
 /** Timing and frame sizes of IEEE 802.11 at 2.4 GHz (IEEE Std 802.11-2016; airtimes agree with ns-3's WifiPhy). */
+import { BITS_PER_BYTE } from "../../../models/base/units.ts";
 
-const BITS_PER_BYTE = 8;
 /** Short interframe space (tables 15-4, 19-25). */
 export const SIFS_US = 10;
 /** Frame control, duration, three addresses, sequence and QoS; FCS. */

@@ -1,10 +1,10 @@
 /** Flags and progress display shared by both forms of `resonance advise`. */
 import type * as Effect from "effect/Effect";
-import type { Stage } from "../../features/advise/stages.ts";
 import type { AdviceInput, ParsedOptions } from "../../features/advise/advice-options.ts";
 import { parseAdviceInput } from "../../features/advise/advice-options.ts";
-import { shellQuote } from "../../platform/node/command.ts";
+import type { Stage } from "../../features/advise/stages.ts";
 import type { SweepProgress } from "../../features/sweep/run-sweep.ts";
+import { shellQuote } from "../../platform/node/command.ts";
 import type { Failure } from "../failure.ts";
 import { attemptSync } from "../failure.ts";
 import type { LogFlagValues } from "../log-options.ts";

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import * as Effect from "effect/Effect";
 import { printable, wrap } from "../../../reports/terminal-text.ts";
 import { saveAdvice } from "../../features/advise/advice-file.ts";
+import { accuracyText } from "../../features/cluster/accuracy.ts";
 import {
   simulateCluster as answeredCluster,
   type ClusterAnswer,
@@ -10,16 +11,15 @@ import {
   type ClusterQuery,
   parseCluster,
 } from "../../features/cluster/cluster.ts";
-import { accuracyText } from "../../features/cluster/accuracy.ts";
 import { clusterAdvice, clusterJson } from "../../features/cluster/output.ts";
 import { formatStrategyTable } from "../../features/cluster/strategy-table.ts";
-import { shellQuote } from "../../platform/node/command.ts";
-import { IdleThreads } from "../../features/sweep/sweep-pool.ts";
 import { SCENARIO_FILE } from "../../features/sweep/run-sweep.ts";
+import { IdleThreads } from "../../features/sweep/sweep-pool.ts";
+import { shellQuote } from "../../platform/node/command.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
-import { withAbortSignal } from "../interruption.ts";
 import { beginSweepThread } from "../early-thread.ts";
 import { attempt, attemptSync, type Failure, wrongInput } from "../failure.ts";
+import { withAbortSignal } from "../interruption.ts";
 import { analyseAndWritePage } from "../study-output.ts";
 import { print, programName } from "../terminal.ts";
 

@@ -8,9 +8,9 @@ import { openLog } from "../../platform/node/open-log.ts";
 import { systemReason } from "../../platform/node/system-reason.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import { formatProblem } from "../../scenario/problem.ts";
-import { runBlocking } from "../interruption.ts";
 import { attemptSync, type Failure, wrongInput } from "../failure.ts";
 import { logFailure } from "../inspect-file.ts";
+import { runBlocking } from "../interruption.ts";
 
 /** `out` is the scenario's path; `undefined` means stdout. */
 export type InitOptions = Omit<DraftOptions, "folder"> & { readonly out: string | undefined };

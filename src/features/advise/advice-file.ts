@@ -1,9 +1,9 @@
 /** Stores a recommendation next to its results, so that their page can be rendered again. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type StudyAdvice, selectAdvisedArms } from "../../views/study/advice.ts";
-import type { Study } from "../../study/store/study.ts";
 import { writeManaged } from "../../platform/node/managed-files.ts";
+import type { Study } from "../../study/store/study.ts";
+import { type StudyAdvice, selectAdvisedArms } from "../../views/study/advice.ts";
 
 export const ADVICE_FILE = "advice.json";
 

@@ -1,4 +1,6 @@
 /** Parses and validates the options of `resonance advise`. */
+
+import { US_PER_S } from "../../../models/base/units.ts";
 import { isModulePath } from "../../../sim/protocol/own/custom-kind.ts";
 import { formatProblem, type ScenarioProblem } from "../../scenario/problem.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
@@ -65,7 +67,6 @@ const TIME_S = 180;
 const MAY_MISS = "1 %";
 /** The first search round takes a few seconds. */
 const TIME_MIN_S = 10;
-const US_PER_S = 1e6;
 
 /** Parses an option's value, or throws with the expected form. */
 function parseOption<A>(

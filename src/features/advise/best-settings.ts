@@ -1,8 +1,14 @@
 /** Selects each protocol's best settings among those tried. */
-import type { Arm } from "../../study/store/study.ts";
+
 import { EQUIVALENCE_MARGIN, meanCost } from "../../study/conclusion/cost-metric.ts";
-import { bestReliability, checkReliabilityTarget, pooledMissRate, sumReliability } from "../../study/conclusion/reliability-target.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
+import {
+  bestReliability,
+  checkReliabilityTarget,
+  pooledMissRate,
+  sumReliability,
+} from "../../study/conclusion/reliability-target.ts";
+import type { Arm } from "../../study/store/study.ts";
 import type { Choice } from "./choice.ts";
 import type { Question } from "./question.ts";
 

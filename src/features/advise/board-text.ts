@@ -1,7 +1,7 @@
 /** Display names of boards, and caveats where common development boards differ from the model. */
 import { printable } from "../../../reports/terminal-text.ts";
-import type { FreeSettings } from "../../scenario/description.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
 
 /** The display name for a scenario's board key. Unknown keys are returned as they are. */
 export function boardName(board: string): string {

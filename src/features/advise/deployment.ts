@@ -1,6 +1,7 @@
 /** The user's planned deployment, and how it modifies a drafted scenario. */
-import type { FreeSettings } from "../../scenario/description.ts";
+
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
 import type { RadioOption } from "../../scenario/radio-options.ts";
 
 /** Omitted fields stay as drafted. Quantities use scenario notation. */

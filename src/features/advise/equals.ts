@@ -1,11 +1,12 @@
 /** Which protocol to take where several are equally good. */
-import { isAlike, type PrimaryMetric } from "../../views/protocols/primary-metric.ts";
+
+import { recommendedArms } from "../../study/conclusion/claims.ts";
+import { isSettled } from "../../study/conclusion/conclusion.ts";
+import { sideOf } from "../../study/conclusion/contestants.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import { countMissed } from "../../views/protocols/metric-text.ts";
+import { isAlike, type PrimaryMetric } from "../../views/protocols/primary-metric.ts";
 import type { FactorGroup } from "../../views/study/factor-groups.ts";
-import { recommendedArms } from "../../study/conclusion/claims.ts";
-import { sideOf } from "../../study/conclusion/contestants.ts";
-import { isSettled } from "../../study/conclusion/conclusion.ts";
 
 /** The ranked protocols of a study, and what they are compared by. */
 export interface Ranking extends Pick<FactorGroup, "finding" | "best" | "unable" | "arms"> {

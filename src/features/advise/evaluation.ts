@@ -1,16 +1,17 @@
 /** Answers one question within the time limit: searches many settings, then confirms the best on fresh seeds until certain. */
-import type { Arm, Study } from "../../study/store/study.ts";
+
 import { concludeStudy } from "../../study/conclusion/conclusion.ts";
+import type { Arm, Study } from "../../study/store/study.ts";
 import { sweepCommand } from "../sweep/study-header.ts";
+import { bestPerProtocol } from "./best-settings.ts";
 import { thresholdChoice } from "./choice.ts";
 import { type LogParts, selectParts } from "./log-parts.ts";
 import { minKeepAliveUs } from "./power-plan.ts";
 import type { Question } from "./question.ts";
 import { completedSeeds, type Recommendation, recommend } from "./recommendation.ts";
-import type { StageRunner } from "./stages.ts";
 import { renderScenario, type StagePlan } from "./scenario.ts";
 import { SAMPLES_UNBEATABLE, type SearchResult, searchSettings } from "./search.ts";
-import { bestPerProtocol } from "./best-settings.ts";
+import type { StageRunner } from "./stages.ts";
 
 /** A recommendation and the evidence for it. */
 export interface Evaluation extends Recommendation {

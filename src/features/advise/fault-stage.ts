@@ -1,19 +1,20 @@
 /** Tests a recommendation's protocols under faults of the gateway, a relay and the channel. */
-import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
-import { buildWorld } from "../../run/setup/world.ts";
+
+import { openScenarioText } from "../../platform/node/scenario-file.ts";
 import { type CommonFault, commonFaults } from "../../run/common-faults/common-faults.ts";
-import { type RelayLoss, relayLoss } from "../../run/common-faults/relay-loss.ts";
 import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
+import { type RelayLoss, relayLoss } from "../../run/common-faults/relay-loss.ts";
+import { buildWorld } from "../../run/setup/world.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
-import { openScenarioText } from "../../platform/node/scenario-file.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import { computeFaultImpacts } from "../sweep/fault-impact.ts";
 import type { Evaluation } from "./evaluation.ts";
 import { topologyScenario } from "./power-plan.ts";
 import { tableColumns } from "./recommendation.ts";
-import type { StageRunner } from "./stages.ts";
 import { renderScenario } from "./scenario.ts";
+import type { StageRunner } from "./stages.ts";
 
 /** Simulation budget, as a share of the runs so far. */
 const BUDGET_SHARE = 0.1;

@@ -1,18 +1,19 @@
 /** Notes on a recommendation's certainty and what would change it, one sentence each. */
-import { faultSentences } from "../../views/faults/fault-text.ts";
+
 import { count, duration, formatRoundedDuration } from "../../../reports/number-format.ts";
-import { formatSeeds, joinList } from "../../views/protocols/metric-text.ts";
-import { describeSavings } from "../../views/conclusion/result-text.ts";
 import { commonFaults } from "../../run/common-faults/common-faults.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";
 import { attributeSavings } from "../../study/conclusion/attribution.ts";
+import { EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";
+import { describeSavings } from "../../views/conclusion/result-text.ts";
+import { faultSentences } from "../../views/faults/fault-text.ts";
+import { formatSeeds, joinList } from "../../views/protocols/metric-text.ts";
 import { describeSilentNodes } from "../draft/log-summary.ts";
-import type { AdviceResult } from "./pipeline.ts";
 import { boardCaveats } from "./board-text.ts";
 import { crossValidatedMisses, MIN_ALARMS, thresholdChoice } from "./choice.ts";
-import { findLossyThreshold, lossyThresholdText } from "./lossy-threshold.ts";
 import { isWithin, partsLengthUs, relativeActivity } from "./log-parts.ts";
+import { findLossyThreshold, lossyThresholdText } from "./lossy-threshold.ts";
+import type { AdviceResult } from "./pipeline.ts";
 import type { Question } from "./question.ts";
 import { armLifetime } from "./radios/lifetime.ts";
 import type { Readings } from "./readings.ts";

@@ -1,7 +1,8 @@
 /** Public API for recommendations. */
+
+import { withOutputFolder } from "../../platform/node/output-folder.ts";
 import type { StudyAdvice } from "../../views/study/advice.ts";
 import type { AdviseOptions, RadioComparison } from "./log-advice.ts";
-import { withOutputFolder } from "../../platform/node/output-folder.ts";
 
 /** The return type of `advise`, depending on the `radio` option. */
 export type AdviceOn<Radio extends string> = string extends Radio

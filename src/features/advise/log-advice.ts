@@ -1,18 +1,18 @@
 /** Public API implementation of advice on a log. */
 import { join } from "node:path";
-import type { StudyAdvice } from "../../views/study/advice.ts";
 import { DATE_ORDERS, type LogHints } from "../../input/log/log-hints.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
+import type { StudyAdvice } from "../../views/study/advice.ts";
 import { readMeshFile } from "../mesh/mesh-summary.ts";
 import type { SweepProgress } from "../sweep/progress.ts";
 import { SCENARIO_FILE } from "../sweep/study-files.ts";
 import { buildStudyReport } from "../sweep/study-report.ts";
 import { writePageOrWarn } from "../sweep/write-page.ts";
-import { reconcileWithLog } from "./log-draft.ts";
 import { saveAdvice } from "./advice-file.ts";
-import { compareForLog, type LogComparison, readLog, recommendForLog } from "./log-answer.ts";
-import type { Stage } from "./stages.ts";
 import { type AdviceInput, parseAdviceInput, problemSentences, SaidError } from "./advice-options.ts";
+import { compareForLog, type LogComparison, readLog, recommendForLog } from "./log-answer.ts";
+import { reconcileWithLog } from "./log-draft.ts";
+import type { Stage } from "./stages.ts";
 
 /** Progress of an advice run. */
 export interface AdviseProgress extends SweepProgress {

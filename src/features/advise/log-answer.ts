@@ -1,21 +1,21 @@
 /** Produces a recommendation or radio comparison for a log file, storing the simulations in a folder. */
 import { relative, resolve, sep } from "node:path";
-import type { StudyAdvice } from "../../views/study/advice.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import { isModulePath } from "../../../sim/protocol/own/custom-kind.ts";
 import { codeIdentity } from "../../bundle/code-identity.ts";
 import type { LogHints } from "../../input/log/log-hints.ts";
-import type { FreeSettings } from "../../scenario/description.ts";
-import { draftScenario } from "../draft/draft-scenario.ts";
 import { openLog } from "../../platform/node/open-log.ts";
-import { type AdviceRequest, type AdviceResult, computeAdvice } from "./pipeline.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import type { StudyAdvice } from "../../views/study/advice.ts";
+import { draftScenario } from "../draft/draft-scenario.ts";
 import { type Assumption, listAssumptions } from "./assumptions.ts";
+import { FolderRunner, type FolderRunnerOptions } from "./folder-runner.ts";
 import { columnsAsNodesNote, type LogDraft, type LogQuestion, type Notify, parseDraft } from "./log-draft.ts";
+import { type AdviceRequest, type AdviceResult, computeAdvice } from "./pipeline.ts";
 import { type ComparisonOptions, compareRadios, type RadioRanking } from "./radios/comparison.ts";
 import { comparisonJson, exclusionLines } from "./radios/comparison-text.ts";
-import type { StageRunner } from "./stages.ts";
-import { FolderRunner, type FolderRunnerOptions } from "./folder-runner.ts";
 import { buildPageAdvice, previewText } from "./recommendation-text.ts";
+import type { StageRunner } from "./stages.ts";
 
 export interface AnswerOptions extends Omit<FolderRunnerOptions, "code"> {
   /** Receives interim results. */

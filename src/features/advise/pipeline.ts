@@ -3,13 +3,13 @@
  */
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { runFaultStage } from "./fault-stage.ts";
 import type { Deployment } from "./deployment.ts";
 import { type Evaluation, evaluateQuestion, type InterimListeners, NothingKnownError } from "./evaluation.ts";
+import { runFaultStage } from "./fault-stage.ts";
 import { BATTERIES } from "./power-plan.ts";
 import { buildQuestion, withPowerPlan } from "./question.ts";
-import type { StageRunner } from "./stages.ts";
 import { testSensitivity, type Variation } from "./sensitivity.ts";
+import type { StageRunner } from "./stages.ts";
 
 /** A recommendation with its supporting analyses. */
 export interface AdviceResult extends Evaluation {

@@ -1,6 +1,9 @@
 /** Power supply of relays and the resulting duty-cycling options, which matter more than the protocol. */
-import type { FileTexts } from "../../run/setup/file-texts.ts";
+
+import type { Request } from "../../platform/node/command.ts";
+import { openScenarioText } from "../../platform/node/scenario-file.ts";
 import { countMultiHopNodes } from "../../run/setup/connectivity.ts";
+import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { type BuiltWorld, buildWorld } from "../../run/setup/world.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
@@ -8,8 +11,6 @@ import type { DeviceSetting } from "../../scenario/radio-options.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { SweptValue } from "../../scenario/sweep/axis.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
-import type { Request } from "../../platform/node/command.ts";
-import { openScenarioText } from "../../platform/node/scenario-file.ts";
 import type { Choice } from "./choice.ts";
 
 /** How a network's nodes are powered, and their radio's options. */

@@ -1,13 +1,14 @@
 /** The problem to solve for a log: its network and the settings that protocols can tune. */
+
+import type { Request } from "../../platform/node/command.ts";
+import { requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
+import { type OpenedScenario, openScenarioText, setupProblem } from "../../platform/node/scenario-file.ts";
 import { buildSensor } from "../../run/setup/sensor.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { RadioOption } from "../../scenario/radio-options.ts";
 import type { SweptValue } from "../../scenario/sweep/axis.ts";
-import type { Request } from "../../platform/node/command.ts";
 import { findValueRange } from "../draft/suggest-settings.ts";
-import { requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
-import { type OpenedScenario, openScenarioText, setupProblem } from "../../platform/node/scenario-file.ts";
 import { boardName } from "./board-text.ts";
 import { holdoutStartUs } from "./choice.ts";
 import { applyDeployment, type Deployment, rankingSettings } from "./deployment.ts";

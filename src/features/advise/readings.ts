@@ -1,13 +1,13 @@
 /** A log's readings and alarms, as the scenario's nodes sense them. */
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
+import type { Request } from "../../platform/node/command.ts";
+import { withSetupErrors } from "../../platform/node/load-scenario.ts";
+import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
 import type { AlarmRule } from "../../run/estimates/alarm-intervals.ts";
 import { rulesFor } from "../../run/estimates/evaluation-rules.ts";
 import { EventFinder, GroundTruth } from "../../run/estimates/ground-truth.ts";
 import { buildSensor } from "../../run/setup/sensor.ts";
 import { type BuiltWorld, buildWorld } from "../../run/setup/world.ts";
-import type { Request } from "../../platform/node/command.ts";
-import { withSetupErrors } from "../../platform/node/load-scenario.ts";
-import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
 
 /** One sensor's readings. */
 export interface Series {

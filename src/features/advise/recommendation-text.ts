@@ -1,5 +1,11 @@
 /** Text of a protocol recommendation, shared by the terminal and the report page. */
 import { count, duration, formatCoarseDuration } from "../../../reports/number-format.ts";
+import { isSettled } from "../../study/conclusion/conclusion.ts";
+import { sideOf } from "../../study/conclusion/contestants.ts";
+import { medianOverRuns, quartiles } from "../../study/conclusion/quartiles.ts";
+import type { Study } from "../../study/store/study.ts";
+import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
+import { findingSentence } from "../../views/conclusion/result-text.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import {
   CONGESTED,
@@ -14,16 +20,10 @@ import {
   worstCaseNote,
 } from "../../views/protocols/metric-text.ts";
 import type { StudyAdvice } from "../../views/study/advice.ts";
-import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
-import { findingSentence } from "../../views/conclusion/result-text.ts";
-import type { Study } from "../../study/store/study.ts";
-import { sideOf } from "../../study/conclusion/contestants.ts";
-import { medianOverRuns, quartiles } from "../../study/conclusion/quartiles.ts";
-import { isSettled } from "../../study/conclusion/conclusion.ts";
-import type { AdviceResult } from "./pipeline.ts";
 import { chosenIn, equalsIn, isAmongEquals, longestAtWorst } from "./equals.ts";
-import { adviceHints } from "./hints.ts";
 import { CLEAR_AFTER, type Evaluation } from "./evaluation.ts";
+import { adviceHints } from "./hints.ts";
+import type { AdviceResult } from "./pipeline.ts";
 import type { Question } from "./question.ts";
 import { type Advice, completedSeeds, type Recommendation } from "./recommendation.ts";
 

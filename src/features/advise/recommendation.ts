@@ -1,14 +1,15 @@
 /** Derives a recommendation from a study, by the same criteria as a sweep of its scenario. */
-import { primaryMetric } from "../../views/protocols/primary-metric.ts";
-import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
-import { factorGroups } from "../../views/study/factor-groups.ts";
-import type { Arm, Study } from "../../study/store/study.ts";
+
 import type { Parameters } from "../../scenario/sweep/axis.ts";
-import { aggregateLoggedAlarms, type LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";
 import type { Answer } from "../../study/conclusion/claims.ts";
 import { buildAnswer } from "../../study/conclusion/claims.ts";
-import { sideOf } from "../../study/conclusion/contestants.ts";
 import { concludeStudy } from "../../study/conclusion/conclusion.ts";
+import { sideOf } from "../../study/conclusion/contestants.ts";
+import { aggregateLoggedAlarms, type LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";
+import type { Arm, Study } from "../../study/store/study.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
+import { primaryMetric } from "../../views/protocols/primary-metric.ts";
+import { factorGroups } from "../../views/study/factor-groups.ts";
 import { type Choice, thresholdChoice } from "./choice.ts";
 import { type Ranking, toTake } from "./equals.ts";
 import type { Question } from "./question.ts";

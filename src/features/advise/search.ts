@@ -2,17 +2,18 @@
  * Coarse-to-fine search with a few seeds: first duty cycling, then every protocol with all its settings, then the contenders in finer
  * steps.
  */
-import type { Arm, Measures, Study } from "../../study/store/study.ts";
+
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS, lifeYears } from "../../study/conclusion/cost-metric.ts";
 import { findIneligibleArms } from "../../study/conclusion/ranking.ts";
+import type { Arm, Measures, Study } from "../../study/store/study.ts";
+import { bestPerProtocol, rankProtocols } from "./best-settings.ts";
 import { appliesTo, type Choice } from "./choice.ts";
 import { type LogParts, selectParts } from "./log-parts.ts";
 import { minKeepAliveUs } from "./power-plan.ts";
 import { type Question, SEARCH_SEED } from "./question.ts";
-import type { StageResult } from "./stages.ts";
 import { renderScenario } from "./scenario.ts";
-import { bestPerProtocol, rankProtocols } from "./best-settings.ts";
+import type { StageResult } from "./stages.ts";
 
 /** Sample budget of a round: about 5 s on a typical machine. */
 const SAMPLES = 200_000;

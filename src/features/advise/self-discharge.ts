@@ -1,10 +1,10 @@
 /** Warns when self-discharge, rather than the node's load, limits battery life. */
 import { cells } from "../../../models/battery/cells.ts";
-import { formatYears, short } from "../../views/protocols/primary-metric.ts";
-import { joinList } from "../../views/protocols/metric-text.ts";
-import type { FreeSettings } from "../../scenario/description.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
+import { formatYears, short } from "../../views/protocols/primary-metric.ts";
 import { isCutOff } from "./radios/lifetime.ts";
 
 /** Warn if less than this share of the lifetime remains, or more than this share of the charge is lost. Our choices. */

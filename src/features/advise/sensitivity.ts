@@ -1,7 +1,7 @@
 /** Sensitivity analysis: checks whether the recommendation holds when a default assumption changes. */
 
-import type { FreeSettings } from "../../scenario/description.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { runCost } from "../../study/conclusion/cost-metric.ts";
 import { findIneligibleArms } from "../../study/conclusion/ranking.ts";
@@ -10,8 +10,8 @@ import { selectParts } from "./log-parts.ts";
 import { minKeepAliveUs } from "./power-plan.ts";
 import type { Question } from "./question.ts";
 import type { Recommendation } from "./recommendation.ts";
-import type { StageRunner } from "./stages.ts";
 import { renderScenario, type StagePlan } from "./scenario.ts";
+import type { StageRunner } from "./stages.ts";
 
 /** A change to one assumption. */
 interface Change {

@@ -1,17 +1,24 @@
 /** Line limit of a recommendation in the terminal. */
 import { count } from "../../../reports/number-format.ts";
-import { short } from "../../views/protocols/primary-metric.ts";
-import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
-import { formatCostRange, formatMissedCi } from "../../views/protocols/metric-text.ts";
 import { alignedLines, printable, proseLines } from "../../../reports/terminal-text.ts";
-import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
 import { halfLifeYears } from "../../study/conclusion/cost-metric.ts";
 import { medianOverRuns } from "../../study/conclusion/quartiles.ts";
-import type { AdviceResult } from "./pipeline.ts";
-import { adviceHints, noFaultsNote } from "./hints.ts";
-import { tableColumns } from "./recommendation.ts";
+import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
+import { formatCostRange, formatMissedCi } from "../../views/protocols/metric-text.ts";
+import { short } from "../../views/protocols/primary-metric.ts";
 import type { Prices } from "./advice-options.ts";
-import { assumptionLines, delayText, fullHeadline, settingSentences, sleepersLabel, thresholdText } from "./recommendation-text.ts";
+import { adviceHints, noFaultsNote } from "./hints.ts";
+import type { AdviceResult } from "./pipeline.ts";
+import { tableColumns } from "./recommendation.ts";
+import {
+  assumptionLines,
+  delayText,
+  fullHeadline,
+  settingSentences,
+  sleepersLabel,
+  thresholdText,
+} from "./recommendation-text.ts";
 
 export const MAX_LINES = 25;
 /** Alarms listed individually; the page lists more. */

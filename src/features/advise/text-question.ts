@@ -1,11 +1,11 @@
-import { count, formatCoarseDuration } from "../../../reports/number-format.ts";
-import { joinList } from "../../views/protocols/metric-text.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
-import type { BuiltWorld } from "../../run/setup/world.ts";
-import type { FreeSettings } from "../../scenario/description.ts";
-import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import { count, formatCoarseDuration } from "../../../reports/number-format.ts";
 import type { Request } from "../../platform/node/command.ts";
 import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
+import type { BuiltWorld } from "../../run/setup/world.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
 import type { Choice } from "./choice.ts";
 import { rankingSettings } from "./deployment.ts";
 import type { Readings, Series } from "./readings.ts";

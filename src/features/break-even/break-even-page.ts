@@ -1,10 +1,11 @@
 /** HTML report of the break-even study: one self-contained file without scripts. */
-import type { BreakEven, DecisionCost } from "./break-even-result.ts";
+
 import { duration, number } from "../../../reports/number-format.ts";
 import { type Html, html, keepUnitsTogether, line } from "../../../reports/page/html.ts";
 import { renderStaticPage } from "../../../reports/page/static-page.ts";
 import { PICTURE_STYLE, renderStaticChart } from "../../views/render/static-chart.ts";
 import { breakEvenChart, phoneChart } from "./break-even-chart.ts";
+import type { BreakEven, DecisionCost } from "./break-even-result.ts";
 import {
   batchNotes,
   formatBreakEvenFindings,

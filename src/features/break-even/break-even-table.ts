@@ -1,6 +1,14 @@
 /** Terminal report of the break-even study: the suppression required for each encoder and radio. */
+
+import {
+  alignedLines,
+  displayWidth,
+  printable,
+  resolveTerminal,
+  type TableOptions,
+  wrap,
+} from "../../../reports/terminal-text.ts";
 import type { BreakEven } from "./break-even-result.ts";
-import { alignedLines, displayWidth, printable, resolveTerminal, type TableOptions, wrap } from "../../../reports/terminal-text.ts";
 import {
   batchNotes,
   energyText,

@@ -1,7 +1,8 @@
 /** Break-even thresholds and their wording: the message energy above which encoding a sample to decide on sending it saves energy. */
-import type { BreakEven, EncoderCost, MessagePrice } from "./break-even-result.ts";
+
 import { count, duration } from "../../../reports/number-format.ts";
 import { capital, joinList } from "../../views/protocols/metric-text.ts";
+import type { BreakEven, EncoderCost, MessagePrice } from "./break-even-result.ts";
 
 /** Names the processor that the scenario's nodes encode on. */
 export function processorText({ processor, board }: BreakEven): string {

@@ -1,28 +1,28 @@
 /** Break-even analysis: the energy of encoding and comparing a sample against that of sending it. */
 
-import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { PowerScope } from "../../../models/accelerator/accelerator-model.ts";
+import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { Processor } from "../../../models/accelerator/processor.ts";
 import { boardProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
+import { bits32, streamKey } from "../../../models/base/random.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { Board } from "../../../models/board/board.ts";
 import { dotProduct, WorkCounter } from "../../../models/encoder/kernels/counted-kernels.ts";
 import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
 import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
 import { MINI_LM, transformerWork } from "../../../models/encoder/text/transformer-cost.ts";
-import { bits32, streamKey } from "../../../models/base/random.ts";
-import { US_PER_S } from "../../../models/base/units.ts";
 import type { Work } from "../../../sim/host.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { PricedDevice, RadioModel } from "../../../sim/radio/radio-model.ts";
-import { builtInScenario } from "../../scenario/load.ts";
-import type { Settings } from "../../scenario/resolved.ts";
-import { buildBoard } from "../../run/setup/board.ts";
 import type { RunResult } from "../../run/result.ts";
 import { run } from "../../run/run.ts";
-import { measuredPrices, pricedProtocols, simulatedPrice } from "./message-cost.ts";
+import { buildBoard } from "../../run/setup/board.ts";
+import { builtInScenario } from "../../scenario/load.ts";
+import type { Settings } from "../../scenario/resolved.ts";
 import type { BreakEven, MessagePrice } from "./break-even-result.ts";
+import { measuredPrices, pricedProtocols, simulatedPrice } from "./message-cost.ts";
 
 /**
  * Energy per sample: its share of one processor call, plus sleep until the next. If samples come faster than the processor can wake, it

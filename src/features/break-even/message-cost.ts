@@ -1,8 +1,8 @@
 /** Energy per message: simulated in the scenario, or measured by others for radios that are not modelled. */
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import type { RunResult } from "../../run/result.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import type { RunResult } from "../../run/result.ts";
 import type { MessagePrice } from "./break-even-result.ts";
 
 /** A deadband so wide that only the first reading is sent. */

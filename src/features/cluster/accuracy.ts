@@ -1,12 +1,12 @@
 /** Accuracy of cluster predictions against published measurements. */
 import { wholePercent } from "../../../reports/number-format.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
-import { publishedTokensPerS } from "./published/prediction-errors.ts";
-import { publishedRuns } from "./published/published-runs.ts";
-import type { ClusterResult } from "./results.ts";
 import { estimate, type Split } from "./estimate.ts";
 import { parseMachines } from "./machines.ts";
 import { parseClusterNetwork } from "./network-option.ts";
+import { publishedTokensPerS } from "./published/prediction-errors.ts";
+import { publishedRuns } from "./published/published-runs.ts";
+import type { ClusterResult } from "./results.ts";
 
 const NAMES = { pipeline: "pipelines", tensor: "tensor parallelism" } as const;
 type Kind = keyof typeof NAMES;

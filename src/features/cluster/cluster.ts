@@ -1,19 +1,19 @@
 /** Finds the best way to run a language model on given machines and a network, by generating and simulating a scenario. */
-import { capital, joinList } from "../../views/protocols/metric-text.ts";
+
 import type { Study } from "../../study/store/study.ts";
+import { capital, joinList } from "../../views/protocols/metric-text.ts";
 import type { DraftSweepOptions } from "../sweep/drafted-sweep.ts";
 import { sweepDraft } from "../sweep/drafted-sweep.ts";
 import { SCENARIO_FILE } from "../sweep/study-files.ts";
-import type { ClusterResult } from "./results.ts";
-import { collectResults, hasConverged } from "./results.ts";
+import { buildClusterScenario, groupIntoRounds, needsReplications } from "./cluster-scenario.ts";
 import { estimate } from "./estimate.ts";
 import { bySize, sizedName } from "./machine-names.ts";
 import type { MachineKind } from "./machines.ts";
 import { parseMachines } from "./machines.ts";
 import type { ResolvedModel } from "./model-option.ts";
 import { resolveModel } from "./model-option.ts";
+import { ClusterError } from "./name-matching.ts";
 import { parseClusterNetwork } from "./network-option.ts";
-import { buildClusterScenario, groupIntoRounds, needsReplications } from "./cluster-scenario.ts";
 import {
   formatClusterAssumptions,
   formatGigabytes,
@@ -21,9 +21,10 @@ import {
   formatRecommendation,
   formatTokenRate,
 } from "./recommendation-text.ts";
+import type { ClusterResult } from "./results.ts";
+import { collectResults, hasConverged } from "./results.ts";
 import type { ClusterQuestion, Strategy } from "./strategies.ts";
 import { expandMachineKinds, expectedSpeed, listStrategies, neededBytes } from "./strategies.ts";
-import { ClusterError } from "./name-matching.ts";
 
 // Suggests hardware for a model that does not fit the user's machines.
 

@@ -2,17 +2,17 @@
 
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
-import { joinList } from "../../views/protocols/metric-text.ts";
 import type { LanguageModel, ModelShape } from "../../../sim/protocol/resonance/inference/language-model.ts";
 import { withWeightBits } from "../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../sim/protocol/resonance/inference/model-catalogue.ts";
 import { systemReason } from "../../platform/node/system-reason.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
 import { readGguf } from "./gguf.ts";
 import type { FileBytes, ModelInfo } from "./model-config.ts";
 import { ModelFileError, readModelConfig, withBytes } from "./model-config.ts";
-import { parseWeightBits, splitQuantization } from "./quantization.ts";
 import { ClusterError, findNearMatches } from "./name-matching.ts";
+import { parseWeightBits, splitQuantization } from "./quantization.ts";
 
 // Resolves language model names such as "llama3.1:8b", "meta-llama/Llama-3.3-70B-Instruct" or "gpt oss".
 

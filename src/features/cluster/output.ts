@@ -1,10 +1,10 @@
 /** Formats a cluster recommendation as JSON and for the report page. */
 import { join } from "node:path";
-import type { StudyAdvice } from "../../views/study/advice.ts";
 import type { Study } from "../../study/store/study.ts";
+import type { StudyAdvice } from "../../views/study/advice.ts";
 import { SCENARIO_FILE } from "../sweep/study-files.ts";
-import type { ClusterAnswer, ClusterQuery } from "./cluster.ts";
 import { accuracyText } from "./accuracy.ts";
+import type { ClusterAnswer, ClusterQuery } from "./cluster.ts";
 import { formatLayerAssignment, formatStrategy } from "./strategy-table.ts";
 
 /**

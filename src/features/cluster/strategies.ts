@@ -1,7 +1,11 @@
 /** Candidate strategies for running a language model on a cluster: one machine, copies, pipeline or tensor parallelism. */
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
-import { layerCapacity, layerTimeUs, partitionLayers } from "../../../sim/protocol/resonance/inference/pipeline-partition.ts";
 import type { LanguageModel } from "../../../sim/protocol/resonance/inference/language-model.ts";
+import {
+  layerCapacity,
+  layerTimeUs,
+  partitionLayers,
+} from "../../../sim/protocol/resonance/inference/pipeline-partition.ts";
 import { shareBytes } from "../../../sim/protocol/resonance/inference/step-work.ts";
 import { type Estimate, estimate, type Split, type TokenCounts } from "./estimate.ts";
 import type { MachineKind } from "./machines.ts";

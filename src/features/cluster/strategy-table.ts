@@ -1,8 +1,8 @@
 /** The table that compares strategies for running a model. */
 import { formatTwoDigits } from "../../../reports/number-format.ts";
 import { alignedLines } from "../../../reports/terminal-text.ts";
-import type { ClusterResult } from "./results.ts";
 import { formatMachines, machinesUsed } from "./recommendation-text.ts";
+import type { ClusterResult } from "./results.ts";
 import type { ClusterQuestion } from "./strategies.ts";
 
 const TITLES = ["soonest first", "tokens/s", "first token", "answer", "J a token", "limited by", "layers"];

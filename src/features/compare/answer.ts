@@ -1,20 +1,20 @@
 /** Builds the answer of a run or sweep: comparison table, conclusion, caveats and warnings. */
 import type { Answer, Section } from "../../../reports/answer/answer.ts";
-import { expectationLines } from "../../views/run/expectation-text.ts";
-import { formatRunWarnings } from "../../views/run/run-notes.ts";
 import { count, duration, formatCountWithNoun, wholePercent } from "../../../reports/number-format.ts";
-import { ArmNames } from "../../views/protocols/names.ts";
-import { CONGESTED, joinList } from "../../views/protocols/metric-text.ts";
-import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
 import type { EnergyByState, RunResult } from "../../run/result.ts";
-import type { Study } from "../../study/store/study.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
+import { chooseCostMetric } from "../../study/conclusion/cost-metric.ts";
+import { countRunMisses } from "../../study/conclusion/miss-count.ts";
+import { aggregateLoggedAlarms } from "../../study/conclusion/missed-alarms.ts";
+import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
 import type { IntervalMethod } from "../../study/estimate.ts";
 import { estimateMetric, MISSED_ALARMS } from "../../study/estimate.ts";
-import { aggregateLoggedAlarms } from "../../study/conclusion/missed-alarms.ts";
-import { countRunMisses } from "../../study/conclusion/miss-count.ts";
-import { chooseCostMetric } from "../../study/conclusion/cost-metric.ts";
-import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
+import type { Study } from "../../study/store/study.ts";
+import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
+import { CONGESTED, joinList } from "../../views/protocols/metric-text.ts";
+import { ArmNames } from "../../views/protocols/names.ts";
+import { expectationLines } from "../../views/run/expectation-text.ts";
+import { formatRunWarnings } from "../../views/run/run-notes.ts";
 import { writeConclusion } from "./conclusion.ts";
 import { type ComparisonContext, comparisonTable, explainingTables, referenceTables } from "./tables.ts";
 

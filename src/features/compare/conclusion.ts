@@ -1,14 +1,14 @@
 /** The conclusion of a comparison in at most three sentences: Resonance against MQTT, its causes, and the best of all. */
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { count, wholePercent } from "../../../reports/number-format.ts";
-import { capital, joinList } from "../../views/protocols/metric-text.ts";
-import { QUANTITIES, type QuantityTerms, ratioSentence } from "../../views/conclusion/ratio-text.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 import { type ComparedArm, type ComparedGroup, LIFETIME } from "../../study/comparison.ts";
-import type { Estimate } from "../../study/estimate.ts";
-import { MISSED_ALARMS } from "../../study/estimate.ts";
 import { eventNoun } from "../../study/conclusion/contestants.ts";
 import { EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";
+import type { Estimate } from "../../study/estimate.ts";
+import { MISSED_ALARMS } from "../../study/estimate.ts";
+import { QUANTITIES, type QuantityTerms, ratioSentence } from "../../views/conclusion/ratio-text.ts";
+import { capital, joinList } from "../../views/protocols/metric-text.ts";
 import { columnFor } from "./metric-column.ts";
 import { armIn, type ComparisonContext } from "./tables.ts";
 

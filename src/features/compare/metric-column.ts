@@ -1,13 +1,13 @@
 /** How a metric is titled and scaled in tables and on axes. */
 import type { Cell, Column } from "../../../reports/answer/answer.ts";
 import { fittingScale, type UnitScale } from "../../../reports/number-format.ts";
-import { ENERGY_UNITS, TIME_UNITS } from "../../views/run/row-builder.ts";
 import { metricColumn } from "../../run/metrics/metric-columns.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
 import { LIFETIME } from "../../study/comparison.ts";
+import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
 import type { Estimate } from "../../study/estimate.ts";
 import { isShare, MISSED_ALARMS } from "../../study/estimate.ts";
-import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
+import { ENERGY_UNITS, TIME_UNITS } from "../../views/run/row-builder.ts";
 
 /** Other metrics use their path as the title. */
 const TITLES: ReadonlyMap<string, string> = new Map([

@@ -1,16 +1,16 @@
 /** A run's result as terminal text, Markdown or structured data. The long forms list every metric below the comparison. */
 import { answerMarkdown } from "../../../reports/answer/markdown.ts";
 import { answerText } from "../../../reports/answer/terminal.ts";
-import { metricsMarkdown } from "../../views/run/run-markdown.ts";
-import { isAlike } from "../../views/protocols/primary-metric.ts";
-import { metricsText } from "../../views/run/run-table.ts";
 import type { TableOptions } from "../../../reports/terminal-text.ts";
-import { rankRun } from "../../views/conclusion/run-ranking.ts";
-import { describeSavings } from "../../views/conclusion/result-text.ts";
 import type { RunResult } from "../../run/result.ts";
+import { attributeSavings } from "../../study/conclusion/attribution.ts";
 import { protocolFamily } from "../../study/conclusion/contestants.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
-import { attributeSavings } from "../../study/conclusion/attribution.ts";
+import { describeSavings } from "../../views/conclusion/result-text.ts";
+import { rankRun } from "../../views/conclusion/run-ranking.ts";
+import { isAlike } from "../../views/protocols/primary-metric.ts";
+import { metricsMarkdown } from "../../views/run/run-markdown.ts";
+import { metricsText } from "../../views/run/run-table.ts";
 import { runAnswer } from "./answer.ts";
 
 /** The comparison table and its conclusion, ending with a newline. */

@@ -1,12 +1,12 @@
 /** Builds the answer of a sweep: the comparison, followed by any other requested analyses. */
 import type { Answer } from "../../../reports/answer/answer.ts";
-import type { StudyView } from "../../views/study/view.ts";
-import { describeTestResult } from "../../views/conclusion/result-text.ts";
-import type { Study } from "../../study/store/study.ts";
 import { compareStudy } from "../../study/comparison.ts";
+import type { Verdict } from "../../study/conclusion/conclusion.ts";
 import { defineContest } from "../../study/conclusion/contestants.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
-import type { Verdict } from "../../study/conclusion/conclusion.ts";
+import type { Study } from "../../study/store/study.ts";
+import { describeTestResult } from "../../views/conclusion/result-text.ts";
+import type { StudyView } from "../../views/study/view.ts";
 import { outlierCommands, type RunCommands } from "../plot/outliers.ts";
 import { comparisonAnswer, congestionWarnings, section } from "./answer.ts";
 

@@ -5,8 +5,8 @@
  * difference.
  */
 
-import { deriveKey, RngKeyArray } from "../../../models/base/random.ts";
 import { NameIndex } from "../../../models/base/name-index.ts";
+import { deriveKey, RngKeyArray } from "../../../models/base/random.ts";
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import { formatSampleValue, isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { Digest } from "../../../sim/digest.ts";

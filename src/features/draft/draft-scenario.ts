@@ -1,18 +1,17 @@
 /** Drafts a runnable scenario from a sensor log. */
 import { relative, resolve, sep } from "node:path";
-import { detectLog } from "../../input/log/detect-log.ts";
-import { detectTextLog } from "../../input/log/detect-text-log.ts";
-import type { PriorityColumn } from "../../input/log/text-columns.ts";
-import type { LogHints } from "../../input/log/log-hints.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import { baseName } from "../../../models/data/recording/windows-file.ts";
 import { type LogText, toLogText } from "../../../models/data/table/sample.ts";
+import { detectLog } from "../../input/log/detect-log.ts";
+import { detectTextLog } from "../../input/log/detect-text-log.ts";
+import type { LogHints } from "../../input/log/log-hints.ts";
+import type { PriorityColumn } from "../../input/log/text-columns.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { alarmUnitError, type ParsedAlarm, textLogAlarmError } from "./alarm-option.ts";
 import { formatLogSummary, summarizeLog } from "./log-summary.ts";
 import { draftTextScenario, type LogProperties, renderNumericScenario, SHARED_LOG_NODES } from "./scenario-template.ts";
 import { findValueRange, suggestSettings, type ValueRange } from "./suggest-settings.ts";
-
-const US_PER_S = 1e6;
 
 export interface DraftOptions {
   /** Whether these columns will each be read as a node afterwards, so that no note need suggest it. */

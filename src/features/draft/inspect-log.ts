@@ -1,4 +1,6 @@
 /** Reports how a log is parsed, for `resonance inspect`. */
+
+import type { LogText } from "../../../models/data/table/sample.ts";
 import { findGaps, traceWarnings } from "../../../models/sensor/csv/csv-warnings.ts";
 import { ABSENT_PERIODS } from "../../../models/sensor/csv/log-sensor.ts";
 import { count } from "../../../reports/number-format.ts";
@@ -6,7 +8,6 @@ import { printable } from "../../../reports/terminal-text.ts";
 import { type DetectedLog, detectLog } from "../../input/log/detect-log.ts";
 import { detectTextLog } from "../../input/log/detect-text-log.ts";
 import type { LogHints } from "../../input/log/log-hints.ts";
-import type { LogText } from "../../../models/data/table/sample.ts";
 import {
   formatLogSummary,
   formatLogTime,

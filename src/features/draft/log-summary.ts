@@ -1,10 +1,11 @@
 /** Summary of a parsed numeric log, as a JSON object and as one line of text. */
+
+import { timestampText } from "../../../models/data/table/timestamp.ts";
 import { count, duration, formatCountWithNoun, formatRoundedDuration } from "../../../reports/number-format.ts";
-import { capital } from "../../views/protocols/metric-text.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import type { DetectedLog } from "../../input/log/detect-log.ts";
 import { shortList } from "../../input/log/time-column.ts";
-import { timestampText } from "../../../models/data/table/timestamp.ts";
+import { capital } from "../../views/protocols/metric-text.ts";
 import { findValueRange } from "./suggest-settings.ts";
 
 export interface LogReading {

@@ -1,7 +1,8 @@
 /** YAML templates of the scenarios drafted for numeric and text logs. Their comments explain each guessed value. */
+
+import type { TableFormat } from "../../../models/data/table/format.ts";
 import { count, duration } from "../../../reports/number-format.ts";
 import type { DetectedTextLog } from "../../input/log/detect-text-log.ts";
-import type { TableFormat } from "../../../models/data/table/format.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { SuggestedLimits, SuggestedSettings } from "./suggest-settings.ts";
 import { formatMessageSummary, formatPriorityPrompt, inspectTextLog } from "./text-log-summary.ts";

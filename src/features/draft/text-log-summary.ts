@@ -1,9 +1,10 @@
 /** Summary of a parsed text log, as a JSON object and as text. */
-import { count } from "../../../reports/number-format.ts";
+
 import { quotedText } from "../../../models/base/text-table.ts";
+import { isSeverity } from "../../../models/data/recording/event-column.ts";
+import { count } from "../../../reports/number-format.ts";
 import type { DetectedTextLog } from "../../input/log/detect-text-log.ts";
 import type { PriorityColumn } from "../../input/log/text-columns.ts";
-import { isSeverity } from "../../../models/data/recording/event-column.ts";
 
 export interface MessageLogSummary {
   readonly file: string;

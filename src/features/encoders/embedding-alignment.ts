@@ -15,10 +15,10 @@ import {
   procrustes,
   subtractFromAll,
 } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
-import { embeddingDistance } from "./vector-formats.ts";
+import type { AlignmentResult } from "./encoder-results.ts";
 import { correlation, correlationInterval } from "./filter-error-rates.ts";
 import type { TextPair } from "./text-pair.ts";
-import type { AlignmentResult } from "./encoder-results.ts";
+import { embeddingDistance } from "./vector-formats.ts";
 
 /** An encoder's vectors, by text. */
 export interface EmbeddingSpace {

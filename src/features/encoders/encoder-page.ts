@@ -1,7 +1,11 @@
 /** HTML report of an encoder evaluation: conclusion, trade-off curves and tables. */
-import type { EncodersResult } from "./encoder-results.ts";
+
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { DASHES } from "../../../reports/charts/palette.ts";
+import { COLOUR_RANGE, SOFT_INK } from "../../../reports/charts/theme.ts";
+import type { Html } from "../../../reports/page/html.ts";
+import { html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
+import type { TextColumn } from "../../../reports/terminal-text.ts";
 import {
   HOVER,
   HOVER_MARK,
@@ -11,17 +15,20 @@ import {
   vegaLiteSpec,
   wrappingLegend,
 } from "../../views/charts/spec-helpers.ts";
-import { COLOUR_RANGE, SOFT_INK } from "../../../reports/charts/theme.ts";
-import { buildClientChartData } from "../../views/run/figures.ts";
-import type { Html } from "../../../reports/page/html.ts";
-import { html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
-import { renderInteractivePage } from "../../views/run/page-template.ts";
 import { renderSvg } from "../../views/render/svg.ts";
+import { buildClientChartData } from "../../views/run/figures.ts";
+import { renderInteractivePage } from "../../views/run/page-template.ts";
 import type { CsvTable } from "../../views/study/csv.ts";
 import { formatCsv } from "../../views/study/csv.ts";
 import { dataFigure } from "../../views/study/data-figure.ts";
-import type { TextColumn } from "../../../reports/terminal-text.ts";
-import { describeTextPairs, ENCODER_COLUMNS, encoderConclusion, observerColumns, observerSentences } from "./encoder-text.ts";
+import type { EncodersResult } from "./encoder-results.ts";
+import {
+  describeTextPairs,
+  ENCODER_COLUMNS,
+  encoderConclusion,
+  observerColumns,
+  observerSentences,
+} from "./encoder-text.ts";
 
 /** Height of the chart of missed changes against repeats sent, one curve per encoder. */
 const CHART_HEIGHT_PX = 380;

@@ -1,15 +1,11 @@
 /** Sentences, table columns and terminal summary of an encoder evaluation. */
-import type {
-  AlignmentResult,
-  EncoderResult,
-  EncodersResult,
-  ObserverResult,
-} from "./encoder-results.ts";
-import type { Interval } from "../../run/statistics/confidence-sequence.ts";
+
 import { count, wholePercent } from "../../../reports/number-format.ts";
-import { capital } from "../../views/protocols/metric-text.ts";
 import type { TableOptions, TextColumn } from "../../../reports/terminal-text.ts";
 import { columnLines, resolveTerminal } from "../../../reports/terminal-text.ts";
+import type { Interval } from "../../run/statistics/confidence-sequence.ts";
+import { capital } from "../../views/protocols/metric-text.ts";
+import type { AlignmentResult, EncoderResult, EncodersResult, ObserverResult } from "./encoder-results.ts";
 
 /** The protocol authors' threshold for sentence vectors. */
 const PUBLISHED_THRESHOLD = 0.35;

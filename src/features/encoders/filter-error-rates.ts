@@ -3,8 +3,8 @@ import { exp, ln } from "../../../models/base/maths.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { wilsonInterval } from "../../run/statistics/wilson-interval.ts";
-import { hasDifferentMeaning, hasSameMeaning, type TextPair } from "./text-pair.ts";
 import type { OperatingPoint, TargetOperatingPoint } from "./encoder-results.ts";
+import { hasDifferentMeaning, hasSameMeaning, type TextPair } from "./text-pair.ts";
 
 /** Threshold steps from 0 to 1. */
 const STEPS = 40;

@@ -4,16 +4,17 @@
  * therefore match an unknown vector's similarities to those against each candidate text's, without recovering the rotation (K. Liu, C.
  * Giannella, H. Kargupta, PKDD 2006).
  */
-import { quantise } from "../../../models/encoder/text/quantise.ts";
-import { deriveKey, normals, streamKey } from "../../../models/base/random.ts";
+
 import { vectorAngle } from "../../../models/base/maths.ts";
+import { deriveKey, normals, streamKey } from "../../../models/base/random.ts";
+import { quantise } from "../../../models/encoder/text/quantise.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/rotation.ts";
 import { wilsonInterval } from "../../run/statistics/wilson-interval.ts";
 import { type EmbeddingSpace, shuffleByKey, toUnitVector } from "./embedding-alignment.ts";
-import { embeddingDistance } from "./vector-formats.ts";
+import type { ObserverResult } from "./encoder-results.ts";
 import { correlation } from "./filter-error-rates.ts";
 import type { TextPair } from "./text-pair.ts";
-import type { ObserverResult } from "./encoder-results.ts";
+import { embeddingDistance } from "./vector-formats.ts";
 
 /** Numbers of known texts to try. Our choice; at least as many must remain to be identified. */
 const KNOWN_TEXT_COUNTS = [3, 10, 30, 100];

@@ -1,13 +1,7 @@
 /** Benchmarks text encoders against pairs of texts with similarity scores. */
 import type { MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
 import { alignSpaces, type EmbeddingSpace } from "./embedding-alignment.ts";
-import {
-  applyVectorFormat,
-  embeddingDistance,
-  VECTOR_FORMATS,
-  type VectorFormat,
-  vectorByteLength,
-} from "./vector-formats.ts";
+import type { AlignmentResult, EncoderResult, EncodersResult } from "./encoder-results.ts";
 import {
   correlation,
   correlationInterval,
@@ -17,7 +11,13 @@ import {
 } from "./filter-error-rates.ts";
 import { measureRotationLeakage } from "./known-plaintext-attack.ts";
 import { hasDifferentMeaning, hasSameMeaning, type TextPair } from "./text-pair.ts";
-import type { AlignmentResult, EncoderResult, EncodersResult } from "./encoder-results.ts";
+import {
+  applyVectorFormat,
+  embeddingDistance,
+  VECTOR_FORMATS,
+  type VectorFormat,
+  vectorByteLength,
+} from "./vector-formats.ts";
 
 export interface EncoderBenchmarkOptions {
   readonly pairs: readonly TextPair[];

@@ -6,10 +6,15 @@ import { EncoderError } from "../../../models/encoder/encoder-model.ts";
 import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
 import { ProjectedEncoder } from "../../../models/encoder/text/random-projection.ts";
 import type { Backend, MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
-import { readTfjsModel } from "../../platform/node/encoder/tfjs-model-files.ts";
 import { EmbeddingNetwork } from "../../platform/node/encoder/embedding-network.ts";
 import { NeuralEncoder, type NeuralEncoderSource } from "../../platform/node/encoder/neural-encoder.ts";
-import { missingPackageError, TFJS_INSTALL_COMMAND, TFJS_PACKAGES_VERSION, USE_LITE_PACKAGE } from "../../platform/node/encoder/tensorflow.ts";
+import {
+  missingPackageError,
+  TFJS_INSTALL_COMMAND,
+  TFJS_PACKAGES_VERSION,
+  USE_LITE_PACKAGE,
+} from "../../platform/node/encoder/tensorflow.ts";
+import { readTfjsModel } from "../../platform/node/encoder/tfjs-model-files.ts";
 import { defaultCacheFolder, VectorCache } from "../../platform/node/encoder/vector-cache.ts";
 
 /** The built-in encoders. */

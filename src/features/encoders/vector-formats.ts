@@ -1,6 +1,7 @@
 /** A wire format for text embeddings. */
-import { type Quantisation, quantise } from "../../../models/encoder/text/quantise.ts";
+
 import { cosineDistance } from "../../../models/base/cosine-distance.ts";
+import { type Quantisation, quantise } from "../../../models/encoder/text/quantise.ts";
 import { type PackingName, packings } from "../../../sim/protocol/resonance/vector/packings.ts";
 
 export interface VectorFormat {

@@ -1,6 +1,7 @@
 /** Public API for explaining events of a run. */
-import { type Explained, explainRun, type Question, QuestionError } from "../../run/explain/explain.ts";
+
 import { type LoadedScenario, withSetupErrors } from "../../platform/node/load-scenario.ts";
+import { type Explained, explainRun, type Question, QuestionError } from "../../run/explain/explain.ts";
 import { toOpenedRun } from "../run/opened-run.ts";
 import type { RunOptions } from "../run/run.ts";
 import { buildRun, runToEnd } from "../run/simulation.ts";

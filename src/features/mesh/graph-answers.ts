@@ -1,6 +1,6 @@
 import { areLinksEstimated, type MeshAnalysis, topologyWithPreset } from "./mesh-analysis.ts";
-import { buildTopologyAnswers, cutOffAnswerForPreset, type MeshAnswer } from "./topology-answers.ts";
 import type { MeshSystem } from "./mesh-plan.ts";
+import { buildTopologyAnswers, cutOffAnswerForPreset, type MeshAnswer } from "./topology-answers.ts";
 
 const DEFAULT_MAX_NAMES = 5;
 

@@ -1,18 +1,19 @@
 /** Derives the connectivity of a user's mesh from its files and drafts a scenario for it. */
+
+import type { MeshNode } from "../../../models/data/site/mesh.ts";
+import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
+import { requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
+import { openScenarioText, setupProblem } from "../../platform/node/scenario-file.ts";
 import { type NetworkConnectivity, networkConnectivity } from "../../run/setup/connectivity.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { buildWorld } from "../../run/setup/world.ts";
-import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
-import type { MeshNode } from "../../../models/data/site/mesh.ts";
 import { SaidError } from "../advise/advice-options.ts";
-import { requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
-import { openScenarioText, setupProblem } from "../../platform/node/scenario-file.ts";
 import { computeRelayDependence } from "./dominators.ts";
-import { type MeshPaths, renderMeshScenario } from "./mesh-scenario.ts";
-import type { NamedTopology } from "./topology-answers.ts";
 import { type MeshOptions, type MeshPlan, planMesh } from "./mesh-plan.ts";
+import { type MeshPaths, renderMeshScenario } from "./mesh-scenario.ts";
 import { buildMeshGraph } from "./mesh-summary.ts";
 import { selectRelays } from "./relay-selection.ts";
+import type { NamedTopology } from "./topology-answers.ts";
 
 export interface MeshAnalysisInput {
   readonly mesh: ParsedMesh;

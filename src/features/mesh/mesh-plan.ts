@@ -1,9 +1,10 @@
 /** Infers a mesh's protocol stack, usable nodes and gateways from its files, before simulation. */
+
+import type { MeshNode } from "../../../models/data/site/mesh.ts";
 import { centre, largestComponent } from "../../../models/topology/graph.ts";
 import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
-import type { MeshNode } from "../../../models/data/site/mesh.ts";
-import type { FreeSettings } from "../../scenario/description.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
 import { SaidError } from "../advise/advice-options.ts";
 import { buildMeshGraph } from "./mesh-summary.ts";
 

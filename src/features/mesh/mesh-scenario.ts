@@ -1,7 +1,7 @@
 /** Drafts a scenario for an existing mesh. Its comments mark the assumptions that mesh files cannot supply. */
 import type { MeshNode } from "../../../models/data/site/mesh.ts";
-import type { FreeSettings } from "../../scenario/description.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
 import { toMatchKey } from "../draft/parse-amounts.ts";
 import type { MeshPlan, MeshSystem } from "./mesh-plan.ts";

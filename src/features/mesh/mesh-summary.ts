@@ -1,10 +1,11 @@
 /** Reads a mesh file and summarises it, as a JSON object and as text. */
+
+import { baseName } from "../../../models/data/recording/windows-file.ts";
+import type { Mesh, MeshRole } from "../../../models/data/site/mesh.ts";
 import { hopDistances, largestComponent } from "../../../models/topology/graph.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 import { count } from "../../../reports/number-format.ts";
 import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
-import { baseName } from "../../../models/data/recording/windows-file.ts";
-import type { Mesh, MeshRole } from "../../../models/data/site/mesh.ts";
 import { openLog } from "../../platform/node/open-log.ts";
 import { parseMeshFile } from "./parse-mesh.ts";
 

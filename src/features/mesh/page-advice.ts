@@ -1,15 +1,23 @@
 /** Input for the advice at the top of a mesh's results page. */
+
+import type { Arm, Study } from "../../study/store/study.ts";
 import { capital } from "../../views/protocols/metric-text.ts";
 import type { StudyAdvice } from "../../views/study/advice.ts";
-import type { Arm, Study } from "../../study/store/study.ts";
+import { formatMeshAssumptions } from "./assumptions-text.ts";
 import { areLinksEstimated, type MeshAnalysis } from "./mesh-analysis.ts";
+import {
+  FEW_RELAYS_ARM,
+  FREQUENT_ARM,
+  HOURLY_ARM,
+  ON_CHANGE_ARM,
+  ONE_ROUTER_ARM,
+  PERIODIC_ARM,
+} from "./mesh-scenario.ts";
 import { compareArmsBySeed, deliveryRatioMetric, formatSharePercent, significantSign } from "./paired-comparison.ts";
-import { FEW_RELAYS_ARM, FREQUENT_ARM, HOURLY_ARM, ON_CHANGE_ARM, ONE_ROUTER_ARM, PERIODIC_ARM } from "./mesh-scenario.ts";
-import type { MeshAnswer } from "./topology-answers.ts";
 import { formatLowPdrClause } from "./per-node-results.ts";
 import { choosePreset } from "./preset-choice.ts";
 import { armsForPreset } from "./simulation-answers.ts";
-import { formatMeshAssumptions } from "./assumptions-text.ts";
+import type { MeshAnswer } from "./topology-answers.ts";
 
 export interface MeshAdviceInput {
   /** The answers of `advise`, in printed order. */

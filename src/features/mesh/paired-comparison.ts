@@ -1,8 +1,8 @@
 /** Seed-by-seed comparison of two mesh configurations. */
 
-import { short } from "../../views/protocols/primary-metric.ts";
-import { formatSeeds } from "../../views/protocols/metric-text.ts";
 import type { Arm, Measures } from "../../study/store/study.ts";
+import { formatSeeds } from "../../views/protocols/metric-text.ts";
+import { short } from "../../views/protocols/primary-metric.ts";
 
 /** Smaller differences in PDR do not matter. Our choice. */
 export const MIN_RELEVANT_DIFFERENCE = 0.02;

@@ -1,9 +1,10 @@
 /** Parses a mesh from a tool's export, a neighbour table or a list of positions. */
-import { hasStationHeader } from "../../input/log/station-header.ts";
-import { applyNodeNames, type ParsedMesh, parseMesh } from "../../input/mesh/parse-mesh.ts";
+
 import type { MeshNode } from "../../../models/data/site/mesh.ts";
 import { isNeighbourTable, neighbourTable } from "../../../models/data/site/neighbour-table.ts";
 import { hasPositions, parsePositions } from "../../../models/data/site/position-table.ts";
+import { hasStationHeader } from "../../input/log/station-header.ts";
+import { applyNodeNames, type ParsedMesh, parseMesh } from "../../input/mesh/parse-mesh.ts";
 
 /**
  * Parses a mesh; `undefined` if the text is not one.

@@ -1,12 +1,13 @@
 /** Per-node results of a mesh: battery lifetime without solar power, and PDR. */
+
+import { loadScenario } from "../../platform/node/load-scenario.ts";
 import { formatCountOf, formatNameList } from "../../run/explain/text-format.ts";
 import type { Study } from "../../study/store/study.ts";
-import { loadScenario } from "../../platform/node/load-scenario.ts";
 import { run } from "../run/run.ts";
-import { formatSharePercent } from "./paired-comparison.ts";
 import { PERIODIC_ARM } from "./mesh-scenario.ts";
-import type { MeshAnswer } from "./topology-answers.ts";
+import { formatSharePercent } from "./paired-comparison.ts";
 import { choosePreset } from "./preset-choice.ts";
+import type { MeshAnswer } from "./topology-answers.ts";
 
 export interface PerNodeResults {
   /** Lifetime in days by node name, for battery-powered nodes. */

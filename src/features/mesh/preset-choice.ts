@@ -1,6 +1,8 @@
 /** Chooses the LoRa preset with the highest simulated PDR. */
-import { joinList } from "../../views/protocols/metric-text.ts";
+
 import type { Arm, Study } from "../../study/store/study.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
+import { PERIODIC_ARM } from "./mesh-scenario.ts";
 import {
   channelLoadMetric,
   compareArmsBySeed,
@@ -9,7 +11,6 @@ import {
   formatSharePercent,
   MIN_RELEVANT_DIFFERENCE,
 } from "./paired-comparison.ts";
-import { PERIODIC_ARM } from "./mesh-scenario.ts";
 
 const PRESET_PATH = "radio.preset";
 

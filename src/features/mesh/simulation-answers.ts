@@ -1,9 +1,18 @@
 /** Mesh advice from simulation results: LoRa preset, relay roles and reporting rate. */
 import { count } from "../../../reports/number-format.ts";
-import { formatYears } from "../../views/protocols/primary-metric.ts";
-import { capital } from "../../views/protocols/metric-text.ts";
-import type { Arm, Measures, Study } from "../../study/store/study.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
+import type { Arm, Measures, Study } from "../../study/store/study.ts";
+import { capital } from "../../views/protocols/metric-text.ts";
+import { formatYears } from "../../views/protocols/primary-metric.ts";
+import {
+  EXAMPLE_ALARM_NOTE,
+  FEW_RELAYS_ARM,
+  FREQUENT_ARM,
+  HOURLY_ARM,
+  ON_CHANGE_ARM,
+  ONE_ROUTER_ARM,
+  PERIODIC_ARM,
+} from "./mesh-scenario.ts";
 import {
   channelLoadMetric,
   compareArmsBySeed,
@@ -14,18 +23,9 @@ import {
   MIN_RELEVANT_DIFFERENCE,
   significantSign,
 } from "./paired-comparison.ts";
-import {
-  EXAMPLE_ALARM_NOTE,
-  FEW_RELAYS_ARM,
-  FREQUENT_ARM,
-  HOURLY_ARM,
-  ON_CHANGE_ARM,
-  ONE_ROUTER_ARM,
-  PERIODIC_ARM,
-} from "./mesh-scenario.ts";
-import type { MeshAnswer } from "./topology-answers.ts";
 import type { PresetChoice } from "./preset-choice.ts";
 import { armPreset, choosePreset } from "./preset-choice.ts";
+import type { MeshAnswer } from "./topology-answers.ts";
 
 /** Above this channel load, Meshtastic's firmware sends no telemetry (`isTxAllowedChannelUtil` in src/airtime.cpp). */
 const MAX_CHANNEL_LOAD = 0.25;

@@ -1,14 +1,16 @@
 /** Sizes the solar panel that powers each board of a mesh through the darkest month. */
-import { short } from "../../views/protocols/primary-metric.ts";
-import { type BuiltWorld, buildWorld } from "../../run/setup/world.ts";
-import { formatCountOf } from "../../run/explain/text-format.ts";
-import { daysWithPanel } from "../../run/solar-lifetime.ts";
-import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+
+import { S_PER_DAY } from "../../../models/base/units.ts";
 import { requireOpened } from "../../platform/node/load-scenario.ts";
 import { openScenarioText } from "../../platform/node/scenario-file.ts";
+import { formatCountOf } from "../../run/explain/text-format.ts";
+import { type BuiltWorld, buildWorld } from "../../run/setup/world.ts";
+import { daysWithPanel } from "../../run/solar-lifetime.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import { short } from "../../views/protocols/primary-metric.ts";
+import type { MeshPlan } from "./mesh-plan.ts";
 import { meshNodeBoard } from "./mesh-scenario.ts";
 import type { MeshAnswer } from "./topology-answers.ts";
-import type { MeshPlan } from "./mesh-plan.ts";
 
 /** Panel ratings sold for such nodes. Our collection. */
 const PANELS_W = [0.5, 1, 2, 3, 5, 6, 10, 20, 50];
@@ -18,7 +20,6 @@ const WEATHER_SEEDS = 24;
 const DAYS = 61;
 /** From this latitude on, use London's December clearness (see battery.solar.clearness). */
 const DARK_WINTER = { latitude: 45, clearness: "25 %" };
-const S_PER_DAY = 86_400;
 
 /** Power saving is mentioned if it cuts the current below this fraction. Our choice. */
 const SAVING_RATIO = 0.9;

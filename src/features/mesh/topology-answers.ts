@@ -1,9 +1,9 @@
 /** Advice from a mesh's graph alone: single points of failure, isolated nodes and choice of relays. */
 import { hopDistances, largestComponent } from "../../../models/topology/graph.ts";
 import { count } from "../../../reports/number-format.ts";
+import { formatCountOf, formatNameList } from "../../run/explain/text-format.ts";
 import { capital } from "../../views/protocols/metric-text.ts";
 import type { Answered } from "../../views/study/advice.ts";
-import { formatCountOf, formatNameList } from "../../run/explain/text-format.ts";
 import { computeRelayDependence, type MeshTopology } from "./dominators.ts";
 import type { MeshSystem } from "./mesh-plan.ts";
 import { selectRelays } from "./relay-selection.ts";

@@ -2,13 +2,13 @@
 import { basename, dirname, resolve } from "node:path";
 import { parse, stringify } from "yaml";
 import type { PageScenario } from "../../../reports/page/embedded-simulator.ts";
+import type { Request } from "../../platform/node/command.ts";
+import { usesCustomCode } from "../../scenario/custom-modules.ts";
 import { collectFiles, type FileReference } from "../../scenario/file-references.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import { applyOverride, readOverrides } from "../../scenario/overrides.ts";
-import { usesCustomCode } from "../../scenario/custom-modules.ts";
-import { isSettings } from "../../scenario/shape.ts";
 import { parseYaml, toPlainData } from "../../scenario/parse-yaml.ts";
-import type { Request } from "../../platform/node/command.ts";
+import { isSettings } from "../../scenario/shape.ts";
 
 /**
  * The scenario with its overrides applied, comments removed and paths reduced to base names.

@@ -1,8 +1,8 @@
 /** Builds the standalone simulator page, which holds the package's examples instead of a study. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { type PageExample, renderStandalonePage } from "../../../reports/page/standalone-page.ts";
 import { packForPage } from "../../../reports/page/pack.ts";
+import { type PageExample, renderStandalonePage } from "../../../reports/page/standalone-page.ts";
 import { pageParts } from "../../bundle/page-parts.ts";
 import { makeFolder } from "../../platform/node/fs-helpers.ts";
 import { pageScenario } from "./page-scenario.ts";

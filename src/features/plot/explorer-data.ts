@@ -1,5 +1,10 @@
 /** The data of a sweep page's explorer: estimates for each metric and arm, and layouts that place the arms. */
 import { cdfSpec, figureSpec, heatMapSpec, isLogarithmic, tradeOffSpec } from "../../../reports/figure/vega-specs.ts";
+import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
+import { compareStudy, parametersOf } from "../../study/comparison.ts";
+import { estimateMetric, intervalMethod, MISSED_ALARMS, valuesBySeed } from "../../study/estimate.ts";
+import { buildSeries, parameterKey, type SeriesPoint } from "../../study/series.ts";
+import type { Parameters, Study, SweptAxis } from "../../study/store/study.ts";
 import { ArmNames } from "../../views/protocols/names.ts";
 import {
   type Explorer,
@@ -10,15 +15,10 @@ import {
   type Place,
 } from "../../views/study/explorer.ts";
 import { SettingNames, settingText } from "../../views/study/setting-names.ts";
-import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
-import type { Parameters, Study, SweptAxis } from "../../study/store/study.ts";
-import { compareStudy, parametersOf } from "../../study/comparison.ts";
-import { estimateMetric, intervalMethod, MISSED_ALARMS, valuesBySeed } from "../../study/estimate.ts";
-import { buildSeries, parameterKey, type SeriesPoint } from "../../study/series.ts";
 import { columnFor } from "../compare/metric-column.ts";
 import { chooseLayout } from "./layout.ts";
-import { axisPaths, buildPlot, figureNote, figurePlaces, LINES_MAX, metricTitle, pickParameters } from "./plot.ts";
 import type { RunCommands } from "./outliers.ts";
+import { axisPaths, buildPlot, figureNote, figurePlaces, LINES_MAX, metricTitle, pickParameters } from "./plot.ts";
 
 /** Limits that keep the explorer's data to about 1 MB. Our choices. */
 const MAX = { estimates: 20_000, seedValues: 30_000, places: 12_000, views: 24 };

@@ -2,15 +2,15 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { figureSpec } from "../../../reports/figure/vega-specs.ts";
-import { openResults } from "../../run/store/open-results.ts";
-import { RESULTS_FILE } from "../../study/store/store-file.ts";
-import type { Study } from "../../study/store/study.ts";
-import { PlotError } from "./layout.ts";
-import { type Plot, plotFigure, plotName } from "./plot.ts";
-import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
 import { makeFolder } from "../../platform/node/fs-helpers.ts";
 import { writeManaged } from "../../platform/node/managed-files.ts";
+import { openResults } from "../../run/store/open-results.ts";
+import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
+import { RESULTS_FILE } from "../../study/store/store-file.ts";
+import type { Study } from "../../study/store/study.ts";
 import { loadStoredStudy } from "../sweep/stored-study.ts";
+import { PlotError } from "./layout.ts";
+import { type Plot, plotFigure, plotName } from "./plot.ts";
 
 const FIGURES_FOLDER = "figures";
 const EXTENSIONS = { svg: "svg", png: "png", pdf: "pdf", "vega-lite": "vl.json" } as const;

@@ -1,9 +1,9 @@
 /** Assigns swept parameters to the x axis, panels and lines of a plot. */
 import { METRIC_COLUMNS, metricColumn } from "../../run/metrics/metric-columns.ts";
-import type { SweptAxis, SweptValue } from "../../study/store/study.ts";
-import { didYouMean } from "../../scenario/value-error.ts";
 import { UNITS } from "../../scenario/units.ts";
+import { didYouMean } from "../../scenario/value-error.ts";
 import { MISSED_ALARMS } from "../../study/estimate.ts";
+import type { SweptAxis, SweptValue } from "../../study/store/study.ts";
 
 /** A table or figure that cannot be made as requested. The message gives cause and remedy. */
 export class PlotError extends Error {

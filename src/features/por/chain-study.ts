@@ -1,6 +1,7 @@
 /** Monte Carlo study of the published Proof-of-Resonance chain, over random initial values and noise. */
-import { setupStream } from "../../../models/base/random.ts";
+
 import { normalFromUniforms } from "../../../models/base/maths.ts";
+import { setupStream } from "../../../models/base/random.ts";
 import {
   coherence,
   phaseDrift,

@@ -1,7 +1,8 @@
 /** Reads the input files of `resonance por`: vector pairs and model answers. */
-import { QuestionError } from "../../run/explain/explain.ts";
+
 import { openLog } from "../../platform/node/open-log.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
+import { QuestionError } from "../../run/explain/explain.ts";
 import type { SoloAnswer, Turn, TurnsAnswer } from "./gain-study.ts";
 import type { VectorPair } from "./vector-study.ts";
 

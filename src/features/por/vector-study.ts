@@ -1,6 +1,7 @@
 /** Tests whether the published convergence rule distinguishes related from unrelated pairs of vectors. */
-import { setupStream } from "../../../models/base/random.ts";
+
 import { normalFromUniforms } from "../../../models/base/maths.ts";
+import { setupStream } from "../../../models/base/random.ts";
 import { resonate } from "../../../sim/protocol/resonance/por/vector-convergence.ts";
 import { QuestionError } from "../../run/explain/explain.ts";
 

@@ -2,10 +2,10 @@
 
 import { dirname, posix, relative, sep } from "node:path";
 import { isModulePath } from "../../../sim/protocol/own/custom-kind.ts";
+import { codeOf } from "../../platform/node/user-modules/load-module.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { type FolderFiles, INPUTS_FOLDER } from "../../run/store/result-folder.ts";
 import type { FileReference } from "../../scenario/file-references.ts";
-import { codeOf } from "../../platform/node/user-modules/load-module.ts";
 
 /** Inputs above this total size are not copied, to keep result folders small. */
 const COPIED_BYTES_MAX = 5_000_000;

@@ -1,10 +1,11 @@
 /** Builds and verifies the manifest of a result folder. */
+
+import type { Request } from "../../platform/node/command.ts";
 import type { RunResult } from "../../run/result.ts";
-import { RESOLVED_FILE, SCENARIO_FILE } from "../../run/store/result-folder.ts";
 import { type Manifest, RESULT_FOLDER_FORMAT } from "../../run/store/manifest.ts";
 import { readVerifiedFile } from "../../run/store/open-results.ts";
+import { RESOLVED_FILE, SCENARIO_FILE } from "../../run/store/result-folder.ts";
 import { StoreError } from "../../run/store/store-error.ts";
-import type { Request } from "../../platform/node/command.ts";
 
 /** Input of {@link buildManifest}. */
 export interface Provenance extends Pick<Manifest, "command" | "repeat"> {

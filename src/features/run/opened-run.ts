@@ -2,15 +2,21 @@
 import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { EncodeTexts } from "../../../models/encoder/encoder-model.ts";
-import type { FileTexts } from "../../run/setup/file-texts.ts";
+import type { Request } from "../../platform/node/command.ts";
+import {
+  type OpenedFile,
+  type OpenedScenario,
+  openScenario,
+  openScenarioText,
+  problemLines,
+} from "../../platform/node/scenario-file.ts";
+import { systemReason } from "../../platform/node/system-reason.ts";
 import { type Checkpoint, CheckpointError, parseCheckpoint } from "../../run/checkpoint/checkpoint.ts";
 import type { Fork } from "../../run/checkpoint/fork.ts";
-import { CHECKPOINT_FILE, RESOLVED_FILE } from "../../run/store/result-folder.ts";
+import type { FileTexts } from "../../run/setup/file-texts.ts";
 import type { Manifest } from "../../run/store/manifest.ts";
 import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
-import type { Request } from "../../platform/node/command.ts";
-import { type OpenedFile, type OpenedScenario, openScenario, openScenarioText, problemLines } from "../../platform/node/scenario-file.ts";
-import { systemReason } from "../../platform/node/system-reason.ts";
+import { CHECKPOINT_FILE, RESOLVED_FILE } from "../../run/store/result-folder.ts";
 
 /** The settings that apply from one instant until the next part. */
 export interface RunPart {

@@ -4,13 +4,13 @@ import type { PageChart } from "../../../reports/charts/chart.ts";
 import { CHART_IDS } from "../../../reports/charts/chart.ts";
 import type { PageScenario } from "../../../reports/page/embedded-simulator.ts";
 import { pageParts } from "../../bundle/page-parts.ts";
+import { tryRead } from "../../platform/node/try-read.ts";
 import { CHARTS_FOLDER, type FolderFiles, REPORT_FILE } from "../../run/store/result-folder.ts";
 import { formatSettingPath } from "../../scenario/problem.ts";
-import type { PageSource } from "./run-record.ts";
 import { hasUserCode, pageScenario } from "../page/page-scenario.ts";
 import { pageSimulator, USER_CODE_NOTICE } from "../page/page-simulator.ts";
 import { findMissedAlarmScene } from "../sweep/missed-alarm-scene.ts";
-import { tryRead } from "../../platform/node/try-read.ts";
+import type { PageSource } from "./run-record.ts";
 
 /** All possible chart paths, relative to the folder. */
 export const CHART_FILES: readonly string[] = CHART_IDS.flatMap((id) => [chartFile(id, "svg"), chartFile(id, "png")]);

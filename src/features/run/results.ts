@@ -1,9 +1,10 @@
 /** Public API for rendering a run's page and charts and writing its result folder. */
-import type { PageSource } from "./run-record.ts";
-import { chartsOf, renderRunPage } from "./page-files.ts";
+
 import { discardStaging, publishFolder, reserveFolder } from "../../platform/node/result-folder.ts";
+import { chartsOf, renderRunPage } from "./page-files.ts";
 import type { Run } from "./run.ts";
 import { buildRunFiles } from "./run-files.ts";
+import type { PageSource } from "./run-record.ts";
 
 /** A rendered chart. */
 export interface DrawnChart {

@@ -2,17 +2,17 @@
 import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { stringify } from "yaml";
+import type { Request } from "../../platform/node/command.ts";
+import { type OpenResult, openScenarioText, problemLines } from "../../platform/node/scenario-file.ts";
 import type { Checkpoint } from "../../run/checkpoint/checkpoint.ts";
 import { changesSince, isNewer, versionSentence } from "../../run/result-changes.ts";
-import { CHECKPOINT_FILE, SCENARIO_FILE } from "../../run/store/result-folder.ts";
 import type { Manifest } from "../../run/store/manifest.ts";
 import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
+import { CHECKPOINT_FILE, SCENARIO_FILE } from "../../run/store/result-folder.ts";
 import { sha256Hex } from "../../run/store/sha256.ts";
 import { StoreError } from "../../run/store/store-error.ts";
 import { VERSION } from "../../run/version.ts";
-import type { Request } from "../../platform/node/command.ts";
 import { type OpenedRun, openPart, openRun, RunError } from "./opened-run.ts";
-import { type OpenResult, openScenarioText, problemLines } from "../../platform/node/scenario-file.ts";
 
 type ResumedRun = OpenedRun & { readonly checkpoint: Checkpoint };
 

@@ -1,8 +1,8 @@
 /** Builds the files of a run's result folder, for both the API and the command line. */
 import { relative, sep } from "node:path";
-import { type RunArtifacts, serializeRun } from "../../run/store/serialize-run.ts";
-import type { FolderFiles } from "../../run/store/result-folder.ts";
 import { resolveLinks } from "../../platform/node/fs-helpers.ts";
+import type { FolderFiles } from "../../run/store/result-folder.ts";
+import { type RunArtifacts, serializeRun } from "../../run/store/serialize-run.ts";
 import { type PageOptions, renderPageFiles } from "./page-files.ts";
 
 /**

@@ -2,22 +2,22 @@
 
 import { resolve } from "node:path";
 import { stringify } from "yaml";
+import type { Request } from "../../platform/node/command.ts";
+import { formatCommand } from "../../platform/node/command.ts";
+import { displayPath, withDisplayPaths } from "../../platform/node/display-path.ts";
 import { checkpointDocument } from "../../run/checkpoint/checkpoint.ts";
-import type { RunArtifacts } from "../../run/store/serialize-run.ts";
-import { CHECKPOINT_FILE, RESOLVED_FILE, traceFile } from "../../run/store/result-folder.ts";
 import type { Manifest } from "../../run/store/manifest.ts";
+import { CHECKPOINT_FILE, RESOLVED_FILE, traceFile } from "../../run/store/result-folder.ts";
+import type { RunArtifacts } from "../../run/store/serialize-run.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { VERSION } from "../../run/version.ts";
 import { withFilePaths } from "../../scenario/file-references.ts";
 import { formatSettingPath } from "../../scenario/problem.ts";
-import type { Request } from "../../platform/node/command.ts";
-import { formatCommand } from "../../platform/node/command.ts";
 import type { InputCopies } from "./input-copies.ts";
 import { copyInputs } from "./input-copies.ts";
 import { buildManifest } from "./manifest.ts";
 import type { OpenedRun } from "./opened-run.ts";
 import { runFileTexts, runInputFiles } from "./opened-run.ts";
-import { displayPath, withDisplayPaths } from "../../platform/node/display-path.ts";
 import type { SavedState, SimulationOutput } from "./simulation.ts";
 
 /**

@@ -1,10 +1,11 @@
 /** Public API for a single run. */
-import type { RunArtifacts } from "../../run/store/serialize-run.ts";
-import { recordRun } from "./run-record.ts";
+
 import { type LoadedScenario, requireOpened, withSetupErrors } from "../../platform/node/load-scenario.ts";
-import { toOpenedRun } from "./opened-run.ts";
-import { changesOf, type GivenProtocols } from "../../platform/node/user-modules/protocol-objects.ts";
 import { openScenarioText } from "../../platform/node/scenario-file.ts";
+import { changesOf, type GivenProtocols } from "../../platform/node/user-modules/protocol-objects.ts";
+import type { RunArtifacts } from "../../run/store/serialize-run.ts";
+import { toOpenedRun } from "./opened-run.ts";
+import { recordRun } from "./run-record.ts";
 import { runToEnd, simulation } from "./simulation.ts";
 
 /** A finished run: its result, node and time-series tables, and everything needed to reproduce it. */

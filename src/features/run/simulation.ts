@@ -1,9 +1,10 @@
 /** Executes an opened run. Shared by the command line and the API. */
-import type { BuiltScenario } from "../../run/setup/build.ts";
+
 import { type Checkpoint, verifyCheckpoint } from "../../run/checkpoint/checkpoint.ts";
 import { buildForked } from "../../run/checkpoint/fork.ts";
 import type { DigestMark } from "../../run/protocol-run.ts";
 import { type Progress, type RunOutput, runStepwise } from "../../run/run.ts";
+import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { Instruments } from "../../run/trace/instruments.ts";
 import { VERSION } from "../../run/version.ts";
 import { type OpenedRun, RunError, runFileTexts, runForks } from "./opened-run.ts";

@@ -1,6 +1,6 @@
-import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 
 /**
  * Returns `--set` overrides that give each protocol its best setting. For shared settings the overall best wins.

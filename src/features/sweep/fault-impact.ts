@@ -1,9 +1,10 @@
 /** Compares a protocol's runs with and without each injected fault, on the same seeds. */
-import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
+
 import type { CommonFault } from "../../run/common-faults/common-faults.ts";
 import type { ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
-import type { Arm, Study } from "../../study/store/study.ts";
 import { measureFaultImpact } from "../../study/conclusion/fault-impact.ts";
+import type { Arm, Study } from "../../study/store/study.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 
 /**
  * Computes the impact of each fault on a protocol.

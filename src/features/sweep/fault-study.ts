@@ -1,20 +1,20 @@
 /** Reruns a study's best protocols on a few seeds with common faults injected. */
 import { join } from "node:path";
+import { commonFaults } from "../../run/common-faults/common-faults.ts";
+import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
+import { countGateways, relayLoss } from "../../run/common-faults/relay-loss.ts";
+import { buildWorld } from "../../run/setup/world.ts";
+import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
+import type { SweptValue } from "../../study/store/study.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import type { StudyView } from "../../views/study/view.ts";
-import { buildWorld } from "../../run/setup/world.ts";
-import { commonFaults } from "../../run/common-faults/common-faults.ts";
-import { countGateways, relayLoss } from "../../run/common-faults/relay-loss.ts";
-import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
-import type { SweptValue } from "../../study/store/study.ts";
-import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import { faultsOverride } from "../run/fault-runs.ts";
 import { bestSettingOverrides } from "./best-settings.ts";
 import { computeFaultImpacts } from "./fault-impact.ts";
 import { FAULTS_FOLDER } from "./fault-summary-file.ts";
-import type { SweepOptions } from "./sweep-options.ts";
-import { planStudy, type StudyRequest } from "./study-plan.ts";
 import { sweep } from "./run-sweep.ts";
+import { planStudy, type StudyRequest } from "./study-plan.ts";
+import type { SweepOptions } from "./sweep-options.ts";
 
 /** Per fault. Our choice: a fault strikes many times in each run. */
 const MAX_SEEDS = 3;

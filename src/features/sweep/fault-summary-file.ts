@@ -1,9 +1,9 @@
 /** Stores the summary of a fault study, so that the results page can be redrawn. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { StudyView } from "../../views/study/view.ts";
-import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import { writeManaged } from "../../platform/node/managed-files.ts";
+import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
+import type { StudyView } from "../../views/study/view.ts";
 
 /** Subfolder of a study for fault results and their summary. */
 export const FAULTS_FOLDER = "faults";

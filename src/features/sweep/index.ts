@@ -1,7 +1,8 @@
 /** Public API for parameter sweeps. */
-import { QuestionError } from "../../run/explain/explain.ts";
+
 import { withOutputFolder } from "../../platform/node/output-folder.ts";
 import { changesOf, type GivenProtocols } from "../../platform/node/user-modules/protocol-objects.ts";
+import { QuestionError } from "../../run/explain/explain.ts";
 import type { SweepProgress } from "./progress.ts";
 import type { StudyResult } from "./study-report.ts";
 

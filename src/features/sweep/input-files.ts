@@ -3,8 +3,8 @@
  * Names are relative to the scenario's folder, so that results are portable.
  */
 import { dirname, relative, resolve, sep } from "node:path";
-import type { PlannedCell, SweepStore } from "../../study/store/sweep-store.ts";
 import { type ReadFile, readInputFile } from "../../platform/node/scenario-file.ts";
+import type { PlannedCell, SweepStore } from "../../study/store/sweep-store.ts";
 
 /** Key in the store's metadata. */
 const FILES_KEY = "files";

@@ -1,17 +1,17 @@
 /** Merges the folders of a sweep's shards into one, as if the sweep had run there. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
+import { checkPlan } from "../../study/store/checksums.ts";
 import { findResultGaps, type ResultGaps, SHARD_COUNT_KEY } from "../../study/store/completeness.ts";
 import { type DigestConflict, mergeResults, readPlan } from "../../study/store/merge-stores.ts";
 import { type PlanIdentity, readPlanIdentity, STUDY_KEY } from "../../study/store/plan-identity.ts";
-import { type PlanProgress, SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
-import { checkPlan } from "../../study/store/checksums.ts";
-import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
-import { loadStudyHeader, saveStudyHeader } from "./study-header.ts";
+import { type PlanProgress, SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { copyFileHashes, differingFiles } from "./input-files.ts";
 import { openResults } from "./stored-study.ts";
 import { SCENARIO_FILE, STUDY_FILES } from "./study-files.ts";
+import { loadStudyHeader, saveStudyHeader } from "./study-header.ts";
 
 export interface MergeResult {
   /** Results that differ despite identical inputs, with the folder where each was found. */

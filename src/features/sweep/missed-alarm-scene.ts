@@ -1,7 +1,7 @@
 /** Finds a run with a missed alarm, so that a table can link to its animation. */
 import type { PageScene } from "../../../reports/page/embedded-simulator.ts";
-import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import { countRunMisses } from "../../study/conclusion/miss-count.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import { bestSettingOverrides } from "./best-settings.ts";
 
 /**

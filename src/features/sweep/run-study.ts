@@ -1,18 +1,18 @@
 /** Runs a study as the command line does: optionally until the conclusion is certain, and with a fault study. */
 
-import { isSensitivitySettled } from "../../views/study/flip/analysis.ts";
-import { leaderText } from "../../views/conclusion/result-text.ts";
 import { codeIdentity } from "../../bundle/code-identity.ts";
-import type { Study } from "../../study/store/study.ts";
-import { firstLook } from "../compare/sweep-answer.ts";
+import { concludeStudy } from "../../study/conclusion/conclusion.ts";
 import { findBeatenArms } from "../../study/conclusion/elimination.ts";
 import { areExpectationsDecided, evaluateExpectations } from "../../study/conclusion/expectations.ts";
-import { concludeStudy } from "../../study/conclusion/conclusion.ts";
+import type { Study } from "../../study/store/study.ts";
+import { leaderText } from "../../views/conclusion/result-text.ts";
+import { isSensitivitySettled } from "../../views/study/flip/analysis.ts";
+import { firstLook } from "../compare/sweep-answer.ts";
 import { runFaultStudy } from "./fault-study.ts";
-import type { SweepOptions, SweepOutcome } from "./sweep-options.ts";
-import type { StudyRequest } from "./study-plan.ts";
 import { sweep } from "./run-sweep.ts";
+import type { StudyRequest } from "./study-plan.ts";
 import type { StudyReport } from "./study-report.ts";
+import type { SweepOptions, SweepOutcome } from "./sweep-options.ts";
 
 /** Default seed limit for `--until certain`. */
 const SEEDS_UNTIL_CERTAIN = 100;

@@ -3,29 +3,29 @@
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import { DamagedResultsError, deleteResults } from "../../study/store/damaged-results.ts";
+import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
+import { VERSION } from "../../run/version.ts";
+import { isPlanIntact } from "../../study/store/checksums.ts";
 import { SHARD_COUNT_KEY, shardFor } from "../../study/store/completeness.ts";
+import { DamagedResultsError, deleteResults } from "../../study/store/damaged-results.ts";
 import type { PlanIdentity } from "../../study/store/plan-identity.ts";
 import { formatPlanIdentity, PLAN_KEY, readPlanIdentity } from "../../study/store/plan-identity.ts";
 import type { StudyHeader } from "../../study/store/read-study.ts";
 import { readStudy } from "../../study/store/read-study.ts";
-import type { MissingJob, SimulationOutcome } from "../../study/store/sweep-store.ts";
-import { SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import type { Study } from "../../study/store/study.ts";
-import { isPlanIntact } from "../../study/store/checksums.ts";
-import { VERSION } from "../../run/version.ts";
-import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
+import type { MissingJob, SimulationOutcome } from "../../study/store/sweep-store.ts";
+import { SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
+import { EarlyElimination, SweepJobQueue } from "./job-queue.ts";
+import { EtaEstimator } from "./progress.ts";
+import { SCENARIO_FILE, STUDY_FILES } from "./study-files.ts";
 import { buildStudyHeader, loadRunMetadata, saveStudyHeader } from "./study-header.ts";
-import type { SweepOptions, SweepOutcome } from "./sweep-options.ts";
 import type { StudyPlan, StudyRequest } from "./study-plan.ts";
 import { planStudy } from "./study-plan.ts";
+import type { SweepOptions, SweepOutcome } from "./sweep-options.ts";
 import type { JobSource } from "./sweep-pool.ts";
 import { SweepPool } from "./sweep-pool.ts";
 import type { RunMetadata, SweepJob } from "./worker-messages.ts";
-import { EtaEstimator } from "./progress.ts";
-import { SCENARIO_FILE, STUDY_FILES } from "./study-files.ts";
-import { EarlyElimination, SweepJobQueue } from "./job-queue.ts";
 
 const PAGE_REPLACED_NOTE =
   "The folder's page and summary will be replaced by this sweep's. Earlier results are kept, and the earlier command shows them again; to keep both pages, give this sweep its own folder with --out.";
@@ -58,9 +58,9 @@ function describeChange(before: PlanIdentity, code: string): string {
   return before.code === code ? "The scenario, or a swept parameter," : "The simulation's code";
 }
 
-export type { SweepOptions, SweepOutcome } from "./sweep-options.ts";
 export type { SweepProgress } from "./progress.ts";
 export { loadStoredStudy } from "./stored-study.ts";
+export type { SweepOptions, SweepOutcome } from "./sweep-options.ts";
 export { RESULTS_FILE, SCENARIO_FILE, SweepStoreError };
 
 /** The leader is recomputed when the number of completed seeds has grown by this factor. Our choice. */

@@ -1,12 +1,13 @@
 /** Plans the one-at-a-time sensitivity analysis of `--flip`, which repeats a study's cells for each value of each varied setting. */
-import { build } from "../../run/setup/build.ts";
-import { SetupError } from "../../run/setup/setup-error.ts";
-import type { PlannedFlip } from "../../study/variations/read-sensitivity.ts";
-import { findSensitivityRanges } from "../../study/variations/sensitivity-ranges.ts";
-import { problemAt } from "../../scenario/problem.ts";
-import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
+
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import type { OpenedScenario, OpenResult } from "../../platform/node/scenario-file.ts";
+import { build } from "../../run/setup/build.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
+import { problemAt } from "../../scenario/problem.ts";
+import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
+import type { PlannedFlip } from "../../study/variations/read-sensitivity.ts";
+import { findSensitivityRanges } from "../../study/variations/sensitivity-ranges.ts";
 
 export interface SensitivityPlan {
   readonly planned: PlannedFlip;

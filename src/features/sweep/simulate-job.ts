@@ -1,17 +1,23 @@
 /** Runs one job of a sweep inside a worker. */
 import { join, sep } from "node:path";
-import { SetupError } from "../../run/setup/setup-error.ts";
+import { MS_PER_S } from "../../../models/base/units.ts";
+import {
+  openLoaded,
+  problemLines,
+  type ReadFile,
+  readInputFile,
+  setupProblem,
+} from "../../platform/node/scenario-file.ts";
 import { idleListeningWarnings } from "../../run/metrics/idle-listening-warning.ts";
 import { runStepwise } from "../../run/run.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
+import { BoundedCache } from "../../scenario/bounded-cache.ts";
+import { findCustomKindUses } from "../../scenario/custom-modules.ts";
+import { ScenarioLoader } from "../../scenario/load.ts";
 import type { StoredArm } from "../../study/store/missing-jobs.ts";
 import type { SimulationOutcome } from "../../study/store/sweep-store.ts";
-import { ScenarioLoader } from "../../scenario/load.ts";
-import { findCustomKindUses } from "../../scenario/custom-modules.ts";
-import { BoundedCache } from "../../scenario/bounded-cache.ts";
-import { openLoaded, problemLines, type ReadFile, readInputFile, setupProblem } from "../../platform/node/scenario-file.ts";
 import type { RunMetadata, SweepAnswer, SweepJob } from "./worker-messages.ts";
 
-const MS_PER_S = 1000;
 /** File name used in messages. */
 const PSEUDO_FILE = "a run of the sweep";
 /** Line numbers refer to generated text, so they are removed from messages. */

@@ -1,22 +1,22 @@
 /** One cell and seed of a stored sweep, as a request that `run` can execute. */
 import { dirname, join, relative, resolve } from "node:path";
-import { computeCacheKeys } from "../../study/store/cache-keys.ts";
-import { readPlanIdentity } from "../../study/store/plan-identity.ts";
-import type { StudyHeader } from "../../study/store/read-study.ts";
-import { type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
-import { checkPlan, isResultIntact, translateCorruptionError } from "../../study/store/checksums.ts";
+import { type Request, shellQuote } from "../../platform/node/command.ts";
+import { ScenarioError } from "../../platform/node/load-scenario.ts";
+import { openScenario } from "../../platform/node/scenario-file.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { collectFiles, withFilePaths } from "../../scenario/file-references.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import type { Parameters as SweptValues } from "../../scenario/sweep/axis.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
-import { type Request, shellQuote } from "../../platform/node/command.ts";
-import { ScenarioError } from "../../platform/node/load-scenario.ts";
-import { openScenario } from "../../platform/node/scenario-file.ts";
-import { loadStudyHeader } from "./study-header.ts";
+import { computeCacheKeys } from "../../study/store/cache-keys.ts";
+import { checkPlan, isResultIntact, translateCorruptionError } from "../../study/store/checksums.ts";
+import { readPlanIdentity } from "../../study/store/plan-identity.ts";
+import type { StudyHeader } from "../../study/store/read-study.ts";
+import { type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { loadFileHashes } from "./input-files.ts";
 import { locateOriginalScenario, openResults } from "./stored-study.ts";
 import { SCENARIO_FILE } from "./study-files.ts";
+import { loadStudyHeader } from "./study-header.ts";
 
 /** The request that repeats a run, and the run's stored digests. */
 export interface StoredCell {

@@ -1,14 +1,14 @@
 /** Read-only access to a folder of sweep results. */
 import { basename, join } from "node:path";
+import { checkPlan, translateCorruptionError } from "../../study/store/checksums.ts";
 import { describeGaps, findResultGaps } from "../../study/store/completeness.ts";
 import { readStudy } from "../../study/store/read-study.ts";
-import { SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import type { Study } from "../../study/store/study.ts";
-import { checkPlan, translateCorruptionError } from "../../study/store/checksums.ts";
-import { loadRunMetadata, loadStudyHeader } from "./study-header.ts";
+import { SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { InputFiles } from "./input-files.ts";
 import { SCENARIO_FILE } from "./study-files.ts";
+import { loadRunMetadata, loadStudyHeader } from "./study-header.ts";
 
 /**
  * Loads a study from its folder, without simulating.

@@ -1,18 +1,19 @@
 /** Builds and stores a study's metadata: title, axes, seeds and the command that reproduces it. */
+
+import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
+import { displayPath, withDisplayPaths } from "../../platform/node/display-path.ts";
 import { referenceValues } from "../../run/reference-values.ts";
+import { VERSION } from "../../run/version.ts";
+import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
+import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
+import { findUnspecifiedInputs } from "../../scenario/unspecified.ts";
 import { canonicalJson } from "../../study/store/canonical-json.ts";
+import { addJsonChecksum, verifyJsonChecksum } from "../../study/store/checksums.ts";
 import { STUDY_KEY } from "../../study/store/plan-identity.ts";
 import type { StudyHeader } from "../../study/store/read-study.ts";
-import type { SweepStore } from "../../study/store/sweep-store.ts";
 import type { SilencePair } from "../../study/store/study.ts";
-import { addJsonChecksum, verifyJsonChecksum } from "../../study/store/checksums.ts";
+import type { SweepStore } from "../../study/store/sweep-store.ts";
 import { readWorldInfo } from "../../study/store/world-facts.ts";
-import { VERSION } from "../../run/version.ts";
-import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
-import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
-import { findUnspecifiedInputs } from "../../scenario/unspecified.ts";
-import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
-import { displayPath, withDisplayPaths } from "../../platform/node/display-path.ts";
 import type { StudyPlan, StudyRequest } from "./study-plan.ts";
 import type { RunMetadata } from "./worker-messages.ts";
 

@@ -1,19 +1,25 @@
 /** Expands a scenario with `sweep` and `repeat` into the plan of a study. */
 import { createHash } from "node:crypto";
+import type { Request } from "../../platform/node/command.ts";
+import { requireOpened, ScenarioError, withSetupErrors } from "../../platform/node/load-scenario.ts";
+import {
+  type OpenedScenario,
+  type OpenResult,
+  openLoaded,
+  type ReadFile,
+  readScenario,
+} from "../../platform/node/scenario-file.ts";
 import { nodeNameSettings } from "../../run/setup/node-names.ts";
 import { buildWorld } from "../../run/setup/world.ts";
-import { computeCacheKeys } from "../../study/store/cache-keys.ts";
-import type { PlannedCell } from "../../study/store/sweep-store.ts";
-import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
 import { countCells, enumerateCells } from "../../scenario/sweep/cells.ts";
 import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import type { SweepDefinition } from "../../scenario/sweep/read-sweep.ts";
-import type { Request } from "../../platform/node/command.ts";
-import { requireOpened, ScenarioError, withSetupErrors } from "../../platform/node/load-scenario.ts";
-import { type OpenedScenario, type OpenResult, openLoaded, type ReadFile, readScenario } from "../../platform/node/scenario-file.ts";
-import { planSensitivity, type SensitivityPlan } from "./sensitivity-plan.ts";
+import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
+import { computeCacheKeys } from "../../study/store/cache-keys.ts";
+import type { PlannedCell } from "../../study/store/sweep-store.ts";
 import { InputFiles } from "./input-files.ts";
+import { planSensitivity, type SensitivityPlan } from "./sensitivity-plan.ts";
 
 export interface StudyRequest {
   readonly file: string;

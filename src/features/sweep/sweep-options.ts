@@ -1,8 +1,9 @@
 /** Options, progress callbacks and outcome of a sweep. */
-import type { PlanProgress } from "../../study/store/sweep-store.ts";
+
 import type { Study } from "../../study/store/study.ts";
-import type { IdleThreads } from "./sweep-pool.ts";
+import type { PlanProgress } from "../../study/store/sweep-store.ts";
 import type { SweepProgress } from "./progress.ts";
+import type { IdleThreads } from "./sweep-pool.ts";
 
 export interface SweepOptions {
   /** Number of worker threads. Default: one per core. */

@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Worker } from "node:worker_threads";
 import { bundledOrSource } from "../../bundle/bundled.mjs";
-import type { SimulationOutcome } from "../../study/store/sweep-store.ts";
 import { startThread } from "../../platform/node/thread.ts";
+import type { SimulationOutcome } from "../../study/store/sweep-store.ts";
 import type { RunMetadata, SweepAnswer, SweepJob } from "./worker-messages.ts";
 
 const isSource = import.meta.url.endsWith(".ts");

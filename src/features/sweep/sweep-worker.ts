@@ -3,8 +3,8 @@ import { getHeapStatistics } from "node:v8";
 import { parentPort } from "node:worker_threads";
 import { codeIdentity } from "../../bundle/code-identity.ts";
 import { setLoading } from "../../platform/node/thread.ts";
-import type { SweepJob } from "./worker-messages.ts";
 import { type PostAnswer, simulateJob } from "./simulate-job.ts";
+import type { SweepJob } from "./worker-messages.ts";
 
 const post: PostAnswer = (answer) => parentPort?.postMessage(answer);
 const code = await codeIdentity();

@@ -11,11 +11,13 @@ import { unitInName } from "../../../models/data/table/number.ts";
 import type { LogText } from "../../../models/data/table/sample.ts";
 import type { Column, Table } from "../../../models/data/table/table-layout.ts";
 import { findTimedTable } from "./find-table.ts";
-import { rejectUnsupportedFormat } from "./unsupported-formats.ts";
 import { LogError, quotedCells } from "./log-error.ts";
+import type { LogHints } from "./log-hints.ts";
 import { findNodeColumn, findQuantityColumns, findTagColumn } from "./node-column.ts";
 import { type DetectedNumberFormat, detectNumberFormat, hasDecimalComma } from "./number-format.ts";
 import { type ParsedLog, readFullLog } from "./read-full-log.ts";
+import { isNewestFirst, parseRowTimes, shortList, type TimeColumn } from "./time-column.ts";
+import { rejectUnsupportedFormat } from "./unsupported-formats.ts";
 import {
   findBinaryStates,
   findStateColumn,
@@ -25,8 +27,6 @@ import {
   resolveMixedColumn,
   sameQuantityColumns,
 } from "./value-column.ts";
-import { isNewestFirst, parseRowTimes, shortList, type TimeColumn } from "./time-column.ts";
-import type { LogHints } from "./log-hints.ts";
 
 export interface DetectedLog extends ParsedLog {
   readonly fileName: string;

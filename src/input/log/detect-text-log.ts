@@ -7,13 +7,13 @@ import type { TableFormat } from "../../../models/data/table/format.ts";
 import { ASSUMED_YEAR, detectLog } from "../../../models/data/table/log-lines.ts";
 import { type LogText, sampleLog } from "../../../models/data/table/sample.ts";
 import { findTimedTable, TEXT_SEPARATORS, type TimedTable } from "./find-table.ts";
-import { rejectUnsupportedFormat } from "./unsupported-formats.ts";
 import { LogError, quotedCells } from "./log-error.ts";
+import type { LogHints } from "./log-hints.ts";
 import { type ParsedLog, readFullLog } from "./read-full-log.ts";
 import type { EventColumn, PriorityColumn } from "./text-columns.ts";
 import { findTextColumns } from "./text-columns.ts";
 import { isNewestFirst, parseRowTimes, shortList } from "./time-column.ts";
-import type { LogHints } from "./log-hints.ts";
+import { rejectUnsupportedFormat } from "./unsupported-formats.ts";
 
 export interface DetectedTextLog extends ParsedLog {
   readonly fileName: string;

@@ -7,9 +7,9 @@ import { type LogSample, type LogText, sampleLog, shrinkSample } from "../../../
 import type { Column } from "../../../models/data/table/table-layout.ts";
 import { detectTable, type Table } from "../../../models/data/table/table-layout.ts";
 import { LogError, quotedCells } from "./log-error.ts";
-import { rankValueColumns } from "./value-column.ts";
-import { findTimeColumn, type TimeColumn } from "./time-column.ts";
 import type { LogHints } from "./log-hints.ts";
+import { findTimeColumn, type TimeColumn } from "./time-column.ts";
+import { rankValueColumns } from "./value-column.ts";
 
 /** Separators usable if cells contain spaces. */
 export const TEXT_SEPARATORS: readonly SeparatorName[] = ["comma", "semicolon", "tab", "bar"];

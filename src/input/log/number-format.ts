@@ -1,5 +1,12 @@
 /** Detects a column's decimal separator, digit grouping and unit from all its cells. */
-import { isGap, isUnit, type NumberForm, numberReader, splitUnit, unitScale } from "../../../models/data/table/number.ts";
+import {
+  isGap,
+  isUnit,
+  type NumberForm,
+  numberReader,
+  splitUnit,
+  unitScale,
+} from "../../../models/data/table/number.ts";
 import type { Column } from "../../../models/data/table/table-layout.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 

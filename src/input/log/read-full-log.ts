@@ -6,9 +6,9 @@ import type { ColumnNames } from "../../../models/data/table/columns.ts";
 import type { TableFormat } from "../../../models/data/table/format.ts";
 import type { LogText } from "../../../models/data/table/sample.ts";
 import { inferDstOffsets } from "./daylight-saving.ts";
+import type { LogHints } from "./log-hints.ts";
 import type { TimeColumn } from "./time-column.ts";
 import { offsetsBetween, zoneInName } from "./time-zone.ts";
-import type { LogHints } from "./log-hints.ts";
 
 /** The format detected from a sample of the log. */
 export interface LogReadOptions {

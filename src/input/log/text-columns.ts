@@ -3,10 +3,10 @@
 import { isNoEvent } from "../../../models/data/recording/event-column.ts";
 import type { Column, Table } from "../../../models/data/table/table-layout.ts";
 import { LogError, quotedCells } from "./log-error.ts";
-import { findNodeColumn } from "./node-column.ts";
-import { mayBeReading, rankValueColumns } from "./value-column.ts";
-import { shortList } from "./time-column.ts";
 import type { LogHints } from "./log-hints.ts";
+import { findNodeColumn } from "./node-column.ts";
+import { shortList } from "./time-column.ts";
+import { mayBeReading, rankValueColumns } from "./value-column.ts";
 
 // Event and priority columns.
 

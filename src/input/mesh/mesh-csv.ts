@@ -1,6 +1,7 @@
 /** Writes a mesh as the CSV read by file topologies and placements: link rows, then position rows. */
-import type { Mesh, MeshLink, MeshNode } from "../../../models/data/site/mesh.ts";
+
 import type { QualityKind } from "../../../models/data/site/link-quality.ts";
+import type { Mesh, MeshLink, MeshNode } from "../../../models/data/site/mesh.ts";
 
 /** Headings recognised by `neighbour-table.ts` and `position-table.ts`. */
 const LINK_COLUMNS = ["node", "neighbour"] as const;

@@ -1,9 +1,9 @@
 /** Extracts the text from gzip, zip, .xlsx and Parquet files, which may be nested. Each format's libraries load on demand. */
 import type { Compressors } from "hyparquet";
 import { LogError, wrapAsLogError } from "../log/log-error.ts";
+import { selectPart } from "./select-part.ts";
 import { packedKind } from "./signatures.ts";
 import { SizeLimit } from "./size-limit.ts";
-import { selectPart } from "./select-part.ts";
 
 type Bytes = Uint8Array<ArrayBuffer>;
 

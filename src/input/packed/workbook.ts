@@ -7,9 +7,9 @@ import type { XmlElement } from "../mesh/xml.ts";
 import { findElements, localName, parseXml } from "../mesh/xml.ts";
 import { CsvWriter } from "./csv-writer.ts";
 import { DAY_MS, isoClock, isoDate, isoTime } from "./iso-time.ts";
-import type { SizeLimit } from "./size-limit.ts";
 import type { Part } from "./select-part.ts";
 import { selectPart } from "./select-part.ts";
+import type { SizeLimit } from "./size-limit.ts";
 
 // Workbook metadata: sheets, styles and shared strings (ECMA-376, part 1, chapter 18).
 

@@ -1,12 +1,12 @@
 /** Lists and extracts the files of a zip archive. */
 import { unzipSync } from "fflate";
-import { wrapAsLogError } from "../log/log-error.ts";
 import { SEPARATORS, type SeparatorName } from "../../../models/data/table/format.ts";
 import { sampleLog, toLogText } from "../../../models/data/table/sample.ts";
 import { detectTable } from "../../../models/data/table/table-layout.ts";
+import { wrapAsLogError } from "../log/log-error.ts";
+import type { Part } from "./select-part.ts";
 import { packedKind } from "./signatures.ts";
 import type { SizeLimit } from "./size-limit.ts";
-import type { Part } from "./select-part.ts";
 
 /** Leading bytes examined to detect a table. */
 const SAMPLE_BYTES = 16_384;

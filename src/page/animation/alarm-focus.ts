@@ -1,13 +1,13 @@
 /** Tracks the alarm that the viewer is watching or waiting for, across changes of settings. */
 import type { SiteLayout } from "../messages.ts";
 import type { RecordedAlarm } from "./alarm-log.ts";
+import type { DisplayedProtocol } from "./captions.ts";
+import { alarmCaption, captionAt, formatAlarmOutcome } from "./captions.ts";
+import { formatClock } from "./format.ts";
 import { measuredUs } from "./node-status.ts";
 import type { Playhead } from "./playhead.ts";
 import type { RecordingSession } from "./recording-session.ts";
-import type { DisplayedProtocol } from "./captions.ts";
-import { alarmCaption, captionAt, formatAlarmOutcome } from "./captions.ts";
 import { formatWaitTime } from "./status-lines.ts";
-import { formatClock } from "./format.ts";
 
 /** An alarm followed across changes of settings. It recurs because sensor readings do not depend on them. */
 interface FollowedAlarm {

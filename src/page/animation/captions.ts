@@ -3,8 +3,8 @@ import type { SiteLayout } from "../messages.ts";
 import type { RecordedAlarm } from "./alarm-log.ts";
 import { findCutOffNodes, formatCutOff } from "./cut-off.ts";
 import { activeFaultsAt, formatActiveFaults } from "./fault-text.ts";
-import type { Recording } from "./recording.ts";
 import { count, formatClock, formatRoundedDuration } from "./format.ts";
+import type { Recording } from "./recording.ts";
 
 export interface DisplayedProtocol {
   readonly protocol: string;

@@ -1,8 +1,8 @@
 /** A protocol's running totals, shown as bars on a scale common to all protocols. */
 import { make, setText } from "../dom.ts";
 import type { SiteLayout } from "../messages.ts";
-import type { Recording } from "./recording.ts";
 import { count, formatEnergy } from "./format.ts";
+import type { Recording } from "./recording.ts";
 
 export interface CounterValues {
   /** Frames on every hop, without acknowledgements; not the messages that `run` counts at their origin. */

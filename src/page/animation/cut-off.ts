@@ -1,8 +1,8 @@
 /** Finds the nodes whose observed route leads through a node that is down. */
 import type { FaultInterval, SiteLayout } from "../messages.ts";
 import { activeFaultsAt, formatNodeNames } from "./fault-text.ts";
-import type { Recording } from "./recording.ts";
 import { formatClock } from "./format.ts";
+import type { Recording } from "./recording.ts";
 
 /** Our choice. */
 const MAX_HOPS = 16;

@@ -2,10 +2,10 @@
 import type { SiteLayout } from "../messages.ts";
 import type { AnimationColours } from "./colours.ts";
 import { activeFaultsAt } from "./fault-text.ts";
-import type { MapProjection } from "./map-projection.ts";
-import type { Marks, VisibleMarks } from "./visible-marks.ts";
-import { GATEWAY_SCALE, listeningMode } from "./static-layer.ts";
 import { percent } from "./format.ts";
+import type { MapProjection } from "./map-projection.ts";
+import { GATEWAY_SCALE, listeningMode } from "./static-layer.ts";
+import type { Marks, VisibleMarks } from "./visible-marks.ts";
 
 const FULL_CIRCLE = 2 * Math.PI;
 /** Lines of similar age share one stroke call, which is ten times faster than one each. */

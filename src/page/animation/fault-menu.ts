@@ -1,11 +1,11 @@
 /** Menu for injecting faults at the animation's current time, and for removing them. */
+
+import { MS_PER_S, US_PER_MS } from "../../../models/base/units.ts";
 import { make, setText } from "../dom.ts";
 import type { FaultEntry, SiteLayout, TimedFaultEntry } from "../messages.ts";
 import { formatFaultEntry } from "./fault-text.ts";
 import { count } from "./format.ts";
 
-const US_PER_MS = 1000;
-const MS_PER_S = 1000;
 /** Relative to the field's longer side. Our choice. */
 const JAM_RADIUS_FRACTION = 1 / 6;
 /** Only the most recent faults are listed. Our choice. */

@@ -1,12 +1,12 @@
 /** The card below the maps that shows the selected node's status under each protocol. */
 import { make } from "../dom.ts";
 import { ENERGY_COLUMNS, type SiteLayout, type SiteNode } from "../messages.ts";
-import type { LayoutButtons } from "./layout-editor.ts";
-import type { FaultMenu } from "./fault-menu.ts";
-import { type NodeStatus, nodeStatusAt, type TimedValue } from "./node-status.ts";
-import { formatNodeFaults } from "./fault-text.ts";
 import type { DisplayedProtocol } from "./captions.ts";
+import type { FaultMenu } from "./fault-menu.ts";
+import { formatNodeFaults } from "./fault-text.ts";
 import { count, formatClock, formatEnergy, formatReading, percent } from "./format.ts";
+import type { LayoutButtons } from "./layout-editor.ts";
+import { type NodeStatus, nodeStatusAt, type TimedValue } from "./node-status.ts";
 
 const STATE_LABELS: { readonly [state in (typeof ENERGY_COLUMNS)[number]]: string } = {
   sleep: "sleeping",

@@ -8,9 +8,9 @@ import { drawDynamicLayer } from "./dynamic-layer.ts";
 import type { MapProjection } from "./map-projection.ts";
 import { mapHeightPx, nodeAt, projectNodes } from "./map-projection.ts";
 import type { Recording } from "./recording.ts";
-import { MarkCollector } from "./visible-marks.ts";
 import type { Snapshot } from "./snapshots.ts";
 import { appearanceHash, drawStaticLayer } from "./static-layer.ts";
+import { MarkCollector } from "./visible-marks.ts";
 
 // Dragging of nodes on a map. A mouse drags any node; touch drags only the selected one, so that the page still scrolls.
 

@@ -2,23 +2,23 @@
 
 import { button, make, onResizeOrThemeChange, setText } from "../dom.ts";
 import type { Engine, RunSpec, SiteLayout, SiteNode } from "../messages.ts";
-import type { RecordedAlarm } from "./alarm-log.ts";
-import { LayoutEditor } from "./layout-editor.ts";
 import type { AlarmGoal } from "./alarm-focus.ts";
 import { AlarmFocus } from "./alarm-focus.ts";
-import type { OnFaultsChanged } from "./fault-menu.ts";
-import { FaultMenu } from "./fault-menu.ts";
-import { NodeInspector } from "./node-inspector.ts";
+import type { RecordedAlarm } from "./alarm-log.ts";
 import { readColours } from "./colours.ts";
 import { countsAt, maxCounters } from "./counters.ts";
+import type { OnFaultsChanged } from "./fault-menu.ts";
+import { FaultMenu } from "./fault-menu.ts";
+import { formatClock, formatPlayhead, setTimeBase } from "./format.ts";
+import { LayoutEditor } from "./layout-editor.ts";
 import { Legend } from "./legend.ts";
-import { ProtocolPanel } from "./protocol-panel.ts";
+import { NodeInspector } from "./node-inspector.ts";
 import { defaultPlaybackSpeed, PLAYBACK_SPEEDS, Playhead, SLOW_MOTION } from "./playhead.ts";
+import { ProtocolPanel } from "./protocol-panel.ts";
 import { Recording } from "./recording.ts";
 import type { RecordingSession } from "./recording-session.ts";
 import { startRecording } from "./recording-session.ts";
 import { CaptionLine, ProgressLine } from "./status-lines.ts";
-import { formatClock, formatPlayhead, setTimeBase } from "./format.ts";
 
 /** The viewer's choices, carried over to the next animation. Missing fields get defaults. */
 interface PlayerState {

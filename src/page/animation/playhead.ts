@@ -1,8 +1,8 @@
 /** Playback position and speed of an animation. */
+
+import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import type { SiteLayout } from "../messages.ts";
 
-const US_PER_MS = 1000;
-const US_PER_S = 1e6;
 const WHOLE_RUN_MS = 20_000;
 
 export interface Speed {

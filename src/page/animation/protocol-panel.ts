@@ -2,15 +2,15 @@
 import { make, setText } from "../dom.ts";
 import type { SiteLayout } from "../messages.ts";
 import type { AlarmLog, RecordedAlarm } from "./alarm-log.ts";
+import { formatAlarmOutcome } from "./captions.ts";
 import type { CounterValues } from "./counters.ts";
 import { CounterBars } from "./counters.ts";
+import { formatClock } from "./format.ts";
 import type { MapCallbacks } from "./node-map.ts";
 import { NodeMap } from "./node-map.ts";
 import type { Recording } from "./recording.ts";
-import { formatAlarmOutcome } from "./captions.ts";
 import type { Snapshot } from "./snapshots.ts";
 import { FULL_CHARGE } from "./static-layer.ts";
-import { formatClock } from "./format.ts";
 
 // Shows below a map why an alarm was missed, or how it was detected.
 

@@ -1,9 +1,9 @@
 /** Status lines of the animation: the caption and the simulation's progress. */
-import { make, setText } from "../dom.ts";
-import type { RecordingSession } from "./recording-session.ts";
-import { formatClock, formatRoundedDuration } from "./format.ts";
 
-const US_PER_MS = 1000;
+import { US_PER_MS } from "../../../models/base/units.ts";
+import { make, setText } from "../dom.ts";
+import { formatClock, formatRoundedDuration } from "./format.ts";
+import type { RecordingSession } from "./recording-session.ts";
 
 export class ProgressLine {
   readonly element: HTMLElement;

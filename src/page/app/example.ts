@@ -1,6 +1,7 @@
 /** One of the example files embedded in a page. */
-import type { FormValues } from "./log-form.ts";
+
 import { readEmbeddedPart } from "./embedded-parts.ts";
+import type { FormValues } from "./log-form.ts";
 
 export interface PageExample {
   /** Its button's label. */

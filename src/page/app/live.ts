@@ -2,10 +2,10 @@
 import type { PageScenario } from "../../../reports/page/embedded-simulator.ts";
 import { createEngine } from "../engine/client.ts";
 import type { RunSpec } from "../messages.ts";
+import { readEmbeddedPart } from "./embedded-parts.ts";
 import { MissingFilesPrompt } from "./missing-files.ts";
 import type { PageGlobals, ReportPageApi } from "./page-api.ts";
 import { ScenarioStage } from "./scenario-stage.ts";
-import { readEmbeddedPart } from "./embedded-parts.ts";
 
 const stage = new ScenarioStage(createEngine(readEmbeddedPart("engine")));
 let cachedScenario: Promise<RunSpec> | undefined;

@@ -1,8 +1,8 @@
 /** View of an uploaded mesh: answers from its graph, and fields for the gateway and positions. */
 import { make } from "../dom.ts";
 import type { Engine, MeshDescription, RunSpec, UploadedMesh, UploadedText } from "../messages.ts";
-import { createDropZone, type UploadedFile } from "./uploads.ts";
 import { readUpload } from "./read-upload.ts";
+import { createDropZone, type UploadedFile } from "./uploads.ts";
 
 /** By option of `resonance advise`. */
 const FIELD_LABELS = { gateway: "Gateway", places: "Places" } as const;

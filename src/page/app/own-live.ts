@@ -1,9 +1,9 @@
 /** Entry point of the standalone simulator page, run once it is unpacked. */
 import { createEngine } from "../engine/client.ts";
+import { readEmbeddedPart } from "./embedded-parts.ts";
 import type { PageGlobals, StandalonePageApi } from "./page-api.ts";
 import { ScenarioStage } from "./scenario-stage.ts";
 import { UploadHandler } from "./upload-handler.ts";
-import { readEmbeddedPart } from "./embedded-parts.ts";
 
 const script = readEmbeddedPart("engine");
 const stage = new ScenarioStage(createEngine(script));

@@ -1,8 +1,8 @@
 /** Interface between a page's small starter script and the unpacked simulator. */
 import type { PageScene } from "../../../reports/page/embedded-simulator.ts";
 import type { PageEngine } from "../engine/client.ts";
-import type { UploadedFile } from "./uploads.ts";
 import type { PaneId } from "./split-view.ts";
+import type { UploadedFile } from "./uploads.ts";
 
 /** Called by the starter. Elements passed in belong to the callee afterwards. */
 export interface PageApi {

@@ -1,6 +1,7 @@
 /** Holds the one scenario that a page shows: its own, an uploaded one, or one from a link. */
-import { isShareLink } from "../ask/share-link.ts";
+
 import { previewSharedScenario } from "../ask/link-preview.ts";
+import { isShareLink } from "../ask/share-link.ts";
 import type { PageEngine } from "../engine/client.ts";
 import type { RunSpec } from "../messages.ts";
 import { SplitView } from "./split-view.ts";

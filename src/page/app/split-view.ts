@@ -1,7 +1,8 @@
 /** Shows the animation and the what-if panel of one scenario side by side. */
+
+import { type AnimationHandle, mountAnimation } from "../animation/mount-animation.ts";
 import { mountWhatIfPanel, type WhatIfPanel } from "../ask/what-if-panel.ts";
 import { addStyleSheet, button, make } from "../dom.ts";
-import { type AnimationHandle, mountAnimation } from "../animation/mount-animation.ts";
 import type { Engine, RunSpec, Scene, SiteNode } from "../messages.ts";
 
 /** The `data-live` values of the page's buttons. */

@@ -1,10 +1,10 @@
 /** Small bootstrap script of every page that embeds the simulator. The rest is unpacked on first use, so that the page loads quickly. */
 import type { PageScene } from "../../../reports/page/embedded-simulator.ts";
 import { button } from "../dom.ts";
-import { toUploadedFiles, type UploadedFile } from "./uploads.ts";
+import { documentReady, readEmbeddedPart } from "./embedded-parts.ts";
 import type { PageGlobals } from "./page-api.ts";
 import type { PaneId } from "./split-view.ts";
-import { documentReady, readEmbeddedPart } from "./embedded-parts.ts";
+import { toUploadedFiles, type UploadedFile } from "./uploads.ts";
 
 /** Each page implements only the part that its elements use. */
 type Api = NonNullable<PageGlobals["resonanceLive"]>;

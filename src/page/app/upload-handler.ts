@@ -3,12 +3,12 @@ import { make } from "../dom.ts";
 import type { RunSpec, UploadedText } from "../messages.ts";
 import type { AdviceFollowUp } from "./advice-session.ts";
 import { findExample } from "./example.ts";
-import { decodeUpload, type UploadedFile } from "./uploads.ts";
 import { mountLogView } from "./log-view.ts";
 import { MeshView, requestMeshAnalysis } from "./mesh-view.ts";
 import { MissingFilesPrompt } from "./missing-files.ts";
 import { readUpload } from "./read-upload.ts";
 import { clearShareLink, type ScenarioStage } from "./scenario-stage.ts";
+import { decodeUpload, type UploadedFile } from "./uploads.ts";
 
 interface Containers {
   /** For the file's view. */

@@ -3,8 +3,8 @@ import { addStyleSheet, make } from "../dom.ts";
 import type { Engine, RunSpec } from "../messages.ts";
 import { formatChanges } from "./change-text.ts";
 import { checkLinkLimits, decodeShareLink } from "./share-link.ts";
-import { baselineSpec, baselineState, listChanges, restoreState } from "./what-if-state.ts";
 import { WHAT_IF_STYLE } from "./style.ts";
+import { baselineSpec, baselineState, listChanges, restoreState } from "./what-if-state.ts";
 
 /**
  * Shows the scenario in `hash` (`location.hash`).

@@ -1,6 +1,7 @@
 /** Shows the effect of what-if changes: a sentence, and a table of new and baseline results. */
 import { button, make, setText } from "../dom.ts";
 import type { ComparisonUpdate, Scene } from "../messages.ts";
+import { formatChangeEffect, formatChanges } from "./change-text.ts";
 import {
   type BeforeAfterCell,
   type BeforeAfterRow,
@@ -13,7 +14,6 @@ import {
   matchUpdatesBySeeds,
   placeholderRows,
 } from "./comparison-progress.ts";
-import { formatChangeEffect, formatChanges } from "./change-text.ts";
 import type { WhatIfChange } from "./what-if-state.ts";
 
 export interface ResultViewModel {

@@ -2,11 +2,13 @@
 
 import { addStyleSheet, button, make } from "../dom.ts";
 import type { Engine, EngineResponse, FaultEntry, RunSpec } from "../messages.ts";
-import type { OnScene } from "./result-view.ts";
-import { createResultView } from "./result-view.ts";
-import { createControls } from "./controls.ts";
 import type { ComparisonProgress } from "./comparison-progress.ts";
 import { applyResponse, INITIAL_PROGRESS, latestUpdate } from "./comparison-progress.ts";
+import { createControls } from "./controls.ts";
+import type { OnScene } from "./result-view.ts";
+import { createResultView } from "./result-view.ts";
+import { createSharePanel } from "./share-panel.ts";
+import { WHAT_IF_STYLE } from "./style.ts";
 import type { NodePosition, WhatIfState } from "./what-if-state.ts";
 import {
   baselineSpec,
@@ -18,8 +20,6 @@ import {
   withFaults,
   withPositions,
 } from "./what-if-state.ts";
-import { WHAT_IF_STYLE } from "./style.ts";
-import { createSharePanel } from "./share-panel.ts";
 
 // Scroll anchoring: keeps a control under the user's finger while the animation above it changes height.
 

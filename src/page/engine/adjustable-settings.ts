@@ -1,11 +1,10 @@
 /** Selects the scenario settings that the what-if panel offers, with their steps. */
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { build } from "../../run/setup/build.ts";
 import { formatCommand } from "../../platform/node/command.ts";
+import { build } from "../../run/setup/build.ts";
 import { isInference } from "../../study/conclusion/contestants.ts";
 import type { AdjustableSetting, AdjustableSettings, RunSpec } from "../messages.ts";
-import { openRunSpec, setupErrorToRefusal, toScenarioRequest } from "./open-spec.ts";
 import {
   batterySetting,
   hasRelays,
@@ -17,8 +16,9 @@ import {
   relayPowerSetting,
   type Sleepers,
 } from "./movable/network-settings.ts";
-import { thresholdSetting } from "./movable/threshold-setting.ts";
 import type { ReadableSettings } from "./movable/setting-steps.ts";
+import { thresholdSetting } from "./movable/threshold-setting.ts";
+import { openRunSpec, setupErrorToRefusal, toScenarioRequest } from "./open-spec.ts";
 import { dutyCycleMode as waitingOf } from "./site-layout.ts";
 
 /** Larger worlds are not built for inspection, since a link may carry any size. Our choice. */

@@ -1,12 +1,13 @@
 /** Analyses an uploaded mesh like `resonance advise`, without simulating, and drafts its scenario. */
-import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
-import { analyzeMesh, type MeshAnalysis } from "../../features/mesh/mesh-analysis.ts";
-import { answerTopologyQuestions } from "../../features/mesh/graph-answers.ts";
-import { mergeMeshPositions, parseMeshFile } from "../../features/mesh/parse-mesh.ts";
+
 import { formatMeshAssumptions, whyNotSimulated } from "../../features/mesh/assumptions-text.ts";
+import { answerTopologyQuestions } from "../../features/mesh/graph-answers.ts";
+import { analyzeMesh, type MeshAnalysis } from "../../features/mesh/mesh-analysis.ts";
+import { mergeMeshPositions, parseMeshFile } from "../../features/mesh/parse-mesh.ts";
 import { pageScenario } from "../../features/page/page-scenario.ts";
-import type { MeshDescription, RunSpec, UploadedMesh, UploadedText } from "../messages.ts";
+import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
 import { setFiles } from "../../platform/browser/node/fs.ts";
+import type { MeshDescription, RunSpec, UploadedMesh, UploadedText } from "../messages.ts";
 
 interface MeshFile {
   readonly file: UploadedText;

@@ -1,11 +1,11 @@
 /** Runs the jobs of `advise` in this worker or in nested workers. */
 
-import type { SweepAnswer } from "../../features/sweep/worker-messages.ts";
 import { simulateJobStepwise } from "../../features/sweep/simulate-job.ts";
+import type { SweepAnswer } from "../../features/sweep/worker-messages.ts";
 import type { EngineRequest, EngineResponse, RunSpec } from "../messages.ts";
-import { createFileReader } from "./open-spec.ts";
 import { createEngine } from "./client.ts";
 import type { SimulateJob } from "./memory-rounds.ts";
+import { createFileReader } from "./open-spec.ts";
 
 type Files = NonNullable<RunSpec["files"]>;
 

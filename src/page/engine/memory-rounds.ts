@@ -1,8 +1,9 @@
 /** Runs the stages of `advise` in a page, with results cached in memory. */
-import type { SimulationOutcome } from "../../study/store/sweep-store.ts";
+
 import type { Stage, StageRequest, StageResult, StageRunner } from "../../features/advise/stages.ts";
 import { planStudyFromText, type StudyPlan } from "../../features/sweep/study-plan.ts";
 import type { RunMetadata, SweepAnswer, SweepJob } from "../../features/sweep/worker-messages.ts";
+import type { SimulationOutcome } from "../../study/store/sweep-store.ts";
 import { MemoryResultStore } from "./memory-store.ts";
 
 /** Resolves to `undefined` if aborted by `end`. */

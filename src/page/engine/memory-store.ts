@@ -1,5 +1,8 @@
 /** In-memory counterpart of a sweep's result store, for pages. */
 
+import { buildStudyHeader, pickRunMetadata } from "../../features/sweep/study-header.ts";
+import type { StudyPlan, StudyRequest } from "../../features/sweep/study-plan.ts";
+import type { RunMetadata, SweepAnswer, SweepJob } from "../../features/sweep/worker-messages.ts";
 import { withIdleListeningWarning } from "../../run/metrics/idle-listening-warning.ts";
 import type { AlarmFate } from "../../run/result.ts";
 import {
@@ -11,9 +14,6 @@ import {
 import { visitNumbers } from "../../study/store/flat-metrics.ts";
 import { type ArmRow, groupIntoJobs } from "../../study/store/missing-jobs.ts";
 import type { Arm, Study } from "../../study/store/study.ts";
-import { buildStudyHeader, pickRunMetadata } from "../../features/sweep/study-header.ts";
-import type { StudyPlan, StudyRequest } from "../../features/sweep/study-plan.ts";
-import type { RunMetadata, SweepAnswer, SweepJob } from "../../features/sweep/worker-messages.ts";
 
 /** As in a sweep on disk. */
 const MAX_ARMS_PER_JOB = 16;

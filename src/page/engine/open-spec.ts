@@ -1,7 +1,6 @@
 /** Validates a page's run spec with the command line's scenario reader. */
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
-import { SetupError } from "../../run/setup/setup-error.ts";
 import type { Request as FileRequest } from "../../platform/node/command.ts";
 import {
   type OpenedScenario,
@@ -10,6 +9,7 @@ import {
   type ReadFile,
   setupProblem,
 } from "../../platform/node/scenario-file.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import type { RunSpec } from "../messages.ts";
 import { Refusal } from "./refusal.ts";

@@ -3,29 +3,29 @@
  * comes first.
  */
 
-import { type PrimaryMetric, primaryMetric } from "../../views/protocols/primary-metric.ts";
-import { ArmNames } from "../../views/protocols/names.ts";
-import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
-import { countMissed, formatCostRange, formatMissedCi, worstCaseNote } from "../../views/protocols/metric-text.ts";
-import { factorGroups } from "../../views/study/factor-groups.ts";
-import { describeTestResult } from "../../views/conclusion/result-text.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { buildWorld } from "../../run/setup/world.ts";
-import { formatRoundedDuration } from "../../run/explain/time-format.ts";
-import { wilsonInterval } from "../../run/statistics/wilson-interval.ts";
-import type { Study } from "../../study/store/study.ts";
 import { writeConclusion } from "../../features/compare/conclusion.ts";
 import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
+import { formatRoundedDuration } from "../../run/explain/time-format.ts";
+import { buildWorld } from "../../run/setup/world.ts";
+import { wilsonInterval } from "../../run/statistics/wilson-interval.ts";
 import { compareStudy } from "../../study/comparison.ts";
-import { countRunMisses } from "../../study/conclusion/miss-count.ts";
-import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
 import { concludeStudy } from "../../study/conclusion/conclusion.ts";
+import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
+import { countRunMisses } from "../../study/conclusion/miss-count.ts";
+import type { Study } from "../../study/store/study.ts";
+import { describeTestResult } from "../../views/conclusion/result-text.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
+import { countMissed, formatCostRange, formatMissedCi, worstCaseNote } from "../../views/protocols/metric-text.ts";
+import { ArmNames } from "../../views/protocols/names.ts";
+import { type PrimaryMetric, primaryMetric } from "../../views/protocols/primary-metric.ts";
+import { factorGroups } from "../../views/study/factor-groups.ts";
 import type { ComparisonTableRow, ComparisonUpdate, RunSpec } from "../messages.ts";
 import { setupErrorToRefusal, toScenarioRequest } from "./open-spec.ts";
-import type { SeedResults } from "./worker-messages.ts";
 import { missedAlarmScene, type SimulatedRuns } from "./scenes.ts";
 import { SeedRunner, type SeedTracker } from "./seed-runner.ts";
+import type { SeedResults } from "./worker-messages.ts";
 
 /** Progress, a result, a seed claimed by this worker, or `undefined` while waiting for helpers. */
 export type ComparisonStep =

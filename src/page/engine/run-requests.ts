@@ -1,19 +1,20 @@
 /** Handles a page's simulation requests as generators, so that the worker can cancel between steps. */
-import { type BuiltScenario, build } from "../../run/setup/build.ts";
-import { runProtocol } from "../../run/protocol-run.ts";
-import { runBuilt } from "../../run/run.ts";
+
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { problemLines } from "../../platform/node/scenario-file.ts";
+import { runProtocol } from "../../run/protocol-run.ts";
+import { runBuilt } from "../../run/run.ts";
+import { type BuiltScenario, build } from "../../run/setup/build.ts";
 import { withComparison } from "../../study/comparison.ts";
 import type { TraceChunk, UploadRequest, WithoutId } from "../messages.ts";
-import { openToSimulate, setupErrorToRefusal } from "./open-spec.ts";
-import { TraceRecorder } from "./trace-recorder.ts";
-import { runComparison } from "./run-comparison.ts";
-import type { WorkerRequest, WorkerResponse } from "./worker-messages.ts";
-import { Refusal } from "./refusal.ts";
 import { listAdjustableSettings } from "./adjustable-settings.ts";
-import { buildSiteLayout } from "./site-layout.ts";
+import { openToSimulate, setupErrorToRefusal } from "./open-spec.ts";
+import { Refusal } from "./refusal.ts";
+import { runComparison } from "./run-comparison.ts";
 import { getSeedRunner, SeedTracker } from "./seed-runner.ts";
+import { buildSiteLayout } from "./site-layout.ts";
+import { TraceRecorder } from "./trace-recorder.ts";
+import type { WorkerRequest, WorkerResponse } from "./worker-messages.ts";
 
 type ResponseBody = WithoutId<WorkerResponse>;
 export type SimulationRequest = Exclude<WorkerRequest, { readonly kind: "stop" | "help" | "conclude" } | UploadRequest>;

@@ -1,12 +1,12 @@
 /** Finds runs with a missed alarm, so that a table can link to their animation. */
 import { count } from "../../../reports/number-format.ts";
-import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
-import type { AdviceResult } from "../../features/advise/pipeline.ts";
-import { findLossyThreshold, lossyThresholdText, SUPPRESSING } from "../../features/advise/lossy-threshold.ts";
 import { isWithin } from "../../features/advise/log-parts.ts";
+import { findLossyThreshold, lossyThresholdText, SUPPRESSING } from "../../features/advise/lossy-threshold.ts";
+import type { AdviceResult } from "../../features/advise/pipeline.ts";
 import { thresholdText } from "../../features/advise/recommendation-text.ts";
 import { findMissedAlarmScene } from "../../features/sweep/missed-alarm-scene.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import type { AdviceView, RunSpec, Scene } from "../messages.ts";
 
 export interface SimulatedRuns {

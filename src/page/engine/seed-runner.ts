@@ -1,12 +1,13 @@
 /** Simulates individual seeds of a page's comparison, in any worker. */
-import type { ReadFile } from "../../platform/node/scenario-file.ts";
+
+import { simulateJobStepwise } from "../../features/sweep/simulate-job.ts";
 import { planStudyFromText, type StudyPlan, type StudyRequest } from "../../features/sweep/study-plan.ts";
 import type { SweepAnswer } from "../../features/sweep/worker-messages.ts";
-import { simulateJobStepwise } from "../../features/sweep/simulate-job.ts";
+import type { ReadFile } from "../../platform/node/scenario-file.ts";
 import type { RunSpec } from "../messages.ts";
+import { MemoryResultStore } from "./memory-store.ts";
 import { createFileReader, toScenarioRequest } from "./open-spec.ts";
 import type { SeedResults } from "./worker-messages.ts";
-import { MemoryResultStore } from "./memory-store.ts";
 
 export class SeedRunner {
   readonly asked: RunSpec;

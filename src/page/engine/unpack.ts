@@ -3,8 +3,8 @@ import { Gunzip } from "fflate";
 import { compressors } from "hyparquet-compressors";
 import { PartError } from "../../input/packed/select-part.ts";
 import { unpackFile } from "../../input/packed/unpack.ts";
-import type { UnpackResult, UploadedArchive } from "../messages.ts";
 import { crc32 } from "../../platform/browser/node/zlib.ts";
+import type { UnpackResult, UploadedArchive } from "../messages.ts";
 
 /** About Chromium's maximum string length. */
 const MAX_BYTES = 5e8;

@@ -1,23 +1,25 @@
 /** Handles requests about uploaded logs and meshes: the page's `resonance inspect` and `resonance advise`. */
-import { count, duration } from "../../../reports/number-format.ts";
+
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { toLogText } from "../../../models/data/table/sample.ts";
-import { type AdviceResult, computeAdvice } from "../../features/advise/pipeline.ts";
-import { listAssumptions } from "../../features/advise/assumptions.ts";
-import { parseDraft, reconcileWithLog } from "../../features/advise/log-draft.ts";
-import { NothingKnownError } from "../../features/advise/evaluation.ts";
-import { tableColumns } from "../../features/advise/recommendation.ts";
-import type { Stage } from "../../features/advise/stages.ts";
+import { count, duration } from "../../../reports/number-format.ts";
 import { parseAdviceInput, problemSentences, SaidError } from "../../features/advise/advice-options.ts";
-import { adviceTable } from "../../features/advise/terminal-text.ts";
+import { listAssumptions } from "../../features/advise/assumptions.ts";
+import { NothingKnownError } from "../../features/advise/evaluation.ts";
+import { parseDraft, reconcileWithLog } from "../../features/advise/log-draft.ts";
+import { type AdviceResult, computeAdvice } from "../../features/advise/pipeline.ts";
+import { tableColumns } from "../../features/advise/recommendation.ts";
 import { buildPageAdvice } from "../../features/advise/recommendation-text.ts";
+import type { Stage } from "../../features/advise/stages.ts";
+import { adviceTable } from "../../features/advise/terminal-text.ts";
 import { draftScenario } from "../../features/draft/draft-scenario.ts";
 import { formatLogInspection, inspectLogText } from "../../features/draft/inspect-log.ts";
 import type { LogSummary } from "../../features/draft/log-summary.ts";
 import { formatTextLogInspection, type TextLogInspection } from "../../features/draft/text-log-summary.ts";
-import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { pageScenario } from "../../features/page/page-scenario.ts";
 import { bestSettingOverrides } from "../../features/sweep/best-settings.ts";
+import { setFiles } from "../../platform/browser/node/fs.ts";
+import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import type {
   AdviceRequest,
   AdviceView,
@@ -30,15 +32,14 @@ import type {
   UploadRequest,
   WithoutId,
 } from "../messages.ts";
-import { toProblemMessages } from "./run-requests.ts";
 import { describeUploadedMesh } from "./describe-mesh.ts";
-import { setFiles } from "../../platform/browser/node/fs.ts";
-import type { WorkerRequest } from "./worker-messages.ts";
-import { Refusal } from "./refusal.ts";
-import { type RoundProgress, RoundsInMemory, type RunCache } from "./memory-rounds.ts";
-import { missedAlarmScene, suppressionScene } from "./scenes.ts";
 import { runJobHere, startJobRunner } from "./job-runner.ts";
+import { type RoundProgress, RoundsInMemory, type RunCache } from "./memory-rounds.ts";
+import { Refusal } from "./refusal.ts";
+import { toProblemMessages } from "./run-requests.ts";
+import { missedAlarmScene, suppressionScene } from "./scenes.ts";
 import { unpackUpload } from "./unpack.ts";
+import type { WorkerRequest } from "./worker-messages.ts";
 
 type ResponseBody = WithoutId<EngineResponse>;
 type Respond = (said: ResponseBody) => void;

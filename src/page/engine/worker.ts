@@ -1,10 +1,10 @@
 /** Entry point of a page's worker: handles requests one at a time. */
 import "../../platform/browser/node/globals.ts";
 import type { UploadRequest } from "../messages.ts";
-import { handleUploadRequest, isUploadRequest } from "./upload-requests.ts";
 import { handleSimulationRequest, type SimulationRequest } from "./run-requests.ts";
-import type { WorkerRequest, WorkerResponse } from "./worker-messages.ts";
 import { SeedTracker } from "./seed-runner.ts";
+import { handleUploadRequest, isUploadRequest } from "./upload-requests.ts";
+import type { WorkerRequest, WorkerResponse } from "./worker-messages.ts";
 
 /** Work between checks for messages, which bounds the delay of a cancellation. Our choice. */
 const TIME_SLICE_MS = 40;

@@ -1,15 +1,15 @@
 /** Resolves a scenario's input files before building: detects the log format and converts mesh exports to plain tables. */
 import { SettingError } from "../../../models/base/setting-error.ts";
-import { LogError } from "../../input/log/log-error.ts";
-import { detectLog } from "../../input/log/detect-log.ts";
-import { applyNodeNames, type ParsedMesh, parseMesh } from "../../input/mesh/parse-mesh.ts";
-import { meshToCsv } from "../../input/mesh/mesh-csv.ts";
 import { readRows } from "../../../models/data/recording/rows.ts";
 import { baseName } from "../../../models/data/recording/windows-file.ts";
 import type { Mesh } from "../../../models/data/site/mesh.ts";
 import { neighbourTable } from "../../../models/data/site/neighbour-table.ts";
 import type { TableFormat } from "../../../models/data/table/format.ts";
 import type { LogText } from "../../../models/data/table/sample.ts";
+import { detectLog } from "../../input/log/detect-log.ts";
+import { LogError } from "../../input/log/log-error.ts";
+import { meshToCsv } from "../../input/mesh/mesh-csv.ts";
+import { applyNodeNames, type ParsedMesh, parseMesh } from "../../input/mesh/parse-mesh.ts";
 import type { FileReference } from "../../scenario/file-references.ts";
 import { deepFreeze, type Scenario, type Settings } from "../../scenario/resolved.ts";
 

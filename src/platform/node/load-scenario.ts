@@ -2,8 +2,8 @@
 import type { ScenarioProblem } from "../../scenario/problem.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { Request } from "./command.ts";
-import { changesOf, type GivenProtocols } from "./user-modules/protocol-objects.ts";
 import { type OpenedScenario, type OpenResult, openScenario, problemLines, setupProblem } from "./scenario-file.ts";
+import { changesOf, type GivenProtocols } from "./user-modules/protocol-objects.ts";
 
 /** All problems of a scenario. The message has one per line, each with its location. */
 export class ScenarioError extends Error {

@@ -1,11 +1,11 @@
 /** Opens a log file as text, unpacking it if necessary. */
 import { readFileSync, statSync } from "node:fs";
-import { LogError } from "../../input/log/log-error.ts";
 import { type LogText, toLogText } from "../../../models/data/table/sample.ts";
+import { LogError } from "../../input/log/log-error.ts";
 import { decodeText } from "./file-text.ts";
-import { chunkedFileText, LONGEST_TEXT } from "./text-file.ts";
 import { readPackedTextSync } from "./packed/unpack-sync.ts";
 import { systemReason } from "./system-reason.ts";
+import { chunkedFileText, LONGEST_TEXT } from "./text-file.ts";
 
 /**
  * Opens a log.

@@ -12,6 +12,8 @@ import {
 } from "node:fs";
 import { hostname } from "node:os";
 import { basename, dirname, join } from "node:path";
+import { CHART_FILES } from "../../features/run/page-files.ts";
+import { readManifest } from "../../run/store/open-results.ts";
 import type { FolderFiles } from "../../run/store/result-folder.ts";
 import {
   CHARTS_FOLDER,
@@ -22,9 +24,7 @@ import {
   REQUIRED_FILES,
   TRACE_FOLDER,
 } from "../../run/store/result-folder.ts";
-import { readManifest } from "../../run/store/open-results.ts";
 import { makeFolder, resolveLinks } from "./fs-helpers.ts";
-import { CHART_FILES } from "../../features/run/page-files.ts";
 import { systemReason } from "./system-reason.ts";
 import { tryRead } from "./try-read.ts";
 

@@ -4,8 +4,8 @@
  * fork by construction.
  */
 
-import type { SensorSeries, Subjects } from "../../../models/sensor/sensor.ts";
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
+import type { SensorSeries, Subjects } from "../../../models/sensor/sensor.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { findCustomKind, redefinesAccelerator } from "../../scenario/custom-kinds.ts";

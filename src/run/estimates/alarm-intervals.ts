@@ -2,8 +2,8 @@
 import { RateOfChangeAlarm } from "../../../models/base/rate-of-change-alarm.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
-import type { UpdateSeries } from "./estimate-record.ts";
 import type { AlarmUpdates } from "./detection.ts";
+import type { UpdateSeries } from "./estimate-record.ts";
 
 /** The scenario's alarm rule; exactly one field is set. */
 export type AlarmRule = NonNullable<AudienceSettings["alarm"]>;

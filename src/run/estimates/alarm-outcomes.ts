@@ -1,6 +1,7 @@
 /** Collects the outcome of each logged alarm at the sink or first subscriber, identified by its position in the log. */
-import type { LogMapping, SensorSeries } from "../../../models/sensor/sensor.ts";
+
 import { MS_PER_S, US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
+import type { LogMapping, SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { AlarmFate } from "../result.ts";
 import type { AlarmRule } from "./alarm-intervals.ts";

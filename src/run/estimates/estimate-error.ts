@@ -1,6 +1,7 @@
 /** Integrates the error, age of information (AoI) and age of incorrect information (AoII) of one subscriber's estimate of one node. */
-import { NumberColumn } from "../metrics/number-column.ts";
+
 import type { TimeQuantiles } from "../metrics/metric-types.ts";
+import { NumberColumn } from "../metrics/number-column.ts";
 import type { UpdateSeries } from "./estimate-record.ts";
 
 /** Exact time-weighted distribution of a sawtooth quantity such as AoI, from its zero stretches and unit-slope ramps. */

@@ -3,8 +3,8 @@
 import { shortestFloat32Decimal } from "../../../models/base/reading-precision.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
-import type { EvaluationInput } from "./evaluation-input.ts";
 import type { EvaluatedSubscribers } from "./evaluated-subscribers.ts";
+import type { EvaluationInput } from "./evaluation-input.ts";
 
 /** The updates that one subscriber received from one node, in arrival order. */
 export interface UpdateSeries {

@@ -1,9 +1,9 @@
 /** Chart data: one subscriber's estimates of selected nodes, with the ground truth. */
 
 import { US_PER_S } from "../../../models/base/units.ts";
+import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
 import type { EstimateRecord, UpdateSeries } from "./estimate-record.ts";
 import type { EvaluationInput } from "./evaluation-input.ts";
-import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
 import type { EstimateRow, EstimateTrace, EventRow, StepRow } from "./evaluation-result.ts";
 import { rulesFor } from "./evaluation-rules.ts";
 import { matchEvents, type SubscriberView, subscriberView } from "./event-matching.ts";

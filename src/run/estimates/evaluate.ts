@@ -1,14 +1,16 @@
 /** Evaluates subscribers' estimates against the ground truth, by the same rules for every protocol. */
 
-import { computeMetricGroup } from "../metrics/metric-declaration.ts";
 import { ESTIMATION_METRICS } from "../metrics/declared/estimation-metrics.ts";
+import { computeMetricGroup } from "../metrics/metric-declaration.ts";
 import { type AlarmDetection, AlarmOutcomeCollector } from "./alarm-outcomes.ts";
-import type { EstimateRecord } from "./estimate-record.ts";
-import type { EvaluationInput } from "./evaluation-input.ts";
-import { heartbeatGuarantee } from "./failure-detection.ts";
 import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
+import { ErrorIntegrator } from "./estimate-error.ts";
+import type { EstimateRecord } from "./estimate-record.ts";
+import { buildEstimateTrace } from "./estimate-trace.ts";
+import type { EvaluationInput } from "./evaluation-input.ts";
 import type { Evaluation } from "./evaluation-result.ts";
 import { rulesFor } from "./evaluation-rules.ts";
+import { EvaluationTotals } from "./evaluation-totals.ts";
 import {
   type DetectionCallback,
   matchAnyDelivery,
@@ -16,9 +18,7 @@ import {
   type SubscriberView,
   subscriberView,
 } from "./event-matching.ts";
-import { ErrorIntegrator } from "./estimate-error.ts";
-import { EvaluationTotals } from "./evaluation-totals.ts";
-import { buildEstimateTrace } from "./estimate-trace.ts";
+import { heartbeatGuarantee } from "./failure-detection.ts";
 import { EventFinder, GroundTruth } from "./ground-truth.ts";
 
 /** A subscriber's slot with its updates and estimates of one node. */

@@ -2,9 +2,9 @@
 
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { didYouMean } from "../../scenario/value-error.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
+import { didYouMean } from "../../scenario/value-error.ts";
 import { SetupError } from "../setup/setup-error.ts";
 import type { EvaluationRules, NodeLimits } from "./evaluation-input.ts";
 

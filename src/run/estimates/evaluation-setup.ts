@@ -2,10 +2,10 @@
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { EstimateAlarms } from "./alarm-intervals.ts";
-import type { EvaluationRules } from "./evaluation-input.ts";
 import { detectEvents } from "./detection.ts";
 import type { EvaluatedSubscribers } from "./evaluated-subscribers.ts";
 import { selectSubscribers } from "./evaluated-subscribers.ts";
+import type { EvaluationRules } from "./evaluation-input.ts";
 import { describePerNodeLimits, hasLimit, rulesFor } from "./evaluation-rules.ts";
 import { GroundTruth } from "./ground-truth.ts";
 

@@ -1,9 +1,9 @@
 /** Accumulates evaluation results over all node–subscriber pairs, for the metrics. */
 import { NumberColumn } from "../metrics/number-column.ts";
-import type { EvaluationRules } from "./evaluation-input.ts";
-import { FailureDetections } from "./failure-detection.ts";
-import { hasLimit, rulesFor } from "./evaluation-rules.ts";
 import { ErrorTotals } from "./estimate-error.ts";
+import type { EvaluationRules } from "./evaluation-input.ts";
+import { hasLimit, rulesFor } from "./evaluation-rules.ts";
+import { FailureDetections } from "./failure-detection.ts";
 
 export class EvaluationTotals {
   private readonly rules: EvaluationRules;

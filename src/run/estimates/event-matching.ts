@@ -5,9 +5,9 @@ import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
 import type { AlarmIntervals } from "./alarm-intervals.ts";
 import { estimateAlarms } from "./alarm-intervals.ts";
+import { detectEvents, type EventIntervals, lastStartedIndex } from "./detection.ts";
 import type { EstimateRecord, UpdateSeries } from "./estimate-record.ts";
 import type { EvaluationInput, EvaluationRules } from "./evaluation-input.ts";
-import { detectEvents, type EventIntervals, lastStartedIndex } from "./detection.ts";
 import { detectSubjectEvents, isSubjectEvents, subjectEstimates } from "./subject-events.ts";
 
 /** A subscriber's updates from a node, and the resulting estimate over time. */

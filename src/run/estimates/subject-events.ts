@@ -1,8 +1,8 @@
 /** Events in texts and multi-quantity samples, defined by their subject, and their detection. */
 import type { SensorSeries, Subjects } from "../../../models/sensor/sensor.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
-import type { UpdateSeries } from "./estimate-record.ts";
 import { type EventIntervals, lastStartedIndex } from "./detection.ts";
+import type { UpdateSeries } from "./estimate-record.ts";
 
 /** Events of one node's messages. */
 export interface SubjectEvents extends EventIntervals {

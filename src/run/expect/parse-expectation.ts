@@ -5,9 +5,9 @@
  */
 
 import { US_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
+import { unitsOf } from "../../scenario/units.ts";
 import type { InvalidValue } from "../../scenario/value-error.ts";
 import { describeValue, didYouMean, excerpt, formatAlternatives } from "../../scenario/value-error.ts";
-import { unitsOf } from "../../scenario/units.ts";
 import type { MetricUnit, NamedMetric } from "./metric-aliases.ts";
 import { findMetric, metricNames, RECOVERY, UNHEARD } from "./metric-aliases.ts";
 

@@ -6,17 +6,17 @@ import { alarmBounds } from "../estimates/alarm-intervals.ts";
 import type { UpdateSeries } from "../estimates/estimate-record.ts";
 import { rulesFor } from "../estimates/evaluation-rules.ts";
 import { subscriberView } from "../estimates/event-matching.ts";
-import { type Alarm, buildEvaluationCase, SINK_SLOT } from "./alarms.ts";
 import { describeSensorFaults } from "./active-faults.ts";
-import { describeOutage, findOutages, lastColdRestartUs, overlaps } from "./node-outages.ts";
-import { countDroppedReadings, explainDeliveryFailure } from "./undelivered-messages.ts";
-import { analyzeDelays, type Journey, traceJourneys } from "./message-journeys.ts";
+import { type Alarm, buildEvaluationCase, SINK_SLOT } from "./alarms.ts";
 import type { LossContext } from "./frame-losses.ts";
 import { explainStall } from "./frame-losses.ts";
-import { formatRoundedDuration } from "./time-format.ts";
+import { analyzeDelays, type Journey, traceJourneys } from "./message-journeys.ts";
+import { describeOutage, findOutages, lastColdRestartUs, overlaps } from "./node-outages.ts";
 import type { TimePhrases } from "./run-dates.ts";
 import type { RunRecorder } from "./run-recorder.ts";
 import { formatFigure, formatNameList, formatReading, formatTimes } from "./text-format.ts";
+import { formatRoundedDuration } from "./time-format.ts";
+import { countDroppedReadings, explainDeliveryFailure } from "./undelivered-messages.ts";
 
 /** Maximum sentences about lost messages. Our choice. */
 const MAX_MESSAGE_OUTCOMES = 4;

@@ -1,7 +1,8 @@
 /** Finds the alarms of a run and when the sink detected each. */
+
+import type { EventIntervals } from "../estimates/detection.ts";
 import { EstimateRecord } from "../estimates/estimate-record.ts";
 import type { EvaluationInput } from "../estimates/evaluation-input.ts";
-import type { EventIntervals } from "../estimates/detection.ts";
 import { hasLimit, rulesFor } from "../estimates/evaluation-rules.ts";
 import { matchAnyDelivery, matchEvents, subscriberView } from "../estimates/event-matching.ts";
 import { EventFinder, GroundTruth } from "../estimates/ground-truth.ts";

@@ -8,21 +8,21 @@ import type { Scenario } from "../../scenario/resolved.ts";
 import type { BuiltScenario } from "../setup/build.ts";
 import type { BuiltProtocol } from "../setup/protocol.ts";
 import { mapYields, runInSlices, SLICES } from "../slices.ts";
+import { isBabbling } from "./active-faults.ts";
 import { explainAlarm, type Story } from "./alarm-explanation.ts";
 import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
-import { dateToInterval, type ParsedDate, type RunInterval } from "./time-parser.ts";
 import { MINUTE_US } from "./bursts.ts";
-import { isBabbling } from "./active-faults.ts";
-import { describeMainEnergyUse, describeOutage, findOutages, overlaps } from "./node-outages.ts";
-import { FULL_QUEUE } from "./undelivered-messages.ts";
 import { NO_ROOM } from "./frame-losses.ts";
 import { type Finding, type Survey, surveyRun } from "./incident-survey.ts";
-import { formatRoundedDuration } from "./time-format.ts";
-import { classifyTraffic, describeSendReasons, describeTraffic, listReadings } from "./traffic-causes.ts";
+import { describeMainEnergyUse, describeOutage, findOutages, overlaps } from "./node-outages.ts";
 import type { TimePhrases } from "./run-dates.ts";
 import { createTimePhrases, findRunDates, formatElapsedTime } from "./run-dates.ts";
 import { MAX_TRACE_ROWS, RunRecorder } from "./run-recorder.ts";
 import { formatFigure, formatNameList } from "./text-format.ts";
+import { formatRoundedDuration } from "./time-format.ts";
+import { dateToInterval, type ParsedDate, type RunInterval } from "./time-parser.ts";
+import { classifyTraffic, describeSendReasons, describeTraffic, listReadings } from "./traffic-causes.ts";
+import { FULL_QUEUE } from "./undelivered-messages.ts";
 
 /** The event or node to explain. */
 export interface Question {

@@ -1,8 +1,9 @@
 /** Phrases simulation times as dates of the replayed log or the scenario, or else as time since the start. */
-import type { LogMapping } from "../../../models/sensor/sensor.ts";
+
 import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
-import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
+import type { LogMapping } from "../../../models/sensor/sensor.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { LogTime, TimeFormatter } from "./time-format.ts";

@@ -1,8 +1,6 @@
 /** Formats simulation times and durations for pages and explanations. */
+import { S_PER_MIN, US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 
-const US_PER_MS = 1000;
-const US_PER_S = 1e6;
-const S_PER_MIN = 60;
 const MIN_PER_H = 60;
 const H_PER_DAY = 24;
 const PARTS = [1, S_PER_MIN, S_PER_MIN * MIN_PER_H] as const;

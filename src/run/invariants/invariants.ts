@@ -1,5 +1,5 @@
 /** Checks the invariants of a run (messages, energy, duty cycle, memory, recovery) without affecting it. */
-import { US_PER_S } from "../../../models/base/units.ts";
+import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { PowerState } from "../../../sim/energy/ledger.ts";
 import { nodeCurrents, POWER_STATE, transmitCurrentA } from "../../../sim/energy/ledger.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
@@ -335,7 +335,6 @@ function formatTimestamp(timestampMs: number): string {
 // Recovery invariant: nodes reach the subscribers again after the last fault. Exempt are nodes that send nothing and nodes never received
 // before, which may be out of range or not reported by the protocol.
 
-const US_PER_MIN = 60_000_000;
 /** Deadline after a node's first message. Our choice: five times MQTT's longest reconnect delay (reconnectMax). */
 const HEARD_WITHIN_US = 10 * US_PER_MIN;
 /** This many messages are unlikely to all be lost at random. Our choice. */

@@ -2,8 +2,8 @@
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
-import { computeQuantiles } from "./number-column.ts";
 import type { Quantiles } from "./metric-types.ts";
+import { computeQuantiles } from "./number-column.ts";
 
 /** The network counts as aligned once this share of its living nodes is, as for phase locking. */
 const ALIGNED_SHARE = 0.95;

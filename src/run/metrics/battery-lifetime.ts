@@ -1,9 +1,10 @@
 /** Network lifetime (time until the first node, 10 % and 50 % of the nodes are dead), nominal and worst case. */
+
+import { S_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
 import type { BatteryModel } from "../../../models/battery/battery.ts";
 import { createFullState } from "../../../models/battery/battery.ts";
 import type { BoardRadio } from "../../../models/board/board.ts";
 import type { Panel } from "../../../models/solar/panel.ts";
-import { S_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Life } from "./metric-types.ts";
 

@@ -3,8 +3,8 @@ import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { parseTimeUs } from "../../scenario/quantity.ts";
-import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
+import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
 
 export interface Recovery {
   /** Longest time from a fault's end to a node's next delivery, µs; `undefined` if a node never recovered or no fault ended. */

@@ -1,5 +1,13 @@
 /** Types for declaring a metric once; its type, value, table rows, columns and documentation are derived from that. */
-import type { ByLayer, ChannelLoadShares, EnergyByState, Life, OnAir, Quantiles, TimeQuantiles } from "./metric-types.ts";
+import type {
+  ByLayer,
+  ChannelLoadShares,
+  EnergyByState,
+  Life,
+  OnAir,
+  Quantiles,
+  TimeQuantiles,
+} from "./metric-types.ts";
 
 export interface MetricValueTypes {
   readonly number: number;

@@ -9,11 +9,11 @@ import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Processors } from "../../../sim/node/processor.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
-import { TokenThroughput } from "./token-throughput.ts";
-import { computeQuantiles, NumberColumn } from "./number-column.ts";
 import { EnergyTimeline } from "./energy-timeline.ts";
-import type { WarmupTotals } from "./node-energy.ts";
 import type { Quantiles } from "./metric-types.ts";
+import type { WarmupTotals } from "./node-energy.ts";
+import { computeQuantiles, NumberColumn } from "./number-column.ts";
+import { TokenThroughput } from "./token-throughput.ts";
 import { TrafficCounters } from "./traffic-counters.ts";
 
 /** No message, or no subscriber. */

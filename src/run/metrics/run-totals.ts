@@ -2,9 +2,10 @@
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { NOT_A_SUBSCRIBER, subscriberCount } from "../setup/subscribers.ts";
-import { type Anomalies, countMissedAnomalies, samplesTaken } from "./missed-anomalies.ts";
-import { type ChannelLoad, computeChannelLoad } from "./channel-load.ts";
 import { type LifetimeInput, networkLifetimeDays } from "./battery-lifetime.ts";
+import { type ChannelLoad, computeChannelLoad } from "./channel-load.ts";
+import type { EnergyByState, Life } from "./metric-types.ts";
+import { type Anomalies, countMissedAnomalies, samplesTaken } from "./missed-anomalies.ts";
 import {
   acceleratorJ,
   lifetimeInput,
@@ -12,7 +13,6 @@ import {
   type WarmupTotals,
   worstCaseLifetimeInput,
 } from "./node-energy.ts";
-import type { EnergyByState, Life } from "./metric-types.ts";
 import type { RunRecord } from "./run-record.ts";
 import type { TrafficCounters } from "./traffic-counters.ts";
 

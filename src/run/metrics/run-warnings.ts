@@ -1,13 +1,14 @@
 /** Warnings about one protocol, found during its run. */
-import { DEFAULT_CLEARNESS_NOTE } from "../../../models/solar/panel.ts";
+
 import { US_PER_S } from "../../../models/base/units.ts";
+import { DEFAULT_CLEARNESS_NOTE } from "../../../models/solar/panel.ts";
 import { onlyDuplicatesFrames } from "../../../sim/faults/duplicate-monitor.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
-import { computeChannelLoad, loadWarning } from "./channel-load.ts";
 import { nodeSolarShortfall } from "./battery-lifetime.ts";
+import { computeChannelLoad, loadWarning } from "./channel-load.ts";
 import { lifetimeInput, type WarmupTotals } from "./node-energy.ts";
 import type { RunRecord } from "./run-record.ts";
 

@@ -5,8 +5,8 @@ import { rplProbingDutyCycle } from "../../../sim/net/rpl/rpl.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import { mixedNetworkWarnings } from "./lorawan-checks.ts";
 import type { FileTexts } from "./file-texts.ts";
+import { mixedNetworkWarnings } from "./lorawan-checks.ts";
 import { type BuiltProtocol, buildProtocol } from "./protocol.ts";
 import { type BuiltWorld, buildWorld } from "./world.ts";
 

@@ -1,5 +1,6 @@
 /** Consistency checks on a built network. */
 import { selectProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
+import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import { type Board, type BoardRadio, type RadioFigures, radioFiguresForMedium } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
@@ -8,14 +9,11 @@ import { buildRoutes, type RoutingRole } from "../../../sim/net/routes.ts";
 import { ADDRESS_MAX } from "../../../sim/net/sixlowpan/address-and-checksum.ts";
 import { createMedium, type MediumSpec } from "../../../sim/radio/medium-factory.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { formatAlternatives } from "../../scenario/value-error.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import type { SubscriberChoice } from "./subscribers.ts";
+import { formatAlternatives } from "../../scenario/value-error.ts";
 import { buildBoard } from "./board.ts";
 import { SetupError } from "./setup-error.ts";
-
-const US_PER_MS = 1000;
-const US_PER_S = 1e6;
+import type { SubscriberChoice } from "./subscribers.ts";
 
 /** @throws SetupError if there are more subscribers than nodes, or the sink has no gateway */
 export function checkAudience(audience: SubscriberChoice, nodes: number, gateways: number): void {

@@ -1,6 +1,7 @@
 /** Settings that can reverse a close comparison, listed with every result: value, source of the default, and the protocols favoured. */
-import { boardCatalogue } from "../../../models/board/catalogue.ts";
+
 import type { Parameter } from "../../../models/base/parameters.ts";
+import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { type DecisiveSetting, FEWER_FRAMES, type RawRadioSettings } from "../../../sim/radio/radio-model.ts";
 import { scenarioDescription } from "../../scenario/description.ts";

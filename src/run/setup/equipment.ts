@@ -1,12 +1,12 @@
 /** Builds each node's hardware from the common and per-group settings. */
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
+import type { Value } from "../../../models/base/parameters.ts";
+import { streamKey } from "../../../models/base/random.ts";
 import type { BatteryModel } from "../../../models/battery/battery.ts";
 import { batteryCatalogue } from "../../../models/battery/catalogue.ts";
 import { partCatalogue } from "../../../models/part/catalogue.ts";
 import type { PeripheralDraw } from "../../../models/part/peripheral.ts";
 import { createPanel } from "../../../models/solar/panel.ts";
-import { streamKey } from "../../../models/base/random.ts";
-import type { Value } from "../../../models/base/parameters.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { drawsSetting } from "../../scenario/describe-nodes.ts";
 import type { Settings } from "../../scenario/resolved.ts";

@@ -1,9 +1,10 @@
 /** Fault injection: expands a scenario's `faults` into timed events. Their targets and times are drawn before the run. */
-import type { Position } from "../../../models/placement/placement.ts";
+
+import { exponentialFromUniform } from "../../../models/base/maths.ts";
 import type { RngKey } from "../../../models/base/random.ts";
 import { deriveKey, streamKey, uniform } from "../../../models/base/random.ts";
-import { exponentialFromUniform } from "../../../models/base/maths.ts";
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
+import type { Position } from "../../../models/placement/placement.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
@@ -12,9 +13,9 @@ import { printQuantity } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { mainRelay, routingTree } from "../common-faults/relay-loss.ts";
 import type { DrawnFault, FaultSettings } from "../drawn-fault.ts";
-import { dateToInterval, parseTime } from "../explain/time-parser.ts";
 import type { DatedRun } from "../explain/run-dates.ts";
 import { createTimePhrases, findRunDates } from "../explain/run-dates.ts";
+import { dateToInterval, parseTime } from "../explain/time-parser.ts";
 import { SetupError } from "./setup-error.ts";
 
 /** The network into which faults are injected. */

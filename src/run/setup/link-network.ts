@@ -1,17 +1,18 @@
 /** Builds a network of abstract links: the graph, gateway placement and link properties. */
+
+import { setupStream } from "../../../models/base/random.ts";
+import { type LocalNetwork, localNetworks } from "../../../models/link/local-networks.ts";
 import { lossCatalogue } from "../../../models/link/loss-catalogue.ts";
 import type { LossModel } from "../../../models/link/loss-model.ts";
-import { type LocalNetwork, localNetworks } from "../../../models/link/local-networks.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
 import { unreachableName } from "../../../models/topology/graph.ts";
 import type { Graph, MeasuredGraph } from "../../../models/topology/topology.ts";
-import { setupStream } from "../../../models/base/random.ts";
-import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import { PACKET_HEADER_BYTES } from "../../../sim/net/ethernet-overhead.ts";
+import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import type { MediumSpec } from "../../../sim/radio/medium-factory.ts";
-import { mapPositions } from "./map-positions.ts";
 import { checkedGatewayNames, placeGateways } from "./gateways.ts";
+import { mapPositions } from "./map-positions.ts";
 import type { Vertex } from "./nodes.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 

@@ -1,8 +1,8 @@
 /** Checks and warnings for LoRaWAN protocols in a LoRa mesh scenario, which run on a separate network. */
 
 import type { Protocol } from "../../../sim/host.ts";
-import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
 import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
+import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { checkReachability, PLACEMENT_ADVICE, TOPOLOGY_ADVICE } from "./node-placement.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";

@@ -1,8 +1,9 @@
 /** Node positions for maps of measured topologies. They are for display only, since the measured links determine connectivity. */
+
+import { hasPositions } from "../../../models/data/site/position-table.ts";
 import { readNodePositions } from "../../../models/placement/file-placement.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
-import { hasPositions } from "../../../models/data/site/position-table.ts";
 import { withSetupErrors } from "./setup-error.ts";
 
 /** The settings that may name a file with positions. */

@@ -2,8 +2,8 @@
 
 import { S_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { Protocol } from "../../../sim/host.ts";
-import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
+import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { SetupError } from "./setup-error.ts";
 import type { BuiltWorld } from "./world.ts";

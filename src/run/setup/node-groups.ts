@@ -1,6 +1,7 @@
 /** Assigns nodes to `nodes.groups` and validates the groups. */
-import type { Reachability } from "../../../sim/net/reachability.ts";
+
 import { etxTree } from "../../../sim/net/etx-tree.ts";
+import type { Reachability } from "../../../sim/net/reachability.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { FirstBattery } from "../metrics/first-depleted-node.ts";
 import type { Vertex } from "./nodes.ts";

@@ -1,6 +1,7 @@
 /** Validates the node names that appear in settings. */
-import { didYouMean, formatAlternatives } from "../../scenario/value-error.ts";
+
 import type { Settings } from "../../scenario/resolved.ts";
+import { didYouMean, formatAlternatives } from "../../scenario/value-error.ts";
 import { type SettingPath, visitSettings } from "../../scenario/visit-settings.ts";
 import { SetupError } from "./setup-error.ts";
 

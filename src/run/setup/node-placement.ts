@@ -1,10 +1,10 @@
 /** Places the nodes of a radio network, builds its path loss model, and checks for unreachable nodes. */
 
-import { type PathLoss, pathLosses } from "../../../models/channel/path-loss.ts";
-import { placements } from "../../../models/placement/placements.ts";
-import type { Position } from "../../../models/placement/placement.ts";
-import type { Graph } from "../../../models/topology/topology.ts";
 import { deriveKey, setupStream, streamKey } from "../../../models/base/random.ts";
+import { type PathLoss, pathLosses } from "../../../models/channel/path-loss.ts";
+import type { Position } from "../../../models/placement/placement.ts";
+import { placements } from "../../../models/placement/placements.ts";
+import type { Graph } from "../../../models/topology/topology.ts";
 import { findRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { checkedGatewayNames } from "./gateways.ts";

@@ -1,14 +1,15 @@
 /** Assigns node roles: mains-powered nodes, battery-powered relays, and leaves. */
-import type { Reachability } from "../../../sim/net/reachability.ts";
+
 import { etxTree } from "../../../sim/net/etx-tree.ts";
+import type { Reachability } from "../../../sim/net/reachability.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { SiteRoles } from "../../../sim/radio/radio-site.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { assignGroups, findRelays, type GroupSettings, hasRoleGroups } from "./node-groups.ts";
 import type { NetworkPlan } from "./link-network.ts";
-import type { Vertex } from "./nodes.ts";
+import { assignGroups, findRelays, type GroupSettings, hasRoleGroups } from "./node-groups.ts";
 import { checkReachability, type UnreachableAdvice } from "./node-placement.ts";
+import type { Vertex } from "./nodes.ts";
 import { SetupError } from "./setup-error.ts";
 
 /** The settings that determine roles and groups. */

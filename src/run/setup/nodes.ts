@@ -1,8 +1,9 @@
 /** Builds the nodes of a network: names, hardware, boot times, clocks and sensors. */
-import type { Sensor } from "../../../models/sensor/sensor.ts";
+
 import type { RngKey } from "../../../models/base/random.ts";
 import { deriveKey, streamKey, uniform } from "../../../models/base/random.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
+import type { Sensor } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { Equipment } from "./equipment.ts";

@@ -4,9 +4,8 @@ import { buildRowsFromPositions, type Culling } from "../../../sim/net/air/rows-
 import { createMedium, planRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
 import type { RadioPowers, RadioSite, SiteRoles } from "../../../sim/radio/radio-site.ts";
 import { type BoardSettings, createBoardLookup } from "./board.ts";
-import { assignGroups, findRelays, hasRoleGroups } from "./node-groups.ts";
-import { assignRoles, type RoleSettings, withRelayAdvice, withRoles } from "./node-roles.ts";
 import { buildLoss, type LossChoice, type NetworkPlan } from "./link-network.ts";
+import { assignGroups, findRelays, hasRoleGroups } from "./node-groups.ts";
 import {
   checkReachability,
   type PlacementOptions,
@@ -14,6 +13,7 @@ import {
   placeNodes,
   type UnreachableAdvice,
 } from "./node-placement.ts";
+import { assignRoles, type RoleSettings, withRelayAdvice, withRoles } from "./node-roles.ts";
 import { withSetupErrors } from "./setup-error.ts";
 
 /** Above this many nodes, links far below the noise floor are pruned and counted as mean noise. */

@@ -1,15 +1,14 @@
 /** Radios over a topology: its edges, and their qualities where a file has them, replace distance and path loss. */
 
-import type { MeasuredGraph } from "../../../models/topology/topology.ts";
 import { fromDecibel, toDecibel } from "../../../models/base/maths.ts";
+import type { QualityKind } from "../../../models/data/site/link-quality.ts";
+import type { MeasuredGraph } from "../../../models/topology/topology.ts";
 import { aboveNoiseDb, type PhysicalLayer } from "../../../sim/net/air/physical-layer.ts";
 import { buildRowsFromLinks } from "../../../sim/net/air/power-rows.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { createMedium, findRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
 import type { RadioSite } from "../../../sim/radio/radio-site.ts";
-import type { QualityKind } from "../../../models/data/site/link-quality.ts";
 import { changedLinkSettings } from "../../scenario/describe-topology.ts";
-import { mapPositions } from "./map-positions.ts";
 import {
   buildGraph,
   buildLinkLoss,
@@ -18,8 +17,9 @@ import {
   type LinkNetworkOptions,
   type NetworkPlan,
 } from "./link-network.ts";
-import { planSite, type RadioSettings } from "./radio-network.ts";
+import { mapPositions } from "./map-positions.ts";
 import { TOPOLOGY_ADVICE } from "./node-placement.ts";
+import { planSite, type RadioSettings } from "./radio-network.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 
 /** Frame size that loss rates refer to, as for sensitivity. */

@@ -1,10 +1,10 @@
 /** Builds the `World` specification that all protocols of a validated scenario share. */
 
+import { streamKey } from "../../../models/base/random.ts";
 import type { EncoderContext } from "../../../models/encoder/encoder-model.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import { DTLS, TLS } from "../../../models/security/security-overhead.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
-import { streamKey } from "../../../models/base/random.ts";
 import { countDatagramFrames } from "../../../sim/net/fragment-count.ts";
 import { computeSegmentSizes, tcpWriteCost } from "../../../sim/net/tcp/segment-sizes.ts";
 import type { ProtocolContext } from "../../../sim/protocol/mesh/protocol-model.ts";
@@ -15,8 +15,12 @@ import type { RadioProtocolHints } from "../../../sim/radio/radio-model.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
+import { faultLifetimeWarnings, silentLogWarnings } from "../common-faults/fault-notes.ts";
+import type { DrawnFault } from "../drawn-fault.ts";
 import type { AlarmRule } from "../estimates/alarm-intervals.ts";
 import { alarmBounds } from "../estimates/alarm-intervals.ts";
+import type { EvaluationRules } from "../estimates/evaluation-input.ts";
+import { buildEvaluationRules, hasLimit, rulesFor } from "../estimates/evaluation-rules.ts";
 import type { EvaluationSetup } from "../estimates/evaluation-setup.ts";
 import {
   buildEvaluationSetup,
@@ -24,34 +28,30 @@ import {
   evaluationWarnings,
   undetectableEventWarnings,
 } from "../estimates/evaluation-setup.ts";
-import type { EvaluationRules } from "../estimates/evaluation-input.ts";
-import { buildEvaluationRules, hasLimit, rulesFor } from "../estimates/evaluation-rules.ts";
-import { faultLifetimeWarnings, silentLogWarnings } from "../common-faults/fault-notes.ts";
-import type { DrawnFault } from "../drawn-fault.ts";
 import type { FirstBattery } from "../metrics/first-depleted-node.ts";
-import { assignSubscribers, NOT_A_SUBSCRIBER } from "./subscribers.ts";
 import { checkAddressCount, checkAddresses, checkAudience, checkBoards, logEndWarnings } from "./checks.ts";
+import type { SampledValues } from "./encoder-range.ts";
+import { sampledValues, typicalValue } from "./encoder-range.ts";
 import { createEquipmentLookup } from "./equipment.ts";
 import { applyJoins, buildFaults } from "./faults.ts";
 import type { FileTexts } from "./file-texts.ts";
 import { defaultGatewayNames } from "./gateways.ts";
-import { checkGroups, groupAssumptions, rolesInGroups } from "./node-groups.ts";
-import { describeMachines, machineAssumptions } from "./machines.ts";
-import { mainsAssumptions, mainsWarnings, withRolesOverLinks } from "./node-roles.ts";
-import { buildRadioTopology } from "./radio-topology.ts";
 import type { NetworkPlan } from "./link-network.ts";
 import { buildLinkNetwork } from "./link-network.ts";
+import { describeMachines, machineAssumptions } from "./machines.ts";
+import { checkGroups, groupAssumptions, rolesInGroups } from "./node-groups.ts";
 import { checkNodeNames } from "./node-names.ts";
+import { terrainWarnings } from "./node-placement.ts";
+import { mainsAssumptions, mainsWarnings, withRolesOverLinks } from "./node-roles.ts";
 import type { SensingNodes } from "./nodes.ts";
 import { buildNodes, copyAssumptions, durationForSeries, nameSensingNodes } from "./nodes.ts";
 import { buildRadioNetwork } from "./radio-network.ts";
-import { terrainWarnings } from "./node-placement.ts";
-import type { SampledValues } from "./encoder-range.ts";
-import { sampledValues, typicalValue } from "./encoder-range.ts";
+import { buildRadioTopology } from "./radio-topology.ts";
 import { buildSensor } from "./sensor.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 import type { SiteNames } from "./site-names.ts";
 import { readSiteNames, siteAssumptions } from "./site-names.ts";
+import { assignSubscribers, NOT_A_SUBSCRIBER } from "./subscribers.ts";
 
 // The requirements passed to protocols: reporting intervals, and the alarms that must not wait.
 

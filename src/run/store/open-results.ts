@@ -5,6 +5,7 @@ import * as Result from "effect/Result";
 import type { RunResult } from "../result.ts";
 import { TableBuilder } from "../tables/table-builder.ts";
 import type { RunTables } from "../tables/table-schemas.ts";
+import { decodeManifest, type Manifest, RESULT_FOLDER_FORMAT } from "./manifest.ts";
 import {
   INPUTS_FOLDER,
   MANIFEST_FILE,
@@ -17,7 +18,6 @@ import {
   tableFile,
   tracedProtocol,
 } from "./result-folder.ts";
-import { decodeManifest, type Manifest, RESULT_FOLDER_FORMAT } from "./manifest.ts";
 import { parseRunResult } from "./result-json.ts";
 import { sha256Hex } from "./sha256.ts";
 import { StoreError } from "./store-error.ts";

@@ -1,6 +1,7 @@
 /** Serialises a run into the files of its result folder. */
 import type { RunResult } from "../result.ts";
 import type { RunTables } from "../tables/table-schemas.ts";
+import type { Manifest } from "./manifest.ts";
 import {
   CHECKPOINT_FILE,
   type FolderFiles,
@@ -12,7 +13,6 @@ import {
   TABLE_NAMES,
   tableFile,
 } from "./result-folder.ts";
-import type { Manifest } from "./manifest.ts";
 import { formatJsonDocument } from "./result-json.ts";
 import { sha256Hex } from "./sha256.ts";
 import { encodeParquetTable } from "./write-table.ts";

@@ -4,17 +4,17 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Evaluation } from "../estimates/evaluation-result.ts";
-import { NOT_A_SUBSCRIBER, subscriberCount } from "../setup/subscribers.ts";
-import type { BuiltScenario } from "../setup/build.ts";
-import { samplesTaken } from "../metrics/missed-anomalies.ts";
-import type { CoherenceRecord } from "../metrics/phase-coherence.ts";
 import { nodeLifetimeDays } from "../metrics/battery-lifetime.ts";
+import { samplesTaken } from "../metrics/missed-anomalies.ts";
 import { lifetimeInput, nodeEnergyByState, type WarmupTotals } from "../metrics/node-energy.ts";
+import type { CoherenceRecord } from "../metrics/phase-coherence.ts";
 import type { RunRecord } from "../metrics/run-record.ts";
-import { TableBuilder } from "./table-builder.ts";
+import type { BuiltScenario } from "../setup/build.ts";
+import { NOT_A_SUBSCRIBER, subscriberCount } from "../setup/subscribers.ts";
 import { batteryShareLeft, RunCollector } from "./run-collector.ts";
-import { buildTimeSeriesTables, type ProtocolEvaluation } from "./time-series-tables.ts";
+import { TableBuilder } from "./table-builder.ts";
 import type { RunTables, Table } from "./table-schemas.ts";
+import { buildTimeSeriesTables, type ProtocolEvaluation } from "./time-series-tables.ts";
 
 /** Per protocol; larger networks get fewer, wider intervals. */
 const MAX_BATTERY_SAMPLES = 1_000_000;

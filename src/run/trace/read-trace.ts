@@ -3,9 +3,9 @@
 import { join } from "node:path";
 import type { DecodedArray, FileMetaData } from "hyparquet";
 import { parquetMetadata, parquetRead } from "hyparquet";
-import { tracedProtocol, traceFile } from "../store/result-folder.ts";
 import { readManifest, readVerifiedFile } from "../store/open-results.ts";
 import { describeColumns } from "../store/read-table.ts";
+import { tracedProtocol, traceFile } from "../store/result-folder.ts";
 import { StoreError } from "../store/store-error.ts";
 import type { TraceColumnName } from "./trace-schema.ts";
 import { TRACE_COLUMNS } from "./trace-schema.ts";

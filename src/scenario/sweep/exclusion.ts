@@ -1,6 +1,7 @@
 /** Conditions that exclude cells from a sweep: `nodes.count > 100 and protocols.resonance.ttl < 4`. */
-import { describeValue, didYouMean, formatAlternatives, type InvalidValue } from "../value-error.ts";
+
 import { readOverrides } from "../overrides.ts";
+import { describeValue, didYouMean, formatAlternatives, type InvalidValue } from "../value-error.ts";
 import type { Parameters, SweptValue } from "./axis.ts";
 import { type ComparisonKey, toComparisonKeys } from "./comparison-keys.ts";
 import { toSweptValue } from "./format-value.ts";

@@ -1,14 +1,14 @@
 /** Loads a sweep from a scenario file and the command line: its axes, its seeds and the scenario of each cell. */
 import { type LoadOptions, type LoadResult, ScenarioLoader } from "../load.ts";
+import { MAXIMUM_PROBLEMS } from "../parse-yaml.ts";
 import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "../problem.ts";
 import { isSettings } from "../shape.ts";
-import { MAXIMUM_PROBLEMS } from "../parse-yaml.ts";
-import { singleValueOverrides } from "./set-options.ts";
 import type { Parameters } from "./axis.ts";
 import { cellOverrides, sampleCells } from "./cells.ts";
+import { formatAssignment } from "./format-value.ts";
 import { readSweep, type SweepDefinition } from "./read-sweep.ts";
 import { expandSeeds, MAXIMUM_SEEDS, readRepeat } from "./seeds.ts";
-import { formatAssignment } from "./format-value.ts";
+import { singleValueOverrides } from "./set-options.ts";
 
 /** Here `set` may give several values: `path=v1,v2` or `path=1..5`. */
 export interface LoadSweepOptions extends LoadOptions {

@@ -5,9 +5,9 @@
 import * as BigDecimal from "effect/BigDecimal";
 import { log10 } from "../../../models/base/maths.ts";
 import type { Dimension } from "../../../models/base/parameters.ts";
-import type { InvalidValue } from "../value-error.ts";
 import { printQuantity } from "../quantity.ts";
 import { UNITS } from "../units.ts";
+import type { InvalidValue } from "../value-error.ts";
 import type { SweptValue } from "./axis.ts";
 
 export type ParsedRange =

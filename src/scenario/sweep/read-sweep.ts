@@ -1,14 +1,15 @@
 /** Validates a scenario's `sweep` section and the command line's `--set` options, and turns them into axes. */
-import type { InvalidValue } from "../value-error.ts";
-import { describeValue } from "../value-error.ts";
+
 import type { ProblemLocation, ScenarioProblem } from "../problem.ts";
 import { isSettings } from "../shape.ts";
-import { applySetOptions } from "./set-options.ts";
+import type { InvalidValue } from "../value-error.ts";
+import { describeValue } from "../value-error.ts";
 import type { Parameters, SweptAxis } from "./axis.ts";
 import { countCells, indexAxisColumns } from "./cells.ts";
+import { toComparisonKeys } from "./comparison-keys.ts";
 import type { ConditionScope, Exclusion } from "./exclusion.ts";
 import { readExclusion } from "./exclusion.ts";
-import { toComparisonKeys } from "./comparison-keys.ts";
+import { applySetOptions } from "./set-options.ts";
 import type { LocateSetting, SweptSetting, ZippedSettings } from "./swept-settings.ts";
 import { checkSweptPath, ProblemCollector, readSweptValues } from "./swept-settings.ts";
 

@@ -1,6 +1,7 @@
 /** Reads `repeat` and derives a study's seeds. */
-import { describeValue, type InvalidValue } from "../value-error.ts";
+
 import { isSettings } from "../shape.ts";
+import { describeValue, type InvalidValue } from "../value-error.ts";
 
 export const MAXIMUM_SEEDS = 100_000;
 

@@ -2,10 +2,10 @@
 import { type Override, readOverrides } from "../overrides.ts";
 import { formatSettingPath } from "../problem.ts";
 import type { Parameters } from "./axis.ts";
+import { toSweptValue } from "./format-value.ts";
 import { readRange } from "./range.ts";
 import type { ProblemCollector } from "./swept-settings.ts";
 import { checkSweptPath, isStudyLevelPath, readSweptValues, type ZippedSettings } from "./swept-settings.ts";
-import { toSweptValue } from "./format-value.ts";
 
 /** The swept settings after applying the command line. */
 export interface SweepAssignments {

@@ -1,13 +1,14 @@
 /** Reads and checks swept settings, for both `sweep` and `--set`. */
-import type { InvalidValue } from "../value-error.ts";
-import { describeValue } from "../value-error.ts";
+
 import { readOverrides } from "../overrides.ts";
 import type { ProblemLocation, ScenarioProblem } from "../problem.ts";
 import { problemAt } from "../problem.ts";
 import { isSettings } from "../shape.ts";
+import type { InvalidValue } from "../value-error.ts";
+import { describeValue } from "../value-error.ts";
 import type { SweptValue } from "./axis.ts";
-import { MAXIMUM_VALUES, RANGE_EXPECTED, readRange } from "./range.ts";
 import { toSweptValue } from "./format-value.ts";
+import { MAXIMUM_VALUES, RANGE_EXPECTED, readRange } from "./range.ts";
 
 /** A swept setting with its values and their source location. */
 export interface SweptSetting {

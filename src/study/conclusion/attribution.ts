@@ -3,14 +3,14 @@
  * same seeds that, judging by kind and traffic, differ only in that respect.
  */
 import { meanOf } from "../../run/statistics/averages.ts";
-import { alphaShareOfLastChoice, isTuningSeed } from "../../run/statistics/tuning-split.ts";
 import { type Comparison, comparePaired, isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
+import { alphaShareOfLastChoice, isTuningSeed } from "../../run/statistics/tuning-split.ts";
 import type { Arm, Measures, Study } from "../store/study.ts";
-import { isRunning, type TuningRule } from "./tuning.ts";
+import { STUDY_ALPHA } from "./conclusion.ts";
 import { isInference } from "./contestants.ts";
-import { logCostRatios } from "./finding.ts";
-import { groupByFactors } from "./factor-groups.ts";
 import { chooseCostMetric, EQUIVALENCE_MARGIN, runCost } from "./cost-metric.ts";
+import { groupByFactors } from "./factor-groups.ts";
+import { logCostRatios } from "./finding.ts";
 import {
   bestReliability,
   checkReliabilityTarget,
@@ -21,7 +21,7 @@ import {
   type ReliabilityTotals,
   sumReliability,
 } from "./reliability-target.ts";
-import { STUDY_ALPHA } from "./conclusion.ts";
+import { isRunning, type TuningRule } from "./tuning.ts";
 
 /** Message counts within this fraction imply the same suppression. */
 const COUNT_TOLERANCE = 0.05;

@@ -3,16 +3,16 @@
  * check:answers` tests them on unseen seeds.
  */
 
-import { toRatioInterval } from "../../run/statistics/paired-comparison.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { anytimeValidInterval, summarizeSample } from "../../run/statistics/confidence-sequence.ts";
+import { toRatioInterval } from "../../run/statistics/paired-comparison.ts";
 import type { Arm } from "../store/study.ts";
-import { missStatistics } from "./missed-alarms.ts";
-import type { Finding } from "./finding.ts";
+import { isSettled, STUDY_ALPHA } from "./conclusion.ts";
 import type { CostMetric } from "./cost-metric.ts";
 import { EQUIVALENCE_MARGIN, halfLifeYears, LIFE_HORIZON_YEARS, lifeYears } from "./cost-metric.ts";
+import type { Finding } from "./finding.ts";
+import { missStatistics } from "./missed-alarms.ts";
 import { quartiles } from "./quartiles.ts";
-import { isSettled, STUDY_ALPHA } from "./conclusion.ts";
 
 /**
  * The quantity claimed, as a median over runs:

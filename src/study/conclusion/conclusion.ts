@@ -3,9 +3,9 @@
  * valid when evaluated after every seed.
  */
 import type { Arm, Study } from "../store/study.ts";
-import { computeFinding, type Finding } from "./finding.ts";
-import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
 import { type CostMetric, chooseCostMetric } from "./cost-metric.ts";
+import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
+import { computeFinding, type Finding } from "./finding.ts";
 
 /** Anytime-valid error probability per question, over all factor combinations. */
 export const STUDY_ALPHA = 0.05;

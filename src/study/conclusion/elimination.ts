@@ -1,11 +1,10 @@
 /** Early elimination: finds arms so clearly beaten that more seeds would change neither the conclusion nor a reported figure. */
 import { isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
 import type { Arm, Study } from "../store/study.ts";
-import type { TuningRule } from "./tuning.ts";
 import { type Contest, defineContest } from "./contestants.ts";
-import { logCostRatios } from "./finding.ts";
-import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
 import { type CostMetric, chooseCostMetric, meanCost } from "./cost-metric.ts";
+import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
+import { logCostRatios } from "./finding.ts";
 import {
   type BestReliability,
   bestReliability,
@@ -16,6 +15,7 @@ import {
   sumReliability,
 } from "./reliability-target.ts";
 import { buildSuppressionMap } from "./suppression-map.ts";
+import type { TuningRule } from "./tuning.ts";
 
 const PERFECT: BestReliability = { delivered: 1, missed: 0 };
 const CONTESTANTS_COMPARED = 2;

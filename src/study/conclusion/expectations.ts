@@ -6,8 +6,8 @@ import { bisectFirst } from "../../run/statistics/bisect.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { type BoundErrors, proportionBounds } from "../../run/statistics/proportion-sequence.ts";
 import type { Arm, Parameters, Study } from "../store/study.ts";
-import { completedRuns, quartiles } from "./quartiles.ts";
 import { STUDY_ALPHA } from "./conclusion.ts";
+import { completedRuns, quartiles } from "./quartiles.ts";
 
 /** `open`: not yet certain. */
 export type ExpectedOutcome = "met" | "not met" | "open";

@@ -1,16 +1,14 @@
 /** Finds the cheapest contestant that meets the reliability target, each at its best setting, for one factor combination. */
 
+import { isExcessive } from "../../run/statistics/excess-test.ts";
 import type { Comparison, ComparisonRule } from "../../run/statistics/paired-comparison.ts";
 import { comparePaired, forecastExtraSeeds, logRatios } from "../../run/statistics/paired-comparison.ts";
-import { isExcessive } from "../../run/statistics/excess-test.ts";
 import type { Arm, Measures, Parameters } from "../store/study.ts";
-import type { TuningChoice, TuningResult, TuningRule } from "./tuning.ts";
-import { alphaShare, seedsNeededFor, tuneContestants } from "./tuning.ts";
 import type { Contest, Side } from "./contestants.ts";
 import { defineContest, sideOf } from "./contestants.ts";
-import { countRunMisses } from "./miss-count.ts";
 import type { CostMetric } from "./cost-metric.ts";
 import { EQUIVALENCE_MARGIN, offPeakCost, runCost } from "./cost-metric.ts";
+import { countRunMisses } from "./miss-count.ts";
 import type { MayMiss, TargetFailure } from "./reliability-target.ts";
 import {
   absoluteMissLimit,
@@ -23,6 +21,8 @@ import {
   pooledPdr,
   sumReliability,
 } from "./reliability-target.ts";
+import type { TuningChoice, TuningResult, TuningRule } from "./tuning.ts";
+import { alphaShare, seedsNeededFor, tuneContestants } from "./tuning.ts";
 
 // Tests whether a chosen arm meets the reliability target on the evaluation seeds.
 

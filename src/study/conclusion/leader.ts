@@ -1,10 +1,10 @@
 /** The leading arm of a running study, by mean cost ratio and without a significance test. */
 import type { Arm, Study } from "../store/study.ts";
-import { tuneContestants } from "./tuning.ts";
 import { defineContest } from "./contestants.ts";
-import { comparedPair, logCostRatios } from "./finding.ts";
-import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
 import { chooseCostMetric } from "./cost-metric.ts";
+import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
+import { comparedPair, logCostRatios } from "./finding.ts";
+import { tuneContestants } from "./tuning.ts";
 
 /** The cheaper and the costlier arm for one factor combination. */
 export interface Lead {

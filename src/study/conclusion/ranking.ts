@@ -1,8 +1,9 @@
 /** The order of arms in all answers, tables and charts. */
 import type { Arm } from "../store/study.ts";
 import { recommendedArms } from "./claims.ts";
-import type { Finding } from "./finding.ts";
 import { type CostMetric, runCost } from "./cost-metric.ts";
+import type { Finding } from "./finding.ts";
+import { medianOverRuns } from "./quartiles.ts";
 import {
   bestReliability,
   checkReliabilityTarget,
@@ -11,7 +12,6 @@ import {
   sumReliability,
   type TargetFailure,
 } from "./reliability-target.ts";
-import { medianOverRuns } from "./quartiles.ts";
 
 export interface RankingRule {
   readonly finding: Finding | undefined;

@@ -1,6 +1,7 @@
 /** Maps the effect of report-by-exception on network lifetime over two swept settings. */
 import type { Arm, Measures, SilencePair, Study, SweptAxis, SweptValue } from "../store/study.ts";
 import { chooseCostMetric, EQUIVALENCE_MARGIN, lifeYears, runCost } from "./cost-metric.ts";
+import { quartiles } from "./quartiles.ts";
 import {
   bestReliability,
   checkReliabilityTarget,
@@ -8,7 +9,6 @@ import {
   sumReliability,
   type TargetFailure,
 } from "./reliability-target.ts";
-import { quartiles } from "./quartiles.ts";
 
 /** Lifetime is longer, equal within the margin, or shorter. */
 export type SuppressionEffect = "pays" | "same" | "costs";

@@ -4,8 +4,8 @@
  */
 import { crc32 } from "node:zlib";
 import type { AlarmFate } from "../../run/result.ts";
-import type { StoreConnection } from "./store-connection.ts";
 import { corruptStoreError } from "./checksums.ts";
+import type { StoreConnection } from "./store-connection.ts";
 
 /** Row ids that identify a result. */
 export interface ResultKey {

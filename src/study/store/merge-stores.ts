@@ -3,11 +3,12 @@
  * The same settings, seed and code must give the same digest on every machine. If two differ, the existing result is marked as failed with
  * both digests, and the next sweep simulates it again.
  */
-import { DamagedResultsError } from "./damaged-results.ts";
+
 import { createAlarmOutcomeReader, storeAlarmOutcomes } from "./alarm-outcomes.ts";
+import { isResultIntact, resultChecksum, verifyJsonChecksum } from "./checksums.ts";
+import { DamagedResultsError } from "./damaged-results.ts";
 import { decodeMetricValues } from "./read-study.ts";
 import { type PlannedCell, PUT_RESULT, type SweepStore } from "./sweep-store.ts";
-import { isResultIntact, resultChecksum, verifyJsonChecksum } from "./checksums.ts";
 import { saveWorldInfo } from "./world-facts.ts";
 
 /** Results with the same key but different digests. */

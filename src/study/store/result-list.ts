@@ -6,14 +6,14 @@ import { createHash } from "node:crypto";
 import { METRICS, type MetricName } from "../../run/metrics/catalogue.ts";
 import { METRIC_COLUMNS, type MetricColumn, metricColumn } from "../../run/metrics/metric-columns.ts";
 import { parametersByArm } from "./arms.ts";
-import { DamagedResultsError } from "./damaged-results.ts";
+import { checkPlan, isResultIntact, translateCorruptionError } from "./checksums.ts";
 import { createSurplusTable } from "./completeness.ts";
+import { DamagedResultsError } from "./damaged-results.ts";
 import { readPlanIdentity, STUDY_KEY } from "./plan-identity.ts";
 import { decodeMetricValues, type StudyHeader } from "./read-study.ts";
 import { SweepStoreError } from "./store-connection.ts";
-import type { SweepStore } from "./sweep-store.ts";
 import type { Parameters as Settings, SweptValue } from "./study.ts";
-import { checkPlan, isResultIntact, translateCorruptionError } from "./checksums.ts";
+import type { SweepStore } from "./sweep-store.ts";
 
 /** The result of one protocol for one cell and seed. */
 export interface ListedResult {

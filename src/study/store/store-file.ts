@@ -2,8 +2,8 @@
 
 import { closeSync, openSync, readSync } from "node:fs";
 import type { DatabaseSync } from "node:sqlite";
-import { STUDY_KEY } from "./plan-identity.ts";
 import { hasJsonChecksum } from "./checksums.ts";
+import { STUDY_KEY } from "./plan-identity.ts";
 
 // Opens a database with node:sqlite, suppressing the warning that Node 22 prints.
 

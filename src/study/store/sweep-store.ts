@@ -2,8 +2,9 @@
 import { existsSync } from "node:fs";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
 import type { AlarmFate } from "../../run/result.ts";
-import type { ArmSettings, KeyedSettings, WorldSettings } from "./cache-keys.ts";
 import { storeAlarmOutcomes } from "./alarm-outcomes.ts";
+import type { ArmSettings, KeyedSettings, WorldSettings } from "./cache-keys.ts";
+import { checkColumns, resultChecksum, writeColumnsChecksum, writePlanChecksum } from "./checksums.ts";
 import { visitNumbers } from "./flat-metrics.ts";
 import type { MissingJob } from "./missing-jobs.ts";
 import { missingJobs } from "./missing-jobs.ts";
@@ -13,7 +14,6 @@ import type { StoreConnection } from "./store-connection.ts";
 import { SweepStoreError } from "./store-connection.ts";
 import { openDatabase, SCHEMA, STORE_FORMAT, SUM_COLUMN, SUM_TRIGGERS } from "./store-file.ts";
 import type { Parameters } from "./study.ts";
-import { checkColumns, resultChecksum, writeColumnsChecksum, writePlanChecksum } from "./checksums.ts";
 import { saveWorldInfo } from "./world-facts.ts";
 
 /** `begin` creates the file if needed; `read` requires it and never writes. */

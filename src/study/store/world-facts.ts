@@ -1,6 +1,7 @@
 /** Descriptive data per World (node count, warnings). That of the first seed and arm is kept, so it does not depend on worker timing. */
-import type { StoreConnection } from "./store-connection.ts";
+
 import { addJsonChecksum, verifyJsonChecksum } from "./checksums.ts";
+import type { StoreConnection } from "./store-connection.ts";
 
 /** The result from which the data comes. */
 export interface WorldInfoSource {

@@ -1,12 +1,12 @@
 /** One-at-a-time sensitivity analysis: which settings of a scenario are varied, and over which values. */
 
+import type { FoundSetting } from "../../run/setup/find-setting.ts";
+import { findSetting } from "../../run/setup/find-setting.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { Parameters, SweptValue } from "../../scenario/sweep/axis.ts";
 import { toComparisonKeys } from "../../scenario/sweep/comparison-keys.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
-import type { FoundSetting } from "../../run/setup/find-setting.ts";
-import { findSetting } from "../../run/setup/find-setting.ts";
 
 // Plausible ranges of the settings that `resonance sweep --flip` varies.
 

@@ -8,14 +8,14 @@ import { connect, createServer } from "node:net";
 import { catchExpected } from "../../../models/base/codec-errors.ts";
 import type { Address } from "../../../sim/host.ts";
 import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
-import { decodeEvent, encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { StreamParser, withLengthPrefix } from "../../../sim/protocol/resonance/length-prefix-framing.ts";
+import { decodeEvent, encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
+import type { Endpoint } from "../endpoint.ts";
 import type { InteropOptions, LinkListener, Links, Peer, RejectReason, SendResult } from "../links.ts";
 import { waitUntilListening, zeroLinkCounts } from "../links.ts";
 import type { InteropMessage } from "../published/interop.ts";
 import { eventSpaceName, tryEncode } from "../published/interop.ts";
 import { parsePointState, toPointEvent } from "../published/tcp-interop.ts";
-import type { Endpoint } from "../endpoint.ts";
 
 // An introduction is the first message in each direction: an event with only the node's name and space. Other programs see an event with an
 // empty vector.

@@ -1,8 +1,8 @@
 /** Byte streams over the operating system's TCP, opened to the gateway or accepted as the gateway. */
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import type { ProtocolNode, StreamClosure, StreamId } from "../../../sim/host.ts";
-import { waitUntilListening } from "../links.ts";
 import { formatEndpoint } from "../endpoint.ts";
+import { waitUntilListening } from "../links.ts";
 
 /** The gateway's host, and its port if it differs from the protocol's. */
 export interface StreamTarget {

@@ -12,6 +12,8 @@ import { FrameError } from "../../../sim/protocol/resonance/vframe/frame-error.t
 import { FRAME_BYTES_MAX, MODALITY } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
 import { readMessage, sync } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { byteSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
+import type { Endpoint } from "../endpoint.ts";
+import { formatEndpoint } from "../endpoint.ts";
 import type { InteropOptions, LinkListener, Links, Peer, SendResult } from "../links.ts";
 import { waitUntilListening, zeroLinkCounts } from "../links.ts";
 import { eventSpaceName, tryEncode } from "../published/interop.ts";
@@ -23,8 +25,6 @@ import {
   synthesizeReply,
   thinkFrame,
 } from "../published/udp-interop.ts";
-import type { Endpoint } from "../endpoint.ts";
-import { formatEndpoint } from "../endpoint.ts";
 
 // Wraps each mesh frame in one V-Frame datagram. Mesh frames are not latent states, so they travel as the attachment of a Sync. The stream
 // id is the sender's address, and the CRC detects corruption.

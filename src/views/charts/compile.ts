@@ -2,8 +2,8 @@
 import type { Signal, Spec } from "vega";
 import { compile, type TopLevelSpec } from "vega-lite";
 import type { Chart, Theme } from "../../../reports/charts/chart.ts";
-import { HOVER } from "./spec-helpers.ts";
 import { themeColourSignals, themeConfig } from "../../../reports/charts/theme.ts";
+import { HOVER } from "./spec-helpers.ts";
 
 /** Used if neither container nor picture sets a width. */
 const DEFAULT_WIDTH_PX = 300;

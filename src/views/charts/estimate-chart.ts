@@ -1,10 +1,19 @@
 /** Chart of a node's ground truth against the sink's estimate under each protocol. */
 
-import type { RunResult } from "../../run/result.ts";
-import type { RunTables } from "../../run/tables/table-schemas.ts";
+import type { Chart } from "../../../reports/charts/chart.ts";
+import type { TimeUnit } from "../../../reports/charts/chart-values.ts";
+import {
+  chooseTimeUnit,
+  groupRowIndices,
+  joinSentences,
+  orZero,
+  roundSignificant,
+} from "../../../reports/charts/chart-values.ts";
+import { INK, SOFT_INK } from "../../../reports/charts/theme.ts";
 import { count, duration } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
-import type { Chart } from "../../../reports/charts/chart.ts";
+import type { RunResult } from "../../run/result.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
 import type { ProtocolStyles } from "./spec-helpers.ts";
 import {
   HOVER,
@@ -17,9 +26,6 @@ import {
   tooltipEntries,
   vegaLiteSpec,
 } from "./spec-helpers.ts";
-import { INK, SOFT_INK } from "../../../reports/charts/theme.ts";
-import type { TimeUnit } from "../../../reports/charts/chart-values.ts";
-import { chooseTimeUnit, groupRowIndices, joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
 
 /** Maximum number of events marked. */
 const EVENTS_MAX = 2_000;

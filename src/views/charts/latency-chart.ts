@@ -1,7 +1,9 @@
 /** Chart of the latency CDF. */
+
+import type { Chart } from "../../../reports/charts/chart.ts";
+import { groupRowIndices, joinSentences, logTicks, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
-import type { Chart } from "../../../reports/charts/chart.ts";
 import {
   HOVER,
   HOVER_MARK,
@@ -17,7 +19,6 @@ import {
   tooltipEntries,
   vegaLiteSpec,
 } from "./spec-helpers.ts";
-import { groupRowIndices, joinSentences, logTicks, roundSignificant } from "../../../reports/charts/chart-values.ts";
 
 /** The clock's resolution; a logarithmic axis cannot show zero latency. */
 const MIN_LATENCY_S = 1e-6;

@@ -1,7 +1,8 @@
 /** What the map holds: where every node is, who hears whom, and what each protocol made of the nodes. */
-import type { RunTables } from "../../run/tables/table-schemas.ts";
-import { ringLayout } from "../../../reports/charts/ring-layout.ts";
+
 import { groupRowIndices, roundSignificant } from "../../../reports/charts/chart-values.ts";
+import { ringLayout } from "../../../reports/charts/ring-layout.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
 
 /** More nodes cannot be distinguished on a map. */
 const NODES_MAX = 2_000;

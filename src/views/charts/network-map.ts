@@ -1,12 +1,13 @@
 /** Network map: node positions, links, hop counts and battery state. */
+
+import type { Chart } from "../../../reports/charts/chart.ts";
+import { joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
+import { count } from "../../../reports/number-format.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
-import { count } from "../../../reports/number-format.ts";
-import type { Chart } from "../../../reports/charts/chart.ts";
 import { buildMapData, type MapData } from "./map-data.ts";
 import { mapSpec, type NodeValues } from "./network-map-spec.ts";
-import { joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
 
 /** Builds the network map, which shows one protocol at a time. */
 export function mapChart(result: RunResult, tables: RunTables): Chart | undefined {

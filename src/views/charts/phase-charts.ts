@@ -1,13 +1,20 @@
 /** Phase-locking charts: a heat map of each node's offset from the mean phase, and the order parameter over time. */
+
+import type { Chart } from "../../../reports/charts/chart.ts";
+import {
+  chooseTimeUnit,
+  groupRowIndices,
+  joinSentences,
+  orZero,
+  roundSignificant,
+} from "../../../reports/charts/chart-values.ts";
+import { COLOUR_RANGE } from "../../../reports/charts/theme.ts";
+import { count } from "../../../reports/number-format.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
-import { count } from "../../../reports/number-format.ts";
-import type { Chart } from "../../../reports/charts/chart.ts";
+import { selectParam, vegaLiteSpec, wrappingLegend } from "./spec-helpers.ts";
 import type { Line } from "./time-series-chart.ts";
 import { LOG_TIME, timeSeriesChart } from "./time-series-chart.ts";
-import { selectParam, vegaLiteSpec, wrappingLegend } from "./spec-helpers.ts";
-import { COLOUR_RANGE } from "../../../reports/charts/theme.ts";
-import { chooseTimeUnit, groupRowIndices, joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
 
 const COLUMNS_MAX = 100;
 const ROW_PX = 9;

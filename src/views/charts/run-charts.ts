@@ -1,16 +1,17 @@
 /** The list of a run's charts, in reading order. */
+
+import type { Chart } from "../../../reports/charts/chart.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
-import type { NamedProtocol } from "../protocols/names.ts";
 import { rankRun } from "../conclusion/run-ranking.ts";
+import type { NamedProtocol } from "../protocols/names.ts";
 import { aliveChart, batteryChart } from "./battery-charts.ts";
-import { estimateChart } from "./estimate-chart.ts";
 import { bytesChart, energyChart, lossesChart } from "./breakdown-charts.ts";
-import type { Chart } from "../../../reports/charts/chart.ts";
-import { textEventsChart } from "./text-events-chart.ts";
+import { estimateChart } from "./estimate-chart.ts";
 import { latencyChart } from "./latency-chart.ts";
 import { mapChart } from "./network-map.ts";
 import { coherenceChart, phasesChart } from "./phase-charts.ts";
+import { textEventsChart } from "./text-events-chart.ts";
 import { tradeOffChart } from "./trade-off-chart.ts";
 import { trafficChart } from "./traffic-chart.ts";
 

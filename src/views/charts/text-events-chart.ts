@@ -1,9 +1,17 @@
 /** Chart of which text events each protocol detected: one row per event, one mark per protocol. */
-import type { RunResult } from "../../run/result.ts";
-import type { RunTables } from "../../run/tables/table-schemas.ts";
+
+import type { Chart } from "../../../reports/charts/chart.ts";
+import {
+  chooseTimeUnit,
+  joinSentences,
+  roundSignificant,
+  type TimeUnit,
+} from "../../../reports/charts/chart-values.ts";
+import { INK } from "../../../reports/charts/theme.ts";
 import { count } from "../../../reports/number-format.ts";
 import { printable, truncate } from "../../../reports/terminal-text.ts";
-import type { Chart } from "../../../reports/charts/chart.ts";
+import type { RunResult } from "../../run/result.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
 import {
   type ProtocolStyles,
   protocolColourEncoding,
@@ -12,8 +20,6 @@ import {
   tooltipEntries,
   vegaLiteSpec,
 } from "./spec-helpers.ts";
-import { INK } from "../../../reports/charts/theme.ts";
-import { chooseTimeUnit, joinSentences, roundSignificant, type TimeUnit } from "../../../reports/charts/chart-values.ts";
 
 /** Limits on the events drawn and on the characters per text. */
 const EVENTS_MAX = 30;

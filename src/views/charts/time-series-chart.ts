@@ -1,5 +1,6 @@
 /** Generic time-series chart with one line per protocol. Points are stored as columns and flattened by Vega. */
 import type { Chart } from "../../../reports/charts/chart.ts";
+import { roundSignificant, type TimeUnit } from "../../../reports/charts/chart-values.ts";
 import {
   HOVER,
   HOVER_MARK,
@@ -16,7 +17,6 @@ import {
   tooltipEntries,
   vegaLiteSpec,
 } from "./spec-helpers.ts";
-import { roundSignificant, type TimeUnit } from "../../../reports/charts/chart-values.ts";
 
 /** The points of one protocol; `null` where the quantity is undefined. */
 export interface Line {

@@ -1,9 +1,17 @@
 /** Chart of traffic over time. */
+
+import type { Chart } from "../../../reports/charts/chart.ts";
+import {
+  chooseTimeUnit,
+  groupRowIndices,
+  joinSentences,
+  orZero,
+  roundSignificant,
+  type TimeUnit,
+} from "../../../reports/charts/chart-values.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
-import type { Chart } from "../../../reports/charts/chart.ts";
 import { type Line, timeSeriesChart } from "./time-series-chart.ts";
-import { chooseTimeUnit, groupRowIndices, joinSentences, orZero, roundSignificant, type TimeUnit } from "../../../reports/charts/chart-values.ts";
 
 /** Few enough points to be legible and to average out noise. */
 const POINTS_MAX = 72;

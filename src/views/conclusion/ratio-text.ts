@@ -1,8 +1,9 @@
 /** Formats the ratio between two protocols, with the same wording everywhere. */
-import { type Comparison, toRatioInterval } from "../../run/statistics/paired-comparison.ts";
-import { type CostMetric, EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";
+
 import type { Measured } from "../../../reports/answer/answer.ts";
 import { formatMeasured, significant } from "../../../reports/answer/cell-text.ts";
+import { type Comparison, toRatioInterval } from "../../run/statistics/paired-comparison.ts";
+import { type CostMetric, EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";
 
 /** The wording for a compared quantity: "A has 2 times the network lifetime of B", "A has the longest lifetime". */
 export interface QuantityTerms {

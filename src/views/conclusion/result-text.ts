@@ -1,23 +1,24 @@
 /** Describes the result of the sequential test in sentences, as `sweep --json` and `--full` print it. */
-import { meanOf } from "../../run/statistics/averages.ts";
-import { ELIMINATION_MIN_SEEDS } from "../../run/statistics/paired-comparison.ts";
-import { splitOutliers, unseenShare } from "../../run/statistics/outliers.ts";
-import type { Study } from "../../study/store/study.ts";
-import { recommendedArms } from "../../study/conclusion/claims.ts";
-import { isRunning } from "../../study/conclusion/tuning.ts";
-import { eventNoun, isInference, sideOf } from "../../study/conclusion/contestants.ts";
-import type { Finding, Rival } from "../../study/conclusion/finding.ts";
-import { toComparableStudy } from "../../study/conclusion/factor-groups.ts";
-import { currentLeads } from "../../study/conclusion/leader.ts";
-import { chooseCostMetric, EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
-import type { AttributedSaving, SavingSource } from "../../study/conclusion/attribution.ts";
-import type { Verdict } from "../../study/conclusion/conclusion.ts";
-import { isSettled, STUDY_ALPHA } from "../../study/conclusion/conclusion.ts";
+
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
+import { meanOf } from "../../run/statistics/averages.ts";
+import { splitOutliers, unseenShare } from "../../run/statistics/outliers.ts";
+import { ELIMINATION_MIN_SEEDS } from "../../run/statistics/paired-comparison.ts";
+import type { AttributedSaving, SavingSource } from "../../study/conclusion/attribution.ts";
+import { recommendedArms } from "../../study/conclusion/claims.ts";
+import type { Verdict } from "../../study/conclusion/conclusion.ts";
+import { isSettled, STUDY_ALPHA } from "../../study/conclusion/conclusion.ts";
+import { eventNoun, isInference, sideOf } from "../../study/conclusion/contestants.ts";
+import { chooseCostMetric, EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
+import { toComparableStudy } from "../../study/conclusion/factor-groups.ts";
+import type { Finding, Rival } from "../../study/conclusion/finding.ts";
+import { currentLeads } from "../../study/conclusion/leader.ts";
+import { isRunning } from "../../study/conclusion/tuning.ts";
+import type { Study } from "../../study/store/study.ts";
+import { CONGESTED, formatSeeds } from "../protocols/metric-text.ts";
 import type { ArmNamer } from "../protocols/names.ts";
 import { armNames } from "../protocols/names.ts";
-import { CONGESTED, formatSeeds } from "../protocols/metric-text.ts";
 import { comparisonText, percentOf, quantityRatio } from "./ratio-text.ts";
 
 /** A finding with its sentences. */

@@ -1,7 +1,7 @@
 /** HTML section on the impact of injected faults. */
 
-import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import { type Html, html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
+import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import { buildFaultTable, type FaultTable } from "./fault-table.ts";
 import { faultNotes, relaySentences } from "./fault-text.ts";
 

@@ -1,8 +1,9 @@
 /** Table of fault impact by fault and protocol, and its terminal rendering. */
-import type { FaultName } from "../../run/common-faults/common-faults.ts";
-import type { FaultImpact, FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
+
 import { count, duration } from "../../../reports/number-format.ts";
 import { alignedLines, printable, proseLines } from "../../../reports/terminal-text.ts";
+import type { FaultName } from "../../run/common-faults/common-faults.ts";
+import type { FaultImpact, FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import { describeFault, FAULTS, faultNotes, formatRecoveryTime, relaySentences } from "./fault-text.ts";
 
 const UNKNOWN = "not known";

@@ -1,7 +1,8 @@
 /** Sentences on the impact of injected faults. */
+
+import { count, duration, formatCountWithNoun } from "../../../reports/number-format.ts";
 import type { FaultName } from "../../run/common-faults/common-faults.ts";
 import type { FaultImpact, FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
-import { count, duration, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { joinList } from "../protocols/metric-text.ts";
 
 /** In order of interest to users. */

@@ -1,12 +1,13 @@
 /** Column definitions for the protocol tables on HTML pages. */
-import type { Measures } from "../../study/store/study.ts";
-import { isInference } from "../../study/conclusion/contestants.ts";
-import { medianOverRuns } from "../../study/conclusion/quartiles.ts";
+
 import { duration } from "../../../reports/number-format.ts";
 import type { TextColumn } from "../../../reports/terminal-text.ts";
-import { formatSize, type PrimaryMetric, short } from "./primary-metric.ts";
+import { isInference } from "../../study/conclusion/contestants.ts";
+import { medianOverRuns } from "../../study/conclusion/quartiles.ts";
+import type { Measures } from "../../study/store/study.ts";
 import type { ArmSummary } from "./arm-summary.ts";
 import { formatAnswered, formatMedianCost, formatMissed, formatShare } from "./metric-text.ts";
+import { formatSize, type PrimaryMetric, short } from "./primary-metric.ts";
 
 export type TableColumn = TextColumn<ArmSummary>;
 

@@ -1,13 +1,14 @@
 /** Formats protocol metrics (lifetime, missed alarms, shares) for tables and sentences. */
+
+import { count, formatCountWithNoun, ROUNDING_TOLERANCE, roundOutward } from "../../../reports/number-format.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
-import type { UnspecifiedInput } from "../../study/store/study.ts";
-import type { MissStatistics } from "../../study/conclusion/missed-alarms.ts";
 import { eventNoun } from "../../study/conclusion/contestants.ts";
 import { LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
-import { count, formatCountWithNoun, ROUNDING_TOLERANCE, roundOutward } from "../../../reports/number-format.ts";
+import type { MissStatistics } from "../../study/conclusion/missed-alarms.ts";
+import type { UnspecifiedInput } from "../../study/store/study.ts";
+import type { ArmSummary } from "./arm-summary.ts";
 import type { PrimaryMetric } from "./primary-metric.ts";
 import { formatYears, short } from "./primary-metric.ts";
-import type { ArmSummary } from "./arm-summary.ts";
 
 /** A fraction as a percentage, never rounded to 0 or 100: "0.3 %". */
 export function formatShare(share: number): string {

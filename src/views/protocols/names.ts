@@ -1,8 +1,8 @@
 /** Display names and colours of protocols and arms, the same on every page. */
 
+import { printable } from "../../../reports/terminal-text.ts";
 import type { Arm, Parameters, Study } from "../../study/store/study.ts";
 import { SettingNames } from "../study/setting-names.ts";
-import { printable } from "../../../reports/terminal-text.ts";
 
 interface KindInfo {
   readonly name: string;

@@ -1,6 +1,7 @@
 /** The metric by which a study ranks protocols (lifetime, energy, bytes or token rate), with its unit and formatting. */
 
-import type { Measures, Study } from "../../study/store/study.ts";
+import { fittingScale, type UnitScale } from "../../../reports/number-format.ts";
+import { printable } from "../../../reports/terminal-text.ts";
 import { eventNoun } from "../../study/conclusion/contestants.ts";
 import {
   chooseCostMetric,
@@ -10,9 +11,8 @@ import {
   lifeYears,
   runCost,
 } from "../../study/conclusion/cost-metric.ts";
-import { fittingScale, type UnitScale } from "../../../reports/number-format.ts";
+import type { Measures, Study } from "../../study/store/study.ts";
 import { ENERGY_UNITS, POWER_UNITS } from "../run/row-builder.ts";
-import { printable } from "../../../reports/terminal-text.ts";
 
 export interface PrimaryMetric {
   /**

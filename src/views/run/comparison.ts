@@ -1,11 +1,11 @@
 /** The sections and rows of a protocol comparison, independent of the output format. */
 
+import type { UnitScale } from "../../../reports/number-format.ts";
+import { count, NOT_AVAILABLE } from "../../../reports/number-format.ts";
 import type { MetricName } from "../../run/metrics/catalogue.ts";
 import { METRICS } from "../../run/metrics/catalogue.ts";
 import type { MetricRow } from "../../run/metrics/metric-declaration.ts";
 import type { Life, Metrics, RunResult } from "../../run/result.ts";
-import type { UnitScale } from "../../../reports/number-format.ts";
-import { count, NOT_AVAILABLE } from "../../../reports/number-format.ts";
 import type { MetricSelector, Row } from "./row-builder.ts";
 import { ENERGY_UNITS, RowBuilder, share, TIME_UNITS } from "./row-builder.ts";
 

@@ -1,7 +1,8 @@
 /** Formats the outcome of a scenario's expectations, one sentence each. */
+
+import { count, wholePercent } from "../../../reports/number-format.ts";
 import type { CheckedExpectation, FoundValue, RunResult } from "../../run/result.ts";
 import { type ExpectedOfArm, type StudyExpectation, seedsToDecide } from "../../study/conclusion/expectations.ts";
-import { count, wholePercent } from "../../../reports/number-format.ts";
 import { formatSeeds, joinList } from "../protocols/metric-text.ts";
 import type { SettingNames } from "../study/setting-names.ts";
 

@@ -1,6 +1,7 @@
 /** How to get the same result again, and how to try more seeds: commands, digests, the scenario in full. */
-import type { RunResult } from "../../run/result.ts";
+
 import { type Html, html, line } from "../../../reports/page/html.ts";
+import type { RunResult } from "../../run/result.ts";
 
 /** Matches a command whose argument is a file in the page's folder. */
 const LOCAL_FILE_COMMAND = /^resonance (run|resume) ([\w.-]+)$/;

@@ -1,6 +1,15 @@
 /** Builds the rows of a protocol comparison from metrics. */
+
+import {
+  count,
+  fittingScale,
+  NOT_AVAILABLE,
+  number,
+  percent,
+  ratio,
+  type UnitScale,
+} from "../../../reports/number-format.ts";
 import type { Metrics } from "../../run/result.ts";
-import { count, fittingScale, NOT_AVAILABLE, number, percent, ratio, type UnitScale } from "../../../reports/number-format.ts";
 
 /** One quantity for all protocols, in protocol order. */
 export interface Row {

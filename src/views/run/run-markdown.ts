@@ -1,9 +1,10 @@
 /** Formats a run's result as Markdown. */
-import type { RunResult } from "../../run/result.ts";
+
 import { markdownText } from "../../../reports/answer/markdown.ts";
-import { formatRunNotes } from "./run-notes.ts";
-import type { Row } from "./row-builder.ts";
+import type { RunResult } from "../../run/result.ts";
 import { buildComparison, type Comparison } from "./comparison.ts";
+import type { Row } from "./row-builder.ts";
+import { formatRunNotes } from "./run-notes.ts";
 
 /** Returns the notes on settings, all metrics, digests and assumptions, with a final newline. */
 export function metricsMarkdown(result: RunResult): string {

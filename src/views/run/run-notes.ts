@@ -1,7 +1,8 @@
 /** Text that accompanies a run's figures: summary, notes on settings and warnings. */
-import type { RunResult } from "../../run/result.ts";
+
 import { count, duration } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
+import type { RunResult } from "../../run/result.ts";
 
 /** Returns each distinct note once, prefixed by the protocols it applies to. */
 export function formatRunNotes({ protocols }: RunResult): readonly string[] {

@@ -1,23 +1,24 @@
 /** HTML report of one run: the conclusion first, then the details needed to check it. */
-import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
-import type { RunResult } from "../../run/result.ts";
+
 import type { Answer } from "../../../reports/answer/answer.ts";
 import { answerDetailsHtml, answerHtml } from "../../../reports/answer/html.ts";
 import type { PageChart } from "../../../reports/charts/chart.ts";
+import { type PageSimulator, simulatorSection } from "../../../reports/page/embedded-simulator.ts";
+import { type Html, html, renderBulletList } from "../../../reports/page/html.ts";
+import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
+import type { RunResult } from "../../run/result.ts";
+import { type RunRanking, rankRun } from "../conclusion/run-ranking.ts";
 import { faultsSection } from "../faults/fault-section.ts";
-import { formatRunNotes, formatRunSummary } from "./run-notes.ts";
 import { costColumns, delayColumns, loraColumns, primaryColumns } from "../protocols/columns.ts";
 import type { NamedProtocol } from "../protocols/names.ts";
-import { buildComparison } from "./comparison.ts";
 import type { CsvCell, CsvTable } from "../study/csv.ts";
 import { dataLink } from "../study/data-figure.ts";
-import { type RunRanking, rankRun } from "../conclusion/run-ranking.ts";
+import { buildComparison } from "./comparison.ts";
 import { renderChartControls } from "./controls.ts";
 import { buildClientChartData, renderFigures } from "./figures.ts";
-import { type Html, html, renderBulletList } from "../../../reports/page/html.ts";
-import { type Provenance, reproduceSection } from "./reproduce-section.ts";
 import { renderInteractivePage } from "./page-template.ts";
-import { type PageSimulator, simulatorSection } from "../../../reports/page/embedded-simulator.ts";
+import { type Provenance, reproduceSection } from "./reproduce-section.ts";
+import { formatRunNotes, formatRunSummary } from "./run-notes.ts";
 import { comparisonTable, glossary, protocolTable, renderTitledList } from "./tables-and-lists.ts";
 
 export interface PageInput {

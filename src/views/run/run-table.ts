@@ -1,13 +1,21 @@
 /** Formats a run's result as a terminal table: protocols side by side, with ratios to a reference. */
 
-import type { RunResult } from "../../run/result.ts";
-import { formatRunNotes } from "./run-notes.ts";
 import { NOT_AVAILABLE } from "../../../reports/number-format.ts";
-import type { Row } from "./row-builder.ts";
+import type { Style, TableOptions } from "../../../reports/terminal-text.ts";
+import {
+  displayWidth,
+  padEnd,
+  padStart,
+  printable,
+  resolveTerminal,
+  truncate,
+  wrap,
+} from "../../../reports/terminal-text.ts";
+import type { RunResult } from "../../run/result.ts";
 import type { Comparison } from "./comparison.ts";
 import { buildComparison } from "./comparison.ts";
-import type { Style, TableOptions } from "../../../reports/terminal-text.ts";
-import { displayWidth, padEnd, padStart, printable, resolveTerminal, truncate, wrap } from "../../../reports/terminal-text.ts";
+import type { Row } from "./row-builder.ts";
+import { formatRunNotes } from "./run-notes.ts";
 
 /** Space before each column. */
 const GAP = "  ";

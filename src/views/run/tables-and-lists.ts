@@ -1,13 +1,13 @@
 /** HTML tables and lists of protocols and their metrics. */
 import { NOT_AVAILABLE } from "../../../reports/number-format.ts";
+import type { Html } from "../../../reports/page/html.ts";
+import { html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
+import type { ArmSummary } from "../protocols/arm-summary.ts";
 import type { TableColumn } from "../protocols/columns.ts";
 import type { NamedProtocol } from "../protocols/names.ts";
 import { glossaryEntries, isAsWritten } from "../protocols/names.ts";
-import type { ArmSummary } from "../protocols/arm-summary.ts";
-import type { Row } from "./row-builder.ts";
 import type { Comparison } from "./comparison.ts";
-import type { Html } from "../../../reports/page/html.ts";
-import { html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
+import type { Row } from "./row-builder.ts";
 
 /**
  * Renders all metrics with protocols side by side and ratios below the values.

@@ -1,9 +1,9 @@
 /** A recommendation for a study's page, as plain data that is stored beside the results. */
 
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
-import type { Study } from "../../study/store/study.ts";
-import type { LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";
 import type { Answer } from "../../study/conclusion/claims.ts";
+import type { LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";
+import type { Study } from "../../study/store/study.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import type { FactorGroup } from "./factor-groups.ts";
 

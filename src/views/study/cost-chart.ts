@@ -1,13 +1,13 @@
 /** Bar chart of each protocol's primary metric at its best setting, drawn only if no alarm is known to be missed. */
 
 import type { Chart } from "../../../reports/charts/chart.ts";
-import { selectParam, tooltipEntries } from "../charts/spec-helpers.ts";
-import { protocolBarsSpec } from "../charts/protocol-bars.ts";
 import { joinSentences, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { count } from "../../../reports/number-format.ts";
-import type { PrimaryMetric } from "../protocols/primary-metric.ts";
+import { protocolBarsSpec } from "../charts/protocol-bars.ts";
+import { selectParam, tooltipEntries } from "../charts/spec-helpers.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import { barsNote, capital, joinList, missedLabel, shelfLifeNote } from "../protocols/metric-text.ts";
+import type { PrimaryMetric } from "../protocols/primary-metric.ts";
 import type { FactorGroup } from "./factor-groups.ts";
 
 /** Most protocols that fit in the chart with a label each. */

@@ -1,7 +1,7 @@
 /** A chart with a download link for its data. */
 import type { Chart, PageChart } from "../../../reports/charts/chart.ts";
-import { renderFigures } from "../run/figures.ts";
 import { type Html, html, keepUnitsTogether } from "../../../reports/page/html.ts";
+import { renderFigures } from "../run/figures.ts";
 import { type CsvTable, formatCsv } from "./csv.ts";
 
 export interface ChartData {

@@ -1,16 +1,17 @@
 /** The arms that share one combination of factor values, and are ranked against each other. */
-import type { Arm, Parameters, Study } from "../../study/store/study.ts";
+
 import { lifetimeInterval } from "../../study/conclusion/claims.ts";
-import { COST_TIE_FACTOR } from "../../study/conclusion/tuning.ts";
-import type { Finding } from "../../study/conclusion/finding.ts";
-import { groupByFactors } from "../../study/conclusion/factor-groups.ts";
+import type { Verdict } from "../../study/conclusion/conclusion.ts";
 import { type CostMetric, runCost } from "../../study/conclusion/cost-metric.ts";
+import { groupByFactors } from "../../study/conclusion/factor-groups.ts";
+import type { Finding } from "../../study/conclusion/finding.ts";
+import { medianOverRuns } from "../../study/conclusion/quartiles.ts";
 import { findIneligibleArms, type IneligibleReason, rankArms } from "../../study/conclusion/ranking.ts";
 import { pooledMissRate, sumReliability } from "../../study/conclusion/reliability-target.ts";
-import { medianOverRuns } from "../../study/conclusion/quartiles.ts";
-import type { Verdict } from "../../study/conclusion/conclusion.ts";
-import type { PrimaryMetric } from "../protocols/primary-metric.ts";
+import { COST_TIE_FACTOR } from "../../study/conclusion/tuning.ts";
+import type { Arm, Parameters, Study } from "../../study/store/study.ts";
 import { type ArmSummary, summariseArms } from "../protocols/arm-summary.ts";
+import type { PrimaryMetric } from "../protocols/primary-metric.ts";
 import { SettingNames } from "./setting-names.ts";
 
 export interface FactorGroup {

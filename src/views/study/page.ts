@@ -1,26 +1,27 @@
 /** Renders a study's HTML page (comparison, explorer, charts, assumptions) and the files beside it. */
-import type { Study } from "../../study/store/study.ts";
-import { STUDY_ALPHA } from "../../study/conclusion/conclusion.ts";
+
 import { answerDetailsHtml, answerHtml } from "../../../reports/answer/html.ts";
 import type { PageChart } from "../../../reports/charts/chart.ts";
-import { faultsSection } from "../faults/fault-section.ts";
 import { count } from "../../../reports/number-format.ts";
-import { buildClientChartData } from "../run/figures.ts";
-import { type Html, html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
-import { renderInteractivePage } from "../run/page-template.ts";
 import { type PageSimulator, simulatorSection } from "../../../reports/page/embedded-simulator.ts";
-import { glossary, listSection, protocolTable } from "../run/tables-and-lists.ts";
-import { answerColumns, costColumns, primaryColumns, settingsColumns, type TableColumn } from "../protocols/columns.ts";
+import { type Html, html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
+import { STUDY_ALPHA } from "../../study/conclusion/conclusion.ts";
+import type { Study } from "../../study/store/study.ts";
+import { percentOf } from "../conclusion/ratio-text.ts";
+import { faultsSection } from "../faults/fault-section.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
+import { answerColumns, costColumns, primaryColumns, settingsColumns, type TableColumn } from "../protocols/columns.ts";
 import { formatMissedCi, joinList } from "../protocols/metric-text.ts";
 import { renderSpec, renderSvg } from "../render/svg.ts";
-import { percentOf } from "../conclusion/ratio-text.ts";
+import { buildClientChartData } from "../run/figures.ts";
+import { renderInteractivePage } from "../run/page-template.ts";
+import { glossary, listSection, protocolTable } from "../run/tables-and-lists.ts";
 import type { Answered, StudyAnswer } from "./advice.ts";
-import { SETTINGS_FILE } from "./settings-csv.ts";
 import { formatCsv } from "./csv.ts";
 import { dataFigure, dataLink } from "./data-figure.ts";
 import { explorerSection } from "./explorer.ts";
 import { SENSITIVITY_FILE, sensitivitySection } from "./flip/report.ts";
+import { SETTINGS_FILE } from "./settings-csv.ts";
 import { type StudyView, studySubtitle } from "./view.ts";
 
 /** Most rows in the settings table; the CSV file has all. */

@@ -1,7 +1,8 @@
 /** The CSV table behind a study's charts: one row for each arm. */
-import type { Study } from "../../study/store/study.ts";
+
 import { lifeYears } from "../../study/conclusion/cost-metric.ts";
 import { quartiles, type Spread } from "../../study/conclusion/quartiles.ts";
+import type { Study } from "../../study/store/study.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import type { CsvCell, CsvTable } from "./csv.ts";
 import type { FactorGroup } from "./factor-groups.ts";

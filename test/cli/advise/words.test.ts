@@ -3,8 +3,8 @@ import { longerCommand } from "../../../src/cli/advise/options.ts";
 import { applyDeployment } from "../../../src/features/advise/deployment.ts";
 import { substituteAlarmNote } from "../../../src/features/advise/log-draft.ts";
 import { parseAlarmOption } from "../../../src/features/draft/alarm-option.ts";
-import { parseArea, parseBattery, parseMoney } from "../../../src/features/draft/parse-amounts.ts";
 import { checkAlarmReached, constantAlarmWarning } from "../../../src/features/draft/beyond-log.ts";
+import { parseArea, parseBattery, parseMoney } from "../../../src/features/draft/parse-amounts.ts";
 
 describe("a rule of alarm as people say it", () => {
   it.each([

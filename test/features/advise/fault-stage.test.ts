@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { commonFaults } from "../../../src/run/common-faults/common-faults.ts";
 import { planFaultRuns, runFaultStage } from "../../../src/features/advise/fault-stage.ts";
 import { noFaultsNote } from "../../../src/features/advise/hints.ts";
 import { planStudyFromText } from "../../../src/features/sweep/study-plan.ts";
+import { commonFaults } from "../../../src/run/common-faults/common-faults.ts";
 
 const FAULTS = commonFaults(86_400, { gateways: 1, hasRelays: true });
 const costOf = ({ worlds, pairs }) => worlds * pairs.length;

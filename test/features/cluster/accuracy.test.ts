@@ -1,8 +1,8 @@
 /** What is said of the errors of answers about clusters. */
 import { expect, it } from "vitest";
-import { publishedRuns } from "../../../src/features/cluster/published/published-runs.ts";
-import { parseCluster } from "../../../src/features/cluster/cluster.ts";
 import { predictionErrors } from "../../../src/features/cluster/accuracy.ts";
+import { parseCluster } from "../../../src/features/cluster/cluster.ts";
+import { publishedRuns } from "../../../src/features/cluster/published/published-runs.ts";
 
 it("errors are those of answers that people get, with the catalogue's machines", () => {
   const row = publishedRuns.find(

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { ClusterResult } from "../../../src/features/cluster/results.ts";
 import { type ClusterInput, parseCluster, simulateCluster } from "../../../src/features/cluster/cluster.ts";
 import { chooseStrategy, machinesUsed } from "../../../src/features/cluster/recommendation-text.ts";
+import type { ClusterResult } from "../../../src/features/cluster/results.ts";
 import type { StrategyKind } from "../../../src/features/cluster/strategies.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 

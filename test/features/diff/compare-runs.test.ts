@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { buildForked } from "../../../src/run/checkpoint/fork.ts";
 import { ComparedRun, compareRuns, type RunComparison } from "../../../src/features/diff/compare-runs.ts";
 import type { Observable } from "../../../src/features/diff/observable.ts";
 import { observableDocument } from "../../../src/features/diff/observable.ts";
 import { formatObservable } from "../../../src/features/diff/observable-text.ts";
+import { buildForked } from "../../../src/run/checkpoint/fork.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `title: compared

@@ -5,9 +5,9 @@ import { afterAll, describe, expect, it } from "vitest";
 import { EXAMPLE_TEXT, SENTENCE_ENCODER } from "../../../src/features/break-even/compute.ts";
 import { openEncoder } from "../../../src/features/encoders/open-encoder.ts";
 import { missingPackageError, TFJS_INSTALL_COMMAND } from "../../../src/platform/node/encoder/tensorflow.ts";
+import { GRAPH, writeNetwork } from "../../platform/node/encoder/small-network.ts";
 import { isInstalled } from "../../support/installed.ts";
 import { TEXTS, VECTORS_DIGEST, vectorsDigest } from "../../support/vectors-digest.ts";
-import { GRAPH, writeNetwork } from "../../platform/node/encoder/small-network.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "encoders-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -2,10 +2,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { SaidError } from "../../../src/features/advise/advice-options.ts";
-import { analyzeMesh } from "../../../src/features/mesh/mesh-analysis.ts";
-import { answerTopologyQuestions } from "../../../src/features/mesh/graph-answers.ts";
-import { parseMeshFile } from "../../../src/features/mesh/parse-mesh.ts";
 import { formatMeshAssumptions } from "../../../src/features/mesh/assumptions-text.ts";
+import { answerTopologyQuestions } from "../../../src/features/mesh/graph-answers.ts";
+import { analyzeMesh } from "../../../src/features/mesh/mesh-analysis.ts";
+import { parseMeshFile } from "../../../src/features/mesh/parse-mesh.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { EXAMPLES } from "../../input/mesh/examples.ts";
 

@@ -1,7 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { buildStudyView } from "../../../src/views/study/view.ts";
 import { runPageJob as drawAgain } from "../../../src/cli/page-job.ts";
 import { runScenarioJob as run } from "../../../src/cli/run-job.ts";
 import { runWithFaults } from "../../../src/features/run/fault-runs.ts";
@@ -11,6 +10,7 @@ import { runFaultStudy } from "../../../src/features/sweep/fault-study.ts";
 import { loadFaultSummary, saveFaultSummary } from "../../../src/features/sweep/fault-summary-file.ts";
 import { sweep } from "../../../src/features/sweep/run-sweep.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import { buildStudyView } from "../../../src/views/study/view.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 

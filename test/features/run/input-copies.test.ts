@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { formatCommand } from "../../../src/platform/node/command.ts";
 import { copyInputs } from "../../../src/features/run/input-copies.ts";
+import { formatCommand } from "../../../src/platform/node/command.ts";
 
 const file = (absolute: string) => ({ path: ["sensor", "file"], written: absolute, absolute });
 

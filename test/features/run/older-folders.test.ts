@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { openTrace } from "../../../src/run/trace/read-trace.ts";
 import { openResults, renderCharts, renderMarkdown, renderPage, renderTable, verdictOf } from "../../../src/index.ts";
+import { openTrace } from "../../../src/run/trace/read-trace.ts";
 import { called, calledIn } from "../../cli/call.ts";
 
 const FIXTURES = fileURLToPath(new URL("../../fixtures/format-1/", import.meta.url));

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { codeIdentity } from "../../../src/bundle/code-identity.ts";
-import { planStudy } from "../../../src/features/sweep/study-plan.ts";
 import { loadStoredStudy, sweep } from "../../../src/features/sweep/run-sweep.ts";
+import { planStudy } from "../../../src/features/sweep/study-plan.ts";
 import { called } from "../../cli/call.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 

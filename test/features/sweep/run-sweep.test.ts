@@ -3,13 +3,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { codeIdentity } from "../../../src/bundle/code-identity.ts";
-import { listResults } from "../../../src/study/store/result-list.ts";
-import { SweepStore } from "../../../src/study/store/sweep-store.ts";
-import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
 import { run } from "../../../src/features/run/run.ts";
 import { mergeShards } from "../../../src/features/sweep/merge-shards.ts";
-import { IdleThreads } from "../../../src/features/sweep/sweep-pool.ts";
 import { loadStoredStudy, SweepStoreError, sweep } from "../../../src/features/sweep/run-sweep.ts";
+import { IdleThreads } from "../../../src/features/sweep/sweep-pool.ts";
+import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
+import { listResults } from "../../../src/study/store/result-list.ts";
+import { SweepStore } from "../../../src/study/store/sweep-store.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-sweep-"));

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import type { Study } from "../../../src/study/store/study.ts";
 import { calledIn } from "../../cli/call.ts";
-import { sweepHere } from "../../support/threads-here.ts";
 import { projects } from "../../platform/node/user-modules/project.ts";
+import { sweepHere } from "../../support/threads-here.ts";
 
 const project = projects();
 sweepHere();

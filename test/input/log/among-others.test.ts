@@ -1,7 +1,7 @@
 /** The reading among what else devices, gateways and historians write beside it. */
 import { describe, expect, it } from "vitest";
-import { detectLog } from "../../../src/input/log/detect-log.ts";
 import { toLogText } from "../../../models/data/table/sample.ts";
+import { detectLog } from "../../../src/input/log/detect-log.ts";
 
 const at = (i, stepS = 600) => new Date(Date.UTC(2026, 11, 1) + i * stepS * 1000).toISOString();
 const warmth = (i) => (21 + Math.sin(i)).toFixed(2);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { detectTextLog } from "../../../src/input/log/detect-text-log.ts";
 import { toLogText } from "../../../models/data/table/sample.ts";
+import { detectTextLog } from "../../../src/input/log/detect-text-log.ts";
 
 const ROWS = [
   "01.03.2026 08:00;Presse 1;Alles in Ordnung;",

@@ -1,9 +1,9 @@
 /** A table written in any combination of forms is read back to the same readings. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { toLogText } from "../../../models/data/table/sample.ts";
 import { detectLog } from "../../../src/input/log/detect-log.ts";
 import type { LogHints } from "../../../src/input/log/log-hints.ts";
-import { toLogText } from "../../../models/data/table/sample.ts";
 import { decodeText } from "../../../src/platform/node/file-text.ts";
 
 const two = (number: number) => String(number).padStart(2, "0");

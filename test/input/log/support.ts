@@ -1,9 +1,9 @@
 /** Short ways to understand logs in tests. */
 
-import { detectLog } from "../../../src/input/log/detect-log.ts";
-import type { LogHints } from "../../../src/input/log/log-hints.ts";
 import { toLogText } from "../../../models/data/table/sample.ts";
 import { type LogSummary, summarizeLog } from "../../../src/features/draft/log-summary.ts";
+import { detectLog } from "../../../src/input/log/detect-log.ts";
+import type { LogHints } from "../../../src/input/log/log-hints.ts";
 
 export function understood(text: string, wishes: LogHints = {}): LogSummary {
   return summarizeLog(detectLog(toLogText(text), "my.csv", wishes));

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { MESH_FORMATS, parseMesh } from "../../../src/input/mesh/parse-mesh.ts";
-import { MeshText } from "../../../src/input/mesh/mesh-format.ts";
-import { meshToCsv } from "../../../src/input/mesh/mesh-csv.ts";
 import { neighbourTable } from "../../../models/data/site/neighbour-table.ts";
 import { parsePositions } from "../../../models/data/site/position-table.ts";
+import { meshToCsv } from "../../../src/input/mesh/mesh-csv.ts";
+import { MeshText } from "../../../src/input/mesh/mesh-format.ts";
+import { MESH_FORMATS, parseMesh } from "../../../src/input/mesh/parse-mesh.ts";
 import { EXAMPLES } from "./examples.ts";
 
 describe("each kind of file with a mesh", () => {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import { POWER_SCOPES } from "../../../models/accelerator/accelerator-model.ts";
+import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import {
   boardProcessor,
   type Processor,

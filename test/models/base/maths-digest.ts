@@ -3,8 +3,8 @@
  * Run as a child process: a C library picks its routines when a process starts.
  */
 import { createHash } from "node:crypto";
-import { bits32, streamKey, uniform } from "../../../models/base/random.ts";
 import * as maths from "../../../models/base/maths.ts";
+import { bits32, streamKey, uniform } from "../../../models/base/random.ts";
 
 const COUNT = 20_000;
 const key = streamKey("maths", "node");

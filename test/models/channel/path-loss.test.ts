@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { freeSpaceLossDb, logDistance, type PathLoss } from "../../../models/channel/path-loss.ts";
-import { deriveKey, streamKey } from "../../../models/base/random.ts";
 import { exp, fromDecibel } from "../../../models/base/maths.ts";
+import { deriveKey, streamKey } from "../../../models/base/random.ts";
+import { freeSpaceLossDb, logDistance, type PathLoss } from "../../../models/channel/path-loss.ts";
 import { layer, logBitSuccess } from "../../../sim/radio/ieee802154/phy.ts";
 
 const chunkSuccess = (sinr: number, bits: number): number => exp(bits * logBitSuccess(sinr));

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { streamKey } from "../../../models/base/random.ts";
 import { dotProduct, encodeAndCompare, WorkCounter } from "../../../models/encoder/kernels/counted-kernels.ts";
 import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
 import { oracleLabel } from "../../../models/encoder/oracle-label.ts";
 import { transformerWork } from "../../../models/encoder/text/transformer-cost.ts";
-import { streamKey } from "../../../models/base/random.ts";
 import { Meter, metered } from "../../support/metered.ts";
 
 const trit = fc.constantFrom(-1, 0, 1);

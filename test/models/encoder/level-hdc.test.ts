@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { cosineDistance } from "../../../models/base/cosine-distance.ts";
+import { streamKey } from "../../../models/base/random.ts";
 import { EncoderError } from "../../../models/encoder/encoder-model.ts";
 import { LevelCodebook } from "../../../models/encoder/level-codebook.ts";
 import { type LevelHdcEncoder, levelHdc } from "../../../models/encoder/level-hdc.ts";
-import { streamKey } from "../../../models/base/random.ts";
-import { cosineDistance } from "../../../models/base/cosine-distance.ts";
 
 const key = streamKey("any", "encoder");
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { streamKey } from "../../../models/base/random.ts";
 import { EncoderError } from "../../../models/encoder/encoder-model.ts";
 import { oracleLabel } from "../../../models/encoder/oracle-label.ts";
-import { streamKey } from "../../../models/base/random.ts";
 
 const context = { key: streamKey("any", "encoder"), earlyRange: undefined };
 const made = oracleLabel.build({ dimensions: 384 }, context);

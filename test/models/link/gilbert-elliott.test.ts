@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { streamKey, uniform } from "../../../models/base/random.ts";
 import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
 import type { LossModel } from "../../../models/link/loss-model.ts";
-import { streamKey, uniform } from "../../../models/base/random.ts";
 import { linkNamed } from "../../support/laws/loss.ts";
 
 const PAIRS = 20_000;

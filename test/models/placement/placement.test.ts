@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { placements } from "../../../models/placement/placements.ts";
-import { distanceM, type Placement } from "../../../models/placement/placement.ts";
 import { setupStream } from "../../../models/base/random.ts";
+import { distanceM, type Placement } from "../../../models/placement/placement.ts";
+import { placements } from "../../../models/placement/placements.ts";
 
 function context(count: number, gateways = 1, seed = "s") {
   return { count, gateways, random: setupStream(seed, "placement") };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { periodicTimes } from "../../../models/sensor/periodic-times.ts";
 import { clipWindows, lazily, mergeWindows, windowsFromLabels } from "../../../models/sensor/alarm-windows.ts";
+import { periodicTimes } from "../../../models/sensor/periodic-times.ts";
 
 describe("windows", () => {
   it("become one where they overlap or touch, and stay apart otherwise", () => {

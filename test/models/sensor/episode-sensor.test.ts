@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { sensors } from "../../../models/sensor/catalogue.ts";
-import { drawEpisodes } from "../../../models/sensor/episode-process.ts";
 import { deriveKey, streamKey } from "../../../models/base/random.ts";
 import { SettingError } from "../../../models/base/setting-error.ts";
+import { sensors } from "../../../models/sensor/catalogue.ts";
+import { drawEpisodes } from "../../../models/sensor/episode-process.ts";
 import { samplesOf } from "../../support/laws/sensor.ts";
 import { HOUR, MINUTE, noFiles, SECOND } from "./support.ts";
 

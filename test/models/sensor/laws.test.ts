@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { deriveKey, streamKey } from "../../../models/base/random.ts";
 import { sensors } from "../../../models/sensor/catalogue.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import { deriveKey, streamKey } from "../../../models/base/random.ts";
 import {
   countsWhatComesBefore,
   isMadeAlike,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { sensors } from "../../../models/sensor/catalogue.ts";
-import { publishedSamples } from "../../../models/sensor/published-vibration.ts";
 import { streamKey } from "../../../models/base/random.ts";
 import { SettingError } from "../../../models/base/setting-error.ts";
+import { sensors } from "../../../models/sensor/catalogue.ts";
+import { publishedSamples } from "../../../models/sensor/published-vibration.ts";
 import { samplesOf } from "../../support/laws/sensor.ts";
 import { noFiles, SECOND } from "./support.ts";
 

@@ -1,7 +1,8 @@
 /** Short ways to build sensors in tests. */
+
+import type { Values } from "../../../models/base/parameters.ts";
 import { sensors } from "../../../models/sensor/catalogue.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
-import type { Values } from "../../../models/base/parameters.ts";
 
 export const SECOND = 1_000_000;
 export const MINUTE = 60 * SECOND;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { streamKey } from "../../../models/base/random.ts";
 import { batteryCatalogue } from "../../../models/battery/catalogue.ts";
 import { CloudModel, createPanel } from "../../../models/solar/panel.ts";
-import { streamKey } from "../../../models/base/random.ts";
 import { defaultsOf } from "../../support/defaults.ts";
 
 const STEPS_A_DAY = 144;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { captionAt } from "../../../src/page/animation/captions.ts";
 import { findCutOffNodes, formatCutOff } from "../../../src/page/animation/cut-off.ts";
 import { Recording } from "../../../src/page/animation/recording.ts";
-import { captionAt } from "../../../src/page/animation/captions.ts";
 import { madeUpSite, reelOf } from "./made-up.ts";
 
 const whole = madeUpSite({ nodes: 50, durationUs: 6e8 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { handleSimulationRequest } from "../../../src/page/engine/run-requests.ts";
 import { jammedArea } from "../../../src/page/animation/fault-menu.ts";
-import { nodeStatusAt } from "../../../src/page/animation/node-status.ts";
 import { formatFaultEntry, formatNodeFaults } from "../../../src/page/animation/fault-text.ts";
+import { nodeStatusAt } from "../../../src/page/animation/node-status.ts";
 import { explainRelayOutage } from "../../../src/page/animation/protocol-panel.ts";
 import { Recording } from "../../../src/page/animation/recording.ts";
+import { handleSimulationRequest } from "../../../src/page/engine/run-requests.ts";
 import { askedOfShipped } from "../engine/engine-page.ts";
 import { madeUpSite, reelOf } from "./made-up.ts";
 

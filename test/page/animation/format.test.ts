@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { withGateway } from "../../../src/page/animation/layout-editor.ts";
-import { nodeStatusAt } from "../../../src/page/animation/node-status.ts";
-import { mapHeightPx, nodeAt, projectNodes } from "../../../src/page/animation/map-projection.ts";
-import { defaultPlaybackSpeed, PLAYBACK_SPEEDS, Playhead } from "../../../src/page/animation/playhead.ts";
-import { Recording } from "../../../src/page/animation/recording.ts";
 import { captionAt } from "../../../src/page/animation/captions.ts";
 import { formatClock, formatEnergy, formatRoundedDuration, setTimeBase } from "../../../src/page/animation/format.ts";
+import { withGateway } from "../../../src/page/animation/layout-editor.ts";
+import { mapHeightPx, nodeAt, projectNodes } from "../../../src/page/animation/map-projection.ts";
+import { nodeStatusAt } from "../../../src/page/animation/node-status.ts";
+import { defaultPlaybackSpeed, PLAYBACK_SPEEDS, Playhead } from "../../../src/page/animation/playhead.ts";
+import { Recording } from "../../../src/page/animation/recording.ts";
 import { madeUpSite, reelOf } from "./made-up.ts";
 
 const site = madeUpSite({ nodes: 50, durationUs: 6e8 });

@@ -1,7 +1,8 @@
 /** The script of a page that asks "what if?" of the made-up engine. The page holds the scenario and its settings. */
+
+import { previewSharedScenario } from "../../../src/page/ask/link-preview.ts";
 import { isShareLink } from "../../../src/page/ask/share-link.ts";
 import { mountWhatIfPanel } from "../../../src/page/ask/what-if-panel.ts";
-import { previewSharedScenario } from "../../../src/page/ask/link-preview.ts";
 import type { RunSpec, Scene } from "../../../src/page/messages.ts";
 import { madeUpEngine } from "./made-up.ts";
 

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { build } from "../../../src/run/setup/build.ts";
-import { handleSimulationRequest } from "../../../src/page/engine/run-requests.ts";
-import { openRunSpec } from "../../../src/page/engine/open-spec.ts";
 import { listAdjustableSettings } from "../../../src/page/engine/adjustable-settings.ts";
+import { openRunSpec } from "../../../src/page/engine/open-spec.ts";
+import { handleSimulationRequest } from "../../../src/page/engine/run-requests.ts";
 import type { RunSpec } from "../../../src/page/messages.ts";
+import { build } from "../../../src/run/setup/build.ts";
 
 /** What the scenarios read. */
 const files = Object.fromEntries(

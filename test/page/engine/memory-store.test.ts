@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { codeIdentity } from "../../../src/bundle/code-identity.ts";
-import { planStudy } from "../../../src/features/sweep/study-plan.ts";
 import { sweep } from "../../../src/features/sweep/run-sweep.ts";
 import { simulateJobStepwise } from "../../../src/features/sweep/simulate-job.ts";
+import { planStudy } from "../../../src/features/sweep/study-plan.ts";
 import { MemoryResultStore } from "../../../src/page/engine/memory-store.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 

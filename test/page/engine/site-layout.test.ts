@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { build } from "../../../src/run/setup/build.ts";
-import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
 import { buildSiteLayout } from "../../../src/page/engine/site-layout.ts";
+import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { type Temporary, temporaryFolder } from "../../cli/temporary.ts";
 
 let temporary: Temporary;

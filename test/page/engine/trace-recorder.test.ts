@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { explain, loadScenario } from "../../../src/index.ts";
-import { handleSimulationRequest } from "../../../src/page/engine/run-requests.ts";
 import { Recording } from "../../../src/page/animation/recording.ts";
+import { handleSimulationRequest } from "../../../src/page/engine/run-requests.ts";
 import { EVENT_COLUMNS, EVENT_KINDS, FRAME_COLUMNS } from "../../../src/page/messages.ts";
 import { fileOfShipped, runShipped } from "../../support/scenarios.ts";
 import { askedOfShipped } from "./engine-page.ts";

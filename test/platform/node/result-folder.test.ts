@@ -15,7 +15,6 @@ import {
 import { hostname, tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { REQUIRED_FILES } from "../../../src/run/store/result-folder.ts";
 import {
   discardStaging,
   FolderError,
@@ -24,6 +23,7 @@ import {
   replacePage,
   reserveFolder,
 } from "../../../src/platform/node/result-folder.ts";
+import { REQUIRED_FILES } from "../../../src/run/store/result-folder.ts";
 
 let base = "";
 beforeEach(() => {

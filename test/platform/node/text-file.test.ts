@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
-import { sha256Hex } from "../../../src/run/store/sha256.ts";
-import { detectLog } from "../../../src/input/log/detect-log.ts";
 import { summarizeLog } from "../../../src/features/draft/log-summary.ts";
+import { detectLog } from "../../../src/input/log/detect-log.ts";
 import { decodeText } from "../../../src/platform/node/file-text.ts";
 import { chunkedFileText, hashFile } from "../../../src/platform/node/text-file.ts";
+import { sha256Hex } from "../../../src/run/store/sha256.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
 const temporary = temporaryFolder();

@@ -3,10 +3,10 @@ import { expect, it } from "vitest";
 import { answerLatex } from "../../../reports/answer/latex.ts";
 import { answerMarkdown } from "../../../reports/answer/markdown.ts";
 import { answerText } from "../../../reports/answer/terminal.ts";
-import { buildStudyView } from "../../../src/views/study/view.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { sweepAnswer } from "../../../src/features/compare/sweep-answer.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import { buildStudyView } from "../../../src/views/study/view.ts";
 import { type MadeArm, studyOf } from "../../study/conclusion/made-study.ts";
 import { lives, resultOf } from "../../views/conclusion/made.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { chooseTimeUnit, formatSiQuantity, logTicks } from "../../../reports/charts/chart-values.ts";
 import { ringLayout } from "../../../reports/charts/ring-layout.ts";
 import { buildMapData } from "../../../src/views/charts/map-data.ts";
-import { chooseTimeUnit, formatSiQuantity, logTicks } from "../../../reports/charts/chart-values.ts";
 import { madeTables } from "./synthetic.ts";
 
 describe("places without positions", () => {

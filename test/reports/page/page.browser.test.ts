@@ -7,8 +7,8 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { PALETTES } from "../../../reports/charts/palette.ts";
 import { count } from "../../../reports/number-format.ts";
 import { keepUnitsTogether } from "../../../reports/page/html.ts";
-import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
+import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
 import { chromiumPath, launch, reachAllCharts } from "./browser.ts";
 import { pageCharts, pageResult, samplePage } from "./sample-page.ts";
 

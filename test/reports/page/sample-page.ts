@@ -1,10 +1,10 @@
 /** A page of a made-up run, with charts, for tests. */
 
 import type { PageChart } from "../../../reports/charts/chart.ts";
+import { runAnswer } from "../../../src/features/compare/answer.ts";
+import type { RunResult } from "../../../src/run/result.ts";
 import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
 import { type PageInput, renderPage } from "../../../src/views/run/run-page.ts";
-import type { RunResult } from "../../../src/run/result.ts";
-import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { madeResult, madeTables } from "../charts/synthetic.ts";
 
 const PROTOCOLS = ["mqtt", "deadband", "resonance"];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
 import { renderPng } from "../../../reports/render/png.ts";
+import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
 import { renderSvg } from "../../../src/views/render/svg.ts";
 import { type Made, madeResult, madeTables } from "../charts/synthetic.ts";
 

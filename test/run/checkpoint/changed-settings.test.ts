@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
-import { SetupError } from "../../../src/run/setup/setup-error.ts";
 import { buildForked, changesBetween, FORKABLE_SETTINGS } from "../../../src/run/checkpoint/fork.ts";
 import { replayDigests } from "../../../src/run/checkpoint/replay.ts";
 import { run } from "../../../src/run/run.ts";
+import { SetupError } from "../../../src/run/setup/setup-error.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `title: changed

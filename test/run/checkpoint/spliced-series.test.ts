@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { TextTable } from "../../../models/base/text-table.ts";
 import { periodicTimes } from "../../../models/sensor/periodic-times.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import { TextTable } from "../../../models/base/text-table.ts";
 import { splicedSeries } from "../../../src/run/checkpoint/fork.ts";
 
 const DURATION_US = 1000;

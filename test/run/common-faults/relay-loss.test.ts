@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { buildWorld } from "../../../src/run/setup/world.ts";
 import { relayLoss } from "../../../src/run/common-faults/relay-loss.ts";
+import { buildWorld } from "../../../src/run/setup/world.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const text = (kind, gateways = 1) => `

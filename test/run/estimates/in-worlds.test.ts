@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { build } from "../../../src/run/setup/build.ts";
 import type { Metrics } from "../../../src/run/result.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const BASE = `

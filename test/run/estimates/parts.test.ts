@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { AlarmIntervals } from "../../../src/run/estimates/alarm-intervals.ts";
+import { TimeDistribution } from "../../../src/run/estimates/estimate-error.ts";
 import { EstimateRecord } from "../../../src/run/estimates/estimate-record.ts";
 import { selectSubscribers } from "../../../src/run/estimates/evaluated-subscribers.ts";
-import { TimeDistribution } from "../../../src/run/estimates/estimate-error.ts";
 
 describe("a record of beliefs", () => {
   const all = { slotOf: Int32Array.of(-1, 0, 0, 1), slots: 2, members: 2 };

@@ -1,13 +1,14 @@
 /** Small scenes written by hand: one sensor, what it really read, and what each member heard of it when. */
+
+import { TextTable } from "../../../models/base/text-table.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import { TextTable } from "../../../models/base/text-table.ts";
 import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { EstimateRecord } from "../../../src/run/estimates/estimate-record.ts";
-import type { EvaluationInput, EvaluationRules } from "../../../src/run/estimates/evaluation-input.ts";
 import { evaluateEstimates } from "../../../src/run/estimates/evaluate.ts";
 import { selectSubscribers } from "../../../src/run/estimates/evaluated-subscribers.ts";
+import type { EvaluationInput, EvaluationRules } from "../../../src/run/estimates/evaluation-input.ts";
 import type { Evaluation } from "../../../src/run/estimates/evaluation-result.ts";
 
 /** A message that arrived: which sample it tells of, and when it was there. */

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { dateToInterval, parseTime } from "../../../src/run/explain/time-parser.ts";
 import { createTimePhrases } from "../../../src/run/explain/run-dates.ts";
+import { dateToInterval, parseTime } from "../../../src/run/explain/time-parser.ts";
 import { explained } from "./told.ts";
 
 const H = 3600e6;

@@ -3,8 +3,8 @@ import { boardProcessor } from "../../../models/accelerator/processor.ts";
 import { nrf52840 } from "../../../models/board/nrf52-boards.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 import { Processors } from "../../../sim/node/processor.ts";
-import { run } from "../../../src/run/run.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
+import { run } from "../../../src/run/run.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const FIELD = `title: accelerators

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { CoherenceRecord } from "../../../src/run/metrics/phase-coherence.ts";
-import { computeMetricGroup } from "../../../src/run/metrics/metric-declaration.ts";
 import { COHERENCE_METRICS } from "../../../src/run/metrics/declared/startup-metrics.ts";
+import { computeMetricGroup } from "../../../src/run/metrics/metric-declaration.ts";
+import { CoherenceRecord } from "../../../src/run/metrics/phase-coherence.ts";
 import { outputOfShipped } from "../../support/scenarios.ts";
 
 const PERIOD = 100_000;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
-import { checkAddressCount, checkAddresses } from "../../../src/run/setup/checks.ts";
 import type { RunResult } from "../../../src/run/result.ts";
 import { run } from "../../../src/run/run.ts";
+import { checkAddressCount, checkAddresses } from "../../../src/run/setup/checks.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const MINUTES = 60;

@@ -2,10 +2,10 @@
 import { describe, expect, it } from "vitest";
 import { nrf52840 } from "../../../models/board/nrf52-boards.ts";
 import { World } from "../../../sim/world.ts";
+import { nodeEnergyByState } from "../../../src/run/metrics/node-energy.ts";
 import { describeAssumptions } from "../../../src/run/setup/assumptions.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { SetupError } from "../../../src/run/setup/setup-error.ts";
-import { nodeEnergyByState } from "../../../src/run/metrics/node-energy.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const UC = 1e6;

@@ -1,7 +1,7 @@
 /** Groups of nodes that are built otherwise: who is in one, what it has, and that nothing else changes. */
 import { describe, expect, it } from "vitest";
-import { build } from "../../../src/run/setup/build.ts";
 import { run } from "../../../src/run/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 /** node-1, node-2, the gateway, node-3, node-4: the outer ones need the inner ones. */

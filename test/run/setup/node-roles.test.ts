@@ -1,8 +1,8 @@
 /** Nodes on the mains: who they are, that they alone relay, and that no figure of batteries counts them. */
 import { describe, expect, it } from "vitest";
 import type { Observer } from "../../../sim/observer.ts";
-import { build } from "../../../src/run/setup/build.ts";
 import { run } from "../../../src/run/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 /** node-1, node-2, the gateway, node-3, node-4: the outer ones need the inner ones. */

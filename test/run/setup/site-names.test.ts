@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
-import { build } from "../../../src/run/setup/build.ts";
 import { run } from "../../../src/run/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const NEIGHBOURS = `node,neighbour,snr

@@ -3,13 +3,13 @@
  * the rule is asked after each of them: one wrong answer on the way makes a study wrong.
  */
 import seedrandom from "seedrandom";
+import { summarizeSample } from "../../../src/run/statistics/confidence-sequence.ts";
 import {
   type ComparisonOutcome,
   comparePaired,
   ELIMINATION_MIN_SEEDS,
   isClearlyWorse,
 } from "../../../src/run/statistics/paired-comparison.ts";
-import { summarizeSample } from "../../../src/run/statistics/confidence-sequence.ts";
 import { tFactor } from "../../../src/run/statistics/t-sequence.ts";
 import { EQUIVALENCE_MARGIN } from "../../../src/study/conclusion/cost-metric.ts";
 import real from "./real-pairs.json" with { type: "json" };

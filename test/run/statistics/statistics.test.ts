@@ -1,22 +1,22 @@
 import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { alphaShareOfLastChoice, isTuningSeed } from "../../../src/run/statistics/tuning-split.ts";
-import {
-  comparePaired,
-  forecastExtraSeeds,
-  logRatios,
-  toRatioInterval,
-} from "../../../src/run/statistics/paired-comparison.ts";
-import { bettingWealth, isExcessive } from "../../../src/run/statistics/excess-test.ts";
 import {
   anytimeValidInterval,
   requiredMajority,
   signTestWealth,
   summarizeSample,
 } from "../../../src/run/statistics/confidence-sequence.ts";
+import { bettingWealth, isExcessive } from "../../../src/run/statistics/excess-test.ts";
 import { splitOutliers, unseenShare } from "../../../src/run/statistics/outliers.ts";
+import {
+  comparePaired,
+  forecastExtraSeeds,
+  logRatios,
+  toRatioInterval,
+} from "../../../src/run/statistics/paired-comparison.ts";
 import { PRIOR_PRECISION, tFactor } from "../../../src/run/statistics/t-sequence.ts";
+import { alphaShareOfLastChoice, isTuningSeed } from "../../../src/run/statistics/tuning-split.ts";
 
 const rule = { alpha: 0.05, margin: 0.05 };
 const normal = (draw: () => number) => Math.sqrt(-2 * Math.log(1 - draw())) * Math.cos(2 * Math.PI * draw());

@@ -2,16 +2,11 @@ import fc from "fast-check";
 import { parquetMetadata } from "hyparquet";
 import { parquetWriteBuffer } from "hyparquet-writer";
 import { describe, expect, it } from "vitest";
-import { TABLE_NAMES } from "../../../src/run/store/result-folder.ts";
 import { readParquetTable } from "../../../src/run/store/read-table.ts";
+import { TABLE_NAMES } from "../../../src/run/store/result-folder.ts";
 import { StoreError } from "../../../src/run/store/store-error.ts";
 import { COLUMNS_KEY, encodeParquetTable, tableSchema } from "../../../src/run/store/write-table.ts";
-import {
-  type ColumnDescription,
-  TABLES,
-  type Table,
-  type TableName,
-} from "../../../src/run/tables/table-schemas.ts";
+import { type ColumnDescription, TABLES, type Table, type TableName } from "../../../src/run/tables/table-schemas.ts";
 import { outputOfShipped } from "../../support/scenarios.ts";
 
 type AnyTable = { readonly [column: string]: readonly string[] | Float64Array };

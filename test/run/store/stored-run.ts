@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import type { RunResult } from "../../../src/run/result.ts";
 import type { RunOutput } from "../../../src/run/run.ts";
-import { serializeRun } from "../../../src/run/store/serialize-run.ts";
-import type { FolderFiles } from "../../../src/run/store/result-folder.ts";
 import type { Manifest } from "../../../src/run/store/manifest.ts";
+import type { FolderFiles } from "../../../src/run/store/result-folder.ts";
+import { serializeRun } from "../../../src/run/store/serialize-run.ts";
 import type { RunTables } from "../../../src/run/tables/table-schemas.ts";
 
 const manifestOf = (result: RunResult): Omit<Manifest, "contents"> => ({

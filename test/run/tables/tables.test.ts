@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { Metrics } from "../../../src/run/result.ts";
 import { run } from "../../../src/run/run.ts";
-import type { RunTables } from "../../../src/run/tables/table-schemas.ts";
 import { EVERY_LINK_MAX, intervalsFor } from "../../../src/run/tables/run-tables.ts";
+import type { RunTables } from "../../../src/run/tables/table-schemas.ts";
 import { outputOfShipped, scenarioOf } from "../../support/scenarios.ts";
 
 /** A field of radios, ten minutes of it. */

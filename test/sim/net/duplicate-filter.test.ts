@@ -1,8 +1,8 @@
 /** Copies that need not wake a node: that they do not must make no difference to anything. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { levelHdc } from "../../../models/encoder/level-hdc.ts";
 import { streamKey } from "../../../models/base/random.ts";
+import { levelHdc } from "../../../models/encoder/level-hdc.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { DuplicateFilter } from "../../../sim/net/duplicate-filter.ts";
 import { cachePacket } from "../../../sim/net/packet-cache.ts";

@@ -5,10 +5,10 @@ import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import { Routes } from "../../../sim/net/routes.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { protocol as mqtt } from "../protocol/baseline/mqtt/support.ts";
 import { radioRecipe, radioWorldOf } from "../../support/radio-worlds.ts";
 import { type Tally, tallied } from "../../support/tally.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
+import { protocol as mqtt } from "../protocol/baseline/mqtt/support.ts";
 
 const S = 1_000_000;
 

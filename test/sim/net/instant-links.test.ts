@@ -1,19 +1,19 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { selectProcessor } from "../../../models/accelerator/processor.ts";
-import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
-import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
 import { deriveKey, RngKeyArray, streamKey } from "../../../models/base/random.ts";
+import { boardCatalogue } from "../../../models/board/catalogue.ts";
+import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
+import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import { EnergyLedger } from "../../../sim/energy/ledger.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
-import type { LinkLayer } from "../../../sim/net/link-layer.ts";
 import { DuplicateFilter } from "../../../sim/net/duplicate-filter.ts";
 import { InstantLinks } from "../../../sim/net/instant-links.ts";
+import type { LinkLayer } from "../../../sim/net/link-layer.ts";
 import { linkMedium } from "../../../sim/net/link-medium.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
-import { QueuedLinks } from "../../../sim/net/queued-links.ts";
 import type { LinkLayerParts } from "../../../sim/net/medium.ts";
+import { QueuedLinks } from "../../../sim/net/queued-links.ts";
 
 const NODES = 4;
 const SQUARE = [

@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import type { SendOutcome } from "../../../sim/host.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
-import type { LinkLayer } from "../../../sim/net/link-layer.ts";
 import { IpNetwork } from "../../../sim/net/ip-network.ts";
+import type { LinkLayer } from "../../../sim/net/link-layer.ts";
 import { Routes } from "../../../sim/net/routes.ts";
 import { compress, decompress } from "../../../sim/net/sixlowpan/iphc.ts";
 import { decodeSegment, encodeSegment, FLAG } from "../../../sim/net/tcp/segment.ts";

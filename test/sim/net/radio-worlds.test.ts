@@ -8,10 +8,10 @@ import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";
-import { protocol as mqtt } from "../protocol/baseline/mqtt/support.ts";
 import { broken, violationsOf } from "../../support/invariants.ts";
 import { type RadioRecipe, radioRecipe, radioWorldOf, withWindows } from "../../support/radio-worlds.ts";
 import { toyProtocol } from "../../support/toy-protocols.ts";
+import { protocol as mqtt } from "../protocol/baseline/mqtt/support.ts";
 
 const encoder = builtInCatalogues.encoders["level-hdc"].build(
   { dimensions: 384, range: [0, 100], levels: undefined },

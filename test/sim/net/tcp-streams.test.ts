@@ -2,17 +2,17 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
-import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
+import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import type { LossModel } from "../../../models/link/loss-model.ts";
 import type { Host, Protocol } from "../../../sim/host.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { build } from "../../../src/run/setup/build.ts";
-import { protocol as mqtt } from "../protocol/baseline/mqtt/support.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { type Tally, tallied } from "../../support/tally.ts";
 import { PLAIN, type WorldRecipe, worldOf } from "../../support/worlds.ts";
+import { protocol as mqtt } from "../protocol/baseline/mqtt/support.ts";
 
 const S = 1_000_000;
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { buildStudyView } from "../../../src/views/study/view.ts";
-import type { Study } from "../../../src/study/store/study.ts";
 import { buildAnswer, recommendedArms } from "../../../src/study/conclusion/claims.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import type { Study } from "../../../src/study/store/study.ts";
+import { buildStudyView } from "../../../src/views/study/view.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
 const recommended = (study: Study) => recommendedArms(concludeStudy(study).circumstances[0]);

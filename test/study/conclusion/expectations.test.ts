@@ -1,5 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { areExpectationsDecided, evaluateExpectations, seedsToDecide } from "../../../src/study/conclusion/expectations.ts";
+import {
+  areExpectationsDecided,
+  evaluateExpectations,
+  seedsToDecide,
+} from "../../../src/study/conclusion/expectations.ts";
 import { studyOf } from "./made-study.ts";
 
 const missing = (share: number) => (position: number) => ({

@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
+import { checkPlan } from "../../../src/study/store/checksums.ts";
 import { DamagedResultsError, deleteResults } from "../../../src/study/store/damaged-results.ts";
 import { mergeResults } from "../../../src/study/store/merge-stores.ts";
 import { readStudy } from "../../../src/study/store/read-study.ts";
 import { listResults } from "../../../src/study/store/result-list.ts";
 import { SweepStore, SweepStoreError } from "../../../src/study/store/sweep-store.ts";
-import { checkPlan } from "../../../src/study/store/checksums.ts";
 import { madeCells, madeSeeds, madeStore, PLANNED } from "../../support/made-sweep.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-damage-"));

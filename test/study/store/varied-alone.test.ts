@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { findSensitivityRanges, PLAUSIBLE_RANGES } from "../../../src/study/variations/sensitivity-ranges.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
+import { findSensitivityRanges, PLAUSIBLE_RANGES } from "../../../src/study/variations/sensitivity-ranges.ts";
 
 const HALL = `title: hall
 duration: 1 h

@@ -1,7 +1,7 @@
 /** What every loss model has to satisfy. */
 
-import type { LinkRngKeys, LossModel } from "../../../models/link/loss-model.ts";
 import { deriveKey, streamKey, uniformAt } from "../../../models/base/random.ts";
+import type { LinkRngKeys, LossModel } from "../../../models/link/loss-model.ts";
 
 const losses = streamKey("loss-laws", "link-loss");
 const frames = deriveKey(losses, "frame");

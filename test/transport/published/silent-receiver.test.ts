@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from "vitest";
-import { pingDocument, readHandshake } from "../../../sim/protocol/resonance/handshake/messages.ts";
 import { HandshakeInitiator } from "../../../sim/protocol/resonance/handshake/initiator.ts";
+import { pingDocument, readHandshake } from "../../../sim/protocol/resonance/handshake/messages.ts";
 import { latentCapabilities } from "../../../sim/protocol/resonance/latent/session.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";

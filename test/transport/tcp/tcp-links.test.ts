@@ -1,7 +1,7 @@
 import { connect, createServer, type Socket } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";
-import { encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { withLengthPrefix } from "../../../sim/protocol/resonance/length-prefix-framing.ts";
+import { encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { ListenError } from "../../../src/transport/links.ts";
 import { encodeIntroduction, parseIntroduction, TcpLinks } from "../../../src/transport/tcp/tcp-links.ts";
 import { anyPort, Listening, outletOf, peer, until } from "../listening.ts";

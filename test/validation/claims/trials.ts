@@ -1,10 +1,10 @@
 /** Ways to try a claim: reckon, simulate shipped scenarios in several worlds, or measure. */
 import { fileURLToPath } from "node:url";
 import { duration } from "../../../reports/number-format.ts";
+import { run } from "../../../src/features/run/run.ts";
+import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
 import type { Metrics, RunResult } from "../../../src/run/result.ts";
 import { anytimeValidInterval, summarizeSample } from "../../../src/run/statistics/confidence-sequence.ts";
-import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
-import { run } from "../../../src/features/run/run.ts";
 import type { Case, Found } from "./claim.ts";
 
 /** As few as an interval can follow from: see `statistics/confidence-sequence.ts`. */

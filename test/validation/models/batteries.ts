@@ -1,7 +1,8 @@
 /** Lifetimes of batteries under loads that change. */
+
+import { S_PER_MIN } from "../../../models/base/units.ts";
 import { type BatteryModel, createFullState, type Load } from "../../../models/battery/battery.ts";
 import { createKibam } from "../../../models/battery/kibam.ts";
-import { S_PER_MIN } from "../../../models/base/units.ts";
 import type { PublishedModel, PublishedRow } from "../published.ts";
 
 const minutes = (currentMa: number, count: number): Load => ({

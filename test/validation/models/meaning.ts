@@ -2,8 +2,8 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
 import { streamKey } from "../../../models/base/random.ts";
+import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/rotation.ts";
 import { alignSpaces } from "../../../src/features/encoders/embedding-alignment.ts";
 import type { EncodersResult } from "../../../src/features/encoders/encoder-results.ts";

@@ -1,7 +1,7 @@
 /** What a message takes an ESP32 that sleeps between two, and what owners of such nodes tell of their lives. */
 
-import { esp32 } from "../../../models/board/wifi-boards.ts";
 import { S_PER_DAY } from "../../../models/base/units.ts";
+import { esp32 } from "../../../models/board/wifi-boards.ts";
 import { cited, once, type PublishedModel } from "../published.ts";
 import { simulated } from "../simulated.ts";
 

@@ -1,7 +1,7 @@
 /** Results made up for the tests of what is said of a run. */
 
-import type { Metrics, ProtocolResult, RunResult } from "../../../src/run/result.ts";
 import { verdictOf } from "../../../src/features/compare/run-report.ts";
+import type { Metrics, ProtocolResult, RunResult } from "../../../src/run/result.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 
 export type Made = Partial<Metrics> & { readonly kind: string; readonly readsTruth?: boolean };

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
-import type { Metrics } from "../../../src/run/result.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { verdictOf } from "../../../src/features/compare/run-report.ts";
+import type { Metrics } from "../../../src/run/result.ts";
+import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
 import { mqttMetrics } from "../../reports/sample.ts";
 import { all, lives, type Made, resultOf } from "./made.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { describeSavings as allSavingsOf } from "../../../src/views/conclusion/result-text.ts";
 import { attributeSavings } from "../../../src/study/conclusion/attribution.ts";
-import { type MadeArm, studyOf } from "../../study/conclusion/made-study.ts";
+import { describeSavings as allSavingsOf } from "../../../src/views/conclusion/result-text.ts";
 import { mqttMetrics } from "../../reports/sample.ts";
+import { type MadeArm, studyOf } from "../../study/conclusion/made-study.ts";
 
 const savingsOf = (study: Parameters<typeof allSavingsOf>[0]) =>
   allSavingsOf(study, attributeSavings(study)).map(({ sentence }) => sentence);

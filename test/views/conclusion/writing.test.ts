@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { renderSummary } from "../../../src/features/compare/run-report.ts";
 import { compareStudy } from "../../../src/study/comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
-import { sweepText } from "../../support/sweep-text.ts";
 import { type MadeArm, studyOf } from "../../study/conclusion/made-study.ts";
+import { sweepText } from "../../support/sweep-text.ts";
 import { all, resultOf } from "./made.ts";
 
 /** Alarms that nobody tells of, and messages that reach no audience: language models are not judged by them. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { lifeAssumptions, worstCaseNote } from "../../../src/views/protocols/metric-text.ts";
-import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
 import type { RunResult } from "../../../src/run/result.ts";
+import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
+import { lifeAssumptions, worstCaseNote } from "../../../src/views/protocols/metric-text.ts";
 import { lives, resultOf } from "../conclusion/made.ts";
 
 function rowsOf(worstYears: number, leavesOpen: RunResult["leavesOpen"]) {

@@ -1,11 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { breakEvenChart, phoneChart } from "../../../src/features/break-even/break-even-chart.ts";
-import { energyText, formatBreakEvenFindings, rangeText, shareText } from "../../../src/features/break-even/break-even-text.ts";
-import { breakEvenPage } from "../../../src/features/break-even/break-even-page.ts";
-import { renderBreakEven } from "../../../src/features/break-even/break-even-table.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
-import { renderSvg } from "../../../src/views/render/svg.ts";
+import { breakEvenChart, phoneChart } from "../../../src/features/break-even/break-even-chart.ts";
+import { breakEvenPage } from "../../../src/features/break-even/break-even-page.ts";
 import type { BreakEven, EncoderCost } from "../../../src/features/break-even/break-even-result.ts";
+import { renderBreakEven } from "../../../src/features/break-even/break-even-table.ts";
+import {
+  energyText,
+  formatBreakEvenFindings,
+  rangeText,
+  shareText,
+} from "../../../src/features/break-even/break-even-text.ts";
+import { renderSvg } from "../../../src/views/render/svg.ts";
 
 const encoder = (name: string, energyJ: number | null): EncoderCost => ({
   ...{ name, about: "", operations: 1, bytes: 1, modelBytes: 0 },

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { buildComparison } from "../../../src/views/run/comparison.ts";
 import { METRICS } from "../../../src/run/metrics/catalogue.ts";
 import type { Metrics, RunResult } from "../../../src/run/result.ts";
+import { buildComparison } from "../../../src/views/run/comparison.ts";
 import { root } from "../../house/project.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 

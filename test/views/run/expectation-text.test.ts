@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { evaluateExpectations } from "../../../src/study/conclusion/expectations.ts";
 import { expectationLines, studyExpectationLines } from "../../../src/views/run/expectation-text.ts";
 import { SettingNames } from "../../../src/views/study/setting-names.ts";
-import { evaluateExpectations } from "../../../src/study/conclusion/expectations.ts";
 import { studyOf } from "../../study/conclusion/made-study.ts";
 
 const line = (limit: number, unit: string, protocols: object) => {

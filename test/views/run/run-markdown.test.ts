@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { metricsMarkdown } from "../../../src/views/run/run-markdown.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { renderMarkdown } from "../../../src/features/compare/run-report.ts";
+import { metricsMarkdown } from "../../../src/views/run/run-markdown.ts";
 import { sample } from "../../reports/sample.ts";
 
 /** The number of cells of each table line. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { buildComparison } from "../../../src/views/run/comparison.ts";
 import type { BeliefMetrics, RunResult } from "../../../src/run/result.ts";
+import { buildComparison } from "../../../src/views/run/comparison.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 
 const UNDEFINED: BeliefMetrics = {

@@ -1,9 +1,10 @@
 /** Studies of every kind that a page must cope with. */
-import { buildStudyView, type StudyView } from "../../../src/views/study/view.ts";
-import type { Study } from "../../../src/study/store/study.ts";
+
 import { buildExplorer } from "../../../src/features/plot/explorer-data.ts";
 import { shellQuote } from "../../../src/platform/node/command.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import type { Study } from "../../../src/study/store/study.ts";
+import { buildStudyView, type StudyView } from "../../../src/views/study/view.ts";
 import { circumstancesOf, madeUp } from "../../support/made-studies.ts";
 
 /** A name that would do harm as markup, as a formula, and in an expression of a chart. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { concludeStudy, isSettled } from "../../../src/study/conclusion/conclusion.ts";
+import type { Study } from "../../../src/study/store/study.ts";
 import { renderSvg } from "../../../src/views/render/svg.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
-import type { Study } from "../../../src/study/store/study.ts";
-import { concludeStudy, isSettled } from "../../../src/study/conclusion/conclusion.ts";
 import { CASES } from "./cases.ts";
 
 const chartsOf = (study: Study) => buildStudyView(study, concludeStudy(study)).charts.map(({ chart }) => chart);

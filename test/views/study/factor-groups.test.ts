@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { buildStudyView } from "../../../src/views/study/view.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import { buildStudyView } from "../../../src/views/study/view.ts";
 import { madeUp } from "../../support/made-studies.ts";
 
 /** Each protocol with two thresholds: the higher one misses two alarms more, and lasts so many times as long. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import type { Study } from "../../../src/study/store/study.ts";
 import { renderStudyFiles } from "../../../src/views/study/page.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
-import type { Study } from "../../../src/study/store/study.ts";
-import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { sweepText } from "../../support/sweep-text.ts";
 import { range, varied } from "./made-flip.ts";
 

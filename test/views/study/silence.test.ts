@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import { buildSuppressionMap } from "../../../src/study/conclusion/suppression-map.ts";
+import type { Study } from "../../../src/study/store/study.ts";
 import { renderStudyFiles } from "../../../src/views/study/page.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
-import type { Study } from "../../../src/study/store/study.ts";
-import { buildSuppressionMap } from "../../../src/study/conclusion/suppression-map.ts";
-import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { madeUp } from "../../support/made-studies.ts";
 import { axisOf } from "../../support/studies.ts";
 import { sweepText } from "../../support/sweep-text.ts";

@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import { estimateMetric } from "../../../src/study/estimate.ts";
 import { renderStudyFiles } from "../../../src/views/study/page.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
-import { estimateMetric } from "../../../src/study/estimate.ts";
-import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
-import { circumstancesOf, madeUp } from "../../support/made-studies.ts";
 import { chromiumPath, launch, reachAllCharts } from "../../reports/page/browser.ts";
+import { circumstancesOf, madeUp } from "../../support/made-studies.ts";
 import { exploredView } from "./cases.ts";
 import { range, varied } from "./made-flip.ts";
 

@@ -5,14 +5,19 @@
 
 import { MS_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../../host.ts";
-import type { Comparison } from "../../mesh/change-comparison.ts";
 import { BaseNode } from "../../mesh/base-node.ts";
+import type { Comparison } from "../../mesh/change-comparison.ts";
 import type { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
-import type { NumericIds } from "../numeric-ids.ts";
 import type { ReportingPolicy } from "../mesh-reporting.ts";
 import { MeshReporter, type MeshReporterState } from "../mesh-reporting.ts";
-import { type AdvertiserSettings, AdvertisingBearer, BEARER_TIMER, type TransmitSettings } from "./advertising-bearer.ts";
+import type { NumericIds } from "../numeric-ids.ts";
+import {
+  type AdvertiserSettings,
+  AdvertisingBearer,
+  BEARER_TIMER,
+  type TransmitSettings,
+} from "./advertising-bearer.ts";
 import { Friend, LowPowerNode, POLL_TIMER, RESPONSE_TIMER } from "./friendship.ts";
 import { decodePacket, decodePoll, encodePacket, isUpdate, type MeshPacket } from "./packet.ts";
 

@@ -4,9 +4,9 @@ import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";
 import { MessageIdTable } from "../../mesh/seen-cache.ts";
+import { reportCatalogue, reportHeartbeats, reportNotes, resolveReportingPolicy } from "../mesh-reporting.ts";
 import { createRoleAssigner, nodeSelectionSetting } from "../node-selection.ts";
 import { NumericIds } from "../numeric-ids.ts";
-import { reportCatalogue, reportHeartbeats, reportNotes, resolveReportingPolicy } from "../mesh-reporting.ts";
 import { BluetoothMeshNode, persistentState } from "./bluetooth-mesh-node.ts";
 import { ADDRESS_MAX, PACKET_BYTES, TTL_MAX } from "./packet.ts";
 

@@ -16,8 +16,9 @@
  * Source: Bluetooth Mesh Protocol, network and transport layers, as in zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/net.c and
  * transport.c.
  */
-import { EventError } from "../../mesh/event-error.ts";
+
 import { DecodeCache } from "../../mesh/decode-cache.ts";
+import { EventError } from "../../mesh/event-error.ts";
 
 const HEADER_BYTES = 9;
 const CONTENT_AT = HEADER_BYTES + 1 + 3;

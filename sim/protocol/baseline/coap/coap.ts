@@ -2,6 +2,7 @@
 
 import type { Values } from "../../../../models/base/parameters.ts";
 import { describe } from "../../../../models/base/parameters.ts";
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
@@ -9,8 +10,8 @@ import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.
 import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
-import { recoverTimestamp } from "../reading-timestamps.ts";
 import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
+import { recoverTimestamp } from "../reading-timestamps.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
 import type { SampleReporterSettings } from "../sample-reporter.ts";
 import { NULL_SINK, ReportingNode } from "../sample-reporter.ts";
@@ -194,7 +195,6 @@ const COAP_PARAMETERS = describe({
 
 export type CoapValues = Values<typeof COAP_PARAMETERS>;
 
-const US_PER_S = 1_000_000;
 const DAY_US = 86_400 * US_PER_S;
 /** Encodes to two bytes, like most Observe values. */
 const TYPICAL_SEQUENCE = 1000;

@@ -2,9 +2,11 @@
  * Client side of CoAP Observe (RFC 7641 §3) for one node's resource: sends the request, processes notifications, and requests again on
  * timeout.
  */
+
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
-import { isNewerReading } from "../reading-timestamps.ts";
 import { decodeReadings, type PayloadFormat, type Reading } from "../payload.ts";
+import { isNewerReading } from "../reading-timestamps.ts";
 import { ConfirmableExchange, type ExchangePort, MAX_TRANSMIT_WAIT_US } from "./confirmable-exchange.ts";
 import {
   CODE,
@@ -54,7 +56,6 @@ interface ObservationState {
   patience: number;
 }
 
-const US_PER_S = 1_000_000;
 /** Our choice: while retransmitting a notification, a node sends no others except responses to requests. */
 const RECENT_NOTIFICATIONS = 4;
 /** Observe values are 24-bit serial numbers (RFC 7641 §3.4). */

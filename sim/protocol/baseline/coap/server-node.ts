@@ -5,6 +5,8 @@
  * A restarted gateway has lost its observations and answers notifications with RST (RFC 7252 §1.2). The node then registers again and
  * resends its last reading.
  */
+
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Host, PlainData } from "../../../host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
 import type { PayloadSink, SampleReporterSettings } from "../sample-reporter.ts";
@@ -149,7 +151,6 @@ type ServerSnapshot = {
 };
 
 const SERVER_TIMERS = { exchange: 0, silence: 1, pace: 2 } as const;
-const US_PER_S = 1_000_000;
 const MESSAGE_ID_COUNT = 65_536;
 /** An Observe option has up to three bytes. */
 const SEQUENCE_LIMIT = 0x1_00_00_00;

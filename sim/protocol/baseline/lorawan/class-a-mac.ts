@@ -2,8 +2,10 @@
  * The LoRaWAN class A MAC of a device. It sends and retransmits one uplink at a time, and can receive only in the two windows after each
  * transmission.
  */
-import type { LorawanHost, LorawanRadio } from "../../mesh/lorawan-radio.ts";
+
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
+import type { LorawanHost, LorawanRadio } from "../../mesh/lorawan-radio.ts";
 import type { DataFrame } from "./frame.ts";
 import { encodeFrame, FCNT_MODULUS } from "./frame.ts";
 import type { LinkSettings } from "./link-adr-commands.ts";
@@ -105,7 +107,6 @@ export interface UplinkSettings {
 
 export const UPLINK_TIMER = 0;
 
-const US_PER_S = 1_000_000;
 /** From the end of an uplink to RX2 (LoRaMac-node v4.7, RegionCommon.h). */
 const RECEIVE_DELAY2_US = 2 * US_PER_S;
 /** An empty receive window: six symbols at SF12 (LoRaMac-node v4.7: MinRxSymbols). */

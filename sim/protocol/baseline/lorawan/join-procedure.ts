@@ -2,13 +2,15 @@
  * Over-the-air activation (OTAA) on a device. It retries by its stack's strategy (`join-strategies.ts`) until accepted or out of airtime
  * budget, and after that whenever it has data to send.
  */
-import type { LorawanHost } from "../../mesh/lorawan-radio.ts";
+
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
+import type { LorawanHost } from "../../mesh/lorawan-radio.ts";
+import { UPLINK_TIMER } from "./class-a-mac.ts";
+import { encodeJoinRequest, JOIN_REQUEST_BYTES } from "./frame.ts";
 import type { DeviceStackName } from "./join-strategies.ts";
 import { deviceStacks, drawDataRate } from "./join-strategies.ts";
-import { encodeJoinRequest, JOIN_REQUEST_BYTES } from "./frame.ts";
 import { DEFAULT_LINK_SETTINGS } from "./link-adr-commands.ts";
-import { UPLINK_TIMER } from "./class-a-mac.ts";
 
 // Airtime budget for Join-Requests, which protects a network when all devices reboot (LoRaWAN 1.0.3, clause 7). As in LoRaMac-node v4.7
 // (RegionCommon.c: `UpdateTimeCredits`), a period's budget may be spent at once.
@@ -44,7 +46,6 @@ export function spendJoinBudget(before: JoinBudget, airtimeUs: number, nowUs: nu
   return spentUs > budgetUs ? undefined : { bootedUs, periodUs, spentUs };
 }
 
-const US_PER_S = 1_000_000;
 /** From the end of a request to RX2 (LoRaMac-node v4.7, RegionCommon.h). */
 const JOIN_ACCEPT_DELAY2_US = 6 * US_PER_S;
 const TOKEN = 0;

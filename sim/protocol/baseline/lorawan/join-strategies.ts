@@ -1,8 +1,9 @@
+import { US_PER_S } from "../../../../models/base/units.ts";
+
 /**
  * Join retry strategies of LoRaWAN device stacks, which determine recovery time when all devices reboot at once. The specification limits
  * only the airtime (`join-procedure.ts`).
  */
-const US_PER_S = 1_000_000;
 const HOUR_US = 3600 * US_PER_S;
 
 interface DeviceStack {

@@ -1,8 +1,9 @@
 /** LoRaWAN protocol definition: end devices, gateways, and a network server with an MQTT broker behind it. */
-import type { LorawanHost } from "../../mesh/lorawan-radio.ts";
+
 import type { Address, PlainData, Protocol, SampleBlock } from "../../../host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
 import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
+import type { LorawanHost } from "../../mesh/lorawan-radio.ts";
 import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
@@ -13,15 +14,15 @@ import { BATCH_BYTES_MAX, encodeReadings, resolvePayloadFormat, typicalReading }
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
 import type { PayloadSink } from "../sample-reporter.ts";
 import { NULL_SINK, ReportingNode } from "../sample-reporter.ts";
-import { deviceStacks } from "./join-strategies.ts";
+import { ClassAMac, persistentUplinkState, UPLINK_TIMER } from "./class-a-mac.ts";
 import type { JoinFrame } from "./frame.ts";
 import { decodeFrame, decodeJoin, OVERHEAD_BYTES } from "./frame.ts";
 import { initialJoinState, JoinProcedure, withoutSession } from "./join-procedure.ts";
+import { deviceStacks } from "./join-strategies.ts";
 import type { Reception } from "./network-server.ts";
 import { NetworkServer, SERVER_TIMER } from "./network-server.ts";
 import type { LorawanNetwork, LorawanValues } from "./settings.ts";
 import { DEVICE_ADDRESS_MAX, LORAWAN_PARAMETERS } from "./settings.ts";
-import { ClassAMac, persistentUplinkState, UPLINK_TIMER } from "./class-a-mac.ts";
 
 // A LoRaWAN end device: joins the network and sends its readings as uplinks.
 

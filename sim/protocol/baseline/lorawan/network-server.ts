@@ -3,10 +3,11 @@
  * Each gateway runs a replica. All replicas see all receptions and reach the same decisions, and each acts only for its own gateway.
  */
 import { isSameBytes } from "../../../../models/base/bytes.ts";
-import type { LorawanHost, LorawanRadio } from "../../mesh/lorawan-radio.ts";
 import type { Address, PlainData } from "../../../host.ts";
-import { recoverTimestamp } from "../reading-timestamps.ts";
+import type { LorawanHost, LorawanRadio } from "../../mesh/lorawan-radio.ts";
 import { decodeReadings } from "../payload.ts";
+import { recoverTimestamp } from "../reading-timestamps.ts";
+import { ADR_HISTORY_LENGTH, type LinkRecord, networkServers, type UplinkRecord } from "./adr-algorithms.ts";
 import { type DataFrame, decodeFrame, decodeJoin, encodeFrame, encodeJoinAccept, FCNT_MODULUS } from "./frame.ts";
 import {
   DEFAULT_LINK_SETTINGS,
@@ -15,7 +16,6 @@ import {
   linkSettingsEqual as isSameSetting,
   type LinkSettings,
 } from "./link-adr-commands.ts";
-import { ADR_HISTORY_LENGTH, type LinkRecord, networkServers, type UplinkRecord } from "./adr-algorithms.ts";
 import type { LorawanNetwork } from "./settings.ts";
 
 /** A frame as a gateway received it. */

@@ -5,11 +5,11 @@ import { describe } from "../../../../models/base/parameters.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import type { NumericIds } from "../numeric-ids.ts";
 import type { SampleReporterSettings } from "../sample-reporter.ts";
-import type { DeviceStackName } from "./join-strategies.ts";
-import { deviceStacks } from "./join-strategies.ts";
 import type { NetworkServerName } from "./adr-algorithms.ts";
 import { networkServers } from "./adr-algorithms.ts";
 import type { UplinkSettings } from "./class-a-mac.ts";
+import type { DeviceStackName } from "./join-strategies.ts";
+import { deviceStacks } from "./join-strategies.ts";
 
 const { unit, decimals, batch } = MQTT_PARAMETERS;
 

@@ -3,6 +3,8 @@
  * follow that path. If all nodes subscribe, readings go to a channel instead, without paths or ACKs.
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), src/helpers/BaseChatMesh.cpp and docs/faq.md §5.
  */
+
+import { MS_PER_S } from "../../../../models/base/units.ts";
 import type { Host, PlainData } from "../../../host.ts";
 import type { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
@@ -296,7 +298,6 @@ export class Delivery {
 const FLOW_TIMERS = { readings: 3, texts: 8 } as const;
 /** All gateways share one key, so a node uses the path to the last one that answered. */
 const GATEWAY_HASH = 255;
-const MS_PER_S = 1000;
 
 export function createReadingFlow(host: Host, numbers: NumericIds): Flow {
   return {

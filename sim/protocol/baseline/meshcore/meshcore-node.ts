@@ -5,14 +5,14 @@
 
 import { MS_PER_S, US_PER_S } from "../../../../models/base/units.ts";
 import type { Host, PlainData, SampleBlock, SendOutcome } from "../../../host.ts";
-import type { Comparison } from "../../mesh/change-comparison.ts";
 import { BaseNode } from "../../mesh/base-node.ts";
+import type { Comparison } from "../../mesh/change-comparison.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
 import type { DirectMessageTraffic } from "../direct-messages.ts";
 import { DirectMessageSource } from "../direct-messages.ts";
-import { exponentialGap, PeriodicTimer } from "../periodic-timer.ts";
 import type { MeshReporterState, ReportingPolicy } from "../mesh-reporting.ts";
 import { MeshReporter, REPORT_TIMER } from "../mesh-reporting.ts";
+import { exponentialGap, PeriodicTimer } from "../periodic-timer.ts";
 import type { DeliveryNetwork } from "./delivery.ts";
 import { createReadingFlow, createTextFlow, Delivery, persistentPaths } from "./delivery.ts";
 import type { MeshCorePacket, Route } from "./packet.ts";

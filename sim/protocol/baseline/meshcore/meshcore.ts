@@ -4,9 +4,7 @@ import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { MessageIdTable } from "../../mesh/seen-cache.ts";
-import { createRoleAssigner, nodeSelectionSetting } from "../node-selection.ts";
 import { DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS, resolveDirectMessageTraffic } from "../direct-messages.ts";
-import { NumericIds } from "../numeric-ids.ts";
 import {
   reportCatalogue,
   reportHeartbeats,
@@ -14,6 +12,8 @@ import {
   reportNotes,
   resolveReportingPolicy,
 } from "../mesh-reporting.ts";
+import { createRoleAssigner, nodeSelectionSetting } from "../node-selection.ts";
+import { NumericIds } from "../numeric-ids.ts";
 import { MeshCoreNode, persistentState } from "./meshcore-node.ts";
 import { decodePacket, encodeReading, frameBytes, PATH_MAX } from "./packet.ts";
 

@@ -12,8 +12,8 @@
  */
 
 import { hashName } from "../../../../models/base/name-index.ts";
-import { EventError } from "../../mesh/event-error.ts";
 import { DecodeCache } from "../../mesh/decode-cache.ts";
+import { EventError } from "../../mesh/event-error.ts";
 
 export const PAYLOAD_BYTES_MAX = 184;
 /** `MAX_PATH_SIZE`; the length has six bits. */

@@ -2,8 +2,8 @@
  * Meshtastic back-off: a random number of slots from a contention window that depends on role, SNR and channel utilisation.
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/RadioInterface.cpp and RadioInterface.h.
  */
+import { US_PER_MS } from "../../../../models/base/units.ts";
 
-const US_PER_MS = 1000;
 /** Channel activity detection takes 2.5 symbols (`computeSlotTimeMsec`); propagation, turnaround and processing the rest. */
 const DETECTION_SYMBOLS = 2.5;
 const TURNAROUND_US = 7600;

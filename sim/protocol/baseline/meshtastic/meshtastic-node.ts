@@ -2,14 +2,16 @@
  * A Meshtastic node's application layer: readings, background traffic, direct texts and sleep.
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/modules and src/mesh/Default.cpp.
  */
+
+import { MS_PER_S, US_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host, PlainData, SampleBlock, SendOutcome } from "../../../host.ts";
-import type { Comparison } from "../../mesh/change-comparison.ts";
 import { BaseNode } from "../../mesh/base-node.ts";
+import type { Comparison } from "../../mesh/change-comparison.ts";
 import type { DirectMessageTraffic } from "../direct-messages.ts";
 import { countDirectMessageArrival, DirectMessageSource } from "../direct-messages.ts";
-import type { NumericIds } from "../numeric-ids.ts";
 import type { MeshReporterState, ReportingPolicy } from "../mesh-reporting.ts";
 import { MeshReporter, REPORT_TIMER } from "../mesh-reporting.ts";
+import type { NumericIds } from "../numeric-ids.ts";
 import type { BackgroundSettings } from "./background-traffic.ts";
 import { BackgroundTraffic, UTILISATION_LIMIT } from "./background-traffic.ts";
 import type { IntervalSettings } from "./broadcast-intervals.ts";
@@ -26,7 +28,6 @@ import { PRIORITY } from "./transmit-queue.ts";
 // Source: src/modules/Telemetry/EnvironmentTelemetry.cpp, src/mesh/MeshModule.cpp.
 
 const SLEEP_TIMER = 8;
-const US_PER_S = 1e6;
 /**
  * After waking, the firmware sends node info at 30 s, position at 45, device metrics at 60 and the reading at 75, and sleeps at 80. Here
  * the reading goes first, to be equally fresh.
@@ -107,7 +108,6 @@ export function persistentState(state: PlainData): PlainData {
 }
 
 const MESSAGE_TIMER = 9;
-const MS_PER_S = 1000;
 
 export class MeshtasticNode extends BaseNode {
   readonly #host: Host;

@@ -5,10 +5,9 @@ import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS, resolveDirectMessageTraffic } from "../direct-messages.ts";
-import { NumericIds } from "../numeric-ids.ts";
 import { reportCatalogue, reportHeartbeats, reportNotes, resolveReportingPolicy } from "../mesh-reporting.ts";
+import { NumericIds } from "../numeric-ids.ts";
 import { BACKGROUND_PARAMETERS } from "./background-traffic.ts";
-import { slotUs } from "./contention-window.ts";
 import {
   defaultIntervalNotes,
   LONG_FAST_SYMBOL_US,
@@ -16,6 +15,7 @@ import {
   raisedIntervalWarnings,
   slowSensorWarnings,
 } from "./broadcast-intervals.ts";
+import { slotUs } from "./contention-window.ts";
 import { MeshtasticNode, persistentState } from "./meshtastic-node.ts";
 import { lastByte } from "./next-hop-table.ts";
 import { decodePacket, encodePacket, encodeReading, HOPS_MAX, PORT } from "./packet.ts";

@@ -14,8 +14,9 @@
  * Sources: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/RadioInterface.h; meshtastic/protobufs 6b1ded4, mesh.proto and
  * telemetry.proto.
  */
-import { EventError } from "../../mesh/event-error.ts";
+
 import { DecodeCache } from "../../mesh/decode-cache.ts";
+import { EventError } from "../../mesh/event-error.ts";
 import { FIXED_32, fieldTag, LENGTH_DELIMITED, readFields, VARINT } from "../../mesh/protobuf-fields.ts";
 
 // A reading as `Telemetry` with `EnvironmentMetrics` (telemetry.proto), in the first field, timestamped in whole seconds.

@@ -1,6 +1,7 @@
 /** Meshtastic device roles, which determine whether and when a node relays. */
-import type { RngKey } from "../../../../models/base/random.ts";
+
 import { describe, type Values } from "../../../../models/base/parameters.ts";
+import type { RngKey } from "../../../../models/base/random.ts";
 import { createRoleAssigner, nodeSelectionSetting } from "../node-selection.ts";
 
 export type RoleName = "client" | "clientMute" | "router" | "routerLate" | "repeater" | "sensor" | "clientBase";

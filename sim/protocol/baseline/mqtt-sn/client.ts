@@ -5,6 +5,7 @@
  * (DISCONNECT, §6.12), the client reconnects and republishes its state, as with MQTT.
  */
 
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
 import { backoffUs } from "../reconnect-backoff.ts";
 import type { PublishPacket, SnPacket, SnQos } from "./packet.ts";
@@ -63,7 +64,6 @@ type SnClientState = {
   readonly fetchedUs: number;
 };
 
-const US_PER_S = 1_000_000;
 const MESSAGE_IDS = 65_535;
 
 export class SnClient {

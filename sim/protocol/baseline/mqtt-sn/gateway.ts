@@ -4,6 +4,7 @@
  * polls.
  */
 
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Address, PlainData } from "../../../host.ts";
 import { topicMatches } from "../mqtt/topic.ts";
 import type { PublishPacket, SnPacket } from "./packet.ts";
@@ -82,7 +83,6 @@ interface GatewaySnapshot {
   readonly isTimed: boolean;
 }
 
-const US_PER_S = 1_000_000;
 /** MQTT-SN 1.2 §7.2: 50 % tolerance for short keep-alive periods. */
 const TOLERANCE = 1.5;
 const TOPIC_IDS = 65_535;

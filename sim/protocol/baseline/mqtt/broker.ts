@@ -1,7 +1,7 @@
 /** An MQTT 3.1.1 broker with its connections, sessions and retained messages. It does no I/O itself and no authentication. */
+
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
-import type { SocketWrite } from "./write-backlog.ts";
-import { WriteBacklog } from "./write-backlog.ts";
 import { encodeAndCache, PacketDecoder } from "./codec.ts";
 import type { OutboxLimits } from "./outbox.ts";
 import { Outbox } from "./outbox.ts";
@@ -16,6 +16,8 @@ import type {
 } from "./packet.ts";
 import { PACKET_LIMIT, PROTOCOL_LEVEL } from "./packet.ts";
 import { isTopicFilter, topicMatches } from "./topic.ts";
+import type { SocketWrite } from "./write-backlog.ts";
+import { WriteBacklog } from "./write-backlog.ts";
 
 // One client's connection to the broker.
 
@@ -261,7 +263,6 @@ type BrokerState = {
   readonly timerAtUs: number;
 };
 
-const US_PER_S = 1_000_000;
 /** Clause 3.1.2.10: a silent client is disconnected after one and a half times its keep-alive. */
 const KEEP_ALIVE_GRACE = 1.5;
 /** SUBACK's return code for a failure (clause 3.9.3). */

@@ -9,18 +9,18 @@ import { resolvePayloadFormat } from "../payload.ts";
 import { reportingWork } from "../report-rule.ts";
 import type { PayloadSink } from "../sample-reporter.ts";
 import { ReportingNode } from "../sample-reporter.ts";
-import { checkGateways, subscriberPredicate } from "./subscribers.ts";
 import type { BrokerSettings } from "./broker.ts";
 import { Broker } from "./broker.ts";
 import type { ClientPort, ClientSettings, ClientTimer } from "./client.ts";
 import { CLIENT_TIMERS, ClientSession } from "./client.ts";
+import { isBrief, planKeepAlive } from "./keep-alive.ts";
 import type { Message } from "./packet.ts";
 import { ReadingReceiver } from "./reading-receiver.ts";
 import type { MqttReporterSettings } from "./report-message.ts";
 import { buildReportMessage } from "./report-message.ts";
 import type { MqttValues } from "./settings.ts";
-import { isBrief, planKeepAlive } from "./keep-alive.ts";
 import { StatusMessages } from "./status-messages.ts";
+import { checkGateways, subscriberPredicate } from "./subscribers.ts";
 import { TopicTemplate } from "./topic.ts";
 
 // An MQTT sensor node: publishes its samples and, if it is a subscriber, subscribes to all nodes' topics.

@@ -9,11 +9,11 @@ import { batchNotes, everySampleHeartbeat } from "../batch.ts";
 import { withLorawanFallback } from "../lorawan/mqtt-over-lorawan.ts";
 import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { deadbandNotes } from "../report-rule.ts";
-import { encodePacket } from "./codec.ts";
 import { buildMqttProtocol } from "./build-protocol.ts";
+import { encodePacket } from "./codec.ts";
+import { heartbeatGuarantees, planKeepAlive } from "./keep-alive.ts";
 import type { MqttValues } from "./settings.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS, ONLY_PARAMETER } from "./settings.ts";
-import { heartbeatGuarantees, planKeepAlive } from "./keep-alive.ts";
 import { TopicTemplate } from "./topic.ts";
 
 // `only: urgent` publishes only texts of urgent priority, like a syslog filter.

@@ -6,15 +6,16 @@
  * or the broker may have restarted.
  */
 
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
 import { backoffUs } from "../reconnect-backoff.ts";
-import { WriteBacklog } from "./write-backlog.ts";
 import { encodeAndCache, PacketDecoder } from "./codec.ts";
 import type { OutboxLimits } from "./outbox.ts";
 import { Outbox } from "./outbox.ts";
 import type { Message, MqttPacket, Subscription } from "./packet.ts";
 import { PROTOCOL_LEVEL } from "./packet.ts";
 import type { StatusMessages } from "./status-messages.ts";
+import { WriteBacklog } from "./write-backlog.ts";
 
 /** The client's timer IDs. */
 export const CLIENT_TIMERS = { keepAlive: 0, response: 1, reconnect: 2 } as const;
@@ -71,7 +72,6 @@ type ClientState = {
   readonly outbox: PlainData;
 };
 
-const US_PER_S = 1_000_000;
 /**
  * With unacknowledged messages and nothing received for this many keep-alives, the connection is dead. Matches Eclipse Paho, which pings
  * after one and gives up after another.

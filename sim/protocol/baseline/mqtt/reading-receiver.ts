@@ -1,7 +1,7 @@
 /** Decodes received MQTT messages, drops duplicates and delivers the readings. */
 import type { Host, PlainData } from "../../../host.ts";
-import { isNewerReading, recoverTimestamp } from "../reading-timestamps.ts";
 import { decodeReadings, type PayloadFormat, type Reading } from "../payload.ts";
+import { isNewerReading, recoverTimestamp } from "../reading-timestamps.ts";
 import type { TopicTemplate } from "./topic.ts";
 
 /** Updated in place: a number stored directly in the map would allocate on each update. */

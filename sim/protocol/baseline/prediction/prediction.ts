@@ -2,8 +2,9 @@
  * The `prediction` baseline (derivative-based prediction): a node sends a linear model of its samples, and suppresses reports while they
  * fit it.
  */
-import { shortestFloat32Decimal } from "../../../../models/base/reading-precision.ts";
+
 import { describe } from "../../../../models/base/parameters.ts";
+import { shortestFloat32Decimal } from "../../../../models/base/reading-precision.ts";
 import type { PlainData, SampleBlock } from "../../../host.ts";
 import { FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { meshHeartbeats, routeWarnings } from "../../mesh/forwarding-settings.ts";

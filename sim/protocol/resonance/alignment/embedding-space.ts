@@ -3,9 +3,9 @@
  * gateways share one.
  */
 
-import { deriveKey, normals, type RngKey } from "../../../../models/base/random.ts";
 import type { Encoder } from "../../../../models/base/encoder.ts";
 import { hashName } from "../../../../models/base/name-index.ts";
+import { deriveKey, normals, type RngKey } from "../../../../models/base/random.ts";
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
 import { randomRotation, rotateVector, rotateVectorBack } from "./rotation.ts";

@@ -8,9 +8,9 @@ import { NodeLayer } from "../node-layer.ts";
 import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "../resonance-node.ts";
 import type { AlignmentNetwork } from "./alignment-network.ts";
 import { rotationWork } from "./alignment-network.ts";
-import { SensorSpaceCodec } from "./sensor-space-codec.ts";
 import { COLLECT_TIMER, GatewaySessions, type GatewayState, SOLVE_WORK } from "./gateway-sessions.ts";
 import { CHUNK_TOKEN, ENCODE_WORK, SENSOR_TIMERS, SensorSession, type SensorState } from "./sensor-session.ts";
+import { SensorSpaceCodec } from "./sensor-space-codec.ts";
 import { type DownwardRoutes, isEnvelope, SessionRoutes } from "./session-routes.ts";
 
 const ROTATE_WORK = 14;

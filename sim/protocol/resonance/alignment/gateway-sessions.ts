@@ -10,15 +10,16 @@ import { admitFrame } from "../handshake/agreement.ts";
 import type { ResponderState } from "../handshake/responder.ts";
 import { HandshakeResponder } from "../handshake/responder.ts";
 import { decodeFloat16 } from "../vframe/float16-array.ts";
-import type { JsonObject } from "../vframe/json-slice.ts";
 import { TYPE } from "../vframe/frame-format.ts";
+import type { JsonObject } from "../vframe/json-slice.ts";
 import type { AlignmentNetwork } from "./alignment-network.ts";
 import { BACKGROUND_WORK, encodingWork, rotationWork, solvingWork } from "./alignment-network.ts";
 import type { AnchorCollectionState } from "./anchor-chunks.ts";
 import { AnchorCollection } from "./anchor-chunks.ts";
-import { formatSpaceHash, SPACE_KEY } from "./sensor-space-codec.ts";
 import type { Alignment } from "./procrustes.ts";
 import { AlignmentError, alignmentResidual, HALF_PRECISION } from "./procrustes.ts";
+import { cachedProcrustes } from "./procrustes-cache.ts";
+import { formatSpaceHash, SPACE_KEY } from "./sensor-space-codec.ts";
 import type { AnchorChunk } from "./session-frames.ts";
 import {
   alignedDocument,
@@ -29,7 +30,6 @@ import {
   tryDecodeFrame,
 } from "./session-frames.ts";
 import type { SessionRoutes } from "./session-routes.ts";
-import { cachedProcrustes } from "./procrustes-cache.ts";
 
 // The gateway's session with one sensor: the anchors received so far, and the resulting rotation.
 

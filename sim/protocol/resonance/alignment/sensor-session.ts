@@ -3,8 +3,8 @@
  * anchors that reveal encoder drift. It stores no anchors: each is encoded as it is sent.
  */
 import type { Host, SendOutcome } from "../../../host.ts";
-import { readyDocument } from "../handshake/messages.ts";
 import { HandshakeInitiator, type InitiatorState } from "../handshake/initiator.ts";
+import { readyDocument } from "../handshake/messages.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import type { Range } from "../vstream/ranges.ts";
 import { type AlignmentNetwork, encodingWork, REPLACED_TIMER } from "./alignment-network.ts";

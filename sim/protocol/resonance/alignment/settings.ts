@@ -1,6 +1,8 @@
 /** Settings, validation and node factory for Resonance's embedding-space alignment. */
-import { deriveKey, streamKey } from "../../../../models/base/random.ts";
+
 import { describe, type Values } from "../../../../models/base/parameters.ts";
+import { deriveKey, streamKey } from "../../../../models/base/random.ts";
+import { US_PER_MS } from "../../../../models/base/units.ts";
 import type { Protocol } from "../../../host.ts";
 import { type Facts, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
@@ -18,7 +20,6 @@ import {
 } from "./neighbour-aligned-node.ts";
 import { isEnvelope } from "./session-routes.ts";
 
-const US_PER_MS = 1000;
 /** Our choice: the largest healthy residual relative to the noise. Both sides add noise (√2), and single anchors vary around the mean. */
 const RESIDUAL_NOISE_FACTOR = 2;
 

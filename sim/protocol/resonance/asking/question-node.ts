@@ -4,7 +4,6 @@ import { BaseNode } from "../../mesh/base-node.ts";
 import { messageIdentity } from "../../mesh/relay.ts";
 import { TimestampGenerator } from "../../mesh/timestamp-generator.ts";
 import { sync } from "../vframe/message.ts";
-import { answeringWork, type QuestionNetwork, QuestionQueue } from "./question-network.ts";
 import {
   answerFrame,
   encodeDatagram,
@@ -14,6 +13,7 @@ import {
   questionFrames,
   readDatagram,
 } from "./question-frames.ts";
+import { answeringWork, type QuestionNetwork, QuestionQueue } from "./question-network.ts";
 
 const ANNOUNCE_TIMER = 1;
 const ANSWER_WORK = 1;

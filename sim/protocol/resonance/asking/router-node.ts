@@ -3,7 +3,6 @@ import type { Address, Host, PlainData } from "../../../host.ts";
 import { BaseNode } from "../../mesh/base-node.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import { heart } from "../vframe/message.ts";
-import { answeringWork, type QuestionNetwork, QuestionQueue } from "./question-network.ts";
 import {
   answerFrame,
   encodeDatagram,
@@ -15,6 +14,7 @@ import {
   readAnswer,
   readDatagram,
 } from "./question-frames.ts";
+import { answeringWork, type QuestionNetwork, QuestionQueue } from "./question-network.ts";
 
 const CHOICE_WORK = 1;
 /** A question awaiting a specialist's answer. */

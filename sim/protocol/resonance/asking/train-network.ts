@@ -1,14 +1,15 @@
 /** Trains the models of a question-answering network and builds its query routing, by vector or by keyword. */
-import type { Encoder } from "../../../../models/base/encoder.ts";
+
 import { catchExpected } from "../../../../models/base/codec-errors.ts";
+import type { Encoder } from "../../../../models/base/encoder.ts";
 import type { TextTable, TrainingExample } from "../../../../models/base/text-table.ts";
 import type { Work } from "../../../host.ts";
 import type { Packing } from "../vector/packing.ts";
 import { VectorError } from "../vector/packing.ts";
-import type { QuestionNetwork } from "./question-network.ts";
+import { CentroidClassifier } from "./centroid-classifier.ts";
 import type { LearningSettings } from "./online-learner.ts";
 import { buildCritique } from "./online-learner.ts";
-import { CentroidClassifier } from "./centroid-classifier.ts";
+import type { QuestionNetwork } from "./question-network.ts";
 
 /** Selects a specialist without vectors: each word of a question votes for the topics whose training texts contain it. */
 export class KeywordRouter {

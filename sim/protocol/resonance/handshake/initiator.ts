@@ -3,6 +3,8 @@
  * responder is established when that arrives. If `ready` is lost, the responder rejects the first data and repeats its offer, so data is
  * never accepted under mismatched terms.
  */
+
+import { US_PER_S } from "../../../../models/base/units.ts";
 import { type Agreement, drawSalt } from "./agreement.ts";
 import {
   type Capabilities,
@@ -12,14 +14,13 @@ import {
   type Terms,
   UNSPECIFIED_SPACE,
 } from "./capabilities.ts";
-import { errorDocument, type HandshakeDocument, pingDocument, readyDocument, UNKNOWN_SESSION } from "./messages.ts";
 import type { HandshakePort } from "./handshake-port.ts";
+import { errorDocument, type HandshakeDocument, pingDocument, readyDocument, UNKNOWN_SESSION } from "./messages.ts";
 
 /** Initial timeout, µs; doubles with each ping, as in RFC 6298 §2. */
 export const FIRST_WAIT_US = 1_000_000;
 /** Our choice: pings per handshake, 63 s in all. */
 export const PINGS_MAX = 6;
-const US_PER_S = 1_000_000;
 
 export type HandshakeFailure =
   | "timed-out" // no answer to any ping

@@ -4,8 +4,8 @@
  */
 import { type Agreement, drawSalt, initiatorSalt, responderSalt } from "./agreement.ts";
 import { type Capabilities, formatSpace, negotiate } from "./capabilities.ts";
-import { capabilityDocument, errorDocument, type HandshakeDocument, UNKNOWN_SESSION } from "./messages.ts";
 import type { HandshakePort } from "./handshake-port.ts";
+import { capabilityDocument, errorDocument, type HandshakeDocument, UNKNOWN_SESSION } from "./messages.ts";
 
 /** Our choice: longer than all of the initiator's timeouts together. */
 export const OFFER_LIFETIME_US = 120_000_000;

@@ -1,7 +1,7 @@
 /** Tracks a cluster's concurrent conversations at the first machine, which issues prompts and emits tokens. */
 import type { Host } from "../../../host.ts";
-import type { InferenceStep } from "./message.ts";
 import type { InferenceNetwork } from "./cluster-config.ts";
+import type { InferenceStep } from "./message.ts";
 
 /** State of one batch of conversations. */
 export type ConversationState = {

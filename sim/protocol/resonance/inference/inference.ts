@@ -1,22 +1,22 @@
 /** The `inference` protocol definition: distributed language-model inference with pipeline or tensor parallelism. */
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
+import { BaseNode } from "../../mesh/base-node.ts";
 import type { Facts } from "../../mesh/counters.ts";
 import { FORWARDING_COUNTERS } from "../../mesh/counters.ts";
-import { BaseNode } from "../../mesh/base-node.ts";
 import type { ProtocolContext } from "../../mesh/protocol-model.ts";
 import { defineProtocol } from "../../mesh/protocol-model.ts";
-import type { ConversationState } from "./conversations.ts";
-import { ConversationTracker } from "./conversations.ts";
-import { effectiveSpeed } from "./pipeline-partition.ts";
-import type { InferenceStep, MessageKind } from "./message.ts";
-import { readMessage, tokenMessageBytes, writeMessage } from "./message.ts";
 import type { InferenceNetwork } from "./cluster-config.ts";
 import { batchForStep, buildInferenceNetwork, contextTokens, selectMachines } from "./cluster-config.ts";
+import type { ConversationState } from "./conversations.ts";
+import { ConversationTracker } from "./conversations.ts";
+import type { InferenceStep, MessageKind } from "./message.ts";
+import { readMessage, tokenMessageBytes, writeMessage } from "./message.ts";
+import { effectiveSpeed } from "./pipeline-partition.ts";
 import type { InferenceSettings } from "./settings.ts";
 import { inferenceSettings } from "./settings.ts";
+import { shareBytes, stepWork } from "./step-work.ts";
 import type { TensorState } from "./tensor-node.ts";
 import { TensorNode } from "./tensor-node.ts";
-import { shareBytes, stepWork } from "./step-work.ts";
 
 // One stage of a pipeline: computes its layers and passes the hidden state on. The last stage returns the token to the first.
 

@@ -1,6 +1,7 @@
 /** Cost model of a language model: bytes read, memory used and arithmetic per token. */
 
 import { pow } from "../../../../models/base/maths.ts";
+import { BITS_PER_BYTE } from "../../../../models/base/units.ts";
 
 /** A transformer: attention and feed-forward layers, then an output matrix. */
 export interface ModelShape {
@@ -56,7 +57,6 @@ export function withWeightBits(model: LanguageModel, weightBits: number): Langua
   return { ...others, weightBits };
 }
 
-const BITS_PER_BYTE = 8;
 /** Keys and values have 16 bits. */
 const KV_ELEMENT_BYTES = 2;
 

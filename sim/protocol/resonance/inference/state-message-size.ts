@@ -2,8 +2,8 @@
 import { normals, type RngKey } from "../../../../models/base/random.ts";
 import { i8Scale, type Precision, quantise } from "../latent/quantisation.ts";
 import { encodeFrame } from "../vframe/encode.ts";
-import { FrameError } from "../vframe/frame-error.ts";
 import { decodeFloat16, encodeFloat16 } from "../vframe/float16-array.ts";
+import { FrameError } from "../vframe/frame-error.ts";
 import type { Slice } from "../vframe/frame-format.ts";
 import { MODALITY } from "../vframe/frame-format.ts";
 import { type TensorSlices, think } from "../vframe/message.ts";

@@ -4,9 +4,9 @@
  */
 import type { Address, Host } from "../../../host.ts";
 import { BaseNode } from "../../mesh/base-node.ts";
+import { batchForStep, type InferenceNetwork } from "./cluster-config.ts";
 import { type ConversationState, ConversationTracker } from "./conversations.ts";
 import { type InferenceMessage, type InferenceStep, readMessage, tokenMessageBytes, writeMessage } from "./message.ts";
-import { batchForStep, type InferenceNetwork } from "./cluster-config.ts";
 import { stepWork } from "./step-work.ts";
 
 /** One 32-bit logit per vocabulary entry. */

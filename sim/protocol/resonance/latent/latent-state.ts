@@ -1,12 +1,12 @@
 /** Hidden states and KV caches: generation, splitting into stream frames, and reassembly. */
 import { concatBytes } from "../../../../models/base/bytes.ts";
 import { bits32, deriveKey, normals, type RngKey } from "../../../../models/base/random.ts";
+import { TAG_BYTES } from "../vframe/encryption.ts";
 import { encodeFloat16 } from "../vframe/float16-array.ts";
-import type { JsonObject } from "../vframe/json-slice.ts";
 import type { DecodedFrame } from "../vframe/frame-format.ts";
 import { CRC_BYTES, DIMENSION_BYTES, headerBytes, SLICE_HEAD_BYTES } from "../vframe/frame-format.ts";
+import type { JsonObject } from "../vframe/json-slice.ts";
 import { cache, type Message, readMessage, type Tensor, think } from "../vframe/message.ts";
-import { TAG_BYTES } from "../vframe/encryption.ts";
 import type { ParityPlan } from "../vstream/parity.ts";
 import { dequantise, FLOAT16_BYTES, GROUP_BYTES, GROUP_ELEMENTS, type Precision, quantise } from "./quantisation.ts";
 

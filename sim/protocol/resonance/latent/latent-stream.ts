@@ -1,12 +1,13 @@
 /** The `latent-stream` protocol definition: each sample becomes a hidden state, sent as a stream of V-Frames in a session. */
-import { streamKey } from "../../../../models/base/random.ts";
+
 import { describe, type Values } from "../../../../models/base/parameters.ts";
+import { streamKey } from "../../../../models/base/random.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { resolveRoute } from "../../mesh/forwarding-settings.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { LINK_LIMITS } from "../vstream/stream-multiplexer.ts";
 import { PACKET_OVERHEAD_BYTES } from "../vstream/packets/packet-codec.ts";
+import { LINK_LIMITS } from "../vstream/stream-multiplexer.ts";
 import { LatentNode, type LatentNodeState } from "./latent-node.ts";
 import { type ChunkPlan, chunkElements, frameCounts, StateSource } from "./latent-state.ts";
 import { GROUP_BYTES, GROUP_ELEMENTS, PRECISIONS, type Precision } from "./quantisation.ts";

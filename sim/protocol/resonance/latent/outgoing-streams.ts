@@ -1,10 +1,10 @@
 /** A sender's active streams: interleaves their frames round-robin and, with retransmission on, probes silent receivers. */
 import type { Host } from "../../../host.ts";
-import { MODALITY } from "../vframe/frame-format.ts";
 import type { Sealer } from "../vframe/encryption.ts";
+import { MODALITY } from "../vframe/frame-format.ts";
 import type { StreamControl } from "../vstream/control-frames.ts";
-import { Interleaver } from "../vstream/stream-multiplexer.ts";
 import { type SenderState, type StreamOptions, StreamSender } from "../vstream/sender.ts";
+import { Interleaver } from "../vstream/stream-multiplexer.ts";
 import { headExtensions, type LatentState, splitState } from "./latent-state.ts";
 import { i8Scale, type Precision } from "./quantisation.ts";
 import type { LatentNetwork } from "./session.ts";

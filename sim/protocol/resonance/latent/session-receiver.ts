@@ -2,21 +2,21 @@
 import type { Address, Host, PlainData } from "../../../host.ts";
 import type { Agreement } from "../handshake/agreement.ts";
 import { admitFrame } from "../handshake/agreement.ts";
-import type { HandshakeDocument } from "../handshake/messages.ts";
 import { reportSpaceMismatch } from "../handshake/handshake-port.ts";
+import type { HandshakeDocument } from "../handshake/messages.ts";
 import { HandshakeResponder, type ResponderState } from "../handshake/responder.ts";
 import { encodeFrame } from "../vframe/encode.ts";
+import type { Sealer, SealerState } from "../vframe/encryption.ts";
 import { FrameError } from "../vframe/frame-error.ts";
-import type { JsonObject } from "../vframe/json-slice.ts";
 import type { FrameHeader } from "../vframe/frame-format.ts";
 import { MODALITY } from "../vframe/frame-format.ts";
+import type { JsonObject } from "../vframe/json-slice.ts";
 import { sync } from "../vframe/message.ts";
-import type { Sealer, SealerState } from "../vframe/encryption.ts";
 import { ackDocument } from "../vstream/control-frames.ts";
-import { LINK_LIMITS, StreamLink } from "../vstream/stream-multiplexer.ts";
-import { FEEDBACK_BASE, sequenceSpace } from "../vstream/sequence-spaces.ts";
 import type { ReceiverState, StreamReceiver } from "../vstream/receiver.ts";
+import { FEEDBACK_BASE, sequenceSpace } from "../vstream/sequence-spaces.ts";
 import { StreamError } from "../vstream/stream-error.ts";
+import { LINK_LIMITS, StreamLink } from "../vstream/stream-multiplexer.ts";
 import { type LatentState, reassembleState } from "./latent-state.ts";
 import { createOpener, createSealer, handshakeFrame, type LatentNetwork, meetsSealRequirement } from "./session.ts";
 

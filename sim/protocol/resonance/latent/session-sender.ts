@@ -5,12 +5,12 @@
 
 import type { Host, PlainData, SendOutcome } from "../../../host.ts";
 import type { Agreement } from "../handshake/agreement.ts";
-import type { HandshakeDocument } from "../handshake/messages.ts";
+import { reportSpaceMismatch } from "../handshake/handshake-port.ts";
 import type { InitiatorState } from "../handshake/initiator.ts";
 import { HandshakeInitiator } from "../handshake/initiator.ts";
-import { reportSpaceMismatch } from "../handshake/handshake-port.ts";
-import type { JsonObject } from "../vframe/json-slice.ts";
+import type { HandshakeDocument } from "../handshake/messages.ts";
 import type { Sealer, SealerState } from "../vframe/encryption.ts";
+import type { JsonObject } from "../vframe/json-slice.ts";
 import type { StreamControl } from "../vstream/control-frames.ts";
 import type { LatentState } from "./latent-state.ts";
 import type { OutgoingStreamsState } from "./outgoing-streams.ts";

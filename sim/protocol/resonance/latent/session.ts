@@ -3,11 +3,11 @@ import { bits32, deriveKey, type RngKey } from "../../../../models/base/random.t
 import { type Agreement, sessionSalt } from "../handshake/agreement.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
 import { encodeFrame } from "../vframe/encode.ts";
-import type { JsonObject } from "../vframe/json-slice.ts";
+import { type Direction, KEY_BYTES, Opener, Sealer, type SealerState } from "../vframe/encryption.ts";
 import type { FrameHeader } from "../vframe/frame-format.ts";
 import { FLAG, HEADER_OFFSET, MODALITY, TYPE, VERSION } from "../vframe/frame-format.ts";
+import type { JsonObject } from "../vframe/json-slice.ts";
 import { sync } from "../vframe/message.ts";
-import { type Direction, KEY_BYTES, Opener, Sealer, type SealerState } from "../vframe/encryption.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
 import type { ParityPlan } from "../vstream/parity.ts";
 import type { StateSource } from "./latent-state.ts";

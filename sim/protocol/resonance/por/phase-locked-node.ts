@@ -2,8 +2,8 @@
 import type { Address, Host, PlainData, Protocol, ProtocolNode, SendOutcome } from "../../../host.ts";
 import { NodeLayer } from "../node-layer.ts";
 import { looksLikeBeacon } from "./beacon.ts";
-import { BEACON_TIMER, BEACON_TOKEN, PhaseLock, type PhaseNetwork, type PhaseState } from "./phase-lock.ts";
 import { FtspLock, type FtspState } from "./ftsp-lock.ts";
+import { BEACON_TIMER, BEACON_TOKEN, PhaseLock, type PhaseNetwork, type PhaseState } from "./phase-lock.ts";
 
 /** `phase` is null after a restart. */
 export type PhaseLockedState = { readonly phase: PhaseState | FtspState | null; readonly protocol: PlainData };

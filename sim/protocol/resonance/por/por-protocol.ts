@@ -3,13 +3,13 @@
 import type { Values } from "../../../../models/base/parameters.ts";
 import { describe } from "../../../../models/base/parameters.ts";
 import type { Host, PlainData, Protocol } from "../../../host.ts";
+import { BaseNode } from "../../mesh/base-node.ts";
 import type { Facts } from "../../mesh/counters.ts";
 import { FORWARDING_COUNTERS } from "../../mesh/counters.ts";
-import { BaseNode } from "../../mesh/base-node.ts";
 import { defineProtocol } from "../../mesh/protocol-model.ts";
 import { BeaconCodecs } from "./beacon.ts";
-import { withPhaseLock } from "./phase-locked-node.ts";
 import type { PhaseNetwork } from "./phase-lock.ts";
+import { withPhaseLock } from "./phase-locked-node.ts";
 
 export const phaseParameters = describe({
   coupling: {

@@ -1,5 +1,6 @@
 /** V-Frame decoder. The slices of an uncompressed, unencrypted frame are views of its bytes. */
 import { crc32 } from "node:zlib";
+import type { Opener } from "./encryption.ts";
 import { FrameError, formatHex } from "./frame-error.ts";
 import type { DecodedFrame, FrameHeader, FrameType, Slice } from "./frame-format.ts";
 import {
@@ -20,7 +21,6 @@ import {
   TYPE,
   VERSION,
 } from "./frame-format.ts";
-import type { Opener } from "./encryption.ts";
 import { requirePayload } from "./tensor.ts";
 import { beginsAsZstd, decompress } from "./zstd.ts";
 

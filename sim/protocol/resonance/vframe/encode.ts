@@ -1,5 +1,6 @@
 /** V-Frame encoder: compresses, then encrypts, then appends the CRC. */
 import { crc32 } from "node:zlib";
+import { type Sealer, TAG_BYTES } from "./encryption.ts";
 import { FrameError } from "./frame-error.ts";
 import type { Frame, Slice } from "./frame-format.ts";
 import {
@@ -19,7 +20,6 @@ import {
   UINT64_MAX,
   VERSION,
 } from "./frame-format.ts";
-import { type Sealer, TAG_BYTES } from "./encryption.ts";
 import { requirePayload } from "./tensor.ts";
 import { compress } from "./zstd.ts";
 

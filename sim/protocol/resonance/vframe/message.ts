@@ -5,9 +5,9 @@
  */
 
 import { FrameError } from "./frame-error.ts";
-import { type JsonObject, jsonSlice, readJson, tryReadJson } from "./json-slice.ts";
 import type { Frame, Slice } from "./frame-format.ts";
 import { DTYPE, type FrameType, TYPE, TYPE_NAMES } from "./frame-format.ts";
+import { type JsonObject, jsonSlice, readJson, tryReadJson } from "./json-slice.ts";
 import { sliceValues } from "./tensor.ts";
 
 export type Message = Pick<Frame, "type" | "slices">;

@@ -3,9 +3,9 @@
  * and receivers answer with `nack` or `ack`. 64-bit hashes are 16 hexadecimal digits.
  */
 
-import type { JsonObject } from "../vframe/json-slice.ts";
-import type { Slice } from "../vframe/frame-format.ts";
 import type { Direction } from "../vframe/encryption.ts";
+import type { Slice } from "../vframe/frame-format.ts";
+import type { JsonObject } from "../vframe/json-slice.ts";
 import type { Range } from "./ranges.ts";
 import { StreamError } from "./stream-error.ts";
 

@@ -2,15 +2,22 @@
 import { concatBytes, isSameBytes } from "../../../../models/base/bytes.ts";
 import { type DecodeOptions, decodeFrame } from "../vframe/decode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
-import { type JsonObject, tryReadJson } from "../vframe/json-slice.ts";
 import type { DecodedFrame } from "../vframe/frame-format.ts";
 import { TYPE } from "../vframe/frame-format.ts";
-import { type ReceiverLimits, StreamManifest } from "./stream-manifest.ts";
-import { ackDocument, type Head, nackDocument, type Parity, readControl, type StreamControl } from "./control-frames.ts";
-import { sequenceSpace } from "./sequence-spaces.ts";
+import { type JsonObject, tryReadJson } from "../vframe/json-slice.ts";
+import {
+  ackDocument,
+  type Head,
+  nackDocument,
+  type Parity,
+  readControl,
+  type StreamControl,
+} from "./control-frames.ts";
 import { type ParityBlock, recoverFrames, requireParity } from "./parity.ts";
 import { missingRanges, type Range } from "./ranges.ts";
+import { sequenceSpace } from "./sequence-spaces.ts";
 import { StreamError } from "./stream-error.ts";
+import { type ReceiverLimits, StreamManifest } from "./stream-manifest.ts";
 
 /** Our choice: 16 MiB (a cache of a few thousand tokens) and 65,536 frames. */
 export const RECEIVER_LIMITS: ReceiverLimits = { bytesMax: 16_777_216, framesMax: 65_536 };

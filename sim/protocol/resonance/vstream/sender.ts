@@ -2,14 +2,14 @@
 import { md5Hex, xxh3Hex } from "../../../../models/base/hashes.ts";
 import type { EncodeOptions } from "../vframe/encode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
-import type { JsonObject } from "../vframe/json-slice.ts";
-import type { Frame } from "../vframe/frame-format.ts";
-import { heart, type Message, sync } from "../vframe/message.ts";
 import type { Direction } from "../vframe/encryption.ts";
+import type { Frame } from "../vframe/frame-format.ts";
+import type { JsonObject } from "../vframe/json-slice.ts";
+import { heart, type Message, sync } from "../vframe/message.ts";
 import { byteSlice } from "../vframe/tensor.ts";
 import { headDocument, parityDocument, type StreamControl, tailDocument } from "./control-frames.ts";
-import { HEART_BASE, PARITY_BASE } from "./sequence-spaces.ts";
 import { computeParity, type ParityPlan } from "./parity.ts";
+import { HEART_BASE, PARITY_BASE } from "./sequence-spaces.ts";
 import { StreamError } from "./stream-error.ts";
 
 /** Settings shared by all frames of a stream. */

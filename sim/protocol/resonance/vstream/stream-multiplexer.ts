@@ -2,11 +2,11 @@
 import { type DecodeOptions, decodeFrame } from "../vframe/decode.ts";
 import type { DecodedFrame } from "../vframe/frame-format.ts";
 import { TYPE } from "../vframe/frame-format.ts";
-import type { ReceiverLimits } from "./stream-manifest.ts";
 import type { StreamControl } from "./control-frames.ts";
-import { sequenceSpace } from "./sequence-spaces.ts";
 import { parseControl, RECEIVER_LIMITS, type ReceiveOutcome, type ReceiverState, StreamReceiver } from "./receiver.ts";
 import type { StreamSender } from "./sender.ts";
+import { sequenceSpace } from "./sequence-spaces.ts";
+import type { ReceiverLimits } from "./stream-manifest.ts";
 
 /** The result of receiving a frame. */
 export type Arrival =

@@ -1,6 +1,9 @@
 /** Formats a radio comparison for the terminal and as JSON: conclusion, tables and caveats. */
 import { count, duration } from "../../../../reports/number-format.ts";
-import { glossaryEntries } from "../../../views/protocols/names.ts";
+import { alignedLines, proseLines } from "../../../../reports/terminal-text.ts";
+import { shellQuote } from "../../../platform/node/command.ts";
+import type { FreeSettings } from "../../../scenario/description.ts";
+import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../../study/conclusion/cost-metric.ts";
 import {
   capital,
   formatCostRange,
@@ -8,13 +11,10 @@ import {
   joinList,
   worstCaseNote,
 } from "../../../views/protocols/metric-text.ts";
-import { alignedLines, proseLines } from "../../../../reports/terminal-text.ts";
-import type { FreeSettings } from "../../../scenario/description.ts";
-import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../../study/conclusion/cost-metric.ts";
-import { shellQuote } from "../../../platform/node/command.ts";
+import { glossaryEntries } from "../../../views/protocols/names.ts";
 import { boardCaveats, boardName } from "../board-text.ts";
-import { selfDischargeNotes } from "../self-discharge.ts";
 import { thresholdText } from "../recommendation-text.ts";
+import { selfDischargeNotes } from "../self-discharge.ts";
 import type { ExcludedRadio, RadioRanking, Reversal } from "./comparison.ts";
 import { isCutOff } from "./lifetime.ts";
 import { questionBoard, type RadioTrial } from "./trial.ts";

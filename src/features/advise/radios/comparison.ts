@@ -1,11 +1,11 @@
 /** Compares all radios on one log: network lifetime, unusable radios, and changes that would reverse the result. */
 
+import type { Request } from "../../../platform/node/command.ts";
+import { ScenarioError } from "../../../platform/node/load-scenario.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { ScenarioProblem } from "../../../scenario/problem.ts";
 import type { RadioOption } from "../../../scenario/radio-options.ts";
 import { RADIO_OPTIONS } from "../../../scenario/radio-options.ts";
-import type { Request } from "../../../platform/node/command.ts";
-import { ScenarioError } from "../../../platform/node/load-scenario.ts";
 import type { Deployment } from "../deployment.ts";
 import { countOutOfReach } from "../power-plan.ts";
 import { buildQuestion } from "../question.ts";

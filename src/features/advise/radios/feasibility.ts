@@ -1,15 +1,15 @@
 /** Checks, before simulating, which protocols a radio can carry for a log. */
 import { duration } from "../../../../reports/number-format.ts";
 import type { Protocol } from "../../../../sim/host.ts";
+import type { Request } from "../../../platform/node/command.ts";
+import { requireOpened, ScenarioError } from "../../../platform/node/load-scenario.ts";
+import { openScenarioText, setupProblem } from "../../../platform/node/scenario-file.ts";
 import { messageAirtime } from "../../../run/setup/message-fit.ts";
 import { buildProtocol } from "../../../run/setup/protocol.ts";
 import { SetupError } from "../../../run/setup/setup-error.ts";
 import { buildWorld } from "../../../run/setup/world.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { RadioOption } from "../../../scenario/radio-options.ts";
-import type { Request } from "../../../platform/node/command.ts";
-import { requireOpened, ScenarioError } from "../../../platform/node/load-scenario.ts";
-import { openScenarioText, setupProblem } from "../../../platform/node/scenario-file.ts";
 import { appliesTo, thresholdChoice } from "../choice.ts";
 import type { Readings } from "../readings.ts";
 import type { SearchSpace } from "../search-space.ts";

@@ -1,8 +1,14 @@
 /** Network lifetime as the criterion for ranking radios. */
-import type { Arm, Measures } from "../../../study/store/study.ts";
-import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS, lifeYears, worstLifeYears } from "../../../study/conclusion/cost-metric.ts";
-import { findIneligibleArms } from "../../../study/conclusion/ranking.ts";
+
+import {
+  EQUIVALENCE_MARGIN,
+  LIFE_HORIZON_YEARS,
+  lifeYears,
+  worstLifeYears,
+} from "../../../study/conclusion/cost-metric.ts";
 import { medianOverRuns } from "../../../study/conclusion/quartiles.ts";
+import { findIneligibleArms } from "../../../study/conclusion/ranking.ts";
+import type { Arm, Measures } from "../../../study/store/study.ts";
 
 /** The result of a network with one radio. */
 export interface Lifetime {

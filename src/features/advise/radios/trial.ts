@@ -1,22 +1,22 @@
 /** Evaluates one radio on a log: finds its best protocol, then varies one assumption at a time. */
 
-import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
-import type { Arm } from "../../../study/store/study.ts";
-import type { FreeSettings } from "../../../scenario/description.ts";
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
+import type { FreeSettings } from "../../../scenario/description.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
 import type { RadioOption } from "../../../scenario/radio-options.ts";
 import type { Parameters } from "../../../scenario/sweep/axis.ts";
+import type { Arm } from "../../../study/store/study.ts";
+import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
+import { bestPerProtocol } from "../best-settings.ts";
 import { boardName } from "../board-text.ts";
 import type { Choice } from "../choice.ts";
 import { planConfirmation } from "../evaluation.ts";
 import type { Question } from "../question.ts";
 import type { Recommendation } from "../recommendation.ts";
 import { recommend } from "../recommendation.ts";
-import type { StageRunner } from "../stages.ts";
 import { renderScenario } from "../scenario.ts";
 import { searchSettings } from "../search.ts";
-import { bestPerProtocol } from "../best-settings.ts";
+import type { StageRunner } from "../stages.ts";
 import { safeThresholds } from "../thresholds.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { armLifetime, compareLifetimes, NO_LIFETIME } from "./lifetime.ts";

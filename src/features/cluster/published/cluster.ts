@@ -3,8 +3,8 @@ import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
 import type { InferenceSettings } from "../../../../sim/protocol/resonance/inference/settings.ts";
 import { inferenceSettings } from "../../../../sim/protocol/resonance/inference/settings.ts";
-import { parseTimeUs } from "../../../scenario/quantity.ts";
 import type { SwitchedChoice } from "../../../run/setup/link-network.ts";
+import { parseTimeUs } from "../../../scenario/quantity.ts";
 
 /** A catalogue network, with optional overrides. */
 export type ClusterNetwork = Pick<SwitchedChoice, "network" | "roundTrip" | "bitRate">;

@@ -1,7 +1,8 @@
 /** Error of an analytic throughput estimate against the published cluster benchmarks. */
+
+import { BITS_PER_BYTE, MS_PER_S, US_PER_S } from "../../../../models/base/units.ts";
 import type { LocalNetwork } from "../../../../models/link/local-networks.ts";
 import { localNetworks } from "../../../../models/link/local-networks.ts";
-import { BITS_PER_BYTE, MS_PER_S, US_PER_S } from "../../../../models/base/units.ts";
 import { wireBytes } from "../../../../sim/net/ethernet-overhead.ts";
 import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";

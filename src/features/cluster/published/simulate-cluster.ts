@@ -1,14 +1,15 @@
 /** Simulates a published cluster with the `inference` protocol. */
+
+import { US_PER_S } from "../../../../models/base/units.ts";
 import { defineComputer } from "../../../../models/board/computer/computer.ts";
 import { localNetworks } from "../../../../models/link/local-networks.ts";
-import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Observer } from "../../../../sim/observer.ts";
 import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
 import { inference } from "../../../../sim/protocol/resonance/inference/inference.ts";
 import { World } from "../../../../sim/world.ts";
 import type { NodeSpec, WorldSpec } from "../../../../sim/world-spec.ts";
-import { describeMachines } from "../../../run/setup/machines.ts";
 import { buildLinkNetwork } from "../../../run/setup/link-network.ts";
+import { describeMachines } from "../../../run/setup/machines.ts";
 import { type Cluster, type ClusterNetwork, defaultInferenceSettings } from "./cluster.ts";
 
 /** The simulation advances in these steps until enough tokens have arrived. */

@@ -2,8 +2,8 @@
 import type { SchemaElement } from "hyparquet";
 import { ByteWriter, type ColumnSource, ParquetWriter } from "hyparquet-writer";
 import { COLUMNS_KEY, fixEmptyRowGroups } from "../../../run/store/write-table.ts";
-import type { ListedResult, ResultList } from "../../../study/store/result-list.ts";
 import { VERSION } from "../../../run/version.ts";
+import type { ListedResult, ResultList } from "../../../study/store/result-list.ts";
 import { COLUMNS_AFTER, COLUMNS_BEFORE, COLUMNS_LAST } from "./columns.ts";
 
 /** Only one row group is held in memory. Our choice. */

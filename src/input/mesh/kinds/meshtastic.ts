@@ -1,6 +1,7 @@
 /** Readers for Meshtastic data: `--info` and `--nodes` output, public maps, and NeighborInfo reports. */
-import type { MeshLink, MeshNode, MeshPosition, MeshRole } from "../../../../models/data/site/mesh.ts";
+
 import { parseQuality } from "../../../../models/data/site/link-quality.ts";
+import type { MeshLink, MeshNode, MeshPosition, MeshRole } from "../../../../models/data/site/mesh.ts";
 import { tryParseJson } from "../../../../models/data/table/json-records.ts";
 import type { JsonObject, MeshFormat, MeshText } from "../mesh-format.ts";
 import { framedRows, geoPosition, isObject, objectAfter } from "../mesh-format.ts";

@@ -1,6 +1,7 @@
 /** Reads NetJSON NetworkGraph files from routing daemons and community network maps. */
-import type { MeshLink, MeshNode } from "../../../../models/data/site/mesh.ts";
+
 import { lossFromEtx, parseQuality } from "../../../../models/data/site/link-quality.ts";
+import type { MeshLink, MeshNode } from "../../../../models/data/site/mesh.ts";
 import type { MeshFormat } from "../mesh-format.ts";
 import { geoPosition, isObject, type JsonObject } from "../mesh-format.ts";
 

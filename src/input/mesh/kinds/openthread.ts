@@ -1,6 +1,7 @@
 /** Reads OpenThread CLI output: neighbour and router tables, and `meshdiag topology`. */
-import type { MeshLink, MeshNode } from "../../../../models/data/site/mesh.ts";
+
 import type { Quality } from "../../../../models/data/site/link-quality.ts";
+import type { MeshLink, MeshNode } from "../../../../models/data/site/mesh.ts";
 import type { MeshFormat, MeshText } from "../mesh-format.ts";
 import { framedRows } from "../mesh-format.ts";
 

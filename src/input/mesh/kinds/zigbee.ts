@@ -1,6 +1,7 @@
 /** Readers for Zigbee networks exported by ZHA and Zigbee2MQTT. */
-import type { MeshLink, MeshNode, MeshRole } from "../../../../models/data/site/mesh.ts";
+
 import { rssiFromLqi } from "../../../../models/data/site/link-quality.ts";
+import type { MeshLink, MeshNode, MeshRole } from "../../../../models/data/site/mesh.ts";
 import type { JsonObject, MeshFormat, MeshText } from "../mesh-format.ts";
 import { isObject } from "../mesh-format.ts";
 

@@ -1,8 +1,8 @@
 /** Helpers that build the steps of what-if settings from round values. */
 import type { Parameter } from "../../../../models/base/parameters.ts";
+import { shellQuote } from "../../../platform/node/command.ts";
 import type { FoundSetting } from "../../../run/setup/find-setting.ts";
 import { findSetting } from "../../../run/setup/find-setting.ts";
-import { shellQuote } from "../../../platform/node/command.ts";
 import { scenarioDescription } from "../../../scenario/description.ts";
 import { printQuantity } from "../../../scenario/quantity.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";

@@ -1,6 +1,7 @@
 /** Browser stub for `src/platform/node/user-modules/`: pages run no user code. */
-import type { InvalidValue } from "../../../scenario/value-error.ts";
+
 import { NO_MODULES } from "../../../scenario/custom-modules.ts";
+import type { InvalidValue } from "../../../scenario/value-error.ts";
 
 export function loadModule(): InvalidValue {
   return NO_MODULES;

@@ -5,9 +5,9 @@ import { EncoderError } from "../../../../models/encoder/encoder-model.ts";
 import type { Backend } from "../../../../models/encoder/text/text-encoder.ts";
 import type { Tokeniser } from "../../../../models/encoder/text/tokenisers.ts";
 import type { Work } from "../../../../sim/host.ts";
-import type { ModelFiles } from "./tfjs-model-files.ts";
 import type { GraphModel, KernelRun, Tensor, TensorFlow, TensorPort } from "./tensorflow.ts";
 import { onBackend } from "./tensorflow.ts";
+import type { ModelFiles } from "./tfjs-model-files.ts";
 
 // Cost of one neural network inference, counted from its profiled kernels.
 

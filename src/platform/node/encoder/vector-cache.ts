@@ -10,8 +10,8 @@ import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { EncodedText } from "../../../../models/encoder/encoder-model.ts";
-import { tryRead } from "../try-read.ts";
 import { FileError, writeAtomically } from "../atomic-file.ts";
+import { tryRead } from "../try-read.ts";
 
 /** Environment variable that overrides the cache folder. */
 export const CACHE_VARIABLE = "RESONANCE_CACHE";

@@ -1,14 +1,14 @@
 /** Reads compressed or archived files synchronously. A worker thread, which alone loads the libraries, unpacks while this thread blocks. */
 import { createHash } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
+import { baseName } from "../../../../models/data/recording/windows-file.ts";
+import type { LogText } from "../../../../models/data/table/sample.ts";
 import { bundledOrSource } from "../../../bundle/bundled.mjs";
 import { LogError } from "../../../input/log/log-error.ts";
 import { packedKind, SIGNATURE_BYTES } from "../../../input/packed/signatures.ts";
-import { baseName } from "../../../../models/data/recording/windows-file.ts";
-import type { LogText } from "../../../../models/data/table/sample.ts";
+import { callBlocking } from "../blocking-call.ts";
 import { decodeText } from "../file-text.ts";
 import { chunkedText, fileBytesAt, hashFile, LONGEST_TEXT } from "../text-file.ts";
-import { callBlocking } from "../blocking-call.ts";
 import type { UnpackAnswer, UnpackJob } from "./unpack-worker.ts";
 
 const isSource = import.meta.url.endsWith(".ts");

@@ -2,10 +2,10 @@
  * Metrics of computation: encoding latency and energy, and language-model throughput. Latencies are per delivery, so their means add up to
  * that of `latencyS`.
  */
+
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { MetricDeclarations } from "../metric-declaration.ts";
 import type { RunTotals } from "../run-totals.ts";
-
-const US_PER_S = 1e6;
 
 const meanS =
   (stage: keyof RunTotals["record"]["stagesUs"]) =>

@@ -1,6 +1,8 @@
 /** Delivery metrics: PDR, latency, hops, losses, direct messages and recovery from faults. */
-import type { MetricDeclarations } from "../metric-declaration.ts";
+
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Recovery } from "../fault-recovery.ts";
+import type { MetricDeclarations } from "../metric-declaration.ts";
 import type { RunTotals } from "../run-totals.ts";
 
 export const DELIVERY_METRICS = {
@@ -151,8 +153,6 @@ export const DIRECT_MESSAGE_METRICS = {
 } as const satisfies MetricDeclarations<RunTotals>;
 
 // Metrics of recovery from faults.
-
-const US_PER_S = 1e6;
 
 export const RECOVERY_METRICS = {
   recoveryS: {

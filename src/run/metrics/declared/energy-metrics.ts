@@ -1,8 +1,8 @@
 /** Metrics of energy and battery life. */
+
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { MetricDeclarations } from "../metric-declaration.ts";
 import type { RunTotals } from "../run-totals.ts";
-
-const US_PER_S = 1e6;
 
 export const ENERGY_METRICS = {
   energyJ: {

@@ -2,11 +2,11 @@
  * Metrics of the subscribers' estimates (event detection, age of information, error) over the evaluated sensor–subscriber pairs, and of
  * suppression.
  */
+
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { EvaluationTotals } from "../../estimates/evaluation-totals.ts";
 import type { MetricDeclarations } from "../metric-declaration.ts";
 import type { RunTotals } from "../run-totals.ts";
-
-const US_PER_S = 1e6;
 
 export const ESTIMATION_METRICS = {
   events: {

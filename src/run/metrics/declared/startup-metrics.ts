@@ -1,14 +1,13 @@
 /** Metrics of network start-up: its cost, the warm-up (which the other metrics exclude), joins, alignment and phase locking. */
 
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Network } from "../../../../sim/net/network.ts";
 import type { AlignmentRecord } from "../alignment-record.ts";
-import type { CoherenceRecord } from "../phase-coherence.ts";
 import type { MetricDeclarations } from "../metric-declaration.ts";
+import type { CoherenceRecord } from "../phase-coherence.ts";
 import type { RunRecord } from "../run-record.ts";
 import type { SetUpRecord } from "../setup-overhead.ts";
 import type { StartupRecord } from "../startup-cost.ts";
-
-const US_PER_S = 1e6;
 
 export const STARTUP_METRICS = {
   startupS: {

@@ -1,8 +1,8 @@
 /** Metrics of traffic: samples, messages, frames and bytes. */
+
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { MetricDeclarations } from "../metric-declaration.ts";
 import type { RunTotals } from "../run-totals.ts";
-
-const US_PER_S = 1e6;
 
 export const TRAFFIC_METRICS = {
   samples: {

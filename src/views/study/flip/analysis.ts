@@ -2,11 +2,12 @@
  * One-at-a-time sensitivity analysis: each setting is varied alone on the same seeds, and ranked by whether and how soon it changes the
  * result.
  */
-import type { Arm, FlipRange, Study, SweptValue } from "../../../study/store/study.ts";
-import type { Side } from "../../../study/conclusion/contestants.ts";
-import { computeFinding, type Finding } from "../../../study/conclusion/finding.ts";
-import { chooseCostMetric, EQUIVALENCE_MARGIN } from "../../../study/conclusion/cost-metric.ts";
+
 import { STUDY_ALPHA, type Verdict } from "../../../study/conclusion/conclusion.ts";
+import type { Side } from "../../../study/conclusion/contestants.ts";
+import { chooseCostMetric, EQUIVALENCE_MARGIN } from "../../../study/conclusion/cost-metric.ts";
+import { computeFinding, type Finding } from "../../../study/conclusion/finding.ts";
+import type { Arm, FlipRange, Study, SweptValue } from "../../../study/store/study.ts";
 import { ratioLabel } from "../../conclusion/ratio-text.ts";
 
 /** The side with the lower cost; `equal` within the margin; `none` if neither meets the reliability target. */

@@ -1,15 +1,16 @@
 /** Presents the sensitivity analysis as sentences, an HTML section (no script or colour needed), CSV and JSON. */
-import type { Study, SweptValue } from "../../../study/store/study.ts";
-import type { Verdict } from "../../../study/conclusion/conclusion.ts";
-import { STUDY_ALPHA } from "../../../study/conclusion/conclusion.ts";
+
 import { count, formatCountWithNoun } from "../../../../reports/number-format.ts";
 import type { Html } from "../../../../reports/page/html.ts";
 import { html, keepUnitsTogether, renderBulletList } from "../../../../reports/page/html.ts";
-import type { ArmNamer } from "../../protocols/names.ts";
-import { armNames } from "../../protocols/names.ts";
-import { capital, joinList } from "../../protocols/metric-text.ts";
+import type { Verdict } from "../../../study/conclusion/conclusion.ts";
+import { STUDY_ALPHA } from "../../../study/conclusion/conclusion.ts";
+import type { Study, SweptValue } from "../../../study/store/study.ts";
 import { percentOf } from "../../conclusion/ratio-text.ts";
 import { findingSentence } from "../../conclusion/result-text.ts";
+import { capital, joinList } from "../../protocols/metric-text.ts";
+import type { ArmNamer } from "../../protocols/names.ts";
+import { armNames } from "../../protocols/names.ts";
 import type { CsvTable } from "../csv.ts";
 import { csvTable } from "../csv.ts";
 import { dataLink } from "../data-figure.ts";

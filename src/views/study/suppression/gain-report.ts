@@ -1,18 +1,18 @@
 /** The lifetime gain from report by exception over two swept settings, as sentences, a heat map and a table. */
 
-import type { Study } from "../../../study/store/study.ts";
-import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../../study/conclusion/cost-metric.ts";
-import type { SilenceCell, SilenceMap, SuppressionEffect } from "../../../study/conclusion/suppression-map.ts";
-import { buildSuppressionMap } from "../../../study/conclusion/suppression-map.ts";
 import type { Chart } from "../../../../reports/charts/chart.ts";
-import { tooltipEntries, vegaLiteSpec } from "../../charts/spec-helpers.ts";
-import { COLOUR_RANGE, SOFT_INK } from "../../../../reports/charts/theme.ts";
 import { joinSentences, roundSignificant } from "../../../../reports/charts/chart-values.ts";
+import { COLOUR_RANGE, SOFT_INK } from "../../../../reports/charts/theme.ts";
 import { count } from "../../../../reports/number-format.ts";
 import type { Html } from "../../../../reports/page/html.ts";
 import { html, line } from "../../../../reports/page/html.ts";
-import { formatYears, short } from "../../protocols/primary-metric.ts";
+import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../../study/conclusion/cost-metric.ts";
+import type { SilenceCell, SilenceMap, SuppressionEffect } from "../../../study/conclusion/suppression-map.ts";
+import { buildSuppressionMap } from "../../../study/conclusion/suppression-map.ts";
+import type { Study } from "../../../study/store/study.ts";
+import { tooltipEntries, vegaLiteSpec } from "../../charts/spec-helpers.ts";
 import { percentOf } from "../../conclusion/ratio-text.ts";
+import { formatYears, short } from "../../protocols/primary-metric.ts";
 import type { CsvTable } from "../csv.ts";
 import type { StudyChart } from "../data-figure.ts";
 import type { NamedAxis, SettingNames } from "../setting-names.ts";

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/model-catalogue.ts";
+import { fitBandwidth, fitMachine } from "../../../../src/features/cluster/published/machine-fit.ts";
 import {
   clusterErrors,
   estimateTokensPerS,
   publishedTokensPerS,
 } from "../../../../src/features/cluster/published/prediction-errors.ts";
-import { fitBandwidth, fitMachine } from "../../../../src/features/cluster/published/machine-fit.ts";
 import { publishedRuns } from "../../../../src/features/cluster/published/published-runs.ts";
 import { simulatedTokensPerS } from "../../../../src/features/cluster/published/simulate-cluster.ts";
 

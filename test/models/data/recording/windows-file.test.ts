@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../models/base/random.ts";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { readWindows } from "../../../../models/data/recording/windows-file.ts";
-import { csvSensor, MINUTE, minutely } from "../../sensor/support.ts";
 import { samplesOf } from "../../../support/laws/sensor.ts";
+import { csvSensor, MINUTE, minutely } from "../../sensor/support.ts";
 
 const read = (content: unknown) => readWindows(JSON.stringify(content), "w.json", "readings.csv");
 const day = 86_400_000_000;

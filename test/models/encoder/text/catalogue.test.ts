@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { network, useLite } from "../../../../models/encoder/text/catalogue.ts";
 import { streamKey } from "../../../../models/base/random.ts";
 import { TextTable } from "../../../../models/base/text-table.ts";
+import { network, useLite } from "../../../../models/encoder/text/catalogue.ts";
 
 it("asks the library for projected vectors where a scenario wants them", () => {
   const asked: string[] = [];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { cosineDistance } from "../../../../models/base/cosine-distance.ts";
 import { LetterGrams } from "../../../../models/encoder/text/letter-grams.ts";
 import { quantise } from "../../../../models/encoder/text/quantise.ts";
-import { cosineDistance } from "../../../../models/base/cosine-distance.ts";
 
 const encoder = new LetterGrams();
 const distance = (a: string, b: string) =>

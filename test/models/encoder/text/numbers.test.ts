@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { encoders } from "../../../../models/encoder/catalogue.ts";
-import { withoutNumbers } from "../../../../models/encoder/text/catalogue.ts";
 import { streamKey } from "../../../../models/base/random.ts";
 import { TextTable } from "../../../../models/base/text-table.ts";
+import { encoders } from "../../../../models/encoder/catalogue.ts";
+import { withoutNumbers } from "../../../../models/encoder/text/catalogue.ts";
 
 it("takes numbers out of texts, and leaves codes", () => {
   expect(withoutNumbers("Mill 7: -45.7 °C at 12:30, 1,204 parts; E218, T-1000 and M5x20 stay")).toBe(

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { LetterGrams } from "../../../../models/encoder/text/letter-grams.ts";
-import { ProjectedEncoder } from "../../../../models/encoder/text/random-projection.ts";
-import { quantise } from "../../../../models/encoder/text/quantise.ts";
 import { cosineDistance } from "../../../../models/base/cosine-distance.ts";
+import { LetterGrams } from "../../../../models/encoder/text/letter-grams.ts";
+import { quantise } from "../../../../models/encoder/text/quantise.ts";
+import { ProjectedEncoder } from "../../../../models/encoder/text/random-projection.ts";
 
 describe("a projection", () => {
   const plain = new LetterGrams(128);

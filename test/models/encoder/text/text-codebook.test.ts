@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { encoders } from "../../../../models/encoder/catalogue.ts";
 import { streamKey } from "../../../../models/base/random.ts";
 import { TextTable } from "../../../../models/base/text-table.ts";
+import { encoders } from "../../../../models/encoder/catalogue.ts";
 
 const texts = new TextTable([
   "Oil leaks at the valve",

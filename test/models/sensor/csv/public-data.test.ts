@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { sensors } from "../../../../models/sensor/catalogue.ts";
 import { streamKey } from "../../../../models/base/random.ts";
+import { sensors } from "../../../../models/sensor/catalogue.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 
 const folder = process.env.RESONANCE_DATA;

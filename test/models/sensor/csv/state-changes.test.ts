@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { detectStateChanges } from "../../../../models/sensor/csv/csv-sensor.ts";
 import { streamKey } from "../../../../models/base/random.ts";
+import { detectStateChanges } from "../../../../models/sensor/csv/csv-sensor.ts";
 import { samplesOf } from "../../../support/laws/sensor.ts";
 import { csvSensor, MINUTE, minutely } from "../support.ts";
 

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { deriveKey, streamKey } from "../../../../models/base/random.ts";
 import { encoders } from "../../../../models/encoder/catalogue.ts";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
-import { deriveKey, streamKey } from "../../../../models/base/random.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 import { HOUR, MINUTE, noFiles } from "../support.ts";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { sensors } from "../../../../models/sensor/catalogue.ts";
 import { deriveKey, streamKey } from "../../../../models/base/random.ts";
+import { sensors } from "../../../../models/sensor/catalogue.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 import { HOUR, MINUTE, noFiles } from "../support.ts";
 

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { streamKey, uniform } from "../../../../models/base/random.ts";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
 import { builtInIntents, topics } from "../../../../models/sensor/text/question-sensor.ts";
-import { streamKey, uniform } from "../../../../models/base/random.ts";
 import { CentroidClassifier } from "../../../../sim/protocol/resonance/asking/centroid-classifier.ts";
 import { openEncoder } from "../../../../src/features/encoders/open-encoder.ts";
 import { isInstalled } from "../../../support/installed.ts";

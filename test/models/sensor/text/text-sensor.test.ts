@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { sensors } from "../../../../models/sensor/catalogue.ts";
 import { streamKey } from "../../../../models/base/random.ts";
+import { sensors } from "../../../../models/sensor/catalogue.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 import { MINUTE } from "../support.ts";
 

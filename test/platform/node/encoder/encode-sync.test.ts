@@ -2,8 +2,8 @@ import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { loadScenario } from "../../../../src/platform/node/load-scenario.ts";
 import { run } from "../../../../src/features/run/run.ts";
+import { loadScenario } from "../../../../src/platform/node/load-scenario.ts";
 import { isInstalled } from "../../../support/installed.ts";
 import { writeNetwork, writeScenario } from "./small-network.ts";
 

@@ -1,10 +1,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { sha256Hex } from "../../../../src/run/store/sha256.ts";
 import { openLog } from "../../../../src/platform/node/open-log.ts";
 import { readPackedTextSync } from "../../../../src/platform/node/packed/unpack-sync.ts";
 import { checkScenario, readInputFile } from "../../../../src/platform/node/scenario-file.ts";
+import { sha256Hex } from "../../../../src/run/store/sha256.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { archive, gzip, workbook } from "../../../input/packed/support.ts";
 

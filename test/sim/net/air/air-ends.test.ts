@@ -1,8 +1,8 @@
 /** What becomes of frames as they end: whole or cut, for all or for one, one by one or one within the other. */
 import { expect, test } from "vitest";
-import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
 import type { EndedReceptions } from "../../../../sim/net/air/channel-types.ts";
 import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
+import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/frame-outcome.ts";
 import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import { airtimeUs } from "../../../../sim/radio/ieee802154/standard.ts";

@@ -1,13 +1,13 @@
 /** A field of sixty radios, and air over it. */
 
+import { setupStream } from "../../../../models/base/random.ts";
 import { logDistance } from "../../../../models/channel/path-loss.ts";
 import { placements } from "../../../../models/placement/placements.ts";
-import { setupStream } from "../../../../models/base/random.ts";
-import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
 import { RADIO_MODE } from "../../../../sim/net/air/channel-types.ts";
-import { buildRowsFromPositions, type Culling } from "../../../../sim/net/air/rows-from-positions.ts";
 import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
 import { NOISE_UNITS } from "../../../../sim/net/air/power-rows.ts";
+import { buildRowsFromPositions, type Culling } from "../../../../sim/net/air/rows-from-positions.ts";
+import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
 import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import { radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
 

@@ -1,11 +1,15 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { fromDecibel, toDecibel } from "../../../../models/base/maths.ts";
 import { logDistance, type PathLoss } from "../../../../models/channel/path-loss.ts";
 import { distanceM, type Position } from "../../../../models/placement/placement.ts";
-import { fromDecibel, toDecibel } from "../../../../models/base/maths.ts";
-import { buildRowsFromPositions, type Culling, type PositionedField } from "../../../../sim/net/air/rows-from-positions.ts";
 import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
 import { NOISE_UNITS, toPowerUnits } from "../../../../sim/net/air/power-rows.ts";
+import {
+  buildRowsFromPositions,
+  type Culling,
+  type PositionedField,
+} from "../../../../sim/net/air/rows-from-positions.ts";
 import { radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
 
 const TRANSMIT_DBM = 3;

@@ -5,11 +5,11 @@ import { DTLS, LINK_SECURITY_BYTES, TLS } from "../../../../models/security/secu
 import { TlsStream } from "../../../../sim/net/security/tls-stream.ts";
 import { World } from "../../../../sim/world.ts";
 import { builtInCatalogues } from "../../../../src/scenario/built-in-catalogues.ts";
-import { protocol as mqtt } from "../../protocol/baseline/mqtt/support.ts";
 import { runText } from "../../../support/scenarios.ts";
 import { tallied } from "../../../support/tally.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../../support/worlds.ts";
+import { protocol as mqtt } from "../../protocol/baseline/mqtt/support.ts";
 
 const S = 1_000_000;
 

@@ -1,14 +1,14 @@
 /** How far messages get, and at what price, against theory: real nodes in real worlds, over links that are ideal but for loss. */
 import { describe, expect, it } from "vitest";
+import { setupStream } from "../../../../models/base/random.ts";
 import { createBernoulli } from "../../../../models/link/loss-catalogue.ts";
 import { grid } from "../../../../models/topology/deterministic-topologies.ts";
 import { randomRegular } from "../../../../models/topology/random-regular.ts";
 import type { Graph, TopologyContext } from "../../../../models/topology/topology.ts";
-import { setupStream } from "../../../../models/base/random.ts";
 import { World } from "../../../../sim/world.ts";
 import { gossipWorld } from "../../../bench/gossip-world.ts";
-import { protocolOf, type Settings } from "../resonance/support.ts";
 import { FakeNetwork } from "../../../support/fake-network.ts";
+import { protocolOf, type Settings } from "../resonance/support.ts";
 
 const context = (order: number): TopologyContext => ({
   order,

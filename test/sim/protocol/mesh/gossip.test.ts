@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { DuplicateFilter } from "../../../../sim/protocol/mesh/duplicate-filter.ts";
 import { FORWARD_TIMER, ForwardQueue } from "../../../../sim/protocol/mesh/forward-queue.ts";
 import { flooding, Gossip } from "../../../../sim/protocol/mesh/gossip.ts";
-import { DuplicateFilter } from "../../../../sim/protocol/mesh/duplicate-filter.ts";
 import type { Message, MessageCodec } from "../../../../sim/protocol/mesh/relay.ts";
 import { MessageIdTable } from "../../../../sim/protocol/mesh/seen-cache.ts";
-import { protocolOf } from "../resonance/support.ts";
 import { FakeHost } from "../../../support/fake-host.ts";
 import { FakeNetwork, lineOf } from "../../../support/fake-network.ts";
+import { protocolOf } from "../resonance/support.ts";
 
 /** Messages of two bytes, number and ttl; a third byte is nonsense. */
 const codec: MessageCodec<Message> = {

@@ -2,7 +2,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { DuplicateFilter } from "../../../../sim/protocol/mesh/duplicate-filter.ts";
-import type { Message, MessageCodec } from "../../../../sim/protocol/mesh/relay.ts";
 import {
   decodeControlOrError,
   encodeControl,
@@ -11,10 +10,11 @@ import {
   Plumtree,
   type PlumtreeSettings,
 } from "../../../../sim/protocol/mesh/plumtree.ts";
+import type { Message, MessageCodec } from "../../../../sim/protocol/mesh/relay.ts";
 import { MessageIdTable } from "../../../../sim/protocol/mesh/seen-cache.ts";
-import { protocolOf } from "../resonance/support.ts";
 import { FakeHost } from "../../../support/fake-host.ts";
 import { FakeNetwork } from "../../../support/fake-network.ts";
+import { protocolOf } from "../resonance/support.ts";
 
 /** Messages of three bytes, a mark, number and ttl. */
 const codec: MessageCodec<Message> = {

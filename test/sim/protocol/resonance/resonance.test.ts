@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
+import type { Encoder } from "../../../../models/base/encoder.ts";
+import { streamKey } from "../../../../models/base/random.ts";
 import { levelHdc } from "../../../../models/encoder/level-hdc.ts";
 import { oracleLabel } from "../../../../models/encoder/oracle-label.ts";
 import { publishedSamples } from "../../../../models/sensor/published-vibration.ts";
-import { streamKey } from "../../../../models/base/random.ts";
-import type { Encoder } from "../../../../models/base/encoder.ts";
 import type { SampleBlock } from "../../../../sim/host.ts";
 import { ProtocolSettingError } from "../../../../sim/protocol/mesh/protocol-model.ts";
 import { resonance } from "../../../../sim/protocol/resonance/resonance.ts";

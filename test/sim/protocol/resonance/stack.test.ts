@@ -7,8 +7,8 @@ import { encodeEvent } from "../../../../sim/protocol/resonance/semantic-event.t
 import { decodeFrame } from "../../../../sim/protocol/resonance/vframe/decode.ts";
 import { DTYPE, TYPE } from "../../../../sim/protocol/resonance/vframe/frame-format.ts";
 import { World } from "../../../../sim/world.ts";
-import { build } from "../../../../src/run/setup/build.ts";
 import { runProtocol } from "../../../../src/run/protocol-run.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { runShipped, runText, scenarioOf } from "../../../support/scenarios.ts";
 
 const BASE = {

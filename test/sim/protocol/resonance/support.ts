@@ -1,7 +1,8 @@
 /** Ready-made Resonance for tests. */
-import { levelHdc } from "../../../../models/encoder/level-hdc.ts";
-import { streamKey } from "../../../../models/base/random.ts";
+
 import type { Values } from "../../../../models/base/parameters.ts";
+import { streamKey } from "../../../../models/base/random.ts";
+import { levelHdc } from "../../../../models/encoder/level-hdc.ts";
 import type { Protocol, SampleBlock } from "../../../../sim/host.ts";
 import { resonance } from "../../../../sim/protocol/resonance/resonance.ts";
 

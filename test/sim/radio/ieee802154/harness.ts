@@ -1,11 +1,11 @@
 /** A small radio network with every report written down, for tests. */
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
 import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
-import type { RadioState } from "../../../../sim/net/air/radio-listener.ts";
 import { buildRows } from "../../../../sim/net/air/power-rows.ts";
+import type { RadioState } from "../../../../sim/net/air/radio-listener.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/frame-outcome.ts";
-import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { RadioNetwork, type RadioNetworkOptions } from "../../../../sim/radio/ieee802154/radio-network.ts";
+import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { radioKeys } from "./ns3-grid.ts";
 
 export const NOISE_DBM = -100;

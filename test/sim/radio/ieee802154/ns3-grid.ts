@@ -3,14 +3,14 @@
  * noiseless receivers, and one broadcast of 100 bytes per node and second from a random first instant on.
  */
 
+import { deriveKey, RngKeyArray, type RngPurpose, streamKey } from "../../../../models/base/random.ts";
 import { logDistance } from "../../../../models/channel/path-loss.ts";
 import { placements } from "../../../../models/placement/placements.ts";
-import { deriveKey, RngKeyArray, type RngPurpose, streamKey } from "../../../../models/base/random.ts";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
 import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
-import { buildRowsFromPositions, type Culling } from "../../../../sim/net/air/rows-from-positions.ts";
 import { aboveNoiseDb } from "../../../../sim/net/air/physical-layer.ts";
 import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
+import { buildRowsFromPositions, type Culling } from "../../../../sim/net/air/rows-from-positions.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/frame-outcome.ts";
 import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import { type RadioKeys, RadioNetwork } from "../../../../sim/radio/ieee802154/radio-network.ts";

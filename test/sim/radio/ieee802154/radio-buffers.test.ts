@@ -7,9 +7,9 @@ import { cachePacket } from "../../../../sim/net/packet-cache.ts";
 import { FrameQueue, NO_FRAME } from "../../../../sim/radio/ieee802154/frame-queue.ts";
 import { World } from "../../../../sim/world.ts";
 import type { WorldSpec } from "../../../../sim/world-spec.ts";
-import { protocol as mqtt } from "../../protocol/baseline/mqtt/support.ts";
 import { radioRecipe, radioWorldOf } from "../../../support/radio-worlds.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
+import { protocol as mqtt } from "../../protocol/baseline/mqtt/support.ts";
 
 const POISON = 0xee;
 const { takeBack } = FrameBufferPool.prototype;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { boardCatalogue } from "../../../../models/board/catalogue.ts";
 import type { Parameter } from "../../../../models/base/parameters.ts";
+import { boardCatalogue } from "../../../../models/board/catalogue.ts";
 import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import { listening, parameters } from "../../../../sim/radio/ieee802154/settings.ts";
 

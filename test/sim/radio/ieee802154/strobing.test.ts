@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ListenTimeAccount } from "../../../../sim/radio/ieee802154/listen-time-account.ts";
-import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
+import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
 
 const INTERVAL_US = 125_000;

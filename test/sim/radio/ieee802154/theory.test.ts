@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { deriveKey, streamKey, uniform } from "../../../../models/base/random.ts";
 import { exponentialFromUniform } from "../../../../models/base/maths.ts";
+import { deriveKey, streamKey, uniform } from "../../../../models/base/random.ts";
 import { ALWAYS_ON, Harness } from "./harness.ts";
 
 const PAIRS = 20;

@@ -1,13 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { telosb } from "../../../../models/board/telosb.ts";
+import { ASSESSMENT_US, CHECK_US, COPY_GAP_US, samplingFraction } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
 import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
-import {
-  ASSESSMENT_US,
-  CHECK_US,
-  COPY_GAP_US,
-  samplingFraction,
-} from "../../../../sim/radio/ieee802154/lpl-timing.ts";
 import { checkOnUs } from "../../../../sim/radio/ieee802154/wake-up-charge.ts";
 import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
 import { radioKeys } from "./ns3-grid.ts";

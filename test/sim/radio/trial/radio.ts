@@ -3,16 +3,16 @@
 import { exp, fromDecibel } from "../../../../models/base/maths.ts";
 import { describe } from "../../../../models/base/parameters.ts";
 import { POWER_STATE } from "../../../../sim/energy/ledger.ts";
-import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
 import type { EndedReceptions } from "../../../../sim/net/air/channel-types.ts";
 import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import type { SpreadLayer } from "../../../../sim/net/air/physical-layer.ts";
 import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
 import { receivedDbm } from "../../../../sim/net/air/power-rows.ts";
 import { SuccessTable } from "../../../../sim/net/air/success-table.ts";
+import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
+import { FRAME_OUTCOMES, type FrameOutcome } from "../../../../sim/net/frame-outcome.ts";
 import type { StochasticLinkLayer } from "../../../../sim/net/link-layer.ts";
 import type { LinkLayerParts, Medium } from "../../../../sim/net/medium.ts";
-import { FRAME_OUTCOMES, type FrameOutcome } from "../../../../sim/net/frame-outcome.ts";
 import { deriveNodeKeys } from "../../../../sim/net/purpose-keys.ts";
 import { radioNeighbours, radioReachability } from "../../../../sim/net/reachability.ts";
 import { defineRadio } from "../../../../sim/radio/radio-model.ts";

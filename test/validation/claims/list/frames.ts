@@ -1,10 +1,11 @@
 /** Claims about V-Frames: their size and speed. */
-import { setupStream } from "../../../../models/base/random.ts";
+
 import { normalFromUniforms } from "../../../../models/base/maths.ts";
+import { setupStream } from "../../../../models/base/random.ts";
 import { type EncodeOptions, encodeFrame } from "../../../../sim/protocol/resonance/vframe/encode.ts";
+import { Sealer } from "../../../../sim/protocol/resonance/vframe/encryption.ts";
 import { FrameError } from "../../../../sim/protocol/resonance/vframe/frame-error.ts";
 import { think } from "../../../../sim/protocol/resonance/vframe/message.ts";
-import { Sealer } from "../../../../sim/protocol/resonance/vframe/encryption.ts";
 import { f16Slice, i8Slice } from "../../../../sim/protocol/resonance/vframe/tensor.ts";
 import { bisectFirst } from "../../../../src/run/statistics/bisect.ts";
 import type { Case, Chapter, Claim } from "../claim.ts";

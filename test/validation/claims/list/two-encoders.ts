@@ -1,6 +1,7 @@
 /** What vectors of texts tell others: a gateway with another encoder, and an observer. */
-import { builtInIntents } from "../../../../models/sensor/text/question-sensor.ts";
+
 import { streamKey } from "../../../../models/base/random.ts";
+import { builtInIntents } from "../../../../models/sensor/text/question-sensor.ts";
 import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/rotation.ts";
 import { alignSpaces, type EmbeddingSpace } from "../../../../src/features/encoders/embedding-alignment.ts";
 import { measureRotationLeakage } from "../../../../src/features/encoders/known-plaintext-attack.ts";

@@ -1,7 +1,7 @@
 /** Claims about vectors, their alignment, and hardware for them. */
 
-import { MINI_LM, transformerWork } from "../../../../models/encoder/text/transformer-cost.ts";
 import { streamKey } from "../../../../models/base/random.ts";
+import { MINI_LM, transformerWork } from "../../../../models/encoder/text/transformer-cost.ts";
 import { buildPointSet } from "../../../../sim/protocol/resonance/alignment/anchor-chunks.ts";
 import { anchor } from "../../../../sim/protocol/resonance/alignment/embedding-space.ts";
 import { applyAlignment, procrustes } from "../../../../sim/protocol/resonance/alignment/procrustes.ts";

@@ -1,6 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { bluetoothMesh } from "../../../../../sim/protocol/baseline/bluetooth-mesh/bluetooth-mesh.ts";
-import { decodePacket, encodePacket, PACKET_BYTES } from "../../../../../sim/protocol/baseline/bluetooth-mesh/packet.ts";
+import {
+  decodePacket,
+  encodePacket,
+  PACKET_BYTES,
+} from "../../../../../sim/protocol/baseline/bluetooth-mesh/packet.ts";
 import { Instruments } from "../../../../../src/run/trace/instruments.ts";
 import { defaultsOf } from "../../../../support/defaults.ts";
 import { FakeNetwork, lineOf } from "../../../../support/fake-network.ts";

@@ -1,6 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../../../models/board/catalogue.ts";
-import { AdvertisingBearer, BEARER_TIMER } from "../../../../../sim/protocol/baseline/bluetooth-mesh/advertising-bearer.ts";
+import {
+  AdvertisingBearer,
+  BEARER_TIMER,
+} from "../../../../../sim/protocol/baseline/bluetooth-mesh/advertising-bearer.ts";
 import { Friend, LowPowerNode, POLL_TIMER } from "../../../../../sim/protocol/baseline/bluetooth-mesh/friendship.ts";
 import {
   decodePacket,

@@ -1,8 +1,8 @@
 /** How devices join, how often they may ask, and what becomes of their session. */
 import { describe, expect, it } from "vitest";
-import { drawDataRate } from "../../../../../sim/protocol/baseline/lorawan/join-strategies.ts";
 import { decodeJoin, encodeJoinAccept, encodeJoinRequest } from "../../../../../sim/protocol/baseline/lorawan/frame.ts";
 import { createJoinBudget, spendJoinBudget } from "../../../../../sim/protocol/baseline/lorawan/join-procedure.ts";
+import { drawDataRate } from "../../../../../sim/protocol/baseline/lorawan/join-strategies.ts";
 
 const HOUR_US = 3.6e9;
 /** 23 bytes at spreading factor 12. */

@@ -1,8 +1,8 @@
 /** A client node and the gateway joined by a pipe that keeps order and can be cut. */
 import type { Values } from "../../../../../models/base/parameters.ts";
 import type { Protocol, SampleBlock } from "../../../../../sim/host.ts";
-import { mqtt, mqttDeadband } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
 import type { MqttClientNode, MqttGatewayNode } from "../../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
+import { mqtt, mqttDeadband } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
 import type { MQTT_PARAMETERS } from "../../../../../sim/protocol/baseline/mqtt/settings.ts";
 import type { ProtocolContext } from "../../../../../sim/protocol/mesh/protocol-model.ts";
 import { EPOCH_US, FakeHost } from "../../../../support/fake-host.ts";

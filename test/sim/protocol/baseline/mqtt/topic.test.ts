@@ -1,6 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { isTopicFilter, isTopicName, TopicTemplate, topicMatches } from "../../../../../sim/protocol/baseline/mqtt/topic.ts";
+import {
+  isTopicFilter,
+  isTopicName,
+  TopicTemplate,
+  topicMatches,
+} from "../../../../../sim/protocol/baseline/mqtt/topic.ts";
 
 describe("topic filters", () => {
   // Examples of MQTT 3.1.1 clause 4.7.

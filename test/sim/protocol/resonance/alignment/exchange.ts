@@ -1,7 +1,8 @@
 /** A gateway, a relay and a sensor in a row, and a channel that loses, doubles, damages and overtakes what they send. */
-import { levelHdc } from "../../../../../models/encoder/level-hdc.ts";
-import { streamKey } from "../../../../../models/base/random.ts";
+
 import type { Values } from "../../../../../models/base/parameters.ts";
+import { streamKey } from "../../../../../models/base/random.ts";
+import { levelHdc } from "../../../../../models/encoder/level-hdc.ts";
 import type { PlainData, Protocol, ProtocolNode, SendOutcome } from "../../../../../sim/host.ts";
 import type { GatewayAlignedState } from "../../../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
 import { resonanceAligned } from "../../../../../sim/protocol/resonance/resonance.ts";

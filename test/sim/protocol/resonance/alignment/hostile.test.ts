@@ -14,8 +14,8 @@ import {
   isEnvelope,
 } from "../../../../../sim/protocol/resonance/alignment/session-routes.ts";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { TYPE } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { Exchange, GATEWAY, RELAY, SENSOR, toldOf } from "./exchange.ts";
 
 const HOUR_US = 3_600_000_000;

@@ -10,8 +10,8 @@ import {
   HALF_PRECISION,
   procrustes,
 } from "../../../../../sim/protocol/resonance/alignment/procrustes.ts";
-import { rotateVectorBack } from "../../../../../sim/protocol/resonance/alignment/rotation.ts";
 import { cachedProcrustes } from "../../../../../sim/protocol/resonance/alignment/procrustes-cache.ts";
+import { rotateVectorBack } from "../../../../../sim/protocol/resonance/alignment/rotation.ts";
 import {
   anchors,
   asHalves,

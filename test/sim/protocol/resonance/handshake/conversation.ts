@@ -1,8 +1,8 @@
 /** Two sides of a handshake and a channel that loses, doubles and overtakes what they say. */
 import type { Agreement } from "../../../../../sim/protocol/resonance/handshake/agreement.ts";
 import type { Capabilities } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
-import { readHandshake } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
 import { HandshakeInitiator } from "../../../../../sim/protocol/resonance/handshake/initiator.ts";
+import { readHandshake } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
 import { HandshakeResponder } from "../../../../../sim/protocol/resonance/handshake/responder.ts";
 import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
 

@@ -1,7 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { admitFrame, sessionSalt } from "../../../../../sim/protocol/resonance/handshake/agreement.ts";
-import { type Capabilities, negotiate, type Terms } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
+import {
+  type Capabilities,
+  negotiate,
+  type Terms,
+} from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
+import { PINGS_MAX } from "../../../../../sim/protocol/resonance/handshake/initiator.ts";
 import {
   capabilityDocument,
   errorDocument,
@@ -10,10 +15,9 @@ import {
   readHandshake,
   readyDocument,
 } from "../../../../../sim/protocol/resonance/handshake/messages.ts";
-import { PINGS_MAX } from "../../../../../sim/protocol/resonance/handshake/initiator.ts";
 import { OFFER_LIFETIME_US } from "../../../../../sim/protocol/resonance/handshake/responder.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { TYPE } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { CAPABILITIES, Conversation } from "./conversation.ts";
 
 const half = () => 0.5;

@@ -1,5 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { type LanguageModel, layerCost, outputCost } from "../../../../../sim/protocol/resonance/inference/language-model.ts";
+import {
+  type LanguageModel,
+  layerCost,
+  outputCost,
+} from "../../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../../sim/protocol/resonance/inference/model-catalogue.ts";
 import { parseScenario } from "../../../../../src/scenario/load.ts";
 

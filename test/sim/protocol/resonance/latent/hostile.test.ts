@@ -2,15 +2,15 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../../../sim/host.ts";
-import type { SessionReceiverState } from "../../../../../sim/protocol/resonance/latent/session-receiver.ts";
 import type { LatentNodeState } from "../../../../../sim/protocol/resonance/latent/latent-node.ts";
 import { headExtensions, splitState } from "../../../../../sim/protocol/resonance/latent/latent-state.ts";
 import { latentStream } from "../../../../../sim/protocol/resonance/latent/latent-stream.ts";
 import { latentCapabilities } from "../../../../../sim/protocol/resonance/latent/session.ts";
+import type { SessionReceiverState } from "../../../../../sim/protocol/resonance/latent/session-receiver.ts";
 import { readHeader } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
-import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { MODALITY } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
+import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
 import { StreamSender } from "../../../../../sim/protocol/resonance/vstream/sender.ts";
 import { FakeHost } from "../../../../support/fake-host.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { streamKey, uniform } from "../../../../../models/base/random.ts";
 import { normalFromUniforms } from "../../../../../models/base/maths.ts";
+import { streamKey, uniform } from "../../../../../models/base/random.ts";
 import {
   coherence,
   lockChain,

@@ -1,8 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { streamKey, uniform } from "../../../../../models/base/random.ts";
 import { normalFromUniforms, vectorAngle } from "../../../../../models/base/maths.ts";
-import { phaseCoherence, wrapPhase, wrapPhaseDifference } from "../../../../../sim/protocol/resonance/por/phase-math.ts";
-import { kuramotoShift, meanShift, pulseShift, REFRACTORY } from "../../../../../sim/protocol/resonance/por/phase-lock.ts";
+import { streamKey, uniform } from "../../../../../models/base/random.ts";
+import {
+  kuramotoShift,
+  meanShift,
+  pulseShift,
+  REFRACTORY,
+} from "../../../../../sim/protocol/resonance/por/phase-lock.ts";
+import {
+  phaseCoherence,
+  wrapPhase,
+  wrapPhaseDifference,
+} from "../../../../../sim/protocol/resonance/por/phase-math.ts";
 
 describe("phases", () => {
   it("differ by at most half a cycle, and lie in one", () => {

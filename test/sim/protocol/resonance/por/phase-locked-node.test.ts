@@ -2,8 +2,8 @@ import { expect, it } from "vitest";
 import type { Protocol, SendOutcome } from "../../../../../sim/host.ts";
 import { BaseNode } from "../../../../../sim/protocol/mesh/base-node.ts";
 import { BeaconCodecs } from "../../../../../sim/protocol/resonance/por/beacon.ts";
-import { withPhaseLock } from "../../../../../sim/protocol/resonance/por/phase-locked-node.ts";
 import { BEACON_TIMER, BEACON_TOKEN } from "../../../../../sim/protocol/resonance/por/phase-lock.ts";
+import { withPhaseLock } from "../../../../../sim/protocol/resonance/por/phase-locked-node.ts";
 import { FakeHost } from "../../../../support/fake-host.ts";
 
 const heard: unknown[] = [];

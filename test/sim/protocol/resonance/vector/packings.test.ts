@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type PackingName, packings } from "../../../../../sim/protocol/resonance/vector/packings.ts";
 import { VectorError } from "../../../../../sim/protocol/resonance/vector/packing.ts";
+import { type PackingName, packings } from "../../../../../sim/protocol/resonance/vector/packings.ts";
 
 const names = Object.keys(packings) as PackingName[];
 const TERNARY = ["trit5", "ternary2", "sparse"] as const;

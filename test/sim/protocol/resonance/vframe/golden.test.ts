@@ -3,7 +3,13 @@ import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
 import type { Frame } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import { byteSlice, f16Slice, i8Slice, q4Slice, sparseSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
+import {
+  byteSlice,
+  f16Slice,
+  i8Slice,
+  q4Slice,
+  sparseSlice,
+} from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
 import { frameOf, hexOf, unhex } from "./support.ts";
 
 const text = (words: string) => byteSlice(new TextEncoder().encode(words));

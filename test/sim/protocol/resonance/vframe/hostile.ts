@@ -2,9 +2,9 @@
 import { crc32 } from "node:zlib";
 import fc from "fast-check";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
+import { Opener, Sealer } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/vframe/frame-error.ts";
 import type { DecodedFrame } from "../../../../../sim/protocol/resonance/vframe/frame-format.ts";
-import { Opener, Sealer } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
 import { frames } from "./support.ts";
 
 export type Decode = (bytes: Uint8Array, options?: { readonly opener?: Opener }) => Pick<DecodedFrame, "slices">;

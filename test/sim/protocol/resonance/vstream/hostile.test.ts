@@ -6,9 +6,9 @@ import { FrameError } from "../../../../../sim/protocol/resonance/vframe/frame-e
 import type { JsonObject } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
 import { byteSlice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
-import { LINK_LIMITS, StreamLink } from "../../../../../sim/protocol/resonance/vstream/stream-multiplexer.ts";
 import { StreamSender } from "../../../../../sim/protocol/resonance/vstream/sender.ts";
 import { StreamError } from "../../../../../sim/protocol/resonance/vstream/stream-error.ts";
+import { LINK_LIMITS, StreamLink } from "../../../../../sim/protocol/resonance/vstream/stream-multiplexer.ts";
 import { frames } from "../vframe/support.ts";
 import { chunked } from "./chunked.ts";
 

@@ -2,9 +2,13 @@ import { expect, it } from "vitest";
 import { readHeader } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
 import { sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { Interleaver, LINK_LIMITS, StreamLink } from "../../../../../sim/protocol/resonance/vstream/stream-multiplexer.ts";
-import { FEEDBACK_BASE } from "../../../../../sim/protocol/resonance/vstream/sequence-spaces.ts";
 import { StreamSender } from "../../../../../sim/protocol/resonance/vstream/sender.ts";
+import { FEEDBACK_BASE } from "../../../../../sim/protocol/resonance/vstream/sequence-spaces.ts";
+import {
+  Interleaver,
+  LINK_LIMITS,
+  StreamLink,
+} from "../../../../../sim/protocol/resonance/vstream/stream-multiplexer.ts";
 import { chunked } from "./chunked.ts";
 
 const common = { spaceHash32: 1, modality: 0, direction: "initiator" } as const;

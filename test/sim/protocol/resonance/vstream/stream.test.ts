@@ -2,11 +2,15 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
+import { Opener, Sealer } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
 import { readJson } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { sync, think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
-import { Opener, Sealer } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
 import { byteSlice, f16Slice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
-import { headDocument, parityDocument, readControl } from "../../../../../sim/protocol/resonance/vstream/control-frames.ts";
+import {
+  headDocument,
+  parityDocument,
+  readControl,
+} from "../../../../../sim/protocol/resonance/vstream/control-frames.ts";
 import { missingRanges } from "../../../../../sim/protocol/resonance/vstream/ranges.ts";
 import { RECEIVER_LIMITS, StreamReceiver } from "../../../../../sim/protocol/resonance/vstream/receiver.ts";
 import { type StreamOptions, StreamSender } from "../../../../../sim/protocol/resonance/vstream/sender.ts";

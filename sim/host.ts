@@ -4,25 +4,15 @@
  * The host is implemented by the virtual node in `sim/` and over real sockets in `src/transport/`.
  */
 
+import type { Work } from "../models/base/work.ts";
+
+export type { Work };
+
 /** A neighbour's link-layer address, stable during a run. */
 export type Address = number;
 
 /** Outcome of {@link Host.send} or {@link Host.broadcast}. Broadcasts are never acknowledged. */
 export type SendOutcome = "acknowledged" | "sent" | "lost" | "dropped";
-
-/** A computation on a node's processor, which costs simulated time and energy. */
-export interface Work {
-  /** Arithmetic operations (a multiply-accumulate is two). */
-  readonly operations: number;
-  /** Memory traffic. */
-  readonly bytes: number;
-  /** The part of `bytes` that is a model (weights, codebook), which must be loaded first and is read once per batch. Default: 0. */
-  readonly modelBytes?: number;
-  /** Number of language-model layers, each with a fixed overhead. Default: 0. */
-  readonly layers?: number;
-  /** Marks encoder work, which runs on the accelerator if there is one. */
-  readonly forAccelerator?: true;
-}
 
 /**
  * Consecutive samples of one node's sensor. `labels` is the ground truth (1 = anomalous); only the `oracle-label` encoder may read it, to

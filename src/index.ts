@@ -48,5 +48,5 @@ export {
 } from "./run/tables/table-schemas.ts";
 export { VERSION } from "./run/version.ts";
 export type { ScenarioProblem } from "./scenario/problem.ts";
-export type { Study } from "./study/store/study.ts";
+export type { Study } from "./study/study.ts";
 export type { StudyAdvice } from "./views/study/advice.ts";

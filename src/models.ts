@@ -6,7 +6,7 @@
 // Unlike those of `Math`, these give identical results on every machine.
 export { cos, erfc, exp, ln, pow, sin } from "../models/base/maths.ts";
 export type { Parameters, Values } from "../models/base/parameters.ts";
-export { defineEncoder, type EncoderDefinition } from "../models/own/encoder.ts";
+export { defineEncoder, type EncoderDefinition } from "../models/custom/encoder.ts";
 export {
   type AcceleratorDefinition,
   type BatteryDefinition,
@@ -14,14 +14,14 @@ export {
   defineAccelerator,
   defineBattery,
   defineBoard,
-} from "../models/own/hardware.ts";
-export { type Draws, defineSensor, type SensorDefinition } from "../models/own/sensor.ts";
+} from "../models/custom/hardware.ts";
+export { type Draws, defineSensor, type SensorDefinition } from "../models/custom/sensor.ts";
 export {
   definePlacement,
   defineTopology,
   type PlacementDefinition,
   type TopologyDefinition,
-} from "../models/own/topology-and-placement.ts";
-export type { OwnPart } from "../models/own/validation.ts";
+} from "../models/custom/topology-and-placement.ts";
+export type { OwnPart } from "../models/custom/validation.ts";
 export type { Position } from "../models/placement/placement.ts";
 export { defineRadio, type RadioDefinition } from "../sim/radio/catalogue.ts";

@@ -33,12 +33,12 @@ export type {
   Timing,
   Work,
 } from "../sim/host.ts";
-export type { Facts } from "../sim/protocol/mesh/counters.ts";
-export { type ProtocolContext, ProtocolSettingError, type SignOfLife } from "../sim/protocol/mesh/protocol-model.ts";
 export {
   defineProtocol,
   type NodeReactions,
   type OwnProtocol,
   type ProtocolDefinition,
-} from "../sim/protocol/own/define-protocol.ts";
-export { decodeReading, encodeReading, type Reading } from "../sim/protocol/own/reading-codec.ts";
+} from "../sim/protocol/custom/define-protocol.ts";
+export { decodeReading, encodeReading, type Reading } from "../sim/protocol/custom/reading-codec.ts";
+export type { Facts } from "../sim/protocol/mesh/counters.ts";
+export { type ProtocolContext, ProtocolSettingError, type SignOfLife } from "../sim/protocol/mesh/protocol-model.ts";

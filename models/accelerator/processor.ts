@@ -7,8 +7,8 @@
  * throughout. An encoder's model is reloaded on every call if the processor's memory cannot retain it.
  */
 
-import type { Work } from "../../sim/host.ts";
 import { US_PER_S } from "../base/units.ts";
+import type { Work } from "../base/work.ts";
 import type { Board, ModelMemory } from "../board/board.ts";
 
 /** Context in which an accelerator is built. */

@@ -1,5 +1,5 @@
 /** The encoder interface that protocols use. Implementations are in `models/encoder/`. */
-import type { Work } from "../../sim/host.ts";
+import type { Work } from "./work.ts";
 
 /**
  * An immutable semantic vector. Codewords may be interned, so equal states may be the same object. Ternary and bipolar components are −1, 0

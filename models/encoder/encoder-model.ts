@@ -1,10 +1,10 @@
 /** Build context, input checks and errors shared by the encoder models. */
 
-import type { Work } from "../../sim/host.ts";
 import type { RngKey } from "../base/random.ts";
 import { ModelError } from "../base/setting-error.ts";
 import type { SampleSymbols } from "../base/symbolic-samples.ts";
 import type { TextTable } from "../base/text-table.ts";
+import type { Work } from "../base/work.ts";
 import type { Backend } from "./text/text-encoder.ts";
 
 /** Context in which an encoder is built. */

@@ -4,12 +4,12 @@
  * quantity to its name and bundling them gives the same result up to noise, since unrelated vectors are nearly orthogonal.
  */
 
-import type { Work } from "../../sim/host.ts";
 import { cosineDistance } from "../base/cosine-distance.ts";
 import type { Codeword, Encoder } from "../base/encoder.ts";
 import type { PackedQuantities } from "../base/packed-quantities.ts";
 import { defineModel, describe } from "../base/parameters.ts";
 import { deriveKey } from "../base/random.ts";
+import type { Work } from "../base/work.ts";
 import { type EncoderContext, EncoderError } from "./encoder-model.ts";
 import { LevelCodebook } from "./level-codebook.ts";
 import { levelWork } from "./level-hdc.ts";

@@ -3,9 +3,9 @@
  * A value maps to the nearest level of the range (clamped). The cosine distance is |Δ|/(high − low) to within one level, and at most 1.
  */
 
-import type { Work } from "../../sim/host.ts";
 import type { Codeword, Encoder } from "../base/encoder.ts";
 import { defineModel, describe, type Values } from "../base/parameters.ts";
+import type { Work } from "../base/work.ts";
 import { type EncoderContext, EncoderError, requireReadings } from "./encoder-model.ts";
 import { encodeAndCompare, WorkCounter } from "./kernels/counted-kernels.ts";
 import { LevelCodebook } from "./level-codebook.ts";

@@ -5,9 +5,9 @@
  * This encoder does the same with two orthogonal codewords. It carries no values and rejects samples without ground truth.
  */
 
-import type { Work } from "../../sim/host.ts";
 import type { Codeword, Encoder } from "../base/encoder.ts";
 import { defineModel } from "../base/parameters.ts";
+import type { Work } from "../base/work.ts";
 import { type EncoderContext, EncoderError, requireReadings } from "./encoder-model.ts";
 import { comparisonWork } from "./kernels/counted-kernels.ts";
 import { LevelCodebook } from "./level-codebook.ts";

@@ -1,7 +1,7 @@
 /** Link-layer interface of abstract links and radios: single-hop frames between neighbours. */
 
 import type { Address, Protocol, SendOutcome } from "../host.ts";
-import type { LorawanRadio } from "../protocol/mesh/lorawan-radio.ts";
+import type { LorawanRadio } from "../lorawan-host.ts";
 import type { DuplicateFilter } from "./duplicate-filter.ts";
 import type { FrameOutcome } from "./frame-outcome.ts";
 

@@ -3,11 +3,11 @@
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { Address, Fact, PlainData, StreamId, Timing, Work } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
+import type { LorawanHost, LorawanRadio } from "../lorawan-host.ts";
 import type { DuplicateFilter } from "../net/duplicate-filter.ts";
 import type { StochasticLinkLayer } from "../net/link-layer.ts";
 import type { Network } from "../net/network.ts";
 import type { ObserverHub } from "../observer-hub.ts";
-import type { LorawanHost, LorawanRadio } from "../protocol/mesh/lorawan-radio.ts";
 import type { WorldSpec } from "../world-spec.ts";
 import type { Backhaul } from "./backhaul.ts";
 import type { Clocks } from "./clocks.ts";

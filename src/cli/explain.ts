@@ -24,7 +24,7 @@ const flags = {
 /** The scenario of an `advise` or `sweep` folder, which stores no single run; `undefined` for other paths. */
 async function findStudyScenario(folder: string): Promise<string | undefined> {
   const { RESULTS_FILE } = await import("../study/store/store-file.ts");
-  const { SCENARIO_FILE } = await import("../features/sweep/study-files.ts");
+  const { SCENARIO_FILE } = await import("../study/store/study-files.ts");
   const own = join(folder, SCENARIO_FILE);
   if (!existsSync(join(folder, RESULTS_FILE)) || !existsSync(own)) return undefined;
   const { loadStoredStudy: storedStudy } = await import("../features/sweep/run-sweep.ts");

@@ -5,7 +5,7 @@ import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 
 import * as Option from "effect/Option";
-import { isModulePath } from "../../sim/protocol/own/custom-kind.ts";
+import { isModulePath } from "../../sim/protocol/custom/custom-kind.ts";
 import { formatAlternatives } from "../scenario/value-error.ts";
 import { wrongInput } from "./failure.ts";
 import { json } from "./flags.ts";

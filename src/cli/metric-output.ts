@@ -68,7 +68,7 @@ export const printOutput = Effect.fnUntraced(function* (folder: string, { plot: 
     const plots = await import("../features/plot/plot.ts");
     const plot = request && plots.buildPlot(study, request);
     if (plot !== undefined && (format === "csv" || isFigure(format))) {
-      const { formatCsv: csvOf } = await import("../views/study/csv.ts");
+      const { formatCsv: csvOf } = await import("../../reports/csv.ts");
       const text =
         format === "csv" ? csvOf(plots.plotCsv(plot)) : `${join(folder, await writeFigure(folder, plot, format))}\n`;
       return { text, warnings: plots.plotWarnings(plot) };

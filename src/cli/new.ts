@@ -2,7 +2,7 @@
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { CUSTOM_FAMILIES } from "../../sim/protocol/own/custom-kind.ts";
+import { CUSTOM_FAMILIES } from "../../sim/protocol/custom/custom-kind.ts";
 import { printToStderr } from "./terminal.ts";
 
 const what = Argument.Literals("what", CUSTOM_FAMILIES).pipe(

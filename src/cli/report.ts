@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { REPORT_FILE } from "../run/store/result-folder.ts";
-import type { Study } from "../study/store/study.ts";
+import type { Study } from "../study/study.ts";
 import { attempt, wrongInput } from "./failure.ts";
 import { argument, switchFlag, withLog } from "./flags.ts";
 import { outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";

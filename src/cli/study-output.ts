@@ -2,7 +2,7 @@
 import * as Effect from "effect/Effect";
 import type { StudyReport } from "../features/sweep/study-report.ts";
 import type { StudyPageOptions } from "../features/sweep/write-page.ts";
-import type { Study } from "../study/store/study.ts";
+import type { Study } from "../study/study.ts";
 import { attempt, EXIT, Failure, toFailure } from "./failure.ts";
 import { print, printToStderr, terminalStyle } from "./terminal.ts";
 

@@ -2,7 +2,7 @@
 import * as Result from "effect/Result";
 import * as SchemaParser from "effect/SchemaParser";
 import type { Parameter, Parameters } from "../../models/base/parameters.ts";
-import type { CustomKind } from "../../sim/protocol/own/custom-kind.ts";
+import type { CustomKind } from "../../sim/protocol/custom/custom-kind.ts";
 import { compileSetting } from "./compile-schema.ts";
 import { inheritedParameters } from "./custom-kinds.ts";
 import { formatExpected } from "./expected-text.ts";

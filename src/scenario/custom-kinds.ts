@@ -1,6 +1,6 @@
 /** Registry of user-defined model kinds. They are found by name like built-in kinds, but are not listed. */
 import { describe, type VariantCatalogue } from "../../models/base/parameters.ts";
-import type { CustomFamily, CustomKind } from "../../sim/protocol/own/custom-kind.ts";
+import type { CustomFamily, CustomKind } from "../../sim/protocol/custom/custom-kind.ts";
 import { builtInCatalogues as known } from "./built-in-catalogues.ts";
 import { scenarioDescription } from "./description.ts";
 

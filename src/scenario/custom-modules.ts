@@ -3,7 +3,7 @@
  * before decoding, since they describe their own settings.
  */
 import { relative, resolve, sep } from "node:path";
-import { CUSTOM_FAMILIES, type CustomFamily, isModulePath } from "../../sim/protocol/own/custom-kind.ts";
+import { CUSTOM_FAMILIES, type CustomFamily, isModulePath } from "../../sim/protocol/custom/custom-kind.ts";
 import { type CustomKindEntry, findCustomKind, isBuiltIn, registerCustomKind } from "./custom-kinds.ts";
 import { isSettings } from "./shape.ts";
 import { describeValue, type InvalidSetting, type InvalidValue } from "./value-error.ts";

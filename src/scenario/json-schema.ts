@@ -7,7 +7,7 @@ import type {
   Variant,
   VariantCatalogue,
 } from "../../models/base/parameters.ts";
-import { CUSTOM_FAMILIES } from "../../sim/protocol/own/custom-kind.ts";
+import { CUSTOM_FAMILIES } from "../../sim/protocol/custom/custom-kind.ts";
 import { settingDefault } from "./compile-schema.ts";
 import { allParameters, type CustomKindEntry } from "./custom-kinds.ts";
 import { acceptedUnits } from "./quantity.ts";

@@ -10,7 +10,7 @@ import { bestReliability, checkReliabilityTarget, sumReliability } from "./concl
 import { runAsStudy } from "./conclusion/single-run-study.ts";
 import type { Estimate, IntervalMethod } from "./estimate.ts";
 import { estimateMetric, estimateRatio, intervalMethod, MISSED_ALARMS } from "./estimate.ts";
-import type { Arm, Measures, Parameters, Study } from "./store/study.ts";
+import type { Arm, Measures, Parameters, Study } from "./study.ts";
 
 // A cause of the difference between MQTT and Resonance, isolated by the intermediate protocols.
 

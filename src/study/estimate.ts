@@ -6,7 +6,7 @@ import { anytimeValidInterval, summarizeSample } from "../run/statistics/confide
 import { logRatios } from "../run/statistics/paired-comparison.ts";
 import { countRunMisses } from "./conclusion/miss-count.ts";
 import { missStatistics } from "./conclusion/missed-alarms.ts";
-import type { Arm, Measures, Study } from "./store/study.ts";
+import type { Arm, Measures, Study } from "./study.ts";
 
 const ALPHA = 0.05;
 

@@ -3,7 +3,7 @@ import { METRICS } from "../run/metrics/catalogue.ts";
 import { metricColumn } from "../run/metrics/metric-columns.ts";
 import { parametersOf } from "./comparison.ts";
 import { type Estimate, estimateMetric, type IntervalMethod, intervalMethod, valuesBySeed } from "./estimate.ts";
-import type { Arm, Parameters, Study, SweptAxis } from "./store/study.ts";
+import type { Arm, Parameters, Study, SweptAxis } from "./study.ts";
 
 export interface SeriesPoint {
   readonly protocol: string;

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadStoredStudy, RESULTS_FILE } from "../../src/features/sweep/run-sweep.ts";
 import type { Answer } from "../../src/study/conclusion/claims.ts";
-import type { Arm, Study } from "../../src/study/store/study.ts";
+import type { Arm, Study } from "../../src/study/study.ts";
 import type { Need } from "./fresh.ts";
 
 /** An answer to one set of circumstances. */

@@ -1,7 +1,7 @@
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import type { Answer, Claim } from "../../src/study/conclusion/claims.ts";
-import type { Measures } from "../../src/study/store/study.ts";
+import type { Measures } from "../../src/study/study.ts";
 import { goalsOf, heldAgainst, isBetterNamed, isSlight, type Truth } from "./compare.ts";
 import { medianOf, type Worlds } from "./fresh.ts";
 

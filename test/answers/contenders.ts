@@ -1,5 +1,5 @@
 /** Whom an answer chose from. */
-import type { Arm, Measures } from "../../src/study/store/study.ts";
+import type { Arm, Measures } from "../../src/study/study.ts";
 import { type Need, needOf } from "./fresh.ts";
 
 export interface ContenderRule {

@@ -2,7 +2,7 @@
 import type { Interval } from "../../src/run/statistics/confidence-sequence.ts";
 import { wilsonInterval } from "../../src/run/statistics/wilson-interval.ts";
 import type { ClaimedQuantity } from "../../src/study/conclusion/claims.ts";
-import type { Measures } from "../../src/study/store/study.ts";
+import type { Measures } from "../../src/study/study.ts";
 
 /** What protocols are compared by. */
 export type Need = "energy" | "power" | "bytes" | "firstBattery" | "batteries";

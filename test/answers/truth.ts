@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { parse, stringify } from "yaml";
 import { codeIdentity } from "../../src/bundle/code-identity.ts";
 import { sweep } from "../../src/features/sweep/run-sweep.ts";
-import type { Arm, Measures } from "../../src/study/store/study.ts";
+import type { Arm, Measures } from "../../src/study/study.ts";
 import type { Worlds } from "./fresh.ts";
 
 /** A scenario as it is written. */

@@ -1,7 +1,7 @@
 /** False claims in words, for whoever mends them. */
 
 import type { Claim } from "../../src/study/conclusion/claims.ts";
-import type { Arm } from "../../src/study/store/study.ts";
+import type { Arm } from "../../src/study/study.ts";
 import type { False } from "./compare.ts";
 
 const number = (value: number | null, without: string) =>

@@ -4,7 +4,7 @@ import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
 import type { Backend } from "../../models/encoder/text/text-encoder.ts";
 import { MESSAGE_PAIRS } from "../../src/features/encoders/message-pairs.ts";
-import { openEncoder } from "../../src/features/encoders/open-encoder.ts";
+import { openEncoder } from "../../src/platform/node/encoder/open-encoder.ts";
 import { RESOLVED_FILE } from "../../src/run/store/result-folder.ts";
 import { resonance } from "../cli/launch.ts";
 import { temporaryFolder } from "../cli/temporary.ts";

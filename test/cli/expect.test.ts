@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { RunResult } from "../../src/run/result.ts";
 import { openResults } from "../../src/run/store/open-results.ts";
 import type { StudyExpectation } from "../../src/study/conclusion/expectations.ts";
-import type { Study } from "../../src/study/store/study.ts";
+import type { Study } from "../../src/study/study.ts";
 import { sweepHere } from "../support/threads-here.ts";
 import { calledIn } from "./call.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";

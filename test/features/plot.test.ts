@@ -1,10 +1,10 @@
 /** One metric against swept parameters: estimates, layout and figure. */
 import { describe, expect, it } from "vitest";
 import { figureSpec } from "../../reports/figure/vega-specs.ts";
+import { renderSpec } from "../../reports/render/svg.ts";
 import { chooseLayout, numericSteps, PlotError } from "../../src/features/plot/layout.ts";
 import { buildPlot, plotCsv, plotFigure } from "../../src/features/plot/plot.ts";
-import type { Measures, Study, SweptAxis, SweptValue } from "../../src/study/store/study.ts";
-import { renderSpec } from "../../src/views/render/svg.ts";
+import type { Measures, Study, SweptAxis, SweptValue } from "../../src/study/study.ts";
 import { studyOf } from "../study/conclusion/made-study.ts";
 
 const THRESHOLD = "protocols.resonance.threshold";

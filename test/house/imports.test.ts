@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { circular, forbiddenImports, importsOf, unreachable } from "./imports.ts";
+import { MAY_IMPORT, TOP_LEVEL } from "./parts.ts";
 import { has, isCode, projectFiles, read, resolveFrom } from "./project.ts";
 
 const code = projectFiles().filter(isCode);
@@ -26,6 +27,14 @@ describe("imports", () => {
     expect([...sources].flatMap(([path, source]) => forbiddenImports(path, source))).toEqual([]);
   });
 
+  it("between top-level folders are allowed in one direction only", () => {
+    const level = (path: string) => TOP_LEVEL.findIndex((folder) => path.startsWith(folder));
+    const upwards = (rules: typeof MAY_IMPORT) =>
+      Object.entries(rules).flatMap(([part, allowed]) => allowed.filter((one) => level(one) > level(part)));
+    expect(upwards(MAY_IMPORT)).toEqual([]);
+    expect(upwards({ "models/link/": ["models/", "sim/host.ts"] })).toEqual(["sim/host.ts"]);
+  });
+
   it.each([
     ["models/channel/x.ts", `import { filter } from "../../sim/protocol/resonance/filter.ts";`],
     ["sim/kernel.ts", `import type { Filter } from "./protocol/resonance/filter.ts";`],
@@ -40,8 +49,11 @@ describe("imports", () => {
     ["sim/protocol/resonance/filter.ts", `import { mqtt } from "../baseline/mqtt.ts";`],
     ["models/base/maths.ts", `import { world } from "../../models/link/loss-model.ts";`],
     ["models/link/loss.ts", `import seedrandom from "seedrandom";`],
-    ["src/views/run/run-table.ts", `import type { WorldSpec } from "../sim/world-spec.ts";`],
-    ["src/views/run/run-table.ts", `import { version } from "../src/experiment/result.ts";`],
+    ["reports/csv.ts", `import type { RunResult } from "../src/run/result.ts";`],
+    ["models/link/link.ts", `import type { Host } from "../../sim/host.ts";`],
+    ["src/views/run/x.ts", `import type { WorldSpec } from "../../../sim/world-spec.ts";`],
+    ["src/views/run/x.ts", `import { VERSION } from "../../run/version.ts";`],
+    ["src/run/x.ts", `import type { Study } from "../study/study.ts";`],
     ["src/run/metrics/declared/x.ts", `import { lifeDays } from "../life.ts";`],
     ["src/run/run.ts", `const { main } = await import("../cli/main.ts");`],
     ["src/platform/node/x.ts", `import { print } from "../cli/terminal.ts";`],

@@ -47,7 +47,7 @@ export function filesNamedBy(path: string, source: string): readonly string[] {
 }
 
 /** Simulated code: the same on every machine. */
-export const DETERMINISTIC = ["sim/", "models/", "models/data/table/", "models/data/site/", "models/data/recording/"];
+export const DETERMINISTIC = ["sim/", "models/"];
 
 /** Packages that reach outside, or schedule: not for simulated code. */
 const REACHES_OUTSIDE = /^(node:(?!(zlib|buffer)$)|effect($|\/)|@effect\/)/;
@@ -100,14 +100,13 @@ export function forbiddenImports(path: string, source: string): readonly string[
     }
     if (isShut(path, target))
       return [`${where} a radio answers by its object in sim/radio/catalogue.ts, not by ${target}`];
-    if (path.startsWith(DECLARED) && !typeOnly) {
+    if (path.startsWith(DECLARED) && !typeOnly && target !== "models/base/units.ts") {
       return [`${where} metrics are declared as data, which reports read: import type`];
     }
-    const isKnown = ["reports/", "src/study/conclusion/", "src/run/statistics/", ...METRICS].some((one) =>
-      target.startsWith(one),
-    );
-    if (part === "reports/" && !isKnown && !typeOnly) {
-      return [`${where} reports/ knows result types only: import type`];
+    const isKnown =
+      !target.startsWith("src/run/") || ["src/run/statistics/", ...METRICS].some((one) => target.startsWith(one));
+    if (part === "src/views/" && !isKnown && !typeOnly) {
+      return [`${where} views use only the types of a run: import type`];
     }
     return [];
   });

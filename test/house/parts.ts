@@ -1,32 +1,32 @@
-/** The parts of the house, and what each may import. */
+/** The parts of the project, and what each may import. */
 
-const INFERENCE = ["sim/protocol/resonance/inference/", "sim/protocol/mesh/machine.ts", "models/base/"];
+/** Top-level folders, lowest first. A folder imports only itself and those before it. */
+export const TOP_LEVEL = ["models/", "sim/", "reports/", "src/", "scenarios/", "test/"];
 
-/** Part of the house → the parts that it may import. The longest prefix decides which part a file belongs to. */
+const ENGINE = ["sim/", "models/"];
+const HOST = ["sim/host.ts", "sim/lorawan-host.ts", "models/base/"];
+const MESH = ["sim/protocol/mesh/", ...HOST];
+const RUN = ["src/run/", "src/scenario/", "src/input/", ...ENGINE];
+const STUDY = ["src/study/", ...RUN];
+const PLATFORM = ["src/platform/node/", "src/bundle/", "reports/", ...STUDY];
+const FEATURES = ["src/features/", "src/views/", ...PLATFORM];
+const PAGE_UI = ["src/page/dom.ts", "src/page/messages.ts", "models/base/units.ts"];
+
+/** Part → the parts that it may import. The longest prefix decides which part a file belongs to. */
 export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
-  "sim/host.ts": [],
-  "models/base/": ["models/base/", "sim/host.ts"],
-  // Rivals differ from Resonance in one thing at a time: what does not differ, both have from here.
-  "sim/protocol/mesh/": ["sim/protocol/mesh/", "models/base/", "sim/host.ts"],
-  "sim/protocol/resonance/": ["sim/protocol/resonance/", "sim/protocol/mesh/", "models/base/", "sim/host.ts"],
-  "sim/protocol/baseline/": ["sim/protocol/baseline/", "sim/protocol/mesh/", "models/base/", "sim/host.ts"],
-  // Logs, node lists and mesh maps as people have them: from bytes to a table to its meaning.
+  "models/base/": ["models/base/"],
   "models/data/table/": ["models/data/table/", "models/base/"],
   "models/data/site/": ["models/data/site/", "models/data/table/", "models/base/"],
   "models/data/recording/": ["models/data/recording/", "models/data/table/", "models/base/"],
-  "src/input/log/": ["src/input/", "models/base/"],
-  "src/input/packed/": ["src/input/"],
-  "src/input/mesh/": ["src/input/", "models/base/"],
-  "models/": [
-    "models/",
-    "models/data/table/",
-    "models/data/site/",
-    "models/data/recording/",
-    "models/base/",
-    "sim/host.ts",
-  ],
-  "sim/": ["sim/", "models/"],
-  // What all radios share knows none of them.
+  "models/": ["models/"],
+
+  "sim/host.ts": ["models/base/work.ts"],
+  // Baselines differ from Resonance in one thing at a time; both take what they share from here.
+  "sim/protocol/mesh/": MESH,
+  "sim/protocol/resonance/": ["sim/protocol/resonance/", ...MESH],
+  "sim/protocol/baseline/": ["sim/protocol/baseline/", ...MESH],
+  "sim/protocol/custom/": ["sim/protocol/custom/", "sim/protocol/baseline/scalar-message.ts", ...MESH],
+  // Code that all radios share depends on none of them.
   "sim/net/": [
     "sim/net/",
     "sim/kernel/",
@@ -34,145 +34,41 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "sim/trace/",
     "sim/faults/",
     "sim/world-spec.ts",
-    "models/",
-    "models/base/",
-    "sim/host.ts",
-  ],
-  "sim/radio/": [
-    "sim/radio/",
-    "sim/net/",
-    "sim/kernel/",
-    "sim/energy/",
-    "sim/cache-lines.ts",
-    "models/",
-    "models/base/",
-    "sim/host.ts",
-  ],
-  "src/transport/": [
-    "src/transport/",
-    "sim/protocol/resonance/",
-    "sim/protocol/baseline/",
-    "sim/protocol/mesh/",
-    "models/base/",
-    "sim/host.ts",
-  ],
-  "sim/protocol/own/": [
-    "sim/protocol/own/",
-    "sim/protocol/baseline/scalar-message.ts",
-    "sim/protocol/mesh/",
-    "models/base/",
-    "sim/host.ts",
-  ],
-  "src/scenario/": ["src/scenario/", "sim/", "models/"],
-  "src/run/": ["src/run/", "src/scenario/", "src/input/", "sim/", "models/"],
-  "src/study/conclusion/": [
-    "src/study/conclusion/",
-    "models/base/",
-    "src/run/result.ts",
-    "src/run/common-faults/",
-    "src/run/expect/",
-    "src/run/result.ts",
-    "src/run/statistics/",
-    "src/study/store/study.ts",
-  ],
-  // Findings as data: no words.
-  "src/study/": ["src/study/", "src/study/conclusion/", "src/run/", "models/base/"],
-  "src/features/": ["src/features/", "src/study/", "src/study/conclusion/", "src/run/", "reports/", "models/base/"],
-  // Swept values are read as the scenario writes them.
-  "src/features/plot/": ["src/features/", "src/study/", "src/run/", "src/scenario/", "reports/"],
-  "reports/answer/": [
-    "reports/answer/",
-    "reports/number-format.ts",
-    "reports/terminal-text.ts",
-    "reports/page/html.ts",
-  ],
-  "reports/": [
-    "reports/",
-    "src/study/conclusion/",
-    "src/run/metrics/catalogue.ts",
-    "src/run/metrics/metric-columns.ts",
-    "src/run/metrics/metric-declaration.ts",
-    "src/features/break-even/break-even-result.ts",
-    "src/run/common-faults/",
-    "src/features/encoders/encoder-results.ts",
-    "src/run/result.ts",
-    "src/study/store/study.ts",
-    "src/run/statistics/",
-    "src/run/tables/table-schemas.ts",
-  ],
-  "src/platform/node/": [
-    "src/platform/node/",
-    "src/features/",
-    "src/study/",
-    "sim/protocol/own/",
-    "src/input/",
-    "src/run/",
-    "src/study/conclusion/",
-    "src/scenario/",
-    "src/bundle/code-identity.ts",
-    "src/bundle/bundled.mjs",
-    "src/bundle/page-parts.ts",
-    "reports/",
-    "models/sensor/",
-    "models/encoder/",
-    "models/battery/cells.ts",
-    "models/topology/graph.ts",
-    "models/topology/topology.ts",
-    "models/base/setting-error.ts",
-    "models/base/text-table.ts",
-    "sim/host.ts",
-  ],
-  // What a machine takes for a language model follows from the protocol's own formulas.
-  "src/features/cluster/": ["src/platform/node/", "src/run/", "src/scenario/", "reports/", "models/", ...INFERENCE],
-  // The published engine as it is, without a network around it.
-  "src/features/por/": ["src/platform/node/", "sim/protocol/resonance/por/", "src/run/", "models/base/"],
-  "src/cli/": ["src/", "reports/", "sim/", "models/"],
-  "src/page/": [
-    "src/page/",
-    "src/features/",
-    "src/study/",
-    "src/platform/node/",
-    "src/input/",
-    "src/run/",
-    "src/study/conclusion/",
-    "src/scenario/",
-    "reports/",
-    "sim/",
-    "models/",
-    "models/base/",
-    "sim/host.ts",
-  ],
-  // What pages show and ask knows the engine by its messages only.
-  "src/page/animation/": [
-    "src/page/animation/",
-    "src/page/dom.ts",
-    "src/page/messages.ts",
-    "src/run/explain/time-format.ts",
-  ],
-  "src/page/ask/": ["src/page/ask/", "src/page/dom.ts", "src/page/messages.ts"],
-  "test/validation/": [
-    "test/validation/",
-    "src/cli/failure.ts",
-    "src/cli/command-line.ts",
-    "src/cli/terminal.ts",
-    "src/platform/node/",
-    "src/run/",
-    "src/scenario/",
-    "reports/",
-    "sim/",
+    ...HOST,
     "models/",
   ],
-  "src/bundle/": ["src/", "reports/page/client/", "reports/page/pack.ts", "reports/page/content-security-policy.ts"],
-  "src/index.ts": ["src/", "reports/", "sim/", "models/"],
+  "sim/radio/": ["sim/radio/", "sim/net/", "sim/kernel/", "sim/energy/", "sim/cache-lines.ts", ...HOST, "models/"],
+  "sim/": ENGINE,
+
+  "reports/": ["reports/", "models/base/units.ts"],
+
+  "src/input/": ["src/input/", "models/data/", "models/base/"],
+  "src/transport/": ["src/transport/", "sim/protocol/resonance/", "sim/protocol/baseline/", ...MESH],
+  "src/scenario/": ["src/scenario/", ...ENGINE],
+  "src/run/": RUN,
+  "src/study/": STUDY,
+  "src/views/": ["src/views/", "src/study/", "src/run/", "reports/", "models/base/units.ts"],
+  "src/platform/node/": PLATFORM,
+  "src/platform/browser/": ["src/platform/browser/", ...STUDY],
+  "src/features/": FEATURES,
+  "src/features/node/": ["src/transport/", ...FEATURES],
+  "src/cli/": ["src/cli/", "src/transport/", ...FEATURES],
+  "src/page/": ["src/page/", "src/platform/browser/", ...FEATURES],
+  // The page's user interface reaches the engine by messages only.
+  "src/page/animation/": ["src/page/animation/", "src/run/explain/time-format.ts", ...PAGE_UI],
+  "src/page/ask/": ["src/page/ask/", ...PAGE_UI],
+  "src/bundle/": ["src/", "reports/page/"],
+  "src/index.ts": FEATURES,
   "src/index.mjs": ["src/"],
   "src/formats.ts": ["sim/protocol/resonance/", "sim/protocol/mesh/"],
   "src/formats.mjs": ["src/"],
-  "src/models.ts": ["models/", "sim/radio/catalogue.ts", "models/base/"],
+  "src/models.ts": ["models/", "sim/radio/catalogue.ts"],
   "src/models.mjs": ["src/"],
-  "src/protocol.ts": ["sim/protocol/own/", "sim/protocol/mesh/", "models/base/", "sim/host.ts"],
+  "src/protocol.ts": ["sim/protocol/custom/", ...MESH],
   "src/protocol.mjs": ["src/"],
-  // Examples for other projects know the package by its name only.
+
+  // Examples for other projects import the package by its name only.
   "scenarios/own/": [],
-  "test/": ["test/", "scenarios/own/", "src/", "reports/", "sim/", "models/", "vitest.config.ts"],
+  "test/": ["test/", "scenarios/own/", "src/", "reports/", ...ENGINE, "vitest.config.ts"],
   "vitest.config.ts": [],
 };

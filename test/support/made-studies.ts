@@ -1,5 +1,5 @@
 /** Made-up studies of any size: what costs and what misses follows from simple formulas. */
-import type { Arm, Measures, Parameters, Study, SweptAxis } from "../../src/study/store/study.ts";
+import type { Arm, Measures, Parameters, Study, SweptAxis } from "../../src/study/study.ts";
 import { mqttMetrics } from "../reports/sample.ts";
 import { axisOf, combinations, madeStudy, measuresOf } from "./studies.ts";
 

@@ -1,7 +1,7 @@
 /** Studies for tests: small scenarios run over some seeds and thresholds, and made-up ones of any size. */
 import type { Metrics } from "../../src/run/result.ts";
 import { VERSION } from "../../src/run/version.ts";
-import type { Arm, Measures, Parameters, Study, SweptAxis, SweptValue } from "../../src/study/store/study.ts";
+import type { Arm, Measures, Parameters, Study, SweptAxis, SweptValue } from "../../src/study/study.ts";
 import { runText } from "./scenarios.ts";
 
 const KEPT = [

@@ -2,7 +2,7 @@
 import { answerText } from "../../reports/answer/terminal.ts";
 import { sweepAnswer } from "../../src/features/compare/sweep-answer.ts";
 import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
-import type { Study } from "../../src/study/store/study.ts";
+import type { Study } from "../../src/study/study.ts";
 import { buildStudyView } from "../../src/views/study/view.ts";
 
 export function sweepText(study: Study): string {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { renderSvg } from "../../src/views/render/svg.ts";
+import { renderSvg } from "../../reports/render/svg.ts";
 import { errorChart, phoneChart } from "./chart.ts";
 import { compare } from "./compare.ts";
 

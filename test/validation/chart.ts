@@ -1,8 +1,8 @@
 /** A chart of a model's rows: ours ÷ published, where 1 is agreement. */
 import type { Chart } from "../../reports/charts/chart.ts";
+import { vegaLiteSpec } from "../../reports/charts/spec-helpers.ts";
 import { INK, SOFT_INK } from "../../reports/charts/theme.ts";
 import { wrap } from "../../reports/terminal-text.ts";
-import { vegaLiteSpec } from "../../src/views/charts/spec-helpers.ts";
 import type { Comparison } from "./compare.ts";
 
 /** The scale shows errors of this size at least, so that rounding does not look like an error. */

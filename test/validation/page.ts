@@ -1,7 +1,7 @@
 /** The validation page. */
 import { type Html, html, keepUnitsTogether } from "../../reports/page/html.ts";
 import { renderStaticPage } from "../../reports/page/static-page.ts";
-import { PICTURE_STYLE, renderStaticChart } from "../../src/views/render/static-chart.ts";
+import { PICTURE_STYLE, renderStaticChart } from "../../reports/render/static-chart.ts";
 import { errorChart, phoneChart } from "./chart.ts";
 import { type Comparison, type KindSummary, MISSED_FROM, missesOf, summaries } from "./compare.ts";
 import type { PublishedModel } from "./published.ts";

@@ -2,7 +2,7 @@
  * Counts the operations and memory traffic of a kernel (an encoder's inner loop on a node), so that an encoder's work is measured and not
  * estimated. Loop counters and address arithmetic are excluded: processors handle them in parallel.
  */
-import type { Work } from "../../../sim/host.ts";
+import type { Work } from "../../base/work.ts";
 
 export class WorkCounter {
   /** Arithmetic operations; a multiply-accumulate is two. */

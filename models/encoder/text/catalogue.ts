@@ -1,9 +1,9 @@
 /** Catalogue entries of the text encoders: `letter-grams`, `use-lite` and `network`. */
 
-import type { Work } from "../../../sim/host.ts";
 import { cosineDistance } from "../../base/cosine-distance.ts";
 import type { Codeword, Encoder } from "../../base/encoder.ts";
 import { defineModel, setting } from "../../base/parameters.ts";
+import type { Work } from "../../base/work.ts";
 import type { EncoderContext } from "../encoder-model.ts";
 import { EncoderError, requireTexts } from "../encoder-model.ts";
 import { comparisonWork } from "../kernels/counted-kernels.ts";

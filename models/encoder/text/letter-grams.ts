@@ -4,7 +4,7 @@
  * Sources: P. Kanerva, J. Kristoferson, A. Holst, "Random indexing of text samples for latent semantic analysis", CogSci 2000; A. Joshi, J.
  * Halseth, P. Kanerva, "Language geometry using random indexing", QI 2016.
  */
-import type { Work } from "../../../sim/host.ts";
+import type { Work } from "../../base/work.ts";
 import { WorkCounter } from "../kernels/counted-kernels.ts";
 import type { MeaningEncoder } from "./text-encoder.ts";
 

@@ -4,8 +4,8 @@
  * Source: D. Achlioptas, "Database-friendly random projections", Journal of Computer and System Sciences 66(4), 2003.
  */
 
-import type { Work } from "../../../sim/host.ts";
 import { bits32, type RngKey, streamKey } from "../../base/random.ts";
+import type { Work } from "../../base/work.ts";
 import { WorkCounter } from "../kernels/counted-kernels.ts";
 import { multiplyTernary, TernaryMatrix } from "../kernels/ternary-matrix.ts";
 import { quantise } from "./quantise.ts";

@@ -3,7 +3,7 @@
  * All of a scenario's texts are encoded before its runs start, so encoders may be asynchronous. A run uses only the quantised vectors (see
  * `quantise.ts`), which are identical on every machine.
  */
-import type { Work } from "../../../sim/host.ts";
+import type { Work } from "../../base/work.ts";
 
 /** TensorFlow.js back ends for neural encoders. Only `wasm` is bit-identical on every machine. */
 export const BACKENDS = ["wasm", "native"] as const;

@@ -2,8 +2,8 @@
 // @ts-check
 
 /**
- * @typedef {import("../../../src/views/study/explorer.ts").ExplorerMetric} Metric
- * @typedef {import("../../../src/views/study/explorer.ts").ExplorerView} Layout
+ * @typedef {import("../explorer.ts").ExplorerMetric} Metric
+ * @typedef {import("../explorer.ts").ExplorerView} Layout
  * @typedef {{ arm: number, [field: string]: any }} Mark
  */
 
@@ -17,7 +17,7 @@
 function startExplorer({ vega, showTip, download, element }) {
   const controls = document.forms.namedItem("explorer");
   if (controls === null) return;
-  /** @type {import("../../../src/views/study/explorer.ts").Explorer & { placeholder: string, dataName: string, panelsShown: number }} */
+  /** @type {import("../explorer.ts").Explorer & { placeholder: string, dataName: string, panelsShown: number }} */
   const data = JSON.parse(document.getElementById("explorer-data")?.textContent ?? "");
   /** Figures are laid out in points, for paper; a screen shows them larger. */
   const ZOOM = 1.7;

@@ -2,7 +2,7 @@
 
 import { fromDecibel } from "../../../models/base/maths.ts";
 import type { EnergyLedger } from "../../energy/ledger.ts";
-import type { DataRates, LorawanRadio } from "../../protocol/mesh/lorawan-radio.ts";
+import type { DataRates, LorawanRadio } from "../../lorawan-host.ts";
 import { demodulationThresholdDb } from "./demodulation.ts";
 
 /** The range that ADR chooses from. */

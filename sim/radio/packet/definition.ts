@@ -1,9 +1,9 @@
 /** Definition of a user-defined packet radio, and the settings common to all such radios. */
 
 import { describe, type Parameters, type Values } from "../../../models/base/parameters.ts";
+import type { BySettings, WithSettings } from "../../../models/custom/validation.ts";
+import * as is from "../../../models/custom/validation.ts";
 import type { LossModel } from "../../../models/link/loss-model.ts";
-import type { BySettings, WithSettings } from "../../../models/own/validation.ts";
-import * as is from "../../../models/own/validation.ts";
 import { LINK_SECURITY_BYTES } from "../../../models/security/security-overhead.ts";
 import type { RadioField } from "../../net/reachability.ts";
 import { FRAG1_BYTES } from "../../net/sixlowpan/fragmentation.ts";

@@ -13,9 +13,9 @@ import { comparisonText } from "../../features/advise/radios/comparison-text.ts"
 import { adviceText } from "../../features/advise/terminal-text.ts";
 import { ALARM_EXPECTED, parseAlarmOption } from "../../features/draft/alarm-option.ts";
 import { parseArea } from "../../features/draft/parse-amounts.ts";
-import { SCENARIO_FILE } from "../../features/sweep/study-files.ts";
 import type { PriorityColumn } from "../../input/log/text-columns.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { beginSweepThread } from "../early-thread.ts";
 import { attempt, attemptSync, type Failure, toFailure, wrongInput } from "../failure.ts";
 import { logFailure } from "../inspect-file.ts";

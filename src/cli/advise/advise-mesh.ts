@@ -17,7 +17,7 @@ import { SCENARIO_FILE } from "../../features/sweep/run-sweep.ts";
 import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
 import { shellQuote } from "../../platform/node/command.ts";
 import { writeManaged } from "../../platform/node/managed-files.ts";
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
 import { attempt, attemptSync, type Failure, wrongInput } from "../failure.ts";
 import { readMeshFile } from "../inspect-file.ts";
 import { runBlocking, withAbortSignal } from "../interruption.ts";

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { writeManaged } from "../../platform/node/managed-files.ts";
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
 import { type StudyAdvice, selectAdvisedArms } from "../../views/study/advice.ts";
 
 export const ADVICE_FILE = "advice.json";

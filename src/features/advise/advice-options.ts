@@ -1,7 +1,7 @@
 /** Parses and validates the options of `resonance advise`. */
 
 import { US_PER_S } from "../../../models/base/units.ts";
-import { isModulePath } from "../../../sim/protocol/own/custom-kind.ts";
+import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import { formatProblem, type ScenarioProblem } from "../../scenario/problem.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { RADIO_OPTIONS, type RadioOption } from "../../scenario/radio-options.ts";

@@ -8,7 +8,7 @@ import {
   pooledMissRate,
   sumReliability,
 } from "../../study/conclusion/reliability-target.ts";
-import type { Arm } from "../../study/store/study.ts";
+import type { Arm } from "../../study/study.ts";
 import type { Choice } from "./choice.ts";
 import type { Question } from "./question.ts";
 

@@ -1,7 +1,7 @@
 /** Answers one question within the time limit: searches many settings, then confirms the best on fresh seeds until certain. */
 
 import { concludeStudy } from "../../study/conclusion/conclusion.ts";
-import type { Arm, Study } from "../../study/store/study.ts";
+import type { Arm, Study } from "../../study/study.ts";
 import { sweepCommand } from "../sweep/study-header.ts";
 import { bestPerProtocol } from "./best-settings.ts";
 import { thresholdChoice } from "./choice.ts";

@@ -4,8 +4,8 @@
  */
 import { join } from "node:path";
 import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
+import { STUDY_FILES } from "../../study/store/study-files.ts";
 import { type SweepProgress, sweep } from "../sweep/run-sweep.ts";
-import { STUDY_FILES } from "../sweep/study-files.ts";
 import { IdleThreads } from "../sweep/sweep-pool.ts";
 import { ADVICE_FILE } from "./advice-file.ts";
 import type { Stage, StageRequest, StageResult, StageRunner } from "./stages.ts";

@@ -1,7 +1,7 @@
 /** Produces a recommendation or radio comparison for a log file, storing the simulations in a folder. */
 import { relative, resolve, sep } from "node:path";
 import { printable } from "../../../reports/terminal-text.ts";
-import { isModulePath } from "../../../sim/protocol/own/custom-kind.ts";
+import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import { codeIdentity } from "../../bundle/code-identity.ts";
 import type { LogHints } from "../../input/log/log-hints.ts";
 import { openLog } from "../../platform/node/open-log.ts";

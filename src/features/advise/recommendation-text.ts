@@ -3,7 +3,7 @@ import { count, duration, formatCoarseDuration } from "../../../reports/number-f
 import { isSettled } from "../../study/conclusion/conclusion.ts";
 import { sideOf } from "../../study/conclusion/contestants.ts";
 import { medianOverRuns, quartiles } from "../../study/conclusion/quartiles.ts";
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
 import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
 import { findingSentence } from "../../views/conclusion/result-text.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";

@@ -6,7 +6,7 @@ import { buildAnswer } from "../../study/conclusion/claims.ts";
 import { concludeStudy } from "../../study/conclusion/conclusion.ts";
 import { sideOf } from "../../study/conclusion/contestants.ts";
 import { aggregateLoggedAlarms, type LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";
-import type { Arm, Study } from "../../study/store/study.ts";
+import type { Arm, Study } from "../../study/study.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import { primaryMetric } from "../../views/protocols/primary-metric.ts";
 import { factorGroups } from "../../views/study/factor-groups.ts";

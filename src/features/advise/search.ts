@@ -6,7 +6,7 @@
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS, lifeYears } from "../../study/conclusion/cost-metric.ts";
 import { findIneligibleArms } from "../../study/conclusion/ranking.ts";
-import type { Arm, Measures, Study } from "../../study/store/study.ts";
+import type { Arm, Measures, Study } from "../../study/study.ts";
 import { bestPerProtocol, rankProtocols } from "./best-settings.ts";
 import { appliesTo, type Choice } from "./choice.ts";
 import { type LogParts, selectParts } from "./log-parts.ts";

@@ -1,5 +1,5 @@
 /** Interface for running the simulation stages of a recommendation, in a folder or in memory. */
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
 
 /** `look`: search many settings with one seed. `judge`: confirm the best with many. `vary`: change assumptions. `break`: inject faults. */
 export type Stage = "look" | "judge" | "vary" | "break";

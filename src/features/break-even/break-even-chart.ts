@@ -1,8 +1,8 @@
 /** Chart of the break-even message energy by encoder and processor, against the radios' message energies. */
 
 import type { Chart } from "../../../reports/charts/chart.ts";
+import { siWithUnit, vegaLiteSpec, wrappingLegend } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE, SOFT_INK } from "../../../reports/charts/theme.ts";
-import { siWithUnit, vegaLiteSpec, wrappingLegend } from "../../views/charts/spec-helpers.ts";
 import type { BreakEven, DecisionCost } from "./break-even-result.ts";
 import { breakEvenMessageJ } from "./break-even-text.ts";
 

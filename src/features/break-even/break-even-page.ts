@@ -3,7 +3,7 @@
 import { duration, number } from "../../../reports/number-format.ts";
 import { type Html, html, keepUnitsTogether, line } from "../../../reports/page/html.ts";
 import { renderStaticPage } from "../../../reports/page/static-page.ts";
-import { PICTURE_STYLE, renderStaticChart } from "../../views/render/static-chart.ts";
+import { PICTURE_STYLE, renderStaticChart } from "../../../reports/render/static-chart.ts";
 import { breakEvenChart, phoneChart } from "./break-even-chart.ts";
 import type { BreakEven, DecisionCost } from "./break-even-result.ts";
 import {

@@ -1,10 +1,10 @@
 /** Finds the best way to run a language model on given machines and a network, by generating and simulating a scenario. */
 
-import type { Study } from "../../study/store/study.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
+import type { Study } from "../../study/study.ts";
 import { capital, joinList } from "../../views/protocols/metric-text.ts";
 import type { DraftSweepOptions } from "../sweep/drafted-sweep.ts";
 import { sweepDraft } from "../sweep/drafted-sweep.ts";
-import { SCENARIO_FILE } from "../sweep/study-files.ts";
 import { buildClusterScenario, groupIntoRounds, needsReplications } from "./cluster-scenario.ts";
 import { estimate } from "./estimate.ts";
 import { bySize, sizedName } from "./machine-names.ts";

@@ -1,8 +1,8 @@
 /** Formats a cluster recommendation as JSON and for the report page. */
 import { join } from "node:path";
-import type { Study } from "../../study/store/study.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
+import type { Study } from "../../study/study.ts";
 import type { StudyAdvice } from "../../views/study/advice.ts";
-import { SCENARIO_FILE } from "../sweep/study-files.ts";
 import { accuracyText } from "./accuracy.ts";
 import type { ClusterAnswer, ClusterQuery } from "./cluster.ts";
 import { formatLayerAssignment, formatStrategy } from "./strategy-table.ts";

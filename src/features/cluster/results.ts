@@ -1,6 +1,6 @@
 /** Extracts simulation results for each way to distribute a language model. */
 import { medianOf } from "../../run/statistics/averages.ts";
-import type { Arm, Measures, Study } from "../../study/store/study.ts";
+import type { Arm, Measures, Study } from "../../study/study.ts";
 import type { Cost, TokenCounts } from "./estimate.ts";
 import type { Strategy, StrategyKind, StrategyPart } from "./strategies.ts";
 

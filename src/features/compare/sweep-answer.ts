@@ -4,7 +4,7 @@ import { compareStudy } from "../../study/comparison.ts";
 import type { Verdict } from "../../study/conclusion/conclusion.ts";
 import { defineContest } from "../../study/conclusion/contestants.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
 import { describeTestResult } from "../../views/conclusion/result-text.ts";
 import type { StudyView } from "../../views/study/view.ts";
 import { outlierCommands, type RunCommands } from "../plot/outliers.ts";

@@ -7,9 +7,9 @@ import { eventNoun } from "../../study/conclusion/contestants.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import { MAX_EXTRA_MISS_RATE, MAX_MISS_RATE, MIN_RELATIVE_PDR } from "../../study/conclusion/reliability-target.ts";
 import { estimateMetric, estimateRatio, MISSED_ALARMS } from "../../study/estimate.ts";
-import type { Arm, Measures, Study } from "../../study/store/study.ts";
+import type { Arm, Measures, Study } from "../../study/study.ts";
+import type { ArmNames } from "../../views/protocols/arm-names.ts";
 import { joinList, lifeAssumptions } from "../../views/protocols/metric-text.ts";
-import type { ArmNames } from "../../views/protocols/names.ts";
 import { columnFor, estimateCell, type MetricColumn } from "./metric-column.ts";
 
 /** The input of the tables and the conclusion. */

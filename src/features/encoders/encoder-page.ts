@@ -2,10 +2,6 @@
 
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { DASHES } from "../../../reports/charts/palette.ts";
-import { COLOUR_RANGE, SOFT_INK } from "../../../reports/charts/theme.ts";
-import type { Html } from "../../../reports/page/html.ts";
-import { html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
-import type { TextColumn } from "../../../reports/terminal-text.ts";
 import {
   HOVER,
   HOVER_MARK,
@@ -14,13 +10,17 @@ import {
   tooltipEntries,
   vegaLiteSpec,
   wrappingLegend,
-} from "../../views/charts/spec-helpers.ts";
-import { renderSvg } from "../../views/render/svg.ts";
-import { buildClientChartData } from "../../views/run/figures.ts";
-import { renderInteractivePage } from "../../views/run/page-template.ts";
-import type { CsvTable } from "../../views/study/csv.ts";
-import { formatCsv } from "../../views/study/csv.ts";
-import { dataFigure } from "../../views/study/data-figure.ts";
+} from "../../../reports/charts/spec-helpers.ts";
+import { COLOUR_RANGE, SOFT_INK } from "../../../reports/charts/theme.ts";
+import type { CsvTable } from "../../../reports/csv.ts";
+import { formatCsv } from "../../../reports/csv.ts";
+import { dataFigure } from "../../../reports/page/data-figure.ts";
+import { buildClientChartData } from "../../../reports/page/figures.ts";
+import type { Html } from "../../../reports/page/html.ts";
+import { html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
+import { renderInteractivePage } from "../../../reports/page/page-template.ts";
+import { renderSvg } from "../../../reports/render/svg.ts";
+import type { TextColumn } from "../../../reports/terminal-text.ts";
 import type { EncodersResult } from "./encoder-results.ts";
 import {
   describeTextPairs,

@@ -1,6 +1,6 @@
 /** Input for the advice at the top of a mesh's results page. */
 
-import type { Arm, Study } from "../../study/store/study.ts";
+import type { Arm, Study } from "../../study/study.ts";
 import { capital } from "../../views/protocols/metric-text.ts";
 import type { StudyAdvice } from "../../views/study/advice.ts";
 import { formatMeshAssumptions } from "./assumptions-text.ts";

@@ -1,6 +1,6 @@
 /** Seed-by-seed comparison of two mesh configurations. */
 
-import type { Arm, Measures } from "../../study/store/study.ts";
+import type { Arm, Measures } from "../../study/study.ts";
 import { formatSeeds } from "../../views/protocols/metric-text.ts";
 import { short } from "../../views/protocols/primary-metric.ts";
 

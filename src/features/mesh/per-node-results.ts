@@ -2,7 +2,7 @@
 
 import { loadScenario } from "../../platform/node/load-scenario.ts";
 import { formatCountOf, formatNameList } from "../../run/explain/text-format.ts";
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
 import { run } from "../run/run.ts";
 import { PERIODIC_ARM } from "./mesh-scenario.ts";
 import { formatSharePercent } from "./paired-comparison.ts";

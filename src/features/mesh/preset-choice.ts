@@ -1,6 +1,6 @@
 /** Chooses the LoRa preset with the highest simulated PDR. */
 
-import type { Arm, Study } from "../../study/store/study.ts";
+import type { Arm, Study } from "../../study/study.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 import { PERIODIC_ARM } from "./mesh-scenario.ts";
 import {

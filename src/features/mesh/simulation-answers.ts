@@ -1,7 +1,7 @@
 /** Mesh advice from simulation results: LoRa preset, relay roles and reporting rate. */
 import { count } from "../../../reports/number-format.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
-import type { Arm, Measures, Study } from "../../study/store/study.ts";
+import type { Arm, Measures, Study } from "../../study/study.ts";
 import { capital } from "../../views/protocols/metric-text.ts";
 import { formatYears } from "../../views/protocols/primary-metric.ts";
 import {

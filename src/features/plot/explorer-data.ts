@@ -1,11 +1,5 @@
 /** The data of a sweep page's explorer: estimates for each metric and arm, and layouts that place the arms. */
 import { cdfSpec, figureSpec, heatMapSpec, isLogarithmic, tradeOffSpec } from "../../../reports/figure/vega-specs.ts";
-import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
-import { compareStudy, parametersOf } from "../../study/comparison.ts";
-import { estimateMetric, intervalMethod, MISSED_ALARMS, valuesBySeed } from "../../study/estimate.ts";
-import { buildSeries, parameterKey, type SeriesPoint } from "../../study/series.ts";
-import type { Parameters, Study, SweptAxis } from "../../study/store/study.ts";
-import { ArmNames } from "../../views/protocols/names.ts";
 import {
   type Explorer,
   type ExplorerMetric,
@@ -13,7 +7,13 @@ import {
   METRIC_TITLE,
   PANELS_SHOWN,
   type Place,
-} from "../../views/study/explorer.ts";
+} from "../../../reports/page/explorer.ts";
+import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
+import { compareStudy, parametersOf } from "../../study/comparison.ts";
+import { estimateMetric, intervalMethod, MISSED_ALARMS, valuesBySeed } from "../../study/estimate.ts";
+import { buildSeries, parameterKey, type SeriesPoint } from "../../study/series.ts";
+import type { Parameters, Study, SweptAxis } from "../../study/study.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { SettingNames, settingText } from "../../views/study/setting-names.ts";
 import { columnFor } from "../compare/metric-column.ts";
 import { chooseLayout } from "./layout.ts";

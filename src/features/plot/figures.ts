@@ -7,7 +7,7 @@ import { writeManaged } from "../../platform/node/managed-files.ts";
 import { openResults } from "../../run/store/open-results.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
 import { loadStoredStudy } from "../sweep/stored-study.ts";
 import { PlotError } from "./layout.ts";
 import { type Plot, plotFigure, plotName } from "./plot.ts";
@@ -44,7 +44,7 @@ export async function writeFigure(folder: string, plot: Plot, format: keyof type
   const path = `${FIGURES_FOLDER}/${plotName(plot)}.${EXTENSIONS[format]}`;
   const content = async () => {
     if (format === "vega-lite") return `${JSON.stringify(spec, undefined, 2)}\n`;
-    const svg = await (await import("../../views/render/svg.ts")).renderSpec(spec);
+    const svg = await (await import("../../../reports/render/svg.ts")).renderSpec(spec);
     if (format === "pdf") return await (await import("../../../reports/render/pdf.ts")).renderPdf(svg);
     return format === "svg" ? svg : (await import("../../../reports/render/png.ts")).renderPng(svg, PNG_SCALE);
   };

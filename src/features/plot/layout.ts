@@ -3,7 +3,7 @@ import { METRIC_COLUMNS, metricColumn } from "../../run/metrics/metric-columns.t
 import { UNITS } from "../../scenario/units.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import { MISSED_ALARMS } from "../../study/estimate.ts";
-import type { SweptAxis, SweptValue } from "../../study/store/study.ts";
+import type { SweptAxis, SweptValue } from "../../study/study.ts";
 
 /** A table or figure that cannot be made as requested. The message gives cause and remedy. */
 export class PlotError extends Error {

@@ -4,7 +4,7 @@ import { significant } from "../../../reports/answer/cell-text.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
 import { splitOutliers } from "../../run/statistics/outliers.ts";
 import { valuesBySeed } from "../../study/estimate.ts";
-import type { Arm, Study } from "../../study/store/study.ts";
+import type { Arm, Study } from "../../study/study.ts";
 import { columnFor } from "../compare/metric-column.ts";
 
 export interface RunCommands {

@@ -1,12 +1,12 @@
 /** One metric against the swept parameters, as a table, as CSV and as a figure. */
 import type { Answer, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
+import type { CsvTable } from "../../../reports/csv.ts";
 import type { Figure, FigureMark } from "../../../reports/figure/vega-specs.ts";
 import { intervalMethod, MISSED_ALARMS } from "../../study/estimate.ts";
 import { axisCombinations, buildSeries, parameterKey, type Series, type SeriesPoint } from "../../study/series.ts";
-import type { Parameters, Study, SweptAxis } from "../../study/store/study.ts";
-import { ArmNames } from "../../views/protocols/names.ts";
-import type { CsvTable } from "../../views/study/csv.ts";
+import type { Parameters, Study, SweptAxis } from "../../study/study.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
 import { methodText, studyFacts } from "../compare/answer.ts";
 import { columnFor, estimateCell, type MetricColumn } from "../compare/metric-column.ts";

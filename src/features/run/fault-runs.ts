@@ -1,5 +1,6 @@
 /** Repeats a run under common faults and measures their effect on each protocol. */
 
+import { namedProtocols } from "../../../reports/protocol-names.ts";
 import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
 import { commonFaults } from "../../run/common-faults/common-faults.ts";
 import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
@@ -9,7 +10,6 @@ import { buildWorld } from "../../run/setup/world.ts";
 import { formatAssignment, toSweptValue } from "../../scenario/sweep/format-value.ts";
 import { measureFaultImpact } from "../../study/conclusion/fault-impact.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
-import { namedProtocols } from "../../views/protocols/names.ts";
 import { type OpenedRun, scenarioRun } from "./opened-run.ts";
 
 /** An override that adds these faults to the scenario's. Recovery is measured only for the added ones. */

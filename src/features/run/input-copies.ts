@@ -1,7 +1,7 @@
 /** Copies a scenario's input files, so that its result folder can be rerun anywhere. */
 
 import { dirname, posix, relative, sep } from "node:path";
-import { isModulePath } from "../../../sim/protocol/own/custom-kind.ts";
+import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import { codeOf } from "../../platform/node/user-modules/load-module.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { type FolderFiles, INPUTS_FOLDER } from "../../run/store/result-folder.ts";

@@ -1,19 +1,16 @@
 /** Renders a run's report page and chart images as files of its result folder. */
 import { parse } from "yaml";
 import type { PageChart } from "../../../reports/charts/chart.ts";
-import { CHART_IDS } from "../../../reports/charts/chart.ts";
 import type { PageScenario } from "../../../reports/page/embedded-simulator.ts";
 import { pageParts } from "../../bundle/page-parts.ts";
+import { chartFile } from "../../platform/node/result-folder.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
-import { CHARTS_FOLDER, type FolderFiles, REPORT_FILE } from "../../run/store/result-folder.ts";
+import { type FolderFiles, REPORT_FILE } from "../../run/store/result-folder.ts";
 import { formatSettingPath } from "../../scenario/problem.ts";
 import { hasUserCode, pageScenario } from "../page/page-scenario.ts";
 import { pageSimulator, USER_CODE_NOTICE } from "../page/page-simulator.ts";
 import { findMissedAlarmScene } from "../sweep/missed-alarm-scene.ts";
 import type { PageSource } from "./run-record.ts";
-
-/** All possible chart paths, relative to the folder. */
-export const CHART_FILES: readonly string[] = CHART_IDS.flatMap((id) => [chartFile(id, "svg"), chartFile(id, "png")]);
 
 /** Pixels per drawing unit: sharp in print and on high-density screens. */
 const PNG_SCALE = 2;
@@ -41,7 +38,7 @@ export async function renderPageFiles(run: PageSource, { withPng, withLog }: Pag
 /** Loads the rendering code on demand, since it is large. */
 export async function loadRenderers() {
   const { buildRunCharts: chartsOf } = await import("../../views/charts/run-charts.ts");
-  const { renderSvg } = await import("../../views/render/svg.ts");
+  const { renderSvg } = await import("../../../reports/render/svg.ts");
   const { renderPage } = await import("../../views/run/run-page.ts");
   const { rankRun: runAnswerOf } = await import("../../views/conclusion/run-ranking.ts");
   const { runAnswer } = await import("../compare/answer.ts");
@@ -96,10 +93,6 @@ function embeddedScenario(
     const content = copy && inputs[copy];
     return typeof content === "string" ? content : undefined;
   });
-}
-
-function chartFile(id: string, kind: "svg" | "png"): string {
-  return `${CHARTS_FOLDER}/${id}.${kind}`;
 }
 
 /** The scenario's `description`; "" if it has none or cannot be parsed. */

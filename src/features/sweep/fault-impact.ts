@@ -3,7 +3,7 @@
 import type { CommonFault } from "../../run/common-faults/common-faults.ts";
 import type { ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
 import { measureFaultImpact } from "../../study/conclusion/fault-impact.ts";
-import type { Arm, Study } from "../../study/store/study.ts";
+import type { Arm, Study } from "../../study/study.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 
 /**

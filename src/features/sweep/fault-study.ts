@@ -5,7 +5,7 @@ import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/common-fa
 import { countGateways, relayLoss } from "../../run/common-faults/relay-loss.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
-import type { SweptValue } from "../../study/store/study.ts";
+import type { SweptValue } from "../../study/study.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import type { StudyView } from "../../views/study/view.ts";
 import { faultsOverride } from "../run/fault-runs.ts";

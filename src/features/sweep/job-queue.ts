@@ -1,8 +1,8 @@
 /** Schedules a sweep's missing simulations, tracks completed seeds, and eliminates clearly beaten arms. */
 import { ELIMINATION_MIN_SEEDS } from "../../run/statistics/paired-comparison.ts";
 import { countSurplusResults, type EliminatedArms } from "../../study/store/completeness.ts";
-import type { Study } from "../../study/store/study.ts";
 import type { MissingJob, SweepStore } from "../../study/store/sweep-store.ts";
+import type { Study } from "../../study/study.ts";
 import type { SweepOptions } from "./sweep-options.ts";
 
 /** Arms in a job share one world; more would make jobs too long. Our choice. */

@@ -7,10 +7,10 @@ import { findResultGaps, type ResultGaps, SHARD_COUNT_KEY } from "../../study/st
 import { type DigestConflict, mergeResults, readPlan } from "../../study/store/merge-stores.ts";
 import { type PlanIdentity, readPlanIdentity, STUDY_KEY } from "../../study/store/plan-identity.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
+import { SCENARIO_FILE, STUDY_FILES } from "../../study/store/study-files.ts";
 import { type PlanProgress, SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { copyFileHashes, differingFiles } from "./input-files.ts";
 import { openResults } from "./stored-study.ts";
-import { SCENARIO_FILE, STUDY_FILES } from "./study-files.ts";
 import { loadStudyHeader, saveStudyHeader } from "./study-header.ts";
 
 export interface MergeResult {

@@ -4,7 +4,7 @@ import { codeIdentity } from "../../bundle/code-identity.ts";
 import { concludeStudy } from "../../study/conclusion/conclusion.ts";
 import { findBeatenArms } from "../../study/conclusion/elimination.ts";
 import { areExpectationsDecided, evaluateExpectations } from "../../study/conclusion/expectations.ts";
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
 import { leaderText } from "../../views/conclusion/result-text.ts";
 import { isSensitivitySettled } from "../../views/study/flip/analysis.ts";
 import { firstLook } from "../compare/sweep-answer.ts";

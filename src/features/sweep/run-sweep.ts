@@ -13,12 +13,12 @@ import { formatPlanIdentity, PLAN_KEY, readPlanIdentity } from "../../study/stor
 import type { StudyHeader } from "../../study/store/read-study.ts";
 import { readStudy } from "../../study/store/read-study.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
-import type { Study } from "../../study/store/study.ts";
+import { SCENARIO_FILE, STUDY_FILES } from "../../study/store/study-files.ts";
 import type { MissingJob, SimulationOutcome } from "../../study/store/sweep-store.ts";
 import { SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
+import type { Study } from "../../study/study.ts";
 import { EarlyElimination, SweepJobQueue } from "./job-queue.ts";
 import { EtaEstimator } from "./progress.ts";
-import { SCENARIO_FILE, STUDY_FILES } from "./study-files.ts";
 import { buildStudyHeader, loadRunMetadata, saveStudyHeader } from "./study-header.ts";
 import type { StudyPlan, StudyRequest } from "./study-plan.ts";
 import { planStudy } from "./study-plan.ts";

@@ -12,10 +12,10 @@ import { computeCacheKeys } from "../../study/store/cache-keys.ts";
 import { checkPlan, isResultIntact, translateCorruptionError } from "../../study/store/checksums.ts";
 import { readPlanIdentity } from "../../study/store/plan-identity.ts";
 import type { StudyHeader } from "../../study/store/read-study.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { loadFileHashes } from "./input-files.ts";
 import { locateOriginalScenario, openResults } from "./stored-study.ts";
-import { SCENARIO_FILE } from "./study-files.ts";
 import { loadStudyHeader } from "./study-header.ts";
 
 /** The request that repeats a run, and the run's stored digests. */

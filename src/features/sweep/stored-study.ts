@@ -4,10 +4,10 @@ import { checkPlan, translateCorruptionError } from "../../study/store/checksums
 import { describeGaps, findResultGaps } from "../../study/store/completeness.ts";
 import { readStudy } from "../../study/store/read-study.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
-import type { Study } from "../../study/store/study.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
+import type { Study } from "../../study/study.ts";
 import { InputFiles } from "./input-files.ts";
-import { SCENARIO_FILE } from "./study-files.ts";
 import { loadRunMetadata, loadStudyHeader } from "./study-header.ts";
 
 /**

@@ -11,9 +11,9 @@ import { canonicalJson } from "../../study/store/canonical-json.ts";
 import { addJsonChecksum, verifyJsonChecksum } from "../../study/store/checksums.ts";
 import { STUDY_KEY } from "../../study/store/plan-identity.ts";
 import type { StudyHeader } from "../../study/store/read-study.ts";
-import type { SilencePair } from "../../study/store/study.ts";
 import type { SweepStore } from "../../study/store/sweep-store.ts";
 import { readWorldInfo } from "../../study/store/world-facts.ts";
+import type { SilencePair } from "../../study/study.ts";
 import type { StudyPlan, StudyRequest } from "./study-plan.ts";
 import type { RunMetadata } from "./worker-messages.ts";
 

@@ -13,7 +13,7 @@ import { concludeStudy } from "../../study/conclusion/conclusion.ts";
 import type { StudyExpectation } from "../../study/conclusion/expectations.ts";
 import type { SilenceMap } from "../../study/conclusion/suppression-map.ts";
 import { openDatabase, RESULTS_FILE } from "../../study/store/store-file.ts";
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
 import type { ResultText, Saving } from "../../views/conclusion/result-text.ts";
 import { describeTestResult } from "../../views/conclusion/result-text.ts";
 import { sensitivityData } from "../../views/study/flip/report.ts";

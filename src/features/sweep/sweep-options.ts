@@ -1,7 +1,7 @@
 /** Options, progress callbacks and outcome of a sweep. */
 
-import type { Study } from "../../study/store/study.ts";
 import type { PlanProgress } from "../../study/store/sweep-store.ts";
+import type { Study } from "../../study/study.ts";
 import type { SweepProgress } from "./progress.ts";
 import type { IdleThreads } from "./sweep-pool.ts";
 

@@ -9,6 +9,7 @@ import { systemReason } from "../../platform/node/system-reason.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import type { FileReference } from "../../scenario/file-references.ts";
 import { isInference } from "../../study/conclusion/contestants.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import { renderStudyFiles } from "../../views/study/page.ts";
 import type { StudyView } from "../../views/study/view.ts";
@@ -17,7 +18,6 @@ import { pageSimulator, USER_CODE_NOTICE } from "../page/page-simulator.ts";
 import { bestSettingOverrides } from "./best-settings.ts";
 import { saveFaultSummary } from "./fault-summary-file.ts";
 import { findMissedAlarmScene } from "./missed-alarm-scene.ts";
-import { SCENARIO_FILE } from "./study-files.ts";
 
 // The scenario embedded in a study's page: the first seed with the best settings.
 

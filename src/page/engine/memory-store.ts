@@ -3,7 +3,6 @@
 import { buildStudyHeader, pickRunMetadata } from "../../features/sweep/study-header.ts";
 import type { StudyPlan, StudyRequest } from "../../features/sweep/study-plan.ts";
 import type { RunMetadata, SweepAnswer, SweepJob } from "../../features/sweep/worker-messages.ts";
-import { withIdleListeningWarning } from "../../run/metrics/idle-listening-warning.ts";
 import type { AlarmFate } from "../../run/result.ts";
 import {
   createMeasuresReader,
@@ -13,7 +12,8 @@ import {
 } from "../../study/store/arms.ts";
 import { visitNumbers } from "../../study/store/flat-metrics.ts";
 import { type ArmRow, groupIntoJobs } from "../../study/store/missing-jobs.ts";
-import type { Arm, Study } from "../../study/store/study.ts";
+import type { Arm, Study } from "../../study/study.ts";
+import { withIdleListeningWarning } from "../../study/warnings.ts";
 
 /** As in a sweep on disk. */
 const MAX_ARMS_PER_JOB = 16;

@@ -1,6 +1,7 @@
 /** Validates a page's run spec with the command line's scenario reader. */
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
+import { Refusal } from "../../platform/browser/refusal.ts";
 import type { Request as FileRequest } from "../../platform/node/command.ts";
 import {
   type OpenedScenario,
@@ -12,7 +13,6 @@ import {
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import type { RunSpec } from "../messages.ts";
-import { Refusal } from "./refusal.ts";
 
 /** Limited by browser memory (a few gigabytes) and waiting time (seconds). Our choice. */
 const MAX_NODES = 20_000;

@@ -1,5 +1,6 @@
 /** Handles a page's simulation requests as generators, so that the worker can cancel between steps. */
 
+import { Refusal } from "../../platform/browser/refusal.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { problemLines } from "../../platform/node/scenario-file.ts";
 import { runProtocol } from "../../run/protocol-run.ts";
@@ -9,7 +10,6 @@ import { withComparison } from "../../study/comparison.ts";
 import type { TraceChunk, UploadRequest, WithoutId } from "../messages.ts";
 import { listAdjustableSettings } from "./adjustable-settings.ts";
 import { openToSimulate, setupErrorToRefusal } from "./open-spec.ts";
-import { Refusal } from "./refusal.ts";
 import { runComparison } from "./run-comparison.ts";
 import { getSeedRunner, SeedTracker } from "./seed-runner.ts";
 import { buildSiteLayout } from "./site-layout.ts";

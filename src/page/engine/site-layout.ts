@@ -3,6 +3,7 @@ import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { hopDistances } from "../../../models/topology/graph.ts";
 import { ringLayout } from "../../../reports/charts/ring-layout.ts";
+import { namedProtocols } from "../../../reports/protocol-names.ts";
 import { faultsOfKind, isPowerFault, type WorldFault } from "../../../sim/faults/fault.ts";
 import type { Medium } from "../../../sim/net/medium.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
@@ -10,7 +11,6 @@ import { buildLogTime } from "../../run/explain/run-dates.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import { faultTimeUs } from "../../run/setup/faults.ts";
 import { isInference } from "../../study/conclusion/contestants.ts";
-import { namedProtocols } from "../../views/protocols/names.ts";
 import type { FaultEntry, FaultInterval, FaultTimeline, SiteLayout, SiteNode } from "../messages.ts";
 import { AlarmTracker } from "./alarm-tracker.ts";
 

@@ -19,6 +19,7 @@ import { formatTextLogInspection, type TextLogInspection } from "../../features/
 import { pageScenario } from "../../features/page/page-scenario.ts";
 import { bestSettingOverrides } from "../../features/sweep/best-settings.ts";
 import { setFiles } from "../../platform/browser/node/fs.ts";
+import { Refusal } from "../../platform/browser/refusal.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import type {
   AdviceRequest,
@@ -35,7 +36,6 @@ import type {
 import { describeUploadedMesh } from "./describe-mesh.ts";
 import { runJobHere, startJobRunner } from "./job-runner.ts";
 import { type RoundProgress, RoundsInMemory, type RunCache } from "./memory-rounds.ts";
-import { Refusal } from "./refusal.ts";
 import { toProblemMessages } from "./run-requests.ts";
 import { missedAlarmScene, suppressionScene } from "./scenes.ts";
 import { unpackUpload } from "./unpack.ts";

@@ -4,12 +4,12 @@
  */
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join } from "node:path";
-import { STUDY_FILES } from "../../features/sweep/study-files.ts";
 import type { FolderFiles } from "../../run/store/result-folder.ts";
 import { sha256Hex } from "../../run/store/sha256.ts";
 import { translateCorruptionError } from "../../study/store/checksums.ts";
 import { SweepStoreError } from "../../study/store/store-connection.ts";
 import { isLegacyStore, isStoreFile, RESULTS_FILE } from "../../study/store/store-file.ts";
+import { STUDY_FILES } from "../../study/store/study-files.ts";
 import { makeFolder, replaceFile } from "./fs-helpers.ts";
 import { systemReason } from "./system-reason.ts";
 import { tryRead } from "./try-read.ts";

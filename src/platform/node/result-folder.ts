@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import { hostname } from "node:os";
 import { basename, dirname, join } from "node:path";
-import { CHART_FILES } from "../../features/run/page-files.ts";
+import { CHART_IDS } from "../../../reports/charts/chart.ts";
 import { readManifest } from "../../run/store/open-results.ts";
 import type { FolderFiles } from "../../run/store/result-folder.ts";
 import {
@@ -27,6 +27,14 @@ import {
 import { makeFolder, resolveLinks } from "./fs-helpers.ts";
 import { systemReason } from "./system-reason.ts";
 import { tryRead } from "./try-read.ts";
+
+/** A chart's path, relative to the result folder. */
+export function chartFile(id: string, kind: "svg" | "png"): string {
+  return `${CHARTS_FOLDER}/${id}.${kind}`;
+}
+
+/** All possible chart paths. */
+export const CHART_FILES: readonly string[] = CHART_IDS.flatMap((id) => [chartFile(id, "svg"), chartFile(id, "png")]);
 
 // Cleanup of staging folders left by killed runs. Interrupted runs clean up themselves.
 

@@ -5,7 +5,7 @@ import { dirname, resolve } from "node:path";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { type LogText, toLogText as logText } from "../../../models/data/table/sample.ts";
 import type { EncodeTexts } from "../../../models/encoder/encoder-model.ts";
-import { isModulePath } from "../../../sim/protocol/own/custom-kind.ts";
+import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import { LogError } from "../../input/log/log-error.ts";
 import { expectationErrors } from "../../run/expect/parse-expectation.ts";
 import { build } from "../../run/setup/build.ts";

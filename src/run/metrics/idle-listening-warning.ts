@@ -1,11 +1,10 @@
 /** Warns when idle listening masks the lifetime differences between protocols. */
-import { canonicalJson } from "../../study/store/canonical-json.ts";
-import type { Measures, Study } from "../../study/store/study.ts";
+import type { Metrics } from "../result.ts";
 
 /** Above this share of the energy, the rest is within the 5 % equivalence margin (`src/study/conclusion/cost-metric.ts`). */
 const IDLE_SHARE_MAX = 0.95;
 
-type Energy = Pick<Measures, "energyJ" | "energyWithoutIdleListeningJ" | "airtimeS">;
+type Energy = Pick<Metrics, "energyJ" | "energyWithoutIdleListeningJ" | "airtimeS">;
 
 /** Smallest idle-listening share among the results; 0 for zero-airtime links, where bytes are compared instead. */
 function leastIdleShare(results: readonly Energy[]): number {
@@ -26,14 +25,4 @@ export function idleListeningWarnings(groups: readonly (readonly Energy[])[]): r
   return [
     `Idle listening takes at least ${percent} % of every protocol's energy${where}, so lifetimes cannot differ by what is sent. Duty-cycle the receivers: add radio: { kind: ieee802154 } to a topology, or let the radio listen less often (radio.listening).`,
   ];
-}
-
-/** Adds the idle-listening warning to a study, if it applies. */
-export function withIdleListeningWarning(study: Study): Study {
-  const groups = Map.groupBy(study.arms, ({ circumstances }) => canonicalJson(circumstances));
-  const results = [...groups.values()].map((group) =>
-    group.flatMap(({ worlds }) => worlds.flatMap((one) => one ?? [])),
-  );
-  const found = idleListeningWarnings(results.filter(({ length }) => length > 0));
-  return found.length === 0 ? study : { ...study, warnings: [...study.warnings, ...found] };
 }

@@ -5,7 +5,7 @@
 import { meanOf } from "../../run/statistics/averages.ts";
 import { type Comparison, comparePaired, isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
 import { alphaShareOfLastChoice, isTuningSeed } from "../../run/statistics/tuning-split.ts";
-import type { Arm, Measures, Study } from "../store/study.ts";
+import type { Arm, Measures, Study } from "../study.ts";
 import { STUDY_ALPHA } from "./conclusion.ts";
 import { isInference } from "./contestants.ts";
 import { chooseCostMetric, EQUIVALENCE_MARGIN, runCost } from "./cost-metric.ts";

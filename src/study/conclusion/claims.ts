@@ -6,7 +6,7 @@
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { anytimeValidInterval, summarizeSample } from "../../run/statistics/confidence-sequence.ts";
 import { toRatioInterval } from "../../run/statistics/paired-comparison.ts";
-import type { Arm } from "../store/study.ts";
+import type { Arm } from "../study.ts";
 import { isSettled, STUDY_ALPHA } from "./conclusion.ts";
 import type { CostMetric } from "./cost-metric.ts";
 import { EQUIVALENCE_MARGIN, halfLifeYears, LIFE_HORIZON_YEARS, lifeYears } from "./cost-metric.ts";

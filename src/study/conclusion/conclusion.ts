@@ -2,7 +2,7 @@
  * The conclusion of a study: for each factor combination, the cheapest contestant at its best setting, with confidence bounds. It remains
  * valid when evaluated after every seed.
  */
-import type { Arm, Study } from "../store/study.ts";
+import type { Arm, Study } from "../study.ts";
 import { type CostMetric, chooseCostMetric } from "./cost-metric.ts";
 import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
 import { computeFinding, type Finding } from "./finding.ts";

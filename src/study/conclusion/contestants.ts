@@ -1,5 +1,5 @@
 /** Groups arms into contestants. Settings of the same contestant are tuned, not compared. */
-import type { Arm } from "../store/study.ts";
+import type { Arm } from "../study.ts";
 
 /** The two sides of "MQTT or Resonance?". */
 export type ProtocolFamily = "MQTT" | "Resonance";

@@ -1,6 +1,6 @@
 /** The cost metrics by which protocols are compared, and how they are read from a run's results. */
 import { meanOf } from "../../run/statistics/averages.ts";
-import type { Arm, Measures, Study } from "../store/study.ts";
+import type { Arm, Measures, Study } from "../study.ts";
 import { isInference } from "./contestants.ts";
 import { completedRuns } from "./quartiles.ts";
 

@@ -1,6 +1,6 @@
 /** Early elimination: finds arms so clearly beaten that more seeds would change neither the conclusion nor a reported figure. */
 import { isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
-import type { Arm, Study } from "../store/study.ts";
+import type { Arm, Study } from "../study.ts";
 import { type Contest, defineContest } from "./contestants.ts";
 import { type CostMetric, chooseCostMetric, meanCost } from "./cost-metric.ts";
 import { groupByFactors, toComparableStudy } from "./factor-groups.ts";

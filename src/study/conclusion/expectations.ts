@@ -5,7 +5,7 @@ import { parseExpectations } from "../../run/expect/parse-expectation.ts";
 import { bisectFirst } from "../../run/statistics/bisect.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { type BoundErrors, proportionBounds } from "../../run/statistics/proportion-sequence.ts";
-import type { Arm, Parameters, Study } from "../store/study.ts";
+import type { Arm, Parameters, Study } from "../study.ts";
 import { STUDY_ALPHA } from "./conclusion.ts";
 import { completedRuns, quartiles } from "./quartiles.ts";
 

@@ -1,5 +1,5 @@
 /** Arms are compared only within the same combination of factors. */
-import type { Arm, Parameters, Study } from "../store/study.ts";
+import type { Arm, Parameters, Study } from "../study.ts";
 
 /** Groups arms by their factors, in order of first appearance. */
 export function groupByFactors(arms: readonly Arm[]): readonly (readonly Arm[])[] {

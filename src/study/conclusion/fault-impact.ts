@@ -1,7 +1,7 @@
 /** Measures a fault's impact on a protocol from paired runs with and without it. */
 import type { FaultImpact } from "../../run/common-faults/fault-impact.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
-import type { Arm } from "../store/study.ts";
+import type { Arm } from "../study.ts";
 import { countRunMisses } from "./miss-count.ts";
 
 /** Results by seed index. */

@@ -3,7 +3,7 @@
 import { isExcessive } from "../../run/statistics/excess-test.ts";
 import type { Comparison, ComparisonRule } from "../../run/statistics/paired-comparison.ts";
 import { comparePaired, forecastExtraSeeds, logRatios } from "../../run/statistics/paired-comparison.ts";
-import type { Arm, Measures, Parameters } from "../store/study.ts";
+import type { Arm, Measures, Parameters } from "../study.ts";
 import type { Contest, Side } from "./contestants.ts";
 import { defineContest, sideOf } from "./contestants.ts";
 import type { CostMetric } from "./cost-metric.ts";

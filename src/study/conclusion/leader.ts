@@ -1,5 +1,5 @@
 /** The leading arm of a running study, by mean cost ratio and without a significance test. */
-import type { Arm, Study } from "../store/study.ts";
+import type { Arm, Study } from "../study.ts";
 import { defineContest } from "./contestants.ts";
 import { chooseCostMetric } from "./cost-metric.ts";
 import { groupByFactors, toComparableStudy } from "./factor-groups.ts";

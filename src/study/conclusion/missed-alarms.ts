@@ -1,7 +1,7 @@
 /** Statistics of an arm's missed alarms. A logged alarm counts once, however many nodes and runs replay it. */
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-interval.ts";
-import type { Arm } from "../store/study.ts";
+import type { Arm } from "../study.ts";
 import { isInference } from "./contestants.ts";
 import { countRunMisses } from "./miss-count.ts";
 import { completedRuns, medianOverRuns, quartiles, type Spread } from "./quartiles.ts";

@@ -1,5 +1,5 @@
 /** Median and quartiles of a metric over runs. */
-import type { Arm, Measures } from "../store/study.ts";
+import type { Arm, Measures } from "../study.ts";
 
 export interface Spread {
   readonly median: number;

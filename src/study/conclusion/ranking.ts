@@ -1,5 +1,5 @@
 /** The order of arms in all answers, tables and charts. */
-import type { Arm } from "../store/study.ts";
+import type { Arm } from "../study.ts";
 import { recommendedArms } from "./claims.ts";
 import { type CostMetric, runCost } from "./cost-metric.ts";
 import type { Finding } from "./finding.ts";

@@ -2,7 +2,7 @@
  * The reliability target, which keeps a protocol from winning by not delivering or not detecting. It is the same for all protocols and is
  * reported with the conclusion.
  */
-import type { Arm, Measures } from "../store/study.ts";
+import type { Arm, Measures } from "../study.ts";
 import { isInference } from "./contestants.ts";
 import { countRunMisses } from "./miss-count.ts";
 

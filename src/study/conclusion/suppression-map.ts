@@ -1,5 +1,5 @@
 /** Maps the effect of report-by-exception on network lifetime over two swept settings. */
-import type { Arm, Measures, SilencePair, Study, SweptAxis, SweptValue } from "../store/study.ts";
+import type { Arm, Measures, SilencePair, Study, SweptAxis, SweptValue } from "../study.ts";
 import { chooseCostMetric, EQUIVALENCE_MARGIN, lifeYears, runCost } from "./cost-metric.ts";
 import { quartiles } from "./quartiles.ts";
 import {

@@ -1,6 +1,6 @@
 /** Chooses each contestant's best setting on tuning seeds that are separate from the evaluation seeds. */
 import { alphaShareOfLastChoice, isTuningSeed, seedsNeededForEvaluation } from "../../run/statistics/tuning-split.ts";
-import type { Arm } from "../store/study.ts";
+import type { Arm } from "../study.ts";
 import type { Contest } from "./contestants.ts";
 import { type CostMetric, runCost } from "./cost-metric.ts";
 import {

@@ -1,6 +1,7 @@
 /** Builds a study's arms from a plan and its results, independent of storage. */
+
+import { type Arm, MEASURES, type Measures, type Parameters, type Study, type SweptValue } from "../study.ts";
 import { unflattenMetrics } from "./flat-metrics.ts";
-import { type Arm, MEASURES, type Measures, type Parameters, type Study, type SweptValue } from "./study.ts";
 
 /**
  * Returns a function that reads one result's measures from numbers in these columns.

@@ -1,15 +1,15 @@
 /** Reads a study from a sweep store. */
 
 import { metricsRead } from "../../run/expect/parse-expectation.ts";
-import { withIdleListeningWarning } from "../../run/metrics/idle-listening-warning.ts";
 import type { AlarmFate } from "../../run/result.ts";
+import type { Arm, Measures, Parameters, Study } from "../study.ts";
 import { type PlannedFlip, splitSensitivityArms } from "../variations/read-sensitivity.ts";
+import { withIdleListeningWarning } from "../warnings.ts";
 import { createAlarmOutcomeReader } from "./alarm-outcomes.ts";
 import { createMeasuresReader, createParameterSplitter, type PlacedArm, parametersByArm } from "./arms.ts";
 import { isResultIntact } from "./checksums.ts";
 import type { EliminatedArms } from "./completeness.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
-import type { Arm, Measures, Parameters, Study } from "./study.ts";
 import type { SweepStore } from "./sweep-store.ts";
 
 /** A study's metadata, without its results. */

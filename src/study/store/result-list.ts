@@ -5,6 +5,7 @@
 import { createHash } from "node:crypto";
 import { METRICS, type MetricName } from "../../run/metrics/catalogue.ts";
 import { METRIC_COLUMNS, type MetricColumn, metricColumn } from "../../run/metrics/metric-columns.ts";
+import type { Parameters as Settings, SweptValue } from "../study.ts";
 import { parametersByArm } from "./arms.ts";
 import { checkPlan, isResultIntact, translateCorruptionError } from "./checksums.ts";
 import { createSurplusTable } from "./completeness.ts";
@@ -12,7 +13,6 @@ import { DamagedResultsError } from "./damaged-results.ts";
 import { readPlanIdentity, STUDY_KEY } from "./plan-identity.ts";
 import { decodeMetricValues, type StudyHeader } from "./read-study.ts";
 import { SweepStoreError } from "./store-connection.ts";
-import type { Parameters as Settings, SweptValue } from "./study.ts";
 import type { SweepStore } from "./sweep-store.ts";
 
 /** The result of one protocol for one cell and seed. */

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
 import type { AlarmFate } from "../../run/result.ts";
+import type { Parameters } from "../study.ts";
 import { storeAlarmOutcomes } from "./alarm-outcomes.ts";
 import type { ArmSettings, KeyedSettings, WorldSettings } from "./cache-keys.ts";
 import { checkColumns, resultChecksum, writeColumnsChecksum, writePlanChecksum } from "./checksums.ts";
@@ -13,7 +14,6 @@ import { formatPlanIdentity, PLAN_KEY } from "./plan-identity.ts";
 import type { StoreConnection } from "./store-connection.ts";
 import { SweepStoreError } from "./store-connection.ts";
 import { openDatabase, SCHEMA, STORE_FORMAT, SUM_COLUMN, SUM_TRIGGERS } from "./store-file.ts";
-import type { Parameters } from "./study.ts";
 import { saveWorldInfo } from "./world-facts.ts";
 
 /** `begin` creates the file if needed; `read` requires it and never writes. */

@@ -1,7 +1,7 @@
 /** Reads the results of one-at-a-time variations (`--flip`) from a store. */
 
-import type { Arm, FlipRange, FlipStep, Study } from "../store/study.ts";
 import type { SweepStore } from "../store/sweep-store.ts";
+import type { Arm, FlipRange, FlipStep, Study } from "../study.ts";
 
 /** Stored form: each step by its first cell. The scenario's own settings start at cell 0. */
 export interface PlannedFlip {

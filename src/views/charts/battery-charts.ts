@@ -3,12 +3,12 @@
 import type { Chart } from "../../../reports/charts/chart.ts";
 import type { TimeUnit } from "../../../reports/charts/chart-values.ts";
 import { chooseTimeUnit, groupRowIndices, roundSignificant } from "../../../reports/charts/chart-values.ts";
+import type { Line } from "../../../reports/charts/time-series-chart.ts";
+import { timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { chooseCostMetric, DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
-import type { Line } from "./time-series-chart.ts";
-import { timeSeriesChart } from "./time-series-chart.ts";
 
 const DAY_S = 86_400;
 const YEAR_S = DAYS_PER_YEAR * DAY_S;

@@ -2,12 +2,6 @@
 
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { formatSiQuantity, joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
-import { COLOUR_RANGE, INK } from "../../../reports/charts/theme.ts";
-import { count } from "../../../reports/number-format.ts";
-import { printable } from "../../../reports/terminal-text.ts";
-import type { ByLayer, EnergyByState, RunResult } from "../../run/result.ts";
-import { sumOf } from "../../run/statistics/averages.ts";
-import type { RunTables } from "../../run/tables/table-schemas.ts";
 import {
   protocolsParam,
   SELECTED_PROTOCOLS_FILTER,
@@ -16,7 +10,13 @@ import {
   tooltipEntries,
   vegaLiteSpec,
   wrappingLegend,
-} from "./spec-helpers.ts";
+} from "../../../reports/charts/spec-helpers.ts";
+import { COLOUR_RANGE, INK } from "../../../reports/charts/theme.ts";
+import { count } from "../../../reports/number-format.ts";
+import { printable } from "../../../reports/terminal-text.ts";
+import type { ByLayer, EnergyByState, RunResult } from "../../run/result.ts";
+import { sumOf } from "../../run/statistics/averages.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
 
 // Generic stacked-bar chart with one bar per protocol. Name and total go above the bar, so long names get the full width.
 

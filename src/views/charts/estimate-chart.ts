@@ -9,12 +9,7 @@ import {
   orZero,
   roundSignificant,
 } from "../../../reports/charts/chart-values.ts";
-import { INK, SOFT_INK } from "../../../reports/charts/theme.ts";
-import { count, duration } from "../../../reports/number-format.ts";
-import { printable } from "../../../reports/terminal-text.ts";
-import type { RunResult } from "../../run/result.ts";
-import type { RunTables } from "../../run/tables/table-schemas.ts";
-import type { ProtocolStyles } from "./spec-helpers.ts";
+import type { ProtocolStyles } from "../../../reports/charts/spec-helpers.ts";
 import {
   HOVER,
   HOVER_MARK,
@@ -25,7 +20,12 @@ import {
   SELECTED_PROTOCOLS_FILTER,
   tooltipEntries,
   vegaLiteSpec,
-} from "./spec-helpers.ts";
+} from "../../../reports/charts/spec-helpers.ts";
+import { INK, SOFT_INK } from "../../../reports/charts/theme.ts";
+import { count, duration } from "../../../reports/number-format.ts";
+import { printable } from "../../../reports/terminal-text.ts";
+import type { RunResult } from "../../run/result.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
 
 /** Maximum number of events marked. */
 const EVENTS_MAX = 2_000;

@@ -2,8 +2,6 @@
 
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { groupRowIndices, joinSentences, logTicks, roundSignificant } from "../../../reports/charts/chart-values.ts";
-import type { RunResult } from "../../run/result.ts";
-import type { RunTables } from "../../run/tables/table-schemas.ts";
 import {
   HOVER,
   HOVER_MARK,
@@ -18,7 +16,9 @@ import {
   siWithUnit,
   tooltipEntries,
   vegaLiteSpec,
-} from "./spec-helpers.ts";
+} from "../../../reports/charts/spec-helpers.ts";
+import type { RunResult } from "../../run/result.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
 
 /** The clock's resolution; a logarithmic axis cannot show zero latency. */
 const MIN_LATENCY_S = 1e-6;

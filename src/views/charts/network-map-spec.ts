@@ -1,9 +1,9 @@
 /** Vega-Lite specification of the network map. */
 
 import { logTicks } from "../../../reports/charts/chart-values.ts";
+import { selectParam, vegaLiteSpec, wrappingLegend } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE, INK, SOFT_INK } from "../../../reports/charts/theme.ts";
 import type { MapData, MapNode } from "./map-data.ts";
-import { selectParam, vegaLiteSpec, wrappingLegend } from "./spec-helpers.ts";
 
 /** px. */
 const HEIGHT_MIN = 180;

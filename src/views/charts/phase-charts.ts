@@ -8,13 +8,13 @@ import {
   orZero,
   roundSignificant,
 } from "../../../reports/charts/chart-values.ts";
+import { selectParam, vegaLiteSpec, wrappingLegend } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE } from "../../../reports/charts/theme.ts";
+import type { Line } from "../../../reports/charts/time-series-chart.ts";
+import { LOG_TIME, timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
 import { count } from "../../../reports/number-format.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
-import { selectParam, vegaLiteSpec, wrappingLegend } from "./spec-helpers.ts";
-import type { Line } from "./time-series-chart.ts";
-import { LOG_TIME, timeSeriesChart } from "./time-series-chart.ts";
 
 const COLUMNS_MAX = 100;
 const ROW_PX = 9;

@@ -1,10 +1,10 @@
 /** The list of a run's charts, in reading order. */
 
 import type { Chart } from "../../../reports/charts/chart.ts";
+import type { NamedProtocol } from "../../../reports/protocol-names.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { rankRun } from "../conclusion/run-ranking.ts";
-import type { NamedProtocol } from "../protocols/names.ts";
 import { aliveChart, batteryChart } from "./battery-charts.ts";
 import { bytesChart, energyChart, lossesChart } from "./breakdown-charts.ts";
 import { estimateChart } from "./estimate-chart.ts";

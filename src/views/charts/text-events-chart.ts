@@ -7,11 +7,6 @@ import {
   roundSignificant,
   type TimeUnit,
 } from "../../../reports/charts/chart-values.ts";
-import { INK } from "../../../reports/charts/theme.ts";
-import { count } from "../../../reports/number-format.ts";
-import { printable, truncate } from "../../../reports/terminal-text.ts";
-import type { RunResult } from "../../run/result.ts";
-import type { RunTables } from "../../run/tables/table-schemas.ts";
 import {
   type ProtocolStyles,
   protocolColourEncoding,
@@ -19,7 +14,12 @@ import {
   SELECTED_PROTOCOLS_FILTER,
   tooltipEntries,
   vegaLiteSpec,
-} from "./spec-helpers.ts";
+} from "../../../reports/charts/spec-helpers.ts";
+import { INK } from "../../../reports/charts/theme.ts";
+import { count } from "../../../reports/number-format.ts";
+import { printable, truncate } from "../../../reports/terminal-text.ts";
+import type { RunResult } from "../../run/result.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
 
 /** Limits on the events drawn and on the characters per text. */
 const EVENTS_MAX = 30;

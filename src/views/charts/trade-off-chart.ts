@@ -2,10 +2,10 @@
 
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { joinSentences, roundSignificant } from "../../../reports/charts/chart-values.ts";
+import { protocolBarsSpec } from "../../../reports/charts/protocol-bars.ts";
 import { LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
 import type { RunRanking } from "../conclusion/run-ranking.ts";
 import { barsNote, capital, formatAnswered, missedLabel, shelfLifeNote } from "../protocols/metric-text.ts";
-import { protocolBarsSpec } from "./protocol-bars.ts";
 
 /** Charts lifetime (bytes if no radio uses energy; tokens/s for language models) with missed alarms, one row per protocol. */
 export function tradeOffChart({ rows: summaries, unable, gauge }: RunRanking): Chart | undefined {

@@ -9,9 +9,9 @@ import {
   roundSignificant,
   type TimeUnit,
 } from "../../../reports/charts/chart-values.ts";
+import { type Line, timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
-import { type Line, timeSeriesChart } from "./time-series-chart.ts";
 
 /** Few enough points to be legible and to average out noise. */
 const POINTS_MAX = 72;

@@ -2,7 +2,7 @@
 
 import { count, duration } from "../../../reports/number-format.ts";
 import type { LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
 import { STALE_S } from "../protocols/metric-text.ts";
 
 /**

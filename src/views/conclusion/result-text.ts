@@ -15,10 +15,10 @@ import { toComparableStudy } from "../../study/conclusion/factor-groups.ts";
 import type { Finding, Rival } from "../../study/conclusion/finding.ts";
 import { currentLeads } from "../../study/conclusion/leader.ts";
 import { isRunning } from "../../study/conclusion/tuning.ts";
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
+import type { ArmNamer } from "../protocols/arm-names.ts";
+import { armNames } from "../protocols/arm-names.ts";
 import { CONGESTED, formatSeeds } from "../protocols/metric-text.ts";
-import type { ArmNamer } from "../protocols/names.ts";
-import { armNames } from "../protocols/names.ts";
 import { comparisonText, percentOf, quantityRatio } from "./ratio-text.ts";
 
 /** A finding with its sentences. */

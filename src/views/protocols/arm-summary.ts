@@ -1,12 +1,13 @@
 /** Summary statistics of each arm of a study over its seeds. */
+
+import { type NamedProtocol, namedProtocols } from "../../../reports/protocol-names.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { LIFE_HORIZON_YEARS, powerW, worstLifeYears } from "../../study/conclusion/cost-metric.ts";
 import { type MissStatistics, missStatistics, typicalStaleS } from "../../study/conclusion/missed-alarms.ts";
 import { completedRuns, quartiles, type Spread } from "../../study/conclusion/quartiles.ts";
 import { pooledPdr, sumReliability } from "../../study/conclusion/reliability-target.ts";
-import type { Arm, Measures, Study } from "../../study/store/study.ts";
+import type { Arm, Measures, Study } from "../../study/study.ts";
 import type { SettingNames } from "../study/setting-names.ts";
-import { type NamedProtocol, namedProtocols } from "./names.ts";
 import type { PrimaryMetric } from "./primary-metric.ts";
 
 export interface ArmSummary {

@@ -4,7 +4,7 @@ import { duration } from "../../../reports/number-format.ts";
 import type { TextColumn } from "../../../reports/terminal-text.ts";
 import { isInference } from "../../study/conclusion/contestants.ts";
 import { medianOverRuns } from "../../study/conclusion/quartiles.ts";
-import type { Measures } from "../../study/store/study.ts";
+import type { Measures } from "../../study/study.ts";
 import type { ArmSummary } from "./arm-summary.ts";
 import { formatAnswered, formatMedianCost, formatMissed, formatShare } from "./metric-text.ts";
 import { formatSize, type PrimaryMetric, short } from "./primary-metric.ts";

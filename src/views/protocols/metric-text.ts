@@ -5,7 +5,7 @@ import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { eventNoun } from "../../study/conclusion/contestants.ts";
 import { LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
 import type { MissStatistics } from "../../study/conclusion/missed-alarms.ts";
-import type { UnspecifiedInput } from "../../study/store/study.ts";
+import type { UnspecifiedInput } from "../../study/study.ts";
 import type { ArmSummary } from "./arm-summary.ts";
 import type { PrimaryMetric } from "./primary-metric.ts";
 import { formatYears, short } from "./primary-metric.ts";

@@ -11,7 +11,7 @@ import {
   lifeYears,
   runCost,
 } from "../../study/conclusion/cost-metric.ts";
-import type { Measures, Study } from "../../study/store/study.ts";
+import type { Measures, Study } from "../../study/study.ts";
 import { ENERGY_UNITS, POWER_UNITS } from "../run/row-builder.ts";
 
 export interface PrimaryMetric {

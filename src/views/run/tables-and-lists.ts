@@ -2,10 +2,10 @@
 import { NOT_AVAILABLE } from "../../../reports/number-format.ts";
 import type { Html } from "../../../reports/page/html.ts";
 import { html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
+import type { NamedProtocol } from "../../../reports/protocol-names.ts";
+import { glossaryEntries, isAsWritten } from "../../../reports/protocol-names.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import type { TableColumn } from "../protocols/columns.ts";
-import type { NamedProtocol } from "../protocols/names.ts";
-import { glossaryEntries, isAsWritten } from "../protocols/names.ts";
 import type { Comparison } from "./comparison.ts";
 import type { Row } from "./row-builder.ts";
 

@@ -3,7 +3,7 @@
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import type { Answer } from "../../study/conclusion/claims.ts";
 import type { LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import type { FactorGroup } from "./factor-groups.ts";
 

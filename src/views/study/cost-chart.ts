@@ -2,9 +2,9 @@
 
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { joinSentences, roundSignificant } from "../../../reports/charts/chart-values.ts";
+import { protocolBarsSpec } from "../../../reports/charts/protocol-bars.ts";
+import { selectParam, tooltipEntries } from "../../../reports/charts/spec-helpers.ts";
 import { count } from "../../../reports/number-format.ts";
-import { protocolBarsSpec } from "../charts/protocol-bars.ts";
-import { selectParam, tooltipEntries } from "../charts/spec-helpers.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import { barsNote, capital, joinList, missedLabel, shelfLifeNote } from "../protocols/metric-text.ts";
 import type { PrimaryMetric } from "../protocols/primary-metric.ts";

@@ -2,18 +2,24 @@
 
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { joinSentences, roundSignificant } from "../../../reports/charts/chart-values.ts";
+import {
+  KIND_COLOUR,
+  selectParam,
+  tooltipEntries,
+  vegaLiteSpec,
+  wrappingLegend,
+} from "../../../reports/charts/spec-helpers.ts";
 import { INK, SOFT_INK } from "../../../reports/charts/theme.ts";
+import type { CsvTable } from "../../../reports/csv.ts";
+import type { NamedProtocol } from "../../../reports/protocol-names.ts";
+import { kindColour, kindName, namedProtocols } from "../../../reports/protocol-names.ts";
 import type { Verdict } from "../../study/conclusion/conclusion.ts";
 import { isSettled } from "../../study/conclusion/conclusion.ts";
 import { EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";
 import type { Finding } from "../../study/conclusion/finding.ts";
-import type { Study, SweptAxis } from "../../study/store/study.ts";
-import { KIND_COLOUR, selectParam, tooltipEntries, vegaLiteSpec, wrappingLegend } from "../charts/spec-helpers.ts";
+import type { Study, SweptAxis } from "../../study/study.ts";
 import { ratioLabel } from "../conclusion/ratio-text.ts";
-import type { NamedProtocol } from "../protocols/names.ts";
-import { kindColour, kindName, namedProtocols } from "../protocols/names.ts";
 import { chartTitle } from "./cost-chart.ts";
-import type { CsvTable } from "./csv.ts";
 import type { NamedAxis, SettingNames } from "./setting-names.ts";
 
 /** The result at one combination of factors. */

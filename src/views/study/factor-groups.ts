@@ -9,7 +9,7 @@ import { medianOverRuns } from "../../study/conclusion/quartiles.ts";
 import { findIneligibleArms, type IneligibleReason, rankArms } from "../../study/conclusion/ranking.ts";
 import { pooledMissRate, sumReliability } from "../../study/conclusion/reliability-target.ts";
 import { COST_TIE_FACTOR } from "../../study/conclusion/tuning.ts";
-import type { Arm, Parameters, Study } from "../../study/store/study.ts";
+import type { Arm, Parameters, Study } from "../../study/study.ts";
 import { type ArmSummary, summariseArms } from "../protocols/arm-summary.ts";
 import type { PrimaryMetric } from "../protocols/primary-metric.ts";
 import { SettingNames } from "./setting-names.ts";

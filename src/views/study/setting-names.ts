@@ -1,7 +1,7 @@
 /** Display names of swept settings: "threshold 0.1", "listening interval 125 ms". */
 
 import { printable } from "../../../reports/terminal-text.ts";
-import type { Parameters, Study, SweptAxis, SweptValue } from "../../study/store/study.ts";
+import type { Parameters, Study, SweptAxis, SweptValue } from "../../study/study.ts";
 
 /** Settings whose paths would read badly. */
 const COMMON: ReadonlyMap<string, string> = new Map([

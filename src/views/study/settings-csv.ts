@@ -1,10 +1,10 @@
 /** The CSV table behind a study's charts: one row for each arm. */
 
+import type { CsvCell, CsvTable } from "../../../reports/csv.ts";
 import { lifeYears } from "../../study/conclusion/cost-metric.ts";
 import { quartiles, type Spread } from "../../study/conclusion/quartiles.ts";
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
-import type { CsvCell, CsvTable } from "./csv.ts";
 import type { FactorGroup } from "./factor-groups.ts";
 
 export const SETTINGS_FILE = "settings.csv";

@@ -1,23 +1,23 @@
 /** The view model of a study's page: summaries, factor groups, charts and their data. */
 
 import type { Answer } from "../../../reports/answer/answer.ts";
+import type { CsvTable } from "../../../reports/csv.ts";
 import { count, duration } from "../../../reports/number-format.ts";
+import type { StudyChart } from "../../../reports/page/data-figure.ts";
+import type { Explorer } from "../../../reports/page/explorer.ts";
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import { attributeSavings } from "../../study/conclusion/attribution.ts";
 import type { Verdict } from "../../study/conclusion/conclusion.ts";
 import { isInference } from "../../study/conclusion/contestants.ts";
 import { evaluateExpectations, type StudyExpectation } from "../../study/conclusion/expectations.ts";
 import { toComparableStudy } from "../../study/conclusion/factor-groups.ts";
-import type { Study } from "../../study/store/study.ts";
+import type { Study } from "../../study/study.ts";
 import { describeSavings, describeTestResult, type Saving } from "../conclusion/result-text.ts";
 import { formatSeeds } from "../protocols/metric-text.ts";
 import { type PrimaryMetric, primaryMetric } from "../protocols/primary-metric.ts";
 import { studyExpectationLines } from "../run/expectation-text.ts";
 import { orderByAdvice, type StudyAdvice, type StudyAnswer } from "./advice.ts";
 import { costChart, selectChartGroups } from "./cost-chart.ts";
-import type { CsvTable } from "./csv.ts";
-import type { StudyChart } from "./data-figure.ts";
-import type { Explorer } from "./explorer.ts";
 import { factorGrid, gridCsv, mapChart, ratioChart } from "./factor-charts.ts";
 import { type FactorGroup, factorGroups } from "./factor-groups.ts";
 import type { SensitivityView } from "./flip/report.ts";

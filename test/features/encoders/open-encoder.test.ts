@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { EXAMPLE_TEXT, SENTENCE_ENCODER } from "../../../src/features/break-even/compute.ts";
-import { openEncoder } from "../../../src/features/encoders/open-encoder.ts";
+import { openEncoder } from "../../../src/platform/node/encoder/open-encoder.ts";
 import { missingPackageError, TFJS_INSTALL_COMMAND } from "../../../src/platform/node/encoder/tensorflow.ts";
 import { GRAPH, writeNetwork } from "../../platform/node/encoder/small-network.ts";
 import { isInstalled } from "../../support/installed.ts";

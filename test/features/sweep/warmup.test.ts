@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import type { Study } from "../../../src/study/store/study.ts";
+import type { Study } from "../../../src/study/study.ts";
 import { calledIn } from "../../cli/call.ts";
 import { projects } from "../../platform/node/user-modules/project.ts";
 import { sweepHere } from "../../support/threads-here.ts";

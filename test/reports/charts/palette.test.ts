@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { DASHES, PALETTES, SHAPES } from "../../../reports/charts/palette.ts";
-import { KIND_COLOURS } from "../../../src/views/protocols/names.ts";
+import { KIND_COLOURS } from "../../../reports/protocol-names.ts";
 
 /** Contrast of two colours (WCAG 2.2, relative luminance of sRGB). */
 function contrast(a: string, b: string): number {

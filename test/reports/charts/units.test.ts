@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { renderSvg } from "../../../reports/render/svg.ts";
 import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
-import { renderSvg } from "../../../src/views/render/svg.ts";
 import { type Made, madeResult, madeTables } from "./synthetic.ts";
 
 const hall: Made = { protocols: ["mqtt", "resonance"], nodes: 12 };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { renderPng } from "../../../reports/render/png.ts";
+import { renderSvg } from "../../../reports/render/svg.ts";
 import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
-import { renderSvg } from "../../../src/views/render/svg.ts";
 import { type Made, madeResult, madeTables } from "../charts/synthetic.ts";
 
 const made: Made = { protocols: ["mqtt", `<"a.b">`, "c\u0001d"], nodes: 6 };

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { idleListeningWarnings, withIdleListeningWarning } from "../../../src/run/metrics/idle-listening-warning.ts";
-import type { Arm, Study } from "../../../src/study/store/study.ts";
+import { idleListeningWarnings } from "../../../src/run/metrics/idle-listening-warning.ts";
+import type { Arm, Study } from "../../../src/study/study.ts";
+import { withIdleListeningWarning } from "../../../src/study/warnings.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const RING = `title: ring

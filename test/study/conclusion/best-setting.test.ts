@@ -3,7 +3,7 @@ import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { comparePaired, logRatios } from "../../../src/run/statistics/paired-comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
-import type { Arm, Study } from "../../../src/study/store/study.ts";
+import type { Arm, Study } from "../../../src/study/study.ts";
 import { studyOf } from "./made-study.ts";
 
 const SETTINGS = 30;

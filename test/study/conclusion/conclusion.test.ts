@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type ConclusionOptions, concludeStudy as judgedStudy } from "../../../src/study/conclusion/conclusion.ts";
-import type { Study } from "../../../src/study/store/study.ts";
+import type { Study } from "../../../src/study/study.ts";
 import { describeTestResult, leaderText } from "../../../src/views/conclusion/result-text.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 

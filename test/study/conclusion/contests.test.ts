@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { buildAnswer, recommendedArms } from "../../../src/study/conclusion/claims.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
-import type { Study } from "../../../src/study/store/study.ts";
+import type { Study } from "../../../src/study/study.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 

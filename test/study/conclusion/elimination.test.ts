@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ELIMINATION_MIN_SEEDS } from "../../../src/run/statistics/paired-comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { findBeatenArms } from "../../../src/study/conclusion/elimination.ts";
-import type { Study } from "../../../src/study/store/study.ts";
+import type { Study } from "../../../src/study/study.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 

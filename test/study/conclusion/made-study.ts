@@ -1,6 +1,6 @@
 /** Studies made up for the tests of their verdicts. */
 import seedrandom from "seedrandom";
-import type { Arm, Measures, Parameters, Study } from "../../../src/study/store/study.ts";
+import type { Arm, Measures, Parameters, Study } from "../../../src/study/study.ts";
 import { mqttMetrics } from "../../reports/sample.ts";
 
 export interface MadeArm {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { AlarmFate } from "../../../src/run/result.ts";
 import { aggregateLoggedAlarms, missStatistics } from "../../../src/study/conclusion/missed-alarms.ts";
-import type { Arm } from "../../../src/study/store/study.ts";
+import type { Arm } from "../../../src/study/study.ts";
 import { studyOf } from "./made-study.ts";
 
 const fate = (node: string, startMs: number, delayS: number | null): AlarmFate => ({

@@ -9,8 +9,8 @@ import { alignSpaces } from "../../../src/features/encoders/embedding-alignment.
 import type { EncodersResult } from "../../../src/features/encoders/encoder-results.ts";
 import { measureEncoders } from "../../../src/features/encoders/measure-encoders.ts";
 import { MESSAGE_PAIRS } from "../../../src/features/encoders/message-pairs.ts";
-import { openEncoder } from "../../../src/features/encoders/open-encoder.ts";
 import { readPairs } from "../../../src/features/encoders/pairs-file.ts";
+import { openEncoder } from "../../../src/platform/node/encoder/open-encoder.ts";
 import type { PublishedModel, PublishedRow } from "../published.ts";
 import { cited } from "../published.ts";
 

@@ -3,9 +3,9 @@ import { parse, View } from "vega";
 import { expressionInterpreter } from "vega-interpreter";
 import { describe, expect, it } from "vitest";
 import type { Chart, Theme } from "../../../reports/charts/chart.ts";
+import { compileChart, compilePicture, vegaConfigForTheme } from "../../../reports/charts/compile.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import type { RunResult } from "../../../src/run/result.ts";
-import { compileChart, compilePicture, vegaConfigForTheme } from "../../../src/views/charts/compile.ts";
 import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
 import { type Made, madeResult, madeTables, NO_TABLES } from "../../reports/charts/synthetic.ts";
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Chart } from "../../../reports/charts/chart.ts";
+import { renderSvg } from "../../../reports/render/svg.ts";
 import { breakEvenChart, phoneChart } from "../../../src/features/break-even/break-even-chart.ts";
 import { breakEvenPage } from "../../../src/features/break-even/break-even-page.ts";
 import type { BreakEven, EncoderCost } from "../../../src/features/break-even/break-even-result.ts";
@@ -10,7 +11,6 @@ import {
   rangeText,
   shareText,
 } from "../../../src/features/break-even/break-even-text.ts";
-import { renderSvg } from "../../../src/views/render/svg.ts";
 
 const encoder = (name: string, energyJ: number | null): EncoderCost => ({
   ...{ name, about: "", operations: 1, bytes: 1, modelBytes: 0 },

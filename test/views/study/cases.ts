@@ -3,7 +3,7 @@
 import { buildExplorer } from "../../../src/features/plot/explorer-data.ts";
 import { shellQuote } from "../../../src/platform/node/command.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
-import type { Study } from "../../../src/study/store/study.ts";
+import type { Study } from "../../../src/study/study.ts";
 import { buildStudyView, type StudyView } from "../../../src/views/study/view.ts";
 import { circumstancesOf, madeUp } from "../../support/made-studies.ts";
 

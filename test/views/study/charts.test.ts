@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { renderSvg } from "../../../reports/render/svg.ts";
 import { concludeStudy, isSettled } from "../../../src/study/conclusion/conclusion.ts";
-import type { Study } from "../../../src/study/store/study.ts";
-import { renderSvg } from "../../../src/views/render/svg.ts";
+import type { Study } from "../../../src/study/study.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { CASES } from "./cases.ts";
 

@@ -1,5 +1,5 @@
 /** Made-up studies in which settings were varied alone. */
-import type { Study, SweptValue } from "../../../src/study/store/study.ts";
+import type { Study, SweptValue } from "../../../src/study/study.ts";
 import { type MadeArm, studyOf } from "../../study/conclusion/made-study.ts";
 
 const mqtt: MadeArm = { protocol: "mqtt", energyJ: 100 };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { buildSuppressionMap } from "../../../src/study/conclusion/suppression-map.ts";
-import type { Study } from "../../../src/study/store/study.ts";
+import type { Study } from "../../../src/study/study.ts";
 import { renderStudyFiles } from "../../../src/views/study/page.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { madeUp } from "../../support/made-studies.ts";

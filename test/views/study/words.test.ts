@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
+import { glossaryEntries, namedProtocols } from "../../../reports/protocol-names.ts";
 import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
 import { resonanceProtocols } from "../../../sim/protocol/resonance/catalogue.ts";
 import type { MissStatistics } from "../../../src/study/conclusion/missed-alarms.ts";
 import type { ArmSummary } from "../../../src/views/protocols/arm-summary.ts";
 import { capital, formatMissed, formatShare, missedClause } from "../../../src/views/protocols/metric-text.ts";
-import { glossaryEntries, namedProtocols } from "../../../src/views/protocols/names.ts";
 import { formatSize, formatYears } from "../../../src/views/protocols/primary-metric.ts";
 import { SettingNames } from "../../../src/views/study/setting-names.ts";
 import { axisOf } from "../../support/studies.ts";

@@ -2,7 +2,7 @@
  * ADR algorithms of network servers: choose each device's data rate, power and NbTrans from SNR and loss. A server version that behaves
  * differently gets its own entry.
  */
-import type { DataRates } from "../../mesh/lorawan-radio.ts";
+import type { DataRates } from "../../../lorawan-host.ts";
 import { FCNT_MODULUS } from "./frame.ts";
 import type { LinkSettings } from "./link-adr-commands.ts";
 

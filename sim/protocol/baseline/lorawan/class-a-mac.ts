@@ -5,7 +5,7 @@
 
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
-import type { LorawanHost, LorawanRadio } from "../../mesh/lorawan-radio.ts";
+import type { LorawanHost, LorawanRadio } from "../../../lorawan-host.ts";
 import type { DataFrame } from "./frame.ts";
 import { encodeFrame, FCNT_MODULUS } from "./frame.ts";
 import type { LinkSettings } from "./link-adr-commands.ts";

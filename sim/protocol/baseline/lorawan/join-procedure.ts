@@ -5,7 +5,7 @@
 
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
-import type { LorawanHost } from "../../mesh/lorawan-radio.ts";
+import type { LorawanHost } from "../../../lorawan-host.ts";
 import { UPLINK_TIMER } from "./class-a-mac.ts";
 import { encodeJoinRequest, JOIN_REQUEST_BYTES } from "./frame.ts";
 import type { DeviceStackName } from "./join-strategies.ts";

@@ -1,9 +1,9 @@
 /** LoRaWAN protocol definition: end devices, gateways, and a network server with an MQTT broker behind it. */
 
 import type { Address, PlainData, Protocol, SampleBlock } from "../../../host.ts";
+import type { LorawanHost } from "../../../lorawan-host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
 import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
-import type { LorawanHost } from "../../mesh/lorawan-radio.ts";
 import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";

@@ -4,7 +4,7 @@
  */
 import { isSameBytes } from "../../../../models/base/bytes.ts";
 import type { Address, PlainData } from "../../../host.ts";
-import type { LorawanHost, LorawanRadio } from "../../mesh/lorawan-radio.ts";
+import type { LorawanHost, LorawanRadio } from "../../../lorawan-host.ts";
 import { decodeReadings } from "../payload.ts";
 import { recoverTimestamp } from "../reading-timestamps.ts";
 import { ADR_HISTORY_LENGTH, type LinkRecord, networkServers, type UplinkRecord } from "./adr-algorithms.ts";

@@ -1,5 +1,6 @@
 /** Formats a radio comparison for the terminal and as JSON: conclusion, tables and caveats. */
 import { count, duration } from "../../../../reports/number-format.ts";
+import { glossaryEntries } from "../../../../reports/protocol-names.ts";
 import { alignedLines, proseLines } from "../../../../reports/terminal-text.ts";
 import { shellQuote } from "../../../platform/node/command.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
@@ -11,7 +12,6 @@ import {
   joinList,
   worstCaseNote,
 } from "../../../views/protocols/metric-text.ts";
-import { glossaryEntries } from "../../../views/protocols/names.ts";
 import { boardCaveats, boardName } from "../board-text.ts";
 import { thresholdText } from "../recommendation-text.ts";
 import { selfDischargeNotes } from "../self-discharge.ts";

@@ -8,7 +8,7 @@ import {
 } from "../../../study/conclusion/cost-metric.ts";
 import { medianOverRuns } from "../../../study/conclusion/quartiles.ts";
 import { findIneligibleArms } from "../../../study/conclusion/ranking.ts";
-import type { Arm, Measures } from "../../../study/store/study.ts";
+import type { Arm, Measures } from "../../../study/study.ts";
 
 /** The result of a network with one radio. */
 export interface Lifetime {

@@ -5,7 +5,7 @@ import type { FreeSettings } from "../../../scenario/description.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
 import type { RadioOption } from "../../../scenario/radio-options.ts";
 import type { Parameters } from "../../../scenario/sweep/axis.ts";
-import type { Arm } from "../../../study/store/study.ts";
+import type { Arm } from "../../../study/study.ts";
 import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
 import { bestPerProtocol } from "../best-settings.ts";
 import { boardName } from "../board-text.ts";

@@ -1,7 +1,7 @@
 /** Streaming export of sweep results as CSV, JSON or Parquet. */
 
+import { formatCsvCell } from "../../../../reports/csv.ts";
 import type { ListedMetric, ListedResult, ResultList } from "../../../study/store/result-list.ts";
-import { formatCsvCell } from "../../../views/study/csv.ts";
 import { COLUMNS_AFTER, COLUMNS_BEFORE, COLUMNS_LAST } from "./columns.ts";
 import { exportParquet } from "./parquet.ts";
 

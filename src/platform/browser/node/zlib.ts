@@ -1,5 +1,5 @@
 /** Browser shim for `node:zlib`: CRC-32 only, no compression. */
-import { Refusal } from "../../../page/engine/refusal.ts";
+import { Refusal } from "../refusal.ts";
 
 /** IEEE 802.3, reflected. */
 const POLYNOMIAL = 0xedb8_8320;

@@ -1,8 +1,8 @@
 /** Worker thread that encodes texts while the calling thread blocks. */
 import { type EncodedText, EncoderError } from "../../../../models/encoder/encoder-model.ts";
 import type { Backend } from "../../../../models/encoder/text/text-encoder.ts";
-import { openEncoder } from "../../../features/encoders/open-encoder.ts";
 import { serveBlockingCall } from "../blocking-call.ts";
+import { openEncoder } from "./open-encoder.ts";
 
 export interface EncodeJob {
   /** Passed to {@link openEncoder}. */

@@ -4,7 +4,7 @@ import { readFileSync, realpathSync, statSync } from "node:fs";
 import { createRequire, findPackageJSON, isBuiltin, registerHooks } from "node:module";
 import { basename, dirname, join, parse, resolve, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { isCustomKind, isModulePath } from "../../../../sim/protocol/own/custom-kind.ts";
+import { isCustomKind, isModulePath } from "../../../../sim/protocol/custom/custom-kind.ts";
 import { bundledOrSource } from "../../../bundle/bundled.mjs";
 import { checkKindDescription } from "../../../scenario/check-custom-kind.ts";
 import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";

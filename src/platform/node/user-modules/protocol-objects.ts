@@ -1,8 +1,8 @@
 /** Converts protocol objects passed to the API into scenario overrides. */
 import { readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
-import { type CustomKind, isCustomKind } from "../../../../sim/protocol/own/custom-kind.ts";
-import type { OwnProtocol } from "../../../../sim/protocol/own/define-protocol.ts";
+import { type CustomKind, isCustomKind } from "../../../../sim/protocol/custom/custom-kind.ts";
+import type { OwnProtocol } from "../../../../sim/protocol/custom/define-protocol.ts";
 import { QuestionError } from "../../../run/explain/explain.ts";
 import { checkKindDescription } from "../../../scenario/check-custom-kind.ts";
 import { registerCustomKind } from "../../../scenario/custom-kinds.ts";

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { CustomFamily } from "../../../../sim/protocol/own/custom-kind.ts";
+import type { CustomFamily } from "../../../../sim/protocol/custom/custom-kind.ts";
 import { bundledOrSource } from "../../../bundle/bundled.mjs";
 import { isBuiltIn } from "../../../scenario/custom-kinds.ts";
 import { FolderError } from "../result-folder.ts";

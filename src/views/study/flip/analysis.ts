@@ -7,7 +7,7 @@ import { STUDY_ALPHA, type Verdict } from "../../../study/conclusion/conclusion.
 import type { Side } from "../../../study/conclusion/contestants.ts";
 import { chooseCostMetric, EQUIVALENCE_MARGIN } from "../../../study/conclusion/cost-metric.ts";
 import { computeFinding, type Finding } from "../../../study/conclusion/finding.ts";
-import type { Arm, FlipRange, Study, SweptValue } from "../../../study/store/study.ts";
+import type { Arm, FlipRange, Study, SweptValue } from "../../../study/study.ts";
 import { ratioLabel } from "../../conclusion/ratio-text.ts";
 
 /** The side with the lower cost; `equal` within the margin; `none` if neither meets the reliability target. */

@@ -1,19 +1,19 @@
 /** Presents the sensitivity analysis as sentences, an HTML section (no script or colour needed), CSV and JSON. */
 
+import type { CsvTable } from "../../../../reports/csv.ts";
+import { csvTable } from "../../../../reports/csv.ts";
 import { count, formatCountWithNoun } from "../../../../reports/number-format.ts";
+import { dataLink } from "../../../../reports/page/data-figure.ts";
 import type { Html } from "../../../../reports/page/html.ts";
 import { html, keepUnitsTogether, renderBulletList } from "../../../../reports/page/html.ts";
 import type { Verdict } from "../../../study/conclusion/conclusion.ts";
 import { STUDY_ALPHA } from "../../../study/conclusion/conclusion.ts";
-import type { Study, SweptValue } from "../../../study/store/study.ts";
+import type { Study, SweptValue } from "../../../study/study.ts";
 import { percentOf } from "../../conclusion/ratio-text.ts";
 import { findingSentence } from "../../conclusion/result-text.ts";
+import type { ArmNamer } from "../../protocols/arm-names.ts";
+import { armNames } from "../../protocols/arm-names.ts";
 import { capital, joinList } from "../../protocols/metric-text.ts";
-import type { ArmNamer } from "../../protocols/names.ts";
-import { armNames } from "../../protocols/names.ts";
-import type { CsvTable } from "../csv.ts";
-import { csvTable } from "../csv.ts";
-import { dataLink } from "../data-figure.ts";
 import { settingText } from "../setting-names.ts";
 import type { RangeResult, Sensitivity, StepResult, Winner } from "./analysis.ts";
 import { analyseSensitivity, changesResult, formatLead } from "./analysis.ts";

@@ -2,19 +2,19 @@
 
 import type { Chart } from "../../../../reports/charts/chart.ts";
 import { joinSentences, roundSignificant } from "../../../../reports/charts/chart-values.ts";
+import { tooltipEntries, vegaLiteSpec } from "../../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE, SOFT_INK } from "../../../../reports/charts/theme.ts";
+import type { CsvTable } from "../../../../reports/csv.ts";
 import { count } from "../../../../reports/number-format.ts";
+import type { StudyChart } from "../../../../reports/page/data-figure.ts";
 import type { Html } from "../../../../reports/page/html.ts";
 import { html, line } from "../../../../reports/page/html.ts";
 import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../../study/conclusion/cost-metric.ts";
 import type { SilenceCell, SilenceMap, SuppressionEffect } from "../../../study/conclusion/suppression-map.ts";
 import { buildSuppressionMap } from "../../../study/conclusion/suppression-map.ts";
-import type { Study } from "../../../study/store/study.ts";
-import { tooltipEntries, vegaLiteSpec } from "../../charts/spec-helpers.ts";
+import type { Study } from "../../../study/study.ts";
 import { percentOf } from "../../conclusion/ratio-text.ts";
 import { formatYears, short } from "../../protocols/primary-metric.ts";
-import type { CsvTable } from "../csv.ts";
-import type { StudyChart } from "../data-figure.ts";
 import type { NamedAxis, SettingNames } from "../setting-names.ts";
 
 const TITLE = "How much longer batteries last when only changes are reported";

@@ -5,7 +5,7 @@ import { streamKey, uniform } from "../../../../models/base/random.ts";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
 import { builtInIntents, topics } from "../../../../models/sensor/text/question-sensor.ts";
 import { CentroidClassifier } from "../../../../sim/protocol/resonance/asking/centroid-classifier.ts";
-import { openEncoder } from "../../../../src/features/encoders/open-encoder.ts";
+import { openEncoder } from "../../../../src/platform/node/encoder/open-encoder.ts";
 import { isInstalled } from "../../../support/installed.ts";
 
 const noFiles = { text: () => "" };

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { CUSTOM_FAMILIES } from "../../../../sim/protocol/own/custom-kind.ts";
+import { CUSTOM_FAMILIES } from "../../../../sim/protocol/custom/custom-kind.ts";
 import { loadScenario, run } from "../../../../src/index.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { resonance } from "../../../cli/launch.ts";

@@ -7,7 +7,7 @@ import { alignSpaces, type EmbeddingSpace } from "../../../../src/features/encod
 import { measureRotationLeakage } from "../../../../src/features/encoders/known-plaintext-attack.ts";
 import { buildEmbeddingSpace } from "../../../../src/features/encoders/measure-encoders.ts";
 import { MESSAGE_PAIRS } from "../../../../src/features/encoders/message-pairs.ts";
-import { openEncoder } from "../../../../src/features/encoders/open-encoder.ts";
+import { openEncoder } from "../../../../src/platform/node/encoder/open-encoder.ts";
 import type { Found } from "../claim.ts";
 import { SEEDS, typical } from "../trials.ts";
 

@@ -1,6 +1,6 @@
 /** Charts as embedded images, for pages without scripts. */
-import type { Chart, Theme } from "../../../reports/charts/chart.ts";
-import { type Html, html } from "../../../reports/page/html.ts";
+import type { Chart, Theme } from "../charts/chart.ts";
+import { type Html, html } from "../page/html.ts";
 import { renderSvg } from "./svg.ts";
 
 /**

@@ -1,5 +1,5 @@
 /** LoRaWAN-specific extensions of the host interface. */
-import type { Address, Host } from "../../host.ts";
+import type { Address, Host } from "./host.ts";
 
 /** The data rates and power levels that a network server can assign to devices. */
 export interface DataRates {

@@ -1,8 +1,8 @@
 /** Data types and markup of the interactive explorer on a sweep's page. reports/page/client/explorer.mjs draws it. */
 import { compile, type TopLevelSpec } from "vega-lite";
-import { MARKS } from "../../../reports/figure/vega-specs.ts";
-import { embeddedJson, type Html, html, line } from "../../../reports/page/html.ts";
 import { createVegaLogger } from "../charts/compile.ts";
+import { MARKS } from "../figure/vega-specs.ts";
+import { embeddedJson, type Html, html, line } from "./html.ts";
 
 /** In a specification, this stands for the title of the chosen metric. */
 export const METRIC_TITLE = "{metric}";

@@ -1,8 +1,8 @@
 /** Building blocks shared by the charts' Vega-Lite specifications. */
 import type { TopLevelSpec } from "vega-lite";
-import { DASHES, PALETTES } from "../../../reports/charts/palette.ts";
-import { COLOUR_RANGE } from "../../../reports/charts/theme.ts";
-import { kindColour } from "../protocols/names.ts";
+import { kindColour } from "../protocol-names.ts";
+import { DASHES, PALETTES } from "./palette.ts";
+import { COLOUR_RANGE } from "./theme.ts";
 
 export const SCHEMA = "https://vega.github.io/schema/vega-lite/v6.json";
 

@@ -1,7 +1,7 @@
 /** Form controls of a report page: visible protocols, selected node, theme and print mode. */
-import type { ChartSignals, PageChart } from "../../../reports/charts/chart.ts";
-import { type Html, html, line } from "../../../reports/page/html.ts";
-import type { NamedProtocol } from "../protocols/names.ts";
+import type { ChartSignals, PageChart } from "../charts/chart.ts";
+import type { NamedProtocol } from "../protocol-names.ts";
+import { type Html, html, line } from "./html.ts";
 
 /** Renders the chart controls, which stay hidden until scripts run. */
 export function renderChartControls(protocols: readonly NamedProtocol[], charts: readonly PageChart[]): Html {

@@ -1,8 +1,8 @@
 /** A chart with a download link for its data. */
-import type { Chart, PageChart } from "../../../reports/charts/chart.ts";
-import { type Html, html, keepUnitsTogether } from "../../../reports/page/html.ts";
-import { renderFigures } from "../run/figures.ts";
-import { type CsvTable, formatCsv } from "./csv.ts";
+import type { Chart, PageChart } from "../charts/chart.ts";
+import { type CsvTable, formatCsv } from "../csv.ts";
+import { renderFigures } from "./figures.ts";
+import { type Html, html, keepUnitsTogether } from "./html.ts";
 
 export interface ChartData {
   /** Name of the file: "settings.csv". */

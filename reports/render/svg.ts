@@ -2,7 +2,7 @@
 import { parse, type Spec, View } from "vega";
 import { expressionInterpreter } from "vega-interpreter";
 import { compile, type TopLevelSpec } from "vega-lite";
-import type { Chart, Theme } from "../../../reports/charts/chart.ts";
+import type { Chart, Theme } from "../charts/chart.ts";
 import { compilePicture, createVegaLogger, pictureWidthPx, type WarningListener } from "../charts/compile.ts";
 
 /** Characters that XML 1.0 (§2.2) forbids; names may contain them. */

@@ -1,7 +1,7 @@
 /** Bar chart with one row per protocol: its cost as a bar, with its missed events alongside. */
 import type { TopLevelSpec } from "vega-lite";
-import { INK } from "../../../reports/charts/theme.ts";
 import { KIND_COLOUR, vegaLiteSpec } from "./spec-helpers.ts";
+import { INK } from "./theme.ts";
 
 /** One row; costs are in the axis unit. */
 export interface ProtocolRow {

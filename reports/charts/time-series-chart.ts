@@ -1,6 +1,6 @@
 /** Generic time-series chart with one line per protocol. Points are stored as columns and flattened by Vega. */
-import type { Chart } from "../../../reports/charts/chart.ts";
-import { roundSignificant, type TimeUnit } from "../../../reports/charts/chart-values.ts";
+import type { Chart } from "./chart.ts";
+import { roundSignificant, type TimeUnit } from "./chart-values.ts";
 import {
   HOVER,
   HOVER_MARK,

@@ -2,20 +2,15 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
-import { EncoderError } from "../../../models/encoder/encoder-model.ts";
-import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
-import { ProjectedEncoder } from "../../../models/encoder/text/random-projection.ts";
-import type { Backend, MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
-import { EmbeddingNetwork } from "../../platform/node/encoder/embedding-network.ts";
-import { NeuralEncoder, type NeuralEncoderSource } from "../../platform/node/encoder/neural-encoder.ts";
-import {
-  missingPackageError,
-  TFJS_INSTALL_COMMAND,
-  TFJS_PACKAGES_VERSION,
-  USE_LITE_PACKAGE,
-} from "../../platform/node/encoder/tensorflow.ts";
-import { readTfjsModel } from "../../platform/node/encoder/tfjs-model-files.ts";
-import { defaultCacheFolder, VectorCache } from "../../platform/node/encoder/vector-cache.ts";
+import { EncoderError } from "../../../../models/encoder/encoder-model.ts";
+import { LetterGrams } from "../../../../models/encoder/text/letter-grams.ts";
+import { ProjectedEncoder } from "../../../../models/encoder/text/random-projection.ts";
+import type { Backend, MeaningEncoder } from "../../../../models/encoder/text/text-encoder.ts";
+import { EmbeddingNetwork } from "./embedding-network.ts";
+import { NeuralEncoder, type NeuralEncoderSource } from "./neural-encoder.ts";
+import { missingPackageError, TFJS_INSTALL_COMMAND, TFJS_PACKAGES_VERSION, USE_LITE_PACKAGE } from "./tensorflow.ts";
+import { readTfjsModel } from "./tfjs-model-files.ts";
+import { defaultCacheFolder, VectorCache } from "./vector-cache.ts";
 
 /** The built-in encoders. */
 export const ENCODER_NAMES = ["letter-grams", "use-lite"] as const;

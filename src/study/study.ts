@@ -3,12 +3,12 @@
  * A seed gives all arms the same sensor data, losses and fading (common random numbers), so comparisons are paired.
  */
 
-import type { AlarmFate, Metrics, Reference } from "../../run/result.ts";
-import type { Parameters, SweptAxis, SweptValue } from "../../scenario/sweep/axis.ts";
-import type { UnspecifiedInput } from "../../scenario/unspecified.ts";
+import type { AlarmFate, Metrics, Reference } from "../run/result.ts";
+import type { Parameters, SweptAxis, SweptValue } from "../scenario/sweep/axis.ts";
+import type { UnspecifiedInput } from "../scenario/unspecified.ts";
 
-export type { Parameters, SweptAxis, SweptValue } from "../../scenario/sweep/axis.ts";
-export type { UnspecifiedInput } from "../../scenario/unspecified.ts";
+export type { Parameters, SweptAxis, SweptValue } from "../scenario/sweep/axis.ts";
+export type { UnspecifiedInput } from "../scenario/unspecified.ts";
 
 /** Metrics present in every study, with all their components. */
 const CORE_METRICS = [

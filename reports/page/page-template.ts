@@ -1,11 +1,11 @@
 /** Content for the template of interactive pages, which adds head, title, controls, scripts and CSP. */
 
-import { buildContentSecurityPolicy } from "../../../reports/page/content-security-policy.ts";
-import { type PageSimulator, simulatorData } from "../../../reports/page/embedded-simulator.ts";
-import { embeddedJson, Html, html, line, pageStart, renderInlineCode } from "../../../reports/page/html.ts";
-import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
-import { STYLE } from "../../../reports/page/style.ts";
+import { buildContentSecurityPolicy } from "./content-security-policy.ts";
 import { VIEW_CONTROLS } from "./controls.ts";
+import { type PageSimulator, simulatorData } from "./embedded-simulator.ts";
+import { embeddedJson, Html, html, line, pageStart, renderInlineCode } from "./html.ts";
+import { PAGE_SCRIPTS } from "./scripts.ts";
+import { STYLE } from "./style.ts";
 
 export interface PageContent {
   readonly title: string;

@@ -1,8 +1,8 @@
 /** Renders charts as HTML figures, and builds the data from which the page's script draws them. */
-import type { Chart, PageChart } from "../../../reports/charts/chart.ts";
-import { Html, html, keepUnitsTogether } from "../../../reports/page/html.ts";
+import type { Chart, PageChart } from "../charts/chart.ts";
 import { compileChart, pictureWidthPx, vegaConfigForTheme } from "../charts/compile.ts";
 import { selectorOptions } from "./controls.ts";
+import { Html, html, keepUnitsTogether } from "./html.ts";
 
 /** Total size limit of the no-script fallback SVGs, in characters. */
 const MAX_FALLBACK_SVG_LENGTH = 300_000;

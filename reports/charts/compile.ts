@@ -1,9 +1,9 @@
 /** Compiles charts from Vega-Lite to Vega. */
 import type { Signal, Spec } from "vega";
 import { compile, type TopLevelSpec } from "vega-lite";
-import type { Chart, Theme } from "../../../reports/charts/chart.ts";
-import { themeColourSignals, themeConfig } from "../../../reports/charts/theme.ts";
+import type { Chart, Theme } from "./chart.ts";
 import { HOVER } from "./spec-helpers.ts";
+import { themeColourSignals, themeConfig } from "./theme.ts";
 
 /** Used if neither container nor picture sets a width. */
 const DEFAULT_WIDTH_PX = 300;

@@ -1,0 +1,13 @@
+/** A computation on a node's processor, which costs simulated time and energy. */
+export interface Work {
+  /** Arithmetic operations (a multiply-accumulate is two). */
+  readonly operations: number;
+  /** Memory traffic. */
+  readonly bytes: number;
+  /** The part of `bytes` that is a model (weights, codebook), which must be loaded first and is read once per batch. Default: 0. */
+  readonly modelBytes?: number;
+  /** Number of language-model layers, each with a fixed overhead. Default: 0. */
+  readonly layers?: number;
+  /** Marks encoder work, which runs on the accelerator if there is one. */
+  readonly forAccelerator?: true;
+}

@@ -1,0 +1,44 @@
+/** Display names of a study's arms. */
+
+import { namedProtocols } from "../../../reports/protocol-names.ts";
+import type { Arm, Parameters, Study } from "../../study/study.ts";
+import { SettingNames } from "../study/setting-names.ts";
+
+interface ArmKey {
+  readonly protocol: string;
+  readonly settings: Parameters;
+}
+
+/** Names an arm in a sentence. */
+export type ArmNamer = (arm: Arm) => string;
+
+/** Names the arms of a study by protocol and tuned parameters. */
+export function armNames(study: Pick<Study, "arms" | "axes">): ArmNamer {
+  const names = new ArmNames(study);
+  return ({ protocol, choices }) => names.name({ protocol, settings: choices });
+}
+
+export class ArmNames {
+  readonly #protocols: ReturnType<typeof namedProtocols>;
+  readonly #words: SettingNames;
+
+  constructor(study: Pick<Study, "arms" | "axes">) {
+    this.#protocols = namedProtocols(study.arms);
+    this.#words = new SettingNames(study);
+  }
+
+  /** For a row: "MQTT, deadband, delta 6 Hz". */
+  label({ protocol, settings }: ArmKey): string {
+    return [this.#protocols.get(protocol)!.label, this.settings(settings)].filter((part) => part !== "").join(", ");
+  }
+
+  /** For a sentence: "MQTT with deadband at delta 6 Hz". */
+  name({ protocol, settings }: ArmKey): string {
+    return [this.#protocols.get(protocol)!.name, this.settings(settings)].filter((part) => part !== "").join(" at ");
+  }
+
+  /** "topology kind ring, number of nodes 50"; "" where there are none. */
+  settings(parameters: Parameters): string {
+    return this.#words.list(parameters);
+  }
+}

@@ -18,7 +18,7 @@ import { BACKENDS } from "./text-encoder.ts";
 /** A vector at least this far from every codeword matches no text. */
 const ORTHOGONAL_DISTANCE = 1;
 
-class TextCodebook implements Encoder {
+export class TextCodebook implements Encoder {
   readonly dimensions: number;
   readonly work: Work;
   readonly language: string | undefined;

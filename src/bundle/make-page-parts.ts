@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { cspHash, escapeInlineScript } from "../../reports/page/content-security-policy.ts";
 import { packForPage } from "../../reports/page/pack.ts";
 import { bundledPackages, licenceNotices } from "./bundle.ts";
-import { classicScript, engineChunk, type PageKind } from "./live.ts";
+import { classicScript, engineChunk, type PageKind } from "./page-engine.ts";
 
 export interface PageParts {
   /** The bootstrap script of every page. */

@@ -6,4 +6,4 @@ function never(): never {
   throw new Error("A page's files are whole texts.");
 }
 
-export { never as longHash, never as longText };
+export { never as chunkedFileText, never as hashFile };

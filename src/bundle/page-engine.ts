@@ -15,21 +15,21 @@ const NODE_SUBSTITUTES: { readonly [module: string]: string } = {
 };
 /** Replacements for our modules that run neural networks or WebAssembly, stream files, wait for threads, or are unused in pages. */
 const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
-  [here("../platform/node/encoder/encode-sync.ts")]: here("../platform/browser/substitutes/encoded-texts.ts"),
-  [here("../platform/node/encoder/tfjs-model-files.ts")]: here("../platform/browser/substitutes/model-files.ts"),
-  [here("../platform/node/user-modules/error-location.ts")]: here("../platform/browser/substitutes/own-module.ts"),
-  [here("../platform/node/user-modules/protocol-objects.ts")]: here("../platform/browser/substitutes/own-module.ts"),
-  [here("../platform/node/user-modules/load-module.ts")]: here("../platform/browser/substitutes/own-module.ts"),
-  [here("../platform/node/text-file.ts")]: here("../platform/browser/substitutes/long-file.ts"),
-  [here("../platform/node/packed/unpack-sync.ts")]: here("../platform/browser/substitutes/packed-text.ts"),
-  [here("../run/tables/run-tables.ts")]: here("../platform/browser/substitutes/tabulation.ts"),
+  [here("../platform/node/encoder/encode-sync.ts")]: here("../platform/browser/substitutes/encode-sync.ts"),
+  [here("../platform/node/encoder/tfjs-model-files.ts")]: here("../platform/browser/substitutes/tfjs-model-files.ts"),
+  [here("../platform/node/user-modules/error-location.ts")]: here("../platform/browser/substitutes/user-modules.ts"),
+  [here("../platform/node/user-modules/protocol-objects.ts")]: here("../platform/browser/substitutes/user-modules.ts"),
+  [here("../platform/node/user-modules/load-module.ts")]: here("../platform/browser/substitutes/user-modules.ts"),
+  [here("../platform/node/text-file.ts")]: here("../platform/browser/substitutes/text-file.ts"),
+  [here("../platform/node/packed/unpack-sync.ts")]: here("../platform/browser/substitutes/unpack-sync.ts"),
+  [here("../run/tables/run-tables.ts")]: here("../platform/browser/substitutes/run-tables.ts"),
   [here("../run/invariants/invariants.ts")]: here("../platform/browser/substitutes/invariants.ts"),
   [here("../../models/base/hashes.ts")]: here("../platform/browser/substitutes/hashes.ts"),
 };
 
 /** Result pages cover only their own scenario, so they omit the log adviser. */
 const RESULTS_PAGE_SUBSTITUTES: typeof SOURCE_SUBSTITUTES = {
-  [here("../page/engine/upload-requests.ts")]: here("../platform/browser/substitutes/advise.ts"),
+  [here("../page/engine/upload-requests.ts")]: here("../platform/browser/substitutes/upload-requests.ts"),
 };
 
 /** Pages that simulate: result pages, and the standalone page, which also accepts logs, meshes and scenarios. */
@@ -55,7 +55,7 @@ const substitutionPlugin = (page: PageKind): Plugin => {
 
 function missing(id: string, importer: string): never {
   throw new Error(
-    `${importer} imports ${id}, which pages do not have: add what takes its place to src/bundle/live.ts.`,
+    `${importer} imports ${id}, which pages do not have: add what takes its place to src/bundle/page-engine.ts.`,
   );
 }
 

@@ -7,7 +7,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 setFlagsFromString("--external-memory-accounted-in-global-limit");
 
 /** Tests that start browsers, processes or many simulations, however short their files are. */
-const LONG = /\.browser\.test\.ts$|\/test\/(cli|library|validation|experiment)\/[^/]+$/;
+const LONG = /\.browser\.test\.ts$|\/test\/(cli|features\/run|validation|run)\/[^/]+$/;
 
 /** Without times of an earlier run Vitest begins with the largest files: a short one that takes long would leave other cores idle at the end. */
 class LongFirst extends BaseSequencer {

@@ -11,6 +11,9 @@ import * as Exit from "effect/Exit";
 import { vi } from "vitest";
 import { runCommandLine } from "../../src/cli/command-line.ts";
 import { Failure } from "../../src/cli/failure.ts";
+import { runPageJob } from "../../src/cli/page-job.ts";
+import { runRerunJob } from "../../src/cli/rerun-job.ts";
+import { runScenarioJob } from "../../src/cli/run-job.ts";
 import { type Thread, Threads } from "../../src/cli/worker-client.ts";
 import { threadHere } from "../support/threads-here.ts";
 import type { Ended } from "./launch.ts";
@@ -59,10 +62,11 @@ export async function outcomeOf(line: Effect.Effect<void, Failure>): Promise<End
   }
 }
 
+const JOBS = { run: runScenarioJob, rerun: runRerunJob, page: runPageJob };
+
 const threadFor = (program: string): Thread =>
   threadHere(async (job, tell) => {
-    const { work } = await import(`../../src/cli/${program}-work.ts`);
-    await work(job, tell);
+    await JOBS[program]!(job, tell);
   });
 
 function codeOf(exit: Exit.Exit<void, Failure>): number {

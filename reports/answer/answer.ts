@@ -19,6 +19,8 @@ export interface Column {
 }
 
 export interface Row {
+  /** Stable, for programs. */
+  readonly id?: string;
   readonly label: string;
   /** One for each column. */
   readonly cells: readonly Cell[];
@@ -79,6 +81,26 @@ export interface Answer {
   readonly figures: readonly FigureFile[];
   readonly warnings: readonly string[];
   readonly next: readonly NextCommand[];
+}
+
+/** An answer whose omitted parts are empty. */
+export function createAnswer(parts: Pick<Answer, "title"> & Partial<Answer>): Answer {
+  return {
+    facts: [],
+    tables: [],
+    headline: [],
+    method: "",
+    sections: [],
+    figures: [],
+    warnings: [],
+    next: [],
+    ...parts,
+  };
+}
+
+/** A table without row groups or footnotes. */
+export function createTable(id: string, caption: string, columns: readonly Column[], rows: readonly Row[]): Table {
+  return { id, caption, columns, groups: [{ heading: "", rows }], notes: [] };
 }
 
 /** "Factory hall: 50 nodes, 2 h, 10 seeds". */

@@ -83,26 +83,6 @@ export interface Answer {
   readonly next: readonly NextCommand[];
 }
 
-/** An answer whose omitted parts are empty. */
-export function createAnswer(parts: Pick<Answer, "title"> & Partial<Answer>): Answer {
-  return {
-    facts: [],
-    tables: [],
-    headline: [],
-    method: "",
-    sections: [],
-    figures: [],
-    warnings: [],
-    next: [],
-    ...parts,
-  };
-}
-
-/** A table without row groups or footnotes. */
-export function createTable(id: string, caption: string, columns: readonly Column[], rows: readonly Row[]): Table {
-  return { id, caption, columns, groups: [{ heading: "", rows }], notes: [] };
-}
-
 /** "Factory hall: 50 nodes, 2 h, 10 seeds". */
 export function titleLine({ title, facts }: Pick<Answer, "title" | "facts">): string {
   return facts.length === 0 ? title : `${title}: ${facts.join(", ")}`;

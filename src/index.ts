@@ -8,6 +8,8 @@ export type { TableOptions } from "../reports/terminal-text.ts";
 export { type AdviceOn, advise } from "./features/advise/index.ts";
 export type { AdviseOptions, AdviseProgress, RadioComparison } from "./features/advise/log-advice.ts";
 export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/run-report.ts";
+export type { Explained } from "./features/explain/explain-run.ts";
+export type { Finding, Survey } from "./features/explain/incident-survey.ts";
 export { type ExplainOptions, explain } from "./features/explain/index.ts";
 export { type ChainQuestion, type ChainStudy, studyChains } from "./features/por/chain-study.ts";
 export { type GainStudy, type SoloAnswer, studyGain, type TurnsAnswer } from "./features/por/gain-study.ts";
@@ -21,8 +23,7 @@ export type { StudyResult } from "./features/sweep/study-report.ts";
 export { type LoadedScenario, type LoadOptions, loadScenario, ScenarioError } from "./platform/node/load-scenario.ts";
 export { FolderError } from "./platform/node/result-folder.ts";
 export type { GivenProtocols } from "./platform/node/user-modules/protocol-objects.ts";
-export { type Explained, QuestionError } from "./run/explain/explain.ts";
-export type { Finding, Survey } from "./run/explain/incident-survey.ts";
+export { QuestionError } from "./run/input-error.ts";
 export type {
   BeliefMetrics,
   ByLayer,

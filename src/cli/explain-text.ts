@@ -1,8 +1,8 @@
 /** Formats the output of `resonance explain` for a terminal. */
 
-import type { Explained } from "../run/explain/explain.ts";
-import { FINDINGS, type Finding, type Survey } from "../run/explain/incident-survey.ts";
-import { formatCountOf, formatTimes } from "../run/explain/text-format.ts";
+import type { Explained } from "../features/explain/explain-run.ts";
+import { FINDINGS, type Finding, type Survey } from "../features/explain/incident-survey.ts";
+import { formatCountOf, formatTimes } from "../run/text/text-format.ts";
 import type { ExplainedRun } from "./worker-messages.ts";
 
 /** Findings shown per kind and protocol in an overview. Our choice. */

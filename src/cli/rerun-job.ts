@@ -1,12 +1,13 @@
 /** Worker jobs of `resonance replay`, `diff` and `explain`, which repeat runs. */
 
 import { ComparedRun, compareRuns, type Pair } from "../features/diff/compare-runs.ts";
+import { explainRun as explanationOf } from "../features/explain/explain-run.ts";
 import { verifyManifest } from "../features/run/manifest.ts";
 import { type OpenedRun, openRun, RunError, storedVersion } from "../features/run/opened-run.ts";
 import { buildRun, runToEnd } from "../features/run/simulation.ts";
 import { checkInstant } from "../run/checkpoint/fork.ts";
 import { replayDigests } from "../run/checkpoint/replay.ts";
-import { explainRun as explanationOf, QuestionError } from "../run/explain/explain.ts";
+import { QuestionError } from "../run/input-error.ts";
 import { changesSince } from "../run/result-changes.ts";
 import type { BuiltScenario } from "../run/setup/build.ts";
 import { VERSION } from "../run/version.ts";

@@ -2,9 +2,9 @@
 import { formatSampleValue, isSymbolic } from "../../models/base/symbolic-samples.ts";
 import { type OpenedRun, openRun, RunError, runFileTexts } from "../features/run/opened-run.ts";
 import { CheckpointError } from "../run/checkpoint/checkpoint.ts";
-import { formatElapsedTime } from "../run/explain/run-dates.ts";
 import { buildWorld } from "../run/setup/world.ts";
 import { StoreError } from "../run/store/store-error.ts";
+import { formatElapsedTime } from "../run/text/run-dates.ts";
 import type { OpenedTrace, StoredTrace } from "../run/trace/read-trace.ts";
 import { causeChain, findLastRow, findMessageRows } from "../run/trace/trace-queries.ts";
 import { formatTraceRow, messageName } from "../run/trace/trace-text.ts";

@@ -1,8 +1,8 @@
 /** Jobs and replies exchanged between commands and their worker threads. */
 
 import type { Pair, RunComparison } from "../features/diff/compare-runs.ts";
+import type { Explained, Question } from "../features/explain/explain-run.ts";
 import type { Request } from "../platform/node/command.ts";
-import type { Explained, Question } from "../run/explain/explain.ts";
 import type { RunResult } from "../run/result.ts";
 import type { FolderFiles } from "../run/store/result-folder.ts";
 import type { ProtocolProfile } from "../run/trace/instruments.ts";

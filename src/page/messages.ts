@@ -6,8 +6,8 @@
 
 import type { AdviceInput } from "../features/advise/advice-options.ts";
 import type { SweepAnswer, SweepJob } from "../features/sweep/worker-messages.ts";
-import type { LogTime } from "../run/explain/time-format.ts";
 import type { RunResult } from "../run/result.ts";
+import type { LogTime } from "../run/text/time-format.ts";
 import type { FaultTimeline } from "./faults.ts";
 import type { LogDescription, UnpackResult, UploadedArchive, UploadedLog, UploadedMesh } from "./given.ts";
 import type { TraceChunk } from "./trace-chunk.ts";

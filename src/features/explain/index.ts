@@ -1,10 +1,11 @@
 /** Public API for explaining events of a run. */
 
 import { type LoadedScenario, withSetupErrors } from "../../platform/node/load-scenario.ts";
-import { type Explained, explainRun, type Question, QuestionError } from "../../run/explain/explain.ts";
+import { QuestionError } from "../../run/input-error.ts";
 import { toOpenedRun } from "../run/opened-run.ts";
 import type { RunOptions } from "../run/run.ts";
 import { buildRun, runToEnd } from "../run/simulation.ts";
+import { type Explained, explainRun, type Question } from "./explain-run.ts";
 
 /** Selects what to explain. */
 export interface ExplainOptions extends Pick<RunOptions, "onProgress"> {

@@ -1,6 +1,6 @@
 /** Describes the assumptions made about a mesh: its gateway and which links count. */
 import { count } from "../../../reports/number-format.ts";
-import { formatNameList } from "../../run/explain/text-format.ts";
+import { formatNameList } from "../../run/text/text-format.ts";
 import type { LinkBasis, MeshAnalysis } from "./mesh-analysis.ts";
 import type { GatewayReason } from "./mesh-plan.ts";
 

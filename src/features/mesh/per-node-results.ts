@@ -1,7 +1,7 @@
 /** Per-node results of a mesh: battery lifetime without solar power, and PDR. */
 
 import { loadScenario } from "../../platform/node/load-scenario.ts";
-import { formatCountOf, formatNameList } from "../../run/explain/text-format.ts";
+import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
 import type { Study } from "../../study/study.ts";
 import { run } from "../run/run.ts";
 import { PERIODIC_ARM } from "./mesh-scenario.ts";

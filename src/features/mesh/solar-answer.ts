@@ -3,9 +3,9 @@
 import { S_PER_DAY } from "../../../models/base/units.ts";
 import { requireOpened } from "../../platform/node/load-scenario.ts";
 import { openScenarioText } from "../../platform/node/scenario-file.ts";
-import { formatCountOf } from "../../run/explain/text-format.ts";
 import { type BuiltWorld, buildWorld } from "../../run/setup/world.ts";
 import { daysWithPanel } from "../../run/solar-lifetime.ts";
+import { formatCountOf } from "../../run/text/text-format.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { short } from "../../views/protocols/primary-metric.ts";
 import type { MeshPlan } from "./mesh-plan.ts";

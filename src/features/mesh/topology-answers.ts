@@ -1,7 +1,7 @@
 /** Advice from a mesh's graph alone: single points of failure, isolated nodes and choice of relays. */
 import { hopDistances, largestComponent } from "../../../models/topology/graph.ts";
 import { count } from "../../../reports/number-format.ts";
-import { formatCountOf, formatNameList } from "../../run/explain/text-format.ts";
+import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
 import { capital } from "../../views/protocols/metric-text.ts";
 import type { Answered } from "../../views/study/advice.ts";
 import { computeRelayDependence, type MeshTopology } from "./dominators.ts";

@@ -11,7 +11,7 @@ import {
   ResonanceChain,
   stability,
 } from "../../../sim/protocol/resonance/por/chain.ts";
-import { QuestionError } from "../../run/explain/explain.ts";
+import { QuestionError } from "../../run/input-error.ts";
 import { type Interval, summarizeSample } from "../../run/statistics/confidence-sequence.ts";
 import { tFactor } from "../../run/statistics/t-sequence.ts";
 

@@ -5,7 +5,7 @@
  */
 
 import { SCORE_WEIGHTS } from "../../../sim/protocol/resonance/por/chain.ts";
-import { QuestionError } from "../../run/explain/explain.ts";
+import { QuestionError } from "../../run/input-error.ts";
 import { meanOf } from "../../run/statistics/averages.ts";
 
 /** A line of the file that `run_solo.py` writes. */

@@ -2,7 +2,7 @@
 
 import { openLog } from "../../platform/node/open-log.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
-import { QuestionError } from "../../run/explain/explain.ts";
+import { QuestionError } from "../../run/input-error.ts";
 import type { SoloAnswer, Turn, TurnsAnswer } from "./gain-study.ts";
 import type { VectorPair } from "./vector-study.ts";
 

@@ -3,7 +3,7 @@
 import { normalFromUniforms } from "../../../models/base/maths.ts";
 import { setupStream } from "../../../models/base/random.ts";
 import { resonate } from "../../../sim/protocol/resonance/por/vector-convergence.ts";
-import { QuestionError } from "../../run/explain/explain.ts";
+import { QuestionError } from "../../run/input-error.ts";
 
 export type VectorPair = readonly [first: readonly number[], second: readonly number[]];
 

@@ -2,7 +2,7 @@
 
 import { withOutputFolder } from "../../platform/node/output-folder.ts";
 import { changesOf, type GivenProtocols } from "../../platform/node/user-modules/protocol-objects.ts";
-import { QuestionError } from "../../run/explain/explain.ts";
+import { QuestionError } from "../../run/input-error.ts";
 import type { SweepProgress } from "./progress.ts";
 import type { StudyResult } from "./study-report.ts";
 

@@ -1,8 +1,8 @@
 /** Formats times and numbers for the animation. */
-import { createTimeFormatter } from "../../run/explain/time-format.ts";
+import { createTimeFormatter } from "../../run/text/time-format.ts";
 import type { LogTime } from "../messages.ts";
 
-export { formatRoundedDuration } from "../../run/explain/time-format.ts";
+export { formatRoundedDuration } from "../../run/text/time-format.ts";
 
 /** Global, since a page shows one animation at a time. */
 let timeBase: LogTime | undefined;

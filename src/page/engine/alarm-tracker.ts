@@ -1,9 +1,9 @@
 /** Tracks samples and alarm detection during a run, by the same rules as the final metrics. */
 import type { World } from "../../../sim/world.ts";
+import { type Alarm, createEstimateRecord, evaluateAlarms, findAlarmEvents } from "../../features/explain/alarms.ts";
 import type { EventIntervals } from "../../run/estimates/detection.ts";
 import type { EstimateRecord } from "../../run/estimates/estimate-record.ts";
 import { GroundTruth } from "../../run/estimates/ground-truth.ts";
-import { type Alarm, createEstimateRecord, evaluateAlarms, findAlarmEvents } from "../../run/explain/alarms.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { EVENT_KINDS } from "../messages.ts";
 

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { QuestionError } from "../../run/explain/explain.ts";
+import { QuestionError } from "../../run/input-error.ts";
 import { FolderError } from "./result-folder.ts";
 
 /** Maps internal error names to public error classes. */

@@ -4,7 +4,7 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { parseTimeUs, printQuantity } from "../../scenario/quantity.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
-import { formatClock } from "../explain/time-format.ts";
+import { formatClock } from "../text/time-format.ts";
 
 /**
  * Warns about faults longer than a sampling period during which the log has no readings.

@@ -1,8 +1,8 @@
 /** What went wrong in a run, a sentence for each fault. */
 import { parseTimeUs } from "../../scenario/quantity.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
-import { formatNameList } from "../explain/text-format.ts";
-import { formatClock } from "../explain/time-format.ts";
+import { formatNameList } from "../text/text-format.ts";
+import { formatClock } from "../text/time-format.ts";
 
 /** Further faults are only counted. Our choice. */
 const MAX_FAULTS_SHOWN = 5;

@@ -13,9 +13,9 @@ import { printQuantity } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { mainRelay, routingTree } from "../common-faults/relay-loss.ts";
 import type { DrawnFault, FaultSettings } from "../drawn-fault.ts";
-import type { DatedRun } from "../explain/run-dates.ts";
-import { createTimePhrases, findRunDates } from "../explain/run-dates.ts";
-import { dateToInterval, parseTime } from "../explain/time-parser.ts";
+import type { DatedRun } from "../text/run-dates.ts";
+import { createTimePhrases, findRunDates } from "../text/run-dates.ts";
+import { dateToInterval, parseTime } from "../text/time-parser.ts";
 import { SetupError } from "./setup-error.ts";
 
 /** The network into which faults are injected. */

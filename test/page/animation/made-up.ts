@@ -3,6 +3,7 @@
  * few. Films are tried with it where the real engine would take too long, or would not do what a test needs.
  */
 
+import type { Story } from "../../../src/features/explain/alarm-explanation.ts";
 import {
   ENERGY_COLUMNS,
   type Engine,
@@ -16,7 +17,6 @@ import {
   type SiteNode,
   type TraceChunk,
 } from "../../../src/page/messages.ts";
-import type { Story } from "../../../src/run/explain/alarm-explanation.ts";
 
 const READING_US = 10_000_000;
 const AIRTIME_US = 2000;

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
 import { type CustomKind, isCustomKind } from "../../../../sim/protocol/custom/custom-kind.ts";
 import type { OwnProtocol } from "../../../../sim/protocol/custom/define-protocol.ts";
-import { QuestionError } from "../../../run/explain/explain.ts";
+import { QuestionError } from "../../../run/input-error.ts";
 import { checkKindDescription } from "../../../scenario/check-custom-kind.ts";
 import { registerCustomKind } from "../../../scenario/custom-kinds.ts";
 import { loadedUserFiles, parseStackLocations } from "./error-location.ts";

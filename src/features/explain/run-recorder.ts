@@ -5,11 +5,11 @@ import { applySensorFaults } from "../../../sim/faults/sensor-faults.ts";
 import type { Comparing, Comparison } from "../../../sim/protocol/mesh/change-comparison.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
-import type { EstimateRecord } from "../estimates/estimate-record.ts";
-import type { BuiltScenario } from "../setup/build.ts";
-import type { TimedCallback } from "../slices.ts";
+import type { EstimateRecord } from "../../run/estimates/estimate-record.ts";
+import type { BuiltScenario } from "../../run/setup/build.ts";
+import type { TimedCallback } from "../../run/slices.ts";
+import { createTimePhrases, findRunDates, type TimePhrases } from "../../run/text/run-dates.ts";
 import { type Alarm, createEstimateRecord, findSinkNodes } from "./alarms.ts";
-import { createTimePhrases, findRunDates, type TimePhrases } from "./run-dates.ts";
 
 /** Trace rows (30 bytes each); bounds the extra memory of an explanation. Our choice. */
 export const MAX_TRACE_ROWS = 2_000_000;

@@ -1,21 +1,21 @@
 /** Explains why an alarm was missed or how it was detected, using only the causes in a trace. */
 
 import type { World } from "../../../sim/world.ts";
-import type { AlarmRule } from "../estimates/alarm-intervals.ts";
-import { alarmBounds } from "../estimates/alarm-intervals.ts";
-import type { UpdateSeries } from "../estimates/estimate-record.ts";
-import { rulesFor } from "../estimates/evaluation-rules.ts";
-import { subscriberView } from "../estimates/event-matching.ts";
+import type { AlarmRule } from "../../run/estimates/alarm-intervals.ts";
+import { alarmBounds } from "../../run/estimates/alarm-intervals.ts";
+import type { UpdateSeries } from "../../run/estimates/estimate-record.ts";
+import { rulesFor } from "../../run/estimates/evaluation-rules.ts";
+import { subscriberView } from "../../run/estimates/event-matching.ts";
+import type { TimePhrases } from "../../run/text/run-dates.ts";
+import { formatFigure, formatNameList, formatReading, formatTimes } from "../../run/text/text-format.ts";
+import { formatRoundedDuration } from "../../run/text/time-format.ts";
 import { describeSensorFaults } from "./active-faults.ts";
 import { type Alarm, buildEvaluationCase, SINK_SLOT } from "./alarms.ts";
 import type { LossContext } from "./frame-losses.ts";
 import { explainStall } from "./frame-losses.ts";
 import { analyzeDelays, type Journey, traceJourneys } from "./message-journeys.ts";
 import { describeOutage, findOutages, lastColdRestartUs, overlaps } from "./node-outages.ts";
-import type { TimePhrases } from "./run-dates.ts";
 import type { RunRecorder } from "./run-recorder.ts";
-import { formatFigure, formatNameList, formatReading, formatTimes } from "./text-format.ts";
-import { formatRoundedDuration } from "./time-format.ts";
 import { countDroppedReadings, explainDeliveryFailure } from "./undelivered-messages.ts";
 
 /** Maximum sentences about lost messages. Our choice. */

@@ -1,12 +1,12 @@
 /** Finds the alarms of a run and when the sink detected each. */
 
-import type { EventIntervals } from "../estimates/detection.ts";
-import { EstimateRecord } from "../estimates/estimate-record.ts";
-import type { EvaluationInput } from "../estimates/evaluation-input.ts";
-import { hasLimit, rulesFor } from "../estimates/evaluation-rules.ts";
-import { matchAnyDelivery, matchEvents, subscriberView } from "../estimates/event-matching.ts";
-import { EventFinder, GroundTruth } from "../estimates/ground-truth.ts";
-import type { BuiltWorld } from "../setup/world.ts";
+import type { EventIntervals } from "../../run/estimates/detection.ts";
+import { EstimateRecord } from "../../run/estimates/estimate-record.ts";
+import type { EvaluationInput } from "../../run/estimates/evaluation-input.ts";
+import { hasLimit, rulesFor } from "../../run/estimates/evaluation-rules.ts";
+import { matchAnyDelivery, matchEvents, subscriberView } from "../../run/estimates/event-matching.ts";
+import { EventFinder, GroundTruth } from "../../run/estimates/ground-truth.ts";
+import type { BuiltWorld } from "../../run/setup/world.ts";
 
 /** Slot of the subscriber that is evaluated: the sink, or the first subscriber. */
 export const SINK_SLOT = 0;

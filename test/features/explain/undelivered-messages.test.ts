@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { Trace } from "../../../sim/trace/trace.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { traceJourneys } from "../../../src/run/explain/message-journeys.ts";
-import { countDroppedReadings, explainDeliveryFailure } from "../../../src/run/explain/undelivered-messages.ts";
+import { traceJourneys } from "../../../src/features/explain/message-journeys.ts";
+import { countDroppedReadings, explainDeliveryFailure } from "../../../src/features/explain/undelivered-messages.ts";
 
 const names = ["gateway", "node-7", "node-3", "node-9"];
 const [GATEWAY, RELAY, ORIGIN, OTHER, ALL] = [0, 1, 2, 3, -1];

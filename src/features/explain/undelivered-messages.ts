@@ -2,11 +2,11 @@
 
 import { MILLIONTHS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
+import { formatFigure, formatNameList, formatTimes } from "../../run/text/text-format.ts";
+import { formatRoundedDuration } from "../../run/text/time-format.ts";
 import { hasClockFault, hasCorruptionFault, hasDelayFault } from "./active-faults.ts";
 import { describeLossReasons, explainStall, furthestLoss, type LossContext, nodesInRange } from "./frame-losses.ts";
 import type { CounterEvent, Journey, Outcome, Transfer } from "./message-journeys.ts";
-import { formatFigure, formatNameList, formatTimes } from "./text-format.ts";
-import { formatRoundedDuration } from "./time-format.ts";
 
 /** Text that continues "Its message of 12:03 …". */
 export interface DeliveryFailure {

@@ -3,9 +3,9 @@ import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import type { Trace, TraceRow } from "../../../sim/trace/trace.ts";
 import { NO_ROW } from "../../../sim/trace/trace.ts";
-import type { BuiltWorld } from "../setup/world.ts";
+import type { BuiltWorld } from "../../run/setup/world.ts";
+import { formatCountOf, formatFigure, formatNameList, formatReading } from "../../run/text/text-format.ts";
 import type { AlarmStart, RunRecorder } from "./run-recorder.ts";
-import { formatCountOf, formatFigure, formatNameList, formatReading } from "./text-format.ts";
 
 /** Frame counts by cause. */
 export interface TrafficBreakdown {

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createTimePhrases } from "../../../src/run/explain/run-dates.ts";
-import { dateToInterval, parseTime } from "../../../src/run/explain/time-parser.ts";
-import { explained } from "./told.ts";
+import { createTimePhrases } from "../../../src/run/text/run-dates.ts";
+import { dateToInterval, parseTime } from "../../../src/run/text/time-parser.ts";
+import { explained } from "../../features/explain/explain-scenario.ts";
 
 const H = 3600e6;
 const dates = {

@@ -1,6 +1,6 @@
 /** A line of four nodes, with the gateway in the middle. node-1 measures 50 °C, and 70 °C in minutes 5 and 6: stories of its one alarm. */
 
-import { type Explained, explainRun, type Question } from "../../../src/run/explain/explain.ts";
+import { type Explained, explainRun, type Question } from "../../../src/features/explain/explain-run.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { explained } from "./told.ts";
+import { explained } from "./explain-scenario.ts";
 
 /** Sentences about nodes that are cut off after 4 minutes. */
 function cutOff(protocol: string, fault: object, set: readonly string[] = [], node?: string): readonly string[] {

@@ -2,8 +2,8 @@
 import type { Outage } from "../../../sim/energy/outages.ts";
 import { faultsOfKind } from "../../../sim/faults/fault.ts";
 import type { World } from "../../../sim/world.ts";
-import { nodeEnergyByState } from "../metrics/node-energy.ts";
-import type { TimePhrases } from "./run-dates.ts";
+import { nodeEnergyByState } from "../../run/metrics/node-energy.ts";
+import type { TimePhrases } from "../../run/text/run-dates.ts";
 
 const ENERGY_USE_LABELS = {
   sleep: "sleep",

@@ -1,6 +1,6 @@
 /** Looks up the injected faults that affect a link, node or sensor at a given time. */
 import { type FrameLossFault, faultsOfKind, type IntervalFault, type WorldFault } from "../../../sim/faults/fault.ts";
-import type { TimePhrases } from "./run-dates.ts";
+import type { TimePhrases } from "../../run/text/run-dates.ts";
 
 /** Returns the active fault with the highest loss rate on a link, if any. */
 export function findLinkFault(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { explained } from "./told.ts";
+import { explained } from "./explain-scenario.ts";
 
 const struck = (fault: object) => [`faults=${JSON.stringify([{ at: "4 min", for: "8 min", ...fault }])}`];
 const storyOf = (set: readonly string[], protocol = "deadband") =>

@@ -4,10 +4,16 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import type { IntervalFault, WorldFault } from "../../../sim/faults/fault.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";
+import { QuestionError } from "../../run/input-error.ts";
+import type { BuiltScenario } from "../../run/setup/build.ts";
+import type { BuiltProtocol } from "../../run/setup/protocol.ts";
+import { mapYields, runInSlices, SLICES } from "../../run/slices.ts";
+import type { TimePhrases } from "../../run/text/run-dates.ts";
+import { createTimePhrases, findRunDates, formatElapsedTime } from "../../run/text/run-dates.ts";
+import { formatFigure, formatNameList } from "../../run/text/text-format.ts";
+import { formatRoundedDuration } from "../../run/text/time-format.ts";
+import { dateToInterval, type ParsedDate, type RunInterval } from "../../run/text/time-parser.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import type { BuiltScenario } from "../setup/build.ts";
-import type { BuiltProtocol } from "../setup/protocol.ts";
-import { mapYields, runInSlices, SLICES } from "../slices.ts";
 import { isBabbling } from "./active-faults.ts";
 import { explainAlarm, type Story } from "./alarm-explanation.ts";
 import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
@@ -15,12 +21,7 @@ import { MINUTE_US } from "./bursts.ts";
 import { NO_ROOM } from "./frame-losses.ts";
 import { type Finding, type Survey, surveyRun } from "./incident-survey.ts";
 import { describeMainEnergyUse, describeOutage, findOutages, overlaps } from "./node-outages.ts";
-import type { TimePhrases } from "./run-dates.ts";
-import { createTimePhrases, findRunDates, formatElapsedTime } from "./run-dates.ts";
 import { MAX_TRACE_ROWS, RunRecorder } from "./run-recorder.ts";
-import { formatFigure, formatNameList } from "./text-format.ts";
-import { formatRoundedDuration } from "./time-format.ts";
-import { dateToInterval, type ParsedDate, type RunInterval } from "./time-parser.ts";
 import { classifyTraffic, describeSendReasons, describeTraffic, listReadings } from "./traffic-causes.ts";
 import { FULL_QUEUE } from "./undelivered-messages.ts";
 
@@ -48,11 +49,6 @@ export interface Explained {
   readonly stories: readonly (Story | TrafficStory)[];
   /** Settings that may help, one sentence each. */
   readonly remedies: readonly string[];
-}
-
-/** Thrown for a question that the run cannot answer. */
-export class QuestionError extends Error {
-  override readonly name = "QuestionError";
 }
 
 /** Maximum number of alarms explained per instant or node. Our choice. */

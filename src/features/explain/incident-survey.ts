@@ -3,18 +3,18 @@ import { NO_PARENT } from "../../../sim/net/etx-tree.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { routingTree } from "../common-faults/relay-loss.ts";
-import type { BuiltScenario } from "../setup/build.ts";
-import type { BuiltProtocol } from "../setup/protocol.ts";
-import { runInSlices, SLICES } from "../slices.ts";
+import { routingTree } from "../../run/common-faults/relay-loss.ts";
+import type { BuiltScenario } from "../../run/setup/build.ts";
+import type { BuiltProtocol } from "../../run/setup/protocol.ts";
+import { runInSlices, SLICES } from "../../run/slices.ts";
+import type { TimePhrases } from "../../run/text/run-dates.ts";
+import { createTimePhrases, findRunDates, formatElapsedTime } from "../../run/text/run-dates.ts";
+import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
 import { headline } from "./alarm-explanation.ts";
 import type { Alarm } from "./alarms.ts";
 import { createEstimateRecord, evaluateAlarms, findAlarmEvents, findSinkNodes } from "./alarms.ts";
 import { BurstDetector } from "./bursts.ts";
 import { describeMainEnergyUse, describeOutage, findOutages } from "./node-outages.ts";
-import type { TimePhrases } from "./run-dates.ts";
-import { createTimePhrases, findRunDates, formatElapsedTime } from "./run-dates.ts";
-import { formatCountOf, formatNameList } from "./text-format.ts";
 
 // Finds nodes that are disconnected because a node on their route to a gateway is permanently down.
 

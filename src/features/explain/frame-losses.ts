@@ -4,10 +4,10 @@ import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import type { Trace } from "../../../sim/trace/trace.ts";
 import { NO_ROW } from "../../../sim/trace/trace.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { formatNameList, formatTimes } from "../../run/text/text-format.ts";
 import { findLinkFault, hasDelayFault } from "./active-faults.ts";
 import type { Journey, Outcome, Transfer } from "./message-journeys.ts";
 import { traceJourneys } from "./message-journeys.ts";
-import { formatNameList, formatTimes } from "./text-format.ts";
 
 export interface LossContext {
   readonly trace: Trace;

@@ -16,6 +16,8 @@ export interface Column {
   readonly unit: string;
   /** Whether a terminal, which has little room, shows this column's intervals too. */
   readonly showsIntervals?: true;
+  /** Its cells are words, aligned to the left. */
+  readonly isText?: true;
 }
 
 export interface Row {
@@ -39,6 +41,8 @@ export interface Table {
   readonly id: string;
   /** "" if the answer's title is enough. */
   readonly caption: string;
+  /** The heading above the rows' labels. */
+  readonly labelTitle?: string;
   readonly columns: readonly Column[];
   readonly groups: readonly RowGroup[];
   /** Footnotes, one sentence each. */
@@ -53,6 +57,8 @@ export interface Section {
   readonly id: string;
   readonly title: string;
   readonly lines: readonly string[];
+  /** Its lines are a listing: they keep their spacing and are not wrapped. */
+  readonly isPreformatted?: true;
   readonly isDetail?: true;
 }
 
@@ -86,4 +92,41 @@ export interface Answer {
 /** "Factory hall: 50 nodes, 2 h, 10 seeds". */
 export function titleLine({ title, facts }: Pick<Answer, "title" | "facts">): string {
   return facts.length === 0 ? title : `${title}: ${facts.join(", ")}`;
+}
+
+/** An answer whose other parts are empty. Renderers leave out empty parts. */
+export function createAnswer(parts: Partial<Answer>): Answer {
+  const lists = { facts: [], tables: [], headline: [], sections: [], figures: [], warnings: [], next: [] };
+  return { title: "", method: "", ...lists, ...parts };
+}
+
+/**
+ * A table without groups or units.
+ * @param head the heading of the labels, then the columns
+ * @param rows each a label, then its cells
+ */
+export function simpleTable(
+  id: string,
+  [labelTitle, ...columns]: readonly [string, ...(string | Column)[]],
+  rows: readonly (readonly [string, ...Cell[]])[],
+  { caption = "", notes = [] }: Partial<Pick<Table, "caption" | "notes">> = {},
+): Table {
+  return {
+    id,
+    caption,
+    labelTitle,
+    columns: columns.map((column) => (typeof column === "string" ? { title: column, unit: "" } : column)),
+    groups: [{ heading: "", rows: rows.map(([label, ...cells]) => ({ label, cells })) }],
+    notes,
+  };
+}
+
+/** A column of words. */
+export function textColumn(title: string): Column {
+  return { title, unit: "", isText: true };
+}
+
+/** A section whose lines keep their spacing. */
+export function listing(id: string, title: string, lines: readonly string[]): Section {
+  return { id, title, lines, isPreformatted: true };
 }

@@ -1,6 +1,6 @@
 /** Renders an answer as HTML sections. */
 import { type Html, html, keepUnitsTogether, renderBulletList } from "../page/html.ts";
-import type { Answer, Cell, Table } from "./answer.ts";
+import type { Answer, Cell, Column, Section, Table } from "./answer.ts";
 import { cellText, formatMeasured } from "./cell-text.ts";
 
 /** The top of a page: the main table, the conclusion and the method. */
@@ -21,15 +21,20 @@ export function answerDetailsHtml({ tables, sections }: Answer): Html {
       ...table,
       markup: part(table.caption, tableHtml({ ...table, caption: "" }), table.isDetail),
     })),
-    ...sections.map((one) => ({ ...one, markup: part(one.title, renderBulletList(one.lines), one.isDetail) })),
+    ...sections.map((one) => ({ ...one, markup: part(one.title, sectionHtml(one), one.isDetail) })),
   ].toSorted((a, b) => Number(a.isDetail ?? false) - Number(b.isDetail ?? false));
   return parts.length === 0 ? html`` : html`<section class="answer">${parts.map(({ markup }) => markup)}</section>`;
 }
 
+function sectionHtml({ lines, isPreformatted }: Section): Html {
+  return isPreformatted ? html`<pre>${lines.join("\n")}</pre>` : renderBulletList(lines);
+}
+
 /** A table with each interval below its value. */
-export function tableHtml({ id, caption, columns, groups, notes }: Table): Html {
+export function tableHtml({ id, caption, labelTitle = "", columns, groups, notes }: Table): Html {
   const head = columns.map(
-    ({ title, unit }) => html`<th scope="col">${title}${unit === "" ? "" : html`<small>${unit}</small>`}</th>`,
+    ({ title, unit, isText }) =>
+      html`<th scope="col"${isText ? html` class="text"` : ""}>${title}${unit === "" ? "" : html`<small>${unit}</small>`}</th>`,
   );
   const bodies = groups.map(({ heading, rows }) => {
     const top =
@@ -38,16 +43,17 @@ export function tableHtml({ id, caption, columns, groups, notes }: Table): Html 
         : html`<tr class="group"><th scope="rowgroup" colspan="${String(columns.length + 1)}">${heading}</th></tr>`;
     const lines = rows.map(
       ({ label, cells, isRatio }) =>
-        html`<tr${isRatio ? html` class="ratio"` : ""}><th scope="row">${label}</th>${cells.map(cellHtml)}</tr>\n`,
+        html`<tr${isRatio ? html` class="ratio"` : ""}><th scope="row">${label}</th>${cells.map((cell, i) => cellHtml(cell, columns[i]))}</tr>\n`,
     );
     return html`<tbody>${top}${lines}</tbody>`;
   });
   return html`<div class="scroll estimates" tabindex="0" role="region" aria-label="${caption === "" ? id : caption}"><table data-table="${id}">${caption === "" ? "" : html`<caption>${caption}</caption>`}
-<thead><tr><td></td>${head}</tr></thead>${bodies}</table></div>
+<thead><tr>${labelTitle === "" ? html`<td></td>` : html`<th scope="col">${labelTitle}</th>`}${head}</tr></thead>${bodies}</table></div>
 ${notes.length === 0 ? "" : html`<p class="table-notes">${keepUnitsTogether(notes.join(" "))}</p>`}`;
 }
 
-function cellHtml(cell: Cell): Html {
+function cellHtml(cell: Cell, column: Column | undefined): Html {
+  if (column?.isText) return html`<td class="text">${cellText(cell, "none")}</td>`;
   if (cell === null || typeof cell === "string") return html`<td>${cellText(cell, "none")}</td>`;
   const { value, low, high } = formatMeasured(cell);
   return html`<td>${value}${low === undefined ? "" : html`<small>[${low}, ${high!}]</small>`}</td>`;

@@ -22,14 +22,19 @@ export function answerMarkdown(answer: Answer): string {
     ...answer.figures.map(
       ({ title, path }) => `![${markdownText(title)}](${encodeURI(path).replace(/[()]/g, "\\$&")})`,
     ),
-    ...answer.sections.map(({ title, lines }) => `## ${markdownText(title)}\n\n${list(lines)}`),
+    ...answer.sections.map(({ title, lines, isPreformatted }) => {
+      const body = isPreformatted
+        ? lines.map((line) => `    ${line.replace(/\p{Cc}+/gu, " ")}`).join("\n")
+        : list(lines);
+      return title === "" ? body : `## ${markdownText(title)}\n\n${body}`;
+    }),
     answer.warnings.length === 0 ? "" : `## Warnings\n\n${list(answer.warnings)}`,
     ...answer.next.map(({ purpose, command }) => `${markdownText(purpose)}:\n\n    ${printable(command)}`),
   ];
   return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
 }
 
-function tableMarkdown({ caption, columns, groups, notes }: Table): string {
+function tableMarkdown({ caption, labelTitle = "", columns, groups, notes }: Table): string {
   const rows = groups.flatMap(({ heading, rows }) => [
     ...(heading === "" ? [] : [[`**${markdownText(heading)}**`, ...columns.map(() => "")]]),
     ...rows.map(({ label, cells }) => [
@@ -37,7 +42,11 @@ function tableMarkdown({ caption, columns, groups, notes }: Table): string {
       ...cells.map((cell) => (typeof cell === "string" ? markdownText(cell) : cellText(cell, "full"))),
     ]),
   ]);
-  const lines = [["", ...columns.map(columnTitle).map(markdownText)], ["---", ...columns.map(() => "---:")], ...rows];
+  const lines = [
+    [labelTitle, ...columns.map(columnTitle)].map(markdownText),
+    ["---", ...columns.map(({ isText }) => (isText ? "---" : "---:"))],
+    ...rows,
+  ];
   const table = lines.map((line) => `| ${line.join(" | ")} |`).join("\n");
   return [caption === "" ? "" : `## ${markdownText(caption)}`, table, markdownText(notes.join(" "))]
     .filter((block) => block !== "")

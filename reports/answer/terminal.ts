@@ -9,7 +9,7 @@ import {
   type Style,
   type TableOptions,
 } from "../terminal-text.ts";
-import { type Answer, type Table, titleLine } from "./answer.ts";
+import { type Answer, type Section, type Table, titleLine } from "./answer.ts";
 import { cellText } from "./cell-text.ts";
 
 export interface TerminalOptions extends TableOptions {
@@ -28,17 +28,15 @@ export function answerText(answer: Answer, { isFull = false, ...options }: Termi
   const isShown = ({ isDetail }: { readonly isDetail?: true }) => isFull || isDetail !== true;
   const [main, ...others] = answer.tables.filter(isShown);
   const table = (one: Table) => tableLines(one, width, style, isFull);
+  const paragraphs = [
+    [...prose(titleLine(answer)).map(style.bold), ...(main === undefined ? [] : table(main))],
+    [...prose(answer.headline.join(" ")).map(style.bold), ...prose(answer.method).map(style.dim)],
+    ...others.map(table),
+    ...answer.sections.filter(isShown).map((section) => sectionLines(section, width, style)),
+    answer.warnings.flatMap((one) => prose(`Warning: ${one}`)),
+  ].filter((paragraph) => paragraph.length > 0);
   const lines = [
-    ...prose(titleLine(answer)).map(style.bold),
-    ...(main === undefined ? [] : table(main)),
-    "",
-    ...prose(answer.headline.join(" ")).map(style.bold),
-    ...prose(answer.method).map(style.dim),
-    ...others.flatMap((one) => ["", ...table(one)]),
-    ...answer.sections
-      .filter(isShown)
-      .flatMap(({ title, lines }) => ["", style.bold(printable(title)), ...lines.flatMap((line) => item(line, width))]),
-    ...(answer.warnings.length === 0 ? [] : ["", ...answer.warnings.flatMap((one) => prose(`Warning: ${one}`))]),
+    ...paragraphs.flatMap((paragraph, i) => (i === 0 ? paragraph : ["", ...paragraph])),
     ...answer.figures.map(({ title, path }) => printable(`${title}: ${path}`)),
     // Commands are not wrapped, so that they can be copied.
     ...answer.next.map(({ purpose, command }) => printable(`${purpose}: ${command}`)),
@@ -46,24 +44,32 @@ export function answerText(answer: Answer, { isFull = false, ...options }: Termi
   return `${lines.join("\n")}\n`;
 }
 
-function item(line: string, width: number): readonly string[] {
-  return proseLines(line, "  ", Math.min(width, 100) - 2).map((one) => `  ${one}`);
+/** Lines are indented below a title. */
+function sectionLines({ title, lines, isPreformatted }: Section, width: number, style: Style): readonly string[] {
+  const body = lines.flatMap((line) =>
+    isPreformatted ? line.replace(/\p{Cc}+/gu, " ") : proseLines(line, "  ", Math.min(width, 100) - 2),
+  );
+  return title === "" ? body : [style.bold(printable(title)), ...body.map((line) => `  ${line}`.trimEnd())];
 }
 
 /** A table's lines. Columns that do not fit the width continue in a block below. */
 export function tableLines(table: Table, width: number, style: Style, isFull = true): readonly string[] {
+  const { labelTitle = "" } = table;
   const groups = isFull ? table.groups : firstGroups(table.groups);
   const rows = groups.flatMap((group) => group.rows);
   const left = table.groups.reduce((sum, group) => sum + group.rows.length, -rows.length);
-  const columns = table.columns.map(({ title, unit, showsIntervals }, i) => {
+  const columns = table.columns.map(({ title, unit, showsIntervals, isText }, i) => {
     const cells = new Map(
       rows.map((row) => [row, printable(cellText(row.cells[i] ?? null, showsIntervals ? "short" : "none"))]),
     );
     const cellWidth = [...cells.values()].reduce((most, cell) => Math.max(most, displayWidth(cell)), 0);
     const head = headLines(printable(title), printable(unit), cellWidth);
-    return { head, cells, width: Math.max(cellWidth, ...head.map(displayWidth)) };
+    return { head, cells, pad: isText ? padEnd : padStart, width: Math.max(cellWidth, ...head.map(displayWidth)) };
   });
-  const longest = rows.reduce((most, { label }) => Math.max(most, displayWidth(printable(label))), 0);
+  const longest = rows.reduce(
+    (most, { label }) => Math.max(most, displayWidth(printable(label))),
+    displayWidth(labelTitle),
+  );
   const room = columns.reduce((rest, column) => rest - GAP.length - column.width, width);
   // A few long labels get lines of their own, rather than breaking the table in two.
   const labelWidth = Math.min(longest, room >= LABEL_WIDTH_MIN ? room : Math.floor(0.4 * width));
@@ -80,12 +86,12 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   const body = blocks.flatMap((block, i) => {
     const line = (label: string, text: (column: (typeof columns)[number]) => string) =>
       (
-        padEnd(printable(label), labelWidth) + block.map((one) => GAP + padStart(text(one), one.width)).join("")
+        padEnd(printable(label), labelWidth) + block.map((one) => GAP + one.pad(text(one), one.width)).join("")
       ).trimEnd();
     return [
       ...(i === 0 ? [] : [""]),
       ...[0, 1]
-        .map((place) => line("", ({ head }) => head[place]))
+        .map((place) => line(place === 0 ? labelTitle : "", ({ head }) => head[place]))
         .filter((one) => one !== "")
         .map(style.dim),
       ...groups.flatMap(({ heading, rows }) => [

@@ -42,6 +42,7 @@ header{position:relative}
 .estimates .group th{font-weight:600}
 .estimates small{display:block;font-weight:400;color:var(--soft-ink)}
 .estimates .ratio th,.estimates .ratio td{font-weight:600}
+.estimates .text{text-align:left;white-space:normal;min-width:6rem}
 .table-notes{font-size:.9rem;color:var(--soft-ink)}
 .answer .verdict{margin:1rem 0 1.2rem}
 .answer .headline{font-size:1.15rem;margin-top:0;max-width:none}

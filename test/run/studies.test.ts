@@ -27,6 +27,6 @@ describe("a shipped study", () => {
     ]);
     for (const { metrics } of Object.values(protocols))
       expect(metrics.samples || metrics.tokensPerS).toBeGreaterThan(0);
-    expect(read("scenarios/studies/README.md")).toContain(`\nnpx resonance sweep scenarios/studies/${name}.yaml\n`);
+    expect(read("docs/findings.md")).toContain(`\`${name}.yaml\``);
   });
 });

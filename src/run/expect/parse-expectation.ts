@@ -219,7 +219,7 @@ function resolveMetric(name: string): NamedMetric | ExpectationError {
   if (meant !== undefined && "paths" in meant) return meant;
   const found = describeValue(name);
   if (meant !== undefined) return { found, expected: `one of its numbers: ${formatAlternatives(meant.of)}` };
-  const hint = didYouMean(name, metricNames()) ?? "reports/README.md lists all metrics";
+  const hint = didYouMean(name, metricNames()) ?? "docs/reference/metrics.md lists all metrics";
   return { found, expected: `a metric, ${excerpt(EXAMPLE)}`, hint };
 }
 

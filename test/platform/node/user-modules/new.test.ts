@@ -7,9 +7,8 @@ import { read, root } from "../../../house/project.ts";
 import { projects, SCENARIO } from "./project.ts";
 
 const project = projects();
-const [MODULE, PROGRAM] = Array.from(
-  read("scenarios/own/README.md").matchAll(/^```ts\n([\s\S]*?)^```/gm),
-  ([, code]) => code!,
+const [MODULE, PROGRAM] = ["custom-protocols", "library"].map(
+  (guide) => /^```ts\n([\s\S]*?)^```/m.exec(read(`docs/guides/${guide}.md`))![1]!,
 );
 
 describe("resonance new", () => {

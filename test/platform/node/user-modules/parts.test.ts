@@ -85,7 +85,7 @@ describe("the example", () => {
   });
 
   it("makes a project whose types and test work, as does the manual's radio in it", async () => {
-    const manual = /^```ts\n([\s\S]*?)^```/m.exec(read("scenarios/own/parts.md"))![1]!;
+    const manual = /^```ts\n([\s\S]*?)^```/m.exec(read("docs/guides/custom-models.md"))![1]!;
     expect(resultIn(example("radio", "", "", { "my-radio.ts": manual })).metrics.deliveryRatio).toBe(1);
     const outer = project();
     expect((await calledIn(outer, "new", "radio", "./nrf24")).code).toBe(0);

@@ -55,7 +55,7 @@ describe("the schemas", () => {
 });
 
 describe("the formats for other programs", () => {
-  const page = read("src/protocol/README.md");
+  const page = read("docs/reference/wire-formats.md");
   const examples = [...page.matchAll(/^```ts\n([\s\S]*?)^```/gm)].map(([, program]) => program!);
 
   it.each([

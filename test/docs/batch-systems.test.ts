@@ -3,12 +3,12 @@ import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
+import { called } from "../cli/call.ts";
+import { launcher } from "../cli/launch.ts";
+import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
 import { read } from "../house/project.ts";
-import { called } from "./call.ts";
-import { launcher } from "./launch.ts";
-import { type Temporary, temporaryFolder } from "./temporary.ts";
 
-const guide = read("scenarios/README.md");
+const guide = read("docs/guides/batch-systems.md");
 const blocksOf = (language: string) =>
   [...guide.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, "gm"))].map(([, block]) => block!);
 
@@ -16,7 +16,7 @@ let temporary: Temporary;
 beforeAll(() => {
   temporary = temporaryFolder();
   temporary.write(
-    "readings.yaml",
+    "study.yaml",
     "title: two nodes\nduration: 1 min\nnodes: { count: 2 }\ntopology: line\nsensor: { kind: vibration }\nprotocols: { send-all: }\n",
   );
   mkdirSync(join(temporary.folder, "bin"));
@@ -30,7 +30,7 @@ afterAll(() => temporary.remove());
 function typed(script: string, variables: { readonly [name: string]: string }): string {
   const { folder } = temporary;
   const env = { ...process.env, ...variables, PATH: `${join(folder, "bin")}${delimiter}${process.env.PATH}` };
-  const small = script.replaceAll("/16", "/2").replaceAll("--seeds 100", "--seeds 2");
+  const small = script.replaceAll("/4", "/2").replaceAll("--seeds 20", "--seeds 2");
   expect(small).not.toBe(script);
   const { status, stdout, stderr } = spawnSync("/bin/sh", ["-c", small], { cwd: folder, env, encoding: "utf8" });
   expect({ status, stderr: status === 0 ? "" : stderr }).toEqual({ status: 0, stderr: "" });

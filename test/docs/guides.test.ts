@@ -1,0 +1,94 @@
+import { copyFileSync, existsSync, symlinkSync } from "node:fs";
+import { basename, join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { parse, stringify } from "yaml";
+import { checkScenario, problemLines } from "../../src/platform/node/scenario-file.ts";
+import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
+import { called } from "../cli/call.ts";
+import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
+import { projectFiles, read, root } from "../house/project.ts";
+import { sweepHere } from "../support/threads-here.ts";
+
+const pages = ["docs/getting-started.md", ...projectFiles().filter((path) => path.startsWith("docs/guides/"))];
+
+/** Code blocks of a language, each with the file name that the text before it gives ("Save this as `NAME`"). */
+function blocksOf(page: string, language: string) {
+  const blocks = [...read(page).matchAll(/([\s\S]*?)^```(\w+)\n([\s\S]*?)^```/gm)];
+  return blocks
+    .filter((block) => block[2] === language)
+    .map(([, before, , text]) => ({ name: /Save\sthis[^`]*\sas\s`([^`]+)`/.exec(before!)?.[1], text: text! }));
+}
+
+const commandsOf = (page: string) => blocksOf(page, "sh").flatMap(({ text }) => text.trim().split("\n"));
+const examples = pages.flatMap((page) => blocksOf(page, "yaml"));
+
+/** Top-level settings that make the guides' scenarios quick to run. */
+const SMALLER: { readonly [file: string]: object } = {
+  "study.yaml": { duration: "2 min", nodes: { count: 3 }, repeat: { seeds: 3 } },
+  "compare.yaml": { duration: "2 min" },
+  "hall.yaml": { duration: "125 min", sensor: { kind: "vibration", every: "10 min" } },
+  "mesh.yaml": { duration: "5 min" },
+};
+
+sweepHere();
+let temporary: Temporary;
+beforeAll(() => {
+  temporary = temporaryFolder();
+  symlinkSync(join(root, "scenarios"), join(temporary.folder, "scenarios"), "junction");
+  for (const { name, text } of examples) {
+    if (name !== undefined) temporary.write(name, stringify({ ...parse(text), ...SMALLER[name] }));
+  }
+});
+afterAll(() => temporary.remove());
+
+/** Runs a command in this process, with its paths in the temporary folder. */
+async function execute(line: string) {
+  const words = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
+  const inFolder = (word: string) =>
+    /^(out|scenarios)\/|\.(yaml|csv)$/.test(word) ? join(temporary.folder, word) : word;
+  const [program, ...rest] = words.map(inFolder);
+  if (program === "cp") return { code: copyFileSync(rest[0]!, rest[1]!) ?? 0, stderr: "" };
+  expect([program, rest[0]]).toEqual(["npx", "resonance"]);
+  // The default folder is relative to the working directory, which a thread cannot change.
+  return called(...rest.slice(1), ...(rest[1] === "cluster" ? ["--out", inFolder("out/cluster")] : []));
+}
+
+function problemsOf(text: string): readonly unknown[] {
+  const checked = checkScenario({ file: temporary.write("checked.yaml", text), set: [], seed: undefined });
+  if (!checked.ok) return problemLines(checked.problems);
+  const sweep = "sweep" in parse(text) ? loadSweep(text, { file: "checked.yaml" }) : undefined;
+  return sweep === undefined || sweep.ok ? [] : [sweep];
+}
+
+describe("the guides", () => {
+  it.each(pages.filter((page) => commandsOf(page).length > 0))("%s shows commands that work", async (page) => {
+    // `advise` takes many seconds and has tests of its own; the reference test checks its flags.
+    for (const line of commandsOf(page).filter((command) => !command.includes(" advise "))) {
+      const { code, stderr } = await execute(line);
+      const expected = line.includes(" diff ") ? 1 : 0;
+      expect({ line, code, stderr: code === expected ? "" : stderr }).toEqual({ line, code: expected, stderr: "" });
+      const out = / --out (\S+)/.exec(line)?.[1];
+      if (out !== undefined) expect(existsSync(join(temporary.folder, out)), line).toBe(true);
+    }
+  });
+
+  it("would be caught showing a wrong command", async () => {
+    expect((await execute("npx resonance run nowhere.yaml")).code).toBe(2);
+  });
+
+  it("show valid scenarios, and fragments that fit hall.yaml", () => {
+    const hall = examples.find(({ name }) => name === "hall.yaml")!.text;
+    for (const { name, text } of examples) {
+      const scenario = name === undefined ? stringify({ ...parse(hall), ...parse(text) }) : text;
+      expect(problemsOf(scenario), text).toEqual([]);
+    }
+    expect(problemsOf(hall.replace("nodes", "nods"))).not.toEqual([]);
+    expect(problemsOf(`${hall}sweep: { sensor.evry: [1 s, 2 s] }\n`)).not.toEqual([]);
+  });
+
+  it("list every shipped scenario", () => {
+    const listed = [...read("docs/guides/scenarios.md").matchAll(/^\| `([\w-]+\.yaml)` \|/gm)].map(([, name]) => name);
+    const shipped = projectFiles().filter((path) => /^scenarios\/[^/]+\.yaml$/.test(path));
+    expect(listed.sort()).toEqual(shipped.map((path) => basename(path)).sort());
+  });
+});

@@ -1,0 +1,38 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { read, root } from "../house/project.ts";
+
+const readme = read("README.md");
+
+describe("the README", () => {
+  it("shows the scenario and the four uses that the guides' test runs, and their figure", () => {
+    const [, scenario] = /^```yaml\n([\s\S]*?)^```/m.exec(readme)!;
+    const uses = [...readme.matchAll(/\| `(npx resonance [^`]+)` \|/g)].map(([, command]) => `${command}\n`);
+    expect(uses).toHaveLength(4);
+    for (const text of [scenario, ...uses]) expect(read("docs/getting-started.md")).toContain(text);
+    const [, picture] = /!\[[^\]]+\]\(([^)]+\.png)\)/.exec(readme)!;
+    const bytes = readFileSync(join(root, picture!));
+    expect(bytes.subarray(0, 8).toString("latin1")).toBe("\x89PNG\r\n\x1a\n");
+    expect(bytes.length).toBeLessThan(200_000);
+  });
+
+  it("has an animation, and says how it was made", () => {
+    const [, picture] = /!\[[^\]]+\]\(([^)]+\.gif)\)/.exec(readme)!;
+    const bytes = readFileSync(join(root, picture!));
+    expect(bytes.subarray(0, 6).toString("latin1")).toBe("GIF89a");
+    expect(bytes.length).toBeLessThan(1_000_000);
+    const { scripts, files } = JSON.parse(read("package.json")) as {
+      scripts: { [name: string]: string };
+      files: readonly string[];
+    };
+    expect(files).toContain(`!${picture}`);
+    const [, scenario, folder] = /npx resonance run (\S+) .*--out (\S+) && npm run film/.exec(readme)!;
+    expect(() => read(scenario!)).not.toThrow();
+    expect(scripts.film).toContain(` ${folder}/report.html ${picture}`);
+  });
+
+  it("is short", () => {
+    expect(readme.split("\n").length).toBeLessThan(140);
+  });
+});

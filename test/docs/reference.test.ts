@@ -1,0 +1,26 @@
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { projectFiles, read, root } from "../house/project.ts";
+import { commandHelp, referencePages } from "./reference.ts";
+
+describe("the reference", () => {
+  it("is up to date (if not: npm run docs)", async () => {
+    for (const [path, text] of Object.entries(await referencePages())) {
+      await expect(text).toMatchFileSnapshot(join(root, path));
+    }
+  });
+
+  it("has every command and flag that the manual shows", async () => {
+    const commands = [...(await commandHelp())];
+    const isValid = (line: string) => {
+      const [, help] = commands.find(([name]) => `${line} `.startsWith(`npx resonance ${name} `)) ?? [];
+      const flags = help?.options.map(([option]) => option!.split(/[ ,]/)[0]);
+      return flags !== undefined && [...line.matchAll(/ (--[\w-]+)/g)].every(([, flag]) => flags.includes(flag));
+    };
+    const pages = projectFiles().filter((path) => path.endsWith(".md"));
+    const lines = pages.flatMap((path) => read(path).match(/npx resonance [a-z][^`\n]*/g) ?? []);
+    expect(lines.length).toBeGreaterThan(30);
+    expect(lines.filter((line) => !isValid(line))).toEqual([]);
+    expect(["npx resonance rum x", "npx resonance run x --seeds 3"].filter(isValid)).toEqual([]);
+  });
+});

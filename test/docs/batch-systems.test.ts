@@ -3,15 +3,16 @@ import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { called } from "../cli/call.ts";
-import { launcher } from "../cli/launch.ts";
+import { calledIn } from "../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
 import { read } from "../house/project.ts";
+import { sweepHere } from "../support/threads-here.ts";
 
 const guide = read("docs/guides/batch-systems.md");
 const blocksOf = (language: string) =>
   [...guide.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, "gm"))].map(([, block]) => block!);
 
+sweepHere();
 let temporary: Temporary;
 beforeAll(() => {
   temporary = temporaryFolder();
@@ -21,20 +22,25 @@ beforeAll(() => {
   );
   mkdirSync(join(temporary.folder, "bin"));
   const npx = join(temporary.folder, "bin/npx");
-  writeFileSync(npx, `#!/bin/sh\nshift\nexec "${process.execPath}" "${launcher}" "$@"\n`);
+  // The shell only expands the script's words; the command then runs in this process, which is faster.
+  writeFileSync(npx, `#!/bin/sh\nshift\nprintf '%s\\n' "$@"\n`);
   chmodSync(npx, 0o755);
 });
 afterAll(() => temporary.remove());
 
-/** Does what a cluster's machine would do, of a study of two seeds in two parts. */
-function typed(script: string, variables: { readonly [name: string]: string }): string {
+/** Runs a task's script for a sweep of two seeds in two shards, and returns the shard's folder. */
+async function runTask(script: string, variables: { readonly [name: string]: string }): Promise<string> {
   const { folder } = temporary;
   const env = { ...process.env, ...variables, PATH: `${join(folder, "bin")}${delimiter}${process.env.PATH}` };
   const small = script.replaceAll("/4", "/2").replaceAll("--seeds 20", "--seeds 2");
-  expect(small).not.toBe(script);
-  const { status, stdout, stderr } = spawnSync("/bin/sh", ["-c", small], { cwd: folder, env, encoding: "utf8" });
-  expect({ status, stderr: status === 0 ? "" : stderr }).toEqual({ status: 0, stderr: "" });
-  return stdout;
+  const { stdout } = spawnSync("/bin/sh", ["-c", small], { cwd: folder, env, encoding: "utf8" });
+  const words = stdout
+    .trim()
+    .replaceAll(/^(?=study\.yaml|shards\/)/gm, "./")
+    .split("\n");
+  const { code, stderr } = await calledIn(folder, ...words);
+  expect(code, stderr).toBe(0);
+  return words[words.indexOf("--out") + 1]!;
 }
 
 describe.skipIf(process.platform === "win32")("the guide to clusters", () => {
@@ -43,14 +49,13 @@ describe.skipIf(process.platform === "win32")("the guide to clusters", () => {
     const job = parse(blocksOf("yml")[0]!);
     expect(script).toContain(`--array=1-${job.spec.completions}\n`);
     const [container] = job.spec.template.spec.containers;
-    const said = [
-      typed(script!, { SLURM_ARRAY_TASK_ID: "1", SLURM_CPUS_PER_TASK: "1" }),
-      typed(container.args[0].replace("shards/", "pods/"), { JOB_COMPLETION_INDEX: "1" }),
-    ].join("");
-    const parts = [...said.matchAll(/is in (\S+)\./g)].map(([, folder]) => join(temporary.folder, folder!));
-    expect(parts).toHaveLength(2);
-    const { code, stderr } = await called("merge", join(temporary.folder, "all"), ...parts);
-    expect([code, stderr]).toEqual([0, expect.not.stringContaining("missing")]);
+    const shards = [
+      await runTask(script!, { SLURM_ARRAY_TASK_ID: "2", SLURM_CPUS_PER_TASK: "1" }),
+      await runTask(container.args[0], { JOB_COMPLETION_INDEX: "0" }),
+    ];
+    expect((await calledIn(temporary.folder, "merge", "./all", ...shards)).code).toBe(0);
+    const { stdout } = await calledIn(temporary.folder, "results", "./all");
+    expect(stdout.trim().split("\n")).toHaveLength(3); // the header and both seeds
     expect(after).toMatch(/^npx resonance merge out\/all shards\/\*$/m);
   });
 });

@@ -19,12 +19,16 @@ function blocksOf(page: string, language: string) {
     .map(([, before, , text]) => ({ name: /Save\sthis[^`]*\sas\s`([^`]+)`/.exec(before!)?.[1], text: text! }));
 }
 
-const commandsOf = (page: string) => blocksOf(page, "sh").flatMap(({ text }) => text.trim().split("\n"));
+/** `advise` and `cluster` take many seconds and have tests of their own; the reference test checks their flags. */
+const commandsOf = (page: string) =>
+  blocksOf(page, "sh")
+    .flatMap(({ text }) => text.trim().split("\n"))
+    .filter((line) => !/^npx resonance (advise|cluster) /.test(line));
 const examples = pages.flatMap((page) => blocksOf(page, "yaml"));
 
 /** Top-level settings that make the guides' scenarios quick to run. */
 const SMALLER: { readonly [file: string]: object } = {
-  "study.yaml": { duration: "2 min", nodes: { count: 3 }, repeat: { seeds: 3 } },
+  "study.yaml": { duration: "10 min", nodes: { count: 3 }, repeat: { seeds: 3 } },
   "compare.yaml": { duration: "2 min" },
   "hall.yaml": { duration: "125 min", sensor: { kind: "vibration", every: "10 min" } },
   "mesh.yaml": { duration: "5 min" },
@@ -49,8 +53,7 @@ async function execute(line: string) {
   const [program, ...rest] = words.map(inFolder);
   if (program === "cp") return { code: copyFileSync(rest[0]!, rest[1]!) ?? 0, stderr: "" };
   expect([program, rest[0]]).toEqual(["npx", "resonance"]);
-  // The default folder is relative to the working directory, which a thread cannot change.
-  return called(...rest.slice(1), ...(rest[1] === "cluster" ? ["--out", inFolder("out/cluster")] : []));
+  return called(...rest.slice(1));
 }
 
 function problemsOf(text: string): readonly unknown[] {
@@ -62,8 +65,7 @@ function problemsOf(text: string): readonly unknown[] {
 
 describe("the guides", () => {
   it.each(pages.filter((page) => commandsOf(page).length > 0))("%s shows commands that work", async (page) => {
-    // `advise` takes many seconds and has tests of its own; the reference test checks its flags.
-    for (const line of commandsOf(page).filter((command) => !command.includes(" advise "))) {
+    for (const line of commandsOf(page)) {
       const { code, stderr } = await execute(line);
       const expected = line.includes(" diff ") ? 1 : 0;
       expect({ line, code, stderr: code === expected ? "" : stderr }).toEqual({ line, code: expected, stderr: "" });

@@ -40,7 +40,7 @@ describe("the manual", () => {
     for (const path of reached) {
       for (const link of linksOf(read(path))) {
         const target = join(dirname(path), link.split("#")[0]!);
-        if (target.endsWith(".md")) reached.add(target);
+        if (target.endsWith(".md") && has(target)) reached.add(target);
       }
     }
     const lost = pages.filter((path) => !reached.has(path) && !path.startsWith("test/fixtures/"));

@@ -47,6 +47,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/scenario/": ["src/scenario/", ...ENGINE],
   "src/run/": RUN,
   "src/study/": STUDY,
+  "src/study/comparison-policies.ts": [],
   "src/views/": ["src/views/", "src/study/", "src/run/", "reports/", "models/base/units.ts"],
   "src/platform/node/": PLATFORM,
   "src/platform/browser/": ["src/platform/browser/", ...STUDY],
@@ -56,7 +57,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/page/": ["src/page/", "src/platform/browser/", ...FEATURES],
   // The page's user interface reaches the engine by messages only.
   "src/page/animation/": ["src/page/animation/", "src/run/text/time-format.ts", ...PAGE_UI],
-  "src/page/ask/": ["src/page/ask/", ...PAGE_UI],
+  "src/page/ask/": ["src/page/ask/", "src/study/comparison-policies.ts", ...PAGE_UI],
   "src/bundle/": ["src/", "reports/page/"],
   "src/index.ts": FEATURES,
   "src/index.mjs": ["src/"],

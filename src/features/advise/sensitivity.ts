@@ -3,6 +3,7 @@
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
+import { compare, POLICIES } from "../../study/comparison-policies.ts";
 import { runCost } from "../../study/conclusion/cost-metric.ts";
 import { findIneligibleArms } from "../../study/conclusion/ranking.ts";
 import type { Deployment } from "./deployment.ts";
@@ -30,8 +31,6 @@ export interface Variation {
 
 /** Samples of all nodes in each simulation. */
 const SAMPLES = 10_000;
-/** Within this factor of the best counts as a tie: one run cannot resolve small differences. Our choice. */
-const TIE_FACTOR = 1.1;
 
 interface SensitivityOptions {
   readonly question: Question;
@@ -78,7 +77,9 @@ export async function testSensitivity(
     return [
       {
         words,
-        holds: !failures.has(own) && runCost(own.worlds[0]!, "firstBattery") <= TIE_FACTOR * Math.min(...needs),
+        holds:
+          !failures.has(own) &&
+          compare(runCost(own.worlds[0]!, "firstBattery"), Math.min(...needs), POLICIES.protocolVariation) <= 0,
       },
     ];
   });

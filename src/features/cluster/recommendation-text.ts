@@ -1,5 +1,6 @@
 /** The recommendation of `resonance cluster` as text: best strategy, its speed, alternatives and assumptions. */
 import { count, formatTwoDigits } from "../../../reports/number-format.ts";
+import { compare, POLICIES } from "../../study/comparison-policies.ts";
 import { capital, joinList } from "../../views/protocols/metric-text.ts";
 import type { ClusterResult } from "./results.ts";
 import type { ClusterQuestion, Machine, StrategyKind } from "./strategies.ts";
@@ -29,11 +30,6 @@ export function formatMachines(some: readonly Machine[], all: readonly Machine[]
   return joinList(words);
 }
 
-/**
- * Speed-up that justifies a more complex strategy. Our choice: two thirds of published clusters were predicted within this factor, and most
- * of the others were slower than predicted.
- */
-const MIN_SPEEDUP = 1.2;
 /** Copies come first: they need little or no batching across users. */
 const SIMPLEST_FIRST: readonly StrategyKind[] = ["copies", "alone", "pipeline", "tensor", "8-bit", "json"];
 /** A longer time to first token is mentioned. Our choice. */
@@ -44,7 +40,7 @@ const SLOW_FIRST_TOKEN_S = 10;
  * @param results fastest first
  */
 export function chooseStrategy(results: readonly ClusterResult[]): ClusterResult {
-  const candidates = results.filter(({ answerS }) => answerS <= MIN_SPEEDUP * results[0]!.answerS);
+  const candidates = results.filter(({ answerS }) => compare(answerS, results[0]!.answerS, POLICIES.cluster) <= 0);
   return candidates.toSorted((one, other) => SIMPLEST_FIRST.indexOf(one.kind) - SIMPLEST_FIRST.indexOf(other.kind))[0]!;
 }
 

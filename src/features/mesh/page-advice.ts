@@ -13,7 +13,7 @@ import {
   ONE_ROUTER_ARM,
   PERIODIC_ARM,
 } from "./mesh-scenario.ts";
-import { compareArmsBySeed, deliveryRatioMetric, formatSharePercent, significantSign } from "./paired-comparison.ts";
+import { compareArmsBySeed, deliveryRatioMetric, formatSharePercent } from "./paired-comparison.ts";
 import { formatLowPdrClause } from "./per-node-results.ts";
 import { choosePreset } from "./preset-choice.ts";
 import { armsForPreset } from "./simulation-answers.ts";
@@ -54,7 +54,7 @@ const completedRuns = ({ worlds }: Arm) => worlds.filter((world) => world !== un
 
 function formatPdrHeadline(all: Arm, routed: Arm | undefined, router: string | undefined): string {
   const share = routed && compareArmsBySeed(routed, all, deliveryRatioMetric);
-  if (share !== undefined && significantSign(share) === 1)
+  if (share?.sign === 1)
     return `${formatSharePercent(share.one)} of all readings arrive if ${router} is a ROUTER, ${formatSharePercent(share.other)} as it is now`;
   const now = compareArmsBySeed(all, all, deliveryRatioMetric);
   return now === undefined

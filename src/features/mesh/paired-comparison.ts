@@ -1,11 +1,11 @@
 /** Seed-by-seed comparison of two mesh configurations. */
 
+import { compare, POLICIES, type Policy, pairBySeed } from "../../study/comparison-policies.ts";
 import type { Arm, Measures } from "../../study/study.ts";
 import { formatSeeds } from "../../views/protocols/metric-text.ts";
 import { short } from "../../views/protocols/primary-metric.ts";
 
-/** Smaller differences in PDR do not matter. Our choice. */
-export const MIN_RELEVANT_DIFFERENCE = 0.02;
+export const MIN_RELEVANT_DIFFERENCE = POLICIES.meshDelivery.margin;
 
 export interface PairedComparison {
   /** Number of seeds with a value for both arms. */
@@ -17,6 +17,8 @@ export interface PairedComparison {
   readonly isMore: -1 | 0 | 1;
   /** `one` is smaller for at least one seed. */
   readonly isEverLess: boolean;
+  /** The result under the policy. */
+  readonly sign: -1 | 0 | 1;
 }
 
 /** Compares two arms on the seeds for which `metric` is defined in both. */
@@ -24,27 +26,26 @@ export function compareArmsBySeed(
   one: Arm,
   other: Arm,
   metric: (world: Measures) => number | undefined,
+  policy: Policy = POLICIES.meshDelivery,
 ): PairedComparison | undefined {
-  const pairs = one.worlds.flatMap((world, seed) => {
-    const counterpart = other.worlds[seed];
-    const [a, b] = [world && metric(world), counterpart && metric(counterpart)];
-    return a === undefined || b === undefined ? [] : [[a, b] as const];
-  });
+  const bySeed = ({ worlds }: Arm) => worlds.map((world) => world && metric(world));
+  const pairs = pairBySeed(bySeed(one), bySeed(other));
   if (pairs.length === 0) return undefined;
   const mean = (place: 0 | 1) => pairs.reduce((sum, pair) => sum + pair[place], 0) / pairs.length;
-  const isMore = pairs.every(([a, b]) => a > b) ? 1 : pairs.every(([a, b]) => a < b) ? -1 : 0;
-  return { worlds: pairs.length, one: mean(0), other: mean(1), isMore, isEverLess: pairs.some(([a, b]) => a < b) };
+  return {
+    worlds: pairs.length,
+    one: mean(0),
+    other: mean(1),
+    isMore: compare(bySeed(one), bySeed(other), { ...policy, margin: 0 }),
+    isEverLess: pairs.some(([a, b]) => a < b),
+    sign: compare(bySeed(one), bySeed(other), policy),
+  };
 }
 
 /** Packet delivery ratio. */
 export const deliveryRatioMetric = ({ deliveryRatio }: Measures) => deliveryRatio ?? undefined;
 /** Fraction of time the channel is busy, averaged over nodes. */
 export const channelLoadMetric = ({ channelLoad }: Measures) => channelLoad?.mean;
-
-/** Returns ±1 if the difference is relevant and has the same sign for every seed, otherwise 0. */
-export function significantSign({ one, other, isMore }: PairedComparison): -1 | 0 | 1 {
-  return Math.abs(one - other) < MIN_RELEVANT_DIFFERENCE ? 0 : isMore;
-}
 
 export function formatConsistency(worlds: number): string {
   return worlds === 1 ? ", with a single seed: others may differ" : `, in each of ${formatSeeds(worlds)}`;

@@ -1,5 +1,6 @@
 /** Mesh advice from simulation results: LoRa preset, relay roles and reporting rate. */
 import { count } from "../../../reports/number-format.ts";
+import { POLICIES } from "../../study/comparison-policies.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
 import type { Arm, Measures, Study } from "../../study/study.ts";
 import { capital } from "../../views/protocols/metric-text.ts";
@@ -21,7 +22,6 @@ import {
   formatInconsistency,
   formatSharePercent,
   MIN_RELEVANT_DIFFERENCE,
-  significantSign,
 } from "./paired-comparison.ts";
 import type { PresetChoice } from "./preset-choice.ts";
 import { armPreset, choosePreset } from "./preset-choice.ts";
@@ -46,7 +46,7 @@ function lowerRateAnswer({ often, hourly, changes }: ReportingArms): string | un
   if (share === undefined || load === undefined) return undefined;
   const arrived = `of hourly readings ${formatSharePercent(share.one)} arrive, of those sent every 15 min ${formatSharePercent(share.other)}`;
   const channel = `The channel is busy for ${formatSharePercent(load.one)} instead of ${formatSharePercent(load.other)} of the time.`;
-  const isMore = significantSign(share) === 1;
+  const isMore = share.sign === 1;
   const first = `${isMore ? "Yes" : "Hardly"}: ${arrived}${isMore ? formatConsistency(share.worlds) : formatInconsistency(share)}. ${channel}`;
   const [byClock, byHour, onChange] = [often, hourly, changes].map(countMisses) as [MissCount, MissCount, MissCount];
   if (byClock.events === 0) return first;
@@ -145,7 +145,7 @@ function pdrChangeAnswer(
   if (share === undefined) return undefined;
   const { one, other, worlds } = share;
   const figures = `${formatSharePercent(one)} of all readings arrive then, ${formatSharePercent(other)} ${otherwise}`;
-  const sign = significantSign(share);
+  const sign = share.sign;
   if (sign === 1) return `Yes: ${figures}${formatConsistency(worlds)}.${price}`;
   return sign === -1
     ? `No: ${figures}${formatConsistency(worlds)}.`
@@ -158,7 +158,7 @@ function betterPresetNote({ arms }: Study, preset: PresetChoice | undefined, all
   const few = own.find((arm) => armPreset(arm) === preset?.name);
   const better = own.flatMap((arm) => {
     const shares = [all, few].map((other) => other && compareArmsBySeed(arm, other, deliveryRatioMetric));
-    const isBetter = arm !== few && shares.every((share) => share !== undefined && significantSign(share) === 1);
+    const isBetter = arm !== few && shares.every((share) => share !== undefined && share.sign === 1);
     return isBetter ? [{ name: armPreset(arm), share: shares[0]!.one }] : [];
   });
   const [best] = better.toSorted((a, b) => b.share - a.share);
@@ -169,13 +169,11 @@ function betterPresetNote({ arms }: Study, preset: PresetChoice | undefined, all
 
 /** For sleeping nodes, the relevant metric is battery lifetime. */
 function lifetimeAnswer(often: Arm, changes: Arm): string | undefined {
-  const life = compareArmsBySeed(changes, often, ({ lifeDays }) => lifeDays?.firstDead);
+  const life = compareArmsBySeed(changes, often, ({ lifeDays }) => lifeDays?.firstDead, POLICIES.meshLifetime);
   if (life === undefined) return undefined;
-  const { one, other, worlds, isMore } = life;
+  const { one, other, worlds, sign } = life;
   const [changed, usual] = [one, other].map((days) => formatYears(days / DAYS_PER_YEAR));
   if (changed === usual) return `No: the network lifetime is ${usual} either way.`;
   const figures = `with send-on-delta the network lifetime is ${changed} instead of ${usual}`;
-  return isMore === 1 && one > other * (1 + MIN_RELEVANT_DIFFERENCE)
-    ? `Yes: ${figures}${formatConsistency(worlds)}.`
-    : `Hardly: ${figures}.`;
+  return sign === 1 ? `Yes: ${figures}${formatConsistency(worlds)}.` : `Hardly: ${figures}.`;
 }

@@ -1,4 +1,6 @@
 /** Describes what-if changes and their effect in one sentence. */
+
+import { compare, POLICIES } from "../../study/comparison-policies.ts";
 import type { ComparisonTableRow, ComparisonUpdate } from "../messages.ts";
 import { type FaultDuration, formatLostLifetime } from "./comparison-progress.ts";
 import type { WhatIfChange } from "./what-if-state.ts";
@@ -49,9 +51,6 @@ function formatUnreachable([{ unheard }, before]: Pair): readonly string[] {
   return [unheard === 1 ? "1 node is not heard again" : `${unheard} nodes are not heard again`];
 }
 
-/** Lifetimes within this margin count as equal, as in conclusions: boards vary by as much. */
-const LIFETIME_MARGIN = 0.05;
-
 function isSameCost([now, before]: Pair): boolean {
   if (now.amount === before.amount) return true;
   return (
@@ -74,7 +73,7 @@ function formatCost(pair: Pair, metric: ComparisonUpdate["metric"]): string {
 }
 
 function isWithinMargin(a: number | null, b: number | null): boolean {
-  return a !== null && b !== null && Math.abs(a - b) <= LIFETIME_MARGIN * Math.max(a, b);
+  return a !== null && b !== null && compare(a, b, POLICIES.pageLifetime) === 0;
 }
 
 /** Missed alarms; nothing where they are not known of both. An injected fault is the only difference, so its effect is no chance. */
@@ -88,17 +87,11 @@ function formatMisses(pair: Pair, faults: FaultDuration | undefined): readonly s
   return [`alarms missed: ${now.of === before.of ? count(now.missed) : own} instead of ${old}${chance}`];
 }
 
-/** Two-sided sign test: six seeds agree by chance with probability 1/32. */
-const SIGN_TEST_SEEDS = 6;
-
 /** Whether the change in missed alarms is unknown or may be random. Runs are paired by seed. */
 function isMissChangeUncertain([now, before]: Pair): boolean {
   const [range, rangeBefore] = [now.missedRange, before.missedRange];
   if (range === null || rangeBefore === null) return true;
-  const changed = now.missedIn.flatMap((missed, world) => {
-    const old = before.missedIn[world] ?? null;
-    return missed === null || old === null || missed === old ? [] : [Math.sign(missed - old)];
-  });
-  if (changed.length >= SIGN_TEST_SEEDS && new Set(changed).size === 1) return false;
+  const bySeed = ({ missedIn }: ComparisonTableRow) => missedIn.map((missed) => missed ?? undefined);
+  if (compare(bySeed(now), bySeed(before), POLICIES.pageMisses) !== 0) return false;
   return range[0] <= rangeBefore[1] && rangeBefore[0] <= range[1];
 }

@@ -1,5 +1,6 @@
 /** The cost metrics by which protocols are compared, and how they are read from a run's results. */
 import { meanOf } from "../../run/statistics/averages.ts";
+import { POLICIES } from "../comparison-policies.ts";
 import type { Arm, Measures, Study } from "../study.ts";
 import { isInference } from "./contestants.ts";
 import { completedRuns } from "./quartiles.ts";
@@ -10,11 +11,8 @@ import { completedRuns } from "./quartiles.ts";
  */
 export type CostMetric = "energy" | "power" | "bytes" | "firstBattery" | "batteries" | "tokenTime";
 
-/**
- * Costs within this margin count as equal. All protocols see the same samples and losses, which removes most of the variance; a few per
- * cent remain from the seed and from boards that deviate from data-sheet currents.
- */
-export const EQUIVALENCE_MARGIN = 0.05;
+/** Costs within this share count as equal. */
+export const EQUIVALENCE_MARGIN = POLICIES.conclusion.margin;
 
 export const DAYS_PER_YEAR = 365.25;
 

@@ -3,6 +3,7 @@
 import { isExcessive } from "../../run/statistics/excess-test.ts";
 import type { Comparison, ComparisonRule } from "../../run/statistics/paired-comparison.ts";
 import { comparePaired, forecastExtraSeeds, logRatios } from "../../run/statistics/paired-comparison.ts";
+import { POLICIES } from "../comparison-policies.ts";
 import type { Arm, Measures, Parameters } from "../study.ts";
 import type { Contest, Side } from "./contestants.ts";
 import { defineContest, sideOf } from "./contestants.ts";
@@ -213,7 +214,7 @@ function compareByMetric(kind: CostMetric, { arms, judged, rule, share }: Compar
       .map((arm) => arm?.id)
       .join(" "),
   );
-  const pairRule: ComparisonRule = { alpha: rule.alpha * share * pairAlphaShare, margin: EQUIVALENCE_MARGIN };
+  const pairRule: ComparisonRule = { ...POLICIES.conclusion, alpha: rule.alpha * share * pairAlphaShare };
   const forward = logCostRatios(a, b, judging, kind);
   const isFirstLess = comparePaired(forward, pairRule).mean <= 0;
   const [less, more] = isFirstLess ? [a, b] : [b, a];
@@ -303,8 +304,8 @@ function compareThird({ chosen }: TuningChoice, rivals: readonly Rival[], judged
   return {
     arm,
     comparison: comparePaired(logCostRatios(arm, best, judged.judging, kind), {
+      ...POLICIES.conclusion,
       alpha: (alpha * part) / 2,
-      margin: EQUIVALENCE_MARGIN,
     }),
   };
 }

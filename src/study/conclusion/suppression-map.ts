@@ -1,6 +1,8 @@
 /** Maps the effect of report-by-exception on network lifetime over two swept settings. */
+
+import { compare, POLICIES } from "../comparison-policies.ts";
 import type { Arm, Measures, SilencePair, Study, SweptAxis, SweptValue } from "../study.ts";
-import { chooseCostMetric, EQUIVALENCE_MARGIN, lifeYears, runCost } from "./cost-metric.ts";
+import { chooseCostMetric, lifeYears, runCost } from "./cost-metric.ts";
 import { quartiles } from "./quartiles.ts";
 import {
   bestReliability,
@@ -105,8 +107,8 @@ function buildCell(place: Pick<SilenceCell, "across" | "up">, arms: ArmPair): re
 }
 
 function classifyEffect(factor: number): SuppressionEffect {
-  if (1 / factor < 1 - EQUIVALENCE_MARGIN) return "pays";
-  return factor < 1 - EQUIVALENCE_MARGIN ? "costs" : "same";
+  const sign = compare(factor, 1, POLICIES.conclusion);
+  return sign === 0 ? "same" : sign > 0 ? "pays" : "costs";
 }
 
 /** A failure of the periodic arm takes precedence: suppression is then more than a saving. */

@@ -1,5 +1,6 @@
 /** Chooses each contestant's best setting on tuning seeds that are separate from the evaluation seeds. */
 import { alphaShareOfLastChoice, isTuningSeed, seedsNeededForEvaluation } from "../../run/statistics/tuning-split.ts";
+import { compare, POLICIES } from "../comparison-policies.ts";
 import type { Arm } from "../study.ts";
 import type { Contest } from "./contestants.ts";
 import { type CostMetric, runCost } from "./cost-metric.ts";
@@ -112,9 +113,6 @@ function choicesAfterEachSeed(
   });
 }
 
-/** Settings within this factor of the cheapest are tied, and the one with the fewest misses wins. Our choice. */
-export const COST_TIE_FACTOR = 1.02;
-
 function chooseArms(records: readonly ArmTotals[], { contest, mayMiss }: ContestRule): TuningChoice {
   const best = bestReliability(records.map(({ service }) => service));
   const eligible = new Set(
@@ -137,7 +135,7 @@ function representative(members: readonly ArmTotals[], eligible: ReadonlySet<Arm
   const own = members.filter((one) => eligible.has(one));
   if (own.length === 0) return minBy(members, ({ service }) => shortfall(service));
   const { need } = minBy(own, (one) => one.need);
-  const least = own.filter((one) => one.need <= COST_TIE_FACTOR * need).toSorted((a, b) => a.need - b.need);
+  const least = own.filter((one) => compare(one.need, need, POLICIES.tuning) === 0).toSorted((a, b) => a.need - b.need);
   return minBy(least, ({ service }) => pooledMissRate(service));
 }
 

@@ -1,5 +1,6 @@
 /** The arms that share one combination of factor values, and are ranked against each other. */
 
+import { compare, POLICIES } from "../../study/comparison-policies.ts";
 import { lifetimeInterval } from "../../study/conclusion/claims.ts";
 import type { Verdict } from "../../study/conclusion/conclusion.ts";
 import { type CostMetric, runCost } from "../../study/conclusion/cost-metric.ts";
@@ -8,7 +9,6 @@ import type { Finding } from "../../study/conclusion/finding.ts";
 import { medianOverRuns } from "../../study/conclusion/quartiles.ts";
 import { findIneligibleArms, type IneligibleReason, rankArms } from "../../study/conclusion/ranking.ts";
 import { pooledMissRate, sumReliability } from "../../study/conclusion/reliability-target.ts";
-import { COST_TIE_FACTOR } from "../../study/conclusion/tuning.ts";
 import type { Arm, Parameters, Study } from "../../study/study.ts";
 import { type ArmSummary, summariseArms } from "../protocols/arm-summary.ts";
 import type { PrimaryMetric } from "../protocols/primary-metric.ts";
@@ -79,8 +79,7 @@ function bestSetting(own: Study["arms"], able: readonly Arm[], kind: CostMetric)
   const [first] = own as [Arm];
   if (!able.includes(first)) return first;
   const need = (arm: Arm) => medianOverRuns(arm, (world) => runCost(world, kind))!;
-  const most = COST_TIE_FACTOR * need(first);
-  const alike = own.filter((one) => able.includes(one) && need(one) <= most);
+  const alike = own.filter((one) => able.includes(one) && compare(need(one), need(first), POLICIES.tuning) <= 0);
   return alike.reduce((least, one) =>
     pooledMissRate(sumReliability(one)) < pooledMissRate(sumReliability(least)) ? one : least,
   );

@@ -4,7 +4,8 @@ import { glossaryEntries } from "../../../../reports/protocol-names.ts";
 import { alignedLines, proseLines } from "../../../../reports/terminal-text.ts";
 import { shellQuote } from "../../../platform/node/command.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../../study/conclusion/cost-metric.ts";
+import { compare, POLICIES } from "../../../study/comparison-policies.ts";
+import { LIFE_HORIZON_YEARS } from "../../../study/conclusion/cost-metric.ts";
 import {
   capital,
   formatCostRange,
@@ -74,8 +75,9 @@ export function radioHeadline({ ways, taken }: RadioRanking): string {
   const but = failing.length === 0 ? "" : ` Too much is missed over ${joinList(failing)}.`;
   if (taken.length === 0) return `${capital(lives.join(", "))}.${but} No radio meets the reliability target.`;
   const [first, second] = ways as readonly [RadioTrial, RadioTrial | undefined];
-  const isClose = taken.length === 1 && second?.life.doesWork && second.life.years > 0.95 * first.life.years;
-  const equal = `. Their lifetimes differ by ${100 * EQUIVALENCE_MARGIN} % at most, which is within the noise: let price and reach decide`;
+  const isClose =
+    taken.length === 1 && second?.life.doesWork && compare(second.life.years, first.life.years, POLICIES.radio) >= 0;
+  const equal = `. Their lifetimes differ by ${100 * POLICIES.radio.margin} % at most, which is within the noise: let price and reach decide`;
   const why = taken.length > 1 ? equal : isClose ? ", which lasts longest in poor conditions" : "";
   return `${capital(lives.join(", "))}: take ${joinList(
     taken.map(({ way }) => way.name),

@@ -6,6 +6,7 @@ import type { FreeSettings } from "../../../scenario/description.ts";
 import type { ScenarioProblem } from "../../../scenario/problem.ts";
 import type { RadioOption } from "../../../scenario/radio-options.ts";
 import { RADIO_OPTIONS } from "../../../scenario/radio-options.ts";
+import { POLICIES } from "../../../study/comparison-policies.ts";
 import type { Deployment } from "../deployment.ts";
 import { countOutOfReach } from "../power-plan.ts";
 import { buildQuestion } from "../question.ts";
@@ -25,9 +26,6 @@ export interface Reversal {
   /** The radio that then wins. */
   readonly better: string;
 }
-
-/** One run cannot resolve small differences. Our choice. */
-const CLEAR_MARGIN = 0.1;
 
 export function findReversals(ways: readonly RadioTrial[], taken: readonly RadioTrial[]): readonly Reversal[] {
   const [first] = taken;
@@ -50,13 +48,13 @@ function byRadioChange(taken: readonly RadioTrial[], rivals: readonly RadioTrial
   const [first, ...alike] = taken as readonly [RadioTrial, ...RadioTrial[]];
   const [second] = [...alike, ...rivals];
   const worse = first.changed.flatMap(({ change, life }) =>
-    change.isOfAll || second === undefined || compareLifetimes(second.asIs, life, CLEAR_MARGIN) >= 0
+    change.isOfAll || second === undefined || compareLifetimes(second.asIs, life, POLICIES.radioVariation) >= 0
       ? []
       : [{ words: change.words, of: first.way.name, better: second.way.name }],
   );
   const better = rivals.flatMap(({ way, changed }) =>
     changed.flatMap(({ change, life }) =>
-      change.isOfAll || compareLifetimes(life, first.asIs, CLEAR_MARGIN) >= 0
+      change.isOfAll || compareLifetimes(life, first.asIs, POLICIES.radioVariation) >= 0
         ? []
         : [{ words: change.words, of: way.name, better: way.name }],
     ),
@@ -71,8 +69,8 @@ function byCommonChange(ways: readonly RadioTrial[], [first]: readonly RadioTria
   return words.flatMap((one) => {
     const changedIn = ({ changed }: RadioTrial) => changed.find(({ change }) => change.words === one);
     const lifeOf = (way: RadioTrial): Lifetime => changedIn(way)?.life ?? NO_LIFETIME;
-    const [best] = ways.toSorted((a, b) => compareLifetimes(lifeOf(a), lifeOf(b), 0));
-    return best === undefined || compareLifetimes(lifeOf(best), lifeOf(first!), CLEAR_MARGIN) >= 0
+    const [best] = ways.toSorted((a, b) => compareLifetimes(lifeOf(a), lifeOf(b), POLICIES.exact));
+    return best === undefined || compareLifetimes(lifeOf(best), lifeOf(first!), POLICIES.radioVariation) >= 0
       ? []
       : [{ words: `${one}${changedIn(best)?.change.proviso ?? ""}`, of: undefined, better: best.way.name }];
   });
@@ -134,7 +132,7 @@ export async function compareRadios(
     if (found === undefined) leftOut.push({ way: candidate.way, reason: "there was no time to simulate it (--time)" });
     else tried.push(found);
   }
-  const ways = tried.toSorted((a, b) => compareLifetimes(a.life, b.life, 0));
+  const ways = tried.toSorted((a, b) => compareLifetimes(a.life, b.life, POLICIES.exact));
   const [first] = ways;
   const taken = first?.life.doesWork ? ways.filter(({ life }) => compareLifetimes(first.life, life) === 0) : [];
   return { ways, taken, leftOut, turns: findReversals(ways, taken) };

@@ -1,11 +1,7 @@
 /** Network lifetime as the criterion for ranking radios. */
 
-import {
-  EQUIVALENCE_MARGIN,
-  LIFE_HORIZON_YEARS,
-  lifeYears,
-  worstLifeYears,
-} from "../../../study/conclusion/cost-metric.ts";
+import { compare, POLICIES, type Policy } from "../../../study/comparison-policies.ts";
+import { LIFE_HORIZON_YEARS, lifeYears, worstLifeYears } from "../../../study/conclusion/cost-metric.ts";
 import { medianOverRuns } from "../../../study/conclusion/quartiles.ts";
 import { findIneligibleArms } from "../../../study/conclusion/ranking.ts";
 import type { Arm, Measures } from "../../../study/study.ts";
@@ -45,11 +41,7 @@ export function armLifetime(arm: Arm, mayMiss: number, world?: number): Lifetime
 }
 
 /** Negative if `a` is better, 0 if within the margin. Ranks by reliability target, then lifetime, then worst-case lifetime. */
-export function compareLifetimes(a: Lifetime, b: Lifetime, margin = EQUIVALENCE_MARGIN): number {
+export function compareLifetimes(a: Lifetime, b: Lifetime, policy: Policy = POLICIES.radio): number {
   if (a.doesWork !== b.doesWork) return a.doesWork ? -1 : 1;
-  return longer(a.years, b.years, margin) || longer(a.worstYears, b.worstYears, margin);
-}
-
-function longer(a: number, b: number, margin: number): number {
-  return Math.abs(a - b) <= margin * Math.max(a, b) ? 0 : b - a;
+  return compare(b.years, a.years, policy) || compare(b.worstYears, a.worstYears, policy);
 }

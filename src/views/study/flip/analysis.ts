@@ -3,9 +3,10 @@
  * result.
  */
 
+import { compare, POLICIES } from "../../../study/comparison-policies.ts";
 import { STUDY_ALPHA, type Verdict } from "../../../study/conclusion/conclusion.ts";
 import type { Side } from "../../../study/conclusion/contestants.ts";
-import { chooseCostMetric, EQUIVALENCE_MARGIN } from "../../../study/conclusion/cost-metric.ts";
+import { chooseCostMetric } from "../../../study/conclusion/cost-metric.ts";
 import { computeFinding, type Finding } from "../../../study/conclusion/finding.ts";
 import type { Arm, FlipRange, Study, SweptValue } from "../../../study/study.ts";
 import { ratioLabel } from "../../conclusion/ratio-text.ts";
@@ -123,7 +124,7 @@ function likelyWinner({ rivals, comparison }: Finding): Winner | undefined {
   if (comparison === undefined || comparison.worlds === 0) return undefined;
   const able = rivals.filter(({ state }) => state === "counts");
   if (able.length < 2) return able[0]?.side ?? "none";
-  return Math.exp(-Math.abs(comparison.mean)) >= 1 - EQUIVALENCE_MARGIN ? "equal" : able[0]!.side;
+  return compare(Math.exp(comparison.mean), 1, POLICIES.conclusion) === 0 ? "equal" : able[0]!.side;
 }
 
 /** Steps from the scenario's value to the nearest that changes the result; 1 for unordered options. */

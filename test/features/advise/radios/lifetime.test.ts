@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { findReversals } from "../../../../src/features/advise/radios/comparison.ts";
 import { compareLifetimes } from "../../../../src/features/advise/radios/lifetime.ts";
+import { POLICIES } from "../../../../src/study/comparison-policies.ts";
 
 const life = (years: number, worstYears = years, doesWork = true) => ({ years, worstYears, doesWork });
 
@@ -15,7 +16,7 @@ it.each([
 
 it("tells no small differences", () => {
   expect(compareLifetimes(life(4.1), life(4))).toBe(0);
-  expect(compareLifetimes(life(4.1), life(4), 0)).toBeLessThan(0);
+  expect(compareLifetimes(life(4.1), life(4), POLICIES.exact)).toBeLessThan(0);
 });
 
 /** A way with lives in two worlds, and with its changes: [words, life, whether all radios have it]. */

@@ -1,0 +1,42 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { compare, POLICIES } from "../../src/study/comparison-policies.ts";
+
+it.each([
+  ["conclusion", 100, 95.1, 94.9],
+  ["tuning", 100, 101.9, 102.1],
+  ["radio", 100, 95.1, 94.9],
+  ["radioVariation", 100, 90.1, 89.9],
+  ["protocolVariation", 100, 109.9, 110.1],
+  ["meshDelivery", 0.5, 0.519, 0.521],
+  ["meshLifetime", 100, 101.99, 102.01],
+  ["cluster", 100, 119.9, 120.1],
+  ["pageLifetime", 100, 95.1, 94.9],
+  ["exact", 100, 100, 100.001],
+] as const)("the policy %s has its threshold", (name, base, tied, different) => {
+  expect(compare(tied, base, POLICIES[name])).toBe(0);
+  expect(compare(different, base, POLICIES[name])).toBe(Math.sign(different - base));
+});
+
+it("is antisymmetric under every policy", () => {
+  const values = fc.array(fc.option(fc.double({ min: 0, noNaN: true }), { nil: undefined }));
+  fc.assert(
+    fc.property(values, values, fc.constantFrom(...Object.values(POLICIES)), (a, b, policy) => {
+      expect(compare(a, b, policy) + compare(b, a, policy)).toBe(0);
+    }),
+    { seed: 1 },
+  );
+});
+
+it("needs all seeds of a mesh to agree, and skips seeds that one side lacks", () => {
+  expect(compare([0.9, 0.9, 0.1], [0.5, 0.5, undefined], POLICIES.meshDelivery)).toBe(1);
+  expect(compare([0.9, 0.9, 0.4], [0.5, 0.5, 0.5], POLICIES.meshDelivery)).toBe(0);
+  expect(compare([0.9, 0.9, 0.5], [0.5, 0.5, 0.5], POLICIES.meshDelivery)).toBe(0);
+});
+
+it("needs six untied seeds for the sign test", () => {
+  const none = Array<number>(7).fill(0);
+  expect(compare([1, 1, 1, 1, 1, 1, 0], none, POLICIES.pageMisses)).toBe(1);
+  expect(compare([1, 1, 1, 1, 1, 0, 0], none, POLICIES.pageMisses)).toBe(0);
+  expect(compare([1, 1, 1, 1, 1, 1, -1], none, POLICIES.pageMisses)).toBe(0);
+});

@@ -20,7 +20,13 @@ export type { PageSource } from "./features/run/run-record.ts";
 export { type SweepOptions, sweep } from "./features/sweep/index.ts";
 export type { SweepProgress } from "./features/sweep/progress.ts";
 export type { StudyResult } from "./features/sweep/study-report.ts";
-export { type LoadedScenario, type LoadOptions, loadScenario, ScenarioError } from "./platform/node/load-scenario.ts";
+export {
+  type LoadedScenario,
+  type LoadOptions,
+  loadScenario,
+  ScenarioError,
+  type ScenarioSource,
+} from "./platform/node/load-scenario.ts";
 export { FolderError } from "./platform/node/result-folder.ts";
 export type { GivenProtocols } from "./platform/node/user-modules/protocol-objects.ts";
 export { QuestionError } from "./run/input-error.ts";

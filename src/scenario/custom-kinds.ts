@@ -52,6 +52,11 @@ export function registerCustomKind(own: CustomKindEntry): string {
   }
 }
 
+/** Number of registered kinds. It only grows, and a name never changes its meaning. */
+export function customKindCount(): number {
+  return registry.size;
+}
+
 /** Looks up a user-defined kind. */
 export function findCustomKind(family: CustomFamily, kind: unknown): CustomKindEntry | undefined {
   return registry.get(`${family} ${kind}`);

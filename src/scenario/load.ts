@@ -20,7 +20,7 @@ import {
 import { MAXIMUM_PROBLEMS, parseYaml, toPlainData } from "./parse-yaml.ts";
 import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "./problem.ts";
 import { deepFreeze, type Scenario, type Settings, type TopologySettings } from "./resolved.ts";
-import { createSchema, type ScenarioSchema } from "./schema.ts";
+import { type ScenarioSchema, scenarioSchema } from "./schema.ts";
 import { isSettings } from "./shape.ts";
 import { expandScenario } from "./short-forms.ts";
 import { describeValue, formatAlternatives, type InvalidSetting } from "./value-error.ts";
@@ -67,10 +67,11 @@ export function builtInScenario(text: string, set: readonly string[] = []): Scen
 export class ScenarioLoader {
   readonly #options: LoadOptions;
   readonly #read: ParsedText;
-  readonly #schema = createSchema(scenarioDescription);
+  readonly #schema: ScenarioSchema;
   readonly #overrides = new BoundedCache<ParsedOverrides>(MAX_CACHED_OVERRIDES);
 
-  constructor(input: string | Uint8Array, options: LoadOptions) {
+  constructor(input: string | Uint8Array, options: LoadOptions, schema = scenarioSchema()) {
+    this.#schema = schema;
     this.#options = options;
     this.#read = parseText(input, options.file);
   }

@@ -6,6 +6,8 @@ import type { Parameter, Parameters, Variant } from "../../models/base/parameter
 import { BoundedCache } from "./bounded-cache.ts";
 import type { SensorUnit } from "./compile-schema.ts";
 import { compileMembers, compileSetting } from "./compile-schema.ts";
+import { customKindCount } from "./custom-kinds.ts";
+import { scenarioDescription } from "./description.ts";
 import {
   type CompiledSchema,
   dispatchSchema,
@@ -38,12 +40,20 @@ export interface ScenarioSchema {
   readonly unit: SensorUnit;
 }
 
-/** Creates a schema with empty caches. */
-export function createSchema(description: ScenarioDescription): ScenarioSchema {
+let shared: ScenarioSchema | undefined;
+
+/** The schema, compiled on first use. Kinds are looked up while decoding, so it also accepts those that users register later. */
+export function scenarioSchema(): ScenarioSchema {
+  shared ??= createSchema();
+  return shared;
+}
+
+/** Compiles a schema with empty caches. */
+export function createSchema(): ScenarioSchema {
   const unit: SensorUnit = { word: undefined };
-  const protocols = compileProtocols(description.protocol, unit);
+  const protocols = compileProtocols(scenarioDescription.protocol, unit);
   const schema = struct({
-    ...compileMembers(description.settings, unit, compileCached),
+    ...compileMembers(scenarioDescription.settings, unit, compileCached),
     protocols: required(protocols, { ...noProtocol, found: "nothing" }),
     sweep: optional(anyMapping("settings to vary, such as { protocols.resonance.threshold: [0.1, 0.2] }")),
     repeat: optional(anyMapping("settings (seeds), such as { seeds: 10 }")),
@@ -135,7 +145,8 @@ function memoizeTransform(transform: Transform, unit: SensorUnit): Transform {
     CACHE_SIZE,
   );
   return (value, options) => {
-    const { result, word } = cache.get(`${JSON.stringify(unit.word)} ${cacheKey(value)}`, () => {
+    // A kind that was unknown may have been registered since.
+    const { result, word } = cache.get(`${customKindCount()} ${JSON.stringify(unit.word)} ${cacheKey(value)}`, () => {
       return { result: transform(value, options), word: unit.word };
     });
     unit.word = word;

@@ -53,13 +53,13 @@ function rerunCommands(run: OpenedRun): Pick<Manifest, "command" | "repeat"> {
   const { asked, parts } = run;
   const { verb, isFresh } = asked;
   const plain = { seed: undefined, set: [] };
-  return {
-    command: `${formatCommand(displayRequest(run), verb)}${isFresh ? " --fresh" : ""}`,
-    repeat:
-      parts.length === 1
-        ? formatCommand({ ...plain, file: RESOLVED_FILE })
-        : formatCommand({ ...plain, file: CHECKPOINT_FILE }, "resume"),
-  };
+  const repeat =
+    parts.length === 1
+      ? formatCommand({ ...plain, file: RESOLVED_FILE })
+      : formatCommand({ ...plain, file: CHECKPOINT_FILE }, "resume");
+  // A scenario in memory has no file but the stored one.
+  if (asked.request.text !== undefined) return { command: repeat, repeat };
+  return { command: `${formatCommand(displayRequest(run), verb)}${isFresh ? " --fresh" : ""}`, repeat };
 }
 
 /** The data for a report page, from a fresh run or a result folder. */

@@ -1,5 +1,6 @@
 /** Public API for parameter sweeps. */
 
+import { type LoadedScenario, resolveSource, type ScenarioSource } from "../../platform/node/load-scenario.ts";
 import { withOutputFolder } from "../../platform/node/output-folder.ts";
 import { changesOf, type GivenProtocols } from "../../platform/node/user-modules/protocol-objects.ts";
 import { QuestionError } from "../../run/input-error.ts";
@@ -8,6 +9,8 @@ import type { StudyResult } from "./study-report.ts";
 
 /** The options of `resonance sweep`, by the same names. */
 export interface SweepOptions {
+  /** Base of a relative path, and of the files that a text or an object names. Default: the working directory. */
+  readonly directory?: string | undefined;
   /** Settings to vary or to change: "protocols.resonance.threshold=0.05,0.1", "duration=2 h". */
   readonly set?: readonly string[] | undefined;
   /** Custom protocols, by their names in the scenario and in `set`. Each is the default export of its file. */
@@ -39,13 +42,16 @@ export interface SweepOptions {
 /**
  * Runs a scenario over many settings and seeds in worker threads, and compares the protocols. Returns what `resonance sweep --json` prints,
  * but with `Infinity` instead of `null` for open bounds.
- * @param file the scenario's path
+ * @param scenario what `loadScenario` takes, or what it returns; its overrides then precede `set`
  * @throws {ScenarioError} with all problems in the scenario or `set`
  * @throws {FolderError} if `out` is unusable
  * @throws {QuestionError} if another option is invalid
  * @throws the signal's reason when aborted
  */
-export async function sweep(file: string, options: SweepOptions = {}): Promise<StudyResult> {
+export async function sweep(
+  scenario: ScenarioSource | LoadedScenario,
+  options: SweepOptions = {},
+): Promise<StudyResult> {
   const { set = [], seed, seeds, until, flip = false, faults = false, out, withLog, signal } = options;
   for (const name of ["seeds", "workers"] as const) {
     const { [name]: value = 1 } = options;
@@ -64,7 +70,9 @@ export async function sweep(file: string, options: SweepOptions = {}): Promise<S
     onNotes: (sentences: readonly string[]) => sentences.forEach(note),
     onFailure: (sentence: string) => note(`Failed: ${sentence}`),
   };
-  const request = { file, seed, set: [...changesOf(options.protocols, true), ...set], seeds, flip };
+  const base = isLoaded(scenario) ? scenario.request : { ...resolveSource(scenario, options.directory), seed, set: [] };
+  const overrides = [...base.set, ...changesOf(options.protocols, true), ...set];
+  const request = { ...base, seed: seed ?? base.seed, set: overrides, seeds, flip };
   return await withOutputFolder({ out, signal }, async (folder) => {
     const { study, unwritten } = await swept(request, folder, { ...listeners, isUntilCertain: until === "certain" });
     signal?.throwIfAborted();
@@ -72,8 +80,12 @@ export async function sweep(file: string, options: SweepOptions = {}): Promise<S
     const told = faults ? await withFaults(calm, request, folder, listeners) : calm;
     signal?.throwIfAborted();
     if (unwritten !== undefined) note(unwritten);
-    const page = { logsOf: withLog ? file : undefined, hasNewFaults: faults };
+    const page = { logsOf: withLog ? request.file : undefined, hasNewFaults: faults };
     if (out !== undefined) await writePageOrTell(folder, told.view, page, note);
     return resultOf(told, study);
   });
+}
+
+function isLoaded(scenario: ScenarioSource | LoadedScenario): scenario is LoadedScenario {
+  return (scenario as Partial<LoadedScenario> | undefined)?.ok === true;
 }

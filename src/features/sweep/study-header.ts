@@ -11,6 +11,7 @@ import { canonicalJson } from "../../study/store/canonical-json.ts";
 import { addJsonChecksum, verifyJsonChecksum } from "../../study/store/checksums.ts";
 import { STUDY_KEY } from "../../study/store/plan-identity.ts";
 import type { StudyHeader } from "../../study/store/read-study.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { SweepStore } from "../../study/store/sweep-store.ts";
 import { readWorldInfo } from "../../study/store/world-facts.ts";
 import type { SilencePair } from "../../study/study.ts";
@@ -112,7 +113,7 @@ export function sweepCommand(file: string): string {
 
 /** The shell command that reproduces a study. */
 function formatSweepCommand(
-  { file, seed, set, flip }: StudyRequest,
+  { file, text, seed, set, flip }: StudyRequest,
   seeds: number,
   { files }: StudyPlan["opened"],
 ): string {
@@ -120,7 +121,15 @@ function formatSweepCommand(
   const changes = set.flatMap((one) => ["--set", quoted(withDisplayPaths(one, absolute))]);
   const first = seed === undefined ? [] : ["--seed", quoted(seed)];
   const more = flip ? ["--flip"] : [];
-  return [sweepCommand(file), ...first, ...changes, "--seeds", seeds, ...more].join(" ");
+  // A scenario in memory has no file but the folder's copy.
+  return [
+    sweepCommand(text === undefined ? file : SCENARIO_FILE),
+    ...first,
+    ...changes,
+    "--seeds",
+    seeds,
+    ...more,
+  ].join(" ");
 }
 
 /** Maps each report-on-change kind to its counterpart that sends every reading. */

@@ -21,9 +21,7 @@ import type { PlannedCell } from "../../study/store/sweep-store.ts";
 import { InputFiles } from "./input-files.ts";
 import { planSensitivity, type SensitivityPlan } from "./sensitivity-plan.ts";
 
-export interface StudyRequest {
-  readonly file: string;
-  readonly seed: string | undefined;
+export interface StudyRequest extends Request {
   /** `path=value`, or several values: `path=v1,v2`. */
   readonly set: readonly string[];
   /** Number of seeds; `undefined` for the scenario's. */
@@ -56,6 +54,7 @@ export interface StudyPlan {
  * @throws {ScenarioError}
  */
 export function planStudy(request: StudyRequest): StudyPlan {
+  if (request.text !== undefined) return planStudyFromText(request.text, request);
   const input = readScenario(request.file);
   if (!input.ok) throw new ScenarioError(input.problems);
   return planStudyFromText(input.bytes, request);

@@ -14,6 +14,8 @@ export function shellQuote(word: string): string {
 /** A scenario file with overrides. */
 export interface Request {
   readonly file: string;
+  /** The scenario, if it is in memory. `file` then only names it in messages and anchors relative paths. */
+  readonly text?: string;
   readonly seed: string | undefined;
   /** Overrides as written: "path=value". */
   readonly set: readonly string[];

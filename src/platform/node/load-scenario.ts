@@ -1,5 +1,7 @@
-/** Public API for loading scenario files. All problems are reported in one error. */
-import type { ScenarioProblem } from "../../scenario/problem.ts";
+/** Public API for loading a scenario from a file, a string or an object. All problems are reported in one error. */
+import { isAbsolute, join } from "node:path";
+import { stringify } from "yaml";
+import { problemAt, type ScenarioProblem } from "../../scenario/problem.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { Request } from "./command.ts";
 import { type OpenedScenario, type OpenResult, openScenario, problemLines, setupProblem } from "./scenario-file.ts";
@@ -17,8 +19,13 @@ export class ScenarioError extends Error {
   }
 }
 
-/** Overrides for a scenario file. */
+/** The path of a scenario file, its YAML text, or an object with the same keys and values as the YAML. */
+export type ScenarioSource = string | { readonly text: string } | { readonly [setting: string]: unknown };
+
+/** Overrides for a scenario. */
 export interface LoadOptions {
+  /** Base of a relative path, and of the files that a text or an object names. Default: the working directory. */
+  readonly directory?: string;
   /** Replaces the scenario's seed. */
   readonly seed?: string;
   /** Overrides, applied in order: "nodes.count=20", "protocols.mqtt=null". Paths in them are relative to the working directory. */
@@ -34,14 +41,33 @@ export interface LoadedScenario extends OpenedScenario {
 }
 
 /**
- * Reads and validates a scenario file and its input files.
- * @param file its path, to which input paths are relative
+ * Reads and validates a scenario and its input files. Paths in a scenario file are relative to that file.
  * @throws {ScenarioError} with all problems, including unreadable files
  */
-export function loadScenario(file: string, { seed, set = [], protocols }: LoadOptions = {}): LoadedScenario {
-  const request: Request = { file, seed, set: [...changesOf(protocols), ...set] };
-  const opened = requireOpened(openScenario(request));
-  return { ...opened, request };
+export function loadScenario(source: ScenarioSource, options: LoadOptions = {}): LoadedScenario {
+  const { directory, seed, set = [], protocols } = options;
+  const request: Request = { ...resolveSource(source, directory), seed, set: [...changesOf(protocols), ...set] };
+  return { ...requireOpened(openScenario(request)), request };
+}
+
+/**
+ * Resolves a source to a file, or to a text with the placeholder name `<scenario>`. An object becomes YAML, which is what result folders
+ * store and what line numbers in messages refer to.
+ * @throws {ScenarioError} if YAML cannot express the object
+ */
+export function resolveSource(source: ScenarioSource, directory?: string): Pick<Request, "file" | "text"> {
+  if (typeof source === "string")
+    return { file: directory === undefined || isAbsolute(source) ? source : join(directory, source) };
+  const file = join(directory ?? "", "<scenario>");
+  if (typeof source?.text === "string" && Object.keys(source).length === 1) return { file, text: source.text };
+  try {
+    return { file, text: stringify(source ?? null, { aliasDuplicateObjects: false }) };
+  } catch {
+    const expected = "plain data, as in a YAML file";
+    const hint = "pass the results of defineProtocol in the option `protocols`";
+    const place = { file, line: undefined, column: undefined };
+    throw new ScenarioError([problemAt(place, [], { expected, hint }, "a function, a symbol or a circular reference")]);
+  }
 }
 
 /**

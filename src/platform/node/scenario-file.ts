@@ -53,6 +53,7 @@ export type OpenResult = OpenedScenario | { readonly ok: false; readonly problem
 
 /** Reads and validates a scenario file and its referenced files. */
 export function openScenario(request: Request): OpenResult {
+  if (request.text !== undefined) return openScenarioText(request.text, request);
   const read = readScenario(request.file);
   return read.ok ? openScenarioText(read.bytes, request) : read;
 }

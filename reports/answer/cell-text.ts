@@ -5,10 +5,6 @@ import type { Cell, Column, Measured } from "./answer.ts";
 const DIGITS = 3;
 /** Extra decimals shown for a narrow interval. */
 const EXTRA_DECIMALS_MAX = 1;
-/** An interval whose two sides differ by at most this factor is shown as ± the longer one. Our choice. */
-const SYMMETRIC = 1.5;
-/** An interval whose longer side is within this fraction of the value is also shown with ±. Our choice. */
-const NARROW = 0.1;
 
 function decimalPlaces(value: number): number {
   return value === 0 ? 0 : Math.min(20, Math.max(0, DIGITS - 1 - Math.floor(Math.log10(Math.abs(value)))));
@@ -23,7 +19,7 @@ function fixed(value: number, decimals: number): string {
 
 /** Three significant digits, or all before the point; a whole number has no decimals. */
 export function significant(value: number): string {
-  return fixed(value, Number.isInteger(value) ? 0 : decimalPlaces(value));
+  return fixed(value, Number.isInteger(value) ? 0 : decimalPlaces(Number(value.toPrecision(DIGITS))));
 }
 
 /** A value and the ends of its interval with the same decimals, the ends rounded outwards. */
@@ -31,33 +27,41 @@ export function formatMeasured({ value, low, high }: Measured): {
   value: string;
   low?: string;
   high?: string;
-  radius?: string;
+  /** "±0.05"; "+0.10−0.19" if the two sides differ. */
+  margin?: string;
 } {
   if (low === undefined || high === undefined) return { value: significant(value) };
   const radius = Math.max(value - low, high - value);
-  if (radius === 0) return { value: significant(value), low: significant(low), high: significant(high), radius: "0" };
+  if (radius === 0) return { value: significant(value), low: significant(low), high: significant(high), margin: "±0" };
   const usual = decimalPlaces(value === 0 ? radius : value);
-  const decimals = usual > 0 && radius < 10 ** -usual ? usual + EXTRA_DECIMALS_MAX : usual;
+  const decimals = Math.abs(value) < 10 ** DIGITS && radius < 10 ** -usual ? usual + EXTRA_DECIMALS_MAX : usual;
   const [from, to] = roundOutward(low, high, decimals);
-  const isSymmetric = radius <= SYMMETRIC * Math.min(value - low, high - value) || radius <= NARROW * Math.abs(value);
+  const side = (length: number) => fixed(roundOutward(0, length, decimals)[1], decimals);
+  const halfDigit = 10 ** -decimals / 2;
+  const margin =
+    radius < halfDigit
+      ? `±<${side(halfDigit)}`
+      : Math.abs(high + low - 2 * value) < halfDigit
+        ? `±${side(radius)}`
+        : `+${side(high - value)}−${side(value - low)}`;
   return {
     value: fixed(value, decimals),
     low: fixed(from, decimals),
     high: fixed(to, decimals),
-    ...(isSymmetric && { radius: fixed(roundOutward(0, radius, decimals)[1], decimals) }),
+    margin,
   };
 }
 
 /**
  * A cell as plain text.
- * @param intervals `none`; `short`: "3.71 ±0.05" where that is about right; `full`: "3.71 [3.66, 3.76]"
+ * @param intervals `none`; `short`: "3.71 ±0.05"; `full`: "3.71 [3.66, 3.76]"
  */
 export function cellText(cell: Cell, intervals: "none" | "short" | "full"): string {
   if (cell === null) return NOT_AVAILABLE;
   if (typeof cell === "string") return cell;
-  const { value, low, high, radius } = formatMeasured(intervals === "none" ? { value: cell.value } : cell);
+  const { value, low, high, margin } = formatMeasured(intervals === "none" ? { value: cell.value } : cell);
   if (low === undefined) return value;
-  return intervals === "short" && radius !== undefined ? `${value} ±${radius}` : `${value} [${low}, ${high}]`;
+  return intervals === "short" ? `${value} ${margin}` : `${value} [${low}, ${high}]`;
 }
 
 /** "latency (ms)". */

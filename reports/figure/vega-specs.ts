@@ -1,5 +1,6 @@
 /** Vega-Lite specifications of figures for papers. One px is one pt in print; dashes and shapes distinguish lines in greyscale. */
 import type { TopLevelSpec } from "vega-lite";
+import { PALETTES } from "../charts/palette.ts";
 import { proseLines } from "../terminal-text.ts";
 
 export interface FigureMark {
@@ -12,7 +13,14 @@ export interface FigureMark {
   readonly high?: number;
 }
 
-export interface Figure {
+export interface Look {
+  /** For each line, an index into the protocols' palette. Default: in order. */
+  readonly colours?: readonly number[] | undefined;
+  /** Three panels in a row, for a screen. Default: as wide as one column of a paper. */
+  readonly isWide?: boolean | undefined;
+}
+
+export interface Figure extends Look {
   readonly x: { readonly title: string } & (
     | { readonly values: readonly number[] }
     | { readonly categories: readonly string[] }
@@ -25,18 +33,17 @@ export interface Figure {
   readonly note: string;
 }
 
-/** Okabe and Ito's palette for colour-blind readers (2008), without its yellow. */
-const COLOURS = ["#0072b2", "#d55e00", "#009e73", "#000000", "#cc79a7", "#e69f00", "#56b4e9"];
+const COLOURS = PALETTES.light.protocols;
 const DASHES = [[5, 2.5], [], [1.5, 1.5], [6, 2, 1.5, 2], [9, 3], [6, 2, 1.5, 2, 1.5, 2]];
 const SHAPES = ["square", "circle", "triangle-up", "diamond", "triangle-down"];
 
-const FONT_SIZE = 9;
+const FONT_SIZE = 8;
+const SMALL_FONT_SIZE = 7;
 /** Average character width, for wrapping text before it is measured. */
-const CHARACTER_WIDTH = 0.58 * FONT_SIZE;
-const NOTE_CHARACTER_WIDTH = 0.47 * (FONT_SIZE - 2);
-/** With its axis, one panel fills a column of 3.5 in (252 pt), and three fill the text width. */
-const PANEL = { alone: 195, several: 140, height: 125, gap: 14 };
-const KEY = { height: 12, sample: 26, gap: 5 };
+const CHARACTER_WIDTH = 0.55 * FONT_SIZE;
+const NOTE_CHARACTER_WIDTH = 0.47 * SMALL_FONT_SIZE;
+const PANEL_GAP = 12;
+const KEY = { height: 11, sample: 26, gap: 5 };
 /** Positive values that span this factor get a logarithmic axis. Our choice. */
 const LOG_SPAN = 50;
 /** With at most this many x values, each gets a tick. */
@@ -54,14 +61,18 @@ export const MARKS = "marks";
 const POINT = { type: "point", filled: true, size: 26, opacity: 1 };
 
 /** The encodings that distinguish lines. */
-function lineStyles(lines: readonly string[]) {
+function lineStyles(lines: readonly string[], { colours }: Look) {
   const styleOf = <A>(range: readonly A[]) => ({
     field: "line",
     type: "nominal",
     scale: { domain: lines, range: lines.map((_, i) => range[i % range.length]) },
     legend: null,
   });
-  return { color: styleOf(COLOURS), strokeDash: styleOf(DASHES), shape: styleOf(SHAPES) };
+  return {
+    color: styleOf(colours?.map((index) => COLOURS[index]) ?? COLOURS),
+    strokeDash: styleOf(DASHES),
+    shape: styleOf(SHAPES),
+  };
 }
 
 /** A quantitative position whose scale fits the data. */
@@ -75,13 +86,34 @@ function valueAxis(field: string, title: string, isLog = false) {
   };
 }
 
-function panelWidth(panels: readonly string[]): number {
-  return panels.length === 1 ? PANEL.alone : PANEL.several;
+/** With its axis, a figure of up to eight panels fills a column of 3.5 in (252 pt); a larger or wide one fills the text width. */
+function panelGrid({ panels: { length }, isWide }: Pick<Frame, "panels" | "isWide">) {
+  if (length === 1) return { columns: 1, width: 200, height: 125 };
+  if (isWide || length > 8) return { columns: length === 4 ? 2 : Math.min(3, length), width: 140, height: 125 };
+  return length <= 3 ? { columns: 1, width: 200, height: 70 } : { columns: 2, width: 96, height: 70 };
+}
+
+/** A scale covers at least this fraction of its largest value, so that negligible differences look small. Our choice. */
+const SPAN_MIN = 0.01;
+
+/** An invisible mark that extends the scale of an encoding of `mean` to {@link SPAN_MIN}. */
+function minimumSpanLayer(encoding: object) {
+  return {
+    transform: [
+      { aggregate: [{ op: "max", field: "mean", as: "top" }] },
+      { calculate: `${1 - SPAN_MIN} * datum.top`, as: "mean" },
+    ],
+    mark: { type: "text", text: "" },
+    encoding,
+  };
 }
 
 /** One metric against one parameter, with its data and style inside. */
-export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): TopLevelSpec {
-  const { color, strokeDash, shape } = lineStyles(lines);
+export function figureSpec({ x, yTitle, lines, ...frame }: Figure): TopLevelSpec {
+  const { marks } = frame;
+  const { width } = panelGrid(frame);
+  const { color, strokeDash, shape } = lineStyles(lines, frame);
+  const isAxisOfLines = marks.every((mark) => mark.x === mark.line);
   const isLogY = isLogarithmic(marks.map(({ mean }) => mean)) && marks.every(({ low = 1 }) => low > 0);
   const y = (field: string) => valueAxis(field, yTitle, isLogY);
   const interval = { y: y("low"), y2: { field: "high" }, color };
@@ -90,10 +122,12 @@ export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): T
   const moving = new Set(marks.filter((mark) => mark.x !== null).map(({ line }) => line));
   const position =
     "values" in x
-      ? { x: numericAxis(x.title, x.values) }
+      ? { x: numericAxis(x.title, x.values, width) }
       : {
-          x: categoricalAxis(x.title, x.categories, panelWidth(panels)),
-          xOffset: { field: "line", scale: { domain: lines.filter((line) => moving.has(line)) } },
+          x: categoricalAxis(x.title, x.categories, width),
+          ...(!isAxisOfLines && {
+            xOffset: { field: "line", scale: { domain: lines.filter((line) => moving.has(line)) } },
+          }),
         };
   const layer = [
     { transform: constant, mark: { type: "rect", opacity: 0.15 }, encoding: interval },
@@ -115,10 +149,14 @@ export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): T
     hasShape: moving.has(line),
     hasDash: "values" in x || marks.some((mark) => mark.line === line && mark.x === null),
   }));
-  return framedSpec({ panels, marks, note, entries, layer: layer.filter(hasMarks) });
+  return framedSpec({
+    ...frame,
+    entries: isAxisOfLines ? [] : entries,
+    layer: [minimumSpanLayer({ y: y("mean") }), ...layer.filter(hasMarks)],
+  });
 }
 
-interface Frame {
+interface Frame extends Look {
   readonly panels: readonly string[];
   readonly marks: readonly { readonly panel: string }[];
   readonly note: string;
@@ -131,13 +169,13 @@ interface Frame {
 }
 
 /** The frame of every figure: legend, panels with common scales, note and style. */
-function framedSpec({ panels, marks, note, entries, layer, transform }: Frame): TopLevelSpec {
-  const columns = panels.length === 4 ? 2 : Math.min(3, panels.length);
-  const width = panelWidth(panels);
-  const fullWidth = columns * width + (columns - 1) * PANEL.gap;
+function framedSpec(frame: Frame): TopLevelSpec {
+  const { panels, marks, note, entries, layer, transform } = frame;
+  const { columns, width, height } = panelGrid(frame);
+  const fullWidth = columns * width + (columns - 1) * PANEL_GAP;
   const lines = entries.map(({ line }) => line);
-  const { color, strokeDash, shape } = lineStyles(lines);
-  const body = { width, height: PANEL.height, layer };
+  const { color, strokeDash, shape } = lineStyles(lines, frame);
+  const body = { width, height, layer };
   const header = { title: null, labelExpr: "split(datum.value, ', ')", labelFontSize: FONT_SIZE, labelPadding: 3 };
   const chart =
     panels.length === 1
@@ -145,9 +183,10 @@ function framedSpec({ panels, marks, note, entries, layer, transform }: Frame): 
       : {
           facet: { field: "panel", type: "nominal", sort: { field: "rank", op: "min" }, header },
           columns,
-          spacing: PANEL.gap,
+          spacing: columns === 1 ? PANEL_GAP / 2 : PANEL_GAP,
           spec: body,
-          resolve: { axis: { x: "independent" } },
+          // A shared axis would be missing below an incomplete last row.
+          ...(panels.length % columns !== 0 && { resolve: { axis: { x: "independent" } } }),
         };
 
   // Vega's own legend shows either the dash or the shape of a line, so the key is a small chart.
@@ -200,26 +239,38 @@ function framedSpec({ panels, marks, note, entries, layer, transform }: Frame): 
       legend: text,
       line: { strokeWidth: 1.3 },
       rule: { strokeWidth: 1.3 },
-      title: { fontSize: FONT_SIZE - 2, fontWeight: "normal", color: "#444444", anchor: "start", offset: 6 },
+      title: { fontSize: SMALL_FONT_SIZE, fontWeight: "normal", color: "#444444", anchor: "start", offset: 6 },
     },
   };
   // The compiler's types cannot follow encodings that are assembled from parts.
   return spec as unknown as TopLevelSpec;
 }
 
-function numericAxis(title: string, values: readonly number[]) {
-  const isLog = isLogarithmic(values);
-  const ticks = values.length <= TICKS_MAX ? { values: values.toSorted((a, b) => a - b) } : { tickCount: 5 };
+/** Gives each swept value a tick. Where their labels would collide, the scale becomes logarithmic, or else they are rotated. */
+function numericAxis(title: string, values: readonly number[], width: number) {
+  const sorted = values.toSorted((a, b) => a - b);
+  const padding = 10;
+  const labelsFit = (scale: (value: number) => number) => {
+    const perUnit = (width - 2 * padding) / (scale(sorted.at(-1)!) - scale(sorted[0]));
+    const room = (i: number) => (scale(sorted[i + 1]) - scale(sorted[i])) * perUnit;
+    return sorted.slice(1).every((next, i) => room(i) >= (CHARACTER_WIDTH * `${sorted[i]} ${next}`.length) / 2);
+  };
+  const hasOwnTicks = sorted.length <= TICKS_MAX;
+  const isCrowded = hasOwnTicks && !labelsFit(Number);
+  const isLog = isLogarithmic(sorted) || (isCrowded && sorted[0] > 0 && labelsFit(Math.log));
+  const isRotated = hasOwnTicks && !labelsFit(isLog ? Math.log : Number);
   return {
     field: "x",
     type: "quantitative",
     title: isLog ? `${title}, log scale` : title,
-    scale: { ...(isLog ? { type: "log" } : { zero: false }), nice: false, padding: 14 },
+    scale: { ...(isLog ? { type: "log" } : { zero: false }), nice: false, padding },
     axis: {
-      ...ticks,
+      ...(hasOwnTicks ? { values: sorted } : { tickCount: 5 }),
+      ...(isRotated && { labelAngle: -90 }),
       grid: false,
       format: TICK_FORMAT,
       labelFlush: false,
+      labelSeparation: 0,
     },
   };
 }
@@ -231,11 +282,11 @@ function categoricalAxis(title: string, categories: readonly string[], width: nu
     type: "nominal",
     title,
     scale: { domain: categories, paddingInner: 0.4, paddingOuter: 0.2 },
-    axis: { labelAngle: fits ? 0 : -40, labelOverlap: false },
+    axis: { labelAngle: fits ? 0 : -40, labelOverlap: false, labelLimit: 0 },
   };
 }
 
-type FrameData = Pick<Frame, "panels" | "marks" | "note">;
+type FrameData = Pick<Frame, "panels" | "marks" | "note"> & Look;
 type LineFrameData = FrameData & { readonly lines: readonly string[]; readonly xTitle: string };
 
 interface Steps {
@@ -248,7 +299,7 @@ const LABELLED_MAX = { x: 5, y: 10 };
 
 /** Marks have `x`, `y` and `mean`. Viridis is monotonic in lightness, so it survives greyscale. */
 export function heatMapSpec(frame: FrameData, x: Steps, y: Steps, title: string): TopLevelSpec {
-  const across = categoricalAxis(x.title, x.steps, panelWidth(frame.panels));
+  const across = categoricalAxis(x.title, x.steps, panelGrid(frame).width);
   const position = {
     x: { ...across, scale: { domain: x.steps }, axis: { ...across.axis, labelOverlap: "greedy" } },
     y: { field: "y", type: "nominal", title: y.title, scale: { domain: y.steps.toReversed() } },
@@ -258,19 +309,23 @@ export function heatMapSpec(frame: FrameData, x: Steps, y: Steps, title: string)
   const numbers = {
     mark: {
       type: "text",
-      fontSize: FONT_SIZE - 2,
+      fontSize: SMALL_FONT_SIZE,
       color: { expr: "luminance(scale('fill', datum.mean)) > 0.25 ? 'black' : 'white'" },
     },
     encoding: { ...position, text: { field: "mean", format: ",.3~r" } },
   };
   const hasRoom = x.steps.length <= LABELLED_MAX.x && y.steps.length <= LABELLED_MAX.y;
-  const layer = [{ mark: "rect", encoding: { ...position, fill } }, ...(hasRoom ? [numbers] : [])];
+  const layer = [
+    minimumSpanLayer({ fill }),
+    { mark: "rect", encoding: { ...position, fill } },
+    ...(hasRoom ? [numbers] : []),
+  ];
   return framedSpec({ ...frame, entries: [], layer });
 }
 
 /** Marks have a latency as `mean`, and the percentage of deliveries up to it as `y`. */
 export function cdfSpec({ lines, xTitle, ...frame }: LineFrameData, isLog: boolean): TopLevelSpec {
-  const { color, strokeDash, shape } = lineStyles(lines);
+  const { color, strokeDash, shape } = lineStyles(lines, frame);
   const x = valueAxis("mean", xTitle, isLog);
   const position = {
     x: { ...x, axis: { ...x.axis, grid: false } },
@@ -284,30 +339,41 @@ export function cdfSpec({ lines, xTitle, ...frame }: LineFrameData, isLog: boole
   return framedSpec({ ...frame, entries: lines.map((line) => ({ line, hasShape: true, hasDash: true })), layer });
 }
 
-const EXTENTS = {
-  joinaggregate: [
-    { op: "max", field: "x", as: "right" },
-    { op: "min", field: "mean", as: "bottom" },
-    { op: "max", field: "mean", as: "top" },
-  ],
-};
-
-const ALONG_LINE = { groupby: ["line"], sort: [{ field: "arm" }] };
-
-/** Merges the labels of neighbouring marks that are closer than a label's size: "0.05–0.2". The marks do not move. */
-const MERGED_LABELS = [
-  { window: ["x", "mean"].map((field) => ({ op: "lag", field, as: `${field}Before` })), ...ALONG_LINE },
+/** About the extents of the trade-off's axes. */
+const EXTENTS = [
+  { calculate: "datum.xHigh || datum.x", as: "farRight" },
+  { calculate: `min(datum.low || datum.mean, ${1 - SPAN_MIN} * datum.mean)`, as: "farDown" },
+  { calculate: "datum.high || datum.mean", as: "farUp" },
   {
-    // The distance from the mark before, in widths and heights of a label.
-    calculate:
-      "datum.xBefore === null ? 0 : hypot((datum.x - datum.xBefore) / (0.2 * datum.right) || 0, (datum.mean - datum.meanBefore) / (0.08 * (datum.top - datum.bottom)) || 0)",
-    as: "step",
+    joinaggregate: [
+      { op: "max", field: "farRight", as: "right" },
+      { op: "min", field: "farDown", as: "bottom" },
+      { op: "max", field: "farUp", as: "top" },
+    ],
   },
-  { window: [{ op: "sum", field: "step", as: "distance" }], ...ALONG_LINE },
-  { calculate: "floor(datum.distance)", as: "cluster" },
-  { joinaggregate: ["argmin", "argmax"].map((op) => ({ op, field: "arm", as: op })), groupby: ["line", "cluster"] },
-  { filter: "datum.arm === datum.argmin.arm" },
-  { calculate: "datum.arm === datum.argmax.arm ? datum.y : datum.y + '–' + datum.argmax.y", as: "label" },
+];
+
+/** A label's size as a fraction of the axes. */
+const LABEL_SIZE = { width: 0.3, height: 0.09 };
+const ALONG_ROW = { groupby: ["row"], sort: [{ field: "x" }, { field: "arm" }] };
+
+/** Puts labels in rows, and merges those that would overlap there: "0.05–0.2", of the first line among them. The marks do not move. */
+const MERGED_LABELS = [
+  { filter: "datum.y !== ''" },
+  { calculate: `${LABEL_SIZE.height} * (datum.top - datum.bottom)`, as: "pitch" },
+  { calculate: "datum.bottom + datum.pitch * (round((datum.mean - datum.bottom) / datum.pitch) || 0)", as: "row" },
+  { window: [{ op: "lag", field: "x", as: "xBefore" }], ...ALONG_ROW },
+  {
+    calculate: `datum.xBefore === null || datum.x - datum.xBefore > ${LABEL_SIZE.width} * datum.right ? 1 : 0`,
+    as: "isFirst",
+  },
+  { window: [{ op: "sum", field: "isFirst", as: "cluster" }], ...ALONG_ROW },
+  {
+    joinaggregate: ["argmin", "argmax"].map((op) => ({ op, field: "arm", as: op })),
+    groupby: ["line", "row", "cluster"],
+  },
+  { filter: "datum.isFirst" },
+  { calculate: "datum.argmin.y + (datum.argmin.arm === datum.argmax.arm ? '' : '–' + datum.argmax.y)", as: "label" },
 ];
 
 /**
@@ -315,13 +381,16 @@ const MERGED_LABELS = [
  * @param joined the lines whose marks are connected, in the order of `arm`
  */
 export function tradeOffSpec({ lines, xTitle, ...frame }: LineFrameData, yTitle: string, joined: readonly string[]) {
-  const { color, strokeDash, shape } = lineStyles(lines);
+  const { color, strokeDash, shape } = lineStyles(lines, frame);
   const x = (field: string) => valueAxis(field, xTitle);
-  // The padding leaves room for labels, which alternate above and below a line.
-  const y = (field: string) => ({ ...valueAxis(field, yTitle), scale: { zero: false, nice: false, padding: 13 } });
+  // The padding leaves room for labels.
+  const y = (field: string) => ({ ...valueAxis(field, yTitle), scale: { zero: false, nice: false, padding: 12 } });
   const position = { x: x("x"), y: y("mean"), color };
   const bar = { type: "rule", strokeWidth: 0.7 };
+  const text = { type: "text", align: "left", dx: 4, dy: -4, fontSize: SMALL_FONT_SIZE };
+  const label = { x: x("x"), y: y("row"), text: { field: "label" } };
   const layer = [
+    minimumSpanLayer({ y: y("mean") }),
     { mark: bar, encoding: { ...position, x: x("xLow"), x2: { field: "xHigh" } } },
     { mark: bar, encoding: { ...position, y: y("low"), y2: { field: "high" } } },
     {
@@ -332,10 +401,13 @@ export function tradeOffSpec({ lines, xTitle, ...frame }: LineFrameData, yTitle:
     { mark: POINT, encoding: { ...position, shape } },
     {
       transform: MERGED_LABELS,
-      mark: { type: "text", align: "left", dx: 3, dy: { expr: "datum.cluster % 2 ? 7 : -6" }, fontSize: FONT_SIZE - 2 },
-      encoding: { ...position, text: { field: "label" } },
+      // A white halo keeps a label readable over error bars.
+      layer: [
+        { mark: { ...text, stroke: "white", strokeWidth: 2, strokeJoin: "round" }, encoding: label },
+        { mark: text, encoding: { ...label, color } },
+      ],
     },
   ];
   const entries = lines.map((line) => ({ line, hasShape: true, hasDash: joined.includes(line) }));
-  return framedSpec({ ...frame, entries, layer, transform: [EXTENTS] });
+  return framedSpec({ ...frame, entries, layer, transform: EXTENTS });
 }

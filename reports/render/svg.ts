@@ -1,9 +1,19 @@
 /** Renders charts as SVG without a browser. */
-import { parse, type Spec, View } from "vega";
+import * as vega from "vega";
 import { expressionInterpreter } from "vega-interpreter";
 import { compile, type TopLevelSpec } from "vega-lite";
 import type { Chart, Theme } from "../charts/chart.ts";
 import { compilePicture, createVegaLogger, pictureWidthPx, type WarningListener } from "../charts/compile.ts";
+
+/** Exported by Vega, but missing from its types. */
+const { textMetrics } = vega as unknown as { readonly textMetrics: { width: typeof textWidthPx } };
+
+/** About the width of a text in DejaVu Sans, the font of PDF and PNG files. */
+function textWidthPx({ fontSize }: { readonly fontSize: number }, text: unknown): number {
+  const advanceEm = (one: string) =>
+    /[fijlrt .,:;'()]/.test(one) ? 0.35 : /[A-Zmw%]|\P{ASCII}/u.test(one) ? 0.8 : 0.63;
+  return fontSize * [...String(text ?? "")].reduce((sum, one) => sum + advanceEm(one), 0);
+}
 
 /** Characters that XML 1.0 (§2.2) forbids; names may contain them. */
 const NOT_IN_XML = /[^\P{Cc}\t\n\r]|[\ufffe\uffff]/gu;
@@ -17,13 +27,20 @@ export async function renderSvg(chart: Chart, theme: Theme, listener?: WarningLi
   return await renderVega(spec, `${chart.id}-${theme}`, listener);
 }
 
-/** Renders a Vega-Lite specification that sets its own size and style. */
+/** Renders a Vega-Lite specification that sets its own size and style. No other picture may be rendered meanwhile. */
 export async function renderSpec(spec: TopLevelSpec, listener?: WarningListener): Promise<string> {
-  return await renderVega(compile(spec, { logger: createVegaLogger(NO_WINDOW, listener) }).spec, "figure", listener);
+  // Without a canvas, Vega assumes 0.8 em for every character, which widens a figure and hides tick labels that would fit.
+  const { width } = textMetrics;
+  textMetrics.width = textWidthPx;
+  try {
+    return await renderVega(compile(spec, { logger: createVegaLogger(NO_WINDOW, listener) }).spec, "figure", listener);
+  } finally {
+    textMetrics.width = width;
+  }
 }
 
-async function renderVega(spec: Spec, idPrefix: string, listener?: WarningListener): Promise<string> {
-  const view = new View(parse(spec, undefined, { ast: true }), {
+async function renderVega(spec: vega.Spec, idPrefix: string, listener?: WarningListener): Promise<string> {
+  const view = new vega.View(vega.parse(spec, undefined, { ast: true }), {
     expr: expressionInterpreter,
     renderer: "none",
     logger: createVegaLogger(NO_WINDOW, listener),

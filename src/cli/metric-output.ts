@@ -14,7 +14,11 @@ const FORMATS = [...TABLE_FORMATS, "csv", ...FIGURE_FORMATS] as const;
 type Format = (typeof FORMATS)[number];
 
 export const outputFlags = {
-  metric: textFlag("metric", "metric", "Show one metric, such as deliveryRatio, latencyS.p99 or missedAlarms"),
+  metric: textFlag(
+    "metric",
+    "metric",
+    "Show one metric, by its heading or path: pdr, lifetime, latencyS.p99, missedAlarms",
+  ),
   by: textFlag("by", "path", "The swept parameter on the x axis (default: the first numeric one)"),
   facet: listFlag("facet", "path", "A swept parameter with a panel for each value (default: all but the x axis)"),
   format: optional(
@@ -26,7 +30,7 @@ export const outputFlags = {
 /** One metric in any format, or the comparison table. */
 export type MetricOutput =
   | { readonly plot: PlotRequest; readonly format: Format }
-  | { readonly plot: undefined; readonly format: (typeof TABLE_FORMATS)[number] };
+  | { readonly plot: undefined; readonly format: (typeof TABLE_FORMATS)[number] | "csv" };
 
 /** Whether a format is written to a file. */
 export function isFigure(format: Format): format is (typeof FIGURE_FORMATS)[number] {
@@ -42,7 +46,7 @@ export function parseOutputFlags(
   const needsMetric = (flag: string) =>
     Effect.fail(wrongInput(`${flag} needs a metric: add --metric deliveryRatio, for example.`));
   if (by !== undefined || facet.length > 0) return needsMetric(by === undefined ? "--facet" : "--by");
-  if (format === "csv" || (format !== undefined && isFigure(format))) return needsMetric(`--format ${format}`);
+  if (format !== undefined && isFigure(format)) return needsMetric(`--format ${format}`);
   return Effect.succeed(format && { plot: undefined, format });
 }
 
@@ -59,28 +63,39 @@ export function checkOutput(request: StudyRequest, { plot }: MetricOutput): Effe
   }, toPlotFailure);
 }
 
-/** Prints a table of the results in a folder, or writes a figure there and prints its path. */
+/** Prints a table of the results in a folder, or writes a figure there and prints its path. Outliers go to stderr. */
 export const printOutput = Effect.fnUntraced(function* (folder: string, { plot: request, format }: MetricOutput) {
-  const { loadStudy: folderStudy, writeFigure } = yield* Effect.promise(() => import("../features/plot/figures.ts"));
-  const study = yield* attempt(() => folderStudy(folder, request?.metric));
+  const { loadStudy, writeFigure } = yield* Effect.promise(() => import("../features/plot/figures.ts"));
+  const { resolveMetric } = yield* Effect.promise(() => import("../features/plot/layout.ts"));
+  const metric = yield* attempt(async () => request && resolveMetric(request.metric), toPlotFailure);
+  const study = yield* attempt(() => loadStudy(folder, metric));
   const terminal = yield* terminalStyle;
   const { text, warnings } = yield* attempt(async () => {
     const plots = await import("../features/plot/plot.ts");
-    const plot = request && plots.buildPlot(study, request);
-    if (plot !== undefined && (format === "csv" || isFigure(format))) {
-      const { formatCsv: csvOf } = await import("../../reports/csv.ts");
-      const text =
-        format === "csv" ? csvOf(plots.plotCsv(plot)) : `${join(folder, await writeFigure(folder, plot, format))}\n`;
-      return { text, warnings: plots.plotWarnings(plot) };
-    }
     const { comparisonAnswer } = await import("../features/compare/answer.ts");
+    const plot = request && plots.buildPlot(study, request);
+    const answer = plot === undefined ? comparisonAnswer(study) : plots.plotAnswer(plot);
+    if (format === "csv") {
+      const { formatCsv } = await import("../../reports/csv.ts");
+      const { compareStudy } = await import("../study/comparison.ts");
+      const metrics = metric === undefined ? compareStudy(study).metrics : [metric];
+      return { text: formatCsv(plots.metricsCsv(study, metrics)), warnings: answer.warnings };
+    }
+    if (isFigure(format))
+      return { text: `${join(folder, await writeFigure(folder, plot!, format))}\n`, warnings: answer.warnings };
     const { answerLatex } = await import("../../reports/answer/latex.ts");
     const { answerMarkdown } = await import("../../reports/answer/markdown.ts");
     const { answerText } = await import("../../reports/answer/terminal.ts");
-    const answer = plot === undefined ? comparisonAnswer(study) : plots.plotAnswer(plot);
     const render = format === "latex" ? answerLatex : format === "markdown" ? answerMarkdown : undefined;
     return { text: render?.(answer) ?? answerText(answer, { ...terminal, isFull: true }), warnings: [] };
   }, toPlotFailure);
   yield* printToStderr(...warnings.map((warning) => `Warning: ${warning}`));
   yield* print(text);
+  if (metric === undefined) return;
+  const outliers = yield* attempt(async () => {
+    const { outlierCommands } = await import("../features/plot/outliers.ts");
+    const { runCommandsIn } = await import("../features/sweep/study-report.ts");
+    return outlierCommands(study, [metric], runCommandsIn(folder));
+  });
+  yield* printToStderr(...outliers.map(({ purpose, command }) => `Outlier, ${purpose}: ${command}`));
 });

@@ -10,24 +10,27 @@ import { attempt, wrongInput } from "./failure.ts";
 import { argument, switchFlag, withLog } from "./flags.ts";
 import { outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
 import { replaceFolderPage } from "./result-folders.ts";
-import { analyseStudy, printConclusion, writeReportPage } from "./study-output.ts";
+import { analyseStudy, printConclusion, printStoredResults, writeReportPage } from "./study-output.ts";
 import { print, printToStderr } from "./terminal.ts";
 
 const folder = argument("folder", "A result folder, as `run --out` or `sweep` writes it");
 const open = switchFlag("open", "Open the page in a browser");
 const png = switchFlag("png", "Also write every chart as PNG; pages also offer each for download");
+const full = switchFlag("full", "Print all tables and details, as `run --full` and `sweep --full` do");
 
 export const report = Command.make(
   "report",
-  { folder, open, png, withLog, ...outputFlags },
-  Effect.fnUntraced(function* ({ folder, open, png, withLog, ...flags }) {
+  { folder, open, png, withLog, full, ...outputFlags },
+  Effect.fnUntraced(function* ({ folder, open, png, withLog, full, ...flags }) {
     const output = yield* parseOutputFlags(flags);
-    if (output !== undefined) {
+    if (output !== undefined || full) {
       if (open || png || withLog)
         return yield* wrongInput(
-          "--open, --png and --with-log apply to the page: use them without --metric and --format.",
+          "--open, --png and --with-log apply to the page: use them without --metric, --format and --full.",
         );
-      return yield* printOutput(folder, output);
+      if (output !== undefined && full)
+        return yield* wrongInput("--full prints everything: use it without --metric and --format.");
+      return yield* output === undefined ? printStoredResults(folder) : printOutput(folder, output);
     }
     const { loadStoredStudy: storedStudy, RESULTS_FILE } = yield* Effect.promise(
       () => import("../features/sweep/run-sweep.ts"),

@@ -30,10 +30,11 @@ const SAME_CODE =
  * @throws {SweepStoreError | ScenarioError}
  */
 export async function openCell({ file, cell, seed, set, backend }: CellOptions): Promise<RepeatedCell> {
-  const { request, digests, code } = await readStoredCell(file, cell, seed);
+  const { request, parameters, digests, code } = await readStoredCell(file, cell, seed);
   const isSameCode = code === (await codeIdentity());
   const flags = [...(set.length > 0 ? ["--set"] : []), ...(backend === undefined ? [] : ["--backend"])];
   const verify = Effect.fnUntraced(function* ({ protocols }: RunResult) {
+    if (parameters.length > 0) yield* printToStderr(`Cell ${cell}: ${parameters.join(", ")}.`);
     const names = Object.keys(protocols);
     const unknown = names.filter((name) => !digests.has(name));
     const same = names.filter((name) => digests.get(name) === protocols[name].digest);

@@ -40,3 +40,15 @@ export const printConclusion = ({ answer, view }: StudyReport, { isFull = false 
     const { renderFaultTable: faultText } = yield* Effect.promise(() => import("../views/faults/fault-table.ts"));
     yield* print(answerText(answer, { ...(yield* terminalStyle), isFull }) + faultText(view.broken));
   });
+
+/** Prints all tables and details of a sweep's or run's folder. */
+export const printStoredResults = Effect.fnUntraced(function* (folder: string) {
+  const { isSweep, loadStudy } = yield* Effect.promise(() => import("../features/plot/figures.ts"));
+  if (isSweep(folder)) {
+    const study = yield* attempt(() => loadStudy(folder));
+    return yield* printConclusion(yield* analyseStudy(folder, study), { isFull: true });
+  }
+  const { result } = yield* attempt(async () => (await import("../run/store/open-results.ts")).openResults(folder));
+  const { renderTable } = yield* Effect.promise(() => import("../features/compare/run-report.ts"));
+  yield* print(renderTable(result, yield* terminalStyle));
+});

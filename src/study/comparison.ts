@@ -6,17 +6,23 @@ import type { CostMetric } from "./conclusion/cost-metric.ts";
 import { chooseCostMetric } from "./conclusion/cost-metric.ts";
 import { completedRuns } from "./conclusion/quartiles.ts";
 import type { TargetFailure } from "./conclusion/reliability-target.ts";
-import { bestReliability, checkReliabilityTarget, sumReliability } from "./conclusion/reliability-target.ts";
+import {
+  bestReliability,
+  checkReliabilityTarget,
+  pooledMissRate,
+  pooledPdr,
+  sumReliability,
+} from "./conclusion/reliability-target.ts";
 import { runAsStudy } from "./conclusion/single-run-study.ts";
 import type { Estimate, IntervalMethod } from "./estimate.ts";
-import { estimateMetric, estimateRatio, intervalMethod, MISSED_ALARMS } from "./estimate.ts";
+import { estimateMetric, estimateRatio, intervalMethod, MISSED_ALARMS, statisticOf } from "./estimate.ts";
 import type { Arm, Measures, Parameters, Study } from "./study.ts";
 
 // A cause of the difference between MQTT and Resonance, isolated by the intermediate protocols.
 
 export type Cause = "filtering" | "transport" | "payload" | "routing";
 
-/** From one protocol to the next. The ratios of all steps multiply to that of the two ends, where all have the same seeds. */
+/** From one protocol to the next. All steps use the same seeds, so their mean ratios multiply to that of the two ends. */
 interface AttributionStep {
   /** Ids of the two arms. */
   readonly from: string;
@@ -79,6 +85,10 @@ function attributionSteps(
       resonance,
     ]),
   ];
+  const onCommonSeeds = (arm: Arm): Arm => ({
+    ...arm,
+    worlds: arm.worlds.map((one, i) => (chain.every(({ worlds }) => worlds[i] !== undefined) ? one : undefined)),
+  });
   const steps = chain.slice(1).flatMap((to, i): AttributionStep[] => {
     const from = chain[i];
     const [a, b] = [traits.get(from)!, traits.get(to)!];
@@ -92,7 +102,7 @@ function attributionSteps(
       routing: !isMqtt(from) && factorBetween(a.passes, b.passes) > ROUTING_FACTOR,
     };
     const causes = (Object.keys(differs) as Cause[]).filter((cause) => differs[cause]);
-    const ratio = estimateRatio(to, from, metric, method);
+    const ratio = estimateRatio(onCommonSeeds(to), from, metric, method);
     return ratio === undefined ? [] : [{ from: from.id, to: to.id, causes, ratio }];
   });
   return steps.length === chain.length - 1 ? steps : [];
@@ -126,7 +136,7 @@ export interface ComparedPair {
 export interface ComparedGroup {
   readonly factors: Parameters;
   readonly arms: readonly ComparedArm[];
-  /** Ids of the arms, from the best mean of the primary metric to the worst; those that miss the target last. */
+  /** Ids of the arms, from the best mean of the primary metric to the worst; those that miss the target last, the closest to it first. */
   readonly ranking: readonly string[];
   /** Resonance against MQTT, its best arm first; where either is missing, the best arm against the second. */
   readonly pairs: readonly ComparedPair[];
@@ -136,6 +146,8 @@ export interface ComparedGroup {
 
 export interface StudyComparison {
   readonly method: IntervalMethod;
+  /** What the field `mean` of the estimates holds. Missed alarms are always pooled. */
+  readonly statistic: ReturnType<typeof statisticOf>;
   /** The table's metrics, in its order. */
   readonly metrics: readonly string[];
   /** The metric by which protocols are ranked. */
@@ -145,8 +157,9 @@ export interface StudyComparison {
 }
 
 export const LIFETIME = "lifeDays.firstDead";
+export const LATENCY = "latencyS.p50";
 
-const TRAFFIC = ["transmissions", "bytesOnAir", "deliveryRatio", "latencyS.p50"];
+const TRAFFIC = ["transmissions", "bytesOnAir", "deliveryRatio", LATENCY];
 const INFERENCE = ["tokensPerS", "firstTokenS.p50", "answerS", "answerTokenJ"];
 
 /** With `power`, nodes died during the run, so energy would mislead: dead nodes draw none. */
@@ -205,9 +218,18 @@ export function compareStudy(study: Study): StudyComparison {
       const { failing, estimates } = compared.get(arm)!;
       const value = estimates[primary]?.mean;
       const standing = failing === undefined ? 0 : failing === "oracle" || failing === "silent" ? 2 : 1;
-      return [standing, value === undefined ? Number.POSITIVE_INFINITY : isMoreBetter ? -value : value] as const;
+      // An arm that delivers less also spends less, so cost must not rank those that miss the target.
+      const shortfall = standing === 1 ? 1 - pooledPdr(services.get(arm)!) + pooledMissRate(services.get(arm)!) : 0;
+      return {
+        standing,
+        shortfall,
+        cost: value === undefined ? Number.POSITIVE_INFINITY : isMoreBetter ? -value : value,
+      };
     };
-    const ranked = arms.toSorted((a, b) => rank(a)[0] - rank(b)[0] || rank(a)[1] - rank(b)[1] || 0);
+    const ranked = arms.toSorted((one, other) => {
+      const [a, b] = [rank(one), rank(other)];
+      return a.standing - b.standing || a.shortfall - b.shortfall || a.cost - b.cost || 0;
+    });
     const mqtt = findBaseline(arms, ranked);
     const resonances = ranked.filter(({ kind }) => protocolFamily(kind) === "Resonance");
     const isVersus = mqtt !== undefined && resonances.length > 0;
@@ -229,7 +251,7 @@ export function compareStudy(study: Study): StudyComparison {
     };
   });
   const isDefined = (metric: string) => groups.some(({ arms }) => arms.some(({ estimates }) => metric in estimates));
-  return { method, metrics: metrics.filter(isDefined), primary, isMoreBetter, groups };
+  return { method, statistic: statisticOf(method), metrics: metrics.filter(isDefined), primary, isMoreBetter, groups };
 }
 
 /** A run's result with its comparison: what `resonance run --json` prints. */

@@ -1,6 +1,7 @@
 /** Estimates of metrics and their ratios over seeds, with 95 % intervals. The seed is the unit of replication. */
 import tQuantile from "@stdlib/stats-base-dists-t-quantile";
 import { exp } from "../../models/base/maths.ts";
+import { medianOf } from "../run/statistics/averages.ts";
 import type { Interval } from "../run/statistics/confidence-sequence.ts";
 import { anytimeValidInterval, summarizeSample } from "../run/statistics/confidence-sequence.ts";
 import { logRatios } from "../run/statistics/paired-comparison.ts";
@@ -16,7 +17,13 @@ const ALPHA = 0.05;
  */
 export type IntervalMethod = "none" | "student" | "anytime-valid";
 
+/** The statistic that an estimate and its interval describe. Anytime-valid intervals exist only for the median. */
+export function statisticOf(method: IntervalMethod): "mean" | "median" {
+  return method === "anytime-valid" ? "median" : "mean";
+}
+
 export interface Estimate {
+  /** The point estimate: the median where the method is anytime-valid. */
   readonly mean: number;
   /** Left out where the seeds are too few, or a value is infinite. */
   readonly interval?: Interval;
@@ -32,12 +39,13 @@ export function intervalMethod({ seeds, arms, isUntilCertain }: Study): Interval
     : "student";
 }
 
-/** The mean of per-seed values; `undefined` if there are none. */
+/** The method's statistic of per-seed values; `undefined` if there are none. */
 export function meanEstimate(bySeed: readonly (number | undefined)[], method: IntervalMethod): Estimate | undefined {
   const sample = summarizeSample(bySeed.filter((value) => value !== undefined));
-  const { mean, deviation } = sample;
-  const n = sample.sorted.length;
-  if (n === 0 || Number.isNaN(mean)) return undefined;
+  const { sorted, deviation } = sample;
+  const n = sorted.length;
+  if (n === 0 || Number.isNaN(sample.mean)) return undefined;
+  const mean = statisticOf(method) === "median" ? medianOf(sorted) : sample.mean;
   if (n < 2 || method === "none" || !Number.isFinite(mean)) return { mean, n };
   // `deviation` uses the divisor n, so the standard error is deviation / √(n − 1).
   const radius = (tQuantile(1 - ALPHA / 2, n - 1) * deviation) / Math.sqrt(n - 1);
@@ -47,7 +55,7 @@ export function meanEstimate(bySeed: readonly (number | undefined)[], method: In
 }
 
 /**
- * The geometric mean of the ratios seed by seed, with the interval of their logarithms. Pairing removes what the two share:
+ * The geometric mean (or median) of the ratios, with the interval of their logarithms. Pairing removes what the two share:
  * samples, positions and losses. `undefined` where no seed has both, or a ratio is zero or infinite.
  */
 export function ratioEstimate(
@@ -88,7 +96,7 @@ export function valuesBySeed({ worlds }: Pick<Arm, "worlds">, metric: string): r
   return worlds.map((measures) => measures && metricValue(measures, metric));
 }
 
-/** An arm's mean. Missed alarms are pooled, with Wilson's interval widened by the design effect of the seeds. */
+/** An arm's estimate. Missed alarms are pooled, with Wilson's interval widened by the design effect of the seeds. */
 export function estimateMetric(arm: Arm, metric: string, method: IntervalMethod): Estimate | undefined {
   const values = valuesBySeed(arm, metric);
   const estimate = meanEstimate(values, method);

@@ -63,6 +63,34 @@ export function buildSeries(study: Study, metric: string): Series {
   return { metric, method, points };
 }
 
+/**
+ * Joins the axes of a setting that several protocols have, such as `threshold`, so that each is drawn against its own values.
+ * @param kept paths that stay, and take in the others of their name; otherwise the first does
+ */
+export function joinProtocolAxes(study: Study, kept: readonly string[] = []): Study {
+  const settingOf = ({ paths }: SweptAxis) =>
+    paths.length === 1 ? /^protocols\.[^.]+\.(.+)$/.exec(paths[0])?.[1] : undefined;
+  const isKept = ({ paths }: SweptAxis) => kept.includes(paths[0]);
+  const renamed = new Map<string, string>();
+  const axes = [...Map.groupBy(study.axes, (axis) => settingOf(axis) ?? axis).values()].flatMap((same) => {
+    if (same.length === 1 || same.filter(isKept).length > 1) return same;
+    const target = same.find(isKept) ?? same[0];
+    for (const { paths } of same) renamed.set(paths[0], target.paths[0]);
+    const values = [...new Set(same.flatMap(({ steps }) => steps.flat()))];
+    if (values.every((value) => typeof value === "number")) values.sort((a, b) => a - b);
+    return { ...target, steps: values.map((value) => [value]) };
+  });
+  if (renamed.size === 0) return study;
+  const rename = (parameters: Parameters) =>
+    Object.fromEntries(Object.entries(parameters).map(([path, value]) => [renamed.get(path) ?? path, value]));
+  const arms = study.arms.map((arm) => ({
+    ...arm,
+    choices: rename(arm.choices),
+    circumstances: rename(arm.circumstances),
+  }));
+  return { ...study, axes, arms };
+}
+
 /** A run omits counters that stayed at zero, such as "losses.collision"; without those seeds the mean would be too high. */
 function withZeroCounts(arms: readonly Arm[], metric: string): readonly Arm[] {
   const group = metricColumn(metric)?.metric;

@@ -3,12 +3,26 @@ import { idleListeningWarnings } from "../run/metrics/idle-listening-warning.ts"
 import { canonicalJson } from "./store/canonical-json.ts";
 import type { Study } from "./study.ts";
 
-/** Adds the idle-listening warning to a study, if it applies. */
-export function withIdleListeningWarning(study: Study): Study {
+/** Merges a study's repeated warnings, and adds the idle-listening warning if it applies. */
+export function withStudyWarnings(study: Study): Study {
   const groups = Map.groupBy(study.arms, ({ circumstances }) => canonicalJson(circumstances));
   const results = [...groups.values()].map((group) =>
     group.flatMap(({ worlds }) => worlds.flatMap((one) => one ?? [])),
   );
-  const found = idleListeningWarnings(results.filter(({ length }) => length > 0));
-  return found.length === 0 ? study : { ...study, warnings: [...study.warnings, ...found] };
+  const idle = idleListeningWarnings(results.filter(({ length }) => length > 0));
+  return { ...study, warnings: [...mergeWarnings(study), ...idle] };
+}
+
+/** A job numbers the settings of a protocol ("gossip-2"). Restores the scenario's names, and states each warning once for all. */
+function mergeWarnings({ warnings, arms }: Study): readonly string[] {
+  const protocols = new Set(arms.map(({ protocol }) => protocol));
+  const split = warnings.map((warning) => {
+    const [first] = warning.split(/[: ]/, 1);
+    const name = [first, first.replace(/-\d+$/, "")].find((one) => protocols.has(one));
+    const rest = warning.slice(first.length);
+    return name !== undefined && rest.startsWith(":") ? { name, rest } : { name: "", rest: (name ?? first) + rest };
+  });
+  return [...Map.groupBy(split, ({ rest }) => rest)].map(
+    ([rest, own]) => [...new Set(own.map(({ name }) => name))].join(", ") + rest,
+  );
 }

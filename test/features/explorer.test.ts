@@ -49,11 +49,11 @@ describe("the explorer", () => {
 });
 
 describe("outliers", () => {
-  const withFifth = (fifth: number) =>
-    studyOf([{ protocol: "mqtt", energyJ: 1, world: (seed) => ({ transmissions: seed === 4 ? fifth : 1000 }) }], 8);
+  const withFifth = (fifth: number, seeds = 8) =>
+    studyOf([{ protocol: "mqtt", energyJ: 1, world: (seed) => ({ transmissions: seed === 4 ? fifth : 1000 }) }], seeds);
 
-  it("are runs far from the other seeds", () => {
-    const study = withFifth(3000);
+  it.each([5, 8])("are runs far from the other seeds, among %i", (seeds) => {
+    const study = withFifth(3000, seeds);
     expect(findOutliers(study, ["transmissions"])).toMatchObject([{ seed: study.seeds[4], ratio: 3 }]);
   });
 

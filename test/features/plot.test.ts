@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { figureSpec } from "../../reports/figure/vega-specs.ts";
 import { renderSpec } from "../../reports/render/svg.ts";
-import { chooseLayout, numericSteps, PlotError } from "../../src/features/plot/layout.ts";
-import { buildPlot, plotCsv, plotFigure } from "../../src/features/plot/plot.ts";
+import { chooseLayout, numericSteps, PlotError, resolveMetric } from "../../src/features/plot/layout.ts";
+import { buildPlot, metricsCsv, plotFigure } from "../../src/features/plot/plot.ts";
 import type { Measures, Study, SweptAxis, SweptValue } from "../../src/study/study.ts";
 import { studyOf } from "../study/conclusion/made-study.ts";
 
@@ -36,12 +36,55 @@ const request = { metric: "transmissions", facets: [] };
 
 describe("a plot", () => {
   it("has a CSV row for each protocol and combination, with Student's interval", () => {
-    const { columns, rows } = plotCsv(buildPlot(study, request));
-    expect(columns).toEqual(["protocol", TOPOLOGY, THRESHOLD, "metric", "mean", "low", "high", "n", "method"]);
+    const { columns, rows } = metricsCsv(study, ["transmissions"]);
+    expect(columns).toEqual([
+      "protocol",
+      TOPOLOGY,
+      THRESHOLD,
+      "metric",
+      "mean",
+      "low",
+      "high",
+      "n",
+      "method",
+      "statistic",
+      "unit",
+    ]);
     expect(rows.map((row) => row[4])).toEqual([100, 100, 101, 101, 20, 10, 21, 11]);
     const radius = 4.3027 / Math.sqrt(3); // t(0.975, 2) · s / √n
     const [low, high] = [expect.closeTo(11 - radius, 3), expect.closeTo(11 + radius, 3)];
-    expect(rows.at(-1)).toEqual(["resonance", "ring", 0.2, "transmissions", 11, low, high, 3, "student"]);
+    expect(rows.at(-1)).toEqual(["resonance", "ring", 0.2, "transmissions", 11, low, high, 3, "student", "mean", ""]);
+  });
+
+  it.each([
+    ["PDR", "deliveryRatio"],
+    ["lifetime", "lifeDays.firstDead"],
+    ["latency", "latencyS.p50"],
+    ["messages", "transmissions"],
+    ["bytes", "bytesOnAir"],
+    ["energy", "energyJ"],
+    ["missed-alarms", "missedAlarms"],
+  ])("takes the heading %s for %s", (heading, path) => expect(resolveMetric(heading)).toBe(path));
+
+  it("draws each protocol against its own threshold", () => {
+    const other = "protocols.gossip.threshold";
+    const arms = [0.1, 0.2].flatMap((value) => [
+      { protocol: "resonance", choices: { [THRESHOLD]: value }, energyJ: 1, world: around(100 * value) },
+      { protocol: "gossip", choices: { [other]: 2 * value }, energyJ: 1, world: around(1000 * value) },
+    ]);
+    const both = { ...studyOf(arms, 3), axes: [axis(THRESHOLD, 0.1, 0.2), axis(other, 0.2, 0.4)] };
+    const { panels, marks } = plotFigure(buildPlot(both, { ...request, by: other }));
+    expect(panels).toHaveLength(1);
+    expect(marks.map(({ x, mean }) => `${x}: ${mean}`)).toEqual(["0.1: 10", "0.2: 20", "0.2: 100", "0.4: 200"]);
+  });
+
+  it.each([1, 3, 4])("fits a column of 3.5 in with %i panels", async (count) => {
+    const panels = ["a", "b", "c", "d"].slice(0, count);
+    const marks = panels.flatMap((panel) => [1, 2].map((x) => ({ panel, line: "a", x, mean: 100 * x })));
+    const svg = await renderSpec(
+      figureSpec({ x: { title: "x", values: [1, 2] }, yTitle: "y", panels, lines: ["a"], marks, note: "" }),
+    );
+    expect(Number(/ width="(\d+)"/.exec(svg)![1])).toBeLessThanOrEqual(252);
   });
 
   it("counts a counter that a seed omits as zero", () => {
@@ -68,7 +111,7 @@ describe("a plot", () => {
     expect(numericSteps(axis("a", "500 ms", null), "a")).toBeUndefined();
   });
 
-  it.each([{ metric: "energy" }, { metric: "tokensPerS" }, { by: "threshold" }, { by: TOPOLOGY, facets: [TOPOLOGY] }])(
+  it.each([{ metric: "joules" }, { metric: "tokensPerS" }, { by: "threshold" }, { by: TOPOLOGY, facets: [TOPOLOGY] }])(
     "refuses %j",
     (wrong) => expect(() => buildPlot(study, { ...request, ...wrong })).toThrow(PlotError),
   );

@@ -10,6 +10,7 @@ import { runAsStudy } from "../../src/study/conclusion/single-run-study.ts";
 import { intervalMethod, meanEstimate, ratioEstimate } from "../../src/study/estimate.ts";
 import { circumstancesOf, madeUp } from "../support/made-studies.ts";
 import { runShipped } from "../support/scenarios.ts";
+import { lives, resultOf } from "../views/conclusion/made.ts";
 import { CASES } from "../views/study/cases.ts";
 
 describe("an estimate over seeds", () => {
@@ -32,6 +33,15 @@ describe("an estimate over seeds", () => {
       "student",
       "anytime-valid",
     ]);
+  });
+
+  it("is the median where its interval is the median's", () => {
+    expect(meanEstimate([1, 2, 3, 4, 5, 6, 70], "anytime-valid").mean).toBe(4);
+  });
+
+  it("is printed with ± only if its interval is symmetric", () => {
+    expect(formatMeasured({ value: 3.83, low: 3.64, high: 3.93 }).margin).toBe("+0.10−0.19");
+    expect(formatMeasured({ value: 3.83, low: 3.73, high: 3.93 }).margin).toBe("±0.10");
   });
 
   it("pairs ratios by seed, so that what the seeds share cancels", () => {
@@ -75,6 +85,17 @@ describe("the comparison of a study", () => {
       pairs[0].ratios[LIFETIME].mean,
       9,
     );
+  });
+
+  it("ranks protocols that miss the reliability target by how close they come", () => {
+    const made = (kind: string, years: number, deliveryRatio: number) => ({ kind, ...lives(years), deliveryRatio });
+    const result = resultOf({
+      mqtt: made("mqtt", 1, 1),
+      far: made("resonance", 3, 0.01),
+      near: made("resonance", 2, 0.5),
+    });
+    const [{ arms, pairs }] = compareStudy(runAsStudy(result)).groups;
+    expect(arms.find(({ arm }) => arm === pairs[0].arm).protocol).toBe("near");
   });
 
   it("shows reference values in their own units", () => {

@@ -20,7 +20,7 @@ function startExplorer({ vega, showTip, download, element }) {
   /** @type {import("../explorer.ts").Explorer & { placeholder: string, dataName: string, panelsShown: number }} */
   const data = JSON.parse(document.getElementById("explorer-data")?.textContent ?? "");
   /** Figures are laid out in points, for paper; a screen shows them larger. */
-  const ZOOM = 1.7;
+  const ZOOM = 1.8;
   const metricAt = (/** @type {string} */ path) => data.metrics.find((one) => one.path === path);
   const missed = metricAt("missedAlarms");
 
@@ -114,17 +114,16 @@ function startExplorer({ vega, showTip, download, element }) {
       const metric = /** @type {Metric} */ (
         isCdf ? metricAt(data.quantiles[0][0]) : data.metrics[chooser.metric.selectedIndex]
       );
-      const isLog = !isCdf && chooser.log.checked;
       const all = marksOf(layout, metric, offer(own.page, pages));
       const known = all.filter(({ mean }) => mean !== undefined);
-      const fits = (/** @type {number | undefined} */ value) => !isLog || value === undefined || value > 0;
-      const marks = known
-        .filter(({ mean }) => fits(mean))
-        .map((mark) => (fits(mark.low) ? mark : { ...mark, low: undefined, high: undefined }));
-      const isCut = known.some(({ mean, low }) => !fits(mean) || !fits(low));
+      const wantsLog = !isCdf && chooser.log.checked;
+      const isLog = wantsLog && known.every(({ mean }) => mean > 0);
+      const isCut = (/** @type {Mark} */ { low }) => isLog && low <= 0;
+      const marks = known.map((mark) => (isCut(mark) ? { ...mark, low: undefined, high: undefined } : mark));
       caption.textContent = [
         known.length < all.length ? "Infinite and undefined values are not drawn. " : "",
-        isCut ? "Values and intervals that reach zero are not drawn on a log scale." : "",
+        wantsLog && !isLog ? "The scale stays linear, because some values are zero." : "",
+        known.some(isCut) ? "Intervals that reach zero are not drawn on a log scale." : "",
       ].join("");
       runs.replaceChildren();
       name = `${kind}-${metric.path}`;

@@ -2,7 +2,7 @@
 import type { Answer, Section } from "../../../reports/answer/answer.ts";
 import { count, duration, formatCountWithNoun, wholePercent } from "../../../reports/number-format.ts";
 import type { EnergyByState, RunResult } from "../../run/result.ts";
-import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
+import { compareStudy, LATENCY, type StudyComparison } from "../../study/comparison.ts";
 import { chooseCostMetric } from "../../study/conclusion/cost-metric.ts";
 import { countRunMisses } from "../../study/conclusion/miss-count.ts";
 import { aggregateLoggedAlarms } from "../../study/conclusion/missed-alarms.ts";
@@ -30,8 +30,8 @@ export function methodText(
   const name =
     method === "student"
       ? "Means over seeds with Student's t intervals"
-      : "Means with anytime-valid confidence sequences for the median (Wang and Ramdas 2023, sign test)";
-  const ratios = has.ratios ? "; ratios: geometric, paired by seed" : "";
+      : "Medians over seeds with anytime-valid confidence sequences (Wang and Ramdas 2023, sign test)";
+  const ratios = has.ratios ? `; ratios: ${method === "student" ? "geometric, " : ""}paired by seed` : "";
   return `${name}${ratios}${has.missedAlarms ? "; missed alarms: pooled, Wilson's interval with design effect" : ""}.`;
 }
 
@@ -44,15 +44,16 @@ const RADIO_NAMES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Size, radio, length and seeds; what the study varies is left out. */
-export function studyFacts({ seeds, nodes, radio, durationS, warmupS, axes }: Study): readonly string[] {
+export function studyFacts({ seeds, nodes, radio, durationS, warmupS, axes, arms }: Study): readonly string[] {
   const isVaried = (what: RegExp) =>
     axes.some(({ paths, steps }) => steps.length > 1 && paths.some((path) => what.test(path)));
+  const upTo = arms.some(({ droppedAfter }) => droppedAfter !== undefined) ? "up to " : "";
   return [
     ...(isVaried(/^(nodes|nodes\.count|topology|topology\.file)$/) ? [] : [formatCountWithNoun(nodes, "node")]),
     ...(radio === undefined || isVaried(/^radio(\.kind)?$/) ? [] : [RADIO_NAMES.get(radio) ?? radio]),
     ...(isVaried(/^duration$/) ? [] : [duration(durationS)]),
     ...(warmupS === undefined || isVaried(/^warmup$/) ? [] : [`warm-up ${duration(warmupS)}`]),
-    ...(seeds.length === 1 ? [`seed ${seeds[0]}`] : [`${count(seeds.length)} seeds`, "95 % intervals"]),
+    ...(seeds.length === 1 ? [`seed ${seeds[0]}`] : [`${upTo}${count(seeds.length)} seeds`, "95 % intervals"]),
   ];
 }
 
@@ -76,10 +77,11 @@ export function comparisonAnswer(study: Study, comparison: StudyComparison = com
         ? []
         : [comparisonTable(findings), ...referenceTables(findings), ...explainingTables(findings)],
     headline: writeConclusion(findings),
-    method: methodText(method, {
-      ratios: groups.some(({ pairs }) => pairs.length > 0),
-      missedAlarms: metrics.includes(MISSED_ALARMS),
-    }),
+    method:
+      methodText(method, {
+        ratios: groups.some(({ pairs }) => pairs.length > 0),
+        missedAlarms: metrics.includes(MISSED_ALARMS),
+      }) + (metrics.includes(LATENCY) ? " Latency is the median." : ""),
     sections: section("alarms", `Alarms of the log, with ${best?.protocol}`, alarms, true),
     figures: [],
     warnings: [

@@ -1,14 +1,14 @@
-/** The conclusion of a comparison in at most three sentences: Resonance against MQTT, its causes, and the best of all. */
+/** The conclusion of a comparison in at most three sentences: Resonance against MQTT, its causes or the references, and the best of all. */
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { count, wholePercent } from "../../../reports/number-format.ts";
-import { meanOf } from "../../run/statistics/averages.ts";
-import { type ComparedArm, type ComparedGroup, LIFETIME } from "../../study/comparison.ts";
+import { meanOf, sumOf } from "../../run/statistics/averages.ts";
+import { type Cause, type ComparedArm, type ComparedGroup, LIFETIME } from "../../study/comparison.ts";
 import { eventNoun } from "../../study/conclusion/contestants.ts";
 import { EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";
 import type { Estimate } from "../../study/estimate.ts";
-import { MISSED_ALARMS } from "../../study/estimate.ts";
+import { estimateMetric, MISSED_ALARMS } from "../../study/estimate.ts";
 import { QUANTITIES, type QuantityTerms, ratioSentence } from "../../views/conclusion/ratio-text.ts";
-import { capital, joinList } from "../../views/protocols/metric-text.ts";
+import { capital, formatSeeds, joinList } from "../../views/protocols/metric-text.ts";
 import { columnFor } from "./metric-column.ts";
 import { armIn, type ComparisonContext } from "./tables.ts";
 
@@ -25,7 +25,9 @@ export function writeConclusion(findings: ComparisonContext): readonly string[] 
   const { groups } = findings.comparison;
   if (groups.length === 0) return ["No simulation has a result yet."];
   const first = groups.length === 1 ? pairSentence(findings, groups[0]) : rangeSentence(findings);
-  return [first, causesSentence(findings), bestSentence(findings)].filter((one) => one !== undefined);
+  return [first, referenceSentence(findings) ?? causesSentence(findings), bestSentence(findings)].filter(
+    (one) => one !== undefined,
+  );
 }
 
 function primaryRatio({ pairs: [pair] }: ComparedGroup, { comparison }: ComparisonContext): Estimate | undefined {
@@ -41,13 +43,15 @@ function pairSentence(findings: ComparisonContext, group: ComparedGroup): string
   const ratio = primaryRatio(group, findings);
   const arms = pair === undefined ? group.arms : [armIn(group, pair.arm), armIn(group, pair.baseline)];
   const failures = arms.flatMap((arm) => {
-    const words = failureClause(arm);
+    const words = failureClause([arm]);
     return words === undefined ? [] : [`${names.name(arm)} ${words}`];
   });
   const but = failures.length === 0 ? "" : `, but ${joinList(failures)}`;
   if (ratio === undefined) return `${joinList(arms.map((arm) => valueClause(findings, arm)))}${but}.`;
   const [subject, baseline] = arms.map((arm) => names.name(arm));
-  return `${ratioSentence(subject, baseline, { value: ratio.mean, ...ratio.interval }, TERMS[comparison.primary])}${but}.`;
+  const isBare = ratio.interval === undefined && comparison.method !== "none";
+  const few = isBare ? ` (${formatSeeds(ratio.n)}, too few for an interval)` : "";
+  return `${ratioSentence(subject, baseline, { value: ratio.mean, ...ratio.interval }, TERMS[comparison.primary])}${few}${but}.`;
 }
 
 /** "MQTT has a network lifetime of 1.2 years". */
@@ -60,9 +64,13 @@ function valueClause({ names, comparison: { primary } }: ComparisonContext, arm:
   return `${names.name(arm)} ${verb} ${verb === "has" ? `a ${noun} of ${amount}` : amount}`;
 }
 
-/** The one figure by which an arm misses the reliability target. */
-function failureClause({ failing, estimates, kind }: ComparedArm): string | undefined {
-  const percent = (metric: string) => `${significant(100 * (estimates[metric]?.mean ?? 0))} %`;
+/** The one figure by which arms miss the reliability target, all for the same reason. */
+function failureClause(arms: readonly ComparedArm[]): string | undefined {
+  const [{ failing, kind }] = arms;
+  const percent = (metric: string) => {
+    const values = arms.map(({ estimates }) => 100 * (estimates[metric]?.mean ?? 0));
+    return `${[...new Set([Math.min(...values), Math.max(...values)].map(significant))].join(" to ")} %`;
+  };
   switch (failing) {
     case "oracle":
       return "reads the ground truth";
@@ -89,39 +97,96 @@ function rangeSentence(findings: ComparisonContext): string | undefined {
   const named = (at: number) => [...new Set(ends.map(({ arms }) => names.name({ ...arms[at], settings: {} })))];
   const isVersus = ends.every(({ group }) => group.steps.length > 0);
   if (ends.length < 2 || named(1).length > 1 || (named(0).length > 1 && !isVersus)) return undefined;
-  const hasChoice = ends.some(({ group, arms }) => group.arms.filter(({ kind }) => kind === arms[0].kind).length > 1);
+  const hasChoice = ends.some(({ arms }) => Object.keys(arms[0].settings).length > 0) || named(0).length > 1;
   const subject = `${named(0).length > 1 ? "Resonance" : named(0)[0]}${hasChoice ? ", at its best setting," : ""}`;
   const sorted = ends.toSorted((a, b) => a.ratio.mean - b.ratio.mean);
-  const [least, most] = [sorted[0], sorted.at(-1)!].map(
-    ({ group, ratio }) => `${significant(ratio.mean)} (${names.settings(group.factors)})`,
-  );
+  const [least, most] = [sorted[0], sorted.at(-1)!];
+  const at = ({ group, ratio }: typeof least) => `${significant(ratio.mean)} (${names.settings(group.factors)})`;
+  const where = (own: readonly { readonly group: ComparedGroup }[]) =>
+    own.length === 1
+      ? `with ${names.settings(own[0].group.factors)}`
+      : `in ${own.length === ends.length ? "all" : `${count(own.length)} of`} ${count(ends.length)} combinations`;
   const { verb, noun } = TERMS[comparison.primary];
-  const some = (what: string, own: readonly unknown[]) =>
-    own.length === 0 ? [] : [`${what} in ${count(own.length)} of ${count(ends.length)} combinations`];
-  const caveats = [
-    ...some(
+  const times = `times the ${noun} of ${named(1)[0]}`;
+  const range =
+    least.ratio.mean.toPrecision(3) === most.ratio.mean.toPrecision(3)
+      ? `${significant(most.ratio.mean)} ${times} ${where(ends)}`
+      : `from ${at(least)} to ${at(most)} ${times}`;
+  const failed = ends.flatMap(({ group, arms }) =>
+    arms.flatMap((arm) => (arm.failing === undefined ? [] : [{ group, arm }])),
+  );
+  const failures = [...Map.groupBy(failed, ({ arm }) => `${arm.failing} ${arm.protocol}`).values()].map(
+    (own) => `${names.name({ ...own[0].arm, settings: {} })} ${failureClause(own.map(({ arm }) => arm))} ${where(own)}`,
+  );
+  const some = (what: string, own: typeof ends) => (own.length === 0 ? "" : `; ${what} ${where(own)}`);
+  const bare = ends.filter(({ ratio }) => ratio.interval === undefined && comparison.method !== "none");
+  return [
+    `${subject} ${verb} ${range}`,
+    failures.length === 0 ? "" : `, but ${joinList(failures)}`,
+    some(
       "the interval includes 1",
       ends.filter(({ ratio }) => includesOne(ratio)),
     ),
-    ...some(
-      "one of the two misses the reliability target",
-      ends.filter(({ arms }) => arms.some(({ failing }) => failing !== undefined)),
-    ),
-  ];
-  return `${subject} ${verb} from ${least} to ${most} times the ${noun} of ${named(1)[0]}${caveats.length === 0 ? "" : `; ${joinList(caveats)}`}.`;
+    some("the seeds are too few for an interval", bare),
+    ".",
+  ].join("");
 }
 
-/** The factor of each cause; over several combinations, its geometric mean. */
+/** A simulated value within this fraction of a reference value reproduces it. Our choice. */
+const REPRODUCED_WITHIN = 0.1;
+
+/** Whether any combination of factors reproduces the scenario's reference values. */
+function referenceSentence({ study, comparison, names }: ComparisonContext): string | undefined {
+  const references = (study.references ?? []).filter(({ protocol }) =>
+    study.arms.some((arm) => arm.protocol === protocol),
+  );
+  const total = references.flatMap(({ values }) => Object.keys(values)).length;
+  if (total === 0) return undefined;
+  const byId = new Map(study.arms.map((arm) => [arm.id, arm]));
+  const countMatches = ({ arm }: ComparedArm, values: (typeof references)[number]["values"]) =>
+    Object.entries(values).filter(([metric, value]) => {
+      const simulated = estimateMetric(byId.get(arm)!, metric, comparison.method)?.mean;
+      return simulated !== undefined && Math.abs(simulated - value) <= REPRODUCED_WITHIN * value;
+    }).length;
+  const matches = comparison.groups.map(({ arms }) =>
+    sumOf(
+      references.map(({ protocol, values }) =>
+        Math.max(0, ...arms.filter((arm) => arm.protocol === protocol).map((arm) => countMatches(arm, values))),
+      ),
+    ),
+  );
+  const most = Math.max(...matches);
+  const within = `within ${wholePercent(REPRODUCED_WITHIN)}`;
+  if (most < total) {
+    const bound = matches.length > 1 && most > 0 ? "at most " : "";
+    return `The reference values are not reproduced: the simulation matches ${bound}${most} of ${total} ${within}.`;
+  }
+  const where = names.settings(comparison.groups[matches.indexOf(most)].factors);
+  return `The reference values are reproduced ${within}${where === "" ? "" : ` with ${where}`}.`;
+}
+
+/** The log ratio that each cause, or inseparable set of causes, accounts for. A step that would name a cause again is left out. */
+function logRatioByCause({ steps }: ComparedGroup): ReadonlyMap<string, number> {
+  const labels = new Map<Cause, string>();
+  for (const { causes } of steps.toSorted((a, b) => a.causes.length - b.causes.length))
+    if (!causes.some((cause) => labels.has(cause))) for (const cause of causes) labels.set(cause, joinList(causes));
+  const logs = new Map<string, number>();
+  for (const { causes, ratio } of steps) {
+    const label = joinList(causes);
+    if (labels.get(causes[0]) === label) logs.set(label, (logs.get(label) ?? 0) + Math.log(ratio.mean));
+  }
+  return logs;
+}
+
+/** A remainder below this log ratio would print as 1.00. */
+const REMAINDER_MIN = 0.005;
+
+/** The ratio as a product of one factor per cause; over several combinations, their geometric means. */
 function causesSentence(findings: ComparisonContext): string | undefined {
   const { groups } = findings.comparison;
-  if (groups.some(({ steps }) => steps.length === 0)) return undefined;
-  const logsByCause = groups.map(({ steps }) => {
-    const logs = new Map<string, number>();
-    for (const { causes, ratio } of steps)
-      logs.set(joinList(causes), (logs.get(joinList(causes)) ?? 0) + Math.log(ratio.mean));
-    return logs;
-  });
-  if (groups.every(({ steps }) => steps.length === 1)) {
+  if (groups.some((group) => group.steps.length === 0 || primaryRatio(group, findings) === undefined)) return undefined;
+  const logsByCause = groups.map(logRatioByCause);
+  if (logsByCause.every(({ size }) => size < 2)) {
     const missing = ["mqtt", "mqtt-deadband", "deadband"].filter((kind) =>
       findings.study.arms.every((arm) => arm.kind !== kind),
     );
@@ -132,11 +197,15 @@ function causesSentence(findings: ComparisonContext): string | undefined {
   const causes = [...logsByCause[0].keys()];
   if (logsByCause.some((logs) => logs.size !== causes.length || causes.some((cause) => !logs.has(cause))))
     return undefined;
-  const factors = causes.map((cause, i) => {
-    const factor = significant(Math.exp(meanOf(logsByCause.map((logs) => logs.get(cause)!))));
-    return `${i === 0 ? "a factor of " : ""}${factor} ${i === 0 ? "comes " : ""}from ${cause}`;
-  });
-  return `${groups.length === 1 ? "Of this" : "In the geometric mean"}, ${factors.slice(0, -1).join(", ")}${factors.length > 1 ? ", and " : ""}${factors.at(-1)}.`;
+  const total = meanOf(groups.map((group) => Math.log(primaryRatio(group, findings)!.mean)));
+  const logs = causes.map((cause) => meanOf(logsByCause.map((own) => own.get(cause)!)));
+  const remainder = total - sumOf(logs);
+  const factor = (log: number) => significant(Math.exp(log));
+  const factors = [
+    ...causes.map((cause, i) => `${factor(logs[i])} (${cause})`),
+    ...(Math.abs(remainder) < REMAINDER_MIN ? [] : [`${factor(remainder)} (other)`]),
+  ];
+  return `${groups.length === 1 ? "This ratio" : `The geometric mean, ${factor(total)},`} is ${factors.join(" × ")}.`;
 }
 
 /** Most tied protocols listed by name. */
@@ -151,7 +220,11 @@ function bestSentence(findings: ComparisonContext): string | undefined {
   );
   const arms = groups.flatMap((group) => group.arms);
   if (arms.length === 1) return undefined;
-  if (able.every(({ length }) => length === 0)) return "No protocol meets the reliability target.";
+  if (able.every(({ length }) => length === 0)) {
+    const closest = armIn(groups[0], groups[0].ranking[0]);
+    const isClose = groups.length === 1 && (closest.failing === "undelivered" || closest.failing === "missed");
+    return `No protocol meets the reliability target${isClose ? `; ${names.name(closest)} comes closest` : ""}.`;
+  }
   const among = arms.some(({ failing }) => failing !== undefined)
     ? "among those that meet the reliability target, "
     : "";

@@ -6,41 +6,42 @@ import { medianOf } from "../../run/statistics/averages.ts";
 import { LIFETIME } from "../../study/comparison.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
 import type { Estimate } from "../../study/estimate.ts";
-import { isShare, MISSED_ALARMS } from "../../study/estimate.ts";
+import { isShare } from "../../study/estimate.ts";
 import { ENERGY_UNITS, TIME_UNITS } from "../../views/run/row-builder.ts";
 
-/** Other metrics use their path as the title. */
+/** Titles that differ from the path's words. */
 const TITLES: ReadonlyMap<string, string> = new Map([
   ["transmissions", "messages"],
   ["bytesOnAir", "bytes"],
   ["deliveryRatio", "PDR"],
-  ["latencyS.p50", "latency"],
-  ["latencyS.p99", "p99 latency"],
-  ["energyJ", "energy"],
   [LIFETIME, "lifetime"],
-  [MISSED_ALARMS, "missed alarms"],
   ["lifeDays.median", "median node lifetime"],
   ["lifeAtWorstDays.firstDead", "worst-case lifetime"],
   ["energyWithoutIdleListeningJ", "non-idle energy"],
-  ["detectionDelayS.p50", "detection delay"],
-  ["staleAlarmS.max", "stale alarm"],
-  ["falseAlarms", "false alarms"],
-  ["channelLoad.max", "channel load"],
-  ["startupS", "time"],
-  ["startupBytes", "bytes"],
-  ["startupEnergyJ", "energy"],
+  ["startupS", "start-up time"],
+  ["startupBytes", "start-up bytes"],
+  ["startupEnergyJ", "start-up energy"],
   ["alignedShare", "nodes aligned"],
   ["lockedShare", "nodes locked"],
-  ["encodingWakeUpS", "wake-up"],
-  ["encodingComputeS", "compute"],
-  ["encodingQueueingS", "queueing"],
-  ["networkLatencyS.mean", "network"],
+  ["encodingWakeUpS", "encoder wake-up"],
+  ["encodingComputeS", "encoder compute"],
+  ["encodingQueueingS", "encoder queueing"],
   ["acceleratorShare", "accelerator energy"],
+  ["aliveS", "time alive"],
+  ["nrmse", "NRMSE"],
   ["tokensPerS", "tokens/s"],
-  ["firstTokenS.p50", "first token"],
   ["answerS", "answer time"],
   ["answerTokenJ", "token energy"],
 ]);
+
+/** A metric's name in tables and figures: "median latency" for "latencyS.p50". */
+export function metricLabel(metric: string): string {
+  const [name, part] = metric.split(".");
+  const words = (text: string) => text.replace(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase();
+  const whole = words(name.replace(/(?<=[a-z])[SJW]$/, "").replace(/^life(.*)Days$/, "lifetime$1"));
+  if (TITLES.has(metric) || part === undefined) return TITLES.get(metric) ?? whole;
+  return /^(p\d+|mean|max)$/.test(part) ? `${part === "p50" ? "median" : part} ${whole}` : `${whole}: ${words(part)}`;
+}
 
 const SCALES: { readonly [unit: string]: readonly UnitScale[] } = {
   s: TIME_UNITS,
@@ -66,7 +67,7 @@ export function columnFor(metric: string, values: readonly number[]): MetricColu
       ? { unit: "%", perBase: 100 }
       : fittingScale([sizes.length === 0 ? 1 : medianOf(sizes)], SCALES[own] ?? [{ unit: own, perBase: 1 }]);
   const showsIntervals = metric === "deliveryRatio" || metric === LIFETIME || metric === "tokensPerS";
-  return { metric, title: TITLES.get(metric) ?? metric, ...scale, ...(showsIntervals && { showsIntervals }) };
+  return { metric, title: metricLabel(metric), ...scale, ...(showsIntervals && { showsIntervals }) };
 }
 
 /** An estimate as a cell. @param perBase the column's; 1 for a ratio */

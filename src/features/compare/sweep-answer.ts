@@ -1,11 +1,11 @@
 /** Builds the answer of a sweep: the comparison, followed by any other requested analyses. */
 import type { Answer } from "../../../reports/answer/answer.ts";
-import { compareStudy } from "../../study/comparison.ts";
+import { compareStudy, LATENCY } from "../../study/comparison.ts";
 import type { Verdict } from "../../study/conclusion/conclusion.ts";
 import { defineContest } from "../../study/conclusion/contestants.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import type { Study } from "../../study/study.ts";
-import { describeTestResult } from "../../views/conclusion/result-text.ts";
+import { bestSettingLines } from "../../views/conclusion/result-text.ts";
 import type { StudyView } from "../../views/study/view.ts";
 import { outlierCommands, type RunCommands } from "../plot/outliers.ts";
 import { comparisonAnswer, congestionWarnings, section } from "./answer.ts";
@@ -23,12 +23,8 @@ export function sweepAnswer(
 ): Answer {
   const comparison = compareStudy(study);
   const answer = comparisonAnswer(study, comparison);
-  const outliers = runs === undefined ? [] : outlierCommands(study, comparison.primary, runs);
-  const { circumstances, confidence } = describeTestResult(judged, verdict);
-  const places = circumstances.flatMap(({ circumstances: factors, headline, remarks }) => {
-    const where = Object.entries(factors).map(([path, value]) => `${path} ${value}: `);
-    return [`${where.join("")}${headline}`, ...remarks];
-  });
+  const checked = [comparison.primary, "transmissions", "deliveryRatio", LATENCY, "latencyS.max"];
+  const outliers = runs === undefined ? [] : outlierCommands(study, checked, runs);
   const isOpen = study.isUntilCertain === true && !verdict.isSettled && study.missing === undefined;
   return {
     ...answer,
@@ -51,17 +47,14 @@ export function sweepAnswer(
       ...answer.sections,
       ...section(
         "outliers",
-        "Outliers (modified z-score above 3.5, and 10 % or more from the median of the seeds)",
+        "Outliers (modified z-score above 3.5, or 3 times the median)",
         outliers.map(({ purpose, command }) => `${purpose}: ${command}`),
         true,
       ),
-      ...section("best", "Best protocol and setting, by the sequential test", [...places, ...confidence], true),
+      ...section("best", "Best settings, checked on held-out seeds", bestSettingLines(judged, verdict), true),
       ...section("assumptions", "Assumptions", study.assumptions, true),
     ],
-    next: outliers.slice(0, 1).map(({ purpose, command }) => ({
-      purpose: `Outlier, ${purpose}`,
-      command,
-    })),
+    next: outliers.slice(0, 1).map(({ purpose, command }) => ({ purpose: `Outlier, ${purpose}`, command })),
     warnings: [
       ...answer.warnings,
       ...congestionWarnings(study),

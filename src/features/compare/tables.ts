@@ -1,15 +1,21 @@
 /** The tables of a comparison. */
 import type { Row, RowGroup, Table } from "../../../reports/answer/answer.ts";
-import { wholePercent } from "../../../reports/number-format.ts";
+import { count, wholePercent } from "../../../reports/number-format.ts";
 import type { Reference } from "../../run/result.ts";
-import { type ComparedArm, type ComparedGroup, LIFETIME, type StudyComparison } from "../../study/comparison.ts";
+import {
+  type ComparedArm,
+  type ComparedGroup,
+  LATENCY,
+  LIFETIME,
+  type StudyComparison,
+} from "../../study/comparison.ts";
 import { eventNoun } from "../../study/conclusion/contestants.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import { MAX_EXTRA_MISS_RATE, MAX_MISS_RATE, MIN_RELATIVE_PDR } from "../../study/conclusion/reliability-target.ts";
 import { estimateMetric, estimateRatio, MISSED_ALARMS } from "../../study/estimate.ts";
 import type { Arm, Measures, Study } from "../../study/study.ts";
 import type { ArmNames } from "../../views/protocols/arm-names.ts";
-import { joinList, lifeAssumptions } from "../../views/protocols/metric-text.ts";
+import { formatSeeds, joinList, lifeAssumptions } from "../../views/protocols/metric-text.ts";
 import { columnFor, estimateCell, type MetricColumn } from "./metric-column.ts";
 
 /** The input of the tables and the conclusion. */
@@ -26,8 +32,29 @@ export function armIn({ arms }: ComparedGroup, id: string): ComparedArm {
 
 const plain = (columns: readonly MetricColumn[]) => columns.map(({ metric: _, perBase: __, ...column }) => column);
 
+/** The footnote mark of an arm that is not ranked. */
+const footnoteMark = ({ failing }: ComparedArm) => (failing === undefined ? "" : failing === "oracle" ? " *" : " †");
+
+/** Most early-stopped rows that a note names. */
+const STOPPED_NAMED_MAX = 3;
+
+/** Explains the rows that `--until certain` stopped simulating. */
+function earlyStopNotes({ study, comparison, names }: ComparisonContext): readonly string[] {
+  const ids = new Set(study.arms.flatMap(({ id, droppedAfter }) => (droppedAfter === undefined ? [] : [id])));
+  const stopped = comparison.groups.flatMap(({ arms }) => arms).filter(({ arm }) => ids.has(arm));
+  if (stopped.length === 0) return [];
+  const named = [...new Set(stopped.map((arm) => names.name(arm)))];
+  const which = named.length > STOPPED_NAMED_MAX ? `${count(stopped.length)} rows` : joinList(named);
+  const [first, ...others] = new Set(stopped.map(({ n }) => n));
+  const when = others.length === 0 ? `after ${formatSeeds(first)}` : "early (see n)";
+  return [
+    `--until certain stopped ${which} ${when}, as clearly beaten. A ratio uses only the seeds of both rows, and too few give no interval.`,
+  ];
+}
+
 /** The main table: a row for each arm, then the ratios, for each combination of factors. */
-export function comparisonTable({ study, comparison, names }: ComparisonContext): Table {
+export function comparisonTable(findings: ComparisonContext): Table {
+  const { study, comparison, names } = findings;
   const { metrics, groups } = comparison;
   const arms = groups.flatMap((group) => group.arms);
   const columns = metrics.map((metric) => {
@@ -35,13 +62,15 @@ export function comparisonTable({ study, comparison, names }: ComparisonContext)
       metric,
       arms.flatMap(({ estimates }) => estimates[metric]?.mean ?? []),
     );
+    // Short, to fit a terminal; the method line names the statistic.
+    if (metric === LATENCY) return { ...column, title: "latency" };
     return metric === MISSED_ALARMS ? { ...column, title: `missed ${eventNoun(arms[0].kind)}` } : column;
   });
   const hasCounts = arms.some(({ n }) => n !== study.seeds.length);
   const counted = (n: number | undefined) => (hasCounts ? [n === undefined ? "" : { value: n }] : []);
   const rowsOf = (group: ComparedGroup): readonly Row[] => [
     ...group.arms.map((arm) => ({
-      label: names.label(arm) + (arm.failing === undefined ? "" : arm.failing === "oracle" ? " *" : " †"),
+      label: names.label(arm) + footnoteMark(arm),
       cells: [...columns.map(({ metric, perBase }) => estimateCell(arm.estimates[metric], perBase)), ...counted(arm.n)],
     })),
     ...group.pairs.map(({ arm, baseline, ratios }) => ({
@@ -60,11 +89,12 @@ export function comparisonTable({ study, comparison, names }: ComparisonContext)
     columns: [...plain(columns), ...(hasCounts ? [{ title: "n", unit: "" }] : [])],
     groups: groups.map((group) => ({ heading: names.settings(group.factors), rows: rowsOf(group) })),
     notes: [
+      ...earlyStopNotes(findings),
       ...(arms.some(({ failing }) => failing !== undefined && failing !== "oracle")
         ? [
             comparison.primary === "tokensPerS"
               ? "† Generates no token in the time simulated: set a longer duration."
-              : `† Misses the reliability target: ${targetText(study)}.`,
+              : `† Fails the reliability target: ${targetText(study)}.`,
           ]
         : []),
       ...(arms.some(({ failing }) => failing === "oracle")
@@ -83,14 +113,14 @@ function endsAtShelfLife({ lifeDays }: Measures): boolean {
 function targetText({ verdict, arms }: Study): string {
   const { mayMiss } = verdict ?? {};
   const events = eventNoun(arms[0].kind);
-  const aboveBest = `${100 * MAX_EXTRA_MISS_RATE} points more than the best`;
-  const missed =
+  const aboveBest = `${100 * MAX_EXTRA_MISS_RATE} percentage points more than the best row`;
+  const limit =
     typeof mayMiss === "number"
-      ? `${Number((100 * mayMiss).toPrecision(3))} % of the ${events} missed`
+      ? `over ${Number((100 * mayMiss).toPrecision(3))} % of the ${events}`
       : mayMiss === "as-the-best"
-        ? `${aboveBest} in missed ${events}`
-        : `${wholePercent(MAX_MISS_RATE)} of the ${events} missed and ${aboveBest}`;
-  return `at least ${wholePercent(MIN_RELATIVE_PDR)} of the best PDR, and at most ${missed}`;
+        ? `${events} by ${aboveBest}`
+        : `over ${wholePercent(MAX_MISS_RATE)} of the ${events} (or ${aboveBest})`;
+  return `its PDR is below ${wholePercent(MIN_RELATIVE_PDR)} of the best, or it misses ${limit}`;
 }
 
 /** A table of further metrics, with the arms that have any of them; none where no arm has. */
@@ -252,7 +282,7 @@ export function referenceTables({ study, comparison, names }: ComparisonContext)
       heading: ["Simulated", names.settings(factors)].filter((part) => part !== "").join(": "),
       rows: [
         ...own.map((arm) => ({
-          label: names.label(arm),
+          label: names.label(arm) + footnoteMark(arm),
           cells: columns.map(({ metric, perBase }) =>
             estimateCell(estimateMetric(byId.get(arm.arm)!, metric, comparison.method), perBase),
           ),
@@ -274,7 +304,9 @@ export function referenceTables({ study, comparison, names }: ComparisonContext)
       caption: "Reference values beside simulated ones",
       columns: plain(columns),
       groups: [...published, ...simulated],
-      notes: [],
+      notes: comparison.groups.some(({ arms }) => arms.some((arm) => kinds.has(arm.kind) && arm.failing !== undefined))
+        ? ["Marked rows fail the reliability target (†) or read the ground truth (*): see the first table."]
+        : [],
     },
   ];
 }

@@ -1,5 +1,13 @@
 /** The data of a sweep page's explorer: estimates for each metric and arm, and layouts that place the arms. */
-import { cdfSpec, figureSpec, heatMapSpec, isLogarithmic, tradeOffSpec } from "../../../reports/figure/vega-specs.ts";
+import { columnTitle } from "../../../reports/answer/cell-text.ts";
+import {
+  cdfSpec,
+  figureSpec,
+  heatMapSpec,
+  isLogarithmic,
+  type Look,
+  tradeOffSpec,
+} from "../../../reports/figure/vega-specs.ts";
 import {
   type Explorer,
   type ExplorerMetric,
@@ -10,15 +18,16 @@ import {
 } from "../../../reports/page/explorer.ts";
 import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
 import { compareStudy, parametersOf } from "../../study/comparison.ts";
-import { estimateMetric, intervalMethod, MISSED_ALARMS, valuesBySeed } from "../../study/estimate.ts";
-import { buildSeries, parameterKey, type SeriesPoint } from "../../study/series.ts";
+import { estimateMetric, intervalMethod, MISSED_ALARMS, statisticOf, valuesBySeed } from "../../study/estimate.ts";
+import { buildSeries, joinProtocolAxes, parameterKey, type SeriesPoint } from "../../study/series.ts";
 import type { Parameters, Study, SweptAxis } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
-import { SettingNames, settingText } from "../../views/study/setting-names.ts";
+import { capital } from "../../views/protocols/metric-text.ts";
+import { SettingNames } from "../../views/study/setting-names.ts";
 import { columnFor } from "../compare/metric-column.ts";
 import { chooseLayout } from "./layout.ts";
 import type { RunCommands } from "./outliers.ts";
-import { axisPaths, buildPlot, figureNote, figurePlaces, LINES_MAX, metricTitle, pickParameters } from "./plot.ts";
+import { axisPaths, buildPlot, figureNote, figurePlaces, LINES_MAX, lineColours, pickParameters } from "./plot.ts";
 
 /** Limits that keep the explorer's data to about 1 MB. Our choices. */
 const MAX = { estimates: 20_000, seedValues: 30_000, places: 12_000, views: 24 };
@@ -34,7 +43,8 @@ const QUANTILES = [
 const ANY_METRIC = "transmissions";
 
 /** Builds the explorer's data; `undefined` if the study has no results. */
-export function buildExplorer(study: Study, { cells, quoted }: RunCommands): Explorer | undefined {
+export function buildExplorer(whole: Study, { cells, quoted }: RunCommands): Explorer | undefined {
+  const study = joinProtocolAxes(whole);
   const { arms, seeds } = study;
   const isMeasured = (path: string) => arms.some((arm) => valuesBySeed(arm, path).some(Number.isFinite));
   if (!isMeasured(ANY_METRIC)) return undefined;
@@ -82,7 +92,7 @@ export function buildExplorer(study: Study, { cells, quoted }: RunCommands): Exp
     first: { metric: metric.path, cost: cost.path },
     quantiles: QUANTILES,
     axes: axes
-      .map((axis) => ({ path: axis.paths[0], title: views.title(axis) }))
+      .map((axis) => ({ path: axis.paths[0], title: views.words.axis(axis).title }))
       .filter(({ path }) => made.some(({ by }) => by === path)),
     views: made,
     isReduced: isEmpty || !fits(study) || room < makers.length || metrics.length < paths.length,
@@ -105,7 +115,7 @@ function explorerMetric(study: Study, path: string, withSeeds: boolean): Explore
     values.map((value) => (Number.isFinite(value) ? shown(value!) : null));
   return {
     path,
-    title: metricTitle(column),
+    title: columnTitle(column),
     perBase: column.perBase,
     estimates: estimates.map((one) =>
       one === undefined || !Number.isFinite(one.mean)
@@ -161,12 +171,6 @@ class ViewBuilder {
     this.#arms = new Map(study.arms.map((arm, i) => [this.#key({ ...arm, read: parametersOf(arm) }), i]));
   }
 
-  /** An axis title; the path if several protocols have a parameter of the same name. */
-  title(axis: SweptAxis): string {
-    const { title } = this.words.axis(axis);
-    return this.#study.axes.some((one) => one !== axis && this.words.axis(one).title === title) ? axis.paths[0] : title;
-  }
-
   /** The figure of `resonance report --by x --facet facet`; `undefined` where it has too many points or lines. */
   lines(x: SweptAxis | undefined, facet?: SweptAxis): ExplorerView | undefined {
     const by = x?.paths[0];
@@ -186,15 +190,13 @@ class ViewBuilder {
       ...layout,
       kind: "lines",
       by,
-      variant: facet === undefined ? "all other parameters" : this.title(facet),
+      variant: facet === undefined ? "all other parameters" : this.words.axis(facet).title,
       spec: figureSpec({ ...layout, x: axis, yTitle: METRIC_TITLE, marks, note }),
     };
   }
 
   heat(x: SweptAxis, y: SweptAxis): ExplorerView {
     const rest = this.#study.axes.filter((axis) => axis !== x && axis !== y);
-    const step = ({ parameters }: SeriesPoint, { paths }: SweptAxis) =>
-      paths.map((path) => settingText(parameters[path])).join(" / ");
     const layout = this.#layout(
       this.points
         .filter(({ parameters }) => has(parameters, x) && has(parameters, y))
@@ -202,14 +204,18 @@ class ViewBuilder {
           point,
           panel: this.names.label({ protocol: point.protocol, settings: pickParameters(point.read, rest) }),
           line: "",
-          x: step(point, x),
-          y: step(point, y),
+          x: this.words.step(x, point.parameters),
+          y: this.words.step(y, point.parameters),
         })),
     );
     const [across, up] = [this.words.axis(x), this.words.axis(y)];
-    const frame = { ...layout, marks: [], note: "Means over seeds; missed alarms are pooled." };
+    const frame = {
+      ...layout,
+      marks: [],
+      note: `${capital(statisticOf(intervalMethod(this.#study)))}s over seeds; missed alarms are pooled.`,
+    };
     const spec = heatMapSpec(frame, across, up, METRIC_TITLE);
-    return { ...layout, kind: "heat", by: x.paths[0], variant: this.title(y), spec };
+    return { ...layout, kind: "heat", by: x.paths[0], variant: up.title, spec };
   }
 
   /** The latency CDF; `undefined` unless all quantiles are present. */
@@ -221,8 +227,7 @@ class ViewBuilder {
         estimates.flatMap(([mean]) => (mean === undefined ? [] : mean / perBase)),
       ),
     );
-    const note =
-      "Marks: each run's median, 90th and 99th percentile and maximum, averaged over the seeds. Only these are stored; the lines between them are interpolated.";
+    const note = `Marks: the ${statisticOf(intervalMethod(this.#study))} over the seeds of each run's median, 90th and 99th percentile and maximum. Only these are stored; the lines between them are interpolated.`;
     const spec = cdfSpec({ ...layout, marks: [], note, xTitle: quantiles[0].title.replace(/^median /, "") }, isLog);
     return { ...layout, kind: "cdf", variant: "", spec };
   }
@@ -234,7 +239,10 @@ class ViewBuilder {
     const tuned = axes.filter(({ isChoice }) => isChoice);
     const layout = this.#byProtocol(
       axes.filter(({ isChoice }) => !isChoice),
-      ({ read }) => Object.values(pickParameters(read, tuned)).map(settingText).join(" / "),
+      ({ read }) =>
+        Object.entries(pickParameters(read, tuned))
+          .map(([path, value]) => this.words.value(path, value))
+          .join(" / "),
     );
     const tunedIn = (arm: number) => tuned.filter((axis) => has(arms[arm].choices, axis));
     const joined = [
@@ -269,7 +277,7 @@ class ViewBuilder {
   }
 
   /** Names become indices, and points that repeat an arm in the same place are dropped. */
-  #layout(placed: readonly LabelledPoint[]): Pick<ExplorerView, "panels" | "lines" | "places"> {
+  #layout(placed: readonly LabelledPoint[]): Pick<ExplorerView, "panels" | "lines" | "places"> & Look {
     const indices = (names: readonly string[]) => new Map([...new Set(names)].map((name, i) => [name, i]));
     const [panels, lines] = [indices(placed.map(({ panel }) => panel)), indices(placed.map(({ line }) => line))];
     const places = placed.map(
@@ -282,7 +290,17 @@ class ViewBuilder {
       ],
     );
     const distinct = new Map(places.map((place) => [JSON.stringify(place), place]));
-    return { panels: [...panels.keys()], lines: [...lines.keys()], places: [...distinct.values()] };
+    const colours = lineColours(
+      this.#study,
+      placed.map(({ line, point }) => ({ line, protocol: point.protocol })),
+    );
+    return {
+      panels: [...panels.keys()],
+      lines: [...lines.keys()],
+      places: [...distinct.values()],
+      colours,
+      isWide: true,
+    };
   }
 
   #key({ protocol, read }: Pick<SeriesPoint, "protocol" | "read">): string {

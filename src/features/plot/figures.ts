@@ -17,7 +17,8 @@ const EXTENSIONS = { svg: "svg", png: "png", pdf: "pdf", "vega-lite": "vl.json" 
 /** 360 dpi at the figure's size in print. */
 const PNG_SCALE = 5;
 
-const isSweep = (folder: string) => existsSync(join(folder, RESULTS_FILE));
+/** Whether a folder holds a sweep rather than one run. */
+export const isSweep = (folder: string): boolean => existsSync(join(folder, RESULTS_FILE));
 
 /**
  * Loads the study from a sweep's or run's folder.

@@ -4,6 +4,7 @@ import { UNITS } from "../../scenario/units.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import { MISSED_ALARMS } from "../../study/estimate.ts";
 import type { SweptAxis, SweptValue } from "../../study/study.ts";
+import { metricLabel } from "../compare/metric-column.ts";
 
 /** A table or figure that cannot be made as requested. The message gives cause and remedy. */
 export class PlotError extends Error {
@@ -30,7 +31,7 @@ export interface Layout {
  * @throws {PlotError} if the metric is unknown, or a parameter is not swept
  */
 export function chooseLayout(axes: readonly SweptAxis[], { metric, by, facets }: PlotRequest): Layout {
-  checkMetric(metric);
+  resolveMetric(metric);
   const chosen = [...new Set(facets.map((path) => findAxis(axes, "--facet", path)))];
   const free = axes.filter((axis) => !chosen.includes(axis));
   const axis =
@@ -44,15 +45,22 @@ export function chooseLayout(axes: readonly SweptAxis[], { metric, by, facets }:
   return chosen.length === 0 ? { x, panels: rest, lines: [] } : { x, panels: chosen, lines: rest };
 }
 
-function checkMetric(metric: string): void {
-  if (metric === MISSED_ALARMS || metricColumn(metric)?.isFlag === false) return;
+/**
+ * The path of a metric that is given by its path or its heading, such as "pdr" or "missed-alarms".
+ * @throws {PlotError} if it is unknown
+ */
+export function resolveMetric(metric: string): string {
+  if (metric === MISSED_ALARMS || metricColumn(metric)?.isFlag === false) return metric;
   const known = [MISSED_ALARMS, ...METRIC_COLUMNS.filter(({ isFlag }) => !isFlag).map(({ path }) => path)];
+  const letters = (text: string) => text.toLowerCase().replace(/[^a-z0-9]/g, "");
+  const headed = known.find((path) => [metric, `median ${metric}`].map(letters).includes(letters(metricLabel(path))));
+  if (headed !== undefined) return headed;
   const parts = known.filter((path) => path.startsWith(`${metric}.`));
   const hint =
     parts.length > 0
       ? `choose one of ${parts.join(", ")}.`
       : (didYouMean(metric, known) ??
-        "use a numeric column of `resonance results`, such as deliveryRatio, latencyS.p50 or energyJ, or missedAlarms.");
+        "use a heading of the table, such as pdr or lifetime, or a numeric column of `resonance results`, such as latencyS.p99.");
   throw new PlotError(`--metric ${metric} is not a metric: ${hint}`);
 }
 

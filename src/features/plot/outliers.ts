@@ -2,10 +2,10 @@
 import type { NextCommand } from "../../../reports/answer/answer.ts";
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
-import { splitOutliers } from "../../run/statistics/outliers.ts";
+import { OUTLIER_MIN_SEEDS, splitOutliers } from "../../run/statistics/outliers.ts";
 import { valuesBySeed } from "../../study/estimate.ts";
 import type { Arm, Study } from "../../study/study.ts";
-import { columnFor } from "../compare/metric-column.ts";
+import { metricLabel } from "../compare/metric-column.ts";
 
 export interface RunCommands {
   readonly folder: string;
@@ -15,8 +15,13 @@ export interface RunCommands {
   readonly quoted: (word: string) => string;
 }
 
-/** Least relative deviation of an outlier: if seeds agree closely, a large z-score is still a small difference. Our choice. */
-const DEVIATION_MIN = 0.1;
+/**
+ * Least deviation of an outlier, relative to the median: if seeds agree closely, a large z-score is still a small difference.
+ * Few seeds often do so by chance, and need a larger one. Our choices.
+ */
+const deviationMin = (seeds: number) => (seeds < 8 ? 0.25 : 0.1);
+/** This multiple of the median is always an outlier: a heavy tail inflates the spread, and so hides from the z-score. Our choice. */
+const FACTOR_FAR = 3;
 const OUTLIERS_MAX = 10;
 
 export interface Outlier {
@@ -27,34 +32,37 @@ export interface Outlier {
   readonly ratio: number;
 }
 
-/** Runs that lie far from the other seeds in one of the metrics, each once, the farthest first. */
+/** Runs that lie far from the other seeds, each once, the farthest first. */
 export function findOutliers({ arms, seeds }: Study, metrics: readonly string[]): readonly Outlier[] {
-  const found = arms.flatMap((arm) =>
-    metrics.flatMap((metric) => {
+  const distance = ({ ratio }: Outlier) => Math.max(ratio, 1 / ratio);
+  const found = metrics.flatMap((metric) =>
+    arms.flatMap((arm) => {
       const values = valuesBySeed(arm, metric);
       const known = values.filter((value): value is number => Number.isFinite(value));
-      const { outliers } = splitOutliers(known);
-      if (outliers.length === 0) return [];
       const median = medianOf(known);
+      if (known.length < OUTLIER_MIN_SEEDS || !(median > 0)) return [];
+      const far = [
+        ...splitOutliers(known, deviationMin(known.length) * median).outliers,
+        ...known.filter((value) => value >= FACTOR_FAR * median),
+      ];
+      // A low maximum only means that a rare event did not occur.
+      const outliers = metric.endsWith(".max") ? far.filter((value) => value > median) : far;
       return values.flatMap((value, i) =>
-        value !== undefined && median > 0 && outliers.includes(value) && Math.abs(value / median - 1) >= DEVIATION_MIN
-          ? [{ arm, seed: seeds[i], metric, ratio: value / median }]
-          : [],
+        value !== undefined && outliers.includes(value) ? [{ arm, seed: seeds[i], metric, ratio: value / median }] : [],
       );
     }),
   );
-  const distance = ({ ratio }: Outlier) => Math.max(ratio, 1 / ratio);
   found.sort((a, b) => distance(b) - distance(a) || 0);
   return [...Map.groupBy(found, ({ arm, seed }) => JSON.stringify([arm.id, seed])).values()].map(([first]) => first);
 }
 
-/** The farthest outliers in the primary metric, messages or PDR, with their commands. */
-export function outlierCommands(study: Study, primary: string, runs: RunCommands): readonly NextCommand[] {
-  return findOutliers(study, [...new Set([primary, "transmissions", "deliveryRatio"])])
+/** The farthest outliers in these metrics, with their commands. */
+export function outlierCommands(study: Study, metrics: readonly string[], runs: RunCommands): readonly NextCommand[] {
+  return findOutliers(study, metrics)
     .filter(({ arm }) => runs.cells.has(arm.id))
     .slice(0, OUTLIERS_MAX)
     .map(({ arm, seed, metric, ratio }) => ({
-      purpose: `${arm.protocol}, ${columnFor(metric, []).title} ${significant(ratio)} × median`,
+      purpose: `${arm.protocol}, ${metricLabel(metric)} ${significant(ratio)} × median`,
       command: `npx resonance run ${runs.quoted(runs.folder)} --cell ${runs.cells.get(arm.id)} --seed ${runs.quoted(seed)}`,
     }));
 }

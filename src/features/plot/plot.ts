@@ -3,14 +3,23 @@ import type { Answer, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import type { CsvTable } from "../../../reports/csv.ts";
 import type { Figure, FigureMark } from "../../../reports/figure/vega-specs.ts";
-import { intervalMethod, MISSED_ALARMS } from "../../study/estimate.ts";
-import { axisCombinations, buildSeries, parameterKey, type Series, type SeriesPoint } from "../../study/series.ts";
+import { KIND_COLOURS, namedProtocols } from "../../../reports/protocol-names.ts";
+import { metricColumn } from "../../run/metrics/metric-columns.ts";
+import { intervalMethod, MISSED_ALARMS, statisticOf } from "../../study/estimate.ts";
+import {
+  axisCombinations,
+  buildSeries,
+  joinProtocolAxes,
+  parameterKey,
+  type Series,
+  type SeriesPoint,
+} from "../../study/series.ts";
 import type { Parameters, Study, SweptAxis } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
 import { methodText, studyFacts } from "../compare/answer.ts";
 import { columnFor, estimateCell, type MetricColumn } from "../compare/metric-column.ts";
-import { chooseLayout, type Layout, numericSteps, PlotError, type PlotRequest } from "./layout.ts";
+import { chooseLayout, type Layout, numericSteps, PlotError, type PlotRequest, resolveMetric } from "./layout.ts";
 
 /** A point with the names of its panel and line, and its step on the x axis. */
 interface PlacedPoint extends SeriesPoint {
@@ -38,9 +47,10 @@ export function pickParameters(parameters: Parameters, axes: readonly SweptAxis[
 }
 
 /** @throws {PlotError} where the request does not fit the study, or no result has the metric */
-export function buildPlot(study: Study, request: PlotRequest): Plot {
+export function buildPlot(whole: Study, request: PlotRequest): Plot {
+  const study = joinProtocolAxes(whole, [request.by ?? [], request.facets].flat());
   const layout = chooseLayout(study.axes, request);
-  const series = buildSeries(study, request.metric);
+  const series = buildSeries(study, resolveMetric(request.metric));
   const means = series.points.flatMap(({ estimate }) => estimate?.mean ?? []);
   if (means.length === 0)
     throw new PlotError(
@@ -61,7 +71,7 @@ export function buildPlot(study: Study, request: PlotRequest): Plot {
     study,
     series,
     layout,
-    column: columnFor(request.metric, means),
+    column: columnFor(series.metric, means),
     points,
     panels: axisCombinations(layout.panels)
       .map((one) => names.settings(one))
@@ -74,16 +84,6 @@ const pointKey = (panel: string, line: string, step: number) => JSON.stringify([
 
 function plotMethod(study: Study, metric: string): string {
   return methodText(intervalMethod(study), { ratios: false, missedAlarms: metric === MISSED_ALARMS });
-}
-
-/** The metric's title, with the statistic where the short title of the comparison table omits it. */
-export function metricTitle({ metric, title, unit }: MetricColumn): string {
-  const prefix = metric.startsWith("startup")
-    ? "start-up "
-    : metric.endsWith(".p50") && title !== metric
-      ? "median "
-      : "";
-  return columnTitle({ title: prefix + title, unit });
 }
 
 /** Warnings about incomplete or failed results behind the plot. */
@@ -108,7 +108,7 @@ export function plotAnswer(plot: Plot): Answer {
     estimateCell(byPlace.get(pointKey(panel, line, step)), column.perBase);
   const table: Table = {
     id: plotName(plot),
-    caption: `Results for ${metricTitle(column)}${x === undefined ? "" : ` by ${x.title}`}`,
+    caption: `Results for ${columnTitle(column)}${x === undefined ? "" : ` by ${x.title}`}`,
     columns: (x === undefined ? [column.title] : lines).map((title) => ({
       title,
       unit: column.unit,
@@ -139,13 +139,13 @@ export function plotAnswer(plot: Plot): Answer {
   };
 }
 
-/** A row for each protocol and combination of swept values, unrounded and in the metric's own unit. */
-export function plotCsv({ study, series: { metric, method, points } }: Plot): CsvTable {
+/** A row for each metric, protocol and combination of swept values, unrounded and in the metric's own unit. */
+export function metricsCsv(study: Study, metrics: readonly string[]): CsvTable {
   const paths = axisPaths(study.axes);
-  const name = metric === MISSED_ALARMS && method !== "none" ? "wilson-design-effect" : method;
-  return {
-    columns: ["protocol", ...paths, "metric", "mean", "low", "high", "n", "method"],
-    rows: points.map(({ protocol, parameters, estimate }) => [
+  const rows = metrics.flatMap((metric) => {
+    const { method, points } = buildSeries(study, metric);
+    const isPooled = metric === MISSED_ALARMS;
+    return points.map(({ protocol, parameters, estimate }) => [
       protocol,
       ...paths.map((path) => parameters[path]),
       metric,
@@ -153,9 +153,12 @@ export function plotCsv({ study, series: { metric, method, points } }: Plot): Cs
       estimate?.interval?.low,
       estimate?.interval?.high,
       estimate?.n ?? 0,
-      estimate?.interval === undefined ? "none" : name,
-    ]),
-  };
+      estimate?.interval === undefined ? "none" : isPooled ? "wilson-design-effect" : method,
+      isPooled ? "pooled" : statisticOf(method),
+      metricColumn(metric)?.unit ?? "",
+    ]);
+  });
+  return { columns: ["protocol", ...paths, "metric", "mean", "low", "high", "n", "method", "statistic", "unit"], rows };
 }
 
 /** More do not fit on a page. Our choice. */
@@ -180,7 +183,18 @@ export function plotFigure(plot: Plot): Figure {
   if (marks.length === 0) throw new PlotError(`All values of ${column.metric} are infinite: use --format table.`);
   const hasGaps = points.some(({ estimate }) => !Number.isFinite(estimate?.mean));
   const note = `${figureNote(study, column.metric)}${hasGaps ? " Infinite and undefined values are not drawn." : ""}`;
-  return { x, yTitle: metricTitle(column), panels, lines, marks, note };
+  return { x, yTitle: columnTitle(column), panels, lines, colours: lineColours(study, points), marks, note };
+}
+
+/** Each line's palette index: its protocol's, as in every other chart; further lines of a protocol take unused ones. */
+export function lineColours(
+  { arms }: Study,
+  points: readonly Pick<PlacedPoint, "line" | "protocol">[],
+): readonly number[] {
+  const named = namedProtocols(arms);
+  const own = [...new Map(points.map(({ line, protocol }) => [line, named.get(protocol)!.colour])).values()];
+  const free = [...Array(2 * KIND_COLOURS).keys()].filter((colour) => !own.includes(colour));
+  return own.map((colour, i) => (own.indexOf(colour) === i ? colour : (free.shift() ?? colour)));
 }
 
 /** The number of seeds and the method of the intervals. */
@@ -191,20 +205,22 @@ export function figureNote(study: Study, metric: string): string {
 }
 
 /** The x axis, and each point's position on it: `null` for a line that does not depend on x, which has one point. */
-export function figurePlaces({ study, layout: { x }, points }: Plot): {
+export function figurePlaces({ study, layout: { x }, points, lines }: Plot): {
   readonly x: Figure["x"];
   readonly places: readonly (PlacedPoint & Pick<FigureMark, "x">)[];
 } {
+  if (x === undefined)
+    return { x: { title: "", categories: lines }, places: points.map((point) => ({ ...point, x: point.line })) };
   const words = new SettingNames(study);
-  const positions = x && numericSteps(x.axis, x.path);
-  const categories = x === undefined ? { title: "", steps: [""] } : words.axis(x.axis);
-  const readsX = ({ read }: PlacedPoint) => x === undefined || x.axis.paths.some((path) => path in read);
+  const positions = numericSteps(x.axis, x.path);
+  const categories = words.axis(x.axis);
+  const readsX = ({ read }: PlacedPoint) => x.axis.paths.some((path) => path in read);
   const steps = positions?.values ?? categories.steps;
   return {
     x:
-      x === undefined || positions === undefined
+      positions === undefined
         ? { title: categories.title, categories: categories.steps }
-        : { title: columnTitle({ title: words.name(x.path), unit: positions.unit }), values: positions.values },
+        : { title: columnTitle({ title: words.title(x.path), unit: positions.unit }), values: positions.values },
     places: [...Map.groupBy(points, ({ panel, line }) => pointKey(panel, line, 0)).values()].flatMap(
       (own): (PlacedPoint & Pick<FigureMark, "x">)[] =>
         own.some(readsX) ? own.map((point) => ({ ...point, x: steps[point.step] })) : [{ ...own[0], x: null }],

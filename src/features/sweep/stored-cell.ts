@@ -21,6 +21,8 @@ import { loadStudyHeader } from "./study-header.ts";
 /** The request that repeats a run, and the run's stored digests. */
 export interface StoredCell {
   readonly request: Request;
+  /** The cell's swept values, each "path=value". */
+  readonly parameters: readonly string[];
   /** By protocol; none for a run that failed, was skipped or is damaged. */
   readonly digests: ReadonlyMap<string, string>;
   /** Hash of the simulation code that produced the digests. */
@@ -67,11 +69,17 @@ export async function readStoredCell(
       );
     }
     const swept = Object.entries(JSON.parse(arms[0].parameters) as SweptValues);
-    const set = [...(header.set ?? []), ...swept.map(([path, value]) => formatAssignment(path, value))];
+    const parameters = swept.map(([path, value]) => formatAssignment(path, value));
+    const set = [...(header.set ?? []), ...parameters];
     const short = { file: original, seed, set };
     const request = yieldsArms(short, arms) ? short : { file: copy, seed, set: storedSettings(arms, original) };
     const intact = arms.filter((arm) => arm.digest !== null && isResultIntact(arm));
-    return { request, code: planned.code, digests: new Map(intact.map(({ protocol, digest }) => [protocol, digest])) };
+    return {
+      request,
+      parameters,
+      code: planned.code,
+      digests: new Map(intact.map(({ protocol, digest }) => [protocol, digest])),
+    };
   } catch (error) {
     throw translateCorruptionError(error, store.path);
   } finally {

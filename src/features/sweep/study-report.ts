@@ -23,6 +23,7 @@ import { loadAdvice } from "../advise/advice-file.ts";
 import { pageAnswer, sweepAnswer } from "../compare/sweep-answer.ts";
 import { buildExplorer } from "../plot/explorer-data.ts";
 import type { RunCommands } from "../plot/outliers.ts";
+import { ratioFigures } from "../plot/ratio-figures.ts";
 import { loadFaultSummary } from "./fault-summary-file.ts";
 
 /** Cell numbers come from the store: excluded combinations get none, so the axes do not determine them. */
@@ -87,7 +88,13 @@ export function buildStudyReport(folder: string, whole: Study): StudyReport {
   return {
     verdict,
     answer,
-    view: { ...view, ...top, explorer, broken: loadFaultSummary(folder, view) ?? view.broken },
+    view: {
+      ...view,
+      ...top,
+      explorer,
+      figures: ratioFigures(study),
+      broken: loadFaultSummary(folder, view) ?? view.broken,
+    },
   };
 }
 

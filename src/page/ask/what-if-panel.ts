@@ -80,7 +80,7 @@ function anchorTouchedControl(container: HTMLElement, controls: string): () => v
 
 // Runs comparisons on the engine one at a time, alternating between the changed scenario and the baseline, and caches their results.
 
-/** As in `npm start`. */
+/** Our choice. */
 const MAX_SEEDS = 20;
 
 /** Seed counts at which the next comparison gets its turn. Our choice: doubling, since each switch discards work in progress. */

@@ -13,7 +13,7 @@ import {
 import { visitNumbers } from "../../study/store/flat-metrics.ts";
 import { type ArmRow, groupIntoJobs } from "../../study/store/missing-jobs.ts";
 import type { Arm, Study } from "../../study/study.ts";
-import { withIdleListeningWarning } from "../../study/warnings.ts";
+import { withStudyWarnings } from "../../study/warnings.ts";
 
 /** As in a sweep on disk. */
 const MAX_ARMS_PER_JOB = 16;
@@ -140,6 +140,6 @@ export class MemoryResultStore {
         ...(hasFates && { fates: results.map((one) => one?.alarms) }),
       };
     });
-    return withIdleListeningWarning({ ...header, arms, failures: this.#failures });
+    return withStudyWarnings({ ...header, arms, failures: this.#failures });
   }
 }

@@ -7,20 +7,24 @@ const OUTLIER_Z_SCORE = 3.5;
 /** Median absolute deviation of the standard normal distribution. */
 const NORMAL_MAD = 0.6745;
 /** Smaller samples have no outliers. */
-const MIN_SEEDS = 8;
+export const OUTLIER_MIN_SEEDS = 5;
 
 export interface OutlierSplit {
   readonly ordinary: readonly number[];
   readonly outliers: readonly number[];
 }
 
-/** Separates outliers from ordinary values. If they exceed a quarter of the sample, they are a second mode and none is returned. */
-export function splitOutliers(values: readonly number[]): OutlierSplit {
+/**
+ * Separates outliers from ordinary values. If they exceed a quarter of the sample, they are a second mode and none is returned.
+ * @param minDistance values closer to the median are ordinary, whatever their z-score
+ */
+export function splitOutliers(values: readonly number[], minDistance = 0): OutlierSplit {
   const all = { ordinary: values, outliers: [] };
-  if (values.length < MIN_SEEDS) return all;
+  if (values.length < OUTLIER_MIN_SEEDS) return all;
   const centre = medianOf(values);
   const spread = medianOf(values.map((value) => Math.abs(value - centre)));
-  const isFar = (value: number) => NORMAL_MAD * Math.abs(value - centre) > OUTLIER_Z_SCORE * spread;
+  const isFar = (value: number) =>
+    Math.abs(value - centre) > Math.max(minDistance, (OUTLIER_Z_SCORE * spread) / NORMAL_MAD);
   const outliers = values.filter(isFar);
   return outliers.length * 4 > values.length ? all : { ordinary: values.filter((value) => !isFar(value)), outliers };
 }

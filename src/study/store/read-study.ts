@@ -4,7 +4,7 @@ import { metricsRead } from "../../run/expect/parse-expectation.ts";
 import type { AlarmFate } from "../../run/result.ts";
 import type { Arm, Measures, Parameters, Study } from "../study.ts";
 import { type PlannedFlip, splitSensitivityArms } from "../variations/read-sensitivity.ts";
-import { withIdleListeningWarning } from "../warnings.ts";
+import { withStudyWarnings } from "../warnings.ts";
 import { createAlarmOutcomeReader } from "./alarm-outcomes.ts";
 import { createMeasuresReader, createParameterSplitter, type PlacedArm, parametersByArm } from "./arms.ts";
 import { isResultIntact } from "./checksums.ts";
@@ -64,7 +64,7 @@ export function readStudy(
   });
   const failures = readFailures(store, header.code);
   const results = flip === undefined ? { arms } : splitSensitivityArms(store, flip, arms);
-  return withIdleListeningWarning({ ...header, ...results, failures });
+  return withStudyWarnings({ ...header, ...results, failures });
 }
 
 /** The arms of every cell, in plan order. */

@@ -1,4 +1,4 @@
-/** Describes the result of the sequential test in sentences, as `sweep --json` and `--full` print it. */
+/** Describes the result of the sequential test in sentences, for `sweep --json` and the choice of settings. */
 
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
@@ -17,8 +17,8 @@ import { currentLeads } from "../../study/conclusion/leader.ts";
 import { isRunning } from "../../study/conclusion/tuning.ts";
 import type { Study } from "../../study/study.ts";
 import type { ArmNamer } from "../protocols/arm-names.ts";
-import { armNames } from "../protocols/arm-names.ts";
-import { CONGESTED, formatSeeds } from "../protocols/metric-text.ts";
+import { ArmNames, armNames } from "../protocols/arm-names.ts";
+import { CONGESTED, formatSeeds, joinList } from "../protocols/metric-text.ts";
 import { comparisonText, percentOf, quantityRatio } from "./ratio-text.ts";
 
 /** A finding with its sentences. */
@@ -124,16 +124,32 @@ function findingRemarks(finding: Finding, nameOf: ArmNamer): readonly string[] {
   return remarks;
 }
 
+function outcomeClause(finding: Finding, nameOf: ArmNamer): string {
+  const best = recommendedArms(finding);
+  if (!isSettled(finding)) return "the ranking is not certain";
+  if (best.length === 1) return `${nameOf({ ...best[0], choices: {} })} is best`;
+  if (best.length > 1) return `the best are within ${percentOf(EQUIVALENCE_MARGIN)}`;
+  return finding.rivals.length === 0 ? "there is nothing to compare" : "none meets the reliability target";
+}
+
+/** The settings that tuning chose for each combination of factors; none if nothing was tuned. Ratios are left to the table. */
+export function bestSettingLines(study: Study, verdict: Verdict): readonly string[] {
+  const [names, nameOf] = [new ArmNames(study), armNames(study)];
+  const lines = verdict.circumstances.flatMap((finding) => {
+    const { circumstances, rivals, choosingWorlds, comparison } = finding;
+    const tuned = rivals.filter(({ arm }) => Object.keys(arm.choices).length > 0).map(({ arm }) => nameOf(arm));
+    if (choosingWorlds === 0 || tuned.length === 0) return [];
+    const chosen = [names.settings(circumstances), joinList(tuned)].filter((part) => part !== "").join(": ");
+    return `${chosen}; on ${formatCountWithNoun(comparison?.worlds ?? 0, "held-out seed")}, ${outcomeClause(finding, nameOf)}.`;
+  });
+  const method = "Seeds 1, 5, 9 … choose the settings; a sequential test on the others avoids selection bias.";
+  return lines.length === 0 ? [] : [...lines, method];
+}
+
 /** "Of 3 combinations, MQTT is best in 1, Resonance is best in 2." */
 function overviewSentence(findings: readonly Finding[], nameOf: ArmNamer): string {
   if (findings.length === 0) return "Nothing was run.";
-  const byOutcome = Map.groupBy(findings, (finding) => {
-    const best = recommendedArms(finding);
-    if (!isSettled(finding)) return "the ranking is not certain";
-    if (best.length === 1) return `${nameOf({ ...best[0], choices: {} })} is best`;
-    if (best.length > 1) return `the best are within ${percentOf(EQUIVALENCE_MARGIN)}`;
-    return finding.rivals.length === 0 ? "there is nothing to compare" : "none meets the reliability target";
-  });
+  const byOutcome = Map.groupBy(findings, (finding) => outcomeClause(finding, nameOf));
   const parts = [...byOutcome].map(([words, own]) => `${words} in ${count(own.length)}`);
   return `Of ${count(findings.length)} combinations, ${parts.join(", ")}.`;
 }

@@ -37,7 +37,7 @@ export class ArmNames {
     return [this.#protocols.get(protocol)!.name, this.settings(settings)].filter((part) => part !== "").join(" at ");
   }
 
-  /** "topology kind ring, number of nodes 50"; "" where there are none. */
+  /** "topology ring, number of nodes 50"; "" where there are none. */
   settings(parameters: Parameters): string {
     return this.#words.list(parameters);
   }

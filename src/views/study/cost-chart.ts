@@ -47,7 +47,7 @@ function factorParam(sites: readonly string[]): readonly object[] {
 }
 
 /** The title of a standalone chart, which has no drop-down list: the subtitle names its factors. */
-export function chartTitle(title: string, shown: string): { readonly title: object } {
+function chartTitle(title: string, shown: string): { readonly title: object } {
   return { title: { text: title, ...(shown === "" ? {} : { subtitle: `With ${shown}` }) } };
 }
 

@@ -11,20 +11,19 @@ import { buildClientChartData } from "../../../reports/page/figures.ts";
 import { type Html, html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
 import { renderInteractivePage } from "../../../reports/page/page-template.ts";
 import { renderSpec, renderSvg } from "../../../reports/render/svg.ts";
-import { STUDY_ALPHA } from "../../study/conclusion/conclusion.ts";
 import type { Study } from "../../study/study.ts";
-import { percentOf } from "../conclusion/ratio-text.ts";
 import { faultsSection } from "../faults/fault-section.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import { answerColumns, costColumns, primaryColumns, settingsColumns, type TableColumn } from "../protocols/columns.ts";
-import { formatMissedCi, joinList } from "../protocols/metric-text.ts";
+import { formatMissedCi, joinList, missedLabel } from "../protocols/metric-text.ts";
 import { glossary, listSection, protocolTable } from "../run/tables-and-lists.ts";
 import type { Answered, StudyAnswer } from "./advice.ts";
+import { FACTORS_FILE } from "./factors-csv.ts";
 import { SENSITIVITY_FILE, sensitivitySection } from "./flip/report.ts";
 import { SETTINGS_FILE } from "./settings-csv.ts";
 import { type StudyView, studySubtitle } from "./view.ts";
 
-/** Most rows in the settings table; the CSV file has all. */
+/** Most rows in the table of advice; the CSV file has all. */
 const ROWS_MAX = 200;
 
 /**
@@ -38,9 +37,11 @@ export function renderStudyPage(
   simulator?: PageSimulator | string,
 ): string {
   const { study, answer, comparison } = view;
-  const figures = pictures.map(
-    (picture, i) =>
-      html`<section class="picture-part" aria-label="${picture.chart.title}">${dataFigure(picture, view.charts[i]!)}</section>`,
+  // The comparison table and the explorer already show the primary metric.
+  const shown = pictures.filter(({ chart }) => comparison === undefined || chart.id !== "battery");
+  const figures = shown.map(
+    (picture) =>
+      html`<section class="picture-part" aria-label="${picture.chart.title}">${dataFigure(picture, view.charts[pictures.indexOf(picture)])}</section>`,
   );
   return renderInteractivePage({
     title: study.title,
@@ -52,14 +53,13 @@ ${listSection("expected", "Expectations", view.expected)}
 ${figures}
 ${comparison === undefined ? "" : answerDetailsHtml(comparison)}
 ${simulatorSection(simulator)}
+${comparison !== undefined && typeof simulator === "object" ? missedAlarmList(view) : ""}
 ${view.flip === undefined ? "" : sensitivitySection(view.flip)}
 ${faultsSection(view.broken)}
-${savingsSection(view)}
-${bestSection(view)}
-${settingsSection(view)}
-${methodSection(study, view.confidence)}
+${comparison === undefined ? advisedSection(view) : ""}
+${methodSection(study, comparison === undefined || view.silence !== undefined ? view.confidence : [])}
 ${repeatSection(study)}`,
-    drawings: buildClientChartData([], pictures),
+    drawings: buildClientChartData([], shown),
     simulator,
   });
 }
@@ -82,63 +82,43 @@ function questionMarkup({ question, answer, lines = [] }: Answered): Html {
   return html`<dt>${question}</dt><dd>${keepUnitsTogether(answer)}${renderBulletList(lines)}</dd>`;
 }
 
-function savingsSection({ savings }: StudyView): Html {
-  if (savings.length === 0) return html``;
-  return html`<section aria-labelledby="savings"><h2 id="savings">Sources of the savings</h2>
-<p>Each line compares two protocols that differ in one thing, paired by seed and with about as many missed alarms. The family-wise error rate is at most ${percentOf(STUDY_ALPHA)}.</p>${sentenceList(savings.map(({ sentence }) => sentence))}
-</section>`;
-}
-
-function bestSection(view: StudyView): Html {
-  const [site] = view.sites;
-  if (site === undefined || site.best.length === 0) return html`<p>No run of this study has a result yet.</p>`;
-  const where = site.label === "" ? "" : ` With ${site.label}.`;
-  // A page that answers several questions has no ranking.
-  const isAsked = view.answer.asked !== undefined;
-  const values = view.study.seeds.length === 1 ? "" : "Medians over the seeds";
-  const order = isAsked ? "" : `${values === "" ? "The" : ", the"} best first`;
-  const caption = `${values}${order}${values + order === "" ? "" : "."}${where}`;
-  const isOfSettings = site.best.some(({ label, settings }) => label === settings);
-  const title = isAsked
-    ? "What was compared"
-    : isOfSettings
-      ? `${site.best[0]!.named.name} with each setting`
-      : view.gauge.kind === "speed"
-        ? "Each way to run the model"
-        : "Each protocol at its best setting";
-  return html`<section aria-labelledby="best"><h2 id="best">${title}</h2>
-${protocolTable({ caption, rows: site.best, strong: new Set(), withShortName: true, columns: tableColumns(view) })}
-</section>`;
-}
-
-function tableColumns({ study, sites, gauge }: StudyView, more: readonly TableColumn[] = []): readonly TableColumn[] {
+/** The arms of a recommendation, for a page without the comparison table. */
+function advisedSection({ study, sites, gauge, answer }: StudyView): Html {
+  const rows = sites.flatMap(({ best }) => best).slice(0, ROWS_MAX);
+  if (rows.length === 0) return html`<p>No run of this study has a result yet.</p>`;
   const seeds = study.seeds.length;
-  const rows = sites.flatMap(({ arms }) => arms);
-  const isWhole = rows.every(({ worlds }) => worlds === seeds);
-  return [
+  // A page that answers several questions has no ranking.
+  const caption = `${seeds === 1 ? "One seed" : "Medians over the seeds"}${answer.asked === undefined ? ", the best first" : ""}.`;
+  const factors = new Map(sites.flatMap(({ best, label }) => best.map((one) => [one, label])));
+  const columns: readonly TableColumn[] = [
     ...primaryColumns(gauge, formatMissedCi),
     ...settingsColumns(rows),
-    ...more,
+    ...(sites[0].label === ""
+      ? []
+      : [{ title: "factors", isText: true as const, cell: (one: ArmSummary) => factors.get(one)! }]),
     ...costColumns(gauge),
     ...answerColumns(gauge, rows),
-    ...(isWhole ? [] : [{ title: "seeds", cell: ({ worlds }: ArmSummary) => `${worlds} of ${seeds}` }]),
+    ...(rows.every(({ worlds }) => worlds === seeds)
+      ? []
+      : [{ title: "seeds", cell: ({ worlds }: ArmSummary) => `${worlds} of ${seeds}` }]),
   ];
+  return html`<section aria-labelledby="best"><h2 id="best">What was compared</h2>
+${protocolTable({ caption, rows, strong: new Set(), withShortName: true, columns })}
+</section>`;
 }
 
-function settingsSection(view: StudyView): Html {
-  const { sites } = view;
-  const arms = sites.flatMap((site) => site.arms);
-  const best = new Set(sites.flatMap((site) => site.best));
-  if (sites.length === 1 && arms.every((arm) => best.has(arm))) return html``;
-  const shown = arms.length <= ROWS_MAX ? arms : [...best, ...arms.filter((arm) => !best.has(arm))].slice(0, ROWS_MAX);
-  const left = arms.length - shown.length;
-  const caption = `Best settings are bold.${left > 0 ? ` ${count(left)} more rows are in the data.` : ""}`;
-  const labels = new Map(sites.flatMap((site) => site.arms.map((arm) => [arm, site.label] as const)));
-  const circumstances: TableColumn = { title: "factors", isText: true, cell: (arm) => labels.get(arm)! };
-  const columns = tableColumns(view, sites.length > 1 ? [circumstances] : []);
-  return html`<section class="rest" aria-labelledby="all"><h2 id="all">All settings</h2>
-<details><summary>${left > 0 ? `The first ${count(shown.length)} of ${count(arms.length)} rows` : `All ${count(arms.length)} rows`}</summary>${protocolTable({ caption, rows: shown, strong: best, columns })}</details>
-</section>`;
+/** The best settings that missed alarms. The page's simulator adds a button to each, which animates such a run. */
+function missedAlarmList({ sites }: StudyView): Html {
+  const items = sites.flatMap(({ best, label: factors }) =>
+    best
+      .filter(({ missed }) => (missed?.missed ?? 0) > 0)
+      .map(({ arm, named, settings, missed }) => {
+        const name = [named.name, settings, factors].filter((part) => part !== "").join(", ");
+        return html`<li data-arm="${arm.id}"><bdi>${line(name)}</bdi>: <span data-title="alarms missed">${missedLabel(missed)}</span></li>`;
+      }),
+  );
+  if (items.length === 0) return html``;
+  return html`<section aria-labelledby="missed"><h2 id="missed">Runs with missed alarms</h2><ul>${items.slice(0, SENTENCES_MAX)}</ul></section>`;
 }
 
 function methodSection({ arms, failures, warnings, assumptions }: Study, confidence: readonly string[]): Html {
@@ -186,9 +166,13 @@ export async function renderStudyFiles(
 ): Promise<{ readonly [path: string]: string | Uint8Array }> {
   const pictures = await renderPictures(view);
   const tradeOff = view.explorer?.tradeOff;
+  const figures: [path: string, svg: string][] = [];
+  for (const [name, spec] of Object.entries({ ...(tradeOff && { "trade-off": tradeOff }), ...view.figures }))
+    figures.push([`charts/${name}.svg`, await renderSpec(spec)]);
   return {
     [`data/${SETTINGS_FILE}`]: formatCsv(view.settings),
-    ...(tradeOff !== undefined && { "charts/trade-off.svg": await renderSpec(tradeOff) }),
+    ...(view.factors !== undefined && { [`data/${FACTORS_FILE}`]: formatCsv(view.factors) }),
+    ...Object.fromEntries(figures),
     ...Object.fromEntries(view.charts.map(({ file, table }) => [`data/${file}`, formatCsv(table)])),
     ...(view.flip !== undefined && { [`data/${SENSITIVITY_FILE}`]: formatCsv(view.flip.table) }),
     ...Object.fromEntries(pictures.map(({ chart, svg }) => [`charts/${chart.id}.svg`, svg])),

@@ -22,6 +22,8 @@ export interface NamedAxis {
 /** Names each setting by the shortest suffix of its path that is unique in the sweep. */
 export class SettingNames {
   readonly #words: ReadonlyMap<string, string>;
+  /** Paths with values that differ only in the keys that the short form omits. */
+  readonly #ambiguous: ReadonlySet<string>;
 
   constructor({ axes, arms }: Pick<Study, "axes" | "arms">) {
     const paths = new Set(axes.flatMap((axis) => axis.paths));
@@ -31,6 +33,14 @@ export class SettingNames {
     const parts = [...paths].map((path) => [path, pathParts(path)] as const);
     const all = parts.map(([, own]) => own);
     this.#words = new Map(parts.map(([path, own]) => [path, uniqueSuffix(own, all)]));
+    this.#ambiguous = new Set(
+      axes.flatMap(({ paths, steps }) =>
+        paths.filter((_, i) => {
+          const values = [...new Set(steps.map((step) => settingText(step[i])))];
+          return new Set(values.map(shortenMapping)).size < values.length;
+        }),
+      ),
+    );
   }
 
   /** "listening interval" for "radio.listening.interval". */
@@ -38,17 +48,33 @@ export class SettingNames {
     return COMMON.get(path) ?? this.#words.get(path) ?? printable(path);
   }
 
+  /** "lpl 125 ms" for "{kind: lpl, interval: 125 ms}". */
+  value(path: string, value: SweptValue): string {
+    return this.#ambiguous.has(path) ? settingText(value) : shortenMapping(settingText(value));
+  }
+
+  /** The name, or the whole path if several protocols have a swept setting of that name. */
+  title(path: string): string {
+    const isShared = [...this.#words.keys()].some((other) => other !== path && this.name(other) === this.name(path));
+    return isShared ? printable(path) : this.name(path);
+  }
+
+  /** The step of an axis at which some parameters lie. */
+  step({ paths }: SweptAxis, parameters: Parameters): string {
+    return paths.map((path) => this.value(path, parameters[path])).join(" / ");
+  }
+
   axis({ paths, steps }: SweptAxis): NamedAxis {
     return {
-      title: paths.map((path) => this.name(path)).join(" / "),
-      steps: steps.map((values) => values.map(settingText).join(" / ")),
+      title: paths.map((path) => this.title(path)).join(" / "),
+      steps: steps.map((values) => values.map((value, i) => this.value(paths[i], value)).join(" / ")),
     };
   }
 
   /** Each setting with its value, in the order in which they are given; "" where there are none. */
   list(parameters: Parameters): string {
     return Object.entries(parameters)
-      .map(([path, value]) => `${this.name(path)} ${settingText(value)}`)
+      .map(([path, value]) => `${this.name(path)} ${this.value(path, value)}`)
       .join(", ");
   }
 }
@@ -58,10 +84,19 @@ export function settingText(value: SweptValue): string {
   return value === null ? "left out" : printable(String(value));
 }
 
-/** Splits a path into words, without the protocol's name, which is shown separately. */
+/** A flat mapping without its punctuation and the key `kind`; a kind's only quantity also loses its key. */
+function shortenMapping(text: string): string {
+  if (!/^\{\w+: [^{}[\]"',:]+(, \w+: [^{}[\]"',:]+)*\}$/.test(text)) return text;
+  const entries = text.slice(1, -1).split(", ");
+  const isKindAndQuantity = entries.length === 2 && entries[0].startsWith("kind: ") && /: [\d.]+ \S/.test(entries[1]);
+  return entries.map((entry) => entry.replace(isKindAndQuantity ? /^\w+: / : /^kind: |:/, "")).join(" ");
+}
+
+/** Splits a path into words, without the protocol's name, which is shown separately, and without a final "kind". */
 function pathParts(path: string): readonly string[] {
   const parts = path.split(".");
   const own = parts[0] === "protocols" && parts.length > 2 ? parts.slice(2) : parts;
+  if (own.length > 1 && own.at(-1) === "kind") own.pop();
   return own.map((part) => printable(part.replace(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase()));
 }
 

@@ -1,5 +1,6 @@
 /** The view model of a study's page: summaries, factor groups, charts and their data. */
 
+import type { TopLevelSpec } from "vega-lite";
 import type { Answer } from "../../../reports/answer/answer.ts";
 import type { CsvTable } from "../../../reports/csv.ts";
 import { count, duration } from "../../../reports/number-format.ts";
@@ -18,8 +19,8 @@ import { type PrimaryMetric, primaryMetric } from "../protocols/primary-metric.t
 import { studyExpectationLines } from "../run/expectation-text.ts";
 import { orderByAdvice, type StudyAdvice, type StudyAnswer } from "./advice.ts";
 import { costChart, selectChartGroups } from "./cost-chart.ts";
-import { factorGrid, gridCsv, mapChart, ratioChart } from "./factor-charts.ts";
 import { type FactorGroup, factorGroups } from "./factor-groups.ts";
+import { factorsCsv } from "./factors-csv.ts";
 import type { SensitivityView } from "./flip/report.ts";
 import { sensitivityView } from "./flip/report.ts";
 import { SettingNames } from "./setting-names.ts";
@@ -33,8 +34,12 @@ export interface StudyView {
   readonly comparison?: Answer;
   /** Figures of any metric against any parameter; left out where there are no results. */
   readonly explorer?: Explorer | undefined;
+  /** Figures that are written beside the page, by name. */
+  readonly figures?: { readonly [name: string]: TopLevelSpec };
   /** A row for each protocol and setting. */
   readonly settings: CsvTable;
+  /** A row for each combination of factors, if there are several. */
+  readonly factors: CsvTable | undefined;
   /** Sentences on the method and its limits. */
   readonly confidence: readonly string[];
   readonly gauge: PrimaryMetric;
@@ -70,16 +75,7 @@ export function buildStudyView(whole: Study, verdict: Verdict, advice?: StudyAdv
   const answer = advice ?? { headline: said.headline, sentences: [] };
   const { drawn, leftOut } = selectChartGroups(sites);
   const settings = settingsCsv(study, sites);
-  const costs = { chart: costChart(drawn, gauge), file: SETTINGS_FILE, table: settings, leftOut };
-  const places = factorGrid(study, verdict, words);
-  const where = {
-    chart: mapChart(places) ?? ratioChart(places),
-    file: "circumstances.csv",
-    table: gridCsv(study, places),
-    leftOut: [],
-  };
-  const others = silence === undefined ? [costs, where] : [costs];
-  const charts = others.flatMap(({ chart, ...data }) => (chart === undefined ? [] : [{ chart, ...data }]));
+  const costs = costChart(drawn, gauge);
   const { confidence } = advice ?? said;
   const expectations = evaluateExpectations(whole);
   const flip = advice === undefined ? sensitivityView(study, verdict) : undefined;
@@ -90,7 +86,11 @@ export function buildStudyView(whole: Study, verdict: Verdict, advice?: StudyAdv
     gauge,
     sites,
     settings,
-    charts: silence === undefined ? charts : [silence.chart, ...charts],
+    factors: factorsCsv(study, verdict),
+    charts: [
+      ...(silence === undefined ? [] : [silence.chart]),
+      ...(costs === undefined ? [] : [{ chart: costs, file: SETTINGS_FILE, table: settings, leftOut }]),
+    ],
     savings: describeSavings(study, savings),
     silence,
     expectations,

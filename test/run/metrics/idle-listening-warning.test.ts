@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { idleListeningWarnings } from "../../../src/run/metrics/idle-listening-warning.ts";
 import type { Arm, Study } from "../../../src/study/study.ts";
-import { withIdleListeningWarning } from "../../../src/study/warnings.ts";
+import { withStudyWarnings } from "../../../src/study/warnings.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const RING = `title: ring
@@ -27,7 +27,7 @@ describe("the warning of idle listening", () => {
   it("is given for a sweep in which any combination of factors has it", () => {
     const arm = (count: number, share: number) =>
       ({ circumstances: { "nodes.count": count }, worlds: [idle(share), undefined] }) as unknown as Arm;
-    const warningsOf = (arms: Arm[]) => withIdleListeningWarning({ arms, warnings: [] } as unknown as Study).warnings;
+    const warningsOf = (arms: Arm[]) => withStudyWarnings({ arms, warnings: [] } as unknown as Study).warnings;
     expect(warningsOf([arm(1, 0.5), arm(2, 0.99), arm(2, 0.98)])).toHaveLength(1);
     expect(warningsOf([arm(1, 0.5), arm(1, 0.99), arm(2, 0.5)])).toEqual([]);
   });

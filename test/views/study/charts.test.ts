@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { renderSvg } from "../../../reports/render/svg.ts";
-import { concludeStudy, isSettled } from "../../../src/study/conclusion/conclusion.ts";
+import { renderSpec, renderSvg } from "../../../reports/render/svg.ts";
+import { ratioFigures } from "../../../src/features/plot/ratio-figures.ts";
+import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import type { Study } from "../../../src/study/study.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
 import { CASES } from "./cases.ts";
@@ -14,8 +15,8 @@ describe("pictures of a study", () => {
     const ids = (name: string) => chartsOf(CASES[name]!).map(({ id }) => id);
     expect(ids("several settings")).toEqual([]);
     expect(ids("nothing missed")).toEqual(["battery"]);
-    expect(ids("one circumstance")).toEqual(["battery", "ratio"]);
-    expect(ids("two circumstances")).toEqual(["battery", "map"]);
+    expect(Object.keys(ratioFigures(CASES["one circumstance"]))).toEqual(["ratio"]);
+    expect(Object.keys(ratioFigures(CASES["two circumstances"]))).toEqual(["map"]);
     expect(ids("nothing run")).toEqual([]);
   });
 
@@ -24,11 +25,13 @@ describe("pictures of a study", () => {
     for (const name of ["MQTT", "Raw UDP with deadband", "Resonance"]) expect(svg).toContain(`>${name}</text>`);
   });
 
-  it("hatch what is not certain, and nothing else", async () => {
-    const settledIn = (name: string) => concludeStudy(CASES[name]!).circumstances.map(isSettled);
-    expect(settledIn("two circumstances")).not.toContain(false);
-    expect(await pictureOf("two circumstances", "map")).not.toContain("<linearGradient");
-    expect(settledIn("three circumstances")).toContain(false);
-    expect(await pictureOf("three circumstances", "map")).toContain("<linearGradient");
-  });
+  it.each(["one circumstance", "three circumstances", "odd names"])(
+    "draw the ratio of %s without a warning",
+    async (name) => {
+      const warnings: string[] = [];
+      const [spec] = Object.values(ratioFigures(CASES[name]));
+      expect(await renderSpec(spec, { warn: (one) => warnings.push(one) })).toContain("÷");
+      expect(warnings).toEqual([]);
+    },
+  );
 });

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -8,7 +8,7 @@ import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { estimateMetric } from "../../../src/study/estimate.ts";
 import { renderStudyFiles } from "../../../src/views/study/page.ts";
 import { buildStudyView } from "../../../src/views/study/view.ts";
-import { chromiumPath, launch, reachAllCharts } from "../../reports/page/browser.ts";
+import { chromiumPath, launch } from "../../reports/page/browser.ts";
 import { circumstancesOf, madeUp } from "../../support/made-studies.ts";
 import { exploredView } from "./cases.ts";
 import { range, varied } from "./made-flip.ts";
@@ -25,10 +25,9 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
   const complaints: string[] = [];
   let browser: Browser;
   let page: Page;
-  let files: Awaited<ReturnType<typeof renderStudyFiles>>;
 
   beforeAll(async () => {
-    files = await renderStudyFiles(buildStudyView(study, concludeStudy(study)));
+    const files = await renderStudyFiles(buildStudyView(study, concludeStudy(study)));
     const file = join(folder, "report.html");
     writeFileSync(file, files["report.html"]!);
     browser = await launch();
@@ -36,7 +35,6 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
     page.on("console", (message) => complaints.push(message.text()));
     page.on("pageerror", (error) => complaints.push(error.message));
     await page.goto(pathToFileURL(file).href);
-    await reachAllCharts(page);
   });
   afterAll(async () => {
     await browser?.close();
@@ -47,32 +45,6 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
     await page.setViewportSize({ width, height: 900 });
     const overflow = "document.documentElement.scrollWidth - document.documentElement.clientWidth";
     expect(await page.evaluate<number>(overflow)).toBe(0);
-    const right = () => page.locator('[data-chart="map"] svg').evaluate((svg) => svg.getBoundingClientRect().right);
-    await expect.poll(right).toBeLessThan(width);
-    expect(complaints).toEqual([]);
-  });
-
-  it("saves the data of each picture", async () => {
-    for (const name of ["circumstances.csv"]) {
-      const [download] = await Promise.all([
-        page.waitForEvent("download"),
-        page.locator(`a[download="${name}"]`).click(),
-      ]);
-      expect(download.suggestedFilename()).toBe(name);
-      expect(readFileSync((await download.path())!, "utf8")).toBe(files[`data/${name}`]);
-    }
-  });
-
-  it("shows other circumstances and other axes", async () => {
-    for (const [id, list] of [
-      ["map", "pair"],
-      ["map", "at1"],
-    ] as const) {
-      const drawn = () => page.locator(`[data-chart="${id}"] svg`).innerHTML();
-      const before = await drawn();
-      await page.locator(`[data-chart="${id}"] select[name="${list}"]`).selectOption({ index: 1 });
-      await expect.poll(drawn).not.toBe(before);
-    }
     expect(complaints).toEqual([]);
   });
 

@@ -1,0 +1,42 @@
+/** The ratio of the comparison table against a sweep's factors: `ratio` for one factor, the heat map `map` for more. */
+import type { TopLevelSpec } from "vega-lite";
+import { figureSpec, heatMapSpec } from "../../../reports/figure/vega-specs.ts";
+import { PANELS_SHOWN } from "../../../reports/page/explorer.ts";
+import { compareStudy } from "../../study/comparison.ts";
+import { groupByFactors } from "../../study/conclusion/factor-groups.ts";
+import type { Study } from "../../study/study.ts";
+import { ArmNames } from "../../views/protocols/arm-names.ts";
+import { SettingNames } from "../../views/study/setting-names.ts";
+import { metricLabel } from "../compare/metric-column.ts";
+import { figureNote, pickParameters } from "./plot.ts";
+
+/** The figures by name; none if no factor was varied. */
+export function ratioFigures(study: Study): { readonly [name: string]: TopLevelSpec } {
+  const [x, y, ...rest] = study.axes.filter(({ isChoice, steps }) => !isChoice && steps.length > 1);
+  if (x === undefined) return {};
+  const [names, words] = [new ArmNames(study), new SettingNames(study)];
+  const { primary } = compareStudy(study);
+  const all = groupByFactors(study.arms).flatMap((arms) => {
+    // Without axes, all settings of a protocol compete within one group.
+    const pair = compareStudy({ ...study, arms, axes: [] }).groups.at(0)?.pairs[0];
+    const ratio = pair?.ratios[primary];
+    if (pair === undefined || ratio === undefined) return [];
+    const label = (id: string) => names.label({ protocol: arms.find((arm) => arm.id === id)!.protocol, settings: {} });
+    const line = `${label(pair.arm)} ÷ ${label(pair.baseline)}`;
+    const [{ circumstances }] = arms;
+    const panel =
+      y === undefined ? "" : [line, names.settings(pickParameters(circumstances, rest))].filter(Boolean).join(", ");
+    const place = { x: words.step(x, circumstances), y: y && words.step(y, circumstances) };
+    return { ...place, panel, line, mean: ratio.mean, ...ratio.interval };
+  });
+  const panels = all.length === 0 ? [""] : [...new Set(all.map(({ panel }) => panel))].slice(0, PANELS_SHOWN);
+  const marks = all.filter(({ panel }) => panels.includes(panel));
+  const cut = marks.length < all.length ? ` Only the first ${PANELS_SHOWN} panels are drawn.` : "";
+  const frame = { panels, marks, note: `Each protocol at its best setting. ${figureNote(study, primary)}${cut}` };
+  const title = `${metricLabel(primary)} ratio${y !== undefined && panels.length === 1 ? ` ${panels[0]}` : ""}`;
+  const across = words.axis(x);
+  if (y !== undefined) return { map: heatMapSpec(frame, across, words.axis(y), title) };
+  const lines = [...new Set(marks.map(({ line }) => line))];
+  const axis = { title: across.title, categories: across.steps };
+  return marks.length === 0 ? {} : { ratio: figureSpec({ ...frame, x: axis, yTitle: title, lines }) };
+}

@@ -1,0 +1,32 @@
+/** The result of the sequential test at each combination of factors, as CSV. */
+
+import type { CsvTable } from "../../../reports/csv.ts";
+import { isSettled, type Verdict } from "../../study/conclusion/conclusion.ts";
+import type { Study } from "../../study/study.ts";
+
+export const FACTORS_FILE = "circumstances.csv";
+
+/** The quotient is the leader's cost ÷ its rival's. `undefined` if no factor was varied. */
+export function factorsCsv({ axes }: Study, verdict: Verdict): CsvTable | undefined {
+  const factors = axes.filter(({ isChoice }) => !isChoice);
+  if (!factors.some(({ steps }) => steps.length > 1)) return undefined;
+  const paths = factors.flatMap((axis) => axis.paths);
+  const bound = (log: number | undefined) => (Number.isFinite(log) ? Math.exp(log!) : undefined);
+  return {
+    columns: [...paths, "outcome", "isSettled", "leader", "rival", "quotient", "quotientLow", "quotientHigh", "worlds"],
+    rows: verdict.circumstances.map((finding) => {
+      const { circumstances, outcome, rivals, comparison } = finding;
+      return [
+        ...paths.map((path) => circumstances[path]),
+        outcome,
+        isSettled(finding),
+        rivals[0]?.arm.protocol,
+        rivals[1]?.arm.protocol,
+        comparison === undefined || Number.isNaN(comparison.mean) ? undefined : Math.exp(comparison.mean),
+        bound(comparison?.interval.low),
+        bound(comparison?.interval.high),
+        comparison?.worlds,
+      ];
+    }),
+  };
+}

@@ -84,20 +84,10 @@ export function alignedLines(
   return rows.map((row) => row.map(padded).join("  ").trimEnd());
 }
 
-/** A column of a terminal table. */
+/** A column of a table, with the text of its cell for each row. */
 export interface TextColumn<Row> {
   readonly title: string;
   /** Left-aligns the column. */
   readonly isText?: true;
   readonly cell: (row: Row) => string;
-}
-
-/**
- * Lays out a table with a header line.
- * @param mark styles the header
- */
-export function columnLines<Row>(columns: readonly TextColumn<Row>[], rows: readonly Row[], mark: Style["bold"]) {
-  const cells = rows.map((row) => columns.map(({ cell }) => printable(cell(row))));
-  const [titles, ...lines] = alignedLines([columns.map(({ title }) => title), ...cells], (i) => !columns[i]!.isText);
-  return [mark(titles!), ...lines];
 }

@@ -8,15 +8,29 @@ export type { TableOptions } from "../reports/terminal-text.ts";
 export { type AdviceOn, advise } from "./features/advise/index.ts";
 export type { AdviseOptions, AdviseProgress, RadioComparison } from "./features/advise/log-advice.ts";
 export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/run-report.ts";
-export type { Explained } from "./features/explain/explain-run.ts";
-export type { Finding, Survey } from "./features/explain/incident-survey.ts";
-export { type ExplainOptions, explain } from "./features/explain/index.ts";
-export { type ChainQuestion, type ChainStudy, studyChains } from "./features/por/chain-study.ts";
-export { type GainStudy, type SoloAnswer, studyGain, type TurnsAnswer } from "./features/por/gain-study.ts";
-export { studyVectors, type VectorQuestion, type VectorStudy } from "./features/por/vector-study.ts";
-export { type DrawnChart, renderCharts, renderPage, writeResults } from "./features/run/results.ts";
-export { type Run, type RunOptions, run } from "./features/run/run.ts";
-export type { PageSource } from "./features/run/run-record.ts";
+export { type Explained, type ExplainOptions, explain, type Finding, type Survey } from "./features/explain/index.ts";
+export {
+  type ChainQuestion,
+  type ChainStudy,
+  type GainStudy,
+  type SoloAnswer,
+  studyChains,
+  studyGain,
+  studyVectors,
+  type TurnsAnswer,
+  type VectorQuestion,
+  type VectorStudy,
+} from "./features/por/index.ts";
+export {
+  type DrawnChart,
+  type PageSource,
+  type Run,
+  type RunOptions,
+  renderCharts,
+  renderPage,
+  run,
+  writeResults,
+} from "./features/run/index.ts";
 export { type SweepOptions, sweep } from "./features/sweep/index.ts";
 export type { SweepProgress } from "./features/sweep/progress.ts";
 export type { StudyResult } from "./features/sweep/study-report.ts";

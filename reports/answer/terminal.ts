@@ -41,7 +41,7 @@ export function answerText(answer: Answer, { isFull = false, ...options }: Termi
     // Commands are not wrapped, so that they can be copied.
     ...answer.next.map(({ purpose, command }) => printable(`${purpose}: ${command}`)),
   ];
-  return `${lines.join("\n")}\n`;
+  return lines.map((line) => `${line}\n`).join("");
 }
 
 /** Lines are indented below a title. */

@@ -5,11 +5,11 @@ import type { Request } from "../platform/node/command.ts";
 import { onBackend } from "../platform/node/encoder/tensorflow.ts";
 import { readScenario } from "../platform/node/scenario-file.ts";
 import { tryRead } from "../platform/node/try-read.ts";
+import { noNeuralEncoderError } from "../run/input-error.ts";
 import { type LoadResult, parseScenario } from "../scenario/load.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import { sampleCells } from "../scenario/sweep/cells.ts";
 import { loadSweep } from "../scenario/sweep/load-sweep.ts";
-import { noNeuralEncoderError } from "./failure.ts";
 
 type Source = Pick<Request, "file" | "set">;
 
@@ -39,7 +39,7 @@ const valid = (loaded: LoadResult): readonly Scenario[] => (loaded.ok ? [loaded.
 
 /**
  * The `--set` arguments that select a back end.
- * @throws Failure if no encoder is neural
+ * @throws InputError if no encoder is neural
  */
 export function backendChanges(backend: Backend, source: Source, kind: SourceKind): readonly string[] {
   const scenarios = SCENARIO_LOADERS[kind](source);

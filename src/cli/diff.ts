@@ -2,10 +2,10 @@
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
-import { EXIT, Failure, wrongInput } from "./failure.ts";
+import { wrongInput } from "./failure.ts";
 import { argument, json, listFlag, parseTimeFlag, textFlag } from "./flags.ts";
-import { jsonText, print } from "./terminal.ts";
-import type { DiffResult } from "./worker-messages.ts";
+import { printResult } from "./terminal.ts";
+import { inThread } from "./worker-client.ts";
 
 const run = (name: string) => argument(name, "A scenario file, a result folder or a checkpoint.json");
 const set = (side: "a" | "b") =>
@@ -31,19 +31,9 @@ export const diff = Command.make(
       return yield* wrongInput(`--context ${context}: expected a number from 0 to ${CONTEXT_MAX}.`);
     }
     const fromUs = yield* parseTimeFlag("--from", from);
-    const { rerunInThread } = yield* Effect.promise(() => import("./worker-client.ts"));
-    const { diffDocument, diffText } = yield* Effect.promise(() => import("./diff-text.ts"));
-    const job = { kind: "diff", runs: [a, b], set: [setA, setB], protocol, context, fromUs } as const;
-    const diffed = yield* rerunInThread(job);
-    const isSame = areEqual(diffed);
-    if (json) yield* print(jsonText(diffDocument(diffed, isSame)));
-    else yield* print(diffText(diffed));
-    if (!isSame) return yield* new Failure({ sentences: [], exitCode: EXIT.wrongResult });
+    yield* printResult(
+      json,
+      yield* inThread("diffRuns", { runs: [a, b], set: [setA, setB], protocol, context, fromUs }),
+    );
   }),
 ).pipe(Command.withDescription("Find the first difference between two runs; exit code 0 if there is none"));
-
-/** Whether two runs have the same nodes, protocols and behaviour. */
-function areEqual({ only, comparisons }: DiffResult): boolean {
-  const alone = [...only, ...comparisons.flatMap((one) => one.only)];
-  return alone.every((names) => names.length === 0) && comparisons.every(({ first }) => first === undefined);
-}

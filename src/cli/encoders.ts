@@ -1,7 +1,12 @@
 /** `resonance encoders`: measures how well text encoders agree with human similarity ratings. */
+
+import { join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
+import { REPORT_FILE } from "../run/store/result-folder.ts";
+import { attempt } from "./failure.ts";
 import { backend, json, listFlag, switchFlag, textFlag } from "./flags.ts";
+import { printResult, printToStderr } from "./terminal.ts";
 
 const flags = {
   pairs: textFlag(
@@ -27,8 +32,17 @@ const flags = {
 export const encoders = Command.make(
   "encoders",
   flags,
-  Effect.fnUntraced(function* (asked) {
-    const { runEncoders: encodersMeasured } = yield* Effect.promise(() => import("./encoders-run.ts"));
-    yield* encodersMeasured(asked);
+  Effect.fnUntraced(function* ({ json, ...options }) {
+    const { evaluateEncoders, writeEncodersPage } = yield* Effect.promise(
+      () => import("../features/encoders/index.ts"),
+    );
+    const result = yield* attempt(() =>
+      evaluateEncoders(options, (...lines) => Effect.runFork(printToStderr(...lines))),
+    );
+    yield* printResult(json, result);
+    const { out } = options;
+    if (out === undefined) return;
+    yield* attempt(() => writeEncodersPage(result.data, out));
+    yield* printToStderr(`The page is ${join(out, REPORT_FILE)}.`);
   }),
 ).pipe(Command.withDescription("Measure text encoders: semantic changes missed, and paraphrases sent"));

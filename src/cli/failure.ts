@@ -2,8 +2,8 @@
 import * as Data from "effect/Data";
 import * as Effect from "effect/Effect";
 import { errorExitCode } from "effect/Runtime";
-import { EncoderError } from "../../models/encoder/encoder-model.ts";
 import { systemReason } from "../platform/node/system-reason.ts";
+import { inputErrorLines } from "../run/input-error.ts";
 
 /** Exit codes; 0 is success and 130 an interruption (Ctrl-C). */
 export const EXIT = {
@@ -30,14 +30,6 @@ export function wrongInput(...sentences: readonly string[]): Failure {
   return new Failure({ sentences, exitCode: EXIT.wrongInput });
 }
 
-/** A failure for a `--backend` that would have no effect. */
-export function noNeuralEncoderError(backend: string): Failure {
-  return wrongInput(
-    `--backend ${backend} applies to neural encoders, and none is selected.`,
-    "Select use-lite or a network of your own, or leave out --backend.",
-  );
-}
-
 /** A failure for a problem that the run found. */
 export function wrongResult(...sentences: readonly string[]): Failure {
   return new Failure({ sentences, exitCode: EXIT.wrongResult });
@@ -52,23 +44,11 @@ export function notWritten(error: unknown): Failure {
 /** File system errors that the user can fix: protected, full, or not a folder. */
 const FILE_ACCESS_CODES = ["EACCES", "EPERM", "EROFS", "ENOSPC", "EDQUOT", "ENOTDIR", "EEXIST", "EISDIR"];
 
-/** Library errors whose messages describe bad input. */
-const INPUT_ERROR_NAMES = [
-  "ScenarioError",
-  "SweepStoreError",
-  "StoreError",
-  "FolderError",
-  "FileError",
-  "SaidError",
-  "NothingKnownError",
-  "ClusterError",
-];
-
 /** Classifies an error as bad input, a file system problem, or otherwise a bug. */
 export function toFailure(error: unknown): Failure {
   if (error instanceof Failure) return error;
-  if (error instanceof EncoderError) return wrongInput(error.message, error.hint);
-  if (error instanceof Error && INPUT_ERROR_NAMES.includes(error.name)) return wrongInput(error.message);
+  const lines = inputErrorLines(error);
+  if (lines !== undefined) return wrongInput(...lines);
   const { code = "", path } = (error ?? {}) as NodeJS.ErrnoException;
   if (path !== undefined && FILE_ACCESS_CODES.includes(code)) {
     return wrongInput(`${path} could not be used: ${systemReason(error)}.`);

@@ -6,7 +6,7 @@ import type { PlotRequest } from "../features/plot/layout.ts";
 import type { StudyRequest } from "../features/sweep/study-plan.ts";
 import { attempt, type Failure, toFailure, wrongInput } from "./failure.ts";
 import { type FlagValues, listFlag, optional, textFlag } from "./flags.ts";
-import { print, printToStderr, terminalStyle } from "./terminal.ts";
+import { jsonText, print, printToStderr, terminalStyle } from "./terminal.ts";
 
 const TABLE_FORMATS = ["table", "markdown", "latex"] as const;
 const FIGURE_FORMATS = ["svg", "png", "pdf", "vega-lite"] as const;
@@ -64,7 +64,11 @@ export function checkOutput(request: StudyRequest, { plot }: MetricOutput): Effe
 }
 
 /** Prints a table of the results in a folder, or writes a figure there and prints its path. Outliers go to stderr. */
-export const printOutput = Effect.fnUntraced(function* (folder: string, { plot: request, format }: MetricOutput) {
+export const printOutput = Effect.fnUntraced(function* (
+  folder: string,
+  { plot: request, format }: MetricOutput,
+  isJson = false,
+) {
   const { loadStudy, writeFigure } = yield* Effect.promise(() => import("../features/plot/figures.ts"));
   const { resolveMetric } = yield* Effect.promise(() => import("../features/plot/layout.ts"));
   const metric = yield* attempt(async () => request && resolveMetric(request.metric), toPlotFailure);
@@ -86,6 +90,7 @@ export const printOutput = Effect.fnUntraced(function* (folder: string, { plot: 
     const { answerLatex } = await import("../../reports/answer/latex.ts");
     const { answerMarkdown } = await import("../../reports/answer/markdown.ts");
     const { answerText } = await import("../../reports/answer/terminal.ts");
+    if (isJson) return { text: jsonText(answer), warnings: [] };
     const render = format === "latex" ? answerLatex : format === "markdown" ? answerMarkdown : undefined;
     return { text: render?.(answer) ?? answerText(answer, { ...terminal, isFull: true }), warnings: [] };
   }, toPlotFailure);

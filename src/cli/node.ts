@@ -3,7 +3,7 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { attempt } from "./failure.ts";
-import { backend, changesOf, type FlagValues, file, json, set, switchFlag, textFlag } from "./flags.ts";
+import { backend, changesOf, file, set, switchFlag, textFlag } from "./flags.ts";
 import { printToStderr } from "./terminal.ts";
 
 const name = Flag.String("name").pipe(
@@ -33,11 +33,15 @@ const streams = textFlag(
 );
 const stepped = switchFlag("stepped", "Read the clock from stdin, step by step, so that runs repeat exactly");
 
+const json = switchFlag("json", "Print one JSON document per event (JSON Lines)");
+
 const flags = { file, set, backend, json, name, protocol, peers, listen, streams, stepped };
 
 export const node = Command.make("node", flags, (options) =>
   Effect.acquireUseRelease(
-    Effect.flatMap(changesOf(options), (set) => attempt(() => createSession({ ...options, set }))),
+    Effect.flatMap(changesOf(options), (set) =>
+      attempt(async () => (await import("../features/node/index.ts")).createNodeSession({ ...options, set })),
+    ),
     (session) =>
       attempt(() => session.open().then(() => session.ended)).pipe(
         Effect.onInterrupt(() => printToStderr("Interrupted.")),
@@ -45,27 +49,3 @@ export const node = Command.make("node", flags, (options) =>
     (session) => Effect.promise(() => session.close()),
   ),
 ).pipe(Command.withDescription("Run one node of a scenario's network on real sockets (UDP or TCP)"));
-
-async function createSession(options: FlagValues<typeof flags>) {
-  const { planNode: plannedNode } = await import("./node-plan.ts");
-  const { readPeersFile: peersInFile, requireEndpoint } = await import("./node-peers.ts");
-  const { JsonReport, TextReport } = await import("./node-report.ts");
-  const { NodeSession } = await import("./node-session.ts");
-  const { file, set, name } = options;
-  const chance = options.stepped ? "simulated" : "fresh";
-  const planned = plannedNode({ file, set, seed: undefined }, name, options.protocol, chance);
-  const known = options.peers === "-" ? undefined : peersInFile(options.peers, planned.names);
-  const listenAt = options.listen === undefined ? known?.get(name) : requireEndpoint(options.listen);
-  const { stdout, stderr } = process;
-  return new NodeSession({
-    planned,
-    endpoint: listenAt ?? requireEndpoint("udp://127.0.0.1:0"),
-    peers: known,
-    streams: options.streams === undefined ? undefined : requireEndpoint(options.streams, "tcp"),
-    isStepped: options.stepped,
-    report: options.json
-      ? new JsonReport(stdout, planned.symbols)
-      : new TextReport(stdout, stderr, name, planned.unit, planned.symbols),
-    say: (sentence) => stderr.write(`${sentence}\n`),
-  });
-}

@@ -2,11 +2,11 @@
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
-import * as Effect from "effect/Effect";
 import * as Option from "effect/Option";
-import { type Failure, wrongInput } from "./failure.ts";
 import { argument, json, optional, textFlag } from "./flags.ts";
-import { jsonText, print, terminalStyle } from "./terminal.ts";
+import { runFeature } from "./terminal.ts";
+
+const feature = () => import("../features/por/index.ts");
 
 const amount = (name: string, description: string) =>
   optional(Flag.Finite(name).pipe(Flag.withMetavar("number")), description);
@@ -21,12 +21,11 @@ const chainFlags = {
   seed,
 };
 
-const chain = Command.make("chain", { ...chainFlags, json }, ({ json: isJson, ...asked }) =>
-  runAndPrint(isJson, async () => {
-    const { studyChains } = await import("../features/por/chain-study.ts");
-    const { chainAnswer } = await import("./por-text.ts");
-    const study = studyChains(withoutUndefined(asked));
-    return { study, answer: chainAnswer(study) };
+const chain = Command.make("chain", { ...chainFlags, json }, ({ json, ...options }) =>
+  runFeature(json, async () => {
+    const { studyChains, chainAnswer } = await feature();
+    const data = studyChains(withoutUndefined(options));
+    return { data, answer: chainAnswer(data) };
   }),
 ).pipe(Command.withDescription("Run the chain engine and check whether it converges"));
 
@@ -43,18 +42,12 @@ const vectorFile = Argument.String("file").pipe(
   Argument.map(Option.getOrUndefined),
 );
 
-const vectors = Command.make(
-  "vectors",
-  { file: vectorFile, ...vectorFlags, json },
-  ({ file, json: isJson, ...asked }) =>
-    runAndPrint(isJson, async () => {
-      const { studyVectors } = await import("../features/por/vector-study.ts");
-      const { readVectors } = await import("../features/por/read-inputs.ts");
-      const { vectorAnswer } = await import("./por-text.ts");
-      const pair = file !== undefined ? { pair: readVectors(file) } : {};
-      const study = studyVectors({ ...withoutUndefined(asked), ...pair });
-      return { study, answer: vectorAnswer(study) };
-    }),
+const vectors = Command.make("vectors", { file: vectorFile, ...vectorFlags, json }, ({ file, json, ...options }) =>
+  runFeature(json, async () => {
+    const { studyVectors, readVectors, vectorAnswer } = await feature();
+    const data = studyVectors(withoutUndefined({ ...options, pair: file === undefined ? file : readVectors(file) }));
+    return { data, answer: vectorAnswer(data) };
+  }),
 ).pipe(Command.withDescription("Align two vectors and check whether their coherence indicates a match"));
 
 const gainFiles = {
@@ -62,13 +55,11 @@ const gainFiles = {
   turns: argument("turns", "The answers of two alternating models, as run_resonance_two_model.py writes them"),
 };
 
-const gain = Command.make("gain", { ...gainFiles, json }, ({ solo, turns, json: isJson }) =>
-  runAndPrint(isJson, async () => {
-    const { studyGain } = await import("../features/por/gain-study.ts");
-    const { readSoloAnswers: readSolo, readTurnsAnswers: readTurns } = await import("../features/por/read-inputs.ts");
-    const { gainAnswer } = await import("./por-text.ts");
-    const study = studyGain(readSolo(solo), readTurns(turns));
-    return { study, answer: gainAnswer(study) };
+const gain = Command.make("gain", { ...gainFiles, json }, ({ solo, turns, json }) =>
+  runFeature(json, async () => {
+    const { studyGain, readSoloAnswers, readTurnsAnswers, gainAnswer } = await feature();
+    const data = studyGain(readSoloAnswers(solo), readTurnsAnswers(turns));
+    return { data, answer: gainAnswer(data) };
   }),
 ).pipe(Command.withDescription("Compute the published PoR-Gain of two alternating models over one"));
 
@@ -77,23 +68,7 @@ export const por = Command.make("por").pipe(
   Command.withSubcommands([chain, vectors, gain]),
 );
 
-function withoutUndefined<Asked extends object>(asked: Asked) {
-  const entries = Object.entries(asked).filter(([, value]) => value !== undefined);
-  return Object.fromEntries(entries) as { [Name in keyof Asked]?: NonNullable<Asked[Name]> };
+function withoutUndefined<Options extends object>(options: Options) {
+  const entries = Object.entries(options).filter(([, value]) => value !== undefined);
+  return Object.fromEntries(entries) as { [Name in keyof Options]?: NonNullable<Options[Name]> };
 }
-
-/** Prints the study as JSON or as text. */
-const runAndPrint = Effect.fnUntraced(function* (
-  isJson: boolean,
-  work: () => Promise<{ readonly study: object; readonly answer: import("./por-text.ts").PorAnswer }>,
-) {
-  const { logFailure } = yield* Effect.promise(() => import("./inspect-file.ts"));
-  const { study, answer } = yield* Effect.tryPromise({
-    try: work,
-    catch: (error): Failure =>
-      error instanceof Error && error.name === "QuestionError" ? wrongInput(error.message) : logFailure(error),
-  });
-  if (isJson) return yield* print(jsonText(study));
-  const { formatPorAnswer: answerText } = yield* Effect.promise(() => import("./por-text.ts"));
-  yield* print(answerText(answer, yield* terminalStyle));
-});

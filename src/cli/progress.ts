@@ -1,6 +1,6 @@
 /** Progress display with time estimates: a self-replacing line on a terminal, occasional lines elsewhere. */
 import { count } from "../../reports/number-format.ts";
-import type { JobStage } from "./worker-messages.ts";
+import type { JobStage } from "../features/command-result.ts";
 
 /** No estimate during JIT warm-up. Our choice. */
 const WARM_UP_MS = 3000;

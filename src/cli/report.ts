@@ -7,11 +7,11 @@ import * as Effect from "effect/Effect";
 import { REPORT_FILE } from "../run/store/result-folder.ts";
 import type { Study } from "../study/study.ts";
 import { attempt, wrongInput } from "./failure.ts";
-import { argument, switchFlag, withLog } from "./flags.ts";
+import { argument, json, switchFlag, withLog } from "./flags.ts";
 import { outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
-import { replaceFolderPage } from "./result-folders.ts";
 import { analyseStudy, printConclusion, printStoredResults, writeReportPage } from "./study-output.ts";
-import { print, printToStderr } from "./terminal.ts";
+import { jsonText, print, printToStderr } from "./terminal.ts";
+import { inThread } from "./worker-client.ts";
 
 const folder = argument("folder", "A result folder, as `run --out` or `sweep` writes it");
 const open = switchFlag("open", "Open the page in a browser");
@@ -20,8 +20,10 @@ const full = switchFlag("full", "Print all tables and details, as `run --full` a
 
 export const report = Command.make(
   "report",
-  { folder, open, png, withLog, full, ...outputFlags },
-  Effect.fnUntraced(function* ({ folder, open, png, withLog, full, ...flags }) {
+  { folder, open, png, withLog, full, json, ...outputFlags },
+  Effect.fnUntraced(function* ({ folder, open, png, withLog, full, json, ...flags }) {
+    if (json && (full || flags.format !== undefined))
+      return yield* wrongInput(`--json and ${full ? "--full" : "--format"} exclude each other.`);
     const output = yield* parseOutputFlags(flags);
     if (output !== undefined || full) {
       if (open || png || withLog)
@@ -30,27 +32,23 @@ export const report = Command.make(
         );
       if (output !== undefined && full)
         return yield* wrongInput("--full prints everything: use it without --metric and --format.");
-      return yield* output === undefined ? printStoredResults(folder) : printOutput(folder, output);
+      return yield* output === undefined ? printStoredResults(folder) : printOutput(folder, output, json);
     }
-    const { loadStoredStudy: storedStudy, RESULTS_FILE } = yield* Effect.promise(
-      () => import("../features/sweep/run-sweep.ts"),
-    );
+    const { loadStoredStudy, RESULTS_FILE } = yield* Effect.promise(() => import("../features/sweep/run-sweep.ts"));
     if (existsSync(join(folder, RESULTS_FILE))) {
-      const study = yield* attempt(() => storedStudy(folder));
+      const study = yield* attempt(() => loadStoredStudy(folder));
       // Keep an interim page rather than replacing it with an empty one.
       const hasResults = study.arms.some(({ worlds }) => worlds.some((world) => world !== undefined));
       if (hasResults || !existsSync(join(folder, REPORT_FILE))) {
-        const told = yield* analyseStudy(folder, study);
+        const analysis = yield* analyseStudy(folder, study);
         const logsOf = withLog ? yield* locateLogs(folder, study) : undefined;
-        yield* writeReportPage(folder, told, { logsOf }).pipe(Effect.tapError(() => printConclusion(told)));
+        yield* writeReportPage(folder, analysis, { logsOf }).pipe(Effect.tapError(() => printConclusion(analysis)));
       }
-      return yield* showPage(folder, open);
+      return yield* showPage(folder, open, json);
     }
-    const { pageInThread } = yield* Effect.promise(() => import("./worker-client.ts"));
-    const job = { kind: "page", folder, withPng: png, withLog } as const;
-    const files = yield* pageInThread(job);
-    yield* replaceFolderPage(folder, files);
-    yield* showPage(folder, open);
+    const files = yield* inThread("runPageJob", { folder, withPng: png, withLog });
+    yield* attempt(async () => (await import("../platform/node/result-folder.ts")).replacePage(folder, files));
+    yield* showPage(folder, open, json);
   }),
 ).pipe(
   Command.withDescription("Rebuild the page from the results in a folder, or make a table or figure of any metric"),
@@ -58,10 +56,8 @@ export const report = Command.make(
 
 /** Finds a sweep's original logs; its folder has no copies. */
 const locateLogs = Effect.fnUntraced(function* (folder: string, study: Study) {
-  const { locateOriginalScenario: scenarioWithLogs } = yield* Effect.promise(
-    () => import("../features/sweep/stored-study.ts"),
-  );
-  const place = yield* attempt(() => scenarioWithLogs(folder, study));
+  const { locateOriginalScenario } = yield* Effect.promise(() => import("../features/sweep/stored-study.ts"));
+  const place = yield* attempt(() => locateOriginalScenario(folder, study));
   if (place === undefined) {
     const why = "they are no longer where the sweep read them, or have changed";
     yield* printToStderr(
@@ -71,9 +67,9 @@ const locateLogs = Effect.fnUntraced(function* (folder: string, study: Study) {
   return place;
 });
 
-const showPage = Effect.fnUntraced(function* (folder: string, open: boolean) {
+const showPage = Effect.fnUntraced(function* (folder: string, open: boolean, isJson: boolean) {
   const page = join(folder, REPORT_FILE);
-  yield* print(`${page}\n`);
+  yield* print(isJson ? jsonText({ page }) : `${page}\n`);
   if (open && !(yield* openFile(page))) yield* printToStderr(`No browser could be started; open ${page} in yours.`);
 });
 

@@ -4,7 +4,7 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import type { ExportFormat } from "../features/sweep/export/formats.ts";
-import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
+import { attempt, wrongInput, wrongResult } from "./failure.ts";
 import { argument, optional, switchFlag, textFlag } from "./flags.ts";
 import { printAll, printToStderr } from "./terminal.ts";
 
@@ -13,27 +13,33 @@ const names = ["csv", "json", "parquet"] as const satisfies readonly ExportForma
 const format = optional(Flag.Literals("format", names), "Format (default: from the extension of --out, else csv)");
 const out = textFlag("out", "file", "Write to this file instead of stdout");
 const distinct = switchFlag("distinct", "One row per simulation; settings that do not apply to it are left empty");
+const json = switchFlag("json", "The same as --format json");
 
 export const results = Command.make(
   "results",
-  { folder, format, out, distinct },
-  Effect.fnUntraced(function* ({ folder, format, out: file, distinct }) {
+  { folder, format, out, distinct, json },
+  Effect.fnUntraced(function* ({ folder, format, out: file, distinct, json }) {
+    if (json && (format ?? "json") !== "json")
+      return yield* wrongInput(`--json and --format ${format} exclude each other.`);
     const ending = names.find((name) => extname(file ?? "").toLowerCase() === `.${name}`);
-    const form = format ?? ending ?? "csv";
+    const form = json ? "json" : (format ?? ending ?? "csv");
     if (form === "parquet" && file === undefined && process.stdout.isTTY)
       return yield* wrongInput("Parquet is not for terminals: add --out results.parquet.");
-    const { openResults: resultsIn } = yield* Effect.promise(() => import("../features/sweep/stored-study.ts"));
+    const { openResults } = yield* Effect.promise(() => import("../features/sweep/stored-study.ts"));
     yield* Effect.acquireUseRelease(
-      attempt(() => resultsIn(folder)),
+      attempt(() => openResults(folder)),
       Effect.fnUntraced(function* (store) {
         const { listResults } = yield* Effect.promise(() => import("../study/store/result-list.ts"));
-        const { EXPORT_FORMATS: FORMS } = yield* Effect.promise(() => import("../features/sweep/export/formats.ts"));
+        const { EXPORT_FORMATS } = yield* Effect.promise(() => import("../features/sweep/export/formats.ts"));
         const list = yield* attempt(async () => listResults(store, distinct));
-        const pieces = FORMS[form](list);
+        const pieces = EXPORT_FORMATS[form](list);
         if (file === undefined) yield* printAll(pieces);
         else if (resolve(file) === resolve(store.path))
           return yield* wrongInput(`--out ${file} is the file that holds the results: name another.`);
-        else yield* writeAtomically(file, pieces);
+        else
+          yield* attempt(async (signal) =>
+            (await import("../platform/node/atomic-file.ts")).writeAtomically(file, pieces, signal),
+          );
         yield* printToStderr(...list.leftOut);
         if (list.repeats > 0) yield* printToStderr(repeatsNote(list.repeats));
         if (list.damaged !== undefined) return yield* wrongResult(list.damaged);
@@ -45,11 +51,4 @@ export const results = Command.make(
 
 function repeatsNote(rows: number): string {
   return `Repeated rows: ${rows}. A simulation is listed in every cell that it applies to, so standard errors over these rows are too small. Use --distinct, or the column "simulation".`;
-}
-
-function writeAtomically(file: string, pieces: Iterable<string | Uint8Array>): Effect.Effect<void, Failure> {
-  return attempt(async (signal) => {
-    const { writeAtomically: writeWhole } = await import("../platform/node/atomic-file.ts");
-    await writeWhole(file, pieces, signal);
-  });
 }

@@ -1,5 +1,5 @@
 /** Worker thread that simulates a scenario. */
-import { runScenarioJob } from "./run-job.ts";
+import { runScenarioJob } from "../features/run/run-job.ts";
 import { serveJob } from "./serve-job.ts";
 
-await serveJob(runScenarioJob);
+await serveJob({ runScenarioJob });

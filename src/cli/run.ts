@@ -5,19 +5,15 @@ import { join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
-import { US_PER_S } from "../../models/base/units.ts";
 import type { Backend } from "../../models/encoder/text/text-encoder.ts";
+import { reportInvariants } from "../features/run/invariant-text.ts";
+import type { RunJob, RunOutcome } from "../features/run/run-job.ts";
 import type { Request } from "../platform/node/command.ts";
-import { formatCommand, shellQuote } from "../platform/node/command.ts";
-import type { StagingFolder } from "../platform/node/result-folder.ts";
-import type { Violation } from "../run/invariants/violation.ts";
-import { INVARIANTS } from "../run/invariants/violation.ts";
 import type { RunResult } from "../run/result.ts";
 import { REPORT_FILE } from "../run/store/result-folder.ts";
-import { formatClock } from "../run/text/time-format.ts";
 import { RESULTS_FILE } from "../study/store/store-file.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
-import { attempt, Failure, toFailure, wrongInput, wrongResult } from "./failure.ts";
+import { attempt, attemptSync, type Failure, toFailure, wrongInput, wrongResult } from "./failure.ts";
 import type { FlagValues } from "./flags.ts";
 import {
   argument,
@@ -33,63 +29,8 @@ import {
   textFlag,
   withLog,
 } from "./flags.ts";
-import { discardDraft, publishFolder, reserveFolder } from "./result-folders.ts";
-import type { RepeatedCell } from "./run-cell.ts";
-import { ignoredSectionsNote, print, printToStderr, terminalStyle } from "./terminal.ts";
-import type { DiagnosticOptions, RunFolderFiles, RunJob, RunOutcome } from "./worker-messages.ts";
-
-// Reports the invariant violations that `--check` found, with commands to investigate them.
-
-/** The suggested trace starts this long before a violation. Our choice. */
-const BEFORE_S = 60;
-
-const NOT_CHECKED =
-  "Not checked: airtime where the radio has no limit for it, and memory that a node's snapshot leaves out.";
-
-/** Fails if any protocol violated an invariant; passes if none was checked. */
-export function requireInvariants(
-  { protocols }: Pick<RunResult, "protocols">,
-  request: Request,
-  isResumed: boolean,
-): Effect.Effect<void, Failure> {
-  const checked = Object.entries(protocols).flatMap(([name, { violations }]) =>
-    violations === undefined ? [] : [{ name, violations }],
-  );
-  if (checked.length === 0) return Effect.void;
-  const sentences = checked.flatMap(({ name, violations }) =>
-    violations.length === 0
-      ? []
-      : [
-          ...violations.map((one) => formatViolation(name, one)),
-          ...debugCommands(name, violations[0], request, isResumed),
-        ],
-  );
-  if (sentences.length > 0) return Effect.fail(wrongResult(...sentences));
-  return printToStderr(`Checked: ${Object.values(INVARIANTS).join("; ")}. ${NOT_CHECKED}`);
-}
-
-function formatViolation(protocol: string, { invariant, atS, node, what, times }: Violation): string {
-  const often = times === 1 ? "" : ` It is the first of ${times} such cases.`;
-  return `${protocol}, ${formatClock(atS * US_PER_S)}: ${node} ${what}. This violates the invariant that ${INVARIANTS[invariant]}.${often}`;
-}
-
-/** Commands that show what led to a violation. */
-function debugCommands(
-  protocol: string,
-  { atS, node }: Violation,
-  request: Request,
-  isResumed: boolean,
-): readonly string[] {
-  const { file, seed, set } = request;
-  const from = shellQuote(`${Math.max(0, Math.floor(atS - BEFORE_S))} s`);
-  const changes = seed === undefined ? set : [...set, `seed=${seed}`];
-  const explain = formatCommand({ file, seed: undefined, set: changes }, "explain");
-  const run = isResumed ? formatCommand(request, "resume") : `${formatCommand(request)} --only ${shellQuote(protocol)}`;
-  return [
-    `What happened there: ${explain} --protocol ${shellQuote(protocol)} --node ${shellQuote(node)} --event ${shellQuote(formatClock(atS * US_PER_S))}`,
-    `Trace from that time: ${run} --trace --trace-from ${from} --out traced`,
-  ];
-}
+import { print, printToStderr, terminalStyle } from "./terminal.ts";
+import { inThread } from "./worker-client.ts";
 
 /** Default trace limit: about 100 MB in memory and 5 MB on disk. */
 const TRACE_ROWS = 1_000_000;
@@ -109,27 +50,6 @@ const diagnosticFlags = {
   ),
   profile: switchFlag("profile", "Also print to stderr where simulated and wall-clock time were spent"),
 };
-
-type DiagnosticFlagValues = Omit<FlagValues<typeof diagnosticFlags>, "traceFrom"> & {
-  readonly out: string | undefined;
-};
-
-/** Validates the flags for tracing, profiling and invariant checks. */
-export function parseDiagnostics({
-  trace,
-  traceLimit,
-  check,
-  profile,
-  out,
-}: DiagnosticFlagValues): DiagnosticOptions | Failure {
-  const rows = traceLimit ?? TRACE_ROWS;
-  if (traceLimit !== undefined && !trace) return wrongInput("--trace-limit needs --trace.");
-  if (trace && out === undefined) return wrongInput("--trace needs --out FOLDER for the trace.");
-  if (!(rows >= 1 && rows <= TRACE_ROWS_MAX)) {
-    return wrongInput(`--trace-limit: found ${rows}, expected a whole number from 1 to ${TRACE_ROWS_MAX}.`);
-  }
-  return { traceRows: trace ? rows : undefined, isChecked: check, isProfiled: profile };
-}
 
 const out = textFlag(
   "out",
@@ -151,10 +71,6 @@ const faults = switchFlag(
   "Also run it with common faults: a one-hour gateway outage, one minute of jamming, a relay failure",
 );
 
-const BYTES_PER_KIB = 1024;
-
-type OutputForm = "short" | "full" | "json" | "markdown";
-
 const saveAt = textFlag(
   "save-at",
   "time",
@@ -167,7 +83,7 @@ const changes = { seed, set };
 export const run = Command.make(
   "run",
   { file, cell, only, ...changes, backend, faults, ...outputs, ...diagnosticFlags },
-  (options) => runWithDiagnostics(options, { isResumed: false, isFresh: false }),
+  (options) => runScenario(options),
 ).pipe(Command.withDescription("Run a scenario once: every protocol on the same network, data and seed"));
 
 const checkpoint = argument("checkpoint", "A checkpoint.json, or the result folder that holds it");
@@ -180,7 +96,7 @@ const fresh = switchFlag(
 export const resume = Command.make(
   "resume",
   { file: checkpoint, ...changes, fresh, ...outputs, ...diagnosticFlags },
-  (options) => runWithDiagnostics(options, { isResumed: true, isFresh: options.fresh }),
+  (options) => runScenario(options, { isFresh: options.fresh }),
 ).pipe(
   Command.withDescription(
     "Continue from a checkpoint, or fork the run there with another seed, sensor or protocol setting (--seed, --set)",
@@ -195,138 +111,112 @@ interface RunFlagValues extends FlagValues<typeof changes & typeof outputs & typ
   readonly faults?: boolean;
 }
 
-type RunMode = Pick<RunJob, "isResumed" | "isFresh" | "looks">;
-
-/** Adds the requested tracing, profiling and checks. */
-const runWithDiagnostics = Effect.fnUntraced(function* (options: RunFlagValues, how: Omit<RunMode, "looks">) {
-  if (options.traceFrom !== undefined && !options.trace) return yield* wrongInput("--trace-from needs --trace.");
-  const looks = parseDiagnostics(options);
-  if (looks instanceof Failure) return yield* looks;
-  const traceFromUs = yield* parseTimeFlag("--trace-from", options.traceFrom);
-  return yield* runScenario(options, { ...how, looks: { ...looks, traceFromUs } });
-});
-
-const runScenario = Effect.fnUntraced(function* (asked: RunFlagValues, how: RunMode) {
-  if (asked.json && asked.markdown) return yield* wrongInput("--json and --markdown exclude each other.");
-  if (asked.saveAt !== undefined && asked.out === undefined) return yield* wrongInput("--save-at needs --out.");
-  if (asked.withLog && asked.out === undefined) return yield* wrongInput("--with-log needs --out.");
-  const repeated = how.isResumed ? undefined : yield* repeatedCell(asked);
-  const request = yield* buildRequest({ ...asked, ...repeated?.request });
-  const form = asked.json ? "json" : asked.markdown ? "markdown" : asked.full ? "full" : "short";
-  const saveAtUs = yield* parseTimeFlag("--save-at", asked.saveAt);
-  const job = {
-    kind: "run",
-    request,
-    saveAtUs,
-    withLog: asked.withLog,
-    withFaults: asked.faults === true,
-    ...how,
-  } as const;
-  if (asked.out === undefined) return yield* runWithoutFolder(job, form, repeated);
-  return yield* runIntoFolder(asked.out, job, form, repeated);
-});
-
-/** The run of a sweep that `--cell` selects; `undefined` for a scenario file. */
-function repeatedCell(asked: RunFlagValues): Effect.Effect<RepeatedCell | undefined, Failure> {
-  if (asked.cell === undefined && !existsSync(join(asked.file, RESULTS_FILE))) return Effect.succeed(undefined);
-  return attempt(async () => (await import("./run-cell.ts")).openCell(asked));
+/** The first contradiction among the flags, if any. */
+function findFlagError(flags: RunFlagValues): string | undefined {
+  const { trace, traceLimit = TRACE_ROWS, out } = flags;
+  if (flags.traceFrom !== undefined && !trace) return "--trace-from needs --trace.";
+  if (flags.traceLimit !== undefined && !trace) return "--trace-limit needs --trace.";
+  if (trace && out === undefined) return "--trace needs --out FOLDER for the trace.";
+  if (!(traceLimit >= 1 && traceLimit <= TRACE_ROWS_MAX))
+    return `--trace-limit: found ${traceLimit}, expected a whole number from 1 to ${TRACE_ROWS_MAX}.`;
+  if (flags.json && flags.markdown) return "--json and --markdown exclude each other.";
+  if (flags.saveAt !== undefined && out === undefined) return "--save-at needs --out.";
+  return flags.withLog && out === undefined ? "--with-log needs --out." : undefined;
 }
 
-/** Applies `--set`, `--seed` and `--only`. */
-const buildRequest = Effect.fnUntraced(function* (asked: RunFlagValues) {
-  const { file, seed, only } = asked;
-  const request: Request = { file, set: yield* changesOf(asked), seed };
-  if (only === undefined) return request;
-  const { restrictProtocols: withOnly } = yield* Effect.promise(() => import("./protocol-filter.ts"));
-  const names = only.split(",").map((name) => name.trim());
-  const changed = withOnly(request, names);
-  return typeof changed === "string" ? yield* wrongInput(changed) : changed;
+const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: RunJob["resume"]) {
+  const error = findFlagError(flags);
+  if (error !== undefined) return yield* wrongInput(error);
+  const fromUs = yield* parseTimeFlag("--trace-from", flags.traceFrom);
+  const isCell = resume === undefined && (flags.cell !== undefined || existsSync(join(flags.file, RESULTS_FILE)));
+  const cell = isCell ? yield* attempt(async () => (await import("./run-cell.ts")).openCell(flags)) : undefined;
+  const job: RunJob = {
+    request: yield* buildRequest({ ...flags, ...cell?.request }),
+    resume,
+    saveAtUs: yield* parseTimeFlag("--save-at", flags.saveAt),
+    withLog: flags.withLog,
+    withFaults: flags.faults,
+    trace: flags.trace ? { rows: flags.traceLimit ?? TRACE_ROWS, fromUs } : undefined,
+    isChecked: flags.check,
+    isProfiled: flags.profile,
+  };
+  const form = flags.json ? "json" : flags.markdown ? "markdown" : flags.full ? "full" : "short";
+  // Loaded before simulating: by the end of a long run the program on disk may have changed or gone.
+  const show = yield* Effect.promise(() => loadResultPrinter(form));
+  const simulate = (folder?: string) =>
+    Effect.tap(inThread("runScenarioJob", { ...job, folder }), ({ ignored, notes }) =>
+      printToStderr(...(isCell ? [] : ignored), ...notes),
+    );
+  const { result, diagnostics } = yield* flags.out === undefined
+    ? Effect.tap(simulate(), ({ result }) => show(result))
+    : runIntoFolder(flags.out, simulate, show);
+  yield* printToStderr(...diagnostics, ...(flags.out === undefined ? HINTS[form] : []));
+  if (cell !== undefined) yield* cell.verify(result);
+  const { notes = [], failure } = reportInvariants(result, job.request, resume !== undefined);
+  if (failure !== undefined) return yield* wrongResult(...failure);
+  yield* printToStderr(...notes);
+  yield* requireExpectationsMet((result.expectations ?? []).map(({ isMet }) => (isMet ? "met" : "not met")));
 });
 
-const runWithoutFolder = Effect.fnUntraced(function* (
-  job: Omit<RunJob, "keptIn">,
-  form: OutputForm,
-  repeated?: RepeatedCell,
-) {
-  const { show, tellLooks } = yield* Effect.promise(() => loadPrinters(job, form));
-  const outcome = yield* simulateJob({ ...job, keptIn: undefined }, repeated);
-  yield* show(outcome);
-  yield* tellLooks(outcome);
-  if (form === "short")
-    yield* printToStderr("All metrics: --full. A page: --out FOLDER. Intervals: `resonance sweep FILE --seeds 10`.");
-  if (form === "full") yield* printToStderr("Nothing was written: --out FOLDER adds a page with charts, and tables.");
-  yield* checkOutcome(job, outcome, repeated);
+/** What to suggest after a run without a folder, by output form. */
+const HINTS = {
+  short: ["All metrics: --full. A page: --out FOLDER. Intervals: `resonance sweep FILE --seeds 10`."],
+  full: ["Nothing was written: --out FOLDER adds a page with charts, and tables."],
+  json: [],
+  markdown: [],
+};
+
+/** Applies `--set`, `--seed` and `--only`. */
+const buildRequest = Effect.fnUntraced(function* (flags: RunFlagValues) {
+  const request: Request = { file: flags.file, set: yield* changesOf(flags), seed: flags.seed };
+  if (flags.only === undefined) return request;
+  const names = flags.only.split(",").map((name) => name.trim());
+  return yield* attempt(async () =>
+    (await import("../features/run/protocol-filter.ts")).restrictProtocols(request, names),
+  );
 });
 
 /** The folder is reserved before the run, and ends up complete or absent. */
-function runIntoFolder(folder: string, job: Omit<RunJob, "keptIn">, form: OutputForm, repeated?: RepeatedCell) {
-  return Effect.acquireUseRelease(
-    reserveFolder(folder),
-    Effect.fnUntraced(function* (draft) {
-      const { show, tellLooks } = yield* Effect.promise(() => loadPrinters(job, form));
-      const outcome = yield* simulateJob({ ...job, keptIn: draft.target }, repeated);
-      // Print the results even if the disk is full: the run may have taken an hour.
-      yield* publishResults(draft, outcome.kept!).pipe(Effect.tapError(() => show(outcome)));
-      const where = `The results are in ${folder}; the page is ${join(folder, REPORT_FILE)}.`;
-      yield* show(outcome).pipe(Effect.ensuring(printToStderr(...outcome.traceNotes, where)));
-      yield* tellLooks(outcome);
-      yield* checkOutcome(job, outcome, repeated);
-    }),
-    discardDraft,
+const runIntoFolder = Effect.fnUntraced(function* (
+  folder: string,
+  simulate: (folder: string) => Effect.Effect<RunOutcome, Failure>,
+  show: Awaited<ReturnType<typeof loadResultPrinter>>,
+) {
+  const { discardStaging, publishFolder, reserveFolder } = yield* Effect.promise(
+    () => import("../platform/node/result-folder.ts"),
   );
-}
-
-/** Fails on a digest mismatch, an invariant violation or an unmet expectation. */
-function checkOutcome(
-  { request, isResumed }: Omit<RunJob, "keptIn">,
-  { result }: RunOutcome,
-  repeated?: RepeatedCell,
-): Effect.Effect<void, Failure> {
-  const expected = requireExpectationsMet((result.expectations ?? []).map(({ isMet }) => (isMet ? "met" : "not met")));
-  const verified = repeated?.verify(result) ?? Effect.void;
-  return verified.pipe(Effect.andThen(requireInvariants(result, request, isResumed)), Effect.andThen(expected));
-}
-
-/** Runs the job in a worker, showing progress. */
-const simulateJob = Effect.fnUntraced(function* (job: RunJob, repeated?: RepeatedCell) {
-  const { runInThread } = yield* Effect.promise(() => import("./worker-client.ts"));
-  const outcome = yield* runInThread(job);
-  if (outcome.ignored.length > 0 && repeated === undefined) {
-    yield* printToStderr(ignoredSectionsNote(outcome.ignored));
-  }
-  yield* printToStderr(...outcome.notes);
-  return outcome;
+  return yield* Effect.acquireUseRelease(
+    attemptSync(() => reserveFolder(folder)),
+    Effect.fnUntraced(function* (staging) {
+      if (staging.cleared.length > 0)
+        yield* printToStderr(`Cleaned up after a killed run (${staging.cleared.join(", ")}).`);
+      const outcome = yield* simulate(staging.target);
+      const { files, result } = outcome;
+      const publish =
+        files instanceof Error ? Effect.fail(toFailure(files)) : attemptSync(() => publishFolder(staging, files!));
+      // Print the results even if the disk is full: the run may have taken an hour.
+      yield* Effect.tapError(publish, () => show(result));
+      const where = `The results are in ${folder}; the page is ${join(folder, REPORT_FILE)}.`;
+      yield* Effect.ensuring(show(result), printToStderr(where));
+      return outcome;
+    }),
+    (staging) => Effect.sync(() => discardStaging(staging)),
+  );
 });
 
-function publishResults(draft: StagingFolder, kept: RunFolderFiles): Effect.Effect<void, Failure> {
-  return "files" in kept ? publishFolder(draft, kept.files) : Effect.fail(toFailure(kept.fault));
-}
-
-/** Loaded before simulating: by the end of a long run the program on disk may have changed or gone. */
-async function loadPrinters({ looks }: Pick<RunJob, "looks">, form: OutputForm) {
-  const { profileText } = looks.isProfiled ? await import("./profile-text.ts") : {};
-  return {
-    show: await loadResultPrinter(form),
-    tellLooks: ({ profiles }: RunOutcome) =>
-      profileText === undefined
-        ? Effect.void
-        : printToStderr(profileText(profiles, process.resourceUsage().maxRSS * BYTES_PER_KIB)),
-  };
-}
-
-async function loadResultPrinter(form: OutputForm) {
+async function loadResultPrinter(form: keyof typeof HINTS) {
   if (form === "json") {
     const { formatJsonDocument: jsonDocument } = await import("../run/store/result-json.ts");
     const { withComparison } = await import("../study/comparison.ts");
-    return ({ result }: RunOutcome) => print(jsonDocument(withComparison(result)));
+    return (result: RunResult) => print(jsonDocument(withComparison(result)));
   }
   const { renderFaultTable: faultText } = await import("../views/faults/fault-table.ts");
   if (form === "markdown") {
     const { renderMarkdown } = await import("../features/compare/run-report.ts");
-    return ({ result }: RunOutcome) => print(renderMarkdown(result) + faultText(result.broken));
+    return (result: RunResult) => print(renderMarkdown(result) + faultText(result.broken));
   }
   const { renderSummary: renderInShort, renderTable } = await import("../features/compare/run-report.ts");
   const render = form === "full" ? renderTable : renderInShort;
-  return ({ result }: RunOutcome) =>
+  return (result: RunResult) =>
     Effect.flatMap(terminalStyle, (terminal) => print(render(result, terminal) + faultText(result.broken)));
 }

@@ -1,19 +1,44 @@
-/** The worker's side of the job protocol: receives a job and posts progress and the result. */
+/** The worker's side of the job protocol: calls a feature's function, and posts its progress and its result. */
 import { once } from "node:events";
 import { parentPort } from "node:worker_threads";
+import type { JobStage, OnStage } from "../features/command-result.ts";
 import { setLoading } from "../platform/node/thread.ts";
-import type { PostMessage } from "./worker-messages.ts";
+import { CheckpointError } from "../run/checkpoint/checkpoint.ts";
+import { inputErrorLines } from "../run/input-error.ts";
 
-/** Runs the job that the parent thread sends. Messages are copied to the parent. */
-export async function serveJob<Job, Answer>(
-  work: (job: Job, tell: PostMessage<Answer>) => Promise<void>,
-): Promise<void> {
+type Jobs = { readonly [name: string]: (input: never, onStage: OnStage) => unknown };
+
+/** The name of a function, and its input. */
+export interface JobMessage {
+  readonly name: string;
+  readonly input: unknown;
+}
+
+export type WorkerMessage =
+  | { readonly kind: "progress"; readonly stage: JobStage }
+  /** Bad input, or a repeated run that gave a different result. */
+  | { readonly kind: "rejected" | "drifted"; readonly sentences: readonly string[] }
+  | { readonly kind: "done"; readonly result: unknown };
+
+/** Does one job. Errors other than bad input are thrown. */
+export async function doJob(jobs: Jobs, { name, input }: JobMessage, post: (message: WorkerMessage) => void) {
+  try {
+    post({ kind: "done", result: await jobs[name](input as never, (stage) => post({ kind: "progress", stage })) });
+  } catch (error) {
+    const sentences = inputErrorLines(error);
+    if (sentences === undefined) throw error;
+    post({ kind: error instanceof CheckpointError && error.isDrift ? "drifted" : "rejected", sentences });
+  }
+}
+
+/** Does the job that the parent thread sends. */
+export async function serveJob(jobs: Jobs): Promise<void> {
   const port = parentPort!;
   setLoading(false);
-  const [job] = (await once(port, "message")) as [Job];
+  const [job] = (await once(port, "message")) as [JobMessage];
   setLoading(true); // the job loads its modules until its first message
-  await work(job, (report) => {
+  await doJob(jobs, job, (message) => {
     setLoading(false);
-    port.postMessage(report);
+    port.postMessage(message);
   });
 }

@@ -3,8 +3,9 @@ import { fstatSync, writeSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
+import type { CommandResult } from "../features/command-result.ts";
 import { tryRead } from "../platform/node/try-read.ts";
-import { attemptSync, type Failure, notWritten } from "./failure.ts";
+import { attempt, attemptSync, type Failure, notWritten, wrongResult } from "./failure.ts";
 
 /** Assumed width of a pipe or file. */
 const PIPE_COLUMNS = 100;
@@ -26,17 +27,29 @@ function columns(terminal: number | undefined): number {
   return candidates.find((width) => width !== undefined && Number.isInteger(width) && width > 0) ?? PIPE_COLUMNS;
 }
 
-/** The note on scenario sections that a single run ignores. */
-export function ignoredSectionsNote(parts: readonly string[]): string {
-  return `A single run ignores ${parts.join(" and ")} in the scenario.`;
-}
-
 /** Error codes of a closed pipe, for the first and later writes. */
 const READER_GONE = ["EPIPE", "ERR_STREAM_DESTROYED"];
 
 /** Writes to stdout and waits for completion. A closed pipe (`| head`) is not a failure; other errors, such as a full disk, are. */
 export function print(text: string | Uint8Array): Effect.Effect<void, Failure> {
   return Effect.asVoid(printIfOpen(text));
+}
+
+/** Prints a feature's result: its data as JSON or its answer as text, then its notes. */
+export const printResult = Effect.fnUntraced(function* (isJson: boolean, result: CommandResult) {
+  const { data, answer, notes = [], failure } = result;
+  if (isJson) yield* print(jsonText(data));
+  else if (answer !== undefined) {
+    const { answerText } = yield* Effect.promise(() => import("../../reports/answer/terminal.ts"));
+    yield* print(answerText(answer, { ...(yield* terminalStyle), isFull: true }));
+  }
+  yield* printToStderr(...notes);
+  if (failure !== undefined) return yield* wrongResult(...failure);
+});
+
+/** Runs a feature and prints its result. Commands import their feature inside `work`, which keeps start-up fast. */
+export function runFeature(isJson: boolean, work: (signal: AbortSignal) => Promise<CommandResult>) {
+  return Effect.flatMap(attempt(work), (result) => printResult(isJson, result));
 }
 
 /** Prints pieces until the pipe closes, yielding between them for Ctrl-C. */

@@ -1,9 +1,7 @@
 /** `resonance trace`: shows the causes of an event from the trace of a stored run. */
 import * as Command from "effect/cli/Command";
-import * as Effect from "effect/Effect";
-import { attempt } from "./failure.ts";
-import { argument, textFlag } from "./flags.ts";
-import { print } from "./terminal.ts";
+import { argument, json, textFlag } from "./flags.ts";
+import { runFeature } from "./terminal.ts";
 
 const folder = argument("folder", "A result folder, as `run --trace --out` writes it");
 
@@ -14,11 +12,6 @@ const flags = {
   message: textFlag("message", "origin:timestamp", "Explain how this message reached the node, or all nodes"),
 };
 
-export const trace = Command.make("trace", { folder, ...flags }, ({ folder, protocol, ...question }) =>
-  attempt(async () => {
-    const { openTrace } = await import("../run/trace/read-trace.ts");
-    const { explainTrace: answerTo, loadSampleFormatter: saidSamples } = await import("./trace-text.ts");
-    const opened = await openTrace(folder, protocol);
-    return answerTo(opened, question, saidSamples(folder));
-  }).pipe(Effect.flatMap((answer) => print(`${answer}\n`))),
+export const trace = Command.make("trace", { folder, ...flags, json }, ({ folder, protocol, json, ...question }) =>
+  runFeature(json, async () => (await import("../features/trace/index.ts")).traceCauses(folder, protocol, question)),
 ).pipe(Command.withDescription("Explain what led to an event at a node or to a message, in a traced run"));

@@ -2,12 +2,11 @@
 import type { Worker } from "node:worker_threads";
 import * as Context from "effect/Context";
 import * as Effect from "effect/Effect";
-import type { FolderFiles } from "../run/store/result-folder.ts";
 import { acquireThread, type Program } from "./early-thread.ts";
 import { type Failure, toFailure, wrongInput, wrongResult } from "./failure.ts";
 import { createProgress } from "./progress.ts";
+import type { WorkerMessage } from "./serve-job.ts";
 import { printToStderr } from "./terminal.ts";
-import type { JobStage, PageJob, RerunAnswer, RerunJob, RunJob, RunOutcome, WorkerMessage } from "./worker-messages.ts";
 
 /** The part of `Worker` that commands use. */
 export type Thread = Pick<Worker, "on" | "postMessage" | "terminate"> & Partial<Pick<Worker, "unref">>;
@@ -17,49 +16,45 @@ export const Threads = Context.Reference<(program: Program) => Thread>("resonanc
   defaultValue: () => acquireThread,
 });
 
-/** Runs a scenario. An interruption ends the thread at once. */
-export function runInThread(job: RunJob): Effect.Effect<RunOutcome, Failure> {
-  return inThread("run", job);
-}
+/** The functions that workers offer. */
+type Jobs = typeof import("../features/run/run-job.ts") &
+  typeof import("../features/run/page-job.ts") &
+  typeof import("../features/break-even/index.ts") &
+  typeof import("../features/diff/index.ts") &
+  typeof import("../features/explain/index.ts") &
+  typeof import("../features/replay/index.ts");
 
-/** Renders the page for stored results and returns its files. An interruption ends the thread at once. */
-export function pageInThread(job: PageJob): Effect.Effect<FolderFiles, Failure> {
-  return inThread("page", job);
-}
+const PROGRAMS = {
+  runScenarioJob: "run",
+  runPageJob: "page",
+  diffRuns: "rerun",
+  explainPath: "rerun",
+  findBreakEven: "rerun",
+  replayRun: "rerun",
+} as const;
 
-/** Runs a replay, diff or explain job. An interruption ends the thread at once. */
-export function rerunInThread<Job extends RerunJob>(job: Job): Effect.Effect<RerunAnswer<Job>, Failure> {
-  return inThread("rerun", job);
-}
-
-/** Shows progress on stderr and reports an interruption. */
-function inThread<Answer>(program: Program, job: object): Effect.Effect<Answer, Failure> {
-  return Effect.flatMap(Threads, (threadFor) => {
-    const progress = createProgress(process.stderr, () => performance.now());
-    progress.show(program === "page" ? { name: "drawing" } : { name: "building", nodes: undefined });
-    return awaitAnswer<Answer>(threadFor(program), job, progress.show).pipe(
-      Effect.ensuring(Effect.sync(progress.clear)),
-      Effect.onInterrupt(() => printToStderr("Interrupted; nothing was written.")),
-    );
-  });
-}
-
-function awaitAnswer<Answer>(
-  worker: Thread,
-  job: object,
-  onStage: (stage: JobStage) => void,
-): Effect.Effect<Answer, Failure> {
-  return Effect.callback<Answer, Failure>((resume) => {
-    worker.on("message", (report: WorkerMessage<Answer>) => {
-      if (report.kind === "progress") return onStage(report.stage);
+/** Calls a feature's function in a worker, and shows its progress on stderr. An interruption ends the thread at once. */
+export const inThread = Effect.fnUntraced(function* <Name extends keyof typeof PROGRAMS>(
+  name: Name,
+  input: Parameters<Jobs[Name]>[0],
+) {
+  type Result = Awaited<ReturnType<Jobs[Name]>>;
+  const worker = (yield* Threads)(PROGRAMS[name]);
+  const progress = createProgress(process.stderr, () => performance.now());
+  progress.show(name === "runPageJob" ? { name: "drawing" } : { name: "building", nodes: undefined });
+  return yield* Effect.callback<Result, Failure>((resume) => {
+    worker.on("message", (message: WorkerMessage) => {
+      if (message.kind === "progress") return progress.show(message.stage);
       worker.unref?.(); // timers in user code must not delay the exit
-      if (report.kind === "rejected") return resume(Effect.fail(wrongInput(...report.sentences)));
-      if (report.kind === "drifted") return resume(Effect.fail(wrongResult(...report.sentences)));
-      return resume(Effect.succeed(report.answer));
+      if (message.kind === "done") return resume(Effect.succeed(message.result as Result));
+      resume(Effect.fail((message.kind === "rejected" ? wrongInput : wrongResult)(...message.sentences)));
     });
     worker.on("error", (error) => resume(Effect.fail(toFailure(error))));
     worker.on("exit", (code) => resume(Effect.fail(toFailure(`the worker exited early (${code})`))));
-    worker.postMessage(job);
+    worker.postMessage({ name, input });
     return Effect.promise(() => worker.terminate());
-  });
-}
+  }).pipe(
+    Effect.ensuring(Effect.sync(progress.clear)),
+    Effect.onInterrupt(() => printToStderr("Interrupted; nothing was written.")),
+  );
+});

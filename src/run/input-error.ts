@@ -1,4 +1,6 @@
 /** Errors for bad input. Their messages name the cause and the remedy, and are shown as they are. */
+import { SettingError } from "../../models/base/setting-error.ts";
+import { EncoderError } from "../../models/encoder/encoder-model.ts";
 
 /** Bad input to a command. */
 export class InputError extends Error {
@@ -11,4 +13,40 @@ export class InputError extends Error {
 /** Thrown for a question that the run cannot answer. */
 export class QuestionError extends Error {
   override readonly name = "QuestionError";
+}
+
+/** By name, so that their modules need not be loaded. */
+const INPUT_ERROR_NAMES = [
+  "InputError",
+  "QuestionError",
+  "ScenarioError",
+  "CheckpointError",
+  "ListenError",
+  "NoStreamsError",
+  "StepError",
+  "SweepStoreError",
+  "StoreError",
+  "FolderError",
+  "FileError",
+  "SaidError",
+  "NothingKnownError",
+  "ClusterError",
+];
+
+/** The lines to show for an error that describes bad input; `undefined` for any other error. */
+export function inputErrorLines(error: unknown): readonly string[] | undefined {
+  if (error instanceof EncoderError) return [error.message, error.hint];
+  if (error instanceof SettingError) {
+    if ("sentences" in error) return error.sentences as readonly string[];
+    return [`Found ${error.found}.`, error.hint ?? `Expected ${error.expected}.`];
+  }
+  return error instanceof Error && INPUT_ERROR_NAMES.includes(error.name) ? [error.message] : undefined;
+}
+
+/** The error for a `--backend` that would have no effect. */
+export function noNeuralEncoderError(backend: string): InputError {
+  return new InputError(
+    `--backend ${backend} applies to neural encoders, and none is selected.`,
+    "Select use-lite or a network of your own, or leave out --backend.",
+  );
 }

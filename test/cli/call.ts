@@ -11,9 +11,7 @@ import * as Exit from "effect/Exit";
 import { vi } from "vitest";
 import { runCommandLine } from "../../src/cli/command-line.ts";
 import { Failure } from "../../src/cli/failure.ts";
-import { runPageJob } from "../../src/cli/page-job.ts";
-import { runRerunJob } from "../../src/cli/rerun-job.ts";
-import { runScenarioJob } from "../../src/cli/run-job.ts";
+import { doJob } from "../../src/cli/serve-job.ts";
 import { type Thread, Threads } from "../../src/cli/worker-client.ts";
 import { threadHere } from "../support/threads-here.ts";
 import type { Ended } from "./launch.ts";
@@ -62,11 +60,17 @@ export async function outcomeOf(line: Effect.Effect<void, Failure>): Promise<End
   }
 }
 
-const JOBS = { run: runScenarioJob, rerun: runRerunJob, page: runPageJob };
-
-const threadFor = (program: string): Thread =>
-  threadHere(async (job, tell) => {
-    await JOBS[program]!(job, tell);
+const threadFor = (): Thread =>
+  threadHere(async (job, post) => {
+    const features = await Promise.all([
+      import("../../src/features/break-even/index.ts"),
+      import("../../src/features/diff/index.ts"),
+      import("../../src/features/explain/index.ts"),
+      import("../../src/features/replay/index.ts"),
+      import("../../src/features/run/page-job.ts"),
+      import("../../src/features/run/run-job.ts"),
+    ]);
+    await doJob(Object.assign({}, ...features), job, post);
   });
 
 function codeOf(exit: Exit.Exit<void, Failure>): number {

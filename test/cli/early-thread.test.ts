@@ -6,7 +6,7 @@ import { poolThreads } from "../../src/features/sweep/sweep-pool.ts";
 /** What a thread says of results that are not there. */
 async function answerOf(worker: Worker): Promise<unknown> {
   const answer = new Promise((resolve, reject) => worker.once("message", resolve).once("error", reject));
-  worker.postMessage({ folder: "nowhere", withPng: false });
+  worker.postMessage({ name: "runPageJob", input: { folder: "nowhere", withPng: false } });
   const told = await answer;
   await worker.terminate();
   return told;

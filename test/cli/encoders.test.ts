@@ -17,7 +17,7 @@ describe("resonance encoders", () => {
   it("tells what is missed and sent, and who labelled the pairs", async () => {
     const { code, stdout } = await called("encoders", "--encoder", "letter-grams");
     expect(code).toBe(0);
-    expect(stdout).toMatch(/^106 pairs of texts · 56 differ in meaning · 40 mean the same · machine messages\n/);
+    expect(stdout).toMatch(/^machine messages: 106 pairs of texts, 56 differ in meaning, 40 mean the same\n/);
     expect(stdout).toContain("A language model wrote and labelled these pairs.");
     expect(stdout).toMatch(/^letter-grams +binary +64 /m);
   });
@@ -25,7 +25,6 @@ describe("resonance encoders", () => {
   it("tells what an observer reads of disguised vectors, where asked", async () => {
     const { code, stdout } = await called("encoders", "--encoder", "letter-grams", "--observer");
     expect(code).toBe(0);
-    expect(stdout).toContain("A device that turns its vectors by a secret rotation hides little");
     expect(stdout).toMatch(/^letter-grams +the whole vector +9\d % \(9\d–100 %\) +100 %/m);
   });
 

@@ -28,7 +28,7 @@ const explained = (...words: readonly string[]) => calledIn(temporary.folder, ..
 it("lists the worst, each with the options that tell why", async () => {
   const { code, stdout, stderr } = await explained("explain", "./down.yaml");
   expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
-  expect(stdout).toMatch(/^deadband:\n {2}(\d+) of \1 alarms never heard, /);
+  expect(stdout).toMatch(/^deadband +([1-9]\d*) +\1 /m);
   const [, options] = /never heard\. +(--protocol deadband --node \S+ --event "[^"]+")\n/.exec(stdout)!;
   const words = Array.from(options!.matchAll(/"([^"]+)"|\S+/g), ([word, quoted]) => quoted ?? word);
   const story = await explained("explain", "./out", ...words);
@@ -60,5 +60,5 @@ it("says what is wrong with a question", async () => {
     2,
     expect.stringContaining("10 min is after the run's end: it lasts 10 min."),
   ]);
-  expect(await refused("--protocol", "mqtt")).toEqual([2, expect.stringContaining("has deadband.")]);
+  expect(await refused("--protocol", "mqtt")).toEqual([2, expect.stringContaining("one of deadband.")]);
 });

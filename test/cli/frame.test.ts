@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { decodeFrame } from "../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../sim/protocol/resonance/vframe/encode.ts";
-import { Sealer } from "../../sim/protocol/resonance/vframe/encryption.ts";
-import { createOpener, parseFrameDescription } from "../../src/cli/frame-input.ts";
-import { decodedDocument, dumpFrame } from "../../src/cli/frame-output.ts";
+import { Opener, Sealer } from "../../sim/protocol/resonance/vframe/encryption.ts";
+import { parseFrameDescription, parseSession } from "../../src/features/frame/frame-input.ts";
+import { decodedDocument, dumpFrame } from "../../src/features/frame/frame-output.ts";
 import { called } from "./call.ts";
 import { resonance } from "./launch.ts";
 import { type Temporary, temporaryFolder } from "./temporary.ts";
@@ -130,16 +130,7 @@ describe("a description", () => {
     [{ slices: [{ values: [1e6] }] }, /out-of-range: found element 0 of 1000000/],
   ])("that is wrong is refused: %j", (given, sentence) => {
     const text = typeof given === "string" ? given : JSON.stringify({ ...DESCRIPTION, ...given });
-    const complaint = () => {
-      try {
-        parseFrameDescription(text, false);
-        return "none";
-      } catch (error) {
-        const { sentences, message } = error as { sentences?: readonly string[]; message: string };
-        return sentences?.join(" ") ?? message;
-      }
-    };
-    expect(complaint()).toMatch(sentence);
+    expect(() => parseFrameDescription(text, false)).toThrow(sentence);
   });
 });
 
@@ -147,25 +138,28 @@ describe("a dump", () => {
   it("shows every byte of a plain frame once, however many of them there are", () => {
     const whole = bytesOf({});
     for (let length = 0; length <= whole.length; length++) {
-      const { text, problem } = dumpFrame(whole.subarray(0, length), undefined);
-      const shown = [...text.matchAll(/^ *\d+ {2}((?:[0-9a-f]{2} )+)/gm)].map((match) => match[1]!.trim());
-      expect(shown.join(" ").replaceAll(" ", "")).toBe(Buffer.from(whole.subarray(0, length)).toString("hex"));
-      expect(problem === undefined).toBe(length === whole.length);
+      const { fields, problem } = dumpFrame(whole.subarray(0, length), undefined);
+      expect(fields.map(({ hex }) => hex).join("")).toBe(Buffer.from(whole.subarray(0, length)).toString("hex"));
+      expect(problem === null).toBe(length === whole.length);
     }
   });
 
   it("shows what a sealed body holds, where it can be opened", () => {
-    const session = { key, salt, direction: undefined };
+    const opener = (direction: string | undefined) => new Opener(parseSession({ key, salt, direction })!);
     const sealer = new Sealer({
       key: new Uint8Array(32).fill(0x11),
       salt: new Uint8Array(12).fill(0x22),
       direction: "initiator",
     });
     const bytes = encodeFrame(described({ flags: 2 }, true).frame, { sealer });
-    expect(dumpFrame(bytes, undefined)).toEqual({ text: expect.stringContaining("give --key and --salt to open it") });
-    expect(dumpFrame(bytes, createOpener(session))).toEqual({
-      text: expect.stringContaining("F16 [1, 2], 4 bytes: 00 3c 00 c0"),
+    expect(dumpFrame(bytes, undefined)).toMatchObject({
+      notes: [expect.stringContaining("give --key and --salt to open it")],
+      problem: null,
     });
-    expect(dumpFrame(bytes, createOpener({ ...session, direction: "responder" })).problem).toContain("bad-seal");
+    expect(dumpFrame(bytes, opener(undefined))).toMatchObject({
+      notes: expect.arrayContaining([expect.stringContaining("F16 [1, 2], 4 bytes: 00 3c 00 c0")]),
+      problem: null,
+    });
+    expect(dumpFrame(bytes, opener("responder")).problem).toContain("bad-seal");
   });
 });

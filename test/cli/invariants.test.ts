@@ -1,7 +1,6 @@
 /** What `run --check` says of a protocol that breaks an invariant. That each is found is tested with the invariants. */
-import * as Effect from "effect/Effect";
 import { expect, it } from "vitest";
-import { requireInvariants } from "../../src/cli/run.ts";
+import { reportInvariants } from "../../src/features/run/invariant-text.ts";
 import type { ProtocolResult } from "../../src/run/result.ts";
 
 const request = { file: "my mesh.yaml", seed: "7", set: ["duration=1 h"] };
@@ -9,10 +8,8 @@ const twice = { invariant: "twice", atS: 192.5, node: "node-3", what: "was hande
 const resultOf = (violations?: ProtocolResult["violations"]) =>
   ({ protocols: { mine: { violations } as ProtocolResult } }) as const;
 
-it("names the instant, the node, and how to look at it, with exit code 1", () => {
-  const failure = Effect.runSync(Effect.flip(requireInvariants(resultOf([twice]), request, false)));
-  expect(failure.exitCode).toBe(1);
-  expect(failure.sentences).toEqual([
+it("names the instant, the node, and how to look at it", () => {
+  expect(reportInvariants(resultOf([twice]), request, false).failure).toEqual([
     "mine, 03:12: node-3 was handed X twice. This violates the invariant that nothing is delivered, or sent, twice. It is the first of 17 such cases.",
     "What happened there: resonance explain 'my mesh.yaml' --set 'duration=1 h' --set seed=7 --protocol mine --node node-3 --event 03:12",
     "Trace from that time: resonance run 'my mesh.yaml' --seed 7 --set 'duration=1 h' --only mine --trace --trace-from '132 s' --out traced",
@@ -20,5 +17,6 @@ it("names the instant, the node, and how to look at it, with exit code 1", () =>
 });
 
 it("passes where nothing was broken, or nobody asked", () => {
-  expect(Effect.runSync(requireInvariants(resultOf(), request, false))).toBeUndefined();
+  expect(reportInvariants(resultOf(), request, false)).toEqual({});
+  expect(reportInvariants(resultOf([]), request, false)).toEqual({ notes: [expect.any(String)] });
 });

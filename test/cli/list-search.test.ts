@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { describe as described } from "../../models/base/parameters.ts";
-import { catalogueNames, sectionPath } from "../../src/cli/list-catalogues.ts";
-import { sections } from "../../src/cli/list-sections.ts";
-import type { ListedKind } from "../../src/cli/listing.ts";
-import { searchableRows } from "../../src/cli/setting-rows.ts";
+import { catalogueNames, sectionPath } from "../../src/features/list/catalogue-names.ts";
+import { CATALOGUES } from "../../src/features/list/catalogues.ts";
+import type { ListedKind } from "../../src/features/list/listing.ts";
+import { searchableRows } from "../../src/features/list/setting-rows.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
 import { called } from "./call.ts";
 
@@ -62,7 +62,7 @@ describe("list WORD", () => {
     const real = new Set(searchableRows(scenarioDescription.settings).map(({ path }) => path));
     const places = catalogueNames
       .filter((name) => name !== "protocols" && name !== "studies")
-      .flatMap((name) => Object.keys(sections[name]).map((kind) => sectionPath(name, kind)));
+      .flatMap((name) => Object.keys(CATALOGUES[name]).map((kind) => sectionPath(name, kind)));
     expect(places.filter((place) => place !== "" && !real.has(place))).toEqual([]);
   });
 });

@@ -1,12 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { describe as described } from "../../models/base/parameters.ts";
+import { createAnswer } from "../../reports/answer/answer.ts";
+import { answerText } from "../../reports/answer/terminal.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
-import { type Catalogue, type CatalogueName, catalogueNames } from "../../src/cli/list-catalogues.ts";
-import { loadCatalogue, lookUp } from "../../src/cli/list-query.ts";
-import { formatCatalogue, listKinds, listMatchingKinds } from "../../src/cli/listing.ts";
-import { settingRows } from "../../src/cli/setting-rows.ts";
+import { type Catalogue, type CatalogueName, catalogueNames } from "../../src/features/list/catalogue-names.ts";
+import { CATALOGUES } from "../../src/features/list/catalogues.ts";
+import { kindSections, listKinds, listMatchingKinds } from "../../src/features/list/listing.ts";
+import { lookUp } from "../../src/features/list/query.ts";
+import { settingRows } from "../../src/features/list/setting-rows.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
+
+const formatCatalogue = (catalogue: Catalogue, width: number) =>
+  answerText(createAnswer({ sections: kindSections(catalogue, width) }));
 
 const parameters = described({
   period: { type: "quantity", dimension: "time", doc: "How often.", default: "10 s", source: "own definition" },
@@ -81,10 +87,10 @@ describe("a listing", () => {
     expect(formatCatalogue({ board }, 60)).toContain("supplyV = 3");
   });
 
-  it("exists for every catalogue", async () => {
+  it("exists for every catalogue", () => {
     expect(catalogueNames).toEqual(expect.arrayContaining(Object.keys(builtInCatalogues)));
     for (const name of catalogueNames) {
-      const real = await loadCatalogue(name);
+      const real = CATALOGUES[name];
       expect(listKinds(real).length).toBeGreaterThan(0);
       expect(formatCatalogue(real, 80)).not.toMatch(/undefined|\[object/);
     }
@@ -92,30 +98,30 @@ describe("a listing", () => {
 });
 
 describe("a word", () => {
-  const namesOf = async (word: string) => {
-    const asked = await lookUp(word);
+  const namesOf = (word: string) => {
+    const asked = lookUp(word);
     return asked.ok ? Object.entries(asked.catalogues).map(([name, kinds]) => [name, Object.keys(kinds)]) : asked.hint;
   };
 
-  it("may be a catalogue in plural or singular, a section of a scenario, or one kind", async () => {
-    expect(await namesOf("losses")).toEqual(await namesOf("loss"));
-    expect(await namesOf("csv")).toEqual([["sensors", ["csv"]]]);
-    expect(await namesOf("sensor")).toEqual([["sensors", Object.keys(builtInCatalogues.sensors)]]);
-    expect(await namesOf("grid")).toEqual([
+  it("may be a catalogue in plural or singular, a section of a scenario, or one kind", () => {
+    expect(namesOf("losses")).toEqual(namesOf("loss"));
+    expect(namesOf("csv")).toEqual([["sensors", ["csv"]]]);
+    expect(namesOf("sensor")).toEqual([["sensors", Object.keys(builtInCatalogues.sensors)]]);
+    expect(namesOf("grid")).toEqual([
       ["placements", ["grid"]],
       ["topologies", ["grid"]],
     ]);
     for (const section of ["scenario", "nodes", "channel", "audience"]) {
-      expect(await namesOf(section)).toEqual([[section, [section]]]);
+      expect(namesOf(section)).toEqual([[section, [section]]]);
     }
-    expect(await namesOf("jammed")).toEqual([["faults", ["jammed", "every fault"]]]);
-    expect(await namesOf("radio")).toEqual([["radios", ["link", ...Object.keys(radioCatalogue)]]]);
-    expect(await namesOf("link")).toEqual([["links", ["every topology", "ideal", "lossy", "switched"]]]);
+    expect(namesOf("jammed")).toEqual([["faults", ["jammed", "every fault"]]]);
+    expect(namesOf("radio")).toEqual([["radios", ["link", ...Object.keys(radioCatalogue)]]]);
+    expect(namesOf("link")).toEqual([["links", ["every topology", "ideal", "lossy", "switched"]]]);
   });
 
-  it("may be a setting, with or without its place, or what a setting can be", async () => {
-    const pathsOf = async (word: string) => {
-      const asked = await lookUp(word);
+  it("may be a setting, with or without its place, or what a setting can be", () => {
+    const pathsOf = (word: string) => {
+      const asked = lookUp(word);
       if (!asked.ok) return asked.hint;
       return Object.entries(asked.catalogues).flatMap(([name, catalogue]) =>
         listMatchingKinds(name as CatalogueName, catalogue, asked.query!).flatMap(({ kind, settings }) =>
@@ -123,28 +129,25 @@ describe("a word", () => {
         ),
       );
     };
-    expect(await pathsOf("security")).toEqual(["scenario.security"]);
-    expect(await pathsOf("tls")).toContain("scenario.security");
-    expect(await pathsOf("batch")).toEqual(expect.arrayContaining(["mqtt.batch", "mqtt-sn.batch", "coap.batch"]));
-    expect(await pathsOf("protocols.mqtt.batch")).toEqual(["mqtt.batch"]);
-    expect(await pathsOf("radio.leaves.kind")).toContain("ieee802154.leaves.period");
-    expect(await pathsOf("faults.at")).toEqual(["every fault.at"]);
-    expect(await pathsOf("groups.awake")).toEqual(["nodes.groups.awake"]);
+    expect(pathsOf("security")).toEqual(["scenario.security"]);
+    expect(pathsOf("tls")).toContain("scenario.security");
+    expect(pathsOf("batch")).toEqual(expect.arrayContaining(["mqtt.batch", "mqtt-sn.batch", "coap.batch"]));
+    expect(pathsOf("protocols.mqtt.batch")).toEqual(["mqtt.batch"]);
+    expect(pathsOf("radio.leaves.kind")).toContain("ieee802154.leaves.period");
+    expect(pathsOf("faults.at")).toEqual(["every fault.at"]);
+    expect(pathsOf("groups.awake")).toEqual(["nodes.groups.awake"]);
     const csl = ["listening", "leaves"].flatMap((who) => [who, `${who}.period`, `${who}.timeout`]);
-    expect(await pathsOf("csl")).toEqual(csl.map((path) => `ieee802154.${path}`));
+    expect(pathsOf("csl")).toEqual(csl.map((path) => `ieee802154.${path}`));
   });
 
-  it("that is unknown is corrected where it is nearly right", async () => {
-    expect(await namesOf("snesors")).toBe("did you mean sensors?");
-    expect(await namesOf("vibratoin")).toBe("did you mean vibration?");
-    expect(await namesOf("xylophone")).toBeUndefined();
+  it("that is unknown is corrected where it is nearly right", () => {
+    expect(namesOf("snesors")).toBe("did you mean sensors?");
+    expect(namesOf("vibratoin")).toBe("did you mean vibration?");
+    expect(namesOf("xylophone")).toBeUndefined();
   });
 
-  it("lists every setting of every fault", async () => {
-    const own = listKinds(await loadCatalogue("faults")).map(({ kind, settings }) => [
-      kind,
-      settings.map(({ path }) => path),
-    ]);
+  it("lists every setting of every fault", () => {
+    const own = listKinds(CATALOGUES.faults).map(({ kind, settings }) => [kind, settings.map(({ path }) => path)]);
     const { catalogue } = scenarioDescription.settings.faults.of;
     const [[, shared], ...kinds] = own as [string, string[]][];
     expect(shared).toEqual(expect.arrayContaining(["who", "pick", "at", "every"]));
@@ -153,11 +156,11 @@ describe("a word", () => {
     );
   });
 
-  it("lists every setting of a scenario, and every unit", async () => {
-    const names = async (word: "scenario" | "nodes" | "audience") =>
-      listKinds(await loadCatalogue(word))[0]!.settings.map(({ path }) => path);
+  it("lists every setting of a scenario, and every unit", () => {
+    const names = (word: "scenario" | "nodes" | "audience") =>
+      listKinds(CATALOGUES[word])[0]!.settings.map(({ path }) => path);
     const settings = ["title", "description", "seed", "duration", "warmup", "epoch", "digestWindow", "tieShuffle"];
-    expect((await names("scenario")).filter((path) => !path.startsWith("references."))).toEqual([
+    expect(names("scenario").filter((path) => !path.startsWith("references."))).toEqual([
       ...settings,
       "security",
       "routing",
@@ -165,10 +168,8 @@ describe("a word", () => {
       "expect",
       "references",
     ]);
-    expect(await names("nodes")).toEqual(expect.arrayContaining(["count", "board", "clockDrift", "placement"]));
-    expect(await names("audience")).toEqual(expect.arrayContaining(["who", "tolerance", "alarm.outside", "grace"]));
-    expect(formatCatalogue(await loadCatalogue("units"), 200)).toMatch(
-      /time\n {2}a time such as 10 s; in us, .*, w, .*, y,/,
-    );
+    expect(names("nodes")).toEqual(expect.arrayContaining(["count", "board", "clockDrift", "placement"]));
+    expect(names("audience")).toEqual(expect.arrayContaining(["who", "tolerance", "alarm.outside", "grace"]));
+    expect(formatCatalogue(CATALOGUES.units, 200)).toMatch(/time\n {2}a time such as 10 s; in us, .*, w, .*, y,/);
   });
 });

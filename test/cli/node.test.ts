@@ -1,9 +1,9 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { Failure } from "../../src/cli/failure.ts";
-import { parsePeers, readPeersFile, requireEndpoint, resolveNeighbours } from "../../src/cli/node-peers.ts";
-import { planNode } from "../../src/cli/node-plan.ts";
-import { JsonReport, TextReport } from "../../src/cli/node-report.ts";
-import { parseNodeCommand } from "../../src/cli/node-session.ts";
+import { createNodeOutput } from "../../src/features/node/output.ts";
+import { parsePeers, readPeersFile, requireEndpoint, resolveNeighbours } from "../../src/features/node/peers.ts";
+import { planNode } from "../../src/features/node/plan.ts";
+import { parseNodeCommand } from "../../src/features/node/session.ts";
+import { inputErrorLines } from "../../src/run/input-error.ts";
 import { Mesh } from "../transport/mesh.ts";
 import { type Temporary, temporaryFolder } from "./temporary.ts";
 
@@ -59,7 +59,8 @@ function sentences(act: () => unknown): string {
     act();
     return "";
   } catch (error) {
-    if (error instanceof Failure && error.exitCode === 2) return error.sentences.join(" ");
+    const lines = inputErrorLines(error);
+    if (lines !== undefined) return lines.join(" ");
     throw error;
   }
 }
@@ -224,6 +225,8 @@ describe("what a node says", () => {
     const lines: string[] = [];
     return { lines, writableLength: waits, write: (line: string | Uint8Array) => lines.push(String(line)) > 0 };
   }
+  const output = (isJson: boolean, stdout: ReturnType<typeof sink>, stderr = sink()) =>
+    createNodeOutput({ isJson, stdout, stderr, name: "node-1", unit: "Hz", symbols: {} });
   const counts = {
     ...{ published: 1, delivered: 2, framesSent: 3, bytesSent: 4, framesReceived: 5, bytesReceived: 6 },
     facts: new Map([["duplicate", 7] as const]),
@@ -232,7 +235,7 @@ describe("what a node says", () => {
 
   it("is for people", () => {
     const [out, aside] = [sink(), sink()];
-    const report = new TextReport(out, aside, "node-1", "Hz");
+    const report = output(false, out, aside);
     report.published(4, 0);
     report.delivered("node-2", 1000, 50.25, 1);
     report.delivered("node-2", 1e300, Number.NaN, 0);
@@ -255,7 +258,7 @@ describe("what a node says", () => {
 
   it("is for programs", () => {
     const out = sink();
-    const report = new JsonReport(out);
+    const report = output(true, out);
     report.delivered("node-2", 1000, Number.NaN, 1);
     report.told("node-2", "sends a critique: {}");
     report.ended(counts);
@@ -281,8 +284,10 @@ describe("what a node says", () => {
 
   it("does not pile up for a reader that does not read", () => {
     const out = sink(1e9);
-    const report = new TextReport(out, sink(), "node-1", undefined);
+    const report = output(true, out);
     report.published(1, 1);
-    expect([out.lines, report.leftOut]).toEqual([[], 1]);
+    out.writableLength = 0;
+    report.ended(counts);
+    expect(out.lines.map((line) => JSON.parse(line))).toMatchObject([{ event: "ended", leftOut: 1 }]);
   });
 });

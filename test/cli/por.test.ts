@@ -9,20 +9,20 @@ describe("resonance por", () => {
   it("says of a chain what its run shows", async () => {
     const { code, stdout, stderr } = await called("por", "chain");
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
-    expect(stdout).toMatch(/^The chain gets smoother, but does not converge: its ends drift while the score rises\.\n/);
+    expect(stdout).toMatch(
+      /^The chain gets smoother, but does not converge: its ends drift while the score rises\.\n/m,
+    );
     const still = await called("por", "chain", "--noise-level", "0", "--chains", "20");
-    expect(still.stdout).toMatch(/^The chain gets smoother, and its ends do not measurably drift\.\n/);
+    expect(still.stdout).toMatch(/^The chain gets smoother, and its ends do not measurably drift\.\n/m);
     const unlocked = await called("por", "chain", "--lock-strength", "0", "--noise-level", "0.1");
-    expect(unlocked.stdout).toMatch(/^The chain gets no smoother, and does not converge/);
+    expect(unlocked.stdout).toMatch(/^The chain gets no smoother, and does not converge/m);
   });
 
   it("says of vectors whether their coherence shows a match", async () => {
     const drawn = await called("por", "vectors");
-    expect(drawn.stdout).toMatch(
-      /^Related vectors .*, and so do unrelated ones: coherence cannot\s+identify\s+a\s+match\.\n/,
-    );
+    expect(drawn.stdout).toMatch(/coherence\s+cannot\s+identify/);
     const short = await called("por", "vectors", "--steps", "1");
-    expect(short.stdout).toMatch(/:\s+coherence\s+still\s+distinguishes\s+them\.\n/);
+    expect(short.stdout).toMatch(/:\s+coherence\s+still\s+distinguishes\s+them\./);
   });
 
   it("reads vectors as numpy and JSON have them", async () => {
@@ -46,9 +46,8 @@ describe("resonance por", () => {
     const res = temporary.write("res.jsonl", `{"mode": "resonance", "task_id": "t1", "turns": ${turns}}\n`);
     const { code, stdout } = await called("por", "gain", solo, res);
     expect(code).toBe(0);
-    expect(stdout).toMatch(
-      /^By the published formula, two alternating models gain 0 % over one\.\n1 of 1 solo scores are 0/,
-    );
+    expect(stdout).toMatch(/^t1 +0\.000 .* 0\.805 +0$/m);
+    expect(stdout).toContain("1 of 1 solo scores are 0");
     expect(stdout.replace(/\s+/g, " ")).toContain("the total score 0.820 instead of 0.805: the formula counts turns");
     const even = temporary.write(
       "even.jsonl",

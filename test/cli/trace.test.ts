@@ -1,11 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Failure } from "../../src/cli/failure.ts";
-import { parseDiagnostics } from "../../src/cli/run.ts";
-import { explainTrace } from "../../src/cli/trace-text.ts";
 import { formatJsonDocument } from "../../src/run/store/result-json.ts";
-import { openTrace } from "../../src/run/trace/read-trace.ts";
 import { runText } from "../support/scenarios.ts";
 import { called } from "./call.ts";
 import type { Ended } from "./launch.ts";
@@ -36,20 +32,15 @@ describe("run --trace --profile", () => {
     );
   });
 
-  it("is refused where a flag misses another", () => {
-    const out = "out";
-    const refused = (options: Parameters<typeof parseDiagnostics>[0]) =>
-      (parseDiagnostics(options) as Failure).sentences;
-    expect(refused({ trace: true, traceLimit: undefined, profile: false, out: undefined })).toEqual([
-      "--trace needs --out FOLDER for the trace.",
-    ]);
-    expect(refused({ trace: false, traceLimit: 5, profile: true, out })).toEqual(["--trace-limit needs --trace."]);
-    for (const rows of [0, -1, 20_000_001]) {
-      const limited = { trace: true, traceLimit: rows, profile: false, out };
-      expect(refused(limited)).toEqual([`--trace-limit: found ${rows}, expected a whole number from 1 to 20000000.`]);
-    }
-    expect(parseDiagnostics({ trace: true, traceLimit: undefined, profile: false, out })).toMatchObject({
-      traceRows: 1_000_000,
+  it.each([
+    [["--trace"], "--out"],
+    [["--trace-limit", "5"], "needs --trace"],
+    ...["0", "-1", "20000001"].map((rows) => [["--trace", "--out", "out", "--trace-limit", rows], `found ${rows},`]),
+  ] as [string[], string][])("refuses %j", async (flags, cause) => {
+    expect(await called("run", "any.yaml", ...flags)).toEqual({
+      code: 2,
+      stdout: "",
+      stderr: expect.stringContaining(cause),
     });
   });
 });
@@ -74,6 +65,13 @@ describe("trace", () => {
     expect(told).toMatch(new RegExp(`gateway: receives ${message} after \\d hops?\n`));
   });
 
+  it("gives programs the chain, each event caused by the one before", async () => {
+    const { causes } = JSON.parse((await ask("--protocol", "deadband", "--node", "gateway", "--json")).stdout);
+    expect(causes.length).toBeGreaterThan(1);
+    expect(causes.at(-1)).toMatchObject({ node: "gateway", timeUs: expect.any(Number) });
+    for (let i = 1; i < causes.length; i++) expect(causes[i].cause).toBe(causes[i - 1].row);
+  });
+
   it("is refused where it cannot tell whose trace is meant", async () => {
     const { code, stdout, stderr } = await ask("--node", "gateway");
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
@@ -95,8 +93,8 @@ describe("trace", () => {
     [{ message: "x:1" }, "The trace of deadband has no message x:1."],
     [{ message: "x" }, "--message: found x, expected ORIGIN:TIMESTAMP."],
   ])("cannot answer %j", async (asked, sentence) => {
-    const opened = await openTrace(out, "deadband");
-    const question = { node: undefined, at: undefined, message: undefined, ...asked };
-    expect(() => explainTrace(opened, question)).toThrow(expect.objectContaining({ sentences: [sentence] }));
+    const flags = Object.entries(asked).flatMap(([flag, value]) => [`--${flag}`, value]);
+    const { code, stderr } = await ask("--protocol", "deadband", ...flags);
+    expect([code, stderr.trimEnd()]).toEqual([2, sentence]);
   });
 });

@@ -1,5 +1,6 @@
 /** HTML report of an encoder evaluation: conclusion, trade-off curves and tables. */
 
+import { answerDetailsHtml, answerHtml } from "../../../reports/answer/html.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { DASHES } from "../../../reports/charts/palette.ts";
 import {
@@ -17,18 +18,11 @@ import { formatCsv } from "../../../reports/csv.ts";
 import { dataFigure } from "../../../reports/page/data-figure.ts";
 import { buildClientChartData } from "../../../reports/page/figures.ts";
 import type { Html } from "../../../reports/page/html.ts";
-import { html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
+import { html } from "../../../reports/page/html.ts";
 import { renderInteractivePage } from "../../../reports/page/page-template.ts";
 import { renderSvg } from "../../../reports/render/svg.ts";
-import type { TextColumn } from "../../../reports/terminal-text.ts";
 import type { EncodersResult } from "./encoder-results.ts";
-import {
-  describeTextPairs,
-  ENCODER_COLUMNS,
-  encoderConclusion,
-  observerColumns,
-  observerSentences,
-} from "./encoder-text.ts";
+import { encodersAnswer } from "./encoder-text.ts";
 
 /** Height of the chart of missed changes against repeats sent, one curve per encoder. */
 const CHART_HEIGHT_PX = 380;
@@ -51,7 +45,7 @@ function encodersChart({ encoders, mayMiss }: EncodersResult): Chart {
   return {
     id: "encoders" as Chart["id"],
     title,
-    description: `The nearer a line comes to the lower left corner, the better its encoder tells news from repeats. Guessing stays on the falling diagonal. The vertical line is what may be missed.`,
+    description: `The nearer a line comes to the lower left corner, the better its encoder separates changes from repeats. Guessing stays on the falling diagonal. The vertical line is what may be missed.`,
     isWide: true,
     signals: {},
     spec: vegaLiteSpec({
@@ -116,77 +110,26 @@ export async function buildEncoderReportFiles(result: EncodersResult): Promise<{
   const chart = encodersChart(result);
   const picture = { chart, svg: await renderSvg(chart, "light") };
   const table = curvesTable(result);
+  const answer = encodersAnswer(result);
   const page = renderInteractivePage({
-    title: "Do encoders notice what people notice?",
-    facts: describeTextPairs(result),
+    title: "Text encoders against similarity ratings",
+    facts: [...answer.facts, answer.title],
     about: "",
-    main: html`${answerSection(result)}
+    main: html`${answerHtml(answer)}
 <section class="picture-part" aria-label="${chart.title}">${dataFigure(picture, { file: DATA_FILE, table, leftOut: [] })}</section>
-${tableSection(result)}
-${observerSection(result)}
+${answerDetailsHtml(answer)}
 ${glossarySection()}`,
     drawings: buildClientChartData([], [picture]),
   });
   return { [`data/${DATA_FILE}`]: formatCsv(table), [`charts/${chart.id}.svg`]: picture.svg, "report.html": page };
 }
 
-function answerSection(result: EncodersResult): Html {
-  const { headline, sentences } = encoderConclusion(result);
-  return html`<section class="verdict" aria-labelledby="verdict"><h2 id="verdict">Answer</h2>
-<p class="headline">${keepUnitsTogether(headline)}</p>
-${renderBulletList(sentences)}
-</section>`;
-}
-
-function tableSection({ encoders }: EncodersResult): Html {
-  return html`<section aria-labelledby="all"><h2 id="all">Each encoder at the wanted threshold</h2>
-${renderTable({
-  label: "Each encoder at the wanted threshold",
-  caption:
-    "In brackets: what other pairs of this kind may give, with 95 %; for repeats, at the threshold that suits those pairs.",
-  columns: ENCODER_COLUMNS,
-  rows: encoders,
-})}
-</section>`;
-}
-
-/** Empty unless the observer analysis was requested. */
-function observerSection({ observers = [] }: EncodersResult): Html {
-  if (observers.length === 0) return html``;
-  return html`<section aria-labelledby="observer"><h2 id="observer">What an observer reads</h2>
-${observerSentences(observers).map((sentence) => html`<p>${keepUnitsTogether(sentence)}</p>`)}
-${renderTable({
-  label: "What an observer reads",
-  caption: "Texts that he names, by how many he knows; in brackets: of other texts, with 95 %.",
-  columns: observerColumns(observers),
-  rows: observers,
-})}
-</section>`;
-}
-
-interface Table<Row> {
-  readonly label: string;
-  readonly caption: string;
-  readonly columns: readonly TextColumn<Row>[];
-  readonly rows: readonly Row[];
-}
-
-function renderTable<Row>({ label, caption, columns, rows }: Table<Row>): Html {
-  const head = columns.map(({ title }) => html`<th scope="col">${title}</th>`);
-  const body = rows.map(
-    (one) => html`<tr>${columns.map(({ cell }) => html`<td>${keepUnitsTogether(cell(one))}</td>`)}</tr>`,
-  );
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="${label}"><table>
-<caption><span>${caption}</span></caption>
-<thead><tr>${head}</tr></thead><tbody>${body}</tbody></table></div>`;
-}
-
 function glossarySection(): Html {
-  return html`<section class="rules" aria-labelledby="terms"><h2 id="terms">What the words mean</h2>
+  return html`<section class="rules" aria-labelledby="terms"><h2 id="terms">Definitions</h2>
 <dl class="glossary"><dt>Change</dt><dd>A pair whose texts share some details at most: a score of 2 or less out of 5.</dd>
 <dt>Repeat</dt><dd>A pair of which only unimportant details differ: 4 or more.</dd>
-<dt>Missed, sent</dt><dd>A node stays silent while the cosine distance to the text it sent last is θ or less.</dd>
-<dt>Correlation</dt><dd>Pearson’s, between the likeness of two vectors and the score of their texts.</dd>
+<dt>Missed, sent</dt><dd>A node suppresses a text while the cosine distance to the text it sent last is θ or less.</dd>
+<dt>Correlation</dt><dd>Pearson’s, between the similarity of two vectors and the score of their texts.</dd>
 <dt>Operations</dt><dd>Of encoding one text, on average; a multiply-accumulate is two.</dd></dl>
 </section>`;
 }

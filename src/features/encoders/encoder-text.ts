@@ -1,8 +1,7 @@
-/** Sentences, table columns and terminal summary of an encoder evaluation. */
+/** Presents an encoder evaluation. */
 
+import { type Answer, createAnswer, simpleTable, type Table, textColumn } from "../../../reports/answer/answer.ts";
 import { count, wholePercent } from "../../../reports/number-format.ts";
-import type { TableOptions, TextColumn } from "../../../reports/terminal-text.ts";
-import { columnLines, resolveTerminal } from "../../../reports/terminal-text.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { capital } from "../../views/protocols/metric-text.ts";
 import type { AlignmentResult, EncoderResult, EncodersResult, ObserverResult } from "./encoder-results.ts";
@@ -25,46 +24,49 @@ function formatCorrelation(value: number): string {
   return (Object.is(Math.round(value * 100), -0) ? 0 : value).toFixed(2).replace("-", "−");
 }
 
-/** Summarises the evaluation's text pairs in short phrases. */
-export function describeTextPairs({ pairs }: EncodersResult): readonly string[] {
-  return [
-    `${count(pairs.count)} pairs of texts`,
-    `${count(pairs.different)} differ in meaning`,
-    `${count(pairs.same)} mean the same`,
-    pairs.source,
-  ];
-}
-
-/** Returns the headline and its supporting sentences. */
-export function encoderConclusion(result: EncodersResult): { readonly headline: string; readonly sentences: string[] } {
-  const { encoders, mayMiss, pairs, alignments } = result;
+/** The encoders' error rates, the best of them, and the results of alignment and eavesdropping. */
+export function encodersAnswer({ encoders, mayMiss, pairs, alignments, observers = [] }: EncodersResult): Answer {
   const [best, ...others] = encoders.toSorted(byRank);
   const { repeatsSent, repeatsSentInterval, threshold } = best!.wanted;
-  const alike = others.filter(({ wanted }) => wanted.repeatsSentInterval.low <= repeatsSentInterval.high);
-  const headline =
+  const ties = others.filter(({ wanted }) => wanted.repeatsSentInterval.low <= repeatsSentInterval.high);
+  const conclusion =
     threshold < 0
-      ? `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning has to send every text: no encoder tells these changes from repeats.`
+      ? `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning has to send every text: no encoder separates these changes from repeats.`
       : `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning still sends ${wholePercent(repeatsSent)} of the repeats, with ${best!.name} and the threshold θ = ${threshold}.`;
-  const ties = alike.length === 0 || others.length === 0 ? "" : ` ${describeTies(alike.length, others.length)}`;
-  return {
-    headline,
-    sentences: [
-      `Other pairs of this kind may give ${formatPercentInterval(repeatsSentInterval)}.${ties}`,
-      ...publishedSentence(encoders.filter(({ packing }) => packing === "float32")),
-      ...alignments.map(alignmentSentence),
-      ...(alignments.length === 0 ? [] : [describeAlignmentAlternatives(pairs.textBytes)]),
-      ...(pairs.labelledBy === null
-        ? []
-        : [
-            `${capital(pairs.labelledBy)} wrote and labelled these pairs. For what people notice, give pairs that people have judged: --pairs FILE.`,
-          ]),
+  const sections = [
+    {
+      id: "published",
+      title: "Published threshold",
+      lines: publishedSentence(encoders.filter(({ packing }) => packing === "float32")),
+    },
+    {
+      id: "alignment",
+      title: "Alignment of embedding spaces",
+      lines:
+        alignments.length === 0
+          ? []
+          : [...alignments.map(alignmentSentence), describeAlignmentAlternatives(pairs.textBytes)],
+    },
+  ];
+  const labels = `${capital(pairs.labelledBy ?? "")} wrote and labelled these pairs. For agreement with people, give pairs that people have rated: --pairs FILE.`;
+  return createAnswer({
+    title: pairs.source,
+    facts: [
+      `${count(pairs.count)} pairs of texts`,
+      `${count(pairs.different)} differ in meaning`,
+      `${count(pairs.same)} mean the same`,
     ],
-  };
+    tables: [encoderTable(encoders), ...(observers.length === 0 ? [] : [observerTable(observers)])],
+    headline: [conclusion, ...(ties.length === 0 ? [] : [describeTies(ties.length, others.length)])],
+    method: "In brackets: 95 % confidence intervals; for repeats, with the threshold fitted again.",
+    sections: sections.filter(({ lines }) => lines.length > 0),
+    warnings: pairs.labelledBy === null ? [] : [labels],
+  });
 }
 
 /** States how many rows are statistically tied with the best. */
 function describeTies(alike: number, others: number): string {
-  if (alike === others) return "By these pairs, no encoder and no form of vectors is certainly better than another.";
+  if (alike === others) return "On these pairs, the intervals of all encoders and vector formats overlap.";
   return `Of the ${count(others)} other rows of the table, ${count(alike)} may be as good.`;
 }
 
@@ -105,72 +107,51 @@ function shortCount(value: number): string {
   return value < 1e6 ? count(value) : `${count(value / 1e6)} M`;
 }
 
-/** Returns the columns of the eavesdropper table, one per number of known texts. */
-export function observerColumns(observers: readonly ObserverResult[]): readonly TextColumn<ObserverResult>[] {
-  const known = observers[0]?.named.map((one) => one.known) ?? [];
-  return [
-    { title: "encoder", isText: true, cell: ({ encoder }) => encoder },
-    { title: "of the turned vector travels", isText: true, cell: ({ travels }) => travels },
-    ...known.map((texts, i) => ({
-      title: `named by ${count(texts)}`,
-      cell: ({ named }: ObserverResult) =>
-        `${wholePercent(named[i]!.share)} (${formatPercentInterval(named[i]!.interval)})`,
-    })),
-    { title: "correlation", cell: ({ correlation }) => formatCorrelation(correlation) },
-  ];
+/** "41 % (36–47 %)". */
+function formatShare(share: number, interval: Interval): string {
+  return `${wholePercent(share)} (${formatPercentInterval(interval)})`;
 }
 
-/** Summarises the eavesdropper table. */
-export function observerSentences(observers: readonly ObserverResult[]): readonly string[] {
-  const [first] = observers;
-  const most = first?.named.at(-1);
-  if (first === undefined || most === undefined) return [];
-  return [
-    `A device that turns its vectors by a secret rotation hides little: with ${first.encoder}, an observer who knows ${count(first.named[0]!.known)} texts names ${wholePercent(first.named[0]!.share)} of ${count(first.named[0]!.texts)} others that he can think of, since a rotation keeps all angles. What hides more leaves less for the cloud to compute with: see the correlation. With everything on the device nothing can be read; over TLS the cloud reads everything, and nobody else anything.`,
-  ];
+function encoderTable(encoders: readonly EncoderResult[]): Table {
+  return simpleTable(
+    "encoders",
+    ["encoder", textColumn("vector"), "bytes", "operations", "correlation", "θ", "missed", "repeats sent"],
+    encoders.map(({ encoder, packing, bytes, operations, correlation, correlationInterval, wanted }) => [
+      encoder,
+      packing,
+      count(bytes),
+      shortCount(operations),
+      formatCorrelationWithInterval(correlation, correlationInterval),
+      String(wanted.threshold).replace("-", "−"),
+      formatShare(wanted.changesMissed, wanted.changesMissedInterval),
+      formatShare(wanted.repeatsSent, wanted.repeatsSentInterval),
+    ]),
+  );
 }
 
-export const ENCODER_COLUMNS: readonly TextColumn<EncoderResult>[] = [
-  { title: "encoder", isText: true, cell: ({ encoder }) => encoder },
-  { title: "vector", isText: true, cell: ({ packing }) => packing },
-  { title: "bytes", cell: ({ bytes }) => count(bytes) },
-  { title: "operations", cell: ({ operations }) => shortCount(operations) },
-  {
-    title: "correlation",
-    cell: ({ correlation, correlationInterval }) => formatCorrelationWithInterval(correlation, correlationInterval),
-  },
-  { title: "θ", cell: ({ wanted }) => String(wanted.threshold).replace("-", "−") },
-  {
-    title: "missed",
-    cell: ({ wanted }) =>
-      `${wholePercent(wanted.changesMissed)} (${formatPercentInterval(wanted.changesMissedInterval)})`,
-  },
-  {
-    title: "repeats sent",
-    cell: ({ wanted }) => `${wholePercent(wanted.repeatsSent)} (${formatPercentInterval(wanted.repeatsSentInterval)})`,
-  },
-];
-
-/** Renders the encoder evaluation for terminals, with a final newline. */
-export function renderEncoderSummary(result: EncodersResult, options?: TableOptions): string {
-  const { style, prose } = resolveTerminal(options);
-  const { headline, sentences } = encoderConclusion(result);
-  const { observers = [] } = result;
-  const lines = [
-    ...prose(describeTextPairs(result).join(" · ")),
-    "",
-    ...prose(headline).map(style.bold),
-    ...sentences.flatMap(prose),
-    "",
-    ...columnLines(ENCODER_COLUMNS, result.encoders, style.bold),
-    ...(observers.length === 0
-      ? []
-      : [
-          "",
-          ...observerSentences(observers).flatMap(prose),
-          "",
-          ...columnLines(observerColumns(observers), observers, style.bold),
-        ]),
-  ];
-  return `${lines.join("\n")}\n`;
+/** One column per number of known texts. */
+function observerTable(observers: readonly ObserverResult[]): Table {
+  const { encoder, named } = observers[0]!;
+  const notes = named
+    .slice(0, 1)
+    .map(
+      ({ known, share, texts }) =>
+        `A secret rotation hides little, since it preserves all angles: with ${encoder}, an observer who knows ${count(known)} texts identifies ${wholePercent(share)} of ${count(texts)} other candidates. Hiding more leaves less for the cloud to compute with: see the correlation. On-device processing reveals nothing; over TLS only the cloud reads the texts.`,
+    );
+  return simpleTable(
+    "observer",
+    [
+      "encoder",
+      textColumn("part of the rotated vector sent"),
+      ...named.map(({ known }) => `${count(known)} known`),
+      "correlation",
+    ],
+    observers.map((one) => [
+      one.encoder,
+      one.travels,
+      ...one.named.map(({ share, interval }) => formatShare(share, interval)),
+      formatCorrelation(one.correlation),
+    ]),
+    { caption: "Texts that an observer identifies, by the number of known texts", notes },
+  );
 }

@@ -1,11 +1,18 @@
-/** Public API for explaining events of a run. */
+/** Explains what went wrong in a run, or why an event happened. */
 
 import { type LoadedScenario, withSetupErrors } from "../../platform/node/load-scenario.ts";
 import { QuestionError } from "../../run/input-error.ts";
-import { toOpenedRun } from "../run/opened-run.ts";
+import { versionSentence } from "../../run/result-changes.ts";
+import type { BuiltScenario } from "../../run/setup/build.ts";
+import type { CommandResult, OnStage } from "../command-result.ts";
+import { storedVersion, toOpenedRun } from "../run/opened-run.ts";
 import type { RunOptions } from "../run/run.ts";
-import { buildRun, runToEnd } from "../run/simulation.ts";
+import { buildRun, prepareRun, runPart } from "../run/simulation.ts";
+import { explainAnswer } from "./explain-answer.ts";
 import { type Explained, explainRun, type Question } from "./explain-run.ts";
+
+export type { Explained } from "./explain-run.ts";
+export type { Finding, Survey } from "./incident-survey.ts";
 
 /** Selects what to explain. */
 export interface ExplainOptions extends Pick<RunOptions, "onProgress"> {
@@ -26,12 +33,47 @@ export function explain(loaded: LoadedScenario, options: ExplainOptions = {}): r
   const { protocol, node, atS, onProgress } = options;
   const question: Question = { node, atUs: atS === undefined ? undefined : atS * 1e6 };
   const built = withSetupErrors(loaded.request, loaded.scenario, () => buildRun(toOpenedRun(loaded.request, loaded)));
+  return explainProtocols(
+    built,
+    protocol,
+    question,
+    (stage) => stage.name === "simulating" && onProgress?.(stage.done),
+  );
+}
+
+interface ExplainPathOptions extends Question {
+  /** A scenario file, a result folder or a checkpoint. */
+  readonly path: string;
+  /** Overrides: "path=value". */
+  readonly set: readonly string[];
+  /** `undefined`: all protocols. */
+  readonly protocol: string | undefined;
+}
+
+/** Like {@link explain}, for any run on disk. Notes protocols that do not reproduce their stored digests. */
+export function explainPath({ path, set, protocol, ...question }: ExplainPathOptions, onStage: OnStage): CommandResult {
+  const { run, built } = prepareRun(path, set, onStage);
+  const protocols = explainProtocols(built, protocol, question, onStage);
+  const stored = set.length > 0 ? undefined : run.manifest?.digests;
+  const drifted = protocols.flatMap(({ protocol: name, survey }) =>
+    stored === undefined || survey === undefined || survey.digest === stored[name] ? [] : [name],
+  );
+  const names = built.world.nodes.map(({ name }) => name);
+  const storedBy = storedVersion(run) ?? null;
+  const version = storedBy && versionSentence(path, storedBy);
+  const drift = [`${drifted.join(", ")}: the digest differs from the stored run's.`, ...(version ? [version] : [])];
+  return {
+    data: { protocols, names, storedBy, drifted },
+    answer: explainAnswer(protocols, names),
+    notes: drifted.length === 0 ? [] : drift,
+  };
+}
+
+function explainProtocols(built: BuiltScenario, protocol: string | undefined, question: Question, onStage: OnStage) {
   const chosen = built.protocols.filter(({ name }) => protocol === undefined || name === protocol);
   if (chosen.length === 0) {
     const names = built.protocols.map(({ name }) => name).join(", ");
     throw new QuestionError(`found no protocol ${protocol}, expected one of ${names}.`);
   }
-  return chosen.map((one, i) =>
-    runToEnd(explainRun(built, one, question), (done) => onProgress?.((i + done) / chosen.length)),
-  );
+  return chosen.map((one, i) => runPart(explainRun(built, one, question), i, chosen.length, onStage));
 }

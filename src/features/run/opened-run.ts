@@ -9,10 +9,12 @@ import {
   openScenario,
   openScenarioText,
   problemLines,
+  sweepOnlyKeys,
 } from "../../platform/node/scenario-file.ts";
 import { systemReason } from "../../platform/node/system-reason.ts";
 import { type Checkpoint, CheckpointError, parseCheckpoint } from "../../run/checkpoint/checkpoint.ts";
 import type { Fork } from "../../run/checkpoint/fork.ts";
+import { InputError } from "../../run/input-error.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
 import type { Manifest } from "../../run/store/manifest.ts";
 import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
@@ -51,26 +53,16 @@ export interface OpenedRun {
 /** The part of a run that is read from a folder or checkpoint. */
 type Stored = Omit<OpenedRun, "asked">;
 
-/** A run cannot be opened. */
-export class RunError extends Error {
-  override readonly name = "RunError";
-  readonly sentences: readonly string[];
-  constructor(sentences: readonly string[]) {
-    super(sentences.join("\n"));
-    this.sentences = sentences;
-  }
-}
-
 /**
  * Opens a run by its path.
  * @param set overrides ("path=value") for its last part
- * @throws {RunError | CheckpointError | StoreError}
+ * @throws {InputError | CheckpointError | StoreError}
  */
 export function openRun(path: string, set: readonly string[] = []): OpenedRun {
   const entry = statSync(path, { throwIfNoEntry: false });
   if (entry === undefined) {
     const expected = "a scenario file, a result folder or a checkpoint.json";
-    throw new RunError([`${path}: found nothing there, expected ${expected}. Looked for ${resolve(path)}.`]);
+    throw new InputError(`${path}: found nothing there, expected ${expected}. Looked for ${resolve(path)}.`);
   }
   const request = { file: path, set, seed: undefined };
   if (entry.isDirectory()) return { asked: plainInvocation(request), ...openFolder(path, set) };
@@ -81,6 +73,12 @@ export function openRun(path: string, set: readonly string[] = []): OpenedRun {
 /** The version that stored a run; `undefined` for a scenario file. */
 export function storedVersion({ manifest, checkpoint }: OpenedRun): string | undefined {
   return manifest?.version ?? checkpoint?.version;
+}
+
+/** A note on the sections of a scenario that a single run ignores, if there are any. */
+export function ignoredSectionNotes(scenario: OpenedScenario["scenario"]): readonly string[] {
+  const keys = sweepOnlyKeys(scenario);
+  return keys.length === 0 ? [] : [`A single run ignores ${keys.join(" and ")} in the scenario.`];
 }
 
 /** The forks of a run: its parts after the first. */
@@ -143,7 +141,7 @@ function parseHistory(text: string, file: string, set: readonly string[]): Omit<
 
 /**
  * Opens a run from a scenario file with overrides.
- * @throws {RunError}
+ * @throws {InputError}
  */
 export function scenarioRun(request: Request): OpenedRun {
   return toOpenedRun(request, openPart(0, request).opened);
@@ -161,10 +159,10 @@ function plainInvocation(request: Request): Invocation {
 
 /**
  * Opens one part of a run from its scenario file, or from `text` if given.
- * @throws {RunError}
+ * @throws {InputError}
  */
 export function openPart(fromUs: number, request: Request, text?: string): RunPart {
   const opened = text === undefined ? openScenario(request) : openScenarioText(text, request);
-  if (!opened.ok) throw new RunError(problemLines(opened.problems));
+  if (!opened.ok) throw new InputError(...problemLines(opened.problems));
   return { fromUs, opened, request };
 }

@@ -5,6 +5,7 @@ import { stringify } from "yaml";
 import type { Request } from "../../platform/node/command.ts";
 import { type OpenResult, openScenarioText, problemLines } from "../../platform/node/scenario-file.ts";
 import type { Checkpoint } from "../../run/checkpoint/checkpoint.ts";
+import { InputError } from "../../run/input-error.ts";
 import { changesSince, isNewer, versionSentence } from "../../run/result-changes.ts";
 import type { Manifest } from "../../run/store/manifest.ts";
 import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
@@ -12,7 +13,7 @@ import { CHECKPOINT_FILE, SCENARIO_FILE } from "../../run/store/result-folder.ts
 import { sha256Hex } from "../../run/store/sha256.ts";
 import { StoreError } from "../../run/store/store-error.ts";
 import { VERSION } from "../../run/version.ts";
-import { type OpenedRun, openPart, openRun, RunError } from "./opened-run.ts";
+import { type OpenedRun, openPart, openRun } from "./opened-run.ts";
 
 type ResumedRun = OpenedRun & { readonly checkpoint: Checkpoint };
 
@@ -20,14 +21,14 @@ type ResumedRun = OpenedRun & { readonly checkpoint: Checkpoint };
  * Opens a run to resume from its checkpoint. Changed settings fork the run there.
  * @param request its file is a checkpoint, or a result folder with one
  * @param isFresh accept any version's checkpoint: the part before it need not be reproduced
- * @throws {RunError | CheckpointError | StoreError}
+ * @throws {InputError | CheckpointError | StoreError}
  */
 export function resumeRun(request: Request, isFresh = false): ResumedRun {
   const { file, ...changes } = request;
   const opened = openRun(file);
   if (opened.checkpoint === undefined) {
     const how = "`resonance run FILE --save-at TIME --out FOLDER` makes one";
-    throw new RunError([`${file} holds no checkpoint: ${how}.`]);
+    throw new InputError(`${file} holds no checkpoint: ${how}.`);
   }
   if (!isFresh) checkVersion(file, opened.checkpoint.version);
   const asked = { request, verb: "resume", isFresh } as const;
@@ -43,13 +44,13 @@ export function resumeRun(request: Request, isFresh = false): ResumedRun {
   return { ...run, parts: [...before, forked] };
 }
 
-/** @throws {RunError} if the checkpoint's version is newer or gives different results */
+/** @throws {InputError} if the checkpoint's version is newer or gives different results */
 function checkVersion(file: string, version: string): void {
   if (!isNewer(version) && changesSince(version).length === 0) return;
-  throw new RunError([
+  throw new InputError(
     versionSentence(file, version)!,
     `Only resonance-sim ${version} can continue from its checkpoint. Add --fresh to start from the beginning by ${VERSION}, with the same scenario, seed, changes and inputs.`,
-  ]);
+  );
 }
 
 /** Uses the original scenario if available, so that this version's defaults replace older ones. */
@@ -61,7 +62,7 @@ function restartRun(file: string, run: ResumedRun): ResumedRun {
     const note = `Settings that the scenario left out keep the defaults of resonance-sim ${checkpoint.version}: ${file} does not distinguish them from explicit settings.`;
     return { ...run, notes: [note] };
   }
-  if (!given.ok) throw new RunError(problemLines(given.problems));
+  if (!given.ok) throw new InputError(...problemLines(given.problems));
   const scenario = stringify(given.scenario.readable);
   const request = { ...parts[0].request, set: [] };
   return {

@@ -1,13 +1,17 @@
 /** Executes an opened run. Shared by the command line and the API. */
 
-import { type Checkpoint, verifyCheckpoint } from "../../run/checkpoint/checkpoint.ts";
+import { ScenarioError } from "../../platform/node/load-scenario.ts";
+import { setupProblem } from "../../platform/node/scenario-file.ts";
+import { type Checkpoint, CheckpointError, verifyCheckpoint } from "../../run/checkpoint/checkpoint.ts";
 import { buildForked } from "../../run/checkpoint/fork.ts";
+import { InputError } from "../../run/input-error.ts";
 import type { DigestMark } from "../../run/protocol-run.ts";
 import { type Progress, type RunOutput, runStepwise } from "../../run/run.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { Instruments } from "../../run/trace/instruments.ts";
 import { VERSION } from "../../run/version.ts";
-import { type OpenedRun, RunError, runFileTexts, runForks } from "./opened-run.ts";
+import type { OnStage } from "../command-result.ts";
+import { type OpenedRun, openRun, runFileTexts, runForks } from "./opened-run.ts";
 
 /** Optional outputs and checks. None affects the run. */
 export interface SimulationOptions {
@@ -40,7 +44,7 @@ export function buildRun(run: OpenedRun): BuiltScenario {
 
 /**
  * Runs in small steps, between which the caller can show progress or stop. The first step builds the world.
- * @throws {RunError | CheckpointError | SetupError}
+ * @throws {InputError | CheckpointError | SetupError}
  */
 export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Generator<Progress, SimulationOutput> {
   const { instruments, saveAtUs = run.asked.isFresh ? run.checkpoint?.atUs : undefined, ...wanted } = options;
@@ -62,7 +66,7 @@ export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Ge
 function checkpointMarks({ asked, checkpoint }: OpenedRun, saveAtUs: number | undefined): readonly DigestMark[] {
   if (asked.verb !== "resume" || checkpoint === undefined) return [];
   if (saveAtUs !== undefined && saveAtUs < checkpoint.atUs) {
-    throw new RunError(["--save-at lies before the checkpoint from which the run continues."]);
+    throw new InputError("--save-at lies before the checkpoint from which the run continues.");
   }
   if (asked.isFresh) return [];
   const reached = (protocol: string, digest: string) => verifyCheckpoint(checkpoint, protocol, digest, VERSION);
@@ -74,4 +78,56 @@ export function runToEnd<Step, End>(steps: Generator<Step, End>, onStep: (step: 
   let step = steps.next();
   for (; !step.done; step = steps.next()) onStep(step.value);
   return step.value;
+}
+
+/** Builds and simulates a run, and reports its progress. */
+export function simulateWithProgress(run: OpenedRun, options: SimulationOptions, onStage: OnStage): SimulationOutput {
+  const { nodes, protocols } = run.parts[0].opened.scenario.settings;
+  onStage({ name: "building", nodes: nodes.count });
+  const names = Object.keys(protocols);
+  return runToEnd(simulation(run, options), ({ protocol: name, done }) => {
+    const protocol = {
+      name,
+      done: Math.min(1, done * names.length - names.indexOf(name)),
+      isLast: name === names.at(-1),
+    };
+    onStage({ name: "simulating", done, protocol });
+  });
+}
+
+/** Runs work on a run, and locates set-up errors and errors of user code in its scenario. */
+export function withRunErrors<A>({ parts }: OpenedRun, work: () => A): A {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof InputError || error instanceof CheckpointError) throw error;
+    const { request, opened } = parts.at(-1)!;
+    throw new ScenarioError([setupProblem(request, opened.scenario, error)]);
+  }
+}
+
+/**
+ * Opens and builds the run at a path, to repeat it.
+ * @param check throws if the request does not fit the run's duration
+ */
+export function prepareRun(
+  path: string,
+  set: readonly string[],
+  onStage: OnStage,
+  check?: (durationUs: number) => void,
+) {
+  const run = openRun(path, set);
+  onStage({ name: "building", nodes: run.parts[0].opened.scenario.settings.nodes.count });
+  return withRunErrors(run, () => {
+    const built = buildRun(run);
+    check?.(built.world.durationUs);
+    return { path, run, built };
+  });
+}
+
+/** Runs the steps of one of `parts` equal parts of a job, and reports the progress of the whole. */
+export function runPart<T>(steps: Generator<number, T>, part: number, parts: number, onStage: OnStage): T {
+  const report = (done: number) => onStage({ name: "simulating", done: (part + done) / parts });
+  report(0);
+  return runToEnd(steps, report);
 }

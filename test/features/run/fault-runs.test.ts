@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { runPageJob as drawAgain } from "../../../src/cli/page-job.ts";
-import { runScenarioJob as run } from "../../../src/cli/run-job.ts";
 import { runWithFaults } from "../../../src/features/run/fault-runs.ts";
 import { scenarioRun } from "../../../src/features/run/opened-run.ts";
+import { runPageJob as drawAgain } from "../../../src/features/run/page-job.ts";
+import { runScenarioJob as run } from "../../../src/features/run/run-job.ts";
 import { simulation } from "../../../src/features/run/simulation.ts";
 import { runFaultStudy } from "../../../src/features/sweep/fault-study.ts";
 import { loadFaultSummary, saveFaultSummary } from "../../../src/features/sweep/fault-summary-file.ts";
@@ -42,19 +42,11 @@ function written(name, text) {
   return file;
 }
 
-/** What a job of the command line answers. */
-async function answerOf(work, job) {
-  const told = [];
-  await work(job, (report) => told.push(report));
-  return told.at(-1).answer;
-}
-
 it("tells it on the page of a run, and of one that is opened again", async () => {
   const request = { file: written("kept.yaml", SCENARIO), set: [], seed: undefined };
   const folder = join(temporary.folder, "kept");
   const filesWith = async (withFaults) => {
-    const { kept } = await answerOf(run, { request, withFaults, looks: {}, keptIn: folder });
-    return kept.files;
+    return (await run({ request, withFaults, folder }, () => {})).files;
   };
   const files = await filesWith(true);
   expect(files["report.html"]).toContain("If something breaks");
@@ -62,7 +54,7 @@ it("tells it on the page of a run, and of one that is opened again", async () =>
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), content);
   }
-  const page = await answerOf(drawAgain, { folder });
+  const page = await drawAgain({ folder }, () => {});
   expect(page["report.html"]).toBe(files["report.html"]);
   expect((await filesWith(false))["report.html"]).not.toContain("If something breaks");
 });

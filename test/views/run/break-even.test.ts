@@ -1,10 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { answerText } from "../../../reports/answer/terminal.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { renderSvg } from "../../../reports/render/svg.ts";
+import { breakEvenAnswer } from "../../../src/features/break-even/break-even-answer.ts";
 import { breakEvenChart, phoneChart } from "../../../src/features/break-even/break-even-chart.ts";
 import { breakEvenPage } from "../../../src/features/break-even/break-even-page.ts";
 import type { BreakEven, EncoderCost } from "../../../src/features/break-even/break-even-result.ts";
-import { renderBreakEven } from "../../../src/features/break-even/break-even-table.ts";
 import {
   energyText,
   formatBreakEvenFindings,
@@ -52,7 +53,7 @@ describe("what a study of thinking says", () => {
   });
 
   it("is a table that fits the terminal", () => {
-    const lines = renderBreakEven(study, { width: 60 }).split("\n");
+    const lines = answerText(breakEvenAnswer(study), { width: 60 }).split("\n");
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(60);
     expect(lines.map((line) => line.replace(/ +/g, " "))).toContain("a network 100 mJ never 10 %");
   });

@@ -1,0 +1,29 @@
+/** What a feature hands to the command line: its result, and its progress on the way. All of it is plain data, which threads can send. */
+import type { Answer } from "../../reports/answer/answer.ts";
+
+export interface CommandResult<Data = unknown> {
+  /** What `--json` prints. */
+  readonly data: Data;
+  /** What is printed otherwise, if anything. */
+  readonly answer?: Answer;
+  /** Lines for stderr. */
+  readonly notes?: readonly string[];
+  /** Present if the command found something wrong: lines for stderr, and exit code 1. */
+  readonly failure?: readonly string[] | undefined;
+}
+
+/** Progress of a job: building the network (with its size, if known), simulating, or rendering, which takes about a second. */
+export type JobStage =
+  | { readonly name: "building"; readonly nodes: number | undefined }
+  | { readonly name: "simulating"; readonly done: number; readonly protocol?: ProtocolProgress }
+  | { readonly name: "drawing" };
+
+/** The protocol being simulated. */
+export interface ProtocolProgress {
+  readonly name: string;
+  /** Fraction of its own run, 0 … 1. */
+  readonly done: number;
+  readonly isLast: boolean;
+}
+
+export type OnStage = (stage: JobStage) => void;

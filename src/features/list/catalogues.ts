@@ -1,0 +1,104 @@
+/** The contents of `resonance list`: model catalogues, and scenario sections without kinds. */
+
+import type { Group, Parameter, Parameters, Variant } from "../../../models/base/parameters.ts";
+import type { Board } from "../../../models/board/board.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import { faultTargetSettings } from "../../scenario/describe-faults.ts";
+import { describeLink, describeTopologyShared } from "../../scenario/describe-topology.ts";
+import { scenarioDescription } from "../../scenario/description.ts";
+import { acceptedUnits, expectedQuantity } from "../../scenario/quantity.ts";
+import { STUDY_SECTION_DOCS, STUDY_SYNTAX_EXAMPLES } from "../../scenario/sweep/describe-sweep.ts";
+import { UNITS } from "../../scenario/units.ts";
+import type { Catalogue, CatalogueEntry, CatalogueName } from "./catalogue-names.ts";
+
+const { settings } = scenarioDescription;
+
+/** The scalar settings at the top level of a scenario. */
+function topLevel(): Parameters {
+  const isSingle = ([, { type }]: [string, Parameter]) => !["group", "variant", "one-of"].includes(type);
+  return Object.fromEntries(Object.entries<Parameter>(settings).filter(isSingle));
+}
+
+function groupCatalogue(name: string, { doc, members }: Group): Catalogue {
+  return { [name]: { summary: doc, parameters: members } };
+}
+
+function variantCatalogue({ catalogue }: Variant): Catalogue {
+  return catalogue;
+}
+
+function audience(): Group {
+  const options: readonly Parameter[] = settings.audience.options;
+  return options.find((option) => option.type === "group")!;
+}
+
+/** Fault kinds, with their shared settings as a separate entry. */
+function faults(): Catalogue {
+  const shared = new Set(Object.keys(faultTargetSettings));
+  const kinds = Object.entries<CatalogueEntry>(settings.faults.of.catalogue).map(
+    ([kind, { summary, parameters = {} }]) => {
+      const own = Object.entries(parameters).filter(([name]) => !shared.has(name));
+      return [kind, { summary, parameters: Object.fromEntries(own) }];
+    },
+  );
+  const every = {
+    summary: "Settings common to all faults: the nodes affected, and when.",
+    parameters: faultTargetSettings,
+  };
+  return { "every fault": every, ...Object.fromEntries(kinds) };
+}
+
+/** Sensor boards and computers share one catalogue but are listed separately. */
+function filterBoards(isWanted: (isComputer: boolean) => boolean): Catalogue {
+  const boards = Object.entries<Board>(builtInCatalogues.boards);
+  return Object.fromEntries(boards.filter(([, { radios }]) => isWanted(radios.wired !== undefined)));
+}
+
+/** Accepted units by dimension. */
+function units(): Catalogue {
+  const sensor = { summary: "A sensor value: any unit or none, consistent throughout the scenario" };
+  const others = (Object.keys(UNITS) as (keyof typeof UNITS)[]).map((dimension) => {
+    const year = dimension === "time" ? " (a year is 365 d)" : "";
+    return [dimension, { summary: `${expectedQuantity(dimension)}; in ${acceptedUnits(dimension).join(", ")}${year}` }];
+  });
+  return { ...Object.fromEntries(others), sensor };
+}
+
+/** All catalogues by name. */
+export const CATALOGUES: { readonly [name in CatalogueName]: Catalogue } = {
+  scenario: { scenario: { summary: "The settings at the top of a scenario file.", parameters: topLevel() } },
+  nodes: groupCatalogue("nodes", settings.nodes),
+  boards: filterBoards((isComputer) => !isComputer),
+  computers: filterBoards((isComputer) => isComputer),
+  accelerators: builtInCatalogues.accelerators,
+  parts: builtInCatalogues.parts,
+  placements: builtInCatalogues.placements,
+  topologies: builtInCatalogues.topologies,
+  links: {
+    "every topology": {
+      summary: "Settings common to all topologies.",
+      parameters: withoutLink(describeTopologyShared(builtInCatalogues.losses)),
+    },
+    ...describeLink(builtInCatalogues.losses),
+  },
+  losses: builtInCatalogues.losses,
+  radios: variantCatalogue(settings.radio),
+  channel: groupCatalogue("channel", settings.channel),
+  batteries: builtInCatalogues.batteries,
+  sensors: builtInCatalogues.sensors,
+  encoders: builtInCatalogues.encoders,
+  audience: groupCatalogue("audience", audience() as Group),
+  reporting: variantCatalogue(settings.reporting),
+  faults: faults(),
+  protocols: builtInCatalogues.protocols,
+  verdict: groupCatalogue("verdict", settings.verdict),
+  studies: {
+    sweep: { summary: STUDY_SECTION_DOCS.sweep, ...STUDY_SYNTAX_EXAMPLES.sweep },
+    repeat: { summary: STUDY_SECTION_DOCS.repeat, ...STUDY_SYNTAX_EXAMPLES.repeat },
+  },
+  units: units(),
+};
+
+function withoutLink({ link: _, ...others }: Parameters & { readonly link: Parameter }): Parameters {
+  return others;
+}

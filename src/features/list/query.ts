@@ -1,0 +1,86 @@
+/** Resolves the argument of `resonance list` to catalogues, kinds or settings. */
+import type { Parameters } from "../../../models/base/parameters.ts";
+import { didYouMean } from "../../scenario/value-error.ts";
+import { type Catalogue, type CatalogueName, catalogueNames, fullSettingPath, SINGULARS } from "./catalogue-names.ts";
+import { CATALOGUES } from "./catalogues.ts";
+import { isNamedBy, type SettingRow, searchableRows, settingRows } from "./setting-rows.ts";
+
+/** Selects kinds and settings. */
+export interface ListQuery {
+  /** The settings of a kind that are searched. */
+  rowsOf(parameters: Parameters): readonly SettingRow[];
+  matchesSetting(name: CatalogueName, kind: string, row: SettingRow): boolean;
+  /** Whether the name or description of a kind or a choice matches. */
+  matchesText(...texts: readonly string[]): boolean;
+}
+
+/** The matching catalogues, kinds or settings; or a spelling hint. */
+export type ListLookup =
+  | {
+      readonly ok: true;
+      readonly catalogues: { readonly [name in CatalogueName]?: Catalogue };
+      /** `undefined`: the kinds are shown in full. */
+      readonly query?: ListQuery;
+    }
+  | { readonly ok: false; readonly hint: string | undefined };
+
+/** Tries the word as a catalogue (plural or singular), then as a kind or setting, then as a search term. */
+export function lookUp(word: string): ListLookup {
+  const name = catalogueNames.find((one) => one === word || SINGULARS[one] === word);
+  if (name !== undefined) return { ok: true, catalogues: { [name]: CATALOGUES[name] } };
+  const all = catalogueNames.map((one) => [one, CATALOGUES[one]] as const);
+  const holding = all.filter(([, catalogue]) => Object.hasOwn(catalogue, word));
+  if (holding.length > 0) {
+    return {
+      ok: true,
+      catalogues: Object.fromEntries(holding.map(([one, all]) => [one, withSharedSettings(one, all, word)])),
+    };
+  }
+  const isNamed: ListQuery["matchesSetting"] = (one, kind, row) =>
+    isNamedBy(word, row, pathPrefixes(one, kind)) || row.choices?.some((choice) => choice.name === word) === true;
+  const isSetting = all.some(([one, catalogue]) =>
+    Object.entries(catalogue).some(([kind, { parameters = {} }]) =>
+      settingRows(parameters).some((row) => isNamedBy(word, row, pathPrefixes(one, kind))),
+    ),
+  );
+  const query: ListQuery = isSetting
+    ? { matchesSetting: isNamed, rowsOf: settingRows, matchesText: () => false }
+    : searchFor(word);
+  const found = all.flatMap(([one, catalogue]) => {
+    const kinds = Object.entries(catalogue).filter(
+      ([kind, entry]) =>
+        query.matchesText(kind, entry.summary) ||
+        query.rowsOf(entry.parameters ?? {}).some((row) => query.matchesSetting(one, kind, row)),
+    );
+    return kinds.length === 0 ? [] : [[one, Object.fromEntries(kinds)] as const];
+  });
+  if (found.length > 0) return { ok: true, catalogues: Object.fromEntries(found), query };
+  const known = [...catalogueNames, ...Object.values(SINGULARS), ...all.flatMap(([, one]) => Object.keys(one))];
+  return { ok: false, hint: didYouMean(word, known) };
+}
+
+/** Searches the names and descriptions of kinds, settings and choices, ignoring case and hyphens. */
+function searchFor(word: string): ListQuery {
+  const fold = (text: string) => text.toLowerCase().replace(/\p{Dash_Punctuation}/gu, "");
+  const wanted = fold(word).trim();
+  const isIn = (...texts: readonly string[]) => wanted !== "" && texts.some((text) => fold(text).includes(wanted));
+  return {
+    rowsOf: searchableRows,
+    matchesSetting: (name, kind, { path, doc, choices = [] }) =>
+      // A single word in a section's name would otherwise match all of its settings.
+      isIn(word.includes(".") ? fullSettingPath(name, kind, path) : path, doc) ||
+      choices.some((choice) => isIn(choice.name, choice.doc ?? "")),
+    matchesText: isIn,
+  };
+}
+
+/** A kind together with its catalogue's shared settings, if listed separately. */
+function withSharedSettings(name: CatalogueName, all: Catalogue, kind: string): Catalogue {
+  const every = `every ${SINGULARS[name]}`;
+  return { [kind]: all[kind]!, ...(Object.hasOwn(all, every) && { [every]: all[every]! }) };
+}
+
+/** Possible prefixes of a setting's path: its section, singular or plural, and its protocol. */
+function pathPrefixes(catalogue: string, kind: string): readonly string[] {
+  return [SINGULARS[catalogue as CatalogueName], catalogue, `${catalogue}.${kind}`];
+}

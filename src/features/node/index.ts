@@ -1,0 +1,44 @@
+/** Runs one node of a scenario's network on real sockets. */
+import { createNodeOutput } from "./output.ts";
+import { readPeersFile, requireEndpoint } from "./peers.ts";
+import { planNode } from "./plan.ts";
+import { NodeSession } from "./session.ts";
+
+/** The flags of `resonance node`. */
+interface NodeOptions {
+  readonly file: string;
+  readonly set: readonly string[];
+  readonly name: string;
+  readonly protocol: string | undefined;
+  readonly peers: string;
+  readonly listen: string | undefined;
+  readonly streams: string | undefined;
+  readonly stepped: boolean;
+  readonly json: boolean;
+}
+
+/** Plans a node; its session opens no socket yet. */
+export function createNodeSession({
+  file,
+  set,
+  name,
+  protocol,
+  listen,
+  streams,
+  stepped,
+  json,
+  ...options
+}: NodeOptions): NodeSession {
+  const planned = planNode({ file, set, seed: undefined }, name, protocol, stepped ? "simulated" : "fresh");
+  const peers = options.peers === "-" ? undefined : readPeersFile(options.peers, planned.names);
+  const endpoint = listen === undefined ? peers?.get(name) : requireEndpoint(listen);
+  const { stdout, stderr } = process;
+  return new NodeSession({
+    planned,
+    endpoint: endpoint ?? requireEndpoint("udp://127.0.0.1:0"),
+    peers,
+    streams: streams === undefined ? undefined : requireEndpoint(streams, "tcp"),
+    isStepped: stepped,
+    output: createNodeOutput({ isJson: json, stdout, stderr, name, unit: planned.unit, symbols: planned.symbols }),
+  });
+}

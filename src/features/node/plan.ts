@@ -1,0 +1,174 @@
+/** Configures one node of a scenario to run on real sockets. */
+import { randomInt } from "node:crypto";
+import { selectProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
+import { deriveKey, deriveKeyFrom, streamKey, uniform } from "../../../models/base/random.ts";
+import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
+import type { Work } from "../../../sim/host.ts";
+import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
+import { buildRoutes } from "../../../sim/net/routes.ts";
+import { latentCapabilities } from "../../../sim/protocol/resonance/latent/session.ts";
+import { packings } from "../../../sim/protocol/resonance/vector/packings.ts";
+import { spaceHash32 } from "../../../sim/protocol/resonance/vframe/space-hash.ts";
+import { withAccelerator } from "../../../sim/protocol-world-spec.ts";
+import { createMedium } from "../../../sim/radio/medium-factory.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
+import type { Request } from "../../platform/node/command.ts";
+import { requireOpened, withSetupErrors } from "../../platform/node/load-scenario.ts";
+import { openScenario } from "../../platform/node/scenario-file.ts";
+import { InputError } from "../../run/input-error.ts";
+import { type BuiltScenario, build } from "../../run/setup/build.ts";
+import type { BuiltProtocol } from "../../run/setup/protocol.ts";
+import type { Scenario, Settings } from "../../scenario/resolved.ts";
+import type { InteropAdapter } from "../../transport/published/interop.ts";
+import type { NodePlan } from "../../transport/socket-node.ts";
+
+/** Source of a node's random numbers. */
+export type RandomSource = "simulated" | "fresh";
+/** Resolution of the runtime's random integers. */
+const FRESH_STEPS = 2 ** 47;
+
+/** A node's plan with its context from the scenario. */
+export interface PlannedNode {
+  readonly plan: NodePlan;
+  readonly durationUs: number;
+  /** Parameters for a stepped clock. */
+  readonly stepping: {
+    readonly epochMs: number;
+    readonly driftPpm: number;
+    /** Shortest and longest delay of a link. */
+    readonly latencyUs: readonly [number, number];
+    /** Processing time on the scenario's board. */
+    readonly workUs: (work: Work) => number;
+  };
+  /** The unit of the sensor's values. */
+  readonly unit: string | undefined;
+  /** Meanings of symbolic values. */
+  readonly symbols: SampleSymbols;
+  /** All node names. */
+  readonly names: readonly string[];
+}
+
+/**
+ * Builds the plan for a named node.
+ * @param randomness `simulated` draws as in the simulation. Real nodes need `fresh`: repeating a session's salt after a restart would reuse a
+ * nonce
+ * @throws ScenarioError, or InputError for an unknown node or protocol
+ */
+export function planNode(
+  request: Request,
+  name: string,
+  protocolName: string | undefined,
+  randomness: RandomSource = "simulated",
+): PlannedNode {
+  const { scenario, text } = requireOpened(openScenario(request));
+  const built = withSetupErrors(request, scenario, () => build(scenario, text));
+  const { world } = built;
+  const { medium } = world;
+  if (medium.kind !== "links")
+    throw new InputError("Sockets act as links: the scenario needs a topology without a radio.");
+  const address = world.nodes.findIndex((node) => node.name === name);
+  const names = world.nodes.map((node) => node.name);
+  if (address < 0) throw new InputError(`The scenario has no node ${name}. Its nodes are ${formatNames(names)}.`);
+  const one = selectProtocol(built.protocols, protocolName);
+  if (one.protocol.usesDatagrams)
+    throw new InputError(
+      `${one.name} sends datagrams over several hops, which nodes on real sockets cannot do yet. Simulate it, or name another protocol with --protocol.`,
+    );
+  if (one.protocol.usesLorawan)
+    throw new InputError(
+      `${one.name} needs the network server behind its gateways, which real sockets do not have. Simulate it, or name another protocol with --protocol.`,
+    );
+  const spec = withAccelerator(world.nodes, one.protocol.acceleratorOn)[address];
+  const processor = selectProcessor(one.protocol.sampleWork, spec);
+  return {
+    plan: {
+      ...buildNodePlan(built, medium, address, one, scenario),
+      random: createRandom(randomness, world.seed, spec),
+    },
+    durationUs: world.durationUs,
+    stepping: {
+      epochMs: world.epochMs,
+      driftPpm: spec.clockDriftPpm,
+      latencyUs: medium.latencyUs,
+      workUs: (work) => workDurationUs(work, processor),
+    },
+    unit: scenario.sensorUnit,
+    symbols: built.context,
+    names,
+  };
+}
+
+function buildNodePlan(
+  { world }: BuiltScenario,
+  medium: LinkMediumSpec,
+  address: number,
+  one: BuiltProtocol,
+  { settings }: Scenario,
+): Omit<NodePlan, "random"> {
+  const { name, isGateway, bootUs, sensor } = world.nodes[address];
+  const reachability = createMedium(medium).reachability();
+  const encoder = settings.protocols[one.name].encoder ?? settings.encoder;
+  return {
+    name,
+    address,
+    isGateway,
+    isLeaf: world.nodes[address].isLeaf === true,
+    neighbours: reachability.graph.neighbours[address].map((neighbour) => ({
+      address: neighbour,
+      name: world.nodes[neighbour].name,
+    })),
+    nextHopToGateway: buildRoutes(world.nodes, reachability).nextHopToGateway(address),
+    space: spaceHash32({ spaceId: world.seed, arch: one.kind, dataSig: JSON.stringify(encoder ?? null) }),
+    protocol: one.protocol,
+    outlet: createOutlet(one, settings),
+    bootUs,
+    samples: sensor,
+  };
+}
+
+/** How to send the protocol's states to the published programs, which read plain vectors. */
+function createOutlet({ name, encoder: built }: BuiltProtocol, settings: Settings): InteropAdapter | undefined {
+  const own = settings.protocols[name];
+  const encoder = own.encoder ?? settings.encoder;
+  if (own.kind === "latent-stream" && own.transport === "udp" && own.precision === "f16" && !own.seal && !own.compress)
+    return { kind: "frames", space: latentCapabilities(own.dimensions, false, false) };
+  // The published programs support neither V-Frames around events nor other embedding spaces.
+  if (own.kind === "resonance" && (own.framing !== "protobuf" || own.alignment !== "off")) return undefined;
+  if (own.kind !== "resonance" || built === undefined || encoder === undefined) return undefined;
+  const { dimensions } = built.encoder;
+  const packing = packings[own.vector];
+  const space = { spaceId: encoder.kind, arch: `${dimensions}`, dataSig: JSON.stringify(encoder) };
+  return {
+    kind: "events",
+    space: {
+      ...{ protocols: [1], dModel: dimensions, spaceId: space.spaceId, spaceHash32: spaceHash32(space) },
+      ...{ compress: [], crypto: [], critique: false, dtypes: ["f16"], align: false },
+    },
+    vectorOf: (event) => packing.decode(event.vector, dimensions),
+  };
+}
+
+function createRandom(randomness: RandomSource, seed: string, { name }: NodeSpec): () => number {
+  if (randomness === "fresh") return () => randomInt(FRESH_STEPS) / FRESH_STEPS;
+  const nodeKey = streamKey(seed, "node");
+  const key = deriveKeyFrom(nodeKey, deriveKey(nodeKey, name));
+  let drawn = 0;
+  return () => uniform(key, drawn++);
+}
+
+/** Default: the scenario's first Resonance protocol, else its first protocol. */
+function selectProtocol(protocols: readonly BuiltProtocol[], name: string | undefined): BuiltProtocol {
+  const found =
+    name === undefined
+      ? (protocols.find(({ kind }) => kind === "resonance") ?? protocols[0])
+      : protocols.find((protocol) => protocol.name === name);
+  if (found !== undefined) return found;
+  const names = protocols.map((protocol) => protocol.name);
+  throw new InputError(`The scenario has no protocol ${name}. Its protocols are ${names.join(", ")}.`);
+}
+
+/** Lists at most ten names. */
+function formatNames(names: readonly string[]): string {
+  const shown = names.slice(0, 10).join(", ");
+  return names.length > 10 ? `${shown} and ${names.length - 10} more` : shown;
+}

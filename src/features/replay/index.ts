@@ -1,0 +1,102 @@
+/** Repeats a run and compares its digests with the stored ones. */
+
+import { US_PER_S } from "../../../models/base/units.ts";
+import { type Answer, createAnswer, simpleTable, textColumn } from "../../../reports/answer/answer.ts";
+import { checkInstant } from "../../run/checkpoint/fork.ts";
+import { replayDigests } from "../../run/checkpoint/replay.ts";
+import { InputError } from "../../run/input-error.ts";
+import { changesSince, versionSentence } from "../../run/result-changes.ts";
+import { VERSION } from "../../run/version.ts";
+import type { CommandResult, OnStage } from "../command-result.ts";
+import { verifyManifest } from "../run/manifest.ts";
+import { type OpenedRun, storedVersion } from "../run/opened-run.ts";
+import { prepareRun, runPart } from "../run/simulation.ts";
+
+/** Digests by protocol. */
+type Digests = { readonly [protocol: string]: string };
+
+interface ReplayOptions {
+  /** A scenario file, a result folder or a checkpoint. */
+  readonly path: string;
+  /** Simulation time at which to stop; `undefined`: the end. */
+  readonly untilUs: number | undefined;
+  /** Whether to compare with the stored digests or, for a scenario file, with a second run. */
+  readonly verify: boolean;
+}
+
+/** Repeats a run; fails if a verified digest differs. */
+export function replayRun({ path, untilUs: stopUs, verify }: ReplayOptions, onStage: OnStage): CommandResult {
+  const { run, built } = prepareRun(path, [], onStage, (durationUs) => {
+    if (stopUs !== undefined && stopUs !== durationUs) checkInstant(stopUs, durationUs);
+  });
+  const untilUs = stopUs ?? built.world.durationUs;
+  const storedBy = storedVersion(run);
+  const isRunTwice = verify && storedBy === undefined;
+  const stored = verify && !isRunTwice ? storedDigestsAt(path, run, untilUs, built.world.durationUs) : undefined;
+  // Problems with files that the replay does not need.
+  const damages = verify && run.manifest !== undefined ? verifyManifest(path, run.manifest) : [];
+  const first = runPart(replayDigests(built, untilUs), 0, isRunTwice ? 2 : 1, onStage);
+  const expected = isRunTwice ? first : stored;
+  const digests = isRunTwice
+    ? runPart(replayDigests(prepareRun(path, [], onStage).built, untilUs), 1, 2, onStage)
+    : first;
+  const protocols = expected === undefined ? [] : Object.keys({ ...expected, ...digests });
+  const differing = protocols.filter((protocol) => expected![protocol] !== digests[protocol]);
+  const changes = changesSince(storedBy ?? VERSION);
+  return {
+    data: { run: path, version: VERSION, untilUs, digests, expected, storedBy, changes, damages, differing },
+    answer: replayAnswer(untilUs, digests, expected),
+    notes: [...damages, ...(differing.length > 0 ? [] : versionNotes(path, storedBy, verify))],
+    failure:
+      differing.length === 0
+        ? undefined
+        : [`${differing.join(", ")} gave a different digest.`, ...driftCauses(path, storedBy)],
+  };
+}
+
+/** Digests are stored only for a run's end and its checkpoint. */
+function storedDigestsAt(path: string, { manifest, checkpoint }: OpenedRun, atUs: number, durationUs: number): Digests {
+  if (manifest !== undefined && atUs === durationUs) return manifest.digests;
+  if (checkpoint !== undefined && atUs === checkpoint.atUs) return checkpoint.digests;
+  const known = [
+    ...(checkpoint === undefined ? [] : [`--until "${checkpoint.atUs / 1e6} s" (its checkpoint)`]),
+    ...(manifest === undefined ? [] : [`${durationUs / 1e6} s (its end; leave --until out)`]),
+  ];
+  const sentence = `${path}: found no digests of ${atUs / 1e6} s, expected a time with stored digests: ${known.join(" or ")}.`;
+  throw new InputError(sentence);
+}
+
+function replayAnswer(untilUs: number, digests: Digests, expected: Digests | undefined): Answer {
+  const rows = Object.entries(digests).map(([protocol, digest]) => {
+    const before = expected?.[protocol];
+    return [
+      protocol,
+      digest,
+      expected === undefined ? "" : before === digest ? "as before" : `was ${before ?? "not there"}`,
+    ] as const;
+  });
+  const table = simpleTable("digests", ["", textColumn(""), textColumn("")], rows);
+  return createAnswer({ title: `Digests of everything before ${untilUs / US_PER_S} s:`, tables: [table] });
+}
+
+/** Why digests may differ. */
+function driftCauses(path: string, storedBy: string | undefined): readonly string[] {
+  if (storedBy === undefined) return ["The same program gave two results for the same scenario: please report it."];
+  const version = versionSentence(path, storedBy);
+  if (version === undefined) {
+    const bug = `${path} was stored by the same version, ${VERSION}: please report it, unless you changed the program.`;
+    return [bug, `\`resonance diff ${path} OTHER\` shows where two runs first differ.`];
+  }
+  const changes = changesSince(storedBy).map((change) => `- ${change}`);
+  const settings = `The settings are those in the folder, defaults of ${storedBy} included.`;
+  return changes.length === 0 ? [version] : [version, settings, "What has changed since:", ...changes];
+}
+
+/** Notes on a run from another version that matched or was not compared. */
+function versionNotes(path: string, storedBy: string | undefined, isVerified: boolean): readonly string[] {
+  const version = storedBy && versionSentence(path, storedBy);
+  if (!version) return [];
+  if (!isVerified) return [version];
+  const scope = changesSince(storedBy).length === 0 ? "" : " Digests do not cover energy and battery life.";
+  return [version, `The digests still agree: nodes did the same at the same times.${scope}`];
+}

@@ -1,0 +1,58 @@
+/** Reports the invariant violations that `--check` found, with commands to investigate them. */
+import { US_PER_S } from "../../../models/base/units.ts";
+import { formatCommand, type Request, shellQuote } from "../../platform/node/command.ts";
+import { INVARIANTS, type Violation } from "../../run/invariants/violation.ts";
+import type { RunResult } from "../../run/result.ts";
+import { formatClock } from "../../run/text/time-format.ts";
+import type { CommandResult } from "../command-result.ts";
+
+/** The suggested trace starts this long before a violation. Our choice. */
+const BEFORE_S = 60;
+
+const NOT_CHECKED =
+  "Not checked: airtime where the radio has no limit for it, and memory that a node's snapshot leaves out.";
+
+/** Fails if any protocol violated an invariant; empty if none was checked. */
+export function reportInvariants(
+  { protocols }: Pick<RunResult, "protocols">,
+  request: Request,
+  isResumed: boolean,
+): Pick<CommandResult, "notes" | "failure"> {
+  const checked = Object.entries(protocols).flatMap(([name, { violations }]) =>
+    violations === undefined ? [] : [{ name, violations }],
+  );
+  if (checked.length === 0) return {};
+  const sentences = checked.flatMap(({ name, violations }) =>
+    violations.length === 0
+      ? []
+      : [
+          ...violations.map((one) => formatViolation(name, one)),
+          ...debugCommands(name, violations[0], request, isResumed),
+        ],
+  );
+  if (sentences.length > 0) return { failure: sentences };
+  return { notes: [`Checked: ${Object.values(INVARIANTS).join("; ")}. ${NOT_CHECKED}`] };
+}
+
+function formatViolation(protocol: string, { invariant, atS, node, what, times }: Violation): string {
+  const often = times === 1 ? "" : ` It is the first of ${times} such cases.`;
+  return `${protocol}, ${formatClock(atS * US_PER_S)}: ${node} ${what}. This violates the invariant that ${INVARIANTS[invariant]}.${often}`;
+}
+
+/** Commands that show what led to a violation. */
+function debugCommands(
+  protocol: string,
+  { atS, node }: Violation,
+  request: Request,
+  isResumed: boolean,
+): readonly string[] {
+  const { file, seed, set } = request;
+  const from = shellQuote(`${Math.max(0, Math.floor(atS - BEFORE_S))} s`);
+  const changes = seed === undefined ? set : [...set, `seed=${seed}`];
+  const explain = formatCommand({ file, seed: undefined, set: changes }, "explain");
+  const run = isResumed ? formatCommand(request, "resume") : `${formatCommand(request)} --only ${shellQuote(protocol)}`;
+  return [
+    `What happened there: ${explain} --protocol ${shellQuote(protocol)} --node ${shellQuote(node)} --event ${shellQuote(formatClock(atS * US_PER_S))}`,
+    `Trace from that time: ${run} --trace --trace-from ${from} --out traced`,
+  ];
+}

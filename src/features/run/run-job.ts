@@ -1,0 +1,124 @@
+/** Worker job of `resonance run` and `resume`: simulates a scenario. */
+
+import { US_PER_S } from "../../../models/base/units.ts";
+import { count } from "../../../reports/number-format.ts";
+import type { Request } from "../../platform/node/command.ts";
+import type { RunResult } from "../../run/result.ts";
+import type { FolderFiles } from "../../run/store/result-folder.ts";
+import { Instruments, type TraceFile } from "../../run/trace/instruments.ts";
+import type { OnStage } from "../command-result.ts";
+import { formatLogSummary } from "../draft/log-summary.ts";
+import { summariseCsvSensor, summariseMessageSensor } from "../draft/sensor-log-summary.ts";
+import { formatMessageSummary } from "../draft/text-log-summary.ts";
+import { runWithFaults } from "./fault-runs.ts";
+import { ignoredSectionNotes, type OpenedRun, scenarioRun } from "./opened-run.ts";
+import type { PageOptions } from "./page-files.ts";
+import { profileText } from "./profile-text.ts";
+import { resumeRun } from "./resumed-run.ts";
+import { type SimulationOutput, simulateWithProgress, withRunErrors } from "./simulation.ts";
+
+export interface RunJob {
+  readonly request: Request;
+  /** Present if the request's file is a checkpoint; `isFresh` starts from time 0 instead of its state. */
+  readonly resume?: { readonly isFresh: boolean } | undefined;
+  /** Simulation time at which to save a checkpoint. */
+  readonly saveAtUs?: number | undefined;
+  /** The result folder to build files for. */
+  readonly folder?: string | undefined;
+  /** Whether to embed the scenario's input files in the page. */
+  readonly withLog?: boolean;
+  /** Whether to repeat the run with common faults injected. */
+  readonly withFaults?: boolean | undefined;
+  /** The row limit of each protocol's trace, and the simulation time at which it starts. */
+  readonly trace?: { readonly rows: number; readonly fromUs: number | undefined } | undefined;
+  /** Whether to check invariants. */
+  readonly isChecked?: boolean;
+  readonly isProfiled?: boolean;
+}
+
+export interface RunOutcome {
+  readonly result: RunResult;
+  /** Notes on scenario sections that a single run ignores. */
+  readonly ignored: readonly string[];
+  /** Notes on the checkpoint and the sensor log. */
+  readonly notes: readonly string[];
+  /** Notes on truncated traces, and the profile. */
+  readonly diagnostics: readonly string[];
+  /** The files of the result folder, or the error that prevented them. */
+  readonly files: FolderFiles | Error | undefined;
+}
+
+const NS_PER_MS = 1e6;
+
+/** Simulates a scenario. */
+export async function runScenarioJob(job: RunJob, onStage: OnStage): Promise<RunOutcome> {
+  const { request, resume, saveAtUs, folder, withLog = false, isChecked } = job;
+  // Load before simulating: by the end of a long run the program on disk may have changed or gone.
+  const buildFiles = folder === undefined ? undefined : await loadFolderWriter(folder, { withLog }, onStage);
+  const instruments = await createInstruments(job);
+  const run = resume === undefined ? scenarioRun(request) : resumeRun(request, resume.isFresh);
+  const simulated = withRunErrors(run, () => {
+    const output = simulateWithProgress(
+      run,
+      { tables: folder !== undefined, instruments, saveAtUs, isChecked },
+      onStage,
+    );
+    if (!job.withFaults) return output;
+    const broken = runWithFaults(run, output.result, (other) => simulateWithProgress(other, {}, onStage).result);
+    return { ...output, result: { ...output.result, broken } };
+  });
+  const files = await buildFiles?.(run, simulated);
+  return {
+    result: simulated.result,
+    ignored: ignoredSectionNotes(run.parts[0].opened.scenario),
+    notes: [...(run.notes ?? []), ...logSummaries(run)],
+    diagnostics: [...traceNotes(simulated.traces), ...(job.isProfiled ? [profileText(instruments.profiles)] : [])],
+    files,
+  };
+}
+
+/** Summarises how the sensor log was parsed, so that a misreading shows at once. */
+function logSummaries({ parts }: OpenedRun): readonly string[] {
+  const { scenario, text } = parts[0].opened;
+  const facts = summariseCsvSensor(scenario, text);
+  const messages = summariseMessageSensor(scenario, text);
+  return [
+    ...(facts === undefined ? [] : [formatLogSummary(facts)]),
+    ...(messages === undefined ? [] : [formatMessageSummary(messages)]),
+  ];
+}
+
+/** The returned function never throws, so that the results are shown in any case. */
+async function loadFolderWriter(folder: string, options: PageOptions, onStage: OnStage) {
+  const { recordRun } = await import("./run-record.ts");
+  const { buildRunFiles } = await import("./run-files.ts");
+  const { loadRenderers } = await import("./page-files.ts");
+  await loadRenderers();
+  return async (run: OpenedRun, simulated: SimulationOutput): Promise<FolderFiles | Error> => {
+    onStage({ name: "drawing" });
+    try {
+      return await buildRunFiles(recordRun(run, simulated), folder, options);
+    } catch (error) {
+      return new Error(error instanceof Error ? error.message : String(error));
+    }
+  };
+}
+
+/** Loads the trace writer only if needed. */
+async function createInstruments({ trace, isProfiled }: RunJob): Promise<Instruments> {
+  const clockNs = isProfiled ? () => performance.now() * NS_PER_MS : undefined;
+  if (trace === undefined) return new Instruments({ clockNs });
+  const { encodeParquetTrace } = await import("../../run/trace/write-trace.ts");
+  return new Instruments({ clockNs, trace: { ...trace, write: encodeParquetTrace } });
+}
+
+/** A note for each truncated trace. */
+function traceNotes(traces: readonly TraceFile[]): readonly string[] {
+  return traces.flatMap(({ protocol, rows, stoppedUs }) => {
+    if (stoppedUs === undefined) return [];
+    const at = (stoppedUs / US_PER_S).toFixed(0);
+    return [
+      `The trace of ${protocol} ends after ${count(rows)} rows, at ${at} s of the run; --trace-limit keeps more.`,
+    ];
+  });
+}

@@ -1,0 +1,136 @@
+/** Finds the chain of events that led to an event or a delivery in the trace of a stored run. */
+import { formatSampleValue, isSymbolic } from "../../../models/base/symbolic-samples.ts";
+import { createAnswer, listing } from "../../../reports/answer/answer.ts";
+import { CheckpointError } from "../../run/checkpoint/checkpoint.ts";
+import { InputError } from "../../run/input-error.ts";
+import { buildWorld } from "../../run/setup/world.ts";
+import { StoreError } from "../../run/store/store-error.ts";
+import { formatElapsedTime } from "../../run/text/run-dates.ts";
+import { type OpenedTrace, openTrace, type StoredTrace } from "../../run/trace/read-trace.ts";
+import { causeChain, findLastRow, findMessageRows } from "../../run/trace/trace-queries.ts";
+import { formatTraceRow, messageName } from "../../run/trace/trace-text.ts";
+import { parseQuantity } from "../../scenario/quantity.ts";
+import type { CommandResult } from "../command-result.ts";
+import { type OpenedRun, openRun, runFileTexts } from "../run/opened-run.ts";
+
+/** A query about a node (at a time) or a message (at a node). */
+export interface TraceQuestion {
+  readonly node: string | undefined;
+  /** A simulation time with its unit. */
+  readonly at: string | undefined;
+  /** ORIGIN:TIMESTAMP, ms since the Unix epoch. */
+  readonly message: string | undefined;
+}
+
+/** Names suggested for an unknown node. */
+const NAMES_MAX = 12;
+/** Longer chains show only their last causes. */
+const CAUSES_MAX = 40;
+
+/** The row whose causes a query asks for, and the other deliveries of its message. */
+interface Selection {
+  readonly title: string;
+  readonly row: number;
+  readonly others: readonly number[];
+}
+
+/**
+ * Answers a query about a result folder.
+ * @param protocol may be omitted if the folder holds one trace
+ * @throws {InputError} if the query is invalid or matches nothing
+ */
+export async function traceCauses(
+  folder: string,
+  protocol: string | undefined,
+  question: TraceQuestion,
+): Promise<CommandResult> {
+  const opened = await openTrace(folder, protocol);
+  const { trace } = opened;
+  const { title, row, others } = selectRow(opened, question);
+  const formatSample = loadSampleFormatter(folder);
+  const chain = causeChain(trace, row);
+  const line = (at: number) => formatTraceRow(trace, at, formatSample);
+  const event = (at: number) => {
+    const { length, ...columns } = trace;
+    return {
+      row: at,
+      ...Object.fromEntries(Object.entries(columns).map(([name, values]) => [name, values[at]])),
+      text: line(at),
+    };
+  };
+  const earlier = chain.length > CAUSES_MAX ? [`(${chain.length - CAUSES_MAX} earlier causes)`] : [];
+  const sections = [
+    listing("causes", title, [...earlier, ...chain.slice(-CAUSES_MAX).map(line)]),
+    ...(others.length === 0 ? [] : [listing("others", "Other deliveries:", others.map(line))]),
+  ];
+  return {
+    data: { protocol: opened.protocol, causes: chain.map(event), otherDeliveries: others.map(event) },
+    answer: createAnswer({ sections }),
+  };
+}
+
+function selectRow(opened: OpenedTrace, { node, at, message }: TraceQuestion): Selection {
+  const { protocol, trace } = opened;
+  if (node !== undefined && !trace.node.includes(node))
+    throw new InputError(
+      `--node ${node}: found no such node in the trace of ${protocol}, expected ${formatNodeNames(trace)}.`,
+    );
+  if (message !== undefined && at === undefined) return selectDelivery(opened, message, node);
+  if (message !== undefined) throw new InputError("--at and --message exclude each other.");
+  if (node === undefined)
+    throw new InputError("Ask about --node NAME (--at TIME), or about --message ORIGIN:TIMESTAMP.");
+  const row = findLastRow(trace, node, at === undefined ? Number.POSITIVE_INFINITY : timeUs(at));
+  if (row !== undefined) return { title: `What led to the last event at ${node}, in ${protocol}:`, row, others: [] };
+  // The trace may start later than the run.
+  const first = formatElapsedTime(trace.timeUs[trace.node.indexOf(node)]!);
+  throw new InputError(`The trace of ${protocol} has nothing of ${node} by ${at}: it begins there after ${first}.`);
+}
+
+function selectDelivery({ protocol, trace }: OpenedTrace, message: string, node: string | undefined): Selection {
+  const [, origin, stamp] = /^(.+):(\d{1,16})$/.exec(message) ?? [];
+  if (origin === undefined) throw new InputError(`--message: found ${message}, expected ORIGIN:TIMESTAMP.`);
+  const name = messageName(origin, Number(stamp));
+  const { published, delivered } = findMessageRows(trace, origin, Number(stamp));
+  const shown = node === undefined ? delivered.at(-1) : delivered.find((row) => trace.node[row] === node);
+  const row = shown ?? published;
+  if (row === undefined) throw new InputError(`The trace of ${protocol} has no message ${name}.`);
+  const title =
+    shown === undefined
+      ? `${node === undefined ? "No node received" : `${node} did not receive`} ${name} within the trace of ${protocol}. It began like this:`
+      : `How ${trace.node[row]} received ${name}, in ${protocol}:`;
+  return { title, row, others: delivered.filter((other) => other !== row) };
+}
+
+function formatNodeNames(trace: StoredTrace): string {
+  const names = [...new Set(trace.node)].sort();
+  const rest = names.length > NAMES_MAX ? ` or one of ${names.length - NAMES_MAX} more` : "";
+  return `${names.slice(0, NAMES_MAX).join(", ")}${rest}`;
+}
+
+function timeUs(text: string): number {
+  const parsed = parseQuantity("time", text);
+  if (parsed.ok) return parsed.value;
+  throw new InputError(`--at: found ${text}, expected ${parsed.fault.expected}.`);
+}
+
+/** Formats a node's sample by its ordinal; `undefined` if samples are single readings, which traces omit, or are no longer readable. */
+function loadSampleFormatter(folder: string): ((node: string, ordinal: number) => string) | undefined {
+  let run: OpenedRun;
+  try {
+    run = openRun(folder);
+  } catch (error) {
+    if (error instanceof InputError || error instanceof CheckpointError || error instanceof StoreError)
+      return undefined;
+    throw error;
+  }
+  const { scenario } = run.parts[0]!.opened;
+  if (scenario.settings.sensor.kind !== "text" && scenario.settings.sensor.kind !== "quantities") return undefined;
+  const { world, context } = buildWorld(scenario, runFileTexts(run));
+  if (!isSymbolic(context)) return undefined;
+  const sensors = new Map(world.nodes.map(({ name, sensor }) => [name, sensor]));
+  return (node, ordinal) => {
+    const value = new Float64Array(1);
+    sensors.get(node)!.read(ordinal, ordinal + 1, value, new Uint8Array(1));
+    return formatSampleValue(context, value[0]!);
+  };
+}

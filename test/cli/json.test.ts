@@ -1,0 +1,80 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { sweepHere } from "../support/threads-here.ts";
+import { called, calledIn } from "./call.ts";
+import { SCENARIO, temporaryFolder } from "./temporary.ts";
+
+sweepHere();
+
+const temporary = temporaryFolder();
+afterAll(() => temporary.remove());
+const call = (line: string) => calledIn(temporary.folder, ...line.split(" "));
+
+beforeAll(() => {
+  temporary.write("a.yaml", SCENARIO.replace("10 min", "1 min"));
+  temporary.write("frame.json", '{"slices": [{"values": [1]}]}');
+  temporary.write("solo.jsonl", '{"task_id": "t", "task_score": 1}');
+  temporary.write("turns.jsonl", '{"task_id": "t", "turns": [{"input": "a", "a_output": "b", "b_output": "c"}]}');
+  const rows = Array.from({ length: 60 }, (_, i) => `${new Date(i * 60_000).toISOString()},${i % 7}`);
+  writeFileSync(join(temporary.folder, "log.csv"), `time,value\n${rows.join("\n")}\n`);
+});
+
+/** In order: later ones read what earlier ones wrote. */
+const LINES = [
+  "inspect ./log.csv",
+  "init ./log.csv --out ./drafted.yaml",
+  "new protocol ./my-protocol",
+  "validate ./a.yaml",
+  "run ./a.yaml --out ./run --trace --save-at 30s",
+  "resume ./run",
+  "replay ./run --verify",
+  "diff ./run ./a.yaml",
+  "explain ./run",
+  "trace ./run --protocol send-all --node gateway",
+  "report ./run",
+  "sweep ./a.yaml --out ./sweep",
+  "report ./sweep --metric deliveryRatio",
+  "results ./sweep",
+  "merge ./merged ./sweep",
+  "break-even ./a.yaml --set sensor.every=1s",
+  "page ./page.html",
+  "list",
+  "schema",
+  "encoders --encoder letter-grams",
+  "por chain --chains 10",
+  "por vectors",
+  "por gain ./solo.jsonl ./turns.jsonl",
+  "frame encode ./frame.json --out ./frame.bin",
+  "frame decode ./frame.bin",
+  "frame inspect ./frame.bin",
+];
+/** Run in their own tests: two take seconds, and `node` prints a document per event. */
+const RUN_ELSEWHERE = ["advise", "cluster", "node"];
+
+/** The help of every command that has no subcommands, by its words. */
+async function helpTexts(...words: readonly string[]): Promise<readonly (readonly [string, string])[]> {
+  const { stdout } = await called(...words, "--help");
+  const subcommands = [...(stdout.split("SUBCOMMANDS")[1] ?? "").matchAll(/^ {2}([a-z-]+) /gm)];
+  const found: (readonly [string, string])[] = subcommands.length === 0 ? [[words.join(" "), stdout]] : [];
+  for (const [, name] of subcommands) found.push(...(await helpTexts(...words, name)));
+  return found;
+}
+
+it("every command has --json, and is run below", async () => {
+  const helps = await helpTexts();
+  expect(helps.map(([command]) => command)).toEqual(expect.arrayContaining(["run", "frame encode"]));
+  expect(helps.filter(([, help]) => !/^ +--json /m.test(help)).map(([command]) => command)).toEqual([]);
+  const isRun = (command: string) => [...LINES, ...RUN_ELSEWHERE].some((line) => `${line} `.startsWith(`${command} `));
+  expect(helps.map(([command]) => command).filter((command) => !isRun(command))).toEqual([]);
+});
+
+it.each(LINES)("%s --json prints one JSON document", async (line) => {
+  const { code, stdout, stderr } = await call(`${line} --json`);
+  expect(code, stderr).toBe(0);
+  expect(Object.keys(JSON.parse(stdout)).length).toBeGreaterThan(0);
+});
+
+it.each(["results ./sweep --format csv", "report ./sweep --format latex"])("%s refuses --json", async (line) => {
+  expect(await call(`${line} --json`)).toMatchObject({ code: 2, stdout: "" });
+});

@@ -2,24 +2,22 @@
 
 import { openScenarioText } from "../../platform/node/scenario-file.ts";
 import { type CommonFault, commonFaults } from "../../run/common-faults/common-faults.ts";
-import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
-import { type RelayLoss, relayLoss } from "../../run/common-faults/relay-loss.ts";
+import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
+import { relayLoss } from "../../run/common-faults/relay-loss.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import type { Parameters } from "../../scenario/sweep/axis.ts";
-import { toSweptValue } from "../../scenario/sweep/format-value.ts";
-import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
-import { computeFaultImpacts } from "../sweep/fault-impact.ts";
+import type { Arm } from "../../study/study.ts";
+import { faultVariation, MAX_FAULT_SEEDS, measureFaults } from "../../study/variations/faults.ts";
+import { oneAtATime } from "../../study/variations/variation.ts";
+import { appliesTo } from "./choice.ts";
 import type { Evaluation } from "./evaluation.ts";
 import { topologyScenario } from "./power-plan.ts";
 import { tableColumns } from "./recommendation.ts";
-import { renderScenario } from "./scenario.ts";
+import { renderScenario, type StagePlan } from "./scenario.ts";
 import type { StageRunner } from "./stages.ts";
 
 /** Simulation budget, as a share of the runs so far. */
 const BUDGET_SHARE = 0.1;
-/** Maximum seeds per fault and protocol. Our choice: a fault recurs many times in each run. */
-const SEEDS_MAX = 3;
 
 /**
  * Reruns the confirmation seeds with faults. Partial results are discarded, so that the answer does not depend on machine speed.
@@ -31,87 +29,49 @@ export async function runFaultStage(
   simulated: number,
   runs: StageRunner,
 ): Promise<FaultImpactReport | undefined> {
-  const { question, study, taken } = judged;
+  const { question, study, taken, part } = judged;
   const gateways = Number((question.world.nodes as FreeSettings).gateways ?? 1);
   const faults = commonFaults(study.durationS, { gateways, hasRelays: question.relays !== 0 }, study.warmupS);
   const protocols = tableColumns(judged).toSorted((a, b) => Number(b === taken) - Number(a === taken));
   const { worlds, pairs } = planFaultRuns(protocols, faults, Math.floor(BUDGET_SHARE * simulated));
   const seeds = study.seeds.slice(0, worlds);
-  const tried = protocols.map((one) => ({
-    one,
+  const trials = protocols.map((one) => ({
+    ...one,
     faults: pairs.filter((pair) => pair.one === one).map(({ fault }) => fault),
   }));
-  const harms = new Map<ArmSummary, ProtocolFaultImpact["harms"]>();
-  // Group compatible runs, so that threads start once per group.
-  const alike = Map.groupBy(tried, ({ one, faults }) =>
-    JSON.stringify([sharedSettings(one), faults.map(({ name }) => name)]),
-  );
-  for (const group of alike.values()) {
-    const some = group.map(({ one }) => one);
-    const found = await simulateFaults(some, group[0]!.faults, { judged, seeds, runs });
-    if (found === undefined) return undefined;
-    for (const [one, own] of found) harms.set(one, own);
-  }
-  const told = protocols.map((one) => ({ id: one.arm.id, label: one.label, harms: harms.get(one) ?? {} }));
-  const losses = question.relays === 0 ? [] : seeds.flatMap((seed) => relayLossFor(judged, seed, runs) ?? []);
+  const impacts = await measureFaults(study, trials, async (arms, some) => {
+    if (runs.isOver) return undefined;
+    const scenario = renderScenario(question, { ...faultPlan(part, arms, some), worlds: seeds });
+    const result = await runs.run("break", scenario);
+    return result.isWhole ? result.study : undefined;
+  });
+  if (impacts === undefined) return undefined;
+  const losses = (question.relays === 0 ? [] : seeds).flatMap((seed) => {
+    const topology = topologyScenario(question.world, question.nodes);
+    const opened = openScenarioText(topology, { file: runs.fileOf("judge"), seed, set: [] });
+    return opened.ok ? relayLoss(buildWorld(opened.scenario, opened.text).world) : [];
+  });
   const [worst] = losses.toSorted((a, b) => b.behind - a.behind || b.stranded - a.stranded);
-  return { protocols: told, nodes: question.nodes, gateways, ...(worst && { relayLoss: worst }) };
+  return { protocols: impacts, nodes: question.nodes, gateways, ...(worst && { relayLoss: worst }) };
 }
 
 /** Selects the protocol–fault pairs that fit the budget, most important first. */
 export function planFaultRuns<One>(protocols: readonly One[], faults: readonly CommonFault[], simulations: number) {
   const all = faults.length * protocols.length;
-  const worlds = Math.min(SEEDS_MAX, Math.max(1, Math.floor(simulations / all)));
+  const worlds = Math.min(MAX_FAULT_SEEDS, Math.max(1, Math.floor(simulations / all)));
   // Relay faults come last, since their effect follows from the topology.
   const [relay, others] = [true, false].map((is) => faults.filter(({ name }) => (name === "relay") === is));
   const wanted = [others!, relay!].flatMap((some) => protocols.flatMap((one) => some.map((fault) => ({ one, fault }))));
   return { worlds, pairs: wanted.slice(0, Math.floor(simulations / worlds)) };
 }
 
-interface FaultContext {
-  readonly judged: Evaluation;
-  readonly seeds: readonly string[];
-  readonly runs: StageRunner;
-}
-
-/** Fault impact on protocols with the same radio settings; `undefined` if time ran out. */
-async function simulateFaults(
-  protocols: readonly ArmSummary[],
-  faults: readonly CommonFault[],
-  { judged: { question, part, study }, seeds, runs }: FaultContext,
-): Promise<readonly (readonly [ArmSummary, ProtocolFaultImpact["harms"]])[] | undefined> {
-  if (faults.length === 0) return [];
-  if (runs.isOver) return undefined;
-  const names = protocols.map(({ arm }) => arm.protocol);
-  const settings = Object.entries({ ...part.fixed, ...Object.assign({}, ...protocols.map(({ arm }) => arm.choices)) });
-  const own = settings.filter(([path]) => !isProtocolPath(path) || names.includes(path.split(".")[1]!));
-  const values = faults.map((fault) => toSweptValue(fault.faults));
-  const scenario = renderScenario(question, {
-    ...part,
-    protocols: names,
-    fixed: { ...(Object.fromEntries(own) as Parameters), faults: values[0]! },
-    varied: [{ path: "faults", values }],
-    worlds: seeds,
-  });
-  const { study: struck, isWhole } = await runs.run("break", scenario);
-  if (!isWhole) return undefined;
-  return protocols.map((one) => [one, computeFaultImpacts(one, faults, study, struck)]);
-}
-
-function isProtocolPath(path: string): boolean {
-  return path.startsWith("protocols.");
-}
-
-/** An arm's choices that apply to all protocols of a run. */
-function sharedSettings({ arm }: ArmSummary): Parameters {
-  return Object.fromEntries(Object.entries(arm.choices).filter(([path]) => !isProtocolPath(path)));
-}
-
-function relayLossFor(
-  { question: { world, nodes } }: Evaluation,
-  seed: string,
-  runs: StageRunner,
-): RelayLoss | undefined {
-  const opened = openScenarioText(topologyScenario(world, nodes), { file: runs.fileOf("judge"), seed, set: [] });
-  return opened.ok ? relayLoss(buildWorld(opened.scenario, opened.text).world) : undefined;
+/** The confirmation stage's plan, reduced to some arms at their own settings and swept over faults. */
+function faultPlan(part: StagePlan, arms: readonly Arm[], faults: readonly CommonFault[]): StagePlan {
+  const protocols = arms.map(({ protocol }) => protocol);
+  const settings: StagePlan["fixed"] = Object.assign({}, part.fixed, ...arms.map(({ choices }) => choices));
+  const own = Object.entries(settings).filter(([path]) => protocols.some((protocol) => appliesTo(path, protocol)));
+  const variations = faults.map((fault) => faultVariation(fault));
+  // A single fault makes no axis.
+  const fixed = { ...Object.fromEntries(own), faults: variations[0]!.value };
+  return { ...part, protocols, fixed, varied: oneAtATime(variations).varied };
 }

@@ -2,10 +2,12 @@
 
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { parseQuantity } from "../../scenario/quantity.ts";
 import { compare, POLICIES } from "../../study/comparison-policies.ts";
 import { runCost } from "../../study/conclusion/cost-metric.ts";
+import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import { findIneligibleArms } from "../../study/conclusion/ranking.ts";
+import type { Arm } from "../../study/study.ts";
+import { armsUnder, type DescribedVariation, doubleSpacing, oneAtATime } from "../../study/variations/variation.ts";
 import type { Deployment } from "./deployment.ts";
 import { selectParts } from "./log-parts.ts";
 import { minKeepAliveUs } from "./power-plan.ts";
@@ -14,16 +16,7 @@ import type { Recommendation } from "./recommendation.ts";
 import { renderScenario, type StagePlan } from "./scenario.ts";
 import type { StageRunner } from "./stages.ts";
 
-/** A change to one assumption. */
-interface Change {
-  readonly path: string;
-  /** The assumed value and the alternative. */
-  readonly values: readonly [string, string];
-  /** "with nodes 50 m apart". */
-  readonly words: string;
-}
-
-/** A change, and whether the recommended protocol still matches the best under it. */
+/** A variation, and whether the recommended protocol still matches the best under it. */
 export interface Variation {
   readonly words: string;
   readonly holds: boolean;
@@ -45,9 +38,9 @@ export async function testSensitivity(
   { answer, best }: Recommendation,
   { question, deployment, part, runs }: SensitivityOptions,
 ): Promise<readonly Variation[]> {
-  const changes = changesOf(question, deployment);
+  const variations = listVariations(question, deployment);
   const [named] = best;
-  if (changes.length === 0 || named === undefined || answer.recommended.length === 0) return [];
+  if (variations.length === 0 || named === undefined || answer.recommended.length === 0) return [];
   const { readings, nodes, plant } = question;
   const fixed = { ...part.fixed, ...Object.assign({}, ...best.map(({ arm }) => arm.choices), named.arm.choices) };
   const parts = selectParts(readings, {
@@ -55,62 +48,27 @@ export async function testSensitivity(
     nodes,
     signUs: minKeepAliveUs(plant, [fixed[plant.radio.path]]),
   });
-  const { study, isWhole } = await runs.run(
-    "vary",
-    renderScenario(question, {
-      ...part,
-      fixed,
-      parts,
-      varied: changes.map(({ path, values }) => ({ path, values })),
-      except: exclusions(changes),
-    }),
-  );
+  const scenario = renderScenario(question, { ...part, fixed, parts, ...oneAtATime(variations) });
+  const { study, isWhole } = await runs.run("vary", scenario);
   if (!isWhole) return [];
-  return changes.flatMap(({ path, values, words }): readonly Variation[] => {
-    const there = study.arms.filter(
-      ({ circumstances, worlds }) => circumstances[path] === values[1] && worlds.some((world) => world !== undefined),
-    );
-    const own = there.find(({ protocol }) => protocol === named.arm.protocol);
+  const cost = ({ worlds }: Arm) => runCost(worlds[0]!, "firstBattery");
+  return variations.flatMap((variation) => {
+    const arms = armsUnder(study, variations, variation).filter((arm) => completedRuns(arm).length > 0);
+    const own = arms.find(({ protocol }) => protocol === named.arm.protocol);
     if (own === undefined) return [];
-    const failures = findIneligibleArms(there, question.mayMiss);
-    const needs = there.filter((arm) => !failures.has(arm)).map(({ worlds }) => runCost(worlds[0]!, "firstBattery"));
-    return [
-      {
-        words,
-        holds:
-          !failures.has(own) &&
-          compare(runCost(own.worlds[0]!, "firstBattery"), Math.min(...needs), POLICIES.protocolVariation) <= 0,
-      },
-    ];
+    const failures = findIneligibleArms(arms, question.mayMiss);
+    const isBetter = (arm: Arm) => !failures.has(arm) && compare(cost(arm), cost(own), POLICIES.protocolVariation) < 0;
+    return { words: variation.words, holds: !failures.has(own) && !arms.some(isBetter) };
   });
 }
 
-/** Conditions that allow only one change at a time. */
-function exclusions(changes: readonly Change[]): readonly string[] {
-  const [a, b] = changes;
-  if (a === undefined || b === undefined) return [];
-  return [0, 1].map((side) => `${a.path} = ${a.values[side]} and ${b.path} = ${b.values[side]}`);
-}
-
 /** Plausible alternatives to the settings that the user left open. */
-function changesOf({ world }: Question, { areaM, board }: Deployment): readonly Change[] {
-  const nodes = world.nodes as { readonly placement?: FreeSettings; readonly board?: string };
-  const written = String(nodes.placement?.spacing);
-  const spacing = parseQuantity("length", written);
-  const [own, other] = nodes.board === "telosb" ? (["telosb", "nrf52840"] as const) : (["nrf52840", "telosb"] as const);
-  const twice = spacing.ok ? `${2 * spacing.value} m` : "";
+function listVariations({ world }: Question, { areaM, board }: Deployment): readonly DescribedVariation[] {
+  const isTelosB = (world.nodes as FreeSettings).board === "telosb";
+  const [usual, value] = isTelosB ? (["telosb", "nrf52840"] as const) : (["nrf52840", "telosb"] as const);
+  const words = `with another board (${builtInCatalogues.boards[value].name})`;
   return [
-    ...(areaM === undefined && spacing.ok
-      ? [{ path: "nodes.placement.spacing", values: [written, twice] as const, words: `with nodes ${twice} apart` }]
-      : []),
-    ...(board === undefined
-      ? [
-          {
-            path: "nodes.board",
-            values: [own, other] as const,
-            words: `with another board (${builtInCatalogues.boards[other].name})`,
-          },
-        ]
-      : []),
+    ...(areaM === undefined ? doubleSpacing(world) : []),
+    ...(board === undefined ? [{ path: "nodes.board", usual, value, words }] : []),
   ];
 }

@@ -1,22 +1,12 @@
 /** Repeats a run under common faults and measures their effect on each protocol. */
 
 import { namedProtocols } from "../../../reports/protocol-names.ts";
-import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
-import { commonFaults } from "../../run/common-faults/common-faults.ts";
-import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
-import { countGateways, relayLoss } from "../../run/common-faults/relay-loss.ts";
+import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import type { RunResult } from "../../run/result.ts";
-import { buildWorld } from "../../run/setup/world.ts";
-import { formatAssignment, toSweptValue } from "../../scenario/sweep/format-value.ts";
-import { measureFaultImpact } from "../../study/conclusion/fault-impact.ts";
+import { formatAssignment } from "../../scenario/sweep/format-value.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
+import { faultVariation, impactsOn, planFaults } from "../../study/variations/faults.ts";
 import { type OpenedRun, scenarioRun } from "./opened-run.ts";
-
-/** An override that adds these faults to the scenario's. Recovery is measured only for the added ones. */
-export function faultsOverride({ scenario }: OpenedScenario, faults: readonly object[]): string {
-  const own = ((scenario.readable.faults ?? []) as readonly object[]).map((one) => ({ ...one, recovery: "ignored" }));
-  return formatAssignment("faults", toSweptValue([...own, ...faults]));
-}
 
 /**
  * Repeats a run once per common fault.
@@ -28,25 +18,17 @@ export function runWithFaults(
   result: RunResult,
   simulate: (run: OpenedRun) => RunResult,
 ): FaultImpactReport {
-  const { world } = buildWorld(opened.scenario, opened.text);
-  const loss = relayLoss(world);
-  const gateways = countGateways(world);
-  const { arms, durationS, warmupS = 0, nodes } = runAsStudy(result);
-  const struck = commonFaults(durationS, { gateways, hasRelays: loss.relays > 0 }, warmupS).map(
-    ({ name, strikes, faults }) => {
-      const run = scenarioRun({ ...request, set: [...request.set, faultsOverride(opened, faults)] });
-      return { name, strikes, arms: runAsStudy(simulate(run)).arms };
-    },
-  );
-  const names = namedProtocols(arms);
-  const protocols = arms.map((arm): ProtocolFaultImpact => {
-    const harms = struck.map(({ name, strikes, arms }) => {
-      return [
-        name,
-        measureFaultImpact(arms.find(({ id }) => id === arm.id)!, arm, { strikes, durationS: durationS - warmupS }),
-      ];
-    });
-    return { id: arm.id, label: names.get(arm.protocol)!.name, harms: Object.fromEntries(harms) };
+  const study = runAsStudy(result);
+  const { faults, network } = planFaults(study, opened.scenario, opened.text);
+  const results = faults.map((fault) => {
+    const { path, value } = faultVariation(fault, opened.scenario);
+    return runAsStudy(simulate(scenarioRun({ ...request, set: [...request.set, formatAssignment(path, value)] })));
   });
-  return { protocols, relayLoss: loss, nodes, gateways };
+  const names = namedProtocols(study.arms);
+  const protocols = study.arms.map((arm) => ({
+    id: arm.id,
+    label: names.get(arm.protocol)!.name,
+    harms: impactsOn(arm, study, faults, results),
+  }));
+  return { protocols, ...network };
 }

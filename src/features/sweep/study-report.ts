@@ -16,7 +16,7 @@ import { openDatabase, RESULTS_FILE } from "../../study/store/store-file.ts";
 import type { Study } from "../../study/study.ts";
 import type { ResultText, Saving } from "../../views/conclusion/result-text.ts";
 import { describeTestResult } from "../../views/conclusion/result-text.ts";
-import { sensitivityData } from "../../views/study/flip/report.ts";
+import { sensitivityData } from "../../views/study/sensitivity.ts";
 import type { StudyView } from "../../views/study/view.ts";
 import { buildStudyView } from "../../views/study/view.ts";
 import { loadAdvice } from "../advise/advice-file.ts";

@@ -37,10 +37,6 @@ export function mainRelay(parents: Int32Array, isGateway: (node: number) => bool
   return most === 0 ? [] : [behind.indexOf(most)];
 }
 
-export function countGateways({ nodes }: Pick<WorldSpec, "nodes">): number {
-  return nodes.filter(({ isGateway }) => isGateway).length;
-}
-
 /** Each node's next hop towards a gateway, and the same `without` one node. */
 export function routingTree({ nodes, medium }: Pick<WorldSpec, "nodes" | "medium">) {
   const { graph, meanLoss } = createMedium(medium).reachability();

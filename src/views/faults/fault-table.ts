@@ -1,65 +1,49 @@
-/** Table of fault impact by fault and protocol, and its terminal rendering. */
+/** Table of fault impact by fault and protocol, for pages and terminals. */
 
+import type { Table } from "../../../reports/answer/answer.ts";
+import { tableHtml } from "../../../reports/answer/html.ts";
+import { tableLines } from "../../../reports/answer/terminal.ts";
 import { count, duration } from "../../../reports/number-format.ts";
-import { alignedLines, printable, proseLines } from "../../../reports/terminal-text.ts";
+import { type Html, html } from "../../../reports/page/html.ts";
+import { resolveTerminal } from "../../../reports/terminal-text.ts";
 import type { FaultName } from "../../run/common-faults/common-faults.ts";
 import type { FaultImpact, FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import { describeFault, FAULTS, faultNotes, formatRecoveryTime, relaySentences } from "./fault-text.ts";
 
-const UNKNOWN = "not known";
-
-interface Column {
-  readonly title: string;
-  /** `undefined` if unknown. */
-  readonly cell: (harm: FaultImpact, name: FaultName) => string | undefined;
-}
+/** A cell is `undefined` if unknown. */
+type Column = readonly [title: string, cell: (impact: FaultImpact, name: FaultName) => string | undefined];
 
 const COLUMNS: readonly Column[] = [
-  { title: "tried", cell: ({ strikes }) => `${count(strikes)} ×` },
-  { title: "alarms missed", cell: ({ missed }) => formatCount(missed) },
-  { title: "late", cell: ({ late }) => formatCount(late) },
-  { title: "all heard again within", cell: (harm) => formatRecoveryTime(harm) ?? formatUnrecovered(harm) },
-  { title: "takes battery life of", cell: formatLifetimeCost },
+  ["occurrences", ({ strikes }) => count(strikes)],
+  ["alarms missed", ({ missed }) => formatCount(missed)],
+  ["alarms late", ({ late }) => formatCount(late)],
+  ["recovery time", (impact) => formatRecoveryTime(impact) ?? formatCount(impact.unheard, " not heard")],
+  ["lifetime lost", formatLifetimeCost],
 ];
 
-export interface FaultTable {
-  /** Only columns with at least one known value. */
-  readonly titles: readonly string[];
-  /** One per simulated combination of fault and protocol. */
-  readonly rows: readonly FaultRow[];
-}
-
-export interface FaultRow {
-  readonly fault: string;
-  readonly protocol: string;
-  /** Parallel to `titles`. */
-  readonly cells: readonly string[];
-}
-
-export function buildFaultTable({ protocols, gateways }: FaultImpactReport): FaultTable {
+/** Builds the table, without rows that were not simulated and columns that are wholly unknown. */
+export function buildFaultTable(report: FaultImpactReport): Table {
   const tried = FAULTS.flatMap((name) =>
-    protocols.flatMap(({ label, harms }) => {
-      const harm = harms[name];
-      return harm === undefined ? [] : [{ name, label, harm }];
-    }),
+    report.protocols.flatMap(({ label, harms }) => (harms[name] ? [{ name, label, impact: harms[name] }] : [])),
   );
-  const columns = COLUMNS.filter(({ cell }) => tried.some(({ harm, name }) => cell(harm, name) !== undefined));
+  const columns = COLUMNS.filter(([, cell]) => tried.some(({ impact, name }) => cell(impact, name) !== undefined));
   return {
-    titles: columns.map(({ title }) => title),
-    rows: tried.map(({ name, label, harm }) => ({
-      fault: describeFault(name, { gateways }),
-      protocol: label,
-      cells: columns.map(({ cell }) => cell(harm, name) ?? UNKNOWN),
+    id: "faults",
+    caption: "",
+    columns: columns.map(([title]) => ({ title, unit: "" })),
+    groups: [...Map.groupBy(tried, ({ name }) => name)].map(([name, rows]) => ({
+      heading: `If ${describeFault(name, report)}`,
+      rows: rows.map(({ label, impact }) => ({
+        label,
+        cells: columns.map(([, cell]) => cell(impact, name) ?? "not known"),
+      })),
     })),
+    notes: [...relaySentences(report), ...faultNotes(report)],
   };
 }
 
-function formatCount(number: number | undefined): string | undefined {
-  return number === undefined ? undefined : count(number);
-}
-
-function formatUnrecovered({ unheard }: FaultImpact): string | undefined {
-  return unheard === undefined ? undefined : `${count(unheard)} not heard`;
+function formatCount(number: number | undefined, suffix = ""): string | undefined {
+  return number === undefined ? undefined : `${count(number)}${suffix}`;
 }
 
 /** Battery life lost per occurrence: "2 h". A dead relay never recovers, so it has none. */
@@ -70,17 +54,16 @@ function formatLifetimeCost({ energyS }: FaultImpact, name: FaultName): string |
   return minutes <= 0 ? "less than 1 min" : duration(minutes * 60);
 }
 
-/** Renders the tables for terminals, after a blank line; "" if no fault was simulated. */
+/** Renders the table for terminals, after a blank line; "" without a report. */
 export function renderFaultTable(report: FaultImpactReport | undefined): string {
-  if (report === undefined) return "";
-  const { titles, rows } = buildFaultTable(report);
-  const faults = [...new Set(rows.map(({ fault }) => fault))];
-  const tables = faults.flatMap((fault) => {
-    const own = rows.filter((row) => row.fault === fault);
-    const cells = [["", ...titles], ...own.map((row) => [row.protocol, ...row.cells])].map((row) => row.map(printable));
-    return [`If ${fault}:`, ...alignedLines(cells).map((line) => `  ${line}`.trimEnd())];
-  });
-  const sentences = [...relaySentences(report), ...faultNotes(report)];
-  const lines = [...tables, ...sentences.flatMap((sentence) => proseLines(sentence))];
-  return `\n${lines.join("\n")}\n`;
+  const { width, style } = resolveTerminal({});
+  return report === undefined ? "" : `\n${tableLines(buildFaultTable(report), width, style).join("\n")}\n`;
+}
+
+/** Renders the table as a section of a page; empty if there are no results. */
+export function faultsSection(report: FaultImpactReport | undefined): Html {
+  if (report === undefined) return html``;
+  const table = buildFaultTable(report);
+  if (table.groups.length === 0 && relaySentences(report).length === 0) return html``;
+  return html`<section aria-labelledby="breaks"><h2 id="breaks">Faults</h2>${tableHtml(table)}</section>`;
 }

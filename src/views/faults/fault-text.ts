@@ -11,7 +11,7 @@ export const FAULTS: readonly FaultName[] = ["gateway", "jam", "relay"];
 /** Describes a fault as a clause that follows "if". */
 export function describeFault(name: FaultName, { gateways }: Pick<FaultImpactReport, "gateways">): string {
   if (name === "jam") return "all radios are jammed for 1 min";
-  if (name === "relay") return "the relay dies on which most nodes depend";
+  if (name === "relay") return "the relay with the most descendants fails";
   return gateways > 1 ? "all gateways are down for 1 h" : "the gateway is down for 1 h";
 }
 
@@ -89,9 +89,9 @@ export function relaySentences(report: FaultImpactReport): readonly string[] {
   if (relayLoss === undefined || relayLoss.relays === 0) return [];
   const { behind, stranded } = relayLoss;
   const start = `If ${describeFault("relay", report)}: ${count(behind)} of ${count(nodes)}`;
-  if (stranded === behind) return [`${start} ${behind === 1 ? "is" : "are"} cut off, with no other way.`];
+  if (stranded === behind) return [`${start} ${behind === 1 ? "is" : "are"} cut off, with no alternative route.`];
   const none = stranded === 0 ? "" : `, ${count(stranded)} of which ${stranded === 1 ? "has" : "have"} none`;
-  return [`${start} ${behind === 1 ? "needs" : "need"} another way${none}.`];
+  return [`${start} ${behind === 1 ? "needs" : "need"} another route${none}.`];
 }
 
 /** Returns the additional notes for the HTML page. */
@@ -101,8 +101,10 @@ export function faultNotes(report: FaultImpactReport): readonly string[] {
   const areAlarmsKnown = harms.some(({ missed }) => missed !== undefined);
   return [
     ...(harms.length === 0 ? [RUN_TOO_SHORT_NOTE] : METHOD_NOTES),
-    ...(areAlarmsKnown ? ["Where no alarm was missed or late, perhaps none came meanwhile."] : []),
-    ...(harms.length === 0 || areAlarmsKnown ? [] : ["Nothing says here which alarms are missed."]),
+    ...(areAlarmsKnown ? ["Zero missed or late alarms may mean that none occurred during a fault."] : []),
+    ...(harms.length === 0 || areAlarmsKnown
+      ? []
+      : ["Missed alarms are not known: the scenario has no alarm rule, or no alarm occurred."]),
     ...(relayLoss === undefined || relayLoss.relays === 0 ? [] : [relayNote(relayLoss)]),
     ...describeUntestedFaults(report),
   ];
@@ -135,7 +137,7 @@ function relayNote({
   isRepaired,
 }: NonNullable<FaultImpactReport["relayLoss"]>): string {
   const which = vital === 0 ? "none is" : vital === 1 ? "1 is" : `${count(vital)} are`;
-  const only = `Of ${count(relays)} ${relays === 1 ? "relay" : "relays"}, ${which} the only way for some node.`;
+  const only = `Of ${count(relays)} ${relays === 1 ? "relay" : "relays"}, ${which} the only route for some node.`;
   if (stranded === behind || isRepaired) return only;
-  return `${only} Routes do not change in this simulation, so that only protocols that flood find another way; with “routing: rpl” in the scenario all look for one.`;
+  return `${only} Routes do not change in this simulation, so only flooding protocols bypass a failed relay; “routing: rpl” in the scenario enables route repair.`;
 }

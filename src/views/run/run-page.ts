@@ -14,7 +14,7 @@ import type { NamedProtocol } from "../../../reports/protocol-names.ts";
 import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
 import type { RunResult } from "../../run/result.ts";
 import { type RunRanking, rankRun } from "../conclusion/run-ranking.ts";
-import { faultsSection } from "../faults/fault-section.ts";
+import { faultsSection } from "../faults/fault-table.ts";
 import { costColumns, delayColumns, loraColumns, primaryColumns } from "../protocols/columns.ts";
 import { buildComparison } from "./comparison.ts";
 import { type Provenance, reproduceSection } from "./reproduce-section.ts";

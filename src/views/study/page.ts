@@ -12,14 +12,14 @@ import { type Html, html, keepUnitsTogether, line, renderBulletList } from "../.
 import { renderInteractivePage } from "../../../reports/page/page-template.ts";
 import { renderSpec, renderSvg } from "../../../reports/render/svg.ts";
 import type { Study } from "../../study/study.ts";
-import { faultsSection } from "../faults/fault-section.ts";
+import { faultsSection } from "../faults/fault-table.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import { answerColumns, costColumns, primaryColumns, settingsColumns, type TableColumn } from "../protocols/columns.ts";
 import { formatMissedCi, joinList, missedLabel } from "../protocols/metric-text.ts";
 import { glossary, listSection, protocolTable } from "../run/tables-and-lists.ts";
 import type { Answered, StudyAnswer } from "./advice.ts";
 import { FACTORS_FILE } from "./factors-csv.ts";
-import { SENSITIVITY_FILE, sensitivitySection } from "./flip/report.ts";
+import { SENSITIVITY_FILE, sensitivitySection } from "./sensitivity.ts";
 import { SETTINGS_FILE } from "./settings-csv.ts";
 import { type StudyView, studySubtitle } from "./view.ts";
 

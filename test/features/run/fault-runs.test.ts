@@ -49,14 +49,14 @@ it("tells it on the page of a run, and of one that is opened again", async () =>
     return (await run({ request, withFaults, folder }, () => {})).files;
   };
   const files = await filesWith(true);
-  expect(files["report.html"]).toContain("If something breaks");
+  expect(files["report.html"]).toContain('data-table="faults"');
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), content);
   }
   const page = await drawAgain({ folder }, () => {});
   expect(page["report.html"]).toBe(files["report.html"]);
-  expect((await filesWith(false))["report.html"]).not.toContain("If something breaks");
+  expect((await filesWith(false))["report.html"]).not.toContain('data-table="faults"');
 });
 
 describe("a run with common faults", () => {

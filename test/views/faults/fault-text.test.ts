@@ -34,25 +34,26 @@ it("is no surer than it is", () => {
   expect(faultSentences(told(harm({ missed: 0, late: 0 })))[0]).toContain("perhaps since none came");
   expect(faultSentences(told(harm({ heardAgainS: undefined, unheard: 2 })))[0]).toContain("2 not heard again");
   const cut = (stranded) => faultSentences(told(undefined, undefined, { relays: 3, vital: 1, behind: 4, stranded }));
-  expect(cut(4)[0]).toContain("no other way");
-  expect(cut(1)[0]).toContain("4 of 8 need another way, 1 of which has none");
+  expect(cut(4)[0]).toContain("no alternative route");
+  expect(cut(1)[0]).toContain("4 of 8 need another route, 1 of which has none");
   const found = told(undefined, undefined, { relays: 3, vital: 0, behind: 4, stranded: 0, isRepaired: true });
-  expect(faultSentences(found)[0]).toContain("4 of 8 need another way");
+  expect(faultSentences(found)[0]).toContain("4 of 8 need another route");
   expect(faultNotes(found).join(" ")).not.toContain("Routes do not change");
 });
 
 it("says that all gateways fail together", () => {
   const several = { ...told(harm()), gateways: 2 };
   expect(faultSentences(several)[0]).toContain("Gateways down for 1 h");
-  expect(buildFaultTable(several).rows[0].fault).toBe("all gateways are down for 1 h");
+  expect(buildFaultTable(several).groups[0].heading).toContain("all gateways are down for 1 h");
 });
 
 it("has no row and no column of which nothing is known", () => {
-  const { titles, rows } = buildFaultTable(told(harm({ late: undefined })));
-  expect(titles).not.toContain("late");
-  expect(rows.map(({ protocol }) => protocol)).toEqual(["MQTT"]);
+  const late = ({ columns }) => columns.findIndex(({ title }) => title.includes("late"));
+  const table = buildFaultTable(told(harm({ late: undefined })));
+  expect(late(table)).toBe(-1);
+  expect(table.groups.flatMap(({ rows }) => rows.map(({ label }) => label))).toEqual(["MQTT"]);
   const mixed = buildFaultTable(told(harm({ late: undefined }), harm()));
-  expect(mixed.rows.map(({ cells }) => cells[mixed.titles.indexOf("late")])).toEqual(["not known", "2"]);
+  expect(mixed.groups[0].rows.map(({ cells }) => cells[late(mixed)])).toEqual(["not known", "2"]);
 });
 
 it("takes a line for each fault", () => {

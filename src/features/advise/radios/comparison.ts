@@ -16,8 +16,7 @@ import { compareLifetimes, NO_LIFETIME } from "./lifetime.ts";
 import type { RadioCandidate, RadioTrial } from "./trial.ts";
 import { runRadioTrial } from "./trial.ts";
 
-// A condition under which another radio wins: another seed, board or setting, or a longer distance.
-
+/** A condition under which another radio wins: another seed, board or setting, or a longer distance. */
 export interface Reversal {
   /** "on Heltec V3 boards". */
   readonly words: string;
@@ -43,23 +42,19 @@ function bySeed({ lives }: RadioTrial, rivals: readonly RadioTrial[]): readonly 
   });
 }
 
+const isClearlyBetter = (a: Lifetime, b: Lifetime): boolean => compareLifetimes(a, b, POLICIES.radioVariation) < 0;
+
 /** Variations that drop the winner below another radio, or lift another above it. */
-function byRadioChange(taken: readonly RadioTrial[], rivals: readonly RadioTrial[]): readonly Reversal[] {
-  const [first, ...alike] = taken as readonly [RadioTrial, ...RadioTrial[]];
-  const [second] = [...alike, ...rivals];
-  const worse = first.changed.flatMap(({ change, life }) =>
-    change.isOfAll || second === undefined || compareLifetimes(second.asIs, life, POLICIES.radioVariation) >= 0
-      ? []
-      : [{ words: change.words, of: first.way.name, better: second.way.name }],
-  );
-  const better = rivals.flatMap(({ way, changed }) =>
-    changed.flatMap(({ change, life }) =>
-      change.isOfAll || compareLifetimes(life, first.asIs, POLICIES.radioVariation) >= 0
-        ? []
-        : [{ words: change.words, of: way.name, better: way.name }],
-    ),
-  );
-  return [...worse, ...better];
+function byRadioChange([first, ...tied]: readonly RadioTrial[], rivals: readonly RadioTrial[]): readonly Reversal[] {
+  const [second] = [...tied, ...rivals];
+  const reversals = ({ way, changed }: RadioTrial, winner: RadioTrial, isReversed: (life: Lifetime) => boolean) =>
+    changed
+      .filter(({ change, life }) => !change.isOfAll && isReversed(life))
+      .map(({ change }) => ({ words: change.words, of: way.name, better: winner.way.name }));
+  return [
+    ...(second === undefined ? [] : reversals(first!, second, (life) => isClearlyBetter(second.asIs, life))),
+    ...rivals.flatMap((rival) => reversals(rival, rival, (life) => isClearlyBetter(life, first!.asIs))),
+  ];
 }
 
 function byCommonChange(ways: readonly RadioTrial[], [first]: readonly RadioTrial[]): readonly Reversal[] {
@@ -70,7 +65,7 @@ function byCommonChange(ways: readonly RadioTrial[], [first]: readonly RadioTria
     const changedIn = ({ changed }: RadioTrial) => changed.find(({ change }) => change.words === one);
     const lifeOf = (way: RadioTrial): Lifetime => changedIn(way)?.life ?? NO_LIFETIME;
     const [best] = ways.toSorted((a, b) => compareLifetimes(lifeOf(a), lifeOf(b), POLICIES.exact));
-    return best === undefined || compareLifetimes(lifeOf(best), lifeOf(first!), POLICIES.radioVariation) >= 0
+    return best === undefined || !isClearlyBetter(lifeOf(best), lifeOf(first!))
       ? []
       : [{ words: `${one}${changedIn(best)?.change.proviso ?? ""}`, of: undefined, better: best.way.name }];
   });
@@ -147,8 +142,6 @@ function reasonOf({ problems }: ScenarioError): string {
   const [{ found, expected }] = problems as readonly [ScenarioProblem];
   return `${found}; needed: ${expected}`;
 }
-
-// Radio range over one link, from the scenario's path loss and the radio's criterion for a usable link.
 
 /** Upper bound for all radios here. */
 const MAX_RANGE_M = 200_000;

@@ -2,14 +2,13 @@
 
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import { parseQuantity } from "../../../scenario/quantity.ts";
 import type { RadioOption } from "../../../scenario/radio-options.ts";
 import type { Parameters } from "../../../scenario/sweep/axis.ts";
 import type { Arm } from "../../../study/study.ts";
+import { armsUnder, type DescribedVariation, doubleSpacing, oneAtATime } from "../../../study/variations/variation.ts";
 import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
 import { bestPerProtocol } from "../best-settings.ts";
 import { boardName } from "../board-text.ts";
-import type { Choice } from "../choice.ts";
 import { planConfirmation } from "../evaluation.ts";
 import type { Question } from "../question.ts";
 import type { Recommendation } from "../recommendation.ts";
@@ -21,71 +20,31 @@ import { safeThresholds } from "../thresholds.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { armLifetime, compareLifetimes, NO_LIFETIME } from "./lifetime.ts";
 
-// A change to one assumption of the comparison, for sensitivity analysis.
-
-interface Variation {
+interface RadioVariation extends DescribedVariation {
   /** Whether it applies to all radios alike. */
-  readonly isOfAll: boolean;
-  /** The setting, with its assumed value and the alternative. */
-  readonly axis: Choice;
-  /** "on Heltec V3 boards". */
-  readonly words: string;
+  readonly isOfAll?: true;
   /** What the radio needs then, and did not before: ", if relays are mains-powered". */
   readonly proviso?: string;
 }
 
-/** Lists the variations: another board, twice the distance, and other device settings. */
-function changesOf(way: RadioOption, { world, plant }: Question, fixed: Parameters): readonly Variation[] {
-  const { board, placement } = world.nodes as FreeSettings;
-  const other = Object.entries(builtInCatalogues.boards).find(
-    ([name, { radios }]) => name !== board && way.radio in radios,
-  );
-  const spacing = String((placement as FreeSettings).spacing);
-  const apart = parseQuantity("length", spacing);
-  const twice = apart.ok ? `${2 * apart.value} m` : undefined;
-  const listening = fixed[plant.radio.path]!;
-  const next = plant.radio.values.indexOf(listening) + 1;
+/** Lists the variations: another board, the next duty cycle, other device settings, and twice the distance. */
+function listVariations(way: RadioOption, question: Question, fixed: Parameters): readonly RadioVariation[] {
+  const { world, plant } = question;
+  const board = questionBoard(question);
+  const otherBoards = Object.entries(builtInCatalogues.boards)
+    .filter(([name, { radios }]) => name !== board && way.radio in radios)
+    .map(([value]) => ({ path: "nodes.board", usual: board, value, words: `on ${boardName(value)} boards` }));
+  const { path, values, words } = plant.radio;
+  const dutyCycles = values
+    .slice(1)
+    .map((value, i) => ({ path, usual: values[i]!, value, words: `if nodes ${words![i + 1]}` }));
+  const proviso = way.devices === undefined && plant.kind === "direct" ? ", if relays are mains-powered" : "";
   return [
-    ...(other === undefined
-      ? []
-      : [
-          {
-            isOfAll: false,
-            axis: { path: "nodes.board", values: [String(board), other[0]] },
-            words: `on ${boardName(other[0])} boards`,
-          },
-        ]),
-    ...(next === 0 || next >= plant.radio.values.length
-      ? []
-      : [
-          {
-            isOfAll: false,
-            axis: { path: plant.radio.path, values: [listening, plant.radio.values[next]!] },
-            words: `if nodes ${plant.radio.words![next]}`,
-          },
-        ]),
-    ...(way.others ?? []).map(({ path, usual, value, words }) => ({
-      isOfAll: false,
-      axis: { path, values: [usual, value] },
-      words,
-    })),
-    ...(twice === undefined
-      ? []
-      : [
-          {
-            isOfAll: true,
-            axis: { path: "nodes.placement.spacing", values: [spacing, twice] },
-            words: `with nodes ${twice} apart`,
-            ...(way.devices === undefined && plant.kind === "direct" && { proviso: ", if relays are mains-powered" }),
-          },
-        ]),
+    ...otherBoards.slice(0, 1),
+    ...dutyCycles.filter(({ usual }) => usual === fixed[path]),
+    ...(way.others ?? []),
+    ...doubleSpacing(world).map((one) => ({ ...one, isOfAll: true as const, proviso })),
   ];
-}
-
-/** Exclusion conditions that allow only one variation at a time. */
-function oneAtATime(changes: readonly Variation[]): readonly string[] {
-  const differs = ({ axis: { path, values } }: Variation) => `${path} != ${values[0]}`;
-  return changes.flatMap((a, i) => changes.slice(i + 1).map((b) => `${differs(a)} and ${differs(b)}`));
 }
 
 /** Sample budgets per search round (all nodes, settings and seeds) and per confirmation run; a comparison takes about 20 s. Our choices. */
@@ -112,7 +71,7 @@ export interface RadioTrial extends RadioCandidate {
   readonly lives: readonly Lifetime[];
   /** Single-run lifetimes, unchanged and under each variation. */
   readonly asIs: Lifetime;
-  readonly changed: readonly { readonly change: Variation; readonly life: Lifetime }[];
+  readonly changed: readonly { readonly change: RadioVariation; readonly life: Lifetime }[];
   /** Scenario file for follow-up runs. */
   readonly scenario: string;
 }
@@ -137,21 +96,11 @@ export async function runRadioTrial(
   }
   if (best === undefined) return undefined;
   const { question, part, told, one } = best;
-  const changes = changesOf(way, question, part.fixed);
-  const varied = await runs.run(
-    "vary",
-    renderScenario(question, {
-      ...part,
-      worlds: 1,
-      varied: changes.map(({ axis }) => axis),
-      except: oneAtATime(changes),
-    }),
-  );
-  const lifeWith = (change: Variation | undefined): Lifetime => {
-    const arm = varied.study.arms.find(({ circumstances, choices }) => {
-      const settings = { ...circumstances, ...choices };
-      return changes.every(({ axis }) => settings[axis.path] === axis.values[axis === change?.axis ? 1 : 0]);
-    });
+  const variations = listVariations(way, question, part.fixed);
+  const scenario = renderScenario(question, { ...part, worlds: 1, ...oneAtATime(variations, true) });
+  const varied = await runs.run("vary", scenario);
+  const lifeWith = (variation?: RadioVariation): Lifetime => {
+    const [arm] = armsUnder(varied.study, variations, variation);
     return arm === undefined ? NO_LIFETIME : armLifetime(arm, mayMiss);
   };
   return {
@@ -161,8 +110,8 @@ export async function runRadioTrial(
     one,
     life: armLifetime(one.arm, mayMiss),
     lives: told.study.seeds.map((_, world) => armLifetime(one.arm, mayMiss, world)),
-    asIs: lifeWith(undefined),
-    changed: varied.isWhole ? changes.map((change) => ({ change, life: lifeWith(change) })) : [],
+    asIs: lifeWith(),
+    changed: varied.isWhole ? variations.map((change) => ({ change, life: lifeWith(change) })) : [],
     scenario: runs.fileOf("judge"),
   };
 }

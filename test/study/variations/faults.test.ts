@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { measureFaultImpact } from "../../../src/study/conclusion/fault-impact.ts";
+import { measureFaultImpact } from "../../../src/study/variations/faults.ts";
 
 const DAY_S = 86_400;
 const fate = (node, startMs, delayS) => ({ node, source: "", startMs, lastsS: 60, delayS, staleS: null });

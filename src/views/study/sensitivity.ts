@@ -1,24 +1,22 @@
 /** Presents the sensitivity analysis as sentences, an HTML section (no script or colour needed), CSV and JSON. */
 
-import type { CsvTable } from "../../../../reports/csv.ts";
-import { csvTable } from "../../../../reports/csv.ts";
-import { count, formatCountWithNoun } from "../../../../reports/number-format.ts";
-import { dataLink } from "../../../../reports/page/data-figure.ts";
-import type { Html } from "../../../../reports/page/html.ts";
-import { html, keepUnitsTogether, renderBulletList } from "../../../../reports/page/html.ts";
-import type { Verdict } from "../../../study/conclusion/conclusion.ts";
-import { STUDY_ALPHA } from "../../../study/conclusion/conclusion.ts";
-import type { Study, SweptValue } from "../../../study/study.ts";
-import { percentOf } from "../../conclusion/ratio-text.ts";
-import { findingSentence } from "../../conclusion/result-text.ts";
-import type { ArmNamer } from "../../protocols/arm-names.ts";
-import { armNames } from "../../protocols/arm-names.ts";
-import { capital, joinList } from "../../protocols/metric-text.ts";
-import { settingText } from "../setting-names.ts";
-import type { RangeResult, Sensitivity, StepResult, Winner } from "./analysis.ts";
-import { analyseSensitivity, changesResult, formatLead } from "./analysis.ts";
-
-// The sensitivity analysis in sentences.
+import type { CsvTable } from "../../../reports/csv.ts";
+import { csvTable } from "../../../reports/csv.ts";
+import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
+import { dataLink } from "../../../reports/page/data-figure.ts";
+import type { Html } from "../../../reports/page/html.ts";
+import { html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
+import type { Verdict } from "../../study/conclusion/conclusion.ts";
+import { STUDY_ALPHA } from "../../study/conclusion/conclusion.ts";
+import type { Study, SweptValue } from "../../study/study.ts";
+import type { RangeResult, Sensitivity, StepResult, Winner } from "../../study/variations/sensitivity.ts";
+import { analyseSensitivity, changesResult } from "../../study/variations/sensitivity.ts";
+import { percentOf, ratioLabel } from "../conclusion/ratio-text.ts";
+import { findingSentence } from "../conclusion/result-text.ts";
+import type { ArmNamer } from "../protocols/arm-names.ts";
+import { armNames } from "../protocols/arm-names.ts";
+import { capital, joinList } from "../protocols/metric-text.ts";
+import { settingText } from "./setting-names.ts";
 
 interface SensitivityText {
   /** Whether anything changes the result. */
@@ -42,9 +40,16 @@ function sensitivityText(verdict: Sensitivity, nameOf: ArmNamer): SensitivityTex
   }
   const of = (...turns: readonly RangeResult["turn"][]) => ranges.filter(({ turn }) => turns.includes(turn));
   const [sure, likely, open, holding] = [of("turns", "ends"), of("may"), of("open"), of("holds")];
-  const more = moreSeedsText([...likely, ...open]);
+  const result = isCertain ? "the result" : "the result, which is not yet certain itself";
+  const settle = `; ${moreSeedsText([...likely, ...open])} may settle it`;
+  const headline = (): string => {
+    const more = likely.length > 0 ? `, and ${count(likely.length)} more may` : "";
+    if (sure.length > 0) return `${formatCountWithNoun(sure.length, "setting")} would change ${result}${more}.`;
+    if (likely.length > 0) return `${formatCountWithNoun(likely.length, "setting")} may change ${result}${settle}.`;
+    return `No setting tried ${open.length > 0 ? `seems to change ${result}${settle}` : `changes ${result}`}.`;
+  };
   return {
-    headline: headlineText(sure.length, likely.length, { isCertain, isOpen: open.length > 0, more }),
+    headline: headline(),
     turning: [...sure, ...likely].map((range) => changeSentence(range, verdict, nameOf)),
     others: [
       ...(open.length === 0 ? [] : [`The result seems to hold, without certainty, for ${formatRanges(open)}.`]),
@@ -52,23 +57,6 @@ function sensitivityText(verdict: Sensitivity, nameOf: ArmNamer): SensitivityTex
     ],
     confidence: `Settings were varied one at a time. The ${count(comparisons)} comparisons hold jointly at ${percentOf(1 - STUDY_ALPHA)}, so each needs more seeds than the main result.`,
   };
-}
-
-interface Certainty {
-  readonly isCertain: boolean;
-  readonly isOpen: boolean;
-  /** How many more seeds may settle it, as text. */
-  readonly more: string;
-}
-
-function headlineText(sure: number, likely: number, { isCertain, isOpen, more }: Certainty): string {
-  const result = isCertain ? "the result" : "the result, which is not yet certain itself";
-  if (sure > 0)
-    return `${formatCountWithNoun(sure, "setting")} would change ${result}${likely > 0 ? `, and ${count(likely)} more may` : ""}.`;
-  if (likely > 0) return `${formatCountWithNoun(likely, "setting")} may change ${result}; ${more} may settle it.`;
-  return isOpen
-    ? `No setting tried seems to change ${result}; ${more} may settle it.`
-    : `No setting tried changes ${result}.`;
 }
 
 /** "about 4 more seeds", if that can be predicted for every open step. */
@@ -167,7 +155,7 @@ function stepText({ finding, winner, likely }: StepResult): string {
   const name = who === "other" ? "neither" : who;
   const isAlone = finding.outcome === "alone" || finding.rivals.some(({ state }) => state !== "counts");
   if (isAlone) return `only ${name}${doubt}`;
-  return `${name}, ${formatLead(finding)}${doubt}`;
+  return `${name}, ${ratioLabel(finding.comparison!.mean, finding.kind)}${doubt}`;
 }
 
 /** Builds the view; `undefined` if no setting was varied alone. */

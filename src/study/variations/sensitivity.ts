@@ -3,13 +3,12 @@
  * result.
  */
 
-import { compare, POLICIES } from "../../../study/comparison-policies.ts";
-import { STUDY_ALPHA, type Verdict } from "../../../study/conclusion/conclusion.ts";
-import type { Side } from "../../../study/conclusion/contestants.ts";
-import { chooseCostMetric } from "../../../study/conclusion/cost-metric.ts";
-import { computeFinding, type Finding } from "../../../study/conclusion/finding.ts";
-import type { Arm, FlipRange, Study, SweptValue } from "../../../study/study.ts";
-import { ratioLabel } from "../../conclusion/ratio-text.ts";
+import { compare, POLICIES } from "../comparison-policies.ts";
+import { STUDY_ALPHA, type Verdict } from "../conclusion/conclusion.ts";
+import type { Side } from "../conclusion/contestants.ts";
+import { chooseCostMetric } from "../conclusion/cost-metric.ts";
+import { computeFinding, type Finding } from "../conclusion/finding.ts";
+import type { Arm, FlipRange, Study, SweptValue } from "../study.ts";
 
 /** The side with the lower cost; `equal` within the margin; `none` if neither meets the reliability target. */
 export type Winner = Side | "equal" | "none";
@@ -145,10 +144,4 @@ function maxSwing({ steps, own }: RangeResult): number {
 function logCostRatio({ rivals, comparison }: Finding): number {
   const mean = comparison?.mean ?? Number.NaN;
   return rivals[0]?.side === "MQTT" || rivals[1]?.side === "Resonance" ? mean : -mean;
-}
-
-/** "0.880× energy": the ratio of the first protocol to the second so far. */
-export function formatLead({ comparison, kind }: Finding): string {
-  if (comparison === undefined || comparison.worlds === 0) return "";
-  return ratioLabel(comparison.mean, kind);
 }

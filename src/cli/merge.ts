@@ -6,9 +6,9 @@ import * as Effect from "effect/Effect";
 import type { MergeResult } from "../features/sweep/merge-shards.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, wrongResult } from "./failure.ts";
-import { argument } from "./flags.ts";
+import { argument, json } from "./flags.ts";
 import { analyseStudy, printConclusion, writeReportPage } from "./study-output.ts";
-import { printToStderr } from "./terminal.ts";
+import { jsonText, print, printToStderr } from "./terminal.ts";
 
 const out = argument("out", "Output folder; results of the same sweep that it already holds are kept");
 const folders = Argument.String("folder").pipe(
@@ -20,14 +20,15 @@ const MAX_DIFFERENCES_SHOWN = 10;
 
 export const merge = Command.make(
   "merge",
-  { out, folders },
-  Effect.fnUntraced(function* ({ out, folders }) {
+  { out, folders, json },
+  Effect.fnUntraced(function* ({ out, folders, json }) {
     const library = yield* Effect.promise(() => import("../features/sweep/merge-shards.ts"));
     const { loadStoredStudy: storedStudy } = yield* Effect.promise(() => import("../features/sweep/run-sweep.ts"));
     const merged = yield* attempt(() => library.mergeShards(out, folders));
     const study = yield* attempt(() => storedStudy(out));
     const told = yield* analyseStudy(out, study);
-    yield* printConclusion(told);
+    const { toStudyResult } = yield* Effect.promise(() => import("../features/sweep/study-report.ts"));
+    yield* json ? print(jsonText(toStudyResult(told, study))) : printConclusion(told);
     yield* writeReportPage(out, told);
     yield* printToStderr(
       `The page is ${join(out, "report.html")}; all results: npx resonance results ${out}`,

@@ -14,7 +14,7 @@ const called = (...words: readonly string[]) => calledIn(temporary.folder, ...wo
 
 describe("--metric", () => {
   it.each([
-    "--metric energy",
+    "--metric joules",
     "--metric energyJ --by delta",
     "--metric energyJ --json",
     "--by protocols.deadband.delta",

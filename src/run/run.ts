@@ -9,7 +9,7 @@ import type { Scenario } from "../scenario/resolved.ts";
 import { findUnspecifiedInputs } from "../scenario/unspecified.ts";
 import type { Fork } from "./checkpoint/fork.ts";
 import { buildForked, checkInstant } from "./checkpoint/fork.ts";
-import { describeFaults } from "./common-faults/happened.ts";
+import { describeFaults } from "./common-faults/fault-descriptions.ts";
 import { checkExpectations } from "./expect/check.ts";
 import { parseExpectations } from "./expect/parse-expectation.ts";
 import { idleListeningWarnings } from "./metrics/idle-listening-warning.ts";

@@ -15,7 +15,7 @@ import type { RadioProtocolHints } from "../../../sim/radio/radio-model.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
-import { faultLifetimeWarnings, silentLogWarnings } from "../common-faults/fault-notes.ts";
+import { faultLifetimeWarnings, silentLogWarnings } from "../common-faults/fault-warnings.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
 import type { AlarmRule } from "../estimates/alarm-intervals.ts";
 import { alarmBounds } from "../estimates/alarm-intervals.ts";

@@ -8,7 +8,7 @@ import { anytimeValidInterval, summarizeSample } from "./confidence-sequence.ts"
 const BETS = [0.05, 0.2, 0.5, 0.9];
 
 /**
- * Whether the excess is significantly above `allowed`, either in most seeds (interval.ts) or on average. The test of the mean is
+ * Whether the excess is significantly above `allowed`, either in most seeds (by the confidence sequence) or on average. The test of the mean is
  * distribution-free because shares are bounded (I. Waudby-Smith, A. Ramdas, "Estimating means of bounded random variables by betting", JRSS
  * B 2024).
  * @param excesses differences of two shares, each from −1 to 1

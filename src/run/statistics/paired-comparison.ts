@@ -99,10 +99,8 @@ export function forecastExtraSeeds(ratios: readonly number[], { alpha, margin }:
   return bisectFirst(few, enough, (count) => !isOpen(count)) - seen;
 }
 
-// Early elimination: a cost difference so large that more seeds would not reverse it.
-
 /**
- * 1.5 times the cost in every seed. With two seeds, under 1 % of truly equal pairs look so, even if outliers triple the cost in a tenth of
+ * For early elimination: 1.5 times the cost in every seed. With two seeds, under 1 % of truly equal pairs look so, even if outliers triple the cost in a tenth of
  * the seeds (`npm run check:errors`). Our choice.
  */
 const ELIMINATION_LOG_RATIO = ln(1.5);

@@ -4,7 +4,6 @@
  */
 import { meanOf } from "../../run/statistics/averages.ts";
 import { type Comparison, comparePaired, isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
-import { alphaShareOfLastChoice, isTuningSeed } from "../../run/statistics/tuning-split.ts";
 import type { Arm, Measures, Study } from "../study.ts";
 import { STUDY_ALPHA } from "./conclusion.ts";
 import { isInference } from "./contestants.ts";
@@ -17,11 +16,10 @@ import {
   MIN_RELATIVE_PDR,
   pooledMissRate,
   pooledPdr,
-  ReliabilityAccumulator,
-  type ReliabilityTotals,
+  ReliabilityTotals,
   sumReliability,
 } from "./reliability-target.ts";
-import { isRunning, type TuningRule } from "./tuning.ts";
+import { alphaShareOfLastChoice, isRunning, isTuningSeed, type TuningRule } from "./tuning.ts";
 
 /** Message counts within this fraction imply the same suppression. */
 const COUNT_TOLERANCE = 0.05;
@@ -106,7 +104,7 @@ function choicesAfterEachSeed(
   choosing: readonly number[],
   { kind, mayMiss }: TuningRule,
 ): readonly Arm[] {
-  const tallies = new Map(all.map((arm) => [arm, { needs: [] as number[], service: new ReliabilityAccumulator(arm) }]));
+  const tallies = new Map(all.map((arm) => [arm, { needs: [] as number[], service: new ReliabilityTotals(arm) }]));
   return choosing.flatMap((seedIndex) => {
     if (all.some((arm) => isRunning(arm) && arm.worlds[seedIndex] === undefined)) return [];
     for (const [arm, tally] of tallies) {

@@ -5,14 +5,14 @@
 
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { anytimeValidInterval, summarizeSample } from "../../run/statistics/confidence-sequence.ts";
-import { toRatioInterval } from "../../run/statistics/paired-comparison.ts";
+import { type Comparison, toRatioInterval } from "../../run/statistics/paired-comparison.ts";
 import type { Arm } from "../study.ts";
 import { isSettled, STUDY_ALPHA } from "./conclusion.ts";
 import type { CostMetric } from "./cost-metric.ts";
 import { EQUIVALENCE_MARGIN, halfLifeYears, LIFE_HORIZON_YEARS, lifeYears } from "./cost-metric.ts";
 import type { Finding } from "./finding.ts";
 import { missStatistics } from "./missed-alarms.ts";
-import { quartiles } from "./quartiles.ts";
+import { completedRuns, medianOverRuns } from "./quartiles.ts";
 
 /**
  * The quantity claimed, as a median over runs:
@@ -53,20 +53,19 @@ export interface Answer {
 export function buildAnswer(finding: Finding): Answer {
   const { kind, rivals, third, comparison } = finding;
   const arms = [...rivals.map(({ arm }) => arm), ...(third === undefined ? [] : [third.arm])];
-  const needs = [
-    ...(comparison === undefined ? [] : [{ arm: arms[0]!, against: arms[1]!, comparison }]),
-    ...(third === undefined ? [] : [{ ...third, against: rivals.find(({ state }) => state === "counts")!.arm }]),
-  ];
+  const costClaim = (arm: Arm, against: Arm, { mean, interval, worlds }: Comparison): readonly Claim[] => {
+    const range = widenForLogs(toRatioInterval(interval), arm);
+    if (!Number.isFinite(range.high)) return [];
+    const value = Math.exp(mean);
+    return [{ arm: arm.id, against: against.id, quantity: "need", kind, value, range, error: STUDY_ALPHA, worlds }];
+  };
+  const best = rivals.find(({ state }) => state === "counts");
   return {
     recommended: recommendedArms(finding).map(({ id }) => id),
     isSettled: isSettled(finding),
     claims: [
-      ...needs.flatMap(({ arm, against, comparison: { mean, interval, worlds } }): readonly Claim[] => {
-        const range = widenForLogs(toRatioInterval(interval), arm);
-        if (!Number.isFinite(range.high)) return [];
-        const value = Math.exp(mean);
-        return [{ arm: arm.id, against: against.id, quantity: "need", kind, value, range, error: STUDY_ALPHA, worlds }];
-      }),
+      ...(comparison === undefined ? [] : costClaim(arms[0]!, arms[1]!, comparison)),
+      ...(third === undefined ? [] : costClaim(third.arm, best!.arm, third.comparison)),
       ...arms.flatMap((arm) => armClaims(arm, finding.judging)),
     ],
   };
@@ -89,28 +88,17 @@ export function recommendedArms({ outcome, rivals, third }: Finding): readonly A
 /** Claims about one arm's lifetime and miss rate. */
 function armClaims(arm: Arm, seedIndices: readonly number[]): readonly Claim[] {
   const worlds = seedIndices.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
-  const lives = (quantity: ClaimedQuantity, of: typeof lifeYears): readonly Claim[] => {
-    const range = lifetimeInterval(arm, seedIndices, of);
-    const value = quartiles(worlds.flatMap((world) => of(world) ?? []))?.median;
-    if (range === undefined || value === undefined) return [];
-    return [{ arm: arm.id, quantity, value, range, error: STUDY_ALPHA, worlds: worlds.length }];
-  };
+  const claim = (quantity: ClaimedQuantity, runs: number, value?: number, range?: Interval): readonly Claim[] =>
+    range === undefined || value === undefined
+      ? []
+      : [{ arm: arm.id, quantity, value, range, error: STUDY_ALPHA, worlds: runs }];
+  const lifetime = (quantity: ClaimedQuantity, of: typeof lifeYears) =>
+    claim(quantity, worlds.length, medianOverRuns({ worlds }, of), lifetimeInterval(arm, seedIndices, of));
   const missed = missStatistics(arm);
   return [
-    ...lives("life", lifeYears),
-    ...lives("halfLife", halfLifeYears),
-    ...(missed?.interval === undefined
-      ? []
-      : [
-          {
-            arm: arm.id,
-            quantity: "missed" as const,
-            value: missed.share,
-            range: missed.interval,
-            error: STUDY_ALPHA,
-            worlds: arm.worlds.filter((world) => world !== undefined).length,
-          },
-        ]),
+    ...lifetime("life", lifeYears),
+    ...lifetime("halfLife", halfLifeYears),
+    ...claim("missed", completedRuns(arm).length, missed?.share, missed?.interval),
   ];
 }
 

@@ -1,7 +1,8 @@
 /** Finds the cheapest contestant that meets the reliability target, each at its best setting, for one factor combination. */
 
+import { summarizeSample } from "../../run/statistics/confidence-sequence.ts";
 import { isExcessive } from "../../run/statistics/excess-test.ts";
-import type { Comparison, ComparisonRule } from "../../run/statistics/paired-comparison.ts";
+import type { Comparison } from "../../run/statistics/paired-comparison.ts";
 import { comparePaired, forecastExtraSeeds, logRatios } from "../../run/statistics/paired-comparison.ts";
 import { POLICIES } from "../comparison-policies.ts";
 import type { Arm, Measures, Parameters } from "../study.ts";
@@ -25,8 +26,6 @@ import {
 import type { TuningChoice, TuningResult, TuningRule } from "./tuning.ts";
 import { alphaShare, seedsNeededFor, tuneContestants } from "./tuning.ts";
 
-// Tests whether a chosen arm meets the reliability target on the evaluation seeds.
-
 /** Why an arm fails the target. */
 export interface Failure {
   readonly failing: TargetFailure;
@@ -45,21 +44,19 @@ interface Standing {
   readonly failure: Failure | undefined;
 }
 
-export interface EligibilityRule {
-  /** Probability of ever wrongly excluding a contestant's chosen arm. */
-  readonly alpha: number;
-  readonly mayMiss: MayMiss;
-}
-
-function testEligibility(arm: Arm, tuning: TuningResult, { alpha, mayMiss }: EligibilityRule): Standing {
-  const { fewestMisses: attentive, bestDelivery: reliable } = tuning.choices.at(-1)!;
-  const [service, ...others] = [arm, attentive, reliable].map((one) => sumReliability(one, tuning.judging));
-  const best = bestReliability([service!, ...others]);
+/**
+ * Tests whether a chosen arm meets the reliability target on the evaluation seeds.
+ * @param alpha probability of ever wrongly excluding it
+ */
+function testEligibility(arm: Arm, tuning: TuningResult, mayMiss: MayMiss, alpha: number): Standing {
+  const { fewestMisses, bestDelivery } = tuning.choices.at(-1)!;
+  const totals = [arm, fewestMisses, bestDelivery].map((one) => sumReliability(one, tuning.judging));
+  const [own, best] = [totals[0], bestReliability(totals)];
   const hasEvaluationRuns = tuning.judging.some((position) => arm.worlds[position] !== undefined);
-  const failing = hasEvaluationRuns ? checkReliabilityTarget(service!, best, mayMiss) : undefined;
-  const missed = pooledMissRate(service!);
+  const failing = hasEvaluationRuns ? checkReliabilityTarget(own, best, mayMiss) : undefined;
+  const missed = pooledMissRate(own);
   if (failing === undefined) return { state: "counts", missedShare: missed, failure: undefined };
-  const allowed = failing === "missed" ? absoluteMissLimit(service!, best, mayMiss) : undefined;
+  const allowed = failing === "missed" ? absoluteMissLimit(own, best, mayMiss) : undefined;
   const isAbsolute = failing === "silent" || allowed !== undefined;
   const referenceArm = (choice: TuningChoice) => {
     if (isAbsolute) return "";
@@ -77,7 +74,7 @@ function testEligibility(arm: Arm, tuning: TuningResult, { alpha, mayMiss }: Eli
     missedShare: missed,
     failure: {
       failing,
-      share: failing === "undelivered" ? pooledPdr(service!) : missed,
+      share: failing === "undelivered" ? pooledPdr(own) : missed,
       best: failing === "undelivered" ? best.delivered : allowed === undefined ? best.missed : undefined,
       allowed,
     },
@@ -91,7 +88,7 @@ function excessPerRun(
   failing: TargetFailure,
   allowed: number | undefined,
 ) {
-  const { fewestMisses: attentive, bestDelivery: reliable } = choices.at(-1)!;
+  const { fewestMisses, bestDelivery } = choices.at(-1)!;
   const each = (other: Arm, of: (own: Measures, best: Measures) => number | null) =>
     judging.flatMap((position) => {
       const [own, best] = [arm.worlds[position], other.worlds[position]];
@@ -103,14 +100,14 @@ function excessPerRun(
     case "undelivered":
       return {
         excesses: each(
-          reliable,
+          bestDelivery,
           (own, best) => MIN_RELATIVE_PDR * (best.deliveryRatio ?? 0) - (own.deliveryRatio ?? 0),
         ),
         limit: 0,
       };
     case "missed":
       return {
-        excesses: each(attentive, (own, best) => {
+        excesses: each(fewestMisses, (own, best) => {
           const [here, there] = [countRunMisses(own), countRunMisses(best)];
           if (here === null) return null;
           if (allowed !== undefined) return here.missed / here.of;
@@ -173,90 +170,86 @@ export function computeFinding(
   rule: FindingRule,
   contest: Contest = defineContest(arms),
 ): Finding {
-  const judged = tuneContestants(arms, contest, rule);
-  if (rule.kind !== "firstBattery") return compareByMetric(rule.kind, { arms, judged, rule, share: 1 });
-  const input = { arms, judged, rule, share: 1 / 2 };
-  const first = compareByMetric("firstBattery", input);
-  return first.outcome === "equal" ? compareByMetric("batteries", input) : first;
-}
-
-interface ComparisonInput {
-  readonly arms: readonly Arm[];
-  readonly judged: TuningResult;
-  readonly rule: FindingRule;
-  /** This comparison's share of the error probability. */
-  readonly share: number;
-}
-
-function compareByMetric(kind: CostMetric, { arms, judged, rule, share }: ComparisonInput): Finding {
+  const tuning = tuneContestants(arms, contest, rule);
   const { circumstances } = arms[0]!;
-  const { judging } = judged;
-  const empty = {
+  const find = (kind: CostMetric, share: number) => ({
     circumstances,
-    kind,
-    rivals: [],
-    comparison: undefined,
-    ratios: [],
-    quietRatios: [],
-    judging,
-    choosingWorlds: 0,
-    moreWorlds: undefined,
-    third: undefined,
-  };
-  if (judged.contest.contestants.length < 2) return { ...empty, outcome: "none" };
-  const choice = judged.choices.at(-1);
-  const unsettled = rule.isSpent ? "undecided" : "open";
-  const [a, b] = comparedPair(choice, judged.contest);
-  if (a === undefined || b === undefined) return { ...empty, outcome: unsettled };
+    ...compareChosen(tuning, { ...rule, kind }, share),
+  });
+  if (rule.kind !== "firstBattery") return find(rule.kind, 1);
+  const first = find("firstBattery", 1 / 2);
+  return first.outcome === "equal" ? find("batteries", 1 / 2) : first;
+}
 
-  const pairAlphaShare = alphaShare(judged, (one) =>
-    comparedPair(one, judged.contest)
+/** @param share the cost comparison's share of the error probability */
+function compareChosen(tuning: TuningResult, rule: FindingRule, share: number): Omit<Finding, "circumstances"> {
+  const { kind, mayMiss, alpha } = rule;
+  const { judging, contest, choices } = tuning;
+  const unsettled = rule.isSpent ? "undecided" : "open";
+  const [a, b] = comparedPair(choices.at(-1), contest);
+  if (contest.contestants.length < 2 || a === undefined || b === undefined) {
+    const nothing = { rivals: [], comparison: undefined, ratios: [], quietRatios: [], judging, choosingWorlds: 0 };
+    const outcome = contest.contestants.length < 2 ? "none" : unsettled;
+    return { kind, ...nothing, moreWorlds: undefined, third: undefined, outcome };
+  }
+  // Alpha is split, since either rival may be wrongly excluded.
+  const toRival = (arm: Arm): Rival => ({
+    side: sideOf(arm),
+    arm,
+    ...testEligibility(arm, tuning, mayMiss, alpha / 2),
+  });
+  const ratiosOf = ([first, second]: readonly Rival[]) => ({
+    ratios: logCostRatios(first.arm, second.arm, judging, kind),
+    quietRatios: logCostRatios(first.arm, second.arm, judging, kind, offPeakCost),
+  });
+  const pairName = (choice: TuningChoice) =>
+    comparedPair(choice, contest)
       .map((arm) => arm?.id)
-      .join(" "),
-  );
-  const pairRule: ComparisonRule = { ...POLICIES.conclusion, alpha: rule.alpha * share * pairAlphaShare };
-  const forward = logCostRatios(a, b, judging, kind);
-  const isFirstLess = comparePaired(forward, pairRule).mean <= 0;
-  const [less, more] = isFirstLess ? [a, b] : [b, a];
-  const ratios = isFirstLess ? forward : logCostRatios(b, a, judging, kind);
+      .join(" ");
+  const pairRule = { ...POLICIES.conclusion, alpha: alpha * share * alphaShare(tuning, pairName) };
+  const rivals = (summarizeSample(logCostRatios(a, b, judging, kind)).mean <= 0 ? [a, b] : [b, a]).map(toRival);
+  const { ratios, quietRatios } = ratiosOf(rivals);
   const comparison = comparePaired(ratios, pairRule);
-  // Split alpha, since either rival may be wrongly excluded.
-  const half = { ...rule, alpha: rule.alpha / 2 };
-  const rivals = [less, more].map((arm) => ({ side: sideOf(arm), arm, ...testEligibility(arm, judged, half) }));
   const outcome = decideOutcome(rivals, comparison) ?? unsettled;
   const missing = outcome === unsettled ? forecastExtraSeeds(ratios, pairRule) : undefined;
-  const finding: Finding = {
-    circumstances,
+  const best = rivals.find(({ state }) => state === "counts");
+  const third = best && compareThird(best.arm, [a, b], tuning, rule);
+  const finding = {
     kind,
     outcome,
     rivals,
     comparison,
     ratios,
-    quietRatios: logCostRatios(less, more, judging, kind, offPeakCost),
+    quietRatios,
     judging,
-    choosingWorlds: judged.hasSettings ? judged.choices.length : 0,
+    choosingWorlds: tuning.hasSettings ? choices.length : 0,
     // With 0 missing, only the reliability target is open, which cannot be forecast.
-    moreWorlds: missing ? seedsNeededFor(missing, judged, [a, b]) : undefined,
-    third: compareThird(choice!, rivals, judged, { ...rule, kind }),
+    moreWorlds: missing ? seedsNeededFor(missing, tuning, [a, b]) : undefined,
+    third,
   };
-  return outcome === unsettled ? finding : (reopenForThird(finding, judged, { ...half, kind }) ?? finding);
-}
-
-/** If a third arm may beat both, recommend neither and make it the open question. */
-function reopenForThird(finding: Finding, judged: TuningResult, rule: FindingRule): Finding | undefined {
-  const { third, rivals, judging, kind } = finding;
-  if (third?.comparison.outcome !== "open" || !(third.comparison.mean < -EQUIVALENCE_MARGIN)) return undefined;
-  const { arm, comparison } = third;
-  const best = rivals.find(({ state }) => state === "counts")!;
+  const mayThirdWin = third?.comparison.outcome === "open" && third.comparison.mean < -EQUIVALENCE_MARGIN;
+  if (outcome === unsettled || !mayThirdWin) return finding;
+  // Recommend neither rival, and make the third arm the open question.
+  const open = [toRival(third.arm), best!];
   return {
     ...finding,
-    outcome: rule.isSpent ? "undecided" : "open",
-    rivals: [{ side: "other", arm, ...testEligibility(arm, judged, rule) }, best],
-    comparison,
-    ratios: logCostRatios(arm, best.arm, judging, kind),
-    quietRatios: logCostRatios(arm, best.arm, judging, kind, offPeakCost),
+    outcome: unsettled,
+    rivals: open,
+    comparison: third.comparison,
+    ...ratiosOf(open),
     third: undefined,
   };
+}
+
+/** Compares the best arm that is neither MQTT nor Resonance with the best rival, if it meets the target and is no rival itself. */
+function compareThird(best: Arm, rivals: readonly Arm[], tuning: TuningResult, { kind, mayMiss, alpha }: FindingRule) {
+  const arm = tuning.contest.isOfSides ? tuning.choices.at(-1)!.chosen.get("other") : undefined;
+  if (arm === undefined || rivals.includes(arm)) return undefined;
+  if (testEligibility(arm, tuning, mayMiss, alpha).state !== "counts") return undefined;
+  const share = alphaShare(tuning, ({ chosen }) => `${chosen.get("other")?.id} ${chosen.get(sideOf(best))?.id}`);
+  // Alpha is halved, since it may be compared with either rival.
+  const rule = { ...POLICIES.conclusion, alpha: (alpha * share) / 2 };
+  return { arm, comparison: comparePaired(logCostRatios(arm, best, tuning.judging, kind), rule) };
 }
 
 /** Returns MQTT and Resonance, with `other` replacing an absent side; without sides, the two best. */
@@ -283,29 +276,8 @@ export function logCostRatios(
   b: Arm,
   seedIndices: readonly number[],
   kind: CostMetric,
-  need: (world: Measures, kind: CostMetric) => number | undefined = runCost,
+  cost: (world: Measures, kind: CostMetric) => number | undefined = runCost,
 ): readonly number[] {
-  const needs = ({ worlds }: Arm) =>
-    seedIndices.map((seedIndex) => {
-      const world = worlds[seedIndex];
-      return world === undefined ? undefined : need(world, kind);
-    });
-  return logRatios(needs(a), needs(b));
-}
-
-function compareThird({ chosen }: TuningChoice, rivals: readonly Rival[], judged: TuningResult, rule: FindingRule) {
-  const { kind, alpha } = rule;
-  const arm = judged.contest.isOfSides ? chosen.get("other") : undefined;
-  const best = rivals.find(({ state }) => state === "counts")?.arm;
-  if (arm === undefined || best === undefined || rivals.some((rival) => rival.arm === arm)) return undefined;
-  if (testEligibility(arm, judged, rule).state !== "counts") return undefined;
-  const part = alphaShare(judged, (one) => `${one.chosen.get("other")?.id} ${one.chosen.get(sideOf(best))?.id}`);
-  // Alpha is halved, since it may be compared with either rival.
-  return {
-    arm,
-    comparison: comparePaired(logCostRatios(arm, best, judged.judging, kind), {
-      ...POLICIES.conclusion,
-      alpha: (alpha * part) / 2,
-    }),
-  };
+  const costs = ({ worlds }: Arm) => seedIndices.map((seed) => worlds[seed] && cost(worlds[seed], kind));
+  return logRatios(costs(a), costs(b));
 }

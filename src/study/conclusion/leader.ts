@@ -1,4 +1,6 @@
 /** The leading arm of a running study, by mean cost ratio and without a significance test. */
+
+import { meanOf } from "../../run/statistics/averages.ts";
 import type { Arm, Study } from "../study.ts";
 import { defineContest } from "./contestants.ts";
 import { chooseCostMetric } from "./cost-metric.ts";
@@ -24,8 +26,7 @@ export function currentLeads(study: Study): readonly Lead[] {
       contest,
     );
     if (a === undefined || b === undefined || a === b) return [];
-    const ratios = logCostRatios(a, b, [...study.seeds.keys()], kind);
-    const mean = ratios.reduce((sum, ratio) => sum + ratio, 0) / ratios.length;
+    const mean = meanOf(logCostRatios(a, b, [...study.seeds.keys()], kind));
     return [mean <= 0 ? { less: a, more: b, mean } : { less: b, more: a, mean: -mean }];
   });
 }

@@ -1,4 +1,6 @@
 /** Statistics of an arm's missed alarms. A logged alarm counts once, however many nodes and runs replay it. */
+
+import { sumOf } from "../../run/statistics/averages.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-interval.ts";
 import type { Arm } from "../study.ts";
@@ -43,8 +45,8 @@ export function missStatistics(arm: Arm): MissStatistics | undefined {
   const counts = completedRuns(arm).flatMap((world) => countRunMisses(world) ?? []);
   const spread = quartiles(counts.map(({ missed, of }) => missed / of));
   if (spread === undefined) return undefined;
-  const missed = counts.reduce((sum, one) => sum + one.missed, 0);
-  const events = counts.reduce((sum, one) => sum + one.of, 0);
+  const missed = sumOf(counts.map((one) => one.missed));
+  const events = sumOf(counts.map((one) => one.of));
   const share = missed / events;
   const logged = aggregateLoggedAlarms(arm);
   if (logged.length > 0) {
@@ -53,7 +55,7 @@ export function missStatistics(arm: Arm): MissStatistics | undefined {
     return { missed, events, share, spread, alarms: logged.length, everMissed, interval: wilsonInterval(cases) };
   }
   const cases = counts.map(({ missed, of, each }): HitCount => ({ hits: missed / each, of: of / each }));
-  const alarms = Math.round(cases.reduce((sum, { of }) => sum + of, 0));
+  const alarms = Math.round(sumOf(cases.map(({ of }) => of)));
   const interval = counts.length < 2 ? undefined : wilsonInterval(cases);
   return { missed, events, share, spread, alarms, everMissed: undefined, interval };
 }

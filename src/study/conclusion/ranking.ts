@@ -28,16 +28,16 @@ export function rankArms(arms: readonly Arm[], kind: CostMetric, { finding, mayM
   const kinds: readonly CostMetric[] = kind === "firstBattery" ? ["firstBattery", "batteries"] : [kind];
   const entries = arms.map((arm) => ({
     arm,
-    isAble: !failures.has(arm),
-    needs: kinds.map((one) => medianOverRuns(arm, (world) => runCost(world, one)) ?? Number.POSITIVE_INFINITY),
+    isEligible: !failures.has(arm),
+    costs: kinds.map((one) => medianOverRuns(arm, (world) => runCost(world, one)) ?? Number.POSITIVE_INFINITY),
     missed: pooledMissRate(sumReliability(arm)),
   }));
   return entries
     .toSorted((a, b) => {
       const first = Number(recommended.has(b.arm)) - Number(recommended.has(a.arm));
-      if (first !== 0 || a.isAble !== b.isAble) return first || Number(b.isAble) - Number(a.isAble);
-      const byNeed = a.needs.reduce((found, need, i) => found || need - b.needs[i]!, 0);
-      return a.isAble ? byNeed || a.missed - b.missed : a.missed - b.missed || byNeed;
+      if (first !== 0 || a.isEligible !== b.isEligible) return first || Number(b.isEligible) - Number(a.isEligible);
+      const byCost = a.costs.reduce((found, cost, i) => found || cost - b.costs[i]!, 0);
+      return a.isEligible ? byCost || a.missed - b.missed : a.missed - b.missed || byCost;
     })
     .map(({ arm }) => arm);
 }
@@ -49,11 +49,11 @@ export type IneligibleReason = TargetFailure | "reads truth";
  * @param arms with the same factors
  */
 export function findIneligibleArms(arms: readonly Arm[], mayMiss: MayMiss): ReadonlyMap<Arm, IneligibleReason> {
-  const services = arms.map((arm) => ({ arm, service: sumReliability(arm) }));
-  const best = bestReliability(services.flatMap(({ arm, service }) => (arm.readsTruth ? [] : [service])));
+  const all = arms.map((arm) => ({ arm, totals: sumReliability(arm) }));
+  const best = bestReliability(all.flatMap(({ arm, totals }) => (arm.readsTruth ? [] : [totals])));
   return new Map(
-    services.flatMap(({ arm, service }) => {
-      const failure = arm.readsTruth ? "reads truth" : checkReliabilityTarget(service, best, mayMiss);
+    all.flatMap(({ arm, totals }) => {
+      const failure = arm.readsTruth ? "reads truth" : checkReliabilityTarget(totals, best, mayMiss);
       return failure === undefined ? [] : [[arm, failure]];
     }),
   );

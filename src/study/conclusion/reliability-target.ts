@@ -11,29 +11,19 @@ export const MIN_RELATIVE_PDR = 0.95;
 /** Allowed miss rate above that of the best protocol. */
 export const MAX_EXTRA_MISS_RATE = 0.02;
 /** This many extra misses are tolerated as noise, unless they are half of all events or more. */
-export const FEW_EVENTS = 2;
+const FEW_EVENTS = 2;
 /** Absolute limit, even if all protocols miss as much. Our choice. */
 export const MAX_MISS_RATE = 0.1;
 
-/** Sums over runs. */
-export interface ReliabilityTotals {
+/** Sums over runs. They are accumulated incrementally, since a study sums its runs many times. */
+export class ReliabilityTotals {
   /** No activity in any run. */
-  readonly isSilent: boolean;
-  readonly deliveries: number;
-  readonly expectedDeliveries: number;
-  readonly missed: number;
-  readonly events: number;
-  /** `events` without the duplicates for several subscribers. */
-  readonly distinct: number;
-}
-
-/** Accumulates totals incrementally, since a study sums its runs many times. */
-export class ReliabilityAccumulator implements ReliabilityTotals {
   isSilent = true;
   deliveries = 0;
   expectedDeliveries = 0;
   missed = 0;
   events = 0;
+  /** `events` without the duplicates for several subscribers. */
   distinct = 0;
 
   readonly #arm: Pick<Arm, "kind">;
@@ -62,7 +52,7 @@ export function isSilentRun(arm: Pick<Arm, "kind">, { transmissions, tokensPerS 
 
 /** Sums an arm's results over the given seeds, by default all. */
 export function sumReliability(arm: Arm, seedIndices: Iterable<number> = arm.worlds.keys()): ReliabilityTotals {
-  const tally = new ReliabilityAccumulator(arm);
+  const tally = new ReliabilityTotals(arm);
   for (const seedIndex of seedIndices) if (arm.worlds[seedIndex] !== undefined) tally.add(arm.worlds[seedIndex]);
   return tally;
 }

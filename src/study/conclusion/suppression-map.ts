@@ -1,7 +1,7 @@
 /** Maps the effect of report-by-exception on network lifetime over two swept settings. */
 
 import { compare, POLICIES } from "../comparison-policies.ts";
-import type { Arm, Measures, SilencePair, Study, SweptAxis, SweptValue } from "../study.ts";
+import type { Arm, SilencePair, Study, SweptAxis, SweptValue } from "../study.ts";
 import { chooseCostMetric, lifeYears, runCost } from "./cost-metric.ts";
 import { quartiles } from "./quartiles.ts";
 import {
@@ -55,9 +55,7 @@ export function buildSuppressionMap(study: Study): SilenceMap | undefined {
       const at = (protocol: string) =>
         study.arms.find((arm) => arm.protocol === protocol && axisValue(arm, across) === x && axisValue(arm, up) === y);
       const [all, changes] = [at(pair.everyReading), at(pair.changes)];
-      return all === undefined || changes === undefined
-        ? []
-        : buildCell({ across: i, up: j }, { all, changes, mayMiss });
+      return all === undefined || changes === undefined ? [] : buildCell({ across: i, up: j }, all, changes, mayMiss);
     }),
   );
   return cells.length === 0 ? undefined : { pair, across, up, cells };
@@ -74,34 +72,30 @@ function isNumeric({ paths, steps }: SweptAxis): boolean {
   return paths.length === 1 && steps.every(([value]) => /^-?[\d.]+(e-?\d+)?( \S+)?$/.test(String(value)));
 }
 
-interface ArmPair {
-  readonly all: Arm;
-  readonly changes: Arm;
-  readonly mayMiss: MayMiss;
-}
-
 /** Empty if no seed has both arms. */
-function buildCell(place: Pick<SilenceCell, "across" | "up">, arms: ArmPair): readonly SilenceCell[] {
-  const { all, changes } = arms;
-  const positions = all.worlds.flatMap((world, i) => (world && changes.worlds[i] ? [i] : []));
-  if (positions.length === 0) return [];
-  const of = (arm: Arm, value: (world: Measures) => number) => positions.map((i) => value(arm.worlds[i]!));
-  const need = (world: Measures) => runCost(world, "firstBattery");
-  const [before, after] = [of(all, need), of(changes, need)];
-  const factors = before.map((one, i) => one / after[i]!);
-  const years = (arm: Arm) => quartiles(of(arm, (world) => lifeYears(world) ?? Number.POSITIVE_INFINITY))!.median;
+function buildCell(place: Pick<SilenceCell, "across" | "up">, all: Arm, changes: Arm, mayMiss: MayMiss): SilenceCell[] {
+  const seeds = all.worlds.flatMap((world, i) => (world && changes.worlds[i] ? [i] : []));
+  if (seeds.length === 0) return [];
+  const factors = seeds.map(
+    (i) => runCost(all.worlds[i]!, "firstBattery") / runCost(changes.worlds[i]!, "firstBattery"),
+  );
+  const years = ({ worlds }: Arm) =>
+    quartiles(seeds.map((i) => lifeYears(worlds[i]!) ?? Number.POSITIVE_INFINITY))!.median;
   const factor = quartiles(factors)!.median;
-  const failing = findTargetFailure(arms, positions);
+  const totals = [all, changes].map((arm) => sumReliability(arm, seeds));
+  const [periodic, onChange] = totals.map((own) => checkReliabilityTarget(own, bestReliability(totals), mayMiss));
+  // A failure of the periodic arm takes precedence: suppression is then more than a saving.
+  const why = periodic ?? onChange;
   return [
     {
       ...place,
       factor,
       effect: classifyEffect(factor),
       isAgreed: new Set(factors.map(classifyEffect)).size === 1,
-      worlds: positions.length,
+      worlds: seeds.length,
       yearsWithAll: years(all),
       yearsWithChanges: years(changes),
-      ...(failing && { failing }),
+      ...(why && { failing: { isQuiet: periodic === undefined, why } }),
     },
   ];
 }
@@ -109,13 +103,4 @@ function buildCell(place: Pick<SilenceCell, "across" | "up">, arms: ArmPair): re
 function classifyEffect(factor: number): SuppressionEffect {
   const sign = compare(factor, 1, POLICIES.conclusion);
   return sign === 0 ? "same" : sign > 0 ? "pays" : "costs";
-}
-
-/** A failure of the periodic arm takes precedence: suppression is then more than a saving. */
-function findTargetFailure({ all, changes, mayMiss }: ArmPair, positions: readonly number[]): SilenceCell["failing"] {
-  const services = [all, changes].map((arm) => sumReliability(arm, positions));
-  const best = bestReliability(services);
-  const [loud, quiet] = services.map((service) => checkReliabilityTarget(service, best, mayMiss));
-  if (loud !== undefined) return { isQuiet: false, why: loud };
-  return quiet === undefined ? undefined : { isQuiet: true, why: quiet };
 }

@@ -1,5 +1,7 @@
-/** Chooses each contestant's best setting on tuning seeds that are separate from the evaluation seeds. */
-import { alphaShareOfLastChoice, isTuningSeed, seedsNeededForEvaluation } from "../../run/statistics/tuning-split.ts";
+/**
+ * Chooses each contestant's best setting on tuning seeds that are separate from the evaluation seeds, so that protocols with more settings
+ * gain no selection bias. The split depends only on a seed's position, so seeds can be added at any time.
+ */
 import { compare, POLICIES } from "../comparison-policies.ts";
 import type { Arm } from "../study.ts";
 import type { Contest } from "./contestants.ts";
@@ -10,8 +12,7 @@ import {
   type MayMiss,
   pooledMissRate,
   pooledPdr,
-  ReliabilityAccumulator,
-  type ReliabilityTotals,
+  ReliabilityTotals,
 } from "./reliability-target.ts";
 
 /** Each contestant's best arm, and the reference arms for the reliability target. */
@@ -36,13 +37,21 @@ export interface TuningResult {
 /** Sums over the tuning seeds. */
 interface ArmTotals {
   readonly arm: Arm;
-  readonly need: number;
-  readonly service: ReliabilityTotals;
+  readonly cost: number;
+  readonly reliability: ReliabilityTotals;
 }
 
 export interface TuningRule {
   readonly kind: CostMetric;
   readonly mayMiss: MayMiss;
+}
+
+/** Every nth seed, starting with the first, is used for tuning. */
+const TUNING_EVERY = 4;
+
+/** Whether the seed at this position is used for tuning, if there is anything to tune. */
+export function isTuningSeed(position: number): boolean {
+  return position % TUNING_EVERY === 0;
 }
 
 /** Up to this many contestants, or three sides, need no selection. */
@@ -67,6 +76,22 @@ export function tuneContestants(arms: readonly Arm[], contest: Contest, rule: Tu
   };
 }
 
+/** Share of α spent on the first choice; six agreeing seeds then suffice. */
+const FIRST_ALPHA_SHARE = 0.85;
+
+/**
+ * Returns the share of α spent on the latest choice. The choice may change as seeds are added; each new one gets a geometrically smaller
+ * share.
+ * @param choices names of the choices, in chronological order
+ */
+export function alphaShareOfLastChoice(choices: readonly string[]): number {
+  const distinct = [...new Set(choices)];
+  if (distinct.length === 0) return 1;
+  let part = FIRST_ALPHA_SHARE;
+  for (let before = distinct.indexOf(choices.at(-1)!); before > 0; before--) part *= 1 - FIRST_ALPHA_SHARE;
+  return part;
+}
+
 /**
  * Returns the share of the error probability allotted to the latest choice, among all choices made.
  * @param nameOf identifies the aspect of a choice that is tested
@@ -83,7 +108,9 @@ export function seedsNeededFor(
 ): number {
   if (!hasSettings) return judging;
   const last = seedIndices.findLast((seedIndex) => arms.every(({ worlds }) => worlds[seedIndex] !== undefined));
-  return seedsNeededForEvaluation(judging, (last ?? 0) + 1);
+  let needed = 0;
+  for (let left = judging; left > 0; needed++) if (!isTuningSeed((last ?? 0) + 1 + needed)) left--;
+  return needed;
 }
 
 /** Whether an arm has not been eliminated. */
@@ -91,57 +118,53 @@ export function isRunning({ droppedAfter }: Arm): boolean {
   return droppedAfter === undefined;
 }
 
-interface ContestRule extends TuningRule {
-  readonly contest: Contest;
-}
-
 /** @param from index of the first choice wanted */
 function choicesAfterEachSeed(
   arms: readonly Arm[],
   seedIndices: readonly number[],
-  rule: ContestRule,
+  rule: TuningRule & { readonly contest: Contest },
   from = 0,
 ): readonly TuningChoice[] {
-  const records = arms.map((arm) => ({ arm, need: 0, service: new ReliabilityAccumulator(arm) }));
+  const records = arms.map((arm) => ({ arm, cost: 0, reliability: new ReliabilityTotals(arm) }));
   return seedIndices.flatMap((seedIndex, i) => {
     for (const record of records) {
       const world = record.arm.worlds[seedIndex]!;
-      record.need += runCost(world, rule.kind);
-      record.service.add(world);
+      record.cost += runCost(world, rule.kind);
+      record.reliability.add(world);
     }
-    return i < from ? [] : chooseArms(records, rule);
+    return i < from ? [] : chooseArms(records, rule.contest, rule.mayMiss);
   });
 }
 
-function chooseArms(records: readonly ArmTotals[], { contest, mayMiss }: ContestRule): TuningChoice {
-  const best = bestReliability(records.map(({ service }) => service));
+function chooseArms(records: readonly ArmTotals[], contest: Contest, mayMiss: MayMiss): TuningChoice {
+  const best = bestReliability(records.map(({ reliability }) => reliability));
   const eligible = new Set(
-    records.filter(({ service }) => checkReliabilityTarget(service, best, mayMiss) === undefined),
+    records.filter(({ reliability }) => checkReliabilityTarget(reliability, best, mayMiss) === undefined),
   );
   const members = Map.groupBy(records, ({ arm }) => contest.of(arm));
   const chosen = [...members].map(([contestant, own]) => [contestant, representative(own, eligible)] as const);
   const order = (a: ArmTotals, b: ArmTotals) => {
     if (eligible.has(a) !== eligible.has(b)) return eligible.has(a) ? -1 : 1;
-    return eligible.has(a) ? a.need - b.need : shortfall(a.service) - shortfall(b.service);
+    return eligible.has(a) ? a.cost - b.cost : shortfall(a.reliability) - shortfall(b.reliability);
   };
   return {
     chosen: new Map(chosen.toSorted(([, a], [, b]) => order(a, b)).map(([contestant, { arm }]) => [contestant, arm])),
-    fewestMisses: minBy(records, ({ service }) => pooledMissRate(service)).arm,
-    bestDelivery: minBy(records, ({ service }) => -pooledPdr(service)).arm,
+    fewestMisses: minBy(records, ({ reliability }) => pooledMissRate(reliability)).arm,
+    bestDelivery: minBy(records, ({ reliability }) => -pooledPdr(reliability)).arm,
   };
 }
 
 function representative(members: readonly ArmTotals[], eligible: ReadonlySet<ArmTotals>): ArmTotals {
   const own = members.filter((one) => eligible.has(one));
-  if (own.length === 0) return minBy(members, ({ service }) => shortfall(service));
-  const { need } = minBy(own, (one) => one.need);
-  const least = own.filter((one) => compare(one.need, need, POLICIES.tuning) === 0).toSorted((a, b) => a.need - b.need);
-  return minBy(least, ({ service }) => pooledMissRate(service));
+  if (own.length === 0) return minBy(members, ({ reliability }) => shortfall(reliability));
+  const { cost } = minBy(own, (one) => one.cost);
+  const least = own.filter((one) => compare(one.cost, cost, POLICIES.tuning) === 0).toSorted((a, b) => a.cost - b.cost);
+  return minBy(least, ({ reliability }) => pooledMissRate(reliability));
 }
 
 /** Distance from perfect delivery and detection. */
-function shortfall(service: ReliabilityTotals): number {
-  return pooledMissRate(service) + 1 - pooledPdr(service);
+function shortfall(reliability: ReliabilityTotals): number {
+  return pooledMissRate(reliability) + 1 - pooledPdr(reliability);
 }
 
 /** The first of equals wins. */

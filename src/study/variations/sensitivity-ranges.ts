@@ -1,4 +1,4 @@
-/** One-at-a-time sensitivity analysis: which settings of a scenario are varied, and over which values. */
+/** The settings that `resonance sweep --flip` varies one at a time, and their plausible values. */
 
 import type { FoundSetting } from "../../run/setup/find-setting.ts";
 import { findSetting } from "../../run/setup/find-setting.ts";
@@ -7,8 +7,7 @@ import type { Scenario } from "../../scenario/resolved.ts";
 import type { Parameters, SweptValue } from "../../scenario/sweep/axis.ts";
 import { toComparisonKeys } from "../../scenario/sweep/comparison-keys.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
-
-// Plausible ranges of the settings that `resonance sweep --flip` varies.
+import type { FlipRange, FlipStep } from "../study.ts";
 
 /** Paths of World settings, or the name of a per-protocol setting. */
 type SettingLocation = { readonly paths: readonly string[] } | { readonly ofProtocols: string };
@@ -28,21 +27,21 @@ export const PLAUSIBLE_RANGES: readonly PlausibleRange[] = [
     paths: ["radio.listening.interval"],
     values: ["125 ms", "500 ms", "1 s", "2 s", "4 s"],
     source:
-      "from Contiki's 8 checks a second (A. Dunkels, SICS T2011:13) to one in 4 s, an own choice: alarms then take seconds for each hop",
+      "from Contiki's 8 checks a second (A. Dunkels, SICS T2011:13) to one in 4 s, our choice: alarms then take seconds for each hop",
   },
   {
     name: "poll interval",
     paths: ["radio.listening.pollInterval", "radio.leaves.pollInterval"],
     values: ["1 s", "2.5 s", "5 s", "7.5 s"],
     source:
-      "own choice, below the 7.68 s after which a parent gives a frame up (IEEE 802.15.4, macTransactionPersistenceTime)",
+      "our choice, below the 7.68 s after which a parent discards a frame (IEEE 802.15.4, macTransactionPersistenceTime)",
   },
   {
     name: "CSL period",
     paths: ["radio.listening.period", "radio.leaves.period"],
     values: ["250 ms", "500 ms", "1 s", "2 s", "4 s"],
     source:
-      "own choice, around the 1 s of Nordic's measurements (nRF Connect SDK, OpenThread power consumption): from a quarter to four times",
+      "our choice, around the 1 s of Nordic's measurements (nRF Connect SDK, OpenThread power consumption): from a quarter to four times",
   },
   {
     name: "keep-alive",
@@ -55,51 +54,37 @@ export const PLAUSIBLE_RANGES: readonly PlausibleRange[] = [
     paths: ["reporting.silence"],
     values: ["10 min", "1 h", "6 h", "1 d"],
     source:
-      "from what Home Assistant asks of battery-powered devices of Matter (python-matter-server) to a day, an own choice; Zigbee2MQTT has 1 h",
+      "from what Home Assistant requests of battery-powered Matter devices (python-matter-server) to a day, our choice; Zigbee2MQTT has 1 h",
   },
   {
     name: "encoder range",
     paths: ["encoder.range"],
     values: { widths: [0.5, 1, 2, 4] },
-    source: "own choice: half to four times as wide, since few people know beforehand what their sensors will read",
+    source: "our choice: half to four times as wide, since few people know beforehand what their sensors will read",
   },
   {
     name: "frame loss",
     paths: ["channel.loss", "topology.link.loss"],
     values: ["0 %", "10 %", "20 %", "30 %"],
-    source: "own choice: from an undisturbed channel to one that loses almost every third frame",
+    source: "our choice: from an undisturbed channel to one that loses almost every third frame",
   },
   {
     name: "payload",
     ofProtocols: "payload",
     values: "options",
-    source: "all forms that there are",
+    source: "all payload formats",
   },
   {
     name: "board",
     paths: ["nodes.board"],
     values: "options",
-    source: "all boards that there are",
+    source: "all built-in boards",
   },
 ];
 
-/** One value of a varied setting. */
-export interface SensitivityStep {
-  /** `null` if the scenario's protocols have different values. */
-  readonly value: SweptValue;
-  /** By path; per-protocol settings change together. */
-  readonly parameters: Parameters;
-}
-
-/** A setting that is varied while all others keep the scenario's values. */
-export interface SensitivityRange {
-  readonly name: string;
-  readonly source: string;
-  /** Whether the steps ascend. */
-  readonly isOrdered: boolean;
-  readonly steps: readonly SensitivityStep[];
-  /** Index of the scenario's own step. */
-  readonly own: number;
+/** A setting that is varied while all others keep the scenario's values. Per-protocol settings change together. */
+export interface SensitivityRange extends Omit<FlipRange, "steps"> {
+  readonly steps: readonly (Pick<FlipStep, "value"> & { readonly parameters: Parameters })[];
 }
 
 type Entries = { readonly [protocol: string]: { readonly kind: string } };

@@ -16,7 +16,7 @@ import {
   toRatioInterval,
 } from "../../../src/run/statistics/paired-comparison.ts";
 import { PRIOR_PRECISION, tFactor } from "../../../src/run/statistics/t-sequence.ts";
-import { alphaShareOfLastChoice, isTuningSeed } from "../../../src/run/statistics/tuning-split.ts";
+import { alphaShareOfLastChoice, isTuningSeed } from "../../../src/study/conclusion/tuning.ts";
 
 const rule = { alpha: 0.05, margin: 0.05 };
 const normal = (draw: () => number) => Math.sqrt(-2 * Math.log(1 - draw())) * Math.cos(2 * Math.PI * draw());

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { renderSummary } from "../../../src/features/compare/run-report.ts";
-import { describeFaults } from "../../../src/run/common-faults/happened.ts";
+import { describeFaults } from "../../../src/run/common-faults/fault-descriptions.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const DAY_S = 86_400;

@@ -1,4 +1,4 @@
-/** Descriptions of a run's faults, and warnings on their interaction with logs and lifetimes. */
+/** Warnings on how a run's faults interact with logs and lifetimes. */
 
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { parseTimeUs, printQuantity } from "../../scenario/quantity.ts";

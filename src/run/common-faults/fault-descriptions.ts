@@ -1,4 +1,4 @@
-/** What went wrong in a run, a sentence for each fault. */
+/** Describes a run's faults, one sentence each. */
 import { parseTimeUs } from "../../scenario/quantity.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
 import { formatNameList } from "../text/text-format.ts";
@@ -27,16 +27,16 @@ const EFFECTS: { readonly [kind in DrawnFault["kind"]]: readonly [one: string, s
 /** Describes the first few faults in time order: "The gateway was down from 2:00:00 to 3:00:00 of the run." */
 export function describeFaults(faults: readonly DrawnFault[], durationS: number): readonly string[] {
   const inOrder = faults.map((fault) => ({ fault, atUs: parseTimeUs(fault.at) })).sort((a, b) => a.atUs - b.atUs);
-  const told = inOrder.length > MAX_FAULTS_SHOWN + 1 ? inOrder.slice(0, MAX_FAULTS_SHOWN) : inOrder;
-  const sentences = told.map(({ fault, atUs }) => describeFault(fault, atUs, durationS * 1e6));
-  const left = inOrder.length - told.length;
+  const shown = inOrder.length > MAX_FAULTS_SHOWN + 1 ? inOrder.slice(0, MAX_FAULTS_SHOWN) : inOrder;
+  const sentences = shown.map(({ fault, atUs }) => describeFault(fault, atUs, durationS * 1e6));
+  const left = inOrder.length - shown.length;
   return left === 0 ? sentences : [...sentences, `And ${left.toLocaleString("en")} more faults.`];
 }
 
 function describeFault({ kind, who, for: lasts }: DrawnFault, atUs: number, durationUs: number): string {
-  const struck = who.length === 1 && who[0] === "gateway" ? "The gateway" : formatNameList(who);
+  const subject = who.length === 1 && who[0] === "gateway" ? "The gateway" : formatNameList(who);
   const what = EFFECTS[kind][who.length === 1 ? 0 : 1];
-  if (kind === "added") return `${struck} ${what} at ${formatClock(atUs)} of the run.`;
+  if (kind === "added") return `${subject} ${what} at ${formatClock(atUs)} of the run.`;
   const endUs = lasts === undefined ? durationUs : Math.min(durationUs, atUs + parseTimeUs(lasts));
-  return `${struck} ${what} from ${formatClock(atUs)} to ${endUs === durationUs ? "the end" : formatClock(endUs)} of the run.`;
+  return `${subject} ${what} from ${formatClock(atUs)} to ${endUs === durationUs ? "the end" : formatClock(endUs)} of the run.`;
 }

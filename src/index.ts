@@ -32,7 +32,6 @@ export {
   writeResults,
 } from "./features/run/index.ts";
 export { type SweepOptions, sweep } from "./features/sweep/index.ts";
-export type { SweepProgress } from "./features/sweep/progress.ts";
 export type { StudyResult } from "./features/sweep/study-report.ts";
 export {
   type LoadedScenario,
@@ -69,5 +68,6 @@ export {
 } from "./run/tables/table-schemas.ts";
 export { VERSION } from "./run/version.ts";
 export type { ScenarioProblem } from "./scenario/problem.ts";
+export type { SweepProgress } from "./study/progress.ts";
 export type { Study } from "./study/study.ts";
 export type { StudyAdvice } from "./views/study/advice.ts";

@@ -16,7 +16,7 @@ const PROGRAMS = [
   "../cli/page-worker.ts",
   "../platform/node/encoder/encode-worker.ts",
   "../platform/node/packed/unpack-worker.ts",
-  "../features/sweep/sweep-worker.ts",
+  "../platform/node/sweep-worker.ts",
   "../index.ts",
   "../formats.ts",
   "../models.ts",

@@ -3,8 +3,7 @@
  * message.
  */
 import type { Worker } from "node:worker_threads";
-import { bundledOrSource } from "../bundle/bundled.mjs";
-import { prestartThread, startThread } from "../platform/node/thread.ts";
+import { prestartThread, SWEEP_WORKER, startThread } from "../platform/node/thread.ts";
 
 /** Workers that do a command's whole job. */
 export type Program = "run" | "rerun" | "page";
@@ -15,9 +14,7 @@ const FILES: { readonly [program in Program | "sweep"]: URL } = {
   run: new URL(isSource ? "./run-worker.ts" : "./run-worker.js", import.meta.url),
   rerun: new URL(isSource ? "./rerun-worker.ts" : "./rerun-worker.js", import.meta.url),
   page: new URL(isSource ? "./page-worker.ts" : "./page-worker.js", import.meta.url),
-  sweep: isSource
-    ? bundledOrSource("src/features/sweep/sweep-worker.ts") // the same file as its pool uses
-    : new URL("./sweep-worker.js", import.meta.url),
+  sweep: SWEEP_WORKER,
 };
 /** The worker that each command uses. */
 const PROGRAMS: { readonly [command: string]: keyof typeof FILES } = {

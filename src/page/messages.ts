@@ -5,9 +5,9 @@
  */
 
 import type { AdviceInput } from "../features/advise/advice-options.ts";
-import type { SweepAnswer, SweepJob } from "../features/sweep/worker-messages.ts";
 import type { RunResult } from "../run/result.ts";
 import type { LogTime } from "../run/text/time-format.ts";
+import type { JobResult, SweepJob } from "../study/job.ts";
 import type { FaultTimeline } from "./faults.ts";
 import type { LogDescription, UnpackResult, UploadedArchive, UploadedLog, UploadedMesh } from "./given.ts";
 import type { TraceChunk } from "./trace-chunk.ts";
@@ -41,8 +41,6 @@ export interface AdviceRequest {
   readonly said: AdviceInput;
   /** Unit of the readings. */
   readonly unit?: string | undefined;
-  /** The engine's script, for starting helper workers. Default: a single worker. */
-  readonly script?: string;
 }
 
 export type EngineRequest = { readonly id: number } & (
@@ -64,8 +62,8 @@ export type EngineRequest = { readonly id: number } & (
   | { readonly kind: "mesh"; readonly mesh: UploadedMesh }
   /** Like `resonance advise LOG`. */
   | ({ readonly kind: "advise" } & AdviceRequest)
-  /** A sweep job, delegated to a helper worker. */
-  | { readonly kind: "simulate"; readonly job: SweepJob; readonly files: NonNullable<RunSpec["files"]> }
+  /** A study's job, delegated to a nested worker. */
+  | { readonly kind: "simulate"; readonly job: SweepJob; readonly files: RunSpec["files"] }
   /** Cancels the request with this id. */
   | { readonly kind: "stop" }
 );
@@ -73,7 +71,7 @@ export type EngineRequest = { readonly id: number } & (
 /** Requests about uploaded files, which are handled asynchronously. */
 export type UploadRequest = Extract<
   EngineRequest,
-  { readonly kind: "files" | "unpack" | "inspect" | "mesh" | "advise" | "simulate" }
+  { readonly kind: "files" | "unpack" | "inspect" | "mesh" | "advise" }
 >;
 
 export type WithoutId<One> = One extends unknown ? Omit<One, "id"> : never;
@@ -108,7 +106,7 @@ export type EngineResponse = { readonly id: number } & (
   | { readonly kind: "found"; readonly words: string }
   /** Sent repeatedly, with increasing confidence. */
   | ({ readonly kind: "advised" } & AdviceView)
-  | { readonly kind: "simulated"; readonly answers: readonly SweepAnswer[] }
+  | { readonly kind: "simulated"; readonly results: readonly JobResult[] }
   | { readonly kind: "done" }
   /** Error messages with remedies, as on the command line. */
   | { readonly kind: "refused"; readonly problems: readonly string[] }
@@ -270,8 +268,8 @@ export interface ComparisonTableRow {
   readonly missedRange: readonly [low: number, high: number] | null;
   /** Missed alarms by seed index; `null` if unknown. */
   readonly missedIn: readonly (number | null)[];
-  /** Total over all nodes and seeds. */
-  readonly energyJ: number;
+  /** Total over all nodes, by seed index; `null` if the protocol did not run on that seed. */
+  readonly energiesJ: readonly (number | null)[];
   /** Nodes never heard again after the last fault, for the worst seed; 0 if unknown. */
   readonly unheard: number;
   /** A run with a missed alarm, or `null`. */

@@ -54,7 +54,7 @@ writeFileSync(scenario, SCENARIO);
 const root = resolve(import.meta.dirname, "../..");
 const programs = temporaryFolder(join(root, "dist/bench-"));
 await bundle(
-  [join(import.meta.dirname, `${what}-soak-process.ts`), join(root, "src/features/sweep/sweep-worker.ts")],
+  [join(import.meta.dirname, `${what}-soak-process.ts`), join(root, "src/platform/node/sweep-worker.ts")],
   programs,
   {
     BUNDLED_CODE_IDENTITY: await codeIdentity(),

@@ -1,7 +1,7 @@
 import { Worker } from "node:worker_threads";
 import { describe, expect, it } from "vitest";
 import { acquireThread, beginThreadFor } from "../../src/cli/early-thread.ts";
-import { poolThreads } from "../../src/features/sweep/sweep-pool.ts";
+import { poolThreads } from "../../src/platform/node/thread-pool.ts";
 
 /** What a thread says of results that are not there. */
 async function answerOf(worker: Worker): Promise<unknown> {

@@ -1,5 +1,6 @@
 /** Stores of sweeps with made-up results: no simulation, any number, in any order of arrival. */
-import type { PlannedCell, SimulationOutcome } from "../../src/study/store/sweep-store.ts";
+import type { SimulationOutcome } from "../../src/study/job.ts";
+import type { PlannedCell } from "../../src/study/store/sweep-store.ts";
 import { SweepStore } from "../../src/study/store/sweep-store.ts";
 
 export const PLANNED = { fingerprint: "plan", code: "code" };

@@ -6,8 +6,8 @@ import { EventEmitter } from "node:events";
 import { syncBuiltinESMExports } from "node:module";
 import threads, { type WorkerOptions } from "node:worker_threads";
 import { afterAll, beforeAll, vi } from "vitest";
-import { simulateJob } from "../../src/features/sweep/simulate-job.ts";
-import { poolThreads } from "../../src/features/sweep/sweep-pool.ts";
+import { simulateJob } from "../../src/platform/node/simulate-job.ts";
+import { poolThreads } from "../../src/platform/node/thread-pool.ts";
 
 /** Like a thread that does jobs, one by one. Jobs and what is told are copied. */
 export function threadHere(work: (job: never, tell: (message: unknown) => void) => unknown) {
@@ -55,10 +55,7 @@ export function sweepHere(): void {
   beforeAll(() => {
     useAsWorker(workerUnlessOfSweep);
     vi.spyOn(poolThreads, "begin").mockImplementation(() =>
-      threadHere((job: Parameters<typeof simulateJob>[0], tell) => {
-        simulateJob(job, job.arms, tell);
-        tell({ kind: "idle", memoryBytes: 1 });
-      }),
+      threadHere((job: Parameters<typeof simulateJob>[0], tell) => tell(simulateJob(job))),
     );
   });
   afterAll(() => {

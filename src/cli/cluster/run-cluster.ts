@@ -14,8 +14,8 @@ import {
 import { clusterAdvice, clusterJson } from "../../features/cluster/output.ts";
 import { formatStrategyTable } from "../../features/cluster/strategy-table.ts";
 import { SCENARIO_FILE } from "../../features/sweep/run-sweep.ts";
-import { IdleThreads } from "../../features/sweep/sweep-pool.ts";
 import { shellQuote } from "../../platform/node/command.ts";
+import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { beginSweepThread } from "../early-thread.ts";
 import { attempt, attemptSync, type Failure, wrongInput } from "../failure.ts";
@@ -83,7 +83,7 @@ function simulateCluster(asked: ClusterQuery, folder: string, timeS: number): Ef
   return withAbortSignal(timeS, (signal) =>
     attempt(async () => {
       const { codeIdentity } = await import("../../bundle/code-identity.ts");
-      const threads = new IdleThreads();
+      const threads = new ThreadPool();
       try {
         return await answeredCluster(asked, { folder, code: await codeIdentity(), signal, threads });
       } finally {

@@ -4,9 +4,9 @@
  */
 import { join } from "node:path";
 import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
+import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import { STUDY_FILES } from "../../study/store/study-files.ts";
 import { type SweepProgress, sweep } from "../sweep/run-sweep.ts";
-import { IdleThreads } from "../sweep/sweep-pool.ts";
 import { ADVICE_FILE } from "./advice-file.ts";
 import type { Stage, StageRequest, StageResult, StageRunner } from "./stages.ts";
 
@@ -39,7 +39,7 @@ interface SubQuestion {
   readonly name: string;
   /** Shared with the main question, and so is the time limit. */
   readonly end: AbortController;
-  readonly threads: IdleThreads;
+  readonly threads: ThreadPool;
 }
 
 export class FolderRunner implements StageRunner {
@@ -47,7 +47,7 @@ export class FolderRunner implements StageRunner {
   private readonly aside: SubQuestion | undefined;
   /** Aborted at the time limit or by the options' signal. */
   private readonly end: AbortController;
-  private readonly threads: IdleThreads;
+  private readonly threads: ThreadPool;
 
   /** @throws {SweepStoreError} before writing anything, if unrelated files in the folder have the needed names */
   constructor(options: FolderRunnerOptions, aside?: SubQuestion) {
@@ -55,7 +55,7 @@ export class FolderRunner implements StageRunner {
     this.options = options;
     this.aside = aside;
     this.end = aside?.end ?? new AbortController();
-    this.threads = aside?.threads ?? new IdleThreads();
+    this.threads = aside?.threads ?? new ThreadPool();
     try {
       const own = STAGES.map((stage) => this.stagePaths(stage)[0]);
       claimFiles(folder, aside === undefined ? [...own, ADVICE_FILE, ...STUDY_FILES] : own);
@@ -109,24 +109,11 @@ export class FolderRunner implements StageRunner {
     const { folder, code, onProgress, signal } = this.options;
     const file = this.write(stage, scenario);
     const request = { file, seed: undefined, set: [], seeds };
-    const enough = new AbortController();
-    let mayStop = !isNeeded || this.aside !== undefined;
-    const stop = (): void => {
-      if (signal?.aborted || (this.isOver && mayStop)) enough.abort();
-    };
-    this.end.signal.addEventListener("abort", stop);
-    stop();
-    const { study, counts } = await sweep(request, join(folder, this.stagePaths(stage)[1]), code, {
-      onProgress: (progress) => {
-        mayStop ||= progress.seedsDone > 0;
-        stop();
-        onProgress?.(stage, progress);
-      },
-      signal: enough.signal,
+    return await sweep(request, join(folder, this.stagePaths(stage)[1]), code, {
       threads: this.threads,
-      ...(isEnough && { isEnough }),
+      isEnough,
+      ...(isNeeded && this.aside === undefined ? { signal, deadline: this.end.signal } : { signal: this.end.signal }),
+      onProgress: (progress) => onProgress?.(stage, progress),
     });
-    this.end.signal.removeEventListener("abort", stop);
-    return { study, isWhole: counts.done + counts.failed >= counts.arms * study.seeds.length };
   }
 }

@@ -2,10 +2,10 @@
 import { join } from "node:path";
 import { DATE_ORDERS, type LogHints } from "../../input/log/log-hints.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
+import type { SweepProgress } from "../../study/progress.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { StudyAdvice } from "../../views/study/advice.ts";
 import { readMeshFile } from "../mesh/mesh-summary.ts";
-import type { SweepProgress } from "../sweep/progress.ts";
 import { buildStudyReport } from "../sweep/study-report.ts";
 import { writePageOrWarn } from "../sweep/write-page.ts";
 import { saveAdvice } from "./advice-file.ts";

@@ -7,9 +7,9 @@ import { faultVariation, MAX_FAULT_SEEDS, measureFaults, planFaults } from "../.
 import type { StudyView } from "../../views/study/view.ts";
 import { bestSettingOverrides } from "./best-settings.ts";
 import { FAULTS_FOLDER } from "./fault-summary-file.ts";
+import type { SweepOptions } from "./run-sweep.ts";
 import { sweep } from "./run-sweep.ts";
 import { planStudy, type StudyRequest } from "./study-plan.ts";
-import type { SweepOptions } from "./sweep-options.ts";
 
 export interface FaultStudyOptions extends Pick<SweepOptions, "workers" | "onProgress" | "onFailure" | "signal"> {
   /** The study's folder; fault results go into a subfolder. */

@@ -4,7 +4,7 @@ import { type LoadedScenario, resolveSource, type ScenarioSource } from "../../p
 import { withOutputFolder } from "../../platform/node/output-folder.ts";
 import { changesOf, type GivenProtocols } from "../../platform/node/user-modules/protocol-objects.ts";
 import { QuestionError } from "../../run/input-error.ts";
-import type { SweepProgress } from "./progress.ts";
+import type { SweepProgress } from "../../study/progress.ts";
 import type { StudyResult } from "./study-report.ts";
 
 /** The options of `resonance sweep`, by the same names. */

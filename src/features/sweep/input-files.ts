@@ -4,13 +4,11 @@
  */
 import { dirname, relative, resolve, sep } from "node:path";
 import { type ReadFile, readInputFile } from "../../platform/node/scenario-file.ts";
+import type { FileHashes } from "../../study/job.ts";
 import type { PlannedCell, SweepStore } from "../../study/store/sweep-store.ts";
 
 /** Key in the store's metadata. */
 const FILES_KEY = "files";
-
-/** Content hash by name relative to the scenario's folder. */
-export type FileHashes = { readonly [name: string]: string };
 
 interface StoredFileList {
   /** Base of the names: "" for the scenario's folder. Early versions stored absolute paths. */

@@ -1,18 +1,15 @@
 /** Runs a study as the command line does: optionally until the conclusion is certain, and with a fault study. */
 
 import { codeIdentity } from "../../bundle/code-identity.ts";
-import { concludeStudy } from "../../study/conclusion/conclusion.ts";
-import { findBeatenArms } from "../../study/conclusion/elimination.ts";
-import { areExpectationsDecided, evaluateExpectations } from "../../study/conclusion/expectations.ts";
 import type { Study } from "../../study/study.ts";
-import { isSensitivitySettled } from "../../study/variations/sensitivity.ts";
+import { UNTIL_CERTAIN } from "../../study/until-certain.ts";
 import { leaderText } from "../../views/conclusion/result-text.ts";
 import { firstLook } from "../compare/sweep-answer.ts";
 import { runFaultStudy } from "./fault-study.ts";
+import type { SweepOptions, SweepOutcome } from "./run-sweep.ts";
 import { sweep } from "./run-sweep.ts";
 import type { StudyRequest } from "./study-plan.ts";
 import type { StudyReport } from "./study-report.ts";
-import type { SweepOptions, SweepOutcome } from "./sweep-options.ts";
 
 /** Default seed limit for `--until certain`. */
 const SEEDS_UNTIL_CERTAIN = 100;
@@ -47,18 +44,9 @@ export async function runStudy(
   return await sweep(fullRequest, folder, code, {
     ...options,
     leaderOf: leaderText,
-    isEnough,
-    beatenIn: findBeatenArms,
+    ...UNTIL_CERTAIN,
     onFirst,
   });
-}
-
-/** Whether the conclusion, sensitivity analysis and expectations are all settled. */
-function isEnough(study: Study): boolean {
-  const verdict = concludeStudy(study, { isSpent: false });
-  return (
-    verdict.isSettled && isSensitivitySettled(study, verdict) && areExpectationsDecided(evaluateExpectations(study))
-  );
 }
 
 /**

@@ -6,9 +6,10 @@ import { readStudy } from "../../study/store/read-study.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
+import { readWorldInfo } from "../../study/store/world-facts.ts";
 import type { Study } from "../../study/study.ts";
 import { InputFiles } from "./input-files.ts";
-import { loadRunMetadata, loadStudyHeader } from "./study-header.ts";
+import { loadStudyHeader, pickRunMetadata } from "./study-header.ts";
 
 /**
  * Loads a study from its folder, without simulating.
@@ -21,7 +22,7 @@ export async function loadStoredStudy(folder: string, extraMetrics: readonly str
     const header = loadStudyHeader(store);
     if (header === undefined) throw new SweepStoreError(`The sweep in ${folder} has not started yet: start it again.`);
     checkPlan(store);
-    const study = readStudy(store, { ...header, ...loadRunMetadata(store) }, extraMetrics);
+    const study = readStudy(store, { ...header, ...pickRunMetadata(readWorldInfo(store)) }, extraMetrics);
     const missing = describeGaps(findResultGaps(store, study.code, study.seeds, header.dropped));
     return missing === undefined ? study : { ...study, missing };
   } catch (error) {

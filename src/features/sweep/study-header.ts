@@ -7,28 +7,22 @@ import { VERSION } from "../../run/version.ts";
 import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import { findUnspecifiedInputs } from "../../scenario/unspecified.ts";
+import type { RunMetadata } from "../../study/job.ts";
 import { canonicalJson } from "../../study/store/canonical-json.ts";
 import { addJsonChecksum, verifyJsonChecksum } from "../../study/store/checksums.ts";
 import { STUDY_KEY } from "../../study/store/plan-identity.ts";
 import type { StudyHeader } from "../../study/store/read-study.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { SweepStore } from "../../study/store/sweep-store.ts";
-import { readWorldInfo } from "../../study/store/world-facts.ts";
 import type { SilencePair } from "../../study/study.ts";
 import type { StudyPlan, StudyRequest } from "./study-plan.ts";
-import type { RunMetadata } from "./worker-messages.ts";
-
-interface HeaderContext {
-  readonly facts: ReturnType<typeof loadRunMetadata>;
-  readonly code: string;
-  readonly request: StudyRequest;
-}
 
 /** Builds the header of a study over these seeds. */
 export function buildStudyHeader(
-  { opened, varied, flip }: StudyPlan,
+  { opened, varied, flip, request }: StudyPlan,
   seeds: readonly string[],
-  { facts, code, request }: HeaderContext,
+  code: string,
+  metadata: RunMetadata | undefined,
 ): StudyHeader {
   const { settings, sensorUnit } = opened.scenario;
   const pairs = findSuppressionPairs(settings.protocols);
@@ -38,7 +32,7 @@ export function buildStudyHeader(
     version: VERSION,
     code,
     sensorUnit: sensorUnit ?? null,
-    ...facts,
+    ...pickRunMetadata(metadata),
     radio: settings.radio.kind,
     ...(hasExampleAlarms(settings.audience) && { hasExampleAlarms: true }),
     leavesOpen: findUnspecifiedInputs(settings),
@@ -79,13 +73,6 @@ function logClock(sensor: object): Pick<StudyHeader, "clock"> {
   return { clock };
 }
 
-/** Loads the size, duration, warnings and assumptions of the study's first run. */
-export function loadRunMetadata(
-  store: SweepStore,
-): Pick<StudyHeader, "nodes" | "durationS" | "warmupS" | "warnings" | "assumptions"> {
-  return pickRunMetadata((readWorldInfo(store) ?? {}) as Partial<RunMetadata>);
-}
-
 /** Picks the header's fields from one run's metadata. */
 export function pickRunMetadata({
   nodes = 0,
@@ -93,7 +80,7 @@ export function pickRunMetadata({
   warmupS,
   warnings = [],
   assumptions = [],
-}: Partial<RunMetadata>) {
+}: Partial<RunMetadata> = {}) {
   return { nodes, durationS, ...(warmupS !== undefined && { warmupS }), warnings, assumptions };
 }
 

@@ -16,10 +16,12 @@ import { countCells, enumerateCells } from "../../scenario/sweep/cells.ts";
 import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import type { SweepDefinition } from "../../scenario/sweep/read-sweep.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
+import type { RunnablePlan } from "../../study/runner.ts";
 import { computeCacheKeys } from "../../study/store/cache-keys.ts";
 import type { PlannedCell } from "../../study/store/sweep-store.ts";
 import { InputFiles } from "./input-files.ts";
 import { planSensitivity, type SensitivityPlan } from "./sensitivity-plan.ts";
+import { buildStudyHeader } from "./study-header.ts";
 
 export interface StudyRequest extends Request {
   /** `path=value`, or several values: `path=v1,v2`. */
@@ -31,11 +33,10 @@ export interface StudyRequest extends Request {
 }
 
 /** A validated study, before any simulation. */
-export interface StudyPlan {
+export interface StudyPlan extends RunnablePlan {
+  readonly request: StudyRequest;
   readonly opened: OpenedScenario;
   readonly varied: SweepDefinition;
-  readonly seeds: readonly string[];
-  readonly cellCount: number;
   /** The sensitivity analysis, if requested. */
   readonly flip: SensitivityPlan | undefined;
   /** Input files of the cells generated so far. */
@@ -87,6 +88,7 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const fingerprintInputs: unknown[] = [scenario.sha256, scenario.readable, axes, except, hashes];
   if (flip !== undefined) fingerprintInputs.push(flip.planned);
   return {
+    request,
     opened,
     varied: study,
     seeds: study.seeds,
@@ -94,6 +96,9 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
     flip,
     files: inputFiles,
     fingerprint: createHash("sha256").update(JSON.stringify(fingerprintInputs)).digest("hex"),
+    header(seeds, code, metadata) {
+      return buildStudyHeader(this, seeds, code, metadata);
+    },
     *cells() {
       for (const [step, { changes, listed }] of (flip?.steps ?? [{ changes: {}, listed: {} }]).entries()) {
         for (const { index, parameters } of enumerateCells(axes, except)) {

@@ -1,6 +1,7 @@
 /** A running advice request in a page: status, interim results and final answer. It can be stopped early and resumed. */
 import { button, make } from "../dom.ts";
-import type { AdviceHandle, PageEngine } from "../engine/client.ts";
+import type { PageEngine } from "../engine/client.ts";
+import type { RequestHandle } from "../engine/worker-pool.ts";
 import type { AdviceRequest, AdviceView, EngineResponse, RunSpec, Scene } from "../messages.ts";
 import { optionsToFieldNames } from "./log-form.ts";
 
@@ -171,7 +172,7 @@ export class AdviceSession {
   readonly #advice = make("div");
   #interim: InterimView | undefined;
   #wanted: AdviceRequest | undefined;
-  #advising: AdviceHandle | undefined;
+  #advising: RequestHandle | undefined;
 
   constructor(engine: PageEngine, options: AdviceSessionOptions) {
     this.#engine = engine;

@@ -17,8 +17,6 @@ import {
 export interface LogViewOptions {
   /** Set if the log is one of the page's examples. */
   readonly example: PageExample | undefined;
-  /** The engine's script. */
-  readonly script: string;
   readonly follow: AdviceFollowUp;
 }
 
@@ -30,7 +28,7 @@ export function mountLogView(
   container: HTMLElement,
   engine: PageEngine,
   log: Pick<UploadedLog, "name" | "text">,
-  { example, script, follow }: LogViewOptions,
+  { example, follow }: LogViewOptions,
 ): () => void {
   const presets = example?.known ?? {};
   const gist = make("p", { role: "status", class: "log-gist" }, "Reading the log …");
@@ -82,7 +80,7 @@ export function mountLogView(
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     const { unit } = formatFields.answers;
-    advice.ask({ log: currentLog(), said: toAdviceOptions({ ...nodes.answers, ...more.answers }), unit, script });
+    advice.ask({ log: currentLog(), said: toAdviceOptions({ ...nodes.answers, ...more.answers }), unit });
   });
   const title = make("h2", {}, example?.title ?? log.name);
   container.replaceChildren(title, gist, form, errorLine, reading.element, advice.element);

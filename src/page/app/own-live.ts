@@ -5,9 +5,8 @@ import type { PageGlobals, StandalonePageApi } from "./page-api.ts";
 import { ScenarioStage } from "./scenario-stage.ts";
 import { UploadHandler } from "./upload-handler.ts";
 
-const script = readEmbeddedPart("engine");
-const stage = new ScenarioStage(createEngine(script));
-const uploads = new UploadHandler(stage, script);
+const stage = new ScenarioStage(createEngine(readEmbeddedPart("engine")));
+const uploads = new UploadHandler(stage);
 
 const live: StandalonePageApi = { run: stage.engine.run, offer: stage.previewLink, take: uploads.take };
 Object.assign(globalThis, { resonanceLive: live } as Partial<PageGlobals>);

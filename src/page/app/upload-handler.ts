@@ -21,15 +21,12 @@ const SCENARIO_EXTENSION = /\.ya?ml$/i;
 
 export class UploadHandler {
   readonly #stage: ScenarioStage;
-  readonly #script: Promise<string>;
   /** Set while a scenario waits for input files. */
   #missing: MissingFilesPrompt | undefined;
   #endShown = (): void => {};
 
-  /** @param script the engine's script */
-  constructor(stage: ScenarioStage, script: Promise<string>) {
+  constructor(stage: ScenarioStage) {
     this.#stage = stage;
-    this.#script = script;
   }
 
   readonly take = async (
@@ -66,11 +63,7 @@ export class UploadHandler {
       return "";
     }
     const [log] = texts as [UploadedText];
-    const [example, mesh, script] = await Promise.all([
-      findExample(log),
-      requestMeshAnalysis(engine, { files: texts }),
-      this.#script,
-    ]);
+    const [example, mesh] = await Promise.all([findExample(log), requestMeshAnalysis(engine, { files: texts })]);
     if (!isCurrent()) return "";
     if (mesh !== undefined) {
       const view = new MeshView(engine, texts, (asked) => this.#showMesh(partsPlace, asked));
@@ -82,7 +75,7 @@ export class UploadHandler {
       };
       return "";
     }
-    this.#endShown = mountLogView(place, engine, log, { example, script, follow: this.#followIn(partsPlace) });
+    this.#endShown = mountLogView(place, engine, log, { example, follow: this.#followIn(partsPlace) });
     return files.length === 1 ? "" : `One log at a time: this is ${log.name}.`;
   }
 

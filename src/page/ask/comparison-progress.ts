@@ -167,6 +167,9 @@ export function formatLostLifetime(
   before: ComparisonTableRow,
   { durationS }: Pick<ComparisonUpdate, "durationS">,
 ): string {
-  const hours = Math.round(((now.energyJ / before.energyJ - 1) * durationS) / S_PER_H);
+  // A beaten protocol gets fewer seeds, so only the common ones count.
+  const sumJ = (own: ComparisonTableRow, other: ComparisonTableRow) =>
+    own.energiesJ.reduce<number>((sum, one, i) => sum + (other.energiesJ[i] == null ? 0 : (one ?? 0)), 0);
+  const hours = Math.round(((sumJ(now, before) / sumJ(before, now) - 1) * durationS) / S_PER_H);
   return hours >= 1 ? `${hours.toLocaleString("en")} h` : "less than 1 h";
 }

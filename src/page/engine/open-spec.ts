@@ -33,7 +33,7 @@ export function openRunSpec(spec: RunSpec): OpenedSpec {
   const request = toScenarioRequest(spec);
   const { file, set, seed } = request;
   const loaded = parseScenario(spec.scenario, { file, set, ...(seed !== undefined && { seed }) });
-  const opened = openLoaded(loaded, request, createFileReader(spec));
+  const opened = openLoaded(loaded, request, createFileReader(spec.files));
   if (!opened.ok) throw new Refusal(problemLines(opened.problems));
   return { opened, request };
 }
@@ -52,8 +52,8 @@ export function toScenarioRequest({ set = [], seed }: RunSpec): FileRequest {
   return { file: SCENARIO_NAME, set, seed };
 }
 
-/** Returns a reader restricted to the spec's own files. */
-export function createFileReader({ files = {} }: RunSpec): ReadFile {
+/** Returns a reader restricted to these files. */
+export function createFileReader(files: RunSpec["files"] = {}): ReadFile {
   const texts = new Map(Object.entries(files).map(([name, text]) => [resolve(name), text]));
   return (absolute) => {
     const text = texts.get(absolute);

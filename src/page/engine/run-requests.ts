@@ -3,44 +3,37 @@
 import { Refusal } from "../../platform/browser/refusal.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { problemLines } from "../../platform/node/scenario-file.ts";
+import { simulateJobStepwise } from "../../platform/node/simulate-job.ts";
 import { runProtocol } from "../../run/protocol-run.ts";
 import { runBuilt } from "../../run/run.ts";
 import { type BuiltScenario, build } from "../../run/setup/build.ts";
 import { withComparison } from "../../study/comparison.ts";
-import type { TraceChunk, UploadRequest, WithoutId } from "../messages.ts";
+import type { EngineRequest, EngineResponse, TraceChunk, UploadRequest, WithoutId } from "../messages.ts";
 import { listAdjustableSettings } from "./adjustable-settings.ts";
-import { openToSimulate, setupErrorToRefusal } from "./open-spec.ts";
-import { runComparison } from "./run-comparison.ts";
-import { getSeedRunner, SeedTracker } from "./seed-runner.ts";
+import { createFileReader, openToSimulate, setupErrorToRefusal } from "./open-spec.ts";
 import { buildSiteLayout } from "./site-layout.ts";
 import { TraceRecorder } from "./trace-recorder.ts";
-import type { WorkerRequest, WorkerResponse } from "./worker-messages.ts";
 
-type ResponseBody = WithoutId<WorkerResponse>;
-export type SimulationRequest = Exclude<WorkerRequest, { readonly kind: "stop" | "help" | "conclude" } | UploadRequest>;
+type ResponseBody = WithoutId<EngineResponse>;
+export type SimulationRequest = Exclude<EngineRequest, { readonly kind: "stop" | "judge" } | UploadRequest>;
 
-/** Yields all responses to a request, or `undefined` while waiting for helper workers. Never throws. */
-export function* handleSimulationRequest(
-  task: SimulationRequest,
-  help = new SeedTracker(),
-): Generator<WorkerResponse | undefined, void> {
+/** Yields all responses to a request. Never throws. */
+export function* handleSimulationRequest(task: SimulationRequest): Generator<EngineResponse, void> {
   const { id } = task;
   try {
-    for (const body of dispatch(task, help)) yield body && ({ id, ...body } as WorkerResponse);
+    for (const body of dispatch(task)) yield { id, ...body };
     yield { id, kind: "done" };
   } catch (error) {
     yield { id, kind: "refused", problems: toProblemMessages(error) };
   }
 }
 
-function* dispatch(task: SimulationRequest, help: SeedTracker): Generator<ResponseBody | undefined, void> {
-  if (task.kind === "judge") {
-    openToSimulate(task.asked);
-    yield* runComparison(task.asked, task.worlds, help);
-    return;
-  }
-  if (task.kind === "world") {
-    yield* world(task);
+function* dispatch(task: SimulationRequest): Generator<ResponseBody, void> {
+  if (task.kind === "simulate") {
+    const steps = simulateJobStepwise(task.job, createFileReader(task.files));
+    let step = steps.next();
+    for (; !step.done; step = steps.next()) yield { kind: "progress", done: step.value.done };
+    yield { kind: "simulated", results: step.value };
     return;
   }
   if (task.kind === "settings") {
@@ -56,18 +49,6 @@ function* dispatch(task: SimulationRequest, help: SeedTracker): Generator<Respon
   } catch (error) {
     throw setupErrorToRefusal(error, asked);
   }
-}
-
-/** Simulates one seed for another worker's comparison. */
-function* world({
-  asked,
-  worlds,
-  place,
-}: Extract<SimulationRequest, { readonly kind: "world" }>): Generator<ResponseBody, void> {
-  const steps = getSeedRunner(asked, worlds).simulate(place);
-  let step = steps.next();
-  for (; !step.done; step = steps.next()) yield { kind: "progress", done: step.value };
-  yield { kind: "world", told: step.value };
 }
 
 function* run(built: BuiltScenario): Generator<ResponseBody, void> {

@@ -21,9 +21,12 @@ import { bestSettingOverrides } from "../../features/sweep/best-settings.ts";
 import { setFiles } from "../../platform/browser/node/fs.ts";
 import { Refusal } from "../../platform/browser/refusal.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
+import type { SweepProgress } from "../../study/progress.ts";
+import type { ResultCache } from "../../study/store/memory-store.ts";
 import type {
   AdviceRequest,
   AdviceView,
+  EngineRequest,
   EngineResponse,
   LogDescription,
   UnpackResult,
@@ -34,18 +37,17 @@ import type {
   WithoutId,
 } from "../messages.ts";
 import { describeUploadedMesh } from "./describe-mesh.ts";
-import { runJobHere, startJobRunner } from "./job-runner.ts";
-import { type RoundProgress, RoundsInMemory, type RunCache } from "./memory-rounds.ts";
+import { parallelExecutor } from "./executor.ts";
+import { RoundsInMemory, type RoundsOptions } from "./memory-rounds.ts";
 import { toProblemMessages } from "./run-requests.ts";
 import { missedAlarmScene, suppressionScene } from "./scenes.ts";
 import { unpackUpload } from "./unpack.ts";
-import type { WorkerRequest } from "./worker-messages.ts";
 
 type ResponseBody = WithoutId<EngineResponse>;
 type Respond = (said: ResponseBody) => void;
 
-export function isUploadRequest(request: WorkerRequest): request is UploadRequest {
-  return ["files", "unpack", "inspect", "mesh", "advise", "simulate"].includes(request.kind);
+export function isUploadRequest(request: EngineRequest): request is UploadRequest {
+  return ["files", "unpack", "inspect", "mesh", "advise"].includes(request.kind);
 }
 
 /**
@@ -64,8 +66,7 @@ export async function handleUploadRequest(
     else if (request.kind === "unpack") respond({ kind: "unpacked", ...(await unpack(request.file)) });
     else if (request.kind === "inspect") inspect(request.log, respond);
     else if (request.kind === "mesh") mesh(request.mesh, respond);
-    else if (request.kind === "advise") await advise(request, respond, end);
-    else respond({ kind: "simulated", answers: runJobHere(request) });
+    else await advise(request, respond, end);
     respond({ kind: "done" });
   } catch (error) {
     respond({ kind: "refused", problems: toProblemMessages(error) });
@@ -123,9 +124,9 @@ function summarizeTexts({ rows, nodes }: TextLogInspection): Pick<LogDescription
 }
 
 /** Results for the most recent log, so that interrupted advice can resume. */
-let last: { readonly text: string; readonly kept: RunCache } | undefined;
+let last: { readonly text: string; readonly kept: ResultCache } | undefined;
 
-function cacheForLog({ text }: UploadedLog): RunCache {
+function cacheForLog({ text }: UploadedLog): ResultCache {
   if (last?.text !== text) last = { text, kept: new Map() };
   return last.kept;
 }
@@ -134,11 +135,7 @@ function cacheForLog({ text }: UploadedLog): RunCache {
  * Recommends a protocol and settings, sending progressively better answers.
  * @throws {Refusal}
  */
-async function advise(
-  { log, said, unit, script }: AdviceRequest,
-  respond: Respond,
-  end: AbortController,
-): Promise<void> {
+async function advise({ log, said, unit }: AdviceRequest, respond: Respond, end: AbortController): Promise<void> {
   const parsed = withRefusals(() => parseAdviceInput(said));
   // No default time limit: the user can stop it.
   if (said.time !== undefined) setTimeout(() => end.abort(), parsed.timeS * 1000);
@@ -153,13 +150,12 @@ async function advise(
     ),
   );
   setFiles({ [log.name]: log.text });
-  const pool = startJobRunner({ [log.name]: log.text }, script);
-  const options = {
-    ...pool,
+  const rounds = new RoundsInMemory({
+    executor: parallelExecutor({ [log.name]: log.text }),
+    cache: cacheForLog(log),
     end: end.signal,
     onProgress: createStepReporter((words) => respond({ kind: "doing", words })),
-  };
-  const rounds = new RoundsInMemory(options, cacheForLog(log));
+  });
   try {
     const show = (advice: AdviceResult, about: Pick<AdviceView, "isFinal"> = {}): void => {
       const assumed = listAssumptions(advice.question, deployment, alike).map(([words]) => words);
@@ -170,8 +166,6 @@ async function advise(
     show(found, { isFinal: !end.signal.aborted || isComplete(found) });
   } catch (error) {
     throw toRefusal(error);
-  } finally {
-    pool.end();
   }
 }
 
@@ -180,22 +174,22 @@ function isComplete({ missing, withoutSockets }: AdviceResult): boolean {
   return missing === undefined && withoutSockets !== "unknown" && withoutSockets?.missing === undefined;
 }
 
-const STAGE_TEXTS: { readonly [stage in Stage]: (done: RoundProgress) => string } = {
-  look: ({ simulations, of }) => `trying settings, simulation ${simulations} of ${of}`,
-  judge: ({ worlds }) => `confirming with further seeds, ${worlds} done so far`,
+const STAGE_TEXTS: { readonly [stage in Stage]: (done: SweepProgress) => string } = {
+  look: ({ simulationsDone, simulations }) => `trying settings, simulation ${simulationsDone} of ${simulations}`,
+  judge: ({ seedsDone }) => `confirming with further seeds, ${seedsDone} done so far`,
   vary: () => "trying what would change the answer",
   break: () => "trying what happens if something breaks",
 };
 
 /** Stages repeat for other settings and without mains power, so steps are numbered to show progress. */
-function createStepReporter(report: (words: string) => void): (stage: Stage, done: RoundProgress) => void {
+function createStepReporter(report: (words: string) => void): RoundsOptions["onProgress"] {
   let step = 0;
   let last = "";
-  return (stage, done) => {
-    const now = `${stage} ${done.isAside}`;
+  return (stage, done, isAside) => {
+    const now = `${stage} ${isAside}`;
     if (now !== last) step++;
     last = now;
-    report(`Step ${step}${done.isAside ? ", without mains-powered relays" : ""}: ${STAGE_TEXTS[stage](done)}`);
+    report(`Step ${step}${isAside ? ", without mains-powered relays" : ""}: ${STAGE_TEXTS[stage](done)}`);
   };
 }
 

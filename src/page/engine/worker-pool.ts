@@ -1,181 +1,124 @@
-/** A page's worker pool. Each worker handles one request at a time; idle workers simulate seeds for a running comparison. */
-import type { EngineRequest, EngineResponse } from "../messages.ts";
-import type { SeedResults, WorkerRequest, WorkerResponse } from "./worker-messages.ts";
+/** A pool of Web Workers that run the engine. Each starts on demand and handles one request at a time. */
+import type { EngineRequest, EngineResponse, RequestBody } from "../messages.ts";
 
+/** Enough for two comparisons and two animations at once, even on few cores. Our choice. */
+export const MAX_WORKERS = 4;
 /** Time a worker gets to stop before it is terminated. Our choice: the first step of a large world takes as long. */
 const STOP_GRACE_MS = 500;
 
-/** A pending request. */
-export interface PoolTask {
-  readonly request: WorkerRequest;
-  readonly onAnswer: (answer: WorkerResponse) => void;
-  /** Helper tasks are preempted by user requests. */
-  readonly isHelp?: true;
+export type WorkerRequest =
+  | EngineRequest
+  /** Finishes the `advise` request with this id, using the results so far. */
+  | { readonly id: number; readonly kind: "conclude" }
+  /** The first message: what the worker needs to start others. */
+  | { readonly kind: "start"; readonly script: string; readonly workers: number };
+
+export interface RequestHandle {
+  /** Cancels the request; its final response follows shortly. */
+  readonly stop: () => void;
+  /** Finishes advice early with the results so far. */
+  readonly conclude: () => void;
+}
+
+interface Task {
+  readonly request: EngineRequest;
+  readonly onResponse: (response: EngineResponse) => void;
 }
 
 interface Slot {
-  worker: Worker | undefined;
-  task: PoolTask | undefined;
+  worker?: Worker | undefined;
+  task?: Task | undefined;
 }
 
-type ComparisonRequest = Extract<EngineRequest, { readonly kind: "judge" }>;
+export class WorkerPool {
+  readonly workers: number;
+  readonly #script: Promise<{ readonly text: string; readonly url: string }>;
+  readonly #slots: readonly Slot[];
+  readonly #waiting: Task[] = [];
+  #lastId = 0;
 
-/** A comparison, with the seeds already started and its helper tasks. */
-interface RunningComparison {
-  readonly place: Slot;
-  readonly request: ComparisonRequest;
-  readonly begun: Set<number>;
-  readonly helpers: Set<PoolTask>;
-}
-
-export class PageWorkerPool {
-  readonly #script: Promise<string>;
-  readonly #places: readonly Slot[];
-  readonly #waiting: PoolTask[] = [];
-  readonly #studies = new Map<number, RunningComparison>();
-  readonly #cores: number;
-  #last = 0;
-
-  /**
-   * @param script URL of the worker script
-   * @param cores no helpers start once this many workers are busy
-   */
-  constructor(script: Promise<string>, workers: number, cores: number) {
-    this.#script = script;
-    this.#cores = cores;
-    this.#places = Array.from({ length: workers }, (): Slot => ({ worker: undefined, task: undefined }));
+  /** @param script source text of the bundled engine */
+  constructor(script: string | Promise<string>, workers: number) {
+    this.workers = workers;
+    this.#script = Promise.resolve(script).then((text) => ({
+      text,
+      url: URL.createObjectURL(new Blob([text], { type: "text/javascript" })),
+    }));
+    this.#slots = Array.from({ length: workers }, () => ({}));
   }
 
-  nextId(): number {
-    return ++this.#last;
-  }
-
-  add(task: PoolTask): void {
+  /** Queues a request. The last response is `done` or `refused`. */
+  add(body: RequestBody, onResponse: Task["onResponse"]): RequestHandle {
+    const task: Task = { request: { ...body, id: ++this.#lastId }, onResponse };
     this.#waiting.push(task);
-    this.#next();
+    this.#startNext();
+    return { stop: () => this.#stop(task), conclude: () => void this.#notify(task, "conclude") };
   }
 
+  /** Terminates all workers. */
   end(): void {
-    for (const { worker } of this.#places) worker?.terminate();
+    for (const { worker } of this.#slots) worker?.terminate();
+    void this.#script.then(({ url }) => URL.revokeObjectURL(url));
   }
 
-  /** Cancels a task; its final response follows shortly. */
-  stop(task: PoolTask): void {
-    const { id } = task.request;
-    const at = this.#waiting.indexOf(task);
-    if (at >= 0) {
-      this.#waiting.splice(at, 1);
-      task.onAnswer({ id, kind: "done" });
+  #stop(task: Task): void {
+    const done = { id: task.request.id, kind: "done" } as const;
+    if (this.#waiting.includes(task)) {
+      this.#waiting.splice(this.#waiting.indexOf(task), 1);
+      task.onResponse(done);
       return;
     }
-    const place = this.#places.find((one) => one.task === task);
-    if (place === undefined) return;
-    place.worker?.postMessage({ id, kind: "stop" } satisfies WorkerRequest);
+    const slot = this.#notify(task, "stop");
     setTimeout(() => {
-      if (place.task === task) this.#replace(place, { id, kind: "done" });
+      if (slot?.task === task) this.#terminate(slot, done);
     }, STOP_GRACE_MS);
   }
 
-  /** Finishes an advice task with the results so far. */
-  conclude({ request: { id } }: PoolTask): void {
-    const place = this.#places.find(({ task }) => task?.request.id === id);
-    place?.worker?.postMessage({ id, kind: "conclude" } satisfies WorkerRequest);
+  /** Sends a message about a running task. @returns its slot */
+  #notify(task: Task, kind: "stop" | "conclude"): Slot | undefined {
+    const slot = this.#slots.find((one) => one.task === task);
+    slot?.worker?.postMessage({ id: task.request.id, kind } satisfies WorkerRequest);
+    return slot;
   }
 
-  #next(): void {
-    const free = this.#places.find(({ task }) => task === undefined);
-    if (free === undefined) {
-      const helper = this.#places.find(({ task }) => task?.isHelp);
-      if (this.#waiting.length > 0 && helper !== undefined) this.stop(helper.task!);
-      return;
-    }
-    const busy = this.#places.filter(({ task }) => task !== undefined).length;
-    const task = this.#waiting.shift() ?? (busy < this.#cores ? this.#help() : undefined);
-    if (task === undefined) return;
-    free.task = task;
-    void this.#begin(free, task);
-    this.#next();
+  #startNext(): void {
+    const slot = this.#slots.find(({ task }) => task === undefined);
+    const task = slot && this.#waiting.shift();
+    if (slot !== undefined && task !== undefined) void this.#start(slot, task);
   }
 
-  async #begin(place: Slot, task: PoolTask): Promise<void> {
-    const fail = (reason: string) => this.#replace(place, { id: task.request.id, kind: "refused", problems: [reason] });
+  async #start(slot: Slot, task: Task): Promise<void> {
+    const fail = (reason: string) =>
+      this.#terminate(slot, { id: task.request.id, kind: "refused", problems: [reason] });
+    slot.task = task;
     try {
-      const script = await this.#script;
-      if (place.task !== task) return;
-      place.worker ??= new Worker(script);
+      const { text, url } = await this.#script;
+      if (slot.task !== task) return;
+      if (slot.worker === undefined) {
+        slot.worker = new Worker(url);
+        slot.worker.postMessage({ kind: "start", script: text, workers: this.workers } satisfies WorkerRequest);
+      }
     } catch (error) {
       return fail(`This browser does not start the simulator here: ${error}`);
     }
-    const { worker } = place;
-    worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) => this.#take(place, data);
-    worker.onerror = ({ message }) => this.#fail(place, message);
-    worker.postMessage(task.request);
-    if (task.request.kind === "judge") {
-      this.#studies.set(task.request.id, { place, request: task.request, begun: new Set(), helpers: new Set() });
-    }
-  }
-
-  #fail(place: Slot, message: string): void {
-    const id = place.task?.request.id ?? 0;
-    this.#replace(place, { id, kind: "refused", problems: [`The simulator stopped: ${message || "out of memory?"}.`] });
+    slot.worker.onmessage = ({ data }: MessageEvent<EngineResponse>) => this.#receive(slot, data);
+    slot.worker.onerror = ({ message }) => fail(`The simulator stopped: ${message || "out of memory?"}.`);
+    slot.worker.postMessage(task.request);
   }
 
   /** Terminates a worker and gives its task this final response. */
-  #replace(place: Slot, answer: EngineResponse): void {
-    place.worker?.terminate();
-    place.worker = undefined;
-    this.#take(place, answer);
+  #terminate(slot: Slot, response: EngineResponse): void {
+    slot.worker?.terminate();
+    slot.worker = undefined;
+    this.#receive(slot, response);
   }
 
-  #take(place: Slot, answer: WorkerResponse): void {
-    const { task } = place;
-    if (task?.request.id !== answer.id) return;
-    if (answer.kind === "takes") {
-      this.#studies.get(answer.id)?.begun.add(answer.place);
-      this.#next();
-      return;
-    }
-    const isLast = answer.kind === "done" || answer.kind === "refused";
-    if (isLast) {
-      place.task = undefined;
-      for (const helper of this.#studies.get(answer.id)?.helpers ?? []) this.stop(helper);
-      this.#studies.delete(answer.id);
-    }
-    task.onAnswer(answer);
-    if (isLast) this.#next();
-  }
-
-  /** A helper task for a seed that nobody has started, if any. */
-  #help(): PoolTask | undefined {
-    for (const study of this.#studies.values()) {
-      const { request, begun } = study;
-      const seedIndex = Array.from({ length: request.worlds }, (_, i) => i).find((one) => !begun.has(one));
-      // The comparing worker takes the first seed itself.
-      if (seedIndex !== undefined && begun.size > 0) return this.#helpWith(study, seedIndex);
-    }
-    return undefined;
-  }
-
-  #helpWith({ place, request, begun, helpers }: RunningComparison, seedIndex: number): PoolTask {
-    const { id, asked, worlds } = request;
-    const { worker } = place;
-    const send = (more: { readonly told?: SeedResults | null }) =>
-      worker?.postMessage({ id, kind: "help", place: seedIndex, ...more } satisfies WorkerRequest);
-    // `null` hands the seed back to the comparing worker.
-    let told: SeedResults | null = null;
-    const task: PoolTask = {
-      request: { id: this.nextId(), kind: "world", asked, worlds, place: seedIndex },
-      isHelp: true,
-      onAnswer: (answer) => {
-        if (answer.kind === "world") told = answer.told;
-        if (answer.kind !== "done" && answer.kind !== "refused") return;
-        helpers.delete(task);
-        send({ told });
-      },
-    };
-    begun.add(seedIndex);
-    helpers.add(task);
-    send({});
-    return task;
+  #receive(slot: Slot, response: EngineResponse): void {
+    const { task } = slot;
+    if (task?.request.id !== response.id) return;
+    const isLast = response.kind === "done" || response.kind === "refused";
+    if (isLast) slot.task = undefined;
+    task.onResponse(response);
+    if (isLast) this.#startNext();
   }
 }

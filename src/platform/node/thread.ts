@@ -4,6 +4,12 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { Worker, workerData } from "node:worker_threads";
+import { bundledOrSource } from "../../bundle/bundled.mjs";
+
+/** The program of a sweep's threads. Like this file, it is TypeScript in a clone and JavaScript in a bundle. */
+export const SWEEP_WORKER = import.meta.url.endsWith(".ts")
+  ? bundledOrSource("src/platform/node/sweep-worker.ts")
+  : new URL("./sweep-worker.js", import.meta.url);
 
 /** Polling interval, and the time after which a thread is terminated regardless. Our choices. */
 const POLL_MS = 5;

@@ -1,18 +1,22 @@
 /** Builds a study's arms from a plan and its results, independent of storage. */
 
-import { type Arm, MEASURES, type Measures, type Parameters, type Study, type SweptValue } from "../study.ts";
+import { metricsRead } from "../../run/expect/parse-expectation.ts";
+import type { JobArm } from "../job.ts";
+import { type Arm, MEASURES, type Measures, type Parameters, type SweptValue } from "../study.ts";
 import { unflattenMetrics } from "./flat-metrics.ts";
+import type { StudyHeader } from "./read-study.ts";
 
 /**
  * Returns a function that reads one result's measures from numbers in these columns.
- * @param more further metrics to include
+ * @param more metrics to include besides the standard ones and those that the expectations need
  */
 export function createMeasuresReader(
   columns: readonly string[],
+  { expect }: Pick<StudyHeader, "expect">,
   more: readonly string[] = [],
 ): (numbers: ArrayLike<number>) => Measures {
-  const isRequested = (metric: string) => MEASURES.includes(metric) || more.includes(metric);
-  const wanted = columns.flatMap((name, index) => (isRequested(name.split(".")[0]!) ? [index] : []));
+  const requested = new Set([...MEASURES, ...metricsRead(expect), ...more]);
+  const wanted = columns.flatMap((name, index) => (requested.has(name.split(".")[0]!) ? [index] : []));
   const names = wanted.map((index) => columns[index]!);
   return (numbers) => unflattenMetrics(names, (index) => numbers[wanted[index]!] ?? Number.NaN) as unknown as Measures;
 }
@@ -41,20 +45,38 @@ export function parametersByArm(cells: Iterable<PlacedArm>): ReadonlyMap<number,
   return new Map([...found].map(([arm, { own }]) => [arm, own]));
 }
 
-/**
- * Returns a function that splits parameters into tuned parameters and factors.
- * @param isSwept filters out settings that are not part of an arm
- */
-export function createParameterSplitter(
-  { axes }: Pick<Study, "axes">,
-  isSwept: (path: string) => boolean = () => true,
-) {
-  const chosen = new Set(axes.filter(({ isChoice }) => isChoice).flatMap(({ paths }) => paths));
-  return (parameters: Parameters = {}): Pick<Arm, "choices" | "circumstances"> => {
-    const own = Object.entries(parameters).filter(([path]) => isSwept(path));
+/** An arm with its results, as a store holds them. */
+export interface ArmRecord extends Omit<JobArm, "entry">, Pick<Arm, "readsTruth" | "worlds"> {
+  readonly hasFailed: boolean;
+  readonly fates: Arm["fates"] | undefined;
+}
+
+/** Builds a study's arms, with their parameters split into tuned parameters and factors. */
+export function buildArms(
+  records: readonly ArmRecord[],
+  placed: Iterable<PlacedArm>,
+  { axes, flip, dropped }: Pick<StudyHeader, "axes" | "flip" | "dropped">,
+): readonly Arm[] {
+  const parameters = parametersByArm(placed);
+  const swept = new Set(axes.flatMap(({ paths }) => paths));
+  const tuned = new Set(axes.filter(({ isChoice }) => isChoice).flatMap(({ paths }) => paths));
+  return records.map(({ id, key, protocol, kind, readsTruth, hasFailed, worlds, fates }) => {
+    // With --flip, settings varied one at a time are reported with their steps, not as part of an arm.
+    const own = Object.entries(parameters.get(id) ?? {}).filter(([path]) => flip === undefined || swept.has(path));
+    const after = dropped?.[key];
+    // Discard results that workers finished after the arm was eliminated.
+    const truncate = <A>(all: readonly A[]) => all.map((one, i) => (i < (after ?? all.length) ? one : undefined));
     return {
-      choices: Object.fromEntries(own.filter(([path]) => chosen.has(path))),
-      circumstances: Object.fromEntries(own.filter(([path]) => !chosen.has(path))),
+      id: key,
+      protocol,
+      kind,
+      readsTruth,
+      choices: Object.fromEntries(own.filter(([path]) => tuned.has(path))),
+      circumstances: Object.fromEntries(own.filter(([path]) => !tuned.has(path))),
+      worlds: truncate(worlds),
+      ...(hasFailed && { hasFailed }),
+      ...(after !== undefined && { droppedAfter: after }),
+      ...(fates && { fates: truncate(fates) }),
     };
-  };
+  });
 }

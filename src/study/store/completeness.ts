@@ -16,7 +16,7 @@ const SURPLUS_RESULTS_SQL = `FROM json_each(?) d JOIN arms a ON a.key = d.key JO
  * Counts the results beyond each eliminated arm's last seed.
  * @param seeds the study's seeds, in order
  */
-export function countSurplusResults(
+function countSurplusResults(
   store: StoreConnection,
   code: string,
   seeds: readonly string[],

@@ -1,16 +1,9 @@
 /** Lists the simulations of a plan that have no result yet. */
+
+import type { Job, JobArm } from "../job.ts";
 import type { StoreConnection } from "./store-connection.ts";
 
-/** One protocol's settings, as stored. */
-export interface StoredArm {
-  readonly id: number;
-  readonly protocol: string;
-  readonly kind: string;
-  /** JSON of its entry under `protocols`. */
-  readonly entry: string;
-}
-
-export type ArmRow = StoredArm & {
+export type ArmRow = JobArm & {
   readonly world: number;
   /** 1 for the scenario's own settings, 0 for one-at-a-time variations; their warnings are kept apart. */
   readonly own: number;
@@ -29,16 +22,6 @@ export function groupIntoJobs(rows: readonly ArmRow[], armsMax: number): readonl
   return jobs;
 }
 
-/** Missing simulations that share a World. */
-export interface MissingJob {
-  readonly seed: string;
-  /** Index of the World by first appearance in the plan; the same on every shard. */
-  readonly worldPlace: number;
-  /** JSON of a scenario without protocols. */
-  readonly world: string;
-  readonly arms: readonly StoredArm[];
-}
-
 interface MissingJobsQuery {
   readonly code: string;
   readonly seeds: readonly string[];
@@ -55,10 +38,10 @@ const PAGE = 500;
 export function* missingJobs(
   store: StoreConnection,
   { code, seeds, armsMax, ownCells = Number.MAX_SAFE_INTEGER }: MissingJobsQuery,
-): Generator<MissingJob> {
+): Generator<Job> {
   // Paged instead of one long cursor, since results are written meanwhile.
   const page = store.statement(`
-    SELECT id, world, protocol, kind, entry,
+    SELECT id, key, world, protocol, kind, entry,
       EXISTS (SELECT 1 FROM cell_arms m WHERE m.arm = arms.id AND m.cell < ?) own FROM arms
     WHERE (world, id) > (?, ?) AND id IN (SELECT arm FROM cell_arms)
       AND NOT EXISTS (SELECT 1 FROM results r WHERE r.code = (SELECT id FROM codes WHERE code = ?)

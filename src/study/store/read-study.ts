@@ -1,12 +1,11 @@
 /** Reads a study from a sweep store. */
 
-import { metricsRead } from "../../run/expect/parse-expectation.ts";
 import type { AlarmFate } from "../../run/result.ts";
-import type { Arm, Measures, Parameters, Study } from "../study.ts";
+import type { Measures, Parameters, Study } from "../study.ts";
 import { type PlannedFlip, splitSensitivityArms } from "../variations/read-sensitivity.ts";
 import { withStudyWarnings } from "../warnings.ts";
 import { createAlarmOutcomeReader } from "./alarm-outcomes.ts";
-import { createMeasuresReader, createParameterSplitter, type PlacedArm, parametersByArm } from "./arms.ts";
+import { buildArms, createMeasuresReader, type PlacedArm } from "./arms.ts";
 import { isResultIntact } from "./checksums.ts";
 import type { EliminatedArms } from "./completeness.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
@@ -27,15 +26,8 @@ const FAILURES_MAX = 20;
  * @param more extra metrics to read
  * @throws {DamagedResultsError} on a checksum mismatch
  */
-export function readStudy(
-  store: SweepStore,
-  { flip, dropped = {}, ...header }: StudyHeader,
-  more: readonly string[] = [],
-): Study {
-  const parameters = parametersByArm(readCellArms(store));
-  // With --flip, settings varied one at a time are reported with their steps, not as part of an arm.
-  const isSwept = new Set(header.axes.flatMap(({ paths }) => paths));
-  const parted = createParameterSplitter(header, (path) => flip === undefined || isSwept.has(path));
+export function readStudy(store: SweepStore, stored: StudyHeader, more: readonly string[] = []): Study {
+  const { flip, dropped, ...header } = stored;
   const { worlds, fates } = readResultsByArm(store, header, more);
   const rows = store
     .statement(
@@ -44,24 +36,17 @@ export function readStudy(
        FROM cell_arms c JOIN arms a ON a.id = c.arm GROUP BY a.id ORDER BY place`,
     )
     .all(header.code);
-  const arms = rows.map((row): Arm => {
-    const id = String(row.key);
-    const after = dropped[id];
-    // Discard results that workers finished after the arm was eliminated.
-    const truncate = <A>(all: readonly (A | undefined)[]) =>
-      all.map((one, place) => (place < (after ?? place + 1) ? one : undefined));
-    return {
-      id,
-      protocol: String(row.protocol),
-      kind: String(row.kind),
-      readsTruth: row.truth === 1,
-      ...parted(parameters.get(Number(row.id))),
-      worlds: truncate(worlds.get(Number(row.id)) ?? header.seeds.map(() => undefined)),
-      ...(row.failed === 1 && { hasFailed: true }),
-      ...(after !== undefined && { droppedAfter: after }),
-      ...(fates.has(Number(row.id)) && { fates: truncate(fates.get(Number(row.id))!) }),
-    };
-  });
+  const records = rows.map((row) => ({
+    id: Number(row.id),
+    key: String(row.key),
+    protocol: String(row.protocol),
+    kind: String(row.kind),
+    readsTruth: row.truth === 1,
+    hasFailed: row.failed === 1,
+    worlds: worlds.get(Number(row.id)) ?? header.seeds.map(() => undefined),
+    fates: fates.get(Number(row.id)),
+  }));
+  const arms = buildArms(records, readCellArms(store), stored);
   const failures = readFailures(store, header.code);
   const results = flip === undefined ? { arms } : splitSensitivityArms(store, flip, arms);
   return withStudyWarnings({ ...header, ...results, failures });
@@ -83,10 +68,11 @@ function* readCellArms(store: SweepStore): Generator<PlacedArm> {
 
 function readResultsByArm(
   store: SweepStore,
-  { code, seeds, expect }: Pick<StudyHeader, "code" | "seeds" | "expect">,
+  header: Pick<StudyHeader, "code" | "seeds" | "expect">,
   more: readonly string[],
 ) {
-  const measuresOf = createMeasuresReader(store.columnNames(), [...metricsRead(expect), ...more]);
+  const { code, seeds } = header;
+  const measuresOf = createMeasuresReader(store.columnNames(), header, more);
   const places = new Map(seeds.map((seed, place) => [seed, place]));
   const worlds = new Map<number, (Measures | undefined)[]>();
   const fates = new Map<number, (readonly AlarmFate[] | undefined)[]>();

@@ -1,13 +1,12 @@
 /** SQLite store for a sweep's plan and results. */
 import { existsSync } from "node:fs";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
-import type { AlarmFate } from "../../run/result.ts";
+import type { Job, SimulationOutcome } from "../job.ts";
 import type { Parameters } from "../study.ts";
 import { storeAlarmOutcomes } from "./alarm-outcomes.ts";
 import type { ArmSettings, KeyedSettings, WorldSettings } from "./cache-keys.ts";
 import { checkColumns, resultChecksum, writeColumnsChecksum, writePlanChecksum } from "./checksums.ts";
 import { visitNumbers } from "./flat-metrics.ts";
-import type { MissingJob } from "./missing-jobs.ts";
 import { missingJobs } from "./missing-jobs.ts";
 import type { PlanIdentity } from "./plan-identity.ts";
 import { formatPlanIdentity, PLAN_KEY } from "./plan-identity.ts";
@@ -59,21 +58,6 @@ export interface PlannedCell extends KeyedSettings {
   readonly parameters: Parameters;
 }
 
-/** Result or failure of one simulation. */
-export type SimulationOutcome =
-  | {
-      readonly arm: number;
-      readonly seed: string;
-      readonly tookS: number;
-      readonly digest: string;
-      readonly metrics: object;
-      readonly notes: readonly string[];
-      readonly readsTruth: boolean;
-      /** Outcome of each logged alarm, if there is a log. */
-      readonly alarms?: readonly AlarmFate[];
-    }
-  | { readonly arm: number; readonly seed: string; readonly tookS: number; readonly failure: string };
-
 export interface PlanProgress {
   readonly cells: number;
   readonly arms: number;
@@ -84,7 +68,6 @@ export interface PlanProgress {
   readonly doneBySeed: readonly number[];
 }
 
-export type { MissingJob } from "./missing-jobs.ts";
 export { SweepStoreError } from "./store-connection.ts";
 
 export class SweepStore implements StoreConnection {
@@ -145,17 +128,15 @@ export class SweepStore implements StoreConnection {
   }
 
   /** Simulations that have no result yet: {@link missingJobs}. */
-  missing(code: string, seeds: readonly string[], armsMax: number, ownCells?: number): Generator<MissingJob> {
+  missing(code: string, seeds: readonly string[], armsMax: number, ownCells?: number): Generator<Job> {
     return missingJobs(this, { code, seeds, armsMax, ownCells });
   }
 
   /**
    * Atomically saves the outcomes of simulations in one World.
    * @param facts descriptive data about the World
-   * @returns how many were new; another process may have saved some first
    */
-  saveResults(code: string, version: string, finished: readonly SimulationOutcome[], facts?: object): number {
-    let added = 0;
+  saveResults(code: string, version: string, finished: readonly SimulationOutcome[], facts?: object): void {
     this.transaction(() => {
       const codeId = this.ensureRow("codes", code, () => [version]);
       this.statement("UPDATE codes SET version = ? WHERE id = ?").run(version, codeId);
@@ -164,12 +145,11 @@ export class SweepStore implements StoreConnection {
       for (const one of finished) {
         const seedId = this.ensureRow("seeds", one.seed);
         if ("failure" in one) {
-          added += Number(put.run(codeId, seedId, one.arm, null, one.failure, one.tookS, null, null).changes);
+          put.run(codeId, seedId, one.arm, null, one.failure, one.tookS, null, null);
         } else {
           const metrics = this.encodeMetrics(one.metrics);
           const sum = resultChecksum(one, metrics);
           const { changes } = put.run(codeId, seedId, one.arm, one.digest, null, one.tookS, metrics, sum);
-          added += Number(changes);
           if (one.alarms !== undefined && changes > 0) {
             storeAlarmOutcomes(this, { code: codeId, seed: seedId, arm: one.arm }, one.alarms);
           }
@@ -179,12 +159,6 @@ export class SweepStore implements StoreConnection {
       const [first] = finished;
       if (facts !== undefined && first !== undefined) saveWorldInfo(this, JSON.stringify(facts), first);
     });
-    return added;
-  }
-
-  /** Changes whenever another process writes. */
-  get dataVersion(): number {
-    return Number(this.statement("PRAGMA data_version").get()!.data_version);
   }
 
   /** Counts the plan's finished simulations, by seed. */

@@ -1,5 +1,6 @@
 /** Descriptive data per World (node count, warnings). That of the first seed and arm is kept, so it does not depend on worker timing. */
 
+import type { RunMetadata } from "../job.ts";
 import { addJsonChecksum, verifyJsonChecksum } from "./checksums.ts";
 import type { StoreConnection } from "./store-connection.ts";
 
@@ -19,7 +20,7 @@ export function saveWorldInfo(store: StoreConnection, facts: string, { seed, arm
 }
 
 /** Returns the data of the first planned World that has any. */
-export function readWorldInfo(store: StoreConnection): unknown {
+export function readWorldInfo(store: StoreConnection): RunMetadata | undefined {
   const row = store
     .statement(`SELECT w.facts FROM cell_arms c CROSS JOIN arms a ON a.id = c.arm CROSS JOIN worlds w ON w.id = a.world
       WHERE w.facts IS NOT NULL ORDER BY c.cell, c.place LIMIT 1`)

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync } from "node:fs";
 import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { poolThreads } from "../../../src/features/sweep/sweep-pool.ts";
-import type { SweepJob } from "../../../src/features/sweep/worker-messages.ts";
+import { poolThreads } from "../../../src/platform/node/thread-pool.ts";
+import type { SweepJob } from "../../../src/study/job.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 import { called } from "../call.ts";
 import { temporaryFolder } from "../temporary.ts";

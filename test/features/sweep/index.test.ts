@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { poolThreads } from "../../../src/features/sweep/sweep-pool.ts";
 import { FolderError, QuestionError, ScenarioError, sweep } from "../../../src/index.ts";
+import { poolThreads } from "../../../src/platform/node/thread-pool.ts";
 import { called } from "../../cli/call.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";

@@ -135,8 +135,9 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
     expect(again).toMatchObject({ code: 0, stdout: expect.stringMatching(/^small: .*3 seeds/) });
     expect(await bytesIn(joined)).toBe(await bytesIn(whole));
     expect(readdirSync(joined)).toEqual(expect.arrayContaining(["report.html", "results.sqlite", "scenario.yaml"]));
-    const more = await sweep(ask(), joined, await code, { workers: 1 });
-    expect([more.simulated, more.notes]).toEqual([0, []]);
+    const notes = [];
+    const more = await sweep(ask(), joined, await code, { workers: 1, onNotes: (some) => notes.push(...some) });
+    expect([more.simulated, notes]).toEqual([0, []]);
   });
 
   it("say which command simulates what is still missing", async () => {

@@ -5,9 +5,9 @@ import { afterAll, describe, expect, it } from "vitest";
 import { codeIdentity } from "../../../src/bundle/code-identity.ts";
 import { run } from "../../../src/features/run/run.ts";
 import { mergeShards } from "../../../src/features/sweep/merge-shards.ts";
-import { loadStoredStudy, SweepStoreError, sweep } from "../../../src/features/sweep/run-sweep.ts";
-import { IdleThreads } from "../../../src/features/sweep/sweep-pool.ts";
+import { loadStoredStudy, SweepStoreError, sweep as sweepFolder } from "../../../src/features/sweep/run-sweep.ts";
 import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
+import { ThreadPool } from "../../../src/platform/node/thread-pool.ts";
 import { listResults } from "../../../src/study/store/result-list.ts";
 import { SweepStore } from "../../../src/study/store/sweep-store.ts";
 import { sweepHere } from "../../support/threads-here.ts";
@@ -33,6 +33,14 @@ protocols:
 `,
 );
 const ask = (set = [], seeds = 2) => ({ file, seed: undefined, set, seeds });
+/** Also returns the notes. */
+async function sweep(request, place, code, options) {
+  const notes = [];
+  return {
+    ...(await sweepFolder(request, place, code, { onNotes: (some) => notes.push(...some), ...options })),
+    notes,
+  };
+}
 const energies = ({ study }) =>
   study.arms.map(({ protocol, choices, worlds }) => [protocol, choices, worlds.map((one) => one?.energyJ)]);
 const threshold = "protocols.resonance.threshold";
@@ -70,6 +78,15 @@ describe("a sweep", () => {
     const judged = await sweep(ask([`${threshold}=0.1,0.2,0.3`, ...rule]), place, code, { workers: 1 });
     expect([judged.simulated, judged.study.verdict]).toEqual([0, { by: "battery-life", mayMiss: 0.05 }]);
     await expect(sweep(ask(["verdict.mayMiss=1%,5%"]), place, code)).rejects.toThrow("verdict.mayMiss");
+  });
+
+  it("starts over with other code, and keeps the earlier results", async () => {
+    const place = join(folder, "upgraded");
+    const old = await sweep(ask(), place, "old code", { workers: 1 });
+    expect((await loadStoredStudy(place)).arms).toEqual(old.study.arms);
+    const upgraded = await sweep(ask(), place, code, { workers: 1 });
+    expect([upgraded.simulated, upgraded.notes.length]).toEqual([old.simulated, 2]);
+    expect(await sweep(ask(), place, "old code", { workers: 1 })).toMatchObject({ simulated: 0, study: old.study });
   });
 
   it("runs rivals that do not encode once for all encoders", async () => {
@@ -232,7 +249,7 @@ sweep: { sensor.file: [a.csv, b.csv] }
 
 describe("the threads of a sweep", () => {
   // A thread takes longer to start than to do these sweeps.
-  const threads = new IdleThreads();
+  const threads = new ThreadPool();
   afterAll(() => threads.end());
 
   it("come to the same, however many they are, in one go or in parts that are cut", async () => {
@@ -245,7 +262,7 @@ describe("the threads of a sweep", () => {
       signal: cut.signal,
       onProgress: ({ simulationsDone }) => simulationsDone >= 4 && cut.abort(),
     });
-    expect(part.isCut).toBe(true);
+    expect(part.isWhole).toBe(false);
     expect(part.counts.done).toBeLessThan(16);
     const rest = await sweep(ask([`${threshold}=0.1,0.2`], 4), place, code, { workers: 1, threads });
     expect(part.simulated + rest.simulated).toBe(16);

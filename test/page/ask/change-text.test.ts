@@ -61,11 +61,11 @@ describe("what a change changes", () => {
   });
 
   test("is what a passing fault costs, not a shorter life", () => {
-    const now = { amount: "2.1 years", energyJ: 1.25, alarms: alarms(2) };
+    const now = { amount: "2.1 years", energiesJ: [1.25, 9], alarms: alarms(2) };
     expect(formatChangeEffect(judged(now), judged({}), "passing")).toBe(
       "alarms missed: 2 instead of 1 of 93; it costs 6 h of battery life.",
     );
-    expect(formatChangeEffect(judged({ energyJ: 0.9 }), judged({}), "passing")).toMatch(/costs less than 1 h of/);
+    expect(formatChangeEffect(judged({ energiesJ: [0.9] }), judged({}), "passing")).toMatch(/costs less than 1 h of/);
     expect(formatChangeEffect(judged({ ...now, unheard: 1 }), judged({}), "lasting")).toBe(
       "alarms missed: 2 instead of 1 of 93; 1 node is not heard again.",
     );

@@ -78,7 +78,7 @@ describe("an answer", () => {
 
   test("about what breaks once has lives of batteries without it, and what it costs", () => {
     const before = madeUpJudged({ scenario: "" }, 1);
-    const now = { ...before, rows: before.rows.map((row) => ({ ...row, amount: "1 year", energyJ: 1.5 })) };
+    const now = { ...before, rows: before.rows.map((row) => ({ ...row, amount: "1 year", energiesJ: [1.5] })) };
     const [row] = before.rows;
     const costIn = (broken: "passing" | "lasting") => compared(now, before, broken)[0]!.cost;
     expect(costIn("passing")).toEqual({ now: row!.amount, note: "12 h shorter" });

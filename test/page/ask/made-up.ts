@@ -28,7 +28,7 @@ export function madeUpJudged(asked: RunSpec, worlds: number): ComparisonUpdate {
       firstBatteryDays,
       missedRange: [0, 0.1],
       missedIn: [],
-      energyJ: 1,
+      energiesJ: [1],
       unheard: 0,
     };
   });

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { handleComparisonRequest } from "../../../src/page/engine/run-comparison.ts";
 import { handleSimulationRequest } from "../../../src/page/engine/run-requests.ts";
 import { EVENT_COLUMNS, EVENT_KINDS } from "../../../src/page/messages.ts";
 
@@ -22,10 +23,11 @@ function missedIn(asked, protocol) {
   return events.filter((value, i) => i % EVENT_COLUMNS.length === 2 && EVENT_KINDS[value] === "missed").length;
 }
 
-it("leads from a missed alarm to a world in which the protocol misses one, and another fewer", () => {
+it("leads from a missed alarm to a world in which the protocol misses one, and another fewer", async () => {
   const asked = { scenario: SCENARIO };
-
-  const { rows } = answersIn({ kind: "judge", asked, worlds: 2 }).findLast(({ kind }) => kind === "judged");
+  const answers = [];
+  await handleComparisonRequest({ id: 1, kind: "judge", asked, worlds: 2 }, (one) => answers.push(one));
+  const { rows } = answers.findLast(({ kind }) => kind === "judged");
   const { coarse, fine } = Object.fromEntries(rows.map(({ protocol, scene }) => [protocol, scene]));
   expect(fine).toBe(null);
   expect(coarse.protocols).toEqual(["coarse", "fine"]);

@@ -1,0 +1,14 @@
+/** Worker thread of a sweep: answers each job with its results. */
+import { parentPort } from "node:worker_threads";
+import { codeIdentity } from "../../bundle/code-identity.ts";
+import type { SweepJob } from "../../study/job.ts";
+import { simulateJob } from "./simulate-job.ts";
+import { setLoading } from "./thread.ts";
+
+const code = await codeIdentity();
+setLoading(false);
+
+parentPort?.on("message", (job: SweepJob) => {
+  if (job.code !== code) throw new Error("the program was changed since the sweep began: start it again");
+  parentPort?.postMessage(simulateJob(job));
+});

@@ -1,0 +1,71 @@
+/** The unit of work of a study, and its results. Both are plain data, since they cross threads. */
+import type { AlarmFate } from "../run/result.ts";
+
+/** One protocol's settings. */
+export interface JobArm {
+  /** Identifies it within a store. */
+  readonly id: number;
+  /** Cache key, which is also its id in a study. */
+  readonly key: string;
+  readonly protocol: string;
+  readonly kind: string;
+  /** JSON of its entry under `protocols`. */
+  readonly entry: string;
+}
+
+/** Simulations that share a World and a seed. */
+export interface Job {
+  readonly seed: string;
+  /** Index of the World by first appearance in the plan; the same on every shard. */
+  readonly worldPlace: number;
+  /** JSON of a scenario without protocols. */
+  readonly world: string;
+  readonly arms: readonly JobArm[];
+}
+
+/** Content hash by file name relative to the scenario's folder. */
+export type FileHashes = { readonly [name: string]: string };
+
+/** A job with the hashes of code and input files that its worker must find. */
+export interface SweepJob extends Job {
+  readonly code: string;
+  /** Base of the World's relative file names. */
+  readonly directory: string;
+  readonly hashes: FileHashes;
+}
+
+/** Result or failure of one simulation. */
+export type SimulationOutcome = { readonly arm: number; readonly seed: string; readonly tookS: number } & (
+  | {
+      readonly digest: string;
+      readonly metrics: object;
+      readonly notes: readonly string[];
+      readonly readsTruth: boolean;
+      /** Outcome of each logged alarm, if there is a log. */
+      readonly alarms?: readonly AlarmFate[];
+    }
+  | { readonly failure: string }
+);
+
+/** Properties of a run that do not depend on the protocol. */
+export interface RunMetadata {
+  readonly nodes: number;
+  readonly durationS: number;
+  readonly warmupS?: number | undefined;
+  readonly warnings: readonly string[];
+  readonly assumptions: readonly string[];
+}
+
+/** The outcomes of arms that ran together. A job has several if its arms were retried one by one. */
+export interface JobResult {
+  readonly outcomes: readonly SimulationOutcome[];
+  readonly metadata?: RunMetadata;
+}
+
+/** The result of a job whose simulations all failed. */
+export function failedJob({ arms, seed }: Job, tookS: number, failure: string): JobResult {
+  return { outcomes: arms.map(({ id }) => ({ arm: id, seed, tookS, failure })) };
+}
+
+/** More would make jobs too long. Our choice. */
+export const MAX_ARMS_PER_JOB = 16;

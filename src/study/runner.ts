@@ -1,0 +1,227 @@
+/**
+ * Runs a study: simulates what its store lacks, seed by seed, until the seeds run out or a stopping rule is met. Command line, library and
+ * page differ only in store and executor.
+ */
+import { ELIMINATION_MIN_SEEDS } from "../run/statistics/paired-comparison.ts";
+import type { FileHashes, Job, JobResult, RunMetadata, SweepJob } from "./job.ts";
+import { JobQueue } from "./job-queue.ts";
+import { estimateTimeLeftS, type SweepProgress } from "./progress.ts";
+import type { StudyHeader } from "./store/read-study.ts";
+import type { Study } from "./study.ts";
+
+/** What the runner needs of a plan; the store holds its cells. */
+export interface RunnablePlan {
+  readonly seeds: readonly string[];
+  readonly cellCount: number;
+  readonly files: { readonly directory: string; readonly hashes: FileHashes };
+  /** Describes the study over these seeds. */
+  header(seeds: readonly string[], code: string, metadata: RunMetadata | undefined): StudyHeader;
+}
+
+/** Holds the results of one plan. */
+export interface StudyStore {
+  /** Hash of the simulator's code. */
+  readonly code: string;
+  /** Numbers of arms, and of results for each seed. */
+  counts(seeds: readonly string[]): { readonly arms: number; readonly doneBySeed: readonly number[] };
+  missing(seed: string): Iterable<Job>;
+  save(result: JobResult): void;
+  /** Of the first simulation in plan order that has any. */
+  metadata(): RunMetadata | undefined;
+  read(header: StudyHeader): Study;
+}
+
+/** Simulates jobs, several at a time. */
+export interface Executor {
+  readonly workers: number;
+  /** Time that jobs get to end after the stopping rule is met, if that saves restarting their workers. */
+  readonly graceMs?: number;
+  /** Resolves to no results if aborted. */
+  run(job: SweepJob, signal: AbortSignal): Promise<readonly JobResult[]>;
+}
+
+export interface RunStudyOptions {
+  readonly store: StudyStore;
+  readonly executor: Executor;
+  /** Stopping rule, called after each seed. Default: run all seeds. */
+  readonly isEnough?: ((study: Study) => boolean) | undefined;
+  /** Elimination rule, called with the stopping rule: ids of the arms clearly beaten on at least `seeds` seeds. */
+  readonly beatenIn?: ((study: Study, seeds: number) => ReadonlySet<string>) | undefined;
+  /** Runs only this shard; `part` starts at 1. */
+  readonly shard?: { readonly part: number; readonly of: number } | undefined;
+  /** Aborts the study; finished results are kept. */
+  readonly signal?: AbortSignal | undefined;
+  /** Like `signal`, but lets the first seed finish. */
+  readonly deadline?: AbortSignal | undefined;
+  readonly onProgress?: ((progress: SweepProgress) => void) | undefined;
+  /** Describes the leading protocol for `onProgress`. */
+  readonly leaderOf?: ((study: Study) => string | undefined) | undefined;
+  /** Called after each job of the first seed, until that seed is complete or the callback returns `true`. */
+  readonly onFirst?: ((study: Study) => boolean) | undefined;
+  /** Called once for each distinct failure. */
+  readonly onFailure?: ((sentence: string) => void) | undefined;
+}
+
+export interface StudyOutcome {
+  /** Over the seeds up to the stop, or else over all seeds, with gaps if it was aborted. */
+  readonly study: Study;
+  readonly header: StudyHeader;
+  /** Simulations run this time; the rest were stored. */
+  readonly simulated: number;
+  /** Whether all simulations of the study have ended. */
+  readonly isWhole: boolean;
+}
+
+/** The leader is recomputed when the number of completed seeds has grown by this factor. Our choice. */
+const LEADER_UPDATE_FACTOR = 1.2;
+
+/** Runs a study. Unless it is aborted, the outcome depends neither on the number of workers nor on their timing. */
+export function runStudy(plan: RunnablePlan, options: RunStudyOptions): Promise<StudyOutcome> {
+  return new StudyRunner(plan, options).run();
+}
+
+class StudyRunner {
+  readonly #plan: RunnablePlan;
+  readonly #options: RunStudyOptions;
+  readonly #queue: JobQueue;
+  readonly #running = new Map<AbortController, Promise<void>>();
+  /** Of each simulation so far. */
+  readonly #timesS: number[] = [];
+  readonly #failures = new Set<string>();
+  /** Arms that were eliminated prematurely; they are never eliminated again. */
+  readonly #reinstated = new Set<string>();
+  /** Number of leading seeds whose simulations have all ended. */
+  #complete = 0;
+  /** Whether the stopping rule was met after these seeds. */
+  #isEnough = false;
+  #isFirstReported = false;
+  #leader: { readonly text: string | undefined; readonly seeds: number } = { text: undefined, seeds: 0 };
+
+  constructor(plan: RunnablePlan, options: RunStudyOptions) {
+    this.#plan = plan;
+    this.#options = options;
+    this.#queue = new JobQueue(plan.seeds, options);
+  }
+
+  async run(): Promise<StudyOutcome> {
+    const { signal, deadline, executor, store } = this.#options;
+    const cancel = (): void => {
+      for (const job of this.#running.keys()) job.abort();
+    };
+    const cancelIfAborted = (): void => {
+      if (this.#isAborted) cancel();
+    };
+    for (const one of [signal, deadline]) one?.addEventListener("abort", cancelIfAborted);
+    let grace: ReturnType<typeof setTimeout> | undefined;
+    try {
+      this.#advance();
+      this.#reportProgress();
+      for (this.#startJobs(); this.#running.size > 0; this.#startJobs()) {
+        if (this.#isEnough) grace ??= setTimeout(cancel, executor.graceMs ?? 0);
+        cancelIfAborted();
+        await Promise.race(this.#running.values());
+      }
+    } finally {
+      clearTimeout(grace);
+      for (const one of [signal, deadline]) one?.removeEventListener("abort", cancelIfAborted);
+      cancel();
+      await Promise.allSettled(this.#running.values());
+    }
+    const seeds = this.#isEnough ? this.#complete : this.#plan.seeds.length;
+    const header = this.#header(seeds);
+    return { study: store.read(header), header, simulated: this.#timesS.length, isWhole: this.#complete === seeds };
+  }
+
+  get #isAborted(): boolean {
+    const { signal, deadline } = this.#options;
+    return signal?.aborted === true || (deadline?.aborted === true && this.#complete > 0);
+  }
+
+  #startJobs(): void {
+    while (this.#running.size < this.#options.executor.workers && !this.#isEnough && !this.#isAborted) {
+      const job = this.#queue.take(this.#complete);
+      if (job === undefined) return;
+      const control = new AbortController();
+      this.#running.set(control, this.#runJob(job, control));
+    }
+  }
+
+  /** A job that throws stays among the running ones, so that `run` gets its error. */
+  async #runJob(job: Job, control: AbortController): Promise<void> {
+    const { executor, store, onFailure, onFirst } = this.#options;
+    const { directory, hashes } = this.#plan.files;
+    const results = await executor.run({ ...job, code: store.code, directory, hashes }, control.signal);
+    if (results.length > 0) {
+      for (const result of results) store.save(result);
+      for (const one of results.flatMap(({ outcomes }) => outcomes)) {
+        this.#timesS.push(one.tookS);
+        // An invalid setting fails identically for every seed.
+        if (!("failure" in one) || this.#failures.has(one.failure)) continue;
+        this.#failures.add(one.failure);
+        onFailure?.(`seed ${one.seed}: ${one.failure}`);
+      }
+      this.#queue.finish(job);
+      this.#advance();
+      if (this.#complete === 0) this.#isFirstReported ||= onFirst?.(this.#study(1)) ?? true;
+      this.#reportProgress();
+    }
+    this.#running.delete(control);
+  }
+
+  /** Counts completed seeds and applies the rules after each, in seed order. */
+  #advance(): void {
+    const { isEnough, beatenIn } = this.#options;
+    const queue = this.#queue;
+    while (!this.#isEnough && queue.isComplete(this.#complete)) {
+      const seeds = ++this.#complete;
+      if (isEnough === undefined) continue;
+      const study = this.#study(seeds);
+      const beaten = beatenIn?.(study, ELIMINATION_MIN_SEEDS) ?? new Set<string>();
+      // Later seeds can show that an arm was eliminated prematurely; the study then goes back to its last seed.
+      const premature = [...queue.dropped].filter(([id, after]) => after < seeds && !beaten.has(id));
+      for (const [id, after] of premature) {
+        this.#reinstated.add(id);
+        this.#complete = Math.min(this.#complete, after);
+      }
+      this.#isEnough = premature.length === 0 && isEnough(study);
+      if (this.#isEnough || beatenIn === undefined) continue;
+      const ids = [...beaten].filter((id) => !this.#reinstated.has(id));
+      queue.dropped = new Map(ids.map((id) => [id, queue.dropped.get(id) ?? seeds]));
+      queue.atRisk = beatenIn(study, 1);
+    }
+  }
+
+  #reportProgress(): void {
+    const { onProgress, leaderOf, isEnough, executor } = this.#options;
+    if (onProgress === undefined) return;
+    const seedsDone = this.#complete;
+    // Reading all results gets slower as they grow, so do it ever less often.
+    if (leaderOf !== undefined && seedsDone > this.#leader.seeds * LEADER_UPDATE_FACTOR)
+      this.#leader = { text: leaderOf(this.#study(seedsDone)), seeds: seedsDone };
+    const { total, left } = this.#queue.count();
+    onProgress({
+      cells: this.#plan.cellCount,
+      seedsDone,
+      seeds: this.#plan.seeds.length,
+      simulationsDone: total - left,
+      simulations: total,
+      // With a stopping rule, the number of seeds is unknown.
+      leftS: isEnough ? undefined : estimateTimeLeftS(this.#timesS, left / executor.workers),
+      leader: this.#leader.text,
+    });
+  }
+
+  #study(seeds: number): Study {
+    return this.#options.store.read(this.#header(seeds));
+  }
+
+  #header(seeds: number): StudyHeader {
+    const { store, isEnough } = this.#options;
+    const { dropped } = this.#queue;
+    return {
+      ...this.#plan.header(this.#plan.seeds.slice(0, seeds), store.code, store.metadata()),
+      ...(isEnough && { isUntilCertain: true }),
+      ...(dropped.size > 0 && { dropped: Object.fromEntries(dropped) }),
+    };
+  }
+}

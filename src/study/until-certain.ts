@@ -1,0 +1,17 @@
+/** The rules of `--until certain`, which the page applies too. */
+import { concludeStudy } from "./conclusion/conclusion.ts";
+import { findBeatenArms } from "./conclusion/elimination.ts";
+import { areExpectationsDecided, evaluateExpectations } from "./conclusion/expectations.ts";
+import type { Study } from "./study.ts";
+import { isSensitivitySettled } from "./variations/sensitivity.ts";
+
+/** Options of `runStudy`: stop once conclusion, sensitivity analysis and expectations are settled, and eliminate beaten arms. */
+export const UNTIL_CERTAIN = {
+  isEnough(study: Study): boolean {
+    const verdict = concludeStudy(study, { isSpent: false });
+    return (
+      verdict.isSettled && isSensitivitySettled(study, verdict) && areExpectationsDecided(evaluateExpectations(study))
+    );
+  },
+  beatenIn: findBeatenArms,
+};

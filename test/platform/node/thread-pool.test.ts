@@ -1,0 +1,50 @@
+import { afterEach, expect, it, vi } from "vitest";
+import { poolThreads, ThreadPool } from "../../../src/platform/node/thread-pool.ts";
+import { threadHere } from "../../support/threads-here.ts";
+
+afterEach(() => vi.restoreAllMocks());
+
+/** Replaces threads by ones that behave as the job's `does` says. @returns whether each was terminated */
+function fakeThreads(): () => boolean[] {
+  const terminations = [];
+  vi.spyOn(poolThreads, "begin").mockImplementation(() => {
+    const thread = threadHere(({ does }, post) => {
+      if (does === "crash") throw new Error("out of memory");
+      if (does === "answer") post([{ outcomes: [] }]);
+    });
+    terminations.push(vi.spyOn(thread, "terminate"));
+    return thread;
+  });
+  return () => terminations.map(({ mock }) => mock.calls.length > 0);
+}
+
+const run = (pool, does, { signal } = new AbortController()) =>
+  pool.run({ does, seed: "s", arms: [{ id: 1 }, { id: 2 }] }, signal);
+
+it("reuses idle threads and terminates them at its end", async () => {
+  const terminated = fakeThreads();
+  const pool = new ThreadPool();
+  for (const _ of [1, 2, 3]) await Promise.all([run(pool, "answer"), run(pool, "answer")]);
+  expect(terminated()).toEqual([false, false]);
+  await pool.end();
+  expect(terminated()).toEqual([true, true]);
+});
+
+it("terminates the thread of an aborted job, without a failure", async () => {
+  const terminated = fakeThreads();
+  const pool = new ThreadPool();
+  const control = new AbortController();
+  const aborted = run(pool, "hang", control);
+  control.abort();
+  expect(await aborted).toEqual([]);
+  expect(await run(pool, "answer")).toHaveLength(1);
+  expect(terminated()).toEqual([true, false]);
+});
+
+it("fails the simulations of a thread that dies, and replaces it", async () => {
+  fakeThreads();
+  const pool = new ThreadPool();
+  const failure = expect.stringContaining("out of memory");
+  expect(await run(pool, "crash")).toMatchObject([{ outcomes: [1, 2].map((arm) => ({ arm, seed: "s", failure })) }]);
+  expect(await run(pool, "answer")).toEqual([{ outcomes: [] }]);
+});

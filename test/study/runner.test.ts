@@ -1,0 +1,89 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { runStudy } from "../../src/study/runner.ts";
+import { MemoryStore } from "../../src/study/store/memory-store.ts";
+
+const ARMS = ["a", "b", "c", "d"];
+const plan = {
+  seeds: ["0", "1", "2", "3", "4", "5", "6", "7"],
+  cellCount: 1,
+  files: { directory: "", hashes: {} },
+  header: (seeds) => ({ seeds, axes: [], warnings: [] }),
+  cells: () => [
+    {
+      index: 0,
+      parameters: {},
+      world: { key: "world", settings: {} },
+      arms: ARMS.map((key) => ({ key, protocol: key, kind: "mqtt", entry: {} })),
+    },
+  ],
+};
+
+/** Simulates nothing. Job i takes `delays[i]` turns of the event loop; `started` lists arm and seed of each simulation. */
+function fakeExecutor(workers, delays = []) {
+  const started = [];
+  let jobs = 0;
+  const run = async ({ arms, seed }, signal) => {
+    started.push(...arms.map(({ key }) => key + seed));
+    for (let turn = delays[jobs++] ?? 0; turn >= 0; turn--) await new Promise(setImmediate);
+    const outcomes = arms.map(({ id }) => ({
+      arm: id,
+      seed,
+      tookS: 0,
+      digest: "",
+      metrics: { energyJ: id + seed / 10 },
+    }));
+    return signal.aborted ? [] : [{ outcomes }];
+  };
+  return { workers, run, started };
+}
+
+const run = (executor, options, cache) => runStudy(plan, { store: new MemoryStore(plan, cache), executor, ...options });
+const seedCounts = ({ arms }) => arms.map(({ worlds }) => worlds.filter(Boolean).length);
+
+/** Stops after 7 seeds. Arm a is beaten from the start; b only seems to be, up to seed 4. */
+const rules = {
+  isEnough: ({ seeds }) => seeds.length === 7,
+  beatenIn: ({ seeds }, least) => new Set(seeds.length < least ? [] : seeds.length < 5 ? ["a", "b"] : ["a"]),
+};
+
+it("gives the same study for any number and timing of workers, and simulates nothing twice", async () => {
+  const { study } = await run(fakeExecutor(1), rules);
+  expect(seedCounts(study)).toEqual([2, 7, 7, 7]);
+  await fc.assert(
+    fc.asyncProperty(
+      fc.integer({ min: 1, max: 6 }),
+      fc.array(fc.nat(9), { minLength: 20 }),
+      async (workers, delays) => {
+        const executor = fakeExecutor(workers, delays);
+        expect(await run(executor, rules)).toMatchObject({ study, isWhole: true });
+        expect(new Set(executor.started).size).toBe(executor.started.length);
+      },
+    ),
+    { numRuns: 40 },
+  );
+});
+
+it("resumes an aborted study with the missing simulations only", async () => {
+  const cache = new Map();
+  const control = new AbortController();
+  const onProgress = ({ seedsDone }) => seedsDone === 3 && control.abort();
+  const first = await run(fakeExecutor(1), { signal: control.signal, onProgress }, cache);
+  expect(first).toMatchObject({ isWhole: false, simulated: 12 });
+  expect(await run(fakeExecutor(2), {}, cache)).toMatchObject({ isWhole: true, simulated: 20 });
+});
+
+it("lets the first seed finish after a deadline, but not after an abort", async () => {
+  const late = await run(fakeExecutor(1), { deadline: AbortSignal.abort() });
+  const aborted = await run(fakeExecutor(1), { signal: AbortSignal.abort() });
+  expect([late.simulated, aborted.simulated]).toEqual([ARMS.length, 0]);
+});
+
+it("passes on the error of a callback and cancels the running jobs", async () => {
+  const cache = new Map();
+  const isEnough = () => {
+    throw new Error("broken rule");
+  };
+  await expect(run(fakeExecutor(2, [0, 5]), { isEnough }, cache)).rejects.toThrow("broken rule");
+  expect(cache.size).toBe(ARMS.length);
+});

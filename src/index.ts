@@ -5,8 +5,8 @@
  */
 
 export type { TableOptions } from "../reports/terminal-text.ts";
-export { type AdviceOn, advise } from "./features/advise/index.ts";
-export type { AdviseOptions, AdviseProgress, RadioComparison } from "./features/advise/log-advice.ts";
+export { type AdviceOn, type AdviseOptions, type AdviseProgress, advise } from "./features/advise/library.ts";
+export type { RadioComparison } from "./features/advise/radios/comparison-text.ts";
 export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/run-report.ts";
 export { type Explained, type ExplainOptions, explain, type Finding, type Survey } from "./features/explain/index.ts";
 export {

@@ -1,10 +1,21 @@
 /** `resonance advise`: recommends a protocol and settings for a log of readings, or answers questions about a mesh. */
+import { basename, extname, join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
+import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
-import { wrongInput } from "./failure.ts";
-import { argument, json, optional, textFlag, withLog } from "./flags.ts";
-import { logOptions } from "./log-options.ts";
+import type { Stage } from "../features/advise/stages.ts";
+import type { ParsedMesh } from "../input/mesh/parse-mesh.ts";
+import { shellQuote } from "../platform/node/command.ts";
+import type { SweepProgress } from "../study/progress.ts";
+import { beginSweepThread } from "./early-thread.ts";
+import { attempt, wrongInput } from "./failure.ts";
+import { argument, type FlagValues, json, optional, textFlag, withLog } from "./flags.ts";
+import { attemptRead } from "./inspect-file.ts";
+import { withAbortSignal } from "./interruption.ts";
+import { logOptions, toLogReadOptions } from "./log-options.ts";
+import { progressLine } from "./progress.ts";
+import { printResult, printToStderr, programName } from "./terminal.ts";
 
 const log = argument("log", "A log of readings, such as a CSV file; or a file that describes a mesh");
 
@@ -33,19 +44,124 @@ const flags = {
   ...logOptions,
 };
 
+type Flags = FlagValues<typeof flags>;
+
 export const advise = Command.make(
   "advise",
   { log, ...flags },
   Effect.fnUntraced(function* ({ log, ...given }) {
-    const { readMeshFile: meshFrom } = yield* Effect.promise(() => import("./inspect-file.ts"));
-    const mesh = yield* meshFrom(log);
-    if (mesh !== undefined) {
-      const { runMeshAdvice: advisedOfMesh } = yield* Effect.promise(() => import("./advise/advise-mesh.ts"));
-      return yield* advisedOfMesh(log, mesh, given);
-    }
-    for (const option of ["places", "gateway"] as const)
-      if (given[option] !== undefined) return yield* wrongInput(`--${option} is for meshes, and ${log} is a log.`);
-    const { advised } = yield* Effect.promise(() => import("./advise/advise-log.ts"));
-    yield* advised(log, given);
+    const { readMeshFile } = yield* Effect.promise(() => import("../features/mesh/mesh-summary.ts"));
+    const mesh = yield* attemptRead(() => readMeshFile(log));
+    const folder = given.out ?? join("out", `advise-${basename(log, extname(log))}`);
+    yield* mesh === undefined ? adviseOnLog(log, folder, given) : adviseOnMesh(log, mesh, folder, given);
   }),
 ).pipe(Command.withDescription("Recommend a protocol and settings from a log of sensor readings"));
+
+const adviseOnLog = Effect.fnUntraced(function* (log: string, folder: string, typed: Flags) {
+  for (const option of ["places", "gateway"] as const)
+    if (typed[option] !== undefined) return yield* wrongInput(`--${option} is for meshes, and ${log} is a log.`);
+  yield* parseFlags(typed); // before any prompt
+  const { openLog } = yield* Effect.promise(() => import("../platform/node/open-log.ts"));
+  const { openLogQuestion, readLog } = yield* Effect.promise(() => import("../features/advise/index.ts"));
+  const { adviseInFolder } = yield* Effect.promise(() => import("../features/advise/in-folder.ts"));
+  const { say: notify } = progressLine();
+  const read = (given: Flags) => {
+    const source = { path: log, text: openLog(log), hints: toLogReadOptions(given), unit: given.unit, folder };
+    return { source, draft: readLog(source, given.nodes, notify) };
+  };
+  // Reading the log counts against the time limit; prompts do not.
+  const startMs = performance.now();
+  const first = yield* attemptRead(() => read(typed));
+  const readMs = performance.now() - startMs;
+  const prompts =
+    (yield* TerminalCapabilities).canPrompt && (yield* Effect.promise(() => import("./advise-prompts.ts")));
+  const given = prompts ? { ...typed, ...(yield* prompts.promptForMissing(typed, first.draft)) } : typed;
+  const promptedMs = performance.now();
+  const parsed = yield* parseFlags(given);
+  const question = yield* attemptRead(() => {
+    const { source, draft } = given.event === typed.event ? first : read(given);
+    return openLogQuestion(source, draft, parsed, notify);
+  });
+  const timeS = parsed.timeS - (readMs + performance.now() - promptedMs) / 1000;
+  const { isAnyRadio, prices } = parsed;
+  beginSweepThread(); // the first stage uses one thread, so load the next meanwhile
+  // Ctrl-C stops the search, but the partial result is still printed.
+  yield* Effect.gen(function* () {
+    const { document, present, save } = yield* withProgress(undefined, (signal, onProgress) =>
+      adviseInFolder(question, { folder, timeS, isAnyRadio, notify, signal, onProgress }),
+    );
+    yield* attempt(() => save(given.withLog));
+    const program = programName();
+    const longer = longerCommand(program, log, given, parsed.timeS);
+    yield* printResult(given.json, { data: document, answer: present({ prices, program, longer }) });
+  }).pipe(Effect.uninterruptible);
+});
+
+/** Flags that do not apply to a mesh, or that its file determines. */
+const LOG_ONLY_FLAGS = "alarm nodes area board radio mains sockets mayMiss batteryCost visitCost unit".split(" ");
+/** Default time limit for simulating a mesh. Our choice: the whole answer takes under a minute. */
+const MESH_TIME_S = 45;
+
+const adviseOnMesh = Effect.fnUntraced(function* (file: string, mesh: ParsedMesh, folder: string, given: Flags) {
+  const { deployment, timeS } = yield* parseFlags(given);
+  const ignored = LOG_ONLY_FLAGS.filter((name) => given[name as keyof Flags] !== undefined).map(flagName);
+  if (ignored.length > 0) yield* printToStderr(`${ignored.join(", ")}: for logs only; ignored for a mesh.`);
+  const { concludeMesh, openMesh, sweepMesh } = yield* Effect.promise(() => import("../features/mesh/in-folder.ts"));
+  const { meshJson, simulationAnswer, topologyAnswer } = yield* Effect.promise(
+    () => import("../features/mesh/answer.ts"),
+  );
+  const { places, gateway } = given;
+  const analysis = yield* attemptRead(() =>
+    openMesh(file, mesh, folder, { places, gateway, battery: deployment.battery }),
+  );
+  // The graph's answers are known at once, so they are printed before the simulation.
+  const withLinks = `${programName()} advise NEIGHBOURS --places ${shellQuote(places ?? file)}`;
+  if (!given.json) yield* printResult(false, { data: analysis, answer: topologyAnswer(analysis, withLinks) });
+  const study = yield* withProgress(given.time === undefined ? MESH_TIME_S : timeS, (signal, onProgress) =>
+    sweepMesh(analysis, { folder, signal, onProgress: (progress) => onProgress("look", progress) }),
+  );
+  const findings = yield* attemptRead(() => concludeMesh(analysis, study, folder));
+  const answer = simulationAnswer(analysis, findings, folder, programName());
+  yield* printResult(given.json, { data: meshJson(analysis, findings, folder), answer });
+});
+
+/** A failure names the invalid flag. */
+function parseFlags(given: Flags) {
+  return attempt(async () => (await import("../features/advise/advice-options.ts")).parseAdviceInput(given));
+}
+
+const STAGE_TEXTS: { readonly [stage in Stage]: (progress: SweepProgress) => string } = {
+  look: ({ simulationsDone, simulations }) => `Trying settings: ${simulationsDone} of ${simulations} simulations`,
+  judge: ({ seedsDone }) => `Confirming: ${seedsDone} simulated with fresh seeds (Ctrl-C to stop early)`,
+  vary: () => "Running the sensitivity analysis (Ctrl-C to stop early)",
+  break: () => "Injecting faults (Ctrl-C to stop early)",
+};
+
+/** Shows progress while simulating. The signal aborts on Ctrl-C or after `timeS`. */
+function withProgress<A>(
+  timeS: number | undefined,
+  work: (signal: AbortSignal, onProgress: (stage: Stage, progress: SweepProgress) => void) => Promise<A>,
+) {
+  const line = progressLine();
+  return withAbortSignal(timeS, (signal) =>
+    attempt(() => work(signal, (stage, progress) => line.replace(STAGE_TEXTS[stage](progress)))),
+  ).pipe(Effect.ensuring(Effect.sync(line.clear)));
+}
+
+/** "mayMiss" → "--may-miss". */
+function flagName(name: string): string {
+  return `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+}
+
+/** Factor by which the suggested command raises the time limit. Our choice. */
+const TIME_FACTOR = 4;
+
+/** The command that repeats the question, prompted options included, with more time than `timeS`. */
+export function longerCommand(program: string, log: string, given: Flags, timeS: number): string {
+  const options = Object.entries({ ...given, time: `${Math.ceil((TIME_FACTOR * timeS) / 60)} min` });
+  const words = options.flatMap(([name, value]) => {
+    if (value === undefined || value === false) return [];
+    return value === true ? [flagName(name)] : [flagName(name), shellQuote(String(value))];
+  });
+  return [program, "advise", shellQuote(log), ...words].join(" ");
+}

@@ -1,9 +1,16 @@
 /** `resonance cluster`: compares running a language model across several machines with running it on one. */
+
+import { join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
+import { US_PER_S } from "../../models/base/units.ts";
 import { beginSweepThread } from "./early-thread.ts";
-import { json, optional, textFlag } from "./flags.ts";
+import { attempt, attemptSync, type Failure, wrongInput } from "./failure.ts";
+import { type FlagValues, json, optional, parseTimeFlag, textFlag } from "./flags.ts";
+import { withAbortSignal } from "./interruption.ts";
+import { analyseAndWritePage } from "./study-output.ts";
+import { printResult, programName } from "./terminal.ts";
 
 const count = (name: string, description: string) => optional(Flag.Int(name), description);
 
@@ -28,14 +35,43 @@ const flags = {
   json,
 };
 
+/** Default time limit; most answers take a few seconds. Our choice. */
+const TIME_S = 30;
+
+const INTRODUCTION = `resonance cluster estimates whether your machines run a language model better together or alone.
+Name the model, the machines and the network between them:`;
+const EXAMPLE = 'cluster --model llama-3-8b --machines "mac-mini-m4, 2 raspberry-pi-5" --network wifi';
+
+function missingFlags(given: FlagValues<typeof flags>): Failure {
+  const missing = (["model", "machines"] as const).filter((name) => given[name] === undefined);
+  const start = missing.length === 2 ? INTRODUCTION : `--${missing[0]} is missing. For example:`;
+  return wrongInput(start, "", `  ${programName()} ${EXAMPLE}`, "", `More: ${programName()} cluster --help`);
+}
+
 export const cluster = Command.make(
   "cluster",
   flags,
   Effect.fnUntraced(function* (given) {
-    const { checkClusterNames: known } = yield* Effect.promise(() => import("./cluster/check-names.ts"));
-    yield* known(given);
-    if (given.model !== undefined && given.machines !== undefined) beginSweepThread();
-    const { runCluster: clustered } = yield* Effect.promise(() => import("./cluster/run-cluster.ts"));
-    yield* clustered(given);
+    const { model, machines } = given;
+    if (model === undefined || machines === undefined) return yield* missingFlags(given);
+    const timeS = ((yield* parseTimeFlag("--time", given.time)) ?? TIME_S * US_PER_S) / US_PER_S;
+    if (timeS < 1) return yield* wrongInput("--time has to be 1 s or more.");
+    const { parseCluster, simulateCluster } = yield* Effect.promise(() => import("../features/cluster/index.ts"));
+    const query = yield* attemptSync(() => parseCluster({ ...given, model, machines }));
+    const name = query.question.model.name.toLowerCase().replaceAll(/[^\p{L}\p{N}.]+/gu, "-");
+    const folder = given.out ?? join("out", `cluster-${name}`);
+    // Two threads load while this one does.
+    if (query.ways.length > 0) for (let i = 0; i < 2; i++) beginSweepThread();
+    const findings = yield* withAbortSignal(timeS, (signal) =>
+      attempt(() => simulateCluster(query, { folder, signal })),
+    );
+    const present = yield* Effect.promise(() => import("../features/cluster/answer.ts"));
+    if (findings.study !== undefined) {
+      const { saveAdvice } = yield* Effect.promise(() => import("../features/advise/advice-file.ts"));
+      if (findings.results.length > 0) yield* attemptSync(() => saveAdvice(folder, present.clusterAdvice(findings)));
+      yield* analyseAndWritePage(folder, findings.study);
+    }
+    const answer = present.clusterAnswer(findings, folder, programName());
+    yield* printResult(given.json, { data: present.clusterJson(findings, folder), answer });
   }),
 ).pipe(Command.withDescription("Estimate how fast a cluster runs a language model, compared with a single machine"));

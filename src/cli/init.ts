@@ -1,10 +1,13 @@
 /** `resonance init`: drafts a scenario for a user's log. */
+import { writeFileSync } from "node:fs";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
+import { systemReason } from "../platform/node/system-reason.ts";
 import { attemptSync, wrongInput } from "./failure.ts";
-import { argument, textFlag } from "./flags.ts";
+import { argument, json, textFlag } from "./flags.ts";
+import { attemptRead } from "./inspect-file.ts";
 import { logOptions, toLogReadOptions } from "./log-options.ts";
-import { print, printToStderr, programName } from "./terminal.ts";
+import { jsonText, print, printToStderr, programName } from "./terminal.ts";
 
 const file = argument("file", "A log of readings, such as a CSV file");
 const unit = textFlag("unit", "unit", 'The unit of the readings, e.g. "°C"');
@@ -15,35 +18,37 @@ const alarm = textFlag(
 );
 const out = textFlag("out", "file", "Write the scenario to this file, which must not exist yet, instead of stdout");
 
-/** A command as the user would type it, with npx if necessary. */
-function suggestedCommand(...words: readonly string[]): string {
-  return [programName(), ...words].join(" ");
+function writeNewFile(out: string, text: string): void {
+  try {
+    writeFileSync(out, text, { flag: "wx" });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "EEXIST")
+      throw wrongInput(`${out} could not be written: ${systemReason(error)}.`);
+    throw wrongInput(
+      `${out} is there already and was not changed.`,
+      "Give another name with --out, or remove the file.",
+    );
+  }
 }
 
 export const init = Command.make(
   "init",
-  { file, alarm, unit, out, ...logOptions },
-  Effect.fnUntraced(function* (options) {
-    const { draftScenarioFile: draftInto } = yield* Effect.promise(() => import("./init/write-scenario.ts"));
-    const { file } = options;
-    const { parseAlarmOption: alarmFrom } = yield* Effect.promise(() => import("../features/advise/advice-options.ts"));
-    const { inspectMeshFile: inspectedMesh } = yield* Effect.promise(() => import("./inspect-file.ts"));
-    const mesh = yield* inspectedMesh(file);
+  { file, alarm, unit, out, json, ...logOptions },
+  Effect.fnUntraced(function* ({ file, alarm, unit, out, json, ...given }) {
+    const { draftForLog } = yield* Effect.promise(() => import("../features/draft/index.ts"));
+    const { parseAlarmOption } = yield* Effect.promise(() => import("../features/advise/advice-options.ts"));
+    const { readMeshFile } = yield* Effect.promise(() => import("../features/mesh/mesh-summary.ts"));
+    const mesh = yield* attemptRead(() => readMeshFile(file));
     if (mesh !== undefined) {
       const cause = `${file} holds no readings: it is ${mesh.kind}, with ${mesh.nodes.length} nodes.`;
-      return yield* wrongInput(cause, `${suggestedCommand("advise", file)} answers questions about a mesh.`);
+      return yield* wrongInput(cause, `${programName()} advise ${file} answers questions about a mesh.`);
     }
-    const given = {
-      alarm: yield* attemptSync(() => alarmFrom(options.alarm)),
-      wishes: toLogReadOptions(options),
-      unit: options.unit,
-      out: options.out,
-    };
-    const { text, sentences } = yield* draftInto(file, given);
-    yield* printToStderr(...sentences);
-    if (given.out === undefined) return yield* print(text);
-    yield* printToStderr(
-      `${given.out} is a first scenario: look at its comments, then ${suggestedCommand("run", given.out)} --out FOLDER`,
-    );
+    const wishes = toLogReadOptions(given);
+    const draft = yield* attemptRead(() => draftForLog(file, out, { alarm: parseAlarmOption(alarm), wishes, unit }));
+    if (out !== undefined) yield* attemptSync(() => writeNewFile(out, draft.scenario));
+    if (json) return yield* print(jsonText(draft));
+    yield* printToStderr(...draft.notes);
+    if (out === undefined) return yield* print(draft.scenario);
+    yield* printToStderr(`Wrote ${out}. Review its comments, then: ${programName()} run ${out} --out FOLDER`);
   }),
 ).pipe(Command.withDescription("Write a first scenario for a log of readings: columns, range, alarm, protocols"));

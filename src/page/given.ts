@@ -28,6 +28,8 @@ export interface LogDescription {
   readonly gist?: string;
   /** Number of sensors, if the log distinguishes them. */
   readonly sensors?: number;
+  /** Further columns may be sensors of their own. */
+  readonly hasUnreadColumns?: boolean;
 }
 
 /** A packed file: gzip, zip, a workbook or Parquet. */

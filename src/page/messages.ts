@@ -4,6 +4,7 @@
  * `done` or `refused`.
  */
 
+import type { Table } from "../../reports/answer/answer.ts";
 import type { AdviceInput } from "../features/advise/advice-options.ts";
 import type { RunResult } from "../run/result.ts";
 import type { LogTime } from "../run/text/time-format.ts";
@@ -222,8 +223,8 @@ export interface AdviceView {
   /** Set on the last response only; `false` if the search ended early. */
   readonly isFinal?: boolean;
   readonly headline: string;
-  /** One column per protocol, best first, after a column of row labels. */
-  readonly table: readonly (readonly string[])[];
+  /** One column per protocol, best first. */
+  readonly table: Table;
   /** Per protocol: a run with a missed alarm, or `null`. */
   readonly scenes: readonly (Scene | null)[];
   readonly sentences: readonly string[];

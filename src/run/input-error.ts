@@ -28,7 +28,7 @@ const INPUT_ERROR_NAMES = [
   "StoreError",
   "FolderError",
   "FileError",
-  "SaidError",
+  "OptionError",
   "NothingKnownError",
   "ClusterError",
 ];

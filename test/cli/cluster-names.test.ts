@@ -10,7 +10,7 @@ sweepHere();
 function loadedWith(path: string, known = new Set<string>()): ReadonlySet<string> {
   if (known.has(path)) return known;
   known.add(path);
-  for (const { specifier, typeOnly } of importsOf(read(path)))
+  for (const { specifier, typeOnly } of importsOf(read(path).replaceAll("await import(", "(")))
     if (specifier.startsWith(".") && !typeOnly) loadedWith(resolveFrom(path, specifier), known);
   return known;
 }
@@ -25,6 +25,6 @@ it.each([
 
 it("they are refused before the simulator is loaded", () => {
   const simulator = (path: string) => path.startsWith("src/features/sweep/") || path === "sim/world.ts";
-  expect([...loadedWith("src/cli/cluster/check-names.ts")].filter(simulator)).toEqual([]);
-  expect([...loadedWith("src/cli/cluster/run-cluster.ts")].filter(simulator)).not.toEqual([]);
+  expect([...loadedWith("src/features/cluster/index.ts")].filter(simulator)).toEqual([]);
+  expect([...loadedWith("src/features/sweep/drafted-sweep.ts")].filter(simulator)).not.toEqual([]);
 });

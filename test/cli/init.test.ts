@@ -211,3 +211,13 @@ it("warns of an alarm that the column which is read never gets to", async () => 
   expect([code, stderr]).toEqual([0, expect.stringMatching(/never reach your alarm limit: .* is 6\.9\..*--value all/)]);
   expect((await init("--value", "all")).stderr).not.toContain("never");
 });
+
+it("prints the scenario and its notes as one JSON document", async () => {
+  const words = ["init", "scenarios/data/pump-vibration-sample.csv"];
+  const [plain, json] = [await called(...words), await called(...words, "--json")];
+  expect(JSON.parse(json.stdout)).toEqual({
+    scenario: plain.stdout,
+    file: null,
+    notes: plain.stderr.trimEnd().split("\n"),
+  });
+});

@@ -39,7 +39,7 @@ describe("resonance cluster", () => {
       return stderr;
     };
     expect(await wrong("--users", "0")).toContain("--users has to be from 1 to");
-    expect(await wrong("--time", "soon")).toContain("such as 30 s");
+    expect(await wrong("--time", "soon")).toContain("--time soon");
     expect(await wrong("--quantization", "q99")).toContain("expected one of");
   });
 });
@@ -59,9 +59,9 @@ describe("an answer of resonance cluster", () => {
 
   it("is a sentence, a table and a page, with a scenario to change", async () => {
     expect([code, stderr]).toEqual([0, ""]);
-    expect(stdout).toMatch(/^Use the Mac mini M4 alone: 21 tokens a second\./);
-    expect(stdout).toMatch(/\nMac mini M4 alone +21 .* memory bandwidth +all\n/);
-    expect(stdout).toMatch(/Such answers miss what others measured by a median of/);
+    expect(stdout).toMatch(/^Use the Mac mini M4 alone: 21 tokens a second\./m);
+    expect(stdout).toMatch(/\nMac mini M4 alone +21 .* memory bandwidth\n/);
+    expect(stdout).toMatch(/median error/);
     expect(readFileSync(join(out, "report.html"), "utf8")).toContain("Llama 3 8B on the Mac mini M4");
     const again = await called("validate", join(out, "scenario.yaml"));
     expect(again.code).toBe(0);

@@ -57,8 +57,8 @@ export interface ParsedOptions {
 }
 
 /** An invalid option value. */
-export class SaidError extends Error {
-  override readonly name = "SaidError";
+export class OptionError extends Error {
+  override readonly name = "OptionError";
 }
 
 /** Default time limit. */
@@ -80,7 +80,7 @@ function parseOption<A>(
   if (value !== undefined) return value;
   const cure = ` A module needs a scenario: write one with resonance init, set "${flag.slice(2)}: ${text}" in it, and run resonance sweep.`;
   const isOwn = isModulePath(text) && (flag === "--radio" || flag === "--battery");
-  throw new SaidError(`${flag} ${JSON.stringify(text)}: expected ${expected}.${isOwn ? cure : ""}`);
+  throw new OptionError(`${flag} ${JSON.stringify(text)}: expected ${expected}.${isOwn ? cure : ""}`);
 }
 
 const quantity = (dimension: Parameters<typeof parseQuantity>[0]) => (text: string) => {
@@ -90,7 +90,7 @@ const quantity = (dimension: Parameters<typeof parseQuantity>[0]) => (text: stri
 
 /**
  * Parses `--alarm`.
- * @throws {SaidError}
+ * @throws {OptionError}
  */
 export function parseAlarmOption(text: string | undefined): ParsedAlarm | undefined {
   return parseOption("--alarm", text, alarmOf, ALARM_EXPECTED);
@@ -98,7 +98,7 @@ export function parseAlarmOption(text: string | undefined): ParsedAlarm | undefi
 
 /**
  * Parses all options.
- * @throws {SaidError} naming the invalid option
+ * @throws {OptionError} naming the invalid option
  */
 export function parseAdviceInput(said: AdviceInput): ParsedOptions {
   const alarm = parseAlarmOption(said.alarm);
@@ -109,9 +109,9 @@ export function parseAdviceInput(said: AdviceInput): ParsedOptions {
   const mayMiss = parseOption("--may-miss", said.mayMiss, quantity("fraction"), "a share such as 1 %");
   const timeUs = parseOption("--time", said.time, quantity("time"), "a time such as 3 min");
   const timeS = timeUs === undefined ? TIME_S : timeUs / US_PER_S;
-  if (timeS < TIME_MIN_S) throw new SaidError(`--time has to be ${TIME_MIN_S} s or more.`);
+  if (timeS < TIME_MIN_S) throw new OptionError(`--time has to be ${TIME_MIN_S} s or more.`);
   for (const name of ["nodes", "mains"] as const) {
-    if ((said[name] ?? 1) < 1) throw new SaidError(`--${name} has to be 1 or more.`);
+    if ((said[name] ?? 1) < 1) throw new OptionError(`--${name} has to be 1 or more.`);
   }
   return {
     deployment: {
@@ -138,7 +138,7 @@ function parsePrices({ batteryCost, visitCost }: AdviceInput): Prices | undefine
   const visit: Money | undefined = parseOption("--visit-cost", visitCost, parseMoney, expected);
   if (battery === undefined && visit === undefined) return undefined;
   const currencies = new Set([battery, visit].flatMap((money) => money?.currency || []));
-  if (currencies.size > 1) throw new SaidError("--battery-cost and --visit-cost have to be in the same currency.");
+  if (currencies.size > 1) throw new OptionError("--battery-cost and --visit-cost have to be in the same currency.");
   return { battery: battery?.amount ?? 0, visit: visit?.amount ?? 0, currency: [...currencies][0] ?? "" };
 }
 

@@ -26,7 +26,7 @@ export function listAssumptions(
     ...(deployment.nodes === undefined ? [[`${nodes} nodes`, "--nodes"] as const] : []),
     ...(alike.length < 2
       ? []
-      : [[`all of them measure as ${printable(alike[0]!)} does`, "--value all: each column is a node"] as const]),
+      : [[`all nodes replay the column ${printable(alike[0]!)}`, "--value all: each column is a node"] as const]),
     ...(deployment.sockets === undefined && plant.kind === "sockets"
       ? [["mains-powered relays", "--sockets"] as const]
       : []),
@@ -34,6 +34,12 @@ export function listAssumptions(
     ...(deployment.board === undefined ? [[`${boardName(String(board))} boards`, "--board"] as const] : []),
     ...(deployment.battery === undefined ? [[`batteries of ${capacity}`, "--battery"] as const] : []),
   ];
+}
+
+/** The assumptions as a sentence, if there are any. Pages have no flags. */
+export function assumedLines(assumed: readonly Assumption[], form: "with flags" | "without flags"): readonly string[] {
+  const phrases = assumed.map(([words, flag]) => (form === "with flags" ? `${words} (${flag})` : words));
+  return phrases.length === 0 ? [] : [`Assumed: ${phrases.join(", ")}.`];
 }
 
 /** Per-node alarm limits listed individually. */

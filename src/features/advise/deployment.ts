@@ -15,7 +15,7 @@ export interface Deployment {
   readonly board?: string | undefined;
   /** Of each node: a charge such as "2000 mAh", or a cell by its name in scenarios, such as "cr2032". */
   readonly battery?: string | undefined;
-  /** Per node: a capacity such as "2000 mAh", or a cell such as "cr2032". */
+  /** Gateways on mains power. */
   readonly gateways?: number | undefined;
   /** Whether relays have mains power; if omitted, both cases are tried. */
   readonly sockets?: boolean | undefined;

@@ -95,7 +95,7 @@ function preliminary(looked: SearchResult, question: Question, runs: StageRunner
   const { unbeatable, study, tried, parts } = looked;
   const chosen = bestPerProtocol(looked.arms, question);
   if (chosen.length === 0) return undefined;
-  // The scenario that judges continues where the first look ended.
+  // To continue, the user sweeps the confirmation scenario.
   const first = recommend(
     { ...study, command: sweepCommand(runs.fileOf("judge")), arms: chosen },
     { question, fixed: {}, isSpent: false },
@@ -105,14 +105,14 @@ function preliminary(looked: SearchResult, question: Question, runs: StageRunner
       ? planConfirmation(question, chosen)
       : planConfirmation(question, withResonance(unbeatable, question), SAMPLES_UNBEATABLE);
   const triedForS = study.durationS;
-  return { ...first, question, part, tried, triedForS, parts, isFirstLook: true, missing: "this is a first look" };
+  return { ...first, question, part, tried, triedForS, parts, isFirstLook: true, missing: "it is not yet confirmed" };
 }
 
 /** Confirms the search's choice on other seeds. */
 async function confirm(looked: SearchResult, { question, runs, hearers }: EvaluationContext): Promise<Evaluation> {
   const first = preliminary(looked, question, runs);
   if (first === undefined) {
-    const [failure = "It was ended before anything was simulated."] = looked.study.failures;
+    const [failure = "The search was stopped before any run finished."] = looked.study.failures;
     throw new NothingKnownError(failure);
   }
   const { part, tried, triedForS } = first;

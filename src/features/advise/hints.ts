@@ -26,7 +26,7 @@ export function adviceHints(advised: AdviceResult): readonly string[] {
     ...aboutGaps(advised),
     ...aboutExamples(advised),
     ...aboutAlarms(advised),
-    // The terminal drops the last hints when space is short, so possible reversals come early.
+    // The terminal shows only the first hints, so possible reversals come early.
     ...aboutVariations(advised, false),
     ...boardCaveats([advised.question.world]).slice(0, 1),
     ...aboutSelfDischarge(advised),
@@ -38,14 +38,13 @@ export function adviceHints(advised: AdviceResult): readonly string[] {
     ...aboutFiltering(advised),
     ...aboutParts(advised),
     ...aboutVariations(advised, true),
-    ...noFaultsNote(advised),
   ];
 }
 
 function aboutEvents({ question: { isWithoutEvents } }: AdviceResult): readonly string[] {
   if (isWithoutEvents === undefined) return [];
   return [
-    "Nothing in the log marks the messages that matter, so what suppression would miss is not known, and every message should be sent. Name the column that marks them with --event.",
+    "The log marks no events, so the cost of suppression is not known and every message should be sent. Name the event column with --event.",
   ];
 }
 
@@ -66,7 +65,7 @@ function aboutFiltering({ study }: AdviceResult): readonly string[] {
 function aboutExamples({ study }: AdviceResult): readonly string[] {
   return study.hasExampleAlarms !== true
     ? []
-    : ["The alarm limits are examples from the log: what is missed counts only with yours."];
+    : ["The alarm limits are examples derived from the log; missed alarms are meaningful only with your own limits."];
 }
 
 /** How well the log's alarms generalise. */
@@ -76,12 +75,12 @@ function aboutAlarms({ question, best, adviceFor, isFirstLook }: AdviceResult): 
   if (judgingFromUs !== undefined)
     return [
       isFirstLook
-        ? "Settings were chosen on the first half of the log; the second has not judged them yet."
-        : "Settings were chosen on the first half of the log, and judged on the second.",
+        ? "Settings were tuned on the first half of the log and are not yet validated on the second."
+        : "Settings were tuned on the first half of the log and validated on the second.",
     ];
   const alarms = readings.alarms.length;
-  if (alarms === 0) return ["The log has no alarm, so nothing shows whether one would be missed."];
-  if (alarms === 1) return ["The log has a single alarm: others may go otherwise."];
+  if (alarms === 0) return ["The log has no alarm, so the miss rate is not known."];
+  if (alarms === 1) return ["The log has a single alarm, so the miss rate may not generalise."];
   const [first] = best;
   const change = first && adviceFor(first).change;
   const choice = thresholdChoice(question, first?.arm.protocol);
@@ -89,10 +88,10 @@ function aboutAlarms({ question, best, adviceFor, isFirstLook }: AdviceResult): 
     alarms < 2 * MIN_ALARMS
       ? `The log has only ${count(alarms)} alarms`
       : "The log has few alarms in one of its halves";
-  if (change === undefined || choice === undefined) return [`${few}: others may go otherwise.`];
+  if (change === undefined || choice === undefined) return [`${few}, so the miss rate may not generalise.`];
   const lost = crossValidatedMisses(choice, measure, mayMiss, change);
   return [
-    `${few}, and others may go otherwise: chosen by half of them, the setting would have missed ${lost === 0 ? "none" : count(lost)} of the rest.`,
+    `${few}, so the miss rate may not generalise. In two-fold cross-validation the threshold misses ${lost === 0 ? "none" : count(lost)} of them.`,
   ];
 }
 
@@ -107,8 +106,8 @@ export function noFaultsNote({
   const isLong = commonFaults(durationS, { gateways: 1, hasRelays: false }, warmupS).length > 0;
   return [
     isLong
-      ? `Faults: ${broken === undefined ? "no time was left to simulate any" : "none was simulated"}. \`resonance sweep scenario.yaml --faults\` does it.`
-      : "Faults: none was simulated, which takes a log of more than two hours.",
+      ? `Faults: ${broken === undefined ? "no time was left to simulate any" : "none was simulated"}. \`resonance sweep scenario.yaml --faults\` simulates them.`
+      : "Faults: none was simulated; that needs a log of more than two hours.",
   ];
 }
 
@@ -130,7 +129,9 @@ const SELDOM_S = 60;
 export function aboutDelays({ alarms, periodUs = 0 }: Pick<Readings, "alarms" | "periodUs">): readonly string[] {
   if (alarms.length === 0 || periodUs < SELDOM_S * 1e6) return [];
   const period = duration(Math.round(periodUs / 1e6));
-  return [`An alarm counts from its first reading on: with one every ${period}, it may have begun that much earlier.`];
+  return [
+    `Detection delay counts from an alarm’s first reading; with one every ${period}, the true onset may be that much earlier.`,
+  ];
 }
 
 /** Activity ratio beyond which projected lifetimes are biased. Our choice. */
@@ -154,9 +155,9 @@ function aboutParts({ parts, question }: AdviceResult): readonly string[] {
   const factor = series.length === 0 ? 1 : relativeActivity(parts, readings, measure.noise);
   const busier =
     factor > BUSIER
-      ? " They have more changes than the rest, so that batteries rather last longer."
+      ? " These parts are busier than the rest, so lifetimes are underestimated."
       : factor < 1 / BUSIER
-        ? " They have fewer changes than the rest, so that batteries rather last shorter."
+        ? " These parts are quieter than the rest, so lifetimes are overestimated."
         : "";
   return [
     `Of the log’s ${formatRoundedDuration(durationUs / 1e6)}, ${formatRoundedDuration(partsLengthUs(parts) / 1e6)} were simulated${which}.${busier}`,
@@ -166,8 +167,8 @@ function aboutParts({ parts, question }: AdviceResult): readonly string[] {
 /** How many nodes need mains power. */
 function aboutRelays({ plant, relays, nodes }: Question): readonly string[] {
   if (plant.kind === "batteries" || relays === undefined) return [];
-  if (relays === 0) return ["Each node reaches the gateway itself: none has to relay, so none needs mains power."];
-  return [`Up to ${count(relays)} of ${count(nodes)} nodes have to relay for others: these need mains power.`];
+  if (relays === 0) return ["Every node reaches the gateway directly, so none needs mains power."];
+  return [`Up to ${count(relays)} of ${count(nodes)} nodes are relays and need mains power.`];
 }
 
 /** @param holds list the variations under which the advice holds, or those under which it fails */

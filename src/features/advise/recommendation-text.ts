@@ -1,10 +1,9 @@
 /** Text of a protocol recommendation, shared by the terminal and the report page. */
-import { count, duration, formatCoarseDuration } from "../../../reports/number-format.ts";
+import { count, formatCoarseDuration } from "../../../reports/number-format.ts";
 import { isSettled } from "../../study/conclusion/conclusion.ts";
 import { sideOf } from "../../study/conclusion/contestants.ts";
-import { medianOverRuns, quartiles } from "../../study/conclusion/quartiles.ts";
+import { medianOverRuns } from "../../study/conclusion/quartiles.ts";
 import type { Study } from "../../study/study.ts";
-import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
 import { findingSentence } from "../../views/conclusion/result-text.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import {
@@ -14,15 +13,11 @@ import {
   formatCostRange,
   formatShare,
   joinList,
-  lifeAssumptions,
   missedClause,
   STALE_S,
-  worstCaseNote,
 } from "../../views/protocols/metric-text.ts";
-import type { StudyAdvice } from "../../views/study/advice.ts";
 import { chosenIn, equalsIn, isAmongEquals, longestAtWorst } from "./equals.ts";
 import { CLEAR_AFTER, type Evaluation } from "./evaluation.ts";
-import { adviceHints } from "./hints.ts";
 import type { AdviceResult } from "./pipeline.ts";
 import type { Question } from "./question.ts";
 import { type Advice, completedSeeds, type Recommendation } from "./recommendation.ts";
@@ -35,31 +30,17 @@ export function thresholdText({ change, further }: Advice, question: Question): 
 function changeText(change: number | undefined, { sensorUnit, isOfTexts }: Question): string {
   if (isOfTexts) {
     if (change === undefined) return "every message";
-    return change === 0 ? "what is not the same" : `what is less alike than ${change}`;
+    return change === 0 ? "messages that differ from the last" : `messages at a distance above ${change}`;
   }
   if (change === undefined) return "every reading";
   return `changes above ${change}${sensorUnit === undefined ? "" : ` ${sensorUnit}`}`;
-}
-
-/** Formats the detection delay, from alarm onset to arrival: "3 s, the slowest 40 s". */
-export function delayText({ arm }: ArmSummary): string {
-  const delays = arm.worlds.flatMap((world) => world?.detectionDelayS ?? []);
-  const typical = quartiles(delays.map(({ p50 }) => p50))?.median;
-  if (typical === undefined) return "-";
-  const all = [typical, Math.max(...delays.map(({ max }) => max))].map((one) => duration(Math.max(1, Math.ceil(one))));
-  return all[0] === all[1] ? all[0]! : `${all[0]}, the slowest ${all[1]}`;
-}
-
-/** Names the nodes that duty-cycle their radios. */
-export function sleepersLabel({ plant }: Question): string {
-  return plant.kind === "sockets" ? "battery nodes" : "nodes";
 }
 
 /** The recommended protocol with its settings and results; the table has the others. */
 export function headlineOf(recommendation: Recommendation, question: Question, missing?: string): string {
   const { taken, finding, gauge, study, arms, unable } = recommendation;
   const start = interim(missing, study);
-  if (taken === undefined) return `${start}Nothing is known yet.`;
+  if (taken === undefined) return `${start}There are no results yet.`;
   const results = `${costClause(taken, gauge)}, and ${missedClause(taken)}`;
   const equals = isAmongEquals(recommendation) ? equalsWords(recommendation, question) : undefined;
   const summaryOf = (id: string) => arms.find(({ arm }) => arm.id === id)!;
@@ -153,7 +134,7 @@ export function settingSentences(advised: AdviceResult): readonly string[] {
 function interim(missing: string | undefined, study: Study): string {
   if (missing === undefined) return "";
   const done = completedSeeds(study);
-  const why = done < CLEAR_AFTER ? missing : `${count(done)} simulations were not enough to be sure`;
+  const why = done < CLEAR_AFTER ? missing : `${count(done)} seeds were not enough for a certain result`;
   return `Interim answer: ${why}. `;
 }
 
@@ -165,7 +146,7 @@ export function shortLogNote({ readings, isOfTexts }: Question): string {
   const all = readings.series.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
   if (all >= MIN_READINGS) return "";
   const what = isOfTexts ? "message" : "reading";
-  return `The log has only ${count(all)} ${all === 1 ? what : `${what}s`}, so take this as a guess. `;
+  return `The log has only ${count(all)} ${all === 1 ? what : `${what}s`}, so this result is unreliable. `;
 }
 
 /** "take MQTT-SN: the network lifetime is 5 years": the rest of a sentence. */
@@ -196,49 +177,5 @@ export function previewText({ best, gauge }: Recommendation): string {
   const [first] = best;
   return first === undefined
     ? ""
-    : `First look: with ${first.label}, ${costClause(first, gauge)}. More simulations make sure.`;
-}
-
-/** Lists the defaults assumed for nodes and batteries. */
-export function assumptionLines(advised: AdviceResult, assumed: readonly string[]): readonly string[] {
-  const { leavesOpen = [] } = advised.study;
-  const chosen = chosenIn(advised);
-  const range = worstCaseNote(chosen.length > 0 ? chosen : advised.best.slice(0, 1), leavesOpen);
-  const ofLives = range === undefined ? lifeAssumptions(leavesOpen) : `Lifetimes are ${range}.`;
-  return [
-    ...(assumed.length === 0 ? [] : [`Assumed: ${assumed.join(", ")}.`]),
-    ...(ofLives === undefined ? [] : [ofLives]),
-  ];
-}
-
-/** Alarms listed on a page. */
-const MAX_ALARMS = 10;
-
-/**
- * Builds the advice section of the report page.
- * @param assumed defaults that were applied, as short phrases
- */
-export function buildPageAdvice(advised: AdviceResult, assumed: readonly string[]): StudyAdvice {
-  const { answer, alarms, best, taken, question, missing, adviceFor } = advised;
-  return {
-    headline: fullHeadline(advised),
-    sentences: [
-      ...settingSentences(advised),
-      ...alarmLines(alarms, MAX_ALARMS, advised.study.clock, taken?.label),
-      ...adviceHints(advised),
-      ...assumptionLines(advised, assumed),
-    ],
-    confidence: [
-      "The range of missed alarms is a 95 % confidence interval, for alarms like those of the log.",
-      "A range of lifetimes is an anytime-valid 95 % interval, unless it begins at the worst case. Lifetimes within 5 % count as equal.",
-    ],
-    arms: best.map((one) => {
-      const advice = adviceFor(one);
-      const settings = `sends ${thresholdText(advice, question)}, ${sleepersLabel(question)} ${advice.radio}`;
-      return { id: one.arm.id, settings, worlds: one.worlds };
-    }),
-    answer: { ...answer, isSettled: answer.isSettled && missing === undefined },
-    alarms,
-    ...(advised.broken && { broken: advised.broken }),
-  };
+    : `Preliminary: with ${first.label}, ${costClause(first, gauge)}. Confirming on fresh seeds.`;
 }

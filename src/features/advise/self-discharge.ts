@@ -38,7 +38,7 @@ export function selfDischargeNotes(
   const percent = (share: number) => `${short(100 * share)} %`;
   if (lives.some(({ years }) => years * own > WARN_AT.chargeLost))
     return [
-      `The cell loses ${percent(own)} a year by itself: however little nodes send, it is empty within ${formatYears(1 / own)}.`,
+      `The cell self-discharges by ${percent(own)} a year, which limits its lifetime to ${formatYears(1 / own)}.`,
     ];
   // The user chose a specific cell.
   if (Object.hasOwn(cells, String(battery.kind))) return [];

@@ -1,3 +1,4 @@
+/** The search space for a log of text messages, and its traffic under each filter, computed without simulation. */
 import type { TextTable } from "../../../models/base/text-table.ts";
 import { count, formatCoarseDuration } from "../../../reports/number-format.ts";
 import type { Request } from "../../platform/node/command.ts";
@@ -14,8 +15,6 @@ import type { SearchSpace } from "./search-space.ts";
 import { extraChoices } from "./search-space.ts";
 import type { SignalStats, ThresholdTrial } from "./thresholds.ts";
 import { safeThresholds } from "./thresholds.ts";
-
-// Traffic of a text log under each filter, computed without simulation: messages, bytes and information lost.
 
 type Log = Pick<Readings, "series" | "alarms" | "durationUs">;
 
@@ -120,7 +119,7 @@ function lossLines(ways: readonly Filter[], all: Filter): readonly string[] {
     const price = [...lost, ...late];
     return price.length === 0 ? [] : [`${how}, ${joinList(price)}`];
   });
-  return prices.length === 0 ? [] : [`That has its price: ${prices.join("; ")}.`];
+  return prices.length === 0 ? [] : [`The cost of filtering: ${prices.join("; ")}.`];
 }
 
 /** Thresholds to try, finest first. Our choice: nine steps of 0.1. */

@@ -45,7 +45,7 @@ export function accuracyText(results: readonly ClusterResult[]): string {
     const median = Math.abs(all[all.length >> 1]!);
     return `${wholePercent(median)} for ${NAMES[kind]} (${all.length} published clusters, ${fast} of them slower than predicted, the worst by ${wholePercent(Math.abs(all.at(-1)!))})`;
   });
-  return `Such answers miss what others measured by a median of ${joinList(errors)}.${largeClusterNote(results)}`;
+  return `The median error against published measurements is ${joinList(errors)}.${largeClusterNote(results)}`;
 }
 
 /** Size from which published clusters were much slower than predicted. */
@@ -57,5 +57,5 @@ function largeClusterNote(results: readonly ClusterResult[]): string {
   if (split.length < MANY) return "";
   const reached = predictionErrors("tensor", MANY).map((error) => 1 / (1 + error));
   const [least, most] = [Math.min(...reached), Math.max(...reached)];
-  return ` The ${reached.length} of ${MANY} machines wrote ${wholePercent(least)} to ${wholePercent(most)} of the prediction; the cause is not known.`;
+  return ` The ${reached.length} clusters of ${MANY} or more machines reached ${wholePercent(least)} to ${wholePercent(most)} of the prediction; the cause is not known.`;
 }

@@ -56,7 +56,7 @@ export function formatRecommendation(question: ClusterQuestion, results: readonl
     headline(question, best),
     ...(machines.length === 1 ? [] : describeAlternatives(question, results, best)),
     ...(isSlow
-      ? [`To read a question of ${talk.prompt} tokens takes ${formatTwoDigits(best.firstTokenS)} s first.`]
+      ? [`With a prompt of ${talk.prompt} tokens, the time to first token is ${formatTwoDigits(best.firstTokenS)} s.`]
       : []),
   ];
 }
@@ -66,8 +66,8 @@ function headline({ machines, network, users, model }: ClusterQuestion, best: Cl
   const speed = `${isOptimistic(best) ? "up to " : ""}${formatTokenRate(best.tokensPerS)}${users > 1 ? ` for ${users} users together` : ""}`;
   if (machines.length === 1) return `${model.name} on ${who}: ${speed}.`;
   if (best.kind === "alone") return `Use ${who} alone: ${speed}.`;
-  if (best.kind === "copies") return `Run a copy of the model on each machine, and share the users out: ${speed}.`;
-  const how = best.kind === "tensor" ? "Split every layer between" : "Share the layers out among";
+  if (best.kind === "copies") return `Run a copy of the model on each machine, and distribute the users: ${speed}.`;
+  const how = best.kind === "tensor" ? "Use tensor parallelism across" : "Use a pipeline across";
   return `${how} ${who}: ${speed} over ${network.name}.`;
 }
 
@@ -98,15 +98,15 @@ function describeAlternatives(
   if (best.kind === "copies") {
     const shared = findDistributedResult(question, results);
     const over =
-      shared && `One copy shared out among ${formatMachines(machinesUsed(shared), machines)} over ${network.name}`;
+      shared && `One copy distributed across ${formatMachines(machinesUsed(shared), machines)} over ${network.name}`;
     return [aloneText, over && `${over}: ${formatTwoDigits(shared.tokensPerS)}.`].filter((one) => one !== undefined);
   }
   if (aloneText !== undefined) return [aloneText];
   const most = Math.max(...machines.map(({ memoryBytes }) => memoryBytes));
   const other = results.find(({ kind }) => kind !== best.kind && (kind === "tensor" || kind === "pipeline"));
-  const how = other?.kind === "tensor" ? "With every layer split" : "With whole layers on each";
+  const how = other?.kind === "tensor" ? "With tensor parallelism" : "With a pipeline";
   return [
-    `No machine holds ${model.name} alone: it takes ${formatGigabytes(neededBytes(question))}, and there are at most ${formatGigabytes(most)}.`,
+    `No machine holds ${model.name} alone: it needs ${formatGigabytes(neededBytes(question))}, and the largest has ${formatGigabytes(most)}.`,
     ...(other === undefined ? [] : [`${how}: ${formatTwoDigits(other.tokensPerS)}.`]),
   ];
 }
@@ -129,7 +129,7 @@ function describeDistributed(
   const isForMany = users === 1 && machines.filter(({ kind }) => kind === own[0]!.kind).length > 1;
   const isFaster = shared.tokensPerS > best.tokensPerS;
   return [
-    `Shared ${who} over ${network.name}: ${formatTwoDigits(shared.tokensPerS)}${isFaster ? ", too little more to count on" : ""}.`,
+    `Shared ${who} over ${network.name}: ${formatTwoDigits(shared.tokensPerS)}${isFaster ? ", a gain within the model's error" : ""}.`,
     `More machines help with models that do not fit ${formatMachines(own, machines)}${isForMany ? ", and with several users at a time" : ""}.`,
   ];
 }
@@ -158,7 +158,7 @@ export function machinesUsed({ way }: ClusterResult): readonly Machine[] {
 
 /** Measured on an M1 Pro: 24 tokens a second for one, 71 for eight. */
 const BATCHING_ASSUMPTION =
-  "a program that computes the tokens of several users together at full speed (llama.cpp on a Mac writes three times as many for eight users as for one: its pull 10581)";
+  "ideal batching across users (llama.cpp on a Mac generates three times as many tokens for eight users as for one: its pull request 10581)";
 
 /** Lists the defaults assumed for options that were not given. */
 export function formatClusterAssumptions(
@@ -174,7 +174,7 @@ export function formatClusterAssumptions(
     ...modelAssumptions,
     ...[...withoutPower].map((name) => `that ${name} draws as much as others of its speed`),
     ...(network.isAssumed && machines.length > 1 ? [`${network.name} between the machines (--network)`] : []),
-    ...(areLengthsGiven ? [] : [`questions and answers of ${talk.prompt} tokens (--prompt, --answer)`]),
+    ...(areLengthsGiven ? [] : [`prompts and answers of ${talk.prompt} tokens (--prompt, --answer)`]),
     ...(users > 1 ? [BATCHING_ASSUMPTION] : []),
   ];
   return assumed.length === 0 ? "" : `Assumed: ${joinList(assumed)}.`;

@@ -1,26 +1,34 @@
 /** The table that compares strategies for running a model. */
+
+import { simpleTable, type Table, textColumn } from "../../../reports/answer/answer.ts";
 import { formatTwoDigits } from "../../../reports/number-format.ts";
-import { alignedLines } from "../../../reports/terminal-text.ts";
 import { formatMachines, machinesUsed } from "./recommendation-text.ts";
 import type { ClusterResult } from "./results.ts";
 import type { ClusterQuestion } from "./strategies.ts";
 
-const TITLES = ["soonest first", "tokens/s", "first token", "answer", "J a token", "limited by", "layers"];
-
-/** Returns the table's lines. */
-export function formatStrategyTable(question: ClusterQuestion, results: readonly ClusterResult[]): readonly string[] {
-  return alignedLines([
-    TITLES,
-    ...results.map((result) => [
-      formatStrategy(question, result),
-      formatTwoDigits(result.tokensPerS),
-      `${formatTwoDigits(result.firstTokenS)} s`,
-      `${formatTwoDigits(result.answerS)} s`,
-      formatTwoDigits(result.tokenJ),
-      result.limit,
-      formatLayerAssignment(result),
-    ]),
-  ]);
+/** The results with two digits, as on the page; then how the distributed strategies assign layers. */
+export function strategyTables(question: ClusterQuestion, results: readonly ClusterResult[]): readonly Table[] {
+  const head = [
+    "fastest answer first",
+    "tokens/s",
+    "first token",
+    "whole answer",
+    "J/token",
+    textColumn("limited by"),
+  ] as const;
+  const rows = results.map((result) => {
+    const [rate, first, whole, energy] = [result.tokensPerS, result.firstTokenS, result.answerS, result.tokenJ].map(
+      formatTwoDigits,
+    );
+    return [formatStrategy(question, result), rate, `${first} s`, `${whole} s`, energy, result.limit] as const;
+  });
+  const layers = results
+    .filter(({ kind }) => kind !== "alone" && kind !== "copies")
+    .map((result) => [formatStrategy(question, result), formatLayerAssignment(result)] as const);
+  return [
+    ...(rows.length === 0 ? [] : [simpleTable("strategies", head, rows)]),
+    ...(layers.length === 0 ? [] : [simpleTable("layers", ["strategy", textColumn("layers per machine")], layers)]),
+  ];
 }
 
 /** Names a strategy: "pipeline of 3, states as JSON". */

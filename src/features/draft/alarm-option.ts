@@ -43,19 +43,25 @@ function parseLimit(text: string) {
   return { side, value: limit.value, unit: limit.unit };
 }
 
-/** Error for an alarm whose unit differs from the log's `unit`. */
-export function alarmUnitError(alarmUnit: string, unit: string): LogError {
-  return new LogError({
-    path: "alarm",
-    cause: `--alarm is in ${alarmUnit}, the log in ${unit}`,
-    cure: `Give the alarm in ${unit}; or, if the log is in ${alarmUnit}, --unit "${alarmUnit}"`,
-  });
-}
-
-export function textLogAlarmError(log: string): LogError {
-  return new LogError({
-    path: "alarm",
-    cause: `--alarm is a limit of readings, and ${log} holds texts`,
-    cure: "Name the column that marks what must not be missed with --event instead",
-  });
+/**
+ * @param name names the log in the error
+ * @throws {LogError} if the log holds texts, or readings in another unit
+ */
+export function checkAlarmFits(
+  alarm: ParsedAlarm | undefined,
+  { isOfTexts, unit }: { readonly isOfTexts: boolean; readonly unit?: string | undefined },
+  name: string,
+): void {
+  if (alarm !== undefined && isOfTexts)
+    throw new LogError({
+      path: "alarm",
+      cause: `--alarm is a limit of readings, and ${name} holds texts`,
+      cure: "Name the column that marks what must not be missed with --event instead",
+    });
+  if (alarm?.unit !== undefined && unit !== undefined && alarm.unit !== unit)
+    throw new LogError({
+      path: "alarm",
+      cause: `--alarm is in ${alarm.unit}, the log in ${unit}`,
+      cure: `Give the alarm in ${unit}; or, if the log is in ${alarm.unit}, --unit "${alarm.unit}"`,
+    });
 }

@@ -8,7 +8,7 @@ import { detectTextLog } from "../../input/log/detect-text-log.ts";
 import type { LogHints } from "../../input/log/log-hints.ts";
 import type { PriorityColumn } from "../../input/log/text-columns.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
-import { alarmUnitError, type ParsedAlarm, textLogAlarmError } from "./alarm-option.ts";
+import { checkAlarmFits, type ParsedAlarm } from "./alarm-option.ts";
 import { formatLogSummary, summarizeLog } from "./log-summary.ts";
 import { draftTextScenario, type LogProperties, renderNumericScenario, SHARED_LOG_NODES } from "./scenario-template.ts";
 import { findValueRange, suggestSettings, type ValueRange } from "./suggest-settings.ts";
@@ -33,6 +33,10 @@ export interface NodeRange extends ValueRange {
 /** A drafted scenario, with notes on its log. */
 export interface ScenarioDraft {
   readonly text: string;
+  /** The log holds texts instead of readings. */
+  readonly isOfTexts: boolean;
+  /** The unit of the readings, if known. */
+  readonly unit?: string | undefined;
   /** A summary of the log, then any warnings. */
   readonly sentences: readonly string[];
   /** One per node named in the log. */
@@ -52,11 +56,11 @@ export interface ScenarioDraft {
 export function draftScenario(file: string, log: LogText | string, options: DraftOptions): ScenarioDraft {
   const fileName = baseName(file);
   const content = typeof log === "string" ? toLogText(log) : log;
-  const path = relative(options.folder, resolve(file)).split(sep).join("/");
+  const path = scenarioPath(options.folder, file);
   const texts = detectTextLog(content, fileName, options.wishes);
   if (texts !== undefined) {
-    if (options.alarm !== undefined) throw textLogAlarmError(fileName);
-    return { ...draftTextScenario(texts, path), ranges: [], alike: [] };
+    checkAlarmFits(options.alarm, { isOfTexts: true }, fileName);
+    return { ...draftTextScenario(texts, path), isOfTexts: true, ranges: [], alike: [] };
   }
   const settled = detectLog(content, fileName, options.wishes);
   const { columns, format, rows, otherValues } = settled;
@@ -81,16 +85,23 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
   };
   const { alarm } = options;
   const unit = options.unit ?? usableUnit(settled.unit) ?? alarm?.unit;
-  if (alarm?.unit !== undefined && alarm.unit !== unit) throw alarmUnitError(alarm.unit, unit!);
+  checkAlarmFits(alarm, { isOfTexts: false, unit }, fileName);
   const suggestion = suggestSettings(nodes.map(({ values }) => values));
   const text = renderNumericScenario(facts, suggestion, { unit, alarm: alarm?.rule });
   return {
     text,
+    isOfTexts: false,
+    unit,
     sentences: [formatLogSummary(summary), ...summary.warnings.map((warning) => `Note: ${warning}`)],
     alike: settled.alikeValues,
     ranges: (rows.nodeNames ?? []).map((node, at) => ({ node, ...findValueRange([nodes[at]!.values]) })),
     extremes: findValueRange([rows.values]),
   };
+}
+
+/** A file's path as a scenario in `folder` names it. */
+export function scenarioPath(folder: string, file: string): string {
+  return relative(resolve(folder), resolve(file)).split(sep).join("/");
 }
 
 /** Normalises a unit; `undefined` if scenarios cannot parse it. */

@@ -1,5 +1,6 @@
-/** Reports how a log is parsed, for `resonance inspect`. */
+/** Reports how a log or mesh file is parsed, for `resonance inspect`. */
 
+import { baseName } from "../../../models/data/recording/windows-file.ts";
 import type { LogText } from "../../../models/data/table/sample.ts";
 import { findGaps, traceWarnings } from "../../../models/sensor/csv/csv-warnings.ts";
 import { ABSENT_PERIODS } from "../../../models/sensor/csv/log-sensor.ts";
@@ -8,6 +9,8 @@ import { printable } from "../../../reports/terminal-text.ts";
 import { type DetectedLog, detectLog } from "../../input/log/detect-log.ts";
 import { detectTextLog } from "../../input/log/detect-text-log.ts";
 import type { LogHints } from "../../input/log/log-hints.ts";
+import { openLog } from "../../platform/node/open-log.ts";
+import { formatMeshSummary, readMeshFile, summarizeMesh } from "../mesh/mesh-summary.ts";
 import {
   formatLogSummary,
   formatLogTime,
@@ -16,15 +19,38 @@ import {
   summarizeLog,
   timeKind,
 } from "./log-summary.ts";
-import { inspectTextLog, type TextLogInspection } from "./text-log-summary.ts";
+import { formatTextLogInspection, inspectTextLog, type TextLogInspection } from "./text-log-summary.ts";
+
+export interface Inspection<Summary = LogSummary | TextLogInspection> {
+  /** What `--json` prints. */
+  readonly summary: Summary;
+  readonly text: string;
+  readonly warnings: readonly string[];
+}
 
 /**
  * Summarises a numeric or text log.
  * @throws {SettingError} if the log is unreadable or ambiguous
  */
-export function inspectLogText(log: LogText, fileName: string, wishes: LogHints): LogSummary | TextLogInspection {
-  const texts = detectTextLog(log, fileName, wishes);
-  return texts === undefined ? inspectReadings(detectLog(log, fileName, wishes)) : inspectTextLog(texts);
+export function inspectLogText(log: LogText, fileName: string, hints: LogHints): Inspection {
+  const texts = detectTextLog(log, fileName, hints);
+  if (texts !== undefined) {
+    const summary = inspectTextLog(texts);
+    return { summary, text: formatTextLogInspection(summary), warnings: [] };
+  }
+  const summary = inspectReadings(detectLog(log, fileName, hints));
+  return { summary, text: formatLogInspection(summary), warnings: summary.warnings };
+}
+
+/**
+ * Summarises a log or mesh file.
+ * @throws {SettingError} if it is unreadable or ambiguous
+ */
+export function inspectFile(file: string, hints: LogHints): Inspection<unknown> {
+  const mesh = readMeshFile(file);
+  if (mesh === undefined) return inspectLogText(openLog(file), baseName(file), hints);
+  const summary = summarizeMesh(mesh, baseName(file));
+  return { summary, text: formatMeshSummary(summary), warnings: [] };
 }
 
 function inspectReadings(settled: DetectedLog): LogSummary {
@@ -35,7 +61,7 @@ function inspectReadings(settled: DetectedLog): LogSummary {
 }
 
 /** Formats the summary line, followed by the columns it is based on. */
-export function formatLogInspection(log: LogSummary): string {
+function formatLogInspection(log: LogSummary): string {
   const { time, timeForm, zone, unit, node, nodes, otherValues, first, last } = log;
   const kind = timeKind(log);
   const at = (one: typeof first) =>
@@ -50,7 +76,7 @@ export function formatLogInspection(log: LogSummary): string {
     [
       "nodes",
       nodes.length === 0
-        ? "not told apart"
+        ? "not distinguished"
         : `${count(nodes.length)} by ${node ?? "column"}: ${nodes.slice(0, 8).join(", ")}${nodes.length > 8 ? " …" : ""}`,
     ],
     ["first", at(first)],

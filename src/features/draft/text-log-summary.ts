@@ -44,7 +44,7 @@ export function formatTextLogInspection(inspection: TextLogInspection): string {
   const lines = [
     ["time", timestamp],
     ["text", text],
-    ["nodes", node ?? "not told apart; --node COLUMN names the column that does"],
+    ["nodes", node ?? "not distinguished; name their column with --node COLUMN"],
     ["events", event === undefined ? noEventColumnHint(priority) : `${event}${values}`],
   ];
   return `${formatMessageSummary(inspection)}\n${lines.map(([name, column]) => `  ${name!.padEnd(8)} ${column}\n`).join("")}`;

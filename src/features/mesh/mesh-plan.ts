@@ -5,7 +5,7 @@ import { centre, largestComponent } from "../../../models/topology/graph.ts";
 import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { SaidError } from "../advise/advice-options.ts";
+import { OptionError } from "../advise/advice-options.ts";
 import { buildMeshGraph } from "./mesh-summary.ts";
 
 export type MeshSystem = "meshtastic" | "meshcore" | "thread";
@@ -35,8 +35,6 @@ const DEFAULT_BATTERY = "3000 mAh";
 export interface MeshOptions {
   /** Name or id. Default: from the files, or else the central node. */
   readonly gateway?: string | undefined;
-  /** The node that exported one of the files. */
-  readonly own?: string | undefined;
   /** A capacity or a cell name. */
   readonly battery?: string | undefined;
 }
@@ -47,11 +45,13 @@ const MESHCORE_FILE_KINDS = /meshcore/iu;
 
 /**
  * Builds the plan.
- * @throws SaidError for an unknown gateway, or if there are neither links nor positions
+ * @param own the node that exported one of the files
+ * @throws OptionError for an unknown gateway, or if there are neither links nor positions
  */
 export function planMesh(
   mesh: ParsedMesh,
-  { gateway, own = mesh.linksOf, battery = DEFAULT_BATTERY }: MeshOptions,
+  { gateway, battery = DEFAULT_BATTERY }: MeshOptions,
+  own = mesh.linksOf,
 ): MeshPlan {
   // One node's neighbour table does not describe the whole mesh.
   const hasLinks = mesh.linksOf === undefined && mesh.links.length > 0;
@@ -60,9 +60,9 @@ export function planMesh(
   const linked = new Set((isMeasured ? measured : mesh.links).flatMap(({ hearer, heard }) => [hearer, heard]));
   const nodes = mesh.nodes.filter(({ name, place }) => (hasLinks ? linked.has(name) : place !== undefined));
   if (nodes.length < 2) {
-    const what = mesh.linksOf === undefined ? "neither who hears whom nor" : `whom ${mesh.linksOf} hears, but not`;
-    throw new SaidError(
-      `The file says ${what} where nodes are: add a file that does, with --places, or take the neighbour tables of all nodes.`,
+    const what = mesh.linksOf === undefined ? "neither links nor" : `only the neighbours of ${mesh.linksOf}, and no`;
+    throw new OptionError(
+      `The file has ${what} positions: add a file of positions with --places, or use the neighbour tables of all nodes.`,
     );
   }
   const system = THREAD_FILE_KINDS.test(mesh.kind)
@@ -93,7 +93,7 @@ function chooseGateways(
     const known = nodes.find(({ name, ids = [] }) => [name, ...ids].some((id) => id.toLowerCase() === wanted));
     if (known !== undefined) return { gateways: [known.name], why: "asked" };
     const names = nodes.slice(0, 8).map(({ name }) => name);
-    throw new SaidError(
+    throw new OptionError(
       `--gateway ${JSON.stringify(requested)}: expected one of the nodes, such as ${names.join(", ")}.`,
     );
   }

@@ -32,12 +32,14 @@ const DEFAULT_BOARDS: { readonly [system in MeshSystem]: string } = {
 };
 
 /** Protocol names in the drafted scenario. */
-export const PERIODIC_ARM = "by-the-clock";
-export const FREQUENT_ARM = "often";
-export const HOURLY_ARM = "hourly";
-export const ON_CHANGE_ARM = "changes";
-export const FEW_RELAYS_ARM = "few-relays";
-export const ONE_ROUTER_ARM = "one-router";
+export const ARMS = {
+  baseline: "by-the-clock",
+  frequent: "often",
+  hourly: "hourly",
+  onChange: "changes",
+  fewRelays: "few-relays",
+  router: "one-router",
+} as const;
 /** Eight seeds all agree by chance with probability 1/128. Our choice. */
 const SEEDS = 8;
 /**
@@ -135,7 +137,7 @@ function protocolLines(
   router: string | undefined,
 ): readonly string[] {
   if (system === "thread")
-    return [`  ${PERIODIC_ARM}: { kind: send-all }`, `  ${ON_CHANGE_ARM}: { kind: deadband, delta: 2 °C }`];
+    return [`  ${ARMS.baseline}: { kind: send-all }`, `  ${ARMS.onChange}: { kind: deadband, delta: 2 °C }`];
   const sensing = nodes.filter(({ name }) => !gateways.includes(name));
   const relays = namesOf(nodes.filter(({ role }) => role === "relay"));
   const leaves = namesOf(sensing.filter(({ role }) => role === "leaf"));
@@ -153,17 +155,17 @@ function protocolLines(
   const line = (name: string, settings: FreeSettings) => `  ${name}: ${toSweptValue({ kind: system, ...settings })}`;
   const isFewOwn = system === "meshcore" && relays.every((name) => [...gateways, ...chosenRelays].includes(name));
   return [
-    line(PERIODIC_ARM, { report: often, ...ownChannel, ...own }),
-    line(FREQUENT_ARM, { report: { interval: "5 min" }, ...ownChannel, ...own }),
-    line(HOURLY_ARM, { report: { interval: "1 h" }, ...ownChannel, ...own }),
-    line(ON_CHANGE_ARM, { report: { kind: "change", delta: "2 °C" }, ...own }),
+    line(ARMS.baseline, { report: often, ...ownChannel, ...own }),
+    line(ARMS.frequent, { report: { interval: "5 min" }, ...ownChannel, ...own }),
+    line(ARMS.hourly, { report: { interval: "1 h" }, ...ownChannel, ...own }),
+    line(ARMS.onChange, { report: { kind: "change", delta: "2 °C" }, ...own }),
     ...(router === undefined
       ? []
-      : [line(ONE_ROUTER_ARM, { report: often, ...ownChannel, ...rolesOf([...relays, router], leaves) })]),
+      : [line(ARMS.router, { report: often, ...ownChannel, ...rolesOf([...relays, router], leaves) })]),
     ...(chosenRelays.length === 0 || isFewOwn
       ? []
       : [
-          line(FEW_RELAYS_ARM, {
+          line(ARMS.fewRelays, {
             report: often,
             ...ownChannel,
             ...rolesOf(system === "meshcore" ? chosenRelays : [], muted),

@@ -77,18 +77,18 @@ function findDisconnected(graph: Graph, names: readonly string[], alone: Readonl
 }
 
 const QUALITY_LABELS: { readonly [kind: string]: string } = {
-  snr: "signal to noise",
-  rssi: "received power",
-  loss: "the share of frames that are lost",
+  snr: "SNR",
+  rssi: "RSSI",
+  loss: "frame loss",
 };
 
 export function formatMeshSummary(mesh: MeshSummary): string {
   const { file, kind, nodes, links, linksOf, quality, placed, roles, alone, apart, hardware, onMains } = mesh;
   const known = Object.entries(hardware).toSorted((a, b) => b[1] - a[1]);
-  const ofWhom = linksOf === null ? "" : `: whom ${linksOf} hears, and no others`;
+  const ofWhom = linksOf === null ? "" : `; only the neighbours of ${linksOf}`;
   const lines = [
     ["nodes", formatNames(nodes)],
-    ["places", placed === nodes.length ? "of all" : placed === 0 ? "not known" : `of ${count(placed)}`],
+    ["position", placed === nodes.length ? "known for all" : placed === 0 ? "not known" : `known for ${count(placed)}`],
     [
       "links",
       links === 0 ? "not known" : `${count(links)}, by ${QUALITY_LABELS[quality ?? ""] ?? "no quality"}${ofWhom}`,
@@ -98,8 +98,8 @@ export function formatMeshSummary(mesh: MeshSummary): string {
     ...(roles.leaf.length === 0 ? [] : [["leaves", formatNames(roles.leaf)]]),
     ...(onMains.length === 0 ? [] : [["on mains", formatNames(onMains)]]),
     ...(known.length === 0 ? [] : [["boards", known.map(([name, of]) => `${count(of)} ${name}`).join(", ")]]),
-    ...(alone.length === 0 ? [] : [["alone", `${formatNames(alone)}: no link is known`]]),
-    ...(apart.length === 0 ? [] : [["apart", `${formatNames(apart)}: no way leads there`]]),
+    ...(alone.length === 0 ? [] : [["isolated", `${formatNames(alone)}: no link is known`]]),
+    ...(apart.length === 0 ? [] : [["apart", `${formatNames(apart)}: disconnected from the largest component`]]),
   ];
   const body = lines.map(([name, text]) => `  ${name!.padEnd(8)} ${text}\n`).join("");
   return `${file}: ${kind}, with ${count(nodes.length)} ${nodes.length === 1 ? "node" : "nodes"}.\n${body}`;

@@ -13,8 +13,6 @@ export interface PairedComparison {
   /** Means over those seeds. */
   readonly one: number;
   readonly other: number;
-  /** 1: `one` is greater for every seed; −1: smaller for every seed; 0: mixed. */
-  readonly isMore: -1 | 0 | 1;
   /** `one` is smaller for at least one seed. */
   readonly isEverLess: boolean;
   /** The result under the policy. */
@@ -36,7 +34,6 @@ export function compareArmsBySeed(
     worlds: pairs.length,
     one: mean(0),
     other: mean(1),
-    isMore: compare(bySeed(one), bySeed(other), { ...policy, margin: 0 }),
     isEverLess: pairs.some(([a, b]) => a < b),
     sign: compare(bySeed(one), bySeed(other), policy),
   };
@@ -49,10 +46,6 @@ export const channelLoadMetric = ({ channelLoad }: Measures) => channelLoad?.mea
 
 export function formatConsistency(worlds: number): string {
   return worlds === 1 ? ", with a single seed: others may differ" : `, in each of ${formatSeeds(worlds)}`;
-}
-
-export function formatInconsistency({ one, other, isMore }: PairedComparison): string {
-  return Math.abs(one - other) >= MIN_RELEVANT_DIFFERENCE && isMore === 0 ? "; other seeds reverse that" : "";
 }
 
 /** Formats a fraction: "78 %", "2.1 %". */

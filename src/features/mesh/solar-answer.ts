@@ -8,9 +8,9 @@ import { daysWithPanel } from "../../run/solar-lifetime.ts";
 import { formatCountOf } from "../../run/text/text-format.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { short } from "../../views/protocols/primary-metric.ts";
+import type { Answered } from "../../views/study/advice.ts";
 import type { MeshPlan } from "./mesh-plan.ts";
 import { meshNodeBoard } from "./mesh-scenario.ts";
-import type { MeshAnswer } from "./topology-answers.ts";
 
 /** Panel ratings sold for such nodes. Our collection. */
 const PANELS_W = [0.5, 1, 2, 3, 5, 6, 10, 20, 50];
@@ -28,7 +28,7 @@ const SAVING_RATIO = 0.9;
  * Answers whether solar power lasts; empty without geographic positions or rechargeable nodes.
  * @param lives battery lifetime without solar power in days, by node name
  */
-export function solarAnswers(plan: MeshPlan, lives: ReadonlyMap<string, number>): readonly MeshAnswer[] {
+export function solarAnswers(plan: MeshPlan, lives: ReadonlyMap<string, number>): readonly Answered[] {
   const { nodes, gateways, battery, system } = plan;
   const batteryNodes = nodes.filter(({ name }) => lives.has(name) && !gateways.includes(name));
   const latitudes = batteryNodes.flatMap(({ place }) => (place?.isGeographic ? [place.y] : []));
@@ -41,14 +41,11 @@ export function solarAnswers(plan: MeshPlan, lives: ReadonlyMap<string, number>)
   const skies = buildWeatherWorlds(latitude, battery, isDark);
   const where = `At ${short(Math.abs(latitude))}° ${isSouth ? "south" : "north"}${isDark ? " with clouds as over London" : ""}`;
   const charge = battery.capacity ?? `the kind ${battery.kind}`;
-  const answerWith = (flag: string) =>
-    `${where}, with a battery of ${charge}${flag} that is full on 1 ${isSouth ? "May" : "November"}, it does in each of ${WEATHER_SEEDS} winters with these flat panels:`;
   const boards = Map.groupBy(batteryNodes, (node) => meshNodeBoard(system, node));
   return [
     {
       question: `Does solar power last through ${isSouth ? "June" : "December"}?`,
-      answer: answerWith(" (--battery names another)"),
-      pageAnswer: answerWith(""),
+      answer: `${where}, with a battery of ${charge} that is full on 1 ${isSouth ? "May" : "November"}, it does in each of ${WEATHER_SEEDS} winters with these flat panels:`,
       lines: [...boards].map(([board, nodes]) => {
         const lifeDays = Math.min(...nodes.map(({ name }) => lives.get(name)!));
         return formatBoardLine(board, nodes.length, { skies, lifeDays, savingA: powerSavingCurrentA(board, system) });
@@ -80,8 +77,8 @@ function formatBoardLine(board: string, nodes: number, winter: WinterCase): stri
   const saved =
     savingA === undefined || savingA > SAVING_RATIO * drawnA
       ? ""
-      : ` If it saves power, it draws ${formatCurrent(savingA)}: ${describeSmallestPanel({ ...winter, lifeDays: capacityC / savingA / S_PER_DAY })}.`;
-  return `${name}, ${formatCountOf(nodes, "node")}: ${describeSmallestPanel(winter)}. It draws ${formatCurrent(drawnA)}: without the sun, the battery lasts ${short(lifeDays)} days.${saved}`;
+      : ` With power saving it draws ${formatCurrent(savingA)}: ${describeSmallestPanel({ ...winter, lifeDays: capacityC / savingA / S_PER_DAY })}.`;
+  return `${name}, ${formatCountOf(nodes, "node")}: ${describeSmallestPanel(winter)}. It draws ${formatCurrent(drawnA)}: without a panel, the battery lasts ${short(lifeDays)} days.${saved}`;
 }
 
 /** "3 W or more". */

@@ -22,6 +22,13 @@ export class LogError extends SettingError {
   }
 }
 
+/** The cause and the remedy of an error in a user's file, one sentence each. */
+export function logErrorSentences(error: SettingError): readonly string[] {
+  return error instanceof LogError
+    ? error.sentences
+    : [`Found ${error.found}.`, error.hint ?? `Expected ${error.expected}.`];
+}
+
 /** Wraps a library's error in a LogError; a LogError is returned unchanged. */
 export function wrapAsLogError(error: unknown, cause: string, cure: string): LogError {
   if (error instanceof LogError) return error;

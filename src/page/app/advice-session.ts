@@ -1,14 +1,11 @@
 /** A running advice request in a page: status, interim results and final answer. It can be stopped early and resumed. */
+import type { Row, Table } from "../../../reports/answer/answer.ts";
+import { cellText } from "../../../reports/answer/cell-text.ts";
 import { button, make } from "../dom.ts";
 import type { PageEngine } from "../engine/client.ts";
 import type { RequestHandle } from "../engine/worker-pool.ts";
 import type { AdviceRequest, AdviceView, EngineResponse, RunSpec, Scene } from "../messages.ts";
 import { optionsToFieldNames } from "./log-form.ts";
-
-// Renders a recommendation, with buttons that open the animation of a missed alarm.
-
-/** The table row whose cells get "Watch" buttons. */
-const MISSED_ROW = "alarms missed";
 
 export interface AdviceActions {
   readonly onScene: (scene: Scene) => void;
@@ -18,11 +15,10 @@ export interface AdviceActions {
 
 function renderAdvice(advice: Omit<AdviceView, "asked">, actions: AdviceActions): HTMLElement {
   const { headline, table, scenes, sentences, silence } = advice;
-  const [names] = table;
-  const watch = (row: string, column: number) => {
-    const scene = row === MISSED_ROW ? scenes[column] : undefined;
+  const watch = (row: Row, column: number) => {
+    const scene = row.id === "missed" ? scenes[column] : undefined;
     if (!scene) return [];
-    const name = `Watch an alarm that ${names![column + 1]} missed`;
+    const name = `Watch an alarm that ${table.columns[column]!.title} missed`;
     return [" ", button("Watch", () => actions.onScene(scene), { "aria-label": name })];
   };
   const reasons = sentences.map((sentence) => {
@@ -36,8 +32,8 @@ function renderAdvice(advice: Omit<AdviceView, "asked">, actions: AdviceActions)
     "div",
     {},
     renderConclusion(headline, make("p", {}, nextStepButton(advice, actions))),
-    renderComparisonTable(table, watch),
-    ...renderGlossary([headline, ...table.flat()].join("\n")),
+    renderTable(table, "best first", watch),
+    renderGlossary(),
     make("ul", { class: "log-reasons" }, ...reasons),
   );
 }
@@ -49,69 +45,65 @@ function nextStepButton(advice: Omit<AdviceView, "asked">, { onScene, onWatch }:
   const index = compares >= 0 ? compares : scenes.findIndex((scene) => scene !== null);
   const scene = scenes[index] ?? silence?.scene;
   const label = scenes[index]
-    ? `See how ${table[0]![index + 1]} missed an alarm`
+    ? `See how ${table.columns[index]!.title} missed an alarm`
     : scene
       ? "See what is missed if sensors report less"
       : "Watch the network";
   return button(label, () => (scene ? onScene(scene) : onWatch()), { "aria-label": label, class: "log-go" });
 }
 
-type Term = readonly [RegExp, name: string, meaning: string];
+const GLOSSARY = {
+  "Thread, Zigbee": "IEEE 802.15.4 mesh stacks with mains-powered routers and sleepy end devices.",
+  Contiki: "an operating system whose duty-cycled MAC lets battery-powered nodes relay.",
+  "MQTT with deadband": "MQTT that suppresses readings close to the last one sent.",
+  "MQTT-SN": "MQTT over UDP with short messages, for constrained nodes.",
+  CoAP: "a REST protocol over UDP, for constrained nodes.",
+  Resonance: "nodes transmit only when the embedding of their reading changes.",
+  "Listen every …": "the channel check interval of a duty-cycled radio.",
+  "Poll every …": "how often a sleepy end device polls its parent.",
+  "Network lifetime": "the time to the first node death.",
+  Seed: "one replication of a simulation, with its own random losses and timing.",
+  "Shelf life": "the age at which a battery is spent, regardless of load.",
+  "Percentages of alarms missed": "a 95 % confidence interval for the miss rate.",
+};
 
-const GLOSSARY: readonly Term[] = [
-  [/\bnodes?\b/, "Node", "a sensor with its radio and its battery."],
-  [/\bgateways?\b/, "Gateway", "the device on mains power that receives what the nodes send."],
-  [/\brelays?\b/, "Relay", "a node that passes on what others send that are too far away from the gateway."],
-  [/\bThread\b|\bZigbee\b/, "Thread, Zigbee", "common radio networks for buildings. Nodes on batteries sleep there."],
-  [/802\.15\.4/, "IEEE 802.15.4", "the radio standard that Thread and Zigbee use, too."],
-  [/\bContiki\b/, "Contiki", "free software for nodes. With it, nodes on batteries pass messages on for others."],
-  [/\bMQTT\b/, "MQTT", "the usual protocol of connected sensors."],
-  [/\bMQTT with deadband\b/, "MQTT with deadband", "MQTT that leaves out readings close to the last one sent."],
-  [/\bMQTT-SN\b/, "MQTT-SN", "MQTT with short messages, made for small nodes."],
-  [/\bCoAP\b/, "CoAP", "a light protocol for small nodes, similar to that of the web."],
-  [/\bResonance\b/, "Resonance", "nodes speak only when the meaning of what they measure changes."],
-  [/\blisten (?:every|once)\b/, "Listen every …", "how often a radio wakes up to hear whether anybody sends."],
-  [/\bpoll every\b/, "Poll every …", "how often a sleeping node asks whether there is a message for it."],
-  [/\bnetwork lifetime\b/, "Network lifetime", "the time to the first node death."],
-  [/\bseeds?\b/, "Seed", "one repetition of a simulation, with its own random losses and timing."],
-  [/\bshelf life\b/, "Shelf life", "the age at which a battery is spent, however little it had to give."],
-  [
-    /\((?:at most )?[\d.]+(?: to [\d.]+)? %\)/,
-    "Percentages of alarms missed",
-    "the share of all such alarms that may be missed. The fewer were simulated, the less certain it is.",
-  ],
-];
-
-/** A collapsed glossary of the terms in a text; empty if there are none. */
-function renderGlossary(text: string): readonly HTMLElement[] {
-  const advice = GLOSSARY.filter(([pattern]) => pattern.test(text));
-  if (advice.length === 0) return [];
-  const list = advice.flatMap(([, name, meaning]) => [make("dt", {}, name), make("dd", {}, meaning)]);
-  const label = make("summary", {}, "What these words mean");
-  return [make("details", { class: "log-terms" }, label, make("dl", { class: "glossary" }, ...list))];
+function renderGlossary(): HTMLElement {
+  const list = Object.entries(GLOSSARY).flatMap(([name, meaning]) => [make("dt", {}, name), make("dd", {}, meaning)]);
+  return make(
+    "details",
+    { class: "log-terms" },
+    make("summary", {}, "Glossary"),
+    make("dl", { class: "glossary" }, ...list),
+  );
 }
 
-/** The first row has protocol names, the first column row labels. */
-type TableCells = readonly (readonly string[])[];
+const rowsOf = ({ groups }: Table) => groups.flatMap(({ rows }) => rows);
 
 /**
  * Renders the table of protocols.
  * @param more extra content after a cell's text
- * @param isNew whether to highlight a cell as changed
+ * @param earlier cells that differ from this table's are highlighted
  */
-function renderComparisonTable(
-  [names = [], ...rows]: TableCells,
-  more: (row: string, column: number) => readonly (Node | string)[],
-  isNew: (row: string, name: string, cell: string) => boolean = () => false,
+function renderTable(
+  table: Table,
+  corner: string,
+  more: (row: Row, column: number) => readonly (Node | string)[],
+  earlier: Table = table,
 ): HTMLElement {
-  const head = names.map((cell, i) => make(i === 0 ? "td" : "th", i === 0 ? {} : { scope: "col" }, cell));
-  const body = rows.map(([label = "", ...cells]) => {
-    const shown = cells.map((cell, i) => {
-      const name = names[i + 1]!;
-      const mark = isNew(label, name, cell) ? { class: "log-new" } : {};
-      return make("td", { "data-title": name, ...mark }, cell, ...more(label, i));
+  const head = [make("td", {}, corner), ...table.columns.map(({ title }) => make("th", { scope: "col" }, title))];
+  const body = rowsOf(table).map((row) => {
+    const before = rowsOf(earlier).find(({ id }) => id === row.id)?.cells;
+    const cells = table.columns.map(({ title }, i) => {
+      const cell = row.cells[i] ?? null;
+      const isNew = (before?.[earlier.columns.findIndex((one) => one.title === title)] ?? cell) !== cell;
+      return make(
+        "td",
+        { "data-title": title, ...(isNew && { class: "log-new" }) },
+        cellText(cell, "full"),
+        ...more(row, i),
+      );
     });
-    return make("tr", {}, make("th", { scope: "row" }, label), ...shown);
+    return make("tr", {}, make("th", { scope: "row" }, row.label), ...cells);
   });
   return make(
     "div",
@@ -120,20 +112,20 @@ function renderComparisonTable(
   );
 }
 
-/** Reorders columns to match an earlier table, so that they do not jump. */
-export function alignColumns(cells: TableCells, earlier: TableCells | undefined): TableCells {
-  const [names = []] = cells;
-  const before = earlier?.[0]?.slice(1) ?? [];
-  const own = names.slice(1);
-  const order = [...before.filter((name) => own.includes(name)), ...own.filter((name) => !before.includes(name))];
-  return cells.map((row) => [row[0]!, ...order.map((name) => row[names.indexOf(name, 1)]!)]);
+/** Reorders columns to match an earlier table, so that they do not jump. New columns come last. */
+export function alignColumns(table: Table, earlier: Table = table): Table {
+  const titles = [...earlier.columns, ...table.columns].map(({ title }) => title);
+  const rank = (i: number) => titles.indexOf(table.columns[i]!.title);
+  const order = [...table.columns.keys()].sort((a, b) => rank(a) - rank(b));
+  const rows = rowsOf(table).map((row) => ({ ...row, cells: order.map((i) => row.cells[i]!) }));
+  return { ...table, columns: order.map((i) => table.columns[i]!), groups: [{ heading: "", rows }] };
 }
 
 /** Renders the box with the page's conclusion. */
 function renderConclusion(headline: string, below: HTMLElement): HTMLElement {
   return make(
     "section",
-    { class: "verdict", "aria-label": "Verdict" },
+    { class: "verdict", "aria-label": "Result" },
     make("p", { class: "headline" }, headline),
     below,
   );
@@ -158,7 +150,7 @@ export interface AdviceSessionOptions {
 
 type AdviceResponse = Extract<EngineResponse, { readonly kind: "advised" }>;
 
-const STOP_LABEL = "That is enough: end with the best so far";
+const STOP_LABEL = "Stop with the best result so far";
 
 export class AdviceSession {
   readonly element: HTMLElement;
@@ -194,7 +186,7 @@ export class AdviceSession {
     this.#interim = undefined;
     this.#found.replaceChildren();
     this.#advice.replaceChildren();
-    this.#tell("running", "The simulator begins …", STOP_LABEL);
+    this.#tell("running", "Starting the simulator …", STOP_LABEL);
     const advising = this.#engine.advise(request, (answer) => {
       if (this.#advising === advising) this.#take(answer);
     });
@@ -211,7 +203,7 @@ export class AdviceSession {
 
   #conclude(): void {
     this.#button.disabled = true;
-    this.#doing.textContent = "Ending …";
+    this.#doing.textContent = "Stopping …";
     this.#advising?.conclude();
   }
 
@@ -248,7 +240,11 @@ export class AdviceSession {
     const who = this.#button.disabled ? "You" : "The time limit";
     if (isFinal) this.#tell("final", "Done: this answer is final.");
     else
-      this.#tell("ended", `${who} ended it before it was certain. What is done is kept.`, "Go on until it is certain");
+      this.#tell(
+        "ended",
+        `${who} stopped the search before it was certain. Finished runs are kept.`,
+        "Continue until it is certain",
+      );
   }
 
   /** @param button label of the action, if there is one */
@@ -266,37 +262,21 @@ export class AdviceSession {
 class InterimView {
   readonly element: HTMLElement;
   readonly #table = make("div");
-  #shown: TableCells | undefined;
+  #shown: Table | undefined;
 
   constructor() {
-    const note = make(
-      "p",
-      { class: "confidence" },
-      "These are the figures so far. Those that have just changed are marked.",
-    );
-    const verdict = renderConclusion("Still comparing: it is not yet certain which suits best.", note);
+    const note = make("p", { class: "confidence" }, "Interim figures; those that have just changed are highlighted.");
+    const verdict = renderConclusion("Still comparing: the ranking is not yet certain.", note);
     this.element = make("div", {}, verdict, this.#table);
   }
 
   /** Replaces the table, keeping the column order. */
-  show(found: TableCells): void {
-    const earlier = this.#shown;
-    const [names = [], ...rows] = alignColumns(found, earlier);
-    const cells = [["so far", ...names.slice(1)], ...rows];
-    if (JSON.stringify(cells) === JSON.stringify(earlier)) return;
-    const was = indexCells(earlier);
-    const isNew = (row: string, name: string, cell: string) => (was.get(cellKey(row, name)) ?? cell) !== cell;
+  show(found: Table): void {
+    const table = alignColumns(found, this.#shown);
+    if (JSON.stringify(table) === JSON.stringify(this.#shown)) return;
     // Never shrink, so that the content below does not jump.
     this.#table.style.minHeight = `${this.#table.offsetHeight}px`;
-    this.#table.replaceChildren(renderComparisonTable(cells, () => [], isNew));
-    this.#shown = cells;
+    this.#table.replaceChildren(renderTable(table, "so far", () => [], this.#shown));
+    this.#shown = table;
   }
-}
-
-const cellKey = (row: string, name: string) => JSON.stringify([row, name]);
-
-function indexCells([names = [], ...rows]: TableCells = []): ReadonlyMap<string, string> {
-  return new Map(
-    rows.flatMap(([row = "", ...cells]) => cells.map((cell, i) => [cellKey(row, names[i + 1]!), cell] as const)),
-  );
 }

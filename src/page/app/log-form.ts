@@ -1,8 +1,6 @@
 /** Form fields about an uploaded log and its deployment, one per command-line option. */
 import { make } from "../dom.ts";
 
-// A form field for a command-line option.
-
 interface FormField {
   /** The option's name without dashes. */
   readonly name: string;
@@ -92,18 +90,15 @@ export const LOG_FORMAT_FIELDS: readonly FormField[] = [
   {
     name: "date-order",
     label: "03/04 is",
-    options: { "": "found out", "day-month-year": "in April", "month-day-year": "in March" },
+    options: { "": "detect", "day-month-year": "in April", "month-day-year": "in March" },
   },
   { name: "timezone", label: "Time zone", example: "Europe/Berlin", width: "10rem" },
-  { name: "decimal", label: "1.234 is", options: { "": "found out", point: "between 1 and 2", comma: "above 1000" } },
+  { name: "decimal", label: "1.234 is", options: { "": "detect", point: "between 1 and 2", comma: "above 1000" } },
 ];
 
 const FIELDS_BY_NAME = new Map(
   [...DEPLOYMENT_FIELDS, ...ADVANCED_FIELDS, ...LOG_FORMAT_FIELDS].map((field) => [field.name, field]),
 );
-
-/** Occurs in a log's notes if each column may be a node. */
-export const ALL_COLUMNS_OPTION = "--value all";
 
 /** Field values for command-line abbreviations. */
 const VALUE_ALIASES: { readonly [typed: string]: string } = { dmy: "day-month-year", mdy: "month-day-year" };

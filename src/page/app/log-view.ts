@@ -6,7 +6,6 @@ import { type AdviceFollowUp, AdviceSession } from "./advice-session.ts";
 import type { PageExample } from "./example.ts";
 import {
   ADVANCED_FIELDS,
-  ALL_COLUMNS_OPTION,
   DEPLOYMENT_FIELDS,
   FieldSet,
   type FormValues,
@@ -54,9 +53,8 @@ export function mountLogView(
     formatFields.set("value", "all");
     inspect();
   });
-  const showSummary = ({ gist: line = "", sensors, notes }: LogDescription): void => {
-    const isPart = notes.some((note) => note.includes(ALL_COLUMNS_OPTION));
-    gist.replaceChildren(line, ...(isPart ? [" Other columns like it are left out. ", readAll] : []));
+  const showSummary = ({ gist: line = "", sensors, hasUnreadColumns }: LogDescription): void => {
+    gist.replaceChildren(line, ...(hasUnreadColumns ? [" Other columns like it are left out. ", readAll] : []));
     nodes.hint("nodes", sensors === undefined ? "such as 8" : `${sensors}, as in the log`);
     if (!form.hidden) return;
     form.hidden = false;
@@ -95,12 +93,12 @@ export function mountLogView(
 /** The deployment form, hidden until the log has been parsed. */
 function createForm(presets: FormValues) {
   const [nodes, more] = [new FieldSet(DEPLOYMENT_FIELDS, presets), new FieldSet(ADVANCED_FIELDS, presets)];
-  const button = make("button", { type: "submit", class: "log-go" }, "What suits them?");
+  const button = make("button", { type: "submit", class: "log-go" }, "Recommend a protocol");
   const isKnown = Object.keys(presets).length > 0;
   const form = make(
     "form",
     { class: "log-form", hidden: "" },
-    ...(isKnown ? [make("p", {}, "Filled in is what is known of this example. Change it as you like.")] : []),
+    ...(isKnown ? [make("p", {}, "The fields are filled in for this example; you can change them.")] : []),
     nodes.element,
     make("p", {}, button),
     make("details", {}, make("summary", {}, "More about the sensors"), more.element),
@@ -125,11 +123,11 @@ function toAdviceOptions(answers: FormValues) {
 class ParseDetailsView {
   readonly element: HTMLDetailsElement;
   readonly #words = make("summary");
-  readonly #facts = make("pre", { tabindex: "0", "aria-label": "How the log is understood" });
+  readonly #facts = make("pre", { tabindex: "0", "aria-label": "How the log was parsed" });
   readonly #notes = make("ul");
 
   constructor(formatFields: FieldSet) {
-    const wrong = make("p", {}, "Is it read wrongly? Say how it is written:");
+    const wrong = make("p", {}, "If the log is misread, specify its format:");
     const content = [this.#facts, this.#notes, wrong, formatFields.element];
     this.element = make("details", { class: "log-reading", hidden: "" }, this.#words, ...content);
   }
@@ -150,7 +148,7 @@ class ParseDetailsView {
 
   /** Shows the fields only if an error mentions one of them. */
   #askFor(problems: readonly string[]): void {
-    this.#words.textContent = "Say how the log is written";
+    this.#words.textContent = "Specify the log’s format";
     this.#facts.hidden = true;
     this.#notes.replaceChildren();
     const isCurable = problems.some((problem) => optionsToFieldNames(problem) !== problem);

@@ -5,7 +5,7 @@ import { readUpload } from "./read-upload.ts";
 import { createDropZone, type UploadedFile } from "./uploads.ts";
 
 /** By option of `resonance advise`. */
-const FIELD_LABELS = { gateway: "Gateway", places: "Places" } as const;
+const FIELD_LABELS = { gateway: "Gateway", places: "Positions" } as const;
 
 /** Replaces only these two options, since messages also name those of other programs. */
 function replaceMeshOptions(sentence: string): string {
@@ -80,14 +80,11 @@ export class MeshView {
 
   #tell({ taken, answers, nodes, gateways, files, lacksPlaces, asked }: MeshDescription): void {
     const unused = this.#files.filter(({ name }) => !files.includes(name)).map(({ name }) => name);
-    const left = unused.length === 0 ? "" : ` Left aside: ${unused.join(", ")}.`;
-    this.#taken.textContent = `${replaceMeshOptions(taken)}${left}`;
+    const left = unused.length === 0 ? "" : ` Not used: ${unused.join(", ")}.`;
+    this.#taken.textContent = `${taken}${left}`;
     this.#trouble.textContent = typeof asked === "string" ? replaceMeshOptions(asked) : "";
     this.#answers.replaceChildren(
-      ...answers.flatMap(({ question, answer }) => [
-        make("dt", {}, question),
-        make("dd", {}, replaceMeshOptions(answer)),
-      ]),
+      ...answers.flatMap(({ question, answer }) => [make("dt", {}, question), make("dd", {}, answer)]),
     );
     if (this.#gateway.options.length === 0) this.#offer(nodes, gateways);
     this.#gatewayField.hidden = false;

@@ -71,7 +71,7 @@ function addWatchButtons(withApi: WithApi): void {
   const scenes = JSON.parse(document.getElementById("live-scenes")?.textContent ?? "[]") as readonly PageScene[];
   for (const scene of scenes) {
     const row = `[data-arm="${CSS.escape(scene.arm)}"]`;
-    for (const cell of document.querySelectorAll(`${row} [data-title="alarms missed"]`)) {
+    for (const cell of document.querySelectorAll(`${row} [data-column="missed"]`)) {
       const name = cell.parentElement!.querySelector("bdi")!.textContent;
       const watch = () => void withApi((live, place) => live.watch(scene, place));
       cell.append(" ", button("Watch", watch, { "aria-label": `Watch an alarm that ${name} missed` }));

@@ -1,18 +1,11 @@
 /** Analyses an uploaded mesh like `resonance advise`, without simulating, and drafts its scenario. */
 
-import { formatMeshAssumptions, whyNotSimulated } from "../../features/mesh/assumptions-text.ts";
-import { answerTopologyQuestions } from "../../features/mesh/graph-answers.ts";
-import { analyzeMesh, type MeshAnalysis } from "../../features/mesh/mesh-analysis.ts";
-import { mergeMeshPositions, parseMeshFile } from "../../features/mesh/parse-mesh.ts";
+import { analyzeMesh, type MeshAnalysis } from "../../features/mesh/index.ts";
+import { parseMeshFile } from "../../features/mesh/parse-mesh.ts";
+import { formatMeshAssumptions, topologyQuestions, whyNotSimulated } from "../../features/mesh/topology-text.ts";
 import { pageScenario } from "../../features/page/page-scenario.ts";
-import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
 import { setFiles } from "../../platform/browser/node/fs.ts";
-import type { MeshDescription, RunSpec, UploadedMesh, UploadedText } from "../messages.ts";
-
-interface MeshFile {
-  readonly file: UploadedText;
-  readonly mesh: ParsedMesh;
-}
+import type { MeshDescription, RunSpec, UploadedMesh } from "../messages.ts";
 
 const SCENARIO_NAME = "scenario.yaml";
 /** The two files may have the same name. */
@@ -20,36 +13,29 @@ const POSITIONS_FOLDER = "places";
 
 /**
  * Analyses the files; `undefined` if none describes a mesh.
- * @throws {SettingError | SaidError | ScenarioError} if the mesh is invalid
+ * @throws {SettingError | OptionError | ScenarioError} if the mesh is invalid
  */
 export function describeUploadedMesh({ files, gateway }: UploadedMesh): MeshDescription | undefined {
-  const found = files.flatMap((file): readonly MeshFile[] => {
+  const found = files.flatMap((file) => {
     const mesh = parseMeshFile(file.text, file.name);
-    return mesh === undefined ? [] : [{ file, mesh }];
+    return mesh === undefined ? [] : [{ ...file, path: file.name, mesh }];
   });
   const main = found.find(({ mesh }) => mesh.links.length > 0 && mesh.linksOf === undefined) ?? found[0];
   if (main === undefined) return undefined;
   const others = found.filter((one) => one !== main);
   const places = others.find(({ mesh }) => mesh.nodes.some(({ place }) => place !== undefined)) ?? others[0];
-  const mesh = places === undefined ? main.mesh : mergeMeshPositions(main.mesh, places.mesh);
-  const texts = {
-    [main.file.name]: main.file.text,
-    ...(places && { [`${POSITIONS_FOLDER}/${places.file.name}`]: places.file.text }),
-  };
+  const positions = places && { ...places, path: `${POSITIONS_FOLDER}/${places.name}` };
+  const used = positions === undefined ? [main] : [main, positions];
+  const texts = Object.fromEntries(used.map(({ path, text }) => [path, text]));
   setFiles(texts);
-  const [meshPath, placesPath] = Object.keys(texts);
-  const analysis = analyzeMesh({
-    ...{ mesh, title: `The mesh of ${main.file.name}`, file: SCENARIO_NAME },
-    paths: { mesh: meshPath!, places: placesPath },
-    said: { gateway, own: places?.mesh.linksOf },
-  });
+  const analysis = analyzeMesh(main, positions, SCENARIO_NAME, { gateway });
   const { plan } = analysis;
   return {
     taken: formatMeshAssumptions(analysis),
-    answers: answerTopologyQuestions(analysis),
+    answers: topologyQuestions(analysis),
     nodes: plan.nodes.map(({ name }) => name),
     gateways: plan.gateways,
-    files: [main, ...(places === undefined ? [] : [places])].map(({ file }) => file.name),
+    files: used.map(({ name }) => name),
     lacksPlaces: plan.nodes.some(({ place }) => place === undefined),
     asked: meshRunSpec(analysis, texts),
   };

@@ -3,21 +3,19 @@
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { toLogText } from "../../../models/data/table/sample.ts";
 import { count, duration } from "../../../reports/number-format.ts";
-import { parseAdviceInput, problemSentences, SaidError } from "../../features/advise/advice-options.ts";
-import { listAssumptions } from "../../features/advise/assumptions.ts";
+import { OptionError, parseAdviceInput, problemSentences } from "../../features/advise/advice-options.ts";
+import { adviceTable, buildPageAdvice } from "../../features/advise/answer.ts";
 import { NothingKnownError } from "../../features/advise/evaluation.ts";
-import { parseDraft, reconcileWithLog } from "../../features/advise/log-draft.ts";
-import { type AdviceResult, computeAdvice } from "../../features/advise/pipeline.ts";
+import { openLogQuestion, readLog, recommendProtocol, type WithAssumptions } from "../../features/advise/index.ts";
+import type { AdviceResult } from "../../features/advise/pipeline.ts";
 import { tableColumns } from "../../features/advise/recommendation.ts";
-import { buildPageAdvice } from "../../features/advise/recommendation-text.ts";
 import type { Stage } from "../../features/advise/stages.ts";
-import { adviceTable } from "../../features/advise/terminal-text.ts";
-import { draftScenario } from "../../features/draft/draft-scenario.ts";
-import { formatLogInspection, inspectLogText } from "../../features/draft/inspect-log.ts";
+import { inspectLogText } from "../../features/draft/inspect-log.ts";
 import type { LogSummary } from "../../features/draft/log-summary.ts";
-import { formatTextLogInspection, type TextLogInspection } from "../../features/draft/text-log-summary.ts";
+import type { TextLogInspection } from "../../features/draft/text-log-summary.ts";
 import { pageScenario } from "../../features/page/page-scenario.ts";
 import { bestSettingOverrides } from "../../features/sweep/best-settings.ts";
+import { logErrorSentences } from "../../input/log/log-error.ts";
 import { setFiles } from "../../platform/browser/node/fs.ts";
 import { Refusal } from "../../platform/browser/refusal.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
@@ -29,10 +27,7 @@ import type {
   EngineRequest,
   EngineResponse,
   LogDescription,
-  UnpackResult,
-  UploadedArchive,
   UploadedLog,
-  UploadedMesh,
   UploadRequest,
   WithoutId,
 } from "../messages.ts";
@@ -63,13 +58,15 @@ export async function handleUploadRequest(
   const respond = (said: ResponseBody) => onAnswer({ id, ...said } as EngineResponse);
   try {
     if (request.kind === "files") respond({ kind: "files", ...listScenarioFiles(request.scenario) });
-    else if (request.kind === "unpack") respond({ kind: "unpacked", ...(await unpack(request.file)) });
-    else if (request.kind === "inspect") inspect(request.log, respond);
-    else if (request.kind === "mesh") mesh(request.mesh, respond);
-    else await advise(request, respond, end);
+    else if (request.kind === "unpack") respond({ kind: "unpacked", ...(await unpackUpload(request.file)) });
+    else if (request.kind === "inspect") respond({ kind: "inspected", ...inspect(request.log) });
+    else if (request.kind === "mesh") {
+      const found = describeUploadedMesh(request.mesh);
+      if (found !== undefined) respond({ kind: "mesh", ...found });
+    } else await advise(request, respond, end);
     respond({ kind: "done" });
   } catch (error) {
-    respond({ kind: "refused", problems: toProblemMessages(error) });
+    respond({ kind: "refused", problems: toProblemMessages(asRefusal(error)) });
   }
 }
 
@@ -80,33 +77,12 @@ function listScenarioFiles(text: string) {
   return { scenario: names.length === 0 ? text : scenario, names };
 }
 
-/** @throws {Refusal} */
-async function unpack(file: UploadedArchive): Promise<UnpackResult> {
-  try {
-    return await unpackUpload(file);
-  } catch (error) {
-    throw toRefusal(error);
-  }
+function inspect({ name, text, wishes }: UploadedLog): LogDescription {
+  const { summary, warnings: notes, ...shown } = inspectLogText(toLogText(text), name, wishes);
+  return { ...shown, notes, ...("texts" in summary ? summarizeTexts(summary) : summarizeReadings(summary)) };
 }
 
-/**
- * Sends nothing if the files describe no mesh.
- * @throws {Refusal}
- */
-function mesh(given: UploadedMesh, respond: Respond): void {
-  const found = withRefusals(() => describeUploadedMesh(given));
-  if (found !== undefined) respond({ kind: "mesh", ...found });
-}
-
-/** @throws {Refusal} */
-function inspect({ name, text, wishes }: UploadedLog, respond: Respond): void {
-  const log = withRefusals(() => inspectLogText(toLogText(text), name, wishes));
-  if ("texts" in log)
-    respond({ kind: "inspected", text: formatTextLogInspection(log), notes: [], ...summarizeTexts(log) });
-  else respond({ kind: "inspected", text: formatLogInspection(log), notes: log.warnings, ...summarizeReadings(log) });
-}
-
-function summarizeReadings(log: LogSummary): Pick<LogDescription, "gist" | "sensors"> {
+function summarizeReadings(log: LogSummary): Omit<LogDescription, "text" | "notes"> {
   const { rows, nodes, value, unit, metric, spanS, periodS, min, max } = log;
   const sensors = nodes.length;
   const of = sensors > 1 ? `${count(sensors)} sensors` : (metric ?? value);
@@ -115,6 +91,7 @@ function summarizeReadings(log: LogSummary): Pick<LogDescription, "gist" | "sens
   return {
     gist: `${count(rows)} readings of ${of} over ${over}, one every ${duration(periodS)}, from ${min} to ${max}${inUnit}.`,
     ...(sensors > 0 && { sensors }),
+    hasUnreadColumns: log.alikeValues.length > 1,
   };
 }
 
@@ -131,24 +108,15 @@ function cacheForLog({ text }: UploadedLog): ResultCache {
   return last.kept;
 }
 
-/**
- * Recommends a protocol and settings, sending progressively better answers.
- * @throws {Refusal}
- */
+/** Recommends a protocol and settings, sending progressively better answers. */
 async function advise({ log, said, unit }: AdviceRequest, respond: Respond, end: AbortController): Promise<void> {
-  const parsed = withRefusals(() => parseAdviceInput(said));
+  const parsed = parseAdviceInput(said);
   // No default time limit: the user can stop it.
   if (said.time !== undefined) setTimeout(() => end.abort(), parsed.timeS * 1000);
-  const draft = (value = log.wishes.value) =>
-    parseDraft(draftScenario(log.name, log.text, { wishes: { ...log.wishes, value }, unit, folder: "/" }), log.name);
-  const { drafted, alike, deployment, mayMiss } = withRefusals(() =>
-    reconcileWithLog(
-      parsed,
-      draft(),
-      () => draft("all"),
-      (words) => respond({ kind: "found", words }),
-    ),
-  );
+  const source = { path: log.name, text: log.text, hints: log.wishes, unit, folder: "/" };
+  // The page has already shown how the log was parsed.
+  const draft = readLog(source, said.nodes, () => {});
+  const question = openLogQuestion(source, draft, parsed, (words) => respond({ kind: "found", words }));
   setFiles({ [log.name]: log.text });
   const rounds = new RoundsInMemory({
     executor: parallelExecutor({ [log.name]: log.text }),
@@ -156,17 +124,10 @@ async function advise({ log, said, unit }: AdviceRequest, respond: Respond, end:
     end: end.signal,
     onProgress: createStepReporter((words) => respond({ kind: "doing", words })),
   });
-  try {
-    const show = (advice: AdviceResult, about: Pick<AdviceView, "isFinal"> = {}): void => {
-      const assumed = listAssumptions(advice.question, deployment, alike).map(([words]) => words);
-      respond({ kind: "advised", ...toAdviceView(advice, assumed, log, rounds), ...about });
-    };
-    const asked = { deployment, mayMiss, onFirst: show, onSoFar: show };
-    const found = await computeAdvice(drafted, asked, rounds);
-    show(found, { isFinal: !end.signal.aborted || isComplete(found) });
-  } catch (error) {
-    throw toRefusal(error);
-  }
+  const show = (advice: WithAssumptions<AdviceResult>, about: Pick<AdviceView, "isFinal"> = {}): void =>
+    respond({ kind: "advised", ...toAdviceView(advice, log, rounds), ...about });
+  const found = await recommendProtocol(question, rounds, { onFirst: show, onSoFar: show });
+  show(found, { isFinal: !end.signal.aborted || isComplete(found) });
 }
 
 /** Whether the advice is complete, apart from the sensitivity analysis. */
@@ -177,8 +138,8 @@ function isComplete({ missing, withoutSockets }: AdviceResult): boolean {
 const STAGE_TEXTS: { readonly [stage in Stage]: (done: SweepProgress) => string } = {
   look: ({ simulationsDone, simulations }) => `trying settings, simulation ${simulationsDone} of ${simulations}`,
   judge: ({ seedsDone }) => `confirming with further seeds, ${seedsDone} done so far`,
-  vary: () => "trying what would change the answer",
-  break: () => "trying what happens if something breaks",
+  vary: () => "running the sensitivity analysis",
+  break: () => "injecting faults",
 };
 
 /** Stages repeat for other settings and without mains power, so steps are numbered to show progress. */
@@ -193,15 +154,10 @@ function createStepReporter(report: (words: string) => void): RoundsOptions["onP
   };
 }
 
-function toAdviceView(
-  advice: AdviceResult,
-  assumed: readonly string[],
-  log: UploadedLog,
-  rounds: RoundsInMemory,
-): AdviceView {
+function toAdviceView(advice: WithAssumptions<AdviceResult>, log: UploadedLog, rounds: RoundsInMemory): AdviceView {
   // For a preview, the number of pending simulations would not describe its basis.
-  const missing = advice.isFirstLook && advice.missing ? "it rests on a first look" : advice.missing;
-  const { headline, sentences } = buildPageAdvice({ ...advice, missing }, assumed);
+  const missing = advice.isFirstLook && advice.missing ? "it is not yet confirmed" : advice.missing;
+  const { headline, sentences } = buildPageAdvice({ ...advice, missing });
   const text = rounds.writtenOf(advice.isFirstLook ? "look" : "judge")!;
   const request = { file: "scenario.yaml", seed: advice.study.seeds[0], set: bestSettingOverrides(advice.best) };
   const { scenario, files } = pageScenario(text, request, () => log.text)!;
@@ -218,19 +174,9 @@ function toAdviceView(
   };
 }
 
-function withRefusals<A>(act: () => A): A {
-  try {
-    return act();
-  } catch (error) {
-    throw toRefusal(error);
-  }
-}
-
 /** Converts input errors to a `Refusal`; returns other errors unchanged. */
-function toRefusal(error: unknown): unknown {
-  if (error instanceof SaidError || error instanceof NothingKnownError) return new Refusal([error.message]);
+function asRefusal(error: unknown): unknown {
+  if (error instanceof OptionError || error instanceof NothingKnownError) return new Refusal([error.message]);
   if (error instanceof ScenarioError) return new Refusal(problemSentences(error.problems));
-  if (!(error instanceof SettingError)) return error;
-  if ("sentences" in error) return new Refusal(error.sentences as readonly string[]);
-  return new Refusal([`Found ${error.found}.`, error.hint ?? `Expected ${error.expected}.`]);
+  return error instanceof SettingError ? new Refusal(logErrorSentences(error)) : error;
 }

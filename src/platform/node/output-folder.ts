@@ -8,7 +8,7 @@ import { FolderError } from "./result-folder.ts";
 /** Maps internal error names to public error classes. */
 const PUBLIC_ERRORS: { readonly [name: string]: new (message: string, options: ErrorOptions) => Error } = {
   SweepStoreError: FolderError,
-  SaidError: QuestionError,
+  OptionError: QuestionError,
   NothingKnownError: QuestionError,
   LogError: QuestionError,
   SettingError: QuestionError,

@@ -9,7 +9,10 @@ import type { ArmSummary } from "./arm-summary.ts";
 import { formatAnswered, formatMedianCost, formatMissed, formatShare } from "./metric-text.ts";
 import { formatSize, type PrimaryMetric, short } from "./primary-metric.ts";
 
-export type TableColumn = TextColumn<ArmSummary>;
+export interface TableColumn extends TextColumn<ArmSummary> {
+  /** Stable, for the page's script. */
+  readonly id?: string;
+}
 
 const NOT_KNOWN = "not known";
 
@@ -23,7 +26,7 @@ export function primaryColumns(gauge: PrimaryMetric, missedIn = formatMissed): r
     { title: gauge.name, cell: (one) => formatMedianCost(one, gauge) },
     gauge.events === "questions"
       ? { title: "answered rightly", cell: ({ missed }) => formatAnswered(missed) }
-      : { title: "alarms missed", cell: (one) => missedIn(one.missed) },
+      : { id: "missed", title: "alarms missed", cell: (one) => missedIn(one.missed) },
   ];
 }
 

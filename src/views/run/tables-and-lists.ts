@@ -64,7 +64,7 @@ export function protocolTable({ caption: about, rows, columns, strong, ...more }
     const { arm, named, label } = one;
     const cells = columns.map(
       (column) =>
-        html`<td role="cell"${textClass(column)} data-title="${column.title}">${keepUnitsTogether(column.cell(one))}</td>`,
+        html`<td role="cell"${textClass(column)}${column.id === undefined ? "" : html` data-column="${column.id}"`} data-title="${column.title}">${keepUnitsTogether(column.cell(one))}</td>`,
     );
     return html`<tr role="row" data-arm="${arm.id}"${strong.has(one) ? html` class="best"` : ""}><th role="rowheader" scope="row"><span class="name"><span class="swatch c${String(named.colour)}"></span><span><bdi>${line(label)}</bdi>${withShortName ? html`<small>${line(named.protocol)}</small>` : ""}</span></span></th>${cells}</tr>`;
   });

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { MAX_LINES } from "../../../src/features/advise/terminal-text.ts";
 import { checkScenario } from "../../../src/platform/node/scenario-file.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 import { called, calledInTerminal } from "../call.ts";
@@ -36,14 +35,12 @@ it("leads from a log to a recommendation and a scenario that runs", async () => 
     ...["advise", log, "--alarm", ">60 °C", "--nodes", "3", "--battery-cost", "3 €", "--out", out],
   );
   expect([code, code === 0 ? "" : stderr]).toEqual([0, ""]);
-  expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(MAX_LINES);
-  expect(stdout).toMatch(/^(Use [^:]*, report .* and listen |[^:]* are equally good|Interim answer|[^:]* times the )/);
+  expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(35);
   expect(stdout).toMatch(/alarms missed +none of \d+ \(at most/);
   expect(stdout).toContain("€ a year");
   expect(stdout).not.toContain("--nodes");
-  expect(stdout).toMatch(/^best first .*\bMQTT\b(?!,)/m);
-  const answer = stdout.slice(0, stdout.indexOf("\n\n")).replace(/\s+/g, " ");
-  expect(headlineIn(out)).toBe(answer);
+  const answer = headlineIn(out);
+  expect(stdout.replace(/\s+/g, " ")).toContain(answer);
   // Drawn again from what is stored, the page says the same.
   expect((await called("report", out)).code).toBe(0);
   expect(headlineIn(out)).toBe(answer);

@@ -55,17 +55,32 @@ describe("advise for a mesh", () => {
       ...["advise", links, "--places", info, "--out", `${temporary.folder}/out`, "--time", "1 h"],
     );
     expect(code).toBe(0);
-    expect(onLine(stdout)).toContain("Readings arrive at Roof, whose radio wrote the file");
     expect(onLine(stdout)).toContain("Without Tower, 2 nodes are cut off from Roof (Mill and Farm).");
-    expect(onLine(stdout)).toMatch(/Which preset\? \w+Fast: \d+ % of all readings arrive/u);
+    expect(onLine(stdout)).toMatch(/a reading every 15 min \d+ %/u);
     expect(onLine(stdout)).toMatch(/Does solar power last through December\? At 50° north .* RAK4631 .*, 4 nodes: /u);
-    expect(readFileSync(`${temporary.folder}/out/answers.txt`, "utf8")).toContain("Who is cut off if a node fails?");
+    expect(readFileSync(`${temporary.folder}/out/answers.txt`, "utf8")).toContain("Without Tower");
     expect((await called("report", `${temporary.folder}/out`)).code).toBe(0);
     const page = onLine(readFileSync(`${temporary.folder}/out/report.html`, "utf8"));
-    expect(page).toMatch(/class="headline">With the preset \w+, \d+ % of all readings arrive/u);
-    expect(page).toContain("<dt>Who is cut off if a node fails?</dt><dd>Without Tower, 2 nodes are cut off from Roof");
+    expect(page).toMatch(/class="headline">With the preset \w+, the PDR is \d+ %/u);
+    expect(page).toContain("<dd>Without Tower, 2 nodes are cut off from Roof");
     const drafted = await called("validate", `${temporary.folder}/out/scenario.yaml`);
     expect(drafted.stdout).toContain("5 nodes, with Roof as the gateway, and 4 usable links");
+  });
+
+  it("prints one JSON document, also where nothing can be simulated", async () => {
+    const json = async (name, text) => {
+      const out = `${temporary.folder}/${name}-out`;
+      const words = ["advise", temporary.write(name, text), "--gateway", "!00000001", "--time", "1 h", "--out", out];
+      return JSON.parse((await called(...words, "--json")).stdout);
+    };
+    timeIsOverAfter(2);
+    expect(await json("good.csv", LINKS)).toMatchObject({
+      linkBasis: "good",
+      topology: { critical: [{ node: "!00000002", cutOff: ["!00000003", "!00000004"] }], isolated: [] },
+      simulation: { preset: { chosen: { pdr: expect.any(Number) } } },
+    });
+    const weak = LINKS.replace(/,-?\d$/gmu, ",-25");
+    expect(await json("weak.csv", weak)).toMatchObject({ linkBasis: "all", simulation: null, scenario: null });
   });
 
   it("writes over no file of somebody else", async () => {

@@ -1,9 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { longerCommand } from "../../../src/cli/advise/options.ts";
+import { longerCommand } from "../../../src/cli/advise.ts";
 import { applyDeployment } from "../../../src/features/advise/deployment.ts";
-import { substituteAlarmNote } from "../../../src/features/advise/log-draft.ts";
+import {
+  checkAlarmReached,
+  constantAlarmWarning,
+  substituteAlarmNote,
+} from "../../../src/features/draft/alarm-coverage.ts";
 import { parseAlarmOption } from "../../../src/features/draft/alarm-option.ts";
-import { checkAlarmReached, constantAlarmWarning } from "../../../src/features/draft/beyond-log.ts";
 import { parseArea, parseBattery, parseMoney } from "../../../src/features/draft/parse-amounts.ts";
 
 describe("a rule of alarm as people say it", () => {

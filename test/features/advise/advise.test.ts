@@ -1,10 +1,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, vi } from "vitest";
-import { advise } from "../../../src/features/advise/log-answer.ts";
+import { recommendProtocol } from "../../../src/features/advise/index.ts";
 import { headlineOf } from "../../../src/features/advise/recommendation-text.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";
+import { inFolder } from "./in-folder.ts";
 
 sweepHere();
 const temporary = temporaryFolder();
@@ -30,7 +31,14 @@ async function advised(name: string, pace: number, timeS: number, signal?: Abort
   const clock = vi.spyOn(performance, "now").mockImplementation(() => startMs + pace * (now() - startMs));
   const folder = join(temporary.folder, name);
   const deployment = { areaM: [50, 50], board: "nrf52840" } as const; // leaves nothing to vary
-  const found = await advise(DRAFTED, { deployment, mayMiss: 0.01, folder, code: "1", timeS, signal });
+  const found = await inFolder(recommendProtocol, DRAFTED, {
+    deployment,
+    mayMiss: 0.01,
+    folder,
+    code: "1",
+    timeS,
+    signal,
+  });
   clock.mockRestore();
   const texts = ["first-look.yaml", "scenario.yaml"].map((file) => readFileSync(join(folder, file), "utf8"));
   return { texts, missing: found.missing, headline: headlineOf(found, found.question, found.missing) };
@@ -48,7 +56,7 @@ it("calls an answer interim, and says what is missing, where it was ended early"
   const deployment = { areaM: [50, 50], board: "nrf52840" } as const;
   const onFirst = () => enough.abort();
   const options = { deployment, mayMiss: 0.01, folder, code: "1", timeS: 1000, signal: enough.signal, onFirst };
-  const { missing, question, ...found } = await advise(DRAFTED, options);
+  const { missing, question, ...found } = await inFolder(recommendProtocol, DRAFTED, options);
   expect(found.isFirstLook).toBe(true);
   expect(missing).toBe("0 of at least 10 seeds are done");
   expect(headlineOf({ ...found }, question, missing)).toMatch(/^Interim answer: 0 of .* are done\. ./);

@@ -40,7 +40,7 @@ describe("advice in a program", () => {
       onProgress: ({ stage }) => stages.add(stage),
     });
     expect(advice.answer?.claims.length).toBeGreaterThan(0);
-    expect(notes.join("\n")).toMatch(/readings\.csv[\s\S]*First look: /);
+    expect(notes.join("\n")).toMatch(/readings\.csv[\s\S]*Preliminary: /);
     expect([...stages]).toEqual(expect.arrayContaining(["look", "judge"]));
     expect(readFileSync(join(out, "report.html"), "utf8")).toContain("MQTT");
     const words = ["--alarm", ASKED.alarm, "--nodes", "3", "--sockets", "yes", "--out", out, "--json"];

@@ -1,7 +1,7 @@
 /** What is said of the errors of answers about clusters. */
 import { expect, it } from "vitest";
 import { predictionErrors } from "../../../src/features/cluster/accuracy.ts";
-import { parseCluster } from "../../../src/features/cluster/cluster.ts";
+import { parseCluster } from "../../../src/features/cluster/index.ts";
 import { publishedRuns } from "../../../src/features/cluster/published/published-runs.ts";
 
 it("errors are those of answers that people get, with the catalogue's machines", () => {

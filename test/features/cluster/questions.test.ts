@@ -1,9 +1,11 @@
 /** Questions that people with clusters asked in public, each as `resonance cluster` is asked it. */
+
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type ClusterInput, parseCluster, simulateCluster } from "../../../src/features/cluster/cluster.ts";
+import { conclusionSentences } from "../../../src/features/cluster/answer.ts";
+import { type ClusterInput, parseCluster, simulateCluster } from "../../../src/features/cluster/index.ts";
 import { chooseStrategy, machinesUsed } from "../../../src/features/cluster/recommendation-text.ts";
 import type { ClusterResult } from "../../../src/features/cluster/results.ts";
 import type { StrategyKind } from "../../../src/features/cluster/strategies.ts";
@@ -19,14 +21,14 @@ sweepHere();
 let asked = 0;
 async function answerTo(said: ClusterInput) {
   const question = parseCluster(said);
-  const runs = { folder: join(folder, String(asked++)), code: "test", workers: 1 };
-  const { sentences, results } = await simulateCluster(question, runs);
+  const findings = await simulateCluster(question, { folder: join(folder, String(asked++)), workers: 1 });
+  const { results } = findings;
   /** The fastest of a kind. */
   const speed = (kind: StrategyKind, machines?: number) =>
     results.find((one) => one.kind === kind && machinesUsed(one).length === (machines ?? machinesUsed(one).length))
       ?.tokensPerS;
   return {
-    text: sentences.join(" "),
+    text: conclusionSentences(findings).join(" "),
     best: results.length > 0 ? chooseStrategy(results).kind : undefined,
     results,
     speed,
@@ -139,6 +141,6 @@ describe("an answer", () => {
   it("says what is missing where nothing holds the model, and what would do", async () => {
     const { text, results } = await answerTo({ model: "llama 3 70b", machines: "mac mini m4, raspberry pi 5" });
     expect(results).toEqual([]);
-    expect(text).toMatch(/^Llama 3 70B does not fit\. It takes 4\d\.\d GB, .* GB are missing\. .* would do\./);
+    expect(text).toMatch(/^Llama 3 70B does not fit\. It needs 4\d\.\d GB, .* GB are missing\. .* would suffice\./);
   });
 });

@@ -1,6 +1,8 @@
 /** How answers name machines. */
+
 import { describe, expect, it } from "vitest";
-import { parseCluster, tooLargeSentences } from "../../../src/features/cluster/cluster.ts";
+import { parseCluster } from "../../../src/features/cluster/index.ts";
+import { tooLargeSentences } from "../../../src/features/cluster/memory-shortfall.ts";
 import { formatLayerAssignment } from "../../../src/features/cluster/strategy-table.ts";
 
 describe("an answer", () => {

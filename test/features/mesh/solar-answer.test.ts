@@ -36,10 +36,10 @@ describe("whether the sun carries nodes through the winter", () => {
       ["mill", 1.33],
     ];
     const { answer, lines } = answerAt(50, { lives, hardware: "HELTEC_V3" });
-    expect(answer).toContain("with a battery of 3000 mAh (--battery");
+    expect(answer).toContain("with a battery of 3000 mAh");
     expect(lines).toHaveLength(2);
-    expect(lines[0]).toMatch(/^RAK4631 .* It draws 9 mA: without the sun, the battery lasts 14 days\.$/u);
-    expect(lines[1]).toMatch(/^Heltec .*: not even 50 W .* It draws 94 mA: .* If it saves power, it draws 10 mA: 3 W/u);
+    expect(lines[0]).toMatch(/^RAK4631 .* It draws 9 mA: without a panel, the battery lasts 14 days\.$/u);
+    expect(lines[1]).toMatch(/^Heltec .*: not even 50 W .* It draws 94 mA: .* With power saving it draws 10 mA: 3 W/u);
   });
 
   it("is not asked where nobody needs the sun", () => {

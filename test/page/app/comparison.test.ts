@@ -1,19 +1,13 @@
 import { expect, it } from "vitest";
+import { simpleTable } from "../../../reports/answer/answer.ts";
 import { alignColumns } from "../../../src/page/app/advice-session.ts";
 
-const BEFORE = [
-  ["so far", "MQTT", "CoAP", "Resonance"],
-  ["lasts", "3 years", "4 years", "5 years"],
-];
-const NOW = [
-  ["best first", "Resonance", "MQTT-SN", "MQTT"],
-  ["lasts", "6 years", "4.5 years", "3 years"],
-];
+const table = (lifetimes: { readonly [protocol: string]: string }) =>
+  simpleTable("protocols", ["", ...Object.keys(lifetimes)], [["lifetime", ...Object.values(lifetimes)]]);
 
-it("leaves columns where they were while they are read, each with its own figures", () => {
-  expect(alignColumns(NOW, BEFORE)).toEqual([
-    ["best first", "MQTT", "Resonance", "MQTT-SN"],
-    ["lasts", "3 years", "6 years", "4.5 years"],
-  ]);
-  expect(alignColumns(NOW, undefined)).toEqual(NOW);
+it("keeps columns in their earlier order, each with its own figures", () => {
+  const before = table({ MQTT: "3 years", CoAP: "4 years", Resonance: "5 years" });
+  const now = table({ Resonance: "6 years", "MQTT-SN": "4.5 years", MQTT: "3 years" });
+  expect(alignColumns(now, before)).toEqual(table({ MQTT: "3 years", Resonance: "6 years", "MQTT-SN": "4.5 years" }));
+  expect(alignColumns(now, undefined)).toEqual(now);
 });

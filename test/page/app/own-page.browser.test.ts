@@ -95,11 +95,11 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     await page.fill("[name=nodes]", "2");
     await page.click(".log-go");
     await expect.poll(() => page.textContent(".headline"), PATIENT).toMatch(/^Still comparing/);
-    await page.click("text=That is enough");
+    await page.click("text=Stop with");
     await page.waitForSelector(".log-course[data-state=ended]", PATIENT);
-    expect(await page.textContent(".log-course")).toContain("You ended it");
+    expect(await page.textContent(".log-course")).toContain("You stopped");
     expect(await page.textContent(".headline")).toMatch(/^Interim answer: /);
-    await page.click("text=Go on until");
+    await page.click("text=Continue until");
     await page.waitForSelector(".log-course:has-text('further seeds')", PATIENT);
     await page.waitForSelector(".log-course[data-state=final]", PATIENT);
     const asked = ["advise", log, "--alarm", ">20.8", "--nodes", "2", "--out", join(temporary.folder, "a")];

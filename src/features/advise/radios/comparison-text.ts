@@ -1,7 +1,14 @@
 /** Formats a radio comparison for the terminal and as JSON: conclusion, tables and caveats. */
+import {
+  type Answer,
+  createAnswer,
+  type NextCommand,
+  simpleTable,
+  type Table,
+  textColumn,
+} from "../../../../reports/answer/answer.ts";
 import { count, duration } from "../../../../reports/number-format.ts";
 import { glossaryEntries } from "../../../../reports/protocol-names.ts";
-import { alignedLines, proseLines } from "../../../../reports/terminal-text.ts";
 import { shellQuote } from "../../../platform/node/command.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { compare, POLICIES } from "../../../study/comparison-policies.ts";
@@ -13,6 +20,8 @@ import {
   joinList,
   worstCaseNote,
 } from "../../../views/protocols/metric-text.ts";
+import { sweepAgain } from "../../sweep/sweep-again.ts";
+import { type Assumption, assumedLines } from "../assumptions.ts";
 import { boardCaveats, boardName } from "../board-text.ts";
 import { thresholdText } from "../recommendation-text.ts";
 import { selfDischargeNotes } from "../self-discharge.ts";
@@ -20,14 +29,11 @@ import type { ExcludedRadio, RadioRanking, Reversal } from "./comparison.ts";
 import { isCutOff } from "./lifetime.ts";
 import { questionBoard, type RadioTrial } from "./trial.ts";
 
-export interface RadioTextOptions {
-  /** Defaults that were applied, as short phrases: "8 nodes (--nodes)". */
-  readonly assumed: readonly string[];
-  /** Command prefix: "npx resonance". */
-  readonly program: string;
-}
+/** All radios compared on one log, best first. */
+export type RadioComparison = ReturnType<typeof comparisonJson>;
 
-export function comparisonText(compared: RadioRanking, { assumed, program }: RadioTextOptions): string {
+/** @param program command prefix: "npx resonance" */
+export function comparisonAnswer(compared: RadioRanking, assumed: readonly Assumption[], program: string): Answer {
   const { ways, leftOut } = compared;
   const [first] = ways;
   const range = first && worstCaseNote([first.one], first.told.study.leavesOpen);
@@ -41,38 +47,34 @@ export function comparisonText(compared: RadioRanking, { assumed, program }: Rad
     ...priceLines(ways),
     ...basisLines(ways),
     ...(range === undefined ? [] : [`Lifetimes are ${range}.`]),
-    ...(assumed.length === 0 ? [] : [`Assumed: ${assumed.join(", ")}.`]),
+    ...assumedLines(assumed, "with flags"),
   ];
-  const lines = [
-    ...proseLines(radioHeadline(compared)),
-    "",
-    ...formatTable(RESULTS, ways),
-    "",
-    ...formatTable(SHOPPING, ways),
-    "",
-    ...notes.flatMap((line) => proseLines(line, "  ")),
-    ...(first === undefined ? [] : commandLines(first, program)),
-  ];
-  return `${lines.join("\n")}\n`;
+  return createAnswer({
+    title: "Radios, best first",
+    tables: first === undefined ? [] : [radioTable("radios", RESULTS, ways), radioTable("hardware", HARDWARE, ways)],
+    headline: [radioHeadline(compared)],
+    sections: [{ id: "notes", title: "Notes", lines: notes }],
+    next: first === undefined ? [] : nextCommands(first, program),
+  });
 }
 
-function commandLines({ way, scenario }: RadioTrial, program: string): readonly string[] {
-  const results = shellQuote(scenario.replace(/\.yaml$/u, ""));
+function nextCommands({ way, scenario }: RadioTrial, program: string): readonly NextCommand[] {
+  const results = scenario.replace(/\.yaml$/u, "");
   return [
-    `Each radio has a folder of results. For a page on ${way.name}: ${program} report ${results}`,
-    `To change something and run it again: ${program} sweep ${shellQuote(scenario)} --out ${results}`,
+    { purpose: `For a report on ${way.name}`, command: `${program} report ${shellQuote(results)}` },
+    sweepAgain(program, results, scenario),
   ];
 }
 
 /** "Over ESP-NOW the network lifetime is 2.6 to 5.9 years, over Wi-Fi 57 to 107 days: take ESP-NOW." */
 export function radioHeadline({ ways, taken }: RadioRanking): string {
-  if (ways.length === 0) return "Nothing is known yet: there was no time to simulate anything.";
+  if (ways.length === 0) return "There are no results: the time limit passed before any run finished.";
   const lives = ways.map(({ way, one, told }, place) => {
     const words = place === 0 ? "the network lifetime is " : "";
     return `over ${way.name} ${words}${formatCostRange(one, told.gauge)}`;
   });
   const failing = ways.filter(({ life }) => !life.doesWork).map(({ way }) => way.name);
-  const but = failing.length === 0 ? "" : ` Too much is missed over ${joinList(failing)}.`;
+  const but = failing.length === 0 ? "" : ` Too many alarms are missed over ${joinList(failing)}.`;
   if (taken.length === 0) return `${capital(lives.join(", "))}.${but} No radio meets the reliability target.`;
   const [first, second] = ways as readonly [RadioTrial, RadioTrial | undefined];
   const isClose =
@@ -151,14 +153,14 @@ function alarmNotes(ways: readonly RadioTrial[]): readonly string[] {
   const why =
     judgingFromUs === undefined
       ? "the others lie outside the part that was simulated"
-      : "its first half chose the settings, and is left out. Where a threshold missed too much of the second half, finer ones were tried";
+      : "its first half was used for tuning and is left out. Where a threshold missed too much of the second half, finer ones were tried";
   return [`The table counts only some of the log’s ${count(all)} alarms: ${why}.`];
 }
 
 function priceLines(ways: readonly RadioTrial[]): readonly string[] {
   const known = new Set(ways.flatMap((one) => Object.values(pricesOf(one)).filter((price) => price !== null)));
   const sources = [...known].map(({ product, source, year }) => `${product} (${source}, ${year})`);
-  return sources.length === 0 ? [] : [`Prices are examples, for one piece: ${sources.join(", ")}.`];
+  return sources.length === 0 ? [] : [`Example unit prices: ${sources.join(", ")}.`];
 }
 
 function formatPrice(price: Price | null): string {
@@ -168,14 +170,12 @@ function formatPrice(price: Price | null): string {
 type Column = readonly [heading: string, of: (one: RadioTrial) => string];
 
 const RESULTS: readonly Column[] = [
-  ["best first", ({ way }) => way.name],
   ["protocol", ({ one }) => one.named.name],
   ["lifetime", ({ one, told }) => formatCostRange(one, told.gauge)],
   ["alarms missed", ({ one }) => formatMissedCi(one.missed)],
   ["reach", (one) => formatRange(one.reachM)],
 ];
-const SHOPPING: readonly Column[] = [
-  ["to buy", ({ way }) => way.name],
+const HARDWARE: readonly Column[] = [
   ["board", ({ question }) => boardName(questionBoard(question))],
   ["price", (one) => formatPrice(pricesOf(one).board)],
   ["gateway", ({ way }) => way.gateway ?? "another such board"],
@@ -186,9 +186,9 @@ function formatRange(m: number): string {
   return m < 1000 ? `${m} m` : `${m / 1000} km`;
 }
 
-function formatTable(columns: readonly Column[], ways: readonly RadioTrial[]): readonly string[] {
-  if (ways.length === 0) return [];
-  return alignedLines([columns.map(([heading]) => heading), ...ways.map((one) => columns.map(([, of]) => of(one)))]);
+function radioTable(id: string, columns: readonly Column[], ways: readonly RadioTrial[]): Table {
+  const rows = ways.map((one) => [one.way.name, ...columns.map(([, cell]) => cell(one))] as const);
+  return simpleTable(id, ["radio", ...columns.map(([title]) => textColumn(title))], rows);
 }
 
 /** "Over ESP-NOW, nodes send changes above 1 °C and sleep deeply in between." */
@@ -197,11 +197,8 @@ function settingLine({ way, one, told, question }: RadioTrial): string {
   return `Over ${way.name}, nodes send ${thresholdText(advice, question)} and ${advice.radio}.`;
 }
 
-/**
- * The comparison as plain data; `null` means unknown.
- * @param assumed defaults that were applied, as short phrases
- */
-export function comparisonJson(compared: RadioRanking, assumed: readonly string[]) {
+/** The comparison as plain data; `null` means unknown. */
+export function comparisonJson(compared: RadioRanking, assumed: readonly Assumption[]) {
   const { ways, taken, leftOut, turns } = compared;
   return {
     headline: radioHeadline(compared),
@@ -223,13 +220,14 @@ export function comparisonJson(compared: RadioRanking, assumed: readonly string[
         relays: question.relays ?? null,
         gateway: way.gateway ?? "another such board",
         prices: pricesOf(tried),
-        scenario,
+        /** Its file in the output folder; `null` if nothing was saved. */
+        scenario: scenario as string | null,
       };
     }),
     leftOut: leftOut.map(({ way, reason }) => ({ name: way.name, reason })),
     turns: turns.map(reversalText),
     caveats: radioCaveats(compared),
-    assumed,
+    assumed: assumed.map(([words]) => words) as readonly string[],
   };
 }
 

@@ -2,15 +2,17 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { boardCatalogue } from "../../../../models/board/catalogue.ts";
+import { answerText } from "../../../../reports/answer/terminal.ts";
 import { parseRadio } from "../../../../src/features/advise/advice-options.ts";
-import { adviseRadios } from "../../../../src/features/advise/log-answer.ts";
+import { rankRadios } from "../../../../src/features/advise/index.ts";
 import { buildQuestion } from "../../../../src/features/advise/question.ts";
 import { reachM } from "../../../../src/features/advise/radios/comparison.ts";
-import { comparisonJson, comparisonText } from "../../../../src/features/advise/radios/comparison-text.ts";
+import { comparisonAnswer, comparisonJson } from "../../../../src/features/advise/radios/comparison-text.ts";
 import { ScenarioError } from "../../../../src/platform/node/load-scenario.ts";
 import { RADIO_OPTIONS } from "../../../../src/scenario/radio-options.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
+import { inFolder } from "../in-folder.ts";
 
 sweepHere();
 const temporary = temporaryFolder();
@@ -76,12 +78,12 @@ it("compares all radios, and leaves out those that the board has not", async () 
   const options = { deployment: {}, mayMiss: 0.01, code: "1", timeS: 1000 };
   const told: string[] = [];
   const compare = async (folder: string, board?: string) => {
-    const found = await adviseRadios(drafted(60), {
+    const found = await inFolder(rankRadios, drafted(60), {
       ...{ ...options, folder: join(temporary.folder, folder), deployment: { board } },
       onLeftOut: (leftOut) => told.push(...leftOut.map(({ way }) => way.name)),
     });
     const { radios, ...document } = comparisonJson(found, []);
-    const text = comparisonText(found, { assumed: [], program: "resonance" });
+    const text = answerText(comparisonAnswer(found, [], "resonance"));
     return { document: { ...document, radios: radios.map(({ scenario: _, ...one }) => one) }, text };
   };
   const { document, text } = await compare("any");
@@ -124,7 +126,7 @@ it("rejects no radio for a threshold that only the first half of a log passes", 
   const file = temporary.write("creeping.csv", ["timestamp,value", ...rows].join("\n"));
   const log = { ...drafted(60), sensor: { kind: "csv", file } };
   const options = { deployment: { board: "esp32" }, mayMiss: 0.01, code: "1", timeS: 1000 };
-  const found = await adviseRadios(log, { ...options, folder: join(temporary.folder, "creeping") });
+  const found = await inFolder(rankRadios, log, { ...options, folder: join(temporary.folder, "creeping") });
   const { radios, headline } = comparisonJson(found, []);
   expect(radios.map(({ name, doesWork }) => [name, doesWork])).toEqual([
     ["ESP-NOW", true],
@@ -132,8 +134,8 @@ it("rejects no radio for a threshold that only the first half of a log passes", 
   ]);
   expect(radios[0]!.changesAbove).toBe(1);
   expect(headline).not.toContain("missed");
-  const text = comparisonText(found, { assumed: [], program: "resonance" });
+  const text = answerText(comparisonAnswer(found, [], "resonance"));
   expect(text).toContain("only some of the log’s 20 alarms");
-  expect(text).toMatch(/^The choice of radio also holds/m);
-  expect(text).toMatch(new RegExp(`^${found.ways[0]!.one.named.name}: [A-Z]`, "m"));
+  expect(text).toMatch(/^ +The choice of radio also holds/m);
+  expect(text).toMatch(new RegExp(`^ +${found.ways[0]!.one.named.name}: [A-Z]`, "m"));
 }, 240_000);

@@ -1,7 +1,8 @@
-/** An alarm limit that a log's readings never reach. */
+/** Checks whether a log exercises an alarm rule: it may never reach the limit, or never leave it. */
 import { shortList } from "../../input/log/time-column.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import type { NodeRange } from "./draft-scenario.ts";
+import type { ParsedAlarm } from "./alarm-option.ts";
+import type { NodeRange, ScenarioDraft } from "./draft-scenario.ts";
 import type { ValueRange } from "./suggest-settings.ts";
 
 export interface UnreachedAlarm {
@@ -28,6 +29,14 @@ export function checkAlarmReached(
   };
 }
 
+/** A note that a substitute limit is used because the log never reaches the user's; `undefined` if it does. */
+export function substituteAlarmNote({ extremes }: ScenarioDraft, alarm: ParsedAlarm | undefined): string | undefined {
+  const unreached = extremes && checkAlarmReached(alarm?.rule, extremes);
+  if (unreached === undefined) return undefined;
+  const typo = unreached.isFar ? " If the limit has a wrong digit, stop and correct it." : "";
+  return `The readings never reach your alarm limit: ${unreached.words}. A limit that they do cross is used instead.${typo}`;
+}
+
 /** The lower and upper limit; NaN if absent. */
 function ruleLimits({ above, below, outside }: FreeSettings = {}): readonly number[] {
   return ((outside ?? [below, above]) as readonly unknown[]).map((said) => Number.parseFloat(String(said)));
@@ -39,7 +48,7 @@ const MAX_LISTED_NODES = 3;
 export function constantAlarmWarning(rule: FreeSettings | undefined, ranges: readonly NodeRange[]): string | undefined {
   const always = ranges.filter((range) => isAlwaysInAlarm(rule, range)).map(({ node }) => node);
   if (always.length === 0) return undefined;
-  return `Warning: All readings of ${shortList(always, MAX_LISTED_NODES)} are an alarm, so no alarm begins there that could be missed. Nodes with limits of their own need a scenario: see resonance init.`;
+  return `Warning: All readings of ${shortList(always, MAX_LISTED_NODES)} are an alarm, so there is no onset to detect. Per-node limits need a scenario: see resonance init.`;
 }
 
 function isAlwaysInAlarm(rule: FreeSettings | undefined, { min, max }: NodeRange): boolean {

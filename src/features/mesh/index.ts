@@ -1,4 +1,4 @@
-/** Derives the connectivity of a user's mesh from its files and drafts a scenario for it. */
+/** Analyses the graph of a user's mesh and drafts a scenario for it, for the command and the page. `in-folder.ts` simulates it. */
 
 import type { MeshNode } from "../../../models/data/site/mesh.ts";
 import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
@@ -7,22 +7,18 @@ import { openScenarioText, setupProblem } from "../../platform/node/scenario-fil
 import { type NetworkConnectivity, networkConnectivity } from "../../run/setup/connectivity.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { buildWorld } from "../../run/setup/world.ts";
-import { SaidError } from "../advise/advice-options.ts";
-import { computeRelayDependence } from "./dominators.ts";
+import { OptionError } from "../advise/advice-options.ts";
 import { type MeshOptions, type MeshPlan, planMesh } from "./mesh-plan.ts";
-import { type MeshPaths, renderMeshScenario } from "./mesh-scenario.ts";
+import { renderMeshScenario } from "./mesh-scenario.ts";
 import { buildMeshGraph } from "./mesh-summary.ts";
-import { selectRelays } from "./relay-selection.ts";
-import type { NamedTopology } from "./topology-answers.ts";
+import { mergeMeshPositions } from "./parse-mesh.ts";
+import { analyzeTopology, type NamedTopology, type TopologyFindings } from "./topology-findings.ts";
 
-export interface MeshAnalysisInput {
-  readonly mesh: ParsedMesh;
+export interface MeshFile {
+  readonly name: string;
   /** Relative to the scenario's folder. */
-  readonly paths: MeshPaths;
-  readonly title: string;
-  /** The scenario's path; it is neither read nor written. */
-  readonly file: string;
-  readonly said: MeshOptions;
+  readonly path: string;
+  readonly mesh: ParsedMesh;
 }
 
 /**
@@ -33,8 +29,10 @@ export interface MeshAnalysisInput {
 export type LinkBasis = "good" | "all" | "unrated" | "town" | "open";
 
 export interface MeshAnalysis {
+  readonly title: string;
   readonly plan: MeshPlan;
-  readonly ways: NamedTopology;
+  /** `undefined` if links are estimated: terrain and buildings determine them, so distances would hide every dependence. */
+  readonly topology: TopologyFindings | undefined;
   readonly basis: LinkBasis;
   /** Best candidate for Meshtastic's ROUTER role, if one is tried. */
   readonly router?: string | undefined;
@@ -44,66 +42,56 @@ export interface MeshAnalysis {
 
 /**
  * Analyses a mesh.
- * @throws {SaidError | ScenarioError} if its description is insufficient or invalid
+ * @param positions a separate file with positions, names and hardware
+ * @param file the scenario's path; it is neither read nor written
+ * @throws {OptionError | ScenarioError} if the description is insufficient or invalid
  */
-export function analyzeMesh({ mesh, paths, title, file, said }: MeshAnalysisInput): MeshAnalysis {
-  const plan = planMesh(mesh, said);
-  const bases: readonly LinkBasis[] = candidateLinkBases(plan);
-  for (const basis of bases) {
-    const draft = { paths, title, isOpen: basis === "open" };
-    const heard = simulateConnectivity(renderMeshScenario(plan, draft), file);
-    if (heard === undefined) continue;
-    const ways = buildTopology(plan, heard);
+export function analyzeMesh(
+  main: MeshFile,
+  positions: MeshFile | undefined,
+  file: string,
+  options: MeshOptions,
+): MeshAnalysis {
+  const mesh = positions === undefined ? main.mesh : mergeMeshPositions(main.mesh, positions.mesh);
+  const plan = planMesh(mesh, options, positions?.mesh.linksOf);
+  const title = `The mesh of ${main.name}`;
+  for (const basis of candidateLinkBases(plan)) {
+    const draft = { paths: { mesh: main.path, places: positions?.path }, title, isOpen: basis === "open" };
+    const connectivity = simulateConnectivity(renderMeshScenario(plan, draft), file);
+    if (connectivity === undefined) continue;
+    const topology = analyzeTopology(buildTopology(plan, connectivity));
     // Estimated links are too uncertain for choosing relays, but MeshCore needs some.
-    const shouldChooseRelays = plan.hasLinks || plan.system === "meshcore";
-    const relays = shouldChooseRelays
-      ? selectRelays(ways, ways.isOnMains).relays.map((relay) => ways.names[relay]!)
-      : [];
-    const router = plan.system === "meshtastic" && plan.hasLinks ? chooseRouter(plan, ways) : undefined;
-    return { plan, ways, basis, router, scenario: renderMeshScenario(plan, { ...draft, relays, router }) };
+    const relays = plan.hasLinks || plan.system === "meshcore" ? topology.relays : [];
+    const router = plan.system === "meshtastic" && plan.hasLinks ? chooseRouter(plan, topology) : undefined;
+    const scenario = renderMeshScenario(plan, { ...draft, relays, router });
+    return { title, plan, topology: plan.hasLinks ? topology : undefined, basis, router, scenario };
   }
   if (!plan.hasLinks)
-    throw new SaidError(
+    throw new OptionError(
       "Most nodes are too far from each other for their radios: neighbour tables would give the actual links.",
     );
-  return {
-    plan,
-    ways: buildTopology(plan, connectivityFromLinks(plan)),
-    basis: plan.isMeasured ? "all" : "unrated",
-    scenario: undefined,
-  };
+  const topology = analyzeTopology(buildTopology(plan, connectivityFromLinks(plan)));
+  return { title, plan, topology, basis: plan.isMeasured ? "all" : "unrated", scenario: undefined };
 }
 
 /** The node on which most others depend, excluding battery nodes, gateways and existing relays. */
-function chooseRouter(
-  { nodes }: MeshPlan,
-  { names, gateways, isOnBattery, ...ways }: NamedTopology,
-): string | undefined {
-  const { cutOff } = computeRelayDependence({ ...ways, gateways });
-  const isRelay = (name: string) => nodes.some((node) => node.name === name && node.role === "relay");
-  const candidates = names.flatMap((name, vertex) =>
-    gateways.includes(vertex) || isOnBattery(vertex) || isRelay(name) ? [] : [{ name, others: cutOff[vertex]!.length }],
-  );
-  const best = candidates.toSorted((one, other) => other.others - one.others)[0];
-  return best !== undefined && best.others > 0 ? best.name : undefined;
+function chooseRouter({ nodes }: MeshPlan, { critical, gateways, onBattery }: TopologyFindings): string | undefined {
+  const excluded = [...gateways, ...onBattery, ...nodes.filter(({ role }) => role === "relay").map(({ name }) => name)];
+  return critical.find(({ node }) => !excluded.includes(node))?.node;
 }
 
 /**
- * Recomputes the topology for another LoRa preset, which changes the range.
+ * Recomputes the topology of measured links for another LoRa preset, which changes the range.
  * @param file path of the drafted scenario
  */
 export function topologyWithPreset(
   { plan, scenario }: MeshAnalysis,
   preset: string,
   file: string,
-): NamedTopology | undefined {
-  const heard = scenario && simulateConnectivity(scenario, file, [`radio.preset=${preset}`]);
-  return heard ? buildTopology(plan, heard) : undefined;
-}
-
-/** Whether the links are estimated from distances. */
-export function areLinksEstimated({ basis }: Pick<MeshAnalysis, "basis">): boolean {
-  return basis === "town" || basis === "open";
+): TopologyFindings | undefined {
+  if (scenario === undefined || !plan.hasLinks) return undefined;
+  const connectivity = simulateConnectivity(scenario, file, [`radio.preset=${preset}`]);
+  return connectivity && analyzeTopology(buildTopology(plan, connectivity));
 }
 
 /** Most likely first. IEEE 802.15.4 meshes seldom span a town. */
@@ -146,7 +134,8 @@ function buildTopology(
   // In MeshCore only repeaters forward.
   const onlyRelaysForward = system === "meshcore" && roles.includes("relay");
   return {
-    ...{ names: all, gateways },
+    names: all,
+    gateways,
     graph: { order: all.length, neighbours: [...graph.neighbours, ...alone.map(() => [])] },
     isLeaf: (vertex) => roles[vertex] === "leaf" || (onlyRelaysForward && roles[vertex] !== "relay"),
     isOnBattery: (vertex) => nodes.get(all[vertex]!)?.isOnMains === false,

@@ -1,0 +1,92 @@
+/** Presents the findings about a cluster: as an `Answer`, as JSON, and for the report page. */
+import { join } from "node:path";
+import { type Answer, createAnswer } from "../../../reports/answer/answer.ts";
+import { completedRuns } from "../../study/conclusion/quartiles.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
+import type { StudyAdvice } from "../../views/study/advice.ts";
+import { sweepAgain } from "../sweep/sweep-again.ts";
+import { accuracyText } from "./accuracy.ts";
+import type { ClusterFindings } from "./index.ts";
+import { tooLargeSentences } from "./memory-shortfall.ts";
+import { formatMachines, formatRecommendation, formatTokenRate } from "./recommendation-text.ts";
+import { expectedSpeed } from "./strategies.ts";
+import { formatLayerAssignment, formatStrategy, strategyTables } from "./strategy-table.ts";
+
+/** The conclusion, then what qualifies it. */
+export function conclusionSentences({ question, ways, results }: ClusterFindings): readonly string[] {
+  if (ways.length === 0) return tooLargeSentences(question);
+  if (results.length === 0) {
+    const best = ways.reduce((most, one) => (expectedSpeed(one) > expectedSpeed(most) ? one : most));
+    const { machines } = best.parts[0]!;
+    return [
+      `No simulation finished within the time limit (--time). The analytical estimate for ${formatMachines(machines, machines)} is about ${formatTokenRate(expectedSpeed(best))}.`,
+    ];
+  }
+  const interim = `Interim answer: ${results.length} of ${ways.length} strategies were simulated within the time limit (--time).`;
+  return [...formatRecommendation(question, results), ...(results.length < ways.length ? [interim] : [])];
+}
+
+/** @param program command prefix: "npx resonance" */
+export function clusterAnswer(findings: ClusterFindings, folder: string, program: string): Answer {
+  const { title, question, results, assumed, study } = findings;
+  return createAnswer({
+    title,
+    tables: strategyTables(question, results),
+    headline: conclusionSentences(findings),
+    method: `${accuracyText(results)} ${assumed}`,
+    ...(study && {
+      figures: [{ title: "Report", path: join(folder, "report.html") }],
+      next: [sweepAgain(program, folder)],
+    }),
+  });
+}
+
+/** What `--json` prints. */
+export function clusterJson(findings: ClusterFindings, folder: string) {
+  const { question, assumed, results, study } = findings;
+  const { model, machines, network, users, talk } = question;
+  return {
+    answer: conclusionSentences(findings).join(" "),
+    model: { name: model.name, weightBits: model.weightBits },
+    machines: machines.map(({ name, kind }) => ({ name, machine: kind.name })),
+    network: network.name,
+    users,
+    promptTokens: talk.prompt,
+    answerTokens: talk.answer,
+    assumed,
+    accuracy: accuracyText(results),
+    ways: results.map((result) => ({
+      way: formatStrategy(question, result),
+      kind: result.kind,
+      tokensPerS: result.tokensPerS,
+      firstTokenS: result.firstTokenS,
+      tokenJ: result.tokenJ,
+      limit: result.limit,
+      parts: result.way.parts.map(({ protocol, machines: taking, split, times }) => ({
+        protocol,
+        times,
+        machines: taking.map(({ name }, place) => ({ name, layers: split.shares[place]!.layers })),
+      })),
+    })),
+    ...(study !== undefined && { scenario: join(folder, SCENARIO_FILE), page: join(folder, "report.html") }),
+  };
+}
+
+/** Builds the advice section of the report page. */
+export function clusterAdvice(findings: ClusterFindings): StudyAdvice {
+  const { question, assumed, results, study } = findings;
+  const [headline, ...sentences] = conclusionSentences(findings);
+  const arms = results.flatMap((result) =>
+    result.way.parts.flatMap(({ protocol }) => {
+      const arm = study?.arms.find((one) => one.protocol === protocol);
+      const worlds = arm === undefined ? 0 : completedRuns(arm).length;
+      const settings =
+        result.kind === "alone"
+          ? "all layers"
+          : `${formatStrategy(question, result)}; layers: ${formatLayerAssignment(result)}`;
+      return arm === undefined || worlds === 0 ? [] : [{ id: arm.id, settings, worlds }];
+    }),
+  );
+  const confidence = [accuracyText(results), assumed].filter((sentence) => sentence !== "");
+  return { headline: headline!, sentences, confidence, arms };
+}

@@ -1,0 +1,253 @@
+/** Presents the findings about a mesh: as `Answer`s, as JSON, and for the report page. */
+import { join } from "node:path";
+import { type Answer, createAnswer, type Section, simpleTable } from "../../../reports/answer/answer.ts";
+import { count } from "../../../reports/number-format.ts";
+import { shellQuote } from "../../platform/node/command.ts";
+import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
+import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
+import { formatYears } from "../../views/protocols/primary-metric.ts";
+import type { Answered, StudyAdvice } from "../../views/study/advice.ts";
+import { sweepAgain } from "../sweep/sweep-again.ts";
+import type { MeshAnalysis } from "./index.ts";
+import { ARMS, EXAMPLE_ALARM_NOTE } from "./mesh-scenario.ts";
+import { formatConsistency, formatSharePercent } from "./paired-comparison.ts";
+import {
+  type Configuration,
+  type Effect,
+  MAX_CHANNEL_LOAD,
+  type Outcome,
+  type PresetChoice,
+  type SweepFindings,
+} from "./simulation-findings.ts";
+import type { TopologyFindings } from "./topology-findings.ts";
+import { criticalText, formatMeshAssumptions, MAX_NAMES, topologyQuestions, whyNotSimulated } from "./topology-text.ts";
+
+export interface MeshFindings extends SweepFindings {
+  /** The topology under the chosen preset, if its single points of failure differ. */
+  readonly presetTopology: TopologyFindings | undefined;
+  /** From one run of the baseline, lowest PDR first. */
+  readonly nodes: readonly { readonly node: string; readonly pdr: number }[];
+  readonly solar: readonly Answered[];
+}
+
+export const ANSWERS_FILE = "answers.txt";
+/** Below this PDR, most one-hour alarms are missed at a reading every 15 min. Our choice. */
+const LOW_PDR = 0.7;
+
+/**
+ * The answers from the graph.
+ * @param withLinks the command to run once links are measured
+ */
+export function topologyAnswer(analysis: MeshAnalysis, withLinks: string): Answer {
+  const { title, plan, topology } = analysis;
+  const isGuessed = plan.why === "own" || plan.why === "middle";
+  return createAnswer({
+    title,
+    method: `${formatMeshAssumptions(analysis)}${isGuessed ? " --gateway selects another gateway." : ""}`,
+    sections: topologyQuestions(analysis).map(toSection),
+    next: topology === undefined ? [{ purpose: "With measured links", command: withLinks }] : [],
+  });
+}
+
+/**
+ * The answers from simulation, to be printed after those from the graph.
+ * @param findings `undefined` if the mesh cannot be simulated
+ */
+export function simulationAnswer(
+  analysis: MeshAnalysis,
+  findings: MeshFindings | undefined,
+  folder: string,
+  program: string,
+): Answer {
+  const figures = [{ title: "All answers, with all names", path: join(folder, ANSWERS_FILE) }];
+  if (findings === undefined) return createAnswer({ headline: [whyNotSimulated(analysis)], figures });
+  const rows = findings.configurations.map((one) => {
+    const cells = [percent(one.pdr), percent(one.channelLoad), `${count(one.missed)} of ${count(one.alarms)}`];
+    return [describe(one, analysis), ...cells, count(one.seeds)] as const;
+  });
+  const head = ["configuration", "PDR", "channel load", "alarms missed", "seeds"] as const;
+  const report = `${program} report ${shellQuote(folder)}`;
+  return createAnswer({
+    title: "Simulation",
+    tables: rows.length === 0 ? [] : [simpleTable("configurations", head, rows)],
+    headline: [headline(analysis, findings) ?? "No configuration has a result."],
+    method: findings.solar.length === 0 ? "" : "--battery selects another battery.",
+    sections: simulationQuestions(analysis, findings).map(toSection),
+    figures,
+    next: [
+      { purpose: "For a report", command: report },
+      { purpose: "For a report that embeds the input files and can simulate", command: `${report} --with-log` },
+      sweepAgain(program, folder),
+    ],
+  });
+}
+
+/** All answers without abridged lists, for {@link ANSWERS_FILE}. */
+export function fullAnswer(analysis: MeshAnalysis, findings: MeshFindings | undefined): Answer {
+  const sections = allQuestions(analysis, findings, Number.POSITIVE_INFINITY).map(toSection);
+  return createAnswer({ title: analysis.title, method: formatMeshAssumptions(analysis), sections });
+}
+
+/** What `--json` prints. `null` means not known or not simulated. */
+export function meshJson(analysis: MeshAnalysis, findings: MeshFindings | undefined, folder: string) {
+  const { plan, basis, topology = null, router = null } = analysis;
+  const { solar: _, ...simulation } = findings ?? {};
+  return {
+    headline: findings === undefined ? whyNotSimulated(analysis) : (headline(analysis, findings) ?? null),
+    assumed: formatMeshAssumptions(analysis),
+    system: plan.system,
+    gateways: plan.gateways,
+    linkBasis: basis,
+    topology,
+    router,
+    simulation: findings === undefined ? null : simulation,
+    asked: allQuestions(analysis, findings, Number.POSITIVE_INFINITY),
+    scenario: findings === undefined ? null : join(folder, SCENARIO_FILE),
+  };
+}
+
+/** The top of the report page; `undefined` if there are no results. */
+export function meshPageAdvice(analysis: MeshAnalysis, findings: MeshFindings): StudyAdvice | undefined {
+  const text = headline(analysis, findings);
+  if (text === undefined) return undefined;
+  const arms = findings.configurations.map((one) => ({
+    id: one.id,
+    settings: describe(one, analysis),
+    worlds: one.seeds,
+  }));
+  const asked = allQuestions(analysis, findings, MAX_NAMES);
+  return { headline: text, asked, sentences: [formatMeshAssumptions(analysis)], confidence: [], arms };
+}
+
+function toSection({ question, answer, lines = [] }: Answered, i: number): Section {
+  return { id: `question-${i + 1}`, title: question, lines: [answer, ...lines] };
+}
+
+const percent = (share: number | undefined) => (share === undefined ? "not known" : formatSharePercent(share));
+const lowPdrNodes = ({ nodes }: MeshFindings) => nodes.filter(({ pdr }) => pdr < LOW_PDR);
+
+function headline({ topology, router }: MeshAnalysis, findings: MeshFindings): string | undefined {
+  const baseline = findings.configurations.find(({ protocol }) => protocol === ARMS.baseline);
+  if (baseline === undefined) return undefined;
+  const { outcome, changed } = findings.effects.router ?? {};
+  const weak = lowPdrNodes(findings).length;
+  return [
+    baseline.preset === undefined ? "The" : `With the preset ${baseline.preset}, the`,
+    ` PDR is ${percent(baseline.pdr)}`,
+    outcome === "better" ? `, or ${percent(changed!.pdr)} if ${router} is a ROUTER.` : ".",
+    weak === 0 ? "" : ` It is below ${percent(LOW_PDR)} for ${formatCountOf(weak, "node")}.`,
+    topology === undefined ? " This rests on links estimated without terrain or buildings." : "",
+    baseline.seeds === 1 ? " Only one seed was simulated: others may differ." : "",
+  ].join("");
+}
+
+function describe({ protocol }: Configuration, { plan, router }: MeshAnalysis): string {
+  const descriptions: { readonly [protocol: string]: string } = {
+    [ARMS.baseline]: plan.system === "thread" ? "every reading" : "a reading every 15 min",
+    [ARMS.frequent]: "a reading every 5 min",
+    [ARMS.hourly]: "a reading every hour",
+    [ARMS.onChange]: "send-on-delta",
+    [ARMS.fewRelays]: "a reading every 15 min; few nodes relay",
+    [ARMS.router]: `a reading every 15 min; ${router} is a ROUTER`,
+  };
+  return descriptions[protocol] ?? "";
+}
+
+function allQuestions(analysis: MeshAnalysis, findings: MeshFindings | undefined, most: number): readonly Answered[] {
+  return [...topologyQuestions(analysis, most), ...(findings ? simulationQuestions(analysis, findings, most) : [])];
+}
+
+/** The questions that have results. */
+function simulationQuestions(
+  { plan, router }: MeshAnalysis,
+  findings: MeshFindings,
+  most = MAX_NAMES,
+): readonly Answered[] {
+  const { preset, effects, fewRelaysElsewhere: elsewhere, presetTopology, solar } = findings;
+  const { hourly, frequent, onChange } = effects;
+  const isMeshtastic = plan.system === "meshtastic";
+  const weak = lowPdrNodes(findings).map(({ node, pdr }) => `${node} ${percent(pdr)}`);
+  // Meshtastic's `EnvironmentTelemetryModule::runOnce` checks only the time since the last reading, not its value.
+  const onDelta = findings.configurations.find(({ protocol }) => protocol === ARMS.onChange);
+  const lessOften =
+    hourly &&
+    effectText(hourly, "with hourly readings", [
+      clause(hourly, hourly.by === "pdr" ? "missed" : "pdr"),
+      clause(hourly, "load"),
+      onDelta &&
+        `send-on-delta misses ${count(onDelta.missed)}${isMeshtastic ? ", but Meshtastic's firmware does not offer it" : ""}`,
+    ]);
+  const questions = {
+    "Which preset?": preset && presetText(preset),
+    [`Does it help if ${router} is a ROUTER?`]:
+      effects.router &&
+      effectText(effects.router, "with it", [
+        effects.router.outcome === "better" && "a ROUTER never sleeps, so it needs permanent power",
+      ]),
+    "Does it help if only the suggested relays forward?":
+      effects.fewRelays &&
+      effectText(effects.fewRelays, "with few relays", [
+        elsewhere && `it does help with ${elsewhere.preset}, at a PDR of ${percent(elsewhere.pdr)}`,
+      ]),
+    "Does reporting less often help?": lessOften
+      ? `${lessOften} ${EXAMPLE_ALARM_NOTE}`
+      : onChange && effectText(onChange, "with send-on-delta"),
+    "Does reporting more often help?":
+      frequent &&
+      effectText(frequent, "with a reading every 5 min", [
+        `${clause(frequent, "load")}, and ${percent(frequent.changed.peakChannelLoad)} at the busiest node`,
+        isMeshtastic && `Meshtastic withholds telemetry from ${percent(MAX_CHANNEL_LOAD)} on`,
+      ]),
+    [`Which nodes are single points of failure with ${preset?.chosen?.preset}?`]:
+      presetTopology && criticalText(presetTopology, most),
+    [`Which nodes have a PDR below ${percent(LOW_PDR)}?`]:
+      weak.length > 0 && `In one run: ${formatNameList(weak, most)}.`,
+  };
+  return [
+    ...Object.entries(questions).flatMap(([question, answer]) => (answer ? [{ question, answer }] : [])),
+    ...solar,
+  ];
+}
+
+function presetText({ chosen, tied, worse, partitioned, untried }: PresetChoice): string {
+  if (chosen === undefined) return "Not known: with each preset, most nodes are out of reach or the time ran out.";
+  const list = (some: readonly Configuration[]) =>
+    joinList(some.map(({ preset, pdr }) => `${preset} (${percent(pdr)})`));
+  return [
+    `${chosen.preset}, with a PDR of ${percent(chosen.pdr)}.`,
+    tied.length > 0 && `It ties with ${list(tied)}, and has the lowest channel load (${percent(chosen.channelLoad)}).`,
+    worse.length > 0 && `The PDR is lower with ${list(worse)}.`,
+    partitioned.length > 0 && `With ${joinList(partitioned)}, most nodes are out of reach.`,
+    untried.length > 0 && `There was no time to try ${joinList(untried)}.`,
+    `The following results are for ${chosen.preset}.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+const OUTCOME_TEXTS: { readonly [outcome in Outcome]: string } = {
+  better: "Yes",
+  worse: "No",
+  same: "Hardly",
+  uncertain: "Perhaps, but the difference may be random",
+  congested: "Only in a mesh with less traffic",
+};
+
+/** The outcome, the metric that decided it, and further clauses. */
+function effectText(effect: Effect, condition: string, more: readonly (string | false | undefined)[] = []): string {
+  const { outcome, by, changed } = effect;
+  const isUnanimous = by !== "missed" && (outcome === "better" || outcome === "worse");
+  const main = `${condition} ${clause(effect, by)}${isUnanimous ? formatConsistency(changed.seeds) : ""}`;
+  return `${OUTCOME_TEXTS[outcome]}: ${[main, ...more].filter(Boolean).join("; ")}.`;
+}
+
+function clause({ changed, baseline }: Effect, metric: Effect["by"] | "load"): string {
+  const both = (format: (one: Configuration) => string) => `${format(changed)} instead of ${format(baseline)}`;
+  if (metric === "pdr") return `the PDR is ${both(({ pdr }) => percent(pdr))}`;
+  if (metric === "load") return `the channel load is ${both(({ channelLoad }) => percent(channelLoad))}`;
+  if (metric === "missed")
+    return `${both(({ missed }) => count(missed))} of ${count(baseline.alarms)} alarms are missed`;
+  return `the network lifetime is ${both(({ lifetimeDays }) => formatYears(lifetimeDays! / DAYS_PER_YEAR))}`;
+}

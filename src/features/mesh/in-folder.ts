@@ -1,0 +1,88 @@
+/** Advice on a mesh file with the scenario, results and answers stored in a folder. */
+import { basename, join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { answerText } from "../../../reports/answer/terminal.ts";
+import { codeIdentity } from "../../bundle/code-identity.ts";
+import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
+import { loadScenario } from "../../platform/node/load-scenario.ts";
+import { writeManaged } from "../../platform/node/managed-files.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
+import type { Study } from "../../study/study.ts";
+import { saveAdvice } from "../advise/advice-file.ts";
+import { OptionError } from "../advise/advice-options.ts";
+import { scenarioPath } from "../draft/draft-scenario.ts";
+import { run } from "../run/run.ts";
+import { type DraftSweepOptions, sweepDraft } from "../sweep/drafted-sweep.ts";
+import { ANSWERS_FILE, fullAnswer, type MeshFindings, meshPageAdvice } from "./answer.ts";
+import { analyzeMesh, type MeshAnalysis, type MeshFile, topologyWithPreset } from "./index.ts";
+import type { MeshOptions } from "./mesh-plan.ts";
+import { ARMS } from "./mesh-scenario.ts";
+import { readMeshFile } from "./mesh-summary.ts";
+import { analyzeSweep } from "./simulation-findings.ts";
+import { solarAnswers } from "./solar-answer.ts";
+
+/**
+ * Analyses a mesh for a scenario in `folder`. Writes nothing.
+ * @throws {OptionError | SettingError | ScenarioError}
+ */
+export function openMesh(
+  file: string,
+  mesh: ParsedMesh,
+  folder: string,
+  { places, ...options }: MeshOptions & { readonly places: string | undefined },
+): MeshAnalysis {
+  const positions = places === undefined ? undefined : readPositions(places, folder);
+  const main = { name: basename(file), path: scenarioPath(folder, file), mesh };
+  return analyzeMesh(main, positions, join(folder, SCENARIO_FILE), options);
+}
+
+function readPositions(file: string, folder: string): MeshFile {
+  const mesh = readMeshFile(file);
+  if (mesh !== undefined) return { name: basename(file), path: scenarioPath(folder, file), mesh };
+  throw new OptionError(
+    `--places ${file}: expected a file with the nodes' positions, such as the output of meshtastic --info.`,
+  );
+}
+
+/** Sweeps the mesh's scenario, if it has one. An abort leaves partial results. */
+export async function sweepMesh(
+  { scenario }: MeshAnalysis,
+  options: Omit<DraftSweepOptions, "code">,
+): Promise<Study | undefined> {
+  return scenario === undefined ? undefined : await sweepDraft(scenario, { ...options, code: await codeIdentity() });
+}
+
+/** Derives the findings from a study, if there is one, and writes the answers into the folder. */
+export function concludeMesh(
+  analysis: MeshAnalysis,
+  study: Study | undefined,
+  folder: string,
+): MeshFindings | undefined {
+  const findings = study && analyzeResults(analysis, study, join(folder, SCENARIO_FILE));
+  writeManaged(folder, { [ANSWERS_FILE]: answerText(fullAnswer(analysis, findings)) });
+  const advice = findings && meshPageAdvice(analysis, findings);
+  if (advice !== undefined) saveAdvice(folder, advice);
+  return findings;
+}
+
+/** A study keeps no per-node results, so the baseline runs once more with the chosen preset. */
+function analyzeResults(analysis: MeshAnalysis, study: Study, file: string): MeshFindings {
+  const swept = analyzeSweep(study);
+  const preset = swept.preset?.chosen?.preset;
+  const set = preset === undefined ? [] : [`radio.preset=${preset}`];
+  const loaded = loadScenario(file, { set });
+  const { settings } = loaded.scenario;
+  const protocols = { [ARMS.baseline]: settings.protocols[ARMS.baseline]! };
+  const { tables } = run({ ...loaded, scenario: { ...loaded.scenario, settings: { ...settings, protocols } } });
+  const { node: names, lifeDays, deliveries, expectedDeliveries } = tables.nodes;
+  // NaN marks nodes that send nothing, or have no battery.
+  const nodes = names.map((node, row) => ({ node, pdr: deliveries[row]! / expectedDeliveries[row]! }));
+  const lives = names.map((node, row) => [node, lifeDays[row]!] as const).filter(([, days]) => !Number.isNaN(days));
+  const other = preset === undefined ? undefined : topologyWithPreset(analysis, preset, file);
+  return {
+    ...swept,
+    presetTopology: isDeepStrictEqual(other?.critical, analysis.topology?.critical) ? undefined : other,
+    nodes: nodes.filter(({ pdr }) => !Number.isNaN(pdr)).toSorted((a, b) => a.pdr - b.pdr),
+    solar: solarAnswers(analysis.plan, new Map(lives)),
+  };
+}

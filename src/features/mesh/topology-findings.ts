@@ -1,0 +1,65 @@
+/** Findings from a mesh's graph alone: single points of failure, isolated nodes and a choice of relays. */
+import { hopDistances, largestComponent } from "../../../models/topology/graph.ts";
+import { computeRelayDependence, type MeshTopology } from "./dominators.ts";
+import { selectRelays } from "./relay-selection.ts";
+
+export interface NamedTopology extends MeshTopology {
+  readonly names: readonly string[];
+  readonly isOnMains: (vertex: number) => boolean;
+  /** Known to have no mains power. */
+  readonly isOnBattery: (vertex: number) => boolean;
+}
+
+/** All lists hold node names. */
+export interface TopologyFindings {
+  readonly gateways: readonly string[];
+  readonly links: number;
+  /** Nodes other than gateways, and how many of them have a route to one. */
+  readonly nodes: number;
+  readonly connected: number;
+  /** Single points of failure, most dependents first. A sole gateway is not listed. */
+  readonly critical: readonly { readonly node: string; readonly cutOff: readonly string[] }[];
+  /** Nodes that a failure of the sole gateway separates from the rest; `null` with several gateways. */
+  readonly splitByGateway: readonly string[] | null;
+  /** Nodes without links. */
+  readonly isolated: readonly string[];
+  /** Nodes with links, but no route to a gateway. */
+  readonly unreachable: readonly string[];
+  /** A small set of forwarders that keeps all routes. */
+  readonly relays: readonly string[];
+  readonly onBattery: readonly string[];
+}
+
+export function analyzeTopology(topology: NamedTopology): TopologyFindings {
+  const { names, gateways, graph } = topology;
+  const named = (vertices: readonly number[]) => vertices.map((vertex) => names[vertex]!);
+  const { cutOff, isReached } = computeRelayDependence(topology);
+  const { relays, reached } = selectRelays(topology, topology.isOnMains);
+  const sole = gateways.length === 1 ? gateways[0] : undefined;
+  return {
+    gateways: named(gateways),
+    links: graph.neighbours.reduce((sum, own) => sum + own.length, 0) / 2,
+    nodes: names.length - gateways.length,
+    connected: reached,
+    critical: cutOff
+      .flatMap((lost, vertex) =>
+        lost.length === 0 || vertex === sole ? [] : [{ node: names[vertex]!, cutOff: named(lost) }],
+      )
+      .toSorted((a, b) => b.cutOff.length - a.cutOff.length),
+    splitByGateway: sole === undefined ? null : splitBy(topology, sole),
+    isolated: names.filter((_, vertex) => graph.neighbours[vertex]!.length === 0),
+    unreachable: names.filter((_, vertex) => !isReached[vertex] && graph.neighbours[vertex]!.length > 0),
+    relays: named(relays),
+    onBattery: names.filter((_, vertex) => topology.isOnBattery(vertex)),
+  };
+}
+
+/** The nodes connected to `failed` that are outside the largest component without it. */
+function splitBy({ names, graph }: NamedTopology, failed: number): readonly string[] {
+  const hops = hopDistances(graph, failed);
+  const neighbours = graph.neighbours.map((own, vertex) =>
+    vertex === failed ? [] : own.filter((one) => one !== failed),
+  );
+  const rest = new Set(largestComponent({ order: graph.order, neighbours }).vertices);
+  return names.filter((_, vertex) => vertex !== failed && hops[vertex]! >= 0 && !rest.has(vertex));
+}

@@ -1,0 +1,119 @@
+/** The assumptions about a mesh and the findings from its graph, as questions and answers. */
+import { count } from "../../../reports/number-format.ts";
+import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
+import { capital } from "../../views/protocols/metric-text.ts";
+import type { Answered } from "../../views/study/advice.ts";
+import type { LinkBasis, MeshAnalysis } from "./index.ts";
+import type { GatewayReason, MeshSystem } from "./mesh-plan.ts";
+import type { TopologyFindings } from "./topology-findings.ts";
+
+/** Names per list, except in the file of all answers. */
+export const MAX_NAMES = 5;
+const MAX_CRITICAL_NODES = 3;
+
+const GATEWAY_REASONS: { readonly [why in GatewayReason]: string } = {
+  asked: "",
+  named: "",
+  own: " (the node that exported the file)",
+  middle: " (the most central node)",
+};
+
+const NO_TERRAIN = "Terrain and buildings are not modelled; neighbour tables would be more reliable.";
+const LINK_BASIS_TEXTS: { readonly [basis in LinkBasis]: string } = {
+  good: "Only links that deliver most frames count",
+  all: "All links of the file count, however weak, since the good ones leave most nodes unreachable.",
+  unrated: "All links of the file count, since it gives no link quality.",
+  town: `Links are estimated from distances, for a flat town. ${NO_TERRAIN}`,
+  open: `Links are estimated from distances, for line of sight. ${NO_TERRAIN}`,
+};
+
+/** Describes the mesh, its gateway and which links count. */
+export function formatMeshAssumptions({ plan, topology, basis }: MeshAnalysis): string {
+  const { mesh, system, hasLinks, gateways, why } = plan;
+  const unplaced = hasLinks ? 0 : mesh.nodes.length - plan.nodes.length;
+  const preset = system === "meshtastic" ? " at the default preset, LongFast" : "";
+  const links = basis === "good" ? `: ${formatCountOf(topology!.links, "link")}${preset}.` : "";
+  const omitted = unplaced === 0 ? "" : ` Left out for lack of a position: ${formatCountOf(unplaced, "node")}.`;
+  return `${capital(mesh.kind)}, with ${count(mesh.nodes.length)} nodes. Gateway: ${formatNameList(gateways)}${GATEWAY_REASONS[why]}. ${LINK_BASIS_TEXTS[basis]}${links}${omitted}`;
+}
+
+/** Explains why a mesh has no scenario. */
+export function whyNotSimulated({ basis }: MeshAnalysis): string {
+  return basis === "all"
+    ? "Nothing was simulated, since most nodes are out of reach. --gateway selects another gateway."
+    : "Nothing was simulated: that needs a file with link quality, as SNR, RSSI or loss.";
+}
+
+const NEIGHBOUR_TABLE = "a table with the columns node, neighbour and snr";
+
+/** How to collect all neighbour tables. Meshtastic: meshtastic.org/docs/configuration/module/neighbor-info. */
+const LINK_SURVEY_HINTS: { readonly [system in MeshSystem]: string } = {
+  meshtastic: `enable the Neighbor Info module on each node, with "Transmit over LoRa" (it needs a channel with your own key). After some hours, save your gateway's MQTT output as JSON, or write ${NEIGHBOUR_TABLE}`,
+  meshcore: `query each repeater for its neighbours, and write ${NEIGHBOUR_TABLE}`,
+  thread: `save Zigbee2MQTT's network map, the neighbour tables of OpenThread, or ${NEIGHBOUR_TABLE}`,
+};
+
+/** How to configure relays. Meshtastic: meshtastic.org/docs/configuration/radio/device, roles. */
+const RELAY_ROLE_HINTS: { readonly [system in MeshSystem]: string } = {
+  meshtastic:
+    " In the Meshtastic app, keep the role CLIENT for these (ROUTER only with a high antenna and permanent power) and set all others to CLIENT_MUTE.",
+  meshcore: " These need MeshCore's repeater firmware.",
+  thread: "",
+};
+
+/**
+ * Answers the topology questions if links were measured; otherwise explains how to measure them.
+ * @param most maximum number of names per list
+ */
+export function topologyQuestions(
+  { topology, plan: { system, why } }: MeshAnalysis,
+  most = MAX_NAMES,
+): readonly Answered[] {
+  if (topology === undefined) {
+    const answer = `Not known: no links were measured. To measure them, ${LINK_SURVEY_HINTS[system]}.`;
+    return [{ question: "Which nodes are single points of failure, isolated or needed as relays?", answer }];
+  }
+  const { splitByGateway: split, isolated, unreachable } = topology;
+  const gateways = formatNameList(topology.gateways);
+  // A guessed gateway is an ordinary node.
+  const outage = why === "middle" ? "" : "No readings are delivered until it is back. ";
+  const partition = split?.length
+    ? `The rest loses ${formatCountOf(split.length, "node")} (${formatNameList(split, most)}).`
+    : "The other nodes stay connected.";
+  const noRoute = unreachable.length === 0 ? "" : ` No route to ${gateways}: ${formatNameList(unreachable, most)}.`;
+  return [
+    { question: "Which nodes are single points of failure?", answer: criticalText(topology, most) },
+    ...(split === null ? [] : [{ question: `What if ${gateways} fails?`, answer: outage + partition }]),
+    { question: "Which nodes are isolated?", answer: `${formatNameList(isolated, most) || "None"}.${noRoute}` },
+    { question: "Which nodes should relay?", answer: relayText(topology, system, most + MAX_CRITICAL_NODES) },
+  ];
+}
+
+/** Lists the single points of failure with the nodes that depend on them. */
+export function criticalText({ critical, gateways, nodes }: TopologyFindings, most: number): string {
+  const sinks = formatNameList(gateways);
+  if (critical.length === 0) return `None: every node that reaches ${sinks} has a second route.`;
+  const shown = most < nodes + gateways.length ? critical.slice(0, MAX_CRITICAL_NODES) : critical;
+  const clauses = shown.map(({ node, cutOff }, i) => {
+    const verb = i > 0 ? "" : ` ${cutOff.length === 1 ? "is" : "are"} cut off from ${sinks}`;
+    return `without ${node}, ${formatCountOf(cutOff.length, "node")}${verb} (${formatNameList(cutOff, most)})`;
+  });
+  const rest = critical.slice(shown.length);
+  const more =
+    rest.length === 0
+      ? ""
+      : ` Not listed: ${count(rest.length)} more, with at most ${formatCountOf(rest[0]!.cutOff.length, "dependent node")}.`;
+  return `${capital(clauses.join("; "))}.${more}`;
+}
+
+function relayText(
+  { relays, gateways, onBattery, nodes, connected }: TopologyFindings,
+  system: MeshSystem,
+  most: number,
+): string {
+  const sinks = formatNameList(gateways);
+  if (relays.length === 0) return `None: all nodes that reach ${sinks} do so directly.`;
+  const weak = relays.filter((name) => onBattery.includes(name));
+  const power = weak.length === 0 ? "" : ` Battery-powered among them: ${formatNameList(weak, most)}.`;
+  return `With ${formatCountOf(relays.length, "relay")} (${formatNameList(relays, most)}), ${count(connected)} of ${formatCountOf(nodes, "node")} reach ${sinks}.${power}${RELAY_ROLE_HINTS[system]}`;
+}

@@ -36,3 +36,6 @@ export function utf8Bytes(text: string): Uint8Array<ArrayBuffer> {
   }
   return bytes;
 }
+
+/** Shared by everything that needs an empty payload or a placeholder. */
+export const NO_BYTES: Uint8Array = new Uint8Array(0);

@@ -43,6 +43,13 @@ export class Kernel {
     return this.handlers.push(handler) - 1;
   }
 
+  /** Registers a kind of event whose argument is its node's generation counter. Advancing `serials[node]` makes pending ones stale. */
+  registerTimer(name: string, serials: Int32Array, handler: (node: number) => void): number {
+    return this.register(name, (node, serial) => {
+      if (serial === serials[node]) handler(node);
+    });
+  }
+
   /** Number of pending events. */
   get pending(): number {
     return this.queue.size;

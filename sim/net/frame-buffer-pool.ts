@@ -5,9 +5,8 @@
  */
 
 import { arenaBytes } from "../../models/base/arena.ts";
+import { NO_BYTES } from "../../models/base/bytes.ts";
 import { setAndReturn } from "../../models/base/set-and-return.ts";
-
-const NO_BYTES: Uint8Array = new Uint8Array(0);
 
 export class FrameBufferPool {
   private readonly freeByLength = new Map<number, Uint8Array[]>();

@@ -22,3 +22,5 @@ export type FrameOutcome = (typeof FRAME_OUTCOMES)[number];
 export function frameOutcomeIndex(outcome: FrameOutcome): number {
   return FRAME_OUTCOMES.indexOf(outcome);
 }
+
+export const RECEIVED: number = frameOutcomeIndex("received");

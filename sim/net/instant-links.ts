@@ -3,10 +3,12 @@
  * {@link LinkCarrier}, but there are no queues, retries or truncated frames. Over point-to-point links, a broadcast is one frame per link.
  */
 
+import { NO_BYTES } from "../../models/base/bytes.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
 import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
+import { TO_ALL } from "./air/channel-types.ts";
 import type { DuplicateFilter } from "./duplicate-filter.ts";
 import { FrameBufferPool } from "./frame-buffer-pool.ts";
 import type { LinkLayerListener, StochasticLinkLayer } from "./link-layer.ts";
@@ -16,7 +18,6 @@ import type { LinkLayerParts } from "./medium.ts";
 
 // Pool of the frames in flight, stored in typed arrays so that steady state allocates nothing.
 
-const NO_BYTES: Uint8Array = new Uint8Array(0);
 const NONE = -1;
 /**
  * Words of a flight: sender (or next free flight), pending arrivals, frame length if its buffer is pooled (otherwise 0), and message ID.
@@ -85,8 +86,6 @@ export class FlightPool {
     this.words = words;
   }
 }
-
-const TO_ALL = -1;
 
 export class InstantLinks implements StochasticLinkLayer {
   readonly sharedMedium: boolean;

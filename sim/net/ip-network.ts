@@ -3,6 +3,7 @@
  * Large packets are fragmented and reassembled at every hop (route-over). Losing a fragment loses the packet; packets above the IPv6 MTU
  * are dropped.
  */
+import { NO_BYTES } from "../../models/base/bytes.ts";
 import type { Address, SendOutcome, StreamId } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { LinkLayer, LinkLayerListener, StochasticLinkLayer } from "./link-layer.ts";
@@ -149,7 +150,6 @@ class IncomingPackets {
 }
 
 const TAGS = 65536;
-const NO_BYTES: Uint8Array = new Uint8Array(0);
 
 /** Dependencies of the network layer. */
 export interface IpNetworkParts {

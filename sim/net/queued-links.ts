@@ -10,13 +10,12 @@ import { arenaBytes } from "../../models/base/arena.ts";
 import { US_PER_S } from "../../models/base/units.ts";
 import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
+import { TO_ALL } from "./air/channel-types.ts";
 import type { StochasticLinkLayer } from "./link-layer.ts";
 import { LinkSampler, NO_EDGE } from "./link-sampler.ts";
 import type { LinkMediumSpec } from "./link-spec.ts";
 import type { LinkLayerParts } from "./medium.ts";
 import { NO_TRANSMISSION, type Transmission, TransmissionPool, TransmissionQueues } from "./transmission-pool.ts";
-
-const TO_ALL = -1;
 
 export class QueuedLinks implements StochasticLinkLayer {
   readonly sharedMedium: boolean;

@@ -1,4 +1,5 @@
 /** Pool and queues of reference-counted transmissions, so that steady state allocates nothing. */
+import { NO_BYTES } from "../../models/base/bytes.ts";
 import { FrameBufferPool } from "./frame-buffer-pool.ts";
 
 /** One frame, through all its retries. */
@@ -28,8 +29,6 @@ export interface Transmission {
 }
 
 export const NO_TRANSMISSION = -1;
-
-const NO_BYTES = new Uint8Array(0);
 
 export class TransmissionPool {
   private readonly all: Transmission[] = [];

@@ -7,11 +7,10 @@
 
 import { setAndReturn } from "../../models/base/set-and-return.ts";
 import type { Kernel } from "../kernel/kernel.ts";
+import { TO_ALL } from "../net/air/channel-types.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "../net/frame-outcome.ts";
 import { decorateLinkLayer, type LinkLayer, type LinkLayerListener } from "../net/link-layer.ts";
 import { NO_ROW, type Trace } from "./trace.ts";
-
-const TO_ALL = -1;
 
 /** Row kinds for frames; each outcome is a further kind. */
 export const FRAME_KINDS = { queued: "frame queued", onAir: "frame on air", copies: "copies on air" } as const;

@@ -148,7 +148,7 @@ describe("the identity of this simulator's code", () => {
     linkPackages(home, (name) => !name.startsWith("."));
     expect(await identityOf(home)).toBe(await codeIdentity());
     const seen = new Set([await codeIdentity()]);
-    for (const path of ["models/channel/path-loss.ts", "sim/radio/ieee802154/backoff.ts"]) {
+    for (const path of ["models/channel/path-loss.ts", "sim/radio/ieee802154/mac.ts"]) {
       const text = readFileSync(join(home, path), "utf8");
       const changed = text.replace(/^((?:export )?const [A-Z_]+ = )([\d_.]+);/m, "$1$2 + 1;");
       expect(changed).not.toBe(text);

@@ -12,7 +12,7 @@ export type RadioState = "off" | "sampling" | "listen" | "transmit";
 export interface RadioListener {
   /** A frame reached an intended receiver. The bytes are shared and must not be modified. */
   deliver(receiver: number, frame: Uint8Array, from: number): void;
-  /** Outcome of {@link RadioNetwork.send}. May be called from within `send` (`dropped`). */
+  /** Outcome of a frame given to the MAC's `send`. May be called from within `send` (`dropped`). */
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
   /**
    * The radio changes state now.

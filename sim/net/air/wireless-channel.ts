@@ -8,8 +8,7 @@
 
 import { fromDecibel } from "../../../models/base/maths.ts";
 import type { RngKeyArray } from "../../../models/base/random.ts";
-import type { FrameOutcome } from "../frame-outcome.ts";
-import { frameOutcomeIndex } from "../frame-outcome.ts";
+import { type FrameOutcome, frameOutcomeIndex, RECEIVED } from "../frame-outcome.ts";
 import type { EndedReceptions, WirelessChannelListener, WirelessChannelOptions } from "./channel-types.ts";
 import { allocateEndedReceptions, NOT_REPORTED, RADIO_MODE, TO_ALL } from "./channel-types.ts";
 import { DenseInterference, PowerMatrix } from "./dense-interference.ts";
@@ -22,8 +21,6 @@ import { Receptions } from "./receptions.ts";
 import { SparseInterference } from "./sparse-interference.ts";
 
 // Fast path for frames without interference: their outcome is known at the start, so receivers need no tracking.
-
-const RECEIVED = frameOutcomeIndex("received");
 
 class InterferenceFreePath {
   /** Sender of the frame on air, or {@link NOBODY}. */

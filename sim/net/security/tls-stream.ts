@@ -1,6 +1,6 @@
 /** One end of a TLS 1.3 connection. Message sizes and order are realistic; cryptographic fields are zeros. */
 
-import { concatBytes } from "../../../models/base/bytes.ts";
+import { concatBytes, NO_BYTES } from "../../../models/base/bytes.ts";
 import { TLS } from "../../../models/security/security-overhead.ts";
 
 const HANDSHAKE = 22;
@@ -8,7 +8,6 @@ const APPLICATION = 23;
 const VERSION = 3;
 /** Maximum record payload (RFC 8446 §5.1). */
 const RECORD_MAX = 16_384;
-const NO_BYTES: Uint8Array = new Uint8Array(0);
 
 /** The underlying byte stream, and callbacks to the application. */
 export interface TlsPort {

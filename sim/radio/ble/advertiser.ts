@@ -73,12 +73,8 @@ export class Advertiser {
     this.serial = new Int32Array(nodes);
     this.draws = new Uint32Array(nodes);
     this.delayKeys = parts.delayKeys;
-    const planned = (name: string, act: (node: number) => void) =>
-      parts.kernel.register(name, (node, serial) => {
-        if (serial === this.serial[node]) act(node);
-      });
-    this.beginKind = planned("advertisement", (node) => this.begin(node));
-    this.endKind = planned("advertisement ends", (node) => this.end(node));
+    this.beginKind = parts.kernel.registerTimer("advertisement", this.serial, (node) => this.begin(node));
+    this.endKind = parts.kernel.registerTimer("advertisement ends", this.serial, (node) => this.end(node));
   }
 
   rekey(delayKeys: RngKeyArray): void {

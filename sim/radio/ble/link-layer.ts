@@ -7,7 +7,7 @@ import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts
 import type { RadioRows } from "../../net/air/power-rows.ts";
 import { findLink, longestRow } from "../../net/air/power-rows.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
-import { frameOutcomeIndex } from "../../net/frame-outcome.ts";
+import { frameOutcomeIndex, RECEIVED } from "../../net/frame-outcome.ts";
 import type { StochasticLinkLayer } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
@@ -18,7 +18,6 @@ import { bleNeighbours } from "./reachability.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
 import { airtimeUs, BEACON_BYTES, ELEMENT_PAYLOAD_BYTES, frameBytes } from "./standard.ts";
 
-const RECEIVED = frameOutcomeIndex("received");
 /** The receiver has seen no packet of the message. */
 const NO_OUTCOME = -1;
 

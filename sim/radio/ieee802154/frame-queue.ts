@@ -5,9 +5,9 @@
  * CSL leaves listen so rarely that their frames would fill the queue, so each has its own quota, as in a Thread router (OpenThread,
  * OPENTHREAD_CONFIG_DEFAULT_SED_BUFFER_SIZE).
  */
+import { NO_BYTES } from "../../../models/base/bytes.ts";
 import { FrameBufferPool } from "../../net/frame-buffer-pool.ts";
 
-const NO_BYTES = new Uint8Array(0);
 export const NO_FRAME = -1;
 /** No transmission attempt is scheduled. */
 const UNPLANNED = -1;

@@ -1,4 +1,4 @@
-/** IEEE 802.15.4 link layer: adapts the radio network to the network layer and the energy ledger. */
+/** IEEE 802.15.4 link layer: adapts the MAC to the network layer and the energy ledger. */
 
 import type { RngKeyArray, RngPurpose } from "../../../models/base/random.ts";
 import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
@@ -11,21 +11,21 @@ import type { LinkLayerParts } from "../../net/medium.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
 import { type RadioField, radioNeighbours } from "../../net/reachability.ts";
 import type { Routes } from "../../net/routes.ts";
-import { RadioNetwork } from "./radio-network.ts";
+import { Mac } from "./mac.ts";
 import type { Ieee802154Spec, ListeningSpec } from "./spec.ts";
 import { MAX_PAYLOAD_BYTES } from "./standard.ts";
 import type { ListeningPolicy } from "./wake-schedule.ts";
 
 export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implements StochasticLinkLayer, RadioListener {
   readonly mtuBytes = MAX_PAYLOAD_BYTES;
-  private readonly medium: RadioNetwork;
+  private readonly mac: Mac;
   readonly steering: WakeSchedule | undefined;
   parentSought: ((leaf: number) => void) | undefined;
 
   constructor(spec: Ieee802154Spec, field: RadioField, parts: LinkLayerParts) {
     super(spec, parts, (node) => radioNeighbours(field, node));
     const keysFor = (purpose: RngPurpose) => deriveNodeKeys(parts, parts.seed, purpose);
-    this.medium = new RadioNetwork({
+    this.mac = new Mac({
       ...spec,
       kernel: parts.kernel,
       keys: {
@@ -42,56 +42,63 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
       isSecured: parts.isSecured,
       parentSought: (leaf) => this.parentSought?.(leaf),
     });
-    const { checkIntervalUs } = this.medium;
+    const { listening } = this.mac;
+    const { checkIntervalUs } = listening;
     this.steering =
       checkIntervalUs === undefined
         ? undefined
         : {
             checkIntervalUs,
-            keepRhythm: (node, beatUs, guardUs) => this.medium.keepRhythm(node, beatUs, guardUs),
+            keepRhythm: (node, beatUs, guardUs) => listening.keepRhythm(node, beatUs, guardUs, parts.kernel.nowUs),
           };
   }
 
   buffer(bytes: number): Uint8Array {
-    return this.medium.buffer(bytes);
+    return this.mac.queue.buffer(bytes);
   }
 
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
-    this.medium.send(node, to, frame, token);
+    this.mac.send(node, to, frame, token);
   }
 
   expectAnswer(node: number, isExpected: boolean): void {
-    this.medium.expectAnswer(node, isExpected);
+    this.mac.polling?.expectAnswer(node, isExpected);
   }
 
   seekParent(leaf: number): void {
-    this.medium.leafManager(leaf)?.seekParent(leaf);
+    this.leafManager(leaf)?.seekParent(leaf);
   }
 
   changeParent(leaf: number, parent: number): boolean {
-    const parents = this.medium.leafManager(leaf);
+    const parents = this.leafManager(leaf);
     parents?.changeParent(leaf, parent);
     return parents !== undefined;
   }
 
+  /** The component that tracks a leaf's parent. */
+  private leafManager(leaf: number) {
+    const { windows, polling } = this.mac;
+    return windows?.isLeaf(leaf) === true ? windows : polling;
+  }
+
   nodeUp(node: number): void {
-    this.medium.powerUp(node);
+    this.mac.powerUp(node);
   }
 
   nodeDown(node: number): void {
-    this.medium.powerDown(node);
+    this.mac.powerDown(node);
   }
 
   receivingUs(node: number): number {
-    return this.medium.lockedUs(node);
+    return this.mac.air.lockedUs(node);
   }
 
   longerWindowsUs(node: number): number {
-    return this.medium.longerWindowsUs(node);
+    return this.mac.windows?.longerUs(node) ?? 0;
   }
 
   protected rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
-    this.medium.rekey({ frameError, backoff });
+    this.mac.rekey(frameError, backoff);
   }
 
   radioState(node: number, state: RadioState, hasWoken = false): void {

@@ -4,17 +4,16 @@
  * interference, and the frame-error draws can be made early. Callbacks, energy and draws match the step-by-step MAC (`mac.ts`), at the same
  * instants.
  */
+import { NO_BYTES } from "../../../models/base/bytes.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { RADIO_MODE } from "../../net/air/channel-types.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
 import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
-import type { Backoff } from "./backoff.ts";
 import type { FrameQueue } from "./frame-queue.ts";
 import type { ListenTimeAccount } from "./listen-time-account.ts";
 import * as phy from "./standard.ts";
 import type { WakeSchedule } from "./wake-schedule.ts";
 
-const NO_PAYLOAD = new Uint8Array(0);
 const ACK_AIRTIME_US = phy.airtimeUs(phy.ACK_MPDU_BYTES);
 /** From the end of a frame to the end of its ACK. */
 export const ACKNOWLEDGED_AFTER_US: number = phy.TURNAROUND_US + ACK_AIRTIME_US;
@@ -28,9 +27,12 @@ export interface PollFastPathOptions {
   readonly listening: WakeSchedule;
   readonly listener: RadioListener;
   readonly account: ListenTimeAccount;
-  readonly backoff: Backoff;
-  /** Per node: end of the interframe spacing. */
-  readonly readyUs: Float64Array;
+  readonly mac: {
+    drawBackoffUs(node: number, busyAttempts: number): number;
+    undoDraw(node: number): void;
+    ifsLeftUs(node: number): number;
+    startIfs(node: number, frame: Uint8Array): void;
+  };
 }
 
 export class PollFastPath {
@@ -45,18 +47,18 @@ export class PollFastPath {
    * the end of the ACK, so the event may do nothing afterwards but handle the ACK.
    */
   play(leaf: number, to: number, frame: Uint8Array): boolean {
-    const { kernel, backoff, readyUs } = this.parts;
+    const { kernel, mac } = this.parts;
     if (!this.isFree(leaf, to)) return false;
     const mpduBytes = frame.length + phy.MAC_OVERHEAD_BYTES;
-    const lookedUs = Math.max(0, readyUs[leaf] - kernel.nowUs) + backoff.unslottedUs(leaf, 0) + phy.CCA_US;
-    if (!this.isCertain(leaf, to, lookedUs + phy.TURNAROUND_US, mpduBytes)) {
-      backoff.undoDraw(leaf);
+    const ccaEndUs = mac.ifsLeftUs(leaf) + mac.drawBackoffUs(leaf, 0) + phy.CCA_US;
+    if (!this.isCertain(leaf, to, ccaEndUs + phy.TURNAROUND_US, mpduBytes)) {
+      mac.undoDraw(leaf);
       return false;
     }
-    kernel.pass(lookedUs);
+    kernel.pass(ccaEndUs);
     this.send(leaf, to, frame, mpduBytes);
     this.acknowledge(leaf, to);
-    readyUs[leaf] = kernel.nowUs + phy.interframeUs(mpduBytes);
+    mac.startIfs(leaf, frame);
     this.rest(leaf);
     return true;
   }
@@ -80,7 +82,7 @@ export class PollFastPath {
     const { kernel, air, listener } = this.parts;
     kernel.pass(phy.TURNAROUND_US);
     listener.radioState(to, "transmit");
-    listener.frameOnAir(to, ACK_AIRTIME_US, phy.ACK_MPDU_BYTES + phy.PHY_OVERHEAD_BYTES, leaf, NO_PAYLOAD);
+    listener.frameOnAir(to, ACK_AIRTIME_US, phy.ACK_MPDU_BYTES + phy.PHY_OVERHEAD_BYTES, leaf, NO_BYTES);
     kernel.pass(ACK_AIRTIME_US);
     listener.radioState(to, "listen");
     air.deafen(to, phy.TURNAROUND_US);

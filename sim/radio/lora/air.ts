@@ -11,7 +11,7 @@ import { deriveKeyFrom, uniform } from "../../../models/base/random.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
 import { findLink, findLinkInRange, longestRow } from "../../net/air/power-rows.ts";
-import { frameOutcomeIndex } from "../../net/frame-outcome.ts";
+import { frameOutcomeIndex, RECEIVED } from "../../net/frame-outcome.ts";
 import type { CaptureRule } from "./capture.ts";
 import { captureRatioDb, LOCKING_SYMBOLS } from "./capture.ts";
 import { chanceInNoise, DEMODULATION_WIDTH_DB, demodulationThresholdDb } from "./demodulation.ts";
@@ -151,7 +151,6 @@ class Interference {
   }
 }
 
-const RECEIVED = frameOutcomeIndex("received");
 const LINK_LOSS = frameOutcomeIndex("link-loss");
 const SENDER_DIED = frameOutcomeIndex("sender-died");
 const BELOW_SENSITIVITY = frameOutcomeIndex("below-sensitivity");

@@ -5,6 +5,7 @@ import type { PowerState } from "../../energy/ledger.ts";
 import { POWER_STATE } from "../../energy/ledger.ts";
 import type { Address, SendOutcome } from "../../host.ts";
 import type { LorawanRadio } from "../../lorawan-host.ts";
+import { TO_ALL } from "../../net/air/channel-types.ts";
 import { findLink } from "../../net/air/power-rows.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
 import type { StochasticLinkLayer } from "../../net/link-layer.ts";
@@ -17,7 +18,7 @@ import { airtimeUs } from "./airtime.ts";
 import type { Uplink } from "./downlink-scheduler.ts";
 import { DownlinkScheduler } from "./downlink-scheduler.ts";
 import type { LoraMacListener } from "./mac.ts";
-import { ACKNOWLEDGEMENT_BYTES, LoraArq, LoraMac } from "./mac.ts";
+import { ACKNOWLEDGEMENT_BYTES, LoraMac } from "./mac.ts";
 import { loraNeighbours, reportedSnrDb } from "./reachability.ts";
 import { ReceiveWindows, RX2_CHANNEL, rx1Channel, tuneAll } from "./receive-windows.ts";
 import { MODE } from "./receivers.ts";
@@ -71,20 +72,16 @@ function downlinkParameters(
   return { sending, band, durationUs: airtimeUs({ ...modulation, ...sending }, bytes) };
 }
 
-const TO_ALL = -1;
-
 export class LoraLinkLayer
   extends BaseRadioLinkLayer<LoraSpec>
   implements StochasticLinkLayer, LoraAirListener, LoraMacListener
 {
   isDriven = false;
   private readonly air: LoraAir;
-  private readonly access: LoraMac;
+  private readonly mac: LoraMac;
   /** Class A only: receive windows and the gateways' downlink queues. */
   private readonly windows: ReceiveWindows | undefined;
   private readonly downlinks: DownlinkScheduler | undefined;
-  /** Only with link-layer acknowledgements. */
-  private readonly arq: LoraArq | undefined;
   /** Only with adaptive data rate (ADR). */
   private readonly rates: AdrState | undefined;
 
@@ -102,7 +99,7 @@ export class LoraLinkLayer
     );
     tuneAll(this.air.receivers, spec);
     if (spec.rateRange !== undefined) this.rates = new AdrState(spec.rateRange, spec.spreadingFactors, parts.ledger);
-    this.access = new LoraMac(
+    this.mac = new LoraMac(
       {
         kernel,
         air: this.air,
@@ -112,27 +109,18 @@ export class LoraLinkLayer
         isPrompt: () => this.isDriven,
         channelsOf: (node) => this.windows?.channelsOf(node),
         sendingOf: (node, channel, bytes) => txParameters(spec, this.rates, node, channel, bytes),
+        ackSending: (node) => txParameters(spec, undefined, node, 0, ACKNOWLEDGEMENT_BYTES),
         backoffKeys: deriveNodeKeys(parts, parts.seed, "mac-backoff"),
       },
       this,
     );
-    const { downlink, modulation, queueFrames, retries } = spec;
-    if (retries !== undefined)
-      this.arq = new LoraArq({
-        ...{ kernel, pool: this.access.pool, nodes: spec.rows.nodes },
-        airtimeUs: (node, frameBytes) => this.access.airtimeUs(node, frameBytes),
-        acknowledge: (node, index) => this.acknowledge(node, index),
-        hold: (node) => this.access.hold(node),
-        repeat: (node) => this.access.resume(node),
-        finish: (node, outcome) => this.access.finish(node, false, outcome),
-        draw: (node, bound) => this.access.draw(node, bound),
-      });
+    const { downlink, modulation, queueFrames } = spec;
     const { receivers } = this.air;
     if (downlink?.deviceClass !== "A") return;
     this.windows = new ReceiveWindows({
       ...{ kernel, receivers, modulation, plan: downlink },
       listen: (node, isOn) => this.listen(node, isOn),
-      over: (node) => this.access.resume(node),
+      over: (node) => this.mac.resume(node),
     });
     this.downlinks = new DownlinkScheduler({
       ...{ kernel, queueFrames, windows: this.windows },
@@ -175,38 +163,38 @@ export class LoraLinkLayer
   }
 
   isChannelBusy(node: number): boolean {
-    return this.access.isBusy(node);
+    return this.mac.isBusy(node);
   }
 
   airtimeUs(node: number, frameBytes: number): number {
-    return this.access.airtimeUs(node, frameBytes);
+    return this.mac.airtimeUs(node, frameBytes);
   }
 
   buffer(bytes: number): Uint8Array {
-    return this.access.pool.buffer(bytes);
+    return this.mac.pool.buffer(bytes);
   }
 
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
-    const { downlinks, access } = this;
+    const { downlinks, mac } = this;
     if (downlinks === undefined || !this.isClassADevice(to)) {
-      access.send(node, to, frame, token);
+      mac.send(node, to, frame, token);
       return;
     }
-    const index = access.pool.allocate(node, to, frame, token, 0);
+    const index = mac.pool.allocate(node, to, frame, token, 0);
     if (downlinks.hold(node, to, index)) return;
-    access.pool.release(index);
+    mac.pool.release(index);
     this.refused(node, "queue-full");
     this.sendEnded(node, token, "dropped");
   }
 
   /** Gateways drop broadcasts, which class A devices would miss (LoRaWAN 1.0.4: multicast is for classes B and C). */
   override broadcast(node: number, frame: Uint8Array, token: number): void {
-    if (this.windows === undefined || this.isClassADevice(node)) this.access.send(node, TO_ALL, frame, token);
+    if (this.windows === undefined || this.isClassADevice(node)) this.mac.send(node, TO_ALL, frame, token);
     else this.sendEnded(node, token, "dropped");
   }
 
   withdraw(node: number, token: number): boolean {
-    return this.access.withdraw(node, token);
+    return this.mac.withdraw(node, token);
   }
 
   nodeUp(node: number): void {
@@ -215,9 +203,8 @@ export class LoraLinkLayer
 
   nodeDown(node: number): void {
     this.windows?.forget(node);
-    this.arq?.forget(node);
-    this.access.clear(node);
-    if (!this.isClassADevice(node)) this.downlinks?.forget(node, (index) => this.access.pool.release(index));
+    this.mac.clear(node);
+    if (!this.isClassADevice(node)) this.downlinks?.forget(node, (index) => this.mac.pool.release(index));
     this.air.setMode(node, MODE.down);
   }
 
@@ -227,12 +214,12 @@ export class LoraLinkLayer
 
   protected rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
     this.air.rekey(frameError);
-    this.access.rekey(backoff);
+    this.mac.rekey(backoff);
   }
 
   goAhead(node: number, index: number, sending: LoraTxParameters, airtimeUs: number): void {
     const { ledger, listener } = this.parts;
-    const { pool } = this.access;
+    const { pool } = this.mac;
     const { to, frame } = pool.at(index);
     if (!sending.isDownlink) this.rates?.recordUplink(node, sending.spreadingFactor, airtimeUs);
     this.radioState(node, POWER_STATE.transmit);
@@ -253,8 +240,8 @@ export class LoraLinkLayer
   arrived(receiver: number, flight: LoraTransmission): void {
     if (this.isClassADevice(receiver)) this.windows!.onFrameReceived(receiver);
     else if (this.isClassADevice(flight.transmitter)) this.downlinks!.onUplink(receiver, flight);
-    else if (this.isAcknowledged(flight) && !this.arq!.isNew(receiver, flight)) return;
-    this.parts.listener.frameArrived(receiver, this.access.pool.at(flight.frame).frame, flight.transmitter);
+    else if (this.isAcknowledged(flight) && !this.mac.receiveUnicast(receiver, flight)) return;
+    this.parts.listener.frameArrived(receiver, this.mac.pool.at(flight.frame).frame, flight.transmitter);
   }
 
   released(node: number): void {
@@ -268,15 +255,15 @@ export class LoraLinkLayer
     if (isWhole && this.parts.ledger.isUp(transmitter)) {
       if (isAsleep) this.windows!.onUplinkEnded(flight);
       if (this.isClassADevice(flight.to)) this.finishDownlink(frame, "sent");
-      else if (this.isAcknowledged(flight)) this.arq!.sent(transmitter, frame);
-      else this.access.finish(transmitter, isAsleep);
-    } else if (this.isClassADevice(flight.to)) this.access.pool.release(frame);
-    this.access.pool.release(frame);
+      else if (this.isAcknowledged(flight)) this.mac.awaitAck(transmitter, frame);
+      else this.mac.finish(transmitter, isAsleep);
+    } else if (this.isClassADevice(flight.to)) this.mac.pool.release(frame);
+    this.mac.pool.release(frame);
   }
 
   /** Whether a frame requires an ACK or is one. */
   private isAcknowledged({ to }: LoraTransmission): boolean {
-    return this.arq !== undefined && to >= 0 && !this.isDriven;
+    return this.spec.retries !== undefined && to >= 0 && !this.isDriven;
   }
 
   private isClassADevice(node: number): boolean {
@@ -290,35 +277,21 @@ export class LoraLinkLayer
 
   /** Sends a downlink as a receive window opens. Returns false if the gateway cannot. */
   private sendDownlink(gateway: number, index: number, uplink: Uplink, secondFactor?: number) {
-    const bytes = this.access.pool.at(index).frame.length + this.headerBytes;
+    const bytes = this.mac.pool.at(index).frame.length + this.headerBytes;
     const { sending, band, durationUs } = downlinkParameters(this.spec, uplink, secondFactor, bytes);
-    if (this.air.receivers.mode[gateway] === MODE.transmitting || !this.access.claim(gateway, band, durationUs))
+    if (this.air.receivers.mode[gateway] === MODE.transmitting || !this.mac.claim(gateway, band, durationUs))
       return false;
     this.goAhead(gateway, index, sending, durationUs);
     return true;
   }
 
-  private acknowledge(node: number, index: number): void {
-    const { access, air, spec } = this;
-    const durationUs = access.airtimeUs(node, ACKNOWLEDGEMENT_BYTES);
-    const isFree = air.receivers.mode[node] === MODE.listening;
-    if (isFree && access.claim(node, spec.channels[0].band, durationUs))
-      this.goAhead(node, index, txParameters(spec, undefined, node, 0, ACKNOWLEDGEMENT_BYTES), durationUs);
-    access.pool.release(index);
-  }
-
   private finishDownlink(index: number, outcome: SendOutcome): void {
-    const { sender, token } = this.access.pool.at(index);
-    this.access.pool.release(index);
+    const { sender, token } = this.mac.pool.at(index);
+    this.mac.pool.release(index);
     this.sendEnded(sender, token, outcome);
   }
 
   private radioState(node: number, state: PowerState): void {
-    const { kernel, ledger, listener } = this.parts;
-    if (!ledger.isUp(node)) return;
-    listener.beforeLoadChange(node);
-    if (ledger.radio(node) === POWER_STATE.off && state !== POWER_STATE.off) ledger.bookWakeUp(node);
-    ledger.setRadio(node, state, kernel.nowUs);
-    listener.afterLoadChange(node);
+    this.setRadioState(node, state, state !== POWER_STATE.off && this.parts.ledger.radio(node) === POWER_STATE.off);
   }
 }

@@ -4,10 +4,12 @@
  * the back-off grows with channel utilisation (Meshtastic, RadioLibInterface.cpp: `onNotify`).
  */
 
+import { NO_BYTES } from "../../../models/base/bytes.ts";
 import type { RngKeyArray } from "../../../models/base/random.ts";
 import { uniformBelow } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
+import { TO_ALL } from "../../net/air/channel-types.ts";
 import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../net/transmission-pool.ts";
 import type { LoraAir } from "./air.ts";
 import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
@@ -82,6 +84,8 @@ export interface LoraMacOptions
   channelsOf(node: number): number | undefined;
   /** Transmission parameters for a frame on a channel. */
   sendingOf(node: number, channel: number, bytes: number): LoraTxParameters;
+  /** Transmission parameters for an ACK. */
+  ackSending(node: number): LoraTxParameters;
   /** Each node's "mac-backoff" key. */
   readonly backoffKeys: RngKeyArray;
 }
@@ -94,7 +98,10 @@ export interface LoraMacListener {
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
 }
 
-const TO_ALL = -1;
+/** One payload byte, because some chips hang on an empty frame (RadioHead, `acknowledge`). */
+export const ACKNOWLEDGEMENT_BYTES = 1;
+/** Minimum timeout in frame airtimes: RadioHead's 200 ms is about three at its default data rate. */
+const ACK_TIMEOUT_FRAMES = 3;
 /** `held`: until the node's receive windows end, or an ACK arrives or times out. */
 const PHASE = { idle: 0, waiting: 1, sending: 2, held: 3 } as const;
 
@@ -117,7 +124,13 @@ export class LoraMac {
   private readonly preambleDetectUs: number;
   private readonly slotUs: number;
   private backoffKeys: RngKeyArray;
+  /** Per node: the frame awaiting an ACK. */
+  private readonly unacknowledged: Int32Array;
+  /** Per node: generation counter that invalidates stale ACK timeouts. */
+  private readonly ackSerial: Int32Array;
   private readonly attemptKind: number;
+  private readonly ackTimeoutKind: number;
+  private readonly sendAckKind: number;
 
   constructor(options: LoraMacOptions, listener: LoraMacListener) {
     const { kernel, air, modulation } = options;
@@ -134,9 +147,13 @@ export class LoraMac {
     this.detectionUs = Math.ceil(detectionUs(modulation));
     this.preambleDetectUs = Math.ceil(LOCKING_SYMBOLS * symbolUs(modulation));
     this.slotUs = Math.ceil(slotUs(modulation));
-    this.attemptKind = kernel.register("attempt to send", (node, serial) => {
-      if (serial === this.serial[node]) this.attempt(node);
-    });
+    this.unacknowledged = new Int32Array(nodes).fill(NO_TRANSMISSION);
+    this.ackSerial = new Int32Array(nodes);
+    this.attemptKind = kernel.registerTimer("attempt to send", this.serial, (node) => this.attempt(node));
+    this.ackTimeoutKind = kernel.registerTimer("acknowledgement missing", this.ackSerial, (node) =>
+      this.onAckTimeout(node),
+    );
+    this.sendAckKind = kernel.register("acknowledge", (node, to) => this.sendAck(node, to));
   }
 
   /** Replaces the RNG keys. */
@@ -200,11 +217,6 @@ export class LoraMac {
     this.listener.sendEnded(node, token, outcome);
   }
 
-  /** Suspends a node until {@link resume}. */
-  hold(node: number): void {
-    this.phase[node] = PHASE.held;
-  }
-
   resume(node: number): void {
     if (this.phase[node] === PHASE.held) this.next(node);
   }
@@ -219,6 +231,7 @@ export class LoraMac {
 
   /** Resets the queue and duty-cycle history of a node that has gone down. */
   clear(node: number): void {
+    this.cancelAckTimeout(node);
     this.serial[node]++;
     this.duty.forget(node);
     this.phase[node] = PHASE.idle;
@@ -309,103 +322,60 @@ export class LoraMac {
   }
 
   /** A random integer below `bound`, for back-off. */
-  draw(node: number, bound: number): number {
+  private draw(node: number, bound: number): number {
     return uniformBelow(this.backoffKeys.at(node), this.draws[node]++, bound);
   }
-}
 
-// Optional ARQ for unicast frames: the ACK is sent immediately, and an unacknowledged frame is repeated after a random timeout (RadioHead,
-// RHReliableDatagram.cpp: `sendtoWait`).
-
-/** One payload byte, because some chips hang on an empty frame (RadioHead, `acknowledge`). */
-export const ACKNOWLEDGEMENT_BYTES = 1;
-/** Minimum timeout in frame airtimes: RadioHead's 200 ms is about three at its default data rate. */
-const ACK_TIMEOUT_FRAMES = 3;
-const NO_PAYLOAD = new Uint8Array(0);
-
-export interface LoraArqOptions {
-  readonly kernel: Kernel;
-  readonly pool: TransmissionPool;
-  readonly nodes: number;
-  airtimeUs(node: number, frameBytes: number): number;
-  /** Sends an ACK now if possible and permitted; releases its frame either way. */
-  acknowledge(node: number, index: number): void;
-  /** Suspends a node's queue. */
-  hold(node: number): void;
-  /** Retransmits its first frame. */
-  repeat(node: number): void;
-  /** Completes its first frame. */
-  finish(node: number, outcome: SendOutcome): void;
-  /** A random integer below `bound`. */
-  draw(node: number, bound: number): number;
-}
-
-export class LoraArq {
-  private readonly parts: LoraArqOptions;
-  /** Per node: the frame awaiting an ACK. */
-  private readonly expected: Int32Array;
-  /** Per node: generation counter that invalidates stale timeouts. */
-  private readonly serial: Int32Array;
-  private readonly missKind: number;
-  private readonly sendKind: number;
-
-  constructor(parts: LoraArqOptions) {
-    const { kernel, nodes, pool } = parts;
-    this.parts = parts;
-    this.expected = new Int32Array(nodes).fill(NO_TRANSMISSION);
-    this.serial = new Int32Array(nodes);
-    this.missKind = kernel.register("acknowledgement missing", (node, serial) => {
-      if (serial === this.serial[node]) this.miss(node);
-    });
-    this.sendKind = kernel.register("acknowledge", (node, to) =>
-      parts.acknowledge(node, pool.allocate(node, to, NO_PAYLOAD, 0, 0)),
-    );
-  }
+  // Optional ARQ for unicast frames: the ACK is sent immediately, and an unacknowledged frame is repeated after a random timeout (RadioHead,
+  // RHReliableDatagram.cpp: `sendtoWait`).
 
   /** Starts the ACK timeout after a unicast frame other than an ACK. */
-  sent(node: number, index: number): void {
-    const { kernel, pool, airtimeUs, draw, hold } = this.parts;
-    const { length } = pool.at(index).frame;
+  awaitAck(node: number, index: number): void {
+    const { length } = this.pool.at(index).frame;
     if (length === 0) return;
-    hold(node);
-    this.expected[node] = index;
-    const leastUs = ACK_TIMEOUT_FRAMES * airtimeUs(node, length);
-    kernel.after(leastUs + draw(node, leastUs), node, this.missKind, ++this.serial[node]);
+    this.phase[node] = PHASE.held;
+    this.unacknowledged[node] = index;
+    const leastUs = ACK_TIMEOUT_FRAMES * this.airtimeUs(node, length);
+    this.options.kernel.after(leastUs + this.draw(node, leastUs), node, this.ackTimeoutKind, ++this.ackSerial[node]);
   }
 
   /** Handles a received unicast frame. Returns false for an ACK or a duplicate. */
-  isNew(node: number, { transmitter, frame }: LoraTransmission): boolean {
-    const { kernel, pool } = this.parts;
-    const sent = pool.at(frame);
+  receiveUnicast(node: number, { transmitter, frame }: LoraTransmission): boolean {
+    const { kernel } = this.options;
+    const sent = this.pool.at(frame);
     if (sent.frame.length === 0) {
-      const index = this.expected[node];
-      if (index !== NO_TRANSMISSION && pool.at(index).to === transmitter) this.close(node, "acknowledged");
+      const index = this.unacknowledged[node];
+      if (index !== NO_TRANSMISSION && this.pool.at(index).to === transmitter) {
+        this.cancelAckTimeout(node);
+        this.finish(node, false, "acknowledged");
+      }
       return false;
     }
-    kernel.after(0, node, this.sendKind, transmitter);
+    kernel.after(0, node, this.sendAckKind, transmitter);
     const isNew = sent.endUs < 0;
     sent.endUs = kernel.nowUs;
     return isNew;
   }
 
-  /** Cancels a node's ACK timeout. */
-  forget(node: number): void {
-    this.serial[node]++;
-    this.expected[node] = NO_TRANSMISSION;
+  /** Sends an ACK if the radio is free and the duty cycle permits it. */
+  private sendAck(node: number, to: number): void {
+    const { air, channels, ackSending } = this.options;
+    const index = this.pool.allocate(node, to, NO_BYTES, 0, 0);
+    const durationUs = this.airtimeUs(node, ACKNOWLEDGEMENT_BYTES);
+    if (air.receivers.mode[node] === MODE.listening && this.claim(node, channels[0].band, durationUs))
+      this.listener.goAhead(node, index, ackSending(node), durationUs);
+    this.pool.release(index);
   }
 
-  private miss(node: number): void {
-    const { pool, repeat } = this.parts;
-    if (pool.at(this.expected[node]).retriesLeft-- <= 0) {
-      this.close(node, "lost");
-      return;
-    }
-    this.expected[node] = NO_TRANSMISSION;
-    repeat(node);
+  private onAckTimeout(node: number): void {
+    const hasRetries = this.pool.at(this.unacknowledged[node]).retriesLeft-- > 0;
+    this.cancelAckTimeout(node);
+    if (hasRetries) this.resume(node);
+    else this.finish(node, false, "lost");
   }
 
-  private close(node: number, outcome: SendOutcome): void {
-    this.forget(node);
-    this.parts.finish(node, outcome);
+  private cancelAckTimeout(node: number): void {
+    this.ackSerial[node]++;
+    this.unacknowledged[node] = NO_TRANSMISSION;
   }
 }

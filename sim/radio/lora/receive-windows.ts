@@ -67,12 +67,8 @@ export class ReceiveWindows {
     this.secondFactors = new Uint8Array(nodes).fill(parts.plan.second.spreadingFactor);
     this.isClosed = new Uint8Array(nodes);
     this.hasReceived = new Uint8Array(nodes);
-    this.openKind = parts.kernel.register("receive window opens", (node, serial) => {
-      if (serial === this.serial[node]) this.open(node);
-    });
-    this.closeKind = parts.kernel.register("receive window closes", (node, serial) => {
-      if (serial === this.serial[node]) this.close(node);
-    });
+    this.openKind = parts.kernel.registerTimer("receive window opens", this.serial, (node) => this.open(node));
+    this.closeKind = parts.kernel.registerTimer("receive window closes", this.serial, (node) => this.close(node));
   }
 
   /** @param server the network server joined; `undefined` while joining */

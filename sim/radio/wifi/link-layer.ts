@@ -112,13 +112,9 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
       },
       this,
     );
-    const planned = (name: string, act: (node: number) => void) =>
-      kernel.register(name, (node, serial) => {
-        if (serial === this.serial[node]) act(node);
-      });
-    this.startedKind = planned("radio has started", (node) => this.started(node));
-    this.joinedKind = planned("joined the access point", (node) => this.joined(node));
-    this.restKind = planned("goes to sleep", (node) => this.sleep(node));
+    this.startedKind = kernel.registerTimer("radio has started", this.serial, (node) => this.started(node));
+    this.joinedKind = kernel.registerTimer("joined the access point", this.serial, (node) => this.joined(node));
+    this.restKind = kernel.registerTimer("goes to sleep", this.serial, (node) => this.sleep(node));
     this.held = new PowerSaveBuffer(kernel, spec.beaconUs, (device, packets) => this.beacon(device, packets));
   }
 

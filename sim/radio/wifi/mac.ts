@@ -3,6 +3,7 @@
  * Simplification: a busy channel causes a new back-off, whereas the standard resumes the remaining one.
  */
 
+import { NO_BYTES } from "../../../models/base/bytes.ts";
 import type { RngKeyArray } from "../../../models/base/random.ts";
 import { uniformBelow } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
@@ -10,7 +11,7 @@ import type { Kernel } from "../../kernel/kernel.ts";
 import type { EndedReceptions } from "../../net/air/channel-types.ts";
 import { NOT_REPORTED, RADIO_MODE, TO_ALL, type WirelessChannelOptions } from "../../net/air/channel-types.ts";
 import { WirelessChannel } from "../../net/air/wireless-channel.ts";
-import { FRAME_OUTCOMES, type FrameOutcome, frameOutcomeIndex } from "../../net/frame-outcome.ts";
+import { FRAME_OUTCOMES, type FrameOutcome, RECEIVED } from "../../net/frame-outcome.ts";
 import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../net/transmission-pool.ts";
 import type { WifiRate } from "./rates.ts";
 import { ACKNOWLEDGEMENT_BYTES, LONGEST_WINDOW, SIFS_US } from "./standard.ts";
@@ -46,9 +47,7 @@ export interface WifiMacListener {
   next(node: number): void;
 }
 
-const RECEIVED = frameOutcomeIndex("received");
 const NOBODY = -1;
-const NO_BYTES: Uint8Array = new Uint8Array(0);
 
 export class WifiMac {
   readonly air: WirelessChannel;
@@ -94,13 +93,9 @@ export class WifiMac {
     this.backoffKeys = parts.backoffKeys;
     this.difsUs = SIFS_US + 2 * rate.slotUs;
     this.ackAirtimeUs = rate.layer.airtimeUs(ACKNOWLEDGEMENT_BYTES);
-    const planned = (name: string, act: (node: number) => void) =>
-      kernel.register(name, (node, serial) => {
-        if (serial === this.serial[node]) act(node);
-      });
-    this.ccaKind = planned("look at the channel", (node) => this.performCca(node));
-    this.endKind = planned("transmission ends", (node) => this.end(node));
-    this.missedKind = planned("acknowledgement missed", (node) => this.miss(node));
+    this.ccaKind = kernel.registerTimer("look at the channel", this.serial, (node) => this.performCca(node));
+    this.endKind = kernel.registerTimer("transmission ends", this.serial, (node) => this.end(node));
+    this.missedKind = kernel.registerTimer("acknowledgement missed", this.serial, (node) => this.miss(node));
     this.answerKind = kernel.register("acknowledgement", (node) => this.sendAck(node));
     this.answeredKind = kernel.register("acknowledgement ends", (node) => this.onAckSent(node));
   }

@@ -1,4 +1,5 @@
 /** CoAP messages (RFC 7252 §3): types, builders, option access and codec. */
+import { NO_BYTES } from "../../../../models/base/bytes.ts";
 
 /** Confirmable, non-confirmable, acknowledgement, reset. */
 export type MessageType = "con" | "non" | "ack" | "rst";
@@ -57,7 +58,6 @@ export const CONTENT_FORMAT = { linkFormat: 40, octetStream: 42, json: 50 } as c
 /** Default Max-Age, seconds (RFC 7252 §5.10.5). */
 export const DEFAULT_MAX_AGE_S = 60;
 
-const NO_BYTES: Uint8Array = new Uint8Array(0);
 const utf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder();
 

@@ -6,7 +6,7 @@
 import type { Packet } from "mqtt-packet";
 import { generate, parser } from "mqtt-packet";
 import { arenaBytes } from "../../../../models/base/arena.ts";
-import { concatBytes, utf8Bytes } from "../../../../models/base/bytes.ts";
+import { concatBytes, NO_BYTES, utf8Bytes } from "../../../../models/base/bytes.ts";
 import type { Message, MqttPacket, PublishPacket, Qos } from "./packet.ts";
 import { MqttError, PACKET_LIMIT, PROTOCOL_LEVEL } from "./packet.ts";
 import { isTopicName } from "./topic.ts";
@@ -256,7 +256,6 @@ function topicRoundTrips(topic: string): boolean {
 
 // Stream decoder: splits a byte stream into packets, however it is chunked.
 
-const EMPTY = new Uint8Array(0);
 /** The remaining length is a variable byte integer of at most four bytes (clause 2.2.3). */
 const LENGTH_BYTES_MAX = 4;
 
@@ -268,7 +267,7 @@ export interface DecodeResult {
 
 /** Holds at most one unfinished packet (≤ {@link PACKET_LIMIT} bytes). */
 export class PacketDecoder {
-  #pending: Uint8Array = EMPTY;
+  #pending: Uint8Array = NO_BYTES;
   #failure: MqttError | undefined;
 
   /** The incomplete packet: the whole state of a decoder that has not failed. */
@@ -303,10 +302,10 @@ export class PacketDecoder {
       }
     } catch (error) {
       this.#failure = error instanceof MqttError ? error : new MqttError("malformed", String(error));
-      this.#pending = EMPTY;
+      this.#pending = NO_BYTES;
       return { packets, failure: this.#failure };
     }
-    this.#pending = offset === bytes.length ? EMPTY : bytes.slice(offset);
+    this.#pending = offset === bytes.length ? NO_BYTES : bytes.slice(offset);
     return { packets, failure: undefined };
   }
 }

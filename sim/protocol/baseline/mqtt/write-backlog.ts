@@ -1,7 +1,5 @@
 /** Buffering for short socket writes. */
-import { concatBytes } from "../../../../models/base/bytes.ts";
-
-const EMPTY = new Uint8Array(0);
+import { concatBytes, NO_BYTES } from "../../../../models/base/bytes.ts";
 
 /** Returns the number of bytes accepted. */
 export type SocketWrite = (bytes: Uint8Array) => number;
@@ -10,7 +8,7 @@ export type SocketWrite = (bytes: Uint8Array) => number;
 export class WriteBacklog {
   #bytes: Uint8Array;
 
-  constructor(bytes: Uint8Array = EMPTY) {
+  constructor(bytes: Uint8Array = NO_BYTES) {
     this.#bytes = bytes;
   }
 
@@ -33,10 +31,10 @@ export class WriteBacklog {
   }
 
   clear(): void {
-    this.#bytes = EMPTY;
+    this.#bytes = NO_BYTES;
   }
 }
 
 function unwritten(bytes: Uint8Array, accepted: number): Uint8Array {
-  return accepted >= bytes.length ? EMPTY : bytes.slice(accepted);
+  return accepted >= bytes.length ? NO_BYTES : bytes.slice(accepted);
 }

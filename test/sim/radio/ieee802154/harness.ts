@@ -4,7 +4,7 @@ import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import { buildRows } from "../../../../sim/net/air/power-rows.ts";
 import type { RadioState } from "../../../../sim/net/air/radio-listener.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/frame-outcome.ts";
-import { RadioNetwork, type RadioNetworkOptions } from "../../../../sim/radio/ieee802154/radio-network.ts";
+import { Mac, type MacOptions } from "../../../../sim/radio/ieee802154/mac.ts";
 import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { radioKeys } from "./ns3-grid.ts";
 
@@ -26,7 +26,7 @@ export interface Report {
 
 export class Harness {
   readonly kernel: Kernel;
-  readonly medium: RadioNetwork;
+  readonly medium: Mac;
   readonly reports: Report[] = [];
   /** Time per node in each state, bookings included. */
   readonly residencyUs: Map<RadioState, number>[] = [];
@@ -44,7 +44,7 @@ export class Harness {
     policies: readonly ListeningPolicy[],
     options: Partial<
       Pick<
-        RadioNetworkOptions,
+        MacOptions,
         | "access"
         | "errorRule"
         | "queueFrames"
@@ -76,7 +76,7 @@ export class Harness {
     const note = (what: string, node: number, other: number, detail: string): void => {
       this.reports.push({ atUs: this.kernel.nowUs, what, node, other, detail });
     };
-    this.medium = new RadioNetwork({
+    this.medium = new Mac({
       kernel: this.kernel,
       keys: radioKeys(options.seed ?? "test", nodes),
       rows,

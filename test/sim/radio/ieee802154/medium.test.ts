@@ -187,7 +187,7 @@ describe("power", () => {
         harness.run(1_000_000);
         for (let node = 0; node < 4; node++) {
           expect(harness.spentUs(node, "listen") + harness.spentUs(node, "transmit")).toBe(1_000_000);
-          expect(harness.medium.lockedUs(node)).toBeLessThanOrEqual(harness.spentUs(node, "listen"));
+          expect(harness.medium.air.lockedUs(node)).toBeLessThanOrEqual(harness.spentUs(node, "listen"));
         }
         const sentUs = harness.of("air").reduce((sum, { detail }) => sum + Number(detail.split(" ")[1]), 0);
         const transmitUs = [0, 1, 2, 3].reduce((sum, node) => sum + harness.spentUs(node, "transmit"), 0);

@@ -12,8 +12,8 @@ import { aboveNoiseDb } from "../../../../sim/net/air/physical-layer.ts";
 import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
 import { buildRowsFromPositions, type Culling } from "../../../../sim/net/air/rows-from-positions.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/frame-outcome.ts";
+import { Mac, type RadioKeys } from "../../../../sim/radio/ieee802154/mac.ts";
 import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
-import { type RadioKeys, RadioNetwork } from "../../../../sim/radio/ieee802154/radio-network.ts";
 import { CCA_ABOVE_SENSITIVITY_DB } from "../../../../sim/radio/ieee802154/standard.ts";
 
 /** As ns-3 3.37, LrWpanPhy::StartRx. */
@@ -53,7 +53,7 @@ export function prepareGrid(options: GridOptions): () => GridResult {
   let received = 0;
   let dropped = 0;
   let hash = 0;
-  const medium = new RadioNetwork({
+  const medium = new Mac({
     kernel,
     keys: radioKeys(options.seed, nodes),
     rows,

@@ -54,7 +54,7 @@ test.each(["a", "b", "c"])("polls that are played at once come to the same as st
   expect(atOnce.reports).toEqual(stepped.reports);
   expect(atOnce.residencyUs).toEqual(stepped.residencyUs);
   for (let node = 0; node < LEAVES + 2; node++)
-    expect(atOnce.medium.lockedUs(node)).toBe(stepped.medium.lockedUs(node));
+    expect(atOnce.medium.air.lockedUs(node)).toBe(stepped.medium.air.lockedUs(node));
   // The polls met all that may become of them.
   for (const outcome of ["received", "below-sensitivity", "link-loss", "no-acknowledgement"])
     expect(stepped.count("outcome", outcome)).toBeGreaterThan(0);

@@ -99,9 +99,9 @@ test("an acknowledgement says that something waits, and the leaf asks for it at 
 
 test("a leaf polls fast while it expects an answer, for 8 polls at most", () => {
   const harness = new Harness(() => 20, [ALWAYS_ON, SLOW_LEAF]);
-  harness.at(1_000_000, () => harness.medium.expectAnswer(1, true));
-  harness.at(10_000_000, () => harness.medium.expectAnswer(1, true));
-  harness.at(10_300_000, () => harness.medium.expectAnswer(1, false));
+  harness.at(1_000_000, () => harness.medium.polling!.expectAnswer(1, true));
+  harness.at(10_000_000, () => harness.medium.polling!.expectAnswer(1, true));
+  harness.at(10_300_000, () => harness.medium.polling!.expectAnswer(1, false));
   harness.run(20_000_000);
   const polls = pollsOf(harness);
   const first = polls.filter((atUs) => atUs < 10_000_000);

@@ -66,9 +66,9 @@ describe("checks that follow their node", () => {
 function broadcast(offUs: readonly number[], guardUs: number | undefined, driftPpm = 0, sender = STEERED) {
   const drift = (node: number) => (node === 0 ? driftPpm : -driftPpm);
   const harness = new Harness(loud, [sender, ...offUs.map(() => STEERED)], { clockDriftPpm: drift });
-  harness.medium.keepRhythm(0, 1_000_000, guardUs);
+  harness.medium.listening.keepRhythm(0, 1_000_000, guardUs, harness.kernel.nowUs);
   offUs.forEach((off, i) => {
-    harness.medium.keepRhythm(i + 1, 1_000_000 + off, guardUs);
+    harness.medium.listening.keepRhythm(i + 1, 1_000_000 + off, guardUs, harness.kernel.nowUs);
   });
   harness.sendAt(30_000_123, 0);
   harness.run(31_000_000);
@@ -117,7 +117,7 @@ describe("a broadcast of a sender that promises a guard", () => {
     expect(broadcast([0], INTERVAL_US / 2 + 1).copies).toBe(whole);
     const independent: ListeningPolicy = { ...STEERED, phase: "independent" } as ListeningPolicy;
     const harness = new Harness(loud, [STEERED, STEERED, independent]);
-    for (const node of [0, 1]) harness.medium.keepRhythm(node, 1_000_000, 3000);
+    for (const node of [0, 1]) harness.medium.listening.keepRhythm(node, 1_000_000, 3000, harness.kernel.nowUs);
     harness.sendAt(30_000_123, 0);
     harness.run(31_000_000);
     expect(harness.of("delivered")).toHaveLength(2);
@@ -128,8 +128,8 @@ describe("a broadcast of a sender that promises a guard", () => {
 describe("a unicast of such a sender", () => {
   const unicast = (offUs: number) => {
     const harness = new Harness(loud, [STEERED, STEERED]);
-    harness.medium.keepRhythm(0, 1_000_000, 3000);
-    harness.medium.keepRhythm(1, 1_000_000 + offUs, 3000);
+    harness.medium.listening.keepRhythm(0, 1_000_000, 3000, harness.kernel.nowUs);
+    harness.medium.listening.keepRhythm(1, 1_000_000 + offUs, 3000, harness.kernel.nowUs);
     harness.sendAt(30_000_123, 0, 1);
     harness.sendAt(40_000_123, 0, 1);
     harness.run(50_000_000);

@@ -82,7 +82,8 @@ test.each(CASES)("frames played to their end at once come to the same as step by
   // Node compares so many reports much faster than `toEqual` does.
   deepStrictEqual(atOnce.reports, stepped.reports);
   expect(atOnce.residencyUs).toEqual(stepped.residencyUs);
-  for (let node = 0; node < NODES; node++) expect(atOnce.medium.lockedUs(node)).toBe(stepped.medium.lockedUs(node));
+  for (let node = 0; node < NODES; node++)
+    expect(atOnce.medium.air.lockedUs(node)).toBe(stepped.medium.air.lockedUs(node));
   // The frames met most that may become of them.
   for (const outcome of ["received", "below-sensitivity", "link-loss", "no-acknowledgement", "collision"])
     expect(stepped.count("outcome", outcome)).toBeGreaterThan(0);

@@ -1,7 +1,7 @@
 /** Frames that wait for receivers that sleep: bursts, one queue a neighbour, and what a sender remembers of their wakes. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Bursts, FrameScheduler } from "../../../../sim/radio/ieee802154/mac.ts";
+import { Mac } from "../../../../sim/radio/ieee802154/mac.ts";
 import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
 
 const INTERVAL_US = 1_000_000;
@@ -34,14 +34,12 @@ describe("a burst", () => {
   });
 
   test("takes a wake for each frame where frames do not say that more follow", () => {
-    const { setFramePending: announce } = Bursts.prototype;
-    Bursts.prototype.setFramePending = function (this: Bursts, node) {
-      announce.call(this, node, false);
-    };
+    const { hasMoreFrames } = Mac.prototype;
+    Mac.prototype.hasMoreFrames = () => false;
     try {
       expect(fourAtOnce()).toBeGreaterThan(2 * INTERVAL_US);
     } finally {
-      Bursts.prototype.setFramePending = announce;
+      Mac.prototype.hasMoreFrames = hasMoreFrames;
     }
   });
 
@@ -172,12 +170,12 @@ describe("a channel that strobes keep busy", () => {
   });
 
   test("would take it if the sender waited for milliseconds only", () => {
-    const { isDeferrable: isPatient } = FrameScheduler.prototype;
-    FrameScheduler.prototype.isDeferrable = () => false;
+    const { isDeferrable } = Mac.prototype;
+    Mac.prototype.isDeferrable = () => false;
     try {
       expect(besideStrobes().detail).toBe("dropped");
     } finally {
-      FrameScheduler.prototype.isDeferrable = isPatient;
+      Mac.prototype.isDeferrable = isDeferrable;
     }
   });
 });

@@ -38,16 +38,16 @@ export class NameIndex {
 
   /** Removes a name that is present, shifting later entries back to keep probe sequences intact. */
   remove(name: string): void {
-    const { slots: places } = this;
+    const { slots } = this;
     let free = this.findSlot(name);
     this.count--;
-    places[free] = 0;
-    for (let slot = this.nextSlot(free); places[slot] > 0; slot = this.nextSlot(slot)) {
-      const home = this.homeSlot(this.nameOf(places[slot] - 1));
-      const fromHome = (slot - home) & (places.length - 1);
-      if (fromHome < ((slot - free) & (places.length - 1))) continue;
-      places[free] = places[slot];
-      places[slot] = 0;
+    slots[free] = 0;
+    for (let slot = this.nextSlot(free); slots[slot] > 0; slot = this.nextSlot(slot)) {
+      const home = this.homeSlot(this.nameOf(slots[slot] - 1));
+      const fromHome = (slot - home) & (slots.length - 1);
+      if (fromHome < ((slot - free) & (slots.length - 1))) continue;
+      slots[free] = slots[slot];
+      slots[slot] = 0;
       free = slot;
     }
   }

@@ -1,6 +1,7 @@
 /** Node placement from a file of latitudes and longitudes, or of planar coordinates in metres. */
 
 import { cos, PI } from "../base/maths.ts";
+import { highMedianOf } from "../base/median.ts";
 import { defineModel, describe } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
 import { type NamedPosition, parsePositions } from "../data/site/position-table.ts";
@@ -96,7 +97,7 @@ const OUTLIER_FACTOR = 10;
 /** Equirectangular projection around the median position, with x pointing east. The distance error over 100 km is below 1 %. */
 function projectToPlane(places: readonly NamedPosition[]): readonly Position[] {
   if (places.some(({ isGeographic }) => !isGeographic)) return places.map(({ x, y }) => ({ x, y }));
-  const [x0, y0] = [median(places.map(({ x }) => x)), median(places.map(({ y }) => y))];
+  const [x0, y0] = [highMedianOf(places.map(({ x }) => x)), highMedianOf(places.map(({ y }) => y))];
   const eastM = EARTH_RADIUS_M * RADIANS * cos(y0 * RADIANS);
   return places.map(({ x, y }) => ({ x: wrapLongitude(x - x0) * eastM, y: (y - y0) * EARTH_RADIUS_M * RADIANS }));
 }
@@ -137,8 +138,4 @@ function checkOutliers(places: readonly NamedPosition[], path: string): void {
 /** Wraps a longitude difference across the date line. */
 function wrapLongitude(degrees: number): number {
   return degrees > 180 ? degrees - 360 : degrees < -180 ? degrees + 360 : degrees;
-}
-
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[values.length >> 1]!;
 }

@@ -5,6 +5,7 @@
  * A file with a header line is read as a neighbour table, as mesh firmware reports it: receiver, transmitter and link quality.
  */
 
+import { medianOf } from "../base/median.ts";
 import { defineModel, describe } from "../base/parameters.ts";
 import { parseQuality, type Quality, type QualityKind } from "../data/site/link-quality.ts";
 import type { MeasuredLink } from "../data/site/mesh.ts";
@@ -157,16 +158,10 @@ class LinkQualities {
     const graph = edges.toGraph();
     const heardAt = (hearer: number, heard: number) => this.values.get(hearer * this.order + heard);
     const qualities = graph.neighbours.map((neighbours, from) =>
-      neighbours.map((to) => median(heardAt(to, from) ?? heardAt(from, to)!)),
+      neighbours.map((to) => medianOf(heardAt(to, from) ?? heardAt(from, to)!)),
     );
     return { ...graph, measured: { kind: this.kind!, qualities } };
   }
-}
-
-function median(values: readonly number[]): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  const middle = sorted.length >> 1;
-  return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
 }
 
 /** @param vertexOf throws for an unknown node */

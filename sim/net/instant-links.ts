@@ -1,18 +1,15 @@
 /**
  * Link layer for unacknowledged links with zero transmission time, where only arrivals are events. Random draws and event order match
- * {@link LinkCarrier}, but there are no queues, retries or truncated frames. Over point-to-point links, a broadcast is one frame per link.
+ * {@link QueuedLinks}, but there are no queues, retries or truncated frames. Over point-to-point links, a broadcast is one frame per link.
  */
 
 import { NO_BYTES } from "../../models/base/bytes.ts";
-import type { EnergyLedger } from "../energy/ledger.ts";
-import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
-import type { Kernel } from "../kernel/kernel.ts";
 import { TO_ALL } from "./air/channel-types.ts";
-import type { DuplicateFilter } from "./duplicate-filter.ts";
+import { BaseLinks } from "./base-links.ts";
 import { FrameBufferPool } from "./frame-buffer-pool.ts";
-import type { LinkLayerListener, StochasticLinkLayer } from "./link-layer.ts";
-import { LinkSampler, NO_EDGE } from "./link-sampler.ts";
+import type { StochasticLinkLayer } from "./link-layer.ts";
+import { NO_EDGE } from "./link-sampler.ts";
 import type { LinkMediumSpec } from "./link-spec.ts";
 import type { LinkLayerParts } from "./medium.ts";
 
@@ -87,46 +84,18 @@ export class FlightPool {
   }
 }
 
-export class InstantLinks implements StochasticLinkLayer {
+export class InstantLinks extends BaseLinks implements StochasticLinkLayer {
   readonly sharedMedium: boolean;
-  readonly mtuBytes = Number.POSITIVE_INFINITY;
   readonly isInstant = true;
-  private readonly spec: LinkMediumSpec;
-  private readonly kernel: Kernel;
-  private readonly ledger: EnergyLedger;
-  private readonly listener: LinkLayerListener;
-  private readonly echoes: DuplicateFilter;
-  private readonly random: LinkSampler;
   private readonly flights = new FlightPool();
   private readonly arrivalKind: number;
 
   constructor(spec: LinkMediumSpec, parts: LinkLayerParts) {
-    this.spec = spec;
-    this.kernel = parts.kernel;
-    this.ledger = parts.ledger;
-    this.listener = parts.listener;
-    this.echoes = parts.echoes;
+    super(spec, parts);
     this.sharedMedium = spec.shared;
-    this.random = new LinkSampler(spec, parts.kernel, parts.seed, parts.nodeKeys, parts.faults);
     this.arrivalKind = parts.kernel.register("arrival", (node, flight, isLost) =>
       this.onArrival(node, flight, isLost === 1),
     );
-  }
-
-  neighbours(node: number): readonly Address[] {
-    return this.spec.graph.neighbours[node];
-  }
-
-  receivingUs(): number {
-    return 0;
-  }
-
-  reseed(seed: string): void {
-    this.random.reseed(seed);
-  }
-
-  nodeUp(node: number): void {
-    this.ledger.setRadio(node, POWER_STATE.listen, this.kernel.nowUs);
   }
 
   /** Frames in flight still arrive. */
@@ -140,14 +109,14 @@ export class InstantLinks implements StochasticLinkLayer {
     const edge = this.random.edgeOf(node, to);
     if (edge === NO_EDGE) throw new RangeError(`no link leads from ${node} to ${to}`);
     this.random.drawForFrame(node, edge, 1, this.random.nextRepeat(node));
-    const flight = this.flights.allocate(node, frame, this.echoes.messageIn(frame), 1);
+    const flight = this.flights.allocate(node, frame, this.parts.echoes.messageIn(frame), 1);
     this.reportOnAir(node, to, frame);
     this.launch(edge, flight);
   }
 
   broadcast(node: number, frame: Uint8Array, _token: number, except: Address | undefined): void {
-    const { random: chance } = this;
-    const { start, target } = chance;
+    const { random } = this;
+    const { start, target } = random;
     const first = start[node];
     const end = start[node + 1];
     if (first === end) {
@@ -155,8 +124,8 @@ export class InstantLinks implements StochasticLinkLayer {
       if (this.sharedMedium) this.reportOnAir(node, TO_ALL, frame);
       return;
     }
-    chance.drawForFrame(node, first, end - first, chance.nextRepeat(node));
-    const flight = this.flights.allocate(node, frame, this.echoes.messageIn(frame), end - first);
+    random.drawForFrame(node, first, end - first, random.nextRepeat(node));
+    const flight = this.flights.allocate(node, frame, this.parts.echoes.messageIn(frame), end - first);
     if (this.sharedMedium) this.reportOnAir(node, TO_ALL, frame);
     for (let edge = first; edge < end; edge++) {
       if (!this.sharedMedium) {
@@ -171,21 +140,22 @@ export class InstantLinks implements StochasticLinkLayer {
   }
 
   private reportOnAir(node: number, to: number, frame: Uint8Array): void {
-    this.listener.frameOnAir(node, 0, frame.length + this.spec.headerBytes, to, frame);
+    this.parts.listener.frameOnAir(node, 0, frame.length + this.spec.headerBytes, to, frame);
   }
 
   /** Loss and latency are drawn at departure and take effect at arrival. */
   private launch(edge: number, flight: number): void {
-    const { random: chance } = this;
-    const latencyUs = chance.latencyUs(edge);
-    const isLost = chance.isLost(edge);
-    this.kernel.after(latencyUs, chance.target[edge], this.arrivalKind, flight, isLost ? 1 : 0);
+    const { random } = this;
+    const latencyUs = random.latencyUs(edge);
+    const isLost = random.isLost(edge);
+    this.parts.kernel.after(latencyUs, random.target[edge], this.arrivalKind, flight, isLost ? 1 : 0);
   }
 
   private onArrival(node: number, flight: number, isLost: boolean): void {
-    const { flights, listener, echoes } = this;
+    const { flights } = this;
+    const { listener, echoes } = this.parts;
     const sender = flights.senderOf(flight);
-    const isUp = this.ledger.isUp(node);
+    const isUp = this.parts.ledger.isUp(node);
     const isReceived = isUp && !isLost;
     listener.frameOutcome(node, sender, isReceived ? "received" : isUp ? "link-loss" : "receiver-down");
     if (isReceived) {

@@ -106,49 +106,6 @@ export class DatagramTracker {
   }
 }
 
-// Dependencies of the reassembly and decompression of received frames.
-
-export interface IncomingPacketsParts {
-  readonly kernel: Kernel;
-  readonly routes: Routes;
-  readonly listener: Pick<NetworkListener, "malformed">;
-}
-
-class IncomingPackets {
-  private readonly parts: IncomingPacketsParts;
-  private readonly reassemblers: (Reassembler | undefined)[] = [];
-
-  constructor(parts: IncomingPacketsParts) {
-    this.parts = parts;
-  }
-
-  /** Discards the node's incomplete packets. */
-  nodeDown(node: number): void {
-    this.reassemblers[node] = undefined;
-  }
-
-  /** Returns the packet that a frame contains or completes; `undefined` while fragments are missing. */
-  accept(node: number, frame: Uint8Array, from: Address): Packet | undefined {
-    const { kernel, routes } = this.parts;
-    try {
-      const bytes = this.reassemblerOf(node).accept(from, frame, kernel.nowUs);
-      if (bytes === undefined) return undefined;
-      const packet = cachedPacket(bytes) ?? decompress(bytes, routes.addressOf(from), routes.addressOf(node));
-      if (bytes === frame) cachePacket(frame, packet);
-      return packet;
-    } catch (error) {
-      if (!(error instanceof SixlowpanError)) throw error;
-      this.parts.listener.malformed(node);
-      return undefined;
-    }
-  }
-
-  private reassemblerOf(node: number): Reassembler {
-    this.reassemblers[node] ??= new Reassembler();
-    return this.reassemblers[node];
-  }
-}
-
 const TAGS = 65536;
 
 /** Dependencies of the network layer. */
@@ -171,7 +128,7 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
   private readonly parts: IpNetworkParts;
   private readonly streams: TcpStreams;
   private readonly datagrams: DatagramTracker;
-  private readonly incoming: IncomingPackets;
+  private readonly reassemblers: (Reassembler | undefined)[] = [];
   private readonly tags: (number | undefined)[] = [];
   private readonly buffer = (bytes: number): Uint8Array => this.parts.carrier.buffer(bytes);
   private readonly scratchUdpPacket = {
@@ -186,7 +143,6 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
 
   constructor(parts: IpNetworkParts) {
     this.parts = parts;
-    this.incoming = new IncomingPackets(parts);
     this.datagrams = new DatagramTracker((node, token, outcome) => parts.listener.sendEnded(node, token, outcome));
     this.streams = new TcpStreams({
       kernel: parts.kernel,
@@ -259,7 +215,7 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     this.parts.carrier.nodeDown(node);
     this.streams.nodeDown(node);
     this.datagrams.forget(node);
-    this.incoming.nodeDown(node);
+    this.reassemblers[node] = undefined;
     this.parts.rpl?.nodeDown(node);
   }
 
@@ -275,10 +231,27 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
       listener.frameArrived(node, datagram, from, sentAtUs(frame));
       return;
     }
-    const packet = cachedPacket(frame) ?? this.incoming.accept(node, frame, from);
+    const packet = cachedPacket(frame) ?? this.reassemble(node, frame, from);
     if (packet === undefined) return;
     if (isSingleHop(packet)) listener.frameArrived(node, packet.payload, from);
     else if (this.parts.rpl?.handlePacket(node, packet) !== true) this.routedArrived(node, packet);
+  }
+
+  /** Returns the packet that a frame contains or completes; `undefined` while fragments are missing. */
+  private reassemble(node: number, frame: Uint8Array, from: Address): Packet | undefined {
+    const { kernel, routes } = this.parts;
+    this.reassemblers[node] ??= new Reassembler();
+    try {
+      const bytes = this.reassemblers[node].accept(from, frame, kernel.nowUs);
+      if (bytes === undefined) return undefined;
+      const packet = cachedPacket(bytes) ?? decompress(bytes, routes.addressOf(from), routes.addressOf(node));
+      if (bytes === frame) cachePacket(frame, packet);
+      return packet;
+    } catch (error) {
+      if (!(error instanceof SixlowpanError)) throw error;
+      this.parts.listener.malformed(node);
+      return undefined;
+    }
   }
 
   private routedArrived(node: number, packet: Packet): void {

@@ -11,38 +11,33 @@ import { US_PER_S } from "../../models/base/units.ts";
 import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
 import { TO_ALL } from "./air/channel-types.ts";
+import { BaseLinks } from "./base-links.ts";
 import type { StochasticLinkLayer } from "./link-layer.ts";
-import { LinkSampler, NO_EDGE } from "./link-sampler.ts";
+import { NO_EDGE } from "./link-sampler.ts";
 import type { LinkMediumSpec } from "./link-spec.ts";
 import type { LinkLayerParts } from "./medium.ts";
 import { NO_TRANSMISSION, type Transmission, TransmissionPool, TransmissionQueues } from "./transmission-pool.ts";
 
-export class QueuedLinks implements StochasticLinkLayer {
+export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
   readonly sharedMedium: boolean;
-  readonly mtuBytes = Number.POSITIVE_INFINITY;
   readonly isInstant = false;
   /** With zero transmission time, any number of frames may be in flight at once. */
   private readonly takesNoTime: boolean;
-  private readonly spec: LinkMediumSpec;
-  private readonly parts: LinkLayerParts;
   private readonly pool = new TransmissionPool();
   /** While a node is busy, the head of its queue is on air or awaits its ACK. */
   private readonly queues: TransmissionQueues;
   private readonly busy: Uint8Array;
   private readonly heardUntilUs: Float64Array;
   private readonly receivedUs: Float64Array;
-  private readonly random: LinkSampler;
   private readonly endKind: number;
   private readonly arrivalKind: number;
   private readonly ackKind: number;
 
   constructor(spec: LinkMediumSpec, parts: LinkLayerParts) {
+    super(spec, parts);
     const nodes = spec.graph.order;
-    this.spec = spec;
-    this.parts = parts;
     this.sharedMedium = spec.shared;
     this.takesNoTime = spec.bitRate === Number.POSITIVE_INFINITY;
-    this.random = new LinkSampler(spec, parts.kernel, parts.seed, parts.nodeKeys, parts.faults);
     this.queues = new TransmissionQueues(nodes, this.pool);
     this.receivedUs = new Float64Array(nodes);
     this.busy = new Uint8Array(nodes);
@@ -56,16 +51,8 @@ export class QueuedLinks implements StochasticLinkLayer {
     );
   }
 
-  neighbours(node: number): readonly Address[] {
-    return this.spec.graph.neighbours[node];
-  }
-
-  receivingUs(node: number): number {
+  override receivingUs(node: number): number {
     return this.receivedUs[node];
-  }
-
-  reseed(seed: string): void {
-    this.random.reseed(seed);
   }
 
   buffer(bytes: number): Uint8Array {
@@ -92,10 +79,9 @@ export class QueuedLinks implements StochasticLinkLayer {
     }
   }
 
-  nodeUp(node: number): void {
-    const { ledger, kernel } = this.parts;
-    ledger.setRadio(node, POWER_STATE.listen, kernel.nowUs);
-    this.heardUntilUs[node] = kernel.nowUs;
+  override nodeUp(node: number): void {
+    super.nodeUp(node);
+    this.heardUntilUs[node] = this.parts.kernel.nowUs;
   }
 
   nodeDown(node: number): void {
@@ -165,30 +151,30 @@ export class QueuedLinks implements StochasticLinkLayer {
   }
 
   private launchAll(node: number, index: number, transmission: Transmission): void {
-    const { random: chance } = this;
+    const { random } = this;
     const { to } = transmission;
     if (to !== TO_ALL) {
-      const edge = chance.edgeOf(node, to);
+      const edge = random.edgeOf(node, to);
       if (edge === NO_EDGE) throw new RangeError(`no link leads from ${node} to ${to}`);
-      chance.drawForFrame(node, edge, 1, transmission.repeat);
+      random.drawForFrame(node, edge, 1, transmission.repeat);
       this.launch(edge, index, transmission);
       return;
     }
-    const first = chance.start[node];
-    const end = chance.start[node + 1];
-    chance.drawForFrame(node, first, end - first, transmission.repeat);
+    const first = random.start[node];
+    const end = random.start[node + 1];
+    random.drawForFrame(node, first, end - first, transmission.repeat);
     for (let edge = first; edge < end; edge++) this.launch(edge, index, transmission);
   }
 
   private launch(edge: number, index: number, transmission: Transmission): void {
-    const { random: chance } = this;
-    const latencyUs = chance.latencyUs(edge);
-    const isLost = chance.isLost(edge);
+    const { random } = this;
+    const latencyUs = random.latencyUs(edge);
+    const isLost = random.isLost(edge);
     this.pool.retain(index);
     transmission.latencyUs = latencyUs;
     const { kernel } = this.parts;
     const delayUs = transmission.endUs - kernel.nowUs + latencyUs;
-    kernel.after(delayUs, chance.target[edge], this.arrivalKind, index, isLost ? 1 : 0);
+    kernel.after(delayUs, random.target[edge], this.arrivalKind, index, isLost ? 1 : 0);
   }
 
   private transmissionEnds(node: number, index: number): void {

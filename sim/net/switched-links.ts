@@ -7,13 +7,13 @@
 
 import { pow } from "../../models/base/maths.ts";
 import { BITS_PER_BYTE, US_PER_S } from "../../models/base/units.ts";
-import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
+import { BaseLinks } from "./base-links.ts";
 import { countTcpPackets, PACKET_BYTES, WINDOW_BYTES, wireBytes } from "./ethernet-overhead.ts";
 import type { FrameOutcome } from "./frame-outcome.ts";
 import { LinkFrameCounter } from "./link-frame-counter.ts";
 import type { StochasticLinkLayer } from "./link-layer.ts";
-import { LinkSampler, NO_EDGE } from "./link-sampler.ts";
+import { NO_EDGE } from "./link-sampler.ts";
 import type { LinkMediumSpec, SwitchedSpec } from "./link-spec.ts";
 import type { LinkLayerParts } from "./medium.ts";
 import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "./transmission-pool.ts";
@@ -114,15 +114,11 @@ const LOST = 1;
 const FORWARDED = 2;
 const ARRIVED = 3;
 
-export class SwitchedLinks implements StochasticLinkLayer {
+export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
   readonly sharedMedium = false;
-  readonly mtuBytes = Number.POSITIVE_INFINITY;
   readonly isInstant = false;
-  private readonly spec: LinkMediumSpec;
   private readonly switched: SwitchedSpec;
-  private readonly parts: LinkLayerParts;
   private readonly pool = new TransmissionPool();
-  private readonly random: LinkSampler;
   private readonly ports: SwitchPorts;
   private readonly counts: LinkFrameCounter;
   /** Undelivered messages by edge, in sending order. */
@@ -135,11 +131,9 @@ export class SwitchedLinks implements StochasticLinkLayer {
   private readonly retransmitKind: number;
 
   constructor(spec: LinkMediumSpec, switched: SwitchedSpec, parts: LinkLayerParts) {
+    super(spec, parts);
     const { kernel } = parts;
-    this.spec = spec;
     this.switched = switched;
-    this.parts = parts;
-    this.random = new LinkSampler(spec, parts.kernel, parts.seed, parts.nodeKeys, parts.faults);
     this.ports = new SwitchPorts(spec.graph.order, this.random.target.length, spec, switched);
     this.counts = new LinkFrameCounter(kernel, spec.graph.order);
     this.connections = new TransmissionQueues(this.random.target.length, this.pool);
@@ -148,25 +142,8 @@ export class SwitchedLinks implements StochasticLinkLayer {
     this.retransmitKind = kernel.register("sent again", (_, index, tries) => this.retransmit(index, tries));
   }
 
-  neighbours(node: number): readonly Address[] {
-    return this.spec.graph.neighbours[node];
-  }
-
-  /** A network card's power is included in its machine's. */
-  receivingUs(): number {
-    return 0;
-  }
-
-  reseed(seed: string): void {
-    this.random.reseed(seed);
-  }
-
   buffer(bytes: number): Uint8Array {
     return this.pool.buffer(bytes);
-  }
-
-  nodeUp(node: number): void {
-    this.parts.ledger.setRadio(node, POWER_STATE.listen, this.parts.kernel.nowUs);
   }
 
   /** Discards the machine's messages from the first that has not been forwarded. */

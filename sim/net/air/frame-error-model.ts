@@ -52,19 +52,19 @@ export class FrameErrorModel {
   decideAll(transmitter: number, finished: EndedReceptions, from: number, to: number): void {
     if (this.drawn.length < to) this.drawn = new Float64Array(to);
     const { logs, isClear } = finished;
-    const { undecided: open, drawn } = this;
+    const { undecided, drawn } = this;
     let count = 0;
     for (let i = from; i < to; i++) {
       const log = logs[i];
       isClear[i] = log >= CERTAIN_LOG ? 1 : 0;
       drawn[i] = NOT_DRAWN;
-      open[count] = i;
+      undecided[count] = i;
       if (log < CERTAIN_LOG && log > HOPELESS_LOG) count++;
     }
     this.draw(transmitter, finished, count);
     const unsure = this.decideByTable(finished, count);
     for (let i = 0; i < unsure; i++) {
-      const index = open[i];
+      const index = undecided[i];
       isClear[index] = drawn[index] < exp(logs[index]) ? 1 : 0;
     }
   }
@@ -74,16 +74,16 @@ export class FrameErrorModel {
    * their number.
    */
   private decideByTable({ logs, isClear }: EndedReceptions, count: number): number {
-    const { undecided: open, words, drawn } = this;
+    const { undecided, words, drawn } = this;
     let unsure = 0;
     for (let i = 0; i < count; i++) {
-      const index = open[i];
+      const index = undecided[i];
       const draw = wordsToUniform(words[i << 2], words[(i << 2) | 1]);
       const step = (-logs[index] * STEPS_PER_UNIT) | 0;
       const isSure = draw >= EXP_TABLE[step] || draw < EXP_TABLE[step + 1];
       drawn[index] = draw;
       isClear[index] = draw < EXP_TABLE[step + 1] ? 1 : 0;
-      open[unsure] = index;
+      undecided[unsure] = index;
       if (!isSure) unsure++;
     }
     return unsure;
@@ -91,12 +91,12 @@ export class FrameErrorModel {
 
   /** Whether the same draw would have received a lost frame without interference. Call it after {@link decideAll}. */
   survivesNoiseAlone(transmitter: number, finished: EndedReceptions, index: number, frameBytes: number): boolean {
-    const { words, undecided: open, drawn, rows } = this;
+    const { words, undecided, drawn, rows } = this;
     const ratio = rows.power[finished.links[index]] / rows.noise[finished.nodes[index]];
     const log = this.layer.airtimeUs(frameBytes) * this.layer.success.logPerUs(ratio);
     if (log >= CERTAIN_LOG || log <= HOPELESS_LOG) return log >= CERTAIN_LOG;
     if (drawn[index] === NOT_DRAWN) {
-      open[0] = index;
+      undecided[0] = index;
       this.draw(transmitter, finished, 1);
       drawn[index] = wordsToUniform(words[0], words[1]);
     }
@@ -105,12 +105,12 @@ export class FrameErrorModel {
 
   /** Draws for the first `count` undecided receptions, into the first two of each four words. */
   private draw(transmitter: number, finished: EndedReceptions, count: number): void {
-    const { undecided: open, words } = this;
-    for (let i = 0; i < count; i++) this.pairKeys(transmitter, finished.nodes[open[i]], i * 4);
+    const { undecided, words } = this;
+    for (let i = 0; i < count; i++) this.pairKeys(transmitter, finished.nodes[undecided[i]], i * 4);
     threefryEach(words, count);
     const { sinceUs } = finished;
     for (let i = 0; i < count; i++) {
-      const startUs = sinceUs[open[i]];
+      const startUs = sinceUs[undecided[i]];
       words[(i << 2) | 2] = startUs;
       words[(i << 2) | 3] = (startUs / TWO_POW_32) | 0;
     }

@@ -39,3 +39,6 @@ export interface RadioListener {
   /** Bulk `outcomeAt` for the first `count` receivers, with numeric outcomes. The arrays must not be retained. */
   outcomesAt(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void;
 }
+
+/** The part that a layer in between intercepts, to handle frames of its own. */
+export type DataListener = Pick<RadioListener, "deliver" | "sendEnded">;

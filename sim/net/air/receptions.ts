@@ -109,7 +109,7 @@ export class Receptions {
    * `missedLinks`, and returns their number.
    */
   lockAll(transmitter: number, frameBytes: number, destination: number, missedLinks: Int32Array): number {
-    const { mode, candidateLinks: found, jammedLinks: drowned } = this;
+    const { mode, candidateLinks, jammedLinks } = this;
     const { state } = this.interference;
     const { receiver, power, start, split } = this.rows;
     const { nowUs } = this.clock;
@@ -119,14 +119,14 @@ export class Receptions {
     let missing = 0;
     for (let link = start[transmitter]; link < to; link++) {
       const node = receiver[link];
-      found[count] = link;
+      candidateLinks[count] = link;
       if (mode[node] === RADIO_MODE.listening && state[(node << NUMBER_BITS) | DEAF_UNTIL] <= nowUs) count++;
       else if (power[link] >= reach || node === destination) missedLinks[missing++] = link;
     }
-    this.interference.sumInterference(transmitter, found, count, this.interferenceUnits);
+    this.interference.sumInterference(transmitter, candidateLinks, count, this.interferenceUnits);
     const locking = this.lock(transmitter, frameBytes, destination, count);
     for (let i = 0; i < count - locking; i++) {
-      const link = drowned[i];
+      const link = jammedLinks[i];
       if (power[link] >= reach || receiver[link] === destination) missedLinks[missing++] = link;
     }
     return missing;
@@ -146,15 +146,7 @@ export class Receptions {
    * number locked. A node that overhears a unicast frame is busy, but its reception is not evaluated.
    */
   private lock(transmitter: number, frameBytes: number, destination: number, count: number): number {
-    const {
-      interference,
-      mode,
-      candidateLinks: found,
-      interferenceUnits: heard,
-      jammedLinks: drowned,
-      lockRatio,
-      inverseCertainRatio: perCertain,
-    } = this;
+    const { interference, mode, candidateLinks, interferenceUnits, jammedLinks, lockRatio, inverseCertainRatio } = this;
     const { state, received, locks, open } = interference;
     const { receiver, power, noise } = this.rows;
     const { nowUs } = this.clock;
@@ -163,10 +155,10 @@ export class Receptions {
     let end = interference.openCount;
     let lost = 0;
     for (let i = 0; i < count; i++) {
-      const link = found[i];
+      const link = candidateLinks[i];
       const node = receiver[link];
       const signal = power[link];
-      const othersUnits = heard[i];
+      const othersUnits = interferenceUnits[i];
       const noiseUnits = noise[node];
       const at = node << NUMBER_BITS;
       const isAudible = signal > lockRatio * (noiseUnits + othersUnits);
@@ -179,10 +171,10 @@ export class Receptions {
       state[at | SIGNAL_POWER] = signal;
       state[at | LOG_SUCCESS] = canArrive ? 0 : IMPOSSIBLE;
       // Solves signal / (noise + power − signal) = certainRatio; exact, since powers have 24 significant bits.
-      state[at | ERROR_FREE_LIMIT] = canArrive ? signal + signal * perCertain - noiseUnits : NO_LIMIT;
+      state[at | ERROR_FREE_LIMIT] = canArrive ? signal + signal * inverseCertainRatio - noiseUnits : NO_LIMIT;
       received[node] = othersUnits + signal;
       open[end] = node;
-      drowned[lost] = link;
+      jammedLinks[lost] = link;
       if (canArrive) end++;
       if (!isAudible) lost++;
     }
@@ -203,12 +195,12 @@ export class Receptions {
 
   /** Adds an interference-free transmission's duration to all listeners in range. */
   addLockedTime(transmitter: number, durationUs: number): void {
-    const { mode, totalLockedUs: total } = this;
+    const { mode, totalLockedUs } = this;
     const audible = this.audible[transmitter] ?? this.audibleFrom(transmitter);
     const count = audible.length;
     for (let i = 0; i < count; i++) {
       const node = audible[i];
-      total[node] += mode[node] === RADIO_MODE.listening ? durationUs : 0;
+      totalLockedUs[node] += mode[node] === RADIO_MODE.listening ? durationUs : 0;
     }
   }
 
@@ -246,7 +238,7 @@ export class Receptions {
    */
   release(transmitter: number, finished: EndedReceptions, from: number, to: number): void {
     const { nodes, sinceUs, logs } = finished;
-    const { interference, totalLockedUs: total, mode } = this;
+    const { interference, totalLockedUs, mode } = this;
     const { state, received, locks, successes, steps } = interference;
     const { noise } = this.rows;
     const { nowUs } = this.clock;
@@ -259,7 +251,7 @@ export class Receptions {
       const lockedFromUs = state[at | LOCKED_FROM];
       const log = state[at | LOG_SUCCESS];
       sinceUs[i] = lockedFromUs;
-      total[node] += nowUs - lockedFromUs;
+      totalLockedUs[node] += nowUs - lockedFromUs;
       locks[node << LOCK_BITS] = NOBODY;
       mode[node] = RADIO_MODE.listening;
       logs[i] = log;

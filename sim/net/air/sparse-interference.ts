@@ -73,14 +73,14 @@ export class SparseInterference extends Interference {
   }
 
   opened(count: number): void {
-    const { trackedFromUs: heedsFromUs, open } = this;
-    for (let i = 0; i < count; i++) heedsFromUs[open[i]] = ALWAYS;
+    const { trackedFromUs, open } = this;
+    for (let i = 0; i < count; i++) trackedFromUs[open[i]] = ALWAYS;
   }
 
   closed({ nodes }: EndedReceptions, from: number, to: number): void {
-    const { state, trackedFromUs: heedsFromUs } = this;
+    const { state, trackedFromUs } = this;
     for (let i = from; i < to; i++)
-      heedsFromUs[nodes[i]] = state[(nodes[i] << NUMBER_BITS) | CCA_FROM] * FLOAT32_ROUND_DOWN;
+      trackedFromUs[nodes[i]] = state[(nodes[i] << NUMBER_BITS) | CCA_FROM] * FLOAT32_ROUND_DOWN;
   }
 
   private updateTracking(node: number): void {
@@ -90,15 +90,15 @@ export class SparseInterference extends Interference {
   }
 
   private change(transmitter: number, sign: 1 | -1): void {
-    const { state, received, trackedLinks: heeding, successes, steps } = this;
+    const { state, received, trackedLinks, successes, steps } = this;
     const { receiver, power, noise } = this.rows;
     const { nowUs } = this.clock;
     const trackedCount = this.add(transmitter, sign);
     for (let i = 0; i < trackedCount; i++) {
-      const node = receiver[heeding[i]];
+      const node = receiver[trackedLinks[i]];
       const at = node << NUMBER_BITS;
       const changed = received[node];
-      const units = changed - sign * power[heeding[i]];
+      const units = changed - sign * power[trackedLinks[i]];
       if (units > state[at | ERROR_FREE_LIMIT]) {
         const lastedUs = nowUs - state[at | CHUNK_START];
         const log =
@@ -113,21 +113,21 @@ export class SparseInterference extends Interference {
   }
 
   private subtractPower(transmitter: number): void {
-    const { state, received, trackedLinks: heeding } = this;
+    const { state, received, trackedLinks } = this;
     const { receiver, power } = this.rows;
     const { nowUs } = this.clock;
     const trackedCount = this.add(transmitter, -1);
     for (let i = 0; i < trackedCount; i++) {
-      const node = receiver[heeding[i]];
+      const node = receiver[trackedLinks[i]];
       const at = node << NUMBER_BITS;
       if (state[at | CCA_FROM] <= nowUs)
-        state[at | PEAK] = Math.max(state[at | PEAK], received[node] + power[heeding[i]]);
+        state[at | PEAK] = Math.max(state[at | PEAK], received[node] + power[trackedLinks[i]]);
     }
   }
 
   /** Adds or subtracts a transmission's power. Lists the receivers that need further updates and returns their number. */
   private add(transmitter: number, sign: 1 | -1): number {
-    const { received, trackedFromUs: heedsFromUs, trackedLinks: heeding } = this;
+    const { received, trackedFromUs, trackedLinks } = this;
     const { receiver, power, start } = this.rows;
     const { nowUs } = this.clock;
     const to = start[transmitter + 1];
@@ -135,7 +135,7 @@ export class SparseInterference extends Interference {
     for (let link = start[transmitter]; link < to; link++) {
       const node = receiver[link];
       received[node] += sign * power[link];
-      if (heedsFromUs[node] <= nowUs) heeding[count++] = link;
+      if (trackedFromUs[node] <= nowUs) trackedLinks[count++] = link;
     }
     return count;
   }

@@ -49,7 +49,7 @@ class InterferenceFreePath {
 
   /** Whether a frame starting after `afterUs` will be received; its draw is known in advance. */
   willArrive(transmitter: number, receiver: number, afterUs: number, frameBytes: number): boolean {
-    const { finished, errorModel: chance, receptions } = this;
+    const { finished, errorModel, receptions } = this;
     const { clock, isTaken } = this.options;
     const link = this.linkOf(transmitter, receiver);
     if (link < 0) return false;
@@ -58,7 +58,7 @@ class InterferenceFreePath {
     finished.links[0] = link;
     finished.sinceUs[0] = startUs;
     finished.logs[0] = receptions.noiseOnlyLogSuccess(link, frameBytes);
-    chance.decideAll(transmitter, finished, 0, 1);
+    errorModel.decideAll(transmitter, finished, 0, 1);
     return finished.isClear[0] === 1 && isTaken?.(transmitter, receiver, startUs) !== true;
   }
 
@@ -151,14 +151,14 @@ export class WirelessChannel {
 
   /** Starts a frame. Receivers lock on it if they can; intended receivers that cannot are reported as having missed it. */
   begin(transmitter: number, frameBytes: number, destination: number): void {
-    const { receptions, listener, missedLinks: passed } = this;
+    const { receptions, listener, missedLinks } = this;
     const { receiver, power } = this.rows;
     this.startInterfering(transmitter, frameBytes, destination);
     const reach = this.reach.withinUnits(frameBytes);
-    const missing = receptions.lockAll(transmitter, frameBytes, destination, passed);
+    const missing = receptions.lockAll(transmitter, frameBytes, destination, missedLinks);
     for (let i = 0; i < missing; i++) {
-      const node = receiver[passed[i]];
-      listener.missed(node, transmitter, this.missReason(node, power[passed[i]] >= reach));
+      const node = receiver[missedLinks[i]];
+      listener.missed(node, transmitter, this.missReason(node, power[missedLinks[i]] >= reach));
     }
   }
 
@@ -325,10 +325,10 @@ export class WirelessChannel {
 
   /** A frame that the same draw would have lost without interference counts as lost to noise. */
   private attributeToNoise(transmitter: number, finished: EndedReceptions, count: number): void {
-    const { lost, errorModel: chance } = this;
+    const { lost, errorModel } = this;
     const frameBytes = this.frameBytes[transmitter];
     for (let i = 0; i < count; i++) {
-      if (!chance.survivesNoiseAlone(transmitter, finished, lost[i], frameBytes))
+      if (!errorModel.survivesNoiseAlone(transmitter, finished, lost[i], frameBytes))
         finished.outcomes[lost[i]] = BELOW_SENSITIVITY;
     }
   }

@@ -138,7 +138,7 @@ class SleepyLeaves {
   }
 
   private choose(leaf: number): void {
-    const { kernel, routes, radio, sendDao: advertise } = this.parts;
+    const { kernel, routes, radio, sendDao } = this.parts;
     const { nowUs } = kernel;
     const parent = this.answers.get(leaf)?.chooseParent(undefined, nowUs, (other) => routes.leadsThrough(other, leaf));
     this.answers.delete(leaf);
@@ -146,7 +146,7 @@ class SleepyLeaves {
       this.lostUs.delete(leaf);
       routes.turnTo(leaf, parent);
       radio.changeParent?.(leaf, parent);
-      advertise(leaf);
+      sendDao(leaf);
     }
     const lostUs = this.lostUs.get(leaf);
     if (lostUs === undefined) return;
@@ -242,12 +242,12 @@ export class Rpl {
   }
 
   nodeUp(node: number): void {
-    const { isGateway, hearsBroadcasts: hearsAll, routes } = this.parts;
+    const { isGateway, hearsBroadcasts, routes } = this.parts;
     if (this.parts.radio.isDriven === true) return;
     const rank = isGateway(node) ? ETX_UNIT : INFINITE_RANK;
     const state = { candidates: new ParentCandidates(), rank, toldRank: rank, lostUs: this.parts.kernel.nowUs };
     this.states[node] = state;
-    if (!hearsAll(node)) return;
+    if (!hearsBroadcasts(node)) return;
     if (isGateway(node)) {
       this.trickle.reset(node);
       return;
@@ -310,14 +310,14 @@ export class Rpl {
   private handleMessage(node: number, message: Uint8Array, from: number): void {
     const state = this.states[node];
     if (state === undefined) return;
-    const { isGateway, hearsBroadcasts: hearsAll, kernel } = this.parts;
+    const { isGateway, hearsBroadcasts, kernel } = this.parts;
     if (message[0] === RPL_CODE.solicitation && this.trickle.isOn(node)) {
-      if (hearsAll(from)) this.trickle.reset(node);
+      if (hearsBroadcasts(from)) this.trickle.reset(node);
       else kernel.after(Math.floor(this.random(node) * PARENT_RESPONSE_MAX_US), node, this.answerKind, from);
     }
     if (message[0] === RPL_CODE.advertisement) this.sendRouted(node, from, createRplMessage(RPL_CODE.acknowledgement));
     if (message[0] !== RPL_CODE.information || isGateway(node)) return;
-    if (!hearsAll(node)) {
+    if (!hearsBroadcasts(node)) {
       this.sleepers.handleDio(node, from, readDioRank(message));
       return;
     }
@@ -352,9 +352,9 @@ export class Rpl {
 
   /** Sends a DIO to each sleepy child, which fetches it by polling. */
   private notifySleepyChildren(node: number): void {
-    const { routes, hearsBroadcasts: hearsAll } = this.parts;
+    const { routes, hearsBroadcasts } = this.parts;
     for (let leaf = 0; leaf < this.states.length; leaf++)
-      if (!hearsAll(leaf) && routes.nextHopToGateway(leaf) === node) this.unicastDio(node, leaf);
+      if (!hearsBroadcasts(leaf) && routes.nextHopToGateway(leaf) === node) this.unicastDio(node, leaf);
   }
 
   private unicastDio(node: number, leaf: number): void {

@@ -26,133 +26,6 @@ interface Association {
   waiting: Uint8Array[];
 }
 
-export interface DtlsPort {
-  readonly kernel: Kernel;
-  /** Routes a datagram; to the gateway if `to` is `undefined`. */
-  send(node: number, to: Address | undefined, datagram: Uint8Array): void;
-  arrived(node: number, datagram: Uint8Array, from: Address): void;
-  malformed(node: number): void;
-  /** Signals whether a node is waiting for the next flight. */
-  expectAnswer(node: number, isExpected: boolean): void;
-}
-
-class DtlsAssociations {
-  private readonly port: DtlsPort;
-  /**
-   * Client state by node, and the nodes whose third flight has reached the gateway. Our choice: a gateway keeps its associations across
-   * restarts, since nodes would not detect their loss (RFC 9147 §4.5.2: invalid records are dropped silently).
-   */
-  private readonly associations: (Association | undefined)[] = [];
-  private readonly authenticatedNodes = new Set<number>();
-  private readonly timerKind: number;
-
-  constructor(port: DtlsPort) {
-    this.port = port;
-    this.timerKind = port.kernel.register("datagram handshake", (node) => this.retransmit(node));
-  }
-
-  send(node: number, to: Address | undefined, datagram: Uint8Array): void {
-    if (to !== undefined) {
-      this.port.send(node, to, createRecord(datagram));
-      return;
-    }
-    const association = this.associationOf(node);
-    if (association.phase === "done" || association.phase === "finishing")
-      this.port.send(node, to, createRecord(datagram));
-    else {
-      association.waiting.push(datagram);
-      if (association.waiting.length > WAITING_MAX) association.waiting.shift();
-      if (association.phase === "idle") this.startHandshake(node, association);
-    }
-  }
-
-  received(node: number, datagram: Uint8Array, from: Address): void {
-    switch (datagram[0]) {
-      case 0:
-        this.port.send(node, from, createFlight(1));
-        break;
-      case 1:
-        this.sendFinished(node);
-        break;
-      case 2:
-        this.authenticatedNodes.add(from);
-        this.port.send(node, from, createTaggedDatagram(ACKNOWLEDGEMENT, DTLS.acknowledgementBytes));
-        break;
-      case ACKNOWLEDGEMENT:
-        this.completeHandshake(node);
-        break;
-      default:
-        this.receiveRecord(node, datagram, from);
-    }
-  }
-
-  nodeDown(node: number): void {
-    const timer = this.associations[node]?.timer;
-    if (timer !== undefined) this.port.kernel.cancel(timer);
-    this.associations[node] = undefined;
-    this.authenticatedNodes.delete(node);
-  }
-
-  private associationOf(node: number): Association {
-    this.associations[node] ??= { phase: "idle", waitUs: DTLS.firstWaitUs, timer: undefined, waiting: [] };
-    return this.associations[node];
-  }
-
-  private startHandshake(node: number, association: Association): void {
-    association.phase = "greeting";
-    this.port.send(node, undefined, createFlight(0));
-    this.startTimer(node, association);
-  }
-
-  private sendFinished(node: number): void {
-    const association = this.associations[node];
-    if (association === undefined || association.phase === "idle" || association.phase === "done") return;
-    this.port.send(node, undefined, createFlight(2));
-    if (association.phase === "finishing") return;
-    association.phase = "finishing";
-    association.waitUs = DTLS.firstWaitUs;
-    this.startTimer(node, association);
-    for (const datagram of association.waiting) this.port.send(node, undefined, createRecord(datagram));
-    association.waiting = [];
-  }
-
-  private completeHandshake(node: number): void {
-    const association = this.associations[node];
-    if (association?.phase !== "finishing") return;
-    association.phase = "done";
-    if (association.timer !== undefined) this.port.kernel.cancel(association.timer);
-    association.timer = undefined;
-    this.port.expectAnswer(node, false);
-  }
-
-  /** The gateway cannot decrypt a node's data before its handshake is complete. */
-  private receiveRecord(node: number, record: Uint8Array, from: Address): void {
-    const isReadable = this.associations[node] !== undefined || this.authenticatedNodes.has(from);
-    if (!isReadable || record[0] !== DATA || record.length < DTLS.recordBytes) this.port.malformed(node);
-    else {
-      const end = record.length - (DTLS.recordBytes - DTLS.headBytes);
-      this.port.arrived(node, record.subarray(DTLS.headBytes, end), from);
-    }
-  }
-
-  private startTimer(node: number, association: Association): void {
-    const { kernel } = this.port;
-    this.port.expectAnswer(node, true);
-    if (association.timer !== undefined) kernel.cancel(association.timer);
-    association.timer = kernel.schedule(kernel.nowUs + association.waitUs, node, this.timerKind);
-  }
-
-  private retransmit(node: number): void {
-    const association = this.associations[node];
-    if (association === undefined) return;
-    association.timer = undefined;
-    if (association.phase !== "greeting" && association.phase !== "finishing") return;
-    association.waitUs = Math.min(2 * association.waitUs, DTLS.lastWaitUs);
-    this.port.send(node, undefined, createFlight(association.phase === "greeting" ? 0 : 2));
-    this.startTimer(node, association);
-  }
-}
-
 const createFlight = (flight: 0 | 1 | 2): Uint8Array => createTaggedDatagram(flight, DTLS.flights[flight]);
 
 function createTaggedDatagram(tag: number, bytes: number): Uint8Array {
@@ -171,20 +44,22 @@ export class TlsNetwork implements Network, NetworkListener {
   /** The underlying network, assigned later because this object is its listener. */
   inner!: Network;
   private readonly listener: NetworkListener;
-  private readonly datagrams: DtlsAssociations;
+  private readonly kernel: Kernel;
+  /**
+   * DTLS client state by node, and the nodes whose third flight has reached the gateway. Our choice: a gateway keeps its associations across
+   * restarts, since nodes would not detect their loss (RFC 9147 §4.5.2: invalid records are dropped silently).
+   */
+  private readonly associations: (Association | undefined)[] = [];
+  private readonly authenticatedNodes = new Set<number>();
+  private readonly timerKind: number;
   private readonly streams: (Map<StreamId, TlsStream> | undefined)[] = [];
   /** The plaintext of each sealed frame, so that all receivers share what protocols cache on it. */
   private readonly plain = new WeakMap<Uint8Array, Uint8Array>();
 
   constructor(kernel: Kernel, listener: NetworkListener) {
     this.listener = listener;
-    this.datagrams = new DtlsAssociations({
-      kernel,
-      send: (node, to, datagram) => this.inner.sendDatagram(node, to, datagram),
-      arrived: (node, datagram, from) => listener.datagramArrived(node, datagram, from),
-      malformed: (node) => listener.malformed(node),
-      expectAnswer: (node, isExpected) => this.expectAnswer(node, isExpected),
-    });
+    this.kernel = kernel;
+    this.timerKind = kernel.register("datagram handshake", (node) => this.retransmit(node));
   }
 
   nextHopToGateway(node: number): Address | undefined {
@@ -205,9 +80,6 @@ export class TlsNetwork implements Network, NetworkListener {
   expectAnswer(node: number, isExpected: boolean): void {
     this.inner.expectAnswer(node, isExpected);
   }
-  sendDatagram(node: number, to: Address | undefined, datagram: Uint8Array): void {
-    this.datagrams.send(node, to, datagram);
-  }
   openStream(node: number, port: number): StreamId {
     return this.inner.openStream(node, port);
   }
@@ -223,16 +95,16 @@ export class TlsNetwork implements Network, NetworkListener {
   }
   nodeDown(node: number): void {
     this.streams[node] = undefined;
-    this.datagrams.nodeDown(node);
+    const timer = this.associations[node]?.timer;
+    if (timer !== undefined) this.kernel.cancel(timer);
+    this.associations[node] = undefined;
+    this.authenticatedNodes.delete(node);
     this.inner.nodeDown(node);
   }
 
   frameArrived(node: number, sealed: Uint8Array, from: Address, sentUs?: number): void {
     const frame = this.plain.get(sealed) ?? sealed.subarray(0, sealed.length - DTLS.recordBytes);
     this.listener.frameArrived(node, frame, from, sentUs);
-  }
-  datagramArrived(node: number, datagram: Uint8Array, from: Address): void {
-    this.datagrams.received(node, datagram, from);
   }
   sendEnded(node: number, token: number, outcome: SendOutcome): void {
     this.listener.sendEnded(node, token, outcome);
@@ -276,5 +148,101 @@ export class TlsNetwork implements Network, NetworkListener {
     sealed.set(frame);
     this.plain.set(sealed, frame);
     return sealed;
+  }
+
+  // DTLS.
+
+  sendDatagram(node: number, to: Address | undefined, datagram: Uint8Array): void {
+    if (to !== undefined) {
+      this.inner.sendDatagram(node, to, createRecord(datagram));
+      return;
+    }
+    const association = this.associationOf(node);
+    if (association.phase === "done" || association.phase === "finishing")
+      this.inner.sendDatagram(node, to, createRecord(datagram));
+    else {
+      association.waiting.push(datagram);
+      if (association.waiting.length > WAITING_MAX) association.waiting.shift();
+      if (association.phase === "idle") this.startHandshake(node, association);
+    }
+  }
+
+  datagramArrived(node: number, datagram: Uint8Array, from: Address): void {
+    switch (datagram[0]) {
+      case 0:
+        this.inner.sendDatagram(node, from, createFlight(1));
+        break;
+      case 1:
+        this.sendFinished(node);
+        break;
+      case 2:
+        this.authenticatedNodes.add(from);
+        this.inner.sendDatagram(node, from, createTaggedDatagram(ACKNOWLEDGEMENT, DTLS.acknowledgementBytes));
+        break;
+      case ACKNOWLEDGEMENT:
+        this.completeHandshake(node);
+        break;
+      default:
+        this.receiveRecord(node, datagram, from);
+    }
+  }
+
+  private associationOf(node: number): Association {
+    this.associations[node] ??= { phase: "idle", waitUs: DTLS.firstWaitUs, timer: undefined, waiting: [] };
+    return this.associations[node];
+  }
+
+  private startHandshake(node: number, association: Association): void {
+    association.phase = "greeting";
+    this.inner.sendDatagram(node, undefined, createFlight(0));
+    this.startTimer(node, association);
+  }
+
+  private sendFinished(node: number): void {
+    const association = this.associations[node];
+    if (association === undefined || association.phase === "idle" || association.phase === "done") return;
+    this.inner.sendDatagram(node, undefined, createFlight(2));
+    if (association.phase === "finishing") return;
+    association.phase = "finishing";
+    association.waitUs = DTLS.firstWaitUs;
+    this.startTimer(node, association);
+    for (const datagram of association.waiting) this.inner.sendDatagram(node, undefined, createRecord(datagram));
+    association.waiting = [];
+  }
+
+  private completeHandshake(node: number): void {
+    const association = this.associations[node];
+    if (association?.phase !== "finishing") return;
+    association.phase = "done";
+    if (association.timer !== undefined) this.kernel.cancel(association.timer);
+    association.timer = undefined;
+    this.inner.expectAnswer(node, false);
+  }
+
+  /** The gateway cannot decrypt a node's data before its handshake is complete. */
+  private receiveRecord(node: number, record: Uint8Array, from: Address): void {
+    const isReadable = this.associations[node] !== undefined || this.authenticatedNodes.has(from);
+    if (!isReadable || record[0] !== DATA || record.length < DTLS.recordBytes) this.listener.malformed(node);
+    else {
+      const end = record.length - (DTLS.recordBytes - DTLS.headBytes);
+      this.listener.datagramArrived(node, record.subarray(DTLS.headBytes, end), from);
+    }
+  }
+
+  private startTimer(node: number, association: Association): void {
+    const { kernel } = this;
+    this.inner.expectAnswer(node, true);
+    if (association.timer !== undefined) kernel.cancel(association.timer);
+    association.timer = kernel.schedule(kernel.nowUs + association.waitUs, node, this.timerKind);
+  }
+
+  private retransmit(node: number): void {
+    const association = this.associations[node];
+    if (association === undefined) return;
+    association.timer = undefined;
+    if (association.phase !== "greeting" && association.phase !== "finishing") return;
+    association.waitUs = Math.min(2 * association.waitUs, DTLS.lastWaitUs);
+    this.inner.sendDatagram(node, undefined, createFlight(association.phase === "greeting" ? 0 : 2));
+    this.startTimer(node, association);
   }
 }

@@ -116,7 +116,7 @@ export class AdvertisingChannels {
    * loop avoids branches, which would be unpredictable.
    */
   private tune(transmitter: number, channel: number): void {
-    const { airs, mode, clockRate: pace, phaseUs, windowUs } = this;
+    const { airs, mode, clockRate, phaseUs, windowUs } = this;
     const { scanIntervalUs, rows } = this.spec;
     const { start, split, receiver } = rows;
     const { nowUs } = this.clock;
@@ -124,7 +124,7 @@ export class AdvertisingChannels {
     const roundUs = CHANNELS * scanIntervalUs;
     for (let link = start[transmitter], end = split[transmitter]; link < end; link++) {
       const node = receiver[link];
-      const clockUs = nowUs * pace[node] + phaseUs[node];
+      const clockUs = nowUs * clockRate[node] + phaseUs[node];
       // Avoids `%`, which is a function call for non-integers.
       const sinceUs = clockUs - Math.floor(clockUs / roundUs) * roundUs - channel * scanIntervalUs;
       const isTuned = Number(sinceUs >= 0) & Number(sinceUs < windowUs[node]);

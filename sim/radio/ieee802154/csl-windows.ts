@@ -10,12 +10,12 @@ import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_EVENT } from "../../kernel/kernel.ts";
 import { RADIO_MODE } from "../../net/air/channel-types.ts";
-import type { RadioListener } from "../../net/air/radio-listener.ts";
+import type { DataListener, RadioListener } from "../../net/air/radio-listener.ts";
 import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import * as csl from "./csl-timing.ts";
 import { ATTACH_ATTEMPT_US, ParentSearch } from "./parent-search.ts";
 import type { LeafOptions } from "./polling.ts";
-import { dataRequest, ForwardingListener, FRAME_WAIT_US } from "./polling.ts";
+import { dataRequest, FRAME_WAIT_US } from "./polling.ts";
 import * as phy from "./standard.ts";
 import type { ListeningPolicy, WakeSchedule } from "./wake-schedule.ts";
 
@@ -109,11 +109,13 @@ const UNTIL_HEADER_US = phy.TURNAROUND_US + phy.PHY_OVERHEAD_BYTES * phy.BYTE_US
 type CslPolicy = Extract<ListeningPolicy, { readonly kind: "csl" }>;
 
 export interface CslWindowsOptions extends LeafOptions {
+  /** Gets all frames and outcomes but those of CSL polls. */
+  readonly upper: DataListener;
   /** End of the run, up to which windows are charged. Default: up to the last contact. */
   readonly endUs?: number | undefined;
 }
 
-export class CslWindows extends ForwardingListener {
+export class CslWindows implements DataListener {
   private readonly parts: CslWindowsOptions;
   private readonly request: Uint8Array;
   /** Each CSL leaf's parent; {@link NOBODY} for other nodes. */
@@ -133,7 +135,6 @@ export class CslWindows extends ForwardingListener {
   private readonly shutKind: number;
 
   constructor(parts: CslWindowsOptions) {
-    super(parts.listener);
     const { policies } = parts.listening;
     const { kernel, endUs } = parts;
     const column = (): Float64Array => new Float64Array(policies.length);
@@ -227,7 +228,7 @@ export class CslWindows extends ForwardingListener {
     return this.widths.widenedUs[node];
   }
 
-  override deliver(receiver: number, frame: Uint8Array, from: number): void {
+  deliver(receiver: number, frame: Uint8Array, from: number): void {
     const isUnicast = this.parts.air.destination[from] === receiver;
     if (isUnicast && this.parentOf[from] === receiver) this.onFrameFromLeaf(from);
     if (frame === this.request) {
@@ -235,14 +236,14 @@ export class CslWindows extends ForwardingListener {
       return;
     }
     if (isUnicast && this.parentOf[receiver] === from) this.onFrameFromParent(receiver, from);
-    this.listener.deliver(receiver, frame, from);
+    this.parts.upper.deliver(receiver, frame, from);
   }
 
-  override sendEnded(node: number, token: number, outcome: SendOutcome): void {
+  sendEnded(node: number, token: number, outcome: SendOutcome): void {
     if (token === POLL_TOKEN) this.onPollEnded(node, outcome);
     else {
       if (this.isLeaf(node) && this.search.recordOutcome(node, outcome)) this.scheduleNextPoll(node, outcome);
-      this.listener.sendEnded(node, token, outcome);
+      this.parts.upper.sendEnded(node, token, outcome);
     }
   }
 

@@ -19,7 +19,7 @@ import {
   type WirelessChannelOptions,
 } from "../../net/air/channel-types.ts";
 import { longestRow } from "../../net/air/power-rows.ts";
-import type { RadioListener } from "../../net/air/radio-listener.ts";
+import type { DataListener, RadioListener } from "../../net/air/radio-listener.ts";
 import { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import { FRAME_OUTCOMES, type FrameOutcome, RECEIVED } from "../../net/frame-outcome.ts";
 import { WINDOW_RETRIES } from "./csl-timing.ts";
@@ -94,9 +94,9 @@ export class Mac implements WirelessChannelListener {
   private readonly fastPath: PollFastPath | undefined;
   private readonly account: ListenTimeAccount;
   private readonly kernel: Kernel;
-  private readonly linkLayer: RadioListener;
-  /** The link layer, behind `windows` and `polling`, which handle their own frames. */
   private readonly listener: RadioListener;
+  /** The listener, behind `windows` and `polling`, which handle their own frames. */
+  private readonly upper: DataListener;
   private readonly isAloha: boolean;
   private readonly maxFrameRetries: number;
   /** False with LPL or CSL, where the next event is usually too close. */
@@ -146,7 +146,7 @@ export class Mac implements WirelessChannelListener {
     const listening = new WakeSchedule(options.listening, keys.listeningPhase, clockDriftPpm);
     const isCslLeaf = modes.includes("csl") ? Uint8Array.from(modes, (mode) => (mode === "csl" ? 1 : 0)) : undefined;
     this.kernel = kernel;
-    this.linkLayer = listener;
+    this.listener = listener;
     this.listening = listening;
     this.isAloha = options.access === "aloha";
     this.maxFrameRetries = options.retries ?? phy.MAX_FRAME_RETRIES;
@@ -188,9 +188,8 @@ export class Mac implements WirelessChannelListener {
         playAtOnce: (leaf, to, frame) => this.fastPath?.play(leaf, to, frame) ?? false,
       });
     }
-    if (isCslLeaf !== undefined)
-      this.windows = new CslWindows({ ...leaves, listener: this.polling ?? listener, endUs });
-    this.listener = this.windows ?? this.polling ?? listener;
+    if (isCslLeaf !== undefined) this.windows = new CslWindows({ ...leaves, upper: this.polling ?? listener, endUs });
+    this.upper = this.windows ?? this.polling ?? listener;
     this.kinds = {
       burstTimeout: kernel.register("burst: wait ends", (node) => this.hold(node, false)),
       cca: kernel.registerTimer("clear channel assessment", this.serial, (node) => this.performCca(node)),
@@ -219,8 +218,8 @@ export class Mac implements WirelessChannelListener {
     if (this.polling?.isFor(node, to) === true) this.polling.hold(node, to, frame, token);
     else if (this.queue.push(node, to, frame, token)) this.serveQueue(node);
     else {
-      this.linkLayer.outcomeAt(node, node, "queue-full");
-      this.linkLayer.sendEnded(node, token, "dropped");
+      this.listener.outcomeAt(node, node, "queue-full");
+      this.listener.sendEnded(node, token, "dropped");
     }
   }
 
@@ -231,7 +230,7 @@ export class Mac implements WirelessChannelListener {
     const isAsleep = this.listening.isDutyCycled(node);
     this.air.mode[node] = isAsleep ? RADIO_MODE.asleep : RADIO_MODE.listening;
     this.account.rests(node);
-    this.linkLayer.radioState(node, this.listening.wakesPeriodically(node) ? "sampling" : isAsleep ? "off" : "listen");
+    this.listener.radioState(node, this.listening.wakesPeriodically(node) ? "sampling" : isAsleep ? "off" : "listen");
     this.polling?.start(node);
     this.windows?.start(node);
   }
@@ -255,7 +254,7 @@ export class Mac implements WirelessChannelListener {
     this.kernel.cancelIn(this.burstTimeout, node);
     this.burstEndUs[node] = 0;
     this.heldAwake[node] = 0;
-    this.linkLayer.radioState(node, "off");
+    this.listener.radioState(node, "off");
   }
 
   /** Keeps a duty-cycled radio on for an expected frame, or releases it. */
@@ -604,7 +603,7 @@ export class Mac implements WirelessChannelListener {
       this.burstEndUs[node] = this.kernel.nowUs + afterUs + lpl.LOCKED_STROBE_US;
       this.scheduleTransmit(node, afterUs, false);
     }
-    this.listener.sendEnded(node, token, outcome);
+    this.upper.sendEnded(node, token, outcome);
     if (this.phase[node] !== PHASE.idle) return;
     this.sleepIfIdle(node);
     this.startNextFrame(node);
@@ -630,13 +629,13 @@ export class Mac implements WirelessChannelListener {
 
   missed(receiver: number, transmitter: number, outcome: FrameOutcome): void {
     if (this.strobing.isStrobing(transmitter) && this.strobing.staysFor(receiver, transmitter, outcome)) return;
-    this.linkLayer.outcomeAt(receiver, transmitter, outcome);
+    this.listener.outcomeAt(receiver, transmitter, outcome);
   }
 
   /** Broadcast receivers act independently, so all outcomes are reported in one batch before delivery. */
   private broadcastEnded(sender: number, frame: Uint8Array, finished: EndedReceptions, from: number, to: number): void {
     const { nodes, outcomes } = finished;
-    const { listener, broadcastReceivers, broadcastOutcomes, needsRelease } = this;
+    const { listener, upper, broadcastReceivers, broadcastOutcomes, needsRelease } = this;
     let count = 0;
     for (let i = from; i < to; i++) {
       broadcastReceivers[count] = nodes[i];
@@ -645,14 +644,14 @@ export class Mac implements WirelessChannelListener {
     }
     listener.outcomesAt(broadcastReceivers, sender, broadcastOutcomes, count);
     for (let i = from; i < to; i++) {
-      if (outcomes[i] === RECEIVED) listener.deliver(nodes[i], frame, sender);
+      if (outcomes[i] === RECEIVED) upper.deliver(nodes[i], frame, sender);
       if (needsRelease[nodes[i]] === 1) this.releaseReceiver(nodes[i]);
     }
   }
 
   /** Called when a reception ends, whatever its outcome. */
   private releaseReceiver(node: number): void {
-    this.strobing.gaps.released(node);
+    this.strobing.resume(node);
     this.sleepIfIdle(node);
   }
 
@@ -664,7 +663,7 @@ export class Mac implements WirelessChannelListener {
     this.listener.outcomeAt(node, from, "received");
     if (frame === undefined) {
       if (this.ackDsn[from] === this.dsn[node]) this.onAck(node);
-    } else if (this.air.destination[from] === TO_ALL) this.listener.deliver(node, frame, from);
+    } else if (this.air.destination[from] === TO_ALL) this.upper.deliver(node, frame, from);
     else this.receiveUnicast(node, from, frame);
   }
 
@@ -683,7 +682,7 @@ export class Mac implements WirelessChannelListener {
     this.air.mode[node] = RADIO_MODE.turning;
     kernel.after(phy.TURNAROUND_US, node, this.kinds.sendAck, from);
     // False for a duplicate, which follows a lost ACK.
-    if (this.queue.deliver(this.slot[from])) this.listener.deliver(node, frame, from);
+    if (this.queue.deliver(this.slot[from])) this.upper.deliver(node, frame, from);
   }
 
   private sendAck(node: number, to: number): void {

@@ -9,9 +9,8 @@ import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_EVENT } from "../../kernel/kernel.ts";
 import { RADIO_MODE } from "../../net/air/channel-types.ts";
-import type { RadioListener, RadioState } from "../../net/air/radio-listener.ts";
+import type { DataListener, RadioListener } from "../../net/air/radio-listener.ts";
 import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
-import type { FrameOutcome } from "../../net/frame-outcome.ts";
 import { FAILED_POLLS, POLL_RETRY_US } from "./csl-timing.ts";
 import type { FrameQueue } from "./frame-queue.ts";
 import { IndirectQueue, isIndirectToken } from "./indirect-queue.ts";
@@ -29,44 +28,6 @@ export function dataRequest(isSecured = false): Uint8Array {
   const request = new Uint8Array(1 + (isSecured ? LINK_SECURITY_BYTES : 0));
   request[0] = DATA_REQUEST_COMMAND;
   return request;
-}
-
-// A {@link RadioListener} that forwards every call. Subclasses intercept their own frames.
-
-export class ForwardingListener implements RadioListener {
-  protected readonly listener: RadioListener;
-
-  constructor(listener: RadioListener) {
-    this.listener = listener;
-  }
-
-  deliver(receiver: number, frame: Uint8Array, from: number): void {
-    this.listener.deliver(receiver, frame, from);
-  }
-
-  sendEnded(node: number, token: number, outcome: SendOutcome): void {
-    this.listener.sendEnded(node, token, outcome);
-  }
-
-  radioState(node: number, state: RadioState, hasWoken?: boolean): void {
-    this.listener.radioState(node, state, hasWoken);
-  }
-
-  book(node: number, state: Exclude<RadioState, "off">, durationUs: number): void {
-    this.listener.book(node, state, durationUs);
-  }
-
-  frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void {
-    this.listener.frameOnAir(node, airtimeUs, onAirBytes, to, frame);
-  }
-
-  outcomeAt(receiver: number, transmitter: number, outcome: FrameOutcome): void {
-    this.listener.outcomeAt(receiver, transmitter, outcome);
-  }
-
-  outcomesAt(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void {
-    this.listener.outcomesAt(receivers, transmitter, outcomes, count);
-  }
 }
 
 /** Distinct from all sender tokens. */
@@ -109,11 +70,11 @@ export interface LeafOptions {
 export interface PollingOptions extends LeafOptions {
   /** Positive if the clock runs fast. Default: 0. */
   readonly clockDriftPpm?: ((node: number) => number) | undefined;
-  /** Optional fast path: see {@link QuietExchange.play}. */
+  /** Optional fast path: see {@link PollFastPath.play}. */
   readonly playAtOnce?: ((leaf: number, to: number, frame: Uint8Array) => boolean) | undefined;
 }
 
-export class Polling extends ForwardingListener {
+export class Polling implements DataListener {
   private readonly parts: PollingOptions;
   private readonly held: IndirectQueue;
   private readonly search: ParentSearch;
@@ -137,7 +98,6 @@ export class Polling extends ForwardingListener {
   private readonly waitKind: number;
 
   constructor(parts: PollingOptions) {
-    super(parts.listener);
     const { policies } = parts.listening;
     const flags = (): Uint8Array => new Uint8Array(policies.length);
     this.parts = parts;
@@ -193,7 +153,7 @@ export class Polling extends ForwardingListener {
     this.held.hold(node, leaf, frame, token);
   }
 
-  /** Starts or stops fast polling: see {@link ChanceCarrier.expectAnswer}. */
+  /** Starts or stops fast polling: see {@link StochasticLinkLayer.expectAnswer}. */
   expectAnswer(node: number, isExpected: boolean): void {
     if (this.parentOf[node] === NOBODY) return;
     const wasFast = this.fastPollsLeft[node] > 0;
@@ -215,7 +175,7 @@ export class Polling extends ForwardingListener {
     this.start(leaf);
   }
 
-  override deliver(receiver: number, frame: Uint8Array, from: number): void {
+  deliver(receiver: number, frame: Uint8Array, from: number): void {
     if (this.parentOf[from] === receiver) {
       this.held.heard(from);
       if (frame === this.request) {
@@ -229,16 +189,16 @@ export class Polling extends ForwardingListener {
       !this.onIndirectFrame(receiver)
     )
       return;
-    this.listener.deliver(receiver, frame, from);
+    this.parts.listener.deliver(receiver, frame, from);
   }
 
-  override sendEnded(node: number, token: number, outcome: SendOutcome): void {
+  sendEnded(node: number, token: number, outcome: SendOutcome): void {
     if (isIndirectToken(token)) this.held.ended(node, token, outcome);
     else if (token === POLL_TOKEN) this.onPollEnded(node, outcome);
     else {
       if (this.parentOf[node] !== NOBODY && this.search.recordOutcome(node, outcome)) this.schedulePoll(node);
       if (outcome === "acknowledged" && this.isMoreWaiting[node] === 1) this.sendPoll(node);
-      this.listener.sendEnded(node, token, outcome);
+      this.parts.listener.sendEnded(node, token, outcome);
     }
   }
 

@@ -152,52 +152,6 @@ export class StrobeTable {
   }
 }
 
-// The gaps between a strobe's copies, in which the sender listens for the ACK. Only gaps after a copy that the destination locked on to are
-// simulated. While locked on to a frame the sender sends no copies; unless that frame was its ACK, it then resumes the strobe.
-
-class StrobeGaps {
-  private readonly kernel: Kernel;
-  private readonly air: WirelessChannel;
-  private readonly trains: StrobeTable;
-  private readonly listenKind: number;
-  private readonly leaveKind: number;
-
-  constructor(kernel: Kernel, air: WirelessChannel, trains: StrobeTable) {
-    this.kernel = kernel;
-    this.air = air;
-    this.trains = trains;
-    this.listenKind = kernel.register("gap: listen", (node, serial) => this.listen(node, serial));
-    this.leaveKind = kernel.register("gap: leave", (node, serial) => this.leave(node, serial));
-  }
-
-  /** The destination has locked on to a copy that starts now, so the next gap may bring an ACK. */
-  expect(node: number): void {
-    this.kernel.after(this.trains.copyUs(node), node, this.listenKind, this.trains.serial(node));
-  }
-
-  /** Resumes an unfinished strobe after the sender's reception ends. */
-  released(node: number): void {
-    if (this.trains.release(node) && this.air.mode[node] === RADIO_MODE.listening)
-      this.air.mode[node] = RADIO_MODE.transmitting;
-  }
-
-  private listen(node: number, serial: number): void {
-    const { air, kernel, trains } = this;
-    if (trains.serial(node) !== serial || !trains.isActive(node) || trains.leftUs(node) <= 0) return;
-    air.mode[node] = RADIO_MODE.listening;
-    air.deafen(node, TURNAROUND_US);
-    // Latest turnaround for the next copy; an ACK would have begun by then.
-    kernel.after(COPY_GAP_US - TURNAROUND_US, node, this.leaveKind, serial);
-  }
-
-  private leave(node: number, serial: number): void {
-    const { air, trains } = this;
-    if (trains.serial(node) !== serial || !trains.isActive(node)) return;
-    if (air.mode[node] === RADIO_MODE.listening) air.mode[node] = RADIO_MODE.transmitting;
-    else trains.hold(node);
-  }
-}
-
 /**
  * A receiver's event packs its index in the transmitter's row (up to 2^20) and the low bits of the strobe's serial number into one word,
  * which avoids a search. All events of a strobe fire long before the serial wraps at 4,096.
@@ -220,12 +174,13 @@ export interface StrobingOptions {
 }
 
 export class Strobing {
-  readonly gaps: StrobeGaps;
   private readonly parts: StrobingOptions;
   private readonly trains: StrobeTable;
   private readonly predictor: WakePredictor;
   private readonly catchKind: number;
   private readonly caughtKind: number;
+  private readonly enterGapKind: number;
+  private readonly leaveGapKind: number;
 
   constructor(parts: StrobingOptions) {
     const { rows } = parts.air;
@@ -235,7 +190,8 @@ export class Strobing {
     this.trains = new StrobeTable(rows.nodes, kernel);
     this.catchKind = kernel.register("strobe caught", (node, from, copy) => this.catchCopy(node, from, copy));
     this.caughtKind = kernel.register("strobe ends", (node, from, copy) => this.endCopy(node, from, copy));
-    this.gaps = new StrobeGaps(kernel, parts.air, this.trains);
+    this.enterGapKind = kernel.register("gap: listen", (node, serial) => this.enterGap(node, serial));
+    this.leaveGapKind = kernel.register("gap: leave", (node, serial) => this.leaveGap(node, serial));
   }
 
   /** Whether a frame has to be strobed to reach its addressee(s). */
@@ -392,7 +348,9 @@ export class Strobing {
     const copyUs = trains.copyUs(transmitter);
     if (trains.sendsNow(transmitter) && air.catchCopy(transmitter, edge)) {
       kernel.after(copyUs, node, this.caughtKind, transmitter, copy);
-      if (edge === trains.targetEdge(transmitter)) this.gaps.expect(transmitter);
+      // The gap after this copy may bring an ACK.
+      if (edge === trains.targetEdge(transmitter))
+        kernel.after(copyUs, transmitter, this.enterGapKind, trains.serial(transmitter));
       return;
     }
     const retryUs = copyUs + lpl.COPY_GAP_US;
@@ -450,5 +408,32 @@ export class Strobing {
       if (caughtAgoUs < 0) continue;
       account.book(node, copyUs + this.sinceWakeUs(node, -caughtAgoUs - copyUs), caughtAgoUs);
     }
+  }
+
+  // The gaps between a strobe's copies, in which the sender listens for the ACK. Only gaps after a copy that the destination locked on to are
+  // simulated. While locked on to a frame the sender sends no copies; unless that frame was its ACK, it then resumes the strobe.
+
+  /** Resumes an unfinished strobe after the sender's reception ends. */
+  resume(node: number): void {
+    if (this.trains.release(node) && this.parts.air.mode[node] === RADIO_MODE.listening)
+      this.parts.air.mode[node] = RADIO_MODE.transmitting;
+  }
+
+  private enterGap(node: number, serial: number): void {
+    const { trains } = this;
+    const { air, kernel } = this.parts;
+    if (trains.serial(node) !== serial || !trains.isActive(node) || trains.leftUs(node) <= 0) return;
+    air.mode[node] = RADIO_MODE.listening;
+    air.deafen(node, TURNAROUND_US);
+    // Latest turnaround for the next copy; an ACK would have begun by then.
+    kernel.after(COPY_GAP_US - TURNAROUND_US, node, this.leaveGapKind, serial);
+  }
+
+  private leaveGap(node: number, serial: number): void {
+    const { trains } = this;
+    const { air } = this.parts;
+    if (trains.serial(node) !== serial || !trains.isActive(node)) return;
+    if (air.mode[node] === RADIO_MODE.listening) air.mode[node] = RADIO_MODE.transmitting;
+    else trains.hold(node);
   }
 }

@@ -196,12 +196,12 @@ export class WakePredictor {
   }
 
   private indexNeighbourhoods(): Int32Array {
-    const { rows, listening, neighbourhoods: audiences } = this;
+    const { rows, listening, neighbourhoods } = this;
     const known = new Map<string, number>();
     return Int32Array.from({ length: rows.nodes }, (_, node) => {
       const audience = listening.hasLplNodes ? this.summariseNeighbours(node) : NO_LPL_NEIGHBOURS;
       const kind = Object.values(audience).join();
-      const number = known.get(kind) ?? audiences.push(audience) - 1;
+      const number = known.get(kind) ?? neighbourhoods.push(audience) - 1;
       known.set(kind, number);
       return number;
     });

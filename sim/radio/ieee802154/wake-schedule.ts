@@ -151,8 +151,8 @@ export class WakeSchedule {
 
   /** A node's check interval; 0 if it makes no checks. */
   intervalOf(node: number): number {
-    const { policyCode: manner, intervalUs } = this;
-    if (manner[node] !== SAMPLER) return 0;
+    const { policyCode, intervalUs } = this;
+    if (policyCode[node] !== SAMPLER) return 0;
     return typeof intervalUs === "number" ? intervalUs : intervalUs[node];
   }
 

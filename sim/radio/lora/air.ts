@@ -125,7 +125,7 @@ class Interference {
 
   /** Interference of one spreading factor, from the first `count` of {@link others}. */
   private evaluateFactor(flight: LoraTransmission, factor: number, count: number): void {
-    const { sums, isLost, others, weights, powers, usesPeakPower: isWhole } = this;
+    const { sums, isLost, others, weights, powers, usesPeakPower } = this;
     const { power } = this.rows;
     const { links, locked } = flight;
     const ratio = this.ratios[(flight.spreadingFactor - FIRST) * FACTORS + factor - FIRST] / flight.strength;
@@ -133,7 +133,8 @@ class Interference {
     sums.fill(0, 0, locked);
     for (let i = 0; i < count; i++) {
       const { spreadingFactor, transmitter, strength } = others[i];
-      if (spreadingFactor === factor) powers.addTo(sums, transmitter, weights[i] * strength, isWhole, links, locked);
+      if (spreadingFactor === factor)
+        powers.addTo(sums, transmitter, weights[i] * strength, usesPeakPower, links, locked);
     }
     for (let i = 0; i < locked; i++) if (power[links[i]] < ratio * sums[i]) isLost[i] = 1;
   }
@@ -293,7 +294,7 @@ export class LoraAir {
 
   /** Locks all free listeners in range on to the frame, and reports a reason to other intended receivers. */
   private lock(flight: LoraTransmission): void {
-    const { receivers, reportNodes: told, reportOutcomes: toldOutcomes } = this;
+    const { receivers, reportNodes, reportOutcomes } = this;
     const { mode, lockCount: taken, epoch: life } = receivers;
     const { receiver, power, start, split, noise } = this.rows;
     const { demodulators } = this.options;
@@ -317,12 +318,12 @@ export class LoraAir {
         links[locked] = link;
         lives[locked++] = life[node];
       } else if (to < 0 ? power[link] >= reach * noise[node] : node === to) {
-        told[missing] = node;
-        toldOutcomes[missing++] = isAudible ? receivers.missReason(node) : BELOW_SENSITIVITY;
+        reportNodes[missing] = node;
+        reportOutcomes[missing++] = isAudible ? receivers.missReason(node) : BELOW_SENSITIVITY;
       }
     }
     flight.locked = locked;
-    if (missing > 0) this.listener.outcomes(told, transmitter, toldOutcomes, missing);
+    if (missing > 0) this.listener.outcomes(reportNodes, transmitter, reportOutcomes, missing);
   }
 
   /** Noise scaling for a frame with a wider bandwidth or reduced power. */
@@ -357,7 +358,7 @@ export class LoraAir {
 
   /** Determines and reports the outcome at each locked receiver, and delivers the frame. */
   private decode(flight: LoraTransmission, isWhole: boolean): void {
-    const { receivers, reportNodes: told, reportOutcomes: toldOutcomes, listener } = this;
+    const { receivers, reportNodes, reportOutcomes, listener } = this;
     const { receiver, power, noise } = this.rows;
     const { transmitter, to, links, epochs: lives, locked } = flight;
     // Re-entrant: handling a frame may empty a battery and so end another transmission.
@@ -374,10 +375,10 @@ export class LoraAir {
       const isFor = to < 0 || node === to;
       if (outcome === RECEIVED && isFor) got[arrived++] = node;
       else if (to < 0 ? power[links[i]] < reach * noise[node] : !isFor) continue;
-      told[missing] = node;
-      toldOutcomes[missing++] = outcome;
+      reportNodes[missing] = node;
+      reportOutcomes[missing++] = outcome;
     }
-    listener.outcomes(told, transmitter, toldOutcomes, missing);
+    listener.outcomes(reportNodes, transmitter, reportOutcomes, missing);
     for (let i = 0; i < arrived; i++) listener.arrived(got[i], flight);
     for (let i = 0; i < locked; i++) listener.released(receiver[links[i]]);
     this.decodeDepth--;

@@ -292,6 +292,11 @@ export class LoraLinkLayer
   }
 
   private radioState(node: number, state: PowerState): void {
-    this.setRadioState(node, state, state !== POWER_STATE.off && this.parts.ledger.radio(node) === POWER_STATE.off);
+    const { kernel, ledger, listener } = this.parts;
+    if (!ledger.isUp(node)) return;
+    listener.beforeLoadChange(node);
+    if (ledger.radio(node) === POWER_STATE.off && state !== POWER_STATE.off) ledger.bookWakeUp(node);
+    ledger.setRadio(node, state, kernel.nowUs);
+    listener.afterLoadChange(node);
   }
 }

@@ -59,15 +59,15 @@ export class LoraTransmissionPool {
 
   /** Recycles finished transmissions that overlap no ongoing one. */
   prune(): void {
-    const { active: known, free } = this;
+    const { active, free } = this;
     let firstUs = Number.POSITIVE_INFINITY;
-    for (let i = 0; i < known.length; i++) if (!known[i].isOver) firstUs = Math.min(firstUs, known[i].startUs);
+    for (let i = 0; i < active.length; i++) if (!active[i].isOver) firstUs = Math.min(firstUs, active[i].startUs);
     let kept = 0;
-    for (let i = 0; i < known.length; i++) {
-      const flight = known[i];
+    for (let i = 0; i < active.length; i++) {
+      const flight = active[i];
       if (flight.isOver && flight.endUs <= firstUs) free.push(flight);
-      else known[kept++] = flight;
+      else active[kept++] = flight;
     }
-    known.length = kept;
+    active.length = kept;
   }
 }

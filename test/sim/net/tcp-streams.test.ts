@@ -1,4 +1,5 @@
 /** Byte streams between whole nodes: MQTT through loss, death, outages and crowds. */
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
@@ -6,6 +7,7 @@ import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
 import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import type { LossModel } from "../../../models/link/loss-model.ts";
 import type { Host, Protocol } from "../../../sim/host.ts";
+import type { MqttGatewayNode } from "../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { build } from "../../../src/run/setup/build.ts";
@@ -176,7 +178,7 @@ describe("a node that dies in mid-stream", () => {
   it("is let go of by the broker after one and a half times its keep-alive", () => {
     const spec = dying(0.1, false, 3);
     const world = new World(spec, mqtt({ qos: 1, keepAlive: 60 * S }));
-    const clients = () => (world.protocolNode(0) as unknown as { readonly clients: number }).clients;
+    const clients = () => (world.protocolNode(0) as MqttGatewayNode).broker.clients;
     world.kernel.runUntil(12 * S);
     expect([clients(), Number.isFinite(world.diedUs[3])]).toEqual([3, false]);
     world.kernel.runUntil(spec.durationUs);
@@ -201,7 +203,7 @@ describe("a gateway with many clients", () => {
     const { world, tally } = tallied(spec, mqtt({ qos: 1 }));
     expectAll(spec, tally, [0]);
     expect(tally.sent).toHaveLength(clients * 5);
-    expect((world.protocolNode(0) as unknown as { readonly clients: number }).clients).toBe(clients);
+    expect((world.protocolNode(0) as MqttGatewayNode).broker.clients).toBe(clients);
   });
 });
 

@@ -40,7 +40,7 @@ async function client(name: string, of: Protocol, port: number): Promise<Client>
   cleanUp.push(() => host.stop());
   const node = of.create(host) as MqttClientNode;
   host.run(node);
-  await until(`${name} is connected`, () => node.isConnected);
+  await until(`${name} is connected`, () => node.session.isConnected);
   return { host, node, heard };
 }
 
@@ -48,8 +48,8 @@ async function client(name: string, of: Protocol, port: number): Promise<Client>
 async function publishAll({ host, node }: Client): Promise<void> {
   const block = samples(VALUES);
   for (let i = 0; i < VALUES.length; i++) node.onSample(block, i, host.clockUs());
-  await until("all is acknowledged", () => node.outstanding === 0);
-  node.disconnect();
+  await until("all is acknowledged", () => node.session.outstanding === 0);
+  node.session.disconnect();
 }
 
 const BYTES = [
@@ -103,7 +103,7 @@ describe("MQTT over the operating system's TCP", () => {
     const early = client("n1", protocol(), port);
     await new Promise((resolve) => setTimeout(resolve, 50));
     gateway.run(protocol().create(gateway));
-    expect((await early).node.isConnected).toBe(true);
+    expect((await early).node.session.isConnected).toBe(true);
   });
 
   it("tells a refused connection, and tries again", async () => {

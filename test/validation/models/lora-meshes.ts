@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { toDecibel } from "../../../models/base/maths.ts";
+import { highMedianOf } from "../../../models/base/median.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { decodePacket } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
@@ -82,12 +83,8 @@ class Mesh implements Observer {
   }
   /** Share of the packets that a node heard which it heard more than once, the median of all nodes, %. */
   get heardAgain(): number {
-    return medianOf(this.#heard.map(({ once: heardOnce, again }) => (100 * again.size) / heardOnce.size));
+    return highMedianOf(this.#heard.map(({ once: heardOnce, again }) => (100 * again.size) / heardOnce.size));
   }
-}
-
-function medianOf(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 }
 
 const SIMULATED = { nodes: 100, seconds: 600 };
@@ -220,10 +217,10 @@ export const loraMeshes: PublishedModel = {
       "Burning Man 2025: channel utilisation, median",
       "7.4",
       "measured",
-      () => medianOf(event().channelUse),
+      () => highMedianOf(event().channelUse),
       "how many of the nodes were there at a time is not known: with 400 it is 4 %",
     ),
-    ofTown("channel utilisation, median", "7.4", ANOTHER_TOWN, () => medianOf(shipped().channelUse)),
+    ofTown("channel utilisation, median", "7.4", ANOTHER_TOWN, () => highMedianOf(shipped().channelUse)),
     ofTown("channel utilisation, most", "39", "theirs is of a minute, ours of three hours at the busiest node", () =>
       Math.max(...shipped().channelUse),
     ),

@@ -16,7 +16,6 @@ import type {
 } from "./packet.ts";
 import { PACKET_LIMIT, PROTOCOL_LEVEL } from "./packet.ts";
 import { isTopicFilter, topicMatches } from "./topic.ts";
-import type { SocketWrite } from "./write-backlog.ts";
 import { WriteBacklog } from "./write-backlog.ts";
 
 // One client's connection to the broker.
@@ -32,7 +31,7 @@ interface ConnectionState {
 
 class BrokerConnection {
   readonly decoder: PacketDecoder;
-  readonly #backlog: WriteBacklog;
+  readonly backlog: WriteBacklog;
   /** `undefined` until CONNECT was accepted. */
   clientId: string | undefined;
   lastHeardUs: number;
@@ -43,7 +42,7 @@ class BrokerConnection {
 
   constructor(nowUs: number, allowanceUs: number, pending?: Uint8Array, backlog?: Uint8Array) {
     this.decoder = pending === undefined ? new PacketDecoder() : PacketDecoder.resume(pending);
-    this.#backlog = new WriteBacklog(backlog);
+    this.backlog = new WriteBacklog(backlog);
     this.lastHeardUs = nowUs;
     this.allowanceUs = allowanceUs;
   }
@@ -63,30 +62,13 @@ class BrokerConnection {
     return this.lastHeardUs + this.allowanceUs;
   }
 
-  /** Whether the socket has accepted everything sent. */
-  get isWritable(): boolean {
-    return this.#backlog.isEmpty;
-  }
-
-  get waitingBytes(): number {
-    return this.#backlog.bytes.length;
-  }
-
-  send(bytes: Uint8Array, write: SocketWrite): void {
-    this.#backlog.send(bytes, write);
-  }
-
-  drain(write: SocketWrite): void {
-    this.#backlog.drain(write);
-  }
-
   snapshot(): PlainData {
     const state: ConnectionState = {
       clientId: this.clientId ?? null,
       lastHeardUs: this.lastHeardUs,
       allowanceUs: this.allowanceUs === Number.POSITIVE_INFINITY ? -1 : this.allowanceUs,
       pending: this.decoder.pending,
-      backlog: this.#backlog.bytes,
+      backlog: this.backlog.bytes,
       will: this.will ?? null,
     };
     return state as unknown as PlainData;
@@ -136,9 +118,9 @@ class BrokerSession {
   cleanSession: boolean;
   /** The current connection, or {@link NO_STREAM}. */
   stream: number;
-  readonly #subscriptions = new Map<string, Qos>();
+  readonly subscriptions = new Map<string, Qos>();
   /** IDs of QoS 2 messages awaiting PUBREL. */
-  readonly #received = new Set<number>();
+  readonly received = new Set<number>();
 
   constructor(clientId: string, cleanSession: boolean, stream: number, limits: OutboxLimits, outbox?: PlainData) {
     this.clientId = clientId;
@@ -150,44 +132,23 @@ class BrokerSession {
   static restore(state: PlainData, limits: OutboxLimits): BrokerSession {
     const saved = state as unknown as SessionState;
     const session = new BrokerSession(saved.clientId, saved.cleanSession, saved.stream, limits, saved.outbox);
-    for (const { filter, qos } of saved.subscriptions) session.#subscriptions.set(filter, qos as Qos);
-    for (const messageId of saved.received) session.#received.add(messageId);
+    for (const { filter, qos } of saved.subscriptions) session.subscriptions.set(filter, qos as Qos);
+    for (const messageId of saved.received) session.received.add(messageId);
     return session;
-  }
-
-  /** Adds or replaces a well-formed filter. */
-  subscribe(filter: string, qos: Qos): void {
-    this.#subscriptions.set(filter, qos);
-  }
-
-  unsubscribe(filter: string): void {
-    this.#subscriptions.delete(filter);
-  }
-
-  /** Records a QoS 2 message; false for a duplicate (clause 4.3.3). */
-  receive(messageId: number): boolean {
-    const isNew = !this.#received.has(messageId);
-    this.#received.add(messageId);
-    return isNew;
-  }
-
-  /** Frees a QoS 2 message ID on PUBREL. */
-  release(messageId: number): void {
-    this.#received.delete(messageId);
   }
 
   /** Highest QoS among the filters matching a topic, or `undefined`. */
   subscribedQos(topic: string): Qos | undefined {
     let best: Qos | undefined;
-    for (const [filter, qos] of this.#subscriptions)
+    for (const [filter, qos] of this.subscriptions)
       if ((best === undefined || qos > best) && topicMatches(filter, topic)) best = qos;
     return best;
   }
 
   snapshot(): PlainData {
-    const subscriptions = Array.from(this.#subscriptions, ([filter, qos]) => ({ filter, qos }));
+    const subscriptions = Array.from(this.subscriptions, ([filter, qos]) => ({ filter, qos }));
     const { clientId, cleanSession, stream } = this;
-    const received = [...this.#received];
+    const received = [...this.received];
     const outbox = this.outbox.snapshot();
     const state: SessionState = { clientId, cleanSession, stream, subscriptions, outbox, received };
     return state as unknown as PlainData;
@@ -332,7 +293,7 @@ export class Broker {
   onWritable(stream: number): void {
     const connection = this.#connections.get(stream);
     if (connection === undefined) return;
-    connection.drain((bytes) => this.#port.write(stream, bytes));
+    connection.backlog.drain((bytes) => this.#port.write(stream, bytes));
     const session = this.#sessionOf(connection);
     if (session !== undefined) this.#flush(session, connection);
   }
@@ -391,7 +352,7 @@ export class Broker {
         this.#handlePublish(stream, session, packet);
         return true;
       case "pubrel":
-        session.release(packet.messageId);
+        session.received.delete(packet.messageId);
         this.#send(stream, { cmd: "pubcomp", messageId: packet.messageId });
         return true;
       case "pubrec":
@@ -407,7 +368,7 @@ export class Broker {
         this.#subscribe(stream, session, packet);
         return true;
       case "unsubscribe":
-        for (const filter of packet.filters) session.unsubscribe(filter);
+        for (const filter of packet.filters) session.subscriptions.delete(filter);
         this.#send(stream, { cmd: "unsuback", messageId: packet.messageId });
         return true;
       case "pingreq":
@@ -452,7 +413,9 @@ export class Broker {
 
   #handlePublish(stream: number, session: BrokerSession, packet: PublishPacket): void {
     const { topic, payload, qos, retain, messageId } = packet;
-    const isNew = qos < 2 || session.receive(messageId);
+    // Clause 4.3.3: a QoS 2 message is dispatched once.
+    const isNew = qos < 2 || !session.received.has(messageId);
+    if (qos === 2) session.received.add(messageId);
     if (qos > 0) this.#send(stream, { cmd: qos === 1 ? "puback" : "pubrec", messageId });
     if (isNew) this.#dispatch({ topic, payload, qos, ...(retain && { retain }) });
   }
@@ -465,7 +428,7 @@ export class Broker {
 
   #subscribe(stream: number, session: BrokerSession, { messageId, subscriptions }: SubscribePacket): void {
     const valid = subscriptions.filter(({ filter }) => isTopicFilter(filter));
-    for (const { filter, qos } of valid) session.subscribe(filter, qos as Qos);
+    for (const { filter, qos } of valid) session.subscriptions.set(filter, qos as Qos);
     const granted = subscriptions.map((one) => (valid.includes(one) ? one.qos : SUBSCRIPTION_REFUSED));
     this.#send(stream, { cmd: "suback", messageId, granted });
     for (const { filter, qos } of valid)
@@ -482,7 +445,7 @@ export class Broker {
   }
 
   #flush(session: BrokerSession, connection: BrokerConnection): void {
-    while (connection.isWritable && this.#connections.has(session.stream)) {
+    while (connection.backlog.isEmpty && this.#connections.has(session.stream)) {
       const packet = session.outbox.next();
       if (packet === undefined) return;
       this.#send(session.stream, packet);
@@ -492,9 +455,9 @@ export class Broker {
   #send(stream: number, packet: MqttPacket): void {
     const connection = this.#connections.get(stream);
     if (connection === undefined) return;
-    connection.send(encodeAndCache(packet), (bytes) => this.#port.write(stream, bytes));
+    connection.backlog.send(encodeAndCache(packet), (bytes) => this.#port.write(stream, bytes));
     // Drop a client that does not read its responses, to bound memory.
-    if (connection.waitingBytes > PACKET_LIMIT) this.#drop(stream);
+    if (connection.backlog.bytes.length > PACKET_LIMIT) this.#drop(stream);
   }
 
   #sessionOf(connection: BrokerConnection): BrokerSession | undefined {

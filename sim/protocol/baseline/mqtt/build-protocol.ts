@@ -39,7 +39,7 @@ type ClientNodeState = {
 };
 
 export class MqttClientNode extends ReportingNode {
-  readonly #session: ClientSession;
+  readonly session: ClientSession;
   readonly #port: HostClientPort;
   protected readonly outlet: PayloadSink;
 
@@ -47,31 +47,16 @@ export class MqttClientNode extends ReportingNode {
     const saved = state as ClientNodeState | undefined;
     super(host, settings, saved?.reporter);
     this.outlet = {
-      hasRoom: () => this.#session.hasRoom,
-      publish: (payload) => this.#session.publish(buildReportMessage(settings, host.name, payload)),
+      hasRoom: () => this.session.hasRoom,
+      publish: (payload) => this.session.publish(buildReportMessage(settings, host.name, payload)),
     };
     this.#port = new HostClientPort(host, settings, saved, () => this.reporter.republishLast(this.outlet));
-    this.#session = new ClientSession(settings.session, this.#port, saved?.session);
-  }
-
-  /** Whether the broker has accepted the connection. */
-  get isConnected(): boolean {
-    return this.#session.isConnected;
-  }
-
-  /** Messages that are waiting or not yet acknowledged. */
-  get outstanding(): number {
-    return this.#session.outstanding;
-  }
-
-  /** Sends DISCONNECT and stays offline. */
-  disconnect(): void {
-    this.#session.disconnect();
+    this.session = new ClientSession(settings.session, this.#port, saved?.session);
   }
 
   override start(): void {
     this.#port.stream = undefined;
-    this.#session.start();
+    this.session.start();
     this.reporter.start();
   }
 
@@ -81,37 +66,37 @@ export class MqttClientNode extends ReportingNode {
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
     this.reporter.report(block, index, takenAtUs, this.outlet);
-    this.#session.retry();
+    this.session.retry();
   }
 
   override onTimer(timer: number): void {
     this.reporter.onTimer(timer, this.outlet);
     for (const clientTimer of Object.values(CLIENT_TIMERS))
-      if (clientTimer === timer) this.#session.onTimer(clientTimer);
+      if (clientTimer === timer) this.session.onTimer(clientTimer);
   }
 
   override onStreamOpen(stream: StreamId): void {
-    if (stream === this.#port.stream) this.#session.onOpen();
+    if (stream === this.#port.stream) this.session.onOpen();
   }
 
   override onStreamData(stream: StreamId, bytes: Uint8Array): void {
-    if (stream === this.#port.stream) this.#session.onData(bytes);
+    if (stream === this.#port.stream) this.session.onData(bytes);
   }
 
   override onStreamWritable(stream: StreamId): void {
-    if (stream === this.#port.stream) this.#session.onWritable();
+    if (stream === this.#port.stream) this.session.onWritable();
   }
 
   override onStreamClosed(stream: StreamId, _why: StreamClosure): void {
     if (stream !== this.#port.stream) return;
     this.#port.stream = undefined;
-    this.#session.onClose();
+    this.session.onClose();
   }
 
   snapshot(): PlainData {
     return {
       stream: this.#port.stream ?? null,
-      session: this.#session.snapshot(),
+      session: this.session.snapshot(),
       reporter: this.reporter.snapshot(),
       reader: this.#port.reader.snapshot(),
     } satisfies ClientNodeState;
@@ -201,7 +186,7 @@ type GatewayNodeState = {
 const BROKER_TIMER = 0;
 
 export class MqttGatewayNode extends ReportingNode {
-  readonly #broker: Broker;
+  readonly broker: Broker;
   readonly #reader: ReadingReceiver;
   /** The gateway's own sensor publishes directly to the broker. */
   protected readonly outlet: PayloadSink;
@@ -212,7 +197,7 @@ export class MqttGatewayNode extends ReportingNode {
     this.#reader = new ReadingReceiver(host, settings.topic, settings.format, saved?.reader);
     this.outlet = {
       hasRoom: () => true,
-      publish: (payload) => this.#broker.publish(buildReportMessage(settings, host.name, payload)),
+      publish: (payload) => this.broker.publish(buildReportMessage(settings, host.name, payload)),
     };
     const port = {
       clockUs: () => host.clockUs(),
@@ -225,43 +210,38 @@ export class MqttGatewayNode extends ReportingNode {
       malformed: () => host.note("malformed"),
       overflow: () => host.note("overflow"),
     };
-    this.#broker = new Broker(settings.broker, port, saved?.broker);
-  }
-
-  /** Number of connected clients. */
-  get clients(): number {
-    return this.#broker.clients;
+    this.broker = new Broker(settings.broker, port, saved?.broker);
   }
 
   override start(): void {
-    this.#broker.start();
+    this.broker.start();
     this.reporter.start();
   }
 
   override onTimer(timer: number): void {
-    if (timer === BROKER_TIMER) this.#broker.onTimer();
+    if (timer === BROKER_TIMER) this.broker.onTimer();
     else this.reporter.onTimer(timer, this.outlet);
   }
 
   override onStreamOpen(stream: StreamId, incoming: boolean): void {
-    if (incoming) this.#broker.onOpen(stream);
+    if (incoming) this.broker.onOpen(stream);
   }
 
   override onStreamData(stream: StreamId, bytes: Uint8Array): void {
-    this.#broker.onData(stream, bytes);
+    this.broker.onData(stream, bytes);
   }
 
   override onStreamWritable(stream: StreamId): void {
-    this.#broker.onWritable(stream);
+    this.broker.onWritable(stream);
   }
 
   override onStreamClosed(stream: StreamId): void {
-    this.#broker.onClose(stream);
+    this.broker.onClose(stream);
   }
 
   snapshot(): PlainData {
     return {
-      broker: this.#broker.snapshot(),
+      broker: this.broker.snapshot(),
       reporter: this.reporter.snapshot(),
       reader: this.#reader.snapshot(),
     } satisfies GatewayNodeState;

@@ -29,11 +29,6 @@ export class StreamManifest {
     return this.#head;
   }
 
-  /** Total payload bytes; 0 until HEAD arrives. */
-  get totalBytes(): number {
-    return this.#head?.totalBytes ?? 0;
-  }
-
   /**
    * Validates a sequence number and converts it.
    * @throws StreamError `too-long` or `beyond-end`

@@ -25,7 +25,7 @@ function exchange(isQueuedBefore: boolean) {
   channel.run();
   if (!isQueuedBefore) sample();
   channel.run();
-  node.disconnect();
+  node.session.disconnect();
   channel.run();
   expect(gatewayHost.deliveries.map(({ value }) => value)).toEqual([50.00001]);
   expect([channel.stacks[GATEWAY].size, channel.stacks[NODE].size, channel.timers.size]).toEqual([0, 0, 0]);

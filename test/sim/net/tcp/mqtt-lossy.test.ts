@@ -42,7 +42,7 @@ describe("MQTT over small-device TCP over an arbitrary channel", () => {
       fc.property(weather, (fates) => {
         const { delivered, node } = campaign(fates, 1);
         expect(delivered).toEqual(everything);
-        expect([node.isConnected, node.outstanding]).toEqual([true, 0]);
+        expect([node.session.isConnected, node.session.outstanding]).toEqual([true, 0]);
       }),
       { numRuns: 60 },
     );
@@ -53,7 +53,7 @@ describe("MQTT over small-device TCP over an arbitrary channel", () => {
       fc.property(weather, (fates) => {
         const { delivered, node } = campaign(fates, 0);
         expect(delivered).toEqual(everything.filter((i) => delivered.includes(i)));
-        expect([node.isConnected, node.outstanding]).toEqual([true, 0]);
+        expect([node.session.isConnected, node.session.outstanding]).toEqual([true, 0]);
       }),
       { numRuns: 60 },
     );

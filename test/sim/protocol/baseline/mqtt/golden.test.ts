@@ -15,10 +15,10 @@ function exchange(qos: 0 | 1): Network {
     member.node.onSample(block, i, member.host.nowUs);
     network.settle();
   }
-  expect(member.node.outstanding).toBe(0);
-  member.node.disconnect();
+  expect(member.node.session.outstanding).toBe(0);
+  member.node.session.disconnect();
   network.settle();
-  expect(network.gateway.clients).toBe(0);
+  expect(network.gateway.broker.clients).toBe(0);
   expect(network.gatewayHost.deliveries.map((d) => d.value)).toEqual([...block.values]);
   expect(network.gatewayHost.deliveries.map((d) => d.timestampMs)).toEqual(
     member.host.publications.map((p) => p.timestampMs),

@@ -110,13 +110,13 @@ describe("a lost connection", () => {
     member.node.onSample(samples([2]), 0, member.host.nowUs);
     network.carryUp();
     network.cut(member);
-    expect(member.node.outstanding).toBe(1);
+    expect(member.node.session.outstanding).toBe(1);
     member.host.advance(2 * S, member.node);
     network.connect(member);
     const again = sentOn(member, 2);
     expect(again.map(({ cmd }) => cmd)).toEqual(["connect", "publish"]);
     expect(again[1]).toMatchObject({ dup: true, messageId: 2 });
-    expect(member.node.outstanding).toBe(0);
+    expect(member.node.session.outstanding).toBe(0);
     expect(network.gatewayHost.deliveries.map((d) => d.value)).toEqual([1, 2]);
     expect(network.gatewayHost.count("duplicate")).toBe(1);
   });
@@ -162,7 +162,7 @@ describe("keep-alive", () => {
     expect(commands(member.host.writtenTo(1))).toEqual(["connect", "publish", "pingreq"]);
     network.settle();
     member.host.advance(40 * S, member.node);
-    expect(member.node.isConnected).toBe(true);
+    expect(member.node.session.isConnected).toBe(true);
   });
 
   it.each([
@@ -182,9 +182,9 @@ describe("keep-alive", () => {
   it("makes the broker let go after one and a half times as long", () => {
     const { network } = quiet();
     network.gatewayHost.advance(89 * S, network.gateway);
-    expect(network.gateway.clients).toBe(1);
+    expect(network.gateway.broker.clients).toBe(1);
     network.gatewayHost.advance(2 * S, network.gateway);
-    expect(network.gateway.clients).toBe(0);
+    expect(network.gateway.broker.clients).toBe(0);
     expect(network.gatewayHost.timers.size).toBe(0);
   });
 });
@@ -234,7 +234,7 @@ describe("a last will", () => {
 
   it("is not done where a node takes leave; nobody hears of itself", () => {
     const { network, a, b } = watched();
-    a.node.disconnect();
+    a.node.session.disconnect();
     network.settle();
     expect([a.host.connections, b.host.connections]).toEqual([[], ["a connected"]]);
   });
@@ -283,6 +283,6 @@ describe("a persistent session", () => {
     network.connect(b);
     expect(network.gatewayHost.closedStreams).toEqual([older]);
     report(network, a, 7);
-    expect([network.gateway.clients, b.host.deliveries.length]).toEqual([2, 1]);
+    expect([network.gateway.broker.clients, b.host.deliveries.length]).toEqual([2, 1]);
   });
 });

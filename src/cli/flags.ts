@@ -5,7 +5,7 @@ import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import * as Option from "effect/Option";
 import { BACKENDS, type Backend } from "../../models/encoder/text/text-encoder.ts";
-import type { SourceKind } from "./backend.ts";
+import type { SourceKind } from "../features/run/backend.ts";
 import { attempt, type Failure, wrongInput } from "./failure.ts";
 
 /** The parsed values of a set of flags and arguments. */
@@ -59,7 +59,10 @@ export function changesOf(
   kind: SourceKind = "file",
 ): Effect.Effect<readonly string[], Failure> {
   if (backend === undefined) return Effect.succeed(set);
-  return attempt(async () => [...set, ...(await import("./backend.ts")).backendChanges(backend, { file, set }, kind)]);
+  return attempt(async () => [
+    ...set,
+    ...(await import("../features/run/backend.ts")).backendChanges(backend, { file, set }, kind),
+  ]);
 }
 
 export const json = switchFlag("json", "Print one JSON document");

@@ -13,7 +13,7 @@ import type { RunResult } from "../run/result.ts";
 import { REPORT_FILE } from "../run/store/result-folder.ts";
 import { RESULTS_FILE } from "../study/store/store-file.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
-import { attempt, attemptSync, type Failure, toFailure, wrongInput, wrongResult } from "./failure.ts";
+import { attempt, attemptSync, type Failure, toFailure, wrongInput } from "./failure.ts";
 import type { FlagValues } from "./flags.ts";
 import {
   argument,
@@ -29,7 +29,7 @@ import {
   textFlag,
   withLog,
 } from "./flags.ts";
-import { print, printToStderr, terminalStyle } from "./terminal.ts";
+import { print, printNotes, printToStderr, terminalStyle } from "./terminal.ts";
 import { inThread } from "./worker-client.ts";
 
 /** Default trace limit: about 100 MB in memory and 5 MB on disk. */
@@ -129,7 +129,9 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
   if (error !== undefined) return yield* wrongInput(error);
   const fromUs = yield* parseTimeFlag("--trace-from", flags.traceFrom);
   const isCell = resume === undefined && (flags.cell !== undefined || existsSync(join(flags.file, RESULTS_FILE)));
-  const cell = isCell ? yield* attempt(async () => (await import("./run-cell.ts")).openCell(flags)) : undefined;
+  const cell = isCell
+    ? yield* attempt(async () => (await import("../features/run/sweep-cell.ts")).openCell(flags))
+    : undefined;
   const job: RunJob = {
     request: yield* buildRequest({ ...flags, ...cell?.request }),
     resume,
@@ -151,10 +153,8 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
     ? Effect.tap(simulate(), ({ result }) => show(result))
     : runIntoFolder(flags.out, simulate, show);
   yield* printToStderr(...diagnostics, ...(flags.out === undefined ? HINTS[form] : []));
-  if (cell !== undefined) yield* cell.verify(result);
-  const { notes = [], failure } = reportInvariants(result, job.request, resume !== undefined);
-  if (failure !== undefined) return yield* wrongResult(...failure);
-  yield* printToStderr(...notes);
+  if (cell !== undefined) yield* printNotes(cell.verify(result));
+  yield* printNotes(reportInvariants(result, job.request, resume !== undefined));
   yield* requireExpectationsMet((result.expectations ?? []).map(({ isMet }) => (isMet ? "met" : "not met")));
 });
 

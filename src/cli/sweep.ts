@@ -80,7 +80,7 @@ export const sweep = Command.make(
     const folder = asked.out ?? join("out", `sweep-${basename(asked.file, extname(asked.file))}`);
     const set = yield* changesOf(asked, "sweep");
     const request = { file: asked.file, seed: asked.seed, set, seeds: asked.seeds, flip: asked.flip };
-    yield* attempt(async () => (await import("./backend.ts")).checkSweepBackend(request));
+    yield* attempt(async () => (await import("../features/run/backend.ts")).checkSweepBackend(request));
     if (output !== undefined) yield* checkOutput(request, output);
     const own = {
       ...(asked.workers !== undefined && { workers: asked.workers }),

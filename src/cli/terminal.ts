@@ -37,15 +37,22 @@ export function print(text: string | Uint8Array): Effect.Effect<void, Failure> {
 
 /** Prints a feature's result: its data as JSON or its answer as text, then its notes. */
 export const printResult = Effect.fnUntraced(function* (isJson: boolean, result: CommandResult) {
-  const { data, answer, notes = [], failure } = result;
+  const { data, answer } = result;
   if (isJson) yield* print(jsonText(data));
   else if (answer !== undefined) {
     const { answerText } = yield* Effect.promise(() => import("../../reports/answer/terminal.ts"));
     yield* print(answerText(answer, { ...(yield* terminalStyle), isFull: true }));
   }
-  yield* printToStderr(...notes);
-  if (failure !== undefined) return yield* wrongResult(...failure);
+  yield* printNotes(result);
 });
+
+/** Prints a result's notes, and fails if it found something wrong. */
+export function printNotes({ notes = [], failure }: Pick<CommandResult, "notes" | "failure">) {
+  return Effect.andThen(
+    printToStderr(...notes),
+    failure === undefined ? Effect.void : Effect.fail(wrongResult(...failure)),
+  );
+}
 
 /** Runs a feature and prints its result. Commands import their feature inside `work`, which keeps start-up fast. */
 export function runFeature(isJson: boolean, work: (signal: AbortSignal) => Promise<CommandResult>) {

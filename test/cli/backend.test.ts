@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { backendChanges } from "../../src/cli/backend.ts";
+import { backendChanges } from "../../src/features/run/backend.ts";
 import { writeScenario } from "../platform/node/encoder/small-network.ts";
 import { isInstalled } from "../support/installed.ts";
 import { called } from "./call.ts";

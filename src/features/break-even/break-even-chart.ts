@@ -38,12 +38,12 @@ export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
     field: "from",
     type: "quantitative",
     scale: { type: "log", nice: false },
-    title: "a message must cost at least",
+    title: "break-even energy per message",
     axis: { labelExpr: siWithUnit("datum.value", "", "J"), grid: false, tickCount: 8 },
   };
   return {
     id: "break-even" as Chart["id"],
-    title: "From which price of a message on does deciding pay?",
+    title: "Break-even message energy of semantic filtering",
     description: `For ${encoders.length} encoders on ${encoders[0]!.decisions.length} processors, beside the prices of messages on ${messages.length} radios; the tables have the numbers.`,
     signals: {},
     isWide: true,

@@ -1,6 +1,5 @@
 /** Break-even analysis: the energy of encoding and comparing a sample against that of sending it. */
 
-import type { PowerScope } from "../../../models/accelerator/accelerator-model.ts";
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { Processor } from "../../../models/accelerator/processor.ts";
 import { boardProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
@@ -122,28 +121,17 @@ function withComparison(work: Work, dimensions: number): Work {
 
 // The processors that a node can encode with, and their energy per decision.
 
-export interface NamedProcessor {
-  readonly name: string;
-  readonly power: PowerScope;
-  readonly isHypothetical: boolean;
-  readonly processor: Processor;
-}
-
 type AcceleratorSettings = Settings["nodes"]["accelerator"];
 
 /** The board's CPU (`cpu`) and all accelerators: the scenario's as configured, others with defaults. */
-export function availableProcessors(board: Board, own: AcceleratorSettings): readonly NamedProcessor[] {
-  return Object.entries(acceleratorCatalogue).map(([name, { scope, source }]) => ({
+export function availableProcessors(board: Board, own: AcceleratorSettings) {
+  return Object.entries(acceleratorCatalogue).map(([name, model]) => ({
     name,
-    power: scope,
-    isHypothetical: source.startsWith("hypothetical"),
-    processor: processorWith(name === own.kind ? own : defaultsOf(name), board),
+    power: model.scope,
+    isHypothetical: model.source.startsWith("hypothetical"),
+    // The settings were decoded with this kind's description.
+    processor: model.build((name === own.kind ? own : defaultsOf(name)) as never, { board }) ?? boardProcessor(board),
   }));
-}
-
-function processorWith(settings: AcceleratorSettings, board: Board): Processor {
-  // The settings were decoded with this kind's description.
-  return acceleratorCatalogue[settings.kind].build(settings as never, { board }) ?? boardProcessor(board);
 }
 
 /** An accelerator's default settings. */

@@ -10,7 +10,6 @@ import { deriveKey, RngKeyArray } from "../../../models/base/random.ts";
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import { formatSampleValue, isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { Digest } from "../../../sim/digest.ts";
-import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { ObserverHub } from "../../../sim/observer-hub.ts";
 import { World } from "../../../sim/world.ts";
@@ -20,14 +19,13 @@ import { mapYields, runInSlices, SLICES } from "../../run/slices.ts";
 import type { Observable } from "./observable.ts";
 import { observablesEqual } from "./observable.ts";
 
-// One of the two runs compared, which the search can repeat up to any time.
-
 /** The interval [`fromUs`, `toUs`). */
 interface TimeSpan {
   readonly fromUs: number;
   readonly toUs: number;
 }
 
+/** One of the two runs compared, which the search can repeat up to any time. */
 export class ComparedRun {
   readonly names: readonly string[];
   readonly durationUs: number;
@@ -58,165 +56,91 @@ export class ComparedRun {
   }
 }
 
-// Collects selected nodes' observables in a time span, and the last few before it.
+type EventCollector = ReturnType<typeof collectEvents>;
 
-class EventCollector implements Observer {
+/**
+ * Collects selected nodes' observables in a time span, and the last few before it.
+ * @param counted per node: whether it is selected
+ * @param context how many earlier observables to keep
+ * @param most how many to keep per node
+ */
+function collectEvents(
+  { names, symbols }: ComparedRun,
+  counted: readonly boolean[],
+  span: TimeSpan,
+  context: number,
+  most = Number.POSITIVE_INFINITY,
+) {
   /** Per node, in order. */
-  readonly within: readonly Observable[][];
+  const within = names.map((): Observable[] => []);
   /** The last before the span, over all selected nodes, in time order. */
-  readonly before: Observable[] = [];
-  private readonly names: readonly string[];
-  private readonly symbols: SampleSymbols;
-  private readonly counted: readonly boolean[];
-  private readonly span: TimeSpan;
-  private readonly context: number;
-  private readonly most: number;
-
-  /**
-   * @param counted per node: whether it is selected
-   * @param context how many earlier observables to keep
-   * @param most how many to keep per node
-   */
-  constructor(
-    { names, symbols }: Pick<ComparedRun, "names" | "symbols">,
-    counted: readonly boolean[],
-    span: TimeSpan,
-    context: number,
-    most = Number.POSITIVE_INFINITY,
-  ) {
-    this.names = names;
-    this.symbols = symbols;
-    this.counted = counted;
-    this.span = span;
-    this.context = context;
-    this.most = most;
-    this.within = names.map(() => []);
-  }
-
-  booted(node: number, atUs: number): void {
-    this.take(node, { atUs, node: this.names[node], what: "boot" });
-  }
-  died(node: number, atUs: number): void {
-    this.take(node, { atUs, node: this.names[node], what: "death" });
-  }
-  frameOnAir(node: number, atUs: number, _airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void {
-    const addressee = to < 0 ? null : this.names[to];
-    this.take(node, {
-      atUs,
-      node: this.names[node],
-      what: "frame on air",
-      to: addressee,
-      onAirBytes,
-      frame: frame.slice(),
-    });
-  }
-  copiesOnAir(node: number, _startUs: number, copies: number, airtimeUs: number, atUs: number): void {
-    this.take(node, { atUs, node: this.names[node], what: "copies on air", copies, airtimeUs });
-  }
-  frameOutcome(node: number, transmitter: number, atUs: number, outcome: FrameOutcome): void {
-    this.take(node, { atUs, node: this.names[node], what: "frame outcome", from: this.names[transmitter], outcome });
-  }
-  delivered(node: number, origin: string, timestampMs: number, value: number, hops: number, atUs: number): void {
-    const isSaid = isSymbolic(this.symbols) && !Number.isNaN(value);
-    const told = isSaid
-      ? { value: null, number: value, said: formatSampleValue(this.symbols, value) }
-      : { value: Number.isNaN(value) ? null : value };
-    this.take(node, { atUs, node: this.names[node], what: "delivery", origin, timestampMs, ...told, hops });
-  }
-
-  private take(node: number, observable: Observable): void {
-    if (!this.counted[node] || observable.atUs >= this.span.toUs) return;
-    if (observable.atUs >= this.span.fromUs) {
-      if (this.within[node].length < this.most) this.within[node].push(observable);
-      return;
-    }
-    this.before.push(observable);
-    if (this.before.length > this.context) this.before.shift();
-  }
+  const before: Observable[] = [];
+  const take = (node: number, observable: Observable): void => {
+    if (!counted[node] || observable.atUs >= span.toUs) return;
+    if (observable.atUs < span.fromUs) {
+      if (before.push(observable) > context) before.shift();
+    } else if (within[node].length < most) within[node].push(observable);
+  };
+  const observer: Observer = {
+    booted: (node, atUs) => take(node, { atUs, node: names[node], what: "boot" }),
+    died: (node, atUs) => take(node, { atUs, node: names[node], what: "death" }),
+    frameOnAir(node, atUs, _airtimeUs, onAirBytes, addressee, frame) {
+      const to = addressee < 0 ? null : names[addressee];
+      take(node, { atUs, node: names[node], what: "frame on air", to, onAirBytes, frame: frame.slice() });
+    },
+    copiesOnAir: (node, _startUs, copies, airtimeUs, atUs) =>
+      take(node, { atUs, node: names[node], what: "copies on air", copies, airtimeUs }),
+    frameOutcome: (node, transmitter, atUs, outcome) =>
+      take(node, { atUs, node: names[node], what: "frame outcome", from: names[transmitter], outcome }),
+    delivered(node, origin, timestampMs, value, hops, atUs) {
+      const sample =
+        isSymbolic(symbols) && !Number.isNaN(value)
+          ? { value: null, number: value, said: formatSampleValue(symbols, value) }
+          : { value: Number.isNaN(value) ? null : value };
+      take(node, { atUs, node: names[node], what: "delivery", origin, timestampMs, ...sample, hops });
+    },
+  };
+  return { observer, within, before };
 }
 
 /** Any fixed key will do: nodes are identified by name, independent of the seed. */
 const COMMON_KEY = { k0: 0x64696666, k1: 0x6e6f6465 };
 
-/** A digest per time window, restricted to selected nodes and one span, with seed-independent keys. */
-class WindowChecksums implements Observer {
-  readonly digest: Digest;
-  readonly windowUs: number;
+type WindowChecksums = ReturnType<typeof checksumWindows>;
+
+/**
+ * A digest per time window, restricted to selected nodes and one span, with seed-independent keys.
+ * @param counted per node: whether it is included
+ */
+function checksumWindows(names: readonly string[], counted: readonly boolean[], span: TimeSpan, windows: number) {
+  const keys = new RngKeyArray(names.length, (node) => deriveKey(COMMON_KEY, names[node]));
+  const lengthUs = span.toUs - span.fromUs;
+  const windowUs = Math.max(1, Math.ceil(lengthUs / windows));
+  const digest = new Digest(keys, windowUs, lengthUs);
   /** Observables per window. */
-  readonly counts: Float64Array;
-  private readonly clock = { nowUs: 0 };
-  private readonly watch: ObserverHub;
-  private readonly counted: readonly boolean[];
-  private readonly span: TimeSpan;
-
-  /** @param counted per node: whether it is included */
-  constructor(names: readonly string[], counted: readonly boolean[], span: TimeSpan, windows: number) {
-    const keys = new RngKeyArray(names.length, (node) => deriveKey(COMMON_KEY, names[node]));
-    const lengthUs = span.toUs - span.fromUs;
-    this.counted = counted;
-    this.span = span;
-    this.windowUs = Math.max(1, Math.ceil(lengthUs / windows));
-    this.digest = new Digest(keys, this.windowUs, lengthUs);
-    this.counts = new Float64Array(this.digest.windows);
-    this.watch = new ObserverHub(
-      this.clock,
-      this.digest,
-      keys,
-      NameIndex.of(names.length, (node) => names[node]),
-      [],
-    );
-  }
-
-  spanOf(window: number): TimeSpan {
-    const fromUs = this.span.fromUs + window * this.windowUs;
-    return { fromUs, toUs: Math.min(this.span.toUs, fromUs + this.windowUs) };
-  }
-
-  booted(node: number, atUs: number): void {
-    if (this.isCounted(node, atUs)) this.watch.booted(node);
-  }
-  died(node: number, atUs: number): void {
-    if (this.isCounted(node, atUs)) this.watch.died(node);
-  }
-  frameOnAir(
-    node: number,
-    startUs: number,
-    airtimeUs: number,
-    onAirBytes: number,
-    to: number,
-    frame: Uint8Array,
-  ): void {
-    if (this.isCounted(node, startUs)) this.watch.frameOnAir(node, airtimeUs, onAirBytes, to, frame);
-  }
-  copiesOnAir(node: number, startUs: number, copies: number, airtimeUs: number, atUs: number): void {
-    if (this.isCounted(node, atUs)) this.watch.copiesOnAir(node, atUs - startUs, copies, airtimeUs);
-  }
-  frameOutcome(
-    receiver: number,
-    transmitter: number,
-    atUs: number,
-    outcome: Parameters<ObserverHub["frameOutcome"]>[2],
-  ): void {
-    if (this.isCounted(receiver, atUs)) this.watch.frameOutcome(receiver, transmitter, outcome);
-  }
-  delivered(
-    node: number,
-    origin: string,
-    timestampMs: number,
-    value: number,
-    hops: number,
-    atUs: number,
-    perSample: number,
-  ): void {
-    if (this.isCounted(node, atUs)) this.watch.delivered(node, origin, timestampMs, value, hops, perSample);
-  }
-
-  private isCounted(node: number, atUs: number): boolean {
-    if (!this.counted[node] || atUs < this.span.fromUs || atUs >= this.span.toUs) return false;
-    this.clock.nowUs = atUs - this.span.fromUs;
-    this.counts[Math.floor(this.clock.nowUs / this.windowUs)] += 1;
-    return true;
-  }
+  const counts = new Float64Array(digest.windows);
+  const clock = { nowUs: 0 };
+  const nameIndex = NameIndex.of(names.length, (node) => names[node]);
+  const hub = new ObserverHub(clock, digest, keys, nameIndex, []);
+  /** Counts an observable and sets the clock to it; `undefined` if it is not included. */
+  const hubAt = (node: number, atUs: number): ObserverHub | undefined => {
+    if (!counted[node] || atUs < span.fromUs || atUs >= span.toUs) return undefined;
+    clock.nowUs = atUs - span.fromUs;
+    counts[Math.floor(clock.nowUs / windowUs)] += 1;
+    return hub;
+  };
+  const observer: Observer = {
+    booted: (node, atUs) => hubAt(node, atUs)?.booted(node),
+    died: (node, atUs) => hubAt(node, atUs)?.died(node),
+    frameOnAir: (node, startUs, airtimeUs, onAirBytes, to, frame) =>
+      hubAt(node, startUs)?.frameOnAir(node, airtimeUs, onAirBytes, to, frame),
+    copiesOnAir: (node, startUs, copies, airtimeUs, atUs) =>
+      hubAt(node, atUs)?.copiesOnAir(node, atUs - startUs, copies, airtimeUs),
+    frameOutcome: (node, transmitter, atUs, outcome) => hubAt(node, atUs)?.frameOutcome(node, transmitter, outcome),
+    delivered: (node, origin, timestampMs, value, hops, atUs, perSample) =>
+      hubAt(node, atUs)?.delivered(node, origin, timestampMs, value, hops, perSample),
+  };
+  return { observer, digest, windowUs, counts };
 }
 
 /** The comparison of one protocol. */
@@ -269,14 +193,14 @@ export function* compareRuns(
 ): Generator<number, RunComparison> {
   const { windows = WINDOWS, few = MAX_DIRECT_COMPARISON, fromUs = 0 } = options;
   const sides = [a, b] as const;
-  const shared = sides.map(({ names }, i) => commonNames(names, sides[1 - i].names));
-  const counted = sides.map(({ names }, i) => names.map((name) => shared[i].has(name)));
+  const nameSets = sides.map(({ names }) => new Set(names));
+  const counted = sides.map(({ names }, i) => names.map((name) => nameSets[1 - i].has(name)));
   let span: TimeSpan = { fromUs, toUs: Math.max(a.durationUs, b.durationUs) };
-  const sums = (i: 0 | 1) => new WindowChecksums(sides[i].names, counted[i], span, windows);
+  const sums = (i: 0 | 1) => checksumWindows(sides[i].names, counted[i], span, windows);
   let pair: Pair<WindowChecksums> = [sums(0), sums(1)];
   const digests: Pair<string> = [
-    yield* scaleProgress(a.run(pair[0], span.toUs), 0, 0.3),
-    yield* scaleProgress(b.run(pair[1], span.toUs), 0.3, 0.6),
+    yield* scaleProgress(a.run(pair[0].observer, span.toUs), 0, 0.3),
+    yield* scaleProgress(b.run(pair[1].observer, span.toUs), 0.3, 0.6),
   ];
   const only = sides.map(({ names }, i) =>
     names.filter((_, node) => !counted[i][node]),
@@ -287,18 +211,19 @@ export function* compareRuns(
     const window = firstDifferingWindow(pair);
     if (window === undefined) return { ...common, first: undefined };
     const isSmall = pair.every(({ counts }) => counts[window] <= few) || pair[0].windowUs === 1;
-    span = pair[0].spanOf(window);
+    const startUs = span.fromUs + window * pair[0].windowUs;
+    span = { fromUs: startUs, toUs: Math.min(span.toUs, startUs + pair[0].windowUs) };
     if (isSmall) break;
     pair = [sums(0), sums(1)];
-    yield* scaleProgress(a.run(pair[0], span.toUs), done, done);
-    yield* scaleProgress(b.run(pair[1], span.toUs), done, done);
+    yield* scaleProgress(a.run(pair[0].observer, span.toUs), done, done);
+    yield* scaleProgress(b.run(pair[1].observer, span.toUs), done, done);
   }
   const seen: Pair<EventCollector> = [
-    new EventCollector(a, counted[0], span, options.context),
-    new EventCollector(b, counted[1], span, options.context),
+    collectEvents(a, counted[0], span, options.context),
+    collectEvents(b, counted[1], span, options.context),
   ];
-  yield* scaleProgress(a.run(seen[0], span.toUs), 0.8, 0.9);
-  yield* scaleProgress(b.run(seen[1], span.toUs), 0.9, 1);
+  yield* scaleProgress(a.run(seen[0].observer, span.toUs), 0.8, 0.9);
+  yield* scaleProgress(b.run(seen[1].observer, span.toUs), 0.9, 1);
   const first = firstDifference(sides, seen, options.context);
   return { ...common, first: first && (yield* withFollowingEvents(first, sides, span.toUs)) };
 }
@@ -309,15 +234,15 @@ function* withFollowingEvents(
   sides: Pair<ComparedRun>,
   fromUs: number,
 ): Generator<number, FirstDifference> {
-  const courses: (readonly Observable[])[] = [];
+  const sequences: (readonly Observable[])[] = [];
   for (const i of [0, 1] as const) {
     const found = [first.here[i], ...first.next[i]].filter((one) => one !== undefined);
     const missing = 1 + FOLLOWING_SHOWN - found.length;
-    courses.push(
+    sequences.push(
       missing === 0 ? found : [...found, ...(yield* collectFollowing(sides[i], first.node, fromUs, missing))],
     );
   }
-  const [a, b] = courses;
+  const [a, b] = sequences;
   return { ...first, here: [a[0], b[0]], next: [a.slice(1), b.slice(1)] };
 }
 
@@ -330,9 +255,9 @@ function* collectFollowing(
 ): Generator<number, readonly Observable[]> {
   const node = side.names.indexOf(name);
   const counted = side.names.map((other) => other === name);
-  const seen = new EventCollector(side, counted, { fromUs, toUs: Number.POSITIVE_INFINITY }, 0, count);
+  const seen = collectEvents(side, counted, { fromUs, toUs: Number.POSITIVE_INFINITY }, 0, count);
   yield* scaleProgress(
-    side.run(seen, side.durationUs, () => seen.within[node].length === count),
+    side.run(seen.observer, side.durationUs, () => seen.within[node].length === count),
     1,
     1,
   );
@@ -341,11 +266,6 @@ function* collectFollowing(
 
 function scaleProgress<T>(steps: Generator<number, T>, from: number, to: number): Generator<number, T> {
   return mapYields(steps, (share) => from + (to - from) * share);
-}
-
-function commonNames(names: readonly string[], others: readonly string[]): ReadonlySet<string> {
-  const known = new Set(others);
-  return new Set(names.filter((name) => known.has(name)));
 }
 
 function differingNodes([a, b]: Pair<ComparedRun>, [sumsOfA, sumsOfB]: Pair<WindowChecksums>): readonly string[] {
@@ -385,7 +305,7 @@ function firstNodeDifference(node: string, [a, b]: Pair<readonly Observable[]>):
   while (at < shorter && observablesEqual(a[at], b[at])) at++;
   if (at === a.length && at === b.length) return undefined;
   const atUs = Math.min(a[at]?.atUs ?? Number.POSITIVE_INFINITY, b[at]?.atUs ?? Number.POSITIVE_INFINITY);
-  const next = (course: readonly Observable[]) => course.slice(at + 1, at + 1 + FOLLOWING_SHOWN);
+  const next = (events: readonly Observable[]) => events.slice(at + 1, at + 1 + FOLLOWING_SHOWN);
   return { atUs, node, here: [a[at], b[at]], next: [next(a), next(b)], before: [] };
 }
 
@@ -397,9 +317,9 @@ function precedingEvents(
   context: number,
 ): readonly Observable[] {
   const order = new Map(names.map((name, i) => [name, i]));
-  const earlier = within.flatMap((course) => {
-    const end = course.findIndex((one) => one.atUs > atUs || one === here[0]);
-    const known = end < 0 ? course : course.slice(0, end);
+  const earlier = within.flatMap((events) => {
+    const end = events.findIndex((one) => one.atUs > atUs || one === here[0]);
+    const known = end < 0 ? events : events.slice(0, end);
     return known.filter((one) => one.atUs < atUs || one.node === node);
   });
   earlier.sort((x, y) => x.atUs - y.atUs || order.get(x.node)! - order.get(y.node)!);

@@ -130,7 +130,7 @@ function glossarySection(): Html {
 <dt>Repeat</dt><dd>A pair of which only unimportant details differ: 4 or more.</dd>
 <dt>Missed, sent</dt><dd>A node suppresses a text while the cosine distance to the text it sent last is θ or less.</dd>
 <dt>Correlation</dt><dd>Pearson’s, between the similarity of two vectors and the score of their texts.</dd>
-<dt>Operations</dt><dd>Of encoding one text, on average; a multiply-accumulate is two.</dd></dl>
+<dt>Ops</dt><dd>Operations for encoding one text, on average; a multiply-accumulate is two.</dd></dl>
 </section>`;
 }
 

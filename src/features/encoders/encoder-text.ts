@@ -115,7 +115,7 @@ function formatShare(share: number, interval: Interval): string {
 function encoderTable(encoders: readonly EncoderResult[]): Table {
   return simpleTable(
     "encoders",
-    ["encoder", textColumn("vector"), "bytes", "operations", "correlation", "θ", "missed", "repeats sent"],
+    ["encoder", textColumn("vector"), "bytes", "ops", "correlation", "θ", "missed", "repeats sent"],
     encoders.map(({ encoder, packing, bytes, operations, correlation, correlationInterval, wanted }) => [
       encoder,
       packing,

@@ -26,19 +26,14 @@ export function hasDelayFault(faults: readonly WorldFault[] | undefined, node: n
   return faultsOfKind(faults, "arrivals").some((one) => one.lateUs > 0 && isActiveAt(one, node, atUs));
 }
 
-/** Whether a fault affects a node's clock. */
-export function hasClockFault(faults: readonly WorldFault[] | undefined, node: number, atUs: number): boolean {
-  return faultsOfKind(faults, "clock").some((one) => isActiveAt(one, node, atUs));
-}
-
-/** Whether a fault corrupts the messages that a node receives. */
-export function hasCorruptionFault(faults: readonly WorldFault[] | undefined, node: number, atUs: number): boolean {
-  return faultsOfKind(faults, "corrupt").some((one) => isActiveAt(one, node, atUs));
-}
-
-/** Whether a fault makes a node transmit continuously. */
-export function isBabbling(faults: readonly WorldFault[] | undefined, node: number, atUs: number): boolean {
-  return faultsOfKind(faults, "babble").some((one) => isActiveAt(one, node, atUs));
+/** Whether a node has a wrong clock, receives corrupted messages, or transmits continuously. */
+export function hasFault(
+  faults: readonly WorldFault[] | undefined,
+  kind: "clock" | "corrupt" | "babble",
+  node: number,
+  atUs: number,
+): boolean {
+  return faultsOfKind(faults, kind).some((one) => isActiveAt(one, node, atUs));
 }
 
 function isActiveAt({ nodes, atUs, untilUs }: IntervalFault, node: number, nowUs: number): boolean {

@@ -33,7 +33,7 @@ export interface Story extends Pick<Alarm, "node" | "beginUs"> {
 
 /** The run up to the alarm's detection or its deadline. */
 interface AlarmContext {
-  readonly witness: RunRecorder;
+  readonly recorder: RunRecorder;
   readonly world: World;
   readonly alarm: Alarm;
   readonly untilUs: number;
@@ -44,62 +44,62 @@ interface AlarmContext {
  * Explains an alarm in chronological order.
  * @param untilUs how far the run has progressed
  */
-export function explainAlarm(witness: RunRecorder, world: World, alarm: Alarm, untilUs: number): Story {
-  const { grace } = witness.built.audience.rules;
+export function explainAlarm(recorder: RunRecorder, world: World, alarm: Alarm, untilUs: number): Story {
+  const { grace } = recorder.built.audience.rules;
   const decidedUs = Math.min(
     untilUs,
     alarm.heardUs < Number.POSITIVE_INFINITY ? alarm.heardUs + 1 : alarm.endUs + grace,
   );
-  const told = { witness, world, alarm, untilUs: decidedUs, when: witness.when.near(alarm.beginUs) };
+  const context = { recorder, world, alarm, untilUs: decidedUs, when: recorder.when.near(alarm.beginUs) };
   const sentences = [
-    headline(witness.names[alarm.node]!, alarm, witness.when),
-    ...describeOutages(told),
-    ...describeMessages(told),
-    ...describeEstimate(told),
+    headline(recorder.names[alarm.node]!, alarm, recorder.when),
+    ...describeOutages(context),
+    ...describeMessages(context),
+    ...describeEstimate(context),
   ];
   return { node: alarm.node, beginUs: alarm.beginUs, sentences };
 }
 
-/** "Alarm of node-3 after 21 h 40 min, for 20 s: never heard." */
+/** "Alarm of node-3 after 21 h 40 min, for 20 s: missed." */
 export function headline(name: string, { beginUs, endUs, heardUs }: Alarm, when: TimePhrases): string {
-  const became =
-    heardUs < Number.POSITIVE_INFINITY ? `heard after ${formatRoundedDuration(heardUs - beginUs)}` : "never heard";
-  return `Alarm of ${name} ${when.at(beginUs)}, for ${formatRoundedDuration(endUs - beginUs)}: ${became}.`;
+  const outcome =
+    heardUs < Number.POSITIVE_INFINITY ? `detected after ${formatRoundedDuration(heardUs - beginUs)}` : "missed";
+  return `Alarm of ${name} ${when.at(beginUs)}, for ${formatRoundedDuration(endUs - beginUs)}: ${outcome}.`;
 }
 
 /** Outages and sensor faults of the node and the subscribers during the alarm. */
-function describeOutages({ witness, world, alarm, untilUs, when }: AlarmContext): readonly string[] {
-  const concerned = [alarm.node, ...witness.listeners];
+function describeOutages({ recorder, world, alarm, untilUs, when }: AlarmContext): readonly string[] {
+  const concerned = [alarm.node, ...recorder.listeners];
   const wrong = { node: alarm.node, fromUs: alarm.beginUs, untilUs };
   const downs = concerned.flatMap((node) =>
     findOutages(world, node)
       .filter((down) => overlaps(down, alarm.beginUs, untilUs))
-      .map((down) => describeOutage(witness.names[node]!, down, untilUs, when)),
+      .map((down) => describeOutage(recorder.names[node]!, down, untilUs, when)),
   );
   const sensors = describeSensorFaults(world.spec.faults, wrong, when);
-  const [told, truth] = sensors.length === 0 ? [] : witness.readingsOf(alarm);
-  if (told === undefined || told === truth) return [...downs, ...sensors];
+  const [reported, truth] = sensors.length === 0 ? [] : recorder.readingsOf(alarm);
+  if (reported === undefined || reported === truth) return [...downs, ...sensors];
   return [
     ...downs,
     ...sensors,
-    `It reported ${formatReading(told, witness.built)} where ${formatReading(truth!, witness.built)} was the true value.`,
+    `It reported ${formatReading(reported, recorder.built)} where ${formatReading(truth!, recorder.built)} was the true value.`,
   ];
 }
 
-function describeMessages(told: AlarmContext): readonly string[] {
-  const { witness, alarm, untilUs, when } = told;
-  const { trace, listeners } = witness;
+function describeMessages(context: AlarmContext): readonly string[] {
+  const { recorder, alarm, untilUs, when } = context;
+  const { trace, listeners } = recorder;
   if (trace.stoppedUs !== undefined && trace.stoppedUs <= alarm.beginUs)
     return ["Its messages are not known: the trace was already full."];
   const followed = { node: alarm.node, fromUs: alarm.beginUs, untilUs, listeners };
-  const journeys = traceJourneys(trace, followed).filter((one) => carriesAlarmReading(one, told));
-  if (journeys.length === 0) return [describeSuppression(told)];
+  const journeys = traceJourneys(trace, followed).filter((one) => carriesAlarmReading(one, context));
+  if (journeys.length === 0) return [describeSuppression(context)];
   const arrivals = journeys.filter((one) => firstArrival(one, listeners) !== undefined);
   const lost = journeys.filter((one) => !arrivals.includes(one));
-  const context = messageContext(told);
+  const lossContext = messageContext(context);
   const fates = Map.groupBy(
-    lost.map((one) => ({ one, ...explainDeliveryFailure(one, context) })),
-    ({ groupKey: alike }) => alike,
+    lost.map((one) => ({ one, ...explainDeliveryFailure(one, lossContext) })),
+    ({ groupKey }) => groupKey,
   );
   const sentences = Array.from(fates.values(), ([first, ...others]) => {
     const also =
@@ -115,20 +115,20 @@ function describeMessages(told: AlarmContext): readonly string[] {
   const shown = left > 0 ? [...sentences.slice(0, MAX_MESSAGE_OUTCOMES), `${left} more ended otherwise.`] : sentences;
   const cut = trace.stoppedUs !== undefined && trace.stoppedUs < untilUs;
   return [
-    ...describeLateSending(told, journeys),
+    ...describeLateSending(context, journeys),
     ...shown,
-    ...arrivals.slice(-1).map((one) => describeArrival(told, one)),
+    ...arrivals.slice(-1).map((one) => describeArrival(context, one)),
     ...(cut ? [`What happened after ${when.text(trace.stoppedUs!)} is not known: the trace was full.`] : []),
   ];
 }
 
-function messageContext(told: AlarmContext): LossContext {
-  const { witness, world, untilUs } = told;
-  const { trace, names, listeners } = witness;
+function messageContext(context: AlarmContext): LossContext {
+  const { recorder, world, untilUs } = context;
+  const { trace, names, listeners } = recorder;
   const hasForgotten = (listener: number, atUs: number) => {
     const restartedUs = lastColdRestartUs(world, listener, atUs);
-    if (restartedUs === undefined || witness.built.audience.rules.bySubject === true) return false;
-    const { beliefs } = sinkView(told);
+    if (restartedUs === undefined || recorder.built.audience.rules.bySubject === true) return false;
+    const { beliefs } = sinkView(context);
     const last = lastBefore(beliefs, atUs);
     return last < 0 || beliefs.atUs(last) < restartedUs;
   };
@@ -138,7 +138,7 @@ function messageContext(told: AlarmContext): LossContext {
 }
 
 /** The subscribers' updates and estimates of the alarm's node. */
-function sinkView({ witness: { built, record }, alarm, untilUs }: AlarmContext) {
+function sinkView({ recorder: { built, record }, alarm, untilUs }: AlarmContext) {
   return subscriberView(record, buildEvaluationCase(built, untilUs), SINK_SLOT, alarm.node);
 }
 
@@ -147,8 +147,8 @@ function formatOthers(journeys: readonly Journey[], when: TimePhrases): string {
 }
 
 /** Whether a message has a reading from the alarm, rather than repeating an earlier one. */
-function carriesAlarmReading({ samples }: Journey, { witness, alarm }: AlarmContext): boolean {
-  const sensor = witness.built.world.nodes[alarm.node]!.sensor!;
+function carriesAlarmReading({ samples }: Journey, { recorder, alarm }: AlarmContext): boolean {
+  const sensor = recorder.built.world.nodes[alarm.node]!.sensor!;
   return samples.some((ordinal) => {
     const takenUs = sensor.timeUs(ordinal);
     return takenUs >= alarm.beginUs && takenUs < alarm.endUs;
@@ -160,23 +160,23 @@ function firstArrival({ delivered }: Journey, listeners: ReadonlySet<number>) {
 }
 
 /** Why the node sent no reading of the alarm. */
-function describeSuppression(told: AlarmContext): string {
-  const { witness, alarm, world, untilUs } = told;
-  const name = witness.names[alarm.node]!;
+function describeSuppression(context: AlarmContext): string {
+  const { recorder, alarm, world, untilUs } = context;
+  const name = recorder.names[alarm.node]!;
   const isDown = findOutages(world, alarm.node).some((down) => overlaps(down, alarm.beginUs, alarm.beginUs + 1));
   if (isDown) return `So ${name} measured nothing when it began.`;
-  return `${name} sent no reading of it${suppressionReason(told, untilUs)}.`;
+  return `${name} sent no reading of it${suppressionReason(context, untilUs)}.`;
 }
 
-function suppressionReason(told: AlarmContext, untilUs: number): string {
-  const { witness, alarm } = told;
+function suppressionReason(context: AlarmContext, untilUs: number): string {
+  const { recorder, alarm } = context;
   const { node, beginUs } = alarm;
-  const dropped = countDroppedReadings(witness.trace, node, beginUs, untilUs);
+  const dropped = countDroppedReadings(recorder.trace, node, beginUs, untilUs);
   if (dropped !== undefined) {
-    const trouble = explainStall(node, beginUs, { ...messageContext(told), untilUs });
+    const trouble = explainStall(node, beginUs, { ...messageContext(context), untilUs });
     return `: ${dropped.why} ${formatTimes(dropped.count)}${trouble === undefined ? "" : `, since ${trouble}`}`;
   }
-  const comparison = witness.comparisonOf({ node, beginUs });
+  const comparison = recorder.comparisonOf({ node, beginUs });
   if (comparison === undefined) return "; why is not known";
   const { found, limit } = comparison;
   if (found > limit)
@@ -185,9 +185,9 @@ function suppressionReason(told: AlarmContext, untilUs: number): string {
 }
 
 /** Delays before the first reading was sent, unless they are minor. */
-function describeLateSending(told: AlarmContext, [first]: readonly Journey[]): readonly string[] {
-  const { witness, alarm, untilUs } = told;
-  const measuredUs = witness.measuredUs(alarm);
+function describeLateSending(context: AlarmContext, [first]: readonly Journey[]): readonly string[] {
+  const { recorder, alarm, untilUs } = context;
+  const measuredUs = recorder.measuredUs(alarm);
   const blindUs = measuredUs - alarm.beginUs;
   const waitedUs = first!.publishedUs - measuredUs;
   const leastUs = Math.max(MIN_DELAY_US, (untilUs - alarm.beginUs) * MIN_DELAY_SHARE);
@@ -195,27 +195,29 @@ function describeLateSending(told: AlarmContext, [first]: readonly Journey[]): r
     ...(blindUs < leastUs ? [] : [`Its sensor was read ${formatRoundedDuration(blindUs)} after it began.`]),
     ...(waitedUs < leastUs
       ? []
-      : [`It sent no reading for ${formatRoundedDuration(waitedUs)}${suppressionReason(told, first!.publishedUs)}.`]),
+      : [
+          `It sent no reading for ${formatRoundedDuration(waitedUs)}${suppressionReason(context, first!.publishedUs)}.`,
+        ]),
   ];
 }
 
-function describeArrival(told: AlarmContext, journey: Journey): string {
-  const { witness, alarm, when } = told;
-  const { atUs, row } = firstArrival(journey, witness.listeners)!;
+function describeArrival(context: AlarmContext, journey: Journey): string {
+  const { recorder, alarm, when } = context;
+  const { atUs, row } = firstArrival(journey, recorder.listeners)!;
   const tookUs = atUs - journey.publishedUs;
-  const said = `Its message sent ${when.at(journey.publishedUs)} arrived ${formatRoundedDuration(tookUs)} later`;
-  const why = tookUs < MIN_DELAY_US ? "" : describeDelay(told, journey, row);
-  const isLate = alarm.heardUs === Number.POSITIVE_INFINITY && atUs > alarm.endUs + witness.built.audience.rules.grace;
-  return `${said}${isLate ? ", too late" : ""}${why}.`;
+  const arrival = `Its message sent ${when.at(journey.publishedUs)} arrived ${formatRoundedDuration(tookUs)} later`;
+  const why = tookUs < MIN_DELAY_US ? "" : describeDelay(context, journey, row);
+  const isLate = alarm.heardUs === Number.POSITIVE_INFINITY && atUs > alarm.endUs + recorder.built.audience.rules.grace;
+  return `${arrival}${isLate ? ", too late" : ""}${why}.`;
 }
 
 /**
  * The main cause of a message's latency.
  * @param row its delivery
  */
-function describeDelay(told: AlarmContext, { publishedUs }: Journey, row: number): string {
-  const { witness, alarm } = told;
-  const { trace, names, built } = witness;
+function describeDelay(context: AlarmContext, { publishedUs }: Journey, row: number): string {
+  const { recorder, alarm } = context;
+  const { trace, names, built } = recorder;
   const { lateUs, slowest } = analyzeDelays(trace, row, publishedUs);
   const deliveredUs = trace.row(row).timeUs;
   const tookUs = deliveredUs - publishedUs;
@@ -227,19 +229,19 @@ function describeDelay(told: AlarmContext, { publishedUs }: Journey, row: number
     : { node: alarm.node, waitedUs: tookUs, fromUs: publishedUs, to: undefined };
   if (to !== undefined && built.world.nodes[to]!.isLeaf === true)
     return `, since a frame waited ${formatRoundedDuration(waitedUs)} at ${names[node]} until ${names[to]} polled for it`;
-  const trouble = explainStall(node, fromUs, { ...messageContext(told), untilUs: fromUs + waitedUs });
+  const trouble = explainStall(node, fromUs, { ...messageContext(context), untilUs: fromUs + waitedUs });
   if (trouble !== undefined) return `, since ${trouble}`;
   return isOne ? `, ${formatRoundedDuration(waitedUs)} of which it spent at ${names[node]}` : "";
 }
 
 /** The subscribers' estimate, if it explains a late or missed detection. */
-function describeEstimate(told: AlarmContext): readonly string[] {
-  const { witness, alarm, untilUs, when } = told;
-  const { built, names, listeners } = witness;
+function describeEstimate(context: AlarmContext): readonly string[] {
+  const { recorder, alarm, untilUs, when } = context;
+  const { built, names, listeners } = recorder;
   if (built.audience.rules.bySubject === true) return [];
   const who = formatNameList([...listeners].map((node) => names[node]!));
-  const { beliefs } = sinkView(told);
-  if (alarm.heardUs < Number.POSITIVE_INFINITY) return describeDetection(told, who, beliefs);
+  const { beliefs } = sinkView(context);
+  if (alarm.heardUs < Number.POSITIVE_INFINITY) return describeDetection(context, who, beliefs);
   const before = lastBefore(beliefs, alarm.beginUs);
   // Updates after the alarm are irrelevant.
   const last = lastBefore(beliefs, Math.min(untilUs, alarm.endUs));
@@ -258,7 +260,7 @@ function describeEstimate(told: AlarmContext): readonly string[] {
 
 /** The reading that triggered detection, if it was taken outside the alarm. */
 function describeDetection(
-  { witness, alarm, when }: AlarmContext,
+  { recorder, alarm, when }: AlarmContext,
   who: string,
   beliefs: UpdateSeries,
 ): readonly string[] {
@@ -267,7 +269,7 @@ function describeDetection(
   const takenUs = beliefs.takenUs(last);
   if (takenUs >= alarm.beginUs && takenUs < alarm.endUs) return [];
   const which = takenUs < alarm.beginUs ? "an earlier" : "a later";
-  const value = formatReading(beliefs.value(last), witness.built);
+  const value = formatReading(beliefs.value(last), recorder.built);
   return [`${who} detected it from ${which} reading, ${value}, which came ${when.at(beliefs.atUs(last))}.`];
 }
 

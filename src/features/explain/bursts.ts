@@ -41,13 +41,9 @@ export class BurstDetector implements Observer {
       if (this.#counts[at]! < least) continue;
       const from = at;
       while (this.#counts[at + 1]! >= least) at++;
-      found.push(this.#stretch(from, at + 1));
+      const frames = this.#counts.subarray(from, at + 1).reduce((sum, count) => sum + count, 0);
+      found.push({ fromUs: from * MINUTE_US, toUs: (at + 1) * MINUTE_US, frames });
     }
     return found;
-  }
-
-  #stretch(from: number, to: number): TrafficBurst {
-    const frames = this.#counts.subarray(from, to).reduce((sum, count) => sum + count, 0);
-    return { fromUs: from * MINUTE_US, toUs: to * MINUTE_US, frames };
   }
 }

@@ -13,8 +13,7 @@ import { createTimePhrases, findRunDates, formatElapsedTime } from "../../run/te
 import { formatFigure, formatNameList } from "../../run/text/text-format.ts";
 import { formatRoundedDuration } from "../../run/text/time-format.ts";
 import { dateToInterval, type ParsedDate, type RunInterval } from "../../run/text/time-parser.ts";
-import type { Scenario } from "../../scenario/resolved.ts";
-import { isBabbling } from "./active-faults.ts";
+import { hasFault } from "./active-faults.ts";
 import { explainAlarm, type Story } from "./alarm-explanation.ts";
 import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
 import { MINUTE_US } from "./bursts.ts";
@@ -73,27 +72,15 @@ export function* explainRun(
     const survey = yield* mapYields(surveyRun(built, one, node), (share) => share * (node === undefined ? 1 : 0.5));
     const requested = node === undefined ? [] : alarmsForFindings(built, survey.findings.slice(0, STORIES_MAX));
     const stories = requested.length === 0 ? [] : yield* explainAlarms(built, one, requested, 0.5);
-    return { protocol: one.name, survey, stories, remedies: remediesForStories(built, one, stories) };
+    return { protocol: one.name, survey, stories, remedies: suggestRemedies(built, one, stories) };
   }
-  const stretch = resolveInterval(built, question.atUs);
-  const asked = alarmsAt(built, stretch, node).slice(0, STORIES_MAX);
+  const interval = resolveInterval(built, question.atUs);
+  const alarms = alarmsAt(built, interval, node).slice(0, STORIES_MAX);
   const stories =
-    asked.length > 0
-      ? yield* explainAlarms(built, one, asked, 0)
-      : yield* explainMinute(built, one, stretch.atUs, node);
-  return { protocol: one.name, stories, remedies: remediesForStories(built, one, stories) };
-}
-
-function remediesForStories(
-  { scenario }: BuiltScenario,
-  { name }: BuiltProtocol,
-  stories: Explained["stories"],
-): readonly string[] {
-  return remediesFor(
-    stories.flatMap(({ sentences }) => sentences),
-    scenario,
-    name,
-  );
+    alarms.length > 0
+      ? yield* explainAlarms(built, one, alarms, 0)
+      : yield* explainMinute(built, one, interval.atUs, node);
+  return { protocol: one.name, stories, remedies: suggestRemedies(built, one, stories) };
 }
 
 /** Maps a time to one second of the run, or a date to its interval. */
@@ -156,20 +143,20 @@ function* explainAlarms(
   let left = requested.toSorted((a, b) => a.beginUs - b.beginUs);
   while (left.length > 0) {
     const [first] = left;
-    const witness = new RunRecorder(built, new Trace(MAX_TRACE_ROWS, first!.beginUs - TRACE_LEAD_US));
+    const recorder = new RunRecorder(built, new Trace(MAX_TRACE_ROWS, first!.beginUs - TRACE_LEAD_US));
     const cut: Event[] = [];
     const ends = left.map((event) => {
       const atUs = decidedUs(built, event);
       const reached = (world: World) => {
-        const isCut = (witness.trace.stoppedUs ?? atUs) < atUs;
+        const isCut = (recorder.trace.stoppedUs ?? atUs) < atUs;
         if (isCut && event !== first) cut.push(event);
-        else stories.push(told(witness, world, event, atUs));
+        else stories.push(explainEvent(recorder, world, event, atUs));
       };
       return { atUs, reached };
     });
-    const looks = witness.probes(left);
-    const instants = [...looks, ...ends].sort((a, b) => a.atUs - b.atUs);
-    const world = new World({ ...spec, trace: witness.trace }, one.protocol, [witness.record], one.changes);
+    const probes = recorder.probes(left);
+    const instants = [...probes, ...ends].sort((a, b) => a.atUs - b.atUs);
+    const world = new World({ ...spec, trace: recorder.trace }, one.protocol, [recorder.record], one.changes);
     const done = from + ((1 - from) * stories.length) / requested.length;
     for (const slice of runInSlices(world, instants.at(-1)!.atUs, instants)) yield done + ((1 - done) * slice) / SLICES;
     left = cut;
@@ -182,11 +169,11 @@ function decidedUs({ world, audience }: BuiltScenario, { endUs }: Event): number
   return Math.min(world.durationUs, endUs + audience.rules.grace + 1);
 }
 
-function told(witness: RunRecorder, world: World, { node, beginUs }: Event, untilUs: number): Story {
-  const { built, record } = witness;
+function explainEvent(recorder: RunRecorder, world: World, { node, beginUs }: Event, untilUs: number): Story {
+  const { built, record } = recorder;
   const alarms = evaluateAlarms(built, record, node, findAlarmEvents(built, node), untilUs);
   const alarm = alarms.find((one) => one.beginUs === beginUs)!;
-  return explainAlarm(witness, world, alarm, untilUs);
+  return explainAlarm(recorder, world, alarm, untilUs);
 }
 
 /** Explains the traffic of one minute. */
@@ -199,11 +186,11 @@ function* explainMinute(
   const { world: spec } = built;
   const untilUs = Math.min(spec.durationUs, atUs + MINUTE_US);
   const trace = new Trace(MAX_TRACE_ROWS, atUs - MINUTE_US);
-  const witness = new RunRecorder(built, trace);
-  const { when } = witness;
+  const recorder = new RunRecorder(built, trace);
+  const { when } = recorder;
   const readings = node === undefined ? [] : listReadings(built, node, atUs, untilUs);
   const world = new World({ ...spec, trace }, one.protocol, [], one.changes);
-  for (const slice of runInSlices(world, untilUs, witness.probes(readings))) yield slice / SLICES;
+  for (const slice of runInSlices(world, untilUs, recorder.probes(readings))) yield slice / SLICES;
   const names = spec.nodes.map(({ name }) => name);
   const nodes = node === undefined ? [...names.keys()] : [node];
   const downs = nodes.flatMap((each) =>
@@ -217,9 +204,9 @@ function* explainMinute(
     `In the minute ${when.from(atUs)}${whose}:`,
     ...downs,
     ...describeFaults(spec.faults, { fromUs: atUs, untilUs, node }, names, when),
-    ...describeSendReasons(witness, readings),
+    ...describeSendReasons(recorder, readings),
     ...describeTraffic(
-      classifyTraffic(trace, atUs, untilUs, (one, sentUs) => isBabbling(spec.faults, one, sentUs), node),
+      classifyTraffic(trace, atUs, untilUs, (one, sentUs) => hasFault(spec.faults, "babble", one, sentUs), node),
       names,
     ),
     ...(cut ? [`What happened after ${when.text(trace.stoppedUs!)} is not known: the trace was full.`] : []),
@@ -292,17 +279,24 @@ const REMEDIES: readonly Remedy[] = [
 
 /**
  * Suggests scenario settings that address the problems in an explanation:
- * "protocols.mqtt.queueMessages says how many messages may wait at a node: 20 now."
+ * "protocols.mqtt.queueMessages limits how many messages may wait at a node: 20 now."
  */
-function remediesFor(sentences: readonly string[], { settings }: Scenario, protocol: string): readonly string[] {
+function suggestRemedies(
+  { scenario }: BuiltScenario,
+  { name }: BuiltProtocol,
+  stories: Explained["stories"],
+): readonly string[] {
+  const sentences = stories.flatMap((story) => story.sentences);
   return REMEDIES.filter(({ words }) => sentences.some((one) => one.includes(words))).flatMap(
-    ({ description: does, paths }) =>
-      paths(protocol).flatMap((path) => {
+    ({ description, paths }) =>
+      paths(name).flatMap((path) => {
         const value = path.reduce<unknown>(
           (at, key) => (at as { [key: string]: unknown } | undefined)?.[key],
-          settings,
+          scenario.settings,
         );
-        return typeof value === "number" ? [`${path.join(".")} ${does}: ${value.toLocaleString("en")} now.`] : [];
+        return typeof value === "number"
+          ? [`${path.join(".")} ${description}: ${value.toLocaleString("en")} now.`]
+          : [];
       }),
   );
 }

@@ -13,7 +13,7 @@ import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
 import { headline } from "./alarm-explanation.ts";
 import type { Alarm } from "./alarms.ts";
 import { createEstimateRecord, evaluateAlarms, findAlarmEvents, findSinkNodes } from "./alarms.ts";
-import { BurstDetector } from "./bursts.ts";
+import { BurstDetector, type TrafficBurst } from "./bursts.ts";
 import { describeMainEnergyUse, describeOutage, findOutages } from "./node-outages.ts";
 
 // Finds nodes that are disconnected because a node on their route to a gateway is permanently down.
@@ -32,23 +32,23 @@ export interface Disconnection {
 
 /** Records each node's last publication, its last delivery to a sink, and the destinations of its frames. */
 class ContactObserver implements Observer {
-  readonly spokeUs: Float64Array;
+  readonly publishedUs: Float64Array;
   readonly heardUs: Float64Array;
   /** Frame destinations per node; −1 is broadcast. */
   readonly addressees: readonly Set<number>[];
   readonly #numbers: ReadonlyMap<string, number>;
-  readonly #listeners: ReadonlySet<number>;
+  readonly #sinks: ReadonlySet<number>;
 
-  constructor({ nodes }: Pick<WorldSpec, "nodes">, listeners: ReadonlySet<number>) {
-    this.spokeUs = new Float64Array(nodes.length).fill(Number.NEGATIVE_INFINITY);
+  constructor({ nodes }: Pick<WorldSpec, "nodes">, sinks: ReadonlySet<number>) {
+    this.publishedUs = new Float64Array(nodes.length).fill(Number.NEGATIVE_INFINITY);
     this.heardUs = new Float64Array(nodes.length).fill(Number.NEGATIVE_INFINITY);
     this.addressees = nodes.map(() => new Set());
     this.#numbers = new Map(nodes.map(({ name }, node) => [name, node]));
-    this.#listeners = listeners;
+    this.#sinks = sinks;
   }
 
   published(node: number, _ordinal: number, _timestampMs: number, _takenAtUs: number, atUs: number): void {
-    this.spokeUs[node] = atUs;
+    this.publishedUs[node] = atUs;
   }
 
   frameOnAir(node: number, _startUs: number, _airtimeUs: number, _onAirBytes: number, to: number): void {
@@ -57,16 +57,19 @@ class ContactObserver implements Observer {
 
   delivered(node: number, origin: string, _stampMs: number, _value: number, _hops: number, atUs: number): void {
     const from = this.#numbers.get(origin);
-    if (from !== undefined && this.#listeners.has(node)) this.heardUs[from] = atUs;
+    if (from !== undefined && this.#sinks.has(node)) this.heardUs[from] = atUs;
   }
 
   packetArrived(node: number, from: number, atUs: number): void {
-    if (this.#listeners.has(node)) this.heardUs[from] = atUs;
+    if (this.#sinks.has(node)) this.heardUs[from] = atUs;
   }
 }
 
 /** Finds the nodes disconnected at the end of a run, earliest first. */
-function findDisconnections(world: World, { spokeUs, heardUs, addressees }: ContactObserver): readonly Disconnection[] {
+function findDisconnections(
+  world: World,
+  { publishedUs, heardUs, addressees }: ContactObserver,
+): readonly Disconnection[] {
   const { spec, ledger } = world;
   const gone = spec.nodes.flatMap((_, by) => {
     const last = findOutages(world, by).at(-1);
@@ -88,7 +91,7 @@ function findDisconnections(world: World, { spokeUs, heardUs, addressees }: Cont
           return [];
         if (heardUs[node]! > fromUs + IN_FLIGHT_US) return [];
         // A node that has not sent since may still be connected, if it has an alternative route.
-        const hasTried = spokeUs[node]! > fromUs;
+        const hasTried = publishedUs[node]! > fromUs;
         const hasOneWay = others[node] === NO_PARENT || (isRouted && spec.routing !== "rpl");
         return hasTried || hasOneWay ? [node] : [];
       });
@@ -149,9 +152,9 @@ const MAX_FINDINGS = 20;
 export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, only?: number): Generator<number, Survey> {
   const { world: spec, audience } = built;
   const record = createEstimateRecord(built);
-  const bursts = new BurstDetector(spec.durationUs, only);
+  const traffic = new BurstDetector(spec.durationUs, only);
   const contacts = new ContactObserver(spec, findSinkNodes(built));
-  const world = new World(spec, one.protocol, [record, bursts, contacts], one.changes);
+  const world = new World(spec, one.protocol, [record, traffic, contacts], one.changes);
   for (const slice of runInSlices(world, spec.durationUs)) yield slice / SLICES;
   const nodes = only === undefined ? [...spec.nodes.keys()] : [only];
   const missed = new WorstItems<Alarm>(({ beginUs, endUs }) => endUs - beginUs);
@@ -166,90 +169,77 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, only?: numb
     }
   }
   const when = createTimePhrases(findRunDates(built));
-  const died = new WorstItems<Finding>(({ atUs }) => -atUs);
-  for (const node of nodes) for (const one of outageFindings(world, node, when)) died.add(one);
+  const outages = nodes.flatMap((node) => outageFindings(world, node, when)).sort((a, b) => a.atUs - b.atUs);
   const names = spec.nodes.map(({ name }) => name);
   const cutOff = findDisconnections(world, contacts).flatMap((one) => {
     const nodes = one.nodes.filter((node) => only === undefined || node === only || one.by === only);
     return nodes.length === 0 ? [] : [{ ...one, nodes }];
   });
-  const storms = new WorstItems<Finding>(() => 0);
-  const { medianFrames: usual } = bursts;
-  for (const storm of bursts.findBursts().toSorted((a, b) => b.frames - a.frames)) {
-    const { fromUs, toUs, frames } = storm;
-    const whose = only === undefined ? "" : ` by ${spec.nodes[only]!.name}`;
-    const sentence = `Burst of messages ${when.from(fromUs, toUs)}: ${formatCountOf(frames, "frame")}${whose}, where ${usual.toLocaleString("en")} a minute are usual.`;
-    storms.add({
-      kind: "storm",
-      atUs: fromUs,
-      ...(only !== undefined && { node: only }),
-      sentence,
-      event: formatElapsedTime(fromUs),
-    });
-  }
-  const toFinding =
-    (kind: "missed" | "late") =>
-    (alarm: Alarm): Finding => ({
-      kind,
-      atUs: alarm.beginUs,
-      node: alarm.node,
-      sentence: headline(spec.nodes[alarm.node]!.name, alarm, when),
-      event: when.text(alarm.beginUs),
-    });
+  const bursts = traffic.findBursts().toSorted((a, b) => b.frames - a.frames);
+  const burstFinding = ({ fromUs, toUs, frames }: TrafficBurst): Finding => {
+    const whose = only === undefined ? "" : ` by ${names[only]}`;
+    const sentence = `Burst of messages ${when.from(fromUs, toUs)}: ${formatCountOf(frames, "frame")}${whose}, where ${traffic.medianFrames.toLocaleString("en")} a minute are usual.`;
+    return toFinding("storm", fromUs, only, sentence);
+  };
+  const alarmFinding = (kind: "missed" | "late", alarm: Alarm) =>
+    toFinding(kind, alarm.beginUs, alarm.node, headline(names[alarm.node]!, alarm, when), when.text(alarm.beginUs));
   return {
     digest: world.digest.total(),
     alarms,
     counts: {
       missed: missed.count,
       late: late.count,
-      died: died.count,
+      died: outages.length,
       "cut off": cutOff.reduce((sum, { nodes }) => sum + nodes.length, 0),
-      storm: storms.count,
+      storm: bursts.length,
     },
     findings: [
-      ...missed.list.map(toFinding("missed")),
-      ...late.list.map(toFinding("late")),
-      ...died.list,
-      ...cutOff.slice(0, MAX_FINDINGS).map((one): Finding => {
-        const { by, fromUs } = one;
-        return {
-          kind: "cut off",
-          atUs: fromUs,
-          node: by,
-          sentence: describeDisconnection(one, names, when),
-          event: formatElapsedTime(fromUs),
-        };
-      }),
-      ...storms.list,
+      ...missed.list.map((alarm) => alarmFinding("missed", alarm)),
+      ...late.list.map((alarm) => alarmFinding("late", alarm)),
+      ...outages.slice(0, MAX_FINDINGS),
+      ...cutOff
+        .slice(0, MAX_FINDINGS)
+        .map((one) => toFinding("cut off", one.fromUs, one.by, describeDisconnection(one, names, when))),
+      ...bursts.slice(0, MAX_FINDINGS).map(burstFinding),
     ],
   };
+}
+
+function toFinding(
+  kind: Finding["kind"],
+  atUs: number,
+  node: number | undefined,
+  sentence: string,
+  event = formatElapsedTime(atUs),
+): Finding {
+  return { kind, atUs, ...(node !== undefined && { node }), sentence, event };
 }
 
 function outageFindings(world: World, node: number, when: TimePhrases): readonly Finding[] {
   const { name } = world.spec.nodes[node]!;
   return findOutages(world, node).map((down) => {
     const sentence = describeOutage(name, down, world.spec.durationUs, when, describeMainEnergyUse(world, node));
-    return { kind: "died", atUs: down.fromUs, node, sentence, event: formatElapsedTime(down.fromUs) };
+    return toFinding("died", down.fromUs, node, sentence);
   });
 }
 
 /** Counts items and keeps the worst. */
-class WorstItems<Thing> {
+class WorstItems<Item> {
   count = 0;
-  #kept: Thing[] = [];
-  readonly #badness: (thing: Thing) => number;
+  #kept: Item[] = [];
+  readonly #badness: (item: Item) => number;
 
-  constructor(badness: (thing: Thing) => number) {
+  constructor(badness: (item: Item) => number) {
     this.#badness = badness;
   }
 
-  add(thing: Thing): void {
+  add(item: Item): void {
     this.count++;
-    if (this.#kept.push(thing) >= 2 * MAX_FINDINGS) this.#kept = [...this.list];
+    if (this.#kept.push(item) >= 2 * MAX_FINDINGS) this.#kept = [...this.list];
   }
 
   /** Worst first; ties in insertion order. */
-  get list(): readonly Thing[] {
+  get list(): readonly Item[] {
     return this.#kept.toSorted((a, b) => this.#badness(b) - this.#badness(a)).slice(0, MAX_FINDINGS);
   }
 }

@@ -56,7 +56,7 @@ export function classifyTraffic(
 ): TrafficBreakdown {
   const kindOf = ({ kind }: TraceRow) => trace.kinds[kind]!.name;
   const [readings, others, queuedRows] = [new Map<number, number>(), new Map<string, number>(), new Set<number>()];
-  let [frames, empty, again, passedOn] = [0, 0, 0, 0];
+  let [frames, empty, retransmissions, forwarded] = [0, 0, 0, 0];
   const end = trace.firstFrom(untilUs);
   for (let row = trace.firstFrom(fromUs); row < end; row++) {
     const sent = trace.row(row);
@@ -71,17 +71,17 @@ export function classifyTraffic(
       else empty++;
       continue;
     }
-    if (queuedRows.has(sent.cause)) again++;
+    if (queuedRows.has(sent.cause)) retransmissions++;
     queuedRows.add(sent.cause);
     const root = findRootCause(trace, sent, kindOf);
     if (kindOf(root) !== NODE_KINDS.published)
       add(others, kindOf(root).startsWith(RPL_PREFIX) ? RPL_PREFIX : kindOf(root));
     else {
       add(readings, root.node);
-      if (root.node !== sent.node) passedOn++;
+      if (root.node !== sent.node) forwarded++;
     }
   }
-  return { frames, empty, retransmissions: again, readings, forwarded: passedOn, others };
+  return { frames, empty, retransmissions, readings, forwarded, others };
 }
 
 /** Finds the reading that caused a frame, or else its earliest cause. */
@@ -102,7 +102,7 @@ function add<Key>(counts: Map<Key, number>, key: Key): void {
 
 /** "412 frames were on the air: 300 with readings (most of node-4: 120), of which 200 were passed on …" */
 export function describeTraffic(traffic: TrafficBreakdown, names: readonly string[]): readonly string[] {
-  const { frames, empty, retransmissions: again, readings, forwarded: passedOn, others } = traffic;
+  const { frames, empty, retransmissions, readings, forwarded, others } = traffic;
   if (frames === 0) return ["Nothing was sent."];
   const most = [...readings].sort((a, b) => b[1] - a[1]);
   const carrying = most.reduce((sum, [, count]) => sum + count, 0);
@@ -115,11 +115,11 @@ export function describeTraffic(traffic: TrafficBreakdown, names: readonly strin
     most.length > 3
       ? `${formatCountOf(most.length, "node")}, most from those of ${formatNameList(top)}`
       : formatNameList(top);
-  const passing = passedOn === 0 ? "" : `; others forwarded ${passedOn.toLocaleString("en")} of them`;
+  const passing = forwarded === 0 ? "" : `; others forwarded ${forwarded.toLocaleString("en")} of them`;
   return [
     `${formatCountOf(frames, "frame")} went on the air.`,
     ...(carrying === 0 ? [] : [`${carrying.toLocaleString("en")} followed from readings of ${whose}${passing}.`]),
-    ...(again === 0 ? [] : [`${again.toLocaleString("en")} were retransmissions.`]),
+    ...(retransmissions === 0 ? [] : [`${retransmissions.toLocaleString("en")} were retransmissions.`]),
     ...(empty === 0 ? [] : [`${empty.toLocaleString("en")} carried no payload: acknowledgements and polls.`]),
     ...(restCount === 0
       ? []
@@ -153,8 +153,8 @@ export function listReadings(
  * Describes why a node sent its readings.
  * @param readings those probed for their difference from the last value sent
  */
-export function describeSendReasons(witness: RunRecorder, readings: readonly AlarmStart[]): readonly string[] {
-  const { built, trace, when } = witness;
+export function describeSendReasons(recorder: RunRecorder, readings: readonly AlarmStart[]): readonly string[] {
+  const { built, trace, when } = recorder;
   const [{ node, beginUs: fromUs } = { node: NO_ROW, beginUs: 0 }] = readings;
   if (node === NO_ROW) return [];
   const sensor = built.world.nodes[node]!.sensor!;
@@ -163,11 +163,11 @@ export function describeSendReasons(witness: RunRecorder, readings: readonly Ala
   let [uncompared, timed] = [0, 0];
   for (const { ordinal, isTimed } of findPublications(trace, node, fromUs)) {
     const reading = byOrdinal.get(ordinal);
-    const comparison = reading && witness.comparisonOf(reading);
+    const comparison = reading && recorder.comparisonOf(reading);
     if (isTimed) timed++;
     else if (reading === undefined || comparison === undefined) uncompared++;
     else {
-      const [value] = witness.readingsOf(reading);
+      const [value] = recorder.readingsOf(reading);
       const what = value === undefined ? "" : `, ${formatReading(value, built)},`;
       const { found, limit } = comparison;
       const change =

@@ -4,7 +4,7 @@ import { MILLIONTHS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
 import { formatFigure, formatNameList, formatTimes } from "../../run/text/text-format.ts";
 import { formatRoundedDuration } from "../../run/text/time-format.ts";
-import { hasClockFault, hasCorruptionFault, hasDelayFault } from "./active-faults.ts";
+import { hasDelayFault, hasFault } from "./active-faults.ts";
 import { describeLossReasons, explainStall, furthestLoss, type LossContext, nodesInRange } from "./frame-losses.ts";
 import type { CounterEvent, Journey, Outcome, Transfer } from "./message-journeys.ts";
 
@@ -81,7 +81,7 @@ function describeUnicastEnd(journey: Journey, context: LossContext, later: strin
 
 /** Mentions a clock fault that may account for an unknown cause. */
 function clockFaultNote(node: number, { faults, untilUs, names }: LossContext): string {
-  return hasClockFault(faults, node, untilUs) ? `, but ${names[node]} had a wrong clock by a fault` : "";
+  return hasFault(faults, "clock", node, untilUs) ? `, but ${names[node]} had a wrong clock by a fault` : "";
 }
 
 function describeLoss(
@@ -152,7 +152,7 @@ function lossesAtUnreachedNodes(lost: readonly Lost[], { holders }: Journey): re
 /** Nodes that had the message but did not forward it, latest first. */
 function findDrops({ noted, transfers }: Journey, { listeners, faults }: LossContext) {
   const whyOf = (one: CounterEvent) =>
-    one.fact === "malformed" && hasCorruptionFault(faults, one.node, one.atUs)
+    one.fact === "malformed" && hasFault(faults, "corrupt", one.node, one.atUs)
       ? "a fault had corrupted it"
       : DROP_REASONS[one.fact]!(one);
   const senders = new Set(transfers.map(({ from }) => from));

@@ -1,6 +1,6 @@
 /** The contents of `resonance list`: model catalogues, and scenario sections without kinds. */
 
-import type { Group, Parameter, Parameters, Variant } from "../../../models/base/parameters.ts";
+import type { Group, Parameter, Parameters } from "../../../models/base/parameters.ts";
 import type { Board } from "../../../models/board/board.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { faultTargetSettings } from "../../scenario/describe-faults.ts";
@@ -21,10 +21,6 @@ function topLevel(): Parameters {
 
 function groupCatalogue(name: string, { doc, members }: Group): Catalogue {
   return { [name]: { summary: doc, parameters: members } };
-}
-
-function variantCatalogue({ catalogue }: Variant): Catalogue {
-  return catalogue;
 }
 
 function audience(): Group {
@@ -82,13 +78,13 @@ export const CATALOGUES: { readonly [name in CatalogueName]: Catalogue } = {
     ...describeLink(builtInCatalogues.losses),
   },
   losses: builtInCatalogues.losses,
-  radios: variantCatalogue(settings.radio),
+  radios: settings.radio.catalogue,
   channel: groupCatalogue("channel", settings.channel),
   batteries: builtInCatalogues.batteries,
   sensors: builtInCatalogues.sensors,
   encoders: builtInCatalogues.encoders,
-  audience: groupCatalogue("audience", audience() as Group),
-  reporting: variantCatalogue(settings.reporting),
+  audience: groupCatalogue("audience", audience()),
+  reporting: settings.reporting.catalogue,
   faults: faults(),
   protocols: builtInCatalogues.protocols,
   verdict: groupCatalogue("verdict", settings.verdict),

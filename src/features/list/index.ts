@@ -38,7 +38,9 @@ export async function listMatches(word: string, width: number): Promise<CommandR
   const kinds = catalogues.map(([name, one]) => [name, query ? listMatchingKinds(name, one, query) : listKinds(one)]);
   const sections = catalogues.flatMap(([name, one]) =>
     (query ? matchSections(name, one, query, width) : kindSections(one, width)).map((section) =>
-      query || catalogues.length > 1 ? { ...section, title: `${section.title} (${name})` } : section,
+      (query || catalogues.length > 1) && section.title !== name
+        ? { ...section, title: `${section.title} (${name})` }
+        : section,
     ),
   );
   return { data: Object.fromEntries(kinds), answer: createAnswer({ sections }) };

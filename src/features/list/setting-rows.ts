@@ -29,6 +29,8 @@ export interface Choice {
   readonly doc?: string;
 }
 
+const kindsOf = ({ catalogue }: Variant) => Object.entries(catalogue);
+
 /** All settings, including those of groups and kinds, in declaration order. */
 export function settingRows(parameters: Parameters, prefix = "", where?: string): readonly SettingRow[] {
   return Object.entries(parameters).flatMap(([name, parameter]) => {
@@ -38,7 +40,11 @@ export function settingRows(parameters: Parameters, prefix = "", where?: string)
     }
     const row = toRow(path, parameter, where);
     if (parameter.type === "list" && parameter.of.type === "group") return [row, ...listEntryRows(path, parameter.of)];
-    return parameter.type === "variant" ? [row, ...variantRows(path, parameter)] : [row];
+    if (parameter.type !== "variant") return [row];
+    return [
+      row,
+      ...kindsOf(parameter).flatMap(([kind, one]) => settingRows(one.parameters, `${path}.`, `${path}.kind = ${kind}`)),
+    ];
   });
 }
 
@@ -48,12 +54,6 @@ function listEntryRows(path: string, { members }: Group): readonly SettingRow[] 
     member.type === "group"
       ? settingRows(member.members, `${path}.${name}.`, `${path} is given`)
       : [toRow(`${path}.${name}`, member, `${path} is given`)],
-  );
-}
-
-function variantRows(path: string, { catalogue }: Variant): readonly SettingRow[] {
-  return Object.entries(catalogue).flatMap(([kind, { parameters }]) =>
-    settingRows(parameters, `${path}.`, `${path}.kind = ${kind}`),
   );
 }
 
@@ -71,7 +71,7 @@ function rowsInside(path: string, parameter: Parameter, where: string | undefine
     case "group":
       return searchableRows(parameter.members, `${path}.`, parameter.optional ? given : where);
     case "variant":
-      return Object.entries<Variant["catalogue"][string]>(parameter.catalogue).flatMap(([kind, { parameters }]) =>
+      return kindsOf(parameter).flatMap(([kind, { parameters }]) =>
         searchableRows(parameters, `${path}.`, `${path}.kind = ${kind}`),
       );
     case "one-of":
@@ -104,20 +104,14 @@ function describeChoices(parameter: Parameter): Pick<SettingRow, "choices"> {
     case "choice":
       return { choices: parameter.options.map((name) => ({ name })) };
     case "one-of":
-      return { choices: parameter.options.map(describeForm) };
+      return {
+        choices: parameter.options.map((option: Parameter) => ({ name: formatExpected(option), doc: option.doc })),
+      };
     case "variant":
-      return { choices: describeKinds(parameter.catalogue) };
+      return { choices: kindsOf(parameter).map(([name, { summary }]) => ({ name, doc: summary })) };
     default:
       return {};
   }
-}
-
-function describeForm(option: Parameter): Choice {
-  return { name: formatExpected(option), doc: option.doc };
-}
-
-function describeKinds(catalogue: Variant["catalogue"]): readonly Choice[] {
-  return Object.entries(catalogue).map(([name, { summary }]) => ({ name, doc: summary }));
 }
 
 /**
@@ -125,6 +119,6 @@ function describeKinds(catalogue: Variant["catalogue"]): readonly Choice[] {
  * @param owners possible path prefixes: "radio", "protocols.mqtt"
  */
 export function isNamedBy(word: string, { path, where }: SettingRow, owners: readonly string[]): boolean {
-  const asked = `.${word.replace(/\.kind$/u, "")}.`;
-  return owners.some((owner) => `.${owner}.${path}.`.includes(asked)) || where?.endsWith(`.kind = ${word}`) === true;
+  const segment = `.${word.replace(/\.kind$/u, "")}.`;
+  return owners.some((owner) => `.${owner}.${path}.`.includes(segment)) || where?.endsWith(`.kind = ${word}`) === true;
 }

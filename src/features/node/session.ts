@@ -27,20 +27,13 @@ export interface NodeSessionOptions {
 /** By default a gateway accepts streams on loopback only, at the protocol's port. */
 const LOOPBACK = { carriage: "tcp", ip: "127.0.0.1" } as const;
 
-/** The clock and, if it is stepped, the buffer that delays frames. */
-interface TimeSource {
-  readonly clock: Clock;
-  /** Starts the run's duration, which excludes the wait for peers. */
-  readonly begin: () => void;
-  readonly stepping: Lockstep | undefined;
-  readonly options: Pick<SocketNodeOptions, "workUs" | "gateway" | "arrived">;
-}
-
 export class NodeSession {
   /** Resolves when the duration ends or on command; rejects on error. */
   readonly ended: Promise<void>;
   readonly #options: NodeSessionOptions;
-  readonly #time: TimeSource;
+  readonly #clock: Clock;
+  /** Delays frames while the clock is stepped. */
+  readonly #lockstep: Lockstep | undefined;
   readonly #end: () => void;
   readonly #fail: (error: unknown) => void;
   #node: SocketNode | undefined;
@@ -58,7 +51,12 @@ export class NodeSession {
     this.#options = options;
     this.#end = resolve;
     this.#fail = reject;
-    this.#time = options.isStepped ? this.#steppedTime() : wallTime();
+    const { stepping } = options.planned;
+    const [shortestUs, longestUs] = stepping.latencyUs;
+    if (options.isStepped && shortestUs !== longestUs)
+      throw new InputError("A stepped clock needs links of one latency, such as latency: 5 ms.");
+    this.#clock = options.isStepped ? new SteppedClock(stepping) : new WallClock();
+    this.#lockstep = this.#clock instanceof SteppedClock ? new Lockstep(this.#clock, shortestUs) : undefined;
   }
 
   /**
@@ -70,13 +68,12 @@ export class NodeSession {
     const { published, delivered, told } = output;
     const { plan } = planned;
     const { streamPort } = plan.protocol;
-    const { clock, options } = this.#time;
     // Stop when stdout is closed.
     process.stdout.once("error", this.#end);
     this.#node = await SocketNode.open(plan, {
       endpoint,
-      clock,
-      ...options,
+      clock: this.#clock,
+      ...this.#steppedOptions(),
       ...(streams !== undefined && !plan.isGateway && { gateway: { hostname: streams.ip, port: streams.port } }),
       observer: { published, delivered, told, unanswered: (at) => this.#warnOfNoGateway(at) },
       linksChanged: () => this.#reportIfReady(),
@@ -104,19 +101,15 @@ export class NodeSession {
     this.#options.output.ended(this.#node.counts);
   }
 
-  #steppedTime(): TimeSource {
-    const { stepping: timing } = this.#options.planned;
-    const [shortest, longest] = timing.latencyUs;
-    if (shortest !== longest)
-      throw new InputError("A stepped clock needs links of one latency, such as latency: 5 ms.");
-    const clock = new SteppedClock(timing);
-    const stepping = new Lockstep(clock, shortest);
+  /** With a stepped clock, frames wait in the lockstep buffer and work takes the simulated time. */
+  #steppedOptions(): Pick<SocketNodeOptions, "workUs" | "gateway" | "arrived"> {
+    const lockstep = this.#lockstep;
+    if (lockstep === undefined) return {};
     const arrived: SocketNodeOptions["arrived"] = (...arrival) => {
-      stepping.arrived(...arrival);
+      lockstep.arrived(...arrival);
       this.#reportClock();
     };
-    const begin = () => {}; // stays at zero until stepped
-    return { clock, begin, stepping, options: { workUs: timing.workUs, gateway: "none", arrived } };
+    return { workUs: this.#options.planned.stepping.workUs, gateway: "none", arrived };
   }
 
   async #listenForStreams({ ip, port }: Endpoint): Promise<void> {
@@ -144,9 +137,10 @@ export class NodeSession {
     if (this.#isStarted) throw new InputError("On stdin: the peers are known already.");
     const neighbours = resolveNeighbours(peers, planned, node.endpoint);
     this.#isStarted = true;
-    this.#time.begin();
+    // The duration excludes the wait for peers; a stepped clock stays at zero until stepped.
+    if (this.#clock instanceof WallClock) this.#clock.begin();
     node.start(neighbours);
-    if (!isStepped) this.#durationOver = this.#time.clock.at(planned.durationUs, this.#end);
+    if (!isStepped) this.#durationOver = this.#clock.at(planned.durationUs, this.#end);
     this.#reportIfReady();
   }
 
@@ -172,7 +166,7 @@ export class NodeSession {
   }
 
   #execute(command: NodeCommand): void {
-    const { stepping } = this.#time;
+    const stepping = this.#lockstep;
     if (command.kind === "end") this.#end();
     else if (command.kind === "peers") this.#start(parsePeers(command.peers, "stdin", this.#options.planned.names));
     else if (stepping === undefined) throw new InputError("On stdin: the clock is not stepped; give --stepped.");
@@ -185,16 +179,10 @@ export class NodeSession {
 
   /** Reports the state to the process that steps the clocks. */
   #reportClock(): void {
-    const { clock, stepping } = this.#time;
     const { framesSent, framesReceived } = this.#node!.counts;
-    const nextUs = stepping?.nextUs ?? null;
-    this.#options.output.emit({ event: "standing", runUs: clock.runUs(), nextUs, framesSent, framesReceived });
+    const nextUs = this.#lockstep?.nextUs ?? null;
+    this.#options.output.emit({ event: "standing", runUs: this.#clock.runUs(), nextUs, framesSent, framesReceived });
   }
-}
-
-function wallTime(): TimeSource {
-  const clock = new WallClock();
-  return { clock, begin: () => clock.begin(), stepping: undefined, options: {} };
 }
 
 // Commands on stdin, one JSON document per line: `{"peers": {NAME: ADDRESS}}` once, unless a file gave them; `{"stepTo": µs,

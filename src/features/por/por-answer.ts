@@ -11,7 +11,7 @@ const CHAIN_ROWS: readonly (readonly [title: string, name: keyof ChainFigures, s
   ["Coherence", "coherence", (value) => value],
   ["Phase drift", "phaseDrift", (value) => value],
   ["PoR score", "porScore", (value) => value],
-  ["Distance of the ends from their start", "endsMovedSquared", (square) => Math.sqrt(Math.max(0, square))],
+  ["RMS drift of the ends", "endsMovedSquared", (square) => Math.sqrt(Math.max(0, square))],
 ];
 
 export function chainAnswer(study: ChainStudy): Answer {

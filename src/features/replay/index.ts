@@ -6,9 +6,11 @@ import { checkInstant } from "../../run/checkpoint/fork.ts";
 import { replayDigests } from "../../run/checkpoint/replay.ts";
 import { InputError } from "../../run/input-error.ts";
 import { changesSince, versionSentence } from "../../run/result-changes.ts";
+import type { Manifest } from "../../run/store/manifest.ts";
+import { readVerifiedFile } from "../../run/store/open-results.ts";
+import { StoreError } from "../../run/store/store-error.ts";
 import { VERSION } from "../../run/version.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
-import { verifyManifest } from "../run/manifest.ts";
 import { type OpenedRun, storedVersion } from "../run/opened-run.ts";
 import { prepareRun, runPart } from "../run/simulation.ts";
 
@@ -99,4 +101,17 @@ function versionNotes(path: string, storedBy: string | undefined, isVerified: bo
   if (!isVerified) return [version];
   const scope = changesSince(storedBy).length === 0 ? "" : " Digests do not cover energy and battery life.";
   return [version, `The digests still agree: nodes did the same at the same times.${scope}`];
+}
+
+/** Checks the files listed in a manifest, and returns one message per missing or changed file. */
+function verifyManifest(folder: string, manifest: Manifest): readonly string[] {
+  return Object.keys(manifest.contents).flatMap((path) => {
+    try {
+      readVerifiedFile(folder, path, manifest);
+      return [];
+    } catch (error) {
+      if (error instanceof StoreError) return [error.message];
+      throw error;
+    }
+  });
 }

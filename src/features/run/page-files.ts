@@ -37,20 +37,20 @@ export async function renderPageFiles(run: PageSource, { withPng, withLog }: Pag
 
 /** Loads the rendering code on demand, since it is large. */
 export async function loadRenderers() {
-  const { buildRunCharts: chartsOf } = await import("../../views/charts/run-charts.ts");
+  const { buildRunCharts } = await import("../../views/charts/run-charts.ts");
   const { renderSvg } = await import("../../../reports/render/svg.ts");
   const { renderPage } = await import("../../views/run/run-page.ts");
-  const { rankRun: runAnswerOf } = await import("../../views/conclusion/run-ranking.ts");
+  const { rankRun } = await import("../../views/conclusion/run-ranking.ts");
   const { runAnswer } = await import("../compare/answer.ts");
   await pageParts();
-  return { chartsOf, renderSvg, renderPage, runAnswer, runAnswerOf };
+  return { buildRunCharts, renderSvg, renderPage, runAnswer, rankRun };
 }
 
 /** Renders a run's charts as SVG on a light background. */
 export async function chartsOf({ result, tables }: PageSource): Promise<readonly PageChart[]> {
-  const { chartsOf, renderSvg } = await loadRenderers();
+  const { buildRunCharts, renderSvg } = await loadRenderers();
   const charts: PageChart[] = [];
-  for (const chart of chartsOf(result, tables)) charts.push({ chart, svg: await renderSvg(chart, "light") });
+  for (const chart of buildRunCharts(result, tables)) charts.push({ chart, svg: await renderSvg(chart, "light") });
   return charts;
 }
 
@@ -59,9 +59,9 @@ export async function chartsOf({ result, tables }: PageSource): Promise<readonly
  * @param withLog whether to embed the scenario's input files
  */
 export async function renderRunPage(run: PageSource, charts: readonly PageChart[], withLog = false): Promise<string> {
-  const { renderPage, runAnswer, runAnswerOf } = await loadRenderers();
+  const { renderPage, runAnswer, rankRun } = await loadRenderers();
   const { result, manifest, resolvedText } = run;
-  const { rows } = runAnswerOf(result);
+  const { rows } = rankRun(result);
   const scenes = rows.flatMap((one) => findMissedAlarmScene(one, rows, [manifest.seed]) ?? []);
   const files = manifest.files.map(({ setting, path, sha256, copy }) => ({ setting, path: copy ?? path, sha256 }));
   return renderPage({

@@ -9,15 +9,15 @@ import { type PageOptions, renderPageFiles } from "./page-files.ts";
  * All files of the result folder, including the page.
  * @param folder where they will be written
  */
-export async function buildRunFiles(kept: RunArtifacts, folder: string, options?: PageOptions): Promise<FolderFiles> {
-  const placed = withRelativePaths(kept, folder);
+export async function buildRunFiles(run: RunArtifacts, folder: string, options?: PageOptions): Promise<FolderFiles> {
+  const placed = withRelativePaths(run, folder);
   return { ...serializeRun(placed), ...(await renderPageFiles(placed, options)) };
 }
 
 /** Makes paths of inputs too large to copy relative to the folder, so that both can be moved or shared together. */
-function withRelativePaths(kept: RunArtifacts, folder: string): RunArtifacts {
-  const left = kept.manifest.files.filter(({ copy }) => copy === null).map(({ path }) => path);
-  if (left.length === 0) return kept;
+function withRelativePaths(run: RunArtifacts, folder: string): RunArtifacts {
+  const left = run.manifest.files.filter(({ copy }) => copy === null).map(({ path }) => path);
+  if (left.length === 0) return run;
   const names = new Map(left.map((path) => [path, relative(resolveLinks(folder), path).split(sep).join("/")]));
   // Windows backslashes are doubled in JSON and in quoted YAML.
   const inText = (text: string) =>
@@ -27,9 +27,9 @@ function withRelativePaths(kept: RunArtifacts, folder: string): RunArtifacts {
         (all, [path, name]) => all.replaceAll(JSON.stringify(path).slice(1, -1), name).replaceAll(path, name),
         text,
       );
-  const { manifest, resolvedText, checkpointText } = kept;
+  const { manifest, resolvedText, checkpointText } = run;
   return {
-    ...kept,
+    ...run,
     resolvedText: inText(resolvedText),
     checkpointText: checkpointText && inText(checkpointText),
     manifest: {

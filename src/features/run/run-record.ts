@@ -6,8 +6,8 @@ import type { Request } from "../../platform/node/command.ts";
 import { formatCommand } from "../../platform/node/command.ts";
 import { displayPath, withDisplayPaths } from "../../platform/node/display-path.ts";
 import { checkpointDocument } from "../../run/checkpoint/checkpoint.ts";
-import type { Manifest } from "../../run/store/manifest.ts";
-import { CHECKPOINT_FILE, RESOLVED_FILE, traceFile } from "../../run/store/result-folder.ts";
+import { type Manifest, RESULT_FOLDER_FORMAT } from "../../run/store/manifest.ts";
+import { CHECKPOINT_FILE, RESOLVED_FILE, SCENARIO_FILE, traceFile } from "../../run/store/result-folder.ts";
 import type { RunArtifacts } from "../../run/store/serialize-run.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { VERSION } from "../../run/version.ts";
@@ -15,7 +15,6 @@ import { withFilePaths } from "../../scenario/file-references.ts";
 import { formatSettingPath } from "../../scenario/problem.ts";
 import type { InputCopies } from "./input-copies.ts";
 import { copyInputs } from "./input-copies.ts";
-import { buildManifest } from "./manifest.ts";
 import type { OpenedRun } from "./opened-run.ts";
 import { runFileTexts, runInputFiles } from "./opened-run.ts";
 import type { SavedState, SimulationOutput } from "./simulation.ts";
@@ -68,7 +67,6 @@ export type PageSource = Pick<RunArtifacts, "result" | "tables" | "resolvedText"
 
 /** Builds a run's record from the simulation's output, which must include tables. */
 export function recordRun(run: OpenedRun, { result, tables, saved, traces }: SimulationOutput): RunArtifacts {
-  const { request } = run.asked;
   const { scenario, files } = run.parts.at(-1)!.opened;
   const inputs = copyInputs(runInputFiles(run), runFileTexts(run));
   const { copies, copyOf } = inputs;
@@ -82,7 +80,6 @@ export function recordRun(run: OpenedRun, { result, tables, saved, traces }: Sim
     sha256: file.sha256,
     copy: copyOf(file),
   }));
-  const path = displayPath(resolve(request.file));
   return {
     result,
     tables: tables as RunTables,
@@ -91,13 +88,20 @@ export function recordRun(run: OpenedRun, { result, tables, saved, traces }: Sim
     inputs: copies,
     traces: Object.fromEntries(traces.map(({ protocol, bytes }) => [traceFile(protocol), bytes])),
     checkpointText: buildCheckpoint(run, inputs, saved),
-    manifest: buildManifest({
-      request: displayRequest(run),
-      path,
-      sha256: scenario.sha256,
-      files: read,
-      result,
+    // No timestamp, so that equal runs have equal manifests.
+    manifest: {
+      kind: "run",
+      format: RESULT_FOLDER_FORMAT,
+      version: result.version,
+      node: process.version,
+      platform: `${process.platform}-${process.arch}`,
+      scenario: { path: displayPath(resolve(run.asked.request.file)), sha256: scenario.sha256, copy: SCENARIO_FILE },
+      overrides: displayRequest(run).set,
+      seed: result.seed,
+      resolved: RESOLVED_FILE,
       ...rerunCommands(run),
-    }),
+      files: read,
+      digests: Object.fromEntries(Object.entries(result.protocols).map(([name, { digest }]) => [name, digest])),
+    },
   };
 }

@@ -4,12 +4,12 @@ import { explained } from "./explain-scenario.ts";
 const struck = (fault: object) => [`faults=${JSON.stringify([{ at: "4 min", for: "8 min", ...fault }])}`];
 const storyOf = (set: readonly string[], protocol = "deadband") =>
   explained(set, protocol, { node: "node-1", atUs: 360e6 }).stories[0]!.sentences;
-const MISSED = "Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: never heard.";
+const MISSED = "Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: missed.";
 const BELIEVED = "So gateway still had 50 °C, received at 00:00.";
 
 it("tells how an alarm was heard", () => {
   expect(storyOf([])).toEqual([
-    "Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: heard after 7 ms.",
+    "Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: detected after 7 ms.",
     "Its message sent at 00:05 arrived 7 ms later.",
   ]);
 });
@@ -141,7 +141,7 @@ it("says by which reading an alarm was noticed, where it was none of its own", (
     { ...drift, at: "431 s", offset: "20 °C" },
   ];
   const story = storyOf([`faults=${JSON.stringify(faults)}`]);
-  expect(story[0]).toBe("Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: heard after 2 min.");
+  expect(story[0]).toBe("Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: detected after 2 min.");
   expect(story.at(-1)).toBe("gateway detected it from a later reading, 70 °C, which came at 00:07.");
 });
 

@@ -118,7 +118,7 @@ describe("a film", () => {
   it("tells why alarms were missed as `resonance explain` does", () => {
     const set = ["duration=10 min", "channel.loss=60%", "radio.retries=0", "nodes.count=20"];
     const stories = filmed("factory-hall", "deadband", set).reels.flatMap((reel) => reel.stories);
-    const missed = stories.filter(({ sentences: [first] }) => first.endsWith(": never heard."));
+    const missed = stories.filter(({ sentences: [first] }) => first.endsWith(": missed."));
     expect(missed.length).toBeGreaterThan(2);
     const scenario = loadScenario(fileOfShipped("factory-hall"), { set });
     for (const { node, beginUs, sentences } of missed.slice(0, 3)) {

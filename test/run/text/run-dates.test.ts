@@ -75,7 +75,7 @@ describe("a question by a date", () => {
   it("finds the alarm that is written so", () => {
     const [finding] = explained(["protocols.deadband.delta=30 °C"], "deadband", {}).survey!.findings;
     expect(finding!.event).toBe("2026-01-01 00:05 UTC");
-    expect(asked(finding!.event)).toBe("Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: heard after 7 ms.");
+    expect(asked(finding!.event)).toBe("Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: detected after 7 ms.");
   });
 
   it("is refused where the run has no such date", () => {

@@ -1,15 +1,15 @@
 /** `--backend`: selects the back end of every neural encoder in a scenario, as `--set` does for one. */
-import type { Backend } from "../../models/encoder/text/text-encoder.ts";
-import { openRun } from "../features/run/opened-run.ts";
-import type { Request } from "../platform/node/command.ts";
-import { onBackend } from "../platform/node/encoder/tensorflow.ts";
-import { readScenario } from "../platform/node/scenario-file.ts";
-import { tryRead } from "../platform/node/try-read.ts";
-import { noNeuralEncoderError } from "../run/input-error.ts";
-import { type LoadResult, parseScenario } from "../scenario/load.ts";
-import type { Scenario } from "../scenario/resolved.ts";
-import { sampleCells } from "../scenario/sweep/cells.ts";
-import { loadSweep } from "../scenario/sweep/load-sweep.ts";
+import type { Backend } from "../../../models/encoder/text/text-encoder.ts";
+import type { Request } from "../../platform/node/command.ts";
+import { onBackend } from "../../platform/node/encoder/tensorflow.ts";
+import { readScenario } from "../../platform/node/scenario-file.ts";
+import { tryRead } from "../../platform/node/try-read.ts";
+import { noNeuralEncoderError } from "../../run/input-error.ts";
+import { type LoadResult, parseScenario } from "../../scenario/load.ts";
+import type { Scenario } from "../../scenario/resolved.ts";
+import { sampleCells } from "../../scenario/sweep/cells.ts";
+import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
+import { openRun } from "./opened-run.ts";
 
 type Source = Pick<Request, "file" | "set">;
 

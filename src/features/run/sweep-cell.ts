@@ -1,0 +1,48 @@
+/** `resonance run FOLDER --cell N --seed S`: repeats a run of a sweep and verifies its digests. */
+import { codeIdentity } from "../../bundle/code-identity.ts";
+import type { Request } from "../../platform/node/command.ts";
+import type { RunResult } from "../../run/result.ts";
+import type { CommandResult } from "../command-result.ts";
+import { readStoredCell } from "../sweep/stored-cell.ts";
+
+interface CellOptions extends Request {
+  readonly cell?: string | undefined;
+  readonly backend?: string | undefined;
+}
+
+const OTHER_CODE = "The simulation code has changed since the sweep was run.";
+const REMEDY = "Repeat the run with the version that wrote the folder, or run the sweep again.";
+const SAME_CODE =
+  "The simulation code, settings and input files are the same, so the run is not deterministic. Check your own modules and the native back end; if you use neither, please report it.";
+
+/**
+ * Opens the selected run. Its request has the cell's settings, followed by the user's `--set`.
+ * @throws {SweepStoreError | ScenarioError}
+ */
+export async function openCell({ file, cell, seed, set, backend }: CellOptions) {
+  const { request, parameters, digests, code } = await readStoredCell(file, cell, seed);
+  const isSameCode = code === (await codeIdentity());
+  const flags = [...(set.length > 0 ? ["--set"] : []), ...(backend === undefined ? [] : ["--backend"])];
+  /** Reports how the digests compare; fails if they differ although the settings are the sweep's. */
+  const verify = ({ protocols }: RunResult): Pick<CommandResult, "notes" | "failure"> => {
+    const names = Object.keys(protocols);
+    const unknown = names.filter((name) => !digests.has(name));
+    const same = names.filter((name) => digests.get(name) === protocols[name].digest);
+    const differing = names.filter((name) => !unknown.includes(name) && !same.includes(name));
+    const notes = parameters.length > 0 ? [`Cell ${cell}: ${parameters.join(", ")}.`] : [];
+    if (same.length > 0) notes.push(`Verified: same digest as in the sweep for ${same.join(", ")}.`);
+    if (unknown.length > 0) notes.push(`Not verified: the sweep has no valid result for ${unknown.join(", ")}.`);
+    if (differing.length > 0 && flags.length === 0) {
+      const lines = differing.map(
+        (name) => `${name}: digest ${protocols[name].digest}, but ${digests.get(name)} in the sweep.`,
+      );
+      return { notes, failure: [...lines, isSameCode ? SAME_CODE : `${OTHER_CODE} ${REMEDY}`] };
+    }
+    if (differing.length > 0)
+      notes.push(
+        `Not verified: with ${flags.join(" and ")}, the run differs from the sweep's for ${differing.join(", ")}.`,
+      );
+    return { notes: isSameCode ? notes : [...notes, OTHER_CODE] };
+  };
+  return { request: { ...request, set: [...request.set, ...set] }, verify };
+}

@@ -7,7 +7,7 @@ import type { MergeResult } from "../features/sweep/merge-shards.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, wrongResult } from "./failure.ts";
 import { argument, json } from "./flags.ts";
-import { analyseStudy, printConclusion, writeReportPage } from "./study-output.ts";
+import { printConclusion, writeReportPage } from "./study-output.ts";
 import { jsonText, print, printToStderr } from "./terminal.ts";
 
 const out = argument("out", "Output folder; results of the same sweep that it already holds are kept");
@@ -22,20 +22,17 @@ export const merge = Command.make(
   "merge",
   { out, folders, json },
   Effect.fnUntraced(function* ({ out, folders, json }) {
-    const library = yield* Effect.promise(() => import("../features/sweep/merge-shards.ts"));
-    const { loadStoredStudy: storedStudy } = yield* Effect.promise(() => import("../features/sweep/run-sweep.ts"));
-    const merged = yield* attempt(() => library.mergeShards(out, folders));
-    const study = yield* attempt(() => storedStudy(out));
-    const told = yield* analyseStudy(out, study);
+    const merged = yield* attempt(async () => (await import("../features/sweep/index.ts")).merge(out, folders));
+    const { study, report } = merged;
     const { toStudyResult } = yield* Effect.promise(() => import("../features/sweep/study-report.ts"));
-    yield* json ? print(jsonText(toStudyResult(told, study))) : printConclusion(told);
-    yield* writeReportPage(out, told);
+    yield* json ? print(jsonText(toStudyResult(report, study))) : printConclusion(report);
+    yield* writeReportPage(out, report);
     yield* printToStderr(
       `The page is ${join(out, "report.html")}; all results: npx resonance results ${out}`,
       ...missingSentences(merged, `${study.command} --out ${out}`),
     );
     if (merged.differences.length > 0) return yield* wrongResult(...differenceSentences(merged));
-    yield* requireExpectationsMet(told.view.expectations.map(({ outcome }) => outcome));
+    yield* requireExpectationsMet(report.view.expectations.map(({ outcome }) => outcome));
   }),
 ).pipe(Command.withDescription("Merge the folders of a sweep's shards and print the combined result"));
 

@@ -5,14 +5,14 @@ import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { count } from "../../reports/number-format.ts";
 import { displayWidth, truncate } from "../../reports/terminal-text.ts";
-import type { SweepListeners } from "../features/sweep/run-study.ts";
-import type { SweepOptions, SweepProgress } from "../features/sweep/run-sweep.ts";
+import type { FolderSweepOptions } from "../features/sweep/index.ts";
+import type { SweepProgress } from "../study/progress.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
 import { backend, changesOf, file, json, listFlag, optional, switchFlag, textFlag, withLog } from "./flags.ts";
 import { checkOutput, isFigure, outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
 import { progressLine } from "./progress.ts";
-import { analyseStudy, printConclusion, writeReportPage } from "./study-output.ts";
+import { printConclusion, writeReportPage } from "./study-output.ts";
 import { jsonText, print, printToStderr, stderrColumns } from "./terminal.ts";
 
 const set = listFlag(
@@ -59,68 +59,62 @@ const full = switchFlag("full", "Print all tables and details");
 export const sweep = Command.make(
   "sweep",
   { file, set, backend, seed, seeds, workers, out, until, shard, flip, faults, withLog, json, full, ...outputFlags },
-  Effect.fnUntraced(function* (asked) {
-    const isUntilCertain = asked.until !== undefined;
-    const part = yield* parseShard(asked.shard);
+  Effect.fnUntraced(function* (flags) {
+    const part = yield* parseShard(flags.shard);
     for (const [name, value] of [
-      ["--seeds", asked.seeds],
-      ["--workers", asked.workers],
+      ["--seeds", flags.seeds],
+      ["--workers", flags.workers],
     ] as const) {
       if (value !== undefined && value < 1) return yield* wrongInput(`${name} has to be 1 or more.`);
     }
-    if (isUntilCertain && part !== undefined)
+    if (flags.until !== undefined && part !== undefined)
       return yield* wrongInput(
         "--until certain needs all results, and a shard has only some: leave one of the two out.",
       );
-    const output = yield* parseOutputFlags(asked);
-    if ((output !== undefined || asked.full) && (asked.json || part !== undefined))
+    const output = yield* parseOutputFlags(flags);
+    if ((output !== undefined || flags.full) && (flags.json || part !== undefined))
       return yield* wrongInput(
-        `--metric, --format and --full do not apply with ${asked.json ? "--json" : "--shard"}: run \`resonance report\` on the finished folder.`,
+        `--metric, --format and --full do not apply with ${flags.json ? "--json" : "--shard"}: run \`resonance report\` on the finished folder.`,
       );
-    const folder = asked.out ?? join("out", `sweep-${basename(asked.file, extname(asked.file))}`);
-    const set = yield* changesOf(asked, "sweep");
-    const request = { file: asked.file, seed: asked.seed, set, seeds: asked.seeds, flip: asked.flip };
+    const folder = flags.out ?? join("out", `sweep-${basename(flags.file, extname(flags.file))}`);
+    const set = yield* changesOf(flags, "sweep");
+    const request = { file: flags.file, seed: flags.seed, set, seeds: flags.seeds, flip: flags.flip };
     yield* attempt(async () => (await import("../features/run/backend.ts")).checkSweepBackend(request));
     if (output !== undefined) yield* checkOutput(request, output);
-    const own = {
-      ...(asked.workers !== undefined && { workers: asked.workers }),
-      ...(part !== undefined && { shard: part }),
-    };
-    const { runStudy: swept, addFaultStudy: withFaults } = yield* Effect.promise(
-      () => import("../features/sweep/run-study.ts"),
-    );
-    const outcome = yield* withProgress((listeners) =>
-      swept(request, folder, { ...own, ...listeners, isUntilCertain }),
+    const progress = progressLine();
+    const { study, failed, report } = yield* attempt(async (signal) =>
+      (await import("../features/sweep/index.ts")).sweepInFolder(request, folder, {
+        ...flags,
+        shard: part,
+        signal,
+        onProgress: (done) => progress.atTimes(() => progressText(done, stderrColumns())),
+        onNote: progress.say,
+      }),
     ).pipe(
+      Effect.ensuring(Effect.sync(progress.clear)),
       Effect.onInterrupt(() =>
         printToStderr(`Interrupted. Finished results are in ${folder}; the same command resumes the sweep.`),
       ),
     );
-    const { study, counts } = outcome;
     yield* printToStderr(...study.warnings.map((warning) => `Warning: ${warning}`));
     if (part !== undefined) {
       yield* print(
         `Part ${part.part} of ${part.of} is in ${folder}. When all are done: npx resonance merge FOLDER ${folder} …\n`,
       );
-    } else {
-      const calm = yield* analyseStudy(folder, study);
-      const told = asked.faults
-        ? yield* withProgress((listeners) => withFaults(calm, request, folder, { ...own, ...listeners }))
-        : calm;
-      const { toStudyResult: resultOf } = yield* Effect.promise(() => import("../features/sweep/study-report.ts"));
-      if (asked.json) yield* print(jsonText(resultOf(told, study)));
-      else if (output === undefined || isFigure(output.format)) yield* printConclusion(told, { isFull: asked.full });
-      if (outcome.unwritten !== undefined) yield* printToStderr(outcome.unwritten);
-      yield* writeReportPage(folder, told, {
-        logsOf: asked.withLog ? asked.file : undefined,
-        hasNewFaults: asked.faults,
+    }
+    if (report !== undefined) {
+      const { toStudyResult } = yield* Effect.promise(() => import("../features/sweep/study-report.ts"));
+      if (flags.json) yield* print(jsonText(toStudyResult(report, study)));
+      else if (output === undefined || isFigure(output.format)) yield* printConclusion(report, { isFull: flags.full });
+      yield* writeReportPage(folder, report, {
+        logsOf: flags.withLog ? flags.file : undefined,
+        hasNewFaults: flags.faults,
       });
       yield* printToStderr(`The page is ${join(folder, "report.html")}; all results: npx resonance results ${folder}`);
       if (output !== undefined) yield* printOutput(folder, output);
-      if (counts.failed === 0) yield* requireExpectationsMet(told.view.expectations.map(({ outcome }) => outcome));
+      if (failed === 0) yield* requireExpectationsMet(report.view.expectations.map(({ outcome }) => outcome));
     }
-    if (counts.failed > 0)
-      return yield* wrongResult(`${counts.failed} simulations failed; the same command retries them.`);
+    if (failed > 0) return yield* wrongResult(`${failed} simulations failed; the same command retries them.`);
   }),
 ).pipe(
   Command.withDescription(
@@ -128,19 +122,8 @@ export const sweep = Command.make(
   ),
 );
 
-/** Shows progress while simulating. Ctrl-C stops the sweep and keeps finished results. */
-function withProgress<A>(work: (listeners: SweepListeners) => Promise<A>): Effect.Effect<A, Failure> {
-  const progress = progressLine();
-  const listeners: SweepListeners = {
-    onProgress: (done) => progress.atTimes(() => progressText(done, stderrColumns())),
-    onFailure: (sentence) => progress.say(`Failed: ${sentence}`),
-    onNotes: (sentences) => sentences.forEach(progress.say),
-  };
-  return attempt((signal) => work({ ...listeners, signal })).pipe(Effect.ensuring(Effect.sync(progress.clear)));
-}
-
 /** Parses "3/16". */
-function parseShard(text: string | undefined): Effect.Effect<SweepOptions["shard"], Failure> {
+function parseShard(text: string | undefined): Effect.Effect<FolderSweepOptions["shard"], Failure> {
   if (text === undefined) return Effect.succeed(undefined);
   const [, part = 0, of = 0] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).map(Number);
   if (part >= 1 && part <= of) return Effect.succeed({ part, of });

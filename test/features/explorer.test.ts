@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { findOutliers } from "../../src/features/plot/outliers.ts";
 import { buildPlot, plotFigure } from "../../src/features/plot/plot.ts";
-import { runStudy } from "../../src/features/sweep/run-study.ts";
+import { sweepInFolder } from "../../src/features/sweep/index.ts";
 import { readStoredCell } from "../../src/features/sweep/stored-cell.ts";
 import { runCommandsIn } from "../../src/features/sweep/study-report.ts";
 import { studyOf } from "../study/conclusion/made-study.ts";
@@ -80,10 +80,7 @@ sweep:
   except: [nodes.count > 3 and nodes.count < 5]
 `,
   );
-  const { study } = await runStudy({ file, seed: undefined, set: [], seeds: 1 }, out, {
-    workers: 1,
-    isUntilCertain: false,
-  });
+  const { study } = await sweepInFolder({ file, seed: undefined, set: [], seeds: 1 }, out, { workers: 1 });
   const { cells } = runCommandsIn(out);
   const repeated = study.arms.map(({ id }) => readStoredCell(out, String(cells.get(id)), study.seeds[0]));
   expect((await Promise.all(repeated)).map(({ request }) => request.set)).toEqual([

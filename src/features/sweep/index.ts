@@ -1,11 +1,15 @@
-/** Public API for parameter sweeps. */
+/** Parameter sweeps: the entry for the library and for `resonance sweep` and `resonance merge`. */
 
 import { type LoadedScenario, resolveSource, type ScenarioSource } from "../../platform/node/load-scenario.ts";
 import { withOutputFolder } from "../../platform/node/output-folder.ts";
 import { changesOf, type GivenProtocols } from "../../platform/node/user-modules/protocol-objects.ts";
 import { QuestionError } from "../../run/input-error.ts";
 import type { SweepProgress } from "../../study/progress.ts";
-import type { StudyResult } from "./study-report.ts";
+import type { RunStudyOptions } from "../../study/runner.ts";
+import type { Study } from "../../study/study.ts";
+import type { MergeResult } from "./merge-shards.ts";
+import type { StudyRequest } from "./study-plan.ts";
+import type { StudyReport, StudyResult } from "./study-report.ts";
 
 /** The options of `resonance sweep`, by the same names. */
 export interface SweepOptions {
@@ -52,40 +56,90 @@ export async function sweep(
   scenario: ScenarioSource | LoadedScenario,
   options: SweepOptions = {},
 ): Promise<StudyResult> {
-  const { set = [], seed, seeds, until, flip = false, faults = false, out, withLog, signal } = options;
+  const { set = [], seed, seeds, flip = false, faults, out, withLog, signal } = options;
   for (const name of ["seeds", "workers"] as const) {
     const { [name]: value = 1 } = options;
     if (!(Number.isInteger(value) && value >= 1))
       throw new QuestionError(`${name} has to be a whole number of at least 1.`);
   }
-  // Loaded lazily, so that programs without sweeps start faster.
-  const { runStudy: swept, addFaultStudy: withFaults } = await import("./run-study.ts");
-  const { toStudyResult: resultOf, buildStudyReport: toldOf } = await import("./study-report.ts");
-  const { writePageOrWarn: writePageOrTell } = await import("./write-page.ts");
-  const note = (sentence: string) => options.onNote?.(sentence);
-  const listeners = {
-    ...(options.workers !== undefined && { workers: options.workers }),
-    ...(options.onProgress && { onProgress: options.onProgress }),
-    ...(signal && { signal }),
-    onNotes: (sentences: readonly string[]) => sentences.forEach(note),
-    onFailure: (sentence: string) => note(`Failed: ${sentence}`),
-  };
   const base = isLoaded(scenario) ? scenario.request : { ...resolveSource(scenario, options.directory), seed, set: [] };
   const overrides = [...base.set, ...changesOf(options.protocols, true), ...set];
   const request = { ...base, seed: seed ?? base.seed, set: overrides, seeds, flip };
   return await withOutputFolder({ out, signal }, async (folder) => {
-    const { study, unwritten } = await swept(request, folder, { ...listeners, isUntilCertain: until === "certain" });
-    signal?.throwIfAborted();
-    const calm = toldOf(folder, study);
-    const told = faults ? await withFaults(calm, request, folder, listeners) : calm;
-    signal?.throwIfAborted();
-    if (unwritten !== undefined) note(unwritten);
-    const page = { logsOf: withLog ? request.file : undefined, hasNewFaults: faults };
-    if (out !== undefined) await writePageOrTell(folder, told.view, page, note);
-    return resultOf(told, study);
+    const { report, study } = await sweepInFolder(request, folder, options);
+    if (out !== undefined) {
+      const { writePageOrWarn } = await import("./write-page.ts");
+      const page = { logsOf: withLog ? request.file : undefined, hasNewFaults: faults };
+      await writePageOrWarn(folder, report!.view, page, (sentence) => options.onNote?.(sentence));
+    }
+    return (await import("./study-report.ts")).toStudyResult(report!, study);
   });
 }
 
 function isLoaded(scenario: ScenarioSource | LoadedScenario): scenario is LoadedScenario {
   return (scenario as Partial<LoadedScenario> | undefined)?.ok === true;
+}
+
+/** Default seed limit for `--until certain`. */
+const SEEDS_UNTIL_CERTAIN = 100;
+
+export type FolderSweepOptions = Pick<
+  SweepOptions,
+  "until" | "faults" | "workers" | "onProgress" | "onNote" | "signal"
+> &
+  Pick<RunStudyOptions, "shard">;
+
+/**
+ * Simulates the results that a folder lacks, and analyses them. Modules are loaded lazily, so that programs without sweeps start faster.
+ * @returns no report for a shard; `failed` counts failed simulations
+ * @throws {ScenarioError | SweepStoreError} or the signal's reason
+ */
+export async function sweepInFolder(
+  request: StudyRequest,
+  folder: string,
+  { until, faults, workers, shard, onProgress, onNote, signal }: FolderSweepOptions,
+): Promise<{ readonly study: Study; readonly failed: number; readonly report?: StudyReport }> {
+  const { codeIdentity } = await import("../../bundle/code-identity.ts");
+  const { UNTIL_CERTAIN } = await import("../../study/until-certain.ts");
+  const { leaderText } = await import("../../views/conclusion/result-text.ts");
+  const { firstLook } = await import("../compare/sweep-answer.ts");
+  const { sweep: runSweep } = await import("./run-sweep.ts");
+  const code = await codeIdentity();
+  const common = { workers, signal, onProgress, onFailure: (sentence: string) => onNote?.(`Failed: ${sentence}`) };
+  const onFirst = (study: Study): boolean => {
+    const preview = firstLook(study);
+    if (preview !== undefined) onNote?.(preview);
+    return preview !== undefined;
+  };
+  const isSequential = until === "certain";
+  const seeds = request.seeds ?? (isSequential ? SEEDS_UNTIL_CERTAIN : undefined);
+  const { study, counts } = await runSweep({ ...request, seeds }, folder, code, {
+    ...common,
+    ...(isSequential && { ...UNTIL_CERTAIN, onFirst }),
+    shard,
+    leaderOf: leaderText,
+    onNote,
+  });
+  signal?.throwIfAborted();
+  const { failed } = counts;
+  if (shard !== undefined) return { study, failed };
+  const report = (await import("./study-report.ts")).buildStudyReport(folder, study);
+  if (!faults) return { study, failed, report };
+  const { runFaultStudy } = await import("./fault-study.ts");
+  const broken = await runFaultStudy(report.view, request, { folder, code, ...common });
+  signal?.throwIfAborted();
+  return { study, failed, report: { ...report, view: { ...report.view, broken } } };
+}
+
+/**
+ * Merges the folders of a sweep's shards into `out`, and analyses the results.
+ * @throws {SweepStoreError} if they hold different studies
+ */
+export async function merge(
+  out: string,
+  folders: readonly string[],
+): Promise<MergeResult & { readonly study: Study; readonly report: StudyReport }> {
+  const merged = await (await import("./merge-shards.ts")).mergeShards(out, folders);
+  const study = await (await import("./stored-study.ts")).loadStoredStudy(out);
+  return { ...merged, study, report: (await import("./study-report.ts")).buildStudyReport(out, study) };
 }

@@ -34,14 +34,12 @@ export interface SweepOptions extends Omit<RunStudyOptions, "store" | "executor"
   readonly workers?: number | undefined;
   /** Reuses threads across sweeps. Default: threads end with the sweep. */
   readonly threads?: ThreadPool;
-  /** Receives notes on the plan before anything is simulated: changes since the folder was last used, duplicate values. */
-  readonly onNotes?: ((notes: readonly string[]) => void) | undefined;
+  /** Receives notes on duplicate values, changes since the folder was last used, and damage. */
+  readonly onNote?: ((sentence: string) => void) | undefined;
 }
 
 export interface SweepOutcome extends StudyOutcome {
   readonly counts: PlanProgress;
-  /** Error message if all results were stored but the final list of seeds could not be. */
-  readonly unwritten: string | undefined;
 }
 
 /** Time a reusable thread gets to finish its job: about the start-up time of a new one. Our choice. */
@@ -56,7 +54,7 @@ export async function sweep(
   request: StudyRequest,
   folder: string,
   code: string,
-  { workers = availableParallelism(), threads, onNotes, ...options }: SweepOptions = {},
+  { workers = availableParallelism(), threads, ...options }: SweepOptions = {},
 ): Promise<SweepOutcome> {
   const plan = planStudy(request);
   const pool = threads ?? new ThreadPool();
@@ -66,7 +64,7 @@ export async function sweep(
     claimFiles(folder, STUDY_FILES, request.file);
     file = await SweepStore.open(join(folder, RESULTS_FILE));
     const notes = [...plan.varied.notes, ...(plan.flip?.notes ?? []), ...storePlan(file, plan, code)];
-    onNotes?.(notes);
+    for (const note of notes) options.onNote?.(note);
     writeManaged(folder, { [SCENARIO_FILE]: plan.opened.scenario.text }, request.file);
     for (;;) {
       try {
@@ -74,7 +72,7 @@ export async function sweep(
       } catch (error) {
         if (!(error instanceof DamagedResultsError)) throw error;
         deleteResults(file, error.ids);
-        onNotes?.([`${error.ids.length} results in the folder were damaged: they are simulated again.`]);
+        options.onNote?.(`${error.ids.length} results in the folder were damaged: they are simulated again.`);
       }
     }
   } catch (error) {
@@ -86,23 +84,26 @@ export async function sweep(
 }
 
 /** Runs the study and keeps the file's header up to date. */
-async function runInFile(file: SweepStore, plan: StudyPlan, options: RunStudyOptions): Promise<SweepOutcome> {
-  const { store, shard, isEnough, signal } = options;
+async function runInFile(
+  file: SweepStore,
+  plan: StudyPlan,
+  options: RunStudyOptions & SweepOptions,
+): Promise<SweepOutcome> {
+  const { store, shard, isEnough, signal, onNote } = options;
   // Also saved up front, so that a killed sweep still has a page.
   const header = plan.header(plan.seeds, store.code, store.metadata());
   saveStudyHeader(file, { ...header, ...(isEnough && { isUntilCertain: true }) });
   if (shard !== undefined) file.note(SHARD_COUNT_KEY, String(shard.of));
   const outcome = await runStudy(plan, options);
   const { seeds } = outcome.study;
-  let unwritten: string | undefined;
   try {
     saveStudyHeader(file, outcome.header);
   } catch (error) {
     // All results are stored, so a full disk must not lose the conclusion.
-    if (seeds.length < plan.seeds.length) unwritten = (toWriteError(error, file.path) as Error).message;
+    if (seeds.length < plan.seeds.length) onNote?.((toWriteError(error, file.path) as Error).message);
   }
   if (signal?.aborted) await setImmediate(); // lets a process that only waited for its threads exit
-  return { ...outcome, counts: file.counts(store.code, seeds), unwritten };
+  return { ...outcome, counts: file.counts(store.code, seeds) };
 }
 
 /** The part of a file that holds this plan and code. It throws if another process replaces the plan. */

@@ -136,7 +136,7 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
     expect(await bytesIn(joined)).toBe(await bytesIn(whole));
     expect(readdirSync(joined)).toEqual(expect.arrayContaining(["report.html", "results.sqlite", "scenario.yaml"]));
     const notes = [];
-    const more = await sweep(ask(), joined, await code, { workers: 1, onNotes: (some) => notes.push(...some) });
+    const more = await sweep(ask(), joined, await code, { workers: 1, onNote: (one) => notes.push(one) });
     expect([more.simulated, notes]).toEqual([0, []]);
   });
 

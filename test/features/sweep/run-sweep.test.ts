@@ -37,7 +37,7 @@ const ask = (set = [], seeds = 2) => ({ file, seed: undefined, set, seeds });
 async function sweep(request, place, code, options) {
   const notes = [];
   return {
-    ...(await sweepFolder(request, place, code, { onNotes: (some) => notes.push(...some), ...options })),
+    ...(await sweepFolder(request, place, code, { onNote: (one) => notes.push(one), ...options })),
     notes,
   };
 }
@@ -234,9 +234,8 @@ sweep: { sensor.file: [a.csv, b.csv] }
     store.statement("UPDATE results SET sum = sum + 1 WHERE id = 2").run();
     store.close();
     await expect(loadStoredStudy(place)).rejects.toThrow("Run the same sweep again");
-    const said = [];
-    const mended = await sweep(ask([], 2), place, code, { workers: 1, onNotes: (notes) => said.push(...notes) });
-    expect([mended.simulated, said.join()]).toEqual([1, expect.stringContaining("damaged")]);
+    const mended = await sweep(ask([], 2), place, code, { workers: 1 });
+    expect([mended.simulated, mended.notes.join()]).toEqual([1, expect.stringContaining("damaged")]);
     expect(energies(mended)).toEqual(energies(whole));
   });
 

@@ -11,10 +11,10 @@ import type { SweepProgress } from "../study/progress.ts";
 import { beginSweepThread } from "./early-thread.ts";
 import { attempt, wrongInput } from "./failure.ts";
 import { argument, type FlagValues, json, optional, textFlag, withLog } from "./flags.ts";
-import { attemptRead } from "./inspect-file.ts";
 import { withAbortSignal } from "./interruption.ts";
 import { logOptions, toLogReadOptions } from "./log-options.ts";
 import { progressLine } from "./progress.ts";
+import { attemptRead } from "./read-input.ts";
 import { printResult, printToStderr, programName } from "./terminal.ts";
 
 const log = argument("log", "A log of readings, such as a CSV file; or a file that describes a mesh");
@@ -50,7 +50,7 @@ export const advise = Command.make(
   "advise",
   { log, ...flags },
   Effect.fnUntraced(function* ({ log, ...given }) {
-    const { readMeshFile } = yield* Effect.promise(() => import("../features/mesh/mesh-summary.ts"));
+    const { readMeshFile } = yield* Effect.promise(() => import("../features/mesh/mesh-file.ts"));
     const mesh = yield* attemptRead(() => readMeshFile(log));
     const folder = given.out ?? join("out", `advise-${basename(log, extname(log))}`);
     yield* mesh === undefined ? adviseOnLog(log, folder, given) : adviseOnMesh(log, mesh, folder, given);

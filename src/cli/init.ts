@@ -5,8 +5,8 @@ import * as Effect from "effect/Effect";
 import { systemReason } from "../platform/node/system-reason.ts";
 import { attemptSync, wrongInput } from "./failure.ts";
 import { argument, json, textFlag } from "./flags.ts";
-import { attemptRead } from "./inspect-file.ts";
 import { logOptions, toLogReadOptions } from "./log-options.ts";
+import { attemptRead } from "./read-input.ts";
 import { jsonText, print, printToStderr, programName } from "./terminal.ts";
 
 const file = argument("file", "A log of readings, such as a CSV file");
@@ -37,7 +37,7 @@ export const init = Command.make(
   Effect.fnUntraced(function* ({ file, alarm, unit, out, json, ...given }) {
     const { draftForLog } = yield* Effect.promise(() => import("../features/draft/index.ts"));
     const { parseAlarmOption } = yield* Effect.promise(() => import("../features/advise/advice-options.ts"));
-    const { readMeshFile } = yield* Effect.promise(() => import("../features/mesh/mesh-summary.ts"));
+    const { readMeshFile } = yield* Effect.promise(() => import("../features/mesh/mesh-file.ts"));
     const mesh = yield* attemptRead(() => readMeshFile(file));
     if (mesh !== undefined) {
       const cause = `${file} holds no readings: it is ${mesh.kind}, with ${mesh.nodes.length} nodes.`;

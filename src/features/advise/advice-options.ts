@@ -100,34 +100,34 @@ export function parseAlarmOption(text: string | undefined): ParsedAlarm | undefi
  * Parses all options.
  * @throws {OptionError} naming the invalid option
  */
-export function parseAdviceInput(said: AdviceInput): ParsedOptions {
-  const alarm = parseAlarmOption(said.alarm);
-  const areaM = parseOption("--area", said.area, parseArea, 'two lengths such as "120 m x 80 m"');
-  const battery = parseOption("--battery", said.battery, parseBattery, BATTERY_EXPECTED);
-  const isAnyRadio = said.radio === ANY;
-  const ways = isAnyRadio ? undefined : parseOption("--radio", said.radio, parseRadio, RADIO_EXPECTED);
-  const mayMiss = parseOption("--may-miss", said.mayMiss, quantity("fraction"), "a share such as 1 %");
-  const timeUs = parseOption("--time", said.time, quantity("time"), "a time such as 3 min");
+export function parseAdviceInput(input: AdviceInput): ParsedOptions {
+  const alarm = parseAlarmOption(input.alarm);
+  const areaM = parseOption("--area", input.area, parseArea, 'two lengths such as "120 m x 80 m"');
+  const battery = parseOption("--battery", input.battery, parseBattery, BATTERY_EXPECTED);
+  const isAnyRadio = input.radio === ANY;
+  const ways = isAnyRadio ? undefined : parseOption("--radio", input.radio, parseRadio, RADIO_EXPECTED);
+  const mayMiss = parseOption("--may-miss", input.mayMiss, quantity("fraction"), "a share such as 1 %");
+  const timeUs = parseOption("--time", input.time, quantity("time"), "a time such as 3 min");
   const timeS = timeUs === undefined ? TIME_S : timeUs / US_PER_S;
   if (timeS < TIME_MIN_S) throw new OptionError(`--time has to be ${TIME_MIN_S} s or more.`);
   for (const name of ["nodes", "mains"] as const) {
-    if ((said[name] ?? 1) < 1) throw new OptionError(`--${name} has to be 1 or more.`);
+    if ((input[name] ?? 1) < 1) throw new OptionError(`--${name} has to be 1 or more.`);
   }
   return {
     deployment: {
       alarm: alarm?.rule,
-      nodes: said.nodes,
+      nodes: input.nodes,
       areaM,
-      board: said.board,
+      board: input.board,
       battery,
-      gateways: said.mains,
-      sockets: said.sockets && said.sockets === "yes",
+      gateways: input.mains,
+      sockets: input.sockets && input.sockets === "yes",
       ways,
     },
     alarm,
     mayMiss: mayMiss ?? quantity("fraction")(MAY_MISS)!,
     timeS,
-    prices: parsePrices(said),
+    prices: parsePrices(input),
     isAnyRadio,
   };
 }
@@ -149,9 +149,9 @@ const RADIO_EXPECTED = `one of ${[...new Set(RADIO_OPTIONS.map(({ radio }) => ra
 
 /** "wifi" selects all link technologies of that radio, "ESP-NOW" just one; `undefined` for unknown names. */
 export function parseRadio(text: string): readonly [RadioOption, ...RadioOption[]] | undefined {
-  const said = toMatchKey(text);
-  const all = RADIO_OPTIONS.filter(({ radio }) => toMatchKey(radio) === said);
-  const [first, ...others] = all.length > 0 ? all : RADIO_OPTIONS.filter(({ name }) => toMatchKey(name) === said);
+  const input = toMatchKey(text);
+  const all = RADIO_OPTIONS.filter(({ radio }) => toMatchKey(radio) === input);
+  const [first, ...others] = all.length > 0 ? all : RADIO_OPTIONS.filter(({ name }) => toMatchKey(name) === input);
   return first && [first, ...others];
 }
 

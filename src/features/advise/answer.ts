@@ -137,6 +137,6 @@ function delayText({ arm }: ArmSummary): string {
 }
 
 /** Names the nodes that duty-cycle their radios. */
-function sleepersLabel({ plant }: Question): string {
-  return plant.kind === "sockets" ? "battery nodes" : "nodes";
+function sleepersLabel({ power }: Question): string {
+  return power.kind === "mains" ? "battery nodes" : "nodes";
 }

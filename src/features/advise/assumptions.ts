@@ -13,7 +13,7 @@ export type Assumption = readonly [words: string, flag: string];
  * @param alike columns that may be separate sensors, of which all nodes read the first
  */
 export function listAssumptions(
-  { world, nodes, plant }: Question,
+  { world, nodes, power }: Question,
   deployment: Deployment,
   alike: readonly string[],
 ): readonly Assumption[] {
@@ -27,7 +27,7 @@ export function listAssumptions(
     ...(alike.length < 2
       ? []
       : [[`all nodes replay the column ${printable(alike[0]!)}`, "--value all: each column is a node"] as const]),
-    ...(deployment.sockets === undefined && plant.kind === "sockets"
+    ...(deployment.sockets === undefined && power.kind === "mains"
       ? [["mains-powered relays", "--sockets"] as const]
       : []),
     ...(deployment.areaM === undefined ? [[`${spacing} apart`, "--area"] as const] : []),

@@ -19,7 +19,7 @@ export interface Evaluation extends Recommendation {
   /** Simulated parts of the log; `undefined` for all of it. */
   readonly parts: LogParts | undefined;
   /** Search result only, not yet confirmed on other seeds. */
-  readonly isFirstLook?: true;
+  readonly isUnconfirmed?: true;
   /** Describes what was skipped for lack of time; `undefined` if the answer is final. */
   readonly missing: string | undefined;
   /** Number of arms tried. */
@@ -60,40 +60,40 @@ export interface InterimListeners<Known = Evaluation> {
 export async function evaluateQuestion(
   question: Question,
   runs: StageRunner,
-  hearers: InterimListeners = {},
+  listeners: InterimListeners = {},
 ): Promise<Evaluation> {
-  const { onSoFar } = hearers;
-  const tell = (looked: SearchResult): void => {
-    const first = preliminary(looked, question, runs);
+  const { onSoFar } = listeners;
+  const onRound = (searched: SearchResult): void => {
+    const first = preliminary(searched, question, runs);
     if (first !== undefined) onSoFar?.({ ...first, missing: NOT_ALL });
   };
   const look = (isThorough: boolean) =>
     searchSettings(question, (text, isNeeded) => runs.run("look", text, { isNeeded }), {
       isThorough,
-      ...(onSoFar && { onRound: tell }),
+      ...(onSoFar && { onRound }),
     });
-  const looked = await look(false);
-  const found = await confirm(looked, { question, runs, hearers });
-  const { unbeatable } = looked;
+  const searched = await look(false);
+  const found = await confirm(searched, { question, runs, listeners });
+  const { unbeatable } = searched;
   const isConfirmed = found.best.some(
     ({ arm }) => arm.protocol === unbeatable?.protocol && found.answer.recommended.includes(arm.id),
   );
   if (unbeatable === undefined || found.missing !== undefined || isConfirmed) return found;
-  return await confirm(await look(true), { question, runs, hearers });
+  return await confirm(await look(true), { question, runs, listeners });
 }
 
 interface EvaluationContext {
   readonly question: Question;
   readonly runs: StageRunner;
-  readonly hearers: InterimListeners;
+  readonly listeners: InterimListeners;
 }
 
 const NOT_ALL = "not all settings were tried";
 
 /** The recommendation from the search alone; `undefined` if it has no result. */
-function preliminary(looked: SearchResult, question: Question, runs: StageRunner): Evaluation | undefined {
-  const { unbeatable, study, tried, parts } = looked;
-  const chosen = bestPerProtocol(looked.arms, question);
+function preliminary(searched: SearchResult, question: Question, runs: StageRunner): Evaluation | undefined {
+  const { unbeatable, study, tried, parts } = searched;
+  const chosen = bestPerProtocol(searched.arms, question);
   if (chosen.length === 0) return undefined;
   // To continue, the user sweeps the confirmation scenario.
   const first = recommend(
@@ -105,22 +105,22 @@ function preliminary(looked: SearchResult, question: Question, runs: StageRunner
       ? planConfirmation(question, chosen)
       : planConfirmation(question, withResonance(unbeatable, question), SAMPLES_UNBEATABLE);
   const triedForS = study.durationS;
-  return { ...first, question, part, tried, triedForS, parts, isFirstLook: true, missing: "it is not yet confirmed" };
+  return { ...first, question, part, tried, triedForS, parts, isUnconfirmed: true, missing: "it is not yet confirmed" };
 }
 
 /** Confirms the search's choice on other seeds. */
-async function confirm(looked: SearchResult, { question, runs, hearers }: EvaluationContext): Promise<Evaluation> {
-  const first = preliminary(looked, question, runs);
+async function confirm(searched: SearchResult, { question, runs, listeners }: EvaluationContext): Promise<Evaluation> {
+  const first = preliminary(searched, question, runs);
   if (first === undefined) {
-    const [failure = "The search was stopped before any run finished."] = looked.study.failures;
+    const [failure = "The search was stopped before any run finished."] = searched.study.failures;
     throw new NothingKnownError(failure);
   }
   const { part, tried, triedForS } = first;
-  if (!looked.isWhole) {
+  if (!searched.isWhole) {
     runs.write("judge", renderScenario(question, { ...part, worlds: CLEAR_AFTER })); // For manual follow-up.
     return { ...first, missing: NOT_ALL };
   }
-  hearers.onFirst?.(first);
+  listeners.onFirst?.(first);
   const evaluateStudy = (study: Study, isSpent: boolean, missing: string | undefined): Evaluation => {
     const last = recommend(study, { question, fixed: part.fixed, isSpent });
     return { ...last, question, part, tried, triedForS, parts: part.parts, missing };
@@ -129,7 +129,7 @@ async function confirm(looked: SearchResult, { question, runs, hearers }: Evalua
     seeds: SEEDS_MAX,
     isEnough: (study) => {
       const { isSettled } = concludeStudy(study, { isSpent: false });
-      if (!isSettled) hearers.onSoFar?.(evaluateStudy(study, false, progressText(study.seeds.length, CLEAR_AFTER)));
+      if (!isSettled) listeners.onSoFar?.(evaluateStudy(study, false, progressText(study.seeds.length, CLEAR_AFTER)));
       return isSettled;
     },
   });
@@ -149,7 +149,7 @@ type Chosen = Pick<Arm, "protocol" | "choices">;
 
 /** Pairs the unbeatable arm with Resonance at its finest threshold: two fixed arms need the fewest seeds. */
 function withResonance(unbeatable: Arm, question: Question): readonly Chosen[] {
-  const { path } = question.plant.radio;
+  const { path } = question.power.radio;
   const threshold = thresholdChoice(question, "resonance");
   const choices = {
     [path]: unbeatable.choices[path]!,
@@ -163,10 +163,10 @@ function withResonance(unbeatable: Arm, question: Question): readonly Chosen[] {
  * every chosen duty cycle.
  */
 export function planConfirmation(question: Question, chosen: readonly Chosen[], samples = SAMPLES): StagePlan {
-  const { plant, readings, judgingFromUs, nodes } = question;
+  const { power, readings, holdoutFromUs, nodes } = question;
   const settings = chosen.flatMap((arm) => Object.entries(arm.choices));
-  const { path } = plant.radio;
-  const radios = plant.radio.values.filter((value) => chosen.some(({ choices }) => choices[path] === value));
+  const { path } = power.radio;
+  const radios = power.radio.values.filter((value) => chosen.some(({ choices }) => choices[path] === value));
   const finer = chosen.flatMap(({ protocol, choices }) => {
     const threshold = thresholdChoice(question, protocol);
     const place = threshold?.values.indexOf(choices[threshold.path]!) ?? 0;
@@ -174,12 +174,12 @@ export function planConfirmation(question: Question, chosen: readonly Chosen[], 
       ? [{ path: threshold!.path, values: [threshold!.values[place]!, threshold!.values[place - 1]!] }]
       : [];
   });
-  const within = judgingFromUs === undefined ? undefined : ([judgingFromUs, readings.durationUs] as const);
+  const within = holdoutFromUs === undefined ? undefined : ([holdoutFromUs, readings.durationUs] as const);
   return {
     protocols: chosen.map(({ protocol }) => protocol),
     fixed: { ...Object.fromEntries(settings), [path]: radios[0]! },
     varied: [{ path, values: radios }, ...finer],
-    parts: selectParts(readings, { samples, nodes, within, signUs: minKeepAliveUs(plant, radios) }),
+    parts: selectParts(readings, { samples, nodes, within, keepAliveUs: minKeepAliveUs(power, radios) }),
     seed: "1",
   };
 }

@@ -69,12 +69,12 @@ function aboutExamples({ study }: AdviceResult): readonly string[] {
 }
 
 /** How well the log's alarms generalise. */
-function aboutAlarms({ question, best, adviceFor, isFirstLook }: AdviceResult): readonly string[] {
-  const { judgingFromUs, readings, measure, mayMiss, isWithoutEvents } = question;
+function aboutAlarms({ question, best, adviceFor, isUnconfirmed }: AdviceResult): readonly string[] {
+  const { holdoutFromUs, readings, measure, mayMiss, isWithoutEvents } = question;
   if (isWithoutEvents) return [];
-  if (judgingFromUs !== undefined)
+  if (holdoutFromUs !== undefined)
     return [
-      isFirstLook
+      isUnconfirmed
         ? "Settings were tuned on the first half of the log and are not yet validated on the second."
         : "Settings were tuned on the first half of the log and validated on the second.",
     ];
@@ -99,10 +99,10 @@ function aboutAlarms({ question, best, adviceFor, isFirstLook }: AdviceResult): 
 export function noFaultsNote({
   broken,
   missing,
-  isOnTheWay,
+  isInterim,
   study: { durationS, warmupS },
 }: AdviceResult): readonly string[] {
-  if (missing !== undefined || isOnTheWay || (broken !== undefined && faultSentences(broken).length > 0)) return [];
+  if (missing !== undefined || isInterim || (broken !== undefined && faultSentences(broken).length > 0)) return [];
   const isLong = commonFaults(durationS, { gateways: 1, hasRelays: false }, warmupS).length > 0;
   return [
     isLong
@@ -138,11 +138,11 @@ export function aboutDelays({ alarms, periodUs = 0 }: Pick<Readings, "alarms" | 
 const BUSIER = 1.1;
 
 function aboutParts({ parts, question }: AdviceResult): readonly string[] {
-  const { readings, judgingFromUs, measure } = question;
+  const { readings, holdoutFromUs, measure } = question;
   const { durationUs, series, alarms } = readings;
   if (
     parts === undefined ||
-    (judgingFromUs !== undefined && parts.length === 1 && parts[0]![0] === judgingFromUs && parts[0]![1] >= durationUs)
+    (holdoutFromUs !== undefined && parts.length === 1 && parts[0]![0] === holdoutFromUs && parts[0]![1] >= durationUs)
   )
     return [];
   const held = alarms.filter(({ startUs }) => isWithin(parts, startUs)).length;
@@ -165,8 +165,8 @@ function aboutParts({ parts, question }: AdviceResult): readonly string[] {
 }
 
 /** How many nodes need mains power. */
-function aboutRelays({ plant, relays, nodes }: Question): readonly string[] {
-  if (plant.kind === "batteries" || relays === undefined) return [];
+function aboutRelays({ power, relays, nodes }: Question): readonly string[] {
+  if (power.kind === "batteries" || relays === undefined) return [];
   if (relays === 0) return ["Every node reaches the gateway directly, so none needs mains power."];
   return [`Up to ${count(relays)} of ${count(nodes)} nodes are relays and need mains power.`];
 }

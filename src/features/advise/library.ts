@@ -64,7 +64,7 @@ export async function advise<const Radio extends string = "">(
     // Loaded lazily, so that other programs start faster.
     const { parseAdviceInput, OptionError } = await import("./advice-options.ts");
     const { openLog } = await import("../../platform/node/open-log.ts");
-    const { readMeshFile } = await import("../mesh/mesh-summary.ts");
+    const { readMeshFile } = await import("../mesh/mesh-file.ts");
     const { openLogQuestion, readLog } = await import("./index.ts");
     const { adviseInFolder } = await import("./in-folder.ts");
     const parsed = parseAdviceInput(options);

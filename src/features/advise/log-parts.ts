@@ -23,7 +23,7 @@ export interface PartsOptions {
   /** Usable interval of the log; default: all of it. */
   readonly within?: readonly [fromUs: number, toUs: number] | undefined;
   /** Interval at which an idle radio still sends a frame; default: never. */
-  readonly signUs?: number;
+  readonly keepAliveUs?: number;
 }
 
 /**
@@ -32,14 +32,14 @@ export interface PartsOptions {
  */
 export function selectParts(
   readings: Readings,
-  { samples, nodes, within, signUs = Number.POSITIVE_INFINITY }: PartsOptions,
+  { samples, nodes, within, keepAliveUs = Number.POSITIVE_INFINITY }: PartsOptions,
 ): LogParts | undefined {
   const { durationUs, alarms } = readings;
   const periodUs = (durationUs * nodes) / readings.samples;
   const [fromUs, toUs] = within ?? [0, durationUs];
   const part = (toUs - fromUs) / durationUs;
   // Heartbeats and polls add work, which dominates for hourly readings.
-  const work = Math.max(readings.samples, (nodes * durationUs) / HEARTBEAT_US) + (nodes * durationUs) / signUs;
+  const work = Math.max(readings.samples, (nodes * durationUs) / HEARTBEAT_US) + (nodes * durationUs) / keepAliveUs;
   const share = Math.max(samples / work, (READINGS_MIN * nodes) / readings.samples) / part;
   if (share >= 1) return within === undefined ? undefined : [[fromUs, toUs]];
   const days = (toUs - fromUs) / DAY_US;

@@ -17,13 +17,13 @@ export interface AdviceResult extends Evaluation {
    * The result with battery-powered relays, if mains power was unspecified. `unknown` if time ran out; `undefined` if not asked for or
    * irrelevant.
    */
-  readonly withoutSockets: Evaluation | "unknown" | undefined;
+  readonly onBatteries: Evaluation | "unknown" | undefined;
   /** Results of the sensitivity analysis. */
   readonly variations: readonly Variation[];
   /** Results under faults; absent if time ran out. */
   readonly broken?: FaultImpactReport | undefined;
   /** Marks an interim result. */
-  readonly isOnTheWay?: true;
+  readonly isInterim?: true;
 }
 
 export interface AdviceRequest extends InterimListeners<AdviceResult> {
@@ -48,21 +48,21 @@ export async function computeAdvice(
 ): Promise<AdviceResult> {
   const { deployment, mayMiss, onFirst, onSoFar } = asked;
   const question = buildQuestion(drafted, deployment, runs.fileOf("judge"), mayMiss);
-  const isOpen = deployment.sockets === undefined && question.plant.kind === "sockets";
+  const isOpen = deployment.sockets === undefined && question.power.kind === "mains";
   const soFar = (judged: Evaluation): AdviceResult => {
-    return { ...judged, withoutSockets: isOpen ? "unknown" : undefined, variations: [], isOnTheWay: true };
+    return { ...judged, onBatteries: isOpen ? "unknown" : undefined, variations: [], isInterim: true };
   };
   const first = await evaluateQuestion(question, runs, {
     onFirst: (judged) => onFirst?.(soFar(judged)),
     ...(onSoFar && { onSoFar: (judged) => onSoFar(soFar(judged)) }),
   });
   onSoFar?.(soFar(first));
-  const withoutSockets = isOpen ? await evaluateOnBatteries(first, runs) : undefined;
+  const onBatteries = isOpen ? await evaluateOnBatteries(first, runs) : undefined;
   const isFinal = first.missing === undefined && !runs.isOver;
   const variations = isFinal ? await testSensitivity(first, { question, deployment, part: first.part, runs }) : [];
   const broken =
     isFinal && !runs.isOver ? await runFaultStage(first, estimateEffort(first, variations), runs) : undefined;
-  return { ...first, withoutSockets, variations, broken };
+  return { ...first, onBatteries, variations, broken };
 }
 
 /** Lower bound on the work so far, in units of one confirmation run. */

@@ -16,15 +16,15 @@ import type { Choice } from "./choice.ts";
 /** How a network's nodes are powered, and their radio's options. */
 export interface PowerPlan {
   /**
-   * `sockets`: relays are mains-powered and always on, other nodes sleep. `batteries`: all nodes run on batteries and relay. `direct`: all
+   * `mains`: relays are mains-powered and always on, other nodes sleep. `batteries`: all nodes run on batteries and relay. `direct`: all
    * reach a gateway in one hop and sleep.
    */
-  readonly kind: "sockets" | "batteries" | "direct";
+  readonly kind: "mains" | "batteries" | "direct";
   /** Short description of the hardware to buy. */
   readonly hardware: string;
   readonly radio: Choice;
   /** Per value of `radio`, the interval at which an idle node still sends a frame. */
-  readonly signsUs: readonly number[];
+  readonly keepAlivesUs: readonly number[];
 }
 
 /** Doubling from Contiki's 8 Hz channel check rate up to half a minute, the longest acceptable downlink latency. Our choice. */
@@ -34,9 +34,9 @@ const INTERVALS = ["125 ms", "250 ms", "500 ms", "1 s", "2 s", "4 s", "8 s", "16
  * synchronised Thread nodes listen once a second and resynchronise with a frame every 20 s.
  */
 const LEAVES = [
-  { leaves: { kind: "sleepy-leaf", pollInterval: "236 s" }, words: "poll every 4 min", signUs: 236e6 },
-  { leaves: { kind: "sleepy-leaf", pollInterval: "20 s" }, words: "poll every 20 s", signUs: 20e6 },
-  { leaves: { kind: "csl", period: "1 s" }, words: "listen once a second (CSL)", signUs: 20e6 },
+  { leaves: { kind: "sleepy-leaf", pollInterval: "236 s" }, words: "poll every 4 min", keepAliveUs: 236e6 },
+  { leaves: { kind: "sleepy-leaf", pollInterval: "20 s" }, words: "poll every 20 s", keepAliveUs: 20e6 },
+  { leaves: { kind: "csl", period: "1 s" }, words: "listen once a second (CSL)", keepAliveUs: 20e6 },
 ] as const;
 
 const SLEEPING = {
@@ -45,11 +45,11 @@ const SLEEPING = {
     values: LEAVES.map(({ leaves }) => toSweptValue(leaves)),
     words: LEAVES.map(({ words }) => words),
   },
-  signsUs: LEAVES.map(({ signUs }) => signUs),
+  keepAlivesUs: LEAVES.map(({ keepAliveUs }) => keepAliveUs),
 };
 /** Both use the simulated radio and have sleepy end devices. */
 const SLEEPERS = "Thread or Zigbee nodes";
-const MAINS: PowerPlan = { kind: "sockets", hardware: SLEEPERS, ...SLEEPING };
+const MAINS: PowerPlan = { kind: "mains", hardware: SLEEPERS, ...SLEEPING };
 const DIRECT: PowerPlan = { kind: "direct", hardware: SLEEPERS, ...SLEEPING };
 export const BATTERIES: PowerPlan = {
   kind: "batteries",
@@ -60,17 +60,17 @@ export const BATTERIES: PowerPlan = {
     values: INTERVALS,
     words: INTERVALS.map((interval) => (interval === "1 s" ? "listen once a second" : `listen every ${interval}`)),
   },
-  signsUs: INTERVALS.map(() => Number.POSITIVE_INFINITY),
+  keepAlivesUs: INTERVALS.map(() => Number.POSITIVE_INFINITY),
 };
 
 /**
  * Chooses the plan for a mesh network.
- * @param hasSockets whether relays have mains power; `undefined` if unspecified
+ * @param hasMains whether relays have mains power; `undefined` if unspecified
  * @param relays number of relays needed; `undefined` if unknown
  */
-export function choosePowerPlan(hasSockets: boolean | undefined, relays: number | undefined): PowerPlan {
-  if (relays === 0 && hasSockets !== true) return DIRECT;
-  return hasSockets === false ? BATTERIES : MAINS;
+export function choosePowerPlan(hasMains: boolean | undefined, relays: number | undefined): PowerPlan {
+  if (relays === 0 && hasMains !== true) return DIRECT;
+  return hasMains === false ? BATTERIES : MAINS;
 }
 
 /**
@@ -79,12 +79,12 @@ export function choosePowerPlan(hasSockets: boolean | undefined, relays: number 
  */
 export function starPowerPlan({ path, value, words }: DeviceSetting, hardware: string): PowerPlan {
   const radio = { path, values: [value], words: [words] };
-  return { kind: "direct", hardware, radio, signsUs: [Number.POSITIVE_INFINITY] };
+  return { kind: "direct", hardware, radio, keepAlivesUs: [Number.POSITIVE_INFINITY] };
 }
 
 /** The shortest keep-alive interval among these values of `radio`. */
-export function minKeepAliveUs({ radio, signsUs }: PowerPlan, values: readonly SweptValue[]): number {
-  return Math.min(...values.map((value) => signsUs[radio.values.indexOf(value)]!));
+export function minKeepAliveUs({ radio, keepAlivesUs }: PowerPlan, values: readonly SweptValue[]): number {
+  return Math.min(...values.map((value) => keepAlivesUs[radio.values.indexOf(value)]!));
 }
 
 /** Applies a power plan to a scenario's settings. */

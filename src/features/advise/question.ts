@@ -30,13 +30,13 @@ export interface Question extends LogAnalysis {
   /** The scenario without protocols. */
   readonly world: FreeSettings;
   /** Power supply. Its radio options are the first of `choices`. */
-  readonly plant: PowerPlan;
+  readonly power: PowerPlan;
   /** Relays needed, each of which would need mains power; `undefined` if unknown. */
   readonly relays: number | undefined;
   /** Share of the alarms that may be missed. */
   readonly mayMiss: number;
   /** Start of the held-out part of the log, which validates settings tuned on the earlier part; `undefined`: the whole log serves both. */
-  readonly judgingFromUs: number | undefined;
+  readonly holdoutFromUs: number | undefined;
   readonly sensorUnit: string | undefined;
   readonly nodes: number;
   /** The log holds texts instead of readings. */
@@ -72,31 +72,31 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
   const { sockets, ways } = deployment;
   const devices = ways?.[0].devices;
   const relays = devices === undefined ? countRelays(wanted, count, request) : 0;
-  const plant =
+  const power =
     devices === undefined ? choosePowerPlan(sockets, relays) : starPowerPlan(devices, hardwareText(wanted, ways!));
-  const world = applyPowerPlan(plant, wanted);
+  const world = applyPowerPlan(power, wanted);
   const well = openDraft(world, request);
   if (devices !== undefined) checkReach(countOutOfReach(world, count, request), { well, request, count });
   const { sensorUnit } = well.scenario;
-  const common = { plant, relays, mayMiss, sensorUnit, nodes: count };
+  const common = { power, relays, mayMiss, sensorUnit, nodes: count };
   if (isTextLog(well)) {
     const { choices, ...texts } = analyzeTexts(well, request, mayMiss);
     return {
       ...common,
       ...texts,
-      choices: [plant.radio, ...choices],
+      choices: [power.radio, ...choices],
       world: textSettings(world, mayMiss),
-      judgingFromUs: undefined,
+      holdoutFromUs: undefined,
       isOfTexts: true,
     };
   }
   const readings = loadReadings(well, request);
   const measure = signalStats(readings);
-  const judgingFromUs = holdoutStartUs(readings);
+  const holdoutFromUs = holdoutStartUs(readings);
   const range = encoderRange(readings);
   const { protocols, choices } = buildSearchSpace(readings, {
     ...{ measure, mayMiss, sensorUnit, range },
-    isChoosing: (alarm) => judgingFromUs === undefined || readings.alarms[alarm]!.startUs < judgingFromUs,
+    isForTuning: (alarm) => holdoutFromUs === undefined || readings.alarms[alarm]!.startUs < holdoutFromUs,
     dimensions: (encoder as { readonly dimensions?: number }).dimensions ?? DIMENSIONS,
   });
   const inUnit = (value: number): SweptValue => (sensorUnit === undefined ? value : `${value} ${sensorUnit}`);
@@ -107,7 +107,7 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
       encoder: { ...(encoder as FreeSettings), range: range.map(inUnit) },
       verdict: rankingSettings(mayMiss),
     },
-    ...{ protocols, choices: [plant.radio, ...choices], readings, measure, judgingFromUs },
+    ...{ protocols, choices: [power.radio, ...choices], readings, measure, holdoutFromUs },
   };
 }
 
@@ -130,9 +130,9 @@ function checkReach(
 }
 
 /** The same question with another power plan. */
-export function withPowerPlan(question: Question, plant: PowerPlan): Question {
-  const own = question.choices.filter((choice) => choice !== question.plant.radio);
-  return { ...question, plant, world: applyPowerPlan(plant, question.world), choices: [plant.radio, ...own] };
+export function withPowerPlan(question: Question, power: PowerPlan): Question {
+  const own = question.choices.filter((choice) => choice !== question.power.radio);
+  return { ...question, power, world: applyPowerPlan(power, question.world), choices: [power.radio, ...own] };
 }
 
 function isTextLog({ scenario }: OpenedScenario): boolean {

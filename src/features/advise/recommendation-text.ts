@@ -107,23 +107,23 @@ export function fullHeadline(advised: AdviceResult): string {
 }
 
 function headlineForAll(advised: AdviceResult): string {
-  const { question, missing, withoutSockets, study } = advised;
-  if (withoutSockets === undefined) return headlineOf(advised, question, missing);
+  const { question, missing, onBatteries, study } = advised;
+  if (onBatteries === undefined) return headlineOf(advised, question, missing);
   const start = interim(missing, study);
   const choice = choiceText(advised);
-  if (withoutSockets === "unknown")
+  if (onBatteries === "unknown")
     return `${start}With mains-powered relays, ${choice}. The best choice without them is not known yet.`;
-  const other = choiceText(withoutSockets);
+  const other = choiceText(onBatteries);
   if (choice === other) return `${start}With or without mains-powered relays, ${choice}.`;
   return `${start}With mains-powered relays, ${choice}. Without, ${other}.`;
 }
 
 /** What a short headline leaves out: how the choice is to be set with mains-powered relays and without, a sentence each; else nothing. */
 export function settingSentences(advised: AdviceResult): readonly string[] {
-  const { withoutSockets } = advised;
-  if (withoutSockets === undefined) return [];
+  const { onBatteries } = advised;
+  if (onBatteries === undefined) return [];
   const own = settingText(advised);
-  const other = withoutSockets === "unknown" ? undefined : settingText(withoutSockets);
+  const other = onBatteries === "unknown" ? undefined : settingText(onBatteries);
   if (own === other) return own === undefined ? [] : [`${capital(own)}.`];
   return [
     ...(own === undefined ? [] : [`With mains-powered relays, ${own}.`]),
@@ -169,7 +169,7 @@ function settingText(judged: Evaluation): string | undefined {
 /** " on Thread or Zigbee nodes, report changes above 0.5 °C and poll every 4 min". */
 function setupText(one: ArmSummary, { adviceFor }: Recommendation, question: Question): string {
   const advice = adviceFor(one);
-  return ` on ${question.plant.hardware}, ${question.isOfTexts ? "send" : "report"} ${thresholdText(advice, question)} and ${advice.radio}`;
+  return ` on ${question.power.hardware}, ${question.isOfTexts ? "send" : "report"} ${thresholdText(advice, question)} and ${advice.radio}`;
 }
 
 /** The preliminary result, shown while further runs confirm it. */

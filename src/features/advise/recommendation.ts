@@ -64,7 +64,7 @@ export function recommend(study: Study, { question, fixed, isSpent }: JudgeOptio
 
 function armAdvice({ protocol, choices }: Arm, fixed: Parameters, question: Question): Advice {
   const settings = { ...fixed, ...choices };
-  const { radio } = question.plant;
+  const { radio } = question.power;
   const own = question.choices.filter(({ path }) => path.startsWith(`protocols.${protocol}.`));
   const threshold = thresholdChoice(question, protocol);
   const wordsOf = ({ path, values, words }: Choice) => words?.[values.indexOf(settings[path]!)] ?? "";

@@ -22,7 +22,7 @@ export interface StagePlan {
   readonly worlds?: number | readonly string[];
 }
 
-const COMMENT = ` Written by "resonance advise". Change what you know better, then: npx resonance run FILE, or npx resonance sweep FILE`;
+const COMMENT = ` Written by "resonance advise". Adjust it to your deployment, then: npx resonance run FILE, or npx resonance sweep FILE`;
 
 /** Renders a stage's scenario as YAML. */
 export function renderScenario({ world, protocols }: Question, part: StagePlan): string {

@@ -22,7 +22,7 @@ export interface SpaceOptions {
   readonly measure: SignalStats;
   readonly mayMiss: number;
   /** Selects the alarms used to tune thresholds. */
-  readonly isChoosing: AlarmFilter;
+  readonly isForTuning: AlarmFilter;
   readonly sensorUnit: string | undefined;
   /** The encoder's range. */
   readonly range: readonly [low: number, high: number];
@@ -59,13 +59,13 @@ const DEADBANDS = {
 } as const;
 
 export function buildSearchSpace(readings: Readings, options: SpaceOptions): SearchSpace {
-  const { measure, mayMiss, isChoosing, sensorUnit, range, dimensions } = options;
+  const { measure, mayMiss, isForTuning, sensorUnit, range, dimensions } = options;
   const choiceOf = (
     path: string,
     tried: readonly ThresholdTrial[],
     written: (change: number) => SweptValue,
   ): Choice => {
-    const changes = safeThresholds(tried, measure, mayMiss, isChoosing).map(({ change }) => change);
+    const changes = safeThresholds(tried, measure, mayMiss, isForTuning).map(({ change }) => change);
     return { path, values: changes.map(written), changes, written, tried };
   };
   const plain = tryThresholds(readings, measure);

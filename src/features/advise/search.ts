@@ -72,7 +72,7 @@ export async function searchSettings(
   run: (scenario: string, isNeeded: boolean) => Promise<StageResult>,
   { isThorough = false, onRound, samples = SAMPLES, worlds = SEEDS.length }: SearchOptions = {},
 ): Promise<SearchResult> {
-  const { choices, plant } = question;
+  const { choices, power } = question;
   const all = Object.keys(question.protocols);
   const rounds: SearchResult[] = [];
   const look = async (of: Round): Promise<SearchResult> => {
@@ -86,12 +86,12 @@ export async function searchSettings(
     return known;
   };
   const coarsest = choices.map((choice): Choice => {
-    return choice === plant.radio || choice.changes === undefined
+    return choice === power.radio || choice.changes === undefined
       ? choice
       : { ...choice, values: choice.values.slice(-1) };
   });
   // Rarely polling radios reach the shelf life most easily; low-power listening never does.
-  if (!isThorough && plant.kind !== "batteries" && MAIN_PROTOCOLS.every((name) => all.includes(name))) {
+  if (!isThorough && power.kind !== "batteries" && MAIN_PROTOCOLS.every((name) => all.includes(name))) {
     const plain = await look({
       protocols: MAIN_PROTOCOLS,
       choices: choices.map((choice) => ({ ...choice, values: choice.values.slice(0, 1) })),
@@ -102,29 +102,29 @@ export async function searchSettings(
     if (unbeatable !== undefined) return { ...plain, unbeatable };
     if (!plain.isWhole) return plain;
   }
-  let listening = plant.radio.values;
+  let listening = power.radio.values;
   if (listening.length > 1) {
     // The best duty cycle hardly depends on the protocol, so one chatty and one quiet protocol suffice.
     const radios = await look({
       protocols: all.filter((name) => MAIN_PROTOCOLS.includes(name)),
       choices: coarsest.map((choice) => ({
         ...choice,
-        values: choice === plant.radio ? everyOther(choice.values) : choice.values.slice(0, 1),
+        values: choice === power.radio ? everyOther(choice.values) : choice.values.slice(0, 1),
       })),
-      worlds: plant.kind === "batteries" ? worlds : 1,
+      worlds: power.kind === "batteries" ? worlds : 1,
     });
     if (!radios.isWhole) return radios;
-    listening = bestValues(plant.radio, bestPerProtocol(radios.arms, question));
+    listening = bestValues(power.radio, bestPerProtocol(radios.arms, question));
   }
   const seen = await look({
     protocols: all,
-    choices: coarsest.map((choice) => (choice === plant.radio ? { ...choice, values: listening } : choice)),
+    choices: coarsest.map((choice) => (choice === power.radio ? { ...choice, values: listening } : choice)),
     worlds,
   });
   if (!seen.isWhole) return seen;
   const best = pickContenders(seen.arms, question);
   const near = choices.map((choice): Choice => {
-    if (choice === plant.radio) return withNeighbours(choice, best);
+    if (choice === power.radio) return withNeighbours(choice, best);
     return {
       ...choice,
       values: choice.changes === undefined ? bestValues(choice, best) : endsAndMiddle(choice.values),
@@ -167,12 +167,12 @@ async function runRound(
   const fixed = Object.fromEntries(
     own.flatMap(({ path, values }) => (values.length === 1 ? [[path, values[0]!]] : [])),
   );
-  const { judgingFromUs, nodes, readings, plant } = question;
+  const { holdoutFromUs, nodes, readings, power } = question;
   const parts = selectParts(readings, {
     samples: of.samples ?? samples / worlds / countArms(own, protocols),
     nodes,
-    within: judgingFromUs === undefined ? undefined : [0, judgingFromUs],
-    signUs: minKeepAliveUs(plant, own.find(({ path }) => path === plant.radio.path)!.values),
+    within: holdoutFromUs === undefined ? undefined : [0, holdoutFromUs],
+    keepAliveUs: minKeepAliveUs(power, own.find(({ path }) => path === power.radio.path)!.values),
   });
   const { study, isWhole } = await run(
     renderScenario(question, {

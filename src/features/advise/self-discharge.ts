@@ -45,12 +45,12 @@ export function selfDischargeNotes(
   const shorter = lives
     .map(({ years, over }) => ({ years, over, most: yearsWithLoss(years, own, liIon) }))
     .filter(({ years, most }) => most < WARN_AT.lifeLeft * years);
-  const told = [...Map.groupBy(shorter, ({ most }) => formatYears(most))].map(([most, some]) => {
+  const limits = [...Map.groupBy(shorter, ({ most }) => formatYears(most))].map(([most, some]) => {
     const names = some.flatMap(({ over }) => over ?? []);
     return names.length === 0 ? most : `${most} over ${joinList(names, "or")}`;
   });
-  if (told.length === 0) return [];
+  if (limits.length === 0) return [];
   return [
-    `A Li-ion cell of this size (self-discharge some ${percent(liIon)} a year, not ${percent(own)}) lasts at most ${told.join(", ")}.`,
+    `A Li-ion cell of this size (self-discharge some ${percent(liIon)} a year, not ${percent(own)}) lasts at most ${limits.join(", ")}.`,
   ];
 }

@@ -41,12 +41,12 @@ export async function testSensitivity(
   const variations = listVariations(question, deployment);
   const [named] = best;
   if (variations.length === 0 || named === undefined || answer.recommended.length === 0) return [];
-  const { readings, nodes, plant } = question;
+  const { readings, nodes, power } = question;
   const fixed = { ...part.fixed, ...Object.assign({}, ...best.map(({ arm }) => arm.choices), named.arm.choices) };
   const parts = selectParts(readings, {
     samples: SAMPLES,
     nodes,
-    signUs: minKeepAliveUs(plant, [fixed[plant.radio.path]]),
+    keepAliveUs: minKeepAliveUs(power, [fixed[power.radio.path]]),
   });
   const scenario = renderScenario(question, { ...part, fixed, parts, ...oneAtATime(variations) });
   const { study, isWhole } = await runs.run("vary", scenario);

@@ -4,7 +4,7 @@ import { joinList } from "../../views/protocols/metric-text.ts";
 import { estimate, type Split } from "./estimate.ts";
 import { parseMachines } from "./machines.ts";
 import { parseClusterNetwork } from "./network-option.ts";
-import { publishedTokensPerS } from "./published/prediction-errors.ts";
+import { publishedTokensPerS } from "./published/published-run.ts";
 import { publishedRuns } from "./published/published-runs.ts";
 import type { ClusterResult } from "./results.ts";
 

@@ -78,7 +78,7 @@ function notFoundText(name: string, chip: string | undefined): string {
         );
   const hint =
     names.length > 0 ? `Near matches: ${names.join(", ")}.` : `Known are for example ${EXAMPLES.join(", ")}.`;
-  return `--machines: no machine is called ${JSON.stringify(name)}. ${hint} Or say what yours has: ${CUSTOM_EXAMPLE}. All names: npx resonance list computers`;
+  return `--machines: no machine is called ${JSON.stringify(name)}. ${hint} Or describe yours: ${CUSTOM_EXAMPLE}. All names: npx resonance list computers`;
 }
 
 /** Looks up a computer by its catalogue key. */

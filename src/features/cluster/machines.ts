@@ -45,7 +45,7 @@ function parseSpecs(name: string, figures: readonly string[]): MachineSpecs {
     const known = parseSpec(figure);
     if (known !== undefined) return [known.setting, normalizeUnits(figure)] as const;
     throw new ClusterError(
-      `--machines: ${JSON.stringify(figure)} says nothing of ${name}. Expected memory, its bandwidth and power, as in ${CUSTOM_EXAMPLE}.`,
+      `--machines: ${JSON.stringify(figure)} is not a property of ${name}. Expected memory, its bandwidth and power, as in ${CUSTOM_EXAMPLE}.`,
     );
   });
   const told = Object.fromEntries(pairs);
@@ -201,9 +201,7 @@ function checkCount(count: number, text: string): number {
 /** A user-defined machine. Missing values come from the computer with the closest memory bandwidth. */
 function customMachine(name: string, count: number, said: MachineSpecs): MachineKind {
   if (said.memory === undefined || said.bandwidth === undefined)
-    throw new ClusterError(
-      `--machines: of ${name}, say how much memory it has, and how fast that is, as in ${CUSTOM_EXAMPLE}.`,
-    );
+    throw new ClusterError(`--machines: ${name} needs a memory size and bandwidth, as in ${CUSTOM_EXAMPLE}.`);
   const like = computerById(nearestComputerByBandwidth(specsToMachine(said).bandwidth!));
   const assumed = [`that ${name} computes like a ${like.board.name}, whose memory is about as fast`];
   return { ...machineKind(like, count, said, name), isNamed: true, assumed };

@@ -51,7 +51,7 @@ export class ModelFields {
   need(...keys: readonly string[]): number {
     const found = this.maybe(...keys);
     if (found !== undefined) return found;
-    throw new ModelFileError(`${this.where} does not say ${keys[0]}: it is not that of a language model`);
+    throw new ModelFileError(`${this.where} lacks ${keys[0]}, so it does not describe a language model`);
   }
 }
 

@@ -167,7 +167,7 @@ function readModelFile(file: string): ModelInfo {
   const stored = withBytes(file, readSafetensorsBits);
   const config = join(dirname(file), CONFIG);
   if (!existsSync(config))
-    throw new ModelFileError(`safetensors do not say what a model is like, and there is no ${CONFIG} beside it`);
+    throw new ModelFileError(`safetensors do not describe the architecture, and there is no ${CONFIG} beside it`);
   const declared = readConfig(config);
   return {
     ...declared,

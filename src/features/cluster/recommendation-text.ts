@@ -18,14 +18,14 @@ export function formatGigabytes(bytes: number): string {
 }
 
 /** Names a subset of `all`: "the Mac mini M4 and 2 of the 3 Raspberry Pi 5". */
-export function formatMachines(some: readonly Machine[], all: readonly Machine[]): string {
+export function formatMachines(some: readonly Machine[], all: readonly Machine[], article = "the "): string {
   const kinds = [...new Set(some.map(({ kind }) => kind))];
   const words = kinds.map((kind) => {
     const taken = some.filter((machine) => machine.kind === kind).length;
     const there = all.filter((machine) => machine.kind === kind).length;
-    if (there === 1) return kind.isNamed ? kind.name : `the ${kind.name}`;
+    if (there === 1) return kind.isNamed ? kind.name : `${article}${kind.name}`;
     if (taken === 1) return `one ${kind.name}`;
-    return taken === there ? `the ${there} ${kind.name}` : `${taken} of the ${there} ${kind.name}`;
+    return taken === there ? `${article}${there} ${kind.name}` : `${taken} of the ${there} ${kind.name}`;
   });
   return joinList(words);
 }

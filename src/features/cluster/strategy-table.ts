@@ -34,7 +34,7 @@ export function strategyTables(question: ClusterQuestion, results: readonly Clus
 /** Names a strategy: "pipeline of 3, states as JSON". */
 export function formatStrategy({ machines }: ClusterQuestion, result: ClusterResult): string {
   const used = machinesUsed(result);
-  if (result.kind === "alone") return `${formatMachines(used, used).replace(/^the /u, "")} alone`;
+  if (result.kind === "alone") return `${formatMachines(used, used, "")} alone`;
   if (result.kind === "copies")
     return `a copy on each of ${result.way.parts.reduce((sum, { times }) => sum + times, 0)}`;
   const many = used.length === machines.length ? `all ${used.length}` : String(used.length);
@@ -47,8 +47,7 @@ export function formatStrategy({ machines }: ClusterQuestion, result: ClusterRes
 export function formatLayerAssignment({ kind, way }: ClusterResult): string {
   const { split, machines } = way.parts[0]!;
   if (kind === "alone" || kind === "copies") return "all";
-  if (kind === "tensor")
-    return `1/${machines.length} of each on ${formatMachines(machines, machines).replace(/^the /u, "")}`;
+  if (kind === "tensor") return `1/${machines.length} of each on ${formatMachines(machines, machines, "")}`;
   const byKind = Map.groupBy(
     machines.map((machine, place) => ({ machine, layers: split.shares[place]!.layers })),
     ({ machine }) => machine.kind.name,

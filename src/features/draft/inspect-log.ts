@@ -10,7 +10,7 @@ import { type DetectedLog, detectLog } from "../../input/log/detect-log.ts";
 import { detectTextLog } from "../../input/log/detect-text-log.ts";
 import type { LogHints } from "../../input/log/log-hints.ts";
 import { openLog } from "../../platform/node/open-log.ts";
-import { formatMeshSummary, readMeshFile, summarizeMesh } from "../mesh/mesh-summary.ts";
+import { formatMeshSummary, readMeshFile, summarizeMesh } from "../mesh/mesh-file.ts";
 import {
   formatLogSummary,
   formatLogTime,

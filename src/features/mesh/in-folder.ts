@@ -15,9 +15,9 @@ import { run } from "../run/run.ts";
 import { type DraftSweepOptions, sweepDraft } from "../sweep/drafted-sweep.ts";
 import { ANSWERS_FILE, fullAnswer, type MeshFindings, meshPageAdvice } from "./answer.ts";
 import { analyzeMesh, type MeshAnalysis, type MeshFile, topologyWithPreset } from "./index.ts";
+import { readMeshFile } from "./mesh-file.ts";
 import type { MeshOptions } from "./mesh-plan.ts";
 import { ARMS } from "./mesh-scenario.ts";
-import { readMeshFile } from "./mesh-summary.ts";
 import { analyzeSweep } from "./simulation-findings.ts";
 import { solarAnswers } from "./solar-answer.ts";
 

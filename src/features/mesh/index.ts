@@ -5,12 +5,12 @@ import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
 import { requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
 import { openScenarioText, setupProblem } from "../../platform/node/scenario-file.ts";
 import { type NetworkConnectivity, networkConnectivity } from "../../run/setup/connectivity.ts";
-import { SetupError } from "../../run/setup/setup-error.ts";
+import { PartitionError } from "../../run/setup/partition-error.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { OptionError } from "../advise/advice-options.ts";
+import { buildMeshGraph } from "./mesh-file.ts";
 import { type MeshOptions, type MeshPlan, planMesh } from "./mesh-plan.ts";
 import { renderMeshScenario } from "./mesh-scenario.ts";
-import { buildMeshGraph } from "./mesh-summary.ts";
 import { mergeMeshPositions } from "./parse-mesh.ts";
 import { analyzeTopology, type NamedTopology, type TopologyFindings } from "./topology-findings.ts";
 
@@ -111,7 +111,7 @@ function simulateConnectivity(
   try {
     return networkConnectivity(buildWorld(opened.scenario, opened.text));
   } catch (error) {
-    if (error instanceof SetupError && error.found.includes("out of reach")) return undefined;
+    if (error instanceof PartitionError) return undefined;
     throw new ScenarioError([setupProblem(request, opened.scenario, error)]);
   }
 }

@@ -2,11 +2,16 @@
 
 import type { MeshNode } from "../../../models/data/site/mesh.ts";
 import { centre, largestComponent } from "../../../models/topology/graph.ts";
+import { cooja } from "../../input/mesh/kinds/cooja.ts";
+import { k7 } from "../../input/mesh/kinds/k7.ts";
+import { meshcore } from "../../input/mesh/kinds/meshcore.ts";
+import { threadNeighbours, threadTopology } from "../../input/mesh/kinds/openthread.ts";
+import { zha, zigbee2mqtt } from "../../input/mesh/kinds/zigbee.ts";
 import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { OptionError } from "../advise/advice-options.ts";
-import { buildMeshGraph } from "./mesh-summary.ts";
+import { buildMeshGraph } from "./mesh-file.ts";
 
 export type MeshSystem = "meshtastic" | "meshcore" | "thread";
 
@@ -39,9 +44,11 @@ export interface MeshOptions {
   readonly battery?: string | undefined;
 }
 
-/** File kinds of IEEE 802.15.4 meshes. */
-const THREAD_FILE_KINDS = /zigbee|zha|openthread|cooja|k7/iu;
-const MESHCORE_FILE_KINDS = /meshcore/iu;
+/** By file format; all others are taken for Meshtastic. */
+const SYSTEMS = new Map<string, MeshSystem>([
+  ...[zigbee2mqtt, zha, threadTopology, threadNeighbours, cooja, k7].map(({ name }) => [name, "thread"] as const),
+  [meshcore.name, "meshcore"],
+]);
 
 /**
  * Builds the plan.
@@ -65,14 +72,9 @@ export function planMesh(
       `The file has ${what} positions: add a file of positions with --places, or use the neighbour tables of all nodes.`,
     );
   }
-  const system = THREAD_FILE_KINDS.test(mesh.kind)
-    ? "thread"
-    : MESHCORE_FILE_KINDS.test(mesh.kind)
-      ? "meshcore"
-      : "meshtastic";
   return {
     mesh,
-    system,
+    system: SYSTEMS.get(mesh.kind) ?? "meshtastic",
     hasLinks,
     isMeasured,
     nodes,

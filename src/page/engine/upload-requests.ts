@@ -131,8 +131,8 @@ async function advise({ log, said, unit }: AdviceRequest, respond: Respond, end:
 }
 
 /** Whether the advice is complete, apart from the sensitivity analysis. */
-function isComplete({ missing, withoutSockets }: AdviceResult): boolean {
-  return missing === undefined && withoutSockets !== "unknown" && withoutSockets?.missing === undefined;
+function isComplete({ missing, onBatteries }: AdviceResult): boolean {
+  return missing === undefined && onBatteries !== "unknown" && onBatteries?.missing === undefined;
 }
 
 const STAGE_TEXTS: { readonly [stage in Stage]: (done: SweepProgress) => string } = {
@@ -156,9 +156,9 @@ function createStepReporter(report: (words: string) => void): RoundsOptions["onP
 
 function toAdviceView(advice: WithAssumptions<AdviceResult>, log: UploadedLog, rounds: RoundsInMemory): AdviceView {
   // For a preview, the number of pending simulations would not describe its basis.
-  const missing = advice.isFirstLook && advice.missing ? "it is not yet confirmed" : advice.missing;
+  const missing = advice.isUnconfirmed && advice.missing ? "it is not yet confirmed" : advice.missing;
   const { headline, sentences } = buildPageAdvice({ ...advice, missing });
-  const text = rounds.writtenOf(advice.isFirstLook ? "look" : "judge")!;
+  const text = rounds.writtenOf(advice.isUnconfirmed ? "look" : "judge")!;
   const request = { file: "scenario.yaml", seed: advice.study.seeds[0], set: bestSettingOverrides(advice.best) };
   const { scenario, files } = pageScenario(text, request, () => log.text)!;
   const asked = { scenario, files };

@@ -9,7 +9,8 @@ import { findRadio, type RadioChoice } from "../../../sim/radio/medium-factory.t
 import type { Settings } from "../../scenario/resolved.ts";
 import { checkedGatewayNames } from "./gateways.ts";
 import type { NetworkPlan } from "./link-network.ts";
-import { SetupError, withSetupErrors } from "./setup-error.ts";
+import { PartitionError } from "./partition-error.ts";
+import { withSetupErrors } from "./setup-error.ts";
 
 /** Maximum names listed in a warning. */
 const NAMES_SHOWN = 5;
@@ -116,7 +117,7 @@ export function checkReachability(
   const aim = hasGateway ? "a gateway" : vertices[0].name;
   const sensing = vertices.filter(({ isGateway }) => !isGateway).length;
   if (apart.length * 2 >= sensing) {
-    throw new SetupError(
+    throw new PartitionError(
       path,
       `${apart.length} of ${sensing} nodes out of reach (${apart[0]} first)`,
       `a field in which most nodes reach ${aim}, directly or over relays`,

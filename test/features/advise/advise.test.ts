@@ -57,7 +57,7 @@ it("calls an answer interim, and says what is missing, where it was ended early"
   const onFirst = () => enough.abort();
   const options = { deployment, mayMiss: 0.01, folder, code: "1", timeS: 1000, signal: enough.signal, onFirst };
   const { missing, question, ...found } = await inFolder(recommendProtocol, DRAFTED, options);
-  expect(found.isFirstLook).toBe(true);
+  expect(found.isUnconfirmed).toBe(true);
   expect(missing).toBe("0 of at least 10 seeds are done");
   expect(headlineOf({ ...found }, question, missing)).toMatch(/^Interim answer: 0 of .* are done\. ./);
 }, 120_000);

@@ -28,7 +28,7 @@ export function questionFor(protocols: readonly string[], more: Partial<Question
       BATTERIES.radio,
       ...quiet.map((name) => ({ path: `protocols.${name}.delta`, values: [0.2, 0.5], changes: [0.2, 0.5] })),
     ],
-    plant: BATTERIES,
+    power: BATTERIES,
     mayMiss: 0.01,
     sensorUnit: "°C",
     nodes: 8,

@@ -22,18 +22,18 @@ it("knows whether nodes have to relay for others", () => {
 it("needs no socket where nobody relays, and asks for none where there are none", () => {
   expect(choosePowerPlan(undefined, 0).kind).toBe("direct");
   expect(choosePowerPlan(false, 0).kind).toBe("direct");
-  expect(choosePowerPlan(undefined, 3).kind).toBe("sockets");
+  expect(choosePowerPlan(undefined, 3).kind).toBe("mains");
   expect(choosePowerPlan(false, 3).kind).toBe("batteries");
-  expect(choosePowerPlan(true, 0).kind).toBe("sockets");
+  expect(choosePowerPlan(true, 0).kind).toBe("mains");
 });
 
 it("powers nodes in ways that can be simulated with each way to listen", () => {
   const folder = temporaryFolder();
   try {
-    for (const plant of [choosePowerPlan(true, 3), BATTERIES, choosePowerPlan(undefined, 0)]) {
-      const file = folder.write("plant.yaml", JSON.stringify(applyPowerPlan(plant, world("25 m"))));
-      for (const value of plant.radio.values) {
-        const checked = checkScenario({ file, seed: "1", set: [`${plant.radio.path}=${value}`] });
+    for (const power of [choosePowerPlan(true, 3), BATTERIES, choosePowerPlan(undefined, 0)]) {
+      const file = folder.write("power.yaml", JSON.stringify(applyPowerPlan(power, world("25 m"))));
+      for (const value of power.radio.values) {
+        const checked = checkScenario({ file, seed: "1", set: [`${power.radio.path}=${value}`] });
         expect([value, checked.ok ? [] : checked.problems]).toEqual([value, []]);
       }
     }

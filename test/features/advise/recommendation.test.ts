@@ -92,8 +92,8 @@ describe("the advice with sockets for relays and without", () => {
   const readings = logOf(Array.from({ length: 100 }, (_, i) => 20 + (i % 3)));
   const question = questionFor(["resonance", "mqtt-sn"], { readings });
   const judged = (found: object) => ({ ...found, question, missing: undefined });
-  const said = (withoutSockets: object | string) => fullHeadline({ ...judged(with_), withoutSockets } as never);
-  const set = (withoutSockets: object | string) => settingSentences({ ...judged(with_), withoutSockets } as never);
+  const said = (onBatteries: object | string) => fullHeadline({ ...judged(with_), onBatteries } as never);
+  const set = (onBatteries: object | string) => settingSentences({ ...judged(with_), onBatteries } as never);
 
   it("is a short sentence for each", () => {
     const without = told([made("resonance", { years: 2 }), made("mqtt-sn", { years: 1 })]);

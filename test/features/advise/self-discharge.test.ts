@@ -30,6 +30,6 @@ it("speaks of a cell that was named only where it loses more than the node draws
   expect(selfDischargeNotes({ kind: "cr2032" }, [{ years: 8 }])).toEqual([]);
   expect(selfDischargeNotes({ kind: "li-ion-18650" }, [{ years: 1 }])).toEqual([]);
   expect(selfDischargeNotes({ kind: "li-ion-18650" }, [{ years: 2.7 }])).toEqual([
-    expect.stringMatching(/loses 30 % a year .* within 3\.3 years/),
+    expect.stringMatching(/30 % a year.* 3\.3 years/),
   ]);
 });

@@ -91,7 +91,7 @@ describe("a model's file", () => {
     ["some.gguf", "no model at all, but a text", "does not begin as safetensors do"],
     ["empty.gguf", "", "it ends after 0 bytes"],
     ["a/config.json", "{", "not a JSON document"],
-    ["b/config.json", '{"model":"x"}', "does not say hidden_size"],
+    ["b/config.json", '{"model":"x"}', "lacks hidden_size"],
     ["c/config.json", JSON.stringify({ ...CONFIG, vocab_size: -1 }), "vocab_size in config.json is -1"],
   ])("that is wrong is refused: %s", (name, content, message) => {
     expect(() => resolveModel(file(name, content), undefined)).toThrow(message);

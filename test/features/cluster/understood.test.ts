@@ -66,8 +66,8 @@ describe("--machines", () => {
     ["my-box: 24 GB, 936 GB/s, 32 GB, 100 GB/s", "more than one machine"],
     ["RTX 3090 64 GB", "that of PC with NVIDIA RTX 3090 is 24 GB"],
     ["2", "no machine is called"],
-    ["my-box: fast", "says nothing of my-box"],
-    ["my-box: 64 GB", "how much memory it has, and how fast"],
+    ["my-box: fast", "not a property of my-box"],
+    ["my-box: 64 GB", "memory size and bandwidth"],
     ["0 mac mini m4", "one or more"],
     ["1000 mac mini m4", "up to 64"],
   ])("%s is refused, with what would do", (text, message) => {

@@ -36,7 +36,7 @@ export type RadioComparison = ReturnType<typeof comparisonJson>;
 export function comparisonAnswer(compared: RadioRanking, assumed: readonly Assumption[], program: string): Answer {
   const { ways, leftOut } = compared;
   const [first] = ways;
-  const range = first && worstCaseNote([first.one], first.told.study.leavesOpen);
+  const range = first && worstCaseNote([first.one], first.recommendation.study.leavesOpen);
   const notes = [
     ...reversalLines(compared),
     ...exclusionLines(leftOut),
@@ -69,9 +69,9 @@ function nextCommands({ way, scenario }: RadioTrial, program: string): readonly 
 /** "Over ESP-NOW the network lifetime is 2.6 to 5.9 years, over Wi-Fi 57 to 107 days: take ESP-NOW." */
 export function radioHeadline({ ways, taken }: RadioRanking): string {
   if (ways.length === 0) return "There are no results: the time limit passed before any run finished.";
-  const lives = ways.map(({ way, one, told }, place) => {
+  const lives = ways.map(({ way, one, recommendation }, place) => {
     const words = place === 0 ? "the network lifetime is " : "";
-    return `over ${way.name} ${words}${formatCostRange(one, told.gauge)}`;
+    return `over ${way.name} ${words}${formatCostRange(one, recommendation.gauge)}`;
   });
   const failing = ways.filter(({ life }) => !life.doesWork).map(({ way }) => way.name);
   const but = failing.length === 0 ? "" : ` Too many alarms are missed over ${joinList(failing)}.`;
@@ -114,9 +114,9 @@ function reversalLines({ ways, taken, turns }: RadioRanking): readonly string[] 
 }
 
 function relayLines(ways: readonly RadioTrial[]): readonly string[] {
-  return ways.flatMap(({ way, question: { relays, nodes, plant } }) => {
+  return ways.flatMap(({ way, question: { relays, nodes, power } }) => {
     if (relays === undefined || relays === 0) return [];
-    const how = plant.kind === "batteries" ? "on their batteries" : "which need mains power";
+    const how = power.kind === "batteries" ? "on their batteries" : "which need mains power";
     return [`Over ${way.name} up to ${count(relays)} of ${count(nodes)} nodes have to relay for others, ${how}.`];
   });
 }
@@ -132,7 +132,7 @@ export function radioCaveats({ ways }: RadioRanking): readonly string[] {
 /** Explains how the figures were obtained. */
 function basisLines(ways: readonly RadioTrial[]): readonly string[] {
   if (ways.length === 0) return [];
-  const leastS = Math.min(...ways.map(({ told }) => told.study.durationS));
+  const leastS = Math.min(...ways.map(({ recommendation }) => recommendation.study.durationS));
   const played = duration(leastS < 36_000 ? Math.round(leastS) : Math.floor(leastS / 3600) * 3600);
   const isCut = ways.some(({ life }) => isCutOff(life.years));
   const cut = isCut
@@ -147,11 +147,11 @@ function basisLines(ways: readonly RadioTrial[]): readonly string[] {
 
 /** Explains why the table counts fewer alarms than the log has. */
 function alarmNotes(ways: readonly RadioTrial[]): readonly string[] {
-  const { readings, judgingFromUs } = ways[0]!.question;
+  const { readings, holdoutFromUs } = ways[0]!.question;
   const all = readings.alarms.length;
   if (ways.every(({ one }) => (one.missed?.alarms ?? 0) >= all)) return [];
   const why =
-    judgingFromUs === undefined
+    holdoutFromUs === undefined
       ? "the others lie outside the part that was simulated"
       : "its first half was used for tuning and is left out. Where a threshold missed too much of the second half, finer ones were tried";
   return [`The table counts only some of the log’s ${count(all)} alarms: ${why}.`];
@@ -171,7 +171,7 @@ type Column = readonly [heading: string, of: (one: RadioTrial) => string];
 
 const RESULTS: readonly Column[] = [
   ["protocol", ({ one }) => one.named.name],
-  ["lifetime", ({ one, told }) => formatCostRange(one, told.gauge)],
+  ["lifetime", ({ one, recommendation }) => formatCostRange(one, recommendation.gauge)],
   ["alarms missed", ({ one }) => formatMissedCi(one.missed)],
   ["reach", (one) => formatRange(one.reachM)],
 ];
@@ -192,8 +192,8 @@ function radioTable(id: string, columns: readonly Column[], ways: readonly Radio
 }
 
 /** "Over ESP-NOW, nodes send changes above 1 °C and sleep deeply in between." */
-function settingLine({ way, one, told, question }: RadioTrial): string {
-  const advice = told.adviceFor(one);
+function settingLine({ way, one, recommendation, question }: RadioTrial): string {
+  const advice = recommendation.adviceFor(one);
   return `Over ${way.name}, nodes send ${thresholdText(advice, question)} and ${advice.radio}.`;
 }
 
@@ -204,8 +204,8 @@ export function comparisonJson(compared: RadioRanking, assumed: readonly Assumpt
     headline: radioHeadline(compared),
     take: taken.map(({ way }) => way.name),
     radios: ways.map((tried) => {
-      const { way, question, one, told, life, reachM, scenario } = tried;
-      const { change = null, radio, further } = told.adviceFor(one);
+      const { way, question, one, recommendation, life, reachM, scenario } = tried;
+      const { change = null, radio, further } = recommendation.adviceFor(one);
       return {
         name: way.name,
         radio: way.radio,

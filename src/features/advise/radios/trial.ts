@@ -29,16 +29,16 @@ interface RadioVariation extends DescribedVariation {
 
 /** Lists the variations: another board, the next duty cycle, other device settings, and twice the distance. */
 function listVariations(way: RadioOption, question: Question, fixed: Parameters): readonly RadioVariation[] {
-  const { world, plant } = question;
+  const { world, power } = question;
   const board = questionBoard(question);
   const otherBoards = Object.entries(builtInCatalogues.boards)
     .filter(([name, { radios }]) => name !== board && way.radio in radios)
     .map(([value]) => ({ path: "nodes.board", usual: board, value, words: `on ${boardName(value)} boards` }));
-  const { path, values, words } = plant.radio;
+  const { path, values, words } = power.radio;
   const dutyCycles = values
     .slice(1)
     .map((value, i) => ({ path, usual: values[i]!, value, words: `if nodes ${words![i + 1]}` }));
-  const proviso = way.devices === undefined && plant.kind === "direct" ? ", if relays are mains-powered" : "";
+  const proviso = way.devices === undefined && power.kind === "direct" ? ", if relays are mains-powered" : "";
   return [
     ...otherBoards.slice(0, 1),
     ...dutyCycles.filter(({ usual }) => usual === fixed[path]),
@@ -64,7 +64,7 @@ export interface RadioCandidate {
 
 export interface RadioTrial extends RadioCandidate {
   /** The best protocol according to the confirmation runs. */
-  readonly told: Recommendation;
+  readonly recommendation: Recommendation;
   readonly one: ArmSummary;
   readonly life: Lifetime;
   /** The lifetime in each of those runs. */
@@ -86,16 +86,16 @@ export async function runRadioTrial(
   runs: StageRunner,
 ): Promise<RadioTrial | undefined> {
   const { way } = candidate;
-  const asked = candidate.question.plant.kind === "batteries" ? narrowSearch(candidate.question) : candidate.question;
+  const asked = candidate.question.power.kind === "batteries" ? narrowSearch(candidate.question) : candidate.question;
   let best = await findBest(way, asked, runs);
   // Missed alarms may be due to the threshold, not the radio: retry with finer ones, then the finest.
   for (const isLast of [false, true]) {
     if (best === undefined || armLifetime(best.one.arm, mayMiss).doesWork) break;
-    const { change } = best.told.adviceFor(best.one);
+    const { change } = best.recommendation.adviceFor(best.one);
     if (change !== undefined) best = await findBest(way, refineBelow(isLast ? 0 : change, asked), runs);
   }
   if (best === undefined) return undefined;
-  const { question, part, told, one } = best;
+  const { question, part, recommendation, one } = best;
   const variations = listVariations(way, question, part.fixed);
   const scenario = renderScenario(question, { ...part, worlds: 1, ...oneAtATime(variations, true) });
   const varied = await runs.run("vary", scenario);
@@ -106,10 +106,10 @@ export async function runRadioTrial(
   return {
     ...candidate,
     question,
-    told,
+    recommendation,
     one,
     life: armLifetime(one.arm, mayMiss),
-    lives: told.study.seeds.map((_, world) => armLifetime(one.arm, mayMiss, world)),
+    lives: recommendation.study.seeds.map((_, world) => armLifetime(one.arm, mayMiss, world)),
     asIs: lifeWith(),
     changed: varied.isWhole ? variations.map((change) => ({ change, life: lifeWith(change) })) : [],
     scenario: runs.fileOf("judge"),
@@ -118,23 +118,23 @@ export async function runRadioTrial(
 
 /** Searches for the best protocol and settings, and confirms them on other seeds. */
 async function findBest(way: RadioOption, question: Question, runs: StageRunner) {
-  const isRelaying = question.plant.kind === "batteries";
-  const looked = await searchSettings(question, (text, isNeeded) => runs.run("look", text, { isNeeded }), {
+  const isRelaying = question.power.kind === "batteries";
+  const searched = await searchSettings(question, (text, isNeeded) => runs.run("look", text, { isNeeded }), {
     samples: SAMPLES.round,
     // One seed is enough when radios sleep.
     worlds: isRelaying ? RELAYING.worlds : 1,
     // Near ties may differ in poor conditions. With relays they seldom do, and there is more to search.
     isThorough: way.devices !== undefined,
   });
-  const [first, ...others] = bestPerProtocol(looked.arms, question);
-  if (first === undefined || !looked.isWhole) return undefined;
+  const [first, ...others] = bestPerProtocol(searched.arms, question);
+  if (first === undefined || !searched.isWhole) return undefined;
   const lifeIn = (arm: Arm): Lifetime => armLifetime(arm, question.mayMiss);
   const chosen = others.reduce((best, arm) => (compareLifetimes(lifeIn(arm), lifeIn(best)) < 0 ? arm : best), first);
   const part = { ...planConfirmation(question, [chosen], SAMPLES.world), varied: [], worlds: SEEDS };
   const { study, isWhole } = await runs.run("judge", renderScenario(question, part));
-  const told = recommend(study, { question, fixed: part.fixed, isSpent: true });
-  const [one] = told.best;
-  return one === undefined || !isWhole ? undefined : { question, part, told, one };
+  const recommendation = recommend(study, { question, fixed: part.fixed, isSpent: true });
+  const [one] = recommendation.best;
+  return one === undefined || !isWhole ? undefined : { question, part, recommendation, one };
 }
 
 /** Keeps the thresholds below `change` that report all of the log's alarms, or else the finest. */
@@ -149,15 +149,15 @@ function refineBelow(change: number, question: Question): Question {
 }
 
 /** Reduces the protocols and settings to choose from. */
-function narrowSearch({ plant, choices, protocols, ...question }: Question): Question {
-  const { values, words } = plant.radio;
+function narrowSearch({ power, choices, protocols, ...question }: Question): Question {
+  const { values, words } = power.radio;
   const step = Math.ceil(values.length / RELAYING.intervals);
   const isKept = (_: unknown, place: number) => place % step === step - 1;
-  const radio = { ...plant.radio, values: values.filter(isKept), words: words!.filter(isKept) };
+  const radio = { ...power.radio, values: values.filter(isKept), words: words!.filter(isKept) };
   return {
     ...question,
-    plant: { ...plant, radio, signsUs: plant.signsUs.filter(isKept) },
-    choices: choices.flatMap((one) => (one === plant.radio ? [radio] : one.path.endsWith(".batch") ? [] : [one])),
+    power: { ...power, radio, keepAlivesUs: power.keepAlivesUs.filter(isKept) },
+    choices: choices.flatMap((one) => (one === power.radio ? [radio] : one.path.endsWith(".batch") ? [] : [one])),
     protocols: Object.fromEntries(Object.entries(protocols).filter(([name]) => RELAYING.protocols.includes(name))),
   };
 }

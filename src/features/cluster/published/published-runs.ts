@@ -3,7 +3,7 @@
  * the same model.
  */
 
-import type { PublishedRun } from "./cluster.ts";
+import type { PublishedRun } from "./published-run.ts";
 import { distributedLlama } from "./runs/distributed-llama.ts";
 import { exo } from "./runs/exo.ts";
 import { llamaCpp } from "./runs/llama-cpp.ts";

@@ -43,9 +43,9 @@ it.each(RADIO_OPTIONS)(
   "$name has a board with its radio, carries a log, and reaches as far as the path loss lets it",
   (way) => {
     expect(Object.keys(boardCatalogue[way.board as keyof typeof boardCatalogue].radios)).toContain(way.radio);
-    const { protocols, plant, world } = buildQuestion(drafted(60), { ways: [way] }, REQUEST.file, 0.01);
+    const { protocols, power, world } = buildQuestion(drafted(60), { ways: [way] }, REQUEST.file, 0.01);
     expect(Object.keys(protocols)).not.toEqual([]);
-    expect(plant.radio.words!.every((words) => words !== "")).toBe(true);
+    expect(power.radio.words!.every((words) => words !== "")).toBe(true);
     const far = reachM(world, REQUEST);
     expect(far).toBeGreaterThan(25);
     const behindWalls = { ...world, channel: { pathLoss: { kind: "log-distance", exponent: 4 } } };

@@ -1,13 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/model-catalogue.ts";
 import { fitBandwidth, fitMachine } from "../../../../src/features/cluster/published/machine-fit.ts";
-import {
-  clusterErrors,
-  estimateTokensPerS,
-  publishedTokensPerS,
-} from "../../../../src/features/cluster/published/prediction-errors.ts";
+import { publishedTokensPerS } from "../../../../src/features/cluster/published/published-run.ts";
 import { publishedRuns } from "../../../../src/features/cluster/published/published-runs.ts";
-import { simulatedTokensPerS } from "../../../../src/features/cluster/published/simulate-cluster.ts";
+import { clusterErrors, estimateTokensPerS } from "../../../validation/models/computing/clusters/prediction-errors.ts";
+import { simulatedTokensPerS } from "../../../validation/models/computing/clusters/simulate-cluster.ts";
 
 const ofOneUser = publishedRuns.filter(({ cluster }) => (cluster.settings.users ?? 1) === 1);
 

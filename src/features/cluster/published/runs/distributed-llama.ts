@@ -2,9 +2,9 @@
 import type { MachineSpeed } from "../../../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../../sim/protocol/resonance/inference/model-catalogue.ts";
-import type { ClusterNetwork, PublishedRun } from "../cluster.ts";
-import { cloud, gigabit, lowLatencyWifi } from "../cluster.ts";
 import { fitBandwidth, fitMachineWithSlowOutput } from "../machine-fit.ts";
+import type { ClusterNetwork, PublishedRun } from "../published-run.ts";
+import { cloud, gigabit, lowLatencyWifi } from "../published-run.ts";
 
 const REPOSITORY = "b4rtaz/distributed-llama";
 const README = `${REPOSITORY}, README, June 2024`;

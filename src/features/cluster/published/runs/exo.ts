@@ -2,9 +2,9 @@
 import { MS_PER_S } from "../../../../../models/base/units.ts";
 import type { LanguageModel } from "../../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../../sim/protocol/resonance/inference/model-catalogue.ts";
-import type { PublishedRun } from "../cluster.ts";
-import { gigabit, thunderbolt, thunderboltRdma, wifi } from "../cluster.ts";
 import { fitBandwidth, fitMachine } from "../machine-fit.ts";
+import type { PublishedRun } from "../published-run.ts";
+import { gigabit, thunderbolt, thunderboltRdma, wifi } from "../published-run.ts";
 
 const EXO = "exo-explore/exo";
 const unit = "tokens/s";

@@ -2,9 +2,9 @@
 import { MS_PER_S } from "../../../../../models/base/units.ts";
 import type { MachineSpeed } from "../../../../../sim/protocol/mesh/machine.ts";
 import { languageModels } from "../../../../../sim/protocol/resonance/inference/model-catalogue.ts";
-import type { PublishedRun } from "../cluster.ts";
-import { fiveGigabit, gb10Cable, gigabit } from "../cluster.ts";
 import { fitBandwidth, fitMachine } from "../machine-fit.ts";
+import type { PublishedRun } from "../published-run.ts";
+import { fiveGigabit, gb10Cable, gigabit } from "../published-run.ts";
 
 const CLUSTER = "geerlingguy/ai-benchmarks, issue 21";
 

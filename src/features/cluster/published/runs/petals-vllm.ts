@@ -2,9 +2,9 @@
 import { MS_PER_S } from "../../../../../models/base/units.ts";
 import type { LanguageModel } from "../../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../../sim/protocol/resonance/inference/model-catalogue.ts";
-import type { PublishedRun } from "../cluster.ts";
-import { fiveGigabit, gb10Cable, slowInternet } from "../cluster.ts";
 import { fitBandwidth, fitMachine } from "../machine-fit.ts";
+import type { PublishedRun } from "../published-run.ts";
+import { fiveGigabit, gb10Cable, slowInternet } from "../published-run.ts";
 import { framework } from "./llama-cpp.ts";
 
 const unit = "tokens/s";

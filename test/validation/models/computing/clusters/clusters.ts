@@ -1,8 +1,8 @@
 /** Language models on several machines, as others measured them. */
 import { MS_PER_S } from "../../../../../models/base/units.ts";
 import { publishedRuns } from "../../../../../src/features/cluster/published/published-runs.ts";
-import { simulatedTokensPerS } from "../../../../../src/features/cluster/published/simulate-cluster.ts";
 import type { PublishedModel } from "../../../published.ts";
+import { simulatedTokensPerS } from "./simulate-cluster.ts";
 
 export const clusters: PublishedModel = {
   name: "clusters",

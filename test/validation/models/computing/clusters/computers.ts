@@ -3,8 +3,8 @@ import type { Board } from "../../../../../models/board/board.ts";
 import { boardCatalogue } from "../../../../../models/board/catalogue.ts";
 import type { LanguageModel } from "../../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../../sim/protocol/resonance/inference/model-catalogue.ts";
-import { simulatedTokensPerS } from "../../../../../src/features/cluster/published/simulate-cluster.ts";
 import type { PublishedModel, PublishedRow } from "../../../published.ts";
+import { simulatedTokensPerS } from "./simulate-cluster.ts";
 
 type Computer = keyof typeof boardCatalogue;
 type Name = keyof typeof languageModels;

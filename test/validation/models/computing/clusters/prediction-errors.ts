@@ -1,16 +1,17 @@
 /** Error of an analytic throughput estimate against the published cluster benchmarks. */
 
-import { BITS_PER_BYTE, MS_PER_S, US_PER_S } from "../../../../models/base/units.ts";
-import type { LocalNetwork } from "../../../../models/link/local-networks.ts";
-import { localNetworks } from "../../../../models/link/local-networks.ts";
-import { wireBytes } from "../../../../sim/net/ethernet-overhead.ts";
-import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
-import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
-import { layerCost, outputCost } from "../../../../sim/protocol/resonance/inference/language-model.ts";
-import { medianOf } from "../../../run/statistics/averages.ts";
-import type { Cluster, ClusterNetwork, PublishedRun } from "./cluster.ts";
-import { defaultInferenceSettings } from "./cluster.ts";
-import { publishedRuns } from "./published-runs.ts";
+import { BITS_PER_BYTE, US_PER_S } from "../../../../../models/base/units.ts";
+import type { LocalNetwork } from "../../../../../models/link/local-networks.ts";
+import { localNetworks } from "../../../../../models/link/local-networks.ts";
+import { wireBytes } from "../../../../../sim/net/ethernet-overhead.ts";
+import type { MachineSpeed } from "../../../../../sim/protocol/mesh/machine.ts";
+import type { LanguageModel } from "../../../../../sim/protocol/resonance/inference/language-model.ts";
+import { layerCost, outputCost } from "../../../../../sim/protocol/resonance/inference/language-model.ts";
+import type { Cluster, ClusterNetwork } from "../../../../../src/features/cluster/published/published-run.ts";
+import { publishedTokensPerS } from "../../../../../src/features/cluster/published/published-run.ts";
+import { publishedRuns } from "../../../../../src/features/cluster/published/published-runs.ts";
+import { medianOf } from "../../../../../src/run/statistics/averages.ts";
+import { defaultInferenceSettings } from "./simulate-cluster.ts";
 
 // Closed-form single-user throughput. Nearly equal to the simulator's result, and 1,000 times faster.
 
@@ -74,11 +75,6 @@ export interface ClusterErrors {
   readonly runs: number;
   readonly median: number;
   readonly worst: number;
-}
-
-/** Converts the published figure to tokens per second. */
-export function publishedTokensPerS({ published, unit }: PublishedRun): number {
-  return unit === "ms/token" ? MS_PER_S / Number(published) : Number(published);
 }
 
 /** Computes the errors of single-user runs for one kind of split, excluding fitted runs. Takes about 1 ms. */

@@ -1,16 +1,18 @@
 /** Simulates a published cluster with the `inference` protocol. */
 
-import { US_PER_S } from "../../../../models/base/units.ts";
-import { defineComputer } from "../../../../models/board/computer/computer.ts";
-import { localNetworks } from "../../../../models/link/local-networks.ts";
-import type { Observer } from "../../../../sim/observer.ts";
-import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
-import { inference } from "../../../../sim/protocol/resonance/inference/inference.ts";
-import { World } from "../../../../sim/world.ts";
-import type { NodeSpec, WorldSpec } from "../../../../sim/world-spec.ts";
-import { buildLinkNetwork } from "../../../run/setup/link-network.ts";
-import { describeMachines } from "../../../run/setup/machines.ts";
-import { type Cluster, type ClusterNetwork, defaultInferenceSettings } from "./cluster.ts";
+import { US_PER_S } from "../../../../../models/base/units.ts";
+import { defineComputer } from "../../../../../models/board/computer/computer.ts";
+import { localNetworks } from "../../../../../models/link/local-networks.ts";
+import type { Observer } from "../../../../../sim/observer.ts";
+import type { MachineSpeed } from "../../../../../sim/protocol/mesh/machine.ts";
+import { inference } from "../../../../../sim/protocol/resonance/inference/inference.ts";
+import { type InferenceSettings, inferenceSettings } from "../../../../../sim/protocol/resonance/inference/settings.ts";
+import { World } from "../../../../../sim/world.ts";
+import type { NodeSpec, WorldSpec } from "../../../../../sim/world-spec.ts";
+import type { Cluster, ClusterNetwork } from "../../../../../src/features/cluster/published/published-run.ts";
+import { buildLinkNetwork } from "../../../../../src/run/setup/link-network.ts";
+import { describeMachines } from "../../../../../src/run/setup/machines.ts";
+import { parseTimeUs } from "../../../../../src/scenario/quantity.ts";
 
 /** The simulation advances in these steps until enough tokens have arrived. */
 const STEP_US = 1000;
@@ -81,3 +83,22 @@ function buildWorldSpec(nodes: readonly NodeSpec[], network: ClusterNetwork): Wo
   });
   return { seed: SEED, durationUs: DURATION_US, epochMs: 0, nodes, medium, digestWindowUs: DURATION_US };
 }
+
+/** Short enough for the KV cache not to matter; the sources give no lengths. */
+const PROMPT = 1;
+const ANSWER = 1000;
+/** Returns the scenario defaults, except that hidden states are sent as raw tensors. */
+export const defaultInferenceSettings = (): Omit<InferenceSettings, "model" | "split"> => ({
+  machines: undefined,
+  layers: undefined,
+  users: 1,
+  batch: 1,
+  prompt: PROMPT,
+  answer: ANSWER,
+  states: "f16",
+  kept: 0,
+  format: "tensor",
+  // Software overhead per hidden state sent, as for the programs to which the default was fitted.
+  handling: parseTimeUs(inferenceSettings.handling.default),
+  sums: { perLayer: 2, through: "all" },
+});

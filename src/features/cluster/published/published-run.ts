@@ -1,10 +1,9 @@
 /** Types and network presets for published benchmarks of distributed LLM inference. */
+import { MS_PER_S } from "../../../../models/base/units.ts";
 import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
 import type { InferenceSettings } from "../../../../sim/protocol/resonance/inference/settings.ts";
-import { inferenceSettings } from "../../../../sim/protocol/resonance/inference/settings.ts";
 import type { SwitchedChoice } from "../../../run/setup/link-network.ts";
-import { parseTimeUs } from "../../../scenario/quantity.ts";
 
 /** A catalogue network, with optional overrides. */
 export type ClusterNetwork = Pick<SwitchedChoice, "network" | "roundTrip" | "bitRate">;
@@ -35,24 +34,10 @@ export interface PublishedRun {
   readonly reason?: string;
 }
 
-/** Short enough for the KV cache not to matter; the sources give no lengths. */
-const PROMPT = 1;
-const ANSWER = 1000;
-/** Returns the scenario defaults, except that hidden states are sent as raw tensors. */
-export const defaultInferenceSettings = (): Omit<InferenceSettings, "model" | "split"> => ({
-  machines: undefined,
-  layers: undefined,
-  users: 1,
-  batch: 1,
-  prompt: PROMPT,
-  answer: ANSWER,
-  states: "f16",
-  kept: 0,
-  format: "tensor",
-  // Software overhead per hidden state sent, as for the programs to which the default was fitted.
-  handling: parseTimeUs(inferenceSettings.handling.default),
-  sums: { perLayer: 2, through: "all" },
-});
+/** Converts the published figure to tokens per second. */
+export function publishedTokensPerS({ published, unit }: PublishedRun): number {
+  return unit === "ms/token" ? MS_PER_S / Number(published) : Number(published);
+}
 
 // Networks of the published clusters. None of these figures was fitted.
 

@@ -1,8 +1,8 @@
 /** Generates the reference pages from the descriptions that the program itself uses. `npm run docs` writes them. */
-import { type CatalogueName, catalogueNames, sectionPath } from "../../src/cli/list-catalogues.ts";
-import { sections } from "../../src/cli/list-sections.ts";
-import { type ListedKind, listKinds } from "../../src/cli/listing.ts";
-import type { SettingRow } from "../../src/cli/setting-rows.ts";
+import { type CatalogueName, catalogueNames, sectionPath } from "../../src/features/list/catalogue-names.ts";
+import { CATALOGUES } from "../../src/features/list/catalogues.ts";
+import { type ListedKind, listKinds } from "../../src/features/list/listing.ts";
+import type { SettingRow } from "../../src/features/list/setting-rows.ts";
 import { METRICS } from "../../src/run/metrics/catalogue.ts";
 import { TABLES } from "../../src/run/tables/table-schemas.ts";
 import { TRACE_COLUMNS, TRACE_DETAILS } from "../../src/run/trace/trace-schema.ts";
@@ -89,7 +89,7 @@ function settingBlocks(): readonly string[] {
 }
 
 function catalogueBlocks(name: CatalogueName): readonly string[] {
-  const kinds = listKinds(sections[name]);
+  const kinds = listKinds(CATALOGUES[name]);
   const heading = `## ${name[0]!.toUpperCase()}${name.slice(1)}`;
   const under = (place: string) => (place === "" ? "" : `Under ${code(place)}.`);
   const common = name === "protocols" ? "protocols.NAME" : sectionPath(name, "");

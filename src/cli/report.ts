@@ -34,7 +34,8 @@ export const report = Command.make(
         return yield* wrongInput("--full prints everything: use it without --metric and --format.");
       return yield* output === undefined ? printStoredResults(folder) : printOutput(folder, output, json);
     }
-    const { loadStoredStudy, RESULTS_FILE } = yield* Effect.promise(() => import("../features/sweep/run-sweep.ts"));
+    const { loadStoredStudy } = yield* Effect.promise(() => import("../features/sweep/stored-study.ts"));
+    const { RESULTS_FILE } = yield* Effect.promise(() => import("../study/store/store-file.ts"));
     if (existsSync(join(folder, RESULTS_FILE))) {
       const study = yield* attempt(() => loadStoredStudy(folder));
       // Keep an interim page rather than replacing it with an empty one.

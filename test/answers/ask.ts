@@ -2,8 +2,9 @@
 import { execFile } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { loadStoredStudy, RESULTS_FILE } from "../../src/features/sweep/run-sweep.ts";
+import { loadStoredStudy } from "../../src/features/sweep/stored-study.ts";
 import type { Answer } from "../../src/study/conclusion/claims.ts";
+import { RESULTS_FILE } from "../../src/study/store/store-file.ts";
 import type { Arm, Study } from "../../src/study/study.ts";
 import type { Need } from "./fresh.ts";
 

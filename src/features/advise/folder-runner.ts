@@ -5,8 +5,9 @@
 import { join } from "node:path";
 import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
 import { ThreadPool } from "../../platform/node/thread-pool.ts";
+import type { SweepProgress } from "../../study/progress.ts";
 import { STUDY_FILES } from "../../study/store/study-files.ts";
-import { type SweepProgress, sweep } from "../sweep/run-sweep.ts";
+import { sweep } from "../sweep/run-sweep.ts";
 import { ADVICE_FILE } from "./advice-file.ts";
 import type { Stage, StageRequest, StageResult, StageRunner } from "./stages.ts";
 

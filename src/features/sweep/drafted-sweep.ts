@@ -1,8 +1,9 @@
 /** Options for sweeping a generated mesh or cluster scenario. */
 import { join } from "node:path";
 import { writeManaged } from "../../platform/node/managed-files.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { Study } from "../../study/study.ts";
-import { SCENARIO_FILE, type SweepOptions, sweep } from "./run-sweep.ts";
+import { type SweepOptions, sweep } from "./run-sweep.ts";
 
 export interface DraftSweepOptions extends SweepOptions {
   readonly folder: string;

@@ -25,10 +25,6 @@ import { readWorldInfo } from "../../study/store/world-facts.ts";
 import { saveStudyHeader } from "./study-header.ts";
 import { planStudy, type StudyPlan, type StudyRequest } from "./study-plan.ts";
 
-export type { SweepProgress } from "../../study/progress.ts";
-export { loadStoredStudy } from "./stored-study.ts";
-export { RESULTS_FILE, SCENARIO_FILE, SweepStoreError };
-
 export interface SweepOptions extends Omit<RunStudyOptions, "store" | "executor"> {
   /** Number of worker threads. Default: one per core. */
   readonly workers?: number | undefined;

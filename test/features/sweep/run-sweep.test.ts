@@ -5,11 +5,12 @@ import { afterAll, describe, expect, it } from "vitest";
 import { codeIdentity } from "../../../src/bundle/code-identity.ts";
 import { run } from "../../../src/features/run/run.ts";
 import { mergeShards } from "../../../src/features/sweep/merge-shards.ts";
-import { loadStoredStudy, SweepStoreError, sweep as sweepFolder } from "../../../src/features/sweep/run-sweep.ts";
+import { sweep as sweepFolder } from "../../../src/features/sweep/run-sweep.ts";
+import { loadStoredStudy } from "../../../src/features/sweep/stored-study.ts";
 import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
 import { ThreadPool } from "../../../src/platform/node/thread-pool.ts";
 import { listResults } from "../../../src/study/store/result-list.ts";
-import { SweepStore } from "../../../src/study/store/sweep-store.ts";
+import { SweepStore, SweepStoreError } from "../../../src/study/store/sweep-store.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-sweep-"));

@@ -15,7 +15,7 @@ const SIMULATION = resolve(import.meta.dirname, "../run/run.ts");
 /** Caches the last identity with the digest of its sources. */
 const CACHE = "code-identity.json";
 /** A version bump alone changes no result. */
-const VERSION = /[\\/]src[\\/]experiment[\\/]version\.ts$/;
+const VERSION = /[\\/]src[\\/]run[\\/]version\.ts$/;
 /** Minified help texts of settings, which the simulation does not read. */
 const HELP = /\b(doc|summary):(["'`])(?:\\.|(?!\2)[^\\])*\2/gs;
 /** 128 bits. */

@@ -7,9 +7,9 @@ const source = new URL("../../src/cli/interruption.ts", import.meta.url).href;
 /** A program that listens to signals, and is busy for ever. */
 const busy = `
   import { writeSync } from "node:fs";
-  import { blocking } from ${JSON.stringify(source)};
+  import { runBlocking } from ${JSON.stringify(source)};
   for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(0));
-  blocking(() => {
+  runBlocking(() => {
     writeSync(1, "busy");
     for (;;);
   });

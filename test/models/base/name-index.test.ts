@@ -33,8 +33,8 @@ function isLikeMap(index: NameIndex, names: readonly string[], turns: readonly n
 /** Leaves a hole where a name was. */
 class Torn extends NameIndex {
   override remove(name: string): void {
-    const inner = this as unknown as { places: Int32Array; find(name: string): number };
-    inner.places[inner.find(name)] = 0;
+    const inner = this as unknown as { slots: Int32Array; findSlot(name: string): number };
+    inner.slots[inner.findSlot(name)] = 0;
   }
 }
 

@@ -102,7 +102,7 @@ describe("a store of results", () => {
     const other = await SweepStore.open(one.path);
     one.plan(planOf([["a1"]]), planned);
     const [{ arms }] = [...one.missing("code", ["s1"], 16)];
-    const keep = (store, seed, metrics) => store.keep("code", "1", [{ ...resultOf(arms[0].id, seed), metrics }]);
+    const keep = (store, seed, metrics) => store.saveResults("code", "1", [{ ...resultOf(arms[0].id, seed), metrics }]);
     keep(one, "s1", { energyJ: 1 });
     keep(other, "s2", { deaths: 2, energyJ: 1 });
     keep(one, "s3", { events: 3, deaths: 2 });

@@ -173,9 +173,9 @@ describe("where nodes go down by chance", () => {
       const candidates = graph.neighbours.map(() => new ParentCandidates());
       for (const [node, neighbour, rank] of all) {
         if (node === 0 || !graph.neighbours[node].includes(neighbour)) continue;
-        candidates[node].heard(neighbour, rank, 128);
+        candidates[node].updateRank(neighbour, rank, 128);
         const before = routes.nextHopToGateway(node);
-        const parent = candidates[node].choose(before, 0, (other) => isBehind(routes, other, node));
+        const parent = candidates[node].chooseParent(before, 0, (other) => isBehind(routes, other, node));
         if (parent !== undefined && parent !== before) routes.turnTo(node, parent);
       }
     });

@@ -44,7 +44,7 @@ function pair(settings) {
       random: () => 0.5,
       send: (packet) => {
         world.sent.push(packet.cmd);
-        queue.push(() => world.gateway.received(packet, 1));
+        queue.push(() => world.gateway.onPacket(packet, 1));
       },
       startTimer,
       stopTimer: (timer) => world.timers.delete(timer),
@@ -65,7 +65,7 @@ function pair(settings) {
       if (next === undefined || next[1] > untilUs) break;
       world.timers.delete(next[0]);
       world.nowUs = next[1];
-      if (next[0] === GATEWAY) world.gateway.timer();
+      if (next[0] === GATEWAY) world.gateway.onTimer();
       else client.onTimer(next[0]);
       settle();
     }

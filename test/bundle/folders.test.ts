@@ -39,7 +39,7 @@ describe("a folder for the time of a process", () => {
   ] as const)("is gone after %s, too", async (signal, code) => {
     const { child, said, ended } = begun(`
       signals.exitOnSignals();
-      console.log(folders.passingFolder("sub/made-"));
+      console.log(folders.temporaryFolder("sub/made-"));
       setInterval(() => {}, 1000);
     `);
     await said;
@@ -57,7 +57,7 @@ describe("a folder that several replace at once", () => {
       import { writeFileSync } from "node:fs";
       process.setMaxListeners(0); // each folder has one
       for (let round = 0; round < 200; round++) {
-        const made = folders.passingFolder("whole-");
+        const made = folders.temporaryFolder("whole-");
         for (const part of ["a", "b"]) writeFileSync(made + "/" + part, "${name}" + round);
         folders.replaceFolder("whole", made);
       }

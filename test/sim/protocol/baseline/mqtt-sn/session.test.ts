@@ -115,7 +115,7 @@ describe("A sleeping subscriber", () => {
     runTo(0);
     runTo(300 * S - 1);
     const held = world.gateway;
-    world.gateway = { received: () => {}, timer: () => {} };
+    world.gateway = { onPacket: () => {}, onTimer: () => {} };
     for (let i = 0; i < 12; i++) {
       runTo(300 * S + i * 9 * S);
       client.onPacket({ cmd: "register", topicId: 1, messageId: i, topic: "sensors/b" });

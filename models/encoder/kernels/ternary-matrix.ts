@@ -15,8 +15,6 @@ export class TernaryMatrix {
   /** Row-major pairs of 32-weight words: the +1 mask, then the −1 mask. */
   readonly planes: NumericArray;
   readonly wordsPerRow: number;
-  /** Number of non-zero weights, i.e. additions per product. */
-  readonly additions: number;
 
   /**
    * @param weights −1, 0 or 1, row-major
@@ -28,7 +26,6 @@ export class TernaryMatrix {
     this.rows = rows;
     this.wordsPerRow = Math.ceil(columns / BITS);
     const planes = new Uint32Array(2 * rows * this.wordsPerRow);
-    let additions = 0;
     for (let row = 0; row < rows; row++) {
       for (let column = 0; column < columns; column++) {
         const weight = weights[row * columns + column];
@@ -36,11 +33,9 @@ export class TernaryMatrix {
         if (weight !== 1 && weight !== -1) throw new RangeError(`A ternary weight is −1, 0 or 1, not ${weight}.`);
         const word = 2 * (row * this.wordsPerRow + Math.floor(column / BITS)) + (weight === 1 ? 0 : 1);
         planes[word] |= 1 << (column % BITS);
-        additions++;
       }
     }
     this.planes = planes;
-    this.additions = additions;
   }
 
   /** Size of the packed weights. */
@@ -51,8 +46,7 @@ export class TernaryMatrix {
 
 /**
  * Computes output = matrix × input.
- * Each non-zero weight costs three operations: find its bit, clear it, and add or subtract the input. Ternary hardware needs only the last
- * ({@link TernaryMatrix.additions}).
+ * Each non-zero weight costs three operations: find its bit, clear it, and add or subtract the input. Ternary hardware needs only the last.
  */
 export function multiplyTernary(
   matrix: Omit<TernaryMatrix, "bytes">,

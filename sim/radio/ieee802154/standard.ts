@@ -58,11 +58,6 @@ export function airtimeUs(mpduBytes: number): number {
   return (PHY_OVERHEAD_BYTES + mpduBytes) * BYTE_US;
 }
 
-/** Bits on air of a frame with this many bytes of MPDU, synchronisation and PHY header included. */
-export function bitsOnAir(mpduBytes: number): number {
-  return (PHY_OVERHEAD_BYTES + mpduBytes) * 8;
-}
-
 /** Interframe spacing (SIFS or LIFS) after a frame of this MPDU length. */
 export function interframeUs(mpduBytes: number): number {
   return mpduBytes <= MAX_SIFS_MPDU_BYTES ? SHORT_INTERFRAME_US : LONG_INTERFRAME_US;

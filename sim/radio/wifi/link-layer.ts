@@ -7,7 +7,6 @@
 import type { RngKeyArray, RngPurpose } from "../../../models/base/random.ts";
 import { POWER_STATE } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
-import type { Kernel } from "../../kernel/kernel.ts";
 import { RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
 import type { FrameOutcome } from "../../net/frame-outcome.ts";
@@ -31,41 +30,12 @@ import {
   RETRIES,
 } from "./standard.ts";
 
-// A packet buffered at the access point until a light-sleeping device's next beacon.
-
+/** A packet buffered at the access point until a light-sleeping device's next beacon. */
 interface HeldPacket {
   /** The access point. */
   readonly node: number;
   readonly frame: Uint8Array;
   readonly token: number;
-}
-
-class PowerSaveBuffer {
-  private readonly kernel: Kernel;
-  private readonly beaconUs: number;
-  private readonly kind: number;
-  private readonly byDevice = new Map<number, HeldPacket[]>();
-
-  /** @param heard called at the beacon with a device's buffered packets */
-  constructor(kernel: Kernel, beaconUs: number, heard: (device: number, packets: readonly HeldPacket[]) => void) {
-    this.kernel = kernel;
-    this.beaconUs = beaconUs;
-    this.kind = kernel.register("beacon", (device) => {
-      const packets = this.byDevice.get(device) ?? [];
-      this.byDevice.delete(device);
-      heard(device, packets);
-    });
-  }
-
-  hold(device: number, packet: HeldPacket): void {
-    const waiting = this.byDevice.get(device);
-    if (waiting !== undefined) {
-      waiting.push(packet);
-      return;
-    }
-    this.byDevice.set(device, [packet]);
-    this.kernel.after(this.beaconUs - (this.kernel.nowUs % this.beaconUs), device, this.kind);
-  }
 }
 
 /** `lingering`: awake and idle. */
@@ -80,7 +50,9 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   private readonly expects: Uint8Array;
   /** Per device: generation counter that invalidates stale events. */
   private readonly serial: Int32Array;
-  private readonly held: PowerSaveBuffer;
+  /** By device. */
+  private readonly held = new Map<number, HeldPacket[]>();
+  private readonly beaconKind: number;
   private readonly startedKind: number;
   private readonly joinedKind: number;
   private readonly restKind: number;
@@ -115,7 +87,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     this.startedKind = kernel.registerTimer("radio has started", this.serial, (node) => this.started(node));
     this.joinedKind = kernel.registerTimer("joined the access point", this.serial, (node) => this.joined(node));
     this.restKind = kernel.registerTimer("goes to sleep", this.serial, (node) => this.sleep(node));
-    this.held = new PowerSaveBuffer(kernel, spec.beaconUs, (device, packets) => this.beacon(device, packets));
+    this.beaconKind = kernel.register("beacon", (device) => this.beacon(device));
   }
 
   buffer(bytes: number): Uint8Array {
@@ -124,15 +96,27 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
 
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
     if (this.spec.isAccessPoint[node] && this.spec.sleep === "light" && this.stage[to] === STAGE.asleep) {
-      this.held.hold(to, { node, frame: copyFrame(frame), token });
+      this.holdUntilBeacon(to, { node, frame: copyFrame(frame), token });
       return;
     }
     this.mac.push(node, to, frame, token);
     this.wakeToSend(node);
   }
 
+  private holdUntilBeacon(device: number, packet: HeldPacket): void {
+    const { kernel } = this.parts;
+    const { beaconUs } = this.spec;
+    if (!this.held.has(device)) {
+      this.held.set(device, []);
+      kernel.after(beaconUs - (kernel.nowUs % beaconUs), device, this.beaconKind);
+    }
+    this.held.get(device)!.push(packet);
+  }
+
   /** A beacon announces buffered packets; the device stays awake for them. */
-  private beacon(device: number, packets: readonly HeldPacket[]): void {
+  private beacon(device: number): void {
+    const packets = this.held.get(device)!;
+    this.held.delete(device);
     if (this.stage[device] === STAGE.asleep) this.linger(device);
     for (const { node, frame, token } of packets) {
       if (this.stage[node] === STAGE.down) continue;

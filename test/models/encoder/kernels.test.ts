@@ -49,7 +49,6 @@ describe("the ternary kernel", () => {
         multiplyTernary({ ...packed, planes }, metered(Int8Array.from(input), numbers), output, tally);
         const nonZeros = weights.filter((weight) => weight !== 0).length;
         expect(numbers.uses).toBe(nonZeros);
-        expect(packed.additions).toBe(nonZeros);
         expect(tally.operations).toBe(3 * nonZeros);
         expect(tally.bytes).toBe(words.bytes + numbers.bytes);
       }),

@@ -2,7 +2,7 @@
 
 import { exp, fromDecibel } from "../../../models/base/maths.ts";
 import { layer, logBitSuccess } from "../../../sim/radio/ieee802154/phy.ts";
-import { bitsOnAir, MAC_OVERHEAD_BYTES } from "../../../sim/radio/ieee802154/standard.ts";
+import { MAC_OVERHEAD_BYTES, PHY_OVERHEAD_BYTES } from "../../../sim/radio/ieee802154/standard.ts";
 import type { PublishedModel } from "../published.ts";
 
 const NS3 = "ns-3, src/lr-wpan/test/lr-wpan-error-model-test.cc";
@@ -24,7 +24,7 @@ export const bitErrors: PublishedModel = {
       kind: "measured",
       ours: () => {
         const ratio = fromDecibel(0 - LOSS_AT_100_M_DB - layer.thermalNoiseDbm);
-        return 1000 * exp(bitsOnAir(20 + MAC_OVERHEAD_BYTES) * logBitSuccess(ratio));
+        return 1000 * exp((PHY_OVERHEAD_BYTES + 20 + MAC_OVERHEAD_BYTES) * 8 * logBitSuccess(ratio));
       },
     },
   ],

@@ -18,7 +18,7 @@ test("airtime meets the published values", () => {
 test("airtime is the bits on air at 250 kbit/s and grows by 32 µs a byte", () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 126 }), (bytes) => {
-      expect(phy.airtimeUs(bytes)).toBe(phy.bitsOnAir(bytes) * phy.BIT_US);
+      expect(phy.airtimeUs(bytes)).toBe((phy.PHY_OVERHEAD_BYTES + bytes) * 8 * phy.BIT_US);
       expect(phy.airtimeUs(bytes + 1) - phy.airtimeUs(bytes)).toBe(32);
     }),
   );

@@ -15,7 +15,7 @@ import { withAbortSignal } from "./interruption.ts";
 import { logOptions, toLogReadOptions } from "./log-options.ts";
 import { progressLine } from "./progress.ts";
 import { attemptRead } from "./read-input.ts";
-import { printResult, printToStderr, programName } from "./terminal.ts";
+import { print, printResult, printToStderr, programName } from "./terminal.ts";
 
 const log = argument("log", "A log of readings, such as a CSV file; or a file that describes a mesh");
 
@@ -121,6 +121,7 @@ const adviseOnMesh = Effect.fnUntraced(function* (file: string, mesh: ParsedMesh
     sweepMesh(analysis, { folder, signal, onProgress: (progress) => onProgress("look", progress) }),
   );
   const findings = yield* attemptRead(() => concludeMesh(analysis, study, folder));
+  if (!given.json) yield* print("\n");
   const answer = simulationAnswer(analysis, findings, folder, programName());
   yield* printResult(given.json, { data: meshJson(analysis, findings, folder), answer });
 });

@@ -1,6 +1,5 @@
 /** Hands out a study's missing simulations in seed order, and tracks which seeds are complete. */
 import type { Job, JobArm } from "./job.ts";
-import type { RunStudyOptions } from "./runner.ts";
 import { shardFor } from "./store/completeness.ts";
 
 /** Jobs per worker for the first seed, to keep all workers busy until it is complete. Our choice. */
@@ -18,33 +17,41 @@ interface Backlog {
   elsewhere: number;
 }
 
+export interface JobQueueOptions {
+  /** Number of simulations per seed, and of stored results for each seed. */
+  readonly arms: number;
+  readonly doneBySeed: readonly number[];
+  readonly missing: (seed: string) => Iterable<Job>;
+  readonly workers: number;
+  /** Whether arms may be eliminated. */
+  readonly eliminates: boolean;
+  readonly shard: { readonly part: number; readonly of: number } | undefined;
+}
+
 export class JobQueue {
   /** Number of seeds that each eliminated arm got, by key. */
   dropped: ReadonlyMap<string, number> = new Map();
   /** Keys of the arms that may be eliminated soon, which are not simulated ahead. */
   atRisk: ReadonlySet<string> = new Set();
   readonly #seeds: readonly string[];
-  readonly #options: RunStudyOptions;
-  /** Simulations per seed. */
-  readonly #arms: number;
-  /** Results per seed at the start. */
-  readonly #stored: readonly number[];
+  readonly #options: JobQueueOptions;
   /** By seed index. Each is read from the store when first needed, so results that other processes add until then count. */
   readonly #backlogs: (Backlog | undefined)[] = [];
 
-  constructor(seeds: readonly string[], options: RunStudyOptions) {
+  constructor(seeds: readonly string[], options: JobQueueOptions) {
     this.#seeds = seeds;
     this.#options = options;
-    ({ arms: this.#arms, doneBySeed: this.#stored } = options.store.counts(seeds));
   }
 
   /** Numbers of all and of unfinished simulations, without those of eliminated arms. */
   count(): { readonly total: number; readonly left: number } {
     let [total, left] = [0, 0];
     for (const seedIndex of this.#seeds.keys()) {
-      const arms = this.#arms - this.#droppedAt(seedIndex).length;
+      const arms = this.#options.arms - this.#droppedAt(seedIndex).length;
       total += arms;
-      left += this.#backlogs[seedIndex] ? this.#unfinished(seedIndex) : Math.max(0, arms - this.#stored[seedIndex]!);
+      left += this.#backlogs[seedIndex]
+        ? this.#unfinished(seedIndex)
+        : Math.max(0, arms - this.#options.doneBySeed[seedIndex]!);
     }
     return { total, left };
   }
@@ -59,15 +66,16 @@ export class JobQueue {
    * @param complete number of completed seeds
    */
   take(complete: number): Job | undefined {
-    const { beatenIn, executor } = this.#options;
-    const ahead = beatenIn ? LOOKAHEAD_SEEDS * executor.workers : Number.POSITIVE_INFINITY;
+    const { eliminates, workers } = this.#options;
+    const ahead = eliminates ? LOOKAHEAD_SEEDS * workers : Number.POSITIVE_INFINITY;
     for (let seedIndex = complete; seedIndex < Math.min(this.#seeds.length, complete + ahead); seedIndex++) {
       const { waiting } = this.#backlog(seedIndex);
       for (const [i, job] of waiting.entries()) {
         let arms = job.arms.filter((arm) => this.#mayStart(arm, seedIndex, complete));
         if (arms.length === 0) continue;
         // The chattiest, slowest protocols are usually listed first, so start from the end for early results.
-        if (beatenIn && seedIndex === 0) arms = arms.slice(-Math.ceil(this.#arms / executor.workers / FIRST_SEED_JOBS));
+        if (eliminates && seedIndex === 0)
+          arms = arms.slice(-Math.ceil(this.#options.arms / workers / FIRST_SEED_JOBS));
         const rest = job.arms.filter((arm) => !arms.includes(arm));
         if (rest.length === 0) waiting.splice(i, 1);
         else waiting[i] = { ...job, arms: rest };
@@ -85,7 +93,7 @@ export class JobQueue {
 
   /** An arm runs ahead of the completed seeds only if it is unlikely to be eliminated before. */
   #mayStart({ key }: JobArm, seedIndex: number, complete: number): boolean {
-    if (this.#options.beatenIn === undefined) return true;
+    if (!this.#options.eliminates) return true;
     if (seedIndex >= (this.dropped.get(key) ?? Number.POSITIVE_INFINITY)) return false;
     return seedIndex === complete || !(this.#backlog(0).pending.has(key) || this.atRisk.has(key));
   }
@@ -105,10 +113,10 @@ export class JobQueue {
   }
 
   #readBacklog(seedIndex: number): Backlog {
-    const { store, shard = { part: 1, of: 1 } } = this.#options;
+    const { missing, shard = { part: 1, of: 1 } } = this.#options;
     const backlog: Backlog = { waiting: [], pending: new Set(), elsewhere: 0 };
-    if (this.#stored[seedIndex] === this.#arms) return backlog;
-    for (const job of store.missing(this.#seeds[seedIndex]!)) {
+    if (this.#options.doneBySeed[seedIndex] === this.#options.arms) return backlog;
+    for (const job of missing(this.#seeds[seedIndex]!)) {
       if (shardFor(job.worldPlace, seedIndex, shard.of) === shard.part) {
         backlog.waiting.push(job);
         for (const { key } of job.arms) backlog.pending.add(key);

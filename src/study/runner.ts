@@ -100,7 +100,14 @@ class StudyRunner {
   constructor(plan: RunnablePlan, options: RunStudyOptions) {
     this.#plan = plan;
     this.#options = options;
-    this.#queue = new JobQueue(plan.seeds, options);
+    const { store, executor, beatenIn, shard } = options;
+    this.#queue = new JobQueue(plan.seeds, {
+      ...store.counts(plan.seeds),
+      missing: (seed) => store.missing(seed),
+      workers: executor.workers,
+      eliminates: beatenIn !== undefined,
+      shard,
+    });
   }
 
   async run(): Promise<StudyOutcome> {

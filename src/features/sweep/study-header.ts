@@ -1,7 +1,9 @@
 /** Builds and stores a study's metadata: title, axes, seeds and the command that reproduces it. */
 
 import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
+import type { Request } from "../../platform/node/command.ts";
 import { displayPath, withDisplayPaths } from "../../platform/node/display-path.ts";
+import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
 import { referenceValues } from "../../run/reference-values.ts";
 import { VERSION } from "../../run/version.ts";
 import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
@@ -15,11 +17,19 @@ import type { StudyHeader } from "../../study/store/read-study.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { SweepStore } from "../../study/store/sweep-store.ts";
 import type { SilencePair } from "../../study/study.ts";
-import type { StudyPlan, StudyRequest } from "./study-plan.ts";
+import type { SensitivityPlan } from "./sensitivity-plan.ts";
+
+/** The parts of a plan that its header describes. */
+interface HeaderSource {
+  readonly request: Request;
+  readonly opened: OpenedScenario;
+  readonly varied: Pick<StudyHeader, "axes">;
+  readonly flip: SensitivityPlan | undefined;
+}
 
 /** Builds the header of a study over these seeds. */
 export function buildStudyHeader(
-  { opened, varied, flip, request }: StudyPlan,
+  { opened, varied, flip, request }: HeaderSource,
   seeds: readonly string[],
   code: string,
   metadata: RunMetadata | undefined,
@@ -85,7 +95,7 @@ export function pickRunMetadata({
 }
 
 /** Command-line overrides that apply to all runs. */
-function fixedOverrides({ set }: StudyRequest, { files }: StudyPlan["opened"]): Pick<StudyHeader, "set"> {
+function fixedOverrides({ set }: Request, { files }: OpenedScenario): Pick<StudyHeader, "set"> {
   const absolute = files.map((one) => one.absolute);
   const changes = singleValueOverrides(set).map((one) => withDisplayPaths(one, absolute));
   return changes.length === 0 ? {} : { set: changes };
@@ -100,9 +110,9 @@ export function sweepCommand(file: string): string {
 
 /** The shell command that reproduces a study. */
 function formatSweepCommand(
-  { file, text, seed, set, flip }: StudyRequest,
+  { file, text, seed, set, flip }: Request & { readonly flip?: boolean },
   seeds: number,
-  { files }: StudyPlan["opened"],
+  { files }: OpenedScenario,
 ): string {
   const absolute = files.map((one) => one.absolute);
   const changes = set.flatMap((one) => ["--set", quoted(withDisplayPaths(one, absolute))]);

@@ -2,9 +2,9 @@
 
 import { metricsRead } from "../../run/expect/parse-expectation.ts";
 import type { JobArm } from "../job.ts";
-import { type Arm, MEASURES, type Measures, type Parameters, type SweptValue } from "../study.ts";
+import { type Arm, MEASURES, type Measures, type Parameters, type Study, type SweptValue } from "../study.ts";
+import type { EliminatedArms } from "./completeness.ts";
 import { unflattenMetrics } from "./flat-metrics.ts";
-import type { StudyHeader } from "./read-study.ts";
 
 /**
  * Returns a function that reads one result's measures from numbers in these columns.
@@ -12,7 +12,7 @@ import type { StudyHeader } from "./read-study.ts";
  */
 export function createMeasuresReader(
   columns: readonly string[],
-  { expect }: Pick<StudyHeader, "expect">,
+  { expect }: Pick<Study, "expect">,
   more: readonly string[] = [],
 ): (numbers: ArrayLike<number>) => Measures {
   const requested = new Set([...MEASURES, ...metricsRead(expect), ...more]);
@@ -55,7 +55,7 @@ export interface ArmRecord extends Omit<JobArm, "entry">, Pick<Arm, "readsTruth"
 export function buildArms(
   records: readonly ArmRecord[],
   placed: Iterable<PlacedArm>,
-  { axes, flip, dropped }: Pick<StudyHeader, "axes" | "flip" | "dropped">,
+  { axes, flip, dropped }: Pick<Study, "axes"> & { readonly flip?: object; readonly dropped?: EliminatedArms },
 ): readonly Arm[] {
   const parameters = parametersByArm(placed);
   const swept = new Set(axes.flatMap(({ paths }) => paths));

@@ -20,7 +20,6 @@ export interface TerminalOptions extends TableOptions {
 /** Row limit of the short form: about one screen. Our choice. */
 const ROWS_MAX = 48;
 const LABEL_WIDTH_MIN = 20;
-const GAP = "  ";
 
 /** The answer, ending with a newline. Its warnings are included. */
 export function answerText(answer: Answer, { isFull = false, ...options }: TerminalOptions = {}): string {
@@ -70,23 +69,27 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
     (most, { label }) => Math.max(most, displayWidth(printable(label))),
     displayWidth(labelTitle),
   );
-  const room = columns.reduce((rest, column) => rest - GAP.length - column.width, width);
+  const roomWith = (gap: string): number => columns.reduce((rest, one) => rest - gap.length - one.width, width);
+  const overlong = (gap: string): number => rows.filter(({ label }) => displayWidth(label) > roomWith(gap)).length;
+  // Narrow gaps are better than a second line for most rows.
+  const gap = 2 * overlong("  ") > rows.length && 2 * overlong(" ") <= rows.length ? " " : "  ";
+  const room = roomWith(gap);
   // A few long labels get lines of their own, rather than breaking the table in two.
   const labelWidth = Math.min(longest, room >= LABEL_WIDTH_MIN ? room : Math.floor(0.4 * width));
   const blocks: (typeof columns)[] = [[]];
   let used = labelWidth;
   for (const column of columns) {
-    if (used > labelWidth && used + GAP.length + column.width > width) {
+    if (used > labelWidth && used + gap.length + column.width > width) {
       blocks.push([]);
       used = labelWidth;
     }
     blocks.at(-1)!.push(column);
-    used += GAP.length + column.width;
+    used += gap.length + column.width;
   }
   const body = blocks.flatMap((block, i) => {
     const line = (label: string, text: (column: (typeof columns)[number]) => string) =>
       (
-        padEnd(printable(label), labelWidth) + block.map((one) => GAP + one.pad(text(one), one.width)).join("")
+        padEnd(printable(label), labelWidth) + block.map((one) => gap + one.pad(text(one), one.width)).join("")
       ).trimEnd();
     return [
       ...(i === 0 ? [] : [""]),

@@ -18,7 +18,7 @@ interface FollowedAlarm {
   readonly measuredUs: number;
   /** Start of the recorded window. */
   readonly keepFromUs: number;
-  /** Its outcome when first viewed, by protocol: "missed", "heard after 3 s". */
+  /** Its outcome when first viewed, by protocol: "missed", "detected after 3 s". */
   readonly before: ReadonlyMap<string, string>;
 }
 

@@ -13,7 +13,7 @@ export interface DisplayedProtocol {
 }
 
 /**
- * Describes active faults, then the current alarm: "12:03: node-7 is in alarm. MQTT: heard after 0.2 s. Resonance: not heard yet."
+ * Describes active faults, then the current alarm: "12:03: node-7 is in alarm. MQTT: detected after 0.2 s. Resonance: not detected yet."
  * @param lingerUs how long an alarm stays in the caption after it ends
  */
 export function captionAt(
@@ -58,15 +58,15 @@ function formatTotals({ writes }: SiteLayout, shown: readonly DisplayedProtocol[
   return `${formatClock(atUs)}: no alarm. Frames sent: ${sent.join(", ")}.`;
 }
 
-/** Formats an alarm's outcome as of an instant: "missed", "heard after 3 s"; `undefined` if undecided. */
+/** Formats an alarm's outcome as of an instant: "missed", "detected after 3 s"; `undefined` if undecided. */
 export function formatAlarmOutcome(alarm: RecordedAlarm | undefined, atUs: number): string | undefined {
   if (alarm === undefined) return undefined;
-  if (alarm.heardUs <= atUs) return `heard after ${formatRoundedDuration(alarm.heardUs - alarm.beginUs)}`;
+  if (alarm.heardUs <= atUs) return `detected after ${formatRoundedDuration(alarm.heardUs - alarm.beginUs)}`;
   return alarm.missedUs <= atUs ? "missed" : undefined;
 }
 
 function formatDetection(alarm: RecordedAlarm | undefined, atUs: number): string {
-  return alarm === undefined ? "not known" : (formatAlarmOutcome(alarm, atUs) ?? "not heard yet");
+  return alarm === undefined ? "not known" : (formatAlarmOutcome(alarm, atUs) ?? "not detected yet");
 }
 
 /**

@@ -122,7 +122,7 @@ function textEventsSpec(protocols: ProtocolStyles, events: readonly TextEvent[],
           color: protocolColourEncoding(protocols, null),
           tooltip: [
             ...tooltipEntries({ protocol: "protocol", node: "node", text: "text" }),
-            ...tooltipEntries({ start: `begin, ${time.unit}`, delay: "heard after, s" }, "quantitative"),
+            ...tooltipEntries({ start: `begin, ${time.unit}`, delay: "detected after, s" }, "quantitative"),
           ],
         },
       },

@@ -95,7 +95,7 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     expect(await story.textContent()).toMatch(/^Why it was missed.*Alarm of node.*a collision/s);
     const alarm = (await became.textContent())!.replace(": missed.", "");
     await page.evaluate(`film.show({ scenario: "", set: ["${LOSSLESS}"] })`);
-    await eventually(() => became.textContent()).toMatch(/Before: missed\. Now: heard after \d+ ms\.$/);
+    await eventually(() => became.textContent()).toMatch(/Before: missed\. Now: detected after \d+ ms\.$/);
     expect(await became.textContent()).toContain(alarm);
     expect(await story.textContent()).toMatch(/^How it was heard/);
   });

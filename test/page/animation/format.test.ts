@@ -40,8 +40,8 @@ describe("a film says", () => {
     ];
     const at = (s: number) => captionAt(site, shown, s * 1e6, 5e6);
     expect(at(30)).toBe("00:30: no alarm. Frames sent: MQTT 0, Resonance 0.");
-    expect(at(61)).toBe("01:00: node-3 is in alarm. MQTT: heard after 0.2 s. Resonance: not heard yet.");
-    expect(at(82)).toBe("01:00: node-3 was in alarm. MQTT: heard after 0.2 s. Resonance: missed.");
+    expect(at(61)).toBe("01:00: node-3 is in alarm. MQTT: detected after 0.2 s. Resonance: not detected yet.");
+    expect(at(82)).toBe("01:00: node-3 was in alarm. MQTT: detected after 0.2 s. Resonance: missed.");
     expect(at(90)).toMatch(/no alarm/);
     // A node that is in alarm on any map is, also where another protocol is not simulated that far.
     const behind = { protocol: "new", label: "CoAP", recording: new Recording(site.nodes.length, site.durationUs) };

@@ -46,7 +46,7 @@ describe("a film that looks for a missed alarm", () => {
   it("finds the first that its first protocol missed", () => {
     const attention = found();
     expect(attention.alarm).toMatchObject({ node: 3, beginUs: 60e6 });
-    expect(attention.caption()).toBe("01:00: an alarm of node-3. mqtt: missed. resonance: heard after 3 s.");
+    expect(attention.caption()).toBe("01:00: an alarm of node-3. mqtt: missed. resonance: detected after 3 s.");
   });
 
   it("goes to the first reading that shows it", () => {
@@ -84,7 +84,7 @@ describe("a film of other settings", () => {
     const again = later(found().goal, hearing(), hearing("resonance"));
     expect(again.alarm).toMatchObject({ node: 3, beginUs: 60e6 });
     expect(again.caption()).toBe(
-      "01:00: an alarm of node-3. mqtt: before missed, now heard after 3 s. resonance: heard after 3 s.",
+      "01:00: an alarm of node-3. mqtt: before missed, now detected after 3 s. resonance: detected after 3 s.",
     );
     // However often settings are changed, "before" is how it was when somebody first looked.
     expect(later(again.goal, hearing()).before.get("mqtt")).toBe("missed");

@@ -11,7 +11,7 @@ const folder = mkdtempSync(join(tmpdir(), "resonance-fates-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const open = (name) => SweepStore.open(join(folder, name));
 const seeds = madeSeeds(3);
-const studyIn = (store) => readStudy(store, { axes: [], seeds, code: PLANNED.code });
+const studyIn = (store) => readStudy(store, { warnings: [], axes: [], seeds, code: PLANNED.code });
 
 /** Two alarms of a log, the second missed; how late the first was differs by seed. */
 const fatesOf = (seed) => [

@@ -19,7 +19,7 @@ const newPath = () => join(folder, `${++files}.sqlite`);
 
 const seeds = madeSeeds(6);
 const made = () => madeStore(newPath(), madeCells(4), seeds, { events: 3, missedEvents: 1 });
-const studyIn = (store) => readStudy(store, { axes: [], seeds, code: PLANNED.code });
+const studyIn = (store) => readStudy(store, { warnings: [], axes: [], seeds, code: PLANNED.code });
 
 /** Everything that is told of a store's results. */
 const toldOf = (store) => {

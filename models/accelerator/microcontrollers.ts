@@ -64,7 +64,7 @@ export const esp32S3 = defineBuiltInAccelerator({
   keeps: { default: "0 B", source: "own definition: deep sleep loses the internal memory" },
   load: {
     default: "40 MB/s",
-    source: "own arithmetic: flash with four lines at 80 MHz; unverified, such memories reach 10 to 50 MB/s",
+    source: "own arithmetic: quad-SPI flash at 80 MHz; unverified, such memories reach 10 to 50 MB/s",
   },
 });
 

@@ -42,7 +42,7 @@ export const jetsonOrinNano = defineBuiltInAccelerator({
   memory: { default: "68 GB/s", source: "NVIDIA, Jetson Orin Nano 8 GB" },
   current: { default: "2333 mA", source: "NVIDIA, Jetson Orin Nano: power mode of 7 W ÷ 3 V" },
   sleepCurrent: { default: "100 mA", source: "unverified: suspended to memory, 0.1 to 0.6 W; 0.3 W ÷ 3 V" },
-  keeps: { default: "8 GB", source: "NVIDIA, Jetson Orin Nano 8 GB: memory, which stays on in suspension" },
+  keeps: { default: "8 GB", source: "NVIDIA, Jetson Orin Nano 8 GB: memory, retained during suspend" },
   load: { default: "100 MB/s", source: "unverified: memory cards and eMMC reach 50 to 300 MB/s" },
 });
 

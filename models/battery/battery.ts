@@ -33,7 +33,7 @@ export function describeAgeing(selfDischarge: SourcedValue, shelfLife: SourcedVa
       dimension: "fraction",
       default: selfDischarge.value,
       minimum: 0,
-      doc: "Share of its full charge that a battery loses by itself in a year.",
+      doc: "Self-discharge per year, as a fraction of the capacity.",
       source: selfDischarge.source,
     },
     shelfLife: {
@@ -41,7 +41,7 @@ export function describeAgeing(selfDischarge: SourcedValue, shelfLife: SourcedVa
       dimension: "age",
       default: shelfLife.value,
       exclusiveMinimum: 0,
-      doc: "Shelf life stated by the maker: no projected life exceeds it.",
+      doc: "Rated shelf life; caps the projected lifetime.",
       source: shelfLife.source,
     },
   });

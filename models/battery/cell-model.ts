@@ -127,15 +127,15 @@ function describeConditions({ byTemperature, byVoltage }: CellDataSheet) {
       maximum: highestC ?? ROOM_TEMPERATURE,
       doc:
         byTemperature === undefined
-          ? `Of the battery. Its capacity is known at ${ROOM_TEMPERATURE} °C only.`
-          : `Of the battery, as far as its capacity is known. Left out: ${ROOM_TEMPERATURE} °C.`,
+          ? `Battery temperature. Capacity is specified at ${ROOM_TEMPERATURE} °C only.`
+          : `Battery temperature, within the range of the capacity data. Default: ${ROOM_TEMPERATURE} °C.`,
       optional: true,
     },
     cutOff: {
       type: "quantity",
       dimension: "voltage",
       exclusiveMinimum: 0,
-      doc: `Voltage of the battery at which the node's electronics give up. Left out: the board's, where that is known (minimumV). Below ${byVoltage[0]![0]} V nothing more comes out.`,
+      doc: `Cut-off (brown-out) voltage of the node. Default: minimumV of the board, if known. Below ${byVoltage[0]![0]} V the battery is fully discharged.`,
       optional: true,
     },
   });

@@ -117,7 +117,7 @@ const LS14500: CellDataSheet = {
 };
 
 const NCR18650B: CellDataSheet = {
-  summary: "Panasonic NCR18650B: a lithium-ion cell of 3.6 V, 3350 mAh, that can be charged.",
+  summary: "Panasonic NCR18650B: a lithium-ion cell of 3.6 V, 3350 mAh, rechargeable.",
   source:
     "Panasonic NCR18650B data sheet, version 13.11: voltage at 0.2C and 25 °C; by temperature at 1C, which is harder on it in the cold than a node is",
   capacityMah: 3350,
@@ -168,9 +168,9 @@ function pouchCell(capacityMah: number): CellDataSheet {
   return {
     summary: `A lithium polymer pouch (LiPo) of 3.7 V, ${capacityMah} mAh, that can be charged.`,
     source:
-      "charge down to 3 V, where its protection ends it: adafruit.com/product/1578; voltage and temperature as phones reckon with them " +
+      "charge down to 3 V, the protection cut-off: adafruit.com/product/1578; voltage and temperature from phone fuel-gauge tables " +
       `for such cells at a light load: ${PHONE_KERNEL_SOURCE}/mt6580 (mt_battery_meter_table.h, 25 °C) and /mt6735 (mt_battery_meter.h). ` +
-      "At 0.2C a maker promises no more than half at −10 °C: TCL PR-474446, 2014",
+      "At 0.2C one manufacturer guarantees only half at −10 °C: TCL PR-474446, 2014",
     capacityMah,
     byTemperature: [
       [-10, 0.79],

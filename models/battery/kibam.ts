@@ -183,7 +183,7 @@ const CELL_SOURCE =
 
 /** The catalogue entry `kibam`. */
 export const kibam = defineModel({
-  summary: "Two wells of charge: heavy loads leave charge behind, which recovers at rest (KiBaM).",
+  summary: "Kinetic battery model (KiBaM): two wells model the rate-capacity and recovery effects.",
   source: "J. Manwell, J. McGowan, Lead acid battery storage model for hybrid energy systems, Solar Energy 50, 1993",
   parameters: describe({
     capacity: {
@@ -191,7 +191,7 @@ export const kibam = defineModel({
       dimension: "charge",
       default: "2000 mAh",
       exclusiveMinimum: 0,
-      doc: "Charge of a full battery, both wells together.",
+      doc: "Nominal capacity, summed over both wells.",
       source: CELL_SOURCE,
     },
     availableFraction: {
@@ -200,7 +200,7 @@ export const kibam = defineModel({
       default: "62.5 %",
       exclusiveMinimum: 0,
       maximum: 1,
-      doc: "Fraction of the charge in the well that can be drawn from directly (c).",
+      doc: "Fraction of the capacity in the available well (c).",
       source: CELL_SOURCE,
     },
     recoveryTime: {
@@ -208,7 +208,7 @@ export const kibam = defineModel({
       dimension: "time",
       default: "5208.333333 s",
       exclusiveMinimum: 0,
-      doc: "Time constant with which the wells level, 1/k' = c(1 − c)/k.",
+      doc: "Recovery time constant, 1/k' = c(1 − c)/k.",
       source: `${CELL_SOURCE}; hence c(1 − c)/k = 5208.33 s`,
     },
     ...ageingSettings,

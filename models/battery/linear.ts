@@ -58,7 +58,7 @@ export function createLinearBattery(capacityC: number, ageing: Ageing = NO_AGEIN
 
 /** The catalogue entry `linear`. */
 export const linear = defineModel({
-  summary: "Ideal battery: all of its charge can be drawn, at any current.",
+  summary: "Ideal battery: the full capacity is usable at any current.",
   source: "own definition (charge = current × time)",
   parameters: describe({
     capacity: {
@@ -66,7 +66,7 @@ export const linear = defineModel({
       dimension: "charge",
       default: "2000 mAh",
       exclusiveMinimum: 0,
-      doc: "Charge of a full battery.",
+      doc: "Nominal capacity.",
       source:
         "V. Rao, G. Singhal, A. Kumar, N. Navet, Battery model for embedded systems, VLSI Design 2005 (2 A h cell)",
     },

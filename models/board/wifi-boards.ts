@@ -14,7 +14,7 @@ const ESP32_SLEEP_A = 10e-6;
 
 export const esp32 = {
   name: "Espressif ESP32",
-  summary: "Espressif ESP32 with Wi-Fi, and nothing beside it that draws in deep sleep, as a regulator or a lamp does.",
+  summary: "Espressif ESP32 with Wi-Fi. Bare module; excludes regulator and LED sleep current.",
   source:
     "ESP32-WROOM-32E data sheet v2.0, tables 16, 20 and 21; ESP32 series data sheet, deep sleep; glenn20/upy-esp32-experiments, " +
     "ESPNowvsWifiEnergyUsage; ESP-IDF Programming Guide, Low Power Mode in Wi-Fi Scenarios: automatic light sleep at DTIM 3",
@@ -62,7 +62,7 @@ export const esp8266 = {
   summary:
     "Espressif ESP8266 with Wi-Fi, and nothing beside it that draws in deep sleep, as a regulator or a lamp does.",
   source:
-    "ESP8266EX data sheet, power consumption; Ai-Thinker's module with it, sensitivity; softplus/esp8266-wifi-timing: time to join; pokewithastick.net, Floater: a waking's charge, " +
+    "ESP8266EX data sheet, power consumption; Ai-Thinker's module with it, sensitivity; softplus/esp8266-wifi-timing: time to join; pokewithastick.net, Floater: charge per wake-up, " +
     "to which the boot was fitted",
   supplyV: 3.3,
   minimumV: 2.5,

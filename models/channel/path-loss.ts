@@ -51,7 +51,7 @@ const ASYMMETRY_DRAW = 1;
 
 /** Log-distance path loss with log-normal shadowing. */
 export const logDistance = defineModel({
-  summary: "loss grows by 10 n dB per decade of distance, with a Gaussian fade per link",
+  summary: "log-distance path loss (10 n dB per decade) with log-normal shadowing per link",
   source: "T. S. Rappaport, Wireless Communications, 2nd ed., 4.9; asymmetry as in Castalia 3.3 (WirelessChannel)",
   parameters: {
     exponent: {
@@ -64,14 +64,14 @@ export const logDistance = defineModel({
     referenceLoss: {
       type: "quantity",
       dimension: "decibel",
-      doc: "loss at the reference distance; left out: free space over that distance, at the radio's frequency",
+      doc: "loss at the reference distance; default: free-space loss over that distance, at the radio's frequency",
       default: defaultReferenceLoss(1),
       source: "H. T. Friis, Proc. IRE 34, 1946: free space at 2400 MHz over 1 m (ns-3's 46.68 dB are 5.15 GHz)",
     },
     referenceDistance: {
       type: "quantity",
       dimension: "length",
-      doc: "distance of the reference loss; nearer than this nothing is gained",
+      doc: "reference distance d0; the loss is constant below it",
       default: "1 m",
       exclusiveMinimum: 0,
       source: "ns-3 3.37, LogDistancePropagationLossModel",
@@ -79,7 +79,7 @@ export const logDistance = defineModel({
     shadowing: {
       type: "quantity",
       dimension: "decibel",
-      doc: "standard deviation of each link's fade, alike in both directions",
+      doc: "standard deviation of the per-link shadowing, equal in both directions",
       default: "0 dB",
       minimum: 0,
       source: "none, as in ns-3; Castalia's default for sensor networks is 4 dB",

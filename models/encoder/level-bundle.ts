@@ -103,12 +103,12 @@ export class LevelBundleEncoder implements Encoder {
 }
 
 export const levelBundle = defineModel({
-  summary: "Encodes several quantities at once: their mean change, each as a share of its range, is the distance",
+  summary: "Level-HDC for several quantities; the distance is their mean change, each normalised to its range",
   source: 'Rahimi et al., "Hyperdimensional biosignal processing", ICRC 2016 (level hypervectors, one a channel)',
   parameters: describe({
     dimensions: {
       type: "integer",
-      doc: "Components of a vector at most; each quantity has the same even number of them.",
+      doc: "Maximum vector dimension; each quantity gets an equal, even number of components.",
       minimum: 4,
       maximum: 65_536,
       default: 384,

@@ -13,7 +13,7 @@ import { LevelCodebook } from "./level-codebook.ts";
 const parameters = describe({
   dimensions: {
     type: "integer",
-    doc: "Components of a codeword; even.",
+    doc: "Codeword dimension; must be even.",
     minimum: 2,
     maximum: 65_536,
     default: 384,
@@ -21,7 +21,7 @@ const parameters = describe({
   },
   range: {
     type: "one-of",
-    doc: "Range of values that the codebook covers, or `auto`: the range of the first tenth of the samples, made half as wide again.",
+    doc: "Range of values that the codebook covers, or `auto`: the range of the first tenth of the samples, widened by 50 %.",
     options: [
       {
         type: "interval",
@@ -38,7 +38,7 @@ const parameters = describe({
   },
   levels: {
     type: "integer",
-    doc: "Number of levels; levels − 1 must divide half the dimensions. Left out: as many as there can be.",
+    doc: "Number of levels; levels − 1 must divide half the dimensions. Default: the maximum.",
     minimum: 2,
     optional: true,
   },
@@ -162,7 +162,7 @@ function nearestValidLevelCount(levels: number, half: number): number {
 }
 
 export const levelHdc = defineModel({
-  summary: "Encodes values as bipolar vectors whose distance is the distance of the values.",
+  summary: "Encodes values as bipolar vectors whose cosine distance is proportional to the difference in value.",
   source: 'Rahimi et al., "Hyperdimensional biosignal processing", ICRC 2016 (level hypervectors)',
   parameters,
   build,

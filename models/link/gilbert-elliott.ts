@@ -91,7 +91,7 @@ function midpointBadProbability(between: Bridge, badAtStart: boolean, badAtEnd: 
 
 /** The catalogue entry `gilbert-elliott`. */
 export const gilbertElliott = defineModel({
-  summary: "Links that turn bad for a while and then lose every frame, in both directions.",
+  summary: "Two-state burst loss: in the bad state a link loses every frame, in both directions.",
   source: "E. Gilbert 1960, E. Elliott 1963 (Bell System Technical Journal 39, 42), in continuous time",
   parameters: describe({
     rate: {
@@ -99,14 +99,14 @@ export const gilbertElliott = defineModel({
       dimension: "fraction",
       minimum: 0,
       maximum: 1,
-      doc: "Long-run fraction of time in which the link is bad, and so of frames lost.",
+      doc: "Long-run fraction of time in the bad state, which equals the frame loss rate.",
     },
     burst: {
       type: "quantity",
       dimension: "time",
       exclusiveMinimum: 0,
       maximum: MAX_BURST_US,
-      doc: "Mean time for which a bad link stays bad.",
+      doc: "Mean burst duration (dwell time in the bad state).",
     },
   }),
   build: ({ rate, burst }) => createGilbertElliott(rate, burst),

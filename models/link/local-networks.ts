@@ -40,7 +40,7 @@ export const localNetworks = {
   "25-gigabit": cable("Ethernet at 25 Gbit/s.", 25e9),
   "200-gigabit": cable("Ethernet at 200 Gbit/s.", 200e9),
   wifi: {
-    summary: "Wi-Fi at home: one channel for all, and delays that vary from message to message.",
+    summary: "Wi-Fi at home: one shared channel, with per-message jitter.",
     source:
       "github.com/exo-explore/exo issue 2295: round trips of 4.9 to 54 ms. The rate is own choice: 320 Mbit/s from machine to machine, over two hops",
     roundTripUs: [4900, 54_000],
@@ -49,7 +49,7 @@ export const localNetworks = {
     sharesChannel: true,
   },
   thunderbolt: {
-    summary: "Thunderbolt cables, with TCP over them.",
+    summary: "TCP over Thunderbolt.",
     source:
       "github.com/antirez/ds4 issue 501, exo-explore/exo issue 2295: 0.21 to 0.95 ms. The rate is that of the cable's lanes",
     roundTripUs: [210, 950],
@@ -57,7 +57,7 @@ export const localNetworks = {
     bufferBytes: Number.POSITIVE_INFINITY,
   },
   "thunderbolt-rdma": {
-    summary: "Thunderbolt 5 cables, over which machines write into each other's memory.",
+    summary: "RDMA over Thunderbolt 5.",
     source:
       "jeffgeerling.com, 1.5 TB of VRAM on Mac Studio (2025): under 0.05 ms. The rate is own choice, 48 of the cable's 80 Gbit/s",
     roundTripUs: [40, 40],

@@ -81,7 +81,7 @@ export const partCatalogue = {
   },
   "reed-contact": {
     kind: "door",
-    summary: "A door contact that is held closed: its pull-up draws.",
+    summary: "A closed reed contact; current flows through its pull-up.",
     source: "own calculation: 3 V over 1 MΩ",
     steadyA: 3e-6,
   },
@@ -94,7 +94,7 @@ export const partCatalogue = {
   },
   ee895: {
     kind: "CO2",
-    summary: "E+E EE895: CO2, with a lamp that lights for each sample.",
+    summary: "E+E EE895: CO2, with its lamp pulsed for each sample.",
     source: "E+E EE895 manual: 190 µA, and 85 mA for 300 ms",
     steadyA: 190e-6,
     sample: { currentA: 85e-3, lastsUs: 300_000 },
@@ -115,19 +115,19 @@ export const partCatalogue = {
   },
   gps: {
     kind: "position",
-    summary: "u-blox MAX-M8Q: a GPS receiver that tracks all the time.",
+    summary: "u-blox MAX-M8Q: a GPS receiver in continuous tracking.",
     source: "u-blox MAX-M8 data sheet: 21 mA tracking (25 mA searching)",
     steadyA: 21e-3,
   },
   "gps-never-off": {
     kind: "position",
-    summary: "A GPS module on a LoRa mesh node that its firmware calls off.",
+    summary: "A GPS module on a LoRa mesh node that stays powered although disabled in firmware.",
     source: "measured by a user of a RAK node (github.com/IoTThinks/EasySkyMesh, issue 108): about 15 mA",
     steadyA: 15e-3,
   },
   "e-paper": {
     kind: "display",
-    summary: "An e-paper display of 1.54 inches, drawn at each sample.",
+    summary: "An e-paper display of 1.54 inches, refreshed at each sample.",
     source: "Adafruit, 1.54 inch E-Ink user guide: 26.4 mW for 2 s, here at 3.3 V",
     steadyA: 0.01e-6,
     sample: { currentA: 8e-3, lastsUs: 2_000_000 },

@@ -15,12 +15,12 @@ export const file = defineModel({
   parameters: describe({
     path: {
       type: "file",
-      doc: "A CSV table whose first line names its columns: name, latitude, longitude and (if known) altitude in m, or name, x and y in m; or GeoJSON with a point for each node. With nodes.count left out, the nodes are those of the file.",
+      doc: "A CSV table whose first line names its columns: name, latitude, longitude and (if known) altitude in m, or name, x and y in m; or GeoJSON with a point for each node. If nodes.count is omitted, the nodes are those of the file.",
     },
     gatewayNodes: {
       type: "list",
       of: { type: "text", names: "node", doc: "A name in the file." },
-      doc: "The nodes that are gateways; left out: those called gateway, or else one is put in the middle.",
+      doc: "Gateway nodes. Default: those named gateway, or else one at the centre.",
       optional: true,
     },
   }),

@@ -19,7 +19,7 @@ export const grid = defineModel({
       doc: "distance of neighbours in a row and in a column",
       default: "30 m",
       exclusiveMinimum: 0,
-      source: "own choice: three rings in reach of an ideal receiver at 0 dBm and exponent 3",
+      source: "own choice: three rings within range of an ideal receiver at 0 dBm and exponent 3",
     },
     columns: {
       type: "integer",
@@ -53,7 +53,7 @@ export const line = defineModel({
     },
     gateway: {
       type: "choice",
-      doc: "where a single gateway stands: one spacing before the first node, or in the middle; a single node is always one spacing away",
+      doc: "position of a single gateway: one spacing before the first node, or in the middle; a single node is always one spacing away",
       options: ["end", "middle"],
       default: "middle",
       source: "own choice: a gateway stands at the centre, as in the other placements",
@@ -76,14 +76,14 @@ const point = { type: "list", of: coordinate, doc: "A point, [x, y].", minimumLe
 
 /** Positions listed explicitly in the scenario. */
 export const points = defineModel({
-  summary: "point by point, as [[0 m, 0 m], [25 m, 10 m]]",
+  summary: "explicit coordinates, as [[0 m, 0 m], [25 m, 10 m]]",
   source: "own definition",
   parameters: describe({
-    nodes: { type: "list", of: point, doc: "The points of the sensing nodes, in their order.", minimumLength: 1 },
+    nodes: { type: "list", of: point, doc: "Positions of the sensing nodes, in index order.", minimumLength: 1 },
     gateways: {
       type: "list",
       of: point,
-      doc: "The points of the gateways; left out: one is put in the middle, several are spread out.",
+      doc: "Gateway positions. Default: one at the centre, or several evenly spread.",
       optional: true,
     },
   }),

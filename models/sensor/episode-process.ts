@@ -20,9 +20,9 @@ export const episodeTimingSettings = describe({
     type: "quantity",
     dimension: "time",
     minimum: 1,
-    doc: "Mean of the exponential time from the end of a fault (or the start of the run) to the next one's start.",
+    doc: "Mean gap between anomalies, or before the first (exponential, end to start).",
   },
-  lasts: { type: "quantity", dimension: "time", minimum: 1, doc: "Mean of a fault's exponential duration." },
+  lasts: { type: "quantity", dimension: "time", minimum: 1, doc: "Mean anomaly duration (exponential)." },
 });
 
 /** The episodes of one node in time order: disjoint, at least 1 µs apart and 1 µs long. */

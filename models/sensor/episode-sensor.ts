@@ -91,7 +91,7 @@ export const episodesParameters = describe({
         type: "interval",
         of: { type: "quantity", dimension: "sensor", minimum: 0, doc: "Distance from the baseline." },
         default: ["15", "30"],
-        doc: "Each episode shifts the value by one uniform draw from this interval, up or down alike.",
+        doc: "Each episode shifts the value by one uniform draw from this interval, with random sign.",
         source: PUBLISHED_PROCESS,
       },
     },
@@ -103,7 +103,7 @@ export const episodesParameters = describe({
  * The ground-truth windows are the episodes, including those too short to contain a sample.
  */
 export const episodes = defineModel({
-  summary: "Faults that last for a while, with Gaussian noise",
+  summary: "Anomaly episodes of random duration, with Gaussian noise",
   source: "own definition: alternating renewal process with exponential times (D. R. Cox, Renewal Theory, 1962, ch. 7)",
   parameters: episodesParameters,
   build({ every, baseline, noise, episode }, _context: SensorContext): Sensor {

@@ -47,7 +47,7 @@ export const vibrationParameters = describe({
     type: "interval",
     of: { type: "quantity", dimension: "sensor", minimum: 0, doc: "Distance from the baseline." },
     default: ["15", "30"],
-    doc: "An anomalous sample is off the baseline by a uniform draw from this interval, up or down alike.",
+    doc: "An anomalous sample is off the baseline by a uniform draw from this interval, with random sign.",
     source: PUBLISHED_PROCESS,
   },
 });

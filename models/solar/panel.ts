@@ -167,7 +167,7 @@ export const solarSettings = describe({
   panel: {
     type: "quantity",
     dimension: "watts",
-    doc: "Peak power of the panel, as on its label; a square decimetre has some 2 W.",
+    doc: "Rated peak power of the panel; about 2 W per square decimetre.",
     exclusiveMinimum: 0,
   },
   latitude: {
@@ -178,7 +178,7 @@ export const solarSettings = describe({
   },
   tilt: {
     type: "number",
-    doc: "Angle of the panel against the ground, in degrees, towards the equator; 0 lies flat.",
+    doc: "Panel tilt from the horizontal, in degrees, towards the equator; 0 lies flat.",
     default: 0,
     minimum: 0,
     maximum: 90,
@@ -186,7 +186,7 @@ export const solarSettings = describe({
   },
   clearness: {
     type: "one-of",
-    doc: `Clouds: the share of the light from above the atmosphere that reaches the ground, on average (clearness index, as in NASA POWER); or a list of twelve, one a month. ${DEFAULT_CLEARNESS_NOTE}`,
+    doc: `Mean clearness index: the fraction of extraterrestrial irradiation that reaches the ground (as in NASA POWER); or a list of twelve, one a month. ${DEFAULT_CLEARNESS_NOTE}`,
     options: [
       { type: "quantity", dimension: "fraction", doc: "The same all year.", minimum: 0.05 },
       {
@@ -203,19 +203,19 @@ export const solarSettings = describe({
   efficiency: {
     type: "quantity",
     dimension: "fraction",
-    doc: "Share of the panel's power that gets into the battery.",
+    doc: "Charging efficiency, from panel to battery.",
     default: "67 %",
     exclusiveMinimum: 0,
     source:
-      "own choice: a panel of 5.5 V at a linear charger, which passes its current on to a cell of 3.7 V, as on most boards; chargers that track the panel's best voltage reach 90 %",
+      "own choice: a panel of 5.5 V at a linear charger, which passes its current on to a cell of 3.7 V, as on most boards; MPPT chargers reach 90 %",
   },
   restart: {
     type: "quantity",
     dimension: "fraction",
-    doc: "A node whose battery is empty boots again when it has been charged to this share of its capacity.",
+    doc: "State of charge at which a depleted node reboots.",
     default: "5 %",
     exclusiveMinimum: 0,
-    source: "own choice: enough for hours, so that nodes do not go up and down by the minute",
+    source: "own choice: enough for hours, so that nodes do not reboot every few minutes",
   },
 });
 

@@ -44,7 +44,7 @@ export const grid = defineModel({
       type: "integer",
       minimum: 1,
       optional: true,
-      doc: "Nodes in a row; left out, as many as make the grid nearly square. The last row may be shorter.",
+      doc: "Nodes per row. Default: a nearly square grid. The last row may be shorter.",
     },
     wrap: {
       type: "boolean",

@@ -18,24 +18,24 @@ const NAMES_SHOWN = 8;
 
 /** The catalogue entry `file`. */
 export const file = defineModel({
-  summary: "Links from a text file: two node names a line, or a neighbour table with how well each neighbour is heard.",
+  summary: "Links from a text file: two node names a line, or a neighbour table with link qualities.",
   source: "own definition; columns of a neighbour table as in Meshtastic's NeighborInfo",
   parameters: describe({
     path: {
       type: "file",
-      doc: "A text file with two node names a line, and a quality if known (12 %, -7.5 dB or -101 dBm); # begins a comment. Or a CSV table whose first line names its columns: node, neighbour (the node it hears), and snr, rssi or loss. With nodes.count left out, the nodes are those of the file.",
+      doc: "A text file with two node names a line, and a quality if known (12 %, -7.5 dB or -101 dBm); # begins a comment. Or a CSV table whose first line names its columns: node, neighbour (the node it hears), and snr, rssi or loss. If nodes.count is omitted, the nodes are those of the file.",
     },
     snrBandwidth: {
       type: "quantity",
       dimension: "frequency",
-      doc: "the bandwidth at which LoRa radios measured the file's signal-to-noise ratios, which are converted to the channel in use; left out: radio.bandwidth where that is written, else 250 kHz with Meshtastic's presets, and the preset's own with those of MeshCore and LoRaWAN",
+      doc: "the bandwidth at which LoRa radios measured the file's signal-to-noise ratios, which are converted to the channel in use; default: radio.bandwidth if set, else 250 kHz with Meshtastic's presets, and the preset's own with those of MeshCore and LoRaWAN",
       optional: true,
       exclusiveMinimum: 0,
     },
     gatewayNodes: {
       type: "list",
       of: { type: "text", names: "node", doc: "A name in the file." },
-      doc: "The nodes that are gateways; left out: those called gateway, or as chosen by the setting gateway.",
+      doc: "Gateway nodes. Default: those named gateway, or as chosen by the setting gateway.",
       optional: true,
     },
   }),

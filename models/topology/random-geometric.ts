@@ -24,13 +24,13 @@ export const randomGeometric = defineModel({
       exclusiveMinimum: 0,
       maximum: MAX_RADIUS,
       optional: true,
-      doc: "Greatest distance of two linked nodes, as a fraction of the square's side (or give meanDegree).",
+      doc: "Connection radius, as a fraction of the square's side (or give meanDegree).",
     },
     meanDegree: {
       type: "number",
       exclusiveMinimum: 0,
       optional: true,
-      doc: "Expected number of neighbours of a node, borders taken into account (or give radius).",
+      doc: "Expected node degree, including border effects (or give radius).",
     },
   }),
   build({ radius: givenRadius, meanDegree }, { order, random }: TopologyContext): Graph {

@@ -19,13 +19,13 @@ const SWAPS_PER_LINK = 10;
 
 /** The catalogue entry `random-regular`. */
 export const randomRegular = defineModel({
-  summary: "A random network in which every node has the same number of links.",
+  summary: "Random regular graph: every node has the same degree.",
   source: "A. Steger, N. Wormald, Generating random regular graphs quickly, 1999",
   parameters: describe({
     degree: {
       type: "integer",
       minimum: 1,
-      doc: "Links of each node (d).",
+      doc: "Node degree (d).",
     },
   }),
   build({ degree }, { order, random }: TopologyContext): Graph {

@@ -13,7 +13,7 @@ const MAX_REJECTIONS = 1000;
 
 /** The catalogue entry `scale-free`. */
 export const scaleFree = defineModel({
-  summary: "Each new node links with a few others, the likelier the more links they have (Barabási–Albert).",
+  summary: "Preferential attachment: each new node links to a few others, in proportion to their degree (Barabási–Albert).",
   source: "A.-L. Barabási, R. Albert, Emergence of scaling in random networks, Science 286, 1999",
   parameters: describe({
     links: {

@@ -19,7 +19,7 @@ export const smallWorld = defineModel({
     neighbours: {
       type: "integer",
       minimum: 2,
-      doc: "Nodes that each is linked with before rewiring, half of them on either side; even (k).",
+      doc: "Degree of the ring lattice before rewiring, half on either side; even (k).",
     },
     rewire: {
       type: "quantity",

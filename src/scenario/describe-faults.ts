@@ -59,7 +59,7 @@ export const faultTargetSettings = describe({
       { type: "quantity", dimension: "time", doc: "This long after the start of the run.", minimum: 0 },
       {
         type: "text",
-        doc: "At this date and time, 2026-12-14 22:00, of the log that sensors play; without one, of the scenario (`epoch`).",
+        doc: "At this date and time, 2026-12-14 22:00, of the replayed log; without one, of the scenario (`epoch`).",
       },
     ],
     optional: true,
@@ -67,7 +67,7 @@ export const faultTargetSettings = describe({
   every: {
     type: "quantity",
     dimension: "time",
-    doc: "It happens at random times, on average once in this time: `pick: 1, every: 30 d` is one node a month.",
+    doc: "Mean time between random occurrences: `pick: 1, every: 30 d` is one node a month.",
     exclusiveMinimum: 0,
     optional: true,
   },
@@ -150,10 +150,10 @@ const faultKinds = {
       },
       way: {
         type: "choice",
-        doc: "Whether frames to them are lost, frames from them, or both.",
+        doc: "Direction of the loss: inbound, outbound or both.",
         options: ["both", "in", "out"],
         default: "both",
-        source: "own choice: walls are as thick from either side",
+        source: "own choice: attenuation is symmetric",
       },
       share: { ...share, doc: "The share of these frames that is lost." },
     }),
@@ -166,7 +166,7 @@ const faultKinds = {
     }),
   },
   delayed: {
-    summary: "Frames arrive late, so that later ones overtake them.",
+    summary: "Frames are delayed, and so reordered.",
     parameters: describe({
       for: faultDuration,
       by: {
@@ -235,7 +235,7 @@ const faultKinds = {
         doc: "Time between two such frames of 64 bytes.",
         minimum: 1000,
         default: "10 ms",
-        source: "own choice: about as fast as IEEE 802.15.4 sends them, with its waits",
+        source: "own choice: about the maximum frame rate of IEEE 802.15.4, including back-off",
       },
     }),
   },
@@ -249,7 +249,7 @@ const faultKinds = {
         doc: "Time between two such frames.",
         minimum: 1000,
         default: "10 s",
-        source: "own choice: often enough to meet protocols in every state, and no flood",
+        source: "own choice: frequent enough to hit every protocol state, without flooding",
       },
       age: {
         type: "quantity",
@@ -270,7 +270,7 @@ const faultKinds = {
       drift: {
         type: "quantity",
         dimension: "drift",
-        doc: "They run faster by this much, with their timers.",
+        doc: "Added clock drift, which also affects timers.",
         default: "0 ppm",
         source: "own choice: none",
       },

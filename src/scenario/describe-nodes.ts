@@ -12,7 +12,7 @@ const currentsSetting = setting({
   doc: "Currents of your own board where they differ from the catalogue; the rest comes from nodes.board.",
   optional: true,
   members: {
-    sleep: { type: "quantity", dimension: "current", doc: "The whole board asleep.", optional: true },
+    sleep: { type: "quantity", dimension: "current", doc: "Sleep current of the whole board.", optional: true },
     cpu: { type: "quantity", dimension: "current", doc: "The processor active, radios asleep.", optional: true },
     receive: { type: "quantity", dimension: "current", doc: "Its radio receiving or listening.", optional: true },
     transmit: { type: "quantity", dimension: "current", doc: "Its radio transmitting, at any power.", optional: true },
@@ -71,14 +71,14 @@ export const drawsSetting = setting({
 /** `nodes.groups: [{ machine }]`: a custom computer for language models. */
 const machineSetting = setting({
   type: "group",
-  doc: "A computer of your own that runs language models: omitted values come from its board, a computer of the catalogue. With memory and bandwidth, and no board, that is the one whose memory is about as fast.",
+  doc: "A computer of your own that runs language models: omitted values come from its board, a computer of the catalogue. With memory and bandwidth but no board, the one with the closest memory bandwidth is used.",
   optional: true,
   members: {
-    memory: { type: "quantity", dimension: "size", doc: "Memory that a model may take.", minimum: 1, optional: true },
+    memory: { type: "quantity", dimension: "size", doc: "Memory available to a model.", minimum: 1, optional: true },
     bandwidth: {
       type: "quantity",
       dimension: "data-rate",
-      doc: "Of its memory, as the data sheet says: reading a model reaches 80 % of that. Its arithmetic is as much faster or slower than the board's.",
+      doc: "Datasheet memory bandwidth; reading a model reaches 80 % of it. Compute speed scales from the board's by the same factor.",
       minimum: 1,
       optional: true,
     },
@@ -128,7 +128,7 @@ function describeGroups<B extends object, A extends VariantCatalogue, T extends 
             },
             {
               type: "list",
-              of: { type: "text", names: "node", doc: "A node's name; copies of it are built alike." },
+              of: { type: "text", names: "node", doc: "A node's name; its copies get the same hardware." },
               doc: "These nodes.",
               minimumLength: 1,
             },
@@ -156,7 +156,7 @@ function describeGroups<B extends object, A extends VariantCatalogue, T extends 
         awake: {
           type: "quantity",
           dimension: "time",
-          doc: "For how long their processors stay awake around each message of their own.",
+          doc: "CPU active time per originated message.",
           optional: true,
         },
       },
@@ -217,7 +217,7 @@ export function describeNodes<
       awake: {
         type: "quantity",
         dimension: "time",
-        doc: "For how long a node's processor stays awake around each message of its own, beside the work that is modelled: for its operating system, the network's stack, and waits. Left out: not at all. For samples, see draws.",
+        doc: "CPU active time per originated message, in addition to modelled work: operating system, network stack and waits. Left out: none. For samples, see draws.",
         optional: true,
       },
       gateways: {

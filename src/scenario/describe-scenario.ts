@@ -42,7 +42,7 @@ const alarm = setting({
     below: { type: "quantity", dimension: "sensor", doc: "Below this value.", optional: true },
     rate: {
       type: "group",
-      doc: "Changing fast: by at least `change`, up or down, within `within`.",
+      doc: "Rate of change: at least `change`, up or down, within `within`.",
       optional: true,
       members: {
         change: { type: "quantity", dimension: "sensor", doc: "Size of the change.", exclusiveMinimum: 0 },
@@ -115,7 +115,7 @@ const radios = {
       txPower: {
         type: "quantity",
         dimension: "power",
-        doc: "Output power; it decides the transmit current.",
+        doc: "Transmit power; determines the transmit current.",
         default: "0 dBm",
         minimum: -40,
         maximum: 30,
@@ -129,7 +129,7 @@ const radios = {
 /** Defaults to `ieee802154` with a placement, otherwise to `link`. */
 const radioSetting = setting({
   type: "variant",
-  doc: "How frames travel between nodes in range, or between neighbours in a topology.",
+  doc: "PHY and MAC between nodes in range, or between neighbours in a topology.",
   catalogue: radios,
   default: "link",
 });
@@ -142,13 +142,13 @@ const channelSetting = setting({
   members: {
     pathLoss: {
       type: "variant",
-      doc: "How a signal fades with distance.",
+      doc: "Path loss model.",
       catalogue: pathLosses,
       default: "log-distance",
     },
     loss: {
       type: "variant",
-      doc: "Frame loss beside noise and interference (foreign networks, machines); a bare fraction loses each frame with that probability.",
+      doc: "Frame loss in addition to noise and interference (foreign networks, machines); a bare fraction loses each frame with that probability.",
       catalogue: lossCatalogue,
       default: "none",
     },
@@ -223,7 +223,7 @@ const reportingPresets = {
     ),
   },
   zigbee2mqtt: {
-    summary: "What Zigbee2MQTT asks of sensors of temperature, humidity, pressure and the like.",
+    summary: "Zigbee2MQTT's reporting intervals for temperature, humidity, pressure and similar sensors.",
     parameters: describeIntervals(
       "10 s",
       "1 h",
@@ -231,7 +231,7 @@ const reportingPresets = {
     ),
   },
   matter: {
-    summary: "What Home Assistant asks of battery-powered devices of Matter.",
+    summary: "Home Assistant's subscription intervals for battery-powered Matter devices.",
     parameters: describeIntervals(
       "0 s",
       "10 min",
@@ -393,7 +393,7 @@ export function describeProtocol<P extends VariantCatalogue, E extends VariantCa
 function describeEncoder<E extends VariantCatalogue>(encoders: E) {
   return setting({
     type: "variant",
-    doc: "Turns samples into vectors whose distance is a difference in meaning; needed by protocols that compare meanings.",
+    doc: "Encodes samples as vectors whose distance is semantic; required by protocols that compare semantic distance.",
     catalogue: encoders,
     optional: true,
   });

@@ -34,7 +34,7 @@ const latency = setting({
 const header = setting({
   type: "quantity",
   dimension: "size",
-  doc: "Bytes that the link adds to every frame.",
+  doc: "Link-layer overhead per frame.",
   default: "17 B",
   source: HEADER_SOURCE,
 });
@@ -44,7 +44,7 @@ const NETWORKS = Object.keys(localNetworks) as (keyof typeof localNetworks)[];
 const switchedLinkSettings = describe({
   network: {
     type: "choice",
-    doc: "What connects the machines: its round trip, bit rate and buffer.",
+    doc: "Network preset; sets round-trip time, bit rate and buffer.",
     options: NETWORKS,
     default: "gigabit",
     source: "own choice: what most small clusters have",
@@ -65,7 +65,7 @@ const switchedLinkSettings = describe({
   bitRate: {
     type: "quantity",
     dimension: "data-rate",
-    doc: "Of each machine's port, or of the channel that all share. Left out: the network's.",
+    doc: "Bit rate of each machine's port, or of the shared channel. Left out: the network's.",
     exclusiveMinimum: 0,
     optional: true,
   },
@@ -94,7 +94,7 @@ export function describeLink<L extends VariantCatalogue>(losses: L) {
       parameters: describe({ latency, header }),
     },
     lossy: {
-      summary: "Takes time by its bit rate, loses frames, and retransmits lost unicast frames.",
+      summary: "Finite bit rate, frame loss, and retransmission of lost unicast frames.",
       parameters: describe({
         latency,
         loss: {
@@ -109,7 +109,7 @@ export function describeLink<L extends VariantCatalogue>(losses: L) {
         },
         bitRate: {
           type: "one-of",
-          doc: "Speed of a transmission; `unlimited`: it takes no time and no transmit energy.",
+          doc: "Link bit rate; `unlimited`: it takes no time and no transmit energy.",
           options: [
             { type: "quantity", dimension: "data-rate", doc: "Bits per second.", exclusiveMinimum: 0 },
             { type: "choice", doc: "No time at all.", options: ["unlimited"] },
@@ -137,7 +137,7 @@ export function describeLink<L extends VariantCatalogue>(losses: L) {
       }),
     },
     switched: {
-      summary: "A local network on which programs talk over TCP: each message arrives whole and in order.",
+      summary: "A LAN with TCP: reliable, in-order message delivery.",
       parameters: switchedLinkSettings,
     },
   } as const;
@@ -170,14 +170,14 @@ export function describeTopologyShared<L extends VariantCatalogue>(losses: L) {
     },
     gateway: {
       type: "choice",
-      doc: "Which vertex is the gateway: the one with the smallest greatest distance to the others, or the first.",
+      doc: "Which vertex is the gateway: the graph centre (minimum eccentricity), or the first.",
       options: ["centre", "first"],
       default: "centre",
       source: "own definition: where one would install it",
     },
     link: {
       type: "variant",
-      doc: "What a link does to a frame. With a radio only the loss of a lossy link applies.",
+      doc: "Link model. With a radio only the loss of a lossy link applies.",
       catalogue: describeLink(losses),
       default: "ideal",
     },

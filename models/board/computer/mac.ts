@@ -24,7 +24,7 @@ const m4 = { operationsPerS: 3.1e12, layerUs: 54 } as const;
 
 const macMini = {
   name: "Mac mini M4",
-  source: `bandwidth and time for a layer fitted to six runs of one machine (${BAGDAER}: Ollama, 4 bits); prompt speed: brand-o/normiebench, issue 3; power: ${GEERLING}, issue 2`,
+  source: `bandwidth and per-layer overhead fitted to six runs of one machine (${BAGDAER}: Ollama, 4 bits); prefill speed: brand-o/normiebench, issue 3; power: ${GEERLING}, issue 2`,
   bandwidthBytesPerS: 100.8e9,
   ...m4,
   idleW: 6,

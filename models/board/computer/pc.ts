@@ -23,7 +23,7 @@ const pc = (figures: Pc): CatalogueComputer =>
 export const pcs = {
   "framework-desktop": pc({
     name: "Framework Desktop",
-    source: `with Ryzen AI Max+ 395; bandwidth and time for a layer fitted to two runs of one machine, power and prompt speed: ${GEERLING}, issue 21`,
+    source: `with Ryzen AI Max+ 395; bandwidth and per-layer overhead fitted to two runs of one machine, power and prefill speed: ${GEERLING}, issue 21`,
     memoryGib: 128,
     bandwidthBytesPerS: 214e9,
     layerUs: 70,

@@ -7,7 +7,7 @@ const CARD = "disk assumed: an SD card";
 
 const cardBytesPerS = 100e6;
 const pi5 = {
-  source: `bandwidth and time for a layer fitted to four runs of one board with Ollama (${GEERLING}; geerlingguy/sbc-reviews, issue 21); power: the same, ${IDLE}; prompt speed: the same; ${CARD}`,
+  source: `bandwidth and per-layer overhead fitted to four runs of one board with Ollama (${GEERLING}; geerlingguy/sbc-reviews, issue 21); power: the same, ${IDLE}; prefill speed: the same; ${CARD}`,
   bandwidthBytesPerS: 10.3e9,
   layerUs: 303,
   operationsPerS: 85e9,

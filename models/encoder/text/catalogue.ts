@@ -111,7 +111,7 @@ const form = setting({
   type: "choice",
   options: Object.keys(FORMS) as (keyof typeof FORMS)[],
   default: "ternary",
-  doc: "What components become: −1, 0 and 1 (ternary; sparse has 70 % zeros), −1 and 1 (binary), or 255 steps. The protocol's vector must carry it: trit5, binary or i8.",
+  doc: "Quantisation of components: −1, 0 and 1 (ternary; sparse has 70 % zeros), −1 and 1 (binary), or 255 steps. The protocol's vector must carry it: trit5, binary or i8.",
   source: "SEP Level 1: ternary, 0 within 0.3 standard deviations",
 });
 
@@ -120,13 +120,13 @@ const projection = setting({
   minimum: 1,
   maximum: 65_536,
   optional: true,
-  doc: "Dimensions into which vectors are projected at random, by additions only; left out: they stay as they are.",
+  doc: "Output dimension of a sparse random projection (additions only). Default: no projection.",
 });
 
 const numbers = setting({
   type: "boolean",
   optional: true,
-  doc: "Whether numbers belong to what a text means. false: texts that differ in numbers alone are the same, so that neither a new reading nor the number of a machine counts as a change; codes such as E218 stay. Left out: they do.",
+  doc: "Whether numbers in a text are encoded. false: texts that differ in numbers alone are the same, so that neither a new reading nor the number of a machine counts as a change; codes such as E218 are kept. Default: true.",
 });
 
 const backend = setting({
@@ -145,7 +145,7 @@ function preprocessTexts(texts: readonly string[], hasNumbers: boolean | undefin
 const MAX_COMPONENTS = 500_000_000;
 
 export const letterGrams = defineModel({
-  summary: "Encodes texts by their letters, three in a row: few operations, and no sense of synonyms",
+  summary: "Encodes texts by letter trigrams: cheap, but does not capture synonyms",
   source: "P. Kanerva, J. Kristoferson, A. Holst, CogSci 2000; A. Joshi, J. Halseth, P. Kanerva, QI 2016",
   parameters: {
     dimensions: {
@@ -153,7 +153,7 @@ export const letterGrams = defineModel({
       minimum: 1,
       maximum: 32_768,
       default: 384,
-      doc: "Components of a vector.",
+      doc: "Vector dimension.",
       source: "SEP Level 1, size of the MiniLM embeddings that it carries",
     },
     form,
@@ -176,7 +176,7 @@ export const letterGrams = defineModel({
 });
 
 export const useLite = defineModel({
-  summary: "Encodes English sentences by a network, the Universal Sentence Encoder lite; needs optional packages",
+  summary: "Encodes English sentences with the Universal Sentence Encoder lite; needs optional packages",
   source: "D. Cer et al., Universal Sentence Encoder, arXiv 1803.11175, 2018",
   parameters: { form, projection, numbers, backend },
   build: ({ form, projection, numbers, backend }, context: EncoderContext) =>
@@ -188,7 +188,7 @@ export const useLite = defineModel({
 });
 
 export const network = defineModel({
-  summary: "Encodes texts by a network of one's own, in TensorFlow.js' format",
+  summary: "Encodes texts with a custom neural network, in TensorFlow.js' format",
   source: "own definition",
   parameters: {
     model: {

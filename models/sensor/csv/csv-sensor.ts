@@ -68,13 +68,13 @@ export const csvParameters = describe({
   timestamp: {
     type: "text",
     default: "timestamp",
-    doc: 'Column of the time; "Date + Time" where two columns hold it.',
+    doc: 'Timestamp column; "Date + Time" where two columns hold it.',
     source: NAB,
   },
   value: {
     type: "text",
     default: "value",
-    doc: 'Column of the reading; "Loft + Cellar" where each node has a column of its own, which gives it its name.',
+    doc: 'Value column; "Loft + Cellar" for one column per node, whose heading names the node.',
     source: NAB,
   },
   node: {
@@ -86,29 +86,29 @@ export const csvParameters = describe({
     type: "group",
     optional: true,
     members: formatParameters,
-    doc: "How the table is written. resonance init finds it out and writes it here.",
+    doc: "Table format; resonance init detects it and writes it here.",
   },
   windows: {
     type: "file",
     optional: true,
-    doc: "The true states of alarm: lines with a start and an end; or JSON, a list of [start, end] or an object from the CSV file's name to such a list. Ends included.",
+    doc: "Ground-truth alarm windows: lines with a start and an end; or JSON, a list of [start, end] or an object from the CSV file's name to such a list. Ends included.",
   },
   truth: {
     type: "group",
     optional: true,
-    doc: "What counts as an event in a series without windows: a move from the held state that stays on its side for the hold time.",
+    doc: "Ground-truth rule for a series without windows: an event is a deviation from the held state that keeps its sign for the hold time.",
     members: {
       change: {
         type: "quantity",
         dimension: "sensor",
         minimum: 0,
-        doc: "A value further than this from the last held one departs from it.",
+        doc: "Threshold on the deviation from the last held value.",
       },
       hold: {
         type: "quantity",
         dimension: "time",
         minimum: 0,
-        doc: "How long, in the file's own time, a departure must last to be a change of state.",
+        doc: "Hold time, in log time, after which a deviation counts as a state change.",
       },
     },
   },
@@ -126,7 +126,7 @@ type CsvSettings = Values<typeof csvParameters>;
 
 /** The catalogue entry `csv`. See {@link logSensor}. */
 export const csv = defineModel({
-  summary: "A CSV file of one's own readings",
+  summary: "Replays recorded readings from a CSV file",
   source: "own definition; time order, gaps and truth as documented with its settings",
   parameters: csvParameters,
   build(settings, context: SensorContext): Sensor {

@@ -15,10 +15,10 @@ export const partsParameter = setting({
     type: "interval",
     strict: true,
     of: { type: "quantity", dimension: "time", minimum: 0, doc: "Time since the log's first row." },
-    doc: "From when to when; the end is not included.",
+    doc: "Start and end (exclusive).",
   },
   optional: true,
-  doc: "Parts of the log that are played instead of the whole, one directly after another: [[0 d, 2 d], [5 d, 7 d]], in the log's own time since its first row.",
+  doc: "Log excerpts to replay back to back instead of the whole log: [[0 d, 2 d], [5 d, 7 d]], in the log's own time since its first row.",
 });
 
 /**

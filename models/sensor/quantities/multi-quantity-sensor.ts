@@ -29,13 +29,13 @@ const parameters = describe({
       type: "group",
       doc: "A quantity.",
       members: {
-        name: { type: "text", doc: "Its name, and its column in a log." },
-        unit: { type: "text", optional: true, doc: "Its unit, for sentences." },
+        name: { type: "text", doc: "Quantity name, which is also its column in a log." },
+        unit: { type: "text", optional: true, doc: "Unit, for display." },
         range: {
           type: "interval",
           of: { type: "number", doc: "A value." },
           strict: true,
-          doc: "Between which values it is at work: its changes are measured as shares of this range.",
+          doc: "Operating range; changes are measured as fractions of it.",
         },
       },
     },
@@ -45,7 +45,7 @@ const parameters = describe({
   event: {
     type: "text",
     optional: true,
-    doc: "Column of event labels. Consecutive rows with the same label are one event; empty, 0, no, none, normal, ok, notice, info and debug mean nothing.",
+    doc: "Column of event labels. Consecutive rows with the same label are one event; empty, 0, no, none, normal, ok, notice, info and debug mean no event.",
   },
   node: csvParameters.node,
   format: csvParameters.format,
@@ -54,7 +54,7 @@ const parameters = describe({
   machine: {
     type: "group",
     optional: true,
-    doc: "Machines that are made up, instead of a log: each quantity is noise in the middle of its range, until a fault shifts one or all.",
+    doc: "Synthetic machines instead of a log: each quantity is noise in the middle of its range, until a fault shifts one or all.",
     members: syntheticReadingParameters,
   },
 });
@@ -63,7 +63,7 @@ type LogSettings = Omit<Values<typeof parameters>, "file" | "machine">;
 
 /** The catalogue entry `quantities`: takes either a log file or a synthetic machine. */
 export const quantities = defineModel({
-  summary: "Several quantities at once: from a log, or from machines that are made up",
+  summary: "Several quantities at once: from a log, or from synthetic machines",
   source: "own definition; what counts as an event as documented with its settings",
   parameters,
   build({ file, machine, ...settings }, context: SensorContext): Sensor {

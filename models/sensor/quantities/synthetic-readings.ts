@@ -22,7 +22,7 @@ export const syntheticReadingParameters = describe({
     minimum: 0,
     maximum: 1,
     default: 0.02,
-    doc: "Standard deviation of the Gaussian noise of each quantity, as a share of its range; healthy ones are in its middle.",
+    doc: "Standard deviation of the Gaussian noise of each quantity, as a share of its range; healthy readings are centred in the range.",
     source: "own choice: 2 % of the range",
   },
   fault: {
@@ -34,7 +34,7 @@ export const syntheticReadingParameters = describe({
         type: "interval",
         of: { type: "number", minimum: 0, doc: "A share of the range." },
         default: [0.06, 0.12],
-        doc: "How far a fault shifts a quantity, up or down alike, as a share of its range: one uniform draw for each fault.",
+        doc: "How far a fault shifts a quantity, with random sign, as a share of its range: one uniform draw for each fault.",
         source: "own choice: 3 to 6 times the noise",
       },
       together: {

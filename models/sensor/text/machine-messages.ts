@@ -87,7 +87,7 @@ export const machineMessageParameters = describe({
   every: { type: "quantity", dimension: "time", minimum: 1, doc: "Interval between messages of a machine." },
   fault: {
     type: "group",
-    doc: "When faults begin and how long they last. All messages of that time are about the fault.",
+    doc: "When faults begin and how long they last. All messages during a fault refer to it.",
     members: episodeTimingSettings,
   },
   matter: {
@@ -95,7 +95,7 @@ export const machineMessageParameters = describe({
     dimension: "time",
     minimum: 1,
     default: "1 h",
-    doc: "For how long a healthy machine writes about one matter, such as its coolant, before it turns to another.",
+    doc: "Time that a healthy machine stays on one routine topic, such as its coolant.",
     source: "own choice",
   },
   reworded: {

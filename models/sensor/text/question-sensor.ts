@@ -118,14 +118,14 @@ export const questionParameters = describe({
   file: {
     type: "file",
     optional: true,
-    doc: "Questions of your own: a table with the columns text and topic, and maybe answer. Models learn from every other text of each answer, and are asked the rest. Left out: what people say to a building's service desk.",
+    doc: "Custom questions: a table with the columns text and topic, and optionally answer. The texts of each answer alternate between training and test set. Default: built-in requests to a building service desk.",
   },
   right: {
     type: "choice",
     options: ["topic", "answer"],
     default: "topic",
-    doc: "When a question counts as answered rightly: once the specialist of its topic answers, or only if that gives the right answer.",
-    source: "own choice: who should answer comes first",
+    doc: "Correctness criterion: topic requires the right specialist to answer; answer also requires the right answer.",
+    source: "own choice: routing to the right specialist comes first",
   },
 });
 

@@ -18,20 +18,20 @@ const parameters = describe({
   file: {
     type: "file",
     optional: true,
-    doc: "Table of messages as text, such as CSV; each row has a time and a text. The settings below are about it.",
+    doc: "Table of messages as text, such as CSV; each row has a time and a text. The settings below apply to it.",
   },
   timestamp: csvParameters.timestamp,
   text: { type: "text", default: "text", doc: "Column of the message.", source: OWN },
   event: {
     type: "text",
     optional: true,
-    doc: "Column with the topic of a message, such as a number of the incident. Consecutive messages on the same topic are one event; empty, 0, no, none, normal, ok, notice, info and debug mean nothing that matters. A mere priority, such as high, makes one event of different faults in a row, unless more than two hours lie between them.",
+    doc: "Column with the topic of a message, such as an incident ID. Consecutive messages on the same topic are one event; empty, 0, no, none, normal, ok, notice, info and debug mean no event. With only a priority, such as high, consecutive faults merge into one event unless they are more than two hours apart.",
   },
   eventValues: {
     type: "list",
-    of: { type: "text", doc: "A value of the column `event`, in capitals or small letters." },
+    of: { type: "text", doc: "A value of the column `event`, case-insensitive." },
     optional: true,
-    doc: "The values of the column `event` that count, such as high and urgent of a priority. Left out: all but those that mean nothing that matters.",
+    doc: "The values of the column `event` that mark events, such as the priorities high and urgent. Default: all but the no-event values.",
   },
   node: csvParameters.node,
   format: csvParameters.format,
@@ -40,13 +40,13 @@ const parameters = describe({
   machine: {
     type: "group",
     optional: true,
-    doc: "Machines that are made up, instead of a log: they write about themselves, with paraphrases, repeats and rare faults.",
+    doc: "Synthetic machines instead of a log: status messages with paraphrases, repeats and rare faults.",
     members: machineMessageParameters,
   },
   questions: {
     type: "group",
     optional: true,
-    doc: "People who ask questions, instead of a log: in several wordings about several topics, for the protocol `asking`.",
+    doc: "User questions instead of a log: in several wordings about several topics, for the protocol `asking`.",
     members: questionParameters,
   },
 });
@@ -55,7 +55,7 @@ type TextSettings = Values<typeof parameters>;
 
 /** The catalogue entry `text`: takes exactly one of a log file, a synthetic machine or synthetic questions. */
 export const text = defineModel({
-  summary: "Messages instead of readings: from a log, or from machines or people that are made up",
+  summary: "Messages instead of readings: from a log, or from synthetic machines or users",
   source: "own definition; what counts as an event as documented with its settings",
   parameters,
   build({ file, machine, questions: asked, ...columns }, context: SensorContext): Sensor {

@@ -12,21 +12,21 @@ const DEFAULT_SOURCE = "own choice: user messages are not part of a comparison u
 
 /** Settings shared by all mesh protocols. */
 export const MESSAGE_PARAMETERS = describe({
-  to: { type: "text", names: "node", optional: true, doc: "The node that the messages are for." },
-  from: nodeSelectionSetting("Nodes at which users write them.", "100 %", DEFAULT_SOURCE),
+  to: { type: "text", names: "node", optional: true, doc: "Destination node." },
+  from: nodeSelectionSetting("Source nodes.", "100 %", DEFAULT_SOURCE),
   every: setting({
     type: "one-of",
-    doc: "How often each of them sends one.",
+    doc: "Message interval per source node.",
     options: [
       { type: "choice", doc: "Never.", options: ["off"] },
-      { type: "quantity", dimension: "time", doc: "The mean time between two, which is random.", exclusiveMinimum: 0 },
+      { type: "quantity", dimension: "time", doc: "Mean interval (Poisson arrivals).", exclusiveMinimum: 0 },
     ],
     default: "off",
     source: DEFAULT_SOURCE,
   }),
   bytes: {
     type: "integer",
-    doc: "Bytes of each text.",
+    doc: "Text length in bytes.",
     minimum: 12,
     maximum: 140,
     default: 30,

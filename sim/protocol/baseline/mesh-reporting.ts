@@ -115,7 +115,7 @@ export function formatInterval(us: number): string {
 
 const heartbeat = {
   ...floodParameters.heartbeat,
-  doc: "Whether a node that has reported nothing for this long reports its next reading, whatever it is. Left out: after reporting.silence.",
+  doc: "Heartbeat: after this long without a report, the next reading is sent regardless of value. Default: reporting.silence.",
 } as const;
 
 /**
@@ -130,7 +130,7 @@ export function reportCatalogue<const U extends Partial<Quantity>>(intervalDefau
         interval: {
           type: "quantity",
           dimension: "time",
-          doc: "The time between two reports.",
+          doc: "Reporting interval.",
           exclusiveMinimum: 0,
           ...intervalDefault,
         },
@@ -141,7 +141,7 @@ export function reportCatalogue<const U extends Partial<Quantity>>(intervalDefau
       parameters: describe({ delta: DELTA_PARAMETER, heartbeat }),
     },
     semantic: {
-      summary: "A reading is sent when its meaning has changed: Resonance's filter before the same message.",
+      summary: "A reading is sent, in the same message format, when it passes Resonance's semantic filter.",
       parameters: describe({ threshold: THRESHOLD_PARAMETER, heartbeat }),
     },
   } as const;

@@ -11,7 +11,7 @@ export function nodeSelectionSetting<const D extends string>(doc: string, defaul
       {
         type: "quantity",
         dimension: "fraction",
-        doc: "This share of all nodes, chosen at random.",
+        doc: "A random fraction of all nodes.",
         minimum: 0,
         maximum: 1,
       },

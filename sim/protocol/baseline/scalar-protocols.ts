@@ -93,7 +93,7 @@ export const deadband = defineProtocol({
     delta: {
       type: "quantity",
       dimension: "sensor",
-      doc: "The change that a sample must exceed to be sent.",
+      doc: "Deadband: the change that a sample must exceed to be sent.",
       minimum: 0,
     },
     batch: MQTT_PARAMETERS.batch,

@@ -15,7 +15,7 @@ import { TreeRoute } from "./tree-route.ts";
 
 /** Forwarding strategies by scenario name. A new one needs an entry here and a case in {@link relayFor}. */
 const forwardCatalogue = {
-  flood: { summary: "Every node forwards every message once, to everyone.", parameters: describe({}) },
+  flood: { summary: "Flooding: every node rebroadcasts every message once.", parameters: describe({}) },
   probabilistic: {
     summary: "Every node forwards with a probability.",
     parameters: describe({
@@ -42,7 +42,7 @@ const forwardCatalogue = {
       backoff: {
         type: "quantity",
         dimension: "time",
-        doc: "A node decides after a random time between 0 and this, which takes the place of the jitter.",
+        doc: "Maximum random back-off before a node decides; replaces the jitter.",
         exclusiveMinimum: 0,
         default: "100 ms",
         source: "own choice: room for some 20 of the longest IEEE 802.15.4 frames (4.3 ms)",
@@ -63,12 +63,12 @@ const forwardCatalogue = {
   },
   plumtree: {
     summary:
-      "Messages go along a tree that forms and heals by itself; other links carry announcements. Over links only.",
+      "Messages are pushed along a self-repairing spanning tree; other links carry IHAVE announcements. Over links only.",
     parameters: describe({
       graftAfter: {
         type: "quantity",
         dimension: "time",
-        doc: "How long a node waits for an announced message before it asks for it.",
+        doc: "Timeout from the first IHAVE until a missing message is requested with GRAFT.",
         exclusiveMinimum: 0,
         default: "500 ms",
         source: "own choice: some 20 hops with the default jitter and short links",
@@ -76,14 +76,14 @@ const forwardCatalogue = {
       graftRetry: {
         type: "quantity",
         dimension: "time",
-        doc: "How long it then waits before it asks the next neighbour that announced it.",
+        doc: "Timeout before a GRAFT is sent to the next announcer.",
         exclusiveMinimum: 0,
         default: "100 ms",
         source: "own choice: a few round trips",
       },
       keep: {
         type: "integer",
-        doc: "Recent messages that a node keeps for neighbours that ask for them.",
+        doc: "Recent messages cached to answer GRAFT requests.",
         minimum: 1,
         maximum: 4096,
         default: 64,
@@ -99,7 +99,7 @@ const UNICAST_STRATEGIES: readonly string[] = ["fanout", "plumtree"];
 export const floodParameters = describe({
   ttl: {
     type: "integer",
-    doc: "Hops that a message may travel by gossip. Along a tree 64 hops are allowed instead.",
+    doc: "Hop limit for gossip. Tree routing uses 64 instead.",
     minimum: 1,
     maximum: 255,
     default: 3,
@@ -107,21 +107,21 @@ export const floodParameters = describe({
   },
   forward: {
     type: "variant",
-    doc: "How gossip forwards a message; along a tree there is nothing to choose.",
+    doc: "Gossip forwarding strategy; no effect with tree routing.",
     catalogue: forwardCatalogue,
     default: "flood",
   },
   jitter: {
     type: "quantity",
     dimension: "time",
-    doc: "In gossip, a node forwards after a random time between 0 and this.",
+    doc: "Maximum random forwarding delay in gossip.",
     minimum: 0,
     default: "20 ms",
     source: "own choice: a few airtimes of the longest IEEE 802.15.4 frame (4.3 ms)",
   },
   seenCache: {
     type: "integer",
-    doc: "Messages that a node caches to drop duplicates; the least recently used is evicted.",
+    doc: "Size of the duplicate-detection cache (LRU), in messages.",
     minimum: 1,
     default: 4096,
     source: "own choice: far above the messages that travel at one time",
@@ -213,7 +213,7 @@ export type Route = "flood" | "tree";
 
 export const ROUTE_PARAMETER = setting({
   type: "choice",
-  doc: "Hop by hop to the gateway, or to everyone by gossip (flooding). Left out: the tree where the gateway alone listens.",
+  doc: "tree: hop by hop to the gateway; flood: gossip to all nodes. Default: tree if the gateway is the only subscriber.",
   options: ["tree", "flood"],
   optional: true,
 });

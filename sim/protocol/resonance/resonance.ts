@@ -37,7 +37,7 @@ import { spaceHash32 } from "./vframe/space-hash.ts";
 
 const alignment = {
   type: "group",
-  doc: "Sensors have encoders of their own, whose spaces are aligned by orthogonal Procrustes.",
+  doc: "Per-sensor encoders, whose embedding spaces are aligned by orthogonal Procrustes.",
   members: alignmentParameters,
 } as const;
 
@@ -63,16 +63,16 @@ const parameters = describe({
     members: {
       scope: {
         type: "choice",
-        doc: "`own`: states transmitted count as known. `mesh`: states received too, and those near are dropped.",
+        doc: "Reference state of the filter. `own`: the last state transmitted. `mesh`: received states too, and those within θ are dropped.",
         options: ["own", "mesh"],
         default: "own",
-        source: "own choice: a node answers for its own sensor; the reference mesh does `mesh`",
+        source: "own choice: each node reports its own sensor; the reference implementation uses `mesh`",
       },
     },
   },
   semanticDedup: {
     type: "integer",
-    doc: "Drop received states nearer than θ to any of the last so many accepted ones; 0 is off.",
+    doc: "Semantic dedup depth N: drop received states within θ of any of the last N accepted; 0 is off.",
     minimum: 0,
     maximum: 1024,
     default: 0,
@@ -98,7 +98,7 @@ const parameters = describe({
     doc: phase.doc,
     options: [{ type: "choice", doc: "No beacons.", options: ["off"] }, phase],
     default: "off",
-    source: "own choice: it is no part of SEP Level 1",
+    source: "own choice: not part of SEP Level 1",
   },
 });
 

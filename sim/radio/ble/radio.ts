@@ -81,7 +81,7 @@ const parameters = describe({
   },
   events: {
     type: "integer",
-    doc: "how often a node advertises a message, each time on all three channels; a newer message takes its place. Bluetooth mesh has settings of its own",
+    doc: "advertising events per message, each on all three channels; a newer message replaces it. Bluetooth mesh has its own settings",
     default: 3,
     minimum: 1,
     maximum: 255,
@@ -90,17 +90,17 @@ const parameters = describe({
   interval: {
     type: "quantity",
     dimension: "time",
-    doc: "the time from one such advertisement to the next; each comes up to 10 ms later, at random",
+    doc: "advertising interval; each event adds a random delay of up to 10 ms",
     default: "100 ms",
     minimum: 20_000,
     maximum: 10_240_000,
     source:
-      "Bluetooth Core Specification 4.2, volume 6, part B, 4.4.2.2: the shortest of beacons; since 5.0 it is 20 ms",
+      "Bluetooth Core Specification 4.2, volume 6, part B, 4.4.2.2: the minimum for beacons; since 5.0 it is 20 ms",
   },
   scan: {
     type: "choice",
     options: ["gateways", "relays"],
-    doc: "which nodes scan. gateways: they alone, as for beacons; relays: every node that may forward messages, as in a mesh. Left out: gateways; relays where some nodes are mains-powered",
+    doc: "which nodes scan. gateways: only gateways, as for beacons; relays: every node that may forward messages, as in a mesh. Left out: gateways; relays where some nodes are mains-powered",
     default: "gateways",
     source: "own choice: as thermometers and other beacons do",
   },
@@ -116,14 +116,14 @@ const parameters = describe({
   scanWindow: {
     type: "quantity",
     dimension: "time",
-    doc: "for how much of that time it listens; left out: for all of it. An ESP32 that also has Wi-Fi listens for 30 ms of 320 ms with ESPHome's usual settings",
+    doc: "listening time per scan interval; default: the whole interval. An ESP32 that also has Wi-Fi listens for 30 ms of 320 ms with ESPHome's usual settings",
     optional: true,
     minimum: 2500,
     maximum: 10_240_000,
   },
   queue: {
     type: "integer",
-    doc: "messages that a node can have waiting",
+    doc: "transmit queue capacity, in messages",
     default: 16,
     minimum: 1,
     maximum: 1024,

@@ -8,12 +8,12 @@ import { CCA_ABOVE_SENSITIVITY_DB } from "./standard.ts";
 const policies = {
   "always-on": { summary: "the receiver is on whenever the node does not transmit", parameters: {} },
   lpl: {
-    summary: "the channel is checked once an interval, and senders repeat frames until they are heard (ContikiMAC)",
+    summary: "low-power listening: one channel check per interval; senders strobe frames until received (ContikiMAC)",
     parameters: {
       interval: {
         type: "quantity",
         dimension: "time",
-        doc: "time between two checks",
+        doc: "channel check interval",
         default: "125 ms",
         minimum: 10_000,
         source: "A. Dunkels, SICS T2011:13; Contiki 3.0, NETSTACK_RDC_CHANNEL_CHECK_RATE 8",
@@ -21,30 +21,30 @@ const policies = {
       guard: {
         type: "quantity",
         dimension: "time",
-        doc: "how long before a neighbour's known wake a sender begins to repeat its frame; earlier where the clocks may have parted by more since the last contact (nodes.clockDrift); where phases are locked, twice their spread is enough",
+        doc: "guard time: how long before a neighbour's predicted wake-up a strobe starts; longer if clock drift since the last contact may exceed it (nodes.clockDrift); with locked phases, twice the spread is enough",
         default: "12.4 ms",
         minimum: 0,
         source:
-          "Contiki 3.0, contikimac.c: GUARD_TIME = 10 · CHECK_TIME + CHECK_TIME_TX = 16.2 ms, of which the sender's own six assessments take 3.7 ms",
+          "Contiki 3.0, contikimac.c: GUARD_TIME = 10 · CHECK_TIME + CHECK_TIME_TX = 16.2 ms, of which the sender's six CCAs take 3.7 ms",
       },
       phase: {
         type: "choice",
         options: ["independent", "locked", "steered"],
-        doc: "each node wakes at a phase of its own; or all at one phase, so that a broadcast needs to meet it only once (keeping phases within the spread takes a synchronisation protocol, whose cost is not booked); or each where its protocol moves it, by its own drifting clock, so that keeping step costs what it costs (protocols that move nothing wake at phases of their own)",
+        doc: "wake-up phase. independent: each node has its own; locked: all share one, so a broadcast need only cover one wake-up (the synchronisation needed to stay within the spread is not charged); steered: set by the protocol on each node's drifting clock, so synchronisation is charged in full (independent if the protocol does not steer)",
         default: "independent",
         source: "A. Dunkels, SICS T2011:13: nodes are not synchronised",
       },
       check: {
         type: "quantity",
         dimension: "time",
-        doc: "how long the receiver is on in a check that hears nothing; the crystal's start, the pause and the processor's work come on top; left out: the board's",
+        doc: "receiver on-time of an idle channel check, excluding crystal start-up, the gap between CCAs and CPU time; default: the board's",
         optional: true,
         exclusiveMinimum: 0,
       },
       spread: {
         type: "quantity",
         dimension: "time",
-        doc: "where phases are locked: the longest time between the first and the last node to wake",
+        doc: "with locked phases: the maximum time between the first and last node's wake-up",
         default: "500 us",
         minimum: 0,
         source: "own choice",
@@ -57,11 +57,11 @@ const policies = {
       pollInterval: {
         type: "quantity",
         dimension: "time",
-        doc: "time between two polls, while the node expects no answer: then it polls each 188 ms, 8 times at most",
+        doc: "data poll interval; while expecting a reply, the node fast-polls every 188 ms, up to 8 times",
         default: "5 s",
         exclusiveMinimum: 0,
         source:
-          "own choice; OpenThread takes as long as a parent bears, 236 s, unless told otherwise (data_poll_sender.cpp)",
+          "own choice; OpenThread defaults to the longest that the child timeout allows, 236 s (data_poll_sender.cpp)",
       },
     },
   },
@@ -72,7 +72,7 @@ const policies = {
       period: {
         type: "quantity",
         dimension: "time",
-        doc: "time between two windows in which the parent may send",
+        doc: "CSL period: time between the windows in which the parent may send",
         default: "1 s",
         minimum: 10_000,
         maximum: LONGEST_PERIOD_US,
@@ -81,7 +81,7 @@ const policies = {
       timeout: {
         type: "quantity",
         dimension: "time",
-        doc: "a node that has sent nothing for so long, less a second, polls its parent, so that their clocks stay synchronised (nodes.clockDrift); until then its windows get longer",
+        doc: "CSL timeout: after this long without sending, less 1 s, a node polls its parent to resynchronise (nodes.clockDrift); until then its windows widen",
         default: "20 s",
         exclusiveMinimum: 1_000_000,
         maximum: 10_000_000_000,
@@ -130,7 +130,7 @@ export const parameters = describe({
   ccaThreshold: {
     type: "quantity",
     dimension: "decibel",
-    doc: "how far above the sensitivity a signal must be for the channel to count as busy, and to wake a node that sleeps",
+    doc: "CCA threshold above the sensitivity; also the level that wakes a duty-cycled node",
     default: "5 dB",
     minimum: 0,
     maximum: CCA_ABOVE_SENSITIVITY_DB,
@@ -139,7 +139,7 @@ export const parameters = describe({
   lockThreshold: {
     type: "quantity",
     dimension: "decibel",
-    doc: "ratio to noise and interference above which a receiver locks on a frame",
+    doc: "SINR above which a receiver locks on to a frame",
     default: `${layer.captureDb} dB`,
     minimum: -20,
     maximum: 20,
@@ -154,14 +154,14 @@ export const parameters = describe({
   },
   retries: {
     type: "integer",
-    doc: "retransmissions of an unacknowledged frame; left out: 7 among nodes that listen as lpl (Contiki), 15 elsewhere (OpenThread), and 3 with errorRule ns3. Frames for leaves that sleep go out for 4 of their polls or windows, regardless of this setting",
+    doc: "retransmissions of an unacknowledged frame; default: 7 with lpl (Contiki), 15 elsewhere (OpenThread), and 3 with errorRule ns3. Frames for sleepy or CSL leaves get 4 attempts, one per poll or window, regardless of this setting",
     optional: true,
     minimum: 0,
     maximum: 15,
   },
   queue: {
     type: "integer",
-    doc: "frames that a node can queue; for each leaf that sleeps its parent can keep as many more. Gateways are Linux machines: they can queue 300, or this many if that is more",
+    doc: "transmit queue capacity, in frames; a parent buffers as many again per sleeping leaf. Gateways run Linux and queue at least 300",
     default: 8,
     minimum: 1,
     maximum: 1024,

@@ -26,7 +26,7 @@ const ORTHOGONAL = (same: number): Matrix =>
 /** Capture models that a scenario can select. */
 export const captureRules = {
   goursaud: {
-    summary: "calculated thresholds, interference by its mean power over the frame, as in ns-3's module for LoRaWAN",
+    summary: "analytical SIR thresholds, with interference averaged over the frame, as in ns-3's LoRaWAN module",
     source:
       "C. Goursaud, J.-M. Gorce, Dedicated networks for IoT: PHY/MAC state of the art and challenges, EAI Endorsed " +
       "Transactions on IoT 1(1), 2015; ns-3 module lorawan, LoraInterferenceHelper",
@@ -41,7 +41,7 @@ export const captureRules = {
     ],
   },
   croce: {
-    summary: "measured thresholds: spreading factors disturb each other more, a signal needs less above its own kind",
+    summary: "measured SIR thresholds: more interference between spreading factors, lower co-SF threshold",
     source:
       "D. Croce, M. Gucciardo, S. Mangione, G. Santaromita, I. Tinnirello, Impact of LoRa imperfect orthogonality: " +
       "analysis of link-level performance, IEEE Communications Letters 22(4), 2018; FLoRa, LoRaReceiver",
@@ -57,13 +57,13 @@ export const captureRules = {
   },
   lorasim: {
     summary:
-      "any overlap with a signal of the same spreading factor less than 6 dB weaker is fatal; others do not disturb",
+      "any overlap with a signal of the same spreading factor less than 6 dB weaker is fatal; others are orthogonal",
     source: "M. Bor, U. Roedig, T. Voigt, J. Alonso, Do LoRa low-power wide-area networks scale?, MSWiM 2016",
     weighs: "overlap",
     ratiosDb: ORTHOGONAL(6),
   },
   none: {
-    summary: "any overlap on one spreading factor takes all frames, as in the theory of pure ALOHA",
+    summary: "no capture: any overlap on one spreading factor destroys all frames, as in pure ALOHA",
     source: "N. Abramson, The ALOHA system, AFIPS 1970; ns-3 module lorawan, LoraInterferenceHelper: ALOHA",
     weighs: "touch",
     ratiosDb: ORTHOGONAL(NEVER),

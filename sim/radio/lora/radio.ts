@@ -170,7 +170,7 @@ function nodeRoles(
 
 export const lora = defineRadio({
   summary:
-    "LoRa at 868 or 915 MHz (SX1262 and alike), for meshes or as LoRaWAN: positions and path loss, or a topology, determine connectivity.",
+    "LoRa at 868 or 915 MHz (SX1262 and similar), for meshes or as LoRaWAN: positions and path loss, or a topology, determine connectivity.",
   source:
     "Semtech AN1200.13 and SX1276 data sheet; Semtech's SX126x driver; ns-3, module lorawan; Meshtastic's firmware; LoRaMac-node",
   parameters,

@@ -58,7 +58,7 @@ export const OBSERVATION_US = 3_600_000_000;
 
 export const regions = {
   eu868: {
-    summary: "Europe, 863 to 870 MHz: one device may send for 0.1 to 10 % of any hour",
+    summary: "Europe, 863 to 870 MHz: duty cycle of 0.1 to 10 % per device in any hour",
     source:
       "ETSI EN 300 220-2, annex B; ERC Recommendation 70-03, annex 1; LoRaMac-node, RegionEU868.h; Meshtastic, " +
       "RadioInterface.cpp: EU_868",
@@ -85,7 +85,7 @@ export const regions = {
     meshHz: 869.525 * MHZ,
   },
   us915: {
-    summary: "United States, 902 to 928 MHz: no limit by time, at most 0.4 s at once on LoRaWAN's narrow channels",
+    summary: "United States, 902 to 928 MHz: no duty-cycle limit; 0.4 s dwell time on LoRaWAN's narrow channels",
     source: "47 CFR 15.247 (a)(1)(i), (b)(3); LoRaMac-node, RegionUS915.h; Meshtastic, RadioInterface.cpp: US",
     bands: [{ fromHz: 902 * MHZ, toHz: 928 * MHZ, share: 1, mostDbm: 30 }],
     dwellUs: 400_000,

@@ -79,17 +79,17 @@ export const VARYING_FIGURE_RULES = {
 const time = { type: "quantity", dimension: "time", maximum: 1e9 } as const;
 
 export const PACKET_RADIO_SETTINGS = describe({
-  txPower: { type: "quantity", dimension: "power", doc: "Transmit power; left out: the highest.", optional: true },
+  txPower: { type: "quantity", dimension: "power", doc: "Transmit power. Default: the highest.", optional: true },
   frequency: {
     type: "quantity",
     dimension: "frequency",
-    doc: "It decides the loss over the first metre; left out: the radio's own.",
+    doc: "Carrier frequency; sets the path loss at 1 m. Default: the radio's own.",
     minimum: 1e5,
     optional: true,
   },
   queue: {
     type: "integer",
-    doc: "Frames that a node can have waiting. A packet needs room for all its fragments.",
+    doc: "Transmit queue capacity, in frames; must hold all fragments of a packet.",
     default: 64,
     minimum: 8,
     source: "own choice: the longest packet, in frames with 32 bytes of payload",
@@ -104,7 +104,7 @@ export const PACKET_RADIO_SETTINGS = describe({
   linger: { ...time, doc: "How long a leaf listens after its last frame.", default: "0 s", source: "own choice" },
   answerWait: {
     ...time,
-    doc: "The same while its protocol awaits an answer, such as an acknowledgement of TCP, or a neighbour has announced more frames.",
+    doc: "How long a leaf listens while it awaits a reply, such as a TCP ACK, or after a frame-pending bit.",
     default: "1 s",
     source: "own choice",
   },

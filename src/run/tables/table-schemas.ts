@@ -32,7 +32,7 @@ const nodes = {
   expectedDeliveries: { type: "integer", doc: "Deliveries expected." },
   framesOnAir: { type: "integer", doc: "Frames transmitted." },
   bytesOnAir: { type: "integer", doc: "Their bytes.", unit: "B" },
-  airtimeS: { type: "number", doc: "Their time on the air.", unit: "s" },
+  airtimeS: { type: "number", doc: "Their airtime.", unit: "s" },
   sleepJ: { type: "number", doc: "Energy asleep; undefined for mains-powered nodes.", unit: "J", isOptional: true },
   cpuJ: {
     type: "number",
@@ -78,7 +78,7 @@ const nodes = {
   },
   diedS: {
     type: "number",
-    doc: "When it died, from the start of the run; undefined where it lives.",
+    doc: "Time of death, from the start of the run; undefined if it survives.",
     unit: "s",
     isOptional: true,
   },
@@ -111,15 +111,15 @@ const timeline = {
     doc: "Share of capacity left at its end, mean over battery-powered nodes; undefined where there are none.",
     isOptional: true,
   },
-  batteryLeftMin: { type: "number", doc: "The same of the node with the least.", isOptional: true },
-  aliveNodes: { type: "integer", doc: "Nodes, gateways not counted, that live at its end." },
+  batteryLeftMin: { type: "number", doc: "The same, minimum over nodes.", isOptional: true },
+  aliveNodes: { type: "integer", doc: "Nodes alive at its end, excluding gateways." },
 } as const satisfies Columns;
 
 /** Per protocol: the quantile curve of the time from a sample to its delivery. */
 const latencies = {
   protocol,
   share: { type: "number", doc: "Share of deliveries, 0 … 1." },
-  latencyS: { type: "number", doc: "They took no longer than this.", unit: "s" },
+  latencyS: { type: "number", doc: "Latency at this quantile.", unit: "s" },
 } as const satisfies Columns;
 
 /** What chosen nodes really measured: a row where the value changes; of long courses, so many that a drawing looks the same. Where beliefs rest on a value, there is a row for it. */
@@ -147,7 +147,7 @@ const beliefs = {
   },
   takenS: {
     type: "number",
-    doc: "When the sample was taken that it rests on; always one of the truth's rows holds then.",
+    doc: "Time of the underlying sample; always covered by a ground-truth row.",
     unit: "s",
   },
 } as const satisfies Columns;
@@ -178,7 +178,7 @@ const heard = {
   heard: { type: "boolean", doc: "Whether the first evaluated subscriber detected it, in any wording." },
   delayS: {
     type: "number",
-    doc: "From its start to the arrival of the first text about it; undefined where it stayed unheard.",
+    doc: "From its start to the arrival of the first text about it; undefined if it was missed.",
     unit: "s",
     isOptional: true,
   },

@@ -11,29 +11,29 @@ export interface TraceColumn {
 }
 
 export const TRACE_COLUMNS = {
-  row: { type: "int32", doc: "Number of the row, from 0 on, in the order in which things happened." },
-  timeUs: { type: "int64", doc: "When, from the start of the run.", unit: "us" },
+  row: { type: "int32", doc: "Row index from 0, in event order." },
+  timeUs: { type: "int64", doc: "Time since the start of the run.", unit: "us" },
   node: { type: "text", doc: "The node concerned." },
-  kind: { type: "text", doc: "What happened: a kind of event, something about a frame or a message, a counter." },
-  group: { type: "text", doc: "Of the kind: event (of the simulation), frame, message, or node." },
+  kind: { type: "text", doc: "Event kind, frame or message action, or counter name." },
+  group: { type: "text", doc: "Category of the kind: event (of the simulation), frame, message, or node." },
   cause: { type: "int32", doc: "The row that caused it, an earlier one; -1 where nothing in the trace did." },
   peer: {
     type: "text",
-    doc: "The other node: of a frame queued or on air its addressee, of an outcome the sender; undefined for all.",
+    doc: "Destination of a queued or transmitted frame, or sender for an outcome; undefined for broadcast.",
     isOptional: true,
   },
   origin: {
     type: "text",
-    doc: "The node that made the message; undefined if the row is about none.",
+    doc: "Source node of the message; undefined if the row has no message.",
     isOptional: true,
   },
   timestampMs: {
     type: "int64",
-    doc: "The time stamp by which the message is known, since the Unix epoch; undefined as above.",
+    doc: "Timestamp that identifies the message, since the Unix epoch; undefined as above.",
     unit: "ms",
     isOptional: true,
   },
-  a: { type: "int32", doc: "First integer, whose meaning the kind decides." },
+  a: { type: "int32", doc: "First integer argument; its meaning depends on the kind." },
   b: { type: "int32", doc: "Second integer, likewise." },
 } as const satisfies { readonly [column: string]: TraceColumn };
 

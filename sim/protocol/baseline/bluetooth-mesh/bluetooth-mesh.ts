@@ -23,14 +23,14 @@ function transmit(doc: string, source: string) {
     type: "group",
     doc,
     members: {
-      times: { type: "integer", minimum: 1, maximum: 8, default: 3, doc: "How often in all.", source },
+      times: { type: "integer", minimum: 1, maximum: 8, default: 3, doc: "Total number of transmissions.", source },
       interval: {
         type: "quantity",
         dimension: "time",
         minimum: 10_000,
         maximum: 330_000,
         default: "20 ms",
-        doc: "From one time to the next. Radios take 20 ms at least, and up to 10 ms more at random.",
+        doc: "Interval between transmissions: at least 20 ms, plus a random advDelay of up to 10 ms.",
         source,
       },
     },
@@ -54,7 +54,7 @@ const parameters = describe({
     minimum: 1,
     maximum: TTL_MAX,
     default: 7,
-    doc: "Hops that a message may travel.",
+    doc: "Initial TTL (hop limit).",
     source: `${ZEPHYR}, BT_MESH_DEFAULT_TTL`,
   },
   transmit: transmit("How a node sends its own messages.", `${ZEPHYR}, BT_MESH_NETWORK_TRANSMIT_COUNT and _INTERVAL`),
@@ -67,12 +67,12 @@ const parameters = describe({
     minimum: 2,
     maximum: 65_535,
     default: 10,
-    doc: "Messages that a node caches to drop duplicates; the least recently heard is evicted, and forwarded again.",
+    doc: "Size of the network message cache (LRU), which drops duplicates. An evicted message is relayed again.",
     source: `${ZEPHYR}, BT_MESH_MSG_CACHE_SIZE`,
   },
   poll: {
     type: "one-of",
-    doc: "How often low-power nodes poll their friend, the always-on neighbour with the strongest link. Left out: every 30 s where they are subscribers, and never where they only send.",
+    doc: "Interval at which Low Power nodes poll their Friend, the always-on neighbour with the strongest link. Default: 30 s if they are subscribers, off if they only send.",
     options: [
       { type: "choice", doc: "Never.", options: ["off"] },
       {
@@ -90,7 +90,7 @@ const parameters = describe({
     minimum: 1,
     maximum: 256,
     default: 6,
-    doc: "Messages that a node can have waiting. Further ones are dropped.",
+    doc: "Advertising queue capacity; further messages are dropped.",
     source: `${ZEPHYR}, BT_MESH_ADV_BUF_COUNT`,
   },
   processing: {
@@ -99,7 +99,7 @@ const parameters = describe({
     minimum: 0,
     // Keeps a Friend's response within the receive window.
     maximum: 100_000,
-    doc: "What a node's software takes before it advertises a message, at each hop. Left out: nothing, since no source states it. 23 ms is fitted to the delays that TI measured (SWRA732, table 6-2).",
+    doc: "Per-hop processing delay before a message is advertised. Default: none, since no source states it. 23 ms is fitted to the delays that TI measured (SWRA732, table 6-2).",
     optional: true,
   },
 });

@@ -163,9 +163,9 @@ const COAP_PARAMETERS = describe({
   confirmable: {
     type: "boolean",
     default: false,
-    doc: "Whether each reading is repeated until the gateway acknowledges it. Otherwise one a day is.",
+    doc: "Send every notification as confirmable (CON), retransmitted until acknowledged. Otherwise one a day is confirmable.",
     source:
-      "not, by default, in Contiki-NG and libcoap, which confirm every 20th and every 5th; one a day: RFC 7641 §4.5",
+      "off by default in Contiki-NG and libcoap, which confirm every 20th and every 5th; one a day: RFC 7641 §4.5",
   },
   delta: { ...DELTA_PARAMETER, optional: true, doc: `${DELTA_PARAMETER.doc} Left out: every sample is published.` },
   maxAge: {
@@ -173,13 +173,13 @@ const COAP_PARAMETERS = describe({
     dimension: "time",
     minimum: 1_000_000,
     maximum: 86_400_000_000,
-    doc: "For how long a reading counts as current, in whole seconds; at least twice the time of a batch. After this long without a report a node repeats its last one; where that does not come either, the gateway asks for it. Left out: reporting.silence, and a day at most (RFC 7641 §4.5).",
+    doc: "Max-Age of a reading, in whole seconds; at least twice the batching delay. After this long without a report, a node repeats its last one; if that is lost too, the gateway requests it. Default: reporting.silence, at most a day (RFC 7641 §4.5).",
     optional: true,
   },
   path: {
     type: "text",
     default: "reading",
-    doc: "Path of the resource at each node. It travels when a node registers and when the gateway asks, not with readings.",
+    doc: "URI path of the resource on each node. Sent in registrations and requests, not in notifications.",
     source: "own choice",
   },
   payload,
@@ -188,8 +188,8 @@ const COAP_PARAMETERS = describe({
   batch,
   queueMessages: {
     ...queueMessages,
-    doc: "Readings that may wait at a node, beside one that is being sent; a further one takes the oldest's place, which is counted.",
-    source: "as MQTT's here",
+    doc: "Queue capacity in readings, excluding the one in flight. On overflow, the oldest is dropped and counted.",
+    source: "same as the MQTT model",
   },
 });
 

@@ -30,12 +30,12 @@ const NB_TRANS_MAX = 3;
 
 export const networkServers = {
   "the-things-stack": {
-    summary: "The Things Stack 3: 15 dB above what is needed, after the first message",
+    summary: "The Things Stack 3: 15 dB ADR margin, from the first uplink",
     source: "TheThingsNetwork/lorawan-stack v3, pkg/networkserver/mac/adr.go",
     choose: theThingsStack,
   },
   chirpstack: {
-    summary: "ChirpStack 4: 10 dB above what is needed, in steps of 3 dB",
+    summary: "ChirpStack 4: 10 dB ADR margin, in steps of 3 dB",
     source: "chirpstack/chirpstack v4, src/adr/default.rs; config.rs: installation_margin",
     choose: chirpstack,
   },

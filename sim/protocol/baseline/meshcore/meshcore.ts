@@ -26,7 +26,7 @@ function interval<const D extends string>(doc: string, defaultValue: D, source: 
     doc,
     options: [
       { type: "choice", doc: "Never.", options: ["off"] },
-      { type: "quantity", dimension: "time", doc: "The time between two.", exclusiveMinimum: 0 },
+      { type: "quantity", dimension: "time", doc: "The interval.", exclusiveMinimum: 0 },
     ],
     default: defaultValue,
     source,
@@ -39,13 +39,13 @@ const parameters = describe({
     doc: "Which readings a node sends.",
     catalogue: reportCatalogue({
       default: "1 h",
-      source: "own choice: as with Meshtastic. MeshCore's sensors answer when they are asked, and send alerts",
+      source: "own choice: as with Meshtastic. MeshCore's sensors respond to requests and send alerts",
     }),
     default: "clock",
   },
   to: {
     type: "choice",
-    doc: "To the gateway, by the path that it returns, with an acknowledgement; or to a channel, by flooding. Left out: to the gateway where it alone listens.",
+    doc: "Destination of readings: the gateway (acknowledged, source-routed on the returned path) or a channel (flooded). Default: the gateway if it is the only subscriber.",
     options: ["gateway", "channel"],
     optional: true,
   },
@@ -57,7 +57,7 @@ const parameters = describe({
   powerSaving: {
     type: "boolean",
     default: false,
-    doc: "Whether the processors of repeaters sleep between packets. Those of all other nodes never do.",
+    doc: "Whether repeater CPUs sleep between packets. The CPUs of other nodes never sleep.",
     source: `${FIRMWARE}, docs/cli_commands.md, powersaving: off; examples/simple_sensor/main.cpp`,
   },
   floodMax: {
@@ -65,14 +65,14 @@ const parameters = describe({
     minimum: 0,
     maximum: PATH_MAX,
     default: PATH_MAX,
-    doc: "Repeaters that a flood may pass. Adverts pass 8 at most.",
+    doc: "Hop limit of floods, in repeaters. Adverts are limited to 8.",
     source: `${FIRMWARE}, examples/simple_repeater/MyMesh.cpp, flood_max: 64, of which a path holds 63`,
   },
   seenCache: {
     type: "integer",
     minimum: 1,
     default: 160,
-    doc: "Packets that a node caches to drop duplicates; the least recently heard is evicted.",
+    doc: "Size of the duplicate-detection cache (LRU), in packets.",
     source: `${FIRMWARE}, src/helpers/SimpleMeshTables.h, MAX_PACKET_HASHES`,
   },
   advert: interval(
@@ -95,7 +95,7 @@ const parameters = describe({
     minimum: 0,
     maximum: 150,
     default: 30,
-    doc: "Bytes of a text.",
+    doc: "Text length in bytes.",
     source: "own choice: a short sentence",
   },
   messages: {

@@ -16,8 +16,8 @@ function interval<const U extends { readonly default: string } | { readonly opti
     type: "one-of",
     doc: `How often a node sends ${what}.`,
     options: [
-      { type: "choice", doc: "Never, or only after it has booted.", options: ["off", "once"] },
-      { type: "quantity", dimension: "time", doc: "The time between two.", exclusiveMinimum: 0 },
+      { type: "choice", doc: "Never, or once after boot.", options: ["off", "once"] },
+      { type: "quantity", dimension: "time", doc: "The interval.", exclusiveMinimum: 0 },
     ],
     source,
     ...defaults,
@@ -51,10 +51,10 @@ export const BACKGROUND_PARAMETERS = describe({
   ),
   text: {
     type: "one-of",
-    doc: "How often a user writes a text at a node. Texts are repeated up to twice until a neighbour forwards them.",
+    doc: "How often a user writes a text at a node. Texts are retransmitted up to twice until a neighbour relays them (implicit ACK).",
     options: [
       { type: "choice", doc: "Never.", options: ["off"] },
-      { type: "quantity", dimension: "time", doc: "The mean time between two, which is random.", exclusiveMinimum: 0 },
+      { type: "quantity", dimension: "time", doc: "Mean interval (Poisson arrivals).", exclusiveMinimum: 0 },
     ],
     default: "off",
     source: "own choice: user messages are not part of a comparison unless requested",

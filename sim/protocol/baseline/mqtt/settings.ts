@@ -17,35 +17,35 @@ export const MQTT_PARAMETERS = describe({
     minimum: 0,
     maximum: 65_535_000_000,
     optional: true,
-    doc: "After this idle time the client sends PINGREQ; the broker closes the connection after 1.5 times as long. 0 s: off. Left out: reporting.silence. A router with NAT on the way may forget TCP connections after 2 h 4 min (RFC 5382, REQ-5).",
+    doc: "After this idle time the client sends PINGREQ; the broker closes the connection after 1.5 times as long. 0 s: off. Default: reporting.silence. A NAT on the path may drop idle TCP mappings after 2 h 4 min (RFC 5382, REQ-5).",
   },
   cleanSession: {
     type: "boolean",
     default: true,
-    doc: "Whether the broker forgets the client when the connection ends.",
+    doc: "Clean Session flag: the broker discards the session when the connection ends.",
     source: "default of MQTT.js, Eclipse Paho and mosquitto_sub(1)",
   },
   connection: {
     type: "choice",
     options: ["kept", "brief"],
     optional: true,
-    doc: "kept: a client stays connected; brief: it connects for each message and then disconnects, and does not wait to try again where that fails. Left out: brief where nodes forget connections as they sleep, as in deep sleep over Wi-Fi, and else kept.",
+    doc: "kept: a persistent connection; brief: one connection per message, with no reconnect back-off on failure. Default: brief if nodes lose connections while asleep, as in Wi-Fi deep sleep; otherwise kept.",
   },
   topic: {
     type: "text",
     default: "sensors/{node}",
-    doc: "Topic on which a node publishes; {node}, a level of its own, stands for its name.",
+    doc: "Topic template for publishing; the topic level {node} is replaced by the node name.",
     source: "own choice: a common form",
   },
   retain: {
     type: "boolean",
     default: false,
-    doc: "Whether the broker keeps each node's last message, and its last status, for those who subscribe later.",
+    doc: "RETAIN flag: the broker keeps the last message and status of each node for later subscribers.",
     source: "default of mosquitto_pub(1), Eclipse Paho and MQTT.js",
   },
   will: {
     type: "one-of",
-    doc: "Whether subscribers are notified when a node is lost: when its connection breaks, or after 1.5 times its keep-alive.",
+    doc: "Last will, which notifies subscribers that a node is lost: when its connection breaks, or after 1.5 times its keep-alive.",
     options: [
       { type: "choice", doc: "No last will.", options: ["off"] },
       {
@@ -54,26 +54,26 @@ export const MQTT_PARAMETERS = describe({
       },
     ],
     default: "off",
-    source: "default of mosquitto_pub(1), Eclipse Paho and MQTT.js; words of Home Assistant, payload_available",
+    source: "default of mosquitto_pub(1), Eclipse Paho and MQTT.js; payloads from Home Assistant, payload_available",
   },
   payload: {
     type: "choice",
     options: ["json", "compact", "value", "binary", "code"],
     default: "json",
-    doc: "json: sensor_id, timestamp, value, unit; compact: t and v; value: the bare number, without a time; binary: 6 bytes of time, 4 of value; code, of texts: 6 bytes of time, and a number for each text that nodes and gateway know, of 1 byte for up to 256 texts and else of 2.",
+    doc: "json: sensor_id, timestamp, value, unit; compact: t and v; value: the bare number, without a time; binary: 6 bytes of time, 4 of value; code (texts only): 6 bytes of time and an index into a shared text table, 1 byte for up to 256 texts, otherwise 2.",
     source: "own choice: JSON is what most deployments publish",
   },
   unit: {
     type: "text",
     optional: true,
-    doc: "The unit that the JSON payload names. Left out: the sensor's.",
+    doc: "Unit field of the JSON payload. Default: the sensor's.",
   },
   decimals: {
     type: "integer",
     minimum: 0,
     maximum: 15,
     optional: true,
-    doc: "Digits after the point that payloads of text keep. Left out: as many as make seven significant digits, as in 50.23187 or 0.1004, and at least two.",
+    doc: "Decimal places in text payloads. Default: enough for seven significant digits, as in 50.23187 or 0.1004, and at least two.",
     source:
       "seven: a single-precision number, as sensors' firmware has it, and ArduinoJson writes it (its manual, use_double)",
   },
@@ -81,11 +81,11 @@ export const MQTT_PARAMETERS = describe({
     type: "one-of",
     doc: "Whether readings are batched. A batch is sent when its oldest reading is this old, when it is 512 bytes long, or at once with a reading that enters or leaves an alarm (audience.alarm): fewer messages, but higher latency for other readings.",
     options: [
-      { type: "choice", doc: "Each reading goes at once.", options: ["off"] },
+      { type: "choice", doc: "Each reading is sent at once.", options: ["off"] },
       {
         type: "quantity",
         dimension: "time",
-        doc: "The age of the oldest reading.",
+        doc: "Maximum batching delay.",
         exclusiveMinimum: 0,
         maximum: 2_592_000_000_000,
       },
@@ -98,7 +98,7 @@ export const MQTT_PARAMETERS = describe({
     minimum: 1,
     maximum: 65_535,
     default: 32,
-    doc: "Messages that a node holds at most, unacknowledged ones included; further ones are dropped and counted.",
+    doc: "Queue capacity per node, including unacknowledged messages; further ones are dropped and counted.",
     source: "own choice: about 4 KB of RAM",
   },
   inflightMessages: {
@@ -106,7 +106,7 @@ export const MQTT_PARAMETERS = describe({
     minimum: 1,
     maximum: 65_000,
     default: 20,
-    doc: "QoS 1 messages that may wait for their PUBACK at once.",
+    doc: "Maximum QoS 1 messages in flight (awaiting PUBACK).",
     source: "default of max_inflight_messages in mosquitto.conf(5)",
   },
   responseTimeout: {
@@ -114,7 +114,7 @@ export const MQTT_PARAMETERS = describe({
     dimension: "time",
     exclusiveMinimum: 0,
     default: "30 s",
-    doc: "How long CONNACK may take before the connection is given up. PINGRESP has until the next keep-alive, if that is later.",
+    doc: "CONNACK timeout. PINGRESP has until the next keep-alive, if that is later.",
     source: "default of connectTimeout in MQTT.js; Contiki-NG, mqtt.c, for PINGRESP",
   },
   reconnectMin: {
@@ -122,7 +122,7 @@ export const MQTT_PARAMETERS = describe({
     dimension: "time",
     exclusiveMinimum: 0,
     default: "1 s",
-    doc: "First delay before a lost connection is opened again; it doubles with every failure. Half of it is random.",
+    doc: "Initial reconnect back-off; doubles with each failure. Half of it is random jitter.",
     source: "default of reconnect_delay_set in Eclipse Paho for Python",
   },
   reconnectMax: {
@@ -130,7 +130,7 @@ export const MQTT_PARAMETERS = describe({
     dimension: "time",
     exclusiveMinimum: 0,
     default: "120 s",
-    doc: "Longest delay before a connection is opened again.",
+    doc: "Maximum reconnect back-off.",
     source: "default of reconnect_delay_set in Eclipse Paho for Python",
   },
   port: {
@@ -148,7 +148,7 @@ export const ONLY_PARAMETER = setting({
   type: "choice",
   options: ["urgent"],
   optional: true,
-  doc: "Of texts with a priority, urgent publishes those alone whose priority counts (sensor.eventValues). Left out: every sample is published.",
+  doc: "urgent: publish only texts whose priority is in sensor.eventValues. Default: every sample is published.",
 });
 
 /** The deadband. */
@@ -156,7 +156,7 @@ export const DELTA_PARAMETER = setting({
   type: "quantity",
   dimension: "sensor",
   minimum: 0,
-  doc: "A sample is published when it differs from the last one published by more than this. Of texts, 0 leaves out those that are the same letter by letter.",
+  doc: "Deadband: a sample is published when it differs from the last one published by more than this. For texts, 0 suppresses exact repeats.",
 });
 
 export type MqttValues = Values<typeof MQTT_PARAMETERS>;

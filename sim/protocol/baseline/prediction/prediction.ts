@@ -107,7 +107,7 @@ export const prediction = defineProtocol({
     delta: {
       type: "quantity",
       dimension: "sensor",
-      doc: "How far a sample may be off the line that was sent last.",
+      doc: "Error tolerance: maximum deviation of a sample from the last linear model sent.",
       minimum: 0,
     },
     patience: {
@@ -115,7 +115,7 @@ export const prediction = defineProtocol({
       minimum: 1,
       maximum: 1000,
       default: 1,
-      doc: "Samples in a row that must be off before a new line is sent. More save messages, and report alarms later.",
+      doc: "Consecutive out-of-tolerance samples before a new model is sent. Higher values save messages but delay alarms.",
       source: "own choice: an alarm is reported at once, as by the other protocols",
     },
     window: {
@@ -123,7 +123,7 @@ export const prediction = defineProtocol({
       minimum: 2,
       maximum: 10_000,
       default: 20,
-      doc: "Samples from which the line's slope is taken.",
+      doc: "Window length for estimating the slope, in samples.",
       source: "own choice",
     },
     edge: {
@@ -131,7 +131,7 @@ export const prediction = defineProtocol({
       minimum: 1,
       maximum: 5000,
       default: 6,
-      doc: "Samples at each end of the window that are averaged for it, at most half of them.",
+      doc: "Samples averaged at each end of the window for the slope; at most half the window.",
       source: "own choice: a third of the window evens out noise",
     },
     ...scalarParameters,

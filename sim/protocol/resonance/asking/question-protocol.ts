@@ -125,15 +125,15 @@ const parameters = describe({
     type: "choice",
     options: ["most-alike", "keywords", "all", "gateway"],
     default: "most-alike",
-    doc: "Which model answers a question: the specialist whose training examples are nearest to its vector; the one whose keywords it has, and then texts travel instead of vectors; all specialists, each of which has learnt all topics, one after the other until more than half agree; or one model at the gateway that has learnt all topics.",
+    doc: "Which model answers a question: the specialist whose training examples are nearest to its vector; the best keyword match (text is sent instead of vectors); a sequential majority vote of all specialists, each trained on all topics; or one gateway model trained on all topics.",
     source:
-      "ryssroad/resonant.layer-chan.tun: an ensemble of specialists behind a semantic router; its rivals are own choice",
+      "ryssroad/resonant.layer-chan.tun: an ensemble of specialists behind a semantic router; the baselines are our own",
   },
   specialists: {
     type: "list",
     of: { type: "text", names: "node", doc: "The name of a node." },
     optional: true,
-    doc: "The nodes on which specialists are: one for each topic, in their order. With `gateway`, left out.",
+    doc: "Specialist nodes, one per topic, in topic order. Omit with `gateway`.",
   },
   vector: {
     type: "choice",
@@ -146,29 +146,29 @@ const parameters = describe({
     type: "integer",
     minimum: 1,
     default: 2048,
-    doc: "Numbers that each model keeps: one for each answer that it knows and component that it looks at. With fewer it looks at a part of the vector. With `most-alike`, the gateway's model of the topics comes on top, and always looks at all.",
+    doc: "Weights per model: one per answer class and vector component. With fewer, it uses a subset of components. With `most-alike`, the gateway's topic classifier is additional and uses all components.",
     source: "own choice: 512 components for each of a specialist's four answers",
   },
   learns: {
     type: "one-of",
     doc: "Whether nodes learn from the gateway's answers until they answer by themselves, with `who: gateway`.",
     options: [
-      { type: "choice", doc: "They always ask.", options: ["off"] },
+      { type: "choice", doc: "Nodes always query the gateway.", options: ["off"] },
       {
         type: "group",
-        doc: "They do.",
+        doc: "Online learning.",
         members: {
           from: {
             type: "choice",
             options: ["labels", "critiques", "model"],
-            doc: "The answers alone; also by how much each question's vector diverges from the one that the gateway's model has for its answer, which the node so gets to know; or the gateway's whole model, of which each answer brings a part.",
+            doc: "Training signal: answer labels only; labels plus each question's offset from its class centroid, which reveals that centroid; or the gateway's whole model, one centroid per answer.",
           },
           answers: {
             type: "integer",
             minimum: 1,
             default: 30,
-            doc: "After so many answers a node has learnt enough. Of a whole model it needs all parts, one for each answer that there is.",
-            source: "own choice: about two for each answer that there is",
+            doc: "Answers needed to finish training. A whole model needs one per answer class.",
+            source: "own choice: about two per answer class",
           },
         },
       },
@@ -182,7 +182,7 @@ const parameters = describe({
     minimum: 2,
     maximum: 1024,
     default: "100 B",
-    doc: "How long an answer is.",
+    doc: "Answer size.",
     source: "own choice: a sentence or two",
   },
 });

@@ -7,39 +7,39 @@ import { FORMATS } from "./state-message-size.ts";
 const OTHER_BITS = { type: "number", exclusiveMinimum: 0, maximum: 64, optional: true } as const;
 
 const CUSTOM_SHAPE = describe({
-  layers: { type: "integer", doc: "Layers, one behind the other.", minimum: 1, maximum: 10_000 },
-  width: { type: "integer", doc: "Elements of a hidden state.", minimum: 1, maximum: 1_000_000 },
-  queryWidth: { type: "integer", doc: "Elements of a query. Left out: the width.", minimum: 1, optional: true },
-  keyWidth: { type: "integer", doc: "Elements of a token's key: heads of keys times their width.", minimum: 1 },
-  keyHeads: { type: "integer", doc: "Heads of keys, which tensor parallelism shares out.", minimum: 1 },
+  layers: { type: "integer", doc: "Number of transformer layers.", minimum: 1, maximum: 10_000 },
+  width: { type: "integer", doc: "Hidden state dimension.", minimum: 1, maximum: 1_000_000 },
+  queryWidth: { type: "integer", doc: "Query dimension. Default: the width.", minimum: 1, optional: true },
+  keyWidth: { type: "integer", doc: "Key dimension: KV heads times head size.", minimum: 1 },
+  keyHeads: { type: "integer", doc: "KV heads; tensor parallelism divides them among machines.", minimum: 1 },
   hidden: { type: "integer", doc: "Hidden units of the feed-forward network, or of one expert.", minimum: 1 },
   experts: {
     type: "group",
-    doc: "Feed-forward networks of a layer, and how many of them a token uses. Left out: one.",
+    doc: "Mixture of experts: total and active experts per layer. Default: dense (one).",
     optional: true,
     members: {
       all: { type: "number", doc: "Experts of a layer; where layers differ, their mean.", minimum: 1 },
-      active: { type: "integer", doc: "Those that a token uses.", minimum: 1 },
+      active: { type: "integer", doc: "Active experts per token.", minimum: 1 },
     },
   },
-  vocabulary: { type: "integer", doc: "Tokens that there are.", minimum: 1 },
+  vocabulary: { type: "integer", doc: "Vocabulary size.", minimum: 1 },
   tables: {
     type: "integer",
-    doc: "Matrices for tokens: one where the output is also the table of input tokens. Left out: 2.",
+    doc: "Embedding tables: 1 if input and output are tied. Default: 2.",
     minimum: 1,
     maximum: 2,
     optional: true,
   },
   weightBits: {
     type: "number",
-    doc: "Bits in which a weight is kept, scales included.",
+    doc: "Bits per weight, including scales.",
     exclusiveMinimum: 0,
     maximum: 64,
     default: 4.5,
     source: "ggml, Q4_0: 4 bits, and a scale of 16 bits for each 32 weights",
   },
-  expertBits: { ...OTHER_BITS, doc: "The same for weights of experts. Left out: as all." },
-  outputBits: { ...OTHER_BITS, doc: "The same for the matrices for tokens. Left out: as all." },
+  expertBits: { ...OTHER_BITS, doc: "Bits per expert weight. Default: weightBits." },
+  outputBits: { ...OTHER_BITS, doc: "Bits per embedding table weight. Default: weightBits." },
 });
 
 export const inferenceSettings = describe({
@@ -49,17 +49,17 @@ export const inferenceSettings = describe({
     options: [
       {
         type: "choice",
-        doc: "One that many run.",
+        doc: "A built-in model.",
         options: Object.keys(languageModels) as (keyof typeof languageModels)[],
       },
-      { type: "group", doc: "One's own: its configuration has these figures.", members: CUSTOM_SHAPE },
+      { type: "group", doc: "A custom model, with figures from its configuration.", members: CUSTOM_SHAPE },
     ],
     default: "llama-3-8b",
-    source: "own choice: of this size most published clusters are",
+    source: "own choice: the size used by most published clusters",
   },
   split: {
     type: "choice",
-    doc: "one-machine: the first computes everything. pipeline: each computes some layers, one machine after the other. tensor: all compute a part of every layer, and add up their parts.",
+    doc: "one-machine: the first computes everything. pipeline: each computes some layers, one machine after the other. tensor: all compute a slice of every layer and all-reduce the results.",
     options: ["one-machine", "pipeline", "tensor"],
     default: "pipeline",
     source: "ryssroad/resonant.layer-chan.tun: pipeline inference, layers 1 to 12 here, 13 to 24 there",
@@ -67,27 +67,27 @@ export const inferenceSettings = describe({
   machines: {
     type: "list",
     of: { type: "text", names: "node", doc: "A node's name." },
-    doc: "The machines that take part. The first asks and writes; the last of a pipeline also computes the output. Left out: all nodes, the fastest of a pipeline last.",
+    doc: "Participating machines. The first issues prompts and emits tokens; the last pipeline stage also computes the output. Default: all nodes, in a pipeline the fastest last.",
     minimumLength: 1,
     optional: true,
   },
   layers: {
     type: "list",
     of: { type: "integer", doc: "Layers of a machine.", minimum: 1 },
-    doc: "Of a pipeline, how many layers each machine has. Left out: for one user, the fastest as many as its memory holds, and each other at least one; for several users, so that all take as long.",
+    doc: "Layers per pipeline stage. Default: with one user, fill the fastest machine's memory and give each other at least one; with several, balance the stage times.",
     optional: true,
   },
   users: {
     type: "integer",
-    doc: "Conversations at a time. Each asks again as soon as it is answered.",
+    doc: "Concurrent conversations; each sends a new prompt as soon as it is answered.",
     minimum: 1,
     maximum: 10_000,
     default: 1,
-    source: "own choice: one's own cluster",
+    source: "own choice: a personal cluster",
   },
   batch: {
     type: "integer",
-    doc: "Users whose tokens are computed together, so that weights are read once for all of them.",
+    doc: "Batch size in users; weights are read once per batch.",
     minimum: 1,
     maximum: 10_000,
     default: 1,
@@ -95,7 +95,7 @@ export const inferenceSettings = describe({
   },
   prompt: {
     type: "integer",
-    doc: "Tokens of a question.",
+    doc: "Prompt length in tokens.",
     minimum: 1,
     maximum: 10_000_000,
     default: 100,
@@ -103,7 +103,7 @@ export const inferenceSettings = describe({
   },
   answer: {
     type: "integer",
-    doc: "Tokens of an answer.",
+    doc: "Answer length in tokens.",
     minimum: 1,
     maximum: 10_000_000,
     default: 100,
@@ -119,7 +119,7 @@ export const inferenceSettings = describe({
   kept: {
     type: "quantity",
     dimension: "fraction",
-    doc: "Of sparse states, the share of elements that travel.",
+    doc: "Fraction of elements sent for sparse states.",
     minimum: 0,
     maximum: 1,
     default: "10 %",
@@ -127,31 +127,31 @@ export const inferenceSettings = describe({
   },
   format: {
     type: "choice",
-    doc: "What states travel in: v-frame: a published frame for each token's state; tensor: bare numbers; json: a document in a request of HTTP.",
+    doc: "Wire format of hidden states. v-frame: one published V-Frame per token; tensor: raw values; json: JSON in an HTTP request.",
     options: [...FORMATS],
     default: "v-frame",
-    source: "ryssroad/resonant.layer-chan.tun; its rivals are own choice",
+    source: "ryssroad/resonant.layer-chan.tun; the baselines are our own",
   },
   handling: {
     type: "quantity",
     dimension: "time",
-    doc: "Of a pipeline, what a program takes for each state that it hands on, beside network and arithmetic.",
+    doc: "Software overhead per pipeline handover, excluding network and compute time.",
     minimum: 0,
     default: "1.8 ms",
     source: "fitted to four published pipelines of exo (exo-explore/exo, pull 1781)",
   },
   sums: {
     type: "group",
-    doc: "Of tensor parallelism, how machines add up their parts.",
+    doc: "All-reduce settings for tensor parallelism.",
     members: {
       perLayer: {
         type: "integer",
-        doc: "Sums of a layer.",
+        doc: "All-reduces per layer.",
         minimum: 1,
         maximum: 16,
         default: 2,
         source:
-          "M. Shoeybi et al., Megatron-LM, arXiv 1909.08053: one behind attention, one behind the feed-forward network",
+          "M. Shoeybi et al., Megatron-LM, arXiv 1909.08053: one after attention, one after the feed-forward network",
       },
       through: {
         type: "choice",

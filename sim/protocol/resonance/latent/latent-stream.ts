@@ -16,14 +16,14 @@ import { type LatentNetwork, latentCapabilities, looksLikeHandshake } from "./se
 const parameters = describe({
   state: {
     type: "choice",
-    doc: "What travels: hidden states (Think frames), or keys and values (Cache frames).",
+    doc: "Payload: hidden states (Think frames), or keys and values (Cache frames).",
     options: ["think", "cache"],
     default: "think",
     source: "ryssroad/resonant.layer-chan.tun: pipeline inference sends Think frames",
   },
   dimensions: {
     type: "integer",
-    doc: "Elements of a token's state.",
+    doc: "Hidden state dimension.",
     minimum: 2,
     maximum: 65_536,
     default: 2048,
@@ -31,14 +31,14 @@ const parameters = describe({
   },
   precision: {
     type: "choice",
-    doc: "Precision of transmitted elements: 16 bits, 8, or 4 with a scale for each 32. adaptive: as finely as states keep up with those that follow, by how long each takes to arrive.",
+    doc: "Precision of transmitted elements: 16 bits, 8, or 4 with a scale for each 32. adaptive: the finest precision whose measured transfer time keeps up with the state rate.",
     options: [...PRECISIONS, "adaptive"],
     default: "f16",
     source: "ryssroad/resonant.layer-chan.tun: Think frames are F16; it plans to choose by the link's quality",
   },
   tokens: {
     type: "integer",
-    doc: "Tokens whose states travel together.",
+    doc: "Tokens per stream.",
     minimum: 1,
     maximum: 4096,
     default: 8,
@@ -47,7 +47,7 @@ const parameters = describe({
   frame: {
     type: "quantity",
     dimension: "size",
-    doc: "The longest frame: no longer than a datagram of the network, nor than a node's queue holds in fragments.",
+    doc: "Maximum frame size; must fit one datagram, and its fragments must fit a node's queue.",
     minimum: 640,
     maximum: 65_536,
     default: "1232 B",
@@ -60,10 +60,10 @@ const parameters = describe({
       { type: "choice", doc: "No parity.", options: ["none"] },
       {
         type: "group",
-        doc: "So many frames, and behind them so many that stand in for any that are lost.",
+        doc: "FEC blocks of data frames followed by parity frames.",
         members: {
-          data: { type: "integer", doc: "Frames covered together.", minimum: 1, maximum: 255 },
-          parity: { type: "integer", doc: "Parity frames for each such block.", minimum: 1, maximum: 255 },
+          data: { type: "integer", doc: "Data frames per block.", minimum: 1, maximum: 255 },
+          parity: { type: "integer", doc: "Parity frames per block.", minimum: 1, maximum: 255 },
         },
       },
     ],
@@ -72,14 +72,14 @@ const parameters = describe({
   },
   transport: {
     type: "choice",
-    doc: "What carries streams to the next machine. udp: a datagram for each frame, and receivers ask for what is missing. tcp, quic: acknowledged packets, repeated as soon as one is known to be lost; with tcp a lost one holds up all that were sent after it, with quic its own stream.",
+    doc: "Per-hop transport. udp: one datagram per frame, with NACKs. tcp, quic: acknowledged packets, retransmitted on loss detection; head-of-line blocking affects all streams with tcp, one stream with quic.",
     options: ["udp", "tcp", "quic"],
     default: "udp",
     source: "RFC 9002 and RFC 8985 (losses, the same for both), RFC 9293 and RFC 9000 (order)",
   },
   retransmit: {
     type: "boolean",
-    doc: "Whether receivers ask for what is missing and acknowledge what is whole; if not, streams are sent and forgotten.",
+    doc: "Whether receivers NACK missing frames and ACK complete streams; otherwise fire and forget.",
     default: true,
     source: "own choice: what senders of streams usually do",
   },
@@ -94,14 +94,14 @@ const parameters = describe({
   retryAfter: {
     type: "quantity",
     dimension: "time",
-    doc: "How long a sender waits for an answer before it asks, doubled each time.",
+    doc: "Timeout before the sender probes for an ACK; doubles each time.",
     minimum: 1,
     default: "1 s",
-    source: "RFC 6298, clause 2: as TCP before it knows the path",
+    source: "RFC 6298, clause 2: TCP's initial RTO",
   },
   attempts: {
     type: "integer",
-    doc: "How often it asks before it gives a stream up.",
+    doc: "Probes before a stream is abandoned.",
     minimum: 1,
     maximum: 16,
     default: 6,
@@ -109,11 +109,11 @@ const parameters = describe({
   },
   streams: {
     type: "integer",
-    doc: "Streams that a node sends at a time, a frame of each in turn.",
+    doc: "Concurrent streams per node, interleaved round-robin.",
     minimum: 1,
     maximum: 64,
     default: 2,
-    source: "own choice: a state that has to wait for another's missing frames blocks no other",
+    source: "own choice: avoids head-of-line blocking between states",
   },
   compress: {
     type: "boolean",
@@ -123,7 +123,7 @@ const parameters = describe({
   },
   seal: {
     type: "boolean",
-    doc: "Whether frames are sealed with XChaCha20-Poly1305, 16 bytes a frame; then no plaintext is sent or accepted. The key is the seed's, and as secret as that.",
+    doc: "Whether frames are sealed with XChaCha20-Poly1305, 16 bytes a frame; then no plaintext is sent or accepted. The key is derived from the seed, so it is only as secret as the seed.",
     default: false,
     source: "own choice: as the published examples",
   },

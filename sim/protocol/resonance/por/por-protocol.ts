@@ -14,14 +14,14 @@ import { withPhaseLock } from "./phase-locked-node.ts";
 export const phaseParameters = describe({
   coupling: {
     type: "choice",
-    doc: "How a node adjusts to others: towards their mean, by the sine of each difference (Kuramoto), with each pulse (Mirollo and Strogatz), or to the gateway's clock alone, which is flooded (FTSP).",
+    doc: "Oscillator coupling rule: towards their mean, by the sine of each difference (Kuramoto), with each pulse (Mirollo and Strogatz), or to the gateway's clock alone, which is flooded (FTSP).",
     options: ["mean", "kuramoto", "pulse", "root"],
     default: "mean",
     source: "SemeAIPletinnya/proof-of-resonance-online, por_core/phase_lock.py: towards the local mean",
   },
   strength: {
     type: "number",
-    doc: "Of the coupling: the share of the way to the mean, Kuramoto's K a round, or a pulse's ε.",
+    doc: "Coupling strength: the fraction of the distance to the mean, Kuramoto's K per round, or a pulse's ε.",
     exclusiveMinimum: 0,
     maximum: 2,
     default: 0.5,
@@ -30,7 +30,7 @@ export const phaseParameters = describe({
   beacon: {
     type: "quantity",
     dimension: "time",
-    doc: "How often a phase-locked node sends a beacon at most: fewer where three neighbours agree.",
+    doc: "Beacon interval when phase-locked; a beacon is suppressed after three consistent ones from neighbours.",
     minimum: 1_000,
     default: "2 min",
     source:
@@ -39,7 +39,7 @@ export const phaseParameters = describe({
   search: {
     type: "quantity",
     dimension: "time",
-    doc: "The same for a node that is not phase-locked.",
+    doc: "Beacon interval when not phase-locked.",
     minimum: 1_000,
     default: "5 s",
     source: "own choice: a strobe of 125 ms then takes a fortieth of a node's time",
@@ -47,15 +47,15 @@ export const phaseParameters = describe({
   guard: {
     type: "quantity",
     dimension: "time",
-    doc: "How far neighbours may be off while a node considers itself phase-locked; frames are repeated around a beat for so long.",
+    doc: "Guard time: the largest neighbour offset that counts as phase-locked; frames are strobed for this long around a wake-up.",
     exclusiveMinimum: 0,
     default: "5 ms",
-    source: "own choice: twice what clocks of ±20 ppm diverge by in a beacon's interval, and reserve",
+    source: "own choice: twice what clocks of ±20 ppm diverge by in a beacon interval, plus margin",
   },
   period: {
     type: "quantity",
     dimension: "time",
-    doc: "Of the oscillator, where no radio follows its node; else it is the radio's own interval.",
+    doc: "Oscillator period; a radio that follows the node's phase uses its channel check interval instead.",
     minimum: 1_000,
     default: "125 ms",
     source: "A. Dunkels, SICS T2011:13: 8 channel checks a second",

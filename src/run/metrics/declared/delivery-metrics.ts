@@ -21,7 +21,7 @@ export const DELIVERY_METRICS = {
   deliveryRatio: {
     type: "number",
     isOptional: true,
-    doc: "`deliveries` / `expectedDeliveries`",
+    doc: "packet delivery ratio (PDR): `deliveries` / `expectedDeliveries`",
     of: ({ record, expectedDeliveries }) => (expectedDeliveries === 0 ? null : record.deliveries / expectedDeliveries),
     rows: [{ label: "delivery ratio", as: "percent" }],
   },
@@ -40,7 +40,7 @@ export const DELIVERY_METRICS = {
     type: "quantiles",
     unit: "s",
     isOptional: true,
-    doc: "from the instant of the sample to each delivery; for a message that repeats a sample sent before (a heartbeat), from its publication",
+    doc: "end-to-end latency, from the sampling time to each delivery; for a message that repeats a sample sent before (a heartbeat), from its publication",
     of: ({ record }) => record.latencyS.quantiles(),
     rows: [
       { at: "mean", label: "latency mean", as: "time" },
@@ -65,7 +65,7 @@ export const DELIVERY_METRICS = {
   hops: {
     type: "quantiles",
     isOptional: true,
-    doc: "transmissions from origin to subscriber",
+    doc: "hop count from origin to subscriber",
     of: ({ record }) => record.hops.quantiles(),
     rows: [
       { at: "mean", label: "hops mean", as: "number" },
@@ -75,7 +75,7 @@ export const DELIVERY_METRICS = {
   roundingError: {
     type: "quantiles",
     isOptional: true,
-    doc: "where hidden states travel with fewer than 16 bits an element: the error of the received vectors, relative to their norm",
+    doc: "for hidden states sent with fewer than 16 bits per element: the quantisation error of the received vectors, relative to their norm",
     of: ({ record }) => record.roundingError.quantiles(),
     rows: [
       { at: "mean", label: "rounding error mean", as: "percent" },
@@ -90,7 +90,7 @@ export const DELIVERY_METRICS = {
   },
   losses: {
     type: "counts",
-    doc: "frames that did not arrive, by cause",
+    doc: "frame losses, by cause",
     of: ({ traffic }) => Object.fromEntries(traffic.losses),
     rows: [{ label: "lost", as: "events" }],
   },
@@ -143,7 +143,7 @@ export const DIRECT_MESSAGE_METRICS = {
     type: "quantiles",
     unit: "s",
     isOptional: true,
-    doc: "from a direct message to its arrival",
+    doc: "latency of direct messages",
     of: ({ record }) => record.messageDelayS.quantiles(),
     rows: [
       { at: "p50", label: "direct message delay median", as: "time" },

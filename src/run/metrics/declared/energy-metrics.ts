@@ -43,7 +43,7 @@ export const ENERGY_METRICS = {
     type: "life",
     unit: "d",
     isOptional: true,
-    doc: "until the first node is dead or, with a solar panel, down for the first time (`firstDead`), a tenth of them (`tenthDead`), half of them (`median`); `projected` says whether any of the three is projected from the mean current rather than observed, `atShelfLife` whether any is the shelf life of a battery whose charge would last longer",
+    doc: "network lifetime: time until the first node is dead or, with a solar panel, down for the first time (`firstDead`), a tenth of them (`tenthDead`), half of them (`median`); `projected` says whether any of the three is projected from the mean current rather than observed, `atShelfLife` whether any is the shelf life of a battery whose charge would last longer",
     of: ({ lifeDays }) => lifeDays,
     rows: [
       { at: "firstDead", label: "first node dead", as: "number" },
@@ -67,7 +67,7 @@ export const ENERGY_METRICS = {
     type: "life",
     unit: "d",
     isOptional: true,
-    doc: "the same if the unspecified parameters were as unfavourable as in published nodes: the cell and its temperature, what parts draw at rest, and how long processors stay awake around messages",
+    doc: "the same if the unspecified parameters were as unfavourable as in published nodes: the cell and its temperature, the quiescent current of parts, and how long processors stay awake around messages",
     of: ({ lifeAtWorstDays }) => lifeAtWorstDays,
   },
   deaths: {
@@ -79,7 +79,7 @@ export const ENERGY_METRICS = {
   aliveS: {
     type: "number",
     unit: "s",
-    doc: "total time for which battery-powered nodes lived: the time in which `energyJ` was drawn",
+    doc: "total uptime of battery-powered nodes: the time in which `energyJ` was drawn",
     of: ({ aliveUs }) => aliveUs / US_PER_S,
   },
   harvestedJ: {
@@ -93,7 +93,7 @@ export const ENERGY_METRICS = {
   lowestCharge: {
     type: "number",
     isOptional: true,
-    doc: "the lowest charge that any battery with a solar panel had in the run, warm-up included, as a share of its capacity; batteries are full at first",
+    doc: "the minimum state of charge of any battery with a solar panel in the run, warm-up included, as a share of its capacity; batteries are full at first",
     of: ({ lowestCharge }) => lowestCharge,
     rows: [{ label: "lowest charge of a battery", as: "percent" }],
   },

@@ -99,7 +99,7 @@ export const ESTIMATION_METRICS = {
   nrmse: {
     type: "number",
     isOptional: true,
-    doc: "root mean square over time of estimate minus ground truth, divided by the range of all nodes' true readings",
+    doc: "time-weighted RMS error of the estimate against the ground truth, normalised by the range of all nodes' true readings",
     of: ({ deviation: { knownUs, squareUs }, high, low }) =>
       knownUs > 0 && high - low > 0 ? Math.sqrt(squareUs / knownUs) / (high - low) : null,
     rows: [{ label: "RMS error", as: "percent", unit: "% of data range" }],
@@ -140,7 +140,7 @@ export const ESTIMATION_METRICS = {
     type: "quantiles",
     unit: "s",
     isOptional: true,
-    doc: "from the death of a node until a subscriber detects it",
+    doc: "failure detection delay: from the death of a node until a subscriber detects it",
     of: ({ notices }) => notices.delaysUs.quantiles(US_PER_S),
     rows: [
       { at: "p50", label: "failure detection median", as: "time" },
@@ -157,7 +157,7 @@ export const ESTIMATION_METRICS = {
   falseDeathNotices: {
     type: "number",
     isOptional: true,
-    doc: "how often a subscriber declared a live node dead; `null` where the protocol promises no message and no broker reports lost nodes",
+    doc: "how often a subscriber declared a live node dead; `null` where the protocol guarantees no heartbeat and no broker reports lost nodes",
     of: ({ notices }) => (notices.isPromised ? notices.falseNotices : null),
     rows: [{ label: "falsely declared dead", as: "events" }],
   },

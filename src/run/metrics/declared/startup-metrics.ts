@@ -94,7 +94,7 @@ export const COHERENCE_METRICS = {
   orderParameter: {
     type: "number",
     isOptional: true,
-    doc: "how well the phases of the nodes' oscillators agree at the end: Kuramoto's r = |mean of e^{iφ}|, 1 where locked, near 0 where phases are spread evenly; `null` without phase locking, as the next three",
+    doc: "order parameter: how well the phases of the nodes' oscillators agree at the end: Kuramoto's r = |mean of e^{iφ}|, 1 where locked, near 0 where phases are spread evenly; `null` without phase locking, as the next three",
     of: ({ looks }) => looks.at(-1)?.orderParameter ?? null,
     rows: [{ label: "order parameter at the end", as: "number" }],
   },
@@ -151,7 +151,7 @@ export const SET_UP_METRICS = {
   alignmentResidual: {
     type: "quantiles",
     isOptional: true,
-    doc: "misfit of the aligned spaces at the anchors: 0 is perfect, about 1.4 is random",
+    doc: "Procrustes residual of the aligned spaces at the anchors: 0 is perfect, about 1.4 is random",
     of: ({ residuals }) => residuals.quantiles(),
     rows: [
       { at: "p50", label: "residual median", as: "number" },
@@ -172,7 +172,7 @@ export const SET_UP_METRICS = {
   unjoined: {
     type: "number",
     isOptional: true,
-    doc: "devices that were still asking to join at the end of the run",
+    doc: "devices still sending join requests at the end of the run",
     of: ({ unjoined }) => unjoined ?? null,
     rows: [{ label: "not joined at the end", as: "events" }],
   },

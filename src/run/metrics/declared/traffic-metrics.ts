@@ -31,7 +31,7 @@ export const TRAFFIC_METRICS = {
   },
   framesOnAir: {
     type: "number",
-    doc: "frames transmitted: data, acknowledgements and polls, retries and repeated copies included; one that death or the end of the run cuts counts whole",
+    doc: "frames transmitted: data, acknowledgements and polls, retries and repeated copies included; a frame cut short by node death or the end of the run counts in full",
     of: ({ traffic }) => traffic.frames,
     rows: [{ label: "frames on air", as: "count" }],
   },
@@ -45,7 +45,7 @@ export const TRAFFIC_METRICS = {
   airtimeS: {
     type: "number",
     unit: "s",
-    doc: "their time on the air",
+    doc: "their airtime",
     of: ({ traffic }) => traffic.airtimeUs / US_PER_S,
     rows: [{ label: "airtime", as: "time" }],
   },
@@ -79,7 +79,7 @@ export const TRAFFIC_METRICS = {
   channelLoad: {
     type: "load",
     isOptional: true,
-    doc: "share of the run for which a node and all nodes that it can hear need the channel, including for frames dropped because a queue was full or the channel never free; `mean` over the nodes, and `max`. Above 0.5 a warning is printed",
+    doc: "offered load: share of the run for which a node and all nodes in its range need the channel, including for frames dropped because a queue was full or channel access failed; `mean` over the nodes, and `max`. Above 0.5 a warning is printed",
     of: ({ load }) => (load === undefined ? null : { mean: load.mean, max: load.max }),
     rows: [
       { at: "mean", label: "channel load mean", as: "percent" },

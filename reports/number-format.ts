@@ -16,9 +16,10 @@ export function number(value: number | null): string {
   if (value === null || Number.isNaN(value)) return NOT_AVAILABLE;
   if (!Number.isFinite(value)) return value > 0 ? "∞" : "−∞";
   if (value === 0) return "0";
-  const size = Math.abs(value);
-  if (size >= 1000) return size < 1e15 ? groupThousands(value.toFixed(0)) : value.toExponential(SIGNIFICANT_DIGITS - 1);
-  if (size < 0.0001) return value.toExponential(SIGNIFICANT_DIGITS - 1);
+  const magnitude = Math.abs(value);
+  if (magnitude >= 1000)
+    return magnitude < 1e15 ? groupThousands(value.toFixed(0)) : value.toExponential(SIGNIFICANT_DIGITS - 1);
+  if (magnitude < 0.0001) return value.toExponential(SIGNIFICANT_DIGITS - 1);
   return value.toPrecision(SIGNIFICANT_DIGITS);
 }
 
@@ -28,8 +29,8 @@ export function percent(fraction: number | null): string {
 }
 
 /** Formats a fraction as a whole percentage: "42 %". */
-export function wholePercent(share: number): string {
-  return `${Math.round(share * 100)} %`;
+export function wholePercent(fraction: number): string {
+  return `${Math.round(fraction * 100)} %`;
 }
 
 /** Formats with two significant digits, or as an integer from 10 up; predictions are no more precise. */
@@ -64,7 +65,7 @@ export function ratio(value: number | null, reference: number | null): string {
   return quotient < SMALLEST_DECIMAL ? `1/${groupThousands((1 / quotient).toFixed(0))}` : `${quotient.toPrecision(3)}×`;
 }
 
-const SECONDS_IN = [
+const DURATION_UNITS = [
   ["d", 86_400],
   ["h", 3_600],
   ["min", 60],
@@ -75,7 +76,7 @@ export function duration(seconds: number): string {
   const step = seconds >= 86_400 ? 60 : seconds >= 60 ? 1 : undefined;
   let rest = step === undefined ? seconds : Math.round(seconds / step) * step;
   const parts: string[] = [];
-  for (const [unit, length] of SECONDS_IN) {
+  for (const [unit, length] of DURATION_UNITS) {
     const whole = Math.floor(rest / length);
     if (whole > 0) parts.push(`${groupThousands(String(whole))} ${unit}`);
     rest -= whole * length;
@@ -102,8 +103,8 @@ function groupThousands(digits: string): string {
 }
 
 /** Formats a count with its noun: "1 node", "2,000 nodes". */
-export function formatCountWithNoun(amount: number, one: string): string {
-  return `${count(amount)} ${one}${amount === 1 ? "" : "s"}`;
+export function formatCountWithNoun(amount: number, noun: string): string {
+  return `${count(amount)} ${noun}${amount === 1 ? "" : "s"}`;
 }
 
 /** Formats a duration to the second, or to the hour from ten hours up. */

@@ -122,29 +122,33 @@ export function namedProtocols(
   protocols: readonly { readonly protocol: string; readonly kind: string }[],
 ): ReadonlyMap<string, NamedProtocol> {
   const named = new Map<string, NamedProtocol>();
-  const taken = new Set<string>();
+  const usedNames = new Set<string>();
   // Unused colours go to custom protocols, which would otherwise be grey like the ground truth.
-  const free = [...Array(KIND_COLOURS).keys()].filter((one) => !protocols.some(({ kind }) => kindColour(kind) === one));
+  const unusedColours = [...Array(KIND_COLOURS).keys()].filter(
+    (one) => !protocols.some(({ kind }) => kindColour(kind) === one),
+  );
   for (const { protocol, kind } of protocols) {
     if (named.has(protocol)) continue;
-    const words = Object.hasOwn(KINDS, kind) ? KINDS[kind] : undefined;
-    const isOwn = words?.isCalledByScenario === true;
-    const short = isOwn
+    const info = Object.hasOwn(KINDS, kind) ? KINDS[kind] : undefined;
+    const keepsName = info?.isCalledByScenario === true;
+    const baseName = keepsName
       ? titleCase(protocol)
-      : words === undefined
+      : info === undefined
         ? printable(protocol)
-        : `${words.name}${variantSuffix(protocol, kind)}`;
-    const name = taken.has(short) ? `${short} [${printable(protocol)}]` : short;
-    taken.add(name);
-    const alike = [...named.values()].filter((one) => kindColour(one.kind) === kindColour(kind)).length;
-    const colour = isOwn ? (kindColour(kind) + alike) % KIND_COLOURS : kindColour(kind) + KIND_COLOURS * (alike % 2);
-    const label = words?.label === undefined ? name : words.label + name.slice(words.name.length);
+        : `${info.name}${variantSuffix(protocol, kind)}`;
+    const name = usedNames.has(baseName) ? `${baseName} [${printable(protocol)}]` : baseName;
+    usedNames.add(name);
+    const sameHueCount = [...named.values()].filter((one) => kindColour(one.kind) === kindColour(kind)).length;
+    const colour = keepsName
+      ? (kindColour(kind) + sameHueCount) % KIND_COLOURS
+      : kindColour(kind) + KIND_COLOURS * (sameHueCount % 2);
+    const label = info?.label === undefined ? name : info.label + name.slice(info.name.length);
     named.set(protocol, {
       protocol,
       kind,
       name,
       label,
-      colour: (words === undefined ? free.shift() : undefined) ?? colour,
+      colour: (info === undefined ? unusedColours.shift() : undefined) ?? colour,
     });
   }
   return named;
@@ -153,18 +157,18 @@ export function namedProtocols(
 /** Capitalisation of computer and format names in language-model scenarios. */
 const CAPITALS =
   "CM5 Core DGX Desktop Framework GB Google Intel JSON Jetson MacBook Mac Max NVIDIA Nano Office Orin PC Pi Pro RTX Raspberry Spark Studio Super Ultra";
-const SPELLED = new Map(CAPITALS.split(" ").map((word) => [word.toLowerCase(), word]));
+const CAPITALISED_WORDS = new Map(CAPITALS.split(" ").map((word) => [word.toLowerCase(), word]));
 
 /** Turns "mac-mini-m4-alone" into "Mac mini M4 alone". */
 function titleCase(name: string): string {
   return printable(name)
     .split(/[-_ ]+/)
-    .map((word) => SPELLED.get(word) ?? word.replace(/^[mn]\d+$/, (chip) => chip.toUpperCase()))
+    .map((word) => CAPITALISED_WORDS.get(word) ?? word.replace(/^[mn]\d+$/, (chip) => chip.toUpperCase()))
     .join(" ");
 }
 
 /** Whether a label equals the protocol's scenario name, apart from hyphens and capitals. */
-export function isAsWritten(label: string, { protocol, kind, name }: NamedProtocol): boolean {
+export function matchesScenarioName(label: string, { protocol, kind, name }: NamedProtocol): boolean {
   return label === protocol || (label === name && KINDS[kind]?.isCalledByScenario === true);
 }
 
@@ -174,8 +178,8 @@ function variantSuffix(protocol: string, kind: string): string {
     .toLowerCase()
     .replace(/[^a-z]+/g, "-");
   if (protocol === kind || protocol === plain) return "";
-  const own = protocol.startsWith(`${kind}-`) ? protocol.slice(kind.length + 1) : protocol;
-  return ` (${printable(own)})`;
+  const variant = protocol.startsWith(`${kind}-`) ? protocol.slice(kind.length + 1) : protocol;
+  return ` (${printable(variant)})`;
 }
 
 /** Name and description of each kind; unknown kinds are omitted. */

@@ -71,16 +71,13 @@ export function wrap(text: string, width: number, indent = ""): readonly string[
   return line === "" ? lines : [...lines, line];
 }
 
-/**
- * Lays out a table with columns as wide as their widest cell, two spaces apart.
- * @param isRight whether a column is right-aligned
- */
+/** Lays out a table with columns as wide as their widest cell, two spaces apart. */
 export function alignedLines(
   rows: readonly (readonly string[])[],
-  isRight: (column: number) => boolean = () => false,
+  isRightAligned: (column: number) => boolean = () => false,
 ): readonly string[] {
   const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => displayWidth(row[column]!))));
-  const padded = (cell: string, column: number) => (isRight(column) ? padStart : padEnd)(cell, widths[column]!);
+  const padded = (cell: string, column: number) => (isRightAligned(column) ? padStart : padEnd)(cell, widths[column]!);
   return rows.map((row) => row.map(padded).join("  ").trimEnd());
 }
 

@@ -18,7 +18,7 @@ export const OBSERVED = {
   copiesOnAir: 6,
 } as const;
 
-const KINDS = 1 + Math.max(...Object.values(OBSERVED));
+const KIND_COUNT = 1 + Math.max(...Object.values(OBSERVED));
 /** 0xe6546b64 as a signed integer; V8 would store the unsigned value as a double. */
 const ADDEND = -430675100;
 
@@ -30,10 +30,10 @@ export class Digest {
   private readonly windowUs: number;
   /** Time of the last event. Values derived from it are cached, since many events share an instant. */
   private atUs = -0.5; // fractional, so that V8 stores the field as a double from the start
-  private instant = 0;
+  private timeWord = 0;
   private highWord = -1;
   /** Scrambled word of each event kind, which includes the high word of the time. */
-  private readonly kinds = new Int32Array(KINDS);
+  private readonly kinds = new Int32Array(KIND_COUNT);
   private window = 0;
 
   constructor(nodeKeys: RngKeyArray, windowUs: number, durationUs: number) {
@@ -69,9 +69,9 @@ export class Digest {
    * avoid call lookups, and takes no doubles, which would be boxed.
    */
   private updateChain(node: number, kind: number, first: number, second: number, third: number): void {
-    const { chains, instant, window, windowLow, windowHigh } = this;
+    const { chains, timeWord, window, windowLow, windowHigh } = this;
     const at = node << 1;
-    let low = chains[at] ^ instant;
+    let low = chains[at] ^ timeWord;
     low = (Math.imul((low << 13) | (low >>> 19), 5) + ADDEND) ^ kind;
     low = (Math.imul((low << 13) | (low >>> 19), 5) + ADDEND) ^ first;
     low = (Math.imul((low << 13) | (low >>> 19), 5) + ADDEND) ^ second;
@@ -81,7 +81,7 @@ export class Digest {
     high = (Math.imul((high << 13) | (high >>> 19), 5) + ADDEND) ^ second;
     high = (Math.imul((high << 13) | (high >>> 19), 5) + ADDEND) ^ first;
     high = (Math.imul((high << 13) | (high >>> 19), 5) + ADDEND) ^ kind;
-    high = (Math.imul((high << 13) | (high >>> 19), 5) + ADDEND) ^ instant;
+    high = (Math.imul((high << 13) | (high >>> 19), 5) + ADDEND) ^ timeWord;
     high = (Math.imul((high << 13) | (high >>> 19), 5) + ADDEND) | 0;
     low = Math.imul(low ^ (low >>> 16), 0x85ebca6b | 0);
     low = Math.imul(low ^ (low >>> 13), 0xc2b2ae35 | 0);
@@ -129,7 +129,7 @@ export class Digest {
 
   private enterInstant(): void {
     const { atUs, windowUs } = this;
-    this.instant = scramble(atUs | 0);
+    this.timeWord = scramble(atUs | 0);
     const highWord = (atUs / TWO_POW_32) | 0;
     if (highWord !== this.highWord) this.updateHighWord(highWord);
     const fromUs = this.window * windowUs;

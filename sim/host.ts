@@ -130,14 +130,14 @@ export interface Host {
 
   /**
    * Records, for metrics, that sample `ordinal` is sent as the message (`name`, `timestampMs`).
-   * @param said the transmitted value, if the message has no timestamp; see {@link stampOf}
+   * @param value the transmitted value, if the message has no timestamp; see {@link stampOf}
    */
-  published(ordinal: number, timestampMs: number, said?: number): void;
+  published(ordinal: number, timestampMs: number, value?: number): void;
   /**
    * For messages without timestamps, looks up that of the first message from `origin` after `afterMs` with this value. For metrics only:
    * nodes must not act on it. If absent, the current time is used.
    */
-  stampOf?(origin: string, said: number, afterMs: number): number | undefined;
+  stampOf?(origin: string, value: number, afterMs: number): number | undefined;
   /**
    * Delivers a received state to the application.
    * @param origin name of the node that the state describes
@@ -153,7 +153,7 @@ export interface Host {
    * Increments a counter, optionally with an amount such as an alignment residual or a state distance.
    * @param limit the threshold that the amount was compared with, if any
    */
-  note(fact: Fact, amount?: number, limit?: number): void;
+  note(counter: Fact, amount?: number, limit?: number): void;
   /**
    * Declares that copies of this message (see {@link Protocol.identityIn}) have no effect on this node, until the next call. The host may
    * then count each as `duplicate` instead of delivering it. This is an optional optimisation and must not change behaviour.

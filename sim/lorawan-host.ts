@@ -15,9 +15,9 @@ export interface LorawanRadio {
   readonly dataRates: DataRates;
   /**
    * Sets the data rate and power index for later transmissions.
-   * @param isToJoin whether they are join requests
+   * @param isJoin whether they are join requests
    */
-  set(dataRate: number, power: number, isToJoin?: boolean): void;
+  set(dataRate: number, power: number, isJoin?: boolean): void;
   /** The data rate of a neighbour's last frame. */
   dataRateOf(from: Address): number;
 }

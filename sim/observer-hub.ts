@@ -21,7 +21,7 @@ type ObserverWith<K extends keyof Observer> = Observer & Required<Pick<Observer,
 
 export class ObserverHub {
   /** Values sent in messages that have no timestamp. */
-  readonly said = new PublishedValues();
+  readonly publishedValues = new PublishedValues();
   readonly digest: Digest;
   /** `undefined` if no observer subscribes. */
   readonly packetArrived: ((node: number, from: number | undefined) => void) | undefined;
@@ -31,7 +31,7 @@ export class ObserverHub {
   private readonly indexByName: NameIndex;
   private readonly observers: readonly Observer[];
   /** Subscribers to the most frequent events. */
-  private readonly watchers: {
+  private readonly subscribers: {
     readonly frameOnAir: readonly ObserverWith<"frameOnAir">[];
     readonly frameOutcome: readonly ObserverWith<"frameOutcome">[];
     readonly delivered: readonly ObserverWith<"delivered">[];
@@ -56,16 +56,17 @@ export class ObserverHub {
     this.nodeWords = Int32Array.from({ length: nodeKeys.length }, (_, node) => nodeKeys.at(node).k0);
     this.indexByName = indexByName;
     this.observers = observers;
-    this.watchers = {
+    this.subscribers = {
       frameOnAir: observersWith(observers, "frameOnAir"),
       frameOutcome: observersWith(observers, "frameOutcome"),
       delivered: observersWith(observers, "delivered"),
       noted: observersWith(observers, "noted"),
     };
-    const forPackets = observersWith(observers, "packetArrived");
-    if (forPackets.length > 0)
+    const packetObservers = observersWith(observers, "packetArrived");
+    if (packetObservers.length > 0)
       this.packetArrived = (node, from) => {
-        if (from !== undefined) for (const watcher of forPackets) watcher.packetArrived(node, from, this.kernel.nowUs);
+        if (from !== undefined)
+          for (const observer of packetObservers) observer.packetArrived(node, from, this.kernel.nowUs);
       };
   }
 
@@ -85,22 +86,23 @@ export class ObserverHub {
     const { nowUs } = this.kernel;
     const toWord = to < 0 ? BROADCAST_WORD : this.nodeWords[to];
     this.digest.absorb(node, nowUs, OBSERVED.frameOnAir, this.hashFrame(frame), onAirBytes, toWord);
-    const watchers = this.watchers.frameOnAir;
-    for (let i = 0; i < watchers.length; i++) watchers[i].frameOnAir(node, nowUs, airtimeUs, onAirBytes, to, frame);
+    const subscribers = this.subscribers.frameOnAir;
+    for (let i = 0; i < subscribers.length; i++)
+      subscribers[i].frameOnAir(node, nowUs, airtimeUs, onAirBytes, to, frame);
   }
 
-  copiesOnAir(node: number, lastedUs: number, copies: number, airtimeUs: number): void {
+  copiesOnAir(node: number, durationUs: number, copies: number, airtimeUs: number): void {
     const { nowUs } = this.kernel;
     this.digest.absorb(node, nowUs, OBSERVED.copiesOnAir, copies, airtimeUs, 0);
-    for (const observer of this.observers) observer.copiesOnAir?.(node, nowUs - lastedUs, copies, airtimeUs, nowUs);
+    for (const observer of this.observers) observer.copiesOnAir?.(node, nowUs - durationUs, copies, airtimeUs, nowUs);
   }
 
   frameOutcome(receiver: number, transmitter: number, outcome: FrameOutcome): void {
     const { nowUs } = this.kernel;
     const number = outcome === "received" ? RECEIVED : OUTCOME_NUMBER.get(outcome)!;
     this.digest.absorb(receiver, nowUs, OBSERVED.frameOutcome, this.nodeWords[transmitter], number, 0);
-    const watchers = this.watchers.frameOutcome;
-    for (let i = 0; i < watchers.length; i++) watchers[i].frameOutcome(receiver, transmitter, nowUs, outcome);
+    const subscribers = this.subscribers.frameOutcome;
+    for (let i = 0; i < subscribers.length; i++) subscribers[i].frameOutcome(receiver, transmitter, nowUs, outcome);
   }
 
   /** Bulk `frameOutcome` for the first `count` receivers, with numeric outcomes. */
@@ -108,15 +110,15 @@ export class ObserverHub {
     const { nowUs } = this.kernel;
     const word = this.nodeWords[transmitter];
     this.digest.absorbEach(receivers, count, nowUs, OBSERVED.frameOutcome, word, outcomes);
-    for (const watcher of this.watchers.frameOutcome) {
+    for (const observer of this.subscribers.frameOutcome) {
       for (let i = 0; i < count; i++)
-        watcher.frameOutcome(receivers[i], transmitter, nowUs, FRAME_OUTCOMES[outcomes[i]]);
+        observer.frameOutcome(receivers[i], transmitter, nowUs, FRAME_OUTCOMES[outcomes[i]]);
     }
   }
 
-  /** @param said see {@link Host.published} */
-  published(spec: NodeSpec, node: number, ordinal: number, timestampMs: number, said: number | undefined): void {
-    if (said !== undefined) this.said.add(spec.name, timestampMs, said);
+  /** @param value see {@link Host.published} */
+  published(spec: NodeSpec, node: number, ordinal: number, timestampMs: number, value: number | undefined): void {
+    if (value !== undefined) this.publishedValues.add(spec.name, timestampMs, value);
     const takenAtUs = spec.sensor!.timeUs(ordinal);
     for (const observer of this.observers) {
       observer.published?.(node, ordinal, timestampMs, takenAtUs, this.kernel.nowUs);
@@ -133,9 +135,9 @@ export class ObserverHub {
       this.valueBits.setFloat64(0, perSample);
       this.digest.absorb(node, nowUs, OBSERVED.delivery, this.valueBits.getInt32(0), this.valueBits.getInt32(4), 0);
     }
-    const watchers = this.watchers.delivered;
-    for (let i = 0; i < watchers.length; i++)
-      watchers[i].delivered(node, origin, timestampMs, value, hops, nowUs, perSample);
+    const subscribers = this.subscribers.delivered;
+    for (let i = 0; i < subscribers.length; i++)
+      subscribers[i].delivered(node, origin, timestampMs, value, hops, nowUs, perSample);
   }
 
   /** Not hashed: its effects (frames received or missed) already are. */
@@ -149,9 +151,9 @@ export class ObserverHub {
     for (const observer of this.observers) observer.toldOfConnection?.(node, origin, isConnected, nowUs);
   }
 
-  noted(node: number, fact: Fact, amount?: number, limit?: number): void {
-    const watchers = this.watchers.noted;
-    for (let i = 0; i < watchers.length; i++) watchers[i].noted(node, fact, this.kernel.nowUs, amount, limit);
+  noted(node: number, counter: Fact, amount?: number, limit?: number): void {
+    const subscribers = this.subscribers.noted;
+    for (let i = 0; i < subscribers.length; i++) subscribers[i].noted(node, counter, this.kernel.nowUs, amount, limit);
   }
 
   /** Caches the last origin, since a flood causes many deliveries in a row. */
@@ -178,7 +180,7 @@ export class ObserverHub {
 
 function observersWith<K extends keyof Observer>(
   observers: readonly Observer[],
-  reaction: K,
+  callback: K,
 ): readonly ObserverWith<K>[] {
-  return observers.filter((observer): observer is ObserverWith<K> => observer[reaction] !== undefined);
+  return observers.filter((observer): observer is ObserverWith<K> => observer[callback] !== undefined);
 }

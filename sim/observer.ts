@@ -44,7 +44,7 @@ export interface Observer {
    * @param amount the associated value, if any
    * @param limit the threshold that it was compared with, if any
    */
-  noted?(node: number, fact: Fact, atUs: number, amount?: number, limit?: number): void;
+  noted?(node: number, counter: Fact, atUs: number, amount?: number, limit?: number): void;
   /**
    * A node declared its wake-up schedule, in simulation time (not rounded).
    * @param guardUs its declared bound on the offset of neighbours' beats, if any

@@ -32,7 +32,7 @@ export function withAccelerator(
  * @throws RadioError if the region does not allow such radios
  */
 export function adaptWorldToProtocol(
-  given: WorldSpec,
+  baseSpec: WorldSpec,
   {
     usesLorawan,
     drivesRadio,
@@ -40,17 +40,18 @@ export function adaptWorldToProtocol(
     acceleratorOn,
   }: Pick<EquippedProtocol, "usesLorawan" | "drivesRadio" | "firmware" | "acceleratorOn">,
 ): WorldSpec {
-  const spec = acceleratorOn === undefined ? given : { ...given, nodes: withAccelerator(given.nodes, acceleratorOn) };
+  const spec =
+    acceleratorOn === undefined ? baseSpec : { ...baseSpec, nodes: withAccelerator(baseSpec.nodes, acceleratorOn) };
   const radio = findRadio(spec.medium.kind);
   if (drivesRadio !== true || radio?.isDrivable !== true) {
-    const usual = radio?.usualFirmware?.(spec.medium);
-    return usual === undefined ? spec : { ...spec, nodes: withFirmware(spec.nodes, usual) };
+    const defaultFirmware = radio?.usualFirmware?.(spec.medium);
+    return defaultFirmware === undefined ? spec : { ...spec, nodes: withFirmware(spec.nodes, defaultFirmware) };
   }
   const isSecured = spec.security !== undefined && spec.security !== "none";
   const server = usesLorawan === true ? radio.server : undefined;
   // A radio's server always returns one of that radio's media.
-  const served = server?.mediumOf(spec.medium) ?? spec.medium;
-  const medium = ((firmware && radio.underFirmware?.(served, firmware)) ?? served) as MediumSpec;
+  const serverMedium = server?.mediumOf(spec.medium) ?? spec.medium;
+  const medium = ((firmware && radio.underFirmware?.(serverMedium, firmware)) ?? serverMedium) as MediumSpec;
   const nodes = firmware === undefined ? spec.nodes : withFirmware(spec.nodes, firmware);
   if (!isSecured && medium === spec.medium && nodes === spec.nodes) return spec;
   return { ...spec, security: "none", medium, nodes };

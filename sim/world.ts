@@ -54,12 +54,12 @@ type LoadListener = Pick<LinkLayerListener, "beforeLoadChange" | "afterLoadChang
 class LinkEventDispatcher implements LinkLayerListener {
   /** Constructed after its link layer, so it is assigned later, before the first frame. */
   network: FrameReceiver | undefined = undefined;
-  private readonly watch: ObserverHub;
+  private readonly hub: ObserverHub;
   private readonly load: LoadListener;
   readonly isNearEnd: (node: number) => boolean;
 
-  constructor(watch: ObserverHub, load: LoadListener, isNearEnd: (node: number) => boolean) {
-    this.watch = watch;
+  constructor(hub: ObserverHub, load: LoadListener, isNearEnd: (node: number) => boolean) {
+    this.hub = hub;
     this.load = load;
     this.isNearEnd = isNearEnd;
   }
@@ -69,7 +69,7 @@ class LinkEventDispatcher implements LinkLayerListener {
   }
 
   echoArrived(node: number): void {
-    this.watch.noted(node, "duplicate");
+    this.hub.noted(node, "duplicate");
   }
 
   sendEnded(node: number, token: number, outcome: SendOutcome): void {
@@ -77,19 +77,19 @@ class LinkEventDispatcher implements LinkLayerListener {
   }
 
   frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void {
-    this.watch.frameOnAir(node, airtimeUs, onAirBytes, to, frame);
+    this.hub.frameOnAir(node, airtimeUs, onAirBytes, to, frame);
   }
 
-  copiesOnAir(node: number, lastedUs: number, copies: number, airtimeUs: number): void {
-    this.watch.copiesOnAir(node, lastedUs, copies, airtimeUs);
+  copiesOnAir(node: number, durationUs: number, copies: number, airtimeUs: number): void {
+    this.hub.copiesOnAir(node, durationUs, copies, airtimeUs);
   }
 
   frameOutcome(receiver: number, transmitter: number, outcome: FrameOutcome): void {
-    this.watch.frameOutcome(receiver, transmitter, outcome);
+    this.hub.frameOutcome(receiver, transmitter, outcome);
   }
 
   frameOutcomes(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void {
-    this.watch.frameOutcomes(receivers, transmitter, outcomes, count);
+    this.hub.frameOutcomes(receivers, transmitter, outcomes, count);
   }
 
   beforeLoadChange(node: number): void {
@@ -124,19 +124,19 @@ export class World implements HostDependencies {
   readonly digest: Digest;
   readonly ledger: EnergyLedger;
   readonly processors: Processors;
-  readonly mortality: BatteryDepletion;
+  readonly depletion: BatteryDepletion;
   /** Time of each node's permanent death (empty battery or fault), or `Infinity`. */
   readonly diedUs: Float64Array;
-  readonly watch: ObserverHub;
-  private readonly charges: ChargeMeter;
+  readonly observers: ObserverHub;
+  private readonly chargeMeter: ChargeMeter;
   private readonly parts: PeripheralLoads | undefined;
   private readonly awake: AwakeOverhead | undefined;
-  readonly echoes: DuplicateFilter;
+  readonly duplicates: DuplicateFilter;
   readonly network: Network;
-  readonly carrier: StochasticLinkLayer;
+  readonly linkLayer: StochasticLinkLayer;
   readonly backhaul: Backhaul;
   readonly clocks: Clocks;
-  readonly rhythms: WakeSchedules;
+  readonly wakeSchedules: WakeSchedules;
   readonly sampling: SampleScheduler;
   private protocol: Protocol;
   /** Pending changes, in time order. */
@@ -149,18 +149,18 @@ export class World implements HostDependencies {
   readonly failures: NodeFailures;
 
   constructor(
-    given: WorldSpec,
+    baseSpec: WorldSpec,
     protocol: EquippedProtocol,
     observers: readonly Observer[] = [],
     changes: readonly WorldChange[] = [],
   ) {
-    const spec = adaptWorldToProtocol(given, protocol);
+    const spec = adaptWorldToProtocol(baseSpec, protocol);
     const nodes = spec.nodes.length;
     const processors = selectProcessors(spec.nodes, protocol.sampleWork);
     const nodeKeys = deriveNodeKeys(spec);
     const load = {
-      beforeLoadChange: (node: number) => this.mortality.beforeLoadChange(node),
-      afterLoadChange: (node: number) => this.mortality.afterLoadChange(node),
+      beforeLoadChange: (node: number) => this.depletion.beforeLoadChange(node),
+      afterLoadChange: (node: number) => this.depletion.afterLoadChange(node),
     };
     this.spec = spec;
     this.medium = createMedium(spec.medium);
@@ -173,7 +173,7 @@ export class World implements HostDependencies {
     this.digest = new Digest(nodeKeys, spec.digestWindowUs, spec.durationUs);
     const byName = NameIndex.of(nodes, (node) => spec.nodes[node].name);
     this.copies = DuplicateMonitor.of(spec.faults);
-    this.watch = new ObserverHub(
+    this.observers = new ObserverHub(
       this.kernel,
       this.digest,
       nodeKeys,
@@ -181,54 +181,56 @@ export class World implements HostDependencies {
       collectObservers(spec, observers, this.copies),
     );
     this.ledger = createEnergyLedger(spec, this.medium, processors);
-    this.echoes = createDuplicateFilter(spec, this.medium, (datagram) => this.protocol.identityIn?.(datagram));
+    this.duplicates = createDuplicateFilter(spec, this.medium, (datagram) => this.protocol.identityIn?.(datagram));
     this.failures = new NodeFailures({
       isUp: (node) => this.ledger.isUp(node),
-      memoryOf: (node) => this.protocolNodes[node].snapshot(),
-      storedOf: (memory) => this.protocol.storedOf?.(memory),
+      snapshotOf: (node) => this.protocolNodes[node].snapshot(),
+      persistentState: (memory) => this.protocol.storedOf?.(memory),
       powerDown: (node, isPermanent) => this.fail(node, isPermanent),
       boot: (node, memory) => {
-        this.mortality.outages.end(node, this.kernel.nowUs);
+        this.depletion.outages.end(node, this.kernel.nowUs);
         this.boot(node, memory);
       },
     });
     this.clocks = createClocks(spec, this.kernel, this.failures.effectiveFaults);
-    const carrierListener = new LinkEventDispatcher(this.watch, load, (node) =>
+    const linkListener = new LinkEventDispatcher(this.observers, load, (node) =>
       this.sampling.isLookaheadDisabled(node),
     );
-    const { network, carrier, receiver, joined } = buildNetworkStack(spec, this.medium, {
+    const { network, linkLayer, receiver, joined } = buildNetworkStack(spec, this.medium, {
       effectiveFaults: this.failures.effectiveFaults,
       copies: this.copies,
       detectsCorruption: () => this.protocol.hasIntegrityCode === true,
       kernel: this.kernel,
       ledger: this.ledger,
       nodeKeys,
-      echoes: this.echoes,
-      carrierListener,
-      packetArrived: this.watch.packetArrived,
+      echoes: this.duplicates,
+      linkListener,
+      packetArrived: this.observers.packetArrived,
       networkListener: new NetworkEventDispatcher({
         kernel: this.kernel,
         clocks: this.clocks,
         ledger: this.ledger,
         protocolNodes: this.protocolNodes,
-        note: (node, fact) => this.watch.noted(node, fact),
+        note: (node, fact) => this.observers.noted(node, fact),
         random: (node) => this.draws.next(node),
       }),
     });
-    carrierListener.network = receiver;
+    linkListener.network = receiver;
     this.network = network;
     this.joined = joined;
-    this.carrier = carrier;
+    this.linkLayer = linkLayer;
     this.setRadioDriven(protocol);
-    this.rhythms = new WakeSchedules(this.clocks, this.watch, carrier.steering);
+    this.wakeSchedules = new WakeSchedules(this.clocks, this.observers, linkLayer.steering);
     this.processors = new Processors(this.kernel, processors, spec.nodes, protocol.sampleWork, {
       ...load,
       workDone: (node, token) => this.protocolNodes[node].onWorkDone(token),
     });
-    const parts = PeripheralLoads.of(spec.nodes, (node, atUs) => this.ledger.residency(node, POWER_STATE.sleep, atUs));
-    this.parts = parts;
+    const peripherals = PeripheralLoads.of(spec.nodes, (node, atUs) =>
+      this.ledger.residency(node, POWER_STATE.sleep, atUs),
+    );
+    this.parts = peripherals;
     this.awake = AwakeOverhead.of(spec.nodes);
-    this.charges = new ChargeMeter(this.ledger, this.processors, parts, this.awake);
+    this.chargeMeter = new ChargeMeter(this.ledger, this.processors, peripherals, this.awake);
     this.sampling = new SampleScheduler({
       ...load,
       kernel: this.kernel,
@@ -239,17 +241,18 @@ export class World implements HostDependencies {
       isUp: (node) => this.ledger.isUp(node),
       everySampleIsAnEvent: spec.everySampleIsAnEvent === true,
     });
-    this.mortality = new BatteryDepletion(this.kernel, spec.nodes, {
+    this.depletion = new BatteryDepletion(this.kernel, spec.nodes, {
       endUs: spec.durationUs,
-      readCharge: (node, reading) => this.charges.read(node, reading),
+      readCharge: (node, reading) => this.chargeMeter.read(node, reading),
       currentA: (node) =>
-        this.ledger.currentA(node, this.processors.isComputing(node)) + (parts?.currentA(node, this.kernel.nowUs) ?? 0),
+        this.ledger.currentA(node, this.processors.isComputing(node)) +
+        (peripherals?.currentA(node, this.kernel.nowUs) ?? 0),
       largestCurrentA: (node) =>
         this.ledger.largestCurrentA(node) +
-        (parts?.largestCurrentA(node) ?? 0) +
+        (peripherals?.largestCurrentA(node) ?? 0) +
         (this.awake?.largestCurrentA(node) ?? 0),
-      ...(parts && { steadyUs: (node: number) => parts.steadyUs(node, this.kernel.nowUs) }),
-      followClosely: (node) => this.sampling.disableLookahead(node),
+      ...(peripherals && { steadyUs: (node: number) => peripherals.steadyUs(node, this.kernel.nowUs) }),
+      trackEveryChange: (node) => this.sampling.disableLookahead(node),
       die: (node) => this.die(node),
       boot: (node) => this.bootUnlessFailed(node),
     });
@@ -282,19 +285,19 @@ export class World implements HostDependencies {
   /** Charges the awake time for a message that the node originates. */
   keepAwake(node: number): void {
     if (this.awake === undefined) return;
-    this.mortality.beforeLoadChange(node);
-    this.awake.prolong(node, this.kernel.nowUs);
-    this.mortality.afterLoadChange(node);
+    this.depletion.beforeLoadChange(node);
+    this.awake.extend(node, this.kernel.nowUs);
+    this.depletion.afterLoadChange(node);
   }
 
   /** Total charge drawn up to `atUs`, which must not be in the future. Pure. */
   chargeC(node: number, atUs: number): number {
-    return this.charges.drawnC(node, atUs);
+    return this.chargeMeter.drawnC(node, atUs);
   }
 
   /** Charge drawn in one hardware state. Pure. */
   stateChargeC(node: number, state: PowerState, atUs: number): number {
-    return this.charges.stateC(node, state, atUs);
+    return this.chargeMeter.stateC(node, state, atUs);
   }
 
   /** Charge drawn by peripherals. Pure. */
@@ -304,12 +307,12 @@ export class World implements HostDependencies {
 
   /** The part of the listening charge spent receiving frames. Pure. */
   receivingChargeC(node: number): number {
-    return this.ledger.chargeOfC(node, POWER_STATE.listen, this.carrier.receivingUs(node));
+    return this.ledger.chargeOfC(node, POWER_STATE.listen, this.linkLayer.receivingUs(node));
   }
 
   /** Charge of a node's channel checks or sample windows. Pure. */
   samplingChargeC(node: number): number {
-    const longerC = this.ledger.chargeOfC(node, POWER_STATE.listen, this.carrier.longerWindowsUs?.(node) ?? 0);
+    const longerC = this.ledger.chargeOfC(node, POWER_STATE.listen, this.linkLayer.longerWindowsUs?.(node) ?? 0);
     return this.stateChargeC(node, POWER_STATE.sample, this.kernel.nowUs) + longerC;
   }
 
@@ -328,34 +331,34 @@ export class World implements HostDependencies {
     this.processors.powerUp(node);
     this.parts?.powerUp(node, this.kernel.nowUs);
     this.network.nodeUp(node);
-    this.echoes.heed(node);
-    this.watch.booted(node);
+    this.duplicates.heed(node);
+    this.observers.booted(node);
     const host = new VirtualHost(this, node);
     this.protocolNodes[node] = memory === undefined ? this.protocol.create(host) : this.protocol.restore(host, memory);
     this.protocolNodes[node].start();
     this.sampling.powerUp(node);
-    this.mortality.powerUp(node);
+    this.depletion.powerUp(node);
   }
 
   private applyChange({ atUs, seed, protocol = this.protocol, event }: WorldChange): void {
     if (event !== undefined) applyFaultEvent(event, atUs, this);
     if (seed !== undefined) {
       this.draws.reseed(seed);
-      this.carrier.reseed(seed);
+      this.linkLayer.reseed(seed);
     }
     if (protocol === this.protocol) return;
     this.protocol = protocol;
     this.setRadioDriven(protocol);
-    this.protocolNodes.forEach((before, node) => {
+    this.protocolNodes.forEach((oldNode, node) => {
       if (!this.ledger.isUp(node)) return;
-      this.echoes.heed(node);
-      this.protocolNodes[node] = protocol.restore(new VirtualHost(this, node), before.snapshot());
+      this.duplicates.heed(node);
+      this.protocolNodes[node] = protocol.restore(new VirtualHost(this, node), oldNode.snapshot());
       this.sampling.invalidateLookahead(node);
     });
   }
 
   private setRadioDriven({ drivesRadio }: Protocol): void {
-    if (this.carrier.isDriven !== undefined) this.carrier.isDriven = drivesRadio === true;
+    if (this.linkLayer.isDriven !== undefined) this.linkLayer.isDriven = drivesRadio === true;
   }
 
   private die(node: number): void {
@@ -365,8 +368,8 @@ export class World implements HostDependencies {
 
   /** Takes a node down because of an injected fault. */
   private fail(node: number, isPermanent: boolean): void {
-    this.mortality.powerDown(node);
-    this.mortality.outages.begin(node, this.kernel.nowUs, false);
+    this.depletion.powerDown(node);
+    this.depletion.outages.begin(node, this.kernel.nowUs, false);
     if (isPermanent) this.diedUs[node] = this.kernel.nowUs;
     this.halt(node);
   }
@@ -378,6 +381,6 @@ export class World implements HostDependencies {
     this.processors.powerDown(node);
     this.parts?.powerDown(node, this.kernel.nowUs);
     this.ledger.powerDown(node, this.kernel.nowUs);
-    this.watch.died(node);
+    this.observers.died(node);
   }
 }

@@ -34,8 +34,8 @@ export interface AcceleratorDataSheet extends Roofline {
 }
 
 /** Creates the catalogue entry of an accelerator that is attached to the board and sleeps between calls. */
-export function defineBuiltInAccelerator(machine: AcceleratorDataSheet) {
-  const { summary, source, scope, sleepCurrent, keeps, load, ...figures } = machine;
+export function defineBuiltInAccelerator(sheet: AcceleratorDataSheet) {
+  const { summary, source, scope, sleepCurrent, keeps, load, ...figures } = sheet;
   return {
     scope,
     ...defineModel({
@@ -101,9 +101,9 @@ interface Roofline {
 
 /**
  * Declares the roofline settings with an accelerator's figures as defaults.
- * @param currentOf what `current` covers
+ * @param scope what `current` covers
  */
-export function describeRoofline(figures: Roofline, currentOf: string) {
+export function describeRoofline(figures: Roofline, scope: string) {
   return describe({
     wakeUp: {
       type: "quantity",
@@ -130,7 +130,7 @@ export function describeRoofline(figures: Roofline, currentOf: string) {
       type: "quantity",
       dimension: "current",
       exclusiveMinimum: 0,
-      doc: `Active current at 3 V (wake-up and computation): ${currentOf}. To convert from watts: power ÷ 3 V.`,
+      doc: `Active current at 3 V (wake-up and computation): ${scope}. To convert from watts: power ÷ 3 V.`,
       ...figures.current,
     },
   });

@@ -48,10 +48,11 @@ export interface ComputingParts {
 export function workDurationUs(work: Work, processor: Processor, samples = 1): number {
   const { operations, bytes, modelBytes = 0, layers = 0 } = work;
   const movedBytes = modelBytes + samples * (bytes - modelBytes);
-  const reached = modelBytes > 0 ? (processor.models?.reachedShare ?? 1) : 1;
+  const utilisation = modelBytes > 0 ? (processor.models?.reachedShare ?? 1) : 1;
   const layersS = (layers * (processor.layerUs ?? 0)) / US_PER_S;
   const seconds =
-    layersS + Math.max((samples * operations) / (reached * processor.operationsPerS), movedBytes / processor.bytesPerS);
+    layersS +
+    Math.max((samples * operations) / (utilisation * processor.operationsPerS), movedBytes / processor.bytesPerS);
   return seconds === 0 ? 0 : processor.wakeUs + Math.ceil((modelLoadTimeS(modelBytes, processor) + seconds) * US_PER_S);
 }
 

@@ -9,13 +9,13 @@ export function concatBytes(
   pieces: readonly Uint8Array[],
   allocate = (bytes: number) => new Uint8Array(bytes),
 ): Uint8Array {
-  const whole = allocate(pieces.reduce((sum, piece) => sum + piece.length, 0));
-  let at = 0;
+  const result = allocate(pieces.reduce((sum, piece) => sum + piece.length, 0));
+  let offset = 0;
   for (const piece of pieces) {
-    whole.set(piece, at);
-    at += piece.length;
+    result.set(piece, offset);
+    offset += piece.length;
   }
-  return whole;
+  return result;
 }
 
 /** Whether two arrays hold the same bytes. */

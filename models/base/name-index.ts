@@ -19,9 +19,9 @@ export class NameIndex {
 
   /** Builds the table for indices 0 … count − 1, whose names must be distinct. */
   static of(count: number, nameOf: (index: number) => string): NameIndex {
-    const found = new NameIndex(nameOf);
-    for (let index = 0; index < count; index++) found.add(index);
-    return found;
+    const table = new NameIndex(nameOf);
+    for (let index = 0; index < count; index++) table.add(index);
+    return table;
   }
 
   get(name: string): number | undefined {
@@ -69,9 +69,9 @@ export class NameIndex {
   }
 
   private grow(): void {
-    const before = this.slots;
-    this.slots = new Int32Array(before.length * 2);
-    for (const taken of before) if (taken > 0) this.slots[this.findSlot(this.nameOf(taken - 1))] = taken;
+    const oldSlots = this.slots;
+    this.slots = new Int32Array(oldSlots.length * 2);
+    for (const entry of oldSlots) if (entry > 0) this.slots[this.findSlot(this.nameOf(entry - 1))] = entry;
   }
 }
 

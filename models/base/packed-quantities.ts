@@ -31,18 +31,18 @@ export class PackedQuantities {
 
   /** Quantises and packs readings, clamping each to its limits. */
   numberOf(readings: ArrayLike<number>): number {
-    let number = 0;
+    let packed = 0;
     for (let i = this.all.length - 1; i >= 0; i--) {
       const { low, step, steps } = this.all[i];
       const nearest = Math.floor((readings[i] - low) / step + 0.5);
-      number = number * steps + Math.min(steps - 1, Math.max(0, nearest));
+      packed = packed * steps + Math.min(steps - 1, Math.max(0, nearest));
     }
-    return number;
+    return packed;
   }
 
   /** Unpacks the readings, into `into` if given. */
-  readingsOf(number: number, into: Float64Array = new Float64Array(this.all.length)): Float64Array {
-    let rest = number;
+  readingsOf(packed: number, into: Float64Array = new Float64Array(this.all.length)): Float64Array {
+    let rest = packed;
     for (let i = 0; i < this.all.length; i++) {
       const { low, step, steps } = this.all[i];
       const count = rest % steps;
@@ -65,8 +65,8 @@ export class PackedQuantities {
   }
 
   /** "temperature 61.2 °C, humidity 40 %". */
-  say(number: number): string {
-    const readings = this.readingsOf(number);
+  say(packed: number): string {
+    const readings = this.readingsOf(packed);
     return this.all
       .map(({ name, unit }, i) => `${name} ${Number(readings[i].toPrecision(4))}${unit === "" ? "" : ` ${unit}`}`)
       .join(", ");
@@ -80,11 +80,11 @@ export function maxStepsPerQuantity(quantities: number): number {
     for (let i = 0; i < quantities; i++) product *= steps;
     return product <= MAX_PACKED;
   };
-  let [most, tooMany] = [1, 4_294_967_296];
-  while (tooMany - most > 1) {
-    const middle = Math.floor((most + tooMany) / 2);
-    if (fits(middle)) most = middle;
+  let [maxSteps, tooMany] = [1, 4_294_967_296];
+  while (tooMany - maxSteps > 1) {
+    const middle = Math.floor((maxSteps + tooMany) / 2);
+    if (fits(middle)) maxSteps = middle;
     else tooMany = middle;
   }
-  return most;
+  return maxSteps;
 }

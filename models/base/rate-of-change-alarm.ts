@@ -38,7 +38,7 @@ export class RateOfChangeAlarm {
   }
 
   /** Records the value that holds from `atUs`, and returns the end of its alarm, or `-Infinity` if there is none. */
-  alarmedUntil(atUs: number, value: number): number {
+  alarmEndUs(atUs: number, value: number): number {
     const held = this.#held;
     this.#held = value;
     if (!Number.isNaN(held)) {

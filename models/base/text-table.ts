@@ -19,28 +19,28 @@ export class TextTable {
   readonly urgent: ReadonlySet<number> | undefined;
   /** Training examples, if any. */
   readonly lessons: readonly TrainingExample[] | undefined;
-  #numbers: ReadonlyMap<string, number> | undefined;
+  #indices: ReadonlyMap<string, number> | undefined;
 
   /** @param texts distinct and without lone surrogates, which UTF-8 cannot encode */
-  constructor(texts: readonly string[], urgent?: ReadonlySet<number>, lessons?: readonly TrainingExample[]) {
+  constructor(texts: readonly string[], urgent?: ReadonlySet<number>, examples?: readonly TrainingExample[]) {
     this.texts = texts;
     this.urgent = urgent;
-    this.lessons = lessons;
+    this.lessons = examples;
     const utf8 = new TextEncoder();
     this.meanBytes = texts.reduce((sum, text) => sum + utf8.encode(text).length, 0) / texts.length;
   }
 
   /** @throws RangeError if the index is out of range */
-  textOf(number: number): string {
-    const text = this.texts[number];
-    if (text === undefined) throw new RangeError(`There is no text ${number} among ${this.texts.length}.`);
+  textOf(index: number): string {
+    const text = this.texts[index];
+    if (text === undefined) throw new RangeError(`There is no text ${index} among ${this.texts.length}.`);
     return text;
   }
 
   /** `undefined` if the text is not in the table. */
   numberOf(text: string): number | undefined {
-    this.#numbers ??= new Map(this.texts.map((one, number) => [one, number]));
-    return this.#numbers.get(text);
+    this.#indices ??= new Map(this.texts.map((one, index) => [one, index]));
+    return this.#indices.get(text);
   }
 }
 

@@ -100,8 +100,8 @@ export interface BatteryModel extends Ageing {
 }
 
 /**
- * {@link BatteryModel.leastShare} of a generic battery: that of a coin cell, the lowest in `cells.ts`. One node was measured to use 42 % of
- * its cell's rating (pokewithastick.net, battery life).
+ * {@link BatteryModel.worstCaseShare} of a generic battery: that of a coin cell, the lowest in `cells.ts`. One node was measured to use 42
+ * % of its cell's rating (pokewithastick.net, battery life).
  */
 export const WORST_CASE_USABLE_SHARE = 0.54;
 

@@ -43,10 +43,14 @@ const C_PER_MAH = 3.6;
 export const ROOM_TEMPERATURE = 20;
 
 /** Returns the charge available above the cut-off voltage, C. */
-export function usableChargeC({ capacityMah, byTemperature, byVoltage }: CellDataSheet, use: CellConditions): number {
-  const warm = byTemperature === undefined ? 1 : interpolateShare(byTemperature, use.temperature ?? ROOM_TEMPERATURE);
-  const above = use.cutOff === undefined ? 1 : interpolateShare(byVoltage, use.cutOff);
-  return capacityMah * C_PER_MAH * warm * above;
+export function usableChargeC(
+  { capacityMah, byTemperature, byVoltage }: CellDataSheet,
+  conditions: CellConditions,
+): number {
+  const temperatureFactor =
+    byTemperature === undefined ? 1 : interpolateShare(byTemperature, conditions.temperature ?? ROOM_TEMPERATURE);
+  const voltageFactor = conditions.cutOff === undefined ? 1 : interpolateShare(byVoltage, conditions.cutOff);
+  return capacityMah * C_PER_MAH * temperatureFactor * voltageFactor;
 }
 
 /** Interpolates linearly; clamps beyond the ends. */
@@ -107,10 +111,10 @@ function buildCell(
     return createLinearBattery(capacityC, ageing, values.temperature === undefined ? frostCapacityShare(sheet) : 1);
   }
   const [highestV] = sheet.byVoltage.at(-1)!;
-  const who = values.cutOff === undefined ? " of the board" : "";
+  const origin = values.cutOff === undefined ? " of the board" : "";
   throw new SettingError({
     path: "cutOff",
-    found: `${cutOff} V${who}`,
+    found: `${cutOff} V${origin}`,
     expected: `less than ${highestV} V`,
     hint: "a battery of more cells has more voltage",
   });

@@ -24,7 +24,7 @@ import {
 /** State layout: total charge γ and height gap δ, both in C. */
 const CHARGE = 0;
 const GAP = 1;
-const STATE_NUMBERS = 2;
+const STATE_LENGTH = 2;
 
 /** The cell: {@link availableFraction} is c in (0, 1], {@link recoveryPerS} is k' in 1/s (not k = k'c(1 − c)). */
 export interface KibamCell {
@@ -41,13 +41,13 @@ const MAXIMUM_STEPS = 128;
 /**
  * Creates a KiBaM battery. Self-discharge drains the available well.
  * @param isRechargeable if true, the bound well keeps its charge when the node dies
- * @param leastShare see {@link BatteryModel}
+ * @param worstCaseShare see {@link BatteryModel}
  */
 export function createKibam(
   cell: KibamCell,
   ageing: Ageing = NO_AGEING,
   isRechargeable = false,
-  leastShare = 1,
+  worstCaseShare = 1,
 ): BatteryModel {
   const { leakA, shelfLifeS } = ageing;
   const { capacityC, availableFraction, recoveryPerS } = cell;
@@ -80,7 +80,7 @@ export function createKibam(
 
   /** Seconds until the available well is full under a charging current. */
   const timeToFull = (chargeC: number, gapC: number, currentA: number): number => {
-    const roomAt = (seconds: number) =>
+    const headroomAt = (seconds: number) =>
       capacityC - available(chargeC + currentA * seconds, gapAfter(gapC, -currentA, seconds));
     const slopeAt = (seconds: number) => {
       const gapToCloseC = -currentA / (availableFraction * recoveryPerS) - gapC;
@@ -89,7 +89,7 @@ export function createKibam(
     // With a weak current, the available well may first drain into the bound well.
     const sinkingA = boundFraction * recoveryPerS * (-currentA / (availableFraction * recoveryPerS) - gapC);
     const lowestS = sinkingA > currentA ? ln(sinkingA / currentA) / recoveryPerS : 0;
-    return roomAt(lowestS) > 0 ? findRoot(roomAt, slopeAt, lowestS, (capacityC - chargeC) / currentA) : lowestS;
+    return headroomAt(lowestS) > 0 ? findRoot(headroomAt, slopeAt, lowestS, (capacityC - chargeC) / currentA) : lowestS;
   };
 
   return {
@@ -97,17 +97,17 @@ export function createKibam(
     leakA,
     shelfLifeS,
     capacityC,
-    leastShare,
-    stateNumbers: STATE_NUMBERS,
+    leastShare: worstCaseShare,
+    stateNumbers: STATE_LENGTH,
     fill(states, at) {
       states[at + CHARGE] = capacityC;
       states[at + GAP] = 0;
     },
     draw(states, at, { currentA, durationS }) {
       checkLoad(currentA, durationS);
-      const lostA = currentA + leakA;
-      const chargeC = states[at + CHARGE] - lostA * durationS;
-      const gapC = gapAfter(states[at + GAP], lostA, durationS);
+      const drainA = currentA + leakA;
+      const chargeC = states[at + CHARGE] - drainA * durationS;
+      const gapC = gapAfter(states[at + GAP], drainA, durationS);
       // An empty battery stays empty under a load, however small.
       const isEmpty = available(states[at + CHARGE], states[at + GAP]) <= 0 || !(available(chargeC, gapC) > 0);
       if (isEmpty) setEmpty(states, at, chargeC, gapC);
@@ -120,19 +120,19 @@ export function createKibam(
       checkLoad(currentA, durationS);
       const chargeC = states[at + CHARGE];
       const gapC = states[at + GAP];
-      const gainedA = currentA - leakA;
-      const fullAfterS = gainedA > 0 ? timeToFull(chargeC, gapC, gainedA) : Number.POSITIVE_INFINITY;
+      const netA = currentA - leakA;
+      const fullAfterS = netA > 0 ? timeToFull(chargeC, gapC, netA) : Number.POSITIVE_INFINITY;
       if (durationS <= fullAfterS) {
-        const afterC = chargeC + gainedA * durationS;
-        const afterGapC = gapAfter(gapC, -gainedA, durationS);
+        const afterC = chargeC + netA * durationS;
+        const afterGapC = gapAfter(gapC, -netA, durationS);
         states[at + CHARGE] = afterC;
         states[at + GAP] = afterGapC;
         if (available(afterC, afterGapC) < 0) setEmpty(states, at, afterC, afterGapC);
         return currentA * durationS;
       }
       // Once full, charging only replaces what flows into the bound well: the gap closes at rate ck'.
-      const closing = exp(-availableFraction * recoveryPerS * (durationS - fullAfterS));
-      const leftC = Math.min(0, gapAfter(gapC, -gainedA, fullAfterS)) * closing;
+      const decay = exp(-availableFraction * recoveryPerS * (durationS - fullAfterS));
+      const leftC = Math.min(0, gapAfter(gapC, -netA, fullAfterS)) * decay;
       states[at + CHARGE] = capacityC + boundFraction * leftC;
       states[at + GAP] = leftC;
       return states[at + CHARGE] - chargeC + leakA * durationS;
@@ -142,8 +142,8 @@ export function createKibam(
       const chargeC = states[at + CHARGE];
       const gapC = states[at + GAP];
       if (available(chargeC, gapC) <= 0) return 0;
-      const lostA = currentA + leakA;
-      return lostA > 0 ? timeToEmpty(chargeC, gapC, lostA) : Number.POSITIVE_INFINITY;
+      const drainA = currentA + leakA;
+      return drainA > 0 ? timeToEmpty(chargeC, gapC, drainA) : Number.POSITIVE_INFINITY;
     },
     remainingC: (states, at) => (available(states[at + CHARGE], states[at + GAP]) > 0 ? states[at + CHARGE] : 0),
     readyShare: (states, at) =>

@@ -14,9 +14,9 @@ import {
 /**
  * Creates an ideal battery, whose state is the remaining charge in C.
  * @param capacityC positive
- * @param leastShare see {@link BatteryModel}
+ * @param worstCaseShare see {@link BatteryModel}
  */
-export function createLinearBattery(capacityC: number, ageing: Ageing = NO_AGEING, leastShare = 1): BatteryModel {
+export function createLinearBattery(capacityC: number, ageing: Ageing = NO_AGEING, worstCaseShare = 1): BatteryModel {
   const { leakA, shelfLifeS } = ageing;
   const secondsToEmpty = (remainingC: number, currentA: number): number => {
     if (remainingC <= 0) return 0;
@@ -27,7 +27,7 @@ export function createLinearBattery(capacityC: number, ageing: Ageing = NO_AGEIN
     leakA,
     shelfLifeS,
     capacityC,
-    leastShare,
+    leastShare: worstCaseShare,
     stateNumbers: 1,
     fill(states, at) {
       states[at] = capacityC;
@@ -35,10 +35,10 @@ export function createLinearBattery(capacityC: number, ageing: Ageing = NO_AGEIN
     draw(states, at, { currentA, durationS }) {
       checkLoad(currentA, durationS);
       const remainingC = states[at];
-      const lostA = currentA + leakA;
+      const drainA = currentA + leakA;
       // Comparing times keeps `draw` and `secondsToEmpty` consistent to the last bit.
-      if (durationS >= secondsToEmpty(remainingC, lostA)) states[at] = 0;
-      else states[at] = Math.max(0, remainingC - lostA * durationS);
+      if (durationS >= secondsToEmpty(remainingC, drainA)) states[at] = 0;
+      else states[at] = Math.max(0, remainingC - drainA * durationS);
     },
     charge(states, at, { currentA, durationS }) {
       checkLoad(currentA, durationS);

@@ -13,16 +13,16 @@ export interface CustomCurrents {
  * Returns the board with custom currents. A change in sleep current shifts every state that has no custom current.
  * @throws RangeError if an active state would draw no more than sleep
  */
-export function withCurrents(board: Board, own: CustomCurrents): Board {
-  const sleepA = own.sleep ?? board.sleepA;
+export function withCurrents(board: Board, custom: CustomCurrents): Board {
+  const sleepA = custom.sleep ?? board.sleepA;
   const shift = (currentA: number) => currentA + sleepA - board.sleepA;
-  const cpuA = own.cpu ?? shift(board.cpuA);
+  const cpuA = custom.cpu ?? shift(board.cpuA);
   const radios = Object.fromEntries(
-    Object.entries(board.radios).map(([kind, radio]) => [kind, withRadioCurrents(radio, own, shift)]),
+    Object.entries(board.radios).map(([kind, radio]) => [kind, withRadioCurrents(radio, custom, shift)]),
   ) as BoardRadios;
-  const others: readonly RadioFigures[] = Object.values(radios);
-  const leastA = Math.min(cpuA, ...others.flatMap(({ receiveA, transmitA }) => [receiveA, transmitA[0][1]]));
-  if (!(sleepA < leastA)) throw new RangeError("a board that draws no more awake than asleep");
+  const radioFigures: readonly RadioFigures[] = Object.values(radios);
+  const minA = Math.min(cpuA, ...radioFigures.flatMap(({ receiveA, transmitA }) => [receiveA, transmitA[0][1]]));
+  if (!(sleepA < minA)) throw new RangeError("a board that draws no more awake than asleep");
   return { ...board, sleepA, cpuA, radios };
 }
 
@@ -33,15 +33,15 @@ function withRadioCurrents<R extends NonNullable<BoardRadios[keyof BoardRadios]>
   shift: (currentA: number) => number,
 ): R {
   const receiveA = receive ?? shift(radio.receiveA);
-  const between = (currentA: number) => Math.min(shift(currentA), receiveA);
+  const capped = (currentA: number) => Math.min(shift(currentA), receiveA);
   const transmitA = radio.transmitA.map(([powerDbm, currentA]) => [powerDbm, transmit ?? shift(currentA)] as const);
-  if ("crystalA" in radio) return { ...radio, receiveA, transmitA, crystalA: between(radio.crystalA) };
+  if ("crystalA" in radio) return { ...radio, receiveA, transmitA, crystalA: capped(radio.crystalA) };
   if (!("standbyA" in radio)) return { ...radio, receiveA, transmitA };
   const { standbyA, detectA, firmwares } = radio;
-  const own = { ...radio, receiveA, transmitA, standbyA: between(standbyA), detectA: between(detectA) };
-  if (firmwares === undefined) return own;
+  const custom = { ...radio, receiveA, transmitA, standbyA: capped(standbyA), detectA: capped(detectA) };
+  if (firmwares === undefined) return custom;
   // A measured receive current already includes the firmware's effect.
-  if (receive !== undefined) return { ...own, firmwares: {} };
+  if (receive !== undefined) return { ...custom, firmwares: {} };
   const shiftedFirmwares = Object.entries(firmwares).map(([name, { awakeA, phoneA, savingA, deepSleepA }]) => {
     // A custom sleep current also replaces the deep-sleep current.
     const keepsDeepSleep = deepSleepA !== undefined && shift(0) === 0;
@@ -51,5 +51,5 @@ function withRadioCurrents<R extends NonNullable<BoardRadios[keyof BoardRadios]>
       { awakeA: shift(awakeA), ...withPhone, savingA: shift(savingA), ...(keepsDeepSleep && { deepSleepA }) },
     ];
   });
-  return { ...own, firmwares: Object.fromEntries(shiftedFirmwares) };
+  return { ...custom, firmwares: Object.fromEntries(shiftedFirmwares) };
 }

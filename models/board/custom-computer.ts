@@ -24,8 +24,8 @@ const BANDWIDTH_EFFICIENCY = 0.8;
 export function nearestComputerByBandwidth(bandwidth: number): ComputerName {
   const bytesPerS = effectiveBytesPerS(bandwidth);
   const distance = (name: ComputerName) => {
-    const faster = computers[name].memoryBytesPerS / bytesPerS;
-    return Math.max(faster, 1 / faster);
+    const speedRatio = computers[name].memoryBytesPerS / bytesPerS;
+    return Math.max(speedRatio, 1 / speedRatio);
   };
   const names = Object.keys(computers) as ComputerName[];
   return names.reduce((best, one) => (distance(one) < distance(best) ? one : best));
@@ -36,7 +36,7 @@ const effectiveBytesPerS = (bandwidth: number): number => (BANDWIDTH_EFFICIENCY 
 /** Returns the board with custom figures. Operations/s scale with the bandwidth, and idle power with active power. */
 export function withComputerFigures(board: Board, { memory, bandwidth, power }: CustomComputer): Board {
   const memoryBytesPerS = bandwidth === undefined ? board.memoryBytesPerS : effectiveBytesPerS(bandwidth);
-  const faster = memoryBytesPerS / board.memoryBytesPerS;
+  const speedRatio = memoryBytesPerS / board.memoryBytesPerS;
   const powerRatio = power === undefined ? 1 : power / board.supplyV / board.cpuA;
   const wired = board.radios.wired;
   const radios: BoardRadios = {
@@ -51,7 +51,7 @@ export function withComputerFigures(board: Board, { memory, bandwidth, power }: 
   return {
     ...board,
     ...{ memoryBytesPerS, radios },
-    operationsPerS: faster * board.operationsPerS,
+    operationsPerS: speedRatio * board.operationsPerS,
     sleepA: powerRatio * board.sleepA,
     cpuA: powerRatio * board.cpuA,
     models: { ...board.models, keptBytes: memory ?? board.models.keptBytes },

@@ -63,15 +63,15 @@ const SX1276_SOURCE =
 
 /**
  * Converts transceiver currents to whole-board currents.
- * @param restA sleep current of the rest of the board
+ * @param baseA sleep current of the rest of the board
  */
-function addBoardCurrent({ sleepA: _, ...chip }: LoraChip, restA: number): LoraFigures {
+function addBoardCurrent({ sleepA: _, ...chip }: LoraChip, baseA: number): LoraFigures {
   return {
     ...chip,
-    standbyA: sumA(chip.standbyA, restA),
-    receiveA: sumA(chip.receiveA, restA),
-    detectA: sumA(chip.detectA, restA),
-    transmitA: chip.transmitA.map(([powerDbm, currentA]) => [powerDbm, sumA(currentA, restA)]),
+    standbyA: sumA(chip.standbyA, baseA),
+    receiveA: sumA(chip.receiveA, baseA),
+    detectA: sumA(chip.detectA, baseA),
+    transmitA: chip.transmitA.map(([powerDbm, currentA]) => [powerDbm, sumA(currentA, baseA)]),
   };
 }
 

@@ -62,8 +62,8 @@ function createCodebookEncoder(codewords: readonly Codeword[], { range, levels, 
   /** On ties, returns the middle level. */
   const nearestLevel = (components: Int8Array) => {
     const distances = codewords.map((one) => cosineDistance(one.components, components));
-    const least = Math.min(...distances);
-    const nearest = distances.flatMap((distance, level) => (distance === least ? [level] : []));
+    const minDistance = Math.min(...distances);
+    const nearest = distances.flatMap((distance, level) => (distance === minDistance ? [level] : []));
     return nearest[nearest.length >> 1];
   };
   const dimensions = codewords[0].components.length;

@@ -29,18 +29,18 @@ function deriveRules(builtIn: object): Rules {
     if (isPlainObject(value)) return is.group(deriveRules(value));
     if (Array.isArray(value)) return is.curve("[dBm, A]", is.POSITIVE);
     if (name === "chip") return is.rule("SX1262 or SX1276", (chip) => chip === "SX1262" || chip === "SX1276");
-    if (typeof value !== "number") return is.rule(`a ${typeof value}`, (own) => typeof own === typeof value);
+    if (typeof value !== "number") return is.rule(`a ${typeof value}`, (custom) => typeof custom === typeof value);
     if (name.endsWith("Dbm")) return is.between(-200, 0, " dBm");
     return /(V|PerS|Share)$/.test(name) ? is.POSITIVE : name.endsWith("Us") ? is.integer(0, 1e9) : is.NON_NEGATIVE;
   };
   return Object.fromEntries(Object.entries(builtIn).map(([name, value]) => [name, is.optional(ruleOf(name, value))]));
 }
 
-function deepMerge(builtIn: unknown, own: unknown): unknown {
-  if (!isPlainObject(builtIn) || !isPlainObject(own)) return own ?? builtIn;
+function deepMerge(builtIn: unknown, custom: unknown): unknown {
+  if (!isPlainObject(builtIn) || !isPlainObject(custom)) return custom ?? builtIn;
   return {
     ...builtIn,
-    ...Object.fromEntries(Object.entries(own).map(([name, one]) => [name, deepMerge(builtIn[name], one)])),
+    ...Object.fromEntries(Object.entries(custom).map(([name, one]) => [name, deepMerge(builtIn[name], one)])),
   };
 }
 
@@ -51,24 +51,24 @@ function deepMerge(builtIn: unknown, own: unknown): unknown {
 export function defineBoard(definition: BoardDefinition): OwnPart<"board"> {
   const names = Object.keys(boardCatalogue);
   const isKnown = is.rule(`one of ${names.join(", ")}`, (name) => names.includes(name));
-  const wrong = isKnown(definition?.like, "like");
-  if (wrong !== undefined) throw new Error(wrong);
-  const { like, ...own } = definition;
+  const problem = isKnown(definition?.like, "like");
+  if (problem !== undefined) throw new Error(problem);
+  const { like, ...custom } = definition;
   const builtIn: Board = boardCatalogue[like as keyof typeof boardCatalogue];
-  const { part, check } = is.validateDefinition("board", own, { fixed: deriveRules({ minimumV: 0, ...builtIn }) });
-  const base = withCurrents(builtIn, { sleep: own.sleepA });
+  const { part, check } = is.validateDefinition("board", custom, { fixed: deriveRules({ minimumV: 0, ...builtIn }) });
+  const base = withCurrents(builtIn, { sleep: custom.sleepA });
   const source = `${part.source}; all else as ${builtIn.name}`;
-  const board = deepMerge(base, { name: own.summary, ...own, source, ownKind: part.ownKind }) as Board &
+  const board = deepMerge(base, { name: custom.summary, ...custom, source, ownKind: part.ownKind }) as Board &
     OwnPart<"board">;
-  const awake = is.rule(
+  const aboveSleep = is.rule(
     `more than sleepA, ${board.sleepA}: all currents are the whole board's`,
     (a) => a > board.sleepA,
   );
-  check(awake, board.cpuA, "cpuA");
+  check(aboveSleep, board.cpuA, "cpuA");
   for (const [kind, { receiveA, transmitA }] of Object.entries<RadioFigures>({ ...board.radios })) {
     if (kind === "wired") continue; // draws no more than the idle computer
-    check(awake, receiveA, `radios.${kind}.receiveA`);
-    for (const [, currentA] of transmitA) check(awake, currentA, `a current in radios.${kind}.transmitA`);
+    check(aboveSleep, receiveA, `radios.${kind}.receiveA`);
+    for (const [, currentA] of transmitA) check(aboveSleep, currentA, `a current in radios.${kind}.transmitA`);
   }
   return board;
 }
@@ -102,8 +102,13 @@ export function defineBattery(definition: BatteryDefinition): OwnPart<"battery">
     isRechargeable: is.optional(is.FLAG),
   };
   const { part, check } = is.validateDefinition("battery", definition, { fixed });
-  const falls = (points: Curve) => points.every(([, share], i) => (i === 0 ? share > 0 : share <= points[i - 1][1]));
-  check(is.rule("shares that fall as the voltage rises: [[2, 1], [3, 0]]", falls), definition.byVoltage, "byVoltage");
+  const isDescending = (points: Curve) =>
+    points.every(([, share], i) => (i === 0 ? share > 0 : share <= points[i - 1][1]));
+  check(
+    is.rule("shares that fall as the voltage rises: [[2, 1], [3, 0]]", isDescending),
+    definition.byVoltage,
+    "byVoltage",
+  );
   const { source } = part;
   const selfDischarge = { value: `${Number((100 * definition.selfDischarge).toFixed(6))} %`, source };
   const sheet = {

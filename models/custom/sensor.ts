@@ -18,8 +18,8 @@ export interface Draws {
 }
 
 export function createDraws(key: RngKey): Draws {
-  let drawn = 0;
-  const random = () => uniform(key, drawn++);
+  let drawCount = 0;
+  const random = () => uniform(key, drawCount++);
   return { random, normal: () => normalFromUniforms(random(), random()) };
 }
 

@@ -56,24 +56,24 @@ export function optional(inner: Rule): Rule {
 
 /** Rule for an object. Unknown members are rejected, to catch typos. */
 export function group(rules: Rules): Rule {
-  const known = Object.keys(rules).join(", ");
-  const isObject = rule(`{ ${known} }`, (value) => typeof value === "object" && value !== null);
+  const memberNames = Object.keys(rules).join(", ");
+  const isObject = rule(`{ ${memberNames} }`, (value) => typeof value === "object" && value !== null);
   return (value, member) => {
     const problem = isObject(value, member || "the definition");
     if (problem !== undefined) return problem;
     const inner = (name: string) => (member === "" ? name : `${member}.${name}`);
     const unknown = Object.keys(value as object).find((name) => !Object.hasOwn(rules, name));
-    if (unknown !== undefined) return `${inner(unknown)} is unknown; the members are ${known}`;
-    const given = value as { readonly [name: string]: unknown };
-    return Object.entries(rules).flatMap(([name, one]) => one(given[name], inner(name)) ?? [])[0];
+    if (unknown !== undefined) return `${inner(unknown)} is unknown; the members are ${memberNames}`;
+    const object = value as { readonly [name: string]: unknown };
+    return Object.entries(rules).flatMap(([name, one]) => one(object[name], inner(name)) ?? [])[0];
   };
 }
 
 /** Rule for an array of the given length, or for any non-empty array. */
-export function list(each: Rule, what: string, length?: number): Rule {
+export function list(itemRule: Rule, what: string, length?: number): Rule {
   const isList = rule(what, (value: []) => Array.isArray(value) && value.length === (length ?? (value.length || 1)));
   return (value, member) =>
-    isList(value, member) ?? Array.from(value as [], (one, i) => each(one, `${member}[${i}]`)).find(Boolean);
+    isList(value, member) ?? Array.from(value as [], (one, i) => itemRule(one, `${member}[${i}]`)).find(Boolean);
 }
 
 /** Rule for the points of a curve, ascending in the first coordinate. */
@@ -101,7 +101,7 @@ interface MemberRules {
  */
 export function validateDefinition<F extends string>(
   ownKind: F,
-  given: WithSettings<Parameters>,
+  definition: WithSettings<Parameters>,
   members: MemberRules,
 ) {
   const { fixed, varying = {}, shared } = members;
@@ -115,18 +115,18 @@ export function validateDefinition<F extends string>(
     name,
     (value, member) => (typeof value === "function" ? undefined : one(value, member)),
   ]);
-  const taken = Object.keys(shared ?? {});
-  const isFree = (own: object) => taken.every((name) => !Object.hasOwn(own ?? {}, name));
-  const parameters = optional(rule(`other names: every ${ownKind} has ${taken.join(", ")}`, isFree));
-  const described = { summary: TEXT, source: optional(TEXT), ...(shared && { parameters }) };
-  check(group({ ...described, ...fixed, ...Object.fromEntries(deferredRules) }), given, "");
-  const { summary, source = "own definition" } = given;
+  const reservedNames = Object.keys(shared ?? {});
+  const isFree = (custom: object) => reservedNames.every((name) => !Object.hasOwn(custom ?? {}, name));
+  const parameters = optional(rule(`other names: every ${ownKind} has ${reservedNames.join(", ")}`, isFree));
+  const descriptionRules = { summary: TEXT, source: optional(TEXT), ...(shared && { parameters }) };
+  check(group({ ...descriptionRules, ...fixed, ...Object.fromEntries(deferredRules) }), definition, "");
+  const { summary, source = "own definition" } = definition;
   const figuresAt = <Figures>(settings: object) =>
     Object.fromEntries(
       Object.entries(varying).map(([name, one]) => {
-        const value: unknown = given[name as keyof typeof given];
+        const value: unknown = definition[name as keyof typeof definition];
         return [name, check(one, typeof value === "function" ? value(settings) : value, name)];
       }),
     ) as Figures;
-  return { part: { ownKind, summary, source, parameters: { ...given.parameters, ...shared } }, check, figuresAt };
+  return { part: { ownKind, summary, source, parameters: { ...definition.parameters, ...shared } }, check, figuresAt };
 }

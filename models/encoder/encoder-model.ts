@@ -50,12 +50,12 @@ export function requireTexts({ texts }: EncoderContext): TextTable {
  */
 export function requireReadings({ texts, quantities }: EncoderContext): void {
   if (texts === undefined && quantities === undefined) return;
-  const [given, cure] =
+  const [inputKind, remedy] =
     texts === undefined ? ["several quantities", "level-bundle"] : ["texts", "letter-grams, use-lite or network"];
   throw new EncoderError(
-    `This encoder takes single readings, and the sensor gives ${given}.`,
+    `This encoder takes single readings, and the sensor gives ${inputKind}.`,
     ["kind"],
-    `Use ${cure}.`,
+    `Use ${remedy}.`,
   );
 }
 

@@ -27,10 +27,10 @@ class BundledCodeword implements Codeword {
 
   get components(): Int8Array {
     if (this.#components === undefined) {
-      const part = this.#codebooks[0].dimensions;
-      const components = new Int8Array(part * this.#codebooks.length);
+      const segmentLength = this.#codebooks[0].dimensions;
+      const components = new Int8Array(segmentLength * this.#codebooks.length);
       this.#codebooks.forEach((codebook, i) => {
-        components.set(codebook.codeword(this.levels[i]).components, i * part);
+        components.set(codebook.codeword(this.levels[i]).components, i * segmentLength);
       });
       this.#components = components;
     }
@@ -74,7 +74,7 @@ export class LevelBundleEncoder implements Encoder {
   }
 
   decode(components: Int8Array): number {
-    const levels = this.#levelsIn(components);
+    const levels = this.#nearestLevels(components);
     if (levels === undefined) return Number.NaN;
     return this.#quantities.numberOf(
       this.#quantities.all.map(({ range: [low, high] }, i) => low + ((high - low) * levels[i]) / this.#steps),
@@ -82,7 +82,7 @@ export class LevelBundleEncoder implements Encoder {
   }
 
   recognise(components: Int8Array): Codeword {
-    const levels = this.#levelsIn(components);
+    const levels = this.#nearestLevels(components);
     return levels === undefined ? { components } : new BundledCodeword(levels, this.#codebooks);
   }
 
@@ -92,11 +92,11 @@ export class LevelBundleEncoder implements Encoder {
   }
 
   /** `undefined` if a segment matches no level, i.e. the vector is from another encoder. */
-  #levelsIn(components: Int8Array): Uint16Array | undefined {
+  #nearestLevels(components: Int8Array): Uint16Array | undefined {
     if (components.length !== this.dimensions) return undefined;
-    const part = this.#codebooks[0].dimensions;
+    const segmentLength = this.#codebooks[0].dimensions;
     const levels = this.#codebooks.map((codebook, i) =>
-      codebook.nearestLevel(components.subarray(i * part, (i + 1) * part)),
+      codebook.nearestLevel(components.subarray(i * segmentLength, (i + 1) * segmentLength)),
     );
     return levels.includes(-1) ? undefined : Uint16Array.from(levels);
   }
@@ -122,14 +122,16 @@ export const levelBundle = defineModel({
         ["kind"],
         "Use level-hdc for single readings, letter-grams for texts, or a sensor of kind quantities.",
       );
-    const part = 2 * Math.floor(dimensions / (2 * quantities.all.length));
-    if (part === 0)
+    const segmentLength = 2 * Math.floor(dimensions / (2 * quantities.all.length));
+    if (segmentLength === 0)
       throw new EncoderError(
         `${dimensions} dimensions are too few for ${quantities.all.length} quantities.`,
         ["dimensions"],
         `Use ${2 * quantities.all.length} or more.`,
       );
-    const codebooks = quantities.all.map(({ name }) => new LevelCodebook(deriveKey(key, name), part, part / 2 + 1));
+    const codebooks = quantities.all.map(
+      ({ name }) => new LevelCodebook(deriveKey(key, name), segmentLength, segmentLength / 2 + 1),
+    );
     return new LevelBundleEncoder(quantities, codebooks);
   },
 });

@@ -99,9 +99,9 @@ export class LevelCodebook {
       throw new RangeError(`There is no level ${level} among ${this.levels}.`);
     const components = this.#base.slice();
     for (let i = 0; i < level * this.#flipsPerLevel; i++) components[this.#order[i]] *= -1;
-    const made = new LevelCodeword(components, level, this);
-    this.#codewords[level] = made;
-    return made;
+    const codeword = new LevelCodeword(components, level, this);
+    this.#codewords[level] = codeword;
+    return codeword;
   }
 }
 

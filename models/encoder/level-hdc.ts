@@ -112,11 +112,11 @@ export class LevelHdcEncoder implements Encoder {
  * Returns the cost of encoding one sample and comparing it with the previous one, counted by running the kernel at one byte per component.
  */
 export function levelWork(dimensions: number, quantities = 1): Work {
-  const tally = new WorkCounter();
-  const [base, last, made] = [0, 1, 2].map(() => new Int8Array(dimensions));
+  const counter = new WorkCounter();
+  const [base, last, output] = [0, 1, 2].map(() => new Int8Array(dimensions));
   for (let i = 0; i < quantities; i++)
-    encodeAndCompare(0, { low: 0, levelsAUnit: 1, flipsALevel: 1 }, base, last, made, tally);
-  return tally.work;
+    encodeAndCompare(0, { low: 0, levelsAUnit: 1, flipsALevel: 1 }, base, last, output, counter);
+  return counter.work;
 }
 
 function resolveRange(range: readonly [number, number] | "auto", context: EncoderContext): readonly [number, number] {

@@ -74,19 +74,19 @@ export function createGilbertElliott(rate: number, burstUs: number): LossModel {
 
 /** @param decay λ times half the interval */
 function computeBridge(rate: number, decay: number): Bridge {
-  const memory = exp(-decay);
+  const correlation = exp(-decay);
   const change = -expm1(-decay);
-  const stay = rate + (1 - rate) * memory;
+  const stay = rate + (1 - rate) * correlation;
   return {
-    bothBad: (stay * stay) / (rate + (1 - rate) * memory * memory),
-    different: stay / (1 + memory),
-    bothGood: (rate * (1 - rate) * change * change) / (1 - rate + rate * memory * memory),
+    bothBad: (stay * stay) / (rate + (1 - rate) * correlation * correlation),
+    different: stay / (1 + correlation),
+    bothGood: (rate * (1 - rate) * change * change) / (1 - rate + rate * correlation * correlation),
   };
 }
 
-function midpointBadProbability(between: Bridge, badAtStart: boolean, badAtEnd: boolean): number {
-  if (badAtStart !== badAtEnd) return between.different;
-  return badAtStart ? between.bothBad : between.bothGood;
+function midpointBadProbability(bridge: Bridge, badAtStart: boolean, badAtEnd: boolean): number {
+  if (badAtStart !== badAtEnd) return bridge.different;
+  return badAtStart ? bridge.bothBad : bridge.bothGood;
 }
 
 /** The catalogue entry `gilbert-elliott`. */

@@ -82,9 +82,11 @@ function parseValidPlaces(text: string, path: string): readonly NamedPosition[] 
 /** Converts to metres. Missing altitudes default to the median of the given ones. */
 function toPositions(places: readonly NamedPosition[]): readonly Position[] {
   const heights = places.flatMap(({ heightM }) => heightM ?? []).sort((a, b) => a - b);
-  const usual = heights[heights.length >> 1];
-  const flat = projectToPlane(places);
-  return flat.map((position, i) => (usual === undefined ? position : { ...position, z: places[i]!.heightM ?? usual }));
+  const medianHeightM = heights[heights.length >> 1];
+  const projected = projectToPlane(places);
+  return projected.map((position, i) =>
+    medianHeightM === undefined ? position : { ...position, z: places[i]!.heightM ?? medianHeightM },
+  );
 }
 
 /** The earth's mean radius, m (H. Moritz, Geodetic Reference System 1980). */
@@ -117,16 +119,18 @@ function checkCoordinates(places: readonly NamedPosition[], path: string): void 
 }
 
 function checkOutliers(places: readonly NamedPosition[], path: string): void {
-  const middle = { x: 0, y: 0 };
-  const distances = projectToPlane(places).map((position) => distanceM(position, middle));
+  const origin = { x: 0, y: 0 };
+  const distances = projectToPlane(places).map((position) => distanceM(position, origin));
   if (!places[0]!.isGeographic || places.length < 3) return;
-  const usual = distances.toSorted((a, b) => a - b)[Math.floor(0.9 * (places.length - 1))]!;
-  const at = distances.findIndex((distance) => distance > OUTLIER_DISTANCE_M && distance > OUTLIER_FACTOR * usual);
-  if (at < 0) return;
-  const { name, where, x, y } = places[at]!;
+  const p90DistanceM = distances.toSorted((a, b) => a - b)[Math.floor(0.9 * (places.length - 1))]!;
+  const outlierIndex = distances.findIndex(
+    (distance) => distance > OUTLIER_DISTANCE_M && distance > OUTLIER_FACTOR * p90DistanceM,
+  );
+  if (outlierIndex < 0) return;
+  const { name, where, x, y } = places[outlierIndex]!;
   throw new SettingError({
     path: "path",
-    found: `${quoted(name)} ${Math.round(distances[at]! / 1000)} km from the others (${path}, ${where})`,
+    found: `${quoted(name)} ${Math.round(distances[outlierIndex]! / 1000)} km from the others (${path}, ${where})`,
     expected: "nodes of one network",
     hint:
       x === 0 && y === 0

@@ -41,16 +41,16 @@ export function centredGateways(nodes: readonly Position[], gateways: number): r
   const bounds = boundingBox(nodes);
   const columns = Math.ceil(Math.sqrt(gateways));
   const rows = columns === 0 ? 0 : Math.ceil(gateways / columns);
-  const placed: Position[] = [];
+  const positions: Position[] = [];
   for (let i = 0; i < gateways; i++) {
     const row = Math.floor(i / columns);
     const inRow = row === rows - 1 ? gateways - columns * row : columns;
-    placed.push({
+    positions.push({
       x: bounds.left + ((bounds.right - bounds.left) * ((i % columns) + 0.5)) / inRow,
       y: bounds.bottom + ((bounds.top - bounds.bottom) * (row + 0.5)) / rows,
     });
   }
-  return placed;
+  return positions;
 }
 
 /** Centres the gateways of a line or grid. With a single node, a single gateway is offset by one spacing so that they do not coincide. */

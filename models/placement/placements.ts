@@ -88,24 +88,28 @@ export const points = defineModel({
     },
   }),
   build({ nodes, gateways }, context: PlacementContext): Placement {
-    const placed = pointsToPositions(context.count, nodes, "nodes");
+    const positions = pointsToPositions(context.count, nodes, "nodes");
     return {
-      nodes: placed,
+      nodes: positions,
       gateways:
         gateways === undefined
-          ? centredGateways(placed, context.gateways)
+          ? centredGateways(positions, context.gateways)
           : pointsToPositions(context.gateways, gateways, "gateways"),
     };
   },
 });
 
-function pointsToPositions(count: number, given: readonly (readonly number[])[], path: string): readonly Position[] {
-  if (given.length === count) return given.map(([x, y]) => ({ x: x!, y: y! }));
+function pointsToPositions(
+  count: number,
+  coordinates: readonly (readonly number[])[],
+  path: string,
+): readonly Position[] {
+  if (coordinates.length === count) return coordinates.map(([x, y]) => ({ x: x!, y: y! }));
   throw new SettingError({
     path,
-    found: `${given.length} of them for ${count} ${path}`,
+    found: `${coordinates.length} of them for ${count} ${path}`,
     expected: "a point for each",
-    hint: `set nodes.${path === "nodes" ? "count" : path} to ${given.length}`,
+    hint: `set nodes.${path === "nodes" ? "count" : path} to ${coordinates.length}`,
   });
 }
 

@@ -70,9 +70,9 @@ export function clipWindows(windows: readonly TimeWindow[], endUs: number): Time
 
 /** Memoises `make`, which must be pure, on first use. */
 export function lazily<T>(make: () => T): () => T {
-  let made: { readonly value: T } | undefined;
+  let cached: { readonly value: T } | undefined;
   return () => {
-    made ??= { value: make() };
-    return made.value;
+    cached ??= { value: make() };
+    return cached.value;
   };
 }

@@ -28,13 +28,13 @@ const BLOCK = 256;
 
 /** Memory budget shared by the nodes of one sensor. */
 export class SampleCacheBudget {
-  private leftBytes = MAX_CACHE_BYTES;
+  private freeBytes = MAX_CACHE_BYTES;
 
   /** Allocates one node's cache; `undefined` if over budget, in which case samples are regenerated on every read. */
   allocate(count: number): SampleCache | undefined {
     const bytes = NODE_BYTES + count * SAMPLE_BYTES;
-    if (bytes > this.leftBytes) return undefined;
-    this.leftBytes -= bytes;
+    if (bytes > this.freeBytes) return undefined;
+    this.freeBytes -= bytes;
     return new SampleCache(count);
   }
 }
@@ -107,12 +107,12 @@ export const episodes = defineModel({
   source: "own definition: alternating renewal process with exponential times (D. R. Cox, Renewal Theory, 1962, ch. 7)",
   parameters: episodesParameters,
   build({ every, baseline, noise, episode }, _context: SensorContext): Sensor {
-    const faults = { gapUs: episode.every, lastsUs: episode.lasts, magnitude: episode.magnitude };
-    let course: SeriesConfig = {
+    const process = { gapUs: episode.every, lastsUs: episode.lasts, magnitude: episode.magnitude };
+    let config: SeriesConfig = {
       periodUs: every,
       baseline,
       noise,
-      faults,
+      faults: process,
       durationUs: 0,
       cacheBudget: new SampleCacheBudget(),
     };
@@ -121,8 +121,8 @@ export const episodes = defineModel({
       warnings: missedEpisodeWarnings(every, episode.lasts, "episodes"),
       series(_nodeName, _nodeIndex, key, phaseUs, durationUs) {
         // One object, shared by all nodes of a run.
-        if (course.durationUs !== durationUs) course = { ...course, durationUs };
-        return new EpisodeSeries(course, key, phaseUs);
+        if (config.durationUs !== durationUs) config = { ...config, durationUs };
+        return new EpisodeSeries(config, key, phaseUs);
       },
     };
   },
@@ -147,15 +147,15 @@ class EpisodeSeries implements SensorSeries, SampleSource {
   private readonly k1: number;
   private readonly phaseUs: number;
   private drawn: Episodes | undefined;
-  private clipped: readonly TimeWindow[] | undefined;
+  private clippedWindows: readonly TimeWindow[] | undefined;
   private cache: SampleCache | undefined;
 
-  constructor(course: SeriesConfig, key: RngKey, phaseUs: number) {
-    this.config = course;
+  constructor(config: SeriesConfig, key: RngKey, phaseUs: number) {
+    this.config = config;
     this.k0 = key.k0;
     this.k1 = key.k1;
     this.phaseUs = phaseUs;
-    this.count = periodicInstantsBefore(course.durationUs, phaseUs, course.periodUs);
+    this.count = periodicInstantsBefore(config.durationUs, phaseUs, config.periodUs);
   }
 
   timeUs(ordinal: number): number {
@@ -167,8 +167,8 @@ class EpisodeSeries implements SensorSeries, SampleSource {
   }
 
   get windows(): readonly TimeWindow[] {
-    this.clipped ??= clipWindows(this.episodes().windows, this.config.durationUs);
-    return this.clipped;
+    this.clippedWindows ??= clipWindows(this.episodes().windows, this.config.durationUs);
+    return this.clippedWindows;
   }
 
   read(from: number, to: number, values: Float64Array, labels: Uint8Array): void {
@@ -180,13 +180,13 @@ class EpisodeSeries implements SensorSeries, SampleSource {
   draw(from: number, to: number, values: Float64Array, labels: Uint8Array): void {
     const { baseline, noise } = this.config;
     const noiseKey = deriveKey(this.key(), "noise");
-    const drawn = this.episodes();
-    const { windows: held, offsets } = drawn;
-    let n = firstEndingAfter(drawn, this.timeUs(from));
+    const episodes = this.episodes();
+    const { windows, offsets } = episodes;
+    let n = firstEndingAfter(episodes, this.timeUs(from));
     for (let k = from; k < to; k++) {
       const timeUs = this.timeUs(k);
-      while (n < held.length && held[n]![1] <= timeUs) n++;
-      const anomalous = n < held.length && held[n]![0] <= timeUs;
+      while (n < windows.length && windows[n]![1] <= timeUs) n++;
+      const anomalous = n < windows.length && windows[n]![0] <= timeUs;
       const gauss = normal(noiseKey, k);
       labels[k - from] = anomalous ? 1 : 0;
       values[k - from] = baseline + noise * gauss + (anomalous ? offsets[n]! : 0);

@@ -17,11 +17,13 @@ export interface PeriodicTimes {
 }
 
 /** Returns the times phase + k · period that precede the end of the run. */
-export function periodicTimes({ periodUs, phaseUs, durationUs, mostSamples }: PeriodicSampling): PeriodicTimes {
-  const count = Math.min(
-    periodicInstantsBefore(durationUs, phaseUs, periodUs),
-    mostSamples ?? Number.POSITIVE_INFINITY,
-  );
+export function periodicTimes({
+  periodUs,
+  phaseUs,
+  durationUs,
+  mostSamples: maxSamples,
+}: PeriodicSampling): PeriodicTimes {
+  const count = Math.min(periodicInstantsBefore(durationUs, phaseUs, periodUs), maxSamples ?? Number.POSITIVE_INFINITY);
   return {
     count,
     timeUs: (ordinal) => phaseUs + ordinal * periodUs,
@@ -36,6 +38,6 @@ export function periodicTimes({ periodUs, phaseUs, durationUs, mostSamples }: Pe
 export function periodicInstantsBefore(timeUs: number, phaseUs: number, periodUs: number): number {
   const elapsedUs = timeUs - phaseUs;
   if (elapsedUs <= 0) return 0;
-  const partUs = elapsedUs % periodUs;
-  return (elapsedUs - partUs) / periodUs + (partUs > 0 ? 1 : 0);
+  const remainderUs = elapsedUs % periodUs;
+  return (elapsedUs - remainderUs) / periodUs + (remainderUs > 0 ? 1 : 0);
 }

@@ -15,7 +15,7 @@ import { MS_PER_DAY, US_PER_MIN } from "../base/units.ts";
 /** Minimum clearness index (Bendt et al.). */
 const OVERCAST = 0.05;
 /** Lag-one autocorrelation. Our choice, after Graham et al., who found similar values in all climates. */
-const PERSISTENCE = 0.3;
+const AUTOCORRELATION = 0.3;
 const BISECTIONS = 60;
 
 export class CloudModel {
@@ -32,16 +32,16 @@ export class CloudModel {
    * Returns a day's clearness index.
    * @param day 0-based
    * @param mean mean clearness of such days
-   * @param clearest clearness under a cloudless sky
+   * @param maxClearness clearness under a cloudless sky
    */
-  clearnessOf(day: number, mean: number, clearest: number): number {
-    return quantile(this.rankOf(day), mean, clearest);
+  clearnessOf(day: number, mean: number, maxClearness: number): number {
+    return quantile(this.rankOf(day), mean, maxClearness);
   }
 
   private rankOf(day: number): number {
     for (let next = this.ranks.length; next <= day; next++) {
       const innovation = normal(this.key, next);
-      const share = next === 0 ? 0 : PERSISTENCE;
+      const share = next === 0 ? 0 : AUTOCORRELATION;
       this.score = share * this.score + Math.sqrt(1 - share * share) * innovation;
       this.ranks.push(erfc(-this.score / Math.sqrt(2)) / 2);
     }
@@ -50,10 +50,10 @@ export class CloudModel {
 }
 
 /** Inverse CDF of the clearness index. */
-function quantile(rank: number, mean: number, clearest: number): number {
-  const width = clearest - OVERCAST;
+function quantile(rank: number, mean: number, maxClearness: number): number {
+  const width = maxClearness - OVERCAST;
   const at = (mean - OVERCAST) / width;
-  if (!(width > 0) || at >= 1) return clearest;
+  if (!(width > 0) || at >= 1) return maxClearness;
   if (at <= 0) return OVERCAST;
   const slope = exponentForMean(at);
   if (slope === 0) return OVERCAST + width * rank;
@@ -129,15 +129,15 @@ export function clearSkyIrradiance({ zenith }: SunPosition): number {
 
 /**
  * Irradiance on the tilted panel, W/m².
- * @param level global horizontal irradiance
+ * @param ghi global horizontal irradiance
  * @param clearness clearness index
  */
-export function panelIrradiance({ tilt }: PanelSite, sun: SunPosition, level: number, clearness: number): number {
-  if (tilt === 0 || level === 0) return level;
-  const diffuse = level * diffuseShare(clearness);
+export function panelIrradiance({ tilt }: PanelSite, sun: SunPosition, ghi: number, clearness: number): number {
+  if (tilt === 0 || ghi === 0) return ghi;
+  const diffuse = ghi * diffuseShare(clearness);
   const skyViewFactor = (1 + cos(tilt * RADIANS)) / 2;
-  const direct = ((level - diffuse) * Math.max(0, sun.panel)) / sun.zenith;
-  return direct + diffuse * skyViewFactor + level * GROUND_ALBEDO * (1 - skyViewFactor);
+  const direct = ((ghi - diffuse) * Math.max(0, sun.panel)) / sun.zenith;
+  return direct + diffuse * skyViewFactor + ghi * GROUND_ALBEDO * (1 - skyViewFactor);
 }
 
 /** Diffuse fraction of the horizontal irradiance at clearness index `k`. */
@@ -249,22 +249,22 @@ export function createPanel(settings: Values<typeof solarSettings>, { epochMs, k
   const { panel, efficiency, restart, clearness } = settings;
   const clouds = new CloudModel(key);
   const firstDay = Math.floor(epochMs / MS_PER_DAY);
-  const before = Math.floor((epochMs - firstDay * MS_PER_DAY) / (STEP_MIN * 60_000));
+  const startStep = Math.floor((epochMs - firstDay * MS_PER_DAY) / (STEP_MIN * 60_000));
   const days: Float64Array[] = [];
-  const currentPerLight = (panel * efficiency) / PEAK_IRRADIANCE / CELL_V;
-  const lightOf = (day: number) => {
-    const ofYear = dayOfYear(firstDay + day);
-    const mean = typeof clearness === "number" ? clearness : clearness[monthOf(ofYear)];
-    return dailyIrradiance(settings, ofYear, (clearest) => clouds.clearnessOf(day, mean, clearest));
+  const ampsPerIrradiance = (panel * efficiency) / PEAK_IRRADIANCE / CELL_V;
+  const irradianceOf = (day: number) => {
+    const yearDay = dayOfYear(firstDay + day);
+    const mean = typeof clearness === "number" ? clearness : clearness[monthOf(yearDay)];
+    return dailyIrradiance(settings, yearDay, (maxClearness) => clouds.clearnessOf(day, mean, maxClearness));
   };
   return {
     stepUs: STEP_MIN * US_PER_MIN,
     restart,
     hasDefaultClearness: clearness === DEFAULT_CLEARNESS_PERCENT / 100,
     currentA(step) {
-      const day = Math.floor((before + step) / STEPS_PER_DAY);
-      for (let next = days.length; next <= day; next++) days.push(lightOf(next));
-      return days[day][before + step - day * STEPS_PER_DAY] * currentPerLight;
+      const day = Math.floor((startStep + step) / STEPS_PER_DAY);
+      for (let next = days.length; next <= day; next++) days.push(irradianceOf(next));
+      return days[day][startStep + step - day * STEPS_PER_DAY] * ampsPerIrradiance;
     },
   };
 }
@@ -273,16 +273,16 @@ export function createPanel(settings: Values<typeof solarSettings>, { epochMs, k
  * Irradiance on the panel in each step of a day, W/m².
  * @param drawClearness maps the cloudless clearness to the day's actual one
  */
-function dailyIrradiance(site: PanelSite, day: number, drawClearness: (clearest: number) => number): Float64Array {
+function dailyIrradiance(site: PanelSite, day: number, drawClearness: (maxClearness: number) => number): Float64Array {
   const suns = Array.from({ length: STEPS_PER_DAY }, (_, step) =>
     sunPosition(site, day, ((step + 0.5) * 24) / STEPS_PER_DAY),
   );
-  const above = suns.reduce((sum, sun) => sum + extraterrestrialIrradiance(sun, day), 0);
-  const clear = suns.reduce((sum, sun) => sum + clearSkyIrradiance(sun), 0);
-  if (clear === 0) return new Float64Array(STEPS_PER_DAY);
-  const clearness = drawClearness(clear / above);
-  const through = (clearness * above) / clear;
-  return Float64Array.from(suns, (sun) => panelIrradiance(site, sun, through * clearSkyIrradiance(sun), clearness));
+  const extraterrestrial = suns.reduce((sum, sun) => sum + extraterrestrialIrradiance(sun, day), 0);
+  const clearSky = suns.reduce((sum, sun) => sum + clearSkyIrradiance(sun), 0);
+  if (clearSky === 0) return new Float64Array(STEPS_PER_DAY);
+  const clearness = drawClearness(clearSky / extraterrestrial);
+  const cloudFactor = (clearness * extraterrestrial) / clearSky;
+  return Float64Array.from(suns, (sun) => panelIrradiance(site, sun, cloudFactor * clearSkyIrradiance(sun), clearness));
 }
 
 /**

@@ -53,8 +53,8 @@ export const grid = defineModel({
       source: "own definition",
     },
   }),
-  build({ columns: asked, wrap }, { order }: TopologyContext): Graph {
-    const columns = asked ?? Math.ceil(Math.sqrt(order));
+  build({ columns: columnSetting, wrap }, { order }: TopologyContext): Graph {
+    const columns = columnSetting ?? Math.ceil(Math.sqrt(order));
     checkColumns(order, columns, wrap);
     const edges = new EdgeCollection(order);
     for (let vertex = 0; vertex < order; vertex++) {

@@ -60,7 +60,8 @@ export const file = defineModel({
 /** Returns the node names in order of appearance. */
 export function readTopologyNodeNames(text: string, path: string): readonly string[] {
   const measured = neighbourTable(text, path);
-  if (measured !== undefined) return [...new Set(measured.flatMap(({ hearer, heard }) => [hearer, heard]))];
+  if (measured !== undefined)
+    return [...new Set(measured.flatMap(({ hearer: receiver, heard: sender }) => [receiver, sender]))];
   return [...new Set(linesOf(text).flatMap((line) => tokenise(line).slice(0, 2)))];
 }
 
@@ -69,20 +70,20 @@ type VertexLookup = (name: string, where: string) => number;
 function parseLinkList(text: string, path: string, order: number, vertexOf: VertexLookup): MeasuredGraph {
   const edges = new EdgeCollection(order);
   const qualities = new LinkQualities(order);
-  let plain = 0;
+  let unratedCount = 0;
   for (const [index, content] of linesOf(text).entries()) {
     const line = `line ${index + 1}`;
     const words = tokenise(content);
     if (words.length === 0) continue;
     const quality = words.length < 3 ? undefined : parseQuality(words.slice(2).join(" "));
     if (words.length !== 2 && quality === undefined) throw malformedLinkError(path, line, words);
-    const [hearer, heard] = [vertexOf(words[0], line), vertexOf(words[1], line)];
-    if (hearer === heard) fail(path, line, `"${words[0]}" is linked with itself`, "name two different nodes");
-    if (quality !== undefined) addQuality(qualities, quality, { path, line, hearer, heard });
-    else if (!edges.add(hearer, heard))
+    const [receiver, sender] = [vertexOf(words[0], line), vertexOf(words[1], line)];
+    if (receiver === sender) fail(path, line, `"${words[0]}" is linked with itself`, "name two different nodes");
+    if (quality !== undefined) addQuality(qualities, quality, { path, line, receiver, sender });
+    else if (!edges.add(receiver, sender))
       fail(path, line, `"${words[0]}" and "${words[1]}" are linked already`, "list each link once");
-    plain += quality === undefined ? 1 : 0;
-    if (plain > 0 && qualities.kind !== undefined)
+    unratedCount += quality === undefined ? 1 : 0;
+    if (unratedCount > 0 && qualities.kind !== undefined)
       fail(path, line, "some links have a quality, and others have none", "give one for each link, or for none");
   }
   return qualities.kind === undefined ? edges.toGraph() : qualities.toGraph();
@@ -91,19 +92,19 @@ function parseLinkList(text: string, path: string, order: number, vertexOf: Vert
 interface LinkEntry {
   readonly path: string;
   readonly line: string;
-  readonly hearer: number;
-  readonly heard: number;
+  readonly receiver: number;
+  readonly sender: number;
 }
 
 function addQuality(
   qualities: LinkQualities,
   { kind, value }: Quality,
-  { path, line, hearer, heard }: LinkEntry,
+  { path, line, receiver, sender }: LinkEntry,
 ): void {
   qualities.kind ??= kind;
   if (qualities.kind !== kind)
     fail(path, line, `a quality as ${kind}, and others as ${qualities.kind}`, "give all of them in one unit");
-  qualities.add(hearer, heard, value);
+  qualities.add(receiver, sender, value);
 }
 
 function malformedLinkError(path: string, line: string, words: readonly string[]): TopologyError {
@@ -144,8 +145,8 @@ class LinkQualities {
     this.order = order;
   }
 
-  add(hearer: number, heard: number, value: number): void {
-    const key = hearer * this.order + heard;
+  add(receiver: number, sender: number, value: number): void {
+    const key = receiver * this.order + sender;
     const values = this.values.get(key);
     if (values === undefined) this.values.set(key, [value]);
     else values.push(value);
@@ -156,9 +157,9 @@ class LinkQualities {
     const edges = new EdgeCollection(this.order);
     for (const key of this.values.keys()) edges.add(Math.floor(key / this.order), key % this.order);
     const graph = edges.toGraph();
-    const heardAt = (hearer: number, heard: number) => this.values.get(hearer * this.order + heard);
+    const valuesOf = (receiver: number, sender: number) => this.values.get(receiver * this.order + sender);
     const qualities = graph.neighbours.map((neighbours, from) =>
-      neighbours.map((to) => medianOf(heardAt(to, from) ?? heardAt(from, to)!)),
+      neighbours.map((to) => medianOf(valuesOf(to, from) ?? valuesOf(from, to)!)),
     );
     return { ...graph, measured: { kind: this.kind!, qualities } };
   }
@@ -171,9 +172,9 @@ function graphFromMeasuredLinks(
   vertexOf: (name: string, where: string) => number,
 ): MeasuredGraph {
   const qualities = new LinkQualities(order);
-  for (const { where, hearer, heard, quality } of links) {
+  for (const { where, hearer: receiver, heard: sender, quality } of links) {
     qualities.kind = quality.kind;
-    qualities.add(vertexOf(hearer, where), vertexOf(heard, where), quality.value);
+    qualities.add(vertexOf(receiver, where), vertexOf(sender, where), quality.value);
   }
   return qualities.toGraph();
 }

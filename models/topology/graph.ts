@@ -48,7 +48,7 @@ export function largestComponent(graph: Graph): GraphComponent {
     });
     if (reached.length > vertices.length) vertices = reached;
   }
-  const indices = new Map(vertices.map((vertex, place) => [vertex, place]));
+  const indices = new Map(vertices.map((vertex, index) => [vertex, index]));
   const neighbours = vertices.map((vertex) => graph.neighbours[vertex].map((other) => indices.get(other)!));
   return { graph: { order: vertices.length, neighbours }, vertices };
 }
@@ -75,11 +75,11 @@ function exactCentre(graph: Graph): number {
   const distances = new Int32Array(graph.order);
   const queue = new Int32Array(graph.order);
   let best = 0;
-  let least = Number.POSITIVE_INFINITY;
+  let minHops = Number.POSITIVE_INFINITY;
   for (let vertex = 0; vertex < graph.order; vertex++) {
     const { hops } = breadthFirstSearch(graph, vertex, distances, queue);
     if (hops === Number.POSITIVE_INFINITY) return 0;
-    if (hops < least) [best, least] = [vertex, hops];
+    if (hops < minHops) [best, minHops] = [vertex, hops];
   }
   return best;
 }
@@ -88,19 +88,19 @@ function boundedCentre(graph: Graph): number {
   const distances = new Int32Array(graph.order);
   const queue = new Int32Array(graph.order);
   const bounds = new Int32Array(graph.order);
-  let tried = breadthFirstSearch(graph, 0, distances, queue).vertex;
+  let candidate = breadthFirstSearch(graph, 0, distances, queue).vertex;
   let best = 0;
-  let least = Number.POSITIVE_INFINITY;
+  let minHops = Number.POSITIVE_INFINITY;
   for (let sweeps = 0; sweeps < CENTRE_SWEEPS; sweeps++) {
-    const { vertex: farthest, hops } = breadthFirstSearch(graph, tried, distances, queue);
+    const { vertex: farthest, hops } = breadthFirstSearch(graph, candidate, distances, queue);
     if (hops === Number.POSITIVE_INFINITY) return 0;
-    if (hops < least || (hops === least && tried < best)) [best, least] = [tried, hops];
-    if (sweeps > 0 && hops === bounds[tried]) return tried;
+    if (hops < minHops || (hops === minHops && candidate < best)) [best, minHops] = [candidate, hops];
+    if (sweeps > 0 && hops === bounds[candidate]) return candidate;
     raiseBounds(bounds, distances);
     // A sweep from the far end raises the bounds of the vertices beyond the candidate.
     breadthFirstSearch(graph, farthest, distances, queue);
     raiseBounds(bounds, distances);
-    tried = argMin(bounds);
+    candidate = argMin(bounds);
   }
   return best;
 }

@@ -30,12 +30,12 @@ export const randomRegular = defineModel({
   }),
   build({ degree }, { order, random }: TopologyContext): Graph {
     checkDegree(order, degree);
-    const rest = order - 1 - degree;
+    const complementDegree = order - 1 - degree;
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      const links = pairStubs(order, Math.min(degree, rest), random);
+      const links = pairStubs(order, Math.min(degree, complementDegree), random);
       if (links === undefined) continue;
       swapEnds(links, random);
-      return degree <= rest ? links.edges.toGraph() : complement(links.edges);
+      return degree <= complementDegree ? links.edges.toGraph() : complement(links.edges);
     }
     throw new TopologyError(
       `no network of ${order} nodes with ${degree} links each was found in ${ATTEMPTS} attempts`,
@@ -104,9 +104,9 @@ function shuffle(list: Int32Array, count: number, random: () => number): void {
 }
 
 function swapEntries(list: Int32Array, i: number, j: number): void {
-  const kept = list[i];
+  const saved = list[i];
   list[i] = list[j];
-  list[j] = kept;
+  list[j] = saved;
 }
 
 function complement(edges: EdgeCollection): Graph {

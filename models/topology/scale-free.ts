@@ -13,7 +13,8 @@ const MAX_REJECTIONS = 1000;
 
 /** The catalogue entry `scale-free`. */
 export const scaleFree = defineModel({
-  summary: "Preferential attachment: each new node links to a few others, in proportion to their degree (Barabási–Albert).",
+  summary:
+    "Preferential attachment: each new node links to a few others, in proportion to their degree (Barabási–Albert).",
   source: "A.-L. Barabási, R. Albert, Emergence of scaling in random networks, Science 286, 1999",
   parameters: describe({
     links: {
@@ -52,7 +53,7 @@ function grow(order: number, links: number, total: number, random: () => number)
   const linkedBy = new Int32Array(order);
   for (let newcomer = links + 1; newcomer < order; newcomer++) {
     const choices = filled;
-    for (let made = 0; made < links; made++) {
+    for (let linkCount = 0; linkCount < links; linkCount++) {
       const target = drawNewTarget(ends, choices, linkedBy, newcomer, random);
       linkedBy[target] = newcomer;
       link(target, newcomer);

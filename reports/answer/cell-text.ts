@@ -33,8 +33,9 @@ export function formatMeasured({ value, low, high }: Measured): {
   if (low === undefined || high === undefined) return { value: significant(value) };
   const radius = Math.max(value - low, high - value);
   if (radius === 0) return { value: significant(value), low: significant(low), high: significant(high), margin: "±0" };
-  const usual = decimalPlaces(value === 0 ? radius : value);
-  const decimals = Math.abs(value) < 10 ** DIGITS && radius < 10 ** -usual ? usual + EXTRA_DECIMALS_MAX : usual;
+  const baseDecimals = decimalPlaces(value === 0 ? radius : value);
+  const decimals =
+    Math.abs(value) < 10 ** DIGITS && radius < 10 ** -baseDecimals ? baseDecimals + EXTRA_DECIMALS_MAX : baseDecimals;
   const [from, to] = roundOutward(low, high, decimals);
   const side = (length: number) => fixed(roundOutward(0, length, decimals)[1], decimals);
   const halfDigit = 10 ** -decimals / 2;

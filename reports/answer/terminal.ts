@@ -56,35 +56,35 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   const { labelTitle = "" } = table;
   const groups = isFull ? table.groups : firstGroups(table.groups);
   const rows = groups.flatMap((group) => group.rows);
-  const left = table.groups.reduce((sum, group) => sum + group.rows.length, -rows.length);
+  const hiddenRows = table.groups.reduce((sum, group) => sum + group.rows.length, -rows.length);
   const columns = table.columns.map(({ title, unit, showsIntervals, isText }, i) => {
     const cells = new Map(
       rows.map((row) => [row, printable(cellText(row.cells[i] ?? null, showsIntervals ? "short" : "none"))]),
     );
-    const cellWidth = [...cells.values()].reduce((most, cell) => Math.max(most, displayWidth(cell)), 0);
+    const cellWidth = [...cells.values()].reduce((max, cell) => Math.max(max, displayWidth(cell)), 0);
     const head = headLines(printable(title), printable(unit), cellWidth);
     return { head, cells, pad: isText ? padEnd : padStart, width: Math.max(cellWidth, ...head.map(displayWidth)) };
   });
-  const longest = rows.reduce(
-    (most, { label }) => Math.max(most, displayWidth(printable(label))),
+  const longestLabel = rows.reduce(
+    (max, { label }) => Math.max(max, displayWidth(printable(label))),
     displayWidth(labelTitle),
   );
   const roomWith = (gap: string): number => columns.reduce((rest, one) => rest - gap.length - one.width, width);
   const overlong = (gap: string): number => rows.filter(({ label }) => displayWidth(label) > roomWith(gap)).length;
   // Narrow gaps are better than a second line for most rows.
   const gap = 2 * overlong("  ") > rows.length && 2 * overlong(" ") <= rows.length ? " " : "  ";
-  const room = roomWith(gap);
+  const freeWidth = roomWith(gap);
   // A few long labels get lines of their own, rather than breaking the table in two.
-  const labelWidth = Math.min(longest, room >= LABEL_WIDTH_MIN ? room : Math.floor(0.4 * width));
+  const labelWidth = Math.min(longestLabel, freeWidth >= LABEL_WIDTH_MIN ? freeWidth : Math.floor(0.4 * width));
   const blocks: (typeof columns)[] = [[]];
-  let used = labelWidth;
+  let usedWidth = labelWidth;
   for (const column of columns) {
-    if (used > labelWidth && used + gap.length + column.width > width) {
+    if (usedWidth > labelWidth && usedWidth + gap.length + column.width > width) {
       blocks.push([]);
-      used = labelWidth;
+      usedWidth = labelWidth;
     }
     blocks.at(-1)!.push(column);
-    used += gap.length + column.width;
+    usedWidth += gap.length + column.width;
   }
   const body = blocks.flatMap((block, i) => {
     const line = (label: string, text: (column: (typeof columns)[number]) => string) =>
@@ -94,7 +94,7 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
     return [
       ...(i === 0 ? [] : [""]),
       ...[0, 1]
-        .map((place) => line(place === 0 ? labelTitle : "", ({ head }) => head[place]))
+        .map((index) => line(index === 0 ? labelTitle : "", ({ head }) => head[index]))
         .filter((one) => one !== "")
         .map(style.dim),
       ...groups.flatMap(({ heading, rows }) => [
@@ -110,7 +110,7 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   return [
     ...proseLines(table.caption, "", width),
     ...body,
-    ...(left > 0 ? [`… and ${left} more rows: --full prints all.`] : []),
+    ...(hiddenRows > 0 ? [`… and ${hiddenRows} more rows: --full prints all.`] : []),
     ...proseLines(table.notes.join(" "), "", width).map(style.dim),
   ];
 }

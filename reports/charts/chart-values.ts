@@ -25,15 +25,15 @@ const DECADES_MAX = 3;
 
 /** Returns log-axis ticks within the range of the (positive) values: powers of ten, plus 2× and 5× for short ranges. */
 export function logTicks(values: readonly number[]): readonly number[] {
-  const least = values.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
-  const most = values.reduce((a, b) => Math.max(a, b), 0);
-  if (!(least > 0) || !Number.isFinite(most)) return [];
-  const first = Math.floor(Math.log10(least));
-  const last = Math.ceil(Math.log10(most));
-  const steps = Math.log10(most / least) > DECADES_MAX ? [1] : [1, 2, 5];
+  const min = values.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
+  const max = values.reduce((a, b) => Math.max(a, b), 0);
+  if (!(min > 0) || !Number.isFinite(max)) return [];
+  const first = Math.floor(Math.log10(min));
+  const last = Math.ceil(Math.log10(max));
+  const steps = Math.log10(max / min) > DECADES_MAX ? [1] : [1, 2, 5];
   const powers = Array.from({ length: last - first + 1 }, (_, i) => first + i);
   const ticks = powers.flatMap((power) => steps.map((step) => Number(`${step}e${power}`)));
-  return ticks.filter((tick) => tick >= least && tick <= most);
+  return ticks.filter((tick) => tick >= min && tick <= max);
 }
 
 export interface TimeUnit {
@@ -69,7 +69,7 @@ export function formatSiQuantity(value: number, unit: string): string {
   // No millibytes.
   const isBelowUnit = size < 1 && unit.startsWith("B");
   if (size === 0 || !Number.isFinite(size) || isBelowUnit) return `${number(value)} ${unit}`;
-  const [prefix, factor] = PREFIXES.find(([, least]) => size >= least) ?? PREFIXES.at(-1)!;
+  const [prefix, factor] = PREFIXES.find(([, min]) => size >= min) ?? PREFIXES.at(-1)!;
   return `${Number((value / factor).toPrecision(3))} ${prefix}${unit}`;
 }
 

@@ -15,7 +15,7 @@ export function pictureWidthPx(isWide = false): number {
 
 /** Receives the compiler's warnings and errors. */
 export interface WarningListener {
-  readonly warn: (sentence: string) => void;
+  readonly warn: (message: string) => void;
 }
 
 /**
@@ -39,8 +39,8 @@ export function compilePicture(chart: Chart, theme: Theme, width: number, listen
 
 /** Returns the `config` that all page charts have in this theme. */
 export function vegaConfigForTheme(theme: Theme): Spec["config"] {
-  const nothing = { data: { values: [] }, mark: "point" } as const;
-  return compileThemed({ ...nothing, background: "transparent" }, theme).config;
+  const emptySpec = { data: { values: [] }, mark: "point" } as const;
+  return compileThemed({ ...emptySpec, background: "transparent" }, theme).config;
 }
 
 function compileThemed(unthemed: TopLevelSpec, theme: Theme, listener?: WarningListener): Spec {
@@ -64,9 +64,9 @@ const FIT_IN_WIDTH_ONLY = 'Dropping "fit-y"';
 
 /** Creates a Vega logger that forwards warnings and errors to the listener, except the `expected` one. */
 export function createVegaLogger(expected: string, listener?: WarningListener): Logger {
-  const forward = (...sentences: readonly unknown[]) => {
-    const sentence = sentences.join(" ");
-    if (!sentence.includes(expected)) listener?.warn(sentence);
+  const forward = (...parts: readonly unknown[]) => {
+    const message = parts.join(" ");
+    if (!message.includes(expected)) listener?.warn(message);
     return logger;
   };
   const silent = () => logger;

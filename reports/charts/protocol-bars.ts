@@ -52,8 +52,8 @@ export function protocolBarsSpec({
 }: ProtocolBarsOptions): TopLevelSpec {
   const longest = (texts: readonly string[]) =>
     Math.max(0, ...texts.map((text) => [...text].length)) * MAX_CHARACTER_PX + 16;
-  const names = longest(rows.map(({ protocol }) => protocol));
-  const missed = longest(rows.map(({ shownMissed }) => shownMissed));
+  const namesPx = longest(rows.map(({ protocol }) => protocol));
+  const missedPx = longest(rows.map(({ shownMissed }) => shownMissed));
   const isNarrow = `room < ${NARROW_PX}`;
   const top = HEADROOM * Math.max(0, ...rows.map(({ high }) => high)) || 1;
   const x = {
@@ -63,11 +63,11 @@ export function protocolBarsSpec({
     scale: {
       domain: [0, top],
       nice: false,
-      range: [{ expr: `${isNarrow} ? 0 : ${names}` }, { expr: `${isNarrow} ? width : width - ${missed}` }],
+      range: [{ expr: `${isNarrow} ? 0 : ${namesPx}` }, { expr: `${isNarrow} ? width : width - ${missedPx}` }],
     },
   };
-  const below = { expr: `${isNarrow} ? 8 : 0` };
-  const beside = { expr: `${isNarrow} ? -9 : 0` };
+  const barOffset = { expr: `${isNarrow} ? 8 : 0` };
+  const labelOffset = { expr: `${isNarrow} ? -9 : 0` };
   const text = { type: "text", baseline: "middle", fontSize: 12 };
   const opacity = { expr: "datum.isFit ? 1 : 0.35" };
   return vegaLiteSpec({
@@ -79,16 +79,16 @@ export function protocolBarsSpec({
     encoding: { y: { field: "place", type: "ordinal", axis: null } },
     layer: [
       {
-        mark: { type: "bar", height: BAR_PX, yOffset: below, y2Offset: below, opacity },
+        mark: { type: "bar", height: BAR_PX, yOffset: barOffset, y2Offset: barOffset, opacity },
         encoding: { x: { field: "cost", ...x }, color: KIND_COLOUR, tooltip },
       },
       {
         transform: [{ filter: "datum.high > datum.low" }],
-        mark: { type: "rule", color: INK, yOffset: below },
+        mark: { type: "rule", color: INK, yOffset: barOffset },
         encoding: { x: { field: "low", ...x }, x2: { field: "high" } },
       },
       {
-        mark: { ...text, align: "left", dx: 6, dy: below, color: INK, fontWeight: "bold" },
+        mark: { ...text, align: "left", dx: 6, dy: barOffset, color: INK, fontWeight: "bold" },
         encoding: { x: { field: "high", ...x }, text: { field: "shownCost", type: "nominal" } },
       },
       {
@@ -96,7 +96,7 @@ export function protocolBarsSpec({
           ...text,
           align: "left",
           x: 0,
-          dy: beside,
+          dy: labelOffset,
           color: INK,
           // On phones, the name shares its line with the missed-events text.
           limit: {
@@ -111,7 +111,7 @@ export function protocolBarsSpec({
           ...text,
           align: "right",
           x: { expr: "width" },
-          dy: beside,
+          dy: labelOffset,
           color: { expr: "datum.isFit ? softInk : ink" },
           fontWeight: { expr: "datum.isFit ? 'normal' : 'bold'" },
         },

@@ -21,14 +21,14 @@ export function ringLayout(nodes: readonly LayoutNode[], routes: readonly (reado
   const children = new Map<string, string[]>(nodes.map(({ name }) => [name, []]));
   const hasParent = new Set<string>();
   for (const [a, b] of routes) {
-    const [up, down] = (hops.get(a) ?? 0) < (hops.get(b) ?? 0) ? [a, b] : [b, a];
-    const isStep = hops.get(down) === (hops.get(up) ?? Number.NaN) + 1;
-    if (!isStep || hasParent.has(down)) continue;
-    hasParent.add(down);
-    children.get(up)!.push(down);
+    const [parent, child] = (hops.get(a) ?? 0) < (hops.get(b) ?? 0) ? [a, b] : [b, a];
+    const isStep = hops.get(child) === (hops.get(parent) ?? Number.NaN) + 1;
+    if (!isStep || hasParent.has(child)) continue;
+    hasParent.add(child);
+    children.get(parent)!.push(child);
   }
   const roots = nodes.filter(({ name }) => !hasParent.has(name));
-  const deepest = Math.max(0, ...nodes.map((node) => node.hops).filter(Number.isFinite));
+  const maxHops = Math.max(0, ...nodes.map((node) => node.hops).filter(Number.isFinite));
   const leaves = assignLeafRanges(
     roots.map(({ name }) => name),
     children,
@@ -39,7 +39,7 @@ export function ringLayout(nodes: readonly LayoutNode[], routes: readonly (reado
   for (const { name } of nodes) {
     const { first, last } = leaves.sectors.get(name)!;
     const angle = (Math.PI * (first + last)) / Math.max(1, leaves.total) - Math.PI / 2;
-    const radius = Number.isFinite(ring(name)) ? ring(name) : deepest + 2;
+    const radius = Number.isFinite(ring(name)) ? ring(name) : maxHops + 2;
     positions.set(name, { x: radius * Math.cos(angle), y: radius * Math.sin(angle) });
   }
   return positions as ReadonlyMap<string, RingPosition>;
@@ -53,16 +53,16 @@ function assignLeafRanges(roots: readonly string[], children: ReadonlyMap<string
   for (const name of [...roots].reverse()) stack.push({ name, isDone: false, first: 0 });
   while (stack.length > 0) {
     const top = stack.at(-1)!;
-    const below = children.get(top.name)!;
-    if (top.isDone || below.length === 0) {
-      if (below.length === 0) top.first = total++;
+    const childNames = children.get(top.name)!;
+    if (top.isDone || childNames.length === 0) {
+      if (childNames.length === 0) top.first = total++;
       sectors.set(top.name, { first: top.first, last: total });
       stack.pop();
       continue;
     }
     top.isDone = true;
     top.first = total;
-    for (const name of [...below].reverse()) stack.push({ name, isDone: false, first: 0 });
+    for (const name of [...childNames].reverse()) stack.push({ name, isDone: false, first: 0 });
   }
   return { sectors, total };
 }

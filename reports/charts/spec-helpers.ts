@@ -25,15 +25,15 @@ const AXIS_PX = 60;
  * Creates a legend with as many columns as fit. It uses the `room` signal (width including axes), because `width` is known only after
  * legends are laid out.
  */
-export function wrappingLegend(entries: readonly string[], more: object = {}) {
+export function wrappingLegend(entries: readonly string[], overrides: object = {}) {
   const longest = Math.max(1, ...entries.map((entry) => [...entry].length));
-  const room = Math.min(longest * CHARACTER_PX, 320) + SYMBOL_PX;
-  return { title: null, columns: { expr: `max(1, floor((room - ${AXIS_PX}) / ${Math.ceil(room)}))` }, ...more };
+  const entryPx = Math.min(longest * CHARACTER_PX, 320) + SYMBOL_PX;
+  return { title: null, columns: { expr: `max(1, floor((room - ${AXIS_PX}) / ${Math.ceil(entryPx)}))` }, ...overrides };
 }
 
 /** Creates a legend of the currently visible protocols. */
-export function protocolLegend(protocols: ProtocolStyles, more: object = {}) {
-  return wrappingLegend(Object.keys(protocols), { values: { expr: "protocols" }, ...more });
+export function protocolLegend(protocols: ProtocolStyles, overrides: object = {}) {
+  return wrappingLegend(Object.keys(protocols), { values: { expr: "protocols" }, ...overrides });
 }
 
 /** Each protocol's kind and, if the page assigned one, its colour index. */
@@ -74,8 +74,8 @@ export function siWithUnit(value: string, digits: string, unit: string): string 
 }
 
 /** Creates an axis that shows fractions as percentages: 60 %. */
-export function percentAxis(format = "~%", more: object = {}) {
-  return { labelExpr: percentOf("datum.value", format), tickCount: 5, ...more };
+export function percentAxis(format = "~%", overrides: object = {}) {
+  return { labelExpr: percentOf("datum.value", format), tickCount: 5, ...overrides };
 }
 
 /** Returns a Vega expression that formats a fraction as a percentage. */
@@ -84,11 +84,11 @@ export function percentOf(value: string, format: string): string {
 }
 
 /** Creates an axis labelled with SI prefixes and a unit: 20 kJ. */
-export function siAxis(unit: string, more: object = {}) {
+export function siAxis(unit: string, overrides: object = {}) {
   return {
     labelExpr: si("datum.value", "", unit),
     tickCount: { expr: "max(2, floor(width / 90))" },
-    ...more,
+    ...overrides,
   };
 }
 

@@ -13,14 +13,14 @@ export interface FigureMark {
   readonly high?: number;
 }
 
-export interface Look {
+export interface FigureStyle {
   /** For each line, an index into the protocols' palette. Default: in order. */
   readonly colours?: readonly number[] | undefined;
   /** Three panels in a row, for a screen. Default: as wide as one column of a paper. */
   readonly isWide?: boolean | undefined;
 }
 
-export interface Figure extends Look {
+export interface Figure extends FigureStyle {
   readonly x: { readonly title: string } & (
     | { readonly values: readonly number[] }
     | { readonly categories: readonly string[] }
@@ -61,7 +61,7 @@ export const MARKS = "marks";
 const POINT = { type: "point", filled: true, size: 26, opacity: 1 };
 
 /** The encodings that distinguish lines. */
-function lineStyles(lines: readonly string[], { colours }: Look) {
+function lineStyles(lines: readonly string[], { colours }: FigureStyle) {
   const styleOf = <A>(range: readonly A[]) => ({
     field: "line",
     type: "nominal",
@@ -119,14 +119,14 @@ export function figureSpec({ x, yTitle, lines, ...frame }: Figure): TopLevelSpec
   const interval = { y: y("low"), y2: { field: "high" }, color };
   const varying = [{ filter: "datum.x !== null" }];
   const constant = [{ filter: "datum.x === null" }];
-  const moving = new Set(marks.filter((mark) => mark.x !== null).map(({ line }) => line));
+  const varyingLines = new Set(marks.filter((mark) => mark.x !== null).map(({ line }) => line));
   const position =
     "values" in x
       ? { x: numericAxis(x.title, x.values, width) }
       : {
           x: categoricalAxis(x.title, x.categories, width),
           ...(!isAxisOfLines && {
-            xOffset: { field: "line", scale: { domain: lines.filter((line) => moving.has(line)) } },
+            xOffset: { field: "line", scale: { domain: lines.filter((line) => varyingLines.has(line)) } },
           }),
         };
   const layer = [
@@ -146,7 +146,7 @@ export function figureSpec({ x, yTitle, lines, ...frame }: Figure): TopLevelSpec
     marks.some((mark) => (mark.x === null) === (transform === constant));
   const entries = lines.map((line) => ({
     line,
-    hasShape: moving.has(line),
+    hasShape: varyingLines.has(line),
     hasDash: "values" in x || marks.some((mark) => mark.line === line && mark.x === null),
   }));
   return framedSpec({
@@ -156,7 +156,7 @@ export function figureSpec({ x, yTitle, lines, ...frame }: Figure): TopLevelSpec
   });
 }
 
-interface Frame extends Look {
+interface Frame extends FigureStyle {
   readonly panels: readonly string[];
   readonly marks: readonly { readonly panel: string }[];
   readonly note: string;
@@ -286,7 +286,7 @@ function categoricalAxis(title: string, categories: readonly string[], width: nu
   };
 }
 
-type FrameData = Pick<Frame, "panels" | "marks" | "note"> & Look;
+type FrameData = Pick<Frame, "panels" | "marks" | "note"> & FigureStyle;
 type LineFrameData = FrameData & { readonly lines: readonly string[]; readonly xTitle: string };
 
 interface Steps {
@@ -299,9 +299,9 @@ const LABELLED_MAX = { x: 5, y: 10 };
 
 /** Marks have `x`, `y` and `mean`. Viridis is monotonic in lightness, so it survives greyscale. */
 export function heatMapSpec(frame: FrameData, x: Steps, y: Steps, title: string): TopLevelSpec {
-  const across = categoricalAxis(x.title, x.steps, panelGrid(frame).width);
+  const xAxis = categoricalAxis(x.title, x.steps, panelGrid(frame).width);
   const position = {
-    x: { ...across, scale: { domain: x.steps }, axis: { ...across.axis, labelOverlap: "greedy" } },
+    x: { ...xAxis, scale: { domain: x.steps }, axis: { ...xAxis.axis, labelOverlap: "greedy" } },
     y: { field: "y", type: "nominal", title: y.title, scale: { domain: y.steps.toReversed() } },
   };
   const legend = { orient: "top", gradientLength: 180, gradientThickness: 7, format: ",.4~r", offset: 6 };

@@ -50,11 +50,12 @@ export function simulatorSection(simulator: PageSimulator | string | undefined):
 }
 
 function describeEmbeddedFiles({ files, missing }: PageScenario): string {
-  const held = Object.keys(files);
-  const own = held.length === 0 ? "" : `It also holds ${held.join(", ")}, and so does each copy of it.`;
-  const others =
+  const embedded = Object.keys(files);
+  const embeddedNote =
+    embedded.length === 0 ? "" : `It also holds ${embedded.join(", ")}, and so does each copy of it.`;
+  const missingNote =
     missing.length === 0 ? "" : `It does not hold ${missing.join(", ")}, and asks for it before it simulates.`;
-  return [own, others].filter((sentence) => sentence !== "").join(" ");
+  return [embeddedNote, missingNote].filter((sentence) => sentence !== "").join(" ");
 }
 
 /** Renders compressed assets as inert script elements. */

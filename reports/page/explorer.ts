@@ -23,7 +23,7 @@ export interface ExplorerMetric {
 }
 
 /** Where an arm is drawn: indices of arm, panel and line, then its position or label. */
-export type Place = readonly [arm: number, panel: number, line: number, x: number | string | null, y?: string];
+export type MarkPosition = readonly [arm: number, panel: number, line: number, x: number | string | null, y?: string];
 
 /** A figure's layout. It holds no values, so that its size does not grow with the number of metrics. */
 export interface ExplorerView {
@@ -34,7 +34,7 @@ export interface ExplorerView {
   readonly variant: string;
   readonly panels: readonly string[];
   readonly lines: readonly string[];
-  readonly places: readonly Place[];
+  readonly places: readonly MarkPosition[];
   readonly spec: TopLevelSpec;
 }
 
@@ -70,9 +70,9 @@ const CARDS = [
 /** @param dataLink saves the results as CSV */
 export function explorerSection({ tradeOff: _, ...explorer }: Explorer, dataLink: Html): Html {
   const { metrics, axes, views, first } = explorer;
-  const select = (label: string, name: string, items: Explorer["axes"] = [], chosen = "") =>
+  const select = (label: string, name: string, items: Explorer["axes"] = [], selected = "") =>
     html`<label>${label} <select name="${name}">${items.map(
-      ({ path, title }) => html`<option${path === chosen ? html` selected` : ""}>${line(title)}</option>`,
+      ({ path, title }) => html`<option${path === selected ? html` selected` : ""}>${line(title)}</option>`,
     )}</select></label>`;
   const log = html`<label><input type="checkbox" name="log"> Log scale</label>`;
   const cards = CARDS.filter(({ kind }) => views.some((view) => view.kind === kind)).map(
@@ -84,11 +84,13 @@ export function explorerSection({ tradeOff: _, ...explorer }: Explorer, dataLink
   const logger = createVegaLogger("");
   const compiled = views.map((view) => ({ ...view, spec: compile(view.spec, { logger }).spec }));
   const data = { ...explorer, views: compiled, placeholder: METRIC_TITLE, dataName: MARKS, panelsShown: PANELS_SHOWN };
-  const reduced = explorer.isReduced ? "This sweep is too large for the page to hold all metrics and layouts. " : "";
+  const reducedNote = explorer.isReduced
+    ? "This sweep is too large for the page to hold all metrics and layouts. "
+    : "";
   const controls = html`<form class="controls" name="explorer" hidden>${select("Metric", "metric", metrics, first.metric)}${axes.length === 0 ? "" : select("x axis", "by", axes)}${log}<span class="none">Click a point for the commands that repeat its runs.</span></form>`;
   return html`<section class="explorer" aria-labelledby="explorer"><h2 id="explorer">Explorer</h2>
 ${views.length === 0 ? "" : controls}<noscript><p>The explorer needs JavaScript.</p></noscript>
 <div class="explorer-cards">${cards}</div>
-<p class="data">${reduced}<code>npx resonance report <span data-file="">DIR</span> --metric METRIC</code> gives any metric as a table or figure. ${dataLink}</p>
+<p class="data">${reducedNote}<code>npx resonance report <span data-file="">DIR</span> --metric METRIC</code> gives any metric as a table or figure. ${dataLink}</p>
 <script type="application/json" id="explorer-data">${embeddedJson(data)}</script></section>`;
 }

@@ -15,13 +15,20 @@ export interface PageContent {
   readonly about: string;
   readonly main: Html;
   /** Chart data for the page's script. */
-  readonly drawings: object;
+  readonly chartData: object;
   /** The embedded simulator, or the reason for its absence. Its section is part of `main`. */
   readonly simulator?: PageSimulator | string | undefined;
 }
 
 /** Renders a complete, self-contained page. */
-export function renderInteractivePage({ title, facts, about, main, drawings, simulator }: PageContent): string {
+export function renderInteractivePage({
+  title,
+  facts,
+  about: description,
+  main,
+  chartData,
+  simulator,
+}: PageContent): string {
   const heading = line(title);
   const live = typeof simulator === "object" ? simulator : undefined;
   const scripts = live === undefined ? PAGE_SCRIPTS : [...PAGE_SCRIPTS, live.starter];
@@ -34,12 +41,12 @@ export function renderInteractivePage({ title, facts, about, main, drawings, sim
 <header>
 <p class="facts">${facts.map(line).join(" · ")}</p>
 <h1 dir="auto">${heading}</h1>
-${about.trim() === "" ? "" : html`<p class="about" dir="auto">${renderInlineCode(about)}</p>`}
+${description.trim() === "" ? "" : html`<p class="about" dir="auto">${renderInlineCode(description)}</p>`}
 ${VIEW_CONTROLS}</header>
 <main id="main">
 ${main}
 </main>
-<script type="application/json" id="drawings">${embeddedJson(drawings)}</script>
+<script type="application/json" id="drawings">${embeddedJson(chartData)}</script>
 ${scripts.map((script) => html`<script>${new Html(script)}</script>\n`)}${live === undefined ? "" : simulatorData(live)}</body>
 </html>
 `.markup;

@@ -6,10 +6,10 @@ import { PALETTES } from "../charts/palette.ts";
 /** A theme's colours as CSS custom properties. */
 function themeProperties(theme: Theme): string {
   const { background, ink, softInk, grid, protocols } = PALETTES[theme];
-  const named = { background, ink, "soft-ink": softInk, grid };
+  const colours = { background, ink, "soft-ink": softInk, grid };
   const swatches = protocols.map((colour, i) => `--c${i}:${colour}`);
   const ground = { light: "#f6f7f8", dark: "#0e1013" }[theme];
-  const properties = Object.entries(named).map(([name, value]) => `--${name}:${value}`);
+  const properties = Object.entries(colours).map(([name, value]) => `--${name}:${value}`);
   return [`color-scheme:${theme}`, `--ground:${ground}`, ...properties, ...swatches].join(";");
 }
 

@@ -10,9 +10,9 @@ const { textMetrics } = vega as unknown as { readonly textMetrics: { width: type
 
 /** About the width of a text in DejaVu Sans, the font of PDF and PNG files. */
 function textWidthPx({ fontSize }: { readonly fontSize: number }, text: unknown): number {
-  const advanceEm = (one: string) =>
-    /[fijlrt .,:;'()]/.test(one) ? 0.35 : /[A-Zmw%]|\P{ASCII}/u.test(one) ? 0.8 : 0.63;
-  return fontSize * [...String(text ?? "")].reduce((sum, one) => sum + advanceEm(one), 0);
+  const advanceEm = (char: string) =>
+    /[fijlrt .,:;'()]/.test(char) ? 0.35 : /[A-Zmw%]|\P{ASCII}/u.test(char) ? 0.8 : 0.63;
+  return fontSize * [...String(text ?? "")].reduce((sum, char) => sum + advanceEm(char), 0);
 }
 
 /** Characters that XML 1.0 (§2.2) forbids; names may contain them. */

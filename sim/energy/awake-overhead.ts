@@ -28,7 +28,7 @@ export class AwakeOverhead {
   }
 
   /** Keeps a node awake for a message sent now. Overlapping awake periods are charged once. */
-  prolong(node: number, nowUs: number): void {
+  extend(node: number, nowUs: number): void {
     const { awake } = this.nodes[node];
     if (awake === undefined) return;
     const untilUs = nowUs + awake.lastsUs;

@@ -77,12 +77,12 @@ export class BatteryDepletion {
     this.kernel = kernel;
     this.loads = loads;
     this.nodes = nodes;
-    const stateNumbers = nodes.reduce((most, { battery }) => Math.max(most, battery?.stateNumbers ?? 0), 0);
-    const hasSun = nodes.some(({ panel }) => panel !== undefined);
-    this.chargers = hasSun ? nodes.map(createSolarCharger) : undefined;
-    this.harvestedOffset = stateNumbers;
-    this.lowestOffset = stateNumbers + 1;
-    this.stride = BATTERY + stateNumbers + (hasSun ? 2 : 0);
+    const stateLength = nodes.reduce((most, { battery }) => Math.max(most, battery?.stateNumbers ?? 0), 0);
+    const hasSolar = nodes.some(({ panel }) => panel !== undefined);
+    this.chargers = hasSolar ? nodes.map(createSolarCharger) : undefined;
+    this.harvestedOffset = stateLength;
+    this.lowestOffset = stateLength + 1;
+    this.stride = BATTERY + stateLength + (hasSolar ? 2 : 0);
     this.lines = allocateCacheLines(nodes.length, this.stride);
     for (let node = 0; node < nodes.length; node++) this.lines[node * this.stride + EVENT] = NO_EVENT;
     this.scratch = new Float64Array(this.stride - BATTERY);
@@ -186,22 +186,22 @@ export class BatteryDepletion {
 
   private goDown(node: number): void {
     const { nowUs } = this.kernel;
-    const sunlight = this.chargerOf(node)!;
+    const charger = this.chargerOf(node)!;
     this.outages.begin(node, nowUs, true);
     this.loads.die(node);
     this.settle(node);
     this.lines[node * this.stride + PHASE] = DOWN;
     // Wait at least one full step, so that all activity from before the shutdown has ended.
-    const steadyUs = sunlight.steadyUs(nowUs);
-    this.schedule(node, steadyUs + sunlight.steadyUs(nowUs + steadyUs));
+    const steadyUs = charger.steadyUs(nowUs);
+    this.schedule(node, steadyUs + charger.steadyUs(nowUs + steadyUs));
   }
 
   private restartIfCharged(node: number): void {
-    const sunlight = this.chargerOf(node)!;
-    if (sunlight.isReady(this.lines, node * this.stride + BATTERY)) {
+    const charger = this.chargerOf(node)!;
+    if (charger.canRestart(this.lines, node * this.stride + BATTERY)) {
       this.outages.end(node, this.kernel.nowUs);
       this.loads.boot(node);
-    } else this.schedule(node, sunlight.steadyUs(this.kernel.nowUs));
+    } else this.schedule(node, charger.steadyUs(this.kernel.nowUs));
   }
 
   private chargerOf(node: number): SolarCharger | undefined {
@@ -215,25 +215,25 @@ export class BatteryDepletion {
 
   /** Time to empty at the present load and solar current. */
   private secondsLeft(node: number, battery: BatteryModel): number {
-    const sunA = this.chargerOf(node)?.currentA(this.kernel.nowUs) ?? 0;
+    const solarA = this.chargerOf(node)?.currentA(this.kernel.nowUs) ?? 0;
     const currentA = this.loads.currentA(node);
-    if (sunA >= currentA && sunA > 0) return Number.POSITIVE_INFINITY;
-    return battery.secondsToEmpty(this.lines, node * this.stride + BATTERY, currentA - sunA);
+    if (solarA >= currentA && solarA > 0) return Number.POSITIVE_INFINITY;
+    return battery.secondsToEmpty(this.lines, node * this.stride + BATTERY, currentA - solarA);
   }
 
   private scheduleNextCheck(node: number, battery: BatteryModel): void {
     const at = node * this.stride;
     const wasNear = this.lines[at + PHASE] === NEAR;
     if (!wasNear || this.chargerOf(node) !== undefined) {
-      const atLeastS = battery.secondsToEmpty(this.lines, at + BATTERY, this.loads.largestCurrentA(node));
-      this.lines[at + PHASE] = atLeastS > NEAR_S ? FAR : NEAR;
-      if (atLeastS > NEAR_S) {
-        const isScheduled = this.schedule(node, Math.floor(atLeastS * US_PER_S));
+      const minLifeS = battery.secondsToEmpty(this.lines, at + BATTERY, this.loads.largestCurrentA(node));
+      this.lines[at + PHASE] = minLifeS > NEAR_S ? FAR : NEAR;
+      if (minLifeS > NEAR_S) {
+        const isScheduled = this.schedule(node, Math.floor(minLifeS * US_PER_S));
         // With a panel, the timing of loads matters, so they stay tracked.
         if (!isScheduled && this.chargerOf(node) === undefined) this.lines[at + PHASE] = SAFE;
         return;
       }
-      if (!wasNear) this.loads.followClosely(node);
+      if (!wasNear) this.loads.trackEveryChange(node);
     }
     this.scheduleDeath(node, battery);
   }
@@ -295,16 +295,16 @@ export class BatteryDepletion {
       if (durationUs <= 0 && chargeC <= 0) continue;
       load.durationS = Math.max(1, durationUs) / US_PER_S;
       load.currentA = Math.max(0, chargeC) / load.durationS;
-      const sunlight = this.chargerOf(node);
-      if (sunlight === undefined || durationUs <= 0) battery.draw(states, at, load);
+      const charger = this.chargerOf(node);
+      if (charger === undefined || durationUs <= 0) battery.draw(states, at, load);
       else {
-        states[at + this.harvestedOffset] += sunlight.draw(
+        states[at + this.harvestedOffset] += charger.draw(
           states,
           at,
           load,
           isChanging ? lines[line + SETTLED] : changedUs,
         );
-        states[at + this.lowestOffset] = Math.min(states[at + this.lowestOffset], sunlight.lowestC);
+        states[at + this.lowestOffset] = Math.min(states[at + this.lowestOffset], charger.lowestC);
       }
     }
   }

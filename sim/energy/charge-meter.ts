@@ -10,23 +10,23 @@ export interface CpuTimeSource {
 
 export class ChargeMeter {
   private readonly ledger: EnergyLedger;
-  private readonly computing: CpuTimeSource;
-  private readonly parts: PeripheralLoads | undefined;
+  private readonly cpuTime: CpuTimeSource;
+  private readonly peripherals: PeripheralLoads | undefined;
   private readonly awake: AwakeOverhead | undefined;
   private readonly reading = new ChargeReading();
 
-  constructor(ledger: EnergyLedger, computing: CpuTimeSource, parts?: PeripheralLoads, awake?: AwakeOverhead) {
+  constructor(ledger: EnergyLedger, cpuTime: CpuTimeSource, peripherals?: PeripheralLoads, awake?: AwakeOverhead) {
     this.ledger = ledger;
-    this.computing = computing;
-    this.parts = parts;
+    this.cpuTime = cpuTime;
+    this.peripherals = peripherals;
     this.awake = awake;
   }
 
   /** Writes a node's CPU time and total charge to `reading`. */
   read(node: number, reading: ChargeReading): void {
-    this.computing.readBusy(node, reading);
+    this.cpuTime.readBusy(node, reading);
     this.ledger.readCharge(node, reading);
-    if (this.parts !== undefined) reading.chargeC += this.parts.drawnC(node, reading.atUs);
+    if (this.peripherals !== undefined) reading.chargeC += this.peripherals.drawnC(node, reading.atUs);
     if (this.awake !== undefined) reading.chargeC += this.awake.drawnC(node);
   }
 

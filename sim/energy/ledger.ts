@@ -146,16 +146,17 @@ export class EnergyLedger {
     this.lines[(node << LINE_BITS) + RADIO_SINCE] = atUs;
   }
 
-  /** Sets a node's output power to `lessDb` below full power. The node must not be transmitting. */
-  setPowerBelowFull(node: number, lessDb: number): void {
+  /** Sets a node's output power to `reductionDb` below full power. The node must not be transmitting. */
+  setPowerBelowFull(node: number, reductionDb: number): void {
     const board = { transmitA: this.transmitA[node] };
-    const lessA = transmitCurrentA(board, this.fullPowerDbm) - transmitCurrentA(board, this.fullPowerDbm - lessDb);
+    const reductionA =
+      transmitCurrentA(board, this.fullPowerDbm) - transmitCurrentA(board, this.fullPowerDbm - reductionDb);
     if (this.txReductionA === undefined) {
-      if (lessA === 0) return;
+      if (reductionA === 0) return;
       this.txReductionA = new Float64Array(this.up.length);
       this.savedC = new Float64Array(this.up.length);
     }
-    this.txReductionA[node] = lessA;
+    this.txReductionA[node] = reductionA;
   }
 
   lessToSendA(node: number): number {
@@ -175,9 +176,9 @@ export class EnergyLedger {
   /** Time in a state up to `atUs`, including the current period. Pure. */
   residency(node: number, state: PowerState, atUs: number): number {
     let total = this.lines[(node << LINE_BITS) + state];
-    const up = this.lines[(node << LINE_BITS) + UP_SINCE];
-    if (Number.isNaN(up)) return total;
-    if (state === POWER_STATE.sleep) total += atUs - up;
+    const upSinceUs = this.lines[(node << LINE_BITS) + UP_SINCE];
+    if (Number.isNaN(upSinceUs)) return total;
+    if (state === POWER_STATE.sleep) total += atUs - upSinceUs;
     else if (this.radio(node) === state) total += atUs - this.lines[(node << LINE_BITS) + RADIO_SINCE];
     return total;
   }

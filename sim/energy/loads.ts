@@ -21,7 +21,7 @@ export interface LoadSource {
   /** Maximum time until the current changes without an event. If absent, it changes only at events. */
   steadyUs?(node: number): number;
   /** Makes every later load change of the node an explicit event. */
-  followClosely(node: number): void;
+  trackEveryChange(node: number): void;
   die(node: number): void;
   /** Restarts a node whose battery a solar panel has recharged. */
   boot(node: number): void;

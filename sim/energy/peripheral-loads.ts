@@ -76,23 +76,23 @@ export class PeripheralLoads {
   private samplesC(node: number, atUs: number): number {
     const { sensor } = this.nodes[node];
     if (sensor === undefined) return 0;
-    const taken = sensor.countBefore(atUs) - this.firstOrdinal[node];
-    if (!(taken > 0)) return this.earlierC[node];
+    const sampleCount = sensor.countBefore(atUs) - this.firstOrdinal[node];
+    if (!(sampleCount > 0)) return this.earlierC[node];
     const sinceUs = this.sinceSampleUs(node, atUs);
     return this.sum(node, this.earlierC[node], ({ currentA, lastsUs }) => {
-      return (currentA * (taken * lastsUs - Math.max(0, lastsUs - sinceUs))) / US_PER_S;
+      return (currentA * (sampleCount * lastsUs - Math.max(0, lastsUs - sinceUs))) / US_PER_S;
     });
   }
 
   /** Time since the last sample after the boot; `Infinity` if there is none. */
   private sinceSampleUs(node: number, atUs: number): number {
     const { sensor } = this.nodes[node];
-    const before = sensor?.countBefore(atUs) ?? 0;
-    return before > this.firstOrdinal[node] ? atUs - sensor!.timeUs(before - 1) : Number.POSITIVE_INFINITY;
+    const sampleCount = sensor?.countBefore(atUs) ?? 0;
+    return sampleCount > this.firstOrdinal[node] ? atUs - sensor!.timeUs(sampleCount - 1) : Number.POSITIVE_INFINITY;
   }
 
-  private sum(node: number, first: number, of: (sample: SampleDraw) => number): number {
+  private sum(node: number, initial: number, term: (sample: SampleDraw) => number): number {
     const { parts = [] } = this.nodes[node];
-    return parts.reduce((sum, { sample }) => (sample === undefined ? sum : sum + of(sample)), first);
+    return parts.reduce((sum, { sample }) => (sample === undefined ? sum : sum + term(sample)), initial);
   }
 }

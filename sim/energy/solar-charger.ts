@@ -8,7 +8,7 @@ import type { PowerSupply } from "./loads.ts";
 export class SolarCharger {
   private readonly panel: Panel;
   private readonly battery: BatteryModel;
-  private readonly part: Load = { currentA: 0.5, durationS: 0.5 }; // fractional, so that V8 stores doubles
+  private readonly stepLoad: Load = { currentA: 0.5, durationS: 0.5 }; // fractional, so that V8 stores doubles
   /** Minimum remaining charge during the last {@link draw}; `Infinity` if it only charged. */
   lowestC = Number.POSITIVE_INFINITY;
 
@@ -28,7 +28,7 @@ export class SolarCharger {
   }
 
   /** Whether a depleted battery has enough charge to restart its node. */
-  isReady(states: Float64Array, at: number): boolean {
+  canRestart(states: Float64Array, at: number): boolean {
     return this.battery.readyShare(states, at) >= this.panel.restart;
   }
 
@@ -37,23 +37,23 @@ export class SolarCharger {
    * @returns the solar charge that was used, C
    */
   draw(states: Float64Array, at: number, { currentA, durationS }: Readonly<Load>, fromUs: number): number {
-    const { battery, part } = this;
+    const { battery, stepLoad } = this;
     const endUs = fromUs + Math.round(durationS * US_PER_S);
     let harvestedC = 0;
-    let lastsUs = 0;
+    let stepUs = 0;
     this.lowestC = Number.POSITIVE_INFINITY;
-    for (let us = fromUs; us < endUs; us += lastsUs) {
-      const sunA = this.currentA(us);
-      lastsUs = Math.min(this.steadyUs(us), endUs - us);
-      part.durationS = lastsUs / US_PER_S;
-      if (sunA >= currentA) {
-        part.currentA = sunA - currentA;
-        harvestedC += battery.charge(states, at, part) + currentA * part.durationS;
+    for (let us = fromUs; us < endUs; us += stepUs) {
+      const solarA = this.currentA(us);
+      stepUs = Math.min(this.steadyUs(us), endUs - us);
+      stepLoad.durationS = stepUs / US_PER_S;
+      if (solarA >= currentA) {
+        stepLoad.currentA = solarA - currentA;
+        harvestedC += battery.charge(states, at, stepLoad) + currentA * stepLoad.durationS;
       } else {
-        part.currentA = currentA - sunA;
-        battery.draw(states, at, part);
+        stepLoad.currentA = currentA - solarA;
+        battery.draw(states, at, stepLoad);
         this.lowestC = Math.min(this.lowestC, battery.remainingC(states, at));
-        harvestedC += sunA * part.durationS;
+        harvestedC += solarA * stepLoad.durationS;
       }
     }
     return harvestedC;

@@ -5,7 +5,7 @@ import type { IntervalFault } from "./fault.ts";
 /** A fault with each node's role in it; 0 means unaffected. */
 export interface ActiveFault<F> {
   readonly fault: F;
-  readonly sides: Uint8Array;
+  readonly roles: Uint8Array;
 }
 
 interface ActiveFaultsOptions<F> {
@@ -19,19 +19,19 @@ const NONE: readonly ActiveFault<never>[] = [];
 
 /** Returns a mask of the nodes that a fault affects. */
 export function affectedNodeMask({ nodes }: IntervalFault, count: number): Uint8Array {
-  const sides = new Uint8Array(count);
-  for (const node of nodes) sides[node] = 1;
-  return sides;
+  const roles = new Uint8Array(count);
+  for (const node of nodes) roles[node] = 1;
+  return roles;
 }
 
 export class ActiveFaults<F extends IntervalFault> {
   private readonly faults: readonly F[];
   private readonly clock: Pick<Kernel, "nowUs">;
-  private readonly sidesOf: (fault: F) => Uint8Array;
+  private readonly rolesOf: (fault: F) => Uint8Array;
   private readonly lingersUs: number;
   private readonly ended: ((fault: F) => void) | undefined;
   /** Number of faults that have started. */
-  private begun = 0;
+  private startedCount = 0;
   /** When the next fault starts or an active one expires. */
   private nextChangeUs: number;
   private active: readonly ActiveFault<F>[] = [];
@@ -40,12 +40,12 @@ export class ActiveFaults<F extends IntervalFault> {
   constructor(
     faults: readonly F[],
     clock: Pick<Kernel, "nowUs">,
-    sidesOf: (fault: F) => Uint8Array,
+    rolesOf: (fault: F) => Uint8Array,
     { lingersUs = 0, ended }: ActiveFaultsOptions<F> = {},
   ) {
     this.faults = faults;
     this.clock = clock;
-    this.sidesOf = sidesOf;
+    this.rolesOf = rolesOf;
     this.lingersUs = lingersUs;
     this.ended = ended;
     this.nextChangeUs = faults.length > 0 ? faults[0].atUs : Number.POSITIVE_INFINITY;
@@ -60,25 +60,25 @@ export class ActiveFaults<F extends IntervalFault> {
   /** The active faults that affect a node. Allocates nothing if there are none. */
   at(node: number): readonly ActiveFault<F>[] {
     const current = this.now();
-    for (const { sides } of current) if (sides[node] !== 0) return current.filter((one) => one.sides[node] !== 0);
+    for (const { roles } of current) if (roles[node] !== 0) return current.filter((one) => one.roles[node] !== 0);
     return NONE;
   }
 
   private refresh(): void {
     const { nowUs } = this.clock;
     const { faults, lingersUs } = this;
-    const lasts = (fault: F) => {
+    const isActive = (fault: F) => {
       const isKept = fault.untilUs + lingersUs > nowUs;
       if (!isKept) this.ended?.(fault);
       return isKept;
     };
-    const active = this.active.filter(({ fault }) => lasts(fault));
-    for (; this.begun < faults.length && faults[this.begun].atUs <= nowUs; this.begun++) {
-      const fault = faults[this.begun];
-      if (lasts(fault)) active.push({ fault, sides: this.sidesOf(fault) });
+    const active = this.active.filter(({ fault }) => isActive(fault));
+    for (; this.startedCount < faults.length && faults[this.startedCount].atUs <= nowUs; this.startedCount++) {
+      const fault = faults[this.startedCount];
+      if (isActive(fault)) active.push({ fault, roles: this.rolesOf(fault) });
     }
     this.active = active;
-    this.nextChangeUs = this.begun < faults.length ? faults[this.begun].atUs : Number.POSITIVE_INFINITY;
+    this.nextChangeUs = this.startedCount < faults.length ? faults[this.startedCount].atUs : Number.POSITIVE_INFINITY;
     for (const { fault } of active) this.nextChangeUs = Math.min(this.nextChangeUs, fault.untilUs + lingersUs);
   }
 }

@@ -5,8 +5,8 @@ import { faultsOfKind, type WorldFault } from "./fault.ts";
 
 export class DuplicateMonitor implements Observer {
   /** Faults with at least one frame that was not dropped. */
-  readonly noticed = new Set<WorldFault>();
-  private dropped = 0;
+  readonly effectiveFaults = new Set<WorldFault>();
+  private droppedCount = 0;
 
   /** Returns `undefined` if no fault repeats frames. */
   static of(faults: readonly WorldFault[] | undefined): DuplicateMonitor | undefined {
@@ -14,19 +14,19 @@ export class DuplicateMonitor implements Observer {
     return repeating === 0 ? undefined : new DuplicateMonitor();
   }
 
-  noted(_node: number, fact: Fact): void {
-    if (fact === "duplicate") this.dropped++;
+  noted(_node: number, counter: Fact): void {
+    if (counter === "duplicate") this.droppedCount++;
   }
 
   /** Delivers a frame that a fault duplicated, and records whether it was dropped. */
-  handOver(fault: WorldFault, handOver: () => void): void {
-    const before = this.dropped;
-    handOver();
-    if (this.dropped === before) this.noticed.add(fault);
+  deliverCopy(fault: WorldFault, deliver: () => void): void {
+    const before = this.droppedCount;
+    deliver();
+    if (this.droppedCount === before) this.effectiveFaults.add(fault);
   }
 }
 
 /** Whether a fault's only effect is to repeat frames. */
 export function onlyDuplicatesFrames(fault: WorldFault): boolean {
-  return fault.kind === "replay" || (fault.kind === "arrivals" && fault.lateUs === 0);
+  return fault.kind === "replay" || (fault.kind === "arrivals" && fault.delayUs === 0);
 }

@@ -29,24 +29,22 @@ export function buildFaultEvents(
   isTraced: boolean,
 ): readonly (FaultEvent & { readonly atUs: number })[] {
   return faults.flatMap((fault) => {
-    const begins = { atUs: fault.atUs, fault, isOver: fault.kind === "up" };
-    if (isPowerFault(fault) || fault.kind === "join") return [begins];
+    const start = { atUs: fault.atUs, fault, isOver: fault.kind === "up" };
+    if (isPowerFault(fault) || fault.kind === "join") return [start];
     if (!isTraced) return [];
-    return fault.untilUs === Number.POSITIVE_INFINITY
-      ? [begins]
-      : [begins, { atUs: fault.untilUs, fault, isOver: true }];
+    return fault.untilUs === Number.POSITIVE_INFINITY ? [start] : [start, { atUs: fault.untilUs, fault, isOver: true }];
   });
 }
 
 /** Applies a fault event. A trace gets one row per affected node, recorded as the cause of the immediate effects. */
 export function applyFaultEvent(
-  { fault, isOver }: FaultEvent,
+  { fault, isOver: isEnd }: FaultEvent,
   atUs: number,
   { failures, joined, spec }: FaultEventContext,
 ): void {
   const { trace } = spec;
   if (trace !== undefined) {
-    const kind = trace.kind(`${isOver ? ENDS : BEGINS}${faultKindName(fault)}`, "node");
+    const kind = trace.kind(`${isEnd ? ENDS : BEGINS}${faultKindName(fault)}`, "node");
     const nodes = "nodes" in fault ? fault.nodes : [fault.node];
     for (const node of nodes) trace.current = trace.add(atUs, node, kind, NO_ROW, NOBODY, 0, 0);
   }
@@ -73,7 +71,7 @@ export function faultKindName(fault: WorldFault): string {
     case "loss":
       return fault.others === "all" ? "jammed" : "partition";
     case "arrivals":
-      return fault.lateUs === 0 ? "duplicated" : "delayed";
+      return fault.delayUs === 0 ? "duplicated" : "delayed";
     case "corrupt":
       return "corrupted";
     case "sensor":

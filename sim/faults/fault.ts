@@ -45,7 +45,7 @@ export interface FrameLossFault extends IntervalFault {
 export interface ArrivalFault extends IntervalFault {
   readonly kind: "arrivals";
   /** Extra delay; 0 means duplication. */
-  readonly lateUs: number;
+  readonly delayUs: number;
   /** Fraction of frames affected. */
   readonly share: number;
 }
@@ -55,7 +55,7 @@ export interface SensorFault extends IntervalFault {
   readonly kind: "sensor";
   /** Repeats the last value; the other fields are then ignored. */
   readonly isStuck: boolean;
-  /** Gain and offset, which ramp up linearly over `withinUs`. */
+  /** Gain and offset, which ramp up linearly over `rampUs`. */
   readonly gain: number;
   readonly offset: number;
   readonly withinUs: number;
@@ -76,14 +76,14 @@ export interface ClockFault extends IntervalFault {
 export interface BabbleFault extends IntervalFault {
   readonly kind: "babble";
   /** Interval between frames. */
-  readonly everyUs: number;
+  readonly intervalUs: number;
 }
 
 /** Nodes replay frames that they sent or received earlier. */
 export interface ReplayFault extends IntervalFault {
   readonly kind: "replay";
   /** Interval between frames. */
-  readonly everyUs: number;
+  readonly intervalUs: number;
   /** Minimum age of a replayed frame. */
   readonly ageUs: number;
 }

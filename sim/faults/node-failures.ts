@@ -6,10 +6,10 @@ import type { NodeDownFault, NodeUpFault, PowerFault, WorldFault } from "./fault
 export interface FailureTarget {
   isUp(node: number): boolean;
   /** A snapshot of the node's protocol state. */
-  memoryOf(node: number): PlainData;
+  snapshotOf(node: number): PlainData;
   /** The part of a state that survives memory loss, if any. */
-  storedOf(memory: PlainData): PlainData | undefined;
-  powerDown(node: number, isForGood: boolean): void;
+  persistentState(memory: PlainData): PlainData | undefined;
+  powerDown(node: number, isPermanent: boolean): void;
   /** @param memory state to restore; omitted for a cold start */
   boot(node: number, memory?: PlainData): void;
 }
@@ -48,7 +48,7 @@ export class NodeFailures {
   }
 
   #takeDown(fault: NodeDownFault): void {
-    const { node, isForGood } = fault;
+    const { node, isForGood: isPermanent } = fault;
     const down = this.#down.get(node);
     if (down !== undefined) {
       down.faults = [...down.faults, fault];
@@ -57,25 +57,25 @@ export class NodeFailures {
     const isUp = this.#nodes.isUp(node);
     this.#down.set(node, {
       faults: [fault],
-      memory: isUp ? this.#nodes.memoryOf(node) : undefined,
+      memory: isUp ? this.#nodes.snapshotOf(node) : undefined,
       isFirstBootPending: false,
     });
     if (!isUp) return;
     this.effectiveFaults.add(fault);
-    this.#nodes.powerDown(node, isForGood);
+    this.#nodes.powerDown(node, isPermanent);
   }
 
   #bringUp({ node, keepsMemory, atUs }: NodeUpFault): void {
     const down = this.#down.get(node)!;
-    const over = down.faults.findIndex((fault) => untilUs(fault) === atUs);
-    down.faults = down.faults.filter((_, i) => i !== Math.max(0, over));
+    const endedIndex = down.faults.findIndex((fault) => untilUs(fault) === atUs);
+    down.faults = down.faults.filter((_, i) => i !== Math.max(0, endedIndex));
     if (down.faults.length > 0) {
       if (down.memory !== undefined || down.isFirstBootPending) this.#markLongestEffective(down);
       return;
     }
     this.#down.delete(node);
     if (down.memory !== undefined) {
-      this.#nodes.boot(node, keepsMemory ? down.memory : this.#nodes.storedOf(down.memory));
+      this.#nodes.boot(node, keepsMemory ? down.memory : this.#nodes.persistentState(down.memory));
     } else if (down.isFirstBootPending) this.#nodes.boot(node);
   }
 

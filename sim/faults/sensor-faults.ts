@@ -33,13 +33,13 @@ export function applySensorFaults(
   const sensorFaults = faultsOfKind(faults, "sensor");
   if (sensorFaults.length === 0) return nodes;
   const key = streamKey(seed, "faults");
-  const ofNode = new Map<number, SensorFault[]>();
+  const faultsByNode = new Map<number, SensorFault[]>();
   for (const fault of sensorFaults)
-    for (const node of fault.nodes) (ofNode.get(node) ?? setAndReturn(ofNode, node, [])).push(fault);
+    for (const node of fault.nodes) (faultsByNode.get(node) ?? setAndReturn(faultsByNode, node, [])).push(fault);
   return nodes.map(({ name, sensor }, node) => {
-    const own = ofNode.get(node);
-    if (own === undefined || sensor === undefined) return { sensor };
-    return { sensor: new FaultySeries(sensor, own, deriveKey(key, name), effectiveFaults) };
+    const nodeFaults = faultsByNode.get(node);
+    if (nodeFaults === undefined || sensor === undefined) return { sensor };
+    return { sensor: new FaultySeries(sensor, nodeFaults, deriveKey(key, name), effectiveFaults) };
   });
 }
 
@@ -86,18 +86,22 @@ class FaultySeries implements MeasuredSeries {
       if (fault.isStuck) this.truth.read(Math.max(0, first - 1), Math.max(0, first - 1) + 1, this.value, this.label);
       for (let ordinal = Math.max(from, first); ordinal < until; ordinal++) {
         const i = ordinal - from;
-        const before = values[i];
-        values[i] = fault.isStuck ? this.value[0] : this.distort(fault, ordinal, before);
+        const original = values[i];
+        values[i] = fault.isStuck ? this.value[0] : this.distort(fault, ordinal, original);
         // Otherwise an oracle encoder would see through the fault.
         if (fault.isStuck) labels[i] = this.label[0];
-        if (values[i] !== before) this.effectiveFaults.add(fault);
+        if (values[i] !== original) this.effectiveFaults.add(fault);
       }
     }
   }
 
-  private distort({ gain, offset, withinUs, noise, atUs }: SensorFault, ordinal: number, value: number): number {
-    const lastedUs = this.truth.timeUs(ordinal) - atUs;
-    const ramp = lastedUs >= withinUs ? 1 : lastedUs / withinUs;
+  private distort(
+    { gain, offset, withinUs: rampUs, noise, atUs }: SensorFault,
+    ordinal: number,
+    value: number,
+  ): number {
+    const elapsedUs = this.truth.timeUs(ordinal) - atUs;
+    const ramp = elapsedUs >= rampUs ? 1 : elapsedUs / rampUs;
     return value * (1 + (gain - 1) * ramp) + offset * ramp + (noise === 0 ? 0 : noise * this.normal(atUs, ordinal));
   }
 

@@ -25,7 +25,7 @@ const EMPTY_PER_EVENT = 2;
 const MAX_TUNE_BACKOFF = 32;
 /** Half the range of differences that the wrapping {@link EventQueue.order} can represent. */
 const MAX_TUNE_INTERVAL = 1073741824;
-const COMPACT_FROM = 1024;
+const COMPACT_THRESHOLD = 1024;
 /** Number of events put into their buckets at once. */
 const BATCH_SIZE = 32;
 const NONE = -1;
@@ -34,10 +34,10 @@ export class EventQueue extends EventRing {
   private tunedAt = 0;
   private tuneAfter = 0;
   private tuneBackoff = 1;
-  private overflowed = 0;
+  private overflowCount = 0;
   /** Slots of events not yet in their buckets; none is due before the ring. */
   private readonly arrivals = new Int32Array(BATCH_SIZE);
-  private arrived = 0;
+  private arrivalCount = 0;
 
   /** @param tieKey see {@link EventRecords} */
   constructor(capacity = 1024, tieKey?: number) {
@@ -48,7 +48,7 @@ export class EventQueue extends EventRing {
 
   /** Number of pending events, excluding cancelled ones. */
   get size(): number {
-    return this.runEnd - this.runAt + this.heap.size + this.inRing + this.arrived - this.cancelled;
+    return this.runEnd - this.runAt + this.heap.size + this.inRing + this.arrivalCount - this.cancelled;
   }
 
   /** Adds an event due at {@link dueUs} and returns its slot. */
@@ -56,29 +56,29 @@ export class EventQueue extends EventRing {
     const slot = this.write(node, kind, a, b);
     if (this.dueUs < this.limitUs) this.putLate(slot);
     else {
-      this.arrivals[this.arrived++] = slot;
-      if (this.arrived === BATCH_SIZE) this.flushArrivals();
+      this.arrivals[this.arrivalCount++] = slot;
+      if (this.arrivalCount === BATCH_SIZE) this.flushArrivals();
     }
     return slot;
   }
 
   /** Inserts events in a batch, so that the cache misses on their buckets overlap. */
   private flushArrivals(): void {
-    const { arrivals, arrived } = this;
-    for (let index = 0; index < arrived; index++) {
+    const { arrivals, arrivalCount } = this;
+    for (let index = 0; index < arrivalCount; index++) {
       const slot = arrivals[index];
       if (!this.put(slot)) {
         this.heap.add(slot);
-        this.overflowed++;
+        this.overflowCount++;
       }
     }
-    this.arrived = 0;
+    this.arrivalCount = 0;
   }
 
   /** Cancels an event; returns whether it was still pending. */
   cancel(handle: EventHandle): boolean {
     if (!this.mark(handle)) return false;
-    if (this.cancelled > COMPACT_FROM && this.cancelled > this.size) this.rebuild(this.widthUs);
+    if (this.cancelled > COMPACT_THRESHOLD && this.cancelled > this.size) this.rebuild(this.widthUs);
     return true;
   }
 
@@ -98,7 +98,7 @@ export class EventQueue extends EventRing {
   /** Finds the next event, freeing cancelled ones on the way. */
   private findNext(): number {
     for (;;) {
-      const slot = this.earlier();
+      const slot = this.earliestSlot();
       if (slot < 0) {
         if (!this.advance()) return NONE;
       } else if (this.isCancelled(slot)) {
@@ -109,7 +109,7 @@ export class EventQueue extends EventRing {
   }
 
   /** The earlier of the run's and the heap's first event; −1 if neither is due before the ring. */
-  private earlier(): number {
+  private earliestSlot(): number {
     const inRun = this.run[this.runAt];
     const inHeap = this.heap.slots[0];
     const heapUs = this.heap.times[0];
@@ -150,9 +150,9 @@ export class EventQueue extends EventRing {
     const events = (this.order - this.tunedAt) | 0;
     const perRun = events / (this.opened + 1);
     let { widthUs } = this;
-    if (perRun > 64 && this.overflowed * 4 < events)
+    if (perRun > 64 && this.overflowCount * 4 < events)
       widthUs = Math.max(1, widthUs / (1 << (31 - Math.clz32(perRun / 16))));
-    else if (this.overflowed * 16 > events && perRun < MAX_RUN_LENGTH) widthUs = Math.min(widthUs * 4, MAX_WIDTH_US);
+    else if (this.overflowCount * 16 > events && perRun < MAX_RUN_LENGTH) widthUs = Math.min(widthUs * 4, MAX_WIDTH_US);
     else if (this.scanned > EMPTY_PER_EVENT * events) widthUs = Math.min(widthUs * 8, MAX_WIDTH_US);
     if (widthUs === this.widthUs) {
       this.tuneBackoff = Math.max(1, this.tuneBackoff / 2);
@@ -166,7 +166,7 @@ export class EventQueue extends EventRing {
   private resetTuning(): void {
     this.tunedAt = this.order;
     this.tuneAfter = Math.min(this.capacity * TUNE_EVERY * this.tuneBackoff, MAX_TUNE_INTERVAL);
-    this.overflowed = 0;
+    this.overflowCount = 0;
     this.opened = 0;
     this.scanned = 0;
   }
@@ -197,7 +197,7 @@ export class EventQueue extends EventRing {
   private rebuild(widthUs: number, buckets = this.buckets): void {
     this.reset(buckets, widthUs, this.firstUs());
     this.resetTuning();
-    this.arrived = 0;
+    this.arrivalCount = 0;
     for (let slot = 0; slot < this.capacity; slot++) {
       if (this.isFree(slot)) continue;
       if (this.isCancelled(slot)) {
@@ -209,7 +209,7 @@ export class EventQueue extends EventRing {
 }
 
 function bucketsFor(capacity: number): number {
-  const few = Math.min(capacity * BUCKETS_PER_RECORD_SMALL, MAX_BUCKETS_SMALL);
-  const wanted = Math.max(capacity * BUCKETS_PER_RECORD, few, MIN_BUCKETS);
-  return 1 << (32 - Math.clz32(wanted - 1));
+  const smallQueueBuckets = Math.min(capacity * BUCKETS_PER_RECORD_SMALL, MAX_BUCKETS_SMALL);
+  const target = Math.max(capacity * BUCKETS_PER_RECORD, smallQueueBuckets, MIN_BUCKETS);
+  return 1 << (32 - Math.clz32(target - 1));
 }

@@ -114,7 +114,7 @@ export class EventRing extends EventRecords {
   protected limitUs = 0.5;
   /** A power of two, so that dividing by it is exact. */
   protected widthUs = 0.5;
-  private perUs = 0.5;
+  private bucketsPerUs = 0.5;
   /** The bucket that starts at `limitUs`; a multiple of 32. */
   private position = 0;
   /** Each bucket's most recently added slot, or −1. */
@@ -131,7 +131,7 @@ export class EventRing extends EventRecords {
 
   /** Puts an event into its bucket. Returns false if its time is outside the ring. */
   protected put(slot: number): boolean {
-    const ahead = (this.timeOf(slot) - this.limitUs) * this.perUs;
+    const ahead = (this.timeOf(slot) - this.limitUs) * this.bucketsPerUs;
     if (!(ahead >= 0 && ahead < this.buckets)) return false;
     const bucket = (this.position + (ahead | 0)) & (this.buckets - 1);
     const { heads } = this;
@@ -207,8 +207,8 @@ export class EventRing extends EventRecords {
     this.inRing = 0;
     this.position = 0;
     this.widthUs = widthUs;
-    this.perUs = 1 / widthUs;
-    if (firstUs < Number.POSITIVE_INFINITY) this.limitUs = Math.floor(firstUs * this.perUs) * widthUs;
+    this.bucketsPerUs = 1 / widthUs;
+    if (firstUs < Number.POSITIVE_INFINITY) this.limitUs = Math.floor(firstUs * this.bucketsPerUs) * widthUs;
   }
 
   protected clearRun(): void {
@@ -233,11 +233,11 @@ export class EventRing extends EventRecords {
 
   /** One insertion-sort step for the event at index `from`. */
   protected sink(from: number): void {
-    const { run, runUs, runAt } = this;
+    const { run, runUs, runAt: runIndex } = this;
     const timeUs = runUs[from];
     const slot = run[from];
     let index = from;
-    while (index > runAt) {
+    while (index > runIndex) {
       const beforeUs = runUs[index - 1];
       if (beforeUs < timeUs || (beforeUs === timeUs && this.precedes(run[index - 1], slot))) break;
       runUs[index] = beforeUs;

@@ -14,7 +14,7 @@ const INITIAL_CAPACITY = 1024;
 export class Kernel {
   /** Current simulation time. */
   nowUs = 0.5; // fractional, so that V8 stores the field as a double from the start
-  /** Number of events fired, including those replaced by {@link pass}. */
+  /** Number of events fired, including those replaced by {@link advance}. */
   fired = 0;
   /** The registered name of each event kind. */
   readonly kindNames: string[] = [];
@@ -109,20 +109,20 @@ export class Kernel {
 
   /**
    * Whether no other event is due and the run continues for `durationUs`. If so, the current handler may process its consequences inline,
-   * using {@link pass} instead of events.
+   * using {@link advance} instead of events.
    */
   isQuietFor(durationUs: number): boolean {
-    const thenUs = this.nowUs + durationUs;
-    return thenUs < this.untilUs && thenUs < this.nextTimeUs();
+    const endUs = this.nowUs + durationUs;
+    return endUs < this.untilUs && endUs < this.nextTimeUs();
   }
 
-  /** Advances time within a quiet period, counting as one event. */
+  /** Advances time within an idle period, counting as one event. */
   pass(delayUs: number): void {
     this.nowUs += delayUs;
     this.fired++;
   }
 
-  /** Advances time if the period is quiet, and returns whether it did. Call it only at the end of a handler. */
+  /** Advances time if the period is idle, and returns whether it did. Call it only at the end of a handler. */
   skip(delayUs: number): boolean {
     if (!this.isQuietFor(delayUs)) return false;
     this.pass(delayUs);

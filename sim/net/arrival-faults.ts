@@ -30,43 +30,45 @@ interface Arrival {
 
 /** Wraps a receiver with the faults that duplicate or delay frames, if there are any. */
 export function withArrivalFaults(
-  above: FrameReceiver,
+  upper: FrameReceiver,
   faults: readonly WorldFault[] | undefined,
   links: LinkKeyCache | undefined,
   parts: ArrivalParts,
 ): FrameReceiver {
   const arrivalFaults = faultsOfKind(faults, "arrivals");
   return links === undefined || arrivalFaults.length === 0
-    ? above
-    : new FaultyReceiver(above, arrivalFaults, links, parts);
+    ? upper
+    : new FaultyReceiver(upper, arrivalFaults, links, parts);
 }
 
 class FaultyReceiver implements FrameReceiver {
-  private readonly above: FrameReceiver;
+  private readonly upper: FrameReceiver;
   private readonly parts: ArrivalParts;
   private readonly links: LinkKeyCache;
-  private readonly current: ActiveFaults<ArrivalFault>;
-  private readonly late = new Map<number, Arrival>();
-  private lateCount = 0;
-  private readonly lateKind: number;
+  private readonly activeFaults: ActiveFaults<ArrivalFault>;
+  private readonly delayed = new Map<number, Arrival>();
+  private delayedCount = 0;
+  private readonly delayedKind: number;
   private readonly counts: LinkFrameCounter;
 
-  constructor(above: FrameReceiver, faults: readonly ArrivalFault[], links: LinkKeyCache, parts: ArrivalParts) {
-    this.above = above;
+  constructor(upper: FrameReceiver, faults: readonly ArrivalFault[], links: LinkKeyCache, parts: ArrivalParts) {
+    this.upper = upper;
     this.parts = parts;
     this.links = links;
-    this.current = new ActiveFaults(faults, parts.kernel, (fault) => affectedNodeMask(fault, parts.nodeKeys.length));
+    this.activeFaults = new ActiveFaults(faults, parts.kernel, (fault) =>
+      affectedNodeMask(fault, parts.nodeKeys.length),
+    );
     this.counts = new LinkFrameCounter(parts.kernel, parts.nodeKeys.length);
-    this.lateKind = parts.kernel.register("late frame", (node, number) => this.deliverDelayed(node, number));
+    this.delayedKind = parts.kernel.register("late frame", (node, id) => this.deliverDelayed(node, id));
   }
 
   sendEnded(node: number, token: number, outcome: SendOutcome): void {
-    this.above.sendEnded(node, token, outcome);
+    this.upper.sendEnded(node, token, outcome);
   }
 
   frameArrived(node: number, frame: Uint8Array, from: Address): void {
-    const current = this.current.at(node);
-    if (current.length === 0) this.above.frameArrived(node, frame, from);
+    const current = this.activeFaults.at(node);
+    if (current.length === 0) this.upper.frameArrived(node, frame, from);
     else this.applyFaults(node, frame, from, current);
   }
 
@@ -77,38 +79,38 @@ class FaultyReceiver implements FrameReceiver {
     current: readonly ActiveFault<ArrivalFault>[],
   ): void {
     const { effectiveFaults, ledger } = this.parts;
-    const before = this.counts.add(from, node);
-    const applicable = current.filter(({ fault }) => this.isAffected(fault, from, node, before));
+    const repeat = this.counts.add(from, node);
+    const applicable = current.filter(({ fault }) => this.isAffected(fault, from, node, repeat));
     for (const { fault } of applicable) effectiveFaults.add(fault);
-    const lateUs = applicable.reduce((sum, { fault }) => sum + fault.lateUs, 0);
-    const duplicating = applicable.filter(({ fault }) => fault.lateUs === 0);
-    for (const again of [undefined, ...duplicating]) {
+    const delayUs = applicable.reduce((sum, { fault }) => sum + fault.delayUs, 0);
+    const duplicating = applicable.filter(({ fault }) => fault.delayUs === 0);
+    for (const duplicate of [undefined, ...duplicating]) {
       if (!ledger.isUp(node)) return;
-      if (lateUs > 0) this.hold(node, { frame: copyFrame(frame), from, duplicatedBy: again?.fault }, lateUs);
-      else this.deliver(node, { frame, from, duplicatedBy: again?.fault });
+      if (delayUs > 0) this.hold(node, { frame: copyFrame(frame), from, duplicatedBy: duplicate?.fault }, delayUs);
+      else this.deliver(node, { frame, from, duplicatedBy: duplicate?.fault });
     }
   }
 
   /** Delay and duplication use separate RNG streams. */
-  private isAffected({ lateUs, share }: ArrivalFault, from: number, to: number, before: number): boolean {
-    const key = deriveKeyFrom(this.links.of(from, to).frame, { k0: lateUs === 0 ? 1 : 2, k1: 0 });
-    return uniformAt(key, this.parts.kernel.nowUs, before) < share;
+  private isAffected({ delayUs, share }: ArrivalFault, from: number, to: number, repeat: number): boolean {
+    const key = deriveKeyFrom(this.links.of(from, to).frame, { k0: delayUs === 0 ? 1 : 2, k1: 0 });
+    return uniformAt(key, this.parts.kernel.nowUs, repeat) < share;
   }
 
-  private hold(node: number, late: Arrival, lateUs: number): void {
-    const number = this.lateCount++ | 0;
-    this.late.set(number, late);
-    this.parts.kernel.after(lateUs, node, this.lateKind, number);
+  private hold(node: number, arrival: Arrival, delayUs: number): void {
+    const id = this.delayedCount++ | 0;
+    this.delayed.set(id, arrival);
+    this.parts.kernel.after(delayUs, node, this.delayedKind, id);
   }
 
-  private deliverDelayed(node: number, number: number): void {
-    const late = this.late.get(number)!;
-    this.late.delete(number);
-    if (this.parts.ledger.isUp(node)) this.deliver(node, late);
+  private deliverDelayed(node: number, id: number): void {
+    const arrival = this.delayed.get(id)!;
+    this.delayed.delete(id);
+    if (this.parts.ledger.isUp(node)) this.deliver(node, arrival);
   }
 
-  private deliver(node: number, { frame, from, duplicatedBy: again }: Arrival): void {
-    if (again === undefined) this.above.frameArrived(node, frame, from);
-    else this.parts.copies!.handOver(again, () => this.above.frameArrived(node, frame, from));
+  private deliver(node: number, { frame, from, duplicatedBy }: Arrival): void {
+    if (duplicatedBy === undefined) this.upper.frameArrived(node, frame, from);
+    else this.parts.copies!.deliverCopy(duplicatedBy, () => this.upper.frameArrived(node, frame, from));
   }
 }

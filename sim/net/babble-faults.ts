@@ -15,30 +15,30 @@ interface BabbleParts {
   readonly effectiveFaults: Set<WorldFault>;
 }
 
-/** Schedules the garbage frames. Returns a receiver that hides their send outcomes from `above`. */
+/** Schedules the garbage frames. Returns a receiver that hides their send outcomes from `upper`. */
 export function startBabbling(
-  above: FrameReceiver,
+  upper: FrameReceiver,
   faults: readonly WorldFault[] | undefined,
-  carrier: LinkLayer,
+  linkLayer: LinkLayer,
   parts: BabbleParts,
 ): FrameReceiver {
   const babbling = faultsOfKind(faults, "babble");
-  if (babbling.length === 0) return above;
+  if (babbling.length === 0) return upper;
   const { kernel, ledger, effectiveFaults } = parts;
-  const kind = kernel.register("babble", (node, which) => {
-    const fault = babbling[which];
+  const kind = kernel.register("babble", (node, faultIndex) => {
+    const fault = babbling[faultIndex];
     if (kernel.nowUs >= fault.untilUs) return;
-    kernel.after(fault.everyUs, node, kind, which);
+    kernel.after(fault.intervalUs, node, kind, faultIndex);
     if (!ledger.isUp(node)) return;
     effectiveFaults.add(fault);
-    carrier.broadcast(node, NOISE, UNTRACKED_TOKEN, undefined);
+    linkLayer.broadcast(node, NOISE, UNTRACKED_TOKEN, undefined);
   });
   for (const [which, { atUs, nodes }] of babbling.entries())
     for (const node of nodes) kernel.schedule(atUs, node, kind, which);
   return {
-    frameArrived: (node, frame, from) => above.frameArrived(node, frame, from),
+    frameArrived: (node, frame, from) => upper.frameArrived(node, frame, from),
     sendEnded: (node, token, outcome) => {
-      if (token !== UNTRACKED_TOKEN) above.sendEnded(node, token, outcome);
+      if (token !== UNTRACKED_TOKEN) upper.sendEnded(node, token, outcome);
     },
   };
 }

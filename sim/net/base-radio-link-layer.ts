@@ -43,9 +43,9 @@ export abstract class BaseRadioLinkLayer<Spec extends { readonly rows: RadioRows
   protected abstract rekey(frameError: RngKeyArray, backoff: RngKeyArray): void;
 
   neighbours(node: number): readonly Address[] {
-    const known = this.neighbourCache.get(node) ?? this.neighboursOf(node);
-    this.neighbourCache.set(node, known);
-    return known;
+    const neighbours = this.neighbourCache.get(node) ?? this.neighboursOf(node);
+    this.neighbourCache.set(node, neighbours);
+    return neighbours;
   }
 
   signalStrengthDbm(node: number, from: Address): number | undefined {

@@ -29,34 +29,34 @@ interface CorruptionParts {
 
 /** Wraps a network listener with the corruption faults, if there are any. */
 export function withCorruptionFaults(
-  nodes: NetworkListener,
+  listener: NetworkListener,
   faults: readonly WorldFault[] | undefined,
   links: LinkKeyCache | undefined,
   parts: CorruptionParts,
 ): NetworkListener {
   const corruptionFaults = faultsOfKind(faults, "corrupt");
-  if (links === undefined || corruptionFaults.length === 0) return nodes;
-  const read = createCorrupter(corruptionFaults, links, parts);
+  if (links === undefined || corruptionFaults.length === 0) return listener;
+  const corrupt = createCorrupter(corruptionFaults, links, parts);
   return {
     frameArrived(node, frame, from, sentUs) {
-      const bytes = read(node, frame, from);
-      if (bytes === frame || !parts.detectsCorruption()) nodes.frameArrived(node, bytes, from, sentUs);
-      else nodes.malformed(node);
+      const bytes = corrupt(node, frame, from);
+      if (bytes === frame || !parts.detectsCorruption()) listener.frameArrived(node, bytes, from, sentUs);
+      else listener.malformed(node);
     },
     datagramArrived(node, datagram, from) {
-      const bytes = read(node, datagram, from);
-      if (bytes === datagram || !parts.detectsCorruption()) nodes.datagramArrived(node, bytes, from);
-      else nodes.malformed(node);
+      const bytes = corrupt(node, datagram, from);
+      if (bytes === datagram || !parts.detectsCorruption()) listener.datagramArrived(node, bytes, from);
+      else listener.malformed(node);
     },
     // Each chunk of a stream counts as a message, and uses the RNG key of the node's link to itself.
-    streamData: (node, stream, bytes) => nodes.streamData(node, stream, read(node, bytes, node)),
-    sendEnded: (node, token, outcome) => nodes.sendEnded(node, token, outcome),
-    malformed: (node) => nodes.malformed(node),
-    tooLong: (node) => nodes.tooLong(node),
-    streamOpened: (node, stream, incoming) => nodes.streamOpened(node, stream, incoming),
-    streamWritable: (node, stream) => nodes.streamWritable(node, stream),
-    streamClosed: (node, stream, why) => nodes.streamClosed(node, stream, why),
-    random: (node) => nodes.random(node),
+    streamData: (node, stream, bytes) => listener.streamData(node, stream, corrupt(node, bytes, node)),
+    sendEnded: (node, token, outcome) => listener.sendEnded(node, token, outcome),
+    malformed: (node) => listener.malformed(node),
+    tooLong: (node) => listener.tooLong(node),
+    streamOpened: (node, stream, incoming) => listener.streamOpened(node, stream, incoming),
+    streamWritable: (node, stream) => listener.streamWritable(node, stream),
+    streamClosed: (node, stream, why) => listener.streamClosed(node, stream, why),
+    random: (node) => listener.random(node),
   };
 }
 

@@ -18,7 +18,7 @@ export class DuplicateFilter {
   private readonly ignored: Int32Array;
   private readonly identityOf: (datagram: Uint8Array) => string | undefined;
   private readonly ids = new Map<string, number>();
-  private latest = NO_MESSAGE;
+  private lastId = NO_MESSAGE;
   /** Caches the last lookup, since a flood reaches many nodes in a row. */
   private cachedIdentity: string | undefined;
   private cachedId = NO_MESSAGE;
@@ -62,9 +62,9 @@ export class DuplicateFilter {
 
   private assignId(identity: string): number {
     if (this.ids.size === MAX_MESSAGE_IDS) this.ids.clear();
-    this.latest++;
-    this.ids.set(identity, this.latest);
-    return this.latest;
+    this.lastId++;
+    this.ids.set(identity, this.lastId);
+    return this.lastId;
   }
 }
 

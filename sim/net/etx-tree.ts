@@ -27,14 +27,14 @@ export function etxTree(
   const paths = new ShortestPaths(graph.order);
   for (const root of roots) {
     if (!(root >= 0 && root < graph.order)) throw new RangeError(`root ${root} is not in the graph`);
-    paths.offer(root, 0, 0, NO_PARENT);
+    paths.relax(root, 0, 0, NO_PARENT);
   }
   for (let from = paths.settle(); from !== undefined; from = paths.settle()) {
     if (isLeaf?.[from] === 1) continue;
     for (const vertex of graph.neighbours[from]) {
       if (paths.isSettled(vertex)) continue;
       const cost = paths.cost[from] + expectedTransmissions(vertex, from, linkLoss);
-      if (cost < Number.POSITIVE_INFINITY) paths.offer(vertex, cost, paths.hops[from] + 1, from);
+      if (cost < Number.POSITIVE_INFINITY) paths.relax(vertex, cost, paths.hops[from] + 1, from);
     }
   }
   return paths.parent;
@@ -77,7 +77,7 @@ class ShortestPaths {
   }
 
   /** Relaxes the path to an unsettled vertex. */
-  offer(vertex: number, cost: number, hops: number, parent: number): void {
+  relax(vertex: number, cost: number, hops: number, parent: number): void {
     const difference = cost - this.cost[vertex] || hops - this.hops[vertex] || parent - this.parent[vertex];
     if (difference >= 0) return;
     this.cost[vertex] = cost;
@@ -100,18 +100,18 @@ class ShortestPaths {
     return (this.cost[a] - this.cost[b] || this.hops[a] - this.hops[b] || a - b) < 0;
   }
 
-  #put(vertex: number, place: number): void {
-    this.#heap[place] = vertex;
-    this.#heapIndex[vertex] = place;
+  #put(vertex: number, index: number): void {
+    this.#heap[index] = vertex;
+    this.#heapIndex[vertex] = index;
   }
 
-  #siftUp(place: number, vertex: number): void {
-    let at = place;
+  #siftUp(index: number, vertex: number): void {
+    let at = index;
     while (at > 0) {
-      const above = (at - 1) >> 1;
-      if (!this.#isBefore(vertex, this.#heap[above])) break;
-      this.#put(this.#heap[above], at);
-      at = above;
+      const parentIndex = (at - 1) >> 1;
+      if (!this.#isBefore(vertex, this.#heap[parentIndex])) break;
+      this.#put(this.#heap[parentIndex], at);
+      at = parentIndex;
     }
     this.#put(vertex, at);
   }
@@ -119,12 +119,12 @@ class ShortestPaths {
   #siftDown(vertex: number): void {
     let at = 0;
     for (;;) {
-      let below = 2 * at + 1;
-      if (below >= this.#size) break;
-      if (below + 1 < this.#size && this.#isBefore(this.#heap[below + 1], this.#heap[below])) below++;
-      if (!this.#isBefore(this.#heap[below], vertex)) break;
-      this.#put(this.#heap[below], at);
-      at = below;
+      let child = 2 * at + 1;
+      if (child >= this.#size) break;
+      if (child + 1 < this.#size && this.#isBefore(this.#heap[child + 1], this.#heap[child])) child++;
+      if (!this.#isBefore(this.#heap[child], vertex)) break;
+      this.#put(this.#heap[child], at);
+      at = child;
     }
     this.#put(vertex, at);
   }

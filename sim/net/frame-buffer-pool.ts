@@ -23,9 +23,9 @@ export class FrameBufferPool {
 
   /** Whether a frame is the buffer last acquired and must therefore be released. True only once. */
   isGiven(frame: Uint8Array): boolean {
-    const isGiven = frame === this.lastAcquired;
+    const isPooled = frame === this.lastAcquired;
     this.lastAcquired = NO_BYTES;
-    return isGiven;
+    return isPooled;
   }
 
   /**

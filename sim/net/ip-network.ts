@@ -44,22 +44,22 @@ interface Datagram {
 const RANK: { readonly [outcome in SendOutcome]: number } = { acknowledged: 0, sent: 1, lost: 2, dropped: 3 };
 
 export class DatagramTracker {
-  private readonly all: Datagram[] = [];
-  private readonly free: number[] = [];
+  private readonly datagrams: Datagram[] = [];
+  private readonly freeHandles: number[] = [];
   /** Death count of the nodes that have died. */
   private readonly deaths = new Map<number, number>();
-  private readonly ended: (node: number, token: number, outcome: SendOutcome) => void;
+  private readonly onEnded: (node: number, token: number, outcome: SendOutcome) => void;
 
-  constructor(ended: (node: number, token: number, outcome: SendOutcome) => void) {
-    this.ended = ended;
+  constructor(onEnded: (node: number, token: number, outcome: SendOutcome) => void) {
+    this.onEnded = onEnded;
   }
 
   /** Registers a datagram and returns the handle that its frames carry as their token. */
   begin(node: number, token: number | undefined, frames: number): number {
-    let handle = this.free.pop();
+    let handle = this.freeHandles.pop();
     if (handle === undefined) {
-      handle = this.all.length;
-      this.all.push({
+      handle = this.datagrams.length;
+      this.datagrams.push({
         node,
         token,
         framesLeft: frames,
@@ -68,7 +68,7 @@ export class DatagramTracker {
       });
       return handle;
     }
-    const datagram = this.all[handle];
+    const datagram = this.datagrams[handle];
     datagram.node = node;
     datagram.token = token;
     datagram.framesLeft = frames;
@@ -79,21 +79,21 @@ export class DatagramTracker {
 
   /** The handle of a node's in-flight datagram with this token, or −1. */
   handleOf(node: number, token: number): number {
-    return this.all.findIndex(
+    return this.datagrams.findIndex(
       (one) =>
         one.node === node && one.token === token && one.framesLeft > 0 && one.incarnation === this.incarnationOf(node),
     );
   }
 
   frameEnded(handle: number, outcome: SendOutcome): void {
-    const datagram = this.all[handle];
+    const datagram = this.datagrams[handle];
     if (datagram.incarnation !== this.incarnationOf(datagram.node)) return;
     if (RANK[outcome] > RANK[datagram.outcome]) datagram.outcome = outcome;
     if (--datagram.framesLeft > 0) return;
     const { node, token } = datagram;
-    const whole = datagram.outcome;
-    this.free.push(handle);
-    if (token !== undefined) this.ended(node, token, whole);
+    const finalOutcome = datagram.outcome;
+    this.freeHandles.push(handle);
+    if (token !== undefined) this.onEnded(node, token, finalOutcome);
   }
 
   /** Drops a dead node's datagrams without reporting them. Their handles are not reused. */
@@ -106,12 +106,12 @@ export class DatagramTracker {
   }
 }
 
-const TAGS = 65536;
+const TAG_COUNT = 65536;
 
 /** Dependencies of the network layer. */
 export interface IpNetworkParts {
   readonly kernel: Kernel;
-  readonly carrier: LinkLayer;
+  readonly linkLayer: LinkLayer;
   readonly routes: Routes;
   readonly listener: NetworkListener;
   /** Called for each routed packet that reaches its destination; `undefined` without observers. */
@@ -130,7 +130,7 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
   private readonly datagrams: DatagramTracker;
   private readonly reassemblers: (Reassembler | undefined)[] = [];
   private readonly tags: (number | undefined)[] = [];
-  private readonly buffer = (bytes: number): Uint8Array => this.parts.carrier.buffer(bytes);
+  private readonly buffer = (bytes: number): Uint8Array => this.parts.linkLayer.buffer(bytes);
   private readonly scratchUdpPacket = {
     kind: "udp",
     source: 0,
@@ -207,12 +207,12 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
   }
 
   nodeUp(node: number): void {
-    this.parts.carrier.nodeUp(node);
+    this.parts.linkLayer.nodeUp(node);
     this.parts.rpl?.nodeUp(node);
   }
 
   nodeDown(node: number): void {
-    this.parts.carrier.nodeDown(node);
+    this.parts.linkLayer.nodeDown(node);
     this.streams.nodeDown(node);
     this.datagrams.forget(node);
     this.reassemblers[node] = undefined;
@@ -261,7 +261,7 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     if (destination !== undefined && destination !== node && packet.hopLimit > 1)
       this.route(node, { ...packet, hopLimit: packet.hopLimit - 1 });
     else if (destination !== node) listener.malformed(node);
-    else if (packet.kind === "tcp") this.streams.arrived(node, packet.source, packet.payload);
+    else if (packet.kind === "tcp") this.streams.onSegment(node, packet.source, packet.payload);
     else this.datagramArrived(node, packet);
   }
 
@@ -311,18 +311,18 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     except?: Address,
     isTimed = false,
   ): void {
-    const { carrier, listener, routes, medium } = this.parts;
-    const isBare = medium?.isDriven === true && isSingleHop(packet);
-    const bytes = isBare
+    const { linkLayer, listener, routes, medium } = this.parts;
+    const isRaw = medium?.isDriven === true && isSingleHop(packet);
+    const bytes = isRaw
       ? this.copyToFrameBuffer(packet.payload)
       : compress(packet, routes.addressOf(node), to === undefined ? ALL_NODES : routes.addressOf(to), this.buffer);
-    if (bytes.length > carrier.mtuBytes && (isBare || uncompressedBytes(bytes) > MTU_BYTES)) {
+    if (bytes.length > linkLayer.mtuBytes && (isRaw || uncompressedBytes(bytes) > MTU_BYTES)) {
       listener.tooLong(node);
       if (token !== undefined) listener.sendEnded(node, token, "dropped");
       return;
     }
     let handle: number;
-    if (bytes.length <= carrier.mtuBytes) {
+    if (bytes.length <= linkLayer.mtuBytes) {
       // Only unfragmented packets carry their age.
       cachePacket(bytes, packet, isTimed ? this.parts.kernel.nowUs : undefined);
       handle = this.trackDatagram(node, to, token, 1, except);
@@ -330,7 +330,7 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     } else {
       // TCP segments are immutable, but a datagram's buffer may be reused before all fragments arrive.
       cachePacket(bytes, packet.kind === "tcp" ? packet : { ...packet, payload: packet.payload.slice() });
-      const frames = fragment(bytes, carrier.mtuBytes, this.nextTag(node));
+      const frames = fragment(bytes, linkLayer.mtuBytes, this.nextTag(node));
       handle = this.trackDatagram(node, to, token, frames.length, except);
       for (const frame of frames) this.sendFrame(node, to, frame, handle, except);
     }
@@ -352,14 +352,14 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     frames: number,
     except: Address | undefined,
   ): number {
-    const { carrier, rpl } = this.parts;
-    const copies = carrier.isInstant
+    const { linkLayer, rpl } = this.parts;
+    const copies = linkLayer.isInstant
       ? 0
-      : to !== undefined || carrier.sharedMedium
+      : to !== undefined || linkLayer.sharedMedium
         ? 1
         : this.broadcastLinkCount(node, except);
     const handle = copies === 0 ? UNTRACKED_TOKEN : this.datagrams.begin(node, token, frames * copies);
-    rpl?.sent(node, to, handle);
+    rpl?.onSent(node, to, handle);
     return handle;
   }
 
@@ -370,18 +370,18 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     handle: number,
     except: Address | undefined,
   ): void {
-    if (to === undefined) this.parts.carrier.broadcast(node, frame, handle, except);
-    else this.parts.carrier.send(node, to, frame, handle);
+    if (to === undefined) this.parts.linkLayer.broadcast(node, frame, handle, except);
+    else this.parts.linkLayer.send(node, to, frame, handle);
   }
 
   private broadcastLinkCount(node: number, except: Address | undefined): number {
-    const neighbours = this.parts.carrier.neighbours(node);
+    const neighbours = this.parts.linkLayer.neighbours(node);
     return neighbours.length - (except !== undefined && neighbours.includes(except) ? 1 : 0);
   }
 
   private nextTag(node: number): number {
     const tag = this.tags[node] ?? 0;
-    this.tags[node] = (tag + 1) % TAGS;
+    this.tags[node] = (tag + 1) % TAG_COUNT;
     return tag;
   }
 }

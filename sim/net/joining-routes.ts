@@ -31,13 +31,15 @@ export class JoiningRoutes {
   }
 
   /** Lets newly joined nodes relay. A sleepy leaf gets a new parent only if its radio can switch. */
-  joined(nowUs: number, carrier: StochasticLinkLayer): void {
+  joined(nowUs: number, linkLayer: StochasticLinkLayer): void {
     const { routes, nodes, medium } = this.parts;
     const parents = this.parentsAt(nowUs);
     const changed = nodes.flatMap((_, node) => (routes.nextHopToGateway(node) === parents[node] ? [] : [node]));
-    const sleeping = changed.filter((node) => medium.hearsBroadcasts?.(node) === false && parents[node] !== NO_PARENT);
-    for (const node of sleeping)
-      if (carrier.changeParent?.(node, parents[node]) !== true) parents[node] = routes.nextHopToGateway(node)!;
+    const sleepyLeaves = changed.filter(
+      (node) => medium.hearsBroadcasts?.(node) === false && parents[node] !== NO_PARENT,
+    );
+    for (const node of sleepyLeaves)
+      if (linkLayer.changeParent?.(node, parents[node]) !== true) parents[node] = routes.nextHopToGateway(node)!;
     routes.replan(parents);
   }
 
@@ -48,7 +50,7 @@ export class JoiningRoutes {
     const isLeaf = Uint8Array.from(nodes, (node) => (node.isLeaf === true ? 1 : 0));
     const finalParents = etxTree(graph, gateways, meanLoss, isLeaf);
     for (const { atUs, nodes: joining } of this.joins) if (atUs > nowUs) for (const node of joining) isLeaf[node] = 1;
-    const now = etxTree(graph, gateways, meanLoss, isLeaf);
-    return now.map((parent, node) => (parent === NO_PARENT ? finalParents[node] : parent));
+    const currentParents = etxTree(graph, gateways, meanLoss, isLeaf);
+    return currentParents.map((parent, node) => (parent === NO_PARENT ? finalParents[node] : parent));
   }
 }

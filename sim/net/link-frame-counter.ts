@@ -4,8 +4,8 @@ import type { Kernel } from "../kernel/kernel.ts";
 export class LinkFrameCounter {
   private readonly clock: Pick<Kernel, "nowUs">;
   private readonly nodes: number;
-  private readonly arrived = new Map<number, number>();
-  private arrivedUs = -1;
+  private readonly counts = new Map<number, number>();
+  private instantUs = -1;
 
   constructor(clock: Pick<Kernel, "nowUs">, nodes: number) {
     this.clock = clock;
@@ -15,11 +15,11 @@ export class LinkFrameCounter {
   /** Counts a frame and returns the previous count. */
   add(from: number, to: number): number {
     const { nowUs } = this.clock;
-    if (this.arrivedUs !== nowUs) this.arrived.clear();
-    this.arrivedUs = nowUs;
+    if (this.instantUs !== nowUs) this.counts.clear();
+    this.instantUs = nowUs;
     const link = from * this.nodes + to;
-    const before = this.arrived.get(link) ?? 0;
-    this.arrived.set(link, before + 1);
-    return before;
+    const count = this.counts.get(link) ?? 0;
+    this.counts.set(link, count + 1);
+    return count;
   }
 }

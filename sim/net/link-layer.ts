@@ -118,8 +118,8 @@ export interface LinkLayerListener extends FrameReceiver {
    * @param frame empty for an ACK or a poll
    */
   frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void;
-  /** A transmission that began `lastedUs` ago was repeated `copies` more times. */
-  copiesOnAir(node: number, lastedUs: number, copies: number, airtimeUs: number): void;
+  /** A transmission that began `durationUs` ago was repeated `copies` more times. */
+  copiesOnAir(node: number, durationUs: number, copies: number, airtimeUs: number): void;
   /** Outcome of a frame at a receiver, or at its sender if it was never transmitted. */
   frameOutcome(receiver: number, transmitter: number, outcome: FrameOutcome): void;
   /** Bulk `frameOutcome` for the first `count` receivers, with numeric outcomes. The arrays must not be retained. */

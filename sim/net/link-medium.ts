@@ -22,7 +22,7 @@ export function linkMedium(spec: LinkMediumSpec): Medium {
     reachability: () => ({ graph: spec.graph, meanLoss: (from, to) => meanLoss(spec, from, to) }),
     hearerCount: (node) => neighbours[node].length,
     eachHearer: (node, visit) => {
-      for (const hearer of neighbours[node]) visit(hearer, 0);
+      for (const receiver of neighbours[node]) visit(receiver, 0);
     },
     receivedDbm: () => Number.NaN,
     isAlwaysOn: () => true,

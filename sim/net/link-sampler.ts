@@ -25,15 +25,15 @@ export class LinkSampler {
   private readonly loss: LossModel;
   /** Per-frame loss probability by edge; `undefined` if equal on all edges. */
   private readonly perLinkLoss: Float64Array | undefined;
-  private readonly shortestUs: number;
-  private readonly spreadUs: number;
+  private readonly minLatencyUs: number;
+  private readonly jitterUs: number;
   private readonly nodeKeys: RngKeyArray;
   private lossKey: RngKey;
   private latencyKey: RngKey;
   private readonly lossKeys: Int32Array;
   /** Empty if the latency is constant. */
   private readonly latencyKeys: Int32Array;
-  private readonly isReady: Uint8Array;
+  private readonly hasKeys: Uint8Array;
   /** By vertex: time of its last transmission, and the number begun at that instant. */
   private readonly startedUs: Float64Array;
   private readonly startsAtInstant: Uint16Array;
@@ -42,7 +42,7 @@ export class LinkSampler {
   /** Draws of the current frame by edge, its first edge, and its index within this instant. */
   private readonly lossDraws: Float64Array;
   private readonly latencyDraws: Float64Array;
-  private first = 0;
+  private firstEdge = 0;
   private repeat = 0;
 
   constructor(
@@ -53,11 +53,11 @@ export class LinkSampler {
     faults?: LinkFaults,
   ) {
     const { order, neighbours } = spec.graph;
-    const [shortestUs, longestUs] = spec.latencyUs;
+    const [minLatencyUs, maxLatencyUs] = spec.latencyUs;
     this.clock = clock;
     this.loss = spec.loss;
-    this.shortestUs = shortestUs;
-    this.spreadUs = longestUs - shortestUs;
+    this.minLatencyUs = minLatencyUs;
+    this.jitterUs = maxLatencyUs - minLatencyUs;
     this.nodeKeys = nodeKeys;
     this.lossKey = streamKey(seed, "link-loss");
     this.latencyKey = streamKey(seed, "link-latency");
@@ -66,11 +66,11 @@ export class LinkSampler {
     for (let node = 0; node < order; node++) this.target.set(neighbours[node], this.start[node]);
     this.perLinkLoss = combinedLinkLoss(spec);
     this.lossKeys = new Int32Array(this.target.length * KEY_WORDS);
-    this.latencyKeys = new Int32Array(this.spreadUs === 0 ? 0 : this.lossKeys.length);
-    const mostEdges = neighbours.reduce((most, list) => Math.max(most, list.length), 0);
-    this.lossDraws = new Float64Array(mostEdges);
-    this.latencyDraws = new Float64Array(mostEdges);
-    this.isReady = new Uint8Array(order);
+    this.latencyKeys = new Int32Array(this.jitterUs === 0 ? 0 : this.lossKeys.length);
+    const maxDegree = neighbours.reduce((most, list) => Math.max(most, list.length), 0);
+    this.lossDraws = new Float64Array(maxDegree);
+    this.latencyDraws = new Float64Array(maxDegree);
+    this.hasKeys = new Uint8Array(order);
     this.startedUs = new Float64Array(order).fill(-1);
     this.startsAtInstant = new Uint16Array(order);
     this.faults = faults;
@@ -83,9 +83,9 @@ export class LinkSampler {
     this.lossKey = streamKey(seed, "link-loss");
     this.latencyKey = streamKey(seed, "link-latency");
     this.scratchLink = new ScratchLinkKeys(deriveKeyFrom(this.lossKey, this.latencyKey), this.nodeKeys);
-    for (let node = 0; node < this.isReady.length; node++) {
-      if (this.isReady[node] === 0) continue;
-      this.isReady[node] = 0;
+    for (let node = 0; node < this.hasKeys.length; node++) {
+      if (this.hasKeys[node] === 0) continue;
+      this.hasKeys[node] = 0;
       this.deriveEdgeKeys(node);
     }
   }
@@ -97,19 +97,19 @@ export class LinkSampler {
   }
 
   private deriveEdgeKeys(node: number): void {
-    if (this.isReady[node] === 1) return;
-    this.isReady[node] = 1;
+    if (this.hasKeys[node] === 1) return;
+    this.hasKeys[node] = 1;
     const loss = deriveKeyFrom(this.lossKey, this.nodeKeys.at(node));
     const latency = deriveKeyFrom(this.latencyKey, this.nodeKeys.at(node));
     for (let edge = this.start[node]; edge < this.start[node + 1]; edge++) {
       const other = this.nodeKeys.at(this.target[edge]);
-      const ofLoss = deriveKeyFrom(loss, other);
-      this.lossKeys[edge * KEY_WORDS] = ofLoss.k0;
-      this.lossKeys[edge * KEY_WORDS + 1] = ofLoss.k1;
-      if (this.spreadUs === 0) continue;
-      const ofLatency = deriveKeyFrom(latency, other);
-      this.latencyKeys[edge * KEY_WORDS] = ofLatency.k0;
-      this.latencyKeys[edge * KEY_WORDS + 1] = ofLatency.k1;
+      const edgeLossKey = deriveKeyFrom(loss, other);
+      this.lossKeys[edge * KEY_WORDS] = edgeLossKey.k0;
+      this.lossKeys[edge * KEY_WORDS + 1] = edgeLossKey.k1;
+      if (this.jitterUs === 0) continue;
+      const edgeLatencyKey = deriveKeyFrom(latency, other);
+      this.latencyKeys[edge * KEY_WORDS] = edgeLatencyKey.k0;
+      this.latencyKeys[edge * KEY_WORDS + 1] = edgeLatencyKey.k1;
     }
   }
 
@@ -132,19 +132,19 @@ export class LinkSampler {
     const { nowUs } = this.clock;
     const low = nowUs | 0;
     const high = (nowUs / TWO_POW_32) | 0;
-    this.first = first;
+    this.firstEdge = first;
     this.repeat = repeat;
     this.scratchLink.from = node;
-    if (this.spreadUs > 0) uniformsAt(this.latencyKeys, first, count, low, high, repeat, this.latencyDraws);
+    if (this.jitterUs > 0) uniformsAt(this.latencyKeys, first, count, low, high, repeat, this.latencyDraws);
     if (this.loss.frameRate !== undefined || this.perLinkLoss !== undefined)
       uniformsAt(this.lossKeys, first, count, low, high, repeat, this.lossDraws);
   }
 
   /** The frame's latency on an edge, at least 1 µs. */
   latencyUs(edge: number): number {
-    if (this.spreadUs === 0) return Math.max(1, this.shortestUs);
-    const draw = this.latencyDraws[edge - this.first];
-    return Math.max(1, this.shortestUs + Math.floor(draw * (this.spreadUs + 1)));
+    if (this.jitterUs === 0) return Math.max(1, this.minLatencyUs);
+    const draw = this.latencyDraws[edge - this.firstEdge];
+    return Math.max(1, this.minLatencyUs + Math.floor(draw * (this.jitterUs + 1)));
   }
 
   /** Whether the frame is lost on an edge, at random or to a fault. */
@@ -155,8 +155,10 @@ export class LinkSampler {
 
   private isLostAtRandom(edge: number): boolean {
     const { frameRate } = this.loss;
-    if (this.perLinkLoss !== undefined && this.lossDraws[edge - this.first] < this.perLinkLoss[edge]) return true;
-    return frameRate === undefined ? this.isLostByStatefulModel(edge) : this.lossDraws[edge - this.first] < frameRate;
+    if (this.perLinkLoss !== undefined && this.lossDraws[edge - this.firstEdge] < this.perLinkLoss[edge]) return true;
+    return frameRate === undefined
+      ? this.isLostByStatefulModel(edge)
+      : this.lossDraws[edge - this.firstEdge] < frameRate;
   }
 
   /** Whether an ACK sent now is lost, which only faults cause. */

@@ -25,20 +25,20 @@ export class LinkFaults {
   private readonly effectiveFaults: Set<WorldFault>;
   /** RNG keys of the faults' draws. */
   readonly links: LinkKeyCache;
-  private readonly current: ActiveFaults<FrameLossFault>;
+  private readonly activeFaults: ActiveFaults<FrameLossFault>;
 
   /** Returns `undefined` if no fault affects frames. */
   static of(faults: readonly WorldFault[] | undefined, parts: LinkFaultsParts): LinkFaults | undefined {
-    const losing = faultsOfKind(faults, "loss");
+    const lossFaults = faultsOfKind(faults, "loss");
     const hasNoLinkFaults =
-      losing.length + faultsOfKind(faults, "arrivals").length + faultsOfKind(faults, "corrupt").length === 0;
-    return hasNoLinkFaults ? undefined : new LinkFaults(losing, parts);
+      lossFaults.length + faultsOfKind(faults, "arrivals").length + faultsOfKind(faults, "corrupt").length === 0;
+    return hasNoLinkFaults ? undefined : new LinkFaults(lossFaults, parts);
   }
 
   private constructor(faults: readonly FrameLossFault[], { kernel, nodeKeys, seed, effectiveFaults }: LinkFaultsParts) {
     this.effectiveFaults = effectiveFaults;
     this.links = new LinkKeyCache(seed, nodeKeys, "faults");
-    this.current = new ActiveFaults(faults, kernel, (fault) => nodeRoles(fault, nodeKeys.length), {
+    this.activeFaults = new ActiveFaults(faults, kernel, (fault) => nodeRoles(fault, nodeKeys.length), {
       lingersUs: LONGEST_FRAME_US,
     });
   }
@@ -53,7 +53,7 @@ export class LinkFaults {
    * @param repeat the frame's index among those that its sender began at that instant
    */
   isLost(from: number, to: number, startUs: number, repeat: number): boolean {
-    const current = this.current.now();
+    const current = this.activeFaults.now();
     return current.length > 0 && this.isLostTo(current, from, to, startUs, repeat);
   }
 
@@ -74,23 +74,23 @@ export class LinkFaults {
   }
 }
 
-function nodeRoles({ nodes, others }: FrameLossFault, count: number): Uint8Array {
-  const isNamed = typeof others !== "string";
-  const sides = new Uint8Array(count).fill(isNamed ? 0 : FAR_END);
-  if (isNamed) for (const node of others) sides[node] = FAR_END;
-  for (const node of nodes) sides[node] = others === "rest" ? AFFECTED : sides[node] | AFFECTED;
-  return sides;
+function nodeRoles({ nodes, others: peers }: FrameLossFault, count: number): Uint8Array {
+  const isNamed = typeof peers !== "string";
+  const roles = new Uint8Array(count).fill(isNamed ? 0 : FAR_END);
+  if (isNamed) for (const node of peers) roles[node] = FAR_END;
+  for (const node of nodes) roles[node] = peers === "rest" ? AFFECTED : roles[node] | AFFECTED;
+  return roles;
 }
 
 function affectsLink(
-  { fault, sides }: ActiveFault<FrameLossFault>,
+  { fault, roles }: ActiveFault<FrameLossFault>,
   from: number,
   to: number,
   startUs: number,
 ): boolean {
   if (startUs >= fault.untilUs) return false;
-  const isIn = fault.isInwards && (sides[to] & AFFECTED) > 0 && (sides[from] & FAR_END) > 0;
-  return isIn || (fault.isOutwards && (sides[from] & AFFECTED) > 0 && (sides[to] & FAR_END) > 0);
+  const isInbound = fault.isInwards && (roles[to] & AFFECTED) > 0 && (roles[from] & FAR_END) > 0;
+  return isInbound || (fault.isOutwards && (roles[from] & AFFECTED) > 0 && (roles[to] & FAR_END) > 0);
 }
 
 /** Tests for radio frame loss other than by noise and interference; `undefined` if there is none. */

@@ -34,7 +34,7 @@ export interface Medium {
   /** Number of nodes that can receive this one. */
   hearerCount(node: number): number;
   /** Visits each of those nodes with the index of its link. */
-  eachHearer(node: number, visit: (hearer: number, link: number) => void): void;
+  eachHearer(node: number, visit: (receiver: number, link: number) => void): void;
   /** Mean received power of a link; NaN for abstract links. */
   receivedDbm(link: number): number;
   /** Whether a node's receiver is on whenever it does not transmit. */

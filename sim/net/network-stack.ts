@@ -31,7 +31,7 @@ export interface NetworkParts {
   readonly ledger: EnergyLedger;
   readonly nodeKeys: RngKeyArray;
   readonly echoes: DuplicateFilter;
-  readonly carrierListener: LinkLayerListener;
+  readonly linkListener: LinkLayerListener;
   readonly networkListener: NetworkListener;
   readonly packetArrived: IpNetworkParts["packetArrived"];
   /** Whether the protocol detects corruption with an integrity code. */
@@ -46,57 +46,59 @@ export interface NetworkStack {
   /** The top of the stack: the network layer, or its TLS wrapper. */
   readonly network: Network;
   /** The underlying link layer. */
-  readonly carrier: StochasticLinkLayer;
+  readonly linkLayer: StochasticLinkLayer;
   /** Receives the link layer's callbacks. */
   readonly receiver: FrameReceiver;
   /** Called when nodes join the network. */
   joined(): void;
 }
 
-export function buildNetworkStack(spec: WorldSpec, medium: Medium, given: NetworkParts): NetworkStack {
+export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: NetworkParts): NetworkStack {
   const { nodes, seed, security, durationUs: endUs } = spec;
-  const faults = LinkFaults.of(spec.faults, { ...given, seed });
-  const networkListener = withCorruptionFaults(given.networkListener, spec.faults, faults?.links, given);
-  const parts = { ...given, networkListener };
+  const faults = LinkFaults.of(spec.faults, { ...baseParts, seed });
+  const networkListener = withCorruptionFaults(baseParts.networkListener, spec.faults, faults?.links, baseParts);
+  const parts = { ...baseParts, networkListener };
   const reachability = medium.reachability();
   const usesRpl = spec.routing === "rpl" && nodes.some(({ isGateway }) => isGateway);
   const hasJoins = faultsOfKind(spec.faults, "join").length > 0;
   const routes = buildRoutes(nodes, reachability, usesRpl || hasJoins);
   const joining = JoiningRoutes.of(spec.faults, { nodes, medium, routes });
   const clockDriftPpm = (node: number) => nodes[node].clockDriftPpm;
-  const frames = spec.trace === undefined ? undefined : new FrameTrace(spec.trace, parts.kernel, nodes.length);
-  const listener = frames?.listener(parts.carrierListener) ?? parts.carrierListener;
+  const frameTrace = spec.trace === undefined ? undefined : new FrameTrace(spec.trace, parts.kernel, nodes.length);
+  const listener = frameTrace?.listener(parts.linkListener) ?? parts.linkListener;
   const isSecured = security === "link";
-  const carrier = medium.carrier({ ...parts, listener, seed, routes, clockDriftPpm, endUs, isSecured, faults });
-  const rpl = usesRpl ? createRpl(spec, medium, reachability.meanLoss, { ...parts, routes, carrier }) : undefined;
-  const traced = frames?.carrier(carrier) ?? carrier;
+  const linkLayer = medium.carrier({ ...parts, listener, seed, routes, clockDriftPpm, endUs, isSecured, faults });
+  const rpl = usesRpl
+    ? createRpl(spec, medium, reachability.meanLoss, { ...parts, routes, carrier: linkLayer })
+    : undefined;
+  const traced = frameTrace?.wrapLinkLayer(linkLayer) ?? linkLayer;
   const replaying = createReplayLayer(traced, spec.faults, parts);
-  const recorded = replaying?.carrier ?? traced;
-  const sealed = security === "tls" ? new TlsNetwork(parts.kernel, parts.networkListener) : undefined;
+  const recorded = replaying?.linkLayer ?? traced;
+  const tls = security === "tls" ? new TlsNetwork(parts.kernel, parts.networkListener) : undefined;
   const ip = new IpNetwork({
     kernel: parts.kernel,
-    carrier: isSecured ? new SecureLinkLayer(recorded) : recorded,
+    linkLayer: isSecured ? new SecureLinkLayer(recorded) : recorded,
     routes,
-    listener: sealed ?? parts.networkListener,
+    listener: tls ?? parts.networkListener,
     packetArrived: parts.packetArrived,
     isGateway: (node) => nodes[node].isGateway,
     segmentSizes: computeSegmentSizes(medium, spec.segmentBytes, security),
-    medium: carrier,
+    medium: linkLayer,
     rpl,
   });
   if (rpl !== undefined) rpl.transport = ip;
-  if (sealed !== undefined) sealed.inner = ip;
+  if (tls !== undefined) tls.inner = ip;
   const faultyReceiver = withArrivalFaults(isSecured ? new SecureReceiver(ip) : ip, spec.faults, faults?.links, parts);
   const receiver = startBabbling(
     replaying?.wrapReceiver(faultyReceiver) ?? faultyReceiver,
     spec.faults,
-    carrier,
+    linkLayer,
     parts,
   );
   const joined = () => {
-    if (!usesRpl) joining?.joined(parts.kernel.nowUs, carrier);
+    if (!usesRpl) joining?.joined(parts.kernel.nowUs, linkLayer);
   };
-  return { network: sealed ?? ip, carrier, receiver, joined };
+  return { network: tls ?? ip, linkLayer, receiver, joined };
 }
 
 function createRpl(
@@ -105,7 +107,7 @@ function createRpl(
   meanLoss: LinkLoss,
   parts: NetworkParts & { readonly routes: Routes; readonly carrier: StochasticLinkLayer },
 ): Rpl {
-  const { kernel, routes, carrier } = parts;
+  const { kernel, routes, carrier: linkLayer } = parts;
   return new Rpl({
     kernel,
     routes,
@@ -114,6 +116,6 @@ function createRpl(
     isGateway: (node) => nodes[node].isGateway,
     isLeaf: (node) => nodes[node].isLeaf === true,
     hearsBroadcasts: (node) => medium.hearsBroadcasts?.(node) !== false,
-    radio: carrier,
+    radio: linkLayer,
   });
 }

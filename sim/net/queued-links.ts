@@ -22,12 +22,12 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
   readonly sharedMedium: boolean;
   readonly isInstant = false;
   /** With zero transmission time, any number of frames may be in flight at once. */
-  private readonly takesNoTime: boolean;
+  private readonly hasZeroAirtime: boolean;
   private readonly pool = new TransmissionPool();
   /** While a node is busy, the head of its queue is on air or awaits its ACK. */
   private readonly queues: TransmissionQueues;
   private readonly busy: Uint8Array;
-  private readonly heardUntilUs: Float64Array;
+  private readonly rxUntilUs: Float64Array;
   private readonly receivedUs: Float64Array;
   private readonly endKind: number;
   private readonly arrivalKind: number;
@@ -37,11 +37,11 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
     super(spec, parts);
     const nodes = spec.graph.order;
     this.sharedMedium = spec.shared;
-    this.takesNoTime = spec.bitRate === Number.POSITIVE_INFINITY;
+    this.hasZeroAirtime = spec.bitRate === Number.POSITIVE_INFINITY;
     this.queues = new TransmissionQueues(nodes, this.pool);
     this.receivedUs = new Float64Array(nodes);
     this.busy = new Uint8Array(nodes);
-    this.heardUntilUs = new Float64Array(nodes);
+    this.rxUntilUs = new Float64Array(nodes);
     this.endKind = parts.kernel.register("transmission ends", (node, index) => this.transmissionEnds(node, index));
     this.arrivalKind = parts.kernel.register("arrival", (node, index, isLost) =>
       this.onArrival(node, index, isLost === 1),
@@ -57,7 +57,7 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
 
   buffer(bytes: number): Uint8Array {
     // With zero transmission time, a pooled buffer could be reused within the instant for which `ObserverHub` caches its hash.
-    return this.takesNoTime ? arenaBytes(bytes) : this.pool.buffer(bytes);
+    return this.hasZeroAirtime ? arenaBytes(bytes) : this.pool.buffer(bytes);
   }
 
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
@@ -81,7 +81,7 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
 
   override nodeUp(node: number): void {
     super.nodeUp(node);
-    this.heardUntilUs[node] = this.parts.kernel.nowUs;
+    this.rxUntilUs[node] = this.parts.kernel.nowUs;
   }
 
   nodeDown(node: number): void {
@@ -106,7 +106,7 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
     repeat: number,
     first = NO_TRANSMISSION,
   ): number {
-    if (this.queues.length(node) >= this.spec.queueFrames && !this.takesNoTime) {
+    if (this.queues.length(node) >= this.spec.queueFrames && !this.hasZeroAirtime) {
       this.parts.listener.frameOutcome(node, node, "queue-full");
       this.parts.listener.sendEnded(node, token, "dropped");
       return NO_TRANSMISSION;
@@ -114,7 +114,7 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
     const index = this.pool.allocate(node, to, frame, token, retries);
     if (first !== NO_TRANSMISSION) this.pool.shareFrame(index, first);
     this.queues.push(node, index);
-    if (this.takesNoTime) this.beginTransmission(node, index, repeat);
+    if (this.hasZeroAirtime) this.beginTransmission(node, index, repeat);
     else if (this.busy[node] === 0) this.beginTransmission(node, index, 0);
     return index;
   }
@@ -147,7 +147,7 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
    * distinct keys.
    */
   private nextRepeat(node: number): number {
-    return this.takesNoTime ? this.random.nextRepeat(node) : 0;
+    return this.hasZeroAirtime ? this.random.nextRepeat(node) : 0;
   }
 
   private launchAll(node: number, index: number, transmission: Transmission): void {
@@ -201,13 +201,13 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
     const transmission = this.pool.at(index);
     const { sender } = transmission;
     const isUp = ledger.isUp(node);
-    const isCut = transmission.isAborted;
-    const received = isUp && !isLost && !isCut;
-    if (isUp && !isCut) this.bookReception(node, transmission.endUs - transmission.startUs);
+    const isAborted = transmission.isAborted;
+    const received = isUp && !isLost && !isAborted;
+    if (isUp && !isAborted) this.bookReception(node, transmission.endUs - transmission.startUs);
     listener.frameOutcome(
       node,
       sender,
-      received ? "received" : isCut ? "sender-died" : isUp ? "link-loss" : "receiver-down",
+      received ? "received" : isAborted ? "sender-died" : isUp ? "link-loss" : "receiver-down",
     );
     if (transmission.to !== TO_ALL && this.spec.retries > 0) {
       this.pool.retain(index);
@@ -225,16 +225,16 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
   private bookReception(node: number, airtimeUs: number): void {
     const { kernel, ledger } = this.parts;
     if (ledger.radio(node) !== POWER_STATE.listen) return;
-    const fromUs = Math.max(this.heardUntilUs[node], kernel.nowUs - airtimeUs, ledger.radioSince(node));
+    const fromUs = Math.max(this.rxUntilUs[node], kernel.nowUs - airtimeUs, ledger.radioSince(node));
     this.receivedUs[node] += Math.max(0, kernel.nowUs - fromUs);
-    this.heardUntilUs[node] = kernel.nowUs;
+    this.rxUntilUs[node] = kernel.nowUs;
   }
 
   /** Handles a received or missed ACK. */
   private onAck(node: number, index: number, isReceived: boolean): void {
     const transmission = this.pool.at(index);
-    const waits = this.queues.has(node, index) && transmission.sender === node && !transmission.isAborted;
-    if (waits) {
+    const awaitsAck = this.queues.has(node, index) && transmission.sender === node && !transmission.isAborted;
+    if (awaitsAck) {
       if (isReceived) this.finish(node, index, "acknowledged");
       else if (transmission.retriesLeft > 0) {
         transmission.retriesLeft--;
@@ -250,7 +250,7 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
     this.queues.drop(node, index);
     this.busy[node] = 0;
     const next = this.queues.first(node);
-    if (next !== NO_TRANSMISSION && !this.takesNoTime) this.beginTransmission(node, next, 0);
+    if (next !== NO_TRANSMISSION && !this.hasZeroAirtime) this.beginTransmission(node, next, 0);
     this.parts.listener.sendEnded(node, token, outcome);
   }
 }

@@ -3,7 +3,7 @@
 import { exp } from "../../models/base/maths.ts";
 import type { LossModel } from "../../models/link/loss-model.ts";
 import type { Graph } from "../../models/topology/topology.ts";
-import type { SpreadLayer } from "./air/physical-layer.ts";
+import type { SinrPhy } from "./air/physical-layer.ts";
 import type { RadioRows } from "./air/power-rows.ts";
 import { findLink } from "./air/power-rows.ts";
 import type { LinkLoss } from "./etx-tree.ts";
@@ -19,7 +19,7 @@ export interface Reachability {
 
 /** The radios among which links are evaluated. */
 export interface RadioField {
-  readonly layer: SpreadLayer;
+  readonly layer: SinrPhy;
   readonly rows: RadioRows;
   /** Whether a signal over this link would wake a duty-cycled receiver. */
   canWake(edge: number, to: number): boolean;
@@ -39,9 +39,10 @@ export function radioReachability(field: RadioField, loss: LossModel): Reachabil
 /** Returns a node's neighbours over usable radio links, ascending. */
 export function radioNeighbours(field: RadioField, node: number): number[] {
   const { start, split, receiver } = field.rows;
-  const found: number[] = [];
-  for (let edge = start[node]; edge < split[node]; edge++) if (isUsable(field, node, edge)) found.push(receiver[edge]);
-  return found;
+  const neighbours: number[] = [];
+  for (let edge = start[node]; edge < split[node]; edge++)
+    if (isUsable(field, node, edge)) neighbours.push(receiver[edge]);
+  return neighbours;
 }
 
 /** Reception probability of the longest frame without interference. */

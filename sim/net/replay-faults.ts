@@ -34,33 +34,35 @@ interface RecordedFrame {
 
 /** Wrappers that record and replay frames around a link layer. */
 export interface ReplayLayer {
-  readonly carrier: LinkLayer;
+  readonly linkLayer: LinkLayer;
   /** Wraps the receiver, to record and track arriving frames. */
-  wrapReceiver(above: FrameReceiver): FrameReceiver;
+  wrapReceiver(upper: FrameReceiver): FrameReceiver;
 }
 
 /** Schedules the replays; returns `undefined` without replay faults. */
 export function createReplayLayer(
-  carrier: LinkLayer,
+  linkLayer: LinkLayer,
   faults: readonly WorldFault[] | undefined,
   parts: ReplayParts,
 ): ReplayLayer | undefined {
   const replays = faultsOfKind(faults, "replay");
   if (replays.length === 0) return undefined;
-  const buffers = replays.flatMap((fault) => fault.nodes.map((node) => new ReplayBuffer(fault, node, carrier, parts)));
+  const buffers = replays.flatMap((fault) =>
+    fault.nodes.map((node) => new ReplayBuffer(fault, node, linkLayer, parts)),
+  );
   const buffersByNode = new Map<number, readonly ReplayBuffer[]>();
   for (const buffer of buffers) buffersByNode.set(buffer.node, [...(buffersByNode.get(buffer.node) ?? []), buffer]);
-  const kind = parts.kernel.register("replay", (_, which, repetition) =>
-    buffers[which].repeat(repetition, kind, which),
+  const kind = parts.kernel.register("replay", (_, bufferIndex, repetition) =>
+    buffers[bufferIndex].repeat(repetition, kind, bufferIndex),
   );
-  buffers.forEach(({ fault, node }, which) => {
-    parts.kernel.schedule(fault.atUs, node, kind, which, 0);
+  buffers.forEach(({ fault, node }, bufferIndex) => {
+    parts.kernel.schedule(fault.atUs, node, kind, bufferIndex, 0);
   });
   /** Marks broadcast frames, so that receivers can recognise them. */
   const broadcasts = new WeakSet<Uint8Array>();
   return {
-    carrier: recordingLinkLayer(carrier, buffersByNode, broadcasts),
-    wrapReceiver: (above) => recordingReceiver(above, buffersByNode, broadcasts, parts.copies!),
+    linkLayer: recordingLinkLayer(linkLayer, buffersByNode, broadcasts),
+    wrapReceiver: (upper) => recordingReceiver(upper, buffersByNode, broadcasts, parts.copies!),
   };
 }
 
@@ -68,22 +70,22 @@ export function createReplayLayer(
 class ReplayBuffer {
   readonly fault: ReplayFault;
   readonly node: number;
-  private readonly carrier: LinkLayer;
+  private readonly linkLayer: LinkLayer;
   private readonly parts: ReplayParts;
   private frames: RecordedFrame[] = [];
 
-  constructor(fault: ReplayFault, node: number, carrier: LinkLayer, parts: ReplayParts) {
+  constructor(fault: ReplayFault, node: number, linkLayer: LinkLayer, parts: ReplayParts) {
     this.fault = fault;
     this.node = node;
-    this.carrier = carrier;
+    this.linkLayer = linkLayer;
     this.parts = parts;
   }
 
   record(frame: Uint8Array, to: Address | undefined, except: Address | undefined): void {
-    const { atUs, untilUs, ageUs, everyUs } = this.fault;
-    const oldUs = this.parts.kernel.nowUs + ageUs;
-    if (oldUs >= untilUs) return;
-    const from = Math.max(0, Math.ceil((oldUs - atUs) / everyUs));
+    const { atUs, untilUs, ageUs, intervalUs } = this.fault;
+    const eligibleUs = this.parts.kernel.nowUs + ageUs;
+    if (eligibleUs >= untilUs) return;
+    const from = Math.max(0, Math.ceil((eligibleUs - atUs) / intervalUs));
     if (this.frames.at(-1)?.from === from) this.frames.pop();
     this.frames.push({ frame: copyFrame(frame), to, except, from });
   }
@@ -92,19 +94,19 @@ class ReplayBuffer {
     this.frames = [];
   }
 
-  repeat(repetition: number, kind: number, which: number): void {
+  repeat(repetition: number, kind: number, bufferIndex: number): void {
     const { kernel, ledger, effectiveFaults } = this.parts;
     const { node, fault, frames } = this;
     if (kernel.nowUs >= fault.untilUs) return;
-    kernel.after(fault.everyUs, node, kind, which, repetition + 1);
+    kernel.after(fault.intervalUs, node, kind, bufferIndex, repetition + 1);
     const next = frames.findIndex(({ from }) => from > repetition);
     frames.splice(0, (next < 0 ? frames.length : next) - 1);
-    const old = frames[0];
-    if (old === undefined || old.from > repetition || !ledger.isUp(node)) return;
+    const recorded = frames[0];
+    if (recorded === undefined || recorded.from > repetition || !ledger.isUp(node)) return;
     effectiveFaults.add(fault);
-    REPEATED_BY.set(old.frame, fault);
-    if (old.to === undefined) this.carrier.broadcast(node, old.frame, UNTRACKED_TOKEN, old.except);
-    else this.carrier.send(node, old.to, old.frame, UNTRACKED_TOKEN);
+    REPEATED_BY.set(recorded.frame, fault);
+    if (recorded.to === undefined) this.linkLayer.broadcast(node, recorded.frame, UNTRACKED_TOKEN, recorded.except);
+    else this.linkLayer.send(node, recorded.to, recorded.frame, UNTRACKED_TOKEN);
   }
 }
 
@@ -136,7 +138,7 @@ function recordingLinkLayer(
 
 /** Records the broadcasts that nodes receive. */
 function recordingReceiver(
-  above: FrameReceiver,
+  upper: FrameReceiver,
   buffersByNode: BuffersByNode,
   broadcasts: WeakSet<Uint8Array>,
   copies: DuplicateMonitor,
@@ -147,11 +149,11 @@ function recordingReceiver(
       if (buffers !== undefined && broadcasts.has(frame))
         for (const buffer of buffers) buffer.record(frame, undefined, undefined);
       const repeatedBy = REPEATED_BY.get(frame);
-      if (repeatedBy === undefined) above.frameArrived(node, frame, from);
-      else copies.handOver(repeatedBy, () => above.frameArrived(node, frame, from));
+      if (repeatedBy === undefined) upper.frameArrived(node, frame, from);
+      else copies.deliverCopy(repeatedBy, () => upper.frameArrived(node, frame, from));
     },
     sendEnded(node, token, outcome) {
-      if (token !== UNTRACKED_TOKEN) above.sendEnded(node, token, outcome);
+      if (token !== UNTRACKED_TOKEN) upper.sendEnded(node, token, outcome);
     },
   };
 }

@@ -129,13 +129,13 @@ export class Routes {
 
   /** Numbers each network from 1: roots first, then the other nodes by index. */
   private assignAddresses(): void {
-    const given = new Int32Array(this.rootOf.length);
+    const assignedCount = new Int32Array(this.rootOf.length);
     for (const areRoots of [true, false]) {
       this.rootOf.forEach((root, node) => {
         if ((node === root) !== areRoots) return;
         const network = this.networkOf[node];
-        this.address[node] = ++given[network];
-        this.members[this.firstMember[network] + given[network] - 1] = node;
+        this.address[node] = ++assignedCount[network];
+        this.members[this.firstMember[network] + assignedCount[network] - 1] = node;
       });
     }
   }

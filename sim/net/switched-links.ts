@@ -32,9 +32,9 @@ class SwitchPorts {
   private readonly hostFreeUs: Float64Array;
   private readonly switchFreeUs: Float64Array;
   /** When the switch's backlog for each machine is drained. */
-  private readonly heldUntilUs: Float64Array;
+  private readonly backlogEndUs: Float64Array;
   /** The same per connection (edge), and that backlog's size. */
-  private readonly connectionHeldUntilUs: Float64Array;
+  private readonly flowBacklogEndUs: Float64Array;
   private readonly connectionBytes: Float64Array;
 
   constructor(nodes: number, edges: number, { bitRate }: Pick<LinkMediumSpec, "bitRate">, switched: SwitchedSpec) {
@@ -44,8 +44,8 @@ class SwitchPorts {
     this.packetUs = this.serialisationUs(PACKET_BYTES);
     this.hostFreeUs = new Float64Array(switched.sharesChannel ? 1 : nodes);
     this.switchFreeUs = new Float64Array(nodes);
-    this.heldUntilUs = new Float64Array(nodes);
-    this.connectionHeldUntilUs = new Float64Array(edges);
+    this.backlogEndUs = new Float64Array(nodes);
+    this.flowBacklogEndUs = new Float64Array(edges);
     this.connectionBytes = new Float64Array(edges);
   }
 
@@ -73,26 +73,26 @@ class SwitchPorts {
     // Store and forward per packet, so forwarding starts while the rest is still arriving.
     const startUs = leftUs - this.serialisationUs(bytes);
     const firstUs = startUs + this.serialisationUs(Math.min(bytes, PACKET_BYTES));
-    const lost = this.droppedBytes(to, edge, bytes, startUs, firstUs);
-    if (lost < bytes)
-      this.switchFreeUs[to] = Math.max(this.switchFreeUs[to], firstUs) + this.serialisationUs(bytes - lost);
-    return lost;
+    const lostBytes = this.droppedBytes(to, edge, bytes, startUs, firstUs);
+    if (lostBytes < bytes)
+      this.switchFreeUs[to] = Math.max(this.switchFreeUs[to], firstUs) + this.serialisationUs(bytes - lostBytes);
+    return lostBytes;
   }
 
   /** Only one congestion window per connection can queue in the buffer; the rest is ACK-clocked at the port's rate. */
   private droppedBytes(to: number, edge: number, bytes: number, startUs: number, firstUs: number): number {
-    const held = startUs < this.connectionHeldUntilUs[edge] ? this.connectionBytes[edge] : 0;
-    const burst = Math.min(bytes, WINDOW_BYTES - held);
+    const queuedBytes = startUs < this.flowBacklogEndUs[edge] ? this.connectionBytes[edge] : 0;
+    const burst = Math.min(bytes, WINDOW_BYTES - queuedBytes);
     if (burst <= 0) return 0;
-    const waitsUntilUs = Math.max(this.heldUntilUs[to], firstUs);
+    const waitsUntilUs = Math.max(this.backlogEndUs[to], firstUs);
     const excessUs = waitsUntilUs - startUs - Math.max(this.bufferUs, this.packetUs);
     // Round to whole packets: neither times nor buffer sizes are more precise.
-    const lost = Math.min(burst, Math.max(0, Math.round(excessUs / this.packetUs)) * PACKET_BYTES);
-    if (lost === burst) return lost;
-    this.heldUntilUs[to] = waitsUntilUs + this.serialisationUs(burst - lost);
-    this.connectionHeldUntilUs[edge] = this.heldUntilUs[to];
-    this.connectionBytes[edge] = held + burst - lost;
-    return lost;
+    const lostBytes = Math.min(burst, Math.max(0, Math.round(excessUs / this.packetUs)) * PACKET_BYTES);
+    if (lostBytes === burst) return lostBytes;
+    this.backlogEndUs[to] = waitsUntilUs + this.serialisationUs(burst - lostBytes);
+    this.flowBacklogEndUs[edge] = this.backlogEndUs[to];
+    this.connectionBytes[edge] = queuedBytes + burst - lostBytes;
+    return lostBytes;
   }
 
   /** When everything forwarded to a machine has arrived. */
@@ -106,7 +106,7 @@ const PROBE_US = 8000;
 /** Linux, TCP_RTO_MAX. */
 const MAX_RTO_US = 120_000_000;
 /** Linux, tcp_retries2: after this many tries, the connection closes and its data is lost. */
-const TRIES = 15;
+const MAX_TRIES = 15;
 
 /** Message states. */
 const IN_FLIGHT = 0;
@@ -126,7 +126,7 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
   /** By transmission. */
   private readonly states: number[] = [];
   private readonly remainingBytes: number[] = [];
-  private readonly leftKind: number;
+  private readonly departureKind: number;
   private readonly arrivalKind: number;
   private readonly retransmitKind: number;
 
@@ -137,7 +137,7 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
     this.ports = new SwitchPorts(spec.graph.order, this.random.target.length, spec, switched);
     this.counts = new LinkFrameCounter(kernel, spec.graph.order);
     this.connections = new TransmissionQueues(this.random.target.length, this.pool);
-    this.leftKind = kernel.register("message leaves", (node, index) => this.onDeparture(node, index));
+    this.departureKind = kernel.register("message leaves", (node, index) => this.onDeparture(node, index));
     this.arrivalKind = kernel.register("arrival", (node, index) => this.onArrival(node, index));
     this.retransmitKind = kernel.register("sent again", (_, index, tries) => this.retransmit(index, tries));
   }
@@ -169,7 +169,7 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
   }
 
   private enqueue(node: number, edge: number, frame: Uint8Array, token: number, first: number): number {
-    const index = this.pool.allocate(node, this.random.target[edge], frame, token, TRIES);
+    const index = this.pool.allocate(node, this.random.target[edge], frame, token, MAX_TRIES);
     if (first !== NO_TRANSMISSION) this.pool.shareFrame(index, first);
     this.states[index] = IN_FLIGHT;
     this.remainingBytes[index] = frame.length;
@@ -186,15 +186,15 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
     message.endUs = this.ports.transmit(sender, bytes, kernel.nowUs);
     listener.frameOnAir(sender, Math.ceil(this.ports.serialisationUs(bytes)), wireBytes(bytes), to, frame);
     this.pool.retain(index);
-    kernel.after(Math.ceil(message.endUs) - kernel.nowUs, sender, this.leftKind, index);
+    kernel.after(Math.ceil(message.endUs) - kernel.nowUs, sender, this.departureKind, index);
   }
 
   /** Decides a message's outcome when its last byte leaves the sender. */
   private onDeparture(node: number, index: number): void {
     const { kernel, listener } = this.parts;
     const message = this.pool.at(index);
-    const { to, token, isAborted: cut } = message;
-    if (cut) listener.frameOutcome(to, node, this.abortOutcome(node));
+    const { to, token, isAborted } = message;
+    if (isAborted) listener.frameOutcome(to, node, this.abortOutcome(node));
     else {
       const edge = this.random.edgeOf(node, to);
       this.random.drawForFrame(node, edge, 1, this.counts.add(node, to));
@@ -203,7 +203,7 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
       const isLost = this.random.isLost(edge);
       this.remainingBytes[index] = isLost ? bytes : this.ports.forward(to, edge, bytes, message.endUs);
       if (this.remainingBytes[index] > 0) {
-        this.lose(edge, index, isLost ? "link-loss" : "switch-full", bytes);
+        this.markLost(edge, index, isLost ? "link-loss" : "switch-full", bytes);
       } else {
         this.states[index] = FORWARDED;
         this.pool.retain(index);
@@ -212,7 +212,7 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
         this.triggerFastRetransmit(edge);
       }
       // Reported only for the first transmission.
-      if (message.retriesLeft === TRIES) listener.sendEnded(node, token, "sent");
+      if (message.retriesLeft === MAX_TRIES) listener.sendEnded(node, token, "sent");
     }
     this.pool.release(index);
   }
@@ -229,12 +229,12 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
    * Only a connection's first missing message has a timer; its retransmission triggers the others.
    * @param bytes size of the attempt that lost data
    */
-  private lose(edge: number, index: number, why: FrameOutcome, bytes: number): void {
+  private markLost(edge: number, index: number, outcome: FrameOutcome, bytes: number): void {
     const { sender, to, retriesLeft } = this.pool.at(index);
     this.states[index] = LOST;
-    this.parts.listener.frameOutcome(to, sender, why);
+    this.parts.listener.frameOutcome(to, sender, outcome);
     if (this.firstMissing(edge) === index)
-      this.scheduleRetransmission(index, this.lossDetectionUs(index, bytes, TRIES - retriesLeft));
+      this.scheduleRetransmission(index, this.lossDetectionUs(index, bytes, MAX_TRIES - retriesLeft));
   }
 
   /**
@@ -243,9 +243,9 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
    */
   private lossDetectionUs(index: number, bytes: number, tries: number): number {
     const { timeoutUs } = this.switched;
-    const isPart = this.remainingBytes[index] < bytes;
-    if (isPart && bytes > WINDOW_BYTES) return this.roundTripUs;
-    if (isPart || (tries === 0 && countTcpPackets(bytes) > 1))
+    const isPartial = this.remainingBytes[index] < bytes;
+    if (isPartial && bytes > WINDOW_BYTES) return this.roundTripUs;
+    if (isPartial || (tries === 0 && countTcpPackets(bytes) > 1))
       return Math.min(timeoutUs, 2 * this.roundTripUs + PROBE_US);
     return Math.min(MAX_RTO_US, timeoutUs * (1 << tries));
   }
@@ -287,11 +287,11 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
 
   private onArrival(node: number, index: number): void {
     const { ledger, listener } = this.parts;
-    const { sender, to, isAborted: cut } = this.pool.at(index);
-    const outcome = cut ? this.abortOutcome(sender) : ledger.isUp(node) ? "received" : "receiver-down";
+    const { sender, to, isAborted } = this.pool.at(index);
+    const outcome = isAborted ? this.abortOutcome(sender) : ledger.isUp(node) ? "received" : "receiver-down";
     listener.frameOutcome(node, sender, outcome);
     this.states[index] = ARRIVED;
-    if (!cut) this.deliver(this.random.edgeOf(sender, to));
+    if (!isAborted) this.deliver(this.random.edgeOf(sender, to));
     this.pool.release(index);
   }
 

@@ -32,7 +32,7 @@ export interface TcpStreamsParts {
 export class TcpStreams {
   private readonly parts: TcpStreamsParts;
   private readonly stacks: (TcpStack | undefined)[] = [];
-  private readonly world: TcpEnvironment;
+  private readonly environment: TcpEnvironment;
   private readonly timerKind: number;
   private readonly refusedKind: number;
   /** Ports that streams were opened to, on which gateways listen. */
@@ -44,7 +44,7 @@ export class TcpStreams {
     this.refusedKind = parts.kernel.register("stream refused", (node) =>
       parts.listener.streamClosed(node, NO_STREAM, "refused"),
     );
-    this.world = this.createEnvironment(parts);
+    this.environment = this.createEnvironment(parts);
   }
 
   /** Opens a stream to the node's gateway. If no connection is free, it is refused asynchronously. */
@@ -72,7 +72,7 @@ export class TcpStreams {
   }
 
   /** Handles a segment that has reached its destination. */
-  arrived(node: number, from: number, segment: Uint8Array): void {
+  onSegment(node: number, from: number, segment: Uint8Array): void {
     this.stackOf(node).onDatagram(from, segment);
   }
 
@@ -95,7 +95,7 @@ export class TcpStreams {
       sizes: segmentSizes,
       connectionsMax: isServer ? GATEWAY_CONNECTIONS : NODE_CONNECTIONS,
     };
-    const stack = new TcpStack(options, this.world);
+    const stack = new TcpStack(options, this.environment);
     if (isServer) for (const port of this.ports) stack.listen(port);
     return stack;
   }

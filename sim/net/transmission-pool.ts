@@ -31,7 +31,7 @@ export interface Transmission {
 export const NO_TRANSMISSION = -1;
 
 export class TransmissionPool {
-  private readonly all: Transmission[] = [];
+  private readonly entries: Transmission[] = [];
   private readonly free: number[] = [];
   private readonly frameBuffers = new FrameBufferPool();
 
@@ -44,8 +44,8 @@ export class TransmissionPool {
   allocate(sender: number, to: number, frame: Uint8Array, token: number, retriesLeft: number): number {
     let index = this.free.pop();
     if (index === undefined) {
-      index = this.all.length;
-      this.all.push({
+      index = this.entries.length;
+      this.entries.push({
         sender,
         to,
         frame,
@@ -63,7 +63,7 @@ export class TransmissionPool {
         next: NO_TRANSMISSION,
       });
     }
-    const transmission = this.all[index];
+    const transmission = this.entries[index];
     transmission.sender = sender;
     transmission.to = to;
     transmission.frame = frame;
@@ -81,21 +81,21 @@ export class TransmissionPool {
 
   /** Marks a transmission as sharing the frame of `first`, which it keeps alive. */
   shareFrame(index: number, first: number): void {
-    this.all[index].first = first;
+    this.entries[index].first = first;
     this.retain(first);
   }
 
   at(index: number): Transmission {
-    return this.all[index];
+    return this.entries[index];
   }
 
   /** Adds a reference, such as that of a pending event. */
   retain(index: number): void {
-    this.all[index].references++;
+    this.entries[index].references++;
   }
 
   release(index: number): void {
-    const transmission = this.all[index];
+    const transmission = this.entries[index];
     if (--transmission.references > 0) return;
     if (transmission.ownsBuffer) this.frameBuffers.takeBack(transmission.frame);
     transmission.frame = NO_BYTES;
@@ -145,17 +145,17 @@ export class TransmissionQueues {
 
   /** Removes a transmission from any position, if it is in this node's queue. */
   remove(node: number, index: number): void {
-    let before = NO_TRANSMISSION;
+    let previous = NO_TRANSMISSION;
     let at = this.heads[node];
     while (at !== index) {
       if (at === NO_TRANSMISSION) return;
-      before = at;
+      previous = at;
       at = this.pool.at(at).next;
     }
     const { next } = this.pool.at(index);
-    if (before === NO_TRANSMISSION) this.heads[node] = next;
-    else this.pool.at(before).next = next;
-    if (next === NO_TRANSMISSION) this.tails[node] = before;
+    if (previous === NO_TRANSMISSION) this.heads[node] = next;
+    else this.pool.at(previous).next = next;
+    if (next === NO_TRANSMISSION) this.tails[node] = previous;
     this.lengths[node]--;
   }
 

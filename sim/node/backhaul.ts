@@ -11,7 +11,7 @@ export class Backhaul {
   private readonly kind: number;
   /** Messages in transit by ID, with the number of gateways yet to receive each. */
   private readonly messages = new Map<number, { readonly message: PlainData; awaited: number }>();
-  private count = 0;
+  private lastId = 0;
 
   /** @param nodeOf a gateway's protocol instance, or `undefined` while it is down */
   constructor(
@@ -21,10 +21,10 @@ export class Backhaul {
   ) {
     this.kernel = kernel;
     this.gateways = gateways;
-    this.kind = kernel.register("backhaul", (gateway, number) => {
-      const one = this.messages.get(number)!;
-      if (--one.awaited === 0) this.messages.delete(number);
-      nodeOf(gateway)?.onBackhaul?.(one.message);
+    this.kind = kernel.register("backhaul", (gateway, id) => {
+      const entry = this.messages.get(id)!;
+      if (--entry.awaited === 0) this.messages.delete(id);
+      nodeOf(gateway)?.onBackhaul?.(entry.message);
     });
   }
 
@@ -32,7 +32,7 @@ export class Backhaul {
   send(from: number, message: PlainData): void {
     const { gateways, messages, kernel } = this;
     if (gateways.length < 2 || !gateways.includes(from)) return;
-    messages.set(++this.count, { message, awaited: gateways.length - 1 });
-    for (const gateway of gateways) if (gateway !== from) kernel.after(DELAY_US, gateway, this.kind, this.count);
+    messages.set(++this.lastId, { message, awaited: gateways.length - 1 });
+    for (const gateway of gateways) if (gateway !== from) kernel.after(DELAY_US, gateway, this.kind, this.lastId);
   }
 }

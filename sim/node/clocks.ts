@@ -35,7 +35,7 @@ export class Clocks {
   }
 
   /** Converts local time to simulation time, fractional µs. */
-  runUs(node: number, localUs: number): number {
+  simTimeUs(node: number, localUs: number): number {
     return (localUs - this.epochUs) / this.rate(node);
   }
 
@@ -66,7 +66,7 @@ export function createClocks(spec: WorldSpec, kernel: Pick<Kernel, "nowUs">, eff
 /** Clocks with injected faults. Recent past times are converted with the current clock state. */
 class FaultyClocks extends Clocks {
   private readonly kernel: Pick<Kernel, "nowUs">;
-  private readonly current: ActiveFaults<ClockFault>;
+  private readonly activeFaults: ActiveFaults<ClockFault>;
   private readonly effectiveFaults: Set<WorldFault>;
   /** Oscillator offset accumulated by ended faults, µs. */
   private readonly gainedUs: Float64Array;
@@ -81,27 +81,27 @@ class FaultyClocks extends Clocks {
     this.kernel = kernel;
     this.effectiveFaults = effectiveFaults;
     this.gainedUs = new Float64Array(spec.nodes.length);
-    this.current = new ActiveFaults(faults, kernel, (fault) => affectedNodeMask(fault, spec.nodes.length), {
+    this.activeFaults = new ActiveFaults(faults, kernel, (fault) => affectedNodeMask(fault, spec.nodes.length), {
       ended: (fault) => {
-        for (const node of fault.nodes) this.gainedUs[node] += gainUs(fault, fault.untilUs);
+        for (const node of fault.nodes) this.gainedUs[node] += driftOffsetUs(fault, fault.untilUs);
       },
     });
   }
 
   override driftPpm(node: number): number {
-    return this.current.at(node).reduce((sum, { fault }) => sum + fault.driftPpm, super.driftPpm(node));
+    return this.activeFaults.at(node).reduce((sum, { fault }) => sum + fault.driftPpm, super.driftPpm(node));
   }
 
   override localUs(node: number, atUs: number): number {
     let aheadUs = (atUs * super.driftPpm(node)) / PPM_DIVISOR;
-    for (const { fault } of this.current.at(node)) {
-      aheadUs += gainUs(fault, atUs);
+    for (const { fault } of this.activeFaults.at(node)) {
+      aheadUs += driftOffsetUs(fault, atUs);
       if (fault.driftPpm !== 0) this.effectiveFaults.add(fault);
     }
     return this.epochUs + atUs + Math.floor(aheadUs + this.gainedUs[node]);
   }
 
-  override runUs(node: number, localUs: number): number {
+  override simTimeUs(node: number, localUs: number): number {
     const { nowUs } = this.kernel;
     return nowUs + (localUs - this.localUs(node, nowUs)) / this.rate(node);
   }
@@ -109,7 +109,7 @@ class FaultyClocks extends Clocks {
   /** Wall-clock time is correct again once a fault ends, whatever drift accumulated. */
   override timeOfDayUs(node: number, localUs: number): number {
     let aheadUs = 0;
-    for (const { fault } of this.current.at(node)) {
+    for (const { fault } of this.activeFaults.at(node)) {
       aheadUs += fault.aheadUs;
       if (fault.aheadUs !== 0) this.effectiveFaults.add(fault);
     }
@@ -118,6 +118,6 @@ class FaultyClocks extends Clocks {
 }
 
 /** Oscillator offset caused by a fault up to `untilUs`, fractional µs. */
-function gainUs({ atUs, driftPpm }: ClockFault, untilUs: number): number {
+function driftOffsetUs({ atUs, driftPpm }: ClockFault, untilUs: number): number {
   return (Math.max(0, untilUs - atUs) * driftPpm) / PPM_DIVISOR;
 }

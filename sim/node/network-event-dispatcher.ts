@@ -17,12 +17,12 @@ export interface DispatcherDependencies {
 }
 
 export class NetworkEventDispatcher implements NetworkListener {
-  private readonly parts: DispatcherDependencies;
+  private readonly deps: DispatcherDependencies;
   private readonly protocolNodes: readonly ProtocolNode[];
 
-  constructor(parts: DispatcherDependencies) {
-    this.parts = parts;
-    this.protocolNodes = parts.protocolNodes;
+  constructor(deps: DispatcherDependencies) {
+    this.deps = deps;
+    this.protocolNodes = deps.protocolNodes;
   }
 
   frameArrived(node: number, frame: Uint8Array, from: Address, sentUs?: number): void {
@@ -37,15 +37,15 @@ export class NetworkEventDispatcher implements NetworkListener {
   }
 
   sendEnded(node: number, token: number, outcome: SendOutcome): void {
-    if (this.parts.ledger.isUp(node)) this.protocolNodes[node].onSendOutcome(token, outcome);
+    if (this.deps.ledger.isUp(node)) this.protocolNodes[node].onSendOutcome(token, outcome);
   }
 
   malformed(node: number): void {
-    this.parts.note(node, "malformed");
+    this.deps.note(node, "malformed");
   }
 
   tooLong(node: number): void {
-    this.parts.note(node, "too-long");
+    this.deps.note(node, "too-long");
   }
 
   streamOpened(node: number, stream: StreamId, incoming: boolean): void {
@@ -60,16 +60,16 @@ export class NetworkEventDispatcher implements NetworkListener {
     this.protocolNodes[node].onStreamWritable(stream);
   }
 
-  streamClosed(node: number, stream: StreamId, why: StreamClosure): void {
-    if (this.parts.ledger.isUp(node)) this.protocolNodes[node].onStreamClosed(stream, why);
+  streamClosed(node: number, stream: StreamId, reason: StreamClosure): void {
+    if (this.deps.ledger.isUp(node)) this.protocolNodes[node].onStreamClosed(stream, reason);
   }
 
   random(node: number): number {
-    return this.parts.random(node);
+    return this.deps.random(node);
   }
 
   /** Time since sending, µs on the sender's clock. */
   private ageUs(from: Address, sentUs: number): number {
-    return this.parts.clocks.elapsedUs(from, this.parts.kernel.nowUs - sentUs);
+    return this.deps.clocks.elapsedUs(from, this.deps.kernel.nowUs - sentUs);
   }
 }

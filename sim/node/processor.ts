@@ -85,13 +85,13 @@ export class Processors {
       this.lines[at + KIND] = this.kinds.length - 1;
     }
     this.bootEpoch = new Uint8Array(nodes.length);
-    this.doneKind = kernel.register("work done", (node, token, life) => {
-      if (life === this.bootEpoch[node]) this.finishJob(node, token);
+    this.doneKind = kernel.register("work done", (node, token, epoch) => {
+      if (epoch === this.bootEpoch[node]) this.finishJob(node, token);
     });
   }
 
   /** A node's processor. */
-  of(node: number): Processor {
+  get(node: number): Processor {
     return this.kinds[this.lines[(node << LINE_BITS) + KIND]];
   }
 
@@ -107,7 +107,7 @@ export class Processors {
 
   /** The processor wake-up part of {@link encodingUs}, µs. */
   wakingUs(node: number): number {
-    return this.of(node).wakeUs * (Math.sign(this.sampleUs(node)) + Math.sign(this.finishedJobUs));
+    return this.get(node).wakeUs * (Math.sign(this.sampleUs(node)) + Math.sign(this.finishedJobUs));
   }
 
   /** Samples count from the node's boot on. */
@@ -133,7 +133,7 @@ export class Processors {
 
   /** Queues a job in addition to the per-sample work. */
   work(node: number, work: Work, token: number): void {
-    const job: Job = { durationUs: workDurationUs(work, this.of(node)), token };
+    const job: Job = { durationUs: workDurationUs(work, this.get(node)), token };
     const queue = this.jobs[node];
     if (queue !== undefined && queue.length > 0) queue.push(job);
     else {
@@ -169,9 +169,9 @@ export class Processors {
     const sampleUs = this.kindSampleUs[lines[at + KIND]];
     if (sampleUs > 0) {
       if (!(atUs > lines[at + VALID_AFTER] && atUs <= lines[at + VALID_UNTIL])) this.cacheSampleInterval(node, atUs);
-      const taken = lines[at + SAMPLES_TAKEN];
-      const unfinishedUs = taken > 0 ? Math.max(0, lines[at + LAST_SAMPLE_DONE] - atUs) : 0;
-      total = total + taken * sampleUs - unfinishedUs;
+      const sampleCount = lines[at + SAMPLES_TAKEN];
+      const unfinishedUs = sampleCount > 0 ? Math.max(0, lines[at + LAST_SAMPLE_DONE] - atUs) : 0;
+      total = total + sampleCount * sampleUs - unfinishedUs;
     }
     reading.busyUs = total;
   }
@@ -192,13 +192,13 @@ export class Processors {
     const { lines } = this;
     const at = node << LINE_BITS;
     const series = this.nodes[node].sensor;
-    const taken = this.samplesTaken(node, atUs);
-    const next = lines[at + FIRST_ORDINAL] + taken;
-    const lastUs = taken > 0 ? series!.timeUs(next - 1) : Number.NEGATIVE_INFINITY;
+    const sampleCount = this.samplesTaken(node, atUs);
+    const next = lines[at + FIRST_ORDINAL] + sampleCount;
+    const lastUs = sampleCount > 0 ? series!.timeUs(next - 1) : Number.NEGATIVE_INFINITY;
     lines[at + VALID_AFTER] = lastUs;
     lines[at + VALID_UNTIL] =
       series !== undefined && next < series.count ? series.timeUs(next) : Number.POSITIVE_INFINITY;
-    lines[at + SAMPLES_TAKEN] = taken;
+    lines[at + SAMPLES_TAKEN] = sampleCount;
     lines[at + LAST_SAMPLE_DONE] = lastUs + this.sampleUs(node);
   }
 
@@ -231,9 +231,10 @@ export class Processors {
 export function selectProcessors(nodes: readonly ComputingParts[], sampleWork: Work): Processor[] {
   const processors: Processor[] = [];
   nodes.forEach((node, index) => {
-    const before = nodes[index - 1];
-    const isAlike = before !== undefined && before.board === node.board && before.accelerator === node.accelerator;
-    processors.push(isAlike ? processors[index - 1] : selectProcessor(sampleWork, node));
+    const previous = nodes[index - 1];
+    const isSameHardware =
+      previous !== undefined && previous.board === node.board && previous.accelerator === node.accelerator;
+    processors.push(isSameHardware ? processors[index - 1] : selectProcessor(sampleWork, node));
   });
   return processors;
 }

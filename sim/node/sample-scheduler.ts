@@ -8,8 +8,8 @@ import type { ProtocolNode, SampleBlock } from "../host.ts";
 import { type Kernel, NO_EVENT } from "../kernel/kernel.ts";
 
 /** Block length bounds: short for nodes that report often, long for quiet ones. */
-const SHORTEST_BLOCK = 4;
-const LONGEST_BLOCK = 1024;
+const MIN_BLOCK = 4;
+const MAX_BLOCK = 1024;
 /** Lookahead limit in samples; beyond it, the scan resumes in a later event. */
 const SCAN_AHEAD = 16384;
 
@@ -34,7 +34,7 @@ export interface SampleSchedulerDependencies {
 }
 
 export class SampleScheduler {
-  private readonly parts: SampleSchedulerDependencies;
+  private readonly deps: SampleSchedulerDependencies;
   /** The first sample that is not yet scanned. */
   private readonly cursor: Float64Array;
   /** Ordinal of the last sample event plus one; events carry 32-bit ordinals. */
@@ -52,53 +52,53 @@ export class SampleScheduler {
   private readonly decideKind: number;
   private readonly scanKind: number;
 
-  constructor(parts: SampleSchedulerDependencies) {
-    const nodes = parts.nodes.length;
-    this.parts = parts;
+  constructor(deps: SampleSchedulerDependencies) {
+    const nodes = deps.nodes.length;
+    this.deps = deps;
     this.cursor = new Float64Array(nodes);
     this.nextUntaken = new Int32Array(nodes);
-    this.blockLength = new Uint16Array(nodes).fill(SHORTEST_BLOCK);
+    this.blockLength = new Uint16Array(nodes).fill(MIN_BLOCK);
     this.pending = new Float64Array(nodes).fill(NO_EVENT);
     this.computing = new Uint8Array(nodes);
     this.bootEpoch = new Uint8Array(nodes);
-    this.lookaheadDisabled = new Uint8Array(nodes).fill(parts.everySampleIsAnEvent ? 1 : 0);
-    this.block = { firstOrdinal: 0, values: new Float64Array(LONGEST_BLOCK), labels: new Uint8Array(LONGEST_BLOCK) };
-    this.takenKind = parts.kernel.register("sample", (node, ordinal) => this.onSampleTaken(node, ordinal));
-    this.decideKind = parts.kernel.register("decision", (node, ordinal, life) => {
-      if (life === this.bootEpoch[node]) this.decide(node, ordinal);
+    this.lookaheadDisabled = new Uint8Array(nodes).fill(deps.everySampleIsAnEvent ? 1 : 0);
+    this.block = { firstOrdinal: 0, values: new Float64Array(MAX_BLOCK), labels: new Uint8Array(MAX_BLOCK) };
+    this.takenKind = deps.kernel.register("sample", (node, ordinal) => this.onSampleTaken(node, ordinal));
+    this.decideKind = deps.kernel.register("decision", (node, ordinal, epoch) => {
+      if (epoch === this.bootEpoch[node]) this.decide(node, ordinal);
     });
-    this.scanKind = parts.kernel.register("scan", (node) => this.scan(node));
+    this.scanKind = deps.kernel.register("scan", (node) => this.scan(node));
   }
 
   /** Starts sampling at boot. */
   powerUp(node: number): void {
-    const series = this.parts.nodes[node].sensor;
+    const series = this.deps.nodes[node].sensor;
     if (series === undefined) return;
-    this.parts.kernel.cancelIn(this.pending, node);
-    this.cursor[node] = series.countBefore(this.parts.kernel.nowUs);
+    this.deps.kernel.cancelIn(this.pending, node);
+    this.cursor[node] = series.countBefore(this.deps.kernel.nowUs);
     this.scan(node);
   }
 
   powerDown(node: number): void {
-    this.parts.kernel.cancelIn(this.pending, node);
+    this.deps.kernel.cancelIn(this.pending, node);
     this.computing[node] = 0;
     this.bootEpoch[node]++;
   }
 
   /** Rescans the samples strictly after the current time. */
   rescan(node: number): void {
-    this.scanFrom(node, this.parts.kernel.nowUs + 1);
+    this.scanFrom(node, this.deps.kernel.nowUs + 1);
   }
 
   /** Rescans after a change of the node's rules, including a sample at the current time. */
   invalidateLookahead(node: number): void {
-    this.scanFrom(node, this.parts.kernel.nowUs);
+    this.scanFrom(node, this.deps.kernel.nowUs);
   }
 
   /** Makes every further sample an event; used when the battery is nearly empty and every load matters. */
   disableLookahead(node: number): void {
     this.lookaheadDisabled[node] = 1;
-    if (this.parts.isUp(node)) this.scanFrom(node, this.parts.kernel.nowUs);
+    if (this.deps.isUp(node)) this.scanFrom(node, this.deps.kernel.nowUs);
   }
 
   isLookaheadDisabled(node: number): boolean {
@@ -106,17 +106,17 @@ export class SampleScheduler {
   }
 
   private scanFrom(node: number, fromUs: number): void {
-    const series = this.parts.nodes[node].sensor;
+    const series = this.deps.nodes[node].sensor;
     if (series === undefined || this.computing[node] === 1) return;
-    this.parts.kernel.cancelIn(this.pending, node);
+    this.deps.kernel.cancelIn(this.pending, node);
     this.cursor[node] = Math.max(this.nextUntaken[node], series.countBefore(fromUs));
     this.scan(node);
   }
 
   /** Finds the next sample on which the node might act, and makes it an event. */
   private scan(node: number): void {
-    const series = this.parts.nodes[node].sensor!;
-    const ahead = this.cursor[node] + SCAN_AHEAD;
+    const series = this.deps.nodes[node].sensor!;
+    const scanLimit = this.cursor[node] + SCAN_AHEAD;
     this.pending[node] = NO_EVENT;
     while (this.cursor[node] < series.count) {
       const from = this.cursor[node];
@@ -124,61 +124,61 @@ export class SampleScheduler {
         this.scheduleAtSample(node, from, this.takenKind);
         return;
       }
-      if (from >= ahead) {
+      if (from >= scanLimit) {
         this.scheduleAtSample(node, from, this.scanKind);
         return;
       }
       const length = Math.min(this.blockLength[node], series.count - from);
-      const found = this.parts.protocolNode(node).scanSamples(this.read(series, from, length), 0, length);
-      this.cursor[node] = from + found;
-      if (found < length) {
-        this.blockLength[node] = Math.max(SHORTEST_BLOCK, this.blockLength[node] >> 1);
-        this.scheduleAtSample(node, from + found, this.takenKind);
+      const dueIndex = this.deps.protocolNode(node).scanSamples(this.read(series, from, length), 0, length);
+      this.cursor[node] = from + dueIndex;
+      if (dueIndex < length) {
+        this.blockLength[node] = Math.max(MIN_BLOCK, this.blockLength[node] >> 1);
+        this.scheduleAtSample(node, from + dueIndex, this.takenKind);
         return;
       }
-      this.blockLength[node] = Math.min(LONGEST_BLOCK, this.blockLength[node] * 2);
+      this.blockLength[node] = Math.min(MAX_BLOCK, this.blockLength[node] * 2);
     }
   }
 
   /** Schedules an event at a sample's time, or now if the processor lags behind the sensor. */
   private scheduleAtSample(node: number, ordinal: number, kind: number): void {
-    const { kernel, nodes } = this.parts;
+    const { kernel, nodes } = this.deps;
     const afterUs = Math.max(0, nodes[node].sensor!.timeUs(ordinal) - kernel.nowUs);
     kernel.afterInto(this.pending, node, afterUs, node, kind, ordinal | 0);
   }
 
   private onSampleTaken(node: number, ordinal: number): void {
-    const { kernel } = this.parts;
+    const { kernel } = this.deps;
     this.pending[node] = NO_EVENT;
     this.computing[node] = 1;
     this.cursor[node] = ordinal + 1;
     this.nextUntaken[node] = ordinal + 1;
     if (this.lookaheadDisabled[node] === 1) {
-      this.parts.beforeLoadChange(node);
-      this.parts.afterLoadChange(node);
-      if (!this.parts.isUp(node)) return;
+      this.deps.beforeLoadChange(node);
+      this.deps.afterLoadChange(node);
+      if (!this.deps.isUp(node)) return;
     }
-    const sampleUs = this.parts.sampleUs(node);
+    const sampleUs = this.deps.sampleUs(node);
     if (sampleUs === 0) this.decide(node, ordinal);
     else kernel.after(sampleUs, node, this.decideKind, ordinal, this.bootEpoch[node]);
   }
 
   private decide(node: number, ordinal: number): void {
-    if (!this.parts.isUp(node)) return;
-    const series = this.parts.nodes[node].sensor!;
-    const protocolNode = this.parts.protocolNode(node);
-    const isFollowed = this.lookaheadDisabled[node] === 1;
-    if (isFollowed) {
-      this.parts.beforeLoadChange(node);
-      this.parts.afterLoadChange(node);
-      if (!this.parts.isUp(node)) return;
+    if (!this.deps.isUp(node)) return;
+    const series = this.deps.nodes[node].sensor!;
+    const protocolNode = this.deps.protocolNode(node);
+    const noLookahead = this.lookaheadDisabled[node] === 1;
+    if (noLookahead) {
+      this.deps.beforeLoadChange(node);
+      this.deps.afterLoadChange(node);
+      if (!this.deps.isUp(node)) return;
     }
     const block = this.read(series, ordinal, 1);
-    if (!isFollowed || protocolNode.scanSamples(block, 0, 1) === 0) {
-      protocolNode.onSample(block, 0, this.parts.localClockUs(node, series.timeUs(ordinal)));
+    if (!noLookahead || protocolNode.scanSamples(block, 0, 1) === 0) {
+      protocolNode.onSample(block, 0, this.deps.localClockUs(node, series.timeUs(ordinal)));
     }
     this.computing[node] = 0;
-    if (this.parts.isUp(node)) this.scan(node);
+    if (this.deps.isUp(node)) this.scan(node);
   }
 
   /** Fills the shared block; it is valid until the next call. */

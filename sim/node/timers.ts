@@ -8,7 +8,7 @@ export class Timers {
   private readonly nodes: number;
   /** Event and ID of one inline timer per node, since most nodes set one at a time. Allocated on first use: many protocols set none. */
   private events = new Float64Array(0);
-  private timers = new Int32Array(0);
+  private timerIds = new Int32Array(0);
   /** Events of any further timers. */
   private readonly overflow: (Map<number, number> | undefined)[] = [];
   private readonly kind: number;
@@ -34,10 +34,10 @@ export class Timers {
     const afterUs = Math.ceil(delayUs / this.clocks.rate(node));
     if (this.events.length === 0) {
       this.events = new Float64Array(this.nodes).fill(NO_EVENT);
-      this.timers = new Int32Array(this.nodes);
+      this.timerIds = new Int32Array(this.nodes);
     }
     if (this.events[node] === NO_EVENT) {
-      this.timers[node] = timer;
+      this.timerIds[node] = timer;
       this.kernel.afterInto(this.events, node, afterUs, node, this.kind, timer);
       return;
     }
@@ -63,6 +63,6 @@ export class Timers {
   }
 
   private isInlineTimer(node: number, timer: number): boolean {
-    return this.timers[node] === timer && this.events[node] !== NO_EVENT;
+    return this.timerIds[node] === timer && this.events[node] !== NO_EVENT;
   }
 }

@@ -23,142 +23,142 @@ export interface HostDependencies {
   readonly ledger: EnergyLedger;
   readonly clocks: Clocks;
   readonly draws: NodeRng;
-  readonly carrier: StochasticLinkLayer;
+  readonly linkLayer: StochasticLinkLayer;
   readonly network: Network;
   readonly backhaul: Backhaul;
-  readonly echoes: DuplicateFilter;
+  readonly duplicates: DuplicateFilter;
   readonly timers: Timers;
   readonly processors: Processors;
-  readonly rhythms: WakeSchedules;
+  readonly wakeSchedules: WakeSchedules;
   readonly sampling: SampleScheduler;
-  readonly watch: ObserverHub;
+  readonly observers: ObserverHub;
   keepAwake(node: number): void;
 }
 
 /** A node that is down may still call its host while pending operations complete, but the calls have no effect. */
 export class VirtualHost implements LorawanHost, Timing {
-  private readonly parts: HostDependencies;
+  private readonly deps: HostDependencies;
   private readonly node: number;
 
-  constructor(parts: HostDependencies, node: number) {
-    this.parts = parts;
+  constructor(deps: HostDependencies, node: number) {
+    this.deps = deps;
     this.node = node;
   }
 
   private get isUp(): boolean {
-    return this.parts.ledger.isUp(this.node);
+    return this.deps.ledger.isUp(this.node);
   }
 
   get name(): string {
-    return this.parts.spec.nodes[this.node].name;
+    return this.deps.spec.nodes[this.node].name;
   }
   get isGateway(): boolean {
-    return this.parts.spec.nodes[this.node].isGateway;
+    return this.deps.spec.nodes[this.node].isGateway;
   }
   get isLeaf(): boolean {
-    return this.parts.spec.nodes[this.node].isLeaf === true;
+    return this.deps.spec.nodes[this.node].isLeaf === true;
   }
   get sharedMedium(): boolean {
-    return this.parts.carrier.sharedMedium;
+    return this.deps.linkLayer.sharedMedium;
   }
 
   clockUs(): number {
-    return this.parts.clocks.localUs(this.node, this.parts.kernel.nowUs);
+    return this.deps.clocks.localUs(this.node, this.deps.kernel.nowUs);
   }
   timeOfDayUs(clockUs: number): number {
-    return this.parts.clocks.timeOfDayUs(this.node, clockUs);
+    return this.deps.clocks.timeOfDayUs(this.node, clockUs);
   }
   random(): number {
-    return this.parts.draws.next(this.node);
+    return this.deps.draws.next(this.node);
   }
   neighbours(): readonly Address[] {
-    return this.parts.carrier.neighbours(this.node);
+    return this.deps.linkLayer.neighbours(this.node);
   }
   signalStrengthDbm(from: Address): number | undefined {
-    return this.parts.carrier.signalStrengthDbm?.(this.node, from);
+    return this.deps.linkLayer.signalStrengthDbm?.(this.node, from);
   }
   signalToNoiseDb(from: Address): number | undefined {
-    return this.parts.carrier.signalToNoiseDb?.(this.node, from);
+    return this.deps.linkLayer.signalToNoiseDb?.(this.node, from);
   }
   get lorawan(): LorawanRadio | undefined {
-    return this.parts.carrier.lorawan?.(this.node);
+    return this.deps.linkLayer.lorawan?.(this.node);
   }
   setServer(name: string | undefined): void {
-    this.parts.carrier.setServer?.(this.node, name);
+    this.deps.linkLayer.setServer?.(this.node, name);
   }
   channelUtilisation(): number {
-    return this.parts.carrier.channelUtilisation?.(this.node) ?? 0;
+    return this.deps.linkLayer.channelUtilisation?.(this.node) ?? 0;
   }
   isChannelBusy(): boolean {
-    return this.parts.carrier.isChannelBusy?.(this.node) === true;
+    return this.deps.linkLayer.isChannelBusy?.(this.node) === true;
   }
   airtimeUs(frameBytes: number): number {
-    return this.parts.carrier.airtimeUs?.(this.node, frameBytes) ?? 0;
+    return this.deps.linkLayer.airtimeUs?.(this.node, frameBytes) ?? 0;
   }
   nextHopToGateway(): Address | undefined {
-    return this.parts.network.nextHopToGateway(this.node);
+    return this.deps.network.nextHopToGateway(this.node);
   }
   send(to: Address, frame: Uint8Array, token: number): void {
-    if (this.isUp) this.parts.network.send(this.node, to, frame, token);
+    if (this.isUp) this.deps.network.send(this.node, to, frame, token);
   }
   broadcast(frame: Uint8Array, token: number, except?: Address): void {
-    if (this.isUp) this.parts.network.broadcast(this.node, frame, token, except);
+    if (this.isUp) this.deps.network.broadcast(this.node, frame, token, except);
   }
   withdraw(token: number): boolean {
-    return this.isUp && this.parts.network.withdraw(this.node, token);
+    return this.isUp && this.deps.network.withdraw(this.node, token);
   }
   sendDatagram(datagram: Uint8Array, to?: Address): void {
-    if (this.isUp) this.parts.network.sendDatagram(this.node, to, datagram);
+    if (this.isUp) this.deps.network.sendDatagram(this.node, to, datagram);
   }
-  restRadio(isResting: boolean): void {
-    if (this.isUp) this.parts.carrier.listen?.(this.node, !isResting);
+  restRadio(isAsleep: boolean): void {
+    if (this.isUp) this.deps.linkLayer.listen?.(this.node, !isAsleep);
   }
   expectAnswer(isExpected: boolean): void {
-    if (this.isUp) this.parts.network.expectAnswer(this.node, isExpected);
+    if (this.isUp) this.deps.network.expectAnswer(this.node, isExpected);
   }
   sendBackhaul(message: PlainData): void {
-    if (this.isUp) this.parts.backhaul.send(this.node, message);
+    if (this.isUp) this.deps.backhaul.send(this.node, message);
   }
   openStream(port: number): StreamId {
-    return this.parts.network.openStream(this.node, port);
+    return this.deps.network.openStream(this.node, port);
   }
   writeStream(stream: StreamId, bytes: Uint8Array): number {
-    return this.parts.network.writeStream(this.node, stream, bytes);
+    return this.deps.network.writeStream(this.node, stream, bytes);
   }
   closeStream(stream: StreamId): void {
-    this.parts.network.closeStream(this.node, stream);
+    this.deps.network.closeStream(this.node, stream);
   }
   setTimer(timer: number, delayUs: number): void {
-    if (this.isUp) this.parts.timers.set(this.node, timer, delayUs);
+    if (this.isUp) this.deps.timers.set(this.node, timer, delayUs);
   }
   cancelTimer(timer: number): void {
-    this.parts.timers.cancel(this.node, timer);
+    this.deps.timers.cancel(this.node, timer);
   }
   work(work: Work, token: number): void {
-    if (this.isUp) this.parts.processors.work(this.node, work, token);
+    if (this.isUp) this.deps.processors.work(this.node, work, token);
   }
-  published(ordinal: number, timestampMs: number, said?: number): void {
-    const { watch, spec } = this.parts;
-    if (this.isUp) this.parts.keepAwake(this.node);
-    watch.published(spec.nodes[this.node], this.node, ordinal, timestampMs, said);
+  published(ordinal: number, timestampMs: number, value?: number): void {
+    const { observers, spec } = this.deps;
+    if (this.isUp) this.deps.keepAwake(this.node);
+    observers.published(spec.nodes[this.node], this.node, ordinal, timestampMs, value);
   }
-  stampOf(origin: string, said: number, afterMs: number): number | undefined {
-    return this.parts.watch.said.findTimestamp(origin, said, afterMs);
+  stampOf(origin: string, value: number, afterMs: number): number | undefined {
+    return this.deps.observers.publishedValues.findTimestamp(origin, value, afterMs);
   }
   deliver(origin: string, timestampMs: number, value: number, hops: number, perSample = 0): void {
-    this.parts.watch.delivered(this.node, origin, timestampMs, value, hops, perSample);
+    this.deps.observers.delivered(this.node, origin, timestampMs, value, hops, perSample);
   }
   connection(origin: string, isConnected: boolean): void {
-    this.parts.watch.toldOfConnection(this.node, origin, isConnected);
+    this.deps.observers.toldOfConnection(this.node, origin, isConnected);
   }
   note(fact: Fact, amount?: number, limit?: number): void {
-    this.parts.watch.noted(this.node, fact, amount, limit);
+    this.deps.observers.noted(this.node, fact, amount, limit);
   }
   ignoreCopiesOf(identity: string): void {
-    this.parts.echoes.ignore(this.node, identity);
+    this.deps.duplicates.ignore(this.node, identity);
   }
   rescanSamples(): void {
-    if (this.isUp) this.parts.sampling.rescan(this.node);
+    if (this.isUp) this.deps.sampling.rescan(this.node);
   }
 
   /** Implemented by the host itself to save an object per node. */
@@ -166,12 +166,12 @@ export class VirtualHost implements LorawanHost, Timing {
     return this;
   }
   get checkIntervalUs(): number | undefined {
-    return this.parts.rhythms.checkIntervalUs;
+    return this.deps.wakeSchedules.checkIntervalUs;
   }
   keepRhythm(beatUs: number, periodUs: number, guardUs?: number): void {
-    if (this.isUp) this.parts.rhythms.keep(this.node, beatUs, periodUs, guardUs);
+    if (this.isUp) this.deps.wakeSchedules.set(this.node, beatUs, periodUs, guardUs);
   }
   broadcastTimed(frame: Uint8Array, token: number): void {
-    if (this.isUp) this.parts.network.broadcastTimed(this.node, frame, token);
+    if (this.isUp) this.deps.network.broadcastTimed(this.node, frame, token);
   }
 }

@@ -5,13 +5,13 @@ import type { Clocks } from "./clocks.ts";
 
 export class WakeSchedules {
   private readonly clocks: Clocks;
-  private readonly watch: ObserverHub;
+  private readonly observers: ObserverHub;
   private readonly steering: WakeSchedule | undefined;
 
   /** @param steering the protocol-steered radios, if any */
-  constructor(clocks: Clocks, watch: ObserverHub, steering: WakeSchedule | undefined) {
+  constructor(clocks: Clocks, observers: ObserverHub, steering: WakeSchedule | undefined) {
     this.clocks = clocks;
-    this.watch = watch;
+    this.observers = observers;
     this.steering = steering;
   }
 
@@ -21,9 +21,9 @@ export class WakeSchedules {
   }
 
   /** Implements the host's `keepRhythm`; times are on the node's clock. */
-  keep(node: number, beatUs: number, periodUs: number, guardUs: number | undefined): void {
-    const beat = this.clocks.runUs(node, beatUs);
-    this.watch.keptRhythm(node, beat, periodUs / this.clocks.rate(node), guardUs);
-    if (this.steering?.checkIntervalUs === periodUs) this.steering.keepRhythm(node, beat, guardUs);
+  set(node: number, wakeUs: number, periodUs: number, guardUs: number | undefined): void {
+    const wakeSimUs = this.clocks.simTimeUs(node, wakeUs);
+    this.observers.keptRhythm(node, wakeSimUs, periodUs / this.clocks.rate(node), guardUs);
+    if (this.steering?.checkIntervalUs === periodUs) this.steering.keepRhythm(node, wakeSimUs, guardUs);
   }
 }

@@ -32,7 +32,7 @@ export interface RadioModel<
   /** Display name for these settings: "802.15.4", "LoRa LongFast". */
   nameOf(values: Settings): string;
   /** Default frequency, which determines the path loss at the reference distance. */
-  usualHz(written: RawRadioSettings): number;
+  usualHz(raw: RawRadioSettings): number;
   /** Adds this radio to a board. If omitted, only boards that list the radio have it. */
   fitted?(board: Board, values: Settings): Board;
   /**
@@ -52,9 +52,9 @@ export interface RadioModel<
    * Adjusts the settings for a network of relays and leaves. Default: unchanged.
    * @param onBatteries whether any relay is battery-powered
    */
-  besideLeaves?(written: RawRadioSettings, onBatteries: boolean): RawRadioSettings;
+  besideLeaves?(raw: RawRadioSettings, onBatteries: boolean): RawRadioSettings;
   /** Adjusts the settings for a flooding mesh, in which all relays must listen. Default: unchanged. */
-  besideMeshes?(written: RawRadioSettings): RawRadioSettings;
+  besideMeshes?(raw: RawRadioSettings): RawRadioSettings;
   /** Radio-specific hint for reconnecting unreachable nodes: "take a slower radio.preset". */
   moreReach?(values: Settings): string;
   /** Whether nodes wake from deep sleep, and so may boot, for each sample. Default: they sleep with RAM retained. */
@@ -128,7 +128,7 @@ export interface NetworkServer<Spec extends RadioSpec = RadioSpec> {
    */
   mediumOf(spec: Spec): Spec;
   /** Selects such a network when all protocols suit it, unless the scenario has chosen otherwise. */
-  settingsFor(written: RawRadioSettings): RawRadioSettings;
+  settingsFor(raw: RawRadioSettings): RawRadioSettings;
 }
 
 /** Field names match the protocol build context. */

@@ -40,7 +40,7 @@ export class FrameTrace {
   }
 
   /** Wraps a link layer to record queued frames. */
-  carrier(inner: LinkLayer): LinkLayer {
+  wrapLinkLayer(inner: LinkLayer): LinkLayer {
     return decorateLinkLayer(inner, {
       buffer: (bytes) => {
         const buffer = inner.buffer(bytes);
@@ -49,10 +49,10 @@ export class FrameTrace {
         return buffer;
       },
       send: (node, to, frame, token) => {
-        this.withCause(this.queued(node, to, frame), () => inner.send(node, to, frame, token));
+        this.withCause(this.recordQueued(node, to, frame), () => inner.send(node, to, frame, token));
       },
       broadcast: (node, frame, token, except) => {
-        this.withCause(this.queued(node, TO_ALL, frame), () => inner.broadcast(node, frame, token, except));
+        this.withCause(this.recordQueued(node, TO_ALL, frame), () => inner.broadcast(node, frame, token, except));
       },
     });
   }
@@ -71,19 +71,19 @@ export class FrameTrace {
         this.withCause(trace.currentEvent, () => inner.sendEnded(node, token, outcome));
       },
       frameOnAir: (node, airtimeUs, bytes, to, frame) => {
-        this.onAir(node, airtimeUs, bytes, to, frame);
+        this.recordOnAir(node, airtimeUs, bytes, to, frame);
         inner.frameOnAir(node, airtimeUs, bytes, to, frame);
       },
-      copiesOnAir: (node, lastedUs, copies, airtimeUs) => {
+      copiesOnAir: (node, durationUs, copies, airtimeUs) => {
         this.add(node, this.copiesKind, this.onAirRows[node], TO_ALL, copies, airtimeUs);
-        inner.copiesOnAir(node, lastedUs, copies, airtimeUs);
+        inner.copiesOnAir(node, durationUs, copies, airtimeUs);
       },
       frameOutcome: (receiver, transmitter, outcome) => {
-        this.outcome(receiver, transmitter, outcome);
+        this.recordOutcome(receiver, transmitter, outcome);
         inner.frameOutcome(receiver, transmitter, outcome);
       },
       frameOutcomes: (receivers, transmitter, outcomes, count) => {
-        for (let i = 0; i < count; i++) this.outcome(receivers[i], transmitter, FRAME_OUTCOMES[outcomes[i]]);
+        for (let i = 0; i < count; i++) this.recordOutcome(receivers[i], transmitter, FRAME_OUTCOMES[outcomes[i]]);
         inner.frameOutcomes(receivers, transmitter, outcomes, count);
       },
       beforeLoadChange: (node) => inner.beforeLoadChange(node),
@@ -91,23 +91,23 @@ export class FrameTrace {
     };
   }
 
-  private queued(node: number, to: number, frame: Uint8Array): number {
+  private recordQueued(node: number, to: number, frame: Uint8Array): number {
     const row = this.add(node, this.queuedKind, this.trace.current, to, frame.length, 0);
     const rows = this.queuedRows.get(frame) ?? setAndReturn(this.queuedRows, frame, new Map());
     rows.set(node, row);
     return row;
   }
 
-  private onAir(node: number, airtimeUs: number, bytes: number, to: number, frame: Uint8Array): void {
+  private recordOnAir(node: number, airtimeUs: number, bytes: number, to: number, frame: Uint8Array): void {
     const { trace } = this;
     // ACKs and polls share one empty frame, so they are attributed to the current row.
-    const handedOver = frame.length === 0 ? undefined : this.queuedRows.get(frame)?.get(node);
-    const row = this.add(node, this.onAirKind, handedOver ?? trace.current, to, bytes, airtimeUs);
+    const queuedRow = frame.length === 0 ? undefined : this.queuedRows.get(frame)?.get(node);
+    const row = this.add(node, this.onAirKind, queuedRow ?? trace.current, to, bytes, airtimeUs);
     this.onAirRows[node] = row;
     trace.current = row;
   }
 
-  private outcome(receiver: number, transmitter: number, outcome: FrameOutcome): void {
+  private recordOutcome(receiver: number, transmitter: number, outcome: FrameOutcome): void {
     const kind = this.outcomeKinds.get(outcome) as number;
     const cause = receiver === transmitter ? this.trace.current : this.transmissionRow(transmitter);
     const row = this.add(receiver, kind, cause, transmitter, 0, 0);
@@ -135,9 +135,9 @@ export class FrameTrace {
   /** Runs an action with `row` as the current cause. */
   private withCause(row: number, action: () => void): void {
     const { trace } = this;
-    const before = trace.current;
+    const previous = trace.current;
     trace.current = row;
     action();
-    trace.current = before;
+    trace.current = previous;
   }
 }

@@ -14,7 +14,7 @@ import { NO_ROW, NOBODY } from "./trace.ts";
 // runs have no overhead. It also profiles.
 
 const STOPPED_CLOCK = (): number => 0;
-const FIRST_CAPACITY = 1024;
+const INITIAL_CAPACITY = 1024;
 /** Sensor-driven events, which have no cause in the network. */
 const SPONTANEOUS_EVENTS: ReadonlySet<string> = new Set(["sample", "scan"]);
 
@@ -24,7 +24,7 @@ class TracingKernel extends ProfilingKernel {
   private readonly rowKinds: number[] = [];
   private readonly isSpontaneous: boolean[] = [];
   /** Cause of the pending event in each slot. */
-  private causes = new Int32Array(FIRST_CAPACITY).fill(NO_ROW);
+  private causes = new Int32Array(INITIAL_CAPACITY).fill(NO_ROW);
 
   /**
    * @param clockNs as in {@link ProfilingKernel}; if omitted, wall time is not measured
@@ -103,9 +103,9 @@ export function createKernel({ tieShuffle, profileClock, trace }: WorldSpec): Ke
 export function collectObservers(
   { trace, nodes }: WorldSpec,
   observers: readonly Observer[],
-  own: Observer | undefined,
+  builtIn: Observer | undefined,
 ): readonly Observer[] {
   const names = nodes.map(({ name }) => name);
   const first = trace === undefined ? [] : [new MessageTrace(trace, names)];
-  return [...first, ...(own === undefined ? [] : [own]), ...observers];
+  return [...first, ...(builtIn === undefined ? [] : [builtIn]), ...observers];
 }

@@ -46,8 +46,8 @@ export class MessageTrace implements Observer {
     trace.add(atUs, node, this.deliveredKind, trace.current, trace.message(origin, timestampMs), hops, 0);
   }
 
-  noted(node: number, fact: Fact, atUs: number, amount = 0, limit = 0): void {
+  noted(node: number, counter: Fact, atUs: number, amount = 0, limit = 0): void {
     const [a, b] = [Math.round(amount * MILLIONTHS), Math.round(limit * MILLIONTHS)];
-    this.trace.add(atUs, node, this.trace.kind(fact, "node"), this.trace.current, NOBODY, a, b);
+    this.trace.add(atUs, node, this.trace.kind(counter, "node"), this.trace.current, NOBODY, a, b);
   }
 }

@@ -91,8 +91,8 @@ export class Trace {
    */
   kind(name: string, group: TraceGroup): number {
     const key = `${group} ${name}`;
-    const known = this.kindByName.get(key);
-    if (known !== undefined) return known;
+    const existing = this.kindByName.get(key);
+    if (existing !== undefined) return existing;
     return this.addKind(key, name, group);
   }
 

@@ -6,9 +6,9 @@ import type { OutputChunk } from "rolldown";
 
 /** Left external: native code, and the bundler, which runs only in a clone. */
 const NOT_BUNDLED = [/^@resvg\//, /^rolldown$/];
-const LEGAL = /^(licen[cs]e|copying|notice)(\.md|\.txt)?$/i;
+const LICENCE_FILE = /^(licen[cs]e|copying|notice)(\.md|\.txt)?$/i;
 const README = /^readme(\.md|\.txt)?$/i;
-const LAST_SECTION = /^[# ]*licen[cs]e\b(?![\s\S]*^[# ]*licen[cs]e\b)[\s\S]*/im;
+const LICENCE_SECTION = /^[# ]*licen[cs]e\b(?![\s\S]*^[# ]*licen[cs]e\b)[\s\S]*/im;
 
 /**
  * Bundles programs for Node into a folder: one file each, plus shared chunks.
@@ -28,15 +28,15 @@ export async function bundle(
   const input = Object.fromEntries(programs.map((path) => [basename(path, ".ts"), path]));
   const define = Object.fromEntries(Object.entries(constants).map(([name, text]) => [name, JSON.stringify(text)]));
   const load = (id: string) => (evaluated.includes(id) ? evaluatedModuleSource(id) : undefined);
-  const made = await rolldown({
+  const build = await rolldown({
     input,
     platform: "node",
     external: NOT_BUNDLED,
     transform: { define },
     plugins: [{ name: "evaluated", load }],
   });
-  const { output } = await made.write({ dir: folder, chunkFileNames: "[name]-[hash].js" });
-  await made.close();
+  const { output } = await build.write({ dir: folder, chunkFileNames: "[name]-[hash].js" });
+  await build.close();
   return bundledPackages(output.filter((file) => file.type === "chunk"));
 }
 
@@ -48,12 +48,12 @@ async function evaluatedModuleSource(path: string): Promise<string> {
 
 /** Folders of the packages that went into a bundle. */
 export function bundledPackages(chunks: readonly Pick<OutputChunk, "moduleIds">[]): readonly string[] {
-  const inside = `${sep}node_modules${sep}`;
+  const marker = `${sep}node_modules${sep}`;
   const folders = new Set<string>();
   for (const id of chunks.flatMap(({ moduleIds }) => moduleIds)) {
-    const begin = id.lastIndexOf(inside);
+    const begin = id.lastIndexOf(marker);
     if (begin < 0 || id.startsWith("\0")) continue; // "\0" marks the bundler's virtual modules
-    const end = begin + inside.length;
+    const end = begin + marker.length;
     const [scope, name] = id.slice(end).split(sep);
     folders.add(id.slice(0, end) + (scope!.startsWith("@") ? join(scope!, name!) : scope!));
   }
@@ -62,20 +62,20 @@ export function bundledPackages(chunks: readonly Pick<OutputChunk, "moduleIds">[
 
 /** Licences and notices of the packages, as required for redistribution, without duplicates. */
 export function licenceNotices(packages: readonly string[]): string {
-  const namesOf = new Map<string, string[]>();
+  const namesByText = new Map<string, string[]>();
   for (const folder of packages) {
     const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
     const text = [`Licence: ${license}`, ...readLicenceTexts(folder)].join("\n\n");
-    namesOf.set(text, [...(namesOf.get(text) ?? []), `${name} ${version}`]);
+    namesByText.set(text, [...(namesByText.get(text) ?? []), `${name} ${version}`]);
   }
-  return [...namesOf].map(([text, names]) => `${names.join(", ")}\n\n${text}\n`).join(`\n${"-".repeat(72)}\n\n`);
+  return [...namesByText].map(([text, names]) => `${names.join(", ")}\n\n${text}\n`).join(`\n${"-".repeat(72)}\n\n`);
 }
 
 /** A package's licence files, or else the licence section of its README. */
 function readLicenceTexts(folder: string): readonly string[] {
   const read = (file: string) => readFileSync(join(folder, file), "utf8").trim();
   const files = readdirSync(folder).sort();
-  const legal = files.filter((file) => LEGAL.test(file)).map(read);
+  const legal = files.filter((file) => LICENCE_FILE.test(file)).map(read);
   if (legal.length > 0) return legal;
-  return files.filter((file) => README.test(file)).flatMap((file) => LAST_SECTION.exec(read(file)) ?? []);
+  return files.filter((file) => README.test(file)).flatMap((file) => LICENCE_SECTION.exec(read(file)) ?? []);
 }

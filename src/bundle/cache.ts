@@ -8,8 +8,8 @@ const FOLDER = resolve(import.meta.dirname, "../../node_modules/.cache/resonance
 /** Reads an entry; `undefined` if it is missing or was built from other sources. */
 export function readCache<Made>(name: string, sources: string): Made | undefined {
   try {
-    const kept = JSON.parse(readFileSync(join(FOLDER, name), "utf8"));
-    return kept.sources === sources ? kept.made : undefined;
+    const entry = JSON.parse(readFileSync(join(FOLDER, name), "utf8"));
+    return entry.sources === sources ? entry.made : undefined;
   } catch {
     return undefined;
   }

@@ -48,8 +48,8 @@ async function hashMinifiedSimulation({ rolldown }: typeof import("rolldown")): 
     name: "without-version",
     load: { filter: { id: VERSION }, handler: () => `export const VERSION = "";` },
   };
-  const made = await rolldown({ input: SIMULATION, platform: "node", plugins: [withoutVersion] });
-  const { output } = await made.generate({ minify: true, comments: false, codeSplitting: false });
-  await made.close();
+  const build = await rolldown({ input: SIMULATION, platform: "node", plugins: [withoutVersion] });
+  const { output } = await build.generate({ minify: true, comments: false, codeSplitting: false });
+  await build.close();
   return createHash("sha256").update(output[0].code.replace(HELP, "")).digest("hex").slice(0, HEX_DIGITS);
 }

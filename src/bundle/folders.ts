@@ -16,17 +16,17 @@ export function temporaryFolder(prefix: string): string {
   return folder;
 }
 
-/** Moves `made` to `path`, displacing any folder there, even one created concurrently. */
-export function replaceFolder(path: string, made: string): void {
-  chmodSync(made, 0o755); // mkdtemp makes it owner-only
-  const aside = temporaryFolder(`${path}-`);
-  for (let left = MAX_TRIES; ; left--) {
+/** Moves the folder `source` to `path`, displacing any folder there, even one created concurrently. */
+export function replaceFolder(path: string, source: string): void {
+  chmodSync(source, 0o755); // mkdtemp makes it owner-only
+  const trash = temporaryFolder(`${path}-`);
+  for (let triesLeft = MAX_TRIES; ; triesLeft--) {
     try {
-      if (existsSync(path)) renameSync(path, join(aside, `${left}`));
-      renameSync(made, path);
+      if (existsSync(path)) renameSync(path, join(trash, `${triesLeft}`));
+      renameSync(source, path);
       return;
     } catch (error) {
-      if (left === 1) throw error;
+      if (triesLeft === 1) throw error;
     }
   }
 }

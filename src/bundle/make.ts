@@ -15,8 +15,9 @@ const firstLineOf = (error: Error) => error.message.split("\n")[0];
 exitOnSignals();
 const isOptional = process.argv.includes("--if-possible");
 /** npm prepares twice when packing or installing from a git URL. `npm ci` always rebuilds, to repair a clone. */
-const isMade = isOptional && process.env.npm_command !== "ci" && [BUNDLE, TYPES].every(existsSync) && isToRun(BUNDLE);
-if (!isMade) await make();
+const isUpToDate =
+  isOptional && process.env.npm_command !== "ci" && [BUNDLE, TYPES].every(existsSync) && isToRun(BUNDLE);
+if (!isUpToDate) await make();
 
 async function make(): Promise<void> {
   const bundler = await import("rolldown").catch((error: NodeJS.ErrnoException) => error);

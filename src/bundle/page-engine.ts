@@ -46,14 +46,14 @@ const substitutionPlugin = (page: PageKind): Plugin => {
   return {
     name: "instead",
     resolveId(id, importer = "") {
-      if (id.startsWith("node:")) return NODE_SUBSTITUTES[id] ?? missing(id, importer);
+      if (id.startsWith("node:")) return NODE_SUBSTITUTES[id] ?? throwMissingModule(id, importer);
       if (Object.hasOwn(PACKAGES, id)) return this.resolve(PACKAGES[id]!, importer);
       return id.startsWith(".") ? sources[resolve(importer, "..", id)] : undefined;
     },
   };
 };
 
-function missing(id: string, importer: string): never {
+function throwMissingModule(id: string, importer: string): never {
   throw new Error(
     `${importer} imports ${id}, which pages do not have: add what takes its place to src/bundle/page-engine.ts.`,
   );
@@ -75,8 +75,8 @@ export function engineChunk(page: PageKind): Promise<OutputChunk> {
 /** Bundles a source and its imports into one classic browser script. */
 export async function classicScript(options: InputOptions): Promise<OutputChunk> {
   const { rolldown } = await import("rolldown");
-  const made = await rolldown({ ...options, platform: "browser" });
-  const { output } = await made.generate({ format: "iife", minify: true, comments: false, codeSplitting: false });
-  await made.close();
+  const build = await rolldown({ ...options, platform: "browser" });
+  const { output } = await build.generate({ format: "iife", minify: true, comments: false, codeSplitting: false });
+  await build.close();
   return output[0];
 }

@@ -21,11 +21,11 @@ export function pageParts(): Promise<PageParts | string> {
 
 async function loadOrBuild(): Promise<PageParts | string> {
   const folders = [import.meta.dirname, ...(isToRun(BUNDLE) ? [BUNDLE] : [])];
-  const made = folders.map((folder) => join(folder, PARTS_FILE)).find(existsSync);
-  if (made !== undefined) return JSON.parse(readFileSync(made, "utf8")) as PageParts;
+  const builtFile = folders.map((folder) => join(folder, PARTS_FILE)).find(existsSync);
+  if (builtFile !== undefined) return JSON.parse(readFileSync(builtFile, "utf8")) as PageParts;
   const sources = digestOfSources();
-  const before = readCache<PageParts>(PARTS_FILE, sources);
-  if (before !== undefined) return before;
+  const cached = readCache<PageParts>(PARTS_FILE, sources);
+  if (cached !== undefined) return cached;
   try {
     const { makePageParts } = await import("./make-page-parts.ts");
     const parts = await makePageParts();
@@ -34,7 +34,7 @@ async function loadOrBuild(): Promise<PageParts | string> {
   } catch (error) {
     // A page without the simulator is better than none.
     const { code, message } = error as NodeJS.ErrnoException;
-    const why = code === "ERR_MODULE_NOT_FOUND" ? "npm ci installs what packs it" : message.split("\n")[0]!;
-    return `This page was written without the simulator: ${why}.`;
+    const reason = code === "ERR_MODULE_NOT_FOUND" ? "npm ci installs what packs it" : message.split("\n")[0]!;
+    return `This page was written without the simulator: ${reason}.`;
   }
 }

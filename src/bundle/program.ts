@@ -34,14 +34,14 @@ const here = (path: string) => resolve(import.meta.dirname, path);
 export async function makeProgram(folder: string): Promise<void> {
   // Captured first, so that edits during the build mark the bundle as stale.
   const state = stateOfSources();
-  const made = temporaryFolder(`${folder}-`);
+  const staging = temporaryFolder(`${folder}-`);
   const constants = { BUNDLED_CODE_IDENTITY: await codeIdentity() };
-  const packages = await bundle(PROGRAMS.map(here), made, constants, [here(PAGE_SCRIPTS)]);
+  const packages = await bundle(PROGRAMS.map(here), staging, constants, [here(PAGE_SCRIPTS)]);
   // The PDF library's text layout reads this table from next to its code.
   const unicode = packages.find((folder) => basename(folder) === "unicode-properties");
-  if (unicode !== undefined) copyFileSync(join(unicode, "data.trie"), join(made, "data.trie"));
-  writeFileSync(join(made, PARTS_FILE), JSON.stringify(await makePageParts()));
-  writeFileSync(join(made, "NOTICES.txt"), licenceNotices(packages));
-  writeFileSync(join(made, STATE), state);
-  replaceFolder(folder, made);
+  if (unicode !== undefined) copyFileSync(join(unicode, "data.trie"), join(staging, "data.trie"));
+  writeFileSync(join(staging, PARTS_FILE), JSON.stringify(await makePageParts()));
+  writeFileSync(join(staging, "NOTICES.txt"), licenceNotices(packages));
+  writeFileSync(join(staging, STATE), state);
+  replaceFolder(folder, staging);
 }

@@ -3,7 +3,7 @@ import { constants } from "node:os";
 
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 /** Shells report death by a signal as its number plus this. */
-const BY_SIGNAL = 128;
+const SIGNAL_EXIT_BASE = 128;
 
 /**
  * Turns signals into a normal exit, so that clean-up handlers run.
@@ -19,5 +19,5 @@ export function exitOnSignals(passOn: (signal: NodeJS.Signals) => boolean = () =
 
 /** The exit code of a process, including one killed by a signal. */
 export function shellExitCode(code: number | null, signal: NodeJS.Signals | null): number {
-  return code ?? BY_SIGNAL + constants.signals[signal!];
+  return code ?? SIGNAL_EXIT_BASE + constants.signals[signal!];
 }

@@ -15,23 +15,23 @@ const EFFECT = join(import.meta.dirname, "effect-types.d.ts");
 /** Users may lack Node's types, so `Buffer` becomes `Uint8Array`. */
 const BUFFER = /\bBuffer\b/g;
 /** Node and chart types share files with public types but are not part of them. */
-const FOREIGN = /^import type \{ (\w+) \} from "(?:node:\w+|vega-lite)";$/gm;
-const IMPORTED = /(?<=\bfrom |\bimport\(|\bimport )"([^"]+)"/g;
+const EXTERNAL_IMPORT = /^import type \{ (\w+) \} from "(?:node:\w+|vega-lite)";$/gm;
+const IMPORT_SPECIFIER = /(?<=\bfrom |\bimport\(|\bimport )"([^"]+)"/g;
 
 /**
  * Builds the declarations in a temporary folder and then swaps it in.
  * @throws Error if the compiler fails
  */
 export async function makeTypes(folder: string): Promise<void> {
-  const all = temporaryFolder(`${folder}-`);
-  const made = temporaryFolder(`${folder}-`);
+  const emitted = temporaryFolder(`${folder}-`);
+  const staging = temporaryFolder(`${folder}-`);
   const compiler = fileURLToPath(new URL("bin/tsc", import.meta.resolve("typescript/package.json")));
   // Type checking is left to `npm run check`.
-  const options = ["-p", join(ROOT, "tsconfig.build.json"), "--noCheck", "--outDir", all];
+  const options = ["-p", join(ROOT, "tsconfig.build.json"), "--noCheck", "--outDir", emitted];
   await promisify(execFile)(process.execPath, [compiler, ...options]);
-  for (const entry of ENTRIES) copyWithImports(entry, all, made);
-  cpSync(EFFECT, join(made, "effect.d.ts"));
-  replaceFolder(folder, made);
+  for (const entry of ENTRIES) copyWithImports(entry, emitted, staging);
+  cpSync(EFFECT, join(staging, "effect.d.ts"));
+  replaceFolder(folder, staging);
 }
 
 /** Copies a declaration file and all that it imports. */
@@ -39,18 +39,18 @@ function copyWithImports(path: string, from: string, to: string): void {
   const target = join(to, path);
   if (existsSync(target)) return;
   const text = readFileSync(join(from, path), "utf8");
-  const home = dirname(path);
+  const dir = dirname(path);
   mkdirSync(dirname(target), { recursive: true });
   writeFileSync(
     target,
     text
       .replace(BUFFER, "Uint8Array")
-      .replace(FOREIGN, "type $1 = any;")
-      .replace(IMPORTED, (quoted, name: string) =>
-        name.startsWith("effect/") ? `"${relative(home, "effect.ts").replaceAll("\\", "/")}"` : quoted,
+      .replace(EXTERNAL_IMPORT, "type $1 = any;")
+      .replace(IMPORT_SPECIFIER, (quoted, name: string) =>
+        name.startsWith("effect/") ? `"${relative(dir, "effect.ts").replaceAll("\\", "/")}"` : quoted,
       ),
   );
-  for (const [, name] of text.matchAll(IMPORTED)) {
-    if (name!.startsWith(".")) copyWithImports(join(home, name!.replace(/\.ts$/, ".d.ts")), from, to);
+  for (const [, name] of text.matchAll(IMPORT_SPECIFIER)) {
+    if (name!.startsWith(".")) copyWithImports(join(dir, name!.replace(/\.ts$/, ".d.ts")), from, to);
   }
 }

@@ -49,37 +49,37 @@ type Flags = FlagValues<typeof flags>;
 export const advise = Command.make(
   "advise",
   { log, ...flags },
-  Effect.fnUntraced(function* ({ log, ...given }) {
+  Effect.fnUntraced(function* ({ log, ...args }) {
     const { readMeshFile } = yield* Effect.promise(() => import("../features/mesh/mesh-file.ts"));
     const mesh = yield* attemptRead(() => readMeshFile(log));
-    const folder = given.out ?? join("out", `advise-${basename(log, extname(log))}`);
-    yield* mesh === undefined ? adviseOnLog(log, folder, given) : adviseOnMesh(log, mesh, folder, given);
+    const folder = args.out ?? join("out", `advise-${basename(log, extname(log))}`);
+    yield* mesh === undefined ? adviseOnLog(log, folder, args) : adviseOnMesh(log, mesh, folder, args);
   }),
 ).pipe(Command.withDescription("Recommend a protocol and settings from a log of sensor readings"));
 
-const adviseOnLog = Effect.fnUntraced(function* (log: string, folder: string, typed: Flags) {
+const adviseOnLog = Effect.fnUntraced(function* (log: string, folder: string, typedArgs: Flags) {
   for (const option of ["places", "gateway"] as const)
-    if (typed[option] !== undefined) return yield* wrongInput(`--${option} is for meshes, and ${log} is a log.`);
-  yield* parseFlags(typed); // before any prompt
+    if (typedArgs[option] !== undefined) return yield* wrongInput(`--${option} is for meshes, and ${log} is a log.`);
+  yield* parseFlags(typedArgs); // before any prompt
   const { openLog } = yield* Effect.promise(() => import("../platform/node/open-log.ts"));
   const { openLogQuestion, readLog } = yield* Effect.promise(() => import("../features/advise/index.ts"));
   const { adviseInFolder } = yield* Effect.promise(() => import("../features/advise/in-folder.ts"));
   const { say: notify } = progressLine();
-  const read = (given: Flags) => {
-    const source = { path: log, text: openLog(log), hints: toLogReadOptions(given), unit: given.unit, folder };
-    return { source, draft: readLog(source, given.nodes, notify) };
+  const read = (args: Flags) => {
+    const source = { path: log, text: openLog(log), hints: toLogReadOptions(args), unit: args.unit, folder };
+    return { source, draft: readLog(source, args.nodes, notify) };
   };
   // Reading the log counts against the time limit; prompts do not.
   const startMs = performance.now();
-  const first = yield* attemptRead(() => read(typed));
+  const first = yield* attemptRead(() => read(typedArgs));
   const readMs = performance.now() - startMs;
   const prompts =
     (yield* TerminalCapabilities).canPrompt && (yield* Effect.promise(() => import("./advise-prompts.ts")));
-  const given = prompts ? { ...typed, ...(yield* prompts.promptForMissing(typed, first.draft)) } : typed;
+  const given = prompts ? { ...typedArgs, ...(yield* prompts.promptForMissing(typedArgs, first.draft)) } : typedArgs;
   const promptedMs = performance.now();
   const parsed = yield* parseFlags(given);
   const question = yield* attemptRead(() => {
-    const { source, draft } = given.event === typed.event ? first : read(given);
+    const { source, draft } = given.event === typedArgs.event ? first : read(given);
     return openLogQuestion(source, draft, parsed, notify);
   });
   const timeS = parsed.timeS - (readMs + performance.now() - promptedMs) / 1000;
@@ -93,7 +93,7 @@ const adviseOnLog = Effect.fnUntraced(function* (log: string, folder: string, ty
     yield* attempt(() => save(given.withLog));
     const program = programName();
     const longer = longerCommand(program, log, given, parsed.timeS);
-    yield* printResult(given.json, { data: document, answer: present({ prices, program, longer }) });
+    yield* printResult(given.json, { data: document, answer: present({ prices, program, longerCommand: longer }) });
   }).pipe(Effect.uninterruptible);
 });
 
@@ -102,33 +102,33 @@ const LOG_ONLY_FLAGS = "alarm nodes area board radio mains sockets mayMiss batte
 /** Default time limit for simulating a mesh. Our choice: the whole answer takes under a minute. */
 const MESH_TIME_S = 45;
 
-const adviseOnMesh = Effect.fnUntraced(function* (file: string, mesh: ParsedMesh, folder: string, given: Flags) {
-  const { deployment, timeS } = yield* parseFlags(given);
-  const ignored = LOG_ONLY_FLAGS.filter((name) => given[name as keyof Flags] !== undefined).map(flagName);
+const adviseOnMesh = Effect.fnUntraced(function* (file: string, mesh: ParsedMesh, folder: string, args: Flags) {
+  const { deployment, timeS } = yield* parseFlags(args);
+  const ignored = LOG_ONLY_FLAGS.filter((name) => args[name as keyof Flags] !== undefined).map(flagName);
   if (ignored.length > 0) yield* printToStderr(`${ignored.join(", ")}: for logs only; ignored for a mesh.`);
   const { concludeMesh, openMesh, sweepMesh } = yield* Effect.promise(() => import("../features/mesh/in-folder.ts"));
   const { meshJson, simulationAnswer, topologyAnswer } = yield* Effect.promise(
     () => import("../features/mesh/answer.ts"),
   );
-  const { places, gateway } = given;
+  const { places, gateway } = args;
   const analysis = yield* attemptRead(() =>
     openMesh(file, mesh, folder, { places, gateway, battery: deployment.battery }),
   );
   // The graph's answers are known at once, so they are printed before the simulation.
   const withLinks = `${programName()} advise NEIGHBOURS --places ${shellQuote(places ?? file)}`;
-  if (!given.json) yield* printResult(false, { data: analysis, answer: topologyAnswer(analysis, withLinks) });
-  const study = yield* withProgress(given.time === undefined ? MESH_TIME_S : timeS, (signal, onProgress) =>
+  if (!args.json) yield* printResult(false, { data: analysis, answer: topologyAnswer(analysis, withLinks) });
+  const study = yield* withProgress(args.time === undefined ? MESH_TIME_S : timeS, (signal, onProgress) =>
     sweepMesh(analysis, { folder, signal, onProgress: (progress) => onProgress("look", progress) }),
   );
   const findings = yield* attemptRead(() => concludeMesh(analysis, study, folder));
-  if (!given.json) yield* print("\n");
+  if (!args.json) yield* print("\n");
   const answer = simulationAnswer(analysis, findings, folder, programName());
-  yield* printResult(given.json, { data: meshJson(analysis, findings, folder), answer });
+  yield* printResult(args.json, { data: meshJson(analysis, findings, folder), answer });
 });
 
 /** A failure names the invalid flag. */
-function parseFlags(given: Flags) {
-  return attempt(async () => (await import("../features/advise/advice-options.ts")).parseAdviceInput(given));
+function parseFlags(args: Flags) {
+  return attempt(async () => (await import("../features/advise/advice-options.ts")).parseAdviceInput(args));
 }
 
 const STAGE_TEXTS: { readonly [stage in Stage]: (progress: SweepProgress) => string } = {
@@ -158,11 +158,11 @@ function flagName(name: string): string {
 const TIME_FACTOR = 4;
 
 /** The command that repeats the question, prompted options included, with more time than `timeS`. */
-export function longerCommand(program: string, log: string, given: Flags, timeS: number): string {
-  const options = Object.entries({ ...given, time: `${Math.ceil((TIME_FACTOR * timeS) / 60)} min` });
-  const words = options.flatMap(([name, value]) => {
+export function longerCommand(program: string, log: string, args: Flags, timeS: number): string {
+  const options = Object.entries({ ...args, time: `${Math.ceil((TIME_FACTOR * timeS) / 60)} min` });
+  const argv = options.flatMap(([name, value]) => {
     if (value === undefined || value === false) return [];
     return value === true ? [flagName(name)] : [flagName(name), shellQuote(String(value))];
   });
-  return [program, "advise", shellQuote(log), ...words].join(" ");
+  return [program, "advise", shellQuote(log), ...argv].join(" ");
 }

@@ -42,8 +42,8 @@ const INTRODUCTION = `resonance cluster estimates whether your machines run a la
 Name the model, the machines and the network between them:`;
 const EXAMPLE = 'cluster --model llama-3-8b --machines "mac-mini-m4, 2 raspberry-pi-5" --network wifi';
 
-function missingFlags(given: FlagValues<typeof flags>): Failure {
-  const missing = (["model", "machines"] as const).filter((name) => given[name] === undefined);
+function missingFlags(args: FlagValues<typeof flags>): Failure {
+  const missing = (["model", "machines"] as const).filter((name) => args[name] === undefined);
   const start = missing.length === 2 ? INTRODUCTION : `--${missing[0]} is missing. For example:`;
   return wrongInput(start, "", `  ${programName()} ${EXAMPLE}`, "", `More: ${programName()} cluster --help`);
 }
@@ -51,15 +51,15 @@ function missingFlags(given: FlagValues<typeof flags>): Failure {
 export const cluster = Command.make(
   "cluster",
   flags,
-  Effect.fnUntraced(function* (given) {
-    const { model, machines } = given;
-    if (model === undefined || machines === undefined) return yield* missingFlags(given);
-    const timeS = ((yield* parseTimeFlag("--time", given.time)) ?? TIME_S * US_PER_S) / US_PER_S;
+  Effect.fnUntraced(function* (args) {
+    const { model, machines } = args;
+    if (model === undefined || machines === undefined) return yield* missingFlags(args);
+    const timeS = ((yield* parseTimeFlag("--time", args.time)) ?? TIME_S * US_PER_S) / US_PER_S;
     if (timeS < 1) return yield* wrongInput("--time has to be 1 s or more.");
     const { parseCluster, simulateCluster } = yield* Effect.promise(() => import("../features/cluster/index.ts"));
-    const query = yield* attemptSync(() => parseCluster({ ...given, model, machines }));
+    const query = yield* attemptSync(() => parseCluster({ ...args, model, machines }));
     const name = query.question.model.name.toLowerCase().replaceAll(/[^\p{L}\p{N}.]+/gu, "-");
-    const folder = given.out ?? join("out", `cluster-${name}`);
+    const folder = args.out ?? join("out", `cluster-${name}`);
     // Two threads load while this one does.
     if (query.ways.length > 0) for (let i = 0; i < 2; i++) beginSweepThread();
     const findings = yield* withAbortSignal(timeS, (signal) =>
@@ -72,6 +72,6 @@ export const cluster = Command.make(
       yield* analyseAndWritePage(folder, findings.study);
     }
     const answer = present.clusterAnswer(findings, folder, programName());
-    yield* printResult(given.json, { data: present.clusterJson(findings, folder), answer });
+    yield* printResult(args.json, { data: present.clusterJson(findings, folder), answer });
   }),
 ).pipe(Command.withDescription("Estimate how fast a cluster runs a language model, compared with a single machine"));

@@ -7,11 +7,11 @@ const OUTCOME_LABELS = { "not met": "not met", open: "not certain yet" } as cons
 
 /** Fails unless every expectation is certainly met. The details have already been printed. */
 export function requireExpectationsMet(outcomes: readonly ExpectedOutcome[]): Effect.Effect<void, Failure> {
-  const told = (["not met", "open"] as const).flatMap((outcome) => {
+  const phrases = (["not met", "open"] as const).flatMap((outcome) => {
     const count = outcomes.filter((one) => one === outcome).length;
     return count === 0 ? [] : [`${count} ${count === 1 ? "is" : "are"} ${OUTCOME_LABELS[outcome]}`];
   });
-  if (told.length === 0) return Effect.void;
-  const many = `${outcomes.length} ${outcomes.length === 1 ? "expectation" : "expectations"}`;
-  return Effect.fail(wrongResult(`Of ${many}, ${told.join(" and ")}.`));
+  if (phrases.length === 0) return Effect.void;
+  const totalText = `${outcomes.length} ${outcomes.length === 1 ? "expectation" : "expectations"}`;
+  return Effect.fail(wrongResult(`Of ${totalText}, ${phrases.join(" and ")}.`));
 }

@@ -58,11 +58,14 @@ export function toFailure(error: unknown): Failure {
 }
 
 /** Wraps asynchronous work as an effect, converting errors with `failureOf` (default: {@link toFailure}). */
-export function attempt<A>(act: (signal: AbortSignal) => Promise<A>, failureOf = toFailure): Effect.Effect<A, Failure> {
-  return Effect.tryPromise({ try: act, catch: failureOf });
+export function attempt<A>(
+  action: (signal: AbortSignal) => Promise<A>,
+  failureOf = toFailure,
+): Effect.Effect<A, Failure> {
+  return Effect.tryPromise({ try: action, catch: failureOf });
 }
 
 /** Like {@link attempt}, for synchronous work. */
-export function attemptSync<A>(act: () => A, failureOf = toFailure): Effect.Effect<A, Failure> {
-  return Effect.try({ try: act, catch: failureOf });
+export function attemptSync<A>(action: () => A, failureOf = toFailure): Effect.Effect<A, Failure> {
+  return Effect.try({ try: action, catch: failureOf });
 }

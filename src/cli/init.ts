@@ -34,7 +34,7 @@ function writeNewFile(out: string, text: string): void {
 export const init = Command.make(
   "init",
   { file, alarm, unit, out, json, ...logOptions },
-  Effect.fnUntraced(function* ({ file, alarm, unit, out, json, ...given }) {
+  Effect.fnUntraced(function* ({ file, alarm, unit, out, json, ...logFlags }) {
     const { draftForLog } = yield* Effect.promise(() => import("../features/draft/index.ts"));
     const { parseAlarmOption } = yield* Effect.promise(() => import("../features/advise/advice-options.ts"));
     const { readMeshFile } = yield* Effect.promise(() => import("../features/mesh/mesh-file.ts"));
@@ -43,8 +43,10 @@ export const init = Command.make(
       const cause = `${file} holds no readings: it is ${mesh.kind}, with ${mesh.nodes.length} nodes.`;
       return yield* wrongInput(cause, `${programName()} advise ${file} answers questions about a mesh.`);
     }
-    const wishes = toLogReadOptions(given);
-    const draft = yield* attemptRead(() => draftForLog(file, out, { alarm: parseAlarmOption(alarm), wishes, unit }));
+    const hints = toLogReadOptions(logFlags);
+    const draft = yield* attemptRead(() =>
+      draftForLog(file, out, { alarm: parseAlarmOption(alarm), wishes: hints, unit }),
+    );
     if (out !== undefined) yield* attemptSync(() => writeNewFile(out, draft.scenario));
     if (json) return yield* print(jsonText(draft));
     yield* printToStderr(...draft.notes);

@@ -12,9 +12,9 @@ const log = argument("log", "A table of readings, such as CSV, or a file that de
 export const inspect = Command.make(
   "inspect",
   { log, json, ...logOptions },
-  Effect.fnUntraced(function* ({ log, json, ...given }) {
+  Effect.fnUntraced(function* ({ log, json, ...logFlags }) {
     const { inspectFile } = yield* Effect.promise(() => import("../features/draft/inspect-log.ts"));
-    const { summary, text, warnings } = yield* attemptRead(() => inspectFile(log, toLogReadOptions(given)));
+    const { summary, text, warnings } = yield* attemptRead(() => inspectFile(log, toLogReadOptions(logFlags)));
     if (json) return yield* print(jsonText(summary));
     yield* printToStderr(...warnings.map((warning) => `Note: ${warning}`));
     yield* print(text);

@@ -6,17 +6,17 @@ const SIGNALS = ["SIGINT", "SIGTERM"] as const;
 /**
  * Runs synchronous work that writes nothing. Signal listeners, which could not run meanwhile, are removed so that Ctrl-C kills the process.
  */
-export function runBlocking<A>(act: () => A): A {
+export function runBlocking<A>(action: () => A): A {
   // Raw `once` listeners still remove themselves after being re-added with `on`.
-  const kept = SIGNALS.map((signal) => ({
+  const savedListeners = SIGNALS.map((signal) => ({
     signal,
     listeners: process.rawListeners(signal) as NodeJS.SignalsListener[],
   }));
   for (const signal of SIGNALS) process.removeAllListeners(signal);
   try {
-    return act();
+    return action();
   } finally {
-    for (const { signal, listeners } of kept) for (const listener of listeners) process.on(signal, listener);
+    for (const { signal, listeners } of savedListeners) for (const listener of listeners) process.on(signal, listener);
   }
 }
 
@@ -26,14 +26,14 @@ export function withAbortSignal<A, E>(
   work: (signal: AbortSignal) => Effect.Effect<A, E>,
 ): Effect.Effect<A, E> {
   return Effect.suspend(() => {
-    const enough = new AbortController();
-    const end = (): void => enough.abort();
-    const timer = timeS === undefined ? undefined : setTimeout(end, timeS * 1000);
-    for (const signal of SIGNALS) process.once(signal, end);
+    const controller = new AbortController();
+    const abort = (): void => controller.abort();
+    const timer = timeS === undefined ? undefined : setTimeout(abort, timeS * 1000);
+    for (const signal of SIGNALS) process.once(signal, abort);
     const release = Effect.sync(() => {
       clearTimeout(timer);
-      for (const signal of SIGNALS) process.off(signal, end);
+      for (const signal of SIGNALS) process.off(signal, abort);
     });
-    return work(enough.signal).pipe(Effect.ensuring(release));
+    return work(controller.signal).pipe(Effect.ensuring(release));
   });
 }

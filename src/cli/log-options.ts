@@ -27,7 +27,7 @@ export const logOptions = {
 
 export type LogFlagValues = FlagValues<typeof logOptions>;
 
-export function toLogReadOptions(given: LogFlagValues): LogHints {
-  const { timestamp, value, node, event, metric, dateOrder, timezone, decimal } = given;
+export function toLogReadOptions(flags: LogFlagValues): LogHints {
+  const { timestamp, value, node, event, metric, dateOrder, timezone, decimal } = flags;
   return { timestamp, value, node, event, metric, dateOrder: dateOrder && DATE_ORDERS[dateOrder], timezone, decimal };
 }

@@ -39,8 +39,8 @@ export const merge = Command.make(
 function missingSentences({ gaps }: MergeResult, command: string): readonly string[] {
   const { missing, all, shards } = gaps;
   if (missing === 0) return [];
-  const one = shards.length === 0 ? "" : `, or run each missing shard again with --shard, and merge it`;
-  return [`${missing} of ${all} results are missing. To simulate them here: ${command}${one}`];
+  const shardHint = shards.length === 0 ? "" : `, or run each missing shard again with --shard, and merge it`;
+  return [`${missing} of ${all} results are missing. To simulate them here: ${command}${shardHint}`];
 }
 
 function differenceSentences({ differences }: MergeResult): readonly string[] {

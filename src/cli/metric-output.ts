@@ -57,9 +57,9 @@ const toPlotFailure = (error: unknown): Failure =>
 export function checkOutput(request: StudyRequest, { plot }: MetricOutput): Effect.Effect<void, Failure> {
   if (plot === undefined) return Effect.void;
   return attempt(async () => {
-    const { planStudy: planOf } = await import("../features/sweep/study-plan.ts");
-    const { chooseLayout: layoutOf } = await import("../features/plot/layout.ts");
-    layoutOf(planOf(request).varied.axes, plot);
+    const { planStudy } = await import("../features/sweep/study-plan.ts");
+    const { chooseLayout } = await import("../features/plot/layout.ts");
+    chooseLayout(planStudy(request).varied.axes, plot);
   }, toPlotFailure);
 }
 

@@ -21,13 +21,13 @@ const EXTRAPOLATION_MAX = 10;
 export class EtaEstimator {
   readonly #startMs: number;
   /** Progress samples in time order. */
-  readonly #instantsMs: number[];
+  readonly #timesMs: number[];
   readonly #done: number[];
 
   /** @param startMs start of the run, on any clock */
   constructor(startMs: number) {
     this.#startMs = startMs;
-    this.#instantsMs = [startMs];
+    this.#timesMs = [startMs];
     this.#done = [0];
   }
 
@@ -36,13 +36,13 @@ export class EtaEstimator {
    * @param done fraction of the run, 0 … 1
    */
   note(nowMs: number, done: number): void {
-    this.#instantsMs.push(nowMs);
+    this.#timesMs.push(nowMs);
     this.#done.push(done);
   }
 
   /** Time remaining after the last sample; `undefined` without a reliable estimate. */
   get leftMs(): number | undefined {
-    const nowMs = this.#instantsMs.at(-1)!;
+    const nowMs = this.#timesMs.at(-1)!;
     const done = this.#done.at(-1)!;
     const quarterMs = (nowMs - this.#startMs) / 4;
     if (4 * quarterMs < WARM_UP_MS) return undefined;
@@ -50,8 +50,8 @@ export class EtaEstimator {
     const middle = this.#firstFrom(nowMs - quarterMs);
     const beginning = this.#firstFrom(nowMs - 2 * quarterMs);
     if (end - middle < STEPS_MIN || middle - beginning < STEPS_MIN) return undefined;
-    const earlier = this.#doneBy(nowMs - quarterMs, middle) - this.#doneBy(nowMs - 2 * quarterMs, beginning);
-    const later = done - this.#doneBy(nowMs - quarterMs, middle);
+    const earlier = this.#progressAt(nowMs - quarterMs, middle) - this.#progressAt(nowMs - 2 * quarterMs, beginning);
+    const later = done - this.#progressAt(nowMs - quarterMs, middle);
     if (!(later > 0 && later <= STEADY_RATIO * earlier && earlier <= STEADY_RATIO * later)) return undefined;
     if (1 - done > EXTRAPOLATION_MAX * (earlier + later)) return undefined;
     return ((1 - done) * 2 * quarterMs) / (earlier + later);
@@ -59,14 +59,14 @@ export class EtaEstimator {
 
   /** Index of the first sample at or after a time. */
   #firstFrom(atMs: number): number {
-    let place = this.#instantsMs.length;
-    while (place > 0 && this.#instantsMs[place - 1] >= atMs) place--;
-    return place;
+    let index = this.#timesMs.length;
+    while (index > 0 && this.#timesMs[index - 1] >= atMs) index--;
+    return index;
   }
 
   /** Interpolates progress linearly; `after` is the first sample at or after `atMs`. */
-  #doneBy(atMs: number, after: number): number {
-    const [fromMs, toMs] = [this.#instantsMs[after - 1], this.#instantsMs[after]];
+  #progressAt(atMs: number, after: number): number {
+    const [fromMs, toMs] = [this.#timesMs[after - 1], this.#timesMs[after]];
     const [from, to] = [this.#done[after - 1], this.#done[after]];
     return from + (to - from) * ((atMs - fromMs) / (toMs - fromMs));
   }
@@ -74,7 +74,7 @@ export class EtaEstimator {
 
 const CLEAR_LINE = "\r\u001b[K";
 /** Frequent enough to look live, at negligible cost. */
-const SHORTEST_INTERVAL_MS = 100;
+const MIN_INTERVAL_MS = 100;
 /** Interval of log lines; a short run writes none. */
 const LINE_INTERVAL_MS = 30_000;
 /** Networks this large take long enough to build (about 10 s with radios) to deserve a log line. Our choice. */
@@ -98,7 +98,7 @@ export function progressLine(stream: Stream = process.stderr, now = () => perfor
   const say = (sentence: string): void => void stream.write(`${isTTY ? CLEAR_LINE : ""}${sentence}\n`);
   /** Updates the line or logs one, unless the last update was too recent. */
   const atTimes = (text: () => string): void => {
-    if (now() - shownMs < (isTTY ? SHORTEST_INTERVAL_MS : LINE_INTERVAL_MS)) return;
+    if (now() - shownMs < (isTTY ? MIN_INTERVAL_MS : LINE_INTERVAL_MS)) return;
     shownMs = now();
     (isTTY ? replace : say)(text());
   };
@@ -116,15 +116,15 @@ export interface Progress {
  */
 export function createProgress(stream: Stream, now: () => number): Progress {
   const line = progressLine(stream, now);
-  let pace = new EtaEstimator(now());
+  let eta = new EtaEstimator(now());
   let protocol: string | undefined;
   const show = (stage: JobStage): void => {
     if (stage.name === "simulating") {
-      // Neither the time spent building nor the pace of one protocol predicts the pace of the next.
-      if (stage.done === 0 || stage.protocol?.name !== protocol) pace = new EtaEstimator(now());
-      else pace.note(now(), (stage.protocol ?? stage).done);
+      // Neither the build time nor one protocol's rate predicts the next protocol's rate.
+      if (stage.done === 0 || stage.protocol?.name !== protocol) eta = new EtaEstimator(now());
+      else eta.note(now(), (stage.protocol ?? stage).done);
       protocol = stage.protocol?.name;
-      line.atTimes(() => (stream.isTTY ? stageText(stage, pace.leftMs) : `Done: ${stageText(stage, pace.leftMs)}.`));
+      line.atTimes(() => (stream.isTTY ? stageText(stage, eta.leftMs) : `Done: ${stageText(stage, eta.leftMs)}.`));
     } else if (stream.isTTY) line.replace(stageText(stage));
     else if (stage.name === "building" && (stage.nodes ?? 0) >= MANY_NODES) line.say(`Now ${stageText(stage)}.`);
   };
@@ -135,13 +135,13 @@ export function createProgress(stream: Stream, now: () => number): Progress {
  * "42 %, about 7 s left".
  * @param leftMs remaining time, if known: of the current protocol, if the stage names one
  */
-export function stageText(stage: JobStage, leftMs?: number): string {
+export function stageText(stage: JobStage, remainingMs?: number): string {
   if (stage.name === "building")
     return stage.nodes === undefined ? "building the network" : `building a network of ${count(stage.nodes)} nodes`;
   if (stage.name === "drawing") return "rendering the page";
   const percent = `${Math.floor(stage.done * 100)} %`;
-  if (leftMs === undefined) return percent;
-  const leftS = Math.ceil(leftMs / 1000);
+  if (remainingMs === undefined) return percent;
+  const remainingS = Math.ceil(remainingMs / 1000);
   const scope = stage.protocol?.isLast === false ? ` for ${stage.protocol.name}` : "";
-  return `${percent}, about ${leftS < 120 ? `${leftS} s` : `${Math.round(leftS / 60)} min`} left${scope}`;
+  return `${percent}, about ${remainingS < 120 ? `${remainingS} s` : `${Math.round(remainingS / 60)} min`} left${scope}`;
 }

@@ -58,14 +58,14 @@ export const report = Command.make(
 /** Finds a sweep's original logs; its folder has no copies. */
 const locateLogs = Effect.fnUntraced(function* (folder: string, study: Study) {
   const { locateOriginalScenario } = yield* Effect.promise(() => import("../features/sweep/stored-study.ts"));
-  const place = yield* attempt(() => locateOriginalScenario(folder, study));
-  if (place === undefined) {
+  const location = yield* attempt(() => locateOriginalScenario(folder, study));
+  if (location === undefined) {
     const why = "they are no longer where the sweep read them, or have changed";
     yield* printToStderr(
       `The page asks for the scenario's files: ${why}. Run this in the folder in which the sweep was run.`,
     );
   }
-  return place;
+  return location;
 });
 
 const showPage = Effect.fnUntraced(function* (folder: string, open: boolean, isJson: boolean) {

@@ -21,8 +21,8 @@ export const results = Command.make(
   Effect.fnUntraced(function* ({ folder, format, out: file, distinct, json }) {
     if (json && (format ?? "json") !== "json")
       return yield* wrongInput(`--json and --format ${format} exclude each other.`);
-    const ending = names.find((name) => extname(file ?? "").toLowerCase() === `.${name}`);
-    const form = json ? "json" : (format ?? ending ?? "csv");
+    const extension = names.find((name) => extname(file ?? "").toLowerCase() === `.${name}`);
+    const form = json ? "json" : (format ?? extension ?? "csv");
     if (form === "parquet" && file === undefined && process.stdout.isTTY)
       return yield* wrongInput("Parquet is not for terminals: add --out results.parquet.");
     const { openResults } = yield* Effect.promise(() => import("../features/sweep/stored-study.ts"));
@@ -32,13 +32,13 @@ export const results = Command.make(
         const { listResults } = yield* Effect.promise(() => import("../study/store/result-list.ts"));
         const { EXPORT_FORMATS } = yield* Effect.promise(() => import("../features/sweep/export/formats.ts"));
         const list = yield* attempt(async () => listResults(store, distinct));
-        const pieces = EXPORT_FORMATS[form](list);
-        if (file === undefined) yield* printAll(pieces);
+        const chunks = EXPORT_FORMATS[form](list);
+        if (file === undefined) yield* printAll(chunks);
         else if (resolve(file) === resolve(store.path))
           return yield* wrongInput(`--out ${file} is the file that holds the results: name another.`);
         else
           yield* attempt(async (signal) =>
-            (await import("../platform/node/atomic-file.ts")).writeAtomically(file, pieces, signal),
+            (await import("../platform/node/atomic-file.ts")).writeAtomically(file, chunks, signal),
           );
         yield* printToStderr(...list.leftOut);
         if (list.repeats > 0) yield* printToStderr(repeatsNote(list.repeats));

@@ -206,17 +206,17 @@ const runIntoFolder = Effect.fnUntraced(function* (
 
 async function loadResultPrinter(form: keyof typeof HINTS) {
   if (form === "json") {
-    const { formatJsonDocument: jsonDocument } = await import("../run/store/result-json.ts");
+    const { formatJsonDocument } = await import("../run/store/result-json.ts");
     const { withComparison } = await import("../study/comparison.ts");
-    return (result: RunResult) => print(jsonDocument(withComparison(result)));
+    return (result: RunResult) => print(formatJsonDocument(withComparison(result)));
   }
-  const { renderFaultTable: faultText } = await import("../views/faults/fault-table.ts");
+  const { renderFaultTable } = await import("../views/faults/fault-table.ts");
   if (form === "markdown") {
     const { renderMarkdown } = await import("../features/compare/run-report.ts");
-    return (result: RunResult) => print(renderMarkdown(result) + faultText(result.broken));
+    return (result: RunResult) => print(renderMarkdown(result) + renderFaultTable(result.broken));
   }
-  const { renderSummary: renderInShort, renderTable } = await import("../features/compare/run-report.ts");
-  const render = form === "full" ? renderTable : renderInShort;
+  const { renderSummary, renderTable } = await import("../features/compare/run-report.ts");
+  const render = form === "full" ? renderTable : renderSummary;
   return (result: RunResult) =>
-    Effect.flatMap(terminalStyle, (terminal) => print(render(result, terminal) + faultText(result.broken)));
+    Effect.flatMap(terminalStyle, (terminal) => print(render(result, terminal) + renderFaultTable(result.broken)));
 }

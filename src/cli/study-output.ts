@@ -28,17 +28,17 @@ export function writeReportPage(
 
 /** Analyses a study and writes its page. If writing fails, it warns and still returns the analysis. */
 export const analyseAndWritePage = Effect.fnUntraced(function* (folder: string, study: Study, logsOf?: string) {
-  const told = yield* analyseStudy(folder, study);
-  yield* writeReportPage(folder, told, { logsOf }).pipe(Effect.catch(({ sentences }) => printToStderr(...sentences)));
-  return told;
+  const report = yield* analyseStudy(folder, study);
+  yield* writeReportPage(folder, report, { logsOf }).pipe(Effect.catch(({ sentences }) => printToStderr(...sentences)));
+  return report;
 });
 
 /** Prints the comparison table and its conclusion. */
 export const printConclusion = ({ answer, view }: StudyReport, { isFull = false } = {}): Effect.Effect<void, Failure> =>
   Effect.gen(function* () {
     const { answerText } = yield* Effect.promise(() => import("../../reports/answer/terminal.ts"));
-    const { renderFaultTable: faultText } = yield* Effect.promise(() => import("../views/faults/fault-table.ts"));
-    yield* print(answerText(answer, { ...(yield* terminalStyle), isFull }) + faultText(view.broken));
+    const { renderFaultTable } = yield* Effect.promise(() => import("../views/faults/fault-table.ts"));
+    yield* print(answerText(answer, { ...(yield* terminalStyle), isFull }) + renderFaultTable(view.broken));
   });
 
 /** Prints all tables and details of a sweep's or run's folder. */

@@ -136,13 +136,13 @@ function parseShard(text: string | undefined): Effect.Effect<FolderSweepOptions[
  */
 export function progressText(progress: SweepProgress, width: number): string {
   const { cells, seedsDone, seeds, simulationsDone, simulations, leftS, leader } = progress;
-  const over = cells === 1 ? "" : ` over ${count(cells)} combinations`;
-  const left = leftS === undefined ? "" : `, about ${durationText(leftS)} left`;
-  const leads = leader === undefined ? "" : `; ${leader}`;
-  const ofSeeds = `${count(seedsDone)} of ${count(seeds)} seeds`;
-  const counts = `${ofSeeds}${over}, ${count(simulationsDone)} of ${count(simulations)} simulations${left}`;
+  const cellsText = cells === 1 ? "" : ` over ${count(cells)} combinations`;
+  const etaText = leftS === undefined ? "" : `, about ${durationText(leftS)} left`;
+  const leaderText = leader === undefined ? "" : `; ${leader}`;
+  const seedsText = `${count(seedsDone)} of ${count(seeds)} seeds`;
+  const counts = `${seedsText}${cellsText}, ${count(simulationsDone)} of ${count(simulations)} simulations${etaText}`;
   return (
-    [`${counts}${leads}`, `${ofSeeds}${left}${leads}`].find((text) => displayWidth(text) <= width) ??
+    [`${counts}${leaderText}`, `${seedsText}${etaText}${leaderText}`].find((text) => displayWidth(text) <= width) ??
     truncate(counts, width)
   );
 }

@@ -28,7 +28,7 @@ function columns(terminal: number | undefined): number {
 }
 
 /** Error codes of a closed pipe, for the first and later writes. */
-const READER_GONE = ["EPIPE", "ERR_STREAM_DESTROYED"];
+const CLOSED_PIPE_CODES = ["EPIPE", "ERR_STREAM_DESTROYED"];
 
 /** Writes to stdout and waits for completion. A closed pipe (`| head`) is not a failure; other errors, such as a full disk, are. */
 export function print(text: string | Uint8Array): Effect.Effect<void, Failure> {
@@ -60,10 +60,10 @@ export function runFeature(isJson: boolean, work: (signal: AbortSignal) => Promi
 }
 
 /** Prints pieces until the pipe closes, yielding between them for Ctrl-C. */
-export const printAll = Effect.fnUntraced(function* (pieces: Iterable<string | Uint8Array>) {
-  for (const piece of pieces) {
-    const isRead = yield* printIfOpen(piece);
-    if (!isRead) return;
+export const printAll = Effect.fnUntraced(function* (chunks: Iterable<string | Uint8Array>) {
+  for (const chunk of chunks) {
+    const isOpen = yield* printIfOpen(chunk);
+    if (!isOpen) return;
     yield* Effect.promise(() => setImmediate());
   }
 });
@@ -85,8 +85,8 @@ function printStream(text: string | Uint8Array): Effect.Effect<boolean, Failure>
   return write(process.stdout, text).pipe(
     Effect.as(true),
     Effect.catch((error) => {
-      const isGone = READER_GONE.includes((error as NodeJS.ErrnoException).code ?? "");
-      return isGone ? Effect.succeed(false) : Effect.fail(notWritten(error));
+      const isClosed = CLOSED_PIPE_CODES.includes((error as NodeJS.ErrnoException).code ?? "");
+      return isClosed ? Effect.succeed(false) : Effect.fail(notWritten(error));
     }),
   );
 }

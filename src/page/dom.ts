@@ -21,9 +21,9 @@ export function setText(element: Element, text: string): void {
 
 /** Creates a button with a click handler. */
 export function button(text: string, onClick: () => void, attributes: Attributes = {}): HTMLButtonElement {
-  const made = make("button", { type: "button", ...attributes }, text);
-  made.addEventListener("click", () => onClick());
-  return made;
+  const element = make("button", { type: "button", ...attributes }, text);
+  element.addEventListener("click", () => onClick());
+  return element;
 }
 
 const addedStyles = new Set<string>();
@@ -39,13 +39,13 @@ export function addStyleSheet(style: string): void {
 
 /** Calls `listener` when the element is resized or the colour scheme changes. */
 export function onResizeOrThemeChange(element: HTMLElement, listener: () => void, signal: AbortSignal): void {
-  const resized = new ResizeObserver(listener);
-  resized.observe(element);
-  const themed = new MutationObserver(listener);
-  themed.observe(document.documentElement, { attributeFilter: ["data-theme"] });
+  const resizeObserver = new ResizeObserver(listener);
+  resizeObserver.observe(element);
+  const themeObserver = new MutationObserver(listener);
+  themeObserver.observe(document.documentElement, { attributeFilter: ["data-theme"] });
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", listener, { signal });
   signal.addEventListener("abort", () => {
-    resized.disconnect();
-    themed.disconnect();
+    resizeObserver.disconnect();
+    themeObserver.disconnect();
   });
 }

@@ -21,5 +21,5 @@ export interface FaultInterval {
 export interface FaultTimeline {
   readonly entries: readonly TimedFaultEntry[];
   /** The intervals drawn on the map. */
-  readonly strikes: readonly FaultInterval[];
+  readonly intervals: readonly FaultInterval[];
 }

@@ -2,7 +2,7 @@ import type { LogHints } from "../input/log/log-hints.ts";
 
 export interface UploadedLog extends UploadedText {
   /** Parsing options, as for `resonance inspect`. */
-  readonly wishes: LogHints;
+  readonly hints: LogHints;
 }
 
 /** A text file that the user gave to the page. */

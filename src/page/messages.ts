@@ -39,7 +39,7 @@ export interface RunSpec {
 
 export interface AdviceRequest {
   readonly log: UploadedLog;
-  readonly said: AdviceInput;
+  readonly input: AdviceInput;
   /** Unit of the readings. */
   readonly unit?: string | undefined;
 }
@@ -116,7 +116,7 @@ export type EngineResponse = { readonly id: number } & (
 /** Analysis of an uploaded mesh. */
 export interface MeshDescription {
   /** The assumptions made. */
-  readonly taken: string;
+  readonly assumptions: string;
   /** Answers derived from the graph. */
   readonly answers: readonly { readonly question: string; readonly answer: string }[];
   /** Candidate gateways. */
@@ -125,7 +125,7 @@ export interface MeshDescription {
   /** Source files: the links, then the positions if separate. */
   readonly files: readonly string[];
   /** Whether positions are missing. */
-  readonly lacksPlaces: boolean;
+  readonly lacksPositions: boolean;
   /** A scenario for the mesh, or the reason why there is none. */
   readonly asked: RunSpec | string;
 }
@@ -174,8 +174,7 @@ export interface AdjustableSettings {
   /** Most influential first. A setting's overrides precede those of settings that depend on it. */
   readonly settings: readonly AdjustableSetting[];
   /**
-   * Command that gives the same digests, with the scenario saved as `scenario.yaml`. Append {@link SettingStep.typed} for each changed
-   * setting.
+   * Command that gives the same digests, with the scenario saved as `scenario.yaml`. Append each changed setting's command-line arguments.
    */
   readonly command: string;
   /** Number of sensing nodes; `null` if files determine it. */
@@ -246,7 +245,7 @@ export interface ComparisonUpdate {
   readonly headline: string;
   readonly sentences: readonly string[];
   /** Name of the metric in {@link ComparisonTableRow.amount}: "battery life", or "bytes sent" if links cost no energy. */
-  readonly compared: string;
+  readonly metricLabel: string;
   /** The same for programs. */
   readonly metric: "life" | "energy" | "power" | "bytes" | "speed";
   /** Best first. */

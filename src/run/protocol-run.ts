@@ -76,11 +76,11 @@ export function* runProtocol(
 ): Generator<number, ProtocolOutcome> {
   const { world: spec, members, audience } = built;
   const { nodes, durationUs, warmupUs } = spec;
-  const seen = tabulation?.createCollector();
+  const collector = tabulation?.createCollector();
   const names = spec.nodes.map(({ name }) => name);
   const gateways = new Set(spec.nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])));
-  const record = new RunRecord(names, members, gateways, seen?.onDelivery, warmupUs);
-  const beliefs = new EstimateRecord(names, audience.judged);
+  const record = new RunRecord(names, members, gateways, collector?.onDelivery, warmupUs);
+  const estimates = new EstimateRecord(names, audience.evaluated);
   const coherence = new CoherenceRecord(spec.nodes.length);
   const setUp = new SetUpRecord(spec.nodes.length, one.protocol, warmupUs);
   const alignment = new AlignmentRecord(spec.nodes.length, gateways);
@@ -89,28 +89,28 @@ export function* runProtocol(
     energyJ: totalBatteryEnergyJ(world),
   }));
   const recovery = built.faults && new RecoveryRecord(built.faults, spec, members);
-  const more = [seen, recovery].filter((one) => one !== undefined);
-  const isMember = (node: number) => members[node] !== NOT_A_SUBSCRIBER;
-  const invariants = isChecked === true ? new Invariants(spec, one.protocol, isMember) : undefined;
-  const watchers = [
+  const optionalObservers = [collector, recovery].filter((one) => one !== undefined);
+  const isSubscriber = (node: number) => members[node] !== NOT_A_SUBSCRIBER;
+  const invariants = isChecked === true ? new Invariants(spec, one.protocol, isSubscriber) : undefined;
+  const allObservers = [
     record,
-    beliefs,
+    estimates,
     coherence,
     setUp,
     alignment,
     startup,
-    ...more,
+    ...optionalObservers,
     ...(invariants?.observers ?? []),
     ...observers,
   ];
-  const world = new World(instruments?.begin(spec) ?? spec, one.protocol, watchers, one.changes);
+  const world = new World(instruments?.begin(spec) ?? spec, one.protocol, allObservers, one.changes);
   invariants?.begin(world);
-  if (world.carrier.isDriven)
+  if (world.linkLayer.isDriven)
     record.traffic.layers.payloadBytesIn =
       one.protocol.payloadBytesIn ?? (one.protocol.drivesRadio ? () => 0 : (frame) => frame.length);
   record.processors = world.processors;
-  record.answers.asked = one.answers;
-  const marked = marks.map(({ atUs, reached }) => ({
+  record.inference.workload = one.answers;
+  const digestCallbacks = marks.map(({ atUs, reached }) => ({
     atUs,
     reached: () => reached(one.name, world.digest.total()),
   }));
@@ -118,16 +118,16 @@ export function* runProtocol(
     record.baseline = snapshotNodeTotals(world);
     // The residual jitter counts from here on.
     coherence.squaresUs2 = 0;
-    coherence.errors = 0;
+    coherence.offsetCount = 0;
   };
-  const measuring = [
+  const meterCallbacks = [
     ...(warmupUs === undefined ? [] : [{ atUs: warmupUs, reached: endWarmup }]),
     ...record.energyTimeline.instants(spec),
   ];
-  const looks = [...measuring, ...marked, ...instants].sort((a, b) => a.atUs - b.atUs);
-  for (const slice of runInSlices(world, spec.durationUs, looks)) {
-    coherence.look(world.kernel.nowUs);
-    seen?.sliceEnds(slice, world);
+  const callbacks = [...meterCallbacks, ...digestCallbacks, ...instants].sort((a, b) => a.atUs - b.atUs);
+  for (const slice of runInSlices(world, spec.durationUs, callbacks)) {
+    coherence.sample(world.kernel.nowUs);
+    collector?.sliceEnds(slice, world);
     if (slice === SLICES / 2) {
       invariants?.atMidpoint(world);
       if (startup.isUsed) startup.firstHalf = { ...startup.costSoFar(), endUs: world.kernel.nowUs };
@@ -136,10 +136,10 @@ export function* runProtocol(
     yield slice / SLICES;
   }
   instruments?.end(one.name, world);
-  const { signsOfLife } = one;
-  const { diedUs, mortality } = world;
+  const { heartbeats: signsOfLife } = one;
+  const { diedUs, depletion: mortality } = world;
   const outages = (node: number) => mortality.outages.of(node);
-  const judgement = evaluateEstimates(beliefs, {
+  const evaluation = evaluateEstimates(estimates, {
     ...audience,
     nodes,
     durationUs,
@@ -148,7 +148,7 @@ export function* runProtocol(
     diedUs,
     outages,
   });
-  if (seen !== undefined) tabulation?.add(one.name, world, { record, seen, judgement, coherence });
+  if (collector !== undefined) tabulation?.add(one.name, world, { record, collector, evaluation, coherence });
   const firstBattery = built.roles && findFirstDepleted(world, built.roles, record.baseline);
   return {
     result: {
@@ -158,14 +158,14 @@ export function* runProtocol(
       digest: world.digest.total(),
       metrics: {
         ...observedMetrics(world, record, members),
-        ...judgement.metrics,
+        ...evaluation.metrics,
         ...computeMetricGroup(COHERENCE_METRICS, coherence),
         ...computeMetricGroup(SET_UP_METRICS, setUp),
         ...computeMetricGroup(ALIGNMENT_METRICS, { alignment, network: world.network }),
         ...computeMetricGroup(STARTUP_METRICS, { startup, record }),
         ...computeMetricGroup(RECOVERY_METRICS, recovery?.result(world) ?? NO_FAULTS),
       },
-      ...(judgement.alarms && { alarms: judgement.alarms }),
+      ...(evaluation.alarms && { alarms: evaluation.alarms }),
       ...(firstBattery && { firstBattery }),
       ...(invariants && { violations: invariants.end(world) }),
       notes: one.notes,
@@ -179,14 +179,14 @@ export function* runProtocol(
  * @param members each node's subscriber index, or −1
  */
 export function observedMetrics(world: World, record: RunRecord, members: Int32Array): ObservedMetrics {
-  const seen = collectRunTotals(world, record, members);
+  const totals = collectRunTotals(world, record, members);
   return {
-    ...computeMetricGroup(TRAFFIC_METRICS, seen),
-    ...computeMetricGroup(DELIVERY_METRICS, seen),
-    ...computeMetricGroup(ENERGY_METRICS, seen),
-    ...computeMetricGroup(ENCODING_METRICS, seen),
-    ...computeMetricGroup(SUPPRESSION_METRICS, seen),
-    ...computeMetricGroup(INFERENCE_METRICS, seen),
-    ...computeMetricGroup(DIRECT_MESSAGE_METRICS, seen),
+    ...computeMetricGroup(TRAFFIC_METRICS, totals),
+    ...computeMetricGroup(DELIVERY_METRICS, totals),
+    ...computeMetricGroup(ENERGY_METRICS, totals),
+    ...computeMetricGroup(ENCODING_METRICS, totals),
+    ...computeMetricGroup(SUPPRESSION_METRICS, totals),
+    ...computeMetricGroup(INFERENCE_METRICS, totals),
+    ...computeMetricGroup(DIRECT_MESSAGE_METRICS, totals),
   };
 }

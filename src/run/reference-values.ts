@@ -18,8 +18,8 @@ export function referenceValues({ references = [], nodes }: Settings): { readonl
         energyJ: charge && charge * supplyV,
         "lifeDays.firstDead": lifetime,
       };
-      const given = Object.entries(values).filter((entry): entry is [string, number] => entry[1] !== undefined);
-      return { protocol, source, values: Object.fromEntries(given), supplyV };
+      const defined = Object.entries(values).filter((entry): entry is [string, number] => entry[1] !== undefined);
+      return { protocol, source, values: Object.fromEntries(defined), supplyV };
     }),
   };
 }

@@ -48,7 +48,7 @@ export type { ByLayer, EnergyByState, Life, Quantiles, TimeQuantiles } from "./m
 
 /**
  * Accuracy of the subscribers' estimates, aggregated over all evaluated pairs of a sensing node and another subscriber. Ground truth
- * continues after a node dies. Defined in `beliefs/`.
+ * continues after a node dies. Defined in `estimates/`.
  */
 export interface BeliefMetrics extends MetricsOf<typeof ESTIMATION_METRICS> {}
 
@@ -130,11 +130,11 @@ export interface RunResult {
   readonly warnings: readonly string[];
   /** The injected faults, as `faults` entries; omitted if there were none. */
   readonly faults?: readonly DrawnFault[];
-  /** Descriptions of the first few. */
+  /** Descriptions of the first few injected faults, one sentence each. */
   readonly happened?: readonly string[];
   /** Outcomes of the scenario's `expect`, if any. */
   readonly expectations?: readonly CheckedExpectation[];
-  /** Each protocol's results under common faults, if tried. */
+  /** Fault impact: each protocol's results under the common faults, if these were simulated. */
   readonly broken?: FaultImpactReport;
   /** External values to show next to the results, if any. */
   readonly references?: readonly Reference[];

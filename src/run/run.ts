@@ -50,17 +50,19 @@ function* checkDeterminism(
   const built = build();
   const warnings: string[] = [];
   for (const one of built.protocols) {
-    const own = uses.filter(({ path }) => path[0] !== "protocols" || path[1] === one.name);
-    if (own.length === 0) continue;
+    const protocolUses = uses.filter(({ path }) => path[0] !== "protocols" || path[1] === one.name);
+    if (protocolUses.length === 0) continue;
     const steps = runProtocol(built, one, { isChecked: watches });
     let step = steps.next();
     for (; !step.done; step = steps.next()) yield one.name;
     const { digest, metrics, violations = [] } = step.value.result;
-    const before = result.protocols[one.name]!;
-    if (digest !== before.digest) throw nondeterminismError(own, `two digests (${before.digest}, ${digest})`);
+    const firstRun = result.protocols[one.name]!;
+    if (digest !== firstRun.digest)
+      throw nondeterminismError(protocolUses, `two digests (${firstRun.digest}, ${digest})`);
     // Digests do not cover energy.
-    if (JSON.stringify(metrics) !== JSON.stringify(before.metrics)) throw nondeterminismError(own, "different metrics");
-    if (before.violations === undefined)
+    if (JSON.stringify(metrics) !== JSON.stringify(firstRun.metrics))
+      throw nondeterminismError(protocolUses, "different metrics");
+    if (firstRun.violations === undefined)
       for (const { node, what } of violations) warnings.push(`${one.name}: ${node} ${what}. --check gives details.`);
   }
   return { ...result, warnings: [...result.warnings, ...warnings] };
@@ -69,17 +71,17 @@ function* checkDeterminism(
 /** Warns about possibly nondeterministic code, even if two runs matched, and about protocols that deliver nothing. */
 function userCodeWarnings({ scenario }: BuiltScenario, protocols: RunResult["protocols"]): readonly string[] {
   const uses = findCustomKindUses(scenario.settings);
-  const places = new Set(uses.flatMap(({ unsteady }) => unsteady ?? []));
-  const unheard = uses.flatMap(({ model, path: [, name] }) => {
+  const hazards = new Set(uses.flatMap(({ unsteady }) => unsteady ?? []));
+  const undelivered = uses.flatMap(({ model, path: [, name] }) => {
     const metrics = model.ownKind === "protocol" ? protocols[name]?.metrics : undefined;
     return metrics !== undefined && metrics.transmissions > 0 && metrics.deliveries === 0 ? [name] : [];
   });
   return [
     ...Array.from(
-      places,
-      (place) => `${place}: if this affects the simulation, the run is not reproducible from its seed.`,
+      hazards,
+      (hazard) => `${hazard}: if this affects the simulation, the run is not reproducible from its seed.`,
     ),
-    ...unheard.map(
+    ...undelivered.map(
       (name) =>
         `${name}: no reading was delivered. Where frames arrive, receivers have to call host.deliver with the sender's time stamp.`,
     ),
@@ -88,16 +90,16 @@ function userCodeWarnings({ scenario }: BuiltScenario, protocols: RunResult["pro
 
 function nondeterminismError(uses: readonly CustomKindUse[], found: string): SetupError {
   const { path, model, unsteady } = uses.find((use) => use.unsteady !== undefined) ?? uses.at(-1)!;
-  const cure =
+  const remedy =
     model.ownKind === "protocol"
       ? "take randomness from host.random() and the time from host.clockUs(), and keep all state inside node()"
       : "use the RNG stream that the simulator provides, read no clock, and keep nothing from one build to the next";
-  const others = uses.length > 1 && unsteady === undefined ? `${uses.map(({ name }) => name).join(" or ")}: ` : "";
+  const suspects = uses.length > 1 && unsteady === undefined ? `${uses.map(({ name }) => name).join(" or ")}: ` : "";
   return new SetupError(
     path,
     `${found} in two runs with one seed${unsteady === undefined ? "" : `, and ${unsteady}`}`,
     "deterministic code",
-    `${others}${cure}`,
+    `${suspects}${remedy}`,
   );
 }
 
@@ -157,8 +159,8 @@ export function* runStepwise(
   const built = build();
   const output = yield* runBuilt(built, options);
   if (ownCode === "trusted") return output;
-  const again = checkDeterminism(output.result, built, build, ownCode === "watched");
-  return { ...output, result: yield* mapYields(again, (protocol) => ({ protocol, done: 1 })) };
+  const secondRun = checkDeterminism(output.result, built, build, ownCode === "watched");
+  return { ...output, result: yield* mapYields(secondRun, (protocol) => ({ protocol, done: 1 })) };
 }
 
 /**
@@ -173,12 +175,12 @@ export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Gener
   const results: [string, ProtocolResult][] = [];
   const warnings: string[] = [];
   for (const one of built.protocols) {
-    const before = results.length / built.protocols.length;
-    const observing = observers?.(one.name, built) ?? [];
-    const steps = runProtocol(built, one, { observers: observing, tabulation, instruments, marks, isChecked });
-    const outcome = yield* mapYields(steps, (share) => ({
+    const doneBefore = results.length / built.protocols.length;
+    const extraObservers = observers?.(one.name, built) ?? [];
+    const steps = runProtocol(built, one, { observers: extraObservers, tabulation, instruments, marks, isChecked });
+    const outcome = yield* mapYields(steps, (fraction) => ({
       protocol: one.name,
-      done: before + share / built.protocols.length,
+      done: doneBefore + fraction / built.protocols.length,
     }));
     results.push([one.name, outcome.result]);
     warnings.push(...outcome.warnings);

@@ -33,10 +33,10 @@ export function* runInSlices(
 }
 
 /** Maps a generator's yielded values and keeps its return value. */
-export function* mapYields<Step, Told, T>(steps: Generator<Step, T>, tell: (step: Step) => Told): Generator<Told, T> {
+export function* mapYields<Step, Told, T>(steps: Generator<Step, T>, map: (step: Step) => Told): Generator<Told, T> {
   for (;;) {
     const step = steps.next();
     if (step.done) return step.value;
-    yield tell(step.value);
+    yield map(step.value);
   }
 }

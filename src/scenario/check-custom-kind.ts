@@ -28,27 +28,28 @@ const DIMENSIONS = [...Object.keys(UNITS), "sensor"];
 
 /**
  * Returns the first error in a kind's summary or settings, if any.
- * @param place its file name for messages
+ * @param location its file name for messages
  */
-export function checkKindDescription(model: CustomKind, place: string): InvalidValue | undefined {
+export function checkKindDescription(model: CustomKind, location: string): InvalidValue | undefined {
   const { summary, parameters = {} } = model as { readonly summary?: unknown; readonly parameters?: Parameters };
-  if (typeof summary !== "string") return { found: `no summary in ${place}`, expected: "one sentence on what it is" };
+  if (typeof summary !== "string")
+    return { found: `no summary in ${location}`, expected: "one sentence on what it is" };
   const reserved = ["kind", ...Object.keys(inheritedParameters(model))].find((name) => name in parameters);
   if (reserved !== undefined)
     return {
-      found: `a setting ${reserved} in ${place}`,
+      found: `a setting ${reserved} in ${location}`,
       expected: `another name: every ${model.ownKind} has this one`,
     };
-  return checkParameters(parameters, `${place}, parameters`)[0];
+  return checkParameters(parameters, `${location}, parameters`)[0];
 }
 
 function checkParameters(parameters: object, outer: string): readonly InvalidValue[] {
   return Object.entries(parameters).flatMap(([name, parameter]) => checkParameter(parameter, `${outer}.${name}`));
 }
 
-function checkParameter(parameter: Parameter, place: string): readonly InvalidValue[] {
+function checkParameter(parameter: Parameter, location: string): readonly InvalidValue[] {
   const invalid = (member: string, value: unknown, expected: string) => [
-    { found: `${describeValue(value)} in ${place}${member}`, expected },
+    { found: `${describeValue(value)} in ${location}${member}`, expected },
   ];
   if (!isSettings(parameter)) return invalid("", parameter, '{ type: "integer", doc: "What it is.", default: 3 }');
   if (!Object.hasOwn(REQUIRED_MEMBER, parameter.type))
@@ -58,8 +59,8 @@ function checkParameter(parameter: Parameter, place: string): readonly InvalidVa
     return invalid(".dimension", parameter.dimension, formatAlternatives(DIMENSIONS));
   const needed = REQUIRED_MEMBER[parameter.type];
   if (!(needed in parameter)) return invalid(`.${needed}`, undefined, `what every ${parameter.type} has`);
-  if (parameter.type === "group") return checkParameters(parameter.members, `${place}.members`);
-  const inner = "of" in parameter ? checkParameter(parameter.of, `${place}.of`) : [];
+  if (parameter.type === "group") return checkParameters(parameter.members, `${location}.members`);
+  const inner = "of" in parameter ? checkParameter(parameter.of, `${location}.of`) : [];
   if (inner.length > 0 || !("default" in parameter) || parameter.type === "variant") return inner;
   const decoded = SchemaParser.decodeUnknownResult(compileSetting(parameter, { word: undefined }))(parameter.default);
   return Result.isSuccess(decoded) ? [] : invalid(".default", parameter.default, formatExpected(parameter));

@@ -197,7 +197,8 @@ function compileVariant(parameter: Variant, unit: SensorUnit): CompiledSchema {
     return schema;
   };
   return dispatchSchema(
-    (input) => Result.map(resolveKind(parameter, input), ([kind, given]) => ({ schema: schemaOf(kind), input: given })),
+    (input) =>
+      Result.map(resolveKind(parameter, input), ([kind, settings]) => ({ schema: schemaOf(kind), input: settings })),
     (value) => schemaOf((value as { kind: string }).kind),
   );
 }
@@ -295,12 +296,12 @@ function compileOneOf(parameter: OneOf, unit: SensorUnit): CompiledSchema {
 /** Suggests the options of a category: "did you mean scd41 or ee895?" for "co2". */
 function suggestByCategory(input: string, options: readonly Parameter[]): string | undefined {
   const normalized = input.trim().toLowerCase();
-  const meant = options.flatMap((option) =>
+  const matches = options.flatMap((option) =>
     option.type === "choice"
       ? option.options.filter((name) => option.kinds?.[name]?.toLowerCase().split(", ").includes(normalized))
       : [],
   );
-  return meant.length === 0 ? undefined : `did you mean ${formatAlternatives(meant)}?`;
+  return matches.length === 0 ? undefined : `did you mean ${formatAlternatives(matches)}?`;
 }
 
 function noMatchingOptionError(parameter: OneOf, input: unknown): InvalidValue {

@@ -33,10 +33,10 @@ export function reportIncompatibleEncoders(
 ): InvalidSetting[] {
   const expected = REQUIRED_ENCODERS[String(kindOf(sensor))];
   if (expected === undefined) return [...errors];
-  const own = isSettings(protocols) ? Object.entries(protocols) : [];
+  const entries = isSettings(protocols) ? Object.entries(protocols) : [];
   const incompatible = [
     { place: ["encoder"], written: encoder },
-    ...own.map(([name, entry]: [string, unknown]) => ({
+    ...entries.map(([name, entry]: [string, unknown]) => ({
       place: ["protocols", name, "encoder"],
       written: isSettings(entry) ? (entry as { readonly encoder?: unknown }).encoder : undefined,
     })),
@@ -115,10 +115,10 @@ function checkProtocolNames({ protocols }: { readonly [key: string]: unknown }):
 function checkAlarm({ audience }: { readonly [key: string]: unknown }): InvalidSetting[] {
   if (!isSettings(audience)) return [];
   const { perNode } = audience;
-  const own = Array.isArray(perNode) ? perNode : [];
+  const entries = Array.isArray(perNode) ? perNode : [];
   return [
     ...checkRule(audience.alarm, ["audience", "alarm"]),
-    ...own.flatMap((one, i) => (isSettings(one) ? checkRule(one.alarm, ["audience", "perNode", i, "alarm"]) : [])),
+    ...entries.flatMap((one, i) => (isSettings(one) ? checkRule(one.alarm, ["audience", "perNode", i, "alarm"]) : [])),
   ];
 }
 
@@ -131,8 +131,8 @@ function checkRule(alarm: unknown, path: InvalidSetting["path"]): InvalidSetting
 }
 
 function checkSensor({ sensor, protocols }: DecodedScenario): InvalidSetting[] {
-  const known: { readonly [kind: string]: { readonly needsNoSensor?: true } } = builtInCatalogues.protocols;
-  const reporting = Object.keys(protocols).find((name) => known[protocols[name]!.kind]!.needsNoSensor !== true);
+  const models: { readonly [kind: string]: { readonly needsNoSensor?: true } } = builtInCatalogues.protocols;
+  const reporting = Object.keys(protocols).find((name) => models[protocols[name]!.kind]!.needsNoSensor !== true);
   if (sensor.kind !== "none" || reporting === undefined) return [];
   const kinds = formatAlternatives(Object.keys(builtInCatalogues.sensors).filter((kind) => kind !== "none"));
   const hint = `${reporting} reports what nodes measure`;
@@ -148,9 +148,9 @@ function checkGateways({ nodes, audience }: DecodedScenario): InvalidSetting[] {
 
 function checkAudience({ nodes, audience }: DecodedScenario): InvalidSetting[] {
   const who = subscribersOf(audience);
-  const most = nodes.count === undefined ? Infinity : nodes.count + (nodes.gateways ?? 0);
-  if (typeof who !== "number" || who <= most) return [];
-  const expected = `at most ${most}, the number of nodes with the gateways`;
+  const nodeCount = nodes.count === undefined ? Infinity : nodes.count + (nodes.gateways ?? 0);
+  if (typeof who !== "number" || who <= nodeCount) return [];
+  const expected = `at most ${nodeCount}, the number of nodes with the gateways`;
   return [{ path: ["audience", "who"], about: "value", expected, hint: "all stands for every node" }];
 }
 

@@ -37,15 +37,15 @@ const registry = new Map<string, CustomKindEntry>();
  * Registers a kind.
  * @returns its name, numbered if the preferred one is taken
  */
-export function registerCustomKind(own: CustomKindEntry): string {
-  const { model } = own;
+export function registerCustomKind(entry: CustomKindEntry): string {
+  const { model } = entry;
   const [models, described = models] = CATALOGUES[model.ownKind];
   for (let number = 1; ; number++) {
-    const name = number === 1 ? own.name : `${own.name}-${number}`;
+    const name = number === 1 ? entry.name : `${entry.name}-${number}`;
     if (findCustomKind(model.ownKind, name)?.model === model) return name;
     // `links` is reserved: the engine's name for a topology's links.
     if (name in models || name in described || name === "links") continue;
-    registry.set(`${model.ownKind} ${name}`, own);
+    registry.set(`${model.ownKind} ${name}`, entry);
     addHidden(models, name, model);
     if (model.ownKind !== "board") addHidden(described, name, { ...model, parameters: allParameters(model) });
     return name;

@@ -43,18 +43,18 @@ export function loadCustomModules(
 ): readonly InvalidSetting[] {
   return findSlots(root).flatMap((slot): InvalidSetting[] => {
     const { family, owner, key } = slot;
-    const named = moduleReference(slot);
-    if (named === undefined) return [];
-    const { from, path } = named;
-    const fail = (fault: InvalidValue): InvalidSetting[] => [{ path, about: "value", ...fault }];
+    const reference = moduleReference(slot);
+    if (reference === undefined) return [];
+    const { from, path } = reference;
+    const fail = (error: InvalidValue): InvalidSetting[] => [{ path, about: "value", ...error }];
     if (!isModulePath(from))
       return fail({ found: describeValue(from), expected: `the path of a module, such as ./my-${family}.ts` });
     const absolute = resolve(directoryOf(path), from);
-    const own = loadModule(absolute);
-    if (!("model" in own)) return fail(own);
-    const { ownKind } = own.model;
+    const entry = loadModule(absolute);
+    if (!("model" in entry)) return fail(entry);
+    const { ownKind } = entry.model;
     if (ownKind !== family) return fail({ found: `a module with a ${ownKind}`, expected: `one with a ${family}` });
-    const kind = registerCustomKind(own);
+    const kind = registerCustomKind(entry);
     const pathIn = (setting: Path) => relative(directoryOf(setting), absolute).split(sep).join("/");
     if (family === "board") Object.assign(owner, { board: kind, boardFrom: pathIn(boardFromPath(slot)) });
     else owner[key] = { ...(isSettings(owner[key]) && owner[key]), kind, from: pathIn([...slot.path, "from"]) };
@@ -70,8 +70,8 @@ export interface CustomKindUse extends CustomKindEntry {
 /** Lists the user-defined kinds in validated settings. */
 export function findCustomKindUses(settings: object): readonly CustomKindUse[] {
   return findSlots(settings as MutableSettings).flatMap(({ family, path, owner, key }) => {
-    const own = findCustomKind(family, isSettings(owner[key]) ? owner[key].kind : owner[key]);
-    return own === undefined ? [] : [{ ...own, path }];
+    const entry = findCustomKind(family, isSettings(owner[key]) ? owner[key].kind : owner[key]);
+    return entry === undefined ? [] : [{ ...entry, path }];
   });
 }
 

@@ -35,9 +35,9 @@ export interface FileRelocation {
 /** Returns a copy of the settings with these file paths replaced. */
 export function withFilePaths(readable: FreeSettings, files: readonly FileRelocation[]): FreeSettings {
   const copy = structuredClone(readable);
-  for (const { path, place } of files) {
+  for (const { path, place: newPath } of files) {
     const owner = path.slice(0, -1).reduce<unknown>((at, key) => (at as SettingsContainer)[key], copy);
-    (owner as SettingsContainer)[path.at(-1)!] = place;
+    (owner as SettingsContainer)[path.at(-1)!] = newPath;
   }
   return copy;
 }

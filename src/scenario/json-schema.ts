@@ -24,11 +24,11 @@ const MODULE_PATH = { type: "string", pattern: String.raw`\.[cm]?[jt]s$` };
 /**
  * Builds the JSON Schema (draft 2020-12). It accepts every valid file; cross-setting checks and bounds of quantities are left to `resonance
  * validate`.
- * @param own user modules whose settings are included; other modules may have any settings
+ * @param modules user modules whose settings are included; other modules may have any settings
  */
 export function scenarioJsonSchema(
   { settings, protocol }: ScenarioDescription,
-  own: readonly CustomKindEntry[] = [],
+  modules: readonly CustomKindEntry[] = [],
 ): JsonSchema {
   const kinds = Object.keys(protocol.catalogue);
   const named = Object.fromEntries(kinds.map((kind) => [kind, orModule(namedProtocol(protocol, kind))]));
@@ -58,7 +58,7 @@ export function scenarioJsonSchema(
       protocol: orModule(variantSchema(protocol, protocolRef)),
       module: {
         description: "A module of your own, with its settings.",
-        ...(own.length > 0 && { allOf: own.map(moduleSchema) }),
+        ...(modules.length > 0 && { allOf: modules.map(moduleSchema) }),
       },
       ...protocolDefs(protocol.catalogue),
     },
@@ -217,10 +217,10 @@ function kindSchema(catalogue: VariantCatalogue, kind: string): JsonSchema {
   return objectSchema(catalogue[kind]!.parameters, { kind: { const: kind } });
 }
 
-function objectSchema(members: Parameters, more: { readonly [name: string]: JsonSchema } = {}): JsonSchema {
+function objectSchema(members: Parameters, extra: { readonly [name: string]: JsonSchema } = {}): JsonSchema {
   return {
     type: "object",
-    properties: { ...more, ...propertySchemas(members) },
+    properties: { ...extra, ...propertySchemas(members) },
     required: requiredMembers(members),
     additionalProperties: false,
   };

@@ -66,14 +66,14 @@ export function builtInScenario(text: string, set: readonly string[] = []): Scen
 /** Parses scenario text once, so that it can be loaded quickly with many different overrides. */
 export class ScenarioLoader {
   readonly #options: LoadOptions;
-  readonly #read: ParsedText;
+  readonly #parsed: ParsedText;
   readonly #schema: ScenarioSchema;
   readonly #overrides = new BoundedCache<ParsedOverrides>(MAX_CACHED_OVERRIDES);
 
   constructor(input: string | Uint8Array, options: LoadOptions, schema = scenarioSchema()) {
     this.#schema = schema;
     this.#options = options;
-    this.#read = parseText(input, options.file);
+    this.#parsed = parseText(input, options.file);
   }
 
   /**
@@ -84,9 +84,9 @@ export class ScenarioLoader {
   load(set: readonly string[] = [], seed = this.#options.seed, isInFile?: (text: string) => boolean): LoadResult {
     const { file } = this.#options;
     const { overrides, problems } = this.#overridesOf(set, seed, isInFile);
-    if (!this.#read.ok) return failure([...this.#read.problems, ...problems]);
-    const { text, sha256, locator } = this.#read;
-    const { root, blocked } = applyOverrides(this.#read.root, overrides);
+    if (!this.#parsed.ok) return failure([...this.#parsed.problems, ...problems]);
+    const { text, sha256, locator } = this.#parsed;
+    const { root, blocked } = applyOverrides(this.#parsed.root, overrides);
     const workingDirectory = this.#options.workingDirectory ?? process.cwd();
     const directory = resolve(workingDirectory, dirname(file));
     const directoryOf = (path: InvalidSetting["path"]) => {
@@ -95,12 +95,12 @@ export class ScenarioLoader {
     };
     const moduleErrors = loadCustomModules(root, directoryOf);
     if (moduleErrors.length > 0)
-      return failure(moduleErrors.map((fault) => toProblem(fault, { root, file, locator, overrides })));
+      return failure(moduleErrors.map((error) => toProblem(error, { root, file, locator, overrides })));
     expandScenario(root);
     const decoded = decodeAndCheck(root, this.#schema);
     const errors = [...blocked, ...(Result.isFailure(decoded) ? decoded.failure : [])];
     const shown = errors.slice(0, MAXIMUM_PROBLEMS); // locating errors is slow, so cap their number
-    const all = problems.concat(shown.map((fault) => toProblem(fault, { root, file, locator, overrides })));
+    const all = problems.concat(shown.map((error) => toProblem(error, { root, file, locator, overrides })));
     if (Result.isFailure(decoded) || all.length > 0) return failure(all);
     const settings = structuredClone(decoded.success); // the schema caches its result
     rebaseFiles(settings, overrides, { workingDirectory, directory });
@@ -111,15 +111,15 @@ export class ScenarioLoader {
   /** Returns an unvalidated top-level section, with overrides applied. */
   rawSection(name: string): unknown {
     const { overrides } = this.#overridesOf([], this.#options.seed);
-    return this.#read.ok ? applyOverrides(this.#read.root, overrides).root[name] : undefined;
+    return this.#parsed.ok ? applyOverrides(this.#parsed.root, overrides).root[name] : undefined;
   }
 
   /** Finds where a setting was given: in the file or in an override. */
-  saidAt(path: InvalidSetting["path"], about: InvalidSetting["about"] = "value"): SettingOrigin {
+  originOf(path: InvalidSetting["path"], about: InvalidSetting["about"] = "value"): SettingOrigin {
     const { file } = this.#options;
     const { overrides } = this.#overridesOf([], this.#options.seed);
-    if (!this.#read.ok) return { file, line: 1, column: 1, source: undefined };
-    return findOrigin({ path, about }, { file, locator: this.#read.locator, overrides });
+    if (!this.#parsed.ok) return { file, line: 1, column: 1, source: undefined };
+    return findOrigin({ path, about }, { file, locator: this.#parsed.locator, overrides });
   }
 
   #overridesOf(
@@ -127,13 +127,13 @@ export class ScenarioLoader {
     seed: string | undefined,
     isInFile: (text: string) => boolean = () => false,
   ): Pick<ParsedOverrides, "overrides" | "problems"> {
-    const recent = (text: string) => this.#overrides.get(text, () => readOverrides([text], undefined));
-    const own = (this.#options.set ?? []).map(recent);
-    const more = set.map((text) => {
-      const read = recent(text);
+    const parseCached = (text: string) => this.#overrides.get(text, () => readOverrides([text], undefined));
+    const base = (this.#options.set ?? []).map(parseCached);
+    const extra = set.map((text) => {
+      const read = parseCached(text);
       return isInFile(text) ? { ...read, overrides: read.overrides.map((one) => ({ ...one, isInFile: true })) } : read;
     });
-    const read = [...own, ...more, readOverrides([], seed)];
+    const read = [...base, ...extra, readOverrides([], seed)];
     return { overrides: read.flatMap((one) => one.overrides), problems: read.flatMap((one) => one.problems) };
   }
 }
@@ -172,8 +172,8 @@ function parseText(input: string | Uint8Array, file: string): ParsedText {
   if (!isSettings(root)) {
     const { line, column } = locator.locate([]);
     const hint = LOG_EXTENSION.test(file) ? { hint: `For a log of readings, resonance init ${file} writes one.` } : {};
-    const fault = { expected: "a scenario: settings such as title, nodes, protocols", ...hint };
-    return { ok: false, problems: [problemAt({ file, line, column }, [], fault, describeValue(root))] };
+    const error = { expected: "a scenario: settings such as title, nodes, protocols", ...hint };
+    return { ok: false, problems: [problemAt({ file, line, column }, [], error, describeValue(root))] };
   }
   keepSeedLiteral(root, locator);
   const { text } = yaml.yaml;
@@ -217,24 +217,24 @@ function findOrigin(
   { path, about }: Pick<InvalidSetting, "path" | "about">,
   { file, locator, overrides }: OriginContext,
 ): SettingOrigin {
-  const { line, column, isWhole, source } = locator.locate(path, about);
+  const { line, column, isExact: isWhole, source } = locator.locate(path, about);
   const override = findOverrideOf(overrides, path) ?? (isWhole ? undefined : findOverrideWithin(overrides, path));
   if (override === undefined) return { file, line, column, source: isWhole ? source : undefined };
   return { file: override.place, line: undefined, column: undefined, source: undefined };
 }
 
 function toProblem(
-  fault: InvalidSetting,
+  error: InvalidSetting,
   { root, ...sources }: OriginContext & { readonly root: object },
 ): ScenarioProblem {
-  const { source, ...place } = findOrigin(fault, sources);
-  const value = fault.path.reduce<unknown>((at, key) => (at as { [key: string]: unknown } | null)?.[key], root);
+  const { source, ...location } = findOrigin(error, sources);
+  const value = error.path.reduce<unknown>((at, key) => (at as { [key: string]: unknown } | null)?.[key], root);
   const found = typeof value === "number" && source !== undefined ? source : describeValue(value);
   const hint =
-    staleKindHint(sources.overrides, fault.path) ??
-    fault.hint ??
-    (fault.about === "key" ? misplacedKeyHint(fault.path) : undefined);
-  return problemAt(place, fault.path, { ...fault, ...(hint !== undefined && { hint }) }, found);
+    staleKindHint(sources.overrides, error.path) ??
+    error.hint ??
+    (error.about === "key" ? misplacedKeyHint(error.path) : undefined);
+  return problemAt(location, error.path, { ...error, ...(hint !== undefined && { hint }) }, found);
 }
 
 function buildScenario(

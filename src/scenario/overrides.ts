@@ -6,7 +6,7 @@ import { isSettings } from "./shape.ts";
 import { expandShortForm } from "./short-forms.ts";
 import { describeValue, type InvalidSetting } from "./value-error.ts";
 
-/** A parsed override; `place` names it in messages. */
+/** A parsed override, with its name for messages. */
 export interface Override {
   readonly place: string;
   readonly path: readonly (string | number)[];
@@ -30,9 +30,9 @@ export function readOverrides(assignments: readonly string[], seed: string | und
   const overrides: Override[] = [];
   const problems: ScenarioProblem[] = [];
   for (const assignment of assignments) {
-    const read = readAssignment(assignment);
-    if ("place" in read) overrides.push(read);
-    else problems.push(...read);
+    const parsed = readAssignment(assignment);
+    if ("place" in parsed) overrides.push(parsed);
+    else problems.push(...parsed);
   }
   if (seed !== undefined) overrides.push({ place: `--seed ${seed === "" ? '""' : seed}`, path: ["seed"], value: seed });
   return { ok: problems.length === 0, overrides, problems };
@@ -101,11 +101,11 @@ function startsWith(path: InvalidSetting["path"], start: InvalidSetting["path"])
 }
 
 function readAssignment(assignment: string): Override | ScenarioProblem[] {
-  const place = `--set ${assignment}`;
+  const label = `--set ${assignment}`;
   const equals = assignment.indexOf("=");
   const path = assignment.slice(0, Math.max(0, equals)).trim();
   const problem = (found: string, expected: string): ScenarioProblem[] => [
-    { file: place, line: undefined, column: undefined, path: "", found, expected, hint: undefined },
+    { file: label, line: undefined, column: undefined, path: "", found, expected, hint: undefined },
   ];
   if (equals === -1) return problem(describeValue(assignment), "path=value, such as nodes.count=10");
   if (!PATH_PATTERN.test(path) || path.includes("__proto__")) {
@@ -114,13 +114,13 @@ function readAssignment(assignment: string): Override | ScenarioProblem[] {
   const text = assignment.slice(equals + 1);
   const steps = path.split(/[.[]/u).map((step) => (step.endsWith("]") ? Number(step.slice(0, -1)) : step));
   if (steps.length > MAX_PATH_DEPTH) return problem("a path this long", `at most ${MAX_PATH_DEPTH} names`);
-  if (text.trim() === "") return { place, path: steps, value: null };
-  const yaml = parseYaml(text, place);
-  const plain = yaml.ok ? toPlainData(yaml.yaml, place) : yaml;
+  if (text.trim() === "") return { place: label, path: steps, value: null };
+  const yaml = parseYaml(text, label);
+  const plain = yaml.ok ? toPlainData(yaml.yaml, label) : yaml;
   if (plain.ok) {
     // As in a file, a numeric seed is taken as written.
     const isSeed = path === "seed" && typeof plain.value === "number";
-    return { place, path: steps, value: isSeed ? text.trim() : plain.value };
+    return { place: label, path: steps, value: isSeed ? text.trim() : plain.value };
   }
   return plain.problems.map((one) => ({ ...one, line: undefined, column: undefined, path }));
 }

@@ -39,16 +39,16 @@ const UNICODE_SPACES = /^[ \u00A0\u202F\u3000]+|:[\u00A0\u202F\u3000]/gmu;
  * @param file name for messages
  */
 export function parseYaml(input: string | Uint8Array, file: string): YamlResult {
-  const refused = (found: string, expected: string, hint?: string): YamlResult => ({
+  const reject = (found: string, expected: string, hint?: string): YamlResult => ({
     ok: false,
     problems: [{ file, line: 1, column: 1, path: "", found, expected, hint }],
   });
   if (input.length > MAXIMUM_BYTES) {
-    return refused(`${Math.ceil(input.length / 2 ** 20)} MiB`, "a scenario of at most 4 MiB");
+    return reject(`${Math.ceil(input.length / 2 ** 20)} MiB`, "a scenario of at most 4 MiB");
   }
   const decoded = typeof input === "string" ? input : decodeUnicode(input);
   if (decoded === undefined) return { ok: false, problems: [encodingProblem(input as Uint8Array, file)] };
-  if (CONTROL_CHARACTER.test(decoded)) return refused("control characters", EXPECTED_TEXT, WRONG_FILE_HINT);
+  if (CONTROL_CHARACTER.test(decoded)) return reject("control characters", EXPECTED_TEXT, WRONG_FILE_HINT);
   const text = normalizeWhitespace(decoded);
   const lines = new LineCounter();
   let documents: Document[];
@@ -61,7 +61,7 @@ export function parseYaml(input: string | Uint8Array, file: string): YamlResult 
   const problems = collectProblems(documents, { text, file, lines });
   if (problems.length > 0) return { ok: false, problems };
   const document = documents[0]!; // the composer always yields one
-  if (document.contents === null) return refused("nothing", "a scenario");
+  if (document.contents === null) return reject("nothing", "a scenario");
   return { ok: true, yaml: { text, document, lines } };
 }
 
@@ -141,8 +141,8 @@ function collectProblems(
   const tag = { found: "a tag", expected: "plain YAML without tags" };
   const problems = all.slice(0, MAXIMUM_PROBLEMS).map(({ pos }) => yamlProblem(file, lines, pos[0], tag));
   if (second !== undefined) {
-    const fault = { found: "a second document", expected: "one scenario a file" };
-    problems.push(yamlProblem(file, lines, second.range?.[0] ?? 0, fault));
+    const error = { found: "a second document", expected: "one scenario a file" };
+    problems.push(yamlProblem(file, lines, second.range?.[0] ?? 0, error));
   }
   return problems;
 }

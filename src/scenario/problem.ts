@@ -26,21 +26,21 @@ export interface ProblemLocation {
  * @param found used unless the error has its own
  */
 export function problemAt(
-  place: ProblemLocation,
+  location: ProblemLocation,
   path: InvalidSetting["path"],
-  fault: InvalidValue,
+  error: InvalidValue,
   found: string,
 ): ScenarioProblem {
-  const { file, line, column } = place;
-  const { expected, hint } = fault;
-  return { file, line, column, path: formatSettingPath(path), found: fault.found ?? found, expected, hint };
+  const { file, line, column } = location;
+  const { expected, hint } = error;
+  return { file, line, column, path: formatSettingPath(path), found: error.found ?? found, expected, hint };
 }
 
 /** Formats `file:line:column path: found …, expected …. Hint.` */
 export function formatProblem(problem: ScenarioProblem): string {
   const { file, line, column, path, found, expected, hint } = problem;
-  const place = line === undefined ? file : `${file}:${line}:${column}`;
-  const where = path === "" ? place : `${place} ${path}`;
+  const location = line === undefined ? file : `${file}:${line}:${column}`;
+  const where = path === "" ? location : `${location} ${path}`;
   return `${where}: found ${found}, expected ${expected}.${hint === undefined ? "" : ` ${toSentence(hint)}`}`;
 }
 

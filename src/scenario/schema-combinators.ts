@@ -16,8 +16,8 @@ export type CompiledSchema = Schema.Codec<unknown, unknown>;
 export const PARSE_OPTIONS = { errors: "all", onExcessProperty: "error" } as const satisfies SchemaAST.ParseOptions;
 
 /** Wraps a setting error in a schema issue. */
-export function toSchemaIssue(fault: InvalidValue): SchemaIssue.Issue {
-  return new SchemaIssue.InvalidValue({ message: fault.expected, fault });
+export function toSchemaIssue(error: InvalidValue): SchemaIssue.Issue {
+  return new SchemaIssue.InvalidValue({ message: error.expected, fault: error });
 }
 
 export type Transform = (input: unknown, options: SchemaAST.ParseOptions) => Result.Result<unknown, SchemaIssue.Issue>;
@@ -63,8 +63,8 @@ export function struct(members: { readonly [name: string]: CompiledSchema }): Co
 }
 
 /** Marks a member as required. */
-export function required(schema: CompiledSchema, fault: InvalidValue): CompiledSchema {
-  return schema.pipe(Schema.annotateKey({ fault })) as unknown as CompiledSchema;
+export function required(schema: CompiledSchema, error: InvalidValue): CompiledSchema {
+  return schema.pipe(Schema.annotateKey({ fault: error })) as unknown as CompiledSchema;
 }
 
 /** Marks a member as optional. */
@@ -116,9 +116,9 @@ function attachedError(annotations: { readonly [key: string]: unknown } | undefi
 }
 
 function unknownKeyError(key: string, issue: SchemaIssue.UnexpectedKey): InvalidValue {
-  const known =
+  const validKeys =
     issue.ast._tag === "Objects" ? issue.ast.propertySignatures.map((property) => String(property.name)) : [];
-  const expected = known.length === 0 ? "no settings" : formatAlternatives(known);
-  const hint = didYouMean(key, known);
+  const expected = validKeys.length === 0 ? "no settings" : formatAlternatives(validKeys);
+  const hint = didYouMean(key, validKeys);
   return { found: "an unknown key", expected, ...(hint !== undefined && { hint }) };
 }

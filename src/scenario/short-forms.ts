@@ -32,8 +32,8 @@ function isVariantPath(path: readonly (string | number)[]): boolean {
 }
 
 function leadsToVariant(members: Parameters, [name, ...rest]: readonly (string | number)[]): boolean {
-  const own = name !== undefined && Object.hasOwn(members, name) ? members[name]! : undefined;
-  const forms: readonly Parameter[] = own?.type === "one-of" ? own.options : own === undefined ? [] : [own];
+  const member = name !== undefined && Object.hasOwn(members, name) ? members[name]! : undefined;
+  const forms: readonly Parameter[] = member?.type === "one-of" ? member.options : member === undefined ? [] : [member];
   return forms.some((form) => {
     if (form.type === "group") return leadsToVariant(form.members, rest);
     if (form.type !== "variant") return false;
@@ -80,9 +80,9 @@ function inferBoard(root: MutableSettings): void {
   const kind = isSettings(radio) ? radio.kind : radio;
   if (!isSettings(nodes) || nodes.board !== undefined || typeof kind !== "string") return;
   const boards: readonly (readonly [name: string, board: Board])[] = Object.entries(boardCatalogue);
-  const has = ([, { radios }]: (typeof boards)[number]) => Object.hasOwn(radios, kind);
-  const first = boards.find(has);
-  if (first !== undefined && !has(boards[0]!)) root.nodes = { ...nodes, board: first[0] };
+  const hasRadio = ([, { radios }]: (typeof boards)[number]) => Object.hasOwn(radios, kind);
+  const first = boards.find(hasRadio);
+  if (first !== undefined && !hasRadio(boards[0]!)) root.nodes = { ...nodes, board: first[0] };
 }
 
 /** Protocols that suit a network server behind the gateways, and protocols that always form a mesh. */
@@ -136,14 +136,14 @@ function inferReferenceLoss(channel: MutableSettings, radio: unknown): void {
 
 /** `undefined` unless it is a positive length. */
 function parseLengthM(written: unknown): number | undefined {
-  const read = typeof written === "string" ? parseQuantity("length", written) : undefined;
-  return read?.ok && read.value > 0 ? read.value : undefined;
+  const parsed = typeof written === "string" ? parseQuantity("length", written) : undefined;
+  return parsed?.ok && parsed.value > 0 ? parsed.value : undefined;
 }
 
 function radioFrequencyHz(radio: MutableSettings): number {
   const { kind, frequency } = radio;
-  const read = typeof frequency === "string" ? parseQuantity("frequency", frequency) : undefined;
-  return read?.ok ? read.value : (findRadio(kind)?.usualHz(radio) ?? BAND_HZ);
+  const parsed = typeof frequency === "string" ? parseQuantity("frequency", frequency) : undefined;
+  return parsed?.ok ? parsed.value : (findRadio(kind)?.usualHz(radio) ?? BAND_HZ);
 }
 
 /** One gateway if the audience is the sink (the default), otherwise none. */

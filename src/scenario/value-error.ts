@@ -53,18 +53,19 @@ const SYNONYMS: ReadonlyMap<string, readonly string[]> = new Map([
 
 const MIN_PREFIX_LENGTH = 3;
 
-function findUniqueCompletion(letters: string, known: readonly string[]): string | undefined {
-  const longer = known.filter((candidate) => candidate.toLowerCase().startsWith(letters));
+function findUniqueCompletion(letters: string, candidates: readonly string[]): string | undefined {
+  const longer = candidates.filter((candidate) => candidate.toLowerCase().startsWith(letters));
   return letters.length >= MIN_PREFIX_LENGTH && longer.length === 1 ? longer[0] : undefined;
 }
 
 /** Returns “did you mean x?” if a known word is close enough. */
-export function didYouMean(word: string, known: readonly string[]): string | undefined {
-  if (known.length === 0 || word.length > EXCERPT_CHARACTERS) return undefined;
+export function didYouMean(word: string, candidates: readonly string[]): string | undefined {
+  if (candidates.length === 0 || word.length > EXCERPT_CHARACTERS) return undefined;
   const lower = word.toLowerCase();
   const sameLetters =
-    known.find((candidate) => candidate.toLowerCase() === lower) ?? findUniqueCompletion(lower, known);
-  const nearest = sameLetters ?? SYNONYMS.get(lower)?.find((other) => known.includes(other)) ?? closest(word, known);
+    candidates.find((candidate) => candidate.toLowerCase() === lower) ?? findUniqueCompletion(lower, candidates);
+  const nearest =
+    sameLetters ?? SYNONYMS.get(lower)?.find((other) => candidates.includes(other)) ?? closest(word, candidates);
   // A transposition counts as two edits; up to a third of a long word may be wrong.
   const maxDistance = word.length < 4 ? 1 : Math.max(2, Math.floor(word.length / 3));
   const isMeant = sameLetters !== undefined || SYNONYMS.get(lower)?.includes(nearest) === true;

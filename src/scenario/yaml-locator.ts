@@ -8,7 +8,7 @@ export interface YamlLocation {
   readonly line: number;
   readonly column: number;
   /** Whether the whole path exists in the document. */
-  readonly isWhole: boolean;
+  readonly isExact: boolean;
   /** Source text of a scalar value. */
   readonly source: string | undefined;
 }
@@ -28,14 +28,14 @@ export class YamlLocator {
     let offset = 0;
     for (const [index, step] of path.entries()) {
       const [key, value] = this.#step(node, step);
-      if (key === undefined && value === undefined) return this.#at(offset, false, undefined);
+      if (key === undefined && value === undefined) return this.#locationAt(offset, false, undefined);
       const isKeyMeant = about === "key" && index === path.length - 1;
       node = this.#resolved(value);
       const isWritten = isScalar(node) ? node.value !== null : node !== undefined;
       const shown = key === undefined || (isWritten && index === path.length - 1 && !isKeyMeant) ? value : key;
       offset = nodeOffset(shown) ?? offset;
     }
-    return this.#at(offset, true, isScalar(node) ? node.source : undefined);
+    return this.#locationAt(offset, true, isScalar(node) ? node.source : undefined);
   }
 
   #step(node: Node | undefined, step: string | number): readonly [key: unknown, value: unknown] {
@@ -54,8 +54,8 @@ export class YamlLocator {
     return (isAlias(node) ? node.resolve(this.#yaml.document) : (node as Node | null)) ?? undefined;
   }
 
-  #at(offset: number, isWhole: boolean, source: string | undefined): YamlLocation {
+  #locationAt(offset: number, isExact: boolean, source: string | undefined): YamlLocation {
     const { line, col } = this.#yaml.lines.linePos(offset);
-    return { line: Math.max(1, line), column: Math.max(1, col), isWhole, source };
+    return { line: Math.max(1, line), column: Math.max(1, col), isExact, source };
   }
 }

@@ -40,13 +40,14 @@ const ROUTING_FACTOR = 2;
 /** Messages per run, and transmissions and payload bytes per message, over all seeds. */
 function trafficProfile(arm: Arm) {
   const seeds = completedRuns(arm);
-  const sum = (of: (measures: Measures) => number | undefined) => seeds.reduce((all, one) => all + (of(one) ?? 0), 0);
+  const sum = (getValue: (measures: Measures) => number | undefined) =>
+    seeds.reduce((all, one) => all + (getValue(one) ?? 0), 0);
   const messages = sum(({ transmissions }) => transmissions);
-  const passes = 1 + sum(({ forwards }) => forwards) / messages;
+  const txPerMessage = 1 + sum(({ forwards }) => forwards) / messages;
   return {
     messages: messages / seeds.length,
-    passes,
-    bytes: sum(({ bytesByLayer }) => bytesByLayer?.application) / messages / passes,
+    passes: txPerMessage,
+    bytes: sum(({ bytesByLayer }) => bytesByLayer?.application) / messages / txPerMessage,
   };
 }
 
@@ -64,17 +65,17 @@ function attributionSteps(
   metric: string,
   method: IntervalMethod,
 ): readonly AttributionStep[] {
-  const traits = new Map(arms.map((arm) => [arm, trafficProfile(arm)]));
-  const [start, end] = [traits.get(mqtt)!, traits.get(resonance)!];
-  const distance = (arm: Arm) => factorBetween(traits.get(arm)!.messages, end.messages);
+  const profiles = new Map(arms.map((arm) => [arm, trafficProfile(arm)]));
+  const [start, end] = [profiles.get(mqtt)!, profiles.get(resonance)!];
+  const distance = (arm: Arm) => factorBetween(profiles.get(arm)!.messages, end.messages);
   /** The arms of a kind whose message count is closest to Resonance's. */
   const matching = (kind: string) => {
-    const own = arms.filter((arm) => arm.kind === kind && arm !== mqtt && Number.isFinite(distance(arm)));
-    const least = Math.min(...own.map(distance));
-    return own.filter((arm) => distance(arm) <= 1.05 * least);
+    const candidates = arms.filter((arm) => arm.kind === kind && arm !== mqtt && Number.isFinite(distance(arm)));
+    const minDistance = Math.min(...candidates.map(distance));
+    return candidates.filter((arm) => distance(arm) <= 1.05 * minDistance);
   };
   const first = (list: readonly Arm[], by: (bytes: number) => number) =>
-    list.toSorted((a, b) => by(traits.get(a)!.bytes) - by(traits.get(b)!.bytes)).slice(0, 1);
+    list.toSorted((a, b) => by(profiles.get(a)!.bytes) - by(profiles.get(b)!.bytes)).slice(0, 1);
   const deadbands = matching("mqtt-deadband");
   const chain = [
     ...new Set([
@@ -91,7 +92,7 @@ function attributionSteps(
   });
   const steps = chain.slice(1).flatMap((to, i): AttributionStep[] => {
     const from = chain[i];
-    const [a, b] = [traits.get(from)!, traits.get(to)!];
+    const [a, b] = [profiles.get(from)!, profiles.get(to)!];
     const isMqtt = ({ kind }: Arm) => kind === "mqtt" || kind === "mqtt-deadband";
     const startsFiltering = from.kind === "mqtt" && to.kind !== "mqtt";
     const differs: { readonly [cause in Cause]: boolean } = {
@@ -184,21 +185,21 @@ export function compareStudy(study: Study): StudyComparison {
   // Links on which transmissions take no time cost no energy.
   const metrics =
     kind === "tokenTime" ? INFERENCE : [...TRAFFIC, ...(kind === "bytes" ? [] : ["energyJ", LIFETIME]), MISSED_ALARMS];
-  const estimates = (of: (metric: string) => Estimate | undefined): Estimates =>
+  const estimates = (getValue: (metric: string) => Estimate | undefined): Estimates =>
     Object.fromEntries(
-      metrics.flatMap((metric) => [[metric, of(metric)] as const].filter(([, one]) => one !== undefined)),
+      metrics.flatMap((metric) => [[metric, getValue(metric)] as const].filter(([, one]) => one !== undefined)),
     );
 
   const groups = groupArms(study).map(({ factors, arms }): ComparedGroup => {
-    const services = new Map(arms.map((arm) => [arm, sumReliability(arm)]));
-    const best = bestReliability(arms.filter(({ readsTruth }) => !readsTruth).map((arm) => services.get(arm)!));
+    const reliability = new Map(arms.map((arm) => [arm, sumReliability(arm)]));
+    const best = bestReliability(arms.filter(({ readsTruth }) => !readsTruth).map((arm) => reliability.get(arm)!));
     const compared = new Map(
       arms.map((arm): [Arm, ComparedArm] => {
         const failing = arm.readsTruth
           ? "oracle"
-          : checkReliabilityTarget(services.get(arm)!, best, study.verdict?.mayMiss);
+          : checkReliabilityTarget(reliability.get(arm)!, best, study.verdict?.mayMiss);
         const settings = Object.fromEntries(Object.entries(parametersOf(arm)).filter(([path]) => !(path in factors)));
-        const own = estimates((metric) => estimateMetric(arm, metric, method));
+        const armEstimates = estimates((metric) => estimateMetric(arm, metric, method));
         const { id, protocol, kind } = arm;
         return [
           arm,
@@ -208,7 +209,7 @@ export function compareStudy(study: Study): StudyComparison {
             kind,
             settings,
             n: completedRuns(arm).length,
-            estimates: own,
+            estimates: armEstimates,
             ...(failing && { failing }),
           },
         ];
@@ -217,11 +218,11 @@ export function compareStudy(study: Study): StudyComparison {
     const rank = (arm: Arm) => {
       const { failing, estimates } = compared.get(arm)!;
       const value = estimates[primary]?.mean;
-      const standing = failing === undefined ? 0 : failing === "oracle" || failing === "silent" ? 2 : 1;
+      const tier = failing === undefined ? 0 : failing === "oracle" || failing === "silent" ? 2 : 1;
       // An arm that delivers less also spends less, so cost must not rank those that miss the target.
-      const shortfall = standing === 1 ? 1 - pooledPdr(services.get(arm)!) + pooledMissRate(services.get(arm)!) : 0;
+      const shortfall = tier === 1 ? 1 - pooledPdr(reliability.get(arm)!) + pooledMissRate(reliability.get(arm)!) : 0;
       return {
-        standing,
+        standing: tier,
         shortfall,
         cost: value === undefined ? Number.POSITIVE_INFINITY : isMoreBetter ? -value : value,
       };
@@ -288,8 +289,8 @@ function groupArms({
         protocols.length > 1 && !path.startsWith("protocols.") && arms.every((arm) => path in parametersOf(arm)),
     );
   const factorsOf = (arm: Arm) => Object.fromEntries(paths.map((path) => [path, parametersOf(arm)[path]]));
-  return [...Map.groupBy(arms, (arm) => JSON.stringify(factorsOf(arm))).values()].map((own) => ({
-    factors: factorsOf(own[0]),
-    arms: own.toSorted((a, b) => protocols.indexOf(a.protocol) - protocols.indexOf(b.protocol)),
+  return [...Map.groupBy(arms, (arm) => JSON.stringify(factorsOf(arm))).values()].map((group) => ({
+    factors: factorsOf(group[0]),
+    arms: group.toSorted((a, b) => protocols.indexOf(a.protocol) - protocols.indexOf(b.protocol)),
   }));
 }

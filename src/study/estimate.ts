@@ -81,11 +81,11 @@ export function isShare(metric: string): boolean {
 function metricValue(measures: Measures, metric: string): number | undefined {
   if (metric === MISSED_ALARMS) {
     const misses = countRunMisses(measures);
-    return misses === null ? undefined : misses.missed / misses.of;
+    return misses === null ? undefined : misses.missed / misses.total;
   }
   const [name, ...rest] = metric.split(".");
-  const whole: unknown = measures[name as keyof Measures];
-  const value = rest.length === 0 ? whole : (whole as { readonly [part: string]: unknown } | null)?.[rest.join(".")];
+  const field: unknown = measures[name as keyof Measures];
+  const value = rest.length === 0 ? field : (field as { readonly [part: string]: unknown } | null)?.[rest.join(".")];
   // JSON has `null` for a battery that never runs out.
   if (value === null && rest.length > 0 && name.startsWith("life")) return Number.POSITIVE_INFINITY;
   return typeof value === "number" && !Number.isNaN(value) ? value : undefined;

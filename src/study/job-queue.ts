@@ -14,7 +14,7 @@ interface Backlog {
   /** Keys of the arms that are waiting or running. */
   readonly pending: Set<string>;
   /** Number of missing simulations that belong to other shards. */
-  elsewhere: number;
+  otherShards: number;
 }
 
 export interface JobQueueOptions {
@@ -63,15 +63,15 @@ export class JobQueue {
 
   /**
    * Takes the next job; `undefined` if there is none, or it depends on running jobs.
-   * @param complete number of completed seeds
+   * @param seedsDone number of completed seeds
    */
-  take(complete: number): Job | undefined {
+  take(seedsDone: number): Job | undefined {
     const { eliminates, workers } = this.#options;
-    const ahead = eliminates ? LOOKAHEAD_SEEDS * workers : Number.POSITIVE_INFINITY;
-    for (let seedIndex = complete; seedIndex < Math.min(this.#seeds.length, complete + ahead); seedIndex++) {
+    const lookahead = eliminates ? LOOKAHEAD_SEEDS * workers : Number.POSITIVE_INFINITY;
+    for (let seedIndex = seedsDone; seedIndex < Math.min(this.#seeds.length, seedsDone + lookahead); seedIndex++) {
       const { waiting } = this.#backlog(seedIndex);
       for (const [i, job] of waiting.entries()) {
-        let arms = job.arms.filter((arm) => this.#mayStart(arm, seedIndex, complete));
+        let arms = job.arms.filter((arm) => this.#mayStart(arm, seedIndex, seedsDone));
         if (arms.length === 0) continue;
         // The chattiest, slowest protocols are usually listed first, so start from the end for early results.
         if (eliminates && seedIndex === 0)
@@ -92,10 +92,10 @@ export class JobQueue {
   }
 
   /** An arm runs ahead of the completed seeds only if it is unlikely to be eliminated before. */
-  #mayStart({ key }: JobArm, seedIndex: number, complete: number): boolean {
+  #mayStart({ key }: JobArm, seedIndex: number, seedsDone: number): boolean {
     if (!this.#options.eliminates) return true;
     if (seedIndex >= (this.dropped.get(key) ?? Number.POSITIVE_INFINITY)) return false;
-    return seedIndex === complete || !(this.#backlog(0).pending.has(key) || this.atRisk.has(key));
+    return seedIndex === seedsDone || !(this.#backlog(0).pending.has(key) || this.atRisk.has(key));
   }
 
   #droppedAt(seedIndex: number): readonly string[] {
@@ -103,7 +103,7 @@ export class JobQueue {
   }
 
   #unfinished(seedIndex: number): number {
-    const { pending, elsewhere } = this.#backlog(seedIndex);
+    const { pending, otherShards: elsewhere } = this.#backlog(seedIndex);
     return pending.size + elsewhere - this.#droppedAt(seedIndex).filter((key) => pending.has(key)).length;
   }
 
@@ -114,13 +114,13 @@ export class JobQueue {
 
   #readBacklog(seedIndex: number): Backlog {
     const { missing, shard = { part: 1, of: 1 } } = this.#options;
-    const backlog: Backlog = { waiting: [], pending: new Set(), elsewhere: 0 };
+    const backlog: Backlog = { waiting: [], pending: new Set(), otherShards: 0 };
     if (this.#options.doneBySeed[seedIndex] === this.#options.arms) return backlog;
     for (const job of missing(this.#seeds[seedIndex]!)) {
       if (shardFor(job.worldPlace, seedIndex, shard.of) === shard.part) {
         backlog.waiting.push(job);
         for (const { key } of job.arms) backlog.pending.add(key);
-      } else backlog.elsewhere += job.arms.length;
+      } else backlog.otherShards += job.arms.length;
     }
     return backlog;
   }

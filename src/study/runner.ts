@@ -91,9 +91,9 @@ class StudyRunner {
   /** Arms that were eliminated prematurely; they are never eliminated again. */
   readonly #reinstated = new Set<string>();
   /** Number of leading seeds whose simulations have all ended. */
-  #complete = 0;
+  #seedsDone = 0;
   /** Whether the stopping rule was met after these seeds. */
-  #isEnough = false;
+  #shouldStop = false;
   #isFirstReported = false;
   #leader: { readonly text: string | undefined; readonly seeds: number } = { text: undefined, seeds: 0 };
 
@@ -124,7 +124,7 @@ class StudyRunner {
       this.#advance();
       this.#reportProgress();
       for (this.#startJobs(); this.#running.size > 0; this.#startJobs()) {
-        if (this.#isEnough) grace ??= setTimeout(cancel, executor.graceMs ?? 0);
+        if (this.#shouldStop) grace ??= setTimeout(cancel, executor.graceMs ?? 0);
         cancelIfAborted();
         await Promise.race(this.#running.values());
       }
@@ -134,30 +134,30 @@ class StudyRunner {
       cancel();
       await Promise.allSettled(this.#running.values());
     }
-    const seeds = this.#isEnough ? this.#complete : this.#plan.seeds.length;
+    const seeds = this.#shouldStop ? this.#seedsDone : this.#plan.seeds.length;
     const header = this.#header(seeds);
-    return { study: store.read(header), header, simulated: this.#timesS.length, isWhole: this.#complete === seeds };
+    return { study: store.read(header), header, simulated: this.#timesS.length, isWhole: this.#seedsDone === seeds };
   }
 
   get #isAborted(): boolean {
     const { signal, deadline } = this.#options;
-    return signal?.aborted === true || (deadline?.aborted === true && this.#complete > 0);
+    return signal?.aborted === true || (deadline?.aborted === true && this.#seedsDone > 0);
   }
 
   #startJobs(): void {
-    while (this.#running.size < this.#options.executor.workers && !this.#isEnough && !this.#isAborted) {
-      const job = this.#queue.take(this.#complete);
+    while (this.#running.size < this.#options.executor.workers && !this.#shouldStop && !this.#isAborted) {
+      const job = this.#queue.take(this.#seedsDone);
       if (job === undefined) return;
-      const control = new AbortController();
-      this.#running.set(control, this.#runJob(job, control));
+      const controller = new AbortController();
+      this.#running.set(controller, this.#runJob(job, controller));
     }
   }
 
   /** A job that throws stays among the running ones, so that `run` gets its error. */
-  async #runJob(job: Job, control: AbortController): Promise<void> {
+  async #runJob(job: Job, controller: AbortController): Promise<void> {
     const { executor, store, onFailure, onFirst } = this.#options;
     const { directory, hashes } = this.#plan.files;
-    const results = await executor.run({ ...job, code: store.code, directory, hashes }, control.signal);
+    const results = await executor.run({ ...job, code: store.code, directory, hashes }, controller.signal);
     if (results.length > 0) {
       for (const result of results) store.save(result);
       for (const one of results.flatMap(({ outcomes }) => outcomes)) {
@@ -169,18 +169,18 @@ class StudyRunner {
       }
       this.#queue.finish(job);
       this.#advance();
-      if (this.#complete === 0) this.#isFirstReported ||= onFirst?.(this.#study(1)) ?? true;
+      if (this.#seedsDone === 0) this.#isFirstReported ||= onFirst?.(this.#study(1)) ?? true;
       this.#reportProgress();
     }
-    this.#running.delete(control);
+    this.#running.delete(controller);
   }
 
   /** Counts completed seeds and applies the rules after each, in seed order. */
   #advance(): void {
     const { isEnough, beatenIn } = this.#options;
     const queue = this.#queue;
-    while (!this.#isEnough && queue.isComplete(this.#complete)) {
-      const seeds = ++this.#complete;
+    while (!this.#shouldStop && queue.isComplete(this.#seedsDone)) {
+      const seeds = ++this.#seedsDone;
       if (isEnough === undefined) continue;
       const study = this.#study(seeds);
       const beaten = beatenIn?.(study, ELIMINATION_MIN_SEEDS) ?? new Set<string>();
@@ -188,10 +188,10 @@ class StudyRunner {
       const premature = [...queue.dropped].filter(([id, after]) => after < seeds && !beaten.has(id));
       for (const [id, after] of premature) {
         this.#reinstated.add(id);
-        this.#complete = Math.min(this.#complete, after);
+        this.#seedsDone = Math.min(this.#seedsDone, after);
       }
-      this.#isEnough = premature.length === 0 && isEnough(study);
-      if (this.#isEnough || beatenIn === undefined) continue;
+      this.#shouldStop = premature.length === 0 && isEnough(study);
+      if (this.#shouldStop || beatenIn === undefined) continue;
       const ids = [...beaten].filter((id) => !this.#reinstated.has(id));
       queue.dropped = new Map(ids.map((id) => [id, queue.dropped.get(id) ?? seeds]));
       queue.atRisk = beatenIn(study, 1);
@@ -201,7 +201,7 @@ class StudyRunner {
   #reportProgress(): void {
     const { onProgress, leaderOf, isEnough, executor } = this.#options;
     if (onProgress === undefined) return;
-    const seedsDone = this.#complete;
+    const seedsDone = this.#seedsDone;
     // Reading all results gets slower as they grow, so do it ever less often.
     if (leaderOf !== undefined && seedsDone > this.#leader.seeds * LEADER_UPDATE_FACTOR)
       this.#leader = { text: leaderOf(this.#study(seedsDone)), seeds: seedsDone };

@@ -41,20 +41,20 @@ export function parameterKey(parameters: Parameters, paths: readonly string[]): 
 /** Estimates a metric everywhere. A protocol has the same estimate at all values of a parameter that it does not read. */
 export function buildSeries(study: Study, metric: string): Series {
   const method = intervalMethod(study);
-  const swept = study.axes.flatMap(({ paths }) => paths);
+  const sweptPaths = study.axes.flatMap(({ paths }) => paths);
   const combinations = axisCombinations(study.axes);
-  const pathsOf = (arm: Arm) => swept.filter((path) => path in parametersOf(arm));
+  const pathsOf = (arm: Arm) => sweptPaths.filter((path) => path in parametersOf(arm));
   const byProtocol = Map.groupBy(withZeroCounts(study.arms, metric), ({ protocol }) => protocol);
   const points = [...byProtocol].flatMap(([protocol, arms]) => {
     const entries = arms.map((arm) => ({ read: parametersOf(arm), estimate: estimateMetric(arm, metric, method) }));
-    const byKey = new Map(entries.map((entry) => [parameterKey(entry.read, swept), entry]));
+    const byKey = new Map(entries.map((entry) => [parameterKey(entry.read, sweptPaths), entry]));
     // Which parameters a protocol reads may depend on the value of another: the most specific arm counts.
     const pathSets = [...new Map(arms.map(pathsOf).map((paths) => [paths.join(), paths])).values()];
     pathSets.sort((a, b) => b.length - a.length);
     return combinations.flatMap((parameters) => {
       const entry = pathSets
         .map((paths) =>
-          byKey.get(parameterKey(Object.fromEntries(paths.map((path) => [path, parameters[path]])), swept)),
+          byKey.get(parameterKey(Object.fromEntries(paths.map((path) => [path, parameters[path]])), sweptPaths)),
         )
         .find((one) => one !== undefined);
       return entry === undefined ? [] : [{ protocol, parameters, ...entry }];
@@ -72,11 +72,11 @@ export function joinProtocolAxes(study: Study, kept: readonly string[] = []): St
     paths.length === 1 ? /^protocols\.[^.]+\.(.+)$/.exec(paths[0])?.[1] : undefined;
   const isKept = ({ paths }: SweptAxis) => kept.includes(paths[0]);
   const renamed = new Map<string, string>();
-  const axes = [...Map.groupBy(study.axes, (axis) => settingOf(axis) ?? axis).values()].flatMap((same) => {
-    if (same.length === 1 || same.filter(isKept).length > 1) return same;
-    const target = same.find(isKept) ?? same[0];
-    for (const { paths } of same) renamed.set(paths[0], target.paths[0]);
-    const values = [...new Set(same.flatMap(({ steps }) => steps.flat()))];
+  const axes = [...Map.groupBy(study.axes, (axis) => settingOf(axis) ?? axis).values()].flatMap((group) => {
+    if (group.length === 1 || group.filter(isKept).length > 1) return group;
+    const target = group.find(isKept) ?? group[0];
+    for (const { paths } of group) renamed.set(paths[0], target.paths[0]);
+    const values = [...new Set(group.flatMap(({ steps }) => steps.flat()))];
     if (values.every((value) => typeof value === "number")) values.sort((a, b) => a - b);
     return { ...target, steps: values.map((value) => [value]) };
   });

@@ -23,6 +23,6 @@ function mergeWarnings({ warnings, arms }: Study): readonly string[] {
     return name !== undefined && rest.startsWith(":") ? { name, rest } : { name: "", rest: (name ?? first) + rest };
   });
   return [...Map.groupBy(split, ({ rest }) => rest)].map(
-    ([rest, own]) => [...new Set(own.map(({ name }) => name))].join(", ") + rest,
+    ([rest, group]) => [...new Set(group.map(({ name }) => name))].join(", ") + rest,
   );
 }

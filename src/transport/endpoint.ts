@@ -21,14 +21,14 @@ const MAX_PORT = 65_535;
 
 /** Parses an endpoint; `undefined` if invalid. */
 export function parseEndpoint(text: string): Endpoint | undefined {
-  const [, published, carriage, ipv6, ipv4, digits] = ENDPOINT_PATTERN.exec(text) ?? [];
+  const [, published, transport, ipv6, ipv4, digits] = ENDPOINT_PATTERN.exec(text) ?? [];
   const ip = ipv6 ?? ipv4;
   const port = Number(digits);
   if (ip === undefined || isIP(ip) !== (ipv6 === undefined ? 4 : 6) || !(port <= MAX_PORT)) return undefined;
   // Canonicalise, so that equal addresses compare equal.
   const { address } = new SocketAddress({ address: ip, family: ipv6 === undefined ? "ipv4" : "ipv6" });
   return {
-    carriage: carriage as SocketTransport,
+    carriage: transport as SocketTransport,
     ip: address,
     port,
     ...(published !== undefined && { isPublished: true }),
@@ -36,8 +36,8 @@ export function parseEndpoint(text: string): Endpoint | undefined {
 }
 
 /** Formats an endpoint. */
-export function formatEndpoint({ carriage, ip, port, isPublished }: Endpoint): string {
-  return `${isPublished === true ? "published+" : ""}${carriage}://${isIPv6(ip) ? `[${ip}]` : ip}:${port}`;
+export function formatEndpoint({ carriage: transport, ip, port, isPublished }: Endpoint): string {
+  return `${isPublished === true ? "published+" : ""}${transport}://${isIPv6(ip) ? `[${ip}]` : ip}:${port}`;
 }
 
 const loopback = new BlockList();

@@ -22,7 +22,7 @@ export type SendResult =
 export interface InteropOptions {
   /** Only gateways accept messages from reference senders. */
   readonly isGateway?: boolean;
-  /** Absent if no peer is a reference program. */
+  /** Translates messages for the reference programs. Absent if no peer is one. */
   readonly outlet?: InteropAdapter | undefined;
 }
 
@@ -35,9 +35,9 @@ export type RejectReason =
 export interface LinkListener {
   /** The listener owns the array. */
   frame(frame: Uint8Array, from: Address): void;
-  refused(fault: RejectReason): void;
+  rejected(reason: RejectReason): void;
   /** A message from a reference program, or from a neighbour with another embedding space. */
-  heard(what: InteropMessage): void;
+  heard(message: InteropMessage): void;
   /** A link went up or down; never called for UDP. */
   changed(): void;
 }

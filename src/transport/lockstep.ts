@@ -15,8 +15,8 @@ export class Lockstep {
   readonly #clock: SteppedClock;
   readonly #latencyUs: number;
   /** In arrival order. */
-  #waiting: PendingFrame[] = [];
-  #arrived = 0;
+  #pending: PendingFrame[] = [];
+  #arrivedCount = 0;
 
   /** @param latencyUs delay from sending to delivery */
   constructor(clock: SteppedClock, latencyUs: number) {
@@ -28,14 +28,14 @@ export class Lockstep {
   get nextUs(): number | undefined {
     const deliveryUs = this.#clock.runUs() + this.#latencyUs;
     const { nextUs } = this.#clock;
-    if (this.#waiting.length === 0) return nextUs;
+    if (this.#pending.length === 0) return nextUs;
     return nextUs === undefined ? deliveryUs : Math.min(nextUs, deliveryUs);
   }
 
   /** Queues a frame for a later step. */
-  arrived(frame: Uint8Array, from: Address, hear: (frame: Uint8Array, from: Address) => void): void {
-    this.#arrived++;
-    this.#waiting.push({ from, deliver: () => hear(frame, from) });
+  enqueue(frame: Uint8Array, from: Address, receive: (frame: Uint8Array, from: Address) => void): void {
+    this.#arrivedCount++;
+    this.#pending.push({ from, deliver: () => receive(frame, from) });
   }
 
   /**
@@ -44,11 +44,11 @@ export class Lockstep {
    * step
    * @throws StepError if the instant is past or not an integer
    */
-  stepTo(runUs: number, framesBefore = this.#arrived): void {
+  stepTo(runUs: number, framesBefore = this.#arrivedCount): void {
     const deliveryUs = this.#clock.runUs() + this.#latencyUs;
-    const early = Math.max(0, this.#arrived - framesBefore);
-    const heard = this.#waiting.splice(0, this.#waiting.length - early).sort((a, b) => a.from - b.from);
-    for (const { deliver: hear } of heard) this.#clock.at(deliveryUs, hear);
+    const early = Math.max(0, this.#arrivedCount - framesBefore);
+    const due = this.#pending.splice(0, this.#pending.length - early).sort((a, b) => a.from - b.from);
+    for (const { deliver: receive } of due) this.#clock.at(deliveryUs, receive);
     this.#clock.stepTo(runUs);
   }
 }

@@ -72,10 +72,10 @@ export class SocketHost implements ReportingHost {
     this.isLeaf = options.isLeaf ?? false;
     this.streams = new TcpStreams(
       {
-        onStreamOpen: (stream, incoming) => this.react((node) => node.onStreamOpen(stream, incoming)),
-        onStreamData: (stream, bytes) => this.react((node) => node.onStreamData(stream, bytes)),
-        onStreamWritable: (stream) => this.react((node) => node.onStreamWritable(stream)),
-        onStreamClosed: (stream, why) => this.react((node) => node.onStreamClosed(stream, why)),
+        onStreamOpen: (stream, incoming) => this.dispatch((node) => node.onStreamOpen(stream, incoming)),
+        onStreamData: (stream, bytes) => this.dispatch((node) => node.onStreamData(stream, bytes)),
+        onStreamWritable: (stream) => this.dispatch((node) => node.onStreamWritable(stream)),
+        onStreamClosed: (stream, reason) => this.dispatch((node) => node.onStreamClosed(stream, reason)),
       },
       options.gateway === "none" ? undefined : options.gateway,
       (at) => options.observer?.unanswered?.(at),
@@ -85,15 +85,15 @@ export class SocketHost implements ReportingHost {
   /** Attaches and starts a node. */
   run(node: ProtocolNode): void {
     this.#node = node;
-    this.react(() => node.start());
+    this.dispatch(() => node.start());
     this.streams.serve();
   }
 
   /** Runs a handler on the node, if one is attached. */
-  react(reaction: (node: ProtocolNode) => void): void {
+  dispatch(handler: (node: ProtocolNode) => void): void {
     if (this.#node === undefined) return;
     try {
-      reaction(this.#node);
+      handler(this.#node);
     } catch (error) {
       if (this.#options.failed === undefined) throw error;
       this.#options.failed(error);
@@ -103,7 +103,7 @@ export class SocketHost implements ReportingHost {
   /** Cancels timers, closes streams and detaches the node. */
   async stop(): Promise<void> {
     this.#node = undefined;
-    for (const alarm of this.#timers.values()) alarm.cancel();
+    for (const handle of this.#timers.values()) handle.cancel();
     this.#timers.clear();
     await this.streams.stop();
   }
@@ -125,14 +125,14 @@ export class SocketHost implements ReportingHost {
   }
 
   send(to: Address, frame: Uint8Array, token: number): void {
-    this.#tell(token, [this.#handOver(to, frame)]);
+    this.#reportOutcome(token, [this.#sendOnLink(to, frame)]);
   }
 
   /** Sends a copy on each link. Counts as sent if any link accepts it, or there is none. */
   broadcast(frame: Uint8Array, token: number, except?: Address): void {
     const to = this.neighbours().filter((neighbour) => neighbour !== except);
-    const results = to.map((neighbour) => this.#handOver(neighbour, frame));
-    this.#tell(token, results.length === 0 && this.#options.mesh !== undefined ? ["sent"] : results);
+    const results = to.map((neighbour) => this.#sendOnLink(neighbour, frame));
+    this.#reportOutcome(token, results.length === 0 && this.#options.mesh !== undefined ? ["sent"] : results);
   }
 
   /** @throws NoStreamsError */
@@ -151,11 +151,11 @@ export class SocketHost implements ReportingHost {
 
   setTimer(timer: number, delayUs: number): void {
     this.cancelTimer(timer);
-    const alarm = this.#options.clock.after(delayUs, () => {
+    const handle = this.#options.clock.after(delayUs, () => {
       this.#timers.delete(timer);
-      this.react((node) => node.onTimer(timer));
+      this.dispatch((node) => node.onTimer(timer));
     });
-    this.#timers.set(timer, alarm);
+    this.#timers.set(timer, handle);
   }
 
   cancelTimer(timer: number): void {
@@ -165,7 +165,7 @@ export class SocketHost implements ReportingHost {
 
   work(work: Work, token: number): void {
     const { clock, workUs } = this.#options;
-    clock.at(clock.runUs() + (workUs?.(work) ?? 0), () => this.react((node) => node.onWorkDone(token)));
+    clock.at(clock.runUs() + (workUs?.(work) ?? 0), () => this.dispatch((node) => node.onWorkDone(token)));
   }
 
   published(ordinal: number, timestampMs: number): void {
@@ -187,16 +187,16 @@ export class SocketHost implements ReportingHost {
   /** Samples are scanned one at a time, so there is nothing to rescan. */
   rescanSamples(): void {}
 
-  #handOver(to: Address, frame: Uint8Array): SendResult {
+  #sendOnLink(to: Address, frame: Uint8Array): SendResult {
     const result = this.#options.mesh?.links.send(to, frame) ?? "unlinked";
     if (result !== "sent" && result !== "unlinked") this.note(result);
     return result;
   }
 
   /** There are no link-layer ACKs: a frame accepted by a socket counts as sent. */
-  #tell(token: number, results: readonly SendResult[]): void {
+  #reportOutcome(token: number, results: readonly SendResult[]): void {
     const isSent = results.includes("sent") || results.includes("waited-for-link");
     const outcome = isSent ? "sent" : "dropped";
-    this.#options.clock.after(0, () => this.react((node) => node.onSendOutcome(token, outcome)));
+    this.#options.clock.after(0, () => this.dispatch((node) => node.onSendOutcome(token, outcome)));
   }
 }

@@ -30,19 +30,19 @@ export interface SamplerOptions {
   readonly source: SampleSource;
   /** Extra processing delay per sample. */
   readonly sampleUs: number;
-  react(reaction: (node: ProtocolNode) => void): void;
+  dispatch(reaction: (node: ProtocolNode) => void): void;
 }
 
 class Sampler {
-  readonly #parts: SamplerOptions;
+  readonly #options: SamplerOptions;
   #next: ClockTimer | undefined;
 
   constructor(options: SamplerOptions) {
-    this.#parts = options;
+    this.#options = options;
   }
 
   start(): void {
-    this.#await(0);
+    this.#scheduleNext(0);
   }
 
   stop(): void {
@@ -50,22 +50,22 @@ class Sampler {
   }
 
   /** Skips samples that are already past, as after the machine has slept. */
-  #await(after: number): void {
-    const { clock, source } = this.#parts;
+  #scheduleNext(after: number): void {
+    const { clock, source } = this.#options;
     const ordinal = Math.max(after, source.countBefore(clock.runUs()));
-    if (ordinal < source.count) this.#next = clock.at(source.timeUs(ordinal), () => this.#take(ordinal));
+    if (ordinal < source.count) this.#next = clock.at(source.timeUs(ordinal), () => this.#takeSample(ordinal));
   }
 
-  #take(ordinal: number): void {
-    const { clock, source, sampleUs, react } = this.#parts;
+  #takeSample(ordinal: number): void {
+    const { clock, source, sampleUs, dispatch } = this.#options;
     const block: SampleBlock = { firstOrdinal: ordinal, values: new Float64Array(1), labels: new Uint8Array(1) };
     source.read(ordinal, ordinal + 1, block.values, block.labels as Uint8Array);
     const decide = () => {
       const takenAtUs = clock.localUsAt(source.timeUs(ordinal));
-      react((node) => {
+      dispatch((node) => {
         if (node.scanSamples(block, 0, 1) === 0) node.onSample(block, 0, takenAtUs);
       });
-      this.#await(ordinal + 1);
+      this.#scheduleNext(ordinal + 1);
     };
     if (sampleUs === 0) decide();
     else this.#next = clock.at(clock.runUs() + sampleUs, decide);
@@ -117,22 +117,22 @@ export class SocketNode {
   readonly #links: Links;
   readonly #sampler: Sampler | undefined;
   readonly #observer: HostObserver;
-  readonly #facts = new Map<Fact, number>();
-  readonly #refused: Map<RejectReason, number>;
-  #boots: ClockTimer | undefined;
-  #lastTold = "";
+  readonly #counters = new Map<Fact, number>();
+  readonly #rejected: Map<RejectReason, number>;
+  #bootTimer: ClockTimer | undefined;
+  #lastNotice = "";
   #published = 0;
   #delivered = 0;
 
-  private constructor(plan: NodePlan, options: SocketNodeOptions, links: Links, refused: Map<RejectReason, number>) {
+  private constructor(plan: NodePlan, options: SocketNodeOptions, links: Links, rejected: Map<RejectReason, number>) {
     const { clock, workUs } = options;
     const { name, isGateway, isLeaf = false, random, nextHopToGateway, samples, protocol } = plan;
     const neighbours = plan.neighbours.map(({ address }) => address);
     this.#plan = plan;
     this.#options = options;
     this.#links = links;
-    this.#refused = refused;
-    this.#observer = this.#counting(options.observer);
+    this.#rejected = rejected;
+    this.#observer = this.#withCounters(options.observer);
     this.host = new SocketHost({
       ...options,
       name,
@@ -143,9 +143,9 @@ export class SocketNode {
       nameOf: (address) => plan.neighbours.find((neighbour) => neighbour.address === address)?.name,
       observer: this.#observer,
     });
-    const react = this.host.react.bind(this.host);
+    const dispatch = this.host.dispatch.bind(this.host);
     const sampleUs = workUs?.(protocol.sampleWork) ?? 0;
-    this.#sampler = samples && new Sampler({ clock, source: samples, sampleUs, react });
+    this.#sampler = samples && new Sampler({ clock, source: samples, sampleUs, dispatch });
   }
 
   /**
@@ -153,19 +153,19 @@ export class SocketNode {
    * @throws ListenError
    */
   static async open(plan: NodePlan, options: SocketNodeOptions): Promise<SocketNode> {
-    const refused = new Map<RejectReason, number>();
+    const rejected = new Map<RejectReason, number>();
     let node: SocketNode | undefined;
     const deliver = (frame: Uint8Array, from: Address) =>
-      node?.host.react((protocolNode) => protocolNode.onFrame(frame, from));
+      node?.host.dispatch((protocolNode) => protocolNode.onFrame(frame, from));
     const { arrived = (frame: Uint8Array, from: Address) => deliver(frame, from) } = options;
     const listener: LinkListener = {
       frame: (frame, from) => arrived(frame, from, deliver),
-      refused: (fault) => {
-        refused.set(fault, (refused.get(fault) ?? 0) + 1);
-        if (fault !== "stranger") node?.host.note("malformed");
+      rejected: (reason) => {
+        rejected.set(reason, (rejected.get(reason) ?? 0) + 1);
+        if (reason !== "stranger") node?.host.note("malformed");
       },
       heard: (what) => {
-        if (node !== undefined) node.#hear(what);
+        if (node !== undefined) node.#onInterop(what);
       },
       changed: () => options.linksChanged?.(),
     };
@@ -173,7 +173,7 @@ export class SocketNode {
     const links = await (endpoint.carriage === "udp"
       ? UdpLinks.open({ ...plan, endpoint }, listener)
       : TcpLinks.open({ ...plan, endpoint }, listener));
-    node = new SocketNode(plan, options, links, refused);
+    node = new SocketNode(plan, options, links, rejected);
     return node;
   }
 
@@ -193,20 +193,20 @@ export class SocketNode {
       published: this.#published,
       delivered: this.#delivered,
       ...this.#links.counts,
-      facts: unsent === 0 ? this.#facts : new Map([...this.#facts, ["unsent", unsent]]),
-      refused: this.#refused,
+      facts: unsent === 0 ? this.#counters : new Map([...this.#counters, ["unsent", unsent]]),
+      refused: this.#rejected,
     };
   }
 
   /** Sets the neighbours' endpoints and schedules the boot. Call once. */
   start(peers: readonly Peer[]): void {
     this.#links.linkTo(peers);
-    this.#boots = this.#options.clock.at(this.#plan.bootUs, () => this.#boot());
+    this.#bootTimer = this.#options.clock.at(this.#plan.bootUs, () => this.#boot());
   }
 
   /** Stops the node and closes its sockets. */
   async stop(): Promise<void> {
-    this.#boots?.cancel();
+    this.#bootTimer?.cancel();
     this.#sampler?.stop();
     await Promise.all([this.host.stop(), this.#links.stop()]);
   }
@@ -221,7 +221,7 @@ export class SocketNode {
   }
 
   /** Messages from outside the protocol go straight to the observer. */
-  #hear(incoming: InteropMessage): void {
+  #onInterop(incoming: InteropMessage): void {
     if (incoming.kind === "greeting") return;
     const { source } = incoming;
     if (incoming.kind === "state") {
@@ -234,13 +234,13 @@ export class SocketNode {
       this.host.note("space-mismatch");
       const message = formatSpaceMismatch(incoming.theirs, this.host.name, incoming.own);
       // Suppress repeats of the same notice.
-      if (`${source} ${message}` !== this.#lastTold) this.#observer.told?.(source, message);
-      this.#lastTold = `${source} ${message}`;
+      if (`${source} ${message}` !== this.#lastNotice) this.#observer.told?.(source, message);
+      this.#lastNotice = `${source} ${message}`;
     }
   }
 
   /** Wraps an observer with the node's counters. */
-  #counting(observer: HostObserver = {}): HostObserver {
+  #withCounters(observer: HostObserver = {}): HostObserver {
     return {
       published: (...what) => {
         this.#published++;
@@ -251,7 +251,7 @@ export class SocketNode {
         observer.delivered?.(...what);
       },
       noted: (fact) => {
-        this.#facts.set(fact, (this.#facts.get(fact) ?? 0) + 1);
+        this.#counters.set(fact, (this.#counters.get(fact) ?? 0) + 1);
         observer.noted?.(fact);
       },
       told: (...what) => observer.told?.(...what),

@@ -44,7 +44,7 @@ protocols: { mqtt: { qos: 1 } }
     record.noted(0, "overflow");
     record.noted(1, "overflow");
     expect(record.droppedAtSource).toEqual([1, 0]);
-    expect(record.facts.get("overflow")).toBe(2);
+    expect(record.counters.get("overflow")).toBe(2);
   });
 
   it("is the share of what was due that came, between 0 and 1, and falls where links lose more", () => {

@@ -44,7 +44,7 @@ describe("every world", () => {
           if (node.battery !== undefined) {
             const drawnC = world.chargeC(index, endUs);
             expect(drawnC).toBeLessThanOrEqual(node.battery.capacityC + 1e-7);
-            expect(Math.abs(drawnC + world.mortality.remainingC(index)! - node.battery.capacityC)).toBeLessThan(1e-7);
+            expect(Math.abs(drawnC + world.depletion.remainingC(index)! - node.battery.capacityC)).toBeLessThan(1e-7);
           }
         });
       }),

@@ -91,7 +91,7 @@ function framesOf(protocol: Protocol): number {
   for (let second = 1; second <= 60; second++) {
     clock.stepTo(second * 1_000_000);
     const block = { firstOrdinal: second, values: Float64Array.of(second % 2 ? 70 : 30), labels: new Uint8Array(1) };
-    host.react((node) => node.onSample(block, 0, clock.localUs()));
+    host.dispatch((node) => node.onSample(block, 0, clock.localUs()));
   }
   expect(failures.filter((error) => !(error instanceof NoStreamsError))).toEqual([]);
   return frames;

@@ -15,7 +15,7 @@ export class Listening implements LinkListener {
   frame(frame: Uint8Array, from: number): void {
     this.frames.push([from, frame]);
   }
-  refused(fault: RejectReason): void {
+  rejected(fault: RejectReason): void {
     this.faults.push(fault);
   }
   heard(what: InteropMessage): void {

@@ -26,7 +26,7 @@ export function isSeverity(cell: string): boolean {
 
 export class EventColumn {
   /** Lower-case values that mark events; `undefined`: all but the "no event" values. */
-  readonly #counting: ReadonlySet<string> | undefined;
+  readonly #eventValues: ReadonlySet<string> | undefined;
   readonly #subjects = new Map<string, number>([["", 0]]);
   readonly #names = [""];
   /** Maps each subject split off by a gap to its original. */
@@ -36,12 +36,12 @@ export class EventColumn {
 
   /** @param values the values that mark events, such as "high"; by default all but the "no event" values */
   constructor(values?: readonly string[]) {
-    this.#counting = values && new Set(values.map((value) => value.toLowerCase()));
+    this.#eventValues = values && new Set(values.map((value) => value.toLowerCase()));
   }
 
   /** Records a row's cell and returns its subject number, 0 for no event. */
-  take(cell: string, line: number): number {
-    const subject = this.#numberOf(cell);
+  addCell(cell: string, line: number): number {
+    const subject = this.#internSubject(cell);
     if (subject > 0) this.#byLine.set(line, subject);
     return subject;
   }
@@ -52,36 +52,36 @@ export class EventColumn {
     for (let k = 1; k < subjects.length; k++) {
       const subject = subjects[k]!;
       if (subject === 0 || subject !== this.originalOf(subjects[k - 1]!)) continue;
-      const isAnother = timesUs[k]! - timesUs[k - 1]! > PAUSE_US && this.#isGrade(this.nameOf(subject));
-      subjects[k] = isAnother ? this.#another(subject) : subjects[k - 1]!;
+      const isNewEvent = timesUs[k]! - timesUs[k - 1]! > PAUSE_US && this.#isSeverity(this.nameOf(subject));
+      subjects[k] = isNewEvent ? this.#splitSubject(subject) : subjects[k - 1]!;
     }
     return subjects;
   }
 
   readonly nameOf = (subject: number): string => this.#names[subject] ?? "";
 
-  /** The subject that {@link take} assigned to the same name. */
+  /** The subject that {@link addCell} assigned to the same name. */
   originalOf(subject: number): number {
     return this.#originals.get(subject) ?? subject;
   }
 
-  #another(subject: number): number {
-    const another = this.#names.push(this.nameOf(subject)) - 1;
-    this.#originals.set(another, subject);
-    return another;
+  #splitSubject(subject: number): number {
+    const newSubject = this.#names.push(this.nameOf(subject)) - 1;
+    this.#originals.set(newSubject, subject);
+    return newSubject;
   }
 
   /** Explicitly listed values always count as severities. */
-  #isGrade(cell: string): boolean {
-    return this.#counting !== undefined || isSeverity(cell);
+  #isSeverity(cell: string): boolean {
+    return this.#eventValues !== undefined || isSeverity(cell);
   }
 
-  #numberOf(cell: string): number {
-    const isListed = this.#counting !== undefined;
+  #internSubject(cell: string): number {
+    const isListed = this.#eventValues !== undefined;
     const text = isListed ? cell.toLowerCase() : cell;
-    if (isListed ? !this.#counting.has(text) : isNoEvent(text)) return 0;
-    const known = this.#subjects.get(text);
-    if (known !== undefined) return known;
+    if (isListed ? !this.#eventValues.has(text) : isNoEvent(text)) return 0;
+    const existing = this.#subjects.get(text);
+    if (existing !== undefined) return existing;
     this.#subjects.set(text, this.#names.length);
     return this.#names.push(cell) - 1;
   }

@@ -5,7 +5,7 @@ import type { Column } from "../table/columns.ts";
 export interface NodeColumn {
   readonly name: string;
   /** Number of distinct values. */
-  readonly texts: number;
+  readonly distinctCount: number;
 }
 
 /** Common headings of a node column, in lower-case letters and digits. Our choice. */
@@ -47,7 +47,7 @@ const USUAL_NAMES = new Set(
 /** A column with more distinct values is ruled out. Our choice; bounds the search's memory. */
 const MAX_NAMES = 1000;
 /** A file is out of order if over 1 in this many rows is late. A column explains that if at most 1 in this many of them stays late. */
-const ONE_IN = 10;
+const LATE_ROW_DIVISOR = 10;
 
 /** Steps are even if they differ by less than this share of the longer. Our choice: allows for cheap clocks and retries. */
 const STEP_TOLERANCE = 0.2;
@@ -75,10 +75,10 @@ export class NodeColumnSearch {
   #candidates: Candidate[];
   #rows = 0;
   #newestUs = Number.NEGATIVE_INFINITY;
-  #late = 0;
+  #lateRows = 0;
   #stepUs = 0;
   /** Rows whose step differs from the previous step. */
-  #uneven = 0;
+  #unevenSteps = 0;
 
   constructor(columns: readonly Column[]) {
     this.#candidates = columns.map((column) => ({
@@ -93,32 +93,35 @@ export class NodeColumnSearch {
   }
 
   /** @param cells of one readable row */
-  take(cells: readonly string[], timeUs: number): void {
+  addRow(cells: readonly string[], timeUs: number): void {
     this.#rows++;
-    if (timeUs <= this.#newestUs) this.#late++;
+    if (timeUs <= this.#newestUs) this.#lateRows++;
     else {
       const stepUs = timeUs - this.#newestUs;
-      if (!isEven(stepUs, this.#stepUs)) this.#uneven++;
+      if (!isEven(stepUs, this.#stepUs)) this.#unevenSteps++;
       this.#stepUs = stepUs;
       this.#newestUs = timeUs;
     }
-    let isOver = false;
+    let hasTooMany = false;
     for (const candidate of this.#candidates) {
       updateCandidate(candidate, cells[candidate.index] ?? "", timeUs);
-      isOver ||= candidate.newestUs.size > MAX_NAMES;
+      hasTooMany ||= candidate.newestUs.size > MAX_NAMES;
     }
-    if (isOver) this.#candidates = this.#candidates.filter(({ newestUs }) => newestUs.size <= MAX_NAMES);
+    if (hasTooMany) this.#candidates = this.#candidates.filter(({ newestUs }) => newestUs.size <= MAX_NAMES);
   }
 
   /** The most likely column: usual headings first, then leftmost. */
-  found(): NodeColumn | undefined {
-    const several = this.#candidates.filter(({ newestUs: { size } }) => size >= 2 && size * 2 <= this.#rows);
-    const explaining = (one: Candidate) => this.#late * ONE_IN > this.#rows && one.late * ONE_IN <= this.#late;
-    const found =
-      several.find((one) => isUsual(one.name) && (one.returns >= one.newestUs.size || explaining(one))) ??
-      several.find(explaining) ??
-      several.find((one) => this.#uneven * 2 > this.#rows && one.returns * 2 > this.#rows && one.even * 2 > this.#rows);
-    return found && { name: found.name, texts: found.newestUs.size };
+  bestColumn(): NodeColumn | undefined {
+    const eligible = this.#candidates.filter(({ newestUs: { size } }) => size >= 2 && size * 2 <= this.#rows);
+    const explainsOrder = (one: Candidate) =>
+      this.#lateRows * LATE_ROW_DIVISOR > this.#rows && one.late * LATE_ROW_DIVISOR <= this.#lateRows;
+    const best =
+      eligible.find((one) => isUsual(one.name) && (one.returns >= one.newestUs.size || explainsOrder(one))) ??
+      eligible.find(explainsOrder) ??
+      eligible.find(
+        (one) => this.#unevenSteps * 2 > this.#rows && one.returns * 2 > this.#rows && one.even * 2 > this.#rows,
+      );
+    return best && { name: best.name, distinctCount: best.newestUs.size };
   }
 }
 
@@ -139,6 +142,6 @@ function isUsual(name: string): boolean {
   return USUAL_NAMES.has(name.toLowerCase().replace(/[^\p{L}0-9]/gu, ""));
 }
 
-function isEven(stepUs: number, beforeUs: number): boolean {
-  return Math.abs(stepUs - beforeUs) < STEP_TOLERANCE * Math.max(stepUs, beforeUs);
+function isEven(stepUs: number, previousUs: number): boolean {
+  return Math.abs(stepUs - previousUs) < STEP_TOLERANCE * Math.max(stepUs, previousUs);
 }

@@ -23,7 +23,7 @@ export interface Recordings {
   /** Samples with an older timestamp than the previous one; placed 1 µs after it. */
   readonly outOfOrder: LineTally;
   /** Samples with a duplicate timestamp; spread over the timestamp resolution. */
-  readonly alike: LineTally;
+  readonly duplicates: LineTally;
   /** Samples where elapsed time resets; time continues from the previous sample. */
   readonly restarts: LineTally;
 }
@@ -47,16 +47,16 @@ export function toRecordings(rows: Rows, fileName: string, format?: TimeSettings
   if (offsets.length > 0) for (const { timesUs } of parts) toInstants(timesUs, offsets);
   const restarts = new LineTally();
   if (format?.time.startsWith("elapsed")) {
-    const found = parts.flatMap(({ timesUs, lines }) => joinRestarts(timesUs).map((row) => lines[row]!));
-    for (const line of found.sort((a, b) => a - b)) restarts.add(line);
+    const restartLines = parts.flatMap(({ timesUs, lines }) => joinRestarts(timesUs).map((row) => lines[row]!));
+    for (const line of restartLines.sort((a, b) => a - b)) restarts.add(line);
   }
   const originUs = parts.reduce((earliest, { timesUs }) => Math.min(earliest, timesUs[0]!), Number.POSITIVE_INFINITY);
   const line = new TimeNormalizer(rows.timesUs.length, originUs, resolutionUs);
-  for (const part of parts) line.straighten(part);
-  const { outOfOrder, alike, backwards, differing } = line;
+  for (const part of parts) line.normalize(part);
+  const { outOfOrder, duplicates, backwards, forwardSteps } = line;
   if (backwards * 2 > rows.timesUs.length) throw orderError(backwards, fileName);
-  if (differing === 0) throw noStepsError(rows.timesUs.length, fileName);
-  return { nodes: parts, originUs, periodUs: line.medianStepUs(), outOfOrder, alike, restarts };
+  if (forwardSteps === 0) throw noStepsError(rows.timesUs.length, fileName);
+  return { nodes: parts, originUs, periodUs: line.medianStepUs(), outOfOrder, duplicates, restarts };
 }
 
 type TimeSettings = Pick<TableFormat, "order" | "time" | "zone">;
@@ -77,11 +77,11 @@ function toInstants(timesUs: Float64Array, offsets: readonly ZoneOffset[]): void
 /** Makes each node's times strictly increasing and counts the corrections. */
 class TimeNormalizer {
   readonly outOfOrder = new LineTally();
-  readonly alike = new LineTally();
+  readonly duplicates = new LineTally();
   /** Samples with an older timestamp than the one before. */
   backwards = 0;
   /** Number of timestamps later than all previous ones. */
-  differing = 0;
+  forwardSteps = 0;
   readonly #originUs: number;
   readonly #resolutionUs: number;
   readonly #steps: Float64Array;
@@ -93,7 +93,7 @@ class TimeNormalizer {
     this.#resolutionUs = resolutionUs;
   }
 
-  straighten({ timesUs, lines }: Recording): void {
+  normalize({ timesUs, lines }: Recording): void {
     let rawUs = Number.NEGATIVE_INFINITY;
     // Ignores late samples: their adjusted times would shorten steps by a few µs.
     let newestUs = Number.NEGATIVE_INFINITY;
@@ -104,7 +104,7 @@ class TimeNormalizer {
       const nextUs = stampUs - this.#originUs;
       const isLate = nextUs <= lastUs;
       if (nextUs < rawUs) this.backwards += end - k;
-      if (k > 0 && !isLate) this.differing++;
+      if (k > 0 && !isLate) this.forwardSteps++;
       rawUs = nextUs;
       const stepUs = this.#resolutionUs / (end - k);
       for (let i = k; i < end; i++) {
@@ -112,7 +112,7 @@ class TimeNormalizer {
         timesUs[i] = lastUs;
         if (isLate) this.outOfOrder.add(lines[i]!);
         else {
-          if (i > k) this.alike.add(lines[i]!);
+          if (i > k) this.duplicates.add(lines[i]!);
           if (i > 0) this.#steps[this.#stepCount++] = lastUs - newestUs;
           newestUs = lastUs;
         }
@@ -175,12 +175,12 @@ const MIN_ROWS_PER_RESTART = 5;
 export function joinRestarts(timesUs: Float64Array): readonly number[] {
   const restarts = findRestarts(timesUs);
   if (restarts.length === 0 || restarts.length * MIN_ROWS_PER_RESTART > timesUs.length) return [];
-  const stepUs = usualStepUs(timesUs);
+  const stepUs = medianForwardStepUs(timesUs);
   for (let r = 0; r < restarts.length; r++) {
     const from = restarts[r]!;
-    const byUs = timesUs[from - 1]! + stepUs - timesUs[from]!;
+    const shiftUs = timesUs[from - 1]! + stepUs - timesUs[from]!;
     const end = restarts[r + 1] ?? timesUs.length;
-    for (let k = from; k < end; k++) timesUs[k] = timesUs[k]! + byUs;
+    for (let k = from; k < end; k++) timesUs[k] = timesUs[k]! + shiftUs;
   }
   return restarts;
 }
@@ -200,7 +200,7 @@ function findRestarts(timesUs: Float64Array): readonly number[] {
 }
 
 /** Lower median of the positive steps. */
-function usualStepUs(timesUs: Float64Array): number {
+function medianForwardStepUs(timesUs: Float64Array): number {
   const steps = timesUs.subarray(1).map((us, at) => us - timesUs[at]!);
   const forwards = steps.filter((us) => us > 0).sort();
   return forwards[(forwards.length - 1) >>> 1] ?? 1;

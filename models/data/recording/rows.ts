@@ -70,23 +70,23 @@ export type CellReader = (cell: string, event: string, line: number, quantities:
 export function readRows(
   pieces: TextChunks,
   fileName: string,
-  asked: ColumnNames,
+  requested: ColumnNames,
   format?: TableFormat,
   readCell?: CellReader,
 ): Rows {
-  const how = format ?? defaultFormat(pieces, fileName, asked);
+  const tableFormat = format ?? defaultFormat(pieces, fileName, requested);
   let reader: RowReader | undefined;
   let header: readonly string[] = [];
   const readerFor = (first: readonly string[]) => {
     const names = columnNames(header, first);
-    return new RowReader(locateColumns(names, asked, fileName), how, names, readCell);
+    return new RowReader(locateColumns(names, requested, fileName), tableFormat, names, readCell);
   };
-  forEachRecord(pieces, SEPARATORS[how.separator], fileName, (cells, line) => {
-    if (line === how.names) header = cells;
-    if (line < how.data) return;
+  forEachRecord(pieces, SEPARATORS[tableFormat.separator], fileName, (cells, line) => {
+    if (line === tableFormat.names) header = cells;
+    if (line < tableFormat.data) return;
     if (cells.length > MAX_COLUMNS) throw tooLargeError(`${cells.length} columns`, fileName);
     reader ??= readerFor(cells);
-    reader.take(cells, line);
+    reader.addRow(cells, line);
     if (reader.count > MAX_ROWS) throw tooLargeError(`more than ${MAX_ROWS} rows`, fileName);
   });
   reader ??= readerFor([]);
@@ -101,14 +101,14 @@ interface RowError {
 }
 
 class RowReader {
-  readonly #places: ColumnLayout;
-  readonly #timeOf: (cells: readonly string[]) => number;
-  readonly #numberOf: CellReader;
+  readonly #layout: ColumnLayout;
+  readonly #parseTime: (cells: readonly string[]) => number;
+  readonly #parseValue: CellReader;
   readonly #isClock: boolean;
   readonly #gaps: readonly number[];
-  readonly #metricAt: number;
+  readonly #metricIndex: number;
   readonly #metric: string | undefined;
-  readonly #qualityAt: number;
+  readonly #qualityIndex: number;
   readonly #timesUs = new GrowingArray((length) => new Float64Array(length));
   readonly #values = new GrowingArray((length) => new Float64Array(length));
   readonly #lines = new GrowingArray((length) => new Uint32Array(length));
@@ -120,23 +120,23 @@ class RowReader {
   readonly #search: NodeColumnSearch | undefined;
   #firstUnreadable: RowError | undefined;
 
-  constructor(places: ColumnLayout, format: TableFormat, names: readonly string[], readCell?: CellReader) {
-    const { times, values, node, others } = places;
-    this.#places = places;
+  constructor(layout: ColumnLayout, format: TableFormat, names: readonly string[], readCell?: CellReader) {
+    const { times, values, node, others } = layout;
+    this.#layout = layout;
     if (times.length === 1) {
       if (format.fraction !== undefined) throw fractionError(names[times[0]!]!);
       const read = timeReader(format);
-      this.#timeOf = (cells) => read((cells[times[0]!] ?? "").trim());
+      this.#parseTime = (cells) => read((cells[times[0]!] ?? "").trim());
     } else {
       const read = joinedTimeReader(format, times.length);
-      this.#timeOf = (cells) => read(times.map((at) => (cells[at] ?? "").trim()));
+      this.#parseTime = (cells) => read(times.map((at) => (cells[at] ?? "").trim()));
     }
-    this.#numberOf = readCell ?? valueReader(format);
+    this.#parseValue = readCell ?? valueReader(format);
     this.#isClock = format.time === "clock";
     this.#gaps = readCell === undefined ? (format.gaps ?? []) : [];
     this.#metric = format.metric;
-    this.#qualityAt = format.quality === undefined ? -1 : names.indexOf(format.quality);
-    this.#metricAt = format.metricColumn === undefined ? -1 : names.indexOf(format.metricColumn);
+    this.#qualityIndex = format.quality === undefined ? -1 : names.indexOf(format.quality);
+    this.#metricIndex = format.metricColumn === undefined ? -1 : names.indexOf(format.metricColumn);
     this.#search = node === undefined && values.length === 1 ? new NodeColumnSearch(others) : undefined;
   }
 
@@ -144,28 +144,28 @@ class RowReader {
     return this.#values.length;
   }
 
-  take(cells: readonly string[], line: number): void {
-    const { times, values, node } = this.#places;
-    if (this.#metricAt >= 0 && cells[this.#metricAt]?.trim() !== this.#metric) return;
-    if (this.#qualityAt >= 0 && isGoodQuality((cells[this.#qualityAt] ?? "").trim()) === false) {
+  addRow(cells: readonly string[], line: number): void {
+    const { times, values, node } = this.#layout;
+    if (this.#metricIndex >= 0 && cells[this.#metricIndex]?.trim() !== this.#metric) return;
+    if (this.#qualityIndex >= 0 && isGoodQuality((cells[this.#qualityIndex] ?? "").trim()) === false) {
       this.#emptyCount++;
       this.#skipped.add(line);
       return;
     }
-    const timeUs = this.#timeOf(cells);
+    const timeUs = this.#parseTime(cells);
     if (Number.isNaN(timeUs)) this.#skip({ setting: "timestamp", cell: (cells[times[0]!] ?? "").trim(), line });
     else if (values.length === 1) {
       const name = node === undefined ? undefined : (cells[node] ?? "").trim();
-      if (this.#takeReading(cells, values[0]!.index, timeUs, name, line)) this.#search?.take(cells, timeUs);
-    } else for (const { name, index } of values) this.#takeReading(cells, index, timeUs, name, line);
+      if (this.#addReading(cells, values[0]!.index, timeUs, name, line)) this.#search?.addRow(cells, timeUs);
+    } else for (const { name, index } of values) this.#addReading(cells, index, timeUs, name, line);
   }
 
   /** Stores a reading; returns false if its value or node is missing. */
-  #takeReading(cells: readonly string[], at: number, timeUs: number, name: string | undefined, line: number): boolean {
-    const { event, quantities } = this.#places;
-    const cellAt = (place: number) => (cells[place] ?? "").trim();
+  #addReading(cells: readonly string[], at: number, timeUs: number, name: string | undefined, line: number): boolean {
+    const { event, quantities } = this.#layout;
+    const cellAt = (index: number) => (cells[index] ?? "").trim();
     const text = cellAt(at);
-    const number = this.#numberOf(text, event === undefined ? "" : cellAt(event), line, quantities.map(cellAt));
+    const number = this.#parseValue(text, event === undefined ? "" : cellAt(event), line, quantities.map(cellAt));
     if (Number.isNaN(number) || this.#gaps.includes(number)) {
       if (!Number.isNaN(number) || isGap(text)) this.#emptyCount++;
       this.#skip({ setting: "value", cell: text, line });
@@ -187,14 +187,14 @@ class RowReader {
     const total = this.#timesUs.length + unreadable;
     if (this.#firstUnreadable !== undefined && unreadable * 2 > total)
       throw unreadableError(this.#firstUnreadable, this.#skipped, total, fileName);
-    const hasNodes = this.#places.node !== undefined || this.#places.values.length > 1;
+    const hasNodes = this.#layout.node !== undefined || this.#layout.values.length > 1;
     return {
       timesUs: this.#isClock ? fromFirstDay(this.#timesUs.values()) : this.#timesUs.values(),
       values: this.#values.values(),
       lines: this.#lines.values(),
       nodes: hasNodes ? this.#nodes.values() : undefined,
       nodeNames: hasNodes ? this.#nodeNames : undefined,
-      likelyNodeColumn: this.#search?.found(),
+      likelyNodeColumn: this.#search?.bestColumn(),
       skipped: this.#skipped,
       emptyCount: this.#emptyCount,
     };
@@ -206,8 +206,8 @@ class RowReader {
   }
 
   #nodeIndex(name: string): number {
-    const known = this.#nodeIndices.get(name);
-    if (known !== undefined) return known;
+    const existing = this.#nodeIndices.get(name);
+    if (existing !== undefined) return existing;
     // Composed and decomposed accents give the same name.
     const composed = name.normalize("NFC");
     const index = this.#nodeIndices.get(composed) ?? this.#nodeNames.push(name) - 1;

@@ -18,16 +18,16 @@ export class TextCollector {
   readonly events: EventColumn;
   readonly #fileName: string;
   /** Priorities are available to the sender; incident labels assigned afterwards are not. */
-  readonly #knowsPriority: boolean;
-  readonly #numbers = new Map<string, number>();
+  readonly #hasPriority: boolean;
+  readonly #indices = new Map<string, number>();
   /** (text, subject) pairs, each packed into one number. */
-  readonly #said = new Set<number>();
+  readonly #textSubjectPairs = new Set<number>();
 
   /** @param eventValues see {@link EventColumn} */
   constructor(fileName: string, eventValues?: readonly string[]) {
     this.#fileName = fileName;
     this.events = new EventColumn(eventValues);
-    this.#knowsPriority = eventValues !== undefined;
+    this.#hasPriority = eventValues !== undefined;
   }
 
   /**
@@ -36,34 +36,34 @@ export class TextCollector {
    */
   readonly read: CellReader = (cell, event, line) => {
     if (cell === "") return Number.NaN;
-    const number = this.#numberOf(cell.toWellFormed(), line);
-    this.#said.add(this.events.take(event, line) * MAX_TEXTS + number);
+    const number = this.#intern(cell.toWellFormed(), line);
+    this.#textSubjectPairs.add(this.events.addCell(event, line) * MAX_TEXTS + number);
     return number;
   };
 
   texts(): TextTable {
-    return new TextTable([...this.#numbers.keys()], this.#knowsPriority ? this.#urgent() : undefined);
+    return new TextTable([...this.#indices.keys()], this.#hasPriority ? this.#urgentTexts() : undefined);
   }
 
   /** Texts that occur at least once with an event priority. */
-  #urgent(): ReadonlySet<number> {
-    return new Set([...this.#said].filter((pair) => pair >= MAX_TEXTS).map((pair) => pair % MAX_TEXTS));
+  #urgentTexts(): ReadonlySet<number> {
+    return new Set([...this.#textSubjectPairs].filter((pair) => pair >= MAX_TEXTS).map((pair) => pair % MAX_TEXTS));
   }
 
   readonly meanings = {
     isAbout: (text: number, subject: number): boolean =>
-      this.#said.has(this.events.originalOf(subject) * MAX_TEXTS + text),
+      this.#textSubjectPairs.has(this.events.originalOf(subject) * MAX_TEXTS + text),
     nameOf: (subject: number): string => this.events.nameOf(subject),
   };
 
-  #numberOf(text: string, line: number): number {
-    const known = this.#numbers.get(text);
-    if (known !== undefined) return known;
+  #intern(text: string, line: number): number {
+    const existing = this.#indices.get(text);
+    if (existing !== undefined) return existing;
     const bytes = utf8.encode(text).length;
     if (bytes > MAX_TEXT_BYTES) throw tooLongError(text, bytes, line, this.#fileName);
-    if (this.#numbers.size === MAX_TEXTS) throw tooManyError(line, this.#fileName);
-    this.#numbers.set(text, this.#numbers.size);
-    return this.#numbers.size - 1;
+    if (this.#indices.size === MAX_TEXTS) throw tooManyError(line, this.#fileName);
+    this.#indices.set(text, this.#indices.size);
+    return this.#indices.size - 1;
   }
 }
 

@@ -25,7 +25,7 @@ export function readWindows(
   const list = selectWindows(contentOf(text, windowsName), windowsName, fileName);
   const read = timeParser(list.flat(), format);
   return list.map((entry: unknown, index) => {
-    const bad = (found: string, expected: string, hint?: string) =>
+    const windowError = (found: string, expected: string, hint?: string) =>
       new SettingError({
         path: "windows",
         found: `${quoted(found)} as part of window ${index + 1} of ${windowsName}`,
@@ -34,15 +34,19 @@ export function readWindows(
       });
     if (!Array.isArray(entry) || entry.length !== 2) {
       const isCut = Array.isArray(entry) && entry.length > 2 && entry.every((one) => typeof one === "number");
-      throw bad(JSON.stringify(entry), "[start, end]", isCut ? "Write numbers with a decimal point." : undefined);
+      throw windowError(
+        JSON.stringify(entry),
+        "[start, end]",
+        isCut ? "Write numbers with a decimal point." : undefined,
+      );
     }
     const [start, end] = entry.map((instant: unknown) => {
       const us = read(instant);
       if (Number.isNaN(us))
-        throw bad(String(instant), TIMESTAMP_FORMS, isAmbiguousDate(instant) ? YEAR_FIRST : undefined);
+        throw windowError(String(instant), TIMESTAMP_FORMS, isAmbiguousDate(instant) ? YEAR_FIRST : undefined);
       return us;
     });
-    if (start! > end!) throw bad(JSON.stringify(entry), "a start that is not after the end");
+    if (start! > end!) throw windowError(JSON.stringify(entry), "a start that is not after the end");
     return [start!, end!];
   });
 }
@@ -111,15 +115,16 @@ function timeParser(
 ): (instant: unknown) => number {
   const offsets = parseZoneOffsets(format?.zone ?? []);
   const dates = instants.flatMap((one) => splitDate(String(one).trim()) ?? []);
-  const fitting = ORDERS.filter((order) => dates.every((date) => !Number.isNaN(epochDays(date, order))));
-  const order = fitting.find((one) => one === format?.time) ?? (fitting.length === 1 ? fitting[0] : undefined);
+  const validOrders = ORDERS.filter((order) => dates.every((date) => !Number.isNaN(epochDays(date, order))));
+  const order =
+    validOrders.find((one) => one === format?.time) ?? (validOrders.length === 1 ? validOrders[0] : undefined);
   return (instant) => {
     if (typeof instant === "number") return epochUs(instant);
     const text = String(instant).trim();
     const date = splitDate(text);
     const clock = date && parseTimeOfDay(date.clock);
     if (date === undefined || clock === undefined) return parseTimestampUs(text, true);
-    if (order === undefined && date.order === undefined && !date.isPointed) return Number.NaN;
+    if (order === undefined && date.order === undefined && !date.isDotted) return Number.NaN;
     const localUs = epochDays(date, order ?? "day-month-year") * US_PER_DAY + clock.us;
     if (clock.offsetUs !== undefined) return localUs - clock.offsetUs;
     return offsets.length > 0 ? localToUtcUs(localUs, offsets) : localUs;

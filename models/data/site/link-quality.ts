@@ -27,13 +27,13 @@ export interface Quality {
  * @returns `undefined` if invalid or out of range
  */
 export function parseQuality(text: string, column?: QualityKind): Quality | undefined {
-  const written = Number.isNaN(parseDecimal(text, true)) ? splitUnit(text) : undefined;
-  const [kind, factor] = written === undefined ? [column, 1] : (UNITS[written.unit.trim().toLowerCase()] ?? []);
+  const withUnit = Number.isNaN(parseDecimal(text, true)) ? splitUnit(text) : undefined;
+  const [kind, factor] = withUnit === undefined ? [column, 1] : (UNITS[withUnit.unit.trim().toLowerCase()] ?? []);
   if (kind === undefined || factor === undefined || (column !== undefined && kind !== column)) return undefined;
-  const number = (written?.number ?? text).replace("\u2212", "-");
+  const number = (withUnit?.number ?? text).replace("\u2212", "-");
   const value = parseDecimal(number, true) * factor;
-  const [least, most] = RANGES[kind];
-  return value >= least && value <= most ? { kind, value } : undefined;
+  const [min, max] = RANGES[kind];
+  return value >= min && value <= max ? { kind, value } : undefined;
 }
 
 /** Link metrics in tables. PDR and ETX convert to loss, LQI to RSSI. */

@@ -30,8 +30,8 @@ const MAX_PREAMBLE = 30;
 interface Header<Column extends string> {
   readonly separator: Separator;
   readonly line: number;
-  readonly known: readonly (Column | undefined)[];
-  readonly written: readonly string[];
+  readonly columns: readonly (Column | undefined)[];
+  readonly headings: readonly string[];
 }
 
 /**
@@ -47,9 +47,9 @@ export function readNamedTable<Column extends string>(
   const content = text.replace(/^\uFEFF/u, "").replace(/^[^\S\r\n]*#.*$/gmu, "");
   const header = findHeader(content, file, aliases);
   if (header === undefined) return undefined;
-  const twice = header.known.find((column, i) => column !== undefined && header.known.indexOf(column) !== i);
-  if (twice !== undefined) {
-    const names = header.written.filter((_, i) => header.known[i] === twice).map(quoted);
+  const duplicate = header.columns.find((column, i) => column !== undefined && header.columns.indexOf(column) !== i);
+  if (duplicate !== undefined) {
+    const names = header.headings.filter((_, i) => header.columns[i] === duplicate).map(quoted);
     throw new SettingError({
       path: "path",
       found: `two columns for the same (${names.join(" and ")}) in ${file}`,
@@ -60,18 +60,20 @@ export function readNamedTable<Column extends string>(
   const rows: NamedRow<Column>[] = [];
   forEachRecord([content], header.separator, file, (cells, line) => {
     if (line <= header.line) return undefined;
-    const found = Object.fromEntries(Object.keys(aliases).map((column) => [column, ""])) as {
+    const row = Object.fromEntries(Object.keys(aliases).map((column) => [column, ""])) as {
       [column in Column]: string;
     };
-    header.known.forEach((column, i) => {
-      if (column !== undefined) found[column] = (cells[i] ?? "").trim();
+    header.columns.forEach((column, i) => {
+      if (column !== undefined) row[column] = (cells[i] ?? "").trim();
     });
-    rows.push({ line, cells: found });
+    rows.push({ line, cells: row });
     return undefined;
   });
   return {
-    width: header.written.length,
-    columns: new Map(header.known.flatMap((column, i) => (column === undefined ? [] : [[column, header.written[i]!]]))),
+    width: header.headings.length,
+    columns: new Map(
+      header.columns.flatMap((column, i) => (column === undefined ? [] : [[column, header.headings[i]!]])),
+    ),
     rows,
   };
 }
@@ -86,7 +88,7 @@ export function namedColumns<Column extends string>(
 ): ReadonlySet<Column | undefined> {
   const beginning = text.length <= PREFIX_LENGTH ? text : text.slice(0, text.lastIndexOf("\n", PREFIX_LENGTH) + 1);
   const content = beginning.replace(/^\uFEFF/u, "").replace(/^[^\S\r\n]*#.*$/gmu, "");
-  return new Set(findHeader(content, "", aliases)?.known);
+  return new Set(findHeader(content, "", aliases)?.columns);
 }
 
 /** Finds the first line that matches the most columns, trying every separator. */
@@ -97,30 +99,30 @@ function findHeader<Column extends string>(
 ): Header<Column> | undefined {
   let best: Header<Column> | undefined;
   for (const separator of SEPARATORS) {
-    let above = 0;
-    forEachRecord([text], separator, file, (written, line) => {
-      const known = matchColumns(written, aliases);
-      if (count(known) > count(best?.known ?? [])) best = { separator, line, known, written };
-      return ++above <= MAX_PREAMBLE;
+    let linesSeen = 0;
+    forEachRecord([text], separator, file, (headings, line) => {
+      const matched = matchColumns(headings, aliases);
+      if (count(matched) > count(best?.columns ?? [])) best = { separator, line, columns: matched, headings };
+      return ++linesSeen <= MAX_PREAMBLE;
     });
   }
   return best;
 }
 
 function matchColumns<Column extends string>(
-  written: readonly string[],
+  headings: readonly string[],
   aliases: ColumnAliases<Column>,
 ): readonly (Column | undefined)[] {
-  const plain = written.map(normalizeName);
-  const columns = (Object.entries(aliases) as [Column, readonly string[]][]).map(([column, meant]) => {
+  const normalized = headings.map(normalizeName);
+  const columns = (Object.entries(aliases) as [Column, readonly string[]][]).map(([column, candidates]) => {
     // If several aliases occur (a node's number and its name), the earliest alias wins.
-    return [column, meant.find((word) => plain.includes(word))] as const;
+    return [column, candidates.find((word) => normalized.includes(word))] as const;
   });
-  return plain.map((name) => columns.find(([, word]) => word === name)?.[0]);
+  return normalized.map((name) => columns.find(([, word]) => word === name)?.[0]);
 }
 
-function count(known: readonly unknown[]): number {
-  return known.filter((column) => column !== undefined).length;
+function count(matched: readonly unknown[]): number {
+  return matched.filter((column) => column !== undefined).length;
 }
 
 /** "Neighbor ID" → "neighborid", "SNR (dB)" → "snr". */

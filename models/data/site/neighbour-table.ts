@@ -58,18 +58,18 @@ export function neighbourTable(text: string, path: string): readonly MeasuredLin
   const spelling = nameNormalizer(rows);
   // For a relayed message, the quality describes only the last hop.
   const hasHops = columns.has("hopsAtStart") && columns.has("hopsLeft");
-  const heard = rows.flatMap(({ line, cells }) => {
+  const links = rows.flatMap(({ line, cells }) => {
     if (isGap(cells[measure]) || (hasHops && cells.hopsAtStart !== cells.hopsLeft)) return [];
     const quality = parseMeasure(cells[measure], measure, heading);
-    const [hearer, other] = [spelling(cells.hearer), spelling(cells.heard)];
+    const [receiver, sender] = [spelling(cells.hearer), spelling(cells.heard)];
     const expected = quality === undefined ? MEASURE_HINTS[measure] : "two different nodes";
-    if (quality === undefined || hearer === other || hearer === "" || other === "") {
-      const found = quality === undefined ? cells[measure] : `${hearer || "nobody"} and ${other || "nobody"}`;
+    if (quality === undefined || receiver === sender || receiver === "" || sender === "") {
+      const found = quality === undefined ? cells[measure] : `${receiver || "nobody"} and ${sender || "nobody"}`;
       throw new SettingError({ path: "path", found: `${found} (${path}, line ${line})`, expected });
     }
-    return [{ where: `line ${line}`, hearer, heard: other, quality }];
+    return [{ where: `line ${line}`, hearer: receiver, heard: sender, quality }];
   });
-  if (heard.length > 0) return heard;
+  if (links.length > 0) return links;
   throw new SettingError({
     path: "path",
     found: `a table without a row that has a quality (${path})`,
@@ -97,15 +97,15 @@ function rejectMessageLog({ columns, rows }: NamedTable<Column>, path: string): 
 
 /** Maps names that differ in case or accent encoding to their first spelling, unless the file has a link between two such names. */
 function nameNormalizer(rows: readonly Row[]): (name: string) => string {
-  const plain = (name: string) => name.normalize("NFC").toLowerCase();
+  const normalize = (name: string) => name.normalize("NFC").toLowerCase();
   const first = new Map<string, string>();
   for (const { cells } of rows) {
-    const [hearer, heard] = [plain(cells.hearer), plain(cells.heard)];
-    if (hearer === heard && cells.hearer !== cells.heard) return (name) => name;
-    if (!first.has(hearer)) first.set(hearer, cells.hearer);
-    if (!first.has(heard)) first.set(heard, cells.heard);
+    const [receiver, sender] = [normalize(cells.hearer), normalize(cells.heard)];
+    if (receiver === sender && cells.hearer !== cells.heard) return (name) => name;
+    if (!first.has(receiver)) first.set(receiver, cells.hearer);
+    if (!first.has(sender)) first.set(sender, cells.heard);
   }
-  return (name) => first.get(plain(name)) ?? name;
+  return (name) => first.get(normalize(name)) ?? name;
 }
 
 /** Whether a text is a neighbour table, as opposed to a message log. */

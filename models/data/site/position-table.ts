@@ -32,8 +32,8 @@ const EXPECTED = "columns named name, latitude and longitude (or name, x and y i
  * @throws SettingError if there are none, or they are malformed
  */
 export function parsePositions(text: string, path: string): readonly NamedPosition[] {
-  const places = /^\uFEFF?\s*\{/u.test(text) ? fromGeoJson(text, path) : fromTable(text, path);
-  if (places.length > 0) return places;
+  const positions = /^\uFEFF?\s*\{/u.test(text) ? fromGeoJson(text, path) : fromTable(text, path);
+  if (positions.length > 0) return positions;
   throw new SettingError({ path: "path", found: `no position in ${path}`, expected: "a position for each node" });
 }
 
@@ -49,20 +49,20 @@ function fromTable(text: string, path: string): readonly NamedPosition[] {
   const columns = table?.columns ?? new Map<Column, string>();
   const isGeographic = columns.has("latitude") && columns.has("longitude");
   if (table === undefined || !columns.has("name") || !(isGeographic || (columns.has("x") && columns.has("y")))) {
-    const known =
+    const present =
       columns.size === 0 ? "none of the columns needed" : `only the columns ${[...columns.keys()].join(", ")}`;
     throw new SettingError({
       path: "path",
-      found: `${known} in ${path}`,
+      found: `${present} in ${path}`,
       expected: EXPECTED,
       hint: "name them in the first line",
     });
   }
-  const [across, up] = isGeographic ? (["longitude", "latitude"] as const) : (["x", "y"] as const);
+  const [xColumn, yColumn] = isGeographic ? (["longitude", "latitude"] as const) : (["x", "y"] as const);
   return table.rows.flatMap(({ line, cells }) => {
     const where = `line ${line}`;
     // Many lists include nodes without a GPS fix.
-    if (isGap(cells[across]) && isGap(cells[up])) return [];
+    if (isGap(cells[xColumn]) && isGap(cells[yColumn])) return [];
     const read = (column: Column) => {
       const value = parseDecimal(cells[column].replace(/\s*[°m]$/u, "").replace("\u2212", "-"), true);
       if (!Number.isNaN(value)) return value;
@@ -75,7 +75,7 @@ function fromTable(text: string, path: string): readonly NamedPosition[] {
     if (cells.name === "")
       throw new SettingError({ path: "path", found: `no name (${path}, ${where})`, expected: EXPECTED });
     const heightM = isGap(cells.height) ? undefined : read("height");
-    return [{ name: cells.name, where, x: read(across), y: read(up), isGeographic, heightM }];
+    return [{ name: cells.name, where, x: read(xColumn), y: read(yColumn), isGeographic, heightM }];
   });
 }
 

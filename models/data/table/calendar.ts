@@ -12,7 +12,7 @@ export interface DateParts {
   /** Set if a month name or a leading four-digit year fixes the order. */
   readonly order: DateOrder | undefined;
   /** Whether the separator is a dot. */
-  readonly isPointed: boolean;
+  readonly isDotted: boolean;
   /** The text after the date. */
   readonly clock: string;
 }
@@ -49,7 +49,7 @@ export function splitDate(text: string): DateParts | undefined {
     const isDate = first!.length === 4 ? third!.length < 3 : first!.length < 3 && third!.length % 2 === 0;
     if (!isDate) return undefined;
     const order = first!.length === 4 ? "year-month-day" : undefined;
-    return { numbers: [first!, second!, third!], order, isPointed: separator === ".", clock };
+    return { numbers: [first!, second!, third!], order, isDotted: separator === ".", clock };
   }
   return /^\p{L}|^\d{1,4}.?[\s/-]\p{L}/u.test(text) ? splitNamedMonth(text) : undefined;
 }
@@ -69,18 +69,18 @@ function splitNamedMonth(text: string): DateParts | undefined {
 }
 
 function toDateParts(year: string, name: string, day: string, clock = ""): DateParts | undefined {
-  const small = name.toLowerCase();
-  const month = MONTHS.findIndex((names) => names.some((one) => small.startsWith(one)));
+  const lowerCase = name.toLowerCase();
+  const month = MONTHS.findIndex((names) => names.some((one) => lowerCase.startsWith(one)));
   if (month < 0) return undefined;
-  return { numbers: [day, String(month + 1), year], order: "day-month-year", isPointed: false, clock };
+  return { numbers: [day, String(month + 1), year], order: "day-month-year", isDotted: false, clock };
 }
 
 /** Returns days since 1970-01-01, or NaN for an invalid date. Two-digit years start at 1970 (POSIX). */
 export function epochDays(
   { numbers: [a, b, c], order }: Pick<DateParts, "numbers" | "order">,
-  otherwise: DateOrder,
+  defaultOrder: DateOrder,
 ): number {
-  const kind = order ?? otherwise;
+  const kind = order ?? defaultOrder;
   const [year, month, day] = kind === "year-month-day" ? [a, b, c] : kind === "day-month-year" ? [c, b, a] : [c, a, b];
   const m = Number(month);
   const d = Number(day);
@@ -106,13 +106,13 @@ export function parseTimeOfDay(text: string): TimeOfDay | undefined {
   if (text === "") return { us: 0, offsetUs: undefined };
   const match = CLOCK.exec(text);
   if (match === null) return undefined;
-  const [, hourText, minuteText = "0", secondText = "0", fraction = "", half, zone] = match;
+  const [, hourText, minuteText = "0", secondText = "0", fraction = "", meridiem, zone] = match;
   const minute = Number(minuteText);
   const second = Number(secondText);
   let hour = Number(hourText);
-  if (half !== undefined) {
+  if (meridiem !== undefined) {
     if (hour < 1 || hour > 12) return undefined;
-    hour = (hour % 12) + (half.toLowerCase() === "p" ? 12 : 0);
+    hour = (hour % 12) + (meridiem.toLowerCase() === "p" ? 12 : 0);
   }
   const offsetS = zone === undefined ? undefined : zoneOffsetS(zone);
   const us = (hour * 3600 + minute * 60 + second) * 1e6 + Number(fraction.slice(0, 6).padEnd(6, "0"));

@@ -42,9 +42,9 @@ export interface ColumnLayout {
 export function columnNames(header: readonly string[], first: readonly string[] = []): readonly string[] {
   const isShort = first.length === header.length + 1 && first.at(-1)!.trim() !== "";
   const skipped = !isShort ? undefined : first[0]!.trim() === "1" ? 0 : /^\d{1,2}:\d/.test(first[1]!) ? 1 : undefined;
-  const placed = skipped === undefined ? header : [...header.slice(0, skipped), "", ...header.slice(skipped)];
-  return Array.from({ length: Math.max(placed.length, first.length) }, (_, at) => {
-    return (placed[at] ?? "").trim().replace(/^#\s*(?=\S)/, "") || `column ${at + 1}`;
+  const aligned = skipped === undefined ? header : [...header.slice(0, skipped), "", ...header.slice(skipped)];
+  return Array.from({ length: Math.max(aligned.length, first.length) }, (_, at) => {
+    return (aligned[at] ?? "").trim().replace(/^#\s*(?=\S)/, "") || `column ${at + 1}`;
   });
 }
 
@@ -69,14 +69,14 @@ export function locateColumns(names: readonly string[], requested: ColumnNames, 
   const event = requested.event === undefined ? undefined : columnIndex("event", requested.event, names, fileName);
   const quantities = (requested.quantities ?? []).map((name) => columnIndex("quantities", name, names, fileName));
   if (values.length > 1 && requested.node !== undefined) throw nodeConflictError(requested.value, requested.node);
-  const taken: readonly (number | undefined)[] = [
+  const usedIndices: readonly (number | undefined)[] = [
     ...times,
     ...values.map(({ index }) => index),
     node,
     event,
     ...quantities,
   ];
-  const others = names.map((name, index) => ({ name, index })).filter(({ index }) => !taken.includes(index));
+  const others = names.map((name, index) => ({ name, index })).filter(({ index }) => !usedIndices.includes(index));
   return { times, values, node, event, quantities, others };
 }
 
@@ -86,8 +86,8 @@ export function splitNames(requested: string, names: readonly string[]): readonl
 }
 
 function columnIndex(setting: string, name: string, columns: readonly string[], fileName: string): number {
-  const found = columns.indexOf(name);
-  const index = found < 0 ? distinctNames(columns).indexOf(name) : found;
+  const exactIndex = columns.indexOf(name);
+  const index = exactIndex < 0 ? distinctNames(columns).indexOf(name) : exactIndex;
   if (index < 0) {
     throw new SettingError({
       path: setting,

@@ -13,27 +13,27 @@ const CANDIDATES: readonly SeparatorName[] = ["comma", "semicolon", "tab"];
  * @throws SettingError for an empty or binary file
  */
 export function readTextPrefix(pieces: TextChunks, fileName: string): string {
-  let beginning = "";
+  let prefix = "";
   for (const piece of pieces) {
-    beginning += piece.slice(0, PREFIX_LENGTH - beginning.length);
-    if (beginning.length >= PREFIX_LENGTH) break;
+    prefix += piece.slice(0, PREFIX_LENGTH - prefix.length);
+    if (prefix.length >= PREFIX_LENGTH) break;
   }
-  if (beginning.replace(/^\uFEFF/, "").trim() === "")
-    throw new SettingError({ ...fileError("an empty file", fileName) });
-  if (beginning.includes("\0")) {
+  if (prefix.replace(/^\uFEFF/, "").trim() === "") throw new SettingError({ ...fileError("an empty file", fileName) });
+  if (prefix.includes("\0")) {
     const hint = "Save it as text in UTF-8, one row a sample.";
     throw new SettingError({ ...fileError("a file with zero bytes, which is no UTF-8 text", fileName), hint });
   }
-  return beginning;
+  return prefix;
 }
 
 /** Uses the first non-empty line as header, with the separator that yields the most requested columns. */
 export function defaultFormat(pieces: TextChunks, fileName: string, columns: ColumnNames): TableFormat {
-  const beginning = readTextPrefix(pieces, fileName);
-  const candidates = CANDIDATES.map((separator) => ({ separator, ...firstRecord(beginning, separator) }));
-  const wanted = [columns.timestamp, columns.value];
-  const fits = ({ names }: { names: readonly string[] }) => wanted.filter((name) => names.includes(name)).length;
-  candidates.sort((a, b) => fits(b) - fits(a) || b.names.length - a.names.length);
+  const prefix = readTextPrefix(pieces, fileName);
+  const candidates = CANDIDATES.map((separator) => ({ separator, ...firstRecord(prefix, separator) }));
+  const required = [columns.timestamp, columns.value];
+  const matchCount = ({ names }: { names: readonly string[] }) =>
+    required.filter((name) => names.includes(name)).length;
+  candidates.sort((a, b) => matchCount(b) - matchCount(a) || b.names.length - a.names.length);
   const { separator, line } = candidates[0]!;
   return {
     ...{ separator, names: line, data: line + 1, time: "any", order: "oldest-first" },
@@ -51,10 +51,10 @@ export function defaultFormat(pieces: TextChunks, fileName: string, columns: Col
   };
 }
 
-function firstRecord(beginning: string, separator: SeparatorName): { names: readonly string[]; line: number } {
+function firstRecord(prefix: string, separator: SeparatorName): { names: readonly string[]; line: number } {
   let first: { names: readonly string[]; line: number } = { names: [], line: 1 };
   try {
-    forEachRecord([beginning], SEPARATORS[separator], "", (cells, line) => {
+    forEachRecord([prefix], SEPARATORS[separator], "", (cells, line) => {
       first = { names: columnNames(cells), line };
       return false;
     });

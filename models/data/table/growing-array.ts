@@ -3,13 +3,13 @@
 type Numbers = Float64Array | Uint32Array;
 
 export class GrowingArray<A extends Numbers> {
-  readonly #make: (length: number) => A;
+  readonly #allocate: (length: number) => A;
   #array: A;
   #length = 0;
 
   /** @param make allocates an array of the element type */
   constructor(make: (length: number) => A) {
-    this.#make = make;
+    this.#allocate = make;
     this.#array = make(1024);
   }
 
@@ -19,7 +19,7 @@ export class GrowingArray<A extends Numbers> {
 
   push(value: number): void {
     if (this.#length === this.#array.length) {
-      const bigger = this.#make(2 * this.#length);
+      const bigger = this.#allocate(2 * this.#length);
       bigger.set(this.#array);
       this.#array = bigger;
     }

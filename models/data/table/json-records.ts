@@ -20,61 +20,65 @@ type Nesting = string;
  * Finds the outermost list with several objects in the start of a text.
  * @returns `undefined` if there is none, or if there are several top-level objects (each is then a reading)
  */
-function findReadingList(beginning: string): Nesting | undefined {
-  if (!/^\uFEFF?[\s[]*\{/.test(beginning)) return undefined;
+function findReadingList(prefix: string): Nesting | undefined {
+  if (!/^\uFEFF?[\s[]*\{/.test(prefix)) return undefined;
   const counts = new Map<Nesting, number>();
   let nesting = "";
-  for (const [mark] of beginning.matchAll(TOKENS)) {
-    if (mark === '"') break;
-    if (mark === "{") {
+  for (const [token] of prefix.matchAll(TOKENS)) {
+    if (token === '"') break;
+    if (token === "{") {
       const isOutermost = !nesting.includes("{");
-      const place = isOutermost ? "" : nesting;
-      const count = (counts.get(place) ?? 0) + 1;
+      const listNesting = isOutermost ? "" : nesting;
+      const count = (counts.get(listNesting) ?? 0) + 1;
       if (isOutermost && count > 1) return undefined;
-      counts.set(place, count);
+      counts.set(listNesting, count);
     }
-    nesting = updateNesting(nesting, mark);
+    nesting = updateNesting(nesting, token);
   }
   const lists = [...counts].filter(([place, count]) => place.endsWith("[") && count > 1).map(([place]) => place);
   return lists.reduce<Nesting | undefined>((a, b) => (a === undefined || b.length < a.length ? b : a), undefined);
 }
 
-function updateNesting(nesting: Nesting, mark: string): Nesting {
-  if (mark === "{" || mark === "[") return nesting + mark;
-  return mark === "}" || mark === "]" ? nesting.slice(0, -1) : nesting;
+function updateNesting(nesting: Nesting, token: string): Nesting {
+  if (token === "{" || token === "[") return nesting + token;
+  return token === "}" || token === "]" ? nesting.slice(0, -1) : nesting;
 }
 
 /**
  * Streams the objects of all lists at the given nesting. A truncated last object is dropped.
  * @param checkRest called with the text carried over to the next chunk
  */
-function* listItems(pieces: Iterable<string>, place: Nesting, checkRest: (rest: string) => void): Generator<ListItem> {
+function* listItems(
+  pieces: Iterable<string>,
+  listNesting: Nesting,
+  checkRest: (rest: string) => void,
+): Generator<ListItem> {
   let [rest, nesting, key, list, line] = ["", "", "", "", 1];
   for (const piece of pieces) {
     const text = rest + piece;
-    let safe = { at: 0, around: nesting, line }; // the next chunk rescans from here
+    let checkpoint = { at: 0, around: nesting, line }; // the next chunk rescans from here
     let start = -1;
-    for (const { 0: mark, index } of text.matchAll(TOKENS)) {
-      if (mark === '"') {
-        if (start < 0) safe = { at: index, around: nesting, line };
+    for (const { 0: token, index } of text.matchAll(TOKENS)) {
+      if (token === '"') {
+        if (start < 0) checkpoint = { at: index, around: nesting, line };
         break;
       }
-      if (mark === "{" && start < 0 && nesting === place) {
+      if (token === "{" && start < 0 && nesting === listNesting) {
         start = index;
-        safe = { at: index, around: nesting, line };
+        checkpoint = { at: index, around: nesting, line };
       }
-      if (mark === "\n") line++;
-      if (mark === "[" && start < 0) list = key;
-      if (mark.length > 1 && start < 0) key = mark.slice(1, -1);
-      nesting = updateNesting(nesting, mark);
-      if (start >= 0 && nesting !== place) continue;
-      const end = index + mark.length;
+      if (token === "\n") line++;
+      if (token === "[" && start < 0) list = key;
+      if (token.length > 1 && start < 0) key = token.slice(1, -1);
+      nesting = updateNesting(nesting, token);
+      if (start >= 0 && nesting !== listNesting) continue;
+      const end = index + token.length;
       if (start >= 0) yield { text: text.slice(start, end), list, line };
       start = -1;
-      safe = { at: end, around: nesting, line };
+      checkpoint = { at: end, around: nesting, line };
     }
-    ({ around: nesting, line } = safe);
-    rest = text.slice(safe.at);
+    ({ around: nesting, line } = checkpoint);
+    rest = text.slice(checkpoint.at);
     checkRest(rest);
   }
 }
@@ -83,7 +87,7 @@ function* listItems(pieces: Iterable<string>, place: Nesting, checkRest: (rest: 
 const PREFIX_LENGTH = 200_000;
 const MAX_OBJECT_LENGTH = 1_000_000;
 
-type TakeRecord = (cells: string[], line: number) => boolean | undefined;
+type RecordHandler = (cells: string[], line: number) => boolean | undefined;
 
 /** Column with the key of a reading's list, if one object holds the lists. */
 export const LIST_COLUMN = "list";
@@ -96,36 +100,36 @@ interface ParsedObject {
 }
 
 /**
- * Passes the column names to `take` as line 0, then each object's values and end line, until it returns false. Nested keys are columns too.
- * If one object holds all readings in lists, their elements are the rows and the last column names the list.
+ * Passes the column names to `onRecord` as line 0, then each object's values and end line, until it returns false. Nested keys are columns
+ * too. If one object holds all readings in lists, their elements are the rows and the last column names the list.
  * @throws SettingError if an object is too long
  */
-export function forEachObject(pieces: Iterable<string>, fileName: string, take: TakeRecord): void {
-  let first: ParsedObject[] | undefined = [];
-  let read = 0;
+export function forEachObject(pieces: Iterable<string>, fileName: string, onRecord: RecordHandler): void {
+  let buffered: ParsedObject[] | undefined = [];
+  let charsRead = 0;
   let cellsOf = (_: ParsedObject): string[] => [];
-  const complete = entityReader();
-  const begin = (found: readonly ParsedObject[]): boolean => {
-    first = undefined;
-    const columns = inferColumns(found);
+  const fillEntity = entityReader();
+  const begin = (parsed: readonly ParsedObject[]): boolean => {
+    buffered = undefined;
+    const columns = inferColumns(parsed);
     cellsOf = columns.cellsOf;
-    return take(columns.names, 0) !== false && found.every((one) => take(cellsOf(one), one.line) !== false);
+    return onRecord(columns.names, 0) !== false && parsed.every((one) => onRecord(cellsOf(one), one.line) !== false);
   };
   for (const { text, words, list, line } of scanReadings(pieces, fileName)) {
     const values = flatten(text);
     if (values === undefined) continue;
-    complete(values);
+    fillEntity(values);
     if (list !== undefined) values.set(LIST_COLUMN, list);
     const found = { words, values, line };
-    read += text.length;
-    if (first === undefined) {
-      if (take(cellsOf(found), line) === false) return;
+    charsRead += text.length;
+    if (buffered === undefined) {
+      if (onRecord(cellsOf(found), line) === false) return;
     } else {
-      first.push(found);
-      if (read > PREFIX_LENGTH && !begin(first)) return;
+      buffered.push(found);
+      if (charsRead > PREFIX_LENGTH && !begin(buffered)) return;
     }
   }
-  if (first !== undefined && first.length > 0) begin(first);
+  if (buffered !== undefined && buffered.length > 0) begin(buffered);
 }
 
 /** Home Assistant's short histories (`minimal_response`) name the entity in the first of its states only. */
@@ -149,21 +153,22 @@ interface Reading {
 
 function* scanReadings(pieces: Iterable<string>, fileName: string): Generator<Reading> {
   const rest = pieces[Symbol.iterator]();
-  const beginning: string[] = [];
-  for (let length = 0; length < PREFIX_LENGTH; length += beginning.at(-1)!.length) {
+  const prefix: string[] = [];
+  for (let length = 0; length < PREFIX_LENGTH; length += prefix.at(-1)!.length) {
     const { done, value } = rest.next();
     if (done) break;
-    beginning.push(value);
+    prefix.push(value);
   }
-  const all = chained(beginning, rest);
-  const place: Nesting | undefined = findReadingList(beginning.join("").slice(0, PREFIX_LENGTH));
-  if (place === undefined) yield* scanObjects(all, fileName);
+  const all = chained(prefix, rest);
+  const listNesting: Nesting | undefined = findReadingList(prefix.join("").slice(0, PREFIX_LENGTH));
+  if (listNesting === undefined) yield* scanObjects(all, fileName);
   else
-    for (const listed of listItems(all, place, (text) => checkLength(text, fileName))) yield { ...listed, words: [] };
+    for (const listed of listItems(all, listNesting, (text) => checkLength(text, fileName)))
+      yield { ...listed, words: [] };
 }
 
-function* chained(beginning: readonly string[], rest: Iterator<string>): Generator<string> {
-  yield* beginning;
+function* chained(prefix: readonly string[], rest: Iterator<string>): Generator<string> {
+  yield* prefix;
   for (let next = rest.next(); !next.done; next = rest.next()) yield next.value;
 }
 
@@ -175,21 +180,21 @@ function* scanObjects(pieces: Iterable<string>, fileName: string): Generator<Rea
   for (const piece of pieces) {
     const text = rest + piece;
     let depth = 0;
-    let isText = false;
+    let inString = false;
     let lineStart = 0;
     let from = 0; // end of the last object, or start of the line
     let object = { start: 0, from, line };
     marks.lastIndex = 0;
-    for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text)) {
-      const [sign] = mark;
+    for (let token = marks.exec(text); token !== null; token = marks.exec(text)) {
+      const [sign] = token;
       if (sign === "\n") {
         line++;
-        lineStart = mark.index + 1;
-      } else if (sign === '"') isText = depth > 0 && !isText;
-      else if (isText) continue;
-      else if (sign === "{" && depth++ === 0) object = { start: mark.index, from: Math.max(from, lineStart), line };
+        lineStart = token.index + 1;
+      } else if (sign === '"') inString = depth > 0 && !inString;
+      else if (inString) continue;
+      else if (sign === "{" && depth++ === 0) object = { start: token.index, from: Math.max(from, lineStart), line };
       else if (sign === "}" && depth > 0 && --depth === 0) {
-        from = mark.index + 1;
+        from = token.index + 1;
         yield { text: text.slice(object.start, from), words: splitWords(text.slice(object.from, object.start)), line };
       }
     }
@@ -230,15 +235,15 @@ export function tryParseJson(text: string): unknown {
 }
 
 /** A column is named by its last key, or by its full path if that is ambiguous. */
-function inferColumns(found: readonly ParsedObject[]): {
+function inferColumns(objects: readonly ParsedObject[]): {
   readonly names: string[];
   readonly cellsOf: (one: ParsedObject) => string[];
 } {
-  const paths = [...new Set(found.flatMap(({ values }) => [...values.keys()]))];
+  const paths = [...new Set(objects.flatMap(({ values }) => [...values.keys()]))];
   const lastKey = (path: string) => path.slice(path.lastIndexOf(".") + 1);
   const counts = new Map<string, number>();
   for (const path of paths) counts.set(lastKey(path), (counts.get(lastKey(path)) ?? 0) + 1);
-  const words = found.reduce((most, one) => Math.max(most, one.words.length), 0);
+  const words = objects.reduce((most, one) => Math.max(most, one.words.length), 0);
   return {
     names: [
       ...Array.from({ length: words }, (_, at) => `column ${at + 1}`),

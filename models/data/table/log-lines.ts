@@ -45,24 +45,24 @@ interface LogLine {
  * Parses a line; `undefined` if it has no leading time.
  * @param yearOf supplies the year for a 0-based month if the line has none
  */
-function parseLogLine(whole: string, yearOf: (month: number) => number): LogLine | undefined {
-  const priority = PRIORITY.exec(whole);
-  const line = priority === null ? whole : whole.slice(priority[0].length);
+function parseLogLine(rawLine: string, yearOf: (month: number) => number): LogLine | undefined {
+  const priority = PRIORITY.exec(rawLine);
+  const line = priority === null ? rawLine : rawLine.slice(priority[0].length);
   const severity = priority === null ? "" : SEVERITIES[Number(priority[1]) & 7]!;
-  const whole5424 = RFC_5424.exec(line);
-  if (whole5424 !== null) {
-    const [, time, host, text = ""] = whole5424 as unknown as readonly [string, string, string, string?];
+  const rfc5424 = RFC_5424.exec(line);
+  if (rfc5424 !== null) {
+    const [, time, host, text = ""] = rfc5424 as unknown as readonly [string, string, string, string?];
     return { time, host: host === "-" ? "" : host, severity, text, head: "syslog" };
   }
-  const old = RFC_3164.exec(line);
-  const month = old === null ? -1 : MONTHS.indexOf(old[1]!);
-  if (old !== null && month >= 0) {
-    const date = `${yearOf(month)}-${twoDigits(month + 1)}-${twoDigits(Number(old[2]))}`;
-    return { time: `${date}T${old[3]}`, host: old[4]!, severity, text: old[5]!, head: "syslog" };
+  const rfc3164 = RFC_3164.exec(line);
+  const month = rfc3164 === null ? -1 : MONTHS.indexOf(rfc3164[1]!);
+  if (rfc3164 !== null && month >= 0) {
+    const date = `${yearOf(month)}-${twoDigits(month + 1)}-${twoDigits(Number(rfc3164[2]))}`;
+    return { time: `${date}T${rfc3164[3]}`, host: rfc3164[4]!, severity, text: rfc3164[5]!, head: "syslog" };
   }
-  const droid = LOGCAT.exec(line);
-  if (droid !== null) {
-    const [, month, day, clock, letter, text] = droid as unknown as readonly [string, ...string[]];
+  const logcat = LOGCAT.exec(line);
+  if (logcat !== null) {
+    const [, month, day, clock, letter, text] = logcat as unknown as readonly [string, ...string[]];
     const time = `${yearOf(Number(month) - 1)}-${month}-${day}T${clock}`;
     return { time, host: "", severity: LETTERS[letter!] ?? "info", text: text!, head: "syslog" };
   }
@@ -86,8 +86,8 @@ export function logLineReader(): (line: string) => string[] {
     return year;
   };
   return (line) => {
-    const found = parseLogLine(line, yearOf);
-    return found === undefined ? ["", "", "", line] : [found.time, found.host, found.severity, found.text];
+    const parsed = parseLogLine(line, yearOf);
+    return parsed === undefined ? ["", "", "", line] : [parsed.time, parsed.host, parsed.severity, parsed.text];
   };
 }
 
@@ -103,20 +103,20 @@ export function detectLog(beginning: string): { readonly isWithoutYear: boolean 
     isWithoutYear = true;
     return ASSUMED_YEAR;
   };
-  const found = lines.flatMap((line) => parseLogLine(line, yearOf) ?? []);
-  if (found.length < 2 || found.length < MIN_LOG_SHARE * lines.length) return undefined;
+  const parsed = lines.flatMap((line) => parseLogLine(line, yearOf) ?? []);
+  if (parsed.length < 2 || parsed.length < MIN_LOG_SHARE * lines.length) return undefined;
   // Lines with JSON payloads are read as a JSON table instead.
-  if (found.filter(({ text }) => /\{\s*"/.test(text)).length * 2 > found.length) return undefined;
-  const headed = found.filter(({ head }) => head !== "time").length;
-  if (headed * 2 < found.length && !isProse(found.map(({ text }) => text))) return undefined;
+  if (parsed.filter(({ text }) => /\{\s*"/.test(text)).length * 2 > parsed.length) return undefined;
+  const prefixedCount = parsed.filter(({ head }) => head !== "time").length;
+  if (prefixedCount * 2 < parsed.length && !isProse(parsed.map(({ text }) => text))) return undefined;
   return { isWithoutYear };
 }
 
 /** Unlike space-separated tables, prose varies in word count and has few numbers. */
 function isProse(texts: readonly string[]): boolean {
   const words = texts.map((text) => text.trim().split(/\s+/));
-  const usual = words[0]!.length;
-  const others = words.filter(({ length }) => length !== usual).length;
+  const firstLength = words[0]!.length;
+  const others = words.filter(({ length }) => length !== firstLength).length;
   const numbers = words.filter((row) => row.some((word) => /^[-+]?\d+(?:[.,]\d+)?$/.test(word))).length;
   return others * 10 >= texts.length && numbers * 2 < texts.length;
 }

@@ -16,8 +16,8 @@ export function quotedList(names: readonly string[]): string {
   return names.length > MAX_NAMES ? `${shown} and ${names.length - MAX_NAMES} more` : shown;
 }
 
-/** Returns "Did you mean …?" if a name is close to the input, else `otherwise`. */
-export function didYouMean(input: string, names: readonly string[], otherwise: string): string {
+/** Returns "Did you mean …?" if a name is close to the input, else `fallback`. */
+export function didYouMean(input: string, names: readonly string[], fallback: string): string {
   let best: string | undefined;
   let bestDistance = Math.max(2, Math.floor(input.length / 3)) + 1;
   for (const name of names) {
@@ -28,5 +28,5 @@ export function didYouMean(input: string, names: readonly string[], otherwise: s
       bestDistance = distance;
     }
   }
-  return best === undefined ? otherwise : `Did you mean ${quoted(best)}?`;
+  return best === undefined ? fallback : `Did you mean ${quoted(best)}?`;
 }

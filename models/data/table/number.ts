@@ -7,9 +7,9 @@ const DECIMAL = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/;
  * @param decimalComma whether to accept a decimal comma
  */
 export function parseDecimal(text: string, decimalComma: boolean): number {
-  const pointed = decimalComma ? text.replace(",", ".") : text;
-  if (!DECIMAL.test(pointed)) return Number.NaN;
-  const value = Number(pointed);
+  const normalized = decimalComma ? text.replace(",", ".") : text;
+  if (!DECIMAL.test(normalized)) return Number.NaN;
+  const value = Number(normalized);
   return Number.isFinite(value) ? value : Number.NaN;
 }
 
@@ -40,15 +40,15 @@ export function splitUnit(cell: string): { readonly number: string; readonly uni
 export function numberReader({ decimal, isGrouped, unit }: NumberForm): (cell: string) => number {
   const hasComma = decimal === "comma";
   const groups = hasComma ? /[.'’\s\u202F](?=\d{3}(?!\d))/g : /[,'’\s\u202F](?=\d{3}(?!\d))/g;
-  const plain = (text: string) => parseDecimal(isGrouped ? text.replace(groups, "") : text, hasComma);
+  const parse = (text: string) => parseDecimal(isGrouped ? text.replace(groups, "") : text, hasComma);
   return (cell) => {
-    const value = plain(cell);
+    const value = parse(cell);
     if (!Number.isNaN(value)) return value;
     const parts = unit === undefined ? undefined : splitUnit(cell);
-    if (parts === undefined) return plain(cell.replace("\u2212", "-"));
+    if (parts === undefined) return parse(cell.replace("\u2212", "-"));
     const scale = unitScale(parts.unit, unit);
     if (scale === undefined) return Number.NaN;
-    const number = plain(parts.number.replace("\u2212", "-"));
+    const number = parse(parts.number.replace("\u2212", "-"));
     return scale === 1 ? number : Number((number * scale).toPrecision(15));
   };
 }
@@ -108,8 +108,8 @@ export function isUnit(text: string): boolean {
 /** Extracts the unit from a column name: "Temp (°C)", "Temp [°C]", "Temp, °C (S/N 42)", "energy_wh". */
 export function unitInName(name: string): string | undefined {
   for (const [, unit] of name.matchAll(/[([]([^()[\]]+)[)\]]/g)) if (UNIT.test(unit!.trim())) return unit!.trim();
-  const behind = /[,/]\s*([^,/()[\]]+?)\s*(?:\(.*)?$/.exec(name)?.[1];
-  if (behind !== undefined && UNIT.test(behind)) return behind;
+  const trailing = /[,/]\s*([^,/()[\]]+?)\s*(?:\(.*)?$/.exec(name)?.[1];
+  if (trailing !== undefined && UNIT.test(trailing)) return trailing;
   const suffix = /_([a-z0-9]+)$/i.exec(name)?.[1]?.toLowerCase();
   return suffix !== undefined && Object.hasOwn(SUFFIXES, suffix) ? SUFFIXES[suffix] : undefined;
 }

@@ -15,38 +15,39 @@ const MAX_QUOTED = 65_536;
 export type Separator = "," | ";" | "\t" | "|" | " " | "{" | "<";
 
 /**
- * Calls `take` with the cells and last line number of each non-empty record, until it returns false. Accepts all line endings and RFC 4180
- * quoting; a quote inside an unquoted cell is literal.
+ * Calls `onRecord` with the cells and last line number of each non-empty record, until it returns false. Accepts all line endings and RFC
+ * 4180 quoting; a quote inside an unquoted cell is literal.
  * @throws SettingError for an overlong line or an unclosed quote
  */
 export function forEachRecord(
   pieces: TextChunks,
   separator: Separator,
   fileName: string,
-  take: (cells: string[], line: number) => boolean | undefined,
+  onRecord: (cells: string[], line: number) => boolean | undefined,
 ): void {
   if (separator === "{") {
-    forEachObject(pieces, fileName, take);
+    forEachObject(pieces, fileName, onRecord);
     return;
   }
   let line = 0;
   if (separator === "<") {
     const cellsOf = logLineReader();
-    const takeLogged = (text: string) => ++line > 0 && (text.trim() === "" || take(cellsOf(text), line) !== false);
-    if (take([...LOG_COLUMNS], 0) !== false) forEachLine(pieces, fileName, takeLogged);
+    const handleLogLine = (text: string) =>
+      ++line > 0 && (text.trim() === "" || onRecord(cellsOf(text), line) !== false);
+    if (onRecord([...LOG_COLUMNS], 0) !== false) forEachLine(pieces, fileName, handleLogLine);
     return;
   }
-  let open: string | undefined;
-  const takeLine = (text: string): boolean => {
+  let partialRecord: string | undefined;
+  const handleLine = (text: string): boolean => {
     line++;
-    if (open === undefined && text.trim() === "") return true;
-    const record: string = open === undefined ? text : `${open}\n${text}`;
+    if (partialRecord === undefined && text.trim() === "") return true;
+    const record: string = partialRecord === undefined ? text : `${partialRecord}\n${text}`;
     const cells = splitCells(record, separator);
     if (cells === undefined && record.length > MAX_QUOTED) throw unclosedError(line, fileName);
-    open = cells === undefined ? record : undefined;
-    return cells === undefined || take(unwrapLine(cells, separator), line) !== false;
+    partialRecord = cells === undefined ? record : undefined;
+    return cells === undefined || onRecord(unwrapLine(cells, separator), line) !== false;
   };
-  if (forEachLine(pieces, fileName, takeLine) && open !== undefined) throw unclosedError(line, fileName);
+  if (forEachLine(pieces, fileName, handleLine) && partialRecord !== undefined) throw unclosedError(line, fileName);
 }
 
 /** Some programs put quotes around whole lines. */
@@ -89,28 +90,28 @@ function quotedCells(line: string, separator: string): string[] | undefined {
 }
 
 /**
- * Calls `take` with each line (CRLF, LF or CR endings, also mixed) until it returns false.
- * @returns whether all lines were taken
+ * Calls `onLine` with each line (CRLF, LF or CR endings, also mixed) until it returns false.
+ * @returns whether all lines were processed
  */
-function forEachLine(pieces: TextChunks, fileName: string, take: (line: string) => boolean): boolean {
+function forEachLine(pieces: TextChunks, fileName: string, onLine: (line: string) => boolean): boolean {
   let rest = "";
-  let end = "";
+  let newline = "";
   let isFirst = true;
   for (const piece of pieces) {
     const text = rest + (isFirst ? piece.replace(/^\uFEFF/, "") : piece);
     isFirst = false;
-    if (end === "") end = text.includes("\n") ? "\n" : text.includes("\r") ? "\r" : "";
+    if (newline === "") newline = text.includes("\n") ? "\n" : text.includes("\r") ? "\r" : "";
     let at = 0;
-    for (let next = end === "" ? -1 : text.indexOf(end); next >= 0; next = text.indexOf(end, at)) {
+    for (let next = newline === "" ? -1 : text.indexOf(newline); next >= 0; next = text.indexOf(newline, at)) {
       if (next - at > MAX_LINE_LENGTH) throw tooLongError(fileName);
       const line = text.slice(at, next);
       at = next + 1;
-      if (!(line.includes("\r") ? splitAtReturns(line).every(take) : take(line))) return false;
+      if (!(line.includes("\r") ? splitAtReturns(line).every(onLine) : onLine(line))) return false;
     }
     rest = text.slice(at);
     if (rest.length > MAX_LINE_LENGTH) throw tooLongError(fileName);
   }
-  return rest === "" || splitAtReturns(rest).every(take);
+  return rest === "" || splitAtReturns(rest).every(onLine);
 }
 
 function splitAtReturns(line: string): readonly string[] {

@@ -14,18 +14,18 @@ export interface LogSample {
   /** Whole lines from the start. */
   readonly head: string;
   /** Whole lines from later positions, in file order. */
-  readonly later: readonly string[];
+  readonly chunks: readonly string[];
 }
 
 /** Logs up to this many characters are examined in full. */
 const MAX_UNSAMPLED = 1_000_000;
-const HEAD = 262_144;
+const HEAD_LENGTH = 262_144;
 /** Minimum lines in the head, however long they are. */
 const HEAD_LINES = 50;
-const PIECES = 100;
-const PIECE = 8192;
+const CHUNK_COUNT = 100;
+const CHUNK_LENGTH = 8192;
 /** Characters used to detect the separator. */
-const PROBE = 32_768;
+const PROBE_LENGTH = 32_768;
 
 export function toLogText(text: string): LogText {
   return { length: text.length, slice: (from, to) => text.slice(from, to), pieces: () => [text] };
@@ -33,18 +33,18 @@ export function toLogText(text: string): LogText {
 
 export function sampleLog(text: LogText): LogSample {
   const head = readHead(text).replace(/^\uFEFF/, "");
-  if (head.length >= text.length - 1) return { head, later: [] };
-  const step = (text.length - head.length) / PIECES;
-  const later = Array.from({ length: PIECES }, (_, k) => {
+  if (head.length >= text.length - 1) return { head, chunks: [] };
+  const step = (text.length - head.length) / CHUNK_COUNT;
+  const chunks = Array.from({ length: CHUNK_COUNT }, (_, k) => {
     const end = Math.floor(head.length + (k + 1) * step);
-    return wholeLines(text.slice(end - Math.min(PIECE, Math.floor(step)), end), k === PIECES - 1);
+    return wholeLines(text.slice(end - Math.min(CHUNK_LENGTH, Math.floor(step)), end), k === CHUNK_COUNT - 1);
   });
-  return { head: head.slice(0, head.lastIndexOf("\n") + 1), later };
+  return { head: head.slice(0, head.lastIndexOf("\n") + 1), chunks };
 }
 
 function readHead(text: LogText): string {
   if (text.length <= MAX_UNSAMPLED) return text.slice(0, text.length);
-  let head = text.slice(0, HEAD);
+  let head = text.slice(0, HEAD_LENGTH);
   while (
     head.length < text.length &&
     head.length < HEAD_LINES * MAX_LINE_LENGTH &&
@@ -60,9 +60,12 @@ function wholeLines(piece: string, isLast: boolean): string {
 }
 
 /** A smaller sample with the same spread. */
-export function shrinkSample({ head, later }: LogSample): LogSample {
-  if (head.length <= 2 * PROBE || head.slice(0, PROBE).split(/[\r\n]+/, HEAD_LINES).length < HEAD_LINES)
-    return { head, later: later.filter((_, at) => at % 10 === 9) };
-  const begin = head.slice(0, head.lastIndexOf("\n", PROBE) + 1);
-  return { head: begin, later: [wholeLines(head.slice(-PROBE), false), ...later.filter((_, at) => at % 10 === 9)] };
+export function shrinkSample({ head, chunks }: LogSample): LogSample {
+  if (head.length <= 2 * PROBE_LENGTH || head.slice(0, PROBE_LENGTH).split(/[\r\n]+/, HEAD_LINES).length < HEAD_LINES)
+    return { head, chunks: chunks.filter((_, at) => at % 10 === 9) };
+  const begin = head.slice(0, head.lastIndexOf("\n", PROBE_LENGTH) + 1);
+  return {
+    head: begin,
+    chunks: [wholeLines(head.slice(-PROBE_LENGTH), false), ...chunks.filter((_, at) => at % 10 === 9)],
+  };
 }

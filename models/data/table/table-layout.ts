@@ -48,28 +48,28 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
   const head = dropRepeatedHeaders(parseRows(sample.head, separator));
   // JSON columns can only be determined from the start of the file.
   const later =
-    separator === "json" ? [] : dropRepeatedHeaders(sample.later.flatMap((text) => parseRows(text, separator)));
+    separator === "json" ? [] : dropRepeatedHeaders(sample.chunks.flatMap((text) => parseRows(text, separator)));
   const width = commonWidth([...head.slice(-SAMPLE_ROWS), ...later.slice(-SAMPLE_ROWS)]);
   if (width < 2) return undefined;
-  const wide = [...head, ...later].filter(({ cells }) => cells.length >= width);
+  const fullRows = [...head, ...later].filter(({ cells }) => cells.length >= width);
   // Use the second half, since headers and preambles come first.
-  const judged = wide.slice(Math.max(wide.length >> 1, wide.length - SAMPLE_ROWS));
-  const kinds = Array.from({ length: width }, (_, at) => columnKind(judged.map(({ cells }) => cells[at]!)));
+  const sampleRows = fullRows.slice(Math.max(fullRows.length >> 1, fullRows.length - SAMPLE_ROWS));
+  const kinds = Array.from({ length: width }, (_, at) => columnKind(sampleRows.map(({ cells }) => cells[at]!)));
   const start = head.findIndex(({ cells }) => isDataRow(cells, kinds));
   if (start < 0) return undefined;
-  const above = findHeader(head.slice(0, start), kinds);
-  const first = above.top ?? head[start]!;
-  const names = distinctNames(columnNames(above.names?.cells ?? [], first.cells));
+  const header = findHeader(head.slice(0, start), kinds);
+  const first = header.top ?? head[start]!;
+  const names = distinctNames(columnNames(header.names?.cells ?? [], first.cells));
   const rows = [...head.slice(start), ...later].filter(({ cells }) => cells.length >= Math.min(2, width));
   const columns = names.map((name, index) => {
     const cells = rows.map((row) => row.cells[index] ?? "");
-    return { name, index, unit: above.units[index], cells, kind: columnKind(cells) };
+    return { name, index, unit: header.units[index], cells, kind: columnKind(cells) };
   });
   const last = columns.at(-1)!;
-  const isNameless = last.name === `column ${columns.length}` && columns.length > (above.names?.cells.length ?? 0);
+  const isNameless = last.name === `column ${columns.length}` && columns.length > (header.names?.cells.length ?? 0);
   return {
-    ...{ separator, columns, names: above.names?.line ?? 0, data: first.line, first: head[start]!.cells },
-    isOverfull: above.names !== undefined && isNameless && last.kind !== "gap" && last.kind !== "text",
+    ...{ separator, columns, names: header.names?.line ?? 0, data: first.line, first: head[start]!.cells },
+    isOverfull: header.names !== undefined && isNameless && last.kind !== "gap" && last.kind !== "text",
   };
 }
 
@@ -107,21 +107,21 @@ function commonWidth(records: readonly Row[]): number {
 export function columnKind(cells: readonly string[]): CellKind {
   const counts = { date: 0, clock: 0, number: 0, gap: 0, text: 0 };
   for (const cell of cells) counts[cellKind(cell)]++;
-  const held = cells.length - counts.gap;
-  if (held === 0) return "gap";
-  return (["date", "clock", "number"] as const).find((kind) => counts[kind] >= MAJORITY * held) ?? "text";
+  const filledCount = cells.length - counts.gap;
+  if (filledCount === 0) return "gap";
+  return (["date", "clock", "number"] as const).find((kind) => counts[kind] >= MAJORITY * filledCount) ?? "text";
 }
 
 /** Whether the time and number cells match their columns, and at least one is present. */
 function isDataRow(cells: readonly string[], kinds: readonly CellKind[]): boolean {
-  let isAnything = false;
+  let hasMatch = false;
   for (const [at, kind] of kinds.entries()) {
     if (kind === "text" || kind === "gap") continue;
-    const here = cellKind(cells[at] ?? "");
-    if (here === kind) isAnything = true;
-    else if (here !== "gap" || kind === "date") return false;
+    const actual = cellKind(cells[at] ?? "");
+    if (actual === kind) hasMatch = true;
+    else if (actual !== "gap" || kind === "date") return false;
   }
-  return isAnything;
+  return hasMatch;
 }
 
 /** The lines above the first fully valid row. */
@@ -133,18 +133,18 @@ interface Header {
 }
 
 /** Only unit rows may come between the names and the data. */
-function findHeader(above: readonly Row[], kinds: readonly CellKind[]): Header {
+function findHeader(preamble: readonly Row[], kinds: readonly CellKind[]): Header {
   let units: readonly (string | undefined)[] = [];
-  let top: Row | undefined;
-  for (const [at, record] of [...above.entries()].reverse()) {
-    if (hasTime(record.cells, kinds)) top = record;
-    else if (at > 0 && isUnitRow(record.cells) && isNameRow(above[at - 1]!.cells, kinds)) {
-      const found = record.cells.map((cell) => cell.replace(/^[[(]|[\])]$/g, ""));
-      if (found.some((cell) => cell !== "" && !/^(avg|smp|min|max|std|tot)$/i.test(cell))) units = found;
-    } else if (isNameRow(record.cells, kinds)) return { names: record, units, top };
+  let firstDataRow: Row | undefined;
+  for (const [at, record] of [...preamble.entries()].reverse()) {
+    if (hasTime(record.cells, kinds)) firstDataRow = record;
+    else if (at > 0 && isUnitRow(record.cells) && isNameRow(preamble[at - 1]!.cells, kinds)) {
+      const unitCells = record.cells.map((cell) => cell.replace(/^[[(]|[\])]$/g, ""));
+      if (unitCells.some((cell) => cell !== "" && !/^(avg|smp|min|max|std|tot)$/i.test(cell))) units = unitCells;
+    } else if (isNameRow(record.cells, kinds)) return { names: record, units, top: firstDataRow };
     else if (!record.cells[0]!.startsWith("#")) break;
   }
-  return { names: undefined, units: [], top };
+  return { names: undefined, units: [], top: firstDataRow };
 }
 
 /** Kinds of the cells that identify a data row: its dates, or else its first number. */
@@ -157,9 +157,11 @@ function keyCellKinds(cells: readonly string[], kinds: readonly CellKind[]): rea
 
 /** Whether a row has a time, even if other cells are malformed. */
 function hasTime(cells: readonly string[], kinds: readonly CellKind[]): boolean {
-  const found = keyCellKinds(cells, kinds);
+  const keyKinds = keyCellKinds(cells, kinds);
   return (
-    cells.length >= kinds.length && found.length > 0 && found.every((kind) => kind === "date" || kind === "number")
+    cells.length >= kinds.length &&
+    keyKinds.length > 0 &&
+    keyKinds.every((kind) => kind === "date" || kind === "number")
   );
 }
 
@@ -170,9 +172,9 @@ function isUnitRow(cells: readonly string[]): boolean {
 /** A name row has text in the time columns, and fills at least half of all columns. */
 function isNameRow(cells: readonly string[], kinds: readonly CellKind[]): boolean {
   if (/^sep=/i.test(cells[0]!)) return false;
-  const found = keyCellKinds(cells, kinds);
-  const named = kinds.filter((_, at) => (cells[at] ?? "") !== "").length;
-  return found.length > 0 && found.every((kind) => kind === "text") && named * 2 >= kinds.length;
+  const keyKinds = keyCellKinds(cells, kinds);
+  const namedCount = kinds.filter((_, at) => (cells[at] ?? "") !== "").length;
+  return keyKinds.length > 0 && keyKinds.every((kind) => kind === "text") && namedCount * 2 >= kinds.length;
 }
 
 /** `date`: with or without a time of day. `clock`: time of day or elapsed time. `number`: with an optional unit. `gap`: no reading. */

@@ -149,15 +149,15 @@ function twoDigits(text: string, at: number): number {
 
 /**
  * Parses times of day. A jump of over 12 h against the row order crosses midnight.
- * @param way 1 if time ascends
+ * @param direction 1 if time ascends
  */
-function clockReader(way: 1 | -1): ReadTime {
+function clockReader(direction: 1 | -1): ReadTime {
   let dayUs = 0;
   let lastUs: number | undefined;
   return (cell) => {
     const us = parseTimeOfDay(cell)?.us ?? Number.NaN;
     if (Number.isNaN(us)) return us;
-    if (lastUs !== undefined && way * (us - lastUs) < -US_PER_DAY / 2) dayUs += way * US_PER_DAY;
+    if (lastUs !== undefined && direction * (us - lastUs) < -US_PER_DAY / 2) dayUs += direction * US_PER_DAY;
     lastUs = us;
     return dayUs + us;
   };
@@ -186,6 +186,6 @@ function numericTimeUs(cell: string, { unitUs, originUs }: TimeScale): number {
   const us = originUs + Number(cell.replace(",", ".")) * unitUs;
   const second = Math.round(us / 1e6) * 1e6;
   const isDays = originUs !== 0;
-  const read = isDays && Math.abs(us - second) < SNAP_US ? second : Math.round(us);
-  return Number.isSafeInteger(read) ? read : Number.NaN;
+  const timeUs = isDays && Math.abs(us - second) < SNAP_US ? second : Math.round(us);
+  return Number.isSafeInteger(timeUs) ? timeUs : Number.NaN;
 }

@@ -26,8 +26,8 @@ const FIRST_UNREADABLE = 1e13;
 export function parseTimestampUs(text: string, decimalComma: boolean): number {
   const iso = ISO_8601.exec(text);
   if (iso !== null) return civilUs(iso.slice(1));
-  const points = DAY_MONTH_YEAR.exec(text);
-  if (points !== null) return civilUs([points[3], points[2], points[1], ...points.slice(4)]);
+  const dotted = DAY_MONTH_YEAR.exec(text);
+  if (dotted !== null) return civilUs([dotted[3], dotted[2], dotted[1], ...dotted.slice(4)]);
   const epoch = parseDecimal(text, decimalComma);
   return epochUs(epoch);
 }

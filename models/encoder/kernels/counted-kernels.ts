@@ -23,21 +23,21 @@ export interface NumericArray {
 }
 
 /** Computes a dot product: one multiply-accumulate per component. */
-export function dotProduct(a: NumericArray, b: NumericArray, tally: WorkCounter): number {
+export function dotProduct(a: NumericArray, b: NumericArray, counter: WorkCounter): number {
   let sum = 0;
   for (let i = 0; i < a.length; i++) {
     sum += a[i] * b[i];
-    tally.operations += 2;
-    tally.bytes += a.BYTES_PER_ELEMENT + b.BYTES_PER_ELEMENT;
+    counter.operations += 2;
+    counter.bytes += a.BYTES_PER_ELEMENT + b.BYTES_PER_ELEMENT;
   }
   return sum;
 }
 
 /** Returns the cost of comparing two vectors at one byte per component. */
 export function comparisonWork(dimensions: number): Work {
-  const tally = new WorkCounter();
-  dotProduct(new Int8Array(dimensions), new Int8Array(dimensions), tally);
-  return tally.work;
+  const counter = new WorkCounter();
+  dotProduct(new Int8Array(dimensions), new Int8Array(dimensions), counter);
+  return counter.work;
 }
 
 /** Precomputed mapping: level = (value − low) × levels per unit. */
@@ -56,23 +56,23 @@ export interface LevelScale {
  */
 export function encodeAndCompare(
   value: number,
-  { low, levelsAUnit, flipsALevel }: LevelScale,
+  { low, levelsAUnit: levelsPerUnit, flipsALevel: flipsPerLevel }: LevelScale,
   base: NumericArray,
   last: NumericArray,
   output: NumericArray,
-  tally: WorkCounter,
+  counter: WorkCounter,
 ): number {
-  const level = Math.floor((value - low) * levelsAUnit + 0.5);
-  tally.operations += 3;
-  const flipped = level * flipsALevel;
+  const level = Math.floor((value - low) * levelsPerUnit + 0.5);
+  counter.operations += 3;
+  const flipped = level * flipsPerLevel;
   let sum = 0;
   for (let i = 0; i < base.length; i++) {
     // One conditional negation (counted even if the sign stays) and one multiply-accumulate.
     const component = i < flipped ? -base[i] : +base[i];
     output[i] = component;
     sum += component * last[i];
-    tally.operations += 3;
-    tally.bytes += base.BYTES_PER_ELEMENT + last.BYTES_PER_ELEMENT + output.BYTES_PER_ELEMENT;
+    counter.operations += 3;
+    counter.bytes += base.BYTES_PER_ELEMENT + last.BYTES_PER_ELEMENT + output.BYTES_PER_ELEMENT;
   }
   return sum;
 }

@@ -52,33 +52,33 @@ export function multiplyTernary(
   matrix: Omit<TernaryMatrix, "bytes">,
   input: NumericArray,
   output: NumericArray,
-  tally: WorkCounter,
+  counter: WorkCounter,
 ): void {
-  const { planes, wordsPerRow: wordsARow, rows } = matrix;
+  const { planes, wordsPerRow, rows } = matrix;
   for (let row = 0; row < rows; row++) {
     let sum = 0;
-    for (let word = 0; word < wordsARow; word++) {
-      const at = 2 * (row * wordsARow + word);
+    for (let word = 0; word < wordsPerRow; word++) {
+      const at = 2 * (row * wordsPerRow + word);
       const first = word * BITS;
       let plus = planes[at];
       let minus = planes[at + 1];
-      tally.bytes += 2 * WORD_BYTES;
+      counter.bytes += 2 * WORD_BYTES;
       while (plus !== 0) {
         const bit = HIGHEST_BIT - Math.clz32(plus);
         plus ^= 1 << bit;
         sum += input[first + bit];
-        tally.operations += 3;
-        tally.bytes += input.BYTES_PER_ELEMENT;
+        counter.operations += 3;
+        counter.bytes += input.BYTES_PER_ELEMENT;
       }
       while (minus !== 0) {
         const bit = HIGHEST_BIT - Math.clz32(minus);
         minus ^= 1 << bit;
         sum -= input[first + bit];
-        tally.operations += 3;
-        tally.bytes += input.BYTES_PER_ELEMENT;
+        counter.operations += 3;
+        counter.bytes += input.BYTES_PER_ELEMENT;
       }
     }
     output[row] = sum;
-    tally.bytes += output.BYTES_PER_ELEMENT;
+    counter.bytes += output.BYTES_PER_ELEMENT;
   }
 }

@@ -38,9 +38,9 @@ export class TextCodebook implements Encoder {
     this.language = language;
     this.dimensions = components[0].length;
     this.#codewords = components.map((one) => ({ components: one }));
-    components.forEach((one, number) => {
+    components.forEach((one, index) => {
       const key = componentsKey(one);
-      if (!this.#indexByComponents.has(key)) this.#indexByComponents.set(key, number);
+      if (!this.#indexByComponents.has(key)) this.#indexByComponents.set(key, index);
     });
     this.work = meanWork(works, comparisonWork(this.dimensions));
   }
@@ -70,12 +70,12 @@ export class TextCodebook implements Encoder {
 
   #nearest(components: Int8Array): number {
     let nearest = Number.NaN;
-    let least = ORTHOGONAL_DISTANCE;
-    this.#codewords.forEach((codeword, number) => {
+    let minDistance = ORTHOGONAL_DISTANCE;
+    this.#codewords.forEach((codeword, index) => {
       const distance = cosineDistance(codeword.components, components);
-      if (distance >= least) return;
-      least = distance;
-      nearest = number;
+      if (distance >= minDistance) return;
+      minDistance = distance;
+      nearest = index;
     });
     return nearest;
   }
@@ -89,8 +89,8 @@ function componentsKey(components: Int8Array): string {
 }
 
 function meanWork(works: readonly Work[], comparison: Work): Work {
-  const mean = (of: (work: Work) => number) =>
-    Math.round(works.reduce((sum, work) => sum + of(work), 0) / works.length + of(comparison));
+  const mean = (select: (work: Work) => number) =>
+    Math.round(works.reduce((sum, work) => sum + select(work), 0) / works.length + select(comparison));
   return {
     operations: mean((work) => work.operations),
     bytes: mean((work) => work.bytes),

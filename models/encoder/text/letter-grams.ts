@@ -34,30 +34,30 @@ export class LetterGrams implements MeaningEncoder {
   }
 
   /** Encodes one text; all zeros if it has no letters. */
-  vectorOf(text: string, tally = new WorkCounter()): Float32Array {
+  vectorOf(text: string, counter = new WorkCounter()): Float32Array {
     const vector = new Float32Array(this.dimensions);
     const letters = normalisedCodePoints(text);
     for (let first = 0; first + GRAM_LENGTH <= letters.length; first++) {
-      tally.bytes++; // only the trigram's newest letter is loaded
-      this.#add(hashTrigram(letters, first, tally), vector, tally);
+      counter.bytes++; // only the trigram's newest letter is loaded
+      this.#add(hashTrigram(letters, first, counter), vector, counter);
     }
     return vector;
   }
 
   workOf(text: string): Work {
-    const tally = new WorkCounter();
-    this.vectorOf(text, tally);
-    return tally.work;
+    const counter = new WorkCounter();
+    this.vectorOf(text, counter);
+    return counter.work;
   }
 
-  #add(hash: number, vector: Float32Array, tally: WorkCounter): void {
+  #add(hash: number, vector: Float32Array, counter: WorkCounter): void {
     for (let entry = 0; entry < ENTRIES; entry++) {
       const bits = (hash >>> (entry * BITS_PER_ENTRY)) & 0xffff;
       const sign = (bits & 1) === 0 ? 1 : -1;
       vector[((bits >>> 1) * this.dimensions) >>> (BITS_PER_ENTRY - 1)] += sign;
       // Two to extract the entry, two for the sign, three for the index, one to add.
-      tally.operations += 8;
-      tally.bytes += 2 * COMPONENT_BYTES;
+      counter.operations += 8;
+      counter.bytes += 2 * COMPONENT_BYTES;
     }
   }
 }
@@ -73,13 +73,13 @@ function normalisedCodePoints(text: string): readonly number[] {
 }
 
 /** FNV-1a (http://www.isthe.com/chongo/tech/comp/fnv/) followed by MurmurHash3's finaliser, since FNV's high bits mix poorly. */
-function hashTrigram(letters: readonly number[], first: number, tally: WorkCounter): number {
+function hashTrigram(letters: readonly number[], first: number, counter: WorkCounter): number {
   let hash = 0x811c9dc5;
   for (let i = first; i < first + GRAM_LENGTH; i++) {
     hash = Math.imul(hash ^ letters[i], 0x01000193);
-    tally.operations += 2;
+    counter.operations += 2;
   }
-  tally.operations += 8; // for the next three lines
+  counter.operations += 8; // for the next three lines
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
   return hash ^ (hash >>> 16);

@@ -28,9 +28,9 @@ export class ProjectedEncoder implements MeaningEncoder {
     this.dimensions = dimensions;
     this.#encoder = encoder;
     this.#matrix = new TernaryMatrix(randomTrits(KEY, dimensions * encoder.dimensions), dimensions, encoder.dimensions);
-    const tally = new WorkCounter();
-    this.#project(new Float32Array(encoder.dimensions), tally);
-    this.#work = tally.work;
+    const counter = new WorkCounter();
+    this.#project(new Float32Array(encoder.dimensions), counter);
+    this.#work = counter.work;
   }
 
   async vectorsOf(texts: readonly string[]): Promise<readonly Float32Array[]> {
@@ -49,9 +49,9 @@ export class ProjectedEncoder implements MeaningEncoder {
   }
 
   /** Quantises first, because integer sums are exact in any order. */
-  #project(vector: Float32Array, tally: WorkCounter): Float32Array {
+  #project(vector: Float32Array, counter: WorkCounter): Float32Array {
     const output = new Int32Array(this.dimensions);
-    multiplyTernary(this.#matrix, quantise(vector, { kind: "steps" }), output, tally);
+    multiplyTernary(this.#matrix, quantise(vector, { kind: "steps" }), output, counter);
     return Float32Array.from(output);
   }
 }

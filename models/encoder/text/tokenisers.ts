@@ -21,10 +21,10 @@ export function createUnigramTokeniser(pieces: readonly (readonly [piece: string
   const vocabulary = new Map(
     pieces.slice(CONTROL_TOKENS).map(([piece, score], at) => [piece, { number: at + CONTROL_TOKENS, score }]),
   );
-  const longest = pieces.reduce((most, [piece]) => Math.max(most, piece.length), 0);
+  const maxLength = pieces.reduce((most, [piece]) => Math.max(most, piece.length), 0);
   return (text) => {
-    const plain = text.normalize("NFKC");
-    return plain === "" ? [] : viterbiTokens(BLANK + plain.replaceAll(" ", BLANK), vocabulary, longest);
+    const normalised = text.normalize("NFKC");
+    return normalised === "" ? [] : viterbiTokens(BLANK + normalised.replaceAll(" ", BLANK), vocabulary, maxLength);
   };
 }
 
@@ -40,20 +40,20 @@ interface Path extends Piece {
 }
 
 /** Finds the piece sequence with the highest total score. A character that starts no piece becomes the unknown token. */
-function viterbiTokens(text: string, vocabulary: ReadonlyMap<string, Piece>, longest: number): readonly number[] {
+function viterbiTokens(text: string, vocabulary: ReadonlyMap<string, Piece>, maxLength: number): readonly number[] {
   const paths: (Path | undefined)[] = new Array(text.length + 1);
   for (let from = 0; from < text.length; from++) {
-    const before = from === 0 ? 0 : paths[from]?.score;
-    if (before === undefined) continue;
+    const prefixScore = from === 0 ? 0 : paths[from]?.score;
+    if (prefixScore === undefined) continue;
     let isKnown = false;
-    for (let to = from + 1; to <= Math.min(text.length, from + longest); to++) {
+    for (let to = from + 1; to <= Math.min(text.length, from + maxLength); to++) {
       const piece = vocabulary.get(text.slice(from, to));
       if (piece === undefined) continue;
       isKnown = true;
-      relax(paths, to, { from, number: piece.number, score: before + piece.score });
+      relax(paths, to, { from, number: piece.number, score: prefixScore + piece.score });
     }
     const next = from + (text.codePointAt(from)! > 0xffff ? 2 : 1);
-    if (!isKnown) relax(paths, next, { from, number: UNKNOWN_PIECE, score: before });
+    if (!isKnown) relax(paths, next, { from, number: UNKNOWN_PIECE, score: prefixScore });
   }
   return backtrack(paths);
 }
@@ -66,12 +66,12 @@ function relax(paths: (Path | undefined)[], to: number, path: Path): void {
 
 /** Consecutive unknown characters collapse into one token. */
 function backtrack(paths: readonly (Path | undefined)[]): readonly number[] {
-  const numbers: number[] = [];
+  const ids: number[] = [];
   for (let at = paths.length - 1; at > 0; at = paths[at]!.from) {
-    const { number } = paths[at]!;
-    if (number !== UNKNOWN_PIECE || numbers.at(-1) !== UNKNOWN_PIECE) numbers.push(number);
+    const { number: id } = paths[at]!;
+    if (id !== UNKNOWN_PIECE || ids.at(-1) !== UNKNOWN_PIECE) ids.push(id);
   }
-  return numbers.reverse();
+  return ids.reverse();
 }
 
 /**
@@ -79,12 +79,12 @@ function backtrack(paths: readonly (Path | undefined)[]): readonly number[] {
  * @param words the first is padding, the second the unknown token
  */
 export function createWordTokeniser(words: readonly string[]): Tokeniser {
-  const numbers = new Map(words.map((word, number) => [word, number]));
+  const ids = new Map(words.map((word, id) => [word, id]));
   return (text) =>
     text
       .toLowerCase()
       .replaceAll(/[!-/:-@[-`{-~]/g, "")
       .split(/\s+/)
       .filter((word) => word !== "")
-      .map((word) => numbers.get(word) ?? UNKNOWN_WORD);
+      .map((word) => ids.get(word) ?? UNKNOWN_WORD);
 }

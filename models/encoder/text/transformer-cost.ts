@@ -21,13 +21,10 @@ export interface TransformerShape {
 export const MINI_LM: TransformerShape = { layers: 6, width: 384, inner: 1536, bitsPerWeight: 8 };
 
 /** Returns the cost of encoding `tokens` tokens with one-byte activations. Weights are read once for all tokens. */
-export function transformerWork(
-  { layers, width, inner, bitsPerWeight: bitsAWeight }: TransformerShape,
-  tokens: number,
-): Work {
+export function transformerWork({ layers, width, inner, bitsPerWeight }: TransformerShape, tokens: number): Work {
   const weights = layers * (4 * width * width + 2 * width * inner);
   const comparisons = layers * 2 * tokens * tokens * width;
-  const modelBytes = Math.ceil((weights * bitsAWeight) / BITS_PER_BYTE);
+  const modelBytes = Math.ceil((weights * bitsPerWeight) / BITS_PER_BYTE);
   // Each product reads its input and writes its output: four times width and width, inner and width, twice tokens and width.
   const activations = layers * tokens * (8 * width + 2 * (width + inner) + 2 * (tokens + width));
   return {

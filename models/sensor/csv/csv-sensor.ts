@@ -44,8 +44,8 @@ export function detectStateChanges(timesUs: Float64Array, values: Float64Array, 
   let beganUs = 0;
   for (let k = 0; k < values.length; k++) {
     const timeUs = timesUs[k]!;
-    const moved = values[k]! - held;
-    const newSide = Math.abs(moved) > change ? Math.sign(moved) : 0;
+    const delta = values[k]! - held;
+    const newSide = Math.abs(delta) > change ? Math.sign(delta) : 0;
     const wasAbsent = k > 0 && timeUs - timesUs[k - 1]! > absentAfterUs;
     if (newSide !== side || wasAbsent) beganUs = timeUs;
     side = newSide;

@@ -56,15 +56,15 @@ export function traceWarnings(input: TraceWarningInput): string[] {
 }
 
 function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceWarningInput): string[] {
-  const { outOfOrder, alike, restarts } = recordings;
+  const { outOfOrder, duplicates, restarts } = recordings;
   const warnings: string[] = [];
   const { skipped, emptyCount } = rows;
   if (skipped.count > 0) {
     const what = emptyCount === skipped.count ? `missing ${noun}` : "unreadable row";
     warnings.push(`${fileName}: ${counted(skipped.count, what)} left out (${skipped}).`);
   }
-  const many = (outOfOrder.count + alike.count) * 10 > rows.timesUs.length;
-  const isUnexplained = many && rows.nodes === undefined && rows.likelyNodeColumn === undefined;
+  const isFrequent = (outOfOrder.count + duplicates.count) * 10 > rows.timesUs.length;
+  const isUnexplained = isFrequent && rows.nodes === undefined && rows.likelyNodeColumn === undefined;
   const hint = isUnexplained ? " If the file holds several nodes, node: names the column that identifies them." : "";
   if (restarts.count > 0)
     warnings.push(
@@ -75,15 +75,15 @@ function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceWarningI
       `${fileName}: ${counted(outOfOrder.count, noun)} with times that the log had reached before (${outOfOrder}), as after a clock was set back; kept in the file's order, 1 µs apart.${hint}`,
     );
   }
-  if (alike.count > 0) {
+  if (duplicates.count > 0) {
     warnings.push(
-      `${fileName}: ${counted(alike.count, noun)} stamped like the one before (${alike}); spread evenly until the next possible timestamp.${hint}`,
+      `${fileName}: ${counted(duplicates.count, noun)} stamped like the one before (${duplicates}); spread evenly until the next possible timestamp.${hint}`,
     );
   }
   if (rows.likelyNodeColumn !== undefined) {
-    const { name, texts } = rows.likelyNodeColumn;
+    const { name, distinctCount } = rows.likelyNodeColumn;
     warnings.push(
-      `${fileName}: the column ${quoted(name)} seems to identify ${texts} nodes, and all rows are taken for one node's; if so, write sensor.node: ${name}.`,
+      `${fileName}: the column ${quoted(name)} seems to identify ${distinctCount} nodes, and all rows are taken for one node's; if so, write sensor.node: ${name}.`,
     );
   }
   const nodesWithoutRows = rows.nodeNames?.filter((_, n) => traces[n]?.timesUs.length === 0) ?? [];

@@ -35,15 +35,15 @@ export interface ReplayLog extends Pick<TraceWarningInput, "fileName" | "rows" |
  * @throws SettingError if the speedup or the parts do not fit the log
  */
 export function logSensor(log: ReplayLog): Sensor {
-  const { fileName, rows, recordings, toldOf, speedup, parts, listed, noun } = log;
+  const { fileName, rows, recordings, toldOf: annotate, speedup, parts, listed, noun } = log;
   const periodUs = scaledPeriod(recordings, speedup);
   if (parts !== undefined) checkParts(parts, recordings, fileName);
-  const played = parts === undefined ? recordings.nodes : recordings.nodes.map((one) => excerptRecording(one, parts));
+  const replayed = parts === undefined ? recordings.nodes : recordings.nodes.map((one) => excerptRecording(one, parts));
   const traces = recordings.nodes.map((recording, n): Trace => {
-    const annotations = toldOf(recording, n);
+    const annotations = annotate(recording, n);
     const { windows, messages } = parts === undefined ? annotations : excerptAnnotations(recording, annotations, parts);
     return {
-      ...createTrace(played[n]!, speedup, windows),
+      ...createTrace(replayed[n]!, speedup, windows),
       messages,
       log: createLogMapping(log, recording, annotations, n),
     };
@@ -51,7 +51,7 @@ export function logSensor(log: ReplayLog): Sensor {
   const lastUs = traces.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1) ?? 0), 0);
   const lengthUs =
     parts === undefined ? lastUs + periodUs : Math.max(lastUs + 1, Math.ceil(totalExcerptUs(parts) / speedup));
-  const gaps = findGaps({ nodes: played }, ABSENT_PERIODS * recordings.periodUs);
+  const gaps = findGaps({ nodes: replayed }, ABSENT_PERIODS * recordings.periodUs);
   return {
     durationUs: lengthUs,
     nodeNames: rows.nodeNames,
@@ -61,8 +61,8 @@ export function logSensor(log: ReplayLog): Sensor {
     assumptions: (sensingNodes) =>
       rows.nodeNames === undefined && sensingNodes > 1 ? [sharedLogAssumption(sensingNodes)] : [],
     series(nodeName, nodeIndex, _key, phaseUs, durationUs): SensorSeries {
-      const { trace, aheadUs } = traceAndOffset(nodeName, nodeIndex);
-      return traceSeries(trace, { lengthUs, shiftUs: (phaseUs + lengthUs - aheadUs) % lengthUs, durationUs });
+      const { trace, aheadUs: offsetUs } = traceAndOffset(nodeName, nodeIndex);
+      return traceSeries(trace, { lengthUs, shiftUs: (phaseUs + lengthUs - offsetUs) % lengthUs, durationUs });
     },
   };
 
@@ -101,12 +101,12 @@ function createLogMapping(
 /** The period in simulation time. Throws unless integer microseconds can represent both the period and the file's length. */
 function scaledPeriod({ nodes, periodUs }: Recordings, speedup: number): number {
   const longestUs = nodes.reduce((longest, { timesUs }) => Math.max(longest, timesUs.at(-1)!), 0) + periodUs;
-  const least = longestUs / Number.MAX_SAFE_INTEGER;
-  if (periodUs / speedup >= 1 && speedup >= least) return Math.floor(periodUs / speedup);
+  const minSpeedup = longestUs / Number.MAX_SAFE_INTEGER;
+  if (periodUs / speedup >= 1 && speedup >= minSpeedup) return Math.floor(periodUs / speedup);
   throw new SettingError({
     path: "speedup",
     found: `${speedup}, with ${periodUs / 1e6} s between samples and ${longestUs / 1e6} s in all`,
-    expected: `from ${least} to ${periodUs}, so that whole microseconds up to 285 years can tell the samples apart`,
+    expected: `from ${minSpeedup} to ${periodUs}, so that whole microseconds up to 285 years can tell the samples apart`,
   });
 }
 

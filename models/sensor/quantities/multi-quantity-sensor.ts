@@ -85,18 +85,18 @@ function createLogSensor(file: string, settings: LogSettings, context: SensorCon
   const [first, ...others] = settings.quantities.map(({ name }) => name);
   const columns = { timestamp, value: first!, valueSetting: "quantities", quantities: others, node, event } as const;
   const format = settings.format ?? defaultFormat(pieces, fileName, columns);
-  const read = new RowCollector(settings.quantities, numberReader({ ...format, isGrouped: format.grouped }));
-  const rows = readRows(pieces, fileName, columns, format, read.row);
-  const straight = toRecordings(rows, fileName, format);
-  const quantities = read.quantities();
-  const readings = read.readings();
+  const collector = new RowCollector(settings.quantities, numberReader({ ...format, isGrouped: format.grouped }));
+  const rows = readRows(pieces, fileName, columns, format, collector.readRow);
+  const unpacked = toRecordings(rows, fileName, format);
+  const quantities = collector.quantities();
+  const readings = collector.readings();
   const count = settings.quantities.length;
-  const numberOf = (row: number) => quantities.numberOf(readings.subarray(row * count, (row + 1) * count));
-  const numbered = straight.nodes.map((recording) => ({ ...recording, values: recording.values.map(numberOf) }));
-  const recordings = { ...straight, nodes: numbered };
-  const meanings = { nameOf: read.events.nameOf, isAbout: () => true };
+  const packRow = (row: number) => quantities.numberOf(readings.subarray(row * count, (row + 1) * count));
+  const packedNodes = unpacked.nodes.map((recording) => ({ ...recording, values: recording.values.map(packRow) }));
+  const recordings = { ...unpacked, nodes: packedNodes };
+  const meanings = { nameOf: collector.events.nameOf, isAbout: () => true };
   const annotate = (recording: Recording) => {
-    const subjects = event === undefined ? undefined : read.events.subjectsOf(recording);
+    const subjects = event === undefined ? undefined : collector.events.subjectsOf(recording);
     const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
     return { windows, messages: { quantities, subjects, meanings } };
   };
@@ -116,26 +116,26 @@ function createLogSensor(file: string, settings: LogSettings, context: SensorCon
 /** Collects each row's readings. A row's value is its index until all ranges are known. */
 class RowCollector {
   readonly events = new EventColumn();
-  readonly #measured: readonly QuantitySpec[];
+  readonly #specs: readonly QuantitySpec[];
   readonly #extents: readonly ReadingRange[];
   readonly #readings = new GrowingArray((length) => new Float64Array(length));
-  readonly #numberOf: (cell: string) => number;
+  readonly #parseNumber: (cell: string) => number;
 
-  constructor(measured: readonly QuantitySpec[], numberOf: (cell: string) => number) {
-    this.#measured = measured;
-    this.#extents = measured.map(() => new ReadingRange());
-    this.#numberOf = numberOf;
+  constructor(specs: readonly QuantitySpec[], numberOf: (cell: string) => number) {
+    this.#specs = specs;
+    this.#extents = specs.map(() => new ReadingRange());
+    this.#parseNumber = numberOf;
   }
 
   /** Returns NaN if any quantity is missing. */
-  readonly row: CellReader = (cell, event, line, others) => {
-    const readings = [cell, ...others].map(this.#numberOf);
+  readonly readRow: CellReader = (cell, event, line, others) => {
+    const readings = [cell, ...others].map(this.#parseNumber);
     if (readings.some(Number.isNaN)) return Number.NaN;
     readings.forEach((reading, i) => {
       this.#extents[i]!.add(reading);
       this.#readings.push(reading);
     });
-    this.events.take(event, line);
+    this.events.addCell(event, line);
     return this.#readings.length / readings.length - 1;
   };
 
@@ -145,9 +145,9 @@ class RowCollector {
   }
 
   quantities(): PackedQuantities {
-    const most = maxStepsPerQuantity(this.#measured.length);
+    const maxSteps = maxStepsPerQuantity(this.#specs.length);
     return new PackedQuantities(
-      this.#measured.map(({ name, unit = "", range }, i) => ({ name, unit, range, ...this.#extents[i]!.steps(most) })),
+      this.#specs.map(({ name, unit = "", range }, i) => ({ name, unit, range, ...this.#extents[i]!.steps(maxSteps) })),
     );
   }
 }

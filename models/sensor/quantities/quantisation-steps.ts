@@ -19,11 +19,11 @@ export class ReadingRange {
     while (this.#perUnit < MAX_STEPS_PER_UNIT && !isNearInteger(reading * this.#perUnit)) this.#perUnit *= 10;
   }
 
-  /** Lossless if `most` steps suffice, otherwise `most` uniform steps. */
-  steps(most: number): Pick<QuantisedQuantity, "low" | "step" | "steps"> {
-    const exact = Math.round((this.high - this.low) * this.#perUnit) + 1;
-    if (exact <= most) return { low: this.low, step: 1 / this.#perUnit, steps: exact };
-    return { low: this.low, step: (this.high - this.low) / (most - 1), steps: most };
+  /** Lossless if `maxSteps` steps suffice, otherwise `maxSteps` uniform steps. */
+  steps(maxSteps: number): Pick<QuantisedQuantity, "low" | "step" | "steps"> {
+    const exactSteps = Math.round((this.high - this.low) * this.#perUnit) + 1;
+    if (exactSteps <= maxSteps) return { low: this.low, step: 1 / this.#perUnit, steps: exactSteps };
+    return { low: this.low, step: (this.high - this.low) / (maxSteps - 1), steps: maxSteps };
   }
 }
 

@@ -61,11 +61,11 @@ export interface QuantitySpec {
 /** Readings are resolved up to this fraction of the range beyond either end. */
 const RANGE_MARGIN = 0.25;
 
-export function createSyntheticReadingSensor(measured: readonly QuantitySpec[], settings: MachineSettings): Sensor {
+export function createSyntheticReadingSensor(specs: readonly QuantitySpec[], settings: MachineSettings): Sensor {
   const quantities = new PackedQuantities(
-    measured.map(({ name, unit = "", range }) => {
-      const beyond = RANGE_MARGIN * (range[1] - range[0]);
-      return { name, unit, range, ...finestSteps(range[0] - beyond, range[1] + beyond, measured.length) };
+    specs.map(({ name, unit = "", range }) => {
+      const margin = RANGE_MARGIN * (range[1] - range[0]);
+      return { name, unit, range, ...finestSteps(range[0] - margin, range[1] + margin, specs.length) };
     }),
   );
   return {

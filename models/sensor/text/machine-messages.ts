@@ -113,8 +113,8 @@ type MachineSettings = Values<typeof machineMessageParameters>;
 const topics: readonly MessageTopic[] = [...routineTopics, ...faultTopics];
 const texts = new TextTable(topics.flatMap(({ wordings }) => wordings.flat()));
 /** Each text's 1-based fault index, or 0 for routine texts. */
-const subjectByText = topics.flatMap(({ wordings }, matter) =>
-  wordings.flat().map(() => Math.max(0, matter - routineTopics.length + 1)),
+const subjectByText = topics.flatMap(({ wordings }, topic) =>
+  wordings.flat().map(() => Math.max(0, topic - routineTopics.length + 1)),
 );
 /** Text indices by topic and wording. */
 const textIndices = topics.map(({ wordings }) => wordings.map((one) => one.map((text) => texts.numberOf(text)!)));
@@ -136,9 +136,9 @@ function createSeries(settings: MachineSettings, key: RngKey, phaseUs: number, d
   const times = periodicTimes({ periodUs: every, phaseUs, durationUs });
   const episodeProcess = { gapUs: fault.every, lastsUs: fault.lasts, magnitude: [0, 0] } as const;
   const episodes = drawEpisodes(deriveKey(key, "faults"), episodeProcess, durationUs);
-  const words = createMessageGenerator(settings, key);
+  const generator = createMessageGenerator(settings, key);
   const subjects: Subjects = {
-    at: (ordinal) => words.faultOf(episodeAt(episodes, times.timeUs(ordinal))),
+    at: (ordinal) => generator.faultOf(episodeAt(episodes, times.timeUs(ordinal))),
     nameOf: (subject) => faultTopics[subject - 1]?.name ?? "",
     isAbout: (text, subject) => subjectByText[text] === subject,
   };
@@ -152,7 +152,7 @@ function createSeries(settings: MachineSettings, key: RngKey, phaseUs: number, d
         const timeUs = times.timeUs(k);
         const episode = episodeAt(episodes, timeUs);
         labels[k - from] = episode < 0 ? 0 : 1;
-        values[k - from] = episode < 0 ? words.routine(timeUs, k) : words.fault(episode, k);
+        values[k - from] = episode < 0 ? generator.routine(timeUs, k) : generator.fault(episode, k);
       }
     },
   };
@@ -161,13 +161,13 @@ function createSeries(settings: MachineSettings, key: RngKey, phaseUs: number, d
 /** Each draw is keyed by message, fault or time slot, so texts are independent of one another. */
 function createMessageGenerator(settings: MachineSettings, key: RngKey) {
   const purposes = ["fault", "matter", "first-wording", "reworded", "wording", "number"];
-  const [faultKey, matterKey, firstKey, rewordedKey, wordingKey, numberKey] = purposes.map((name) =>
+  const [faultKey, topicKey, firstKey, rewordedKey, wordingKey, numberKey] = purposes.map((name) =>
     deriveKey(key, name),
   );
   const faultOf = (episode: number) => (episode < 0 ? 0 : 1 + uniformBelow(faultKey, episode, faultTopics.length));
   /** @param occasion unique index of the fault or time slot */
-  const text = (matter: number, occasion: number, ordinal: number) => {
-    const wordings = textIndices[matter]!;
+  const text = (topic: number, occasion: number, ordinal: number) => {
+    const wordings = textIndices[topic]!;
     const isReworded = uniform(rewordedKey, ordinal) < settings.reworded;
     const [choiceKey, draw] = isReworded ? [wordingKey, ordinal] : [firstKey, occasion];
     const withNumbers = wordings[uniformBelow(choiceKey, draw, wordings.length)]!;
@@ -178,8 +178,8 @@ function createMessageGenerator(settings: MachineSettings, key: RngKey) {
     fault: (episode: number, ordinal: number) =>
       text(routineTopics.length + faultOf(episode) - 1, 2 * episode + 1, ordinal),
     routine(timeUs: number, ordinal: number): number {
-      const stretch = Math.floor(timeUs / settings.matter);
-      return text(uniformBelow(matterKey, stretch, routineTopics.length), 2 * stretch, ordinal);
+      const slot = Math.floor(timeUs / settings.matter);
+      return text(uniformBelow(topicKey, slot, routineTopics.length), 2 * slot, ordinal);
     },
   };
 }

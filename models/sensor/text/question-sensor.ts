@@ -93,22 +93,22 @@ function readIntents(content: string, path: string): readonly QuestionIntent[] {
   const rows = table.rows.map(({ cells }) => cells).filter(({ text, topic }) => text !== "" && topic !== "");
   const topics = [...new Set(rows.map(({ topic }) => topic))];
   const textsOf = new Map<string, Set<string>>();
-  const taken = new Set<string>();
+  const seen = new Set<string>();
   for (const { text, topic, answer } of rows) {
-    if (taken.has(text)) continue;
-    taken.add(text);
-    const matter = JSON.stringify([topic, answer]);
-    textsOf.set(matter, (textsOf.get(matter) ?? new Set()).add(text));
+    if (seen.has(text)) continue;
+    seen.add(text);
+    const intentKey = JSON.stringify([topic, answer]);
+    textsOf.set(intentKey, (textsOf.get(intentKey) ?? new Set()).add(text));
   }
-  const matters = [...textsOf].map(([matter, texts]) => {
+  const intents = [...textsOf].map(([matter, texts]) => {
     const [topic, answer] = JSON.parse(matter) as readonly [string, string];
     const every = (rest: number) => [...texts].filter((_, i) => i % 2 === rest);
     return { topic: topics.indexOf(topic), name: answer || topic, taught: every(0), asked: every(1) };
   });
-  if (topics.length > 1 && matters.some(({ asked }) => asked.length > 0)) return matters;
+  if (topics.length > 1 && intents.some(({ asked: testTexts }) => testTexts.length > 0)) return intents;
   throw new SettingError({
     path: "questions.file",
-    found: `${matters.length} matters of ${topics.length} topics in ${path}, with one text each`,
+    found: `${intents.length} matters of ${topics.length} topics in ${path}, with one text each`,
     expected: "several texts about each of two topics or more",
   });
 }
@@ -132,7 +132,7 @@ export const questionParameters = describe({
 type QuestionSettings = Values<typeof questionParameters>;
 
 interface QuestionSet {
-  readonly matters: readonly QuestionIntent[];
+  readonly intents: readonly QuestionIntent[];
   readonly texts: TextTable;
   /** Each text's intent index. */
   readonly answers: readonly number[];
@@ -140,20 +140,20 @@ interface QuestionSet {
   readonly asked: readonly number[];
 }
 
-function buildQuestionSet(matters: readonly QuestionIntent[]): QuestionSet {
-  const all = matters.flatMap(({ taught, asked }, answer) => [
-    ...taught.map((text) => ({ text, answer, isTaught: true })),
-    ...asked.map((text) => ({ text, answer, isTaught: false })),
+function buildQuestionSet(intents: readonly QuestionIntent[]): QuestionSet {
+  const all = intents.flatMap(({ taught: trainTexts, asked: testTexts }, answer) => [
+    ...trainTexts.map((text) => ({ text, answer, isTaught: true })),
+    ...testTexts.map((text) => ({ text, answer, isTaught: false })),
   ]);
-  const lessons = all.flatMap(({ answer, isTaught }, text) =>
-    isTaught ? [{ text, topic: matters[answer].topic, answer }] : [],
+  const examples = all.flatMap(({ answer, isTaught }, text) =>
+    isTaught ? [{ text, topic: intents[answer].topic, answer }] : [],
   );
   return {
-    matters,
+    intents,
     texts: new TextTable(
       all.map(({ text }) => text),
       undefined,
-      lessons,
+      examples,
     ),
     answers: all.map(({ answer }) => answer),
     asked: all.flatMap(({ isTaught }, text) => (isTaught ? [] : [text])),
@@ -164,46 +164,46 @@ const builtInQuestions = buildQuestionSet(builtInIntents);
 
 export function createQuestionSensor(settings: QuestionSettings, context: SensorContext): Sensor {
   const { file, every } = settings;
-  const about = file === undefined ? builtInQuestions : buildQuestionSet(readIntents(context.text(file), file));
+  const questionSet = file === undefined ? builtInQuestions : buildQuestionSet(readIntents(context.text(file), file));
   return {
     periodUs: every,
-    texts: about.texts,
+    texts: questionSet.texts,
     warnings: [],
     assumptions: () => [
-      ...describeQuestionSet(about),
+      ...describeQuestionSet(questionSet),
       ...(file === undefined ? ["The questions are made up: a language model wrote them."] : []),
     ],
     series: (_nodeName, _nodeIndex, key, phaseUs, durationUs) =>
-      createSeries(settings, about, key, phaseUs, durationUs),
+      createSeries(settings, questionSet, key, phaseUs, durationUs),
   };
 }
 
-function describeQuestionSet({ matters, texts, asked }: QuestionSet): readonly string[] {
-  const topics = new Set(matters.map(({ topic }) => topic)).size;
+function describeQuestionSet({ intents, texts, asked: testIndices }: QuestionSet): readonly string[] {
+  const topics = new Set(intents.map(({ topic }) => topic)).size;
   // 95 % margin of a proportion, at its worst case of one half.
-  const margin = Math.ceil(196 * Math.sqrt(0.25 / asked.length));
+  const margin = Math.ceil(196 * Math.sqrt(0.25 / testIndices.length));
   return [
-    `People ask ${asked.length} different questions about ${matters.length} matters of ${topics} topics; models have learnt from ${texts.lessons!.length} others.`,
+    `People ask ${testIndices.length} different questions about ${intents.length} matters of ${topics} topics; models have learnt from ${texts.lessons!.length} others.`,
     `With other questions, the share answered rightly may be up to ${margin} points higher or lower.`,
   ];
 }
 
 function createSeries(
   { every, right }: QuestionSettings,
-  { matters, texts, answers, asked }: QuestionSet,
+  { intents, texts, answers, asked: testIndices }: QuestionSet,
   key: RngKey,
   phaseUs: number,
   durationUs: number,
 ): SensorSeries {
   const times = periodicTimes({ periodUs: every, phaseUs, durationUs });
   const wordingKey = deriveKey(key, "wording");
-  const textAt = (ordinal: number) => asked[uniformBelow(wordingKey, ordinal, asked.length)];
-  const isAlike = (a: number, b: number) => (right === "topic" ? matters[a].topic === matters[b].topic : a === b);
+  const textAt = (ordinal: number) => testIndices[uniformBelow(wordingKey, ordinal, testIndices.length)];
+  const isMatch = (a: number, b: number) => (right === "topic" ? intents[a].topic === intents[b].topic : a === b);
   // The sample's parity is part of the subject, so consecutive questions with the same intent are separate events.
   const subjects: Subjects = {
     at: (ordinal) => 1 + 2 * answers[textAt(ordinal)] + (ordinal % 2),
-    nameOf: (subject) => (subject === 0 ? "" : matters[(subject - 1) >> 1].name),
-    isAbout: (text, subject) => subject !== 0 && isAlike(answers[text], (subject - 1) >> 1),
+    nameOf: (subject) => (subject === 0 ? "" : intents[(subject - 1) >> 1].name),
+    isAbout: (text, subject) => subject !== 0 && isMatch(answers[text], (subject - 1) >> 1),
   };
   return {
     ...times,

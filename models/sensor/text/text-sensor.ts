@@ -12,7 +12,7 @@ import type { Sensor, SensorContext } from "../sensor.ts";
 import { createMachineMessageSensor, machineMessageParameters } from "./machine-messages.ts";
 import { createQuestionSensor, questionParameters } from "./question-sensor.ts";
 
-const OWN = "own choice: a plain name";
+const DEFAULT_SOURCE = "own choice: a plain name";
 
 const parameters = describe({
   file: {
@@ -21,7 +21,7 @@ const parameters = describe({
     doc: "Table of messages as text, such as CSV; each row has a time and a text. The settings below apply to it.",
   },
   timestamp: csvParameters.timestamp,
-  text: { type: "text", default: "text", doc: "Column of the message.", source: OWN },
+  text: { type: "text", default: "text", doc: "Column of the message.", source: DEFAULT_SOURCE },
   event: {
     type: "text",
     optional: true,
@@ -58,18 +58,20 @@ export const text = defineModel({
   summary: "Messages instead of readings: from a log, or from synthetic machines or users",
   source: "own definition; what counts as an event as documented with its settings",
   parameters,
-  build({ file, machine, questions: asked, ...columns }, context: SensorContext): Sensor {
-    const given = [file, machine, asked].filter((one) => one !== undefined).length;
-    const beside = asked === undefined ? "a machine beside a log" : "questions beside other texts";
-    if (given !== 1)
+  build({ file, machine, questions, ...columns }, context: SensorContext): Sensor {
+    const sourceCount = [file, machine, questions].filter((one) => one !== undefined).length;
+    const conflict = questions === undefined ? "a machine beside a log" : "questions beside other texts";
+    if (sourceCount !== 1)
       throw new SettingError({
-        path: given === 0 ? "file" : asked === undefined ? "machine" : "questions",
-        found: given === 0 ? "neither a log nor a machine" : beside,
+        path: sourceCount === 0 ? "file" : questions === undefined ? "machine" : "questions",
+        found: sourceCount === 0 ? "neither a log nor a machine" : conflict,
         expected:
           "one of these: file, machine: { every: 10 min, fault: { every: 7 d, lasts: 2 h } }, or questions: { every: 10 min }",
       });
     if (machine !== undefined) return createMachineMessageSensor(machine);
-    return asked === undefined ? createLogSensor(file!, columns, context) : createQuestionSensor(asked, context);
+    return questions === undefined
+      ? createLogSensor(file!, columns, context)
+      : createQuestionSensor(questions, context);
   },
 });
 
@@ -81,16 +83,16 @@ function createLogSensor(
 ): Sensor {
   const { timestamp, text, event, eventValues, node, format, speedup, parts } = settings;
   const fileName = baseName(file);
-  const collected = new TextCollector(fileName, eventValues);
+  const collector = new TextCollector(fileName, eventValues);
   const pieces = context.long?.(file) ?? [context.text(file)];
   const columns = { timestamp, value: text, valueSetting: "text", node, event } as const;
-  const rows = readRows(pieces, fileName, columns, format, collected.read);
+  const rows = readRows(pieces, fileName, columns, format, collector.read);
   const recordings = toRecordings(rows, fileName, format);
-  const texts = collected.texts();
+  const texts = collector.texts();
   const annotate = (recording: Recording) => {
-    const subjects = event === undefined ? undefined : collected.events.subjectsOf(recording);
+    const subjects = event === undefined ? undefined : collector.events.subjectsOf(recording);
     const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
-    return { windows, messages: { texts, subjects, meanings: collected.meanings } };
+    return { windows, messages: { texts, subjects, meanings: collector.meanings } };
   };
   const log = {
     fileName,

@@ -1,7 +1,7 @@
 /** Types shared by the wireless channel and the MAC layers. */
 import type { RngKeyArray } from "../../../models/base/random.ts";
 import type { FrameOutcome } from "../frame-outcome.ts";
-import type { SpreadLayer } from "./physical-layer.ts";
+import type { SinrPhy } from "./physical-layer.ts";
 import type { RadioRows } from "./power-rows.ts";
 
 /** Receptions that have ended and await reporting, as parallel arrays. */
@@ -11,7 +11,7 @@ export interface EndedReceptions {
   readonly links: Int32Array;
   readonly sinceUs: Float64Array;
   /** Natural logarithm of the frame's success probability. */
-  readonly logs: Float64Array;
+  readonly logSuccess: Float64Array;
   /** 1 if the frame was received without errors. */
   readonly isClear: Uint8Array;
   /** Outcome index, or `NOT_REPORTED` if the frame was not meant for the node. */
@@ -24,7 +24,7 @@ export function allocateEndedReceptions(capacity: number): EndedReceptions {
     nodes: new Int32Array(capacity),
     links: new Int32Array(capacity),
     sinceUs: new Float64Array(capacity),
-    logs: new Float64Array(capacity),
+    logSuccess: new Float64Array(capacity),
     isClear: new Uint8Array(capacity),
     outcomes: new Int8Array(capacity),
   };
@@ -39,7 +39,7 @@ export const TO_ALL = -1;
 /** Outcome at a receiver that the frame was not meant for. */
 export const NOT_REPORTED = -1;
 export interface WirelessChannelOptions {
-  readonly layer: SpreadLayer;
+  readonly layer: SinrPhy;
   readonly rows: RadioRows;
   /** The simulation clock; read where needed, since a double passed between functions would be boxed. */
   readonly clock: { readonly nowUs: number };

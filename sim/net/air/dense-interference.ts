@@ -9,8 +9,8 @@ import {
   Interference,
   LOG_SUCCESS,
   NO_LIMIT,
-  NUMBER_BITS,
   SIGNAL_POWER,
+  STATE_SHIFT,
 } from "./interference.ts";
 import type { RadioRows } from "./power-rows.ts";
 
@@ -57,8 +57,8 @@ export class PowerMatrix {
   ): void {
     const { table, nodes, onAir, onAirCount } = this;
     for (let i = 0; i < count; i++) interferenceUnits[i] = 0;
-    for (let place = 0; place < onAirCount; place++) {
-      if (onAir[place] !== transmitter) addRow(table, onAir[place] * nodes, receiver, links, count, interferenceUnits);
+    for (let index = 0; index < onAirCount; index++) {
+      if (onAir[index] !== transmitter) addRow(table, onAir[index] * nodes, receiver, links, count, interferenceUnits);
     }
   }
 
@@ -67,9 +67,9 @@ export class PowerMatrix {
   }
 
   remove(transmitter: number): void {
-    let place = 0;
-    while (this.onAir[place] !== transmitter) place++;
-    this.onAir[place] = this.onAir[--this.onAirCount];
+    let index = 0;
+    while (this.onAir[index] !== transmitter) index++;
+    this.onAir[index] = this.onAir[--this.onAirCount];
   }
 }
 
@@ -86,15 +86,15 @@ function addRow(
 
 // Peak power of pending CCAs. In a fully connected field, every transmission affects all of them.
 
-const NOT_WATCHING = -1;
+const NOT_TRACKED = -1;
 
 class DenseCcaTracker {
   private readonly powers: PowerMatrix;
   private readonly clock: { readonly nowUs: number };
   private count = 0;
-  /** Nodes with a pending CCA, unordered; `place` is each node's index here. */
+  /** Nodes with a pending CCA, unordered; `indices` holds each node's index here. */
   private readonly nodes: Int32Array;
-  private readonly place: Int32Array;
+  private readonly indices: Int32Array;
   private readonly fromUs: Float64Array;
   private readonly peakUnits: Float64Array;
 
@@ -102,7 +102,7 @@ class DenseCcaTracker {
     this.powers = powers;
     this.clock = clock;
     this.nodes = new Int32Array(nodes);
-    this.place = new Int32Array(nodes).fill(NOT_WATCHING);
+    this.indices = new Int32Array(nodes).fill(NOT_TRACKED);
     this.fromUs = new Float64Array(nodes);
     this.peakUnits = new Float64Array(nodes);
   }
@@ -111,19 +111,19 @@ class DenseCcaTracker {
   begin(node: number, afterUs: number): void {
     this.fromUs[node] = this.clock.nowUs + afterUs;
     this.peakUnits[node] = 0;
-    if (this.place[node] !== NOT_WATCHING) return;
-    this.place[node] = this.count;
+    if (this.indices[node] !== NOT_TRACKED) return;
+    this.indices[node] = this.count;
     this.nodes[this.count++] = node;
   }
 
   /** Stops tracking and returns the peak power in units; 0 if it was not tracked. */
   end(node: number): number {
-    const place = this.place[node];
-    if (place === NOT_WATCHING) return 0;
+    const index = this.indices[node];
+    if (index === NOT_TRACKED) return 0;
     const last = this.nodes[--this.count];
-    this.nodes[place] = last;
-    this.place[last] = place;
-    this.place[node] = NOT_WATCHING;
+    this.nodes[index] = last;
+    this.indices[last] = index;
+    this.indices[node] = NOT_TRACKED;
     return Math.max(this.peakUnits[node], this.powers.at(node));
   }
 
@@ -140,27 +140,27 @@ class DenseCcaTracker {
 
 /** Keeps an unordered list of open receptions, which may include some that have become hopeless since a lock last ended. */
 export class DenseInterference extends Interference {
-  private readonly pairs: PowerMatrix;
+  private readonly matrix: PowerMatrix;
   private readonly ccaTracker: DenseCcaTracker;
 
-  constructor(options: WirelessChannelOptions, pairs: PowerMatrix) {
+  constructor(options: WirelessChannelOptions, matrix: PowerMatrix) {
     const { nodes } = options.rows;
     super(options, nodes);
-    this.pairs = pairs;
-    this.ccaTracker = new DenseCcaTracker(pairs, nodes, options.clock);
+    this.matrix = matrix;
+    this.ccaTracker = new DenseCcaTracker(matrix, nodes, options.clock);
   }
 
   powerAt(node: number): number {
-    return this.pairs.at(node);
+    return this.matrix.at(node);
   }
 
-  sumInterference(transmitter: number, links: Int32Array, count: number, heard: Float64Array): void {
-    this.pairs.sumInterference(transmitter, this.rows.receiver, links, count, heard);
+  sumInterference(transmitter: number, links: Int32Array, count: number, interferenceUnits: Float64Array): void {
+    this.matrix.sumInterference(transmitter, this.rows.receiver, links, count, interferenceUnits);
   }
 
   begin(transmitter: number): void {
     this.change(transmitter, 1);
-    this.pairs.add(transmitter);
+    this.matrix.add(transmitter);
     this.ccaTracker.note();
   }
 
@@ -168,14 +168,14 @@ export class DenseInterference extends Interference {
     this.ccaTracker.note();
     if (isCredited) this.change(transmitter, -1);
     else this.subtractPower(transmitter);
-    this.pairs.remove(transmitter);
+    this.matrix.remove(transmitter);
   }
 
-  watch(node: number, afterUs: number): void {
+  beginCca(node: number, afterUs: number): void {
     this.ccaTracker.begin(node, afterUs);
   }
 
-  unwatch(node: number): number {
+  endCca(node: number): number {
     return this.ccaTracker.end(node);
   }
 
@@ -186,45 +186,45 @@ export class DenseInterference extends Interference {
   /** Removes the receptions that are no longer open. */
   closed(): void {
     const { state, open, openCount } = this;
-    let kept = 0;
+    let keptCount = 0;
     for (let i = 0; i < openCount; i++) {
       const node = open[i];
-      open[kept] = node;
-      if (state[(node << NUMBER_BITS) | ERROR_FREE_LIMIT] !== NO_LIMIT) kept++;
+      open[keptCount] = node;
+      if (state[(node << STATE_SHIFT) | ERROR_FREE_LIMIT] !== NO_LIMIT) keptCount++;
     }
-    this.openCount = kept;
+    this.openCount = keptCount;
   }
 
   private change(transmitter: number, sign: 1 | -1): void {
     const { state, received, open, openCount, successes, steps } = this;
-    const { table } = this.pairs;
+    const { table } = this.matrix;
     const { noise } = this.rows;
     const { nowUs } = this.clock;
     const row = transmitter * open.length;
     for (let i = 0; i < openCount; i++) {
       const node = open[i];
-      const at = node << NUMBER_BITS;
+      const at = node << STATE_SHIFT;
       const units = received[node];
-      const changed = units + sign * table[row + node];
+      const newUnits = units + sign * table[row + node];
       const noiseUnits = noise[node];
       const isDisturbed = units > state[at | ERROR_FREE_LIMIT];
       if (node === transmitter) continue;
       if (isDisturbed) {
-        const lastedUs = nowUs - state[at | CHUNK_START];
+        const durationUs = nowUs - state[at | CHUNK_START];
         const log =
           state[at | LOG_SUCCESS] +
-          chunkLogSuccess(successes, steps, state[at | SIGNAL_POWER], noiseUnits, units, lastedUs);
+          chunkLogSuccess(successes, steps, state[at | SIGNAL_POWER], noiseUnits, units, durationUs);
         state[at | LOG_SUCCESS] = log;
         if (log <= HOPELESS_LOG) state[at | ERROR_FREE_LIMIT] = NO_LIMIT;
       }
-      received[node] = changed;
+      received[node] = newUnits;
       state[at | CHUNK_START] = nowUs;
     }
   }
 
   private subtractPower(transmitter: number): void {
     const { received, open, openCount } = this;
-    const { table } = this.pairs;
+    const { table } = this.matrix;
     const row = transmitter * open.length;
     for (let i = 0; i < openCount; i++) received[open[i]] -= table[row + open[i]];
   }

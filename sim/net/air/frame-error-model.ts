@@ -6,7 +6,7 @@ import { wordsToUniform } from "../../../models/base/random.ts";
 import { threefryEach } from "../../../models/base/threefry.ts";
 import { TWO_POW_32 } from "../../../models/base/units.ts";
 import type { EndedReceptions } from "./channel-types.ts";
-import type { SpreadLayer } from "./physical-layer.ts";
+import type { SinrPhy } from "./physical-layer.ts";
 import type { RadioRows } from "./power-rows.ts";
 import { longestRow, NOISE_UNITS } from "./power-rows.ts";
 
@@ -24,48 +24,48 @@ const EXP_TABLE = Float64Array.from({ length: Math.ceil(-HOPELESS_LOG * STEPS_PE
 const NOT_DRAWN = -1;
 
 export class FrameErrorModel {
-  private readonly layer: SpreadLayer;
+  private readonly layer: SinrPhy;
   private readonly rows: RadioRows;
   private keys: RngKeyArray;
   /** Indices of the receptions that need a draw, and four Threefry words for each. */
   private readonly undecided: Int32Array;
   private readonly words: Int32Array;
   /** Each reception's draw, or {@link NOT_DRAWN}. */
-  private drawn: Float64Array;
+  private draws: Float64Array;
 
   /** @param keys each node's key for the "frame-error" RNG stream */
-  constructor(layer: SpreadLayer, rows: RadioRows, keys: RngKeyArray) {
+  constructor(layer: SinrPhy, rows: RadioRows, keys: RngKeyArray) {
     this.layer = layer;
     this.rows = rows;
     this.keys = keys;
-    const longest = longestRow(rows);
-    this.undecided = new Int32Array(longest);
-    this.words = new Int32Array(longest * 4);
-    this.drawn = new Float64Array(longest);
+    const maxReceivers = longestRow(rows);
+    this.undecided = new Int32Array(maxReceivers);
+    this.words = new Int32Array(maxReceivers * 4);
+    this.draws = new Float64Array(maxReceivers);
   }
 
   rekey(keys: RngKeyArray): void {
     this.keys = keys;
   }
 
-  /** Sets `finished.isClear` for the receptions [from, to). */
+  /** Sets `finished.isIntact` for the receptions [from, to). */
   decideAll(transmitter: number, finished: EndedReceptions, from: number, to: number): void {
-    if (this.drawn.length < to) this.drawn = new Float64Array(to);
-    const { logs, isClear } = finished;
-    const { undecided, drawn } = this;
+    if (this.draws.length < to) this.draws = new Float64Array(to);
+    const { logSuccess: logs, isClear } = finished;
+    const { undecided, draws } = this;
     let count = 0;
     for (let i = from; i < to; i++) {
       const log = logs[i];
       isClear[i] = log >= CERTAIN_LOG ? 1 : 0;
-      drawn[i] = NOT_DRAWN;
+      draws[i] = NOT_DRAWN;
       undecided[count] = i;
       if (log < CERTAIN_LOG && log > HOPELESS_LOG) count++;
     }
     this.draw(transmitter, finished, count);
-    const unsure = this.decideByTable(finished, count);
-    for (let i = 0; i < unsure; i++) {
+    const pendingCount = this.decideByTable(finished, count);
+    for (let i = 0; i < pendingCount; i++) {
       const index = undecided[i];
-      isClear[index] = drawn[index] < exp(logs[index]) ? 1 : 0;
+      isClear[index] = draws[index] < exp(logs[index]) ? 1 : 0;
     }
   }
 
@@ -73,34 +73,34 @@ export class FrameErrorModel {
    * Decides the first `count` undecided receptions from the table. Moves those that need the exact probability to the front, and returns
    * their number.
    */
-  private decideByTable({ logs, isClear }: EndedReceptions, count: number): number {
-    const { undecided, words, drawn } = this;
-    let unsure = 0;
+  private decideByTable({ logSuccess: logs, isClear }: EndedReceptions, count: number): number {
+    const { undecided, words, draws } = this;
+    let pendingCount = 0;
     for (let i = 0; i < count; i++) {
       const index = undecided[i];
       const draw = wordsToUniform(words[i << 2], words[(i << 2) | 1]);
       const step = (-logs[index] * STEPS_PER_UNIT) | 0;
-      const isSure = draw >= EXP_TABLE[step] || draw < EXP_TABLE[step + 1];
-      drawn[index] = draw;
+      const isDecided = draw >= EXP_TABLE[step] || draw < EXP_TABLE[step + 1];
+      draws[index] = draw;
       isClear[index] = draw < EXP_TABLE[step + 1] ? 1 : 0;
-      undecided[unsure] = index;
-      if (!isSure) unsure++;
+      undecided[pendingCount] = index;
+      if (!isDecided) pendingCount++;
     }
-    return unsure;
+    return pendingCount;
   }
 
   /** Whether the same draw would have received a lost frame without interference. Call it after {@link decideAll}. */
   survivesNoiseAlone(transmitter: number, finished: EndedReceptions, index: number, frameBytes: number): boolean {
-    const { words, undecided, drawn, rows } = this;
+    const { words, undecided, draws, rows } = this;
     const ratio = rows.power[finished.links[index]] / rows.noise[finished.nodes[index]];
     const log = this.layer.airtimeUs(frameBytes) * this.layer.success.logPerUs(ratio);
     if (log >= CERTAIN_LOG || log <= HOPELESS_LOG) return log >= CERTAIN_LOG;
-    if (drawn[index] === NOT_DRAWN) {
+    if (draws[index] === NOT_DRAWN) {
       undecided[0] = index;
       this.draw(transmitter, finished, 1);
-      drawn[index] = wordsToUniform(words[0], words[1]);
+      draws[index] = wordsToUniform(words[0], words[1]);
     }
-    return isBelow(drawn[index], log);
+    return isBelow(draws[index], log);
   }
 
   /** Draws for the first `count` undecided receptions, into the first two of each four words. */
@@ -137,30 +137,30 @@ function isBelow(draw: number, log: number): boolean {
 // Received power that a frame needs, without interference, for a given success probability.
 
 /** Success probability from which a receiver counts as in range. */
-const WITHIN_REACH = 0.5;
+const IN_RANGE_PROBABILITY = 0.5;
 
 const HOPELESS_PROBABILITY = exp(HOPELESS_LOG);
 
 export class PowerThresholds {
-  private readonly layer: SpreadLayer;
+  private readonly layer: SinrPhy;
   /** Caches by frame length; NaN until computed. */
-  private readonly reaches: Float64Array;
-  private readonly hopes: Float64Array;
+  private readonly inRangeCache: Float64Array;
+  private readonly hopelessCache: Float64Array;
 
-  constructor(layer: SpreadLayer) {
+  constructor(layer: SinrPhy) {
     this.layer = layer;
-    this.reaches = new Float64Array(layer.longestFrameBytes + 1).fill(Number.NaN);
-    this.hopes = this.reaches.slice();
+    this.inRangeCache = new Float64Array(layer.longestFrameBytes + 1).fill(Number.NaN);
+    this.hopelessCache = this.inRangeCache.slice();
   }
 
   /** The power from which a receiver is in range for this frame length. */
-  withinUnits(frameBytes: number): number {
-    return this.unitsForSuccess(WITHIN_REACH, frameBytes, this.reaches);
+  inRangeUnits(frameBytes: number): number {
+    return this.unitsForSuccess(IN_RANGE_PROBABILITY, frameBytes, this.inRangeCache);
   }
 
   /** The power below which a frame of this length is lost even without interference. */
   hopelessUnits(frameBytes: number): number {
-    return this.unitsForSuccess(HOPELESS_PROBABILITY, frameBytes, this.hopes);
+    return this.unitsForSuccess(HOPELESS_PROBABILITY, frameBytes, this.hopelessCache);
   }
 
   private unitsForSuccess(probability: number, frameBytes: number, cache: Float64Array): number {

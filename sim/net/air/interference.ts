@@ -8,8 +8,8 @@
 import type { EndedReceptions, WirelessChannelOptions } from "./channel-types.ts";
 import type { RadioRows } from "./power-rows.ts";
 
-/** Layout of a receiver's state in one cache line: node i's fields start at i << {@link NUMBER_BITS}. */
-export const NUMBER_BITS = 3;
+/** Layout of a receiver's state in one cache line: node i's fields start at i << {@link STATE_SHIFT}. */
+export const STATE_SHIFT = 3;
 /** Total received power up to which the locked frame has no errors, in units. */
 export const ERROR_FREE_LIMIT = 0;
 /** Start of the current chunk, µs. */
@@ -25,21 +25,21 @@ export const PEAK = 6;
 /** End of the TX-to-RX turnaround, µs. */
 export const DEAF_UNTIL = 7;
 
-/** Layout of a node's integer fields. The first is the transmitter that it is locked on, or {@link NOBODY}. */
-export const LOCK_BITS = 2;
+/** Layout of a node's integer fields. The first is the transmitter that it is locked on, or {@link NO_NODE}. */
+export const LOCK_SHIFT = 2;
 /** The link of its last lock. */
 export const LINK = 1;
 /** Number of receivers locked on this node. */
 export const LOCKED_COUNT = 2;
 
-export const NOBODY = -1;
+export const NO_NODE = -1;
 /** Limit of a receiver that is unlocked or whose frame is hopeless, so that no chunks are counted. */
 export const NO_LIMIT: number = Number.POSITIVE_INFINITY;
 /** No CCA is pending. */
 export const NEVER: number = Number.POSITIVE_INFINITY;
 
 export abstract class Interference {
-  /** Per-node records; see {@link NUMBER_BITS} and {@link LOCK_BITS}. */
+  /** Per-node records; see {@link STATE_SHIFT} and {@link LOCK_SHIFT}. */
   readonly state: Float64Array;
   readonly locks: Int32Array;
   /** Total received power at each node with an open reception (one that can still succeed), in units. */
@@ -58,16 +58,16 @@ export abstract class Interference {
     const { nodes } = rows;
     this.rows = rows;
     this.clock = clock;
-    this.successes = success.complete();
+    this.successes = success.fillAll();
     this.steps = success.stepsPerUnit;
-    this.locks = new Int32Array(nodes << LOCK_BITS);
-    this.state = new Float64Array(nodes << NUMBER_BITS);
+    this.locks = new Int32Array(nodes << LOCK_SHIFT);
+    this.state = new Float64Array(nodes << STATE_SHIFT);
     this.received = new Float64Array(nodes);
     this.open = new Int32Array(capacity);
     for (let node = 0; node < nodes; node++) {
-      this.locks[node << LOCK_BITS] = NOBODY;
-      this.state[(node << NUMBER_BITS) | ERROR_FREE_LIMIT] = NO_LIMIT;
-      this.state[(node << NUMBER_BITS) | CCA_FROM] = NEVER;
+      this.locks[node << LOCK_SHIFT] = NO_NODE;
+      this.state[(node << STATE_SHIFT) | ERROR_FREE_LIMIT] = NO_LIMIT;
+      this.state[(node << STATE_SHIFT) | CCA_FROM] = NEVER;
     }
   }
 
@@ -88,9 +88,9 @@ export abstract class Interference {
    */
   abstract end(transmitter: number, isCredited: boolean): void;
   /** Starts tracking a node's peak power after `afterUs`. */
-  abstract watch(node: number, afterUs: number): void;
+  abstract beginCca(node: number, afterUs: number): void;
   /** Stops tracking and returns the peak power in units; 0 if it was not tracked. */
-  abstract unwatch(node: number): number;
+  abstract endCca(node: number): number;
   /** Registers the entries of {@link open} from {@link openCount} up to `count` as newly opened. */
   abstract opened(count: number): void;
   /** Unregisters the receptions [from, to). */
@@ -104,14 +104,14 @@ export abstract class Interference {
 export function chunkLogSuccess(
   successes: Float64Array,
   steps: number,
-  wanted: number,
+  signal: number,
   noise: number,
   units: number,
-  lastedUs: number,
+  durationUs: number,
 ): number {
-  const position = (wanted / (noise + units - wanted)) * steps;
+  const position = (signal / (noise + units - signal)) * steps;
   const step = position | 0;
   const left = successes[step];
   const perUs = left + (successes[step + 1] - left) * (position - step);
-  return lastedUs * perUs;
+  return durationUs * perUs;
 }

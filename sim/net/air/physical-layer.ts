@@ -21,7 +21,7 @@ export interface PhysicalLayer {
 /**
  * A PHY that treats interference as noise, so that each part of a frame survives according to its SINR. Used by {@link WirelessChannel}.
  */
-export interface SpreadLayer extends PhysicalLayer {
+export interface SinrPhy extends PhysicalLayer {
   /** Success probability of parts of a frame, by SINR. */
   readonly success: SuccessTable;
 }

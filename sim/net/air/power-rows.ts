@@ -35,27 +35,27 @@ class RowAssembler {
   /** The pairs of node i end at end[i]. */
   private readonly end: Int32Array;
   /** Per transmitter: number of links that can lock, and of all links. */
-  private readonly locking: Int32Array;
+  private readonly lockableCounts: Int32Array;
   private readonly links: Int32Array;
   private readonly lockUnits: number;
 
   /** @param lockUnits the power above which a receiver can lock */
   constructor(nodes: number, lockUnits: number) {
     this.end = new Int32Array(nodes);
-    this.locking = new Int32Array(nodes);
+    this.lockableCounts = new Int32Array(nodes);
     this.links = new Int32Array(nodes);
     this.lockUnits = lockUnits;
   }
 
   /** Adds a pair with the power received at the later and at the earlier node, in units. */
-  push(earlier: number, later: number, there: number, back: number): void {
+  push(earlier: number, later: number, forward: number, reverse: number): void {
     if (this.length === this.later.length) this.grow();
     const at = this.length++;
     this.later[at] = later;
-    this.forward[at] = there;
-    this.reverse[at] = back;
-    this.count(earlier, there);
-    this.count(later, back);
+    this.forward[at] = forward;
+    this.reverse[at] = reverse;
+    this.count(earlier, forward);
+    this.count(later, reverse);
   }
 
   /** Marks the end of a node's pairs. */
@@ -68,15 +68,15 @@ class RowAssembler {
     const nodes = this.end.length;
     const start = new Int32Array(nodes + 1);
     for (let node = 0; node < nodes; node++) start[node + 1] = start[node] + this.links[node];
-    const split = this.locking.map((count, node) => start[node] + count);
+    const split = this.lockableCounts.map((count, node) => start[node] + count);
     const links = start[nodes];
     const receiver = nodes <= 65536 ? new Uint16Array(links) : new Int32Array(links);
     const power = new Float32Array(links);
     const nextLocking = start.slice(0, nodes);
-    const nextDisturbed = split.slice();
+    const nextInterfered = split.slice();
     const put = (from: number, to: number, units: number) => {
       if (units === 0) return;
-      const edge = units > this.lockUnits ? nextLocking[from]++ : nextDisturbed[from]++;
+      const edge = units > this.lockUnits ? nextLocking[from]++ : nextInterfered[from]++;
       receiver[edge] = to;
       power[edge] = units;
     };
@@ -92,7 +92,7 @@ class RowAssembler {
 
   private count(transmitter: number, units: number): void {
     if (units > 0) this.links[transmitter]++;
-    if (units > this.lockUnits) this.locking[transmitter]++;
+    if (units > this.lockUnits) this.lockableCounts[transmitter]++;
   }
 
   private grow(): void {
@@ -117,7 +117,7 @@ export const NOISE_UNITS = 16777216;
 const MAX_LINK_UNITS = 140737488355328;
 
 /** Adds a pair: mean power received at the other node and at this one; −∞ for no link. */
-export type AddPair = (other: number, thereDbm: number, backDbm: number) => void;
+export type AddPair = (other: number, forwardDbm: number, reverseDbm: number) => void;
 
 /** Input of {@link buildRows}. */
 export interface RowSource {
@@ -137,22 +137,22 @@ export function buildRows(source: RowSource): RadioRows {
   const { nodes } = source;
   const noiseDbm = Float64Array.from({ length: nodes }, (_, node) => source.noiseDbm(node));
   const lockUnits = fromDecibel(source.lockThresholdDb) * NOISE_UNITS;
-  const columns = new RowAssembler(nodes, lockUnits);
+  const assembler = new RowAssembler(nodes, lockUnits);
   for (let node = 0; node < nodes; node++) {
-    source.pairsOf(node, (other, thereDbm, backDbm) => {
-      const there = toPowerUnits(thereDbm - noiseDbm[other]);
-      const isAlike = backDbm === thereDbm && noiseDbm[node] === noiseDbm[other];
-      const back = isAlike ? there : toPowerUnits(backDbm - noiseDbm[node]);
-      if (there > 0 || back > 0) columns.push(node, other, there, back);
+    source.pairsOf(node, (other, forwardDbm, reverseDbm) => {
+      const forward = toPowerUnits(forwardDbm - noiseDbm[other]);
+      const isSymmetric = reverseDbm === forwardDbm && noiseDbm[node] === noiseDbm[other];
+      const reverse = isSymmetric ? forward : toPowerUnits(reverseDbm - noiseDbm[node]);
+      if (forward > 0 || reverse > 0) assembler.push(node, other, forward, reverse);
     });
-    columns.endNode(node);
+    assembler.endNode(node);
   }
   const noise = new Float64Array(nodes);
   for (let node = 0; node < nodes; node++) {
     const farMw = source.farFieldMw?.(node) ?? 0;
     noise[node] = NOISE_UNITS + (farMw > 0 ? toPowerUnits(toDecibel(farMw) - noiseDbm[node]) : 0);
   }
-  return { nodes, noise, noiseDbm, ...columns.rows() };
+  return { nodes, noise, noiseDbm, ...assembler.rows() };
 }
 
 /** Converts an SNR in dB to the nearest integer number of units that a float32 can hold. */

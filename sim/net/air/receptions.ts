@@ -14,14 +14,14 @@ import {
   ERROR_FREE_LIMIT,
   type Interference,
   LINK,
-  LOCK_BITS,
+  LOCK_SHIFT,
   LOCKED_COUNT,
   LOCKED_FROM,
   LOG_SUCCESS,
   NO_LIMIT,
-  NOBODY,
-  NUMBER_BITS,
+  NO_NODE,
   SIGNAL_POWER,
+  STATE_SHIFT,
 } from "./interference.ts";
 import type { RadioRows } from "./power-rows.ts";
 import { longestRow } from "./power-rows.ts";
@@ -33,7 +33,7 @@ export class Receptions {
   private readonly interference: Interference;
   private readonly rows: RadioRows;
   private readonly clock: { readonly nowUs: number };
-  private readonly reach: PowerThresholds;
+  private readonly thresholds: PowerThresholds;
   /** Excludes the current lock. */
   private readonly totalLockedUs: Float64Array;
   /** Linear SINR above which a receiver locks. */
@@ -59,7 +59,7 @@ export class Receptions {
     this.rows = rows;
     this.clock = clock;
     this.interference = interference;
-    this.reach = reach;
+    this.thresholds = reach;
     this.mode = new Uint8Array(rows.nodes);
     this.totalLockedUs = new Float64Array(rows.nodes);
     this.lockRatio = fromDecibel(lockThresholdDb);
@@ -72,19 +72,19 @@ export class Receptions {
     this.airtimeUs = layer.airtimeUs;
   }
 
-  /** The transmitter that a receiver is locked on, or {@link NOBODY}. */
+  /** The transmitter that a receiver is locked on, or {@link NO_NODE}. */
   lockedOn(node: number): number {
-    return this.interference.locks[node << LOCK_BITS];
+    return this.interference.locks[node << LOCK_SHIFT];
   }
 
   /** The link of a node's last lock. */
   linkOf(node: number): number {
-    return this.interference.locks[(node << LOCK_BITS) | LINK];
+    return this.interference.locks[(node << LOCK_SHIFT) | LINK];
   }
 
   /** Whether a radio is still in TX-to-RX turnaround. */
   isDeaf(node: number): boolean {
-    return this.interference.state[(node << NUMBER_BITS) | DEAF_UNTIL] > this.clock.nowUs;
+    return this.interference.state[(node << STATE_SHIFT) | DEAF_UNTIL] > this.clock.nowUs;
   }
 
   /** Whether any radio is. */
@@ -93,9 +93,9 @@ export class Receptions {
   }
 
   /** Starts a radio's turnaround. */
-  deafen(node: number, durationUs: number): void {
+  startTurnaround(node: number, durationUs: number): void {
     const untilUs = this.clock.nowUs + durationUs;
-    this.interference.state[(node << NUMBER_BITS) | DEAF_UNTIL] = untilUs;
+    this.interference.state[(node << STATE_SHIFT) | DEAF_UNTIL] = untilUs;
     this.deafUntilUs = Math.max(this.deafUntilUs, untilUs);
   }
 
@@ -113,23 +113,23 @@ export class Receptions {
     const { state } = this.interference;
     const { receiver, power, start, split } = this.rows;
     const { nowUs } = this.clock;
-    const reach = destination === TO_ALL ? this.reach.withinUnits(frameBytes) : Number.POSITIVE_INFINITY;
+    const inRangeUnits = destination === TO_ALL ? this.thresholds.inRangeUnits(frameBytes) : Number.POSITIVE_INFINITY;
     const to = split[transmitter];
     let count = 0;
-    let missing = 0;
+    let missedCount = 0;
     for (let link = start[transmitter]; link < to; link++) {
       const node = receiver[link];
       candidateLinks[count] = link;
-      if (mode[node] === RADIO_MODE.listening && state[(node << NUMBER_BITS) | DEAF_UNTIL] <= nowUs) count++;
-      else if (power[link] >= reach || node === destination) missedLinks[missing++] = link;
+      if (mode[node] === RADIO_MODE.listening && state[(node << STATE_SHIFT) | DEAF_UNTIL] <= nowUs) count++;
+      else if (power[link] >= inRangeUnits || node === destination) missedLinks[missedCount++] = link;
     }
     this.interference.sumInterference(transmitter, candidateLinks, count, this.interferenceUnits);
-    const locking = this.lock(transmitter, frameBytes, destination, count);
-    for (let i = 0; i < count - locking; i++) {
+    const lockedCount = this.lock(transmitter, frameBytes, destination, count);
+    for (let i = 0; i < count - lockedCount; i++) {
       const link = jammedLinks[i];
-      if (power[link] >= reach || receiver[link] === destination) missedLinks[missing++] = link;
+      if (power[link] >= inRangeUnits || receiver[link] === destination) missedLinks[missedCount++] = link;
     }
-    return missing;
+    return missedCount;
   }
 
   /** Like `lockAll` for one receiver. Returns whether it locks. */
@@ -150,21 +150,21 @@ export class Receptions {
     const { state, received, locks, open } = interference;
     const { receiver, power, noise } = this.rows;
     const { nowUs } = this.clock;
-    const hopeless = this.reach.hopelessUnits(frameBytes);
-    const isForAll = destination === TO_ALL;
+    const hopelessUnits = this.thresholds.hopelessUnits(frameBytes);
+    const isBroadcast = destination === TO_ALL;
     let end = interference.openCount;
-    let lost = 0;
+    let jammedCount = 0;
     for (let i = 0; i < count; i++) {
       const link = candidateLinks[i];
       const node = receiver[link];
       const signal = power[link];
       const othersUnits = interferenceUnits[i];
       const noiseUnits = noise[node];
-      const at = node << NUMBER_BITS;
+      const at = node << STATE_SHIFT;
       const isAudible = signal > lockRatio * (noiseUnits + othersUnits);
-      const canArrive = isAudible && signal >= hopeless && (isForAll || node === destination);
-      locks[node << LOCK_BITS] = isAudible ? transmitter : NOBODY;
-      locks[(node << LOCK_BITS) | LINK] = link;
+      const canArrive = isAudible && signal >= hopelessUnits && (isBroadcast || node === destination);
+      locks[node << LOCK_SHIFT] = isAudible ? transmitter : NO_NODE;
+      locks[(node << LOCK_SHIFT) | LINK] = link;
       mode[node] = isAudible ? RADIO_MODE.receiving : RADIO_MODE.listening;
       state[at | LOCKED_FROM] = nowUs;
       state[at | CHUNK_START] = nowUs;
@@ -174,13 +174,13 @@ export class Receptions {
       state[at | ERROR_FREE_LIMIT] = canArrive ? signal + signal * inverseCertainRatio - noiseUnits : NO_LIMIT;
       received[node] = othersUnits + signal;
       open[end] = node;
-      jammedLinks[lost] = link;
+      jammedLinks[jammedCount] = link;
       if (canArrive) end++;
-      if (!isAudible) lost++;
+      if (!isAudible) jammedCount++;
     }
-    locks[(transmitter << LOCK_BITS) | LOCKED_COUNT] += count - lost;
+    locks[(transmitter << LOCK_SHIFT) | LOCKED_COUNT] += count - jammedCount;
     interference.opened(end);
-    return count - lost;
+    return count - jammedCount;
   }
 
   /** Log success probability of a frame over a link, without interference. */
@@ -188,7 +188,7 @@ export class Receptions {
     const { successes, steps } = this.interference;
     const signal = this.rows.power[link];
     const noise = this.rows.noise[this.rows.receiver[link]];
-    if (signal <= this.lockRatio * noise || signal < this.reach.hopelessUnits(frameBytes)) return IMPOSSIBLE;
+    if (signal <= this.lockRatio * noise || signal < this.thresholds.hopelessUnits(frameBytes)) return IMPOSSIBLE;
     if (signal * this.inverseCertainRatio >= noise) return 0;
     return chunkLogSuccess(successes, steps, signal, noise, signal, this.airtimeUs(frameBytes));
   }
@@ -221,13 +221,13 @@ export class Receptions {
     const { locks } = this.interference;
     const { receiver, start, split } = this.rows;
     const to = split[transmitter];
-    const all = base + locks[(transmitter << LOCK_BITS) | LOCKED_COUNT];
+    const end = base + locks[(transmitter << LOCK_SHIFT) | LOCKED_COUNT];
     let top = base;
-    for (let link = start[transmitter]; link < to && top < all; link++) {
+    for (let link = start[transmitter]; link < to && top < end; link++) {
       const node = receiver[link];
       nodes[top] = node;
       links[top] = link;
-      if (locks[node << LOCK_BITS] === transmitter) top++;
+      if (locks[node << LOCK_SHIFT] === transmitter) top++;
     }
     return top;
   }
@@ -237,14 +237,14 @@ export class Receptions {
    * probability to `finished`.
    */
   release(transmitter: number, finished: EndedReceptions, from: number, to: number): void {
-    const { nodes, sinceUs, logs } = finished;
+    const { nodes, sinceUs, logSuccess } = finished;
     const { interference, totalLockedUs, mode } = this;
     const { state, received, locks, successes, steps } = interference;
     const { noise } = this.rows;
     const { nowUs } = this.clock;
     for (let i = from; i < to; i++) {
       const node = nodes[i];
-      const at = node << NUMBER_BITS;
+      const at = node << STATE_SHIFT;
       const units = received[node];
       const noiseUnits = noise[node];
       const isDisturbed = units > state[at | ERROR_FREE_LIMIT];
@@ -252,12 +252,12 @@ export class Receptions {
       const log = state[at | LOG_SUCCESS];
       sinceUs[i] = lockedFromUs;
       totalLockedUs[node] += nowUs - lockedFromUs;
-      locks[node << LOCK_BITS] = NOBODY;
+      locks[node << LOCK_SHIFT] = NO_NODE;
       mode[node] = RADIO_MODE.listening;
-      logs[i] = log;
+      logSuccess[i] = log;
       state[at | ERROR_FREE_LIMIT] = NO_LIMIT;
       if (isDisturbed)
-        logs[i] =
+        logSuccess[i] =
           log +
           chunkLogSuccess(
             successes,
@@ -268,7 +268,7 @@ export class Receptions {
             nowUs - state[at | CHUNK_START],
           );
     }
-    locks[(transmitter << LOCK_BITS) | LOCKED_COUNT] -= to - from;
+    locks[(transmitter << LOCK_SHIFT) | LOCKED_COUNT] -= to - from;
     interference.closed(finished, from, to);
   }
 }

@@ -19,10 +19,10 @@ class SpatialGrid {
   private readonly rows: number;
   private readonly members: number[][];
   private readonly cellOf: Int32Array;
-  private readonly aroundCell: Int32Array[] = [];
-  private readonly beyondMw = new Map<number, number>();
+  private readonly nearbyCache: Int32Array[] = [];
+  private readonly farFieldCache = new Map<number, number>();
   /** Mean power between two cell centres, by their offset in rows and columns. */
-  private far: Float64Array | undefined;
+  private mwByOffset: Float64Array | undefined;
 
   constructor(positions: readonly Position[], sideM: number) {
     const left = positions.reduce((least, { x }) => Math.min(least, x), Number.POSITIVE_INFINITY);
@@ -42,23 +42,23 @@ class SpatialGrid {
   /** Nodes in the same and adjacent cells, ascending and including `node`. */
   nearbyNodes(node: number): Int32Array {
     const cell = this.cellOf[node];
-    const cached = this.aroundCell[cell];
+    const cached = this.nearbyCache[cell];
     if (cached !== undefined) return cached;
     const column = cell % this.columns;
     const row = (cell - column) / this.columns;
-    const found: number[] = [];
+    const nodes: number[] = [];
     for (let y = Math.max(0, row - 1); y <= Math.min(this.rows - 1, row + 1); y++)
       for (let x = Math.max(0, column - 1); x <= Math.min(this.columns - 1, column + 1); x++)
-        found.push(...this.members[y * this.columns + x]);
-    const sorted = Int32Array.from(found).sort();
-    this.aroundCell[cell] = sorted;
+        nodes.push(...this.members[y * this.columns + x]);
+    const sorted = Int32Array.from(nodes).sort();
+    this.nearbyCache[cell] = sorted;
     return sorted;
   }
 
   /** Total power from all non-adjacent cells, using the distance between cell centres. */
   farFieldMw(node: number, meanMw: (distanceM: number) => number): number {
     const cell = this.cellOf[node];
-    const cached = this.beyondMw.get(cell);
+    const cached = this.farFieldCache.get(cell);
     if (cached !== undefined) return cached;
     const column = cell % this.columns;
     const row = (cell - column) / this.columns;
@@ -69,17 +69,17 @@ class SpatialGrid {
       const dy = Math.abs(Math.floor(other / this.columns) - row);
       if (dx > 1 || dy > 1) sumMw += this.members[other].length * farMw[dy * this.columns + dx];
     }
-    this.beyondMw.set(cell, sumMw);
+    this.farFieldCache.set(cell, sumMw);
     return sumMw;
   }
 
   private farMw(meanMw: (distanceM: number) => number): Float64Array {
-    this.far ??= Float64Array.from({ length: this.columns * this.rows }, (_, place) => {
-      const dx = place % this.columns;
-      const dy = Math.floor(place / this.columns);
+    this.mwByOffset ??= Float64Array.from({ length: this.columns * this.rows }, (_, index) => {
+      const dx = index % this.columns;
+      const dy = Math.floor(index / this.columns);
       return meanMw(this.sideM * Math.sqrt(dx * dx + dy * dy));
     });
-    return this.far;
+    return this.mwByOffset;
   }
 }
 
@@ -110,7 +110,7 @@ export interface PositionedField {
  * counts as noise.
  */
 const FADE_DEVIATIONS = 3;
-const LARGEST_DISTANCE_M = 1e6;
+const MAX_DISTANCE_M = 1e6;
 const NO_LINK = Number.NEGATIVE_INFINITY;
 
 /** Builds the rows of a field. */
@@ -119,8 +119,8 @@ export function buildRowsFromPositions(field: PositionedField): RadioRows {
   const common = { nodes: positions.length, noiseDbm: (node: number) => noiseDbm[node], lockThresholdDb };
   if (culling.kind === "none") return buildRows({ ...common, pairsOf: everyPair(field) });
   const { pathLoss, transmitPowerDbm } = field;
-  const quietest = noiseDbm.reduce((least, value) => Math.min(least, value), Number.POSITIVE_INFINITY);
-  const budgetDb = transmitPowerDbm - (quietest - culling.belowNoiseDb) + FADE_DEVIATIONS * pathLoss.fadeDb;
+  const minNoiseDbm = noiseDbm.reduce((least, value) => Math.min(least, value), Number.POSITIVE_INFINITY);
+  const budgetDb = transmitPowerDbm - (minNoiseDbm - culling.belowNoiseDb) + FADE_DEVIATIONS * pathLoss.fadeDb;
   const cells = new SpatialGrid(positions, distanceAtLoss(pathLoss, budgetDb));
   const farMw = new Float64Array(positions.length);
   const meanMw = memoiseByDistance((distance) => fromDecibel(transmitPowerDbm - pathLoss.meanLossDb(distance)));
@@ -136,8 +136,8 @@ function everyPair({ positions, pathLoss, transmitPowerDbm }: PositionedField): 
     for (let other = node + 1; other < positions.length; other++) {
       const distance = distanceM(positions[node], positions[other]);
       const loss = pathLoss.lossDb(node, other, distance);
-      const lossBack = pathLoss.isSymmetric ? loss : pathLoss.lossDb(other, node, distance);
-      add(other, transmitPowerDbm - loss, transmitPowerDbm - lossBack);
+      const reverseLoss = pathLoss.isSymmetric ? loss : pathLoss.lossDb(other, node, distance);
+      add(other, transmitPowerDbm - loss, transmitPowerDbm - reverseLoss);
     }
   };
 }
@@ -157,9 +157,9 @@ function pairsNearby(
 ): RowSource["pairsOf"] {
   const { positions, pathLoss, transmitPowerDbm, noiseDbm } = field;
   return (node, add) => {
-    const around = cells.nearbyNodes(node);
-    for (let i = around.indexOf(node) + 1; i < around.length; i++) {
-      const other = around[i];
+    const nearby = cells.nearbyNodes(node);
+    for (let i = nearby.indexOf(node) + 1; i < nearby.length; i++) {
+      const other = nearby[i];
       const distance = distanceM(positions[node], positions[other]);
       if (distance > cells.sideM) {
         const mean = meanMw(distance);
@@ -168,16 +168,16 @@ function pairsNearby(
         continue;
       }
       const loss = pathLoss.lossDb(node, other, distance);
-      const lossBack = pathLoss.isSymmetric ? loss : pathLoss.lossDb(other, node, distance);
-      const there = transmitPowerDbm - loss;
-      const back = transmitPowerDbm - lossBack;
-      const isThere = there > noiseDbm[other] - belowNoiseDb;
-      const isBack = back > noiseDbm[node] - belowNoiseDb;
-      if (isThere || isBack) add(other, isThere ? there : NO_LINK, isBack ? back : NO_LINK);
-      if (isThere && isBack) continue;
-      const thereMw = fromDecibel(there);
-      if (!isThere) farMw[other] += thereMw;
-      if (!isBack) farMw[node] += back === there ? thereMw : fromDecibel(back);
+      const reverseLoss = pathLoss.isSymmetric ? loss : pathLoss.lossDb(other, node, distance);
+      const forwardDbm = transmitPowerDbm - loss;
+      const reverseDbm = transmitPowerDbm - reverseLoss;
+      const hasForward = forwardDbm > noiseDbm[other] - belowNoiseDb;
+      const hasReverse = reverseDbm > noiseDbm[node] - belowNoiseDb;
+      if (hasForward || hasReverse) add(other, hasForward ? forwardDbm : NO_LINK, hasReverse ? reverseDbm : NO_LINK);
+      if (hasForward && hasReverse) continue;
+      const forwardMw = fromDecibel(forwardDbm);
+      if (!hasForward) farMw[other] += forwardMw;
+      if (!hasReverse) farMw[node] += reverseDbm === forwardDbm ? forwardMw : fromDecibel(reverseDbm);
     }
   };
 }
@@ -185,7 +185,7 @@ function pairsNearby(
 /** The distance at which the mean loss reaches `lossDb`, by bisection. */
 function distanceAtLoss(pathLoss: PathLoss, lossDb: number): number {
   let near = 1;
-  let far = LARGEST_DISTANCE_M;
+  let far = MAX_DISTANCE_M;
   for (let i = 0; i < 60; i++) {
     const middle = (near + far) / 2;
     if (pathLoss.meanLossDb(middle) < lossDb) near = middle;

@@ -10,9 +10,9 @@ import {
   LOG_SUCCESS,
   NEVER,
   NO_LIMIT,
-  NUMBER_BITS,
   PEAK,
   SIGNAL_POWER,
+  STATE_SHIFT,
 } from "./interference.ts";
 import type { RadioRows } from "./power-rows.ts";
 
@@ -31,10 +31,10 @@ export class SparseInterference extends Interference {
   private readonly trackedLinks: Int32Array;
 
   constructor(options: WirelessChannelOptions) {
-    const most = maxInterferedReceivers(options.rows);
-    super(options, most);
+    const maxCount = maxInterferedReceivers(options.rows);
+    super(options, maxCount);
     this.trackedFromUs = new Float32Array(options.rows.nodes).fill(NEVER);
-    this.trackedLinks = new Int32Array(most);
+    this.trackedLinks = new Int32Array(maxCount);
   }
 
   powerAt(node: number): number {
@@ -56,16 +56,16 @@ export class SparseInterference extends Interference {
     else this.subtractPower(transmitter);
   }
 
-  watch(node: number, afterUs: number): void {
-    const at = node << NUMBER_BITS;
+  beginCca(node: number, afterUs: number): void {
+    const at = node << STATE_SHIFT;
     this.state[at | CCA_FROM] = this.clock.nowUs + afterUs;
     this.state[at | PEAK] = 0;
     this.updateTracking(node);
   }
 
-  unwatch(node: number): number {
+  endCca(node: number): number {
     const { state } = this;
-    const at = node << NUMBER_BITS;
+    const at = node << STATE_SHIFT;
     if (state[at | CCA_FROM] === NEVER) return 0;
     state[at | CCA_FROM] = NEVER;
     this.updateTracking(node);
@@ -80,11 +80,11 @@ export class SparseInterference extends Interference {
   closed({ nodes }: EndedReceptions, from: number, to: number): void {
     const { state, trackedFromUs } = this;
     for (let i = from; i < to; i++)
-      trackedFromUs[nodes[i]] = state[(nodes[i] << NUMBER_BITS) | CCA_FROM] * FLOAT32_ROUND_DOWN;
+      trackedFromUs[nodes[i]] = state[(nodes[i] << STATE_SHIFT) | CCA_FROM] * FLOAT32_ROUND_DOWN;
   }
 
   private updateTracking(node: number): void {
-    const at = node << NUMBER_BITS;
+    const at = node << STATE_SHIFT;
     const isOpen = this.state[at | ERROR_FREE_LIMIT] !== NO_LIMIT;
     this.trackedFromUs[node] = isOpen ? ALWAYS : this.state[at | CCA_FROM] * FLOAT32_ROUND_DOWN;
   }
@@ -96,19 +96,19 @@ export class SparseInterference extends Interference {
     const trackedCount = this.add(transmitter, sign);
     for (let i = 0; i < trackedCount; i++) {
       const node = receiver[trackedLinks[i]];
-      const at = node << NUMBER_BITS;
-      const changed = received[node];
-      const units = changed - sign * power[trackedLinks[i]];
+      const at = node << STATE_SHIFT;
+      const newUnits = received[node];
+      const units = newUnits - sign * power[trackedLinks[i]];
       if (units > state[at | ERROR_FREE_LIMIT]) {
-        const lastedUs = nowUs - state[at | CHUNK_START];
+        const durationUs = nowUs - state[at | CHUNK_START];
         const log =
           state[at | LOG_SUCCESS] +
-          chunkLogSuccess(successes, steps, state[at | SIGNAL_POWER], noise[node], units, lastedUs);
+          chunkLogSuccess(successes, steps, state[at | SIGNAL_POWER], noise[node], units, durationUs);
         state[at | LOG_SUCCESS] = log;
         if (log <= HOPELESS_LOG) this.markHopeless(node);
       }
       state[at | CHUNK_START] = nowUs;
-      if (state[at | CCA_FROM] <= nowUs) state[at | PEAK] = Math.max(state[at | PEAK], units, changed);
+      if (state[at | CCA_FROM] <= nowUs) state[at | PEAK] = Math.max(state[at | PEAK], units, newUnits);
     }
   }
 
@@ -119,7 +119,7 @@ export class SparseInterference extends Interference {
     const trackedCount = this.add(transmitter, -1);
     for (let i = 0; i < trackedCount; i++) {
       const node = receiver[trackedLinks[i]];
-      const at = node << NUMBER_BITS;
+      const at = node << STATE_SHIFT;
       if (state[at | CCA_FROM] <= nowUs)
         state[at | PEAK] = Math.max(state[at | PEAK], received[node] + power[trackedLinks[i]]);
     }
@@ -141,14 +141,14 @@ export class SparseInterference extends Interference {
   }
 
   private markHopeless(node: number): void {
-    this.state[(node << NUMBER_BITS) | ERROR_FREE_LIMIT] = NO_LIMIT;
+    this.state[(node << STATE_SHIFT) | ERROR_FREE_LIMIT] = NO_LIMIT;
     this.updateTracking(node);
   }
 }
 
 /** The most receivers of one transmission, plus one for the transmitter itself. */
 function maxInterferedReceivers({ nodes, start }: RadioRows): number {
-  let most = 0;
-  for (let node = 0; node < nodes; node++) most = Math.max(most, start[node + 1] - start[node]);
-  return most + 1;
+  let maxCount = 0;
+  for (let node = 0; node < nodes; node++) maxCount = Math.max(maxCount, start[node + 1] - start[node]);
+  return maxCount + 1;
 }

@@ -32,7 +32,7 @@ export class SuccessTable {
   }
 
   /** Fills the table and returns it for direct access. */
-  complete(): Float64Array {
+  fillAll(): Float64Array {
     for (let step = 0; step < this.entries.length; step++) this.entryOf(step);
     return this.entries;
   }

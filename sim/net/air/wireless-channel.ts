@@ -14,7 +14,7 @@ import { allocateEndedReceptions, NOT_REPORTED, RADIO_MODE, TO_ALL } from "./cha
 import { DenseInterference, PowerMatrix } from "./dense-interference.ts";
 import { FrameErrorModel, PowerThresholds } from "./frame-error-model.ts";
 import type { Interference } from "./interference.ts";
-import { NOBODY } from "./interference.ts";
+import { NO_NODE } from "./interference.ts";
 import type { RadioRows } from "./power-rows.ts";
 import { findLink, longestRow, NOISE_UNITS } from "./power-rows.ts";
 import { Receptions } from "./receptions.ts";
@@ -23,8 +23,8 @@ import { SparseInterference } from "./sparse-interference.ts";
 // Fast path for frames without interference: their outcome is known at the start, so receivers need no tracking.
 
 class InterferenceFreePath {
-  /** Sender of the frame on air, or {@link NOBODY}. */
-  transmitter = NOBODY;
+  /** Sender of the frame on air, or {@link NO_NODE}. */
+  transmitter = NO_NODE;
   private readonly options: WirelessChannelOptions;
   private readonly errorModel: FrameErrorModel;
   private readonly receptions: Receptions;
@@ -33,9 +33,9 @@ class InterferenceFreePath {
   /** The single reception that is reported. */
   private readonly finished = allocateEndedReceptions(1);
 
-  constructor(options: WirelessChannelOptions, chance: FrameErrorModel, receptions: Receptions) {
+  constructor(options: WirelessChannelOptions, errorModel: FrameErrorModel, receptions: Receptions) {
     this.options = options;
-    this.errorModel = chance;
+    this.errorModel = errorModel;
     this.receptions = receptions;
     this.links = new Int32Array(options.rows.nodes).fill(-1);
   }
@@ -57,7 +57,7 @@ class InterferenceFreePath {
     finished.nodes[0] = receiver;
     finished.links[0] = link;
     finished.sinceUs[0] = startUs;
-    finished.logs[0] = receptions.noiseOnlyLogSuccess(link, frameBytes);
+    finished.logSuccess[0] = receptions.noiseOnlyLogSuccess(link, frameBytes);
     errorModel.decideAll(transmitter, finished, 0, 1);
     return finished.isClear[0] === 1 && isTaken?.(transmitter, receiver, startUs) !== true;
   }
@@ -79,7 +79,7 @@ class InterferenceFreePath {
   end(destination: number, durationUs: number): EndedReceptions {
     const { finished } = this;
     this.keepBusy(this.transmitter, durationUs);
-    this.transmitter = NOBODY;
+    this.transmitter = NO_NODE;
     finished.nodes[0] = destination;
     finished.outcomes[0] = RECEIVED;
     return finished;
@@ -108,16 +108,16 @@ export class WirelessChannel {
   readonly frameBytes: Uint16Array;
   private readonly interference: Interference;
   private readonly receptions: Receptions;
-  readonly reach: PowerThresholds;
-  readonly undisturbed: InterferenceFreePath;
+  readonly thresholds: PowerThresholds;
+  readonly fastPath: InterferenceFreePath;
   /** Number of ongoing transmissions, excluding the interference-free fast path. */
-  private onAir = 0;
+  private onAirCount = 0;
   /** Links over which the starting frame is missed. */
   private readonly missedLinks: Int32Array;
   /** Stack of the receptions of ending transmissions, whose handling may nest. No node is locked on two. */
   private finished = allocateEndedReceptions(0);
   /** Indices of the lost receptions. */
-  private readonly lost: Int32Array;
+  private readonly lostIndices: Int32Array;
   private readonly maxReceivers: number;
   private finishedTop = 0;
 
@@ -132,15 +132,15 @@ export class WirelessChannel {
     this.destination = new Int32Array(nodes).fill(TO_ALL);
     this.startUs = new Float64Array(nodes);
     this.frameBytes = new Uint16Array(nodes);
-    this.reach = new PowerThresholds(options.layer);
+    this.thresholds = new PowerThresholds(options.layer);
     this.interference = createInterference(options);
-    this.receptions = new Receptions(options, this.interference, this.reach);
-    this.undisturbed = new InterferenceFreePath(options, this.errorModel, this.receptions);
+    this.receptions = new Receptions(options, this.interference, this.thresholds);
+    this.fastPath = new InterferenceFreePath(options, this.errorModel, this.receptions);
     this.mode = this.receptions.mode;
     this.clock = options.clock;
     this.maxReceivers = longestRow(options.rows);
     this.missedLinks = new Int32Array(this.maxReceivers);
-    this.lost = new Int32Array(this.maxReceivers + 1);
+    this.lostIndices = new Int32Array(this.maxReceivers + 1);
     this.ensureCapacity();
   }
 
@@ -154,18 +154,18 @@ export class WirelessChannel {
     const { receptions, listener, missedLinks } = this;
     const { receiver, power } = this.rows;
     this.startInterfering(transmitter, frameBytes, destination);
-    const reach = this.reach.withinUnits(frameBytes);
-    const missing = receptions.lockAll(transmitter, frameBytes, destination, missedLinks);
-    for (let i = 0; i < missing; i++) {
+    const inRangeUnits = this.thresholds.inRangeUnits(frameBytes);
+    const missedCount = receptions.lockAll(transmitter, frameBytes, destination, missedLinks);
+    for (let i = 0; i < missedCount; i++) {
       const node = receiver[missedLinks[i]];
-      listener.missed(node, transmitter, this.missReason(node, power[missedLinks[i]] >= reach));
+      listener.missed(node, transmitter, this.missReason(node, power[missedLinks[i]] >= inRangeUnits));
     }
   }
 
   /** Fast path for a frame that ends before any other event. Returns false, without effect, if it might still be lost. */
-  beginUndisturbed(transmitter: number, frameBytes: number, destination: number): boolean {
-    if (this.onAir > 0 || !this.undisturbed.reaches(transmitter, destination, frameBytes)) return false;
-    this.undisturbed.transmitter = transmitter;
+  tryFastPath(transmitter: number, frameBytes: number, destination: number): boolean {
+    if (this.onAirCount > 0 || !this.fastPath.reaches(transmitter, destination, frameBytes)) return false;
+    this.fastPath.transmitter = transmitter;
     this.recordTransmission(transmitter, frameBytes, destination);
     return true;
   }
@@ -176,8 +176,8 @@ export class WirelessChannel {
   }
 
   /** Locks a listening receiver on a copy that starts now within a train. Returns whether it locked. */
-  catchCopy(transmitter: number, edge: number): boolean {
-    return this.receptions.lockOne(transmitter, this.frameBytes[transmitter], edge);
+  catchCopy(transmitter: number, link: number): boolean {
+    return this.receptions.lockOne(transmitter, this.frameBytes[transmitter], link);
   }
 
   /** Ends the copy that a receiver caught, and decides its outcome. */
@@ -193,16 +193,16 @@ export class WirelessChannel {
 
   /**
    * Ends a transmission.
-   * @param isWhole false if it was truncated, so that no node receives it
+   * @param isComplete false if it was truncated, so that no node receives it
    */
-  end(transmitter: number, isWhole: boolean): void {
-    const { undisturbed } = this;
-    if (transmitter === undisturbed.transmitter) {
-      const lastedUs = this.clock.nowUs - this.startUs[transmitter];
-      this.listener.ended(transmitter, undisturbed.end(this.destination[transmitter], lastedUs), 0, 1);
+  end(transmitter: number, isComplete: boolean): void {
+    const { fastPath } = this;
+    if (transmitter === fastPath.transmitter) {
+      const durationUs = this.clock.nowUs - this.startUs[transmitter];
+      this.listener.ended(transmitter, fastPath.end(this.destination[transmitter], durationUs), 0, 1);
       return;
     }
-    this.onAir--;
+    this.onAirCount--;
     this.ensureCapacity();
     const { receptions, finished } = this;
     const base = this.finishedTop;
@@ -210,7 +210,7 @@ export class WirelessChannel {
     // Release these locks before the other receivers' chunks are closed.
     receptions.release(transmitter, finished, base, top);
     this.interference.end(transmitter, this.creditsEnds);
-    this.decideReceptions(transmitter, base, top, isWhole);
+    this.decideReceptions(transmitter, base, top, isComplete);
   }
 
   /** The transmitter that a receiver is locked on, or −1. */
@@ -219,7 +219,7 @@ export class WirelessChannel {
   }
 
   /** The link of a node's last lock. */
-  lastEdge(node: number): number {
+  lastLink(node: number): number {
     return this.receptions.linkOf(node);
   }
 
@@ -229,15 +229,15 @@ export class WirelessChannel {
   }
 
   /** Blocks a node's reception during its TX-to-RX turnaround. */
-  deafen(node: number, durationUs: number): void {
-    this.receptions.deafen(node, durationUs);
+  startTurnaround(node: number, durationUs: number): void {
+    this.receptions.startTurnaround(node, durationUs);
   }
 
   /** Aborts a node's current reception, if any. */
   dropLock(node: number, reason: FrameOutcome): void {
     const { receptions } = this;
     const transmitter = receptions.lockedOn(node);
-    if (transmitter === NOBODY) return;
+    if (transmitter === NO_NODE) return;
     this.ensureCapacity();
     const { finished, finishedTop } = this;
     finished.nodes[finishedTop] = node;
@@ -246,24 +246,24 @@ export class WirelessChannel {
   }
 
   /** Schedules a CCA to start after `afterUs`. */
-  beginAssessment(node: number, afterUs: number): void {
-    this.interference.watch(node, afterUs);
+  beginCca(node: number, afterUs: number): void {
+    this.interference.beginCca(node, afterUs);
   }
 
   /** Ends or cancels a CCA. Returns whether the channel was busy, by energy or by a lock. */
-  endAssessment(node: number): boolean {
-    return this.interference.unwatch(node) >= this.ccaUnits || this.receptions.lockedOn(node) !== NOBODY;
+  endCca(node: number): boolean {
+    return this.interference.endCca(node) >= this.ccaUnits || this.receptions.lockedOn(node) !== NO_NODE;
   }
 
   /** Ensures space for the receivers of one more ending transmission. Outer calls keep their old arrays. */
   private ensureCapacity(): void {
-    const least = this.finishedTop + this.maxReceivers + 1;
-    if (this.finished.nodes.length < least) this.finished = allocateEndedReceptions(least);
+    const minCapacity = this.finishedTop + this.maxReceivers + 1;
+    if (this.finished.nodes.length < minCapacity) this.finished = allocateEndedReceptions(minCapacity);
   }
 
   private startInterfering(transmitter: number, frameBytes: number, destination: number): void {
     this.recordTransmission(transmitter, frameBytes, destination);
-    this.onAir++;
+    this.onAirCount++;
     this.interference.begin(transmitter);
   }
 
@@ -275,29 +275,29 @@ export class WirelessChannel {
   }
 
   /** Why a node cannot lock on a frame that begins now. */
-  missReason(node: number, isInReach: boolean): FrameOutcome {
+  missReason(node: number, isInRange: boolean): FrameOutcome {
     const mode = this.mode[node];
     if (mode === RADIO_MODE.down) return "receiver-down";
-    if (!isInReach) return "below-sensitivity";
+    if (!isInRange) return "below-sensitivity";
     if (mode === RADIO_MODE.asleep) return "not-listening";
     if (mode === RADIO_MODE.receiving) return "receiver-busy";
     return mode === RADIO_MODE.listening && !this.receptions.isDeaf(node) ? "collision" : "half-duplex";
   }
 
   /** Decides and reports the outcome at each listed receiver. */
-  private decideReceptions(transmitter: number, base: number, top: number, isWhole: boolean): void {
+  private decideReceptions(transmitter: number, base: number, top: number, isComplete: boolean): void {
     const { finished } = this;
     this.finishedTop = top;
-    if (isWhole) this.errorModel.decideAll(transmitter, finished, base, top);
+    if (isComplete) this.errorModel.decideAll(transmitter, finished, base, top);
     else finished.isClear.fill(0, base, top);
-    const lost = this.classifyOutcomes(transmitter, finished, base, top, isWhole ? COLLISION : SENDER_DIED);
-    if (isWhole) this.attributeToNoise(transmitter, finished, lost);
+    const lostCount = this.classifyOutcomes(transmitter, finished, base, top, isComplete ? COLLISION : SENDER_DIED);
+    if (isComplete) this.attributeToNoise(transmitter, finished, lostCount);
     if (this.isFrameLost !== undefined) this.applyExtraLoss(transmitter, base, top, this.isFrameLost);
     this.listener.ended(transmitter, finished, base, top);
     this.finishedTop = base;
   }
 
-  /** Writes each intended receiver's outcome, collects the failures in `lost` and returns their count. */
+  /** Writes each intended receiver's outcome, collects the failures in `lostIndices` and returns their count. */
   private classifyOutcomes(
     transmitter: number,
     finished: EndedReceptions,
@@ -305,19 +305,21 @@ export class WirelessChannel {
     top: number,
     outcome: number,
   ): number {
-    const { lost } = this;
-    const { nodes, links, isClear, outcomes } = finished;
+    const { lostIndices } = this;
+    const { nodes, links, isClear: isIntact, outcomes } = finished;
     const { power } = this.rows;
     const destination = this.destination[transmitter];
-    const isForAll = destination === TO_ALL;
-    const reach = isForAll ? this.reach.withinUnits(this.frameBytes[transmitter]) : Number.POSITIVE_INFINITY;
+    const isBroadcast = destination === TO_ALL;
+    const inRangeUnits = isBroadcast
+      ? this.thresholds.inRangeUnits(this.frameBytes[transmitter])
+      : Number.POSITIVE_INFINITY;
     let count = 0;
     for (let i = base; i < top; i++) {
       const isDestination = nodes[i] === destination;
-      const isMissing = isClear[i] === 0 && (power[links[i]] >= reach || isDestination);
-      const isReceived = isClear[i] === 1 && (isForAll || isDestination);
+      const isMissing = isIntact[i] === 0 && (power[links[i]] >= inRangeUnits || isDestination);
+      const isReceived = isIntact[i] === 1 && (isBroadcast || isDestination);
       outcomes[i] = isReceived ? RECEIVED : isMissing ? outcome : NOT_REPORTED;
-      lost[count] = i;
+      lostIndices[count] = i;
       if (isMissing) count++;
     }
     return count;
@@ -325,11 +327,11 @@ export class WirelessChannel {
 
   /** A frame that the same draw would have lost without interference counts as lost to noise. */
   private attributeToNoise(transmitter: number, finished: EndedReceptions, count: number): void {
-    const { lost, errorModel } = this;
+    const { lostIndices, errorModel } = this;
     const frameBytes = this.frameBytes[transmitter];
     for (let i = 0; i < count; i++) {
-      if (!errorModel.survivesNoiseAlone(transmitter, finished, lost[i], frameBytes))
-        finished.outcomes[lost[i]] = BELOW_SENSITIVITY;
+      if (!errorModel.survivesNoiseAlone(transmitter, finished, lostIndices[i], frameBytes))
+        finished.outcomes[lostIndices[i]] = BELOW_SENSITIVITY;
     }
   }
 
@@ -338,24 +340,24 @@ export class WirelessChannel {
     transmitter: number,
     base: number,
     top: number,
-    isTaken: NonNullable<WirelessChannelOptions["isTaken"]>,
+    isLost: NonNullable<WirelessChannelOptions["isTaken"]>,
   ): void {
     const { nodes, links, sinceUs, outcomes } = this.finished;
     for (let i = base; i < top; i++) {
       const node = nodes[i];
-      if (outcomes[i] === RECEIVED && isTaken(transmitter, node, sinceUs[i]))
+      if (outcomes[i] === RECEIVED && isLost(transmitter, node, sinceUs[i]))
         outcomes[i] = this.isMeantFor(node, transmitter, links[i]) ? LINK_LOSS : NOT_REPORTED;
     }
   }
 
-  private isMeantFor(node: number, transmitter: number, edge: number): boolean {
+  private isMeantFor(node: number, transmitter: number, link: number): boolean {
     const destination = this.destination[transmitter];
     if (destination !== TO_ALL) return destination === node;
-    return this.rows.power[edge] >= this.reach.withinUnits(this.frameBytes[transmitter]);
+    return this.rows.power[link] >= this.thresholds.inRangeUnits(this.frameBytes[transmitter]);
   }
 }
 
 function createInterference(options: WirelessChannelOptions): Interference {
-  const pairs = PowerMatrix.of(options.rows);
-  return pairs === undefined ? new SparseInterference(options) : new DenseInterference(options, pairs);
+  const matrix = PowerMatrix.of(options.rows);
+  return matrix === undefined ? new SparseInterference(options) : new DenseInterference(options, matrix);
 }

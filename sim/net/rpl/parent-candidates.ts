@@ -21,7 +21,7 @@ const LOST_COST = (LOST_TRANSMISSIONS + 12) * ETX_UNIT;
 /** Weight of the latest frame in a link's cost, for fresh and stale statistics. */
 const EWMA_WEIGHT_PERCENT = { fresh: 10, stale: 25 };
 /** Statistics are fresh with a count of four transmissions (halved every 15 minutes), the last within 10 minutes. */
-const FRESH = 4;
+const FRESH_MIN = 4;
 const FRESH_MAX = 16;
 const HALF_LIFE_US = 900_000_000;
 const FRESH_US = 600_000_000;
@@ -30,7 +30,7 @@ interface Candidate {
   rank: number;
   linkCost: number;
   /** End time of the last frame to it, and the freshness count then. */
-  usedUs: number;
+  lastTxUs: number;
   transmissions: number;
   /** Since when it has been better than the parent; `Infinity` if it is not. */
   betterSinceUs: number;
@@ -50,7 +50,7 @@ export class ParentCandidates {
     if (entry !== undefined) entry.rank = rank;
     else if (linkCost <= LINK_COST_MAX) {
       const { NEGATIVE_INFINITY: usedUs, POSITIVE_INFINITY: betterSinceUs } = Number;
-      this.all.set(neighbour, { rank, linkCost, usedUs, transmissions: 0, betterSinceUs });
+      this.all.set(neighbour, { rank, linkCost, lastTxUs: usedUs, transmissions: 0, betterSinceUs });
     }
   }
 
@@ -58,14 +58,14 @@ export class ParentCandidates {
   frameEnded(neighbour: number, isAcknowledged: boolean, nowUs: number): boolean {
     const entry = this.all.get(neighbour);
     if (entry === undefined) return false;
-    const before = entry.linkCost;
+    const oldCost = entry.linkCost;
     const latest = isAcknowledged ? ETX_UNIT : LOST_COST;
     const transmissions = freshnessCount(entry, nowUs) + (isAcknowledged ? 1 : LOST_TRANSMISSIONS);
     entry.transmissions = Math.min(FRESH_MAX, transmissions);
-    entry.usedUs = nowUs;
+    entry.lastTxUs = nowUs;
     const weight = EWMA_WEIGHT_PERCENT[isFresh(entry, nowUs) ? "fresh" : "stale"];
-    entry.linkCost = Math.floor((before * (100 - weight) + latest * weight) / 100);
-    return entry.linkCost !== before;
+    entry.linkCost = Math.floor((oldCost * (100 - weight) + latest * weight) / 100);
+    return entry.linkCost !== oldCost;
   }
 
   clear(): void {
@@ -82,11 +82,11 @@ export class ParentCandidates {
   /** Chooses a stale link to probe: the parent's, otherwise the best or the least recently used. `undefined` if all are fresh. */
   probingTarget(parent: number | undefined, nowUs: number, isForBest: boolean): number | undefined {
     const stale = [...this.all].filter(([, candidate]) => !isFresh(candidate, nowUs));
-    const priorityOf = ([neighbour, { rank, linkCost, usedUs }]: (typeof stale)[number]) =>
+    const priorityOf = ([neighbour, { rank, linkCost, lastTxUs: usedUs }]: (typeof stale)[number]) =>
       neighbour === parent ? Number.NEGATIVE_INFINITY : isForBest ? rank + linkCost : Math.max(0, usedUs);
-    let least = stale[0];
-    for (const one of stale) if (priorityOf(one) < priorityOf(least)) least = one;
-    return least?.[0];
+    let target = stale[0];
+    for (const one of stale) if (priorityOf(one) < priorityOf(target)) target = one;
+    return target?.[0];
   }
 
   /**
@@ -98,15 +98,15 @@ export class ParentCandidates {
     nowUs: number,
     isDescendant: (neighbour: number) => boolean,
   ): number | undefined {
-    const before = parent === undefined ? INFINITE_RANK : this.rankThrough(parent);
-    let best = before === INFINITE_RANK ? undefined : parent;
+    const parentCost = parent === undefined ? INFINITE_RANK : this.rankThrough(parent);
+    let best = parentCost === INFINITE_RANK ? undefined : parent;
     let bestCost = INFINITE_RANK;
     for (const [neighbour, candidate] of this.all) {
       const cost = this.costOf(candidate);
-      candidate.betterSinceUs = cost < before ? Math.min(candidate.betterSinceUs, nowUs) : Number.POSITIVE_INFINITY;
+      candidate.betterSinceUs = cost < parentCost ? Math.min(candidate.betterSinceUs, nowUs) : Number.POSITIVE_INFINITY;
       if (neighbour === parent || cost > bestCost || cost === INFINITE_RANK) continue;
-      if (cost + HYSTERESIS > before && nowUs - candidate.betterSinceUs <= HYSTERESIS_US) continue;
-      if (cost >= before || (cost === bestCost && neighbour > best!) || isDescendant(neighbour)) continue;
+      if (cost + HYSTERESIS > parentCost && nowUs - candidate.betterSinceUs <= HYSTERESIS_US) continue;
+      if (cost >= parentCost || (cost === bestCost && neighbour > best!) || isDescendant(neighbour)) continue;
       best = neighbour;
       bestCost = cost;
     }
@@ -122,11 +122,11 @@ export class ParentCandidates {
 }
 
 /** A neighbour's transmission count after decay. */
-function freshnessCount({ usedUs, transmissions }: Candidate, nowUs: number): number {
+function freshnessCount({ lastTxUs: usedUs, transmissions }: Candidate, nowUs: number): number {
   const halvings = Math.floor(nowUs / HALF_LIFE_US) - Math.floor(usedUs / HALF_LIFE_US);
   return transmissions >> Math.min(halvings, FRESH_MAX);
 }
 
 function isFresh(candidate: Candidate, nowUs: number): boolean {
-  return nowUs - candidate.usedUs < FRESH_US && freshnessCount(candidate, nowUs) >= FRESH;
+  return nowUs - candidate.lastTxUs < FRESH_US && freshnessCount(candidate, nowUs) >= FRESH_MIN;
 }

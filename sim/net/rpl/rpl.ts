@@ -3,7 +3,7 @@
  * Nodes advertise their rank in DIOs and probe links that have gone stale. When frames to the parent are lost, a node chooses another
  * (`parent-candidates.ts`) and sends a DAO. Without any parent, it advertises infinite rank and sends DIS messages until it finds one.
  * Simplifications: initial routes are precomputed, a gateway has each new route at once even if the DAO is lost, and nodes have exact
- * knowledge of their descendants. Sleepy leaves are handled in `rpl.ts`.
+ * knowledge of their descendants.
  */
 
 import type { RngKeyArray } from "../../../models/base/random.ts";
@@ -99,7 +99,7 @@ export interface SleepyLeavesParts {
 class SleepyLeaves {
   private readonly parts: SleepyLeavesParts;
   /** Responses received by each searching leaf. */
-  private readonly answers = new Map<number, ParentCandidates>();
+  private readonly responses = new Map<number, ParentCandidates>();
   /** Since when each leaf's parent has lacked a route. */
   private readonly lostUs = new Map<number, number>();
   private readonly chooseKind: number;
@@ -115,15 +115,15 @@ class SleepyLeaves {
 
   /** Solicits the neighbours, and schedules the choice of a parent. */
   startParentSearch(leaf: number): void {
-    if (this.answers.has(leaf)) return;
-    this.answers.set(leaf, new ParentCandidates());
+    if (this.responses.has(leaf)) return;
+    this.responses.set(leaf, new ParentCandidates());
     this.parts.sendDis(leaf);
     this.parts.kernel.after(PARENT_REQUEST_TIMEOUT_US, leaf, this.chooseKind);
   }
 
   handleDio(leaf: number, from: number, rank: number): void {
     const { kernel, routes, linkCost } = this.parts;
-    this.answers.get(leaf)?.updateRank(from, rank, linkCost(leaf, from));
+    this.responses.get(leaf)?.updateRank(from, rank, linkCost(leaf, from));
     if (from !== routes.nextHopToGateway(leaf)) return;
     if (rank !== INFINITE_RANK) this.lostUs.delete(leaf);
     else if (!this.lostUs.has(leaf)) {
@@ -133,15 +133,17 @@ class SleepyLeaves {
   }
 
   nodeDown(leaf: number): void {
-    this.answers.delete(leaf);
+    this.responses.delete(leaf);
     this.lostUs.delete(leaf);
   }
 
   private choose(leaf: number): void {
     const { kernel, routes, radio, sendDao } = this.parts;
     const { nowUs } = kernel;
-    const parent = this.answers.get(leaf)?.chooseParent(undefined, nowUs, (other) => routes.leadsThrough(other, leaf));
-    this.answers.delete(leaf);
+    const parent = this.responses
+      .get(leaf)
+      ?.chooseParent(undefined, nowUs, (other) => routes.leadsThrough(other, leaf));
+    this.responses.delete(leaf);
     if (parent !== undefined && parent !== routes.nextHopToGateway(leaf)) {
       this.lostUs.delete(leaf);
       routes.turnTo(leaf, parent);
@@ -166,7 +168,7 @@ const TIMERS_PER_NODE = 3;
 /** Maximum delay of the response to a sleepy leaf (kParentResponseMaxDelayRouters). */
 const PARENT_RESPONSE_MAX_US = 500_000;
 /** Fraction of probes sent to the best stale neighbour (`get_probing_target`). */
-const BEST_SHARE = 2 / 3;
+const PROBE_BEST_FRACTION = 2 / 3;
 /** After this long without a parent, a node clears its candidates (RPL_DELAY_BEFORE_LEAVING). */
 const LEAVE_US = 300_000_000;
 
@@ -206,15 +208,15 @@ export class Rpl {
   /** `undefined` for nodes that are down. */
   private readonly states: (RplNodeState | undefined)[];
   private readonly hasBooted: Uint8Array;
-  private readonly draws: Float64Array;
+  private readonly drawCounts: Float64Array;
   private readonly trickle: Trickle;
-  private readonly sleepers: SleepyLeaves;
+  private readonly sleepyLeaves: SleepyLeaves;
   /** Destination of each datagram, by handle. */
-  private readonly addressees: (number | undefined)[] = [];
+  private readonly nextHops: (number | undefined)[] = [];
   /** Event handles, {@link TIMERS_PER_NODE} per node, and their event kinds. */
   private readonly pending: Float64Array;
   private readonly kinds: readonly number[];
-  private readonly answerKind: number;
+  private readonly responseKind: number;
 
   constructor(parts: RplParts) {
     const { kernel, keys } = parts;
@@ -222,7 +224,7 @@ export class Rpl {
     this.parts = parts;
     this.states = new Array<RplNodeState | undefined>(nodes);
     this.hasBooted = new Uint8Array(nodes);
-    this.draws = new Float64Array(nodes);
+    this.drawCounts = new Float64Array(nodes);
     const random = (node: number) => this.random(node);
     this.trickle = new Trickle(kernel, nodes, random, (node) => this.broadcastDio(node));
     this.pending = new Float64Array(nodes * TIMERS_PER_NODE).fill(NO_EVENT);
@@ -231,14 +233,14 @@ export class Rpl {
       kernel.register(DAO_TIMER.name, (node) => this.sendDao(node)),
       kernel.register(PROBE_TIMER.name, (node) => this.probe(node, this.states[node]!)),
     ];
-    this.answerKind = kernel.register("rpl answer", (node, leaf) => this.unicastDio(node, leaf));
-    this.sleepers = new SleepyLeaves({
+    this.responseKind = kernel.register("rpl answer", (node, leaf) => this.unicastDio(node, leaf));
+    this.sleepyLeaves = new SleepyLeaves({
       ...parts,
       linkCost: (from, to) => this.linkCost(from, to),
       sendDis: (leaf) => this.sendToNeighbour(leaf, undefined, createRplMessage(RPL_CODE.solicitation)),
       sendDao: (leaf) => this.sendRouted(leaf, parts.routes.gatewayOf(leaf), createRplMessage(RPL_CODE.advertisement)),
     });
-    parts.radio.parentSought = (leaf) => this.sleepers.startParentSearch(leaf);
+    parts.radio.parentSought = (leaf) => this.sleepyLeaves.startParentSearch(leaf);
   }
 
   nodeUp(node: number): void {
@@ -270,7 +272,7 @@ export class Rpl {
   nodeDown(node: number): void {
     this.states[node] = undefined;
     this.trickle.stop(node);
-    this.sleepers.nodeDown(node);
+    this.sleepyLeaves.nodeDown(node);
     for (let column = 0; column < TIMERS_PER_NODE; column++)
       this.parts.kernel.cancelIn(this.pending, node * TIMERS_PER_NODE + column);
   }
@@ -279,22 +281,22 @@ export class Rpl {
    * Records a datagram sent to a neighbour, or broadcast.
    * @param handle negative if its outcome is not reported
    */
-  sent(node: number, to: number | undefined, handle: number): void {
+  onSent(node: number, to: number | undefined, handle: number): void {
     if (handle < 0) this.frameEnded(node, to, "sent");
-    else this.addressees[handle] = to;
+    else this.nextHops[handle] = to;
   }
 
   /** Handles the outcome of one frame of a datagram. */
   sendEnded(node: number, handle: number, outcome: SendOutcome): void {
-    this.frameEnded(node, this.addressees[handle], outcome);
+    this.frameEnded(node, this.nextHops[handle], outcome);
   }
 
   /** Updates the link estimate. On links without ACKs, a frame to a neighbour that is down counts as lost. */
   private frameEnded(node: number, to: number | undefined, outcome: SendOutcome): void {
     const state = this.states[node];
     if (state === undefined || to === undefined || outcome === "dropped") return;
-    const isHeard = outcome === "acknowledged" || (outcome === "sent" && this.states[to] !== undefined);
-    if (state.candidates.frameEnded(to, isHeard, this.parts.kernel.nowUs)) this.updateParent(node, state);
+    const isDelivered = outcome === "acknowledged" || (outcome === "sent" && this.states[to] !== undefined);
+    if (state.candidates.frameEnded(to, isDelivered, this.parts.kernel.nowUs)) this.updateParent(node, state);
   }
 
   /** Handles a packet if it is an RPL message for this node, and returns whether it was. */
@@ -311,14 +313,14 @@ export class Rpl {
     const state = this.states[node];
     if (state === undefined) return;
     const { isGateway, hearsBroadcasts, kernel } = this.parts;
-    if (message[0] === RPL_CODE.solicitation && this.trickle.isOn(node)) {
+    if (message[0] === RPL_CODE.solicitation && this.trickle.isRunning(node)) {
       if (hearsBroadcasts(from)) this.trickle.reset(node);
-      else kernel.after(Math.floor(this.random(node) * PARENT_RESPONSE_MAX_US), node, this.answerKind, from);
+      else kernel.after(Math.floor(this.random(node) * PARENT_RESPONSE_MAX_US), node, this.responseKind, from);
     }
     if (message[0] === RPL_CODE.advertisement) this.sendRouted(node, from, createRplMessage(RPL_CODE.acknowledgement));
     if (message[0] !== RPL_CODE.information || isGateway(node)) return;
     if (!hearsBroadcasts(node)) {
-      this.sleepers.handleDio(node, from, readDioRank(message));
+      this.sleepyLeaves.handleDio(node, from, readDioRank(message));
       return;
     }
     state.candidates.updateRank(from, readDioRank(message), this.linkCost(node, from));
@@ -329,17 +331,17 @@ export class Rpl {
   private updateParent(node: number, state: RplNodeState): void {
     const { kernel, routes, isGateway } = this.parts;
     if (isGateway(node)) return;
-    const before = routes.nextHopToGateway(node);
-    const parent = state.candidates.chooseParent(before, kernel.nowUs, (other) => routes.leadsThrough(other, node));
+    const oldParent = routes.nextHopToGateway(node);
+    const parent = state.candidates.chooseParent(oldParent, kernel.nowUs, (other) => routes.leadsThrough(other, node));
     state.rank = parent === undefined ? INFINITE_RANK : state.candidates.rankThrough(parent);
     const isLeaf = this.parts.isLeaf(node);
-    const hasAttachmentChanged = (before === undefined) !== (parent === undefined);
+    const hasAttachmentChanged = (oldParent === undefined) !== (parent === undefined);
     if (!isLeaf && (hasAttachmentChanged || Math.abs(state.rank - state.toldRank) > SIGNIFICANT_CHANGE)) {
       state.toldRank = state.rank;
       this.trickle.reset(node);
     }
     if (hasAttachmentChanged) this.notifySleepyChildren(node);
-    if (parent === before) return;
+    if (parent === oldParent) return;
     if (parent === undefined) {
       routes.lose(node);
       state.lostUs = kernel.nowUs;
@@ -390,7 +392,11 @@ export class Rpl {
   /** Probes a stale link, if there is one. */
   private probe(node: number, { candidates, rank }: RplNodeState): void {
     const { routes, kernel, isLeaf } = this.parts;
-    const to = candidates.probingTarget(routes.nextHopToGateway(node), kernel.nowUs, this.random(node) < BEST_SHARE);
+    const to = candidates.probingTarget(
+      routes.nextHopToGateway(node),
+      kernel.nowUs,
+      this.random(node) < PROBE_BEST_FRACTION,
+    );
     if (to !== undefined) this.sendToNeighbour(node, to, createDio(isLeaf(node) ? INFINITE_RANK : rank));
     this.startTimer(node, PROBE_TIMER);
   }
@@ -425,7 +431,7 @@ export class Rpl {
   }
 
   private random(node: number): number {
-    return uniform(this.parts.keys.at(node), this.draws[node]++);
+    return uniform(this.parts.keys.at(node), this.drawCounts[node]++);
   }
 }
 

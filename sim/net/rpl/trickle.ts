@@ -14,21 +14,21 @@ export class Trickle {
   /** Each node's current interval; 0 if stopped. */
   private readonly intervalUs: Float64Array;
   /** Rest of the interval after the pending transmission; 0 once it is sent. */
-  private readonly restUs: Float64Array;
+  private readonly remainingUs: Float64Array;
   private readonly pending: Float64Array;
   private readonly kind: number;
 
-  constructor(kernel: Kernel, nodes: number, random: (node: number) => number, tell: (node: number) => void) {
+  constructor(kernel: Kernel, nodes: number, random: (node: number) => number, transmit: (node: number) => void) {
     this.kernel = kernel;
     this.random = random;
-    this.transmit = tell;
+    this.transmit = transmit;
     this.intervalUs = new Float64Array(nodes);
-    this.restUs = new Float64Array(nodes);
+    this.remainingUs = new Float64Array(nodes);
     this.pending = new Float64Array(nodes).fill(NO_EVENT);
     this.kind = kernel.register("rpl information", (node) => this.onTimer(node));
   }
 
-  isOn(node: number): boolean {
+  isRunning(node: number): boolean {
     return this.intervalUs[node] > 0;
   }
 
@@ -45,18 +45,18 @@ export class Trickle {
   private beginInterval(node: number, intervalUs: number): void {
     const transmitUs = Math.floor((intervalUs / 2) * (1 + this.random(node)));
     this.intervalUs[node] = intervalUs;
-    this.restUs[node] = intervalUs - transmitUs;
+    this.remainingUs[node] = intervalUs - transmitUs;
     this.wait(node, transmitUs);
   }
 
   private onTimer(node: number): void {
-    const restUs = this.restUs[node];
-    if (restUs === 0) {
+    const remainingUs = this.remainingUs[node];
+    if (remainingUs === 0) {
       this.beginInterval(node, Math.min(INTERVAL_MAX_US, 2 * this.intervalUs[node]));
       return;
     }
-    this.restUs[node] = 0;
-    this.wait(node, restUs);
+    this.remainingUs[node] = 0;
+    this.wait(node, remainingUs);
     this.transmit(node);
   }
 

@@ -53,18 +53,18 @@ export class SecureLinkLayer implements LinkLayer {
 
 /** Strips the security overhead from received frames. */
 export class SecureReceiver implements FrameReceiver {
-  private readonly above: FrameReceiver;
+  private readonly upper: FrameReceiver;
 
-  constructor(above: FrameReceiver) {
-    this.above = above;
+  constructor(upper: FrameReceiver) {
+    this.upper = upper;
   }
 
   frameArrived(node: number, frame: Uint8Array, from: Address): void {
     const plain = frame.subarray(0, frame.length - LINK_SECURITY_BYTES);
     copyCachedPacket(frame, plain);
-    this.above.frameArrived(node, plain, from);
+    this.upper.frameArrived(node, plain, from);
   }
   sendEnded(node: number, token: number, outcome: SendOutcome): void {
-    this.above.sendEnded(node, token, outcome);
+    this.upper.sendEnded(node, token, outcome);
   }
 }

@@ -14,16 +14,16 @@ import { TlsStream } from "./tls-stream.ts";
 const ACKNOWLEDGEMENT = 3;
 const DATA = 4;
 /** Datagrams queued during the handshake; the oldest is dropped. Our choice. */
-const WAITING_MAX = 8;
+const QUEUE_MAX = 8;
 
 /** `greeting` awaits flight 2, `finishing` the ACK of flight 3. */
 type Phase = "idle" | "greeting" | "finishing" | "done";
 
 interface Association {
   phase: Phase;
-  waitUs: number;
+  rtoUs: number;
   timer: number | undefined;
-  waiting: Uint8Array[];
+  queue: Uint8Array[];
 }
 
 const createFlight = (flight: 0 | 1 | 2): Uint8Array => createTaggedDatagram(flight, DTLS.flights[flight]);
@@ -54,7 +54,7 @@ export class TlsNetwork implements Network, NetworkListener {
   private readonly timerKind: number;
   private readonly streams: (Map<StreamId, TlsStream> | undefined)[] = [];
   /** The plaintext of each sealed frame, so that all receivers share what protocols cache on it. */
-  private readonly plain = new WeakMap<Uint8Array, Uint8Array>();
+  private readonly plaintexts = new WeakMap<Uint8Array, Uint8Array>();
 
   constructor(kernel: Kernel, listener: NetworkListener) {
     this.listener = listener;
@@ -103,7 +103,7 @@ export class TlsNetwork implements Network, NetworkListener {
   }
 
   frameArrived(node: number, sealed: Uint8Array, from: Address, sentUs?: number): void {
-    const frame = this.plain.get(sealed) ?? sealed.subarray(0, sealed.length - DTLS.recordBytes);
+    const frame = this.plaintexts.get(sealed) ?? sealed.subarray(0, sealed.length - DTLS.recordBytes);
     this.listener.frameArrived(node, frame, from, sentUs);
   }
   sendEnded(node: number, token: number, outcome: SendOutcome): void {
@@ -137,16 +137,16 @@ export class TlsNetwork implements Network, NetworkListener {
     this.streams[node]?.get(stream)?.writable();
   }
   /** Not reported for an incoming stream whose handshake never completed. */
-  streamClosed(node: number, stream: StreamId, why: StreamClosure): void {
-    const one = this.streams[node]?.get(stream);
+  streamClosed(node: number, stream: StreamId, reason: StreamClosure): void {
+    const tls = this.streams[node]?.get(stream);
     this.streams[node]?.delete(stream);
-    if (one === undefined || one.isOpen || !one.isIncoming) this.listener.streamClosed(node, stream, why);
+    if (tls === undefined || tls.isOpen || !tls.isIncoming) this.listener.streamClosed(node, stream, reason);
   }
 
   private seal(frame: Uint8Array): Uint8Array {
     const sealed = new Uint8Array(frame.length + DTLS.recordBytes);
     sealed.set(frame);
-    this.plain.set(sealed, frame);
+    this.plaintexts.set(sealed, frame);
     return sealed;
   }
 
@@ -161,8 +161,8 @@ export class TlsNetwork implements Network, NetworkListener {
     if (association.phase === "done" || association.phase === "finishing")
       this.inner.sendDatagram(node, to, createRecord(datagram));
     else {
-      association.waiting.push(datagram);
-      if (association.waiting.length > WAITING_MAX) association.waiting.shift();
+      association.queue.push(datagram);
+      if (association.queue.length > QUEUE_MAX) association.queue.shift();
       if (association.phase === "idle") this.startHandshake(node, association);
     }
   }
@@ -188,7 +188,7 @@ export class TlsNetwork implements Network, NetworkListener {
   }
 
   private associationOf(node: number): Association {
-    this.associations[node] ??= { phase: "idle", waitUs: DTLS.firstWaitUs, timer: undefined, waiting: [] };
+    this.associations[node] ??= { phase: "idle", rtoUs: DTLS.firstWaitUs, timer: undefined, queue: [] };
     return this.associations[node];
   }
 
@@ -204,10 +204,10 @@ export class TlsNetwork implements Network, NetworkListener {
     this.inner.sendDatagram(node, undefined, createFlight(2));
     if (association.phase === "finishing") return;
     association.phase = "finishing";
-    association.waitUs = DTLS.firstWaitUs;
+    association.rtoUs = DTLS.firstWaitUs;
     this.startTimer(node, association);
-    for (const datagram of association.waiting) this.inner.sendDatagram(node, undefined, createRecord(datagram));
-    association.waiting = [];
+    for (const datagram of association.queue) this.inner.sendDatagram(node, undefined, createRecord(datagram));
+    association.queue = [];
   }
 
   private completeHandshake(node: number): void {
@@ -233,7 +233,7 @@ export class TlsNetwork implements Network, NetworkListener {
     const { kernel } = this;
     this.inner.expectAnswer(node, true);
     if (association.timer !== undefined) kernel.cancel(association.timer);
-    association.timer = kernel.schedule(kernel.nowUs + association.waitUs, node, this.timerKind);
+    association.timer = kernel.schedule(kernel.nowUs + association.rtoUs, node, this.timerKind);
   }
 
   private retransmit(node: number): void {
@@ -241,7 +241,7 @@ export class TlsNetwork implements Network, NetworkListener {
     if (association === undefined) return;
     association.timer = undefined;
     if (association.phase !== "greeting" && association.phase !== "finishing") return;
-    association.waitUs = Math.min(2 * association.waitUs, DTLS.lastWaitUs);
+    association.rtoUs = Math.min(2 * association.rtoUs, DTLS.lastWaitUs);
     this.inner.sendDatagram(node, undefined, createFlight(association.phase === "greeting" ? 0 : 2));
     this.startTimer(node, association);
   }

@@ -23,8 +23,8 @@ export class TlsStream {
   isOpen = false;
   private readonly port: TlsPort;
   /** A partly received record, and bytes waiting for socket buffer space. */
-  private incoming = NO_BYTES;
-  private waiting = NO_BYTES;
+  private rxBuffer = NO_BYTES;
+  private txBuffer = NO_BYTES;
   private hasAnswered = false;
 
   /** @param isIncoming true at the server; the client sends the first flight */
@@ -36,25 +36,25 @@ export class TlsStream {
 
   /** Returns the number of bytes accepted: up to one record, or none while earlier bytes wait for the socket. */
   write(bytes: Uint8Array): number {
-    if (!this.isOpen || this.waiting.length > 0) return 0;
+    if (!this.isOpen || this.txBuffer.length > 0) return 0;
     const part = bytes.subarray(0, RECORD_MAX);
     this.send(createRecord(APPLICATION, TLS.recordBytes + part.length, part));
     return part.length;
   }
 
   writable(): void {
-    const accepted = this.port.write(this.waiting);
-    this.waiting = this.waiting.slice(accepted);
-    if (this.waiting.length === 0 && this.isOpen) this.port.writable();
+    const accepted = this.port.write(this.txBuffer);
+    this.txBuffer = this.txBuffer.slice(accepted);
+    if (this.txBuffer.length === 0 && this.isOpen) this.port.writable();
   }
 
   received(bytes: Uint8Array): void {
-    this.incoming = this.incoming.length === 0 ? bytes : concatBytes([this.incoming, bytes]);
+    this.rxBuffer = this.rxBuffer.length === 0 ? bytes : concatBytes([this.rxBuffer, bytes]);
     for (;;) {
-      const length = TLS.headBytes + ((this.incoming[3] << 8) | this.incoming[4]);
-      if (this.incoming.length < TLS.headBytes || this.incoming.length < length) return;
-      const record = this.incoming.subarray(0, length);
-      this.incoming = this.incoming.slice(length);
+      const length = TLS.headBytes + ((this.rxBuffer[3] << 8) | this.rxBuffer[4]);
+      if (this.rxBuffer.length < TLS.headBytes || this.rxBuffer.length < length) return;
+      const record = this.rxBuffer.subarray(0, length);
+      this.rxBuffer = this.rxBuffer.slice(length);
       if (record[0] === HANDSHAKE) this.advanceHandshake();
       else this.port.data(record.slice(TLS.headBytes, length - (TLS.recordBytes - TLS.headBytes)));
     }
@@ -78,7 +78,7 @@ export class TlsStream {
 
   private send(record: Uint8Array): void {
     const accepted = this.port.write(record);
-    if (accepted < record.length) this.waiting = concatBytes([this.waiting, record.subarray(accepted)]);
+    if (accepted < record.length) this.txBuffer = concatBytes([this.txBuffer, record.subarray(accepted)]);
   }
 }
 

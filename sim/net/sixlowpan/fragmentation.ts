@@ -33,15 +33,15 @@ export function fragment(packet: Uint8Array, maxBytes: number, tag: number): rea
   const size = uncompressed + data;
   if (size > MTU_BYTES) throw new SixlowpanError("too-long", `A packet of ${size} bytes exceeds the MTU.`);
   if (packet.length <= maxBytes) return [packet];
-  const firstData = floorToOffsetUnit(maxBytes - FRAG1_BYTES - compressed);
-  const nextData = floorToOffsetUnit(maxBytes - FRAGN_BYTES);
-  if (maxBytes < FRAG1_BYTES + compressed || nextData <= 0)
+  const firstBytes = floorToOffsetUnit(maxBytes - FRAG1_BYTES - compressed);
+  const nextBytes = floorToOffsetUnit(maxBytes - FRAGN_BYTES);
+  if (maxBytes < FRAG1_BYTES + compressed || nextBytes <= 0)
     throw new SixlowpanError("too-long", `Frames of ${maxBytes} bytes cannot carry a fragment.`);
-  const frames = [join([FRAG1 | (size >>> 8), size & 0xff, tag >>> 8, tag & 0xff], packet, 0, compressed + firstData)];
-  for (let from = compressed + firstData; from < packet.length; from += nextData) {
+  const frames = [join([FRAG1 | (size >>> 8), size & 0xff, tag >>> 8, tag & 0xff], packet, 0, compressed + firstBytes)];
+  for (let from = compressed + firstBytes; from < packet.length; from += nextBytes) {
     const offset = (from - compressed + uncompressed) / OFFSET_UNIT_BYTES;
     const header = [FRAGN | (size >>> 8), size & 0xff, tag >>> 8, tag & 0xff, offset];
-    frames.push(join(header, packet, from, Math.min(packet.length, from + nextData)));
+    frames.push(join(header, packet, from, Math.min(packet.length, from + nextBytes)));
   }
   for (const frame of frames as FragmentFrame[]) frame[SOURCE_PACKET] = packet;
   return frames;

@@ -26,7 +26,7 @@ export class SixlowpanError extends CodedError<SixlowpanErrorKind> {
 /** An uncompressed packet. */
 export type Packet = UdpPacket | TcpPacket;
 
-interface Addressed {
+interface IpHeader {
   /** Short address of the sender. */
   readonly source: number;
   /** Short address of the receiver, or {@link ALL_NODES}. */
@@ -35,7 +35,7 @@ interface Addressed {
   readonly hopLimit: number;
 }
 
-export interface UdpPacket extends Addressed {
+export interface UdpPacket extends IpHeader {
   readonly kind: "udp";
   /** 61616…61631, which compress to four bits (RFC 6282 §4.3.1). */
   readonly sourcePort: number;
@@ -43,7 +43,7 @@ export interface UdpPacket extends Addressed {
   readonly payload: Uint8Array;
 }
 
-export interface TcpPacket extends Addressed {
+export interface TcpPacket extends IpHeader {
   readonly kind: "tcp";
   /** The TCP header and data. */
   readonly payload: Uint8Array;
@@ -189,7 +189,7 @@ export function decompress(bytes: Uint8Array, from = UNKNOWN, to = UNKNOWN): Pac
  */
 export function decompressWithoutAddresses(
   bytes: Uint8Array,
-): Omit<UdpPacket, keyof Addressed> | Omit<TcpPacket, keyof Addressed> {
+): Omit<UdpPacket, keyof IpHeader> | Omit<TcpPacket, keyof IpHeader> {
   const { isUdp, compressed } = parseIphcHeader(bytes);
   const payload = bytes.subarray(compressed);
   return isUdp ? { kind: "udp", ...portsIn(bytes[compressed - 3]), payload } : { kind: "tcp", payload };
@@ -226,11 +226,11 @@ function parseIphcHeader(bytes: Uint8Array) {
   const isUdp = (first & NH_COMPRESSED) !== 0;
   const hopLimitCode = first & HLIM_MASK;
   const compressed = compressedLength(isUdp, second, hopLimitCode);
-  const addressed = isUdp ? compressed - NHC_UDP_BYTES : compressed;
+  const addressEnd = isUdp ? compressed - NHC_UDP_BYTES : compressed;
   if (bytes.length < compressed) throw new SixlowpanError("truncated", "A packet ends within its header.");
-  if (isUdp ? bytes[addressed] !== NHC_UDP : bytes[2] !== NEXT_HEADER.tcp)
+  if (isUdp ? bytes[addressEnd] !== NHC_UDP : bytes[2] !== NEXT_HEADER.tcp)
     throw new SixlowpanError("unsupported", "A packet carries neither UDP in the compressed form in use nor TCP.");
-  if (isMulticast && bytes[addressed - 1] !== ALL_NODES_GROUP)
+  if (isMulticast && bytes[addressEnd - 1] !== ALL_NODES_GROUP)
     throw new SixlowpanError("unsupported", "A packet goes to a group that is not in use.");
   return { isUdp, addressing: second, hopLimitCode, compressed };
 }

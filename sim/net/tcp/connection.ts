@@ -38,7 +38,7 @@ export interface ConnectionPort {
   /** The buffer has space again after a short write. */
   writable(peer: TcpPeer): void;
   /** The peer or the network ended the connection. Called once, and never after a local close. */
-  closed(peer: TcpPeer, why: TcpCloseReason): void;
+  closed(peer: TcpPeer, reason: TcpCloseReason): void;
 }
 
 // TCP retransmission timeout (RTO), RFC 6298.
@@ -67,10 +67,10 @@ interface RtoState {
 export const INITIAL_RTO: RtoState = { smoothedUs: -1, variationUs: 0, timeoutUs: RTO_INITIAL_US };
 
 /** Updates the RTO from the RTT of a segment that was not retransmitted (Karn's algorithm, §3). */
-export function updateRto({ smoothedUs, variationUs }: RtoState, roundTripUs: number): RtoState {
-  const isFirst = smoothedUs < 0;
-  const variation = isFirst ? roundTripUs / 2 : (1 - BETA) * variationUs + BETA * Math.abs(smoothedUs - roundTripUs);
-  const smoothed = isFirst ? roundTripUs : (1 - ALPHA) * smoothedUs + ALPHA * roundTripUs;
+export function updateRto({ smoothedUs: srttUs, variationUs: rttvarUs }: RtoState, rttUs: number): RtoState {
+  const isFirst = srttUs < 0;
+  const variation = isFirst ? rttUs / 2 : (1 - BETA) * rttvarUs + BETA * Math.abs(srttUs - rttUs);
+  const smoothed = isFirst ? rttUs : (1 - ALPHA) * srttUs + ALPHA * rttUs;
   const timeoutUs = Math.ceil(smoothed + Math.max(GRANULARITY_US, K * variation));
   return {
     smoothedUs: smoothed,
@@ -215,8 +215,8 @@ export class TcpConnection {
   write(bytes: Uint8Array): number {
     const s = this.#s;
     if (s.phase === "closed" || s.isClosing || s.finReceived) return 0;
-    const held = unsentBytes(s.unsent) + (s.inFlight?.payload.length ?? 0);
-    const accepted = Math.min(bytes.length, SOCKET_BUFFER_BYTES - held);
+    const bufferedBytes = unsentBytes(s.unsent) + (s.inFlight?.payload.length ?? 0);
+    const accepted = Math.min(bytes.length, SOCKET_BUFFER_BYTES - bufferedBytes);
     if (accepted < bytes.length) s.hadShortWrite = true;
     if (accepted > 0) s.unsent = [...s.unsent, accepted < bytes.length ? bytes.subarray(0, accepted) : bytes];
     this.#output(false);
@@ -357,11 +357,11 @@ export class TcpConnection {
     let isAckDue = ackDue;
     if (s.phase === "open" && s.inFlight === undefined && !s.finSent) {
       // A window of zero is probed with single bytes.
-      const { longest, framed } = this.#sizes;
-      const room = Math.max(1, Math.min(longest, s.peerMss, s.peerWindow));
+      const { longest: mss, framed: unfragmented } = this.#sizes;
+      const maxBytes = Math.max(1, Math.min(mss, s.peerMss, s.peerWindow));
       if (s.unsent.length > 0) {
-        const [payload, left] = takeSegmentPayload(s.unsent, { longest: room, framed });
-        s.unsent = left;
+        const [payload, remaining] = takeSegmentPayload(s.unsent, { longest: maxBytes, framed: unfragmented });
+        s.unsent = remaining;
         this.#sendReliably(FLAG.psh | FLAG.ack, payload);
         isAckDue = false;
       } else if (s.isClosing || s.finReceived) {
@@ -397,8 +397,8 @@ export class TcpConnection {
   /** @param seq defaults to that of the segment in flight or, for a pure ACK, the next one */
   #emit(flags: number, payload: Uint8Array, seq?: number): void {
     const s = this.#s;
-    const isBare = payload.length === 0 && (flags & (FLAG.syn | FLAG.fin | FLAG.rst)) === 0;
-    const next = isBare && s.inFlight !== undefined ? inFlightLength(s.inFlight) : 0;
+    const isPureAck = payload.length === 0 && (flags & (FLAG.syn | FLAG.fin | FLAG.rst)) === 0;
+    const next = isPureAck && s.inFlight !== undefined ? inFlightLength(s.inFlight) : 0;
     this.#port.emit(this.#peer, {
       sourcePort: this.#peer.localPort,
       destinationPort: this.#peer.port,
@@ -411,12 +411,12 @@ export class TcpConnection {
     });
   }
 
-  #fail(why: TcpCloseReason): void {
+  #fail(reason: TcpCloseReason): void {
     const s = this.#s;
     const isKnown = s.phase === "open" || s.phase === "syn-sent";
     const shouldNotify = isKnown && !s.isClosing && !s.finReceived;
     this.#end();
-    if (shouldNotify) this.#port.closed(this.#peer, why);
+    if (shouldNotify) this.#port.closed(this.#peer, reason);
   }
 
   #end(): void {

@@ -17,20 +17,20 @@ function dataPerFragment(payloadBytes: number): readonly [first: number, next: n
 /**
  * Returns the segment sizes for a medium. As in Contiki-NG (sicslowpan.c), a packet is sent only if all its fragments fit in the radio's
  * queue with one slot to spare, so the MSS is capped accordingly.
- * @param longest the scenario's MSS
+ * @param mss the scenario's MSS
  */
 export function computeSegmentSizes(
   medium: Pick<Medium, "payloadBytes" | "queueFrames">,
-  longest = DEFAULT_MSS,
+  mss = DEFAULT_MSS,
   security?: Security,
 ): SegmentSizes {
   const payloadBytes = framePayloadBytes(medium, security);
-  if (payloadBytes === Number.POSITIVE_INFINITY) return { longest, framed: payloadBytes };
+  if (payloadBytes === Number.POSITIVE_INFINITY) return { longest: mss, framed: payloadBytes };
   const [first, next] = dataPerFragment(payloadBytes);
-  const framed = payloadBytes - COMPRESSED_BYTES.tcpRelayed - HEADER_BYTES;
+  const unfragmented = payloadBytes - COMPRESSED_BYTES.tcpRelayed - HEADER_BYTES;
   const fragments = medium.queueFrames - 1;
-  const queued = fragments < 2 ? framed : first + (fragments - 1) * next;
-  return { longest: Math.min(longest, queued), framed };
+  const queueLimit = fragments < 2 ? unfragmented : first + (fragments - 1) * next;
+  return { longest: Math.min(mss, queueLimit), framed: unfragmented };
 }
 
 /** Segments and frames needed for one write. */
@@ -41,14 +41,17 @@ export interface TcpWriteCost {
   readonly frames: number;
 }
 
-export function tcpWriteCost(bytes: number, { longest, framed }: SegmentSizes): TcpWriteCost {
-  const segments = Math.ceil(bytes / longest);
-  const last = bytes - (segments - 1) * longest;
-  return { segments, frames: (segments - 1) * framesPerSegment(longest, framed) + framesPerSegment(last, framed) };
+export function tcpWriteCost(bytes: number, { longest: mss, framed: unfragmented }: SegmentSizes): TcpWriteCost {
+  const segments = Math.ceil(bytes / mss);
+  const last = bytes - (segments - 1) * mss;
+  return {
+    segments,
+    frames: (segments - 1) * framesPerSegment(mss, unfragmented) + framesPerSegment(last, unfragmented),
+  };
 }
 
-function framesPerSegment(bytes: number, framed: number): number {
-  if (bytes <= framed) return 1;
-  const [first, next] = dataPerFragment(framed + COMPRESSED_BYTES.tcpRelayed + HEADER_BYTES);
+function framesPerSegment(bytes: number, unfragmented: number): number {
+  if (bytes <= unfragmented) return 1;
+  const [first, next] = dataPerFragment(unfragmented + COMPRESSED_BYTES.tcpRelayed + HEADER_BYTES);
   return 1 + Math.ceil((bytes - first) / next);
 }

@@ -31,7 +31,7 @@ export const HEADER_BYTES = 20;
 const MSS_OPTION = { kind: 2, length: 4 };
 const END_OF_OPTIONS = 0;
 const NO_OPERATION = 1;
-const CHECKSUM_AT = 16;
+const CHECKSUM_OFFSET = 16;
 const FLAGS_MASK = 0x3f;
 const TWO_POW_16 = 65_536;
 
@@ -53,7 +53,7 @@ export function encodeSegment(segment: Segment, source: number, destination: num
     put16(bytes, HEADER_BYTES + 2, segment.mss);
   }
   bytes.set(segment.payload, headerBytes);
-  put16(bytes, CHECKSUM_AT, checksum(bytes, source, destination));
+  put16(bytes, CHECKSUM_OFFSET, checksum(bytes, source, destination));
   return bytes;
 }
 

@@ -8,7 +8,7 @@ export type SendBuffer = readonly Uint8Array[];
 
 /** Segment payload limits, bytes. */
 export interface SegmentSizes {
-  /** The MSS. */
+  /** Maximum segment size. */
   readonly longest: number;
   /** The largest payload that needs no fragmentation. */
   readonly framed: number;
@@ -26,9 +26,9 @@ export function unsentBytes(unsent: SendBuffer): number {
  */
 export function takeSegmentPayload(
   unsent: SendBuffer,
-  { longest, framed }: SegmentSizes,
+  { longest: mss, framed: unfragmented }: SegmentSizes,
 ): readonly [Uint8Array, SendBuffer] {
-  const limit = Math.min(longest, Math.max(unsent[0].length, framed));
+  const limit = Math.min(mss, Math.max(unsent[0].length, unfragmented));
   if (unsent.length === 1 && unsent[0].length <= limit) return [unsent[0], []];
   const parts: Uint8Array[] = [];
   let bytes = 0;

@@ -121,9 +121,9 @@ export class TcpStack implements ConnectionPort {
   /** −1: not drawn yet. */
   #nextPort = -1;
 
-  constructor(options: TcpOptions, world: TcpEnvironment) {
+  constructor(options: TcpOptions, environment: TcpEnvironment) {
     this.#options = options;
-    this.#environment = world;
+    this.#environment = environment;
   }
 
   /** Number of connections not yet closed. */

@@ -35,15 +35,16 @@ export function everySampleHeartbeat(batch: Batch): SignOfLife {
 
 /**
  * Describes batching for the user.
- * @param room capacity at which a batch is sent early
+ * @param capacity size at which a batch is sent early
  */
 export function batchNotes(
   batch: Batch,
   context: Pick<ProtocolContext, "alarmOf" | "texts" | "quantities">,
-  room: { readonly bytes: number } | { readonly readings: number } = { bytes: BATCH_BYTES_MAX },
+  capacity: { readonly bytes: number } | { readonly readings: number } = { bytes: BATCH_BYTES_MAX },
 ): readonly string[] {
   if (batch === "off") return [];
-  const full = "bytes" in room ? `they fill a message of ${room.bytes} bytes` : `there are ${room.readings} of them`;
+  const full =
+    "bytes" in capacity ? `they fill a message of ${capacity.bytes} bytes` : `there are ${capacity.readings} of them`;
   const what = isSymbolic(context) ? "Samples" : "Readings";
   const wait = `${what} wait up to ${batch / US_PER_S} s to travel together, or until ${full}.`;
   if (context.alarmOf === undefined) return [wait];

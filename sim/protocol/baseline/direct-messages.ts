@@ -53,28 +53,28 @@ interface DirectMessageSourceState {
 
 export class DirectMessageSource {
   readonly #host: Host;
-  readonly #recurrence: PeriodicTimer;
+  readonly #timer: PeriodicTimer;
   readonly #bytes: number;
   /** Send time by ACK ID, µs; oldest first. */
   readonly #pendingAcks: Map<number, number>;
 
   /** @param timer ID of the node timer reserved for this source */
-  constructor(host: Host, timer: number, everyUs: number, bytes: number, state?: PlainData) {
+  constructor(host: Host, timer: number, intervalUs: number, bytes: number, state?: PlainData) {
     const saved = state as unknown as DirectMessageSourceState | undefined;
     this.#host = host;
-    this.#recurrence = new PeriodicTimer(host, timer, () => everyUs, saved?.recurrence);
+    this.#timer = new PeriodicTimer(host, timer, () => intervalUs, saved?.recurrence);
     this.#bytes = bytes;
     this.#pendingAcks = new Map(saved?.awaited);
   }
 
   start(): void {
-    this.#recurrence.start(exponentialGap);
+    this.#timer.start(exponentialGap);
   }
 
   /** Returns the next text if one is due. It starts with the send time, for measuring latency. */
   onTimer(): Uint8Array | undefined {
-    if (!this.#recurrence.isDue()) return undefined;
-    this.#recurrence.restart(exponentialGap(this.#host.random()));
+    if (!this.#timer.isDue()) return undefined;
+    this.#timer.restart(exponentialGap(this.#host.random()));
     this.#host.note("message-sent");
     const text = new Uint8Array(this.#bytes);
     new DataView(text.buffer).setFloat64(0, this.#host.clockUs());
@@ -96,7 +96,7 @@ export class DirectMessageSource {
   }
 
   snapshot(): PlainData {
-    return { recurrence: this.#recurrence.snapshot(), awaited: [...this.#pendingAcks] } as unknown as PlainData;
+    return { recurrence: this.#timer.snapshot(), awaited: [...this.#pendingAcks] } as unknown as PlainData;
   }
 }
 
@@ -109,9 +109,9 @@ export function countDirectMessageArrival(host: Host, text: Uint8Array): void {
 /** Direct-message traffic of a network. */
 export interface DirectMessageTraffic {
   readonly to: string;
-  readonly everyUs: number;
+  readonly intervalUs: number;
   readonly bytes: number;
-  readonly writes: (node: string) => boolean;
+  readonly isSender: (node: string) => boolean;
 }
 
 /**
@@ -137,5 +137,5 @@ export function resolveDirectMessageTraffic(
       "name a node: { to: roof, every: 1 h }",
     );
   const choose = createRoleAssigner({ from }, networkKey);
-  return { to, everyUs: every, bytes, writes: (node) => node !== to && choose(node) !== undefined };
+  return { to, intervalUs: every, bytes, isSender: (node) => node !== to && choose(node) !== undefined };
 }

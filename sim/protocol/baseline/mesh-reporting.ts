@@ -102,7 +102,7 @@ class ReadingSelector {
   }
 }
 
-/** How long something takes, for sentences to users. */
+/** Formatting of durations for notes and warnings. */
 const US_PER_HOUR = 60 * US_PER_MIN;
 /** Longer intervals are shown in hours. */
 const HOURS_FROM_US = 10 * US_PER_HOUR;
@@ -161,7 +161,7 @@ export interface ReportingPolicy {
   /** `undefined` for periodic reports. */
   readonly filter: ((state?: PlainData) => ChangeFilter) | undefined;
   /** Maximum time between reports, µs; `undefined` for no limit. */
-  readonly silenceUs: number | undefined;
+  readonly maxIntervalUs: number | undefined;
   readonly sampleWork: Work;
 }
 
@@ -171,14 +171,14 @@ export interface ReportingPolicy {
  */
 export function resolveReportingPolicy(report: ReportSetting, context: ProtocolContext): ReportingPolicy {
   if (report.kind === "clock")
-    return { filter: undefined, silenceUs: report.interval, sampleWork: deadbandWork(undefined) };
-  const silenceUs = heartbeatUs(report, context);
+    return { filter: undefined, maxIntervalUs: report.interval, sampleWork: deadbandWork(undefined) };
+  const maxIntervalUs = heartbeatUs(report, context);
   if (report.kind === "change") {
     const { delta } = report;
-    return { filter: (state) => new ReportRule(delta, state), silenceUs, sampleWork: deadbandWork(delta) };
+    return { filter: (state) => new ReportRule(delta, state), maxIntervalUs, sampleWork: deadbandWork(delta) };
   }
   const rule = { encoder: requireEncoder("A semantic filter", context), threshold: report.threshold };
-  return { filter: (state) => new SemanticChangeFilter(rule, state), silenceUs, sampleWork: rule.encoder.work };
+  return { filter: (state) => new SemanticChangeFilter(rule, state), maxIntervalUs, sampleWork: rule.encoder.work };
 }
 
 /** Describes the setting for the user. */
@@ -193,10 +193,10 @@ export function reportNotes(report: ReportSetting, context: ProtocolContext): re
 
 /** Warns if the report interval is shorter than the sampling period. */
 export function reportIntervalWarnings(everyUs: number, { samplePeriodUs = 0 }: ProtocolContext): string[] {
-  const [asked, read] = [everyUs, samplePeriodUs].map(formatInterval);
-  if (everyUs >= samplePeriodUs || asked === read) return [];
+  const [requested, actual] = [everyUs, samplePeriodUs].map(formatInterval);
+  if (everyUs >= samplePeriodUs || requested === actual) return [];
   return [
-    `the sensor is read every ${read}, and each reading is sent once: nodes report every ${read}, not every ${asked}. To hear more, read it more often (sensor.every).`,
+    `the sensor is read every ${actual}, and each reading is sent once: nodes report every ${actual}, not every ${requested}. To hear more, read it more often (sensor.every).`,
   ];
 }
 
@@ -220,41 +220,41 @@ export type MeshReporterState = {
 };
 
 export class MeshReporter {
-  readonly choice: ReadingSelector;
+  readonly selector: ReadingSelector;
   readonly #host: Host;
-  readonly #isByClock: boolean;
+  readonly #isPeriodic: boolean;
   /** Forces the next report regardless of value. */
-  readonly #clock: PeriodicTimer | undefined;
+  readonly #timer: PeriodicTimer | undefined;
   readonly #usedStampS: number;
   #lastStampS: number;
 
   /** @param scaledUs scales the maximum report interval to current conditions */
   constructor(
     host: Host,
-    { filter, silenceUs }: ReportingPolicy,
+    { filter, maxIntervalUs }: ReportingPolicy,
     saved?: MeshReporterState,
     scaledUs = (us: number) => us,
   ) {
-    this.choice = new ReadingSelector(filter, saved?.choice);
+    this.selector = new ReadingSelector(filter, saved?.choice);
     this.#host = host;
-    this.#isByClock = filter === undefined;
-    if (silenceUs !== undefined)
-      this.#clock = new PeriodicTimer(host, REPORT_TIMER, () => scaledUs(silenceUs), saved?.clock ?? undefined);
+    this.#isPeriodic = filter === undefined;
+    if (maxIntervalUs !== undefined)
+      this.#timer = new PeriodicTimer(host, REPORT_TIMER, () => scaledUs(maxIntervalUs), saved?.clock ?? undefined);
     this.#usedStampS = saved?.usedStampS ?? 0;
     this.#lastStampS = saved?.lastStampS ?? 0;
   }
 
   start(): void {
-    if (this.#lastStampS > 0) this.#clock?.start();
+    if (this.#lastStampS > 0) this.#timer?.start();
   }
 
   /** Marks a due reading as reported and returns its timestamp, Unix seconds. */
   report(block: SampleBlock, index: number, takenAtUs: number): number {
-    this.choice.markReported(block, index);
+    this.selector.markReported(block, index);
     // Desynchronise nodes that boot together after their first report.
-    if (this.#lastStampS === 0) this.#clock?.restart(this.#host.random());
-    else if (this.#isByClock) this.#clock?.restartInPhase();
-    else this.#clock?.restart();
+    if (this.#lastStampS === 0) this.#timer?.restart(this.#host.random());
+    else if (this.#isPeriodic) this.#timer?.restartInPhase();
+    else this.#timer?.restart();
     const takenS = Math.floor(timeOfDayUs(this.#host, takenAtUs) / US_PER_S);
     this.#lastStampS = Math.max(this.#lastStampS + 1, this.#usedStampS + 1, takenS);
     return this.#lastStampS;
@@ -262,13 +262,13 @@ export class MeshReporter {
 
   /** {@link REPORT_TIMER} has fired. */
   onTimer(): void {
-    if (this.#clock?.isDue() !== true) return;
-    this.choice.forceNext();
+    if (this.#timer?.isDue() !== true) return;
+    this.selector.forceNext();
     this.#host.rescanSamples();
   }
 
   snapshot(): MeshReporterState {
-    const clock = this.#clock?.snapshot() ?? null;
-    return { lastStampS: this.#lastStampS, usedStampS: this.#usedStampS, choice: this.choice.snapshot(), clock };
+    const clock = this.#timer?.snapshot() ?? null;
+    return { lastStampS: this.#lastStampS, usedStampS: this.#usedStampS, choice: this.selector.snapshot(), clock };
   }
 }

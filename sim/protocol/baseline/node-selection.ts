@@ -40,14 +40,14 @@ export function createRoleAssigner<N extends string>(
   const key = deriveKey(networkKey, "mesh/roles");
   const names = Object.keys(choices) as N[];
   return (node) => {
-    const named = names.find((name) => isNamed(choices[name], node));
-    if (named !== undefined) return named;
+    const namedRole = names.find((name) => isNamed(choices[name], node));
+    if (namedRole !== undefined) return namedRole;
     let draw = uniform(deriveKey(key, node), 0);
     return names.find((name) => {
-      const share = choices[name];
-      if (typeof share !== "number") return false;
-      const isHit = draw < share;
-      draw -= share;
+      const fraction = choices[name];
+      if (typeof fraction !== "number") return false;
+      const isHit = draw < fraction;
+      draw -= fraction;
       return isHit;
     });
   };

@@ -5,27 +5,27 @@ import { deriveKey, streamKey, uniform } from "../../../models/base/random.ts";
 const KEY = streamKey("mqtt-sn", "encoder");
 
 export class NumericIds {
-  readonly #highest: number;
-  readonly #nameOf = new Map<number, string>();
+  readonly #maxId: number;
+  readonly #names = new Map<number, string>();
 
-  /** @param highest IDs run from 1 to this */
-  constructor(highest: number) {
-    this.#highest = highest;
+  /** @param maxId IDs run from 1 to this */
+  constructor(maxId: number) {
+    this.#maxId = maxId;
   }
 
   /**
    * Returns a name's ID.
    * @param saved the previous ID, when restoring a snapshot
    */
-  numberFor(name: string, saved?: number): number {
-    let number = saved ?? 1 + Math.floor(uniform(deriveKey(KEY, name), 0) * this.#highest);
+  idFor(name: string, saved?: number): number {
+    let id = saved ?? 1 + Math.floor(uniform(deriveKey(KEY, name), 0) * this.#maxId);
     // Resolve collisions by linear probing.
-    while (saved === undefined && (this.#nameOf.get(number) ?? name) !== name) number = (number % this.#highest) + 1;
-    this.#nameOf.set(number, name);
-    return number;
+    while (saved === undefined && (this.#names.get(id) ?? name) !== name) id = (id % this.#maxId) + 1;
+    this.#names.set(id, name);
+    return id;
   }
 
-  nameOf(number: number): string | undefined {
-    return this.#nameOf.get(number);
+  nameOf(id: number): string | undefined {
+    return this.#names.get(id);
   }
 }

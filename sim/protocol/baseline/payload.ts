@@ -145,8 +145,8 @@ export class QuantitiesCodec implements SampleCodec {
           .split(",")
           .map((part) => (part === "" ? undefined : Number(part))),
       );
-    const read = this.fromBytes(bytes);
-    return read?.length === bytes.length ? read.value : undefined;
+    const decoded = this.fromBytes(bytes);
+    return decoded?.length === bytes.length ? decoded.value : undefined;
   }
 
   /** The largest change of any quantity, as a fraction of its range. */
@@ -209,9 +209,9 @@ export function encodeReadings(readings: readonly Reading[], format: PayloadForm
   if (form === "binary") return encodeBinary(readings, samples);
   if (!hasTimestamp(form)) return encodeBareValue(readings[0].value, format);
   const fields = readings.map((reading) => toJsonFields(reading, format));
-  const written = fields.length === 1 ? fields[0] : fields;
-  const payload: BytesWithJson = utf8Bytes(JSON.stringify(written));
-  if (samples === undefined) payload[JSON_SOURCE] = written;
+  const source = fields.length === 1 ? fields[0] : fields;
+  const payload: BytesWithJson = utf8Bytes(JSON.stringify(source));
+  if (samples === undefined) payload[JSON_SOURCE] = source;
   return payload;
 }
 
@@ -260,9 +260,9 @@ export function decodeReadings(
   sender: string | undefined,
   stampOf: TimestampLookup,
 ): readonly Reading[] | undefined {
-  const found = parseReadings(payload, format, sender, stampOf);
-  const readings = found.filter((one) => one !== undefined);
-  return found.length === 0 || readings.length < found.length ? undefined : readings;
+  const parsed = parseReadings(payload, format, sender, stampOf);
+  const readings = parsed.filter((one) => one !== undefined);
+  return parsed.length === 0 || readings.length < parsed.length ? undefined : readings;
 }
 
 function parseReadings(
@@ -316,15 +316,15 @@ function parseBinaryReadings(
   samples: SampleCodec | undefined,
 ): readonly (Reading | undefined)[] {
   const view = new DataView(payload.buffer, payload.byteOffset, payload.length);
-  const found: (Reading | undefined)[] = [];
+  const parsed: (Reading | undefined)[] = [];
   for (let at = 0; at < payload.length; ) {
     const rest = payload.subarray(at + TIME_BYTES);
     const sample = samples === undefined ? parseLeadingFloat(rest) : samples.fromBytes(rest);
     if (sample === undefined) return [];
-    found.push(reading(sender, view.getUint16(at) * TWO_POW_32 + view.getUint32(at + 2), sample.value));
+    parsed.push(reading(sender, view.getUint16(at) * TWO_POW_32 + view.getUint32(at + 2), sample.value));
     at += TIME_BYTES + sample.length;
   }
-  return found;
+  return parsed;
 }
 
 function parseLeadingFloat(bytes: Uint8Array) {
@@ -347,8 +347,8 @@ function parseJsonReadings(
 }
 
 function parse(payload: BytesWithJson): unknown {
-  const written = payload[JSON_SOURCE];
-  if (written !== undefined) return written;
+  const source = payload[JSON_SOURCE];
+  if (source !== undefined) return source;
   try {
     return JSON.parse(fromUtf8.decode(payload));
   } catch {

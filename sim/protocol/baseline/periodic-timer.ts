@@ -21,7 +21,7 @@ export class PeriodicTimer {
   readonly #intervalUs: () => number;
   #sinceUs: number;
   /** Length of the current wait as a fraction of the interval; random after boot. */
-  #share: number;
+  #fraction: number;
 
   /** @param timer ID of the node timer to use */
   constructor(host: Host, timer: number, intervalUs: () => number, state?: PlainData) {
@@ -30,15 +30,15 @@ export class PeriodicTimer {
     this.#timer = timer;
     this.#intervalUs = intervalUs;
     this.#sinceUs = saved?.sinceUs ?? 0;
-    this.#share = saved?.share ?? 0;
+    this.#fraction = saved?.share ?? 0;
   }
 
   /**
    * Starts at boot with a random offset, to desynchronise nodes.
-   * @param shareOf maps a draw in [0, 1) to the first wait, in intervals
+   * @param firstWait maps a draw in [0, 1) to the first wait, in intervals
    */
-  start(shareOf = (draw: number) => draw): void {
-    if (this.#share === 0) this.restart(shareOf(this.#host.random()));
+  start(firstWait = (draw: number) => draw): void {
+    if (this.#fraction === 0) this.restart(firstWait(this.#host.random()));
     else this.#arm();
   }
 
@@ -51,11 +51,11 @@ export class PeriodicTimer {
 
   /**
    * Restarts from now.
-   * @param share the next wait, in intervals
+   * @param fraction the next wait, in intervals
    */
-  restart(share = 1): void {
+  restart(fraction = 1): void {
     this.#sinceUs = this.#host.clockUs();
-    this.#share = Math.max(share, Number.MIN_VALUE);
+    this.#fraction = Math.max(fraction, Number.MIN_VALUE);
     this.#arm();
   }
 
@@ -63,7 +63,7 @@ export class PeriodicTimer {
   restartInPhase(): void {
     const lateUs = Math.max(0, -this.#remainingUs());
     this.#sinceUs = this.#host.clockUs() - (lateUs % this.#intervalUs());
-    this.#share = 1;
+    this.#fraction = 1;
     this.#arm();
   }
 
@@ -73,11 +73,11 @@ export class PeriodicTimer {
   }
 
   snapshot(): PlainData {
-    return { sinceUs: this.#sinceUs, share: this.#share } satisfies PeriodicTimerState;
+    return { sinceUs: this.#sinceUs, share: this.#fraction } satisfies PeriodicTimerState;
   }
 
   #remainingUs(): number {
-    return Math.ceil(this.#sinceUs + this.#share * this.#intervalUs() - this.#host.clockUs());
+    return Math.ceil(this.#sinceUs + this.#fraction * this.#intervalUs() - this.#host.clockUs());
   }
 
   #arm(): void {

@@ -77,18 +77,18 @@ export function unitSuffix({ sensorUnit }: { readonly sensorUnit?: string | unde
 /** Every sample, or (report by exception) those that differ from the last one published by more than `delta`. */
 export class ReportRule {
   readonly #delta: number | undefined;
-  readonly #change: (a: number, b: number) => number;
+  readonly #distance: (a: number, b: number) => number;
   #last: number | undefined;
 
   /**
    * @param delta in sensor units, or `undefined` for every sample
    * @param state a {@link snapshot} to restore
-   * @param change distance between two samples
+   * @param distance distance between two samples
    */
-  constructor(delta: number | undefined, state?: PlainData, change = (a: number, b: number) => Math.abs(a - b)) {
+  constructor(delta: number | undefined, state?: PlainData, distance = (a: number, b: number) => Math.abs(a - b)) {
     this.#delta = delta;
     this.#last = (state as number | null | undefined) ?? undefined;
-    this.#change = change;
+    this.#distance = distance;
   }
 
   /** The value last published: the whole state. */
@@ -99,13 +99,13 @@ export class ReportRule {
   /** Whether to publish a sample: always the first, never a non-finite one. Pure. */
   isDue(value: number): boolean {
     if (!Number.isFinite(value)) return false;
-    return this.#delta === undefined || this.#last === undefined || this.#change(value, this.#last) > this.#delta;
+    return this.#delta === undefined || this.#last === undefined || this.#distance(value, this.#last) > this.#delta;
   }
 
   /** See {@link Comparing.compare}. */
   compare(value: number): Comparison | undefined {
     if (this.#delta === undefined || this.#last === undefined) return undefined;
-    return { found: this.#change(value, this.#last), limit: this.#delta };
+    return { found: this.#distance(value, this.#last), limit: this.#delta };
   }
 
   published(value: number): void {

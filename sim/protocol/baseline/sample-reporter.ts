@@ -64,9 +64,9 @@ export class SampleReporter {
   readonly #host: Host;
   readonly #settings: SampleReporterSettings;
   readonly #rule: ReportRule;
-  readonly #pace: ReportRateLimiter;
+  readonly #rateLimiter: ReportRateLimiter;
   #lastOrdinal: number;
-  readonly #stamps: TimestampGenerator;
+  readonly #timestamps: TimestampGenerator;
   #batch: PendingReading[];
 
   constructor(host: Host, settings: SampleReporterSettings, state?: PlainData) {
@@ -74,10 +74,10 @@ export class SampleReporter {
     this.#settings = settings;
     const saved = state as SampleReporterState | undefined;
     this.#rule = new ReportRule(settings.delta, saved?.last, sampleDistance(settings.format));
-    this.#pace = new ReportRateLimiter(settings.pace ?? { apartUs: 0 }, host.name, saved?.pace);
+    this.#rateLimiter = new ReportRateLimiter(settings.pace ?? { apartUs: 0 }, host.name, saved?.pace);
     this.#lastOrdinal = saved?.lastOrdinal ?? 0;
     // Wall-clock errors are irrelevant if payloads carry no timestamp.
-    this.#stamps = new TimestampGenerator(
+    this.#timestamps = new TimestampGenerator(
       hasTimestamp(settings.format.form) ? host : {},
       saved?.lastTimestampMs,
       saved?.saidMs,
@@ -105,22 +105,22 @@ export class SampleReporter {
    * Publishes or batches a sample that is due. An alarm's start or end flushes the batch. If the queue is full, the sample is counted as
    * overflow.
    */
-  report(block: SampleBlock, index: number, takenAtUs: number, outlet: PayloadSink): void {
+  report(block: SampleBlock, index: number, takenAtUs: number, sink: PayloadSink): void {
     const value = block.values[index];
     if (!this.#isDue(value)) return;
-    const urgency = this.#pace.classify(value, takenAtUs, this.#stamps.lastMonotonicMs);
+    const urgency = this.#rateLimiter.classify(value, takenAtUs, this.#timestamps.lastMonotonicMs);
     if (urgency === "later") return;
     const { batchUs } = this.#settings;
-    if (batchUs === undefined && !outlet.hasRoom()) {
+    if (batchUs === undefined && !sink.hasRoom()) {
       this.#host.note("overflow");
       return;
     }
     this.#rule.published(value);
-    this.#pace.reported();
+    this.#rateLimiter.markReported();
     this.#lastOrdinal = block.firstOrdinal + index;
     const reading = this.#stamp(value, takenAtUs);
-    if (batchUs === undefined) this.#publish([reading], outlet);
-    else this.#collect(reading, batchUs, urgency === "now", outlet);
+    if (batchUs === undefined) this.#publish([reading], sink);
+    else this.#addToBatch(reading, batchUs, urgency === "now", sink);
   }
 
   /** Restarts the timers at boot. */
@@ -131,73 +131,73 @@ export class SampleReporter {
   }
 
   /** Republishes the last reading, which subscribers may have missed. Unnecessary if every sample is reported. */
-  republishLast(outlet: PayloadSink): void {
+  republishLast(sink: PayloadSink): void {
     const { delta, batchUs } = this.#settings;
-    if (delta !== undefined && batchUs === undefined && this.#rule.last !== undefined) this.sendHeartbeat(outlet);
+    if (delta !== undefined && batchUs === undefined && this.#rule.last !== undefined) this.sendHeartbeat(sink);
   }
 
   /** Handles the reporter's timers and ignores others. */
-  onTimer(timer: number, outlet: PayloadSink): void {
-    if (timer === BATCH_TIMER) this.#sendBatch(outlet);
+  onTimer(timer: number, sink: PayloadSink): void {
+    if (timer === BATCH_TIMER) this.#sendBatch(sink);
     else if (timer === HEARTBEAT_TIMER && this.#rule.last !== undefined) {
       // Queued messages serve as a heartbeat too.
-      if (outlet.hasRoom()) this.sendHeartbeat(outlet);
+      if (sink.hasRoom()) this.sendHeartbeat(sink);
       else this.#armHeartbeat();
     }
   }
 
-  #sendBatch(outlet: PayloadSink): void {
+  #sendBatch(sink: PayloadSink): void {
     const readings = this.#batch;
     this.#batch = [];
     if (readings.length === 0) return;
-    if (outlet.hasRoom()) this.#publish(readings, outlet);
+    if (sink.hasRoom()) this.#publish(readings, sink);
     else {
       this.#rule.dropped();
-      this.#pace.dropped();
+      this.#rateLimiter.dropped();
       this.#host.rescanSamples();
       for (const _ of readings) this.#host.note("overflow");
     }
   }
 
   /** Sends the pending batch, or else the last value with a new timestamp. One of the two must exist. */
-  sendHeartbeat(outlet: PayloadSink): void {
+  sendHeartbeat(sink: PayloadSink): void {
     this.#host.cancelTimer(BATCH_TIMER);
-    if (this.#batch.length === 0) this.#publish([this.#stamp(this.#rule.last!, this.#host.clockUs())], outlet);
-    else this.#sendBatch(outlet);
+    if (this.#batch.length === 0) this.#publish([this.#stamp(this.#rule.last!, this.#host.clockUs())], sink);
+    else this.#sendBatch(sink);
   }
 
   snapshot(): PlainData {
     return {
       last: this.#rule.snapshot(),
       lastOrdinal: this.#lastOrdinal,
-      lastTimestampMs: this.#stamps.lastMs,
-      saidMs: this.#stamps.lastMonotonicMs,
+      lastTimestampMs: this.#timestamps.lastMs,
+      saidMs: this.#timestamps.lastMonotonicMs,
       batch: [...this.#batch],
-      pace: this.#pace.snapshot(),
+      pace: this.#rateLimiter.snapshot(),
     } satisfies SampleReporterState;
   }
 
   #stamp(value: number, timeUs: number): PendingReading {
-    return { ordinal: this.#lastOrdinal, origin: this.#host.name, timestampMs: this.#stamps.next(timeUs), value };
+    return { ordinal: this.#lastOrdinal, origin: this.#host.name, timestampMs: this.#timestamps.next(timeUs), value };
   }
 
   /** Adds to the batch, which is sent when its oldest reading times out or an urgent one arrives. */
-  #collect(reading: PendingReading, batchUs: number, isUrgent: boolean, outlet: PayloadSink): void {
+  #addToBatch(reading: PendingReading, batchUs: number, isUrgent: boolean, sink: PayloadSink): void {
     const { payloadBytes = Number.POSITIVE_INFINITY, format } = this.#settings;
     if (this.#batch.length > 0 && encodeReadings([...this.#batch, reading], format).length > payloadBytes)
-      this.#sendBatch(outlet);
+      this.#sendBatch(sink);
     this.#batch.push(reading);
     if (this.#batch.length === 1) this.#host.setTimer(BATCH_TIMER, batchUs);
     if (!isUrgent && encodeReadings(this.#batch, format).length < BATCH_BYTES_MAX) return;
     this.#host.cancelTimer(BATCH_TIMER);
-    this.#sendBatch(outlet);
+    this.#sendBatch(sink);
   }
 
-  #publish(readings: readonly PendingReading[], outlet: PayloadSink): void {
+  #publish(readings: readonly PendingReading[], sink: PayloadSink): void {
     for (const { ordinal, timestampMs, value } of readings) {
       this.#host.published(ordinal, timestampMs, untimedPayloadValue(value, this.#settings.format));
     }
-    outlet.publish(encodeReadings(readings, this.#settings.format));
+    sink.publish(encodeReadings(readings, this.#settings.format));
     this.#armHeartbeat();
   }
 
@@ -211,7 +211,7 @@ export class SampleReporter {
 export abstract class ReportingNode<H extends Host = Host> extends BaseNode {
   protected readonly host: H;
   protected readonly reporter: SampleReporter;
-  protected abstract readonly outlet: PayloadSink;
+  protected abstract readonly sink: PayloadSink;
 
   /** @param state the reporter's snapshot; `null` or omitted for a first boot */
   constructor(host: H, settings: SampleReporterSettings, state?: PlainData) {
@@ -225,6 +225,6 @@ export abstract class ReportingNode<H extends Host = Host> extends BaseNode {
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    this.reporter.report(block, index, takenAtUs, this.outlet);
+    this.reporter.report(block, index, takenAtUs, this.sink);
   }
 }

@@ -19,9 +19,9 @@ import { type Message, type MessageCodec, messageIdentity } from "../mesh/relay.
 
 /** Bytes beside the name: its length, time, ttl, value. */
 const FIXED_BYTES = 1 + 6 + 1 + 4;
-const CHANGE_BYTES = 4;
+const SLOPE_BYTES = 4;
 /** Size of a batched reading: age and value. */
-export const EARLIER_BYTES = 8;
+export const BATCHED_BYTES = 8;
 const NAME_BYTES_MAX = 255;
 const TTL_MAX = 255;
 /** Times are below 2^48. */
@@ -43,16 +43,16 @@ export interface ScalarMessage extends Message {
   /** Slope per sample, rounded likewise. */
   readonly perSample: number;
   /** Batched readings, oldest first. */
-  readonly earlier: readonly EarlierReading[];
+  readonly earlier: readonly BatchedReading[];
 }
 
-export interface EarlierReading {
+export interface BatchedReading {
   /** Age relative to the message's timestamp, ms. */
   readonly agoMs: number;
   readonly value: number;
 }
 
-const NO_READINGS: readonly EarlierReading[] = Object.freeze([]);
+const NO_READINGS: readonly BatchedReading[] = Object.freeze([]);
 
 const toUtf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
@@ -66,7 +66,7 @@ type Draft = Omit<ScalarMessage, "identity" | "perSample" | "earlier"> &
  * @param earlier number of batched readings
  */
 export function scalarBytes(node: string, hasSlope: boolean, earlier: number): number {
-  return FIXED_BYTES + toUtf8.encode(node).length + (hasSlope ? CHANGE_BYTES : 0) + earlier * EARLIER_BYTES;
+  return FIXED_BYTES + toUtf8.encode(node).length + (hasSlope ? SLOPE_BYTES : 0) + earlier * BATCHED_BYTES;
 }
 
 /** @throws ScalarMessageError `bad-name` or `out-of-range` */
@@ -82,21 +82,21 @@ export function encodeScalar(message: Draft): Uint8Array {
   for (const number of [value, perSample, ...earlier.map((one) => one.value)])
     if (!Number.isFinite(Math.fround(number)))
       throw new ScalarMessageError("out-of-range", `The value ${number} is not near a finite single.`);
-  const isChanging = Math.fround(perSample) !== 0;
-  const last = FIXED_BYTES + name.length + (isChanging ? CHANGE_BYTES : 0);
-  const bytes = new Uint8Array(last + EARLIER_BYTES * earlier.length);
+  const hasSlope = Math.fround(perSample) !== 0;
+  const batchAt = FIXED_BYTES + name.length + (hasSlope ? SLOPE_BYTES : 0);
+  const bytes = new Uint8Array(batchAt + BATCHED_BYTES * earlier.length);
   const view = new DataView(bytes.buffer);
   bytes[0] = name.length;
   bytes.set(name, 1);
-  const time = 1 + name.length;
-  view.setUint16(time, Math.floor(timestampMs / TWO_POW_32));
-  view.setUint32(time + 2, timestampMs % TWO_POW_32);
-  view.setUint8(time + 6, ttl);
-  view.setFloat32(time + 7, value);
-  if (isChanging) view.setFloat32(time + 11, perSample);
+  const timeAt = 1 + name.length;
+  view.setUint16(timeAt, Math.floor(timestampMs / TWO_POW_32));
+  view.setUint32(timeAt + 2, timestampMs % TWO_POW_32);
+  view.setUint8(timeAt + 6, ttl);
+  view.setFloat32(timeAt + 7, value);
+  if (hasSlope) view.setFloat32(timeAt + 11, perSample);
   earlier.forEach((one, i) => {
-    view.setUint32(last + EARLIER_BYTES * i, one.agoMs);
-    view.setFloat32(last + EARLIER_BYTES * i + 4, one.value);
+    view.setUint32(batchAt + BATCHED_BYTES * i, one.agoMs);
+    view.setFloat32(batchAt + BATCHED_BYTES * i + 4, one.value);
   });
   return bytes;
 }
@@ -104,30 +104,30 @@ export function encodeScalar(message: Draft): Uint8Array {
 /** @throws ScalarMessageError and nothing else */
 export function decodeScalar(frame: Uint8Array): ScalarMessage {
   const nameBytes = frame.length === 0 ? 0 : frame[0];
-  const more = frame.length - FIXED_BYTES - nameBytes;
-  const isChanging = more % EARLIER_BYTES === CHANGE_BYTES;
-  if (more < 0 || (!isChanging && more % EARLIER_BYTES !== 0))
+  const extraBytes = frame.length - FIXED_BYTES - nameBytes;
+  const hasSlope = extraBytes % BATCHED_BYTES === SLOPE_BYTES;
+  if (extraBytes < 0 || (!hasSlope && extraBytes % BATCHED_BYTES !== 0))
     throw new ScalarMessageError("wrong-length", `${frame.length} bytes do not hold a name of ${nameBytes}.`);
   if (nameBytes === 0) throw new ScalarMessageError("bad-name", "The message names no node.");
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
-  const time = 1 + nameBytes;
-  const nodeId = decodeName(frame.subarray(1, time));
-  const timestampMs = view.getUint16(time) * TWO_POW_32 + view.getUint32(time + 2);
-  const value = view.getFloat32(time + 7);
-  const perSample = isChanging ? view.getFloat32(time + 11) : 0;
+  const timeAt = 1 + nameBytes;
+  const nodeId = decodeName(frame.subarray(1, timeAt));
+  const timestampMs = view.getUint16(timeAt) * TWO_POW_32 + view.getUint32(timeAt + 2);
+  const value = view.getFloat32(timeAt + 7);
+  const perSample = hasSlope ? view.getFloat32(timeAt + 11) : 0;
   if (!(Number.isFinite(value) && Number.isFinite(perSample)))
     throw new ScalarMessageError("out-of-range", "The value is not a finite number.");
-  if (isChanging && perSample === 0) throw new ScalarMessageError("out-of-range", "A change of nothing is left out.");
-  const earlier = decodeEarlierReadings(view, FIXED_BYTES + nameBytes + (isChanging ? CHANGE_BYTES : 0));
+  if (hasSlope && perSample === 0) throw new ScalarMessageError("out-of-range", "A change of nothing is left out.");
+  const earlier = decodeBatchedReadings(view, FIXED_BYTES + nameBytes + (hasSlope ? SLOPE_BYTES : 0));
   const identity = messageIdentity(nodeId, timestampMs);
-  return { nodeId, timestampMs, ttl: view.getUint8(time + 6), value, perSample, earlier, identity };
+  return { nodeId, timestampMs, ttl: view.getUint8(timeAt + 6), value, perSample, earlier, identity };
 }
 
 /** @throws ScalarMessageError if a value is not finite or the readings are out of order */
-function decodeEarlierReadings(view: DataView, from: number): readonly EarlierReading[] {
+function decodeBatchedReadings(view: DataView, from: number): readonly BatchedReading[] {
   if (from === view.byteLength) return NO_READINGS;
-  const earlier: EarlierReading[] = [];
-  for (let at = from; at < view.byteLength; at += EARLIER_BYTES)
+  const earlier: BatchedReading[] = [];
+  for (let at = from; at < view.byteLength; at += BATCHED_BYTES)
     earlier.push({ agoMs: view.getUint32(at), value: view.getFloat32(at + 4) });
   const isInOrder = earlier.every(({ agoMs }, i) => agoMs > (earlier[i + 1]?.agoMs ?? 0));
   if (!(isInOrder && earlier.every(({ value }) => Number.isFinite(value))))
@@ -150,8 +150,8 @@ const copies = new WeakMap<ScalarMessage, Uint8Array>();
 export const scalarCodec: MessageCodec<ScalarMessage> = {
   decode: (frame) => memo.tryDecode(frame),
   forwardedCopy(message) {
-    const before = copies.get(message);
-    if (before !== undefined) return before;
+    const cached = copies.get(message);
+    if (cached !== undefined) return cached;
     if (message.ttl === 0) throw new RangeError("A message without hops left is not forwarded.");
     const next = { ...message, ttl: message.ttl - 1 };
     const copy = encodeScalar(next);

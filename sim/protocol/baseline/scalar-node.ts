@@ -50,12 +50,12 @@ export class ScalarNode extends BaseNode {
   readonly #host: Host;
   readonly #network: ScalarNetwork;
   readonly #rule: ScalarRule;
-  readonly #pace: ReportRateLimiter;
-  readonly #hearing: DuplicateFilter<ScalarMessage>;
+  readonly #rateLimiter: ReportRateLimiter;
+  readonly #duplicates: DuplicateFilter<ScalarMessage>;
   readonly #relay: Relay<ScalarMessage>;
   /** The last sample sent; heartbeats repeat it. */
   #sentOrdinal: number | undefined;
-  readonly #stamps: TimestampGenerator;
+  readonly #timestamps: TimestampGenerator;
   #batch: PendingReading[];
 
   /** @param state a {@link snapshot} to restore */
@@ -64,11 +64,11 @@ export class ScalarNode extends BaseNode {
     this.#host = host;
     this.#network = network;
     this.#rule = network.rule(state?.rule);
-    this.#pace = new ReportRateLimiter(network.pace, host.name, state?.pace);
+    this.#rateLimiter = new ReportRateLimiter(network.pace, host.name, state?.pace);
     this.#relay = createRelay(network.route, network, host, scalarCodec, state?.relay);
-    this.#hearing = new DuplicateFilter(host, scalarCodec, network, this.#relay.overhears, state?.seen);
+    this.#duplicates = new DuplicateFilter(host, scalarCodec, network, this.#relay.overhears, state?.seen);
     this.#sentOrdinal = state?.sentOrdinal ?? undefined;
-    this.#stamps = new TimestampGenerator(host, state?.lastStampMs, state?.saidMs);
+    this.#timestamps = new TimestampGenerator(host, state?.lastStampMs, state?.saidMs);
     this.#batch = [...(state?.batch ?? [])];
   }
 
@@ -91,22 +91,22 @@ export class ScalarNode extends BaseNode {
     const value = block.values[index];
     let urgency = "soon" as Urgency;
     const report = this.#rule.take(value, () => {
-      urgency = this.#pace.classify(value, takenAtUs, this.#stamps.lastMonotonicMs);
+      urgency = this.#rateLimiter.classify(value, takenAtUs, this.#timestamps.lastMonotonicMs);
       return urgency !== "later";
     });
     if (report === undefined) return;
-    this.#pace.reported();
+    this.#rateLimiter.markReported();
     const ordinal = block.firstOrdinal + index;
     if (this.#network.batchUs === undefined) this.#transmit(report, ordinal, takenAtUs);
-    else this.#collect(report.value, ordinal, takenAtUs, urgency === "now");
+    else this.#addToBatch(report.value, ordinal, takenAtUs, urgency === "now");
   }
 
   override onFrame(frame: Uint8Array, from: Address): void {
-    const message = this.#hearing.receive(frame, from);
+    const message = this.#duplicates.receive(frame, from);
     if (message === undefined) return;
-    this.#hearing.remember(message);
-    if (this.#relay.deliversHere) this.#deliver(message);
-    if (this.#host.isLeaf !== true) this.#relay.pass(message, from);
+    this.#duplicates.markSeen(message);
+    if (this.#relay.deliversLocally) this.#deliver(message);
+    if (this.#host.isLeaf !== true) this.#relay.onAccepted(message, from);
   }
 
   override onTimer(timer: number): void {
@@ -127,24 +127,24 @@ export class ScalarNode extends BaseNode {
     return {
       sentOrdinal: this.#sentOrdinal ?? null,
       rule: this.#rule.snapshot(),
-      lastStampMs: this.#stamps.lastMs,
-      saidMs: this.#stamps.lastMonotonicMs,
+      lastStampMs: this.#timestamps.lastMs,
+      saidMs: this.#timestamps.lastMonotonicMs,
       batch: [...this.#batch],
-      pace: this.#pace.snapshot(),
-      seen: this.#hearing.identities,
+      pace: this.#rateLimiter.snapshot(),
+      seen: this.#duplicates.identities,
       relay: this.#relay.snapshot(),
     };
   }
 
   #deliver({ nodeId, timestampMs, value, perSample, earlier, ...message }: ScalarMessage): void {
-    const hops = hopCount({ nodeId, timestampMs, ...message }, this.#relay.firstTtl);
+    const hops = hopCount({ nodeId, timestampMs, ...message }, this.#relay.initialTtl);
     for (const one of earlier) this.#host.deliver(nodeId, timestampMs - one.agoMs, one.value, hops);
     this.#host.deliver(nodeId, timestampMs, value, hops, perSample);
   }
 
   /** Adds to the batch, which is sent when its oldest reading times out or an urgent one arrives. */
-  #collect(value: number, ordinal: number, timeUs: number, isUrgent: boolean): void {
-    const timestampMs = this.#stamps.next(timeUs);
+  #addToBatch(value: number, ordinal: number, timeUs: number, isUrgent: boolean): void {
+    const timestampMs = this.#timestamps.next(timeUs);
     this.#batch.push({ value, ordinal, timestampMs });
     if (this.#batch.length === 1) this.#host.setTimer(BATCH_TIMER, this.#network.batchUs!);
     if (!isUrgent && this.#batch.length < BATCH_READINGS_MAX) return;
@@ -163,7 +163,7 @@ export class ScalarNode extends BaseNode {
   }
 
   #transmit({ value, perSample }: ScalarReport, ordinal: number, timeUs: number): void {
-    const timestampMs = this.#stamps.next(timeUs);
+    const timestampMs = this.#timestamps.next(timeUs);
     this.#host.published(ordinal, timestampMs);
     this.#send(ordinal, { timestampMs, value, perSample });
   }
@@ -173,7 +173,7 @@ export class ScalarNode extends BaseNode {
     fields: Pick<ScalarMessage, "timestampMs" | "value"> & Partial<Pick<ScalarMessage, "perSample" | "earlier">>,
   ): void {
     this.#sentOrdinal = ordinal;
-    const message = { nodeId: this.#host.name, ttl: this.#relay.firstTtl, ...fields };
+    const message = { nodeId: this.#host.name, ttl: this.#relay.initialTtl, ...fields };
     this.#relay.originate(encodeScalar(message), fields.timestampMs);
     this.#setHeartbeat();
   }

@@ -53,24 +53,24 @@ export function buildScalarProtocol(
   rule: (state?: PlainData) => ScalarRule,
   sampleWork: Work,
   context: ProtocolContext,
-  { batch = "off", reports = "changes", saysChange = false }: ScalarProtocolOptions = {},
+  { batch = "off", reports = "changes", saysChange: hasSlope = false }: ScalarProtocolOptions = {},
 ): Protocol {
   const route = resolveRoute(settings.route, context);
   checkForward(route, settings, context);
-  const pace = rateLimitSettings(context, reports);
+  const rateLimit = rateLimitSettings(context, reports);
   const network = {
     ...settings,
     heartbeatUs: heartbeatUs(settings, context),
     route,
     rule,
-    pace,
+    pace: rateLimit,
     batchUs: batch === "off" ? undefined : batch,
     identities: new MessageIdTable(),
   };
   return {
-    sampleWork: withAlarmCheckWork(sampleWork, batch !== "off" || pace.apartUs > 0, context),
+    sampleWork: withAlarmCheckWork(sampleWork, batch !== "off" || rateLimit.apartUs > 0, context),
     ...identityReader(scalarCodec, route, settings),
-    messageBytesOf: (node) => scalarBytes(node, saysChange, batch === "off" ? 0 : BATCH_READINGS_MAX - 1),
+    messageBytesOf: (node) => scalarBytes(node, hasSlope, batch === "off" ? 0 : BATCH_READINGS_MAX - 1),
     create: (host) => new ScalarNode(host, network),
     restore: (host, state) => new ScalarNode(host, network, state as ScalarState),
   };

@@ -9,7 +9,7 @@ import type { CustomKind } from "./custom-kind.ts";
 // A `Host` wrapper that validates the calls of user-defined protocols. Built-in protocols skip the checks for speed.
 
 /** Our choice: timers that a node may set without time advancing; far more than any protocol needs. */
-const TIMERS_AT_ONCE_MAX = 100_000;
+const SAME_INSTANT_TIMERS_MAX = 100_000;
 
 /** Valid ranges of arguments. */
 interface HostBounds {
@@ -58,7 +58,7 @@ function checkedSendCalls(host: Host, { nodes }: HostBounds): Pick<Host, "send" 
 
 function checkedTimerCalls(host: Host): Pick<Host, "setTimer" | "work"> {
   let lastUs = -1;
-  let atOnce = 0;
+  let sameInstantCount = 0;
   return {
     setTimer(timer, delayUs) {
       requireArgument(
@@ -69,10 +69,10 @@ function checkedTimerCalls(host: Host): Pick<Host, "setTimer" | "work"> {
       );
       requireArgument(Number.isFinite(delayUs) && delayUs >= 0, "setTimer", "a delay in µs, 0 or more", delayUs);
       const nowUs = host.clockUs();
-      atOnce = nowUs === lastUs ? atOnce + 1 : 1;
+      sameInstantCount = nowUs === lastUs ? sameInstantCount + 1 : 1;
       lastUs = nowUs;
       requireArgument(
-        atOnce <= TIMERS_AT_ONCE_MAX,
+        sameInstantCount <= SAME_INSTANT_TIMERS_MAX,
         "setTimer",
         "a delay that lets time pass in a loop of timers",
         delayUs,
@@ -89,11 +89,11 @@ function checkedTimerCalls(host: Host): Pick<Host, "setTimer" | "work"> {
 function checkedRecordCalls(host: Host, bounds: HostBounds): Pick<Host, "published" | "deliver"> {
   const STAMP = "a time stamp in whole ms";
   return {
-    published(ordinal, timestampMs, said) {
+    published(ordinal, timestampMs, value) {
       const isTaken = isCount(ordinal) && ordinal <= bounds.lastOrdinal;
       requireArgument(isTaken, "published", "the sample's ordinal, block.firstOrdinal + index", ordinal);
       requireArgument(isCount(timestampMs), "published", STAMP, timestampMs);
-      host.published(ordinal, timestampMs, said);
+      host.published(ordinal, timestampMs, value);
     },
     deliver(origin, timestampMs, value, hops = 0, perSample) {
       requireArgument(typeof origin === "string", "deliver", "the name of the node that measured", origin);
@@ -114,10 +114,11 @@ function isCount(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0;
 }
 
-function requireArgument(holds: boolean, call: string, expected: string, found: unknown): void {
-  if (holds) return;
-  const description = typeof found === "object" && found !== null ? `this ${found.constructor?.name}` : String(found);
-  throw new Error(`host.${call}() takes ${expected}, not ${typeof found === "string" ? "a text" : description}`);
+function requireArgument(isValid: boolean, call: string, expected: string, actual: unknown): void {
+  if (isValid) return;
+  const description =
+    typeof actual === "object" && actual !== null ? `this ${actual.constructor?.name}` : String(actual);
+  throw new Error(`host.${call}() takes ${expected}, not ${typeof actual === "string" ? "a text" : description}`);
 }
 
 /** A node's event handlers. Omitted ones do nothing; without `scanSamples`, every sample is passed to `onSample`. */
@@ -162,18 +163,18 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
   const { source = "own definition", notes = () => [], signsOfLife = () => [], facts = {} } = protocol;
   const definedAt = new Error().stack ?? "";
   const build = (settings: Values<G>, context: ProtocolContext): Protocol => {
-    const make = (host: Host, state?: PlainData) => {
+    const createNode = (host: Host, state?: PlainData) => {
       const bounds = { nodes: context.nodes ?? Infinity, lastOrdinal: state === undefined ? -1 : Infinity };
       const node = protocol.node(createCheckedHost(host, bounds), settings, context);
-      const wrong = validateHandlers(node, state !== undefined);
-      if (wrong !== undefined) throw definitionError(wrong, definedAt);
+      const problem = validateHandlers(node, state !== undefined);
+      if (problem !== undefined) throw definitionError(problem, definedAt);
       if (state !== undefined) node.restore!(state);
       return withDefaultHandlers(node, bounds, definedAt);
     };
     const traits = { sampleWork: { operations: 0, bytes: 0 }, ...protocol.traits?.(settings, context) };
     if (!isWork(traits.sampleWork))
       throw definitionError("sampleWork is { operations, bytes }, each 0 or more", definedAt);
-    return { ...traits, create: (host) => make(host), restore: make };
+    return { ...traits, create: (host) => createNode(host), restore: createNode };
   };
   const parameters = protocol.parameters ?? ({} as G);
   return {
@@ -210,8 +211,8 @@ function validateHandlers(node: NodeReactions, isRestored: boolean): string | un
     return "node() has to return the node's reactions at once: { onSample, onFrame, … }";
   const unknown = Object.keys(node).find((name) => /^on[A-Z]/.test(name) && !(name in DEFAULT_HANDLERS));
   if (unknown !== undefined) return `${unknown} is never called; the reactions are ${HANDLER_NAMES.join(", ")}`;
-  const late = HANDLER_NAMES.find((name) => node[name]?.constructor.name === "AsyncFunction");
-  if (late !== undefined) return `${late} is async, but a node waits by host.setTimer() only`;
+  const asyncName = HANDLER_NAMES.find((name) => node[name]?.constructor.name === "AsyncFunction");
+  if (asyncName !== undefined) return `${asyncName} is async, but a node waits by host.setTimer() only`;
   if (isRestored && (node.snapshot === undefined || node.restore === undefined))
     return "a node needs snapshot() and restore(state) to keep its memory through a fault or a change of settings";
   return undefined;
@@ -224,23 +225,23 @@ function definitionError(message: string, definedAt: string): Error {
 
 /** Fills in missing handlers. Frames are copied, since the engine reuses its buffers. */
 function withDefaultHandlers(node: NodeReactions, bounds: HostBounds, definedAt: string): ProtocolNode {
-  const all = Object.fromEntries(
+  const handlers = Object.fromEntries(
     HANDLER_NAMES.map((name) => [name, node[name]?.bind(node) ?? DEFAULT_HANDLERS[name]]),
   ) as typeof DEFAULT_HANDLERS;
   return {
-    ...all,
+    ...handlers,
     ...(node.compare && { compare: node.compare.bind(node) }),
-    onStreamData: (stream, bytes) => all.onStreamData(stream, new Uint8Array(bytes)),
-    onFrame: (frame, from, ageUs) => all.onFrame(new Uint8Array(frame), from, ageUs),
-    onDatagram: (datagram, from) => all.onDatagram(new Uint8Array(datagram), from),
+    onStreamData: (stream, bytes) => handlers.onStreamData(stream, new Uint8Array(bytes)),
+    onFrame: (frame, from, ageUs) => handlers.onFrame(new Uint8Array(frame), from, ageUs),
+    onDatagram: (datagram, from) => handlers.onDatagram(new Uint8Array(datagram), from),
     onSample(block, index, takenAtUs) {
       bounds.lastOrdinal = block.firstOrdinal + index;
-      all.onSample(block, index, takenAtUs);
+      handlers.onSample(block, index, takenAtUs);
     },
     scanSamples(block, from, to) {
-      const found = all.scanSamples(block, from, to);
-      if (Number.isInteger(found) && found >= from && found <= to) return found;
-      throw definitionError(`scanSamples() has to return an index from ${from} to ${to}, not ${found}`, definedAt);
+      const dueIndex = handlers.scanSamples(block, from, to);
+      if (Number.isInteger(dueIndex) && dueIndex >= from && dueIndex <= to) return dueIndex;
+      throw definitionError(`scanSamples() has to return an index from ${from} to ${to}, not ${dueIndex}`, definedAt);
     },
   };
 }

@@ -23,5 +23,5 @@ export abstract class BaseNode implements ProtocolNode {
   onStreamOpen(_stream: StreamId, _incoming: boolean): void {}
   onStreamData(_stream: StreamId, _bytes: Uint8Array): void {}
   onStreamWritable(_stream: StreamId): void {}
-  onStreamClosed(_stream: StreamId, _why: StreamClosure): void {}
+  onStreamClosed(_stream: StreamId, _reason: StreamClosure): void {}
 }

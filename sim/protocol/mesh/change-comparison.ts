@@ -1,6 +1,6 @@
 /** Lets observers of a run see why a sample was reported or suppressed. */
 
-/** The change found, and the threshold that it must exceed to be reported. */
+/** A sample's change (`found`), and the threshold (`limit`) that it must exceed to be reported. */
 export interface Comparison {
   readonly found: number;
   readonly limit: number;

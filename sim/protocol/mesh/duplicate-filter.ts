@@ -32,7 +32,7 @@ export class DuplicateFilter<M extends Message> extends SeenCache implements See
 
   /**
    * Returns the frame's message if it is new. Malformed frames and duplicates, including the node's own messages, are counted and give
-   * `undefined`. Call {@link remember} to accept the message.
+   * `undefined`. Call {@link markSeen} to accept the message.
    */
   receive(frame: Uint8Array, from: Address): M | undefined {
     if (this.overhears?.handleControl(frame, from, this) === true) return undefined;
@@ -49,7 +49,7 @@ export class DuplicateFilter<M extends Message> extends SeenCache implements See
   }
 
   /** Marks a message as seen. */
-  remember(message: M): void {
+  markSeen(message: M): void {
     this.add(message.identity);
     this.muteDuplicates(message.identity);
     this.overhears?.onFirstCopy(message);

@@ -16,18 +16,18 @@ const NO_FRAME = new Uint8Array(0);
 /** The relay that sends frames when they are due. */
 export interface Forwarder<P extends PendingForward> {
   readonly host: Host;
-  forward(copy: P, frame: Uint8Array): void;
+  forward(entry: P, frame: Uint8Array): void;
 }
 
 /** Holds no reference to its node or to sent frames: an idle pooled queue would keep them, and the whole world, alive. */
 export class ForwardQueue<P extends PendingForward> {
   /** Sorted by due time, stable. Entries beyond {@link size} are spent and kept for reuse, since an emptied array loses its capacity. */
-  readonly #copies: P[];
+  readonly #entries: P[];
   #size: number;
 
   /** @param pending a saved {@link pending} to restore */
   constructor(pending: readonly P[] = []) {
-    this.#copies = pending.map(clone);
+    this.#entries = pending.map(clone);
     this.#size = pending.length;
   }
 
@@ -36,32 +36,32 @@ export class ForwardQueue<P extends PendingForward> {
   }
 
   at(index: number): P {
-    return this.#copies[index];
+    return this.#entries[index];
   }
 
   /** Copies of the queued entries, earliest first. */
   get pending(): readonly P[] {
-    return this.#copies.slice(0, this.#size).map(clone);
+    return this.#entries.slice(0, this.#size).map(clone);
   }
 
   /** A spent entry that can be refilled and queued again, if any. */
   get spare(): P | undefined {
-    return this.#copies[this.#size];
+    return this.#entries[this.#size];
   }
 
   /** Arms the timer for the earliest entry. */
   start({ host }: Forwarder<P>): void {
-    if (this.#size > 0) host.setTimer(FORWARD_TIMER, Math.max(0, this.#copies[0].dueUs - host.clockUs()));
+    if (this.#size > 0) host.setTimer(FORWARD_TIMER, Math.max(0, this.#entries[0].dueUs - host.clockUs()));
   }
 
-  enqueue(copy: P, forwarder: Forwarder<P>): void {
-    const copies = this.#copies;
-    const full = this.#size === PENDING_MAX;
-    if (full) this.#forwardFirst(forwarder);
+  enqueue(entry: P, forwarder: Forwarder<P>): void {
+    const entries = this.#entries;
+    const isFull = this.#size === PENDING_MAX;
+    if (isFull) this.#forwardFirst(forwarder);
     let index = this.#size++;
-    for (; index > 0 && copies[index - 1].dueUs > copy.dueUs; index--) copies[index] = copies[index - 1];
-    copies[index] = copy;
-    if (index === 0 || full) this.start(forwarder);
+    for (; index > 0 && entries[index - 1].dueUs > entry.dueUs; index--) entries[index] = entries[index - 1];
+    entries[index] = entry;
+    if (index === 0 || isFull) this.start(forwarder);
   }
 
   /** Forwards all due entries. */
@@ -69,24 +69,24 @@ export class ForwardQueue<P extends PendingForward> {
     // Always send the first, even if the clock reads slightly early.
     const nowUs = forwarder.host.clockUs();
     do this.#forwardFirst(forwarder);
-    while (this.#size > 0 && this.#copies[0].dueUs <= nowUs);
+    while (this.#size > 0 && this.#entries[0].dueUs <= nowUs);
     this.start(forwarder);
   }
 
   #forwardFirst(forwarder: Forwarder<P>): void {
     if (this.#size === 0) return;
-    const copies = this.#copies;
-    const first = copies[0];
+    const entries = this.#entries;
+    const first = entries[0];
     this.#size--;
-    for (let index = 0; index < this.#size; index++) copies[index] = copies[index + 1];
-    copies[this.#size] = first;
-    const leaving: { frame: Uint8Array } = first;
-    const { frame } = leaving;
-    leaving.frame = NO_FRAME;
+    for (let index = 0; index < this.#size; index++) entries[index] = entries[index + 1];
+    entries[this.#size] = first;
+    const writable: { frame: Uint8Array } = first;
+    const { frame } = writable;
+    writable.frame = NO_FRAME;
     forwarder.forward(first, frame);
   }
 }
 
-function clone<P extends PendingForward>(copy: P): P {
-  return { ...copy };
+function clone<P extends PendingForward>(entry: P): P {
+  return { ...entry };
 }

@@ -253,9 +253,9 @@ export function routeNote(
   context: ProtocolContext,
 ): string {
   const isTree = resolveRoute(route, context) === "tree";
-  const way = isTree ? "go hop by hop to the gateway" : `are flooded over ${ttl} hops`;
-  if (route !== undefined) return `${what} ${way}.`;
-  return `${what} ${way}, since ${isTree ? "it alone listens" : "others than the gateway listen"} (route).`;
+  const routeText = isTree ? "go hop by hop to the gateway" : `are flooded over ${ttl} hops`;
+  if (route !== undefined) return `${what} ${routeText}.`;
+  return `${what} ${routeText}, since ${isTree ? "it alone listens" : "others than the gateway listen"} (route).`;
 }
 
 /** Warns if `forward` has no effect, or if subscribers sleep through floods. */

@@ -45,13 +45,13 @@ function drawPeers(host: Host, count: number, from: Address | undefined): Addres
   const neighbours = host.neighbours();
   const excluded = from === undefined ? -1 : neighbours.indexOf(from);
   const candidates = neighbours.length - (excluded < 0 ? 0 : 1);
-  const drawn: number[] = [];
+  const indices: number[] = [];
   for (let last = Math.max(0, candidates - count); last < candidates; last++) {
     const index = Math.floor(host.random() * (last + 1));
-    drawn.push(drawn.includes(index) ? last : index);
+    indices.push(indices.includes(index) ? last : index);
   }
   // Skip over the excluded neighbour's index.
-  return drawn.map((place) => neighbours[excluded >= 0 && place >= excluded ? place + 1 : place]);
+  return indices.map((index) => neighbours[excluded >= 0 && index >= excluded ? index + 1 : index]);
 }
 
 export interface GossipSettings {
@@ -92,11 +92,11 @@ export class Gossip<M extends Message> implements Relay<M>, Forwarder<ReusableFo
     if (pending.length > 0) this.queue = new ForwardQueue(pending);
   }
 
-  get firstTtl(): number {
+  get initialTtl(): number {
     return this.settings.ttl - 1;
   }
 
-  get deliversHere(): true {
+  get deliversLocally(): true {
     return true;
   }
 
@@ -112,7 +112,7 @@ export class Gossip<M extends Message> implements Relay<M>, Forwarder<ReusableFo
     this.forwarding.send(this.host, frame, undefined);
   }
 
-  pass(message: M, from: Address): void {
+  onAccepted(message: M, from: Address): void {
     const host = this.host;
     if (message.ttl === 0) host.note("ttl-expired");
     else if (!this.forwarding.shouldForward(host)) host.note("withheld");
@@ -169,8 +169,8 @@ export interface CounterGossipSettings {
 export type CountedForward = PendingForward & { readonly identity: string; copies: number };
 
 export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<CountedForward>, OverhearingHooks<M> {
-  readonly firstTtl: number;
-  readonly deliversHere = true;
+  readonly initialTtl: number;
+  readonly deliversLocally = true;
   readonly host: Host;
   readonly #codec: MessageCodec<M>;
   readonly #settings: CounterGossipSettings;
@@ -183,7 +183,7 @@ export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<Cou
     settings: CounterGossipSettings,
     pending: readonly CountedForward[] = [],
   ) {
-    this.firstTtl = settings.ttl - 1;
+    this.initialTtl = settings.ttl - 1;
     this.host = host;
     this.#codec = codec;
     this.#settings = settings;
@@ -202,7 +202,7 @@ export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<Cou
     this.host.broadcast(frame, 0);
   }
 
-  pass(message: M, from: Address): void {
+  onAccepted(message: M, from: Address): void {
     if (message.ttl === 0) {
       this.host.note("ttl-expired");
       return;

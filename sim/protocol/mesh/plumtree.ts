@@ -138,11 +138,11 @@ class MissingMessages {
    * @returns a request to send at once if the list overflowed
    */
   onAnnounced(message: MessageId, announcer: Address, dueUs: number): GraftRequest | undefined {
-    const at = this.#indexOf(message);
-    if (at >= 0) {
-      const { announcers } = this.#missing[at];
+    const index = this.#indexOf(message);
+    if (index >= 0) {
+      const { announcers } = this.#missing[index];
       if (!announcers.includes(announcer))
-        this.#missing[at] = { ...this.#missing[at], announcers: [...announcers, announcer] };
+        this.#missing[index] = { ...this.#missing[index], announcers: [...announcers, announcer] };
       return undefined;
     }
     const { nodeId, timestampMs } = message;
@@ -153,8 +153,8 @@ class MissingMessages {
   }
 
   onReceived(message: MessageId): void {
-    const at = this.#indexOf(message);
-    if (at >= 0) this.#missing.splice(at, 1);
+    const index = this.#indexOf(message);
+    if (index >= 0) this.#missing.splice(index, 1);
   }
 
   /**
@@ -163,17 +163,17 @@ class MissingMessages {
    */
   takeDue(nowUs: number, retryUs: number): readonly GraftRequest[] {
     const requests: GraftRequest[] = [];
-    const left: MissingMessage[] = [];
-    for (const one of this.#missing) {
-      if (one.dueUs > nowUs) {
-        left.push(one);
+    const remaining: MissingMessage[] = [];
+    for (const entry of this.#missing) {
+      if (entry.dueUs > nowUs) {
+        remaining.push(entry);
         continue;
       }
-      const [announcer, ...announcers] = one.announcers;
-      requests.push({ message: one.message, announcer });
-      if (announcers.length > 0) left.push({ message: one.message, dueUs: nowUs + retryUs, announcers });
+      const [announcer, ...announcers] = entry.announcers;
+      requests.push({ message: entry.message, announcer });
+      if (announcers.length > 0) remaining.push({ message: entry.message, dueUs: nowUs + retryUs, announcers });
     }
-    this.#missing = left;
+    this.#missing = remaining;
     return requests;
   }
 
@@ -209,8 +209,8 @@ export type PlumtreeState = {
 };
 
 export class Plumtree<M extends Message> implements Relay<M>, Forwarder<PlumtreeForward>, OverhearingHooks<M> {
-  readonly firstTtl: number;
-  readonly deliversHere = true;
+  readonly initialTtl: number;
+  readonly deliversLocally = true;
   readonly host: Host;
   readonly #codec: MessageCodec<M>;
   readonly #settings: PlumtreeSettings;
@@ -223,7 +223,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
 
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, codec: MessageCodec<M>, settings: PlumtreeSettings, state?: PlumtreeState) {
-    this.firstTtl = settings.ttl - 1;
+    this.initialTtl = settings.ttl - 1;
     this.host = host;
     this.#codec = codec;
     this.#settings = settings;
@@ -248,7 +248,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
     this.#push(message, undefined);
   }
 
-  pass(message: M, from: Address): void {
+  onAccepted(message: M, from: Address): void {
     this.#lazy.delete(from);
     if (message.ttl === 0) {
       this.host.note("ttl-expired");
@@ -273,13 +273,13 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
     this.#missing.onReceived(message);
   }
 
-  handleControl(frame: Uint8Array, from: Address, memory: SeenMessages): boolean {
+  handleControl(frame: Uint8Array, from: Address, seen: SeenMessages): boolean {
     if (!isControl(frame)) return false;
     const control = decodeControlOrError(frame);
     if (control instanceof EventError) this.host.note("malformed");
     else if (control.kind === "prune") this.#makeLazy(from);
     else if (control.kind === "graft") this.#onGraft(control.message, from);
-    else if (!memory.knows(control.message.nodeId, control.message.timestampMs)) this.#onIhave(control.message, from);
+    else if (!seen.knows(control.message.nodeId, control.message.timestampMs)) this.#onIhave(control.message, from);
     return true;
   }
 
@@ -328,8 +328,8 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
 
   #onGraft({ nodeId, timestampMs }: MessageId, from: Address): void {
     this.#lazy.delete(from);
-    const kept = this.#cache.find((one) => one.nodeId === nodeId && one.timestampMs === timestampMs);
-    if (kept !== undefined) this.host.send(from, kept.frame, 0);
+    const cached = this.#cache.find((one) => one.nodeId === nodeId && one.timestampMs === timestampMs);
+    if (cached !== undefined) this.host.send(from, cached.frame, 0);
   }
 
   /** Only real neighbours are stored, which bounds the set. */

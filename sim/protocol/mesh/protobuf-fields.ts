@@ -22,8 +22,8 @@ export function fieldTag(field: number, wireType: number): number {
 /** A signed 64-bit integer as a number. @throws EventError `out-of-range` where a double cannot hold it exactly */
 export function readInt64(reader: Reader): number {
   // Declared as an empty type; a Long where the `long` package is there, else a plain number.
-  const read = reader.int64() as unknown as number | { toNumber(): number };
-  return requireSafeInteger(typeof read === "number" ? read : read.toNumber());
+  const value = reader.int64() as unknown as number | { toNumber(): number };
+  return requireSafeInteger(typeof value === "number" ? value : value.toNumber());
 }
 
 /** @throws EventError `out-of-range` unless a double holds the integer exactly */

@@ -23,9 +23,9 @@ export interface MessageCodec<M extends Message> {
 /** A node's routing strategy. */
 export interface Relay<M extends Message> {
   /** The `ttl` that an originator writes. */
-  readonly firstTtl: number;
+  readonly initialTtl: number;
   /** Whether received messages go to this node's application. */
-  readonly deliversHere: boolean;
+  readonly deliversLocally: boolean;
   /** Set if the relay also needs duplicates or control frames. */
   readonly overhears: OverhearingHooks<M> | undefined;
   /** Restarts pending timers at boot. */
@@ -33,7 +33,7 @@ export interface Relay<M extends Message> {
   /** Sends a locally originated message. */
   originate(frame: Uint8Array, timestampMs: number): void;
   /** Forwards a message that this node has accepted. */
-  pass(message: M, from: Address): void;
+  onAccepted(message: M, from: Address): void;
   onTimer(timer: number): void;
   /** Pending frames and learned state. */
   snapshot(): PlainData;
@@ -45,7 +45,7 @@ export interface OverhearingHooks<M extends Message> {
   /** Called when a message is marked as seen, whether or not it is forwarded. */
   onFirstCopy(message: M): void;
   /** Handles a control frame; returns false for any other frame. */
-  handleControl(frame: Uint8Array, from: Address, memory: SeenMessages): boolean;
+  handleControl(frame: Uint8Array, from: Address, seen: SeenMessages): boolean;
 }
 
 export interface SeenMessages {
@@ -67,6 +67,6 @@ export function messageIdentity(nodeId: string, timestampMs: number): string {
 }
 
 /** Hops that a received message has travelled; 0 if its TTL exceeds this network's. */
-export function hopCount(message: Message, firstTtl: number): number {
-  return Math.max(0, firstTtl - message.ttl + 1);
+export function hopCount(message: Message, initialTtl: number): number {
+  return Math.max(0, initialTtl - message.ttl + 1);
 }

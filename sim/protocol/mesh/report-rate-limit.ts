@@ -55,14 +55,14 @@ export type Urgency = "now" | "soon" | "later";
 const INDEFINITE_US = Number.MAX_SAFE_INTEGER;
 
 type RateLimiterState = {
-  readonly toldUs: number | null;
+  readonly reportedAlarmUntilUs: number | null;
   readonly rate: PlainData;
 };
 
 export class ReportRateLimiter {
-  readonly #apartUs: number;
+  readonly #minIntervalUs: number;
   readonly #limits: AlarmLimits | undefined;
-  readonly #rate: RateOfChangeAlarm | undefined;
+  readonly #rateAlarm: RateOfChangeAlarm | undefined;
   /** End of the alarm for the last classified reading, µs; 0 if none. */
   #latestAlarmUntilUs = 0;
   /** The same for the last reported reading; `undefined` if none was delivered. */
@@ -70,11 +70,11 @@ export class ReportRateLimiter {
 
   constructor({ apartUs, alarmOf }: RateLimitSettings, node: string, state?: PlainData) {
     const saved = state as RateLimiterState | null | undefined;
-    this.#apartUs = apartUs;
+    this.#minIntervalUs = apartUs;
     this.#limits = alarmOf?.(node);
     if (this.#limits !== undefined && "change" in this.#limits)
-      this.#rate = new RateOfChangeAlarm(this.#limits.change, this.#limits.withinUs, saved?.rate);
-    this.#reportedAlarmUntilUs = saved?.toldUs ?? undefined;
+      this.#rateAlarm = new RateOfChangeAlarm(this.#limits.change, this.#limits.withinUs, saved?.rate);
+    this.#reportedAlarmUntilUs = saved?.reportedAlarmUntilUs ?? undefined;
   }
 
   /**
@@ -91,11 +91,11 @@ export class ReportRateLimiter {
         return "now";
     }
     // Timestamps run ahead of the clock if several readings fall in one millisecond.
-    return this.#apartUs > 0 && takenAtUs - lastMs * US_PER_MS < this.#apartUs ? "later" : "soon";
+    return this.#minIntervalUs > 0 && takenAtUs - lastMs * US_PER_MS < this.#minIntervalUs ? "later" : "soon";
   }
 
   /** Marks the last classified reading as reported. */
-  reported(): void {
+  markReported(): void {
     this.#reportedAlarmUntilUs = this.#latestAlarmUntilUs;
   }
 
@@ -107,13 +107,13 @@ export class ReportRateLimiter {
   snapshot(): PlainData {
     if (this.#limits === undefined) return null;
     return {
-      toldUs: this.#reportedAlarmUntilUs ?? null,
-      rate: this.#rate?.snapshot() ?? null,
+      reportedAlarmUntilUs: this.#reportedAlarmUntilUs ?? null,
+      rate: this.#rateAlarm?.snapshot() ?? null,
     } satisfies RateLimiterState;
   }
 
   #alarmedUntilUs(value: number, atUs: number): number {
-    if (this.#rate !== undefined) return Math.max(0, this.#rate.alarmedUntil(atUs, value));
+    if (this.#rateAlarm !== undefined) return Math.max(0, this.#rateAlarm.alarmEndUs(atUs, value));
     const { low, high } = this.#limits as { readonly low: number; readonly high: number };
     return value < low || value > high ? INDEFINITE_US : 0;
   }

@@ -29,9 +29,9 @@ export class ChunkedIntLists {
    */
   push(chunk: number, length: number, number: number): number {
     const filled = length % CHUNK_CAPACITY;
-    const youngest = filled === 0 ? this.#allocate(chunk) : chunk;
-    this.#pageOf(youngest)[startOf(youngest) + filled + 1] = number;
-    return youngest;
+    const head = filled === 0 ? this.#allocate(chunk) : chunk;
+    this.#pageOf(head)[startOf(head) + filled + 1] = number;
+    return head;
   }
 
   /**
@@ -42,15 +42,15 @@ export class ChunkedIntLists {
     if (!this.#contains(chunk, length, number)) return NOT_FOUND;
     // Shift the newer numbers down by one.
     const filled = headChunkLength(length);
-    let younger = 0;
-    for (let at = chunk, index = filled; ; at = this.#olderThan(at), index = CHUNK_CAPACITY) {
+    let newer = 0;
+    for (let at = chunk, index = filled; ; at = this.#nextOlder(at), index = CHUNK_CAPACITY) {
       const page = this.#pageOf(at);
       const start = startOf(at);
       for (; index > 0; index--) {
-        const here = page[start + index];
-        page[start + index] = younger;
-        if (here === number) return filled > 1 ? chunk : this.#release(chunk);
-        younger = here;
+        const current = page[start + index];
+        page[start + index] = newer;
+        if (current === number) return filled > 1 ? chunk : this.#release(chunk);
+        newer = current;
       }
     }
   }
@@ -58,21 +58,21 @@ export class ChunkedIntLists {
   /** The oldest number of a list that is not empty. */
   oldest(chunk: number): number {
     let at = chunk;
-    for (let older = this.#olderThan(at); older !== NO_CHUNK; older = this.#olderThan(at)) at = older;
+    for (let older = this.#nextOlder(at); older !== NO_CHUNK; older = this.#nextOlder(at)) at = older;
     return this.#pageOf(at)[startOf(at) + 1];
   }
 
   /** All numbers, oldest first. */
   numbers(chunk: number, length: number): number[] {
-    const found: number[] = [];
+    const values: number[] = [];
     for (
       let at = chunk, index = headChunkLength(length);
       at !== NO_CHUNK;
-      at = this.#olderThan(at), index = CHUNK_CAPACITY
+      at = this.#nextOlder(at), index = CHUNK_CAPACITY
     ) {
-      for (; index > 0; index--) found.push(this.#pageOf(at)[startOf(at) + index]);
+      for (; index > 0; index--) values.push(this.#pageOf(at)[startOf(at) + index]);
     }
-    return found.reverse();
+    return values.reverse();
   }
 
   /** Frees a whole list. */
@@ -85,7 +85,7 @@ export class ChunkedIntLists {
     for (
       let at = chunk, index = headChunkLength(length);
       at !== NO_CHUNK;
-      at = this.#olderThan(at), index = CHUNK_CAPACITY
+      at = this.#nextOlder(at), index = CHUNK_CAPACITY
     ) {
       const page = this.#pageOf(at);
       const start = startOf(at);
@@ -99,20 +99,20 @@ export class ChunkedIntLists {
     if (chunk === NO_CHUNK) {
       chunk = this.#used++;
       if (chunk >> PAGE_BITS === this.#pages.length) this.#pages.push(new Int32Array(PAGE * WORDS));
-    } else this.#free = this.#olderThan(chunk);
+    } else this.#free = this.#nextOlder(chunk);
     this.#pageOf(chunk)[startOf(chunk)] = older;
     return chunk;
   }
 
   /** @returns the next older chunk */
   #release(chunk: number): number {
-    const older = this.#olderThan(chunk);
+    const older = this.#nextOlder(chunk);
     this.#pageOf(chunk)[startOf(chunk)] = this.#free;
     this.#free = chunk;
     return older;
   }
 
-  #olderThan(chunk: number): number {
+  #nextOlder(chunk: number): number {
     return this.#pageOf(chunk)[startOf(chunk)];
   }
 
@@ -140,12 +140,12 @@ export class MessageIdTable {
   /** Indexed by number; 0 is unused. */
   readonly #identities: string[] = [""];
   readonly #refCounts: number[] = [0];
-  readonly #unused: number[] = [];
+  readonly #freeIds: number[] = [];
   /** Shared storage for the caches' lists. A crashed node's chunks are not freed either. */
   readonly chunks = new ChunkedIntLists();
   /** One-entry lookup cache: during a flood, node after node looks up the same identity. */
   #lastIdentity = "";
-  #lastNumber = NO_ID;
+  #lastId = NO_ID;
 
   /** The same for name hashes. */
   #lastName = "";
@@ -162,17 +162,17 @@ export class MessageIdTable {
 
   /** The identity's number, or {@link NO_ID}. */
   find(identity: string): number {
-    if (identity === this.#lastIdentity) return this.#lastNumber;
+    if (identity === this.#lastIdentity) return this.#lastId;
     const number = this.#numbers.get(identity) ?? NO_ID;
     this.#lastIdentity = identity;
-    this.#lastNumber = number;
+    this.#lastId = number;
     return number;
   }
 
   /** Adds a reference to an identity and returns its number. */
   acquire(identity: string): number {
-    const known = this.find(identity);
-    const number = known === NO_ID ? this.#allocate(identity) : known;
+    const existing = this.find(identity);
+    const number = existing === NO_ID ? this.#allocate(identity) : existing;
     this.#refCounts[number]++;
     return number;
   }
@@ -181,9 +181,9 @@ export class MessageIdTable {
   release(number: number): void {
     if (--this.#refCounts[number] > 0) return;
     this.#numbers.remove(this.#identities[number]);
-    if (this.#lastNumber === number) this.#lastNumber = NO_ID;
+    if (this.#lastId === number) this.#lastId = NO_ID;
     this.#identities[number] = "";
-    this.#unused.push(number);
+    this.#freeIds.push(number);
   }
 
   identityOf(number: number): string {
@@ -191,16 +191,16 @@ export class MessageIdTable {
   }
 
   get size(): number {
-    return this.#identities.length - 1 - this.#unused.length;
+    return this.#identities.length - 1 - this.#freeIds.length;
   }
 
   #allocate(identity: string): number {
-    const number = this.#unused.pop() ?? this.#identities.length;
+    const number = this.#freeIds.pop() ?? this.#identities.length;
     this.#identities[number] = identity;
     this.#refCounts[number] = 0;
     this.#numbers.add(number);
     this.#lastIdentity = identity;
-    this.#lastNumber = number;
+    this.#lastId = number;
     return number;
   }
 }
@@ -262,12 +262,12 @@ export class OrderedIntSet {
 
   /** All numbers, oldest first. */
   numbers(): number[] {
-    const found: number[] = [];
+    const values: number[] = [];
     for (let at = this.#first; at !== this.#end; at = (at + 1) | 0) {
       const number = this.#words[at & (this.#capacity - 1)];
-      if (number !== 0) found.push(number);
+      if (number !== 0) values.push(number);
     }
-    return found;
+    return values;
   }
 
   /** Advances past removed entries to the oldest live one. */
@@ -344,7 +344,7 @@ export class SeenCache {
   /** The number of the most recently used. */
   private newest = NO_ID;
   /** Highest number ever added. New messages usually exceed it, which avoids a search. */
-  private highest = NO_ID;
+  private maxId = NO_ID;
   /** The other entries in LRU order, as a chunked list while there are few. */
   private chunk = NO_CHUNK;
   private length = 0;
@@ -361,7 +361,7 @@ export class SeenCache {
   /** Whether the identity is cached; a hit makes it the most recently used. */
   has(identity: string): boolean {
     const number = this.shared.identities.find(identity);
-    if (number === NO_ID || number > this.highest) return false;
+    if (number === NO_ID || number > this.maxId) return false;
     // Fast path: in a flood, the newest identity recurs.
     if (number === this.newest) return true;
     if (!this.remove(number)) return false;
@@ -373,7 +373,7 @@ export class SeenCache {
   add(identity: string): void {
     const { identities, seenCache } = this.shared;
     const number = identities.acquire(identity);
-    if (number > this.highest) this.highest = number;
+    if (number > this.maxId) this.maxId = number;
     this.makeNewest(number);
     if ((this.largeSet?.size ?? this.length) >= seenCache) identities.release(this.takeOldest());
   }
@@ -417,9 +417,9 @@ export class SeenCache {
       return;
     }
     if (this.largeSet === undefined) {
-      const few = this.others();
+      const entries = this.others();
       this.largeSet = new OrderedIntSet();
-      for (const one of few) this.largeSet.push(one);
+      for (const one of entries) this.largeSet.push(one);
       chunks.drop(this.chunk);
       this.chunk = NO_CHUNK;
       this.length = 0;

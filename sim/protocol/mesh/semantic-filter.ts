@@ -86,10 +86,10 @@ export function thresholdNotes(
     ];
   if (quantities !== undefined) {
     const count = quantities.all.length;
-    const alone = count * threshold;
-    const single = alone < 1 ? `one alone by ${percent(alone)} %` : "no single one by itself";
+    const singleChange = count * threshold;
+    const singleText = singleChange < 1 ? `one alone by ${percent(singleChange)} %` : "no single one by itself";
     return [
-      `A sample is sent when its ${count} quantities have changed by more than ${percent(threshold)} % of their ranges in the mean: all together by that much, or ${single}.`,
+      `A sample is sent when its ${count} quantities have changed by more than ${percent(threshold)} % of their ranges in the mean: all together by that much, or ${singleText}.`,
     ];
   }
   const deadband = encoder.distanceInSensorUnits(threshold);
@@ -104,8 +104,8 @@ export function thresholdNotes(
   ];
 }
 
-function percent(share: number): number {
-  return Number((100 * share).toPrecision(3));
+function percent(fraction: number): number {
+  return Number((100 * fraction).toPrecision(3));
 }
 
 /** Describes the mean effective deadband, since quantisation shifts it by up to half a level. */

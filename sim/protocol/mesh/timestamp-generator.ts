@@ -9,12 +9,12 @@ export class TimestampGenerator {
 
   /**
    * @param lastMs the last wall-clock timestamp, when restoring
-   * @param saidMs its monotonic equivalent
+   * @param monotonicMs its monotonic equivalent
    */
-  constructor(host: Pick<Host, "timeOfDayUs">, lastMs = 0, saidMs = lastMs) {
+  constructor(host: Pick<Host, "timeOfDayUs">, lastMs = 0, monotonicMs = lastMs) {
     this.#host = host;
     this.#lastMs = lastMs;
-    this.#lastMonotonicMs = saidMs;
+    this.#lastMonotonicMs = monotonicMs;
   }
 
   /** The last timestamp as sent, ms since the Unix epoch. */

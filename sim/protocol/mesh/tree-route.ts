@@ -15,11 +15,11 @@ export class TreeRoute<M extends Message> implements Relay<M> {
     this.codec = codec;
   }
 
-  get firstTtl(): number {
+  get initialTtl(): number {
     return TREE_HOPS_MAX - 1;
   }
 
-  get deliversHere(): boolean {
+  get deliversLocally(): boolean {
     return this.host.isGateway;
   }
 
@@ -33,7 +33,7 @@ export class TreeRoute<M extends Message> implements Relay<M> {
     this.sendToParent(frame);
   }
 
-  pass(message: M): void {
+  onAccepted(message: M): void {
     if (this.host.isGateway) return;
     if (message.ttl === 0) this.host.note("ttl-expired");
     else if (this.sendToParent(this.codec.forwardedCopy(message))) this.host.note("forwarded");

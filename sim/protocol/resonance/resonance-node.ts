@@ -57,19 +57,19 @@ export class ResonanceNode extends BaseNode {
   private readonly host: Host;
   private readonly network: ResonanceNetwork;
   /** The filter's reference: the last state transmitted or, with mesh scope, accepted. */
-  private last: Codeword | undefined;
-  private readonly pace: ReportRateLimiter;
+  private reference: Codeword | undefined;
+  private readonly rateLimiter: ReportRateLimiter;
   private readonly duplicates: DuplicateFilter<FramedEvent>;
   private readonly relay: Relay<FramedEvent>;
   /** The last local state transmitted; heartbeats repeat it. */
-  private sent: Codeword | undefined;
+  private lastSent: Codeword | undefined;
   /** Its sample ordinal. */
   private sentOrdinal: number;
   /** Whether that state is held back until the node is aligned. */
   private isHeld: boolean;
-  private readonly stamps: TimestampGenerator;
+  private readonly timestamps: TimestampGenerator;
   /** Semantic dedup history, oldest first; `undefined` if disabled. */
-  private readonly accepted: Codeword[] | undefined;
+  private readonly dedupHistory: Codeword[] | undefined;
 
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: ResonanceNetwork, state?: ResonanceState) {
@@ -77,32 +77,32 @@ export class ResonanceNode extends BaseNode {
     const restoreCodeword = (components: Uint8Array) => network.encoder.recognise(Int8Array.from(components));
     this.host = host;
     this.network = network;
-    this.last = state?.last ? restoreCodeword(state.last) : undefined;
-    this.pace = new ReportRateLimiter(network.pace, host.name, state?.pace);
+    this.reference = state?.last ? restoreCodeword(state.last) : undefined;
+    this.rateLimiter = new ReportRateLimiter(network.pace, host.name, state?.pace);
     this.relay = createRelay(network.route, network, host, network.framing, state?.relay);
     this.duplicates = new DuplicateFilter(host, network.framing, network, this.relay.overhears, state?.seen);
-    this.sent = state?.sent ? restoreCodeword(state.sent.components) : undefined;
+    this.lastSent = state?.sent ? restoreCodeword(state.sent.components) : undefined;
     this.sentOrdinal = state?.sent?.ordinal ?? 0;
     this.isHeld = state?.isHeld ?? false;
-    this.stamps = new TimestampGenerator(host, state?.lastStampMs, state?.saidMs);
-    this.accepted = network.dedupDepth === 0 ? undefined : (state?.accepted ?? []).map(restoreCodeword);
+    this.timestamps = new TimestampGenerator(host, state?.lastStampMs, state?.saidMs);
+    this.dedupHistory = network.dedupDepth === 0 ? undefined : (state?.accepted ?? []).map(restoreCodeword);
   }
 
   override start(): void {
     this.relay.start();
-    if (this.sent !== undefined) this.setHeartbeat();
+    if (this.lastSent !== undefined) this.setHeartbeat();
   }
 
   override scanSamples(block: SampleBlock, from: number, to: number): number {
-    return findFirstChange(this.network, block, from, to, this.last);
+    return findFirstChange(this.network, block, from, to, this.reference);
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
     const state = this.network.encoder.encode(block.values[index], block.labels[index]);
-    if (!exceedsThreshold(this.network, state, this.last)) return;
-    if (this.pace.classify(block.values[index], takenAtUs, this.stamps.lastMonotonicMs) === "later") return;
-    this.pace.reported();
-    this.last = state;
+    if (!exceedsThreshold(this.network, state, this.reference)) return;
+    if (this.rateLimiter.classify(block.values[index], takenAtUs, this.timestamps.lastMonotonicMs) === "later") return;
+    this.rateLimiter.markReported();
+    this.reference = state;
     this.transmit(state, block.firstOrdinal + index, takenAtUs);
   }
 
@@ -120,11 +120,11 @@ export class ResonanceNode extends BaseNode {
       this.host.note("malformed");
       return;
     }
-    this.duplicates.remember(event);
+    this.duplicates.markSeen(event);
     if (decoded !== undefined && !this.accepts(decoded.state)) return;
-    if (decoded !== undefined && this.relay.deliversHere)
-      this.host.deliver(event.nodeId, event.timestampMs, decoded.value, hopCount(event, this.relay.firstTtl));
-    if (this.host.isLeaf !== true) this.relay.pass(event, from);
+    if (decoded !== undefined && this.relay.deliversLocally)
+      this.host.deliver(event.nodeId, event.timestampMs, decoded.value, hopCount(event, this.relay.initialTtl));
+    if (this.host.isLeaf !== true) this.relay.onAccepted(event, from);
   }
 
   override onTimer(timer: number): void {
@@ -132,27 +132,27 @@ export class ResonanceNode extends BaseNode {
     else this.resendLast();
   }
 
-  knows({ nodeId, timestampMs }: FramedEvent): boolean {
+  hasSeen({ nodeId, timestampMs }: FramedEvent): boolean {
     return this.duplicates.knows(nodeId, timestampMs);
   }
 
   /** Retransmits the last state, as for a heartbeat. */
   resendLast(): void {
-    if (this.sent !== undefined) this.transmit(this.sent, this.sentOrdinal, this.host.clockUs());
+    if (this.lastSent !== undefined) this.transmit(this.lastSent, this.sentOrdinal, this.host.clockUs());
   }
 
   snapshot(): ResonanceState {
-    const last = this.last;
+    const last = this.reference;
     return {
       last: last === undefined ? null : toBytes(last),
-      sent: this.sent === undefined ? null : { components: toBytes(this.sent), ordinal: this.sentOrdinal },
+      sent: this.lastSent === undefined ? null : { components: toBytes(this.lastSent), ordinal: this.sentOrdinal },
       ...(this.isHeld && { isHeld: true }),
-      lastStampMs: this.stamps.lastMs,
-      saidMs: this.stamps.lastMonotonicMs,
+      lastStampMs: this.timestamps.lastMs,
+      saidMs: this.timestamps.lastMonotonicMs,
       seen: this.duplicates.identities,
       relay: this.relay.snapshot(),
-      accepted: (this.accepted ?? []).map(toBytes),
-      pace: this.pace.snapshot(),
+      accepted: (this.dedupHistory ?? []).map(toBytes),
+      pace: this.rateLimiter.snapshot(),
     };
   }
 
@@ -160,14 +160,14 @@ export class ResonanceNode extends BaseNode {
     const { vectors, encoder, framing } = this.network;
     // Only the newest state is held; the one it replaces counts as dropped.
     if (this.isHeld && ordinal !== this.sentOrdinal) this.host.note("overflow");
-    this.sent = state;
+    this.lastSent = state;
     this.sentOrdinal = ordinal;
     this.isHeld = vectors.mustWait === true;
     if (this.isHeld) return;
-    const timestampMs = this.stamps.next(timeUs);
+    const timestampMs = this.timestamps.next(timeUs);
     const nodeId = this.host.name;
     this.host.published(ordinal, timestampMs);
-    const ttl = this.relay.firstTtl;
+    const ttl = this.relay.initialTtl;
     const { meta } = vectors;
     const content = { nodeId, timestampMs, vector: vectors.pack(state), dimensions: encoder.dimensions, ttl };
     const event = encodeEvent(meta === undefined ? content : { ...content, meta });
@@ -177,24 +177,24 @@ export class ResonanceNode extends BaseNode {
 
   compare(value: number, label: number): Comparison | undefined {
     const { encoder, threshold } = this.network;
-    if (this.last === undefined) return undefined;
-    return { found: encoder.distance(encoder.encode(value, label), this.last), limit: threshold };
+    if (this.reference === undefined) return undefined;
+    return { found: encoder.distance(encoder.encode(value, label), this.reference), limit: threshold };
   }
 
   /** Applies semantic dedup and the mesh-scope filter to a received state, and counts rejections. */
   private accepts(state: Codeword): boolean {
     const { encoder, threshold } = this.network;
-    const repeated = this.duplicateDistance(state);
-    if (repeated < threshold) {
-      this.host.note("suppressed", repeated, threshold);
+    const distance = this.duplicateDistance(state);
+    if (distance < threshold) {
+      this.host.note("suppressed", distance, threshold);
       return false;
     }
     if (this.network.scope === "mesh") {
-      if (isWithinThreshold(this.network, state, this.last)) {
-        this.host.note("not-accepted", encoder.distance(state, this.last!), threshold);
+      if (isWithinThreshold(this.network, state, this.reference)) {
+        this.host.note("not-accepted", encoder.distance(state, this.reference!), threshold);
         return false;
       }
-      this.last = state;
+      this.reference = state;
       this.host.rescanSamples();
     }
     this.keepForDedup(state);
@@ -204,7 +204,7 @@ export class ResonanceNode extends BaseNode {
   /** Distance to the first state in the dedup history within θ; `Infinity` if none. */
   private duplicateDistance(state: Codeword): number {
     const { encoder, threshold } = this.network;
-    for (const accepted of this.accepted ?? NO_CODEWORDS) {
+    for (const accepted of this.dedupHistory ?? NO_CODEWORDS) {
       const distance = encoder.distance(state, accepted);
       if (distance < threshold) return distance;
     }
@@ -212,9 +212,9 @@ export class ResonanceNode extends BaseNode {
   }
 
   private keepForDedup(state: Codeword): void {
-    if (this.accepted === undefined) return;
-    if (this.accepted.length === this.network.dedupDepth) this.accepted.shift();
-    this.accepted.push(state);
+    if (this.dedupHistory === undefined) return;
+    if (this.dedupHistory.length === this.network.dedupDepth) this.dedupHistory.shift();
+    this.dedupHistory.push(state);
   }
 
   private setHeartbeat(): void {

@@ -198,11 +198,11 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
   const { dimensions } = encoder;
   const { alignment, phase, framing, semanticDedup } = settings;
   const vector = effectivePacking(settings);
-  const most = vector === "sparse" ? "at most " : "";
+  const qualifier = vector === "sparse" ? "at most " : "";
   const eventBytes = typicalEvent(settings, dimensions, context.epochMs).length;
   const frames = context.datagramFrames?.(eventBytes) ?? 1;
   return [
-    `A state travels as a vector of ${most}${packings[vector].byteLength(dimensions, dimensions)} bytes (${vector}).`,
+    `A state travels as a vector of ${qualifier}${packings[vector].byteLength(dimensions, dimensions)} bytes (${vector}).`,
     ...thresholdNotes(settings.threshold, encoder, context),
     routeNote("States", settings, context),
     ...(semanticDedup > 0 ? ["Semantic dedup lets one node's alarm suppress another's."] : []),
@@ -216,20 +216,20 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
 
 function warnings(settings: Settings, context: ProtocolContext): string[] {
   const { alignment, phase, vector } = settings;
-  const found = routeWarnings(settings, context);
+  const messages = routeWarnings(settings, context);
   if (effectivePacking(settings) !== vector)
-    found.push(
+    messages.push(
       `with \`alignment.with: gateway\`, vectors are sent rotated, which ${vector} cannot carry, so i8 is used. Write \`vector: i8\`, f16 or float32.`,
     );
   if (phase !== "off" && context.hasUnsteeredChecks === true)
-    found.push(
+    messages.push(
       "phase locking costs beacons and shortens no strobe, because the radios' channel checks do not follow it. Write `radio.listening.phase: steered`.",
     );
   if ((alignment !== "off" || phase !== "off") && context.missesDatagrams === true)
-    found.push(
+    messages.push(
       "sleeping nodes miss anchors and beacons, so alignment and phase locking may never finish. Write `radio.sleep: off`.",
     );
-  return found;
+  return messages;
 }
 
 /** Counters of the semantic filter. */

@@ -153,7 +153,7 @@ function freeze(event: Required<EventContent>): SemanticEvent {
 const COPIES = Symbol("copies");
 
 interface Copy {
-  readonly of: SemanticEvent;
+  readonly original: SemanticEvent;
   readonly bytes: Uint8Array;
   readonly next: Copy | undefined;
 }
@@ -164,11 +164,12 @@ interface Copy {
  */
 export function forwardedCopy(event: SemanticEvent): Uint8Array {
   const vector: Uint8Array & { [COPIES]?: Copy | undefined } = event.vector;
-  for (let known = vector[COPIES]; known !== undefined; known = known.next) if (known.of === event) return known.bytes;
+  for (let entry = vector[COPIES]; entry !== undefined; entry = entry.next)
+    if (entry.original === event) return entry.bytes;
   if (event.ttl === 0) throw new RangeError("An event without hops left is not forwarded.");
   const content = { ...event, ttl: event.ttl - 1 };
   const copy = encodeEvent(content);
-  vector[COPIES] = { of: event, bytes: copy, next: vector[COPIES] };
+  vector[COPIES] = { original: event, bytes: copy, next: vector[COPIES] };
   // Prime the cache so that receivers skip decoding. The vector object is shared.
   memo.prime(copy, Object.freeze(content));
   return copy;

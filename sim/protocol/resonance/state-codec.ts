@@ -51,8 +51,8 @@ export class SharedSpaceCodec implements StateCodec {
 
   /** @throws VectorError where the packing cannot carry the codeword */
   pack(state: Codeword): Uint8Array {
-    const before = this.#packed.get(state);
-    if (before !== undefined) return before;
+    const cached = this.#packed.get(state);
+    if (cached !== undefined) return cached;
     const packed = this.#packing.encode(state.components);
     this.#packed.set(state, packed);
     return packed;

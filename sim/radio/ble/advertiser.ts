@@ -33,15 +33,15 @@ export interface AdvertiserListener {
    * A node starts or stops transmitting.
    * @param isFirst whether an event begins
    */
-  transmits(node: number, isOn: boolean, isFirst?: boolean): void;
+  setTransmitting(node: number, isOn: boolean, isFirst?: boolean): void;
   /**
    * A packet is about to be sent.
    * @param count packets of this message already sent
    */
   packetOnAir(node: number, message: Transmission, bytes: number, count: number): void;
-  packetOver(node: number, lastedUs: number, count: number): void;
+  packetEnded(node: number, durationUs: number, count: number): void;
   /** A node has finished advertising a message. */
-  over(node: number, message: Transmission): void;
+  messageEnded(node: number, message: Transmission): void;
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
 }
 
@@ -54,7 +54,7 @@ export class Advertiser {
   private readonly pool = new TransmissionPool();
   private readonly queues: TransmissionQueues;
   /** Per node: packets sent of the current message. */
-  private readonly sent: Int32Array;
+  private readonly packetsSent: Int32Array;
   private readonly isOnAir: Uint8Array;
   /** Per node: generation counter that invalidates stale events. */
   private readonly serial: Int32Array;
@@ -68,7 +68,7 @@ export class Advertiser {
     this.repetition = repetition;
     this.listener = listener;
     this.queues = new TransmissionQueues(nodes, this.pool);
-    this.sent = new Int32Array(nodes);
+    this.packetsSent = new Int32Array(nodes);
     this.isOnAir = new Uint8Array(nodes);
     this.serial = new Int32Array(nodes);
     this.draws = new Uint32Array(nodes);
@@ -101,9 +101,9 @@ export class Advertiser {
   /** On node failure: aborts the transmission and empties the queue. */
   clear(node: number): void {
     this.serial[node]++;
-    if (this.isOnAir[node] === 1) this.parts.channels.end(node, this.sent[node] % CHANNELS, false);
+    if (this.isOnAir[node] === 1) this.parts.channels.end(node, this.packetsSent[node] % CHANNELS, false);
     this.isOnAir[node] = 0;
-    this.sent[node] = 0;
+    this.packetsSent[node] = 0;
     this.queues.clear(node);
   }
 
@@ -111,10 +111,10 @@ export class Advertiser {
     const { channels, kernel } = this.parts;
     const message = this.currentMessage(node);
     const serial = ++this.serial[node];
-    const count = this.sent[node];
+    const count = this.packetsSent[node];
     const bytes = frameBytes(message.frame.length, this.isDriven);
-    channels.set(node, RADIO_MODE.transmitting, "half-duplex");
-    this.listener.transmits(node, true, count % CHANNELS === 0);
+    channels.setMode(node, RADIO_MODE.transmitting, "half-duplex");
+    this.listener.setTransmitting(node, true, count % CHANNELS === 0);
     // The battery may have run out.
     if (serial !== this.serial[node]) return;
     this.isOnAir[node] = 1;
@@ -125,18 +125,22 @@ export class Advertiser {
 
   private end(node: number): void {
     const { channels, kernel } = this.parts;
-    const count = this.sent[node];
+    const count = this.packetsSent[node];
     const channel = count % CHANNELS;
     const serial = ++this.serial[node];
     const isLast = channel === CHANNELS - 1;
-    this.listener.packetOver(node, airtimeUs(frameBytes(this.currentMessage(node).frame.length, this.isDriven)), count);
-    this.listener.transmits(node, false);
+    this.listener.packetEnded(
+      node,
+      airtimeUs(frameBytes(this.currentMessage(node).frame.length, this.isDriven)),
+      count,
+    );
+    this.listener.setTransmitting(node, false);
     if (serial !== this.serial[node]) return;
     this.isOnAir[node] = 0;
-    if (isLast) channels.set(node, RADIO_MODE.listening);
+    if (isLast) channels.setMode(node, RADIO_MODE.listening);
     channels.end(node, channel, true);
     if (serial !== this.serial[node]) return;
-    this.sent[node]++;
+    this.packetsSent[node]++;
     if (isLast) this.scheduleNextEvent(node);
     else kernel.after(INTER_FRAME_SPACE_US, node, this.beginKind, serial);
   }
@@ -144,7 +148,7 @@ export class Advertiser {
   /** After an event: repeats the message up to the limit, unless a newer one is waiting. */
   private scheduleNextEvent(node: number): void {
     const { events, intervalUs } = this.repetition;
-    const isDone = this.isDriven || this.sent[node] >= CHANNELS * events || this.queues.length(node) > 1;
+    const isDone = this.isDriven || this.packetsSent[node] >= CHANNELS * events || this.queues.length(node) > 1;
     const serial = this.serial[node];
     if (isDone) this.finish(node);
     if (serial !== this.serial[node] || this.queues.length(node) === 0) return;
@@ -156,8 +160,8 @@ export class Advertiser {
     const index = this.queues.first(node);
     const message = this.pool.at(index);
     const { token } = message;
-    this.listener.over(node, message);
-    this.sent[node] = 0;
+    this.listener.messageEnded(node, message);
+    this.packetsSent[node] = 0;
     this.queues.drop(node, index);
     this.listener.sendEnded(node, token, "sent");
   }

@@ -29,7 +29,7 @@ export interface AdvertisingChannelOptions
 }
 
 export class AdvertisingChannels {
-  private readonly airs: readonly WirelessChannel[];
+  private readonly channels: readonly WirelessChannel[];
   private readonly spec: BleSpec;
   private readonly clock: AdvertisingChannelOptions["clock"];
   private readonly phaseUs: Float64Array;
@@ -50,7 +50,7 @@ export class AdvertisingChannels {
     this.spec = spec;
     this.clock = air.clock;
     const ignoringMisses = { ...listener, missed: () => {} };
-    this.airs = Array.from(
+    this.channels = Array.from(
       { length: CHANNELS },
       (_, channel) =>
         new WirelessChannel({ ...options, ...thresholds }, channel === CHANNELS - 1 ? listener : ignoringMisses),
@@ -65,13 +65,13 @@ export class AdvertisingChannels {
 
   /** Replaces the RNG keys for frame errors. */
   rekey(keys: RngKeyArray): void {
-    for (const air of this.airs) air.rekey(keys);
+    for (const air of this.channels) air.rekey(keys);
   }
 
   /** Sets a node's mode. Transmitting or going down aborts any reception, with reason `why`. */
-  set(node: number, mode: typeof RADIO_MODE.listening): void;
-  set(node: number, mode: typeof RADIO_MODE.transmitting | typeof RADIO_MODE.down, why: FrameOutcome): void;
-  set(node: number, mode: RadioMode, why?: FrameOutcome): void {
+  setMode(node: number, mode: typeof RADIO_MODE.listening): void;
+  setMode(node: number, mode: typeof RADIO_MODE.transmitting | typeof RADIO_MODE.down, why: FrameOutcome): void;
+  setMode(node: number, mode: RadioMode, why?: FrameOutcome): void {
     this.mode[node] = mode;
     if (mode === RADIO_MODE.down && this.spec.scans[node] === SCAN.told) this.windowUs[node] = 0;
     if (why !== undefined && this.spec.scans[node] !== SCAN.never) this.drop(node, why);
@@ -84,7 +84,7 @@ export class AdvertisingChannels {
   }
 
   /** Whether a node scans when it is not transmitting. */
-  listens(node: number): boolean {
+  isScanning(node: number): boolean {
     return this.windowUs[node] > 0;
   }
 
@@ -94,21 +94,21 @@ export class AdvertisingChannels {
    */
   begin(node: number, channel: number, bytes: number, to: number): void {
     this.tune(node, channel);
-    this.airs[channel].begin(node, bytes, to);
+    this.channels[channel].begin(node, bytes, to);
   }
 
   /** @param isWhole false if the packet was truncated */
   end(node: number, channel: number, isWhole: boolean): void {
-    this.airs[channel].end(node, isWhole);
+    this.channels[channel].end(node, isWhole);
   }
 
   /** Total time that a node has spent receiving. */
   lockedUs(node: number): number {
-    return this.airs.reduce((sum, air) => sum + air.lockedUs(node), 0);
+    return this.channels.reduce((sum, air) => sum + air.lockedUs(node), 0);
   }
 
   private drop(node: number, why: FrameOutcome): void {
-    for (const air of this.airs) air.dropLock(node, why);
+    for (const air of this.channels) air.dropLock(node, why);
   }
 
   /**
@@ -116,11 +116,15 @@ export class AdvertisingChannels {
    * loop avoids branches, which would be unpredictable.
    */
   private tune(transmitter: number, channel: number): void {
-    const { airs, mode, clockRate, phaseUs, windowUs } = this;
+    const { channels, mode, clockRate, phaseUs, windowUs } = this;
     const { scanIntervalUs, rows } = this.spec;
     const { start, split, receiver } = rows;
     const { nowUs } = this.clock;
-    const [air, second, third] = [airs[channel], airs[(channel + 1) % CHANNELS], airs[(channel + 2) % CHANNELS]];
+    const [air, second, third] = [
+      channels[channel],
+      channels[(channel + 1) % CHANNELS],
+      channels[(channel + 2) % CHANNELS],
+    ];
     const roundUs = CHANNELS * scanIntervalUs;
     for (let link = start[transmitter], end = split[transmitter]; link < end; link++) {
       const node = receiver[link];

@@ -23,14 +23,14 @@ const NO_OUTCOME = -1;
 
 export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements StochasticLinkLayer, AdvertiserListener {
   private readonly channels: AdvertisingChannels;
-  private readonly events: Advertiser;
+  private readonly advertiser: Advertiser;
   /** Links to nodes that scan. */
   private readonly scannerLinks: RadioRows;
   /** Per link: outcome code of the message being advertised, or {@link NO_OUTCOME}. */
   private readonly outcomes: Int8Array;
   /** Scratch buffers: receivers that missed a whole message, and the reasons. */
-  private readonly lostAt: Int32Array;
-  private readonly lostBy: Int32Array;
+  private readonly lostReceivers: Int32Array;
+  private readonly lossReasons: Int32Array;
 
   constructor(spec: BleSpec, parts: LinkLayerParts) {
     super(spec, parts, (node) => bleNeighbours(spec, node));
@@ -40,8 +40,8 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
     const rows = scannerRows(spec.rows, scans);
     this.scannerLinks = rows;
     this.outcomes = new Int8Array(rows.receiver.length).fill(NO_OUTCOME);
-    this.lostAt = new Int32Array(longestRow(rows));
-    this.lostBy = new Int32Array(longestRow(rows));
+    this.lostReceivers = new Int32Array(longestRow(rows));
+    this.lossReasons = new Int32Array(longestRow(rows));
     this.channels = new AdvertisingChannels(
       {
         spec: { ...spec, rows },
@@ -57,11 +57,11 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
       },
     );
     const eventParts = { kernel, channels: this.channels, delayKeys: keysFor("mac-backoff"), queueFrames };
-    this.events = new Advertiser(rows.nodes, eventParts, spec, this);
+    this.advertiser = new Advertiser(rows.nodes, eventParts, spec, this);
   }
 
   get mtuBytes(): number {
-    return this.events.isDriven ? ELEMENT_PAYLOAD_BYTES : BEACON_BYTES;
+    return this.advertiser.isDriven ? ELEMENT_PAYLOAD_BYTES : BEACON_BYTES;
   }
 
   /** Always true: an advertisement has no room for IP headers, so messages are sent unchanged. */
@@ -70,31 +70,31 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
   }
 
   set isDriven(isDriven: boolean) {
-    this.events.isDriven = isDriven;
+    this.advertiser.isDriven = isDriven;
   }
 
   airtimeUs(_node: number, messageBytes: number): number {
-    return airtimeUs(frameBytes(messageBytes, this.events.isDriven));
+    return airtimeUs(frameBytes(messageBytes, this.advertiser.isDriven));
   }
 
   buffer(bytes: number): Uint8Array {
-    return this.events.buffer(bytes);
+    return this.advertiser.buffer(bytes);
   }
 
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
-    if (this.events.push(node, to, frame, token)) return;
+    if (this.advertiser.push(node, to, frame, token)) return;
     this.parts.listener.frameOutcome(node, node, "queue-full");
     this.sendEnded(node, token, "dropped");
   }
 
   nodeUp(node: number): void {
-    this.channels.set(node, RADIO_MODE.listening);
-    this.setRadioState(node, this.restState(node));
+    this.channels.setMode(node, RADIO_MODE.listening);
+    this.setRadioState(node, this.idleState(node));
   }
 
   nodeDown(node: number): void {
-    this.events.clear(node);
-    this.channels.set(node, RADIO_MODE.down, "receiver-down");
+    this.advertiser.clear(node);
+    this.channels.setMode(node, RADIO_MODE.down, "receiver-down");
     this.setRadioState(node, POWER_STATE.off);
     this.clearOutcomes(node);
   }
@@ -103,7 +103,7 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
   listen(node: number, isOn: boolean): void {
     if (this.spec.scans[node] !== SCAN.told) return;
     this.channels.setScanning(node, isOn);
-    if (this.parts.ledger.radio(node) !== POWER_STATE.transmit) this.setRadioState(node, this.restState(node));
+    if (this.parts.ledger.radio(node) !== POWER_STATE.transmit) this.setRadioState(node, this.idleState(node));
   }
 
   receivingUs(node: number): number {
@@ -112,33 +112,33 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
 
   protected rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
     this.channels.rekey(frameError);
-    this.events.rekey(backoff);
+    this.advertiser.rekey(backoff);
   }
 
-  transmits(node: number, isOn: boolean, isFirst = false): void {
-    this.setRadioState(node, isOn ? POWER_STATE.transmit : this.restState(node), isFirst);
+  setTransmitting(node: number, isOn: boolean, isFirst = false): void {
+    this.setRadioState(node, isOn ? POWER_STATE.transmit : this.idleState(node), isFirst);
   }
 
   packetOnAir(node: number, { to, frame }: Transmission, bytes: number, count: number): void {
     if (count === 0) this.parts.listener.frameOnAir(node, airtimeUs(bytes), bytes, to, frame);
   }
 
-  packetOver(node: number, lastedUs: number, count: number): void {
-    if (count > 0) this.parts.listener.copiesOnAir(node, lastedUs, 1, lastedUs);
+  packetEnded(node: number, durationUs: number, count: number): void {
+    if (count > 0) this.parts.listener.copiesOnAir(node, durationUs, 1, durationUs);
   }
 
   /** Reports the last packet's outcome for each intended receiver that missed the whole message. */
-  over(node: number, { to }: Transmission): void {
+  messageEnded(node: number, { to }: Transmission): void {
     const { start, split, receiver } = this.scannerLinks;
-    const { lostAt, lostBy } = this;
+    const { lostReceivers, lossReasons } = this;
     let count = 0;
     for (let link = start[node]; link < split[node]; link++) {
       const outcome = this.outcomes[link];
       if (outcome === NO_OUTCOME || outcome === RECEIVED || !this.accepts(receiver[link], to)) continue;
-      lostAt[count] = receiver[link];
-      lostBy[count++] = outcome;
+      lostReceivers[count] = receiver[link];
+      lossReasons[count++] = outcome;
     }
-    this.parts.listener.frameOutcomes(lostAt, node, lostBy, count);
+    this.parts.listener.frameOutcomes(lostReceivers, node, lossReasons, count);
     this.clearOutcomes(node);
   }
 
@@ -148,14 +148,14 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
   }
 
   private onPacketsDecoded(from: number, { nodes, links, outcomes }: EndedReceptions, at: number, to: number): void {
-    const addressee = this.events.currentMessage(from).to;
+    const addressee = this.advertiser.currentMessage(from).to;
     for (let i = at; i < to; i++) {
       if (outcomes[i] === NOT_REPORTED || !this.accepts(nodes[i], addressee)) continue;
       const isNew = this.outcomes[links[i]] !== RECEIVED;
       this.note(links[i], outcomes[i]);
       if (!isNew || outcomes[i] !== RECEIVED) continue;
       this.parts.listener.frameOutcome(nodes[i], from, "received");
-      this.parts.listener.frameArrived(nodes[i], this.events.currentMessage(from).frame, from);
+      this.parts.listener.frameArrived(nodes[i], this.advertiser.currentMessage(from).frame, from);
     }
   }
 
@@ -169,9 +169,9 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
     if (this.outcomes[link] !== RECEIVED) this.outcomes[link] = outcome;
   }
 
-  private restState(node: number): PowerState {
+  private idleState(node: number): PowerState {
     const { scans, scanIntervalUs, scanWindowUs } = this.spec;
-    if (!this.channels.listens(node)) return POWER_STATE.off;
+    if (!this.channels.isScanning(node)) return POWER_STATE.off;
     return scanWindowUs < scanIntervalUs && scans[node] === SCAN.always ? POWER_STATE.sample : POWER_STATE.listen;
   }
 }
@@ -182,25 +182,25 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
  */
 function scannerRows(rows: RadioRows, scans: Uint8Array): RadioRows {
   const { nodes, start, split, receiver, power } = rows;
-  let kept = 0;
-  for (const node of receiver) if (scans[node] !== SCAN.never) kept++;
-  if (kept === receiver.length) return rows;
-  const heard = {
+  let linkCount = 0;
+  for (const node of receiver) if (scans[node] !== SCAN.never) linkCount++;
+  if (linkCount === receiver.length) return rows;
+  const filtered = {
     start: new Int32Array(nodes + 1),
     split: new Int32Array(nodes),
-    receiver: new Int32Array(kept),
-    power: new Float32Array(kept),
+    receiver: new Int32Array(linkCount),
+    power: new Float32Array(linkCount),
   };
   let end = 0;
   for (let node = 0; node < nodes; node++) {
-    heard.split[node] = end;
+    filtered.split[node] = end;
     for (let link = start[node]; link < start[node + 1]; link++) {
       if (scans[receiver[link]] === SCAN.never) continue;
-      heard.receiver[end] = receiver[link];
-      heard.power[end++] = power[link];
-      if (link < split[node]) heard.split[node] = end;
+      filtered.receiver[end] = receiver[link];
+      filtered.power[end++] = power[link];
+      if (link < split[node]) filtered.split[node] = end;
     }
-    heard.start[node + 1] = end;
+    filtered.start[node + 1] = end;
   }
-  return { ...rows, ...heard };
+  return { ...rows, ...filtered };
 }

@@ -5,7 +5,7 @@
  * PIC32CX-BZ2 data sheet, C/I co-channel).
  */
 import { exp, fromDecibel, ln, toDecibel } from "../../../models/base/maths.ts";
-import type { SpreadLayer } from "../../net/air/physical-layer.ts";
+import type { SinrPhy } from "../../net/air/physical-layer.ts";
 import { SuccessTable } from "../../net/air/success-table.ts";
 import { airtimeUs, LONGEST_FRAME_BYTES } from "./standard.ts";
 
@@ -17,9 +17,9 @@ const [BOLTZMANN, REFERENCE_K] = [1.380649e-23, 290];
 const BANDWIDTH_HZ = 1e6;
 const THERMAL_NOISE_DBM = toDecibel(BOLTZMANN * REFERENCE_K * BANDWIDTH_HZ * 1000);
 /** BER at which sensitivity is specified (Bluetooth Core Specification 5.4, volume 6, part A, 4.1). */
-const SENSITIVITY_ERRORS = 1e-3;
+const SENSITIVITY_BER = 1e-3;
 /** Above this SNR the BER is below 10⁻¹⁵. */
-const CERTAIN_RATIO = 100;
+const ERROR_FREE_SNR = 100;
 
 /** Bit error rate at a linear SNR. */
 export function bitErrorRate(ratio: number): number {
@@ -31,9 +31,9 @@ function logPerUs(ratio: number): number {
   return rate < 1e-6 ? -rate : ln(1 - rate);
 }
 
-const success = new SuccessTable({ logPerUs, certainRatio: CERTAIN_RATIO, stepsPerUnit: 64 });
+const success = new SuccessTable({ logPerUs, certainRatio: ERROR_FREE_SNR, stepsPerUnit: 64 });
 
-export const layer: SpreadLayer = {
+export const layer: SinrPhy = {
   // Channels 37 to 39 lie at 2402, 2426 and 2480 MHz.
   frequencyHz: 2.4e9,
   longestFrameBytes: LONGEST_FRAME_BYTES,
@@ -43,5 +43,5 @@ export const layer: SpreadLayer = {
   // SNR at which the 32-bit access address is detected half of the time.
   captureDb: 9.7,
   thermalNoiseDbm: THERMAL_NOISE_DBM,
-  idealSensitivityDbm: THERMAL_NOISE_DBM + toDecibel((-2 * ln(2 * SENSITIVITY_ERRORS)) / EFFICIENCY),
+  idealSensitivityDbm: THERMAL_NOISE_DBM + toDecibel((-2 * ln(2 * SENSITIVITY_BER)) / EFFICIENCY),
 };

@@ -132,7 +132,7 @@ const parameters = describe({
 });
 
 /** Nodes transmit for a few ms per second at most, so links 10 dB below the noise floor count as noise. */
-const FAINT = { belowNoiseDb: 10, activity: 0.001 } as const;
+const PRUNING = { belowNoiseDb: 10, activity: 0.001 } as const;
 
 /**
  * Builds the network spec from the settings.
@@ -149,7 +149,7 @@ function planBle(radio: Values<typeof parameters>, site: RadioSite): BleSpec {
     transmitPowerDbm: radio.txPower,
     noiseDbm: (vertex) => noiseFloorDbm(layer, boardRadio(boards[vertex], "ble").sensitivityDbm),
     lockThresholdDb: layer.captureDb,
-    faint: FAINT,
+    faint: PRUNING,
   });
   const isLeaf = radio.scan === "gateways" ? undefined : site.rolesIn(bleReachability({ rows, loss }))?.isLeaf;
   const mayRelay = (vertex: number) => radio.scan === "relays" && isLeaf?.[vertex] !== 1;
@@ -179,8 +179,8 @@ export const ble = defineRadio({
   build: () => layer,
   nameOf: () => "Bluetooth LE",
   usualHz: () => layer.frequencyHz,
-  besideLeaves: (written) => ({ scan: "relays", ...written }),
-  besideMeshes: (written) => ({ scan: "relays", ...written }),
+  besideLeaves: (raw) => ({ scan: "relays", ...raw }),
+  besideMeshes: (raw) => ({ scan: "relays", ...raw }),
   plan: planBle,
   medium: bleMedium,
   carriesStreams: false,

@@ -43,8 +43,8 @@ export function planIeee802154(radio: RadioSettings, site: RadioSite): Ieee80215
     lockThresholdDb: radio.lockThreshold,
     faint: { belowNoiseDb: Math.max(CUT_OFF_BELOW_NOISE_DB, -radio.lockThreshold), activity: ACTIVITY },
   });
-  const samples = radio.listening.kind === "lpl" ? radio.listening : radio.leaves;
-  const provisional = samples?.kind === "lpl" ? lplSpec(samples, site, boards[0]) : ALWAYS_ON;
+  const dutyCycled = radio.listening.kind === "lpl" ? radio.listening : radio.leaves;
+  const provisional = dutyCycled?.kind === "lpl" ? lplSpec(dutyCycled, site, boards[0]) : ALWAYS_ON;
   const spec: Ieee802154Spec = {
     kind: "ieee802154",
     rows,
@@ -84,19 +84,19 @@ function listeningByRole(radio: RadioSettings, site: RadioSite, reachability: Re
   const tree = etxTree(graph, gateways, meanLoss, leaves);
   const parents = new Set(tree);
   checkSteering(radio);
-  const sampling = new Map<LplSettings, Map<Board, ListeningSpec>>();
+  const lplSpecs = new Map<LplSettings, Map<Board, ListeningSpec>>();
   const sharedLplSpec = (settings: LplSettings, board: Board): ListeningSpec => {
-    const byBoard = sampling.get(settings) ?? new Map<Board, ListeningSpec>();
-    const known = byBoard.get(board) ?? lplSpec(settings, site, board);
-    sampling.set(settings, byBoard.set(board, known));
-    return known;
+    const byBoard = lplSpecs.get(settings) ?? new Map<Board, ListeningSpec>();
+    const spec = byBoard.get(board) ?? lplSpec(settings, site, board);
+    lplSpecs.set(settings, byBoard.set(board, spec));
+    return spec;
   };
   return vertices.map(({ name, isGateway }, vertex) => {
     if (isGateway || roles?.isOnMains[vertex] === 1) return ALWAYS_ON;
     const isRelay = leaves === undefined ? parents.has(vertex) : leaves[vertex] === 0;
-    const ofLeaves = isRelay ? undefined : radio.leaves;
-    const settings = ofLeaves ?? radio.listening;
-    const role = ofLeaves === undefined ? "listening" : "leaves";
+    const leafSettings = isRelay ? undefined : radio.leaves;
+    const settings = leafSettings ?? radio.listening;
+    const role = leafSettings === undefined ? "listening" : "leaves";
     const isSleeping = settings.kind === "sleepy-leaf" || settings.kind === "csl";
     if (isSleeping && (isRelay || tree[vertex] === NO_PARENT)) {
       const [leaves, relays] =
@@ -125,12 +125,12 @@ function listeningByRole(radio: RadioSettings, site: RadioSite, reachability: Re
 
 /** A sleeping relay keeps its neighbours waiting, which drains their batteries only to save mains power. */
 function sleepingOnMainsError({ listening, leaves }: RadioSettings): RadioError {
-  const ofLeaves = listening.kind === "lpl" ? (leaves?.kind ?? "sleepy-leaf") : listening.kind;
+  const leafMode = listening.kind === "lpl" ? (leaves?.kind ?? "sleepy-leaf") : listening.kind;
   return new RadioError(
     ["listening"],
     `${listening.kind}, while the nodes that relay are mains-powered (nodes.mains)`,
     "always-on, which it is there where it is left out",
-    `write \`listening: always-on, leaves: ${ofLeaves}\`, which sets the MAC mode of all others`,
+    `write \`listening: always-on, leaves: ${leafMode}\`, which sets the MAC mode of all others`,
   );
 }
 
@@ -171,11 +171,11 @@ function lplSpec(
   { clockTolerancePpm }: RadioSite,
   board: Board,
 ): ListeningSpec {
-  const boardsCheckUs = checkOnUs(board);
+  const boardCheckUs = checkOnUs(board);
   return {
     kind: "lpl",
     intervalUs: interval,
-    checkOnUs: Math.min(check ?? boardsCheckUs, interval),
+    checkOnUs: Math.min(check ?? boardCheckUs, interval),
     // With locked phases the guard only has to cover the spread.
     guardUs: phase === "locked" ? Math.min(guard, 2 * spread) : guard,
     phase,

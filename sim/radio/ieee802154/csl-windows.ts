@@ -53,7 +53,7 @@ class WindowWidening {
 
   /** Corrects for a window cut short by a frame. It is charged like any other window, so the time spent in it would count twice. */
   cut(leaf: number, spentUs: number, leftUs: number): void {
-    this.bookListening(leaf, -spentUs);
+    this.chargeListening(leaf, -spentUs);
     this.unspentUs[leaf] += leftUs - spentUs;
   }
 
@@ -66,18 +66,18 @@ class WindowWidening {
     const firstUs = listening.nextWindowUs(leaf, fromUs + 1) - fromUs;
     const windows = Math.max(0, Math.floor((kernel.nowUs - fromUs - firstUs) / periodUs) + 1);
     const agesUs = windows * firstUs + (periodUs * windows * (windows - 1)) / 2;
-    const mostUs = windows * (periodUs - csl.SHORTEST_WINDOW_US);
-    const widerUs = Math.min(2 * csl.driftUs(clockTolerancePpm, agesUs), mostUs) - this.unspentUs[leaf];
-    const longerUs = Math.max(0, Math.round(widerUs));
+    const maxUs = windows * (periodUs - csl.SHORTEST_WINDOW_US);
+    const widerUs = Math.min(2 * csl.driftUs(clockTolerancePpm, agesUs), maxUs) - this.unspentUs[leaf];
+    const extraUs = Math.max(0, Math.round(widerUs));
     this.lastSyncUs[leaf] = kernel.nowUs;
     this.unspentUs[leaf] = 0;
-    if (longerUs === 0) return;
-    this.widenedUs[leaf] += longerUs;
-    this.bookListening(leaf, longerUs);
+    if (extraUs === 0) return;
+    this.widenedUs[leaf] += extraUs;
+    this.chargeListening(leaf, extraUs);
   }
 
   /** Charges listening in place of sampling. */
-  private bookListening(leaf: number, durationUs: number): void {
+  private chargeListening(leaf: number, durationUs: number): void {
     const { air, listener } = this.parts;
     listener.book(leaf, "listen", durationUs);
     // For a sleeping radio, the link layer subtracts the sampling time itself.
@@ -98,7 +98,7 @@ class WindowWidening {
 
 /** Distinct from sender tokens and from that of `polling.ts`. */
 const POLL_TOKEN = -2;
-const NOBODY = -1;
+const NO_PARENT = -1;
 /** No window is open. */
 const CLOSED = -1;
 /** From the start of the parent's CCA to the first bit on the air. */
@@ -117,60 +117,60 @@ export interface CslWindowsOptions extends LeafOptions {
 
 export class CslWindows implements DataListener {
   private readonly parts: CslWindowsOptions;
-  private readonly request: Uint8Array;
-  /** Each CSL leaf's parent; {@link NOBODY} for other nodes. */
+  private readonly dataRequest: Uint8Array;
+  /** Each CSL leaf's parent; {@link NO_PARENT} for other nodes. */
   private readonly parentOf: Int32Array;
   /** Per leaf: whether it has polled and stays on for a pending frame. */
   private readonly isAwake: Uint8Array;
   private readonly search: ParentSearch;
-  private readonly widths: WindowWidening;
+  private readonly widening: WindowWidening;
   /** Per leaf: when its parent last received a frame from it. */
-  private readonly heardUs: Float64Array;
+  private readonly lastRxUs: Float64Array;
   /** Per leaf: when its window was opened for a frame, and the time then remaining. */
   private readonly openedUs: Float64Array;
   private readonly leftUs: Float64Array;
-  private readonly pollStep: Float64Array;
-  private readonly shutStep: Float64Array;
+  private readonly pollEvent: Float64Array;
+  private readonly closeEvent: Float64Array;
   private readonly pollKind: number;
-  private readonly shutKind: number;
+  private readonly closeKind: number;
 
   constructor(parts: CslWindowsOptions) {
     const { policies } = parts.listening;
     const { kernel, endUs } = parts;
     const column = (): Float64Array => new Float64Array(policies.length);
     this.parts = parts;
-    this.request = dataRequest(parts.isSecured);
-    this.parentOf = Int32Array.from(policies, (policy) => (policy.kind === "csl" ? policy.parent : NOBODY));
+    this.dataRequest = dataRequest(parts.isSecured);
+    this.parentOf = Int32Array.from(policies, (policy) => (policy.kind === "csl" ? policy.parent : NO_PARENT));
     this.isAwake = new Uint8Array(policies.length);
     this.search = new ParentSearch(policies.length);
-    this.widths = new WindowWidening(parts);
-    this.heardUs = column();
+    this.widening = new WindowWidening(parts);
+    this.lastRxUs = column();
     this.openedUs = column().fill(CLOSED);
     this.leftUs = column();
-    this.pollStep = column().fill(NO_EVENT);
-    this.shutStep = column().fill(NO_EVENT);
+    this.pollEvent = column().fill(NO_EVENT);
+    this.closeEvent = column().fill(NO_EVENT);
     this.pollKind = kernel.register("sampled listening: poll", (leaf) => this.poll(leaf));
-    this.shutKind = kernel.register("sampled listening: window ends", (leaf) => this.closeWindow(leaf));
-    const settleKind = kernel.register("sampled listening: run ends", (leaf) => this.widths.settle(leaf));
+    this.closeKind = kernel.register("sampled listening: window ends", (leaf) => this.closeWindow(leaf));
+    const settleKind = kernel.register("sampled listening: run ends", (leaf) => this.widening.settle(leaf));
     if (endUs === undefined) return;
     for (let leaf = 0; leaf < policies.length; leaf++)
-      if (this.parentOf[leaf] !== NOBODY) kernel.schedule(endUs - 1, leaf, settleKind);
+      if (this.parentOf[leaf] !== NO_PARENT) kernel.schedule(endUs - 1, leaf, settleKind);
   }
 
   /** Starts a leaf, synchronised with its parent. */
   start(node: number): void {
-    if (this.parentOf[node] === NOBODY) return;
+    if (this.parentOf[node] === NO_PARENT) return;
     const { nowUs } = this.parts.kernel;
-    this.widths.start(node);
-    this.heardUs[node] = nowUs;
+    this.widening.start(node);
+    this.lastRxUs[node] = nowUs;
     this.schedulePoll(node, this.keepAliveUs(node));
   }
 
   /** Clears a node's state at power-down. */
   stop(node: number): void {
     const { kernel } = this.parts;
-    kernel.cancelIn(this.pollStep, node);
-    kernel.cancelIn(this.shutStep, node);
+    kernel.cancelIn(this.pollEvent, node);
+    kernel.cancelIn(this.closeEvent, node);
     this.search.end(node);
     this.isAwake[node] = 0;
     this.openedUs[node] = CLOSED;
@@ -186,7 +186,7 @@ export class CslWindows implements DataListener {
   /** Re-parents a leaf and synchronises it with the new parent. */
   changeParent(leaf: number, parent: number): void {
     this.closeWindow(leaf);
-    this.widths.settle(leaf);
+    this.widening.settle(leaf);
     this.stop(leaf);
     this.parentOf[leaf] = parent;
     if (this.parts.air.mode[leaf] !== RADIO_MODE.down) this.start(leaf);
@@ -194,11 +194,11 @@ export class CslWindows implements DataListener {
 
   /** Whether the destination is a CSL leaf. */
   isLeaf(to: number): boolean {
-    return to >= 0 && this.parentOf[to] !== NOBODY;
+    return to >= 0 && this.parentOf[to] !== NO_PARENT;
   }
 
   /** Whether a frame from a parent must wait for its leaf's window. */
-  isFor(node: number, to: number): boolean {
+  mustWait(node: number, to: number): boolean {
     return to >= 0 && this.parentOf[to] === node && this.isAwake[to] === 0;
   }
 
@@ -212,7 +212,7 @@ export class CslWindows implements DataListener {
   open(leaf: number): void {
     const { kernel, air, hold, listener } = this.parts;
     if (air.mode[leaf] === RADIO_MODE.down) return;
-    const leftUs = Math.round(UNTIL_HEADER_US + csl.UNCERTAINTY_US + this.widths.driftUs(leaf));
+    const leftUs = Math.round(UNTIL_HEADER_US + csl.UNCERTAINTY_US + this.widening.driftUs(leaf));
     if (air.mode[leaf] === RADIO_MODE.asleep) {
       air.mode[leaf] = RADIO_MODE.listening;
       listener.radioState(leaf, "listen", true);
@@ -224,14 +224,14 @@ export class CslWindows implements DataListener {
   }
 
   /** A node's total window time beyond the shortest window. */
-  longerUs(node: number): number {
-    return this.widths.widenedUs[node];
+  widenedUs(node: number): number {
+    return this.widening.widenedUs[node];
   }
 
   deliver(receiver: number, frame: Uint8Array, from: number): void {
     const isUnicast = this.parts.air.destination[from] === receiver;
     if (isUnicast && this.parentOf[from] === receiver) this.onFrameFromLeaf(from);
-    if (frame === this.request) {
+    if (frame === this.dataRequest) {
       this.onPollReceived(receiver, from);
       return;
     }
@@ -249,26 +249,26 @@ export class CslWindows implements DataListener {
 
   /** The frame and its ACK resynchronise both nodes. */
   private onFrameFromLeaf(leaf: number): void {
-    this.widths.settle(leaf);
-    this.heardUs[leaf] = this.parts.kernel.nowUs;
+    this.widening.settle(leaf);
+    this.lastRxUs[leaf] = this.parts.kernel.nowUs;
   }
 
   private onFrameFromParent(leaf: number, parent: number): void {
     this.closeWindow(leaf);
-    this.widths.settle(leaf);
-    if (this.parts.queue.holdsFor(parent, leaf, 2)) this.sendPoll(leaf);
+    this.widening.settle(leaf);
+    if (this.parts.queue.hasFramesFor(parent, leaf, 2)) this.sendPoll(leaf);
   }
 
   /** Sends a keep-alive poll before the parent's timeout. */
   private poll(leaf: number): void {
-    const dueUs = this.heardUs[leaf] + this.keepAliveUs(leaf) - this.parts.kernel.nowUs;
+    const dueUs = this.lastRxUs[leaf] + this.keepAliveUs(leaf) - this.parts.kernel.nowUs;
     if (dueUs > 0 && !this.search.isSearching(leaf)) this.schedulePoll(leaf, dueUs);
     else if (!this.sendPoll(leaf)) this.schedulePoll(leaf, csl.POLL_RETRY_US);
   }
 
   private sendPoll(leaf: number): boolean {
     const { queue, wake } = this.parts;
-    const isQueued = queue.push(leaf, this.parentOf[leaf], this.request, POLL_TOKEN);
+    const isQueued = queue.push(leaf, this.parentOf[leaf], this.dataRequest, POLL_TOKEN);
     if (isQueued) wake(leaf);
     return isQueued;
   }
@@ -276,7 +276,7 @@ export class CslWindows implements DataListener {
   /** Sends buffered frames without waiting for a window. */
   private onPollReceived(parent: number, leaf: number): void {
     const { queue, wake } = this.parts;
-    if (!queue.holdsFor(parent, leaf, 1)) return;
+    if (!queue.hasFramesFor(parent, leaf, 1)) return;
     this.isAwake[leaf] = 1;
     wake(parent);
   }
@@ -296,29 +296,29 @@ export class CslWindows implements DataListener {
 
   /** Called after each frame to the parent. */
   private scheduleNextPoll(leaf: number, outcome: SendOutcome): void {
-    const usualUs = outcome === "acknowledged" ? this.keepAliveUs(leaf) : csl.POLL_RETRY_US;
-    this.parts.kernel.cancelIn(this.pollStep, leaf);
-    this.schedulePoll(leaf, this.search.isSearching(leaf) ? ATTACH_ATTEMPT_US + this.search.pauseUs(leaf) : usualUs);
+    const periodUs = outcome === "acknowledged" ? this.keepAliveUs(leaf) : csl.POLL_RETRY_US;
+    this.parts.kernel.cancelIn(this.pollEvent, leaf);
+    this.schedulePoll(leaf, this.search.isSearching(leaf) ? ATTACH_ATTEMPT_US + this.search.pauseUs(leaf) : periodUs);
   }
 
   private schedulePoll(leaf: number, afterUs: number): void {
-    this.parts.kernel.afterInto(this.pollStep, leaf, afterUs, leaf, this.pollKind);
+    this.parts.kernel.afterInto(this.pollEvent, leaf, afterUs, leaf, this.pollKind);
   }
 
   private scheduleClose(leaf: number, afterUs: number): void {
     const { kernel } = this.parts;
-    kernel.cancelIn(this.shutStep, leaf);
-    kernel.afterInto(this.shutStep, leaf, afterUs, leaf, this.shutKind);
+    kernel.cancelIn(this.closeEvent, leaf);
+    kernel.afterInto(this.closeEvent, leaf, afterUs, leaf, this.closeKind);
   }
 
   /** Called when the expected frame has arrived or timed out. */
   private closeWindow(leaf: number): void {
     const { kernel, hold } = this.parts;
-    kernel.cancelIn(this.shutStep, leaf);
+    kernel.cancelIn(this.closeEvent, leaf);
     this.isAwake[leaf] = 0;
     if (this.openedUs[leaf] !== CLOSED) {
       const spentUs = Math.min(kernel.nowUs - this.openedUs[leaf], this.leftUs[leaf]);
-      this.widths.cut(leaf, spentUs, this.leftUs[leaf]);
+      this.widening.cut(leaf, spentUs, this.leftUs[leaf]);
       this.openedUs[leaf] = CLOSED;
     }
     hold(leaf, false);

@@ -16,12 +16,12 @@ export class FrameQueue {
   /** Per node, including the current frame. Each CSL leaf has a separate quota of the same size. */
   readonly capacity: Uint16Array;
   /** Per node: whether it is a CSL leaf; `undefined` if there are none. */
-  private readonly hasOwnRoom: Uint8Array | undefined;
+  private readonly isCslLeaf: Uint8Array | undefined;
   private readonly first: Int32Array;
   private readonly last: Int32Array;
   private readonly length: Uint16Array;
   /** Per node: count of frames queued so far, used to detect duplicates. */
-  private readonly ordinals: Int32Array;
+  private readonly lastSequence: Int32Array;
   /** The pool, indexed by slot; `next` links to the node's next frame or the next free slot. */
   private readonly next: number[] = [];
   private readonly previous: number[] = [];
@@ -31,10 +31,10 @@ export class FrameQueue {
   /** Whether the frame's buffer comes from {@link frameBuffers}. */
   private readonly isPooled: boolean[] = [];
   private readonly isHead: boolean[] = [];
-  private readonly ordinal: number[] = [];
+  private readonly sequence: number[] = [];
   private readonly isDelivered: boolean[] = [];
   /** Per slot: unacknowledged transmissions. */
-  readonly misses: number[] = [];
+  readonly missedAcks: number[] = [];
   /** Per slot: consecutive busy CCAs. */
   readonly busyAttempts: number[] = [];
   /** Per slot: start of the next attempt's CCA. */
@@ -42,14 +42,14 @@ export class FrameQueue {
   private readonly frameBuffers = new FrameBufferPool();
   private free = NO_FRAME;
 
-  constructor(capacity: Uint16Array, hasOwnRoom?: Uint8Array) {
+  constructor(capacity: Uint16Array, isCslLeaf?: Uint8Array) {
     const nodes = capacity.length;
     this.capacity = capacity;
-    this.hasOwnRoom = hasOwnRoom;
+    this.isCslLeaf = isCslLeaf;
     this.first = new Int32Array(nodes).fill(NO_FRAME);
     this.last = new Int32Array(nodes).fill(NO_FRAME);
     this.length = new Uint16Array(nodes);
-    this.ordinals = new Int32Array(nodes);
+    this.lastSequence = new Int32Array(nodes);
   }
 
   /** A pooled buffer for the frame that is pushed next; recycled by {@link remove}. */
@@ -58,24 +58,24 @@ export class FrameQueue {
   }
 
   /** Takes a frame's buffer out of the pool, because the frame is held elsewhere and may be pushed repeatedly. */
-  keep(frame: Uint8Array): void {
+  retain(frame: Uint8Array): void {
     this.frameBuffers.isGiven(frame);
   }
 
   /** Appends a frame. Returns false if the queue is full. */
   push(node: number, to: number, frame: Uint8Array, token: number): boolean {
-    const isApart = this.hasSeparateQuota(to);
+    const isSeparate = this.hasSeparateQuota(to);
     const capacity = this.capacity[node];
-    if (isApart ? this.holdsFor(node, to, capacity) : this.length[node] === capacity) return false;
+    if (isSeparate ? this.hasFramesFor(node, to, capacity) : this.length[node] === capacity) return false;
     const slot = this.allocateSlot();
     this.to[slot] = to;
     this.token[slot] = token;
     this.frame[slot] = frame;
     this.isPooled[slot] = this.frameBuffers.isGiven(frame);
     this.isHead[slot] = this.findFrom(this.first[node], to) === NO_FRAME;
-    this.ordinal[slot] = ++this.ordinals[node];
+    this.sequence[slot] = ++this.lastSequence[node];
     this.isDelivered[slot] = false;
-    this.misses[slot] = 0;
+    this.missedAcks[slot] = 0;
     this.busyAttempts[slot] = 0;
     this.attemptUs[slot] = UNPLANNED;
     const last = this.last[node];
@@ -83,7 +83,7 @@ export class FrameQueue {
     if (last === NO_FRAME) this.first[node] = slot;
     else this.next[last] = slot;
     this.last[node] = slot;
-    if (!isApart) this.length[node]++;
+    if (!isSeparate) this.length[node]++;
     return true;
   }
 
@@ -109,13 +109,13 @@ export class FrameQueue {
   }
 
   /** Whether at least `count` frames are queued for a neighbour. */
-  holdsFor(node: number, to: number, count: number): boolean {
+  hasFramesFor(node: number, to: number, count: number): boolean {
     let slot = this.findFrom(this.first[node], to);
     for (let found = 1; found < count && slot !== NO_FRAME; found++) slot = this.successor(slot);
     return slot !== NO_FRAME;
   }
 
-  addressee(slot: number): number {
+  destination(slot: number): number {
     return this.to[slot];
   }
 
@@ -129,12 +129,12 @@ export class FrameQueue {
   }
 
   /** The frame's sequence number at its node, from 1. */
-  ordinalOf(slot: number): number {
-    return this.ordinal[slot];
+  sequenceOf(slot: number): number {
+    return this.sequence[slot];
   }
 
   /** Marks the frame as delivered. Returns false for a duplicate. */
-  deliver(slot: number): boolean {
+  markDelivered(slot: number): boolean {
     const isNew = !this.isDelivered[slot];
     this.isDelivered[slot] = true;
     return isNew;
@@ -152,7 +152,7 @@ export class FrameQueue {
   }
 
   private hasSeparateQuota(to: number): boolean {
-    return this.hasOwnRoom !== undefined && to >= 0 && this.hasOwnRoom[to] === 1;
+    return this.isCslLeaf !== undefined && to >= 0 && this.isCslLeaf[to] === 1;
   }
 
   /** The first frame for a neighbour at or after slot `from`, or {@link NO_FRAME}. */

@@ -21,7 +21,7 @@ export function isIndirectToken(token: number): boolean {
   return token <= FIRST_TOKEN;
 }
 
-interface HeldFrame {
+interface BufferedFrame {
   readonly frame: Uint8Array;
   readonly token: number;
   failures: number;
@@ -31,8 +31,8 @@ interface HeldFrame {
 /** Frames buffered for one leaf, oldest first. */
 interface LeafQueue {
   readonly parent: number;
-  readonly waiting: HeldFrame[];
-  sending: HeldFrame | undefined;
+  readonly waiting: BufferedFrame[];
+  sending: BufferedFrame | undefined;
 }
 
 export interface IndirectQueueOptions {
@@ -48,115 +48,116 @@ export interface IndirectQueueOptions {
 export class IndirectQueue {
   private readonly parts: IndirectQueueOptions;
   /** Keyed by leaf. */
-  private readonly kept = new Map<number, LeafQueue>();
-  private readonly heardUs: Float64Array;
-  private readonly giveUpStep: Float64Array;
-  private readonly giveUpKind: number;
+  private readonly queues = new Map<number, LeafQueue>();
+  private readonly lastRxUs: Float64Array;
+  private readonly timeoutEvent: Float64Array;
+  private readonly timeoutKind: number;
 
   constructor(nodes: number, parts: IndirectQueueOptions) {
     this.parts = parts;
-    this.heardUs = new Float64Array(nodes);
-    this.giveUpStep = new Float64Array(nodes).fill(NO_EVENT);
-    this.giveUpKind = parts.kernel.register("leaf given up", (_parent, leaf) => this.giveUp(leaf));
+    this.lastRxUs = new Float64Array(nodes);
+    this.timeoutEvent = new Float64Array(nodes).fill(NO_EVENT);
+    this.timeoutKind = parts.kernel.register("leaf given up", (_parent, leaf) => this.onChildTimeout(leaf));
   }
 
   /** Buffers a frame until the leaf polls. Each leaf has its own quota, as CSL leaves do. */
-  hold(parent: number, leaf: number, frame: Uint8Array, token: number): void {
+  enqueue(parent: number, leaf: number, frame: Uint8Array, token: number): void {
     const { queue, listener } = this.parts;
-    const kept = this.kept.get(leaf) ?? setAndReturn(this.kept, leaf, { parent, waiting: [], sending: undefined });
-    if (kept.waiting.length >= queue.capacity[parent]) {
+    const buffer =
+      this.queues.get(leaf) ?? setAndReturn(this.queues, leaf, { parent, waiting: [], sending: undefined });
+    if (buffer.waiting.length >= queue.capacity[parent]) {
       listener.outcomeAt(parent, parent, "queue-full");
       listener.sendEnded(parent, token, "dropped");
       return;
     }
-    queue.keep(frame);
-    kept.waiting.push({ frame, token, failures: 0, hasArrived: false });
-    if (this.giveUpStep[leaf] === NO_EVENT) this.planGiveUp(parent, leaf);
+    queue.retain(frame);
+    buffer.waiting.push({ frame, token, failures: 0, hasArrived: false });
+    if (this.timeoutEvent[leaf] === NO_EVENT) this.scheduleTimeout(parent, leaf);
   }
 
-  isAnyFor(leaf: number): boolean {
-    return (this.kept.get(leaf)?.waiting.length ?? 0) > 0;
+  hasPending(leaf: number): boolean {
+    return (this.queues.get(leaf)?.waiting.length ?? 0) > 0;
   }
 
   /** Whether a poll now would return nothing. */
-  hasNoneFor(leaf: number): boolean {
-    return !this.isAnyFor(leaf) && this.kept.get(leaf)?.sending === undefined;
+  isEmptyFor(leaf: number): boolean {
+    return !this.hasPending(leaf) && this.queues.get(leaf)?.sending === undefined;
   }
 
   /** Records that the parent received a frame from the leaf `agoUs` ago. */
-  heard(leaf: number, agoUs = 0): void {
-    this.heardUs[leaf] = this.parts.kernel.nowUs - agoUs;
+  recordRx(leaf: number, agoUs = 0): void {
+    this.lastRxUs[leaf] = this.parts.kernel.nowUs - agoUs;
   }
 
   /** Answers a poll with the oldest buffered frame. Returns whether one is being sent. */
   release(leaf: number): boolean {
-    const kept = this.kept.get(leaf);
-    if (kept === undefined || kept.sending !== undefined) return kept !== undefined;
+    const buffer = this.queues.get(leaf);
+    if (buffer === undefined || buffer.sending !== undefined) return buffer !== undefined;
     const { queue, wake } = this.parts;
-    const [oldest] = kept.waiting;
-    if (oldest === undefined || !queue.push(kept.parent, leaf, oldest.frame, FIRST_TOKEN - leaf)) return false;
-    kept.waiting.shift();
-    kept.sending = oldest;
-    wake(kept.parent);
+    const [oldest] = buffer.waiting;
+    if (oldest === undefined || !queue.push(buffer.parent, leaf, oldest.frame, FIRST_TOKEN - leaf)) return false;
+    buffer.waiting.shift();
+    buffer.sending = oldest;
+    wake(buffer.parent);
     return true;
   }
 
   /** Marks the current frame as received. Returns false for a duplicate caused by a lost ACK. */
-  arrived(leaf: number): boolean {
-    const sending = this.kept.get(leaf)?.sending;
+  markDelivered(leaf: number): boolean {
+    const sending = this.queues.get(leaf)?.sending;
     const isNew = sending?.hasArrived !== true;
     if (sending !== undefined) sending.hasArrived = true;
     return isNew;
   }
 
   /** Handles a send outcome; a failed frame waits for the next poll. */
-  ended(parent: number, token: number, outcome: SendOutcome): void {
-    const kept = this.kept.get(FIRST_TOKEN - token);
-    const sent = kept?.sending;
-    if (kept === undefined || sent === undefined) return;
-    kept.sending = undefined;
+  onSendEnded(parent: number, token: number, outcome: SendOutcome): void {
+    const buffer = this.queues.get(FIRST_TOKEN - token);
+    const sent = buffer?.sending;
+    if (buffer === undefined || sent === undefined) return;
+    buffer.sending = undefined;
     // A channel access failure does not count as an attempt.
     if (outcome === "lost") sent.failures++;
     if (outcome === "acknowledged") this.parts.listener.sendEnded(parent, sent.token, outcome);
-    else if (sent.failures < POLLS_MAX) kept.waiting.unshift(sent);
-    else this.lose(parent, sent);
+    else if (sent.failures < POLLS_MAX) buffer.waiting.unshift(sent);
+    else this.reportLost(parent, sent);
   }
 
   /** Discards the buffers of a parent that has gone down. */
   stop(parent: number): void {
-    for (const [leaf, kept] of this.kept) {
-      if (kept.parent !== parent) continue;
-      this.parts.kernel.cancelIn(this.giveUpStep, leaf);
-      this.kept.delete(leaf);
+    for (const [leaf, buffer] of this.queues) {
+      if (buffer.parent !== parent) continue;
+      this.parts.kernel.cancelIn(this.timeoutEvent, leaf);
+      this.queues.delete(leaf);
     }
   }
 
   /** Reports a leaf's frames as lost when it changes parent. */
-  leave(leaf: number): void {
-    const kept = this.kept.get(leaf);
-    if (kept === undefined) return;
-    this.parts.kernel.cancelIn(this.giveUpStep, leaf);
-    this.kept.delete(leaf);
-    if (kept.sending !== undefined) this.lose(kept.parent, kept.sending);
-    for (const frame of kept.waiting) this.lose(kept.parent, frame);
+  removeLeaf(leaf: number): void {
+    const buffer = this.queues.get(leaf);
+    if (buffer === undefined) return;
+    this.parts.kernel.cancelIn(this.timeoutEvent, leaf);
+    this.queues.delete(leaf);
+    if (buffer.sending !== undefined) this.reportLost(buffer.parent, buffer.sending);
+    for (const frame of buffer.waiting) this.reportLost(buffer.parent, frame);
   }
 
-  private planGiveUp(parent: number, leaf: number): void {
+  private scheduleTimeout(parent: number, leaf: number): void {
     const { kernel, timeoutUs } = this.parts;
-    const dueUs = Math.max(1, this.heardUs[leaf] + timeoutUs(leaf) - kernel.nowUs);
-    kernel.afterInto(this.giveUpStep, leaf, dueUs, parent, this.giveUpKind, leaf);
+    const dueUs = Math.max(1, this.lastRxUs[leaf] + timeoutUs(leaf) - kernel.nowUs);
+    kernel.afterInto(this.timeoutEvent, leaf, dueUs, parent, this.timeoutKind, leaf);
   }
 
-  private giveUp(leaf: number): void {
+  private onChildTimeout(leaf: number): void {
     const { kernel, timeoutUs } = this.parts;
-    this.giveUpStep[leaf] = NO_EVENT;
-    const kept = this.kept.get(leaf);
-    if (kept === undefined || kept.waiting.length === 0) return;
-    if (kernel.nowUs < this.heardUs[leaf] + timeoutUs(leaf)) this.planGiveUp(kept.parent, leaf);
-    else for (const frame of kept.waiting.splice(0)) this.lose(kept.parent, frame);
+    this.timeoutEvent[leaf] = NO_EVENT;
+    const buffer = this.queues.get(leaf);
+    if (buffer === undefined || buffer.waiting.length === 0) return;
+    if (kernel.nowUs < this.lastRxUs[leaf] + timeoutUs(leaf)) this.scheduleTimeout(buffer.parent, leaf);
+    else for (const frame of buffer.waiting.splice(0)) this.reportLost(buffer.parent, frame);
   }
 
-  private lose(parent: number, { token }: HeldFrame): void {
+  private reportLost(parent: number, { token }: BufferedFrame): void {
     const { listener } = this.parts;
     listener.outcomeAt(parent, parent, "no-acknowledgement");
     listener.sendEnded(parent, token, "lost");

@@ -70,9 +70,9 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
   }
 
   changeParent(leaf: number, parent: number): boolean {
-    const parents = this.leafManager(leaf);
-    parents?.changeParent(leaf, parent);
-    return parents !== undefined;
+    const manager = this.leafManager(leaf);
+    manager?.changeParent(leaf, parent);
+    return manager !== undefined;
   }
 
   /** The component that tracks a leaf's parent. */
@@ -94,7 +94,7 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
   }
 
   longerWindowsUs(node: number): number {
-    return this.mac.windows?.longerUs(node) ?? 0;
+    return this.mac.windows?.widenedUs(node) ?? 0;
   }
 
   protected rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
@@ -106,7 +106,7 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
     if (!ledger.isUp(node)) return;
     const next = toLedgerState(state);
     listener.beforeLoadChange(node);
-    if (!hasWoken && isResting(ledger.radio(node)) && !isResting(next)) ledger.bookWakeUp(node);
+    if (!hasWoken && isAsleep(ledger.radio(node)) && !isAsleep(next)) ledger.bookWakeUp(node);
     ledger.setRadio(node, next, kernel.nowUs);
     listener.afterLoadChange(node);
   }
@@ -120,8 +120,8 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
     listener.afterLoadChange(node);
   }
 
-  copiesOnAir(node: number, lastedUs: number, copies: number, airtimeUs: number): void {
-    this.parts.listener.copiesOnAir(node, lastedUs, copies, airtimeUs);
+  copiesOnAir(node: number, durationUs: number, copies: number, airtimeUs: number): void {
+    this.parts.listener.copiesOnAir(node, durationUs, copies, airtimeUs);
   }
 
   isNearEnd(node: number): boolean {
@@ -165,6 +165,6 @@ function toLedgerState(state: RadioState): PowerState {
   return state === "sampling" ? POWER_STATE.sample : POWER_STATE.off;
 }
 
-function isResting(state: PowerState): boolean {
+function isAsleep(state: PowerState): boolean {
   return state === POWER_STATE.off || state === POWER_STATE.sample;
 }

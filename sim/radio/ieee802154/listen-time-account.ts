@@ -5,17 +5,17 @@ export class ListenTimeAccount {
   private readonly clock: { readonly nowUs: number };
   private readonly listener: Pick<RadioListener, "book">;
   /** Per node: time up to which energy is already accounted for. */
-  private readonly bookedUntilUs: Float64Array;
+  private readonly chargedUntilUs: Float64Array;
 
   constructor(nodes: number, clock: { readonly nowUs: number }, listener: Pick<RadioListener, "book">) {
     this.clock = clock;
     this.listener = listener;
-    this.bookedUntilUs = new Float64Array(nodes);
+    this.chargedUntilUs = new Float64Array(nodes);
   }
 
   /** Records that the radio goes to sleep now. */
-  rests(node: number): void {
-    this.bookedUntilUs[node] = this.clock.nowUs;
+  recordSleep(node: number): void {
+    this.chargedUntilUs[node] = this.clock.nowUs;
   }
 
   /**
@@ -24,9 +24,9 @@ export class ListenTimeAccount {
    */
   book(node: number, lastedUs: number, agoUs = 0, atMostUs = lastedUs): void {
     const untilUs = this.clock.nowUs - agoUs;
-    const freeUs = untilUs - Math.max(untilUs - lastedUs, this.bookedUntilUs[node]);
-    if (freeUs <= 0) return;
-    this.bookedUntilUs[node] = untilUs;
-    this.listener.book(node, "listen", Math.min(freeUs, atMostUs));
+    const unchargedUs = untilUs - Math.max(untilUs - lastedUs, this.chargedUntilUs[node]);
+    if (unchargedUs <= 0) return;
+    this.chargedUntilUs[node] = untilUs;
+    this.listener.book(node, "listen", Math.min(unchargedUs, atMostUs));
   }
 }

@@ -10,17 +10,17 @@ import { FCS_BYTES } from "./standard.ts";
 import { checkOnUs } from "./wake-up-charge.ts";
 
 /** Radio on-time of one CCA (t_r in Dunkels 2011; CC2420: 192 µs). */
-export const ASSESSMENT_US = 192;
+export const CCA_ON_US = 192;
 /** Pause between a check's two assessments (t_c; Contiki 3.0: CCA_SLEEP_TIME = 1/2000 s). */
-export const ASSESSMENT_PAUSE_US = 500;
+export const CCA_GAP_US = 500;
 /** A whole check: two assessments and the pause. */
-export const CHECK_US = 2 * ASSESSMENT_US + ASSESSMENT_PAUSE_US;
+export const CHECK_US = 2 * CCA_ON_US + CCA_GAP_US;
 /** Receiver on-time of an idle check on the default board. */
 export const CHECK_ON_US = checkOnUs(nrf52840);
 /** CCAs before a strobe, each as long as in a check (Contiki 3.0: CCA_COUNT_MAX_TX). */
-const SENDER_ASSESSMENTS = 6;
+const SENDER_CCAS = 6;
 /** The same, counted in checks. */
-export const SENDER_CHECKS = SENDER_ASSESSMENTS / 2;
+export const SENDER_CHECKS = SENDER_CCAS / 2;
 /** Duration of the sender's CCAs (Contiki 3.0: CHECK_TIME_TX = 6 · (1/8192 s + 1/2000 s)). */
 export const SENDER_CHECK_US = 3732;
 /** Gap between two copies of a frame (t_i; Contiki 3.0: INTER_PACKET_INTERVAL = 1/2500 s). */
@@ -42,9 +42,9 @@ export const LISTEN_AFTER_WAKE_US = 12500;
  */
 export const SHORTEST_STROBED_MPDU_BYTES = 43 + FCS_BYTES;
 /** Missed ACKs after which a sender forgets a neighbour's phase (Contiki 3.0, phase.c: MAX_NOACKS). */
-export const MISSES_MAX = 16;
+export const NO_ACKS_MAX = 16;
 /** Time from the first miss after which it does so (Contiki 3.0, phase.c: MAX_NOACKS_TIME = 30 s). */
-export const MISSING_MAX_US = 30_000_000;
+export const NO_ACKS_MAX_US = 30_000_000;
 
 /**
  * Duty cycle of an idle LPL radio.

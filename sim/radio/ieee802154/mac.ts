@@ -175,23 +175,23 @@ export class Mac implements WirelessChannelListener {
     const common = { kernel, air: this.air, listening, queue: this.queue, account: this.account, listener };
     this.strobing = new Strobing({
       ...common,
-      rest: (node) => this.sleepIfIdle(node),
+      sleepIfIdle: (node) => this.sleepIfIdle(node),
       isHeld: (node) => this.heldAwake[node] === 1,
     });
     const wake = (node: number): void => this.serveQueue(node);
-    const hold = (node: number, isHeld: boolean): void => this.hold(node, isHeld);
+    const hold = (node: number, isHeld: boolean): void => this.holdAwake(node, isHeld);
     const leaves = { ...common, wake, hold, clockDriftPpm, isSecured, parentSought };
     if (modes.includes("sleepy-leaf")) {
       if (this.canFastForward && !this.isAloha) this.fastPath = new PollFastPath({ ...common, mac: this });
       this.polling = new Polling({
         ...leaves,
-        playAtOnce: (leaf, to, frame) => this.fastPath?.play(leaf, to, frame) ?? false,
+        playAtOnce: (leaf, to, frame) => this.fastPath?.trySend(leaf, to, frame) ?? false,
       });
     }
     if (isCslLeaf !== undefined) this.windows = new CslWindows({ ...leaves, upper: this.polling ?? listener, endUs });
     this.upper = this.windows ?? this.polling ?? listener;
     this.kinds = {
-      burstTimeout: kernel.register("burst: wait ends", (node) => this.hold(node, false)),
+      burstTimeout: kernel.register("burst: wait ends", (node) => this.holdAwake(node, false)),
       cca: kernel.registerTimer("clear channel assessment", this.serial, (node) => this.performCca(node)),
       aloha: kernel.registerTimer("unchecked access", this.serial, (node) => this.scheduleTransmit(node, 0)),
       transmit: kernel.registerTimer("transmit", this.serial, (node) => this.transmit(node)),
@@ -215,7 +215,7 @@ export class Mac implements WirelessChannelListener {
   send(node: number, to: number, frame: Uint8Array, token: number): void {
     if (frame.length > phy.MAX_PAYLOAD_BYTES)
       throw new RangeError(`a frame of ${frame.length} bytes does not fit into ${phy.MAX_PAYLOAD_BYTES}`);
-    if (this.polling?.isFor(node, to) === true) this.polling.hold(node, to, frame, token);
+    if (this.polling?.isIndirect(node, to) === true) this.polling.enqueue(node, to, frame, token);
     else if (this.queue.push(node, to, frame, token)) this.serveQueue(node);
     else {
       this.listener.outcomeAt(node, node, "queue-full");
@@ -229,7 +229,7 @@ export class Mac implements WirelessChannelListener {
   powerUp(node: number): void {
     const isAsleep = this.listening.isDutyCycled(node);
     this.air.mode[node] = isAsleep ? RADIO_MODE.asleep : RADIO_MODE.listening;
-    this.account.rests(node);
+    this.account.recordSleep(node);
     this.listener.radioState(node, this.listening.wakesPeriodically(node) ? "sampling" : isAsleep ? "off" : "listen");
     this.polling?.start(node);
     this.windows?.start(node);
@@ -241,7 +241,7 @@ export class Mac implements WirelessChannelListener {
     this.polling?.stop(node);
     this.windows?.stop(node);
     this.cancelTimers(node);
-    air.endAssessment(node);
+    air.endCca(node);
     air.dropLock(node, "receiver-down");
     this.queue.clear(node);
     this.setIdle(node);
@@ -258,7 +258,7 @@ export class Mac implements WirelessChannelListener {
   }
 
   /** Keeps a duty-cycled radio on for an expected frame, or releases it. */
-  private hold(node: number, isHeld: boolean): void {
+  private holdAwake(node: number, isHeld: boolean): void {
     this.heldAwake[node] = isHeld ? 1 : 0;
     if (!isHeld) this.sleepIfIdle(node);
     else if (this.air.mode[node] === RADIO_MODE.asleep) {
@@ -272,7 +272,7 @@ export class Mac implements WirelessChannelListener {
     if (!listening.isDutyCycled(node) || air.mode[node] !== RADIO_MODE.listening) return;
     if (this.phase[node] >= PHASE.turning || this.isAcking[node] === 1 || this.heldAwake[node] === 1) return;
     air.mode[node] = RADIO_MODE.asleep;
-    this.account.rests(node);
+    this.account.recordSleep(node);
     this.listener.radioState(node, listening.wakesPeriodically(node) ? "sampling" : "off");
   }
 
@@ -281,7 +281,7 @@ export class Mac implements WirelessChannelListener {
     // The sender may already be listening or receiving in a strobe gap.
     if (air.mode[node] === RADIO_MODE.transmitting) {
       air.mode[node] = RADIO_MODE.listening;
-      air.deafen(node, phy.TURNAROUND_US);
+      air.startTurnaround(node, phy.TURNAROUND_US);
     }
     this.listener.radioState(node, "listen");
   }
@@ -300,7 +300,7 @@ export class Mac implements WirelessChannelListener {
       const slot = this.selectFrame(node);
       if (slot === this.slot[node] && this.hasToWait(node, slot)) return;
       this.cancelTimers(node);
-      this.air.endAssessment(node);
+      this.air.endCca(node);
       this.startFrame(node, slot);
     }
   }
@@ -321,21 +321,21 @@ export class Mac implements WirelessChannelListener {
     for (let slot = queue.firstHead(node); slot !== NO_FRAME; slot = queue.nextHead(slot)) {
       if (!this.hasToWait(node, slot)) return slot;
       if (queue.attemptUs[slot] < kernel.nowUs) this.planAttempt(node, slot, 0);
-      const isStrobe = !this.isForWindow(node, slot) && strobing.isNeeded(node, queue.addressee(slot));
-      const lastsUs = isStrobe ? MAX_STROBE_EXCHANGE_US : MAX_SINGLE_EXCHANGE_US;
-      if (best === NO_FRAME || queue.attemptUs[slot] + lastsUs < queue.attemptUs[best]) best = slot;
+      const isStrobe = !this.isForWindow(node, slot) && strobing.isNeeded(node, queue.destination(slot));
+      const durationUs = isStrobe ? MAX_STROBE_EXCHANGE_US : MAX_SINGLE_EXCHANGE_US;
+      if (best === NO_FRAME || queue.attemptUs[slot] + durationUs < queue.attemptUs[best]) best = slot;
     }
     return best;
   }
 
   /** Whether a frame waits for a CSL leaf's next window. */
   private isForWindow(node: number, slot: number): boolean {
-    return this.windows?.isFor(node, this.queue.addressee(slot)) ?? false;
+    return this.windows?.mustWait(node, this.queue.destination(slot)) ?? false;
   }
 
   /** Whether a frame must wait for its receiver's wake-up or for a retry. */
   private hasToWait(node: number, slot: number): boolean {
-    if (this.isForWindow(node, slot) || this.strobing.isNeeded(node, this.queue.addressee(slot))) return true;
+    if (this.isForWindow(node, slot) || this.strobing.isNeeded(node, this.queue.destination(slot))) return true;
     return this.queue.attemptUs[slot] > this.kernel.nowUs && this.isDeferrable(node, slot);
   }
 
@@ -343,13 +343,13 @@ export class Mac implements WirelessChannelListener {
   isDeferrable(node: number, slot: number): boolean {
     const { listening } = this;
     if (this.isForWindow(node, slot)) return true;
-    const to = this.queue.addressee(slot);
+    const to = this.queue.destination(slot);
     return listening.hasLplNodes && (to === TO_ALL || listening.isLpl(to) || !listening.isDutyCycled(to));
   }
 
   /** Sets a waiting frame's `attemptUs`: the next CSL window, or the receiver's first wake-up after `delayUs`. */
   private planAttempt(node: number, slot: number, delayUs: number): void {
-    const to = this.queue.addressee(slot);
+    const to = this.queue.destination(slot);
     const { nowUs } = this.kernel;
     this.queue.attemptUs[slot] = this.isForWindow(node, slot)
       ? nowUs + this.windows!.untilCcaUs(to, this.ifsLeftUs(node))
@@ -358,7 +358,7 @@ export class Mac implements WirelessChannelListener {
 
   private setCurrent(node: number, slot: number): void {
     this.slot[node] = slot;
-    this.dsn[node] = this.queue.ordinalOf(slot);
+    this.dsn[node] = this.queue.sequenceOf(slot);
   }
 
   private setIdle(node: number): void {
@@ -386,12 +386,12 @@ export class Mac implements WirelessChannelListener {
     }
     this.phase[node] = PHASE.waiting;
     const waitUs = this.queue.attemptUs[slot] - this.kernel.nowUs;
-    this.air.beginAssessment(node, waitUs);
+    this.air.beginCca(node, waitUs);
     this.startTimer(node, this.kinds.cca, waitUs + (this.hasLongCca(node, slot) ? lpl.SENDER_CHECK_US : phy.CCA_US));
   }
 
   private hasLongCca(node: number, slot: number): boolean {
-    return !this.isAloha && this.strobing.isNeeded(node, this.queue.addressee(slot));
+    return !this.isAloha && this.strobing.isNeeded(node, this.queue.destination(slot));
   }
 
   private startCsmaCa(node: number): void {
@@ -401,14 +401,14 @@ export class Mac implements WirelessChannelListener {
       return;
     }
     const waitUs = this.ifsLeftUs(node) + this.drawBackoffUs(node, this.queue.busyAttempts[this.slot[node]]);
-    this.air.beginAssessment(node, waitUs);
+    this.air.beginCca(node, waitUs);
     this.startTimer(node, this.kinds.cca, waitUs + phy.CCA_US);
   }
 
   private performCca(node: number): void {
     const { air, account, listening, queue } = this;
     const slot = this.slot[node];
-    const isBusy = air.endAssessment(node) || this.isAcking[node] === 1;
+    const isBusy = air.endCca(node) || this.isAcking[node] === 1;
     if (air.mode[node] === RADIO_MODE.asleep) {
       if (!this.hasLongCca(node, slot)) account.book(node, phy.CCA_US);
       else account.book(node, lpl.SENDER_CHECK_US, 0, lpl.SENDER_CHECKS * listening.checkOnUs(node));
@@ -416,7 +416,7 @@ export class Mac implements WirelessChannelListener {
     const isReceivingBurst = this.heldAwake[node] === 1 && listening.isLpl(node);
     if (isReceivingBurst) this.retry(node);
     else if (!isBusy) {
-      if (this.isForWindow(node, slot)) this.windows!.open(queue.addressee(slot));
+      if (this.isForWindow(node, slot)) this.windows!.open(queue.destination(slot));
       this.scheduleTransmit(node, phy.TURNAROUND_US);
     } else if (this.isDeferrable(node, slot) || ++queue.busyAttempts[slot] <= phy.MAX_CSMA_BACKOFFS) this.retry(node);
     else this.fail(node, "dropped", "channel-access-failure");
@@ -446,9 +446,9 @@ export class Mac implements WirelessChannelListener {
 
   /** One wake interval, plus up to 2^n more after n unacknowledged transmissions (Contiki 3.0, core/net/mac/csma.c: `packet_sent`). */
   private drawStrobeDelayUs(node: number, slot: number): number {
-    const intervalUs = this.strobing.intervalUs(node, this.queue.addressee(slot)) || this.listening.longestIntervalUs;
-    const most = 1 << Math.min(this.queue.misses[slot], MAX_STROBE_EXPONENT);
-    return Math.floor(intervalUs * (1 + uniform(this.backoffKey(node), this.backoffDraws[node]++) * most));
+    const intervalUs = this.strobing.intervalUs(node, this.queue.destination(slot)) || this.listening.longestIntervalUs;
+    const maxIntervals = 1 << Math.min(this.queue.missedAcks[slot], MAX_STROBE_EXPONENT);
+    return Math.floor(intervalUs * (1 + uniform(this.backoffKey(node), this.backoffDraws[node]++) * maxIntervals));
   }
 
   private backoffKey(node: number): RngKey {
@@ -492,7 +492,7 @@ export class Mac implements WirelessChannelListener {
       return;
     }
     const slot = this.slot[node];
-    const to = queue.addressee(slot);
+    const to = queue.destination(slot);
     const frame = queue.bytesOf(slot);
     const isToLpl = strobing.isNeeded(node, to);
     const mpduBytes = Math.max(frame.length + phy.MAC_OVERHEAD_BYTES, isToLpl ? lpl.SHORTEST_STROBED_MPDU_BYTES : 0);
@@ -503,15 +503,15 @@ export class Mac implements WirelessChannelListener {
     const airtimeUs = phy.airtimeUs(mpduBytes);
     listener.frameOnAir(node, airtimeUs, mpduBytes + phy.PHY_OVERHEAD_BYTES, to, frame);
     if (isToLpl && this.burstEndUs[node] === 0) {
-      const lastsUs = strobing.begin(node, to, mpduBytes);
-      this.kernel.afterInto(this.timeout, node, lastsUs, node, this.kinds.end, this.serial[node]);
+      const durationUs = strobing.begin(node, to, mpduBytes);
+      this.kernel.afterInto(this.timeout, node, durationUs, node, this.kinds.end, this.serial[node]);
     } else if (this.putOnAir(node, mpduBytes, to)) this.endTransmission(node);
     else this.startTimer(node, this.kinds.end, airtimeUs);
   }
 
   /** Whether another unicast frame waits for the same neighbour. */
   hasMoreFrames(slot: number): boolean {
-    return this.queue.addressee(slot) !== TO_ALL && this.queue.successor(slot) !== NO_FRAME;
+    return this.queue.destination(slot) !== TO_ALL && this.queue.successor(slot) !== NO_FRAME;
   }
 
   /**
@@ -523,7 +523,7 @@ export class Mac implements WirelessChannelListener {
     const airtimeUs = phy.airtimeUs(mpduBytes);
     // A CCA that ends just after the frame still overlaps it.
     const isQuiet = this.canFastForward && kernel.isQuietFor(airtimeUs + phy.CCA_US);
-    const isUndisturbed = isQuiet && to !== TO_ALL && air.beginUndisturbed(node, mpduBytes, to);
+    const isUndisturbed = isQuiet && to !== TO_ALL && air.tryFastPath(node, mpduBytes, to);
     if (!isUndisturbed) air.begin(node, mpduBytes, to);
     if (isQuiet) kernel.pass(airtimeUs);
     return isQuiet;
@@ -531,14 +531,14 @@ export class Mac implements WirelessChannelListener {
 
   private endTransmission(node: number): void {
     const slot = this.slot[node];
-    const to = this.queue.addressee(slot);
+    const to = this.queue.destination(slot);
     this.turnAroundToReceive(node);
     if (to === TO_ALL) this.startIfs(node, this.queue.bytesOf(slot));
     else {
       this.phase[node] = PHASE.awaiting;
       this.kernel.afterInto(this.timeout, node, phy.ACK_WAIT_US, node, this.kinds.ackTimeout);
     }
-    this.strobing.finishTrain(node);
+    this.strobing.finishStrobe(node);
     this.air.end(node, true);
     if (to === TO_ALL && this.phase[node] === PHASE.sending) this.finish(node, "sent");
   }
@@ -554,7 +554,7 @@ export class Mac implements WirelessChannelListener {
     if (this.phase[node] !== PHASE.awaiting) return;
     const slot = this.slot[node];
     // ACKs within a burst do not reveal the receiver's phase.
-    if (this.burstEndUs[node] === 0) this.strobing.learn(node, this.queue.addressee(slot));
+    if (this.burstEndUs[node] === 0) this.strobing.recordAck(node, this.queue.destination(slot));
     this.startIfs(node, this.queue.bytesOf(slot));
     this.finish(node, "acknowledged");
   }
@@ -566,11 +566,11 @@ export class Mac implements WirelessChannelListener {
       this.scheduleTransmit(node, phy.TURNAROUND_US);
       return;
     }
-    if (this.burstEndUs[node] === 0) this.strobing.miss(node, queue.addressee(slot));
+    if (this.burstEndUs[node] === 0) this.strobing.recordMissedAck(node, queue.destination(slot));
     this.burstEndUs[node] = 0;
     this.phase[node] = PHASE.contending;
     this.sleepIfIdle(node);
-    if (++queue.misses[slot] <= this.retryLimit(slot)) {
+    if (++queue.missedAcks[slot] <= this.retryLimit(slot)) {
       queue.busyAttempts[slot] = 0;
       this.retry(node);
     } else this.fail(node, "lost", "no-acknowledgement");
@@ -578,7 +578,7 @@ export class Mac implements WirelessChannelListener {
 
   private retryLimit(slot: number): number {
     if (isIndirectToken(this.queue.tokenOf(slot))) return 0;
-    return this.windows?.isLeaf(this.queue.addressee(slot)) === true ? WINDOW_RETRIES : this.maxFrameRetries;
+    return this.windows?.isLeaf(this.queue.destination(slot)) === true ? WINDOW_RETRIES : this.maxFrameRetries;
   }
 
   /** Fails the current frame. The failure is final unless the frame waits for another poll. */
@@ -628,7 +628,7 @@ export class Mac implements WirelessChannelListener {
   }
 
   missed(receiver: number, transmitter: number, outcome: FrameOutcome): void {
-    if (this.strobing.isStrobing(transmitter) && this.strobing.staysFor(receiver, transmitter, outcome)) return;
+    if (this.strobing.isStrobing(transmitter) && this.strobing.waitsForNextCopy(receiver, transmitter, outcome)) return;
     this.listener.outcomeAt(receiver, transmitter, outcome);
   }
 
@@ -675,14 +675,14 @@ export class Mac implements WirelessChannelListener {
       const isPending = this.framePending[from] === 1;
       kernel.cancelIn(this.burstTimeout, node);
       if (isPending) kernel.afterInto(this.burstTimeout, node, lpl.BURST_WAIT_US, node, this.kinds.burstTimeout);
-      this.hold(node, isPending);
+      this.holdAwake(node, isPending);
     }
     this.isAcking[node] = 1;
     this.ackDsn[node] = this.dsn[from];
     this.air.mode[node] = RADIO_MODE.turning;
     kernel.after(phy.TURNAROUND_US, node, this.kinds.sendAck, from);
     // False for a duplicate, which follows a lost ACK.
-    if (this.queue.deliver(this.slot[from])) this.upper.deliver(node, frame, from);
+    if (this.queue.markDelivered(this.slot[from])) this.upper.deliver(node, frame, from);
   }
 
   private sendAck(node: number, to: number): void {

@@ -9,7 +9,7 @@ import type { RadioField } from "../../net/reachability.ts";
 import { radioReachability } from "../../net/reachability.ts";
 import { SHORTEST_WINDOW_US } from "./csl-timing.ts";
 import { RadioLinkLayer } from "./link-layer.ts";
-import { ASSESSMENT_PAUSE_US, samplingFraction } from "./lpl-timing.ts";
+import { CCA_GAP_US, samplingFraction } from "./lpl-timing.ts";
 import { layer } from "./phy.ts";
 import type { Ieee802154Spec, ListeningSpec } from "./spec.ts";
 import { MAX_FRAME_RETRIES, MAX_PAYLOAD_BYTES, MIN_BACKOFF_EXPONENT, UNIT_BACKOFF_US } from "./standard.ts";
@@ -49,14 +49,14 @@ const BROADCAST_REPEATED = {
 } as const;
 
 function describeListening(policies: readonly ListeningSpec[]): string[] {
-  const sampling = policies.find((policy) => policy.kind === "lpl");
+  const lplPolicy = policies.find((policy) => policy.kind === "lpl");
   return [
     "Energy and life are shown with and without idle listening.",
-    ...(sampling === undefined
+    ...(lplPolicy === undefined
       ? []
       : [
           "Links count for routes only where both ends' channel checks see each other, towards a gateway too.",
-          `Low-power listening: channel checks every ${sampling.intervalUs / 1000} ms, which keep the receiver on for ${percent(samplingFraction(sampling.intervalUs, sampling.checkOnUs))} % of the time and cost the chip's whole wake-up; a unicast sender knows when a neighbour wakes from its last acknowledgement; a broadcast is repeated ${BROADCAST_REPEATED[sampling.phase]}.${sampling.phase === "independent" ? "" : SHORTER_GUARD}`,
+          `Low-power listening: channel checks every ${lplPolicy.intervalUs / 1000} ms, which keep the receiver on for ${percent(samplingFraction(lplPolicy.intervalUs, lplPolicy.checkOnUs))} % of the time and cost the chip's whole wake-up; a unicast sender knows when a neighbour wakes from its last acknowledgement; a broadcast is repeated ${BROADCAST_REPEATED[lplPolicy.phase]}.${lplPolicy.phase === "independent" ? "" : SHORTER_GUARD}`,
         ]),
     ...(policies.some(({ kind }) => kind === "sleepy-leaf")
       ? [
@@ -75,8 +75,8 @@ function describeCsl(policy: Extract<ListeningSpec, { readonly kind: "csl" }> | 
   ];
 }
 
-function percent(share: number): string {
-  return String(Number((share * 100).toPrecision(2)));
+function percent(fraction: number): string {
+  return String(Number((fraction * 100).toPrecision(2)));
 }
 
 /** Mean back-off before a frame's first CCA. */
@@ -108,9 +108,9 @@ export function ieee802154Medium(spec: Ieee802154Spec): Medium {
  */
 function radioField({ rows, listening, ccaAboveNoiseDb }: Ieee802154Spec): RadioField {
   const ccaUnits = fromDecibel(ccaAboveNoiseDb) * NOISE_UNITS;
-  const hasSamplers = listening.some(({ kind }) => kind === "lpl");
+  const hasLplNodes = listening.some(({ kind }) => kind === "lpl");
   const canWake = (edge: number, to: number) =>
-    !hasSamplers || rows.power[edge] >= ccaUnits || listening[to].kind === "always-on";
+    !hasLplNodes || rows.power[edge] >= ccaUnits || listening[to].kind === "always-on";
   return { layer, rows, canWake };
 }
 
@@ -123,5 +123,5 @@ function wakeC({ kind }: ListeningSpec, board: Board): number {
 function checksA(policy: ListeningSpec, board: Board): number {
   if (policy.kind === "csl") return (emptyWindowC(board, SHORTEST_WINDOW_US) * US_PER_S) / policy.periodUs;
   if (policy.kind !== "lpl") return 0;
-  return (checkC(board, ASSESSMENT_PAUSE_US, policy.checkOnUs) * US_PER_S) / policy.intervalUs;
+  return (checkC(board, CCA_GAP_US, policy.checkOnUs) * US_PER_S) / policy.intervalUs;
 }

@@ -18,11 +18,11 @@ export const ATTACH_ATTEMPT_US: number = 750_000 + 1_250_000;
 
 export class ParentSearch {
   /** Per leaf: consecutive lost frames, and attach attempts (0 while attached). */
-  private readonly lost: Uint8Array;
+  private readonly lostFrames: Uint8Array;
   private readonly attempts: Uint8Array;
 
   constructor(nodes: number) {
-    this.lost = new Uint8Array(nodes);
+    this.lostFrames = new Uint8Array(nodes);
     this.attempts = new Uint8Array(nodes);
   }
 
@@ -34,7 +34,7 @@ export class ParentSearch {
   recordOutcome(leaf: number, outcome: SendOutcome): boolean {
     if (outcome === "acknowledged") return this.end(leaf);
     // Channel access failures do not count.
-    if (outcome !== "lost" || this.isSearching(leaf) || ++this.lost[leaf] < FAILED_FRAMES) return false;
+    if (outcome !== "lost" || this.isSearching(leaf) || ++this.lostFrames[leaf] < FAILED_FRAMES) return false;
     this.attempts[leaf] = 1;
     return true;
   }
@@ -45,10 +45,10 @@ export class ParentSearch {
 
   /** Resets the leaf after an answer or a power-down. Returns whether it was searching. */
   end(leaf: number): boolean {
-    const wasOn = this.isSearching(leaf);
-    this.lost[leaf] = 0;
+    const wasSearching = this.isSearching(leaf);
+    this.lostFrames[leaf] = 0;
     this.attempts[leaf] = 0;
-    return wasOn;
+    return wasSearching;
   }
 
   /** Pause before the next attempt. */

@@ -5,7 +5,7 @@
  * receiver's noise figure.
  */
 import { exp, fromDecibel, ln, toDecibel } from "../../../models/base/maths.ts";
-import type { SpreadLayer } from "../../net/air/physical-layer.ts";
+import type { SinrPhy } from "../../net/air/physical-layer.ts";
 import { SuccessTable } from "../../net/air/success-table.ts";
 import { airtimeUs, BIT_US, BYTE_US, MAX_MPDU_BYTES } from "./standard.ts";
 
@@ -61,7 +61,7 @@ const success = new SuccessTable({
   stepsPerUnit: 1024,
 });
 
-export const layer: SpreadLayer = {
+export const layer: SinrPhy = {
   // Lower band edge. Channels 11 to 26 are at 2405 to 2480 MHz, where free-space loss is up to 0.3 dB higher.
   frequencyHz: 2.4e9,
   longestFrameBytes: MAX_MPDU_BYTES,

@@ -46,12 +46,12 @@ export class PollFastPath {
    * Simulates an acknowledged frame from a sleeping leaf, or returns false with no effect if success is not certain. Advances the clock to
    * the end of the ACK, so the event may do nothing afterwards but handle the ACK.
    */
-  play(leaf: number, to: number, frame: Uint8Array): boolean {
+  trySend(leaf: number, to: number, frame: Uint8Array): boolean {
     const { kernel, mac } = this.parts;
-    if (!this.isFree(leaf, to)) return false;
+    if (!this.areIdle(leaf, to)) return false;
     const mpduBytes = frame.length + phy.MAC_OVERHEAD_BYTES;
     const ccaEndUs = mac.ifsLeftUs(leaf) + mac.drawBackoffUs(leaf, 0) + phy.CCA_US;
-    if (!this.isCertain(leaf, to, ccaEndUs + phy.TURNAROUND_US, mpduBytes)) {
+    if (!this.willSucceed(leaf, to, ccaEndUs + phy.TURNAROUND_US, mpduBytes)) {
       mac.undoDraw(leaf);
       return false;
     }
@@ -59,7 +59,7 @@ export class PollFastPath {
     this.send(leaf, to, frame, mpduBytes);
     this.acknowledge(leaf, to);
     mac.startIfs(leaf, frame);
-    this.rest(leaf);
+    this.sleep(leaf);
     return true;
   }
 
@@ -74,7 +74,7 @@ export class PollFastPath {
     kernel.pass(airtimeUs);
     listener.radioState(leaf, "listen");
     air.mode[leaf] = RADIO_MODE.listening;
-    air.undisturbed.keepBusy(leaf, airtimeUs);
+    air.fastPath.keepBusy(leaf, airtimeUs);
     listener.outcomeAt(to, leaf, "received");
   }
 
@@ -85,20 +85,20 @@ export class PollFastPath {
     listener.frameOnAir(to, ACK_AIRTIME_US, phy.ACK_MPDU_BYTES + phy.PHY_OVERHEAD_BYTES, leaf, NO_BYTES);
     kernel.pass(ACK_AIRTIME_US);
     listener.radioState(to, "listen");
-    air.deafen(to, phy.TURNAROUND_US);
-    air.undisturbed.keepBusy(to, ACK_AIRTIME_US);
+    air.startTurnaround(to, phy.TURNAROUND_US);
+    air.fastPath.keepBusy(to, ACK_AIRTIME_US);
     listener.outcomeAt(leaf, to, "received");
   }
 
-  private rest(leaf: number): void {
+  private sleep(leaf: number): void {
     const { air, listener, account } = this.parts;
     air.mode[leaf] = RADIO_MODE.asleep;
-    account.rests(leaf);
+    account.recordSleep(leaf);
     listener.radioState(leaf, "off");
   }
 
   /** Whether both nodes are idle. */
-  private isFree(leaf: number, to: number): boolean {
+  private areIdle(leaf: number, to: number): boolean {
     const { air, queue, listening, listener } = this.parts;
     const isIdle = air.mode[leaf] === RADIO_MODE.asleep && queue.size(leaf) === 0;
     if (!isIdle || air.mode[to] !== RADIO_MODE.listening || listening.isDutyCycled(to)) return false;
@@ -106,15 +106,15 @@ export class PollFastPath {
   }
 
   /** Whether a frame starting in `afterUs` is acknowledged with no intervening event. */
-  private isCertain(leaf: number, to: number, afterUs: number, mpduBytes: number): boolean {
+  private willSucceed(leaf: number, to: number, afterUs: number, mpduBytes: number): boolean {
     const { kernel, air } = this.parts;
     const acknowledgedUs = afterUs + phy.airtimeUs(mpduBytes) + phy.TURNAROUND_US;
     // Also excludes overlapping CCAs and transmissions in progress.
     const quietUs = Math.max(acknowledgedUs + ACK_AIRTIME_US + phy.CCA_US, LONGEST_FRAME_US);
     return (
       kernel.isQuietFor(quietUs) &&
-      air.undisturbed.willArrive(leaf, to, afterUs, mpduBytes) &&
-      air.undisturbed.willArrive(to, leaf, acknowledgedUs, phy.ACK_MPDU_BYTES)
+      air.fastPath.willArrive(leaf, to, afterUs, mpduBytes) &&
+      air.fastPath.willArrive(to, leaf, acknowledgedUs, phy.ACK_MPDU_BYTES)
     );
   }
 }

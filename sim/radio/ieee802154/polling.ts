@@ -32,7 +32,7 @@ export function dataRequest(isSecured = false): Uint8Array {
 
 /** Distinct from all sender tokens. */
 const POLL_TOKEN = -1;
-const NOBODY = -1;
+const NO_PARENT = -1;
 const PER_MILLION = 1e6;
 /**
  * macMaxFrameTotalWaitTime with default attributes: how long a leaf waits for a pending frame (7.4.2). Covers macMaxCSMABackoffs maximal
@@ -44,7 +44,7 @@ export const FAST_POLL_US = 188_000;
 /** Fast polls per expected reply (kDefaultFastPolls); a repeated request restarts the count. */
 const FAST_POLLS = 8;
 /** Minimum delay before a poll (OPENTHREAD_CONFIG_MAC_MINIMUM_POLL_PERIOD). */
-const SOONEST_POLL_US = 10_000;
+const MIN_POLL_US = 10_000;
 /** Immediate polls after a pending frame fails to arrive (kQuickPollsAfterTimeout). */
 const QUICK_POLLS = 5;
 /** Inactivity after which a parent drops a leaf (OPENTHREAD_CONFIG_MLE_CHILD_TIMEOUT_DEFAULT, 240 s). */
@@ -70,30 +70,30 @@ export interface LeafOptions {
 export interface PollingOptions extends LeafOptions {
   /** Positive if the clock runs fast. Default: 0. */
   readonly clockDriftPpm?: ((node: number) => number) | undefined;
-  /** Optional fast path: see {@link PollFastPath.play}. */
+  /** Optional fast path: see {@link PollFastPath.trySend}. */
   readonly playAtOnce?: ((leaf: number, to: number, frame: Uint8Array) => boolean) | undefined;
 }
 
 export class Polling implements DataListener {
   private readonly parts: PollingOptions;
-  private readonly held: IndirectQueue;
+  private readonly indirect: IndirectQueue;
   private readonly search: ParentSearch;
-  private readonly request: Uint8Array;
+  private readonly dataRequest: Uint8Array;
   /** Poll interval by each leaf's own clock, so that simultaneous polls drift apart. */
   private readonly intervalUs: Float64Array;
-  /** Each leaf's parent; {@link NOBODY} for other nodes. */
+  /** Each leaf's parent; {@link NO_PARENT} for other nodes. */
   private readonly parentOf: Int32Array;
   /** Per leaf: whether a poll is in progress, and whether the parent had a frame for it. */
   private readonly isPollPending: Uint8Array;
   private readonly isFrameExpected: Uint8Array;
   /** Per leaf: the frame-pending bit in the ACK of its last frame. */
-  private readonly isMoreWaiting: Uint8Array;
+  private readonly framePending: Uint8Array;
   /** Consecutive polls whose pending frame did not arrive. */
   private readonly timeouts: Uint8Array;
   private readonly fastPollsLeft: Uint8Array;
   private readonly lastPollUs: Float64Array;
-  private readonly pollStep: Float64Array;
-  private readonly waitStep: Float64Array;
+  private readonly pollEvent: Float64Array;
+  private readonly waitEvent: Float64Array;
   private readonly pollKind: number;
   private readonly waitKind: number;
 
@@ -101,33 +101,33 @@ export class Polling implements DataListener {
     const { policies } = parts.listening;
     const flags = (): Uint8Array => new Uint8Array(policies.length);
     this.parts = parts;
-    this.request = dataRequest(parts.isSecured);
+    this.dataRequest = dataRequest(parts.isSecured);
     this.intervalUs = Float64Array.from(policies, (policy, node) => {
       const rate = 1 + (parts.clockDriftPpm?.(node) ?? 0) / PER_MILLION;
       return policy.kind === "sleepy-leaf" ? Math.round(policy.pollIntervalUs / rate) : 0;
     });
-    this.parentOf = Int32Array.from(policies, (policy) => (policy.kind === "sleepy-leaf" ? policy.parent : NOBODY));
+    this.parentOf = Int32Array.from(policies, (policy) => (policy.kind === "sleepy-leaf" ? policy.parent : NO_PARENT));
     this.isPollPending = flags();
     this.isFrameExpected = flags();
-    this.isMoreWaiting = flags();
+    this.framePending = flags();
     this.timeouts = flags();
     this.fastPollsLeft = flags();
     this.lastPollUs = new Float64Array(policies.length);
-    this.pollStep = new Float64Array(policies.length).fill(NO_EVENT);
-    this.waitStep = new Float64Array(policies.length).fill(NO_EVENT);
+    this.pollEvent = new Float64Array(policies.length).fill(NO_EVENT);
+    this.waitEvent = new Float64Array(policies.length).fill(NO_EVENT);
     this.pollKind = parts.kernel.register("poll", (leaf) => this.sendPoll(leaf, true));
     this.waitKind = parts.kernel.register("poll: wait ends", (leaf) => this.onFrameWaitTimeout(leaf));
     // A leaf that polls less often than the default timeout has to request a longer one.
     const timeoutUs = (leaf: number) =>
       Math.max(CHILD_TIMEOUT_US, this.intervalUs[leaf] + FAILED_POLLS * POLL_RETRY_US);
     this.search = new ParentSearch(policies.length);
-    this.held = new IndirectQueue(policies.length, { ...parts, timeoutUs });
+    this.indirect = new IndirectQueue(policies.length, { ...parts, timeoutUs });
   }
 
   /** Starts periodic polling at power-up. */
   start(node: number): void {
-    if (this.parentOf[node] === NOBODY) return;
-    this.held.heard(node);
+    if (this.parentOf[node] === NO_PARENT) return;
+    this.indirect.recordRx(node);
     this.lastPollUs[node] = this.parts.kernel.nowUs;
     this.schedulePoll(node);
   }
@@ -135,27 +135,27 @@ export class Polling implements DataListener {
   /** Clears a node's state at power-down. */
   stop(node: number): void {
     const { kernel } = this.parts;
-    this.held.stop(node);
-    kernel.cancelIn(this.pollStep, node);
-    kernel.cancelIn(this.waitStep, node);
-    for (const flags of [this.isPollPending, this.isFrameExpected, this.isMoreWaiting, this.timeouts]) flags[node] = 0;
+    this.indirect.stop(node);
+    kernel.cancelIn(this.pollEvent, node);
+    kernel.cancelIn(this.waitEvent, node);
+    for (const flags of [this.isPollPending, this.isFrameExpected, this.framePending, this.timeouts]) flags[node] = 0;
     this.search.end(node);
     this.fastPollsLeft[node] = 0;
   }
 
   /** Whether a frame must be buffered until its destination polls. Leaves poll only their parent. */
-  isFor(node: number, to: number): boolean {
+  isIndirect(node: number, to: number): boolean {
     return to >= 0 && this.parentOf[to] === node;
   }
 
   /** Buffers a frame until the leaf polls. */
-  hold(node: number, leaf: number, frame: Uint8Array, token: number): void {
-    this.held.hold(node, leaf, frame, token);
+  enqueue(node: number, leaf: number, frame: Uint8Array, token: number): void {
+    this.indirect.enqueue(node, leaf, frame, token);
   }
 
   /** Starts or stops fast polling: see {@link StochasticLinkLayer.expectAnswer}. */
   expectAnswer(node: number, isExpected: boolean): void {
-    if (this.parentOf[node] === NOBODY) return;
+    if (this.parentOf[node] === NO_PARENT) return;
     const wasFast = this.fastPollsLeft[node] > 0;
     this.fastPollsLeft[node] = isExpected ? FAST_POLLS : 0;
     if (wasFast !== isExpected) this.schedulePoll(node);
@@ -169,7 +169,7 @@ export class Polling implements DataListener {
 
   /** Re-parents a leaf; frames buffered at the old parent are lost. */
   changeParent(leaf: number, parent: number): void {
-    this.held.leave(leaf);
+    this.indirect.removeLeaf(leaf);
     this.parentOf[leaf] = parent;
     this.search.end(leaf);
     this.start(leaf);
@@ -177,12 +177,12 @@ export class Polling implements DataListener {
 
   deliver(receiver: number, frame: Uint8Array, from: number): void {
     if (this.parentOf[from] === receiver) {
-      this.held.heard(from);
-      if (frame === this.request) {
-        this.isFrameExpected[from] = this.held.release(from) ? 1 : 0;
+      this.indirect.recordRx(from);
+      if (frame === this.dataRequest) {
+        this.isFrameExpected[from] = this.indirect.release(from) ? 1 : 0;
         return;
       }
-      this.isMoreWaiting[from] = this.held.isAnyFor(from) ? 1 : 0;
+      this.framePending[from] = this.indirect.hasPending(from) ? 1 : 0;
     } else if (
       this.parentOf[receiver] === from &&
       this.parts.air.destination[from] === receiver &&
@@ -193,11 +193,11 @@ export class Polling implements DataListener {
   }
 
   sendEnded(node: number, token: number, outcome: SendOutcome): void {
-    if (isIndirectToken(token)) this.held.ended(node, token, outcome);
+    if (isIndirectToken(token)) this.indirect.onSendEnded(node, token, outcome);
     else if (token === POLL_TOKEN) this.onPollEnded(node, outcome);
     else {
-      if (this.parentOf[node] !== NOBODY && this.search.recordOutcome(node, outcome)) this.schedulePoll(node);
-      if (outcome === "acknowledged" && this.isMoreWaiting[node] === 1) this.sendPoll(node);
+      if (this.parentOf[node] !== NO_PARENT && this.search.recordOutcome(node, outcome)) this.schedulePoll(node);
+      if (outcome === "acknowledged" && this.framePending[node] === 1) this.sendPoll(node);
       this.parts.listener.sendEnded(node, token, outcome);
     }
   }
@@ -208,9 +208,9 @@ export class Polling implements DataListener {
     if (air.mode[leaf] === RADIO_MODE.down) return;
     this.lastPollUs[leaf] = kernel.nowUs;
     this.schedulePoll(leaf);
-    this.isMoreWaiting[leaf] = 0;
+    this.framePending[leaf] = 0;
     if (isAlone && this.tryEmptyPollFastPath(leaf)) return;
-    if (this.isPollPending[leaf] === 1 || !queue.push(leaf, this.parentOf[leaf], this.request, POLL_TOKEN)) return;
+    if (this.isPollPending[leaf] === 1 || !queue.push(leaf, this.parentOf[leaf], this.dataRequest, POLL_TOKEN)) return;
     this.isPollPending[leaf] = 1;
     this.isFrameExpected[leaf] = 0;
     wake(leaf);
@@ -218,11 +218,11 @@ export class Polling implements DataListener {
 
   /** Completes an empty poll in one step if nothing can interfere. Returns whether it did. */
   private tryEmptyPollFastPath(leaf: number): boolean {
-    const { playAtOnce } = this.parts;
-    if (playAtOnce === undefined || this.isPollPending[leaf] === 1 || !this.held.hasNoneFor(leaf)) return false;
-    if (!playAtOnce(leaf, this.parentOf[leaf], this.request)) return false;
+    const { playAtOnce: fastPath } = this.parts;
+    if (fastPath === undefined || this.isPollPending[leaf] === 1 || !this.indirect.isEmptyFor(leaf)) return false;
+    if (!fastPath(leaf, this.parentOf[leaf], this.dataRequest)) return false;
     this.isFrameExpected[leaf] = 0;
-    this.held.heard(leaf, ACKNOWLEDGED_AFTER_US);
+    this.indirect.recordRx(leaf, ACKNOWLEDGED_AFTER_US);
     this.onPollEnded(leaf, "acknowledged");
     return true;
   }
@@ -246,8 +246,8 @@ export class Polling implements DataListener {
   private stayOn(leaf: number, durationUs: number): void {
     const { kernel, hold } = this.parts;
     hold(leaf, true);
-    kernel.cancelIn(this.waitStep, leaf);
-    kernel.afterInto(this.waitStep, leaf, durationUs, leaf, this.waitKind);
+    kernel.cancelIn(this.waitEvent, leaf);
+    kernel.afterInto(this.waitEvent, leaf, durationUs, leaf, this.waitKind);
   }
 
   /** Polls for the next buffered frame, if any. Returns false for a duplicate. */
@@ -255,10 +255,10 @@ export class Polling implements DataListener {
     const { kernel, hold } = this.parts;
     this.isFrameExpected[leaf] = 0;
     this.timeouts[leaf] = 0;
-    kernel.cancelIn(this.waitStep, leaf);
+    kernel.cancelIn(this.waitEvent, leaf);
     hold(leaf, false);
-    const isNew = this.held.arrived(leaf);
-    if (this.held.isAnyFor(leaf)) this.sendPoll(leaf);
+    const isNew = this.indirect.markDelivered(leaf);
+    if (this.indirect.hasPending(leaf)) this.sendPoll(leaf);
     return isNew;
   }
 
@@ -275,9 +275,9 @@ export class Polling implements DataListener {
     const periodUs = this.search.isSearching(leaf)
       ? ATTACH_ATTEMPT_US + this.search.pauseUs(leaf)
       : Math.min(this.intervalUs[leaf], atMostUs, this.fastPollsLeft[leaf] > 0 ? FAST_POLL_US : atMostUs);
-    kernel.cancelIn(this.pollStep, leaf);
-    const afterUs = Math.max(Math.min(SOONEST_POLL_US, periodUs), this.lastPollUs[leaf] + periodUs - kernel.nowUs);
-    kernel.afterInto(this.pollStep, leaf, afterUs, leaf, this.pollKind);
+    kernel.cancelIn(this.pollEvent, leaf);
+    const afterUs = Math.max(Math.min(MIN_POLL_US, periodUs), this.lastPollUs[leaf] + periodUs - kernel.nowUs);
+    kernel.afterInto(this.pollEvent, leaf, afterUs, leaf, this.pollKind);
   }
 }
 

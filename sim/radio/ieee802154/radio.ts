@@ -51,9 +51,9 @@ export const ieee802154 = defineRadio({
   build: () => layer,
   nameOf: () => "802.15.4",
   usualHz: () => layer.frequencyHz,
-  besideLeaves: ({ leaves, ...written }, onBatteries) => ({
+  besideLeaves: ({ leaves, ...raw }, onBatteries) => ({
     ...(!onBatteries && { listening: "always-on" }),
-    ...written,
+    ...raw,
     leaves: leafSettings(leaves),
   }),
   plan: planIeee802154,

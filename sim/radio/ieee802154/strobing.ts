@@ -75,7 +75,7 @@ export class StrobeTable {
   }
 
   /** Aborts the strobe and invalidates its events. */
-  cut(node: number): void {
+  abort(node: number): void {
     this.end(node);
     this.words[(node << WORD_BITS) | SERIAL]++;
   }
@@ -135,11 +135,11 @@ export class StrobeTable {
   /** Complete copies sent by a strobe that ends now, after `lastedUs`. */
   copiesSent(node: number, lastedUs: number): number {
     const periodUs = this.copyUs(node) + COPY_GAP_US;
-    const due = Math.floor((lastedUs + COPY_GAP_US) / periodUs);
+    const dueCopies = Math.floor((lastedUs + COPY_GAP_US) / periodUs);
     const isHeld = (this.words[(node << WORD_BITS) | COPY] & HELD) !== 0;
     const heldUs = this.clock.nowUs - this.times[(node << TIME_BITS) | RESUME];
-    const held = isHeld ? Math.floor((heldUs + COPY_GAP_US) / periodUs) : 0;
-    return due - this.words[(node << WORD_BITS) | SKIPPED] - held;
+    const heldCopies = isHeld ? Math.floor((heldUs + COPY_GAP_US) / periodUs) : 0;
+    return dueCopies - this.words[(node << WORD_BITS) | SKIPPED] - heldCopies;
   }
 
   /** Airtime of the partial copy when a strobe is cut after `lastedUs`; 0 in a gap. */
@@ -168,14 +168,14 @@ export interface StrobingOptions {
   readonly listener: RadioListener;
   readonly account: ListenTimeAccount;
   /** Puts a duty-cycled radio back to sleep if it is idle. */
-  rest(node: number): void;
+  sleepIfIdle(node: number): void;
   /** Whether a duty-cycled radio is kept on for an expected frame. */
   isHeld(node: number): boolean;
 }
 
 export class Strobing {
   private readonly parts: StrobingOptions;
-  private readonly trains: StrobeTable;
+  private readonly strobes: StrobeTable;
   private readonly predictor: WakePredictor;
   private readonly catchKind: number;
   private readonly caughtKind: number;
@@ -187,7 +187,7 @@ export class Strobing {
     const { listening, kernel } = parts;
     this.parts = parts;
     this.predictor = new WakePredictor(kernel, rows, listening, parts.air.ccaUnits);
-    this.trains = new StrobeTable(rows.nodes, kernel);
+    this.strobes = new StrobeTable(rows.nodes, kernel);
     this.catchKind = kernel.register("strobe caught", (node, from, copy) => this.catchCopy(node, from, copy));
     this.caughtKind = kernel.register("strobe ends", (node, from, copy) => this.endCopy(node, from, copy));
     this.enterGapKind = kernel.register("gap: listen", (node, serial) => this.enterGap(node, serial));
@@ -205,7 +205,7 @@ export class Strobing {
   }
 
   isStrobing(node: number): boolean {
-    return this.trains.isActive(node);
+    return this.strobes.isActive(node);
   }
 
   /**
@@ -228,7 +228,7 @@ export class Strobing {
     const edge = to === TO_ALL ? NO_EDGE : findLink(rows, node, to);
     const copies = Math.ceil((this.strobeUs(node, to, copyUs) + lpl.COPY_GAP_US) / periodUs);
     const lastsUs = copies * periodUs - lpl.COPY_GAP_US;
-    this.trains.begin(node, copyUs, lastsUs, edge);
+    this.strobes.begin(node, copyUs, lastsUs, edge);
     air.beginTrain(node, mpduBytes, to);
     if (edge !== NO_EDGE) this.scheduleReception(node, edge);
     if (to === TO_ALL) for (let e = rows.start[node]; e < rows.split[node]; e++) this.scheduleReception(node, e);
@@ -236,15 +236,15 @@ export class Strobing {
   }
 
   /** Ends the current strobe, if any, and charges the energy of its gaps and of overhearing. */
-  finishTrain(node: number): void {
-    const { trains } = this;
-    if (!trains.isActive(node)) return;
+  finishStrobe(node: number): void {
+    const { strobes } = this;
+    if (!strobes.isActive(node)) return;
     const { air, listener, listening, kernel } = this.parts;
-    trains.end(node);
-    const copyUs = trains.copyUs(node);
+    strobes.end(node);
+    const copyUs = strobes.copyUs(node);
     const lastedUs = kernel.nowUs - air.startUs[node];
-    const cutUs = trains.cutCopyUs(node, lastedUs);
-    const copies = trains.copiesSent(node, lastedUs) + (cutUs > 0 ? 1 : 0);
+    const cutUs = strobes.cutCopyUs(node, lastedUs);
+    const copies = strobes.copiesSent(node, lastedUs) + (cutUs > 0 ? 1 : 0);
     const sentUs = copies * copyUs - (cutUs > 0 ? copyUs - cutUs : 0);
     const gapsUs = lastedUs - sentUs;
     // Refund first, so that the battery is never charged twice for the gaps.
@@ -253,52 +253,52 @@ export class Strobing {
     if (air.destination[node] !== TO_ALL || !listening.isDutyCycled(node)) listener.book(node, "listen", gapsUs);
     else if (listening.wakesPeriodically(node)) listener.book(node, "sampling", gapsUs);
     listener.copiesOnAir?.(node, lastedUs, Math.max(0, copies - 1), Math.max(0, sentUs - copyUs));
-    if (air.destination[node] !== TO_ALL) this.bookOverhearing(node);
+    if (air.destination[node] !== TO_ALL) this.chargeOverhearing(node);
   }
 
   /** Aborts the strobe of a node that has gone down. */
   stop(node: number): void {
-    this.finishTrain(node);
-    this.trains.cut(node);
+    this.finishStrobe(node);
+    this.strobes.abort(node);
   }
 
   /** Records an ACK, which reveals a sleeping destination's phase. */
-  learn(node: number, to: number): void {
-    if (this.isNeeded(node, to)) this.predictor.learn(node, to);
+  recordAck(node: number, to: number): void {
+    if (this.isNeeded(node, to)) this.predictor.recordAck(node, to);
   }
 
   /** Records a missing ACK. */
-  miss(node: number, to: number): void {
-    if (this.isNeeded(node, to)) this.predictor.miss(node, to);
+  recordMissedAck(node: number, to: number): void {
+    if (this.isNeeded(node, to)) this.predictor.recordMissedAck(node, to);
   }
 
   /** The destination sleeps again after its ACK; if the strobe continues, it may catch another copy. */
   onAckSent(node: number, transmitter: number): void {
-    const { trains } = this;
+    const { strobes } = this;
     const { air } = this.parts;
-    const edge = trains.targetEdge(transmitter);
-    if (!trains.isActive(transmitter) || edge === NO_EDGE || air.rows.receiver[edge] !== node) return;
-    const afterUs = this.untilCaughtUs(transmitter, edge, lpl.CHECK_US - lpl.ASSESSMENT_US);
-    if (trains.fitsCopy(transmitter, afterUs)) this.scheduleCopy(afterUs, node, transmitter, edge);
+    const edge = strobes.targetEdge(transmitter);
+    if (!strobes.isActive(transmitter) || edge === NO_EDGE || air.rows.receiver[edge] !== node) return;
+    const afterUs = this.untilCaughtUs(transmitter, edge, lpl.CHECK_US - lpl.CCA_ON_US);
+    if (strobes.fitsCopy(transmitter, afterUs)) this.scheduleCopy(afterUs, node, transmitter, edge);
   }
 
   /** After a corrupted copy: returns whether the receiver stays on for the next one. */
-  staysFor(node: number, transmitter: number, outcome: FrameOutcome): boolean {
-    if (!this.trains.isActive(transmitter) || outcome === "sender-died") return false;
-    if (!this.trains.fitsCopy(transmitter, lpl.COPY_GAP_US) || !this.isStillListening(node, lpl.COPY_GAP_US))
+  waitsForNextCopy(node: number, transmitter: number, outcome: FrameOutcome): boolean {
+    if (!this.strobes.isActive(transmitter) || outcome === "sender-died") return false;
+    if (!this.strobes.fitsCopy(transmitter, lpl.COPY_GAP_US) || !this.isStillListening(node, lpl.COPY_GAP_US))
       return false;
-    this.scheduleCopy(lpl.COPY_GAP_US, node, transmitter, this.parts.air.lastEdge(node));
+    this.scheduleCopy(lpl.COPY_GAP_US, node, transmitter, this.parts.air.lastLink(node));
     return true;
   }
 
   private strobeUs(node: number, to: number, copyUs: number): number {
-    const wholeUs = this.intervalUs(node, to) + lpl.STROBE_EXTRA_US;
+    const fullStrobeUs = this.intervalUs(node, to) + lpl.STROBE_EXTRA_US;
     const uncertaintyUs = this.predictor.uncertaintyUs(node, to, 0);
-    if (uncertaintyUs === UNKNOWN) return wholeUs;
+    if (uncertaintyUs === UNKNOWN) return fullStrobeUs;
     // Cover the wake-up's uncertainty on both sides, plus one whole copy for the last receiver.
     const leadUs = this.predictor.leadUs(node, to, uncertaintyUs);
     const spanUs = leadUs + uncertaintyUs + lpl.CHECK_US + 2 * copyUs + lpl.COPY_GAP_US;
-    return to === TO_ALL ? spanUs : Math.min(wholeUs, Math.max(lpl.LOCKED_STROBE_US, spanUs));
+    return to === TO_ALL ? spanUs : Math.min(fullStrobeUs, Math.max(lpl.LOCKED_STROBE_US, spanUs));
   }
 
   /** Schedules the copy that a receiver will catch, or reports a miss. */
@@ -306,7 +306,7 @@ export class Strobing {
     const { air } = this.parts;
     const node = air.rows.receiver[edge];
     const afterUs = this.untilCaughtUs(transmitter, edge, 0);
-    if (this.trains.fitsCopy(transmitter, afterUs) && air.mode[node] !== RADIO_MODE.down)
+    if (this.strobes.fitsCopy(transmitter, afterUs) && air.mode[node] !== RADIO_MODE.down)
       this.scheduleCopy(afterUs, node, transmitter, edge);
     else this.report(node, transmitter, edge, air.mode[node] === RADIO_MODE.down ? "receiver-down" : "not-listening");
   }
@@ -320,46 +320,46 @@ export class Strobing {
     const fromUs = kernel.nowUs + afterUs;
     const node = air.rows.receiver[edge];
     const startUs = air.startUs[transmitter];
-    const copyUs = this.trains.copyUs(transmitter);
+    const copyUs = this.strobes.copyUs(transmitter);
     const periodUs = copyUs + lpl.COPY_GAP_US;
-    let noticedUs = fromUs;
+    let detectedUs = fromUs;
     if (listening.isLpl(node) && !this.parts.isHeld(node)) {
       if (!this.predictor.canWake(edge)) return Number.POSITIVE_INFINITY;
       // A check's second CCA detects a strobe that began after the first.
-      const wakeUs = listening.nextWakeUs(node, fromUs - lpl.CHECK_US + lpl.ASSESSMENT_US);
+      const wakeUs = listening.nextWakeUs(node, fromUs - lpl.CHECK_US + lpl.CCA_ON_US);
       const intoPeriodUs = (wakeUs - startUs) % periodUs;
-      const isFirstInGap = wakeUs < startUs || (intoPeriodUs >= copyUs && intoPeriodUs + lpl.ASSESSMENT_US <= periodUs);
-      noticedUs = wakeUs + (isFirstInGap ? lpl.CHECK_US : lpl.ASSESSMENT_US);
+      const isFirstInGap = wakeUs < startUs || (intoPeriodUs >= copyUs && intoPeriodUs + lpl.CCA_ON_US <= periodUs);
+      detectedUs = wakeUs + (isFirstInGap ? lpl.CHECK_US : lpl.CCA_ON_US);
     } else if (listening.isDutyCycled(node) && !listening.isLpl(node)) return Number.POSITIVE_INFINITY;
-    return startUs + Math.ceil((noticedUs - startUs) / periodUs) * periodUs - kernel.nowUs;
+    return startUs + Math.ceil((detectedUs - startUs) / periodUs) * periodUs - kernel.nowUs;
   }
 
   /** Wakes a receiver at the start of its scheduled copy and tries to lock on. */
   private catchCopy(node: number, transmitter: number, copy: number): void {
-    const { trains } = this;
+    const { strobes } = this;
     const { air, kernel, listener, account } = this.parts;
-    if (!this.isFromCurrentStrobe(transmitter, copy) || !trains.isActive(transmitter)) return;
+    if (!this.isFromCurrentStrobe(transmitter, copy) || !strobes.isActive(transmitter)) return;
     const edge = air.rows.start[transmitter] + (copy >>> SERIAL_BITS);
     if (air.mode[node] === RADIO_MODE.asleep) {
       air.mode[node] = RADIO_MODE.listening;
       account.book(node, this.sinceWakeUs(node, 0));
       listener.radioState(node, "listen");
     }
-    const copyUs = trains.copyUs(transmitter);
-    if (trains.sendsNow(transmitter) && air.catchCopy(transmitter, edge)) {
+    const copyUs = strobes.copyUs(transmitter);
+    if (strobes.sendsNow(transmitter) && air.catchCopy(transmitter, edge)) {
       kernel.after(copyUs, node, this.caughtKind, transmitter, copy);
       // The gap after this copy may bring an ACK.
-      if (edge === trains.targetEdge(transmitter))
-        kernel.after(copyUs, transmitter, this.enterGapKind, trains.serial(transmitter));
+      if (edge === strobes.targetEdge(transmitter))
+        kernel.after(copyUs, transmitter, this.enterGapKind, strobes.serial(transmitter));
       return;
     }
     const retryUs = copyUs + lpl.COPY_GAP_US;
-    if (trains.fitsCopy(transmitter, retryUs) && this.isStillListening(node, retryUs)) {
+    if (strobes.fitsCopy(transmitter, retryUs) && this.isStillListening(node, retryUs)) {
       kernel.after(retryUs, node, this.catchKind, transmitter, copy);
       return;
     }
     this.report(node, transmitter, edge, air.missReason(node, true));
-    this.parts.rest(node);
+    this.parts.sleepIfIdle(node);
   }
 
   private endCopy(node: number, transmitter: number, copy: number): void {
@@ -369,13 +369,13 @@ export class Strobing {
 
   private scheduleCopy(delayUs: number, node: number, transmitter: number, edge: number): void {
     const { kernel, air } = this.parts;
-    const place = edge - air.rows.start[transmitter];
-    const copy = (place << SERIAL_BITS) | (this.trains.serial(transmitter) & SERIAL_MASK);
+    const index = edge - air.rows.start[transmitter];
+    const copy = (index << SERIAL_BITS) | (this.strobes.serial(transmitter) & SERIAL_MASK);
     kernel.after(delayUs, node, this.catchKind, transmitter, copy);
   }
 
   private isFromCurrentStrobe(transmitter: number, copy: number): boolean {
-    return ((this.trains.serial(transmitter) ^ copy) & SERIAL_MASK) === 0;
+    return ((this.strobes.serial(transmitter) ^ copy) & SERIAL_MASK) === 0;
   }
 
   /** Time since an LPL node's last wake-up, as of `afterUs` from now. */
@@ -390,17 +390,17 @@ export class Strobing {
   private report(node: number, transmitter: number, edge: number, outcome: FrameOutcome): void {
     const { air, listener } = this.parts;
     const isAddressed = air.destination[transmitter] === node;
-    const isInReach = air.rows.power[edge] >= air.reach.withinUnits(air.frameBytes[transmitter]);
+    const isInReach = air.rows.power[edge] >= air.thresholds.inRangeUnits(air.frameBytes[transmitter]);
     if (isAddressed || isInReach) listener.outcomeAt(node, transmitter, outcome);
   }
 
   /** Charges neighbours that woke for another node's strobe with the time to read one copy. */
-  private bookOverhearing(transmitter: number): void {
+  private chargeOverhearing(transmitter: number): void {
     const { air, listening, account, kernel } = this.parts;
     const { rows } = air;
     const sinceStartUs = kernel.nowUs - air.startUs[transmitter];
-    const copyUs = this.trains.copyUs(transmitter);
-    const targetEdge = this.trains.targetEdge(transmitter);
+    const copyUs = this.strobes.copyUs(transmitter);
+    const targetEdge = this.strobes.targetEdge(transmitter);
     for (let edge = rows.start[transmitter]; edge < rows.split[transmitter]; edge++) {
       const node = rows.receiver[edge];
       if (edge === targetEdge || !listening.isLpl(node) || air.mode[node] !== RADIO_MODE.asleep) continue;
@@ -415,25 +415,25 @@ export class Strobing {
 
   /** Resumes an unfinished strobe after the sender's reception ends. */
   resume(node: number): void {
-    if (this.trains.release(node) && this.parts.air.mode[node] === RADIO_MODE.listening)
+    if (this.strobes.release(node) && this.parts.air.mode[node] === RADIO_MODE.listening)
       this.parts.air.mode[node] = RADIO_MODE.transmitting;
   }
 
   private enterGap(node: number, serial: number): void {
-    const { trains } = this;
+    const { strobes } = this;
     const { air, kernel } = this.parts;
-    if (trains.serial(node) !== serial || !trains.isActive(node) || trains.leftUs(node) <= 0) return;
+    if (strobes.serial(node) !== serial || !strobes.isActive(node) || strobes.leftUs(node) <= 0) return;
     air.mode[node] = RADIO_MODE.listening;
-    air.deafen(node, TURNAROUND_US);
+    air.startTurnaround(node, TURNAROUND_US);
     // Latest turnaround for the next copy; an ACK would have begun by then.
     kernel.after(COPY_GAP_US - TURNAROUND_US, node, this.leaveGapKind, serial);
   }
 
   private leaveGap(node: number, serial: number): void {
-    const { trains } = this;
+    const { strobes } = this;
     const { air } = this.parts;
-    if (trains.serial(node) !== serial || !trains.isActive(node)) return;
+    if (strobes.serial(node) !== serial || !strobes.isActive(node)) return;
     if (air.mode[node] === RADIO_MODE.listening) air.mode[node] = RADIO_MODE.transmitting;
-    else trains.hold(node);
+    else strobes.hold(node);
   }
 }

@@ -10,67 +10,67 @@
 import { TO_ALL } from "../../net/air/channel-types.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
 import { findLink } from "../../net/air/power-rows.ts";
-import { MISSES_MAX, MISSING_MAX_US } from "./lpl-timing.ts";
+import { NO_ACKS_MAX, NO_ACKS_MAX_US } from "./lpl-timing.ts";
 import { MIN_BACKOFF_EXPONENT, UNIT_BACKOFF_US } from "./standard.ts";
 import type { WakeSchedule } from "./wake-schedule.ts";
 
 // Per link: time of the last ACK, and misses since. Most nodes send only to their parent, so the first receiver is stored in an array and
 // any others in a map.
 
-const NOBODY = -1;
+const NO_NODE = -1;
 
 export class AckHistory {
   private readonly clock: { readonly nowUs: number };
-  private readonly first: Int32Array;
-  private readonly firstUs: Float64Array;
+  private readonly firstReceiver: Int32Array;
+  private readonly firstAckUs: Float64Array;
   private readonly nodes: number;
   /** Keyed by transmitter · nodes + receiver. */
-  private readonly further = new Map<number, number>();
+  private readonly otherAcksUs = new Map<number, number>();
   /** Missed ACKs since the last contact, keyed as above. Sparse. */
   private readonly misses = new Map<number, { count: number; readonly sinceUs: number }>();
 
   constructor(nodes: number, clock: { readonly nowUs: number }) {
     this.clock = clock;
     this.nodes = nodes;
-    this.first = new Int32Array(nodes).fill(NOBODY);
-    this.firstUs = new Float64Array(nodes);
+    this.firstReceiver = new Int32Array(nodes).fill(NO_NODE);
+    this.firstAckUs = new Float64Array(nodes);
   }
 
   /** Time since the last ACK; `undefined` if there was none or it has expired. */
-  agoUs(transmitter: number, receiver: number): number | undefined {
+  sinceAckUs(transmitter: number, receiver: number): number | undefined {
     const { nowUs } = this.clock;
-    if (this.first[transmitter] === receiver) return nowUs - this.firstUs[transmitter];
-    const lastUs = this.further.get(transmitter * this.nodes + receiver);
+    if (this.firstReceiver[transmitter] === receiver) return nowUs - this.firstAckUs[transmitter];
+    const lastUs = this.otherAcksUs.get(transmitter * this.nodes + receiver);
     return lastUs === undefined ? undefined : nowUs - lastUs;
   }
 
   note(transmitter: number, receiver: number): void {
-    const { first } = this;
+    const { firstReceiver: first } = this;
     if (this.misses.size > 0) this.misses.delete(transmitter * this.nodes + receiver);
     const { nowUs } = this.clock;
-    if (first[transmitter] === NOBODY) {
+    if (first[transmitter] === NO_NODE) {
       first[transmitter] = receiver;
-      this.further.delete(transmitter * this.nodes + receiver);
+      this.otherAcksUs.delete(transmitter * this.nodes + receiver);
     }
-    if (first[transmitter] === receiver) this.firstUs[transmitter] = nowUs;
-    else this.further.set(transmitter * this.nodes + receiver, nowUs);
+    if (first[transmitter] === receiver) this.firstAckUs[transmitter] = nowUs;
+    else this.otherAcksUs.set(transmitter * this.nodes + receiver, nowUs);
   }
 
   /** Forgets the contact after too many misses, or after missing for too long. */
   recordMiss(transmitter: number, receiver: number): void {
-    if (this.agoUs(transmitter, receiver) === undefined) return;
+    if (this.sinceAckUs(transmitter, receiver) === undefined) return;
     const pair = transmitter * this.nodes + receiver;
     const { nowUs } = this.clock;
     const misses = this.misses.get(pair) ?? { count: 0, sinceUs: nowUs };
     misses.count++;
     this.misses.set(pair, misses);
-    if (misses.count >= MISSES_MAX || nowUs - misses.sinceUs >= MISSING_MAX_US) this.forget(transmitter, receiver);
+    if (misses.count >= NO_ACKS_MAX || nowUs - misses.sinceUs >= NO_ACKS_MAX_US) this.forget(transmitter, receiver);
   }
 
   private forget(transmitter: number, receiver: number): void {
     this.misses.delete(transmitter * this.nodes + receiver);
-    if (this.first[transmitter] === receiver) this.first[transmitter] = NOBODY;
-    else this.further.delete(transmitter * this.nodes + receiver);
+    if (this.firstReceiver[transmitter] === receiver) this.firstReceiver[transmitter] = NO_NODE;
+    else this.otherAcksUs.delete(transmitter * this.nodes + receiver);
   }
 }
 
@@ -100,7 +100,7 @@ export class WakePredictor {
   /** Per transmitter: index into the few distinct neighbourhoods, one per mix of policies. */
   private readonly neighbourhoodIndex: Int32Array;
   private readonly neighbourhoods: LplNeighbourhood[] = [];
-  private readonly contacts: AckHistory;
+  private readonly acks: AckHistory;
   /** Links that missed an ACK within the declared guard time. */
   private readonly distrusted = new Set<number>();
 
@@ -110,7 +110,7 @@ export class WakePredictor {
     this.rows = rows;
     this.listening = listening;
     this.ccaUnits = ccaUnits;
-    this.contacts = new AckHistory(rows.nodes, clock);
+    this.acks = new AckHistory(rows.nodes, clock);
     this.neighbourhoodIndex = this.indexNeighbourhoods();
   }
 
@@ -129,7 +129,7 @@ export class WakePredictor {
   untilWakeUs(node: number, to: number, afterUs: number): number {
     const { nowUs } = this.clock;
     const fromUs = nowUs + afterUs;
-    if (this.declaredGuardUs(node, to) !== undefined) return this.listening.nextBeatUs(node, fromUs) - nowUs;
+    if (this.declaredGuardUs(node, to) !== undefined) return this.listening.nextCheckUs(node, fromUs) - nowUs;
     if (to !== TO_ALL && this.phaseOf(to) !== "locked") return this.listening.nextWakeUs(to, fromUs) - nowUs;
     const intervalUs = this.intervalUs(node, to);
     return Math.ceil(fromUs / intervalUs) * intervalUs - nowUs;
@@ -145,8 +145,8 @@ export class WakePredictor {
 
   /** Uncertainty, on each side, of the wake-up expected in `afterUs`, or {@link UNKNOWN}. */
   uncertaintyUs(node: number, to: number, afterUs: number): number {
-    const promiseUs = this.declaredGuardUs(node, to);
-    if (promiseUs !== undefined) return promiseUs;
+    const declaredUs = this.declaredGuardUs(node, to);
+    if (declaredUs !== undefined) return declaredUs;
     if (to === TO_ALL) {
       const { isLocked, guardUs } = this.neighbourhood(node);
       return isLocked ? guardUs : UNKNOWN;
@@ -154,21 +154,21 @@ export class WakePredictor {
     const policy = this.listening.policies[to];
     if (policy.kind !== "lpl") return UNKNOWN;
     if (policy.phase === "locked") return policy.guardUs;
-    const agoUs = this.contacts.agoUs(node, to);
-    if (agoUs === undefined || this.hasMoved(to, agoUs)) return UNKNOWN;
+    const agoUs = this.acks.sinceAckUs(node, to);
+    if (agoUs === undefined || this.phaseChanged(to, agoUs)) return UNKNOWN;
     const driftUs = Math.ceil((2 * policy.clockTolerancePpm * (agoUs + afterUs)) / MILLION);
     return 2 * driftUs > policy.intervalUs ? UNKNOWN : driftUs;
   }
 
   /** Records an acknowledged strobe. */
-  learn(node: number, to: number): void {
-    this.contacts.note(node, to);
+  recordAck(node: number, to: number): void {
+    this.acks.note(node, to);
     if (this.distrusted.size > 0) this.distrusted.delete(findLink(this.rows, node, to));
   }
 
   /** Records a missing ACK: distrusts the declared guard, and counts towards forgetting the phase. */
-  miss(node: number, to: number): void {
-    this.contacts.recordMiss(node, to);
+  recordMissedAck(node: number, to: number): void {
+    this.acks.recordMiss(node, to);
     if (this.listening.checkIntervalUs !== undefined) this.distrusted.add(findLink(this.rows, node, to));
   }
 
@@ -178,13 +178,13 @@ export class WakePredictor {
   }
 
   /** Whether a node's phase has changed in the last `agoUs`. */
-  private hasMoved(node: number, agoUs: number): boolean {
-    return this.listening.hasMovedSince(node, this.clock.nowUs - agoUs);
+  private phaseChanged(node: number, agoUs: number): boolean {
+    return this.listening.phaseChangedSince(node, this.clock.nowUs - agoUs);
   }
 
   /** Maximum offset of the receivers' checks from the sender's own, as declared by its protocol. */
   private declaredGuardUs(node: number, to: number): number | undefined {
-    const guardUs = this.listening.promisedGuardUs(node);
+    const guardUs = this.listening.declaredGuardUs(node);
     if (guardUs === undefined || 2 * guardUs > this.listening.checkIntervalUs!) return undefined;
     if (to === TO_ALL) return this.neighbourhood(node).isSteered ? guardUs : undefined;
     if (this.phaseOf(to) !== "steered" || this.distrusted.has(findLink(this.rows, node, to))) return undefined;
@@ -197,13 +197,13 @@ export class WakePredictor {
 
   private indexNeighbourhoods(): Int32Array {
     const { rows, listening, neighbourhoods } = this;
-    const known = new Map<string, number>();
+    const indexByKey = new Map<string, number>();
     return Int32Array.from({ length: rows.nodes }, (_, node) => {
-      const audience = listening.hasLplNodes ? this.summariseNeighbours(node) : NO_LPL_NEIGHBOURS;
-      const kind = Object.values(audience).join();
-      const number = known.get(kind) ?? neighbourhoods.push(audience) - 1;
-      known.set(kind, number);
-      return number;
+      const summary = listening.hasLplNodes ? this.summariseNeighbours(node) : NO_LPL_NEIGHBOURS;
+      const key = Object.values(summary).join();
+      const index = indexByKey.get(key) ?? neighbourhoods.push(summary) - 1;
+      indexByKey.set(key, index);
+      return index;
     });
   }
 

@@ -55,7 +55,7 @@ interface SteeredSchedules {
   readonly phaseUs: Float64Array;
   readonly guardUs: Float64Array;
   /** When each node last changed its phase. */
-  readonly movedUs: Float64Array;
+  readonly changedUs: Float64Array;
 }
 
 export class WakeSchedule {
@@ -67,7 +67,7 @@ export class WakeSchedule {
   private readonly policyCode: Uint8Array;
   /** Check interval: one number if common to all, else per node. */
   private readonly intervalUs: number | Float64Array;
-  private readonly rhythms: SteeredSchedules | undefined;
+  private readonly steered: SteeredSchedules | undefined;
 
   /**
    * @param keys each node's "listening-phase" key
@@ -86,13 +86,13 @@ export class WakeSchedule {
       const rangeUs = policy.phase === "locked" ? policy.spreadUs + 1 : policy.intervalUs;
       this.phaseUs[node] = uniformBelow(keys.at(node), 0, rangeUs);
     });
-    this.rhythms = createSteeredSchedules(policies, clockDriftPpm);
-    this.intervalUs = checkIntervals(policies, this.rhythms);
+    this.steered = createSteeredSchedules(policies, clockDriftPpm);
+    this.intervalUs = checkIntervals(policies, this.steered);
   }
 
   /** Check interval of steered nodes, in local time; `undefined` if there are none. */
   get checkIntervalUs(): number | undefined {
-    return this.rhythms?.checkIntervalUs;
+    return this.steered?.checkIntervalUs;
   }
 
   /**
@@ -101,32 +101,32 @@ export class WakeSchedule {
    * @param guardUs declared maximum offset of its neighbours' checks
    */
   keepRhythm(node: number, beatUs: number, guardUs: number | undefined, nowUs: number): void {
-    const { rhythms } = this;
-    if (rhythms === undefined) return;
-    const interval = rhythms.intervalUs[node];
+    const { steered } = this;
+    if (steered === undefined) return;
+    const interval = steered.intervalUs[node];
     const phaseUs = beatUs - Math.floor(beatUs / interval) * interval;
-    rhythms.phaseUs[node] = phaseUs;
-    rhythms.guardUs[node] = guardUs === undefined ? NO_GUARD : Math.ceil(guardUs);
+    steered.phaseUs[node] = phaseUs;
+    steered.guardUs[node] = guardUs === undefined ? NO_GUARD : Math.ceil(guardUs);
     const policy = this.policies[node];
     if (policy.kind !== "lpl" || policy.phase !== "steered") return;
     this.phaseUs[node] = phaseUs;
-    rhythms.movedUs[node] = nowUs;
+    steered.changedUs[node] = nowUs;
   }
 
   /** Declared maximum offset between a node's checks and its neighbours', if any. */
-  promisedGuardUs(node: number): number | undefined {
-    const guardUs = this.rhythms?.guardUs[node] ?? NO_GUARD;
+  declaredGuardUs(node: number): number | undefined {
+    const guardUs = this.steered?.guardUs[node] ?? NO_GUARD;
     return guardUs === NO_GUARD ? undefined : guardUs;
   }
 
   /** Whether a node's phase has changed since `sinceUs`. */
-  hasMovedSince(node: number, sinceUs: number): boolean {
-    return (this.rhythms?.movedUs[node] ?? -1) >= sinceUs;
+  phaseChangedSince(node: number, sinceUs: number): boolean {
+    return (this.steered?.changedUs[node] ?? -1) >= sinceUs;
   }
 
   /** The first check of a node's steered schedule at or after `fromUs`. */
-  nextBeatUs(node: number, fromUs: number): number {
-    return nextPeriodicUs(this.rhythms!.intervalUs[node], this.rhythms!.phaseUs[node], fromUs);
+  nextCheckUs(node: number, fromUs: number): number {
+    return nextPeriodicUs(this.steered!.intervalUs[node], this.steered!.phaseUs[node], fromUs);
   }
 
   /** The longest check interval of any node; 0 if none checks. */
@@ -189,14 +189,14 @@ function nextPeriodicUs(interval: number, phase: number, fromUs: number): number
 /** Nominal intervals, or local-clock intervals for steered nodes. */
 function checkIntervals(
   policies: readonly ListeningPolicy[],
-  rhythms: SteeredSchedules | undefined,
+  steered: SteeredSchedules | undefined,
 ): number | Float64Array {
   const intervalUs = Float64Array.from(policies, (policy, node) => {
     if (policy.kind !== "lpl") return 0;
-    return policy.phase === "steered" ? rhythms!.intervalUs[node] : policy.intervalUs;
+    return policy.phase === "steered" ? steered!.intervalUs[node] : policy.intervalUs;
   });
-  const one = intervalUs.reduce((most, each) => Math.max(most, each), 0);
-  return intervalUs.every((each) => each === 0 || each === one) ? one : intervalUs;
+  const maxUs = intervalUs.reduce((most, each) => Math.max(most, each), 0);
+  return intervalUs.every((each) => each === 0 || each === maxUs) ? maxUs : intervalUs;
 }
 
 /** @throws RangeError if steered intervals differ, which scenario validation should have rejected */
@@ -218,6 +218,6 @@ function createSteeredSchedules(
     ),
     phaseUs: new Float64Array(count),
     guardUs: new Float64Array(count).fill(NO_GUARD),
-    movedUs: new Float64Array(count).fill(-1),
+    changedUs: new Float64Array(count).fill(-1),
   };
 }

@@ -4,12 +4,12 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import { type Board, boardRadio } from "../../../models/board/board.ts";
 
 /** A channel check is two clear-channel assessments (A. Dunkels, SICS T2011:13). */
-const ASSESSMENTS = 2;
+const CCAS_PER_CHECK = 2;
 
 /** Receiver on-time of an idle channel check. */
 export function checkOnUs(board: Board): number {
   const { rampUpUs, assessmentUs } = boardRadio(board, "ieee802154");
-  return ASSESSMENTS * (rampUpUs + assessmentUs);
+  return CCAS_PER_CHECK * (rampUpUs + assessmentUs);
 }
 
 /** Charge of an idle channel check, above sleep: crystal start-up, the CCAs, the pause between them with the crystal on, and CPU time. */
@@ -17,7 +17,7 @@ export function checkC(board: Board, pauseUs: number, receiverOnUs: number = che
   const { sleepA, cpuA } = board;
   const { crystalA, receiveA, crystalStartUs, assessmentWorkUs } = boardRadio(board, "ieee802154");
   const crystalUs = crystalStartUs + pauseUs;
-  const workUs = ASSESSMENTS * assessmentWorkUs;
+  const workUs = CCAS_PER_CHECK * assessmentWorkUs;
   return (crystalUs * (crystalA - sleepA) + receiverOnUs * (receiveA - sleepA) + workUs * (cpuA - sleepA)) / US_PER_S;
 }
 

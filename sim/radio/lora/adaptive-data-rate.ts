@@ -23,7 +23,7 @@ export class AdrState {
   private readonly dataRates: DataRates;
   private readonly range: RateRange;
   private readonly ledger: Pick<EnergyLedger, "setPowerBelowFull">;
-  private readonly factors: Uint8Array;
+  private readonly spreadingFactors: Uint8Array;
   private readonly powers: Uint8Array;
   /** Per node: spreading factor of its last frame. */
   private readonly lastFactor: Uint8Array;
@@ -43,7 +43,7 @@ export class AdrState {
     const { slowest, fastest, weakestPower, joinShares } = range;
     this.range = range;
     this.ledger = ledger;
-    this.factors = factors.slice();
+    this.spreadingFactors = factors.slice();
     this.lastFactor = factors.slice();
     this.powers = new Uint8Array(factors.length);
     this.isJoining = new Uint8Array(factors.length);
@@ -71,7 +71,7 @@ export class AdrState {
 
   private set(node: number, dataRate: number, power: number, isToJoin: boolean): void {
     const { slowest, fastest, weakestPower } = this.range;
-    this.factors[node] = Math.max(fastest, slowest - dataRate);
+    this.spreadingFactors[node] = Math.max(fastest, slowest - dataRate);
     this.powers[node] = Math.min(weakestPower, power);
     this.isJoining[node] = isToJoin ? 1 : 0;
     if (!isToJoin) this.commandedRates[node] = Math.max(this.commandedRates[node], dataRate);
@@ -80,26 +80,26 @@ export class AdrState {
   /** The node's spreading factor, or the slowest one that fits the frame. */
   factorFor(node: number, bytes: number): number {
     const { fastest, longestFrameBytes } = this.range;
-    let factor = this.factors[node];
+    let factor = this.spreadingFactors[node];
     while (factor > fastest && bytes > longestFrameBytes[factor]) factor--;
     return factor;
   }
 
   recordUplink(node: number, spreadingFactor: number, airtimeUs: number): void {
     this.lastFactor[node] = spreadingFactor;
-    this.ledger.setPowerBelowFull(node, this.belowFullDb(node));
+    this.ledger.setPowerBelowFull(node, this.powerReductionDb(node));
     if (this.isJoining[node] === 1) {
       // Only the first join is a one-off cost; rejoins may recur.
       if (this.frames[node] === 0) this.earlierUs[node] += airtimeUs;
       return;
     }
-    if (this.commandedRates[node] > this.sentRates[node]) this.settle(node);
+    if (this.commandedRates[node] > this.sentRates[node]) this.recordNewRate(node);
     this.frames[node]++;
     this.airtimesUs[node] += airtimeUs;
   }
 
   /** Records a new fastest rate. Servers converge in several steps. */
-  private settle(node: number): void {
+  private recordNewRate(node: number): void {
     this.sentRates[node] = this.commandedRates[node];
     this.earlierFrames[node] += this.frames[node];
     this.earlierUs[node] += this.airtimesUs[node];
@@ -114,12 +114,12 @@ export class AdrState {
   }
 
   /** Transmit power reduction. */
-  belowFullDb(node: number): number {
+  powerReductionDb(node: number): number {
     return this.powers[node] * POWER_STEP_DB;
   }
 
   /** Transmit power as a fraction of the maximum. */
-  strength(node: number): number {
-    return fromDecibel(-this.belowFullDb(node));
+  powerFraction(node: number): number {
+    return fromDecibel(-this.powerReductionDb(node));
   }
 }

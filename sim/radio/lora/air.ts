@@ -14,7 +14,7 @@ import { findLink, findLinkInRange, longestRow } from "../../net/air/power-rows.
 import { frameOutcomeIndex, RECEIVED } from "../../net/frame-outcome.ts";
 import type { CaptureRule } from "./capture.ts";
 import { captureRatioDb, LOCKING_SYMBOLS } from "./capture.ts";
-import { chanceInNoise, DEMODULATION_WIDTH_DB, demodulationThresholdDb } from "./demodulation.ts";
+import { DEMODULATION_WIDTH_DB, demodulationThresholdDb, successProbability } from "./demodulation.ts";
 import { SPREADING_FACTORS, symbolUs } from "./modulation.ts";
 import type { Mode } from "./receivers.ts";
 import { LoraReceivers, MODE } from "./receivers.ts";
@@ -107,28 +107,28 @@ class Interference {
   }
 
   /** Fills {@link isLost} for all locked receivers, in the order of the frame's links. */
-  evaluate(flight: LoraTransmission, known: readonly LoraTransmission[]): void {
+  evaluate(tx: LoraTransmission, active: readonly LoraTransmission[]): void {
     const { isLost, others, weights } = this;
-    isLost.fill(0, 0, flight.locked);
+    isLost.fill(0, 0, tx.lockedCount);
     let count = 0;
     let factors = 0;
-    for (let i = 0; i < known.length; i++) {
-      const weight = this.weight(flight, known[i]);
+    for (let i = 0; i < active.length; i++) {
+      const weight = this.weight(tx, active[i]);
       if (weight === 0) continue;
-      others[count] = known[i];
+      others[count] = active[i];
       weights[count++] = weight;
-      factors |= 1 << known[i].spreadingFactor;
+      factors |= 1 << active[i].spreadingFactor;
     }
     for (let factor = FIRST; factor <= LAST; factor++)
-      if ((factors & (1 << factor)) !== 0) this.evaluateFactor(flight, factor, count);
+      if ((factors & (1 << factor)) !== 0) this.evaluateFactor(tx, factor, count);
   }
 
   /** Interference of one spreading factor, from the first `count` of {@link others}. */
-  private evaluateFactor(flight: LoraTransmission, factor: number, count: number): void {
+  private evaluateFactor(tx: LoraTransmission, factor: number, count: number): void {
     const { sums, isLost, others, weights, powers, usesPeakPower } = this;
     const { power } = this.rows;
-    const { links, locked } = flight;
-    const ratio = this.ratios[(flight.spreadingFactor - FIRST) * FACTORS + factor - FIRST] / flight.strength;
+    const { links, lockedCount: locked } = tx;
+    const ratio = this.ratios[(tx.spreadingFactor - FIRST) * FACTORS + factor - FIRST] / tx.strength;
     if (ratio === 0) return;
     sums.fill(0, 0, locked);
     for (let i = 0; i < count; i++) {
@@ -140,14 +140,14 @@ class Interference {
   }
 
   /** The fraction of another frame's power that counts as interference. */
-  private weight(flight: LoraTransmission, other: LoraTransmission): number {
-    if (other === flight || other.channel !== flight.channel) return 0;
-    const fromUs = Math.max(flight.startUs, other.startUs);
-    const toUs = Math.min(flight.endUs, other.endUs);
+  private weight(tx: LoraTransmission, other: LoraTransmission): number {
+    if (other === tx || other.channel !== tx.channel) return 0;
+    const fromUs = Math.max(tx.startUs, other.startUs);
+    const toUs = Math.min(tx.endUs, other.endUs);
     if (toUs <= fromUs) return 0;
-    if (!this.usesPeakPower) return (toUs - fromUs) / (flight.endUs - flight.startUs);
+    if (!this.usesPeakPower) return (toUs - fromUs) / (tx.endUs - tx.startUs);
     // As in LoRaSim, neither frame is lost if the later one keeps enough preamble.
-    const neededUs = other.startUs > flight.startUs ? other.lockUs : flight.lockUs;
+    const neededUs = other.startUs > tx.startUs ? other.lockUs : tx.lockUs;
     return this.sparesPreamble && toUs <= neededUs ? 0 : 1;
   }
 }
@@ -158,7 +158,7 @@ const BELOW_SENSITIVITY = frameOutcomeIndex("below-sensitivity");
 const COLLISION = frameOutcomeIndex("collision");
 
 /** A receiver is in range if its success probability exceeds this. */
-const WITHIN_REACH = 0.5;
+const IN_RANGE_PROBABILITY = 0.5;
 
 export interface LoraAirOptions
   extends Pick<LoraSpec, "rows" | "modulation" | "capture" | "demodulators" | "isDevice"> {
@@ -172,14 +172,14 @@ export interface LoraAirOptions
 export interface LoraAirListener {
   /** Outcomes at the first `count` receivers. The arrays are reused and must not be kept. */
   outcomes(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void;
-  arrived(receiver: number, flight: LoraTransmission): void;
+  arrived(receiver: number, tx: LoraTransmission): void;
   /** A receiver's lock has ended. */
   released(receiver: number): void;
   /**
    * A transmission has ended and its outcomes are reported.
    * @param isWhole false if the sender went down mid-frame
    */
-  ended(flight: LoraTransmission, isWhole: boolean): void;
+  ended(tx: LoraTransmission, isWhole: boolean): void;
 }
 
 export class LoraAir {
@@ -187,10 +187,10 @@ export class LoraAir {
   readonly receivers: LoraReceivers;
   private readonly options: LoraAirOptions;
   private readonly listener: LoraAirListener;
-  private readonly flights = new LoraTransmissionPool();
+  private readonly pool = new LoraTransmissionPool();
   private readonly powers: LinkPowers;
   private readonly interference: Interference;
-  private readonly longest: number;
+  private readonly maxLinks: number;
   /** Per node: the current transmission. */
   private readonly transmitting: (LoraTransmission | undefined)[];
   /** Linear SNR by spreading factor for 0 %, 50 % and 100 % success. */
@@ -214,22 +214,22 @@ export class LoraAir {
     this.rows = rows;
     this.frameErrorKeys = options.frameErrorKeys;
     this.receivers = new LoraReceivers(nodes, kernel, options.modulation.spreadingFactor);
-    this.longest = longestRow(rows);
+    this.maxLinks = longestRow(rows);
     this.powers = new LinkPowers(rows);
-    this.interference = new Interference(rows, this.powers, options.capture, this.longest);
+    this.interference = new Interference(rows, this.powers, options.capture, this.maxLinks);
     this.transmitting = new Array<LoraTransmission | undefined>(nodes).fill(undefined);
     this.minSnr = snrThresholds(-DEMODULATION_WIDTH_DB);
-    this.halfSuccessSnr = snrThresholds(-DEMODULATION_WIDTH_DB * (1 - WITHIN_REACH));
+    this.halfSuccessSnr = snrThresholds(-DEMODULATION_WIDTH_DB * (1 - IN_RANGE_PROBABILITY));
     this.certainSnr = snrThresholds(0);
-    this.reportNodes = new Int32Array(this.longest);
-    this.reportOutcomes = new Int32Array(this.longest);
-    this.deliveredNodes = new Int32Array(this.longest);
-    this.lockKind = kernel.register("receivers lock", (node, life) => {
-      const flight = this.transmitting[node];
-      if (flight !== undefined && this.receivers.epoch[node] === life) this.lock(flight);
+    this.reportNodes = new Int32Array(this.maxLinks);
+    this.reportOutcomes = new Int32Array(this.maxLinks);
+    this.deliveredNodes = new Int32Array(this.maxLinks);
+    this.lockKind = kernel.register("receivers lock", (node, epoch) => {
+      const tx = this.transmitting[node];
+      if (tx !== undefined && this.receivers.epoch[node] === epoch) this.lock(tx);
     });
-    this.endKind = kernel.register("transmission ends", (node, life) => {
-      if (this.transmitting[node] !== undefined && this.receivers.epoch[node] === life) this.end(node, true);
+    this.endKind = kernel.register("transmission ends", (node, epoch) => {
+      if (this.transmitting[node] !== undefined && this.receivers.epoch[node] === epoch) this.end(node, true);
     });
   }
 
@@ -242,26 +242,26 @@ export class LoraAir {
    * Starts a transmission, aborting any reception.
    * @param frame frame index, passed to the listener
    */
-  begin(transmitter: number, to: number, frame: number, airtimeUs: number, sending: LoraTxParameters): void {
+  begin(transmitter: number, to: number, frame: number, airtimeUs: number, params: LoraTxParameters): void {
     const { kernel, modulation } = this.options;
     const { receivers } = this;
     receivers.setMode(transmitter, MODE.transmitting);
-    const { spreadingFactor, bandwidthHz } = sending;
-    const flight = this.flights.take(this.longest);
+    const { spreadingFactor, bandwidthHz } = params;
+    const tx = this.pool.allocate(this.maxLinks);
     const spareSymbols = Math.max(0, modulation.preambleSymbols - LOCKING_SYMBOLS);
     const lockAfterUs = spareSymbols * symbolUs({ ...modulation, spreadingFactor, bandwidthHz });
-    flight.transmitter = transmitter;
-    flight.to = to;
-    flight.frame = frame;
-    flight.spreadingFactor = spreadingFactor;
-    flight.bandwidthHz = bandwidthHz;
-    flight.channel = sending.channel;
-    flight.isDownlink = sending.isDownlink;
-    flight.strength = sending.strength ?? 1;
-    flight.startUs = kernel.nowUs;
-    flight.lockUs = kernel.nowUs + lockAfterUs;
-    flight.endUs = kernel.nowUs + airtimeUs;
-    this.transmitting[transmitter] = flight;
+    tx.transmitter = transmitter;
+    tx.to = to;
+    tx.frame = frame;
+    tx.spreadingFactor = spreadingFactor;
+    tx.bandwidthHz = bandwidthHz;
+    tx.channel = params.channel;
+    tx.isDownlink = params.isDownlink;
+    tx.strength = params.strength ?? 1;
+    tx.startUs = kernel.nowUs;
+    tx.lockUs = kernel.nowUs + lockAfterUs;
+    tx.endUs = kernel.nowUs + airtimeUs;
+    this.transmitting[transmitter] = tx;
     kernel.after(lockAfterUs, transmitter, this.lockKind, receivers.epoch[transmitter]);
     kernel.after(airtimeUs, transmitter, this.endKind, receivers.epoch[transmitter]);
   }
@@ -277,53 +277,53 @@ export class LoraAir {
    * @param isPreambleOnly detect frames only up to their lock time
    */
   detects(node: number, detectionUs: number, isPreambleOnly = false): boolean {
-    const { active: known } = this.flights;
+    const { active } = this.pool;
     const { nowUs } = this.options.kernel;
     const factor = this.receivers.spreadingFactor[node];
     const channel = this.receivers.channel[node];
-    const least = this.minSnr[factor] * this.rows.noise[node];
-    for (let i = known.length - 1; i >= 0; i--) {
-      const flight = known[i];
-      if (flight.isOver || flight.spreadingFactor !== factor || flight.channel !== channel) continue;
-      if (isPreambleOnly && flight.lockUs < nowUs) continue;
-      const power = this.powers.at(flight.transmitter, node) * flight.strength;
-      if (flight.startUs + detectionUs <= nowUs && power >= least) return true;
+    const minPower = this.minSnr[factor] * this.rows.noise[node];
+    for (let i = active.length - 1; i >= 0; i--) {
+      const tx = active[i];
+      if (tx.isOver || tx.spreadingFactor !== factor || tx.channel !== channel) continue;
+      if (isPreambleOnly && tx.lockUs < nowUs) continue;
+      const power = this.powers.at(tx.transmitter, node) * tx.strength;
+      if (tx.startUs + detectionUs <= nowUs && power >= minPower) return true;
     }
     return false;
   }
 
   /** Locks all free listeners in range on to the frame, and reports a reason to other intended receivers. */
-  private lock(flight: LoraTransmission): void {
+  private lock(tx: LoraTransmission): void {
     const { receivers, reportNodes, reportOutcomes } = this;
-    const { mode, lockCount: taken, epoch: life } = receivers;
+    const { mode, lockCount, epoch } = receivers;
     const { receiver, power, start, split, noise } = this.rows;
     const { demodulators } = this.options;
-    const { transmitter, to, spreadingFactor, links, epochs: lives } = flight;
-    const noiseRatio = this.noiseFactor(flight);
-    const hopeless = this.minSnr[spreadingFactor] * noiseRatio;
-    const reach = this.halfSuccessSnr[spreadingFactor] * noiseRatio;
+    const { transmitter, to, spreadingFactor, links, epochs } = tx;
+    const noiseRatio = this.noiseFactor(tx);
+    const minSnr = this.minSnr[spreadingFactor] * noiseRatio;
+    const rangeSnr = this.halfSuccessSnr[spreadingFactor] * noiseRatio;
     let locked = 0;
-    let missing = 0;
+    let reportCount = 0;
     for (let link = start[transmitter]; link < split[transmitter]; link++) {
       const node = receiver[link];
-      const isAudible = power[link] >= hopeless * noise[node];
-      if ((!isAudible && node !== to) || !this.canHear(node, flight)) continue;
+      const isAudible = power[link] >= minSnr * noise[node];
+      if ((!isAudible && node !== to) || !this.canHear(node, tx)) continue;
       if (
         isAudible &&
         mode[node] === MODE.listening &&
-        taken[node] < demodulators[node] &&
-        this.isTuned(node, flight)
+        lockCount[node] < demodulators[node] &&
+        this.isTuned(node, tx)
       ) {
         receivers.lock(node);
         links[locked] = link;
-        lives[locked++] = life[node];
-      } else if (to < 0 ? power[link] >= reach * noise[node] : node === to) {
-        reportNodes[missing] = node;
-        reportOutcomes[missing++] = isAudible ? receivers.missReason(node) : BELOW_SENSITIVITY;
+        epochs[locked++] = epoch[node];
+      } else if (to < 0 ? power[link] >= rangeSnr * noise[node] : node === to) {
+        reportNodes[reportCount] = node;
+        reportOutcomes[reportCount++] = isAudible ? receivers.missReason(node) : BELOW_SENSITIVITY;
       }
     }
-    flight.locked = locked;
-    if (missing > 0) this.listener.outcomes(reportNodes, transmitter, reportOutcomes, missing);
+    tx.lockedCount = locked;
+    if (reportCount > 0) this.listener.outcomes(reportNodes, transmitter, reportOutcomes, reportCount);
   }
 
   /** Noise scaling for a frame with a wider bandwidth or reduced power. */
@@ -332,9 +332,9 @@ export class LoraAir {
   }
 
   /** In LoRaWAN, devices receive only gateways and vice versa. */
-  private canHear(node: number, flight: LoraTransmission): boolean {
+  private canHear(node: number, tx: LoraTransmission): boolean {
     const { isDevice } = this.options;
-    return isDevice === undefined || (isDevice[node] === 1) === flight.isDownlink;
+    return isDevice === undefined || (isDevice[node] === 1) === tx.isDownlink;
   }
 
   private isTuned(node: number, { spreadingFactor, channel }: LoraTransmission): boolean {
@@ -345,56 +345,56 @@ export class LoraAir {
 
   private end(transmitter: number, isWhole: boolean): void {
     const { nowUs } = this.options.kernel;
-    const flight = this.transmitting[transmitter]!;
+    const tx = this.transmitting[transmitter]!;
     this.transmitting[transmitter] = undefined;
-    flight.endUs = nowUs;
+    tx.endUs = nowUs;
     this.receivers.mode[transmitter] = MODE.listening;
-    this.receivers.use.add(transmitter, nowUs - flight.startUs, nowUs);
-    if (flight.locked > 0) this.decode(flight, isWhole);
-    flight.isOver = true;
-    this.flights.prune();
-    this.listener.ended(flight, isWhole);
+    this.receivers.utilisation.add(transmitter, nowUs - tx.startUs, nowUs);
+    if (tx.lockedCount > 0) this.decode(tx, isWhole);
+    tx.isOver = true;
+    this.pool.prune();
+    this.listener.ended(tx, isWhole);
   }
 
   /** Determines and reports the outcome at each locked receiver, and delivers the frame. */
-  private decode(flight: LoraTransmission, isWhole: boolean): void {
+  private decode(tx: LoraTransmission, isWhole: boolean): void {
     const { receivers, reportNodes, reportOutcomes, listener } = this;
     const { receiver, power, noise } = this.rows;
-    const { transmitter, to, links, epochs: lives, locked } = flight;
+    const { transmitter, to, links, epochs, lockedCount: locked } = tx;
     // Re-entrant: handling a frame may empty a battery and so end another transmission.
-    const got = this.decodeDepth++ === 0 ? this.deliveredNodes : new Int32Array(locked);
-    const reach = this.halfSuccessSnr[flight.spreadingFactor] * this.noiseFactor(flight);
-    if (isWhole) this.interference.evaluate(flight, this.flights.active);
-    let missing = 0;
-    let arrived = 0;
+    const delivered = this.decodeDepth++ === 0 ? this.deliveredNodes : new Int32Array(locked);
+    const rangeSnr = this.halfSuccessSnr[tx.spreadingFactor] * this.noiseFactor(tx);
+    if (isWhole) this.interference.evaluate(tx, this.pool.active);
+    let reportCount = 0;
+    let deliveredCount = 0;
     for (let i = 0; i < locked; i++) {
       const node = receiver[links[i]];
-      const isCurrent = receivers.epoch[node] === lives[i];
+      const isCurrent = receivers.epoch[node] === epochs[i];
       if (isCurrent) receivers.release(node);
-      const outcome = isCurrent ? this.outcomeAt(flight, i, isWhole) : receivers.abortReason[node];
-      const isFor = to < 0 || node === to;
-      if (outcome === RECEIVED && isFor) got[arrived++] = node;
-      else if (to < 0 ? power[links[i]] < reach * noise[node] : !isFor) continue;
-      reportNodes[missing] = node;
-      reportOutcomes[missing++] = outcome;
+      const outcome = isCurrent ? this.outcomeAt(tx, i, isWhole) : receivers.abortReason[node];
+      const isAddressed = to < 0 || node === to;
+      if (outcome === RECEIVED && isAddressed) delivered[deliveredCount++] = node;
+      else if (to < 0 ? power[links[i]] < rangeSnr * noise[node] : !isAddressed) continue;
+      reportNodes[reportCount] = node;
+      reportOutcomes[reportCount++] = outcome;
     }
-    listener.outcomes(reportNodes, transmitter, reportOutcomes, missing);
-    for (let i = 0; i < arrived; i++) listener.arrived(got[i], flight);
+    listener.outcomes(reportNodes, transmitter, reportOutcomes, reportCount);
+    for (let i = 0; i < deliveredCount; i++) listener.arrived(delivered[i], tx);
     for (let i = 0; i < locked; i++) listener.released(receiver[links[i]]);
     this.decodeDepth--;
   }
 
-  private outcomeAt(flight: LoraTransmission, place: number, isWhole: boolean): number {
+  private outcomeAt(tx: LoraTransmission, index: number, isWhole: boolean): number {
     if (!isWhole) return SENDER_DIED;
-    const { transmitter, spreadingFactor, links, startUs } = flight;
+    const { transmitter, spreadingFactor, links, startUs } = tx;
     const { receiver, power, noise } = this.rows;
-    const node = receiver[links[place]];
-    const ratio = power[links[place]] / (noise[node] * this.noiseFactor(flight));
+    const node = receiver[links[index]];
+    const ratio = power[links[index]] / (noise[node] * this.noiseFactor(tx));
     if (ratio < this.certainSnr[spreadingFactor]) {
       const key = deriveKeyFrom(this.frameErrorKeys.at(transmitter), this.frameErrorKeys.at(node));
-      if (uniform(key, startUs) >= chanceInNoise(toDecibel(ratio), spreadingFactor)) return BELOW_SENSITIVITY;
+      if (uniform(key, startUs) >= successProbability(toDecibel(ratio), spreadingFactor)) return BELOW_SENSITIVITY;
     }
-    if (this.interference.isLost[place] === 1) return COLLISION;
+    if (this.interference.isLost[index] === 1) return COLLISION;
     return this.options.isTaken?.(transmitter, node, startUs) === true ? LINK_LOSS : RECEIVED;
   }
 }

@@ -18,7 +18,7 @@ export interface FrameFormat {
 /** The longest payload, bytes: its length has one byte in the header (SX1276 data sheet, 4.1.1.6). */
 export const MAX_PAYLOAD_BYTES = 255;
 /** Low-data-rate optimisation is mandatory above this symbol time (SX1276 data sheet, 4.1.1.6). */
-const OPTIMISED_FROM_US = 16_000;
+const LDRO_SYMBOL_US = 16_000;
 /** Symbols that follow the programmed preamble: synchronisation word and start of frame. */
 const SYNCHRONISATION_SYMBOLS = 4.25;
 /** At spreading factors 5 and 6 the SX126x add two. */
@@ -55,5 +55,5 @@ export function symbolsOnAir(modulation: Modulation, payloadBytes: number, forma
 
 /** Whether symbols are long enough for clock drift within a frame to matter. */
 export function needsLowDataRateOptimisation(modulation: Modulation): boolean {
-  return symbolUs(modulation) > OPTIMISED_FROM_US;
+  return symbolUs(modulation) > LDRO_SYMBOL_US;
 }

@@ -71,15 +71,15 @@ export const captureRules = {
 } as const satisfies { readonly [name: string]: CaptureRule };
 
 /** No thresholds are published below spreading factor 7; lower ones use those of 7. */
-const LEAST = 7;
+const MIN_TABLE_SF = 7;
 
 /** The minimum SIR at which a frame survives. */
 export function captureRatioDb(rule: CaptureRule, wantedFactor: number, otherFactor: number): number {
-  const place = (spreadingFactor: number) => Math.max(0, spreadingFactor - LEAST);
-  if (wantedFactor !== otherFactor && place(wantedFactor) === place(otherFactor)) {
+  const indexOf = (spreadingFactor: number) => Math.max(0, spreadingFactor - MIN_TABLE_SF);
+  if (wantedFactor !== otherFactor && indexOf(wantedFactor) === indexOf(otherFactor)) {
     return rule.ratiosDb[0][1];
   }
-  return rule.ratiosDb[place(wantedFactor)][place(otherFactor)];
+  return rule.ratiosDb[indexOf(wantedFactor)][indexOf(otherFactor)];
 }
 
 /** Symbols of the preamble that a receiver needs to lock on a frame (M. Bor et al. 2016, 4.2). */

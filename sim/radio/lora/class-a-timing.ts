@@ -25,9 +25,9 @@ export interface DownlinkConfig {
 export const RECEIVE_DELAYS_US = [1_000_000, 2_000_000] as const;
 /** Additional delay of a join accept (RegionCommon.h: JOIN_ACCEPT_DELAY1 and 2). */
 export const JOIN_ACCEPT_EXTRA_US = 4_000_000;
-const LEAST_SYMBOLS = 6;
+const MIN_RX_SYMBOLS = 6;
 const PREAMBLE_SYMBOLS = 8;
-const ERROR_US = 10_000;
+const MAX_RX_ERROR_US = 10_000;
 
 /** A receive window, relative to the start of the downlink. */
 export interface ReceiveWindow {
@@ -37,6 +37,9 @@ export interface ReceiveWindow {
 
 /** The receive window for a symbol duration. */
 export function receiveWindow(symbolUs: number): ReceiveWindow {
-  const lengthUs = Math.max((2 * LEAST_SYMBOLS - PREAMBLE_SYMBOLS) * symbolUs + 2 * ERROR_US, LEAST_SYMBOLS * symbolUs);
+  const lengthUs = Math.max(
+    (2 * MIN_RX_SYMBOLS - PREAMBLE_SYMBOLS) * symbolUs + 2 * MAX_RX_ERROR_US,
+    MIN_RX_SYMBOLS * symbolUs,
+  );
   return { opensAfterUs: Math.floor((PREAMBLE_SYMBOLS / 2) * symbolUs - lengthUs / 2), lengthUs: Math.ceil(lengthUs) };
 }

@@ -27,11 +27,11 @@ export interface LoraConfig {
   readonly channelsHz: readonly number[];
   readonly channelBands: readonly number[];
   /** Permitted duty cycle per band. */
-  readonly shares: readonly number[];
+  readonly dutyCycles: readonly number[];
   readonly dutyRule: DutyRule;
   /** Highest power allowed on all channels. */
-  readonly mostDbm: number;
-  readonly isPatient: boolean;
+  readonly maxDbm: number;
+  readonly waitsForBudget: boolean;
   readonly access: "aloha" | "cad";
   /** LoRaWAN only. */
   readonly downlink: DownlinkConfig | undefined;
@@ -42,7 +42,7 @@ export interface LoraConfig {
   readonly longestFrameBytes: number;
 }
 
-const NO_LIMIT: SubBand = { fromHz: 0, toHz: Number.POSITIVE_INFINITY, share: 1, mostDbm: Number.POSITIVE_INFINITY };
+const NO_LIMIT: SubBand = { fromHz: 0, toHz: Number.POSITIVE_INFINITY, share: 1, maxDbm: Number.POSITIVE_INFINITY };
 const KHZ = 1000;
 /** From this bandwidth on, frequency hopping is not required (47 CFR 15.247 (a)(2)). */
 const WIDE_HZ = 500_000;
@@ -58,8 +58,8 @@ export function resolveLoraConfig(settings: Settings): LoraConfig {
   const region: Region = regions[regionName];
   const preset = findPreset(regionName, settings.preset);
   if (preset === undefined) {
-    const known = Object.keys(presetsByRegion[regionName]).join(", ");
-    throw new RadioError(["preset"], `${settings.preset} in ${regionName}`, `one of ${known}`);
+    const choices = Object.keys(presetsByRegion[regionName]).join(", ");
+    throw new RadioError(["preset"], `${settings.preset} in ${regionName}`, `one of ${choices}`);
   }
   const modulation = resolveModulation(settings, preset);
   const isMesh = preset.network === "mesh";
@@ -80,9 +80,9 @@ export function resolveLoraConfig(settings: Settings): LoraConfig {
   const bands = channelsHz.map((hertz) =>
     name === "none" ? NO_LIMIT : requireBand(region, hertz, modulation, settings),
   );
-  const { secondWindow } = region;
-  const secondBand = name === "none" ? NO_LIMIT : findBand(region, secondWindow.frequencyHz, secondWindow.bandwidthHz)!;
-  const distinct = [...new Set(isMesh ? bands : [...bands, secondBand])];
+  const { secondWindow: rx2 } = region;
+  const rx2Band = name === "none" ? NO_LIMIT : findBand(region, rx2.frequencyHz, rx2.bandwidthHz)!;
+  const distinct = [...new Set(isMesh ? bands : [...bands, rx2Band])];
   const headerBytes = isMesh ? MESH_HEADER_BYTES : LORAWAN_HEADER_BYTES;
   const longestFrameBytes = preset.payloadBytes === undefined ? MAX_PAYLOAD_BYTES : preset.payloadBytes + headerBytes;
   if (!isMesh && name !== "none") checkDwell(region, modulation, longestFrameBytes);
@@ -91,18 +91,18 @@ export function resolveLoraConfig(settings: Settings): LoraConfig {
     modulation,
     channelsHz,
     channelBands: bands.map((band) => distinct.indexOf(band)),
-    shares: distinct.map(({ share }) => share),
-    mostDbm: Math.min(...bands.map(({ mostDbm }) => mostDbm)),
+    dutyCycles: distinct.map(({ share }) => share),
+    maxDbm: Math.min(...bands.map(({ maxDbm }) => maxDbm)),
     dutyRule: settings.dutyCycle ?? (isMesh ? "hour" : "allowance"),
-    isPatient: (settings.overLimit ?? (isMesh ? "drop" : "wait")) === "wait",
+    waitsForBudget: (settings.overLimit ?? (isMesh ? "drop" : "wait")) === "wait",
     access: settings.access ?? (isMesh ? "cad" : "aloha"),
     downlink: isMesh
       ? undefined
       : {
           deviceClass: settings.listening === "always-on" ? "C" : "A",
-          firstBandwidthHz: region.answerBandwidthHz,
+          firstBandwidthHz: region.rx1BandwidthHz,
           joinChannels: region.joinChannels,
-          second: { ...secondWindow, band: distinct.indexOf(secondBand) },
+          second: { ...rx2, band: distinct.indexOf(rx2Band) },
         },
     gatewayDemodulators: isMesh ? 1 : GATEWAY_DEMODULATORS,
     headerBytes,
@@ -113,12 +113,12 @@ export function resolveLoraConfig(settings: Settings): LoraConfig {
 /** Presets respect the dwell time, but overrides may not. */
 function checkDwell({ dwellUs }: Region, modulation: Modulation, frameBytes: number): void {
   if (dwellUs === undefined || modulation.bandwidthHz >= WIDE_HZ) return;
-  const lastsUs = airtimeUs(modulation, frameBytes);
-  if (lastsUs <= dwellUs) return;
+  const durationUs = airtimeUs(modulation, frameBytes);
+  if (durationUs <= dwellUs) return;
   const { spreadingFactor } = modulation;
   throw new RadioError(
     ["spreadingFactor"],
-    `${spreadingFactor}, at which ${frameBytes} bytes last ${Math.round(lastsUs / US_PER_MS)} ms`,
+    `${spreadingFactor}, at which ${frameBytes} bytes last ${Math.round(durationUs / US_PER_MS)} ms`,
     `frames of at most ${dwellUs / US_PER_MS} ms, as the region asks on narrow channels`,
     "take a preset as it is, or write region: none",
   );
@@ -127,8 +127,8 @@ function checkDwell({ dwellUs }: Region, modulation: Modulation, frameBytes: num
 function resolveModulation(settings: Settings, preset: Preset): Modulation {
   const { spreadingFactor, bandwidth, codingRate, preamble } = settings;
   if (bandwidth !== undefined && !BANDWIDTHS_HZ.includes(bandwidth)) {
-    const known = BANDWIDTHS_HZ.map((hertz) => hertz / KHZ).join(", ");
-    throw new RadioError(["bandwidth"], `${bandwidth / KHZ} kHz`, `one of ${known} kHz`);
+    const choices = BANDWIDTHS_HZ.map((hertz) => hertz / KHZ).join(", ");
+    throw new RadioError(["bandwidth"], `${bandwidth / KHZ} kHz`, `one of ${choices} kHz`);
   }
   return {
     spreadingFactor: spreadingFactor ?? preset.spreadingFactor,
@@ -156,11 +156,11 @@ function requireBand(region: Region, hertz: number, { bandwidthHz }: Modulation,
       hint,
     );
   }
-  if (settings.txPower === undefined || settings.txPower <= band.mostDbm) return band;
+  if (settings.txPower === undefined || settings.txPower <= band.maxDbm) return band;
   throw new RadioError(
     ["txPower"],
     `${settings.txPower} dBm`,
-    `at most ${band.mostDbm} dBm, which ${settings.region} allows on ${channel}`,
+    `at most ${band.maxDbm} dBm, which ${settings.region} allows on ${channel}`,
     "transmit with less, or write region: none",
   );
 }
@@ -173,9 +173,9 @@ export const LORAWAN_DBM = 14;
  * 1.17 uses each board's maximum, `LORA_TX_POWER`). All nodes use the same power, so the weakest board sets it.
  * @param boards of all nodes, each with a LoRa radio
  */
-export function defaultPowerDbm({ network, mostDbm }: LoraConfig, boards: readonly Board[]): number {
+export function defaultPowerDbm({ network, maxDbm }: LoraConfig, boards: readonly Board[]): number {
   if (network === "lorawan") return LORAWAN_DBM;
-  let powerDbm = mostDbm;
+  let powerDbm = maxDbm;
   for (const board of new Set(boards)) {
     const { transmitA } = boardRadio(board, "lora");
     powerDbm = Math.min(powerDbm, transmitA[transmitA.length - 1][0]);

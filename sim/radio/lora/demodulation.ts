@@ -38,7 +38,7 @@ export function sensitivityDbm(spreadingFactor: number, bandwidthHz: number, noi
 }
 
 /** Frame success probability without interference. */
-export function chanceInNoise(signalToNoiseDb: number, spreadingFactor: number): number {
+export function successProbability(signalToNoiseDb: number, spreadingFactor: number): number {
   const shareOfWidth = (signalToNoiseDb - demodulationThresholdDb(spreadingFactor)) / DEMODULATION_WIDTH_DB;
   return Math.min(1, Math.max(0, 1 + shareOfWidth));
 }

@@ -18,11 +18,11 @@ interface DownlinkQueue {
   readonly device: number;
   /** Frame indices, oldest first. */
   readonly waiting: number[];
-  heardUs: number;
+  uplinkEndUs: number;
   spreadingFactor: number;
   channel: number;
   /** Whether a frame is scheduled for, or was sent in, this uplink's windows. */
-  isPlanned: boolean;
+  isScheduled: boolean;
 }
 
 export interface DownlinkSchedulerOptions {
@@ -31,14 +31,14 @@ export interface DownlinkSchedulerOptions {
   readonly queueFrames: number;
   readonly windows: Pick<ReceiveWindows, "laterUs" | "secondFactorOf">;
   /** Whether a frame is dropped if it misses the next windows. */
-  isFleeting(): boolean;
+  dropsIfMissed(): boolean;
   /** Link quality, in any unit. */
   quality(gateway: number, device: number): number;
   /**
    * Sends a frame as a window opens. Returns false if the gateway is transmitting or duty-cycle limited.
-   * @param secondFactor the RX2 spreading factor; `undefined` for RX1
+   * @param rx2Factor the RX2 spreading factor; `undefined` for RX1
    */
-  answer(gateway: number, index: number, uplink: Uplink, secondFactor: number | undefined): boolean;
+  answer(gateway: number, index: number, uplink: Uplink, rx2Factor: number | undefined): boolean;
   /**
    * Drops a frame.
    * @param isRedundant true if another gateway sends one
@@ -55,89 +55,89 @@ export class DownlinkScheduler {
   constructor(parts: DownlinkSchedulerOptions) {
     this.parts = parts;
     this.answerKind = parts.kernel.register("answer in a window", (gateway, device, window) => {
-      this.answer(this.queueFor(gateway, device), window);
+      this.onWindow(this.queueFor(gateway, device), window);
     });
   }
 
   /** Queues a frame. Returns false if the queue is full. */
-  hold(gateway: number, device: number, index: number): boolean {
-    const line = this.queueFor(gateway, device);
-    if (line.waiting.length >= this.parts.queueFrames) return false;
-    line.waiting.push(index);
-    this.plan(line);
+  enqueue(gateway: number, device: number, index: number): boolean {
+    const queue = this.queueFor(gateway, device);
+    if (queue.waiting.length >= this.parts.queueFrames) return false;
+    queue.waiting.push(index);
+    this.schedule(queue);
     return true;
   }
 
   onUplink(gateway: number, { transmitter, endUs, spreadingFactor, channel }: LoraTransmission): void {
-    const line = this.queueFor(gateway, transmitter);
-    line.heardUs = endUs + this.parts.windows.laterUs(transmitter);
-    line.spreadingFactor = spreadingFactor;
-    line.channel = channel;
-    line.isPlanned = false;
-    this.plan(line);
+    const queue = this.queueFor(gateway, transmitter);
+    queue.uplinkEndUs = endUs + this.parts.windows.laterUs(transmitter);
+    queue.spreadingFactor = spreadingFactor;
+    queue.channel = channel;
+    queue.isScheduled = false;
+    this.schedule(queue);
   }
 
   /**
    * Discards the queues of a gateway that has gone down.
    * @param release called for each frame
    */
-  forget(gateway: number, release: (index: number) => void): void {
-    for (const ofDevice of this.queues.values()) {
-      const line = ofDevice.get(gateway);
-      if (line === undefined) continue;
-      for (const index of line.waiting) release(index);
-      ofDevice.delete(gateway);
+  clear(gateway: number, release: (index: number) => void): void {
+    for (const byGateway of this.queues.values()) {
+      const queue = byGateway.get(gateway);
+      if (queue === undefined) continue;
+      for (const index of queue.waiting) release(index);
+      byGateway.delete(gateway);
     }
   }
 
   /** Schedules the next remaining window if a frame is waiting. */
-  private plan(line: DownlinkQueue): void {
+  private schedule(queue: DownlinkQueue): void {
     const { kernel } = this.parts;
-    if (line.isPlanned || line.waiting.length === 0) return;
-    const window = RECEIVE_DELAYS_US.findIndex((afterUs) => line.heardUs + afterUs >= kernel.nowUs);
-    if (window >= 0) this.expectWindow(line, window);
+    if (queue.isScheduled || queue.waiting.length === 0) return;
+    const window = RECEIVE_DELAYS_US.findIndex((afterUs) => queue.uplinkEndUs + afterUs >= kernel.nowUs);
+    if (window >= 0) this.scheduleWindow(queue, window);
   }
 
-  private expectWindow(line: DownlinkQueue, window: number): void {
+  private scheduleWindow(queue: DownlinkQueue, window: number): void {
     const { kernel } = this.parts;
-    line.isPlanned = true;
-    const afterUs = line.heardUs + RECEIVE_DELAYS_US[window] - kernel.nowUs;
-    kernel.after(afterUs, line.gateway, this.answerKind, line.device, window);
+    queue.isScheduled = true;
+    const afterUs = queue.uplinkEndUs + RECEIVE_DELAYS_US[window] - kernel.nowUs;
+    kernel.after(afterUs, queue.gateway, this.answerKind, queue.device, window);
   }
 
-  private answer(line: DownlinkQueue, window: number): void {
-    const { kernel, isFleeting, answer, drop, windows } = this.parts;
-    const { gateway, waiting } = line;
-    const isDue = line.heardUs + RECEIVE_DELAYS_US[window] === kernel.nowUs;
+  private onWindow(queue: DownlinkQueue, window: number): void {
+    const { kernel, dropsIfMissed, answer, drop, windows } = this.parts;
+    const { gateway, waiting } = queue;
+    const isDue = queue.uplinkEndUs + RECEIVE_DELAYS_US[window] === kernel.nowUs;
     if (waiting.length === 0 || !isDue) return;
-    const secondFactor = window === 0 ? undefined : windows.secondFactorOf(line.device);
-    if (this.isRedundant(line)) drop(gateway, waiting.shift()!, true);
-    else if (answer(gateway, waiting[0], line, secondFactor)) waiting.shift();
-    else if (window + 1 < RECEIVE_DELAYS_US.length) this.expectWindow(line, window + 1);
-    else if (isFleeting()) drop(gateway, waiting.shift()!, false);
-    else line.isPlanned = false;
+    const rx2Factor = window === 0 ? undefined : windows.secondFactorOf(queue.device);
+    if (this.isRedundant(queue)) drop(gateway, waiting.shift()!, true);
+    else if (answer(gateway, waiting[0], queue, rx2Factor)) waiting.shift();
+    else if (window + 1 < RECEIVE_DELAYS_US.length) this.scheduleWindow(queue, window + 1);
+    else if (dropsIfMissed()) drop(gateway, waiting.shift()!, false);
+    else queue.isScheduled = false;
   }
 
   /** Whether a gateway with a better link answers the same uplink. */
-  private isRedundant({ gateway, device, heardUs }: DownlinkQueue): boolean {
+  private isRedundant({ gateway, device, uplinkEndUs }: DownlinkQueue): boolean {
     const { quality } = this.parts;
-    const own = quality(gateway, device);
+    const ownQuality = quality(gateway, device);
     for (const other of this.queues.get(device)!.values()) {
-      if (other.gateway === gateway || other.heardUs !== heardUs || !other.isPlanned) continue;
-      const better = quality(other.gateway, device) - own || gateway - other.gateway;
+      if (other.gateway === gateway || other.uplinkEndUs !== uplinkEndUs || !other.isScheduled) continue;
+      const better = quality(other.gateway, device) - ownQuality || gateway - other.gateway;
       if (better > 0) return true;
     }
     return false;
   }
 
   private queueFor(gateway: number, device: number): DownlinkQueue {
-    const ofDevice = this.queues.get(device) ?? setAndReturn(this.queues, device, new Map());
-    let line = ofDevice.get(gateway);
-    if (line === undefined) {
+    const byGateway = this.queues.get(device) ?? setAndReturn(this.queues, device, new Map());
+    let queue = byGateway.get(gateway);
+    if (queue === undefined) {
       const never = Number.NEGATIVE_INFINITY;
-      line = { gateway, device, waiting: [], heardUs: never, spreadingFactor: 0, channel: 0, isPlanned: false };
-      ofDevice.set(gateway, line);
+      queue = { gateway, device, waiting: [], uplinkEndUs: never, spreadingFactor: 0, channel: 0, isScheduled: false };
+      byGateway.set(gateway, queue);
     }
-    return line;
+    return queue;
   }
 }

@@ -12,21 +12,22 @@ const MINUTES = OBSERVATION_US / MINUTE_US;
 
 export interface DutyCycle {
   /** Earliest time at which a node may send this frame in the band: at once if not after `nowUs`, never if `Infinity`. */
-  opensUs(node: number, band: number, airtimeUs: number, nowUs: number): number;
+  nextAllowedUs(node: number, band: number, airtimeUs: number, nowUs: number): number;
   /** Records the start of a frame. */
-  sent(node: number, band: number, airtimeUs: number, nowUs: number): void;
+  recordTx(node: number, band: number, airtimeUs: number, nowUs: number): void;
   /** Clears a node's history, which a reboot loses (LoRaMac-node v4.7, LoRaMac.c: RegionBands; Meshtastic, airtime.h: utilizationTX). */
-  forget(node: number): void;
+  reset(node: number): void;
 }
 
 /**
  * Creates the limiter for a rule.
- * @param shares permitted duty cycle per band
+ * @param dutyCycles permitted duty cycle per band
  */
-export function createDutyCycle(rule: DutyRule, nodes: number, shares: readonly number[]): DutyCycle {
-  if (rule === "none" || shares.every((share) => share >= 1)) return { opensUs: () => 0, sent() {}, forget() {} };
-  if (rule === "allowance") return new Allowance(nodes, shares);
-  return rule === "silence" ? new OffTime(nodes, shares) : new HourlyBudget(nodes, shares);
+export function createDutyCycle(rule: DutyRule, nodes: number, dutyCycles: readonly number[]): DutyCycle {
+  if (rule === "none" || dutyCycles.every((share) => share >= 1))
+    return { nextAllowedUs: () => 0, recordTx() {}, reset() {} };
+  if (rule === "allowance") return new Allowance(nodes, dutyCycles);
+  return rule === "silence" ? new OffTime(nodes, dutyCycles) : new HourlyBudget(nodes, dutyCycles);
 }
 
 /**
@@ -39,30 +40,30 @@ class Allowance implements DutyCycle {
   private readonly sinceUs: Float64Array;
   private readonly spentUs: Float64Array;
 
-  constructor(nodes: number, shares: readonly number[]) {
-    this.shares = shares;
-    this.sinceUs = new Float64Array(nodes * shares.length).fill(-OBSERVATION_US);
-    this.spentUs = new Float64Array(nodes * shares.length);
+  constructor(nodes: number, dutyCycles: readonly number[]) {
+    this.shares = dutyCycles;
+    this.sinceUs = new Float64Array(nodes * dutyCycles.length).fill(-OBSERVATION_US);
+    this.spentUs = new Float64Array(nodes * dutyCycles.length);
   }
 
-  opensUs(node: number, band: number, airtimeUs: number, nowUs: number): number {
-    const place = node * this.shares.length + band;
-    const roomUs = this.shares[band] * OBSERVATION_US - airtimeUs;
-    if (roomUs < 0) return Number.POSITIVE_INFINITY;
-    const nextUs = this.sinceUs[place] + OBSERVATION_US;
-    return nextUs <= nowUs || this.spentUs[place] <= roomUs ? nowUs : nextUs;
+  nextAllowedUs(node: number, band: number, airtimeUs: number, nowUs: number): number {
+    const index = node * this.shares.length + band;
+    const budgetUs = this.shares[band] * OBSERVATION_US - airtimeUs;
+    if (budgetUs < 0) return Number.POSITIVE_INFINITY;
+    const nextUs = this.sinceUs[index] + OBSERVATION_US;
+    return nextUs <= nowUs || this.spentUs[index] <= budgetUs ? nowUs : nextUs;
   }
 
-  sent(node: number, band: number, airtimeUs: number, nowUs: number): void {
-    const place = node * this.shares.length + band;
-    if (this.sinceUs[place] + OBSERVATION_US <= nowUs) {
-      this.sinceUs[place] = nowUs;
-      this.spentUs[place] = 0;
+  recordTx(node: number, band: number, airtimeUs: number, nowUs: number): void {
+    const index = node * this.shares.length + band;
+    if (this.sinceUs[index] + OBSERVATION_US <= nowUs) {
+      this.sinceUs[index] = nowUs;
+      this.spentUs[index] = 0;
     }
-    this.spentUs[place] += airtimeUs;
+    this.spentUs[index] += airtimeUs;
   }
 
-  forget(node: number): void {
+  reset(node: number): void {
     const first = node * this.shares.length;
     this.sinceUs.fill(-OBSERVATION_US, first, first + this.shares.length);
   }
@@ -72,21 +73,21 @@ class OffTime implements DutyCycle {
   private readonly shares: readonly number[];
   private readonly closedUntilUs: Float64Array;
 
-  constructor(nodes: number, shares: readonly number[]) {
-    this.shares = shares;
-    this.closedUntilUs = new Float64Array(nodes * shares.length);
+  constructor(nodes: number, dutyCycles: readonly number[]) {
+    this.shares = dutyCycles;
+    this.closedUntilUs = new Float64Array(nodes * dutyCycles.length);
   }
 
-  opensUs(node: number, band: number): number {
+  nextAllowedUs(node: number, band: number): number {
     return this.closedUntilUs[node * this.shares.length + band];
   }
 
-  sent(node: number, band: number, airtimeUs: number, nowUs: number): void {
-    const place = node * this.shares.length + band;
-    this.closedUntilUs[place] = nowUs + airtimeUs + offTimeUs(airtimeUs, this.shares[band]);
+  recordTx(node: number, band: number, airtimeUs: number, nowUs: number): void {
+    const index = node * this.shares.length + band;
+    this.closedUntilUs[index] = nowUs + airtimeUs + offTimeUs(airtimeUs, this.shares[band]);
   }
 
-  forget(node: number): void {
+  reset(node: number): void {
     const first = node * this.shares.length;
     this.closedUntilUs.fill(0, first, first + this.shares.length);
   }
@@ -102,41 +103,41 @@ class HourlyBudget implements DutyCycle {
   private readonly minutes: Int32Array;
   private readonly sentUs: Float32Array;
 
-  constructor(nodes: number, shares: readonly number[]) {
-    this.shares = shares;
-    this.minutes = new Int32Array(nodes * shares.length * MINUTES).fill(-MINUTES);
+  constructor(nodes: number, dutyCycles: readonly number[]) {
+    this.shares = dutyCycles;
+    this.minutes = new Int32Array(nodes * dutyCycles.length * MINUTES).fill(-MINUTES);
     this.sentUs = new Float32Array(this.minutes.length);
   }
 
-  opensUs(node: number, band: number, airtimeUs: number, nowUs: number): number {
-    const mostUs = this.shares[band] * OBSERVATION_US - airtimeUs;
-    if (mostUs < 0) return Number.POSITIVE_INFINITY;
+  nextAllowedUs(node: number, band: number, airtimeUs: number, nowUs: number): number {
+    const budgetUs = this.shares[band] * OBSERVATION_US - airtimeUs;
+    if (budgetUs < 0) return Number.POSITIVE_INFINITY;
     const first = (node * this.shares.length + band) * MINUTES;
-    const present = Math.floor(nowUs / MINUTE_US);
+    const nowMinute = Math.floor(nowUs / MINUTE_US);
     let usedUs = 0;
-    for (let place = first; place < first + MINUTES; place++)
-      if (this.minutes[place] > present - MINUTES) usedUs += this.sentUs[place];
+    for (let index = first; index < first + MINUTES; index++)
+      if (this.minutes[index] > nowMinute - MINUTES) usedUs += this.sentUs[index];
     // The oldest minutes expire first.
-    for (let minute = present - MINUTES + 1; minute <= present; minute++) {
-      if (usedUs <= mostUs) return minute + MINUTES - 1 <= present ? nowUs : (minute + MINUTES - 1) * MINUTE_US;
+    for (let minute = nowMinute - MINUTES + 1; minute <= nowMinute; minute++) {
+      if (usedUs <= budgetUs) return minute + MINUTES - 1 <= nowMinute ? nowUs : (minute + MINUTES - 1) * MINUTE_US;
       const place = first + (((minute % MINUTES) + MINUTES) % MINUTES);
       if (this.minutes[place] === minute) usedUs -= this.sentUs[place];
     }
-    return (present + MINUTES) * MINUTE_US;
+    return (nowMinute + MINUTES) * MINUTE_US;
   }
 
-  sent(node: number, band: number, airtimeUs: number, nowUs: number): void {
+  recordTx(node: number, band: number, airtimeUs: number, nowUs: number): void {
     const minute = Math.floor(nowUs / MINUTE_US);
-    const place = (node * this.shares.length + band) * MINUTES + (minute % MINUTES);
-    if (this.minutes[place] !== minute) {
-      this.minutes[place] = minute;
-      this.sentUs[place] = 0;
+    const index = (node * this.shares.length + band) * MINUTES + (minute % MINUTES);
+    if (this.minutes[index] !== minute) {
+      this.minutes[index] = minute;
+      this.sentUs[index] = 0;
     }
-    this.sentUs[place] += airtimeUs;
+    this.sentUs[index] += airtimeUs;
   }
 
-  forget(node: number): void {
-    const each = this.shares.length * MINUTES;
-    this.minutes.fill(-MINUTES, node * each, (node + 1) * each);
+  reset(node: number): void {
+    const perNode = this.shares.length * MINUTES;
+    this.minutes.fill(-MINUTES, node * perNode, (node + 1) * perNode);
   }
 }

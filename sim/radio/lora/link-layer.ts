@@ -27,11 +27,11 @@ import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
 
 /**
  * A node's transmission parameters. LoRaWAN gateways use those of RX2, to which class C devices listen.
- * @param rates only with ADR
+ * @param adr only with adaptive data rate
  */
 function txParameters(
   spec: LoraSpec,
-  rates: AdrState | undefined,
+  adr: AdrState | undefined,
   node: number,
   channel: number,
   bytes: number,
@@ -45,30 +45,30 @@ function txParameters(
       isDownlink: true,
     };
   const { bandwidthHz } = modulation;
-  if (rates === undefined) return { spreadingFactor: spreadingFactors[node], bandwidthHz, channel, isDownlink: false };
-  const spreadingFactor = rates.factorFor(node, bytes);
-  return { spreadingFactor, bandwidthHz, channel, isDownlink: false, strength: rates.strength(node) };
+  if (adr === undefined) return { spreadingFactor: spreadingFactors[node], bandwidthHz, channel, isDownlink: false };
+  const spreadingFactor = adr.factorFor(node, bytes);
+  return { spreadingFactor, bandwidthHz, channel, isDownlink: false, strength: adr.powerFraction(node) };
 }
 
 /**
  * Parameters, band and airtime of a downlink in a receive window.
- * @param secondFactor the RX2 spreading factor; `undefined` for RX1
+ * @param rx2Factor the RX2 spreading factor; `undefined` for RX1
  */
 function downlinkParameters(
   { downlink, modulation, channels }: LoraSpec,
   uplink: Pick<LoraTxParameters, "spreadingFactor" | "channel">,
-  secondFactor: number | undefined,
+  rx2Factor: number | undefined,
   bytes: number,
 ): { readonly sending: LoraTxParameters; readonly band: number; readonly durationUs: number } {
-  const { firstBandwidthHz, second } = downlink!;
-  const isFirst = secondFactor === undefined;
+  const { firstBandwidthHz: rx1BandwidthHz, second: rx2 } = downlink!;
+  const isRx1 = rx2Factor === undefined;
   const sending = {
-    spreadingFactor: secondFactor ?? uplink.spreadingFactor,
-    bandwidthHz: isFirst ? firstBandwidthHz : second.bandwidthHz,
-    channel: isFirst ? rx1Channel(downlink!, modulation, uplink.channel) : RX2_CHANNEL,
+    spreadingFactor: rx2Factor ?? uplink.spreadingFactor,
+    bandwidthHz: isRx1 ? rx1BandwidthHz : rx2.bandwidthHz,
+    channel: isRx1 ? rx1Channel(downlink!, modulation, uplink.channel) : RX2_CHANNEL,
     isDownlink: true,
   };
-  const { band } = isFirst ? channels[uplink.channel] : second;
+  const { band } = isRx1 ? channels[uplink.channel] : rx2;
   return { sending, band, durationUs: airtimeUs({ ...modulation, ...sending }, bytes) };
 }
 
@@ -83,7 +83,7 @@ export class LoraLinkLayer
   private readonly windows: ReceiveWindows | undefined;
   private readonly downlinks: DownlinkScheduler | undefined;
   /** Only with adaptive data rate (ADR). */
-  private readonly rates: AdrState | undefined;
+  private readonly adr: AdrState | undefined;
 
   constructor(spec: LoraSpec, parts: LinkLayerParts) {
     super(spec, parts, (node) => loraNeighbours(spec, node));
@@ -98,7 +98,7 @@ export class LoraLinkLayer
       this,
     );
     tuneAll(this.air.receivers, spec);
-    if (spec.rateRange !== undefined) this.rates = new AdrState(spec.rateRange, spec.spreadingFactors, parts.ledger);
+    if (spec.rateRange !== undefined) this.adr = new AdrState(spec.rateRange, spec.spreadingFactors, parts.ledger);
     this.mac = new LoraMac(
       {
         kernel,
@@ -106,10 +106,10 @@ export class LoraLinkLayer
         ...spec,
         retries: spec.retries ?? 0,
         headerBytes: () => this.headerBytes,
-        isPrompt: () => this.isDriven,
-        channelsOf: (node) => this.windows?.channelsOf(node),
-        sendingOf: (node, channel, bytes) => txParameters(spec, this.rates, node, channel, bytes),
-        ackSending: (node) => txParameters(spec, undefined, node, 0, ACKNOWLEDGEMENT_BYTES),
+        skipsBackoff: () => this.isDriven,
+        channelCount: (node) => this.windows?.channelCount(node),
+        txParametersOf: (node, channel, bytes) => txParameters(spec, this.adr, node, channel, bytes),
+        ackParameters: (node) => txParameters(spec, undefined, node, 0, ACKNOWLEDGEMENT_BYTES),
         backoffKeys: deriveNodeKeys(parts, parts.seed, "mac-backoff"),
       },
       this,
@@ -120,17 +120,17 @@ export class LoraLinkLayer
     this.windows = new ReceiveWindows({
       ...{ kernel, receivers, modulation, plan: downlink },
       listen: (node, isOn) => this.listen(node, isOn),
-      over: (node) => this.mac.resume(node),
+      onEnded: (node) => this.mac.resume(node),
     });
     this.downlinks = new DownlinkScheduler({
       ...{ kernel, queueFrames, windows: this.windows },
-      isFleeting: () => this.isDriven,
+      dropsIfMissed: () => this.isDriven,
       quality: (gateway, device) => spec.rows.power[findLink(spec.rows, device, gateway)],
       drop: (gateway, index, isRedundant) => {
-        if (!isRedundant) this.refused(gateway, "duty-cycle");
+        if (!isRedundant) this.onDropped(gateway, "duty-cycle");
         this.finishDownlink(index, "dropped");
       },
-      answer: (gateway, index, uplink, secondFactor) => this.sendDownlink(gateway, index, uplink, secondFactor),
+      answer: (gateway, index, uplink, rx2Factor) => this.sendDownlink(gateway, index, uplink, rx2Factor),
     });
   }
 
@@ -143,11 +143,11 @@ export class LoraLinkLayer
   }
 
   signalToNoiseDb(node: number, from: Address): number | undefined {
-    return reportedSnrDb(this.spec, node, from, this.rates?.belowFullDb(from));
+    return reportedSnrDb(this.spec, node, from, this.adr?.powerReductionDb(from));
   }
 
   lorawan(node: number): LorawanRadio | undefined {
-    return this.isDriven ? this.rates?.radioFor(node) : undefined;
+    return this.isDriven ? this.adr?.radioFor(node) : undefined;
   }
 
   setServer(node: number, name: string | undefined): void {
@@ -155,11 +155,11 @@ export class LoraLinkLayer
   }
 
   settlingUs(node: number): number {
-    return this.rates?.settlingUs(node) ?? 0;
+    return this.adr?.settlingUs(node) ?? 0;
   }
 
   channelUtilisation(node: number): number {
-    return this.air.receivers.use.share(node, this.parts.kernel.nowUs);
+    return this.air.receivers.utilisation.fraction(node, this.parts.kernel.nowUs);
   }
 
   isChannelBusy(node: number): boolean {
@@ -181,9 +181,9 @@ export class LoraLinkLayer
       return;
     }
     const index = mac.pool.allocate(node, to, frame, token, 0);
-    if (downlinks.hold(node, to, index)) return;
+    if (downlinks.enqueue(node, to, index)) return;
     mac.pool.release(index);
-    this.refused(node, "queue-full");
+    this.onDropped(node, "queue-full");
     this.sendEnded(node, token, "dropped");
   }
 
@@ -202,9 +202,9 @@ export class LoraLinkLayer
   }
 
   nodeDown(node: number): void {
-    this.windows?.forget(node);
+    this.windows?.cancel(node);
     this.mac.clear(node);
-    if (!this.isClassADevice(node)) this.downlinks?.forget(node, (index) => this.mac.pool.release(index));
+    if (!this.isClassADevice(node)) this.downlinks?.clear(node, (index) => this.mac.pool.release(index));
     this.air.setMode(node, MODE.down);
   }
 
@@ -217,11 +217,11 @@ export class LoraLinkLayer
     this.mac.rekey(backoff);
   }
 
-  goAhead(node: number, index: number, sending: LoraTxParameters, airtimeUs: number): void {
+  transmit(node: number, index: number, sending: LoraTxParameters, airtimeUs: number): void {
     const { ledger, listener } = this.parts;
     const { pool } = this.mac;
     const { to, frame } = pool.at(index);
-    if (!sending.isDownlink) this.rates?.recordUplink(node, sending.spreadingFactor, airtimeUs);
+    if (!sending.isDownlink) this.adr?.recordUplink(node, sending.spreadingFactor, airtimeUs);
     this.radioState(node, POWER_STATE.transmit);
     if (!ledger.isUp(node)) return;
     pool.retain(index);
@@ -229,7 +229,7 @@ export class LoraLinkLayer
     this.air.begin(node, to, index, airtimeUs, sending);
   }
 
-  refused(node: number, why: "queue-full" | "duty-cycle"): void {
+  onDropped(node: number, why: "queue-full" | "duty-cycle"): void {
     this.parts.listener.frameOutcome(node, node, why);
   }
 
@@ -237,27 +237,27 @@ export class LoraLinkLayer
     this.parts.listener.frameOutcomes(receivers, transmitter, outcomes, count);
   }
 
-  arrived(receiver: number, flight: LoraTransmission): void {
+  arrived(receiver: number, tx: LoraTransmission): void {
     if (this.isClassADevice(receiver)) this.windows!.onFrameReceived(receiver);
-    else if (this.isClassADevice(flight.transmitter)) this.downlinks!.onUplink(receiver, flight);
-    else if (this.isAcknowledged(flight) && !this.mac.receiveUnicast(receiver, flight)) return;
-    this.parts.listener.frameArrived(receiver, this.mac.pool.at(flight.frame).frame, flight.transmitter);
+    else if (this.isClassADevice(tx.transmitter)) this.downlinks!.onUplink(receiver, tx);
+    else if (this.isAcknowledged(tx) && !this.mac.receiveUnicast(receiver, tx)) return;
+    this.parts.listener.frameArrived(receiver, this.mac.pool.at(tx.frame).frame, tx.transmitter);
   }
 
   released(node: number): void {
     this.windows?.released(node);
   }
 
-  ended(flight: LoraTransmission, isWhole: boolean): void {
-    const { transmitter, frame } = flight;
+  ended(tx: LoraTransmission, isWhole: boolean): void {
+    const { transmitter, frame } = tx;
     const isAsleep = this.isClassADevice(transmitter);
     if (isWhole) this.listen(transmitter, !isAsleep);
     if (isWhole && this.parts.ledger.isUp(transmitter)) {
-      if (isAsleep) this.windows!.onUplinkEnded(flight);
-      if (this.isClassADevice(flight.to)) this.finishDownlink(frame, "sent");
-      else if (this.isAcknowledged(flight)) this.mac.awaitAck(transmitter, frame);
+      if (isAsleep) this.windows!.onUplinkEnded(tx);
+      if (this.isClassADevice(tx.to)) this.finishDownlink(frame, "sent");
+      else if (this.isAcknowledged(tx)) this.mac.awaitAck(transmitter, frame);
       else this.mac.finish(transmitter, isAsleep);
-    } else if (this.isClassADevice(flight.to)) this.mac.pool.release(frame);
+    } else if (this.isClassADevice(tx.to)) this.mac.pool.release(frame);
     this.mac.pool.release(frame);
   }
 
@@ -276,12 +276,12 @@ export class LoraLinkLayer
   }
 
   /** Sends a downlink as a receive window opens. Returns false if the gateway cannot. */
-  private sendDownlink(gateway: number, index: number, uplink: Uplink, secondFactor?: number) {
+  private sendDownlink(gateway: number, index: number, uplink: Uplink, rx2Factor?: number) {
     const bytes = this.mac.pool.at(index).frame.length + this.headerBytes;
-    const { sending, band, durationUs } = downlinkParameters(this.spec, uplink, secondFactor, bytes);
-    if (this.air.receivers.mode[gateway] === MODE.transmitting || !this.mac.claim(gateway, band, durationUs))
+    const { sending, band, durationUs } = downlinkParameters(this.spec, uplink, rx2Factor, bytes);
+    if (this.air.receivers.mode[gateway] === MODE.transmitting || !this.mac.reserveAirtime(gateway, band, durationUs))
       return false;
-    this.goAhead(gateway, index, sending, durationUs);
+    this.transmit(gateway, index, sending, durationUs);
     return true;
   }
 

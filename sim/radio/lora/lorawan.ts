@@ -25,10 +25,10 @@ export function isLorawan(preset: PresetName): boolean {
  */
 export const lorawanServer: NetworkServer<LoraSpec> = {
   mediumOf: (spec) => spec.lorawan?.() ?? spec,
-  settingsFor: (written) => {
-    const isChosen = ["preset", "spreadingFactor", "bandwidth"].some((name) => written[name] !== undefined);
-    if (isChosen) return written;
-    return { adaptive: true, ...written, preset: written.region === "us915" ? FASTEST.us915 : FASTEST.eu868 };
+  settingsFor: (raw) => {
+    const isChosen = ["preset", "spreadingFactor", "bandwidth"].some((name) => raw[name] !== undefined);
+    if (isChosen) return raw;
+    return { adaptive: true, ...raw, preset: raw.region === "us915" ? FASTEST.us915 : FASTEST.eu868 };
   },
 };
 
@@ -51,7 +51,7 @@ export function toLorawanSettings(settings: Settings): Settings {
   const allowedDbm =
     settings.region === "none"
       ? Number.POSITIVE_INFINITY
-      : findBand(regions[name], regions[name].lorawanHz[0], bandwidthHz)!.mostDbm;
+      : findBand(regions[name], regions[name].lorawanHz[0], bandwidthHz)!.maxDbm;
   return {
     ...settings,
     preset: FASTEST[name],

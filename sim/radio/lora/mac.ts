@@ -45,11 +45,11 @@ function slotUs(modulation: Modulation): number {
 }
 
 /** Sizes of the contention window, as powers of two slots (Meshtastic, RadioInterface.h: `CWmin`, `CWmax`). */
-const WINDOW = { least: 3, most: 8 } as const;
+const CW_EXPONENT = { least: 3, most: 8 } as const;
 
 /** Contention window exponent for a channel utilisation (Meshtastic, `getTxDelayMsec`). */
 function backoffExponentByUtilisation(channelUtilisation: number): number {
-  return WINDOW.least + Math.floor((WINDOW.most - WINDOW.least) * Math.min(1, channelUtilisation));
+  return CW_EXPONENT.least + Math.floor((CW_EXPONENT.most - CW_EXPONENT.least) * Math.min(1, channelUtilisation));
 }
 
 /**
@@ -57,7 +57,7 @@ function backoffExponentByUtilisation(channelUtilisation: number): number {
  * collisions with little delay.
  */
 function backoffExponentByNodes(nodes: number): number {
-  return Math.min(WINDOW.most, Math.max(WINDOW.least, Math.ceil(log2(nodes))));
+  return Math.min(CW_EXPONENT.most, Math.max(CW_EXPONENT.least, Math.ceil(log2(nodes))));
 }
 
 function log2(count: number): number {
@@ -79,22 +79,22 @@ export interface LoraMacOptions
   /** Bytes that the link layer adds to each frame. */
   headerBytes(): number;
   /** Whether to skip the random back-off on a clear channel. */
-  isPrompt(): boolean;
+  skipsBackoff(): boolean;
   /** A node uses the first n channels; `undefined`: all. */
-  channelsOf(node: number): number | undefined;
+  channelCount(node: number): number | undefined;
   /** Transmission parameters for a frame on a channel. */
-  sendingOf(node: number, channel: number, bytes: number): LoraTxParameters;
+  txParametersOf(node: number, channel: number, bytes: number): LoraTxParameters;
   /** Transmission parameters for an ACK. */
-  ackSending(node: number): LoraTxParameters;
+  ackParameters(node: number): LoraTxParameters;
   /** Each node's "mac-backoff" key. */
   readonly backoffKeys: RngKeyArray;
 }
 
 export interface LoraMacListener {
   /** A frame may be sent now. */
-  goAhead(node: number, index: number, sending: LoraTxParameters, airtimeUs: number): void;
+  transmit(node: number, index: number, params: LoraTxParameters, airtimeUs: number): void;
   /** A frame is dropped before transmission. */
-  refused(node: number, why: "queue-full" | "duty-cycle"): void;
+  onDropped(node: number, why: "queue-full" | "duty-cycle"): void;
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
 }
 
@@ -163,31 +163,31 @@ export class LoraMac {
 
   /** Time on air of a node's frame, µs. */
   airtimeUs(node: number, frameBytes: number): number {
-    const { modulation, sendingOf, headerBytes } = this.options;
+    const { modulation, txParametersOf, headerBytes } = this.options;
     const bytes = frameBytes + headerBytes();
-    const sending = sendingOf(node, 0, bytes);
-    if (sending.bandwidthHz !== modulation.bandwidthHz || bytes > MAX_PAYLOAD_BYTES)
-      return airtimeUs({ ...modulation, ...sending }, bytes);
-    const place = sending.spreadingFactor * (MAX_PAYLOAD_BYTES + 1) + bytes;
-    this.airtimesUs[place] ||= airtimeUs({ ...modulation, ...sending }, bytes);
-    return this.airtimesUs[place];
+    const params = txParametersOf(node, 0, bytes);
+    if (params.bandwidthHz !== modulation.bandwidthHz || bytes > MAX_PAYLOAD_BYTES)
+      return airtimeUs({ ...modulation, ...params }, bytes);
+    const index = params.spreadingFactor * (MAX_PAYLOAD_BYTES + 1) + bytes;
+    this.airtimesUs[index] ||= airtimeUs({ ...modulation, ...params }, bytes);
+    return this.airtimesUs[index];
   }
 
   send(node: number, to: number, frame: Uint8Array, token: number): void {
     if (this.queues.length(node) >= this.options.queueFrames) {
-      this.listener.refused(node, "queue-full");
+      this.listener.onDropped(node, "queue-full");
       this.listener.sendEnded(node, token, "dropped");
       return;
     }
     this.queues.push(node, this.pool.allocate(node, to, frame, token, this.options.retries));
-    if (this.phase[node] === PHASE.idle) this.next(node);
+    if (this.phase[node] === PHASE.idle) this.startNext(node);
   }
 
   /** Whether a node is receiving or would detect a frame. */
   isBusy(node: number): boolean {
     const { air, access } = this.options;
-    const { lockCount: taken, mode } = air.receivers;
-    if (taken[node] > 0) return true;
+    const { lockCount, mode } = air.receivers;
+    if (lockCount[node] > 0) return true;
     if (access !== "receiving") return air.detects(node, this.detectionUs);
     return mode[node] === MODE.listening && air.detects(node, this.preambleDetectUs, true);
   }
@@ -199,7 +199,7 @@ export class LoraMac {
     while (index !== NO_TRANSMISSION && this.pool.at(index).token !== token) index = this.pool.at(index).next;
     if (index === NO_TRANSMISSION || (index === first && this.phase[node] === PHASE.sending)) return false;
     this.queues.drop(node, index);
-    if (index === first && this.phase[node] === PHASE.waiting) this.next(node);
+    if (index === first && this.phase[node] === PHASE.waiting) this.startNext(node);
     this.listener.sendEnded(node, token, "dropped");
     return true;
   }
@@ -213,19 +213,19 @@ export class LoraMac {
     const { token } = this.pool.at(index);
     this.queues.drop(node, index);
     if (isHeld) this.phase[node] = PHASE.held;
-    else this.next(node);
+    else this.startNext(node);
     this.listener.sendEnded(node, token, outcome);
   }
 
   resume(node: number): void {
-    if (this.phase[node] === PHASE.held) this.next(node);
+    if (this.phase[node] === PHASE.held) this.startNext(node);
   }
 
   /** Reserves duty-cycle budget for a transmission now. Returns false if there is none. */
-  claim(node: number, band: number, durationUs: number): boolean {
+  reserveAirtime(node: number, band: number, durationUs: number): boolean {
     const { nowUs } = this.options.kernel;
-    if (this.duty.opensUs(node, band, durationUs, nowUs) > nowUs) return false;
-    this.duty.sent(node, band, durationUs, nowUs);
+    if (this.duty.nextAllowedUs(node, band, durationUs, nowUs) > nowUs) return false;
+    this.duty.recordTx(node, band, durationUs, nowUs);
     return true;
   }
 
@@ -233,26 +233,26 @@ export class LoraMac {
   clear(node: number): void {
     this.cancelAckTimeout(node);
     this.serial[node]++;
-    this.duty.forget(node);
+    this.duty.reset(node);
     this.phase[node] = PHASE.idle;
     this.queues.clear(node);
   }
 
   /** Starts on the node's first frame, if any. */
-  private next(node: number): void {
+  private startNext(node: number): void {
     this.serial[node]++;
     this.phase[node] = PHASE.idle;
-    const { isPatient, kernel } = this.options;
+    const { isPatient: waitsForBudget, kernel } = this.options;
     for (let index = this.queues.first(node); index !== NO_TRANSMISSION; index = this.queues.first(node)) {
-      const opensUs = this.chooseChannel(node, this.airtimeUs(node, this.pool.at(index).frame.length));
-      const isOpen = opensUs <= kernel.nowUs;
-      if (isOpen || (isPatient && opensUs < Number.POSITIVE_INFINITY)) {
-        this.scheduleAttempt(node, Math.max(0, opensUs - kernel.nowUs), this.options.isPrompt() && isOpen);
+      const allowedUs = this.chooseChannel(node, this.airtimeUs(node, this.pool.at(index).frame.length));
+      const isOpen = allowedUs <= kernel.nowUs;
+      if (isOpen || (waitsForBudget && allowedUs < Number.POSITIVE_INFINITY)) {
+        this.scheduleAttempt(node, Math.max(0, allowedUs - kernel.nowUs), this.options.skipsBackoff() && isOpen);
         return;
       }
       const { token } = this.pool.at(index);
       this.queues.drop(node, index);
-      this.listener.refused(node, "duty-cycle");
+      this.listener.onDropped(node, "duty-cycle");
       this.listener.sendEnded(node, token, "dropped");
       if (this.phase[node] !== PHASE.idle) return;
     }
@@ -261,23 +261,23 @@ export class LoraMac {
   /** Picks a random channel among those available first, and returns when it is available. */
   private chooseChannel(node: number, durationUs: number): number {
     const { channels, kernel } = this.options;
-    const known = this.options.channelsOf(node) ?? channels.length;
-    if (known === 1) return this.duty.opensUs(node, channels[0].band, durationUs, kernel.nowUs);
+    const channelCount = this.options.channelCount(node) ?? channels.length;
+    if (channelCount === 1) return this.duty.nextAllowedUs(node, channels[0].band, durationUs, kernel.nowUs);
     let firstUs = Number.POSITIVE_INFINITY;
     let count = 0;
     for (let pass = 0; pass < 2; pass++) {
       const chosen = pass === 0 || count === 1 ? 0 : this.draw(node, count);
       count = 0;
-      for (let channel = 0; channel < known; channel++) {
-        const opensUs = Math.max(
+      for (let channel = 0; channel < channelCount; channel++) {
+        const allowedUs = Math.max(
           kernel.nowUs,
-          this.duty.opensUs(node, channels[channel].band, durationUs, kernel.nowUs),
+          this.duty.nextAllowedUs(node, channels[channel].band, durationUs, kernel.nowUs),
         );
-        if (pass === 0 && opensUs < firstUs) {
-          firstUs = opensUs;
+        if (pass === 0 && allowedUs < firstUs) {
+          firstUs = allowedUs;
           count = 0;
         }
-        if (opensUs !== firstUs) continue;
+        if (allowedUs !== firstUs) continue;
         if (pass === 1 && count === chosen) this.channel[node] = channel;
         count++;
       }
@@ -286,26 +286,26 @@ export class LoraMac {
   }
 
   /** Schedules an attempt after `waitUs`, plus a random back-off with `cad`. */
-  private scheduleAttempt(node: number, waitUs: number, isPrompt: boolean): void {
+  private scheduleAttempt(node: number, waitUs: number, skipsBackoff: boolean): void {
     const { access, kernel } = this.options;
     this.phase[node] = PHASE.waiting;
     let afterUs = waitUs;
     if (access === "cad")
-      afterUs += (isPrompt ? 0 : this.draw(node, this.contentionSlots(node))) * this.slotUs + this.detectionUs;
+      afterUs += (skipsBackoff ? 0 : this.draw(node, this.contentionSlots(node))) * this.slotUs + this.detectionUs;
     kernel.after(afterUs, node, this.attemptKind, this.serial[node]);
   }
 
   /** Contention window. Larger for broadcasts, which neighbours may be sending at the same time. */
   private contentionSlots(node: number): number {
     const { air, kernel } = this.options;
-    const byUse = backoffExponentByUtilisation(air.receivers.use.share(node, kernel.nowUs));
-    if (this.pool.at(this.queues.first(node)).to !== TO_ALL) return 1 << byUse;
+    const exponent = backoffExponentByUtilisation(air.receivers.utilisation.fraction(node, kernel.nowUs));
+    if (this.pool.at(this.queues.first(node)).to !== TO_ALL) return 1 << exponent;
     const { start, split } = air.rows;
-    return 1 << Math.max(byUse, backoffExponentByNodes(split[node] - start[node]));
+    return 1 << Math.max(exponent, backoffExponentByNodes(split[node] - start[node]));
   }
 
   private attempt(node: number): void {
-    const { access, air, kernel, channels, sendingOf, headerBytes } = this.options;
+    const { access, air, kernel, channels, txParametersOf, headerBytes } = this.options;
     // A gateway may be sending a reply.
     const isSending = air.receivers.mode[node] === MODE.transmitting;
     if (isSending || (access === "cad" && this.isBusy(node))) {
@@ -317,8 +317,8 @@ export class LoraMac {
     const durationUs = this.airtimeUs(node, length);
     const channel = this.channel[node];
     this.phase[node] = PHASE.sending;
-    this.duty.sent(node, channels[channel].band, durationUs, kernel.nowUs);
-    this.listener.goAhead(node, index, sendingOf(node, channel, length + headerBytes()), durationUs);
+    this.duty.recordTx(node, channels[channel].band, durationUs, kernel.nowUs);
+    this.listener.transmit(node, index, txParametersOf(node, channel, length + headerBytes()), durationUs);
   }
 
   /** A random integer below `bound`, for back-off. */
@@ -335,8 +335,8 @@ export class LoraMac {
     if (length === 0) return;
     this.phase[node] = PHASE.held;
     this.unacknowledged[node] = index;
-    const leastUs = ACK_TIMEOUT_FRAMES * this.airtimeUs(node, length);
-    this.options.kernel.after(leastUs + this.draw(node, leastUs), node, this.ackTimeoutKind, ++this.ackSerial[node]);
+    const minUs = ACK_TIMEOUT_FRAMES * this.airtimeUs(node, length);
+    this.options.kernel.after(minUs + this.draw(node, minUs), node, this.ackTimeoutKind, ++this.ackSerial[node]);
   }
 
   /** Handles a received unicast frame. Returns false for an ACK or a duplicate. */
@@ -359,11 +359,11 @@ export class LoraMac {
 
   /** Sends an ACK if the radio is free and the duty cycle permits it. */
   private sendAck(node: number, to: number): void {
-    const { air, channels, ackSending } = this.options;
+    const { air, channels, ackParameters } = this.options;
     const index = this.pool.allocate(node, to, NO_BYTES, 0, 0);
     const durationUs = this.airtimeUs(node, ACKNOWLEDGEMENT_BYTES);
-    if (air.receivers.mode[node] === MODE.listening && this.claim(node, channels[0].band, durationUs))
-      this.listener.goAhead(node, index, ackSending(node), durationUs);
+    if (air.receivers.mode[node] === MODE.listening && this.reserveAirtime(node, channels[0].band, durationUs))
+      this.listener.transmit(node, index, ackParameters(node), durationUs);
     this.pool.release(index);
   }
 

@@ -71,12 +71,12 @@ const DUTY_RULE = {
   silence: "of the time, by an off time after each frame",
 } as const;
 
-function describeDutyCycle({ dutyRule, shares, isPatient }: LoraSpec): string[] {
-  const limited = shares.filter((share) => share < 1);
+function describeDutyCycle({ dutyRule, shares: dutyCycles, isPatient: waitsForBudget }: LoraSpec): string[] {
+  const limited = dutyCycles.filter((share) => share < 1);
   if (dutyRule === "none" || limited.length === 0) return ["Nodes may send for as long as they like."];
   const percent = limited.map((share) => `${share * 100} %`).join(" and ");
   return [
-    `A node may send for ${percent} ${DUTY_RULE[dutyRule]}; what exceeds that ${isPatient ? "waits" : "is dropped"}.`,
+    `A node may send for ${percent} ${DUTY_RULE[dutyRule]}; what exceeds that ${waitsForBudget ? "waits" : "is dropped"}.`,
   ];
 }
 
@@ -107,21 +107,26 @@ export function loraMedium(spec: LoraSpec): Medium {
 }
 
 function slowRadio(spec: LoraSpec): SlowRadio {
-  const { modulation, headerBytes, channels, shares, dutyRule } = spec;
+  const { modulation, headerBytes, channels, shares: dutyCycles, dutyRule } = spec;
   const spreadingFactor = spec.spreadingFactors.reduce((most, factor) => Math.max(most, factor), 0);
   return {
-    share: dutyRule === "none" ? 1 : Math.min(...channels.map(({ band }) => shares[band])),
+    share: dutyRule === "none" ? 1 : Math.min(...channels.map(({ band }) => dutyCycles[band])),
     headerBytes,
     airtimeUs: (bytes) => airtimeUs({ ...modulation, spreadingFactor }, bytes),
   };
 }
 
-function hourlyAirtime({ dutyRule, channels, shares, downlink }: LoraSpec): Pick<Medium, "hourlyAirtimeUs"> {
+function hourlyAirtime({
+  dutyRule,
+  channels,
+  shares: dutyCycles,
+  downlink,
+}: LoraSpec): Pick<Medium, "hourlyAirtimeUs"> {
   const bands = new Set(channels.map(({ band }) => band));
   if (downlink !== undefined) bands.add(downlink.second.band);
   // One hour can span two allowances.
   const allowances = dutyRule === "allowance" ? 2 : 1;
-  const share = [...bands].reduce((sum, band) => sum + shares[band], 0);
+  const share = [...bands].reduce((sum, band) => sum + dutyCycles[band], 0);
   return dutyRule === "none" || share >= 1 ? {} : { hourlyAirtimeUs: allowances * share * OBSERVATION_US };
 }
 

@@ -14,11 +14,11 @@ import { captureRatioDb, captureRules } from "./capture.ts";
 import type { LoraConfig } from "./config.ts";
 import { defaultPowerDbm, resolveLoraConfig } from "./config.ts";
 import {
-  chanceInNoise,
   DEMODULATION_WIDTH_DB,
   demodulationThresholdDb,
   noiseFloorDbm,
   sensitivityDbm,
+  successProbability,
 } from "./demodulation.ts";
 import { isLorawan, lorawanServer, payloadsByFactor, toLorawanSettings } from "./lorawan.ts";
 import { loraMedium } from "./medium.ts";
@@ -38,7 +38,7 @@ function createLoraPhy({ modulation, channelsHz, longestFrameBytes }: PhyConfig,
     frequencyHz: channelsHz[0],
     longestFrameBytes,
     airtimeUs: (frameBytes) => airtimeUs(modulation, frameBytes),
-    chanceInNoise: (_, signalToNoiseDb) => chanceInNoise(signalToNoiseDb, spreadingFactor),
+    chanceInNoise: (_, signalToNoiseDb) => successProbability(signalToNoiseDb, spreadingFactor),
     captureDb: captureRatioDb(capture, spreadingFactor, spreadingFactor),
     thermalNoiseDbm: noiseFloorDbm(bandwidthHz, 0),
     idealSensitivityDbm: sensitivityDbm(spreadingFactor, bandwidthHz, 0),
@@ -48,49 +48,49 @@ function createLoraPhy({ modulation, channelsHz, longestFrameBytes }: PhyConfig,
 // Builds a LoRa network spec from the settings and the site.
 
 /** A frame survives same-factor interference 6 dB weaker, by the strictest published threshold. */
-const HARMLESS_DB = 6;
+const CO_SF_CAPTURE_DB = 6;
 /** Assumed duty cycle of pruned transmitters. Our choice: 1 %, the limit in most European bands. */
 const ACTIVITY = 0.01;
 
 type Settings = Values<typeof parameters>;
 
 /** ADR margin above the demodulation threshold (The Things Stack, adr.go: DefaultADRMargin). */
-const MARGIN_DB = 15;
+const ADR_MARGIN_DB = 15;
 
 /**
  * Builds the network spec for a site.
  * @throws RadioError for inconsistent settings
  */
 function planLora(radio: Settings, site: RadioSite): LoraSpec {
-  const plan = resolveLoraConfig(radio);
-  const spec = buildSpec(radio, plan, site);
+  const config = resolveLoraConfig(radio);
+  const spec = buildSpec(radio, config, site);
   site.checkReach(loraMedium(spec).reachability());
-  if (plan.network === "lorawan") return spec;
-  let beside: LoraSpec | undefined;
+  if (config.network === "lorawan") return spec;
+  let lorawanSpec: LoraSpec | undefined;
   return {
     ...spec,
     lorawan: () => {
       const settings = toLorawanSettings(radio);
-      beside ??= buildSpec(settings, resolveLoraConfig(settings), site);
-      return beside;
+      lorawanSpec ??= buildSpec(settings, resolveLoraConfig(settings), site);
+      return lorawanSpec;
     },
   };
 }
 
-function buildSpec(radio: Settings, plan: LoraConfig, site: RadioSite): LoraSpec {
+function buildSpec(radio: Settings, config: LoraConfig, site: RadioSite): LoraSpec {
   const { vertices, loss } = site;
-  const { modulation } = plan;
-  const isLorawan = plan.network === "lorawan";
+  const { modulation } = config;
+  const isLorawan = config.network === "lorawan";
   const payloads = payloadsByFactor(radio.region === "none" ? "eu868" : radio.region, modulation.bandwidthHz);
   const slowest = isLorawan && radio.adaptive ? Math.max(...payloads.keys()) : modulation.spreadingFactor;
   const lockThresholdDb = demodulationThresholdDb(slowest) - DEMODULATION_WIDTH_DB;
   const noiseDbm = noiseFloorDbm(modulation.bandwidthHz, radio.noiseFigure);
-  const transmitPowerDbm = radio.txPower ?? defaultPowerDbm(plan, site.boards);
+  const transmitPowerDbm = radio.txPower ?? defaultPowerDbm(config, site.boards);
   const rows = site.rowsOf({
     transmitPowerDbm,
     noiseDbm: () => noiseDbm,
     lockThresholdDb,
-    faint: { belowNoiseDb: HARMLESS_DB - lockThresholdDb, activity: ACTIVITY },
+    faint: { belowNoiseDb: CO_SF_CAPTURE_DB - lockThresholdDb, activity: ACTIVITY },
   });
   const spreadingFactors = adaptedFactors(rows, vertices, modulation.spreadingFactor, slowest);
   // All devices send the same messages, so the slowest sets the payload limit.
@@ -98,22 +98,22 @@ function buildSpec(radio: Settings, plan: LoraConfig, site: RadioSite): LoraSpec
   return {
     kind: "lora",
     rows,
-    ...nodeRoles(plan, vertices),
+    ...nodeRoles(config, vertices),
     modulation,
-    downlink: plan.downlink,
+    downlink: config.downlink,
     spreadingFactors,
-    rateRange: isLorawan && radio.adaptive ? rateRange(radio, plan, payloads) : undefined,
-    channels: plan.channelBands.map((band) => ({ band })),
-    shares: plan.shares,
-    dutyRule: plan.dutyRule,
-    isPatient: plan.isPatient,
-    access: plan.access,
+    rateRange: isLorawan && radio.adaptive ? rateRange(radio, config, payloads) : undefined,
+    channels: config.channelBands.map((band) => ({ band })),
+    shares: config.dutyCycles,
+    dutyRule: config.dutyRule,
+    isPatient: config.waitsForBudget,
+    access: config.access,
     ...(radio.access === undefined && { isAccessLeft: true as const }),
     retries: radio.retries === 0 ? undefined : radio.retries,
     capture: captureRules[radio.capture],
     loss,
-    headerBytes: plan.headerBytes,
-    longestFrameBytes: payloadBytes === undefined ? plan.longestFrameBytes : payloadBytes + plan.headerBytes,
+    headerBytes: config.headerBytes,
+    longestFrameBytes: payloadBytes === undefined ? config.longestFrameBytes : payloadBytes + config.headerBytes,
     transmitPowerDbm,
     queueFrames: radio.queue,
   };
@@ -152,7 +152,7 @@ function adaptedFactors(
       if (vertices[other].isGateway) best = Math.max(best, power[link] / noise[other]);
     }
     let factor = fastest;
-    while (factor < slowest && best < fromDecibel(demodulationThresholdDb(factor) + MARGIN_DB)) factor++;
+    while (factor < slowest && best < fromDecibel(demodulationThresholdDb(factor) + ADR_MARGIN_DB)) factor++;
     return factor;
   });
 }

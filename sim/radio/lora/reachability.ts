@@ -3,7 +3,7 @@
 import { toDecibel } from "../../../models/base/maths.ts";
 import { findLink, receivedDbm } from "../../net/air/power-rows.ts";
 import type { Reachability } from "../../net/reachability.ts";
-import { chanceInNoise } from "./demodulation.ts";
+import { successProbability } from "./demodulation.ts";
 import type { LoraSpec } from "./spec.ts";
 
 /** Minimum success probability, in both directions, for a link to count. */
@@ -21,16 +21,16 @@ export function loraReachability(spec: LoraSpec): Reachability {
 /** A node's bidirectional neighbours, ascending. */
 export function loraNeighbours(spec: LoraSpec, node: number): number[] {
   const { start, split, receiver } = spec.rows;
-  const found: number[] = [];
+  const neighbours: number[] = [];
   for (let link = start[node]; link < split[node]; link++) {
     const other = receiver[link];
     if (
       successWithoutInterference(spec, node, other) >= MIN_LINK_SUCCESS &&
       successWithoutInterference(spec, other, node) >= MIN_LINK_SUCCESS
     )
-      found.push(other);
+      neighbours.push(other);
   }
-  return found;
+  return neighbours;
 }
 
 function successWithoutInterference(spec: LoraSpec, from: number, to: number): number {
@@ -38,7 +38,7 @@ function successWithoutInterference(spec: LoraSpec, from: number, to: number): n
   const link = findLink(rows, from, to);
   const spreadingFactor = commonFactor(spec, from, to);
   if (link < 0 || spreadingFactor === undefined) return 0;
-  return chanceInNoise(toDecibel(rows.power[link] / rows.noise[to]), spreadingFactor);
+  return successProbability(toDecibel(rows.power[link] / rows.noise[to]), spreadingFactor);
 }
 
 /**

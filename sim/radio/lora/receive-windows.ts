@@ -35,12 +35,12 @@ export interface ReceiveWindowOptions {
   /** Switches a device's receiver on or off. */
   listen(node: number, isOn: boolean): void;
   /** A device's last window has ended. */
-  over(node: number): void;
+  onEnded(node: number): void;
 }
 
 const NONE = 0;
-const FIRST = 1;
-const SECOND = 2;
+const RX1 = 1;
+const RX2 = 2;
 
 export class ReceiveWindows {
   private readonly parts: ReceiveWindowOptions;
@@ -51,7 +51,7 @@ export class ReceiveWindows {
   /** Reference time for the receive delays. */
   private readonly sentUs: Float64Array;
   private readonly isJoining: Uint8Array;
-  private readonly secondFactors: Uint8Array;
+  private readonly rx2Factors: Uint8Array;
   private readonly isClosed: Uint8Array;
   private readonly hasReceived: Uint8Array;
   private readonly openKind: number;
@@ -64,7 +64,7 @@ export class ReceiveWindows {
     this.serial = new Int32Array(nodes);
     this.sentUs = new Float64Array(nodes);
     this.isJoining = new Uint8Array(nodes);
-    this.secondFactors = new Uint8Array(nodes).fill(parts.plan.second.spreadingFactor);
+    this.rx2Factors = new Uint8Array(nodes).fill(parts.plan.second.spreadingFactor);
     this.isClosed = new Uint8Array(nodes);
     this.hasReceived = new Uint8Array(nodes);
     this.openKind = parts.kernel.registerTimer("receive window opens", this.serial, (node) => this.open(node));
@@ -75,16 +75,16 @@ export class ReceiveWindows {
   setServer(node: number, server: string | undefined): void {
     const { spreadingFactor, joinedFactors } = this.parts.plan.second;
     this.isJoining[node] = server === undefined ? 1 : 0;
-    this.secondFactors[node] = (server !== undefined && joinedFactors?.[server]) || spreadingFactor;
+    this.rx2Factors[node] = (server !== undefined && joinedFactors?.[server]) || spreadingFactor;
   }
 
   /** A device's RX2 spreading factor. */
   secondFactorOf(node: number): number {
-    return this.secondFactors[node];
+    return this.rx2Factors[node];
   }
 
   /** How many of the channels a device uses; `undefined`: all. */
-  channelsOf(node: number): number | undefined {
+  channelCount(node: number): number | undefined {
     return this.isJoining[node] === 1 ? this.parts.plan.joinChannels : undefined;
   }
 
@@ -100,11 +100,11 @@ export class ReceiveWindows {
     this.hasReceived[transmitter] = 0;
     receivers.spreadingFactor[transmitter] = spreadingFactor;
     receivers.channel[transmitter] = rx1Channel(plan, modulation, channel);
-    this.expectWindow(transmitter, FIRST);
+    this.scheduleWindow(transmitter, RX1);
   }
 
   /** Cancels a device's windows. */
-  forget(node: number): void {
+  cancel(node: number): void {
     this.serial[node]++;
     this.window[node] = NONE;
   }
@@ -115,18 +115,18 @@ export class ReceiveWindows {
 
   /** Called when a device's lock ends. */
   released(node: number): void {
-    if (this.window[node] !== NONE && (this.isClosed[node] === 1 || this.hasReceived[node] === 1)) this.leave(node);
+    if (this.window[node] !== NONE && (this.isClosed[node] === 1 || this.hasReceived[node] === 1)) this.endWindow(node);
   }
 
   private windowTiming(node: number, window: number): ReturnType<typeof receiveWindow> {
     const { plan, receivers, modulation } = this.parts;
-    const isFirst = window === FIRST;
-    const spreadingFactor = isFirst ? receivers.spreadingFactor[node] : this.secondFactors[node];
-    const bandwidthHz = isFirst ? plan.firstBandwidthHz : plan.second.bandwidthHz;
+    const isRx1 = window === RX1;
+    const spreadingFactor = isRx1 ? receivers.spreadingFactor[node] : this.rx2Factors[node];
+    const bandwidthHz = isRx1 ? plan.firstBandwidthHz : plan.second.bandwidthHz;
     return receiveWindow(symbolUs({ ...modulation, spreadingFactor, bandwidthHz }));
   }
 
-  private expectWindow(node: number, window: number): void {
+  private scheduleWindow(node: number, window: number): void {
     const { kernel } = this.parts;
     this.window[node] = window;
     const opensUs = this.sentUs[node] + RECEIVE_DELAYS_US[window - 1] + this.windowTiming(node, window).opensAfterUs;
@@ -136,8 +136,8 @@ export class ReceiveWindows {
   private open(node: number): void {
     const { kernel, receivers, listen } = this.parts;
     const { lengthUs } = this.windowTiming(node, this.window[node]);
-    if (this.window[node] === SECOND) {
-      receivers.spreadingFactor[node] = this.secondFactors[node];
+    if (this.window[node] === RX2) {
+      receivers.spreadingFactor[node] = this.rx2Factors[node];
       receivers.channel[node] = RX2_CHANNEL;
     }
     this.isClosed[node] = 0;
@@ -148,14 +148,14 @@ export class ReceiveWindows {
   /** A reception in progress keeps the receiver on. */
   private close(node: number): void {
     this.isClosed[node] = 1;
-    if (this.parts.receivers.lockCount[node] === 0) this.leave(node);
+    if (this.parts.receivers.lockCount[node] === 0) this.endWindow(node);
   }
 
-  private leave(node: number): void {
-    const isLast = this.window[node] === SECOND || this.hasReceived[node] === 1;
-    this.forget(node);
-    if (isLast) this.parts.over(node);
-    else this.expectWindow(node, SECOND);
+  private endWindow(node: number): void {
+    const isLast = this.window[node] === RX2 || this.hasReceived[node] === 1;
+    this.cancel(node);
+    if (isLast) this.parts.onEnded(node);
+    else this.scheduleWindow(node, RX2);
     this.parts.listen(node, false);
   }
 }

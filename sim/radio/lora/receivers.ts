@@ -10,31 +10,31 @@ const BUCKETS = 6;
 
 class ChannelUtilisation {
   /** Per node and bucket: the bucket's absolute index, and its busy time. */
-  private readonly parts: Int32Array;
+  private readonly buckets: Int32Array;
   private readonly usedUs: Float64Array;
 
   constructor(nodes: number) {
-    this.parts = new Int32Array(nodes * BUCKETS).fill(-BUCKETS);
+    this.buckets = new Int32Array(nodes * BUCKETS).fill(-BUCKETS);
     this.usedUs = new Float64Array(nodes * BUCKETS);
   }
 
   /** Records a frame that has just been sent or received. */
   add(node: number, durationUs: number, nowUs: number): void {
-    const part = Math.floor(nowUs / BUCKET_US);
-    const place = node * BUCKETS + (part % BUCKETS);
-    if (this.parts[place] !== part) {
-      this.parts[place] = part;
-      this.usedUs[place] = 0;
+    const bucket = Math.floor(nowUs / BUCKET_US);
+    const index = node * BUCKETS + (bucket % BUCKETS);
+    if (this.buckets[index] !== bucket) {
+      this.buckets[index] = bucket;
+      this.usedUs[index] = 0;
     }
-    this.usedUs[place] += durationUs;
+    this.usedUs[index] += durationUs;
   }
 
-  /** 0 to 1. */
-  share(node: number, nowUs: number): number {
-    const part = Math.floor(nowUs / BUCKET_US);
+  /** Busy fraction of the last minute, 0 to 1. */
+  fraction(node: number, nowUs: number): number {
+    const bucket = Math.floor(nowUs / BUCKET_US);
     let usedUs = 0;
-    for (let place = node * BUCKETS; place < (node + 1) * BUCKETS; place++)
-      if (this.parts[place] > part - BUCKETS) usedUs += this.usedUs[place];
+    for (let index = node * BUCKETS; index < (node + 1) * BUCKETS; index++)
+      if (this.buckets[index] > bucket - BUCKETS) usedUs += this.usedUs[index];
     return Math.min(1, usedUs / (BUCKETS * BUCKET_US));
   }
 }
@@ -50,7 +50,7 @@ const RECEIVER_BUSY = frameOutcomeIndex("receiver-busy");
 
 export class LoraReceivers {
   readonly mode: Uint8Array;
-  readonly use: ChannelUtilisation;
+  readonly utilisation: ChannelUtilisation;
   /** Tuning of nodes with a single demodulator. */
   readonly spreadingFactor: Uint8Array;
   readonly channel: Uint8Array;
@@ -68,7 +68,7 @@ export class LoraReceivers {
   constructor(nodes: number, clock: Pick<Kernel, "nowUs">, spreadingFactor: number) {
     this.clock = clock;
     this.mode = new Uint8Array(nodes);
-    this.use = new ChannelUtilisation(nodes);
+    this.utilisation = new ChannelUtilisation(nodes);
     this.spreadingFactor = new Uint8Array(nodes).fill(spreadingFactor);
     this.channel = new Uint8Array(nodes);
     this.lockCount = new Uint8Array(nodes);
@@ -98,8 +98,8 @@ export class LoraReceivers {
 
   /** Total time that a node has been locked on to frames. */
   lockedUs(node: number): number {
-    const presentUs = this.lockCount[node] > 0 ? this.clock.nowUs - this.sinceUs[node] : 0;
-    return this.receivedUs[node] + presentUs;
+    const currentUs = this.lockCount[node] > 0 ? this.clock.nowUs - this.sinceUs[node] : 0;
+    return this.receivedUs[node] + currentUs;
   }
 
   /** Outcome code for a node that fails to lock on to an audible frame. */
@@ -112,8 +112,8 @@ export class LoraReceivers {
 
   private book(node: number): void {
     const { nowUs } = this.clock;
-    const lastedUs = nowUs - this.sinceUs[node];
-    this.receivedUs[node] += lastedUs;
-    this.use.add(node, lastedUs, nowUs);
+    const durationUs = nowUs - this.sinceUs[node];
+    this.receivedUs[node] += durationUs;
+    this.utilisation.add(node, durationUs, nowUs);
   }
 }

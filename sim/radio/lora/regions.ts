@@ -11,7 +11,7 @@ export interface SubBand {
   /** Maximum duty cycle of one device over any hour. */
   readonly share: number;
   /** Maximum power: ERP in Europe, conducted in the United States. */
-  readonly mostDbm: number;
+  readonly maxDbm: number;
 }
 
 export interface Region {
@@ -33,7 +33,7 @@ export interface Region {
   /** The weakest TXPower, in steps of 2 dB below the strongest (LoRaMac-node, RegionEU868.h and RegionUS915.h: MIN_TX_POWER). */
   readonly weakestPower: number;
   /** RX1 bandwidth. */
-  readonly answerBandwidthHz: number;
+  readonly rx1BandwidthHz: number;
   /** RX2 parameters. */
   readonly secondWindow: {
     readonly frequencyHz: number;
@@ -63,17 +63,17 @@ export const regions = {
       "ETSI EN 300 220-2, annex B; ERC Recommendation 70-03, annex 1; LoRaMac-node, RegionEU868.h; Meshtastic, " +
       "RadioInterface.cpp: EU_868",
     bands: [
-      { fromHz: 863 * MHZ, toHz: 865 * MHZ, share: 0.001, mostDbm: 14 },
-      { fromHz: 865 * MHZ, toHz: 868 * MHZ, share: 0.01, mostDbm: 14 },
-      { fromHz: 868 * MHZ, toHz: 868.6 * MHZ, share: 0.01, mostDbm: 14 },
-      { fromHz: 868.7 * MHZ, toHz: 869.2 * MHZ, share: 0.001, mostDbm: 14 },
-      { fromHz: 869.4 * MHZ, toHz: 869.65 * MHZ, share: 0.1, mostDbm: 27 },
-      { fromHz: 869.7 * MHZ, toHz: 870 * MHZ, share: 0.01, mostDbm: 14 },
+      { fromHz: 863 * MHZ, toHz: 865 * MHZ, share: 0.001, maxDbm: 14 },
+      { fromHz: 865 * MHZ, toHz: 868 * MHZ, share: 0.01, maxDbm: 14 },
+      { fromHz: 868 * MHZ, toHz: 868.6 * MHZ, share: 0.01, maxDbm: 14 },
+      { fromHz: 868.7 * MHZ, toHz: 869.2 * MHZ, share: 0.001, maxDbm: 14 },
+      { fromHz: 869.4 * MHZ, toHz: 869.65 * MHZ, share: 0.1, maxDbm: 27 },
+      { fromHz: 869.7 * MHZ, toHz: 870 * MHZ, share: 0.01, maxDbm: 14 },
     ],
     lorawanHz: [868.1, 868.3, 868.5, 867.1, 867.3, 867.5, 867.7, 867.9].map((megahertz) => megahertz * MHZ),
     joinChannels: 3,
     weakestPower: 7,
-    answerBandwidthHz: 125_000,
+    rx1BandwidthHz: 125_000,
     secondWindow: {
       frequencyHz: 869.525 * MHZ,
       spreadingFactor: 12,
@@ -87,12 +87,12 @@ export const regions = {
   us915: {
     summary: "United States, 902 to 928 MHz: no duty-cycle limit; 0.4 s dwell time on LoRaWAN's narrow channels",
     source: "47 CFR 15.247 (a)(1)(i), (b)(3); LoRaMac-node, RegionUS915.h; Meshtastic, RadioInterface.cpp: US",
-    bands: [{ fromHz: 902 * MHZ, toHz: 928 * MHZ, share: 1, mostDbm: 30 }],
+    bands: [{ fromHz: 902 * MHZ, toHz: 928 * MHZ, share: 1, maxDbm: 30 }],
     dwellUs: 400_000,
     lorawanHz: [903.9, 904.1, 904.3, 904.5, 904.7, 904.9, 905.1, 905.3].map((megahertz) => megahertz * MHZ),
     joinChannels: 8,
     weakestPower: 14,
-    answerBandwidthHz: 500_000,
+    rx1BandwidthHz: 500_000,
     secondWindow: { frequencyHz: 923.3 * MHZ, spreadingFactor: 12, bandwidthHz: 500_000 },
     meshHz: 906.875 * MHZ,
   },
@@ -107,6 +107,6 @@ export function findBand(region: Region, frequencyHz: number, bandwidthHz: numbe
 }
 
 /** A LoRaWAN device's off-time in a band after a frame (LoRaMac-node, RegionCommon.c). */
-export function offTimeUs(airtimeUs: number, share: number): number {
-  return Math.ceil(airtimeUs / share) - airtimeUs;
+export function offTimeUs(airtimeUs: number, dutyCycle: number): number {
+  return Math.ceil(airtimeUs / dutyCycle) - airtimeUs;
 }

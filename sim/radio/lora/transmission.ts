@@ -32,7 +32,7 @@ export class LoraTransmission implements LoraTxParameters {
   /** Links to the locked receivers, and each receiver's epoch at lock time. */
   links: Int32Array = NONE;
   epochs: Int32Array = NONE;
-  locked = 0;
+  lockedCount = 0;
 }
 
 /** Pool of the transmissions that are on the air or overlap one that is. Allocation-free once warm. */
@@ -45,16 +45,16 @@ export class LoraTransmissionPool {
    * Returns a transmission to fill in.
    * @param receivers maximum number of locked receivers
    */
-  take(receivers: number): LoraTransmission {
-    const flight = this.free.pop() ?? new LoraTransmission();
-    if (flight.links.length < receivers) {
-      flight.links = new Int32Array(receivers);
-      flight.epochs = new Int32Array(receivers);
+  allocate(receivers: number): LoraTransmission {
+    const tx = this.free.pop() ?? new LoraTransmission();
+    if (tx.links.length < receivers) {
+      tx.links = new Int32Array(receivers);
+      tx.epochs = new Int32Array(receivers);
     }
-    flight.locked = 0;
-    flight.isOver = false;
-    this.active.push(flight);
-    return flight;
+    tx.lockedCount = 0;
+    tx.isOver = false;
+    this.active.push(tx);
+    return tx;
   }
 
   /** Recycles finished transmissions that overlap no ongoing one. */
@@ -62,12 +62,12 @@ export class LoraTransmissionPool {
     const { active, free } = this;
     let firstUs = Number.POSITIVE_INFINITY;
     for (let i = 0; i < active.length; i++) if (!active[i].isOver) firstUs = Math.min(firstUs, active[i].startUs);
-    let kept = 0;
+    let count = 0;
     for (let i = 0; i < active.length; i++) {
-      const flight = active[i];
-      if (flight.isOver && flight.endUs <= firstUs) free.push(flight);
-      else active[kept++] = flight;
+      const tx = active[i];
+      if (tx.isOver && tx.endUs <= firstUs) free.push(tx);
+      else active[count++] = tx;
     }
-    active.length = kept;
+    active.length = count;
   }
 }

@@ -6,7 +6,7 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import type { Board } from "../../../models/board/board.ts";
 import type { OwnPart } from "../../../models/custom/validation.ts";
 import * as is from "../../../models/custom/validation.ts";
-import type { SpreadLayer } from "../../net/air/physical-layer.ts";
+import type { SinrPhy } from "../../net/air/physical-layer.ts";
 import { receiverQueries } from "../../net/air/power-rows.ts";
 import { SuccessTable } from "../../net/air/success-table.ts";
 import type { Medium } from "../../net/medium.ts";
@@ -61,7 +61,7 @@ type Check = ReturnType<typeof is.validateDefinition>["check"];
 /** Our choices: the BER treated as zero, the maximum dB above the capture ratio at which it must be reached, and the table size. */
 const [NO_ERRORS, CURVE_DB, STEPS] = [1e-10, 25, 8192];
 /** Log success probability per µs that no frame survives. */
-const HOPELESS_LOG = -1e6;
+const CERTAIN_LOSS_LOG = -1e6;
 
 /**
  * Defines a custom radio, to be the default export of its file.
@@ -87,13 +87,18 @@ export function defineRadio<const G extends Parameters = Record<never, never>>(
     usualHz: () => frequencyHz,
     fitted(board, settings): Board {
       const { sleepA, receiveA } = figuresAt<PacketFigures>(settings);
-      const awake = is.rule(`more than sleepA, ${sleepA}`, (currentA) => currentA > sleepA);
-      const whole = (currentA: number, member: string) => board.sleepA + check(awake, currentA, member);
-      const own = {
-        receiveA: whole(receiveA, "receiveA"),
-        transmitA: transmitA.map(([powerDbm, currentA]) => [powerDbm, whole(currentA, "a current in transmitA")]),
+      const awakeRule = is.rule(`more than sleepA, ${sleepA}`, (currentA) => currentA > sleepA);
+      const totalA = (currentA: number, member: string) => board.sleepA + check(awakeRule, currentA, member);
+      const currents = {
+        receiveA: totalA(receiveA, "receiveA"),
+        transmitA: transmitA.map(([powerDbm, currentA]) => [powerDbm, totalA(currentA, "a current in transmitA")]),
       };
-      return { ...board, sleepA: board.sleepA + sleepA, cpuA: board.cpuA + sleepA, radios: { [settings.kind]: own } };
+      return {
+        ...board,
+        sleepA: board.sleepA + sleepA,
+        cpuA: board.cpuA + sleepA,
+        radios: { [settings.kind]: currents },
+      };
     },
     plan(settings, site) {
       const transmitPowerDbm = settings.txPower ?? transmitA[transmitA.length - 1][0];
@@ -119,23 +124,23 @@ export function defineRadio<const G extends Parameters = Record<never, never>>(
 
 function createPhy(figures: PacketFigures, frequencyHz: number, timeOf: (bytes: number) => number, check: Check) {
   const { headerBytes, longestFrameBytes, sensitivityDbm, bitErrors, captureDb } = figures;
-  const least = headerBytes + MIN_PAYLOAD_BYTES;
-  const room = `at least ${least}: beside headerBytes, fragments of packets need ${MIN_PAYLOAD_BYTES} bytes`;
+  const minBytes = headerBytes + MIN_PAYLOAD_BYTES;
+  const expected = `at least ${minBytes}: beside headerBytes, fragments of packets need ${MIN_PAYLOAD_BYTES} bytes`;
   check(
-    is.rule(room, (bytes) => bytes >= least),
+    is.rule(expected, (bytes) => bytes >= minBytes),
     longestFrameBytes,
     "longestFrameBytes",
   );
-  const isOne = () => (sensitivityDbm === undefined) !== (bitErrors === undefined);
-  check(is.rule("either that or bitErrors", isOne), sensitivityDbm, "sensitivityDbm");
-  const lasting = is.between(1, 6e7, " µs");
+  const isExactlyOne = () => (sensitivityDbm === undefined) !== (bitErrors === undefined);
+  check(is.rule("either that or bitErrors", isExactlyOne), sensitivityDbm, "sensitivityDbm");
+  const airtimeRule = is.between(1, 6e7, " µs");
   const times = Array.from({ length: longestFrameBytes - headerBytes + 1 }, (_, i) =>
     // Round up to whole µs, ignoring floating-point error.
-    Math.ceil(check(lasting, timeOf(headerBytes + i), `airtimeUs(${headerBytes + i})`) - 1e-6),
+    Math.ceil(check(airtimeRule, timeOf(headerBytes + i), `airtimeUs(${headerBytes + i})`) - 1e-6),
   );
   const airtimeUs = (bytes: number) => times[Math.min(times.length - 1, Math.max(0, bytes - headerBytes))];
   let certainDb = captureDb;
-  let logPerUs = (_ratio: number) => HOPELESS_LOG;
+  let logPerUs = (_ratio: number) => CERTAIN_LOSS_LOG;
   if (bitErrors !== undefined) {
     const rateAt = (db: number) => check(is.between(0, 0.5), bitErrors.rateAt(db), `bitErrors.rateAt(${db})`);
     while (certainDb < captureDb + CURVE_DB && rateAt(certainDb) > NO_ERRORS) certainDb++;
@@ -144,8 +149,8 @@ function createPhy(figures: PacketFigures, frequencyHz: number, timeOf: (bytes: 
       rateAt(certainDb),
       `bitErrors.rateAt(${certainDb})`,
     );
-    const grows = is.rule("more than for the shortest frame: the bit rate follows from it", (us) => us > times[0]);
-    const longestUs = check(grows, airtimeUs(longestFrameBytes), `airtimeUs(${longestFrameBytes})`);
+    const growthRule = is.rule("more than for the shortest frame: the bit rate follows from it", (us) => us > times[0]);
+    const longestUs = check(growthRule, airtimeUs(longestFrameBytes), `airtimeUs(${longestFrameBytes})`);
     const bitsPerUs = (8 * (times.length - 1)) / (longestUs - times[0]);
     logPerUs = (ratio) => bitsPerUs * ln(1 - (ratio > 0 ? rateAt(toDecibel(ratio)) : 0.5));
   }
@@ -161,7 +166,7 @@ function createPhy(figures: PacketFigures, frequencyHz: number, timeOf: (bytes: 
     captureDb,
     thermalNoiseDbm: noiseDbm,
     idealSensitivityDbm: noiseDbm + captureDb,
-  } satisfies SpreadLayer;
+  } satisfies SinrPhy;
 }
 
 function buildSpec(
@@ -171,9 +176,9 @@ function buildSpec(
 ): PacketSpec {
   const { layer, transmitPowerDbm, captureDb } = radio;
   // Our choice, as for other radios: in large fields, links 10 dB below the noise floor count as noise.
-  const faint = { belowNoiseDb: Math.max(10, -captureDb), activity: 0.001 };
+  const pruning = { belowNoiseDb: Math.max(10, -captureDb), activity: 0.001 };
   const noiseDbm = () => layer.thermalNoiseDbm;
-  const rows = site.rowsOf({ transmitPowerDbm, noiseDbm, lockThresholdDb: captureDb, faint });
+  const rows = site.rowsOf({ transmitPowerDbm, noiseDbm, lockThresholdDb: captureDb, faint: pruning });
   const spec = { ...radio, kind: settings.kind, settings, rows, loss: site.loss, sleeps: undefined };
   const reachability = packetMedium(spec).reachability();
   site.checkReach(reachability);

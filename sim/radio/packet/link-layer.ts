@@ -26,7 +26,7 @@ interface Frame {
   readonly answers?: Frame;
   transmissions: number;
   /** Whether the destination has received it; duplicates are acknowledged but not delivered. */
-  isKnown: boolean;
+  isDelivered: boolean;
 }
 
 class Station {
@@ -34,10 +34,10 @@ class Station {
   onAir: Frame | undefined;
   /** Whether it is handling its own frame or an ACK. */
   isBusy = false;
-  isAssessing = false;
+  isInCca = false;
   expectsAnswer = false;
   /** Frame-pending bit of the last frame received. */
-  isPending = false;
+  framePending = false;
   step = () => {};
   /** Generation counter that invalidates stale steps. */
   serial = 0;
@@ -79,8 +79,8 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
   send(node: number, to: number, bytes: Uint8Array, token: number): void {
     const { queue, isBusy } = this.stations[node];
     if (queue.length < this.spec.settings.queue) {
-      queue.push({ to, bytes, token, transmissions: 0, isKnown: false });
-      if (!isBusy) this.proceed(node);
+      queue.push({ to, bytes, token, transmissions: 0, isDelivered: false });
+      if (!isBusy) this.serveQueue(node);
     } else {
       this.parts.listener.frameOutcome(node, node, "queue-full");
       this.parts.listener.sendEnded(node, token, "dropped");
@@ -89,7 +89,7 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
 
   expectAnswer(node: number, isExpected: boolean): void {
     this.stations[node].expectsAnswer = isExpected;
-    if (!this.stations[node].isBusy) this.proceed(node);
+    if (!this.stations[node].isBusy) this.serveQueue(node);
   }
 
   nodeUp(node: number): void {
@@ -114,7 +114,7 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
   }
 
   /** Starts on the node's first frame, or lets it sleep. */
-  private proceed(node: number): void {
+  private serveQueue(node: number): void {
     const { acknowledgements, listenBeforeTalk, sleeps, settings, wakeUs } = this.spec;
     const station = this.stations[node];
     const [first] = station.queue;
@@ -122,10 +122,13 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
     if (this.air.mode[node] === RADIO_MODE.down) return;
     station.isBusy = first !== undefined;
     if (first === undefined) {
-      const listensUs = Math.max(settings.linger, station.expectsAnswer || station.isPending ? settings.answerWait : 0);
+      const listensUs = Math.max(
+        settings.linger,
+        station.expectsAnswer || station.framePending ? settings.answerWait : 0,
+      );
       if (sleeps?.[node] === 1 && !isAsleep) this.schedule(node, listensUs, () => this.sleep(node));
     } else if (isAsleep)
-      this.schedule(node, wakeUs, () => this.setMode(node, RADIO_MODE.listening) && this.proceed(node));
+      this.schedule(node, wakeUs, () => this.setMode(node, RADIO_MODE.listening) && this.serveQueue(node));
     else if (first.transmissions > (acknowledgements?.retries ?? 0)) this.finish(node, "lost", "no-acknowledgement");
     else if (listenBeforeTalk !== undefined) this.performCca(node, listenBeforeTalk.attempts);
     else this.transmit(node, first);
@@ -145,13 +148,13 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
     const station = this.stations[node];
     const waitUs = this.drawUs(node, backoffUs);
     this.schedule(node, waitUs + listenUs, () => {
-      station.isAssessing = false;
-      if (!this.air.endAssessment(node)) this.transmit(node, station.queue[0]);
+      station.isInCca = false;
+      if (!this.air.endCca(node)) this.transmit(node, station.queue[0]);
       else if (attempts > 1) this.performCca(node, attempts - 1);
       else this.finish(node, "lost", "channel-access-failure");
     });
-    station.isAssessing = true;
-    this.air.beginAssessment(node, waitUs);
+    station.isInCca = true;
+    this.air.beginCca(node, waitUs);
   }
 
   private transmit(node: number, frame: Frame): void {
@@ -165,26 +168,26 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
       frame.transmissions++;
       this.parts.listener.frameOnAir(node, layer.airtimeUs(bytes), bytes, frame.to, frame.bytes);
       this.air.begin(node, bytes, frame.to);
-      this.schedule(node, layer.airtimeUs(bytes), () => this.transmitted(node, frame));
+      this.schedule(node, layer.airtimeUs(bytes), () => this.onTransmitted(node, frame));
     });
   }
 
-  private transmitted(node: number, frame: Frame): void {
+  private onTransmitted(node: number, frame: Frame): void {
     const { layer, headerBytes, acknowledgements } = this.spec;
     const turnaroundUs = Math.ceil(this.spec.turnaroundUs);
     const isUp = this.setMode(node, RADIO_MODE.listening);
-    this.air.deafen(node, turnaroundUs);
+    this.air.startTurnaround(node, turnaroundUs);
     this.air.end(node, true);
     if (!isUp) return;
     if (acknowledgements === undefined || frame.to === TO_ALL) this.finish(node, "sent");
     else {
       // Its own frame may need a retry, even if it has just sent an ACK.
-      const sent = this.stations[node].queue[0]?.transmissions ?? 0;
+      const txCount = this.stations[node].queue[0]?.transmissions ?? 0;
       const backoffUs =
-        sent > 0 && sent <= acknowledgements.retries ? this.drawUs(node, acknowledgements.backoffUs) : 0;
+        txCount > 0 && txCount <= acknowledgements.retries ? this.drawUs(node, acknowledgements.backoffUs) : 0;
       // Time out 1 µs after the ACK would have ended.
       const waitUs = frame.answers === undefined ? turnaroundUs + layer.airtimeUs(headerBytes) + 1 : 0;
-      this.schedule(node, waitUs + backoffUs, () => this.proceed(node));
+      this.schedule(node, waitUs + backoffUs, () => this.serveQueue(node));
     }
   }
 
@@ -200,18 +203,19 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
 
   private received(node: number, from: number, frame: Frame): void {
     const station = this.stations[node];
-    const { isKnown, answers } = frame;
-    if (answers !== undefined) {
-      if (station.queue[0] === answers) this.finish(node, "acknowledged");
+    const { isDelivered, answers: ackFor } = frame;
+    if (ackFor !== undefined) {
+      if (station.queue[0] === ackFor) this.finish(node, "acknowledged");
       return;
     }
-    frame.isKnown = frame.to !== TO_ALL;
-    if (frame.isKnown) station.isPending = this.stations[from].queue.some((one) => one !== frame && one.to === node);
-    if (frame.isKnown && this.spec.acknowledgements !== undefined) {
+    frame.isDelivered = frame.to !== TO_ALL;
+    if (frame.isDelivered)
+      station.framePending = this.stations[from].queue.some((one) => one !== frame && one.to === node);
+    if (frame.isDelivered && this.spec.acknowledgements !== undefined) {
       station.isBusy = true;
       this.transmit(node, { ...frame, to: from, bytes: new Uint8Array(0), answers: frame });
-    } else if (frame.isKnown && !station.isBusy) this.proceed(node);
-    if (!isKnown) this.parts.listener.frameArrived(node, frame.bytes, from);
+    } else if (frame.isDelivered && !station.isBusy) this.serveQueue(node);
+    if (!isDelivered) this.parts.listener.frameArrived(node, frame.bytes, from);
   }
 
   private finish(node: number, outcome: SendOutcome, why?: FrameOutcome): void {
@@ -219,7 +223,7 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
     this.cancelStep(node);
     if (why !== undefined) this.parts.listener.frameOutcome(node, node, why);
     this.parts.listener.sendEnded(node, token, outcome);
-    this.proceed(node);
+    this.serveQueue(node);
   }
 
   private drawUs(node: number, [lowUs, highUs]: readonly [number, number]): number {
@@ -235,15 +239,15 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
 
   private cancelStep(node: number): void {
     const station = this.stations[node];
-    if (station.isAssessing) this.air.endAssessment(node);
-    station.isAssessing = false;
+    if (station.isInCca) this.air.endCca(node);
+    station.isInCca = false;
     station.serial++;
   }
 
   /** @returns whether the node is still up; any load change may empty its battery */
   private setMode(node: number, mode: RadioMode): boolean {
     const wakes = this.air.mode[node] === RADIO_MODE.asleep && mode === RADIO_MODE.listening;
-    // `Air` sets the transmitting mode itself when the frame starts.
+    // `WirelessChannel` sets the transmitting mode itself when the frame starts.
     const state =
       mode === RADIO_MODE.turning
         ? POWER_STATE.transmit
@@ -251,7 +255,7 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
           ? POWER_STATE.listen
           : POWER_STATE.off;
     this.air.mode[node] = mode;
-    if (wakes) this.stations[node].isPending = false;
+    if (wakes) this.stations[node].framePending = false;
     this.setRadioState(node, state, wakes);
     return this.parts.ledger.isUp(node);
   }

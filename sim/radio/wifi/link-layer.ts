@@ -25,13 +25,13 @@ import {
   ESP_NOW_BYTES,
   ESP_NOW_HEADER_BYTES,
   IP_FRAME_BYTES,
-  IPV6_MORE_BYTES,
+  IPV6_EXTRA_BYTES,
   MTU_BYTES,
   RETRIES,
 } from "./standard.ts";
 
 /** A packet buffered at the access point until a light-sleeping device's next beacon. */
-interface HeldPacket {
+interface BufferedPacket {
   /** The access point. */
   readonly node: number;
   readonly frame: Uint8Array;
@@ -45,17 +45,17 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   readonly mtuBytes = MTU_BYTES;
   private readonly mac: WifiMac;
   private readonly stage: Uint8Array;
-  private readonly isJoined: Uint8Array;
+  private readonly isAssociated: Uint8Array;
   /** Per device: whether a reply is expected. */
-  private readonly expects: Uint8Array;
+  private readonly expectsReply: Uint8Array;
   /** Per device: generation counter that invalidates stale events. */
   private readonly serial: Int32Array;
   /** By device. */
-  private readonly held = new Map<number, HeldPacket[]>();
+  private readonly buffered = new Map<number, BufferedPacket[]>();
   private readonly beaconKind: number;
   private readonly startedKind: number;
   private readonly joinedKind: number;
-  private readonly restKind: number;
+  private readonly sleepKind: number;
 
   constructor(spec: WifiSpec, field: RadioField, parts: LinkLayerParts) {
     super(spec, parts, (node) => radioNeighbours(field, node));
@@ -64,8 +64,8 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     const keysFor = (purpose: RngPurpose) => deriveNodeKeys(parts, parts.seed, purpose);
     const rate = wifiRates[spec.rate];
     this.stage = new Uint8Array(nodes);
-    this.isJoined = new Uint8Array(nodes);
-    this.expects = new Uint8Array(nodes);
+    this.isAssociated = new Uint8Array(nodes);
+    this.expectsReply = new Uint8Array(nodes);
     this.serial = new Int32Array(nodes);
     this.mac = new WifiMac(
       {
@@ -80,14 +80,14 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
         },
         backoffKeys: keysFor("mac-backoff"),
         queueFrames: spec.queueFrames,
-        sendingOf: (_, frame) => txParameters(frame, spec.espNowRetries),
+        txParametersOf: (_, frame) => txParameters(frame, spec.espNowRetries),
       },
       this,
     );
-    this.startedKind = kernel.registerTimer("radio has started", this.serial, (node) => this.started(node));
-    this.joinedKind = kernel.registerTimer("joined the access point", this.serial, (node) => this.joined(node));
-    this.restKind = kernel.registerTimer("goes to sleep", this.serial, (node) => this.sleep(node));
-    this.beaconKind = kernel.register("beacon", (device) => this.beacon(device));
+    this.startedKind = kernel.registerTimer("radio has started", this.serial, (node) => this.onRadioStarted(node));
+    this.joinedKind = kernel.registerTimer("joined the access point", this.serial, (node) => this.onAssociated(node));
+    this.sleepKind = kernel.registerTimer("goes to sleep", this.serial, (node) => this.sleep(node));
+    this.beaconKind = kernel.register("beacon", (device) => this.onBeacon(device));
   }
 
   buffer(bytes: number): Uint8Array {
@@ -103,20 +103,20 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     this.wakeToSend(node);
   }
 
-  private holdUntilBeacon(device: number, packet: HeldPacket): void {
+  private holdUntilBeacon(device: number, packet: BufferedPacket): void {
     const { kernel } = this.parts;
     const { beaconUs } = this.spec;
-    if (!this.held.has(device)) {
-      this.held.set(device, []);
+    if (!this.buffered.has(device)) {
+      this.buffered.set(device, []);
       kernel.after(beaconUs - (kernel.nowUs % beaconUs), device, this.beaconKind);
     }
-    this.held.get(device)!.push(packet);
+    this.buffered.get(device)!.push(packet);
   }
 
   /** A beacon announces buffered packets; the device stays awake for them. */
-  private beacon(device: number): void {
-    const packets = this.held.get(device)!;
-    this.held.delete(device);
+  private onBeacon(device: number): void {
+    const packets = this.buffered.get(device)!;
+    this.buffered.delete(device);
     if (this.stage[device] === STAGE.asleep) this.linger(device);
     for (const { node, frame, token } of packets) {
       if (this.stage[node] === STAGE.down) continue;
@@ -126,13 +126,13 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   }
 
   expectAnswer(node: number, isExpected: boolean): void {
-    this.expects[node] = isExpected ? 1 : 0;
+    this.expectsReply[node] = isExpected ? 1 : 0;
     if (!isExpected && this.stage[node] === STAGE.lingering) this.linger(node);
   }
 
   nodeUp(node: number): void {
-    this.isJoined[node] = 0;
-    this.expects[node] = 0;
+    this.isAssociated[node] = 0;
+    this.expectsReply[node] = 0;
     if (this.staysAwake(node)) this.startListening(node, STAGE.awake);
     else this.sleep(node);
   }
@@ -157,15 +157,15 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     this.parts.listener.frameOutcome(receiver, transmitter, outcome);
   }
 
-  transmits(node: number, isOn: boolean): void {
+  setTransmitting(node: number, isOn: boolean): void {
     this.setRadioState(node, isOn ? POWER_STATE.transmit : POWER_STATE.listen);
   }
 
   /** An idle device sleeps at once after ESP-NOW, and after the linger time after IP. */
-  next(node: number): void {
+  onReady(node: number): void {
     if (this.mac.first(node) !== undefined) this.wakeToSend(node);
     else if (this.staysAwake(node) || this.stage[node] === STAGE.down) return;
-    else if (this.isJoined[node] === 1) this.linger(node);
+    else if (this.isAssociated[node] === 1) this.linger(node);
     else this.sleep(node);
   }
 
@@ -180,45 +180,45 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     if (stage === STAGE.asleep) {
       this.setRadioState(node, POWER_STATE.listen);
       this.scheduleStage(node, STAGE.starting, this.startedKind, this.spec.waking[node].startUs);
-    } else this.started(node);
+    } else this.onRadioStarted(node);
   }
 
-  private started(node: number): void {
+  private onRadioStarted(node: number): void {
     const { spec, parts } = this;
     const first = this.mac.first(node);
     if (first === undefined) {
       this.sleep(node);
       return;
     }
-    if (!isIpPacket(first) || spec.isAccessPoint[node] || this.isJoined[node] === 1) {
+    if (!isIpPacket(first) || spec.isAccessPoint[node] || this.isAssociated[node] === 1) {
       this.proceed(node);
       return;
     }
-    const isThere = parts.ledger.isUp(first.to);
-    this.scheduleStage(node, STAGE.joining, this.joinedKind, isThere ? spec.waking[node].joinUs : spec.joinTimeoutUs);
+    const isApUp = parts.ledger.isUp(first.to);
+    this.scheduleStage(node, STAGE.joining, this.joinedKind, isApUp ? spec.waking[node].joinUs : spec.joinTimeoutUs);
   }
 
-  private joined(node: number): void {
+  private onAssociated(node: number): void {
     const { ledger, listener } = this.parts;
     const first = this.mac.first(node)!;
-    const isThere = ledger.isUp(first.to);
+    const isApUp = ledger.isUp(first.to);
     listener.beforeLoadChange(node);
-    if (isThere) ledger.book(node, POWER_STATE.cpu, this.spec.waking[node].workUs);
+    if (isApUp) ledger.book(node, POWER_STATE.cpu, this.spec.waking[node].workUs);
     listener.afterLoadChange(node);
-    this.isJoined[node] = isThere ? 1 : 0;
-    if (isThere) this.proceed(node);
+    this.isAssociated[node] = isApUp ? 1 : 0;
+    if (isApUp) this.proceed(node);
     else this.onJoinFailed(node);
   }
 
   /** The access point is down: drops the waiting IP packets. */
   private onJoinFailed(node: number): void {
-    this.expects[node] = 0;
+    this.expectsReply[node] = 0;
     this.startListening(node, STAGE.awake);
     for (let first = this.mac.first(node); first !== undefined; first = this.mac.first(node)) {
       if (!isIpPacket(first)) break;
       this.mac.drop(node, "receiver-down");
     }
-    this.next(node);
+    this.onReady(node);
   }
 
   /** Called once the radio is on and, if necessary, associated. */
@@ -230,7 +230,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   private linger(node: number): void {
     const wasAsleep = this.stage[node] === STAGE.asleep;
     if (wasAsleep) this.startListening(node, STAGE.awake);
-    this.scheduleStage(node, STAGE.lingering, this.restKind, this.spec.lingerUs);
+    this.scheduleStage(node, STAGE.lingering, this.sleepKind, this.spec.lingerUs);
   }
 
   private scheduleStage(node: number, stage: number, kind: number, afterUs: number): void {
@@ -249,14 +249,14 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   private sleep(node: number): void {
     const { air } = this.mac;
     const isReceiving = air.mode[node] === RADIO_MODE.receiving;
-    if (this.expects[node] === 1 || this.mac.isActive(node) || isReceiving) {
-      this.scheduleStage(node, STAGE.lingering, this.restKind, this.spec.lingerUs);
+    if (this.expectsReply[node] === 1 || this.mac.isActive(node) || isReceiving) {
+      this.scheduleStage(node, STAGE.lingering, this.sleepKind, this.spec.lingerUs);
       return;
     }
     this.serial[node]++;
     this.stage[node] = STAGE.asleep;
     air.mode[node] = RADIO_MODE.asleep;
-    if (this.spec.sleep === "deep") this.isJoined[node] = 0;
+    if (this.spec.sleep === "deep") this.isAssociated[node] = 0;
     this.setRadioState(node, this.spec.sleep === "light" ? POWER_STATE.sample : POWER_STATE.off);
   }
 }
@@ -270,7 +270,7 @@ function isIpPacket({ to, frame }: { readonly to: number; readonly frame: Uint8A
 function txParameters(frame: Uint8Array, espNowRetries: number): WifiTxParameters {
   const message = cachedDatagram(frame);
   if (message === undefined)
-    return { bytes: IP_FRAME_BYTES + uncompressedBytes(frame) - IPV6_MORE_BYTES, retries: RETRIES, backsOff: true };
-  const parts = Math.max(1, Math.ceil(message.length / ESP_NOW_BYTES));
-  return { bytes: parts * ESP_NOW_HEADER_BYTES + message.length, retries: espNowRetries, backsOff: false };
+    return { bytes: IP_FRAME_BYTES + uncompressedBytes(frame) - IPV6_EXTRA_BYTES, retries: RETRIES, backsOff: true };
+  const frameCount = Math.max(1, Math.ceil(message.length / ESP_NOW_BYTES));
+  return { bytes: frameCount * ESP_NOW_HEADER_BYTES + message.length, retries: espNowRetries, backsOff: false };
 }

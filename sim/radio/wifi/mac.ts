@@ -14,7 +14,7 @@ import { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import { FRAME_OUTCOMES, type FrameOutcome, RECEIVED } from "../../net/frame-outcome.ts";
 import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../net/transmission-pool.ts";
 import type { WifiRate } from "./rates.ts";
-import { ACKNOWLEDGEMENT_BYTES, LONGEST_WINDOW, SIFS_US } from "./standard.ts";
+import { ACKNOWLEDGEMENT_BYTES, CW_MAX, SIFS_US } from "./standard.ts";
 
 /** Transmission parameters of a frame. */
 export interface WifiTxParameters {
@@ -33,7 +33,7 @@ export interface WifiMacOptions {
   readonly backoffKeys: RngKeyArray;
   readonly queueFrames: number;
   /** Must be pure. */
-  sendingOf(to: number, frame: Uint8Array): WifiTxParameters;
+  txParametersOf(to: number, frame: Uint8Array): WifiTxParameters;
 }
 
 export interface WifiMacListener {
@@ -41,13 +41,13 @@ export interface WifiMacListener {
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
   outcome(receiver: number, transmitter: number, outcome: FrameOutcome): void;
   /** A node starts or stops transmitting. */
-  transmits(node: number, isOn: boolean): void;
+  setTransmitting(node: number, isOn: boolean): void;
   frameOnAir(node: number, airtimeUs: number, bytes: number, to: number, frame: Uint8Array): void;
   /** A node has finished a frame. The listener calls {@link WifiMac.proceed} to send the next. */
-  next(node: number): void;
+  onReady(node: number): void;
 }
 
-const NOBODY = -1;
+const NO_NODE = -1;
 
 export class WifiMac {
   readonly air: WirelessChannel;
@@ -59,18 +59,18 @@ export class WifiMac {
   private readonly isBusy: Uint8Array;
   /** Per node: generation counter that invalidates stale events. */
   private readonly serial: Int32Array;
-  private readonly misses: Uint8Array;
+  private readonly missedAcks: Uint8Array;
   private readonly draws: Uint32Array;
-  /** Per node: destination of its pending ACK, or {@link NOBODY}. */
+  /** Per node: destination of its pending ACK, or {@link NO_NODE}. */
   private readonly ackDestination: Int32Array;
   private backoffKeys: RngKeyArray;
   private readonly difsUs: number;
   private readonly ackAirtimeUs: number;
   private readonly ccaKind: number;
   private readonly endKind: number;
-  private readonly answerKind: number;
-  private readonly answeredKind: number;
-  private readonly missedKind: number;
+  private readonly sendAckKind: number;
+  private readonly ackSentKind: number;
+  private readonly ackTimeoutKind: number;
 
   constructor(parts: WifiMacOptions, listener: WifiMacListener) {
     const { kernel, rate, air } = parts;
@@ -87,17 +87,19 @@ export class WifiMac {
     this.queues = new TransmissionQueues(nodes, this.pool);
     this.isBusy = new Uint8Array(nodes);
     this.serial = new Int32Array(nodes);
-    this.misses = new Uint8Array(nodes);
+    this.missedAcks = new Uint8Array(nodes);
     this.draws = new Uint32Array(nodes);
-    this.ackDestination = new Int32Array(nodes).fill(NOBODY);
+    this.ackDestination = new Int32Array(nodes).fill(NO_NODE);
     this.backoffKeys = parts.backoffKeys;
     this.difsUs = SIFS_US + 2 * rate.slotUs;
     this.ackAirtimeUs = rate.layer.airtimeUs(ACKNOWLEDGEMENT_BYTES);
     this.ccaKind = kernel.registerTimer("look at the channel", this.serial, (node) => this.performCca(node));
     this.endKind = kernel.registerTimer("transmission ends", this.serial, (node) => this.end(node));
-    this.missedKind = kernel.registerTimer("acknowledgement missed", this.serial, (node) => this.miss(node));
-    this.answerKind = kernel.register("acknowledgement", (node) => this.sendAck(node));
-    this.answeredKind = kernel.register("acknowledgement ends", (node) => this.onAckSent(node));
+    this.ackTimeoutKind = kernel.registerTimer("acknowledgement missed", this.serial, (node) =>
+      this.onAckTimeout(node),
+    );
+    this.sendAckKind = kernel.register("acknowledgement", (node) => this.sendAck(node));
+    this.ackSentKind = kernel.register("acknowledgement ends", (node) => this.onAckSent(node));
   }
 
   /** Replaces the RNG keys. */
@@ -123,21 +125,21 @@ export class WifiMac {
       this.listener.sendEnded(node, token, "dropped");
       return;
     }
-    const retries = to === TO_ALL ? 0 : this.parts.sendingOf(to, frame).retries;
+    const retries = to === TO_ALL ? 0 : this.parts.txParametersOf(to, frame).retries;
     this.queues.push(node, this.pool.allocate(node, to, frame, token, retries));
   }
 
   /** Starts on the first frame, if the node is idle and has one. The radio must be on. */
   proceed(node: number): void {
     if (this.isBusy[node] === 1 || this.queues.first(node) === NO_TRANSMISSION) return;
-    this.misses[node] = 0;
+    this.missedAcks[node] = 0;
     this.isBusy[node] = 1;
     this.backOff(node);
   }
 
   /** Whether a node is handling its own frame or an ACK. */
   isActive(node: number): boolean {
-    return this.isBusy[node] === 1 || this.ackDestination[node] !== NOBODY;
+    return this.isBusy[node] === 1 || this.ackDestination[node] !== NO_NODE;
   }
 
   /** Drops a node's first frame. */
@@ -150,7 +152,7 @@ export class WifiMac {
   clear(node: number): void {
     this.serial[node]++;
     this.isBusy[node] = 0;
-    this.ackDestination[node] = NOBODY;
+    this.ackDestination[node] = NO_NODE;
     if (this.air.mode[node] === RADIO_MODE.transmitting) this.air.end(node, false);
     this.air.dropLock(node, "receiver-down");
     this.queues.clear(node);
@@ -158,25 +160,25 @@ export class WifiMac {
 
   private backOff(node: number): void {
     const { kernel, rate } = this.parts;
-    const doublings = this.sendingOf(node).backsOff ? this.misses[node] : 0;
-    const window = Math.min(LONGEST_WINDOW, ((rate.window + 1) << doublings) - 1);
+    const doublings = this.txParametersOf(node).backsOff ? this.missedAcks[node] : 0;
+    const window = Math.min(CW_MAX, ((rate.window + 1) << doublings) - 1);
     const waitUs = rate.slotUs * uniformBelow(this.backoffKeys.at(node), this.draws[node]++, window + 1);
-    this.air.beginAssessment(node, waitUs);
+    this.air.beginCca(node, waitUs);
     kernel.after(waitUs + this.difsUs, node, this.ccaKind, ++this.serial[node]);
   }
 
   private performCca(node: number): void {
-    const isTaken = this.air.endAssessment(node) || this.ackDestination[node] !== NOBODY;
-    if (isTaken) this.backOff(node);
+    const isChannelBusy = this.air.endCca(node) || this.ackDestination[node] !== NO_NODE;
+    if (isChannelBusy) this.backOff(node);
     else this.transmit(node);
   }
 
   private transmit(node: number): void {
     const { to, frame } = this.pool.at(this.queues.first(node));
-    const { bytes } = this.sendingOf(node);
+    const { bytes } = this.txParametersOf(node);
     const airtimeUs = this.parts.rate.layer.airtimeUs(bytes);
     const serial = this.serial[node];
-    this.listener.transmits(node, true);
+    this.listener.setTransmitting(node, true);
     // The battery may have run out.
     if (serial !== this.serial[node]) return;
     this.listener.frameOnAir(node, airtimeUs, bytes, to, frame);
@@ -184,9 +186,9 @@ export class WifiMac {
     this.parts.kernel.after(airtimeUs, node, this.endKind, ++this.serial[node]);
   }
 
-  private sendingOf(node: number): WifiTxParameters {
+  private txParametersOf(node: number): WifiTxParameters {
     const { to, frame } = this.pool.at(this.queues.first(node));
-    return this.parts.sendingOf(to, frame);
+    return this.parts.txParametersOf(to, frame);
   }
 
   private end(node: number): void {
@@ -194,22 +196,22 @@ export class WifiMac {
     const { to } = this.pool.at(this.queues.first(node));
     const serial = ++this.serial[node];
     this.air.mode[node] = RADIO_MODE.listening;
-    this.listener.transmits(node, false);
+    this.listener.setTransmitting(node, false);
     this.air.end(node, true);
     if (serial !== this.serial[node]) return;
     if (to === TO_ALL) {
       this.finish(node, "sent");
-      this.listener.next(node);
-    } else kernel.after(SIFS_US + this.ackAirtimeUs + rate.slotUs, node, this.missedKind, serial);
+      this.listener.onReady(node);
+    } else kernel.after(SIFS_US + this.ackAirtimeUs + rate.slotUs, node, this.ackTimeoutKind, serial);
   }
 
   private onFramesDecoded(from: number, { nodes, outcomes }: EndedReceptions, at: number, to: number): void {
-    const isAnswer = this.ackDestination[from] !== NOBODY;
+    const isAck = this.ackDestination[from] !== NO_NODE;
     for (let i = at; i < to; i++) {
       const node = nodes[i];
       if (outcomes[i] === NOT_REPORTED) continue;
-      if (isAnswer) {
-        if (outcomes[i] === RECEIVED) this.acknowledged(node);
+      if (isAck) {
+        if (outcomes[i] === RECEIVED) this.onAck(node);
       } else if (outcomes[i] === RECEIVED) this.received(node, from);
       else this.listener.outcome(node, from, FRAME_OUTCOMES[outcomes[i]]);
     }
@@ -217,56 +219,56 @@ export class WifiMac {
 
   /** Missed ACKs are not reported; they show in the data frame's outcome. */
   private reportMiss(node: number, from: number, why: FrameOutcome): void {
-    if (this.ackDestination[from] === NOBODY) this.listener.outcome(node, from, why);
+    if (this.ackDestination[from] === NO_NODE) this.listener.outcome(node, from, why);
   }
 
   private received(node: number, from: number): void {
     const transmission = this.pool.at(this.queues.first(from));
-    const { frame, isDelivered: isKnown, to } = transmission;
+    const { frame, isDelivered, to } = transmission;
     this.listener.outcome(node, from, "received");
     if (to !== TO_ALL) {
       this.ackDestination[node] = from;
-      this.parts.kernel.after(SIFS_US, node, this.answerKind);
+      this.parts.kernel.after(SIFS_US, node, this.sendAckKind);
       transmission.isDelivered = true;
     }
-    if (!isKnown) this.listener.deliver(node, frame, from);
+    if (!isDelivered) this.listener.deliver(node, frame, from);
   }
 
   private sendAck(node: number): void {
     const to = this.ackDestination[node];
     // The battery may have run out.
-    if (to === NOBODY) return;
+    if (to === NO_NODE) return;
     this.air.dropLock(node, "half-duplex");
-    this.listener.transmits(node, true);
-    if (this.ackDestination[node] === NOBODY) return;
+    this.listener.setTransmitting(node, true);
+    if (this.ackDestination[node] === NO_NODE) return;
     this.listener.frameOnAir(node, this.ackAirtimeUs, ACKNOWLEDGEMENT_BYTES, to, NO_BYTES);
     this.air.begin(node, ACKNOWLEDGEMENT_BYTES, to);
-    this.parts.kernel.after(this.ackAirtimeUs, node, this.answeredKind);
+    this.parts.kernel.after(this.ackAirtimeUs, node, this.ackSentKind);
   }
 
   private onAckSent(node: number): void {
-    if (this.ackDestination[node] === NOBODY) return;
+    if (this.ackDestination[node] === NO_NODE) return;
     this.air.mode[node] = RADIO_MODE.listening;
-    this.listener.transmits(node, false);
+    this.listener.setTransmitting(node, false);
     this.air.end(node, true);
-    this.ackDestination[node] = NOBODY;
-    if (this.isBusy[node] === 0) this.listener.next(node);
+    this.ackDestination[node] = NO_NODE;
+    if (this.isBusy[node] === 0) this.listener.onReady(node);
   }
 
-  private acknowledged(node: number): void {
+  private onAck(node: number): void {
     if (this.isBusy[node] === 0) return;
     this.finish(node, "acknowledged");
-    this.listener.next(node);
+    this.listener.onReady(node);
   }
 
-  private miss(node: number): void {
+  private onAckTimeout(node: number): void {
     const { retriesLeft } = this.pool.at(this.queues.first(node));
-    if (this.misses[node] >= retriesLeft) {
+    if (this.missedAcks[node] >= retriesLeft) {
       this.drop(node, "no-acknowledgement");
-      this.listener.next(node);
+      this.listener.onReady(node);
       return;
     }
-    this.misses[node]++;
+    this.missedAcks[node]++;
     this.backOff(node);
   }
 

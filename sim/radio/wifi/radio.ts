@@ -141,16 +141,16 @@ const parameters = describe({
 });
 
 /** Devices transmit for a few ms per minute, so links 10 dB below the noise floor count as noise. */
-const FAINT = { belowNoiseDb: 10, activity: 0.001 } as const;
+const PRUNING = { belowNoiseDb: 10, activity: 0.001 } as const;
 
 function planWifi(radio: Values<typeof parameters>, site: RadioSite): WifiSpec {
   const { vertices, boards, loss } = site;
   const figures = boards.map((board) => boardRadio(board, "wifi"));
-  const slow = boards.find((_, vertex) => figures[vertex].joinUs[radio.address] === undefined);
-  if (slow !== undefined)
+  const unmeasured = boards.find((_, vertex) => figures[vertex].joinUs[radio.address] === undefined);
+  if (unmeasured !== undefined)
     throw new RadioError(
       ["address"],
-      `${radio.address}, with ${slow.name}`,
+      `${radio.address}, with ${unmeasured.name}`,
       "one for which its time to join was measured",
       "write dhcp or fixed",
     );
@@ -164,7 +164,7 @@ function planWifi(radio: Values<typeof parameters>, site: RadioSite): WifiSpec {
       // Data sheets state the sensitivity at 1 Mbit/s.
       noiseDbm: (vertex) => noiseFloorDbm(wifiRates["1 Mbit/s"].layer, figures[vertex].sensitivityDbm),
       lockThresholdDb: layer.captureDb,
-      faint: { ...FAINT, belowNoiseDb: Math.max(FAINT.belowNoiseDb, -layer.captureDb) },
+      faint: { ...PRUNING, belowNoiseDb: Math.max(PRUNING.belowNoiseDb, -layer.captureDb) },
     }),
     rate: radio.rate,
     isAccessPoint: vertices.map(({ isGateway }) => isGateway),
@@ -192,14 +192,13 @@ const DEVICES: DeviceSetting = { path: "radio.sleep", value: "deep", words: "sle
 const usesIp = ({ streamPort, usesDatagrams }: Protocol) => streamPort !== undefined || usesDatagrams === true;
 
 export const wifi = defineRadio({
-  summary:
-    "Wi-Fi at 2.4 GHz, as on ESP32 and ESP8266: IP through an access point, and ESP-NOW between neighbours.",
+  summary: "Wi-Fi at 2.4 GHz, as on ESP32 and ESP8266: IP through an access point, and ESP-NOW between neighbours.",
   source: "IEEE Std 802.11-2016, clauses 10.3, 15 and 19; ESP-IDF Programming Guide, ESP-NOW",
   parameters,
   build: ({ rate }) => wifiRates[rate].layer,
   nameOf: () => "Wi-Fi",
   usualHz: () => wifiRates["1 Mbit/s"].layer.frequencyHz,
-  besideLeaves: (written) => written,
+  besideLeaves: (raw) => raw,
   plan: planWifi,
   medium: wifiMedium,
   carriesStreams: true,

@@ -1,12 +1,12 @@
 /** Wi-Fi data rates, each with its physical layer. */
 import { exp, fromDecibel, ln, toDecibel } from "../../../models/base/maths.ts";
-import type { SpreadLayer } from "../../net/air/physical-layer.ts";
+import type { SinrPhy } from "../../net/air/physical-layer.ts";
 import { SuccessTable } from "../../net/air/success-table.ts";
-import { ACKNOWLEDGEMENT_BYTES, dsssUs, ht20Us, LONGEST_BYTES } from "./standard.ts";
+import { ACKNOWLEDGEMENT_BYTES, dsssUs, ht20Us, MAX_FRAME_BYTES } from "./standard.ts";
 
 /** A data rate with its MAC timing. */
 export interface WifiRate {
-  readonly layer: SpreadLayer;
+  readonly layer: SinrPhy;
   readonly slotUs: number;
   /** Initial contention window (CWmin), in slots. */
   readonly window: number;
@@ -18,7 +18,7 @@ const [BOLTZMANN, REFERENCE_K] = [1.380649e-23, 290];
 const BANDWIDTH_HZ = 22e6;
 const THERMAL_NOISE_DBM = toDecibel(BOLTZMANN * REFERENCE_K * BANDWIDTH_HZ * 1000);
 /** Above this Eb/N0 the BER is about 10⁻¹⁷ or less. */
-const CERTAIN = 38;
+const ERROR_FREE_EBN0 = 38;
 const STEPS = 4096;
 
 /**
@@ -32,8 +32,8 @@ const SENSITIVITY = { dsss: { bytes: 1024, lost: 0.08 }, ht: { bytes: 4096, lost
 type Family = keyof typeof SENSITIVITY;
 
 /** ln(1 − p), accurate for small p too. */
-function lnOneMinus(share: number): number {
-  return share < 1e-6 ? -share : ln(1 - share);
+function lnOneMinus(probability: number): number {
+  return probability < 1e-6 ? -probability : ln(1 - probability);
 }
 
 /** Gain times SNR at the sensitivity limit. */
@@ -45,16 +45,16 @@ function requiredEbN0(family: Family): number {
 function createPhy(
   family: Family,
   mbitPerS: number,
-  moreDb: number,
+  extraSnrDb: number,
   airtimeUs: (bytes: number) => number,
-): SpreadLayer {
-  const gain = (DBPSK_GAIN * fromDecibel(-moreDb) * requiredEbN0(family)) / requiredEbN0("dsss");
-  const certainRatio = CERTAIN / gain;
+): SinrPhy {
+  const gain = (DBPSK_GAIN * fromDecibel(-extraSnrDb) * requiredEbN0(family)) / requiredEbN0("dsss");
+  const certainRatio = ERROR_FREE_EBN0 / gain;
   const logPerUs = (ratio: number) => mbitPerS * lnOneMinus(exp(-gain * ratio) / 2);
   const success = new SuccessTable({ logPerUs, certainRatio, stepsPerUnit: STEPS / certainRatio });
   return {
     frequencyHz: 2.4e9,
-    longestFrameBytes: LONGEST_BYTES,
+    longestFrameBytes: MAX_FRAME_BYTES,
     airtimeUs,
     chanceInNoise: (bytes, ratioDb) => exp(airtimeUs(bytes) * success.logPerUs(fromDecibel(ratioDb))),
     success,
@@ -65,14 +65,14 @@ function createPhy(
   };
 }
 
-/** @param moreDb required SNR relative to 1 Mbit/s */
-function dsss(mbitPerS: number, moreDb: number): WifiRate {
-  const layer = createPhy("dsss", mbitPerS, moreDb, (bytes) => dsssUs(bytes, mbitPerS));
+/** @param extraSnrDb required SNR relative to 1 Mbit/s */
+function dsss(mbitPerS: number, extraSnrDb: number): WifiRate {
+  const layer = createPhy("dsss", mbitPerS, extraSnrDb, (bytes) => dsssUs(bytes, mbitPerS));
   return { layer, slotUs: 20, window: 31 };
 }
 
-function ht20(bitsPerSymbol: number, moreDb: number): WifiRate {
-  const layer = createPhy("ht", bitsPerSymbol / 4, moreDb, (bytes) => ht20Us(bytes, bitsPerSymbol));
+function ht20(bitsPerSymbol: number, extraSnrDb: number): WifiRate {
+  const layer = createPhy("ht", bitsPerSymbol / 4, extraSnrDb, (bytes) => ht20Us(bytes, bitsPerSymbol));
   return { layer, slotUs: 9, window: 15 };
 }
 

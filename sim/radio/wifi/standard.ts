@@ -6,18 +6,18 @@ export const SIFS_US = 10;
 /** Frame control, duration, three addresses, sequence and QoS; FCS. */
 export const DATA_HEADER_BYTES = 26 + 4;
 /** LLC and SNAP, and WPA2's CCMP. */
-const PACKET_BYTES = 8 + 16;
+const LLC_CCMP_BYTES = 8 + 16;
 /** Link-layer overhead of an IP packet. */
-export const IP_FRAME_BYTES = DATA_HEADER_BYTES + PACKET_BYTES;
+export const IP_FRAME_BYTES = DATA_HEADER_BYTES + LLC_CCMP_BYTES;
 /** The Ethernet MTU behind the access point. */
 export const MTU_BYTES = 1500;
 /** Extra header bytes of IPv6 over IPv4, which most such networks use. */
-export const IPV6_MORE_BYTES = 20;
+export const IPV6_EXTRA_BYTES = 20;
 export const ACKNOWLEDGEMENT_BYTES = 14;
 /** The usual one of dot11LongRetryLimit and dot11ShortRetryLimit: at most eight transmissions. */
 export const RETRIES = 7;
 /** Maximum contention window, CWmax (table 15-4). */
-export const LONGEST_WINDOW = 1023;
+export const CW_MAX = 1023;
 
 /**
  * Overhead of ESP-NOW's action frames: header and FCS, category, organisation, random value and element header (ESP-IDF Programming Guide,
@@ -28,7 +28,7 @@ export const ESP_NOW_HEADER_BYTES = 24 + 1 + 3 + 4 + 7 + 4;
 export const ESP_NOW_BYTES = 250;
 
 /** A multi-frame ESP-NOW message counts as one frame, longer than any IP packet. */
-export const LONGEST_BYTES: number = MTU_BYTES + Math.ceil(MTU_BYTES / ESP_NOW_BYTES) * ESP_NOW_HEADER_BYTES;
+export const MAX_FRAME_BYTES: number = MTU_BYTES + Math.ceil(MTU_BYTES / ESP_NOW_BYTES) * ESP_NOW_HEADER_BYTES;
 
 /** Time on air with DSSS or CCK, and the long preamble, µs (clause 15.2.2, 16.2.2). */
 export function dsssUs(mpduBytes: number, mbitPerS: number): number {

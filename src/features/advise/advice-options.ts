@@ -72,15 +72,15 @@ const TIME_MIN_S = 10;
 function parseOption<A>(
   flag: string,
   text: string | undefined,
-  of: (text: string) => A | undefined,
+  parse: (text: string) => A | undefined,
   expected: string,
 ): A | undefined {
   if (text === undefined) return undefined;
-  const value = of(text);
+  const value = parse(text);
   if (value !== undefined) return value;
-  const cure = ` A module needs a scenario: write one with resonance init, set "${flag.slice(2)}: ${text}" in it, and run resonance sweep.`;
-  const isOwn = isModulePath(text) && (flag === "--radio" || flag === "--battery");
-  throw new OptionError(`${flag} ${JSON.stringify(text)}: expected ${expected}.${isOwn ? cure : ""}`);
+  const remedy = ` A module needs a scenario: write one with resonance init, set "${flag.slice(2)}: ${text}" in it, and run resonance sweep.`;
+  const isCustom = isModulePath(text) && (flag === "--radio" || flag === "--battery");
+  throw new OptionError(`${flag} ${JSON.stringify(text)}: expected ${expected}.${isCustom ? remedy : ""}`);
 }
 
 const quantity = (dimension: Parameters<typeof parseQuantity>[0]) => (text: string) => {
@@ -173,8 +173,8 @@ export function problemSentences(problems: readonly ScenarioProblem[]): readonly
     const { path, found, expected, hint } = problem;
     const flag = FLAGS.find(([setting]) => path.startsWith(setting))?.[1];
     if (flag === undefined) return formatProblem(problem);
-    const cure = flag === "--area" ? ` ${TOO_FAR}` : hint === undefined ? "" : ` ${hint}`;
-    return `${flag}: found ${found}, expected ${expected}.${cure}`;
+    const remedy = flag === "--area" ? ` ${TOO_FAR}` : hint === undefined ? "" : ` ${hint}`;
+    return `${flag}: found ${found}, expected ${expected}.${remedy}`;
   });
   // Several radios may have the same problem.
   return [...new Set(sentences)];

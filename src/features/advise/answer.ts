@@ -12,7 +12,7 @@ import type { StudyAdvice } from "../../views/study/advice.ts";
 import { sweepAgain } from "../sweep/sweep-again.ts";
 import type { Prices } from "./advice-options.ts";
 import { assumedLines } from "./assumptions.ts";
-import { chosenIn } from "./equals.ts";
+import { recommendedSummaries } from "./equals.ts";
 import { adviceHints, noFaultsNote } from "./hints.ts";
 import type { WithAssumptions } from "./index.ts";
 import type { AdviceResult } from "./pipeline.ts";
@@ -29,14 +29,14 @@ export interface AnswerOptions {
   /** Command prefix: "npx resonance". */
   readonly program: string;
   /** Shell command that repeats the question with more time. */
-  readonly longer: string;
+  readonly longerCommand: string;
 }
 
 /** The recommendation for the results in `folder`. */
 export function adviceAnswer(
   advice: WithAssumptions<AdviceResult>,
   folder: string,
-  { prices, program, longer }: AnswerOptions,
+  { prices, program, longerCommand: longer }: AnswerOptions,
 ): Answer {
   const { question, alarms, study, taken, missing, assumed } = advice;
   const notes = [
@@ -63,11 +63,11 @@ export function adviceAnswer(
 /** One column per protocol, best first. */
 export function adviceTable(advice: AdviceResult, prices?: Prices): Table {
   const { question, gauge, adviceFor } = advice;
-  const shown = tableColumns(advice);
+  const summaries = tableColumns(advice);
   const row = (id: string, label: string, cell: (one: ArmSummary) => string): Row => ({
     id,
     label,
-    cells: shown.map(cell),
+    cells: summaries.map(cell),
   });
   // In the steady state.
   const changesPerYear = ({ arm }: ArmSummary) =>
@@ -82,11 +82,11 @@ export function adviceTable(advice: AdviceResult, prices?: Prices): Table {
     const { battery, visit, currency } = prices;
     rows.push(row("cost", "cost", (one) => `${short(changesPerYear(one) * (battery + visit))} ${currency} a year`));
   }
-  if (shown.some(({ missed }) => missed !== undefined)) {
+  if (summaries.some(({ missed }) => missed !== undefined)) {
     rows.push(row("missed", "alarms missed", ({ missed }) => formatMissedCi(missed)));
     rows.push(row("delay", "detection delay", delayText));
   }
-  const columns = shown.map(({ named }) => textColumn(named.name));
+  const columns = summaries.map(({ named }) => textColumn(named.name));
   return { id: "protocols", caption: "", columns, groups: [{ heading: "", rows }], notes: [] };
 }
 
@@ -108,8 +108,8 @@ export function buildPageAdvice(advice: WithAssumptions<AdviceResult>): StudyAdv
       "A range of lifetimes is an anytime-valid 95 % interval, unless it begins at the worst case. Lifetimes within 5 % count as equal.",
     ],
     arms: best.map((one) => {
-      const own = adviceFor(one);
-      const settings = `sends ${thresholdText(own, question)}, ${sleepersLabel(question)} ${own.radio}`;
+      const armAdvice = adviceFor(one);
+      const settings = `sends ${thresholdText(armAdvice, question)}, ${sleepersLabel(question)} ${armAdvice.radio}`;
       return { id: one.arm.id, settings, worlds: one.worlds };
     }),
     answer: { ...answer, isSettled: answer.isSettled && missing === undefined },
@@ -121,7 +121,7 @@ export function buildPageAdvice(advice: WithAssumptions<AdviceResult>): StudyAdv
 /** What the range of lifetimes means, or what they assume. */
 function lifetimeNotes(advice: AdviceResult): readonly string[] {
   const { leavesOpen = [] } = advice.study;
-  const chosen = chosenIn(advice);
+  const chosen = recommendedSummaries(advice);
   const range = worstCaseNote(chosen.length > 0 ? chosen : advice.best.slice(0, 1), leavesOpen);
   const note = range === undefined ? lifeAssumptions(leavesOpen) : `Lifetimes are ${range}.`;
   return note === undefined ? [] : [note];
@@ -130,9 +130,9 @@ function lifetimeNotes(advice: AdviceResult): readonly string[] {
 /** The median detection delay and, if it differs, the maximum: "3 s, at most 40 s". */
 function delayText({ arm }: ArmSummary): string {
   const delays = arm.worlds.flatMap((world) => world?.detectionDelayS ?? []);
-  const typical = quartiles(delays.map(({ p50 }) => p50))?.median;
-  if (typical === undefined) return "-";
-  const all = [typical, Math.max(...delays.map(({ max }) => max))].map((one) => duration(Math.max(1, Math.ceil(one))));
+  const median = quartiles(delays.map(({ p50 }) => p50))?.median;
+  if (median === undefined) return "-";
+  const all = [median, Math.max(...delays.map(({ max }) => max))].map((one) => duration(Math.max(1, Math.ceil(one))));
   return all[0] === all[1] ? all[0]! : `${all[0]}, at most ${all[1]}`;
 }
 

@@ -48,10 +48,10 @@ const MAX_LISTED = 3;
 /** "alarm above 62 °C", "alarm above −9 (freezer), above 83 (boiler)"; `undefined` where there is none. */
 function alarmSummary({ alarm, perNode }: FreeSettings): string | undefined {
   if (alarm !== undefined) return `alarm ${limitText(alarm as FreeSettings)}`;
-  const own = ((perNode ?? []) as readonly FreeSettings[]).filter((limits) => limits.alarm !== undefined);
-  if (own.length === 0) return undefined;
-  if (own.length > MAX_LISTED) return `an alarm limit for each of ${own.length} nodes`;
-  return `alarm ${own.map((limits) => `${limitText(limits.alarm as FreeSettings)} for ${limits.node}`).join(" and ")}`;
+  const nodeLimits = ((perNode ?? []) as readonly FreeSettings[]).filter((limits) => limits.alarm !== undefined);
+  if (nodeLimits.length === 0) return undefined;
+  if (nodeLimits.length > MAX_LISTED) return `an alarm limit for each of ${nodeLimits.length} nodes`;
+  return `alarm ${nodeLimits.map((limits) => `${limitText(limits.alarm as FreeSettings)} for ${limits.node}`).join(" and ")}`;
 }
 
 /** "outside 84.2 … 100". */

@@ -15,10 +15,10 @@ import type { Question } from "./question.ts";
 /** Lifetimes within the margin are tied; the arm that misses less and reports more then wins. */
 const TIE_FACTOR = 1 + EQUIVALENCE_MARGIN;
 
-interface Chosen {
+interface BestArm {
   readonly arm: Arm;
-  readonly need: number;
-  readonly doesWork: boolean;
+  readonly cost: number;
+  readonly meetsTarget: boolean;
 }
 
 /**
@@ -32,11 +32,13 @@ export function bestPerProtocol(arms: readonly Arm[], question: Question): reado
 /** The best arm of each protocol, longest lifetime first. */
 export function rankProtocols(arms: readonly Arm[], question: Question): readonly Arm[] {
   const chosen = chooseBest(arms, question);
-  return chosen.toSorted((a, b) => Number(b.doesWork) - Number(a.doesWork) || a.need - b.need).map(({ arm }) => arm);
+  return chosen
+    .toSorted((a, b) => Number(b.meetsTarget) - Number(a.meetsTarget) || a.cost - b.cost)
+    .map(({ arm }) => arm);
 }
 
-function chooseBest(arms: readonly Arm[], { protocols, choices, mayMiss }: Question): readonly Chosen[] {
-  const tried = arms
+function chooseBest(arms: readonly Arm[], { protocols, choices, mayMiss }: Question): readonly BestArm[] {
+  const candidates = arms
     .filter((arm) => completedRuns(arm).length > 0)
     .map((arm) => ({
       arm,
@@ -44,23 +46,23 @@ function chooseBest(arms: readonly Arm[], { protocols, choices, mayMiss }: Quest
       service: sumReliability(arm),
       rank: settingsRank(arm, choices),
     }));
-  const best = bestReliability(tried.map(({ service }) => service));
-  return Object.keys(protocols).flatMap((name): readonly Chosen[] => {
-    const own = tried.filter(({ arm }) => arm.protocol === name);
-    const able = own.filter(({ service }) => checkReliabilityTarget(service, best, mayMiss) === undefined);
-    const least = Math.min(...able.map(({ need }) => need));
-    const alike = able.length === 0 ? own : able.filter(({ need }) => need <= TIE_FACTOR * least);
-    const [first] = alike.toSorted(
+  const best = bestReliability(candidates.map(({ service }) => service));
+  return Object.keys(protocols).flatMap((name): readonly BestArm[] => {
+    const protocolArms = candidates.filter(({ arm }) => arm.protocol === name);
+    const eligible = protocolArms.filter(({ service }) => checkReliabilityTarget(service, best, mayMiss) === undefined);
+    const minCost = Math.min(...eligible.map(({ need }) => need));
+    const tied = eligible.length === 0 ? protocolArms : eligible.filter(({ need }) => need <= TIE_FACTOR * minCost);
+    const [first] = tied.toSorted(
       (a, b) => pooledMissRate(a.service) - pooledMissRate(b.service) || a.rank - b.rank || a.need - b.need,
     );
-    return first === undefined ? [] : [{ arm: first.arm, need: first.need, doesWork: able.length > 0 }];
+    return first === undefined ? [] : [{ arm: first.arm, cost: first.need, meetsTarget: eligible.length > 0 }];
   });
 }
 
 /** Position of an arm's settings in their lists. Sending every reading ranks first. */
 function settingsRank({ choices: chosen }: Arm, choices: readonly Choice[]): number {
   return choices.reduce((rank, { path, values }) => {
-    const place = chosen[path] === undefined ? 0 : values.indexOf(chosen[path]) + 1;
-    return rank * (values.length + 1) + place;
+    const index = chosen[path] === undefined ? 0 : values.indexOf(chosen[path]) + 1;
+    return rank * (values.length + 1) + index;
   }, 0);
 }

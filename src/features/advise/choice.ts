@@ -56,10 +56,10 @@ export function crossValidatedMisses(
 ): number {
   // If a finer threshold was chosen, fewer alarms would not have made it coarser.
   const isWidest = safeThresholds(tried, measure, mayMiss).at(-1)?.change === change;
-  return [0, 1].reduce((lost, half) => {
+  return [0, 1].reduce((misses, half) => {
     const chosen = isWidest
       ? safeThresholds(tried, measure, mayMiss, (alarm) => alarm % 2 === half).at(-1)
       : tried.find((one) => one.change === change);
-    return lost + (chosen?.noticed.filter((isNoticed, alarm) => alarm % 2 !== half && !isNoticed).length ?? 0);
+    return misses + (chosen?.noticed.filter((isNoticed, alarm) => alarm % 2 !== half && !isNoticed).length ?? 0);
   }, 0);
 }

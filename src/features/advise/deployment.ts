@@ -51,9 +51,9 @@ function radioOf(kind: string, drafted: FreeSettings | undefined): FreeSettings 
 
 /** Replaces per-node alarms by a single rule. */
 function withAlarm({ perNode, ...audience }: FreeSettings, alarm: FreeSettings): FreeSettings {
-  const own = ((perNode ?? []) as readonly FreeSettings[]).map(({ alarm: _alarm, ...others }) => others);
-  const left = own.filter((limits) => Object.keys(limits).length > 1);
-  return { ...audience, alarm, ...(left.length > 0 && { perNode: left }) };
+  const withoutAlarms = ((perNode ?? []) as readonly FreeSettings[]).map(({ alarm: _alarm, ...others }) => others);
+  const remaining = withoutAlarms.filter((limits) => Object.keys(limits).length > 1);
+  return { ...audience, alarm, ...(remaining.length > 0 && { perNode: remaining }) };
 }
 
 /** A square grid that spreads the nodes evenly over a rectangle. */

@@ -23,11 +23,11 @@ export interface Evaluation extends Recommendation {
   /** Describes what was skipped for lack of time; `undefined` if the answer is final. */
   readonly missing: string | undefined;
   /** Number of arms tried. */
-  readonly tried: number;
+  readonly armCount: number;
   /** Duration of each search run. */
-  readonly triedForS: number;
+  readonly searchDurationS: number;
   /** The plan of the confirmation stage. */
-  readonly part: StagePlan;
+  readonly plan: StagePlan;
 }
 
 /** Time ran out before there was any result. */
@@ -41,7 +41,7 @@ export class NothingKnownError extends Error {
  */
 const SAMPLES = 50_000;
 /** Seeds needed for a clear answer: three to select and seven to confirm. */
-export const CLEAR_AFTER = 10;
+export const MIN_SEEDS = 10;
 /** After this many seeds, an open result is declared undecided. Our choice. */
 const SEEDS_MAX = 24;
 
@@ -50,7 +50,7 @@ export interface InterimListeners<Known = Evaluation> {
   /** Called with the search result, before confirmation. */
   readonly onFirst?: ((first: Known) => void) | undefined;
   /** Called with each interim answer. If omitted, none is computed. */
-  readonly onSoFar?: ((soFar: Known) => void) | undefined;
+  readonly onSoFar?: ((interim: Known) => void) | undefined;
 }
 
 /**
@@ -59,27 +59,27 @@ export interface InterimListeners<Known = Evaluation> {
  */
 export async function evaluateQuestion(
   question: Question,
-  runs: StageRunner,
+  runner: StageRunner,
   listeners: InterimListeners = {},
 ): Promise<Evaluation> {
   const { onSoFar } = listeners;
   const onRound = (searched: SearchResult): void => {
-    const first = preliminary(searched, question, runs);
-    if (first !== undefined) onSoFar?.({ ...first, missing: NOT_ALL });
+    const first = preliminary(searched, question, runner);
+    if (first !== undefined) onSoFar?.({ ...first, missing: SEARCH_INCOMPLETE });
   };
-  const look = (isThorough: boolean) =>
-    searchSettings(question, (text, isNeeded) => runs.run("look", text, { isNeeded }), {
+  const search = (isThorough: boolean) =>
+    searchSettings(question, (text, isNeeded) => runner.run("look", text, { isNeeded }), {
       isThorough,
       ...(onSoFar && { onRound }),
     });
-  const searched = await look(false);
-  const found = await confirm(searched, { question, runs, listeners });
+  const searched = await search(false);
+  const confirmed = await confirm(searched, { question, runs: runner, listeners });
   const { unbeatable } = searched;
-  const isConfirmed = found.best.some(
-    ({ arm }) => arm.protocol === unbeatable?.protocol && found.answer.recommended.includes(arm.id),
+  const isConfirmed = confirmed.best.some(
+    ({ arm }) => arm.protocol === unbeatable?.protocol && confirmed.answer.recommended.includes(arm.id),
   );
-  if (unbeatable === undefined || found.missing !== undefined || isConfirmed) return found;
-  return await confirm(await look(true), { question, runs, listeners });
+  if (unbeatable === undefined || confirmed.missing !== undefined || isConfirmed) return confirmed;
+  return await confirm(await search(true), { question, runs: runner, listeners });
 }
 
 interface EvaluationContext {
@@ -88,16 +88,16 @@ interface EvaluationContext {
   readonly listeners: InterimListeners;
 }
 
-const NOT_ALL = "not all settings were tried";
+const SEARCH_INCOMPLETE = "not all settings were tried";
 
 /** The recommendation from the search alone; `undefined` if it has no result. */
-function preliminary(searched: SearchResult, question: Question, runs: StageRunner): Evaluation | undefined {
-  const { unbeatable, study, tried, parts } = searched;
+function preliminary(searched: SearchResult, question: Question, runner: StageRunner): Evaluation | undefined {
+  const { unbeatable, study, armCount: tried, parts } = searched;
   const chosen = bestPerProtocol(searched.arms, question);
   if (chosen.length === 0) return undefined;
   // To continue, the user sweeps the confirmation scenario.
   const first = recommend(
-    { ...study, command: sweepCommand(runs.fileOf("judge")), arms: chosen },
+    { ...study, command: sweepCommand(runner.scenarioPath("judge")), arms: chosen },
     { question, fixed: {}, isSpent: false },
   );
   const part =
@@ -105,44 +105,58 @@ function preliminary(searched: SearchResult, question: Question, runs: StageRunn
       ? planConfirmation(question, chosen)
       : planConfirmation(question, withResonance(unbeatable, question), SAMPLES_UNBEATABLE);
   const triedForS = study.durationS;
-  return { ...first, question, part, tried, triedForS, parts, isUnconfirmed: true, missing: "it is not yet confirmed" };
+  return {
+    ...first,
+    question,
+    plan: part,
+    armCount: tried,
+    searchDurationS: triedForS,
+    parts,
+    isUnconfirmed: true,
+    missing: "it is not yet confirmed",
+  };
 }
 
 /** Confirms the search's choice on other seeds. */
-async function confirm(searched: SearchResult, { question, runs, listeners }: EvaluationContext): Promise<Evaluation> {
-  const first = preliminary(searched, question, runs);
+async function confirm(
+  searched: SearchResult,
+  { question, runs: runner, listeners }: EvaluationContext,
+): Promise<Evaluation> {
+  const first = preliminary(searched, question, runner);
   if (first === undefined) {
     const [failure = "The search was stopped before any run finished."] = searched.study.failures;
     throw new NothingKnownError(failure);
   }
-  const { part, tried, triedForS } = first;
+  const { plan: part, armCount: tried, searchDurationS: triedForS } = first;
   if (!searched.isWhole) {
-    runs.write("judge", renderScenario(question, { ...part, worlds: CLEAR_AFTER })); // For manual follow-up.
-    return { ...first, missing: NOT_ALL };
+    runner.write("judge", renderScenario(question, { ...part, worlds: MIN_SEEDS })); // For manual follow-up.
+    return { ...first, missing: SEARCH_INCOMPLETE };
   }
   listeners.onFirst?.(first);
   const evaluateStudy = (study: Study, isSpent: boolean, missing: string | undefined): Evaluation => {
     const last = recommend(study, { question, fixed: part.fixed, isSpent });
-    return { ...last, question, part, tried, triedForS, parts: part.parts, missing };
+    return { ...last, question, plan: part, armCount: tried, searchDurationS: triedForS, parts: part.parts, missing };
   };
-  const ran = await runs.run("judge", renderScenario(question, part), {
+  const stageResult = await runner.run("judge", renderScenario(question, part), {
     seeds: SEEDS_MAX,
     isEnough: (study) => {
       const { isSettled } = concludeStudy(study, { isSpent: false });
-      if (!isSettled) listeners.onSoFar?.(evaluateStudy(study, false, progressText(study.seeds.length, CLEAR_AFTER)));
+      if (!isSettled) listeners.onSoFar?.(evaluateStudy(study, false, progressText(study.seeds.length, MIN_SEEDS)));
       return isSettled;
     },
   });
-  const worlds = ran.isWhole ? ran.study.seeds.length : Math.max(CLEAR_AFTER, startedSeeds(ran.study));
-  const { study } = await runs.run("judge", renderScenario(question, { ...part, worlds }));
+  const seedCount = stageResult.isWhole
+    ? stageResult.study.seeds.length
+    : Math.max(MIN_SEEDS, startedSeeds(stageResult.study));
+  const { study } = await runner.run("judge", renderScenario(question, { ...part, worlds: seedCount }));
   const done = completedSeeds(study);
-  const missing = ran.isWhole ? undefined : progressText(done, worlds);
+  const missing = stageResult.isWhole ? undefined : progressText(done, seedCount);
   if (missing !== undefined && done === 0) return { ...first, missing };
-  return evaluateStudy(study, ran.isWhole, missing);
+  return evaluateStudy(study, stageResult.isWhole, missing);
 }
 
-function progressText(done: number, worlds: number): string {
-  return `${done} of at least ${Math.max(done, worlds)} seeds are done`;
+function progressText(done: number, seedCount: number): string {
+  return `${done} of at least ${Math.max(done, seedCount)} seeds are done`;
 }
 
 type Chosen = Pick<Arm, "protocol" | "choices">;
@@ -169,9 +183,9 @@ export function planConfirmation(question: Question, chosen: readonly Chosen[], 
   const radios = power.radio.values.filter((value) => chosen.some(({ choices }) => choices[path] === value));
   const finer = chosen.flatMap(({ protocol, choices }) => {
     const threshold = thresholdChoice(question, protocol);
-    const place = threshold?.values.indexOf(choices[threshold.path]!) ?? 0;
-    return place > 0
-      ? [{ path: threshold!.path, values: [threshold!.values[place]!, threshold!.values[place - 1]!] }]
+    const index = threshold?.values.indexOf(choices[threshold.path]!) ?? 0;
+    return index > 0
+      ? [{ path: threshold!.path, values: [threshold!.values[index]!, threshold!.values[index - 1]!] }]
       : [];
   });
   const within = holdoutFromUs === undefined ? undefined : ([holdoutFromUs, readings.durationUs] as const);
@@ -186,5 +200,8 @@ export function planConfirmation(question: Question, chosen: readonly Chosen[], 
 
 /** Counts the seeds with at least one result. */
 function startedSeeds({ arms }: Study): number {
-  return Math.max(0, ...arms.map(({ worlds }) => 1 + worlds.findLastIndex((world) => world !== undefined)));
+  return Math.max(
+    0,
+    ...arms.map(({ worlds: seedCount }) => 1 + seedCount.findLastIndex((world) => world !== undefined)),
+  );
 }

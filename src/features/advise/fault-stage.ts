@@ -25,30 +25,30 @@ const BUDGET_SHARE = 0.1;
  * @returns `undefined` if time ran out
  */
 export async function runFaultStage(
-  judged: Evaluation,
-  simulated: number,
-  runs: StageRunner,
+  evaluation: Evaluation,
+  runsSoFar: number,
+  runner: StageRunner,
 ): Promise<FaultImpactReport | undefined> {
-  const { question, study, taken, part } = judged;
+  const { question, study, taken, plan: part } = evaluation;
   const gateways = Number((question.world.nodes as FreeSettings).gateways ?? 1);
   const faults = commonFaults(study.durationS, { gateways, hasRelays: question.relays !== 0 }, study.warmupS);
-  const protocols = tableColumns(judged).toSorted((a, b) => Number(b === taken) - Number(a === taken));
-  const { worlds, pairs } = planFaultRuns(protocols, faults, Math.floor(BUDGET_SHARE * simulated));
+  const protocols = tableColumns(evaluation).toSorted((a, b) => Number(b === taken) - Number(a === taken));
+  const { worlds, pairs } = planFaultRuns(protocols, faults, Math.floor(BUDGET_SHARE * runsSoFar));
   const seeds = study.seeds.slice(0, worlds);
   const trials = protocols.map((one) => ({
     ...one,
     faults: pairs.filter((pair) => pair.one === one).map(({ fault }) => fault),
   }));
-  const impacts = await measureFaults(study, trials, async (arms, some) => {
-    if (runs.isOver) return undefined;
-    const scenario = renderScenario(question, { ...faultPlan(part, arms, some), worlds: seeds });
-    const result = await runs.run("break", scenario);
+  const impacts = await measureFaults(study, trials, async (arms, faultSubset) => {
+    if (runner.isExpired) return undefined;
+    const scenario = renderScenario(question, { ...faultPlan(part, arms, faultSubset), worlds: seeds });
+    const result = await runner.run("break", scenario);
     return result.isWhole ? result.study : undefined;
   });
   if (impacts === undefined) return undefined;
   const losses = (question.relays === 0 ? [] : seeds).flatMap((seed) => {
     const topology = topologyScenario(question.world, question.nodes);
-    const opened = openScenarioText(topology, { file: runs.fileOf("judge"), seed, set: [] });
+    const opened = openScenarioText(topology, { file: runner.scenarioPath("judge"), seed, set: [] });
     return opened.ok ? relayLoss(buildWorld(opened.scenario, opened.text).world) : [];
   });
   const [worst] = losses.toSorted((a, b) => b.behind - a.behind || b.stranded - a.stranded);
@@ -57,21 +57,25 @@ export async function runFaultStage(
 
 /** Selects the protocol–fault pairs that fit the budget, most important first. */
 export function planFaultRuns<One>(protocols: readonly One[], faults: readonly CommonFault[], simulations: number) {
-  const all = faults.length * protocols.length;
-  const worlds = Math.min(MAX_FAULT_SEEDS, Math.max(1, Math.floor(simulations / all)));
+  const pairCount = faults.length * protocols.length;
+  const worlds = Math.min(MAX_FAULT_SEEDS, Math.max(1, Math.floor(simulations / pairCount)));
   // Relay faults come last, since their effect follows from the topology.
   const [relay, others] = [true, false].map((is) => faults.filter(({ name }) => (name === "relay") === is));
-  const wanted = [others!, relay!].flatMap((some) => protocols.flatMap((one) => some.map((fault) => ({ one, fault }))));
-  return { worlds, pairs: wanted.slice(0, Math.floor(simulations / worlds)) };
+  const candidates = [others!, relay!].flatMap((faultSubset) =>
+    protocols.flatMap((one) => faultSubset.map((fault) => ({ one, fault }))),
+  );
+  return { worlds, pairs: candidates.slice(0, Math.floor(simulations / worlds)) };
 }
 
 /** The confirmation stage's plan, reduced to some arms at their own settings and swept over faults. */
 function faultPlan(part: StagePlan, arms: readonly Arm[], faults: readonly CommonFault[]): StagePlan {
   const protocols = arms.map(({ protocol }) => protocol);
   const settings: StagePlan["fixed"] = Object.assign({}, part.fixed, ...arms.map(({ choices }) => choices));
-  const own = Object.entries(settings).filter(([path]) => protocols.some((protocol) => appliesTo(path, protocol)));
+  const applicable = Object.entries(settings).filter(([path]) =>
+    protocols.some((protocol) => appliesTo(path, protocol)),
+  );
   const variations = faults.map((fault) => faultVariation(fault));
   // A single fault makes no axis.
-  const fixed = { ...Object.fromEntries(own), faults: variations[0]!.value };
+  const fixed = { ...Object.fromEntries(applicable), faults: variations[0]!.value };
   return { ...part, protocols, fixed, varied: oneAtATime(variations).varied };
 }

@@ -39,40 +39,40 @@ const TIMER_MAX_MS = 2 ** 31 - 1;
 interface SubQuestion {
   readonly name: string;
   /** Shared with the main question, and so is the time limit. */
-  readonly end: AbortController;
+  readonly controller: AbortController;
   readonly threads: ThreadPool;
 }
 
 export class FolderRunner implements StageRunner {
   private readonly options: FolderRunnerOptions;
-  private readonly aside: SubQuestion | undefined;
+  private readonly subQuestion: SubQuestion | undefined;
   /** Aborted at the time limit or by the options' signal. */
-  private readonly end: AbortController;
+  private readonly controller: AbortController;
   private readonly threads: ThreadPool;
 
   /** @throws {SweepStoreError} before writing anything, if unrelated files in the folder have the needed names */
-  constructor(options: FolderRunnerOptions, aside?: SubQuestion) {
+  constructor(options: FolderRunnerOptions, subQuestion?: SubQuestion) {
     const { folder, timeS, signal } = options;
     this.options = options;
-    this.aside = aside;
-    this.end = aside?.end ?? new AbortController();
-    this.threads = aside?.threads ?? new ThreadPool();
+    this.subQuestion = subQuestion;
+    this.controller = subQuestion?.controller ?? new AbortController();
+    this.threads = subQuestion?.threads ?? new ThreadPool();
     try {
-      const own = STAGES.map((stage) => this.stagePaths(stage)[0]);
-      claimFiles(folder, aside === undefined ? [...own, ADVICE_FILE, ...STUDY_FILES] : own);
+      const scenarioFiles = STAGES.map((stage) => this.stagePaths(stage)[0]);
+      claimFiles(folder, subQuestion === undefined ? [...scenarioFiles, ADVICE_FILE, ...STUDY_FILES] : scenarioFiles);
     } catch (error) {
       throw toWriteError(error, folder);
     }
-    if (aside !== undefined) return;
+    if (subQuestion !== undefined) return;
     // Node garbage-collects the timer of AbortSignal.any([AbortSignal.timeout(…)]) while it has no listener, so it would never fire.
-    const stop = (): void => this.end.abort();
+    const stop = (): void => this.controller.abort();
     setTimeout(stop, Math.min(Math.max(1, timeS - PAGE_S) * 1000, TIMER_MAX_MS)).unref();
     if (signal?.aborted) stop();
     signal?.addEventListener("abort", stop, { once: true });
   }
 
-  asideFor(name: string): FolderRunner {
-    return new FolderRunner(this.options, { name, end: this.end, threads: this.threads });
+  subRunner(name: string): FolderRunner {
+    return new FolderRunner(this.options, { name, controller: this.controller, threads: this.threads });
   }
 
   /** Stops the worker threads. */
@@ -80,25 +80,25 @@ export class FolderRunner implements StageRunner {
     await this.threads.end();
   }
 
-  get isOver(): boolean {
-    return this.end.signal.aborted;
+  get isExpired(): boolean {
+    return this.controller.signal.aborted;
   }
 
-  fileOf(stage: Stage): string {
+  scenarioPath(stage: Stage): string {
     return join(this.options.folder, this.stagePaths(stage)[0]);
   }
 
   private stagePaths(stage: Stage): readonly [file: string, results: string] {
     const [file, results] = STAGE_PATHS[stage];
-    if (this.aside === undefined) return [file, results];
-    const { name } = this.aside;
+    if (this.subQuestion === undefined) return [file, results];
+    const { name } = this.subQuestion;
     return [stage === "judge" ? `${name}.yaml` : `${name}-${file}`, join(name, results)];
   }
 
   /** Writes the scenario of a stage. @returns its path */
   write(stage: Stage, scenario: string): string {
     writeManaged(this.options.folder, { [this.stagePaths(stage)[0]]: scenario });
-    return this.fileOf(stage);
+    return this.scenarioPath(stage);
   }
 
   /** Runs a scenario with its sweep, reusing stored results. */
@@ -113,7 +113,9 @@ export class FolderRunner implements StageRunner {
     return await sweep(request, join(folder, this.stagePaths(stage)[1]), code, {
       threads: this.threads,
       isEnough,
-      ...(isNeeded && this.aside === undefined ? { signal, deadline: this.end.signal } : { signal: this.end.signal }),
+      ...(isNeeded && this.subQuestion === undefined
+        ? { signal, deadline: this.controller.signal }
+        : { signal: this.controller.signal }),
       onProgress: (progress) => onProgress?.(stage, progress),
     });
   }

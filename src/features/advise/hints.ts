@@ -19,25 +19,25 @@ import { armLifetime } from "./radios/lifetime.ts";
 import type { Readings } from "./readings.ts";
 import { selfDischargeNotes } from "./self-discharge.ts";
 
-export function adviceHints(advised: AdviceResult): readonly string[] {
+export function adviceHints(advice: AdviceResult): readonly string[] {
   return [
-    ...aboutEvents(advised),
-    ...(advised.question.traffic ?? []),
-    ...aboutGaps(advised),
-    ...aboutExamples(advised),
-    ...aboutAlarms(advised),
+    ...aboutEvents(advice),
+    ...(advice.question.traffic ?? []),
+    ...aboutGaps(advice),
+    ...aboutExamples(advice),
+    ...aboutAlarms(advice),
     // The terminal shows only the first hints, so possible reversals come early.
-    ...aboutVariations(advised, false),
-    ...boardCaveats([advised.question.world]).slice(0, 1),
-    ...aboutSelfDischarge(advised),
-    ...(advised.broken === undefined ? [] : faultSentences(advised.broken)),
-    ...aboutSuppression(advised),
-    ...aboutSeeds(advised),
-    ...aboutRelays(advised.question),
-    ...aboutDelays(advised.question.readings),
-    ...aboutFiltering(advised),
-    ...aboutParts(advised),
-    ...aboutVariations(advised, true),
+    ...aboutVariations(advice, false),
+    ...boardCaveats([advice.question.world]).slice(0, 1),
+    ...aboutSelfDischarge(advice),
+    ...(advice.broken === undefined ? [] : faultSentences(advice.broken)),
+    ...aboutSuppression(advice),
+    ...aboutSeeds(advice),
+    ...aboutRelays(advice.question),
+    ...aboutDelays(advice.question.readings),
+    ...aboutFiltering(advice),
+    ...aboutParts(advice),
+    ...aboutVariations(advice, true),
   ];
 }
 
@@ -84,14 +84,14 @@ function aboutAlarms({ question, best, adviceFor, isUnconfirmed }: AdviceResult)
   const [first] = best;
   const change = first && adviceFor(first).change;
   const choice = thresholdChoice(question, first?.arm.protocol);
-  const few =
+  const caveat =
     alarms < 2 * MIN_ALARMS
       ? `The log has only ${count(alarms)} alarms`
       : "The log has few alarms in one of its halves";
-  if (change === undefined || choice === undefined) return [`${few}, so the miss rate may not generalise.`];
-  const lost = crossValidatedMisses(choice, measure, mayMiss, change);
+  if (change === undefined || choice === undefined) return [`${caveat}, so the miss rate may not generalise.`];
+  const misses = crossValidatedMisses(choice, measure, mayMiss, change);
   return [
-    `${few}, so the miss rate may not generalise. In two-fold cross-validation the threshold misses ${lost === 0 ? "none" : count(lost)} of them.`,
+    `${caveat}, so the miss rate may not generalise. In two-fold cross-validation the threshold misses ${misses === 0 ? "none" : count(misses)} of them.`,
   ];
 }
 
@@ -117,17 +117,17 @@ function aboutSelfDischarge({ taken, question: { world, mayMiss } }: AdviceResul
     : selfDischargeNotes(world.battery as FreeSettings, [armLifetime(taken.arm, mayMiss)]);
 }
 
-function aboutSuppression(advised: AdviceResult): readonly string[] {
-  const more = findLossyThreshold(advised);
-  return more === undefined ? [] : [lossyThresholdText(more, advised.question.sensorUnit)];
+function aboutSuppression(advice: AdviceResult): readonly string[] {
+  const lossy = findLossyThreshold(advice);
+  return lossy === undefined ? [] : [lossyThresholdText(lossy, advice.question.sensorUnit)];
 }
 
 /** Above this sampling period, the period dominates the detection delay. Our choice. */
-const SELDOM_S = 60;
+const LONG_PERIOD_S = 60;
 
 /** Notes that delays count from an alarm's first reading, not from its true onset. */
 export function aboutDelays({ alarms, periodUs = 0 }: Pick<Readings, "alarms" | "periodUs">): readonly string[] {
-  if (alarms.length === 0 || periodUs < SELDOM_S * 1e6) return [];
+  if (alarms.length === 0 || periodUs < LONG_PERIOD_S * 1e6) return [];
   const period = duration(Math.round(periodUs / 1e6));
   return [
     `Detection delay counts from an alarm’s first reading; with one every ${period}, the true onset may be that much earlier.`,
@@ -135,7 +135,7 @@ export function aboutDelays({ alarms, periodUs = 0 }: Pick<Readings, "alarms" | 
 }
 
 /** Activity ratio beyond which projected lifetimes are biased. Our choice. */
-const BUSIER = 1.1;
+const MAX_ACTIVITY_RATIO = 1.1;
 
 function aboutParts({ parts, question }: AdviceResult): readonly string[] {
   const { readings, holdoutFromUs, measure } = question;
@@ -145,22 +145,22 @@ function aboutParts({ parts, question }: AdviceResult): readonly string[] {
     (holdoutFromUs !== undefined && parts.length === 1 && parts[0]![0] === holdoutFromUs && parts[0]![1] >= durationUs)
   )
     return [];
-  const held = alarms.filter(({ startUs }) => isWithin(parts, startUs)).length;
-  const which =
+  const alarmsIncluded = alarms.filter(({ startUs }) => isWithin(parts, startUs)).length;
+  const alarmsText =
     alarms.length === 0
       ? ""
-      : held === alarms.length
+      : alarmsIncluded === alarms.length
         ? ", with all of its alarms"
-        : `, with ${count(held)} of its ${count(alarms.length)} alarms`;
+        : `, with ${count(alarmsIncluded)} of its ${count(alarms.length)} alarms`;
   const factor = series.length === 0 ? 1 : relativeActivity(parts, readings, measure.noise);
-  const busier =
-    factor > BUSIER
+  const biasText =
+    factor > MAX_ACTIVITY_RATIO
       ? " These parts are busier than the rest, so lifetimes are underestimated."
-      : factor < 1 / BUSIER
+      : factor < 1 / MAX_ACTIVITY_RATIO
         ? " These parts are quieter than the rest, so lifetimes are overestimated."
         : "";
   return [
-    `Of the log’s ${formatRoundedDuration(durationUs / 1e6)}, ${formatRoundedDuration(partsLengthUs(parts) / 1e6)} were simulated${which}.${busier}`,
+    `Of the log’s ${formatRoundedDuration(durationUs / 1e6)}, ${formatRoundedDuration(partsLengthUs(parts) / 1e6)} were simulated${alarmsText}.${biasText}`,
   ];
 }
 
@@ -178,7 +178,7 @@ function aboutVariations({ variations }: AdviceResult, holds: boolean): readonly
   return [`${holds ? "The advice also holds" : "Another protocol may be better"} ${joinList(words, "or")}.`];
 }
 
-function aboutSeeds({ finding, missing, tried, answer: { isSettled } }: AdviceResult): readonly string[] {
+function aboutSeeds({ finding, missing, armCount: tried, answer: { isSettled } }: AdviceResult): readonly string[] {
   const settings = `${count(tried)} combinations of protocol and settings were tried`;
   if (missing !== undefined) return [`${settings}.`];
   const seeds = formatSeeds(finding.judging.length);

@@ -33,22 +33,22 @@ export interface FolderAdvice {
  * Recommends a protocol or compares radios.
  * @throws {OptionError | SweepStoreError | NothingKnownError}
  */
-export async function adviseInFolder(asked: LogQuestion, options: FolderOptions): Promise<FolderAdvice> {
+export async function adviseInFolder(request: LogQuestion, options: FolderOptions): Promise<FolderAdvice> {
   const { folder, notify } = options;
   // Users give a board module relative to the working directory.
-  const { board } = asked.deployment;
-  const deployment = { ...asked.deployment, board: isModulePath(board) ? scenarioPath(folder, board) : board };
-  const question = { ...asked, deployment };
-  const runs = new FolderRunner({ ...options, code: await codeIdentity() });
+  const { board } = request.deployment;
+  const deployment = { ...request.deployment, board: isModulePath(board) ? scenarioPath(folder, board) : board };
+  const question = { ...request, deployment };
+  const runner = new FolderRunner({ ...options, code: await codeIdentity() });
   try {
     if (options.isAnyRadio) {
-      const ranking = await rankRadios(question, runs, {
+      const ranking = await rankRadios(question, runner, {
         onLeftOut: (leftOut) => exclusionLines(leftOut).map(printable).forEach(notify),
       });
       const present = ({ program }: AnswerOptions) => comparisonAnswer(ranking, ranking.assumed, program);
       return { document: comparisonJson(ranking, ranking.assumed), present, save: async () => {} };
     }
-    const advice = await recommendProtocol(question, runs, { onFirst: (first) => notify(previewText(first)) });
+    const advice = await recommendProtocol(question, runner, { onFirst: (first) => notify(previewText(first)) });
     const document = buildPageAdvice(advice);
     const save = async (withLog: boolean): Promise<void> => {
       saveAdvice(folder, document);
@@ -57,6 +57,6 @@ export async function adviseInFolder(asked: LogQuestion, options: FolderOptions)
     };
     return { document, present: (answerOptions) => adviceAnswer(advice, folder, answerOptions), save };
   } finally {
-    await runs.close();
+    await runner.close();
   }
 }

@@ -88,11 +88,11 @@ export function openLogQuestion(
 
 /**
  * Recommends a protocol and its settings.
- * @throws {OptionError | NothingKnownError}, and errors of `runs`
+ * @throws {OptionError | NothingKnownError}, and errors of the runner
  */
 export async function recommendProtocol(
   { drafted, deployment, mayMiss, alike }: LogQuestion,
-  runs: StageRunner,
+  runner: StageRunner,
   { onFirst, onSoFar }: InterimListeners<WithAssumptions<AdviceResult>> = {},
 ): Promise<WithAssumptions<AdviceResult>> {
   const complete = (result: AdviceResult) => ({
@@ -103,19 +103,19 @@ export async function recommendProtocol(
     onFirst: onFirst && ((result: AdviceResult) => onFirst(complete(result))),
     onSoFar: onSoFar && ((result: AdviceResult) => onSoFar(complete(result))),
   };
-  return complete(await computeAdvice(drafted, { deployment, mayMiss, ...listeners }, runs).catch(blameOptions));
+  return complete(await computeAdvice(drafted, { deployment, mayMiss, ...listeners }, runner).catch(blameOptions));
 }
 
 /**
  * Compares all radios.
- * @throws {OptionError}, and errors of `runs`
+ * @throws {OptionError}, and errors of the runner
  */
 export async function rankRadios(
   { drafted, deployment, mayMiss, alike }: LogQuestion,
-  runs: StageRunner,
+  runner: StageRunner,
   listeners: Pick<ComparisonOptions, "onLeftOut"> = {},
 ): Promise<WithAssumptions<RadioRanking>> {
-  const ranking = await compareRadios(drafted, { deployment, mayMiss, ...listeners }, runs).catch(blameOptions);
+  const ranking = await compareRadios(drafted, { deployment, mayMiss, ...listeners }, runner).catch(blameOptions);
   const [best] = ranking.ways;
   const assumed = best === undefined ? [] : listAssumptions(best.question, deployment, alike);
   // The table already lists the boards.

@@ -50,15 +50,15 @@ export function selectParts(
     const own = alarms.filter(({ startUs, endUs }) => startUs < end && endUs > start);
     return { start, end, own };
   });
-  const [busy, calm] = [true, false].map((isBusy) => pieces.filter(({ own }) => own.length > 0 === isBusy));
-  const wanted = Math.max(1, Math.min(busy!.length, ALARM_PIECES_MIN), Math.round(share * count));
-  const chosen = [...pickEvenly(busy!, wanted), ...pickEvenly(calm!, wanted - busy!.length)];
+  const [busy, quiet] = [true, false].map((isBusy) => pieces.filter(({ own }) => own.length > 0 === isBusy));
+  const pieceCount = Math.max(1, Math.min(busy!.length, ALARM_PIECES_MIN), Math.round(share * count));
+  const chosen = [...pickEvenly(busy!, pieceCount), ...pickEvenly(quiet!, pieceCount - busy!.length)];
   // Extend pieces so that no alarm is cut.
-  const whole = chosen.map(({ start, end, own }): readonly [number, number] => [
+  const extended = chosen.map(({ start, end, own }): readonly [number, number] => [
     Math.max(fromUs, Math.min(start, ...own.map(({ startUs }) => startUs - periodUs))),
     Math.min(toUs, Math.max(end, ...own.map(({ endUs }) => endUs + periodUs))),
   ]);
-  return mergeParts(whole);
+  return mergeParts(extended);
 }
 
 function pickEvenly<T>(list: readonly T[], count: number): readonly T[] {

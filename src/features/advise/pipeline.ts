@@ -43,39 +43,45 @@ const NO_MAINS_NAME = "without-sockets";
  */
 export async function computeAdvice(
   drafted: FreeSettings,
-  asked: AdviceRequest,
+  request: AdviceRequest,
   runs: StageRunner,
 ): Promise<AdviceResult> {
-  const { deployment, mayMiss, onFirst, onSoFar } = asked;
-  const question = buildQuestion(drafted, deployment, runs.fileOf("judge"), mayMiss);
+  const { deployment, mayMiss, onFirst, onSoFar } = request;
+  const question = buildQuestion(drafted, deployment, runs.scenarioPath("judge"), mayMiss);
   const isOpen = deployment.sockets === undefined && question.power.kind === "mains";
-  const soFar = (judged: Evaluation): AdviceResult => {
-    return { ...judged, onBatteries: isOpen ? "unknown" : undefined, variations: [], isInterim: true };
+  const toInterim = (evaluation: Evaluation): AdviceResult => {
+    return { ...evaluation, onBatteries: isOpen ? "unknown" : undefined, variations: [], isInterim: true };
   };
   const first = await evaluateQuestion(question, runs, {
-    onFirst: (judged) => onFirst?.(soFar(judged)),
-    ...(onSoFar && { onSoFar: (judged) => onSoFar(soFar(judged)) }),
+    onFirst: (evaluation) => onFirst?.(toInterim(evaluation)),
+    ...(onSoFar && { onSoFar: (evaluation) => onSoFar(toInterim(evaluation)) }),
   });
-  onSoFar?.(soFar(first));
+  onSoFar?.(toInterim(first));
   const onBatteries = isOpen ? await evaluateOnBatteries(first, runs) : undefined;
-  const isFinal = first.missing === undefined && !runs.isOver;
-  const variations = isFinal ? await testSensitivity(first, { question, deployment, part: first.part, runs }) : [];
+  const isFinal = first.missing === undefined && !runs.isExpired;
+  const variations = isFinal ? await testSensitivity(first, { question, deployment, plan: first.plan, runs }) : [];
   const broken =
-    isFinal && !runs.isOver ? await runFaultStage(first, estimateEffort(first, variations), runs) : undefined;
+    isFinal && !runs.isExpired ? await runFaultStage(first, estimateEffort(first, variations), runs) : undefined;
   return { ...first, onBatteries, variations, broken };
 }
 
 /** Lower bound on the work so far, in units of one confirmation run. */
-function estimateEffort({ tried, triedForS, study, best }: Evaluation, variations: readonly Variation[]): number {
-  const judging = study.arms.reduce((sum, { worlds }) => sum + worlds.filter((world) => world !== undefined).length, 0);
-  return (tried * triedForS) / study.durationS + judging + variations.length * best.length;
+function estimateEffort(
+  { armCount: tried, searchDurationS: triedForS, study, best }: Evaluation,
+  variations: readonly Variation[],
+): number {
+  const confirmationRuns = study.arms.reduce(
+    (sum, { worlds }) => sum + worlds.filter((world) => world !== undefined).length,
+    0,
+  );
+  return (tried * triedForS) / study.durationS + confirmationRuns + variations.length * best.length;
 }
 
 /** Repeats the evaluation with battery-powered relays in the remaining time. */
 async function evaluateOnBatteries({ question }: Evaluation, runs: StageRunner): Promise<Evaluation | "unknown"> {
-  if (runs.isOver) return "unknown";
+  if (runs.isExpired) return "unknown";
   try {
-    return await evaluateQuestion(withPowerPlan(question, BATTERIES), runs.asideFor(NO_MAINS_NAME));
+    return await evaluateQuestion(withPowerPlan(question, BATTERIES), runs.subRunner(NO_MAINS_NAME));
   } catch (error) {
     if (error instanceof NothingKnownError) return "unknown";
     throw error;

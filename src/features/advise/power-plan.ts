@@ -39,7 +39,7 @@ const LEAVES = [
   { leaves: { kind: "csl", period: "1 s" }, words: "listen once a second (CSL)", keepAliveUs: 20e6 },
 ] as const;
 
-const SLEEPING = {
+const SLEEP_OPTIONS = {
   radio: {
     path: "radio.leaves",
     values: LEAVES.map(({ leaves }) => toSweptValue(leaves)),
@@ -48,9 +48,9 @@ const SLEEPING = {
   keepAlivesUs: LEAVES.map(({ keepAliveUs }) => keepAliveUs),
 };
 /** Both use the simulated radio and have sleepy end devices. */
-const SLEEPERS = "Thread or Zigbee nodes";
-const MAINS: PowerPlan = { kind: "mains", hardware: SLEEPERS, ...SLEEPING };
-const DIRECT: PowerPlan = { kind: "direct", hardware: SLEEPERS, ...SLEEPING };
+const SED_HARDWARE = "Thread or Zigbee nodes";
+const MAINS: PowerPlan = { kind: "mains", hardware: SED_HARDWARE, ...SLEEP_OPTIONS };
+const DIRECT: PowerPlan = { kind: "direct", hardware: SED_HARDWARE, ...SLEEP_OPTIONS };
 export const BATTERIES: PowerPlan = {
   kind: "batteries",
   // Neither Thread nor Zigbee lets relays sleep.
@@ -114,9 +114,9 @@ export function countOutOfReach(
   world: FreeSettings,
   count: number,
   request: Request,
-  worlds?: number,
+  seedCount?: number,
 ): number | undefined {
-  return maxOverSeeds(world, count, request, countMultiHopNodes, worlds);
+  return maxOverSeeds(world, count, request, countMultiHopNodes, seedCount);
 }
 
 function maxOverSeeds(
@@ -124,12 +124,12 @@ function maxOverSeeds(
   count: number,
   request: Request,
   countIn: (built: BuiltWorld) => number,
-  worlds = SEEDS.length,
+  seedCount = SEEDS.length,
 ): number | undefined {
   const opened = openScenarioText(topologyScenario(world, count), request);
   if (!opened.ok) return undefined;
   const { scenario, text } = opened;
-  const counts = SEEDS.slice(0, worlds).map((seed) => {
+  const counts = SEEDS.slice(0, seedCount).map((seed) => {
     const built = tryBuild({ ...scenario, settings: { ...scenario.settings, seed } }, text);
     return built && countIn(built);
   });

@@ -68,19 +68,19 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
   const { protocols: _protocols, duration: _duration, encoder, ...draft } = drafted;
   const request = { file, seed: SEARCH_SEED, set: [] };
   const count = deployment.nodes ?? nodeCount(openDraft(draft, request));
-  const wanted = applyDeployment(draft, deployment, count);
+  const deployed = applyDeployment(draft, deployment, count);
   const { sockets, ways } = deployment;
   const devices = ways?.[0].devices;
-  const relays = devices === undefined ? countRelays(wanted, count, request) : 0;
+  const relays = devices === undefined ? countRelays(deployed, count, request) : 0;
   const power =
-    devices === undefined ? choosePowerPlan(sockets, relays) : starPowerPlan(devices, hardwareText(wanted, ways!));
-  const world = applyPowerPlan(power, wanted);
-  const well = openDraft(world, request);
-  if (devices !== undefined) checkReach(countOutOfReach(world, count, request), { well, request, count });
-  const { sensorUnit } = well.scenario;
+    devices === undefined ? choosePowerPlan(sockets, relays) : starPowerPlan(devices, hardwareText(deployed, ways!));
+  const world = applyPowerPlan(power, deployed);
+  const opened = openDraft(world, request);
+  if (devices !== undefined) checkReach(countOutOfReach(world, count, request), { well: opened, request, count });
+  const { sensorUnit } = opened.scenario;
   const common = { power, relays, mayMiss, sensorUnit, nodes: count };
-  if (isTextLog(well)) {
-    const { choices, ...texts } = analyzeTexts(well, request, mayMiss);
+  if (isTextLog(opened)) {
+    const { choices, ...texts } = analyzeTexts(opened, request, mayMiss);
     return {
       ...common,
       ...texts,
@@ -90,7 +90,7 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
       isOfTexts: true,
     };
   }
-  const readings = loadReadings(well, request);
+  const readings = loadReadings(opened, request);
   const measure = signalStats(readings);
   const holdoutFromUs = holdoutStartUs(readings);
   const range = encoderRange(readings);
@@ -120,19 +120,23 @@ function hardwareText({ nodes }: FreeSettings, ways: readonly RadioOption[]): st
 
 /** @throws {ScenarioError} if some devices of a star network reach no gateway. If most do not, building the world reports it. */
 function checkReach(
-  strays: number | undefined,
-  { well, request, count }: { readonly well: OpenedScenario; readonly request: Request; readonly count: number },
+  unreachable: number | undefined,
+  {
+    well: opened,
+    request,
+    count,
+  }: { readonly well: OpenedScenario; readonly request: Request; readonly count: number },
 ): void {
-  if (strays === undefined || strays === 0) return;
-  const found = `${strays} of ${count} nodes out of reach`;
+  if (unreachable === undefined || unreachable === 0) return;
+  const found = `${unreachable} of ${count} nodes out of reach`;
   const error = new SetupError(["nodes", "placement"], found, "a gateway in reach of each, since none relays here");
-  throw new ScenarioError([setupProblem(request, well.scenario, error)]);
+  throw new ScenarioError([setupProblem(request, opened.scenario, error)]);
 }
 
 /** The same question with another power plan. */
 export function withPowerPlan(question: Question, power: PowerPlan): Question {
-  const own = question.choices.filter((choice) => choice !== question.power.radio);
-  return { ...question, power, world: applyPowerPlan(power, question.world), choices: [power.radio, ...own] };
+  const otherChoices = question.choices.filter((choice) => choice !== question.power.radio);
+  return { ...question, power, world: applyPowerPlan(power, question.world), choices: [power.radio, ...otherChoices] };
 }
 
 function isTextLog({ scenario }: OpenedScenario): boolean {
@@ -156,6 +160,6 @@ function encoderRange({ series }: Readings): readonly [number, number] {
   );
   const { min, max } = findValueRange(series.map(({ values }) => values));
   const [low, high] = [Math.min(min, ...limits), Math.max(max, ...limits)];
-  const spare = (high - low || Math.abs(high) || 1) * RANGE_MARGIN;
-  return [Number((low - spare).toPrecision(4)), Number((high + spare).toPrecision(4))];
+  const margin = (high - low || Math.abs(high) || 1) * RANGE_MARGIN;
+  return [Number((low - margin).toPrecision(4)), Number((high + margin).toPrecision(4))];
 }

@@ -60,13 +60,13 @@ export function loadReadings(
     const sensing = nodes.flatMap(({ sensor }, node) => (sensor === undefined ? [] : [{ sensor, node }]));
     // Further nodes replay the same readings at other offsets.
     const { nodeNames, durationUs = world.durationUs, periodUs } = buildSensor(scenario.settings.sensor, text);
-    const own = sensing.slice(0, nodeNames?.length ?? 1);
-    const series = own.map(({ sensor, node }, number): Series => {
+    const distinct = sensing.slice(0, nodeNames?.length ?? 1);
+    const series = distinct.map(({ sensor, node }, number): Series => {
       const { alarm, tolerance } = rulesFor(audience.rules, node);
       return { name: nodeNames?.[number], ...readSamples(sensor), alarm, tolerance };
     });
     const samples = sensing.reduce((sum, { sensor }) => sum + sensor.count, 0);
-    const alarms = own.flatMap(({ sensor }, number) =>
+    const alarms = distinct.flatMap(({ sensor }, number) =>
       findAlarms(sensor, number, series[number]!.alarm, { durationUs, periodUs }),
     );
     return { series, alarms, samples, durationUs, periodUs, graceUs: audience.rules.grace, encoding };
@@ -84,9 +84,9 @@ function findAlarms(
   { durationUs, periodUs }: { readonly durationUs: number; readonly periodUs: number },
 ): readonly LogAlarm[] {
   const truth = new GroundTruth({ sensor, bootUs: 0 }, durationUs, periodUs);
-  const search = new EventFinder(truth, rule);
-  truth.eachStep((atUs, value) => search.step(atUs, value));
-  const { startUs = [], endUs = [], before } = search.events() ?? {};
+  const finder = new EventFinder(truth, rule);
+  truth.eachStep((atUs, value) => finder.step(atUs, value));
+  const { startUs = [], endUs = [], before } = finder.events() ?? {};
   return Array.from(startUs, (us, event) => ({
     series: number,
     startUs: us,

@@ -16,8 +16,8 @@ import {
   missedClause,
   STALE_S,
 } from "../../views/protocols/metric-text.ts";
-import { chosenIn, equalsIn, isAmongEquals, longestAtWorst } from "./equals.ts";
-import { CLEAR_AFTER, type Evaluation } from "./evaluation.ts";
+import { bestInWorstCase, isTie, recommendedSummaries, tiedProtocols } from "./equals.ts";
+import { type Evaluation, MIN_SEEDS } from "./evaluation.ts";
 import type { AdviceResult } from "./pipeline.ts";
 import type { Question } from "./question.ts";
 import { type Advice, completedSeeds, type Recommendation } from "./recommendation.ts";
@@ -39,21 +39,21 @@ function changeText(change: number | undefined, { sensorUnit, isOfTexts }: Quest
 /** The recommended protocol with its settings and results; the table has the others. */
 export function headlineOf(recommendation: Recommendation, question: Question, missing?: string): string {
   const { taken, finding, gauge, study, arms, unable } = recommendation;
-  const start = interim(missing, study);
+  const start = interimPrefix(missing, study);
   if (taken === undefined) return `${start}There are no results yet.`;
   const results = `${costClause(taken, gauge)}, and ${missedClause(taken)}`;
-  const equals = isAmongEquals(recommendation) ? equalsWords(recommendation, question) : undefined;
+  const equals = isTie(recommendation) ? tieText(recommendation, question) : undefined;
   const summaryOf = (id: string) => arms.find(({ arm }) => arm.id === id)!;
   const comparison = `${findingSentence(finding, ({ id }) => summaryOf(id).label)}.`;
-  const end = warningsOf(taken);
+  const end = listWarnings(taken);
   if (equals !== undefined) {
     const choice = isSettled(finding) ? capital(equals) : `So far, ${equals}`;
-    return [`${start}${choice}: ${results}.`, ...laterWords(equalsIn(recommendation)), ...end].join(" ");
+    return [`${start}${choice}: ${results}.`, ...delayNotes(tiedProtocols(recommendation)), ...end].join(" ");
   }
-  if (chosenIn(recommendation).length === 0)
+  if (recommendedSummaries(recommendation).length === 0)
     return [start + comparison, `With ${taken.label}, ${results}.`, ...end].join(" ");
   const others = finding.rivals.flatMap(({ arm }) => (arm.id === taken.arm.id ? [] : [summaryOf(arm.id)]));
-  const beside =
+  const comparisons =
     finding.outcome === "alone" || finding.kind === "batteries"
       ? [comparison]
       : others.map(
@@ -61,27 +61,27 @@ export function headlineOf(recommendation: Recommendation, question: Question, m
             `With ${one.label} it is ${formatCostRange(one, gauge)}${unable.has(one) ? `, and ${missedClause(one)}` : ""}.`,
         );
   const use = `${start}Use ${taken.label}${setupText(taken, recommendation, question)}: ${results}.`;
-  return [use, ...beside, ...end].join(" ");
+  return [use, ...comparisons, ...end].join(" ");
 }
 
 /** "MQTT and Resonance are equally good, so take MQTT on …"; `undefined` where the best has no equal. */
-function equalsWords(recommendation: Recommendation, question: Question): string | undefined {
-  const equals = equalsIn(recommendation);
+function tieText(recommendation: Recommendation, question: Question): string | undefined {
+  const equals = tiedProtocols(recommendation);
   const [first, ...others] = equals;
   if (others.length === 0) return undefined;
-  const chosen = chosenIn(recommendation);
+  const chosen = recommendedSummaries(recommendation);
   const inTable = others.filter((one) => chosen.includes(one) || sideOf(one.arm) !== "other");
   // Nothing outlasts the battery's shelf life, whatever else one might try.
-  const which =
+  const subject =
     first.isAtShelfLife && equals.length === recommendation.best.length
       ? "all protocols"
       : joinList([first, ...(inTable.length > 0 ? inTable : others)].map(({ label }) => label));
-  const why = longestAtWorst(equals, recommendation.gauge).size < equals.length ? "; for the worst case," : ", so";
-  return `${which} are equally good${why} take ${first.label}${setupText(first, recommendation, question)}`;
+  const why = bestInWorstCase(equals, recommendation.gauge).size < equals.length ? "; for the worst case," : ", so";
+  return `${subject} are equally good${why} take ${first.label}${setupText(first, recommendation, question)}`;
 }
 
 /** Which of the equals report an alarm, or its end, much later than the first. */
-function laterWords([first, ...others]: readonly ArmSummary[]): readonly string[] {
+function delayNotes([first, ...others]: readonly ArmSummary[]): readonly string[] {
   const isLate = ({ arm, staleS = 0 }: ArmSummary) =>
     staleS >= STALE_S || arm.worlds.some((world) => (world?.detectionDelayS?.max ?? 0) >= STALE_S);
   const late = isLate(first) ? [] : others.filter(isLate).map(({ label }) => label);
@@ -89,28 +89,28 @@ function laterWords([first, ...others]: readonly ArmSummary[]): readonly string[
 }
 
 /** Below this PDR the headline mentions it. Own choice. */
-const DELIVERED_WELL = 0.9;
+const MIN_PDR = 0.9;
 
-/** What speaks against the protocol to take, each a sentence. */
-function warningsOf({ arm, staleS = 0, delivered }: ArmSummary): readonly string[] {
+/** Drawbacks of the recommended protocol, one sentence each. */
+function listWarnings({ arm, staleS = 0, delivered }: ArmSummary): readonly string[] {
   const load = medianOverRuns(arm, ({ channelLoad }) => channelLoad?.max) ?? 0;
   return [
     staleS >= STALE_S && `The gateway clears an alarm up to ${formatCoarseDuration(staleS)} after its end.`,
-    delivered < DELIVERED_WELL && `The PDR is only ${formatShare(delivered)}.`,
+    delivered < MIN_PDR && `The PDR is only ${formatShare(delivered)}.`,
     load > CONGESTED && `The channel is congested: its load reaches ${formatShare(Math.min(1, load))}.`,
   ].filter((one) => one !== false);
 }
 
-/** The same, or a short sentence for a network with mains-powered relays and one for a network without them; first, how little it rests on. */
-export function fullHeadline(advised: AdviceResult): string {
-  return `${shortLogNote(advised.question)}${headlineForAll(advised)}`;
+/** The headline, preceded by a warning if the log is short. If mains power is unspecified, it covers both cases. */
+export function fullHeadline(advice: AdviceResult): string {
+  return `${shortLogNote(advice.question)}${headlineForAll(advice)}`;
 }
 
-function headlineForAll(advised: AdviceResult): string {
-  const { question, missing, onBatteries, study } = advised;
-  if (onBatteries === undefined) return headlineOf(advised, question, missing);
-  const start = interim(missing, study);
-  const choice = choiceText(advised);
+function headlineForAll(advice: AdviceResult): string {
+  const { question, missing, onBatteries, study } = advice;
+  if (onBatteries === undefined) return headlineOf(advice, question, missing);
+  const start = interimPrefix(missing, study);
+  const choice = choiceText(advice);
   if (onBatteries === "unknown")
     return `${start}With mains-powered relays, ${choice}. The best choice without them is not known yet.`;
   const other = choiceText(onBatteries);
@@ -118,23 +118,23 @@ function headlineForAll(advised: AdviceResult): string {
   return `${start}With mains-powered relays, ${choice}. Without, ${other}.`;
 }
 
-/** What a short headline leaves out: how the choice is to be set with mains-powered relays and without, a sentence each; else nothing. */
-export function settingSentences(advised: AdviceResult): readonly string[] {
-  const { onBatteries } = advised;
+/** The settings that a two-case headline omits, with and without mains-powered relays; otherwise empty. */
+export function settingSentences(advice: AdviceResult): readonly string[] {
+  const { onBatteries } = advice;
   if (onBatteries === undefined) return [];
-  const own = settingText(advised);
+  const withMains = settingText(advice);
   const other = onBatteries === "unknown" ? undefined : settingText(onBatteries);
-  if (own === other) return own === undefined ? [] : [`${capital(own)}.`];
+  if (withMains === other) return withMains === undefined ? [] : [`${capital(withMains)}.`];
   return [
-    ...(own === undefined ? [] : [`With mains-powered relays, ${own}.`]),
+    ...(withMains === undefined ? [] : [`With mains-powered relays, ${withMains}.`]),
     ...(other === undefined ? [] : [`Without, ${other}.`]),
   ];
 }
 
-function interim(missing: string | undefined, study: Study): string {
+function interimPrefix(missing: string | undefined, study: Study): string {
   if (missing === undefined) return "";
   const done = completedSeeds(study);
-  const why = done < CLEAR_AFTER ? missing : `${count(done)} seeds were not enough for a certain result`;
+  const why = done < MIN_SEEDS ? missing : `${count(done)} seeds were not enough for a certain result`;
   return `Interim answer: ${why}. `;
 }
 
@@ -143,27 +143,27 @@ const MIN_READINGS = 50;
 
 /** Warns that the log is too short (with a trailing space); otherwise "". */
 export function shortLogNote({ readings, isOfTexts }: Question): string {
-  const all = readings.series.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
-  if (all >= MIN_READINGS) return "";
-  const what = isOfTexts ? "message" : "reading";
-  return `The log has only ${count(all)} ${all === 1 ? what : `${what}s`}, so this result is unreliable. `;
+  const total = readings.series.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
+  if (total >= MIN_READINGS) return "";
+  const noun = isOfTexts ? "message" : "reading";
+  return `The log has only ${count(total)} ${total === 1 ? noun : `${noun}s`}, so this result is unreliable. `;
 }
 
 /** "take MQTT-SN: the network lifetime is 5 years": the rest of a sentence. */
-function choiceText(judged: Evaluation): string {
-  const { best, finding, gauge } = judged;
+function choiceText(evaluation: Evaluation): string {
+  const { best, finding, gauge } = evaluation;
   const first = best[0]!;
   const cost = costClause(first, gauge);
-  if (settingText(judged) !== undefined) return `take ${first.label}: ${cost}`;
+  if (settingText(evaluation) !== undefined) return `take ${first.label}: ${cost}`;
   if (finding.outcome === "none") return "no protocol meets the reliability target";
   return `it is not certain which is best; with ${first.label}, ${cost}`;
 }
 
 /** "use MQTT-SN on Thread or Zigbee nodes, report changes above 0.5 °C and poll every 4 min"; `undefined` where nothing is recommended. */
-function settingText(judged: Evaluation): string | undefined {
-  const { question } = judged;
-  const [chosen] = chosenIn(judged);
-  return equalsWords(judged, question) ?? (chosen && `use ${chosen.label}${setupText(chosen, judged, question)}`);
+function settingText(evaluation: Evaluation): string | undefined {
+  const { question } = evaluation;
+  const [chosen] = recommendedSummaries(evaluation);
+  return tieText(evaluation, question) ?? (chosen && `use ${chosen.label}${setupText(chosen, evaluation, question)}`);
 }
 
 /** " on Thread or Zigbee nodes, report changes above 0.5 °C and poll every 4 min". */

@@ -11,7 +11,7 @@ import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import { primaryMetric } from "../../views/protocols/primary-metric.ts";
 import { factorGroups } from "../../views/study/factor-groups.ts";
 import { type Choice, thresholdChoice } from "./choice.ts";
-import { type Ranking, toTake } from "./equals.ts";
+import { pickProtocol, type Ranking } from "./equals.ts";
 import type { Question } from "./question.ts";
 
 /** Recommended settings of one protocol. */
@@ -34,7 +34,7 @@ export interface Recommendation extends Ranking {
   readonly alarms: readonly LoggedAlarm[];
 }
 
-export interface JudgeOptions {
+export interface RecommendOptions {
   readonly question: Question;
   /** Settings common to all arms. */
   readonly fixed: Parameters;
@@ -42,17 +42,17 @@ export interface JudgeOptions {
   readonly isSpent: boolean;
 }
 
-export function recommend(study: Study, { question, fixed, isSpent }: JudgeOptions): Recommendation {
-  const verdict = concludeStudy(study, { isSpent });
+export function recommend(study: Study, { question, fixed, isSpent }: RecommendOptions): Recommendation {
+  const conclusion = concludeStudy(study, { isSpent });
   const gauge = primaryMetric(study);
 
-  const site = factorGroups(study, verdict, gauge)[0]!;
-  const answer = buildAnswer(site.finding);
-  const taken = toTake({ ...site, gauge });
+  const group = factorGroups(study, conclusion, gauge)[0]!;
+  const answer = buildAnswer(group.finding);
+  const taken = pickProtocol({ ...group, gauge });
   return {
-    ...site,
+    ...group,
     // Tables, animations and files list the recommended protocol first.
-    best: taken === undefined ? site.best : [taken, ...site.best.filter((one) => one !== taken)],
+    best: taken === undefined ? group.best : [taken, ...group.best.filter((one) => one !== taken)],
     gauge,
     study,
     answer,
@@ -65,13 +65,13 @@ export function recommend(study: Study, { question, fixed, isSpent }: JudgeOptio
 function armAdvice({ protocol, choices }: Arm, fixed: Parameters, question: Question): Advice {
   const settings = { ...fixed, ...choices };
   const { radio } = question.power;
-  const own = question.choices.filter(({ path }) => path.startsWith(`protocols.${protocol}.`));
+  const protocolChoices = question.choices.filter(({ path }) => path.startsWith(`protocols.${protocol}.`));
   const threshold = thresholdChoice(question, protocol);
   const wordsOf = ({ path, values, words }: Choice) => words?.[values.indexOf(settings[path]!)] ?? "";
   return {
     radio: wordsOf(radio),
     further: [
-      ...own.map(wordsOf).filter((words) => words !== ""),
+      ...protocolChoices.map(wordsOf).filter((words) => words !== ""),
       ...(question.over === undefined ? [] : [`over ${question.over[protocol]}`]),
     ],
     change: threshold?.changes?.[threshold.values.indexOf(settings[threshold.path]!)],

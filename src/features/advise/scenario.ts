@@ -25,35 +25,35 @@ export interface StagePlan {
 const COMMENT = ` Written by "resonance advise". Adjust it to your deployment, then: npx resonance run FILE, or npx resonance sweep FILE`;
 
 /** Renders a stage's scenario as YAML. */
-export function renderScenario({ world, protocols }: Question, part: StagePlan): string {
+export function renderScenario({ world, protocols }: Question, plan: StagePlan): string {
   const { title, description, seed: _seed, sensor, nodes, ...others } = world;
   const settings: { [key: string]: unknown } = {
     title,
     ...(description !== undefined && { description }),
-    seed: part.seed,
+    seed: plan.seed,
     sensor: {
       ...(sensor as FreeSettings),
-      ...(part.parts !== undefined && { parts: part.parts.map((one) => one.map(formatTime)) }),
+      ...(plan.parts !== undefined && { parts: plan.parts.map((one) => one.map(formatTime)) }),
     },
     nodes,
     ...others,
-    protocols: Object.fromEntries(part.protocols.map((name) => [name, protocols[name]])),
+    protocols: Object.fromEntries(plan.protocols.map((name) => [name, protocols[name]])),
   };
-  const fixed = Object.entries(part.fixed).reduce(
+  const fixed = Object.entries(plan.fixed).reduce(
     (all, [path, value]) => withSetting(all, path.split("."), parseValue(value)),
     settings,
   );
-  const varied = part.varied.filter(({ values }) => values.length > 1);
+  const varied = plan.varied.filter(({ values }) => values.length > 1);
   const sweep = {
     ...Object.fromEntries(varied.map(({ path, values }) => [path, values.map(parseValue)])),
-    ...(part.except !== undefined && part.except.length > 0 && { except: part.except }),
+    ...(plan.except !== undefined && plan.except.length > 0 && { except: plan.except }),
   };
-  const whole = {
+  const document = {
     ...fixed,
     ...(varied.length > 0 && { sweep }),
-    ...(part.worlds && { repeat: { seeds: part.worlds } }),
+    ...(plan.worlds && { repeat: { seeds: plan.worlds } }),
   };
-  return `#${COMMENT}\n${stringify(whole, { lineWidth: 120, flowCollectionPadding: true })}`;
+  return `#${COMMENT}\n${stringify(document, { lineWidth: 120, flowCollectionPadding: true })}`;
 }
 
 /** Parses swept values that are groups ("{kind: csl, period: 1 s}") or lists. */

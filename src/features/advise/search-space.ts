@@ -38,10 +38,10 @@ const BATCHING = ["mqtt", "mqtt-deadband", "mqtt-sn", "coap"];
 
 /** Choices besides thresholds: connectionless, unacknowledged MQTT-SN (QoS −1), and batching. */
 export function extraChoices(protocols: readonly string[], periodUs = 0): readonly Choice[] {
-  const waiting = periodUs > MAX_BATCH_PERIOD_US ? [] : BATCHING.filter((name) => protocols.includes(name));
+  const batchable = periodUs > MAX_BATCH_PERIOD_US ? [] : BATCHING.filter((name) => protocols.includes(name));
   return [
     { path: "protocols.mqtt-sn.qos", values: [0, -1], words: ["", "at QoS −1"] },
-    ...waiting.map((name) => ({
+    ...batchable.map((name) => ({
       path: `protocols.${name}.batch`,
       values: ["off", BATCH],
       words: ["", `in batches of up to ${BATCH}`],
@@ -62,21 +62,21 @@ export function buildSearchSpace(readings: Readings, options: SpaceOptions): Sea
   const { measure, mayMiss, isForTuning, sensorUnit, range, dimensions } = options;
   const choiceOf = (
     path: string,
-    tried: readonly ThresholdTrial[],
+    trials: readonly ThresholdTrial[],
     written: (change: number) => SweptValue,
   ): Choice => {
-    const changes = safeThresholds(tried, measure, mayMiss, isForTuning).map(({ change }) => change);
-    return { path, values: changes.map(written), changes, written, tried };
+    const changes = safeThresholds(trials, measure, mayMiss, isForTuning).map(({ change }) => change);
+    return { path, values: changes.map(written), changes, written, tried: trials };
   };
-  const plain = tryThresholds(readings, measure);
+  const exactTrials = tryThresholds(readings, measure);
   const deltas = Object.keys(DEADBANDS).map((name) =>
-    choiceOf(`protocols.${name}.delta`, plain, (change) =>
+    choiceOf(`protocols.${name}.delta`, exactTrials, (change) =>
       sensorUnit === undefined ? change : `${change} ${sensorUnit}`,
     ),
   );
   // The encoder quantises, so the same threshold detects less than a deadband does.
-  const levelled = tryThresholds(readings, measure, levelQuantizer(range, dimensions));
-  const thresholds = choiceOf("protocols.resonance.threshold", levelled, (change) =>
+  const quantizedTrials = tryThresholds(readings, measure, levelQuantizer(range, dimensions));
+  const thresholds = choiceOf("protocols.resonance.threshold", quantizedTrials, (change) =>
     Number((change / (range[1] - range[0])).toPrecision(3)),
   );
   const [delta] = deltas[0]!.values;

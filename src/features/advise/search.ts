@@ -36,7 +36,7 @@ const MAIN_PROTOCOLS = ["mqtt", "resonance"];
 /** Never eliminated: users ask about them, and they show what suppression saves. */
 const ALWAYS_KEPT = [...MAIN_PROTOCOLS, "mqtt-deadband"];
 /** Number of other protocols kept. Our choice. */
-const OTHERS = 2;
+const MAX_OTHERS = 2;
 
 export interface SearchResult {
   /** The arms of the last round, each with all its tunable settings. */
@@ -47,7 +47,7 @@ export interface SearchResult {
   /** Whether all rounds are complete. */
   readonly isWhole: boolean;
   /** Distinct arms tried in all rounds. */
-  readonly tried: number;
+  readonly armCount: number;
   /** Set if unfiltered MQTT already reaches the batteries' shelf life, which ends the search. */
   readonly unbeatable?: Arm;
 }
@@ -75,15 +75,16 @@ export async function searchSettings(
   const { choices, power } = question;
   const all = Object.keys(question.protocols);
   const rounds: SearchResult[] = [];
-  const look = async (of: Round): Promise<SearchResult> => {
-    const found = await runRound(question, { of, samples }, (text) => run(text, rounds.length === 0));
-    rounds.push(found);
+  const searchRound = async (round: Round): Promise<SearchResult> => {
+    const result = await runRound(question, { of: round, samples }, (text) => run(text, rounds.length === 0));
+    rounds.push(result);
     const tried = new Set(rounds.flatMap(({ arms }) => arms.map(keyOf))).size;
     // A round includes the previous round's best, unless it was stopped before reaching them.
-    const isKnown = of.protocols.every((name) => found.arms.some(({ protocol }) => protocol === name));
-    const known = isKnown || rounds.length === 1 ? { ...found, tried } : { ...rounds.at(-2)!, tried, isWhole: false };
-    onRound?.(known);
-    return known;
+    const coversAll = round.protocols.every((name) => result.arms.some(({ protocol }) => protocol === name));
+    const completed =
+      coversAll || rounds.length === 1 ? { ...result, tried } : { ...rounds.at(-2)!, tried, isWhole: false };
+    onRound?.(completed);
+    return completed;
   };
   const coarsest = choices.map((choice): Choice => {
     return choice === power.radio || choice.changes === undefined
@@ -92,7 +93,7 @@ export async function searchSettings(
   });
   // Rarely polling radios reach the shelf life most easily; low-power listening never does.
   if (!isThorough && power.kind !== "batteries" && MAIN_PROTOCOLS.every((name) => all.includes(name))) {
-    const plain = await look({
+    const plain = await searchRound({
       protocols: MAIN_PROTOCOLS,
       choices: choices.map((choice) => ({ ...choice, values: choice.values.slice(0, 1) })),
       worlds: 1,
@@ -102,10 +103,10 @@ export async function searchSettings(
     if (unbeatable !== undefined) return { ...plain, unbeatable };
     if (!plain.isWhole) return plain;
   }
-  let listening = power.radio.values;
-  if (listening.length > 1) {
+  let dutyCycles = power.radio.values;
+  if (dutyCycles.length > 1) {
     // The best duty cycle hardly depends on the protocol, so one chatty and one quiet protocol suffice.
-    const radios = await look({
+    const radios = await searchRound({
       protocols: all.filter((name) => MAIN_PROTOCOLS.includes(name)),
       choices: coarsest.map((choice) => ({
         ...choice,
@@ -114,39 +115,39 @@ export async function searchSettings(
       worlds: power.kind === "batteries" ? worlds : 1,
     });
     if (!radios.isWhole) return radios;
-    listening = bestValues(power.radio, bestPerProtocol(radios.arms, question));
+    dutyCycles = bestValues(power.radio, bestPerProtocol(radios.arms, question));
   }
-  const seen = await look({
+  const coarse = await searchRound({
     protocols: all,
-    choices: coarsest.map((choice) => (choice === power.radio ? { ...choice, values: listening } : choice)),
+    choices: coarsest.map((choice) => (choice === power.radio ? { ...choice, values: dutyCycles } : choice)),
     worlds,
   });
-  if (!seen.isWhole) return seen;
-  const best = pickContenders(seen.arms, question);
-  const near = choices.map((choice): Choice => {
+  if (!coarse.isWhole) return coarse;
+  const best = pickContenders(coarse.arms, question);
+  const refined = choices.map((choice): Choice => {
     if (choice === power.radio) return withNeighbours(choice, best);
     return {
       ...choice,
       values: choice.changes === undefined ? bestValues(choice, best) : endsAndMiddle(choice.values),
     };
   });
-  return await look({ protocols: best.map(({ protocol }) => protocol), choices: near, worlds });
+  return await searchRound({ protocols: best.map(({ protocol }) => protocol), choices: refined, worlds });
 }
 
 /** Returns unfiltered MQTT if it meets the reliability target and reaches the lifetime cap in every run. */
 export function findUnbeatable(arms: readonly Arm[], question: Question): Arm | undefined {
   const mqtt = bestPerProtocol(arms, question).find(({ protocol }) => protocol === "mqtt");
   if (mqtt === undefined || findIneligibleArms(arms, question.mayMiss).has(mqtt)) return undefined;
-  const isOldest = (world: Measures | undefined) =>
+  const isAtCap = (world: Measures | undefined) =>
     world === undefined || (lifeYears(world) ?? 0) >= (1 - EQUIVALENCE_MARGIN) * LIFE_HORIZON_YEARS;
-  return mqtt.worlds.every(isOldest) ? mqtt : undefined;
+  return mqtt.worlds.every(isAtCap) ? mqtt : undefined;
 }
 
 /** The best arm of each protocol that advances, in the question's order. */
 export function pickContenders(arms: readonly Arm[], question: Question): readonly Arm[] {
   const others = rankProtocols(arms, question).filter(({ protocol }) => !ALWAYS_KEPT.includes(protocol));
-  const left = new Set([...ALWAYS_KEPT, ...others.slice(0, OTHERS).map(({ protocol }) => protocol)]);
-  return bestPerProtocol(arms, question).filter(({ protocol }) => left.has(protocol));
+  const survivors = new Set([...ALWAYS_KEPT, ...others.slice(0, MAX_OTHERS).map(({ protocol }) => protocol)]);
+  return bestPerProtocol(arms, question).filter(({ protocol }) => survivors.has(protocol));
 }
 
 interface Round {
@@ -160,34 +161,34 @@ interface Round {
 
 async function runRound(
   question: Question,
-  { of: { protocols, choices, worlds, ...of }, samples }: { readonly of: Round; readonly samples: number },
+  { of: { protocols, choices, worlds, ...round }, samples }: { readonly of: Round; readonly samples: number },
   run: (scenario: string) => Promise<StageResult>,
 ): Promise<SearchResult> {
-  const own = choices.filter(({ path }) => protocols.some((name) => appliesTo(path, name)));
+  const applicable = choices.filter(({ path }) => protocols.some((name) => appliesTo(path, name)));
   const fixed = Object.fromEntries(
-    own.flatMap(({ path, values }) => (values.length === 1 ? [[path, values[0]!]] : [])),
+    applicable.flatMap(({ path, values }) => (values.length === 1 ? [[path, values[0]!]] : [])),
   );
   const { holdoutFromUs, nodes, readings, power } = question;
   const parts = selectParts(readings, {
-    samples: of.samples ?? samples / worlds / countArms(own, protocols),
+    samples: round.samples ?? samples / worlds / countArms(applicable, protocols),
     nodes,
     within: holdoutFromUs === undefined ? undefined : [0, holdoutFromUs],
-    keepAliveUs: minKeepAliveUs(power, own.find(({ path }) => path === power.radio.path)!.values),
+    keepAliveUs: minKeepAliveUs(power, applicable.find(({ path }) => path === power.radio.path)!.values),
   });
   const { study, isWhole } = await run(
     renderScenario(question, {
       protocols,
       fixed,
-      varied: own,
+      varied: applicable,
       parts,
       seed: SEARCH_SEED,
       worlds: SEEDS.slice(0, worlds),
     }),
   );
-  const known = study.arms
+  const completed = study.arms
     .map((arm) => ({ ...arm, choices: { ...fixedFor(fixed, arm), ...arm.choices } }))
     .filter(({ worlds }) => worlds.some((world) => world !== undefined));
-  return { study, arms: known, parts, isWhole, tried: known.length };
+  return { study, arms: completed, parts, isWhole, armCount: completed.length };
 }
 
 function keyOf({ protocol, choices }: Arm): string {
@@ -200,12 +201,14 @@ function fixedFor(fixed: Parameters, { protocol }: Arm): Parameters {
 }
 
 function everyOther<T>(values: readonly T[]): readonly T[] {
-  return values.length > RADIOS ? values.filter((_, place) => place % 2 === 0) : values;
+  return values.length > RADIOS ? values.filter((_, index) => index % 2 === 0) : values;
 }
 
 function endsAndMiddle<T>(values: readonly T[]): readonly T[] {
-  const places = Array.from({ length: THRESHOLDS }, (_, i) => Math.round((i * (values.length - 1)) / (THRESHOLDS - 1)));
-  return [...new Set(places)].map((place) => values[place]!);
+  const indices = Array.from({ length: THRESHOLDS }, (_, i) =>
+    Math.round((i * (values.length - 1)) / (THRESHOLDS - 1)),
+  );
+  return [...new Set(indices)].map((index) => values[index]!);
 }
 
 function bestValues({ path, values }: Choice, best: readonly Arm[]): Choice["values"] {
@@ -217,14 +220,14 @@ function withNeighbours(choice: Choice, best: readonly Arm[]): Choice {
   const { values } = choice;
   const chosen = bestValues(choice, best);
   if (values.length <= RADIOS) return { ...choice, values: chosen };
-  const places = chosen.map((value) => values.indexOf(value));
-  return { ...choice, values: values.filter((_, place) => places.some((one) => Math.abs(one - place) <= 1)) };
+  const indices = chosen.map((value) => values.indexOf(value));
+  return { ...choice, values: values.filter((_, index) => indices.some((one) => Math.abs(one - index) <= 1)) };
 }
 
 /** Sums, over protocols, the combinations of protocol-specific and common settings. */
 function countArms(varied: readonly Choice[], protocols: readonly string[]): number {
   return protocols.reduce((sum, name) => {
-    const own = varied.filter(({ path }) => appliesTo(path, name));
-    return sum + own.reduce((product, { values }) => product * values.length, 1);
+    const applicable = varied.filter(({ path }) => appliesTo(path, name));
+    return sum + applicable.reduce((product, { values }) => product * values.length, 1);
   }, 0);
 }

@@ -5,7 +5,7 @@ import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 import { formatYears, short } from "../../views/protocols/primary-metric.ts";
-import { isCutOff } from "./radios/lifetime.ts";
+import { isCapped } from "./radios/lifetime.ts";
 
 /** Warn if less than this share of the lifetime remains, or more than this share of the charge is lost. Our choices. */
 const WARN_AT = { lifeLeft: 0.8, chargeLost: 0.5 };
@@ -19,38 +19,38 @@ function yearlyLoss({ kind, selfDischarge }: FreeSettings): number {
 }
 
 /**
- * Upper bound on lifetime with a yearly loss of `other` instead of `own`, modelled as a constant current. A capped lifetime gives no
- * information on the load.
+ * Upper bound on lifetime at another yearly self-discharge rate, modelled as a constant current. A capped lifetime gives no information on
+ * the load.
  */
-export function yearsWithLoss(years: number, own: number, other: number): number {
-  return 1 / ((isCutOff(years) ? 0 : 1 / years - own) + other);
+export function yearsWithLoss(years: number, loss: number, otherLoss: number): number {
+  return 1 / ((isCapped(years) ? 0 : 1 / years - loss) + otherLoss);
 }
 
 /**
  * One sentence, or none if self-discharge hardly matters.
- * @param lives network lifetimes, labelled by radio if there are several
+ * The network lifetimes are labelled by radio if there are several.
  */
 export function selfDischargeNotes(
   battery: FreeSettings,
-  lives: readonly { readonly years: number; readonly over?: string }[],
+  lifetimes: readonly { readonly years: number; readonly over?: string }[],
 ): readonly string[] {
-  const [own, liIon] = [yearlyLoss(battery), yearlyLoss({ kind: LI_ION })];
+  const [loss, liIon] = [yearlyLoss(battery), yearlyLoss({ kind: LI_ION })];
   const percent = (share: number) => `${short(100 * share)} %`;
-  if (lives.some(({ years }) => years * own > WARN_AT.chargeLost))
+  if (lifetimes.some(({ years }) => years * loss > WARN_AT.chargeLost))
     return [
-      `The cell self-discharges by ${percent(own)} a year, which limits its lifetime to ${formatYears(1 / own)}.`,
+      `The cell self-discharges by ${percent(loss)} a year, which limits its lifetime to ${formatYears(1 / loss)}.`,
     ];
   // The user chose a specific cell.
   if (Object.hasOwn(cells, String(battery.kind))) return [];
-  const shorter = lives
-    .map(({ years, over }) => ({ years, over, most: yearsWithLoss(years, own, liIon) }))
-    .filter(({ years, most }) => most < WARN_AT.lifeLeft * years);
-  const limits = [...Map.groupBy(shorter, ({ most }) => formatYears(most))].map(([most, some]) => {
+  const shorter = lifetimes
+    .map(({ years, over }) => ({ years, over, most: yearsWithLoss(years, loss, liIon) }))
+    .filter(({ years, most: maxYears }) => maxYears < WARN_AT.lifeLeft * years);
+  const limits = [...Map.groupBy(shorter, ({ most: maxYears }) => formatYears(maxYears))].map(([maxYears, some]) => {
     const names = some.flatMap(({ over }) => over ?? []);
-    return names.length === 0 ? most : `${most} over ${joinList(names, "or")}`;
+    return names.length === 0 ? maxYears : `${maxYears} over ${joinList(names, "or")}`;
   });
   if (limits.length === 0) return [];
   return [
-    `A Li-ion cell of this size (self-discharge some ${percent(liIon)} a year, not ${percent(own)}) lasts at most ${limits.join(", ")}.`,
+    `A Li-ion cell of this size (self-discharge some ${percent(liIon)} a year, not ${percent(loss)}) lasts at most ${limits.join(", ")}.`,
   ];
 }

@@ -29,20 +29,20 @@ interface SensitivityOptions {
   readonly question: Question;
   readonly deployment: Deployment;
   /** The plan of the confirmation stage. */
-  readonly part: StagePlan;
+  readonly plan: StagePlan;
   readonly runs: Pick<StageRunner, "run">;
 }
 
 /** Tries each change separately with one seed. Skips changes that put nodes out of reach. */
 export async function testSensitivity(
   { answer, best }: Recommendation,
-  { question, deployment, part, runs }: SensitivityOptions,
+  { question, deployment, plan: part, runs }: SensitivityOptions,
 ): Promise<readonly Variation[]> {
   const variations = listVariations(question, deployment);
-  const [named] = best;
-  if (variations.length === 0 || named === undefined || answer.recommended.length === 0) return [];
+  const [leader] = best;
+  if (variations.length === 0 || leader === undefined || answer.recommended.length === 0) return [];
   const { readings, nodes, power } = question;
-  const fixed = { ...part.fixed, ...Object.assign({}, ...best.map(({ arm }) => arm.choices), named.arm.choices) };
+  const fixed = { ...part.fixed, ...Object.assign({}, ...best.map(({ arm }) => arm.choices), leader.arm.choices) };
   const parts = selectParts(readings, {
     samples: SAMPLES,
     nodes,
@@ -54,11 +54,12 @@ export async function testSensitivity(
   const cost = ({ worlds }: Arm) => runCost(worlds[0]!, "firstBattery");
   return variations.flatMap((variation) => {
     const arms = armsUnder(study, variations, variation).filter((arm) => completedRuns(arm).length > 0);
-    const own = arms.find(({ protocol }) => protocol === named.arm.protocol);
-    if (own === undefined) return [];
+    const leaderArm = arms.find(({ protocol }) => protocol === leader.arm.protocol);
+    if (leaderArm === undefined) return [];
     const failures = findIneligibleArms(arms, question.mayMiss);
-    const isBetter = (arm: Arm) => !failures.has(arm) && compare(cost(arm), cost(own), POLICIES.protocolVariation) < 0;
-    return { words: variation.words, holds: !failures.has(own) && !arms.some(isBetter) };
+    const isBetter = (arm: Arm) =>
+      !failures.has(arm) && compare(cost(arm), cost(leaderArm), POLICIES.protocolVariation) < 0;
+    return { words: variation.words, holds: !failures.has(leaderArm) && !arms.some(isBetter) };
   });
 }
 

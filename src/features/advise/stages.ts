@@ -20,9 +20,9 @@ export interface StageResult {
 
 export interface StageRunner {
   /** Whether the time limit has passed. */
-  readonly isOver: boolean;
+  readonly isExpired: boolean;
   /** Path of a stage's scenario, as used in messages and other scenarios. */
-  readonly fileOf: (stage: Stage) => string;
+  readonly scenarioPath: (stage: Stage) => string;
   /** Saves a stage's scenario for manual follow-up. */
   readonly write: (stage: Stage, scenario: string) => void;
   /** Runs a scenario with its sweep. */
@@ -31,5 +31,5 @@ export interface StageRunner {
    * A runner for another question about the log, sharing the remaining time.
    * @param name base name of its scenario and results
    */
-  readonly asideFor: (name: string) => StageRunner;
+  readonly subRunner: (name: string) => StageRunner;
 }

@@ -46,13 +46,13 @@ export function filterLog(log: Log, isSent: (text: number, last: number | undefi
       texts.push(text);
       return [timesUs[i]!];
     });
-    const own = log.alarms.filter(({ series }) => series === node);
-    return own.map(({ startUs, endUs }, alarm) => {
-      const isNoticed = sentUs.some((atUs) => atUs >= startUs && atUs < endUs);
+    const nodeAlarms = log.alarms.filter(({ series }) => series === node);
+    return nodeAlarms.map(({ startUs, endUs }, alarm) => {
+      const isDetected = sentUs.some((atUs) => atUs >= startUs && atUs < endUs);
       const nextUs = sentUs.find((atUs) => atUs >= endUs) ?? log.durationUs;
-      const untilUs = Math.min(nextUs, own[alarm + 1]?.startUs ?? log.durationUs);
-      if (isNoticed) staleUs = Math.max(staleUs, untilUs - endUs);
-      return isNoticed;
+      const untilUs = Math.min(nextUs, nodeAlarms[alarm + 1]?.startUs ?? log.durationUs);
+      if (isDetected) staleUs = Math.max(staleUs, untilUs - endUs);
+      return isDetected;
     });
   });
   return { texts, noticed, staleUs };
@@ -91,24 +91,24 @@ export function trafficLines(texts: TextTable, log: Log, resonance: TextTrial | 
   const all = applyFilter("", () => true);
   const isCoded = texts.texts.length > 1 && isCodable(texts, log.series);
   const codes = isCoded ? [`A code for each of the ${count(texts.texts.length)} texts takes 1 byte a message.`] : [];
-  const whole = `${count(all.messages)} messages (${count(all.bytes!)} bytes of text)`;
-  if (resonance === undefined) return [`The log has ${whole}.`, ...codes];
+  const totalText = `${count(all.messages)} messages (${count(all.bytes!)} bytes of text)`;
+  if (resonance === undefined) return [`The log has ${totalText}.`, ...codes];
   const { urgent } = texts;
-  const ways: readonly Filter[] = [
+  const filters: readonly Filter[] = [
     applyFilter("without repetitions", (text, last) => text !== last),
     ...(urgent === undefined ? [] : [applyFilter("by priority", (text) => urgent.has(text))]),
     { ...resonance, how: `with Resonance at ${resonance.change}`, messages: resonance.reports },
   ];
-  const left = ways.map(({ how, messages, bytes }) => {
+  const remaining = filters.map(({ how, messages, bytes }) => {
     return `${count(messages)} ${how}${bytes === undefined ? "" : ` (${count(bytes)} bytes)`}`;
   });
-  return [`Of the log’s ${whole}, ${joinList(left)} are left to send.`, ...lossLines(ways, all), ...codes];
+  return [`Of the log’s ${totalText}, ${joinList(remaining)} are left to send.`, ...lossLines(filters, all), ...codes];
 }
 
 /** Describes what filtering loses, if anything. */
-function lossLines(ways: readonly Filter[], all: Filter): readonly string[] {
-  const prices = ways.flatMap(({ how, noticed, staleUs }) => {
-    const missed = noticed.filter((isNoticed) => !isNoticed).length;
+function lossLines(filters: readonly Filter[], all: Filter): readonly string[] {
+  const costs = filters.flatMap(({ how, noticed, staleUs }) => {
+    const missed = noticed.filter((isDetected) => !isDetected).length;
     // Even unfiltered, an alarm's end is only seen with the next log entry.
     const late =
       staleUs > all.staleUs
@@ -116,10 +116,10 @@ function lossLines(ways: readonly Filter[], all: Filter): readonly string[] {
         : [];
     const lost =
       missed === 0 ? [] : [`${count(missed)} of ${count(noticed.length)} alarms ${missed === 1 ? "is" : "are"} missed`];
-    const price = [...lost, ...late];
-    return price.length === 0 ? [] : [`${how}, ${joinList(price)}`];
+    const losses = [...lost, ...late];
+    return losses.length === 0 ? [] : [`${how}, ${joinList(losses)}`];
   });
-  return prices.length === 0 ? [] : [`The cost of filtering: ${prices.join("; ")}.`];
+  return costs.length === 0 ? [] : [`The cost of filtering: ${costs.join("; ")}.`];
 }
 
 /** Thresholds to try, finest first. Our choice: nine steps of 0.1. */
@@ -127,7 +127,7 @@ const THRESHOLDS = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 /** The scenario default; it needs no package. */
 const ENCODER = { kind: "letter-grams", dimensions: 384, form: "ternary", numbers: undefined } as const;
 /** Texts are sent verbatim. */
-const IN_FULL = { payload: "compact" };
+const VERBATIM = { payload: "compact" };
 /** One number per text, as in a hand-made codebook. */
 const CODED = { payload: "code" };
 /** Protocols that use codes if possible. MQTT keeps full texts, as in most deployments, to show what suppression alone saves. */
@@ -135,7 +135,7 @@ const CODING = ["mqtt-sn", "coap", "mqtt-urgent"];
 /** Protocols that suppress repeated texts. */
 const QUIET = ["mqtt-deadband", "mqtt-sn", "coap"];
 /** Texts have no noise and no distance to a limit. */
-const MEASURE: SignalStats = { digit: 0, noise: 0, toAlarm: 0 };
+const TEXT_STATS: SignalStats = { digit: 0, noise: 0, toAlarm: 0 };
 
 /** The search space and statistics derived from a log. */
 export interface LogAnalysis extends SearchSpace {
@@ -157,25 +157,25 @@ export function analyzeTexts(opened: OpenedScenario, request: Request, mayMiss: 
   const series = log.series.map(({ timesUs, values }): Series => ({ timesUs, values, alarm: undefined }));
   const readings = { ...log, series };
   const texts = encoding.texts!;
-  const coded = isCodable(texts, series) ? CODED : IN_FULL;
+  const coded = isCodable(texts, series) ? CODED : VERBATIM;
   const codes = coded === CODED ? CODING.map(codeChoice) : [];
   if (log.alarms.length === 0) {
-    const protocols = { mqtt: IN_FULL, "mqtt-sn": coded, coap: coded };
+    const protocols = { mqtt: VERBATIM, "mqtt-sn": coded, coap: coded };
     return {
       protocols,
       choices: [...codes, ...extraChoices(Object.keys(protocols), periodUs)],
       readings,
-      measure: MEASURE,
+      measure: TEXT_STATS,
       isWithoutEvents: true,
       traffic: trafficLines(texts, readings, undefined),
     };
   }
-  const tried = tryTextThresholds(encoding, readings);
-  const changes = safeThresholds(tried, MEASURE, mayMiss).map(({ change }) => change);
+  const trials = tryTextThresholds(encoding, readings);
+  const changes = safeThresholds(trials, TEXT_STATS, mayMiss).map(({ change }) => change);
   return {
     protocols: {
-      mqtt: IN_FULL,
-      ...Object.fromEntries(QUIET.map((name) => [name, { delta: 0, ...(CODING.includes(name) ? coded : IN_FULL) }])),
+      mqtt: VERBATIM,
+      ...Object.fromEntries(QUIET.map((name) => [name, { delta: 0, ...(CODING.includes(name) ? coded : VERBATIM) }])),
       ...(texts.urgent && { "mqtt-urgent": { kind: "mqtt", only: "urgent", ...coded } }),
       resonance: { threshold: changes[0], route: "tree" },
     },
@@ -187,14 +187,14 @@ export function analyzeTexts(opened: OpenedScenario, request: Request, mayMiss: 
         values: [null, 0],
         changes: [undefined, 0],
       })),
-      { path: "protocols.resonance.threshold", values: changes, changes, tried },
+      { path: "protocols.resonance.threshold", values: changes, changes, tried: trials },
       { path: "protocols.mqtt-urgent.only", values: ["urgent"], words: ["of an urgent priority"] },
       ...codes,
       ...extraChoices(["mqtt", ...QUIET], periodUs),
     ],
     readings,
-    measure: MEASURE,
-    traffic: trafficLines(texts, readings, coarsestSafe(tried, mayMiss)),
+    measure: TEXT_STATS,
+    traffic: trafficLines(texts, readings, coarsestSafe(trials, mayMiss)),
   };
 }
 
@@ -207,17 +207,17 @@ function tryTextThresholds(encoding: BuiltWorld["encoding"], readings: Readings)
   const encoder = builtInCatalogues.encoders[ENCODER.kind].build(ENCODER, encoding);
   const distance = (a: number, b: number) => encoder.distance(encoder.encode(a), encoder.encode(b));
   return THRESHOLDS.map((change) => {
-    const isNews = (text: number, last: number | undefined) =>
+    const isChanged = (text: number, last: number | undefined) =>
       last === undefined || (text !== last && distance(text, last) > change);
-    const { texts, noticed, staleUs } = filterLog(readings, isNews);
+    const { texts, noticed, staleUs } = filterLog(readings, isChanged);
     return { change, reports: texts.length, noticed, staleUs };
   });
 }
 
 /** The coarsest threshold that misses no more than allowed, else the finest. */
-function coarsestSafe(tried: readonly TextTrial[], mayMiss: number): TextTrial {
-  const missed = ({ noticed }: TextTrial) => noticed.filter((isNoticed) => !isNoticed).length;
-  return tried.findLast((one) => missed(one) <= mayMiss * one.noticed.length) ?? tried[0]!;
+function coarsestSafe(trials: readonly TextTrial[], mayMiss: number): TextTrial {
+  const missed = ({ noticed }: TextTrial) => noticed.filter((isDetected) => !isDetected).length;
+  return trials.findLast((one) => missed(one) <= mayMiss * one.noticed.length) ?? trials[0]!;
 }
 
 /** Adds the text encoder and ranking criteria to a drafted scenario. */

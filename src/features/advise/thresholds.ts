@@ -37,8 +37,8 @@ export interface SignalStats {
 }
 
 export function signalStats({ series }: Pick<Readings, "series">): SignalStats {
-  const ways = series.flatMap(({ values, alarm }) => (alarm === undefined ? [] : alarmMargins(values, alarm)));
-  return { ...stepStats(series), toAlarm: Math.min(Number.POSITIVE_INFINITY, ...ways) };
+  const margins = series.flatMap(({ values, alarm }) => (alarm === undefined ? [] : alarmMargins(values, alarm)));
+  return { ...stepStats(series), toAlarm: Math.min(Number.POSITIVE_INFINITY, ...margins) };
 }
 
 /** Evaluates all thresholds from below the sensor's resolution up to the log's span, finest first. */
@@ -48,12 +48,12 @@ export function tryThresholds(
   quantize: Quantizer = (reading) => reading,
 ): readonly ThresholdTrial[] {
   const { min: low, max: high } = findValueRange(readings.series.map(({ values }) => values));
-  const tried: ThresholdTrial[] = [];
+  const trials: ThresholdTrial[] = [];
   for (const change of stepsFrom(digit / 4)) {
-    if (tried.length > 0 && change >= high - low) return tried;
-    tried.push(tryThreshold(readings, change, quantize));
+    if (trials.length > 0 && change >= high - low) return trials;
+    trials.push(tryThreshold(readings, change, quantize));
   }
-  return tried;
+  return trials;
 }
 
 /**
@@ -62,33 +62,36 @@ export function tryThresholds(
  * limit is too close for that, the margin is one step.
  */
 export function safeThresholds(
-  tried: readonly ThresholdTrial[],
+  trials: readonly ThresholdTrial[],
   { noise, toAlarm }: SignalStats,
   mayMiss: number,
-  counts: AlarmFilter = () => true,
+  isCounted: AlarmFilter = () => true,
 ): readonly ThresholdTrial[] {
-  const failing = tried.findIndex(({ noticed }) => {
-    const all = noticed.filter((_, alarm) => counts(alarm));
-    return all.filter((isNoticed) => !isNoticed).length > mayMiss * all.length;
+  const failing = trials.findIndex(({ noticed }) => {
+    const all = noticed.filter((_, alarm) => isCounted(alarm));
+    return all.filter((isDetected) => !isDetected).length > mayMiss * all.length;
   });
-  const able = tried.slice(0, failing < 0 ? tried.length : Math.max(1, failing));
-  const clear = able.filter(({ change }) => change <= toAlarm / 2);
-  const safe = clear.length > 0 ? clear : able.slice(0, Math.max(1, able.length - 1));
+  const passing = trials.slice(0, failing < 0 ? trials.length : Math.max(1, failing));
+  const withinMargin = passing.filter(({ change }) => change <= toAlarm / 2);
+  const safe = withinMargin.length > 0 ? withinMargin : passing.slice(0, Math.max(1, passing.length - 1));
   const aboveNoise = safe.filter(({ change }) => change >= noise);
   return aboveNoise.length > 0 ? aboveNoise : safe.slice(-1);
 }
 
 /** Share of the non-alarm readings that count as normal. Our choice. */
-const USUAL = 0.95;
+const NORMAL_QUANTILE = 0.95;
 
 /** Distance from normal readings to each alarm limit. */
 function alarmMargins(values: Float64Array, { above, below, outside, rate }: AlarmRule): readonly number[] {
   if (rate !== undefined) return [rate.change];
   const [low, high] = [outside?.[0] ?? below, outside?.[1] ?? above];
-  const calm = values.filter((value) => !(value < (low ?? value) || value > (high ?? value))).sort();
-  if (calm.length === 0) return [];
-  const at = (share: number) => calm[Math.round(share * (calm.length - 1))]!;
-  return [...(high === undefined ? [] : [high - at(USUAL)]), ...(low === undefined ? [] : [at(1 - USUAL) - low])];
+  const normal = values.filter((value) => !(value < (low ?? value) || value > (high ?? value))).sort();
+  if (normal.length === 0) return [];
+  const at = (share: number) => normal[Math.round(share * (normal.length - 1))]!;
+  return [
+    ...(high === undefined ? [] : [high - at(NORMAL_QUANTILE)]),
+    ...(low === undefined ? [] : [at(1 - NORMAL_QUANTILE) - low]),
+  ];
 }
 
 /** More digits than any sensor has, and fewer than a double keeps. */
@@ -105,15 +108,15 @@ function stepStats(series: readonly Series[]): Pick<SignalStats, "digit" | "nois
   }
   const differences = all.subarray(0, count).sort();
   // Round off floating-point error, or a threshold of 0.1 might fall short of a noise of 0.1.
-  const at = (place: number) => Number(differences[place]!.toPrecision(DIGITS));
+  const at = (index: number) => Number(differences[index]!.toPrecision(DIGITS));
   return count === 0 ? { digit: 1, noise: 1 } : { digit: at(Math.floor(count / 100)), noise: at(count >> 1) };
 }
 
-function* stepsFrom(least: number): Generator<number> {
-  for (let power = Math.floor(Math.log10(least)); ; power++) {
+function* stepsFrom(min: number): Generator<number> {
+  for (let power = Math.floor(Math.log10(min)); ; power++) {
     for (const step of STEPS) {
       const change = Number(`${step}e${power}`);
-      if (change >= least) yield change;
+      if (change >= min) yield change;
     }
   }
 }
@@ -123,21 +126,23 @@ function tryThreshold({ series, graceUs, alarms }: Readings, change: number, qua
   const noticed: boolean[] = [];
   series.forEach((one, number) => {
     const { timesUs, values, alarm } = one;
-    const belief = alarm && new EstimateAlarms(alarm);
+    const estimate = alarm && new EstimateAlarms(alarm);
     for (const i of reportedIndices(one, change, quantize)) {
       reports++;
-      belief?.step(timesUs[i]!, quantize(values[i]!));
+      estimate?.step(timesUs[i]!, quantize(values[i]!));
     }
-    if (belief === undefined) return;
-    const own = alarms.filter((event) => event.series === number);
+    if (estimate === undefined) return;
+    const seriesAlarms = alarms.filter((event) => event.series === number);
     const events = {
-      startUs: Float64Array.from(own, ({ startUs }) => startUs),
-      endUs: Float64Array.from(own, ({ endUs }) => endUs),
-      before: Float64Array.from(own, ({ before }) => before),
+      startUs: Float64Array.from(seriesAlarms, ({ startUs }) => startUs),
+      endUs: Float64Array.from(seriesAlarms, ({ endUs }) => endUs),
+      before: Float64Array.from(seriesAlarms, ({ before }) => before),
     };
-    const heard = new Set<number>();
-    detectEvents(events, belief.news, { grace: graceUs, tolerance: one.tolerance }, (event) => heard.add(event));
-    noticed.push(...own.map((_, event) => heard.has(event)));
+    const detectedEvents = new Set<number>();
+    detectEvents(events, estimate.updates, { grace: graceUs, tolerance: one.tolerance }, (event) =>
+      detectedEvents.add(event),
+    );
+    noticed.push(...seriesAlarms.map((_, event) => detectedEvents.has(event)));
   });
   return { change, reports, noticed };
 }

@@ -77,8 +77,8 @@ export function costTables({ encoders, messages, everyS, board }: BreakEven): re
 
 /** Energy range over all sampling intervals, with an asterisk if the processor is too slow for some. */
 function energiesText({ energyJ }: DecisionCost): string {
-  const known = energyJ.filter((one) => one !== null);
-  if (known.length === 0) return "too slow";
-  const text = rangeText([Math.min(...known), Math.max(...known)]);
-  return known.length < energyJ.length ? `${text}*` : text;
+  const energies = energyJ.filter((one) => one !== null);
+  if (energies.length === 0) return "too slow";
+  const text = rangeText([Math.min(...energies), Math.max(...energies)]);
+  return energies.length < energyJ.length ? `${text}*` : text;
 }

@@ -100,12 +100,12 @@ function placeLabels(messages: BreakEven["messages"], bars: readonly EnergyRange
   const prices = messages.map(({ name, energyJ: [from, to] }) => ({ name, from, to, middle: Math.sqrt(from * to) }));
   const all = [...bars, ...prices];
   const gap = (Math.max(...all.map(({ to }) => to)) / Math.min(...all.map(({ from }) => from))) ** labelGap;
-  let free = 0;
+  let nextFree = 0;
   return prices
     .toSorted((a, b) => a.middle - b.middle)
     .map((price) => {
-      const label = Math.max(price.middle, free);
-      free = label * gap;
+      const label = Math.max(price.middle, nextFree);
+      nextFree = label * gap;
       return { ...price, label };
     });
 }

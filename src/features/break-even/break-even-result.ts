@@ -2,7 +2,7 @@
 import type { PowerScope } from "../../../models/accelerator/accelerator-model.ts";
 
 /** The energy cost of a message, with its source. */
-export interface MessagePrice {
+export interface MessageCost {
   readonly name: string;
   /** Marginal energy of one message over all nodes: minimum and maximum. */
   readonly energyJ: readonly [least: number, most: number];
@@ -36,10 +36,10 @@ export interface BreakEven {
   readonly board: string;
   /** The scenario's processor, as named in the decisions. */
   readonly processor: string;
-  /** Samples decided at once, all but the last late. */
+  /** Samples per batch; all but the last are delayed. */
   readonly batch: number;
   /** Sampling periods evaluated, the scenario's first. */
   readonly everyS: readonly number[];
-  readonly messages: readonly MessagePrice[];
+  readonly messages: readonly MessageCost[];
   readonly encoders: readonly EncoderCost[];
 }

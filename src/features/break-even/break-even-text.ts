@@ -2,7 +2,7 @@
 
 import { count, duration } from "../../../reports/number-format.ts";
 import { capital, joinList } from "../../views/protocols/metric-text.ts";
-import type { BreakEven, EncoderCost, MessagePrice } from "./break-even-result.ts";
+import type { BreakEven, EncoderCost, MessageCost } from "./break-even-result.ts";
 
 /** Names the processor that the scenario's nodes encode on. */
 export function processorText({ processor, board }: BreakEven): string {
@@ -11,8 +11,8 @@ export function processorText({ processor, board }: BreakEven): string {
 
 /** Formats the sampling interval and batch size. */
 export function samplingText({ everyS, batch }: BreakEven): string {
-  const each = `a sample every ${duration(everyS[0]!)}`;
-  return batch === 1 ? each : `${each}, ${batch} decided at once`;
+  const period = `a sample every ${duration(everyS[0]!)}`;
+  return batch === 1 ? period : `${period}, ${batch} decided at once`;
 }
 
 /** Returns the caveat on batching, if the study uses it. */
@@ -38,19 +38,19 @@ export function energyText(energyJ: number): string {
 }
 
 /** Formats an energy range, with a shared unit once: 21–60 mJ. */
-export function rangeText([least, most]: readonly [number, number]): string {
-  const [from, to] = [energyText(least), energyText(most)];
+export function rangeText([min, max]: readonly [number, number]): string {
+  const [from, to] = [energyText(min), energyText(max)];
   if (from === to) return to;
   const [[low, unit], [high, other]] = [from.split(" "), to.split(" ")];
   return unit === other ? `${low}–${high} ${unit}` : `${from}–${to}`;
 }
 
 /** Formats the required suppression: “12 %”, “12–24 %”, “from 60 %” if only expensive messages break even, or “never”. */
-export function shareText([least, most]: readonly [number, number]): string {
-  if (least > 1) return "never";
-  if (most < 0.01) return "< 1 %";
-  const [from, to] = [least, Math.min(most, 1)].map((share) => Math.max(1, Math.round(share * 100)));
-  if (most > 1) return `from ${from} %`;
+export function shareText([min, max]: readonly [number, number]): string {
+  if (min > 1) return "never";
+  if (max < 0.01) return "< 1 %";
+  const [from, to] = [min, Math.min(max, 1)].map((share) => Math.max(1, Math.round(share * 100)));
+  if (max > 1) return `from ${from} %`;
   return from === to ? `${from} %` : `${from}–${to} %`;
 }
 
@@ -67,10 +67,10 @@ const MARGIN = 1.5;
 
 /** Describes each encoder's break-even energy and the radios on which it pays off. Encoders with the same conclusion share a sentence. */
 export function formatBreakEvenFindings(study: BreakEven): readonly string[] {
-  const alike = Map.groupBy(study.encoders, (encoder) =>
+  const byFinding = Map.groupBy(study.encoders, (encoder) =>
     formatEncoderFinding(scenarioDecisionJ(encoder, study), study),
   );
-  return [...alike].map(([words, encoders]) => `${capital(joinList(encoders.map(({ name }) => name)))}: ${words}`);
+  return [...byFinding].map(([words, encoders]) => `${capital(joinList(encoders.map(({ name }) => name)))}: ${words}`);
 }
 
 function formatEncoderFinding(decisionJ: number | null, study: BreakEven): string {
@@ -79,9 +79,9 @@ function formatEncoderFinding(decisionJ: number | null, study: BreakEven): strin
     radio: message.name,
     needed: requiredSuppression(decisionJ, message),
   }));
-  const most = Math.max(...shares.map(({ needed }) => needed[1]));
-  if (most * MARGIN <= SUPPRESSION_RATE.least)
-    return `filtering saves energy on every radio once it suppresses ${Math.ceil(100 * most)} % of all messages.`;
+  const max = Math.max(...shares.map(({ needed }) => needed[1]));
+  if (max * MARGIN <= SUPPRESSION_RATE.least)
+    return `filtering saves energy on every radio once it suppresses ${Math.ceil(100 * max)} % of all messages.`;
   const half = shares.filter(({ needed }) => needed[1] * MARGIN <= SUPPRESSION_RATE.least).map(({ radio }) => radio);
   const never = shares.filter(({ needed }) => needed[0] > MARGIN).map(({ radio }) => radio);
   if (never.length === shares.length)
@@ -107,12 +107,12 @@ export function breakEvenMessageJ(decisionJ: number): readonly [least: number, m
 }
 
 /**
- * The share of its messages that a node must keep to itself for deciding to pay, for the dearest and the cheapest message of this
- * kind. Above 1 it never breaks even.
+ * The share of messages that must be suppressed to break even, for the most and the least expensive message of this kind. Above 1 it never
+ * breaks even.
  */
 export function requiredSuppression(
   decisionJ: number,
-  { energyJ: [least, most] }: MessagePrice,
+  { energyJ: [min, max] }: MessageCost,
 ): readonly [number, number] {
-  return [decisionJ / most, decisionJ / least];
+  return [decisionJ / max, decisionJ / min];
 }

@@ -20,8 +20,8 @@ import { run } from "../../run/run.ts";
 import { buildBoard } from "../../run/setup/board.ts";
 import { builtInScenario } from "../../scenario/load.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import type { BreakEven, MessagePrice } from "./break-even-result.ts";
-import { measuredPrices, pricedProtocols, simulatedPrice } from "./message-cost.ts";
+import type { BreakEven, MessageCost } from "./break-even-result.ts";
+import { measuredCosts, pricedProtocols, simulatedCost } from "./message-cost.ts";
 
 /**
  * Energy per sample: its share of one processor call, plus sleep until the next. If samples come faster than the processor can wake, it
@@ -33,15 +33,15 @@ export function decisionEnergyJ(
   work: Work,
   processor: Processor,
   supplyV: number,
-  everyUs: number,
+  periodUs: number,
   batch = 1,
 ): number | undefined {
   const { activeA, sleepA } = processor;
-  const batchUs = batch * everyUs;
-  const calledUs = workDurationUs(work, processor, batch);
-  if (calledUs <= batchUs) return (supplyV * (activeA * calledUs + sleepA * batchUs)) / US_PER_S / batch;
+  const batchUs = batch * periodUs;
+  const callUs = workDurationUs(work, processor, batch);
+  if (callUs <= batchUs) return (supplyV * (activeA * callUs + sleepA * batchUs)) / US_PER_S / batch;
   if (workDurationUs(work, { ...processor, wakeUs: 0 }, batch) > batchUs) return undefined;
-  return (supplyV * (activeA + sleepA) * everyUs) / US_PER_S;
+  return (supplyV * (activeA + sleepA) * periodUs) / US_PER_S;
 }
 
 // The encoders in the break-even analysis, each with its counted work per sample.
@@ -107,16 +107,16 @@ function countedEncoders(): readonly CountedEncoder[] {
 function projectionWork(draw: (at: number) => number): Work {
   const weights = Int8Array.from({ length: DIMENSIONS * SPECTRUM }, (_, at) => ((draw(at) >>> 0) % 3) - 1);
   const matrix = new TernaryMatrix(weights, DIMENSIONS, SPECTRUM);
-  const tally = new WorkCounter();
-  multiplyTernary(matrix, new Int8Array(SPECTRUM), new Int32Array(DIMENSIONS), tally);
-  return withComparison({ ...tally.work, modelBytes: matrix.bytes }, DIMENSIONS);
+  const counter = new WorkCounter();
+  multiplyTernary(matrix, new Int8Array(SPECTRUM), new Int32Array(DIMENSIONS), counter);
+  return withComparison({ ...counter.work, modelBytes: matrix.bytes }, DIMENSIONS);
 }
 
 /** Adds the comparison with the last vector sent, at one byte per component. */
 function withComparison(work: Work, dimensions: number): Work {
-  const tally = new WorkCounter();
-  dotProduct(new Int8Array(dimensions), new Int8Array(dimensions), tally);
-  return { ...work, operations: work.operations + tally.operations, bytes: work.bytes + tally.bytes };
+  const counter = new WorkCounter();
+  dotProduct(new Int8Array(dimensions), new Int8Array(dimensions), counter);
+  return { ...work, operations: work.operations + counter.operations, bytes: work.bytes + counter.bytes };
 }
 
 // The processors that a node can encode with, and their energy per decision.
@@ -124,13 +124,15 @@ function withComparison(work: Work, dimensions: number): Work {
 type AcceleratorSettings = Settings["nodes"]["accelerator"];
 
 /** The board's CPU (`cpu`) and all accelerators: the scenario's as configured, others with defaults. */
-export function availableProcessors(board: Board, own: AcceleratorSettings) {
+export function availableProcessors(board: Board, configured: AcceleratorSettings) {
   return Object.entries(acceleratorCatalogue).map(([name, model]) => ({
     name,
     power: model.scope,
     isHypothetical: model.source.startsWith("hypothetical"),
     // The settings were decoded with this kind's description.
-    processor: model.build((name === own.kind ? own : defaultsOf(name)) as never, { board }) ?? boardProcessor(board),
+    processor:
+      model.build((name === configured.kind ? configured : defaultsOf(name)) as never, { board }) ??
+      boardProcessor(board),
   }));
 }
 
@@ -141,7 +143,7 @@ function defaultsOf(kind: string): AcceleratorSettings {
 }
 
 /** Sampling periods tried besides the scenario's own. */
-const EVERY_S = [1, 60, 3600];
+const PERIODS_S = [1, 60, 3600];
 
 /**
  * Computes the analysis.
@@ -151,15 +153,15 @@ const EVERY_S = [1, 60, 3600];
 export function computeBreakEven(result: RunResult, settings: Settings, batch = 1): BreakEven {
   const board = buildBoard(settings.nodes);
   const processors = availableProcessors(board, settings.nodes.accelerator);
-  const simulated = simulatedPrice(result, radioName(settings));
-  const everyS = [...new Set([scenarioPeriodS(result), ...EVERY_S])];
+  const simulated = simulatedCost(result, radioName(settings));
+  const everyS = [...new Set([scenarioPeriodS(result), ...PERIODS_S])];
   return {
     scenario: result.scenario,
     board: settings.nodes.board,
     processor: settings.nodes.accelerator.kind,
     batch,
     everyS,
-    messages: [...(simulated === undefined ? [] : [simulated]), ...otherPrices(), ...measuredPrices],
+    messages: [...(simulated === undefined ? [] : [simulated]), ...referenceCosts(), ...measuredCosts],
     encoders: countedEncoders().map(({ name, about, work }) => ({
       name,
       about,
@@ -199,20 +201,20 @@ audience: sink
 `;
 
 /** Message costs of the reference radios, each simulated with a single device. */
-function otherPrices(): readonly MessagePrice[] {
+function referenceCosts(): readonly MessageCost[] {
   return Object.entries<RadioModel>(radioCatalogue).flatMap(([kind, { priced }]) => {
     if (priced === undefined) return [];
     const device = singleDeviceScenario(priced);
     return Object.entries(priced.settings).map(([name, settings]) =>
-      simulatePrice(name, `${device}radio: ${JSON.stringify({ kind, ...settings })}\n`),
+      simulateCost(name, `${device}radio: ${JSON.stringify({ kind, ...settings })}\n`),
     );
   });
 }
 
-function simulatePrice(name: string, text: string): MessagePrice {
+function simulateCost(name: string, text: string): MessageCost {
   const { settings } = builtInScenario(`${text}protocols: { send-all: }`);
   const scenario = builtInScenario(`${text}protocols: ${JSON.stringify(pricedProtocols(settings))}`);
-  const price = simulatedPrice(run(scenario, () => "").result, name);
+  const price = simulatedCost(run(scenario, () => "").result, name);
   if (price === undefined) throw new Error(`A message by ${name} costs no energy.`);
   return { ...price, from: "simulated" };
 }

@@ -12,25 +12,25 @@ const NAMES = { pipeline: "pipelines", tensor: "tensor parallelism" } as const;
 type Kind = keyof typeof NAMES;
 
 /** Typical of published runs, where the KV cache is negligible. */
-const TALK = { prompt: 1, answer: 100 };
+const TOKEN_COUNTS = { prompt: 1, answer: 100 };
 
 /**
  * Relative errors for published clusters (0.1: predicted 10 % too fast), using the catalogue's machines as a user would. Excludes runs used
  * to fit a constant.
  */
-export function predictionErrors(kind: Kind, machinesLeast = 1): readonly number[] {
+export function predictionErrors(kind: Kind, minMachines = 1): readonly number[] {
   return publishedRuns.flatMap((run) => {
     const { board, isFitted, cluster } = run;
     const { model, machines, settings, network } = cluster;
-    if (board === undefined || isFitted || settings.split !== kind || machines.length < machinesLeast) return [];
+    if (board === undefined || isFitted || settings.split !== kind || machines.length < minMachines) return [];
     const speeds = machines.map(() => parseMachines(board)[0]!.speed);
-    const shares = machines.map((_, place) =>
+    const shares = machines.map((_, index) =>
       kind === "tensor"
         ? { layers: model.layers, part: 1 / machines.length, output: 1 / machines.length }
-        : { layers: settings.layers![place]!, part: 1, output: Number(place === machines.length - 1) },
+        : { layers: settings.layers![index]!, part: 1, output: Number(index === machines.length - 1) },
     );
     const split: Split = { kind, machines: speeds, shares, users: 1, batch: 1 };
-    const { tokensPerS } = estimate(model, split, parseClusterNetwork(network.network), TALK);
+    const { tokensPerS } = estimate(model, split, parseClusterNetwork(network.network), TOKEN_COUNTS);
     return [tokensPerS / publishedTokensPerS(run) - 1];
   });
 }
@@ -51,11 +51,11 @@ export function accuracyText(results: readonly ClusterResult[]): string {
 /** Size from which published clusters were much slower than predicted. */
 const MANY = 8;
 
-/** Caveat for tensor parallelism over at least `MANY` machines. */
+/** Caveat for tensor parallelism over a large cluster. */
 function largeClusterNote(results: readonly ClusterResult[]): string {
   const split = results.find(({ kind }) => kind === "tensor")?.way.parts.flatMap(({ machines }) => machines) ?? [];
   if (split.length < MANY) return "";
   const reached = predictionErrors("tensor", MANY).map((error) => 1 / (1 + error));
-  const [least, most] = [Math.min(...reached), Math.max(...reached)];
-  return ` The ${reached.length} clusters of ${MANY} or more machines reached ${wholePercent(least)} to ${wholePercent(most)} of the prediction; the cause is not known.`;
+  const [min, max] = [Math.min(...reached), Math.max(...reached)];
+  return ` The ${reached.length} clusters of ${MANY} or more machines reached ${wholePercent(min)} to ${wholePercent(max)} of the prediction; the cause is not known.`;
 }

@@ -62,10 +62,10 @@ export function clusterJson(findings: ClusterFindings, folder: string) {
       firstTokenS: result.firstTokenS,
       tokenJ: result.tokenJ,
       limit: result.limit,
-      parts: result.way.parts.map(({ protocol, machines: taking, split, times }) => ({
+      parts: result.way.parts.map(({ protocol, machines: participants, split, times }) => ({
         protocol,
         times,
-        machines: taking.map(({ name }, place) => ({ name, layers: split.shares[place]!.layers })),
+        machines: participants.map(({ name }, index) => ({ name, layers: split.shares[index]!.layers })),
       })),
     })),
     ...(study !== undefined && { scenario: join(folder, SCENARIO_FILE), page: join(folder, "report.html") }),

@@ -46,9 +46,9 @@ function messagesPerS(strategies: readonly Strategy[]): number {
  */
 export function groupIntoRounds(strategies: readonly Strategy[]): readonly (readonly Strategy[])[] {
   if (timeForTokensS(strategies, MIN_TOKENS) * messagesPerS(strategies) <= MESSAGE_BUDGET) return [strategies];
-  const speed = (some: readonly Strategy[]) => Math.max(...some.map(expectedSpeed));
+  const speed = (group: readonly Strategy[]) => Math.max(...group.map(expectedSpeed));
   return [strategies.filter(({ kind }) => kind === "tensor"), strategies.filter(({ kind }) => kind !== "tensor")]
-    .filter((some) => some.length > 0)
+    .filter((group) => group.length > 0)
     .toSorted((one, other) => speed(other) - speed(one));
 }
 
@@ -64,7 +64,7 @@ export function buildClusterScenario(
   const participants = new Set(parts.flatMap((part) => part.machines));
   const machines = question.machines
     .filter((machine) => participants.has(machine))
-    .map((machine, place) => ({ ...machine, own: machine, name: `machine-${place + 1}` }));
+    .map((machine, index) => ({ ...machine, own: machine, name: `machine-${index + 1}` }));
   const names = new Map(machines.map(({ own, name }) => [own, name]));
   const [first, ...others] = [...Map.groupBy(machines, ({ kind }) => kind)];
   const settings = {

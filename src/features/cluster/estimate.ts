@@ -8,14 +8,20 @@ import { type ModelShare, stepWork, type TokenBatch } from "../../../sim/protoco
 import type { ClusterNetwork } from "./network-option.ts";
 
 /** A component of the time per token. */
-export type Cost = "memory bandwidth" | "arithmetic" | "time per layer" | "network delay" | "network rate" | "program";
+export type CostKind =
+  | "memory bandwidth"
+  | "arithmetic"
+  | "time per layer"
+  | "network delay"
+  | "network rate"
+  | "program";
 
 export interface Estimate {
   /** Summed over users. */
   readonly tokensPerS: number;
   /** Time from prompt to first token. */
   readonly firstUs: number;
-  readonly limit: Cost;
+  readonly limit: CostKind;
   /** Messages per token. */
   readonly messages: number;
 }
@@ -39,21 +45,30 @@ export interface TokenCounts {
 
 /** The default of `inference`, fitted to published exo pipelines. */
 const HANDLING_US = 1800;
-const SUMS_PER_LAYER = 2;
+const ALL_REDUCES_PER_LAYER = 2;
 
-type Costs = Readonly<Partial<Record<Cost, number>>>;
+type Costs = Readonly<Partial<Record<CostKind, number>>>;
 
-export function estimate(model: LanguageModel, split: Split, network: ClusterNetwork, talk: TokenCounts): Estimate {
+export function estimate(
+  model: LanguageModel,
+  split: Split,
+  network: ClusterNetwork,
+  tokenCounts: TokenCounts,
+): Estimate {
   const { users, batch, machines } = split;
-  const writing = stepTime(model, split, network, { users: batch, tokens: 1, before: talk.prompt + talk.answer / 2 });
-  const reading = stepTime(model, split, network, { users: batch, tokens: talk.prompt, before: 0 });
+  const decode = stepTime(model, split, network, {
+    users: batch,
+    tokens: 1,
+    before: tokenCounts.prompt + tokenCounts.answer / 2,
+  });
+  const prefill = stepTime(model, split, network, { users: batch, tokens: tokenCounts.prompt, before: 0 });
   const groups = Math.ceil(users / batch);
   // In a pipeline, machines work on different groups at once, so the slowest sets the rate.
-  const cycleUs = Math.max(writing.totalUs, groups * writing.longestUs);
+  const cycleUs = Math.max(decode.totalUs, groups * decode.longestUs);
   return {
     tokensPerS: (users * US_PER_S) / cycleUs,
-    firstUs: Math.max(reading.totalUs, groups * reading.longestUs),
-    limit: largest(cycleUs > writing.totalUs ? writing.longest : writing.all),
+    firstUs: Math.max(prefill.totalUs, groups * prefill.longestUs),
+    limit: largest(cycleUs > decode.totalUs ? decode.longest : decode.all),
     messages: split.kind === "tensor" ? 2 * model.layers * machines.length * (machines.length - 1) : machines.length,
   };
 }
@@ -68,7 +83,7 @@ interface StepTime {
 
 function stepTime(model: LanguageModel, split: Split, network: ClusterNetwork, batch: TokenBatch): StepTime {
   const { kind, machines, shares } = split;
-  const computing = machines.map((machine, place) => computingCosts(model, machine, shares[place]!, batch));
+  const computing = machines.map((machine, index) => computingCosts(model, machine, shares[index]!, batch));
   const longest = computing.reduce((most, one) => (sumOf(one) > sumOf(most) ? one : most));
   const all = [...(kind === "tensor" ? [longest] : computing), messageCosts(model, split, network, batch)].reduce(
     addCosts,
@@ -103,8 +118,8 @@ function messageCosts(
       "network rate": others * sendingUs,
       program: others * HANDLING_US,
     };
-  const sums = SUMS_PER_LAYER * model.layers;
-  return { "network delay": (sums + 2) * oneWayUs, "network rate": sums * others * sendingUs };
+  const allReduces = ALL_REDUCES_PER_LAYER * model.layers;
+  return { "network delay": (allReduces + 2) * oneWayUs, "network rate": allReduces * others * sendingUs };
 }
 
 const lengths = new Map<string, (tokens: number) => number>();
@@ -112,14 +127,14 @@ const lengths = new Map<string, (tokens: number) => number>();
 /** Cached, since encoding a state takes milliseconds. */
 function stateSizer(width: number, format: Format, states: "f16" | "i8"): (tokens: number) => number {
   const key = `${width} ${format} ${states}`;
-  const known =
+  const sizer =
     lengths.get(key) ?? createStateSizer(streamKey("inference", "encoder"), width, { states, format, kept: 1 });
-  lengths.set(key, known);
-  return known;
+  lengths.set(key, sizer);
+  return sizer;
 }
 
 function addCosts(one: Costs, other: Costs): Costs {
-  const names = new Set([...Object.keys(one), ...Object.keys(other)]) as Set<Cost>;
+  const names = new Set([...Object.keys(one), ...Object.keys(other)]) as Set<CostKind>;
   return Object.fromEntries([...names].map((name) => [name, (one[name] ?? 0) + (other[name] ?? 0)]));
 }
 
@@ -127,7 +142,7 @@ function sumOf(costs: Costs): number {
   return Object.values(costs).reduce((sum, us) => sum + us, 0);
 }
 
-function largest(costs: Costs): Cost {
-  const [[most]] = Object.entries(costs).toSorted(([, one], [, other]) => other - one) as [[Cost, number]];
+function largest(costs: Costs): CostKind {
+  const [[most]] = Object.entries(costs).toSorted(([, one], [, other]) => other - one) as [[CostKind, number]];
   return most;
 }

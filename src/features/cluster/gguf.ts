@@ -33,20 +33,20 @@ export function readGguf(file: FileBytes): ModelInfo {
 
 function readShape(settings: ReadonlyMap<string, unknown>): ModelInfo {
   const kind = String(settings.get("general.architecture"));
-  const figures = new ModelFields("its header", (key) => settings.get(`${kind}.${key}`));
-  const width = figures.need("embedding_length");
-  const heads = figures.need("attention.head_count");
-  const keyHeads = figures.maybe("attention.head_count_kv") ?? heads;
-  const headWidth = figures.maybe("attention.key_length") ?? Math.floor(width / heads);
-  const all = figures.maybe("expert_count");
-  const active = figures.maybe("expert_used_count");
-  const words = settings.get("tokenizer.ggml.tokens");
+  const fields = new ModelFields("its header", (key) => settings.get(`${kind}.${key}`));
+  const width = fields.required("embedding_length");
+  const heads = fields.required("attention.head_count");
+  const keyHeads = fields.optional("attention.head_count_kv") ?? heads;
+  const headWidth = fields.optional("attention.key_length") ?? Math.floor(width / heads);
+  const all = fields.optional("expert_count");
+  const active = fields.optional("expert_used_count");
+  const tokens = settings.get("tokenizer.ggml.tokens");
   return {
     shape: {
       ...{ width, keyHeads, keyWidth: keyHeads * headWidth, queryWidth: heads * headWidth },
-      layers: figures.need("block_count"),
-      hidden: (all && figures.maybe("expert_feed_forward_length")) ?? figures.need("feed_forward_length"),
-      vocabulary: words instanceof SkippedArray ? words.length : figures.need("vocab_size"),
+      layers: fields.required("block_count"),
+      hidden: (all && fields.optional("expert_feed_forward_length")) ?? fields.required("feed_forward_length"),
+      vocabulary: tokens instanceof SkippedArray ? tokens.length : fields.required("vocab_size"),
       ...(all !== undefined && active !== undefined && { experts: { all, active } }),
     },
   };
@@ -54,7 +54,7 @@ function readShape(settings: ReadonlyMap<string, unknown>): ModelInfo {
 
 /** Mean bits per weight, from the tensor offsets. The last tensor's size is unknown and excluded. */
 function weightBits(reader: Reader, tensors: number): number | undefined {
-  const begins: { readonly at: number; readonly weights: number }[] = [];
+  const offsets: { readonly at: number; readonly weights: number }[] = [];
   for (let tensor = 0; tensor < tensors; tensor++) {
     reader.text(LIMITS.keyBytes);
     const dimensions = reader.uint32();
@@ -62,10 +62,10 @@ function weightBits(reader: Reader, tensors: number): number | undefined {
     let weights = 1;
     for (let one = 0; one < dimensions; one++) weights *= reader.uint64();
     reader.uint32(); // tensor type
-    begins.push({ at: reader.uint64(), weights });
+    offsets.push({ at: reader.uint64(), weights });
   }
-  const last = begins.reduce((most, one) => (one.at > most.at ? one : most), { at: 0, weights: 0 });
-  const before = begins.reduce((sum, { weights }) => sum + weights, 0) - last.weights;
+  const last = offsets.reduce((most, one) => (one.at > most.at ? one : most), { at: 0, weights: 0 });
+  const before = offsets.reduce((sum, { weights }) => sum + weights, 0) - last.weights;
   return before > 0 && last.at > 0 ? (BITS_PER_BYTE * last.at) / before : undefined;
 }
 
@@ -80,21 +80,21 @@ class SkippedArray {
 /** Sequential reader of GGUF values. */
 class Reader {
   private readonly file: FileBytes;
-  private at = 0;
+  private offset = 0;
 
   constructor(file: FileBytes) {
     this.file = file;
   }
 
   private take(length: number): Buffer {
-    const bytes = this.file.at(this.at, length);
-    this.at += length;
+    const bytes = this.file.at(this.offset, length);
+    this.offset += length;
     return bytes;
   }
 
   /** @param skip bytes to skip first */
   uint32(skip = 0): number {
-    this.at += skip;
+    this.offset += skip;
     return this.take(4).readUInt32LE();
   }
 
@@ -105,14 +105,14 @@ class Reader {
     throw new ModelFileError(`its header has a number of ${value.toExponential(1)}: it is damaged, or big-endian`);
   }
 
-  count(what: string, most: number): number {
+  count(what: string, max: number): number {
     const count = this.uint64();
-    if (count <= most) return count;
+    if (count <= max) return count;
     throw new ModelFileError(`its header declares ${count} ${what}: it is damaged, or big-endian`);
   }
 
-  text(most: number): string {
-    return this.take(this.count("characters in a name", most)).toString("utf8");
+  text(max: number): string {
+    return this.take(this.count("characters in a name", max)).toString("utf8");
   }
 
   /** @returns a number, string, boolean or numeric array; for other arrays only their length */
@@ -129,14 +129,14 @@ class Reader {
     const length = this.count("elements in a list", LIMITS.elements);
     if (type !== STRING && type !== ARRAY && length <= LIMITS.pairs)
       return Array.from({ length }, () => this.value(type));
-    if (type !== STRING && type !== ARRAY) this.at += length * (SIZES[type] ?? 0);
+    if (type !== STRING && type !== ARRAY) this.offset += length * (SIZES[type] ?? 0);
     else for (let one = 0; one < length; one++) type === STRING ? this.skipText() : this.array();
     return new SkippedArray(length);
   }
 
   private skipText(): void {
     const length = this.uint64();
-    this.at += length;
+    this.offset += length;
   }
 }
 

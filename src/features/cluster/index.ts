@@ -75,26 +75,26 @@ export function parseCluster(input: ClusterInput): ClusterQuery {
 }
 
 function titleOf({ model, machines, network }: ClusterQuestion, kinds: readonly MachineKind[]): string {
-  const who = formatMachines(machines, machines);
+  const machinesText = formatMachines(machines, machines);
   const over = machines.length > 1 ? `, over ${network.name}` : "";
-  return `${model.name} on ${kinds.length > 3 ? `${machines.length} machines` : who}${over}`;
+  return `${model.name} on ${kinds.length > 3 ? `${machines.length} machines` : machinesText}${over}`;
 }
 
 /**
- * Simulates the relevant ways until the results converge.
+ * Simulates the relevant strategies until the results converge.
  * @throws {ScenarioError | SweepStoreError}
  */
 export async function simulateCluster(
-  asked: ClusterQuery,
-  runs: Omit<DraftSweepOptions, "code">,
+  query: ClusterQuery,
+  sweepOptions: Omit<DraftSweepOptions, "code">,
 ): Promise<ClusterFindings> {
-  const { question, model, ways, title } = asked;
-  if (ways.length === 0) return { ...asked, results: [] };
+  const { question, model, ways, title } = query;
+  if (ways.length === 0) return { ...query, results: [] };
   const { sweepDraft } = await import("../sweep/drafted-sweep.ts");
   const { codeIdentity } = await import("../../bundle/code-identity.ts");
   const { ThreadPool } = await import("../../platform/node/thread-pool.ts");
   const options = {
-    ...runs,
+    ...sweepOptions,
     code: await codeIdentity(),
     threads: new ThreadPool(),
     beatenIn: () => new Set<string>(), // Drops no arm, but spreads the arms of one seed over threads.
@@ -102,14 +102,14 @@ export async function simulateCluster(
   };
   const studies: Study[] = [];
   try {
-    for (const [round, some] of groupIntoRounds(ways).entries()) {
-      const scenario = buildClusterScenario(title, question, model, some);
+    for (const [round, group] of groupIntoRounds(ways).entries()) {
+      const scenario = buildClusterScenario(title, question, model, group);
       studies.push(await sweepDraft(scenario, options, ROUND_PATHS[round]));
     }
   } finally {
     await options.threads.end();
   }
-  return { ...asked, results: collectResults(studies, ways, question.talk), study: studies[0]! };
+  return { ...query, results: collectResults(studies, ways, question.talk), study: studies[0]! };
 }
 
 /** Scenario file and result folder of each round, relative to the output folder. */

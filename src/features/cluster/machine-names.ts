@@ -39,7 +39,7 @@ function chipOf(words: readonly string[]): string | undefined {
 
 export interface FoundComputer extends NamedComputer {
   /** The name was ambiguous, or matched only by chip. */
-  readonly isChosen: boolean;
+  readonly isGuessed: boolean;
 }
 
 /**
@@ -49,21 +49,21 @@ export interface FoundComputer extends NamedComputer {
 export function findComputer(name: string): FoundComputer {
   const words = keywords(name);
   const chip = chipOf(words);
-  const isTelling = chip !== undefined || words.some((word) => word.length > 1);
+  const isSpecific = chip !== undefined || words.some((word) => word.length > 1);
   const all = kinds.flatMap((one) =>
     [one.id, one.board.name]
       .map((own) => ({ one, own: keywords(own) }))
       .filter(({ own }) => !chip || chipOf(own) === chip),
   );
-  const called = all.filter(({ own }) => isTelling && words.every((word) => own.includes(word)));
-  const found = called.length > 0 || chip === undefined ? called : all;
+  const nameMatches = all.filter(({ own }) => isSpecific && words.every((word) => own.includes(word)));
+  const matches = nameMatches.length > 0 || chip === undefined ? nameMatches : all;
   // Prefer the fewest extra words, then the newest.
-  const [best] = found.toSorted(
+  const [best] = matches.toSorted(
     (a, b) => a.own.length - b.own.length || b.one.id.localeCompare(a.one.id, "en", { numeric: true }),
   );
   if (best === undefined) throw new ClusterError(notFoundText(name, chip));
-  const isOnly = found.every(({ one }) => one === best.one);
-  return { ...best.one, isChosen: found !== called || (!isOnly && best.own.length > words.length) };
+  const isUnique = matches.every(({ one }) => one === best.one);
+  return { ...best.one, isGuessed: matches !== nameMatches || (!isUnique && best.own.length > words.length) };
 }
 
 function notFoundText(name: string, chip: string | undefined): string {

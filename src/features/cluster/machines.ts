@@ -42,22 +42,22 @@ type MachineSpecs = { readonly [setting in keyof CustomComputer]?: string | unde
  */
 function parseSpecs(name: string, figures: readonly string[]): MachineSpecs {
   const pairs = figures.map((figure) => {
-    const known = parseSpec(figure);
-    if (known !== undefined) return [known.setting, normalizeUnits(figure)] as const;
+    const spec = parseSpec(figure);
+    if (spec !== undefined) return [spec.setting, normalizeUnits(figure)] as const;
     throw new ClusterError(
       `--machines: ${JSON.stringify(figure)} is not a property of ${name}. Expected memory, its bandwidth and power, as in ${CUSTOM_EXAMPLE}.`,
     );
   });
-  const told = Object.fromEntries(pairs);
-  if (Object.keys(told).length === pairs.length) return told;
+  const givenSpecs = Object.fromEntries(pairs);
+  if (Object.keys(givenSpecs).length === pairs.length) return givenSpecs;
   throw new ClusterError(
     `--machines: ${JSON.stringify(figures.join(", "))} are figures of more than one machine. Give each a name, as in ${CUSTOM_EXAMPLE}.`,
   );
 }
 
 /** Converts specifications to numeric board overrides. */
-function specsToMachine(said: MachineSpecs): CustomComputer {
-  const figures = Object.values(said).flatMap((text) => (text === undefined ? [] : [parseSpec(text)!]));
+function specsToMachine(specs: MachineSpecs): CustomComputer {
+  const figures = Object.values(specs).flatMap((text) => (text === undefined ? [] : [parseSpec(text)!]));
   return Object.fromEntries(figures.map(({ setting, value }) => [setting, value]));
 }
 
@@ -104,9 +104,9 @@ const NUMBERS = ["one", "two", "three", "four", "five", "six", "seven", "eight",
 export function parseMachines(text: string): readonly MachineKind[] {
   const listed = splitList(text).map(parseMachine);
   if (listed.length === 0) throw new ClusterError(`--machines has no machine in it. Write for example ${EXAMPLE}.`);
-  const all = listed.reduce((sum, { count }) => sum + count, 0);
-  if (all > MACHINES_MAX)
-    throw new ClusterError(`--machines names ${all} machines: up to ${MACHINES_MAX} can be simulated.`);
+  const total = listed.reduce((sum, { count }) => sum + count, 0);
+  if (total > MACHINES_MAX)
+    throw new ClusterError(`--machines names ${total} machines: up to ${MACHINES_MAX} can be simulated.`);
   const keyOf = ({ name, board, written }: MachineKind) => JSON.stringify([name, board, written]);
   const kinds = Map.groupBy(listed, keyOf);
   return [...kinds.values()].map((same) => ({ ...same[0]!, count: same.reduce((sum, { count }) => sum + count, 0) }));
@@ -146,26 +146,26 @@ function parseMachine([written, ...figures]: readonly string[]): MachineKind {
   const { rest, size } = splitMemory(written!);
   const { count, name } = parseCount(rest);
   const { memory, power, bandwidth } = parseSpecs(name, size === undefined ? figures : [size, ...figures]);
-  if (bandwidth === undefined) return knownMachine(name, count, { memory, power });
-  const told = figures.join(", ");
+  if (bandwidth === undefined) return catalogueMachine(name, count, { memory, power });
+  const givenSpecs = figures.join(", ");
   throw new ClusterError(
-    `--machines: ${JSON.stringify(told)} is no ${findComputer(name).board.name}. If it is another machine, give it a name: "my-box: ${told}".`,
+    `--machines: ${JSON.stringify(givenSpecs)} is no ${findComputer(name).board.name}. If it is another machine, give it a name: "my-box: ${givenSpecs}".`,
   );
 }
 
 /** A catalogue machine, optionally with another memory size. */
-function knownMachine(name: string, count: number, { memory, power }: MachineSpecs): MachineKind {
-  const found = findComputer(name);
-  const computer = (memory === undefined ? undefined : withMemory(found, toGib(memory))) ?? found;
+function catalogueMachine(name: string, count: number, { memory, power }: MachineSpecs): MachineKind {
+  const match = findComputer(name);
+  const computer = (memory === undefined ? undefined : withMemory(match, toGib(memory))) ?? match;
   const { board } = computer;
   const isOther = memory !== undefined && toGib(memory) !== board.memoryGib;
   const own = { ...(isOther && { memory: memoryFor(computer, memory) }), ...(power !== undefined && { power }) };
   const isSizeAssumed = memory === undefined && board.memoryOf !== "graphics card";
-  const taken = isSizeAssumed ? sizedName(computer) : board.name;
-  const assumed = found.isChosen ? [`${taken} for ${JSON.stringify(name)}`] : isSizeAssumed ? [taken] : [];
-  const called = isOther ? `${board.name} with ${memory}` : board.name;
-  const isAsKnown = Object.keys(own).length === 0;
-  return { ...machineKind(computer, count, isAsKnown ? undefined : own, called), isNamed: false, assumed };
+  const label = isSizeAssumed ? sizedName(computer) : board.name;
+  const assumed = match.isGuessed ? [`${label} for ${JSON.stringify(name)}`] : isSizeAssumed ? [label] : [];
+  const displayName = isOther ? `${board.name} with ${memory}` : board.name;
+  const isUnmodified = Object.keys(own).length === 0;
+  return { ...machineKind(computer, count, isUnmodified ? undefined : own, displayName), isNamed: false, assumed };
 }
 
 /**
@@ -199,16 +199,16 @@ function checkCount(count: number, text: string): number {
 }
 
 /** A user-defined machine. Missing values come from the computer with the closest memory bandwidth. */
-function customMachine(name: string, count: number, said: MachineSpecs): MachineKind {
-  if (said.memory === undefined || said.bandwidth === undefined)
+function customMachine(name: string, count: number, specs: MachineSpecs): MachineKind {
+  if (specs.memory === undefined || specs.bandwidth === undefined)
     throw new ClusterError(`--machines: ${name} needs a memory size and bandwidth, as in ${CUSTOM_EXAMPLE}.`);
-  const like = computerById(nearestComputerByBandwidth(specsToMachine(said).bandwidth!));
-  const assumed = [`that ${name} computes like a ${like.board.name}, whose memory is about as fast`];
-  return { ...machineKind(like, count, said, name), isNamed: true, assumed };
+  const nearest = computerById(nearestComputerByBandwidth(specsToMachine(specs).bandwidth!));
+  const assumed = [`that ${name} computes like a ${nearest.board.name}, whose memory is about as fast`];
+  return { ...machineKind(nearest, count, specs, name), isNamed: true, assumed };
 }
 
-function machineKind({ id, board }: NamedComputer, count: number, said: MachineSpecs | undefined, name: string) {
-  const own = said && specsToMachine(said);
+function machineKind({ id, board }: NamedComputer, count: number, specs: MachineSpecs | undefined, name: string) {
+  const own = specs && specsToMachine(specs);
   const {
     models,
     memoryBytesPerS,
@@ -216,5 +216,5 @@ function machineKind({ id, board }: NamedComputer, count: number, said: MachineS
     layerUs = 0,
   } = own === undefined ? board : withComputerFigures(board, own);
   const speed = { memoryBytes: models.keptBytes, bytesPerS: memoryBytesPerS, operationsPerS, layerUs };
-  return { name, count, board: id, own, written: said as MachineKind["written"], speed };
+  return { name, count, board: id, own, written: specs as MachineKind["written"], speed };
 }

@@ -15,18 +15,20 @@ const MAX_OTHERS = 2;
 export function tooLargeSentences(question: ClusterQuestion): readonly string[] {
   const { model, machines } = question;
   const needed = neededBytes(question);
-  const there = machines.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0);
-  const who = formatMachines(machines, machines);
-  const holding =
+  const available = machines.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0);
+  const machinesText = formatMachines(machines, machines);
+  const capacityText =
     machines.length === 1
-      ? `${who} has ${formatGigabytes(there)} for models`
-      : `${who} have ${formatGigabytes(there)} for models together`;
+      ? `${machinesText} has ${formatGigabytes(available)} for models`
+      : `${machinesText} have ${formatGigabytes(available)} for models together`;
   const missing =
-    needed > there ? `: ${formatGigabytes(needed - there)} are missing` : ", but their parts do not fit each memory";
-  const enough = [...suggestMore(question), ...suggestOthers(question, needed)];
+    needed > available
+      ? `: ${formatGigabytes(needed - available)} are missing`
+      : ", but their parts do not fit each memory";
+  const suggestions = [...suggestMore(question), ...suggestOthers(question, needed)];
   return [
-    `${model.name} does not fit. It needs ${formatGigabytes(needed)}, and ${holding}${missing}.`,
-    ...(enough.length === 0 ? [] : [`${capital(joinList(enough, "or"))} would suffice.`]),
+    `${model.name} does not fit. It needs ${formatGigabytes(needed)}, and ${capacityText}${missing}.`,
+    ...(suggestions.length === 0 ? [] : [`${capital(joinList(suggestions, "or"))} would suffice.`]),
     "Coarser quantization makes it smaller (--quantization q3).",
   ];
 }

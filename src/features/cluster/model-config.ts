@@ -23,24 +23,24 @@ const FIELD_MAX = 10_000_000;
 
 /** Looks up integer fields under the alternative names that vendors use. */
 export class ModelFields {
-  private readonly given: (key: string) => unknown;
-  private readonly where: string;
+  private readonly lookup: (key: string) => unknown;
+  private readonly source: string;
 
-  constructor(where: string, given: (key: string) => unknown) {
-    this.where = where;
-    this.given = given;
+  constructor(where: string, lookup: (key: string) => unknown) {
+    this.source = where;
+    this.lookup = lookup;
   }
 
   /** @throws {ModelFileError} if the value is not a valid count */
-  maybe(...keys: readonly string[]): number | undefined {
+  optional(...keys: readonly string[]): number | undefined {
     for (const key of keys) {
-      const value = this.given(key);
+      const value = this.lookup(key);
       if (value === undefined || value === null) continue;
       // Some models give one value per layer; the largest determines the memory needed.
       const figure = Array.isArray(value) ? value.reduce((most, one) => Math.max(most, Number(one)), 0) : value;
       if (typeof figure !== "number" || !Number.isInteger(figure) || figure < 0 || figure > FIELD_MAX)
         throw new ModelFileError(
-          `${key} in ${this.where} is ${JSON.stringify(value)?.slice(0, 40)}, no sensible number`,
+          `${key} in ${this.source} is ${JSON.stringify(value)?.slice(0, 40)}, no sensible number`,
         );
       if (figure > 0) return figure;
     }
@@ -48,10 +48,10 @@ export class ModelFields {
   }
 
   /** @throws {ModelFileError} if the field is missing */
-  need(...keys: readonly string[]): number {
-    const found = this.maybe(...keys);
+  required(...keys: readonly string[]): number {
+    const found = this.optional(...keys);
     if (found !== undefined) return found;
-    throw new ModelFileError(`${this.where} lacks ${keys[0]}, so it does not describe a language model`);
+    throw new ModelFileError(`${this.source} lacks ${keys[0]}, so it does not describe a language model`);
   }
 }
 
@@ -60,32 +60,32 @@ export class ModelFields {
  * @throws {ModelFileError}
  */
 export function readModelConfig(text: string): ModelInfo {
-  const whole = parseObject(text);
+  const root = parseObject(text);
   // Multimodal models nest the language model's settings.
-  const config = (whole.text_config ?? whole.llm_config ?? whole) as Json;
-  const figures = new ModelFields("config.json", (key) => config[key]);
-  const width = figures.need("hidden_size", "n_embd", "d_model");
-  const heads = figures.need("num_attention_heads", "n_head", "n_heads");
-  const keyHeads = figures.maybe("num_key_value_heads", "n_head_kv", "num_kv_heads") ?? heads;
-  const headWidth = figures.maybe("head_dim") ?? Math.floor(width / heads);
-  const all = figures.maybe("num_local_experts", "num_experts", "n_routed_experts");
-  const active = figures.maybe("num_experts_per_tok", "num_experts_per_token", "experts_per_token");
-  const quantization = whole.quantization_config ?? whole.quantization ?? config.quantization_config;
+  const config = (root.text_config ?? root.llm_config ?? root) as Json;
+  const fields = new ModelFields("config.json", (key) => config[key]);
+  const width = fields.required("hidden_size", "n_embd", "d_model");
+  const heads = fields.required("num_attention_heads", "n_head", "n_heads");
+  const keyHeads = fields.optional("num_key_value_heads", "n_head_kv", "num_kv_heads") ?? heads;
+  const headWidth = fields.optional("head_dim") ?? Math.floor(width / heads);
+  const all = fields.optional("num_local_experts", "num_experts", "n_routed_experts");
+  const active = fields.optional("num_experts_per_tok", "num_experts_per_token", "experts_per_token");
+  const quantization = root.quantization_config ?? root.quantization ?? config.quantization_config;
   const isQuantized = typeof quantization === "object" && quantization !== null;
   return {
     shape: {
       ...{ width, keyHeads, keyWidth: keyHeads * headWidth, queryWidth: heads * headWidth },
-      layers: figures.need("num_hidden_layers", "n_layer", "n_layers"),
+      layers: fields.required("num_hidden_layers", "n_layer", "n_layers"),
       hidden:
-        (all && figures.maybe("moe_intermediate_size")) ??
-        figures.maybe("intermediate_size", "ffn_dim", "n_inner") ??
+        (all && fields.optional("moe_intermediate_size")) ??
+        fields.optional("intermediate_size", "ffn_dim", "n_inner") ??
         4 * width, // GPT-2 and related models omit it.
-      vocabulary: figures.need("vocab_size"),
+      vocabulary: fields.required("vocab_size"),
       ...(all !== undefined && active !== undefined && { experts: { all, active } }),
     },
     weightBits: isQuantized
       ? quantizedBits(quantization as Json)
-      : numberBits(config.torch_dtype ?? config.dtype ?? whole.torch_dtype ?? whole.dtype),
+      : numberBits(config.torch_dtype ?? config.dtype ?? root.torch_dtype ?? root.dtype),
     isQuantized,
   };
 }
@@ -105,11 +105,11 @@ function parseObject(text: string): Json {
 /** One 16-bit scale per group of weights, as in AWQ, GPTQ and MLX. The default group size is 64. */
 const SCALE_BITS = 16;
 
-function quantizedBits(given: Json): number | undefined {
-  if (given.quant_method === "mxfp4") return 4.25;
-  if (given.quant_method === "fp8" || given.load_in_8bit === true) return 8;
-  if (given.load_in_4bit === true) return 4.5;
-  const { bits, group_size: group } = given;
+function quantizedBits(config: Json): number | undefined {
+  if (config.quant_method === "mxfp4") return 4.25;
+  if (config.quant_method === "fp8" || config.load_in_8bit === true) return 8;
+  if (config.load_in_4bit === true) return 4.5;
+  const { bits, group_size: group } = config;
   if (typeof bits !== "number" || !(bits > 0 && bits <= 32)) return undefined;
   return bits + SCALE_BITS / (typeof group === "number" && group > 0 ? group : 64);
 }
@@ -125,8 +125,8 @@ const CHUNK_BYTES = 2 ** 20;
 /** Opens a file, runs `work` on it and closes it. File system errors propagate. */
 export function withBytes<A>(path: string, work: (file: FileBytes) => A): A {
   const file = openSync(path, "r");
-  let pieceAt = 0;
-  let piece: Buffer = Buffer.alloc(0);
+  let chunkOffset = 0;
+  let chunk: Buffer = Buffer.alloc(0);
   const read = (from: number, length: number): Buffer => {
     const bytes = Buffer.alloc(Math.max(length, CHUNK_BYTES));
     return bytes.subarray(0, readSync(file, bytes, 0, bytes.length, from));
@@ -134,11 +134,12 @@ export function withBytes<A>(path: string, work: (file: FileBytes) => A): A {
   try {
     return work({
       at(from, length) {
-        if (from < pieceAt || from + length > pieceAt + piece.length) {
-          piece = read(from, length);
-          pieceAt = from;
+        if (from < chunkOffset || from + length > chunkOffset + chunk.length) {
+          chunk = read(from, length);
+          chunkOffset = from;
         }
-        if (piece.length - (from - pieceAt) >= length) return piece.subarray(from - pieceAt, from - pieceAt + length);
+        if (chunk.length - (from - chunkOffset) >= length)
+          return chunk.subarray(from - chunkOffset, from - chunkOffset + length);
         throw new ModelFileError(`it ends after ${fstatSync(file).size} bytes, within its header`);
       },
     });

@@ -80,15 +80,17 @@ const catalogue = Object.entries<LanguageModel>(languageModels).map(([id, { name
  */
 function findModelByName(name: string): ModelMatch {
   const words = splitModelName(name);
-  const hasAll = (own: readonly string[]) => words.every((word) => own.includes(word));
-  const ofCatalogue = catalogue.filter(({ names }) => names.slice(0, 2).some(hasAll));
-  const found = ofCatalogue.length > 0 ? ofCatalogue : catalogue.filter(({ names }) => names.some(hasAll));
-  if (words.length === 0 || found.length === 0) throw new ClusterError(unknownModelMessage(name));
-  const exact = found.find(({ names }) => names.some((own) => hasAll(own) && own.length === words.length));
-  const [only] = found.length === 1 ? found : [];
+  const hasAll = (nameWords: readonly string[]) => words.every((word) => nameWords.includes(word));
+  const directMatches = catalogue.filter(({ names }) => names.slice(0, 2).some(hasAll));
+  const matches = directMatches.length > 0 ? directMatches : catalogue.filter(({ names }) => names.some(hasAll));
+  if (words.length === 0 || matches.length === 0) throw new ClusterError(unknownModelMessage(name));
+  const exact = matches.find(({ names }) =>
+    names.some((nameWords) => hasAll(nameWords) && nameWords.length === words.length),
+  );
+  const [only] = matches.length === 1 ? matches : [];
   const id = exact?.id ?? OLLAMA_DEFAULTS[words.join(" ")] ?? only?.id;
   if (id !== undefined) return { id, model: languageModels[id], isGuessed: exact === undefined };
-  const ids = found.map((one) => one.id);
+  const ids = matches.map((one) => one.id);
   throw new ClusterError(`--model ${JSON.stringify(name)}: which one? There are ${joinList(ids)}.`);
 }
 
@@ -124,8 +126,8 @@ export function resolveModel(text: string, quantization: string | undefined): Re
     throw new ClusterError(`--model ${text}: there is no such file.`);
   const { name, quantization: inName } = splitQuantization(text.replace(/^.*\//u, ""));
   const bits = quantization ?? inName;
-  const { id, model, isGuessed: isChosen } = findModelByName(name);
-  const assumed = isChosen ? [`${model.name} for ${JSON.stringify(text)}`] : [];
+  const { id, model, isGuessed } = findModelByName(name);
+  const assumed = isGuessed ? [`${model.name} for ${JSON.stringify(text)}`] : [];
   if (bits === undefined) return { model, setting: id, assumed: [...assumed, ...describeAssumedBits(model)] };
   if (model.isTernary)
     throw new ClusterError(`--quantization: the weights of ${model.name} are −1, 0 or 1, and have no other form.`);
@@ -162,8 +164,8 @@ function loadCustomModel(path: string, quantization: string | undefined): Resolv
 /** @throws {ModelFileError} */
 function readModelFile(file: string): ModelInfo {
   if (extname(file).toLowerCase() === ".json") return readConfig(file);
-  const begin = withBytes(file, (bytes) => bytes.at(0, 4).toString("latin1"));
-  if (begin === "GGUF") return withBytes(file, readGguf);
+  const magic = withBytes(file, (bytes) => bytes.at(0, 4).toString("latin1"));
+  if (magic === "GGUF") return withBytes(file, readGguf);
   const stored = withBytes(file, readSafetensorsBits);
   const config = join(dirname(file), CONFIG);
   if (!existsSync(config))
@@ -205,15 +207,15 @@ const DTYPE_BITS = /^[A-Z]+(\d+)/u;
 function readSafetensorsBits(file: FileBytes): number | undefined {
   const length = Number(file.at(0, 8).readBigUInt64LE());
   if (length < 2 || length > HEADER_MAX_BYTES) throw new ModelFileError("it does not begin as safetensors do");
-  const bytesBy = new Map<string, number>();
+  const bytesByType = new Map<string, number>();
   for (const tensor of Object.values(parseHeader(file.at(8, length).toString("utf8")))) {
     const { dtype, data_offsets: offsets } = (tensor ?? {}) as { dtype?: unknown; data_offsets?: unknown };
     if (typeof dtype !== "string" || !Array.isArray(offsets)) continue;
-    bytesBy.set(dtype, (bytesBy.get(dtype) ?? 0) + Number(offsets[1]) - Number(offsets[0]));
+    bytesByType.set(dtype, (bytesByType.get(dtype) ?? 0) + Number(offsets[1]) - Number(offsets[0]));
   }
-  const [most] = [...bytesBy].toSorted(([, one], [, other]) => other - one);
-  if (most === undefined) throw new ModelFileError("its header names no tensors");
-  const [dtype] = most;
+  const [dominant] = [...bytesByType].toSorted(([, one], [, other]) => other - one);
+  if (dominant === undefined) throw new ModelFileError("its header names no tensors");
+  const [dtype] = dominant;
   const bits = DTYPE_BITS.exec(dtype)?.[1];
   return dtype.includes("F") && bits !== undefined ? Number(bits) : undefined;
 }

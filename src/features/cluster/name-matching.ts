@@ -17,8 +17,8 @@ const ABBREVIATIONS: { readonly [word: string]: readonly string[] } = {
 /** Splits a name into numbers and lower-case singular words. */
 export function tokenizeName(name: string): readonly string[] {
   const pieces = name.toLowerCase().match(/\p{L}+|\d+/gu) ?? [];
-  return pieces.flatMap((piece, place) => {
-    if (piece === "s" && /^\d+$/u.test(pieces[place - 1] ?? "")) return []; // "Pi 5s"
+  return pieces.flatMap((piece, index) => {
+    if (piece === "s" && /^\d+$/u.test(pieces[index - 1] ?? "")) return []; // "Pi 5s"
     const singular = /^\p{L}+[^s]s$/u.test(piece) ? piece.slice(0, -1) : piece;
     return ABBREVIATIONS[singular] ?? [singular];
   });
@@ -32,19 +32,19 @@ export interface NamedEntry {
 const MAX_NEAR_MATCHES = 4;
 
 /** Finds the entries that share the most words with the input, or else one with a similar spelling. */
-export function findNearMatches(input: string, all: readonly NamedEntry[]): readonly string[] {
+export function findNearMatches(input: string, entries: readonly NamedEntry[]): readonly string[] {
   const words = tokenizeName(input);
   const shared = ({ id, names }: NamedEntry) => {
-    const own = [id, ...names].flatMap(tokenizeName);
-    return words.filter((word) => /\p{L}{2}/u.test(word) && own.includes(word)).length;
+    const entryWords = [id, ...names].flatMap(tokenizeName);
+    return words.filter((word) => /\p{L}{2}/u.test(word) && entryWords.includes(word)).length;
   };
-  const most = Math.max(0, ...all.map(shared));
-  if (most > 0)
-    return all
-      .filter((one) => shared(one) === most)
+  const maxShared = Math.max(0, ...entries.map(shared));
+  if (maxShared > 0)
+    return entries
+      .filter((one) => shared(one) === maxShared)
       .slice(0, MAX_NEAR_MATCHES)
       .map(({ id }) => id);
-  const ids = all.map(({ id }) => id);
+  const ids = entries.map(({ id }) => id);
   const spelled = didYouMean(input.trim().toLowerCase().replaceAll(/\s+/gu, "-"), ids);
   return ids.filter((id) => spelled === `did you mean ${id}?`);
 }

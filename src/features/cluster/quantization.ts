@@ -68,10 +68,10 @@ export function parseWeightBits(name: string): number {
 
 /** Splits a quantization suffix off a model name: "llama3:8b-q4_K_M", "Llama-3-8B-4bit". */
 export function splitQuantization(name: string): { readonly name: string; readonly quantization?: string } {
-  const found = /[-_:. ]((?:i?q[2-8](?:[-_]\w+)*)|b?f(?:p)?(?:8|16|32)|int[48]|mxfp4|awq|gptq|[2-8][- ]?bits?)$/iu.exec(
+  const match = /[-_:. ]((?:i?q[2-8](?:[-_]\w+)*)|b?f(?:p)?(?:8|16|32)|int[48]|mxfp4|awq|gptq|[2-8][- ]?bits?)$/iu.exec(
     name,
   );
-  const [, quantization] = found ?? [];
+  const [, quantization] = match ?? [];
   if (quantization === undefined || findWeightBits(quantization) === undefined) return { name };
-  return { name: name.slice(0, found!.index), quantization };
+  return { name: name.slice(0, match!.index), quantization };
 }

@@ -18,14 +18,14 @@ export function formatGigabytes(bytes: number): string {
 }
 
 /** Names a subset of `all`: "the Mac mini M4 and 2 of the 3 Raspberry Pi 5". */
-export function formatMachines(some: readonly Machine[], all: readonly Machine[], article = "the "): string {
-  const kinds = [...new Set(some.map(({ kind }) => kind))];
+export function formatMachines(subset: readonly Machine[], all: readonly Machine[], article = "the "): string {
+  const kinds = [...new Set(subset.map(({ kind }) => kind))];
   const words = kinds.map((kind) => {
-    const taken = some.filter((machine) => machine.kind === kind).length;
-    const there = all.filter((machine) => machine.kind === kind).length;
-    if (there === 1) return kind.isNamed ? kind.name : `${article}${kind.name}`;
-    if (taken === 1) return `one ${kind.name}`;
-    return taken === there ? `${article}${there} ${kind.name}` : `${taken} of the ${there} ${kind.name}`;
+    const usedCount = subset.filter((machine) => machine.kind === kind).length;
+    const total = all.filter((machine) => machine.kind === kind).length;
+    if (total === 1) return kind.isNamed ? kind.name : `${article}${kind.name}`;
+    if (usedCount === 1) return `one ${kind.name}`;
+    return usedCount === total ? `${article}${total} ${kind.name}` : `${usedCount} of the ${total} ${kind.name}`;
   });
   return joinList(words);
 }
@@ -62,13 +62,13 @@ export function formatRecommendation(question: ClusterQuestion, results: readonl
 }
 
 function headline({ machines, network, users, model }: ClusterQuestion, best: ClusterResult): string {
-  const who = formatMachines(machinesUsed(best), machines);
+  const machinesText = formatMachines(machinesUsed(best), machines);
   const speed = `${isOptimistic(best) ? "up to " : ""}${formatTokenRate(best.tokensPerS)}${users > 1 ? ` for ${users} users together` : ""}`;
-  if (machines.length === 1) return `${model.name} on ${who}: ${speed}.`;
-  if (best.kind === "alone") return `Use ${who} alone: ${speed}.`;
+  if (machines.length === 1) return `${model.name} on ${machinesText}: ${speed}.`;
+  if (best.kind === "alone") return `Use ${machinesText} alone: ${speed}.`;
   if (best.kind === "copies") return `Run a copy of the model on each machine, and distribute the users: ${speed}.`;
   const how = best.kind === "tensor" ? "Use tensor parallelism across" : "Use a pipeline across";
-  return `${how} ${who}: ${speed} over ${network.name}.`;
+  return `${how} ${machinesText}: ${speed} over ${network.name}.`;
 }
 
 /** Whether published implementations mostly fall short of the prediction: tensor parallelism and batching. */
@@ -96,17 +96,20 @@ function describeAlternatives(
       ...describeDistributed(question, results, best),
     ];
   if (best.kind === "copies") {
-    const shared = findDistributedResult(question, results);
+    const distributed = findDistributedResult(question, results);
     const over =
-      shared && `One copy distributed across ${formatMachines(machinesUsed(shared), machines)} over ${network.name}`;
-    return [aloneText, over && `${over}: ${formatTwoDigits(shared.tokensPerS)}.`].filter((one) => one !== undefined);
+      distributed &&
+      `One copy distributed across ${formatMachines(machinesUsed(distributed), machines)} over ${network.name}`;
+    return [aloneText, over && `${over}: ${formatTwoDigits(distributed.tokensPerS)}.`].filter(
+      (one) => one !== undefined,
+    );
   }
   if (aloneText !== undefined) return [aloneText];
-  const most = Math.max(...machines.map(({ memoryBytes }) => memoryBytes));
+  const maxBytes = Math.max(...machines.map(({ memoryBytes }) => memoryBytes));
   const other = results.find(({ kind }) => kind !== best.kind && (kind === "tensor" || kind === "pipeline"));
   const how = other?.kind === "tensor" ? "With tensor parallelism" : "With a pipeline";
   return [
-    `No machine holds ${model.name} alone: it needs ${formatGigabytes(neededBytes(question))}, and the largest has ${formatGigabytes(most)}.`,
+    `No machine holds ${model.name} alone: it needs ${formatGigabytes(neededBytes(question))}, and the largest has ${formatGigabytes(maxBytes)}.`,
     ...(other === undefined ? [] : [`${how}: ${formatTwoDigits(other.tokensPerS)}.`]),
   ];
 }
@@ -118,19 +121,19 @@ function describeDistributed(
   best: ClusterResult,
 ): readonly string[] {
   const { machines, network, users } = question;
-  const shared = findDistributedResult(question, results);
-  if (shared === undefined) return [];
-  const own = machinesUsed(best);
-  const rest = machinesUsed(shared).filter((machine) => !own.includes(machine));
-  const isWithBest = rest.length < machinesUsed(shared).length;
-  const who = isWithBest
+  const distributed = findDistributedResult(question, results);
+  if (distributed === undefined) return [];
+  const bestMachines = machinesUsed(best);
+  const rest = machinesUsed(distributed).filter((machine) => !bestMachines.includes(machine));
+  const isWithBest = rest.length < machinesUsed(distributed).length;
+  const machinesText = isWithBest
     ? `with ${formatOtherMachines(rest, machines)}`
-    : `among ${formatMachines(machinesUsed(shared), machines)}`;
-  const isForMany = users === 1 && machines.filter(({ kind }) => kind === own[0]!.kind).length > 1;
-  const isFaster = shared.tokensPerS > best.tokensPerS;
+    : `among ${formatMachines(machinesUsed(distributed), machines)}`;
+  const isForMany = users === 1 && machines.filter(({ kind }) => kind === bestMachines[0]!.kind).length > 1;
+  const isFaster = distributed.tokensPerS > best.tokensPerS;
   return [
-    `Shared ${who} over ${network.name}: ${formatTwoDigits(shared.tokensPerS)}${isFaster ? ", a gain within the model's error" : ""}.`,
-    `More machines help with models that do not fit ${formatMachines(own, machines)}${isForMany ? ", and with several users at a time" : ""}.`,
+    `Shared ${machinesText} over ${network.name}: ${formatTwoDigits(distributed.tokensPerS)}${isFaster ? ", a gain within the model's error" : ""}.`,
+    `More machines help with models that do not fit ${formatMachines(bestMachines, machines)}${isForMany ? ", and with several users at a time" : ""}.`,
   ];
 }
 
@@ -139,15 +142,15 @@ function findDistributedResult(
   { machines }: ClusterQuestion,
   results: readonly ClusterResult[],
 ): ClusterResult | undefined {
-  const shared = results.filter(({ kind }) => kind === "pipeline" || kind === "tensor");
-  return shared.find((one) => machinesUsed(one).length === machines.length) ?? shared[0];
+  const distributed = results.filter(({ kind }) => kind === "pipeline" || kind === "tensor");
+  return distributed.find((one) => machinesUsed(one).length === machines.length) ?? distributed[0];
 }
 
 /** "the 2 Raspberry Pi 5", "the 9 others". */
 function formatOtherMachines(rest: readonly Machine[], all: readonly Machine[]): string {
   const kinds = new Set(rest.map(({ kind }) => kind));
-  const isWhole = all.every((machine) => !kinds.has(machine.kind) || rest.includes(machine));
-  if (isWhole) return formatMachines(rest, all);
+  const coversKinds = all.every((machine) => !kinds.has(machine.kind) || rest.includes(machine));
+  if (coversKinds) return formatMachines(rest, all);
   return rest.length === 1 ? "the other one" : `the ${rest.length} others`;
 }
 

@@ -1,10 +1,10 @@
-/** Extracts simulation results for each way to distribute a language model. */
+/** Extracts simulation results for each strategy of distributing a language model. */
 import { medianOf } from "../../run/statistics/averages.ts";
 import type { Arm, Measures, Study } from "../../study/study.ts";
-import type { Cost, TokenCounts } from "./estimate.ts";
+import type { CostKind, TokenCounts } from "./estimate.ts";
 import type { Strategy, StrategyKind, StrategyPart } from "./strategies.ts";
 
-/** Performance of one way to run the model. */
+/** Performance of one strategy. */
 export interface ClusterResult {
   readonly kind: StrategyKind;
   readonly way: Strategy;
@@ -16,25 +16,25 @@ export interface ClusterResult {
   readonly answerS: number;
   /** Energy of the participating machines per generated token. */
   readonly tokenJ: number;
-  readonly limit: Cost;
+  readonly limit: CostKind;
 }
 
-/** Results of the simulated ways, shortest response time first. */
+/** Results of the simulated strategies, shortest response time first. */
 export function collectResults(
   studies: readonly Study[],
-  ways: readonly Strategy[],
-  talk: TokenCounts,
+  strategies: readonly Strategy[],
+  tokenCounts: TokenCounts,
 ): readonly ClusterResult[] {
-  return ways
-    .flatMap((way) => resultOf(studies, way, talk) ?? [])
+  return strategies
+    .flatMap((way) => strategyResult(studies, way, tokenCounts) ?? [])
     .toSorted((one, other) => one.answerS - other.answerS);
 }
 
-function resultOf(studies: readonly Study[], way: Strategy, talk: TokenCounts): ClusterResult | undefined {
+function strategyResult(studies: readonly Study[], way: Strategy, tokenCounts: TokenCounts): ClusterResult | undefined {
   const parts = way.parts.flatMap((part) =>
     studies.flatMap(({ arms }) => {
       const arm = arms.find(({ protocol }) => protocol === part.protocol);
-      return arm === undefined ? [] : (measurePart(arm, part, talk) ?? []);
+      return arm === undefined ? [] : (measurePart(arm, part, tokenCounts) ?? []);
     }),
   );
   if (parts.length < way.parts.length) return undefined;
@@ -50,14 +50,14 @@ function resultOf(studies: readonly Study[], way: Strategy, talk: TokenCounts): 
 
 /** Medians over the runs; `undefined` if no token was generated. */
 function measurePart({ worlds }: Arm, { times, split }: StrategyPart, { answer }: TokenCounts) {
-  const written = worlds.filter((world) => typeof world?.tokensPerS === "number");
-  if (written.length === 0) return undefined;
-  const of = (read: (world: Measures) => number) => medianOf(written.map((world) => read(world!)));
-  const tokensPerS = of((world) => world.tokensPerS!);
-  const firstTokenS = of((world) => world.firstTokenS?.p50 ?? 0);
-  const eachS = split.users / tokensPerS;
-  const tokenJ = of((world) => world.answerTokenJ ?? 0);
-  return { tokensPerS: times * tokensPerS, firstTokenS, answerS: firstTokenS + (answer - 1) * eachS, tokenJ };
+  const productive = worlds.filter((world) => typeof world?.tokensPerS === "number");
+  if (productive.length === 0) return undefined;
+  const median = (read: (world: Measures) => number) => medianOf(productive.map((world) => read(world!)));
+  const tokensPerS = median((world) => world.tokensPerS!);
+  const firstTokenS = median((world) => world.firstTokenS?.p50 ?? 0);
+  const perTokenS = split.users / tokensPerS;
+  const tokenJ = median((world) => world.answerTokenJ ?? 0);
+  return { tokensPerS: times * tokensPerS, firstTokenS, answerS: firstTokenS + (answer - 1) * perTokenS, tokenJ };
 }
 
 /** Relative difference up to which speeds count as equal, as in study conclusions. */

@@ -63,9 +63,9 @@ export function listStrategies(question: ClusterQuestion): readonly Strategy[] {
   const { machines, users } = question;
   const kinds = [...new Map(machines.map((machine) => [machine.kind, machine])).values()];
   const alone = kinds.flatMap((machine) => singleMachinePart(question, machine, users) ?? []);
-  const shared = [pipelineStrategies(question), tensorStrategies(question)].flat();
+  const distributed = [pipelineStrategies(question), tensorStrategies(question)].flat();
   const strategies = alone.map((part): Strategy => ({ kind: "alone", parts: [part] }));
-  return [...strategies, ...copyStrategies(question), ...shared];
+  return [...strategies, ...copyStrategies(question), ...distributed];
 }
 
 function singleMachinePart(question: ClusterQuestion, machine: Machine, users: number): StrategyPart | undefined {
@@ -115,8 +115,8 @@ function copyStrategies(question: ClusterQuestion): readonly Strategy[] {
   }
   const busy = served.filter(({ users }) => users > 0);
   if (busy.length < 2) return [];
-  const alike = Map.groupBy(busy, ({ machine, users }) => `${machine.kind.name} ${users}`);
-  const parts = [...alike.values()].map((same) => {
+  const groups = Map.groupBy(busy, ({ machine, users }) => `${machine.kind.name} ${users}`);
+  const parts = [...groups.values()].map((same) => {
     const [{ machine, users }] = same as [(typeof same)[0]];
     const part = singleMachinePart(question, machine, users)!;
     return {
@@ -134,13 +134,13 @@ function pipelineStrategies(question: ClusterQuestion): readonly Strategy[] {
   const timeUs = (machine: Machine) => layerTimeUs(model, machine);
   // The fastest machine goes last, as it also computes the output.
   const slowestFirst = machines.toSorted((one, other) => timeUs(other) - timeUs(one));
-  const some = machines.flatMap((_, left) => {
-    const participants = slowestFirst.slice(left);
+  const candidates = machines.flatMap((_, dropped) => {
+    const participants = slowestFirst.slice(dropped);
     return participants.length < 2 ? [] : (pipelinePart(question, participants) ?? []);
   });
-  if (some.length === 0) return [];
-  const best = some.reduce((most, one) => (one.expected.tokensPerS > most.expected.tokensPerS ? one : most));
-  const all = some[0]!.machines.length === machines.length ? some[0]! : best;
+  if (candidates.length === 0) return [];
+  const best = candidates.reduce((most, one) => (one.expected.tokensPerS > most.expected.tokensPerS ? one : most));
+  const all = candidates[0]!.machines.length === machines.length ? candidates[0]! : best;
   const strategies: Strategy[] = [...new Set([all, best])].map((part) => ({ kind: "pipeline", parts: [part] }));
   const forms = [
     { kind: "json", form: { format: "json" } },
@@ -148,10 +148,10 @@ function pipelineStrategies(question: ClusterQuestion): readonly Strategy[] {
   ] as const;
   const variants = forms.flatMap(({ kind, form }): Strategy[] => {
     const part = createPart(question, `${best.protocol}-${kind}`, { ...best.split, ...form }, best.machines);
-    const differs = (of: (expected: Estimate) => number) =>
-      Math.abs(of(part.expected) / of(best.expected) - 1) > MIN_RELATIVE_DIFFERENCE;
-    const isWorth = differs(({ tokensPerS }) => tokensPerS) || differs(({ firstUs }) => firstUs);
-    return isWorth ? [{ kind, parts: [part] }] : [];
+    const differs = (metric: (expected: Estimate) => number) =>
+      Math.abs(metric(part.expected) / metric(best.expected) - 1) > MIN_RELATIVE_DIFFERENCE;
+    const isDistinct = differs(({ tokensPerS }) => tokensPerS) || differs(({ firstUs }) => firstUs);
+    return isDistinct ? [{ kind, parts: [part] }] : [];
   });
   return [...strategies, ...variants];
 }
@@ -164,8 +164,12 @@ function pipelinePart(question: ClusterQuestion, machines: readonly Machine[]): 
     layerCapacity(model, machine, conversations, index === machines.length - 1) < 1;
   if (machines.length > model.layers || machines.some(holdsNoLayer)) return undefined;
   const groups = Math.min(users, machines.length);
-  const cut = partitionLayers(model, machines, conversations);
-  const shares = cut.map((layers, index) => ({ layers, part: 1, output: index === cut.length - 1 ? 1 : 0 }));
+  const partition = partitionLayers(model, machines, conversations);
+  const shares = partition.map((layers, index) => ({
+    layers,
+    part: 1,
+    output: index === partition.length - 1 ? 1 : 0,
+  }));
   const fits = shares.every((share, index) => shareBytes(model, share, tokens) <= machines[index]!.memoryBytes);
   if (!fits) return undefined;
   const split: Split = { kind: "pipeline", machines, shares, users, batch: Math.ceil(users / groups) };

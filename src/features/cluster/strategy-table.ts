@@ -37,10 +37,10 @@ export function formatStrategy({ machines }: ClusterQuestion, result: ClusterRes
   if (result.kind === "alone") return `${formatMachines(used, used, "")} alone`;
   if (result.kind === "copies")
     return `a copy on each of ${result.way.parts.reduce((sum, { times }) => sum + times, 0)}`;
-  const many = used.length === machines.length ? `all ${used.length}` : String(used.length);
-  if (result.kind === "tensor") return `tensor parallelism of ${many}`;
+  const countText = used.length === machines.length ? `all ${used.length}` : String(used.length);
+  if (result.kind === "tensor") return `tensor parallelism of ${countText}`;
   const form = { pipeline: "", json: ", states as JSON", "8-bit": ", states in 8 bits" }[result.kind];
-  return `pipeline of ${many}${form}`;
+  return `pipeline of ${countText}${form}`;
 }
 
 /** Formats the layers per machine: "Raspberry Pi 5 1 + 1, Mac mini M4 30". */
@@ -49,7 +49,7 @@ export function formatLayerAssignment({ kind, way }: ClusterResult): string {
   if (kind === "alone" || kind === "copies") return "all";
   if (kind === "tensor") return `1/${machines.length} of each on ${formatMachines(machines, machines, "")}`;
   const byKind = Map.groupBy(
-    machines.map((machine, place) => ({ machine, layers: split.shares[place]!.layers })),
+    machines.map((machine, index) => ({ machine, layers: split.shares[index]!.layers })),
     ({ machine }) => machine.kind.name,
   );
   return [...byKind].map(([name, own]) => `${name} ${formatSum(own.map(({ layers }) => layers))}`).join(", ");

@@ -103,10 +103,10 @@ export function section(id: string, title: string, lines: readonly string[], isD
 
 /** Warns if the channel is congested on average; a single run has this warning in its result. */
 export function congestionWarnings(study: Study): readonly string[] {
-  const full = study.arms.filter((arm) => (estimateMetric(arm, "channelLoad.max", "none")?.mean ?? 0) > CONGESTED);
-  if (full.length === 0) return [];
-  const protocols = joinList([...new Set(full.map(({ protocol }) => protocol))]);
-  const where = study.axes.length === 0 ? "" : ` in ${count(full.length)} of ${count(study.arms.length)} rows`;
+  const congested = study.arms.filter((arm) => (estimateMetric(arm, "channelLoad.max", "none")?.mean ?? 0) > CONGESTED);
+  if (congested.length === 0) return [];
+  const protocols = joinList([...new Set(congested.map(({ protocol }) => protocol))]);
+  const where = study.axes.length === 0 ? "" : ` in ${count(congested.length)} of ${count(study.arms.length)} rows`;
   return [
     `The channel load exceeds ${wholePercent(CONGESTED)} with ${protocols}${where}: this compares congestion, not protocols.`,
   ];
@@ -129,17 +129,18 @@ export function runAnswer(result: RunResult): Answer {
   };
 }
 
-const ONE_OF = { relays: "a relay", leaves: "a leaf" } as const;
+const ROLE_LABELS = { relays: "a relay", leaves: "a leaf" } as const;
 
 /** Names the node whose battery empties first, if nodes differ. */
 function firstBatteries({ protocols }: RunResult): readonly string[] {
-  const known = Object.entries(protocols).flatMap(([name, { firstBattery }]) =>
+  const entries = Object.entries(protocols).flatMap(([name, { firstBattery }]) =>
     firstBattery === undefined
       ? []
-      : [{ name, node: firstBattery.among === undefined ? firstBattery.node : ONE_OF[firstBattery.among] }],
+      : [{ name, node: firstBattery.among === undefined ? firstBattery.node : ROLE_LABELS[firstBattery.among] }],
   );
-  return [...Map.groupBy(known, ({ node }) => node)].map(([node, own]) => {
-    const where = own.length === Object.keys(protocols).length ? "" : ` with ${own.map(({ name }) => name).join(", ")}`;
+  return [...Map.groupBy(entries, ({ node }) => node)].map(([node, group]) => {
+    const where =
+      group.length === Object.keys(protocols).length ? "" : ` with ${group.map(({ name }) => name).join(", ")}`;
     return `The battery of ${node} is empty first${where}.`;
   });
 }
@@ -172,11 +173,11 @@ const STATES: { readonly [state in Exclude<keyof EnergyByState, "parts">]: strin
 /** The states that take at least half of a protocol's energy. */
 function dominantStates({ protocols }: RunResult): readonly string[] {
   return (Object.keys(STATES) as (keyof typeof STATES)[]).flatMap((state) => {
-    const own = Object.entries(protocols)
+    const group = Object.entries(protocols)
       .map(([name, { metrics }]) => ({ name, share: metrics.energyByStateJ[state] / metrics.energyJ }))
       .filter(({ share }) => share >= 0.5 && share <= 1);
-    const [range, names] = [shareRange(own.map(({ share }) => share)), own.map(({ name }) => name)];
-    return own.length === 0 ? [] : [`${STATES[state]} takes ${range} of the energy with ${joinList(names)}.`];
+    const [range, names] = [shareRange(group.map(({ share }) => share)), group.map(({ name }) => name)];
+    return group.length === 0 ? [] : [`${STATES[state]} takes ${range} of the energy with ${joinList(names)}.`];
   });
 }
 

@@ -10,7 +10,7 @@ import { estimateMetric, MISSED_ALARMS } from "../../study/estimate.ts";
 import { QUANTITIES, type QuantityTerms, ratioSentence } from "../../views/conclusion/ratio-text.ts";
 import { capital, formatSeeds, joinList } from "../../views/protocols/metric-text.ts";
 import { columnFor } from "./metric-column.ts";
-import { armIn, type ComparisonContext } from "./tables.ts";
+import { type ComparisonContext, findArm } from "./tables.ts";
 
 /** By primary metric. */
 const TERMS: { readonly [metric: string]: QuantityTerms } = {
@@ -21,11 +21,11 @@ const TERMS: { readonly [metric: string]: QuantityTerms } = {
 };
 
 /** Returns the sentences, or a notice if there are no results yet. */
-export function writeConclusion(findings: ComparisonContext): readonly string[] {
-  const { groups } = findings.comparison;
+export function writeConclusion(context: ComparisonContext): readonly string[] {
+  const { groups } = context.comparison;
   if (groups.length === 0) return ["No simulation has a result yet."];
-  const first = groups.length === 1 ? pairSentence(findings, groups[0]) : rangeSentence(findings);
-  return [first, referenceSentence(findings) ?? causesSentence(findings), bestSentence(findings)].filter(
+  const first = groups.length === 1 ? pairSentence(context, groups[0]) : rangeSentence(context);
+  return [first, referenceSentence(context) ?? causesSentence(context), bestSentence(context)].filter(
     (one) => one !== undefined,
   );
 }
@@ -37,21 +37,21 @@ function primaryRatio({ pairs: [pair] }: ComparedGroup, { comparison }: Comparis
 const includesOne = ({ interval }: Estimate): boolean =>
   interval !== undefined && interval.low <= 1 && interval.high >= 1;
 
-function pairSentence(findings: ComparisonContext, group: ComparedGroup): string {
-  const { names, comparison } = findings;
+function pairSentence(context: ComparisonContext, group: ComparedGroup): string {
+  const { names, comparison } = context;
   const [pair] = group.pairs;
-  const ratio = primaryRatio(group, findings);
-  const arms = pair === undefined ? group.arms : [armIn(group, pair.arm), armIn(group, pair.baseline)];
+  const ratio = primaryRatio(group, context);
+  const arms = pair === undefined ? group.arms : [findArm(group, pair.arm), findArm(group, pair.baseline)];
   const failures = arms.flatMap((arm) => {
     const words = failureClause([arm]);
     return words === undefined ? [] : [`${names.name(arm)} ${words}`];
   });
-  const but = failures.length === 0 ? "" : `, but ${joinList(failures)}`;
-  if (ratio === undefined) return `${joinList(arms.map((arm) => valueClause(findings, arm)))}${but}.`;
+  const caveat = failures.length === 0 ? "" : `, but ${joinList(failures)}`;
+  if (ratio === undefined) return `${joinList(arms.map((arm) => valueClause(context, arm)))}${caveat}.`;
   const [subject, baseline] = arms.map((arm) => names.name(arm));
-  const isBare = ratio.interval === undefined && comparison.method !== "none";
-  const few = isBare ? ` (${formatSeeds(ratio.n)}, too few for an interval)` : "";
-  return `${ratioSentence(subject, baseline, { value: ratio.mean, ...ratio.interval }, TERMS[comparison.primary])}${few}${but}.`;
+  const lacksInterval = ratio.interval === undefined && comparison.method !== "none";
+  const seedsNote = lacksInterval ? ` (${formatSeeds(ratio.n)}, too few for an interval)` : "";
+  return `${ratioSentence(subject, baseline, { value: ratio.mean, ...ratio.interval }, TERMS[comparison.primary])}${seedsNote}${caveat}.`;
 }
 
 /** "MQTT has a network lifetime of 1.2 years". */
@@ -86,13 +86,13 @@ function failureClause(arms: readonly ComparedArm[]): string | undefined {
 }
 
 /** Over several combinations of factors: the lowest and the highest ratio of the same two protocols. */
-function rangeSentence(findings: ComparisonContext): string | undefined {
-  const { names, comparison } = findings;
+function rangeSentence(context: ComparisonContext): string | undefined {
+  const { names, comparison } = context;
   const ends = comparison.groups.flatMap((group) => {
-    const ratio = primaryRatio(group, findings);
+    const ratio = primaryRatio(group, context);
     return ratio === undefined
       ? []
-      : [{ group, ratio, arms: [group.pairs[0].arm, group.pairs[0].baseline].map((id) => armIn(group, id)) }];
+      : [{ group, ratio, arms: [group.pairs[0].arm, group.pairs[0].baseline].map((id) => findArm(group, id)) }];
   });
   const named = (at: number) => [...new Set(ends.map(({ arms }) => names.name({ ...arms[at], settings: {} })))];
   const isVersus = ends.every(({ group }) => group.steps.length > 0);
@@ -100,26 +100,27 @@ function rangeSentence(findings: ComparisonContext): string | undefined {
   const hasChoice = ends.some(({ arms }) => Object.keys(arms[0].settings).length > 0) || named(0).length > 1;
   const subject = `${named(0).length > 1 ? "Resonance" : named(0)[0]}${hasChoice ? ", at its best setting," : ""}`;
   const sorted = ends.toSorted((a, b) => a.ratio.mean - b.ratio.mean);
-  const [least, most] = [sorted[0], sorted.at(-1)!];
-  const at = ({ group, ratio }: typeof least) => `${significant(ratio.mean)} (${names.settings(group.factors)})`;
-  const where = (own: readonly { readonly group: ComparedGroup }[]) =>
-    own.length === 1
-      ? `with ${names.settings(own[0].group.factors)}`
-      : `in ${own.length === ends.length ? "all" : `${count(own.length)} of`} ${count(ends.length)} combinations`;
+  const [lowest, highest] = [sorted[0], sorted.at(-1)!];
+  const at = ({ group, ratio }: typeof lowest) => `${significant(ratio.mean)} (${names.settings(group.factors)})`;
+  const where = (subset: readonly { readonly group: ComparedGroup }[]) =>
+    subset.length === 1
+      ? `with ${names.settings(subset[0].group.factors)}`
+      : `in ${subset.length === ends.length ? "all" : `${count(subset.length)} of`} ${count(ends.length)} combinations`;
   const { verb, noun } = TERMS[comparison.primary];
   const times = `times the ${noun} of ${named(1)[0]}`;
   const range =
-    least.ratio.mean.toPrecision(3) === most.ratio.mean.toPrecision(3)
-      ? `${significant(most.ratio.mean)} ${times} ${where(ends)}`
-      : `from ${at(least)} to ${at(most)} ${times}`;
+    lowest.ratio.mean.toPrecision(3) === highest.ratio.mean.toPrecision(3)
+      ? `${significant(highest.ratio.mean)} ${times} ${where(ends)}`
+      : `from ${at(lowest)} to ${at(highest)} ${times}`;
   const failed = ends.flatMap(({ group, arms }) =>
     arms.flatMap((arm) => (arm.failing === undefined ? [] : [{ group, arm }])),
   );
   const failures = [...Map.groupBy(failed, ({ arm }) => `${arm.failing} ${arm.protocol}`).values()].map(
-    (own) => `${names.name({ ...own[0].arm, settings: {} })} ${failureClause(own.map(({ arm }) => arm))} ${where(own)}`,
+    (subset) =>
+      `${names.name({ ...subset[0].arm, settings: {} })} ${failureClause(subset.map(({ arm }) => arm))} ${where(subset)}`,
   );
-  const some = (what: string, own: typeof ends) => (own.length === 0 ? "" : `; ${what} ${where(own)}`);
-  const bare = ends.filter(({ ratio }) => ratio.interval === undefined && comparison.method !== "none");
+  const some = (what: string, subset: typeof ends) => (subset.length === 0 ? "" : `; ${what} ${where(subset)}`);
+  const withoutInterval = ends.filter(({ ratio }) => ratio.interval === undefined && comparison.method !== "none");
   return [
     `${subject} ${verb} ${range}`,
     failures.length === 0 ? "" : `, but ${joinList(failures)}`,
@@ -127,7 +128,7 @@ function rangeSentence(findings: ComparisonContext): string | undefined {
       "the interval includes 1",
       ends.filter(({ ratio }) => includesOne(ratio)),
     ),
-    some("the seeds are too few for an interval", bare),
+    some("the seeds are too few for an interval", withoutInterval),
     ".",
   ].join("");
 }
@@ -155,13 +156,13 @@ function referenceSentence({ study, comparison, names }: ComparisonContext): str
       ),
     ),
   );
-  const most = Math.max(...matches);
+  const highest = Math.max(...matches);
   const within = `within ${wholePercent(REPRODUCED_WITHIN)}`;
-  if (most < total) {
-    const bound = matches.length > 1 && most > 0 ? "at most " : "";
-    return `The reference values are not reproduced: the simulation matches ${bound}${most} of ${total} ${within}.`;
+  if (highest < total) {
+    const bound = matches.length > 1 && highest > 0 ? "at most " : "";
+    return `The reference values are not reproduced: the simulation matches ${bound}${highest} of ${total} ${within}.`;
   }
-  const where = names.settings(comparison.groups[matches.indexOf(most)].factors);
+  const where = names.settings(comparison.groups[matches.indexOf(highest)].factors);
   return `The reference values are reproduced ${within}${where === "" ? "" : ` with ${where}`}.`;
 }
 
@@ -182,13 +183,13 @@ function logRatioByCause({ steps }: ComparedGroup): ReadonlyMap<string, number> 
 const REMAINDER_MIN = 0.005;
 
 /** The ratio as a product of one factor per cause; over several combinations, their geometric means. */
-function causesSentence(findings: ComparisonContext): string | undefined {
-  const { groups } = findings.comparison;
-  if (groups.some((group) => group.steps.length === 0 || primaryRatio(group, findings) === undefined)) return undefined;
+function causesSentence(context: ComparisonContext): string | undefined {
+  const { groups } = context.comparison;
+  if (groups.some((group) => group.steps.length === 0 || primaryRatio(group, context) === undefined)) return undefined;
   const logsByCause = groups.map(logRatioByCause);
   if (logsByCause.every(({ size }) => size < 2)) {
     const missing = ["mqtt", "mqtt-deadband", "deadband"].filter((kind) =>
-      findings.study.arms.every((arm) => arm.kind !== kind),
+      context.study.arms.every((arm) => arm.kind !== kind),
     );
     return missing.length === 0
       ? undefined
@@ -197,8 +198,8 @@ function causesSentence(findings: ComparisonContext): string | undefined {
   const causes = [...logsByCause[0].keys()];
   if (logsByCause.some((logs) => logs.size !== causes.length || causes.some((cause) => !logs.has(cause))))
     return undefined;
-  const total = meanOf(groups.map((group) => Math.log(primaryRatio(group, findings)!.mean)));
-  const logs = causes.map((cause) => meanOf(logsByCause.map((own) => own.get(cause)!)));
+  const total = meanOf(groups.map((group) => Math.log(primaryRatio(group, context)!.mean)));
+  const logs = causes.map((cause) => meanOf(logsByCause.map((subset) => subset.get(cause)!)));
   const remainder = total - sumOf(logs);
   const factor = (log: number) => significant(Math.exp(log));
   const factors = [
@@ -209,51 +210,53 @@ function causesSentence(findings: ComparisonContext): string | undefined {
 }
 
 /** Most tied protocols listed by name. */
-const NAMED_MAX = 4;
+const MAX_LISTED = 4;
 
 /** The best arm by mean among those that meet the target; omitted if the first sentence covers it. */
-function bestSentence(findings: ComparisonContext): string | undefined {
-  const { names, comparison } = findings;
+function bestSentence(context: ComparisonContext): string | undefined {
+  const { names, comparison } = context;
   const { groups, primary } = comparison;
-  const able = groups.map((group) =>
-    group.ranking.map((id) => armIn(group, id)).filter(({ failing }) => failing === undefined),
+  const eligible = groups.map((group) =>
+    group.ranking.map((id) => findArm(group, id)).filter(({ failing }) => failing === undefined),
   );
   const arms = groups.flatMap((group) => group.arms);
   if (arms.length === 1) return undefined;
-  if (able.every(({ length }) => length === 0)) {
-    const closest = armIn(groups[0], groups[0].ranking[0]);
+  if (eligible.every(({ length }) => length === 0)) {
+    const closest = findArm(groups[0], groups[0].ranking[0]);
     const isClose = groups.length === 1 && (closest.failing === "undelivered" || closest.failing === "missed");
     return `No protocol meets the reliability target${isClose ? `; ${names.name(closest)} comes closest` : ""}.`;
   }
-  const among = arms.some(({ failing }) => failing !== undefined)
+  const qualifier = arms.some(({ failing }) => failing !== undefined)
     ? "among those that meet the reliability target, "
     : "";
   const { best } = TERMS[primary];
   if (groups.length > 1) {
-    if (groups.every((group) => group.arms.length <= 2) && rangeSentence(findings) !== undefined) return undefined;
+    if (groups.every((group) => group.arms.length <= 2) && rangeSentence(context) !== undefined) return undefined;
     const wins = [
       ...Map.groupBy(
-        able.flatMap((own) => own.slice(0, 1)),
+        eligible.flatMap((subset) => subset.slice(0, 1)),
         (arm) => names.name(arm),
       ),
     ].toSorted((a, b) => b[1].length - a[1].length);
     const [[name, won]] = wins;
-    return capital(`${among}${name} has the ${best} in ${count(won.length)} of ${count(groups.length)} combinations.`);
+    return capital(
+      `${qualifier}${name} has the ${best} in ${count(won.length)} of ${count(groups.length)} combinations.`,
+    );
   }
   if (arms.length === 2) return undefined;
   const value = ({ estimates }: ComparedArm) => estimates[primary]?.mean ?? Number.NaN;
-  const [[first, ...others]] = able;
-  const equals = others.filter(
+  const [[first, ...others]] = eligible;
+  const tied = others.filter(
     (arm) =>
       value(arm) === value(first) ||
       Math.abs(value(arm) - value(first)) <= EQUIVALENCE_MARGIN * Math.max(value(arm), value(first)),
   );
-  const named = equals.slice(0, equals.length > NAMED_MAX ? NAMED_MAX - 1 : NAMED_MAX).map((arm) => names.name(arm));
-  const rest = equals.length > named.length ? [`${count(equals.length - named.length)} more`] : [];
+  const named = tied.slice(0, tied.length > MAX_LISTED ? MAX_LISTED - 1 : MAX_LISTED).map((arm) => names.name(arm));
+  const rest = tied.length > named.length ? [`${count(tied.length - named.length)} more`] : [];
   const close =
-    equals.length === 0
+    tied.length === 0
       ? ""
-      : `; ${joinList([...named, ...rest])} ${equals.length === 1 ? "is" : "are"} within ${wholePercent(EQUIVALENCE_MARGIN)}`;
+      : `; ${joinList([...named, ...rest])} ${tied.length === 1 ? "is" : "are"} within ${wholePercent(EQUIVALENCE_MARGIN)}`;
   const sentence = `${names.name(first)} has the ${best}${close}.`;
-  return among === "" ? sentence : capital(among + sentence);
+  return qualifier === "" ? sentence : capital(qualifier + sentence);
 }

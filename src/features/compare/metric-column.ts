@@ -38,9 +38,11 @@ const TITLES: ReadonlyMap<string, string> = new Map([
 export function metricLabel(metric: string): string {
   const [name, part] = metric.split(".");
   const words = (text: string) => text.replace(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase();
-  const whole = words(name.replace(/(?<=[a-z])[SJW]$/, "").replace(/^life(.*)Days$/, "lifetime$1"));
-  if (TITLES.has(metric) || part === undefined) return TITLES.get(metric) ?? whole;
-  return /^(p\d+|mean|max)$/.test(part) ? `${part === "p50" ? "median" : part} ${whole}` : `${whole}: ${words(part)}`;
+  const baseLabel = words(name.replace(/(?<=[a-z])[SJW]$/, "").replace(/^life(.*)Days$/, "lifetime$1"));
+  if (TITLES.has(metric) || part === undefined) return TITLES.get(metric) ?? baseLabel;
+  return /^(p\d+|mean|max)$/.test(part)
+    ? `${part === "p50" ? "median" : part} ${baseLabel}`
+    : `${baseLabel}: ${words(part)}`;
 }
 
 const SCALES: { readonly [unit: string]: readonly UnitScale[] } = {
@@ -60,12 +62,12 @@ export interface MetricColumn extends Column, UnitScale {
 
 /** @param values that the column will hold: the unit suits their median */
 export function columnFor(metric: string, values: readonly number[]): MetricColumn {
-  const own = metricColumn(metric)?.unit ?? "";
+  const baseUnit = metricColumn(metric)?.unit ?? "";
   const sizes = values.filter((value) => value > 0 && Number.isFinite(value));
   const scale =
     isShare(metric) || metric.startsWith("channelLoad.")
       ? { unit: "%", perBase: 100 }
-      : fittingScale([sizes.length === 0 ? 1 : medianOf(sizes)], SCALES[own] ?? [{ unit: own, perBase: 1 }]);
+      : fittingScale([sizes.length === 0 ? 1 : medianOf(sizes)], SCALES[baseUnit] ?? [{ unit: baseUnit, perBase: 1 }]);
   const showsIntervals = metric === "deliveryRatio" || metric === LIFETIME || metric === "tokensPerS";
   return { metric, title: metricLabel(metric), ...scale, ...(showsIntervals && { showsIntervals }) };
 }

@@ -8,7 +8,7 @@ import { protocolFamily } from "../../study/conclusion/contestants.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
 import { describeSavings } from "../../views/conclusion/result-text.ts";
 import { rankRun } from "../../views/conclusion/run-ranking.ts";
-import { isAlike } from "../../views/protocols/primary-metric.ts";
+import { isEquivalent } from "../../views/protocols/primary-metric.ts";
 import { metricsMarkdown } from "../../views/run/run-markdown.ts";
 import { metricsText } from "../../views/run/run-table.ts";
 import { runAnswer } from "./answer.ts";
@@ -46,19 +46,19 @@ export interface Verdict {
 
 /** The result of a run. One seed proves nothing: a sweep gives intervals. */
 export function verdictOf(result: RunResult): Verdict {
-  const { rows, unable, gauge } = rankRun(result);
-  const able = rows.filter((one) => !unable.has(one));
+  const { rows, ineligible: unable, metric: gauge } = rankRun(result);
+  const eligible = rows.filter((one) => !unable.has(one));
   const [mqtt, resonance] = (["MQTT", "Resonance"] as const).map((family) =>
-    able.find(({ arm }) => protocolFamily(arm.kind) === family),
+    eligible.find(({ arm }) => protocolFamily(arm.kind) === family),
   );
-  const areBoth = mqtt?.cost !== undefined && resonance?.cost !== undefined;
-  const isClose = areBoth && isAlike(mqtt.cost.median, resonance.cost.median, gauge);
-  const first = able.find((one) => one === mqtt || one === resonance);
+  const hasBoth = mqtt?.cost !== undefined && resonance?.cost !== undefined;
+  const isClose = hasBoth && isEquivalent(mqtt.cost.median, resonance.cost.median, gauge);
+  const first = eligible.find((one) => one === mqtt || one === resonance);
   const { headline, method, sections, warnings } = runAnswer(result);
   const linesOf = (...ids: string[]) => sections.flatMap(({ id, lines }) => (ids.includes(id) ? lines : []));
   const study = runAsStudy(result);
   return {
-    outcome: !areBoth ? "none" : isClose ? "close" : first === mqtt ? "MQTT" : "Resonance",
+    outcome: !hasBoth ? "none" : isClose ? "close" : first === mqtt ? "MQTT" : "Resonance",
     best: rows.length > 1 && !unable.has(rows[0]) ? rows[0].arm.protocol : undefined,
     headline: headline.join(" "),
     reasons: [

@@ -18,7 +18,7 @@ import { comparisonAnswer, congestionWarnings, section } from "./answer.ts";
 export function sweepAnswer(
   study: Study,
   verdict: Verdict,
-  { silence, flip, expected, study: judged }: StudyView,
+  { silence, flip, expected, study: judgedStudy }: StudyView,
   runs?: RunCommands,
 ): Answer {
   const comparison = compareStudy(study);
@@ -51,7 +51,7 @@ export function sweepAnswer(
         outliers.map(({ purpose, command }) => `${purpose}: ${command}`),
         true,
       ),
-      ...section("best", "Best settings, checked on held-out seeds", bestSettingLines(judged, verdict), true),
+      ...section("best", "Best settings, checked on held-out seeds", bestSettingLines(judgedStudy, verdict), true),
       ...section("assumptions", "Assumptions", study.assumptions, true),
     ],
     next: outliers.slice(0, 1).map(({ purpose, command }) => ({ purpose: `Outlier, ${purpose}`, command })),
@@ -64,9 +64,9 @@ export function sweepAnswer(
 }
 
 /** The first sentence of the conclusion so far; `undefined` before every side has a protocol with results for all of its settings. */
-export function firstLook(study: Study): string | undefined {
-  const open = new Set(study.arms.filter((arm) => completedRuns(arm).length === 0).map(({ protocol }) => protocol));
-  const arms = study.arms.filter(({ protocol }) => !open.has(protocol));
+export function interimHeadline(study: Study): string | undefined {
+  const pending = new Set(study.arms.filter((arm) => completedRuns(arm).length === 0).map(({ protocol }) => protocol));
+  const arms = study.arms.filter(({ protocol }) => !pending.has(protocol));
   if (arms.length === 0 || defineContest(arms).contestants.length < defineContest(study.arms).contestants.length)
     return undefined;
   return `First look: ${comparisonAnswer({ ...study, arms }).headline[0]}`;

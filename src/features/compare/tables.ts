@@ -26,7 +26,7 @@ export interface ComparisonContext {
 }
 
 /** An arm of a group, by its id. */
-export function armIn({ arms }: ComparedGroup, id: string): ComparedArm {
+export function findArm({ arms }: ComparedGroup, id: string): ComparedArm {
   return arms.find(({ arm }) => arm === id)!;
 }
 
@@ -36,7 +36,7 @@ const plain = (columns: readonly MetricColumn[]) => columns.map(({ metric: _, pe
 const footnoteMark = ({ failing }: ComparedArm) => (failing === undefined ? "" : failing === "oracle" ? " *" : " †");
 
 /** Most early-stopped rows that a note names. */
-const STOPPED_NAMED_MAX = 3;
+const MAX_STOPPED_LISTED = 3;
 
 /** Explains the rows that `--until certain` stopped simulating. */
 function earlyStopNotes({ study, comparison, names }: ComparisonContext): readonly string[] {
@@ -44,17 +44,17 @@ function earlyStopNotes({ study, comparison, names }: ComparisonContext): readon
   const stopped = comparison.groups.flatMap(({ arms }) => arms).filter(({ arm }) => ids.has(arm));
   if (stopped.length === 0) return [];
   const named = [...new Set(stopped.map((arm) => names.name(arm)))];
-  const which = named.length > STOPPED_NAMED_MAX ? `${count(stopped.length)} rows` : joinList(named);
+  const subject = named.length > MAX_STOPPED_LISTED ? `${count(stopped.length)} rows` : joinList(named);
   const [first, ...others] = new Set(stopped.map(({ n }) => n));
   const when = others.length === 0 ? `after ${formatSeeds(first)}` : "early (see n)";
   return [
-    `--until certain stopped ${which} ${when}, as clearly beaten. A ratio uses only the seeds of both rows, and too few give no interval.`,
+    `--until certain stopped ${subject} ${when}, as clearly beaten. A ratio uses only the seeds of both rows, and too few give no interval.`,
   ];
 }
 
 /** The main table: a row for each arm, then the ratios, for each combination of factors. */
-export function comparisonTable(findings: ComparisonContext): Table {
-  const { study, comparison, names } = findings;
+export function comparisonTable(context: ComparisonContext): Table {
+  const { study, comparison, names } = context;
   const { metrics, groups } = comparison;
   const arms = groups.flatMap((group) => group.arms);
   const columns = metrics.map((metric) => {
@@ -67,17 +67,20 @@ export function comparisonTable(findings: ComparisonContext): Table {
     return metric === MISSED_ALARMS ? { ...column, title: `missed ${eventNoun(arms[0].kind)}` } : column;
   });
   const hasCounts = arms.some(({ n }) => n !== study.seeds.length);
-  const counted = (n: number | undefined) => (hasCounts ? [n === undefined ? "" : { value: n }] : []);
+  const countCell = (n: number | undefined) => (hasCounts ? [n === undefined ? "" : { value: n }] : []);
   const rowsOf = (group: ComparedGroup): readonly Row[] => [
     ...group.arms.map((arm) => ({
       label: names.label(arm) + footnoteMark(arm),
-      cells: [...columns.map(({ metric, perBase }) => estimateCell(arm.estimates[metric], perBase)), ...counted(arm.n)],
+      cells: [
+        ...columns.map(({ metric, perBase }) => estimateCell(arm.estimates[metric], perBase)),
+        ...countCell(arm.n),
+      ],
     })),
     ...group.pairs.map(({ arm, baseline, ratios }) => ({
-      label: `${names.label(armIn(group, arm))} ÷ ${names.label(armIn(group, baseline))}`,
+      label: `${names.label(findArm(group, arm))} ÷ ${names.label(findArm(group, baseline))}`,
       cells: [
         ...metrics.map((metric) => estimateCell(ratios[metric]) ?? ""),
-        ...counted(ratios[comparison.primary]?.n),
+        ...countCell(ratios[comparison.primary]?.n),
       ],
       isRatio: true as const,
     })),
@@ -89,7 +92,7 @@ export function comparisonTable(findings: ComparisonContext): Table {
     columns: [...plain(columns), ...(hasCounts ? [{ title: "n", unit: "" }] : [])],
     groups: groups.map((group) => ({ heading: names.settings(group.factors), rows: rowsOf(group) })),
     notes: [
-      ...earlyStopNotes(findings),
+      ...earlyStopNotes(context),
       ...(arms.some(({ failing }) => failing !== undefined && failing !== "oracle")
         ? [
             comparison.primary === "tokensPerS"
@@ -134,16 +137,21 @@ function metricTable(
   const estimates = new Map(
     shown.map((arm) => [arm.id, metrics.map((metric) => estimateMetric(arm, metric, comparison.method))]),
   );
-  const columns = metrics.flatMap((metric, at) => {
-    const means = [...estimates.values()].flatMap((own) => own[at]?.mean ?? []);
-    return means.length === 0 ? [] : [{ at, column: columnFor(metric, means) }];
+  const columns = metrics.flatMap((metric, index) => {
+    const means = [...estimates.values()].flatMap((armEstimates) => armEstimates[index]?.mean ?? []);
+    return means.length === 0 ? [] : [{ at: index, column: columnFor(metric, means) }];
   });
   const groups = comparison.groups.flatMap(({ factors, arms }): readonly RowGroup[] => {
     const rows = arms.flatMap((arm) => {
-      const own = estimates.get(arm.arm);
-      return own === undefined
+      const armEstimates = estimates.get(arm.arm);
+      return armEstimates === undefined
         ? []
-        : [{ label: names.label(arm), cells: columns.map(({ at, column }) => estimateCell(own[at], column.perBase)) }];
+        : [
+            {
+              label: names.label(arm),
+              cells: columns.map(({ at: index, column }) => estimateCell(armEstimates[index], column.perBase)),
+            },
+          ];
     });
     return rows.length === 0 ? [] : [{ heading: names.settings(factors), rows }];
   });
@@ -160,8 +168,8 @@ function isEncodingCostly({ acceleratorShare, encodingWakeUpS, encodingComputeS,
 }
 
 /** The tables that explain the main one, each only where it matters. */
-export function explainingTables(findings: ComparisonContext): readonly Table[] {
-  const { study, comparison } = findings;
+export function explainingTables(context: ComparisonContext): readonly Table[] {
+  const { study, comparison } = context;
   if (comparison.primary === "tokensPerS") return [];
   const isCostly = study.arms.some((arm) => completedRuns(arm).some(isEncodingCostly));
   const startsUp = (arm: Arm) =>
@@ -172,7 +180,7 @@ export function explainingTables(findings: ComparisonContext): readonly Table[] 
   const assumed = hasEnergy ? lifeAssumptions(study.leavesOpen ?? []) : undefined;
   return [
     ...metricTable(
-      findings,
+      context,
       ["startupS", "startupBytes", "startupEnergyJ", "alignedShare", "lockedShare"],
       {
         id: "start-up",
@@ -182,14 +190,14 @@ export function explainingTables(findings: ComparisonContext): readonly Table[] 
       startsUp,
     ),
     ...metricTable(
-      findings,
+      context,
       ["encodingWakeUpS", "encodingComputeS", "encodingQueueingS", "networkLatencyS.mean", "acceleratorShare"],
       { id: "latency", caption: "Mean latency by stage, and the accelerator's share of the energy", notes: [] },
       () => isCostly,
     ),
-    ...attributionTable(findings),
+    ...attributionTable(context),
     ...metricTable(
-      findings,
+      context,
       [
         ...(hasEnergy ? ["lifeDays.median", "lifeAtWorstDays.firstDead", "energyWithoutIdleListeningJ"] : []),
         ...["latencyS.p99", "detectionDelayS.p50", "staleAlarmS.max", "falseAlarms", "channelLoad.max"],
@@ -209,7 +217,7 @@ function attributionTable({ comparison: { groups, primary }, names }: Comparison
   if (split.length === 0) return [];
   const rowsOf = (group: ComparedGroup) =>
     group.steps.map(({ from, to, causes, ratio }) => ({
-      label: `${names.label(armIn(group, to))} ÷ ${names.label(armIn(group, from))}`,
+      label: `${names.label(findArm(group, to))} ÷ ${names.label(findArm(group, from))}`,
       cells: [joinList(causes), estimateCell(ratio), { value: ratio.n }],
     }));
   const columns = [
@@ -275,13 +283,13 @@ export function referenceTables({ study, comparison, names }: ComparisonContext)
   const byId = new Map(study.arms.map((arm) => [arm.id, arm]));
   const kinds = new Set(study.arms.filter(({ protocol }) => protocols.includes(protocol)).map(({ kind }) => kind));
   const simulated = comparison.groups.map(({ factors, arms }) => {
-    const own = arms.filter(({ kind }) => kinds.has(kind));
-    const first = own.find(({ protocol }) => protocol === protocols[0]);
-    const others = first === undefined ? [] : own.filter(({ protocol }) => protocol !== first.protocol);
+    const matching = arms.filter(({ kind }) => kinds.has(kind));
+    const first = matching.find(({ protocol }) => protocol === protocols[0]);
+    const others = first === undefined ? [] : matching.filter(({ protocol }) => protocol !== first.protocol);
     return {
       heading: ["Simulated", names.settings(factors)].filter((part) => part !== "").join(": "),
       rows: [
-        ...own.map((arm) => ({
+        ...matching.map((arm) => ({
           label: names.label(arm) + footnoteMark(arm),
           cells: columns.map(({ metric, perBase }) =>
             estimateCell(estimateMetric(byId.get(arm.arm)!, metric, comparison.method), perBase),

@@ -32,11 +32,11 @@ export class ComparedRun {
   /** Meanings of symbolic values. */
   readonly symbols: SampleSymbols;
   private readonly built: BuiltScenario;
-  private readonly one: BuiltProtocol;
+  private readonly protocol: BuiltProtocol;
 
-  constructor(built: BuiltScenario, one: BuiltProtocol) {
+  constructor(built: BuiltScenario, protocol: BuiltProtocol) {
     this.built = built;
-    this.one = one;
+    this.protocol = protocol;
     this.names = built.world.nodes.map(({ name }) => name);
     this.durationUs = built.world.durationUs;
     this.symbols = built.context;
@@ -47,7 +47,7 @@ export class ComparedRun {
    * @param isEnough stops the run early
    */
   *run(observer: Observer, toUs: number, isEnough?: () => boolean): Generator<number, string> {
-    const world = new World(this.built.world, this.one.protocol, [observer], this.one.changes);
+    const world = new World(this.built.world, this.protocol.protocol, [observer], this.protocol.changes);
     for (const slice of runInSlices(world, Math.min(toUs, this.durationUs))) {
       yield slice / SLICES;
       if (isEnough?.() === true) break;
@@ -66,38 +66,38 @@ type EventCollector = ReturnType<typeof collectEvents>;
  */
 function collectEvents(
   { names, symbols }: ComparedRun,
-  counted: readonly boolean[],
+  isIncluded: readonly boolean[],
   span: TimeSpan,
   context: number,
-  most = Number.POSITIVE_INFINITY,
+  maxPerNode = Number.POSITIVE_INFINITY,
 ) {
   /** Per node, in order. */
   const within = names.map((): Observable[] => []);
   /** The last before the span, over all selected nodes, in time order. */
   const before: Observable[] = [];
-  const take = (node: number, observable: Observable): void => {
-    if (!counted[node] || observable.atUs >= span.toUs) return;
+  const record = (node: number, observable: Observable): void => {
+    if (!isIncluded[node] || observable.atUs >= span.toUs) return;
     if (observable.atUs < span.fromUs) {
       if (before.push(observable) > context) before.shift();
-    } else if (within[node].length < most) within[node].push(observable);
+    } else if (within[node].length < maxPerNode) within[node].push(observable);
   };
   const observer: Observer = {
-    booted: (node, atUs) => take(node, { atUs, node: names[node], what: "boot" }),
-    died: (node, atUs) => take(node, { atUs, node: names[node], what: "death" }),
+    booted: (node, atUs) => record(node, { atUs, node: names[node], what: "boot" }),
+    died: (node, atUs) => record(node, { atUs, node: names[node], what: "death" }),
     frameOnAir(node, atUs, _airtimeUs, onAirBytes, addressee, frame) {
       const to = addressee < 0 ? null : names[addressee];
-      take(node, { atUs, node: names[node], what: "frame on air", to, onAirBytes, frame: frame.slice() });
+      record(node, { atUs, node: names[node], what: "frame on air", to, onAirBytes, frame: frame.slice() });
     },
     copiesOnAir: (node, _startUs, copies, airtimeUs, atUs) =>
-      take(node, { atUs, node: names[node], what: "copies on air", copies, airtimeUs }),
+      record(node, { atUs, node: names[node], what: "copies on air", copies, airtimeUs }),
     frameOutcome: (node, transmitter, atUs, outcome) =>
-      take(node, { atUs, node: names[node], what: "frame outcome", from: names[transmitter], outcome }),
+      record(node, { atUs, node: names[node], what: "frame outcome", from: names[transmitter], outcome }),
     delivered(node, origin, timestampMs, value, hops, atUs) {
       const sample =
         isSymbolic(symbols) && !Number.isNaN(value)
           ? { value: null, number: value, said: formatSampleValue(symbols, value) }
           : { value: Number.isNaN(value) ? null : value };
-      take(node, { atUs, node: names[node], what: "delivery", origin, timestampMs, ...sample, hops });
+      record(node, { atUs, node: names[node], what: "delivery", origin, timestampMs, ...sample, hops });
     },
   };
   return { observer, within, before };
@@ -112,7 +112,7 @@ type WindowChecksums = ReturnType<typeof checksumWindows>;
  * A digest per time window, restricted to selected nodes and one span, with seed-independent keys.
  * @param counted per node: whether it is included
  */
-function checksumWindows(names: readonly string[], counted: readonly boolean[], span: TimeSpan, windows: number) {
+function checksumWindows(names: readonly string[], isIncluded: readonly boolean[], span: TimeSpan, windows: number) {
   const keys = new RngKeyArray(names.length, (node) => deriveKey(COMMON_KEY, names[node]));
   const lengthUs = span.toUs - span.fromUs;
   const windowUs = Math.max(1, Math.ceil(lengthUs / windows));
@@ -124,7 +124,7 @@ function checksumWindows(names: readonly string[], counted: readonly boolean[], 
   const hub = new ObserverHub(clock, digest, keys, nameIndex, []);
   /** Counts an observable and sets the clock to it; `undefined` if it is not included. */
   const hubAt = (node: number, atUs: number): ObserverHub | undefined => {
-    if (!counted[node] || atUs < span.fromUs || atUs >= span.toUs) return undefined;
+    if (!isIncluded[node] || atUs < span.fromUs || atUs >= span.toUs) return undefined;
     clock.nowUs = atUs - span.fromUs;
     counts[Math.floor(clock.nowUs / windowUs)] += 1;
     return hub;
@@ -194,16 +194,16 @@ export function* compareRuns(
   const { windows = WINDOWS, few = MAX_DIRECT_COMPARISON, fromUs = 0 } = options;
   const sides = [a, b] as const;
   const nameSets = sides.map(({ names }) => new Set(names));
-  const counted = sides.map(({ names }, i) => names.map((name) => nameSets[1 - i].has(name)));
+  const isIncluded = sides.map(({ names }, i) => names.map((name) => nameSets[1 - i].has(name)));
   let span: TimeSpan = { fromUs, toUs: Math.max(a.durationUs, b.durationUs) };
-  const sums = (i: 0 | 1) => checksumWindows(sides[i].names, counted[i], span, windows);
-  let pair: Pair<WindowChecksums> = [sums(0), sums(1)];
+  const checksums = (i: 0 | 1) => checksumWindows(sides[i].names, isIncluded[i], span, windows);
+  let pair: Pair<WindowChecksums> = [checksums(0), checksums(1)];
   const digests: Pair<string> = [
     yield* scaleProgress(a.run(pair[0].observer, span.toUs), 0, 0.3),
     yield* scaleProgress(b.run(pair[1].observer, span.toUs), 0.3, 0.6),
   ];
   const only = sides.map(({ names }, i) =>
-    names.filter((_, node) => !counted[i][node]),
+    names.filter((_, node) => !isIncluded[i][node]),
   ) as unknown as RunComparison["only"];
   const nodes = differingNodes(sides, pair);
   const common = { digests, only, nodes };
@@ -214,17 +214,17 @@ export function* compareRuns(
     const startUs = span.fromUs + window * pair[0].windowUs;
     span = { fromUs: startUs, toUs: Math.min(span.toUs, startUs + pair[0].windowUs) };
     if (isSmall) break;
-    pair = [sums(0), sums(1)];
+    pair = [checksums(0), checksums(1)];
     yield* scaleProgress(a.run(pair[0].observer, span.toUs), done, done);
     yield* scaleProgress(b.run(pair[1].observer, span.toUs), done, done);
   }
-  const seen: Pair<EventCollector> = [
-    collectEvents(a, counted[0], span, options.context),
-    collectEvents(b, counted[1], span, options.context),
+  const collectors: Pair<EventCollector> = [
+    collectEvents(a, isIncluded[0], span, options.context),
+    collectEvents(b, isIncluded[1], span, options.context),
   ];
-  yield* scaleProgress(a.run(seen[0].observer, span.toUs), 0.8, 0.9);
-  yield* scaleProgress(b.run(seen[1].observer, span.toUs), 0.9, 1);
-  const first = firstDifference(sides, seen, options.context);
+  yield* scaleProgress(a.run(collectors[0].observer, span.toUs), 0.8, 0.9);
+  yield* scaleProgress(b.run(collectors[1].observer, span.toUs), 0.9, 1);
+  const first = firstDifference(sides, collectors, options.context);
   return { ...common, first: first && (yield* withFollowingEvents(first, sides, span.toUs)) };
 }
 
@@ -236,10 +236,10 @@ function* withFollowingEvents(
 ): Generator<number, FirstDifference> {
   const sequences: (readonly Observable[])[] = [];
   for (const i of [0, 1] as const) {
-    const found = [first.here[i], ...first.next[i]].filter((one) => one !== undefined);
-    const missing = 1 + FOLLOWING_SHOWN - found.length;
+    const events = [first.here[i], ...first.next[i]].filter((protocol) => protocol !== undefined);
+    const missing = 1 + FOLLOWING_SHOWN - events.length;
     sequences.push(
-      missing === 0 ? found : [...found, ...(yield* collectFollowing(sides[i], first.node, fromUs, missing))],
+      missing === 0 ? events : [...events, ...(yield* collectFollowing(sides[i], first.node, fromUs, missing))],
     );
   }
   const [a, b] = sequences;
@@ -254,14 +254,14 @@ function* collectFollowing(
   count: number,
 ): Generator<number, readonly Observable[]> {
   const node = side.names.indexOf(name);
-  const counted = side.names.map((other) => other === name);
-  const seen = collectEvents(side, counted, { fromUs, toUs: Number.POSITIVE_INFINITY }, 0, count);
+  const isIncluded = side.names.map((other) => other === name);
+  const collectors = collectEvents(side, isIncluded, { fromUs, toUs: Number.POSITIVE_INFINITY }, 0, count);
   yield* scaleProgress(
-    side.run(seen.observer, side.durationUs, () => seen.within[node].length === count),
+    side.run(collectors.observer, side.durationUs, () => collectors.within[node].length === count),
     1,
     1,
   );
-  return seen.within[node];
+  return collectors.within[node];
 }
 
 function scaleProgress<T>(steps: Generator<number, T>, from: number, to: number): Generator<number, T> {
@@ -269,9 +269,9 @@ function scaleProgress<T>(steps: Generator<number, T>, from: number, to: number)
 }
 
 function differingNodes([a, b]: Pair<ComparedRun>, [sumsOfA, sumsOfB]: Pair<WindowChecksums>): readonly string[] {
-  const places = new Map(b.names.map((name, node) => [name, node]));
+  const indices = new Map(b.names.map((name, node) => [name, node]));
   return a.names.filter((name, node) => {
-    const other = places.get(name);
+    const other = indices.get(name);
     return other !== undefined && sumsOfA.digest.nodeDigest(node) !== sumsOfB.digest.nodeDigest(other);
   });
 }
@@ -285,28 +285,28 @@ function firstDifferingWindow([{ digest: a }, { digest: b }]: Pair<WindowChecksu
 /** The first difference in the span, by time and then by the first run's node order. */
 function firstDifference(
   [a, b]: Pair<ComparedRun>,
-  seen: Pair<EventCollector>,
+  collectors: Pair<EventCollector>,
   context: number,
 ): FirstDifference | undefined {
-  const places = new Map(b.names.map((name, node) => [name, node]));
+  const indices = new Map(b.names.map((name, node) => [name, node]));
   let first: FirstDifference | undefined;
   a.names.forEach((name, node) => {
-    const other = places.get(name);
+    const other = indices.get(name);
     if (other === undefined) return;
-    const found = firstNodeDifference(name, [seen[0].within[node], seen[1].within[other]]);
-    if (found !== undefined && (first === undefined || found.atUs < first.atUs)) first = found;
+    const difference = firstNodeDifference(name, [collectors[0].within[node], collectors[1].within[other]]);
+    if (difference !== undefined && (first === undefined || difference.atUs < first.atUs)) first = difference;
   });
-  return first && { ...first, before: precedingEvents(a, seen[0], first, context) };
+  return first && { ...first, before: precedingEvents(a, collectors[0], first, context) };
 }
 
 function firstNodeDifference(node: string, [a, b]: Pair<readonly Observable[]>): FirstDifference | undefined {
   const shorter = Math.min(a.length, b.length);
-  let at = 0;
-  while (at < shorter && observablesEqual(a[at], b[at])) at++;
-  if (at === a.length && at === b.length) return undefined;
-  const atUs = Math.min(a[at]?.atUs ?? Number.POSITIVE_INFINITY, b[at]?.atUs ?? Number.POSITIVE_INFINITY);
-  const next = (events: readonly Observable[]) => events.slice(at + 1, at + 1 + FOLLOWING_SHOWN);
-  return { atUs, node, here: [a[at], b[at]], next: [next(a), next(b)], before: [] };
+  let index = 0;
+  while (index < shorter && observablesEqual(a[index], b[index])) index++;
+  if (index === a.length && index === b.length) return undefined;
+  const atUs = Math.min(a[index]?.atUs ?? Number.POSITIVE_INFINITY, b[index]?.atUs ?? Number.POSITIVE_INFINITY);
+  const next = (events: readonly Observable[]) => events.slice(index + 1, index + 1 + FOLLOWING_SHOWN);
+  return { atUs, node, here: [a[index], b[index]], next: [next(a), next(b)], before: [] };
 }
 
 /** The observables before a difference: all earlier ones, and the same node's at that instant. */
@@ -318,9 +318,9 @@ function precedingEvents(
 ): readonly Observable[] {
   const order = new Map(names.map((name, i) => [name, i]));
   const earlier = within.flatMap((events) => {
-    const end = events.findIndex((one) => one.atUs > atUs || one === here[0]);
-    const known = end < 0 ? events : events.slice(0, end);
-    return known.filter((one) => one.atUs < atUs || one.node === node);
+    const end = events.findIndex((protocol) => protocol.atUs > atUs || protocol === here[0]);
+    const prefix = end < 0 ? events : events.slice(0, end);
+    return prefix.filter((protocol) => protocol.atUs < atUs || protocol.node === node);
   });
   earlier.sort((x, y) => x.atUs - y.atUs || order.get(x.node)! - order.get(y.node)!);
   return context === 0 ? [] : [...before, ...earlier].slice(-context);

@@ -34,9 +34,9 @@ const SHOWN_NAMES = 10;
 
 /** The comparison as a JSON document. */
 export function diffDocument({ comparisons, ...diffed }: DiffResult, isSame: boolean): object {
-  const plain = (one: Observable | undefined) =>
+  const toJson = (one: Observable | undefined) =>
     one === undefined ? null : { ...observableDocument(one), words: formatObservable(one) };
-  const pairOf = (pair: Pair<readonly Observable[]>) => pair.map((course) => course.map(plain));
+  const pairOf = (pair: Pair<readonly Observable[]>) => pair.map((events) => events.map(toJson));
   return {
     same: isSame,
     version: VERSION,
@@ -46,7 +46,7 @@ export function diffDocument({ comparisons, ...diffed }: DiffResult, isSame: boo
       first:
         first === undefined
           ? null
-          : { ...first, here: first.here.map(plain), next: pairOf(first.next), before: first.before.map(plain) },
+          : { ...first, here: first.here.map(toJson), next: pairOf(first.next), before: first.before.map(toJson) },
     })),
   };
 }
@@ -122,8 +122,8 @@ function differenceLines({ atUs, node, here, next, before }: FirstDifference): r
       const one = here[i];
       return one === undefined ? `  ${mark}  ${node} has no further events` : line(mark, one);
     }),
-    ...next.flatMap((course, i) =>
-      course.length === 0 ? [] : [`Then ${node} in ${"AB"[i]}:`, ...course.map((one) => line(" ", one))],
+    ...next.flatMap((events, i) =>
+      events.length === 0 ? [] : [`Then ${node} in ${"AB"[i]}:`, ...events.map((one) => line(" ", one))],
     ),
   ];
 }

@@ -26,20 +26,20 @@ export function diffRuns({ runs, set, protocol, context, fromUs }: DiffOptions, 
   const check = (durationUs: number) => fromUs === undefined || checkInstant(fromUs, durationUs);
   const sides = [prepareRun(runs[0], set[0], onStage, check), prepareRun(runs[1], set[1], onStage, check)] as const;
   const names = sides.map(({ built }) => built.protocols.map(({ name }) => name));
-  const both = names[0].filter((name) => names[1].includes(name));
-  const chosen = protocol === undefined ? both : both.filter((name) => name === protocol);
-  if (chosen.length === 0) {
+  const common = names[0].filter((name) => names[1].includes(name));
+  const selected = protocol === undefined ? common : common.filter((name) => name === protocol);
+  if (selected.length === 0) {
     const lists = sides.map(({ path }, i) => `${path} has ${names[i].join(", ")}`).join("; ");
     const what = protocol === undefined ? "no protocol" : `no protocol ${protocol}`;
     throw new InputError(`The runs have ${what} in common: ${lists}.`);
   }
-  const comparisons = chosen.map((name, i) => {
+  const comparisons = selected.map((name, i) => {
     const pair = sides.map(({ built }) => new ComparedRun(built, built.protocols.find((one) => one.name === name)!));
     const steps = compareRuns(pair[0], pair[1], { context, fromUs });
-    return { protocol: name, ...runPart(steps, i, chosen.length, onStage) };
+    return { protocol: name, ...runPart(steps, i, selected.length, onStage) };
   });
   const only = ([0, 1] as const).map((i) =>
-    protocol === undefined ? names[i].filter((name) => !both.includes(name)) : [],
+    protocol === undefined ? names[i].filter((name) => !common.includes(name)) : [],
   ) as unknown as Pair<readonly string[]>;
   const drifts = sides.flatMap((side, i) => (set[i].length > 0 ? [] : findDrifts(side, comparisons, i)));
   const storedBy: Pair<string | null> = [storedVersion(sides[0].run) ?? null, storedVersion(sides[1].run) ?? null];

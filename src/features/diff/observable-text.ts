@@ -27,8 +27,9 @@ export function formatObservable(observable: Observable): string {
       return formatOutcome(observable);
     case "delivery": {
       const { origin, timestampMs, value, said, hops } = observable;
-      const told = said !== undefined ? quotedText(said) : value === null ? "no value" : `value ${withSign(value)}`;
-      return `receives ${origin}:${timestampMs} (${told}, ${hops} hops)`;
+      const valueText =
+        said !== undefined ? quotedText(said) : value === null ? "no value" : `value ${withSign(value)}`;
+      return `receives ${origin}:${timestampMs} (${valueText}, ${hops} hops)`;
     }
     case "frame on air":
       return formatFrame(observable);

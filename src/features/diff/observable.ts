@@ -25,7 +25,7 @@ export type Observable =
       readonly timestampMs: number;
       /** `null` if the message carries no value. */
       readonly value: number | null;
-      /** For texts and multi-quantity samples: the symbol's number and its text. */
+      /** For texts and multi-quantity samples: the symbol's number, and its text in `said`. */
       readonly number?: number;
       readonly said?: string;
       readonly hops: number;

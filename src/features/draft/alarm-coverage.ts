@@ -39,16 +39,16 @@ export function substituteAlarmNote({ extremes }: ScenarioDraft, alarm: ParsedAl
 
 /** The lower and upper limit; NaN if absent. */
 function ruleLimits({ above, below, outside }: FreeSettings = {}): readonly number[] {
-  return ((outside ?? [below, above]) as readonly unknown[]).map((said) => Number.parseFloat(String(said)));
+  return ((outside ?? [below, above]) as readonly unknown[]).map((limit) => Number.parseFloat(String(limit)));
 }
 
 const MAX_LISTED_NODES = 3;
 
 /** Warns of nodes whose readings are all in alarm: without an onset, detection cannot be measured. */
 export function constantAlarmWarning(rule: FreeSettings | undefined, ranges: readonly NodeRange[]): string | undefined {
-  const always = ranges.filter((range) => isAlwaysInAlarm(rule, range)).map(({ node }) => node);
-  if (always.length === 0) return undefined;
-  return `Warning: All readings of ${shortList(always, MAX_LISTED_NODES)} are an alarm, so there is no onset to detect. Per-node limits need a scenario: see resonance init.`;
+  const nodesInAlarm = ranges.filter((range) => isAlwaysInAlarm(rule, range)).map(({ node }) => node);
+  if (nodesInAlarm.length === 0) return undefined;
+  return `Warning: All readings of ${shortList(nodesInAlarm, MAX_LISTED_NODES)} are an alarm, so there is no onset to detect. Per-node limits need a scenario: see resonance init.`;
 }
 
 function isAlwaysInAlarm(rule: FreeSettings | undefined, { min, max }: NodeRange): boolean {

@@ -13,8 +13,8 @@ export interface ParsedAlarm {
   readonly unit: string | undefined;
 }
 
-export function parseAlarmOption(typed: string): ParsedAlarm | undefined {
-  const text = normalizeDecimalCommas(typed);
+export function parseAlarmOption(input: string): ParsedAlarm | undefined {
+  const text = normalizeDecimalCommas(input);
   const change = /^±?\s*(.+?)\s+(?:in|within)\s+(.+)$/iu.exec(text.trim());
   if (change !== null) {
     const [size, time] = [parseQuantity("sensor", change[1]!), parseQuantity("time", change[2]!)];
@@ -28,8 +28,8 @@ export function parseAlarmOption(typed: string): ParsedAlarm | undefined {
   const unit = high?.unit ?? low?.unit;
   if (high !== undefined && low !== undefined) {
     const fits = low.value < high.value && (low.unit ?? unit) === (high.unit ?? unit);
-    const written = (value: number) => (unit === undefined ? value : `${value} ${unit}`);
-    return fits ? { rule: { outside: [written(low.value), written(high.value)] }, unit } : undefined;
+    const withUnit = (value: number) => (unit === undefined ? value : `${value} ${unit}`);
+    return fits ? { rule: { outside: [withUnit(low.value), withUnit(high.value)] }, unit } : undefined;
   }
   const one = (high ?? low)!;
   return { rule: { [one.side]: one.unit === undefined ? one.value : `${one.value} ${one.unit}` }, unit };

@@ -15,7 +15,7 @@ import { findValueRange, suggestSettings, type ValueRange } from "./suggest-sett
 
 export interface DraftOptions {
   /** Whether these columns will each be read as a node afterwards, so that no note need suggest it. */
-  readonly readsAll?: (alike: readonly string[]) => boolean;
+  readonly readsAll?: (columns: readonly string[]) => boolean;
   readonly wishes?: LogHints | undefined;
   /** The unit of the readings. */
   readonly unit: string | undefined;
@@ -62,15 +62,15 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
     checkAlarmFits(options.alarm, { isOfTexts: true }, fileName);
     return { ...draftTextScenario(texts, path), isOfTexts: true, ranges: [], alike: [] };
   }
-  const settled = detectLog(content, fileName, options.wishes);
-  const { columns, format, rows, otherValues } = settled;
-  const { nodes, periodUs } = settled.recordings;
+  const detected = detectLog(content, fileName, options.wishes);
+  const { columns, format, rows, otherValues } = detected;
+  const { nodes, periodUs } = detected.recordings;
   // A single-sensor log is shared by all nodes, even if it names the sensor.
   const node = nodes.length > 1 ? columns.node : undefined;
   const lastUs = nodes.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1)!), 0);
-  const isOneColumn = options.readsAll?.(settled.alikeValues) !== true;
-  const summary = summarizeLog(isOneColumn ? settled : { ...settled, alikeValues: [] });
-  const facts: LogProperties = {
+  const isOneColumn = options.readsAll?.(detected.alikeValues) !== true;
+  const summary = summarizeLog(isOneColumn ? detected : { ...detected, alikeValues: [] });
+  const properties: LogProperties = {
     fileName,
     path,
     columns: { ...columns, node },
@@ -84,16 +84,16 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
     periodS: periodUs / US_PER_S,
   };
   const { alarm } = options;
-  const unit = options.unit ?? usableUnit(settled.unit) ?? alarm?.unit;
+  const unit = options.unit ?? usableUnit(detected.unit) ?? alarm?.unit;
   checkAlarmFits(alarm, { isOfTexts: false, unit }, fileName);
   const suggestion = suggestSettings(nodes.map(({ values }) => values));
-  const text = renderNumericScenario(facts, suggestion, { unit, alarm: alarm?.rule });
+  const text = renderNumericScenario(properties, suggestion, { unit, alarm: alarm?.rule });
   return {
     text,
     isOfTexts: false,
     unit,
     sentences: [formatLogSummary(summary), ...summary.warnings.map((warning) => `Note: ${warning}`)],
-    alike: settled.alikeValues,
+    alike: detected.alikeValues,
     ranges: (rows.nodeNames ?? []).map((node, at) => ({ node, ...findValueRange([nodes[at]!.values]) })),
     extremes: findValueRange([rows.values]),
   };

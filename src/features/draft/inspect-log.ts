@@ -53,18 +53,18 @@ export function inspectFile(file: string, hints: LogHints): Inspection<unknown> 
   return { summary, text: formatMeshSummary(summary), warnings: [] };
 }
 
-function inspectReadings(settled: DetectedLog): LogSummary {
-  const { fileName, rows, recordings } = settled;
+function inspectReadings(detected: DetectedLog): LogSummary {
+  const { fileName, rows, recordings } = detected;
   const gaps = findGaps(recordings, ABSENT_PERIODS * recordings.periodUs);
   const warnings = traceWarnings({ fileName, rows, recordings, gaps, listed: undefined, traces: [], noun: "reading" });
-  return summarizeLog(settled, warnings);
+  return summarizeLog(detected, warnings);
 }
 
 /** Formats the summary line, followed by the columns it is based on. */
 function formatLogInspection(log: LogSummary): string {
   const { time, timeForm, zone, unit, node, nodes, otherValues, first, last } = log;
   const kind = timeKind(log);
-  const at = (one: typeof first) =>
+  const formatReading = (one: typeof first) =>
     `${one.value} at ${formatLogTime(one.time, kind)}${one.node === null ? "" : ` (${one.node})`}`;
   const lines = [
     ["time", `${time} (${timeForm}${kind !== "instant" ? "" : `; ${zone === null ? "UTC" : zone.join(", ")}`})`],
@@ -79,8 +79,8 @@ function formatLogInspection(log: LogSummary): string {
         ? "not distinguished"
         : `${count(nodes.length)} by ${node ?? "column"}: ${nodes.slice(0, 8).join(", ")}${nodes.length > 8 ? " …" : ""}`,
     ],
-    ["first", at(first)],
-    ["last", at(last)],
+    ["first", formatReading(first)],
+    ["last", formatReading(last)],
   ];
   return `${formatLogSummary(log)}\n${lines.map(([name, text]) => `  ${name!.padEnd(8)} ${printable(text!)}\n`).join("")}`;
 }

@@ -50,22 +50,22 @@ export interface LogSummary {
   readonly warnings: readonly string[];
 }
 
-export function summarizeLog(settled: DetectedLog, warnings: readonly string[] = []): LogSummary {
-  const { columns, format, rows, recordings, unit, fileName } = settled;
-  const { first, last, min, max } = findBounds(settled);
+export function summarizeLog(detected: DetectedLog, warnings: readonly string[] = []): LogSummary {
+  const { columns, format, rows, recordings, unit, fileName } = detected;
+  const { first, last, min, max } = findBounds(detected);
   return {
     ...{ file: fileName, time: columns.timestamp, timeForm: format.time, value: columns.value, unit: unit ?? null },
     ...{ node: columns.node ?? null, zone: format.zone ?? null, metric: format.metric ?? null },
     ...{
-      otherValues: settled.otherValues,
-      alikeValues: settled.alikeValues,
+      otherValues: detected.otherValues,
+      alikeValues: detected.alikeValues,
       rows: rows.values.length,
       nodes: rows.nodeNames ?? [],
     },
     ...{ leftOut: rows.skipped.count, empty: rows.emptyCount, periodS: recordings.periodUs / 1e6 },
     ...{ spanS: (last.us - first.us) / 1e6, first: first.reading, last: last.reading, min, max },
     warnings: [
-      ...[...settled.notes, ...unreadColumnNotes(settled), ...silentNodeNotes(settled)].map(
+      ...[...detected.notes, ...unreadColumnNotes(detected), ...silentNodeNotes(detected)].map(
         (note) => `${capital(note)}.`,
       ),
       ...warnings,
@@ -143,22 +143,22 @@ export function formatValueColumns({ value, node, nodes }: Pick<LogSummary, "val
 export function formatLogSummary(log: LogSummary): string {
   const { file, rows, unit, node, nodes, first, last, min, max, leftOut, empty, spanS, periodS } = log;
   const kind = timeKind(log);
-  const of = (reading: LogReading) => {
+  const formatReading = (reading: LogReading) => {
     const whose = reading.node === null ? "" : ` (${reading.node})`;
     return `${reading.value}${whose} at ${formatLogTime(reading.time, kind)}`;
   };
-  const what = [log.metric, formatValueColumns(log), unit === null ? null : `in ${unit}`]
+  const quantityText = [log.metric, formatValueColumns(log), unit === null ? null : `in ${unit}`]
     .filter((word) => word !== null)
     .join(" ");
-  const who =
+  const nodesText =
     nodes.length === 0 ? "" : ` of ${formatCountWithNoun(nodes.length, "node")}${node === null ? "" : ` (${node})`}`;
-  const left =
+  const missingText =
     leftOut === 0
       ? ""
       : ` ${formatCountWithNoun(leftOut, "reading")} ${empty === leftOut ? "missing" : "missing or unreadable"}.`;
   const steps = `${duration(spanS)}, one every ${duration(periodS)}`;
   return printable(
-    `${file}: ${formatCountWithNoun(rows, "reading")} of ${what}${who} over ${steps}; first ${of(first)}, last ${of(last)}; from ${min} to ${max}.${left}`,
+    `${file}: ${formatCountWithNoun(rows, "reading")} of ${quantityText}${nodesText} over ${steps}; first ${formatReading(first)}, last ${formatReading(last)}; from ${min} to ${max}.${missingText}`,
   );
 }
 
@@ -177,6 +177,6 @@ export function describeSilentNodes(nodes: readonly NodeTimes[]): readonly strin
   const endUs = lasts.reduce((latest, { lastUs }) => Math.max(latest, lastUs), 0);
   const silent = lasts.filter(({ lastUs }) => endUs - lastUs > endUs * SILENT_SHARE);
   if (silent.length === 0) return [];
-  const each = silent.map(({ name, lastUs }) => `${name} (${formatRoundedDuration((endUs - lastUs) / 1e6)})`);
-  return [`No readings at the end of the log: ${shortList(each)}; what happened there is not known`];
+  const labels = silent.map(({ name, lastUs }) => `${name} (${formatRoundedDuration((endUs - lastUs) / 1e6)})`);
+  return [`No readings at the end of the log: ${shortList(labels)}; what happened there is not known`];
 }

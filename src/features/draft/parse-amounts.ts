@@ -44,8 +44,8 @@ const NUMBERS: { readonly [word: string]: string } = { two: "2", three: "3", fou
 export function parseBattery(text: string): string | undefined {
   const key = toMatchKey(text.toLowerCase().replace(/\b(?:two|three|four)\b/u, (word) => NUMBERS[word]!));
   const spelling = SPELLINGS.find(([one]) => one.test(key));
-  const meant = spelling === undefined ? key : toMatchKey(key.replace(...spelling));
-  const cell = Object.keys(cells).find((name) => toMatchKey(name) === meant);
+  const cellKey = spelling === undefined ? key : toMatchKey(key.replace(...spelling));
+  const cell = Object.keys(cells).find((name) => toMatchKey(name) === cellKey);
   if (cell !== undefined) return cell;
   const charge = parseQuantity("charge", normalizeDecimalCommas(text));
   return charge.ok && charge.value >= 0 ? normalizeDecimalCommas(text) : undefined;

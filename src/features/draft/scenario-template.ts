@@ -57,7 +57,7 @@ ${deploymentLines(log.isShared ? log.nodes : undefined)}
 
 ${sensorLines(log)}
 
-${alarm === undefined ? audienceLines(log, suggestion, value) : givenAudienceLines(log, suggestion, value, alarm)}
+${alarm === undefined ? audienceLines(log, suggestion, value) : userAudienceLines(log, suggestion, value, alarm)}
 
 # For Resonance: all readings of the log, and a tenth to spare on either side. Values outside it are indistinguishable.
 ${dimensions === undefined ? "" : `# This many dimensions resolve ${value(tolerance)} in this range; they make longer messages.\n`}encoder: { kind: level-hdc, range: [${value(range[0])}, ${value(range[1])}]${dimensions === undefined ? "" : `, dimensions: ${dimensions}`} }
@@ -116,13 +116,13 @@ const TOLERANCE_COMMENT =
   "Smaller differences than the tolerance count as none: it is one and a half usual steps between readings.";
 
 /** The `audience` section for a user-supplied alarm. */
-function givenAudienceLines(
+function userAudienceLines(
   { nodeNames, periodS }: LogProperties,
   { perNode, tolerance }: SuggestedSettings,
   value: (one: number) => string,
   alarm: FreeSettings,
 ): string {
-  const own = (perNode ?? []).map(
+  const nodeLines = (perNode ?? []).map(
     (limits, node) => `    - { node: ${formatYamlString(nodeNames[node]!)}, tolerance: ${value(limits.tolerance)} }`,
   );
   return [
@@ -132,7 +132,7 @@ function givenAudienceLines(
     `  tolerance: ${value(tolerance)}`,
     `  alarm: ${formatYamlFlow(alarm)} # as given`,
     `  grace: ${formatPeriodSetting(periodS)} # an alarm still counts when it arrives up to one reading after the event`,
-    ...(own.length === 0 ? [] : ["  perNode:", ...own]),
+    ...(nodeLines.length === 0 ? [] : ["  perNode:", ...nodeLines]),
   ].join("\n");
 }
 
@@ -167,20 +167,20 @@ function audienceLines(
     `  grace: ${formatPeriodSetting(periodS)} # an alarm still counts when it arrives up to one reading after the event`,
   ];
   if (perNode === undefined) return lines.join("\n");
-  const own = perNode.map(
+  const nodeLines = perNode.map(
     (limits, node) =>
       `    - { node: ${formatYamlString(nodeNames[node]!)}, tolerance: ${value(limits.tolerance)}, alarm: { above: ${value(limits.above)}, example: true } } # ${describeEvents(limits)}`,
   );
-  return [...lines, "  perNode: # the nodes' readings lie too far apart for one alarm", ...own].join("\n");
+  return [...lines, "  perNode: # the nodes' readings lie too far apart for one alarm", ...nodeLines].join("\n");
 }
 
 function describeEvents({ share, events, heard }: SuggestedLimits): string {
   if (events === 0) return "never reached: the log's readings differ by no more than noise";
   const percent = Number((100 * share).toPrecision(3));
-  const often = events === 1 ? "once" : `${count(events)} times`;
-  const ripples =
+  const timesText = events === 1 ? "once" : `${count(events)} times`;
+  const noiseText =
     heard === events ? "" : `, ${events === 1 ? "" : `${count(events - heard)} of them `}by no more than noise`;
-  return `${percent} % of the readings are at or below it; the log goes above it ${often}${ripples}`;
+  return `${percent} % of the readings are at or below it; the log goes above it ${timesText}${noiseText}`;
 }
 
 function sensorLines({ path, columns: { timestamp, value, node }, format, otherValues }: LogProperties): string {
@@ -233,8 +233,8 @@ const LETTER_GRAM_THRESHOLD = 0.7;
  * Renders the scenario for a text log, with notes on how the log was parsed.
  * @param path the log's path relative to the scenario's folder
  */
-export function draftTextScenario(settled: DetectedTextLog, path: string) {
-  const { fileName, columns, format, rows, recordings, notes, priority, eventValues } = settled;
+export function draftTextScenario(detected: DetectedTextLog, path: string) {
+  const { fileName, columns, format, rows, recordings, notes, priority, eventValues } = detected;
   const { nodes, periodUs } = recordings;
   const isShared = nodes.length === 1;
   const spanS = nodes.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1)!), 0) / 1e6;
@@ -251,7 +251,7 @@ sensor:
   file: ${formatYamlString(path)}
   timestamp: ${formatYamlString(columns.timestamp)}
   text: ${formatYamlString(columns.text)}
-${eventLine(settled)}
+${eventLine(detected)}
 ${isShared || columns.node === undefined ? "" : `  node: ${formatYamlString(columns.node)}\n`}  format: ${formatTableSettings(format)} # how the log is written: "resonance list text"
 
 audience: { who: sink, grace: ${formatPeriodSetting(periodUs / 1e6)} } # a message still counts when it arrives so long after its event
@@ -271,7 +271,7 @@ ${eventValues === undefined ? "" : "  mqtt-urgent: { kind: mqtt, only: urgent, p
   return {
     text,
     sentences: [
-      formatMessageSummary(inspectTextLog(settled)),
+      formatMessageSummary(inspectTextLog(detected)),
       ...(priority === undefined ? [] : [`${formatPriorityPrompt(priority)}.`]),
       ...notes.map((note) => `Note: ${note}.`),
     ],

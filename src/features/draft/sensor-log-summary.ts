@@ -27,11 +27,11 @@ export function summariseCsvSensor(
   const fileName = baseName(sensor.file);
   const { timestamp, value, node } = sensor;
   const columns = { timestamp, value, node };
-  const pieces = text.long?.(sensor.file) ?? [text(sensor.file)];
-  const format = sensor.format ?? defaultFormat(pieces, fileName, columns);
-  const rows = readRows(pieces, fileName, columns, format);
+  const chunks = text.long?.(sensor.file) ?? [text(sensor.file)];
+  const format = sensor.format ?? defaultFormat(chunks, fileName, columns);
+  const rows = readRows(chunks, fileName, columns, format);
   const recordings = toRecordings(rows, fileName, format);
-  const known = {
+  const detected = {
     fileName,
     columns,
     format,
@@ -42,7 +42,7 @@ export function summariseCsvSensor(
     alikeValues: [],
     notes: [],
   };
-  const summary = summarizeLog(known);
+  const summary = summarizeLog(detected);
   return { ...summary, minimum: summary.min, maximum: summary.max };
 }
 
@@ -56,7 +56,7 @@ export function summariseMessageSensor(
   const series = nodeNames.map((name) => built.series(name, 0, streamKey("", "sensor"), 0, durationUs));
   const value = new Float64Array(1);
   series[0]!.read(0, 1, value, new Uint8Array(1));
-  const about = series.map(({ count, subjects }) =>
+  const eventCounts = series.map(({ count, subjects }) =>
     subjects === undefined ? undefined : Array.from({ length: count }, (_, k) => subjects.at(k)).filter(Boolean).length,
   );
   return {
@@ -64,7 +64,7 @@ export function summariseMessageSensor(
     rows: series.reduce((sum, { count }) => sum + count, 0),
     nodes: nodeNames.length,
     texts: built.texts?.texts.length ?? null,
-    aboutEvents: about[0] === undefined ? null : about.reduce<number>((sum, one) => sum + one!, 0),
+    aboutEvents: eventCounts[0] === undefined ? null : eventCounts.reduce<number>((sum, one) => sum + one!, 0),
     first: formatSampleValue(built, value[0]!),
   };
 }

@@ -8,7 +8,7 @@ const MAX_SORTED_READINGS = 50_000;
  * number. Our choices.
  */
 const ALARM_QUANTILES = [0.995, 0.99, 0.98, 0.95, 0.9, 0.8, 0.7];
-const ENOUGH_EVENTS = 5;
+const MIN_EVENTS = 5;
 const MIN_DETECTED_SHARE = 0.9;
 const ROUNDING = 0.01;
 /** Nodes whose typical ranges do not overlap get separate alarms. */
@@ -59,9 +59,9 @@ export function suggestSettings(recordings: readonly Float64Array[]): SuggestedS
   const sorted = recordings.map((values) => sortedSample(values));
   const lows = sorted.map((values) => quantile(values, TYPICAL_QUANTILES[0]));
   const highs = sorted.map((values) => quantile(values, TYPICAL_QUANTILES[1]));
-  const isAlike = Math.max(...lows) <= Math.min(...highs);
-  const common = isAlike ? suggestLimits(recordings, mergeSorted(sorted)) : undefined;
-  const perNode = isAlike ? undefined : recordings.map((values, node) => suggestLimits([values], sorted[node]!));
+  const rangesOverlap = Math.max(...lows) <= Math.min(...highs);
+  const common = rangesOverlap ? suggestLimits(recordings, mergeSorted(sorted)) : undefined;
+  const perNode = rangesOverlap ? undefined : recordings.map((values, node) => suggestLimits([values], sorted[node]!));
   const tolerance = common?.tolerance ?? Math.min(...perNode!.map((limits) => limits.tolerance));
   const range = encoderRange(recordings, Math.max(tolerance, ...(perNode ?? []).map((limits) => limits.tolerance)));
   const width = range[1] - range[0];
@@ -76,15 +76,15 @@ export function suggestSettings(recordings: readonly Float64Array[]): SuggestedS
 
 /** @param sorted the readings of all recordings */
 function suggestLimits(recordings: readonly Float64Array[], sorted: Float64Array): SuggestedLimits {
-  const usual = quantile(sorted, TYPICAL_QUANTILES[1]) - quantile(sorted, TYPICAL_QUANTILES[0]);
+  const typicalRange = quantile(sorted, TYPICAL_QUANTILES[1]) - quantile(sorted, TYPICAL_QUANTILES[0]);
   const steps = mergeSorted(recordings.map(sortedSteps));
   const step = steps.length === 0 ? 0 : quantile(steps, 0.5);
   const highest = sorted[sorted.length - 1]!;
-  const moves = Math.max(TOLERANCE_STEPS * step, MIN_TOLERANCE_SHARE * usual);
+  const rawTolerance = Math.max(TOLERANCE_STEPS * step, MIN_TOLERANCE_SHARE * typicalRange);
   // Constant except for floating-point error: derive the tolerance from the magnitude.
-  const isConstant = moves <= Math.max(Math.abs(highest), 1) * 1e-12;
+  const isConstant = rawTolerance <= Math.max(Math.abs(highest), 1) * 1e-12;
   const tolerance = Number(
-    (isConstant ? Math.max(Math.abs(highest) * MIN_TOLERANCE_SHARE, 1e-6) : moves).toPrecision(2),
+    (isConstant ? Math.max(Math.abs(highest) * MIN_TOLERANCE_SHARE, 1e-6) : rawTolerance).toPrecision(2),
   );
   // Only noise: no limit within the range is meaningful.
   if (highest - sorted[0]! <= 2 * tolerance) {
@@ -93,8 +93,8 @@ function suggestLimits(recordings: readonly Float64Array[], sorted: Float64Array
   const { above, events, heard } = chooseCandidate(
     ALARM_QUANTILES.map((share) => {
       const limit = roundLimit(sorted, share);
-      const found = recordings.map((values) => countEventsAbove(values, limit, tolerance));
-      const sumOf = (name: "events" | "heard") => found.reduce((sum, one) => sum + one[name], 0);
+      const counts = recordings.map((values) => countEventsAbove(values, limit, tolerance));
+      const sumOf = (name: "events" | "heard") => counts.reduce((sum, one) => sum + one[name], 0);
       return { above: limit, events: sumOf("events"), heard: sumOf("heard") };
     }),
   );
@@ -104,11 +104,11 @@ function suggestLimits(recordings: readonly Float64Array[], sorted: Float64Array
 
 type Candidate = Pick<SuggestedLimits, "above" | "events" | "heard">;
 
-function chooseCandidate(tried: readonly Candidate[]): Candidate {
-  const clear = tried.filter(({ events, heard }) => heard > 0 && heard >= MIN_DETECTED_SHARE * events);
-  const candidates = clear.length > 0 ? clear : tried; // the whole log may be noisy
-  const most = candidates.reduce((a, b) => (b.heard > a.heard ? b : a));
-  return candidates.find(({ heard }) => heard >= ENOUGH_EVENTS) ?? most;
+function chooseCandidate(all: readonly Candidate[]): Candidate {
+  const reliable = all.filter(({ events, heard }) => heard > 0 && heard >= MIN_DETECTED_SHARE * events);
+  const candidates = reliable.length > 0 ? reliable : all; // the whole log may be noisy
+  const best = candidates.reduce((a, b) => (b.heard > a.heard ? b : a));
+  return candidates.find(({ heard }) => heard >= MIN_EVENTS) ?? best;
 }
 
 /** The shortest decimal at or slightly below the given quantile. */
@@ -127,17 +127,17 @@ function roundLimit(sorted: Float64Array, share: number): number {
 function countEventsAbove(values: Float64Array, limit: number, tolerance: number) {
   let [events, heard] = [0, 0];
   let lastReported = Number.NaN;
-  let [isAbove, isHeard] = [false, false];
+  let [isAbove, isDetected] = [false, false];
   for (const value of values) {
     if (value > limit && !isAbove) {
       events++;
-      isHeard = false;
+      isDetected = false;
     }
     isAbove = value > limit;
     if (Math.abs(value - lastReported) <= tolerance) continue;
-    if (isAbove && !isHeard && !(lastReported > limit)) {
+    if (isAbove && !isDetected && !(lastReported > limit)) {
       heard++;
-      isHeard = true;
+      isDetected = true;
     }
     lastReported = value;
   }
@@ -157,11 +157,11 @@ function sortedSteps(values: Float64Array): Float64Array {
 
 function encoderRange(recordings: readonly Float64Array[], tolerance: number): readonly [number, number] {
   const { min: low, max: high } = findValueRange(recordings);
-  const spare = Math.max((high - low) * RANGE_MARGIN, 2 * tolerance);
-  const step = 10 ** Math.floor(Math.log10(spare));
+  const margin = Math.max((high - low) * RANGE_MARGIN, 2 * tolerance);
+  const step = 10 ** Math.floor(Math.log10(margin));
   return [
-    trimFloatError(Math.floor((low - spare) / step) * step),
-    trimFloatError(Math.ceil((high + spare) / step) * step),
+    trimFloatError(Math.floor((low - margin) / step) * step),
+    trimFloatError(Math.ceil((high + margin) / step) * step),
   ];
 }
 

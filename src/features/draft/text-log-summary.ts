@@ -27,8 +27,18 @@ export interface TextLogInspection extends MessageLogSummary {
   readonly priority: PriorityColumn | null;
 }
 
-export function inspectTextLog(settled: DetectedTextLog): TextLogInspection {
-  const { fileName, columns, rows, recordings, different, first, aboutEvents, eventValues, priority } = settled;
+export function inspectTextLog(detected: DetectedTextLog): TextLogInspection {
+  const {
+    fileName,
+    columns,
+    rows,
+    recordings,
+    different,
+    first,
+    eventRowCount: aboutEvents,
+    eventValues,
+    priority,
+  } = detected;
   return {
     ...{ file: fileName, rows: rows.values.length, nodes: recordings.nodes.length, texts: different },
     ...{ aboutEvents: columns.event === undefined ? null : aboutEvents, first, columns },
@@ -65,8 +75,8 @@ export function formatPriorityPrompt({ column, values }: PriorityColumn): string
 
 /** Formats the summary as one sentence. */
 export function formatMessageSummary({ file, rows, nodes, texts, aboutEvents, first }: MessageLogSummary): string {
-  const who = nodes === 1 ? "" : ` of ${count(nodes)} nodes`;
-  const what = texts === null ? `rows${who}` : `messages${who} in ${count(texts)} different texts`;
+  const nodesText = nodes === 1 ? "" : ` of ${count(nodes)} nodes`;
+  const what = texts === null ? `rows${nodesText}` : `messages${nodesText} in ${count(texts)} different texts`;
   const about = aboutEvents === null ? "" : `, ${count(aboutEvents)} of them about events`;
   return `${file}: ${count(rows)} ${what}${about}; the first is ${quotedText(first)}.`;
 }

@@ -51,31 +51,31 @@ export function alignSpaces(
   const half = Math.ceil(pairs.length / 2);
   const anchors = uniqueTexts(pairs.slice(0, half));
   const testPairs = pairs.slice(half).filter(({ first, second }) => !anchors.has(first) && !anchors.has(second));
-  const possible = Math.floor(anchors.size / ANCHORS_PER_DIRECTION);
+  const maxDirections = Math.floor(anchors.size / ANCHORS_PER_DIRECTION);
   const dimensions = Math.min(from.dimensions, to.dimensions);
-  const directions = Math.min(dimensions, possible, MAX_DIRECTIONS);
+  const directions = Math.min(dimensions, maxDirections, MAX_DIRECTIONS);
   if (directions < Math.min(dimensions, MIN_DIRECTIONS) || testPairs.length === 0) return undefined;
   const texts = [...uniqueTexts(testPairs)];
-  const [own, others] = [from, to].map((space) =>
+  const [source, target] = [from, to].map((space) =>
     reduceDimensions(space, [...anchors], [...anchors, ...texts], directions),
   );
-  const alignment = fitAlignment([...anchors], own!, others!);
+  const alignment = fitAlignment([...anchors], source!, target!);
   if (alignment === undefined) return undefined;
-  const read = new Map(texts.map((text) => [text, applyAlignment(alignment, own!.get(text)!)]));
+  const aligned = new Map(texts.map((text) => [text, applyAlignment(alignment, source!.get(text)!)]));
   const scores = testPairs.map(({ score }) => score);
   const similarities = (vectors: Vectors) =>
-    testPairs.map(({ first, second }) => 1 - embeddingDistance(vectors.get(first)!, others!.get(second)!));
-  const found = correlation(scores, similarities(read));
+    testPairs.map(({ first, second }) => 1 - embeddingDistance(vectors.get(first)!, target!.get(second)!));
+  const r = correlation(scores, similarities(aligned));
   return {
     from: from.name,
     to: to.name,
     anchors: anchors.size,
-    residual: alignmentResidual(alignment, toPointSet(texts, own!), toPointSet(texts, others!)),
+    residual: alignmentResidual(alignment, toPointSet(texts, source!), toPointSet(texts, target!)),
     pairs: testPairs.length,
-    correlation: found,
-    correlationInterval: correlationInterval(found, testPairs.length),
-    correlationWithin: correlation(scores, similarities(others!)),
-    recognised: texts.filter((text) => nearest(read.get(text)!, texts, others!) === text).length / texts.length,
+    correlation: r,
+    correlationInterval: correlationInterval(r, testPairs.length),
+    correlationWithin: correlation(scores, similarities(target!)),
+    recognised: texts.filter((text) => nearest(aligned.get(text)!, texts, target!) === text).length / texts.length,
     texts: texts.length,
   };
 }
@@ -129,10 +129,10 @@ export function toUnitVector(vector: Float32Array): Float64Array {
 
 /** The test text with the nearest vector. */
 function nearest(vector: Float64Array, texts: readonly string[], vectors: Vectors): string | undefined {
-  let [best, least] = [undefined as string | undefined, Number.POSITIVE_INFINITY];
+  let [best, minDistance] = [undefined as string | undefined, Number.POSITIVE_INFINITY];
   for (const text of texts) {
     const distance = embeddingDistance(vector, vectors.get(text)!);
-    if (distance < least) [best, least] = [text, distance];
+    if (distance < minDistance) [best, minDistance] = [text, distance];
   }
   return best;
 }

@@ -119,7 +119,7 @@ export async function buildEncoderReportFiles(result: EncodersResult): Promise<{
 <section class="picture-part" aria-label="${chart.title}">${dataFigure(picture, { file: DATA_FILE, table, leftOut: [] })}</section>
 ${answerDetailsHtml(answer)}
 ${glossarySection()}`,
-    drawings: buildClientChartData([], [picture]),
+    chartData: buildClientChartData([], [picture]),
   });
   return { [`data/${DATA_FILE}`]: formatCsv(table), [`charts/${chart.id}.svg`]: picture.svg, "report.html": page };
 }

@@ -30,7 +30,7 @@ export interface EncoderResult {
   readonly bytes: number;
   /** Mean operations per text; a multiply-accumulate counts as two. */
   readonly operations: number;
-  /** Pearson's correlation of vector similarity and score. */
+  /** Pearson's correlation of vector similarity and score. `wanted` is the operating point at the target miss rate. */
   readonly correlation: number;
   readonly correlationInterval: Interval;
   readonly curve: readonly OperatingPoint[];

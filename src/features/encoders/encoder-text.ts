@@ -65,9 +65,9 @@ export function encodersAnswer({ encoders, mayMiss, pairs, alignments, observers
 }
 
 /** States how many rows are statistically tied with the best. */
-function describeTies(alike: number, others: number): string {
-  if (alike === others) return "On these pairs, the intervals of all encoders and vector formats overlap.";
-  return `Of the ${count(others)} other rows of the table, ${count(alike)} may be as good.`;
+function describeTies(tieCount: number, others: number): string {
+  if (tieCount === others) return "On these pairs, the intervals of all encoders and vector formats overlap.";
+  return `Of the ${count(others)} other rows of the table, ${count(tieCount)} may be as good.`;
 }
 
 /** Fewest repeats sent first, then fewest bytes and operations. */
@@ -77,16 +77,16 @@ function byRank(a: EncoderResult, b: EncoderResult): number {
 }
 
 function publishedSentence(encoders: readonly EncoderResult[]): readonly string[] {
-  const found = encoders.flatMap(({ encoder, curve }) => {
+  const clauses = encoders.flatMap(({ encoder, curve }) => {
     const at = curve.find(({ threshold }) => threshold === PUBLISHED_THRESHOLD);
     if (at === undefined) return [];
     return [
       `${encoder} misses ${wholePercent(at.changesMissed)} of the changes and sends ${wholePercent(at.repeatsSent)} of the repeats`,
     ];
   });
-  return found.length === 0
+  return clauses.length === 0
     ? []
-    : [`At θ = ${PUBLISHED_THRESHOLD}, which the protocol publishes for sentences, ${found.join("; ")}.`];
+    : [`At θ = ${PUBLISHED_THRESHOLD}, which the protocol publishes for sentences, ${clauses.join("; ")}.`];
 }
 
 /** Alignment is poor below this fraction of the within-encoder correlation. Our choice. */

@@ -19,9 +19,9 @@ interface ClassDistances {
 
 /** Splits the distances (one per pair) by the pairs' class. */
 export function splitDistances(pairs: readonly TextPair[], distances: readonly number[]): ClassDistances {
-  const of = (isPart: (pair: TextPair) => boolean) =>
+  const select = (isPart: (pair: TextPair) => boolean) =>
     distances.filter((_, i) => isPart(pairs[i]!)).toSorted((a, b) => a - b);
-  return { different: of(hasDifferentMeaning), same: of(hasSameMeaning) };
+  return { different: select(hasDifferentMeaning), same: select(hasSameMeaning) };
 }
 
 /** Returns missed changes against sent repeats for each threshold. */
@@ -54,14 +54,14 @@ function thresholdFor(mayMiss: number, { different }: ClassDistances): number {
  */
 function repeatsSentInterval(sent: number, mayMiss: number, classes: ClassDistances): Interval {
   const atThreshold = proportionInterval(sent, classes.same.length);
-  const ofChanges = classes.different.length;
-  const missed = wilsonInterval([{ hits: mayMiss * ofChanges, of: ofChanges }])!;
-  const [most, least] = [missed.low, missed.high].map(
+  const changeCount = classes.different.length;
+  const missed = wilsonInterval([{ hits: mayMiss * changeCount, of: changeCount }])!;
+  const [max, min] = [missed.low, missed.high].map(
     (share) => operatingPointAt(thresholdFor(share, classes), classes).repeatsSent,
   );
   return {
-    low: Math.max(0, sent - rootSumSquare(sent - atThreshold.low, sent - least!)),
-    high: Math.min(1, sent + rootSumSquare(atThreshold.high - sent, most! - sent)),
+    low: Math.max(0, sent - rootSumSquare(sent - atThreshold.low, sent - min!)),
+    high: Math.min(1, sent + rootSumSquare(atThreshold.high - sent, max! - sent)),
   };
 }
 
@@ -78,29 +78,27 @@ function operatingPointAt(threshold: number, { different, same }: ClassDistances
   };
 }
 
-function proportionInterval(share: number, of: number): Interval {
-  return wilsonInterval([{ hits: Math.round(share * of), of }])!;
+function proportionInterval(share: number, total: number): Interval {
+  return wilsonInterval([{ hits: Math.round(share * total), of: total }])!;
 }
 
 /** Pearson's correlation; 0 if either series is constant. */
 export function correlation(a: readonly number[], b: readonly number[]): number {
   const [meanA, meanB] = [meanOf(a), meanOf(b)];
-  let [both, squareA, squareB] = [0, 0, 0];
+  let [crossSum, squareA, squareB] = [0, 0, 0];
   for (const [i, value] of a.entries()) {
-    both += (value - meanA) * (b[i]! - meanB);
+    crossSum += (value - meanA) * (b[i]! - meanB);
     squareA += (value - meanA) * (value - meanA);
     squareB += (b[i]! - meanB) * (b[i]! - meanB);
   }
-  return squareA === 0 || squareB === 0 ? 0 : both / Math.sqrt(squareA * squareB);
+  return squareA === 0 || squareB === 0 ? 0 : crossSum / Math.sqrt(squareA * squareB);
 }
 
 /** 95 % confidence interval of a correlation, by R. Fisher's transformation (Metron 1, 1921). */
-export function correlationInterval(found: number, pairs: number): Interval {
+export function correlationInterval(r: number, pairs: number): Interval {
   if (pairs <= 3) return { low: -1, high: 1 };
   const radius = Z / Math.sqrt(pairs - 3);
-  const centre = ln((1 + found) / (1 - found)) / 2;
-  const back = (z: number) => 1 - 2 / (exp(2 * z) + 1);
-  return Math.abs(found) >= 1
-    ? { low: found, high: found }
-    : { low: back(centre - radius), high: back(centre + radius) };
+  const centre = ln((1 + r) / (1 - r)) / 2;
+  const tanh = (z: number) => 1 - 2 / (exp(2 * z) + 1);
+  return Math.abs(r) >= 1 ? { low: r, high: r } : { low: tanh(centre - radius), high: tanh(centre + radius) };
 }

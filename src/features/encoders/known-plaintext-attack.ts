@@ -59,25 +59,27 @@ export function measureRotationLeakage(
   const key = streamKey("observer", "encoder");
   const rotation = randomRotation(deriveKey(key, "rotation"), dimensions);
   const texts = shuffleByKey([...vectors.keys()], deriveKey(key, "known"));
-  const own = texts.map((text) => toUnitVector(vectors.get(text)!));
+  const originals = texts.map((text) => toUnitVector(vectors.get(text)!));
   const noiseKey = deriveKey(key, "noise");
-  const noise = own.map((_, i) =>
+  const noise = originals.map((_, i) =>
     normals(noiseKey, i * dimensions, dimensions).map((one) => one / Math.sqrt(dimensions)),
   );
-  const rotatedVectors = own.map((vector) => rotateVector(vector, rotation));
-  return OBFUSCATIONS.map((disguise) => {
-    const seen = rotatedVectors.map((vector, i) => disguise.apply(vector, noise[i]!));
-    const bySeen = new Map(texts.map((text, i) => [text, seen[i]!]));
+  const rotatedVectors = originals.map((vector) => rotateVector(vector, rotation));
+  return OBFUSCATIONS.map((obfuscation) => {
+    const observed = rotatedVectors.map((vector, i) => obfuscation.apply(vector, noise[i]!));
+    const observedByText = new Map(texts.map((text, i) => [text, observed[i]!]));
     return {
       encoder: name,
-      travels: disguise.name,
+      travels: obfuscation.name,
       named: KNOWN_TEXT_COUNTS.filter((known) => 2 * known <= texts.length).map((known) => ({
         known,
-        ...identifyTexts(own, seen, known, disguise),
+        ...identifyTexts(originals, observed, known, obfuscation),
       })),
       correlation: correlation(
         pairs.map(({ score }) => score),
-        pairs.map(({ first, second }) => 1 - embeddingDistance(bySeen.get(first)!, bySeen.get(second)!)),
+        pairs.map(
+          ({ first, second }) => 1 - embeddingDistance(observedByText.get(first)!, observedByText.get(second)!),
+        ),
       ),
     };
   });
@@ -85,28 +87,28 @@ export function measureRotationLeakage(
 
 /** Identifies each remaining text by its similarity profile against the first `known` texts. */
 function identifyTexts(
-  own: readonly Vector[],
-  seen: readonly Vector[],
+  originals: readonly Vector[],
+  observed: readonly Vector[],
   known: number,
   { expectedCosine: cosineOf }: Obfuscation,
 ) {
   const profilesOf = (vectors: readonly Vector[]) =>
     vectors.slice(known).map((one) => vectors.slice(0, known).map((other) => 1 - embeddingDistance(one, other)));
-  const expected = profilesOf(own).map((profile) => profile.map(cosineOf));
-  const found = profilesOf(seen);
-  const named = found.filter((profile, i) => nearest(profile, expected) === i).length;
+  const expected = profilesOf(originals).map((profile) => profile.map(cosineOf));
+  const profiles = profilesOf(observed);
+  const identified = profiles.filter((profile, i) => nearest(profile, expected) === i).length;
   return {
-    share: named / found.length,
-    interval: wilsonInterval([{ hits: named, of: found.length }])!,
-    texts: found.length,
+    share: identified / profiles.length,
+    interval: wilsonInterval([{ hits: identified, of: profiles.length }])!,
+    texts: profiles.length,
   };
 }
 
 function nearest(profile: readonly number[], all: readonly (readonly number[])[]): number {
-  let [best, least] = [-1, Number.POSITIVE_INFINITY];
+  let [best, minSquare] = [-1, Number.POSITIVE_INFINITY];
   all.forEach((other, i) => {
-    const square = other.reduce((sum, likeness, k) => sum + (likeness - profile[k]!) ** 2, 0);
-    if (square < least) [best, least] = [i, square];
+    const square = other.reduce((sum, similarity, k) => sum + (similarity - profile[k]!) ** 2, 0);
+    if (square < minSquare) [best, minSquare] = [i, square];
   });
   return best;
 }

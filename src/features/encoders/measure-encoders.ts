@@ -44,8 +44,8 @@ export async function measureEncoders(
     const space = await buildEmbeddingSpace(encoder, texts);
     const operations = texts.reduce((sum, text) => sum + encoder.workOf(text).operations, 0) / texts.length;
     const { backend } = encoder;
-    for (const form of VECTOR_FORMATS)
-      results.push({ ...evaluateEncoder(space, form, { pairs, mayMiss, operations }), ...(backend && { backend }) });
+    for (const format of VECTOR_FORMATS)
+      results.push({ ...evaluateEncoder(space, format, { pairs, mayMiss, operations }), ...(backend && { backend }) });
     spaces.push(space);
   }
   return {
@@ -78,28 +78,28 @@ interface EvaluationInput extends Pick<EncoderBenchmarkOptions, "pairs" | "mayMi
 
 function evaluateEncoder(
   { name, dimensions, vectors }: EmbeddingSpace,
-  form: VectorFormat,
+  format: VectorFormat,
   input: EvaluationInput,
 ): EncoderResult {
   const { pairs, mayMiss, operations } = input;
-  const received = new Map([...vectors].map(([text, vector]) => [text, applyVectorFormat(vector, form)]));
+  const received = new Map([...vectors].map(([text, vector]) => [text, applyVectorFormat(vector, format)]));
   const distances = pairs.map(({ first, second }) => embeddingDistance(received.get(first)!, received.get(second)!));
-  const parted = splitDistances(pairs, distances);
-  const found = correlation(
+  const classes = splitDistances(pairs, distances);
+  const r = correlation(
     pairs.map(({ score }) => score),
     distances.map((distance) => 1 - distance),
   );
   return {
-    name: `${name}, ${form.name}`,
+    name: `${name}, ${format.name}`,
     encoder: name,
-    packing: form.name,
+    packing: format.name,
     dimensions,
-    bytes: vectorByteLength(form, dimensions),
+    bytes: vectorByteLength(format, dimensions),
     operations: Math.round(operations),
-    correlation: found,
-    correlationInterval: correlationInterval(found, pairs.length),
-    curve: errorTradeoffCurve(parted),
-    wanted: findTargetOperatingPoint(mayMiss, parted),
+    correlation: r,
+    correlationInterval: correlationInterval(r, pairs.length),
+    curve: errorTradeoffCurve(classes),
+    wanted: findTargetOperatingPoint(mayMiss, classes),
   };
 }
 

@@ -42,13 +42,13 @@ export function readPairs(path: string): PairsFile {
   const text = openLog(path, "a table of pairs");
   const head = text.slice(0, HEAD_CHARS).replace(/^\uFEFF/, "");
   rejectUnsupportedFormat(head, fileName);
-  const { separator, places, headLine } = findColumns(head, fileName);
+  const { separator, indices, headLine } = findColumns(head, fileName);
   const pairs: TextPair[] = [];
   let unscored = 0;
-  forEachRecord(text.pieces(), separator, fileName, (written, line) => {
-    const cells = written.map((cell) => cell.trim());
+  forEachRecord(text.pieces(), separator, fileName, (raw, line) => {
+    const cells = raw.map((cell) => cell.trim());
     if (line <= headLine || cells.every((cell) => cell === "")) return true;
-    const pair = parsePair(cells, places, `line ${line} of ${fileName}`);
+    const pair = parsePair(cells, indices, `line ${line} of ${fileName}`);
     if (pair === undefined) unscored++;
     else pairs.push(pair);
     if (pairs.length > MAX_PAIRS) throw tooManyPairsError(fileName);
@@ -61,7 +61,7 @@ export function readPairs(path: string): PairsFile {
 
 interface Columns {
   readonly separator: Separator;
-  readonly places: { readonly [role in Role]: number };
+  readonly indices: { readonly [role in Role]: number };
   readonly headLine: number;
 }
 
@@ -73,8 +73,8 @@ function findColumns(head: string, fileName: string): Columns {
       const names = (splitCells(line, separator) ?? []).map((name) => name.trim().toLowerCase());
       const indexOfRole = (role: Role) =>
         names.findIndex((name) => (COLUMN_NAMES[role] as readonly string[]).includes(name));
-      const places = { first: indexOfRole("first"), second: indexOfRole("second"), score: indexOfRole("score") };
-      if (Object.values(places).every((place) => place >= 0)) return { separator, places, headLine: at + 1 };
+      const indices = { first: indexOfRole("first"), second: indexOfRole("second"), score: indexOfRole("score") };
+      if (Object.values(indices).every((index) => index >= 0)) return { separator, indices, headLine: at + 1 };
     }
   throw new LogError({
     path: "file",
@@ -87,21 +87,21 @@ function findColumns(head: string, fileName: string): Columns {
 }
 
 /** @returns `undefined` if the pair has no score */
-function parsePair(cells: readonly string[], places: Columns["places"], where: string): TextPair | undefined {
-  const written = cells[places.score] ?? "";
-  const [first, second] = [cells[places.first], cells[places.second]];
+function parsePair(cells: readonly string[], indices: Columns["indices"], where: string): TextPair | undefined {
+  const raw = cells[indices.score] ?? "";
+  const [first, second] = [cells[indices.first], cells[indices.second]];
   if (!first || !second)
     throw new LogError({
       path: "file",
       cause: `A text is missing on ${where}`,
       cure: "Give two texts and a score a line",
     });
-  if (isGap(written)) return undefined;
-  const score = parseDecimal(written, true);
+  if (isGap(raw)) return undefined;
+  const score = parseDecimal(raw, true);
   if (!(score >= 0 && score <= SCORE_MAX))
     throw new LogError({
       path: "file",
-      cause: `The score on ${where} is ${quotedCells([written])}`,
+      cause: `The score on ${where} is ${quotedCells([raw])}`,
       cure: `Give scores from 0 (nothing in common) to ${SCORE_MAX} (the same meaning)`,
     });
   return { first, second, score };

@@ -9,9 +9,9 @@ export interface TextPair {
 /** The scale of the STS Benchmark (D. Cer et al., SemEval-2017 Task 1). */
 export const SCORE_MAX = 5;
 /** From this score on, only unimportant details differ. */
-const SAME_FROM = 4;
+const MIN_SAME_SCORE = 4;
 /** Up to this score, at most some details are shared. */
-const DIFFERENT_TO = 2;
+const MAX_DIFFERENT_SCORE = 2;
 
-export const hasSameMeaning = ({ score }: TextPair): boolean => score >= SAME_FROM;
-export const hasDifferentMeaning = ({ score }: TextPair): boolean => score <= DIFFERENT_TO;
+export const hasSameMeaning = ({ score }: TextPair): boolean => score >= MIN_SAME_SCORE;
+export const hasDifferentMeaning = ({ score }: TextPair): boolean => score <= MAX_DIFFERENT_SCORE;

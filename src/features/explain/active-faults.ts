@@ -9,11 +9,11 @@ export function findLinkFault(
   to: number,
   atUs: number,
 ): FrameLossFault | undefined {
-  const there = faultsOfKind(faults, "loss").filter((one) => one.atUs <= atUs && atUs < one.untilUs);
-  const striking = there.filter(
+  const active = faultsOfKind(faults, "loss").filter((one) => one.atUs <= atUs && atUs < one.untilUs);
+  const matching = active.filter(
     (one) => (one.isInwards && affectsLink(one, to, from)) || (one.isOutwards && affectsLink(one, from, to)),
   );
-  return striking.sort((a, b) => b.share - a.share)[0];
+  return matching.sort((a, b) => b.share - a.share)[0];
 }
 
 function affectsLink({ nodes, others }: FrameLossFault, node: number, other: number): boolean {
@@ -23,7 +23,7 @@ function affectsLink({ nodes, others }: FrameLossFault, node: number, other: num
 
 /** Whether a fault delays the frames arriving at a node. */
 export function hasDelayFault(faults: readonly WorldFault[] | undefined, node: number, atUs: number): boolean {
-  return faultsOfKind(faults, "arrivals").some((one) => one.lateUs > 0 && isActiveAt(one, node, atUs));
+  return faultsOfKind(faults, "arrivals").some((one) => one.delayUs > 0 && isActiveAt(one, node, atUs));
 }
 
 /** Whether a node has a wrong clock, receives corrupted messages, or transmits continuously. */
@@ -46,10 +46,10 @@ export function describeSensorFaults(
   { node, fromUs, untilUs }: { readonly node: number; readonly fromUs: number; readonly untilUs: number },
   when: TimePhrases,
 ): readonly string[] {
-  const there = faultsOfKind(faults, "sensor").filter(
+  const active = faultsOfKind(faults, "sensor").filter(
     (one) => one.nodes.includes(node) && one.atUs < untilUs && one.untilUs > fromUs,
   );
-  return there.map(({ atUs, isStuck }) => {
+  return active.map(({ atUs, isStuck }) => {
     const what = isStuck ? "was stuck" : "was faulty";
     return `Its sensor ${what} ${when.from(atUs)}: a fault.`;
   });

@@ -27,7 +27,7 @@ const MIN_DELAY_US = 1e6;
 const MIN_DELAY_SHARE = 0.1;
 
 /** An alarm's explanation, sentence by sentence. */
-export interface Story extends Pick<Alarm, "node" | "beginUs"> {
+export interface AlarmExplanation extends Pick<Alarm, "node" | "beginUs"> {
   readonly sentences: readonly string[];
 }
 
@@ -44,15 +44,15 @@ interface AlarmContext {
  * Explains an alarm in chronological order.
  * @param untilUs how far the run has progressed
  */
-export function explainAlarm(recorder: RunRecorder, world: World, alarm: Alarm, untilUs: number): Story {
+export function explainAlarm(recorder: RunRecorder, world: World, alarm: Alarm, untilUs: number): AlarmExplanation {
   const { grace } = recorder.built.audience.rules;
   const decidedUs = Math.min(
     untilUs,
     alarm.heardUs < Number.POSITIVE_INFINITY ? alarm.heardUs + 1 : alarm.endUs + grace,
   );
-  const context = { recorder, world, alarm, untilUs: decidedUs, when: recorder.when.near(alarm.beginUs) };
+  const context = { recorder, world, alarm, untilUs: decidedUs, when: recorder.timePhrases.near(alarm.beginUs) };
   const sentences = [
-    headline(recorder.names[alarm.node]!, alarm, recorder.when),
+    headline(recorder.names[alarm.node]!, alarm, recorder.timePhrases),
     ...describeOutages(context),
     ...describeMessages(context),
     ...describeEstimate(context),
@@ -69,18 +69,18 @@ export function headline(name: string, { beginUs, endUs, heardUs }: Alarm, when:
 
 /** Outages and sensor faults of the node and the subscribers during the alarm. */
 function describeOutages({ recorder, world, alarm, untilUs, when }: AlarmContext): readonly string[] {
-  const concerned = [alarm.node, ...recorder.listeners];
-  const wrong = { node: alarm.node, fromUs: alarm.beginUs, untilUs };
-  const downs = concerned.flatMap((node) =>
+  const nodes = [alarm.node, ...recorder.sinks];
+  const scope = { node: alarm.node, fromUs: alarm.beginUs, untilUs };
+  const outages = nodes.flatMap((node) =>
     findOutages(world, node)
       .filter((down) => overlaps(down, alarm.beginUs, untilUs))
       .map((down) => describeOutage(recorder.names[node]!, down, untilUs, when)),
   );
-  const sensors = describeSensorFaults(world.spec.faults, wrong, when);
+  const sensors = describeSensorFaults(world.spec.faults, scope, when);
   const [reported, truth] = sensors.length === 0 ? [] : recorder.readingsOf(alarm);
-  if (reported === undefined || reported === truth) return [...downs, ...sensors];
+  if (reported === undefined || reported === truth) return [...outages, ...sensors];
   return [
-    ...downs,
+    ...outages,
     ...sensors,
     `It reported ${formatReading(reported, recorder.built)} where ${formatReading(truth!, recorder.built)} was the true value.`,
   ];
@@ -88,20 +88,20 @@ function describeOutages({ recorder, world, alarm, untilUs, when }: AlarmContext
 
 function describeMessages(context: AlarmContext): readonly string[] {
   const { recorder, alarm, untilUs, when } = context;
-  const { trace, listeners } = recorder;
+  const { trace, sinks: listeners } = recorder;
   if (trace.stoppedUs !== undefined && trace.stoppedUs <= alarm.beginUs)
     return ["Its messages are not known: the trace was already full."];
-  const followed = { node: alarm.node, fromUs: alarm.beginUs, untilUs, listeners };
-  const journeys = traceJourneys(trace, followed).filter((one) => carriesAlarmReading(one, context));
+  const query = { node: alarm.node, fromUs: alarm.beginUs, untilUs, listeners };
+  const journeys = traceJourneys(trace, query).filter((one) => carriesAlarmReading(one, context));
   if (journeys.length === 0) return [describeSuppression(context)];
   const arrivals = journeys.filter((one) => firstArrival(one, listeners) !== undefined);
   const lost = journeys.filter((one) => !arrivals.includes(one));
   const lossContext = messageContext(context);
-  const fates = Map.groupBy(
+  const byOutcome = Map.groupBy(
     lost.map((one) => ({ one, ...explainDeliveryFailure(one, lossContext) })),
     ({ groupKey }) => groupKey,
   );
-  const sentences = Array.from(fates.values(), ([first, ...others]) => {
+  const sentences = Array.from(byOutcome.values(), ([first, ...others]) => {
     const also =
       others.length === 0
         ? ""
@@ -111,30 +111,31 @@ function describeMessages(context: AlarmContext): readonly string[] {
           )}.`;
     return `Its message sent ${when.at(first!.one.publishedUs)} ${first!.words}.${also}`;
   });
-  const left = sentences.length - MAX_MESSAGE_OUTCOMES;
-  const shown = left > 0 ? [...sentences.slice(0, MAX_MESSAGE_OUTCOMES), `${left} more ended otherwise.`] : sentences;
-  const cut = trace.stoppedUs !== undefined && trace.stoppedUs < untilUs;
+  const hiddenCount = sentences.length - MAX_MESSAGE_OUTCOMES;
+  const shown =
+    hiddenCount > 0 ? [...sentences.slice(0, MAX_MESSAGE_OUTCOMES), `${hiddenCount} more ended otherwise.`] : sentences;
+  const isTruncated = trace.stoppedUs !== undefined && trace.stoppedUs < untilUs;
   return [
     ...describeLateSending(context, journeys),
     ...shown,
     ...arrivals.slice(-1).map((one) => describeArrival(context, one)),
-    ...(cut ? [`What happened after ${when.text(trace.stoppedUs!)} is not known: the trace was full.`] : []),
+    ...(isTruncated ? [`What happened after ${when.text(trace.stoppedUs!)} is not known: the trace was full.`] : []),
   ];
 }
 
 function messageContext(context: AlarmContext): LossContext {
   const { recorder, world, untilUs } = context;
-  const { trace, names, listeners } = recorder;
+  const { trace, names, sinks: listeners } = recorder;
   const hasForgotten = (listener: number, atUs: number) => {
     const restartedUs = lastColdRestartUs(world, listener, atUs);
     if (restartedUs === undefined || recorder.built.audience.rules.bySubject === true) return false;
-    const { beliefs } = sinkView(context);
+    const { estimates: beliefs } = sinkView(context);
     const last = lastBefore(beliefs, atUs);
     return last < 0 || beliefs.atUs(last) < restartedUs;
   };
   const { faults, nodes } = world.spec;
   const bootUs = (node: number) => nodes[node]!.bootUs;
-  return { trace, names, listeners, medium: world.medium, faults, untilUs, hasForgotten, bootUs };
+  return { trace, names, listeners, medium: world.medium, faults, untilUs, hasLostState: hasForgotten, bootUs };
 }
 
 /** The subscribers' updates and estimates of the alarm's node. */
@@ -173,8 +174,8 @@ function suppressionReason(context: AlarmContext, untilUs: number): string {
   const { node, beginUs } = alarm;
   const dropped = countDroppedReadings(recorder.trace, node, beginUs, untilUs);
   if (dropped !== undefined) {
-    const trouble = explainStall(node, beginUs, { ...messageContext(context), untilUs });
-    return `: ${dropped.why} ${formatTimes(dropped.count)}${trouble === undefined ? "" : `, since ${trouble}`}`;
+    const stall = explainStall(node, beginUs, { ...messageContext(context), untilUs });
+    return `: ${dropped.why} ${formatTimes(dropped.count)}${stall === undefined ? "" : `, since ${stall}`}`;
   }
   const comparison = recorder.comparisonOf({ node, beginUs });
   if (comparison === undefined) return "; why is not known";
@@ -188,12 +189,14 @@ function suppressionReason(context: AlarmContext, untilUs: number): string {
 function describeLateSending(context: AlarmContext, [first]: readonly Journey[]): readonly string[] {
   const { recorder, alarm, untilUs } = context;
   const measuredUs = recorder.measuredUs(alarm);
-  const blindUs = measuredUs - alarm.beginUs;
+  const samplingDelayUs = measuredUs - alarm.beginUs;
   const waitedUs = first!.publishedUs - measuredUs;
-  const leastUs = Math.max(MIN_DELAY_US, (untilUs - alarm.beginUs) * MIN_DELAY_SHARE);
+  const minUs = Math.max(MIN_DELAY_US, (untilUs - alarm.beginUs) * MIN_DELAY_SHARE);
   return [
-    ...(blindUs < leastUs ? [] : [`Its sensor was read ${formatRoundedDuration(blindUs)} after it began.`]),
-    ...(waitedUs < leastUs
+    ...(samplingDelayUs < minUs
+      ? []
+      : [`Its sensor was read ${formatRoundedDuration(samplingDelayUs)} after it began.`]),
+    ...(waitedUs < minUs
       ? []
       : [
           `It sent no reading for ${formatRoundedDuration(waitedUs)}${suppressionReason(context, first!.publishedUs)}.`,
@@ -203,10 +206,10 @@ function describeLateSending(context: AlarmContext, [first]: readonly Journey[])
 
 function describeArrival(context: AlarmContext, journey: Journey): string {
   const { recorder, alarm, when } = context;
-  const { atUs, row } = firstArrival(journey, recorder.listeners)!;
-  const tookUs = atUs - journey.publishedUs;
-  const arrival = `Its message sent ${when.at(journey.publishedUs)} arrived ${formatRoundedDuration(tookUs)} later`;
-  const why = tookUs < MIN_DELAY_US ? "" : describeDelay(context, journey, row);
+  const { atUs, row } = firstArrival(journey, recorder.sinks)!;
+  const latencyUs = atUs - journey.publishedUs;
+  const arrival = `Its message sent ${when.at(journey.publishedUs)} arrived ${formatRoundedDuration(latencyUs)} later`;
+  const why = latencyUs < MIN_DELAY_US ? "" : describeDelay(context, journey, row);
   const isLate = alarm.heardUs === Number.POSITIVE_INFINITY && atUs > alarm.endUs + recorder.built.audience.rules.grace;
   return `${arrival}${isLate ? ", too late" : ""}${why}.`;
 }
@@ -220,48 +223,48 @@ function describeDelay(context: AlarmContext, { publishedUs }: Journey, row: num
   const { trace, names, built } = recorder;
   const { lateUs, slowest } = analyzeDelays(trace, row, publishedUs);
   const deliveredUs = trace.row(row).timeUs;
-  const tookUs = deliveredUs - publishedUs;
-  if (lateUs * 2 >= tookUs) return `, since a fault delayed it for ${formatRoundedDuration(lateUs)}`;
+  const latencyUs = deliveredUs - publishedUs;
+  if (lateUs * 2 >= latencyUs) return `, since a fault delayed it for ${formatRoundedDuration(lateUs)}`;
   // Several short waits are retransmission pauses.
-  const isOne = slowest !== undefined && slowest.waitedUs * 2 >= tookUs;
-  const { node, waitedUs, fromUs, to } = isOne
+  const isSingleWait = slowest !== undefined && slowest.waitedUs * 2 >= latencyUs;
+  const { node, waitedUs, fromUs, to } = isSingleWait
     ? slowest
-    : { node: alarm.node, waitedUs: tookUs, fromUs: publishedUs, to: undefined };
+    : { node: alarm.node, waitedUs: latencyUs, fromUs: publishedUs, to: undefined };
   if (to !== undefined && built.world.nodes[to]!.isLeaf === true)
     return `, since a frame waited ${formatRoundedDuration(waitedUs)} at ${names[node]} until ${names[to]} polled for it`;
-  const trouble = explainStall(node, fromUs, { ...messageContext(context), untilUs: fromUs + waitedUs });
-  if (trouble !== undefined) return `, since ${trouble}`;
-  return isOne ? `, ${formatRoundedDuration(waitedUs)} of which it spent at ${names[node]}` : "";
+  const stall = explainStall(node, fromUs, { ...messageContext(context), untilUs: fromUs + waitedUs });
+  if (stall !== undefined) return `, since ${stall}`;
+  return isSingleWait ? `, ${formatRoundedDuration(waitedUs)} of which it spent at ${names[node]}` : "";
 }
 
 /** The subscribers' estimate, if it explains a late or missed detection. */
 function describeEstimate(context: AlarmContext): readonly string[] {
   const { recorder, alarm, untilUs, when } = context;
-  const { built, names, listeners } = recorder;
+  const { built, names, sinks: listeners } = recorder;
   if (built.audience.rules.bySubject === true) return [];
-  const who = formatNameList([...listeners].map((node) => names[node]!));
-  const { beliefs } = sinkView(context);
-  if (alarm.heardUs < Number.POSITIVE_INFINITY) return describeDetection(context, who, beliefs);
+  const sinks = formatNameList([...listeners].map((node) => names[node]!));
+  const { estimates: beliefs } = sinkView(context);
+  if (alarm.heardUs < Number.POSITIVE_INFINITY) return describeDetection(context, sinks, beliefs);
   const before = lastBefore(beliefs, alarm.beginUs);
   // Updates after the alarm are irrelevant.
   const last = lastBefore(beliefs, Math.min(untilUs, alarm.endUs));
-  if (last < 0) return [`So ${who} had no reading of it.`];
+  if (last < 0) return [`So ${sinks} had no reading of it.`];
   // An estimate that is still in alarm may mask the next one; the detection rule is in `detection.ts`.
   if (before >= 0 && isBeyond(beliefs.value(before), rulesFor(built.audience.rules, alarm.node).alarm)) {
     const value = formatReading(beliefs.value(before), built);
     return [
-      `${who} was already in alarm, from ${value} received ${when.at(beliefs.atUs(before))}, and detected no new one.`,
+      `${sinks} was already in alarm, from ${value} received ${when.at(beliefs.atUs(before))}, and detected no new one.`,
     ];
   }
   const value = beliefs.value(last);
   if (Number.isNaN(value)) return [];
-  return [`So ${who} still had ${formatReading(value, built)}, received ${when.at(beliefs.atUs(last))}.`];
+  return [`So ${sinks} still had ${formatReading(value, built)}, received ${when.at(beliefs.atUs(last))}.`];
 }
 
 /** The reading that triggered detection, if it was taken outside the alarm. */
 function describeDetection(
   { recorder, alarm, when }: AlarmContext,
-  who: string,
+  sinks: string,
   beliefs: UpdateSeries,
 ): readonly string[] {
   const last = lastBefore(beliefs, alarm.heardUs + 1);
@@ -270,7 +273,7 @@ function describeDetection(
   if (takenUs >= alarm.beginUs && takenUs < alarm.endUs) return [];
   const which = takenUs < alarm.beginUs ? "an earlier" : "a later";
   const value = formatReading(beliefs.value(last), recorder.built);
-  return [`${who} detected it from ${which} reading, ${value}, which came ${when.at(beliefs.atUs(last))}.`];
+  return [`${sinks} detected it from ${which} reading, ${value}, which came ${when.at(beliefs.atUs(last))}.`];
 }
 
 /** Index of the last update before a time, or −1. */

@@ -20,30 +20,30 @@ export interface Alarm {
   readonly heardUs: number;
 }
 
-const NONE: EventIntervals = { startUs: new Float64Array(), endUs: new Float64Array() };
+const NO_EVENTS: EventIntervals = { startUs: new Float64Array(), endUs: new Float64Array() };
 
 /** Finds the ground-truth alarms that a node must report to another, independent of the protocol. */
 export function findAlarmEvents({ world, audience }: BuiltWorld, node: number): EventIntervals {
-  const { judged, rules, samplePeriodUs } = audience;
+  const { evaluated: judged, rules, samplePeriodUs } = audience;
   const spec = world.nodes[node]!;
-  if (spec.sensor === undefined || judged.slots === 0 || judged.slotOf[node] === SINK_SLOT) return NONE;
+  if (spec.sensor === undefined || judged.slots === 0 || judged.slotOf[node] === SINK_SLOT) return NO_EVENTS;
   const truth = new GroundTruth(spec, world.durationUs, samplePeriodUs);
-  const search = new EventFinder(truth, rulesFor(rules, node).alarm);
-  truth.eachStep((atUs, value) => search.step(atUs, value));
-  return search.events() ?? NONE;
+  const finder = new EventFinder(truth, rulesFor(rules, node).alarm);
+  truth.eachStep((atUs, value) => finder.step(atUs, value));
+  return finder.events() ?? NO_EVENTS;
 }
 
 /** Creates the observer that records the subscribers' estimates. */
 export function createEstimateRecord({ world, audience }: BuiltWorld): EstimateRecord {
   return new EstimateRecord(
     world.nodes.map(({ name }) => name),
-    audience.judged,
+    audience.evaluated,
   );
 }
 
 /** Returns the nodes that must receive alarms. */
 export function findSinkNodes({ world, audience }: BuiltWorld): ReadonlySet<number> {
-  return new Set(world.nodes.flatMap((_, node) => (audience.judged.slotOf[node] === SINK_SLOT ? [node] : [])));
+  return new Set(world.nodes.flatMap((_, node) => (audience.evaluated.slotOf[node] === SINK_SLOT ? [node] : [])));
 }
 
 /**
@@ -63,15 +63,15 @@ export function evaluateAlarms(
   untilUs: number,
 ) {
   const { audience, world } = built;
-  const known = subscriberView(record, buildEvaluationCase(built, untilUs), SINK_SLOT, node);
+  const view = subscriberView(record, buildEvaluationCase(built, untilUs), SINK_SLOT, node);
   const rules = rulesFor(audience.rules, node);
   const heardUs = new Float64Array(events.startUs.length).fill(Number.POSITIVE_INFINITY);
-  const found = (event: number, delayUs: number) => {
+  const onDetected = (event: number, delayUs: number) => {
     heardUs[event] = events.startUs[event]! + delayUs;
   };
   if (audience.rules.bySubject === true || hasLimit(audience.rules, "alarm"))
-    matchEvents(events, known, world.nodes[node]!, rules, untilUs, found);
-  else matchAnyDelivery(events, known, rules, untilUs, found);
+    matchEvents(events, view, world.nodes[node]!, rules, untilUs, onDetected);
+  else matchAnyDelivery(events, view, rules, untilUs, onDetected);
   return Array.from(
     events.startUs,
     (beginUs, i): Alarm => ({ node, beginUs, endUs: events.endUs[i]!, heardUs: heardUs[i]! }),

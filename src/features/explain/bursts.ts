@@ -35,15 +35,15 @@ export class BurstDetector implements Observer {
 
   /** In chronological order. */
   findBursts(): readonly TrafficBurst[] {
-    const least = Math.max(MIN_FRAMES, FACTOR * this.medianFrames);
-    const found: TrafficBurst[] = [];
-    for (let at = 0; at < this.#counts.length; at++) {
-      if (this.#counts[at]! < least) continue;
-      const from = at;
-      while (this.#counts[at + 1]! >= least) at++;
-      const frames = this.#counts.subarray(from, at + 1).reduce((sum, count) => sum + count, 0);
-      found.push({ fromUs: from * MINUTE_US, toUs: (at + 1) * MINUTE_US, frames });
+    const minFrames = Math.max(MIN_FRAMES, FACTOR * this.medianFrames);
+    const bursts: TrafficBurst[] = [];
+    for (let bin = 0; bin < this.#counts.length; bin++) {
+      if (this.#counts[bin]! < minFrames) continue;
+      const from = bin;
+      while (this.#counts[bin + 1]! >= minFrames) bin++;
+      const frames = this.#counts.subarray(from, bin + 1).reduce((sum, count) => sum + count, 0);
+      bursts.push({ fromUs: from * MINUTE_US, toUs: (bin + 1) * MINUTE_US, frames });
     }
-    return found;
+    return bursts;
   }
 }

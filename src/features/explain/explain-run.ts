@@ -14,10 +14,10 @@ import { formatFigure, formatNameList } from "../../run/text/text-format.ts";
 import { formatRoundedDuration } from "../../run/text/time-format.ts";
 import { dateToInterval, type ParsedDate, type RunInterval } from "../../run/text/time-parser.ts";
 import { hasFault } from "./active-faults.ts";
-import { explainAlarm, type Story } from "./alarm-explanation.ts";
+import { type AlarmExplanation, explainAlarm } from "./alarm-explanation.ts";
 import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
 import { MINUTE_US } from "./bursts.ts";
-import { NO_ROOM } from "./frame-losses.ts";
+import { TX_QUEUE_FULL } from "./frame-losses.ts";
 import { type Finding, type Survey, surveyRun } from "./incident-survey.ts";
 import { describeMainEnergyUse, describeOutage, findOutages, overlaps } from "./node-outages.ts";
 import { MAX_TRACE_ROWS, RunRecorder } from "./run-recorder.ts";
@@ -33,7 +33,7 @@ export interface Question {
 }
 
 /** Explanation of the traffic in an interval. */
-export interface TrafficStory {
+export interface TrafficExplanation {
   readonly beginUs: number;
   /** Absent: all nodes. */
   readonly node?: number;
@@ -45,13 +45,13 @@ export interface Explained {
   /** Covers the whole run; absent if only one event was requested. */
   readonly survey?: Survey;
   /** Explanations of the requested events. */
-  readonly stories: readonly (Story | TrafficStory)[];
+  readonly stories: readonly (AlarmExplanation | TrafficExplanation)[];
   /** Settings that may help, one sentence each. */
   readonly remedies: readonly string[];
 }
 
 /** Maximum number of alarms explained per instant or node. Our choice. */
-const STORIES_MAX = 5;
+const MAX_EXPLANATIONS = 5;
 /** Tracing starts this long before an alarm, to include frames already on the air, µs. Our choice. */
 const TRACE_LEAD_US = 10e6;
 
@@ -70,12 +70,12 @@ export function* explainRun(
     throw new QuestionError(`found no node ${question.node}, expected one such as ${spec.nodes[0]!.name}.`);
   if (question.atUs === undefined) {
     const survey = yield* mapYields(surveyRun(built, one, node), (share) => share * (node === undefined ? 1 : 0.5));
-    const requested = node === undefined ? [] : alarmsForFindings(built, survey.findings.slice(0, STORIES_MAX));
+    const requested = node === undefined ? [] : alarmsForFindings(built, survey.findings.slice(0, MAX_EXPLANATIONS));
     const stories = requested.length === 0 ? [] : yield* explainAlarms(built, one, requested, 0.5);
     return { protocol: one.name, survey, stories, remedies: suggestRemedies(built, one, stories) };
   }
   const interval = resolveInterval(built, question.atUs);
-  const alarms = alarmsAt(built, interval, node).slice(0, STORIES_MAX);
+  const alarms = alarmsAt(built, interval, node).slice(0, MAX_EXPLANATIONS);
   const stories =
     alarms.length > 0
       ? yield* explainAlarms(built, one, alarms, 0)
@@ -99,8 +99,8 @@ function resolveInterval(built: BuiltScenario, requested: number | ParsedDate): 
     );
   if (requested.isUtc && dates.zone === "")
     throw new QuestionError(`${requested.text}: times of this run are by its log's own clock; leave out the zone.`);
-  const found = dateToInterval(dates, requested);
-  if (found !== undefined && found.atUs < durationUs) return found;
+  const interval = dateToInterval(dates, requested);
+  if (interval !== undefined && interval.atUs < durationUs) return interval;
   const { text } = createTimePhrases(dates);
   throw new QuestionError(
     `${requested.text} is not in this run, which goes from ${text(0)} to ${text(durationUs - 1)}.`,
@@ -118,17 +118,17 @@ function alarmsForFindings(built: BuiltScenario, findings: readonly Finding[]): 
 /** Alarms that begin in the interval; for a single node, falls back to the alarm active then. */
 function alarmsAt(built: BuiltScenario, { atUs, untilUs }: RunInterval, node: number | undefined): readonly Event[] {
   const nodes = node === undefined ? [...built.world.nodes.keys()] : [node];
-  const on: Event[] = [];
-  const begun: Event[] = [];
+  const active: Event[] = [];
+  const starting: Event[] = [];
   for (const one of nodes) {
     const { startUs, endUs } = findAlarmEvents(built, one);
     startUs.forEach((beginUs, i) => {
       const event = { node: one, beginUs, endUs: endUs[i]! };
-      if (beginUs >= atUs && beginUs < untilUs) begun.push(event);
-      else if (beginUs <= atUs && endUs[i]! > atUs) on.push(event);
+      if (beginUs >= atUs && beginUs < untilUs) starting.push(event);
+      else if (beginUs <= atUs && endUs[i]! > atUs) active.push(event);
     });
   }
-  return begun.length > 0 || node === undefined ? begun : on;
+  return starting.length > 0 || node === undefined ? starting : active;
 }
 
 /** Simulates as far as needed to explain the alarms. If the trace fills up, the rest take another run. */
@@ -137,29 +137,29 @@ function* explainAlarms(
   one: BuiltProtocol,
   requested: readonly Event[],
   from: number,
-): Generator<number, Story[]> {
+): Generator<number, AlarmExplanation[]> {
   const { world: spec } = built;
-  const stories: Story[] = [];
-  let left = requested.toSorted((a, b) => a.beginUs - b.beginUs);
-  while (left.length > 0) {
-    const [first] = left;
+  const stories: AlarmExplanation[] = [];
+  let pending = requested.toSorted((a, b) => a.beginUs - b.beginUs);
+  while (pending.length > 0) {
+    const [first] = pending;
     const recorder = new RunRecorder(built, new Trace(MAX_TRACE_ROWS, first!.beginUs - TRACE_LEAD_US));
-    const cut: Event[] = [];
-    const ends = left.map((event) => {
+    const deferred: Event[] = [];
+    const ends = pending.map((event) => {
       const atUs = decidedUs(built, event);
       const reached = (world: World) => {
         const isCut = (recorder.trace.stoppedUs ?? atUs) < atUs;
-        if (isCut && event !== first) cut.push(event);
+        if (isCut && event !== first) deferred.push(event);
         else stories.push(explainEvent(recorder, world, event, atUs));
       };
       return { atUs, reached };
     });
-    const probes = recorder.probes(left);
+    const probes = recorder.probes(pending);
     const instants = [...probes, ...ends].sort((a, b) => a.atUs - b.atUs);
     const world = new World({ ...spec, trace: recorder.trace }, one.protocol, [recorder.record], one.changes);
     const done = from + ((1 - from) * stories.length) / requested.length;
     for (const slice of runInSlices(world, instants.at(-1)!.atUs, instants)) yield done + ((1 - done) * slice) / SLICES;
-    left = cut;
+    pending = deferred;
   }
   return stories;
 }
@@ -169,7 +169,12 @@ function decidedUs({ world, audience }: BuiltScenario, { endUs }: Event): number
   return Math.min(world.durationUs, endUs + audience.rules.grace + 1);
 }
 
-function explainEvent(recorder: RunRecorder, world: World, { node, beginUs }: Event, untilUs: number): Story {
+function explainEvent(
+  recorder: RunRecorder,
+  world: World,
+  { node, beginUs }: Event,
+  untilUs: number,
+): AlarmExplanation {
   const { built, record } = recorder;
   const alarms = evaluateAlarms(built, record, node, findAlarmEvents(built, node), untilUs);
   const alarm = alarms.find((one) => one.beginUs === beginUs)!;
@@ -182,34 +187,34 @@ function* explainMinute(
   one: BuiltProtocol,
   atUs: number,
   node?: number,
-): Generator<number, TrafficStory[]> {
+): Generator<number, TrafficExplanation[]> {
   const { world: spec } = built;
   const untilUs = Math.min(spec.durationUs, atUs + MINUTE_US);
   const trace = new Trace(MAX_TRACE_ROWS, atUs - MINUTE_US);
   const recorder = new RunRecorder(built, trace);
-  const { when } = recorder;
+  const { timePhrases: when } = recorder;
   const readings = node === undefined ? [] : listReadings(built, node, atUs, untilUs);
   const world = new World({ ...spec, trace }, one.protocol, [], one.changes);
   for (const slice of runInSlices(world, untilUs, recorder.probes(readings))) yield slice / SLICES;
   const names = spec.nodes.map(({ name }) => name);
   const nodes = node === undefined ? [...names.keys()] : [node];
-  const downs = nodes.flatMap((each) =>
+  const outages = nodes.flatMap((each) =>
     findOutages(world, each)
       .filter((down) => overlaps(down, atUs, untilUs))
       .map((down) => describeOutage(names[each]!, down, untilUs, when, describeMainEnergyUse(world, each))),
   );
   const whose = node === undefined ? "" : `, at ${names[node]}`;
-  const cut = trace.stoppedUs !== undefined;
+  const isTruncated = trace.stoppedUs !== undefined;
   const sentences = [
     `In the minute ${when.from(atUs)}${whose}:`,
-    ...downs,
+    ...outages,
     ...describeFaults(spec.faults, { fromUs: atUs, untilUs, node }, names, when),
     ...describeSendReasons(recorder, readings),
     ...describeTraffic(
       classifyTraffic(trace, atUs, untilUs, (one, sentUs) => hasFault(spec.faults, "babble", one, sentUs), node),
       names,
     ),
-    ...(cut ? [`What happened after ${when.text(trace.stoppedUs!)} is not known: the trace was full.`] : []),
+    ...(isTruncated ? [`What happened after ${when.text(trace.stoppedUs!)} is not known: the trace was full.`] : []),
   ];
   return [{ beginUs: atUs, ...(node !== undefined && { node }), sentences }];
 }
@@ -223,7 +228,7 @@ const EFFECTS: {
 } = {
   loss: ({ share }, who) =>
     `Links of ${who} lost ${share === 1 ? "all" : `${formatFigure(100 * share)} % of all`} frames`,
-  arrivals: ({ lateUs }, who) =>
+  arrivals: ({ delayUs: lateUs }, who) =>
     `Frames to ${who} came ${lateUs === 0 ? "twice" : `${formatRoundedDuration(lateUs)} late`}`,
   clock: (_, who) => `Clocks were wrong at ${who}`,
   babble: (_, who) => `${who} transmitted invalid frames continuously`,
@@ -249,8 +254,10 @@ function describeFaults(
     const who = nodes.length === names.length ? "all nodes" : formatNameList(nodes.map((one) => names[one]!));
     return [`${effect(fault, who)} ${when.from(atUs, endUs > untilUs ? undefined : endUs)}: a fault.`];
   });
-  const left = sentences.length - MAX_FAULTS_SHOWN;
-  return left > 0 ? [...sentences.slice(0, MAX_FAULTS_SHOWN), `${left} more faults were active then.`] : sentences;
+  const hiddenCount = sentences.length - MAX_FAULTS_SHOWN;
+  return hiddenCount > 0
+    ? [...sentences.slice(0, MAX_FAULTS_SHOWN), `${hiddenCount} more faults were active then.`]
+    : sentences;
 }
 
 interface Remedy {
@@ -268,7 +275,7 @@ const REMEDIES: readonly Remedy[] = [
     paths: (protocol) => [["protocols", protocol, "queueMessages"]],
   },
   {
-    words: NO_ROOM,
+    words: TX_QUEUE_FULL,
     description: "limits how many frames may wait to be sent",
     paths: () => [
       ["radio", "queue"],

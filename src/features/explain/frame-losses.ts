@@ -18,19 +18,19 @@ export interface LossContext {
   /** End of the period explained. */
   readonly untilUs: number;
   /** Whether a sink restarted before `atUs` and has received nothing from the node since. */
-  readonly hasForgotten: (listener: number, atUs: number) => boolean;
+  readonly hasLostState: (listener: number, atUs: number) => boolean;
   /** Time of a node's first boot, µs. */
   readonly bootUs: (node: number) => number;
 }
 
 /** Reason text for a full radio or link queue. */
-export const NO_ROOM = "had no room for it";
+export const TX_QUEUE_FULL = "had no room for it";
 
 /** Reason text by frame outcome. */
 const LOSS_REASONS: { readonly [outcome: string]: (from: string, to: string) => string } = {
   "receiver-down": (_, to) => `${to} was down`,
   "sender-died": (from) => `${from} went down meanwhile`,
-  "queue-full": (from) => `${from} ${NO_ROOM}`,
+  "queue-full": (from) => `${from} ${TX_QUEUE_FULL}`,
   "below-sensitivity": (_, to) => `too weak at ${to}`,
   "half-duplex": (_, to) => `${to} was transmitting`,
   "not-listening": (_, to) => `${to} was asleep`,
@@ -40,7 +40,7 @@ const LOSS_REASONS: { readonly [outcome: string]: (from: string, to: string) => 
   "switch-full": (_, to) => `the switch had no room left for ${to}`,
 };
 /** This outcome means that the sender gave up; it gives no cause for the loss. */
-const GAVE_UP = "no-acknowledgement";
+const NO_ACK = "no-acknowledgement";
 
 function hasArrived({ to, outcomes }: Transfer): boolean {
   return outcomes.some(({ node, what }) => node === to && what === "received");
@@ -53,14 +53,14 @@ export function furthestLoss({ transfers, holders }: Journey): Transfer | undefi
   const lost = transfers.filter((one) => !hasArrived(one) && one.outcomes.length > 0 && hops(one.from) >= furthest);
   const last = lost.at(-1);
   if (last === undefined) return undefined;
-  const alike = lost.filter(({ from, to }) => from === last.from && to === last.to);
-  const tries = alike.reduce((sum, one) => sum + one.tries, 0);
-  return { ...last, tries, outcomes: alike.flatMap(({ outcomes }) => outcomes) };
+  const sameLink = lost.filter(({ from, to }) => from === last.from && to === last.to);
+  const tries = sameLink.reduce((sum, one) => sum + one.tries, 0);
+  return { ...last, tries, outcomes: sameLink.flatMap(({ outcomes }) => outcomes) };
 }
 
 /** Whether an outcome gives the cause of a frame loss. */
 function isLoss({ what }: Outcome): boolean {
-  return what !== "received" && what !== GAVE_UP;
+  return what !== "received" && what !== NO_ACK;
 }
 
 /** "a collision with node-9, and node-7 was asleep (twice)" */
@@ -70,8 +70,8 @@ export function describeLossReasons(outcomes: readonly Outcome[], from: number, 
   const losses = outcomes.filter(isLoss);
   for (const { what, node, row, atUs } of losses) {
     const isAbsent = what === "receiver-down" && atUs < context.bootUs(node);
-    const known = isAbsent ? `${names[node]} had not joined yet` : LOSS_REASONS[what]?.(names[from]!, names[node]!);
-    const why = what === "collision" ? describeCollision(row, context) : known;
+    const text = isAbsent ? `${names[node]} had not joined yet` : LOSS_REASONS[what]?.(names[from]!, names[node]!);
+    const why = what === "collision" ? describeCollision(row, context) : text;
     const reason = what === "link-loss" ? describeLinkLoss(from, node, row, context) : (why ?? what);
     counts.set(reason, (counts.get(reason) ?? 0) + 1);
   }
@@ -87,15 +87,15 @@ function describeCollision(row: number, { trace, names, medium }: LossContext): 
   if (others.length === 0) return "a collision with an unknown sender";
   if (others.length === 1) return `a collision with ${names[others[0]!]}`;
   const { node } = trace.row(row);
-  const heard = others.filter((one) => nodesInRange(medium, one).includes(node));
-  const named = (heard.length > 0 ? heard : others).map((one) => names[one]!);
+  const inRange = others.filter((one) => nodesInRange(medium, one).includes(node));
+  const named = (inRange.length > 0 ? inRange : others).map((one) => names[one]!);
   return `a collision, while ${formatNameList(named)} ${named.length === 1 ? "was" : "were"} sending`;
 }
 
 export function nodesInRange(medium: LossContext["medium"], from: number): readonly number[] {
-  const hearers: number[] = [];
-  medium.eachHearer(from, (node) => hearers.push(node));
-  return hearers;
+  const receivers: number[] = [];
+  medium.eachHearer(from, (node) => receivers.push(node));
+  return receivers;
 }
 
 function describeLinkLoss(from: number, to: number, row: number, { trace, faults }: LossContext): string {
@@ -162,6 +162,6 @@ function describeStallCauses(sent: Journey, node: number, context: LossContext):
     const way = `what ${names[node]} had sent was lost on the way from ${names[from]} to ${names[to]}`;
     return outcomes.filter(isLoss).map((one) => `${way}: ${describeLossReasons([one], from, context)}`);
   }
-  const held = [...sent.holders].find(([at, { atUs, hops }]) => hops > 0 && hasDelayFault(faults, at, atUs));
-  return held === undefined ? [] : [`a fault delayed what ${names[node]} had sent, at ${names[held[0]]}`];
+  const delayed = [...sent.holders].find(([at, { atUs, hops }]) => hops > 0 && hasDelayFault(faults, at, atUs));
+  return delayed === undefined ? [] : [`a fault delayed what ${names[node]} had sent, at ${names[delayed[0]]}`];
 }

@@ -33,17 +33,17 @@ export interface Disconnection {
 /** Records each node's last publication, its last delivery to a sink, and the destinations of its frames. */
 class ContactObserver implements Observer {
   readonly publishedUs: Float64Array;
-  readonly heardUs: Float64Array;
+  readonly deliveredUs: Float64Array;
   /** Frame destinations per node; −1 is broadcast. */
-  readonly addressees: readonly Set<number>[];
-  readonly #numbers: ReadonlyMap<string, number>;
+  readonly destinations: readonly Set<number>[];
+  readonly #indices: ReadonlyMap<string, number>;
   readonly #sinks: ReadonlySet<number>;
 
   constructor({ nodes }: Pick<WorldSpec, "nodes">, sinks: ReadonlySet<number>) {
     this.publishedUs = new Float64Array(nodes.length).fill(Number.NEGATIVE_INFINITY);
-    this.heardUs = new Float64Array(nodes.length).fill(Number.NEGATIVE_INFINITY);
-    this.addressees = nodes.map(() => new Set());
-    this.#numbers = new Map(nodes.map(({ name }, node) => [name, node]));
+    this.deliveredUs = new Float64Array(nodes.length).fill(Number.NEGATIVE_INFINITY);
+    this.destinations = nodes.map(() => new Set());
+    this.#indices = new Map(nodes.map(({ name }, node) => [name, node]));
     this.#sinks = sinks;
   }
 
@@ -52,37 +52,37 @@ class ContactObserver implements Observer {
   }
 
   frameOnAir(node: number, _startUs: number, _airtimeUs: number, _onAirBytes: number, to: number): void {
-    this.addressees[node]!.add(to);
+    this.destinations[node]!.add(to);
   }
 
   delivered(node: number, origin: string, _stampMs: number, _value: number, _hops: number, atUs: number): void {
-    const from = this.#numbers.get(origin);
-    if (from !== undefined && this.#sinks.has(node)) this.heardUs[from] = atUs;
+    const from = this.#indices.get(origin);
+    if (from !== undefined && this.#sinks.has(node)) this.deliveredUs[from] = atUs;
   }
 
   packetArrived(node: number, from: number, atUs: number): void {
-    if (this.#sinks.has(node)) this.heardUs[from] = atUs;
+    if (this.#sinks.has(node)) this.deliveredUs[from] = atUs;
   }
 }
 
 /** Finds the nodes disconnected at the end of a run, earliest first. */
 function findDisconnections(
   world: World,
-  { publishedUs, heardUs, addressees }: ContactObserver,
+  { publishedUs, deliveredUs: heardUs, destinations: addressees }: ContactObserver,
 ): readonly Disconnection[] {
   const { spec, ledger } = world;
-  const gone = spec.nodes.flatMap((_, by) => {
+  const failures = spec.nodes.flatMap((_, by) => {
     const last = findOutages(world, by).at(-1);
     return last?.toUs === Number.POSITIVE_INFINITY ? [{ by, fromUs: last.fromUs }] : [];
   });
-  if (gone.length === 0) return [];
+  if (failures.length === 0) return [];
   const { parents, without } = routingTree(spec);
   // Traffic that leaves the routing tree may take any path.
   const isRouted = addressees.every((some, node) =>
     [...some].every((to) => to >= 0 && (parents[node] === to || parents[to] === node)),
   );
   const reported = new Set<number>();
-  return gone
+  return failures
     .sort((a, b) => a.fromUs - b.fromUs)
     .map(({ by, fromUs }) => {
       const others = without(by);
@@ -91,9 +91,9 @@ function findDisconnections(
           return [];
         if (heardUs[node]! > fromUs + IN_FLIGHT_US) return [];
         // A node that has not sent since may still be connected, if it has an alternative route.
-        const hasTried = publishedUs[node]! > fromUs;
-        const hasOneWay = others[node] === NO_PARENT || (isRouted && spec.routing !== "rpl");
-        return hasTried || hasOneWay ? [node] : [];
+        const hasSent = publishedUs[node]! > fromUs;
+        const hasSingleRoute = others[node] === NO_PARENT || (isRouted && spec.routing !== "rpl");
+        return hasSent || hasSingleRoute ? [node] : [];
       });
       for (const node of nodes) reported.add(node);
       return { by, fromUs, nodes };
@@ -149,14 +149,14 @@ const MAX_FINDINGS = 20;
  * Runs a protocol to the end and collects incidents; yields progress from 0 to 1.
  * @param only restrict to this node
  */
-export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, only?: number): Generator<number, Survey> {
+export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: number): Generator<number, Survey> {
   const { world: spec, audience } = built;
   const record = createEstimateRecord(built);
-  const traffic = new BurstDetector(spec.durationUs, only);
+  const traffic = new BurstDetector(spec.durationUs, onlyNode);
   const contacts = new ContactObserver(spec, findSinkNodes(built));
   const world = new World(spec, one.protocol, [record, traffic, contacts], one.changes);
   for (const slice of runInSlices(world, spec.durationUs)) yield slice / SLICES;
-  const nodes = only === undefined ? [...spec.nodes.keys()] : [only];
+  const nodes = onlyNode === undefined ? [...spec.nodes.keys()] : [onlyNode];
   const missed = new WorstItems<Alarm>(({ beginUs, endUs }) => endUs - beginUs);
   const late = new WorstItems<Alarm>(({ beginUs, heardUs }) => heardUs - beginUs);
   let alarms = 0;
@@ -172,14 +172,14 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, only?: numb
   const outages = nodes.flatMap((node) => outageFindings(world, node, when)).sort((a, b) => a.atUs - b.atUs);
   const names = spec.nodes.map(({ name }) => name);
   const cutOff = findDisconnections(world, contacts).flatMap((one) => {
-    const nodes = one.nodes.filter((node) => only === undefined || node === only || one.by === only);
+    const nodes = one.nodes.filter((node) => onlyNode === undefined || node === onlyNode || one.by === onlyNode);
     return nodes.length === 0 ? [] : [{ ...one, nodes }];
   });
   const bursts = traffic.findBursts().toSorted((a, b) => b.frames - a.frames);
   const burstFinding = ({ fromUs, toUs, frames }: TrafficBurst): Finding => {
-    const whose = only === undefined ? "" : ` by ${names[only]}`;
+    const whose = onlyNode === undefined ? "" : ` by ${names[onlyNode]}`;
     const sentence = `Burst of messages ${when.from(fromUs, toUs)}: ${formatCountOf(frames, "frame")}${whose}, where ${traffic.medianFrames.toLocaleString("en")} a minute are usual.`;
-    return toFinding("storm", fromUs, only, sentence);
+    return toFinding("storm", fromUs, onlyNode, sentence);
   };
   const alarmFinding = (kind: "missed" | "late", alarm: Alarm) =>
     toFinding(kind, alarm.beginUs, alarm.node, headline(names[alarm.node]!, alarm, when), when.text(alarm.beginUs));
@@ -226,20 +226,20 @@ function outageFindings(world: World, node: number, when: TimePhrases): readonly
 /** Counts items and keeps the worst. */
 class WorstItems<Item> {
   count = 0;
-  #kept: Item[] = [];
-  readonly #badness: (item: Item) => number;
+  #items: Item[] = [];
+  readonly #severity: (item: Item) => number;
 
-  constructor(badness: (item: Item) => number) {
-    this.#badness = badness;
+  constructor(severity: (item: Item) => number) {
+    this.#severity = severity;
   }
 
   add(item: Item): void {
     this.count++;
-    if (this.#kept.push(item) >= 2 * MAX_FINDINGS) this.#kept = [...this.list];
+    if (this.#items.push(item) >= 2 * MAX_FINDINGS) this.#items = [...this.list];
   }
 
   /** Worst first; ties in insertion order. */
   get list(): readonly Item[] {
-    return this.#kept.toSorted((a, b) => this.#badness(b) - this.#badness(a)).slice(0, MAX_FINDINGS);
+    return this.#items.toSorted((a, b) => this.#severity(b) - this.#severity(a)).slice(0, MAX_FINDINGS);
   }
 }

@@ -70,10 +70,10 @@ export function explainPath({ path, set, protocol, ...question }: ExplainPathOpt
 }
 
 function explainProtocols(built: BuiltScenario, protocol: string | undefined, question: Question, onStage: OnStage) {
-  const chosen = built.protocols.filter(({ name }) => protocol === undefined || name === protocol);
-  if (chosen.length === 0) {
+  const selected = built.protocols.filter(({ name }) => protocol === undefined || name === protocol);
+  if (selected.length === 0) {
     const names = built.protocols.map(({ name }) => name).join(", ");
     throw new QuestionError(`found no protocol ${protocol}, expected one of ${names}.`);
   }
-  return chosen.map((one, i) => runPart(explainRun(built, one, question), i, chosen.length, onStage));
+  return selected.map((one, i) => runPart(explainRun(built, one, question), i, selected.length, onStage));
 }

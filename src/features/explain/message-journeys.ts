@@ -28,7 +28,7 @@ export interface Outcome {
 export interface CounterEvent {
   readonly atUs: number;
   readonly node: number;
-  readonly fact: string;
+  readonly counter: string;
   readonly amount: number;
   readonly limit: number;
 }
@@ -52,7 +52,7 @@ interface Holder {
   readonly hops: number;
 }
 
-const NOBODY = -1;
+const NONE = -1;
 /**
  * A frame caused later than this carries the message only if its length matches an earlier one; otherwise it is a ping or beacon. Our
  * choice, µs.
@@ -70,74 +70,79 @@ export interface JourneyQuery {
   readonly isOfFrames?: boolean;
 }
 
-export function traceJourneys(trace: Trace, followed: JourneyQuery): readonly Journey[] {
-  return new JourneyTracer(trace, followed).journeys;
+export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journey[] {
+  return new JourneyTracer(trace, query).journeys;
 }
 
 class JourneyTracer {
   readonly journeys: Journey[] = [];
   readonly #trace: Trace;
-  readonly #followed: JourneyQuery;
-  readonly #first: number;
-  readonly #published: number;
-  readonly #delivered: number;
+  readonly #query: JourneyQuery;
+  readonly #firstRow: number;
+  readonly #publishedKind: number;
+  readonly #deliveredKind: number;
   /** Row kind that starts a journey when following frames; otherwise −1. */
-  readonly #queued: number;
+  readonly #queuedKind: number;
   readonly #byMessage = new Map<number, Journey>();
   /** Journey index per row, or −1. */
   readonly #journeyByRow: Int32Array;
   /** Transfers by the row that queued the frame. */
   readonly #transfers = new Map<number, Transfer>();
 
-  constructor(trace: Trace, followed: JourneyQuery) {
+  constructor(trace: Trace, query: JourneyQuery) {
     this.#trace = trace;
-    this.#followed = followed;
-    this.#first = trace.firstFrom(followed.fromUs);
-    this.#published = trace.kind(NODE_KINDS.published, "message");
-    this.#delivered = trace.kind(NODE_KINDS.delivered, "message");
-    this.#queued = followed.isOfFrames === true ? trace.kind(FRAME_KINDS.queued, "frame") : -1;
-    const end = trace.firstFrom(followed.untilUs);
-    this.#journeyByRow = new Int32Array(Math.max(0, end - this.#first)).fill(NOBODY);
-    for (let row = this.#first; row < end; row++) this.#journeyByRow[row - this.#first] = this.#processRow(row);
+    this.#query = query;
+    this.#firstRow = trace.firstFrom(query.fromUs);
+    this.#publishedKind = trace.kind(NODE_KINDS.published, "message");
+    this.#deliveredKind = trace.kind(NODE_KINDS.delivered, "message");
+    this.#queuedKind = query.isOfFrames === true ? trace.kind(FRAME_KINDS.queued, "frame") : -1;
+    const end = trace.firstFrom(query.untilUs);
+    this.#journeyByRow = new Int32Array(Math.max(0, end - this.#firstRow)).fill(NONE);
+    for (let row = this.#firstRow; row < end; row++) this.#journeyByRow[row - this.#firstRow] = this.#processRow(row);
   }
 
   /** @returns index of the journey to which the row's effects belong */
   #processRow(row: number): number {
     const cause = this.#trace.causeOf(row);
     const kind = this.#trace.kindOf(row);
-    const journeyIndex = cause < this.#first ? NOBODY : this.#journeyByRow[cause - this.#first]!;
+    const journeyIndex = cause < this.#firstRow ? NONE : this.#journeyByRow[cause - this.#firstRow]!;
     // Most rows are about other messages.
-    if (journeyIndex === NOBODY && kind !== this.#published && kind !== this.#delivered && kind !== this.#queued)
-      return NOBODY;
+    if (
+      journeyIndex === NONE &&
+      kind !== this.#publishedKind &&
+      kind !== this.#deliveredKind &&
+      kind !== this.#queuedKind
+    )
+      return NONE;
     const one = this.#trace.row(row);
-    if (journeyIndex === NOBODY && kind === this.#queued) return this.#beginFrame(one, row);
-    if (kind === this.#published) return this.#queued < 0 ? this.#begin(one, journeyIndex) : journeyIndex;
+    if (journeyIndex === NONE && kind === this.#queuedKind) return this.#beginFrame(one, row);
+    if (kind === this.#publishedKind) return this.#queuedKind < 0 ? this.#begin(one, journeyIndex) : journeyIndex;
     const { name, group } = this.#trace.kinds[kind]!;
-    if (kind === this.#delivered) {
+    if (kind === this.#deliveredKind) {
       const delivered = this.#byMessage.get(one.about)?.delivered;
       if (delivered?.has(one.node) === false) delivered.set(one.node, { atUs: one.timeUs, row });
       return journeyIndex;
     }
     const journey = this.journeys[journeyIndex]!;
-    if (group === "frame") return this.#frame(one, row, name, journey) ? journeyIndex : NOBODY;
+    if (group === "frame") return this.#frame(one, row, name, journey) ? journeyIndex : NONE;
     if (group === "node") {
       const { timeUs: atUs, node, a, b } = one;
-      journey.noted.push({ atUs, node, fact: name, amount: a / MILLIONTHS, limit: b / MILLIONTHS });
+      journey.noted.push({ atUs, node, counter: name, amount: a / MILLIONTHS, limit: b / MILLIONTHS });
     }
     return journeyIndex;
   }
 
   #begin({ node, timeUs, a, cause, about }: TraceRow, journeyIndex: number): number {
-    if (node !== this.#followed.node) return NOBODY;
+    if (node !== this.#query.node) return NONE;
     const before = cause === NO_ROW ? undefined : this.#trace.row(cause);
-    const isBeside = before?.timeUs === timeUs && before.kind === this.#published;
-    if (isBeside && journeyIndex !== NOBODY) {
+    const isBatched = before?.timeUs === timeUs && before.kind === this.#publishedKind;
+    if (isBatched && journeyIndex !== NONE) {
       const journey = this.journeys[journeyIndex]!;
       journey.samples.push(a);
       this.#byMessage.set(about, journey);
       return journeyIndex;
     }
-    const holders = new Map([[node, { from: NOBODY, atUs: timeUs, hops: 0 }]]);
+    const holders = new Map([[node, { from: NONE, atUs: timeUs, hops: 0 }]]);
     const journey = { publishedUs: timeUs, samples: [a], transfers: [], noted: [], delivered: new Map(), holders };
     this.#byMessage.set(about, journey);
     return this.journeys.push(journey) - 1;
@@ -146,9 +151,9 @@ class JourneyTracer {
   /** Replies and forwarded frames do not start a journey. */
   #beginFrame(one: TraceRow, row: number): number {
     const { node, about, cause, timeUs } = one;
-    if (node !== this.#followed.node || about === NOBODY) return NOBODY;
-    if (cause !== NO_ROW && this.#trace.kinds[this.#trace.kindOf(cause)]!.group === "frame") return NOBODY;
-    const holders = new Map([[node, { from: NOBODY, atUs: timeUs, hops: 0 }]]);
+    if (node !== this.#query.node || about === NONE) return NONE;
+    if (cause !== NO_ROW && this.#trace.kinds[this.#trace.kindOf(cause)]!.group === "frame") return NONE;
+    const holders = new Map([[node, { from: NONE, atUs: timeUs, hops: 0 }]]);
     const journey = { publishedUs: timeUs, samples: [], transfers: [], noted: [], delivered: new Map(), holders };
     this.#frame(one, row, FRAME_KINDS.queued, journey);
     return this.journeys.push(journey) - 1;
@@ -159,8 +164,8 @@ class JourneyTracer {
     const { node, about, cause } = one;
     if (kind === FRAME_KINDS.queued) {
       // A frame back to the previous hop is a reply.
-      const isAnswer = this.#followed.listeners.has(node) || journey.holders.get(node)?.from === about;
-      if (isAnswer && about !== NOBODY) return false;
+      const isReply = this.#query.listeners.has(node) || journey.holders.get(node)?.from === about;
+      if (isReply && about !== NONE) return false;
       const isOld = one.timeUs - journey.publishedUs > AGE_MAX_US;
       if (isOld && !journey.transfers.some(({ bytes }) => bytes === one.a)) return false;
       const transfer = { from: node, to: about, bytes: one.a, tries: 0, outcomes: [] };
@@ -177,18 +182,18 @@ class JourneyTracer {
     return true;
   }
 
-  #outcome(sent: Transfer, { node, timeUs: atUs }: TraceRow, row: number, what: string, journey: Journey): void {
+  #outcome(transfer: Transfer, { node, timeUs: atUs }: TraceRow, row: number, what: string, journey: Journey): void {
     // Ignore nodes that only overhear the frame.
-    if (sent.to !== NOBODY && node !== sent.to && node !== sent.from) return;
-    sent.outcomes.push({ atUs, node, what, row });
+    if (transfer.to !== NONE && node !== transfer.to && node !== transfer.from) return;
+    transfer.outcomes.push({ atUs, node, what, row });
     if (what !== "received" || journey.holders.has(node)) return;
-    const hops = (journey.holders.get(sent.from)?.hops ?? 0) + 1;
-    journey.holders.set(node, { from: sent.from, atUs, hops });
+    const hops = (journey.holders.get(transfer.from)?.hops ?? 0) + 1;
+    journey.holders.set(node, { from: transfer.from, atUs, hops });
   }
 
   /** Finds the transfer of the most recently queued frame in a row's cause chain. */
   #transferOf(row: number): Transfer | undefined {
-    for (let at = row; at >= this.#first; at = this.#trace.row(at).cause) {
+    for (let at = row; at >= this.#firstRow; at = this.#trace.row(at).cause) {
       const transfer = this.#transfers.get(at);
       if (transfer !== undefined) return transfer;
     }

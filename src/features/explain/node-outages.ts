@@ -16,12 +16,12 @@ const ENERGY_USE_LABELS = {
 
 /** Returns a node's outages in chronological order. */
 export function findOutages(world: World, node: number): readonly Outage[] {
-  const outages = world.mortality.outages.of(node);
+  const outages = world.depletion.outages.of(node);
   const diedUs = world.diedUs[node]!;
   if (outages.length === 0 && diedUs === Number.POSITIVE_INFINITY && !world.ledger.isUp(node)) {
     // A fault struck before its first boot.
-    const struck = faultsOfKind(world.spec.faults, "down").filter((one) => one.node === node);
-    return struck.slice(0, 1).map(({ atUs }) => ({ fromUs: atUs, toUs: Number.POSITIVE_INFINITY, isEmpty: false }));
+    const faults = faultsOfKind(world.spec.faults, "down").filter((one) => one.node === node);
+    return faults.slice(0, 1).map(({ atUs }) => ({ fromUs: atUs, toUs: Number.POSITIVE_INFINITY, isEmpty: false }));
   }
   const isListed = diedUs === Number.POSITIVE_INFINITY || outages.some(({ fromUs }) => fromUs === diedUs);
   return isListed ? outages : [...outages, { fromUs: diedUs, toUs: Number.POSITIVE_INFINITY, isEmpty: true }];
@@ -44,10 +44,14 @@ export function describeOutage(
 }
 
 /** Returns the time of the node's last restart with loss of memory up to `atUs`, if any. */
-export function lastColdRestartUs({ mortality, spec }: World, node: number, atUs: number): number | undefined {
-  const keeps = (upUs: number) =>
+export function lastColdRestartUs(
+  { depletion: mortality, spec }: World,
+  node: number,
+  atUs: number,
+): number | undefined {
+  const keepsMemory = (upUs: number) =>
     faultsOfKind(spec.faults, "up").some((one) => one.node === node && one.atUs === upUs && one.keepsMemory);
-  return mortality.outages.of(node).findLast(({ toUs }) => toUs <= atUs && !keeps(toUs))?.toUs;
+  return mortality.outages.of(node).findLast(({ toUs }) => toUs <= atUs && !keepsMemory(toUs))?.toUs;
 }
 
 export function overlaps({ fromUs, toUs }: Outage, beginUs: number, endUs: number): boolean {

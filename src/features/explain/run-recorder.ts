@@ -23,9 +23,9 @@ export class RunRecorder {
   readonly trace: Trace;
   /** Must be registered as an observer. */
   readonly record: EstimateRecord;
-  readonly when: TimePhrases;
+  readonly timePhrases: TimePhrases;
   /** Nodes that must receive alarms. */
-  readonly listeners: ReadonlySet<number>;
+  readonly sinks: ReadonlySet<number>;
   readonly names: readonly string[];
   /** Measured values, which differ from ground truth under a sensor fault. */
   readonly #measured: ReturnType<typeof applySensorFaults>;
@@ -42,18 +42,18 @@ export class RunRecorder {
     this.#measured = applySensorFaults(world, new Set());
     this.trace = trace;
     this.record = record;
-    this.when = when;
+    this.timePhrases = when;
     this.names = world.nodes.map(({ name }) => name);
-    this.listeners = findSinkNodes(built);
+    this.sinks = findSinkNodes(built);
   }
 
   /** Returns callbacks, in time order, that query each node's comparison of an alarm's first sample. */
   probes(alarms: readonly AlarmStart[]): readonly TimedCallback[] {
-    const looks = alarms.map((one) => ({
+    const callbacks = alarms.map((one) => ({
       atUs: this.measuredUs(one),
       reached: (world: World) => this.#probe(one, world),
     }));
-    return looks.filter(({ atUs }) => atUs < this.built.world.durationUs).sort((a, b) => a.atUs - b.atUs);
+    return callbacks.filter(({ atUs }) => atUs < this.built.world.durationUs).sort((a, b) => a.atUs - b.atUs);
   }
 
   /** Time of an alarm's first sample; a labelled alarm may begin between samples. */

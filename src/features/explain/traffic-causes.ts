@@ -104,21 +104,23 @@ function add<Key>(counts: Map<Key, number>, key: Key): void {
 export function describeTraffic(traffic: TrafficBreakdown, names: readonly string[]): readonly string[] {
   const { frames, empty, retransmissions, readings, forwarded, others } = traffic;
   if (frames === 0) return ["Nothing was sent."];
-  const most = [...readings].sort((a, b) => b[1] - a[1]);
-  const carrying = most.reduce((sum, [, count]) => sum + count, 0);
-  const top = most.slice(0, 3).map(([node, count]) => `${names[node]} (${count.toLocaleString("en")})`);
+  const byOrigin = [...readings].sort((a, b) => b[1] - a[1]);
+  const dataFrames = byOrigin.reduce((sum, [, count]) => sum + count, 0);
+  const top = byOrigin.slice(0, 3).map(([node, count]) => `${names[node]} (${count.toLocaleString("en")})`);
   const rest = [...others]
     .sort((a, b) => b[1] - a[1])
     .map(([kind, count]) => `${CAUSE_LABELS[kind] ?? kind} (${count.toLocaleString("en")})`);
-  const restCount = frames - carrying - empty;
-  const whose =
-    most.length > 3
-      ? `${formatCountOf(most.length, "node")}, most from those of ${formatNameList(top)}`
+  const restCount = frames - dataFrames - empty;
+  const originsText =
+    byOrigin.length > 3
+      ? `${formatCountOf(byOrigin.length, "node")}, most from those of ${formatNameList(top)}`
       : formatNameList(top);
-  const passing = forwarded === 0 ? "" : `; others forwarded ${forwarded.toLocaleString("en")} of them`;
+  const forwardedText = forwarded === 0 ? "" : `; others forwarded ${forwarded.toLocaleString("en")} of them`;
   return [
     `${formatCountOf(frames, "frame")} went on the air.`,
-    ...(carrying === 0 ? [] : [`${carrying.toLocaleString("en")} followed from readings of ${whose}${passing}.`]),
+    ...(dataFrames === 0
+      ? []
+      : [`${dataFrames.toLocaleString("en")} followed from readings of ${originsText}${forwardedText}.`]),
     ...(retransmissions === 0 ? [] : [`${retransmissions.toLocaleString("en")} were retransmissions.`]),
     ...(empty === 0 ? [] : [`${empty.toLocaleString("en")} carried no payload: acknowledgements and polls.`]),
     ...(restCount === 0
@@ -154,12 +156,12 @@ export function listReadings(
  * @param readings those probed for their difference from the last value sent
  */
 export function describeSendReasons(recorder: RunRecorder, readings: readonly AlarmStart[]): readonly string[] {
-  const { built, trace, when } = recorder;
+  const { built, trace, timePhrases: when } = recorder;
   const [{ node, beginUs: fromUs } = { node: NO_ROW, beginUs: 0 }] = readings;
   if (node === NO_ROW) return [];
   const sensor = built.world.nodes[node]!.sensor!;
   const byOrdinal = new Map(readings.map((one) => [sensor.countBefore(one.beginUs), one]));
-  const news: string[] = [];
+  const sentences: string[] = [];
   let [uncompared, timed] = [0, 0];
   for (const { ordinal, isTimed } of findPublications(trace, node, fromUs)) {
     const reading = byOrdinal.get(ordinal);
@@ -169,18 +171,18 @@ export function describeSendReasons(recorder: RunRecorder, readings: readonly Al
     else {
       const [value] = recorder.readingsOf(reading);
       const what = value === undefined ? "" : `, ${formatReading(value, built)},`;
-      const { found, limit } = comparison;
+      const { found: publications, limit } = comparison;
       const change =
-        found > limit
-          ? `it exceeded the threshold (${formatFigure(found)} > ${formatFigure(limit)})`
+        publications > limit
+          ? `it exceeded the threshold (${formatFigure(publications)} > ${formatFigure(limit)})`
           : "why is not known";
-      news.push(`It sent its reading taken ${when.at(reading.beginUs)}${what} since ${change}.`);
+      sentences.push(`It sent its reading taken ${when.at(reading.beginUs)}${what} since ${change}.`);
     }
   }
-  const left = news.length - MAX_READINGS_SHOWN;
+  const hiddenCount = sentences.length - MAX_READINGS_SHOWN;
   return [
-    ...news.slice(0, MAX_READINGS_SHOWN),
-    ...(left > 0 ? [`The same holds for ${formatCountOf(left, "more reading")}.`] : []),
+    ...sentences.slice(0, MAX_READINGS_SHOWN),
+    ...(hiddenCount > 0 ? [`The same holds for ${formatCountOf(hiddenCount, "more reading")}.`] : []),
     ...(uncompared > 0
       ? [`It sent ${formatCountOf(uncompared, "reading")} without comparing them with earlier ones.`]
       : []),
@@ -190,13 +192,13 @@ export function describeSendReasons(recorder: RunRecorder, readings: readonly Al
 
 function findPublications(trace: Trace, node: number, fromUs: number) {
   const published = trace.kind(NODE_KINDS.published, "message");
-  const found: { readonly ordinal: number; readonly isTimed: boolean }[] = [];
+  const publications: { readonly ordinal: number; readonly isTimed: boolean }[] = [];
   for (let at = trace.firstFrom(fromUs); at < trace.length; at++) {
     if (trace.kindOf(at) !== published || trace.row(at).node !== node) continue;
     let cause = trace.causeOf(at);
     while (cause !== NO_ROW && trace.kindOf(cause) === published) cause = trace.causeOf(cause);
     const isTimed = cause !== NO_ROW && trace.kinds[trace.kindOf(cause)]!.name === "timer";
-    found.push({ ordinal: trace.row(at).a, isTimed });
+    publications.push({ ordinal: trace.row(at).a, isTimed });
   }
-  return found;
+  return publications;
 }

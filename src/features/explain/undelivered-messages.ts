@@ -64,18 +64,18 @@ function describeUnicastEnd(journey: Journey, context: LossContext, later: strin
   const { names } = context;
   const [origin] = [...journey.holders.keys()];
   const [node, { hops, atUs }] = [...journey.holders].reduce((best, one) => (one[1].hops > best[1].hops ? one : best));
-  const refusal = findDrops(journey, context).find((one) => one.node === node);
-  if (refusal !== undefined) return `ended at ${names[node]}, since ${refusal.why}`;
+  const drop = findDrops(journey, context).find((one) => one.node === node);
+  if (drop !== undefined) return `ended at ${names[node]}, since ${drop.why}`;
   const isWaiting = journey.transfers.some(({ from, outcomes }) => from === node && outcomes.length === 0);
   if (hops > 0) {
     if (hasDelayFault(context.faults, node, atUs)) return `reached ${names[node]}, where a fault delayed it`;
     if (isWaiting) return `reached ${names[node]}, and had got no further${later}`;
-    if (context.listeners.has(node) && context.hasForgotten(node, atUs))
+    if (context.listeners.has(node) && context.hasLostState(node, atUs))
       return `reached ${names[node]}, which had been restarted and had lost its state for ${names[origin!]}`;
     return `reached ${names[node]}; what happened to it there is not known${clockFaultNote(node, context)}`;
   }
-  const trouble = isWaiting ? undefined : explainStall(node, journey.publishedUs, context);
-  if (trouble !== undefined) return `waited at ${names[node]}, since ${trouble}`;
+  const stall = isWaiting ? undefined : explainStall(node, journey.publishedUs, context);
+  if (stall !== undefined) return `waited at ${names[node]}, since ${stall}`;
   return `had not left ${names[node]}${later}; why is not known${clockFaultNote(node, context)}`;
 }
 
@@ -99,44 +99,45 @@ function describeLoss(
   const [firstUs, lastUs] = [outcomes[0]!.atUs, outcomes.at(-1)!.atUs];
   const later = firstUs - publishedUs < MIN_REPORTED_US ? "" : ` ${formatRoundedDuration(firstUs - publishedUs)} later`;
   const within = lastUs - firstUs < MIN_REPORTED_US ? "" : ` within ${formatRoundedDuration(lastUs - firstUs)}`;
-  const often = tries > 1 ? `, ${formatTimes(tries)}${within}` : "";
-  return { groupKey: `${way}: ${why}`, words: `was lost${later} ${way}${often}: ${why}` };
+  const attemptsText = tries > 1 ? `, ${formatTimes(tries)}${within}` : "";
+  return { groupKey: `${way}: ${why}`, words: `was lost${later} ${way}${attemptsText}: ${why}` };
 }
 
 /** For a flooded message. */
 function describeFloodEnd(journey: Journey, floods: readonly Transfer[], context: LossContext): string {
   const { names, listeners } = context;
   const reached = [...journey.holders.keys()].filter((node) => journey.holders.get(node)!.hops > 0);
-  const refusals = findDrops(journey, context);
-  const deaf = refusals.find(({ node }) => listeners.has(node));
-  if (deaf !== undefined) return `reached ${names[deaf.node]}, which did not accept it, since ${deaf.why}`;
-  const there = reached.find((node) => listeners.has(node));
-  if (there !== undefined) return `reached ${names[there]}; why it did not accept it is not known`;
+  const drops = findDrops(journey, context);
+  const sinkDrop = drops.find(({ node }) => listeners.has(node));
+  if (sinkDrop !== undefined) return `reached ${names[sinkDrop.node]}, which did not accept it, since ${sinkDrop.why}`;
+  const reachedSink = reached.find((node) => listeners.has(node));
+  if (reachedSink !== undefined) return `reached ${names[reachedSink]}; why it did not accept it is not known`;
   const [{ from }] = floods as [Transfer];
   if (reached.length === 0 && nodesInRange(context.medium, from).length === 0)
     return `reached no node: none is in range of ${names[from]}`;
-  const passing = new Set(floods.map((one) => one.from)).size - 1;
-  const passed = passing === 0 ? "none" : passing.toLocaleString("en");
+  const forwarderCount = new Set(floods.map((one) => one.from)).size - 1;
+  const forwardersText = forwarderCount === 0 ? "none" : forwarderCount.toLocaleString("en");
   const extent =
     reached.length === 0
       ? "reached no node"
-      : `reached ${formatNameList(reached.map((node) => names[node]!))}, of which ${passed} forwarded it`;
+      : `reached ${formatNameList(reached.map((node) => names[node]!))}, of which ${forwardersText} forwarded it`;
   const lost = floods.flatMap((one) => one.outcomes.map((outcome) => ({ ...outcome, from: one.from })));
-  const atListener = lost.filter(({ node, what }) => listeners.has(node) && what !== "received");
-  const isLostThere = atListener.length > 0;
-  const missed = isLostThere ? atListener.slice(-MAX_DROPS_SHOWN) : lossesAtUnreachedNodes(lost, journey).slice(-1);
+  const sinkLosses = lost.filter(({ node, what }) => listeners.has(node) && what !== "received");
+  const isLostAtSink = sinkLosses.length > 0;
+  const missed = isLostAtSink ? sinkLosses.slice(-MAX_DROPS_SHOWN) : lossesAtUnreachedNodes(lost, journey).slice(-1);
   const ends = missed.map((one, i, { [i - 1]: before }) => {
     const why = describeLossReasons([one], one.from, context);
     const who = before?.node === one.node ? "nor" : `${names[one.node]} did not hear`;
     return `${who} ${names[one.from]}: ${why}`;
   });
-  const stops = refusals
-    .slice(0, isLostThere ? 0 : MAX_DROPS_SHOWN)
+  const stops = drops
+    .slice(0, isLostAtSink ? 0 : MAX_DROPS_SHOWN)
     .map(({ node, why }) => `${names[node]} did not forward it, since ${why}`);
   const reasons = [...ends, ...stops];
   if (reasons.length === 0) {
-    const held = reached.find((node) => hasDelayFault(context.faults, node, journey.holders.get(node)!.atUs));
-    const why = held === undefined ? "why it went no further is not known" : `a fault delayed it at ${names[held]}`;
+    const delayedAt = reached.find((node) => hasDelayFault(context.faults, node, journey.holders.get(node)!.atUs));
+    const why =
+      delayedAt === undefined ? "why it went no further is not known" : `a fault delayed it at ${names[delayedAt]}`;
     return `${extent}; ${why}`;
   }
   return `${extent}; ${reasons.join("; ")}`;
@@ -152,12 +153,14 @@ function lossesAtUnreachedNodes(lost: readonly Lost[], { holders }: Journey): re
 /** Nodes that had the message but did not forward it, latest first. */
 function findDrops({ noted, transfers }: Journey, { listeners, faults }: LossContext) {
   const whyOf = (one: CounterEvent) =>
-    one.fact === "malformed" && hasFault(faults, "corrupt", one.node, one.atUs)
+    one.counter === "malformed" && hasFault(faults, "corrupt", one.node, one.atUs)
       ? "a fault had corrupted it"
-      : DROP_REASONS[one.fact]!(one);
+      : DROP_REASONS[one.counter]!(one);
   const senders = new Set(transfers.map(({ from }) => from));
   return noted
-    .filter(({ node, fact }) => DROP_REASONS[fact] !== undefined && (!senders.has(node) || listeners.has(node)))
+    .filter(
+      ({ node, counter: fact }) => DROP_REASONS[fact] !== undefined && (!senders.has(node) || listeners.has(node)),
+    )
     .map((one) => ({ node: one.node, why: whyOf(one) }))
     .reverse();
 }
@@ -172,9 +175,9 @@ export function countDroppedReadings(trace: Trace, node: number, fromUs: number,
     const fact = trace.kinds[kind]!.name;
     if (at !== node || cause === NO_ROW || DROP_REASONS[fact] === undefined) continue;
     if (!SAMPLE_EVENTS.has(trace.kinds[trace.kindOf(cause)]!.name)) continue;
-    const why = DROP_REASONS[fact]({ atUs: 0, node, fact, amount: a / MILLIONTHS, limit: b / MILLIONTHS });
+    const why = DROP_REASONS[fact]({ atUs: 0, node, counter: fact, amount: a / MILLIONTHS, limit: b / MILLIONTHS });
     counts.set(why, (counts.get(why) ?? 0) + 1);
   }
-  const [most] = [...counts].sort((a, b) => b[1] - a[1]);
-  return most && { why: most[0], count: most[1] };
+  const [top] = [...counts].sort((a, b) => b[1] - a[1]);
+  return top && { why: top[0], count: top[1] };
 }

@@ -56,18 +56,18 @@ export function writeNewFile(path: string, content: string | Uint8Array): void {
 
 /** Reads at most `bytesMax` bytes, so that an endless input ends. */
 async function inputBytes(path: string, bytesMax: number): Promise<Uint8Array> {
-  const pieces: Uint8Array[] = [];
+  const chunks: Uint8Array[] = [];
   let length = 0;
   try {
-    for await (const piece of path === "-" ? process.stdin : createReadStream(path)) {
-      pieces.push(piece);
-      length += piece.length;
+    for await (const chunk of path === "-" ? process.stdin : createReadStream(path)) {
+      chunks.push(chunk);
+      length += chunk.length;
       if (length >= bytesMax) break;
     }
   } catch (error) {
     throw new InputError(`${inputName(path)} could not be read: ${systemReason(error)}.`);
   }
-  return new Uint8Array(Buffer.concat(pieces)).subarray(0, bytesMax);
+  return new Uint8Array(Buffer.concat(chunks)).subarray(0, bytesMax);
 }
 
 function inputName(path: string): string {
@@ -99,8 +99,8 @@ export function parseSession({ key, salt, direction = "initiator" }: SealingOpti
  */
 function hexBytes(text: string, what: string): Uint8Array {
   const digits = text.replace(/^\s*0x/i, "").replace(/\s+/g, "");
-  const wrong = /[^0-9a-f]/i.exec(digits);
-  if (wrong !== null) throw new InputError(`${what} is not hexadecimal: it contains ${JSON.stringify(wrong[0])}.`);
+  const badChar = /[^0-9a-f]/i.exec(digits);
+  if (badChar !== null) throw new InputError(`${what} is not hexadecimal: it contains ${JSON.stringify(badChar[0])}.`);
   if (digits.length % 2 === 1)
     throw new InputError(`${what} has ${digits.length} hexadecimal digits; a byte has two of them.`);
   return new Uint8Array(Buffer.from(digits, "hex"));
@@ -156,8 +156,8 @@ function parseJson(text: string): unknown {
   }
 }
 
-function parseSlice(given: unknown, path: string): Slice {
-  const fields = requireObject(given, path, SLICE_FIELDS);
+function parseSlice(input: unknown, path: string): Slice {
+  const fields = requireObject(input, path, SLICE_FIELDS);
   const data = DATA.filter((name) => fields[name] !== undefined);
   if (data.length !== 1)
     throw new InputError(`${path} needs exactly one of ${DATA.join(", ")}; it has ${data.length}.`);
@@ -176,65 +176,65 @@ function valuesSlice(dtype: Dtype, values: unknown, shape: unknown, path: string
 }
 
 function parsePayload({ text, hex, base64 }: Fields, path: string): Uint8Array {
-  const [name, given] = text !== undefined ? ["text", text] : hex !== undefined ? ["hex", hex] : ["base64", base64];
-  if (typeof given !== "string") throw fieldError(`${path}.${name}`, given, "a string");
-  if (name === "text") return new TextEncoder().encode(given);
-  if (name === "hex") return hexBytes(given, `${path}.hex`);
-  const bytes = Buffer.from(given, "base64");
+  const [name, input] = text !== undefined ? ["text", text] : hex !== undefined ? ["hex", hex] : ["base64", base64];
+  if (typeof input !== "string") throw fieldError(`${path}.${name}`, input, "a string");
+  if (name === "text") return new TextEncoder().encode(input);
+  if (name === "hex") return hexBytes(input, `${path}.hex`);
+  const bytes = Buffer.from(input, "base64");
   // Node skips invalid base64, so check the round trip.
-  if (bytes.toString("base64").replace(/=+$/, "") !== given.replace(/=+$/, ""))
-    throw fieldError(`${path}.base64`, given, "base64");
+  if (bytes.toString("base64").replace(/=+$/, "") !== input.replace(/=+$/, ""))
+    throw fieldError(`${path}.base64`, input, "base64");
   return new Uint8Array(bytes);
 }
 
-function parseDtype(given: unknown, path: string): Dtype {
-  const found = Object.entries(DTYPE_NAMES).find(([number, name]) => given === Number(number) || given === name);
-  if (found === undefined) throw fieldError(`${path}.dtype`, given, "F16 (1), I8 (2), Q4 (3) or SparseCoo (16)");
-  return Number(found[0]) as Dtype;
+function parseDtype(input: unknown, path: string): Dtype {
+  const match = Object.entries(DTYPE_NAMES).find(([number, name]) => input === Number(number) || input === name);
+  if (match === undefined) throw fieldError(`${path}.dtype`, input, "F16 (1), I8 (2), Q4 (3) or SparseCoo (16)");
+  return Number(match[0]) as Dtype;
 }
 
-function parseShape(given: unknown, path: string): readonly number[] {
-  if (!Array.isArray(given)) throw fieldError(`${path}.shape`, given, "a list of dimensions");
-  return given.map((dimension, n) => parseUint32(dimension, `${path}.shape[${n}]`));
+function parseShape(input: unknown, path: string): readonly number[] {
+  if (!Array.isArray(input)) throw fieldError(`${path}.shape`, input, "a list of dimensions");
+  return input.map((dimension, n) => parseUint32(dimension, `${path}.shape[${n}]`));
 }
 
-function parseFlags(given: unknown): number {
-  if (given === undefined) return 0;
-  if (typeof given === "number" && Number.isInteger(given) && given >= 0 && given < 8) return given;
+function parseFlags(input: unknown): number {
+  if (input === undefined) return 0;
+  if (typeof input === "number" && Number.isInteger(input) && input >= 0 && input < 8) return input;
   const isList =
-    Array.isArray(given) && given.every((name) => typeof name === "string" && Object.hasOwn(FLAG_BITS, name));
-  if (!isList) throw fieldError("flags", given, `a number below 8, or a list of ${Object.keys(FLAG_BITS).join(", ")}`);
-  return given.reduce((flags: number, name: string) => flags | FLAG_BITS[name], 0);
+    Array.isArray(input) && input.every((name) => typeof name === "string" && Object.hasOwn(FLAG_BITS, name));
+  if (!isList) throw fieldError("flags", input, `a number below 8, or a list of ${Object.keys(FLAG_BITS).join(", ")}`);
+  return input.reduce((flags: number, name: string) => flags | FLAG_BITS[name], 0);
 }
 
 /** Accepts a name or its number. */
-function parseEnum(given: unknown, names: readonly string[], path: string): number {
-  const number = typeof given === "string" ? names.indexOf(given) : given;
+function parseEnum(input: unknown, names: readonly string[], path: string): number {
+  const number = typeof input === "string" ? names.indexOf(input) : input;
   if (typeof number === "number" && names[number] !== undefined) return number;
-  throw fieldError(path, given, names.map((name, n) => `${name} (${n})`).join(", "));
+  throw fieldError(path, input, names.map((name, n) => `${name} (${n})`).join(", "));
 }
 
-function parseFrameSeq(given: unknown): bigint {
-  if (typeof given === "string" && /^\d{1,20}$/.test(given)) return BigInt(given);
-  if (typeof given === "number" && Number.isSafeInteger(given) && given >= 0) return BigInt(given);
-  throw fieldError("frameSeq", given, "a whole number; one above 2^53 as a string");
+function parseFrameSeq(input: unknown): bigint {
+  if (typeof input === "string" && /^\d{1,20}$/.test(input)) return BigInt(input);
+  if (typeof input === "number" && Number.isSafeInteger(input) && input >= 0) return BigInt(input);
+  throw fieldError("frameSeq", input, "a whole number; one above 2^53 as a string");
 }
 
-function parseUint32(given: unknown, path: string): number {
-  if (typeof given === "number" && Number.isInteger(given) && given >= 0 && given < 2 ** 32) return given;
-  throw fieldError(path, given, "a whole number of 32 bits");
+function parseUint32(input: unknown, path: string): number {
+  if (typeof input === "number" && Number.isInteger(input) && input >= 0 && input < 2 ** 32) return input;
+  throw fieldError(path, input, "a whole number of 32 bits");
 }
 
-/** @param known the permitted fields; default: any */
-function requireObject(given: unknown, path: string, known?: readonly string[]): Fields {
-  if (typeof given !== "object" || given === null || Array.isArray(given)) throw fieldError(path, given, "an object");
-  const unknown = known && Object.keys(given).find((name) => !known.includes(name));
-  if (unknown === undefined) return given as Fields;
-  const [nearest] = known!.toSorted((a, b) => distance(unknown, a) - distance(unknown, b));
+/** The permitted fields are optional; by default any field is accepted. */
+function requireObject(input: unknown, path: string, allowed?: readonly string[]): Fields {
+  if (typeof input !== "object" || input === null || Array.isArray(input)) throw fieldError(path, input, "an object");
+  const unknown = allowed && Object.keys(input).find((name) => !allowed.includes(name));
+  if (unknown === undefined) return input as Fields;
+  const [nearest] = allowed!.toSorted((a, b) => distance(unknown, a) - distance(unknown, b));
   throw new InputError(`${path} has an unknown field ${JSON.stringify(unknown)}; did you mean ${nearest}?`);
 }
 
-function fieldError(path: string, found: unknown, expected: string) {
-  const shown = JSON.stringify(found) ?? String(found);
+function fieldError(path: string, match: unknown, expected: string) {
+  const shown = JSON.stringify(match) ?? String(match);
   return new InputError(`${path} is ${shown.length > 60 ? `${shown.slice(0, 60)}…` : shown}; expected ${expected}.`);
 }

@@ -145,8 +145,8 @@ function splitFields(bytes: Uint8Array): { readonly fields: readonly DumpedField
   const add = (name: string, expected: number, describe?: () => string | number | bigint): void => {
     const length = Math.min(expected, end - offset);
     if (length <= 0) return;
-    const isCut = length < expected && describe !== undefined;
-    const meaning = isCut ? `truncated: ${length} of ${expected} bytes` : String(describe?.() ?? "");
+    const isTruncated = length < expected && describe !== undefined;
+    const meaning = isTruncated ? `truncated: ${length} of ${expected} bytes` : String(describe?.() ?? "");
     fields.push({ offset, length, hex: firstHex(bytes.subarray(offset, offset + length)), name, meaning });
     offset += length;
   };
@@ -184,14 +184,14 @@ function splitFields(bytes: Uint8Array): { readonly fields: readonly DumpedField
 /** How many slices to show, and whether the body is compressed or sealed. */
 function bodyLayout(view: DataView): { readonly count: number; readonly isOpaque: boolean } {
   if (view.byteLength < HEADER_OFFSET.sliceLen) return { count: 0, isOpaque: false };
-  const stated = view.getBigUint64(HEADER_OFFSET.numSlices, true);
-  const count = stated > BigInt(SHOWN_SLICES) ? SHOWN_SLICES : Number(stated);
-  const room = Math.floor((view.byteLength - HEADER_OFFSET.sliceLen) / SLICE_LEN_BYTES);
+  const declared = view.getBigUint64(HEADER_OFFSET.numSlices, true);
+  const count = declared > BigInt(SHOWN_SLICES) ? SHOWN_SLICES : Number(declared);
+  const maxCount = Math.floor((view.byteLength - HEADER_OFFSET.sliceLen) / SLICE_LEN_BYTES);
   const flags = view.getUint16(HEADER_OFFSET.flags, true);
-  const body = headerBytes(Number(stated));
+  const body = headerBytes(Number(declared));
   // A body that is flagged as compressed but is not begins with a dtype.
   const isZstd = (flags & FLAG.zstd) !== 0 && body < view.byteLength && !isDtype(view.getUint8(body));
-  return { count: Math.min(count, room), isOpaque: isZstd || (flags & FLAG.xchacha) !== 0 };
+  return { count: Math.min(count, maxCount), isOpaque: isZstd || (flags & FLAG.xchacha) !== 0 };
 }
 
 function sliceLine({ dtype, shape, payload }: Slice): string {

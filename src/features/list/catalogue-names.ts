@@ -68,6 +68,6 @@ export function sectionPath(name: CatalogueName, kind: string): string {
 
 /** The path from a scenario's root to one of a kind's settings. */
 export function fullSettingPath(name: CatalogueName, kind: string, path: string): string {
-  const place = sectionPath(name, kind);
-  return place === "" ? path : `${place}.${path}`;
+  const prefix = sectionPath(name, kind);
+  return prefix === "" ? path : `${prefix}.${path}`;
 }

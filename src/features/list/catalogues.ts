@@ -15,8 +15,8 @@ const { settings } = scenarioDescription;
 
 /** The scalar settings at the top level of a scenario. */
 function topLevel(): Parameters {
-  const isSingle = ([, { type }]: [string, Parameter]) => !["group", "variant", "one-of"].includes(type);
-  return Object.fromEntries(Object.entries<Parameter>(settings).filter(isSingle));
+  const isScalar = ([, { type }]: [string, Parameter]) => !["group", "variant", "one-of"].includes(type);
+  return Object.fromEntries(Object.entries<Parameter>(settings).filter(isScalar));
 }
 
 function groupCatalogue(name: string, { doc, members }: Group): Catalogue {
@@ -33,15 +33,15 @@ function faults(): Catalogue {
   const shared = new Set(Object.keys(faultTargetSettings));
   const kinds = Object.entries<CatalogueEntry>(settings.faults.of.catalogue).map(
     ([kind, { summary, parameters = {} }]) => {
-      const own = Object.entries(parameters).filter(([name]) => !shared.has(name));
-      return [kind, { summary, parameters: Object.fromEntries(own) }];
+      const specific = Object.entries(parameters).filter(([name]) => !shared.has(name));
+      return [kind, { summary, parameters: Object.fromEntries(specific) }];
     },
   );
-  const every = {
+  const common = {
     summary: "Settings common to all faults: the nodes affected, and when.",
     parameters: faultTargetSettings,
   };
-  return { "every fault": every, ...Object.fromEntries(kinds) };
+  return { "every fault": common, ...Object.fromEntries(kinds) };
 }
 
 /** Sensor boards and computers share one catalogue but are listed separately. */

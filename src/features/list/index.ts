@@ -26,15 +26,15 @@ export function listNames(): CommandResult {
  * @throws InputError if nothing matches
  */
 export async function listMatches(word: string, width: number): Promise<CommandResult> {
-  const found = isModulePath(word) ? await lookUpModule(word) : lookUp(word);
-  if (!found.ok) {
-    const hint = found.hint === undefined ? "" : ` ${found.hint.replace(/^d/u, "D")}`;
+  const lookup = isModulePath(word) ? await lookUpModule(word) : lookUp(word);
+  if (!lookup.ok) {
+    const hint = lookup.hint === undefined ? "" : ` ${lookup.hint.replace(/^d/u, "D")}`;
     throw new InputError(
       `There is no ${JSON.stringify(word)} to list, and no name or description contains it; there are ${formatAlternatives(catalogueNames)}, their kinds and their settings.${hint}`,
     );
   }
-  const { query } = found;
-  const catalogues = Object.entries(found.catalogues) as [CatalogueName, Catalogue][];
+  const { query } = lookup;
+  const catalogues = Object.entries(lookup.catalogues) as [CatalogueName, Catalogue][];
   const kinds = catalogues.map(([name, one]) => [name, query ? listMatchingKinds(name, one, query) : listKinds(one)]);
   const sections = catalogues.flatMap(([name, one]) =>
     (query ? matchSections(name, one, query, width) : kindSections(one, width)).map((section) =>

@@ -61,11 +61,14 @@ export function matchSections(
   width: number,
 ): readonly Section[] {
   return listMatchingKinds(name, catalogue, query).map(({ kind, summary, settings }) => {
-    const place = sectionPath(name, kind);
-    const about = query.matchesText(kind, summary)
-      ? ["", ...wrap(place === "" ? summary : `${place}: ${summary}`, width - 2, "    ")]
+    const path = sectionPath(name, kind);
+    const summaryLines = query.matchesText(kind, summary)
+      ? ["", ...wrap(path === "" ? summary : `${path}: ${summary}`, width - 2, "    ")]
       : [];
-    const lines = [...about, ...settings.flatMap((row) => settingText(withMatchingChoices(row, query), width - 2))];
+    const lines = [
+      ...summaryLines,
+      ...settings.flatMap((row) => settingText(withMatchingChoices(row, query), width - 2)),
+    ];
     return listing(kind, kind, lines.slice(1));
   });
 }
@@ -93,8 +96,12 @@ export function kindSections(catalogue: Catalogue, width: number): readonly Sect
 }
 
 function settingText(row: SettingRow, width: number): readonly string[] {
-  const needed = row.where === undefined ? " (required)" : ` (required where ${row.where})`;
-  const state = row.required ? needed : row.default === undefined ? " (optional)" : ` = ${formatValue(row.default)}`;
+  const requiredText = row.where === undefined ? " (required)" : ` (required where ${row.where})`;
+  const state = row.required
+    ? requiredText
+    : row.default === undefined
+      ? " (optional)"
+      : ` = ${formatValue(row.default)}`;
   const where = row.where === undefined || row.required ? "" : `Where ${row.where}. `;
   const source = row.source === undefined ? "" : ` Source of the default: ${row.source}.`;
   return [
@@ -117,7 +124,7 @@ function sentence(doc: string): string {
 /** One line per figure, flattening one level of nesting. */
 function figureLines(name: string, value: unknown): readonly string[] {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return [`${name} = ${formatValue(value)}`];
-  return Object.entries(value).map(([own, one]) => `${name}.${own} = ${formatValue(one)}`);
+  return Object.entries(value).map(([key, one]) => `${name}.${key} = ${formatValue(one)}`);
 }
 
 /** A value in scenario-file syntax. */

@@ -29,11 +29,11 @@ export function lookUp(word: string): ListLookup {
   const name = catalogueNames.find((one) => one === word || SINGULARS[one] === word);
   if (name !== undefined) return { ok: true, catalogues: { [name]: CATALOGUES[name] } };
   const all = catalogueNames.map((one) => [one, CATALOGUES[one]] as const);
-  const holding = all.filter(([, catalogue]) => Object.hasOwn(catalogue, word));
-  if (holding.length > 0) {
+  const withKind = all.filter(([, catalogue]) => Object.hasOwn(catalogue, word));
+  if (withKind.length > 0) {
     return {
       ok: true,
-      catalogues: Object.fromEntries(holding.map(([one, all]) => [one, withSharedSettings(one, all, word)])),
+      catalogues: Object.fromEntries(withKind.map(([one, all]) => [one, withSharedSettings(one, all, word)])),
     };
   }
   const isNamed: ListQuery["matchesSetting"] = (one, kind, row) =>
@@ -46,7 +46,7 @@ export function lookUp(word: string): ListLookup {
   const query: ListQuery = isSetting
     ? { matchesSetting: isNamed, rowsOf: settingRows, matchesText: () => false }
     : searchFor(word);
-  const found = all.flatMap(([one, catalogue]) => {
+  const matches = all.flatMap(([one, catalogue]) => {
     const kinds = Object.entries(catalogue).filter(
       ([kind, entry]) =>
         query.matchesText(kind, entry.summary) ||
@@ -54,30 +54,30 @@ export function lookUp(word: string): ListLookup {
     );
     return kinds.length === 0 ? [] : [[one, Object.fromEntries(kinds)] as const];
   });
-  if (found.length > 0) return { ok: true, catalogues: Object.fromEntries(found), query };
-  const known = [...catalogueNames, ...Object.values(SINGULARS), ...all.flatMap(([, one]) => Object.keys(one))];
-  return { ok: false, hint: didYouMean(word, known) };
+  if (matches.length > 0) return { ok: true, catalogues: Object.fromEntries(matches), query };
+  const names = [...catalogueNames, ...Object.values(SINGULARS), ...all.flatMap(([, one]) => Object.keys(one))];
+  return { ok: false, hint: didYouMean(word, names) };
 }
 
 /** Searches the names and descriptions of kinds, settings and choices, ignoring case and hyphens. */
 function searchFor(word: string): ListQuery {
   const fold = (text: string) => text.toLowerCase().replace(/\p{Dash_Punctuation}/gu, "");
-  const wanted = fold(word).trim();
-  const isIn = (...texts: readonly string[]) => wanted !== "" && texts.some((text) => fold(text).includes(wanted));
+  const needle = fold(word).trim();
+  const matches = (...texts: readonly string[]) => needle !== "" && texts.some((text) => fold(text).includes(needle));
   return {
     rowsOf: searchableRows,
     matchesSetting: (name, kind, { path, doc, choices = [] }) =>
       // A single word in a section's name would otherwise match all of its settings.
-      isIn(word.includes(".") ? fullSettingPath(name, kind, path) : path, doc) ||
-      choices.some((choice) => isIn(choice.name, choice.doc ?? "")),
-    matchesText: isIn,
+      matches(word.includes(".") ? fullSettingPath(name, kind, path) : path, doc) ||
+      choices.some((choice) => matches(choice.name, choice.doc ?? "")),
+    matchesText: matches,
   };
 }
 
 /** A kind together with its catalogue's shared settings, if listed separately. */
 function withSharedSettings(name: CatalogueName, all: Catalogue, kind: string): Catalogue {
-  const every = `every ${SINGULARS[name]}`;
-  return { [kind]: all[kind]!, ...(Object.hasOwn(all, every) && { [every]: all[every]! }) };
+  const commonKey = `every ${SINGULARS[name]}`;
+  return { [kind]: all[kind]!, ...(Object.hasOwn(all, commonKey) && { [commonKey]: all[commonKey]! }) };
 }
 
 /** Possible prefixes of a setting's path: its section, singular or plural, and its protocol. */

@@ -66,16 +66,16 @@ export function searchableRows(parameters: Parameters, prefix = "", where?: stri
 }
 
 function rowsInside(path: string, parameter: Parameter, where: string | undefined): readonly SettingRow[] {
-  const given = `${path} is given`;
+  const condition = `${path} is given`;
   switch (parameter.type) {
     case "group":
-      return searchableRows(parameter.members, `${path}.`, parameter.optional ? given : where);
+      return searchableRows(parameter.members, `${path}.`, parameter.optional ? condition : where);
     case "variant":
       return kindsOf(parameter).flatMap(([kind, { parameters }]) =>
         searchableRows(parameters, `${path}.`, `${path}.kind = ${kind}`),
       );
     case "one-of":
-      return parameter.options.flatMap((option: Parameter) => rowsInside(path, option, given));
+      return parameter.options.flatMap((option: Parameter) => rowsInside(path, option, condition));
     case "list":
       return parameter.of.type === "group" ? listEntryRows(path, parameter.of) : [];
     default:
@@ -114,11 +114,10 @@ function describeChoices(parameter: Parameter): Pick<SettingRow, "choices"> {
   }
 }
 
-/**
- * Whether a word names this setting, or its group or kind.
- * @param owners possible path prefixes: "radio", "protocols.mqtt"
- */
-export function isNamedBy(word: string, { path, where }: SettingRow, owners: readonly string[]): boolean {
+/** Whether a word names this setting, or its group or kind. Possible path prefixes are, for example, "radio" and "protocols.mqtt". */
+export function isNamedBy(word: string, { path, where }: SettingRow, prefixes: readonly string[]): boolean {
   const segment = `.${word.replace(/\.kind$/u, "")}.`;
-  return owners.some((owner) => `.${owner}.${path}.`.includes(segment)) || where?.endsWith(`.kind = ${word}`) === true;
+  return (
+    prefixes.some((owner) => `.${owner}.${path}.`.includes(segment)) || where?.endsWith(`.kind = ${word}`) === true
+  );
 }

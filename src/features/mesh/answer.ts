@@ -155,15 +155,22 @@ function describe({ protocol }: Configuration, { plan, router }: MeshAnalysis): 
   return descriptions[protocol] ?? "";
 }
 
-function allQuestions(analysis: MeshAnalysis, findings: MeshFindings | undefined, most: number): readonly Answered[] {
-  return [...topologyQuestions(analysis, most), ...(findings ? simulationQuestions(analysis, findings, most) : [])];
+function allQuestions(
+  analysis: MeshAnalysis,
+  findings: MeshFindings | undefined,
+  maxNames: number,
+): readonly Answered[] {
+  return [
+    ...topologyQuestions(analysis, maxNames),
+    ...(findings ? simulationQuestions(analysis, findings, maxNames) : []),
+  ];
 }
 
 /** The questions that have results. */
 function simulationQuestions(
   { plan, router }: MeshAnalysis,
   findings: MeshFindings,
-  most = MAX_NAMES,
+  maxNames = MAX_NAMES,
 ): readonly Answered[] {
   const { preset, effects, fewRelaysElsewhere: elsewhere, presetTopology, solar } = findings;
   const { hourly, frequent, onChange } = effects;
@@ -171,7 +178,7 @@ function simulationQuestions(
   const weak = lowPdrNodes(findings).map(({ node, pdr }) => `${node} ${percent(pdr)}`);
   // Meshtastic's `EnvironmentTelemetryModule::runOnce` checks only the time since the last reading, not its value.
   const onDelta = findings.configurations.find(({ protocol }) => protocol === ARMS.onChange);
-  const lessOften =
+  const hourlyText =
     hourly &&
     effectText(hourly, "with hourly readings", [
       clause(hourly, hourly.by === "pdr" ? "missed" : "pdr"),
@@ -191,8 +198,8 @@ function simulationQuestions(
       effectText(effects.fewRelays, "with few relays", [
         elsewhere && `it does help with ${elsewhere.preset}, at a PDR of ${percent(elsewhere.pdr)}`,
       ]),
-    "Does reporting less often help?": lessOften
-      ? `${lessOften} ${EXAMPLE_ALARM_NOTE}`
+    "Does reporting less often help?": hourlyText
+      ? `${hourlyText} ${EXAMPLE_ALARM_NOTE}`
       : onChange && effectText(onChange, "with send-on-delta"),
     "Does reporting more often help?":
       frequent &&
@@ -201,9 +208,9 @@ function simulationQuestions(
         isMeshtastic && `Meshtastic withholds telemetry from ${percent(MAX_CHANNEL_LOAD)} on`,
       ]),
     [`Which nodes are single points of failure with ${preset?.chosen?.preset}?`]:
-      presetTopology && criticalText(presetTopology, most),
+      presetTopology && criticalText(presetTopology, maxNames),
     [`Which nodes have a PDR below ${percent(LOW_PDR)}?`]:
-      weak.length > 0 && `In one run: ${formatNameList(weak, most)}.`,
+      weak.length > 0 && `In one run: ${formatNameList(weak, maxNames)}.`,
   };
   return [
     ...Object.entries(questions).flatMap(([question, answer]) => (answer ? [{ question, answer }] : [])),
@@ -236,11 +243,15 @@ const OUTCOME_TEXTS: { readonly [outcome in Outcome]: string } = {
 };
 
 /** The outcome, the metric that decided it, and further clauses. */
-function effectText(effect: Effect, condition: string, more: readonly (string | false | undefined)[] = []): string {
+function effectText(
+  effect: Effect,
+  condition: string,
+  extraClauses: readonly (string | false | undefined)[] = [],
+): string {
   const { outcome, by, changed } = effect;
   const isUnanimous = by !== "missed" && (outcome === "better" || outcome === "worse");
   const main = `${condition} ${clause(effect, by)}${isUnanimous ? formatConsistency(changed.seeds) : ""}`;
-  return `${OUTCOME_TEXTS[outcome]}: ${[main, ...more].filter(Boolean).join("; ")}.`;
+  return `${OUTCOME_TEXTS[outcome]}: ${[main, ...extraClauses].filter(Boolean).join("; ")}.`;
 }
 
 function clause({ changed, baseline }: Effect, metric: Effect["by"] | "load"): string {

@@ -23,40 +23,40 @@ const NONE = -1;
  */
 export function computeRelayDependence(topology: MeshTopology): RelayDependence {
   const { graph } = topology;
-  const { order, place } = breadthFirstOrder(topology);
+  const { order, place: bfsIndex } = breadthFirstOrder(topology);
   // A virtual root above all gateways: a node that reaches several depends on none of them.
-  const source = graph.order;
+  const root = graph.order;
   const dominator = new Int32Array(graph.order + 1).fill(NONE);
-  dominator[source] = source;
+  dominator[root] = root;
   const intersect = (one: number, other: number): number => {
     let [a, b] = [one, other];
     while (a !== b) {
-      if (place[a]! > place[b]!) a = dominator[a]!;
+      if (bfsIndex[a]! > bfsIndex[b]!) a = dominator[a]!;
       else b = dominator[b]!;
     }
     return a;
   };
   const isGateway = new Set(topology.gateways);
   const findDominator = (vertex: number): number => {
-    if (isGateway.has(vertex)) return source;
+    if (isGateway.has(vertex)) return root;
     const predecessors = graph.neighbours[vertex]!.filter(
       (other) => dominator[other] !== NONE && forwards(topology, other),
     );
-    return predecessors.reduce((found, other) => (found === NONE ? other : intersect(found, other)), NONE);
+    return predecessors.reduce((idom, other) => (idom === NONE ? other : intersect(idom, other)), NONE);
   };
-  for (let isSettled = false; !isSettled; ) {
-    isSettled = true;
+  for (let hasConverged = false; !hasConverged; ) {
+    hasConverged = true;
     for (const vertex of order) {
       const found = findDominator(vertex);
       if (found === dominator[vertex]) continue;
       dominator[vertex] = found;
-      isSettled = false;
+      hasConverged = false;
     }
   }
   const cutOff = Array.from({ length: graph.order }, (): number[] => []);
   for (let vertex = 0; vertex < graph.order; vertex++) {
     if (dominator[vertex] === NONE) continue;
-    for (let at = dominator[vertex]!; at !== source; at = dominator[at]!) cutOff[at]!.push(vertex);
+    for (let at = dominator[vertex]!; at !== root; at = dominator[at]!) cutOff[at]!.push(vertex);
   }
   return { isReached: Array.from(dominator.subarray(0, graph.order), (one) => one !== NONE), cutOff };
 }
@@ -68,17 +68,17 @@ function forwards({ gateways, isLeaf }: MeshTopology, vertex: number): boolean {
 /** Reachable vertices in breadth-first order, and each vertex's index in it. */
 function breadthFirstOrder(topology: MeshTopology): { readonly order: readonly number[]; readonly place: Int32Array } {
   const { graph, gateways } = topology;
-  const place = new Int32Array(graph.order + 1).fill(NONE);
+  const bfsIndex = new Int32Array(graph.order + 1).fill(NONE);
   const order = [...gateways];
-  for (const [i, gateway] of gateways.entries()) place[gateway] = i;
+  for (const [i, gateway] of gateways.entries()) bfsIndex[gateway] = i;
   for (let next = 0; next < order.length; next++) {
     const vertex = order[next]!;
     if (!forwards(topology, vertex)) continue;
     for (const other of graph.neighbours[vertex]!) {
-      if (place[other] !== NONE) continue;
-      place[other] = order.length;
+      if (bfsIndex[other] !== NONE) continue;
+      bfsIndex[other] = order.length;
       order.push(other);
     }
   }
-  return { order, place };
+  return { order, place: bfsIndex };
 }

@@ -67,8 +67,8 @@ export function concludeMesh(
 
 /** A study keeps no per-node results, so the baseline runs once more with the chosen preset. */
 function analyzeResults(analysis: MeshAnalysis, study: Study, file: string): MeshFindings {
-  const swept = analyzeSweep(study);
-  const preset = swept.preset?.chosen?.preset;
+  const sweepFindings = analyzeSweep(study);
+  const preset = sweepFindings.preset?.chosen?.preset;
   const set = preset === undefined ? [] : [`radio.preset=${preset}`];
   const loaded = loadScenario(file, { set });
   const { settings } = loaded.scenario;
@@ -77,12 +77,12 @@ function analyzeResults(analysis: MeshAnalysis, study: Study, file: string): Mes
   const { node: names, lifeDays, deliveries, expectedDeliveries } = tables.nodes;
   // NaN marks nodes that send nothing, or have no battery.
   const nodes = names.map((node, row) => ({ node, pdr: deliveries[row]! / expectedDeliveries[row]! }));
-  const lives = names.map((node, row) => [node, lifeDays[row]!] as const).filter(([, days]) => !Number.isNaN(days));
+  const lifetimes = names.map((node, row) => [node, lifeDays[row]!] as const).filter(([, days]) => !Number.isNaN(days));
   const other = preset === undefined ? undefined : topologyWithPreset(analysis, preset, file);
   return {
-    ...swept,
+    ...sweepFindings,
     presetTopology: isDeepStrictEqual(other?.critical, analysis.topology?.critical) ? undefined : other,
     nodes: nodes.filter(({ pdr }) => !Number.isNaN(pdr)).toSorted((a, b) => a.pdr - b.pdr),
-    solar: solarAnswers(analysis.plan, new Map(lives)),
+    solar: solarAnswers(analysis.plan, new Map(lifetimes)),
   };
 }

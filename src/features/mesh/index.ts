@@ -126,9 +126,9 @@ function buildTopology(
   { mesh, system, hasLinks }: MeshPlan,
   { names, gateways, graph }: NetworkConnectivity,
 ): NamedTopology {
-  const known = new Set(names);
-  const alone = hasLinks ? mesh.nodes.filter(({ name }) => !known.has(name)).map(({ name }) => name) : [];
-  const all = [...names, ...alone];
+  const simulated = new Set(names);
+  const isolated = hasLinks ? mesh.nodes.filter(({ name }) => !simulated.has(name)).map(({ name }) => name) : [];
+  const all = [...names, ...isolated];
   const nodes = new Map<string, MeshNode>(mesh.nodes.map((node) => [node.name, node]));
   const roles = all.map((name) => nodes.get(name)?.role);
   // In MeshCore only repeaters forward.
@@ -136,7 +136,7 @@ function buildTopology(
   return {
     names: all,
     gateways,
-    graph: { order: all.length, neighbours: [...graph.neighbours, ...alone.map(() => [])] },
+    graph: { order: all.length, neighbours: [...graph.neighbours, ...isolated.map(() => [])] },
     isLeaf: (vertex) => roles[vertex] === "leaf" || (onlyRelaysForward && roles[vertex] !== "relay"),
     isOnBattery: (vertex) => nodes.get(all[vertex]!)?.isOnMains === false,
     isOnMains: (vertex) => nodes.get(all[vertex]!)?.isOnMains === true || roles[vertex] === "relay",

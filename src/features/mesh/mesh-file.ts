@@ -38,7 +38,7 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
   const names = nodes.map(({ name }) => name);
   const graph = buildMeshGraph(mesh);
   const hasAllLinks = links.length > 0 && mesh.linksOf === undefined;
-  const alone = !hasAllLinks ? [] : names.filter((_, node) => graph.neighbours[node]!.length === 0);
+  const isolated = !hasAllLinks ? [] : names.filter((_, node) => graph.neighbours[node]!.length === 0);
   const hardware: Record<string, number> = {};
   for (const { hardware: own } of nodes) if (own !== undefined) hardware[own] = (hardware[own] ?? 0) + 1;
   const withRole = (role: MeshRole) => nodes.filter((node) => node.role === role).map(({ name }) => name);
@@ -49,8 +49,8 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
     quality: links.find(({ quality }) => quality !== undefined)?.quality?.kind ?? null,
     ...{
       linksOf: mesh.linksOf ?? null,
-      alone,
-      apart: hasAllLinks ? findDisconnected(graph, names, new Set(alone)) : [],
+      alone: isolated,
+      apart: hasAllLinks ? findDisconnected(graph, names, new Set(isolated)) : [],
       hardware,
     },
     onMains: nodes.filter(({ isOnMains }) => isOnMains === true).map(({ name }) => name),
@@ -69,11 +69,11 @@ export function buildMeshGraph({ nodes, links }: Mesh): Graph {
   return { order: nodes.length, neighbours: neighbours.map((own) => [...own].sort((a, b) => a - b)) };
 }
 
-function findDisconnected(graph: Graph, names: readonly string[], alone: ReadonlySet<string>): readonly string[] {
+function findDisconnected(graph: Graph, names: readonly string[], isolated: ReadonlySet<string>): readonly string[] {
   const [first] = largestComponent(graph).vertices;
   if (first === undefined) return [];
   const hops = hopDistances(graph, first);
-  return names.filter((name, node) => hops[node]! < 0 && !alone.has(name));
+  return names.filter((name, node) => hops[node]! < 0 && !isolated.has(name));
 }
 
 const QUALITY_LABELS: { readonly [kind: string]: string } = {
@@ -83,22 +83,22 @@ const QUALITY_LABELS: { readonly [kind: string]: string } = {
 };
 
 export function formatMeshSummary(mesh: MeshSummary): string {
-  const { file, kind, nodes, links, linksOf, quality, placed, roles, alone, apart, hardware, onMains } = mesh;
-  const known = Object.entries(hardware).toSorted((a, b) => b[1] - a[1]);
-  const ofWhom = linksOf === null ? "" : `; only the neighbours of ${linksOf}`;
+  const { file, kind, nodes, links, linksOf, quality, placed, roles, alone: isolated, apart, hardware, onMains } = mesh;
+  const boards = Object.entries(hardware).toSorted((a, b) => b[1] - a[1]);
+  const scopeText = linksOf === null ? "" : `; only the neighbours of ${linksOf}`;
   const lines = [
     ["nodes", formatNames(nodes)],
     ["position", placed === nodes.length ? "known for all" : placed === 0 ? "not known" : `known for ${count(placed)}`],
     [
       "links",
-      links === 0 ? "not known" : `${count(links)}, by ${QUALITY_LABELS[quality ?? ""] ?? "no quality"}${ofWhom}`,
+      links === 0 ? "not known" : `${count(links)}, by ${QUALITY_LABELS[quality ?? ""] ?? "no quality"}${scopeText}`,
     ],
     ["gateway", roles.gateway.length === 0 ? "not named (gatewayNodes names one)" : formatNames(roles.gateway)],
     ...(roles.relay.length === 0 ? [] : [["relays", formatNames(roles.relay)]]),
     ...(roles.leaf.length === 0 ? [] : [["leaves", formatNames(roles.leaf)]]),
     ...(onMains.length === 0 ? [] : [["on mains", formatNames(onMains)]]),
-    ...(known.length === 0 ? [] : [["boards", known.map(([name, of]) => `${count(of)} ${name}`).join(", ")]]),
-    ...(alone.length === 0 ? [] : [["isolated", `${formatNames(alone)}: no link is known`]]),
+    ...(boards.length === 0 ? [] : [["boards", boards.map(([name, total]) => `${count(total)} ${name}`).join(", ")]]),
+    ...(isolated.length === 0 ? [] : [["isolated", `${formatNames(isolated)}: no link is known`]]),
     ...(apart.length === 0 ? [] : [["apart", `${formatNames(apart)}: disconnected from the largest component`]]),
   ];
   const body = lines.map(([name, text]) => `  ${name!.padEnd(8)} ${text}\n`).join("");

@@ -15,7 +15,10 @@ import { buildMeshGraph } from "./mesh-file.ts";
 
 export type MeshSystem = "meshtastic" | "meshcore" | "thread";
 
-/** How the gateway was chosen. */
+/**
+ * How the gateway was chosen. `asked`: by the user; `named`: by the file; `own`: the node that exported the file; `middle`: the most
+ * central node.
+ */
 export type GatewayReason = "asked" | "named" | "own" | "middle";
 
 export interface MeshPlan {
@@ -51,14 +54,13 @@ const SYSTEMS = new Map<string, MeshSystem>([
 ]);
 
 /**
- * Builds the plan.
- * @param own the node that exported one of the files
+ * Builds the plan. The exporter is the node that exported one of the files.
  * @throws OptionError for an unknown gateway, or if there are neither links nor positions
  */
 export function planMesh(
   mesh: ParsedMesh,
   { gateway, battery = DEFAULT_BATTERY }: MeshOptions,
-  own = mesh.linksOf,
+  exporter = mesh.linksOf,
 ): MeshPlan {
   // One node's neighbour table does not describe the whole mesh.
   const hasLinks = mesh.linksOf === undefined && mesh.links.length > 0;
@@ -78,7 +80,7 @@ export function planMesh(
     hasLinks,
     isMeasured,
     nodes,
-    ...chooseGateways({ mesh, hasLinks, nodes }, gateway, own),
+    ...chooseGateways({ mesh, hasLinks, nodes }, gateway, exporter),
     battery: Object.hasOwn(builtInCatalogues.batteries, battery)
       ? { kind: battery }
       : { kind: "linear", capacity: battery },
@@ -88,12 +90,12 @@ export function planMesh(
 function chooseGateways(
   { mesh, hasLinks, nodes }: Pick<MeshPlan, "mesh" | "hasLinks" | "nodes">,
   requested: string | undefined,
-  writer: string | undefined,
+  exporter: string | undefined,
 ): Pick<MeshPlan, "gateways" | "why"> {
   if (requested !== undefined) {
-    const wanted = requested.toLowerCase();
-    const known = nodes.find(({ name, ids = [] }) => [name, ...ids].some((id) => id.toLowerCase() === wanted));
-    if (known !== undefined) return { gateways: [known.name], why: "asked" };
+    const key = requested.toLowerCase();
+    const match = nodes.find(({ name, ids = [] }) => [name, ...ids].some((id) => id.toLowerCase() === key));
+    if (match !== undefined) return { gateways: [match.name], why: "asked" };
     const names = nodes.slice(0, 8).map(({ name }) => name);
     throw new OptionError(
       `--gateway ${JSON.stringify(requested)}: expected one of the nodes, such as ${names.join(", ")}.`,
@@ -101,8 +103,8 @@ function chooseGateways(
   }
   const named = nodes.filter(({ name, role }) => role === "gateway" || /^gateway$/iu.test(name));
   if (named.length > 0) return { gateways: named.map(({ name }) => name), why: "named" };
-  const own = nodes.find(({ name }) => name === writer);
-  if (own !== undefined) return { gateways: [own.name], why: "own" };
+  const exporterNode = nodes.find(({ name }) => name === exporter);
+  if (exporterNode !== undefined) return { gateways: [exporterNode.name], why: "own" };
   return { gateways: [hasLinks ? graphCentreNode(mesh) : geometricCentreNode(nodes)], why: "middle" };
 }
 
@@ -113,7 +115,7 @@ function graphCentreNode(mesh: ParsedMesh): string {
 
 /** The node nearest the centroid. Treats degrees of longitude and latitude alike, which suffices here. */
 function geometricCentreNode(nodes: readonly MeshNode[]): string {
-  const mean = (of: "x" | "y") => nodes.reduce((sum, { place }) => sum + place![of], 0) / nodes.length;
+  const mean = (axis: "x" | "y") => nodes.reduce((sum, { place }) => sum + place![axis], 0) / nodes.length;
   const [x, y] = [mean("x"), mean("y")];
   const squaredDistance = ({ place }: MeshNode) => (place!.x - x) ** 2 + (place!.y - y) ** 2;
   return nodes.reduce((best, node) => (squaredDistance(node) < squaredDistance(best) ? node : best)).name;

@@ -110,14 +110,14 @@ export function renderMeshScenario(
 function equipmentSettings({ system, gateways, nodes }: MeshPlan): object {
   const sensing = nodes.filter(({ name }) => !gateways.includes(name));
   const groups = Map.groupBy(sensing, (node) => meshNodeBoard(system, node));
-  const [usual, ...others] = [...groups].toSorted(([, a], [, b]) => b.length - a.length);
+  const [mostCommon, ...others] = [...groups].toSorted(([, a], [, b]) => b.length - a.length);
   const mains = sensing.filter((node) => (system === "thread" ? node.role === "relay" : node.isOnMains === true));
-  const isKnown = mains.length > 0;
+  const hasMains = mains.length > 0;
   return {
-    board: usual?.[0] ?? DEFAULT_BOARDS[system],
+    board: mostCommon?.[0] ?? DEFAULT_BOARDS[system],
     ...(others.length > 0 && { groups: others.map(([board, own]) => ({ who: namesOf(own), board })) }),
-    ...(isKnown && { mains: namesOf(mains), ...(system !== "thread" && { relays: "all" }) }),
-    ...(!isKnown && system === "thread" && { mains: "relays" }),
+    ...(hasMains && { mains: namesOf(mains), ...(system !== "thread" && { relays: "all" }) }),
+    ...(!hasMains && system === "thread" && { mains: "relays" }),
   };
 }
 
@@ -148,26 +148,27 @@ function protocolLines(
       : omitEmpty({
           roles: Object.values(omitEmpty({ router, clientMute })).length > 0 && omitEmpty({ router, clientMute }),
         });
-  const own = rolesOf(relays.length > 0 || system === "meshtastic" ? relays : chosenRelays, leaves);
-  const often = { interval: "15 min" };
+  const baseRoles = rolesOf(relays.length > 0 || system === "meshtastic" ? relays : chosenRelays, leaves);
+  const defaultReport = { interval: "15 min" };
   // On its public channel, Meshtastic sends readings every 30 min at most, and those of routers every 12 h.
-  const ownChannel = system === "meshtastic" ? { publicChannel: false } : {};
+  const privateChannel = system === "meshtastic" ? { publicChannel: false } : {};
   const line = (name: string, settings: FreeSettings) => `  ${name}: ${toSweptValue({ kind: system, ...settings })}`;
-  const isFewOwn = system === "meshcore" && relays.every((name) => [...gateways, ...chosenRelays].includes(name));
+  const isAlreadyMinimal =
+    system === "meshcore" && relays.every((name) => [...gateways, ...chosenRelays].includes(name));
   return [
-    line(ARMS.baseline, { report: often, ...ownChannel, ...own }),
-    line(ARMS.frequent, { report: { interval: "5 min" }, ...ownChannel, ...own }),
-    line(ARMS.hourly, { report: { interval: "1 h" }, ...ownChannel, ...own }),
-    line(ARMS.onChange, { report: { kind: "change", delta: "2 °C" }, ...own }),
+    line(ARMS.baseline, { report: defaultReport, ...privateChannel, ...baseRoles }),
+    line(ARMS.frequent, { report: { interval: "5 min" }, ...privateChannel, ...baseRoles }),
+    line(ARMS.hourly, { report: { interval: "1 h" }, ...privateChannel, ...baseRoles }),
+    line(ARMS.onChange, { report: { kind: "change", delta: "2 °C" }, ...baseRoles }),
     ...(router === undefined
       ? []
-      : [line(ARMS.router, { report: often, ...ownChannel, ...rolesOf([...relays, router], leaves) })]),
-    ...(chosenRelays.length === 0 || isFewOwn
+      : [line(ARMS.router, { report: defaultReport, ...privateChannel, ...rolesOf([...relays, router], leaves) })]),
+    ...(chosenRelays.length === 0 || isAlreadyMinimal
       ? []
       : [
           line(ARMS.fewRelays, {
-            report: often,
-            ...ownChannel,
+            report: defaultReport,
+            ...privateChannel,
             ...rolesOf(system === "meshcore" ? chosenRelays : [], muted),
           }),
         ]),

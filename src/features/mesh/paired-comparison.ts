@@ -11,9 +11,9 @@ export interface PairedComparison {
   /** Number of seeds with a value for both arms. */
   readonly worlds: number;
   /** Means over those seeds. */
-  readonly one: number;
-  readonly other: number;
-  /** `one` is smaller for at least one seed. */
+  readonly meanA: number;
+  readonly meanB: number;
+  /** The first arm's value is smaller for at least one seed. */
   readonly isEverLess: boolean;
   /** The result under the policy. */
   readonly sign: -1 | 0 | 1;
@@ -21,21 +21,21 @@ export interface PairedComparison {
 
 /** Compares two arms on the seeds for which `metric` is defined in both. */
 export function compareArmsBySeed(
-  one: Arm,
-  other: Arm,
+  armA: Arm,
+  armB: Arm,
   metric: (world: Measures) => number | undefined,
   policy: Policy = POLICIES.meshDelivery,
 ): PairedComparison | undefined {
   const bySeed = ({ worlds }: Arm) => worlds.map((world) => world && metric(world));
-  const pairs = pairBySeed(bySeed(one), bySeed(other));
+  const pairs = pairBySeed(bySeed(armA), bySeed(armB));
   if (pairs.length === 0) return undefined;
-  const mean = (place: 0 | 1) => pairs.reduce((sum, pair) => sum + pair[place], 0) / pairs.length;
+  const mean = (index: 0 | 1) => pairs.reduce((sum, pair) => sum + pair[index], 0) / pairs.length;
   return {
     worlds: pairs.length,
-    one: mean(0),
-    other: mean(1),
+    meanA: mean(0),
+    meanB: mean(1),
     isEverLess: pairs.some(([a, b]) => a < b),
-    sign: compare(bySeed(one), bySeed(other), policy),
+    sign: compare(bySeed(armA), bySeed(armB), policy),
   };
 }
 
@@ -44,8 +44,8 @@ export const deliveryRatioMetric = ({ deliveryRatio }: Measures) => deliveryRati
 /** Fraction of time the channel is busy, averaged over nodes. */
 export const channelLoadMetric = ({ channelLoad }: Measures) => channelLoad?.mean;
 
-export function formatConsistency(worlds: number): string {
-  return worlds === 1 ? ", with a single seed: others may differ" : `, in each of ${formatSeeds(worlds)}`;
+export function formatConsistency(seedCount: number): string {
+  return seedCount === 1 ? ", with a single seed: others may differ" : `, in each of ${formatSeeds(seedCount)}`;
 }
 
 /** Formats a fraction: "78 %", "2.1 %". */

@@ -12,8 +12,8 @@ import { applyNodeNames, type ParsedMesh, parseMesh } from "../../input/mesh/par
  * @throws SettingError if the mesh is invalid
  */
 export function parseMeshFile(text: string, fileName: string): ParsedMesh | undefined {
-  const known = parseMesh(text);
-  if (known !== undefined) return known;
+  const parsed = parseMesh(text);
+  if (parsed !== undefined) return parsed;
   if (hasStationHeader(text)) return undefined;
   const isGeoJson = /^\uFEFF?\s*\{[^{}]*"type"\s*:\s*"Feature/u.test(text);
   const places: readonly MeshNode[] =
@@ -34,10 +34,10 @@ export function parseMeshFile(text: string, fileName: string): ParsedMesh | unde
 /** Combines a mesh with a file of positions. Links come from `mesh` and names from `places`; on other conflicts `mesh` wins. */
 export function mergeMeshPositions(mesh: ParsedMesh, places: ParsedMesh): ParsedMesh {
   const { nodes, links } = applyNodeNames(places, mesh);
-  const known = new Map<string, MeshNode>(places.nodes.map((node) => [node.name, node]));
-  for (const node of nodes) known.set(node.name, mergeNode(node, known.get(node.name)));
-  const own = mesh.nodes.findIndex(({ name }) => name === mesh.linksOf);
-  return { kind: mesh.kind, nodes: [...known.values()], links, linksOf: nodes[own]?.name };
+  const byName = new Map<string, MeshNode>(places.nodes.map((node) => [node.name, node]));
+  for (const node of nodes) byName.set(node.name, mergeNode(node, byName.get(node.name)));
+  const exporterIndex = mesh.nodes.findIndex(({ name }) => name === mesh.linksOf);
+  return { kind: mesh.kind, nodes: [...byName.values()], links, linksOf: nodes[exporterIndex]?.name };
 }
 
 function mergeNode(node: MeshNode, other: MeshNode | undefined): MeshNode {

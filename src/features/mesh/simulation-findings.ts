@@ -66,9 +66,9 @@ export function analyzeSweep({ arms: all }: Pick<Study, "arms">): SweepFindings 
   const arms = all.filter((arm) => presetOf(arm) === preset?.chosen?.preset);
   const find = (name: string) => arms.find(({ protocol }) => protocol === name);
   const baseline = find(ARMS.baseline);
-  const effect = (name: string, judge: typeof pdrEffect) => {
+  const effect = (name: string, evaluate: typeof pdrEffect) => {
     const changed = find(name);
-    return changed && baseline && judge(changed, baseline);
+    return changed && baseline && evaluate(changed, baseline);
   };
   const isBetter = (arm: Arm) =>
     [baseline, find(ARMS.fewRelays)].every((other) => other && pdrEffect(arm, other)?.outcome === "better");
@@ -98,7 +98,7 @@ const lifetimeMetric = ({ lifeDays }: Measures) => lifeDays?.firstDead;
 /** @param paired only seeds that this arm also has count */
 function summarize(arm: Arm, paired = arm): Configuration {
   const runs = arm.worlds.flatMap((run, seed) => (run === undefined || paired.worlds[seed] === undefined ? [] : [run]));
-  const mean = (metric: (run: Measures) => number | undefined) => compareArmsBySeed(arm, paired, metric)?.one;
+  const mean = (metric: (run: Measures) => number | undefined) => compareArmsBySeed(arm, paired, metric)?.meanA;
   return {
     id: arm.id,
     protocol: arm.protocol,
@@ -116,24 +116,24 @@ function summarize(arm: Arm, paired = arm): Configuration {
 function choosePreset(all: readonly Arm[]): PresetChoice | undefined {
   const arms = all.filter((arm) => arm.protocol === ARMS.baseline && presetOf(arm) !== undefined);
   if (arms.length === 0) return undefined;
-  const tried = arms.map((arm) => ({ arm, result: summarize(arm) }));
-  const ranked = tried
+  const candidates = arms.map((arm) => ({ arm, result: summarize(arm) }));
+  const ranked = candidates
     .filter(({ result }) => result.pdr !== undefined)
     .toSorted((a, b) => b.result.pdr! - a.result.pdr!);
   const [best] = ranked;
-  const good = ranked.filter(
+  const contenders = ranked.filter(
     ({ arm, result }) =>
       best!.result.pdr! - result.pdr! < MIN_RELEVANT_DIFFERENCE ||
       compareArmsBySeed(best!.arm, arm, deliveryRatioMetric)?.isEverLess !== false,
   );
-  const [chosen, ...tied] = good
+  const [chosen, ...tied] = contenders
     .map(({ result }) => result)
     .toSorted((a, b) => (a.channelLoad ?? 1) - (b.channelLoad ?? 1));
-  const unmeasured = tried.filter((one) => !ranked.includes(one)).map(({ arm }) => arm);
+  const unmeasured = candidates.filter((one) => !ranked.includes(one)).map(({ arm }) => arm);
   return {
     chosen,
     tied,
-    worse: ranked.filter((one) => !good.includes(one)).map(({ result }) => result),
+    worse: ranked.filter((one) => !contenders.includes(one)).map(({ result }) => result),
     partitioned: unmeasured.filter(({ hasFailed }) => hasFailed).map((arm) => presetOf(arm)!),
     untried: unmeasured.filter(({ hasFailed }) => !hasFailed).map((arm) => presetOf(arm)!),
   };
@@ -147,7 +147,7 @@ function pdrEffect(changed: Arm, baseline: Arm): Effect | undefined {
   const pdr = compareArmsBySeed(changed, baseline, deliveryRatioMetric);
   if (pdr === undefined) return undefined;
   const { sign } = pdr;
-  const isRelevant = Math.abs(pdr.one - pdr.other) >= MIN_RELEVANT_DIFFERENCE;
+  const isRelevant = Math.abs(pdr.meanA - pdr.meanB) >= MIN_RELEVANT_DIFFERENCE;
   const outcome = sign === 1 ? "better" : sign === -1 ? "worse" : isRelevant ? "uncertain" : "same";
   return { outcome, by: "pdr", ...summarizePair(changed, baseline) };
 }
@@ -176,6 +176,6 @@ function lifetimeEffect(changed: Arm, baseline: Arm): Effect | undefined {
 
 /** By more than two standard deviations of the difference of two counts. */
 function missesFewer(one: Configuration, other: Configuration): boolean {
-  const more = other.missed - one.missed;
-  return more > 0 && more ** 2 > 4 * (one.missed + other.missed);
+  const difference = other.missed - one.missed;
+  return difference > 0 && difference ** 2 > 4 * (one.missed + other.missed);
 }

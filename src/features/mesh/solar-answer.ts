@@ -26,11 +26,11 @@ const SAVING_RATIO = 0.9;
 
 /**
  * Answers whether solar power lasts; empty without geographic positions or rechargeable nodes.
- * @param lives battery lifetime without solar power in days, by node name
+ * Lifetimes are without solar power, in days, by node name.
  */
-export function solarAnswers(plan: MeshPlan, lives: ReadonlyMap<string, number>): readonly Answered[] {
+export function solarAnswers(plan: MeshPlan, lifetimes: ReadonlyMap<string, number>): readonly Answered[] {
   const { nodes, gateways, battery, system } = plan;
-  const batteryNodes = nodes.filter(({ name }) => lives.has(name) && !gateways.includes(name));
+  const batteryNodes = nodes.filter(({ name }) => lifetimes.has(name) && !gateways.includes(name));
   const latitudes = batteryNodes.flatMap(({ place }) => (place?.isGeographic ? [place.y] : []));
   const canCharge =
     "solar" in builtInCatalogues.batteries[battery.kind as keyof typeof builtInCatalogues.batteries].parameters;
@@ -47,15 +47,19 @@ export function solarAnswers(plan: MeshPlan, lives: ReadonlyMap<string, number>)
       question: `Does solar power last through ${isSouth ? "June" : "December"}?`,
       answer: `${where}, with a battery of ${charge} that is full on 1 ${isSouth ? "May" : "November"}, it does in each of ${WEATHER_SEEDS} winters with these flat panels:`,
       lines: [...boards].map(([board, nodes]) => {
-        const lifeDays = Math.min(...nodes.map(({ name }) => lives.get(name)!));
-        return formatBoardLine(board, nodes.length, { skies, lifeDays, savingA: powerSavingCurrentA(board, system) });
+        const lifeDays = Math.min(...nodes.map(({ name }) => lifetimes.get(name)!));
+        return formatBoardLine(board, nodes.length, {
+          weatherWorlds: skies,
+          lifeDays,
+          savingA: powerSavingCurrentA(board, system),
+        });
       }),
     },
   ];
 }
 
 interface WinterCase {
-  readonly skies: readonly BuiltWorld[];
+  readonly weatherWorlds: readonly BuiltWorld[];
   /** Without solar power. */
   readonly lifeDays: number;
   /** Current with the firmware's power saving, if known. */
@@ -71,22 +75,24 @@ function powerSavingCurrentA(board: string, system: MeshPlan["system"]): number 
 
 function formatBoardLine(board: string, nodes: number, winter: WinterCase): string {
   const { name } = builtInCatalogues.boards[board as keyof typeof builtInCatalogues.boards];
-  const { capacityC } = winter.skies[0]!.world.nodes.find(({ battery }) => battery !== undefined)!.battery!;
+  const { capacityC } = winter.weatherWorlds[0]!.world.nodes.find(({ battery }) => battery !== undefined)!.battery!;
   const { lifeDays, savingA } = winter;
-  const drawnA = capacityC / (lifeDays * S_PER_DAY);
-  const saved =
-    savingA === undefined || savingA > SAVING_RATIO * drawnA
+  const currentA = capacityC / (lifeDays * S_PER_DAY);
+  const savingText =
+    savingA === undefined || savingA > SAVING_RATIO * currentA
       ? ""
       : ` With power saving it draws ${formatCurrent(savingA)}: ${describeSmallestPanel({ ...winter, lifeDays: capacityC / savingA / S_PER_DAY })}.`;
-  return `${name}, ${formatCountOf(nodes, "node")}: ${describeSmallestPanel(winter)}. It draws ${formatCurrent(drawnA)}: without a panel, the battery lasts ${short(lifeDays)} days.${saved}`;
+  return `${name}, ${formatCountOf(nodes, "node")}: ${describeSmallestPanel(winter)}. It draws ${formatCurrent(currentA)}: without a panel, the battery lasts ${short(lifeDays)} days.${savingText}`;
 }
 
 /** "3 W or more". */
-function describeSmallestPanel({ skies, lifeDays }: WinterCase): string {
+function describeSmallestPanel({ weatherWorlds: skies, lifeDays }: WinterCase): string {
   const isEnough = (panelW: number) =>
     skies.every((sky) => daysWithPanel(sky, panelW, { lifeDays, days: DAYS }) === Number.POSITIVE_INFINITY);
-  const enough = PANELS_W.find(isEnough);
-  return enough === undefined ? `not even ${PANELS_W.at(-1)} W are enough with this battery` : `${enough} W or more`;
+  const minPanelW = PANELS_W.find(isEnough);
+  return minPanelW === undefined
+    ? `not even ${PANELS_W.at(-1)} W are enough with this battery`
+    : `${minPanelW} W or more`;
 }
 
 function formatCurrent(amperes: number): string {

@@ -32,24 +32,24 @@ export interface TopologyFindings {
 
 export function analyzeTopology(topology: NamedTopology): TopologyFindings {
   const { names, gateways, graph } = topology;
-  const named = (vertices: readonly number[]) => vertices.map((vertex) => names[vertex]!);
+  const namesOf = (vertices: readonly number[]) => vertices.map((vertex) => names[vertex]!);
   const { cutOff, isReached } = computeRelayDependence(topology);
   const { relays, reached } = selectRelays(topology, topology.isOnMains);
-  const sole = gateways.length === 1 ? gateways[0] : undefined;
+  const soleGateway = gateways.length === 1 ? gateways[0] : undefined;
   return {
-    gateways: named(gateways),
-    links: graph.neighbours.reduce((sum, own) => sum + own.length, 0) / 2,
+    gateways: namesOf(gateways),
+    links: graph.neighbours.reduce((sum, adjacent) => sum + adjacent.length, 0) / 2,
     nodes: names.length - gateways.length,
     connected: reached,
     critical: cutOff
       .flatMap((lost, vertex) =>
-        lost.length === 0 || vertex === sole ? [] : [{ node: names[vertex]!, cutOff: named(lost) }],
+        lost.length === 0 || vertex === soleGateway ? [] : [{ node: names[vertex]!, cutOff: namesOf(lost) }],
       )
       .toSorted((a, b) => b.cutOff.length - a.cutOff.length),
-    splitByGateway: sole === undefined ? null : splitBy(topology, sole),
+    splitByGateway: soleGateway === undefined ? null : splitBy(topology, soleGateway),
     isolated: names.filter((_, vertex) => graph.neighbours[vertex]!.length === 0),
     unreachable: names.filter((_, vertex) => !isReached[vertex] && graph.neighbours[vertex]!.length > 0),
-    relays: named(relays),
+    relays: namesOf(relays),
     onBattery: names.filter((_, vertex) => topology.isOnBattery(vertex)),
   };
 }
@@ -57,8 +57,8 @@ export function analyzeTopology(topology: NamedTopology): TopologyFindings {
 /** The nodes connected to `failed` that are outside the largest component without it. */
 function splitBy({ names, graph }: NamedTopology, failed: number): readonly string[] {
   const hops = hopDistances(graph, failed);
-  const neighbours = graph.neighbours.map((own, vertex) =>
-    vertex === failed ? [] : own.filter((one) => one !== failed),
+  const neighbours = graph.neighbours.map((adjacent, vertex) =>
+    vertex === failed ? [] : adjacent.filter((one) => one !== failed),
   );
   const rest = new Set(largestComponent({ order: graph.order, neighbours }).vertices);
   return names.filter((_, vertex) => vertex !== failed && hops[vertex]! >= 0 && !rest.has(vertex));

@@ -61,13 +61,10 @@ const RELAY_ROLE_HINTS: { readonly [system in MeshSystem]: string } = {
   thread: "",
 };
 
-/**
- * Answers the topology questions if links were measured; otherwise explains how to measure them.
- * @param most maximum number of names per list
- */
+/** Answers the topology questions if links were measured; otherwise explains how to measure them. */
 export function topologyQuestions(
   { topology, plan: { system, why } }: MeshAnalysis,
-  most = MAX_NAMES,
+  maxNames = MAX_NAMES,
 ): readonly Answered[] {
   if (topology === undefined) {
     const answer = `Not known: no links were measured. To measure them, ${LINK_SURVEY_HINTS[system]}.`;
@@ -78,25 +75,25 @@ export function topologyQuestions(
   // A guessed gateway is an ordinary node.
   const outage = why === "middle" ? "" : "No readings are delivered until it is back. ";
   const partition = split?.length
-    ? `The rest loses ${formatCountOf(split.length, "node")} (${formatNameList(split, most)}).`
+    ? `The rest loses ${formatCountOf(split.length, "node")} (${formatNameList(split, maxNames)}).`
     : "The other nodes stay connected.";
-  const noRoute = unreachable.length === 0 ? "" : ` No route to ${gateways}: ${formatNameList(unreachable, most)}.`;
+  const noRoute = unreachable.length === 0 ? "" : ` No route to ${gateways}: ${formatNameList(unreachable, maxNames)}.`;
   return [
-    { question: "Which nodes are single points of failure?", answer: criticalText(topology, most) },
+    { question: "Which nodes are single points of failure?", answer: criticalText(topology, maxNames) },
     ...(split === null ? [] : [{ question: `What if ${gateways} fails?`, answer: outage + partition }]),
-    { question: "Which nodes are isolated?", answer: `${formatNameList(isolated, most) || "None"}.${noRoute}` },
-    { question: "Which nodes should relay?", answer: relayText(topology, system, most + MAX_CRITICAL_NODES) },
+    { question: "Which nodes are isolated?", answer: `${formatNameList(isolated, maxNames) || "None"}.${noRoute}` },
+    { question: "Which nodes should relay?", answer: relayText(topology, system, maxNames + MAX_CRITICAL_NODES) },
   ];
 }
 
 /** Lists the single points of failure with the nodes that depend on them. */
-export function criticalText({ critical, gateways, nodes }: TopologyFindings, most: number): string {
+export function criticalText({ critical, gateways, nodes }: TopologyFindings, maxNames: number): string {
   const sinks = formatNameList(gateways);
   if (critical.length === 0) return `None: every node that reaches ${sinks} has a second route.`;
-  const shown = most < nodes + gateways.length ? critical.slice(0, MAX_CRITICAL_NODES) : critical;
+  const shown = maxNames < nodes + gateways.length ? critical.slice(0, MAX_CRITICAL_NODES) : critical;
   const clauses = shown.map(({ node, cutOff }, i) => {
     const verb = i > 0 ? "" : ` ${cutOff.length === 1 ? "is" : "are"} cut off from ${sinks}`;
-    return `without ${node}, ${formatCountOf(cutOff.length, "node")}${verb} (${formatNameList(cutOff, most)})`;
+    return `without ${node}, ${formatCountOf(cutOff.length, "node")}${verb} (${formatNameList(cutOff, maxNames)})`;
   });
   const rest = critical.slice(shown.length);
   const more =
@@ -109,11 +106,12 @@ export function criticalText({ critical, gateways, nodes }: TopologyFindings, mo
 function relayText(
   { relays, gateways, onBattery, nodes, connected }: TopologyFindings,
   system: MeshSystem,
-  most: number,
+  maxNames: number,
 ): string {
   const sinks = formatNameList(gateways);
   if (relays.length === 0) return `None: all nodes that reach ${sinks} do so directly.`;
-  const weak = relays.filter((name) => onBattery.includes(name));
-  const power = weak.length === 0 ? "" : ` Battery-powered among them: ${formatNameList(weak, most)}.`;
-  return `With ${formatCountOf(relays.length, "relay")} (${formatNameList(relays, most)}), ${count(connected)} of ${formatCountOf(nodes, "node")} reach ${sinks}.${power}${RELAY_ROLE_HINTS[system]}`;
+  const batteryRelays = relays.filter((name) => onBattery.includes(name));
+  const power =
+    batteryRelays.length === 0 ? "" : ` Battery-powered among them: ${formatNameList(batteryRelays, maxNames)}.`;
+  return `With ${formatCountOf(relays.length, "relay")} (${formatNameList(relays, maxNames)}), ${count(connected)} of ${formatCountOf(nodes, "node")} reach ${sinks}.${power}${RELAY_ROLE_HINTS[system]}`;
 }

@@ -9,7 +9,7 @@ import { oneLine, quotedText } from "../../../models/base/text-table.ts";
 import type { NodeCounts } from "../../transport/socket-node.ts";
 
 /** Output buffered for a stalled reader; further lines are dropped. */
-const WAITING_BYTES_MAX = 16_777_216;
+const MAX_BUFFERED_BYTES = 16_777_216;
 
 /** Maximum length of a notice, which may quote a neighbour. Our choice: a few lines. */
 const MAX_NOTICE_CHARS = 400;
@@ -37,7 +37,7 @@ export function createNodeOutput({ isJson, stdout, stderr, name, unit, symbols }
   const emit = (event: { readonly event: string; readonly [field: string]: unknown }, text?: string): void => {
     const line = isJson ? JSON.stringify(event) : text;
     if (line === undefined) return;
-    if (stdout.writableLength > WAITING_BYTES_MAX) leftOut++;
+    if (stdout.writableLength > MAX_BUFFERED_BYTES) leftOut++;
     else stdout.write(`${line}\n`);
   };
   const status = (sentence: string): void => void stderr.write(`${sentence}\n`);

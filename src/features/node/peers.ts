@@ -57,35 +57,37 @@ export function parsePeers(document: unknown, where: string, names: readonly str
  * The node's neighbours with their endpoints.
  * @throws InputError if one is missing or unreachable from `own`
  */
-export function resolveNeighbours(peers: PeerMap, { plan }: PlannedNode, own: Endpoint): readonly Peer[] {
-  if (own.isPublished === true)
-    throw new InputError(`${plan.name} is at ${formatEndpoint(own)}: start that program itself, or remove published+.`);
+export function resolveNeighbours(peers: PeerMap, { plan }: PlannedNode, local: Endpoint): readonly Peer[] {
+  if (local.isPublished === true)
+    throw new InputError(
+      `${plan.name} is at ${formatEndpoint(local)}: start that program itself, or remove published+.`,
+    );
   const missing = plan.neighbours.filter(({ name }) => !peers.has(name)).map(({ name }) => name);
   if (missing.length > 0)
     throw new InputError(`${plan.name} needs the addresses of its neighbours: ${missing.join(", ")}.`);
   return plan.neighbours.map((neighbour) => {
     const endpoint = peers.get(neighbour.name)!;
-    if (endpoint.carriage !== own.carriage) throw transportMismatchError(neighbour.name, endpoint, own);
+    if (endpoint.carriage !== local.carriage) throw transportMismatchError(neighbour.name, endpoint, local);
     const isReceiver = endpoint.isPublished === true && endpoint.port !== 0;
-    const understood = own.carriage === "tcp" ? ["events"] : ["events", "frames"];
-    if (isReceiver && !understood.includes(plan.outlet?.kind ?? ""))
-      throw incompatiblePeerError(neighbour.name, own.carriage);
+    const supportedKinds = local.carriage === "tcp" ? ["events"] : ["events", "frames"];
+    if (isReceiver && !supportedKinds.includes(plan.outlet?.kind ?? ""))
+      throw incompatiblePeerError(neighbour.name, local.carriage);
     if (endpoint.port === 0 && endpoint.isPublished !== true)
       throw new InputError(`${neighbour.name} is at ${formatEndpoint(endpoint)}, and nothing is at port 0.`);
     return { ...neighbour, endpoint };
   });
 }
 
-function incompatiblePeerError(name: string, carriage: SocketTransport): InputError {
-  const latent = carriage === "tcp" ? "" : ", or latent-stream without seal and compress,";
+function incompatiblePeerError(name: string, transport: SocketTransport): InputError {
+  const latent = transport === "tcp" ? "" : ", or latent-stream without seal and compress,";
   return new InputError(
     `${name} is a published program, which reads plain vectors: name a protocol of kind resonance${latent} with --protocol.`,
   );
 }
 
-function transportMismatchError(name: string, endpoint: Endpoint, own: Endpoint): InputError {
+function transportMismatchError(name: string, endpoint: Endpoint, local: Endpoint): InputError {
   return new InputError(
-    `${name} is at ${formatEndpoint(endpoint)}, and this node at ${formatEndpoint(own)}: one of the two must change.`,
+    `${name} is at ${formatEndpoint(endpoint)}, and this node at ${formatEndpoint(local)}: one of the two must change.`,
   );
 }
 

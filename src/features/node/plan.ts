@@ -42,7 +42,10 @@ export interface PlannedNode {
   };
   /** The unit of the sensor's values. */
   readonly unit: string | undefined;
-  /** Meanings of symbolic values. */
+  /**
+   * The node's neighbours with their endpoints.
+   * @throws InputError if one is missing or unreachable from `local`
+   */
   readonly symbols: SampleSymbols;
   /** All node names. */
   readonly names: readonly string[];
@@ -69,20 +72,20 @@ export function planNode(
   const address = world.nodes.findIndex((node) => node.name === name);
   const names = world.nodes.map((node) => node.name);
   if (address < 0) throw new InputError(`The scenario has no node ${name}. Its nodes are ${formatNames(names)}.`);
-  const one = selectProtocol(built.protocols, protocolName);
-  if (one.protocol.usesDatagrams)
+  const selected = selectProtocol(built.protocols, protocolName);
+  if (selected.protocol.usesDatagrams)
     throw new InputError(
-      `${one.name} sends datagrams over several hops, which nodes on real sockets cannot do yet. Simulate it, or name another protocol with --protocol.`,
+      `${selected.name} sends datagrams over several hops, which nodes on real sockets cannot do yet. Simulate it, or name another protocol with --protocol.`,
     );
-  if (one.protocol.usesLorawan)
+  if (selected.protocol.usesLorawan)
     throw new InputError(
-      `${one.name} needs the network server behind its gateways, which real sockets do not have. Simulate it, or name another protocol with --protocol.`,
+      `${selected.name} needs the network server behind its gateways, which real sockets do not have. Simulate it, or name another protocol with --protocol.`,
     );
-  const spec = withAccelerator(world.nodes, one.protocol.acceleratorOn)[address];
-  const processor = selectProcessor(one.protocol.sampleWork, spec);
+  const spec = withAccelerator(world.nodes, selected.protocol.acceleratorOn)[address];
+  const processor = selectProcessor(selected.protocol.sampleWork, spec);
   return {
     plan: {
-      ...buildNodePlan(built, medium, address, one, scenario),
+      ...buildNodePlan(built, medium, address, selected, scenario),
       random: createRandom(randomness, world.seed, spec),
     },
     durationUs: world.durationUs,
@@ -102,12 +105,12 @@ function buildNodePlan(
   { world }: BuiltScenario,
   medium: LinkMediumSpec,
   address: number,
-  one: BuiltProtocol,
+  selected: BuiltProtocol,
   { settings }: Scenario,
 ): Omit<NodePlan, "random"> {
   const { name, isGateway, bootUs, sensor } = world.nodes[address];
   const reachability = createMedium(medium).reachability();
-  const encoder = settings.protocols[one.name].encoder ?? settings.encoder;
+  const encoder = settings.protocols[selected.name].encoder ?? settings.encoder;
   return {
     name,
     address,
@@ -118,25 +121,31 @@ function buildNodePlan(
       name: world.nodes[neighbour].name,
     })),
     nextHopToGateway: buildRoutes(world.nodes, reachability).nextHopToGateway(address),
-    space: spaceHash32({ spaceId: world.seed, arch: one.kind, dataSig: JSON.stringify(encoder ?? null) }),
-    protocol: one.protocol,
-    outlet: createOutlet(one, settings),
+    space: spaceHash32({ spaceId: world.seed, arch: selected.kind, dataSig: JSON.stringify(encoder ?? null) }),
+    protocol: selected.protocol,
+    outlet: createInteropAdapter(selected, settings),
     bootUs,
     samples: sensor,
   };
 }
 
 /** How to send the protocol's states to the published programs, which read plain vectors. */
-function createOutlet({ name, encoder: built }: BuiltProtocol, settings: Settings): InteropAdapter | undefined {
-  const own = settings.protocols[name];
-  const encoder = own.encoder ?? settings.encoder;
-  if (own.kind === "latent-stream" && own.transport === "udp" && own.precision === "f16" && !own.seal && !own.compress)
-    return { kind: "frames", space: latentCapabilities(own.dimensions, false, false) };
+function createInteropAdapter({ name, encoder: built }: BuiltProtocol, settings: Settings): InteropAdapter | undefined {
+  const config = settings.protocols[name];
+  const encoder = config.encoder ?? settings.encoder;
+  if (
+    config.kind === "latent-stream" &&
+    config.transport === "udp" &&
+    config.precision === "f16" &&
+    !config.seal &&
+    !config.compress
+  )
+    return { kind: "frames", space: latentCapabilities(config.dimensions, false, false) };
   // The published programs support neither V-Frames around events nor other embedding spaces.
-  if (own.kind === "resonance" && (own.framing !== "protobuf" || own.alignment !== "off")) return undefined;
-  if (own.kind !== "resonance" || built === undefined || encoder === undefined) return undefined;
+  if (config.kind === "resonance" && (config.framing !== "protobuf" || config.alignment !== "off")) return undefined;
+  if (config.kind !== "resonance" || built === undefined || encoder === undefined) return undefined;
   const { dimensions } = built.encoder;
-  const packing = packings[own.vector];
+  const packing = packings[config.vector];
   const space = { spaceId: encoder.kind, arch: `${dimensions}`, dataSig: JSON.stringify(encoder) };
   return {
     kind: "events",
@@ -152,8 +161,8 @@ function createRandom(randomness: RandomSource, seed: string, { name }: NodeSpec
   if (randomness === "fresh") return () => randomInt(FRESH_STEPS) / FRESH_STEPS;
   const nodeKey = streamKey(seed, "node");
   const key = deriveKeyFrom(nodeKey, deriveKey(nodeKey, name));
-  let drawn = 0;
-  return () => uniform(key, drawn++);
+  let drawCount = 0;
+  return () => uniform(key, drawCount++);
 }
 
 /** Default: the scenario's first Resonance protocol, else its first protocol. */

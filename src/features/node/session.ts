@@ -38,10 +38,10 @@ export class NodeSession {
   readonly #fail: (error: unknown) => void;
   #node: SocketNode | undefined;
   #commands: ReturnType<typeof createInterface> | undefined;
-  #durationOver: ClockTimer | undefined;
+  #endTimer: ClockTimer | undefined;
   #isStarted = false;
   #wasReady = false;
-  #wasUnanswered = false;
+  #hasWarned = false;
 
   constructor(options: NodeSessionOptions) {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
@@ -52,11 +52,11 @@ export class NodeSession {
     this.#end = resolve;
     this.#fail = reject;
     const { stepping } = options.planned;
-    const [shortestUs, longestUs] = stepping.latencyUs;
-    if (options.isStepped && shortestUs !== longestUs)
+    const [minUs, maxUs] = stepping.latencyUs;
+    if (options.isStepped && minUs !== maxUs)
       throw new InputError("A stepped clock needs links of one latency, such as latency: 5 ms.");
     this.#clock = options.isStepped ? new SteppedClock(stepping) : new WallClock();
-    this.#lockstep = this.#clock instanceof SteppedClock ? new Lockstep(this.#clock, shortestUs) : undefined;
+    this.#lockstep = this.#clock instanceof SteppedClock ? new Lockstep(this.#clock, minUs) : undefined;
   }
 
   /**
@@ -79,9 +79,9 @@ export class NodeSession {
       linksChanged: () => this.#reportIfReady(),
       failed: this.#fail,
     });
-    const usual = streamPort === undefined || isStepped ? undefined : { ...LOOPBACK, port: streamPort };
-    const served = streams ?? usual;
-    if (served !== undefined && plan.isGateway) await this.#listenForStreams(served);
+    const defaultEndpoint = streamPort === undefined || isStepped ? undefined : { ...LOOPBACK, port: streamPort };
+    const streamEndpoint = streams ?? defaultEndpoint;
+    if (streamEndpoint !== undefined && plan.isGateway) await this.#listenForStreams(streamEndpoint);
     const at = formatEndpoint(this.#node.endpoint);
     output.emit({ event: "listening", node: plan.name, at });
     output.status(`${plan.name} listens at ${at}.`);
@@ -95,7 +95,7 @@ export class NodeSession {
   async close(): Promise<void> {
     this.#commands?.close();
     // An early end must not wait for the timer.
-    this.#durationOver?.cancel();
+    this.#endTimer?.cancel();
     if (this.#node === undefined) return;
     await this.#node.stop();
     this.#options.output.ended(this.#node.counts);
@@ -106,7 +106,7 @@ export class NodeSession {
     const lockstep = this.#lockstep;
     if (lockstep === undefined) return {};
     const arrived: SocketNodeOptions["arrived"] = (...arrival) => {
-      lockstep.arrived(...arrival);
+      lockstep.enqueue(...arrival);
       this.#reportClock();
     };
     return { workUs: this.#options.planned.stepping.workUs, gateway: "none", arrived };
@@ -114,16 +114,16 @@ export class NodeSession {
 
   async #listenForStreams({ ip, port }: Endpoint): Promise<void> {
     const node = this.#node!;
-    const got = await node.host.streams.listen(port, ip);
-    const at = formatEndpoint({ carriage: "tcp", ip, port: got });
+    const boundPort = await node.host.streams.listen(port, ip);
+    const at = formatEndpoint({ carriage: "tcp", ip, port: boundPort });
     this.#options.output.emit({ event: "serving", at });
     this.#options.output.status(`${this.#options.planned.plan.name} accepts TCP streams at ${at} (--streams).`);
   }
 
   /** Warns once that the gateway is unreachable. */
   #warnOfNoGateway(at: string): void {
-    if (this.#wasUnanswered) return;
-    this.#wasUnanswered = true;
+    if (this.#hasWarned) return;
+    this.#hasWarned = true;
     const { planned, output } = this.#options;
     output.emit({ event: "unanswered", at });
     output.status(
@@ -140,7 +140,7 @@ export class NodeSession {
     // The duration excludes the wait for peers; a stepped clock stays at zero until stepped.
     if (this.#clock instanceof WallClock) this.#clock.begin();
     node.start(neighbours);
-    if (!isStepped) this.#durationOver = this.#clock.at(planned.durationUs, this.#end);
+    if (!isStepped) this.#endTimer = this.#clock.at(planned.durationUs, this.#end);
     this.#reportIfReady();
   }
 

@@ -45,9 +45,9 @@ export async function standaloneHtml(): Promise<string> {
     [part, readFileSync(join(SCENARIOS, file), "utf8")] as const,
     ...Object.entries(files),
   ]);
-  const held = Object.fromEntries(texts.map(([name, text]) => [name, packForPage(text)]));
+  const packedTexts = Object.fromEntries(texts.map(([name, text]) => [name, packForPage(text)]));
   return renderStandalonePage(
-    { starter, hashes: [own.hash], packed: { ...own.packed, ...held } },
+    { starter, hashes: [own.hash], packed: { ...own.packed, ...packedTexts } },
     examples.map(({ files, ...example }) => ({ ...example, files: Object.keys(files) })),
   );
 }

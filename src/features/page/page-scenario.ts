@@ -30,12 +30,12 @@ export function pageScenario(
   const files: { [name: string]: string } = {};
   const missing: string[] = [];
   const names = new Map<string, string>();
-  for (const named of collectFiles(settings, resolve(dirname(file)))) {
-    const name = names.get(named.absolute) ?? freeName(basename(named.written.replaceAll("\\", "/")), names);
-    applyOverride(root, { place: "", path: named.path, value: name });
-    if (names.has(named.absolute)) continue;
-    names.set(named.absolute, name);
-    const content = textOf(named);
+  for (const reference of collectFiles(settings, resolve(dirname(file)))) {
+    const name = names.get(reference.absolute) ?? uniqueName(basename(reference.written.replaceAll("\\", "/")), names);
+    applyOverride(root, { place: "", path: reference.path, value: name });
+    if (names.has(reference.absolute)) continue;
+    names.set(reference.absolute, name);
+    const content = textOf(reference);
     if (content === undefined) missing.push(name);
     else files[name] = content;
   }
@@ -52,7 +52,7 @@ export function hasUserCode(text: string, set: readonly string[]): boolean {
 }
 
 /** Numbers duplicate file names. */
-function freeName(name: string, taken: ReadonlyMap<string, string>): string {
+function uniqueName(name: string, taken: ReadonlyMap<string, string>): string {
   const names = [...taken.values()];
   for (let number = 2, free = name; ; number++) {
     if (!names.includes(free)) return free;

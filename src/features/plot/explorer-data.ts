@@ -2,19 +2,19 @@
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import {
   cdfSpec,
+  type FigureStyle,
   figureSpec,
   heatMapSpec,
   isLogarithmic,
-  type Look,
   tradeOffSpec,
 } from "../../../reports/figure/vega-specs.ts";
 import {
   type Explorer,
   type ExplorerMetric,
   type ExplorerView,
+  type MarkPosition,
   METRIC_TITLE,
   PANELS_SHOWN,
-  type Place,
 } from "../../../reports/page/explorer.ts";
 import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
 import { compareStudy, parametersOf } from "../../study/comparison.ts";
@@ -43,21 +43,21 @@ const QUANTILES = [
 const ANY_METRIC = "transmissions";
 
 /** Builds the explorer's data; `undefined` if the study has no results. */
-export function buildExplorer(whole: Study, { cells, quoted }: RunCommands): Explorer | undefined {
-  const study = joinProtocolAxes(whole);
+export function buildExplorer(fullStudy: Study, { cells, quoted }: RunCommands): Explorer | undefined {
+  const study = joinProtocolAxes(fullStudy);
   const { arms, seeds } = study;
   const isMeasured = (path: string) => arms.some((arm) => valuesBySeed(arm, path).some(Number.isFinite));
   if (!isMeasured(ANY_METRIC)) return undefined;
-  const { metrics: tabled, primary } = compareStudy(study);
+  const { metrics: tableMetrics, primary } = compareStudy(study);
   const others = METRIC_COLUMNS.filter(({ isFlag }) => !isFlag).map(({ path }) => path);
-  const needed = [...new Set([...tabled, ...QUANTILES.map(([path]) => path)])].filter(isMeasured);
-  const paths = [...needed, ...others.filter((path) => !needed.includes(path) && isMeasured(path))];
+  const requiredPaths = [...new Set([...tableMetrics, ...QUANTILES.map(([path]) => path)])].filter(isMeasured);
+  const paths = [...requiredPaths, ...others.filter((path) => !requiredPaths.includes(path) && isMeasured(path))];
   const metrics = paths
-    .slice(0, Math.max(needed.length, MAX.estimates / arms.length))
+    .slice(0, Math.max(requiredPaths.length, MAX.estimates / arms.length))
     .map((path, i) => explorerMetric(study, path, (i + 1) * arms.length * seeds.length <= MAX.seedValues));
   const find = (path: string) => metrics.find((one) => one.path === path);
   const metric = find(primary) ?? metrics[0];
-  const cost = find(tabled.includes("energyJ") ? "energyJ" : primary) ?? metric;
+  const cost = find(tableMetrics.includes("energyJ") ? "energyJ" : primary) ?? metric;
 
   const views = new ViewBuilder(study);
   const tradeOff = views.tradeOff(find(MISSED_ALARMS), cost);
@@ -68,7 +68,7 @@ export function buildExplorer(whole: Study, { cells, quoted }: RunCommands): Exp
     .flatMap((x) => axes.filter((y) => y !== x).map((y) => [x, y] as const))
     .filter((pair) => arms.some((arm) => pair.every((axis) => has(parametersOf(arm), axis))));
   // In the order of their importance: a large sweep gets the first ones only.
-  const makers = [
+  const viewFactories = [
     () => views.lines(axes.at(0)),
     () => tradeOff?.view,
     () => views.cdf(QUANTILES.flatMap(([path]) => find(path) ?? [])),
@@ -76,11 +76,11 @@ export function buildExplorer(whole: Study, { cells, quoted }: RunCommands): Exp
     ...pairs.map((pair) => () => views.heat(...pair)),
     ...(axes.length < 3 ? [] : pairs.map((pair) => () => views.lines(...pair))),
   ];
-  const room = Math.min(MAX.views, Math.floor(MAX.places / views.points.length));
-  const made = makers
-    .slice(0, metrics.length * arms.length > 2 * MAX.estimates ? 0 : room)
+  const maxViews = Math.min(MAX.views, Math.floor(MAX.places / views.points.length));
+  const builtViews = viewFactories
+    .slice(0, metrics.length * arms.length > 2 * MAX.estimates ? 0 : maxViews)
     .flatMap((make) => make() ?? []);
-  const isEmpty = made.length === 0;
+  const isEmpty = builtViews.length === 0;
   return {
     seeds: seeds.map(quoted),
     arms: (isEmpty ? [] : arms).map((arm) => ({
@@ -92,10 +92,10 @@ export function buildExplorer(whole: Study, { cells, quoted }: RunCommands): Exp
     first: { metric: metric.path, cost: cost.path },
     quantiles: QUANTILES,
     axes: axes
-      .map((axis) => ({ path: axis.paths[0], title: views.words.axis(axis).title }))
-      .filter(({ path }) => made.some(({ by }) => by === path)),
-    views: made,
-    isReduced: isEmpty || !fits(study) || room < makers.length || metrics.length < paths.length,
+      .map((axis) => ({ path: axis.paths[0], title: views.settingNames.axis(axis).title }))
+      .filter(({ path }) => builtViews.some(({ by }) => by === path)),
+    views: builtViews,
+    isReduced: isEmpty || !fitsFullGrid(study) || maxViews < viewFactories.length || metrics.length < paths.length,
     tradeOff: tradeOff?.spec,
   };
 }
@@ -110,9 +110,9 @@ function explorerMetric(study: Study, path: string, withSeeds: boolean): Explore
     path,
     estimates.flatMap((one) => one?.mean ?? []),
   );
-  const shown = (value: number) => Number((value * column.perBase).toPrecision(DIGITS));
+  const toDisplay = (value: number) => Number((value * column.perBase).toPrecision(DIGITS));
   const bySeed = (values: readonly (number | undefined)[]) =>
-    values.map((value) => (Number.isFinite(value) ? shown(value!) : null));
+    values.map((value) => (Number.isFinite(value) ? toDisplay(value!) : null));
   return {
     path,
     title: columnTitle(column),
@@ -120,7 +120,7 @@ function explorerMetric(study: Study, path: string, withSeeds: boolean): Explore
     estimates: estimates.map((one) =>
       one === undefined || !Number.isFinite(one.mean)
         ? []
-        : [one.mean, ...(one.interval === undefined ? [] : [one.interval.low, one.interval.high])].map(shown),
+        : [one.mean, ...(one.interval === undefined ? [] : [one.interval.low, one.interval.high])].map(toDisplay),
     ),
     ...(withSeeds && { bySeed: study.arms.map((arm) => bySeed(valuesBySeed(arm, path))) }),
   };
@@ -130,12 +130,12 @@ interface LabelledPoint {
   readonly point: SeriesPoint;
   readonly panel: string;
   readonly line: string;
-  readonly x: Place[3];
+  readonly x: MarkPosition[3];
   readonly y?: string;
 }
 
 /** Whether each protocol can be placed at every combination, also of parameters that it does not read. */
-function fits({ axes, arms }: Study): boolean {
+function fitsFullGrid({ axes, arms }: Study): boolean {
   const protocols = new Set(arms.map(({ protocol }) => protocol)).size;
   return axes.reduce((product, { steps }) => product * steps.length, protocols) <= MAX.places / 3;
 }
@@ -151,7 +151,7 @@ function restrictToAxis(study: Study, x: SweptAxis): Study {
 /** Makes the layouts of a study. */
 class ViewBuilder {
   readonly names: ArmNames;
-  readonly words: SettingNames;
+  readonly settingNames: SettingNames;
   readonly points: readonly SeriesPoint[];
   readonly #study: Study;
   readonly #arms: ReadonlyMap<string, number>;
@@ -159,8 +159,8 @@ class ViewBuilder {
   constructor(study: Study) {
     this.#study = study;
     this.names = new ArmNames(study);
-    this.words = new SettingNames(study);
-    this.points = fits(study)
+    this.settingNames = new SettingNames(study);
+    this.points = fitsFullGrid(study)
       ? buildSeries(study, ANY_METRIC).points
       : study.arms.map((arm) => ({
           ...arm,
@@ -174,9 +174,9 @@ class ViewBuilder {
   /** The figure of `resonance report --by x --facet facet`; `undefined` where it has too many points or lines. */
   lines(x: SweptAxis | undefined, facet?: SweptAxis): ExplorerView | undefined {
     const by = x?.paths[0];
-    const study = x === undefined || fits(this.#study) ? this.#study : restrictToAxis(this.#study, x);
+    const study = x === undefined || fitsFullGrid(this.#study) ? this.#study : restrictToAxis(this.#study, x);
     const isDrawn = study.axes.includes(facet ?? x!) && study.arms.some(({ worlds }) => worlds.some(Boolean));
-    if (x !== undefined && !(isDrawn && fits(study))) return undefined;
+    if (x !== undefined && !(isDrawn && fitsFullGrid(study))) return undefined;
     const plot = buildPlot(study, { metric: ANY_METRIC, by, facets: facet?.paths.slice(0, 1) ?? [] });
     if (facet !== undefined && plot.lines.length > LINES_MAX) return undefined;
     const { x: axis, places } = figurePlaces(plot);
@@ -190,7 +190,7 @@ class ViewBuilder {
       ...layout,
       kind: "lines",
       by,
-      variant: facet === undefined ? "all other parameters" : this.words.axis(facet).title,
+      variant: facet === undefined ? "all other parameters" : this.settingNames.axis(facet).title,
       spec: figureSpec({ ...layout, x: axis, yTitle: METRIC_TITLE, marks, note }),
     };
   }
@@ -204,18 +204,18 @@ class ViewBuilder {
           point,
           panel: this.names.label({ protocol: point.protocol, settings: pickParameters(point.read, rest) }),
           line: "",
-          x: this.words.step(x, point.parameters),
-          y: this.words.step(y, point.parameters),
+          x: this.settingNames.step(x, point.parameters),
+          y: this.settingNames.step(y, point.parameters),
         })),
     );
-    const [across, up] = [this.words.axis(x), this.words.axis(y)];
+    const [xAxis, yAxis] = [this.settingNames.axis(x), this.settingNames.axis(y)];
     const frame = {
       ...layout,
       marks: [],
       note: `${capital(statisticOf(intervalMethod(this.#study)))}s over seeds; missed alarms are pooled.`,
     };
-    const spec = heatMapSpec(frame, across, up, METRIC_TITLE);
-    return { ...layout, kind: "heat", by: x.paths[0], variant: up.title, spec };
+    const spec = heatMapSpec(frame, xAxis, yAxis, METRIC_TITLE);
+    return { ...layout, kind: "heat", by: x.paths[0], variant: yAxis.title, spec };
   }
 
   /** The latency CDF; `undefined` unless all quantiles are present. */
@@ -241,17 +241,17 @@ class ViewBuilder {
       axes.filter(({ isChoice }) => !isChoice),
       ({ read }) =>
         Object.entries(pickParameters(read, tuned))
-          .map(([path, value]) => this.words.value(path, value))
+          .map(([path, value]) => this.settingNames.value(path, value))
           .join(" / "),
     );
     const tunedIn = (arm: number) => tuned.filter((axis) => has(arms[arm].choices, axis));
-    const joined = [
+    const connectedLines = [
       ...new Set(layout.places.flatMap(([arm, , line]) => (tunedIn(arm).length === 1 ? layout.lines[line] : []))),
     ];
     const labels =
       tuned.length === 0
         ? ""
-        : `Labels: ${[...new Set(tuned.map((axis) => this.words.axis(axis).title))].join(", ")}. `;
+        : `Labels: ${[...new Set(tuned.map((axis) => this.settingNames.axis(axis).title))].join(", ")}. `;
     const frame = { ...layout, xTitle: missed.title, note: labels + figureNote(this.#study, MISSED_ALARMS) };
     const marks = layout.places.flatMap(([arm, panel, line, , y]) => {
       const [[mean, low, high], [x, xLow, xHigh]] = [cost.estimates[arm], missed.estimates[arm]];
@@ -259,9 +259,9 @@ class ViewBuilder {
         ? { arm, panel: layout.panels[panel], line: layout.lines[line], mean, low, high, x, xLow, xHigh, y }
         : [];
     });
-    const spec = tradeOffSpec({ ...frame, marks: [] }, METRIC_TITLE, joined);
+    const spec = tradeOffSpec({ ...frame, marks: [] }, METRIC_TITLE, connectedLines);
     const view: ExplorerView = { ...layout, kind: "trade-off", variant: "", spec };
-    return { view, spec: tradeOffSpec({ ...frame, marks }, cost.title, joined) };
+    return { view, spec: tradeOffSpec({ ...frame, marks }, cost.title, connectedLines) };
   }
 
   #byProtocol(panels: readonly SweptAxis[], labelOf: (point: SeriesPoint) => string) {
@@ -277,11 +277,11 @@ class ViewBuilder {
   }
 
   /** Names become indices, and points that repeat an arm in the same place are dropped. */
-  #layout(placed: readonly LabelledPoint[]): Pick<ExplorerView, "panels" | "lines" | "places"> & Look {
+  #layout(points: readonly LabelledPoint[]): Pick<ExplorerView, "panels" | "lines" | "places"> & FigureStyle {
     const indices = (names: readonly string[]) => new Map([...new Set(names)].map((name, i) => [name, i]));
-    const [panels, lines] = [indices(placed.map(({ panel }) => panel)), indices(placed.map(({ line }) => line))];
-    const places = placed.map(
-      ({ point, panel, line, x, y = "" }): Place => [
+    const [panels, lines] = [indices(points.map(({ panel }) => panel)), indices(points.map(({ line }) => line))];
+    const places = points.map(
+      ({ point, panel, line, x, y = "" }): MarkPosition => [
         this.#arms.get(this.#key(point))!,
         panels.get(panel)!,
         lines.get(line)!,
@@ -292,7 +292,7 @@ class ViewBuilder {
     const distinct = new Map(places.map((place) => [JSON.stringify(place), place]));
     const colours = lineColours(
       this.#study,
-      placed.map(({ line, point }) => ({ line, protocol: point.protocol })),
+      points.map(({ line, point }) => ({ line, protocol: point.protocol })),
     );
     return {
       panels: [...panels.keys()],

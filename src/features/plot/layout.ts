@@ -32,17 +32,17 @@ export interface Layout {
  */
 export function chooseLayout(axes: readonly SweptAxis[], { metric, by, facets }: PlotRequest): Layout {
   resolveMetric(metric);
-  const chosen = [...new Set(facets.map((path) => findAxis(axes, "--facet", path)))];
-  const free = axes.filter((axis) => !chosen.includes(axis));
+  const facetAxes = [...new Set(facets.map((path) => findAxis(axes, "--facet", path)))];
+  const freeAxes = axes.filter((axis) => !facetAxes.includes(axis));
   const axis =
     by === undefined
-      ? (free.find((one) => numericSteps(one, one.paths[0]) !== undefined) ?? free.at(0))
+      ? (freeAxes.find((one) => numericSteps(one, one.paths[0]) !== undefined) ?? freeAxes.at(0))
       : findAxis(axes, "--by", by);
-  if (axis !== undefined && chosen.includes(axis))
+  if (axis !== undefined && facetAxes.includes(axis))
     throw new PlotError(`${by} cannot be both on the x axis and in panels: give --facet another parameter.`);
-  const rest = free.filter((one) => one !== axis);
+  const rest = freeAxes.filter((one) => one !== axis);
   const x = axis && { axis, path: by ?? axis.paths[0] };
-  return chosen.length === 0 ? { x, panels: rest, lines: [] } : { x, panels: chosen, lines: rest };
+  return facetAxes.length === 0 ? { x, panels: rest, lines: [] } : { x, panels: facetAxes, lines: rest };
 }
 
 /**
@@ -51,15 +51,17 @@ export function chooseLayout(axes: readonly SweptAxis[], { metric, by, facets }:
  */
 export function resolveMetric(metric: string): string {
   if (metric === MISSED_ALARMS || metricColumn(metric)?.isFlag === false) return metric;
-  const known = [MISSED_ALARMS, ...METRIC_COLUMNS.filter(({ isFlag }) => !isFlag).map(({ path }) => path)];
-  const letters = (text: string) => text.toLowerCase().replace(/[^a-z0-9]/g, "");
-  const headed = known.find((path) => [metric, `median ${metric}`].map(letters).includes(letters(metricLabel(path))));
-  if (headed !== undefined) return headed;
-  const parts = known.filter((path) => path.startsWith(`${metric}.`));
+  const metricPaths = [MISSED_ALARMS, ...METRIC_COLUMNS.filter(({ isFlag }) => !isFlag).map(({ path }) => path)];
+  const normalize = (text: string) => text.toLowerCase().replace(/[^a-z0-9]/g, "");
+  const byHeading = metricPaths.find((path) =>
+    [metric, `median ${metric}`].map(normalize).includes(normalize(metricLabel(path))),
+  );
+  if (byHeading !== undefined) return byHeading;
+  const parts = metricPaths.filter((path) => path.startsWith(`${metric}.`));
   const hint =
     parts.length > 0
       ? `choose one of ${parts.join(", ")}.`
-      : (didYouMean(metric, known) ??
+      : (didYouMean(metric, metricPaths) ??
         "use a heading of the table, such as pdr or lifetime, or a numeric column of `resonance results`, such as latencyS.p99.");
   throw new PlotError(`--metric ${metric} is not a metric: ${hint}`);
 }
@@ -67,10 +69,10 @@ export function resolveMetric(metric: string): string {
 function findAxis(axes: readonly SweptAxis[], flag: string, path: string): SweptAxis {
   const axis = axes.find(({ paths }) => paths.includes(path));
   if (axis !== undefined) return axis;
-  const swept = axes.flatMap(({ paths }) => paths);
-  const ending = swept.find((one) => one.endsWith(`.${path}`));
-  const hint = didYouMean(ending ?? path, swept) ?? `sweep it with --set ${path}=A,B.`;
-  const list = swept.length === 0 ? "" : ` Swept: ${swept.join(", ")}.`;
+  const sweptPaths = axes.flatMap(({ paths }) => paths);
+  const suffixMatch = sweptPaths.find((one) => one.endsWith(`.${path}`));
+  const hint = didYouMean(suffixMatch ?? path, sweptPaths) ?? `sweep it with --set ${path}=A,B.`;
+  const list = sweptPaths.length === 0 ? "" : ` Swept: ${sweptPaths.join(", ")}.`;
   throw new PlotError(`${flag} ${path} is not a swept parameter: ${hint}${list}`);
 }
 

@@ -21,7 +21,7 @@ export interface RunCommands {
  */
 const deviationMin = (seeds: number) => (seeds < 8 ? 0.25 : 0.1);
 /** This multiple of the median is always an outlier: a heavy tail inflates the spread, and so hides from the z-score. Our choice. */
-const FACTOR_FAR = 3;
+const OUTLIER_FACTOR = 3;
 const OUTLIERS_MAX = 10;
 
 export interface Outlier {
@@ -35,25 +35,27 @@ export interface Outlier {
 /** Runs that lie far from the other seeds, each once, the farthest first. */
 export function findOutliers({ arms, seeds }: Study, metrics: readonly string[]): readonly Outlier[] {
   const distance = ({ ratio }: Outlier) => Math.max(ratio, 1 / ratio);
-  const found = metrics.flatMap((metric) =>
+  const allOutliers = metrics.flatMap((metric) =>
     arms.flatMap((arm) => {
       const values = valuesBySeed(arm, metric);
-      const known = values.filter((value): value is number => Number.isFinite(value));
-      const median = medianOf(known);
-      if (known.length < OUTLIER_MIN_SEEDS || !(median > 0)) return [];
-      const far = [
-        ...splitOutliers(known, deviationMin(known.length) * median).outliers,
-        ...known.filter((value) => value >= FACTOR_FAR * median),
+      const finiteValues = values.filter((value): value is number => Number.isFinite(value));
+      const median = medianOf(finiteValues);
+      if (finiteValues.length < OUTLIER_MIN_SEEDS || !(median > 0)) return [];
+      const candidates = [
+        ...splitOutliers(finiteValues, deviationMin(finiteValues.length) * median).outliers,
+        ...finiteValues.filter((value) => value >= OUTLIER_FACTOR * median),
       ];
       // A low maximum only means that a rare event did not occur.
-      const outliers = metric.endsWith(".max") ? far.filter((value) => value > median) : far;
+      const outliers = metric.endsWith(".max") ? candidates.filter((value) => value > median) : candidates;
       return values.flatMap((value, i) =>
         value !== undefined && outliers.includes(value) ? [{ arm, seed: seeds[i], metric, ratio: value / median }] : [],
       );
     }),
   );
-  found.sort((a, b) => distance(b) - distance(a) || 0);
-  return [...Map.groupBy(found, ({ arm, seed }) => JSON.stringify([arm.id, seed])).values()].map(([first]) => first);
+  allOutliers.sort((a, b) => distance(b) - distance(a) || 0);
+  return [...Map.groupBy(allOutliers, ({ arm, seed }) => JSON.stringify([arm.id, seed])).values()].map(
+    ([first]) => first,
+  );
 }
 
 /** The farthest outliers in these metrics, with their commands. */

@@ -47,8 +47,8 @@ export function pickParameters(parameters: Parameters, axes: readonly SweptAxis[
 }
 
 /** @throws {PlotError} where the request does not fit the study, or no result has the metric */
-export function buildPlot(whole: Study, request: PlotRequest): Plot {
-  const study = joinProtocolAxes(whole, [request.by ?? [], request.facets].flat());
+export function buildPlot(fullStudy: Study, request: PlotRequest): Plot {
+  const study = joinProtocolAxes(fullStudy, [request.by ?? [], request.facets].flat());
   const layout = chooseLayout(study.axes, request);
   const series = buildSeries(study, resolveMetric(request.metric));
   const means = series.points.flatMap(({ estimate }) => estimate?.mean ?? []);
@@ -66,7 +66,7 @@ export function buildPlot(whole: Study, request: PlotRequest): Plot {
     step: steps.get(parameterKey(point.parameters, axisPaths(xAxes)))!,
   }));
   const points = [...new Map(placed.map((one) => [pointKey(one.panel, one.line, one.step), one])).values()];
-  const used = new Set(points.map(({ panel }) => panel));
+  const usedPanels = new Set(points.map(({ panel }) => panel));
   return {
     study,
     series,
@@ -75,7 +75,7 @@ export function buildPlot(whole: Study, request: PlotRequest): Plot {
     points,
     panels: axisCombinations(layout.panels)
       .map((one) => names.settings(one))
-      .filter((panel) => used.has(panel)),
+      .filter((panel) => usedPanels.has(panel)),
     lines: [...new Set(points.map(({ line }) => line))],
   };
 }
@@ -89,12 +89,12 @@ function plotMethod(study: Study, metric: string): string {
 /** Warnings about incomplete or failed results behind the plot. */
 export function plotWarnings({ study, points }: Plot): readonly string[] {
   const counts = points.flatMap(({ estimate }) => estimate?.n ?? []);
-  const fewest = counts.reduce((least, n) => Math.min(least, n), study.seeds.length);
+  const minSeeds = counts.reduce((least, n) => Math.min(least, n), study.seeds.length);
   return [
     ...(study.missing === undefined ? [] : [`The results are incomplete: ${study.missing}.`]),
     ...study.failures.slice(0, 1).map((one) => `Some simulations failed and are missing here. The first: ${one}`),
-    ...(fewest < study.seeds.length
-      ? [`Some values rest on only ${fewest} of ${study.seeds.length} seeds; --format csv gives n for each.`]
+    ...(minSeeds < study.seeds.length
+      ? [`Some values rest on only ${minSeeds} of ${study.seeds.length} seeds; --format csv gives n for each.`]
       : []),
   ];
 }
@@ -192,9 +192,13 @@ export function lineColours(
   points: readonly Pick<PlacedPoint, "line" | "protocol">[],
 ): readonly number[] {
   const named = namedProtocols(arms);
-  const own = [...new Map(points.map(({ line, protocol }) => [line, named.get(protocol)!.colour])).values()];
-  const free = [...Array(2 * KIND_COLOURS).keys()].filter((colour) => !own.includes(colour));
-  return own.map((colour, i) => (own.indexOf(colour) === i ? colour : (free.shift() ?? colour)));
+  const protocolColours = [
+    ...new Map(points.map(({ line, protocol }) => [line, named.get(protocol)!.colour])).values(),
+  ];
+  const free = [...Array(2 * KIND_COLOURS).keys()].filter((colour) => !protocolColours.includes(colour));
+  return protocolColours.map((colour, i) =>
+    protocolColours.indexOf(colour) === i ? colour : (free.shift() ?? colour),
+  );
 }
 
 /** The number of seeds and the method of the intervals. */
@@ -211,19 +215,21 @@ export function figurePlaces({ study, layout: { x }, points, lines }: Plot): {
 } {
   if (x === undefined)
     return { x: { title: "", categories: lines }, places: points.map((point) => ({ ...point, x: point.line })) };
-  const words = new SettingNames(study);
+  const settingNames = new SettingNames(study);
   const positions = numericSteps(x.axis, x.path);
-  const categories = words.axis(x.axis);
+  const categories = settingNames.axis(x.axis);
   const readsX = ({ read }: PlacedPoint) => x.axis.paths.some((path) => path in read);
   const steps = positions?.values ?? categories.steps;
   return {
     x:
       positions === undefined
         ? { title: categories.title, categories: categories.steps }
-        : { title: columnTitle({ title: words.title(x.path), unit: positions.unit }), values: positions.values },
+        : { title: columnTitle({ title: settingNames.title(x.path), unit: positions.unit }), values: positions.values },
     places: [...Map.groupBy(points, ({ panel, line }) => pointKey(panel, line, 0)).values()].flatMap(
-      (own): (PlacedPoint & Pick<FigureMark, "x">)[] =>
-        own.some(readsX) ? own.map((point) => ({ ...point, x: steps[point.step] })) : [{ ...own[0], x: null }],
+      (linePoints): (PlacedPoint & Pick<FigureMark, "x">)[] =>
+        linePoints.some(readsX)
+          ? linePoints.map((point) => ({ ...point, x: steps[point.step] }))
+          : [{ ...linePoints[0], x: null }],
     ),
   };
 }

@@ -14,9 +14,9 @@ import { figureNote, pickParameters } from "./plot.ts";
 export function ratioFigures(study: Study): { readonly [name: string]: TopLevelSpec } {
   const [x, y, ...rest] = study.axes.filter(({ isChoice, steps }) => !isChoice && steps.length > 1);
   if (x === undefined) return {};
-  const [names, words] = [new ArmNames(study), new SettingNames(study)];
+  const [names, settingNames] = [new ArmNames(study), new SettingNames(study)];
   const { primary } = compareStudy(study);
-  const all = groupByFactors(study.arms).flatMap((arms) => {
+  const allMarks = groupByFactors(study.arms).flatMap((arms) => {
     // Without axes, all settings of a protocol compete within one group.
     const pair = compareStudy({ ...study, arms, axes: [] }).groups.at(0)?.pairs[0];
     const ratio = pair?.ratios[primary];
@@ -26,17 +26,21 @@ export function ratioFigures(study: Study): { readonly [name: string]: TopLevelS
     const [{ circumstances }] = arms;
     const panel =
       y === undefined ? "" : [line, names.settings(pickParameters(circumstances, rest))].filter(Boolean).join(", ");
-    const place = { x: words.step(x, circumstances), y: y && words.step(y, circumstances) };
+    const place = { x: settingNames.step(x, circumstances), y: y && settingNames.step(y, circumstances) };
     return { ...place, panel, line, mean: ratio.mean, ...ratio.interval };
   });
-  const panels = all.length === 0 ? [""] : [...new Set(all.map(({ panel }) => panel))].slice(0, PANELS_SHOWN);
-  const marks = all.filter(({ panel }) => panels.includes(panel));
-  const cut = marks.length < all.length ? ` Only the first ${PANELS_SHOWN} panels are drawn.` : "";
-  const frame = { panels, marks, note: `Each protocol at its best setting. ${figureNote(study, primary)}${cut}` };
+  const panels = allMarks.length === 0 ? [""] : [...new Set(allMarks.map(({ panel }) => panel))].slice(0, PANELS_SHOWN);
+  const marks = allMarks.filter(({ panel }) => panels.includes(panel));
+  const truncationNote = marks.length < allMarks.length ? ` Only the first ${PANELS_SHOWN} panels are drawn.` : "";
+  const frame = {
+    panels,
+    marks,
+    note: `Each protocol at its best setting. ${figureNote(study, primary)}${truncationNote}`,
+  };
   const title = `${metricLabel(primary)} ratio${y !== undefined && panels.length === 1 ? ` ${panels[0]}` : ""}`;
-  const across = words.axis(x);
-  if (y !== undefined) return { map: heatMapSpec(frame, across, words.axis(y), title) };
+  const xAxis = settingNames.axis(x);
+  if (y !== undefined) return { map: heatMapSpec(frame, xAxis, settingNames.axis(y), title) };
   const lines = [...new Set(marks.map(({ line }) => line))];
-  const axis = { title: across.title, categories: across.steps };
+  const axis = { title: xAxis.title, categories: xAxis.steps };
   return marks.length === 0 ? {} : { ratio: figureSpec({ ...frame, x: axis, yTitle: title, lines }) };
 }

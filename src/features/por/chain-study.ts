@@ -89,15 +89,15 @@ export function studyChains(overrides: Partial<ChainQuestion> = {}): ChainStudy 
 }
 
 function validate({ chainLength, noiseLevel, lockStrength, iterations, chains }: ChainQuestion): void {
-  const wholeFrom = (value: number, least: number) => Number.isSafeInteger(value) && value >= least;
+  const isIntAtLeast = (value: number, min: number) => Number.isSafeInteger(value) && value >= min;
   const problem = [
-    wholeFrom(chainLength, 3) || `A chain of ${chainLength} values has no interior. Give a whole number from 3 on.`,
+    isIntAtLeast(chainLength, 3) || `A chain of ${chainLength} values has no interior. Give a whole number from 3 on.`,
     (noiseLevel >= 0 && noiseLevel < Number.POSITIVE_INFINITY) ||
       `Noise of ${noiseLevel} is no standard deviation. Give 0 or more.`,
     (lockStrength >= 0 && lockStrength < MAX_STRENGTH) ||
       `With a lock strength of ${lockStrength} values grow without end. Give 0 or more, and less than ${MAX_STRENGTH}.`,
-    wholeFrom(iterations, 3) || `${iterations} iterations have no middle. Give a whole number from 3 on.`,
-    wholeFrom(chains, MIN_CHAINS) || `${chains} chains are too few for an estimate. Give ${MIN_CHAINS} or more.`,
+    isIntAtLeast(iterations, 3) || `${iterations} iterations have no middle. Give a whole number from 3 on.`,
+    isIntAtLeast(chains, MIN_CHAINS) || `${chains} chains are too few for an estimate. Give ${MIN_CHAINS} or more.`,
     chainLength * iterations * chains <= MAX_VALUES ||
       `${chains} chains of ${chainLength} values take too long for ${iterations} iterations. Give fewer of them.`,
   ].find((sentence) => sentence !== true);
@@ -110,13 +110,13 @@ function simulateChain(question: ChainQuestion, ordinal: number): readonly Chain
   const next = setupStream(`${seed}/${ordinal}`, "node");
   const normal = () => normalFromUniforms(next(), next());
   const chain = ResonanceChain.createRandom({ strength, noise }, chainLength, next, normal);
-  const begin = chain.values;
+  const initialValues = chain.values;
   const snapshots: ChainFigures<number>[] = [];
   for (let iteration = 1; iteration <= iterations; iteration++) {
     chain.step();
     if (iteration !== 1 && iteration !== Math.ceil(iterations / 2) && iteration !== iterations) continue;
     const { before, values } = chain;
-    const moved = [0, chainLength - 1].map((end) => values[end]! - begin[end]!);
+    const moved = [0, chainLength - 1].map((end) => values[end]! - initialValues[end]!);
     snapshots.push({
       stability: stability(values),
       coherence: coherence(values),

@@ -50,14 +50,16 @@ export interface GainStudy {
  * Scores the answers of two alternating models against those of one.
  * @throws QuestionError if a task has no solo answer or no turns
  */
-export function studyGain(solo: readonly SoloAnswer[], inTurns: readonly TurnsAnswer[]): GainStudy {
-  if (inTurns.length === 0) throw new QuestionError("There are no answers in turns. Give at least one task.");
+export function studyGain(solo: readonly SoloAnswer[], alternating: readonly TurnsAnswer[]): GainStudy {
+  if (alternating.length === 0) throw new QuestionError("There are no answers in turns. Give at least one task.");
   const soloScores = new Map(solo.map(({ task_id, task_score }) => [task_id, task_score ?? 0]));
   const scoreAll = (answers: readonly TurnsAnswer[]) =>
     answers.map(({ task_id, turns }) => scoreTask(task_id, soloScores.get(task_id), turns));
-  const tasks = scoreAll(inTurns);
-  const silent = scoreAll(inTurns.map(({ task_id, turns }) => ({ task_id, turns: turns.map(() => EMPTY_TURN) })));
-  return { tasks, ...meanScores(tasks), withoutTexts: meanScores(silent) };
+  const tasks = scoreAll(alternating);
+  const emptyTextScores = scoreAll(
+    alternating.map(({ task_id, turns }) => ({ task_id, turns: turns.map(() => EMPTY_TURN) })),
+  );
+  return { tasks, ...meanScores(tasks), withoutTexts: meanScores(emptyTextScores) };
 }
 
 const EMPTY_TURN: Turn = { input: "", a_output: "", b_output: "" };
@@ -69,14 +71,14 @@ function scoreTask(task: string, soloScore: number | undefined, turns: readonly 
   const taskScore = Math.min(1, 0.5 + turns.length * 0.05);
   const harmonicScore = similarity(turns.map(({ a_output, b_output }) => distance(a_output, b_output)));
   const driftScore = similarity(turns.map(({ input, b_output }) => distance(input, b_output)));
-  const [ofTask, ofHarmony, ofDrift] = SCORE_WEIGHTS;
+  const [taskWeight, harmonyWeight, driftWeight] = SCORE_WEIGHTS;
   return {
     task,
     soloScore,
     taskScore,
     harmonicScore,
     driftScore,
-    porTotal: ofTask * taskScore + ofHarmony * harmonicScore + ofDrift * driftScore,
+    porTotal: taskWeight * taskScore + harmonyWeight * harmonicScore + driftWeight * driftScore,
     porGain: soloScore === 0 ? 0 : (taskScore - soloScore) / soloScore,
   };
 }

@@ -17,15 +17,15 @@ const CHAIN_ROWS: readonly (readonly [title: string, name: keyof ChainFigures, s
 export function chainAnswer(study: ChainStudy): Answer {
   const { first, halfway, last, growth, lateGrowth, iterations, chains } = study;
   const isSmoother = growth.stability.low > 0;
-  const isWalking = lateGrowth.endsMovedSquared.low > 0;
+  const isDrifting = lateGrowth.endsMovedSquared.low > 0;
   const smooth = isSmoother ? "The chain gets smoother" : "The chain gets no smoother";
-  const settles = isWalking
+  const settles = isDrifting
     ? `${isSmoother ? "but" : "and"} does not converge: its ends drift while the score ${trend(growth.porScore)}`
     : "and its ends do not measurably drift";
   const middle = Math.ceil(iterations / 2);
   const rows = CHAIN_ROWS.map(
-    ([title, name, shownAs]) =>
-      [title, ...[first, halfway, last].map((figures) => interval(figures[name], shownAs))] as const,
+    ([title, name, toDisplay]) =>
+      [title, ...[first, halfway, last].map((figures) => interval(figures[name], toDisplay))] as const,
   );
   return createAnswer({
     tables: [simpleTable("chain", ["After iterations", "1", count(middle), count(iterations)], rows)],
@@ -38,32 +38,32 @@ function trend({ low, high }: Mean): string {
   return low > 0 ? "rises" : high < 0 ? "falls" : "stays";
 }
 
-function interval({ mean, low, high }: Mean, shownAs: (value: number) => number): string {
-  return `${decimals(shownAs(mean))} (${decimals(shownAs(low))} to ${decimals(shownAs(high))})`;
+function interval({ mean, low, high }: Mean, toDisplay: (value: number) => number): string {
+  return `${decimals(toDisplay(mean))} (${decimals(toDisplay(low))} to ${decimals(toDisplay(high))})`;
 }
 
 export function vectorAnswer(study: VectorStudy): Answer {
   const { related, unrelated, isGiven } = study;
   const [before, after] = [
-    isApart(related.coherenceBefore, unrelated.coherenceBefore),
-    isApart(related.coherenceAfter, unrelated.coherenceAfter),
+    areDisjoint(related.coherenceBefore, unrelated.coherenceBefore),
+    areDisjoint(related.coherenceAfter, unrelated.coherenceAfter),
   ];
   const name = isGiven ? "The given vectors" : "Related vectors";
-  const [ofRelated, ofUnrelated] = [range(related.coherenceAfter), range(unrelated.coherenceAfter)];
-  const others = ofRelated === ofUnrelated ? "and so do unrelated ones" : `unrelated ones at ${ofUnrelated}`;
+  const [relatedRange, unrelatedRange] = [range(related.coherenceAfter), range(unrelated.coherenceAfter)];
+  const others = relatedRange === unrelatedRange ? "and so do unrelated ones" : `unrelated ones at ${unrelatedRange}`;
   const table = simpleTable(
     "vectors",
     ["", isGiven ? "given" : "related", "unrelated"],
     [
       ["Coherence before", range(related.coherenceBefore), range(unrelated.coherenceBefore)],
-      ["Coherence after", ofRelated, ofUnrelated],
+      ["Coherence after", relatedRange, unrelatedRange],
       ["Remaining share of the distance", spread(related.distanceLeft), spread(unrelated.distanceLeft)],
     ],
   );
   return createAnswer({
     tables: [table],
     headline: [
-      `${name} end at a coherence of ${ofRelated}, ${others}: coherence ${after ? "still distinguishes them" : "cannot identify a match"}.`,
+      `${name} end at a coherence of ${relatedRange}, ${others}: coherence ${after ? "still distinguishes them" : "cannot identify a match"}.`,
       `Before the first step it ${before ? "distinguished" : "did not distinguish"} them.`,
     ],
     method:
@@ -72,9 +72,9 @@ export function vectorAnswer(study: VectorStudy): Answer {
 }
 
 /** Whether two ranges are disjoint at the displayed precision. */
-function isApart(one: Range, other: Range): boolean {
-  const shownAs = (value: number) => Number(decimals(value));
-  return shownAs(one.lowest) > shownAs(other.highest) || shownAs(other.lowest) > shownAs(one.highest);
+function areDisjoint(one: Range, other: Range): boolean {
+  const toDisplay = (value: number) => Number(decimals(value));
+  return toDisplay(one.lowest) > toDisplay(other.highest) || toDisplay(other.lowest) > toDisplay(one.highest);
 }
 
 function range({ lowest, highest }: Range): string {

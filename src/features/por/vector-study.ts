@@ -77,12 +77,12 @@ export function studyVectors(overrides: Partial<VectorQuestion> = {}): VectorStu
 }
 
 function validate({ pair, dimensions, alpha, steps, pairs }: VectorQuestion): void {
-  const whole = (value: number) => Number.isSafeInteger(value) && value > 0;
+  const isPositiveInt = (value: number) => Number.isSafeInteger(value) && value > 0;
   const problem = [
     (alpha > 0 && alpha < 1) || `With an alpha of ${alpha} vectors do not approach. Give more than 0 and less than 1.`,
-    whole(steps) || `${steps} steps cannot be taken. Give a whole number from 1 on.`,
-    whole(pairs) || `${pairs} pairs cannot be compared. Give a whole number from 1 on.`,
-    (whole(dimensions) && dimensions > 1) ||
+    isPositiveInt(steps) || `${steps} steps cannot be taken. Give a whole number from 1 on.`,
+    isPositiveInt(pairs) || `${pairs} pairs cannot be compared. Give a whole number from 1 on.`,
+    (isPositiveInt(dimensions) && dimensions > 1) ||
       `Vectors of ${dimensions} components have no angle. Give a whole number from 2 on.`,
     pair === undefined ||
       pair[0].length === pair[1].length ||
@@ -107,12 +107,12 @@ function drawRelatedPair(dimensions: number, random: () => number): VectorPair {
 
 /** R. Durstenfeld, CACM 7, 1964. */
 function shuffle(values: readonly number[], random: () => number): readonly number[] {
-  const mixed = [...values];
-  for (let last = mixed.length - 1; last > 0; last--) {
+  const shuffled = [...values];
+  for (let last = shuffled.length - 1; last > 0; last--) {
     const other = Math.floor(random() * (last + 1));
-    [mixed[last], mixed[other]] = [mixed[other]!, mixed[last]!];
+    [shuffled[last], shuffled[other]] = [shuffled[other]!, shuffled[last]!];
   }
-  return mixed;
+  return shuffled;
 }
 
 function measureApproach(pairs: readonly VectorPair[], alpha: number, steps: number): Approach {

@@ -60,11 +60,11 @@ export function replayRun({ path, untilUs: stopUs, verify }: ReplayOptions, onSt
 function storedDigestsAt(path: string, { manifest, checkpoint }: OpenedRun, atUs: number, durationUs: number): Digests {
   if (manifest !== undefined && atUs === durationUs) return manifest.digests;
   if (checkpoint !== undefined && atUs === checkpoint.atUs) return checkpoint.digests;
-  const known = [
+  const storedTimes = [
     ...(checkpoint === undefined ? [] : [`--until "${checkpoint.atUs / 1e6} s" (its checkpoint)`]),
     ...(manifest === undefined ? [] : [`${durationUs / 1e6} s (its end; leave --until out)`]),
   ];
-  const sentence = `${path}: found no digests of ${atUs / 1e6} s, expected a time with stored digests: ${known.join(" or ")}.`;
+  const sentence = `${path}: found no digests of ${atUs / 1e6} s, expected a time with stored digests: ${storedTimes.join(" or ")}.`;
   throw new InputError(sentence);
 }
 

@@ -61,11 +61,11 @@ export async function checkSweepBackend(source: Source): Promise<void> {
 }
 
 function neuralEncoders({ settings }: Scenario): readonly { readonly path: string; readonly backend: Backend }[] {
-  const own = Object.entries(settings.protocols).map(([name, { encoder }]) => ({
+  const perProtocol = Object.entries(settings.protocols).map(([name, { encoder }]) => ({
     path: `protocols.${name}.encoder`,
     encoder,
   }));
-  return [{ path: "encoder", encoder: settings.encoder }, ...own].flatMap(({ path, encoder }) =>
+  return [{ path: "encoder", encoder: settings.encoder }, ...perProtocol].flatMap(({ path, encoder }) =>
     encoder?.kind === "use-lite" || encoder?.kind === "network" ? [{ path, backend: encoder.backend }] : [],
   );
 }

@@ -26,11 +26,11 @@ export function copyInputs(files: readonly FileReference[], text: FileTexts): In
     // A neural network consists of several files, so it is not copied.
     if (paths.has(absolute) || isEncoderModel(setting)) continue;
     if (text.long?.(written) !== undefined) return { copies: {}, copyOf: () => null };
-    const made: readonly Copy[] = isModulePath(absolute)
+    const newCopies: readonly Copy[] = isModulePath(absolute)
       ? copyModule(absolute, `${INPUTS_FOLDER}/code-${paths.size + 1}`)
-      : [[freePath(textName(nameOf(absolute)), copies), text(written)]];
-    paths.set(absolute, made[0]![0]);
-    for (const [path, content] of made) {
+      : [[uniquePath(textName(nameOf(absolute)), copies), text(written)]];
+    paths.set(absolute, newCopies[0]![0]);
+    for (const [path, content] of newCopies) {
       bytes += Buffer.byteLength(content);
       copies[path] = content;
     }
@@ -67,7 +67,7 @@ function textName(name: string): string {
   return unpacked.replace(/\.(?:zip|xlsx|parquet)(?:#.*)?$/i, (end) => `${end.replaceAll("#", "-")}.csv`);
 }
 
-function freePath(name: string, taken: object): string {
+function uniquePath(name: string, taken: object): string {
   const { name: stem, ext } = posix.parse(name);
   for (let number = 1; ; number++) {
     const path = `${INPUTS_FOLDER}/${number === 1 ? name : `${stem}-${number}${ext}`}`;

@@ -7,7 +7,7 @@ import { formatClock } from "../../run/text/time-format.ts";
 import type { CommandResult } from "../command-result.ts";
 
 /** The suggested trace starts this long before a violation. Our choice. */
-const BEFORE_S = 60;
+const TRACE_LEAD_S = 60;
 
 const NOT_CHECKED =
   "Not checked: airtime where the radio has no limit for it, and memory that a node's snapshot leaves out.";
@@ -35,8 +35,8 @@ export function reportInvariants(
 }
 
 function formatViolation(protocol: string, { invariant, atS, node, what, times }: Violation): string {
-  const often = times === 1 ? "" : ` It is the first of ${times} such cases.`;
-  return `${protocol}, ${formatClock(atS * US_PER_S)}: ${node} ${what}. This violates the invariant that ${INVARIANTS[invariant]}.${often}`;
+  const repeatNote = times === 1 ? "" : ` It is the first of ${times} such cases.`;
+  return `${protocol}, ${formatClock(atS * US_PER_S)}: ${node} ${what}. This violates the invariant that ${INVARIANTS[invariant]}.${repeatNote}`;
 }
 
 /** Commands that show what led to a violation. */
@@ -47,7 +47,7 @@ function debugCommands(
   isResumed: boolean,
 ): readonly string[] {
   const { file, seed, set } = request;
-  const from = shellQuote(`${Math.max(0, Math.floor(atS - BEFORE_S))} s`);
+  const from = shellQuote(`${Math.max(0, Math.floor(atS - TRACE_LEAD_S))} s`);
   const changes = seed === undefined ? set : [...set, `seed=${seed}`];
   const explain = formatCommand({ file, seed: undefined, set: changes }, "explain");
   const run = isResumed ? formatCommand(request, "resume") : `${formatCommand(request)} --only ${shellQuote(protocol)}`;

@@ -51,7 +51,7 @@ export interface OpenedRun {
 }
 
 /** The part of a run that is read from a folder or checkpoint. */
-type Stored = Omit<OpenedRun, "asked">;
+type StoredParts = Omit<OpenedRun, "asked">;
 
 /**
  * Opens a run by its path.
@@ -101,7 +101,7 @@ export function runInputFiles({ parts }: OpenedRun): readonly OpenedFile[] {
   return parts.flatMap(({ opened }) => opened.files);
 }
 
-function openFolder(folder: string, set: readonly string[]): Stored {
+function openFolder(folder: string, set: readonly string[]): StoredParts {
   const manifest = readManifest(folder);
   if (Object.hasOwn(manifest.contents, CHECKPOINT_FILE)) {
     const file = join(folder, CHECKPOINT_FILE);
@@ -109,12 +109,12 @@ function openFolder(folder: string, set: readonly string[]): Stored {
     return { ...parseHistory(text, file, set), manifest };
   }
   const text = readVerifiedFile(folder, RESOLVED_FILE, manifest).toString("utf8");
-  const only = openPart(0, { file: join(folder, RESOLVED_FILE), set, seed: undefined }, text);
+  const part = openPart(0, { file: join(folder, RESOLVED_FILE), set, seed: undefined }, text);
   for (const { copy } of manifest.files) if (copy !== null) readVerifiedFile(folder, copy, manifest);
-  return { parts: [only], checkpoint: undefined, manifest };
+  return { parts: [part], checkpoint: undefined, manifest };
 }
 
-function openCheckpoint(file: string, set: readonly string[]): Stored {
+function openCheckpoint(file: string, set: readonly string[]): StoredParts {
   let text: string;
   try {
     text = readFileSync(file, "utf8");
@@ -124,7 +124,7 @@ function openCheckpoint(file: string, set: readonly string[]): Stored {
   return { ...parseHistory(text, file, set), manifest: undefined };
 }
 
-function parseHistory(text: string, file: string, set: readonly string[]): Omit<Stored, "manifest"> {
+function parseHistory(text: string, file: string, set: readonly string[]): Omit<StoredParts, "manifest"> {
   const checkpoint = parseCheckpoint(text, file);
   const parts = checkpoint.history.map(({ fromUs, scenario }, i, { length }) =>
     openPart(fromUs, { file, set: i === length - 1 ? set : [], seed: undefined }, scenario),

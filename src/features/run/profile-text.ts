@@ -20,7 +20,7 @@ export function profileText(profiles: readonly ProtocolProfile[]): string {
 function protocolText({ protocol, wallNs, simulatedUs, kinds, shares }: ProtocolProfile): string {
   const wallS = wallNs / NS_PER_S;
   const simulatedS = simulatedUs / US_PER_S;
-  const fired = kinds.reduce((sum, kind) => sum + kind.fired, 0);
+  const eventCount = kinds.reduce((sum, kind) => sum + kind.fired, 0);
   const inEventsNs = kinds.reduce((sum, kind) => sum + kind.realNs, 0);
   const shareOf = (ns: number) => `${percent(wallNs === 0 ? null : ns / wallNs)} %`;
   const rows = kinds
@@ -28,7 +28,7 @@ function protocolText({ protocol, wallNs, simulatedUs, kinds, shares }: Protocol
     .map(({ name, fired, realNs }) => [name, count(fired), number(realNs / NS_PER_MS), shareOf(realNs)]);
   return [
     `Profile of ${protocol}: ${duration(simulatedS)} simulated in ${number(wallS)} s, ` +
-      `${number(simulatedS / wallS)} × real time; ${count(fired)} events, ${number(fired / wallS)} per second.`,
+      `${number(simulatedS / wallS)} × real time; ${count(eventCount)} events, ${number(eventCount / wallS)} per second.`,
     `  Node time: transmitting ${percent(shares.transmit)} %, listening ${percent(shares.listen)} %, ` +
       `asleep with channel checks ${percent(shares.sampling)} %, radio off ${percent(shares.radioOff)} %; ` +
       `computing ${percent(shares.cpu)} %.`,

@@ -22,21 +22,21 @@ export function restrictProtocols(request: Request, names: readonly string[]): R
   const files = collectFiles(loaded.scenario.settings, resolve(dirname(file)));
   const places = files.map(({ path, absolute }) => ({ path, place: relative(".", absolute) }));
   const protocols = withFilePaths(loaded.scenario.readable, places).protocols as { readonly [name: string]: unknown };
-  const known = joinList(Object.keys(protocols));
+  const available = joinList(Object.keys(protocols));
   const unknown = names.filter((name) => !Object.hasOwn(protocols, name));
   if (unknown.length > 0)
-    throw new InputError(`--only ${unknown.join(",")}: not in this scenario, which has ${known}.`);
-  const kept = Object.fromEntries(Object.entries(protocols).filter(([name]) => names.includes(name)));
+    throw new InputError(`--only ${unknown.join(",")}: not in this scenario, which has ${available}.`);
+  const selected = Object.fromEntries(Object.entries(protocols).filter(([name]) => names.includes(name)));
   const { expect } = loaded.scenario.settings;
   const expected = expect === undefined ? [] : [`expect=${JSON.stringify(filterExpectations(names, expect))}`];
-  return { ...request, set: [...set, `protocols=${JSON.stringify(kept)}`, ...expected] };
+  return { ...request, set: [...set, `protocols=${JSON.stringify(selected)}`, ...expected] };
 }
 
 /** The expectations that apply to these protocols. */
 function filterExpectations(names: readonly string[], texts: readonly string[]): readonly string[] {
   return parseExpectations(texts).flatMap(({ text, about, claim }) => {
     if (about === undefined) return [text];
-    const own = about.filter((name) => names.includes(name));
-    return own.length === 0 ? [] : [`${own.join(", ")}: ${claim}`];
+    const matching = about.filter((name) => names.includes(name));
+    return matching.length === 0 ? [] : [`${matching.join(", ")}: ${claim}`];
   });
 }

@@ -27,8 +27,8 @@ export function resumeRun(request: Request, isFresh = false): ResumedRun {
   const { file, ...changes } = request;
   const opened = openRun(file);
   if (opened.checkpoint === undefined) {
-    const how = "`resonance run FILE --save-at TIME --out FOLDER` makes one";
-    throw new InputError(`${file} holds no checkpoint: ${how}.`);
+    const hint = "`resonance run FILE --save-at TIME --out FOLDER` makes one";
+    throw new InputError(`${file} holds no checkpoint: ${hint}.`);
   }
   if (!isFresh) checkVersion(file, opened.checkpoint.version);
   const asked = { request, verb: "resume", isFresh } as const;
@@ -40,8 +40,8 @@ export function resumeRun(request: Request, isFresh = false): ResumedRun {
   const text = checkpoint.history.at(-1)!.scenario;
   const forked = openPart(checkpoint.atUs, { ...changes, file: last.request.file }, text);
   // The new settings replace an earlier fork at the same instant.
-  const before = run.parts.filter(({ fromUs }) => fromUs < checkpoint.atUs);
-  return { ...run, parts: [...before, forked] };
+  const earlierParts = run.parts.filter(({ fromUs }) => fromUs < checkpoint.atUs);
+  return { ...run, parts: [...earlierParts, forked] };
 }
 
 /** @throws {InputError} if the checkpoint's version is newer or gives different results */
@@ -56,14 +56,14 @@ function checkVersion(file: string, version: string): void {
 /** Uses the original scenario if available, so that this version's defaults replace older ones. */
 function restartRun(file: string, run: ResumedRun): ResumedRun {
   const { checkpoint, parts } = run;
-  const given = originalScenario(file, checkpoint);
-  if (given === undefined) {
+  const original = originalScenario(file, checkpoint);
+  if (original === undefined) {
     if (checkpoint.version === VERSION) return run;
     const note = `Settings that the scenario left out keep the defaults of resonance-sim ${checkpoint.version}: ${file} does not distinguish them from explicit settings.`;
     return { ...run, notes: [note] };
   }
-  if (!given.ok) throw new InputError(...problemLines(given.problems));
-  const scenario = stringify(given.scenario.readable);
+  if (!original.ok) throw new InputError(...problemLines(original.problems));
+  const scenario = stringify(original.scenario.readable);
   const request = { ...parts[0].request, set: [] };
   return {
     ...run,

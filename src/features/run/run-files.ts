@@ -10,17 +10,17 @@ import { type PageOptions, renderPageFiles } from "./page-files.ts";
  * @param folder where they will be written
  */
 export async function buildRunFiles(run: RunArtifacts, folder: string, options?: PageOptions): Promise<FolderFiles> {
-  const placed = withRelativePaths(run, folder);
-  return { ...serializeRun(placed), ...(await renderPageFiles(placed, options)) };
+  const portable = withRelativePaths(run, folder);
+  return { ...serializeRun(portable), ...(await renderPageFiles(portable, options)) };
 }
 
 /** Makes paths of inputs too large to copy relative to the folder, so that both can be moved or shared together. */
 function withRelativePaths(run: RunArtifacts, folder: string): RunArtifacts {
-  const left = run.manifest.files.filter(({ copy }) => copy === null).map(({ path }) => path);
-  if (left.length === 0) return run;
-  const names = new Map(left.map((path) => [path, relative(resolveLinks(folder), path).split(sep).join("/")]));
+  const uncopied = run.manifest.files.filter(({ copy }) => copy === null).map(({ path }) => path);
+  if (uncopied.length === 0) return run;
+  const names = new Map(uncopied.map((path) => [path, relative(resolveLinks(folder), path).split(sep).join("/")]));
   // Windows backslashes are doubled in JSON and in quoted YAML.
-  const inText = (text: string) =>
+  const replacePaths = (text: string) =>
     [...names]
       .sort(([a], [b]) => b.length - a.length)
       .reduce(
@@ -30,8 +30,8 @@ function withRelativePaths(run: RunArtifacts, folder: string): RunArtifacts {
   const { manifest, resolvedText, checkpointText } = run;
   return {
     ...run,
-    resolvedText: inText(resolvedText),
-    checkpointText: checkpointText && inText(checkpointText),
+    resolvedText: replacePaths(resolvedText),
+    checkpointText: checkpointText && replacePaths(checkpointText),
     manifest: {
       ...manifest,
       files: manifest.files.map((file) => ({ ...file, path: names.get(file.path) ?? file.path })),

@@ -80,10 +80,10 @@ export async function runScenarioJob(job: RunJob, onStage: OnStage): Promise<Run
 /** Summarises how the sensor log was parsed, so that a misreading shows at once. */
 function logSummaries({ parts }: OpenedRun): readonly string[] {
   const { scenario, text } = parts[0].opened;
-  const facts = summariseCsvSensor(scenario, text);
+  const logSummary = summariseCsvSensor(scenario, text);
   const messages = summariseMessageSensor(scenario, text);
   return [
-    ...(facts === undefined ? [] : [formatLogSummary(facts)]),
+    ...(logSummary === undefined ? [] : [formatLogSummary(logSummary)]),
     ...(messages === undefined ? [] : [formatMessageSummary(messages)]),
   ];
 }

@@ -24,19 +24,19 @@ import type { SavedState, SimulationOutput } from "./simulation.ts";
  * there is neither.
  */
 function buildCheckpoint(run: OpenedRun, { copyOf }: InputCopies, saved: SavedState | undefined): string | undefined {
-  const at = saved ?? run.checkpoint;
-  if (at === undefined) return undefined;
+  const state = saved ?? run.checkpoint;
+  if (state === undefined) return undefined;
   const places = run.parts.map(({ opened }) =>
     opened.files.map((file) => ({ path: file.path, place: copyOf(file) ?? file.absolute, sha256: file.sha256 })),
   );
   return checkpointDocument({
     version: VERSION,
-    atUs: at.atUs,
+    atUs: state.atUs,
     history: run.parts.flatMap(({ fromUs, opened }, i) =>
-      fromUs > at.atUs ? [] : [{ fromUs, scenario: stringify(withFilePaths(opened.scenario.readable, places[i])) }],
+      fromUs > state.atUs ? [] : [{ fromUs, scenario: stringify(withFilePaths(opened.scenario.readable, places[i])) }],
     ),
     files: Object.fromEntries(places.flat().map(({ place, sha256 }) => [place, sha256])),
-    digests: at.digests,
+    digests: state.digests,
   });
 }
 
@@ -74,7 +74,7 @@ export function recordRun(run: OpenedRun, { result, tables, saved, traces }: Sim
     scenario.readable,
     files.map((file) => ({ path: file.path, place: copyOf(file) ?? file.absolute })),
   );
-  const read = files.map((file) => ({
+  const manifestFiles = files.map((file) => ({
     setting: formatSettingPath(file.path),
     path: copyOf(file) === null ? file.absolute : displayPath(file.absolute),
     sha256: file.sha256,
@@ -100,7 +100,7 @@ export function recordRun(run: OpenedRun, { result, tables, saved, traces }: Sim
       seed: result.seed,
       resolved: RESOLVED_FILE,
       ...rerunCommands(run),
-      files: read,
+      files: manifestFiles,
       digests: Object.fromEntries(Object.entries(result.protocols).map(([name, { digest }]) => [name, digest])),
     },
   };

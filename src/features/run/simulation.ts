@@ -47,7 +47,7 @@ export function buildRun(run: OpenedRun): BuiltScenario {
  * @throws {InputError | CheckpointError | SetupError}
  */
 export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Generator<Progress, SimulationOutput> {
-  const { instruments, saveAtUs = run.asked.isFresh ? run.checkpoint?.atUs : undefined, ...wanted } = options;
+  const { instruments, saveAtUs = run.asked.isFresh ? run.checkpoint?.atUs : undefined, ...rest } = options;
   const digests: { [protocol: string]: string } = {};
   const marks = [...checkpointMarks(run, saveAtUs)];
   if (saveAtUs !== undefined) {
@@ -56,8 +56,8 @@ export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Ge
     };
     marks.push({ atUs: saveAtUs, reached });
   }
-  const how = { ...wanted, marks, forks: runForks(run), ...(instruments && { instruments }) };
-  const output = yield* runStepwise(run.parts[0].opened.scenario, runFileTexts(run), how);
+  const runOptions = { ...rest, marks, forks: runForks(run), ...(instruments && { instruments }) };
+  const output = yield* runStepwise(run.parts[0].opened.scenario, runFileTexts(run), runOptions);
   const saved = saveAtUs === undefined ? undefined : { atUs: saveAtUs, digests };
   return { ...output, saved, traces: instruments?.traces ?? [] };
 }

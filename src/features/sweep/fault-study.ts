@@ -30,8 +30,8 @@ export async function runFaultStudy(
   const best = sites[0]?.best ?? [];
   if (best.length === 0) return undefined;
   const faultFreeRequest = (first: readonly Arm[] = []) => {
-    const all = best.toSorted((a, b) => Number(first.includes(b.arm)) - Number(first.includes(a.arm)));
-    return { ...request, flip: false, set: [...singleValueOverrides(request.set), ...bestSettingOverrides(all)] };
+    const ordered = best.toSorted((a, b) => Number(first.includes(b.arm)) - Number(first.includes(a.arm)));
+    return { ...request, flip: false, set: [...singleValueOverrides(request.set), ...bestSettingOverrides(ordered)] };
   };
   const seeds = Math.min(MAX_FAULT_SEEDS, study.seeds.length);
   // Seeds listed in the scenario are all run, since a count would replace them.

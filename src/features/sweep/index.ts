@@ -102,7 +102,7 @@ export async function sweepInFolder(
   const { codeIdentity } = await import("../../bundle/code-identity.ts");
   const { UNTIL_CERTAIN } = await import("../../study/until-certain.ts");
   const { leaderText } = await import("../../views/conclusion/result-text.ts");
-  const { firstLook } = await import("../compare/sweep-answer.ts");
+  const { interimHeadline: firstLook } = await import("../compare/sweep-answer.ts");
   const { sweep: runSweep } = await import("./run-sweep.ts");
   const code = await codeIdentity();
   const common = { workers, signal, onProgress, onFailure: (sentence: string) => onNote?.(`Failed: ${sentence}`) };

@@ -55,8 +55,8 @@ export class InputFiles {
     const files = Object.entries(hashes);
     if (files.length > 0 && directory !== "") return "moved";
     for (const [name] of files) this.read(resolve(this.directory, name));
-    const now = this.hashes;
-    return files.every(([name, sha256]) => now[name] === sha256) ? "same" : "changed";
+    const currentHashes = this.hashes;
+    return files.every(([name, sha256]) => currentHashes[name] === sha256) ? "same" : "changed";
   }
 
   saveTo(store: SweepStore): void {
@@ -85,10 +85,10 @@ export class InputFiles {
 
 /** Names the files whose content differs between two stores. */
 export function differingFiles(a: SweepStore, b: SweepStore): readonly string[] {
-  const [here, there] = [a, b].map(loadFileHashes);
-  if (here === undefined || there === undefined) return [];
-  return Object.entries(here).flatMap(([name, sha256]) => {
-    const other = there[name];
+  const [hashesA, hashesB] = [a, b].map(loadFileHashes);
+  if (hashesA === undefined || hashesB === undefined) return [];
+  return Object.entries(hashesA).flatMap(([name, sha256]) => {
+    const other = hashesB[name];
     return other === undefined || other === sha256 ? [] : [name];
   });
 }

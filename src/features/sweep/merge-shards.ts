@@ -31,22 +31,22 @@ interface ShardFolder {
  * @throws {SweepStoreError} if the folders hold different studies or come from different code
  */
 export async function mergeShards(out: string, folders: readonly string[]): Promise<MergeResult> {
-  const parts: ShardFolder[] = [];
+  const shards: ShardFolder[] = [];
   try {
     for (const folder of new Set(folders.filter((folder) => resolve(folder) !== resolve(out)))) {
-      parts.push(await openShard(folder));
+      shards.push(await openShard(folder));
     }
-    const [first, ...others] = parts;
+    const [first, ...others] = shards;
     if (first === undefined) throw new SweepStoreError("There is nothing to merge: name the folders of the shards.");
-    for (const { store } of parts) checkPlan(store);
+    for (const { store } of shards) checkPlan(store);
     for (const other of others) requireSameStudy(first, other);
     claimFiles(out, STUDY_FILES);
     if (existsSync(join(out, RESULTS_FILE))) await checkTarget(out, first);
-    return await mergeInto(out, first, parts);
+    return await mergeInto(out, first, shards);
   } catch (error) {
     throw toWriteError(error, out);
   } finally {
-    for (const { store } of parts) store.close();
+    for (const { store } of shards) store.close();
   }
 }
 
@@ -87,34 +87,34 @@ async function checkTarget(out: string, first: ShardFolder): Promise<void> {
   }
 }
 
-async function mergeInto(out: string, first: ShardFolder, parts: readonly ShardFolder[]): Promise<MergeResult> {
-  const into = await SweepStore.open(join(out, RESULTS_FILE));
+async function mergeInto(out: string, first: ShardFolder, shards: readonly ShardFolder[]): Promise<MergeResult> {
+  const target = await SweepStore.open(join(out, RESULTS_FILE));
   try {
     const differences: MergeResult["differences"][number][] = [];
-    into.transaction(() => {
-      if (readPlanIdentity(into) === undefined) {
-        into.plan(readPlan(first.store), first.planned);
-        copyFileHashes(into, first.store);
+    target.transaction(() => {
+      if (readPlanIdentity(target) === undefined) {
+        target.plan(readPlan(first.store), first.planned);
+        copyFileHashes(target, first.store);
       }
-      const divisions = new Set(parts.flatMap(({ store }) => store.getMeta(SHARD_COUNT_KEY) ?? []));
-      if (divisions.size === 1) into.note(SHARD_COUNT_KEY, [...divisions][0]!);
-      for (const { folder, store } of parts) {
-        for (const one of mergeResults(into, store)) differences.push({ ...one, folder });
-        keepLargerHeader(into, store);
+      const shardCounts = new Set(shards.flatMap(({ store }) => store.getMeta(SHARD_COUNT_KEY) ?? []));
+      if (shardCounts.size === 1) target.note(SHARD_COUNT_KEY, [...shardCounts][0]!);
+      for (const { folder, store } of shards) {
+        for (const one of mergeResults(target, store)) differences.push({ ...one, folder });
+        keepLargerHeader(target, store);
       }
     });
     if (!existsSync(join(out, SCENARIO_FILE)))
       writeManaged(out, { [SCENARIO_FILE]: readFileSync(join(first.folder, SCENARIO_FILE)) });
-    const { seeds, dropped } = loadStudyHeader(into)!;
+    const { seeds, dropped } = loadStudyHeader(target)!;
     const { code } = first.planned;
-    return { differences, counts: into.counts(code, seeds), gaps: findResultGaps(into, code, seeds, dropped) };
+    return { differences, counts: target.counts(code, seeds), gaps: findResultGaps(target, code, seeds, dropped) };
   } finally {
-    into.close();
+    target.close();
   }
 }
 
 /** If shards have different seed counts, the header with the most seeds wins. */
-function keepLargerHeader(into: SweepStore, from: SweepStore): void {
-  const [old, other] = [into, from].map(loadStudyHeader);
-  if (other !== undefined && other.seeds.length > (old?.seeds.length ?? 0)) saveStudyHeader(into, other);
+function keepLargerHeader(target: SweepStore, from: SweepStore): void {
+  const [old, other] = [target, from].map(loadStudyHeader);
+  if (other !== undefined && other.seeds.length > (old?.seeds.length ?? 0)) saveStudyHeader(target, other);
 }

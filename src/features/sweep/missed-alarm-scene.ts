@@ -10,18 +10,18 @@ import { bestSettingOverrides } from "./best-settings.ts";
  * @returns `undefined` if it missed none
  */
 export function findMissedAlarmScene(
-  one: ArmSummary,
+  summary: ArmSummary,
   all: readonly ArmSummary[],
   seeds: readonly string[],
 ): PageScene | undefined {
-  const seedIndex = one.arm.worlds.findIndex((_, world) => missedAlarms(one, world) > 0);
+  const seedIndex = summary.arm.worlds.findIndex((_, world) => missedAlarms(summary, world) > 0);
   if (seedIndex < 0) return undefined;
-  const better = all.filter((other) => missedAlarms(other, seedIndex) < missedAlarms(one, seedIndex));
-  const radio = JSON.stringify(one.arm.circumstances);
-  const comparison = better.find(({ arm }) => JSON.stringify(arm.circumstances) === radio) ?? better[0];
-  const shown = comparison === undefined ? [one] : [one, comparison];
+  const better = all.filter((other) => missedAlarms(other, seedIndex) < missedAlarms(summary, seedIndex));
+  const factorKey = JSON.stringify(summary.arm.circumstances);
+  const comparison = better.find(({ arm }) => JSON.stringify(arm.circumstances) === factorKey) ?? better[0];
+  const shown = comparison === undefined ? [summary] : [summary, comparison];
   return {
-    arm: one.arm.id,
+    arm: summary.arm.id,
     seed: seeds[seedIndex]!,
     set: bestSettingOverrides(shown),
     protocols: shown.map(({ arm }) => arm.protocol),

@@ -10,9 +10,9 @@ import { FolderError } from "../../platform/node/result-folder.ts";
  * @throws {FolderError}
  */
 export function requirePageFolderFree(pageFiles: readonly string[], folder: string): void {
-  const found = statSync(folder, { throwIfNoEntry: false });
-  if (found === undefined) return;
-  if (!found.isDirectory()) throw new FolderError(`The page cannot go to ${folder}: it is a file.`);
+  const stats = statSync(folder, { throwIfNoEntry: false });
+  if (stats === undefined) return;
+  if (!stats.isDirectory()) throw new FolderError(`The page cannot go to ${folder}: it is a file.`);
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => !entry.isDirectory())
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)));

@@ -137,24 +137,24 @@ const PLAN_REPAIRED_NOTE = "The sweep's stored settings were damaged and have be
 /** Stores the plan if it is new. Returns notes on how that affects existing results. */
 function storePlan(store: SweepStore, plan: StudyPlan, code: string): readonly string[] {
   const { fingerprint, files } = plan;
-  const before = readPlanIdentity(store);
-  const isSame = before?.fingerprint === fingerprint && before.code === code;
+  const previous = readPlanIdentity(store);
+  const isSame = previous?.fingerprint === fingerprint && previous.code === code;
   const isDamaged = !isPlanIntact(store);
-  const since = isSame && !isDamaged ? files.compareWith(store) : "moved";
-  if (since === "same") return [];
+  const fileStatus = isSame && !isDamaged ? files.compareWith(store) : "moved";
+  if (fileStatus === "same") return [];
   store.transaction(() => {
     store.plan(files.updateStoredPaths(store, plan.cells(), isDamaged), { fingerprint, code });
     files.saveTo(store);
   });
   if (isSame && isDamaged) return [PLAN_REPAIRED_NOTE];
-  if (before === undefined || (isSame && since === "moved")) return [];
+  if (previous === undefined || (isSame && fileStatus === "moved")) return [];
   const { arms, done } = store.counts(code, plan.seeds);
-  const all = arms * plan.seeds.length;
+  const total = arms * plan.seeds.length;
   const effect =
-    done === 0 ? "the sweep starts over" : `${done} of ${all} results still apply, the others are simulated`;
+    done === 0 ? "the sweep starts over" : `${done} of ${total} results still apply, the others are simulated`;
   const changed = (what: string) => `${what} has changed since this folder was last used: ${effect}.`;
   // A new version may serialise the same scenario differently, so a change of code takes precedence.
-  if (before.code !== code) return [changed("The simulation's code"), CODE_CHANGED_NOTE];
+  if (previous.code !== code) return [changed("The simulation's code"), CODE_CHANGED_NOTE];
   if (isSame) return [changed("A file that the scenario names")];
   return [changed("The scenario, or a swept parameter,"), PAGE_REPLACED_NOTE];
 }

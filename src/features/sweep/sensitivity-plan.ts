@@ -33,10 +33,10 @@ interface BasePlan {
  */
 export function planSensitivity({ file, axes, opened, cells, open }: BasePlan): SensitivityPlan {
   const place = { file, line: undefined, column: undefined };
-  const swept = axes.find(({ isChoice }) => !isChoice);
-  if (swept !== undefined) {
-    const path = swept.paths.join(" with ");
-    const hint = `give it one value, as in --set ${swept.paths[0]}=${swept.steps[0]![0]}; --flip varies the factors itself`;
+  const sweptFactor = axes.find(({ isChoice }) => !isChoice);
+  if (sweptFactor !== undefined) {
+    const path = sweptFactor.paths.join(" with ");
+    const hint = `give it one value, as in --set ${sweptFactor.paths[0]}=${sweptFactor.steps[0]![0]}; --flip varies the factors itself`;
     const problem = {
       found: `several values of ${path}`,
       expected: "a single combination of factors, whose conclusion --flip tests",
@@ -49,7 +49,7 @@ export function planSensitivity({ file, axes, opened, cells, open }: BasePlan): 
   const steps: SensitivityPlan["steps"][number][] = [{ changes: {}, listed }];
   const notes: string[] = [];
   const planned = ranges.flatMap((range) => {
-    const possible = range.steps.flatMap((step, position) => {
+    const feasibleSteps = range.steps.flatMap((step, position) => {
       if (position === range.own) return [{ value: step.value, from: 0 }];
       const reason = whyInfeasible(open(step.parameters));
       if (reason !== undefined) {
@@ -59,9 +59,9 @@ export function planSensitivity({ file, axes, opened, cells, open }: BasePlan): 
       steps.push({ changes: step.parameters, listed: { ...listed, ...step.parameters } });
       return [{ value: step.value, from: cells * (steps.length - 1) }];
     });
-    const own = possible.findIndex(({ from }) => from === 0);
+    const own = feasibleSteps.findIndex(({ from }) => from === 0);
     const { name, source, isOrdered } = range;
-    return possible.length < 2 ? [] : [{ name, source, isOrdered, own, steps: possible }];
+    return feasibleSteps.length < 2 ? [] : [{ name, source, isOrdered, own, steps: feasibleSteps }];
   });
   if (planned.length === 0) {
     const fault = { found: "none of them", expected: "a setting that --flip varies, such as a listening interval" };

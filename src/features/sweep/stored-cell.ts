@@ -71,8 +71,10 @@ export async function readStoredCell(
     const swept = Object.entries(JSON.parse(arms[0].parameters) as SweptValues);
     const parameters = swept.map(([path, value]) => formatAssignment(path, value));
     const set = [...(header.set ?? []), ...parameters];
-    const short = { file: original, seed, set };
-    const request = yieldsArms(short, arms) ? short : { file: copy, seed, set: storedSettings(arms, original) };
+    const shortRequest = { file: original, seed, set };
+    const request = matchesStoredArms(shortRequest, arms)
+      ? shortRequest
+      : { file: copy, seed, set: storedSettings(arms, original) };
     const intact = arms.filter((arm) => arm.digest !== null && isResultIntact(arm));
     return {
       request,
@@ -96,20 +98,20 @@ function checkSelection(
     seed,
   }: { readonly folder: string; readonly cell: string | undefined; readonly seed: string | undefined },
 ): void {
-  const refuse = (flag: string, found: string | undefined, expected: string): never => {
+  const fail = (flag: string, found: string | undefined, expected: string): never => {
     const what = found === undefined ? `${flag} is missing` : `${flag} ${shellQuote(found)} is not in this sweep`;
     throw new SweepStoreError(
       `${what}: expected ${expected}. \`resonance results ${shellQuote(folder)}\` lists the cell and seed of every run.`,
     );
   };
   const cells = Number(store.statement("SELECT count(*) n FROM cells").get()!.n);
-  if (!/^\d+$/.test(cell ?? "") || Number(cell) >= cells) refuse("--cell", cell, `a number from 0 to ${cells - 1}`);
+  if (!/^\d+$/.test(cell ?? "") || Number(cell) >= cells) fail("--cell", cell, `a number from 0 to ${cells - 1}`);
   const shown = seeds.length > SEEDS_SHOWN ? [...seeds.slice(0, SEEDS_SHOWN - 1), "…", seeds.at(-1)] : seeds;
-  if (seed === undefined || !seeds.includes(seed)) refuse("--seed", seed, `one of ${shown.join(", ")}`);
+  if (seed === undefined || !seeds.includes(seed)) fail("--seed", seed, `one of ${shown.join(", ")}`);
 }
 
 /** Whether a request resolves to the stored settings. It does not after an edit of the scenario, or for a cell of `--flip`. */
-function yieldsArms(request: Request, stored: readonly ArmRow[]): boolean {
+function matchesStoredArms(request: Request, stored: readonly ArmRow[]): boolean {
   const opened = openScenario(request);
   if (!opened.ok) return false;
   const files = opened.files.map((file) => ({ ...file, place: file.written }));

@@ -52,9 +52,9 @@ export async function locateOriginalScenario(
   { command }: Pick<Study, "command">,
 ): Promise<string | undefined> {
   const [, quoted, plain] = SCENARIO_ARGUMENT.exec(command) ?? [];
-  const given = quoted?.replaceAll("'\\''", "'") ?? plain;
-  const own = given === undefined ? [] : [given, join(folder, "..", basename(given))];
-  const candidates = [...own, join(folder, SCENARIO_FILE)];
+  const scenarioPath = quoted?.replaceAll("'\\''", "'") ?? plain;
+  const originals = scenarioPath === undefined ? [] : [scenarioPath, join(folder, "..", basename(scenarioPath))];
+  const candidates = [...originals, join(folder, SCENARIO_FILE)];
   const store = await SweepStore.open(join(folder, RESULTS_FILE), "read");
   try {
     return candidates.find((file) => new InputFiles(file).compareWith(store) === "same");

@@ -116,16 +116,16 @@ function formatSweepCommand(
 ): string {
   const absolute = files.map((one) => one.absolute);
   const changes = set.flatMap((one) => ["--set", quoted(withDisplayPaths(one, absolute))]);
-  const first = seed === undefined ? [] : ["--seed", quoted(seed)];
-  const more = flip ? ["--flip"] : [];
+  const seedArgs = seed === undefined ? [] : ["--seed", quoted(seed)];
+  const flipArgs = flip ? ["--flip"] : [];
   // A scenario in memory has no file but the folder's copy.
   return [
     sweepCommand(text === undefined ? file : SCENARIO_FILE),
-    ...first,
+    ...seedArgs,
     ...changes,
     "--seeds",
     seeds,
-    ...more,
+    ...flipArgs,
   ].join(" ");
 }
 

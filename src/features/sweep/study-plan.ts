@@ -129,9 +129,9 @@ function checkSweptNames(
   request: Request,
   open: (changes: Parameters) => OpenedScenario,
 ): void {
-  const naming = nodeNameSettings(scenario.settings);
+  const nameSettings = nodeNameSettings(scenario.settings);
   const swept = axes.filter(({ paths }) =>
-    paths.some((path) => naming.some((one) => `${one}.`.startsWith(`${path}.`))),
+    paths.some((path) => nameSettings.some((one) => `${one}.`.startsWith(`${path}.`))),
   );
   for (const { paths, steps } of swept) {
     for (const values of steps.slice(0, MAX_CHECKED_VALUES)) {

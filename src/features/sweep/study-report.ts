@@ -77,9 +77,9 @@ export interface StudyResult {
 }
 
 /** Evaluates a finished study, including any advice that is based on its folder. */
-export function buildStudyReport(folder: string, whole: Study): StudyReport {
-  const { study, advice } = loadAdvice(folder, whole);
-  const verdict = concludeStudy(whole, { isSpent: true });
+export function buildStudyReport(folder: string, fullStudy: Study): StudyReport {
+  const { study, advice } = loadAdvice(folder, fullStudy);
+  const verdict = concludeStudy(fullStudy, { isSpent: true });
   const view = buildStudyView(study, verdict, advice);
   const runs = runCommandsIn(folder);
   const answer = sweepAnswer(study, verdict, view, runs);

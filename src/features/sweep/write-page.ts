@@ -48,9 +48,11 @@ function studyPageScenario(
 export function pickInferenceProtocols(best: readonly ArmSummary[]): readonly string[] {
   const isDistributed = ({ arm }: ArmSummary) =>
     isInference(arm) && arm.worlds.some((world) => (world?.bytesOnAir ?? 0) > 0);
-  const shared = best.find(isDistributed);
-  const other = best.find((one) => !isDistributed(one)) ?? best.find((one) => one !== shared);
-  return shared === undefined ? [] : [shared, ...(other === undefined ? [] : [other])].map(({ arm }) => arm.protocol);
+  const distributed = best.find(isDistributed);
+  const other = best.find((one) => !isDistributed(one)) ?? best.find((one) => one !== distributed);
+  return distributed === undefined
+    ? []
+    : [distributed, ...(other === undefined ? [] : [other])].map(({ arm }) => arm.protocol);
 }
 
 function readSmallLog({ absolute }: FileReference): string | undefined {

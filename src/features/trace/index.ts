@@ -91,11 +91,11 @@ function selectDelivery({ protocol, trace }: OpenedTrace, message: string, node:
   if (origin === undefined) throw new InputError(`--message: found ${message}, expected ORIGIN:TIMESTAMP.`);
   const name = messageName(origin, Number(stamp));
   const { published, delivered } = findMessageRows(trace, origin, Number(stamp));
-  const shown = node === undefined ? delivered.at(-1) : delivered.find((row) => trace.node[row] === node);
-  const row = shown ?? published;
+  const delivery = node === undefined ? delivered.at(-1) : delivered.find((row) => trace.node[row] === node);
+  const row = delivery ?? published;
   if (row === undefined) throw new InputError(`The trace of ${protocol} has no message ${name}.`);
   const title =
-    shown === undefined
+    delivery === undefined
       ? `${node === undefined ? "No node received" : `${node} did not receive`} ${name} within the trace of ${protocol}. It began like this:`
       : `How ${trace.node[row]} received ${name}, in ${protocol}:`;
   return { title, row, others: delivered.filter((other) => other !== row) };

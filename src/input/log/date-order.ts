@@ -3,7 +3,7 @@ import { type DateOrder, epochDays, splitDate } from "../../../models/data/table
 
 export interface DateOrderCandidates {
   /** Orders that parse the most cells, most likely first. */
-  readonly possible: readonly DateOrder[];
+  readonly orders: readonly DateOrder[];
   /** All rows are from one day, so the order does not affect the steps between them. */
   readonly isOneDay: boolean;
 }
@@ -16,7 +16,7 @@ export function detectDateOrders(cells: readonly string[], name: string): DateOr
   const dates = cells.flatMap((cell) => splitDate(cell) ?? []);
   const [first] = dates;
   if (first?.order !== undefined && dates.every(({ order }) => order === first.order)) {
-    return { possible: [first.order], isOneDay: false };
+    return { orders: [first.order], isOneDay: false };
   }
   const candidates = ORDERS.map((order) => {
     const days = dates.map((date) => epochDays(date, order)).filter((day) => !Number.isNaN(day));
@@ -27,23 +27,23 @@ export function detectDateOrders(cells: readonly string[], name: string): DateOr
   const best = Math.max(...candidates.map(({ fits }) => fits));
   const fitting = candidates.filter(({ fits }) => fits === best);
   // With dots, the day comes first, as in much of Europe (DIN 5008).
-  if (dates.every(({ isPointed }) => isPointed) && fitting.some(({ order }) => order === "day-month-year")) {
-    return { possible: ["day-month-year"], isOneDay: false };
+  if (dates.every(({ isDotted: isPointed }) => isPointed) && fitting.some(({ order }) => order === "day-month-year")) {
+    return { orders: ["day-month-year"], isOneDay: false };
   }
   // A leading two-digit year is rare; accept it only if nothing else fits.
-  const usual = fitting.filter(({ order }) => order !== "year-month-day");
-  const open = usual.length > 0 && dates.some(({ order }) => order === undefined) ? usual : fitting;
+  const yearLast = fitting.filter(({ order }) => order !== "year-month-day");
+  const plausible = yearLast.length > 0 && dates.some(({ order }) => order === undefined) ? yearLast : fitting;
   const namedOrder = orderInName(name);
-  const possible = open.some(({ order }) => order === namedOrder)
-    ? open.filter(({ order }) => order === namedOrder)
-    : open;
+  const possible = plausible.some(({ order }) => order === namedOrder)
+    ? plausible.filter(({ order }) => order === namedOrder)
+    : plausible;
   // In the wrong order, each midnight looks like a jump by a month.
   const isSteady = (one: (typeof candidates)[number]) =>
     one.steps > 0 && one.jumps === 0 && hasSeveralRowsPerDay(one.steps, dates.length);
   const steady = possible.filter(isSteady);
-  const settled =
+  const resolved =
     steady.length === 1 && possible.every((one) => one === steady[0] || one.jumps > 0) ? steady : possible;
-  return { possible: settled.map(({ order }) => order), isOneDay: settled.every(({ steps }) => steps === 0) };
+  return { orders: resolved.map(({ order }) => order), isOneDay: resolved.every(({ steps }) => steps === 0) };
 }
 
 /** One reading a day cannot be distinguished from one a month. */

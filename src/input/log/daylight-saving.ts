@@ -8,9 +8,9 @@ import { offsetText } from "./time-zone.ts";
 const HOUR_US = 3600e6;
 
 /** A clock change, at the local time shown before it. */
-interface Change {
+interface ClockChange {
   readonly localUs: number;
-  readonly byUs: number;
+  readonly shiftUs: number;
 }
 
 /**
@@ -20,7 +20,7 @@ interface Change {
  */
 export function inferDstOffsets(rows: Rows, isReversed: boolean, periodUs: number): readonly string[] | undefined {
   if (periodUs > HOUR_US) return undefined;
-  const changes = new Map<number, Change>();
+  const changes = new Map<number, ClockChange>();
   const lastUs = new Map<number, number>();
   const { timesUs, nodes } = rows;
   for (let k = 0; k < timesUs.length; k++) {
@@ -32,28 +32,28 @@ export function inferDstOffsets(rows: Rows, isReversed: boolean, periodUs: numbe
     lastUs.set(node, us);
   }
   const sorted = [...changes.values()].sort((a, b) => a.localUs - b.localUs);
-  if (!sorted.some(({ byUs }) => byUs < 0)) return undefined;
+  if (!sorted.some(({ shiftUs }) => shiftUs < 0)) return undefined;
   let offsetUs = 0;
   return [
     offsetText(0),
-    ...sorted.map(({ localUs, byUs }) => {
+    ...sorted.map(({ localUs, shiftUs }) => {
       const from = timestampText(localUs - offsetUs);
-      offsetUs += byUs;
+      offsetUs += shiftUs;
       return `${offsetText(offsetUs / 1e6)} from ${from}`;
     }),
   ];
 }
 
-function changeBetween(beforeUs: number, us: number, periodUs: number): Change | undefined {
+function changeBetween(beforeUs: number, us: number, periodUs: number): ClockChange | undefined {
   const stepUs = us - beforeUs;
   if (stepUs > 0 && stepUs <= HOUR_US) return undefined;
   const hourUs = Math.floor(us / HOUR_US) * HOUR_US;
-  const isNight = (Math.floor(us / US_PER_DAY) + 4) % 7 === 0 && hourUs % US_PER_DAY <= 3 * HOUR_US;
-  if (!isNight || Math.abs(stepUs) > HOUR_US + 2 * periodUs) return undefined;
+  const isSundayNight = (Math.floor(us / US_PER_DAY) + 4) % 7 === 0 && hourUs % US_PER_DAY <= 3 * HOUR_US;
+  if (!isSundayNight || Math.abs(stepUs) > HOUR_US + 2 * periodUs) return undefined;
   const month = new Date(us / 1e3).getUTCMonth() + 1;
   if (stepUs <= 0 && stepUs + HOUR_US > 0 && stepUs + HOUR_US <= 2 * periodUs && [3, 4, 9, 10, 11].includes(month)) {
-    return { localUs: hourUs + HOUR_US, byUs: -HOUR_US };
+    return { localUs: hourUs + HOUR_US, shiftUs: -HOUR_US };
   }
-  const isLeap = stepUs > HOUR_US && beforeUs < hourUs - HOUR_US && [3, 4, 9, 10].includes(month);
-  return isLeap ? { localUs: hourUs - HOUR_US, byUs: HOUR_US } : undefined;
+  const isSpringForward = stepUs > HOUR_US && beforeUs < hourUs - HOUR_US && [3, 4, 9, 10].includes(month);
+  return isSpringForward ? { localUs: hourUs - HOUR_US, shiftUs: HOUR_US } : undefined;
 }

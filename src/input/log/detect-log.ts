@@ -42,23 +42,27 @@ export interface DetectedLog extends ParsedLog {
  * Detects a log's format and reads it.
  * @throws SettingError if it is unreadable or ambiguous
  */
-export function detectLog(text: LogText, fileName: string, wishes: LogHints = {}): DetectedLog {
+export function detectLog(text: LogText, fileName: string, hints: LogHints = {}): DetectedLog {
   rejectUnsupportedFormat(text.slice(0, 256), fileName);
   readTextPrefix(text.pieces(), fileName);
-  const { table: written, time } = findTimedTable(text, fileName, wishes);
-  const sorted = resolveMixedColumn(written.columns, wishes.value, fileName);
-  const table = { ...written, columns: sorted.columns };
-  const context = { wishes, table, fileName };
+  const { table: rawTable, time } = findTimedTable(text, fileName, hints);
+  const resolved = resolveMixedColumn(rawTable.columns, hints.value, fileName);
+  const table = { ...rawTable, columns: resolved.columns };
+  const context = { wishes: hints, table, fileName };
   const metric = selectQuantity(context, time);
   const columns = metric === undefined ? table.columns : filterRows(table.columns, metric.column, metric.name);
-  const own = (column: Column) => columns[column.index]!;
-  const timeColumns = time.columns.map(own);
+  const filtered = (column: Column) => columns[column.index]!;
+  const timeColumns = time.columns.map(filtered);
   const timesUs = parseRowTimes(columns, time);
-  const taken = metric === undefined ? timeColumns : [...timeColumns, own(metric.column)];
-  const named = selectNodeColumn(columns, taken, timesUs, context);
-  const value = selectValueColumns(columns, named === undefined ? timeColumns : [...timeColumns, named], context);
+  const assigned = metric === undefined ? timeColumns : [...timeColumns, filtered(metric.column)];
+  const nodeColumn = selectNodeColumn(columns, assigned, timesUs, context);
+  const value = selectValueColumns(
+    columns,
+    nodeColumn === undefined ? timeColumns : [...timeColumns, nodeColumn],
+    context,
+  );
   // With one value column per node, a node column is used only on request.
-  const node = value.columns.length > 1 && wishes.node === undefined ? undefined : named;
+  const node = value.columns.length > 1 && hints.node === undefined ? undefined : nodeColumn;
   const [first] = value.columns as readonly [Column];
   const cells = value.columns.length === 1 ? first.cells : value.columns.flatMap((column) => column.cells);
   const states = findBinaryStates(first);
@@ -69,11 +73,11 @@ export function detectLog(text: LogText, fileName: string, wishes: LogHints = {}
     {
       hasCommas: table.separator === "comma",
       hasDecimalCommas: columns.some(hasDecimalComma),
-      wish: wishes.decimal,
+      decimal: hints.decimal,
       fileName,
     },
   );
-  const asked: ColumnNames = {
+  const columnNames: ColumnNames = {
     timestamp: time.name,
     value: value.columns.map(({ name }) => name).join(" + "),
     node: node?.name,
@@ -87,21 +91,21 @@ export function detectLog(text: LogText, fileName: string, wishes: LogHints = {}
       gaps: undefined,
       states,
     },
-    ...{ metricColumn: metric?.column.name, metric: metric?.name, quality: qualityColumn(columns, asked)?.name },
+    ...{ metricColumn: metric?.column.name, metric: metric?.name, quality: qualityColumn(columns, columnNames)?.name },
   };
   return {
     fileName,
-    columns: asked,
+    columns: columnNames,
     unit: detectUnit(first, number, columns),
     otherValues: value.others,
-    alikeValues: node === undefined && value.columns.length === 1 && value.alike.length > 1 ? value.alike : [],
+    alikeValues: node === undefined && value.columns.length === 1 && value.peers.length > 1 ? value.peers : [],
     ...readFullLog(text, {
       fileName,
-      asked,
+      columnNames,
       format,
       time,
-      wishes,
-      notes: [...codePageNotes(written), ...time.notes, ...sorted.notes, ...number.notes, ...stateNotes],
+      wishes: hints,
+      notes: [...codePageNotes(rawTable), ...time.notes, ...resolved.notes, ...number.notes, ...stateNotes],
     }),
   };
 }
@@ -110,37 +114,37 @@ export function detectLog(text: LogText, fileName: string, wishes: LogHints = {}
 function qualityColumn(columns: readonly Column[], { value, node }: ColumnNames): Column | undefined {
   return columns.find(({ name, cells }) => {
     if (!/qualit|valid|^good$|status|güte/i.test(name) || name === value || name === node) return false;
-    const said = cells.filter((cell) => cell !== "").map(isGoodQuality);
+    const flags = cells.filter((cell) => cell !== "").map(isGoodQuality);
     // Numbers are OPC quality codes only if 192 (good) occurs.
     const areCodes = cells.some((cell) => /^\d+$/.test(cell));
-    return said.includes(false) && !said.includes(undefined) && (!areCodes || cells.includes("192"));
+    return flags.includes(false) && !flags.includes(undefined) && (!areCodes || cells.includes("192"));
   });
 }
 
 /** Selects the quantity to read if one column holds several. */
 function selectQuantity(
-  { table: { columns }, wishes: { metric: wish, node }, fileName }: DetectionContext,
+  { table: { columns }, wishes: { metric: requested, node }, fileName }: DetectionContext,
   time: TimeColumn,
 ): { readonly column: Column; readonly name: string } | undefined {
-  if (wish === null) return undefined;
+  if (requested === null) return undefined;
   const [reading] = rankValueColumns(columns, time.columns);
   const tagged = reading && findTagColumn(columns, reading);
   const quantities = [
     ...findQuantityColumns(columns, time.columns[0]!),
     ...(tagged === undefined ? [] : [tagged]),
   ].filter(({ column }) => column.name !== node);
-  if (wish !== undefined) {
-    const found = quantities.find(({ names }) => names.includes(wish)) ?? quantities[0];
-    if (found?.names.includes(wish)) return { column: found.column, name: wish };
-    const known = found === undefined ? "" : ` (there are ${shortList(found.names)})`;
+  if (requested !== undefined) {
+    const quantity = quantities.find(({ names }) => names.includes(requested)) ?? quantities[0];
+    if (quantity?.names.includes(requested)) return { column: quantity.column, name: requested };
+    const available = quantity === undefined ? "" : ` (there are ${shortList(quantity.names)})`;
     throw new LogError({
       path: "format.metric",
-      cause: `${fileName} holds no quantity ${quotedCells([wish])}${known}`,
+      cause: `${fileName} holds no quantity ${quotedCells([requested])}${available}`,
       cure: "Name another one with --metric, or leave it out",
     });
   }
-  const several = quantities.find(({ names }) => names.length > 1);
-  if (several === undefined) {
+  const multiValued = quantities.find(({ names }) => names.length > 1);
+  if (multiValued === undefined) {
     const only = quantities.find(({ column, names: [name] }) =>
       column.cells.some((cell) => cell !== "" && cell !== name),
     );
@@ -148,8 +152,8 @@ function selectQuantity(
   }
   throw new LogError({
     path: "format.metric",
-    cause: `${fileName} holds ${several.names.length} quantities in one column: ${shortList(several.names)}`,
-    cure: `Name one of them with --metric, such as --metric ${JSON.stringify(several.names[0])}; if they are sensors, say --node ${JSON.stringify(several.column.name)}`,
+    cause: `${fileName} holds ${multiValued.names.length} quantities in one column: ${shortList(multiValued.names)}`,
+    cure: `Name one of them with --metric, such as --metric ${JSON.stringify(multiValued.names[0])}; if they are sensors, say --node ${JSON.stringify(multiValued.column.name)}`,
   });
 }
 
@@ -167,17 +171,17 @@ interface DetectionContext {
 
 function selectNodeColumn(
   columns: readonly Column[],
-  taken: readonly Column[],
+  assigned: readonly Column[],
   timesUs: readonly number[],
-  { wishes, table, fileName }: DetectionContext,
+  { wishes: hints, table, fileName }: DetectionContext,
 ): Column | undefined {
-  if (wishes.node === null) return undefined;
-  if (wishes.node !== undefined) return requireColumn(columns, "node", wishes.node, fileName);
-  const names = [wishes.value];
-  const free = columns.filter(
-    (column) => !taken.includes(column) && !names.includes(column.name) && mayHoldNames(column),
+  if (hints.node === null) return undefined;
+  if (hints.node !== undefined) return requireColumn(columns, "node", hints.node, fileName);
+  const names = [hints.value];
+  const unassigned = columns.filter(
+    (column) => !assigned.includes(column) && !names.includes(column.name) && mayHoldNames(column),
   );
-  return findNodeColumn(free, timesUs, table.names > 0 || table.separator === "json");
+  return findNodeColumn(unassigned, timesUs, table.names > 0 || table.separator === "json");
 }
 
 /** Node names are words or integers, not readings. */
@@ -190,9 +194,9 @@ function mayHoldNames(column: Column): boolean {
 }
 
 function requireColumn(columns: readonly Column[], setting: "value" | "node", name: string, fileName: string): Column {
-  const found = columns.filter((column) => column.name === name);
-  if (found.length === 1) return found[0]!;
-  const cause = `${fileName} has ${found.length === 0 ? "no" : "more than one"} column ${quotedCells([name])}`;
+  const matches = columns.filter((column) => column.name === name);
+  if (matches.length === 1) return matches[0]!;
+  const cause = `${fileName} has ${matches.length === 0 ? "no" : "more than one"} column ${quotedCells([name])}`;
   throw new LogError({
     path: setting,
     cause,
@@ -200,12 +204,12 @@ function requireColumn(columns: readonly Column[], setting: "value" | "node", na
   });
 }
 
-interface ChosenReadings {
+interface ValueColumns {
   /** One column, or one per node. */
   readonly columns: readonly Column[];
   readonly others: readonly string[];
   /** Columns that seem to hold the same quantity for other nodes, including the chosen one. */
-  readonly alike: readonly string[];
+  readonly peers: readonly string[];
 }
 
 /** Value of `--value` for one column per node. */
@@ -213,17 +217,17 @@ const ALL = "all";
 
 function selectValueColumns(
   columns: readonly Column[],
-  taken: readonly Column[],
-  { wishes: { value: wish }, table, fileName }: DetectionContext,
-): ChosenReadings {
-  const numbers = rankValueColumns(columns, taken);
+  assigned: readonly Column[],
+  { wishes: { value: requested }, table, fileName }: DetectionContext,
+): ValueColumns {
+  const numbers = rankValueColumns(columns, assigned);
   const names = columns.map(({ name }) => name);
-  const isAll = wish === ALL && !names.includes(ALL);
+  const isAll = requested === ALL && !names.includes(ALL);
   const isNamed = numbers[0] !== undefined && isNamedReading(numbers[0]);
   const state = isNamed ? undefined : findStateColumn(columns, numbers.length === 0);
   const readings = state === undefined ? numbers : [state, ...numbers];
   const [first] = readings;
-  if (first === undefined && (wish === undefined || isAll)) {
+  if (first === undefined && (requested === undefined || isAll)) {
     throw new LogError({
       path: "value",
       cause: `No column of ${fileName} holds readings beside the time (${quotedCells(table.first)})`,
@@ -232,24 +236,24 @@ function selectValueColumns(
   }
   const chosen = isAll
     ? sameQuantityColumns(readings, first!)
-    : wish === undefined
+    : requested === undefined
       ? [first!]
-      : splitNames(wish, names).map((name) => requireColumn(columns, "value", name, fileName));
+      : splitNames(requested, names).map((name) => requireColumn(columns, "value", name, fileName));
   const others = readings.filter((one) => !chosen.includes(one) && mayBeReading(one));
   return {
     columns: chosen,
     others: others.map(({ name }) => name),
-    alike: sameQuantityColumns(readings, chosen[0]!).map(({ name }) => name),
+    peers: sameQuantityColumns(readings, chosen[0]!).map(({ name }) => name),
   };
 }
 
 function detectUnit(value: Column, { unit }: DetectedNumberFormat, columns: readonly Column[]): string | undefined {
-  const beside = columns.find(
+  const unitColumn = columns.find(
     ({ name, cells }) =>
       /^_?(?:units?|einheit|unit_of_measurement)$/i.test(name) && cells.every((cell) => cell === cells[0]),
   );
-  const said = /^(?:-|none|unitless)$/i.test(value.unit ?? "") ? undefined : value.unit;
-  return unit ?? said ?? unitInName(value.name) ?? (beside?.cells[0] || undefined);
+  const declared = /^(?:-|none|unitless)$/i.test(value.unit ?? "") ? undefined : value.unit;
+  return unit ?? declared ?? unitInName(value.name) ?? (unitColumn?.cells[0] || undefined);
 }
 
 /** Mojibake: runs of accented characters, or control characters between letters. */

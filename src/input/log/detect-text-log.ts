@@ -1,4 +1,4 @@
-/** Detects the format of a log of text messages and reads it; {@link settle} handles numeric logs. */
+/** Detects the format of a log of text messages and reads it; `detectLog` in detect-log.ts handles numeric logs. */
 
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { TextCollector } from "../../../models/data/recording/text-log.ts";
@@ -33,7 +33,7 @@ export interface DetectedTextLog extends ParsedLog {
   /** The first text. */
   readonly first: string;
   /** Number of rows that belong to an event. */
-  readonly aboutEvents: number;
+  readonly eventRowCount: number;
 }
 
 const WITHOUT_YEAR = `the lines name no year: ${ASSUMED_YEAR} is assumed`;
@@ -43,43 +43,43 @@ const WITHOUT_YEAR = `the lines name no year: ${ASSUMED_YEAR} is assumed`;
  * @returns `undefined` if it holds readings, or no texts
  * @throws SettingError if it is unreadable or ambiguous
  */
-export function detectTextLog(text: LogText, fileName: string, wishes: LogHints = {}): DetectedTextLog | undefined {
+export function detectTextLog(text: LogText, fileName: string, hints: LogHints = {}): DetectedTextLog | undefined {
   rejectUnsupportedFormat(text.slice(0, 256), fileName);
   readTextPrefix(text.pieces(), fileName);
-  const timed = tryFindTable(text, fileName, wishes);
+  const timed = tryFindTable(text, fileName, hints);
   if (timed === undefined) return undefined;
   const { table, time } = timed;
   const timesUs = parseRowTimes(table.columns, time);
-  const free = table.columns.filter((column) => time.columns.every(({ index }) => index !== column.index));
-  const chosen = findTextColumns(table, free, timesUs, wishes, fileName);
+  const unassigned = table.columns.filter((column) => time.columns.every(({ index }) => index !== column.index));
+  const chosen = findTextColumns(table, unassigned, timesUs, hints, fileName);
   if (chosen === undefined) return undefined;
   const { message, event, node, priority } = chosen;
   const columns = { timestamp: time.name, text: message.name, node: node?.name, event: event?.column.name };
-  const collected = new TextCollector(fileName, event?.values);
-  const asked = { ...columns, value: message.name, valueSetting: "text" } as const;
+  const collector = new TextCollector(fileName, event?.values);
+  const columnNames = { ...columns, value: message.name, valueSetting: "text" } as const;
   const order = isNewestFirst(timesUs, node, time.form) ? "newest-first" : "oldest-first";
   const format: TableFormat = {
     ...{ separator: table.separator, names: table.names, data: table.data, time: time.form, fraction: time.fraction },
     ...{ decimal: "point", grouped: false, unit: undefined, gaps: undefined, zone: undefined, order },
     ...{ metricColumn: undefined, metric: undefined, quality: undefined, states: undefined },
   };
-  const read = readFullLog(text, {
+  const parsed = readFullLog(text, {
     fileName,
-    asked,
+    columnNames,
     format,
     time,
-    wishes,
+    wishes: hints,
     notes: time.notes,
-    readCell: collected.read,
+    readCell: collector.read,
   });
-  const aboutEvents = read.recordings.nodes.reduce(
-    (sum, recording) => sum + collected.events.subjectsOf(recording).filter((subject) => subject > 0).length,
+  const eventRowCount = parsed.recordings.nodes.reduce(
+    (sum, recording) => sum + collector.events.subjectsOf(recording).filter((subject) => subject > 0).length,
     0,
   );
-  if (event?.values !== undefined && aboutEvents === 0) throw noEventsError(event, fileName);
-  const { texts } = collected.texts();
+  if (event?.values !== undefined && eventRowCount === 0) throw noEventsError(event, fileName);
+  const { texts } = collector.texts();
   const eventInfo = { eventValues: event?.values, priority };
-  return { ...read, ...eventInfo, fileName, columns, different: texts.length, first: texts[0]!, aboutEvents };
+  return { ...parsed, ...eventInfo, fileName, columns, different: texts.length, first: texts[0]!, eventRowCount };
 }
 
 function noEventsError({ column, values }: EventColumn, fileName: string): LogError {
@@ -91,10 +91,10 @@ function noEventsError({ column, values }: EventColumn, fileName: string): LogEr
 }
 
 /** `undefined` on failure; the error is reported when the log is read as numeric. */
-function tryFindTable(text: LogText, fileName: string, wishes: LogHints): TimedTable | undefined {
+function tryFindTable(text: LogText, fileName: string, hints: LogHints): TimedTable | undefined {
   const lines = detectLog(sampleLog(text).head);
   try {
-    const { table, time } = findTimedTable(text, fileName, wishes, lines === undefined ? TEXT_SEPARATORS : ["lines"]);
+    const { table, time } = findTimedTable(text, fileName, hints, lines === undefined ? TEXT_SEPARATORS : ["lines"]);
     return { table, time: lines?.isWithoutYear ? { ...time, notes: [...time.notes, WITHOUT_YEAR] } : time };
   } catch (error) {
     if (error instanceof SettingError) return undefined;

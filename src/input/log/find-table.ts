@@ -23,7 +23,7 @@ export interface TimedTable {
 }
 
 /** Finds the table with times and readings, using the declared or best-scoring separator. */
-export function findTimedTable(text: LogText, fileName: string, wishes: LogHints, separators = CANDIDATES): TimedTable {
+export function findTimedTable(text: LogText, fileName: string, hints: LogHints, separators = CANDIDATES): TimedTable {
   const sample = sampleLog(text);
   rejectOversized(text, sample, fileName);
   const probe = shrinkSample(sample);
@@ -35,11 +35,11 @@ export function findTimedTable(text: LogText, fileName: string, wishes: LogHints
   const isTable = ({ columns }: Table) => !isJson || columns[0]!.cells.length > 1;
   const tables = candidates.flatMap((separator) => detectTable(probe, separator) ?? []).filter(isTable);
   const scores = tables.map(
-    (table) => scoreTable(table, wishes, fileName) + (SEPARATORS[table.separator] === declaredSeparator ? 2 : 0),
+    (table) => scoreTable(table, hints, fileName) + (SEPARATORS[table.separator] === declaredSeparator ? 2 : 0),
   );
   const best = tables[scores.indexOf(Math.max(...scores))];
   const table = best && detectTable(sample, best.separator);
-  const time = table && findTimeColumn(table, wishes, fileName);
+  const time = table && findTimeColumn(table, hints, fileName);
   if (table === undefined) forEachRecord([sample.head], ",", fileName, () => undefined); // throws if the lines are malformed
   if (table === undefined || time === undefined) throw noTimeColumnError(tables, fileName, isJson);
   if (table.isOverfull) throw tooManyCellsError(table, fileName);
@@ -47,7 +47,7 @@ export function findTimedTable(text: LogText, fileName: string, wishes: LogHints
 }
 
 /** Rejects a log far beyond the row limit by its size, without reading it all. */
-function rejectOversized({ length }: LogText, { head, later }: LogSample, fileName: string): void {
+function rejectOversized({ length }: LogText, { head, chunks: later }: LogSample, fileName: string): void {
   if (later.length === 0) return;
   const rows = length / (head.length / head.split("\n").length);
   if (rows < 1.5 * MAX_ROWS) return;
@@ -59,7 +59,7 @@ function rejectOversized({ length }: LogText, { head, later }: LogSample, fileNa
 }
 
 /** A single line, whether header or reading, is nothing to simulate. */
-function rejectSingleLine({ head, later }: LogSample, fileName: string): void {
+function rejectSingleLine({ head, chunks: later }: LogSample, fileName: string): void {
   const lines = head.split(/\r\n?|\n/).filter((line) => line.trim() !== "");
   if (later.length > 0 || lines.length !== 1) return;
   throw new LogError({
@@ -70,22 +70,22 @@ function rejectSingleLine({ head, later }: LogSample, fileName: string): void {
 }
 
 /** Scores a candidate table: times weigh most, then readings. */
-function scoreTable(table: Table, wishes: LogHints, fileName: string): number {
+function scoreTable(table: Table, hints: LogHints, fileName: string): number {
   // A real separator also splits the header.
-  const whole = (table.isOverfull ? 0 : 1) + (table.names > 0 ? 1 : 0);
+  const baseScore = (table.isOverfull ? 0 : 1) + (table.names > 0 ? 1 : 0);
   try {
-    const time = findTimeColumn(table, wishes, fileName);
-    if (time === undefined) return whole;
-    return whole + 8 + (rankValueColumns(table.columns, time.columns).length > 0 ? 4 : 0);
+    const time = findTimeColumn(table, hints, fileName);
+    if (time === undefined) return baseScore;
+    return baseScore + 8 + (rankValueColumns(table.columns, time.columns).length > 0 ? 4 : 0);
   } catch (error) {
     // Ambiguous dates still count as times; more rows may resolve them.
-    return whole + (error instanceof LogError && error.path === "format.time" ? 12 : 0);
+    return baseScore + (error instanceof LogError && error.path === "format.time" ? 12 : 0);
   }
 }
 
 function noTimeColumnError(tables: readonly Table[], fileName: string, isJson: boolean): LogError {
   const table = tables.reduce<Table | undefined>(
-    (most, one) => (one.columns.length > (most?.columns.length ?? 0) ? one : most),
+    (widest, one) => (one.columns.length > (widest?.columns.length ?? 0) ? one : widest),
     undefined,
   );
   if (table === undefined && isJson) {

@@ -14,10 +14,10 @@ export interface LogErrorDetails {
 export class LogError extends SettingError {
   readonly sentences: readonly [cause: string, cure: string];
 
-  constructor({ path, cause, cure }: LogErrorDetails) {
-    super({ path, found: cause, expected: cure });
+  constructor({ path, cause, cure: remedy }: LogErrorDetails) {
+    super({ path, found: cause, expected: remedy });
     this.name = "LogError";
-    this.sentences = [`${cause}.`, `${cure}.`];
+    this.sentences = [`${cause}.`, `${remedy}.`];
     this.message = this.sentences.join(" ");
   }
 }
@@ -30,9 +30,9 @@ export function logErrorSentences(error: SettingError): readonly string[] {
 }
 
 /** Wraps a library's error in a LogError; a LogError is returned unchanged. */
-export function wrapAsLogError(error: unknown, cause: string, cure: string): LogError {
+export function wrapAsLogError(error: unknown, cause: string, remedy: string): LogError {
   if (error instanceof LogError) return error;
-  return new LogError({ path: "file", cause: `${cause} (${(error as Error).message})`, cure });
+  return new LogError({ path: "file", cause: `${cause} (${(error as Error).message})`, cure: remedy });
 }
 
 /** Quotes up to three cells. */

@@ -42,12 +42,12 @@ export function findTagColumn(columns: readonly Column[], readings: Column): Qua
     for (const [row, letters] of tags.entries()) {
       const value = Number(readings.cells[row]!.replace(",", "."));
       if (letters === undefined || readings.cells[row] === "" || Number.isNaN(value)) continue;
-      const [least, most] = ranges.get(letters) ?? [value, value];
-      ranges.set(letters, [Math.min(least, value), Math.max(most, value)]);
+      const [min, max] = ranges.get(letters) ?? [value, value];
+      ranges.set(letters, [Math.min(min, value), Math.max(max, value)]);
     }
     const sorted = [...ranges.values()].sort((a, b) => a[0] - b[0]);
-    const areApart = sorted.every(([least], i) => i === 0 || least > sorted[i - 1]![1]);
-    if (sorted.length < 2 || !areApart) continue;
+    const areDisjoint = sorted.every(([least], i) => i === 0 || least > sorted[i - 1]![1]);
+    if (sorted.length < 2 || !areDisjoint) continue;
     const names = [...new Set(column.cells)].filter((cell) => cell !== "");
     if (names.length <= MAX_QUANTITIES) return { column, names };
   }
@@ -78,20 +78,21 @@ const TAG = /^([A-Z]{1,4})[-_ ]?\d+(?:[._-]\w+)*$/;
 export function findNodeColumn(
   candidates: readonly Column[],
   timesUs: readonly number[],
-  isNamed: boolean,
+  hasHeader: boolean,
 ): Column | undefined {
   const search = new NodeColumnSearch(candidates.map(({ name }, index) => ({ name, index })));
   for (const [row, timeUs] of timesUs.entries()) {
     if (!Number.isNaN(timeUs))
-      search.take(
+      search.addRow(
         candidates.map(({ cells }) => cells[row]!),
         timeUs,
       );
   }
-  const found = search.found();
+  const found = search.bestColumn();
   if (found !== undefined) return candidates.find(({ name }) => name === found.name);
-  const isSingle = ({ cells }: Column) => cells.every((cell) => cell === cells[0] && cell !== "");
+  const isConstant = ({ cells }: Column) => cells.every((cell) => cell === cells[0] && cell !== "");
   return candidates.find(
-    (one) => isSingle(one) && (isNamed ? SENSOR.test(one.name) : one.kind === "number" && /^\d+$/.test(one.cells[0]!)),
+    (one) =>
+      isConstant(one) && (hasHeader ? SENSOR.test(one.name) : one.kind === "number" && /^\d+$/.test(one.cells[0]!)),
   );
 }

@@ -16,7 +16,7 @@ export interface NumberHints {
   readonly hasCommas: boolean;
   /** Whether another column of the file has decimal commas. */
   readonly hasDecimalCommas: boolean;
-  readonly wish: "point" | "comma" | undefined;
+  readonly decimal: "point" | "comma" | undefined;
   readonly fileName: string;
 }
 
@@ -47,21 +47,21 @@ export function detectNumberFormat(column: Column, hints: NumberHints): Detected
     ...{ decimal, unit, notes },
     isGrouped: isGrouped || isSpaced,
   });
-  if (hints.wish !== undefined) {
-    const wished = form(hints.wish, (hints.wish === "comma" ? point : comma).count > 0);
-    checkDecimalOption(column, wished, hints.fileName);
-    return wished;
+  if (hints.decimal !== undefined) {
+    const requested = form(hints.decimal, (hints.decimal === "comma" ? point : comma).count > 0);
+    checkDecimalOption(column, requested, hints.fileName);
+    return requested;
   }
   if (comma.isDecimal || point.isGrouping) return form("comma", point.count > 0);
   if (point.isDecimal || comma.isGrouping) return form("point", comma.count > 0);
   if (comma.count === 0 && point.count === 0) return form("point", false);
   // Ambiguous: every separator is followed by three digits, so 1.004 may mean 1004.
-  const sign = comma.count > 0 ? comma : point;
+  const separator = comma.count > 0 ? comma : point;
   const small = numbers.filter((number) => /^[+-]?\d{1,3}$/.test(number)).length;
-  const isGrouped = small > 0 && sign.count > 0;
-  const [asGroup, asDecimal] = sign === comma ? (["point", "comma"] as const) : (["comma", "point"] as const);
-  if (sign === point && hints.hasCommas && !hints.hasDecimalCommas) return form("point", false);
-  if (isGrouped || (sign === point && hints.hasDecimalCommas)) return form(asGroup, true);
+  const isGrouped = small > 0 && separator.count > 0;
+  const [asGroup, asDecimal] = separator === comma ? (["point", "comma"] as const) : (["comma", "point"] as const);
+  if (separator === point && hints.hasCommas && !hints.hasDecimalCommas) return form("point", false);
+  if (isGrouped || (separator === point && hints.hasDecimalCommas)) return form(asGroup, true);
   const example = numbers.find((number) => /[.,]/.test(number))!;
   const note = `${quotedCells([example])} is read as a number with three decimals; --decimal ${asGroup} says that its sign groups thousands`;
   return form(asDecimal, false, [note]);
@@ -71,11 +71,11 @@ export function detectNumberFormat(column: Column, hints: NumberHints): Detected
 function checkDecimalOption({ cells }: Column, form: NumberForm, fileName: string): void {
   const read = numberReader(form);
   const numbers = cells.filter((cell) => !isGap(cell));
-  const misfits = numbers.filter((cell) => /\d[.,]\d/.test(cell) && Number.isNaN(read(cell)));
-  if (misfits.length * 2 <= numbers.length) return;
+  const invalid = numbers.filter((cell) => /\d[.,]\d/.test(cell) && Number.isNaN(read(cell)));
+  if (invalid.length * 2 <= numbers.length) return;
   throw new LogError({
     path: "format.decimal",
-    cause: `${fileName} has numbers such as ${quotedCells(misfits.slice(0, 1))}, which are none with a decimal ${form.decimal}`,
+    cause: `${fileName} has numbers such as ${quotedCells(invalid.slice(0, 1))}, which are none with a decimal ${form.decimal}`,
     cure: "Leave out --decimal: these show their decimal sign themselves",
   });
 }
@@ -98,26 +98,27 @@ function stripUnits(cells: readonly string[]): {
     numbers.push((parts?.number ?? cell).replace(/^[+\u2212-]/, ""));
   }
   // "doors" in "3 doors" is no unit, unless nearly all cells have it.
-  const known = [...units].filter(([unit, count]) => isUnit(unit) || count >= MIN_UNIT_SHARE * numbers.length);
-  const [most] = known.sort((a, b) => b[1] - a[1]);
+  const candidates = [...units].filter(([unit, count]) => isUnit(unit) || count >= MIN_UNIT_SHARE * numbers.length);
+  const [commonest] = candidates.sort((a, b) => b[1] - a[1]);
   const base = [...units.keys()].find(
-    (one) => most !== undefined && one.length < most[0].length && unitScale(most[0], one),
+    (one) => commonest !== undefined && one.length < commonest[0].length && unitScale(commonest[0], one),
   );
-  return { numbers, unit: base ?? most?.[0] };
+  return { numbers, unit: base ?? commonest?.[0] };
 }
 
-function collectEvidence(numbers: readonly string[], sign: string, other: string): SeparatorEvidence {
+function collectEvidence(numbers: readonly string[], separator: string, other: string): SeparatorEvidence {
   const evidence: SeparatorEvidence = { count: 0, isDecimal: false, isGrouping: false };
   for (const number of numbers) {
-    const first = number.indexOf(sign);
+    const first = number.indexOf(separator);
     if (first < 0) continue;
     evidence.count++;
-    const last = number.lastIndexOf(sign);
+    const last = number.lastIndexOf(separator);
     const isLast = last > number.lastIndexOf(other);
     const hasBoth = number.includes(other);
-    const behind = number.slice(last + 1).replace(/[eE].*$/, "").length;
+    const digitsAfter = number.slice(last + 1).replace(/[eE].*$/, "").length;
     if (first !== last || (hasBoth && !isLast)) evidence.isGrouping = true;
-    else if (hasBoth || behind !== 3 || first > 3 || first === 0 || number.startsWith("0")) evidence.isDecimal = true;
+    else if (hasBoth || digitsAfter !== 3 || first > 3 || first === 0 || number.startsWith("0"))
+      evidence.isDecimal = true;
   }
   return evidence;
 }

@@ -13,7 +13,7 @@ import { offsetsBetween, zoneInName } from "./time-zone.ts";
 /** The format detected from a sample of the log. */
 export interface LogReadOptions {
   readonly fileName: string;
-  readonly asked: ColumnNames;
+  readonly columnNames: ColumnNames;
   readonly format: TableFormat;
   readonly time: TimeColumn;
   readonly wishes: LogHints;
@@ -32,26 +32,26 @@ export interface ParsedLog {
 
 export function readFullLog(
   text: LogText,
-  { fileName, asked, format, time, wishes, notes, readCell }: LogReadOptions,
+  { fileName, columnNames, format, time, wishes: hints, notes, readCell }: LogReadOptions,
 ): ParsedLog {
   const read = (gaps: readonly number[] | undefined) =>
-    readRows(text.pieces(), fileName, asked, { ...format, gaps }, readCell);
+    readRows(text.pieces(), fileName, columnNames, { ...format, gaps }, readCell);
   const first = read(undefined);
   const fills = readCell === undefined ? fillValues(first.values) : [];
   const gaps = fills.length > 0 ? fills : undefined;
   const rows = gaps === undefined ? first : read(gaps);
-  const zone = time.isZoned ? undefined : resolveZone(rows, time, format, wishes);
-  const settled = { ...format, gaps, zone: zone?.offsets };
+  const zone = time.isZoned ? undefined : resolveZone(rows, time, format, hints);
+  const resolved = { ...format, gaps, zone: zone?.offsets };
   const allNotes = [...notes, ...(zone?.notes ?? [])];
-  if (time.isZoned && wishes.timezone !== undefined)
+  if (time.isZoned && hints.timezone !== undefined)
     allNotes.push("--timezone changes nothing: the log's times name their zone");
-  const recordings = toRecordings(rows, fileName, settled);
+  const recordings = toRecordings(rows, fileName, resolved);
   const { restarts } = recordings;
   if (restarts.count > 0)
     allNotes.push(
       `the time begins again at ${restarts}, as after a restart of the logger; it goes on from the reading before, one usual step later`,
     );
-  return { rows, format: settled, notes: allNotes, recordings };
+  return { rows, format: resolved, notes: allNotes, recordings };
 }
 
 function resolveZone(
@@ -76,10 +76,10 @@ function resolveZone(
 
 /** The median step between rows of the first node. */
 function medianStepUs({ timesUs, nodes }: Rows): number {
-  const own = nodes === undefined ? timesUs : timesUs.filter((_, row) => nodes[row] === nodes[0]);
-  const steps = own
+  const nodeTimesUs = nodes === undefined ? timesUs : timesUs.filter((_, row) => nodes[row] === nodes[0]);
+  const steps = nodeTimesUs
     .subarray(1)
-    .map((us, at) => Math.abs(us - own[at]!))
+    .map((us, at) => Math.abs(us - nodeTimesUs[at]!))
     .sort();
   return steps[steps.length >>> 1] ?? 0;
 }
@@ -106,19 +106,19 @@ function fillValues(values: Float64Array): readonly number[] {
     }
   }
   if (low > high) return [];
-  const room = FILL_DISTANCE * Math.max(high - low, 1);
-  return [...seen].filter((value) => value < low - room || value > high + room).sort((a, b) => a - b);
+  const margin = FILL_DISTANCE * Math.max(high - low, 1);
+  return [...seen].filter((value) => value < low - margin || value > high + margin).sort((a, b) => a - b);
 }
 
 /** Returns the minimum if it is a repeated round negative number. */
 function findRoundFillValue(values: Float64Array): number | undefined {
-  let least = 0;
+  let min = 0;
   let count = 0;
   for (const value of values) {
-    if (value < least) [least, count] = [value, 1];
-    else if (value === least) count++;
+    if (value < min) [min, count] = [value, 1];
+    else if (value === min) count++;
   }
-  return least <= -ROUND && least % ROUND === 0 && count >= MIN_REPEATS ? least : undefined;
+  return min <= -ROUND && min % ROUND === 0 && count >= MIN_REPEATS ? min : undefined;
 }
 
 function isFill(value: number): boolean {

@@ -39,14 +39,14 @@ const MAX_PRIORITY_VALUES = 12;
  * Finds the event column.
  * @throws LogError if the requested column does not exist
  */
-function findEventColumn(free: readonly Column[], wishes: LogHints, fileName: string): EventColumn | undefined {
-  const { event: requested, value, node } = wishes;
+function findEventColumn(free: readonly Column[], hints: LogHints, fileName: string): EventColumn | undefined {
+  const { event: requested, value, node } = hints;
   if (requested === undefined) {
     const column = free.find(({ name }) => name !== value && name !== node && EVENT.test(name));
     return column && { column, values: undefined };
   }
-  const whole = free.find(({ name }) => name === requested);
-  if (whole !== undefined) return { column: whole, values: undefined };
+  const exactMatch = free.find(({ name }) => name === requested);
+  if (exactMatch !== undefined) return { column: exactMatch, values: undefined };
   const [, name = requested, list] = /^(.*?)\s*=\s*(.*)$/s.exec(requested) ?? [];
   const column = free.find((one) => one.name === name);
   const values = list?.split(",").flatMap((one) => one.trim() || []);
@@ -107,25 +107,26 @@ export function findTextColumns(
   { columns, names }: Table,
   free: readonly Column[],
   timesUs: readonly number[],
-  wishes: LogHints,
+  hints: LogHints,
   fileName: string,
 ): TextColumns | undefined {
-  const found = findEventColumn(free, wishes, fileName);
-  const others = free.filter((column) => column !== found?.column && column.name !== wishes.node);
-  const message = findMessageColumn(others, wishes) ?? eventAsMessage(found, others);
+  const eventColumn = findEventColumn(free, hints, fileName);
+  const others = free.filter((column) => column !== eventColumn?.column && column.name !== hints.node);
+  const message = findMessageColumn(others, hints) ?? eventAsMessage(eventColumn, others);
   if (message === undefined) return undefined;
-  const left = others.filter((column) => column !== message);
-  const priority = findPriorityColumn(left);
+  const remaining = others.filter((column) => column !== message);
+  const priority = findPriorityColumn(remaining);
   // If every row has an event id, a priority column is more informative.
-  const isSure = priority === undefined || found?.column.cells.some(isNoEvent) === true;
-  const event = wishes.event === undefined && (message === found?.column || !isSure) ? undefined : found;
+  const trustsEvent = priority === undefined || eventColumn?.column.cells.some(isNoEvent) === true;
+  const event =
+    hints.event === undefined && (message === eventColumn?.column || !trustsEvent) ? undefined : eventColumn;
   const candidates = others.filter((column) => column.kind === "text" && column !== message);
   const node =
-    wishes.node === undefined
+    hints.node === undefined
       ? findNodeColumn(candidates, timesUs, names > 0)
-      : wishes.node === null
+      : hints.node === null
         ? undefined
-        : requireNodeColumn(columns, wishes.node, fileName);
+        : requireNodeColumn(columns, hints.node, fileName);
   return { message, event, node, priority: event === undefined ? priority : undefined };
 }
 
@@ -140,10 +141,10 @@ function findMessageColumn(columns: readonly Column[], { value }: LogHints): Col
   const named = texts.find(({ name }) => MESSAGE.test(name));
   const readings = rankValueColumns(columns, []);
   // Without a named message column, any numeric column may be the reading.
-  const isOfReadings = readings.some(
+  const hasReadings = readings.some(
     (one) => named === undefined || (mayBeReading(one) && !METADATA_NAMES.test(one.name)),
   );
-  if (isOfReadings) return undefined;
+  if (hasReadings) return undefined;
   return (
     named ??
     wordiestColumn(texts.filter(({ name }) => !MACHINE.test(name))) ??
@@ -152,12 +153,12 @@ function findMessageColumn(columns: readonly Column[], { value }: LogHints): Col
 }
 
 function wordiestColumn(columns: readonly Column[]): Column | undefined {
-  const wordsIn = ({ cells }: Column) => {
-    const held = cells.filter((cell) => cell !== "");
-    return held.reduce((sum, cell) => sum + cell.split(/\s+/).length, 0) / Math.max(1, held.length);
+  const meanWords = ({ cells }: Column) => {
+    const nonEmpty = cells.filter((cell) => cell !== "");
+    return nonEmpty.reduce((sum, cell) => sum + cell.split(/\s+/).length, 0) / Math.max(1, nonEmpty.length);
   };
-  const [first] = columns.toSorted((a, b) => wordsIn(b) - wordsIn(a));
-  return first !== undefined && wordsIn(first) >= MIN_MEAN_WORDS ? first : undefined;
+  const [first] = columns.toSorted((a, b) => meanWords(b) - meanWords(a));
+  return first !== undefined && meanWords(first) >= MIN_MEAN_WORDS ? first : undefined;
 }
 
 function requireNodeColumn(columns: readonly Column[], name: string, fileName: string): Column {

@@ -75,13 +75,20 @@ export function findTimeColumn({ columns }: Table, hints: LogHints, fileName: st
 /** Adds a fractional-seconds column, unless it is the only numeric column left. */
 function withFraction(choice: TimeColumn, columns: readonly Column[], hints: LogHints): TimeColumn {
   const free = columns.filter((column) => !choice.columns.includes(column) && column.kind === "number");
-  const beside = free.find((column) => column.name !== hints.value && detectFractionUnit(column) !== undefined);
-  return beside === undefined || free.length < 2 || hasFraction(choice) ? choice : addFraction(choice, beside);
+  const fractionColumn = free.find((column) => column.name !== hints.value && detectFractionUnit(column) !== undefined);
+  return fractionColumn === undefined || free.length < 2 || hasFraction(choice)
+    ? choice
+    : addFraction(choice, fractionColumn);
 }
 
-function addFraction(choice: TimeColumn, beside: Column): TimeColumn {
-  const fraction = detectFractionUnit(beside)!;
-  return { ...choice, name: `${choice.name} + ${beside.name}`, columns: [...choice.columns, beside], fraction };
+function addFraction(choice: TimeColumn, fractionColumn: Column): TimeColumn {
+  const fraction = detectFractionUnit(fractionColumn)!;
+  return {
+    ...choice,
+    name: `${choice.name} + ${fractionColumn.name}`,
+    columns: [...choice.columns, fractionColumn],
+    fraction,
+  };
 }
 
 /** Whether times already have sub-second resolution, or are elapsed times. */
@@ -92,23 +99,23 @@ function hasFraction({ columns, form }: TimeColumn): boolean {
   );
 }
 
-function resolveNamed(columns: readonly Column[], asked: string, hints: LogHints, fileName: string): TimeColumn {
+function resolveNamed(columns: readonly Column[], requested: string, hints: LogHints, fileName: string): TimeColumn {
   const names = columns.map(({ name }) => name);
-  const parts = splitNames(asked, names);
+  const parts = splitNames(requested, names);
   const [date] = parts as readonly [string];
   const bare = names.includes(date) ? date : date.replace(/\s*\([^()]+\)$/, "");
-  const found = [bare, ...parts.slice(1)].map((name) => columns.find((one) => one.name === name));
-  const column = found[0];
-  if (column === undefined || found.includes(undefined)) {
-    const cause = `${fileName} has no column ${quotedCells([parts[found.indexOf(undefined)]!])}`;
+  const matches = [bare, ...parts.slice(1)].map((name) => columns.find((one) => one.name === name));
+  const column = matches[0];
+  if (column === undefined || matches.includes(undefined)) {
+    const cause = `${fileName} has no column ${quotedCells([parts[matches.indexOf(undefined)]!])}`;
     throw new LogError({ path: "timestamp", cause, cure: `Name one of its columns: ${shortList(names)}` });
   }
-  const last = found.at(-1)!;
-  if (found.length > 1 && detectFractionUnit(last) !== undefined) {
+  const last = matches.at(-1)!;
+  if (matches.length > 1 && detectFractionUnit(last) !== undefined) {
     return addFraction(resolveNamed(columns, parts.slice(0, -1).join(" + "), hints, fileName), last);
   }
-  if (found.length > 2) return fromDateParts(found as readonly Column[]);
-  if (found.length > 1) return fromDate(column, found[1], hints, fileName);
+  if (matches.length > 2) return fromDateParts(matches as readonly Column[]);
+  if (matches.length > 1) return fromDate(column, matches[1], hints, fileName);
   if (column.kind === "clock") return { ...fromClock({ ...column, name: date }), name: bare };
   const choice =
     column.kind === "date" ? fromDate(column, undefined, hints, fileName) : fromNumbers({ ...column, name: date });
@@ -132,26 +139,26 @@ function rankColumn(
   fileName: string,
 ): Candidate | undefined {
   const isVaried = column.cells.some((cell) => cell !== column.cells[0]);
-  const extra =
+  const bonus =
     (TIME_NAME.test(column.name) ? 5 : 0) - (SECONDARY_NAME.test(column.name) ? 3 : 0) + (isVaried ? 100 : 0);
   if (column.kind === "date") {
     const clock = hasClock(column) ? undefined : findClock(column, columns);
     const rank = clock !== undefined ? 55 : hasClock(column) ? 60 : 30;
     const isOneDay = clock?.cells.some((cell) => cell !== clock.cells[0]) && !isVaried;
-    return { make: () => fromDate(column, clock, hints, fileName), rank: rank + extra + (isOneDay ? 100 : 0) };
+    return { make: () => fromDate(column, clock, hints, fileName), rank: rank + bonus + (isOneDay ? 100 : 0) };
   }
-  if (column.kind === "clock") return { make: () => fromClock(column), rank: 10 + extra };
-  const found = fromNumbers(column);
-  if (found === undefined) return undefined;
+  if (column.kind === "clock") return { make: () => fromClock(column), rank: 10 + bonus };
+  const numeric = fromNumbers(column);
+  if (numeric === undefined) return undefined;
   const clock =
-    found.form === "compact" && /^\d{8}$/.test(nonEmptyCells(column)[0]!) ? findClock(column, columns) : undefined;
+    numeric.form === "compact" && /^\d{8}$/.test(nonEmptyCells(column)[0]!) ? findClock(column, columns) : undefined;
   if (clock !== undefined) {
     const make = (): TimeColumn => ({ ...joinColumns(column, clock), form: "compact", isZoned: false, notes: [] });
-    return { make, rank: 54 + extra };
+    return { make, rank: 54 + bonus };
   }
   // An epoch time is in UTC and outranks a local time, but only if its name suggests a time.
-  const isEpoch = found.form.startsWith("unix") && extra > 100;
-  return { make: () => found, rank: (found.form.startsWith("elapsed") ? 20 : isEpoch ? 65 : 50) + extra };
+  const isEpoch = numeric.form.startsWith("unix") && bonus > 100;
+  return { make: () => numeric, rank: (numeric.form.startsWith("elapsed") ? 20 : isEpoch ? 65 : 50) + bonus };
 }
 
 /** Headings of date components, in parsing order. */
@@ -183,10 +190,10 @@ const MINUTES = /\bm{1,2}:ss?\b|\bmin(?:utes)?:s/i;
 function fromClock(column: Column): TimeColumn {
   const choice = { name: column.name, columns: [column], isZoned: true, notes: [] };
   if (MINUTES.test(column.name)) return { ...choice, form: "elapsed-min-s" };
-  const beyond = column.cells.find(isBeyondDay);
-  if (beyond !== undefined) {
-    const note = `${quotedCells([beyond])} is read as hours and minutes; --timestamp "${column.name} (mm:ss)" would say minutes and seconds`;
-    return { ...choice, form: "elapsed-clock", notes: /^\d+:\d+$/.test(beyond) ? [note] : [] };
+  const overflowCell = column.cells.find(isBeyondDay);
+  if (overflowCell !== undefined) {
+    const note = `${quotedCells([overflowCell])} is read as hours and minutes; --timestamp "${column.name} (mm:ss)" would say minutes and seconds`;
+    return { ...choice, form: "elapsed-clock", notes: /^\d+:\d+$/.test(overflowCell) ? [note] : [] };
   }
   const note = "the times have no date, and count from the first day's midnight";
   return { name: column.name, columns: [column], form: "clock", isZoned: true, notes: [note] };
@@ -219,32 +226,32 @@ function joinColumns(date: Column, clock: Column): Pick<TimeColumn, "name" | "co
 }
 
 function fromDate(date: Column, clock: Column | undefined, hints: LogHints, fileName: string): TimeColumn {
-  const zoned = date.cells.filter(
+  const zonedCount = date.cells.filter(
     (cell) => parseTimeOfDay(splitDate(cell)?.clock ?? "")?.offsetUs !== undefined,
   ).length;
   const { order, notes } = inferOrder(date, hints.dateOrder, fileName);
   const where = clock === undefined ? { name: date.name, columns: [date] } : joinColumns(date, clock);
-  return { ...where, form: order, isZoned: zoned * 2 > date.cells.length, notes };
+  return { ...where, form: order, isZoned: zonedCount * 2 > date.cells.length, notes };
 }
 
 function inferOrder(
   { name, cells }: Column,
-  wish: DateOrder | undefined,
+  requested: DateOrder | undefined,
   fileName: string,
 ): { readonly order: DateOrder; readonly notes: readonly string[] } {
-  if (wish !== undefined) return { order: wish, notes: [] };
-  const { possible, isOneDay } = detectDateOrders(cells, name);
+  if (requested !== undefined) return { order: requested, notes: [] };
+  const { orders: possible, isOneDay } = detectDateOrders(cells, name);
   const [order] = possible;
   if (possible.length === 1) return { order: order!, notes: [] };
   const cell = cells.find((one) => splitDate(one) !== undefined)!;
-  const open = `${quotedCells([cell])} may begin with the day or with the month`;
+  const ambiguity = `${quotedCells([cell])} may begin with the day or with the month`;
   if (isOneDay) {
-    const note = `${open}, and is read as the day; --date-order mdy says that it is the month (all rows are of one day, so that their steps are the same)`;
+    const note = `${ambiguity}, and is read as the day; --date-order mdy says that it is the month (all rows are of one day, so that their steps are the same)`;
     return { order: order!, notes: [note] };
   }
   throw new LogError({
     path: "format.time",
-    cause: `In ${fileName}, ${open}`,
+    cause: `In ${fileName}, ${ambiguity}`,
     cure: "Say which with --date-order dmy or --date-order mdy",
   });
 }
@@ -260,7 +267,7 @@ function fromNumbers(column: Column): TimeColumn | undefined {
   const forms: TimeForm[] = /^time_ms$/i.test(name) ? ["spreadsheet-microdays"] : [];
   if (isMonotonic(cells)) forms.push("compact", "unix-s", "unix-ms", "unix-us", "unix-ns");
   if (hasTimeName) forms.push("spreadsheet-days");
-  const found = forms.find((form) => isPlausible(form, cells));
+  const detected = forms.find((form) => isPlausible(form, cells));
   const make = (form: TimeForm): TimeColumn => ({
     name,
     columns: [column],
@@ -268,7 +275,7 @@ function fromNumbers(column: Column): TimeColumn | undefined {
     isZoned: form.startsWith("unix") || form.startsWith("elapsed"),
     notes: [],
   });
-  if (found !== undefined) return make(found);
+  if (detected !== undefined) return make(detected);
   const unit = elapsedUnit(name) ?? (column.unit === undefined || !hasTimeName ? undefined : unitOf(column.unit));
   return unit === undefined ? undefined : make(`elapsed-${unit}`);
 }
@@ -309,18 +316,18 @@ function unitOf(word: string): ElapsedUnit | undefined {
 /** Extracts the unit of elapsed time from a heading: "Time (min)", "t/s", "uptime_ms", "millis". */
 function elapsedUnit(name: string): ElapsedUnit | undefined {
   if (/^x_value$/i.test(name)) return "s"; // LabVIEW's measurement files
-  const alone = /^(?:millis|micros|seconds|minutes|hours|days|secs)$/i.test(name) ? unitOf(name) : undefined;
+  const bareUnit = /^(?:millis|micros|seconds|minutes|hours|days|secs)$/i.test(name) ? unitOf(name) : undefined;
   const [, base = "", unit = ""] = /^(.*?)[\s_/]*[([/_\s,]\s*([a-zµμ]+)\s*[)\]]?$/iu.exec(name) ?? [];
   const isElapsed = /time|^t$|zeit|elapsed|uptime|runtime|since|clock|tick|age|duration|dauer/i.test(base);
-  if (alone === undefined && !(isElapsed && unitOf(unit) !== undefined))
+  if (bareUnit === undefined && !(isElapsed && unitOf(unit) !== undefined))
     return /^(?:elapsed|uptime|runtime)$/i.test(name) ? "s" : undefined;
-  return alone ?? unitOf(unit);
+  return bareUnit ?? unitOf(unit);
 }
 
 /** Formats names as a truncated list for a message. */
-export function shortList(names: readonly string[], most = 12): string {
-  const shown = names.slice(0, most).join(", ");
-  return names.length > most ? `${shown} and ${names.length - most} more` : shown;
+export function shortList(names: readonly string[], maxCount = 12): string {
+  const shown = names.slice(0, maxCount).join(", ");
+  return names.length > maxCount ? `${shown} and ${names.length - maxCount} more` : shown;
 }
 
 // Row times and row order.
@@ -330,11 +337,11 @@ export function shortList(names: readonly string[], most = 12): string {
  * @param columns all columns, possibly filtered to fewer rows
  */
 export function parseRowTimes(columns: readonly Column[], time: TimeColumn): readonly number[] {
-  const own = time.columns.map(({ index }) => columns[index]!);
+  const timeColumns = time.columns.map(({ index }) => columns[index]!);
   const format: TimeFormat = { time: time.form, fraction: time.fraction, decimal: "comma", order: "oldest-first" };
-  if (own.length === 1) return own[0]!.cells.map(timeReader(format));
-  const read = joinedTimeReader(format, own.length);
-  return own[0]!.cells.map((_, row) => read(own.map(({ cells }) => cells[row]!)));
+  if (timeColumns.length === 1) return timeColumns[0]!.cells.map(timeReader(format));
+  const read = joinedTimeReader(format, timeColumns.length);
+  return timeColumns[0]!.cells.map((_, row) => read(timeColumns.map(({ cells }) => cells[row]!)));
 }
 
 /**

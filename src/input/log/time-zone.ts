@@ -44,8 +44,8 @@ function offsetReader(zone: string): (us: number) => number {
 /** Formats a UTC offset as "+01:00". */
 export function offsetText(offsetS: number): string {
   const minutes = Math.round(Math.abs(offsetS) / 60);
-  const two = (number: number) => String(number).padStart(2, "0");
-  return `${offsetS < 0 ? "-" : "+"}${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`;
+  const pad2 = (number: number) => String(number).padStart(2, "0");
+  return `${offsetS < 0 ? "-" : "+"}${pad2(Math.floor(minutes / 60))}:${pad2(minutes % 60)}`;
 }
 
 /** IANA names for pairs of standard and summer time abbreviations. */
@@ -56,8 +56,8 @@ const PAIRS: { readonly [name: string]: string } = {
 
 /** Extracts the zone from a heading: "Date Time, GMT-07:00", "Timezone : Europe/Berlin", "Date-Time (CET)". */
 export function zoneInName(name: string): string | undefined {
-  const place = /\b(?:Africa|America|Antarctica|Asia|Atlantic|Australia|Europe|Indian|Pacific)(?:\/\w+)+/.exec(name);
-  if (place !== null) return place[0];
+  const ianaName = /\b(?:Africa|America|Antarctica|Asia|Atlantic|Australia|Europe|Indian|Pacific)(?:\/\w+)+/.exec(name);
+  if (ianaName !== null) return ianaName[0];
   const pair = PAIRS[/\b[a-z]{3,4}\/[a-z]{3,4}\b/i.exec(name)?.[0].toLowerCase() ?? ""];
   if (pair !== undefined) return pair;
   const offset = /\b(?:GMT|UTC)\s?([+\u2212-]\s?\d{1,2}(?::?\d{2})?)/i.exec(name)?.[1]?.replace(/\s/g, "");

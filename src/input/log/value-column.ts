@@ -64,8 +64,8 @@ const DERIVED =
  */
 export function sameQuantityColumns(readings: readonly Column[], first: Column): readonly Column[] {
   const quantity = ({ name: ownName, heading: name = ownName, unit, cells }: Column) => {
-    const written = unit || unitInName(name) || splitUnit(cells.find((cell) => !isGap(cell)) ?? "")?.unit;
-    if (written !== undefined || /^(?:field|column \d)/i.test(name)) return written ?? name;
+    const explicitUnit = unit || unitInName(name) || splitUnit(cells.find((cell) => !isGap(cell)) ?? "")?.unit;
+    if (explicitUnit !== undefined || /^(?:field|column \d)/i.test(name)) return explicitUnit ?? name;
     if (TEMPERATURE.test(normalizeName(name))) return "°";
     return QUANTITIES.test(name) ? name.toLowerCase().replace(/[\d\s_#.-]+/g, "") : "";
   };
@@ -79,18 +79,20 @@ export function sameQuantityColumns(readings: readonly Column[], first: Column):
 function rankColumn({ name: ownName, heading: name = ownName, cells }: Column): number {
   const values = cells.filter((cell) => cell !== "");
   const isConstant = values.every((cell) => cell === values[0]);
-  const plain = normalizeName(name);
+  const normalized = normalizeName(name);
   if (READING.test(name)) return 5;
   if (ID_NAMES.test(name)) return 0; // unless there is nothing else
-  if (DIAGNOSTIC_NAMES.test(plain)) return isConstant ? 1 : 2;
-  if (isMeasured(plain) && !DERIVED.test(name)) return isConstant ? 3 : 4.5;
+  if (DIAGNOSTIC_NAMES.test(normalized)) return isConstant ? 1 : 2;
+  if (isMeasured(normalized) && !DERIVED.test(name)) return isConstant ? 3 : 4.5;
   if (isCounter(values)) return 0;
   if (isConstant) return 1;
-  return ELECTRIC.test(plain) ? 4.2 : 4;
+  return ELECTRIC.test(normalized) ? 4.2 : 4;
 }
 
-function isMeasured(plain: string): boolean {
-  return MEASURED.test(plain.replaceAll("_", " ")) || MEASURED_WITHIN.test(plain) || TEMPERATURE.test(plain);
+function isMeasured(normalized: string): boolean {
+  return (
+    MEASURED.test(normalized.replaceAll("_", " ")) || MEASURED_WITHIN.test(normalized) || TEMPERATURE.test(normalized)
+  );
 }
 
 /** Splits camelCase, strips accents and converts to lower case. */
@@ -129,18 +131,18 @@ export function resolveMixedColumn(
   if (readings === undefined || isOther) return { columns, notes: [] };
   for (const names of columns) {
     if (names.kind !== "text" || names === readings) continue;
-    const wordy = findNonNumericEntities(names.cells, readings.cells);
-    if (wordy === undefined) continue;
-    const who = `${quotedCells(wordy.slice(0, 3))}${wordy.length > 3 ? ` and ${wordy.length - 3} more` : ""} of ${quotedCells([names.name])}`;
-    const isWordy = (row: number) => wordy.includes(names.cells[row]!);
-    if (names.cells.filter((_, row) => isWordy(row)).length * 2 > names.cells.length) {
+    const textEntities = findNonNumericEntities(names.cells, readings.cells);
+    if (textEntities === undefined) continue;
+    const subject = `${quotedCells(textEntities.slice(0, 3))}${textEntities.length > 3 ? ` and ${textEntities.length - 3} more` : ""} of ${quotedCells([names.name])}`;
+    const isTextRow = (row: number) => textEntities.includes(names.cells[row]!);
+    if (names.cells.filter((_, row) => isTextRow(row)).length * 2 > names.cells.length) {
       throw new LogError({
         path: "value",
-        cause: `Most rows of ${fileName} say words, not numbers: those of ${who}`,
+        cause: `Most rows of ${fileName} say words, not numbers: those of ${subject}`,
         cure: "Save the sensors with numbers alone",
       });
     }
-    const note = `${who} ${wordy.length === 1 ? "says" : "say"} words, not numbers, and ${wordy.length === 1 ? "is" : "are"} left out`;
+    const note = `${subject} ${textEntities.length === 1 ? "says" : "say"} words, not numbers, and ${textEntities.length === 1 ? "is" : "are"} left out`;
     return { columns: columns.map((one) => (one === readings ? { ...one, kind: "number" } : one)), notes: [note] };
   }
   return { columns, notes: [] };
@@ -155,8 +157,8 @@ function findNonNumericEntities(names: readonly string[], readings: readonly str
     return { name, kind: columnKind(rows.map((row) => readings[row]!)), rows: rows.length };
   });
   const numbers = kinds.filter(({ kind }) => kind === "number");
-  const isSorted = numbers.length > 0 && numbers.some(({ rows }) => rows > 1) && kinds.length * 2 <= names.length;
-  return isSorted ? kinds.filter(({ kind }) => kind !== "number").map(({ name }) => name) : undefined;
+  const isSeparable = numbers.length > 0 && numbers.some(({ rows }) => rows > 1) && kinds.length * 2 <= names.length;
+  return isSeparable ? kinds.filter(({ kind }) => kind !== "number").map(({ name }) => name) : undefined;
 }
 
 // Binary sensors, such as door contacts and presence detectors.

@@ -5,20 +5,22 @@ import type { Mesh, MeshLink, MeshNode } from "../../../models/data/site/mesh.ts
 
 /** Headings recognised by `neighbour-table.ts` and `position-table.ts`. */
 const LINK_COLUMNS = ["node", "neighbour"] as const;
-const PLACE_COLUMNS = { geographic: ["latitude", "longitude", "altitude"], plane: ["y", "x", "z"] } as const;
+const POSITION_COLUMNS = { geographic: ["latitude", "longitude", "altitude"], plane: ["y", "x", "z"] } as const;
 
 export function meshToCsv({ nodes, links }: Mesh): string {
   const measured = links.filter(({ quality }) => quality !== undefined);
   const kind = commonKind(measured);
   const placed = nodes.filter(({ place }) => place !== undefined);
-  const places = placed.some(({ place }) => place!.isGeographic) ? PLACE_COLUMNS.geographic : PLACE_COLUMNS.plane;
+  const positionColumns = placed.some(({ place }) => place!.isGeographic)
+    ? POSITION_COLUMNS.geographic
+    : POSITION_COLUMNS.plane;
   const columns = [
     ...(measured.length > 0 ? [...LINK_COLUMNS, kind] : []),
-    ...(placed.length > 0 ? ["name", ...places] : []),
+    ...(placed.length > 0 ? ["name", ...positionColumns] : []),
   ];
   const rows = [
     ...measured.filter(({ quality }) => quality!.kind === kind).map(linkRow),
-    ...placed.map((node) => [...(measured.length > 0 ? ["", "", ""] : []), ...placeRow(node)]),
+    ...placed.map((node) => [...(measured.length > 0 ? ["", "", ""] : []), ...positionRow(node)]),
   ];
   return [columns, ...rows].map((cells) => cells.map(quoteCell).join(",")).join("\n");
 }
@@ -34,7 +36,7 @@ function linkRow({ hearer, heard, quality }: MeshLink): readonly string[] {
   return [hearer, heard, String(quality!.value)];
 }
 
-function placeRow({ name, place }: MeshNode): readonly string[] {
+function positionRow({ name, place }: MeshNode): readonly string[] {
   const { x, y, heightM } = place!;
   return [name, String(y), String(x), heightM === undefined ? "" : String(heightM)];
 }

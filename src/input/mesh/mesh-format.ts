@@ -52,21 +52,21 @@ export function isObject(value: unknown): value is JsonObject {
 
 /** Parses each line from its first bracket; `undefined` if any line fails. */
 function parseJsonLines(text: string): unknown {
-  const written = text.split(/\r\n|\r|\n/u).filter((line) => line.trim() !== "");
-  const values = written.map((line) => tryParseJson(line.slice(Math.max(0, line.search(/[[{]/u)))));
+  const lines = text.split(/\r\n|\r|\n/u).filter((line) => line.trim() !== "");
+  const values = lines.map((line) => tryParseJson(line.slice(Math.max(0, line.search(/[[{]/u)))));
   if (values.includes(undefined)) return undefined;
   return values.length === 1 ? values[0] : values;
 }
 
 /** Parses the first JSON object after a marker; `undefined` if there is none. */
-export function objectAfter(text: string, mark: RegExp): JsonObject | undefined {
-  const found = mark.exec(text);
-  const start = found === null ? -1 : text.indexOf("{", found.index);
+export function objectAfter(text: string, marker: RegExp): JsonObject | undefined {
+  const match = marker.exec(text);
+  const start = match === null ? -1 : text.indexOf("{", match.index);
   if (start < 0) return undefined;
   let depth = 0;
   // Skip braces inside strings.
-  for (const { 0: sign, index } of text.slice(start).matchAll(/"(?:[^"\\]|\\.)*"|[{}]/gsu)) {
-    depth += sign === "{" ? 1 : sign === "}" ? -1 : 0;
+  for (const { 0: token, index } of text.slice(start).matchAll(/"(?:[^"\\]|\\.)*"|[{}]/gsu)) {
+    depth += token === "{" ? 1 : token === "}" ? -1 : 0;
     if (depth > 0) continue;
     const value = tryParseJson(text.slice(start, start + index + 1));
     return isObject(value) ? value : undefined;
@@ -95,7 +95,7 @@ export interface MeshFormat {
   /** Display name for messages: "Meshtastic's NeighborInfo". */
   readonly name: string;
   /** Detects the format by features unique to it. */
-  is(file: MeshText): boolean;
+  matches(file: MeshText): boolean;
   /**
    * Parses the mesh. Links may refer to unlisted nodes.
    * @throws SettingError if the content is invalid

@@ -44,31 +44,31 @@ export interface ParsedMesh extends Mesh {
  */
 export function parseMesh(text: string): ParsedMesh | undefined {
   const file = new MeshText(text);
-  const kind = MESH_FORMATS.find((one) => one.is(file));
-  if (kind === undefined) return undefined;
-  const mesh = resolveNames(kind.read(file));
-  if (mesh.nodes.length > 0) return { kind: kind.name, ...mesh };
+  const format = MESH_FORMATS.find((one) => one.matches(file));
+  if (format === undefined) return undefined;
+  const mesh = resolveNames(format.read(file));
+  if (mesh.nodes.length > 0) return { kind: format.name, ...mesh };
   throw new SettingError({
     path: "path",
-    found: `${kind.name} without a node`,
+    found: `${format.name} without a node`,
     expected: "nodes with names",
     hint: "Save the nodes themselves: in programs for maps they are points or waypoints, not tracks.",
   });
 }
 
 function resolveNames({ nodes, links, linksOf }: Mesh): Mesh {
-  const own = withUniqueNames(nodes);
-  const names = new Map(own.flatMap(({ name, ids = [] }) => ids.map((id) => [id, name])));
-  for (const { name } of own) names.set(name, name);
+  const uniqueNodes = withUniqueNames(nodes);
+  const names = new Map(uniqueNodes.flatMap(({ name, ids = [] }) => ids.map((id) => [id, name])));
+  for (const { name } of uniqueNodes) names.set(name, name);
   const nameOf = (id: string) => names.get(id) ?? id;
   const unlisted = new Map<string, MeshNode>();
-  const between = links.map((link): MeshLink => {
+  const resolvedLinks = links.map((link): MeshLink => {
     for (const id of [link.hearer, link.heard]) if (!names.has(id)) unlisted.set(id, { name: id, where: link.where });
     return { ...link, hearer: nameOf(link.hearer), heard: nameOf(link.heard) };
   });
   return {
-    nodes: [...own, ...unlisted.values()],
-    links: between.filter(({ hearer, heard }) => hearer !== heard),
+    nodes: [...uniqueNodes, ...unlisted.values()],
+    links: resolvedLinks.filter(({ hearer, heard }) => hearer !== heard),
     linksOf: linksOf && nameOf(linksOf),
   };
 }

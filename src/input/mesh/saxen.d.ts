@@ -5,12 +5,12 @@ declare module "saxen" {
   export class Parser {
     on(
       event: "openTag",
-      take: (name: string, attributes: () => { readonly [name: string]: unknown }, decode: Decode) => void,
+      handler: (name: string, attributes: () => { readonly [name: string]: unknown }, decode: Decode) => void,
     ): this;
-    on(event: "closeTag", take: (name: string) => void): this;
-    on(event: "text", take: (text: string, decode: Decode) => void): this;
-    on(event: "cdata", take: (text: string) => void): this;
-    on(event: "error", take: (error: Error) => void): this;
+    on(event: "closeTag", handler: (name: string) => void): this;
+    on(event: "text", handler: (text: string, decode: Decode) => void): this;
+    on(event: "cdata", handler: (text: string) => void): this;
+    on(event: "error", handler: (error: Error) => void): this;
     parse(xml: string): void;
   }
 }

@@ -23,8 +23,13 @@ export function parseXml(text: string): XmlElement | undefined {
   let isBroken = false;
   const parser = new Parser();
   parser.on("openTag", (name, attributes, decode) => {
-    const own = Object.entries(attributes()).map(([key, value]) => [key, decode(String(value))]);
-    const element: OpenElement = { name: localName(name), attributes: Object.fromEntries(own), text: "", children: [] };
+    const entries = Object.entries(attributes()).map(([key, value]) => [key, decode(String(value))]);
+    const element: OpenElement = {
+      name: localName(name),
+      attributes: Object.fromEntries(entries),
+      text: "",
+      children: [],
+    };
     open.at(-1)!.children.push(element);
     open.push(element);
   });
@@ -51,13 +56,13 @@ export function localName(name: string): string {
 
 /** Finds all elements with this name, at any depth, in document order. */
 export function findElements(element: XmlElement | undefined, name: string): readonly XmlElement[] {
-  const found: XmlElement[] = [];
-  const rest = element === undefined ? [] : [element];
-  for (let next = rest.pop(); next !== undefined; next = rest.pop()) {
-    if (next.name === name) found.push(next);
-    rest.push(...next.children.toReversed());
+  const matches: XmlElement[] = [];
+  const stack = element === undefined ? [] : [element];
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
+    if (next.name === name) matches.push(next);
+    stack.push(...next.children.toReversed());
   }
-  return found;
+  return matches;
 }
 
 /** Returns the text of the first child with this name, or "". */

@@ -6,7 +6,7 @@ import { isoClock, isoDate, isoTime } from "./iso-time.ts";
 import type { SizeLimit } from "./size-limit.ts";
 
 type Element = FileMetaData["schema"][number];
-type Write = (cell: unknown) => string;
+type CellFormatter = (cell: unknown) => string;
 
 /** Rows decoded at a time. */
 const BATCH_ROWS = 131_072;
@@ -49,15 +49,15 @@ export async function parquetToCsv(
       }
     csv.end();
   } catch (error) {
-    const cure = "Copy it again, in case it is cut off; or save the table as CSV";
-    throw wrapAsLogError(error, `${name} is a Parquet file that cannot be read`, cure);
+    const remedy = "Copy it again, in case it is cut off; or save the table as CSV";
+    throw wrapAsLogError(error, `${name} is a Parquet file that cannot be read`, remedy);
   }
   return csv.pieces;
 }
 
 interface Column {
   readonly name: string;
-  readonly write: Write;
+  readonly write: CellFormatter;
 }
 
 /** Nested values are written as JSON. */
@@ -76,7 +76,7 @@ function topLevelColumns({ schema }: FileMetaData): readonly Column[] {
   return columns;
 }
 
-function cellWriter({ type, converted_type: converted, logical_type: logical, scale = 0 }: Element): Write {
+function cellWriter({ type, converted_type: converted, logical_type: logical, scale = 0 }: Element): CellFormatter {
   if (converted === "DECIMAL" || logical?.type === "DECIMAL") return (cell) => (cell as number).toFixed(scale);
   if (logical?.type === "TIMESTAMP") return logical.isAdjustedToUTC ? (cell) => `${cell}Z` : String;
   if (type === "INT96" || converted?.startsWith("TIMESTAMP")) return (cell) => `${cell}Z`;
@@ -87,7 +87,7 @@ function cellWriter({ type, converted_type: converted, logical_type: logical, sc
   return type === "FLOAT" ? formatFloat32 : String;
 }
 
-function formatCell(cell: unknown, write: Write): string {
+function formatCell(cell: unknown, write: CellFormatter): string {
   if (cell === null || cell === undefined) return "";
   return typeof cell === "object"
     ? JSON.stringify(cell, (_, one) => (typeof one === "bigint" ? String(one) : one))
@@ -105,6 +105,6 @@ function formatFloat32(cell: unknown): string {
 }
 
 function formatTimestamp(count: bigint, perMs: bigint, digits: number): string {
-  const beyond = ((count % perMs) + perMs) % perMs;
-  return isoTime(Number((count - beyond) / perMs), beyond === 0n ? "" : String(beyond).padStart(digits, "0"));
+  const subMs = ((count % perMs) + perMs) % perMs;
+  return isoTime(Number((count - subMs) / perMs), subMs === 0n ? "" : String(subMs).padStart(digits, "0"));
 }

@@ -23,8 +23,8 @@ export class PartError extends LogError {
   /** The names to choose from. */
   readonly parts: readonly string[];
 
-  constructor(parts: readonly string[], trouble: LogErrorDetails) {
-    super(trouble);
+  constructor(parts: readonly string[], details: LogErrorDetails) {
+    super(details);
     this.parts = parts;
   }
 }
@@ -35,20 +35,20 @@ export class PartError extends LogError {
  */
 export function selectPart<Content>(parts: readonly Part<Content>[], { name, part, kind }: PartRequest): Part<Content> {
   const tables = parts.filter(({ isTable }) => isTable);
-  const shown = (tables.length > 0 ? tables : parts).map((one) => one.name);
+  const names = (tables.length > 0 ? tables : parts).map((one) => one.name);
   const named = parts.find((one) => part === one.name || part?.startsWith(`${one.name}#`));
   const only = tables.length === 1 ? tables[0] : parts.length === 1 ? parts[0] : undefined;
-  const found = part === undefined ? only : named;
-  if (found !== undefined) return found;
+  const selected = part === undefined ? only : named;
+  if (selected !== undefined) return selected;
   if (parts.length === 0)
     throw new LogError({ path: "file", cause: `${name} holds no ${kind}s`, cure: "Give a file with a table" });
-  const several = tables.length > 1 ? `${tables.length} ${kind}s with tables` : `no ${kind} that is surely a table`;
-  const trouble = {
+  const summary = tables.length > 1 ? `${tables.length} ${kind}s with tables` : `no ${kind} that is surely a table`;
+  const details = {
     path: "file",
-    cause: `${name} holds ${part === undefined ? several : `no ${kind} ${quotedCells([part])}`}: there ${shown.length === 1 ? "is" : "are"} ${shortList(shown, MAX_LISTED)}`,
-    cure: `Name one behind the file: "${name}#${shown[0]}"`,
+    cause: `${name} holds ${part === undefined ? summary : `no ${kind} ${quotedCells([part])}`}: there ${names.length === 1 ? "is" : "are"} ${shortList(names, MAX_LISTED)}`,
+    cure: `Name one behind the file: "${name}#${names[0]}"`,
   };
-  throw part === undefined ? new PartError(shown, trouble) : new LogError(trouble);
+  throw part === undefined ? new PartError(names, details) : new LogError(details);
 }
 
 const MAX_LISTED = 10;

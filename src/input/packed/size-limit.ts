@@ -7,28 +7,28 @@ const MAX_BYTES = 2e9;
 /** Counts unpacked bytes against a limit. */
 export class SizeLimit {
   readonly #name: string;
-  readonly #most: number;
+  readonly #maxBytes: number;
   #bytes = 0;
 
   /** @param name file name for the error message */
-  constructor(name: string, most = MAX_BYTES) {
+  constructor(name: string, maxBytes = MAX_BYTES) {
     this.#name = name;
-    this.#most = most;
+    this.#maxBytes = maxBytes;
   }
 
   /** @throws LogError if the total exceeds the limit */
   add(bytes: number): void {
     this.#bytes += bytes;
-    if (this.#bytes <= this.#most) return;
+    if (this.#bytes <= this.#maxBytes) return;
     throw new LogError({
       path: "file",
-      cause: `${this.#name} holds more than ${this.#most / 1e9} GB, unpacked`,
+      cause: `${this.#name} holds more than ${this.#maxBytes / 1e9} GB, unpacked`,
       cure: "Keep a part of it, or every tenth row",
     });
   }
 
   /** Returns a new counter with the same limit, for nested files. */
   fresh(): SizeLimit {
-    return new SizeLimit(this.#name, this.#most);
+    return new SizeLimit(this.#name, this.#maxBytes);
   }
 }

@@ -41,8 +41,8 @@ export async function unpackFile(file: PackedFile, unpackers: Unpackers): Promis
   let { part } = file;
   const limit = new SizeLimit(file.name, file.most);
   for (let depth = 0; depth < MAX_DEPTH && packedKind(pieces[0] ?? new Uint8Array()) !== undefined; depth++) {
-    const inside = await unpackLayer({ ...file, bytes: concatBytes(pieces), part }, limit.fresh(), unpackers);
-    ({ pieces, part } = inside);
+    const layer = await unpackLayer({ ...file, bytes: concatBytes(pieces), part }, limit.fresh(), unpackers);
+    ({ pieces, part } = layer);
   }
   if (part === undefined) return pieces;
   throw new LogError({ path: "file", cause: `${file.name} has no part "${part}"`, cure: "Leave out what follows #" });
@@ -58,18 +58,18 @@ async function unpackLayer({ bytes, name, part }: PackedFile, limit: SizeLimit, 
   const kind = packedKind(bytes);
   if (kind === "gzip") return { pieces: await gunzipAll(bytes, name, limit, unpackers), part };
   if (kind === "parquet") {
-    const { parquetToCsv: parquetText } = await import("./parquet.ts");
-    return { pieces: await parquetText(bytes, { name, limit, compressors: await unpackers.compressors() }), part };
+    const { parquetToCsv } = await import("./parquet.ts");
+    return { pieces: await parquetToCsv(bytes, { name, limit, compressors: await unpackers.compressors() }), part };
   }
-  const { extractZip: filesIn, listZip: namesIn } = await import("./zip.ts");
-  const names = namesIn(bytes, name, limit.fresh());
+  const { extractZip, listZip } = await import("./zip.ts");
+  const names = listZip(bytes, name, limit.fresh());
   if (names.includes("xl/workbook.xml")) {
-    const { workbookToCsv: workbookText } = await import("./workbook.ts");
-    return { pieces: workbookText(bytes, { name, part, limit }), part: undefined };
+    const { workbookToCsv } = await import("./workbook.ts");
+    return { pieces: workbookToCsv(bytes, { name, part, limit }), part: undefined };
   }
   if (names.includes("[Content_Types].xml") || names.includes("mimetype")) throw documentError(name);
-  const { name: found, content } = selectPart(filesIn(bytes, name), { name, part, kind: "file" });
-  return { pieces: [content], part: part?.slice(found.length + 1) || undefined };
+  const { name: memberName, content } = selectPart(extractZip(bytes, name), { name, part, kind: "file" });
+  return { pieces: [content], part: part?.slice(memberName.length + 1) || undefined };
 }
 
 async function gunzipAll(
@@ -85,8 +85,8 @@ async function gunzipAll(
       pieces.push(piece);
     }
   } catch (error) {
-    const cure = "Copy it again from where it was written";
-    throw wrapAsLogError(error, `${name} cannot be unpacked: it is cut off or broken`, cure);
+    const remedy = "Copy it again from where it was written";
+    throw wrapAsLogError(error, `${name} cannot be unpacked: it is cut off or broken`, remedy);
   }
   return pieces;
 }
@@ -101,11 +101,11 @@ function documentError(name: string): LogError {
 
 function concatBytes(pieces: readonly Bytes[]): Bytes {
   if (pieces.length === 1) return pieces[0]!;
-  const all = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
+  const joined = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
   let at = 0;
   for (const piece of pieces) {
-    all.set(piece, at);
+    joined.set(piece, at);
     at += piece.length;
   }
-  return all;
+  return joined;
 }

@@ -21,7 +21,7 @@ export interface SheetEntry {
 
 interface WorkbookParts {
   readonly sheets: readonly SheetEntry[];
-  readonly sharedTexts: readonly string[];
+  readonly sharedStrings: readonly string[];
   /** By style index. */
   readonly isDateStyle: readonly boolean[];
   /** Whether days count from 1904, as in old Macintosh programs. */
@@ -54,12 +54,12 @@ function workbookParts(textOf: (path: string) => string): WorkbookParts {
     if (target === undefined) return []; // a chart
     return [{ name: attributes.name ?? "", path: target.startsWith("/") ? target.slice(1) : `xl/${target}` }];
   });
-  const [about] = findElements(book, "workbookPr");
+  const [properties] = findElements(book, "workbookPr");
   return {
     sheets,
-    sharedTexts: findElements(read("xl/sharedStrings.xml"), "si").map(sharedText),
+    sharedStrings: findElements(read("xl/sharedStrings.xml"), "si").map(sharedText),
     isDateStyle: dateStyles(read("xl/styles.xml")),
-    isFrom1904: /^(?:1|true)$/.test(about?.attributes.date1904 ?? ""),
+    isFrom1904: /^(?:1|true)$/.test(properties?.attributes.date1904 ?? ""),
   };
 }
 
@@ -71,13 +71,13 @@ function sharedText({ children }: XmlElement): string {
 }
 
 function dateStyles(styles: XmlElement | undefined): readonly boolean[] {
-  const own = new Map(
+  const customFormats = new Map(
     findElements(styles, "numFmt").map(({ attributes }) => [Number(attributes.numFmtId), attributes.formatCode ?? ""]),
   );
   const [cells] = findElements(styles, "cellXfs");
   return (cells?.children ?? []).map(({ attributes }) => {
     const format = Number(attributes.numFmtId);
-    const code = own.get(format);
+    const code = customFormats.get(format);
     return code === undefined ? DATE_FORMATS.some(([from, to]) => from <= format && format <= to) : isDateCode(code);
   });
 }
@@ -143,7 +143,7 @@ function sheetRows(xml: string, parts: WorkbookParts): readonly (readonly SheetC
 function parseCell(
   text: string,
   { type, style }: { readonly type: string; readonly style: string },
-  { sharedTexts, isDateStyle, isFrom1904 }: WorkbookParts,
+  { sharedStrings: sharedTexts, isDateStyle, isFrom1904 }: WorkbookParts,
 ): SheetCell {
   if (type === "s") return sharedTexts[Number(text)] ?? "";
   if (type === "b") return text === "1" ? "true" : "false";
@@ -156,10 +156,10 @@ function parseCell(
 }
 
 /** "AB12" → 27. */
-function columnIndex(place: string): number {
+function columnIndex(cellRef: string): number {
   let column = 0;
-  for (let at = 0; at < place.length; at++) {
-    const letter = place.charCodeAt(at) - 64;
+  for (let at = 0; at < cellRef.length; at++) {
+    const letter = cellRef.charCodeAt(at) - 64;
     if (letter < 1) break;
     column = column * 26 + letter;
   }
@@ -167,9 +167,9 @@ function columnIndex(place: string): number {
 }
 
 /** Spreadsheet epoch for times of day and elapsed times. */
-const ZERO_MS = Date.UTC(1899, 11, 30);
+const EPOCH_MS = Date.UTC(1899, 11, 30);
 /** Earlier values are taken as times without a date. Our choice. */
-const FIRST_MS = Date.UTC(1903, 0, 1);
+const MIN_DATE_MS = Date.UTC(1903, 0, 1);
 
 type Rows = readonly (readonly SheetCell[])[];
 
@@ -204,8 +204,8 @@ function readSheets(bytes: Uint8Array, name: string): readonly Part<Rows>[] {
       return { name: sheet, content, isTable };
     });
   } catch (error) {
-    const cure = "Open it in a spreadsheet program, and save the sheet as CSV";
-    throw wrapAsLogError(error, `${name} is a workbook that cannot be read`, cure);
+    const remedy = "Open it in a spreadsheet program, and save the sheet as CSV";
+    throw wrapAsLogError(error, `${name} is a workbook that cannot be read`, remedy);
   }
 }
 
@@ -215,7 +215,7 @@ type WriteDate = (ms: number) => string;
 function dateWriter(rows: Rows, column: number): WriteDate {
   const isDay = rows.every((row) => typeof row[column] !== "number" || row[column] % DAY_MS === 0);
   return (ms) => {
-    if (ms < FIRST_MS) return isoClock(ms - ZERO_MS);
+    if (ms < MIN_DATE_MS) return isoClock(ms - EPOCH_MS);
     return isDay ? isoDate(ms / DAY_MS) : isoTime(ms);
   };
 }

@@ -42,8 +42,8 @@ function unzip(bytes: Uint8Array, name: string, filter: FileFilter) {
   try {
     return unzipSync(bytes, { filter });
   } catch (error) {
-    const cure = "Copy it again, or unpack it yourself and give the file that was in it";
-    throw wrapAsLogError(error, `${name} cannot be unpacked: it is cut off, broken, or locked with a password`, cure);
+    const remedy = "Copy it again, or unpack it yourself and give the file that was in it";
+    throw wrapAsLogError(error, `${name} cannot be unpacked: it is cut off, broken, or locked with a password`, remedy);
   }
 }
 

@@ -59,20 +59,20 @@ function formatNotFound(goal: AlarmGoal, [first]: readonly DisplayedProtocol[]):
 function followAlarm(
   alarm: RecordedAlarm,
   site: SiteLayout,
-  shown: readonly DisplayedProtocol[],
+  protocols: readonly DisplayedProtocol[],
   before?: FollowedAlarm,
 ): FollowedAlarm {
   const node = site.nodes[alarm.node]!.name;
   const isSame = before?.node === node && before.beginUs === alarm.beginUs;
-  const now = shown.flatMap(({ protocol, recording }): readonly (readonly [string, string])[] => {
-    const became = formatAlarmOutcome(recording.alarms.findSame(alarm), recording.untilUs);
-    return became === undefined ? [] : [[protocol, became]];
+  const now = protocols.flatMap(({ protocol, recording }): readonly (readonly [string, string])[] => {
+    const outcome = formatAlarmOutcome(recording.alarms.findSame(alarm), recording.untilUs);
+    return outcome === undefined ? [] : [[protocol, outcome]];
   });
   return {
     node,
     beginUs: alarm.beginUs,
-    measuredUs: measuredUs(shown[0]!.recording, alarm),
-    keepFromUs: shown[0]!.recording.window.fromUs,
+    measuredUs: measuredUs(protocols[0]!.recording, alarm),
+    keepFromUs: protocols[0]!.recording.window.fromUs,
     before: new Map([...now, ...(isSame ? before.before : [])]),
   };
 }
@@ -91,46 +91,46 @@ interface FocusedAlarm {
 export class AlarmFocus {
   readonly #site: SiteLayout;
   readonly #playhead: Playhead;
-  readonly #shown: readonly DisplayedProtocol[];
-  readonly #asksOn: boolean;
+  readonly #protocols: readonly DisplayedProtocol[];
+  readonly #hasWhatIfPanel: boolean;
   #goal: AlarmGoal | undefined;
-  #looked: FocusedAlarm | undefined;
+  #focused: FocusedAlarm | undefined;
   /** Why the requested alarm is not shown. */
-  #missing = "";
+  #notFoundText = "";
 
   constructor(
     site: SiteLayout,
     playhead: Playhead,
-    shown: readonly DisplayedProtocol[],
+    protocols: readonly DisplayedProtocol[],
     goal: AlarmGoal | undefined,
     hasWhatIfPanel: boolean,
   ) {
     this.#site = site;
     this.#playhead = playhead;
-    this.#shown = shown;
+    this.#protocols = protocols;
     this.#goal = goal;
-    this.#asksOn = hasWhatIfPanel;
+    this.#hasWhatIfPanel = hasWhatIfPanel;
   }
 
   /** The focused alarm. */
   get alarm(): RecordedAlarm | undefined {
-    return this.#looked?.alarm;
+    return this.#focused?.alarm;
   }
 
   /** Time of the alarm's first sample; later messages concern it. */
   get measuredUs(): number {
-    return this.#looked!.followed.measuredUs;
+    return this.#focused!.followed.measuredUs;
   }
 
   /** Its outcome under earlier settings, by protocol. */
   get before(): ReadonlyMap<string, string> {
-    return this.#looked?.before?.before ?? new Map();
+    return this.#focused?.before?.before ?? new Map();
   }
 
   /** The alarm to show after a change of settings. */
   get goal(): AlarmGoal | undefined {
-    if (this.#looked === undefined) return this.#goal;
-    return followAlarm(this.#looked.alarm, this.#site, this.#shown, this.#looked.followed);
+    if (this.#focused === undefined) return this.#goal;
+    return followAlarm(this.#focused.alarm, this.#site, this.#protocols, this.#focused.followed);
   }
 
   /**
@@ -139,9 +139,9 @@ export class AlarmFocus {
    */
   resolveGoal(): boolean {
     const goal = this.#goal;
-    const alarm = goal && findGoalAlarm(goal, this.#site, this.#shown);
+    const alarm = goal && findGoalAlarm(goal, this.#site, this.#protocols);
     if (goal === undefined || alarm === undefined) return false;
-    if (alarm === null) this.#missing = formatNotFound(goal, this.#shown);
+    if (alarm === null) this.#notFoundText = formatNotFound(goal, this.#protocols);
     else this.focusOn(alarm, goal === "missed" ? undefined : goal);
     this.#goal = undefined;
     return true;
@@ -149,52 +149,52 @@ export class AlarmFocus {
 
   /** @param before its outcome under earlier settings */
   focusOn(alarm: RecordedAlarm, before?: FollowedAlarm): void {
-    this.#looked = { alarm, before, followed: followAlarm(alarm, this.#site, this.#shown, before) };
+    this.#focused = { alarm, before, followed: followAlarm(alarm, this.#site, this.#protocols, before) };
   }
 
   stopWaiting(): void {
     this.#goal = undefined;
-    this.#missing = "";
+    this.#notFoundText = "";
   }
 
   clear(): void {
     this.stopWaiting();
-    this.#looked = undefined;
+    this.#focused = undefined;
   }
 
   /** Drops the focus if the viewer has moved away from the alarm. */
   handleSeek(): void {
     this.stopWaiting();
-    if (!this.#isAtAlarm()) this.#looked = undefined;
+    if (!this.#isAtAlarm()) this.#focused = undefined;
   }
 
   /** Describes what is shown or awaited. */
   caption(): string {
     const { atUs } = this.#playhead;
-    if (this.#goal !== undefined) return formatSearching(this.#goal, this.#shown);
+    if (this.#goal !== undefined) return formatSearching(this.#goal, this.#protocols);
     if (this.#isAhead()) return `On the way to ${formatClock(atUs)} …`;
-    const looked = this.#isAtAlarm() ? this.alarm : undefined;
-    if (looked !== undefined) return alarmCaption(this.#site, this.#shown, looked, this.before);
-    return captionAt(this.#site, this.#shown, atUs, this.#lingerUs);
+    const focused = this.#isAtAlarm() ? this.alarm : undefined;
+    if (focused !== undefined) return alarmCaption(this.#site, this.#protocols, focused, this.before);
+    return captionAt(this.#site, this.#protocols, atUs, this.#lingerUs);
   }
 
   /** Estimated time until the awaited instant is simulated; `undefined` if not waiting. */
-  waitText(filmings: readonly RecordingSession[]): string | undefined {
+  waitText(sessions: readonly RecordingSession[]): string | undefined {
     const { durationUs } = this.#site;
     if (this.#goal !== undefined)
-      return formatWaitTime(filmings, this.#goal === "missed" ? durationUs : this.#goal.measuredUs);
-    return this.#isAhead() ? formatWaitTime(filmings, this.#playhead.atUs) : undefined;
+      return formatWaitTime(sessions, this.#goal === "missed" ? durationUs : this.#goal.measuredUs);
+    return this.#isAhead() ? formatWaitTime(sessions, this.#playhead.atUs) : undefined;
   }
 
   /** Suggests what to do next, or explains why the alarm is not shown. */
   hint(): string {
-    if (this.alarm === undefined || !this.#asksOn) return this.#missing;
+    if (this.alarm === undefined || !this.#hasWhatIfPanel) return this.#notFoundText;
     return "Change a setting: the animation replays this alarm with it.";
   }
 
   /** Whether the playhead is beyond the simulated time. */
   #isAhead(): boolean {
-    const simulatedUs = Math.min(...this.#shown.map(({ recording }) => recording.untilUs));
+    const simulatedUs = Math.min(...this.#protocols.map(({ recording }) => recording.untilUs));
     return simulatedUs === 0 || this.#playhead.atUs > simulatedUs;
   }
 

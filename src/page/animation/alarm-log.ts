@@ -22,25 +22,25 @@ export interface AlarmCounts {
 export class AlarmLog {
   /** In order of onset. */
   readonly list: RecordedAlarm[] = [];
-  readonly #ofNode = new Map<number, RecordedAlarm[]>();
+  readonly #byNode = new Map<number, RecordedAlarm[]>();
 
   begin(node: number, beginUs: number, value: number): void {
     const alarm = { node, beginUs, value, endUs: Infinity, heardUs: Infinity, missedUs: Infinity };
     insertSorted(this.list, alarm);
-    const own = this.#ofNode.get(node);
-    if (own === undefined) this.#ofNode.set(node, [alarm]);
-    else insertSorted(own, alarm);
+    const nodeAlarms = this.#byNode.get(node);
+    if (nodeAlarms === undefined) this.#byNode.set(node, [alarm]);
+    else insertSorted(nodeAlarms, alarm);
   }
 
   /** Ends the node's latest alarm. */
   end(node: number, atUs: number): void {
-    const alarm = this.#ofNode.get(node)?.findLast(({ beginUs }) => beginUs <= atUs);
+    const alarm = this.#byNode.get(node)?.findLast(({ beginUs }) => beginUs <= atUs);
     if (alarm !== undefined) alarm.endUs = Math.min(alarm.endUs, atUs);
   }
 
   /** Marks an alarm as detected or missed. It is identified by its onset, since a later one may have begun. */
-  decide(node: number, beginUs: number, what: "heardUs" | "missedUs", atUs: number): void {
-    const alarm = this.#ofNode.get(node)?.find((one) => one.beginUs === beginUs);
+  setOutcome(node: number, beginUs: number, what: "heardUs" | "missedUs", atUs: number): void {
+    const alarm = this.#byNode.get(node)?.find((one) => one.beginUs === beginUs);
     if (alarm !== undefined) alarm[what] = atUs;
   }
 
@@ -58,7 +58,7 @@ export class AlarmLog {
 
   /** Finds the counterpart of an alarm from another protocol's run on the same seed. */
   findSame({ node, beginUs }: RecordedAlarm): RecordedAlarm | undefined {
-    return this.#ofNode.get(node)?.find((alarm) => alarm.beginUs === beginUs);
+    return this.#byNode.get(node)?.find((alarm) => alarm.beginUs === beginUs);
   }
 }
 

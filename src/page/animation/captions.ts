@@ -18,43 +18,43 @@ export interface DisplayedProtocol {
  */
 export function captionAt(
   site: SiteLayout,
-  shown: readonly DisplayedProtocol[],
+  protocols: readonly DisplayedProtocol[],
   atUs: number,
   lingerUs: number,
 ): string {
   // One protocol may be simulated further than the other.
-  const alarms = shown.map(({ recording }) => recording.alarms.list);
-  const until = (us: number) =>
+  const alarms = protocols.map(({ recording }) => recording.alarms.list);
+  const latestAlarm = (us: number) =>
     alarms
       .map((list) => list.findLast(({ beginUs, endUs }) => beginUs <= atUs && atUs < endUs + us))
       .find((alarm) => alarm !== undefined);
-  const brokenUs = Math.max(...activeFaultsAt(site, atUs).map(({ fromUs }) => fromUs));
-  const last = until(lingerUs);
-  const alarm = until(0) ?? (last && last.endUs > brokenUs ? last : undefined);
-  const broken = formatFaultStatus(site, shown, atUs);
-  if (alarm === undefined) return broken || formatTotals(site, shown, atUs);
+  const lastFaultUs = Math.max(...activeFaultsAt(site, atUs).map(({ fromUs }) => fromUs));
+  const last = latestAlarm(lingerUs);
+  const alarm = latestAlarm(0) ?? (last && last.endUs > lastFaultUs ? last : undefined);
+  const faultStatus = formatFaultStatus(site, protocols, atUs);
+  if (alarm === undefined) return faultStatus || formatTotals(site, protocols, atUs);
   const { name } = site.nodes[alarm.node]!;
-  const heard = shown.map(
+  const detections = protocols.map(
     ({ label, recording }) => `${label}: ${formatDetection(recording.alarms.findSame(alarm), atUs)}.`,
   );
-  const caption = `${formatClock(alarm.beginUs)}: ${name} ${atUs < alarm.endUs ? "is" : "was"} in alarm. ${heard.join(" ")}`;
-  return broken === "" ? caption : `${broken} ${caption}`;
+  const caption = `${formatClock(alarm.beginUs)}: ${name} ${atUs < alarm.endUs ? "is" : "was"} in alarm. ${detections.join(" ")}`;
+  return faultStatus === "" ? caption : `${faultStatus} ${caption}`;
 }
 
 /** Active faults and the nodes they cut off, per protocol if that differs. */
-function formatFaultStatus(site: SiteLayout, shown: readonly DisplayedProtocol[], atUs: number): string {
-  const cutOff = shown.map(({ recording }) => formatCutOff(site, findCutOffNodes(site, recording, atUs)));
+function formatFaultStatus(site: SiteLayout, protocols: readonly DisplayedProtocol[], atUs: number): string {
+  const cutOff = protocols.map(({ recording }) => formatCutOff(site, findCutOffNodes(site, recording, atUs)));
   const isSame = cutOff.every((words) => words === cutOff[0]);
-  const parts = isSame ? cutOff.slice(0, 1) : cutOff.map((words, i) => words && `${shown[i]!.label}: ${words}`);
+  const parts = isSame ? cutOff.slice(0, 1) : cutOff.map((words, i) => words && `${protocols[i]!.label}: ${words}`);
   return [formatActiveFaults(site, atUs), ...parts].filter((words) => words !== "").join(" ");
 }
 
-function formatTotals({ writes }: SiteLayout, shown: readonly DisplayedProtocol[], atUs: number): string {
+function formatTotals({ writes }: SiteLayout, protocols: readonly DisplayedProtocol[], atUs: number): string {
   if (writes) {
-    const written = shown.map(({ label, recording }) => `${count(recording.tokensAt(atUs))} with ${label}`);
+    const written = protocols.map(({ label, recording }) => `${count(recording.tokensAt(atUs))} with ${label}`);
     return `${formatClock(atUs)}: tokens written: ${written.join(", ")}.`;
   }
-  const sent = shown.map(({ label, recording }) => `${label} ${count(recording.sentAt(atUs))}`);
+  const sent = protocols.map(({ label, recording }) => `${label} ${count(recording.sentAt(atUs))}`);
   return `${formatClock(atUs)}: no alarm. Frames sent: ${sent.join(", ")}.`;
 }
 
@@ -75,14 +75,14 @@ function formatDetection(alarm: RecordedAlarm | undefined, atUs: number): string
  */
 export function alarmCaption(
   site: SiteLayout,
-  shown: readonly DisplayedProtocol[],
+  protocols: readonly DisplayedProtocol[],
   alarm: RecordedAlarm,
   before: ReadonlyMap<string, string>,
 ): string {
-  const outcomes = shown.map(({ protocol, label, recording }) => {
+  const outcomes = protocols.map(({ protocol, label, recording }) => {
     const now = formatAlarmOutcome(recording.alarms.findSame(alarm), recording.untilUs) ?? "not known yet";
-    const then = before.get(protocol);
-    return `${label}: ${then === undefined || then === now ? now : `before ${then}, now ${now}`}.`;
+    const previous = before.get(protocol);
+    return `${label}: ${previous === undefined || previous === now ? now : `before ${previous}, now ${now}`}.`;
   });
   return `${formatClock(alarm.beginUs)}: an alarm of ${site.nodes[alarm.node]!.name}. ${outcomes.join(" ")}`;
 }

@@ -16,16 +16,17 @@ export function findCutOffNodes(
   recording: Recording,
   atUs: number,
 ): ReadonlyMap<number, FaultInterval> {
-  const downs = new Map(activeFaultsAt(site, atUs).flatMap((one) => (one.what === "down" ? [[one.node, one]] : [])));
+  const outages = new Map(activeFaultsAt(site, atUs).flatMap((one) => (one.what === "down" ? [[one.node, one]] : [])));
   const cutOff = new Map<number, FaultInterval>();
-  if (downs.size === 0 || site.nodes.every(({ role }, node) => role !== "gateway" || downs.has(node))) return cutOff;
+  if (outages.size === 0 || site.nodes.every(({ role }, node) => role !== "gateway" || outages.has(node)))
+    return cutOff;
   // With route repair, only frames sent since the outage show the current route.
-  const fromUs = site.seeksRoutes ? Math.min(...Array.from(downs.values(), (one) => one.fromUs)) : 0;
+  const fromUs = site.seeksRoutes ? Math.min(...Array.from(outages.values(), (one) => one.fromUs)) : 0;
   const next = nextHops(site, recording, fromUs, atUs);
   for (const node of next.keys()) {
     let at = node;
-    for (let hops = 0; hops < MAX_HOPS && at !== UNKNOWN && !downs.has(at); hops++) at = next[at]!;
-    const down = downs.get(at);
+    for (let hops = 0; hops < MAX_HOPS && at !== UNKNOWN && !outages.has(at); hops++) at = next[at]!;
+    const down = outages.get(at);
     if (down !== undefined && at !== node) cutOff.set(node, down);
   }
   return cutOff;
@@ -51,9 +52,9 @@ function nextHops({ nodes }: SiteLayout, { frames }: Recording, fromUs: number, 
 /** Formats "node-7 has been cut off since 12:34: its alarms would be missed."; "" if there is none. */
 export function formatCutOff(site: SiteLayout, cutOff: ReadonlyMap<number, FaultInterval>): string {
   if (cutOff.size === 0) return "";
-  const strikes = [...cutOff.values()];
-  const since = formatClock(Math.min(...strikes.map(({ fromUs }) => fromUs)));
+  const outages = [...cutOff.values()];
+  const since = formatClock(Math.min(...outages.map(({ fromUs }) => fromUs)));
   const [has, its] = cutOff.size === 1 ? ["has", "its"] : ["have", "their"];
-  const fate = strikes.some(({ untilUs }) => untilUs < Infinity) ? "late or missed" : "missed";
-  return `${formatNodeNames(site, [...cutOff.keys()])} ${has} been cut off since ${since}: ${its} alarms would be ${fate}.`;
+  const outcome = outages.some(({ untilUs }) => untilUs < Infinity) ? "late or missed" : "missed";
+  return `${formatNodeNames(site, [...cutOff.keys()])} ${has} been cut off since ${since}: ${its} alarms would be ${outcome}.`;
 }

@@ -29,40 +29,40 @@ const LABEL_HEIGHT_PX = 12;
 export interface DrawContext {
   readonly context: CanvasRenderingContext2D;
   readonly site: SiteLayout;
-  readonly places: MapProjection;
+  readonly projection: MapProjection;
   readonly colours: AnimationColours;
   /** Reduced motion: messages are drawn as fading lines. */
   readonly isCalm: boolean;
   readonly cutOff: readonly number[];
   /** Fraction of time that a node computes for a language model. */
-  readonly computing: (node: number) => number;
+  readonly cpuLoad: (node: number) => number;
 }
 
 export function drawDynamicLayer(
-  drawn: DrawContext,
+  draw: DrawContext,
   scene: VisibleMarks,
   atUs: number,
-  chosen: number | undefined,
+  selected: number | undefined,
 ): void {
-  const { soft, message } = drawn.colours;
-  drawAlarms(drawn, scene, atUs);
-  drawComputing(drawn);
-  drawLines({ ...drawn, isCalm: true }, scene.others, soft, OTHER_ALPHA);
-  drawRings({ ...drawn, isCalm: true }, scene.others, soft, OTHER_ALPHA);
-  drawAwake(drawn, scene.others, soft);
-  drawLines(drawn, scene.readings, message, READING_ALPHA);
-  drawRings(drawn, scene.readings, message, READING_ALPHA);
-  drawAwake(drawn, scene.readings, message);
-  drawDeliveries(drawn, scene.deliveries);
-  if (!drawn.isCalm) drawHeads(drawn, scene.readings);
-  drawLosses(drawn, scene.losses);
-  drawFaults(drawn, atUs);
-  drawNames(drawn, scene, chosen);
+  const { soft, message } = draw.colours;
+  drawAlarms(draw, scene, atUs);
+  drawComputing(draw);
+  drawLines({ ...draw, isCalm: true }, scene.others, soft, OTHER_ALPHA);
+  drawRings({ ...draw, isCalm: true }, scene.others, soft, OTHER_ALPHA);
+  drawAwake(draw, scene.others, soft);
+  drawLines(draw, scene.readings, message, READING_ALPHA);
+  drawRings(draw, scene.readings, message, READING_ALPHA);
+  drawAwake(draw, scene.readings, message);
+  drawDeliveries(draw, scene.deliveries);
+  if (!draw.isCalm) drawHeads(draw, scene.readings);
+  drawLosses(draw, scene.losses);
+  drawFaults(draw, atUs);
+  drawNames(draw, scene, selected);
 }
 
 /** Unicast frames: lines that fade with age. */
-function drawLines(drawn: DrawContext, marks: Marks, colour: string, alpha: number): void {
-  const { context, places, isCalm } = drawn;
+function drawLines(draw: DrawContext, marks: Marks, colour: string, alpha: number): void {
+  const { context, projection: places, isCalm } = draw;
   const { x, y, radius } = places;
   const { count, node, to, age } = marks;
   context.strokeStyle = colour;
@@ -83,7 +83,7 @@ function drawLines(drawn: DrawContext, marks: Marks, colour: string, alpha: numb
 
 /** Broadcasts: expanding rings. */
 function drawRings(
-  { context, places: { x, y, radius }, isCalm }: DrawContext,
+  { context, projection: { x, y, radius }, isCalm }: DrawContext,
   { count, node, to, age }: Marks,
   colour: string,
   alpha: number,
@@ -105,7 +105,13 @@ function drawRings(
 }
 
 /** A disc whose opacity shows the machine's load. */
-function drawComputing({ context, site, places: { x, y, radius }, colours, computing }: DrawContext): void {
+function drawComputing({
+  context,
+  site,
+  projection: { x, y, radius },
+  colours,
+  cpuLoad: computing,
+}: DrawContext): void {
   if (!site.writes) return;
   context.fillStyle = colours.heard;
   site.nodes.forEach((_, node) => {
@@ -116,7 +122,11 @@ function drawComputing({ context, site, places: { x, y, radius }, colours, compu
 }
 
 /** Duty-cycled nodes are filled while they send or are addressed. */
-function drawAwake({ context, site, places }: DrawContext, { count, node, to }: Marks, colour: string): void {
+function drawAwake(
+  { context, site, projection: places }: DrawContext,
+  { count, node, to }: Marks,
+  colour: string,
+): void {
   const { x, y, radius } = places;
   const half = Math.max(1, radius * 0.55);
   context.fillStyle = colour;
@@ -136,7 +146,10 @@ function fillCircle(context: CanvasRenderingContext2D, x: number, y: number, rad
 }
 
 /** Rings around nodes that have just received a reading. */
-function drawDeliveries({ context, site, places, colours }: DrawContext, { count, node, age }: Marks): void {
+function drawDeliveries(
+  { context, site, projection: places, colours }: DrawContext,
+  { count, node, age }: Marks,
+): void {
   context.strokeStyle = colours.heard;
   context.lineWidth = Math.max(1, places.radius / 3);
   context.beginPath();
@@ -150,7 +163,10 @@ function drawDeliveries({ context, site, places, colours }: DrawContext, { count
   context.stroke();
 }
 
-function drawHeads({ context, places: { x, y, radius }, colours }: DrawContext, { count, node, to, age }: Marks): void {
+function drawHeads(
+  { context, projection: { x, y, radius }, colours }: DrawContext,
+  { count, node, to, age }: Marks,
+): void {
   const half = Math.max(1, radius / 3);
   context.fillStyle = colours.message;
   for (let i = 0; i < count; i++) {
@@ -162,7 +178,7 @@ function drawHeads({ context, places: { x, y, radius }, colours }: DrawContext, 
 }
 
 /** Crosses; small ones for a broadcast lost at one receiver. */
-function drawLosses({ context, places: { x, y, radius }, colours }: DrawContext, { count, node, to }: Marks): void {
+function drawLosses({ context, projection: { x, y, radius }, colours }: DrawContext, { count, node, to }: Marks): void {
   context.strokeStyle = colours.alarm;
   context.lineWidth = Math.max(1.2, radius / 3);
   context.beginPath();
@@ -179,7 +195,7 @@ function drawLosses({ context, places: { x, y, radius }, colours }: DrawContext,
 
 /** A disc that changes colour when the alarm is detected. */
 function drawAlarms(
-  { context, places: { x, y, radius }, colours }: DrawContext,
+  { context, projection: { x, y, radius }, colours }: DrawContext,
   { alarms }: VisibleMarks,
   atUs: number,
 ): void {
@@ -191,7 +207,7 @@ function drawAlarms(
 }
 
 /** Down: a cross. Cut off: a slashed ring. Jammed: a dashed ring. */
-function drawFaults({ context, site, places: { x, y, radius }, colours, cutOff }: DrawContext, atUs: number): void {
+function drawFaults({ context, site, projection: { x, y, radius }, colours, cutOff }: DrawContext, atUs: number): void {
   const crosses = new Path2D();
   context.save();
   context.strokeStyle = colours.alarm;
@@ -231,16 +247,16 @@ function drawFaults({ context, site, places: { x, y, radius }, colours, cutOff }
   }
 }
 
-function drawNames(drawn: DrawContext, { alarms }: VisibleMarks, chosen: number | undefined): void {
-  const { context, site, places, colours, cutOff, computing } = drawn;
-  const named = new Set([...cutOff, ...alarms.map(({ node }) => node)].slice(-MAX_ALARM_LABELS));
+function drawNames(draw: DrawContext, { alarms }: VisibleMarks, selected: number | undefined): void {
+  const { context, site, projection: places, colours, cutOff, cpuLoad: computing } = draw;
+  const labelled = new Set([...cutOff, ...alarms.map(({ node }) => node)].slice(-MAX_ALARM_LABELS));
   const machines = site.writes && site.nodes.length <= MAX_MACHINE_LABELS ? site.nodes.keys() : [];
-  if (chosen !== undefined) {
-    named.add(chosen);
+  if (selected !== undefined) {
+    labelled.add(selected);
     context.strokeStyle = colours.ink;
     context.lineWidth = 2;
     context.beginPath();
-    context.arc(places.x[chosen]!, places.y[chosen]!, Math.max(8, places.radius * 2.4), 0, FULL_CIRCLE);
+    context.arc(places.x[selected]!, places.y[selected]!, Math.max(8, places.radius * 2.4), 0, FULL_CIRCLE);
     context.stroke();
   }
   context.font = "600 12px system-ui, sans-serif";
@@ -249,28 +265,28 @@ function drawNames(drawn: DrawContext, { alarms }: VisibleMarks, chosen: number 
   context.strokeStyle = colours.ground;
   context.fillStyle = colours.ink;
   for (const node of machines) {
-    named.add(node);
+    labelled.add(node);
     const share = computing(node);
-    if (share >= MIN_BUSY_SHARE) drawLabel(drawn, node, `computes ${percent(share)}`, true);
+    if (share >= MIN_BUSY_SHARE) drawLabel(draw, node, `computes ${percent(share)}`, true);
   }
-  for (const node of named) {
+  for (const node of labelled) {
     const { name, machine = name } = site.nodes[node]!;
-    drawLabel(drawn, node, machine);
+    drawLabel(draw, node, machine);
   }
 }
 
 /** Above the node, or below if there is no room. */
 function drawLabel(
-  { context, places: { x, y, radius, width } }: DrawContext,
+  { context, projection: { x, y, radius, width } }: DrawContext,
   node: number,
   name: string,
   isBelow = false,
 ): void {
   const half = context.measureText(name).width / 2 + 2;
-  const apart = Math.max(10, radius * 2.4);
+  const offset = Math.max(10, radius * 2.4);
   const atX = Math.max(half, Math.min(width - half, x[node]!));
   const atY =
-    !isBelow && y[node]! - apart > LABEL_HEIGHT_PX ? y[node]! - apart - 3 : y[node]! + apart + LABEL_HEIGHT_PX;
+    !isBelow && y[node]! - offset > LABEL_HEIGHT_PX ? y[node]! - offset - 3 : y[node]! + offset + LABEL_HEIGHT_PX;
   context.strokeText(name, atX, atY);
   context.fillText(name, atX, atY);
 }

@@ -60,19 +60,29 @@ export function jammedArea(site: SiteLayout, node: number): FaultEntry["who"] {
 
 export class FaultMenu {
   /** Toggles the menu. */
-  readonly opener = make(
+  readonly toggleButton = make(
     "button",
     { type: "button", "aria-label": "Break something", "aria-expanded": "false" },
     "Break …",
   );
   readonly element: HTMLElement;
   readonly #site: SiteLayout;
-  readonly #onStruck: OnFaultsChanged;
-  readonly #choices = ACTIONS.map(() => make("button", { type: "button" }));
+  readonly #onFaultsChanged: OnFaultsChanged;
+  readonly #actionButtons = ACTIONS.map(() => make("button", { type: "button" }));
   readonly #hint = make("span", { class: "film-note" });
-  readonly #lasts = make("select", {}, ...DURATIONS.map((one) => make("option", { value: one }, one || "good")));
-  readonly #length = make("label", {}, "For ", this.#lasts);
-  readonly #menu = make("div", { class: "film-row", hidden: "" }, this.#length, ...this.#choices, this.#hint);
+  readonly #durationSelect = make(
+    "select",
+    {},
+    ...DURATIONS.map((one) => make("option", { value: one }, one || "good")),
+  );
+  readonly #durationLabel = make("label", {}, "For ", this.#durationSelect);
+  readonly #menu = make(
+    "div",
+    { class: "film-row", hidden: "" },
+    this.#durationLabel,
+    ...this.#actionButtons,
+    this.#hint,
+  );
   readonly #list = make("div", { class: "film-row", role: "group", "aria-label": "What is broken" });
   #faults: readonly TimedFaultEntry[];
   #node: number | undefined;
@@ -80,16 +90,16 @@ export class FaultMenu {
 
   constructor(site: SiteLayout, onFaultsChanged: OnFaultsChanged, isOpen = false) {
     this.#site = site;
-    this.#onStruck = onFaultsChanged;
+    this.#onFaultsChanged = onFaultsChanged;
     this.#faults = site.faults?.entries ?? [];
     this.element = make("div", {}, this.#menu, this.#list);
-    this.#lasts.value = DEFAULT_DURATION;
-    this.opener.addEventListener("click", () => this.#open(!this.isOpen));
-    this.#choices.forEach((button, i) => {
-      button.addEventListener("click", () => this.#strike(ACTIONS[i]!));
+    this.#durationSelect.value = DEFAULT_DURATION;
+    this.toggleButton.addEventListener("click", () => this.#open(!this.isOpen));
+    this.#actionButtons.forEach((button, i) => {
+      button.addEventListener("click", () => this.#inject(ACTIONS[i]!));
     });
     this.#open(isOpen);
-    this.#tellFaults();
+    this.#renderFaults();
   }
 
   get isOpen(): boolean {
@@ -101,8 +111,8 @@ export class FaultMenu {
     this.#node = node;
     this.#atUs = atUs;
     const isOver = atUs >= this.#site.durationUs;
-    this.#length.hidden = isOver;
-    this.#choices.forEach((button, i) => {
+    this.#durationLabel.hidden = isOver;
+    this.#actionButtons.forEach((button, i) => {
       const text = ACTIONS[i]!.text(this.#site, node);
       button.hidden = text === undefined || isOver;
       setText(button, text ?? "");
@@ -113,13 +123,17 @@ export class FaultMenu {
 
   #open(isOpen: boolean): void {
     this.#menu.hidden = !isOpen;
-    this.opener.setAttribute("aria-expanded", `${isOpen}`);
+    this.toggleButton.setAttribute("aria-expanded", `${isOpen}`);
   }
 
-  #strike({ entry }: FaultAction): void {
+  #inject({ entry }: FaultAction): void {
     const atMs = Math.floor(this.#atUs / US_PER_MS);
-    const { value: lasts } = this.#lasts;
-    const written = { ...entry(this.#site, this.#node!), at: `${atMs / MS_PER_S} s`, ...(lasts && { for: lasts }) };
+    const { value: duration } = this.#durationSelect;
+    const written = {
+      ...entry(this.#site, this.#node!),
+      at: `${atMs / MS_PER_S} s`,
+      ...(duration && { for: duration }),
+    };
     this.#change([...this.#faults, { entry: written, atUs: atMs * US_PER_MS }]);
   }
 
@@ -127,23 +141,23 @@ export class FaultMenu {
     const before = this.#faults;
     this.#faults = faults;
     this.#open(false);
-    this.#tellFaults();
+    this.#renderFaults();
     // The next animation restores the focus, and starts with the menu closed.
-    this.opener.focus({ preventScroll: true });
+    this.toggleButton.focus({ preventScroll: true });
     const entriesOf = (some: readonly TimedFaultEntry[]) => some.map(({ entry }) => entry);
-    this.#onStruck(entriesOf(faults), entriesOf(before));
+    this.#onFaultsChanged(entriesOf(faults), entriesOf(before));
   }
 
-  #tellFaults(): void {
+  #renderFaults(): void {
     const shown = this.#faults.slice(-MAX_LISTED_FAULTS);
-    const left = this.#faults.length - shown.length;
+    const hiddenCount = this.#faults.length - shown.length;
     const buttons = shown.map((fault) => {
-      const words = formatFaultEntry(fault);
-      const button = make("button", { type: "button", "aria-label": `Take back: ${words}`, title: "Take it back" });
-      button.append(words, make("span", { "aria-hidden": "true" }, " ✕"));
+      const text = formatFaultEntry(fault);
+      const button = make("button", { type: "button", "aria-label": `Take back: ${text}`, title: "Take it back" });
+      button.append(text, make("span", { "aria-hidden": "true" }, " ✕"));
       button.addEventListener("click", () => this.#change(this.#faults.filter((one) => one !== fault)));
       return button;
     });
-    this.#list.replaceChildren(...(left > 0 ? [`${count(left)} more, and`] : []), ...buttons);
+    this.#list.replaceChildren(...(hiddenCount > 0 ? [`${count(hiddenCount)} more, and`] : []), ...buttons);
   }
 }

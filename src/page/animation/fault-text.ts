@@ -16,29 +16,29 @@ export function formatFaultEntry({ entry, atUs }: TimedFaultEntry): string {
 }
 
 function formatTargets({ who = "all", pick }: FaultEntry): string {
-  const of = pick === undefined ? "" : `${pick} of `;
-  if (Array.isArray(who)) return of + formatNames(who);
-  if (typeof who === "string") return of + (who === "all" ? "all nodes" : who);
+  const prefix = pick === undefined ? "" : `${pick} of `;
+  if (Array.isArray(who)) return prefix + formatNames(who);
+  if (typeof who === "string") return prefix + (who === "all" ? "all nodes" : who);
   const { near } = who as { readonly near?: unknown };
-  return of + (typeof near === "string" ? `${near} and around it` : "a corner");
+  return prefix + (typeof near === "string" ? `${near} and around it` : "a corner");
 }
 
 const formatNames = (names: readonly string[]) =>
   names.length > MAX_LISTED_NAMES ? `${count(names.length)} nodes` : names.join(", ");
 
 /** Formats "node-7, node-8", or a count. */
-export const formatNodeNames = ({ nodes }: SiteLayout, some: readonly number[]) =>
-  formatNames(some.map((node) => nodes[node]!.name));
+export const formatNodeNames = ({ nodes }: SiteLayout, indices: readonly number[]) =>
+  formatNames(indices.map((node) => nodes[node]!.name));
 
 /** Returns the fault intervals that contain an instant. */
 export function activeFaultsAt({ faults }: SiteLayout, atUs: number): readonly FaultInterval[] {
-  return faults?.strikes.filter(({ fromUs, untilUs }) => fromUs <= atUs && atUs < untilUs) ?? [];
+  return faults?.intervals.filter(({ fromUs, untilUs }) => fromUs <= atUs && atUs < untilUs) ?? [];
 }
 
 /** Formats a node's active faults as a suffix: "; down since 12:34, until 22:34". */
 export function formatNodeFaults(site: SiteLayout, node: number, atUs: number): string {
-  const own = activeFaultsAt(site, atUs).filter((one) => one.node === node);
-  const clauses = own.map(({ what, fromUs, untilUs }) => {
+  const nodeFaults = activeFaultsAt(site, atUs).filter((one) => one.node === node);
+  const clauses = nodeFaults.map(({ what, fromUs, untilUs }) => {
     return `; ${what} since ${formatClock(fromUs)}, ${formatEnd(site, untilUs)}`;
   });
   return clauses.join("");
@@ -51,8 +51,11 @@ function formatEnd({ durationUs }: SiteLayout, untilUs: number): string {
 
 /** Formats all active faults: "The gateway is down until 12:34. node-7 is jammed for good."; "" for none. */
 export function formatActiveFaults(site: SiteLayout, atUs: number): string {
-  const alike = Map.groupBy(activeFaultsAt(site, atUs), ({ what, untilUs }) => `${what} ${formatEnd(site, untilUs)}.`);
-  return Array.from(alike, ([state, strikes]) => {
+  const byState = Map.groupBy(
+    activeFaultsAt(site, atUs),
+    ({ what, untilUs }) => `${what} ${formatEnd(site, untilUs)}.`,
+  );
+  return Array.from(byState, ([state, strikes]) => {
     const nodes = [...new Set(strikes.map(({ node }) => node))];
     const isGateway = nodes.length === 1 && site.nodes[nodes[0]!]!.role === "gateway";
     const who = isGateway

@@ -15,8 +15,8 @@ const DIRECTIONS = [
 
 export interface LayoutButtons {
   /** Buttons for the selected node. */
-  readonly ofNode: readonly HTMLElement[];
-  readonly ofAll: readonly HTMLElement[];
+  readonly nodeButtons: readonly HTMLElement[];
+  readonly siteButtons: readonly HTMLElement[];
 }
 
 export class LayoutEditor {
@@ -50,20 +50,22 @@ export class LayoutEditor {
    * Creates buttons as an alternative to dragging.
    * @param move also moves the node on the maps
    */
-  createButtons(chosen: () => number | undefined, move: (node: number, byMetres: Metres) => void): LayoutButtons {
-    if (!this.isEditable) return { ofNode: [], ofAll: [] };
+  createButtons(getSelected: () => number | undefined, move: (node: number, byMetres: Metres) => void): LayoutButtons {
+    if (!this.isEditable) return { nodeButtons: [], siteButtons: [] };
     const xs = this.#nodes.map(({ x }) => x);
     const stepM = Math.max(1, (Math.max(...xs) - Math.min(...xs)) * NUDGE_FRACTION);
     const arrows = DIRECTIONS.map(([arrow, name, x, y]) =>
       labelledButton(arrow, `Move the node ${name}`, () => {
-        const node = chosen();
+        const node = getSelected();
         if (node === undefined) return;
         move(node, [x * stepM, y * stepM]);
         this.commit();
       }),
     );
-    const adder = labelledButton("Add a gateway", "Add a gateway", () => this.#onPlaced?.(withGateway(this.#nodes)));
-    return { ofNode: arrows, ofAll: [adder] };
+    const addButton = labelledButton("Add a gateway", "Add a gateway", () =>
+      this.#onPlaced?.(withGateway(this.#nodes)),
+    );
+    return { nodeButtons: arrows, siteButtons: [addButton] };
   }
 }
 
@@ -84,18 +86,18 @@ const distanceToNearest = ({ x, y }: Point, others: readonly Point[]) =>
 /** At half the distance to the nearest neighbour, inside the field, in the emptiest direction. */
 function freePositionNear(node: SiteNode, nodes: readonly SiteNode[]): Point {
   const others = nodes.filter(({ x, y }) => x !== node.x || y !== node.y);
-  const away = others.length === 0 ? 1 : distanceToNearest(node, others) / 2;
-  const places = DIRECTIONS.map(([, , x, y]) => ({ x: node.x + x * away, y: node.y + y * away }));
+  const offset = others.length === 0 ? 1 : distanceToNearest(node, others) / 2;
+  const candidates = DIRECTIONS.map(([, , x, y]) => ({ x: node.x + x * offset, y: node.y + y * offset }));
   const isWithin = ({ x, y }: Point) =>
     nodes.some((one) => one.x <= x) &&
     nodes.some((one) => one.x >= x) &&
     nodes.some((one) => one.y <= y) &&
     nodes.some((one) => one.y >= y);
-  const free = places.filter(isWithin);
-  return (free.length > 0 ? free : places).reduce((best, place) =>
+  const inside = candidates.filter(isWithin);
+  return (inside.length > 0 ? inside : candidates).reduce((best, place) =>
     distanceToNearest(place, others) > distanceToNearest(best, others) ? place : best,
   );
 }
 
-const labelledButton = (text: string, name: string, act: () => void) =>
-  button(text, act, { "aria-label": name, title: name });
+const labelledButton = (text: string, name: string, onClick: () => void) =>
+  button(text, onClick, { "aria-label": name, title: name });

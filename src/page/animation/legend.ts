@@ -49,21 +49,24 @@ const DYNAMIC_ENTRIES: readonly (readonly [shape: Shape, text: string, isIn: (re
 
 export class Legend {
   readonly element = make("ul", { class: "film-legend", "aria-label": "What the marks mean" });
-  readonly #moving: readonly { readonly element: HTMLElement; readonly isIn: (recording: Recording) => boolean }[];
+  readonly #dynamicEntries: readonly {
+    readonly element: HTMLElement;
+    readonly isIn: (recording: Recording) => boolean;
+  }[];
 
   constructor(site: SiteLayout) {
-    this.#moving = DYNAMIC_ENTRIES.map(([shape, text, isIn]) => {
+    this.#dynamicEntries = DYNAMIC_ENTRIES.map(([shape, text, isIn]) => {
       const label = shape === "message" && site.writes ? "message on its way" : text;
       return { element: createEntry(shape, label), isIn };
     });
     const computing = site.writes ? [createEntry("heard", "computes")] : [];
-    this.element.append(...staticEntries(site), ...computing, ...this.#moving.map(({ element }) => element));
-    for (const { element } of this.#moving) element.hidden = true;
+    this.element.append(...staticEntries(site), ...computing, ...this.#dynamicEntries.map(({ element }) => element));
+    for (const { element } of this.#dynamicEntries) element.hidden = true;
   }
 
   /** Reveals the entries that now occur. */
   update(recordings: readonly Recording[]): void {
-    for (const { element, isIn } of this.#moving) if (element.hidden) element.hidden = !recordings.some(isIn);
+    for (const { element, isIn } of this.#dynamicEntries) if (element.hidden) element.hidden = !recordings.some(isIn);
   }
 }
 
@@ -71,26 +74,26 @@ export class Legend {
 function staticEntries({ nodes, faults }: SiteLayout): readonly HTMLElement[] {
   const others = nodes.filter(({ role }) => role !== "gateway");
   const modes = new Set(others.map(listeningMode));
-  const strikes = new Set(faults?.strikes.map(({ what }) => what));
+  const faultKinds = new Set(faults?.intervals.map(({ what }) => what));
   const always = modes.size === 1 ? "node" : "always listens";
   return [
     ...(others.length < nodes.length ? [createEntry("gateway", "gateway")] : []),
     ...(modes.has("always") ? [createEntry("always", always)] : []),
     ...(modes.has("now and then") ? [createEntry("now and then", "listens now and then")] : []),
     ...(modes.has("asleep") ? [createEntry("asleep", "sleeps")] : []),
-    ...(strikes.has("down") ? [createEntry("down", "down")] : []),
-    ...(strikes.has("jammed") ? [createEntry("jammed", "jammed")] : []),
+    ...(faultKinds.has("down") ? [createEntry("down", "down")] : []),
+    ...(faultKinds.has("jammed") ? [createEntry("jammed", "jammed")] : []),
   ];
 }
 
 function createEntry(shape: Shape, text: string): HTMLElement {
-  const picture = document.createElementNS(SVG, "svg");
+  const icon = document.createElementNS(SVG, "svg");
   for (const [tag, attributes] of SHAPES[shape]) {
     const part = document.createElementNS(SVG, tag);
     for (const [key, value] of Object.entries(attributes)) part.setAttribute(key, value);
-    picture.append(part);
+    icon.append(part);
   }
-  for (const key of ["width", "height"]) picture.setAttribute(key, "16");
-  picture.setAttribute("aria-hidden", "true");
-  return make("li", {}, picture, text);
+  for (const key of ["width", "height"]) icon.setAttribute(key, "16");
+  icon.setAttribute("aria-hidden", "true");
+  return make("li", {}, icon, text);
 }

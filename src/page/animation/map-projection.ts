@@ -45,9 +45,9 @@ function boundingBox(nodes: readonly SiteNode[]): Box {
 /** Returns the canvas height for a given width. */
 export function mapHeightPx(nodes: readonly SiteNode[], widthPx: number): number {
   const { width, height } = boundingBox(nodes);
-  const share = width > 0 ? height / width : 1;
+  const aspect = width > 0 ? height / width : 1;
   const roomPx = widthPx - 2 * MARGIN_PX;
-  return Math.round(2 * MARGIN_PX + roomPx * Math.min(MAX_ASPECT, Math.max(MIN_ASPECT, share)));
+  return Math.round(2 * MARGIN_PX + roomPx * Math.min(MAX_ASPECT, Math.max(MIN_ASPECT, aspect)));
 }
 
 /** Fits the nodes into a canvas with one scale for both axes, north up. */
@@ -77,11 +77,11 @@ export function projectNodes(nodes: readonly SiteNode[], widthPx: number, height
 /** Returns the node nearest to a point, if any is within reach. */
 export function nodeAt({ x, y }: MapProjection, atX: number, atY: number): number | undefined {
   let nearest: number | undefined;
-  let least = HIT_RADIUS_PX * HIT_RADIUS_PX;
+  let minDistance = HIT_RADIUS_PX * HIT_RADIUS_PX;
   for (let node = 0; node < x.length; node++) {
     const distance = (x[node]! - atX) ** 2 + (y[node]! - atY) ** 2;
-    if (distance >= least) continue;
-    least = distance;
+    if (distance >= minDistance) continue;
+    minDistance = distance;
     nearest = node;
   }
   return nearest;

@@ -12,9 +12,9 @@ export interface AnimationHandle {
    * Shows the scenario with other settings, keeping the viewer's choices. After {@link AnimationHandle.watch} the scene's seed stays in
    * effect, since a missed alarm recurs only with that seed.
    */
-  readonly show: (asked: RunSpec) => void;
+  readonly show: (spec: RunSpec) => void;
   /**
-   * Shows a scene and jumps to the first alarm that its first protocol missed. Give the what-if panel `scene.asked` too, so that both
+   * Shows a scene and jumps to the first alarm that its first protocol missed. Give the what-if panel the scene's spec too, so that both
    * agree.
    */
   readonly watch: (scene: Scene) => void;
@@ -23,21 +23,21 @@ export interface AnimationHandle {
 /**
  * Mounts an animation, initially of the first and last protocol.
  * @param onPlaced enables moving nodes and adding gateways; called with all nodes
- * @param onStruck enables fault injection; called with the new faults
+ * @param onFaultsChanged enables fault injection; called with the new faults
  */
 export function mountAnimation(
   container: HTMLElement,
   engine: Engine,
-  asked: RunSpec,
+  spec: RunSpec,
   onPlaced?: (nodes: readonly SiteNode[]) => void,
-  onStruck?: OnFaultsChanged,
+  onFaultsChanged?: OnFaultsChanged,
 ): AnimationHandle {
   addStyleSheet(ANIMATION_STYLE);
   container.classList.add("film");
   const status = make("p", { role: "status" }, "Preparing the animation …");
-  const unlike = make("p", { class: "film-note" });
+  const differenceNote = make("p", { class: "film-note" });
   const stage = make("div");
-  container.append(status, unlike, stage);
+  container.append(status, differenceNote, stage);
   let player: AnimationPlayer | undefined;
   let stop = () => {};
   /** Seed of the most recent scene. */
@@ -49,10 +49,10 @@ export function mountAnimation(
       if (answer.kind === "refused") setText(status, answer.problems.join(" "));
       if (answer.kind !== "site") return;
       setText(status, "");
-      setText(unlike, next.unlike ?? "");
+      setText(differenceNote, next.unlike ?? "");
       const focused = focusableControls(stage).indexOf(document.activeElement as HTMLElement);
       const first = next.protocols && { protocols: next.protocols };
-      const chosen = scene === undefined ? (player?.chosen ?? first) : { protocols: scene.protocols };
+      const state = scene === undefined ? (player?.state ?? first) : { protocols: scene.protocols };
       const goal = scene === undefined ? player?.goal : "missed";
       player?.end();
       // Keep the height until the new maps are sized, or the page would scroll.
@@ -62,9 +62,9 @@ export function mountAnimation(
         engine,
         asked: next,
         site: answer,
-        chosen,
+        chosen: state,
         onPlaced,
-        onStruck,
+        onStruck: onFaultsChanged,
         goal,
       });
       requestAnimationFrame(() =>
@@ -87,7 +87,7 @@ export function mountAnimation(
     seed = scene.asked.seed === undefined ? {} : { seed: scene.asked.seed };
     open(scene.asked, scene);
   };
-  show(asked);
+  show(spec);
   return Object.assign(end, { show, watch });
 }
 

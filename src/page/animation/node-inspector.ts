@@ -39,13 +39,13 @@ const PENDING = "being simulated …";
 
 const ROWS: readonly (readonly [name: string, of: (statuses: NodeStatus, node: SiteNode) => string])[] = [
   ["It measured", ({ measured }) => formatTimedValue(measured)],
-  ["Known of it", ({ estimate: believed }) => formatTimedValue(believed)],
+  ["Known of it", ({ estimate }) => formatTimedValue(estimate)],
   ["Frames sent or forwarded", formatMessages],
   ["Battery", formatBattery],
   ["Energy went into", ({ energyJ, isSimulated }) => (isSimulated ? formatEnergyBreakdown(energyJ) : PENDING)],
 ];
 
-function formatMessages({ keptFromUs, sent, lost }: NodeStatus): string {
+function formatMessages({ recordedFromUs: keptFromUs, sent, lost }: NodeStatus): string {
   if (keptFromUs === undefined) return "not known";
   const since = keptFromUs > 0 ? ` since ${formatClock(keptFromUs)}` : "";
   return `${count(sent)}${since}${lost > 0 ? `, ${count(lost)} of them lost` : ""}`;
@@ -62,77 +62,82 @@ function formatEnergyBreakdown(energyJ: readonly number[] | undefined): string {
   const total = energyJ?.reduce((sum, one) => sum + one, 0) ?? 0;
   if (energyJ === undefined || total === 0) return "not known";
   const parts = ENERGY_COLUMNS.map((state, i) => [STATE_LABELS[state], energyJ[i]! / total] as const);
-  const told = parts
+  const largest = parts
     .filter(([, share]) => share >= MIN_LISTED_SHARE)
     .sort(([, a], [, b]) => b - a)
     .slice(0, MAX_LISTED_STATES);
-  return `${told.map(([name, share]) => `${name} ${percent(share)}`).join(", ")} (of ${formatEnergy(total)})`;
+  return `${largest.map(([name, share]) => `${name} ${percent(share)}`).join(", ")} (of ${formatEnergy(total)})`;
 }
 
 /** Shows one node, selected on a map or from a list. */
 export class NodeInspector {
   readonly element: HTMLElement;
   readonly #site: SiteLayout;
-  readonly #nodes: HTMLSelectElement;
+  readonly #nodeSelect: HTMLSelectElement;
   readonly #content = make("div", { class: "film-card", hidden: "" });
   readonly #tools: HTMLElement;
-  readonly #changed: () => void;
+  readonly #onSelect: () => void;
   readonly faultMenu: FaultMenu | undefined;
-  #told = "";
+  #renderedKey = "";
 
   constructor(
     site: SiteLayout,
     onSelect: () => void,
-    { ofNode, ofAll }: LayoutButtons,
-    breaking: FaultMenu | undefined,
+    { nodeButtons: ofNode, siteButtons: ofAll }: LayoutButtons,
+    faultMenu: FaultMenu | undefined,
   ) {
     this.#site = site;
-    this.faultMenu = breaking;
-    this.#changed = onSelect;
+    this.faultMenu = faultMenu;
+    this.#onSelect = onSelect;
     const nodes = site.nodes.map(({ name }, i) => make("option", { value: `${i}` }, name));
-    this.#nodes = make("select", {}, make("option", { value: "" }, "none"), ...nodes);
-    this.#nodes.addEventListener("change", () => this.choose(this.node));
+    this.#nodeSelect = make("select", {}, make("option", { value: "" }, "none"), ...nodes);
+    this.#nodeSelect.addEventListener("change", () => this.select(this.node));
     this.#tools = make("span", { class: "film-arrows" }, ...ofNode);
-    const label = make("label", {}, "Look into a node ", this.#nodes);
-    const row = make("div", { class: "film-row" }, label, breaking?.opener ?? "", this.#tools, ...ofAll);
-    this.element = make("div", {}, row, breaking?.element ?? "", this.#content);
+    const label = make("label", {}, "Look into a node ", this.#nodeSelect);
+    const row = make("div", { class: "film-row" }, label, faultMenu?.toggleButton ?? "", this.#tools, ...ofAll);
+    this.element = make("div", {}, row, faultMenu?.element ?? "", this.#content);
   }
 
   get node(): number | undefined {
-    return this.#nodes.value === "" ? undefined : Number(this.#nodes.value);
+    return this.#nodeSelect.value === "" ? undefined : Number(this.#nodeSelect.value);
   }
 
-  choose(node: number | undefined): void {
-    this.#nodes.value = node === undefined ? "" : `${node}`;
-    this.#changed();
+  select(node: number | undefined): void {
+    this.#nodeSelect.value = node === undefined ? "" : `${node}`;
+    this.#onSelect();
   }
 
-  show(shown: readonly DisplayedProtocol[], atUs: number): void {
+  show(protocols: readonly DisplayedProtocol[], atUs: number): void {
     const { node } = this;
     this.faultMenu?.show(node, atUs);
     this.#content.hidden = node === undefined;
     this.#tools.hidden = node === undefined;
     if (node === undefined) return;
     const { name, role, listens = "always" } = this.#site.nodes[node]!;
-    const table = renderTable(this.#site, shown, node, atUs);
+    const table = renderTable(this.#site, protocols, node, atUs);
     const title = `${name}: ${ROLE_LABELS[role]}, ${LISTENING_LABELS[listens]}${formatNodeFaults(this.#site, node, atUs)}`;
-    const told = `${title}${table.textContent}`;
-    if (told === this.#told) return;
-    this.#told = told;
+    const key = `${title}${table.textContent}`;
+    if (key === this.#renderedKey) return;
+    this.#renderedKey = key;
     this.#content.replaceChildren(make("h4", {}, title), table);
   }
 }
 
 /** One column per protocol. */
-function renderTable(site: SiteLayout, shown: readonly DisplayedProtocol[], node: number, atUs: number): HTMLElement {
-  const statuses = shown.map(({ recording }) => nodeStatusAt(recording, site, node, atUs));
-  const heads = shown.map(({ label }) => make("th", { scope: "col" }, label));
-  const rows = ROWS.map(([title, of]) =>
+function renderTable(
+  site: SiteLayout,
+  protocols: readonly DisplayedProtocol[],
+  node: number,
+  atUs: number,
+): HTMLElement {
+  const statuses = protocols.map(({ recording }) => nodeStatusAt(recording, site, node, atUs));
+  const heads = protocols.map(({ label }) => make("th", { scope: "col" }, label));
+  const rows = ROWS.map(([title, format]) =>
     make(
       "tr",
       {},
       make("th", { scope: "row" }, title),
-      ...statuses.map((one) => make("td", {}, of(one, site.nodes[node]!))),
+      ...statuses.map((one) => make("td", {}, format(one, site.nodes[node]!))),
     ),
   );
   return make("table", {}, make("thead", {}, make("tr", {}, make("td"), ...heads)), make("tbody", {}, ...rows));

@@ -17,7 +17,7 @@ import { MarkCollector } from "./visible-marks.ts";
 export interface DragTarget {
   /** The node at a point, in px. */
   readonly at: (x: number, y: number) => number | undefined;
-  readonly isChosen: (node: number) => boolean;
+  readonly isSelected: (node: number) => boolean;
   /** Moves a node by an offset in px. */
   readonly move: (node: number, byX: number, byY: number) => void;
   readonly drop: (node: number) => void;
@@ -36,7 +36,7 @@ interface DragState {
 function enableNodeDrag(canvas: HTMLCanvasElement, target: DragTarget): void {
   let drag: DragState | undefined;
   let hasDropped = false;
-  const canDrag = (event: PointerEvent, node: number) => event.pointerType === "mouse" || target.isChosen(node);
+  const canDrag = (event: PointerEvent, node: number) => event.pointerType === "mouse" || target.isSelected(node);
 
   canvas.addEventListener("pointerdown", (event) => {
     const node = target.at(event.offsetX, event.offsetY);
@@ -74,7 +74,7 @@ function enableNodeDrag(canvas: HTMLCanvasElement, target: DragTarget): void {
       const { left, top } = canvas.getBoundingClientRect();
       const { clientX, clientY } = event.touches[0]!;
       const node = target.at(clientX - left, clientY - top);
-      if (node !== undefined && target.isChosen(node)) event.preventDefault();
+      if (node !== undefined && target.isSelected(node)) event.preventDefault();
     },
     { passive: false },
   );
@@ -102,30 +102,30 @@ const MAX_PIXEL_RATIO = 2;
 
 export class NodeMap {
   readonly element = make("div", { class: "film-map" });
-  readonly #still = make("canvas", { "aria-hidden": "true" });
-  readonly #moving = make("canvas", { role: "img" });
+  readonly #staticCanvas = make("canvas", { "aria-hidden": "true" });
+  readonly #dynamicCanvas = make("canvas", { role: "img" });
   readonly #site: SiteLayout;
   #recording: Recording;
-  #viewer: MarkCollector;
-  #fitted: { readonly places: MapProjection; readonly colours: AnimationColours } | undefined;
+  #collector: MarkCollector;
+  #layout: { readonly projection: MapProjection; readonly colours: AnimationColours } | undefined;
   /** The snapshot on the static canvas and its appearance key; `null` forces a redraw. */
-  #shown: Snapshot | undefined | null = null;
-  #looks = Number.NaN;
-  #chosen: number | undefined;
+  #drawnSnapshot: Snapshot | undefined | null = null;
+  #appearanceKey = Number.NaN;
+  #selected: number | undefined;
 
   constructor(site: SiteLayout, recording: Recording, { node: choose, move, drop }: MapCallbacks) {
     this.#site = site;
     this.#recording = recording;
-    this.#viewer = new MarkCollector(recording, site.nodes.length);
-    this.element.append(this.#still, this.#moving);
-    const at = (x: number, y: number) => this.#fitted && nodeAt(this.#fitted.places, x, y);
-    this.#moving.addEventListener("click", ({ offsetX, offsetY }) => choose(at(offsetX, offsetY)));
+    this.#collector = new MarkCollector(recording, site.nodes.length);
+    this.element.append(this.#staticCanvas, this.#dynamicCanvas);
+    const at = (x: number, y: number) => this.#layout && nodeAt(this.#layout.projection, x, y);
+    this.#dynamicCanvas.addEventListener("click", ({ offsetX, offsetY }) => choose(at(offsetX, offsetY)));
     if (move === undefined) return;
-    enableNodeDrag(this.#moving, {
+    enableNodeDrag(this.#dynamicCanvas, {
       at,
-      isChosen: (node) => node === this.#chosen,
+      isSelected: (node) => node === this.#selected,
       move: (node, byX, byY) => {
-        const { pxPerMetre } = this.#fitted!.places;
+        const { pxPerMetre } = this.#layout!.projection;
         if (pxPerMetre > 0) move(node, [byX / pxPerMetre, -byY / pxPerMetre]);
       },
       drop: (node) => {
@@ -136,20 +136,20 @@ export class NodeMap {
   }
 
   /** Moves one node without refitting the map. */
-  moved(node: number, [byX, byY]: readonly [x: number, y: number]): void {
-    if (this.#fitted === undefined) return;
-    const { x, y, pxPerMetre } = this.#fitted.places;
+  moveNode(node: number, [byX, byY]: readonly [x: number, y: number]): void {
+    if (this.#layout === undefined) return;
+    const { x, y, pxPerMetre } = this.#layout.projection;
     x[node]! += byX * pxPerMetre;
     y[node]! -= byY * pxPerMetre;
-    this.#shown = null;
+    this.#drawnSnapshot = null;
   }
 
   /** Switches to another recording; `name` is the accessible label. */
   show(recording: Recording, name: string): void {
     this.#recording = recording;
-    this.#viewer = new MarkCollector(recording, this.#site.nodes.length);
-    this.#shown = null;
-    this.#moving.setAttribute("aria-label", name);
+    this.#collector = new MarkCollector(recording, this.#site.nodes.length);
+    this.#drawnSnapshot = null;
+    this.#dynamicCanvas.setAttribute("aria-label", name);
   }
 
   /** Refits the map to its element and rereads the theme colours. */
@@ -159,35 +159,35 @@ export class NodeMap {
     const height = mapHeightPx(this.#site.nodes, width);
     const scale = Math.min(MAX_PIXEL_RATIO, devicePixelRatio);
     this.element.style.height = `${height}px`;
-    for (const canvas of [this.#still, this.#moving]) {
+    for (const canvas of [this.#staticCanvas, this.#dynamicCanvas]) {
       canvas.width = Math.round(width * scale);
       canvas.height = Math.round(height * scale);
       canvas.getContext("2d")!.setTransform(scale, 0, 0, scale, 0, 0);
     }
-    this.#fitted = { places: projectNodes(this.#site.nodes, width, height), colours: readColours(this.element) };
-    this.#shown = null;
+    this.#layout = { projection: projectNodes(this.#site.nodes, width, height), colours: readColours(this.element) };
+    this.#drawnSnapshot = null;
   }
 
   draw({ atUs, glowUs, chosen, isCalm }: MapViewState): void {
-    this.#chosen = chosen;
-    if (this.#fitted === undefined) return;
+    this.#selected = chosen;
+    if (this.#layout === undefined) return;
     const site = this.#site;
-    const { places, colours } = this.#fitted;
+    const { projection: places, colours } = this.#layout;
     const snapshot = this.#recording.snapshots.at(atUs);
-    if (snapshot !== this.#shown) {
-      const looks = appearanceHash(site, snapshot);
-      if (looks !== this.#looks || this.#shown === null)
-        drawStaticLayer(clearCanvas(this.#still), site, places, colours, snapshot);
-      this.#looks = looks;
-      this.#shown = snapshot;
+    if (snapshot !== this.#drawnSnapshot) {
+      const appearanceKey = appearanceHash(site, snapshot);
+      if (appearanceKey !== this.#appearanceKey || this.#drawnSnapshot === null)
+        drawStaticLayer(clearCanvas(this.#staticCanvas), site, places, colours, snapshot);
+      this.#appearanceKey = appearanceKey;
+      this.#drawnSnapshot = snapshot;
     }
-    const context = clearCanvas(this.#moving);
+    const context = clearCanvas(this.#dynamicCanvas);
     const cutOff = [...findCutOffNodes(site, this.#recording, atUs).keys()];
     if (cutOff.length > 0) this.#recording.has.cutOff = true;
-    const computing = (node: number) => this.#recording.snapshots.busyShare(node, atUs);
+    const cpuLoad = (node: number) => this.#recording.snapshots.busyShare(node, atUs);
     drawDynamicLayer(
-      { context, site, places, colours, isCalm, cutOff, computing },
-      this.#viewer.at(atUs, glowUs),
+      { context, site, projection: places, colours, isCalm, cutOff, cpuLoad },
+      this.#collector.at(atUs, glowUs),
       atUs,
       chosen,
     );

@@ -13,7 +13,7 @@ export interface NodeStatus {
   /** Its latest reading that reached the sink. */
   readonly estimate: TimedValue | undefined;
   /** Start of the recorded window; `undefined` if the instant is outside it. */
-  readonly keptFromUs: number | undefined;
+  readonly recordedFromUs: number | undefined;
   /** Messages sent in the window, and how many were lost. */
   readonly sent: number;
   readonly lost: number;
@@ -33,7 +33,7 @@ export function nodeStatusAt(recording: Recording, site: SiteLayout, node: numbe
   return {
     measured: findLastEvent(recording, atUs, eventCode("sampled"), isSampleOf(site, node)),
     estimate: sinkEstimateAt(recording, site, node, atUs),
-    keptFromUs: recording.covers(atUs) ? recording.window.fromUs : undefined,
+    recordedFromUs: recording.covers(atUs) ? recording.window.fromUs : undefined,
     sent,
     lost,
     isSimulated: recording.untilUs > 0,
@@ -69,9 +69,9 @@ export function sinkEstimateAt(
 
 /** The trace has samples even while a node is down, so exclude those. */
 function isSampleOf({ faults }: SiteLayout, node: number) {
-  const downs = faults?.strikes.filter((one) => one.node === node && one.what === "down") ?? [];
+  const outages = faults?.intervals.filter((one) => one.node === node && one.what === "down") ?? [];
   return (row: number, { node: who, atUs }: EventColumns) =>
-    who[row] === node && !downs.some(({ fromUs, untilUs }) => fromUs <= atUs[row]! && atUs[row]! < untilUs);
+    who[row] === node && !outages.some(({ fromUs, untilUs }) => fromUs <= atUs[row]! && atUs[row]! < untilUs);
 }
 
 type EventColumns = Recording["events"]["columns"];

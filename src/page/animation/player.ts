@@ -33,10 +33,10 @@ interface PlayerState {
 }
 
 /** The chosen protocols that still exist; by default the first and last, or the first two for language models. */
-function initialProtocols({ protocols, writes }: SiteLayout, chosen: PlayerState | undefined): readonly string[] {
+function initialProtocols({ protocols, writes }: SiteLayout, state: PlayerState | undefined): readonly string[] {
   const names = protocols.map(({ name }) => name);
-  const still = chosen?.protocols.filter((name) => names.includes(name)) ?? [];
-  return still.length > 0 ? still : [...new Set([names[0]!, names.at(writes ? 1 : -1) ?? names[0]!])];
+  const remaining = state?.protocols.filter((name) => names.includes(name)) ?? [];
+  return remaining.length > 0 ? remaining : [...new Set([names[0]!, names.at(writes ? 1 : -1) ?? names[0]!])];
 }
 
 // Playback controls: play, step, speed and time slider.
@@ -57,9 +57,9 @@ class PlaybackControls {
   readonly #speed: HTMLSelectElement;
   readonly #time = make("input", { type: "range", min: "0", max: `${SLIDER_STEPS}`, value: "0", "aria-label": "Time" });
   readonly #clock = make("span", { class: "film-clock" });
-  readonly #strip = make("canvas", { class: "film-strip", "aria-hidden": "true", height: "10" });
+  readonly #timeline = make("canvas", { class: "film-strip", "aria-hidden": "true", height: "10" });
   /** Key of the timeline last drawn, to skip redrawing. */
-  #marked = "";
+  #timelineKey = "";
 
   constructor(durationUs: number, callbacks: PlaybackCallbacks) {
     this.#durationUs = durationUs;
@@ -70,7 +70,7 @@ class PlaybackControls {
       ...PLAYBACK_SPEEDS.map(({ label }, i) => make("option", { value: `${i}` }, label)),
     );
     const row = make("div", { class: "film-row" }, this.#play, step, this.#speed, this.#clock);
-    this.element = make("div", { class: "film-controls" }, this.#strip, this.#time, row);
+    this.element = make("div", { class: "film-controls" }, this.#timeline, this.#time, row);
     this.#play.addEventListener("click", callbacks.play);
     this.#speed.addEventListener("change", () => callbacks.speed(Number(this.#speed.value)));
     this.#time.addEventListener("input", () => callbacks.seek((this.#time.valueAsNumber / SLIDER_STEPS) * durationUs));
@@ -86,11 +86,11 @@ class PlaybackControls {
 
   /** Draws the simulated span and the alarms above the slider, highlighting missed ones. */
   drawTimeline(recordings: readonly Recording[]): void {
-    const strip = this.#strip;
+    const strip = this.#timeline;
     const colours = readColours(strip);
-    const marked = [strip.clientWidth, colours.faint, ...recordings.map((one) => one.untilUs)].join();
-    if (marked === this.#marked) return;
-    this.#marked = marked;
+    const key = [strip.clientWidth, colours.faint, ...recordings.map((one) => one.untilUs)].join();
+    if (key === this.#timelineKey) return;
+    this.#timelineKey = key;
     strip.width = strip.clientWidth;
     const context = strip.getContext("2d")!;
     const x = (atUs: number) => (atUs / this.#durationUs) * strip.width;
@@ -131,47 +131,50 @@ export interface PlayerOptions {
 
 export class AnimationPlayer {
   readonly #engine: Engine;
-  readonly #asked: RunSpec;
+  readonly #spec: RunSpec;
   readonly #site: SiteLayout;
-  readonly #arrangement: LayoutEditor;
+  readonly #editor: LayoutEditor;
   readonly #panels: readonly ProtocolPanel[];
-  readonly #filmings = new Map<ProtocolPanel, RecordingSession>();
+  readonly #sessions = new Map<ProtocolPanel, RecordingSession>();
   readonly #playhead: Playhead;
   readonly #controls: PlaybackControls;
-  readonly #headline = new CaptionLine();
+  readonly #caption = new CaptionLine();
   readonly #legend: Legend;
   readonly #progress: ProgressLine;
-  readonly #card: NodeInspector;
-  readonly #calm = matchMedia("(prefers-reduced-motion: reduce)");
-  readonly #ended = new AbortController();
-  readonly #attention: AlarmFocus;
+  readonly #inspector: NodeInspector;
+  readonly #reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
+  readonly #abort = new AbortController();
+  readonly #focus: AlarmFocus;
   /** Playhead position before the settings changed. */
-  readonly #beforeUs: number | undefined;
+  readonly #previousUs: number | undefined;
   #speed: number | undefined;
   /** Set while waiting for a rerun with new faults: whether that should play. */
-  #held: boolean | undefined;
+  #wasPlaying: boolean | undefined;
   #isStale = true;
   #lastMs = 0;
-  #numbersMs = 0;
+  #lastTextMs = 0;
 
-  constructor(container: HTMLElement, { engine, asked, site: given, chosen, onPlaced, onStruck, goal }: PlayerOptions) {
+  constructor(
+    container: HTMLElement,
+    { engine, asked, site: initialSite, chosen, onPlaced, onStruck, goal }: PlayerOptions,
+  ) {
     this.#engine = engine;
-    this.#asked = asked;
-    this.#arrangement = new LayoutEditor(given, onPlaced);
-    const { site } = this.#arrangement;
+    this.#spec = asked;
+    this.#editor = new LayoutEditor(initialSite, onPlaced);
+    const { site } = this.#editor;
     this.#site = site;
     setTimeBase(site.log);
     this.#playhead = new Playhead(site.durationUs, defaultPlaybackSpeed(site));
-    this.#panels = initialProtocols(site, chosen).map((name) => this.#panelFor(name));
-    this.#attention = new AlarmFocus(site, this.#playhead, this.#panels, goal, onPlaced !== undefined);
-    const tools = this.#arrangement.createButtons(() => this.#card.node, this.#move);
-    const strike: OnFaultsChanged = (...faults) => {
+    this.#panels = initialProtocols(site, chosen).map((name) => this.#createPanel(name));
+    this.#focus = new AlarmFocus(site, this.#playhead, this.#panels, goal, onPlaced !== undefined);
+    const tools = this.#editor.createButtons(() => this.#inspector.node, this.#move);
+    const handleFaults: OnFaultsChanged = (...faults) => {
       this.#hold();
       onStruck?.(...faults);
     };
-    const breaking = onStruck && new FaultMenu(site, strike, chosen?.isBreaking);
-    this.#card = new NodeInspector(site, () => this.#change(), tools, breaking);
-    this.#progress = new ProgressLine(site.durationUs, () => this.#filmAll(this.#playhead.atUs));
+    const faultMenu = onStruck && new FaultMenu(site, handleFaults, chosen?.isBreaking);
+    this.#inspector = new NodeInspector(site, () => this.#invalidate(), tools, faultMenu);
+    this.#progress = new ProgressLine(site.durationUs, () => this.#recordAll(this.#playhead.atUs));
     this.#controls = new PlaybackControls(site.durationUs, {
       play: () => this.#play(!this.#playhead.isPlaying),
       step: () => this.#step(),
@@ -180,124 +183,124 @@ export class AnimationPlayer {
     });
     this.#legend = new Legend(site);
     const panels = make("div", { class: "film-panels" }, ...this.#panels.map(({ element }) => element));
-    const below = [this.#legend, this.#controls, this.#progress, this.#card].map(({ element }) => element);
-    container.append(this.#headline.element, panels, ...below);
-    this.#filmAll(typeof goal === "object" ? goal.keepFromUs : 0);
+    const below = [this.#legend, this.#controls, this.#progress, this.#inspector].map(({ element }) => element);
+    container.append(this.#caption.element, panels, ...below);
+    this.#recordAll(typeof goal === "object" ? goal.keepFromUs : 0);
     const fit = () => {
       for (const panel of this.#panels) panel.map.fit();
-      this.#change();
+      this.#invalidate();
     };
-    onResizeOrThemeChange(container, fit, this.#ended.signal);
-    this.#beforeUs = chosen?.atUs;
-    this.#card.choose(chosen?.node);
+    onResizeOrThemeChange(container, fit, this.#abort.signal);
+    this.#previousUs = chosen?.atUs;
+    this.#inspector.select(chosen?.node);
     if (chosen?.speed !== undefined) this.#setSpeed(chosen.speed);
     if (goal === undefined) this.#begin(chosen?.isPlaying);
     requestAnimationFrame(this.#tick);
   }
 
-  get chosen(): PlayerState {
+  get state(): PlayerState {
     const protocols = this.#panels.map(({ protocol }) => protocol);
     const { atUs, isPlaying: plays } = this.#playhead;
-    const { node, faultMenu: breaking } = this.#card;
-    const isPlaying = this.#held ?? plays;
-    return { protocols, speed: this.#speed, isPlaying, node, isBreaking: breaking?.isOpen, atUs };
+    const { node, faultMenu } = this.#inspector;
+    const isPlaying = this.#wasPlaying ?? plays;
+    return { protocols, speed: this.#speed, isPlaying, node, isBreaking: faultMenu?.isOpen, atUs };
   }
 
   /** The alarm to show after a change of settings. */
   get goal(): AlarmGoal | undefined {
-    return this.#attention.goal;
+    return this.#focus.goal;
   }
 
   end(): void {
-    this.#ended.abort();
-    for (const { stop } of this.#filmings.values()) stop();
+    this.#abort.abort();
+    for (const { stop } of this.#sessions.values()) stop();
   }
 
-  #panelFor(protocol: string): ProtocolPanel {
-    const panel: ProtocolPanel = new ProtocolPanel(this.#site, protocol, this.#blank(0), {
-      node: (node) => this.#card.choose(node),
-      ...(this.#arrangement.isEditable && { move: this.#move }),
-      drop: () => this.#arrangement.commit(),
+  #createPanel(protocol: string): ProtocolPanel {
+    const panel: ProtocolPanel = new ProtocolPanel(this.#site, protocol, this.#newRecording(0), {
+      node: (node) => this.#inspector.select(node),
+      ...(this.#editor.isEditable && { move: this.#move }),
+      drop: () => this.#editor.commit(),
       alarm: (alarm) => {
-        this.#attention.focusOn(alarm);
-        this.#approach(alarm);
+        this.#focus.focusOn(alarm);
+        this.#playAlarm(alarm);
       },
-      protocol: () => this.#film(panel, this.#filmings.get(panel)!.recording.window.fromUs),
+      protocol: () => this.#record(panel, this.#sessions.get(panel)!.recording.window.fromUs),
     });
     return panel;
   }
 
   readonly #move = (node: number, byMetres: readonly [x: number, y: number]): void => {
-    this.#arrangement.move(node, byMetres);
-    for (const panel of this.#panels) panel.map.moved(node, byMetres);
+    this.#editor.move(node, byMetres);
+    for (const panel of this.#panels) panel.map.moveNode(node, byMetres);
     this.#isStale = true;
   };
 
-  #blank(keepFromUs: number): Recording {
+  #newRecording(keepFromUs: number): Recording {
     return new Recording(this.#site.nodes.length, this.#site.durationUs, keepFromUs);
   }
 
   /** Simulates all protocols from the start, recording messages from `keepFromUs` on. */
-  #filmAll(keepFromUs: number): void {
-    for (const panel of this.#panels) this.#film(panel, keepFromUs);
+  #recordAll(keepFromUs: number): void {
+    for (const panel of this.#panels) this.#record(panel, keepFromUs);
   }
 
-  #film(panel: ProtocolPanel, keepFromUs: number): void {
-    this.#filmings.get(panel)?.stop();
-    panel.recording = this.#blank(keepFromUs);
-    this.#filmings.set(panel, startRecording(this.#engine, this.#asked, panel.protocol, panel.recording));
-    this.#change();
+  #record(panel: ProtocolPanel, keepFromUs: number): void {
+    this.#sessions.get(panel)?.stop();
+    panel.recording = this.#newRecording(keepFromUs);
+    this.#sessions.set(panel, startRecording(this.#engine, this.#spec, panel.protocol, panel.recording));
+    this.#invalidate();
   }
 
   /** Forces an immediate update of the maps and text. */
-  #change(): void {
+  #invalidate(): void {
     this.#isStale = true;
-    this.#numbersMs = 0;
-    this.#headline.skipThrottle();
+    this.#lastTextMs = 0;
+    this.#caption.skipThrottle();
   }
 
   /** Starts at the previous position, or else just before the first alarm. */
-  #begin(isPlaying = !this.#calm.matches): void {
-    if (this.#beforeUs === undefined) this.#playhead.seekBefore(this.#site.firstAlarmUs ?? 0);
-    else this.#playhead.atUs = Math.min(this.#beforeUs, this.#site.durationUs);
+  #begin(isPlaying = !this.#reducedMotion.matches): void {
+    if (this.#previousUs === undefined) this.#playhead.seekBefore(this.#site.firstAlarmUs ?? 0);
+    else this.#playhead.atUs = Math.min(this.#previousUs, this.#site.durationUs);
     this.#playhead.isPlaying = isPlaying;
-    this.#change();
+    this.#invalidate();
   }
 
   /** Pauses and frees the workers for the next animation. */
   #hold(): void {
-    this.#held ??= this.#playhead.isPlaying;
-    for (const { stop } of this.#filmings.values()) stop();
+    this.#wasPlaying ??= this.#playhead.isPlaying;
+    for (const { stop } of this.#sessions.values()) stop();
     this.#playhead.isPlaying = false;
-    this.#attention.clear();
-    this.#change();
+    this.#focus.clear();
+    this.#invalidate();
   }
 
   #play(isPlaying: boolean): void {
     // Playing while held resumes without the change, which may have been rejected.
-    if (this.#held !== undefined) this.#filmAll(this.#panels[0]!.recording.window.fromUs);
-    this.#held = undefined;
+    if (this.#wasPlaying !== undefined) this.#recordAll(this.#panels[0]!.recording.window.fromUs);
+    this.#wasPlaying = undefined;
     if (isPlaying && this.#playhead.atUs >= this.#site.durationUs) this.#playhead.atUs = 0;
     this.#playhead.isPlaying = isPlaying;
-    this.#attention.stopWaiting();
-    this.#change();
+    this.#focus.stopWaiting();
+    this.#invalidate();
   }
 
   /** Called after the viewer moves the playhead. */
-  #wander(): void {
-    this.#attention.handleSeek();
-    this.#change();
+  #afterSeek(): void {
+    this.#focus.handleSeek();
+    this.#invalidate();
   }
 
   #setSpeed(speed: number): void {
     this.#speed = speed;
     this.#playhead.speed = speed;
-    this.#change();
+    this.#invalidate();
   }
 
   #seek(atUs: number): void {
     this.#playhead.atUs = atUs;
-    this.#wander();
+    this.#afterSeek();
   }
 
   /** Steps to the next message or alarm in slow motion, to show single hops. */
@@ -307,26 +310,26 @@ export class AnimationPlayer {
     this.#playhead.speed = SLOW_MOTION;
     this.#playhead.isPlaying = false;
     if (nextUs < Infinity) this.#playhead.atUs = nextUs + this.#playhead.glowUs / 3;
-    this.#wander();
+    this.#afterSeek();
   }
 
   /** Plays an alarm in real time. */
-  #approach({ node, beginUs }: RecordedAlarm): void {
-    this.#card.choose(node);
+  #playAlarm({ node, beginUs }: RecordedAlarm): void {
+    this.#inspector.select(node);
     if (!this.#panels.every(({ recording }) => recording.covers(beginUs))) {
       const { fromUs, untilUs } = this.#panels[0]!.recording.window;
-      this.#filmAll(Math.max(0, beginUs - (untilUs - fromUs) * PRE_ALARM_FRACTION));
+      this.#recordAll(Math.max(0, beginUs - (untilUs - fromUs) * PRE_ALARM_FRACTION));
     }
-    const { measuredUs } = this.#attention;
+    const { measuredUs } = this.#focus;
     this.#playhead.startCloseUp(measuredUs, this.#speed);
     // With reduced motion, jump straight to the alarm.
-    if (this.#calm.matches) this.#playhead.atUs = measuredUs;
-    this.#playhead.isPlaying = !this.#calm.matches;
-    this.#change();
+    if (this.#reducedMotion.matches) this.#playhead.atUs = measuredUs;
+    this.#playhead.isPlaying = !this.#reducedMotion.matches;
+    this.#invalidate();
   }
 
   readonly #tick = (nowMs: number): void => {
-    if (this.#ended.signal.aborted) return;
+    if (this.#abort.signal.aborted) return;
     requestAnimationFrame(this.#tick);
     const simulatedUs = this.#simulatedUs;
     if (simulatedUs < this.#site.durationUs && nowMs - this.#lastMs < BUSY_FRAME_MS) return;
@@ -334,7 +337,7 @@ export class AnimationPlayer {
     this.#lastMs = nowMs;
     const hasMoved = this.#playhead.advance(elapsedMs, simulatedUs);
     if (hasMoved || this.#isStale) this.#draw();
-    if (nowMs - this.#numbersMs >= TEXT_UPDATE_MS) this.#tell(nowMs);
+    if (nowMs - this.#lastTextMs >= TEXT_UPDATE_MS) this.#updateText(nowMs);
   };
 
   /** The time up to which all panels are simulated. */
@@ -345,42 +348,44 @@ export class AnimationPlayer {
   #draw(): void {
     this.#isStale = false;
     const { atUs, glowUs } = this.#playhead;
-    const look = { atUs, glowUs, chosen: this.#card.node, isCalm: this.#calm.matches };
-    for (const panel of this.#panels) panel.map.draw(look);
+    const viewState = { atUs, glowUs, chosen: this.#inspector.node, isCalm: this.#reducedMotion.matches };
+    for (const panel of this.#panels) panel.map.draw(viewState);
   }
 
-  #sentence(): string {
-    return this.#held === undefined ? this.#attention.caption() : "The network is simulated again, with this change …";
+  #captionText(): string {
+    return this.#wasPlaying === undefined
+      ? this.#focus.caption()
+      : "The network is simulated again, with this change …";
   }
 
   /** Updates counters and captions. */
-  #tell(nowMs: number): void {
-    this.#numbersMs = nowMs;
-    const wasSeekingMiss = this.#attention.goal === "missed";
-    const hasArrived = this.#attention.resolveGoal();
+  #updateText(nowMs: number): void {
+    this.#lastTextMs = nowMs;
+    const wasSeekingMiss = this.#focus.goal === "missed";
+    const hasArrived = this.#focus.resolveGoal();
     if (hasArrived) {
-      const { alarm } = this.#attention;
+      const { alarm } = this.#focus;
       if (alarm === undefined) this.#begin();
-      else this.#approach(alarm);
+      else this.#playAlarm(alarm);
     }
     const { atUs } = this.#playhead;
-    const { alarm, before } = this.#attention;
+    const { alarm, before } = this.#focus;
     const recordings = this.#panels.map(({ recording }) => recording);
     const counts = recordings.map((recording) => countsAt(recording, atUs));
-    const largest = maxCounters(counts);
+    const maxima = maxCounters(counts);
     this.#panels.forEach((panel, i) => {
-      panel.update(atUs, counts[i]!, largest);
+      panel.update(atUs, counts[i]!, maxima);
       panel.explain(alarm, before.get(panel.protocol));
     });
     this.#legend.update(recordings);
     this.#controls.show(this.#playhead);
     this.#controls.drawTimeline(recordings);
-    const filmings = [...this.#filmings.values()];
-    const wait = this.#attention.waitText(filmings);
-    this.#progress.update(filmings, atUs, wait !== undefined);
-    this.#card.show(this.#panels, atUs);
-    this.#headline.update(nowMs, () => this.#sentence(), wait ?? this.#attention.hint());
+    const sessions = [...this.#sessions.values()];
+    const wait = this.#focus.waitText(sessions);
+    this.#progress.update(sessions, atUs, wait !== undefined);
+    this.#inspector.show(this.#panels, atUs);
+    this.#caption.update(nowMs, () => this.#captionText(), wait ?? this.#focus.hint());
     // The explanation may have pushed the animation out of view.
-    if (wasSeekingMiss && hasArrived) this.#headline.element.scrollIntoView({ block: "nearest" });
+    if (wasSeekingMiss && hasArrived) this.#caption.element.scrollIntoView({ block: "nearest" });
   }
 }

@@ -50,20 +50,20 @@ export class Playhead {
   atUs = 0;
   isPlaying = false;
   readonly #durationUs: number;
-  readonly #usual: number;
+  readonly #defaultSpeed: number;
   #speed: number;
   /** End of the real-time close-up. */
-  #closeUntilUs = Infinity;
+  #closeUpEndUs = Infinity;
   #speedAfter: number;
   /** Whether it is buffering. */
-  #isWaiting = true;
+  #isBuffering = true;
 
-  /** @param usual index of the default speed */
-  constructor(durationUs: number, usual: number) {
+  /** @param defaultSpeed index into {@link PLAYBACK_SPEEDS} */
+  constructor(durationUs: number, defaultSpeed: number) {
     this.#durationUs = durationUs;
-    this.#usual = usual;
-    this.#speed = usual;
-    this.#speedAfter = usual;
+    this.#defaultSpeed = defaultSpeed;
+    this.#speed = defaultSpeed;
+    this.#speedAfter = defaultSpeed;
   }
 
   get speed(): number {
@@ -72,7 +72,7 @@ export class Playhead {
 
   set speed(speed: number) {
     this.#speed = speed;
-    this.#closeUntilUs = Infinity;
+    this.#closeUpEndUs = Infinity;
   }
 
   get factor(): number {
@@ -93,10 +93,10 @@ export class Playhead {
    * Seeks to shortly before an instant and plays it in real time.
    * @param after the speed afterwards
    */
-  startCloseUp(atUs: number, after = this.#usual): void {
+  startCloseUp(atUs: number, after = this.#defaultSpeed): void {
     this.speed = REAL_TIME;
     this.#speedAfter = after;
-    this.#closeUntilUs = atUs + CLOSE_UP_US;
+    this.#closeUpEndUs = atUs + CLOSE_UP_US;
     this.seekBefore(atUs);
   }
 
@@ -107,13 +107,13 @@ export class Playhead {
   advance(elapsedMs: number, simulatedUs: number): boolean {
     if (!this.isPlaying) return false;
     const beforeUs = this.atUs;
-    const enoughUs = beforeUs + (this.#isWaiting ? BUFFER_MS * US_PER_MS * this.factor : 0);
-    this.#isWaiting = simulatedUs < Math.min(this.#durationUs, enoughUs);
-    if (this.#isWaiting) return false;
+    const requiredUs = beforeUs + (this.#isBuffering ? BUFFER_MS * US_PER_MS * this.factor : 0);
+    this.#isBuffering = simulatedUs < Math.min(this.#durationUs, requiredUs);
+    if (this.#isBuffering) return false;
     const atUs = Math.min(simulatedUs, beforeUs + elapsedMs * US_PER_MS * this.factor);
     this.atUs = Math.max(beforeUs, atUs);
-    this.#isWaiting = this.atUs >= simulatedUs;
-    if (this.atUs >= this.#closeUntilUs) this.speed = this.#speedAfter;
+    this.#isBuffering = this.atUs >= simulatedUs;
+    if (this.atUs >= this.#closeUpEndUs) this.speed = this.#speedAfter;
     if (this.atUs >= this.#durationUs) this.isPlaying = false;
     return this.atUs !== beforeUs;
   }

@@ -17,7 +17,7 @@ import { FULL_CHARGE } from "./static-layer.ts";
 class ExplanationView {
   readonly element = make("div", { class: "film-story", hidden: "" });
   readonly #site: SiteLayout;
-  #told = "";
+  #renderedKey = "";
 
   constructor(site: SiteLayout) {
     this.#site = site;
@@ -27,29 +27,37 @@ class ExplanationView {
   update(recording: Recording, alarm: RecordedAlarm | undefined): void {
     this.element.hidden = alarm === undefined;
     if (alarm === undefined) return;
-    const own = recording.alarms.findSame(alarm) ?? alarm;
+    const localAlarm = recording.alarms.findSame(alarm) ?? alarm;
     const title =
-      own.heardUs < Infinity ? "How it was heard" : own.missedUs < Infinity ? "Why it was missed" : "What happens";
-    this.element.dataset.now = own.heardUs < Infinity ? "heard" : "";
-    const sentences = this.#toldOf(recording, own) ?? this.#untold(recording, own);
+      localAlarm.heardUs < Infinity
+        ? "How it was heard"
+        : localAlarm.missedUs < Infinity
+          ? "Why it was missed"
+          : "What happens";
+    this.element.dataset.now = localAlarm.heardUs < Infinity ? "heard" : "";
+    const sentences = this.#explanation(recording, localAlarm) ?? this.#placeholder(recording, localAlarm);
     const key = [title, ...sentences].join();
-    if (key === this.#told) return;
-    this.#told = key;
+    if (key === this.#renderedKey) return;
+    this.#renderedKey = key;
     const list = make("ol", {}, ...sentences.map((sentence) => make("li", {}, sentence)));
     this.element.replaceChildren(make("h4", {}, title), list);
   }
 
   /** Adds the failed relay, which the engine does not name for a stalled stream. */
-  #toldOf(recording: Recording, own: RecordedAlarm): readonly string[] | undefined {
-    const story = recording.explanationOf(own);
-    if (story === undefined || own.missedUs === Infinity || story.some((one) => one.includes(" was down")))
-      return story;
-    const down = explainRelayOutage(this.#site, recording, own);
-    return down === undefined ? story : story.toSpliced(1, 0, down);
+  #explanation(recording: Recording, localAlarm: RecordedAlarm): readonly string[] | undefined {
+    const explanation = recording.explanationOf(localAlarm);
+    if (
+      explanation === undefined ||
+      localAlarm.missedUs === Infinity ||
+      explanation.some((one) => one.includes(" was down"))
+    )
+      return explanation;
+    const down = explainRelayOutage(this.#site, recording, localAlarm);
+    return down === undefined ? explanation : explanation.toSpliced(1, 0, down);
   }
 
   /** Placeholder until the outcome is decided and the engine sends its explanation. */
-  #untold({ untilUs }: Recording, { node, beginUs, endUs, missedUs, heardUs }: RecordedAlarm): readonly string[] {
+  #placeholder({ untilUs }: Recording, { node, beginUs, endUs, missedUs, heardUs }: RecordedAlarm): readonly string[] {
     const begins = `Alarm of ${formatClock(beginUs)} at ${this.#site.nodes[node]!.name}.`;
     const isOver = Math.min(missedUs, heardUs) < Infinity;
     if (isOver) return [begins, "Why is not known."];
@@ -64,14 +72,14 @@ const MAX_HOPS = 16;
 export function explainRelayOutage(site: SiteLayout, recording: Recording, alarm: RecordedAlarm): string | undefined {
   const { beginUs, endUs, missedUs } = alarm;
   const untilUs = Math.min(endUs, missedUs, recording.untilUs);
-  const downs = site.faults?.strikes.filter(
+  const outages = site.faults?.intervals.filter(
     (one) => one.what === "down" && one.fromUs < untilUs && one.untilUs > beginUs,
   );
-  if (downs === undefined || downs.length === 0) return undefined;
+  if (outages === undefined || outages.length === 0) return undefined;
   let node = alarm.node;
   for (let hops = 0; hops < MAX_HOPS; hops++) {
     const next = lastNextHop(recording, node, untilUs);
-    const down = downs.find((one) => one.node === next);
+    const down = outages.find((one) => one.node === next);
     if (down !== undefined) {
       const until = down.untilUs < site.durationUs ? `to ${formatClock(down.untilUs)}` : "on";
       const { name } = site.nodes[down.node]!;
@@ -100,12 +108,12 @@ export interface PanelCallbacks extends MapCallbacks {
 export class ProtocolPanel {
   readonly element: HTMLElement;
   readonly #site: SiteLayout;
-  readonly #choice: HTMLSelectElement;
+  readonly #protocolSelect: HTMLSelectElement;
   readonly map: NodeMap;
   readonly #counters: CounterBars;
-  readonly #missed: MissedAlarmButton;
-  readonly #became = new AlarmOutcomeLine();
-  readonly #story: ExplanationView;
+  readonly #missedButton: MissedAlarmButton;
+  readonly #outcomeLine = new AlarmOutcomeLine();
+  readonly #explanationView: ExplanationView;
   readonly #note = make("p", { class: "film-note" });
   #recording: Recording;
 
@@ -113,20 +121,27 @@ export class ProtocolPanel {
     this.#site = site;
     this.#recording = recording;
     const options = site.protocols.map(({ name, label }) => make("option", { value: name }, label));
-    this.#choice = make("select", { "aria-label": "Protocol" }, ...options);
-    this.#choice.value = protocol;
-    this.#choice.addEventListener("change", callbacks.protocol);
+    this.#protocolSelect = make("select", { "aria-label": "Protocol" }, ...options);
+    this.#protocolSelect.value = protocol;
+    this.#protocolSelect.addEventListener("change", callbacks.protocol);
     this.map = new NodeMap(site, recording, callbacks);
     this.#counters = new CounterBars(site);
-    this.#missed = new MissedAlarmButton(callbacks.alarm);
-    this.#story = new ExplanationView(site);
-    const parts = [this.#counters, this.map, { element: this.#note }, this.#became, this.#story, this.#missed];
+    this.#missedButton = new MissedAlarmButton(callbacks.alarm);
+    this.#explanationView = new ExplanationView(site);
+    const parts = [
+      this.#counters,
+      this.map,
+      { element: this.#note },
+      this.#outcomeLine,
+      this.#explanationView,
+      this.#missedButton,
+    ];
     const elements = parts.map(({ element }) => element);
-    this.element = make("section", { class: "film-panel" }, make("h3", {}, this.#choice), ...elements);
+    this.element = make("section", { class: "film-panel" }, make("h3", {}, this.#protocolSelect), ...elements);
   }
 
   get protocol(): string {
-    return this.#choice.value;
+    return this.#protocolSelect.value;
   }
 
   get label(): string {
@@ -148,18 +163,18 @@ export class ProtocolPanel {
    * @param before its outcome under earlier settings, if any
    */
   explain(alarm: RecordedAlarm | undefined, before: string | undefined): void {
-    this.#became.update(this.#site, this.#recording, alarm, before);
+    this.#outcomeLine.update(this.#site, this.#recording, alarm, before);
     // The alarm may come from another protocol's run, with another outcome.
-    const own =
+    const localAlarm =
       alarm && (this.#recording.alarms.findSame(alarm) ?? { ...alarm, heardUs: Infinity, missedUs: Infinity });
-    this.#story.update(this.#recording, own);
-    this.#missed.update(this.#recording.alarms, alarm);
+    this.#explanationView.update(this.#recording, localAlarm);
+    this.#missedButton.update(this.#recording.alarms, alarm);
   }
 
-  /** @param largest the maxima over all panels */
-  update(atUs: number, counts: CounterValues, largest: CounterValues): void {
+  /** @param maxima each counter's maximum over all panels */
+  update(atUs: number, counts: CounterValues, maxima: CounterValues): void {
     setText(this.#note, mapFootnote(this.#recording.snapshots.at(atUs)));
-    this.#counters.show(counts, largest);
+    this.#counters.show(counts, maxima);
   }
 }
 
@@ -170,13 +185,13 @@ class AlarmOutcomeLine {
   update(site: SiteLayout, recording: Recording, alarm: RecordedAlarm | undefined, before: string | undefined): void {
     this.element.hidden = alarm === undefined;
     if (alarm === undefined) return;
-    const known = formatAlarmOutcome(recording.alarms.findSame(alarm), recording.untilUs);
-    this.element.dataset.now = known?.split(" ")[0] ?? "";
-    const now = known ?? "being simulated …";
+    const outcome = formatAlarmOutcome(recording.alarms.findSame(alarm), recording.untilUs);
+    this.element.dataset.now = outcome?.split(" ")[0] ?? "";
+    const now = outcome ?? "being simulated …";
     const name = `${site.nodes[alarm.node]!.name} at ${formatClock(alarm.beginUs)}`;
-    const isOther = before !== undefined && before !== now;
+    const hasChanged = before !== undefined && before !== now;
     const asBefore = before === now ? ", as before" : "";
-    setText(this.element, isOther ? `${name}. Before: ${before}. Now: ${now}.` : `${name}: ${now}${asBefore}.`);
+    setText(this.element, hasChanged ? `${name}. Before: ${before}. Now: ${now}.` : `${name}: ${now}${asBefore}.`);
   }
 }
 

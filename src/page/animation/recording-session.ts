@@ -18,31 +18,31 @@ const RATE_WINDOW = 8;
 
 export function startRecording(
   engine: Engine,
-  asked: RunSpec,
+  spec: RunSpec,
   protocol: string,
   recording: Recording,
 ): RecordingSession {
   let problems: readonly string[] = [];
-  let beganMs: number | undefined;
-  let tookMs = Number.NaN;
+  let startMs: number | undefined;
+  let elapsedMs = Number.NaN;
   /** Arrival time and simulated end of the recent chunks. */
   const recent: (readonly [ms: number, untilUs: number])[] = [];
-  const stop = engine.ask({ kind: "film", asked, protocol }, (answer) => {
+  const stop = engine.ask({ kind: "film", asked: spec, protocol }, (answer) => {
     const nowMs = performance.now();
-    beganMs ??= nowMs;
+    startMs ??= nowMs;
     if (answer.kind === "reel") {
       recording.add(answer);
-      tookMs = nowMs - beganMs;
+      elapsedMs = nowMs - startMs;
       recent.push([nowMs, answer.untilUs]);
       if (recent.length > RATE_WINDOW) recent.shift();
     }
     if (answer.kind === "refused") problems = answer.problems;
   });
-  const msAgain = (atUs: number) => (tookMs / recording.untilUs) * atUs;
+  const msToRerun = (atUs: number) => (elapsedMs / recording.untilUs) * atUs;
   const msUntil = (atUs: number) => {
     if (atUs <= recording.untilUs) return 0;
     const [[fromMs, fromUs], [toMs, toUs]] = [recent[0] ?? [0, 0], recent.at(-1) ?? [0, 0]];
     return toUs > fromUs ? ((toMs - fromMs) / (toUs - fromUs)) * (atUs - toUs) : undefined;
   };
-  return { recording, msUntil, msToRerun: msAgain, problems: () => problems, stop };
+  return { recording, msUntil, msToRerun: msToRerun, problems: () => problems, stop };
 }

@@ -51,9 +51,9 @@ class ColumnTable<Shape extends Columns> {
 
 function resized<Shape extends Columns>(columns: Shape, rows: number): Shape {
   const larger = Object.entries(columns).map(([name, column]) => {
-    const made = new (column.constructor as new (length: number) => Column)(rows);
-    made.set(column);
-    return [name, made];
+    const grown = new (column.constructor as new (length: number) => Column)(rows);
+    grown.set(column);
+    return [name, grown];
   });
   return Object.fromEntries(larger) as Shape;
 }
@@ -92,8 +92,8 @@ export class Recording {
   readonly alarms = new AlarmLog();
   readonly snapshots: Snapshots;
   /** Alarm explanations by node and onset. */
-  readonly #stories = new Map<string, readonly string[]>();
-  /** Transmissions. `became` indexes {@link OUTCOME_KINDS}: the outcome at the addressee, or the best one for a broadcast. */
+  readonly #explanations = new Map<string, readonly string[]>();
+  /** Transmissions. The outcome indexes {@link OUTCOME_KINDS}: the one at the addressee, or the best one for a broadcast. */
   readonly frames = new ColumnTable({
     atUs: new Float64Array(),
     from: new Int32Array(),
@@ -123,9 +123,9 @@ export class Recording {
   /** Which kinds of marks have occurred, for the legend. */
   readonly has = { readings: false, others: false, cutOff: false };
   /** Whether the trace identifies the origins of frames. */
-  #knowsOrigins = false;
+  #hasOrigins = false;
   readonly #keepFromUs: number;
-  readonly #rowsMax: number;
+  readonly #maxRows: number;
   #endUs = Infinity;
   /** Transmissions in total, and before the recorded window. */
   #sent = 0;
@@ -134,17 +134,17 @@ export class Recording {
   /** Per node: end and destination of its last frame, and end of its last ACK. */
   readonly #lastEndUs: Float64Array;
   readonly #lastTo: Int32Array;
-  readonly #acknowledgedUs: Float64Array;
+  readonly #lastAckEndUs: Float64Array;
 
   /** @param keepFromUs earlier traffic is counted but not recorded */
   constructor(nodes: number, durationUs: number, keepFromUs = 0, rowsMax = MAX_RECORDED_ROWS) {
     this.snapshots = new Snapshots(durationUs);
     this.#keepFromUs = keepFromUs;
-    this.#rowsMax = rowsMax;
+    this.#maxRows = rowsMax;
     this.#lastFrame = new Int32Array(nodes).fill(NO_ROW);
     this.#lastEndUs = new Float64Array(nodes).fill(Number.NEGATIVE_INFINITY);
     this.#lastTo = new Int32Array(nodes);
-    this.#acknowledgedUs = new Float64Array(nodes).fill(Number.NEGATIVE_INFINITY);
+    this.#lastAckEndUs = new Float64Array(nodes).fill(Number.NEGATIVE_INFINITY);
   }
 
   /** The interval whose messages are recorded. */
@@ -167,16 +167,17 @@ export class Recording {
     this.#addFrames(chunk, isRecorded);
     if (chunk.untilUs <= this.#keepFromUs) this.#sentBefore = this.#sent;
     this.#addEvents(chunk, isRecorded);
-    for (const { node, beginUs, sentences } of chunk.stories ?? []) this.#stories.set(`${node} ${beginUs}`, sentences);
+    for (const { node, beginUs, sentences } of chunk.stories ?? [])
+      this.#explanations.set(`${node} ${beginUs}`, sentences);
     this.snapshots.add(chunk, this.#sent);
     this.untilUs = chunk.untilUs;
     const rows = Math.max(this.frames.length, this.events.length, this.losses.length);
-    if (isRecorded && (rows >= this.#rowsMax || this.alarms.list.length >= MAX_ALARMS)) this.#endUs = chunk.untilUs;
+    if (isRecorded && (rows >= this.#maxRows || this.alarms.list.length >= MAX_ALARMS)) this.#endUs = chunk.untilUs;
   }
 
   /** Why an alarm was detected or missed, if known yet. */
   explanationOf({ node, beginUs }: { readonly node: number; readonly beginUs: number }): readonly string[] | undefined {
-    return this.#stories.get(`${node} ${beginUs}`);
+    return this.#explanations.get(`${node} ${beginUs}`);
   }
 
   /** Cumulative number of transmissions at an instant. */
@@ -194,7 +195,7 @@ export class Recording {
 
   /** Whether a frame carries a reading; true for all if origins are unknown. */
   hasReading(frame: number): boolean {
-    return !this.#knowsOrigins || this.frames.columns.origin[frame]! >= 0;
+    return !this.#hasOrigins || this.frames.columns.origin[frame]! >= 0;
   }
 
   /** Time of the next reading sent or alarm onset; Infinity if none is recorded. */
@@ -222,9 +223,9 @@ export class Recording {
     const endUs = atUs + frames[at + 1]!;
     const from = frames[at + 2]!;
     const to = frames[at + 3]!;
-    const isAnswer = to !== BROADCAST && this.#lastTo[to] === from && atUs - this.#lastEndUs[to]! <= ACK_WINDOW_US;
-    if (isAnswer && atUs >= this.#lastEndUs[to]!) {
-      this.#acknowledgedUs[from] = endUs;
+    const isReply = to !== BROADCAST && this.#lastTo[to] === from && atUs - this.#lastEndUs[to]! <= ACK_WINDOW_US;
+    if (isReply && atUs >= this.#lastEndUs[to]!) {
+      this.#lastAckEndUs[from] = endUs;
       return true;
     }
     this.#lastEndUs[from] = endUs;
@@ -240,7 +241,7 @@ export class Recording {
     columns.from[row] = from;
     columns.to[row] = frames[at + 3]!;
     columns.origin[row] = frames[at + 5]!;
-    this.#knowsOrigins ||= frames[at + 5]! >= 0;
+    this.#hasOrigins ||= frames[at + 5]! >= 0;
     if (this.hasReading(row)) this.has.readings = true;
     else this.has.others = true;
     columns.became[row] = OUTCOME_UNKNOWN;
@@ -254,15 +255,15 @@ export class Recording {
     const from = outcomes[at + 2]!;
     const what = outcomes[at + 3]!;
     // Skip the outcome of an ACK, which coincides with its end.
-    if (Math.abs(atUs - this.#acknowledgedUs[from]!) <= 1) return;
+    if (Math.abs(atUs - this.#lastAckEndUs[from]!) <= 1) return;
     let isCopy = false;
     if (receiver !== from) {
       const row = this.#frameFor(from, receiver, atUs);
       if (row === NO_ROW) return;
-      const { to, became } = this.frames.columns;
+      const { to, became: outcome } = this.frames.columns;
       const isBroadcast = to[row] === BROADCAST;
       isCopy = isBroadcast;
-      if (!isBroadcast || became[row] !== OUTCOME_RECEIVED) became[row] = what;
+      if (!isBroadcast || outcome[row] !== OUTCOME_RECEIVED) outcome[row] = what;
       // A broadcast counts as lost only in a collision, not at sleeping or distant nodes.
       if (what === OUTCOME_RECEIVED || (isBroadcast && what !== COLLISION)) return;
     }
@@ -299,7 +300,7 @@ export class Recording {
         this.#tokensUs.push(atUs);
         continue;
       }
-      if (this.#isOfAlarm(EVENT_KINDS[what]!, node, atUs, value) || !isRecorded) continue;
+      if (this.#handleAlarmEvent(EVENT_KINDS[what]!, node, atUs, value) || !isRecorded) continue;
       const row = this.events.add();
       const { columns } = this.events;
       columns.atUs[row] = atUs;
@@ -310,11 +311,11 @@ export class Recording {
     }
   }
 
-  #isOfAlarm(what: EventKind, node: number, atUs: number, value: number): boolean {
+  #handleAlarmEvent(what: EventKind, node: number, atUs: number, value: number): boolean {
     if (what === "alarm begins") this.alarms.begin(node, atUs, value);
     else if (what === "alarm ends") this.alarms.end(node, atUs);
-    else if (what === "heard") this.alarms.decide(node, value, "heardUs", atUs);
-    else if (what === "missed") this.alarms.decide(node, value, "missedUs", atUs);
+    else if (what === "heard") this.alarms.setOutcome(node, value, "heardUs", atUs);
+    else if (what === "missed") this.alarms.setOutcome(node, value, "missedUs", atUs);
     else return false;
     return true;
   }

@@ -23,10 +23,10 @@ export interface Snapshot {
 
 export class Snapshots {
   readonly #list: Snapshot[] = [];
-  readonly #leastApartUs: number;
+  readonly #minSpacingUs: number;
 
   constructor(durationUs: number) {
-    this.#leastApartUs = durationUs / MAX_SNAPSHOTS;
+    this.#minSpacingUs = durationUs / MAX_SNAPSHOTS;
   }
 
   add(chunk: TraceChunk, sent: number): void {
@@ -42,7 +42,7 @@ export class Snapshots {
     };
     const before = this.#list.at(-2);
     // Replace the last snapshot if it is too close to its predecessor.
-    if (before !== undefined && this.#list.at(-1)!.atUs - before.atUs < this.#leastApartUs * 0.999) this.#list.pop();
+    if (before !== undefined && this.#list.at(-1)!.atUs - before.atUs < this.#minSpacingUs * 0.999) this.#list.pop();
     this.#list.push(snapshot);
   }
 
@@ -52,12 +52,12 @@ export class Snapshots {
 
   /** Returns the latest snapshot up to an instant, if any. */
   at(atUs: number): Snapshot | undefined {
-    return this.#list[this.#after(atUs) - 1];
+    return this.#list[this.#indexAfter(atUs) - 1];
   }
 
   /** Interpolates a total linearly, from zero at the start of the run. */
   interpolate(atUs: number, total: "sent" | "batteriesJ"): number | undefined {
-    const after = this.#after(atUs);
+    const after = this.#indexAfter(atUs);
     const [from, to] = [this.#list[after - 1], this.#list[after]];
     const [fromUs, start] = from === undefined ? [0, 0] : [from.atUs, from[total]];
     if (to === undefined || start === undefined) return start;
@@ -66,14 +66,14 @@ export class Snapshots {
 
   /** Fraction of the recent past in which a node computed; 0 if unknown. */
   busyShare(node: number, atUs: number): number {
-    const last = Math.min(this.#after(atUs), this.#list.length - 1);
+    const last = Math.min(this.#indexAfter(atUs), this.#list.length - 1);
     const [from, to] = [this.#list[last - LOAD_WINDOW], this.#list[last]];
     if (to?.computedUs === undefined) return 0;
     return (to.computedUs[node]! - (from?.computedUs?.[node] ?? 0)) / (to.atUs - (from?.atUs ?? 0));
   }
 
   /** Index of the first snapshot after an instant. */
-  #after(atUs: number): number {
+  #indexAfter(atUs: number): number {
     const after = this.#list.findIndex((one) => one.atUs > atUs);
     return after < 0 ? this.#list.length : after;
   }

@@ -23,15 +23,15 @@ export const listeningMode = ({ listens = "always" }: SiteNode) => listens;
 export function drawStaticLayer(
   context: CanvasRenderingContext2D,
   site: SiteLayout,
-  places: MapProjection,
+  projection: MapProjection,
   colours: AnimationColours,
   snapshot: Snapshot | undefined,
 ): void {
-  drawLinks(context, site.links ?? [], places, colours);
+  drawLinks(context, site.links ?? [], projection, colours);
   site.nodes.forEach((node, i) => {
-    const spot = { x: places.x[i]!, y: places.y[i]!, radius: places.radius };
-    if (node.role === "gateway") drawGateway(context, spot, colours);
-    else drawNode(context, spot, colours, node, nodeState(snapshot, i, node));
+    const circle = { x: projection.x[i]!, y: projection.y[i]!, radius: projection.radius };
+    if (node.role === "gateway") drawGateway(context, circle, colours);
+    else drawNode(context, circle, colours, node, nodeState(snapshot, i, node));
   });
 }
 

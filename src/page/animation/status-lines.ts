@@ -8,38 +8,39 @@ import type { RecordingSession } from "./recording-session.ts";
 export class ProgressLine {
   readonly element: HTMLElement;
   readonly #text = make("span");
-  readonly #again = make("button", { type: "button", hidden: "" });
+  readonly #rerunButton = make("button", { type: "button", hidden: "" });
   readonly #durationUs: number;
 
   /** @param onRerun simulates again, recording from the playhead on */
   constructor(durationUs: number, onRerun: () => void) {
     this.#durationUs = durationUs;
-    this.element = make("p", { class: "film-progress" }, this.#text, " ", this.#again);
-    this.#again.addEventListener("click", onRerun);
+    this.element = make("p", { class: "film-progress" }, this.#text, " ", this.#rerunButton);
+    this.#rerunButton.addEventListener("click", onRerun);
   }
 
   update(sessions: readonly RecordingSession[], atUs: number, isShownElsewhere: boolean): void {
     const problems = sessions.flatMap((one) => one.problems());
-    const stretches = sessions.map(({ recording }) => recording.window);
-    const fromUs = Math.max(...stretches.map((one) => one.fromUs));
-    const untilUs = Math.min(...stretches.map((one) => one.untilUs));
+    const windows = sessions.map(({ recording }) => recording.window);
+    const fromUs = Math.max(...windows.map((one) => one.fromUs));
+    const untilUs = Math.min(...windows.map((one) => one.untilUs));
     const isOutside = atUs < fromUs || (atUs > untilUs && sessions.some(({ recording }) => recording.isFull));
-    const isOver = problems.length === 0 && isOutside;
-    this.#again.hidden = !isOver;
-    if (isOver) setText(this.#again, `Show frames from ${formatClock(atUs)} on${formatRerunTime(sessions, atUs)}`);
+    const needsRerun = problems.length === 0 && isOutside;
+    this.#rerunButton.hidden = !needsRerun;
+    if (needsRerun)
+      setText(this.#rerunButton, `Show frames from ${formatClock(atUs)} on${formatRerunTime(sessions, atUs)}`);
     setText(
       this.#text,
       problems.join(" ") ||
-        (isOver ? formatWindowNote(fromUs, untilUs) : isShownElsewhere ? "" : this.#simulated(sessions)),
+        (needsRerun ? formatWindowNote(fromUs, untilUs) : isShownElsewhere ? "" : this.#progressText(sessions)),
     );
   }
 
-  #simulated(sessions: readonly RecordingSession[]): string {
+  #progressText(sessions: readonly RecordingSession[]): string {
     const untilUs = Math.min(...sessions.map(({ recording }) => recording.untilUs));
     if (untilUs >= this.#durationUs) return "";
-    const leftMs = Math.max(...sessions.map((one) => one.msUntil(this.#durationUs) ?? Infinity));
-    if (leftMs === Infinity) return "The simulation begins …";
-    return `Simulated until ${formatClock(untilUs)}, all of it in ${formatRoundedDuration(leftMs * US_PER_MS)}.`;
+    const remainingMs = Math.max(...sessions.map((one) => one.msUntil(this.#durationUs) ?? Infinity));
+    if (remainingMs === Infinity) return "The simulation begins …";
+    return `Simulated until ${formatClock(untilUs)}, all of it in ${formatRoundedDuration(remainingMs * US_PER_MS)}.`;
   }
 }
 
@@ -57,28 +58,28 @@ function formatRerunTime(sessions: readonly RecordingSession[], atUs: number): s
 const CAPTION_UPDATE_MS = 1000;
 /** The caption above the maps. */
 export class CaptionLine {
-  readonly #said = make("p", { class: "film-said", role: "status" });
+  readonly #caption = make("p", { class: "film-said", role: "status" });
   /** Not a live region, since its numbers change constantly. */
-  readonly #more = make("p", { class: "film-more" });
-  readonly element = make("div", { class: "film-headline" }, this.#said, this.#more);
-  #sentenceMs = 0;
+  readonly #detail = make("p", { class: "film-more" });
+  readonly element = make("div", { class: "film-headline" }, this.#caption, this.#detail);
+  #lastUpdateMs = 0;
 
   skipThrottle(): void {
-    this.#sentenceMs = 0;
+    this.#lastUpdateMs = 0;
   }
 
-  update(nowMs: number, sentence: () => string, more: string): void {
-    setText(this.#more, more);
-    if (nowMs - this.#sentenceMs < CAPTION_UPDATE_MS) return;
-    this.#sentenceMs = nowMs;
-    setText(this.#said, sentence());
+  update(nowMs: number, sentence: () => string, detail: string): void {
+    setText(this.#detail, detail);
+    if (nowMs - this.#lastUpdateMs < CAPTION_UPDATE_MS) return;
+    this.#lastUpdateMs = nowMs;
+    setText(this.#caption, sentence());
   }
 }
 
 /** Formats the wait for an instant: "Simulated until 12:03 of 2:00:00, the rest in 14 s." */
 export function formatWaitTime(sessions: readonly RecordingSession[], atUs: number): string {
   const untilUs = Math.min(...sessions.map(({ recording }) => recording.untilUs));
-  const leftMs = Math.max(...sessions.map((one) => one.msUntil(atUs) ?? Infinity));
-  if (leftMs === Infinity) return "The simulation begins …";
-  return `Simulated until ${formatClock(untilUs)} of ${formatClock(atUs)}, the rest in ${formatRoundedDuration(leftMs * US_PER_MS)}.`;
+  const remainingMs = Math.max(...sessions.map((one) => one.msUntil(atUs) ?? Infinity));
+  if (remainingMs === Infinity) return "The simulation begins …";
+  return `Simulated until ${formatClock(untilUs)} of ${formatClock(atUs)}, the rest in ${formatRoundedDuration(remainingMs * US_PER_MS)}.`;
 }

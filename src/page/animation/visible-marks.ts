@@ -41,7 +41,7 @@ const emptyMarks = (): Marks => ({
 
 /** Extracts the visible marks from a recording. */
 export class MarkCollector {
-  readonly #scene: VisibleMarks = {
+  readonly #visible: VisibleMarks = {
     readings: emptyMarks(),
     others: emptyMarks(),
     losses: emptyMarks(),
@@ -51,13 +51,13 @@ export class MarkCollector {
   readonly #recording: Recording;
   /** Per node: the last destination seen, and in which pass. */
   readonly #seenTo: Int32Array;
-  readonly #seenIn: Int32Array;
-  #look = 0;
+  readonly #seenInPass: Int32Array;
+  #pass = 0;
 
   constructor(recording: Recording, nodes: number) {
     this.#recording = recording;
     this.#seenTo = new Int32Array(nodes);
-    this.#seenIn = new Int32Array(nodes);
+    this.#seenInPass = new Int32Array(nodes);
   }
 
   /**
@@ -66,7 +66,7 @@ export class MarkCollector {
    */
   at(atUs: number, glowUs: number): VisibleMarks {
     const { frames, losses, events, alarms } = this.#recording;
-    const scene = this.#scene;
+    const scene = this.#visible;
     const { from, to } = frames.columns;
     for (const [marks, withReading] of [
       [scene.readings, true],
@@ -93,8 +93,8 @@ export class MarkCollector {
 
   /** Filters repeats of a node and destination within one pass. */
   #isNew(node: number, to: number): boolean {
-    if (this.#seenIn[node] === this.#look && this.#seenTo[node] === to) return false;
-    this.#seenIn[node] = this.#look;
+    if (this.#seenInPass[node] === this.#pass && this.#seenTo[node] === to) return false;
+    this.#seenInPass[node] = this.#pass;
     this.#seenTo[node] = to;
     return true;
   }
@@ -108,7 +108,7 @@ export class MarkCollector {
     nodeOf: (row: number) => number | false,
     to?: Int32Array,
   ): void {
-    this.#look++;
+    this.#pass++;
     marks.count = 0;
     const times = table.columns.atUs;
     const last = table.before(atUs + 1) - 1;

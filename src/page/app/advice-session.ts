@@ -41,8 +41,8 @@ function renderAdvice(advice: Omit<AdviceView, "asked">, actions: AdviceActions)
 /** Prefers a missed alarm that another protocol detected. */
 function nextStepButton(advice: Omit<AdviceView, "asked">, { onScene, onWatch }: AdviceActions): HTMLElement {
   const { table, scenes, silence } = advice;
-  const compares = scenes.findIndex((scene) => scene !== null && scene.protocols.length > 1);
-  const index = compares >= 0 ? compares : scenes.findIndex((scene) => scene !== null);
+  const comparisonIndex = scenes.findIndex((scene) => scene !== null && scene.protocols.length > 1);
+  const index = comparisonIndex >= 0 ? comparisonIndex : scenes.findIndex((scene) => scene !== null);
   const scene = scenes[index] ?? silence?.scene;
   const label = scenes[index]
     ? `See how ${table.columns[index]!.title} missed an alarm`
@@ -136,7 +136,7 @@ export interface AdviceFollowUp {
   /** Called when new advice starts. */
   readonly restart: () => void;
   /** Receives the advice's scenario. */
-  readonly advised: (asked: RunSpec) => void;
+  readonly onAdvice: (spec: RunSpec) => void;
   /** Opens the animation, optionally at a missed alarm. */
   readonly watch: (scene?: Scene) => void;
 }
@@ -144,7 +144,7 @@ export interface AdviceFollowUp {
 export interface AdviceSessionOptions {
   readonly follow: AdviceFollowUp;
   /** Shows errors; an empty list clears them. */
-  readonly refuse: (problems: readonly string[]) => void;
+  readonly showErrors: (problems: readonly string[]) => void;
   readonly onBusy: (isBusy: boolean) => void;
 }
 
@@ -156,74 +156,74 @@ export class AdviceSession {
   readonly element: HTMLElement;
   readonly #engine: PageEngine;
   readonly #options: AdviceSessionOptions;
-  readonly #doing = make("span", { role: "status" });
+  readonly #status = make("span", { role: "status" });
   /** First in its line, so that it does not move when the status changes. */
   readonly #button = make("button", { type: "button" });
-  readonly #course = make("p", { class: "log-course", hidden: "" }, this.#button, " ", this.#doing);
-  readonly #found = make("ul", { "aria-label": "Found so far" });
+  readonly #statusLine = make("p", { class: "log-course", hidden: "" }, this.#button, " ", this.#status);
+  readonly #findings = make("ul", { "aria-label": "Found so far" });
   readonly #advice = make("div");
   #interim: InterimView | undefined;
-  #wanted: AdviceRequest | undefined;
-  #advising: RequestHandle | undefined;
+  #request: AdviceRequest | undefined;
+  #handle: RequestHandle | undefined;
 
   constructor(engine: PageEngine, options: AdviceSessionOptions) {
     this.#engine = engine;
     this.#options = options;
-    this.element = make("div", {}, this.#course, this.#found, this.#advice);
+    this.element = make("div", {}, this.#statusLine, this.#findings, this.#advice);
     this.#button.addEventListener("click", () => {
-      if (this.#advising === undefined) this.ask(this.#wanted!);
+      if (this.#handle === undefined) this.ask(this.#request!);
       else this.#conclude();
     });
   }
 
   ask(request: AdviceRequest): void {
-    const { follow, refuse, onBusy } = this.#options;
+    const { follow, showErrors: refuse, onBusy } = this.#options;
     this.stop();
     follow.restart();
     refuse([]);
     onBusy(true);
-    this.#wanted = request;
+    this.#request = request;
     this.#interim = undefined;
-    this.#found.replaceChildren();
+    this.#findings.replaceChildren();
     this.#advice.replaceChildren();
-    this.#tell("running", "Starting the simulator …", STOP_LABEL);
-    const advising = this.#engine.advise(request, (answer) => {
-      if (this.#advising === advising) this.#take(answer);
+    this.#setStatus("running", "Starting the simulator …", STOP_LABEL);
+    const handle = this.#engine.advise(request, (answer) => {
+      if (this.#handle === handle) this.#handleResponse(answer);
     });
-    this.#advising = advising;
+    this.#handle = handle;
   }
 
   /** Cancels the request; an answer already shown stays. */
   stop(): void {
-    this.#advising?.stop();
-    this.#advising = undefined;
-    if (this.#course.dataset.state === "running") this.#course.hidden = true;
+    this.#handle?.stop();
+    this.#handle = undefined;
+    if (this.#statusLine.dataset.state === "running") this.#statusLine.hidden = true;
     this.#options.onBusy(false);
   }
 
   #conclude(): void {
     this.#button.disabled = true;
-    this.#doing.textContent = "Stopping …";
-    this.#advising?.conclude();
+    this.#status.textContent = "Stopping …";
+    this.#handle?.conclude();
   }
 
-  #take(answer: EngineResponse): void {
-    if (answer.kind === "refused") this.#options.refuse(answer.problems);
-    if (answer.kind === "doing" && !this.#button.disabled) this.#doing.textContent = optionsToFieldNames(answer.words);
-    if (answer.kind === "found") this.#found.append(make("li", {}, optionsToFieldNames(answer.words)));
+  #handleResponse(answer: EngineResponse): void {
+    if (answer.kind === "refused") this.#options.showErrors(answer.problems);
+    if (answer.kind === "doing" && !this.#button.disabled) this.#status.textContent = optionsToFieldNames(answer.words);
+    if (answer.kind === "found") this.#findings.append(make("li", {}, optionsToFieldNames(answer.words)));
     if (answer.kind === "advised") this.#show(answer);
     if (answer.kind === "refused" || answer.kind === "done") this.stop();
   }
 
-  #show(found: AdviceResponse): void {
+  #show(result: AdviceResponse): void {
     const isFirst = this.#advice.childElementCount === 0;
-    if (found.isFinal === undefined) this.#showSoFar(found);
-    else this.#showLast(found, found.isFinal);
-    this.#options.follow.advised(found.asked);
-    if (isFirst) this.#course.scrollIntoView({ block: "start" });
+    if (result.isFinal === undefined) this.#showInterim(result);
+    else this.#showFinal(result, result.isFinal);
+    this.#options.follow.onAdvice(result.asked);
+    if (isFirst) this.#statusLine.scrollIntoView({ block: "start" });
   }
 
-  #showSoFar({ table }: AdviceResponse): void {
+  #showInterim({ table }: AdviceResponse): void {
     if (this.#interim === undefined) {
       this.#interim = new InterimView();
       this.#advice.replaceChildren(this.#interim.element);
@@ -231,16 +231,16 @@ export class AdviceSession {
     this.#interim.show(table);
   }
 
-  #showLast(found: AdviceResponse, isFinal: boolean): void {
+  #showFinal(result: AdviceResponse, isFinal: boolean): void {
     const { watch } = this.#options.follow;
     const actions = { onScene: watch, onWatch: () => watch() };
     this.#advice.replaceChildren(
-      renderAdvice({ ...found, sentences: found.sentences.map(optionsToFieldNames) }, actions),
+      renderAdvice({ ...result, sentences: result.sentences.map(optionsToFieldNames) }, actions),
     );
     const who = this.#button.disabled ? "You" : "The time limit";
-    if (isFinal) this.#tell("final", "Done: this answer is final.");
+    if (isFinal) this.#setStatus("final", "Done: this answer is final.");
     else
-      this.#tell(
+      this.#setStatus(
         "ended",
         `${who} stopped the search before it was certain. Finished runs are kept.`,
         "Continue until it is certain",
@@ -248,10 +248,10 @@ export class AdviceSession {
   }
 
   /** @param button label of the action, if there is one */
-  #tell(state: "running" | "ended" | "final", text: string, button?: string): void {
-    this.#course.dataset.state = state;
-    this.#course.hidden = false;
-    this.#doing.textContent = text;
+  #setStatus(state: "running" | "ended" | "final", text: string, button?: string): void {
+    this.#statusLine.dataset.state = state;
+    this.#statusLine.hidden = false;
+    this.#status.textContent = text;
     this.#button.disabled = false;
     this.#button.hidden = button === undefined;
     this.#button.textContent = button ?? "";
@@ -271,8 +271,8 @@ class InterimView {
   }
 
   /** Replaces the table, keeping the column order. */
-  show(found: Table): void {
-    const table = alignColumns(found, this.#shown);
+  show(result: Table): void {
+    const table = alignColumns(result, this.#shown);
     if (JSON.stringify(table) === JSON.stringify(this.#shown)) return;
     // Never shrink, so that the content below does not jump.
     this.#table.style.minHeight = `${this.#table.offsetHeight}px`;

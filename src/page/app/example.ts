@@ -7,7 +7,7 @@ export interface PageExample {
   /** Its button's label. */
   readonly title: string;
   /** Preset form values, such as the alarm, by field name. */
-  readonly known: FormValues;
+  readonly presets: FormValues;
 }
 
 /** Returns the example with this file's name and content, if any. */
@@ -18,5 +18,5 @@ export async function findExample(file: {
   const buttons = [...document.querySelectorAll<HTMLElement>("[data-example]")];
   const button = buttons.find(({ dataset }) => dataset.name === file.name);
   if (button === undefined || (await readEmbeddedPart(button.dataset.example!)) !== file.text) return undefined;
-  return { title: button.textContent!, known: JSON.parse(button.dataset.known ?? "null") ?? {} };
+  return { title: button.textContent!, presets: JSON.parse(button.dataset.known ?? "null") ?? {} };
 }

@@ -11,31 +11,31 @@ const stage = new ScenarioStage(createEngine(readEmbeddedPart("engine")));
 let cachedScenario: Promise<RunSpec> | undefined;
 
 /** Resolves once all the scenario's input files are available. */
-function getPageScenario(place: HTMLElement): Promise<RunSpec> {
-  cachedScenario ??= readScenario(place);
+function getPageScenario(container: HTMLElement): Promise<RunSpec> {
+  cachedScenario ??= readScenario(container);
   return cachedScenario;
 }
 
-async function readScenario(place: HTMLElement): Promise<RunSpec> {
+async function readScenario(container: HTMLElement): Promise<RunSpec> {
   const { scenario, files, missing, protocols } = JSON.parse(
     document.getElementById("live-data")!.textContent!,
   ) as PageScenario;
   if (missing.length === 0) return { scenario, files, ...(protocols && { protocols }) };
-  const asking = new MissingFilesPrompt(missing).ask(place);
-  place.scrollIntoView({ block: "center" });
-  return { scenario, files: { ...files, ...(await asking) }, ...(protocols && { protocols }) };
+  const pendingFiles = new MissingFilesPrompt(missing).ask(container);
+  container.scrollIntoView({ block: "center" });
+  return { scenario, files: { ...files, ...(await pendingFiles) }, ...(protocols && { protocols }) };
 }
 
 const live: ReportPageApi = {
   run: stage.engine.run,
-  offer: stage.previewLink,
-  show: async (part, place) => {
-    const asked = await getPageScenario(place);
-    (stage.view ?? stage.begin(place, asked)).show(part);
+  previewLink: stage.previewLink,
+  show: async (part, container) => {
+    const spec = await getPageScenario(container);
+    (stage.view ?? stage.begin(container, spec)).show(part);
   },
-  watch: async ({ seed, set, protocols }, place) => {
-    const asked = await getPageScenario(place);
-    (stage.view ?? stage.begin(place, asked)).watch({ asked: { ...asked, seed, set }, protocols });
+  watch: async ({ seed, set, protocols }, container) => {
+    const spec = await getPageScenario(container);
+    (stage.view ?? stage.begin(container, spec)).watch({ asked: { ...spec, seed, set }, protocols });
   },
 };
 Object.assign(globalThis, { resonanceLive: live } as Partial<PageGlobals>);

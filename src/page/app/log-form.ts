@@ -24,8 +24,8 @@ export class FieldSet {
   constructor(fields: readonly FormField[], initial: FormValues) {
     this.#inputs = new Map(fields.map((field) => [field.name, createInput(field, initial[field.name] ?? "")]));
     const labels = fields.map(({ name, label, about }) => {
-      const why = about === undefined ? [] : [make("small", {}, about)];
-      return make("label", {}, make("span", {}, label), this.#inputs.get(name)!, ...why);
+      const help = about === undefined ? [] : [make("small", {}, about)];
+      return make("label", {}, make("span", {}, label), this.#inputs.get(name)!, ...help);
     });
     this.element = make("div", { class: "log-fields" }, ...labels);
   }
@@ -35,11 +35,11 @@ export class FieldSet {
   }
 
   /** Sets a field's placeholder. */
-  hint(name: string, text: string): void {
+  setPlaceholder(name: string, text: string): void {
     (this.#inputs.get(name) as HTMLInputElement).placeholder = text;
   }
 
-  get answers(): FormValues {
+  get values(): FormValues {
     const entries = Array.from(this.#inputs, ([name, { value }]) => [name, value.trim()] as const);
     return Object.fromEntries(entries.filter(([, text]) => text !== ""));
   }
@@ -101,15 +101,15 @@ const FIELDS_BY_NAME = new Map(
 );
 
 /** Field values for command-line abbreviations. */
-const VALUE_ALIASES: { readonly [typed: string]: string } = { dmy: "day-month-year", mdy: "month-day-year" };
+const VALUE_ALIASES: { readonly [match: string]: string } = { dmy: "day-month-year", mdy: "month-day-year" };
 /** An option with its value, if any: "all" is a value, but "changes" in "--timezone changes nothing" is not. */
 const OPTION_PATTERN = /--([a-z]+(?:-[a-z]+)*)(?: ("[^"]+"|all|dmy|mdy|point|comma|[A-Z]+\b(?!\/)|[A-Z]\w+\/\w+))?/g;
 
 /** Replaces command-line options in a message with the labels of their fields. */
 export function optionsToFieldNames(sentence: string): string {
-  return sentence.replace(OPTION_PATTERN, (typed, name: string, value?: string) => {
+  return sentence.replace(OPTION_PATTERN, (match, name: string, value?: string) => {
     const field = FIELDS_BY_NAME.get(name);
-    if (field === undefined) return typed;
+    if (field === undefined) return match;
     // A word such as COLUMN is a placeholder.
     if (value === undefined || /^[A-Z]+$/.test(value)) return `“${field.label}”`;
     const choice = field.options?.[VALUE_ALIASES[value] ?? value];

@@ -29,33 +29,33 @@ export function mountLogView(
   log: Pick<UploadedLog, "name" | "text">,
   { example, follow }: LogViewOptions,
 ): () => void {
-  const presets = example?.known ?? {};
-  const gist = make("p", { role: "status", class: "log-gist" }, "Reading the log …");
+  const presets = example?.presets ?? {};
+  const summary = make("p", { role: "status", class: "log-gist" }, "Reading the log …");
   const errorLine = make("p", { role: "alert", class: "log-trouble" });
   const { form, button, nodes, more } = createForm(presets);
   const formatFields = new FieldSet(LOG_FORMAT_FIELDS, presets);
-  const refuse = (problems: readonly string[]): void => {
+  const showErrors = (problems: readonly string[]): void => {
     errorLine.textContent = problems.map(optionsToFieldNames).join(" ");
     if (problems.length > 0) errorLine.scrollIntoView({ block: "nearest" });
   };
   const advice = new AdviceSession(engine, {
     follow,
-    refuse,
+    showErrors,
     onBusy: (isBusy) => {
       button.disabled = isBusy;
     },
   });
   let stopReading = (): void => {};
-  const currentLog = (): UploadedLog => ({ ...log, wishes: toParseOptions(formatFields.answers) });
-  const reading = new ParseDetailsView(formatFields);
+  const currentLog = (): UploadedLog => ({ ...log, hints: toParseOptions(formatFields.values) });
+  const parseDetails = new ParseDetailsView(formatFields);
   const readAll = make("button", { type: "button" }, "Each column is a sensor");
   readAll.addEventListener("click", () => {
     formatFields.set("value", "all");
     inspect();
   });
   const showSummary = ({ gist: line = "", sensors, hasUnreadColumns }: LogDescription): void => {
-    gist.replaceChildren(line, ...(hasUnreadColumns ? [" Other columns like it are left out. ", readAll] : []));
-    nodes.hint("nodes", sensors === undefined ? "such as 8" : `${sensors}, as in the log`);
+    summary.replaceChildren(line, ...(hasUnreadColumns ? [" Other columns like it are left out. ", readAll] : []));
+    nodes.setPlaceholder("nodes", sensors === undefined ? "such as 8" : `${sensors}, as in the log`);
     if (!form.hidden) return;
     form.hidden = false;
     container.scrollIntoView({ block: "start" });
@@ -63,25 +63,25 @@ export function mountLogView(
   const inspect = (): void => {
     stopReading();
     advice.stop();
-    refuse([]);
+    showErrors([]);
     stopReading = engine.ask({ kind: "inspect", log: currentLog() }, (answer) => {
       if (answer.kind === "inspected") showSummary(answer);
       if (answer.kind === "refused") {
-        gist.textContent = "";
+        summary.textContent = "";
         form.hidden = true;
-        refuse(answer.problems);
+        showErrors(answer.problems);
       }
-      reading.handleResponse(answer);
+      parseDetails.handleResponse(answer);
     });
   };
   formatFields.element.addEventListener("change", inspect);
   form.addEventListener("submit", (event) => {
     event.preventDefault();
-    const { unit } = formatFields.answers;
-    advice.ask({ log: currentLog(), said: toAdviceOptions({ ...nodes.answers, ...more.answers }), unit });
+    const { unit } = formatFields.values;
+    advice.ask({ log: currentLog(), input: toAdviceOptions({ ...nodes.values, ...more.values }), unit });
   });
   const title = make("h2", {}, example?.title ?? log.name);
-  container.replaceChildren(title, gist, form, errorLine, reading.element, advice.element);
+  container.replaceChildren(title, summary, form, errorLine, parseDetails.element, advice.element);
   inspect();
   return () => {
     stopReading();
@@ -94,11 +94,11 @@ export function mountLogView(
 function createForm(presets: FormValues) {
   const [nodes, more] = [new FieldSet(DEPLOYMENT_FIELDS, presets), new FieldSet(ADVANCED_FIELDS, presets)];
   const button = make("button", { type: "submit", class: "log-go" }, "Recommend a protocol");
-  const isKnown = Object.keys(presets).length > 0;
+  const hasPresets = Object.keys(presets).length > 0;
   const form = make(
     "form",
     { class: "log-form", hidden: "" },
-    ...(isKnown ? [make("p", {}, "The fields are filled in for this example; you can change them.")] : []),
+    ...(hasPresets ? [make("p", {}, "The fields are filled in for this example; you can change them.")] : []),
     nodes.element,
     make("p", {}, button),
     make("details", {}, make("summary", {}, "More about the sensors"), more.element),
@@ -106,53 +106,53 @@ function createForm(presets: FormValues) {
   return { form, button, nodes, more };
 }
 
-function toParseOptions(answers: FormValues): UploadedLog["wishes"] {
-  const { timestamp, value, node, event, metric, timezone, decimal } = answers;
-  const wishes = { timestamp, value, node, event, metric, timezone, decimal, dateOrder: answers["date-order"] };
-  return wishes as UploadedLog["wishes"];
+function toParseOptions(values: FormValues): UploadedLog["hints"] {
+  const { timestamp, value, node, event, metric, timezone, decimal } = values;
+  const hints = { timestamp, value, node, event, metric, timezone, decimal, dateOrder: values["date-order"] };
+  return hints as UploadedLog["hints"];
 }
 
-function toAdviceOptions(answers: FormValues) {
-  const { alarm, area, battery, time, nodes, mains, sockets } = answers;
+function toAdviceOptions(values: FormValues) {
+  const { alarm, area, battery, time, nodes, mains, sockets } = values;
   const number = (text: string | undefined) => (text === undefined ? undefined : Number(text));
-  const said = { alarm, area, battery, time, mayMiss: answers["may-miss"] };
-  return { ...said, nodes: number(nodes), mains: number(mains), sockets: sockets as "yes" | "no" | undefined };
+  const input = { alarm, area, battery, time, mayMiss: values["may-miss"] };
+  return { ...input, nodes: number(nodes), mains: number(mains), sockets: sockets as "yes" | "no" | undefined };
 }
 
 /** Collapsed details of how the log was parsed, with format fields. Opens if parsing needs them. */
 class ParseDetailsView {
   readonly element: HTMLDetailsElement;
-  readonly #words = make("summary");
-  readonly #facts = make("pre", { tabindex: "0", "aria-label": "How the log was parsed" });
+  readonly #summary = make("summary");
+  readonly #details = make("pre", { tabindex: "0", "aria-label": "How the log was parsed" });
   readonly #notes = make("ul");
 
   constructor(formatFields: FieldSet) {
-    const wrong = make("p", {}, "If the log is misread, specify its format:");
-    const content = [this.#facts, this.#notes, wrong, formatFields.element];
-    this.element = make("details", { class: "log-reading", hidden: "" }, this.#words, ...content);
+    const prompt = make("p", {}, "If the log is misread, specify its format:");
+    const content = [this.#details, this.#notes, prompt, formatFields.element];
+    this.element = make("details", { class: "log-reading", hidden: "" }, this.#summary, ...content);
   }
 
   handleResponse(answer: EngineResponse): void {
     if (answer.kind === "inspected") this.#show(answer.text, answer.notes);
-    if (answer.kind === "refused") this.#askFor(answer.problems);
+    if (answer.kind === "refused") this.#promptForFormat(answer.problems);
   }
 
   #show(text: string, notes: readonly string[]): void {
     const count = notes.length === 0 ? "" : `, with ${notes.length} ${notes.length === 1 ? "note" : "notes"}`;
-    this.#words.textContent = `How the log was read${count}`;
-    this.#facts.textContent = optionsToFieldNames(text.trimEnd());
+    this.#summary.textContent = `How the log was read${count}`;
+    this.#details.textContent = optionsToFieldNames(text.trimEnd());
     this.#notes.replaceChildren(...notes.map((note) => make("li", {}, optionsToFieldNames(note))));
-    this.#facts.hidden = false;
+    this.#details.hidden = false;
     this.element.hidden = false;
   }
 
   /** Shows the fields only if an error mentions one of them. */
-  #askFor(problems: readonly string[]): void {
-    this.#words.textContent = "Specify the log’s format";
-    this.#facts.hidden = true;
+  #promptForFormat(problems: readonly string[]): void {
+    this.#summary.textContent = "Specify the log’s format";
+    this.#details.hidden = true;
     this.#notes.replaceChildren();
-    const isCurable = problems.some((problem) => optionsToFieldNames(problem) !== problem);
-    this.element.hidden = !isCurable;
-    this.element.open = isCurable;
+    const isFixable = problems.some((problem) => optionsToFieldNames(problem) !== problem);
+    this.element.hidden = !isFixable;
+    this.element.open = isFixable;
   }
 }

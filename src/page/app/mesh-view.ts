@@ -27,14 +27,14 @@ export function requestMeshAnalysis(engine: Engine, mesh: UploadedMesh): Promise
 export class MeshView {
   readonly element: HTMLElement;
   readonly #engine: Engine;
-  readonly #onAsked: (asked: RunSpec | undefined) => void;
+  readonly #onSpec: (asked: RunSpec | undefined) => void;
   readonly #title = make("h2");
-  readonly #taken = make("p", { role: "status", class: "log-gist" });
-  readonly #trouble = make("p", { role: "alert", class: "log-trouble" });
+  readonly #assumptions = make("p", { role: "status", class: "log-gist" });
+  readonly #errorLine = make("p", { role: "alert", class: "log-trouble" });
   readonly #answers = make("dl", { class: "glossary" });
   readonly #gateway = make("select", { name: "gateway" });
   readonly #gatewayField = make("div", {}, make("label", {}, make("span", {}, FIELD_LABELS.gateway), this.#gateway));
-  readonly #places = make(
+  readonly #positionsField = make(
     "div",
     {},
     createDropZone(`${FIELD_LABELS.places}: a file with them, such as the output of meshtastic --info`, (files) => {
@@ -44,16 +44,16 @@ export class MeshView {
   #files: readonly UploadedText[];
   #isEnded = false;
 
-  /** @param onAsked receives the mesh's scenario, or `undefined` if it cannot be simulated */
-  constructor(engine: Engine, files: readonly UploadedText[], onAsked: (asked: RunSpec | undefined) => void) {
+  /** @param onSpec receives the mesh's scenario, or `undefined` if it cannot be simulated */
+  constructor(engine: Engine, files: readonly UploadedText[], onSpec: (asked: RunSpec | undefined) => void) {
     this.#engine = engine;
     this.#files = files;
-    this.#onAsked = onAsked;
+    this.#onSpec = onSpec;
     this.#gatewayField.hidden = true;
-    this.#places.hidden = true;
-    const open = make("div", { class: "log-fields" }, this.#gatewayField, this.#places);
-    this.element = make("div", {}, this.#title, this.#taken, this.#trouble, this.#answers, open);
-    this.#gateway.addEventListener("change", () => void this.#ask());
+    this.#positionsField.hidden = true;
+    const open = make("div", { class: "log-fields" }, this.#gatewayField, this.#positionsField);
+    this.element = make("div", {}, this.#title, this.#assumptions, this.#errorLine, this.#answers, open);
+    this.#gateway.addEventListener("change", () => void this.#analyse());
   }
 
   /** Ignores responses that are still pending. */
@@ -61,39 +61,49 @@ export class MeshView {
     this.#isEnded = true;
   }
 
-  show(found: MeshResponse): void {
+  show(response: MeshResponse): void {
     const isFirst = this.#title.textContent === "";
-    this.#title.textContent = ("files" in found ? found.files : this.#files.map(({ name }) => name)).join(" and ");
-    if ("problems" in found) this.#refuse(found.problems);
-    else this.#tell(found);
+    this.#title.textContent = ("files" in response ? response.files : this.#files.map(({ name }) => name)).join(
+      " and ",
+    );
+    if ("problems" in response) this.#showErrors(response.problems);
+    else this.#showDescription(response);
     if (isFirst) this.element.scrollIntoView({ block: "start" });
   }
 
-  #refuse(problems: readonly string[]): void {
-    this.#trouble.textContent = problems.map(replaceMeshOptions).join(" ");
-    this.#taken.textContent = "";
+  #showErrors(problems: readonly string[]): void {
+    this.#errorLine.textContent = problems.map(replaceMeshOptions).join(" ");
+    this.#assumptions.textContent = "";
     this.#answers.replaceChildren();
     this.#gatewayField.hidden = this.#gateway.options.length === 0;
-    this.#places.hidden = false;
-    this.#onAsked(undefined);
+    this.#positionsField.hidden = false;
+    this.#onSpec(undefined);
   }
 
-  #tell({ taken, answers, nodes, gateways, files, lacksPlaces, asked }: MeshDescription): void {
+  #showDescription({
+    assumptions: taken,
+    answers,
+    nodes,
+    gateways,
+    files,
+    lacksPositions: lacksPlaces,
+    asked,
+  }: MeshDescription): void {
     const unused = this.#files.filter(({ name }) => !files.includes(name)).map(({ name }) => name);
-    const left = unused.length === 0 ? "" : ` Not used: ${unused.join(", ")}.`;
-    this.#taken.textContent = `${taken}${left}`;
-    this.#trouble.textContent = typeof asked === "string" ? replaceMeshOptions(asked) : "";
+    const unusedNote = unused.length === 0 ? "" : ` Not used: ${unused.join(", ")}.`;
+    this.#assumptions.textContent = `${taken}${unusedNote}`;
+    this.#errorLine.textContent = typeof asked === "string" ? replaceMeshOptions(asked) : "";
     this.#answers.replaceChildren(
       ...answers.flatMap(({ question, answer }) => [make("dt", {}, question), make("dd", {}, answer)]),
     );
-    if (this.#gateway.options.length === 0) this.#offer(nodes, gateways);
+    if (this.#gateway.options.length === 0) this.#listGateways(nodes, gateways);
     this.#gatewayField.hidden = false;
-    this.#places.hidden = !lacksPlaces;
-    this.#onAsked(typeof asked === "string" ? undefined : asked);
+    this.#positionsField.hidden = !lacksPlaces;
+    this.#onSpec(typeof asked === "string" ? undefined : asked);
   }
 
   /** The inferred gateway comes first and is selected. */
-  #offer(nodes: readonly string[], gateways: readonly string[]): void {
+  #listGateways(nodes: readonly string[], gateways: readonly string[]): void {
     const others = nodes.filter((name) => gateways.length > 1 || name !== gateways[0]);
     this.#gateway.append(
       make("option", { value: "" }, gateways.join(" and ")),
@@ -101,24 +111,24 @@ export class MeshView {
     );
   }
 
-  async #add(given: readonly UploadedFile[]): Promise<void> {
+  async #add(uploads: readonly UploadedFile[]): Promise<void> {
     try {
-      const added = await Promise.all(given.map((file) => readUpload(this.#engine, this.element, file)));
+      const added = await Promise.all(uploads.map((file) => readUpload(this.#engine, this.element, file)));
       this.#files = [...this.#files, ...added];
     } catch (error) {
-      this.#trouble.textContent = (error as Error).message;
+      this.#errorLine.textContent = (error as Error).message;
       return;
     }
     this.#gateway.replaceChildren();
-    await this.#ask();
+    await this.#analyse();
   }
 
-  async #ask(): Promise<void> {
+  async #analyse(): Promise<void> {
     const { value } = this.#gateway;
-    const found = await requestMeshAnalysis(this.#engine, {
+    const response = await requestMeshAnalysis(this.#engine, {
       files: this.#files,
       ...(value !== "" && { gateway: value }),
     });
-    if (!this.#isEnded && found !== undefined) this.show(found);
+    if (!this.#isEnded && response !== undefined) this.show(response);
   }
 }

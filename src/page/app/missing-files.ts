@@ -7,8 +7,8 @@ type Texts = { readonly [name: string]: string };
 export class MissingFilesPrompt {
   readonly #names: readonly string[];
   readonly #read: ReadText;
-  readonly #found: { [name: string]: string } = {};
-  readonly #said = make("p", { role: "status" });
+  readonly #texts: { [name: string]: string } = {};
+  readonly #status = make("p", { role: "status" });
   readonly #ready = Promise.withResolvers<Texts>();
 
   /** @param names as written in the scenario; at least one */
@@ -21,10 +21,10 @@ export class MissingFilesPrompt {
    * Shows the prompt.
    * @returns the files' contents by the requested names
    */
-  ask(place: HTMLElement): Promise<Texts> {
+  ask(container: HTMLElement): Promise<Texts> {
     const chooser = createDropZone("Choose the file, or drop it here:", (files) => this.offer(files));
-    place.replaceChildren(this.#said, chooser);
-    this.#tell();
+    container.replaceChildren(this.#status, chooser);
+    this.#updateStatus();
     return this.#ready.promise;
   }
 
@@ -33,32 +33,34 @@ export class MissingFilesPrompt {
    * @returns whether any matched
    */
   async offer(files: readonly UploadedFile[]): Promise<boolean> {
-    const before = this.#left.length;
+    const before = this.#remaining.length;
     let problem = "";
     for (const file of files) {
-      const left = this.#left;
+      const remaining = this.#remaining;
       // If one file is missing and one is offered, its name does not matter.
-      const isOnly = files.length === 1 && left.length === 1;
-      for (const name of isOnly ? left : left.filter((one) => one === file.name || one.startsWith(`${file.name}#`))) {
+      const isOnly = files.length === 1 && remaining.length === 1;
+      for (const name of isOnly
+        ? remaining
+        : remaining.filter((one) => one === file.name || one.startsWith(`${file.name}#`))) {
         try {
-          this.#found[name] = await this.#read(file, partName(name, file));
+          this.#texts[name] = await this.#read(file, partName(name, file));
         } catch (error) {
           problem = `${(error as Error).message} `;
         }
       }
     }
-    this.#tell(problem);
-    return this.#left.length < before || problem !== "";
+    this.#updateStatus(problem);
+    return this.#remaining.length < before || problem !== "";
   }
 
-  get #left(): readonly string[] {
-    return this.#names.filter((name) => !Object.hasOwn(this.#found, name));
+  get #remaining(): readonly string[] {
+    return this.#names.filter((name) => !Object.hasOwn(this.#texts, name));
   }
 
-  #tell(problem = ""): void {
-    if (this.#left.length === 0) this.#ready.resolve(this.#found);
-    const names = this.#left.join(" and ");
-    this.#said.textContent = `${problem}To simulate, this page needs ${names}, which it does not hold. The file stays on this machine.`;
+  #updateStatus(problem = ""): void {
+    if (this.#remaining.length === 0) this.#ready.resolve(this.#texts);
+    const names = this.#remaining.join(" and ");
+    this.#status.textContent = `${problem}To simulate, this page needs ${names}, which it does not hold. The file stays on this machine.`;
   }
 }
 

@@ -8,5 +8,5 @@ import { UploadHandler } from "./upload-handler.ts";
 const stage = new ScenarioStage(createEngine(readEmbeddedPart("engine")));
 const uploads = new UploadHandler(stage);
 
-const live: StandalonePageApi = { run: stage.engine.run, offer: stage.previewLink, take: uploads.take };
+const live: StandalonePageApi = { run: stage.engine.run, previewLink: stage.previewLink, openFiles: uploads.openFiles };
 Object.assign(globalThis, { resonanceLive: live } as Partial<PageGlobals>);

@@ -9,7 +9,7 @@ export interface PageApi {
   /** For scripts: `await resonance.run(yaml)` returns the output of `resonance run FILE --json`. */
   readonly run: PageEngine["run"];
   /** Previews the scenario in the page's URL. */
-  readonly offer: (place: HTMLElement) => void;
+  readonly previewLink: (place: HTMLElement) => void;
 }
 
 export interface ReportPageApi extends PageApi {
@@ -26,7 +26,7 @@ export interface StandalonePageApi extends PageApi {
    * @param partsPlace for the animation and what-if panel
    * @returns a status message, or ""
    */
-  readonly take: (files: readonly UploadedFile[], place: HTMLElement, partsPlace: HTMLElement) => Promise<string>;
+  readonly openFiles: (files: readonly UploadedFile[], place: HTMLElement, partsPlace: HTMLElement) => Promise<string>;
 }
 
 export type PageGlobals = typeof globalThis & {

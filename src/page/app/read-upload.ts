@@ -15,13 +15,13 @@ export async function readUpload(
   { name, content }: UploadedFile,
   knownPart?: string,
 ): Promise<UploadedText> {
-  const beginning = new Uint8Array(await content.slice(0, SIGNATURE_BYTES).arrayBuffer());
-  if (packedKind(beginning) === undefined) return { name, text: await decodeUpload({ content }) };
+  const signature = new Uint8Array(await content.slice(0, SIGNATURE_BYTES).arrayBuffer());
+  if (packedKind(signature) === undefined) return { name, text: await decodeUpload({ content }) };
   for (let part = knownPart; ; ) {
-    const found = await requestUnpack(engine, { name, content, part });
+    const unpacked = await requestUnpack(engine, { name, content, part });
     const fullName = part === undefined ? name : `${name}#${part}`;
-    if ("content" in found) return { name: fullName, text: await decodeUpload(found) };
-    const chosen = await promptForPart(place, fullName, found.parts);
+    if ("content" in unpacked) return { name: fullName, text: await decodeUpload(unpacked) };
+    const chosen = await promptForPart(place, fullName, unpacked.parts);
     part = part === undefined ? chosen : `${part}#${chosen}`;
   }
 }

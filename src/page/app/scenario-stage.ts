@@ -8,10 +8,10 @@ import { SplitView } from "./split-view.ts";
 
 export class ScenarioStage {
   readonly engine: PageEngine;
-  #parts: SplitView | undefined;
-  #endOffer = (): void => {};
+  #view: SplitView | undefined;
+  #closePreview = (): void => {};
   /** Generation counter, to abandon asynchronous work that has been superseded. */
-  #turn = 0;
+  #generation = 0;
 
   constructor(engine: PageEngine) {
     this.engine = engine;
@@ -19,19 +19,19 @@ export class ScenarioStage {
 
   /** `undefined` if no scenario is shown. */
   get view(): SplitView | undefined {
-    return this.#parts;
+    return this.#view;
   }
 
   /** Replaces the current scenario. */
-  begin(place: HTMLElement, asked: RunSpec): SplitView {
+  begin(container: HTMLElement, spec: RunSpec): SplitView {
     this.end();
-    this.#parts = new SplitView(place, this.engine, asked);
-    return this.#parts;
+    this.#view = new SplitView(container, this.engine, spec);
+    return this.#view;
   }
 
   end(): void {
-    this.#parts?.end();
-    this.#parts = undefined;
+    this.#view?.end();
+    this.#view = undefined;
   }
 
   /**
@@ -39,22 +39,22 @@ export class ScenarioStage {
    * @returns a check that nothing newer has cleared it since
    */
   clear(): () => boolean {
-    const generation = ++this.#turn;
-    this.#endOffer();
+    const generation = ++this.#generation;
+    this.#closePreview();
     this.end();
-    return () => this.#turn === generation;
+    return () => this.#generation === generation;
   }
 
   /** Previews the scenario in the page's URL. */
-  readonly previewLink = (place: HTMLElement): void => {
+  readonly previewLink = (container: HTMLElement): void => {
     this.clear();
-    this.#endOffer = previewSharedScenario(place, this.engine, location.hash, (asked) => {
-      const linked = this.begin(place, asked);
+    this.#closePreview = previewSharedScenario(container, this.engine, location.hash, (spec) => {
+      const linked = this.begin(container, spec);
       if (document.querySelector("[data-live]") === null) linked.addOpenButtons();
       linked.show("watch");
       linked.show("ask");
     });
-    place.addEventListener("click", clearLinkIfClosed);
+    container.addEventListener("click", clearLinkIfClosed);
   };
 }
 

@@ -24,167 +24,167 @@ interface Pane {
 
 export class SplitView {
   readonly #engine: Engine;
-  readonly #place: HTMLElement;
+  readonly #container: HTMLElement;
   readonly #grid = make("div", { class: "live-parts" });
-  readonly #frames: { readonly [part in PaneId]: Pane };
+  readonly #panes: { readonly [part in PaneId]: Pane };
   /** The default scenario; a missed-alarm scene may temporarily replace it. */
-  asked: RunSpec;
+  defaultSpec: RunSpec;
   /** The current scenario without what-if changes. */
-  #own: RunSpec;
+  #baseSpec: RunSpec;
   /** The same with them. */
-  #changed: RunSpec;
-  #film: AnimationHandle | undefined;
-  #asking: WhatIfPanel | undefined;
+  #currentSpec: RunSpec;
+  #animation: AnimationHandle | undefined;
+  #whatIf: WhatIfPanel | undefined;
   /** Keeps the animation in view beside a long panel; its bottom edge, if it is taller than the window. */
-  readonly #resized = new ResizeObserver(() => {
-    const { section } = this.#frames.watch;
+  readonly #resizeObserver = new ResizeObserver(() => {
+    const { section } = this.#panes.watch;
     section.style.top = `${Math.min(0, innerHeight - section.offsetHeight)}px`;
   });
   /** Gets the focus back on closing. */
   #opener: Element | null = null;
 
   /** @param place is emptied */
-  constructor(place: HTMLElement, engine: Engine, asked: RunSpec) {
+  constructor(place: HTMLElement, engine: Engine, spec: RunSpec) {
     addStyleSheet(STYLE);
     this.#engine = engine;
-    this.#place = place;
-    this.asked = asked;
-    this.#own = asked;
-    this.#changed = asked;
-    this.#frames = { watch: this.#frame("watch"), ask: this.#frame("ask") };
-    this.#grid.append(this.#frames.watch.section, this.#frames.ask.section);
+    this.#container = place;
+    this.defaultSpec = spec;
+    this.#baseSpec = spec;
+    this.#currentSpec = spec;
+    this.#panes = { watch: this.#createPane("watch"), ask: this.#createPane("ask") };
+    this.#grid.append(this.#panes.watch.section, this.#panes.ask.section);
     place.replaceChildren(this.#grid);
-    this.#resized.observe(this.#frames.watch.section);
+    this.#resizeObserver.observe(this.#panes.watch.section);
   }
 
-  #frame(part: PaneId): Pane {
-    const title = make("h3", { tabindex: "-1" }, TITLES[part]);
-    const close = button("Close", () => this.#close(part), { "aria-label": `Close “${TITLES[part]}”` });
-    const [label, other] = CROSS_LINKS[part];
-    const crossLink = button(label, () => this.#bring(other), { class: "live-lead" });
+  #createPane(pane: PaneId): Pane {
+    const title = make("h3", { tabindex: "-1" }, TITLES[pane]);
+    const close = button("Close", () => this.#close(pane), { "aria-label": `Close “${TITLES[pane]}”` });
+    const [label, other] = CROSS_LINKS[pane];
+    const crossLink = button(label, () => this.#scrollTo(other), { class: "live-lead" });
     const place = make("div");
     const head = make("div", { class: "live-head" }, title, crossLink, close);
-    return { title, place, section: make("section", { "aria-label": TITLES[part], hidden: "" }, head, place) };
+    return { title, place, section: make("section", { "aria-label": TITLES[pane], hidden: "" }, head, place) };
   }
 
   /** Adds buttons that open the panes, for pages without their own. */
   addOpenButtons(): void {
     // A pane is still empty when scrolled to, so reserve room for it.
-    this.#place.style.minHeight = "100vh";
+    this.#container.style.minHeight = "100vh";
     const buttons = [
       button("Watch the network", () => this.show("watch")),
       button("Ask “what if?”", () => this.show("ask")),
     ];
-    this.#place.prepend(make("p", { class: "live-choices" }, ...buttons));
+    this.#container.prepend(make("p", { class: "live-choices" }, ...buttons));
   }
 
   /** Opens a pane and scrolls to it. */
-  show(part: PaneId): void {
+  show(pane: PaneId): void {
     this.#opener = document.activeElement;
-    this.open(part);
-    this.#bring(part);
+    this.open(pane);
+    this.#scrollTo(pane);
   }
 
   /** Opens a pane without scrolling. The what-if panel always opens with the animation. */
-  open(part: PaneId): void {
-    if (this.#film === undefined && this.#asking === undefined) {
-      this.#own = this.asked;
-      this.#changed = this.asked;
+  open(pane: PaneId): void {
+    if (this.#animation === undefined && this.#whatIf === undefined) {
+      this.#baseSpec = this.defaultSpec;
+      this.#currentSpec = this.defaultSpec;
     }
-    if (part === "watch") this.#beginFilm();
-    this.#beginAsking();
+    if (pane === "watch") this.#openAnimation();
+    this.#openWhatIf();
   }
 
   /** Shows a missed alarm, with a what-if panel for that run. */
   watch(scene: Scene): void {
     this.#opener = document.activeElement;
-    this.#endAsking();
-    this.#own = scene.asked;
-    this.#changed = scene.asked;
-    this.#goTo(scene);
-    this.#beginAsking();
+    this.#closeWhatIf();
+    this.#baseSpec = scene.asked;
+    this.#currentSpec = scene.asked;
+    this.#showScene(scene);
+    this.#openWhatIf();
   }
 
   /** Unmounts both panes. */
   end(): void {
-    this.#resized.disconnect();
-    this.#film?.();
-    this.#asking?.();
-    this.#place.style.minHeight = "";
-    this.#place.replaceChildren();
+    this.#resizeObserver.disconnect();
+    this.#animation?.();
+    this.#whatIf?.();
+    this.#container.style.minHeight = "";
+    this.#container.replaceChildren();
   }
 
-  #goTo(scene: Scene): void {
-    this.#beginFilm();
-    this.#film!.watch(scene);
-    this.#bring("watch");
+  #showScene(scene: Scene): void {
+    this.#openAnimation();
+    this.#animation!.watch(scene);
+    this.#scrollTo("watch");
   }
 
-  #beginFilm(): void {
-    const { place } = this.#frames.watch;
-    this.#film ??= mountAnimation(
+  #openAnimation(): void {
+    const { place } = this.#panes.watch;
+    this.#animation ??= mountAnimation(
       place,
       this.#engine,
-      this.#changed,
-      (nodes) => this.#put(nodes),
+      this.#currentSpec,
+      (nodes) => this.#moveNodes(nodes),
       (...faults) => {
-        this.#beginAsking();
-        this.#asking!.strike(...faults);
+        this.#openWhatIf();
+        this.#whatIf!.strike(...faults);
       },
     );
     this.#arrange();
   }
 
-  #beginAsking(): void {
-    this.#asking ??= mountWhatIfPanel(
-      this.#frames.ask.place,
+  #openWhatIf(): void {
+    this.#whatIf ??= mountWhatIfPanel(
+      this.#panes.ask.place,
       this.#engine,
-      this.#own,
-      (asked) => this.#change(asked),
-      (scene) => this.#goTo(scene),
+      this.#baseSpec,
+      (spec) => this.#setSpec(spec),
+      (scene) => this.#showScene(scene),
     );
     this.#arrange();
   }
 
-  #endAsking(): void {
-    this.#asking?.();
-    this.#asking = undefined;
+  #closeWhatIf(): void {
+    this.#whatIf?.();
+    this.#whatIf = undefined;
   }
 
-  #close(part: PaneId): void {
-    if (part === "watch") {
-      this.#film?.();
-      this.#film = undefined;
+  #close(pane: PaneId): void {
+    if (pane === "watch") {
+      this.#animation?.();
+      this.#animation = undefined;
     } else {
-      this.#endAsking();
+      this.#closeWhatIf();
       // Undo the changes, which are no longer displayed.
-      if (this.#changed !== this.#own) this.#change(this.#own);
+      if (this.#currentSpec !== this.#baseSpec) this.#setSpec(this.#baseSpec);
     }
     this.#arrange();
     if (this.#opener instanceof HTMLElement) this.#opener.focus();
   }
 
   #arrange(): void {
-    this.#frames.watch.section.hidden = this.#film === undefined;
-    this.#frames.ask.section.hidden = this.#asking === undefined;
-    this.#grid.classList.toggle("live-both", this.#film !== undefined && this.#asking !== undefined);
+    this.#panes.watch.section.hidden = this.#animation === undefined;
+    this.#panes.ask.section.hidden = this.#whatIf === undefined;
+    this.#grid.classList.toggle("live-both", this.#animation !== undefined && this.#whatIf !== undefined);
   }
 
-  #bring(part: PaneId): void {
-    const { section, title } = this.#frames[part];
+  #scrollTo(pane: PaneId): void {
+    const { section, title } = this.#panes[pane];
     section.scrollIntoView({ block: "start" });
     title.focus({ preventScroll: true });
   }
 
   /** Moving nodes on the map is a what-if change too. */
-  #put(nodes: readonly SiteNode[]): void {
-    this.#beginAsking();
-    this.#asking!.place(nodes);
+  #moveNodes(nodes: readonly SiteNode[]): void {
+    this.#openWhatIf();
+    this.#whatIf!.place(nodes);
   }
 
-  #change(asked: RunSpec): void {
-    this.#changed = asked;
-    this.#film?.show(asked);
+  #setSpec(spec: RunSpec): void {
+    this.#currentSpec = spec;
+    this.#animation?.show(spec);
   }
 }
 

@@ -26,7 +26,7 @@ async function start(): Promise<Api> {
   return resonanceLive;
 }
 
-(globalThis as PageGlobals).resonance = { run: async (...asked) => (await live()).run(...asked) };
+(globalThis as PageGlobals).resonance = { run: async (...args) => (await live()).run(...args) };
 
 const section = document.getElementById("live");
 if (section !== null) setUp(section);
@@ -35,34 +35,34 @@ type WithApi = (act: (live: Api, place: HTMLElement) => unknown) => Promise<void
 
 /** Handles chosen or dropped files and example buttons, if the page has them. */
 function setUpUploads(section: HTMLElement, status: HTMLElement, withApi: WithApi): void {
-  const shown = section.querySelector<HTMLElement>(".log-shown");
+  const fileView = section.querySelector<HTMLElement>(".log-shown");
   const input = section.querySelector<HTMLInputElement>("#log-file");
-  if (shown === null || input === null) return;
-  const take = async (files: readonly UploadedFile[]): Promise<void> => {
+  if (fileView === null || input === null) return;
+  const openFiles = async (files: readonly UploadedFile[]): Promise<void> => {
     if (files.length === 0) return;
     await withApi(async (live, place) => {
-      status.textContent = await live.take(files, shown, place);
+      status.textContent = await live.openFiles(files, fileView, place);
     });
   };
   input.addEventListener("change", () => {
-    void take(toUploadedFiles(input.files));
+    void openFiles(toUploadedFiles(input.files));
     input.value = ""; // the same file may be chosen again
   });
   // Anywhere on the page, or the browser would navigate to the file.
   addEventListener("dragover", (event) => event.preventDefault());
   addEventListener("drop", (event) => {
     event.preventDefault();
-    void take(toUploadedFiles(event.dataTransfer?.files));
+    void openFiles(toUploadedFiles(event.dataTransfer?.files));
   });
   section.addEventListener("click", async ({ target }) => {
     const { example, name = "", files = "[]" } = target instanceof HTMLElement ? target.dataset : {};
     if (example === undefined) return;
     const parts = [[name, example], ...(JSON.parse(files) as readonly string[]).map((file) => [file, file])];
-    const held = parts.map(async ([name, part]) => ({
+    const embedded = parts.map(async ([name, part]) => ({
       name: name!,
       content: new Blob([await readEmbeddedPart(part!)]),
     }));
-    await take(await Promise.all(held));
+    await openFiles(await Promise.all(embedded));
   });
 }
 
@@ -101,7 +101,7 @@ function setUp(section: HTMLElement): void {
   const handleHash = (): void => {
     if (!location.hash.startsWith("#ask=")) return;
     section.scrollIntoView();
-    void withApi((live, place) => live.offer(place));
+    void withApi((live, place) => live.previewLink(place));
   };
   addEventListener("hashchange", handleHash);
   handleHash();

@@ -22,31 +22,31 @@ const SCENARIO_EXTENSION = /\.ya?ml$/i;
 export class UploadHandler {
   readonly #stage: ScenarioStage;
   /** Set while a scenario waits for input files. */
-  #missing: MissingFilesPrompt | undefined;
-  #endShown = (): void => {};
+  #prompt: MissingFilesPrompt | undefined;
+  #closeView = (): void => {};
 
   constructor(stage: ScenarioStage) {
     this.#stage = stage;
   }
 
-  readonly take = async (
+  readonly openFiles = async (
     files: readonly UploadedFile[],
     place: HTMLElement,
     partsPlace: HTMLElement,
   ): Promise<string> => {
     const scenario = files.find(({ name }) => SCENARIO_EXTENSION.test(name));
-    if (scenario === undefined && (await this.#missing?.offer(files))) return "";
-    this.#missing = undefined;
+    if (scenario === undefined && (await this.#prompt?.offer(files))) return "";
+    this.#prompt = undefined;
     clearShareLink();
-    this.#endShown();
-    this.#endShown = () => {};
+    this.#closeView();
+    this.#closeView = () => {};
     const isCurrent = this.#stage.clear();
-    if (scenario === undefined) return await this.#takeData(files, { place, partsPlace }, isCurrent);
-    await this.#takeScenario(scenario, files, { place, partsPlace }, isCurrent);
+    if (scenario === undefined) return await this.#openData(files, { place, partsPlace }, isCurrent);
+    await this.#openScenario(scenario, files, { place, partsPlace }, isCurrent);
     return "";
   };
 
-  async #takeData(
+  async #openData(
     files: readonly UploadedFile[],
     { place, partsPlace }: Containers,
     isCurrent: () => boolean,
@@ -69,13 +69,13 @@ export class UploadHandler {
       const view = new MeshView(engine, texts, (asked) => this.#showMesh(partsPlace, asked));
       place.replaceChildren(view.element);
       view.show(mesh);
-      this.#endShown = () => {
+      this.#closeView = () => {
         view.end();
         place.replaceChildren();
       };
       return "";
     }
-    this.#endShown = mountLogView(place, engine, log, { example, follow: this.#followIn(partsPlace) });
+    this.#closeView = mountLogView(place, engine, log, { example, follow: this.#createFollowUp(partsPlace) });
     return files.length === 1 ? "" : `One log at a time: this is ${log.name}.`;
   }
 
@@ -83,18 +83,18 @@ export class UploadHandler {
   #showMesh(place: HTMLElement, asked: RunSpec | undefined): void {
     this.#stage.end();
     if (asked === undefined) return;
-    const parts = this.#stage.begin(place, asked);
-    parts.addOpenButtons();
-    parts.open("watch");
+    const splitView = this.#stage.begin(place, asked);
+    splitView.addOpenButtons();
+    splitView.open("watch");
   }
 
-  #followIn(place: HTMLElement): AdviceFollowUp {
+  #createFollowUp(place: HTMLElement): AdviceFollowUp {
     const stage = this.#stage;
     return {
       restart: () => stage.end(),
-      advised: (asked) => {
+      onAdvice: (asked) => {
         if (stage.view === undefined) stage.begin(place, asked).addOpenButtons();
-        else stage.view.asked = asked;
+        else stage.view.defaultSpec = asked;
       },
       watch: (scene) => {
         if (scene === undefined) stage.view?.show("watch");
@@ -104,7 +104,7 @@ export class UploadHandler {
   }
 
   /** Shows a scenario once all its input files are available. */
-  async #takeScenario(
+  async #openScenario(
     { name, content }: UploadedFile,
     files: readonly UploadedFile[],
     { place, partsPlace }: Containers,
@@ -115,25 +115,25 @@ export class UploadHandler {
     const example = await findExample({ name, text });
     if (!isCurrent()) return;
     place.replaceChildren(make("h2", {}, example?.title ?? name), waiting);
-    const { scenario, names } = await this.#filesIn(text);
+    const { scenario, names } = await this.#listInputFiles(text);
     if (!isCurrent()) return;
     let texts = {};
     if (names.length > 0) {
       const asked = new MissingFilesPrompt(names, async (file, part) => {
         return (await readUpload(this.#stage.engine, waiting, file, part)).text;
       });
-      this.#missing = asked;
+      this.#prompt = asked;
       await asked.offer(files.filter((file) => file.name !== name));
       texts = await asked.ask(waiting);
-      this.#missing = undefined;
+      this.#prompt = undefined;
     }
     waiting.remove();
-    const parts = this.#stage.begin(partsPlace, { scenario, files: texts });
-    parts.addOpenButtons();
-    parts.show("watch");
+    const splitView = this.#stage.begin(partsPlace, { scenario, files: texts });
+    splitView.addOpenButtons();
+    splitView.show("watch");
   }
 
-  #filesIn(scenario: string): Promise<{ readonly scenario: string; readonly names: readonly string[] }> {
+  #listInputFiles(scenario: string): Promise<{ readonly scenario: string; readonly names: readonly string[] }> {
     return new Promise((resolve) => {
       this.#stage.engine.ask({ kind: "files", scenario }, (answer) => {
         if (answer.kind === "files") resolve(answer);

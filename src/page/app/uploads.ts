@@ -12,8 +12,8 @@ export type ReadText = (file: UploadedFile, part?: string) => Promise<string>;
 /** Decodes UTF-16 or UTF-8 without its byte order mark, falling back to ISO 8859-1. */
 export async function decodeUpload({ content }: Pick<UploadedFile, "content">): Promise<string> {
   const bytes = new Uint8Array(await content.arrayBuffer());
-  const wide = detectUtf16(bytes);
-  if (wide !== undefined) return new TextDecoder(wide === "utf16le" ? "utf-16le" : "utf-16be").decode(bytes);
+  const utf16 = detectUtf16(bytes);
+  if (utf16 !== undefined) return new TextDecoder(utf16 === "utf16le" ? "utf-16le" : "utf-16be").decode(bytes);
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
   } catch {

@@ -17,8 +17,8 @@ export function formatChanges(changes: readonly WhatIfChange[]): string {
 
 /** Drops the leading words that `before` shares with `label`: "every 125 ms instead of 250 ms". */
 export function dropCommonPrefix(before: string, label: string): string {
-  const [own, other] = [before, label].map((text) => /^(\D*) (\d.*)$/.exec(text));
-  return own && other && own[1] === other[1] ? own[2]! : before;
+  const [current, other] = [before, label].map((text) => /^(\D*) (\d.*)$/.exec(text));
+  return current && other && current[1] === other[1] ? current[2]! : before;
 }
 
 /**
@@ -33,10 +33,10 @@ export function formatChangeEffect(now: ComparisonUpdate, before: ComparisonUpda
   const differs = (pair: Pair) => (faults ? isHarmed(pair) : !isSameCost(pair) || !isMissChangeUncertain(pair));
   const pair = pairs.find(differs) ?? pairs[0];
   if (pair === undefined) return "what it changes is not known.";
-  const who = now.rows.length === 1 ? "" : `with ${pair[0].label}, `;
+  const prefix = now.rows.length === 1 ? "" : `with ${pair[0].label}, `;
   const cost = faults ? [] : [formatCost(pair, now.metric)];
   const lost = faults === "passing" ? [`it costs ${formatLostLifetime(...pair, now)} of battery life`] : [];
-  return `${who}${[...cost, ...formatMisses(pair, faults), ...formatUnreachable(pair), ...lost].join("; ")}.`;
+  return `${prefix}${[...cost, ...formatMisses(pair, faults), ...formatUnreachable(pair), ...lost].join("; ")}.`;
 }
 
 type Pair = readonly [now: ComparisonTableRow, before: ComparisonTableRow];
@@ -81,10 +81,10 @@ function formatMisses(pair: Pair, faults: FaultDuration | undefined): readonly s
   const [now, before] = pair.map(({ alarms }) => alarms);
   if (now === null || before === null) return [];
   const count = (amount: number) => (amount === 0 ? "none" : amount.toLocaleString("en"));
-  const [own, old] = [now, before].map(({ missed, of }) => `${count(missed)} of ${count(of)}`);
-  if (now.missed === before.missed && now.of === before.of) return [`alarms missed: ${own}, as before`];
-  const chance = !faults && isMissChangeUncertain(pair) ? ", which is not significant" : "";
-  return [`alarms missed: ${now.of === before.of ? count(now.missed) : own} instead of ${old}${chance}`];
+  const [current, old] = [now, before].map(({ missed, of }) => `${count(missed)} of ${count(of)}`);
+  if (now.missed === before.missed && now.of === before.of) return [`alarms missed: ${current}, as before`];
+  const significanceNote = !faults && isMissChangeUncertain(pair) ? ", which is not significant" : "";
+  return [`alarms missed: ${now.of === before.of ? count(now.missed) : current} instead of ${old}${significanceNote}`];
 }
 
 /** Whether the change in missed alarms is unknown or may be random. Runs are paired by seed. */

@@ -121,22 +121,22 @@ export function compared(
   faults?: FaultDuration,
 ): readonly BeforeAfterRow[] {
   const days = [...now.rows, ...(before?.rows ?? [])].map(({ leastDays }) => leastDays ?? 0);
-  const longest = Math.max(...days);
-  const barOf = (own: number | null | undefined) => (own == null || longest === 0 ? null : own / longest);
+  const maxDays = Math.max(...days);
+  const barOf = (own: number | null | undefined) => (own == null || maxDays === 0 ? null : own / maxDays);
   return now.rows.map((row) => {
     const { protocol, label, amount, missed, scene, leastDays } = row;
     const old = before?.rows.find((one) => one.protocol === protocol);
-    const beside = (own: string, former: string | undefined): BeforeAfterCell =>
+    const toCell = (own: string, former: string | undefined): BeforeAfterCell =>
       before === undefined ? { now: own } : { now: own, before: former ?? NOT_KNOWN };
     if (faults && old) {
       const note = faults === "passing" ? `${formatLostLifetime(row, old, now)} shorter` : "if nothing breaks";
       const cost = { now: old.amount, note };
-      return { label, cost, missed: beside(missed, old.missed), scene, bar: barOf(old.leastDays), barBefore: null };
+      return { label, cost, missed: toCell(missed, old.missed), scene, bar: barOf(old.leastDays), barBefore: null };
     }
     return {
       label,
-      cost: beside(amount, old?.amount),
-      missed: beside(missed, old?.missed),
+      cost: toCell(amount, old?.amount),
+      missed: toCell(missed, old?.missed),
       scene,
       bar: barOf(leastDays),
       barBefore: barOf(old?.leastDays),

@@ -22,19 +22,19 @@ interface Control {
  * @param onMove called on every change, also while a slider is dragged
  */
 export function createControls(settings: readonly AdjustableSetting[], onMove: OnMove): SettingControls {
-  const all = settings.map((setting, i) => {
+  const controls = settings.map((setting, i) => {
     const move = (step: number) => onMove(i, step);
     if (setting.isOrdered) return createSlider(setting, move);
     return setting.steps.length === 2 ? createRadioPair(setting, move) : createSelect(setting, move);
   });
   // The result panel uses the same CSS order to sit below a control.
-  for (const [i, control] of all.entries()) control.element.style.order = String(i);
+  for (const [i, control] of controls.entries()) control.element.style.order = String(i);
   return {
-    element: make("div", { class: "ask-settings" }, ...all.map((control) => control.element)),
+    element: make("div", { class: "ask-settings" }, ...controls.map((control) => control.element)),
     show: (state) => {
-      for (const [i, control] of all.entries()) {
+      for (const [i, control] of controls.entries()) {
         control.element.hidden = !isSettingVisible(state, i);
-        control.show(state.chosen[i]!);
+        control.show(state.stepIndices[i]!);
       }
     },
   };
@@ -49,8 +49,8 @@ function createSlider(setting: AdjustableSetting, move: (step: number) => void):
   const value = make("output");
   const [first, last] = [steps[0]!.label, steps.at(-1)!.label];
   // Shortened, since the value above shows the full label.
-  const former = make("small", {}, `it is ${dropCommonPrefix(steps[own]!.label, own === 0 ? last : first)}`);
-  const [least, most] = [dropCommonPrefix(first, last), dropCommonPrefix(last, first)].map((end) =>
+  const defaultLabel = make("small", {}, `it is ${dropCommonPrefix(steps[own]!.label, own === 0 ? last : first)}`);
+  const [minLabel, maxLabel] = [dropCommonPrefix(first, last), dropCommonPrefix(last, first)].map((end) =>
     make("small", {}, end),
   );
   const input = make("input", {
@@ -68,14 +68,14 @@ function createSlider(setting: AdjustableSetting, move: (step: number) => void):
       make("span", { class: "ask-name" }, make("b", {}, name), value),
       ...renderExplanation(setting),
       input,
-      make("span", { class: "ask-ends", "aria-hidden": "true" }, least!, former, most!),
+      make("span", { class: "ask-ends", "aria-hidden": "true" }, minLabel!, defaultLabel, maxLabel!),
     ),
     show: (step) => {
       const { label } = steps[step]!;
       input.value = String(step);
       input.setAttribute("aria-valuetext", step === own ? label : `${label}; it is ${steps[own]!.label}`);
       value.textContent = label;
-      former.hidden = step === own;
+      defaultLabel.hidden = step === own;
     },
   };
 }

@@ -15,7 +15,7 @@ export function previewSharedScenario(
   container: HTMLElement,
   engine: Engine,
   hash: string,
-  onAccept: (asked: RunSpec) => void,
+  onAccept: (spec: RunSpec) => void,
 ): () => void {
   addStyleSheet(WHAT_IF_STYLE);
   container.classList.add("ask");
@@ -30,28 +30,28 @@ export function previewSharedScenario(
     container.style.minHeight = "";
     container.replaceChildren();
   };
-  void decodeShareLink(hash).then((asked) => {
+  void decodeShareLink(hash).then((spec) => {
     if (isEnded) return;
-    if (asked === undefined) {
+    if (spec === undefined) {
       status.textContent = "The link is damaged or too long. Ask for it again, or for the scenario as a file.";
       return;
     }
     const acceptButton = make("button", { type: "button", disabled: "" }, "Simulate it");
     acceptButton.addEventListener("click", () => {
       end();
-      onAccept(asked);
+      onAccept(spec);
     });
     const title = make("p", { class: "ask-headline" });
     const changed = make("p");
     container.prepend(title, changed);
-    container.append(make("p", {}, acceptButton), renderScenarioText(asked));
-    const own = baselineSpec(asked);
-    stop = engine.ask({ kind: "settings", asked: own }, (answer) => {
+    container.append(make("p", {}, acceptButton), renderScenarioText(spec));
+    const baseline = baselineSpec(spec);
+    stop = engine.ask({ kind: "settings", asked: baseline }, (answer) => {
       if (answer.kind === "refused")
         status.textContent = `The link brings a scenario that is not right: ${answer.problems.join(" ")}`;
       if (answer.kind !== "settings") return;
       title.textContent = answer.title;
-      const changes = formatChanges(listChanges(restoreState(baselineState(own, answer), asked)));
+      const changes = formatChanges(listChanges(restoreState(baselineState(baseline, answer), spec)));
       changed.textContent = changes === "" ? "" : `${changes}.`;
       const reason = checkLinkLimits(answer);
       status.textContent = reason ?? "A link brought this scenario. Nothing has been simulated yet.";
@@ -68,6 +68,6 @@ function renderScenarioText({ scenario, set = [], seed }: RunSpec): HTMLElement 
   const changes = [...set, ...(seed === undefined ? [] : [`seed=${seed}`])];
   const text = make("pre", { class: "ask-text", tabindex: "0" }, make("code", {}, scenario));
   const list = changes.map((change) => make("li", {}, make("code", {}, change)));
-  const also = list.length === 0 ? [] : [make("p", {}, "With these changes:"), make("ul", {}, ...list)];
-  return make("details", {}, make("summary", {}, "The scenario as text"), text, ...also);
+  const overrideList = list.length === 0 ? [] : [make("p", {}, "With these changes:"), make("ul", {}, ...list)];
+  return make("details", {}, make("summary", {}, "The scenario as text"), text, ...overrideList);
 }

@@ -32,7 +32,7 @@ export type OnScene = (scene: Scene) => void;
 
 export interface ResultView {
   readonly element: HTMLElement;
-  readonly show: (answers: ResultViewModel) => void;
+  readonly show: (model: ResultViewModel) => void;
   /** On narrow screens, moves the result below the setting with this index. */
   readonly follow: (setting: number) => void;
 }
@@ -56,7 +56,7 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
   const note = make("p", { class: "ask-soft", ...(unlike === undefined && { hidden: "" }) }, unlike ?? "");
   const panel = make("section", { class: "ask-panel" }, errorLine, liveRegion, bar, note);
   /** The results last rendered, to skip redrawing on mere progress. */
-  let drawn: readonly (ComparisonUpdate | undefined)[] = [];
+  let lastRendered: readonly (ComparisonUpdate | undefined)[] = [];
   return {
     element: make("div", { class: "ask-answer" }, panel, figures, more),
     follow: (setting) => {
@@ -65,34 +65,38 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
     show: ({ changes, now, before, refused }) => {
       const isChanged = changes.length > 0;
       const pair = isChanged ? matchUpdatesBySeeds(now, before) : undefined;
-      const [judged, former] = [latestUpdate(now), isChanged ? latestUpdate(before) : undefined];
-      const faultKind = judged && classifyFaultChange(changes, judged);
-      const isAwaited = former !== undefined && pair === undefined;
+      const [latest, baseline] = [latestUpdate(now), isChanged ? latestUpdate(before) : undefined];
+      const faultKind = latest && classifyFaultChange(changes, latest);
+      const isPending = baseline !== undefined && pair === undefined;
       setTextOrHide(errorLine, refused === undefined ? "" : formatRefusal(refused));
       setTextOrHide(
         result,
         isChanged
           ? `${formatChanges(changes)}: ${pair ? formatChangeEffect(pair.now, pair.before, faultKind) : "…"}`
-          : (judged?.headline ?? ""),
+          : (latest?.headline ?? ""),
       );
       setTextOrHide(
         certainty,
-        pair ? formatComparisonBasis(pair.now) : isAwaited && judged ? COMPARING : formatCertainty(now),
+        pair ? formatComparisonBasis(pair.now) : isPending && latest ? COMPARING : formatCertainty(now),
       );
       bar.hidden = now.isOver;
       bar.value = now.done;
-      const shown = isAwaited ? former : (pair?.now ?? judged);
-      const beside = pair?.before ?? former;
+      const shown = isPending ? baseline : (pair?.now ?? latest);
+      const shownBaseline = pair?.before ?? baseline;
       figures.hidden = shown === undefined;
       // The details would treat a one-off fault as recurring.
-      more.hidden = judged === undefined || faultKind !== undefined;
-      if (shown === undefined || (shown === drawn[0] && beside === drawn[1] && judged === drawn[2])) return;
-      drawn = [shown, beside, judged];
+      more.hidden = latest === undefined || faultKind !== undefined;
+      if (
+        shown === undefined ||
+        (shown === lastRendered[0] && shownBaseline === lastRendered[1] && latest === lastRendered[2])
+      )
+        return;
+      lastRendered = [shown, shownBaseline, latest];
       const focused = table.contains(document.activeElement) ? document.activeElement?.ariaLabel : undefined;
-      const rows = isAwaited ? placeholderRows(shown) : compared(shown, beside, faultKind);
+      const rows = isPending ? placeholderRows(shown) : compared(shown, shownBaseline, faultKind);
       table.replaceChildren(...renderTable(rows, shown, onScene));
       if (focused) [...table.querySelectorAll("button")].find(({ ariaLabel }) => ariaLabel === focused)?.focus();
-      details.replaceChildren(...renderDetails(judged, former));
+      details.replaceChildren(...renderDetails(latest, baseline));
     },
   };
 }
@@ -122,7 +126,7 @@ function renderDetails(
 
 function renderTable(
   rows: readonly BeforeAfterRow[],
-  { compared: name, metric }: ComparisonUpdate,
+  { metricLabel: name, metric }: ComparisonUpdate,
   onScene?: OnScene,
 ): readonly HTMLElement[] {
   const hasAlarms = metric !== "speed";

@@ -19,13 +19,13 @@ export function createSharePanel(): SharePanel {
   const linkButton = copyButton("Copy a link", () => link!);
   const linkNote = make("p", { class: "ask-soft" });
   const digestList = make("pre", { tabindex: "0" });
-  const digestsShown = make("details", {}, make("summary", {}, "Digests of the first seed"), digestList);
+  const digestDetails = make("details", {}, make("summary", {}, "Digests of the first seed"), digestList);
   const line = make("pre", { tabindex: "0" }, command);
 
   const showLink = async (shown: WhatIfState) => {
-    const made = await encodeShareLink(toRunSpec(shown));
+    const fragment = await encodeShareLink(toRunSpec(shown));
     if (state !== shown) return;
-    link = made && location.href.replace(/#.*$/, "") + made;
+    link = fragment && location.href.replace(/#.*$/, "") + fragment;
     linkButton.hidden = link === undefined;
     linkNote.textContent = formatLinkNote(shown.asked, link);
   };
@@ -41,7 +41,7 @@ export function createSharePanel(): SharePanel {
         line,
         copyButton("Copy", () => command.textContent ?? "", command),
       ),
-      digestsShown,
+      digestDetails,
       make(
         "p",
         {},
@@ -52,7 +52,7 @@ export function createSharePanel(): SharePanel {
       linkNote,
     ),
     show: (next, digests) => {
-      digestsShown.hidden = digests === undefined;
+      digestDetails.hidden = digests === undefined;
       digestList.textContent = Object.entries(digests ?? {})
         .map((entry) => entry.join("  "))
         .join("\n");
@@ -67,8 +67,8 @@ export function createSharePanel(): SharePanel {
 
 function formatInstructions({ files = {} }: RunSpec): string {
   const names = Object.keys(files);
-  const beside = names.length === 0 ? "" : `, with ${names.join(" and ")} beside it`;
-  return `Copy the scenario into a file scenario.yaml${beside}. In a clone of resonance-sim, this gives the same digests:`;
+  const filesNote = names.length === 0 ? "" : `, with ${names.join(" and ")} beside it`;
+  return `Copy the scenario into a file scenario.yaml${filesNote}. In a clone of resonance-sim, this gives the same digests:`;
 }
 
 function formatLinkNote({ files = {} }: RunSpec, link: string | undefined): string {

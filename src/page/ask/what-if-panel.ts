@@ -14,11 +14,11 @@ import {
   baselineSpec,
   baselineState,
   listChanges,
-  moved,
   restoreState,
   toRunSpec,
   withFaults,
   withPositions,
+  withStep,
 } from "./what-if-state.ts";
 
 // Scroll anchoring: keeps a control under the user's finger while the animation above it changes height.
@@ -42,8 +42,8 @@ interface Anchor {
  * @returns a function that stops anchoring
  */
 function anchorTouchedControl(container: HTMLElement, controls: string): () => void {
-  const ended = new AbortController();
-  const listening = { capture: true, passive: true, signal: ended.signal };
+  const abort = new AbortController();
+  const listenerOptions = { capture: true, passive: true, signal: abort.signal };
   const { style } = document.documentElement;
   let anchor: Anchor | undefined;
   const setAnchor = (element: Element | null, top = element?.getBoundingClientRect().top ?? 0) => {
@@ -66,14 +66,14 @@ function anchorTouchedControl(container: HTMLElement, controls: string): () => v
   const onScroll = () => {
     if (anchor !== undefined) setAnchor(anchor.element, anchor.top - (scrollY - anchor.scrolled));
   };
-  for (const touch of ANCHOR_EVENTS) document.addEventListener(touch, onTouch, listening);
-  for (const leave of RELEASE_EVENTS) document.addEventListener(leave, release, listening);
-  document.addEventListener("scroll", onScroll, listening);
+  for (const touch of ANCHOR_EVENTS) document.addEventListener(touch, onTouch, listenerOptions);
+  for (const leave of RELEASE_EVENTS) document.addEventListener(leave, release, listenerOptions);
+  document.addEventListener("scroll", onScroll, listenerOptions);
   const resized = new ResizeObserver(restorePosition);
   for (const one of [document.body, container]) resized.observe(one);
   return () => {
     release();
-    ended.abort();
+    abort.abort();
     resized.disconnect();
   };
 }
@@ -87,10 +87,10 @@ const MAX_SEEDS = 20;
 const TURN_BOUNDARIES = [0, 2, 4, 8, 16];
 
 function turnsTaken(progress: ComparisonProgress): number {
-  const worlds = latestUpdate(progress)?.worlds ?? -1;
+  const seedCount = latestUpdate(progress)?.worlds ?? -1;
   // Without a preview, there is nothing to compare until the other comparison catches up.
-  const isAhead = worlds > 0 && !progress.answers.has(0);
-  return TURN_BOUNDARIES.filter((turn) => turn <= worlds).length + (isAhead ? 1 : 0);
+  const isAhead = seedCount > 0 && !progress.answers.has(0);
+  return TURN_BOUNDARIES.filter((turn) => turn <= seedCount).length + (isAhead ? 1 : 0);
 }
 
 /** Survives closing and reopening the panel. */
@@ -107,49 +107,49 @@ function cacheKey({ scenario, set = [], seed, files }: RunSpec): string {
 
 export class ComparisonScheduler {
   readonly #engine: Engine;
-  readonly #onCourse: () => void;
-  readonly #courses: Map<string, ComparisonProgress>;
+  readonly #onProgress: () => void;
+  readonly #progressByKey: Map<string, ComparisonProgress>;
   /** Highest priority first. */
-  #wanted: readonly RunSpec[] = [];
+  #scheduled: readonly RunSpec[] = [];
   #active: { readonly key: string; end: () => void } | undefined;
 
   constructor(engine: Engine, onProgress: () => void) {
     this.#engine = engine;
-    this.#onCourse = onProgress;
-    this.#courses = cacheByEngine.get(engine) ?? new Map();
-    cacheByEngine.set(engine, this.#courses);
+    this.#onProgress = onProgress;
+    this.#progressByKey = cacheByEngine.get(engine) ?? new Map();
+    cacheByEngine.set(engine, this.#progressByKey);
   }
 
   progressFor(spec: RunSpec): ComparisonProgress {
-    return this.#courses.get(cacheKey(spec)) ?? INITIAL_PROGRESS;
+    return this.#progressByKey.get(cacheKey(spec)) ?? INITIAL_PROGRESS;
   }
 
   /** Replaces the scheduled comparisons, highest priority first. They take turns, so that partial results can be compared. */
   schedule(...specs: readonly RunSpec[]): void {
-    this.#wanted = specs;
+    this.#scheduled = specs;
     this.#next();
   }
 
   #next(): void {
-    const open = this.#wanted.filter((spec) => !this.progressFor(spec).isOver);
+    const open = this.#scheduled.filter((spec) => !this.progressFor(spec).isOver);
     const stages = open.map((spec) => turnsTaken(this.progressFor(spec)));
     const next = open[stages.indexOf(Math.min(...stages))];
     const key = next && cacheKey(next);
     if (this.#active !== undefined) {
       // Wait for it to end, so that its warm worker runs the next one.
       if (this.#active.key !== key) this.#active.end();
-    } else if (next !== undefined) this.#ask(next, key!);
+    } else if (next !== undefined) this.#start(next, key!);
   }
 
-  #ask(spec: RunSpec, key: string): void {
+  #start(spec: RunSpec, key: string): void {
     let isEnded = false;
     const active = { key, end: () => {} };
     this.#active = active;
     const end = this.#engine.ask({ kind: "judge", asked: spec, worlds: MAX_SEEDS }, (answer) => {
       const isLast = answer.kind === "done" || answer.kind === "refused";
-      if (!isEnded) this.#courses.set(key, applyResponse(this.progressFor(spec), shareFiles(answer, spec)));
+      if (!isEnded) this.#progressByKey.set(key, applyResponse(this.progressFor(spec), shareFiles(answer, spec)));
       if (isLast) this.#active = undefined;
-      if (!isEnded) this.#onCourse();
+      if (!isEnded) this.#onProgress();
       if (isLast || !isEnded) this.#next();
     });
     active.end = () => {
@@ -188,41 +188,44 @@ type StateUpdate = (state: WhatIfState) => WhatIfState;
 
 /**
  * Mounts the panel and starts simulating the baseline.
- * @param onAsked called after each change, to update the animation
+ * @param onSpec called after each change, to update the animation
  * @param onScene enables "Watch" buttons for missed alarms
  */
 export function mountWhatIfPanel(
-  place: HTMLElement,
+  container: HTMLElement,
   engine: Engine,
-  given: RunSpec,
-  onAsked?: (asked: RunSpec) => void,
+  initialSpec: RunSpec,
+  onSpec?: (baseSpec: RunSpec) => void,
   onScene?: OnScene,
 ): WhatIfPanel {
   addStyleSheet(WHAT_IF_STYLE);
-  place.classList.add("ask");
+  container.classList.add("ask");
   const status = make("p", { role: "status" }, "The scenario is being read …");
-  place.append(status);
+  container.append(status);
   let panel: ReturnType<typeof startPanel> | undefined;
   /** Changes made before the settings arrived. */
   const pendingUpdates: StateUpdate[] = [];
   const scheduler = new ComparisonScheduler(engine, () => panel?.show());
-  const asked = baselineSpec(given);
+  const asked = baselineSpec(initialSpec);
   const stop = engine.ask({ kind: "settings", asked }, (answer) => {
     if (answer.kind === "refused") status.textContent = answer.problems.join(" ");
     if (answer.kind !== "settings") return;
     status.remove();
-    const own = baselineState(asked, answer);
-    panel = startPanel(place, { own, first: restoreState(own, given) }, scheduler, { onAsked, onScene });
+    const baseline = baselineState(asked, answer);
+    panel = startPanel(container, { own: baseline, first: restoreState(baseline, initialSpec) }, scheduler, {
+      onSpec,
+      onScene,
+    });
     for (const change of pendingUpdates.splice(0)) panel.change(change);
   });
   // Start simulating without waiting for the settings.
-  scheduler.schedule(...(asked === given ? [asked] : [given, asked]));
+  scheduler.schedule(...(asked === initialSpec ? [asked] : [initialSpec, asked]));
   const end = () => {
     stop();
     panel?.end();
     scheduler.schedule();
-    place.classList.remove("ask");
-    place.replaceChildren();
+    container.classList.remove("ask");
+    container.replaceChildren();
   };
   const change = (update: StateUpdate) => {
     if (panel === undefined) pendingUpdates.push(update);
@@ -236,7 +239,7 @@ export function mountWhatIfPanel(
 }
 
 interface Callbacks {
-  readonly onAsked: ((asked: RunSpec) => void) | undefined;
+  readonly onSpec: ((asked: RunSpec) => void) | undefined;
   readonly onScene: OnScene | undefined;
 }
 
@@ -248,22 +251,22 @@ interface InitialStates {
 }
 
 function startPanel(
-  place: HTMLElement,
-  { own, first }: InitialStates,
+  container: HTMLElement,
+  { own: baseline, first }: InitialStates,
   scheduler: ComparisonScheduler,
-  { onAsked, onScene }: Callbacks,
+  { onSpec, onScene }: Callbacks,
 ) {
   let state = first;
   /** Shown while the current state is rejected. */
-  let lastValid = own;
+  let lastValid = baseline;
   let debounce: ReturnType<typeof setTimeout> | undefined;
-  const view = createResultView(own.asked.unlike, onScene);
+  const view = createResultView(baseline.asked.unlike, onScene);
   const sharing = createSharePanel();
-  const controls = createControls(own.shown.settings, (setting, step) => {
+  const controls = createControls(baseline.adjustable.settings, (setting, step) => {
     view.follow(setting);
-    change(moved(state, setting, step));
+    change(withStep(state, setting, step));
   });
-  const undoButton = button("Undo all changes", () => change(own));
+  const undoButton = button("Undo all changes", () => change(baseline));
 
   const show = () => {
     const now = scheduler.progressFor(toRunSpec(state));
@@ -274,7 +277,7 @@ function startPanel(
     view.show({
       changes: listChanges(shown),
       now: scheduler.progressFor(toRunSpec(shown)),
-      before: scheduler.progressFor(own.asked),
+      before: scheduler.progressFor(baseline.asked),
       refused: now.problems.length > 0 ? { changes: listChanges(state), problems: now.problems } : undefined,
     });
     sharing.show(state, latestUpdate(now)?.digests);
@@ -283,15 +286,15 @@ function startPanel(
     state = next;
     clearTimeout(debounce);
     debounce = setTimeout(() => {
-      scheduler.schedule(toRunSpec(state), own.asked);
-      onAsked?.(toRunSpec(state));
+      scheduler.schedule(toRunSpec(state), baseline.asked);
+      onSpec?.(toRunSpec(state));
       show();
     }, DEBOUNCE_MS);
     show();
   };
 
-  place.append(controls.element, undoButton, view.element, sharing.element);
-  const stopAnchoring = anchorTouchedControl(place, ".ask-setting");
+  container.append(controls.element, undoButton, view.element, sharing.element);
+  const stopAnchoring = anchorTouchedControl(container, ".ask-setting");
   show();
   return {
     show,

@@ -4,9 +4,9 @@ import type { AdjustableSetting, AdjustableSettings, FaultEntry, RunSpec, SiteNo
 /** A scenario with the user's changes. */
 export interface WhatIfState {
   readonly asked: RunSpec;
-  readonly shown: AdjustableSettings;
+  readonly adjustable: AdjustableSettings;
   /** Step index for each setting. */
-  readonly chosen: readonly number[];
+  readonly stepIndices: readonly number[];
   /** Node positions, if moved. */
   readonly placed?: readonly NodePosition[];
   /** Other `--set` overrides from a shared link, such as node positions. */
@@ -22,7 +22,7 @@ export type NodePosition = Pick<SiteNode, "role" | "x" | "y">;
 
 /** Returns the state without changes. */
 export function baselineState(asked: RunSpec, shown: AdjustableSettings): WhatIfState {
-  return { asked, shown, chosen: shown.settings.map(({ own }) => own) };
+  return { asked, adjustable: shown, stepIndices: shown.settings.map(({ own }) => own) };
 }
 
 /** Removes the what-if overrides from a spec. */
@@ -32,34 +32,38 @@ export function baselineSpec({ moved = 0, ...asked }: RunSpec): RunSpec {
 
 /**
  * Rebuilds the state from a spec's what-if overrides.
- * @param own the baseline state
+ * @param baseline the state without changes
  */
-export function restoreState(own: WhatIfState, { set = [], moved = 0 }: RunSpec): WhatIfState {
-  const left = new Set(moved === 0 ? [] : set.slice(-moved));
-  const { settings } = own.shown;
+export function restoreState(baseline: WhatIfState, { set = [], moved = 0 }: RunSpec): WhatIfState {
+  const unmatched = new Set(moved === 0 ? [] : set.slice(-moved));
+  const { settings } = baseline.adjustable;
   const chosen = settings.map(({ steps, own: before }) => {
-    const step = steps.findIndex((one) => one.set.length > 0 && one.set.every((change) => left.has(change)));
-    for (const change of steps[step]?.set ?? []) left.delete(change);
+    const step = steps.findIndex((one) => one.set.length > 0 && one.set.every((change) => unmatched.has(change)));
+    for (const change of steps[step]?.set ?? []) unmatched.delete(change);
     return step < 0 ? before : step;
   });
-  const faults = [...left].findLast((one) => one.startsWith(FAULTS_PREFIX));
-  const brought = [...left].filter((one) => one !== faults);
+  const faults = [...unmatched].findLast((one) => one.startsWith(FAULTS_PREFIX));
+  const brought = [...unmatched].filter((one) => one !== faults);
   return {
-    ...own,
-    chosen,
+    ...baseline,
+    stepIndices: chosen,
     ...(brought.length > 0 && { brought }),
     ...(faults !== undefined && { faults: faults.slice(FAULTS_PREFIX.length) }),
   };
 }
 
 /** Sets a setting to a step. Changing the node count resets positions and faults. */
-export function moved({ placed, brought, faults, ...state }: WhatIfState, setting: number, step: number): WhatIfState {
-  const changesNodeCount = state.shown.settings[setting]!.steps.some(({ set }) =>
+export function withStep(
+  { placed, brought, faults, ...state }: WhatIfState,
+  setting: number,
+  step: number,
+): WhatIfState {
+  const changesNodeCount = state.adjustable.settings[setting]!.steps.some(({ set }) =>
     set.some((one) => one.startsWith("nodes.count=")),
   );
   return {
     ...state,
-    chosen: state.chosen.with(setting, step),
+    stepIndices: state.stepIndices.with(setting, step),
     ...(placed !== undefined && !changesNodeCount && { placed }),
     ...(brought !== undefined && !changesNodeCount && { brought }),
     ...(faults !== undefined && !changesNodeCount && { faults }),
@@ -89,7 +93,7 @@ export function withFaults(
 }
 
 /** Whether a setting applies: battery relays have a listening interval, sleepy leaves a poll interval. */
-export function isSettingVisible({ shown, chosen }: WhatIfState, setting: number): boolean {
+export function isSettingVisible({ adjustable: shown, stepIndices: chosen }: WhatIfState, setting: number): boolean {
   const { onlyWith } = shown.settings[setting]!;
   return onlyWith === undefined || chosen[onlyWith.setting] === onlyWith.step;
 }
@@ -122,7 +126,7 @@ export function listChanges(state: WhatIfState): readonly WhatIfChange[] {
             ...(faults === "[]"
               ? { doing: "without", label: "faults" }
               : { doing: "with", label: "what is broken in the animation" }),
-            isPassing: isPassing(state),
+            isPassing: areFaultsTemporary(state),
           },
         ]),
     ...(others.length > 0 ? [{ doing: "with", label: others.join(", ") }] : []),
@@ -130,7 +134,7 @@ export function listChanges(state: WhatIfState): readonly WhatIfChange[] {
 }
 
 /** Whether faults were only added, each one-off and temporary. */
-function isPassing({ faults = "[]", ownFaults = "[]" }: WhatIfState): boolean {
+function areFaultsTemporary({ faults = "[]", ownFaults = "[]" }: WhatIfState): boolean {
   const entriesIn = (text: string) => JSON.parse(text) as readonly FaultEntry[];
   const own = new Set(entriesIn(ownFaults).map((entry) => JSON.stringify(entry)));
   const added = entriesIn(faults).filter((entry) => !own.delete(JSON.stringify(entry)));
@@ -147,12 +151,12 @@ export function toRunSpec(state: WhatIfState): RunSpec {
 
 /** Returns the shell command that gives the same digests. */
 export function toShellCommand(state: WhatIfState): string {
-  const typed = activeSteps(state).map(({ setting, step }) => setting.steps[step]!.typed);
+  const stepArgs = activeSteps(state).map(({ setting, step }) => setting.steps[step]!.typed);
   // Overrides from a link are untrusted, so quote them.
-  const placed = [...positionOverrides(state), ...faultOverrides(state)].map(
+  const extraArgs = [...positionOverrides(state), ...faultOverrides(state)].map(
     (one) => ` --set '${one.replaceAll("'", "'\\''")}'`,
   );
-  return [state.shown.command, ...typed, ...placed].join("");
+  return [state.adjustable.command, ...stepArgs, ...extraArgs].join("");
 }
 
 const PLACEMENT_PREFIX = "nodes.placement=";
@@ -161,12 +165,12 @@ const FAULTS_PREFIX = "faults=";
 const CM_PER_M = 100;
 
 /** Lengths cannot be negative, so the layout is shifted to start at (0, 0). */
-function positionOverrides({ placed, shown, brought = [] }: WhatIfState): readonly string[] {
+function positionOverrides({ placed, adjustable: shown, brought = [] }: WhatIfState): readonly string[] {
   if (placed === undefined) return brought;
   const [left, low] = [Math.min(...placed.map(({ x }) => x)), Math.min(...placed.map(({ y }) => y))];
-  const written = (metres: number) => `${Math.round(metres * CM_PER_M) / CM_PER_M}m`;
+  const formatMetres = (metres: number) => `${Math.round(metres * CM_PER_M) / CM_PER_M}m`;
   const listOf = (some: readonly NodePosition[]) =>
-    `[${some.map(({ x, y }) => `[${written(x - left)},${written(y - low)}]`).join(",")}]`;
+    `[${some.map(({ x, y }) => `[${formatMetres(x - left)},${formatMetres(y - low)}]`).join(",")}]`;
   const gateways = placed.filter(({ role }) => role === "gateway");
   const nodes = placed.filter(({ role }) => role !== "gateway");
   return [
@@ -186,8 +190,10 @@ function faultOverrides({ faults, placed = [] }: WhatIfState): readonly string[]
 
 /** Settings that others depend on come first. */
 function activeSteps(state: WhatIfState): readonly { readonly setting: AdjustableSetting; readonly step: number }[] {
-  const { settings } = state.shown;
-  const deciding = new Set(settings.map(({ onlyWith }) => onlyWith?.setting));
-  const all = settings.map((setting, i) => ({ setting, step: state.chosen[i]!, i }));
-  return all.filter(({ i }) => isSettingVisible(state, i)).toSorted((a, b) => +deciding.has(b.i) - +deciding.has(a.i));
+  const { settings } = state.adjustable;
+  const controlling = new Set(settings.map(({ onlyWith }) => onlyWith?.setting));
+  const all = settings.map((setting, i) => ({ setting, step: state.stepIndices[i]!, i }));
+  return all
+    .filter(({ i }) => isSettingVisible(state, i))
+    .toSorted((a, b) => +controlling.has(b.i) - +controlling.has(a.i));
 }

@@ -33,16 +33,16 @@ type IsValid = (set: readonly string[]) => boolean;
  * Lists the settings that can affect the result, most influential first.
  * @throws {Refusal} if the scenario is invalid or its world cannot be built
  */
-export function listAdjustableSettings(asked: RunSpec): AdjustableSettings {
-  const opened = openRunSpec(asked);
+export function listAdjustableSettings(spec: RunSpec): AdjustableSettings {
+  const opened = openRunSpec(spec);
   const { settings } = opened.opened.scenario;
   const nodes = settings.nodes.count ?? null;
   const durationUs = settings.duration ?? null;
   const isLarge = (nodes ?? 0) > MAX_NODES || (durationUs ?? 0) > MAX_DURATION_US;
   return {
     title: settings.title,
-    settings: isLarge ? settingsFromText(opened.opened.scenario) : settingsFromWorld(asked, opened),
-    command: `npx ${formatCommand(toScenarioRequest(asked))}`,
+    settings: isLarge ? settingsFromText(opened.opened.scenario) : settingsFromWorld(spec, opened),
+    command: `npx ${formatCommand(toScenarioRequest(spec))}`,
     nodes,
     durationUs,
   };
@@ -62,7 +62,7 @@ function settingsFromText({ readable, sensorUnit }: ScenarioInfo): readonly Adju
   ].flatMap((one) => one ?? []);
 }
 
-function settingsFromWorld(asked: RunSpec, opened: ReturnType<typeof openRunSpec>): readonly AdjustableSetting[] {
+function settingsFromWorld(spec: RunSpec, opened: ReturnType<typeof openRunSpec>): readonly AdjustableSetting[] {
   const { scenario, text } = opened.opened;
   let world: WorldSpec;
   try {
@@ -70,15 +70,19 @@ function settingsFromWorld(asked: RunSpec, opened: ReturnType<typeof openRunSpec
   } catch (error) {
     throw setupErrorToRefusal(error, opened);
   }
-  const own = settingsByKind(scenario, world, (set) => tryBuildWorld(asked, set) !== undefined);
+  const current = settingsByKind(scenario, world, (set) => tryBuildWorld(spec, set) !== undefined);
   const relays = relayPowerSetting(scenario.readable);
-  if (relays === undefined) return own.flatMap((one) => one ?? []);
+  if (relays === undefined) return current.flatMap((one) => one ?? []);
   const switched = relays.steps[1 - relays.own]!.set;
-  const other = tryBuildWorld(asked, switched);
+  const other = tryBuildWorld(spec, switched);
   if (other === undefined || !relayPowerMatters((relays.own === 1 ? world : other.world).nodes))
-    return own.flatMap((one) => one ?? []);
-  const others = settingsByKind(other, other.world, (set) => tryBuildWorld(asked, [...switched, ...set]) !== undefined);
-  return mergeByRelayPower(own, others, relays);
+    return current.flatMap((one) => one ?? []);
+  const alternative = settingsByKind(
+    other,
+    other.world,
+    (set) => tryBuildWorld(spec, [...switched, ...set]) !== undefined,
+  );
+  return mergeByRelayPower(current, alternative, relays);
 }
 
 /**
@@ -120,20 +124,20 @@ function keepValidSteps(setting: AdjustableSetting | undefined, isValid: IsValid
   if (setting === undefined) return undefined;
   const { steps, own, isOrdered } = setting;
   const isNeighbourValid = [own - 1, own + 1].map((next) => steps[next] === undefined || isValid(steps[next].set));
-  const kept = steps.filter((step, i) => {
+  const validSteps = steps.filter((step, i) => {
     if (i === own) return true;
     return isOrdered ? isNeighbourValid[i < own ? 0 : 1] : isValid(step.set);
   });
-  return kept.length < 2 ? undefined : { ...setting, steps: kept, own: kept.indexOf(steps[own]!) };
+  return validSteps.length < 2 ? undefined : { ...setting, steps: validSteps, own: validSteps.indexOf(steps[own]!) };
 }
 
 /** Builds the world with further overrides; `undefined` on any error. */
 function tryBuildWorld(
-  asked: RunSpec,
+  spec: RunSpec,
   set: readonly string[],
 ): (ScenarioInfo & { readonly world: WorldSpec }) | undefined {
   try {
-    const { scenario, text } = openRunSpec({ ...asked, set: [...(asked.set ?? []), ...set] }).opened;
+    const { scenario, text } = openRunSpec({ ...spec, set: [...(spec.set ?? []), ...set] }).opened;
     return { ...scenario, world: build(scenario, text).world };
   } catch {
     return undefined;
@@ -142,18 +146,18 @@ function tryBuildWorld(
 
 /** Merges the settings for both kinds of relay power. Those that differ depend on the relay switch. */
 function mergeByRelayPower(
-  own: readonly (AdjustableSetting | undefined)[],
-  others: readonly (AdjustableSetting | undefined)[],
+  current: readonly (AdjustableSetting | undefined)[],
+  alternative: readonly (AdjustableSetting | undefined)[],
   relays: AdjustableSetting,
 ): readonly AdjustableSetting[] {
-  const isSame = (i: number) => JSON.stringify(own[i]) === JSON.stringify(others[i]);
-  const place = isSame(0)
-    ? Number(own[0] !== undefined)
-    : [own[0], others[0]].filter((one) => one !== undefined).length;
-  const only = (some: AdjustableSetting | undefined, step: number) =>
-    some === undefined ? [] : [{ ...some, onlyWith: { setting: place, step } }];
-  const all = own.flatMap((one, i) =>
-    isSame(i) ? (one ?? []) : [...only(one, relays.own), ...only(others[i], 1 - relays.own)],
+  const isSame = (i: number) => JSON.stringify(current[i]) === JSON.stringify(alternative[i]);
+  const relayIndex = isSame(0)
+    ? Number(current[0] !== undefined)
+    : [current[0], alternative[0]].filter((one) => one !== undefined).length;
+  const onlyAtStep = (some: AdjustableSetting | undefined, step: number) =>
+    some === undefined ? [] : [{ ...some, onlyWith: { setting: relayIndex, step } }];
+  const all = current.flatMap((one, i) =>
+    isSame(i) ? (one ?? []) : [...onlyAtStep(one, relays.own), ...onlyAtStep(alternative[i], 1 - relays.own)],
   );
-  return all.toSpliced(place, 0, relays);
+  return all.toSpliced(relayIndex, 0, relays);
 }

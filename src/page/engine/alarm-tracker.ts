@@ -17,8 +17,8 @@ interface TrackedNode {
   readonly events: EventIntervals;
   /** Numbers of samples, alarm onsets and alarm ends already emitted. */
   samples: number;
-  begun: number;
-  ended: number;
+  onsetCount: number;
+  endCount: number;
   /** Indices of undecided alarms. */
   readonly open: Set<number>;
 }
@@ -27,41 +27,43 @@ export class AlarmTracker {
   /** Must be added to the run's observers. */
   readonly observer: EstimateRecord;
   readonly #built: BuiltScenario;
-  readonly #watched: readonly TrackedNode[];
+  readonly #nodes: readonly TrackedNode[];
 
   constructor(built: BuiltScenario) {
     const { world, audience } = built;
     this.#built = built;
     this.observer = createEstimateRecord(built);
-    this.#watched = world.nodes.flatMap(({ sensor, bootUs }, node): readonly TrackedNode[] => {
+    this.#nodes = world.nodes.flatMap(({ sensor, bootUs }, node): readonly TrackedNode[] => {
       if (sensor === undefined) return [];
       const truth = new GroundTruth(world.nodes[node]!, world.durationUs, audience.samplePeriodUs);
       const events = findAlarmEvents(built, node);
-      return [{ node, truth, events, samples: sensor.countBefore(bootUs), begun: 0, ended: 0, open: new Set() }];
+      return [
+        { node, truth, events, samples: sensor.countBefore(bootUs), onsetCount: 0, endCount: 0, open: new Set() },
+      ];
     });
   }
 
   /** Onset of the first alarm; Infinity if there is none. */
   get firstUs(): number {
-    return this.#watched.reduce((first, { events }) => Math.min(first, events.startUs[0] ?? Infinity), Infinity);
+    return this.#nodes.reduce((first, { events }) => Math.min(first, events.startUs[0] ?? Infinity), Infinity);
   }
 
   /** All alarms in the ground truth. */
   get alarms(): readonly Pick<Alarm, "node" | "beginUs">[] {
-    return this.#watched.flatMap(({ node, events }) => Array.from(events.startUs, (beginUs) => ({ node, beginUs })));
+    return this.#nodes.flatMap(({ node, events }) => Array.from(events.startUs, (beginUs) => ({ node, beginUs })));
   }
 
   /** Emits the events since the last call. */
   update(world: World, emit: EmitEvent, onDecided?: OnAlarmDecided): void {
     const { nowUs } = world.kernel;
-    for (const tracked of this.#watched) {
-      this.#tellSamples(tracked, Math.min(nowUs, world.diedUs[tracked.node]!), emit);
-      this.#tellAlarms(tracked, nowUs, emit);
-      if (tracked.open.size > 0) this.#decide(tracked, nowUs, emit, onDecided);
+    for (const tracked of this.#nodes) {
+      this.#emitSamples(tracked, Math.min(nowUs, world.diedUs[tracked.node]!), emit);
+      this.#emitAlarms(tracked, nowUs, emit);
+      if (tracked.open.size > 0) this.#emitOutcomes(tracked, nowUs, emit, onDecided);
     }
   }
 
-  #tellSamples(tracked: TrackedNode, untilUs: number, emit: EmitEvent): void {
+  #emitSamples(tracked: TrackedNode, untilUs: number, emit: EmitEvent): void {
     const sensor = this.#built.world.nodes[tracked.node]!.sensor!;
     const end = Math.max(tracked.samples, sensor.countBefore(untilUs));
     const values = this.#valuesOf(tracked, tracked.samples, end);
@@ -79,29 +81,29 @@ export class AlarmTracker {
     return values;
   }
 
-  #tellAlarms(tracked: TrackedNode, nowUs: number, emit: EmitEvent): void {
+  #emitAlarms(tracked: TrackedNode, nowUs: number, emit: EmitEvent): void {
     const { node, events } = tracked;
     const { startUs, endUs } = events;
-    for (; startUs[tracked.begun]! < nowUs; tracked.begun++) {
-      const beganUs = startUs[tracked.begun]!;
+    for (; startUs[tracked.onsetCount]! < nowUs; tracked.onsetCount++) {
+      const beganUs = startUs[tracked.onsetCount]!;
       const first = this.#built.world.nodes[node]!.sensor!.countBefore(beganUs);
       emit(beganUs, node, "alarm begins", this.#valuesOf(tracked, first, first + 1)[0]);
-      tracked.open.add(tracked.begun);
+      tracked.open.add(tracked.onsetCount);
     }
-    for (; endUs[tracked.ended]! < nowUs; tracked.ended++) emit(endUs[tracked.ended]!, node, "alarm ends");
+    for (; endUs[tracked.endCount]! < nowUs; tracked.endCount++) emit(endUs[tracked.endCount]!, node, "alarm ends");
   }
 
   /** Emits "heard" or "missed" for alarms whose outcome is now certain. */
-  #decide({ node, events, open }: TrackedNode, nowUs: number, emit: EmitEvent, onDecided?: OnAlarmDecided): void {
+  #emitOutcomes({ node, events, open }: TrackedNode, nowUs: number, emit: EmitEvent, onDecided?: OnAlarmDecided): void {
     const { world, audience } = this.#built;
     const alarms = evaluateAlarms(this.#built, this.observer, node, events, nowUs);
     for (const event of open) {
       const alarm = alarms[event]!;
-      const isHeard = alarm.heardUs < Infinity;
-      const lastUs = Math.min(alarm.endUs + audience.rules.grace, world.durationUs);
-      if (!isHeard && nowUs <= lastUs && nowUs < world.durationUs) continue;
+      const isDetected = alarm.heardUs < Infinity;
+      const deadlineUs = Math.min(alarm.endUs + audience.rules.grace, world.durationUs);
+      if (!isDetected && nowUs <= deadlineUs && nowUs < world.durationUs) continue;
       open.delete(event);
-      emit(isHeard ? alarm.heardUs : lastUs, node, isHeard ? "heard" : "missed", alarm.beginUs);
+      emit(isDetected ? alarm.heardUs : deadlineUs, node, isDetected ? "heard" : "missed", alarm.beginUs);
       onDecided?.(alarm);
     }
   }

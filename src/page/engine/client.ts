@@ -8,7 +8,7 @@ export interface PageEngine extends Engine {
    * Returns the output of `resonance run --json`.
    * @throws Error listing the scenario's errors
    */
-  readonly run: (scenario: string, more?: Omit<RunSpec, "scenario">) => Promise<RunResult>;
+  readonly run: (scenario: string, options?: Omit<RunSpec, "scenario">) => Promise<RunResult>;
   /** Requests advice, which can be finished early. */
   readonly advise: (body: AdviceRequest, onAnswer: (answer: EngineResponse) => void) => RequestHandle;
   /** Terminates all workers. */
@@ -25,15 +25,15 @@ export function createEngine(script: string | Promise<string>, workers = MAX_WOR
   return {
     ask,
     advise: (body, onAnswer) => pool.add({ ...body, kind: "advise" }, onAnswer),
-    run: (scenario, more) => runWith(ask, { ...more, scenario }),
+    run: (scenario, options) => runWith(ask, { ...options, scenario }),
     end: () => pool.end(),
   };
 }
 
-function runWith(ask: Engine["ask"], asked: RunSpec): Promise<RunResult> {
+function runWith(ask: Engine["ask"], spec: RunSpec): Promise<RunResult> {
   return new Promise((resolve, reject) => {
     let result: RunResult | undefined;
-    ask({ kind: "run", asked }, (answer) => {
+    ask({ kind: "run", asked: spec }, (answer) => {
       if (answer.kind === "ran") result = answer.result;
       if (answer.kind === "refused") reject(new Error(answer.problems.join("\n")));
       // Round trip through JSON, so that infinite lifetimes become null.

@@ -16,27 +16,27 @@ const POSITIONS_FOLDER = "places";
  * @throws {SettingError | OptionError | ScenarioError} if the mesh is invalid
  */
 export function describeUploadedMesh({ files, gateway }: UploadedMesh): MeshDescription | undefined {
-  const found = files.flatMap((file) => {
+  const meshFiles = files.flatMap((file) => {
     const mesh = parseMeshFile(file.text, file.name);
     return mesh === undefined ? [] : [{ ...file, path: file.name, mesh }];
   });
-  const main = found.find(({ mesh }) => mesh.links.length > 0 && mesh.linksOf === undefined) ?? found[0];
+  const main = meshFiles.find(({ mesh }) => mesh.links.length > 0 && mesh.linksOf === undefined) ?? meshFiles[0];
   if (main === undefined) return undefined;
-  const others = found.filter((one) => one !== main);
-  const places = others.find(({ mesh }) => mesh.nodes.some(({ place }) => place !== undefined)) ?? others[0];
-  const positions = places && { ...places, path: `${POSITIONS_FOLDER}/${places.name}` };
+  const others = meshFiles.filter((one) => one !== main);
+  const positionsFile = others.find(({ mesh }) => mesh.nodes.some(({ place }) => place !== undefined)) ?? others[0];
+  const positions = positionsFile && { ...positionsFile, path: `${POSITIONS_FOLDER}/${positionsFile.name}` };
   const used = positions === undefined ? [main] : [main, positions];
   const texts = Object.fromEntries(used.map(({ path, text }) => [path, text]));
   setFiles(texts);
   const analysis = analyzeMesh(main, positions, SCENARIO_NAME, { gateway });
   const { plan } = analysis;
   return {
-    taken: formatMeshAssumptions(analysis),
+    assumptions: formatMeshAssumptions(analysis),
     answers: topologyQuestions(analysis),
     nodes: plan.nodes.map(({ name }) => name),
     gateways: plan.gateways,
     files: used.map(({ name }) => name),
-    lacksPlaces: plan.nodes.some(({ place }) => place === undefined),
+    lacksPositions: plan.nodes.some(({ place }) => place === undefined),
     asked: meshRunSpec(analysis, texts),
   };
 }

@@ -16,11 +16,11 @@ export interface RoundsOptions {
   readonly onProgress: (stage: Stage, progress: SweepProgress, isAside: boolean) => void;
 }
 
-export class RoundsInMemory implements StageRunner {
+export class MemoryStageRunner implements StageRunner {
   readonly #options: RoundsOptions;
   readonly #prefix: string;
   /** Scenario text by stage. */
-  readonly #written = new Map<Stage, string>();
+  readonly #scenarios = new Map<Stage, string>();
 
   /** @param prefix for the scenarios' file names */
   constructor(options: RoundsOptions, prefix = "") {
@@ -28,32 +28,32 @@ export class RoundsInMemory implements StageRunner {
     this.#prefix = prefix;
   }
 
-  get isOver(): boolean {
+  get isExpired(): boolean {
     return this.#options.end.aborted;
   }
 
-  fileOf(stage: Stage): string {
+  scenarioPath(stage: Stage): string {
     return `${this.#prefix}${stage}.yaml`;
   }
 
   write(stage: Stage, scenario: string): void {
-    this.#written.set(stage, scenario);
+    this.#scenarios.set(stage, scenario);
   }
 
   /** Returns a stage's most recent scenario. */
-  writtenOf(stage: Stage): string | undefined {
-    return this.#written.get(stage);
+  scenarioOf(stage: Stage): string | undefined {
+    return this.#scenarios.get(stage);
   }
 
-  asideFor(name: string): StageRunner {
-    return new RoundsInMemory(this.#options, `${name}-`);
+  subRunner(name: string): StageRunner {
+    return new MemoryStageRunner(this.#options, `${name}-`);
   }
 
   async run(stage: Stage, scenario: string, { seeds, isEnough, isNeeded }: StageRequest = {}): Promise<StageResult> {
     const { executor, cache, end, onProgress } = this.#options;
     const isAside = this.#prefix !== "";
     this.write(stage, scenario);
-    const plan = planStudyFromText(scenario, { file: this.fileOf(stage), seed: undefined, set: [], seeds });
+    const plan = planStudyFromText(scenario, { file: this.scenarioPath(stage), seed: undefined, set: [], seeds });
     return await runStudy(plan, {
       store: new MemoryStore(plan, cache),
       executor,

@@ -40,9 +40,9 @@ export function openRunSpec(spec: RunSpec): OpenedSpec {
 
 /** Like {@link openRunSpec}, but also rejects scenarios too large for a page. */
 export function openToSimulate(spec: RunSpec): OpenedSpec {
-  const found = openRunSpec(spec);
-  const { count = 0 } = found.opened.scenario.settings.nodes;
-  if (count <= MAX_NODES) return found;
+  const openedSpec = openRunSpec(spec);
+  const { count = 0 } = openedSpec.opened.scenario.settings.nodes;
+  if (count <= MAX_NODES) return openedSpec;
   throw new Refusal([
     `The scenario has ${count} nodes. A page simulates up to ${MAX_NODES}: run it in a terminal, or take fewer.`,
   ]);

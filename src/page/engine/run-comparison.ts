@@ -118,8 +118,8 @@ async function runPreview(
 function buildUpdate(study: Study, isSpent: boolean, spec: RunSpec): Omit<ComparisonUpdate, "digests"> {
   const simulated = { asked: spec, seeds: study.seeds };
   const verdict = concludeStudy(study, { isSpent });
-  const gauge = primaryMetric(study);
-  const best = factorGroups(study, verdict, gauge)[0]?.best ?? [];
+  const metric = primaryMetric(study);
+  const best = factorGroups(study, verdict, metric)[0]?.best ?? [];
   // The page stops as soon as the result is certain, so only anytime-valid intervals hold.
   const comparison = compareStudy({ ...study, isUntilCertain: true });
   const conclusion = writeConclusion({ study, comparison, names: new ArmNames(study) });
@@ -136,15 +136,15 @@ function buildUpdate(study: Study, isSpent: boolean, spec: RunSpec): Omit<Compar
       ...confidence,
       ...studyExpectationLines(evaluateExpectations(study), new SettingNames(study)),
     ],
-    compared: gauge.name,
-    metric: gauge.kind,
-    rows: best.map((one) => ({ ...buildRow(one, gauge), scene: missedAlarmScene(one, best, simulated) })),
+    metricLabel: metric.name,
+    metric: metric.kind,
+    rows: best.map((summary) => ({ ...buildRow(summary, metric), scene: missedAlarmScene(summary, best, simulated) })),
   };
 }
 
-function buildRow(one: ArmSummary, gauge: PrimaryMetric): Omit<ComparisonTableRow, "scene"> {
-  const { arm, label, cost, missed, worstYears } = one;
-  const typicalDays = gauge.kind === "life" && cost !== undefined ? cost.median * DAYS_PER_YEAR : null;
+function buildRow(summary: ArmSummary, metric: PrimaryMetric): Omit<ComparisonTableRow, "scene"> {
+  const { arm, label, cost, missed, worstYears } = summary;
+  const typicalDays = metric.kind === "life" && cost !== undefined ? cost.median * DAYS_PER_YEAR : null;
   return {
     protocol: arm.protocol,
     label,
@@ -152,7 +152,7 @@ function buildRow(one: ArmSummary, gauge: PrimaryMetric): Omit<ComparisonTableRo
     alarms: missed
       ? { missed: missed.missed && countMissed(missed).gone, of: missed.alarms, share: missed.share }
       : null,
-    amount: cost === undefined ? "not known" : formatCostRange(one, gauge),
+    amount: cost === undefined ? "not known" : formatCostRange(summary, metric),
     leastDays: typicalDays === null ? null : Math.min(typicalDays, (worstYears ?? Infinity) * DAYS_PER_YEAR),
     missedRange: missRateInterval(missed),
     missedIn: arm.worlds.map((world) => (world && countRunMisses(world)?.missed) ?? null),

@@ -40,14 +40,14 @@ function* dispatch(task: SimulationRequest): Generator<ResponseBody, void> {
     yield { kind: "settings", ...listAdjustableSettings(task.asked) };
     return;
   }
-  const asked = openToSimulate(task.asked);
+  const spec = openToSimulate(task.asked);
   try {
-    const built = build(asked.opened.scenario, asked.opened.text);
+    const built = build(spec.opened.scenario, spec.opened.text);
     if (task.kind === "open") yield { kind: "site", ...buildSiteLayout(built) };
     else if (task.kind === "run") yield* run(built);
-    else yield* film(built, task.protocol);
+    else yield* streamTrace(built, task.protocol);
   } catch (error) {
-    throw setupErrorToRefusal(error, asked);
+    throw setupErrorToRefusal(error, spec);
   }
 }
 
@@ -58,24 +58,24 @@ function* run(built: BuiltScenario): Generator<ResponseBody, void> {
   yield { kind: "ran", result: withComparison(step.value.result) };
 }
 
-function* film(built: BuiltScenario, name: string): Generator<ResponseBody, void> {
+function* streamTrace(built: BuiltScenario, name: string): Generator<ResponseBody, void> {
   const one = built.protocols.find((protocol) => protocol.name === name);
   if (one === undefined) {
-    const known = built.protocols.map((other) => other.name).join(", ");
-    throw new Refusal([`${name}: not in this scenario, which has ${known}.`]);
+    const available = built.protocols.map((other) => other.name).join(", ");
+    throw new Refusal([`${name}: not in this scenario, which has ${available}.`]);
   }
   yield { kind: "site", ...buildSiteLayout(built) };
-  const film = new TraceRecorder(built);
-  let reel: TraceChunk | undefined;
-  const traced = { ...built, world: { ...built.world, trace: film.trace } };
+  const recorder = new TraceRecorder(built);
+  let chunk: TraceChunk | undefined;
+  const traced = { ...built, world: { ...built.world, trace: recorder.trace } };
   const steps = runProtocol(traced, one, {
-    observers: film.observers,
-    instants: film.probeInstants,
+    observers: recorder.observers,
+    instants: recorder.probeInstants,
     sliceEnds: (world) => {
-      reel = film.takeChunk(world);
+      chunk = recorder.takeChunk(world);
     },
   });
-  for (let step = steps.next(); !step.done; step = steps.next()) yield { kind: "reel", ...reel! };
+  for (let step = steps.next(); !step.done; step = steps.next()) yield { kind: "reel", ...chunk! };
 }
 
 /** Converts an error into messages for the page. */

@@ -1,7 +1,7 @@
 /** Finds runs with a missed alarm, so that a table can link to their animation. */
 import { count } from "../../../reports/number-format.ts";
 import { isWithin } from "../../features/advise/log-parts.ts";
-import { findLossyThreshold, lossyThresholdText, SUPPRESSING } from "../../features/advise/lossy-threshold.ts";
+import { findLossyThreshold, lossyThresholdText, SUPPRESSION_PROTOCOL } from "../../features/advise/lossy-threshold.ts";
 import type { AdviceResult } from "../../features/advise/pipeline.ts";
 import { thresholdText } from "../../features/advise/recommendation-text.ts";
 import { findMissedAlarmScene } from "../../features/sweep/missed-alarm-scene.ts";
@@ -30,30 +30,30 @@ export function missedAlarmScene(
 }
 
 /** Returns a run in which Resonance suppresses enough to miss an alarm, paired with the best other protocol. */
-export function suppressionScene(advised: AdviceResult, { asked, seeds }: SimulatedRuns): AdviceView["silence"] {
-  const more = findLossyThreshold(advised);
-  const silent = advised.best.find(({ arm }) => arm.protocol === SUPPRESSING);
-  const beside = advised.best.find(({ arm }) => arm.protocol !== SUPPRESSING);
-  if (more === undefined || silent === undefined || beside === undefined) return null;
-  const set = [...(asked.set ?? []), formatAssignment(more.path, more.value)];
-  const unlike = [describeDeviation(advised, silent, more.change), ...describeLogCoverage(advised)].join(" ");
+export function suppressionScene(advice: AdviceResult, { asked, seeds }: SimulatedRuns): AdviceView["silence"] {
+  const lossy = findLossyThreshold(advice);
+  const suppressing = advice.best.find(({ arm }) => arm.protocol === SUPPRESSION_PROTOCOL);
+  const rival = advice.best.find(({ arm }) => arm.protocol !== SUPPRESSION_PROTOCOL);
+  if (lossy === undefined || suppressing === undefined || rival === undefined) return null;
+  const set = [...(asked.set ?? []), formatAssignment(lossy.path, lossy.value)];
+  const unlike = [describeDeviation(advice, suppressing, lossy.change), ...describeLogCoverage(advice)].join(" ");
   return {
-    words: lossyThresholdText(more, advised.question.sensorUnit),
-    scene: { asked: { ...asked, seed: seeds[0]!, set, unlike }, protocols: [SUPPRESSING, beside.arm.protocol] },
+    words: lossyThresholdText(lossy, advice.question.sensorUnit),
+    scene: { asked: { ...asked, seed: seeds[0]!, set, unlike }, protocols: [SUPPRESSION_PROTOCOL, rival.arm.protocol] },
   };
 }
 
 /** "Unlike the advice, Resonance sends changes above 0.2 °C here, not changes above 0.1 °C." */
-function describeDeviation({ question, adviceFor }: AdviceResult, silent: ArmSummary, change: number): string {
-  const own = adviceFor(silent);
+function describeDeviation({ question, adviceFor }: AdviceResult, suppressing: ArmSummary, change: number): string {
+  const own = adviceFor(suppressing);
   const [here, there] = [{ ...own, change }, own].map((one) => thresholdText(one, question));
-  return `Unlike the advice, ${silent.named.name} sends ${here} here, not ${there}.`;
+  return `Unlike the advice, ${suppressing.named.name} sends ${here} here, not ${there}.`;
 }
 
 /** Notes how many of the log's alarms the animation covers, unless it covers all. */
 function describeLogCoverage({ question, parts }: AdviceResult): readonly string[] {
   const { alarms } = question.readings;
-  const held = alarms.filter(({ startUs }) => isWithin(parts, startUs));
-  if (held.length === alarms.length) return [];
-  return [`It plays a part of the log, with ${count(held.length)} of its ${count(alarms.length)} alarms.`];
+  const covered = alarms.filter(({ startUs }) => isWithin(parts, startUs));
+  if (covered.length === alarms.length) return [];
+  return [`It plays a part of the log, with ${count(covered.length)} of its ${count(alarms.length)} alarms.`];
 }

@@ -26,11 +26,11 @@ export function buildSiteLayout(built: BuiltScenario): SiteLayout {
   // Also true for measured links with positions from a map.
   const isLinked = positions === undefined || scenario.settings.topology !== undefined;
   const pairs = isLinked ? neighbourPairs(medium, world.nodes.length) : undefined;
-  const places = positions ?? layoutInRings(world.nodes, pairs!);
+  const coordinates = positions ?? layoutInRings(world.nodes, pairs!);
   const writes = protocols.every(isInference);
   const nodes = world.nodes.map(({ name, isGateway, isLeaf, battery, board }, node): SiteNode => {
     const role: Role = isGateway ? "gateway" : isLeaf === true ? "leaf" : hasLeaves ? "relay" : "node";
-    const { x, y } = places[node]!;
+    const { x, y } = coordinates[node]!;
     const machine = writes && CATALOGUE_BOARDS.has(board) && { machine: board.name };
     return { name, ...machine, role, isOnMains: battery === undefined, listens: dutyCycleMode(medium, node), x, y };
   });
@@ -55,7 +55,7 @@ export function buildSiteLayout(built: BuiltScenario): SiteLayout {
 
 /** With several subscribers, the animation follows the first. */
 function findListener({ audience, world }: BuiltScenario): Pick<SiteLayout, "listener"> {
-  const first = audience.judged.slotOf.indexOf(0);
+  const first = audience.evaluated.slotOf.indexOf(0);
   return first < 0 || world.nodes[first]!.isGateway ? {} : { listener: first };
 }
 
@@ -87,11 +87,11 @@ function layoutInRings(nodes: BuiltScenario["world"]["nodes"], pairs: readonly P
     nodes.length,
   );
   const nameOf = (node: number) => nodes[node]!.name;
-  const places = ringLayout(
+  const coordinates = ringLayout(
     nodes.map(({ name }, node) => ({ name, hops: hops[node]! })),
     pairs.map(([from, to]) => [nameOf(from), nameOf(to)]),
   );
-  return nodes.map(({ name }) => places.get(name)!);
+  return nodes.map(({ name }) => coordinates.get(name)!);
 }
 
 /** Hop counts from the nearest root, or from node 0 if there is none. NaN: unreachable. */
@@ -118,7 +118,7 @@ function buildFaultTimeline(built: BuiltScenario): FaultTimeline | undefined {
       entry: written[i]!,
       atUs: at === undefined ? undefined : faultTimeUs(at, i, built),
     })),
-    strikes: [...downIntervals(built.world.faults ?? []), ...jamIntervals(built.world.faults)],
+    intervals: [...downIntervals(built.world.faults ?? []), ...jamIntervals(built.world.faults)],
   };
 }
 
@@ -127,7 +127,7 @@ function buildFaultTimeline(built: BuiltScenario): FaultTimeline | undefined {
  * @param faults in time order
  */
 function downIntervals(faults: readonly WorldFault[]): readonly FaultInterval[] {
-  const downs: FaultInterval[] = [];
+  const outages: FaultInterval[] = [];
   const open = new Map<number, { readonly fromUs: number; faults: number }>();
   for (const fault of faults) {
     if (!isPowerFault(fault)) continue;
@@ -137,14 +137,14 @@ function downIntervals(faults: readonly WorldFault[]): readonly FaultInterval[] 
     else if (kind === "down") down.faults++;
     else if (--down.faults === 0) {
       open.delete(node);
-      downs.push({ what: "down", node, fromUs: down.fromUs, untilUs: atUs });
+      outages.push({ what: "down", node, fromUs: down.fromUs, untilUs: atUs });
     }
   }
-  const left = Array.from(
+  const permanent = Array.from(
     open,
     ([node, { fromUs }]): FaultInterval => ({ what: "down", node, fromUs, untilUs: Infinity }),
   );
-  return [...downs, ...left];
+  return [...outages, ...permanent];
 }
 
 function jamIntervals(faults: readonly WorldFault[] | undefined): readonly FaultInterval[] {

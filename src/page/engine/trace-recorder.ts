@@ -6,7 +6,7 @@ import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
-import { explainAlarm, type Story } from "../../features/explain/alarm-explanation.ts";
+import { type AlarmExplanation, explainAlarm } from "../../features/explain/alarm-explanation.ts";
 import { RunRecorder } from "../../features/explain/run-recorder.ts";
 import { nodeEnergyByState } from "../../run/metrics/node-energy.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
@@ -46,10 +46,10 @@ interface Rhythm {
 export class TraceRecorder implements Observer {
   readonly #alarms: AlarmTracker;
   readonly #origins = new OriginFinder();
-  readonly #witness: RunRecorder;
+  readonly #recorder: RunRecorder;
   readonly #names: ReadonlyMap<string, number>;
   readonly #rhythms: (Rhythm | undefined)[];
-  readonly #writes: boolean;
+  readonly #isInference: boolean;
   #frames: number[] = [];
   #outcomes: number[] = [];
   /** Rows of the event table. */
@@ -58,14 +58,14 @@ export class TraceRecorder implements Observer {
   constructor(built: BuiltScenario) {
     const { world } = built;
     this.#alarms = new AlarmTracker(built);
-    this.#witness = new RunRecorder(
+    this.#recorder = new RunRecorder(
       built,
       this.#origins.trace,
       this.#alarms.observer,
       createTimePhrases(buildLogTime(built)),
     );
     this.#names = new Map(world.nodes.map(({ name }, node) => [name, node]));
-    this.#writes = built.protocols.every(isInference);
+    this.#isInference = built.protocols.every(isInference);
     this.#rhythms = new Array<undefined>(world.nodes.length).fill(undefined);
   }
 
@@ -80,7 +80,7 @@ export class TraceRecorder implements Observer {
 
   /** Instants at which to inspect node state for alarm explanations. */
   get probeInstants(): readonly TimedCallback[] {
-    return this.#witness.probes(this.#alarms.alarms);
+    return this.#recorder.probes(this.#alarms.alarms);
   }
 
   frameOnAir(node: number, startUs: number, airtimeUs: number, sent: number, to: number, bytes: Uint8Array): void {
@@ -119,9 +119,9 @@ export class TraceRecorder implements Observer {
   takeChunk(world: World): TraceChunk {
     const { nowUs } = world.kernel;
     const { nodes } = world.spec;
-    const stories: Story[] = [];
-    this.#alarms.update(world, this.#event, (alarm) => stories.push(explainAlarm(this.#witness, world, alarm, nowUs)));
-    const reel = {
+    const stories: AlarmExplanation[] = [];
+    this.#alarms.update(world, this.#event, (alarm) => stories.push(explainAlarm(this.#recorder, world, alarm, nowUs)));
+    const chunk = {
       untilUs: nowUs,
       frames: Float64Array.from(this.#frames),
       outcomes: Float64Array.from(this.#outcomes),
@@ -130,7 +130,7 @@ export class TraceRecorder implements Observer {
       stories,
       charge: Float64Array.from(nodes, (_, node) => batteryShareLeft(world, node)),
       energyJ: Float64Array.from(nodes.flatMap((_, node) => energyRow(world, node))),
-      ...(this.#writes && {
+      ...(this.#isInference && {
         computedUs: Float64Array.from(nodes, (_, node) => world.processors.busyUs(node, nowUs)),
       }),
       ...(this.#rhythms.some((one) => one !== undefined) && {
@@ -140,7 +140,7 @@ export class TraceRecorder implements Observer {
     this.#frames = [];
     this.#outcomes = [];
     this.#events = [];
-    return reel;
+    return chunk;
   }
 }
 
@@ -177,11 +177,11 @@ class OriginFinder {
   findOrigin(to: number, isEmpty: boolean): number {
     const { trace } = this;
     if (isEmpty || trace.current === NO_ROW) return NO_ORIGIN;
-    const begun = trace.row(trace.current);
-    let { cause } = begun;
+    const frameRow = trace.row(trace.current);
+    let { cause } = frameRow;
     for (let steps = 0; cause !== NO_ROW && steps < MAX_CAUSE_DEPTH; steps++) {
       const row = trace.row(cause);
-      if (begun.timeUs - row.timeUs > MAX_CAUSE_AGE_US) return NO_ORIGIN;
+      if (frameRow.timeUs - row.timeUs > MAX_CAUSE_AGE_US) return NO_ORIGIN;
       if (row.kind === this.#published) return row.node;
       // A frame going back to an earlier sender is a reply.
       if (row.kind === this.#onAir && row.node === to) return NO_ORIGIN;

@@ -37,21 +37,21 @@ const TRAILER_BYTES = 8;
  */
 export async function* gunzip(bytes: Bytes): AsyncGenerator<Bytes> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  let found: Bytes[] = [];
-  let sum = 0;
+  let pending: Bytes[] = [];
+  let crc = 0;
   const check = (end: number): void => {
-    if (view.getUint32(end - TRAILER_BYTES, true) !== sum) throw new Error("its checksum is another one");
-    sum = 0;
+    if (view.getUint32(end - TRAILER_BYTES, true) !== crc) throw new Error("its checksum is another one");
+    crc = 0;
   };
   const stream = new Gunzip((piece) => {
-    sum = crc32(piece, sum);
-    found.push(piece);
+    crc = crc32(piece, crc);
+    pending.push(piece);
   });
   stream.onmember = check;
   for (let from = 0; from < bytes.length; from += CHUNK_BYTES) {
     stream.push(bytes.subarray(from, from + CHUNK_BYTES), from + CHUNK_BYTES >= bytes.length);
-    yield* found;
-    found = [];
+    yield* pending;
+    pending = [];
   }
   check(bytes.length);
 }

@@ -33,13 +33,13 @@ import type {
 } from "../messages.ts";
 import { describeUploadedMesh } from "./describe-mesh.ts";
 import { parallelExecutor } from "./executor.ts";
-import { RoundsInMemory, type RoundsOptions } from "./memory-rounds.ts";
+import { MemoryStageRunner, type RoundsOptions } from "./memory-rounds.ts";
 import { toProblemMessages } from "./run-requests.ts";
 import { missedAlarmScene, suppressionScene } from "./scenes.ts";
 import { unpackUpload } from "./unpack.ts";
 
 type ResponseBody = WithoutId<EngineResponse>;
-type Respond = (said: ResponseBody) => void;
+type Respond = (input: ResponseBody) => void;
 
 export function isUploadRequest(request: EngineRequest): request is UploadRequest {
   return ["files", "unpack", "inspect", "mesh", "advise"].includes(request.kind);
@@ -55,7 +55,7 @@ export async function handleUploadRequest(
   end = new AbortController(),
 ): Promise<void> {
   const { id } = request;
-  const respond = (said: ResponseBody) => onAnswer({ id, ...said } as EngineResponse);
+  const respond = (input: ResponseBody) => onAnswer({ id, ...input } as EngineResponse);
   try {
     if (request.kind === "files") respond({ kind: "files", ...listScenarioFiles(request.scenario) });
     else if (request.kind === "unpack") respond({ kind: "unpacked", ...(await unpackUpload(request.file)) });
@@ -77,7 +77,7 @@ function listScenarioFiles(text: string) {
   return { scenario: names.length === 0 ? text : scenario, names };
 }
 
-function inspect({ name, text, wishes }: UploadedLog): LogDescription {
+function inspect({ name, text, hints: wishes }: UploadedLog): LogDescription {
   const { summary, warnings: notes, ...shown } = inspectLogText(toLogText(text), name, wishes);
   return { ...shown, notes, ...("texts" in summary ? summarizeTexts(summary) : summarizeReadings(summary)) };
 }
@@ -85,11 +85,11 @@ function inspect({ name, text, wishes }: UploadedLog): LogDescription {
 function summarizeReadings(log: LogSummary): Omit<LogDescription, "text" | "notes"> {
   const { rows, nodes, value, unit, metric, spanS, periodS, min, max } = log;
   const sensors = nodes.length;
-  const of = sensors > 1 ? `${count(sensors)} sensors` : (metric ?? value);
+  const subject = sensors > 1 ? `${count(sensors)} sensors` : (metric ?? value);
   const inUnit = unit === null ? "" : ` ${unit}`;
-  const over = duration(spanS < 3600 ? spanS : Math.round(spanS / 60) * 60);
+  const span = duration(spanS < 3600 ? spanS : Math.round(spanS / 60) * 60);
   return {
-    gist: `${count(rows)} readings of ${of} over ${over}, one every ${duration(periodS)}, from ${min} to ${max}${inUnit}.`,
+    gist: `${count(rows)} readings of ${subject} over ${span}, one every ${duration(periodS)}, from ${min} to ${max}${inUnit}.`,
     ...(sensors > 0 && { sensors }),
     hasUnreadColumns: log.alikeValues.length > 1,
   };
@@ -109,25 +109,25 @@ function cacheForLog({ text }: UploadedLog): ResultCache {
 }
 
 /** Recommends a protocol and settings, sending progressively better answers. */
-async function advise({ log, said, unit }: AdviceRequest, respond: Respond, end: AbortController): Promise<void> {
-  const parsed = parseAdviceInput(said);
+async function advise({ log, input, unit }: AdviceRequest, respond: Respond, end: AbortController): Promise<void> {
+  const parsed = parseAdviceInput(input);
   // No default time limit: the user can stop it.
-  if (said.time !== undefined) setTimeout(() => end.abort(), parsed.timeS * 1000);
-  const source = { path: log.name, text: log.text, hints: log.wishes, unit, folder: "/" };
+  if (input.time !== undefined) setTimeout(() => end.abort(), parsed.timeS * 1000);
+  const source = { path: log.name, text: log.text, hints: log.hints, unit, folder: "/" };
   // The page has already shown how the log was parsed.
-  const draft = readLog(source, said.nodes, () => {});
+  const draft = readLog(source, input.nodes, () => {});
   const question = openLogQuestion(source, draft, parsed, (words) => respond({ kind: "found", words }));
   setFiles({ [log.name]: log.text });
-  const rounds = new RoundsInMemory({
+  const runner = new MemoryStageRunner({
     executor: parallelExecutor({ [log.name]: log.text }),
     cache: cacheForLog(log),
     end: end.signal,
     onProgress: createStepReporter((words) => respond({ kind: "doing", words })),
   });
   const show = (advice: WithAssumptions<AdviceResult>, about: Pick<AdviceView, "isFinal"> = {}): void =>
-    respond({ kind: "advised", ...toAdviceView(advice, log, rounds), ...about });
-  const found = await recommendProtocol(question, rounds, { onFirst: show, onSoFar: show });
-  show(found, { isFinal: !end.signal.aborted || isComplete(found) });
+    respond({ kind: "advised", ...toAdviceView(advice, log, runner), ...about });
+  const result = await recommendProtocol(question, runner, { onFirst: show, onSoFar: show });
+  show(result, { isFinal: !end.signal.aborted || isComplete(result) });
 }
 
 /** Whether the advice is complete, apart from the sensitivity analysis. */
@@ -154,15 +154,15 @@ function createStepReporter(report: (words: string) => void): RoundsOptions["onP
   };
 }
 
-function toAdviceView(advice: WithAssumptions<AdviceResult>, log: UploadedLog, rounds: RoundsInMemory): AdviceView {
+function toAdviceView(advice: WithAssumptions<AdviceResult>, log: UploadedLog, runner: MemoryStageRunner): AdviceView {
   // For a preview, the number of pending simulations would not describe its basis.
   const missing = advice.isUnconfirmed && advice.missing ? "it is not yet confirmed" : advice.missing;
   const { headline, sentences } = buildPageAdvice({ ...advice, missing });
-  const text = rounds.writtenOf(advice.isUnconfirmed ? "look" : "judge")!;
+  const text = runner.scenarioOf(advice.isUnconfirmed ? "look" : "judge")!;
   const request = { file: "scenario.yaml", seed: advice.study.seeds[0], set: bestSettingOverrides(advice.best) };
   const { scenario, files } = pageScenario(text, request, () => log.text)!;
-  const asked = { scenario, files };
-  const simulated = { asked, seeds: advice.study.seeds };
+  const spec = { scenario, files };
+  const simulated = { asked: spec, seeds: advice.study.seeds };
   const scenes = tableColumns(advice).map((one) => missedAlarmScene(one, advice.best, simulated));
   return {
     headline,
@@ -170,7 +170,7 @@ function toAdviceView(advice: WithAssumptions<AdviceResult>, log: UploadedLog, r
     table: adviceTable(advice),
     scenes,
     silence: suppressionScene(advice, simulated),
-    asked,
+    asked: spec,
   };
 }
 

@@ -20,10 +20,10 @@ export async function writeAtomically(
   pieces: Iterable<string | Uint8Array>,
   signal?: AbortSignal,
 ): Promise<void> {
-  const part = `${file}.${process.pid}-${threadId}.part`;
+  const tempFile = `${file}.${process.pid}-${threadId}.part`;
   try {
     makeFolder(dirname(file));
-    const handle = await open(part, "w");
+    const handle = await open(tempFile, "w");
     try {
       for (const piece of pieces) {
         if (signal?.aborted) return;
@@ -32,11 +32,11 @@ export async function writeAtomically(
     } finally {
       await handle.close();
     }
-    await rename(part, file);
+    await rename(tempFile, file);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
     throw new FileError(`${file} could not be written: ${systemReason(error)}.`);
   } finally {
-    await rm(part, { force: true }).catch(() => {}); // Do not mask the original error.
+    await rm(tempFile, { force: true }).catch(() => {}); // Do not mask the original error.
   }
 }

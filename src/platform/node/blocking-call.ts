@@ -15,15 +15,15 @@ type Reply<Answer> = { readonly answer: Answer } | { readonly fault: string };
  * @throws Error with the stack of an exception in the thread
  */
 export function callBlocking<Job, Answer>(program: URL, job: Job): Answer {
-  const { port1: here, port2: port } = new MessageChannel();
+  const { port1: replyPort, port2: port } = new MessageChannel();
   const isDone = new Int32Array(new SharedArrayBuffer(4));
-  const waited: BlockingCall<Job> = { job, port, isDone };
-  new Worker(program, { workerData: waited, transferList: [port] }).unref();
+  const call: BlockingCall<Job> = { job, port, isDone };
+  new Worker(program, { workerData: call, transferList: [port] }).unref();
   Atomics.wait(isDone, 0, 0);
-  const told = receiveMessageOnPort(here)?.message as Reply<Answer>;
-  here.close();
-  if ("fault" in told) throw new Error(told.fault);
-  return told.answer;
+  const reply = receiveMessageOnPort(replyPort)?.message as Reply<Answer>;
+  replyPort.close();
+  if ("fault" in reply) throw new Error(reply.fault);
+  return reply.answer;
 }
 
 /**

@@ -4,9 +4,9 @@ import { basename, isAbsolute, relative, sep } from "node:path";
 /** Makes an absolute path relative to the working directory if it is below it; otherwise keeps only the base name. */
 export function displayPath(path: string): string {
   if (!isAbsolute(path)) return path;
-  const below = relative(process.cwd(), path);
-  const isBelow = below !== "" && !isAbsolute(below) && below.split(sep)[0] !== "..";
-  return isBelow ? below.split(sep).join("/") : basename(path);
+  const relativePath = relative(process.cwd(), path);
+  const isBelow = relativePath !== "" && !isAbsolute(relativePath) && relativePath.split(sep)[0] !== "..";
+  return isBelow ? relativePath.split(sep).join("/") : basename(path);
 }
 
 /** Replaces the given absolute paths in a text by their display form. */

@@ -12,7 +12,7 @@ export function decodeText(bytes: Buffer): string {
 /** Accepts UTF-8 with a few corrupt bytes; ISO 8859-1 would garble all its non-ASCII characters. */
 function mostlyUtf8(bytes: Buffer): string | undefined {
   const text = bytes.toString("utf8");
-  const broken = text.match(/\uFFFD/gu)?.length ?? 0;
-  const whole = text.match(/[\u{80}-\u{FFFC}\u{10000}-\u{10FFFF}]/gu)?.length ?? 0;
-  return whole > broken ? text.replace(/^\uFEFF/u, "") : undefined;
+  const invalidCount = text.match(/\uFFFD/gu)?.length ?? 0;
+  const validCount = text.match(/[\u{80}-\u{FFFC}\u{10000}-\u{10FFFF}]/gu)?.length ?? 0;
+  return validCount > invalidCount ? text.replace(/^\uFEFF/u, "") : undefined;
 }

@@ -23,20 +23,20 @@ export function makeFolder(path: string): void {
 
 /** The absolute path, following symbolic links even if their target is missing. */
 export function resolveLinks(path: string): string {
-  const place = resolve(path);
-  statSync(place, { throwIfNoEntry: false }); // Throws on a link cycle.
-  const isLink = lstatSync(place, { throwIfNoEntry: false })?.isSymbolicLink() ?? false;
-  return isLink ? resolveLinks(resolve(dirname(place), readlinkSync(place))) : place;
+  const absolute = resolve(path);
+  statSync(absolute, { throwIfNoEntry: false }); // Throws on a link cycle.
+  const isLink = lstatSync(absolute, { throwIfNoEntry: false })?.isSymbolicLink() ?? false;
+  return isLink ? resolveLinks(resolve(dirname(absolute), readlinkSync(absolute))) : absolute;
 }
 
 export function replaceFile(file: string, content: string | Uint8Array): void {
-  const part = `${file}.${process.pid}.part`;
+  const tempFile = `${file}.${process.pid}.part`;
   try {
     makeFolder(dirname(file));
-    writeFileSync(part, content);
-    renameSync(part, file);
+    writeFileSync(tempFile, content);
+    renameSync(tempFile, file);
   } catch (error) {
-    rmSync(part, { force: true });
+    rmSync(tempFile, { force: true });
     throw error;
   }
 }

@@ -40,23 +40,23 @@ export function resolveLogFormat(
   }
   const format = found.get(key);
   if (format === undefined) return scenario;
-  const said = Object.fromEntries(Object.entries(format).filter(([, one]) => one !== undefined));
+  const definedFields = Object.fromEntries(Object.entries(format).filter(([, one]) => one !== undefined));
   return deepFreeze({
     ...scenario,
     settings: { ...settings, sensor: { ...sensor, format } },
-    readable: { ...readable, sensor: { ...(readable.sensor as object), format: said } },
+    readable: { ...readable, sensor: { ...(readable.sensor as object), format: definedFields } },
   });
 }
 
 /** A log error may suggest flags, which belong to `init` and not to scenarios. */
 function toSettingError({ path, sentences }: LogError): SettingError {
-  const [cause, cure] = sentences;
-  const where = cure.includes("--") ? " These are options of resonance init, which writes sensor.format." : "";
+  const [cause, remedy] = sentences;
+  const flagNote = remedy.includes("--") ? " These are options of resonance init, which writes sensor.format." : "";
   return new SettingError({
     path: path === "timestamp" || path === "value" || path === "node" ? path : "file",
     found: "a log that cannot be read as it is",
     expected: "an unambiguous table of times and readings",
-    hint: `${cause} ${cure}${where}`,
+    hint: `${cause} ${remedy}${flagNote}`,
   });
 }
 
@@ -85,21 +85,25 @@ export function normalizeMeshes(
   { nodes, topology }: Settings,
   textOf: (path: string) => string | undefined,
 ): ReadonlyMap<string, string> {
-  const [linked, placed] = [topology, nodes.placement].map((one) => (one?.kind === "file" ? one.path : undefined));
+  const [linksPath, positionsPath] = [topology, nodes.placement].map((one) =>
+    one?.kind === "file" ? one.path : undefined,
+  );
   const read = (path: string | undefined): ParsedMesh | undefined => {
     const text = path === undefined ? undefined : textOf(path);
     return text === undefined ? undefined : parseMesh(text);
   };
-  const [links, places] = [read(linked), read(placed)];
-  const settled = new Map<string, string>();
-  if (placed !== undefined && places !== undefined) settled.set(placed, meshToCsv(places));
-  if (linked === undefined || linked === placed) return settled;
-  const known: Mesh | undefined = links ?? (places === undefined ? undefined : tableOf(textOf(linked), linked));
-  if (known !== undefined) settled.set(linked, meshToCsv(places === undefined ? known : applyNodeNames(places, known)));
-  return settled;
+  const [links, positions] = [read(linksPath), read(positionsPath)];
+  const converted = new Map<string, string>();
+  if (positionsPath !== undefined && positions !== undefined) converted.set(positionsPath, meshToCsv(positions));
+  if (linksPath === undefined || linksPath === positionsPath) return converted;
+  const linkMesh: Mesh | undefined =
+    links ?? (positions === undefined ? undefined : parseLinkTable(textOf(linksPath), linksPath));
+  if (linkMesh !== undefined)
+    converted.set(linksPath, meshToCsv(positions === undefined ? linkMesh : applyNodeNames(positions, linkMesh)));
+  return converted;
 }
 
-function tableOf(text: string | undefined, path: string): Mesh | undefined {
+function parseLinkTable(text: string | undefined, path: string): Mesh | undefined {
   const links = text === undefined ? undefined : neighbourTable(text, path);
   return links && { nodes: [], links };
 }

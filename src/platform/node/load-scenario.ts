@@ -65,8 +65,10 @@ export function resolveSource(source: ScenarioSource, directory?: string): Pick<
   } catch {
     const expected = "plain data, as in a YAML file";
     const hint = "pass the results of defineProtocol in the option `protocols`";
-    const place = { file, line: undefined, column: undefined };
-    throw new ScenarioError([problemAt(place, [], { expected, hint }, "a function, a symbol or a circular reference")]);
+    const location = { file, line: undefined, column: undefined };
+    throw new ScenarioError([
+      problemAt(location, [], { expected, hint }, "a function, a symbol or a circular reference"),
+    ]);
   }
 }
 

@@ -17,7 +17,7 @@ import { tryRead } from "./try-read.ts";
 const LEDGER_FILE = ".resonance.json";
 const ABOUT = "Files here that resonance-sim wrote, with the SHA-256 of their content. It writes over no others.";
 /** Early versions kept no ledger. Their folders are recognised by sweep or `advise` results, and their files by name. */
-const OLDER_RESULTS = [RESULTS_FILE, join("first-look", RESULTS_FILE)];
+const LEGACY_RESULTS = [RESULTS_FILE, join("first-look", RESULTS_FILE)];
 /** Files written by sweeps and `advise`. */
 const ALL_FILES = [...STUDY_FILES, "first-look.yaml", "what-if.yaml", "advice.json"];
 
@@ -31,18 +31,18 @@ type FileHashes = { readonly [path: string]: readonly string[] };
  * @throws {SweepStoreError} before writing anything, if one of them is the user's file
  */
 export function claimFiles(folder: string, paths: readonly string[], input?: string): void {
-  const wanted = [...new Set(paths)].filter((path) => !isSameFile(join(folder, path), input));
-  const own = readLedger(folder) ?? legacyLedger(folder, input);
-  const differing = wanted.filter((path) => isForeign(folder, path, own));
+  const targets = [...new Set(paths)].filter((path) => !isSameFile(join(folder, path), input));
+  const ledger = readLedger(folder) ?? legacyLedger(folder, input);
+  const differing = targets.filter((path) => isForeign(folder, path, ledger));
   const foreign = differing.length > 0 && isLegacyStore(join(folder, RESULTS_FILE)) ? [] : differing;
   if (foreign.length > 0) {
-    const named = foreign.length > 3 ? [...foreign.slice(0, 3), `${foreign.length - 3} more`] : foreign;
+    const listed = foreign.length > 3 ? [...foreign.slice(0, 3), `${foreign.length - 3} more`] : foreign;
     throw new SweepStoreError(
-      `Nothing was written to ${folder}: resonance would replace ${named.join(", ")} there, which it did not write, or which was changed since. Name another folder with --out, or move ${foreign.length === 1 ? "this file" : "these files"} away.`,
+      `Nothing was written to ${folder}: resonance would replace ${listed.join(", ")} there, which it did not write, or which was changed since. Name another folder with --out, or move ${foreign.length === 1 ? "this file" : "these files"} away.`,
     );
   }
   makeFolder(folder);
-  writeLedger(folder, { ...own, ...hashesOf(folder, differing) });
+  writeLedger(folder, { ...ledger, ...hashesOf(folder, differing) });
 }
 
 /**
@@ -52,21 +52,24 @@ export function claimFiles(folder: string, paths: readonly string[], input?: str
 export function writeManaged(folder: string, content: FolderFiles, input?: string): void {
   const files = Object.fromEntries(Object.entries(content).filter(([path]) => !isSameFile(join(folder, path), input)));
   claimFiles(folder, Object.keys(files));
-  const own = readLedger(folder)!;
+  const ledger = readLedger(folder)!;
   // Record the hashes first, so that the ledger stays valid if the process dies.
   const hashes = Object.entries(files).map(([path, content]) => {
-    return [path, [...new Set([...(own[path] ?? []), sha256Hex(content)])]] as const;
+    return [path, [...new Set([...(ledger[path] ?? []), sha256Hex(content)])]] as const;
   });
-  writeLedger(folder, { ...own, ...Object.fromEntries(hashes) });
+  writeLedger(folder, { ...ledger, ...Object.fromEntries(hashes) });
   for (const [path, content] of Object.entries(files)) replaceFile(join(folder, path), content);
-  writeLedger(folder, { ...own, ...Object.fromEntries(hashes.map(([path, known]) => [path, known.slice(-1)])) });
+  writeLedger(folder, {
+    ...ledger,
+    ...Object.fromEntries(hashes.map(([path, accepted]) => [path, accepted.slice(-1)])),
+  });
 }
 
-function isForeign(folder: string, path: string, own: FileHashes): boolean {
+function isForeign(folder: string, path: string, ledger: FileHashes): boolean {
   const file = join(folder, path);
   if (!existsSync(file)) return false;
-  const known = own[path];
-  return known === undefined || !known.includes(hashOf(file));
+  const accepted = ledger[path];
+  return accepted === undefined || !accepted.includes(hashOf(file));
 }
 
 /** `undefined` if the folder has no readable ledger. */
@@ -77,8 +80,8 @@ function readLedger(folder: string): FileHashes | undefined {
 
 /** Hashes of the files that early versions wrote to a folder. */
 function legacyLedger(folder: string, input: string | undefined): FileHashes {
-  const isOlder = OLDER_RESULTS.some((path) => isStoreFile(join(folder, path)));
-  return isOlder
+  const isLegacy = LEGACY_RESULTS.some((path) => isStoreFile(join(folder, path)));
+  return isLegacy
     ? hashesOf(
         folder,
         ALL_FILES.filter((path) => !isSameFile(join(folder, path), input)),
@@ -87,8 +90,8 @@ function legacyLedger(folder: string, input: string | undefined): FileHashes {
 }
 
 function hashesOf(folder: string, paths: readonly string[]): FileHashes {
-  const there = paths.filter((path) => existsSync(join(folder, path)));
-  return Object.fromEntries(there.map((path) => [path, [hashOf(join(folder, path))]]));
+  const existing = paths.filter((path) => existsSync(join(folder, path)));
+  return Object.fromEntries(existing.map((path) => [path, [hashOf(join(folder, path))]]));
 }
 
 function writeLedger(folder: string, files: FileHashes): void {

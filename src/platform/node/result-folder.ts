@@ -62,18 +62,18 @@ export function ownerMark(): string {
 function clearLeftovers(target: string, isOurs: (folder: string) => boolean): readonly string[] {
   const parent = dirname(target);
   if (!existsSync(parent)) return [];
-  const start = `.${basename(target)}-`;
-  const drafts = readdirSync(parent).filter((name) => name.startsWith(start));
+  const prefix = `.${basename(target)}-`;
+  const stagingNames = readdirSync(parent).filter((name) => name.startsWith(prefix));
   const cleared: string[] = [];
-  for (const name of drafts.filter((name) => name.endsWith(OLD_SUFFIX))) {
-    const older = join(parent, name);
-    const draft = older.slice(0, -OLD_SUFFIX.length);
-    if (!isDead(readOwner(draft) ?? readOwner(target)) || !isOurs(older)) continue;
-    if (existsSync(target)) rmSync(older, { recursive: true, force: true });
-    else renameSync(older, target);
+  for (const name of stagingNames.filter((name) => name.endsWith(OLD_SUFFIX))) {
+    const backup = join(parent, name);
+    const staging = backup.slice(0, -OLD_SUFFIX.length);
+    if (!isDead(readOwner(staging) ?? readOwner(target)) || !isOurs(backup)) continue;
+    if (existsSync(target)) rmSync(backup, { recursive: true, force: true });
+    else renameSync(backup, target);
     cleared.push(name);
   }
-  for (const name of drafts.filter((name) => !name.endsWith(OLD_SUFFIX))) {
+  for (const name of stagingNames.filter((name) => !name.endsWith(OLD_SUFFIX))) {
     if (!isDead(readOwner(join(parent, name)))) continue;
     rmSync(join(parent, name), { recursive: true, force: true });
     cleared.push(name);
@@ -126,16 +126,16 @@ export function reserveFolder(folder: string): StagingFolder {
  * @throws {FolderError}
  */
 export function publishFolder({ target, temporary }: StagingFolder, files: FolderFiles): void {
-  const older = `${temporary}${OLD_SUFFIX}`;
+  const backup = `${temporary}${OLD_SUFFIX}`;
   try {
     write(temporary, files);
     chmodSync(temporary, 0o777 & ~process.umask()); // Temporary folders are private; results get normal permissions.
-    if (existsSync(target)) renameSync(target, older);
+    if (existsSync(target)) renameSync(target, backup);
     renameSync(temporary, target);
-    rmSync(older, { recursive: true, force: true });
+    rmSync(backup, { recursive: true, force: true });
     rmSync(join(target, OWNER_FILE), { force: true }); // Removed last, since it identifies the owner of leftovers.
   } catch (error) {
-    if (existsSync(older) && !existsSync(target)) renameSync(older, target);
+    if (existsSync(backup) && !existsSync(target)) renameSync(backup, target);
     throw new FolderError(`Results could not be written to ${target}: ${systemReason(error)}.`);
   }
 }
@@ -146,18 +146,18 @@ export function publishFolder({ target, temporary }: StagingFolder, files: Folde
  * @throws {FolderError}
  */
 export function replacePage(folder: string, files: FolderFiles): void {
-  const draft = createStaging(folder);
+  const staging = createStaging(folder);
   try {
-    write(draft.temporary, files);
-    makeFolder(join(draft.target, CHARTS_FOLDER));
-    for (const path of Object.keys(files)) renameSync(join(draft.temporary, path), join(draft.target, path));
+    write(staging.temporary, files);
+    makeFolder(join(staging.target, CHARTS_FOLDER));
+    for (const path of Object.keys(files)) renameSync(join(staging.temporary, path), join(staging.target, path));
     for (const path of CHART_FILES.filter((path) => !Object.hasOwn(files, path))) {
-      rmSync(join(draft.target, path), { force: true });
+      rmSync(join(staging.target, path), { force: true });
     }
   } catch (error) {
     throw new FolderError(`The page could not be written to ${folder}: ${systemReason(error)}.`);
   } finally {
-    discardStaging(draft);
+    discardStaging(staging);
   }
 }
 
@@ -195,13 +195,13 @@ function write(folder: string, files: FolderFiles): void {
 
 /** The reason why the target must not be overwritten, if any. */
 function findObstacle(target: string): string | undefined {
-  const found = statSync(target, { throwIfNoEntry: false });
-  if (found === undefined) return undefined;
-  if (!found.isDirectory()) return "it is a file";
+  const stats = statSync(target, { throwIfNoEntry: false });
+  if (stats === undefined) return undefined;
+  if (!stats.isDirectory()) return "it is a file";
   // Without a manifest, a scenario.yaml or report.html belongs to the user.
   const written = [...REQUIRED_FILES, ...OPTIONAL_FILES, MANIFEST_FILE, REPORT_FILE, ...CHART_FILES];
-  const ours = new Set([OWNER_FILE, ...(isRunFolder(target) ? [...written, ...manifestFiles(target)] : [])]);
-  const foreign = listFiles(target).filter((path) => !ours.has(path));
+  const managed = new Set([OWNER_FILE, ...(isRunFolder(target) ? [...written, ...manifestFiles(target)] : [])]);
+  const foreign = listFiles(target).filter((path) => !managed.has(path));
   if (foreign.length > 0) {
     return `it holds other files (${foreign.slice(0, 3).join(", ")}); name another folder, or move them away`;
   }

@@ -64,10 +64,10 @@ export function readScenario(
 ): { readonly ok: true; readonly bytes: Buffer } | Extract<OpenResult, { readonly ok: false }> {
   const read = readBytes(file);
   if ("bytes" in read) return { ok: true, bytes: read.bytes };
-  const place = { file, line: undefined, column: undefined };
+  const location = { file, line: undefined, column: undefined };
   const absolute = resolve(file);
   const hint = absolute === file ? {} : { hint: `looked for ${absolute}` };
-  return failure(problemAt(place, [], { expected: "a scenario file", ...hint }, read.reason));
+  return failure(problemAt(location, [], { expected: "a scenario file", ...hint }, read.reason));
 }
 
 /** Like {@link openScenario}, for text in memory. `request.file` names it in messages and anchors relative paths. */
@@ -89,14 +89,14 @@ export function openLoaded(loaded: LoadResult, request: Request, read: ReadFile 
     locateProblem(request, scenario, ["expect", index], fault),
   );
   const files: OpenedFile[] = [];
-  for (const named of collectFiles(scenario.settings, resolve(dirname(request.file)))) {
-    const content = read(named.absolute);
+  for (const reference of collectFiles(scenario.settings, resolve(dirname(request.file)))) {
+    const content = read(reference.absolute);
     if ("reason" in content) {
-      const found = `${named.absolute} (${content.reason})`;
-      problems.push(locateProblem(request, scenario, named.path, { found, expected: "a file that can be read" }));
+      const found = `${reference.absolute} (${content.reason})`;
+      problems.push(locateProblem(request, scenario, reference.path, { found, expected: "a file that can be read" }));
     } else {
-      texts.set(named.written, content.text);
-      files.push({ ...named, sha256: content.sha256 });
+      texts.set(reference.written, content.text);
+      files.push({ ...reference, sha256: content.sha256 });
     }
   }
   if (problems.length > 0) return { ok: false, problems };
@@ -121,7 +121,7 @@ export function openLoaded(loaded: LoadResult, request: Request, read: ReadFile 
 
 function fileTexts(texts: ReadonlyMap<string, string | LogText>, files: readonly OpenedFile[]): FileTexts {
   const text = (path: string): string => {
-    const content = texts.get(path) ?? missing(path);
+    const content = texts.get(path) ?? throwUnlistedFile(path);
     if (typeof content === "string") return content;
     throw new SettingError({
       path: "file",
@@ -133,9 +133,9 @@ function fileTexts(texts: ReadonlyMap<string, string | LogText>, files: readonly
     const content = texts.get(path);
     return typeof content === "object" ? content.pieces() : undefined;
   };
-  const encoded: EncodeTexts = (encoder, some, backend = "wasm") => {
+  const encoded: EncodeTexts = (encoder, batch, backend = "wasm") => {
     const file = files.find(({ written }) => written === encoder);
-    return encodeTextsSync({ encoder: file?.absolute ?? encoder, backend, texts: some }, file?.sha256);
+    return encodeTextsSync({ encoder: file?.absolute ?? encoder, backend, texts: batch }, file?.sha256);
   };
   return Object.assign(text, { long, encoded });
 }
@@ -198,8 +198,9 @@ export function setupProblem(request: Request, scenario: Scenario, error: unknow
   if (first === undefined) throw error;
   const found = `an error (${error instanceof Error ? error.message.replace(/\.$/, "") : String(error)})`;
   const expected = "code that runs without an error";
-  const place = locateUserError(error);
-  if (place !== undefined) return problemAt({ ...place, file: displayPath(place.file) }, [], { expected }, found);
+  const location = locateUserError(error);
+  if (location !== undefined)
+    return problemAt({ ...location, file: displayPath(location.file) }, [], { expected }, found);
   // For example, an invalid return value.
   const names = [...new Set(uses.map(({ name }) => name))].join(", ");
   const hint = `it names no line of your code (${names}); if the scenario fails without that code too, please report it`;
@@ -247,6 +248,6 @@ function failure(problem: ScenarioProblem): Extract<OpenResult, { readonly ok: f
   return { ok: false, problems: [problem] };
 }
 
-function missing(path: string): never {
+function throwUnlistedFile(path: string): never {
   throw new Error(`The model asks for ${path}, which no setting names.`);
 }

@@ -16,10 +16,10 @@ const PSEUDO_FILE = "a run of the sweep";
 const PSEUDO_FILE_LOCATION = new RegExp(`${PSEUDO_FILE}:\\d+:\\d+ `, "g");
 
 /** Parsed scenarios, about 1 MB each; another seed then loads ten times faster. The size is our choice. */
-const familyCache = new BoundedCache<ScenarioLoader>(16);
+const loaderCache = new BoundedCache<ScenarioLoader>(16);
 
 /** Scenarios that reproduced their digest in this thread. Further seeds run only once, unless user code may be nondeterministic. */
-const repeatable = new WeakSet<ScenarioLoader>();
+const verifiedLoaders = new WeakSet<ScenarioLoader>();
 
 /** Formats problems without machine-specific paths. */
 function formatProblems(problems: Parameters<typeof problemLines>[0], directory: string): string {
@@ -46,18 +46,18 @@ export function* simulateJobStepwise(
   const protocols = Object.fromEntries(arms.map(({ entry }, i) => [names[i], JSON.parse(entry)]));
   const text = JSON.stringify({ ...JSON.parse(job.world), title: "sweep", protocols });
   const request = { file: join(directory, PSEUDO_FILE), seed: job.seed, set: [] };
-  const family = familyCache.get(`${request.file}\n${text}`, () => new ScenarioLoader(text, { file: request.file }));
-  const opened = openLoaded(family.load([], job.seed), request, read);
+  const loader = loaderCache.get(`${request.file}\n${text}`, () => new ScenarioLoader(text, { file: request.file }));
+  const opened = openLoaded(loader.load([], job.seed), request, read);
   if (!opened.ok) return fail(formatProblems(opened.problems, directory));
   const changed = opened.files.find(({ written, sha256 }) => job.hashes[written] !== sha256);
   if (changed !== undefined) return fail(`${changed.written} was changed since the sweep began: start it again.`);
   const userModules = findCustomKindUses(opened.scenario.settings);
   try {
-    const isTrusted = repeatable.has(family) && userModules.every(({ unsteady }) => unsteady === undefined);
+    const isTrusted = verifiedLoaders.has(loader) && userModules.every(({ unsteady }) => unsteady === undefined);
     const { result } = yield* runStepwise(opened.scenario, opened.text, {
       ownCode: isTrusted ? "trusted" : "repeated",
     });
-    repeatable.add(family);
+    verifiedLoaders.add(loader);
     const tookS = (performance.now() - startMs) / MS_PER_S / arms.length;
     const outcomes = arms.map(({ id }, i): SimulationOutcome => {
       const { digest, metrics, notes, readsTruth, alarms } = result.protocols[names[i]!]!;

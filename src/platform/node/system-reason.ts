@@ -2,6 +2,6 @@
 export function systemReason(error: unknown): string {
   const { code, message } = error as NodeJS.ErrnoException;
   if (code === "EISDIR") return "it is a folder";
-  const words = /^[A-Z]+: ([^,]+),/.exec(message)?.[1];
-  return words ?? code ?? message;
+  const description = /^[A-Z]+: ([^,]+),/.exec(message)?.[1];
+  return description ?? code ?? message;
 }

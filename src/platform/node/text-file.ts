@@ -31,8 +31,8 @@ export function chunkedFileText(path: string, pieceBytes = CHUNK_BYTES): LogText
 /** Chunked text over any byte source. */
 export function chunkedText(bytes: ByteSource): LogText {
   const encoding = detectEncoding(bytes.at(0, Math.min(CHUNK_BYTES, bytes.size)));
-  const isWide = encoding.startsWith("utf16");
-  const even = (at: number) => (isWide ? at - (at % 2) : at);
+  const isUtf16 = encoding.startsWith("utf16");
+  const even = (at: number) => (isUtf16 ? at - (at % 2) : at);
   return {
     length: bytes.size,
     slice: (from, to) => [...decodeChunks([bytes.at(even(from), even(to))], encoding)].join(""),
@@ -73,11 +73,11 @@ export function fileBytesAt(path: string, from: number, to: number): Buffer {
 }
 
 /** Detects the encoding from the start of the file, like {@link fileText}. Ignores a character cut off at the end. */
-function detectEncoding(beginning: Buffer): Encoding {
-  const wide = detectUtf16(beginning);
-  if (wide !== undefined) return wide;
-  const whole = beginning.subarray(0, beginning.lastIndexOf("\n") + 1);
-  return isUtf8(whole) ? "utf8" : "latin1";
+function detectEncoding(head: Buffer): Encoding {
+  const utf16 = detectUtf16(head);
+  if (utf16 !== undefined) return utf16;
+  const fullLines = head.subarray(0, head.lastIndexOf("\n") + 1);
+  return isUtf8(fullLines) ? "utf8" : "latin1";
 }
 
 function* decodeChunks(pieces: Iterable<Buffer>, encoding: Encoding): Generator<string> {

@@ -20,7 +20,7 @@ const READY = 1;
 
 const running = new Set<Worker>();
 /** Prestarted, unclaimed threads by program. */
-const early = new Map<string, Set<Worker>>();
+const prestarted = new Map<string, Set<Worker>>();
 
 /**
  * Starts a thread before its job is known, so that another core loads its code meanwhile. {@link startThread} claims it. An unclaimed
@@ -28,8 +28,8 @@ const early = new Map<string, Set<Worker>>();
  */
 export function prestartThread(program: URL): void {
   const worker = spawnThread(program);
-  const waiting = early.get(program.href) ?? new Set();
-  early.set(program.href, waiting.add(worker));
+  const waiting = prestarted.get(program.href) ?? new Set();
+  prestarted.set(program.href, waiting.add(worker));
   worker.unref();
   // A thread that could not begin is started again when it is needed, and its error is reported then.
   worker.once("error", () => waiting.delete(worker));
@@ -37,9 +37,9 @@ export function prestartThread(program: URL): void {
 
 /** Returns a prestarted or new thread. Its program must call {@link setLoading} once loaded. */
 export function startThread(program: URL): Worker {
-  const [worker] = early.get(program.href) ?? [];
+  const [worker] = prestarted.get(program.href) ?? [];
   if (worker === undefined) return spawnThread(program);
-  early.get(program.href)!.delete(worker);
+  prestarted.get(program.href)!.delete(worker);
   worker.ref();
   return worker;
 }
@@ -51,8 +51,8 @@ function spawnThread(program: URL): Worker {
   running.add(worker);
   worker.once("exit", () => running.delete(worker));
   worker.terminate = async () => {
-    const untilMs = performance.now() + TIMEOUT_MS;
-    while (running.has(worker) && Atomics.load(state, 0) === LOADING && performance.now() < untilMs)
+    const deadlineMs = performance.now() + TIMEOUT_MS;
+    while (running.has(worker) && Atomics.load(state, 0) === LOADING && performance.now() < deadlineMs)
       await sleep(POLL_MS);
     return await end();
   };

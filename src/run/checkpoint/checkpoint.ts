@@ -52,24 +52,24 @@ export function checkpointDocument(checkpoint: Omit<Checkpoint, "kind" | "format
  * @throws CheckpointError
  */
 export function parseCheckpoint(document: string, file: string): Checkpoint {
-  const wrong = (why: string) => new CheckpointError(`${file} is not a checkpoint: ${why}.`, false);
+  const invalid = (reason: string) => new CheckpointError(`${file} is not a checkpoint: ${reason}.`, false);
   let data: unknown;
   try {
     data = JSON.parse(document);
   } catch {
-    throw wrong("it is not JSON");
+    throw invalid("it is not JSON");
   }
   const { format, version } = (data ?? {}) as { readonly format?: unknown; readonly version?: unknown };
   if (typeof format === "number" && format !== FORMAT) {
     const writer = typeof version === "string" ? ` (resonance-sim ${version} wrote it, and can read it)` : "";
-    throw wrong(`its format is ${format}, and ${FORMAT} can be read${writer}`);
+    throw invalid(`its format is ${format}, and ${FORMAT} can be read${writer}`);
   }
   const decoded = decode(data);
-  if (Result.isFailure(decoded)) throw wrong(decoded.failure.message.replaceAll(/\s+/g, " "));
+  if (Result.isFailure(decoded)) throw invalid(decoded.failure.message.replaceAll(/\s+/g, " "));
   const { history, atUs } = decoded.success;
-  if (history[0]?.fromUs !== 0) throw wrong("its history does not begin at 0");
+  if (history[0]?.fromUs !== 0) throw invalid("its history does not begin at 0");
   const isOrdered = history.every(({ fromUs }, i) => i === 0 || fromUs >= Math.max(1, history[i - 1].fromUs));
-  if (!isOrdered || atUs < history.at(-1)!.fromUs) throw wrong("its history is not in the order of time");
+  if (!isOrdered || atUs < history.at(-1)!.fromUs) throw invalid("its history is not in the order of time");
   return decoded.success;
 }
 

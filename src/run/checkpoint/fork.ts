@@ -72,10 +72,10 @@ function differingPaths(before: unknown, after: unknown, path: SettingPath = [])
 function canChange([first, name, ...inner]: SettingPath, { protocols }: Settings): boolean {
   if (first === "protocols") {
     // Nodes of user-defined protocols are recreated with the new settings.
-    const own = findCustomKind("protocol", protocols[name]?.kind);
-    if (inner[0] === "accelerator") return redefinesAccelerator(own?.model);
-    const isOwn = inner.length > 0 && own !== undefined;
-    return isOwn
+    const customKind = findCustomKind("protocol", protocols[name]?.kind);
+    if (inner[0] === "accelerator") return redefinesAccelerator(customKind?.model);
+    const isCustom = inner.length > 0 && customKind !== undefined;
+    return isCustom
       ? !["kind", "from", "encoder"].includes(inner[0])
       : FORKABLE_SETTINGS.some((one) => one === inner.join("."));
   }
@@ -84,10 +84,10 @@ function canChange([first, name, ...inner]: SettingPath, { protocols }: Settings
 
 function unchangeableError(path: SettingPath, readable: unknown): SetupError {
   const value = path.reduce<unknown>((at, name) => (isGroup(at) ? at[name] : undefined), readable);
-  const nothing = value === undefined || value === null;
+  const isUnset = value === undefined || value === null;
   return new SetupError(
     path,
-    nothing ? "nothing" : isGroup(value) ? "other settings" : String(value),
+    isUnset ? "nothing" : isGroup(value) ? "other settings" : String(value),
     "the value with which the run began",
     `a fork may change the seed, the sensor, and of its protocols ${FORKABLE_SETTINGS.join(", ")}`,
   );
@@ -131,15 +131,16 @@ function splicedSubjects(
   after: Subjects | undefined,
   skipped: number,
 ): Subjects {
-  const late = (subject: number) => (subject > 0 ? SECOND_SUBJECT_BASE + subject : 0);
+  const offsetSubject = (subject: number) => (subject > 0 ? SECOND_SUBJECT_BASE + subject : 0);
   return {
-    at: (ordinal) => (ordinal < cut ? (before?.at(ordinal) ?? 0) : late(after?.at(ordinal - cut + skipped) ?? 0)),
+    at: (ordinal) =>
+      ordinal < cut ? (before?.at(ordinal) ?? 0) : offsetSubject(after?.at(ordinal - cut + skipped) ?? 0),
     nameOf: (subject) =>
       (subject < SECOND_SUBJECT_BASE ? before?.nameOf(subject) : after?.nameOf(subject - SECOND_SUBJECT_BASE)) ?? "",
     isAbout(text, subject) {
       if (subject >= SECOND_SUBJECT_BASE) return after?.isAbout(text, subject - SECOND_SUBJECT_BASE) ?? false;
-      const isSaidBefore = before?.isAbout(text, subject) ?? subject === 0;
-      return isSaidBefore || (subject === 0 && (after?.isAbout(text, 0) ?? true));
+      const matchesBefore = before?.isAbout(text, subject) ?? subject === 0;
+      return matchesBefore || (subject === 0 && (after?.isAbout(text, 0) ?? true));
     },
   };
 }
@@ -191,20 +192,21 @@ interface ForkContext {
   readonly text: FileTexts;
 }
 
-function applyFork(built: BuiltScenario, forking: ForkContext): BuiltScenario {
-  const { scenario, before, fork } = forking;
+function applyFork(built: BuiltScenario, forkContext: ForkContext): BuiltScenario {
+  const { scenario, before, fork } = forkContext;
   checkInstant(fork.atUs, built.world.durationUs);
   const changes = changesBetween(before.settings, fork.scenario.settings, fork.scenario.readable);
   const assumptions = [...built.assumptions, ...describeFork(before.settings, fork)];
-  const nodes = changes.seed || changes.sensor ? forkSensors(built, forking) : built.world.nodes;
+  const nodes = changes.seed || changes.sensor ? forkSensors(built, forkContext) : built.world.nodes;
   const { durationUs } = built.world;
-  const judged = { seed: scenario.settings.seed, nodes, durationUs, members: built.members };
+  const evaluated = { seed: scenario.settings.seed, nodes, durationUs, members: built.members };
   const { rules, samplePeriodUs } = built.audience;
   return {
     ...built,
     world: { ...built.world, nodes },
-    protocols: forkProtocols(built, changes, forking),
-    audience: nodes === built.world.nodes ? built.audience : buildEvaluationSetup(rules, { ...judged, samplePeriodUs }),
+    protocols: forkProtocols(built, changes, forkContext),
+    audience:
+      nodes === built.world.nodes ? built.audience : buildEvaluationSetup(rules, { ...evaluated, samplePeriodUs }),
     assumptions,
     lastFork: fork.scenario,
   };
@@ -213,11 +215,11 @@ function applyFork(built: BuiltScenario, forking: ForkContext): BuiltScenario {
 /** @throws SetupError unless the time lies strictly within the run */
 export function checkInstant(atUs: number, durationUs: number): void {
   if (atUs > 0 && atUs < durationUs) return;
-  const given = `more than the instant asked for, ${quantityText("time", atUs)}`;
+  const expected = `more than the instant asked for, ${quantityText("time", atUs)}`;
   throw new SetupError(
     ["duration"],
     quantityText("time", durationUs),
-    given,
+    expected,
     "name an instant between 0 s and the end",
   );
 }
@@ -229,16 +231,16 @@ function forkSensors({ world, audience, context }: BuiltScenario, { scenario, fo
     const found = `values in ${fork.scenario.sensorUnit ?? "no unit"}`;
     throw new SetupError(["sensor"], found, `values in ${scenario.sensorUnit ?? "no unit"}, as at the beginning`);
   }
-  const other = build({ ...scenario, settings: { ...scenario.settings, sensor } }, text, seed);
-  if (other.audience.samplePeriodUs !== audience.samplePeriodUs) {
+  const rebuilt = build({ ...scenario, settings: { ...scenario.settings, sensor } }, text, seed);
+  if (rebuilt.audience.samplePeriodUs !== audience.samplePeriodUs) {
     throw new SetupError(
       ["sensor"],
-      `a sample every ${quantityText("time", other.audience.samplePeriodUs)}`,
+      `a sample every ${quantityText("time", rebuilt.audience.samplePeriodUs)}`,
       `one every ${quantityText("time", audience.samplePeriodUs)}, as at the beginning`,
     );
   }
-  requireSameSymbols(context, other.context);
-  const series = new Map(other.world.nodes.map((node) => [node.name, node.sensor]));
+  requireSameSymbols(context, rebuilt.context);
+  const series = new Map(rebuilt.world.nodes.map((node) => [node.name, node.sensor]));
   return world.nodes.map((node) => {
     const after = series.get(node.name);
     if (node.sensor === undefined) return node;
@@ -252,8 +254,8 @@ function forkSensors({ world, audience, context }: BuiltScenario, { scenario, fo
  * @throws SetupError if they would not
  */
 function requireSameSymbols(before: SampleSymbols, after: SampleSymbols): void {
-  const meaningOf = ({ texts, quantities }: SampleSymbols) => JSON.stringify([texts?.texts, quantities?.all]);
-  if (meaningOf(before) === meaningOf(after)) return;
+  const symbolKey = ({ texts, quantities }: SampleSymbols) => JSON.stringify([texts?.texts, quantities?.all]);
+  if (symbolKey(before) === symbolKey(after)) return;
   const kindOf = ({ texts, quantities }: SampleSymbols) =>
     texts !== undefined ? "texts" : quantities !== undefined ? "several quantities" : "single readings";
   const [found, expected] = [kindOf(after), kindOf(before)];
@@ -269,12 +271,12 @@ function forkProtocols(
   const { atUs } = fork;
   const { seed, protocols } = fork.scenario.settings;
   return built.protocols.map((one) => {
-    const isOther = changes.protocols.includes(one.name);
+    const isChanged = changes.protocols.includes(one.name);
     const { encoder } = scenario.settings;
     const change: WorldChange = {
       atUs,
       ...(changes.seed && { seed }),
-      ...(isOther && { protocol: buildProtocol(built, one.name, { protocols, encoder }).protocol }),
+      ...(isChanged && { protocol: buildProtocol(built, one.name, { protocols, encoder }).protocol }),
     };
     return { ...one, changes: [...one.changes, change] };
   });

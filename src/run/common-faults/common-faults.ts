@@ -7,7 +7,7 @@ export type FaultName = "gateway" | "jam" | "relay";
 export interface CommonFault {
   readonly name: FaultName;
   /** Occurrences per run. */
-  readonly strikes: number;
+  readonly occurrences: number;
   /** The scenario's `faults`. */
   readonly faults: readonly object[];
 }
@@ -56,20 +56,21 @@ export function commonFaults(
   { gateways, hasRelays }: FaultableNetwork,
   warmupS = 0,
 ): readonly CommonFault[] {
-  return TEMPLATES.flatMap(({ name, lastsS, everyS, entries }): readonly CommonFault[] => {
+  return TEMPLATES.flatMap(({ name, lastsS, everyS: intervalS, entries }): readonly CommonFault[] => {
     const spanS = durationS - warmupS - RECOVERY_MARGIN_S;
-    const isThere = { gateway: gateways > 0, jam: true, relay: hasRelays }[name];
-    if (spanS < 2 * (lastsS ?? 1) || !isThere) return [];
-    const strikes = lastsS === undefined ? 1 : Math.min(MAX_OCCURRENCES, Math.max(1, Math.floor(spanS / everyS)));
+    const isApplicable = { gateway: gateways > 0, jam: true, relay: hasRelays }[name];
+    if (spanS < 2 * (lastsS ?? 1) || !isApplicable) return [];
+    const occurrences =
+      lastsS === undefined ? 1 : Math.min(MAX_OCCURRENCES, Math.max(1, Math.floor(spanS / intervalS)));
     const key = streamKey(name, "faults");
-    const times = Array.from({ length: strikes }, (_, i) => {
+    const times = Array.from({ length: occurrences }, (_, i) => {
       // Leave room at the end of the interval, so that occurrences do not overlap.
-      const freeS = spanS / strikes - (lastsS ?? 0);
-      return Math.ceil(warmupS) + Math.floor((i * spanS) / strikes + uniform(key, i) * freeS);
+      const freeS = spanS / occurrences - (lastsS ?? 0);
+      return Math.ceil(warmupS) + Math.floor((i * spanS) / occurrences + uniform(key, i) * freeS);
     });
     const faults = times.flatMap((atS) =>
       entries.map((entry) => ({ ...entry, at: `${atS} s`, ...(lastsS !== undefined && { for: `${lastsS} s` }) })),
     );
-    return [{ name, strikes, faults }];
+    return [{ name, occurrences, faults }];
   });
 }

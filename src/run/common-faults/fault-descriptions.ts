@@ -26,17 +26,17 @@ const EFFECTS: { readonly [kind in DrawnFault["kind"]]: readonly [one: string, s
 
 /** Describes the first few faults in time order: "The gateway was down from 2:00:00 to 3:00:00 of the run." */
 export function describeFaults(faults: readonly DrawnFault[], durationS: number): readonly string[] {
-  const inOrder = faults.map((fault) => ({ fault, atUs: parseTimeUs(fault.at) })).sort((a, b) => a.atUs - b.atUs);
-  const shown = inOrder.length > MAX_FAULTS_SHOWN + 1 ? inOrder.slice(0, MAX_FAULTS_SHOWN) : inOrder;
+  const sorted = faults.map((fault) => ({ fault, atUs: parseTimeUs(fault.at) })).sort((a, b) => a.atUs - b.atUs);
+  const shown = sorted.length > MAX_FAULTS_SHOWN + 1 ? sorted.slice(0, MAX_FAULTS_SHOWN) : sorted;
   const sentences = shown.map(({ fault, atUs }) => describeFault(fault, atUs, durationS * 1e6));
-  const left = inOrder.length - shown.length;
-  return left === 0 ? sentences : [...sentences, `And ${left.toLocaleString("en")} more faults.`];
+  const omittedCount = sorted.length - shown.length;
+  return omittedCount === 0 ? sentences : [...sentences, `And ${omittedCount.toLocaleString("en")} more faults.`];
 }
 
 function describeFault({ kind, who, for: lasts }: DrawnFault, atUs: number, durationUs: number): string {
   const subject = who.length === 1 && who[0] === "gateway" ? "The gateway" : formatNameList(who);
-  const what = EFFECTS[kind][who.length === 1 ? 0 : 1];
-  if (kind === "added") return `${subject} ${what} at ${formatClock(atUs)} of the run.`;
+  const effect = EFFECTS[kind][who.length === 1 ? 0 : 1];
+  if (kind === "added") return `${subject} ${effect} at ${formatClock(atUs)} of the run.`;
   const endUs = lasts === undefined ? durationUs : Math.min(durationUs, atUs + parseTimeUs(lasts));
-  return `${subject} ${what} from ${formatClock(atUs)} to ${endUs === durationUs ? "the end" : formatClock(endUs)} of the run.`;
+  return `${subject} ${effect} from ${formatClock(atUs)} to ${endUs === durationUs ? "the end" : formatClock(endUs)} of the run.`;
 }

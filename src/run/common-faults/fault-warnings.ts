@@ -17,14 +17,14 @@ export function silentLogWarnings(
 ): readonly string[] {
   const logs = nodes.flatMap(({ sensor }) => (sensor?.log === undefined ? [] : [sensor]));
   if (logs.length === 0) return [];
-  const unseen = faults.filter(({ at, for: lasts }) => {
+  const unobserved = faults.filter(({ at, for: lasts }) => {
     const fromUs = parseTimeUs(at);
     const untilUs = Math.min(durationUs, lasts === undefined ? durationUs : fromUs + parseTimeUs(lasts));
     return untilUs - fromUs > periodUs && logs.every((log) => log.countBefore(untilUs) === log.countBefore(fromUs));
   });
-  const [first] = unseen;
+  const [first] = unobserved;
   if (first === undefined) return [];
-  const rest = unseen.length === 1 ? "" : `, nor during ${unseen.length - 1} more`;
+  const rest = unobserved.length === 1 ? "" : `, nor during ${unobserved.length - 1} more`;
   return [
     `The log has no readings while the fault of ${formatClock(parseTimeUs(first.at))} lasts${rest}: this run does not show its effect on alarms.`,
   ];
@@ -38,16 +38,16 @@ export function faultLifetimeWarnings(
   { faults = [], radio, warmup = 0 }: Settings,
   durationUs: number,
 ): readonly string[] {
-  const passes = faults.some(
+  const hasTemporaryFault = faults.some(
     (one) =>
       one.at !== undefined &&
       "for" in one &&
       one.for !== undefined &&
       (typeof one.at !== "number" || one.at + one.for > warmup),
   );
-  if (!passes || radio.kind === "link") return [];
-  const every = printQuantity("time", durationUs - warmup);
+  if (!hasTemporaryFault || radio.kind === "link") return [];
+  const period = printQuantity("time", durationUs - warmup);
   return [
-    `Lifetimes assume that the faults of this run recur every ${every}, ${warmup > 0 ? "its length after the warm-up" : "its length"}: with a longer \`duration\` they are rarer.`,
+    `Lifetimes assume that the faults of this run recur every ${period}, ${warmup > 0 ? "its length after the warm-up" : "its length"}: with a longer \`duration\` they are rarer.`,
   ];
 }

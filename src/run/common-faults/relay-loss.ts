@@ -22,9 +22,9 @@ export interface RelayLoss {
  * @param parents each node's next hop
  */
 function descendantCounts(parents: Int32Array): Int32Array {
-  const behind = new Int32Array(parents.length);
-  for (const first of parents) for (let at = first; at !== NO_PARENT; at = parents[at]!) behind[at]!++;
-  return behind;
+  const descendants = new Int32Array(parents.length);
+  for (const first of parents) for (let at = first; at !== NO_PARENT; at = parents[at]!) descendants[at]!++;
+  return descendants;
 }
 
 /**
@@ -32,9 +32,9 @@ function descendantCounts(parents: Int32Array): Int32Array {
  * @param parents each node's next hop
  */
 export function mainRelay(parents: Int32Array, isGateway: (node: number) => boolean): readonly number[] {
-  const behind = descendantCounts(parents).map((count, node) => (isGateway(node) ? 0 : count));
-  const most = behind.reduce((most, count) => Math.max(most, count), 0);
-  return most === 0 ? [] : [behind.indexOf(most)];
+  const descendants = descendantCounts(parents).map((count, node) => (isGateway(node) ? 0 : count));
+  const maxCount = descendants.reduce((most, count) => Math.max(most, count), 0);
+  return maxCount === 0 ? [] : [descendants.indexOf(maxCount)];
 }
 
 /** Each node's next hop towards a gateway, and the same `without` one node. */
@@ -42,25 +42,25 @@ export function routingTree({ nodes, medium }: Pick<WorldSpec, "nodes" | "medium
   const { graph, meanLoss } = createMedium(medium).reachability();
   const gateways = nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : []));
   const isLeaf = Uint8Array.from(nodes, (node) => (node.isLeaf === true ? 1 : 0));
-  const without = (gone: number) => {
-    const others = gateways.filter((node) => node !== gone);
+  const without = (removed: number) => {
+    const others = gateways.filter((node) => node !== removed);
     // Treat the removed node as a leaf.
-    return etxTree(graph, others, meanLoss, isLeaf.with(gone, 1));
+    return etxTree(graph, others, meanLoss, isLeaf.with(removed, 1));
   };
   return { parents: etxTree(graph, gateways, meanLoss, isLeaf), without };
 }
 
 export function relayLoss({ nodes, medium, routing }: Pick<WorldSpec, "nodes" | "medium" | "routing">): RelayLoss {
   const { parents, without } = routingTree({ nodes, medium });
-  const behind = descendantCounts(parents);
-  const relays = nodes.flatMap(({ isGateway }, node) => (!isGateway && behind[node]! > 0 ? [node] : []));
+  const descendants = descendantCounts(parents);
+  const relays = nodes.flatMap(({ isGateway }, node) => (!isGateway && descendants[node]! > 0 ? [node] : []));
   const strandedBy = (relay: number): number =>
     without(relay).filter((parent, node) => parent === NO_PARENT && parents[node] !== NO_PARENT).length;
   const [main] = mainRelay(parents, (node) => nodes[node]!.isGateway);
   return {
     relays: relays.length,
     vital: relays.filter((relay) => strandedBy(relay) > 0).length,
-    behind: main === undefined ? 0 : behind[main]!,
+    behind: main === undefined ? 0 : descendants[main]!,
     stranded: main === undefined ? 0 : strandedBy(main),
     isRepaired: routing === "rpl",
   };

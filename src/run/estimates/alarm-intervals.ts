@@ -23,7 +23,7 @@ export class AlarmIntervals {
   #sinceUs = Number.NaN;
   #untilUs = Number.NEGATIVE_INFINITY;
   /** Start of the current data gap; `Infinity` outside one. */
-  #unknownUs = Number.POSITIVE_INFINITY;
+  #gapStartUs = Number.POSITIVE_INFINITY;
 
   constructor(rule: AlarmRule) {
     this.#alarmedUntil = alarmedUntil(rule);
@@ -36,11 +36,11 @@ export class AlarmIntervals {
 
   /** Sets the value from `atUs` on; times must not decrease. NaN is no value, and no alarm. */
   step(atUs: number, value: number): void {
-    const endedUs = Math.min(this.#untilUs, this.#unknownUs);
+    const endedUs = Math.min(this.#untilUs, this.#gapStartUs);
     const untilUs = this.#alarmedUntil(atUs, value);
-    const goesOn = this.#unknownUs < atUs && untilUs > atUs;
-    this.#unknownUs = Number.POSITIVE_INFINITY;
-    if (endedUs < atUs && !goesOn) this.#close(endedUs);
+    const spansGap = this.#gapStartUs < atUs && untilUs > atUs;
+    this.#gapStartUs = Number.POSITIVE_INFINITY;
+    if (endedUs < atUs && !spansGap) this.#close(endedUs);
     if (untilUs <= atUs) this.#close(atUs);
     else {
       if (Number.isNaN(this.#sinceUs)) this.#sinceUs = atUs;
@@ -52,12 +52,12 @@ export class AlarmIntervals {
   pause(atUs: number): void {
     if (this.#untilUs < atUs) this.#close(this.#untilUs);
     this.#alarmedUntil(atUs, Number.NaN);
-    this.#unknownUs = atUs;
+    this.#gapStartUs = atUs;
   }
 
   /** Ends the series and any active alarm. */
   end(atUs: number): void {
-    this.#close(Math.min(atUs, this.#untilUs, this.#unknownUs));
+    this.#close(Math.min(atUs, this.#untilUs, this.#gapStartUs));
   }
 
   #close(atUs: number): void {
@@ -74,7 +74,7 @@ function alarmedUntil(rule: AlarmRule): AlarmedUntil {
   const { rate } = rule;
   if (rate !== undefined) {
     const change = new RateOfChangeAlarm(rate.change, rate.within);
-    return (atUs, value) => change.alarmedUntil(atUs, value);
+    return (atUs, value) => change.alarmEndUs(atUs, value);
   }
   // NaN fails both comparisons.
   const { low, high } = alarmBounds(rule);
@@ -89,13 +89,13 @@ export function alarmBounds({ outside, above, below }: Partial<AlarmRule> = {}) 
 
 /** The alarm intervals of one estimate, and the updates that left it in alarm. */
 export class EstimateAlarms {
-  readonly runs: AlarmIntervals;
+  readonly intervals: AlarmIntervals;
   readonly #atUs = new NumberColumn(8);
   readonly #takenUs = new NumberColumn(8);
   readonly #values = new NumberColumn(8);
 
   constructor(rule: AlarmRule) {
-    this.runs = new AlarmIntervals(rule);
+    this.intervals = new AlarmIntervals(rule);
   }
 
   /**
@@ -103,26 +103,26 @@ export class EstimateAlarms {
    * @param takenUs when its reading was taken
    */
   step(atUs: number, value: number, takenUs = atUs): void {
-    this.runs.step(atUs, value);
-    const { sinceUs } = this.runs;
+    this.intervals.step(atUs, value);
+    const { sinceUs } = this.intervals;
     if (Number.isNaN(sinceUs)) return;
     this.#atUs.push(atUs);
     this.#takenUs.push(sinceUs === atUs ? Number.POSITIVE_INFINITY : takenUs);
     this.#values.push(value);
   }
 
-  get news(): AlarmUpdates {
+  get updates(): AlarmUpdates {
     return { atUs: this.#atUs.values(), takenUs: this.#takenUs.values(), values: this.#values.values() };
   }
 }
 
 /** Computes an estimate's alarms. Of simultaneous updates, the last counts. */
-export function estimateAlarms(known: UpdateSeries, rule: AlarmRule, endUs: number): EstimateAlarms {
+export function estimateAlarms(updates: UpdateSeries, rule: AlarmRule, endUs: number): EstimateAlarms {
   const alarms = new EstimateAlarms(rule);
-  for (let i = 0; i < known.length; i++) {
-    if (i + 1 < known.length && known.atUs(i + 1) === known.atUs(i)) continue;
-    alarms.step(known.atUs(i), known.value(i), known.takenUs(i));
+  for (let i = 0; i < updates.length; i++) {
+    if (i + 1 < updates.length && updates.atUs(i + 1) === updates.atUs(i)) continue;
+    alarms.step(updates.atUs(i), updates.value(i), updates.takenUs(i));
   }
-  alarms.runs.end(endUs);
+  alarms.intervals.end(endUs);
   return alarms;
 }

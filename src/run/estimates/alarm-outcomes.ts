@@ -32,19 +32,19 @@ function alarmAt(log: LogMapping, ordinal: number, rule: AlarmRule | undefined):
 }
 
 function cachedLogAlarms(log: LogMapping, rule: AlarmRule | undefined): EventIntervals {
-  const whole = log.whole();
-  const known = logAlarmCache.get(whole) ?? new Map<string, EventIntervals>();
-  logAlarmCache.set(whole, known);
+  const fullLog = log.whole();
+  const byRule = logAlarmCache.get(fullLog) ?? new Map<string, EventIntervals>();
+  logAlarmCache.set(fullLog, byRule);
   const ruleInLog = inLogTime(rule, log.speedup);
   const key = JSON.stringify(ruleInLog ?? null);
-  const alarms = known.get(key) ?? findLogAlarms(whole, log, ruleInLog);
-  known.set(key, alarms);
+  const alarms = byRule.get(key) ?? findLogAlarms(fullLog, log, ruleInLog);
+  byRule.set(key, alarms);
   return alarms;
 }
 
-function findLogAlarms(whole: SensorSeries, { periodUs }: LogMapping, rule: AlarmRule | undefined): EventIntervals {
-  const lengthUs = whole.timeUs(whole.count - 1) + periodUs;
-  const truth = new GroundTruth({ sensor: whole, bootUs: 0 }, lengthUs, periodUs);
+function findLogAlarms(fullLog: SensorSeries, { periodUs }: LogMapping, rule: AlarmRule | undefined): EventIntervals {
+  const lengthUs = fullLog.timeUs(fullLog.count - 1) + periodUs;
+  const truth = new GroundTruth({ sensor: fullLog, bootUs: 0 }, lengthUs, periodUs);
   const events = new EventFinder(truth, rule);
   truth.eachStep((atUs, value) => events.step(atUs, value));
   return events.events()!;
@@ -66,9 +66,9 @@ export interface AlarmDetection {
 }
 
 export class AlarmOutcomeCollector {
-  readonly #fates: AlarmFate[] = [];
-  #isKnown = false;
-  #events = 0;
+  readonly #outcomes: AlarmFate[] = [];
+  #hasLog = false;
+  #eventCount = 0;
 
   /**
    * Adds a node's events; ignored unless its sensor plays a log.
@@ -81,15 +81,15 @@ export class AlarmOutcomeCollector {
     rule: AlarmRule | undefined,
   ): void {
     if (node.sensor?.log === undefined) return;
-    this.#isKnown = true;
-    this.#events += events.startUs.length;
-    if (this.#events > MAX_ALARMS) return;
-    this.#fates.push(...alarmOutcomes(node, events, noticed, rule));
+    this.#hasLog = true;
+    this.#eventCount += events.startUs.length;
+    if (this.#eventCount > MAX_ALARMS) return;
+    this.#outcomes.push(...alarmOutcomes(node, events, noticed, rule));
   }
 
   /** Outcomes by node, in log order; `undefined` if they are undefined or too many. */
   all(): readonly AlarmFate[] | undefined {
-    return this.#isKnown && this.#events <= MAX_ALARMS ? this.#fates : undefined;
+    return this.#hasLog && this.#eventCount <= MAX_ALARMS ? this.#outcomes : undefined;
   }
 }
 
@@ -110,7 +110,7 @@ function alarmOutcomes(
     const startMs = Math.floor((originUs + alarm.startUs) / US_PER_MS);
     if ((longest.get(startMs)?.playedUs ?? 0) >= playedUs) return;
     const { delayUs, staleUs = Number.NaN } = noticed.get(event) ?? {};
-    const fate = {
+    const outcome = {
       node: name,
       source,
       startMs,
@@ -119,7 +119,7 @@ function alarmOutcomes(
       delayS: delayUs === undefined ? null : delayUs / US_PER_S,
       staleS: Number.isNaN(staleUs) ? null : staleUs / US_PER_S,
     };
-    longest.set(startMs, { playedUs, fate });
+    longest.set(startMs, { playedUs, fate: outcome });
   });
-  return [...longest.values()].map(({ fate }) => fate).sort((a, b) => a.startMs - b.startMs);
+  return [...longest.values()].map(({ fate: outcome }) => outcome).sort((a, b) => a.startMs - b.startMs);
 }

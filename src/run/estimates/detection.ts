@@ -51,17 +51,17 @@ export function detectEvents(
   detected: (event: number, delayUs: number) => void,
 ): number {
   let falseAlarms = 0;
-  let begun = 0;
+  let startedCount = 0;
   let lastDetected = -1;
-  let wasRight = false;
+  let wasInTolerance = false;
   for (let i = 0; i < atUs.length; i++) {
-    for (; begun < startUs.length && startUs[begun] <= atUs[i]; begun++)
-      wasRight = i > 0 && before !== undefined && Math.abs(values[i - 1] - before[begun]) <= tolerance;
-    const event = begun - 1;
-    const isEntered = takenUs[i] === Number.POSITIVE_INFINITY;
+    for (; startedCount < startUs.length && startUs[startedCount] <= atUs[i]; startedCount++)
+      wasInTolerance = i > 0 && before !== undefined && Math.abs(values[i - 1] - before[startedCount]) <= tolerance;
+    const event = startedCount - 1;
+    const entersAlarm = takenUs[i] === Number.POSITIVE_INFINITY;
     if (event < 0 || atUs[i] > endUs[event] + grace) {
-      if (isEntered && atUs[i] >= warmupUs) falseAlarms++;
-    } else if (event !== lastDetected && (isEntered || (wasRight && takenUs[i] >= startUs[event]))) {
+      if (entersAlarm && atUs[i] >= warmupUs) falseAlarms++;
+    } else if (event !== lastDetected && (entersAlarm || (wasInTolerance && takenUs[i] >= startUs[event]))) {
       lastDetected = event;
       detected(event, atUs[i] - startUs[event]);
     }

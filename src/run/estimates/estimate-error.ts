@@ -37,19 +37,19 @@ export class TimeDistribution {
     return { mean: area / total / unit, p50: at(0.5), p90: at(0.9), p99: at(0.99), max };
   }
 
-  /** The least value v for which the time spent at or below v is `wanted`. */
-  #quantile(low: Float64Array, high: Float64Array, wanted: number): number {
-    let spent = this.#zero;
-    if (wanted <= spent) return 0;
+  /** The least value v for which the time spent at or below v is `target`. */
+  #quantile(low: Float64Array, high: Float64Array, target: number): number {
+    let cumulative = this.#zero;
+    if (target <= cumulative) return 0;
     let value = 0;
     let begun = 0;
     let ended = 0;
     while (ended < high.length) {
       const next = begun < low.length && low[begun] <= high[ended] ? low[begun] : high[ended];
-      const growing = begun - ended;
-      const gain = growing * (next - value);
-      if (spent + gain >= wanted && growing > 0) return value + (wanted - spent) / growing;
-      spent += gain;
+      const activeRamps = begun - ended;
+      const gain = activeRamps * (next - value);
+      if (cumulative + gain >= target && activeRamps > 0) return value + (target - cumulative) / activeRamps;
+      cumulative += gain;
       value = next;
       if (begun < low.length && low[begun] <= high[ended]) begun++;
       else ended++;
@@ -63,14 +63,14 @@ export class ErrorTotals {
   readonly aoiUs = new TimeDistribution();
   readonly aoiiUs = new TimeDistribution();
   /** Time with a ground truth, and the part of it with an estimate. */
-  judgedUs = 0;
-  knownUs = 0;
+  evaluatedUs = 0;
+  estimatedUs = 0;
   /** ∫ (estimate − truth)² dt over the latter. */
   squareUs = 0;
   /** How often an estimate left the tolerance. */
   changes = 0;
   /** Time until an update corrected each; the others ended without an update or not at all. */
-  readonly followedUs = new NumberColumn(8);
+  readonly correctionsUs = new NumberColumn(8);
 }
 
 /**
@@ -78,20 +78,20 @@ export class ErrorTotals {
  * Gaps in the truth are skipped, and the error restarts after them.
  */
 export class ErrorIntegrator {
-  readonly #known: UpdateSeries;
+  readonly #updates: UpdateSeries;
   readonly #tolerance: number | undefined;
-  readonly #sum: ErrorTotals;
+  readonly #totals: ErrorTotals;
   readonly #warmupUs: number;
   #next = 0;
   #nowUs: number;
   #truth = Number.NaN;
-  #belief = Number.NaN;
+  #estimate = Number.NaN;
   /** Sampling time of the newest update; before the first update, that of the node's first sample. */
   #takenUs: number;
   /** Start of the current AoI ramp. */
-  #agingUs: number;
+  #aoiStartUs: number;
   /** Since when the estimate has been wrong, or NaN. */
-  #wrongUs = Number.NaN;
+  #wrongSinceUs = Number.NaN;
   /** Whether an existing estimate went wrong, as opposed to there being none. */
   #isChange = false;
 
@@ -100,85 +100,86 @@ export class ErrorIntegrator {
    * @param tolerance in the sensor's unit
    * @param warmupUs earlier time is not counted
    */
-  constructor(known: UpdateSeries, startUs: number, tolerance: number | undefined, sum: ErrorTotals, warmupUs = 0) {
+  constructor(updates: UpdateSeries, startUs: number, tolerance: number | undefined, sum: ErrorTotals, warmupUs = 0) {
     this.#warmupUs = warmupUs;
-    this.#known = known;
+    this.#updates = updates;
     this.#tolerance = tolerance;
-    this.#sum = sum;
+    this.#totals = sum;
     this.#nowUs = startUs;
     this.#takenUs = startUs;
-    this.#agingUs = startUs;
+    this.#aoiStartUs = startUs;
   }
 
   /** Sets the ground truth from `atUs` on. */
-  truth(atUs: number, value: number): void {
-    this.#learnBefore(atUs);
-    this.#happens(atUs, value);
+  setTruth(atUs: number, value: number): void {
+    this.#applyUpdatesBefore(atUs);
+    this.#applyAt(atUs, value);
   }
 
   end(atUs: number): void {
-    this.#learnBefore(atUs);
-    this.#pass(atUs);
-    this.#age(atUs);
-    if (!Number.isNaN(this.#wrongUs)) this.#bookWrong(atUs);
+    this.#applyUpdatesBefore(atUs);
+    this.#advanceTo(atUs);
+    this.#closeAoiRamp(atUs);
+    if (!Number.isNaN(this.#wrongSinceUs)) this.#closeAoiiRamp(atUs);
   }
 
-  #learnBefore(atUs: number): void {
-    const { length } = this.#known;
-    while (this.#next < length && this.#known.atUs(this.#next) < atUs)
-      this.#happens(this.#known.atUs(this.#next), this.#truth);
+  #applyUpdatesBefore(atUs: number): void {
+    const { length } = this.#updates;
+    while (this.#next < length && this.#updates.atUs(this.#next) < atUs)
+      this.#applyAt(this.#updates.atUs(this.#next), this.#truth);
   }
 
   /** Applies the new truth and all updates at this instant. */
-  #happens(atUs: number, truth: number): void {
-    this.#pass(atUs);
-    const isNews = this.#next < this.#known.length && this.#known.atUs(this.#next) <= atUs;
-    if (isNews || Number.isNaN(truth) !== Number.isNaN(this.#truth)) this.#age(atUs);
+  #applyAt(atUs: number, truth: number): void {
+    this.#advanceTo(atUs);
+    const hasUpdate = this.#next < this.#updates.length && this.#updates.atUs(this.#next) <= atUs;
+    if (hasUpdate || Number.isNaN(truth) !== Number.isNaN(this.#truth)) this.#closeAoiRamp(atUs);
     this.#truth = truth;
-    for (; this.#next < this.#known.length && this.#known.atUs(this.#next) <= atUs; this.#next++) {
-      this.#belief = this.#known.value(this.#next);
-      this.#takenUs = this.#known.takenUs(this.#next);
+    for (; this.#next < this.#updates.length && this.#updates.atUs(this.#next) <= atUs; this.#next++) {
+      this.#estimate = this.#updates.value(this.#next);
+      this.#takenUs = this.#updates.takenUs(this.#next);
     }
-    if (this.#tolerance !== undefined) this.#compare(atUs, this.#tolerance, isNews);
+    if (this.#tolerance !== undefined) this.#compare(atUs, this.#tolerance, hasUpdate);
   }
 
   /** Accumulates the time since the last instant. */
-  #pass(atUs: number): void {
-    const lastedUs = Math.max(0, atUs - Math.max(this.#nowUs, this.#warmupUs));
+  #advanceTo(atUs: number): void {
+    const elapsedUs = Math.max(0, atUs - Math.max(this.#nowUs, this.#warmupUs));
     this.#nowUs = atUs;
     if (Number.isNaN(this.#truth)) return;
-    this.#sum.judgedUs += lastedUs;
-    if (this.#tolerance !== undefined && Number.isNaN(this.#wrongUs)) this.#sum.aoiiUs.addZero(lastedUs);
-    if (Number.isNaN(this.#belief)) return;
-    const off = this.#belief - this.#truth;
-    this.#sum.knownUs += lastedUs;
-    this.#sum.squareUs += off * off * lastedUs;
+    this.#totals.evaluatedUs += elapsedUs;
+    if (this.#tolerance !== undefined && Number.isNaN(this.#wrongSinceUs)) this.#totals.aoiiUs.addZero(elapsedUs);
+    if (Number.isNaN(this.#estimate)) return;
+    const error = this.#estimate - this.#truth;
+    this.#totals.estimatedUs += elapsedUs;
+    this.#totals.squareUs += error * error * elapsedUs;
   }
 
   /** Closes the current AoI ramp. */
-  #age(atUs: number): void {
-    const fromUs = Math.max(this.#agingUs, this.#warmupUs);
-    if (!Number.isNaN(this.#truth)) this.#sum.aoiUs.addRamp(fromUs - this.#takenUs, atUs - this.#takenUs);
-    this.#agingUs = atUs;
+  #closeAoiRamp(atUs: number): void {
+    const fromUs = Math.max(this.#aoiStartUs, this.#warmupUs);
+    if (!Number.isNaN(this.#truth)) this.#totals.aoiUs.addRamp(fromUs - this.#takenUs, atUs - this.#takenUs);
+    this.#aoiStartUs = atUs;
   }
 
   /** Closes the current AoII ramp. */
-  #bookWrong(atUs: number): void {
-    this.#sum.aoiiUs.addRamp(Math.max(0, this.#warmupUs - this.#wrongUs), atUs - this.#wrongUs);
+  #closeAoiiRamp(atUs: number): void {
+    this.#totals.aoiiUs.addRamp(Math.max(0, this.#warmupUs - this.#wrongSinceUs), atUs - this.#wrongSinceUs);
   }
 
-  #compare(atUs: number, tolerance: number, isNews: boolean): void {
-    const isWrong = !(Number.isNaN(this.#truth) || Math.abs(this.#belief - this.#truth) <= tolerance);
-    const wasWrong = !Number.isNaN(this.#wrongUs);
+  #compare(atUs: number, tolerance: number, hasUpdate: boolean): void {
+    const isWrong = !(Number.isNaN(this.#truth) || Math.abs(this.#estimate - this.#truth) <= tolerance);
+    const wasWrong = !Number.isNaN(this.#wrongSinceUs);
     if (isWrong === wasWrong) return;
     if (isWrong) {
-      this.#wrongUs = atUs;
-      this.#isChange = !Number.isNaN(this.#belief) && atUs >= this.#warmupUs;
-      if (this.#isChange) this.#sum.changes++;
+      this.#wrongSinceUs = atUs;
+      this.#isChange = !Number.isNaN(this.#estimate) && atUs >= this.#warmupUs;
+      if (this.#isChange) this.#totals.changes++;
       return;
     }
-    this.#bookWrong(atUs);
-    if (this.#isChange && isNews && !Number.isNaN(this.#truth)) this.#sum.followedUs.push(atUs - this.#wrongUs);
-    this.#wrongUs = Number.NaN;
+    this.#closeAoiiRamp(atUs);
+    if (this.#isChange && hasUpdate && !Number.isNaN(this.#truth))
+      this.#totals.correctionsUs.push(atUs - this.#wrongSinceUs);
+    this.#wrongSinceUs = Number.NaN;
   }
 }

@@ -30,30 +30,30 @@ interface Trend {
  * @param trendOf the i-th update's trend; `undefined`: the value is constant
  */
 export function extrapolateTrends(
-  known: UpdateSeries,
+  updates: UpdateSeries,
   trendOf: (i: number) => Trend | undefined,
   samplePeriodUs: number,
   endUs: number,
 ): UpdateSeries {
   const [atUs, takenUs, values] = [new NumberColumn(), new NumberColumn(), new NumberColumn()];
-  const believe = (instantUs: number, i: number, value: number): void => {
+  const pushEstimate = (instantUs: number, i: number, value: number): void => {
     atUs.push(instantUs);
-    takenUs.push(known.takenUs(i));
+    takenUs.push(updates.takenUs(i));
     values.push(value);
   };
-  for (let i = 0; i < known.length; i++) {
+  for (let i = 0; i < updates.length; i++) {
     const trend = trendOf(i);
-    const untilUs = i + 1 < known.length ? known.atUs(i + 1) : endUs;
+    const untilUs = i + 1 < updates.length ? updates.atUs(i + 1) : endUs;
     if (trend === undefined) {
-      believe(known.atUs(i), i, known.value(i));
+      pushEstimate(updates.atUs(i), i, updates.value(i));
       continue;
     }
     const { perSample, publishedUs } = trend;
-    const sampleUs = publishedUs - ((publishedUs - known.takenUs(i)) % samplePeriodUs);
-    let samples = Math.floor((known.atUs(i) - sampleUs) / samplePeriodUs);
-    believe(known.atUs(i), i, known.value(i) + samples * perSample);
+    const sampleUs = publishedUs - ((publishedUs - updates.takenUs(i)) % samplePeriodUs);
+    let samples = Math.floor((updates.atUs(i) - sampleUs) / samplePeriodUs);
+    pushEstimate(updates.atUs(i), i, updates.value(i) + samples * perSample);
     for (let nextUs = sampleUs + ++samples * samplePeriodUs; nextUs < untilUs; nextUs += samplePeriodUs)
-      believe(nextUs, i, known.value(i) + samples++ * perSample);
+      pushEstimate(nextUs, i, updates.value(i) + samples++ * perSample);
   }
   return {
     length: atUs.length,
@@ -81,7 +81,7 @@ interface PublishedMessages {
  * message.
  */
 export class EstimateRecord implements Observer {
-  readonly judged: EvaluatedSubscribers;
+  readonly evaluated: EvaluatedSubscribers;
   readonly #nodes: number;
   readonly #indexByName: ReadonlyMap<string, number>;
   readonly #published: (PublishedMessages | undefined)[] = [];
@@ -98,11 +98,11 @@ export class EstimateRecord implements Observer {
   /** The updates of pair p are order[start[p]] … order[start[p + 1] − 1]. */
   #index: { readonly start: Int32Array; readonly order: Int32Array; readonly length: number } | undefined;
 
-  constructor(names: readonly string[], judged: EvaluatedSubscribers) {
-    this.judged = judged;
+  constructor(names: readonly string[], evaluated: EvaluatedSubscribers) {
+    this.evaluated = evaluated;
     this.#nodes = names.length;
     this.#indexByName = new Map(names.map((name, node) => [name, node]));
-    this.#newest = new Int32Array(judged.slots * names.length).fill(-1);
+    this.#newest = new Int32Array(evaluated.slots * names.length).fill(-1);
   }
 
   published(node: number, _ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void {
@@ -125,9 +125,9 @@ export class EstimateRecord implements Observer {
     atUs: number,
     perSample = 0,
   ): void {
-    const slot = this.judged.slotOf[node];
+    const slot = this.evaluated.slotOf[node];
     const from = this.#indexByName.get(origin);
-    if (slot < 0 || from === undefined || this.judged.slotOf[from] === slot) return;
+    if (slot < 0 || from === undefined || this.evaluated.slotOf[from] === slot) return;
     const published = this.#published[from];
     const rank = published === undefined ? -1 : indexOfTimestamp(published.stampMs, timestampMs);
     const pair = slot * this.#nodes + from;
@@ -141,13 +141,13 @@ export class EstimateRecord implements Observer {
   }
 
   toldOfConnection(node: number, origin: string, isConnected: boolean, atUs: number): void {
-    const slot = this.judged.slotOf[node];
+    const slot = this.evaluated.slotOf[node];
     const from = this.#indexByName.get(origin);
     if (slot < 0 || from === undefined) return;
     const pair = slot * this.#nodes + from;
-    const told = this.#statuses.get(pair);
-    if (told === undefined) this.#statuses.set(pair, [{ atUs, isConnected }]);
-    else told.push({ atUs, isConnected });
+    const statuses = this.#statuses.get(pair);
+    if (statuses === undefined) this.#statuses.set(pair, [{ atUs, isConnected }]);
+    else statuses.push({ atUs, isConnected });
   }
 
   /** The connection reports about a node that this slot's subscriber received, in order. */
@@ -174,11 +174,11 @@ export class EstimateRecord implements Observer {
     node: number,
     { samplePeriodUs, durationUs }: Pick<EvaluationInput, "samplePeriodUs" | "durationUs">,
   ): UpdateSeries {
-    const known = this.updates(slot, node);
-    if (this.#trends.size === 0) return known;
+    const updates = this.updates(slot, node);
+    if (this.#trends.size === 0) return updates;
     const { start, order } = this.#sorted();
     const first = start[slot * this.#nodes + node];
-    return extrapolateTrends(known, (i) => this.#trends.get(order[first + i]), samplePeriodUs, durationUs);
+    return extrapolateTrends(updates, (i) => this.#trends.get(order[first + i]), samplePeriodUs, durationUs);
   }
 
   /** Groups updates by pair with a stable counting sort, cached until more arrive. */
@@ -203,9 +203,9 @@ function indexOfTimestamp(stamps: NumberColumn, stampMs: number): number {
   if (high >= 0 && stamps.at(high) === stampMs) return high;
   while (low <= high) {
     const middle = (low + high) >>> 1;
-    const found = stamps.at(middle);
-    if (found === stampMs) return middle;
-    if (found < stampMs) low = middle + 1;
+    const middleMs = stamps.at(middle);
+    if (middleMs === stampMs) return middle;
+    if (middleMs < stampMs) low = middle + 1;
     else high = middle - 1;
   }
   return -1;

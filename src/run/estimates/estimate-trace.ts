@@ -16,7 +16,7 @@ import { EventFinder, GroundTruth } from "./ground-truth.ts";
  */
 export function buildEstimateTrace(
   record: EstimateRecord,
-  subject: EvaluationInput,
+  input: EvaluationInput,
   slot: number,
   nodes: readonly number[],
   maximumEvents: number,
@@ -25,21 +25,21 @@ export function buildEstimateTrace(
   const beliefs: EstimateRow[] = [];
   const events: EventRow[] = [];
   for (const node of nodes) {
-    const isOther = slot < record.judged.slots && record.judged.slotOf[node] !== slot;
-    const known = isOther ? subscriberView(record, subject, slot, node) : undefined;
+    const isOther = slot < record.evaluated.slots && record.evaluated.slotOf[node] !== slot;
+    const view = isOther ? subscriberView(record, input, slot, node) : undefined;
     // Subject numbers are not readings and are not plotted.
-    const isOfSubjects = subject.rules.bySubject === true;
-    const found = appendTruth(subject, node, isOfSubjects ? [] : truth);
-    if (known === undefined) continue;
-    if (!isOfSubjects) appendEstimates(node, known.beliefs, beliefs);
-    for (const row of thinEvenly(eventRows(node, found, known, subject), maximumEvents)) events.push(row);
+    const isOfSubjects = input.rules.bySubject === true;
+    const nodeEvents = appendTruth(input, node, isOfSubjects ? [] : truth);
+    if (view === undefined) continue;
+    if (!isOfSubjects) appendEstimates(node, view.estimates, beliefs);
+    for (const row of thinEvenly(eventRows(node, nodeEvents, view, input), maximumEvents)) events.push(row);
   }
   return { truth, beliefs, events };
 }
 
-/** Keeps at most `most` evenly spaced rows, the same for every protocol. */
-function thinEvenly<Row>(rows: readonly Row[], most: number): readonly Row[] {
-  const step = Math.ceil(rows.length / most);
+/** Keeps at most `maxRows` evenly spaced rows, the same for every protocol. */
+function thinEvenly<Row>(rows: readonly Row[], maxRows: number): readonly Row[] {
+  const step = Math.ceil(rows.length / maxRows);
   return step <= 1 ? rows : rows.filter((_, i) => i % step === 0);
 }
 
@@ -49,23 +49,23 @@ function thinEvenly<Row>(rows: readonly Row[], most: number): readonly Row[] {
  */
 function appendTruth({ nodes, durationUs, samplePeriodUs, rules }: EvaluationInput, node: number, rows: StepRow[]) {
   const truth = new GroundTruth(nodes[node], durationUs, samplePeriodUs);
-  const search = new EventFinder(truth, rulesFor(rules, node).alarm);
+  const finder = new EventFinder(truth, rulesFor(rules, node).alarm);
   let last: number | undefined;
   truth.eachStep((atUs, value) => {
     if (!Object.is(value, last)) rows.push({ node, atS: atUs / US_PER_S, value });
     last = value;
-    search.step(atUs, value);
+    finder.step(atUs, value);
   });
-  return search.events();
+  return finder.events();
 }
 
 /** Appends a row for each change of the estimate. */
-function appendEstimates(node: number, known: UpdateSeries, rows: EstimateRow[]): void {
+function appendEstimates(node: number, updates: UpdateSeries, rows: EstimateRow[]): void {
   let last: number | undefined;
-  for (let i = 0; i < known.length; i++) {
-    const value = known.value(i);
+  for (let i = 0; i < updates.length; i++) {
+    const value = updates.value(i);
     if (!Object.is(value, last)) {
-      rows.push({ node, atS: known.atUs(i) / US_PER_S, value, takenS: known.takenUs(i) / US_PER_S });
+      rows.push({ node, atS: updates.atUs(i) / US_PER_S, value, takenS: updates.takenUs(i) / US_PER_S });
     }
     last = value;
   }
@@ -74,13 +74,14 @@ function appendEstimates(node: number, known: UpdateSeries, rows: EstimateRow[])
 function eventRows(
   node: number,
   events: EventIntervals | undefined,
-  known: SubscriberView,
+  view: SubscriberView,
   { nodes, rules, durationUs, warmupUs }: EvaluationInput,
 ): EventRow[] {
   const delayUs = new Map<number, number>();
-  const found = (event: number, delay: number) => void delayUs.set(event, delay);
-  const isJudged = matchEvents(events, known, nodes[node], rulesFor(rules, node), durationUs, found) !== undefined;
-  if (events === undefined || !isJudged) return [];
+  const onDetected = (event: number, delay: number) => void delayUs.set(event, delay);
+  const isEvaluated =
+    matchEvents(events, view, nodes[node], rulesFor(rules, node), durationUs, onDetected) !== undefined;
+  if (events === undefined || !isEvaluated) return [];
   return Array.from(events.startUs, (startUs, event) => ({
     node,
     startS: startUs / US_PER_S,

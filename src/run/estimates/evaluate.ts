@@ -27,17 +27,17 @@ interface Pair extends SubscriberView {
 }
 
 /** Evaluates every recorded subscriber's estimates of every other node. Pure. */
-export function evaluateEstimates(record: EstimateRecord, subject: EvaluationInput): Evaluation {
-  const tally = new EvaluationTotals(subject.nodes.length, subject.rules, subject.warmupUs);
-  const fates = new AlarmOutcomeCollector();
-  for (let node = 0; node < subject.nodes.length; node++) evaluateNode(record, subject, node, tally, fates);
+export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput): Evaluation {
+  const totals = new EvaluationTotals(input.nodes.length, input.rules, input.warmupUs);
+  const outcomes = new AlarmOutcomeCollector();
+  for (let node = 0; node < input.nodes.length; node++) evaluateNode(record, input, node, totals, outcomes);
   return {
-    metrics: computeMetricGroup(ESTIMATION_METRICS, tally),
-    events: tally.events,
-    missedEvents: tally.missedEvents,
-    falseAlarms: tally.falseAlarms,
-    alarms: tally.isReadable || tally.isOnlyHeard ? fates.all() : undefined,
-    trace: (nodes, maximumEvents) => buildEstimateTrace(record, subject, SHOWN_SLOT, nodes, maximumEvents),
+    metrics: computeMetricGroup(ESTIMATION_METRICS, totals),
+    events: totals.events,
+    missedEvents: totals.missedEvents,
+    falseAlarms: totals.falseAlarms,
+    alarms: totals.isReadable || totals.isDeliveryOnly ? outcomes.all() : undefined,
+    trace: (nodes, maximumEvents) => buildEstimateTrace(record, input, SHOWN_SLOT, nodes, maximumEvents),
   };
 }
 
@@ -46,85 +46,85 @@ const SHOWN_SLOT = 0;
 
 function evaluateNode(
   record: EstimateRecord,
-  subject: EvaluationInput,
+  input: EvaluationInput,
   node: number,
-  tally: EvaluationTotals,
-  fates: AlarmOutcomeCollector,
+  totals: EvaluationTotals,
+  outcomes: AlarmOutcomeCollector,
 ): void {
-  const { nodes, durationUs, samplePeriodUs, warmupUs = 0 } = subject;
-  const rules = rulesFor(subject.rules, node);
+  const { nodes, durationUs, samplePeriodUs, warmupUs = 0 } = input;
+  const rules = rulesFor(input.rules, node);
   const truth = new GroundTruth(nodes[node], durationUs, samplePeriodUs);
   if (truth.samples === 0) return;
-  const pairs = subscriberPairs(record, subject, node);
-  const events = walkTruth(truth, pairs, rules, tally, warmupUs);
+  const pairs = subscriberPairs(record, input, node);
+  const events = scanTruth(truth, pairs, rules, totals, warmupUs);
   if (events !== undefined) {
     const measured = events.startUs.length - firstAfterWarmup(events, warmupUs);
-    tally.events[node] = measured * pairs.length;
-    if (pairs.length > 0) tally.trueEvents += measured;
+    totals.events[node] = measured * pairs.length;
+    if (pairs.length > 0) totals.trueEvents += measured;
   }
   for (const pair of pairs) {
-    const { known } = pair;
-    for (let i = 0; i < known.length; i++) {
-      tally.hasNews = true;
-      tally.hasValues ||= !Number.isNaN(known.value(i));
+    const { known: updates } = pair;
+    for (let i = 0; i < updates.length; i++) {
+      totals.hasUpdates = true;
+      totals.hasValues ||= !Number.isNaN(updates.value(i));
     }
-    if (events !== undefined) evaluateEvents(events, pair, subject, node, tally, fates);
+    if (events !== undefined) evaluateEvents(events, pair, input, node, totals, outcomes);
   }
-  evaluateFailureDetection(record, subject, node, truth.startUs, pairs, tally);
+  evaluateFailureDetection(record, input, node, truth.startUs, pairs, totals);
 }
 
 function evaluateEvents(
   events: EventIntervals,
   pair: Pair,
-  { nodes, durationUs, warmupUs, rules: all }: EvaluationInput,
+  { nodes, durationUs, warmupUs, rules: allRules }: EvaluationInput,
   node: number,
-  tally: EvaluationTotals,
-  fates: AlarmOutcomeCollector,
+  totals: EvaluationTotals,
+  outcomes: AlarmOutcomeCollector,
 ): void {
-  const rules = rulesFor(all, node);
-  const noticed = pair.slot === SHOWN_SLOT ? new Map<number, AlarmDetection>() : undefined;
+  const rules = rulesFor(allRules, node);
+  const detections = pair.slot === SHOWN_SLOT ? new Map<number, AlarmDetection>() : undefined;
   // Warm-up events stay in the list, or their late detection would be a false alarm.
   const first = firstAfterWarmup(events, warmupUs);
-  const found: DetectionCallback = (event, delayUs, staleUs) => {
+  const onDetected: DetectionCallback = (event, delayUs, staleUs) => {
     if (event < first) return;
-    tally.recordDetection(node, delayUs, staleUs);
-    noticed?.set(event - first, { delayUs, staleUs });
+    totals.recordDetection(node, delayUs, staleUs);
+    detections?.set(event - first, { delayUs, staleUs });
   };
-  if (tally.isOnlyHeard) matchAnyDelivery(events, pair, rules, durationUs, found);
+  if (totals.isDeliveryOnly) matchAnyDelivery(events, pair, rules, durationUs, onDetected);
   else {
-    const falseAlarms = matchEvents(events, pair, nodes[node], rules, durationUs, found, warmupUs);
+    const falseAlarms = matchEvents(events, pair, nodes[node], rules, durationUs, onDetected, warmupUs);
     if (falseAlarms === undefined) return;
-    tally.raised[node] += falseAlarms;
+    totals.falseAlarmCounts[node] += falseAlarms;
   }
   const measured = { startUs: events.startUs.subarray(first), endUs: events.endUs.subarray(first) };
-  if (noticed !== undefined) fates.add(nodes[node], measured, noticed, rules.alarm);
+  if (detections !== undefined) outcomes.add(nodes[node], measured, detections, rules.alarm);
 }
 
-function subscriberPairs(record: EstimateRecord, subject: EvaluationInput, node: number): Pair[] {
-  const { slots, slotOf } = record.judged;
+function subscriberPairs(record: EstimateRecord, input: EvaluationInput, node: number): Pair[] {
+  const { slots, slotOf } = record.evaluated;
   const others = Array.from({ length: slots }, (_, slot) => slot).filter((slot) => slot !== slotOf[node]);
-  return others.map((slot) => ({ slot, ...subscriberView(record, subject, slot, node) }));
+  return others.map((slot) => ({ slot, ...subscriberView(record, input, slot, node) }));
 }
 
 /** One pass over the ground truth, which may be costly, for all subscribers. Returns the node's events, if defined. */
-function walkTruth(
+function scanTruth(
   truth: GroundTruth,
   pairs: readonly Pair[],
   rules: EvaluationInput["rules"],
-  tally: EvaluationTotals,
+  totals: EvaluationTotals,
   warmupUs: number,
 ): EventIntervals | undefined {
-  const walks = pairs.map(
-    ({ beliefs }) => new ErrorIntegrator(beliefs, truth.startUs, rules.tolerance, tally.deviation, warmupUs),
+  const integrators = pairs.map(
+    ({ estimates }) => new ErrorIntegrator(estimates, truth.startUs, rules.tolerance, totals.errors, warmupUs),
   );
-  const search = new EventFinder(truth, rules.alarm);
+  const finder = new EventFinder(truth, rules.alarm);
   truth.eachStep((atUs, value) => {
-    if (!truth.isOfSubjects && atUs >= warmupUs) tally.observeTruth(value);
-    search.step(atUs, value);
-    for (const walk of walks) walk.truth(atUs, value);
+    if (!truth.isOfSubjects && atUs >= warmupUs) totals.observeTruth(value);
+    finder.step(atUs, value);
+    for (const integrator of integrators) integrator.setTruth(atUs, value);
   });
-  for (const walk of walks) walk.end(truth.endUs);
-  return search.events();
+  for (const walk of integrators) walk.end(truth.endUs);
+  return finder.events();
 }
 
 function evaluateFailureDetection(
@@ -133,13 +133,13 @@ function evaluateFailureDetection(
   node: number,
   startUs: number,
   pairs: readonly Pair[],
-  tally: EvaluationTotals,
+  totals: EvaluationTotals,
 ): void {
-  for (const { slot, known } of pairs) {
-    const member = record.judged.slotOf.indexOf(slot);
-    const vigil = heartbeatGuarantee(signsOfLife, samplePeriodUs, nodes[member].isGateway);
-    const until = Math.min(diedUs[member], durationUs);
-    const learnt = { known, statuses: record.statuses(slot, node) };
-    tally.notices.add(learnt, vigil, startUs, diedUs[node], until, outages?.(node));
+  for (const { slot, known: updates } of pairs) {
+    const subscriber = record.evaluated.slotOf.indexOf(slot);
+    const heartbeat = heartbeatGuarantee(signsOfLife, samplePeriodUs, nodes[subscriber].isGateway);
+    const untilUs = Math.min(diedUs[subscriber], durationUs);
+    const observations = { updates, statuses: record.statuses(slot, node) };
+    totals.failures.add(observations, heartbeat, startUs, diedUs[node], untilUs, outages?.(node));
   }
 }

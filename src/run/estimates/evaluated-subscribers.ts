@@ -21,16 +21,18 @@ export interface EvaluatedSubscribers {
   readonly members: number;
 }
 
-/** Selects as many subscribers as `most` comparisons allow, at least one, drawn by seed and name. Slots are in node order. */
+/** Selects as many subscribers as the `budget` of comparisons allows, at least one, drawn by seed and name. Slots are in node order. */
 export function selectSubscribers(
   members: Int32Array,
   nodes: readonly SampledNode[],
   seed: string,
-  most = COMPARISONS_MAX,
+  budget = COMPARISONS_MAX,
 ): EvaluatedSubscribers {
-  const each = nodes.reduce((sum, { samples }) => sum + samples + 1, 0);
+  const costPerSubscriber = nodes.reduce((sum, { samples }) => sum + samples + 1, 0);
   const distinct = [...new Set(members)].filter((member) => member !== NOT_A_SUBSCRIBER);
-  const chosen = new Set(shuffleBySeed(distinct, nodes, seed).slice(0, Math.max(1, Math.floor(most / each))));
+  const chosen = new Set(
+    shuffleBySeed(distinct, nodes, seed).slice(0, Math.max(1, Math.floor(budget / costPerSubscriber))),
+  );
   const slots = new Map([...chosen].sort((a, b) => a - b).map((member, slot) => [member, slot]));
   const slotOf = Int32Array.from(members, (member) => slots.get(member) ?? -1);
   return { slotOf, slots: slots.size, members: distinct.length };

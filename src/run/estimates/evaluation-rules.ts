@@ -9,7 +9,7 @@ import { SetupError } from "../setup/setup-error.ts";
 import type { EvaluationRules, NodeLimits } from "./evaluation-input.ts";
 
 /** Maximum nodes listed with their limits. */
-const SHOWN = 5;
+const MAX_LISTED = 5;
 
 /**
  * Builds the rules, including per-node overrides.
@@ -27,14 +27,14 @@ export function buildEvaluationRules(
   const { tolerance, alarm, grace, perNode } = audience;
   if (perNode === undefined) return { tolerance, alarm, grace };
   const names = nodes.filter(({ sensor }) => sensor !== undefined).map(({ name }) => name);
-  const known = new Set(names);
-  const own = new Map<string, NodeLimits>();
+  const nameSet = new Set(names);
+  const overrides = new Map<string, NodeLimits>();
   for (const { node, ...limits } of perNode) {
-    if (!known.has(node)) throw perNodeError(`no node ${JSON.stringify(node)}`, didYouMean(node, names));
-    if (own.has(node)) throw perNodeError(`${JSON.stringify(node)} twice`);
-    own.set(node, { tolerance: limits.tolerance ?? tolerance, alarm: limits.alarm ?? alarm });
+    if (!nameSet.has(node)) throw perNodeError(`no node ${JSON.stringify(node)}`, didYouMean(node, names));
+    if (overrides.has(node)) throw perNodeError(`${JSON.stringify(node)} twice`);
+    overrides.set(node, { tolerance: limits.tolerance ?? tolerance, alarm: limits.alarm ?? alarm });
   }
-  const limitsOf = ({ name }: NodeSpec) => own.get(name) ?? own.get(originals.get(name) ?? name);
+  const limitsOf = ({ name }: NodeSpec) => overrides.get(name) ?? overrides.get(originals.get(name) ?? name);
   return { tolerance, alarm, grace, perNode: nodes.map(limitsOf) };
 }
 
@@ -46,17 +46,17 @@ function buildSymbolicRules(
   { grace, ...limits }: AudienceSettings,
   sensors: readonly NodeSpec["sensor"][],
 ): EvaluationRules {
-  const given = (["tolerance", "alarm", "perNode"] as const).find((limit) => limits[limit] !== undefined);
-  if (given !== undefined)
+  const limitKey = (["tolerance", "alarm", "perNode"] as const).find((limit) => limits[limit] !== undefined);
+  if (limitKey !== undefined)
     throw new SetupError(
-      ["audience", given],
+      ["audience", limitKey],
       "a numeric limit with a sensor that produces texts, or several quantities at once",
       "no such limit",
       "events are labelled in the log: name its column under sensor.event",
     );
-  const isKnown = sensors.some((sensor) => sensor?.subjects !== undefined);
+  const hasSubjects = sensors.some((sensor) => sensor?.subjects !== undefined);
   // Subjects either match or do not.
-  return { tolerance: isKnown ? 0 : undefined, alarm: undefined, grace, bySubject: true };
+  return { tolerance: hasSubjects ? 0 : undefined, alarm: undefined, grace, bySubject: true };
 }
 
 function perNodeError(found: string, hint?: string): SetupError {
@@ -65,13 +65,13 @@ function perNodeError(found: string, hint?: string): SetupError {
 
 /** The rules that apply to one node. */
 export function rulesFor(rules: EvaluationRules, node: number): EvaluationRules {
-  const own = rules.perNode?.[node];
-  return own === undefined ? rules : { ...own, grace: rules.grace };
+  const overrides = rules.perNode?.[node];
+  return overrides === undefined ? rules : { ...overrides, grace: rules.grace };
 }
 
 /** Whether any node has this limit. */
 export function hasLimit(rules: EvaluationRules, limit: keyof NodeLimits): boolean {
-  return rules[limit] !== undefined || rules.perNode?.some((own) => own?.[limit] !== undefined) === true;
+  return rules[limit] !== undefined || rules.perNode?.some((overrides) => overrides?.[limit] !== undefined) === true;
 }
 
 /**
@@ -83,16 +83,18 @@ export function describePerNodeLimits(
   nodes: readonly NodeSpec[],
   unit?: string,
 ): string[] {
-  const own = nodes.flatMap(({ name }, node) => (perNode[node] === undefined ? [] : [{ name, ...perNode[node] }]));
-  if (own.length === 0) return [];
-  const shown = own.slice(0, SHOWN).map(({ name, tolerance, alarm }) => {
+  const overrides = nodes.flatMap(({ name }, node) =>
+    perNode[node] === undefined ? [] : [{ name, ...perNode[node] }],
+  );
+  if (overrides.length === 0) return [];
+  const shown = overrides.slice(0, MAX_LISTED).map(({ name, tolerance, alarm }) => {
     const words = [
       ...(alarm === undefined ? [] : [`alarm ${formatAlarmRule(alarm, unit)}`]),
       ...(tolerance === undefined ? [] : [`tolerance ${printQuantity("sensor", tolerance, unit)}`]),
     ];
     return `${name} (${words.join(", ")})`;
   });
-  const rest = own.length > SHOWN ? ` and ${own.length - SHOWN} more` : "";
+  const rest = overrides.length > MAX_LISTED ? ` and ${overrides.length - MAX_LISTED} more` : "";
   return [`Nodes with individual limits (audience.perNode): ${shown.join("; ")}${rest}.`];
 }
 

@@ -12,7 +12,7 @@ import { GroundTruth } from "./ground-truth.ts";
 /** Shared by all protocols of a scenario. */
 export interface EvaluationSetup {
   readonly rules: EvaluationRules;
-  readonly judged: EvaluatedSubscribers;
+  readonly evaluated: EvaluatedSubscribers;
   /** The nominal sampling period. */
   readonly samplePeriodUs: number;
 }
@@ -32,7 +32,7 @@ export function buildEvaluationSetup(rules: EvaluationRules, world: EvaluatedWor
     name: node.name,
     samples: new GroundTruth(node, durationUs, samplePeriodUs).samples,
   }));
-  return { rules, judged: selectSubscribers(members, sampled, seed), samplePeriodUs };
+  return { rules, evaluated: selectSubscribers(members, sampled, seed), samplePeriodUs };
 }
 
 /**
@@ -40,7 +40,7 @@ export function buildEvaluationSetup(rules: EvaluationRules, world: EvaluatedWor
  * @param unit of the sensor values
  */
 export function evaluationAssumptions(
-  { rules, judged }: EvaluationSetup,
+  { rules, evaluated }: EvaluationSetup,
   nodes: readonly NodeSpec[],
   unit?: string,
 ): string[] {
@@ -48,8 +48,8 @@ export function evaluationAssumptions(
   return [
     ...(sensing.length === 0 ? [] : eventSentences(rules, sensing)),
     ...describePerNodeLimits(rules, nodes, unit),
-    ...(judged.slots < judged.members
-      ? [`Estimates are evaluated for ${judged.slots} of the ${judged.members} subscribers, chosen at random.`]
+    ...(evaluated.slots < evaluated.members
+      ? [`Estimates are evaluated for ${evaluated.slots} of the ${evaluated.members} subscribers, chosen at random.`]
       : []),
   ];
 }
@@ -123,36 +123,40 @@ interface EventfulWorld {
 }
 
 /** Warns if even an ideal subscriber would miss over 2 % of the labelled events, because their readings never reach the alarm. */
-export function undetectableEventWarnings(rules: EvaluationRules, world: EventfulWorld, most = SAMPLES_MAX): string[] {
+export function undetectableEventWarnings(
+  rules: EvaluationRules,
+  world: EventfulWorld,
+  maxSamples = SAMPLES_MAX,
+): string[] {
   if (!hasLimit(rules, "alarm")) return [];
-  const { events, seen } = countDetectableEvents(rules, world, most);
-  const unseen = events === 0 ? 0 : 1 - seen / events;
-  if (unseen <= UNDETECTABLE_SHARE_LIMIT) return [];
+  const { events, seen: detectable } = countDetectableEvents(rules, world, maxSamples);
+  const undetectableShare = events === 0 ? 0 : 1 - detectable / events;
+  if (undetectableShare <= UNDETECTABLE_SHARE_LIMIT) return [];
   return [
-    `About ${Math.round(unseen * 100)} % of the sensor's labelled events never reach audience.alarm, so every protocol misses them: give limits that they pass, such as outside: [low, high].`,
+    `About ${Math.round(undetectableShare * 100)} % of the sensor's labelled events never reach audience.alarm, so every protocol misses them: give limits that they pass, such as outside: [low, high].`,
   ];
 }
 
 function countDetectableEvents(
   rules: EvaluationRules,
   { nodes, durationUs, samplePeriodUs }: EventfulWorld,
-  most: number,
+  maxSamples: number,
 ) {
   let events = 0;
-  let seen = 0;
-  let left = most;
+  let detectable = 0;
+  let budget = maxSamples;
   for (const [index, node] of nodes.entries()) {
     const { alarm, grace } = rulesFor(rules, index);
     if (node.sensor?.windows === undefined || alarm === undefined) continue;
     const truth = new GroundTruth(node, durationUs, samplePeriodUs);
-    left -= truth.samples;
-    if (left < 0) break;
+    budget -= truth.samples;
+    if (budget < 0) break;
     const alarms = new EstimateAlarms(alarm);
     // The ideal subscriber holds the last reading through a data gap.
     truth.eachStep((atUs, value) => Number.isNaN(value) || alarms.step(atUs, value));
     const windows = truth.windows()!;
     events += windows.startUs.length;
-    detectEvents(windows, alarms.news, { grace }, () => seen++);
+    detectEvents(windows, alarms.updates, { grace }, () => detectable++);
   }
-  return { events, seen };
+  return { events, seen: detectable };
 }

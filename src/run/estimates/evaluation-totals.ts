@@ -7,10 +7,10 @@ import { FailureDetections } from "./failure-detection.ts";
 
 export class EvaluationTotals {
   private readonly rules: EvaluationRules;
-  /** True without an alarm rule: events can then only be heard, not detected. */
-  readonly isOnlyHeard: boolean;
-  readonly deviation = new ErrorTotals();
-  readonly notices: FailureDetections;
+  /** True without an alarm rule: only the delivery of an event's samples is evaluated, not its detection. */
+  readonly isDeliveryOnly: boolean;
+  readonly errors = new ErrorTotals();
+  readonly failures: FailureDetections;
   readonly detectionsUs = new NumberColumn(8);
   /** How long estimates stayed in alarm after detected events ended. */
   readonly staleUs = new NumberColumn(8);
@@ -18,25 +18,25 @@ export class EvaluationTotals {
   readonly events: Float64Array;
   readonly detected: Float64Array;
   /** Without an alarm rule: events of which any sample arrived. */
-  heard = 0;
+  deliveredEvents = 0;
   /** Ground-truth events, each counted once. */
   trueEvents = 0;
   /** Alarms outside every event. */
-  readonly raised: Float64Array;
+  readonly falseAlarmCounts: Float64Array;
   /** Whether any update arrived, and whether any carried a value. */
-  hasNews = false;
+  hasUpdates = false;
   hasValues = false;
   /** Range of the ground truth. */
   low = Number.POSITIVE_INFINITY;
   high = Number.NEGATIVE_INFINITY;
 
   constructor(nodes: number, rules: EvaluationRules, warmupUs = 0) {
-    this.notices = new FailureDetections(warmupUs);
+    this.failures = new FailureDetections(warmupUs);
     this.rules = rules;
-    this.isOnlyHeard = rules.bySubject !== true && !hasLimit(rules, "alarm");
+    this.isDeliveryOnly = rules.bySubject !== true && !hasLimit(rules, "alarm");
     this.events = new Float64Array(nodes).fill(Number.NaN);
     this.detected = new Float64Array(nodes);
-    this.raised = new Float64Array(nodes);
+    this.falseAlarmCounts = new Float64Array(nodes);
   }
 
   observeTruth(value: number): void {
@@ -45,12 +45,12 @@ export class EvaluationTotals {
   }
 
   /**
-   * Counts an event as detected or, without an alarm rule, as heard.
+   * Counts an event as detected or, without an alarm rule, as delivered.
    * @param staleUs NaN if the event outlasts the run
    */
   recordDetection(node: number, delayUs: number, staleUs: number): void {
-    if (this.isOnlyHeard) {
-      this.heard++;
+    if (this.isDeliveryOnly) {
+      this.deliveredEvents++;
       return;
     }
     this.detected[node]++;
@@ -60,12 +60,12 @@ export class EvaluationTotals {
 
   /** False if updates arrived but none carried a value. */
   get isReadable(): boolean {
-    return this.hasValues || !this.hasNews;
+    return this.hasValues || !this.hasUpdates;
   }
 
   /** Whether estimates are compared with a tolerance. */
   get isCompared(): boolean {
-    return hasLimit(this.rules, "tolerance") && this.isReadable && this.deviation.judgedUs > 0;
+    return hasLimit(this.rules, "tolerance") && this.isReadable && this.errors.evaluatedUs > 0;
   }
 
   /** Per node, summed over subscribers; NaN if undefined. */
@@ -78,6 +78,6 @@ export class EvaluationTotals {
   /** Per node, alarms outside every event; NaN if undefined. */
   get falseAlarms(): Float64Array {
     const { missedEvents } = this;
-    return this.raised.map((count, node) => (Number.isNaN(missedEvents[node]) ? Number.NaN : count));
+    return this.falseAlarmCounts.map((count, node) => (Number.isNaN(missedEvents[node]) ? Number.NaN : count));
   }
 }

@@ -13,7 +13,7 @@ import { detectSubjectEvents, isSubjectEvents, subjectEstimates } from "./subjec
 /** A subscriber's updates from a node, and the resulting estimate over time. */
 export interface SubscriberView {
   readonly known: UpdateSeries;
-  readonly beliefs: UpdateSeries;
+  readonly estimates: UpdateSeries;
 }
 
 /**
@@ -26,14 +26,17 @@ export type DetectionCallback = (event: number, delayUs: number, staleUs: number
 /** The view that the subscriber in a slot has of a node. */
 export function subscriberView(
   record: EstimateRecord,
-  subject: EvaluationInput,
+  input: EvaluationInput,
   slot: number,
   node: number,
 ): SubscriberView {
-  const { sensor } = subject.nodes[node];
-  const known = record.updates(slot, node);
+  const { sensor } = input.nodes[node];
+  const updates = record.updates(slot, node);
   const isOfSubjects = sensor !== undefined && isSymbolic(sensor);
-  return { known, beliefs: isOfSubjects ? subjectEstimates(known, sensor) : record.estimates(slot, node, subject) };
+  return {
+    known: updates,
+    estimates: isOfSubjects ? subjectEstimates(updates, sensor) : record.estimates(slot, node, input),
+  };
 }
 
 /**
@@ -43,25 +46,25 @@ export function subscriberView(
  */
 export function matchEvents(
   events: EventIntervals | undefined,
-  { known, beliefs }: SubscriberView,
+  { known: updates, estimates }: SubscriberView,
   { sensor }: NodeSpec,
   { alarm, grace, tolerance }: EvaluationRules,
   durationUs: number,
-  found: DetectionCallback,
+  onDetected: DetectionCallback,
   warmupUs = 0,
 ): number | undefined {
   if (events === undefined) return undefined;
   const { startUs, endUs } = events;
   if (isSubjectEvents(events)) {
-    const heard = (event: number, delayUs: number) =>
-      found(event, delayUs, staleUs(events, event, firstArrivalSinceUs(known, endUs[event]), durationUs));
-    return detectSubjectEvents(events, sensor!, known, grace, heard, warmupUs);
+    const onMatch = (event: number, delayUs: number) =>
+      onDetected(event, delayUs, staleUs(events, event, firstArrivalSinceUs(updates, endUs[event]), durationUs));
+    return detectSubjectEvents(events, sensor!, updates, grace, onMatch, warmupUs);
   }
   if (alarm === undefined) return undefined;
-  const belief = estimateAlarms(beliefs, alarm, durationUs);
-  return detectEvents(events, belief.news, { grace, tolerance, warmupUs }, (event, delayUs) => {
-    const believedUs = alarmedUntilUs(belief.runs, Math.max(endUs[event], startUs[event] + delayUs));
-    found(event, delayUs, staleUs(events, event, believedUs, durationUs));
+  const alarms = estimateAlarms(estimates, alarm, durationUs);
+  return detectEvents(events, alarms.updates, { grace, tolerance, warmupUs }, (event, delayUs) => {
+    const clearedUs = alarmedUntilUs(alarms.intervals, Math.max(endUs[event], startUs[event] + delayUs));
+    onDetected(event, delayUs, staleUs(events, event, clearedUs, durationUs));
   });
 }
 
@@ -70,16 +73,20 @@ export function matchEvents(
  */
 export function matchAnyDelivery(
   events: EventIntervals,
-  { known }: SubscriberView,
+  { known: updates }: SubscriberView,
   { grace }: EvaluationRules,
   durationUs: number,
-  found: DetectionCallback,
+  onDetected: DetectionCallback,
 ): void {
   events.startUs.forEach((startUs, event) => {
     const endUs = events.endUs[event];
-    const first = updatesBefore(known, startUs);
-    if (first === updatesBefore(known, endUs) || known.atUs(first) > endUs + grace) return;
-    found(event, known.atUs(first) - startUs, staleUs(events, event, firstArrivalSinceUs(known, endUs), durationUs));
+    const first = updatesBefore(updates, startUs);
+    if (first === updatesBefore(updates, endUs) || updates.atUs(first) > endUs + grace) return;
+    onDetected(
+      event,
+      updates.atUs(first) - startUs,
+      staleUs(events, event, firstArrivalSinceUs(updates, endUs), durationUs),
+    );
   });
 }
 
@@ -93,18 +100,18 @@ function staleUs({ startUs, endUs }: EventIntervals, event: number, untilUs: num
 }
 
 /** The end of the alarm active at `atUs`, or `atUs` if there is none. */
-function alarmedUntilUs(belief: AlarmIntervals, atUs: number): number {
-  const run = lastStartedIndex(belief.startUs.values(), atUs);
-  return run < 0 ? atUs : Math.max(atUs, belief.endUs.at(run));
+function alarmedUntilUs(alarms: AlarmIntervals, atUs: number): number {
+  const run = lastStartedIndex(alarms.startUs.values(), atUs);
+  return run < 0 ? atUs : Math.max(atUs, alarms.endUs.at(run));
 }
 
 /** First arrival of a sample taken at or after `takenUs`; `Infinity` if none. */
-function firstArrivalSinceUs(known: UpdateSeries, takenUs: number): number {
-  const first = updatesBefore(known, takenUs);
-  return first < known.length ? known.atUs(first) : Number.POSITIVE_INFINITY;
+function firstArrivalSinceUs(updates: UpdateSeries, takenUs: number): number {
+  const first = updatesBefore(updates, takenUs);
+  return first < updates.length ? updates.atUs(first) : Number.POSITIVE_INFINITY;
 }
 
 /** The number of updates whose samples were taken before `takenUs`. */
-function updatesBefore(known: UpdateSeries, takenUs: number): number {
-  return bisectFirst(-1, known.length, (at) => known.takenUs(at) >= takenUs);
+function updatesBefore(updates: UpdateSeries, takenUs: number): number {
+  return bisectFirst(-1, updates.length, (at) => updates.takenUs(at) >= takenUs);
 }

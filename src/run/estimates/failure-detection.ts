@@ -23,11 +23,11 @@ export interface HeartbeatGuarantee {
  * @param isBroker whether connections end at this subscriber
  */
 export function heartbeatGuarantee(
-  signs: readonly SignOfLife[],
+  heartbeats: readonly SignOfLife[],
   samplePeriodUs: number,
   isBroker: boolean,
 ): HeartbeatGuarantee | undefined {
-  return signs
+  return heartbeats
     .filter(({ carriedBy }) => carriedBy === "messages" || isBroker)
     .map(({ everyUs, carriedBy }) => ({ everyUs: everyUs === "sample" ? samplePeriodUs : everyUs, carriedBy }))
     .sort((a, b) => a.everyUs - b.everyUs)[0];
@@ -35,7 +35,7 @@ export function heartbeatGuarantee(
 
 /** What one subscriber received about one node. */
 export interface NodeObservations {
-  readonly known: UpdateSeries;
+  readonly updates: UpdateSeries;
   /** The broker's reports on the node's connection. */
   readonly statuses: readonly ConnectionStatus[];
 }
@@ -44,11 +44,11 @@ export interface NodeObservations {
 export class FailureDetections {
   readonly delaysUs = new NumberColumn(8);
   /** Pairs in which a death went undetected. */
-  unnoticed = 0;
+  undetected = 0;
   /** False positives; counted only with guaranteed messages or broker reports. */
-  falseNotices = 0;
+  falsePositives = 0;
   /** Whether any pair had guaranteed messages or broker reports. */
-  isPromised = false;
+  hasGuarantee = false;
   readonly #warmupUs: number;
 
   /** @param warmupUs earlier deaths and false positives are not counted */
@@ -63,32 +63,36 @@ export class FailureDetections {
    * @param outages temporary outages, during which a suspicion is not a false positive
    */
   add(
-    learnt: NodeObservations,
-    vigil: HeartbeatGuarantee | undefined,
+    observations: NodeObservations,
+    heartbeat: HeartbeatGuarantee | undefined,
     startUs: number,
     diedUs: number,
     untilUs: number,
     outages: readonly Outage[] = [],
   ): void {
-    const { known, statuses } = learnt;
+    const { updates, statuses } = observations;
     const aliveUntilUs = Math.min(diedUs, untilUs);
-    const losses = disconnectedIntervals(statuses);
-    const silences =
-      vigil?.carriedBy === "messages"
-        ? timeoutIntervals(known, TIMEOUT_FACTOR * vigil.everyUs, startUs, aliveUntilUs)
+    const disconnects = disconnectedIntervals(statuses);
+    const timeouts =
+      heartbeat?.carriedBy === "messages"
+        ? timeoutIntervals(updates, TIMEOUT_FACTOR * heartbeat.everyUs, startUs, aliveUntilUs)
         : [];
-    this.isPromised ||= vigil?.carriedBy === "messages" || statuses.length > 0;
+    this.hasGuarantee ||= heartbeat?.carriedBy === "messages" || statuses.length > 0;
     const isDown = ([fromUs, toUs]: SuspectInterval) =>
       outages.some((outage) => outage.fromUs < toUs && outage.toUs > fromUs);
-    const doubts = [...silences, ...losses].filter((doubt) => doubt[0] < aliveUntilUs && !isDown(doubt));
-    this.falseNotices += countDistinct(doubts, this.#warmupUs);
+    const suspicions = [...timeouts, ...disconnects].filter(
+      (suspicion) => suspicion[0] < aliveUntilUs && !isDown(suspicion),
+    );
+    this.falsePositives += countDistinct(suspicions, this.#warmupUs);
     if (diedUs >= untilUs || diedUs < this.#warmupUs) return;
-    const missedUs =
-      vigil === undefined ? Infinity : lastHeardUs(known, vigil, startUs, diedUs) + TIMEOUT_FACTOR * vigil.everyUs;
-    const [toldUs, backUs] = losses.at(-1) ?? [Infinity, 0];
-    const noticedUs = Math.max(diedUs, Math.min(missedUs, backUs === Infinity ? toldUs : Infinity));
-    if (noticedUs <= untilUs) this.delaysUs.push(noticedUs - diedUs);
-    else this.unnoticed++;
+    const timeoutAtUs =
+      heartbeat === undefined
+        ? Infinity
+        : lastHeardUs(updates, heartbeat, startUs, diedUs) + TIMEOUT_FACTOR * heartbeat.everyUs;
+    const [disconnectUs, reconnectUs] = disconnects.at(-1) ?? [Infinity, 0];
+    const detectedUs = Math.max(diedUs, Math.min(timeoutAtUs, reconnectUs === Infinity ? disconnectUs : Infinity));
+    if (detectedUs <= untilUs) this.delaysUs.push(detectedUs - diedUs);
+    else this.undetected++;
   }
 }
 
@@ -97,28 +101,30 @@ type SuspectInterval = readonly [fromUs: number, toUs: number];
 
 /** From each disconnect report to the next connect report, or `Infinity`. */
 function disconnectedIntervals(statuses: readonly ConnectionStatus[]): SuspectInterval[] {
-  const isNews = ({ isConnected }: ConnectionStatus, i: number) =>
+  const isChange = ({ isConnected }: ConnectionStatus, i: number) =>
     i === 0 || statuses[i - 1].isConnected !== isConnected;
-  const turns = statuses.filter(isNews);
-  return turns.flatMap(({ isConnected, atUs }, i) => (isConnected ? [] : [[atUs, turns[i + 1]?.atUs ?? Infinity]]));
+  const transitions = statuses.filter(isChange);
+  return transitions.flatMap(({ isConnected, atUs }, i) =>
+    isConnected ? [] : [[atUs, transitions[i + 1]?.atUs ?? Infinity]],
+  );
 }
 
-function timeoutIntervals(known: UpdateSeries, patienceUs: number, startUs: number, endUs: number): SuspectInterval[] {
-  const found: SuspectInterval[] = [];
+function timeoutIntervals(updates: UpdateSeries, timeoutUs: number, startUs: number, endUs: number): SuspectInterval[] {
+  const intervals: SuspectInterval[] = [];
   let heardUs = startUs;
-  for (let i = 0; i < known.length && known.atUs(i) < endUs; i++) {
-    if (known.atUs(i) - heardUs > patienceUs) found.push([heardUs + patienceUs, known.atUs(i)]);
-    heardUs = known.atUs(i);
+  for (let i = 0; i < updates.length && updates.atUs(i) < endUs; i++) {
+    if (updates.atUs(i) - heardUs > timeoutUs) intervals.push([heardUs + timeoutUs, updates.atUs(i)]);
+    heardUs = updates.atUs(i);
   }
-  if (endUs - heardUs > patienceUs) found.push([heardUs + patienceUs, endUs]);
-  return found;
+  if (endUs - heardUs > timeoutUs) intervals.push([heardUs + timeoutUs, endUs]);
+  return intervals;
 }
 
 /** Counts intervals that start after the warm-up, merging overlapping ones. */
-function countDistinct(doubts: readonly SuspectInterval[], warmupUs: number): number {
+function countDistinct(suspicions: readonly SuspectInterval[], warmupUs: number): number {
   let count = 0;
   let untilUs = -1;
-  for (const [fromUs, toUs] of doubts.toSorted((a, b) => a[0] - b[0])) {
+  for (const [fromUs, toUs] of suspicions.toSorted((a, b) => a[0] - b[0])) {
     if (fromUs > untilUs && fromUs >= warmupUs) count++;
     untilUs = Math.max(untilUs, toUs);
   }
@@ -130,12 +136,12 @@ function countDistinct(doubts: readonly SuspectInterval[], warmupUs: number): nu
  * arrive instantly and reliably.
  */
 function lastHeardUs(
-  known: UpdateSeries,
+  updates: UpdateSeries,
   { everyUs, carriedBy }: HeartbeatGuarantee,
   startUs: number,
   diedUs: number,
 ): number {
-  const messageUs = known.length === 0 ? startUs : known.atUs(known.length - 1);
+  const messageUs = updates.length === 0 ? startUs : updates.atUs(updates.length - 1);
   if (carriedBy === "messages" || messageUs >= diedUs) return messageUs;
   return messageUs + Math.floor((diedUs - messageUs) / everyUs) * everyUs;
 }

@@ -10,7 +10,7 @@ import { AlarmIntervals } from "./alarm-intervals.ts";
 import type { EventIntervals } from "./detection.ts";
 import { subjectEvents } from "./subject-events.ts";
 
-const BLOCK = 4096;
+const BLOCK_SAMPLES = 4096;
 
 type Sensing = Pick<NodeSpec, "sensor" | "bootUs">;
 
@@ -75,30 +75,30 @@ export class GroundTruth {
   }
 
   /** Calls back for every step in time order; for texts and multi-quantity samples, with their subject. */
-  eachStep(tell: TruthStep): void {
+  eachStep(onStep: TruthStep): void {
     const { sensor } = this.#node;
     const end = this.#first + this.samples;
     if (sensor === undefined) return;
-    const values = new Float64Array(Math.min(BLOCK, this.samples));
+    const values = new Float64Array(Math.min(BLOCK_SAMPLES, this.samples));
     const labels = new Uint8Array(values.length);
     let lastUs = Number.POSITIVE_INFINITY;
-    for (let from = this.#first; from < end; from += BLOCK) {
-      const to = Math.min(end, from + BLOCK);
+    for (let from = this.#first; from < end; from += BLOCK_SAMPLES) {
+      const to = Math.min(end, from + BLOCK_SAMPLES);
       sensor.read(from, to, values, labels);
       for (let i = 0; i < to - from; i++) {
         const atUs = sensor.timeUs(from + i);
-        this.#tellAbsence(lastUs, atUs, tell);
-        tell(atUs, this.isOfSubjects ? (sensor.subjects?.at(from + i) ?? 0) : values[i]);
+        this.#emitGap(lastUs, atUs, onStep);
+        onStep(atUs, this.isOfSubjects ? (sensor.subjects?.at(from + i) ?? 0) : values[i]);
         lastUs = atUs;
       }
     }
-    this.#tellAbsence(lastUs, this.endUs, tell);
+    this.#emitGap(lastUs, this.endUs, onStep);
   }
 
   /** A pause between texts is not a data gap. */
-  #tellAbsence(lastUs: number, nextUs: number, tell: TruthStep): void {
+  #emitGap(lastUs: number, nextUs: number, onStep: TruthStep): void {
     if (this.#node.sensor?.texts !== undefined) return;
-    if (nextUs - lastUs > ABSENT_PERIODS * this.#periodUs) tell(lastUs + this.#periodUs, Number.NaN);
+    if (nextUs - lastUs > ABSENT_PERIODS * this.#periodUs) onStep(lastUs + this.#periodUs, Number.NaN);
   }
 }
 
@@ -106,42 +106,42 @@ export class GroundTruth {
 export class EventFinder {
   readonly #truth: GroundTruth;
   readonly #labelled: EventIntervals | undefined;
-  readonly #runs: AlarmIntervals | undefined;
+  readonly #intervals: AlarmIntervals | undefined;
   readonly #before = new NumberColumn(8);
   /** The last reading, and the one before the current alarm. */
   #last = Number.NaN;
-  #beforeThis = Number.NaN;
+  #preAlarmValue = Number.NaN;
 
   constructor(truth: GroundTruth, rule: AlarmRule | undefined) {
     this.#truth = truth;
     this.#labelled = truth.windows();
-    this.#runs = this.#labelled === undefined && rule !== undefined ? new AlarmIntervals(rule) : undefined;
+    this.#intervals = this.#labelled === undefined && rule !== undefined ? new AlarmIntervals(rule) : undefined;
   }
 
   /** @param value NaN in a data gap */
   step(atUs: number, value: number): void {
-    const runs = this.#runs;
-    if (runs === undefined) return;
-    if (Number.isNaN(value)) runs.pause(atUs);
-    else runs.step(atUs, value);
-    this.#noteBefore(runs);
-    if (runs.sinceUs === atUs) this.#beforeThis = this.#last;
+    const intervals = this.#intervals;
+    if (intervals === undefined) return;
+    if (Number.isNaN(value)) intervals.pause(atUs);
+    else intervals.step(atUs, value);
+    this.#recordPreAlarm(intervals);
+    if (intervals.sinceUs === atUs) this.#preAlarmValue = this.#last;
     if (!Number.isNaN(value)) this.#last = value;
   }
 
   /** An alarm is listed only once it has ended. */
-  #noteBefore(runs: AlarmIntervals): void {
-    if (runs.startUs.length > this.#before.length) this.#before.push(this.#beforeThis);
+  #recordPreAlarm(intervals: AlarmIntervals): void {
+    if (intervals.startUs.length > this.#before.length) this.#before.push(this.#preAlarmValue);
   }
 
   /** All events, after the last step; `undefined` without labels or an alarm rule. */
   events(): EventIntervals | undefined {
-    if (this.#runs === undefined) return this.#labelled;
-    this.#runs.end(this.#truth.endUs);
-    this.#noteBefore(this.#runs);
+    if (this.#intervals === undefined) return this.#labelled;
+    this.#intervals.end(this.#truth.endUs);
+    this.#recordPreAlarm(this.#intervals);
     return {
-      startUs: this.#runs.startUs.values(),
-      endUs: this.#runs.endUs.values(),
+      startUs: this.#intervals.startUs.values(),
+      endUs: this.#intervals.endUs.values(),
       before: this.#before.values(),
     };
   }

@@ -24,21 +24,21 @@ interface SampleRange {
 }
 
 /** Consecutive samples on one subject form an event. It ends at the next sample, or one period after its last if that is sooner. */
-export function subjectEvents(sensor: SensorSeries, subjects: Subjects, told: SampleRange): SubjectEvents {
-  const { first, end, endUs, periodUs } = told;
-  const [starts, ends, about] = [new NumberColumn(8), new NumberColumn(8), new NumberColumn(8)];
-  let open = 0;
+export function subjectEvents(sensor: SensorSeries, subjects: Subjects, range: SampleRange): SubjectEvents {
+  const { first, end, endUs, periodUs } = range;
+  const [starts, ends, eventSubjects] = [new NumberColumn(8), new NumberColumn(8), new NumberColumn(8)];
+  let current = 0;
   for (let ordinal = first; ordinal <= end; ordinal++) {
     const subject = ordinal < end ? subjects.at(ordinal) : 0;
-    if (subject === open) continue;
+    if (subject === current) continue;
     const atUs = ordinal < end ? sensor.timeUs(ordinal) : endUs;
-    if (open !== 0) ends.push(Math.min(atUs, sensor.timeUs(ordinal - 1) + periodUs));
-    open = subject;
-    if (open === 0) continue;
+    if (current !== 0) ends.push(Math.min(atUs, sensor.timeUs(ordinal - 1) + periodUs));
+    current = subject;
+    if (current === 0) continue;
     starts.push(atUs);
-    about.push(open);
+    eventSubjects.push(current);
   }
-  return { startUs: starts.values(), endUs: ends.values(), subjects: about.values() };
+  return { startUs: starts.values(), endUs: ends.values(), subjects: eventSubjects.values() };
 }
 
 /**
@@ -51,41 +51,41 @@ export function subjectEvents(sensor: SensorSeries, subjects: Subjects, told: Sa
 export function detectSubjectEvents(
   events: SubjectEvents,
   sensor: SensorSeries,
-  known: UpdateSeries,
+  updates: UpdateSeries,
   graceUs: number,
-  heard: (event: number, delayUs: number) => void,
+  onDetected: (event: number, delayUs: number) => void,
   warmupUs = 0,
 ): number {
   const subjects = sensor.subjects!;
   let falseAlarms = 0;
-  const isHeard = new Uint8Array(events.startUs.length);
-  for (let i = 0; i < known.length; i++) {
-    const text = known.value(i);
+  const isDetected = new Uint8Array(events.startUs.length);
+  for (let i = 0; i < updates.length; i++) {
+    const text = updates.value(i);
     if (Number.isNaN(text)) continue;
-    const subject = subjects.at(ordinalAt(sensor, known.takenUs(i)));
+    const subject = subjects.at(ordinalAt(sensor, updates.takenUs(i)));
     if (!subjects.isAbout(text, subject)) {
-      if (!subjects.isAbout(text, 0) && known.atUs(i) >= warmupUs) falseAlarms++;
+      if (!subjects.isAbout(text, 0) && updates.atUs(i) >= warmupUs) falseAlarms++;
       continue;
     }
-    const event = subject === 0 ? -1 : lastStartedIndex(events.startUs, known.takenUs(i));
-    if (event < 0 || isHeard[event] === 1 || known.atUs(i) > events.endUs[event] + graceUs) continue;
-    isHeard[event] = 1;
-    heard(event, known.atUs(i) - events.startUs[event]);
+    const event = subject === 0 ? -1 : lastStartedIndex(events.startUs, updates.takenUs(i));
+    if (event < 0 || isDetected[event] === 1 || updates.atUs(i) > events.endUs[event] + graceUs) continue;
+    isDetected[event] = 1;
+    onDetected(event, updates.atUs(i) - events.startUs[event]);
   }
   return falseAlarms;
 }
 
 /** Maps updates to their subjects; NaN if a text was taken for another subject. */
-export function subjectEstimates(known: UpdateSeries, sensor: SensorSeries): UpdateSeries {
+export function subjectEstimates(updates: UpdateSeries, sensor: SensorSeries): UpdateSeries {
   const { subjects } = sensor;
   return {
-    length: known.length,
-    atUs: (i) => known.atUs(i),
-    takenUs: (i) => known.takenUs(i),
+    length: updates.length,
+    atUs: (i) => updates.atUs(i),
+    takenUs: (i) => updates.takenUs(i),
     value(i) {
-      if (subjects === undefined || Number.isNaN(known.value(i))) return known.value(i) * 0;
-      const subject = subjects.at(ordinalAt(sensor, known.takenUs(i)));
-      return subjects.isAbout(known.value(i), subject) ? subject : Number.NaN;
+      if (subjects === undefined || Number.isNaN(updates.value(i))) return updates.value(i) * 0;
+      const subject = subjects.at(ordinalAt(sensor, updates.takenUs(i)));
+      return subjects.isAbout(updates.value(i), subject) ? subject : Number.NaN;
     },
   };
 }

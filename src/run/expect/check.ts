@@ -14,18 +14,19 @@ const HOLDS: { readonly [comparison in ComparisonOperator]: (value: number, limi
 /** Evaluates an expectation on one run's metrics. An unknown metric does not meet it. */
 export function evaluateExpectation(expected: Expectation, metrics: object): FoundValue {
   const { metric, isShare, comparison, limit, unit } = expected;
-  const usual = metric.paths.map((path) => numberAt(metrics, path)).find((one) => typeof one === "number");
+  const nominal = metric.paths
+    .map((path) => numberAt(metrics, path))
+    .find((expectation) => typeof expectation === "number");
   const worst = metric.atWorst === undefined ? undefined : numberAt(metrics, metric.atWorst);
-  const isAtWorst = usual !== undefined && typeof worst === "number" && worst < usual && comparison.startsWith(">");
-  const value = isAtWorst ? worst : usual;
-  const among = metric.among === undefined ? undefined : numberAt(metrics, metric.among);
-  const isWithoutAny = among === null || among === 0 || (isShare && among === undefined);
-  if (value === undefined || isWithoutAny)
-    return { isMet: false, value: null, why: whyUnknown(metric, metrics, among) };
-  const own = isShare ? value / among! : value;
+  const isAtWorst = nominal !== undefined && typeof worst === "number" && worst < nominal && comparison.startsWith(">");
+  const value = isAtWorst ? worst : nominal;
+  const total = metric.among === undefined ? undefined : numberAt(metrics, metric.among);
+  const hasNoTotal = total === null || total === 0 || (isShare && total === undefined);
+  if (value === undefined || hasNoTotal) return { isMet: false, value: null, why: whyUnknown(metric, metrics, total) };
+  const actual = isShare ? value / total! : value;
   // Compare in the metric's unit, to avoid rounding the value.
-  const isMet = HOLDS[comparison](own, (limit * unit.times) / unit.per);
-  return { isMet, value: (own * unit.per) / unit.times, ...(isAtWorst && { isAtWorst }) };
+  const isMet = HOLDS[comparison](actual, (limit * unit.times) / unit.per);
+  return { isMet, value: (actual * unit.per) / unit.times, ...(isAtWorst && { isAtWorst }) };
 }
 
 /** Checks all expectations, omitting those that apply to none of the run's protocols. */
@@ -33,11 +34,11 @@ export function checkExpectations(
   expectations: readonly Expectation[],
   protocols: { readonly [name: string]: { readonly metrics: object } },
 ): readonly CheckedExpectation[] {
-  return expectations.flatMap((one) => {
-    const { text, about, limit, unit } = one;
+  return expectations.flatMap((expectation) => {
+    const { text, about, limit, unit } = expectation;
     const names = Object.keys(protocols).filter((name) => about?.includes(name) ?? true);
     if (names.length === 0) return [];
-    const values = names.map((name) => [name, evaluateExpectation(one, protocols[name]!.metrics)] as const);
+    const values = names.map((name) => [name, evaluateExpectation(expectation, protocols[name]!.metrics)] as const);
     const isMet = values.every(([, value]) => value.isMet);
     return [{ text, isMet, limit, unit: unit.word, protocols: Object.fromEntries(values) }];
   });
@@ -53,13 +54,13 @@ function numberAt(metrics: object, path: string): number | null | undefined {
   return at as number | null | undefined;
 }
 
-function whyUnknown(metric: NamedMetric, metrics: object, among: number | null | undefined): string {
+function whyUnknown(metric: NamedMetric, metrics: object, total: number | null | undefined): string {
   if (metric.paths.every((path) => numberAt(metrics, path) === undefined)) return "this result does not include it";
   if (metric === RECOVERY) {
     const unheard = numberAt(metrics, UNHEARD);
     if (typeof unheard !== "number") return "no fault ended before the end of the run";
     return `${unheard} ${unheard === 1 ? "node was" : "nodes were"} not heard again`;
   }
-  if (among === 0) return metric.withoutAny ?? `there are no ${metric.among}`;
+  if (total === 0) return metric.withoutAny ?? `there are no ${metric.among}`;
   return "it is undefined here";
 }

@@ -73,7 +73,7 @@ const FORMER_LABELS: { readonly [label: string]: string } = {
 
 /** A metric with several values, one of which must be chosen. */
 interface MetricGroup {
-  readonly of: readonly string[];
+  readonly members: readonly string[];
 }
 
 /** "Missed alarms", "missedAlarms" and "missed-alarms" are equivalent. */
@@ -91,9 +91,9 @@ function metricAt(path: string): NamedMetric {
   const column = METRIC_COLUMNS.find((one) => one.path === path)!;
   const part = path.split(".")[1];
   const rows: readonly MetricRow[] = METRICS[column.metric].rows ?? [];
-  const own = rows.filter(({ at }) => at === part);
-  const among = own.find(({ per }) => per !== undefined)?.per;
-  const isShare = own.some(({ as, per }) => as === "percent" && per === undefined);
+  const partRows = rows.filter(({ at }) => at === part);
+  const among = partRows.find(({ per }) => per !== undefined)?.per;
+  const isShare = partRows.some(({ as, per }) => as === "percent" && per === undefined);
   const unit = isShare ? "share" : (column.unit as MetricUnit);
   const atWorst = column.metric === "lifeDays" ? { atWorst: `lifeAtWorstDays.${part}` } : {};
   return { paths: [path], unit, ...(among !== undefined && { among }), ...atWorst };
@@ -117,7 +117,7 @@ for (const metric of Object.keys(METRICS) as MetricName[]) {
     const path = at === undefined ? metric : `${metric}.${at}`;
     if (own.includes(path)) register(label, () => metricAt(path));
   }
-  if (own.length > 1) for (const name of [metric, withoutUnit(metric)]) register(name, () => ({ of: own }));
+  if (own.length > 1) for (const name of [metric, withoutUnit(metric)]) register(name, () => ({ members: own }));
 }
 for (const [label, path] of Object.entries(FORMER_LABELS)) register(label, () => metricAt(path));
 

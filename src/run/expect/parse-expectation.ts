@@ -89,10 +89,10 @@ export interface Amount {
 function readAmount(
   text: string,
   unit: MetricUnit,
-  { isCounted, saysUnit }: { readonly isCounted: boolean; readonly saysUnit: boolean },
+  { isCounted, saysUnit: nameHasUnit }: { readonly isCounted: boolean; readonly saysUnit: boolean },
 ): Amount | InvalidValue {
-  const { words: own, example } = UNITS_BY_METRIC[unit];
-  const words = isCounted ? PERCENT : own;
+  const { words: unitWords, example } = UNITS_BY_METRIC[unit];
+  const words = isCounted ? PERCENT : unitWords;
   const expected = isCounted ? "a number, or a share such as 1 %" : example;
   const [, digits, word = ""] = NUMBER_AND_UNIT.exec(text.replace(/^−/u, "-")) ?? [];
   if (digits === undefined)
@@ -101,7 +101,7 @@ function readAmount(
   if (word === "") {
     if (unit === "share" && amount > 1) return { expected, hint: `did you mean ${digits} %?` };
     if (isCounted && amount > 0 && amount < 1) return { expected, hint: `did you mean ${toPercent(amount)} %?` };
-    if (unit !== "" && unit !== "share" && !saysUnit) return { expected, hint: "add the unit" };
+    if (unit !== "" && unit !== "share" && !nameHasUnit) return { expected, hint: "add the unit" };
     return { amount, unit: { word: unit === "share" ? "" : unit, times: 1, per: 1 } };
   }
   const factor = Object.hasOwn(words, word) ? words[word] : undefined;
@@ -141,7 +141,7 @@ const COMPARISONS: { readonly [word: string]: ComparisonOperator } = {
 const COMPARISON = /<=|>=|≤|≥|==?|<|>|(?<=\s)(?:below|under|less than|at most|above|over|more than|at least)(?=\s)/iu;
 const NAME = /^[\p{L}\p{N}\s.*'-]+$/u;
 const RECOVERS = /^recovers?\s+within\s+(.*)$/iu;
-const IN_WORLDS = /\sin\s+(?:at\s+least\s+)?([\d.]+)\s*%\s+of\s+(?:all\s+|the\s+)?worlds$/iu;
+const SEED_SHARE_SUFFIX = /\sin\s+(?:at\s+least\s+)?([\d.]+)\s*%\s+of\s+(?:all\s+|the\s+)?worlds$/iu;
 const EXAMPLE = "such as missedAlarms < 1 %, or recovers within 5 min";
 
 /** An error with the offending part of the text. */
@@ -158,14 +158,14 @@ export function readExpectation(text: string, protocols?: readonly string[]): Ex
   const unknown = protocols && about?.find((name) => !protocols.includes(name));
   if (unknown !== undefined) return unknownProtocol(unknown, protocols!);
   const claim = text.slice(colon + 1).trim();
-  const share = IN_WORLDS.exec(claim);
-  const worlds = share === null ? DEFAULT_SEED_SHARE : Number(share[1]) / 100;
-  if (!(worlds > 0 && worlds < 1)) {
+  const share = SEED_SHARE_SUFFIX.exec(claim);
+  const seedShare = share === null ? DEFAULT_SEED_SHARE : Number(share[1]) / 100;
+  if (!(seedShare > 0 && seedShare < 1)) {
     const hint = "no number of seeds can rule out an exception";
     return { found: `${share![1]} % of worlds`, expected: "a share above 0 % and below 100 %", hint };
   }
-  const read = readClaim(share === null ? claim : claim.slice(0, share.index));
-  return "expected" in read ? read : { text, about, claim, ...read, worlds };
+  const parsed = readClaim(share === null ? claim : claim.slice(0, share.index));
+  return "expected" in parsed ? parsed : { text, about, claim, ...parsed, worlds: seedShare };
 }
 
 function parseProtocolNames(text: string): readonly string[] | undefined {
@@ -187,38 +187,38 @@ type Claim = Pick<Expectation, "metric" | "isShare" | "comparison" | "limit" | "
 function readClaim(claim: string): Claim | ExpectationError {
   const recovers = RECOVERS.exec(claim);
   if (recovers !== null) return buildClaim(RECOVERY, "<=", recovers[1]!, false);
-  const found = COMPARISON.exec(claim);
-  if (found === null) {
+  const match = COMPARISON.exec(claim);
+  if (match === null) {
     const hint = "comparisons are <, <=, >, >= and =";
     return { found: describeValue(claim), expected: `a metric, a comparison and a value, ${EXAMPLE}`, hint };
   }
-  const name = claim.slice(0, found.index).trim();
+  const name = claim.slice(0, match.index).trim();
   const metric = resolveMetric(name);
   if ("expected" in metric) return metric;
-  const comparison = COMPARISONS[found[0].toLowerCase()]!;
-  const saysUnit = metric.unit === "B" || metric.paths.includes(name);
-  return buildClaim(metric, comparison, claim.slice(found.index + found[0].length), saysUnit);
+  const comparison = COMPARISONS[match[0].toLowerCase()]!;
+  const nameHasUnit = metric.unit === "B" || metric.paths.includes(name);
+  return buildClaim(metric, comparison, claim.slice(match.index + match[0].length), nameHasUnit);
 }
 
 function buildClaim(
   metric: NamedMetric,
   comparison: ComparisonOperator,
   value: string,
-  saysUnit: boolean,
+  nameHasUnit: boolean,
 ): Claim | ExpectationError {
   const isCounted = metric.among !== undefined;
   const text = value.trim();
-  const read = readAmount(text, metric.unit, { isCounted, saysUnit });
-  if ("expected" in read) return { found: describeValue(text), ...read };
-  const { amount, unit } = read;
+  const parsed = readAmount(text, metric.unit, { isCounted, saysUnit: nameHasUnit });
+  if ("expected" in parsed) return { found: describeValue(text), ...parsed };
+  const { amount, unit } = parsed;
   return { metric, isShare: isCounted && unit.word !== "", comparison, limit: amount, unit };
 }
 
 function resolveMetric(name: string): NamedMetric | ExpectationError {
-  const meant = NAME.test(name) ? findMetric(name) : undefined;
-  if (meant !== undefined && "paths" in meant) return meant;
+  const metric = NAME.test(name) ? findMetric(name) : undefined;
+  if (metric !== undefined && "paths" in metric) return metric;
   const found = describeValue(name);
-  if (meant !== undefined) return { found, expected: `one of its numbers: ${formatAlternatives(meant.of)}` };
+  if (metric !== undefined) return { found, expected: `one of its numbers: ${formatAlternatives(metric.members)}` };
   const hint = didYouMean(name, metricNames()) ?? "docs/reference/metrics.md lists all metrics";
   return { found, expected: `a metric, ${excerpt(EXAMPLE)}`, hint };
 }
@@ -234,8 +234,8 @@ export function expectationErrors(
   protocols: readonly string[],
 ): readonly IndexedExpectationError[] {
   return texts.flatMap((text, index) => {
-    const read = readExpectation(text, protocols);
-    return "expected" in read ? [{ ...read, index }] : [];
+    const parsed = readExpectation(text, protocols);
+    return "expected" in parsed ? [{ ...parsed, index }] : [];
   });
 }
 
@@ -253,7 +253,7 @@ export function metricsRead(texts: readonly string[] = []): readonly string[] {
 /** Parses entries that were validated earlier, skipping any from a later version that this one cannot parse. */
 export function parseExpectations(texts: readonly string[] = []): readonly Expectation[] {
   return texts.flatMap((text) => {
-    const read = readExpectation(text);
-    return "expected" in read ? [] : [read];
+    const parsed = readExpectation(text);
+    return "expected" in parsed ? [] : [parsed];
   });
 }

@@ -26,7 +26,7 @@ interface AirtimeWindow {
 export class DutyCycleChecker implements Observer {
   readonly #violations: Violations;
   #limitUs = Number.POSITIVE_INFINITY;
-  #sent: readonly AirtimeWindow[] = [];
+  #windows: readonly AirtimeWindow[] = [];
 
   constructor(violations: Violations) {
     this.#violations = violations;
@@ -35,22 +35,22 @@ export class DutyCycleChecker implements Observer {
   /** Call before the first event. */
   begin({ spec, medium }: World): void {
     this.#limitUs = medium.hourlyAirtimeUs ?? Number.POSITIVE_INFINITY;
-    this.#sent = spec.nodes.map(() => ({ frames: [], sumUs: 0 }));
+    this.#windows = spec.nodes.map(() => ({ frames: [], sumUs: 0 }));
   }
 
   frameOnAir(node: number, startUs: number, airtimeUs: number): void {
     if (this.#limitUs === Number.POSITIVE_INFINITY) return;
-    const sent = this.#sent[node];
+    const sent = this.#windows[node];
     while (sent.frames.length > 0 && sent.frames[0].atUs <= startUs - WINDOW_US)
       sent.sumUs -= sent.frames.shift()!.airtimeUs;
     // Checked before adding this frame: with per-frame off-times, its off-time is still to come.
     if (sent.sumUs > this.#limitUs) {
-      const [s, mostS] = [sent.sumUs, this.#limitUs].map((us) => Number((us / US_PER_S).toPrecision(3)));
+      const [s, limitS] = [sent.sumUs, this.#limitUs].map((us) => Number((us / US_PER_S).toPrecision(3)));
       this.#violations.add(
         "duty-cycle",
         node,
         startUs,
-        () => `transmitted for ${s} s in an hour; the limit is ${mostS} s`,
+        () => `transmitted for ${s} s in an hour; the limit is ${limitS} s`,
       );
     }
     sent.frames.push({ atUs: startUs, airtimeUs });
@@ -94,8 +94,8 @@ class EnergyChecker implements Observer {
   #world: World | undefined;
   #activity: NodeActivity[] = [];
   /** Baseline current of a running node, and the extra current while transmitting, A. */
-  #floorA: readonly number[] = [];
-  #sendingA: readonly number[] = [];
+  #baselineA: readonly number[] = [];
+  #txExtraA: readonly number[] = [];
 
   constructor(protocol: Protocol, violations: Violations) {
     this.#protocol = protocol;
@@ -107,12 +107,14 @@ class EnergyChecker implements Observer {
     const { nodes, medium } = world.spec;
     this.#world = world;
     this.#activity = nodes.map(({ board }, node) => {
-      const owedC = world.medium.isAlwaysOn(node) ? 0 : DEFERRED_LISTEN_S * nodeCurrents(board, medium.kind).receiveA;
-      return { upSinceUs: Number.NaN, upUs: 0, startUs: 0, endUs: 0, lessA: 0, airUs: 0, savedC: 0, owedC };
+      const deferredC = world.medium.isAlwaysOn(node)
+        ? 0
+        : DEFERRED_LISTEN_S * nodeCurrents(board, medium.kind).receiveA;
+      return { upSinceUs: Number.NaN, upUs: 0, startUs: 0, endUs: 0, lessA: 0, airUs: 0, savedC: 0, owedC: deferredC };
     });
     const processors = selectProcessors(nodes, this.#protocol.sampleWork);
-    this.#floorA = nodes.map(({ board }, node) => board.sleepA + processors[node].sleepA);
-    this.#sendingA = nodes.map(
+    this.#baselineA = nodes.map(({ board }, node) => board.sleepA + processors[node].sleepA);
+    this.#txExtraA = nodes.map(
       ({ board }) => transmitCurrentA(nodeCurrents(board, medium.kind), medium.transmitPowerDbm) - board.sleepA,
     );
   }
@@ -122,29 +124,29 @@ class EnergyChecker implements Observer {
   }
 
   died(node: number, atUs: number): void {
-    const seen = this.#activity[node];
-    seen.upUs += atUs - seen.upSinceUs;
-    seen.upSinceUs = Number.NaN;
-    seen.endUs = Math.min(seen.endUs, atUs);
+    const activity = this.#activity[node];
+    activity.upUs += atUs - activity.upSinceUs;
+    activity.upSinceUs = Number.NaN;
+    activity.endUs = Math.min(activity.endUs, atUs);
     this.#check(node, atUs);
   }
 
   frameOnAir(node: number, startUs: number, airtimeUs: number): void {
-    const seen = this.#activity[node];
-    seen.airUs += seen.endUs - seen.startUs;
-    seen.savedC += ((seen.endUs - seen.startUs) * seen.lessA) / US_PER_S;
-    seen.lessA = this.#world!.ledger.lessToSendA(node);
-    seen.startUs = startUs;
-    seen.endUs = startUs + (this.#world!.medium.sendsForFree === true ? 0 : airtimeUs);
+    const activity = this.#activity[node];
+    activity.airUs += activity.endUs - activity.startUs;
+    activity.savedC += ((activity.endUs - activity.startUs) * activity.lessA) / US_PER_S;
+    activity.lessA = this.#world!.ledger.lessToSendA(node);
+    activity.startUs = startUs;
+    activity.endUs = startUs + (this.#world!.medium.sendsForFree === true ? 0 : airtimeUs);
     this.#check(node, startUs);
   }
 
   copiesOnAir(node: number, startUs: number, _copies: number, airtimeUs: number, atUs: number): void {
-    const seen = this.#activity[node];
-    seen.airUs += airtimeUs;
+    const activity = this.#activity[node];
+    activity.airUs += airtimeUs;
     // The battery was also charged for the gaps between copies, and is credited gradually.
-    const gapsUs = atUs - startUs - (seen.endUs - seen.startUs) - airtimeUs;
-    seen.owedC = Math.max(seen.owedC, (gapsUs * this.#sendingA[node]) / US_PER_S);
+    const gapsUs = atUs - startUs - (activity.endUs - activity.startUs) - airtimeUs;
+    activity.owedC = Math.max(activity.owedC, (gapsUs * this.#txExtraA[node]) / US_PER_S);
   }
 
   frameOutcome(receiver: number, _transmitter: number, atUs: number): void {
@@ -180,33 +182,33 @@ class EnergyChecker implements Observer {
   #checkRadioTime({ ledger, medium, spec }: World, node: number, atUs: number): void {
     const upUs = this.#upUs(node, atUs);
     const onUs = RADIO_STATES.reduce((sum, state) => sum + ledger.residency(node, state, atUs), 0);
-    const isRested = this.#protocol.firmware?.sleepOf(spec.nodes[node].name) === "deep";
-    const isAlwaysOn = medium.isAlwaysOn(node) && medium.sleepsUnasked?.(node) !== true && !isRested;
+    const isDeepSleeping = this.#protocol.firmware?.sleepOf(spec.nodes[node].name) === "deep";
+    const isAlwaysOn = medium.isAlwaysOn(node) && medium.sleepsUnasked?.(node) !== true && !isDeepSleeping;
     if (isAlwaysOn ? onUs === upUs : onUs <= upUs) return;
-    const what = () => `was up for ${upUs / US_PER_S} s, and paid for its radio for ${onUs / US_PER_S} s`;
-    this.#violations.add("energy", node, atUs, what);
+    const describe = () => `was up for ${upUs / US_PER_S} s, and paid for its radio for ${onUs / US_PER_S} s`;
+    this.#violations.add("energy", node, atUs, describe);
   }
 
   /** Charge that the battery delivered to its node. */
-  #lostC({ spec, mortality }: World, node: number, atUs: number): number {
+  #lostC({ spec, depletion: mortality }: World, node: number, atUs: number): number {
     const { capacityC, leakA } = spec.nodes[node].battery!;
     const leakedC = (leakA * this.#upUs(node, atUs)) / US_PER_S;
     return capacityC - mortality.remainingC(node)! + mortality.harvestedC(node) - leakedC;
   }
 
   #drawnC(world: World, node: number, atUs: number): number {
-    const { startUs, endUs, airUs, lessA, savedC } = this.#activity[node];
+    const { startUs, endUs, airUs, lessA: savingA, savedC } = this.#activity[node];
     const lastUs = Math.max(0, Math.min(endUs, atUs) - startUs);
     const sentUs = airUs + lastUs;
-    const of = (state: PowerState) => world.stateChargeC(node, state, atUs);
-    const seenC = (this.#upUs(node, atUs) * this.#floorA[node] + sentUs * this.#sendingA[node]) / US_PER_S;
+    const stateC = (state: PowerState) => world.stateChargeC(node, state, atUs);
+    const observedC = (this.#upUs(node, atUs) * this.#baselineA[node] + sentUs * this.#txExtraA[node]) / US_PER_S;
     return (
-      seenC -
+      observedC -
       savedC -
-      (lastUs * lessA) / US_PER_S +
-      of(POWER_STATE.cpu) +
-      of(POWER_STATE.listen) +
-      of(POWER_STATE.sample) +
+      (lastUs * savingA) / US_PER_S +
+      stateC(POWER_STATE.cpu) +
+      stateC(POWER_STATE.listen) +
+      stateC(POWER_STATE.sample) +
       world.partsChargeC(node)
     );
   }
@@ -226,13 +228,13 @@ const MAX_STATE_GROWTH = 1.5;
 
 export class MemoryChecker {
   readonly #violations: Violations;
-  readonly #small: number;
+  readonly #smallChars: number;
   #midpointSizes: readonly number[] = [];
 
   /** @param small size up to which states may grow freely */
-  constructor(violations: Violations, small = SMALL_STATE_CHARS) {
+  constructor(violations: Violations, smallChars = SMALL_STATE_CHARS) {
     this.#violations = violations;
-    this.#small = small;
+    this.#smallChars = smallChars;
   }
 
   atMidpoint(world: World): void {
@@ -243,7 +245,7 @@ export class MemoryChecker {
     stateSizes(world).forEach((length, node) => {
       const before = this.#midpointSizes[node];
       // Size 0 means that the node was down at the midpoint.
-      if (length <= this.#small || before === 0 || length <= MAX_STATE_GROWTH * before) return;
+      if (length <= this.#smallChars || before === 0 || length <= MAX_STATE_GROWTH * before) return;
       this.#violations.add("memory", node, world.kernel.nowUs, () => {
         return `stores ${length} characters (its state as JSON), after ${before} in the middle of the run`;
       });
@@ -299,11 +301,11 @@ export class MessageChecker implements Observer {
 
   published(node: number, _ordinal: number, timestampMs: number, _takenAtUs: number, atUs: number): void {
     const { name } = this.#spec.nodes[node];
-    const own = this.#sent.get(name) ?? new Map<number, number>();
-    this.#sent.set(name, own);
-    if (own.has(timestampMs))
+    const ids = this.#sent.get(name) ?? new Map<number, number>();
+    this.#sent.set(name, ids);
+    if (ids.has(timestampMs))
       this.#violations.add("twice", node, atUs, () => `sent its message of ${formatTimestamp(timestampMs)} twice`);
-    else own.set(timestampMs, this.#count++);
+    else ids.set(timestampMs, this.#count++);
     if (!this.#isUp[node]) this.#violations.add("down", node, atUs, () => "published a message while it was down");
   }
 
@@ -311,8 +313,8 @@ export class MessageChecker implements Observer {
     const message = () => `${origin}'s message of ${formatTimestamp(timestampMs)}`;
     if (!this.#isUp[node]) this.#violations.add("down", node, atUs, () => `was handed ${message()} while it was down`);
     if (atUs >= this.#corruptUs) return;
-    const number = this.#sent.get(origin)?.get(timestampMs);
-    if (number === undefined) {
+    const id = this.#sent.get(origin)?.get(timestampMs);
+    if (id === undefined) {
       this.#violations.add(
         "unsent",
         node,
@@ -321,9 +323,9 @@ export class MessageChecker implements Observer {
       );
       return;
     }
-    const got = this.#received[node];
-    if (got.has(number)) this.#violations.add("twice", node, atUs, () => `was handed ${message()} twice`);
-    got.add(number);
+    const received = this.#received[node];
+    if (received.has(id)) this.#violations.add("twice", node, atUs, () => `was handed ${message()} twice`);
+    received.add(id);
   }
 }
 
@@ -336,7 +338,7 @@ function formatTimestamp(timestampMs: number): string {
 // before, which may be out of range or not reported by the protocol.
 
 /** Deadline after a node's first message. Our choice: five times MQTT's longest reconnect delay (reconnectMax). */
-const HEARD_WITHIN_US = 10 * US_PER_MIN;
+const RECOVERY_DEADLINE_US = 10 * US_PER_MIN;
 /** This many messages are unlikely to all be lost at random. Our choice. */
 const MIN_MESSAGES = 10;
 
@@ -351,46 +353,46 @@ interface RecoveryState {
 
 class RecoveryChecker implements Observer {
   readonly #violations: Violations;
-  readonly #isMember: (node: number) => boolean;
+  readonly #isSubscriber: (node: number) => boolean;
   readonly #indexByName: ReadonlyMap<string, number>;
   readonly #states: readonly RecoveryState[];
-  readonly #firstUs: number;
+  readonly #firstFaultUs: number;
   /** End of the last fault, µs; `undefined` without faults or with a permanent one, which may partition the network. */
-  readonly #overUs: number | undefined;
+  readonly #lastFaultEndUs: number | undefined;
 
   /** @param isMember whether a node is a subscriber */
-  constructor({ nodes, faults = [] }: WorldSpec, isMember: (node: number) => boolean, violations: Violations) {
+  constructor({ nodes, faults = [] }: WorldSpec, isSubscriber: (node: number) => boolean, violations: Violations) {
     this.#violations = violations;
-    this.#isMember = isMember;
+    this.#isSubscriber = isSubscriber;
     this.#indexByName = new Map(nodes.map(({ name }, node) => [name, node]));
     this.#states = nodes.map(() => ({ wasHeard: false, messages: 0, sinceUs: 0, isHeard: false }));
-    this.#firstUs = faults[0]?.atUs ?? Number.POSITIVE_INFINITY;
+    this.#firstFaultUs = faults[0]?.atUs ?? Number.POSITIVE_INFINITY;
     const overUs = Math.max(...faults.map(faultEndUs));
-    this.#overUs = Number.isFinite(overUs) ? overUs : undefined;
+    this.#lastFaultEndUs = Number.isFinite(overUs) ? overUs : undefined;
   }
 
   published(node: number, _ordinal: number, _timestampMs: number, _takenAtUs: number, atUs: number): void {
-    if (this.#overUs === undefined || atUs < this.#overUs) return;
+    if (this.#lastFaultEndUs === undefined || atUs < this.#lastFaultEndUs) return;
     const state = this.#states[node];
     if (state.messages++ === 0) state.sinceUs = atUs;
   }
 
   delivered(node: number, origin: string, _ms: number, _value: number, _hops: number, atUs: number): void {
     const from = this.#indexByName.get(origin);
-    if (this.#overUs === undefined || from === undefined || from === node || !this.#isMember(node)) return;
-    if (atUs < this.#firstUs) this.#states[from].wasHeard = true;
-    else if (atUs >= this.#overUs) this.#states[from].isHeard = true;
+    if (this.#lastFaultEndUs === undefined || from === undefined || from === node || !this.#isSubscriber(node)) return;
+    if (atUs < this.#firstFaultUs) this.#states[from].wasHeard = true;
+    else if (atUs >= this.#lastFaultEndUs) this.#states[from].isHeard = true;
   }
 
   end({ ledger, kernel }: World): void {
     const atUs = kernel.nowUs;
     this.#states.forEach(({ wasHeard, messages, sinceUs, isHeard }, node) => {
       if (!wasHeard || isHeard || messages < MIN_MESSAGES || !ledger.isUp(node)) return;
-      if (atUs - sinceUs < HEARD_WITHIN_US) return;
-      const minutes = Math.round((atUs - this.#overUs!) / US_PER_MIN);
-      const what = () =>
+      if (atUs - sinceUs < RECOVERY_DEADLINE_US) return;
+      const minutes = Math.round((atUs - this.#lastFaultEndUs!) / US_PER_MIN);
+      const describe = () =>
         `published ${messages} messages since the last fault ended, ${minutes} min ago, and was not heard`;
-      this.#violations.add("recovery", node, atUs, what);
+      this.#violations.add("recovery", node, atUs, describe);
     });
   }
 }
@@ -413,13 +415,13 @@ export class Invariants {
   readonly #recovery: RecoveryChecker;
 
   /** @param isMember whether a node is a subscriber */
-  constructor(spec: WorldSpec, protocol: Protocol, isMember: (node: number) => boolean = () => true) {
+  constructor(spec: WorldSpec, protocol: Protocol, isSubscriber: (node: number) => boolean = () => true) {
     const violations = new Violations(spec.nodes.map(({ name }) => name));
     this.#violations = violations;
     this.#energy = new EnergyChecker(protocol, violations);
     this.#dutyCycle = new DutyCycleChecker(violations);
     this.#memory = new MemoryChecker(violations);
-    this.#recovery = new RecoveryChecker(spec, isMember, violations);
+    this.#recovery = new RecoveryChecker(spec, isSubscriber, violations);
     this.observers = [new MessageChecker(spec, violations), this.#energy, this.#dutyCycle, this.#recovery];
   }
 

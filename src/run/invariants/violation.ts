@@ -29,24 +29,24 @@ export interface Violation {
 /** Keeps the first violation of each invariant, and counts the others. */
 export class Violations {
   readonly #names: readonly string[];
-  readonly #found = new Map<InvariantName, { first: Omit<Violation, "times">; times: number }>();
+  readonly #byInvariant = new Map<InvariantName, { first: Omit<Violation, "times">; times: number }>();
 
   /** @param names node names */
   constructor(names: readonly string[]) {
     this.#names = names;
   }
 
-  add(invariant: InvariantName, node: number, atUs: number, what: () => string): void {
-    const known = this.#found.get(invariant);
-    if (known !== undefined) known.times++;
+  add(invariant: InvariantName, node: number, atUs: number, describe: () => string): void {
+    const entry = this.#byInvariant.get(invariant);
+    if (entry !== undefined) entry.times++;
     else {
-      const first = { invariant, atS: atUs / US_PER_S, node: this.#names[node], what: what() };
-      this.#found.set(invariant, { first, times: 1 });
+      const first = { invariant, atS: atUs / US_PER_S, node: this.#names[node], what: describe() };
+      this.#byInvariant.set(invariant, { first, times: 1 });
     }
   }
 
   /** In order of first occurrence. */
   all(): readonly Violation[] {
-    return [...this.#found.values()].map(({ first, times }) => ({ ...first, times }));
+    return [...this.#byInvariant.values()].map(({ first, times }) => ({ ...first, times }));
   }
 }

@@ -29,9 +29,9 @@ const yearCache = new WeakMap<Panel, readonly SolarDay[]>();
 function solarLifetimeS(battery: BatteryModel, panel: Panel, currentA: number, startupC = 0): number {
   const days = cachedYear(panel);
   const state = stateAfter(battery, startupC);
-  const longest = Math.min(battery.shelfLifeS / S_PER_DAY, 1000 * DAYS_A_YEAR);
-  let leftC = battery.capacityC;
-  for (let day = 0; day < longest; day++) {
+  const maxDays = Math.min(battery.shelfLifeS / S_PER_DAY, 1000 * DAYS_A_YEAR);
+  let previousC = battery.capacityC;
+  for (let day = 0; day < maxDays; day++) {
     const { darkS, brightS, brightA } = days[day % DAYS_A_YEAR];
     for (const [durationS, sunA] of [
       [darkS, 0],
@@ -46,8 +46,8 @@ function solarLifetimeS(battery: BatteryModel, panel: Panel, currentA: number, s
     }
     if ((day + 1) % DAYS_A_YEAR !== 0) continue;
     const nowC = battery.remainingC(state, 0);
-    if (nowC >= leftC) break;
-    leftC = nowC;
+    if (nowC >= previousC) break;
+    previousC = nowC;
   }
   return Number.POSITIVE_INFINITY;
 }
@@ -66,9 +66,9 @@ const MIN_DAYS = 30;
 interface SolarShortfall {
   /** Period from the start: the run's duration, at least {@link MIN_DAYS}. */
   readonly days: number;
-  readonly takenC: number;
+  readonly loadC: number;
   /** Panel output in that period, even if the battery is full. */
-  readonly givenC: number;
+  readonly harvestC: number;
   /** Time to empty a full battery at that rate, s. */
   readonly lastsS: number;
 }
@@ -88,15 +88,15 @@ function computeSolarShortfall(
 ): SolarShortfall | undefined {
   const year = cachedYear(panel);
   const days = Math.max(MIN_DAYS, Math.ceil(runS / S_PER_DAY));
-  let givenC = 0;
+  let harvestC = 0;
   for (let day = 0; day < days; day++) {
     const { brightS, brightA } = year[day % DAYS_A_YEAR];
-    givenC += light * brightS * brightA;
+    harvestC += light * brightS * brightA;
   }
-  const takenC = currentA * days * S_PER_DAY;
-  if (givenC >= takenC) return undefined;
-  const lastsS = battery.secondsToEmpty(stateAfter(battery, startupC), 0, (takenC - givenC) / (days * S_PER_DAY));
-  return { days, takenC, givenC, lastsS };
+  const loadC = currentA * days * S_PER_DAY;
+  if (harvestC >= loadC) return undefined;
+  const lastsS = battery.secondsToEmpty(stateAfter(battery, startupC), 0, (loadC - harvestC) / (days * S_PER_DAY));
+  return { days, loadC, harvestC, lastsS };
 }
 
 function cachedYear(panel: Panel): readonly SolarDay[] {
@@ -111,8 +111,8 @@ function computeYear(panel: Panel): readonly SolarDay[] {
   return Array.from({ length: DAYS_A_YEAR }, (_, day) => {
     const currentsA = Array.from({ length: steps }, (_, step) => panel.currentA(day * steps + step));
     const brightS = currentsA.filter((currentA) => currentA > 0).length * stepS;
-    const givenC = currentsA.reduce((sum, currentA) => sum + currentA * stepS, 0);
-    return { darkS: S_PER_DAY - brightS, brightS, brightA: brightS === 0 ? 0 : givenC / brightS };
+    const harvestC = currentsA.reduce((sum, currentA) => sum + currentA * stepS, 0);
+    return { darkS: S_PER_DAY - brightS, brightS, brightA: brightS === 0 ? 0 : harvestC / brightS };
   });
 }
 
@@ -142,11 +142,11 @@ export interface LifetimeInput extends Consumption {
  */
 export function networkLifetimeDays(sources: readonly LifetimeInput[]): Life | null {
   if (sources.length === 0) return null;
-  const lives = sources.map(nodeLifetime);
-  lives.sort((a, b) => (a.days === b.days ? Number(b.isMeasured) - Number(a.isMeasured) : a.days - b.days));
-  const first = lives[0];
-  const tenth = lives[Math.ceil(lives.length / 10) - 1];
-  const median = lives[Math.ceil(lives.length / 2) - 1];
+  const lifetimes = sources.map(nodeLifetime);
+  lifetimes.sort((a, b) => (a.days === b.days ? Number(b.isMeasured) - Number(a.isMeasured) : a.days - b.days));
+  const first = lifetimes[0];
+  const tenth = lifetimes[Math.ceil(lifetimes.length / 10) - 1];
+  const median = lifetimes[Math.ceil(lifetimes.length / 2) - 1];
   return {
     firstDead: first.days,
     tenthDead: tenth.days,
@@ -167,11 +167,11 @@ export function nodeLifetimeDays(source: LifetimeInput): number {
  */
 export function nodeSolarShortfall(source: LifetimeInput, light = 1): SolarShortfall | undefined {
   const { battery, panel, bootUs } = source;
-  const runS = (bootUs + seenAliveUs(source)) / US_PER_S;
+  const runS = (bootUs + totalUptimeUs(source)) / US_PER_S;
   return panel && computeSolarShortfall(battery, panel, steadyCurrentA(source), runS, light, startupChargeC(source));
 }
 
-function seenAliveUs({ aliveUs, warmup }: LifetimeInput): number {
+function totalUptimeUs({ aliveUs, warmup }: LifetimeInput): number {
   return aliveUs + (warmup?.aliveUs ?? 0);
 }
 
@@ -195,8 +195,8 @@ function timeToEmptyS(source: LifetimeInput): number {
   const { battery, panel, warmup } = source;
   const steadyA = steadyCurrentA(source);
   if (panel !== undefined) {
-    const atThatRateS = nodeSolarShortfall(source)?.lastsS ?? Number.POSITIVE_INFINITY;
-    return Math.min(atThatRateS, solarLifetimeS(battery, panel, steadyA, startupChargeC(source)));
+    const extrapolatedS = nodeSolarShortfall(source)?.lastsS ?? Number.POSITIVE_INFINITY;
+    return Math.min(extrapolatedS, solarLifetimeS(battery, panel, steadyA, startupChargeC(source)));
   }
   const state = createFullState(battery);
   const warmupS = (warmup?.aliveUs ?? 0) / US_PER_S;
@@ -217,7 +217,7 @@ function nodeLifetime(source: LifetimeInput): NodeLifetime {
     return { days: (diedUs - bootUs) / US_PER_S / S_PER_DAY, isMeasured: true, isAtShelfLife: false };
   }
   const chargeS = timeToEmptyS(source);
-  const days = Math.max(seenAliveUs(source) / US_PER_S, Math.min(chargeS, battery.shelfLifeS)) / S_PER_DAY;
+  const days = Math.max(totalUptimeUs(source) / US_PER_S, Math.min(chargeS, battery.shelfLifeS)) / S_PER_DAY;
   return { days, isMeasured: false, isAtShelfLife: chargeS > battery.shelfLifeS };
 }
 
@@ -228,7 +228,7 @@ function nodeLifetime(source: LifetimeInput): NodeLifetime {
  * Quiescent current with regulators and sensors, A. Watteco's published lifetimes for five settings fit 15 µA (support.watteco.com);
  * Lansitec states 5 µA for a node without sensors.
  */
-export const REST_A = 15e-6;
+export const QUIESCENT_A = 15e-6;
 
 /**
  * Processor awake time per message, s: a Thread SensorTag draws 125 µA for 1.7 s per message, equal to 64 ms of its processor
@@ -261,7 +261,7 @@ export function worstCaseAssumptions(
   const awakeS = (medium === "links" ? undefined : LONG_AWAKE_S[medium]) ?? AWAKE_S;
   return {
     share: battery?.leastShare ?? 1,
-    restA: parts === undefined ? Math.max(0, REST_A - board.sleepA) : 0,
+    restA: parts === undefined ? Math.max(0, QUIESCENT_A - board.sleepA) : 0,
     awakeA: board.cpuA - board.sleepA,
     awakeS: awake === undefined ? awakeS : 0,
   };
@@ -270,17 +270,17 @@ export function worstCaseAssumptions(
 /** Applies the assumptions to a node. Its lifetime is then projected even if it died in the run. */
 export function applyWorstCase(
   source: LifetimeInput,
-  { share, restA, awakeA, awakeS }: WorstCaseAssumptions,
+  { share: usableShare, restA: quiescentA, awakeA, awakeS }: WorstCaseAssumptions,
   messages: number,
 ): LifetimeInput {
   const { battery, aliveUs, drawnC, warmup } = source;
   const aliveS = aliveUs / US_PER_S;
   if (!(aliveS > 0)) return source;
-  const currentA = drawnC / aliveS + restA + Math.min(1, (messages * awakeS) / aliveS) * awakeA;
+  const currentA = drawnC / aliveS + quiescentA + Math.min(1, (messages * awakeS) / aliveS) * awakeA;
   // Reduced capacity is modelled as a higher current, including self-discharge.
-  const equivalentA = (currentA + battery.leakA) / share - battery.leakA;
+  const equivalentA = (currentA + battery.leakA) / usableShare - battery.leakA;
   const worst = { ...source, diedUs: Number.POSITIVE_INFINITY, bootUs: 0, aliveUs: US_PER_S, drawnC: equivalentA };
   if (warmup === undefined) return worst;
-  const warmupC = (warmup.drawnC + (restA * warmup.aliveUs) / US_PER_S) / share;
+  const warmupC = (warmup.drawnC + (quiescentA * warmup.aliveUs) / US_PER_S) / usableShare;
   return { ...worst, warmup: { aliveUs: warmup.aliveUs, drawnC: warmupC } };
 }

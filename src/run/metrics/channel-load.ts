@@ -4,7 +4,7 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { TrafficCounters } from "./traffic-counters.ts";
 
 /** Contention dominates above this load (pure ALOHA peaks at 0.5; Abramson 1970). */
-const CONGESTED = 0.5;
+const CONGESTION_LOAD = 0.5;
 
 export interface ChannelLoad {
   readonly mean: number;
@@ -28,8 +28,8 @@ export function computeChannelLoad(spec: WorldSpec, traffic: TrafficCounters): C
   const offeredUs = nodes.map((_, node) => traffic.occupiedUs[node] + droppedUs(traffic, node));
   const loadUs = Float64Array.from(offeredUs);
   for (let transmitter = 0; medium.isShared && transmitter < nodes.length; transmitter++) {
-    medium.eachHearer(transmitter, (hearer) => {
-      loadUs[hearer] += offeredUs[transmitter];
+    medium.eachHearer(transmitter, (receiver) => {
+      loadUs[receiver] += offeredUs[transmitter];
     });
   }
   let sum = 0;
@@ -43,22 +43,22 @@ export function computeChannelLoad(spec: WorldSpec, traffic: TrafficCounters): C
 
 /** Returns a warning if congestion, not the protocol, dominates the result. */
 export function loadWarning(protocol: string, spec: WorldSpec, load: ChannelLoad | undefined): string | undefined {
-  if (load === undefined || load.max <= CONGESTED) return undefined;
+  if (load === undefined || load.max <= CONGESTION_LOAD) return undefined;
   const { name } = spec.nodes[load.busiest];
-  const share = Math.floor(load.max * 100);
-  return `${protocol} needs ${share} % of the channel around ${name}: above 50 % this compares congestion, not protocols.`;
+  const percent = Math.floor(load.max * 100);
+  return `${protocol} needs ${percent} % of the channel around ${name}: above 50 % this compares congestion, not protocols.`;
 }
 
 function droppedUs(traffic: TrafficCounters, node: number): number {
   const dropped = traffic.dropped[node];
   if (dropped === 0) return 0;
-  const frameUs = (at: number) => traffic.occupiedUs[at] - traffic.acknowledgingUs[at];
-  if (traffic.begun[node] > 0) return (dropped * frameUs(node)) / traffic.begun[node];
+  const frameUs = (at: number) => traffic.occupiedUs[at] - traffic.ackUs[at];
+  if (traffic.framesStarted[node] > 0) return (dropped * frameUs(node)) / traffic.framesStarted[node];
   let totalUs = 0;
   let begun = 0;
-  for (let at = 0; at < traffic.begun.length; at++) {
+  for (let at = 0; at < traffic.framesStarted.length; at++) {
     totalUs += frameUs(at);
-    begun += traffic.begun[at];
+    begun += traffic.framesStarted[at];
   }
   return begun === 0 ? 0 : (dropped * totalUs) / begun;
 }

@@ -4,8 +4,8 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { TimedCallback } from "../slices.ts";
 
 /** Number of equal intervals after the warm-up; a multiple of 10. */
-const PARTS = 50;
-const BUSIEST = PARTS / 10;
+const INTERVALS = 50;
+const BUSIEST_INTERVALS = INTERVALS / 10;
 
 /** Energy drawn by all battery-powered nodes since the start, J. No side effects. */
 export function totalBatteryEnergyJ(world: World): number {
@@ -25,8 +25,8 @@ export class EnergyTimeline {
 
   /** Sampling callbacks, in time order. */
   instants({ durationUs, warmupUs = 0 }: Pick<WorldSpec, "durationUs" | "warmupUs">): TimedCallback[] {
-    const bounds = Array.from({ length: PARTS + 1 }, (_, part) => ({
-      atUs: warmupUs + Math.ceil(((durationUs - warmupUs) * part) / PARTS),
+    const bounds = Array.from({ length: INTERVALS + 1 }, (_, part) => ({
+      atUs: warmupUs + Math.ceil(((durationUs - warmupUs) * part) / INTERVALS),
       reached: (world: World) => {
         this.drawnJ[part] = totalBatteryEnergyJ(world);
       },
@@ -43,7 +43,7 @@ export class EnergyTimeline {
     const parts = this.drawnJ.slice(1).map((endJ, part) => endJ - this.drawnJ[part]);
     return parts
       .sort((a, b) => b - a)
-      .slice(0, BUSIEST)
+      .slice(0, BUSIEST_INTERVALS)
       .reduce((sum, one) => sum + one, 0);
   }
 }

@@ -8,12 +8,12 @@ import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
 
 export interface Recovery {
   /** Longest time from a fault's end to a node's next delivery, µs; `undefined` if a node never recovered or no fault ended. */
-  readonly tookUs: number | undefined;
+  readonly recoveryUs: number | undefined;
   /** Nodes that never recovered; `undefined` if no fault ended. */
-  readonly unheard: number | undefined;
+  readonly unrecovered: number | undefined;
 }
 
-export const NO_FAULTS: Recovery = { tookUs: undefined, unheard: undefined };
+export const NO_FAULTS: Recovery = { recoveryUs: undefined, unrecovered: undefined };
 
 /**
  * Any packet that reaches a subscriber counts, heartbeats included, since send-on-delta nodes may report nothing for hours. Time while the
@@ -26,11 +26,11 @@ export class RecoveryRecord implements Observer {
   readonly #members: Int32Array;
   readonly #indexByName: ReadonlyMap<string, number>;
   /** Per node, index of the first fault end after which it has not yet been received. */
-  readonly #awaited: Int32Array;
+  readonly #pendingFault: Int32Array;
   /** Latest boot of each node, µs. */
-  readonly #backUs: Float64Array;
+  readonly #bootUs: Float64Array;
   /** Longest recovery time of each node, µs. */
-  readonly #tookUs: Float64Array;
+  readonly #recoveryUs: Float64Array;
   #gatewaysUp = 0;
   /** Latest end of a period without any gateway, µs. */
   #gatewayBackUs = 0;
@@ -49,13 +49,13 @@ export class RecoveryRecord implements Observer {
     this.#nodes = nodes;
     this.#members = members;
     this.#indexByName = new Map(nodes.map(({ name }, node) => [name, node]));
-    this.#awaited = new Int32Array(nodes.length);
-    this.#backUs = new Float64Array(nodes.length);
-    this.#tookUs = new Float64Array(nodes.length);
+    this.#pendingFault = new Int32Array(nodes.length);
+    this.#bootUs = new Float64Array(nodes.length);
+    this.#recoveryUs = new Float64Array(nodes.length);
   }
 
   booted(node: number, atUs: number): void {
-    this.#backUs[node] = atUs;
+    this.#bootUs[node] = atUs;
     if (this.#nodes[node]!.isGateway && this.#gatewaysUp++ === 0) this.#gatewayBackUs = atUs;
   }
 
@@ -69,23 +69,25 @@ export class RecoveryRecord implements Observer {
   }
 
   packetArrived(node: number, from: number, atUs: number): void {
-    const first = this.#awaited[from]!;
+    const first = this.#pendingFault[from]!;
     if (!(this.#endsUs[first]! <= atUs) || this.#members[node] === NOT_A_SUBSCRIBER || node === from) return;
-    const sinceUs = Math.max(this.#endsUs[first]!, this.#backUs[from]!, this.#gatewayBackUs);
-    this.#tookUs[from] = Math.max(this.#tookUs[from]!, atUs - sinceUs);
+    const sinceUs = Math.max(this.#endsUs[first]!, this.#bootUs[from]!, this.#gatewayBackUs);
+    this.#recoveryUs[from] = Math.max(this.#recoveryUs[from]!, atUs - sinceUs);
     let next = first + 1;
     while (this.#endsUs[next]! <= atUs) next++;
-    this.#awaited[from] = next;
+    this.#pendingFault[from] = next;
   }
 
   /** Evaluates a finished run. */
   result({ spec, ledger }: World): Recovery {
-    const over = this.#endsUs.filter((endUs) => endUs < spec.durationUs).length;
-    if (over === 0) return NO_FAULTS;
-    const all = spec.nodes.flatMap(({ sensor }, node) => (sensor !== undefined && ledger.isUp(node) ? [node] : []));
-    const unheard = all.filter((node) => this.#awaited[node]! < over).length;
-    const tookUs = all.reduce((most, node) => Math.max(most, this.#tookUs[node]!), 0);
-    return { tookUs: unheard > 0 || all.length === 0 ? undefined : tookUs, unheard };
+    const endedCount = this.#endsUs.filter((endUs) => endUs < spec.durationUs).length;
+    if (endedCount === 0) return NO_FAULTS;
+    const sensingNodes = spec.nodes.flatMap(({ sensor }, node) =>
+      sensor !== undefined && ledger.isUp(node) ? [node] : [],
+    );
+    const unrecovered = sensingNodes.filter((node) => this.#pendingFault[node]! < endedCount).length;
+    const recoveryUs = sensingNodes.reduce((max, node) => Math.max(max, this.#recoveryUs[node]!), 0);
+    return { recoveryUs: unrecovered > 0 || sensingNodes.length === 0 ? undefined : recoveryUs, unrecovered };
   }
 }
 

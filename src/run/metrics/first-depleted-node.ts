@@ -6,7 +6,7 @@ import { lifetimeInput, type WarmupTotals } from "./node-energy.ts";
 /** A node and its role. */
 export interface FirstBattery {
   readonly node: string;
-  /** Absent if it is in neither group. */
+  /** The node's role group; absent if it is in neither. */
   readonly among?: "relays" | "leaves";
 }
 
@@ -19,12 +19,12 @@ export function findFirstDepleted(
   groups: readonly FirstBattery["among"][],
   baseline: WarmupTotals,
 ): FirstBattery | undefined {
-  const lives = world.spec.nodes.flatMap(({ name }, node) => {
+  const lifetimes = world.spec.nodes.flatMap(({ name }, node) => {
     const source = lifetimeInput(world, node, true, baseline);
     return source === undefined ? [] : [{ name, among: groups[node], days: nodeLifetimeDays(source) }];
   });
-  const shortest = lives.reduce((least, { days }) => Math.min(least, days), Number.POSITIVE_INFINITY);
-  const [first, ...others] = lives.filter(({ days }) => days === shortest);
+  const shortest = lifetimes.reduce((min, { days }) => Math.min(min, days), Number.POSITIVE_INFINITY);
+  const [first, ...others] = lifetimes.filter(({ days }) => days === shortest);
   if (first === undefined || others.some(({ among }) => among !== first.among)) return undefined;
   return { node: first.name, ...(first.among && { among: first.among }) };
 }

@@ -7,10 +7,10 @@ const IDLE_SHARE_MAX = 0.95;
 type Energy = Pick<Metrics, "energyJ" | "energyWithoutIdleListeningJ" | "airtimeS">;
 
 /** Smallest idle-listening share among the results; 0 for zero-airtime links, where bytes are compared instead. */
-function leastIdleShare(results: readonly Energy[]): number {
+function minIdleShare(results: readonly Energy[]): number {
   if (!results.some(({ airtimeS }) => airtimeS > 0)) return 0;
   const shares = results.map((one) => (one.energyJ > 0 ? 1 - one.energyWithoutIdleListeningJ / one.energyJ : 0));
-  return shares.reduce((least, share) => Math.min(least, share));
+  return shares.reduce((min, share) => Math.min(min, share));
 }
 
 /**
@@ -18,9 +18,9 @@ function leastIdleShare(results: readonly Energy[]): number {
  * @param groups results compared with each other: one run, or each factor combination of a sweep
  */
 export function idleListeningWarnings(groups: readonly (readonly Energy[])[]): readonly string[] {
-  const shares = groups.map(leastIdleShare).filter((share) => share > IDLE_SHARE_MAX);
+  const shares = groups.map(minIdleShare).filter((share) => share > IDLE_SHARE_MAX);
   if (shares.length === 0) return [];
-  const percent = Math.floor(100 * shares.reduce((least, share) => Math.min(least, share)));
+  const percent = Math.floor(100 * shares.reduce((min, share) => Math.min(min, share)));
   const where = shares.length < groups.length ? ` in ${shares.length} of ${groups.length} combinations of factors` : "";
   return [
     `Idle listening takes at least ${percent} % of every protocol's energy${where}, so lifetimes cannot differ by what is sent. Duty-cycle the receivers: add radio: { kind: ieee802154 } to a topology, or let the radio listen less often (radio.listening).`,

@@ -72,9 +72,9 @@ const BY_PATH = new Map(METRIC_COLUMNS.map((column) => [column.path, column]));
 
 /** Looks up a column by path, including named counters ("losses.collision"). */
 export function metricColumn(path: string): MetricColumn | undefined {
-  const known = BY_PATH.get(path);
+  const column = BY_PATH.get(path);
   const [metric, name] = [path.slice(0, path.indexOf(".")), path.slice(path.indexOf(".") + 1)];
-  if (known !== undefined || !Object.hasOwn(METRICS, metric)) return known;
+  if (column !== undefined || !Object.hasOwn(METRICS, metric)) return column;
   const { type, doc } = METRICS[metric as MetricName];
   if (type !== "counts") return undefined;
   return { path, metric: metric as MetricName, unit: "", doc: `${doc}: ${name}`, isFlag: false };

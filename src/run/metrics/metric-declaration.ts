@@ -53,11 +53,11 @@ export interface MetricRow {
  */
 export type MetricFormat = "count" | "size" | "events" | "percent" | "number" | "time" | "energy";
 
-/** A metric's metadata and the function that computes it. */
+/** A metric's metadata and `of`, the function that computes its value. */
 export type MetricDeclaration<Seen> = {
   [type in keyof MetricValueTypes]: Omit<MetricDescription, "type" | "isOptional"> & { readonly type: type } & (
-      | { readonly isOptional?: never; readonly of: (seen: Seen) => MetricValueTypes[type] }
-      | { readonly isOptional: true; readonly of: (seen: Seen) => MetricValueTypes[type] | null }
+      | { readonly isOptional?: never; readonly of: (input: Seen) => MetricValueTypes[type] }
+      | { readonly isOptional: true; readonly of: (input: Seen) => MetricValueTypes[type] | null }
     );
 }[keyof MetricValueTypes];
 
@@ -76,7 +76,7 @@ export type MetricsOf<Group extends { readonly [name: string]: MetricDescription
 /** Computes the metrics of a group. */
 export function computeMetricGroup<Seen, Group extends MetricDeclarations<Seen>>(
   group: Group,
-  seen: Seen,
+  input: Seen,
 ): MetricsOf<Group> {
-  return Object.fromEntries(Object.entries(group).map(([name, { of }]) => [name, of(seen)])) as MetricsOf<Group>;
+  return Object.fromEntries(Object.entries(group).map(([name, { of }]) => [name, of(input)])) as MetricsOf<Group>;
 }

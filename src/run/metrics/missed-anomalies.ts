@@ -3,7 +3,7 @@ import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { World } from "../../../sim/world.ts";
 import type { RunRecord } from "./run-record.ts";
 
-const BLOCK = 4096;
+const BLOCK_SAMPLES = 4096;
 
 /** Counts over all nodes. */
 export interface Anomalies {
@@ -36,12 +36,12 @@ export function samplesTaken(world: World, node: number): number {
   if (sensor === undefined) return 0;
   const endUs = samplingEndUs(world, node);
   const { warmupUs = 0 } = world.spec;
-  const between = (fromUs: number, toUs: number) =>
+  const countBetween = (fromUs: number, toUs: number) =>
     Math.max(0, sensor.countBefore(toUs) - sensor.countBefore(Math.max(fromUs, warmupUs)));
-  const outages = world.mortality.outages.of(node);
+  const outages = world.depletion.outages.of(node);
   return outages.reduce(
-    (taken, { fromUs, toUs }) => taken - between(fromUs, Math.min(toUs, endUs)),
-    between(bootUs, endUs),
+    (taken, { fromUs, toUs }) => taken - countBetween(fromUs, Math.min(toUs, endUs)),
+    countBetween(bootUs, endUs),
   );
 }
 
@@ -57,10 +57,10 @@ function countSamples(
   sent: ReadonlySet<number>,
   counts: Anomalies,
 ): void {
-  const values = new Float64Array(BLOCK);
-  const labels = new Uint8Array(BLOCK);
-  for (let from = first; from < end; from += BLOCK) {
-    const to = Math.min(end, from + BLOCK);
+  const values = new Float64Array(BLOCK_SAMPLES);
+  const labels = new Uint8Array(BLOCK_SAMPLES);
+  for (let from = first; from < end; from += BLOCK_SAMPLES) {
+    const to = Math.min(end, from + BLOCK_SAMPLES);
     sensor.read(from, to, values, labels);
     for (let i = 0; i < to - from; i++) {
       if (labels[i] === 0) continue;

@@ -25,7 +25,7 @@ export function snapshotNodeTotals(world: World): WarmupTotals {
       drawnC,
       energyJ: nodeEnergyByState(world, node),
       acceleratorJ: acceleratorJ(world, node),
-      harvestedC: panel === undefined ? 0 : world.mortality.harvestedC(node),
+      harvestedC: panel === undefined ? 0 : world.depletion.harvestedC(node),
     };
   });
 }
@@ -45,7 +45,7 @@ export function acceleratorJ(world: World, node: number, baseline: WarmupTotals 
   const { accelerator, board } = world.spec.nodes[node];
   if (accelerator === undefined) return 0;
   const { nowUs } = world.kernel;
-  const busyUs = world.processors.of(node) === accelerator ? world.processors.busyUs(node, nowUs) : 0;
+  const busyUs = world.processors.get(node) === accelerator ? world.processors.busyUs(node, nowUs) : 0;
   const upUs = world.ledger.residency(node, POWER_STATE.sleep, nowUs);
   const drawnC = (busyUs * accelerator.activeA + upUs * accelerator.sleepA) / US_PER_S;
   return drawnC * board.supplyV - (baseline[node]?.acceleratorJ ?? 0);
@@ -54,13 +54,13 @@ export function acceleratorJ(world: World, node: number, baseline: WarmupTotals 
 function energySinceStart(world: World, node: number): EnergyByState {
   const { supplyV } = world.spec.nodes[node].board;
   const { nowUs } = world.kernel;
-  const of = (state: PowerState) => world.stateChargeC(node, state, nowUs) * supplyV;
+  const stateJ = (state: PowerState) => world.stateChargeC(node, state, nowUs) * supplyV;
   const idleC = idleListeningC(world, node);
   const { parts = [] } = world.spec.nodes[node];
   return {
-    sleep: of(POWER_STATE.sleep),
-    cpu: of(POWER_STATE.cpu),
-    transmit: of(POWER_STATE.transmit),
+    sleep: stateJ(POWER_STATE.sleep),
+    cpu: stateJ(POWER_STATE.cpu),
+    transmit: stateJ(POWER_STATE.transmit),
     receive: (listeningC(world, node) - idleC) * supplyV,
     idleListening: idleC * supplyV,
     ...(parts.length > 0 && { parts: world.partsChargeC(node) * supplyV }),
@@ -77,8 +77,8 @@ export function lifetimeInput(
   const { battery, board, panel, bootUs } = world.spec.nodes[node];
   if (battery === undefined) return undefined;
   const diedUs = withIdleListening ? firstDepletionUs(world, node) : Number.POSITIVE_INFINITY;
-  const { aliveUs, drawnC: allC } = totalConsumption(world, node);
-  const drawnC = allC - (withIdleListening ? 0 : idleListeningC(world, node));
+  const { aliveUs, drawnC: totalC } = totalConsumption(world, node);
+  const drawnC = totalC - (withIdleListening ? 0 : idleListeningC(world, node));
   const before = baseline[node];
   // Exclude the hours of data-rate adaptation, which would distort a projection over years.
   if (before === undefined) return { battery, panel, diedUs, bootUs, aliveUs, drawnC: drawnC - settlingC(world, node) };
@@ -97,18 +97,18 @@ export function lifetimeInput(
 function totalConsumption(world: World, node: number): Consumption {
   const endUs = Math.min(world.diedUs[node], world.kernel.nowUs);
   return {
-    aliveUs: endUs - world.spec.nodes[node].bootUs - world.mortality.outages.downtimeUs(node, endUs),
+    aliveUs: endUs - world.spec.nodes[node].bootUs - world.depletion.outages.downtimeUs(node, endUs),
     drawnC: world.chargeC(node, endUs),
   };
 }
 
 /** Extra charge due to starting at a slow data rate, C. */
-function settlingC({ ledger, carrier }: World, node: number): number {
+function settlingC({ ledger, linkLayer: carrier }: World, node: number): number {
   return ledger.chargeOfC(node, POWER_STATE.transmit, carrier.settlingUs?.(node) ?? 0);
 }
 
 /** Time at which the battery was first empty, µs, or `Infinity`. Outages by faults do not count. */
-function firstDepletionUs({ mortality, diedUs }: World, node: number): number {
+function firstDepletionUs({ depletion: mortality, diedUs }: World, node: number): number {
   const outages = mortality.outages.of(node);
   const first = outages.find(({ isEmpty }) => isEmpty);
   if (first !== undefined) return first.fromUs;

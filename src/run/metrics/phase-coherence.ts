@@ -19,7 +19,7 @@ export interface PhaseSnapshot {
   /** Kuramoto's r over the nodes with a running oscillator. */
   readonly orderParameter: number;
   /** Share of live nodes that consider themselves phase-locked. */
-  readonly inStepShare: number;
+  readonly lockedShare: number;
   /** Lead of each plotted node over the mean phase, µs; NaN without an oscillator. */
   readonly aheadUs: Float64Array;
 }
@@ -27,19 +27,19 @@ export interface PhaseSnapshot {
 export class CoherenceRecord implements Observer {
   /** Nodes whose phases are kept: all, or an evenly spaced subset. */
   readonly shown: readonly number[];
-  readonly looks: PhaseSnapshot[] = [];
+  readonly snapshots: PhaseSnapshot[] = [];
   /** Time at which the network first locked, or NaN. */
   lockedUs = Number.NaN;
   /** Sum and count of squared offsets from the mean phase since then. */
   squaresUs2 = 0;
-  errors = 0;
+  offsetCount = 0;
   private readonly beatUs: Float64Array;
   private readonly periodUs: Float64Array;
-  private readonly isInStep: Uint8Array;
+  private readonly isLocked: Uint8Array;
   private readonly isDead: Uint8Array;
-  private inStep = 0;
+  private lockedCount = 0;
   private alive: number;
-  private earlyLookUs = 0;
+  private nextEarlyUs = 0;
 
   /** @param nodes node count, including gateways */
   constructor(nodes: number) {
@@ -47,7 +47,7 @@ export class CoherenceRecord implements Observer {
     this.shown = Array.from({ length: shown }, (_, i) => Math.floor((i * nodes) / shown));
     this.beatUs = new Float64Array(nodes);
     this.periodUs = new Float64Array(nodes).fill(NO_PERIOD);
-    this.isInStep = new Uint8Array(nodes);
+    this.isLocked = new Uint8Array(nodes);
     this.isDead = new Uint8Array(nodes);
     this.alive = nodes;
   }
@@ -55,10 +55,10 @@ export class CoherenceRecord implements Observer {
   keptRhythm(node: number, beatUs: number, periodUs: number, guardUs: number | undefined, atUs: number): void {
     this.beatUs[node] = beatUs;
     this.periodUs[node] = periodUs;
-    this.setInStep(node, guardUs === undefined ? 0 : 1);
-    if (Number.isNaN(this.lockedUs) && this.inStep >= LOCKED_SHARE * this.alive) this.lockedUs = atUs;
-    if (atUs < this.earlyLookUs) return;
-    this.earlyLookUs = atUs + Math.max(EARLY_US, EARLY_SHARE * atUs);
+    this.setLocked(node, guardUs === undefined ? 0 : 1);
+    if (Number.isNaN(this.lockedUs) && this.lockedCount >= LOCKED_SHARE * this.alive) this.lockedUs = atUs;
+    if (atUs < this.nextEarlyUs) return;
+    this.nextEarlyUs = atUs + Math.max(EARLY_US, EARLY_SHARE * atUs);
     this.takeSnapshot(atUs, false);
   }
 
@@ -66,7 +66,7 @@ export class CoherenceRecord implements Observer {
     if (this.isDead[node] === 1) return;
     this.isDead[node] = 1;
     this.alive--;
-    this.setInStep(node, 0);
+    this.setLocked(node, 0);
     this.periodUs[node] = NO_PERIOD;
   }
 
@@ -80,15 +80,15 @@ export class CoherenceRecord implements Observer {
   /** Share of running oscillators that are locked; `null` if there are none. */
   get lockedShare(): number | null {
     const running = this.periodUs.filter((period) => period > 0).length;
-    return running === 0 ? null : this.inStep / running;
+    return running === 0 ? null : this.lockedCount / running;
   }
 
   /** Takes one of the evenly spaced phase snapshots. */
-  look(nowUs: number): void {
+  sample(nowUs: number): void {
     this.takeSnapshot(nowUs, true);
   }
 
-  private takeSnapshot(nowUs: number, isEven: boolean): void {
+  private takeSnapshot(nowUs: number, isPeriodic: boolean): void {
     const oscillating: number[] = [];
     this.periodUs.forEach((period, node) => {
       if (period > 0) oscillating.push(node);
@@ -98,15 +98,15 @@ export class CoherenceRecord implements Observer {
     const { orderParameter, meanPhase } = phaseCoherence(phases);
     const hasMeanPhase = orderParameter > MIN_ORDER_PARAMETER;
     const aheadUs = (node: number) => wrapPhaseDifference(this.phase(node, nowUs) - meanPhase) * this.periodUs[node];
-    if (isEven && nowUs >= this.lockedUs && hasMeanPhase)
+    if (isPeriodic && nowUs >= this.lockedUs && hasMeanPhase)
       for (const node of oscillating) {
         this.squaresUs2 += aheadUs(node) * aheadUs(node);
-        this.errors++;
+        this.offsetCount++;
       }
-    this.looks.push({
+    this.snapshots.push({
       atUs: nowUs,
       orderParameter,
-      inStepShare: this.alive === 0 ? 0 : this.inStep / this.alive,
+      lockedShare: this.alive === 0 ? 0 : this.lockedCount / this.alive,
       aheadUs: Float64Array.from(this.shown, (node) =>
         this.periodUs[node] > 0 && hasMeanPhase ? aheadUs(node) : Number.NaN,
       ),
@@ -117,8 +117,8 @@ export class CoherenceRecord implements Observer {
     return wrapPhase((atUs - this.beatUs[node]) / this.periodUs[node]);
   }
 
-  private setInStep(node: number, inStep: 0 | 1): void {
-    this.inStep += inStep - this.isInStep[node];
-    this.isInStep[node] = inStep;
+  private setLocked(node: number, locked: 0 | 1): void {
+    this.lockedCount += locked - this.isLocked[node];
+    this.isLocked[node] = locked;
   }
 }

@@ -22,8 +22,8 @@ const NONE = -1;
 type OnDelivery = (origin: number, atUs: number, publishedUs: number) => void;
 
 /** Time to which a counter event is attributed, µs; for a direct message's outcome, its send time. */
-function eventStartUs(fact: Fact, atUs: number, tookS = 0): number {
-  return fact === "message-arrived" || fact === "message-acknowledged" ? atUs - tookS * US_PER_S : atUs;
+function eventStartUs(fact: Fact, atUs: number, elapsedS = 0): number {
+  return fact === "message-arrived" || fact === "message-acknowledged" ? atUs - elapsedS * US_PER_S : atUs;
 }
 
 export class RunRecord implements Observer {
@@ -40,7 +40,7 @@ export class RunRecord implements Observer {
   readonly droppedAtSource: number[];
   /** Deliveries to subscribers other than the origin, once per (message, subscriber). */
   deliveries = 0;
-  readonly facts = new Map<Fact, number>();
+  readonly counters = new Map<Fact, number>();
   readonly latencyS = new NumberColumn();
   /** Latency before and after publication, and the former's totals by stage. */
   readonly encodingLatencyS = new NumberColumn();
@@ -53,7 +53,7 @@ export class RunRecord implements Observer {
   readonly roundingError = new NumberColumn();
   /** Delay of direct messages. */
   readonly messageDelayS = new NumberColumn();
-  readonly answers = new TokenThroughput();
+  readonly inference = new TokenThroughput();
   /** Subscribers that received any message. */
   readonly reached = new Set<number>();
   /** Origin of each message, in publication order. */
@@ -79,19 +79,19 @@ export class RunRecord implements Observer {
   private readonly otherReceivers: (Set<number> | undefined)[] = [];
   private readonly names: readonly string[];
   private readonly nodes: ReadonlyMap<string, number>;
-  private readonly members: Int32Array;
+  private readonly subscribers: Int32Array;
   private readonly gateways: ReadonlySet<number>;
   private readonly onDelivery: OnDelivery | undefined;
   private readonly warmupUs: number;
 
   /**
-   * @param members subscriber index of each node, or −1
+   * @param subscribers subscriber index of each node, or −1
    * @param gateways overflows at these nodes are not drops at the source
    * @param onDelivery called for each first delivery to a subscriber, including the warm-up
    */
   constructor(
     names: readonly string[],
-    members: Int32Array,
+    subscribers: Int32Array,
     gateways: ReadonlySet<number> = new Set(),
     onDelivery?: OnDelivery,
     warmupUs = 0,
@@ -101,7 +101,7 @@ export class RunRecord implements Observer {
     this.names = names;
     this.nodes = new Map(names.map((name, node) => [name, node]));
     this.latest = new Int32Array(names.length).fill(NONE);
-    this.members = members;
+    this.subscribers = subscribers;
     this.gateways = gateways;
     this.onDelivery = onDelivery;
     this.droppedAtSource = names.map(() => 0);
@@ -154,14 +154,14 @@ export class RunRecord implements Observer {
   }
 
   delivered(node: number, origin: string, timestampMs: number, _value: number, hops: number, atUs: number): void {
-    const member = this.members[node];
-    if (member === NOT_A_SUBSCRIBER || this.names[node] === origin) return;
+    const subscriber = this.subscribers[node];
+    if (subscriber === NOT_A_SUBSCRIBER || this.names[node] === origin) return;
     const message = this.findMessage(origin, timestampMs);
-    if (message === NONE || !this.markReceived(member, message)) return;
+    if (message === NONE || !this.markReceived(subscriber, message)) return;
     this.onDelivery?.(this.origin.at(message), atUs, this.publishedUs.at(message));
     if (message < this.warmupMessages) return;
     this.deliveries++;
-    this.reached.add(member);
+    this.reached.add(subscriber);
     this.latencyS.push((atUs - this.sinceUs.at(message)) / US_PER_S);
     this.splitLatency(message, atUs);
     if (hops > 0) this.hops.push(hops);
@@ -187,11 +187,11 @@ export class RunRecord implements Observer {
   }
 
   /** Records the delivery; returns whether it is the first to this subscriber. */
-  private markReceived(member: number, message: number): boolean {
+  private markReceived(subscriber: number, message: number): boolean {
     const first = this.firstReceiver.at(message);
-    if (first === member) return false;
+    if (first === subscriber) return false;
     if (first === NONE) {
-      this.firstReceiver.set(message, member);
+      this.firstReceiver.set(message, subscriber);
       return true;
     }
     let others = this.otherReceivers[message];
@@ -199,30 +199,30 @@ export class RunRecord implements Observer {
       others = new Set();
       this.otherReceivers[message] = others;
     }
-    if (others.has(member)) return false;
-    others.add(member);
+    if (others.has(subscriber)) return false;
+    others.add(subscriber);
     return true;
   }
 
   /** Records the sample as published; returns whether it already was. */
   private isRepeated(node: number, ordinal: number): boolean {
-    let told = this.publishedOrdinals[node];
-    if (told === undefined) {
-      told = new Set();
-      this.publishedOrdinals[node] = told;
+    let ordinals = this.publishedOrdinals[node];
+    if (ordinals === undefined) {
+      ordinals = new Set();
+      this.publishedOrdinals[node] = ordinals;
     }
-    if (told.has(ordinal)) return true;
-    told.add(ordinal);
+    if (ordinals.has(ordinal)) return true;
+    ordinals.add(ordinal);
     return false;
   }
 
   noted(node: number, fact: Fact, atUs = 0, amount?: number): void {
     if (this.warmupUs > 0 && eventStartUs(fact, atUs, amount) < this.warmupUs) return;
-    this.answers.noted(fact, atUs, amount);
+    this.inference.noted(fact, atUs, amount);
     if (fact === "message-arrived") this.messageDelayS.push(amount!);
     if (fact === "rounded") this.roundingError.push(amount!);
     if (fact === "overflow" && !this.gateways.has(node)) this.droppedAtSource[node]++;
-    this.facts.set(fact, (this.facts.get(fact) ?? 0) + 1);
+    this.counters.set(fact, (this.counters.get(fact) ?? 0) + 1);
   }
 
   /** Seconds from publication to the last subscriber reached, over all delivered messages. */

@@ -28,7 +28,7 @@ export interface RunTotals {
   /** `undefined` if transmissions take no time. */
   readonly load: ChannelLoad | undefined;
   /** Number of subscribers. */
-  readonly members: number;
+  readonly subscribers: number;
   readonly expectedDeliveries: number;
   /** Of all battery-powered nodes, J at each board's supply voltage. */
   readonly energyByStateJ: EnergyByState;
@@ -61,16 +61,16 @@ export interface RunTotals {
 export function collectRunTotals(world: World, record: RunRecord, members: Int32Array): RunTotals {
   const { traffic, baseline } = record;
   const { nodes, durationUs, warmupUs = 0 } = world.spec;
-  const { mortality } = world;
+  const { depletion: mortality } = world;
   const energy = energyByState(world, baseline);
-  const sources = lifeSources(world, true, baseline);
+  const sources = lifetimeInputs(world, true, baseline);
   return {
     world,
     record,
     traffic,
     samples: world.spec.nodes.reduce((sum, _, node) => sum + samplesTaken(world, node), 0),
     load: computeChannelLoad(world.spec, traffic),
-    members: subscriberCount(members),
+    subscribers: subscriberCount(members),
     expectedDeliveries: expectedDeliveries(record, members),
     energyByStateJ: energy,
     energyJ: energy.sleep + energy.cpu + energy.transmit + energy.receive + energy.idleListening + (energy.parts ?? 0),
@@ -80,8 +80,8 @@ export function collectRunTotals(world: World, record: RunRecord, members: Int32
       0,
     ),
     lifeDays: networkLifetimeDays(sources),
-    lifeWithoutIdleListeningDays: networkLifetimeDays(lifeSources(world, false, baseline)),
-    lifeAtWorstDays: networkLifetimeDays(worstLifeSources(world, record)),
+    lifeWithoutIdleListeningDays: networkLifetimeDays(lifetimeInputs(world, false, baseline)),
+    lifeAtWorstDays: networkLifetimeDays(worstCaseInputs(world, record)),
     aliveUs: sources.reduce((sum, { aliveUs }) => sum + Math.max(0, aliveUs), 0),
     harvestedJ: sumOverPanels(
       world,
@@ -98,8 +98,12 @@ export function collectRunTotals(world: World, record: RunRecord, members: Int32
 }
 
 function acceleratorsJ(world: World, baseline: WarmupTotals): number | null {
-  const fitted = world.spec.nodes.flatMap(({ battery, accelerator }, node) => (battery && accelerator ? [node] : []));
-  return fitted.length === 0 ? null : fitted.reduce((sum, node) => sum + acceleratorJ(world, node, baseline), 0);
+  const accelerated = world.spec.nodes.flatMap(({ battery, accelerator }, node) =>
+    battery && accelerator ? [node] : [],
+  );
+  return accelerated.length === 0
+    ? null
+    : accelerated.reduce((sum, node) => sum + acceleratorJ(world, node, baseline), 0);
 }
 
 function sumOverPanels({ spec }: World, amount: (node: number) => number): number | null {
@@ -107,11 +111,11 @@ function sumOverPanels({ spec }: World, amount: (node: number) => number): numbe
   return solarNodes.length === 0 ? null : solarNodes.reduce((sum, node) => sum + amount(node), 0);
 }
 
-function lowestCharge({ spec, mortality }: World): number | null {
+function lowestCharge({ spec, depletion: mortality }: World): number | null {
   const shares = spec.nodes.flatMap(({ battery, panel }, node) =>
     battery === undefined || panel === undefined ? [] : [mortality.lowestC(node) / battery.capacityC],
   );
-  return shares.length === 0 ? null : shares.reduce((least, share) => Math.min(least, share));
+  return shares.length === 0 ? null : shares.reduce((min, share) => Math.min(min, share));
 }
 
 function energyByState(world: World, baseline: WarmupTotals): EnergyByState {
@@ -132,24 +136,24 @@ function computingJ({ sleep, cpu, transmit, receive, idleListening, parts = 0 }:
 
 /** Every message, including those dropped at the source, should reach every subscriber but its origin. */
 function expectedDeliveries(record: RunRecord, members: Int32Array): number {
-  const all = subscriberCount(members);
+  const total = subscriberCount(members);
   let expected = 0;
   record.droppedAtSource.forEach((dropped, node) => {
-    expected += dropped * (all - (members[node] === NOT_A_SUBSCRIBER ? 0 : 1));
+    expected += dropped * (total - (members[node] === NOT_A_SUBSCRIBER ? 0 : 1));
   });
   for (let message = record.warmupMessages; message < record.origin.length; message++) {
-    expected += all - (members[record.origin.at(message)] === NOT_A_SUBSCRIBER ? 0 : 1);
+    expected += total - (members[record.origin.at(message)] === NOT_A_SUBSCRIBER ? 0 : 1);
   }
   return expected;
 }
 
-function worstLifeSources(world: World, { origin, warmupMessages, baseline }: RunRecord): LifetimeInput[] {
+function worstCaseInputs(world: World, { origin, warmupMessages, baseline }: RunRecord): LifetimeInput[] {
   const messages = new Float64Array(world.spec.nodes.length);
   for (const node of origin.values().subarray(warmupMessages)) messages[node]++;
   return world.spec.nodes.flatMap((_, node) => worstCaseLifetimeInput(world, node, messages[node], baseline) ?? []);
 }
 
-function lifeSources(world: World, withIdleListening: boolean, baseline: WarmupTotals): LifetimeInput[] {
+function lifetimeInputs(world: World, withIdleListening: boolean, baseline: WarmupTotals): LifetimeInput[] {
   return world.spec.nodes.flatMap((_, node) => lifetimeInput(world, node, withIdleListening, baseline) ?? []);
 }
 

@@ -15,7 +15,7 @@ import type { RunRecord } from "./run-record.ts";
 /** Returns the warnings for a finished run; each names the protocol. */
 export function collectRunWarnings(protocol: string, world: World, record: RunRecord): string[] {
   const congestion = loadWarning(protocol, world.spec, computeChannelLoad(world.spec, record.traffic));
-  const tooLong = record.facts.get("too-long") ?? 0;
+  const tooLong = record.counters.get("too-long") ?? 0;
   const queue = queueWarning(protocol, record);
   return [
     ...(congestion === undefined ? [] : [congestion]),
@@ -41,15 +41,17 @@ function unmeasuredWarning(protocol: string, { warmupMessages, transmissions }: 
 
 /** Warns of faults without effect: the node was already down, or the link carried no frame. */
 function ineffectiveFaultsWarning(protocol: string, { spec, failures }: World): string[] {
-  const idle = (spec.faults ?? []).filter((fault) => fault.kind !== "up" && !failures.effectiveFaults.has(fault));
-  const why = idle[0]?.kind === "down" ? ", when it was down already or had not booted yet" : "";
-  return faultsSentence(protocol, spec, idle, "changed nothing", why);
+  const ineffective = (spec.faults ?? []).filter(
+    (fault) => fault.kind !== "up" && !failures.effectiveFaults.has(fault),
+  );
+  const reason = ineffective[0]?.kind === "down" ? ", when it was down already or had not booted yet" : "";
+  return faultsSentence(protocol, spec, ineffective, "changed nothing", reason);
 }
 
 /** Warns of duplication faults whose frames the protocol all discarded as duplicates. */
 function unnoticedFaultsWarning(protocol: string, { spec, failures, copies }: World): string[] {
   if (copies === undefined) return [];
-  const isUnnoticed = (fault: WorldFault) => failures.effectiveFaults.has(fault) && !copies.noticed.has(fault);
+  const isUnnoticed = (fault: WorldFault) => failures.effectiveFaults.has(fault) && !copies.effectiveFaults.has(fault);
   const unnoticed = (spec.faults ?? []).filter((fault) => onlyDuplicatesFrames(fault) && isUnnoticed(fault));
   return faultsSentence(protocol, spec, unnoticed, "went unnoticed: the replayed frames were dropped as duplicates");
 }
@@ -57,17 +59,17 @@ function unnoticedFaultsWarning(protocol: string, { spec, failures, copies }: Wo
 function faultsSentence(
   protocol: string,
   { nodes, faults = [] }: WorldSpec,
-  these: readonly WorldFault[],
-  what: string,
-  why = "",
+  selected: readonly WorldFault[],
+  outcome: string,
+  reason = "",
 ): string[] {
-  const [first] = these;
+  const [first] = selected;
   if (first === undefined) return [];
-  const all = faults.filter(({ kind }) => kind !== "up").length;
-  const struck = "nodes" in first ? first.nodes : [first.node];
-  const who = struck.length === 1 ? nodes[struck[0]!]!.name : `${struck.length} nodes`;
-  const count = `${these.length} of ${all} fault${all === 1 ? "" : "s"}`;
-  return [`${protocol}: ${count} ${what}. The first affected ${who} after ${timeText(first.atUs)}${why}.`];
+  const total = faults.filter(({ kind }) => kind !== "up").length;
+  const targets = "nodes" in first ? first.nodes : [first.node];
+  const subject = targets.length === 1 ? nodes[targets[0]!]!.name : `${targets.length} nodes`;
+  const count = `${selected.length} of ${total} fault${total === 1 ? "" : "s"}`;
+  return [`${protocol}: ${count} ${outcome}. The first affected ${subject} after ${timeText(first.atUs)}${reason}.`];
 }
 
 /** Rounded to the second. */
@@ -76,7 +78,7 @@ function timeText(us: number): string {
 }
 
 /** Warns if solar nodes had outages. */
-function outageWarning(protocol: string, { spec, mortality }: World): string[] {
+function outageWarning(protocol: string, { spec, depletion: mortality }: World): string[] {
   const solarNodes = spec.nodes.flatMap(({ panel }, node) => (panel === undefined ? [] : [node]));
   const down = solarNodes.filter((node) => mortality.outages.of(node).length > 0);
   if (down.length === 0) return [];
@@ -90,28 +92,35 @@ function outageWarning(protocol: string, { spec, mortality }: World): string[] {
 
 /** Warns if nodes draw more than they harvest; reports the one that empties first. */
 function shortfallWarning(protocol: string, world: World, baseline: WarmupTotals): string[] {
-  const short = world.spec.nodes.flatMap(({ board, panel }, node) => {
+  const shortfalls = world.spec.nodes.flatMap(({ board, panel }, node) => {
     const source = lifetimeInput(world, node, true, baseline);
     const shortfall = source && nodeSolarShortfall(source);
     return shortfall === undefined ? [] : [{ ...shortfall, supplyV: board.supplyV, panel }];
   });
-  if (short.length === 0) return clearnessWarning(protocol, world, baseline);
-  const { days, takenC, givenC, lastsS, supplyV, panel } = short.reduce((a, b) => (b.lastsS < a.lastsS ? b : a));
+  if (shortfalls.length === 0) return clearnessWarning(protocol, world, baseline);
+  const {
+    days,
+    loadC: takenC,
+    harvestC: givenC,
+    lastsS,
+    supplyV,
+    panel,
+  } = shortfalls.reduce((a, b) => (b.lastsS < a.lastsS ? b : a));
   const kJ = (chargeC: number) => `${Number(((chargeC * supplyV) / 1000).toPrecision(3))} kJ`;
-  const clouds = panel?.hasDefaultClearness === true ? ` ${DEFAULT_CLEARNESS_NOTE}` : "";
+  const clearnessNote = panel?.hasDefaultClearness === true ? ` ${DEFAULT_CLEARNESS_NOTE}` : "";
   const lastsDays = Number((lastsS / 86_400).toPrecision(2));
   return [
-    `${protocol}: solar panels supply less than ${short.length === 1 ? "a node consumes" : `${short.length} nodes consume`}: in ${days} days a panel can supply ${kJ(givenC)}, and its node consumes ${kJ(takenC)}. At that rate a full battery is empty after ${lastsDays} days, unless sunnier weeks come first (battery.solar, battery.capacity).${clouds}`,
+    `${protocol}: solar panels supply less than ${shortfalls.length === 1 ? "a node consumes" : `${shortfalls.length} nodes consume`}: in ${days} days a panel can supply ${kJ(givenC)}, and its node consumes ${kJ(takenC)}. At that rate a full battery is empty after ${lastsDays} days, unless sunnier weeks come first (battery.solar, battery.capacity).${clearnessNote}`,
   ];
 }
 
 /** Warns if the harvest suffices at the default clearness but not at half of it (a dark winter month). */
 function clearnessWarning(protocol: string, world: World, baseline: WarmupTotals): string[] {
-  const depends = world.spec.nodes.some(({ panel }, node) => {
+  const isMarginal = world.spec.nodes.some(({ panel }, node) => {
     const source = panel?.hasDefaultClearness === true ? lifetimeInput(world, node, true, baseline) : undefined;
     return source !== undefined && nodeSolarShortfall(source, 0.5) !== undefined;
   });
-  if (!depends) return [];
+  if (!isMarginal) return [];
   return [
     `${protocol}: solar panels cover the nodes' consumption, but would not with half of the light. ${DEFAULT_CLEARNESS_NOTE} Set battery.solar.clearness to that of your site and month.`,
   ];
@@ -122,10 +131,10 @@ const LOW_PDR = 0.5;
 
 /** Warns of a low PDR with full queues: a message with more frames than the queue holds is lost entirely. */
 function queueWarning(protocol: string, { transmissions, deliveries, traffic }: RunRecord): string | undefined {
-  const refused = traffic.losses.get("queue-full") ?? 0;
-  if (refused === 0 || deliveries >= LOW_PDR * transmissions) return undefined;
+  const dropped = traffic.losses.get("queue-full") ?? 0;
+  if (dropped === 0 || deliveries >= LOW_PDR * transmissions) return undefined;
   const arrived = deliveries === 0 ? "none" : `only ${deliveries}`;
-  return `${protocol}: ${arrived} of its ${transmissions} messages arrived, and ${refused} frames found their node's queue full. A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue.`;
+  return `${protocol}: ${arrived} of its ${transmissions} messages arrived, and ${dropped} frames found their node's queue full. A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue.`;
 }
 
 /** From this share of blocked frames on, the duty-cycle limit dominates the result. Our choice. */
@@ -133,9 +142,9 @@ const DUTY_CYCLE_DROP_SHARE = 0.01;
 
 /** Warns if the regional duty-cycle limit blocked many frames. */
 function dutyCycleWarning(protocol: string, { traffic }: RunRecord): string[] {
-  const refused = traffic.losses.get("duty-cycle") ?? 0;
-  if (refused < DUTY_CYCLE_DROP_SHARE * traffic.frames || refused === 0) return [];
+  const dropped = traffic.losses.get("duty-cycle") ?? 0;
+  if (dropped < DUTY_CYCLE_DROP_SHARE * traffic.frames || dropped === 0) return [];
   return [
-    `${protocol}: ${refused} frames were not sent (${traffic.frames} were) because of the duty-cycle limit (radio.region). Ask for fewer acknowledgements, send less, use a faster data rate, or add gateways.`,
+    `${protocol}: ${dropped} frames were not sent (${traffic.frames} were) because of the duty-cycle limit (radio.region). Ask for fewer acknowledgements, send less, use a faster data rate, or add gateways.`,
   ];
 }

@@ -25,11 +25,11 @@ export class SetUpRecord implements Observer {
   /** Per node: tag of its last fragmented packet, and whether that was set-up traffic. */
   private readonly tag: Int32Array;
   private readonly tagIsSetUp: Uint8Array;
-  private readonly aligningUs: Float64Array;
-  private readonly joiningUs: Float64Array;
+  private readonly alignStartUs: Float64Array;
+  private readonly joinStartUs: Float64Array;
 
   private readonly isSetUp: Protocol["isSetUp"];
-  private readonly isBare: boolean;
+  private readonly drivesRadio: boolean;
   private readonly warmupUs: number;
 
   /**
@@ -40,13 +40,13 @@ export class SetUpRecord implements Observer {
   constructor(nodes: number, { isSetUp, drivesRadio }: Pick<Protocol, "isSetUp" | "drivesRadio"> = {}, warmupUs = 0) {
     this.warmupUs = warmupUs;
     this.isSetUp = isSetUp;
-    this.isBare = drivesRadio === true;
+    this.drivesRadio = drivesRadio === true;
     this.lastWasSetUp = new Uint8Array(nodes);
     this.lastBytes = new Float64Array(nodes);
     this.tag = new Int32Array(nodes).fill(NO_TAG);
     this.tagIsSetUp = new Uint8Array(nodes);
-    this.aligningUs = new Float64Array(nodes).fill(NOT_BEGUN);
-    this.joiningUs = new Float64Array(nodes).fill(NOT_BEGUN);
+    this.alignStartUs = new Float64Array(nodes).fill(NOT_BEGUN);
+    this.joinStartUs = new Float64Array(nodes).fill(NOT_BEGUN);
   }
 
   frameOnAir(
@@ -72,22 +72,22 @@ export class SetUpRecord implements Observer {
   }
 
   noted(node: number, fact: Fact, atUs: number, amount?: number): void {
-    if (fact === "aligning" && this.aligningUs[node] === NOT_BEGUN) this.aligningUs[node] = atUs;
-    if (fact === "joining") this.joiningUs[node] = atUs;
+    if (fact === "aligning" && this.alignStartUs[node] === NOT_BEGUN) this.alignStartUs[node] = atUs;
+    if (fact === "joining") this.joinStartUs[node] = atUs;
     if (fact === "joined") {
-      this.joinS.push((atUs - this.joiningUs[node]) / US_PER_S);
-      this.joiningUs[node] = NOT_BEGUN;
+      this.joinS.push((atUs - this.joinStartUs[node]) / US_PER_S);
+      this.joinStartUs[node] = NOT_BEGUN;
     }
     if (fact !== "aligned") return;
     if (amount !== undefined) this.residuals.push(amount);
-    if (this.aligningUs[node] !== NOT_BEGUN) this.alignmentS.push((atUs - this.aligningUs[node]) / US_PER_S);
-    this.aligningUs[node] = NOT_BEGUN;
+    if (this.alignStartUs[node] !== NOT_BEGUN) this.alignmentS.push((atUs - this.alignStartUs[node]) / US_PER_S);
+    this.alignStartUs[node] = NOT_BEGUN;
   }
 
   /** Devices still trying to join; `undefined` if none ever tried. */
   get unjoined(): number | undefined {
-    const asking = this.joiningUs.reduce((sum, sinceUs) => sum + (sinceUs === NOT_BEGUN ? 0 : 1), 0);
-    return asking === 0 && this.joinS.length === 0 ? undefined : asking;
+    const pending = this.joinStartUs.reduce((sum, sinceUs) => sum + (sinceUs === NOT_BEGUN ? 0 : 1), 0);
+    return pending === 0 && this.joinS.length === 0 ? undefined : pending;
   }
 
   private add(isSetUp: boolean, startUs: number, frames: number, bytes: number, airtimeUs: number): void {
@@ -100,7 +100,7 @@ export class SetUpRecord implements Observer {
   /** Later fragments count like the first one with their tag; a node sends them in order. */
   private isSetUpFrame(node: number, frame: Uint8Array): boolean {
     if (this.isSetUp === undefined) return false;
-    if (this.isBare) return this.isSetUp(frame);
+    if (this.drivesRadio) return this.isSetUp(frame);
     try {
       const fragment = parseFragment(frame);
       if (fragment === undefined) return this.isSetUp(payloadOf(frame));

@@ -99,7 +99,7 @@ function findDominatedTotal(startup: StartupRecord, durationUs: number): string 
   const first = completed ?? firstHalf;
   if (first === undefined) return undefined;
   const total = startup.costSoFar();
-  const excess = (of: keyof StartupCost) => 1 - (1 - first[of] / total[of]) / (1 - first.endUs / durationUs);
+  const excess = (key: keyof StartupCost) => 1 - (1 - first[key] / total[key]) / (1 - first.endUs / durationUs);
   if (excess("energyJ") >= DOMINANT_SHARE) return "the energy, and lifetimes project it as if it recurred";
   if (excess("bytes") >= DOMINANT_SHARE) return "the bytes on air";
   return first === completed && first.endUs > durationUs / 2 ? "the run" : undefined;

@@ -9,7 +9,7 @@ const TOKEN_TIMEOUT_FACTOR = 10;
 
 export class TokenThroughput {
   /** `undefined` if no language model runs. */
-  asked: InferenceWorkload | undefined;
+  workload: InferenceWorkload | undefined;
   /** Time to first token. */
   readonly firstTokenS = new NumberColumn();
   /** Tokens generated, including first tokens. */
@@ -17,8 +17,8 @@ export class TokenThroughput {
   /** Tokens after the first of each answer. */
   private laterTokens = 0;
   /** Time during which any answer was being generated, µs. */
-  private writingUs = 0;
-  private longestUs = 0;
+  private generatingUs = 0;
+  private maxWaitUs = 0;
   private lastUs = 0;
 
   /** @param amount duration, µs */
@@ -31,8 +31,8 @@ export class TokenThroughput {
       this.laterTokens++;
     } else if (fact !== "given-up") return;
     // Overlapping conversations count their time once.
-    if (fact !== "first-token") this.writingUs += Math.min(amount, atUs - this.lastUs);
-    this.longestUs = Math.max(this.longestUs, amount);
+    if (fact !== "first-token") this.generatingUs += Math.min(amount, atUs - this.lastUs);
+    this.maxWaitUs = Math.max(this.maxWaitUs, amount);
     this.lastUs = atUs;
   }
 
@@ -40,21 +40,21 @@ export class TokenThroughput {
   tokensPerS(endUs: number): number | null {
     if (this.laterTokens === 0) return null;
     const silentUs = endUs - this.lastUs;
-    const lostUs = silentUs > TOKEN_TIMEOUT_FACTOR * this.longestUs ? silentUs : 0;
-    return (this.laterTokens * US_PER_S) / (this.writingUs + lostUs);
+    const lostUs = silentUs > TOKEN_TIMEOUT_FACTOR * this.maxWaitUs ? silentUs : 0;
+    return (this.laterTokens * US_PER_S) / (this.generatingUs + lostUs);
   }
 
   /** Time from a question to its last token, s, extrapolated at the measured rate; null if no answer got past its first token. */
-  wholeS(endUs: number): number | null {
+  responseS(endUs: number): number | null {
     const rate = this.tokensPerS(endUs);
     const firstS = this.firstTokenS.quantiles()?.p50;
-    if (this.asked === undefined || rate === null || firstS === undefined) return null;
-    return firstS + ((this.asked.tokens - 1) * this.asked.users) / rate;
+    if (this.workload === undefined || rate === null || firstS === undefined) return null;
+    return firstS + ((this.workload.tokens - 1) * this.workload.users) / rate;
   }
 
-  /** {@link wholeS} per token, over all users, s; null in the same cases. */
-  wholeTokenS(endUs: number): number | null {
-    const wholeS = this.wholeS(endUs);
-    return wholeS && wholeS / (this.asked!.users * this.asked!.tokens);
+  /** {@link responseS} per token, over all users, s; null in the same cases. */
+  responsePerTokenS(endUs: number): number | null {
+    const responseS = this.responseS(endUs);
+    return responseS && responseS / (this.workload!.users * this.workload!.tokens);
   }
 }

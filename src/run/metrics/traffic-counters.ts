@@ -23,9 +23,9 @@ export class TrafficCounters implements Observer {
   /** Channel time per node, µs: airtime plus the gaps between strobe copies. */
   readonly occupiedUs: Float64Array;
   /** The acknowledgements' part of it. */
-  readonly acknowledgingUs: Float64Array;
+  readonly ackUs: Float64Array;
   /** Frames started per node, excluding acknowledgements and copies. */
-  readonly begun: Float64Array;
+  readonly framesStarted: Float64Array;
   /** Frames per node dropped for a full queue or channel access failure. */
   readonly dropped: Float64Array;
   /** Size of each node's latest frame. */
@@ -33,8 +33,8 @@ export class TrafficCounters implements Observer {
 
   constructor(nodes: number) {
     this.occupiedUs = new Float64Array(nodes);
-    this.acknowledgingUs = new Float64Array(nodes);
-    this.begun = new Float64Array(nodes);
+    this.ackUs = new Float64Array(nodes);
+    this.framesStarted = new Float64Array(nodes);
     this.dropped = new Float64Array(nodes);
     this.lastBytes = new Float64Array(nodes);
   }
@@ -52,8 +52,8 @@ export class TrafficCounters implements Observer {
     this.airtimeUs += airtimeUs;
     this.layers.add(frame, startUs, onAirBytes, airtimeUs);
     this.occupiedUs[node] += airtimeUs;
-    if (frame.length === 0) this.acknowledgingUs[node] += airtimeUs;
-    else this.begun[node]++;
+    if (frame.length === 0) this.ackUs[node] += airtimeUs;
+    else this.framesStarted[node]++;
     this.lastBytes[node] = onAirBytes;
   }
 

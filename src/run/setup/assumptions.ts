@@ -27,10 +27,10 @@ export function describeAssumptions(
     ...network.assumptions(),
     ...[...new Set(nodes.map(({ accelerator }) => accelerator))].flatMap(describeAccelerator),
     ...(usesNetwork && network.carriesPackets !== false
-      ? [findRadio(medium.kind)?.carriesStreams === false ? DATAGRAMS : DATAGRAMS_AND_STREAMS]
+      ? [findRadio(medium.kind)?.carriesStreams === false ? DATAGRAM_NOTE : STREAM_NOTE]
       : []),
-    SECURED[security ?? "none"],
-    ...(hasGateway && usesNetwork ? [ROUTED[routing ?? "known"]] : []),
+    SECURITY_NOTES[security ?? "none"],
+    ...(hasGateway && usesNetwork ? [ROUTING_NOTES[routing ?? "known"]] : []),
     ...(hasGateway ? ["Gateways are mains-powered: their energy is not counted, their airtime is."] : []),
     ...describeCharging(nodes),
     "Nodes boot one after the other (nodes.bootSpread); frames to a node that has not booted are lost.",
@@ -40,8 +40,8 @@ export function describeAssumptions(
 }
 
 const UDP_BYTES = `${COMPRESSED_BYTES.udp} bytes of IPv6 and UDP headers (${COMPRESSED_BYTES.udpToAll} to all)`;
-const DATAGRAMS = `Datagrams travel in 6LoWPAN packets, unless a protocol has frames of its own: ${UDP_BYTES}.`;
-const DATAGRAMS_AND_STREAMS = `Datagrams and streams travel in 6LoWPAN packets: ${UDP_BYTES}, ${COMPRESSED_BYTES.tcp} of IPv6 (up to ${COMPRESSED_BYTES.tcpRelayed} over several hops) and ${HEADER_BYTES} of TCP.`;
+const DATAGRAM_NOTE = `Datagrams travel in 6LoWPAN packets, unless a protocol has frames of its own: ${UDP_BYTES}.`;
+const STREAM_NOTE = `Datagrams and streams travel in 6LoWPAN packets: ${UDP_BYTES}, ${COMPRESSED_BYTES.tcp} of IPv6 (up to ${COMPRESSED_BYTES.tcpRelayed} over several hops) and ${HEADER_BYTES} of TCP.`;
 
 function describeFlooding(nodes: WorldSpec["nodes"]): string {
   if (!nodes.some(({ isLeaf }) => isLeaf === true)) return "In a flood every node forwards messages, the gateway too.";
@@ -50,27 +50,27 @@ function describeFlooding(nodes: WorldSpec["nodes"]): string {
   return `In a flood the ${relays} and the gateway forward messages; other nodes do not.`;
 }
 
-const NOT_CHARGED =
+const NO_HARVESTING_NOTE =
   "Batteries self-discharge (battery.selfDischarge), and no energy is harvested; projected lifetimes are capped at the shelf life (battery.shelfLife), which hides differences between low-power protocols.";
-const CHARGED =
+const HARVESTING_NOTE =
   "Batteries self-discharge (battery.selfDischarge), and solar panels charge them from epoch on (battery.solar), with the same weather for all nodes. A node whose battery is empty is down until it is recharged, and then reboots. Projected lifetimes end when a node would be down for the first time, with the same weather every year; where a node harvests less than it consumes in the run, or in 30 days from its start if it is shorter, they are extrapolated at that rate.";
 
 function describeCharging(nodes: WorldSpec["nodes"]): readonly string[] {
-  const powered = nodes.filter(({ battery }) => battery !== undefined);
-  const lit = powered.filter(({ panel }) => panel !== undefined).length;
-  if (lit === 0) return [NOT_CHARGED];
-  return lit === powered.length
-    ? [CHARGED]
-    : [CHARGED, `${lit} of ${powered.length} battery-powered nodes have a panel.`];
+  const batteryNodes = nodes.filter(({ battery }) => battery !== undefined);
+  const panelCount = batteryNodes.filter(({ panel }) => panel !== undefined).length;
+  if (panelCount === 0) return [NO_HARVESTING_NOTE];
+  return panelCount === batteryNodes.length
+    ? [HARVESTING_NOTE]
+    : [HARVESTING_NOTE, `${panelCount} of ${batteryNodes.length} battery-powered nodes have a panel.`];
 }
 
-const ROUTED = {
+const ROUTING_NOTES = {
   known:
     "Routes to and from the gateway (least expected transmissions) are known from the start and cost nothing, which favours protocols that need them.",
   rpl: "Routes to and from the gateway (least expected transmissions) are known at the start. Where a parent fails, nodes find another as in RPL, with the messages and timers of Contiki-NG; protocols that need no routes pay for them, too. A gateway learns a new route immediately.",
 } as const;
 
-const SECURED = {
+const SECURITY_NOTES = {
   none: "Nothing is encrypted or authenticated (security), unless a protocol's own settings enable it (seal of latent-stream): security overhead in bytes and handshakes is not counted.",
   link: `Each frame is encrypted and authenticated on each hop, which adds ${LINK_SECURITY_BYTES} bytes; keys are pre-installed.`,
   tls: `Streams use TLS 1.3 (${TLS.recordBytes} bytes a record), datagrams to and from the gateway use DTLS 1.3 (${DTLS.recordBytes} bytes), each after a handshake with a pre-shared key. Messages between neighbours are sealed with a network-wide key (${DTLS.recordBytes} bytes) and need no handshake, which favours neighbour-to-neighbour protocols.`,
@@ -84,7 +84,7 @@ function describeAccelerator(accelerator: Processor | undefined): string[] {
   ];
 }
 
-const NOT_COUNTED =
+const NO_PARTS_NOTE =
   "The current of sensors, regulators, displays and other parts is not counted (nodes.draws); it would shorten every lifetime.";
 
 /** Describes the energy share of sensors and other parts; empty without battery-powered nodes. */
@@ -92,23 +92,25 @@ export function describeParts(
   { nodes }: Pick<WorldSpec, "nodes">,
   protocols: RunResult["protocols"],
 ): readonly string[] {
-  const powered = nodes.filter(({ battery }) => battery !== undefined);
-  if (powered.length === 0) return [];
+  const batteryNodes = nodes.filter(({ battery }) => battery !== undefined);
+  if (batteryNodes.length === 0) return [];
   const shares = Object.entries(protocols).flatMap(([name, { metrics }]) => {
     const { parts } = metrics.energyByStateJ;
     return parts === undefined || metrics.energyJ === 0 ? [] : [{ name, share: parts / metrics.energyJ }];
   });
-  if (shares.length === 0) return [NOT_COUNTED];
+  if (shares.length === 0) return [NO_PARTS_NOTE];
   shares.sort((a, b) => a.share - b.share);
-  const [least, most] = [shares[0]!, shares.at(-1)!];
-  const isAlike = percent(least.share) === percent(most.share);
+  const [lowest, highest] = [shares[0]!, shares.at(-1)!];
+  const isUniform = percent(lowest.share) === percent(highest.share);
   // Name a lone protocol: a sweep may simulate others separately, and shows this note for all.
-  const of = `${percent(least.share)} of the energy${isAlike && shares.length > 1 ? "" : ` with ${least.name}`}`;
-  const range = isAlike ? of : `from ${of} to ${percent(most.share)} with ${most.name}`;
-  const without = powered.filter(({ parts = [] }) => parts.length === 0).length;
+  const lowText = `${percent(lowest.share)} of the energy${isUniform && shares.length > 1 ? "" : ` with ${lowest.name}`}`;
+  const range = isUniform ? lowText : `from ${lowText} to ${percent(highest.share)} with ${highest.name}`;
+  const withoutParts = batteryNodes.filter(({ parts = [] }) => parts.length === 0).length;
   return [
     `Sensors and other parts (nodes.draws) take ${range}, independently of the protocol.`,
-    ...(without === 0 ? [] : [`${without} of ${powered.length} battery-powered nodes have none that are counted.`]),
+    ...(withoutParts === 0
+      ? []
+      : [`${withoutParts} of ${batteryNodes.length} battery-powered nodes have none that are counted.`]),
   ];
 }
 

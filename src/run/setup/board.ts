@@ -32,11 +32,11 @@ export function buildBoard(
   { board: name, currents, machine, radio }: BoardSettings,
   path: readonly (string | number)[] = ["nodes"],
 ): Board {
-  const known: Board = boardCatalogue[name as keyof typeof boardCatalogue];
-  if (machine !== undefined && known.radios.wired === undefined)
+  const catalogued: Board = boardCatalogue[name as keyof typeof boardCatalogue];
+  if (machine !== undefined && catalogued.radios.wired === undefined)
     throw new SetupError([...path, "machine"], `${name}, a board that is not a computer`, "the board of a computer");
-  const bare = machine === undefined ? known : withComputerFigures(known, machine);
-  const board = findRadio(radio?.kind)?.fitted?.(bare, radio!) ?? bare;
+  const base = machine === undefined ? catalogued : withComputerFigures(catalogued, machine);
+  const board = findRadio(radio?.kind)?.fitted?.(base, radio!) ?? base;
   if (currents === undefined) return board;
   try {
     return withCurrents(board, currents);
@@ -57,7 +57,7 @@ export function createBoardLookup(
 ): (groups: readonly number[]) => Board {
   const { radio } = nodes;
   const common = buildBoard(nodes);
-  const own = (nodes.groups ?? []).map(({ board, currents, machine }, group) =>
+  const groupBoards = (nodes.groups ?? []).map(({ board, currents, machine }, group) =>
     board === undefined && currents === undefined && machine === undefined
       ? undefined
       : buildBoard({ board: board ?? similarComputer(machine) ?? nodes.board, currents, machine, radio }, [
@@ -66,7 +66,7 @@ export function createBoardLookup(
           group,
         ]),
   );
-  return (groups) => groups.reduce((board, group) => own[group] ?? board, common);
+  return (groups) => groups.reduce((board, group) => groupBoards[group] ?? board, common);
 }
 
 /**

@@ -48,17 +48,17 @@ function routingLoadWarnings(
   const medium = createMedium(spec);
   if (routing !== "rpl" || medium.slow === undefined) return [];
   if (protocols.every(({ protocol }) => protocol.drivesRadio === true)) return [];
-  const looking = nodes.map(({ isGateway }, node) => {
+  const proberCounts = nodes.map(({ isGateway }, node) => {
     let count = isGateway ? 0 : 1;
     medium.eachHearer(node, (other) => {
       if (!nodes[other].isGateway) count++;
     });
     return count;
   });
-  const most = looking.reduce((a, b) => Math.max(a, b), 0);
-  const share = most * rplProbingDutyCycle(medium.slow);
+  const maxProbers = proberCounts.reduce((a, b) => Math.max(a, b), 0);
+  const share = maxProbers * rplProbingDutyCycle(medium.slow);
   if (share < ROUTING_LOAD_LIMIT) return [];
-  const { name } = nodes[looking.indexOf(most)];
+  const { name } = nodes[proberCounts.indexOf(maxProbers)];
   return [
     `With routing: rpl, nodes probe their links: that alone takes ${Math.round(100 * share)} % of the channel around ${name}, whatever the protocol. Write routing: known, or use a faster radio.preset.`,
   ];

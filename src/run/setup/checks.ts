@@ -38,16 +38,16 @@ type SettingPath = readonly (string | number)[];
 function checkBoard(radio: Settings["radio"], name: string, path: SettingPath): void {
   const { kind, txPower } = radio;
   const board = buildBoard({ board: name, radio });
-  const whose = board === boardNamed(name) ? "board" : "radio";
+  const limitedBy = board === boardNamed(name) ? "board" : "radio";
   const { transmitA } =
     kind === "link" ? radioFiguresForMedium(board, "links") : figuresFor({ board, name, path }, kind);
-  const [mostDbm] = transmitA[transmitA.length - 1];
-  if (txPower === undefined || txPower <= mostDbm) return;
+  const [maxDbm] = transmitA[transmitA.length - 1];
+  if (txPower === undefined || txPower <= maxDbm) return;
   throw new SetupError(
     ["radio", "txPower"],
     `${txPower} dBm`,
-    `at most ${mostDbm} dBm, the highest transmit power of the ${whose} ${whose === "board" ? name : kind}`,
-    `reduce the power, or use another ${whose}`,
+    `at most ${maxDbm} dBm, the highest transmit power of the ${limitedBy} ${limitedBy === "board" ? name : kind}`,
+    `reduce the power, or use another ${limitedBy}`,
   );
 }
 
@@ -61,13 +61,13 @@ interface NamedBoard {
 function figuresFor({ board, name, path }: NamedBoard, kind: BoardRadio): RadioFigures {
   const figures = board.radios[kind];
   if (figures !== undefined) return figures;
-  const others = Object.keys(boardCatalogue).filter((other) => boardNamed(other).radios[kind] !== undefined);
-  const own = Object.keys(board.radios).join(" or ");
+  const suitableBoards = Object.keys(boardCatalogue).filter((other) => boardNamed(other).radios[kind] !== undefined);
+  const radioKinds = Object.keys(board.radios).join(" or ");
   throw new SetupError(
     path,
     `${name}, a board without a radio of the kind ${kind}, as far as it is modelled`,
-    `a board that has one: ${formatAlternatives(others)}`,
-    `this one goes with the radio ${own}`,
+    `a board that has one: ${formatAlternatives(suitableBoards)}`,
+    `this one goes with the radio ${radioKinds}`,
   );
 }
 

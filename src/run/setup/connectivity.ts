@@ -23,6 +23,6 @@ export function networkConnectivity({ world: { nodes, medium } }: Pick<BuiltWorl
 /** Counts the nodes that have no direct link to a gateway. */
 export function countMultiHopNodes({ world: { nodes, medium } }: Pick<BuiltWorld, "world">): number {
   const { neighbours } = createMedium(medium).reachability().graph;
-  const isStray = (node: number) => !neighbours[node]!.some((one) => nodes[one]!.isGateway);
-  return nodes.filter(({ isGateway }, node) => !isGateway && isStray(node)).length;
+  const isMultiHop = (node: number) => !neighbours[node]!.some((one) => nodes[one]!.isGateway);
+  return nodes.filter(({ isGateway }, node) => !isGateway && isMultiHop(node)).length;
 }

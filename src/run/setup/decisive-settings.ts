@@ -16,7 +16,7 @@ const SEGMENTS: DecisiveSetting = {
   favours: "datagrams",
 };
 /** Equal for all protocols, but not equally costly. */
-const SILENCE: DecisiveSetting = {
+const HEARTBEAT_INTERVAL: DecisiveSetting = {
   path: "reporting.silence",
   change: "shorter ones send more heartbeats",
   favours: "protocols that need few bytes for one",
@@ -30,23 +30,25 @@ const KEEP_ALIVE = ["keepAlive", "shorter ones send more pings", "protocols with
 
 /** Describes each decisive setting of the scenario. */
 export function decisiveSettings({ readable }: Pick<Scenario, "readable">): readonly string[] {
-  const { nodes, radio, ...speaking } = readable as unknown as Readable;
+  const { nodes, radio, ...sections } = readable as unknown as Readable;
   const model = findRadio(radio.kind);
   const carriesStreams = model?.carriesStreams ?? true;
-  const decisive = [...(model?.decisive ?? []), ...(carriesStreams ? [SEGMENTS] : []), ...CHANNEL, SILENCE];
-  const found = decisive.map((setting) => ({
+  const decisive = [...(model?.decisive ?? []), ...(carriesStreams ? [SEGMENTS] : []), ...CHANNEL, HEARTBEAT_INTERVAL];
+  const resolved = decisive.map((setting) => ({
     setting,
     value: findSetting(setting.path.split("."), scenarioDescription.settings, readable),
   }));
   const names = new Set([nodes.board, ...(nodes.groups ?? []).flatMap(({ board }) => board ?? [])]);
   return [
-    ...found.flatMap(({ setting, value }) => (value === undefined ? [] : [formatSetting(setting, formatValue(value))])),
-    ...found.flatMap(({ setting, value }) => {
+    ...resolved.flatMap(({ setting, value }) =>
+      value === undefined ? [] : [formatSetting(setting, formatValue(value))],
+    ),
+    ...resolved.flatMap(({ setting, value }) => {
       if (value !== undefined) return [];
       const values = [...names].flatMap((name) => setting.boardsValue?.(boardCatalogue[name], radio) ?? []);
       return values.length === 0 ? [] : [formatSetting(setting, [...new Set(values)].join(" and "))];
     }),
-    ...describeKeepAlives(connectedProtocols(speaking, carriesStreams)),
+    ...describeKeepAlives(connectedProtocols(sections, carriesStreams)),
   ];
 }
 
@@ -75,27 +77,27 @@ interface Readable extends ProtocolSections {
  */
 function connectedProtocols({ audience, protocols }: ProtocolSections, carriesStreams: boolean): Entries {
   const who = typeof audience === "object" && audience !== null && "who" in audience ? audience.who : audience;
-  const isBehind = (kind: string) => !carriesStreams && (kind === "mqtt" || kind === "mqtt-deadband");
+  const isBehindGateway = (kind: string) => !carriesStreams && (kind === "mqtt" || kind === "mqtt-deadband");
   return Object.fromEntries(
-    Object.entries(protocols).filter(([, { kind, qos }]) => !isBehind(kind) && (qos !== -1 || who !== "sink")),
+    Object.entries(protocols).filter(([, { kind, qos }]) => !isBehindGateway(kind) && (qos !== -1 || who !== "sink")),
   );
 }
 
 /** One sentence per distinct keep-alive value. */
 function describeKeepAlives(entries: Entries): readonly string[] {
   const [setting, change, favoured] = KEEP_ALIVE;
-  const named = new Map<string, string[]>();
+  const namesByValue = new Map<string, string[]>();
   for (const [name, entry] of Object.entries(entries)) {
-    const found = findSetting(
+    const keepAlive = findSetting(
       [setting],
       scenarioDescription.protocol.catalogue[entry.kind as "mqtt"].parameters,
       entry,
     );
-    if (found === undefined) continue;
-    const value = formatValue(found);
-    named.set(value, [...(named.get(value) ?? []), name]);
+    if (keepAlive === undefined) continue;
+    const value = formatValue(keepAlive);
+    namesByValue.set(value, [...(namesByValue.get(value) ?? []), name]);
   }
-  return [...named].map(
+  return [...namesByValue].map(
     ([value, names]) => `${setting} of ${names.join(", ")} is ${value}: ${change}, which favours ${favoured}.`,
   );
 }

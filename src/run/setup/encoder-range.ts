@@ -14,13 +14,13 @@ export interface SampledValues {
   readonly isComplete: boolean;
 }
 
-/** Up to `most` of the values sampled between boot and the end of the run, by node and in order. */
-export function sampledValues(nodes: readonly NodeSpec[], most = SAMPLES_MAX): SampledValues {
+/** Up to `maxSamples` of the values sampled between boot and the end of the run, by node and in order. */
+export function sampledValues(nodes: readonly NodeSpec[], maxSamples = SAMPLES_MAX): SampledValues {
   const total = nodes.reduce(
     (sum, { sensor, bootUs }) => sum + (sensor ? sensor.count - sensor.countBefore(bootUs) : 0),
     0,
   );
-  const step = Math.max(1, Math.ceil(total / most));
+  const step = Math.max(1, Math.ceil(total / maxSamples));
   const values = new Float64Array(Math.ceil(total / step));
   const value = new Float64Array(1);
   const label = new Uint8Array(1);
@@ -29,17 +29,17 @@ export function sampledValues(nodes: readonly NodeSpec[], most = SAMPLES_MAX): S
   for (const { sensor, bootUs } of nodes) {
     if (sensor === undefined) continue;
     const first = sensor.countBefore(bootUs);
-    const taken = sensor.count - first;
+    const sampleCount = sensor.count - first;
     if (step === 1) {
-      sensor.read(first, sensor.count, values.subarray(filled, filled + taken), new Uint8Array(taken));
-      filled += taken;
+      sensor.read(first, sensor.count, values.subarray(filled, filled + sampleCount), new Uint8Array(sampleCount));
+      filled += sampleCount;
       continue;
     }
-    for (let ordinal = filled * step - before; ordinal < taken; ordinal += step) {
+    for (let ordinal = filled * step - before; ordinal < sampleCount; ordinal += step) {
       sensor.read(first + ordinal, first + ordinal + 1, value, label);
       values[filled++] = value[0];
     }
-    before += taken;
+    before += sampleCount;
   }
   return { values, isComplete: step === 1 };
 }
@@ -59,12 +59,12 @@ export interface RangeSetting {
  */
 export function rangeWarnings({ values, isComplete }: SampledValues, { range, path, unit }: RangeSetting): string[] {
   const [low, high] = range;
-  let least = Number.POSITIVE_INFINITY;
-  let most = Number.NEGATIVE_INFINITY;
+  let min = Number.POSITIVE_INFINITY;
+  let max = Number.NEGATIVE_INFINITY;
   let outside = 0;
   for (const value of values) {
-    least = Math.min(least, value);
-    most = Math.max(most, value);
+    min = Math.min(min, value);
+    max = Math.max(max, value);
     if (value < low || value > high) outside++;
   }
   const share = values.length === 0 ? 0 : outside / values.length;
@@ -74,7 +74,7 @@ export function rangeWarnings({ values, isComplete }: SampledValues, { range, pa
   if (share === 1) {
     throw new SetupError(
       path,
-      `the range ${span(low, high)}, in which none of the samples (${span(least, most)}) lies`,
+      `the range ${span(low, high)}, in which none of the samples (${span(min, max)}) lies`,
       "a range that holds the samples",
       "give the sensor's operating range",
     );
@@ -82,7 +82,7 @@ export function rangeWarnings({ values, isComplete }: SampledValues, { range, pa
   const owner = path[0] === "protocols" ? `${path[1]}: ` : "";
   const percent = `${Math.min(99.9, Number((share * 100).toPrecision(2)))} % of the samples`;
   return [
-    `${owner}${isComplete ? "" : "about "}${percent} (${span(least, most)}) lie outside the encoder's range ${span(low, high)} and are indistinguishable.`,
+    `${owner}${isComplete ? "" : "about "}${percent} (${span(min, max)}) lie outside the encoder's range ${span(low, high)} and are indistinguishable.`,
   ];
 }
 

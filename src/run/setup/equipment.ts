@@ -50,7 +50,7 @@ export function createEquipmentLookup(
     parts: settings.draws && buildParts(settings.draws, periodUs, ["nodes"]),
     awakeUs: settings.awake,
   };
-  const own = entries.map(({ battery, accelerator, draws, awake }, group): Partial<typeof common> => {
+  const overrides = entries.map(({ battery, accelerator, draws, awake }, group): Partial<typeof common> => {
     const path = ["nodes", "groups", group];
     return {
       ...(battery && { battery: { choice: battery, path: [...path, "battery"] } }),
@@ -59,14 +59,14 @@ export function createEquipmentLookup(
       ...(awake !== undefined && { awakeUs: awake }),
     };
   });
-  const known = new Map<string, Equipment>();
+  const cache = new Map<string, Equipment>();
   return (groups) => {
     const key = groups.join();
-    const before = known.get(key);
-    if (before !== undefined) return before;
-    let chosen = common;
-    for (const group of groups) chosen = { ...chosen, ...own[group] };
-    const { battery, accelerator, parts, awakeUs } = chosen;
+    const cached = cache.get(key);
+    if (cached !== undefined) return cached;
+    let merged = common;
+    for (const group of groups) merged = { ...merged, ...overrides[group] };
+    const { battery, accelerator, parts, awakeUs } = merged;
     const board = boardOf(groups);
     const solar = "solar" in battery.choice ? battery.choice.solar : undefined;
     const charging = { epochMs, key: streamKey(seed, "clouds") };
@@ -82,7 +82,7 @@ export function createEquipmentLookup(
       ),
       panel: solar && createPanel(solar, charging),
     };
-    known.set(key, equipment);
+    cache.set(key, equipment);
     return equipment;
   };
 }

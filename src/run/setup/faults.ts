@@ -36,16 +36,17 @@ const ROUNDING_DRAW = 1;
  */
 function candidateNodes(who: FaultTarget, world: FaultTargetWorld, entry: number): readonly number[] {
   const { nodes } = world;
-  const those = (is: (node: number) => boolean) => nodes.flatMap((_, node) => (is(node) ? [node] : []));
-  if (who === "gateways") return those((node) => nodes[node]!.isGateway);
-  if (who === "all") return those((node) => !nodes[node]!.isGateway);
+  const nodesWhere = (predicate: (node: number) => boolean) =>
+    nodes.flatMap((_, node) => (predicate(node) ? [node] : []));
+  if (who === "gateways") return nodesWhere((node) => nodes[node]!.isGateway);
+  if (who === "all") return nodesWhere((node) => !nodes[node]!.isGateway);
   if (isList(who)) return nodesNamed(who, world);
   if (typeof who === "string" && !isRoleName(who)) return nodesNamed([who], world);
-  if (typeof who !== "string") return those(regionPredicate(who, world, ["faults", entry, "who"]));
+  if (typeof who !== "string") return nodesWhere(regionPredicate(who, world, ["faults", entry, "who"]));
   const { parents } = routingTree(world);
   if (who === "main-relay") return mainRelay(parents, (node) => nodes[node]!.isGateway);
   const relays = new Set(parents);
-  return those((node) => !nodes[node]!.isGateway && relays.has(node) === (who === "relays"));
+  return nodesWhere((node) => !nodes[node]!.isGateway && relays.has(node) === (who === "relays"));
 }
 
 function nodesNamed(names: readonly string[], { nodes }: Pick<FaultTargetWorld, "nodes">): readonly number[] {
@@ -81,10 +82,10 @@ function regionPredicate(
     );
   const isBetween = (range: readonly [number, number] | undefined, at: number) =>
     range === undefined || (at >= range[0] && at <= range[1]);
-  const middle = typeof near === "string" ? positions[nodes.findIndex(({ name }) => name === near)]! : toPosition(near);
+  const centre = typeof near === "string" ? positions[nodes.findIndex(({ name }) => name === near)]! : toPosition(near);
   return (node) => {
     const at = positions[node]!;
-    const isNear = middle === undefined || (at.x - middle.x) ** 2 + (at.y - middle.y) ** 2 <= within! ** 2;
+    const isNear = centre === undefined || (at.x - centre.x) ** 2 + (at.y - centre.y) ** 2 <= within! ** 2;
     return isNear && isBetween(x, at.x) && isBetween(y, at.y);
   };
 }
@@ -95,17 +96,17 @@ function toPosition(point: readonly number[] | undefined): Position | undefined 
 
 /** Picks the affected nodes. Draws are keyed by name, so adding a node changes no other's draw. */
 function pickTargets(
-  among: readonly number[],
+  candidates: readonly number[],
   pick: FaultSettings["pick"],
   key: RngKey,
   { nodes }: Pick<FaultTargetWorld, "nodes">,
 ): readonly number[] {
-  if (pick === undefined) return among;
-  const wanted = pick < 1 ? pick * among.length : pick;
-  const rest = wanted - Math.floor(wanted);
-  const count = Math.floor(wanted) + (uniform(key, ROUNDING_DRAW) < rest ? 1 : 0);
-  const luck = among.map((node) => ({ node, draw: uniform(deriveKey(key, nodes[node]!.name), 0) }));
-  const chosen = luck.sort((a, b) => a.draw - b.draw).slice(0, count);
+  if (pick === undefined) return candidates;
+  const expectedCount = pick < 1 ? pick * candidates.length : pick;
+  const fraction = expectedCount - Math.floor(expectedCount);
+  const count = Math.floor(expectedCount) + (uniform(key, ROUNDING_DRAW) < fraction ? 1 : 0);
+  const draws = candidates.map((node) => ({ node, draw: uniform(deriveKey(key, nodes[node]!.name), 0) }));
+  const chosen = draws.sort((a, b) => a.draw - b.draw).slice(0, count);
   return chosen.map(({ node }) => node).sort((a, b) => a - b);
 }
 
@@ -122,46 +123,46 @@ const HEALTHY_SENSOR = { isStuck: false, gain: 1, offset: 0, withinUs: 0, noise:
 
 type FaultOfKind<K extends FaultSettings["kind"]> = Extract<FaultSettings, { readonly kind: K }>;
 
-function toWorldFaults(settings: FaultSettings, strike: FaultOccurrence): readonly WorldFault[] {
-  const { nodes, atUs, world } = strike;
+function toWorldFaults(settings: FaultSettings, occurrence: FaultOccurrence): readonly WorldFault[] {
+  const { nodes, atUs, world } = occurrence;
   if (settings.kind === "added") return [{ kind: "join", nodes, atUs, untilUs: atUs }];
-  const lasting = { nodes, atUs, untilUs: atUs + (settings.for ?? Number.POSITIVE_INFINITY) };
+  const span = { nodes, atUs, untilUs: atUs + (settings.for ?? Number.POSITIVE_INFINITY) };
   switch (settings.kind) {
     case "down":
-      return nodes.flatMap((node) => downFaults(settings, node, strike));
+      return nodes.flatMap((node) => downFaults(settings, node, occurrence));
     case "jammed": {
       const { share } = settings;
-      return [{ kind: "loss", ...lasting, others: "all", isInwards: true, isOutwards: false, share }];
+      return [{ kind: "loss", ...span, others: "all", isInwards: true, isOutwards: false, share }];
     }
     case "partition": {
       const { from, way, share } = settings;
       const others = typeof from === "string" ? "rest" : nodesNamed(from, world);
-      return [{ kind: "loss", ...lasting, others, isInwards: way !== "out", isOutwards: way !== "in", share }];
+      return [{ kind: "loss", ...span, others, isInwards: way !== "out", isOutwards: way !== "in", share }];
     }
     case "duplicated":
-      return [{ kind: "arrivals", ...lasting, lateUs: 0, share: settings.share }];
+      return [{ kind: "arrivals", ...span, delayUs: 0, share: settings.share }];
     case "delayed":
-      return [{ kind: "arrivals", ...lasting, lateUs: settings.by, share: settings.share }];
+      return [{ kind: "arrivals", ...span, delayUs: settings.by, share: settings.share }];
     case "sensor-stuck":
-      return [{ kind: "sensor", ...lasting, ...HEALTHY_SENSOR, isStuck: true }];
+      return [{ kind: "sensor", ...span, ...HEALTHY_SENSOR, isStuck: true }];
     case "sensor-noise":
-      requireReadings(strike);
-      return [{ kind: "sensor", ...lasting, ...HEALTHY_SENSOR, noise: settings.noise }];
+      requireReadings(occurrence);
+      return [{ kind: "sensor", ...span, ...HEALTHY_SENSOR, noise: settings.noise }];
     case "sensor-drift": {
-      requireReadings(strike);
+      requireReadings(occurrence);
       const { offset, gain, within } = settings;
-      return [{ kind: "sensor", ...lasting, ...HEALTHY_SENSOR, offset, gain, withinUs: within }];
+      return [{ kind: "sensor", ...span, ...HEALTHY_SENSOR, offset, gain, withinUs: within }];
     }
     case "babbling":
-      return [{ kind: "babble", ...lasting, everyUs: settings.interval }];
+      return [{ kind: "babble", ...span, intervalUs: settings.interval }];
     case "replaying":
-      return [{ kind: "replay", ...lasting, everyUs: settings.interval, ageUs: settings.age }];
+      return [{ kind: "replay", ...span, intervalUs: settings.interval, ageUs: settings.age }];
     case "corrupted":
-      return [{ kind: "corrupt", ...lasting, share: settings.share }];
+      return [{ kind: "corrupt", ...span, share: settings.share }];
     case "clock": {
       const { ahead, behind, drift } = settings;
       if (ahead === behind && drift === 0) return [];
-      return [{ kind: "clock", ...lasting, aheadUs: ahead - behind, driftPpm: drift }];
+      return [{ kind: "clock", ...span, aheadUs: ahead - behind, driftPpm: drift }];
     }
   }
 }
@@ -211,21 +212,21 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld): BuiltF
   const faults: WorldFault[] = [];
   const drawn: DrawnFault[] = [];
   const warnings: string[] = [];
-  for (const [entry, one] of settings.faults.entries()) {
-    const among = candidateNodes(one.who, world, entry);
-    const strikes = scheduleFaults(one, { key: deriveKey(key, `${entry}`), entry, scenario, world });
+  for (const [entry, fault] of settings.faults.entries()) {
+    const candidates = candidateNodes(fault.who, world, entry);
+    const occurrences = scheduleFaults(fault, { key: deriveKey(key, `${entry}`), entry, scenario, world });
     const drawnBefore = drawn.length;
-    const { pick, every, ...settled } = (readable.faults as readonly FreeSettings[])[entry]!;
-    for (const { atUs, key } of strikes) {
-      const nodes = pickTargets(among, one.pick, key, world);
+    const { pick, every, ...fixed } = (readable.faults as readonly FreeSettings[])[entry]!;
+    for (const { atUs, key } of occurrences) {
+      const nodes = pickTargets(candidates, fault.pick, key, world);
       if (nodes.length === 0) continue;
-      faults.push(...toWorldFaults(one, { entry, nodes, atUs, world }));
+      faults.push(...toWorldFaults(fault, { entry, nodes, atUs, world }));
       const who = nodes.map((node) => world.nodes[node]!.name);
-      drawn.push({ ...settled, kind: one.kind, who, at: String(printQuantity("time", atUs)) });
+      drawn.push({ ...fixed, kind: fault.kind, who, at: String(printQuantity("time", atUs)) });
     }
-    const warning = faultWarning(one, {
-      among: among.length,
-      strikes: strikes.length,
+    const warning = faultWarning(fault, {
+      candidates: candidates.length,
+      occurrences: occurrences.length,
       hits: drawn.length - drawnBefore,
     });
     if (warning !== undefined) warnings.push(`faults[${entry}] ${warning}`);
@@ -236,21 +237,22 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld): BuiltF
 
 interface FaultCounts {
   /** Candidate nodes. */
-  readonly among: number;
-  readonly strikes: number;
+  readonly candidates: number;
+  readonly occurrences: number;
   /** Occurrences that hit a node. */
   readonly hits: number;
 }
 
 /** A warning if an entry does not do what it appears to. */
-function faultWarning(one: FaultSettings, { among, strikes, hits }: FaultCounts): string | undefined {
-  const { who, pick, at } = one;
-  if (among === 0) return `affects no node: no node is ${describeTarget(who)}.`;
-  if (strikes === 0 && at !== undefined) return "never happens: the run ends first.";
+function faultWarning(fault: FaultSettings, { candidates, occurrences, hits }: FaultCounts): string | undefined {
+  const { who, pick, at } = fault;
+  if (candidates === 0) return `affects no node: no node is ${describeTarget(who)}.`;
+  if (occurrences === 0 && at !== undefined) return "never happens: the run ends first.";
   if (hits === 0)
     return "affects no node with this seed: another seed or a longer run may differ; use `at` for a fixed time.";
-  if (pick !== undefined && pick > among) return `affects all ${among} eligible nodes: \`pick\` asks for ${pick}.`;
-  if (one.kind === "clock" && one.ahead === one.behind && one.drift === 0)
+  if (pick !== undefined && pick > candidates)
+    return `affects all ${candidates} eligible nodes: \`pick\` asks for ${pick}.`;
+  if (fault.kind === "clock" && fault.ahead === fault.behind && fault.drift === 0)
     return "changes no clock: it has neither `ahead`, `behind` nor `drift`.";
   return undefined;
 }
@@ -286,12 +288,12 @@ function scheduleFaults(
     const atUs = faultTimeUs(at, entry, { scenario, world });
     return atUs < endUs ? [{ atUs, key: deriveKey(key, "0") }] : [];
   }
-  const strikes: ScheduledFault[] = [];
-  for (let atUs = 0; strikes.length <= MAX_OCCURRENCES; ) {
-    const own = deriveKey(key, `${strikes.length}`);
-    atUs += Math.ceil(exponentialFromUniform(uniform(own, TIME_DRAW), every!));
-    if (atUs >= endUs) return strikes;
-    strikes.push({ atUs, key: own });
+  const occurrences: ScheduledFault[] = [];
+  for (let atUs = 0; occurrences.length <= MAX_OCCURRENCES; ) {
+    const occurrenceKey = deriveKey(key, `${occurrences.length}`);
+    atUs += Math.ceil(exponentialFromUniform(uniform(occurrenceKey, TIME_DRAW), every!));
+    if (atUs >= endUs) return occurrences;
+    occurrences.push({ atUs, key: occurrenceKey });
   }
   throw new SetupError(
     ["faults", entry, "every"],
@@ -306,14 +308,17 @@ export function applyJoins(
   faults: readonly WorldFault[],
 ): { readonly nodes: WorldSpec["nodes"]; readonly faults: readonly WorldFault[] } {
   const joinedUs = new Map<number, number>();
-  const once = faults.flatMap((fault): readonly WorldFault[] => {
+  const deduplicated = faults.flatMap((fault): readonly WorldFault[] => {
     if (fault.kind !== "join") return [fault];
     const joining = fault.nodes.filter((node) => !joinedUs.has(node));
     for (const node of joining) joinedUs.set(node, fault.atUs);
     return joining.length === 0 ? [] : [{ ...fault, nodes: joining }];
   });
   if (joinedUs.size === 0) return { nodes, faults };
-  return { nodes: nodes.map((one, node) => ({ ...one, bootUs: joinedUs.get(node) ?? one.bootUs })), faults: once };
+  return {
+    nodes: nodes.map((one, node) => ({ ...one, bootUs: joinedUs.get(node) ?? one.bootUs })),
+    faults: deduplicated,
+  };
 }
 
 const TIME = formatExpected({ type: "quantity", dimension: "time", doc: "" });
@@ -326,8 +331,8 @@ const TIME = formatExpected({ type: "quantity", dimension: "time", doc: "" });
 export function faultTimeUs(at: NonNullable<FaultSettings["at"]>, entry: number, dated: DatedRun): number {
   if (typeof at === "number") return at;
   const path = ["faults", entry, "at"];
-  const asked = parseTime(at);
-  if (typeof asked !== "object")
+  const date = parseTime(at);
+  if (typeof date !== "object")
     throw new SetupError(path, JSON.stringify(at), `${TIME}, or a date and time such as 2026-12-14 22:00`);
   const dates = findRunDates(dated);
   if (dates === undefined)
@@ -337,9 +342,9 @@ export function faultTimeUs(at: NonNullable<FaultSettings["at"]>, entry: number,
       TIME,
       "nodes have no dates in common here: write the time since the start, or set the start date with `epoch`",
     );
-  if (asked.isUtc && dates.zone === "")
+  if (date.isUtc && dates.zone === "")
     throw new SetupError(path, `the zone of ${at}`, "a date by the log's own clock", "leave out the zone");
-  const found = dateToInterval(dates, asked);
-  if (found === undefined) throw new SetupError(path, at, `a date from ${createTimePhrases(dates).text(0)} on`);
-  return found.atUs;
+  const interval = dateToInterval(dates, date);
+  if (interval === undefined) throw new SetupError(path, at, `a date from ${createTimePhrases(dates).text(0)} on`);
+  return interval.atUs;
 }

@@ -21,18 +21,18 @@ export function checkedGatewayNames(gateways: number, names: readonly string[]):
 
 /** Places the first gateway as `first` specifies, and each further one as far as possible from the others (greedy k-centre). */
 export function placeGateways(graph: Graph, gateways: number, first: "centre" | "first"): Set<number> {
-  const places = new Set<number>();
-  if (gateways === 0) return places;
+  const vertices = new Set<number>();
+  if (gateways === 0) return vertices;
   let next = first === "first" ? 0 : centre(graph);
   const nearest = new Int32Array(graph.order).fill(0x7fffffff);
   for (;;) {
-    places.add(next);
-    if (places.size === gateways) return places;
+    vertices.add(next);
+    if (vertices.size === gateways) return vertices;
     const hops = hopDistances(graph, next);
     let farthest = -1;
     for (let vertex = 0; vertex < graph.order; vertex++) {
       if (hops[vertex] >= 0) nearest[vertex] = Math.min(nearest[vertex], hops[vertex]);
-      if (!places.has(vertex) && (farthest < 0 || nearest[vertex] > nearest[farthest])) farthest = vertex;
+      if (!vertices.has(vertex) && (farthest < 0 || nearest[vertex] > nearest[farthest])) farthest = vertex;
     }
     next = farthest;
   }

@@ -82,49 +82,51 @@ export interface PopulatedGraph {
  * Builds the network.
  * @throws SetupError if the graph cannot be built or is not connected
  */
-export function buildLinkNetwork(demand: LinkNetworkOptions): NetworkPlan {
-  const { graph, vertices } = buildGraph(demand);
-  const medium = linkMediumSpec(graph, demand.topology, demand.transmitPowerDbm);
-  checkConnected({ graph, vertices }, demand.topology);
-  const drawn = mapPositions(
-    demand,
+export function buildLinkNetwork(options: LinkNetworkOptions): NetworkPlan {
+  const { graph, vertices } = buildGraph(options);
+  const medium = linkMediumSpec(graph, options.topology, options.transmitPowerDbm);
+  checkConnected({ graph, vertices }, options.topology);
+  const layout = mapPositions(
+    options,
     graph,
     vertices.map(({ name }) => name),
   );
-  return { vertices, medium, ...drawn, warnings: [] };
+  return { vertices, medium, ...layout, warnings: [] };
 }
 
 /**
  * Builds a topology's graph and places the gateways in it.
  * @throws SetupError if it cannot be built
  */
-export function buildGraph(demand: Omit<LinkNetworkOptions, "transmitPowerDbm">): PopulatedGraph {
-  const { topology, seed, text, names, gateways } = demand;
-  const gatewayNames = demand.gatewayNames ?? checkedGatewayNames(gateways, names);
-  const all = [...names, ...gatewayNames];
-  const context = { order: all.length, random: setupStream(seed, "topology"), text, names: all };
+export function buildGraph(options: Omit<LinkNetworkOptions, "transmitPowerDbm">): PopulatedGraph {
+  const { topology, seed, text, names, gateways } = options;
+  const gatewayNames = options.gatewayNames ?? checkedGatewayNames(gateways, names);
+  const allNames = [...names, ...gatewayNames];
+  const context = { order: allNames.length, random: setupStream(seed, "topology"), text, names: allNames };
   // The settings were decoded with this kind's description.
   const graph = withSetupErrors(["topology"], () => topologyCatalogue[topology.kind].build(topology as never, context));
-  const places =
+  const gatewayVertices =
     topology.kind === "file" ? lastVertices(graph, gateways) : placeGateways(graph, gateways, topology.gateway);
   let node = 0;
   let gateway = 0;
   const vertices = Array.from({ length: graph.order }, (_, vertex) =>
-    places.has(vertex) ? { name: gatewayNames[gateway++], isGateway: true } : { name: names[node++], isGateway: false },
+    gatewayVertices.has(vertex)
+      ? { name: gatewayNames[gateway++], isGateway: true }
+      : { name: names[node++], isGateway: false },
   );
   return { graph, vertices };
 }
 
 /** @throws SetupError if the graph is not connected */
 export function checkConnected({ graph, vertices }: PopulatedGraph, { kind }: TopologyChoice): void {
-  const apart = unreachableName(
+  const unreachable = unreachableName(
     graph,
     vertices.map(({ name }) => name),
   );
-  if (apart === undefined) return;
+  if (unreachable === undefined) return;
   throw new SetupError(
     ["topology"],
-    `a disconnected network: no path leads from ${vertices[0].name} to ${apart}`,
+    `a disconnected network: no path leads from ${vertices[0].name} to ${unreachable}`,
     "a network in which every node can reach every other",
     kind === "file"
       ? "add the links that are missing, or remove the disconnected nodes"
@@ -172,21 +174,22 @@ function switchedMediumSpec(
       "point-to-point",
     );
   }
-  const usual: LocalNetwork = localNetworks[network];
-  const [shortest, longest] = typeof roundTrip === "number" ? [roundTrip, roundTrip] : (roundTrip ?? usual.roundTripUs);
+  const preset: LocalNetwork = localNetworks[network];
+  const [shortest, longest] =
+    typeof roundTrip === "number" ? [roundTrip, roundTrip] : (roundTrip ?? preset.roundTripUs);
   return {
     kind: "links",
     shared: false,
     latencyUs: [shortest / 2, longest / 2],
-    bitRate: bitRate ?? usual.bitRate,
+    bitRate: bitRate ?? preset.bitRate,
     headerBytes: PACKET_HEADER_BYTES,
     loss: buildLoss({ kind: "none" }, []),
     retries: 0,
     queueFrames: Number.POSITIVE_INFINITY,
     switched: {
-      bufferBytes: buffer ?? usual.bufferBytes,
+      bufferBytes: buffer ?? preset.bufferBytes,
       timeoutUs: timeout,
-      sharesChannel: usual.sharesChannel === true,
+      sharesChannel: preset.sharesChannel === true,
     },
   };
 }

@@ -19,13 +19,13 @@ export function checkLorawan(
   const { kind } = world.medium;
   if (protocol.usesLorawan === true && kind !== "links" && findRadio(kind)?.server === undefined)
     throw new SetupError(["radio"], kind, "lora, which LoRaWAN is for", "use a board that has it, such as rak4631");
-  const found = withSetupErrors(["radio"], () => adaptWorldToProtocol(world, protocol));
-  if (protocol.usesLorawan !== true || found.medium === world.medium) return { notes: [], warnings: [] };
-  const medium = createMedium(found.medium);
-  const lost = positions === undefined ? TOPOLOGY_ADVICE : PLACEMENT_ADVICE;
+  const adapted = withSetupErrors(["radio"], () => adaptWorldToProtocol(world, protocol));
+  if (protocol.usesLorawan !== true || adapted.medium === world.medium) return { notes: [], warnings: [] };
+  const medium = createMedium(adapted.medium);
+  const advice = positions === undefined ? TOPOLOGY_ADVICE : PLACEMENT_ADVICE;
   return {
     notes: medium.assumptions(),
-    warnings: checkReachability(medium.reachability().graph, found.nodes, lost).map(
+    warnings: checkReachability(medium.reachability().graph, adapted.nodes, advice).map(
       (warning) => `In LoRaWAN, ${warning}`,
     ),
   };
@@ -36,13 +36,13 @@ export function mixedNetworkWarnings(
   world: WorldSpec,
   protocols: readonly { readonly name: string; readonly protocol: Protocol }[],
 ): readonly string[] {
-  const apart = protocols
+  const lorawanNames = protocols
     .filter(
       ({ protocol }) => protocol.usesLorawan === true && adaptWorldToProtocol(world, protocol).medium !== world.medium,
     )
     .map(({ name }) => name);
-  if (apart.length === 0 || apart.length === protocols.length) return [];
+  if (lorawanNames.length === 0 || lorawanNames.length === protocols.length) return [];
   return [
-    `LoRaWAN devices sleep (${apart.join(", ")}), while mesh nodes always listen (all others): this, not their traffic, determines the energy. To compare them in one network, write radio: { kind: lora, preset: DR5 }.`,
+    `LoRaWAN devices sleep (${lorawanNames.join(", ")}), while mesh nodes always listen (all others): this, not their traffic, determines the energy. To compare them in one network, write radio: { kind: lora, preset: DR5 }.`,
   ];
 }

@@ -24,9 +24,11 @@ function processorSpeed({ models, bytesPerS, operationsPerS, layerUs = 0 }: Proc
 export function machineAssumptions({ board: common, groups = [] }: Settings["nodes"]): readonly string[] {
   return groups.flatMap(({ board, machine }, group) => {
     if (machine === undefined || board !== undefined) return [];
-    const like = similarComputer(machine);
-    const which =
-      like === undefined ? `${common}, the board of all nodes` : `${like}, whose memory is about as fast (board: …)`;
-    return [`What nodes.groups[${group}].machine leaves out, such as the speed of arithmetic, is as with ${which}.`];
+    const similar = similarComputer(machine);
+    const fallback =
+      similar === undefined
+        ? `${common}, the board of all nodes`
+        : `${similar}, whose memory is about as fast (board: …)`;
+    return [`What nodes.groups[${group}].machine leaves out, such as the speed of arithmetic, is as with ${fallback}.`];
   });
 }

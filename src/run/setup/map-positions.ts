@@ -31,31 +31,34 @@ export function mapPositions(
 ): MapPositions {
   const file = [placement, topology].find((one) => one?.kind === "file") as { readonly path: string } | undefined;
   if (file === undefined || (placement === undefined && !hasPositions(text(file.path)))) return NO_POSITIONS;
-  const known = withSetupErrors(["nodes", "placement"], () => readNodePositions(text(file.path), file.path));
-  const positions = names.map((name) => known.get(name));
+  const byName = withSetupErrors(["nodes", "placement"], () => readNodePositions(text(file.path), file.path));
+  const positions = names.map((name) => byName.get(name));
   const placed = positions.filter((position) => position !== undefined).length;
   if (placed === 0) return NO_POSITIONS;
   const missing = names.length - placed;
-  const [stand, place] =
+  const [subject, reason] =
     missing === 1 ? ["1 node is drawn", "its position is"] : [`${missing} nodes are drawn`, "their positions are"];
   return {
     positions: fillMissingPositions(positions, graph),
-    assumptions: missing === 0 ? [] : [`On maps, ${stand} among the neighbours, since ${place} not known.`],
+    assumptions: missing === 0 ? [] : [`On maps, ${subject} among the neighbours, since ${reason} not known.`],
   };
 }
 
 /** A node without a position goes to the centroid of its placed neighbours, or else of all placed nodes. */
-function fillMissingPositions(known: readonly (Position | undefined)[], { neighbours }: Graph): readonly Position[] {
+function fillMissingPositions(
+  positions: readonly (Position | undefined)[],
+  { neighbours }: Graph,
+): readonly Position[] {
   const isPlaced = (position: Position | undefined) => position !== undefined;
-  const middle = centroid(known.filter(isPlaced));
-  return known.map((position, vertex) => {
-    const around = neighbours[vertex]!.map((other) => known[other]).filter(isPlaced);
-    return position ?? (around.length > 0 ? centroid(around) : middle);
+  const centre = centroid(positions.filter(isPlaced));
+  return positions.map((position, vertex) => {
+    const placedNeighbours = neighbours[vertex]!.map((other) => positions[other]).filter(isPlaced);
+    return position ?? (placedNeighbours.length > 0 ? centroid(placedNeighbours) : centre);
   });
 }
 
 function centroid(positions: readonly Position[]): Position {
-  const mean = (of: (position: Position) => number) =>
-    positions.reduce((sum, position) => sum + of(position), 0) / positions.length;
+  const mean = (coordinate: (position: Position) => number) =>
+    positions.reduce((sum, position) => sum + coordinate(position), 0) / positions.length;
   return { x: mean(({ x }) => x), y: mean(({ y }) => y) };
 }

@@ -52,10 +52,11 @@ export function messageAirtimeNotes(
       "a protocol that sends frames of its own, such as lorawan or mqtt",
       "Or use a faster radio.preset, or place nodes closer to gateways",
     );
-  const carried = messageAirtime(protocol, { world, context });
-  if (carried === undefined) return { notes: [], warnings: [] };
-  const { frames, airtimeUs, share } = carried;
-  const limit = share < 1 ? `, so that a node may send one every ${timeText(airtimeUs / share)} on average` : "";
+  const airtime = messageAirtime(protocol, { world, context });
+  if (airtime === undefined) return { notes: [], warnings: [] };
+  const { frames, airtimeUs, share: dutyCycle } = airtime;
+  const limit =
+    dutyCycle < 1 ? `, so that a node may send one every ${timeText(airtimeUs / dutyCycle)} on average` : "";
   const notes = [`A message of ${messageBytes} bytes is on the air for about ${timeText(airtimeUs)} per hop${limit}.`];
   if (frames === 1) return { notes, warnings: [] };
   return {
@@ -90,21 +91,18 @@ export function checkMessagesFit(name: string, protocol: Protocol, world: WorldS
   if (drivesRadio === true)
     throw new SetupError(path, "LoRa frames", expected, "use send-all, deadband, prediction or bluetooth-mesh");
   checkNoNetworkOverhead(world);
-  const longest = world.nodes.reduce(
-    (most, node) => Math.max(most, messageBytesOf?.(node.name) ?? 0),
-    messageBytes ?? 0,
-  );
+  const longest = world.nodes.reduce((max, node) => Math.max(max, messageBytesOf?.(node.name) ?? 0), messageBytes ?? 0);
   if (longest <= payloadBytes) return;
-  const cure =
+  const remedy =
     messageBytesOf === undefined
       ? "use send-all, deadband or bluetooth-mesh, which send single values"
       : "give nodes shorter names, and send each reading by itself (batch: off)";
-  throw new SetupError(path, `messages of ${longest} bytes`, expected, cure);
+  throw new SetupError(path, `messages of ${longest} bytes`, expected, remedy);
 }
 
 /** @throws SetupError for security or routing, which need IP packets or longer frames */
 function checkNoNetworkOverhead({ security = "none", routing = "known" }: WorldSpec): void {
-  const why = "an advertisement of this radio has no room for more than the message";
-  if (security !== "none") throw new SetupError(["security"], security, "none", why);
-  if (routing !== "known") throw new SetupError(["routing"], routing, "known", why);
+  const reason = "an advertisement of this radio has no room for more than the message";
+  if (security !== "none") throw new SetupError(["security"], security, "none", reason);
+  if (routing !== "known") throw new SetupError(["routing"], routing, "known", reason);
 }

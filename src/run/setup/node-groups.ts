@@ -26,15 +26,15 @@ export function assignGroups(
   relays?: Uint8Array,
 ): readonly (readonly number[])[] {
   if (groups.length === 0) return vertices.map(() => NO_GROUPS);
-  const named = groups.map(({ who }) => (typeof who === "string" ? undefined : new Set(who)));
+  const nameSets = groups.map(({ who }) => (typeof who === "string" ? undefined : new Set(who)));
   return vertices.map(({ name, isGateway }, vertex) =>
     groups.flatMap(({ who }, group) => {
-      const names = named[group];
-      const isIn =
+      const names = nameSets[group];
+      const isMember =
         names === undefined
           ? relays !== undefined && !isGateway && (relays[vertex] === 1) === (who === "relays")
           : names.has(name) || names.has(originals?.get(name) ?? name);
-      return isIn ? [group] : [];
+      return isMember ? [group] : [];
     }),
   );
 }
@@ -83,13 +83,13 @@ export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly V
         "gateways are mains-powered and have the board of nodes.board",
       );
     if (members.length === 0) return [`No node is among the ${who} of nodes.groups.${group}, which changes nothing.`];
-    const powered = members.filter(({ isOnMains }) => isOnMains === true);
+    const mainsPowered = members.filter(({ isOnMains }) => isOnMains === true);
     // A role group may include some mains-powered nodes; a named node may not be one.
-    if (battery === undefined || powered.length === 0) return [];
-    if (typeof who === "string" && powered.length < members.length) return [];
+    if (battery === undefined || mainsPowered.length === 0) return [];
+    if (typeof who === "string" && mainsPowered.length < members.length) return [];
     throw new SetupError(
       ["nodes", "groups", group, "battery"],
-      `a battery for ${powered[0]!.name}, which is mains-powered (nodes.mains)`,
+      `a battery for ${mainsPowered[0]!.name}, which is mains-powered (nodes.mains)`,
       "a battery for nodes that run on one",
       "leave the battery out, or name the node in nodes.relays, which relay on their batteries",
     );
@@ -110,13 +110,13 @@ export function rolesInGroups(
 
 /** Describes the groups whose hardware differs. */
 export function groupAssumptions({ groups = [] }: GroupSettings, vertices: readonly Vertex[]): readonly string[] {
-  const told = groups.flatMap(({ who, ...own }, group) => {
+  const descriptions = groups.flatMap(({ who, ...overrides }, group) => {
     const members = vertices.filter((vertex) => vertex.groups?.includes(group));
-    const what = Object.entries(own).flatMap(([setting, value]) => (value === undefined ? [] : [setting]));
-    if (members.length === 0 || what.length === 0) return [];
-    const named =
+    const changed = Object.entries(overrides).flatMap(([setting, value]) => (value === undefined ? [] : [setting]));
+    if (members.length === 0 || changed.length === 0) return [];
+    const subject =
       members.length === 1 ? members[0].name : `${members.length} ${typeof who === "string" ? who : "nodes"}`;
-    return [`${named} (${what.join(", ")})`];
+    return [`${subject} (${changed.join(", ")})`];
   });
-  return told.length === 0 ? [] : [`Nodes with different hardware (nodes.groups): ${told.join("; ")}.`];
+  return descriptions.length === 0 ? [] : [`Nodes with different hardware (nodes.groups): ${descriptions.join("; ")}.`];
 }

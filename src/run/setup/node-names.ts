@@ -21,27 +21,27 @@ export function checkNodeNames(settings: Settings, nodes: () => readonly string[
 
 /** Paths of the settings that name nodes, as `--set` writes them. */
 export function nodeNameSettings(settings: Settings): readonly string[] {
-  const found: string[] = [];
+  const paths: string[] = [];
   visitSettings(settings, (parameter, path) => {
-    if (parameter.type === "text" && parameter.names === "node") found.push(path.join("."));
+    if (parameter.type === "text" && parameter.names === "node") paths.push(path.join("."));
   });
-  return found;
+  return paths;
 }
 
 /**
  * Checks one name.
- * @param beside other permitted words
+ * @param keywords other permitted words
  * @throws SetupError if no node has this name
  */
 export function requireNode(
   name: string,
   path: SettingPath,
   names: ReadonlySet<string>,
-  beside: readonly string[] = [],
+  keywords: readonly string[] = [],
 ): void {
   if (names.has(name)) return;
-  const expected = [...beside, expectedName([...names])].join(", ").replace(/, (?=the name)/, ", or ");
-  throw new SetupError(path, `no node ${JSON.stringify(name)}`, expected, suggestName(name, [...beside, ...names]));
+  const expected = [...keywords, expectedName([...names])].join(", ").replace(/, (?=the name)/, ", or ");
+  throw new SetupError(path, `no node ${JSON.stringify(name)}`, expected, suggestName(name, [...keywords, ...names]));
 }
 
 const MAX_NAMES_LISTED = 4;
@@ -50,10 +50,12 @@ const MAX_NAMES_LISTED = 4;
 function expectedName(names: readonly string[]): string {
   if (names.length === 0) return "the name of a node";
   const series = [...Map.groupBy(names, (name) => name.replace(/\d+$/, "")).values()];
-  const told =
-    names.length > MAX_NAMES_LISTED ? series.map((own) => [...new Set([own[0], own.at(-1)])].join(" to ")) : names;
-  const more = told.length > MAX_NAMES_LISTED ? ` and ${told.length - MAX_NAMES_LISTED} more` : "";
-  return `the name of a node: ${more === "" ? formatAlternatives(told) : told.slice(0, MAX_NAMES_LISTED).join(", ")}${more}`;
+  const ranges =
+    names.length > MAX_NAMES_LISTED
+      ? series.map((group) => [...new Set([group[0], group.at(-1)])].join(" to "))
+      : names;
+  const more = ranges.length > MAX_NAMES_LISTED ? ` and ${ranges.length - MAX_NAMES_LISTED} more` : "";
+  return `the name of a node: ${more === "" ? formatAlternatives(ranges) : ranges.slice(0, MAX_NAMES_LISTED).join(", ")}${more}`;
 }
 
 /** A bare number suggests the node with that suffix. */

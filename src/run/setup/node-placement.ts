@@ -49,8 +49,8 @@ export const PLACEMENT_ADVICE: UnreachableAdvice = {
 
 /** Placement advice with the radio's own hint added. */
 export function placementAdvice(radio: RadioChoice): UnreachableAdvice {
-  const more = findRadio(radio.kind)?.moreReach?.(radio);
-  return more === undefined ? PLACEMENT_ADVICE : { ...PLACEMENT_ADVICE, advice: `${more}, ${PLACEMENT_ADVICE.advice}` };
+  const hint = findRadio(radio.kind)?.moreReach?.(radio);
+  return hint === undefined ? PLACEMENT_ADVICE : { ...PLACEMENT_ADVICE, advice: `${hint}, ${PLACEMENT_ADVICE.advice}` };
 }
 
 /** For connectivity given by a topology. */
@@ -64,13 +64,13 @@ export const TOPOLOGY_ADVICE: UnreachableAdvice = {
  * Places nodes and gateways.
  * @throws SetupError if that is impossible
  */
-export function placeNodes({ seed, names, gateways, placement, text, ...demand }: PlacementOptions): PlacedField {
-  const gatewayNames = demand.gatewayNames ?? checkedGatewayNames(gateways, names);
+export function placeNodes({ seed, names, gateways, placement, text, ...options }: PlacementOptions): PlacedField {
+  const gatewayNames = options.gatewayNames ?? checkedGatewayNames(gateways, names);
   const vertices = [
     ...names.map((name) => ({ name, isGateway: false })),
     ...gatewayNames.map((name) => ({ name, isGateway: true })),
   ];
-  const places = withSetupErrors(["nodes", "placement"], () =>
+  const placed = withSetupErrors(["nodes", "placement"], () =>
     placements[placement.kind].build(placement as never, {
       count: names.length,
       gateways,
@@ -81,10 +81,10 @@ export function placeNodes({ seed, names, gateways, placement, text, ...demand }
     }),
   );
   const shadowingKey = streamKey(seed, "shadowing");
-  const pathLoss = pathLosses[demand.pathLoss.kind].build(demand.pathLoss as never, {
+  const pathLoss = pathLosses[options.pathLoss.kind].build(options.pathLoss as never, {
     nodeKeys: vertices.map(({ name }) => deriveKey(shadowingKey, name)),
   });
-  return { vertices, positions: [...places.nodes, ...places.gateways], pathLoss };
+  return { vertices, positions: [...placed.nodes, ...placed.gateways], pathLoss };
 }
 
 /**
@@ -112,21 +112,22 @@ export function checkReachability(
   for (let next = 0; next < queue.length; next++) {
     if (leaves?.[queue[next]] !== 1) graph.neighbours[queue[next]].forEach(reach);
   }
-  const apart = vertices.filter((_, vertex) => reached[vertex] === 0).map(({ name }) => name);
-  if (apart.length === 0) return [];
-  const aim = hasGateway ? "a gateway" : vertices[0].name;
+  const unreachable = vertices.filter((_, vertex) => reached[vertex] === 0).map(({ name }) => name);
+  if (unreachable.length === 0) return [];
+  const target = hasGateway ? "a gateway" : vertices[0].name;
   const sensing = vertices.filter(({ isGateway }) => !isGateway).length;
-  if (apart.length * 2 >= sensing) {
+  if (unreachable.length * 2 >= sensing) {
     throw new PartitionError(
       path,
-      `${apart.length} of ${sensing} nodes out of reach (${apart[0]} first)`,
-      `a field in which most nodes reach ${aim}, directly or over relays`,
+      `${unreachable.length} of ${sensing} nodes out of reach (${unreachable[0]} first)`,
+      `a field in which most nodes reach ${target}, directly or over relays`,
       advice,
     );
   }
-  const some = apart.length > NAMES_SHOWN ? `${apart.slice(0, NAMES_SHOWN).join(", ")} …` : apart.join(", ");
+  const listed =
+    unreachable.length > NAMES_SHOWN ? `${unreachable.slice(0, NAMES_SHOWN).join(", ")} …` : unreachable.join(", ");
   return [
-    `${apart.length} of ${sensing} nodes cannot reach ${aim} (${some}), and what they send counts as not delivered: ${advice}.`,
+    `${unreachable.length} of ${sensing} nodes cannot reach ${target} (${listed}), and what they send counts as not delivered: ${advice}.`,
   ];
 }
 

@@ -21,14 +21,14 @@ export interface RoleSettings extends GroupSettings {
 
 /**
  * Assigns the roles; `undefined` if no node is mains-powered and all may relay.
- * @param known 1 per node already known to relay
+ * @param knownRelays 1 per node already known to relay
  * @throws SetupError if relays are to be mains-powered but there is no gateway, or a node is listed as both
  */
 export function assignRoles(
   { mains = "none", relays }: RoleSettings,
   vertices: readonly Vertex[],
   reachability: Reachability,
-  known?: Uint8Array,
+  knownRelays?: Uint8Array,
 ): SiteRoles | undefined {
   if (mains === "none" && (relays === undefined || relays === "all")) return undefined;
   const onBattery = new Set(typeof relays === "object" ? relays : []);
@@ -36,7 +36,7 @@ export function assignRoles(
   const inTree = mains === "relays" ? relaysInTree(vertices, reachability) : undefined;
   const isOnMains = Uint8Array.from(vertices, ({ name, isGateway }, vertex) => {
     const isChosen =
-      onMains?.has(name) === true || (inTree !== undefined && (inTree.has(vertex) || known?.[vertex] === 1));
+      onMains?.has(name) === true || (inTree !== undefined && (inTree.has(vertex) || knownRelays?.[vertex] === 1));
     return isGateway || (isChosen && !onBattery.has(name)) ? 1 : 0;
   });
   const isLeaf = isOnMains.map((is, vertex) =>
@@ -68,15 +68,15 @@ function relaysInTree(vertices: readonly Vertex[], { graph, meanLoss }: Reachabi
 }
 
 /** Extends the advice for unreachable nodes, which may be behind leaves. */
-export function withRelayAdvice({ mains, relays }: RoleSettings, lost: UnreachableAdvice): UnreachableAdvice {
-  const named = [
+export function withRelayAdvice({ mains, relays }: RoleSettings, unreachable: UnreachableAdvice): UnreachableAdvice {
+  const keys = [
     ...(typeof mains === "object" ? ["nodes.mains"] : []),
     ...(typeof relays === "object" ? ["nodes.relays"] : []),
   ];
-  if (named.length === 0 || relays === "all") return lost;
+  if (keys.length === 0 || relays === "all") return unreachable;
   return {
-    ...lost,
-    advice: `name more nodes in ${named.join(" or ")}, since all others do not relay, or ${lost.advice}`,
+    ...unreachable,
+    advice: `name more nodes in ${keys.join(" or ")}, since all others do not relay, or ${unreachable.advice}`,
   };
 }
 
@@ -104,27 +104,27 @@ export function withRolesOverLinks(plan: NetworkPlan, settings: RoleSettings): N
   const vertices = withRoles(plan.vertices, roles, assignGroups(settings, plan.vertices, relays));
   if (roles === undefined) return { ...plan, vertices };
   const path = ["nodes", settings.relays === undefined ? "mains" : "relays"];
-  const lost = withRelayAdvice(settings, { path, advice: "add links or gateways" });
-  const warnings = checkReachability(reachability.graph, plan.vertices, lost, roles.isLeaf);
+  const unreachable = withRelayAdvice(settings, { path, advice: "add links or gateways" });
+  const warnings = checkReachability(reachability.graph, plan.vertices, unreachable, roles.isLeaf);
   return { ...plan, vertices, warnings: [...plan.warnings, ...warnings] };
 }
 
 /** Warns about always-on relays on batteries, which real deployments usually put on mains power. */
 export function mainsWarnings({ nodes, medium }: Pick<WorldSpec, "nodes" | "medium">): readonly string[] {
   const { isAlwaysOn } = createMedium(medium);
-  const powered = nodes.flatMap(({ battery, isLeaf }, node) =>
+  const onBattery = nodes.flatMap(({ battery, isLeaf }, node) =>
     battery === undefined ? [] : [{ mayRelay: isLeaf !== true, isListening: isAlwaysOn(node) }],
   );
-  const listening = powered.filter(({ mayRelay, isListening }) => mayRelay && isListening).length;
-  if (listening === 0 || listening === powered.length) return [];
+  const listening = onBattery.filter(({ mayRelay, isListening }) => mayRelay && isListening).length;
+  if (listening === 0 || listening === onBattery.length) return [];
   const isMixed = nodes.some(
     ({ battery, isGateway, isLeaf }) => isLeaf === true || (!isGateway && battery === undefined),
   );
-  const cure = isMixed
+  const remedy = isMixed
     ? "write `listening: lpl` under radio, or make them mains-powered (nodes.mains)"
     : "write `mains: relays` under nodes if they are mains-powered";
   return [
-    `Relays always listen here (${listening} of ${powered.length}), which quickly drains their batteries: ${cure}.`,
+    `Relays always listen here (${listening} of ${onBattery.length}), which quickly drains their batteries: ${remedy}.`,
   ];
 }
 

@@ -60,8 +60,8 @@ export function buildNodes(
     const phaseUs = Math.floor(phase * sensor.periodUs);
     const key = deriveKey(sensorKey, name);
     const original = settings.originals?.get(name);
-    const turnUs = original === undefined ? 0 : logOffsetUs(key, sensor);
-    const startUs = bootUs + phaseUs + turnUs;
+    const offsetUs = original === undefined ? 0 : logOffsetUs(key, sensor);
+    const startUs = bootUs + phaseUs + offsetUs;
     const series = withSetupErrors(["sensor"], () =>
       sensor.series(original ?? name, sensing++, key, startUs, settings.durationUs),
     );
@@ -125,17 +125,17 @@ export function nameSensingNodes(
 }
 
 /** Copies round-robin ("pump-2" is the first copy of "pump"), so adding one changes no other name. */
-function withCopies(named: readonly string[], count: number): SensingNodes {
-  const names = [...named];
+function withCopies(logNames: readonly string[], count: number): SensingNodes {
+  const names = [...logNames];
   const originals = new Map<string, string>();
-  const taken = new Set(named);
-  const numbers = named.map(() => 2);
-  for (let i = 0; names.length < count; i = (i + 1) % named.length) {
-    while (taken.has(`${named[i]}-${numbers[i]}`)) numbers[i]!++;
-    const name = `${named[i]}-${numbers[i]}`;
+  const taken = new Set(logNames);
+  const numbers = logNames.map(() => 2);
+  for (let i = 0; names.length < count; i = (i + 1) % logNames.length) {
+    while (taken.has(`${logNames[i]}-${numbers[i]}`)) numbers[i]!++;
+    const name = `${logNames[i]}-${numbers[i]}`;
     taken.add(name);
     names.push(name);
-    originals.set(name, named[i]!);
+    originals.set(name, logNames[i]!);
   }
   return { names, originals };
 }

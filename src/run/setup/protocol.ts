@@ -27,7 +27,7 @@ export interface BuiltProtocol {
   readonly notes: readonly string[];
   /** Protocols that share an encoder produce identical warnings about it. */
   readonly warnings: readonly string[];
-  readonly signsOfLife: readonly SignOfLife[];
+  readonly heartbeats: readonly SignOfLife[];
   /** `undefined` unless a language model runs. */
   readonly answers?: InferenceWorkload | undefined;
   /** `undefined` if samples are sent unencoded. */
@@ -68,7 +68,12 @@ export function buildProtocol(
     withAccelerator(built.world.nodes, acceleratorOn),
   );
   const context = { ...built.context, encoder, ...(accelerator && { machines: () => describeMachines(nodes) }) };
-  const { protocol, notes, warnings, signsOfLife } = withSetupErrors(["protocols", name], () => ({
+  const {
+    protocol,
+    notes,
+    warnings,
+    signsOfLife: heartbeats,
+  } = withSetupErrors(["protocols", name], () => ({
     protocol: model.build(entry as never, context),
     notes: model.notes(entry as never, context),
     warnings: (model.warnings?.(entry as never, context) ?? []).map((one) => `${name}: ${one}`),
@@ -77,30 +82,30 @@ export function buildProtocol(
   checkProcessorKeepsUp(name, protocol, nodes);
   checkMessagesFit(name, protocol, built.world);
   // A protocol that does not encode does not do the encoder's work.
-  const used = encoder !== undefined && protocol.sampleWork === encoder.work ? { encoder, path } : undefined;
+  const usedEncoder = encoder !== undefined && protocol.sampleWork === encoder.work ? { encoder, path } : undefined;
   const { texts } = built.context;
   const threshold = "threshold" in entry ? entry.threshold : undefined;
   const high =
-    used === undefined || texts === undefined
+    usedEncoder === undefined || texts === undefined
       ? []
-      : thresholdWarnings(name, { ...(entry.encoder ?? settings.encoder)!, threshold }, used.encoder, texts);
-  const others = [
+      : thresholdWarnings(name, { ...(entry.encoder ?? settings.encoder)!, threshold }, usedEncoder.encoder, texts);
+  const remarks = [
     checkLorawan(built, protocol),
     messageAirtimeNotes(name, protocol, built),
     ...(accelerator === undefined ? [] : [acceleratorNotes(accelerator.kind, protocol.sampleWork)]),
-    ...(used === undefined || texts === undefined
+    ...(usedEncoder === undefined || texts === undefined
       ? []
-      : [languageNotes(used.encoder, texts), backendNotes(used.encoder)]),
+      : [languageNotes(usedEncoder.encoder, texts), backendNotes(usedEncoder.encoder)]),
   ];
   return {
     name,
     kind: entry.kind,
     protocol: acceleratorOn === undefined ? protocol : { ...protocol, acceleratorOn },
-    notes: [...notes, ...others.flatMap((one) => one.notes)],
-    warnings: [...warnings, ...encoderWarnings(built, used), ...high, ...others.flatMap((one) => one.warnings)],
-    signsOfLife,
+    notes: [...notes, ...remarks.flatMap((one) => one.notes)],
+    warnings: [...warnings, ...encoderWarnings(built, usedEncoder), ...high, ...remarks.flatMap((one) => one.warnings)],
+    heartbeats,
     answers: model.answers?.(entry as never),
-    encoder: used,
+    encoder: usedEncoder,
     changes: [],
   };
 }
@@ -111,13 +116,13 @@ function acceleratorNotes(kind: string, { forAccelerator }: Work) {
 }
 
 function textsUnsupportedError(name: string, kind: string): SetupError {
-  const able = Object.entries(builtInCatalogues.protocols).flatMap(([one, { carriesTexts }]) =>
+  const capable = Object.entries(builtInCatalogues.protocols).flatMap(([one, { carriesTexts }]) =>
     carriesTexts === true ? [one] : [],
   );
   return new SetupError(
     ["protocols", name],
     `${kind}, whose messages carry single readings, with a sensor that produces texts or several quantities`,
-    `a protocol that carries these: ${able.join(", ")}`,
+    `a protocol that carries these: ${capable.join(", ")}`,
   );
 }
 
@@ -162,8 +167,8 @@ export function languageNotes(
   const note = `The encoder supports ${language} only: similarities of texts in other languages are unreliable.`;
   const foreign = texts.filter((text) => /(?![A-Za-zµΩ])\p{L}/u.test(text)).length;
   if (foreign * FOREIGN_TEXT_ONE_IN <= texts.length) return { notes: [note], warnings: [] };
-  const found = `${foreign} of ${texts.length} texts have letters that ${language} lacks, and the encoder supports no other language: letter-grams compares spelling in any.`;
-  return { notes: [note], warnings: [found] };
+  const warning = `${foreign} of ${texts.length} texts have letters that ${language} lacks, and the encoder supports no other language: letter-grams compares spelling in any.`;
+  return { notes: [note], warnings: [warning] };
 }
 
 /** At this threshold, the sentence encoder missed one of 284 faults in `scenarios/machine-messages.yaml`. */

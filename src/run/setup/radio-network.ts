@@ -36,15 +36,15 @@ interface SiteLinks extends Pick<NetworkPlan, "vertices" | "positions"> {
   readonly rowsOfSite: () => RadioSite["rowsOf"];
   /** Frame loss in addition to noise and interference. */
   readonly loss: LossModel;
-  readonly lost: UnreachableAdvice;
+  readonly unreachable: UnreachableAdvice;
 }
 
 /**
  * Builds a network of placed radios.
  * @throws SetupError if placement fails, too many nodes reach no gateway, or the radio's settings conflict
  */
-export function buildRadioNetwork(demand: RadioNetworkSettings): NetworkPlan {
-  const { vertices, positions, pathLoss } = placeNodes(demand);
+export function buildRadioNetwork(settings: RadioNetworkSettings): NetworkPlan {
+  const { vertices, positions, pathLoss } = placeNodes(settings);
   const rowsOf: RadioSite["rowsOf"] = ({ noiseDbm, faint, ...powers }) =>
     buildRowsFromPositions({
       ...powers,
@@ -53,8 +53,14 @@ export function buildRadioNetwork(demand: RadioNetworkSettings): NetworkPlan {
       noiseDbm: vertices.map((_, vertex) => noiseDbm(vertex)),
       culling: chooseCulling(vertices.length, faint),
     });
-  const loss = buildLoss(demand.loss, ["channel", "loss"]);
-  return planSite(demand, { vertices, positions, loss, lost: placementAdvice(demand.radio), rowsOfSite: () => rowsOf });
+  const loss = buildLoss(settings.loss, ["channel", "loss"]);
+  return planSite(settings, {
+    vertices,
+    positions,
+    loss,
+    unreachable: placementAdvice(settings.radio),
+    rowsOfSite: () => rowsOf,
+  });
 }
 
 /**
@@ -62,14 +68,14 @@ export function buildRadioNetwork(demand: RadioNetworkSettings): NetworkPlan {
  * until a fixed point is reached.
  * @throws SetupError as {@link buildRadioNetwork}
  */
-export function planSite(settings: RadioSettings, heard: SiteLinks): NetworkPlan {
-  const { vertices, positions } = heard;
+export function planSite(settings: RadioSettings, links: SiteLinks): NetworkPlan {
+  const { vertices, positions } = links;
   const boardOf = createBoardLookup(settings);
   let relays: Uint8Array | undefined;
   let groups = assignGroups(settings, vertices);
   for (;;) {
     const boards = groups.map(boardOf);
-    const { roles, medium, warnings } = planWithBoards(settings, heard, boards, relays);
+    const { roles, medium, warnings } = planWithBoards(settings, links, boards, relays);
     if (hasRoleGroups(settings)) {
       const now = findRelays(roles?.isLeaf, vertices, createMedium(medium).reachability());
       relays = now.map((is, vertex) => is | (relays?.[vertex] ?? 0));
@@ -83,7 +89,7 @@ export function planSite(settings: RadioSettings, heard: SiteLinks): NetworkPlan
 /** @param relays 1 per node already known to relay */
 function planWithBoards(
   settings: RadioSettings,
-  { vertices, rowsOfSite, loss, lost }: SiteLinks,
+  { vertices, rowsOfSite, loss, unreachable }: SiteLinks,
   boards: RadioSite["boards"],
   relays: Uint8Array | undefined,
 ): Pick<NetworkPlan, "medium" | "warnings"> & { readonly roles: SiteRoles | undefined } {
@@ -101,7 +107,7 @@ function planWithBoards(
     rowsOf: rowsOfSite(),
     rolesIn,
     checkReach: (reachability) => {
-      const advice = withRelayAdvice(settings, lost);
+      const advice = withRelayAdvice(settings, unreachable);
       warnings.push(...checkReachability(reachability.graph, vertices, advice, rolesIn(reachability)?.isLeaf));
     },
   };

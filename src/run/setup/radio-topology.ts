@@ -51,14 +51,14 @@ interface EdgePowers {
  * Builds a network of radios that hear each other along the edges of a topology.
  * @throws SetupError if the graph cannot be built, most nodes reach no gateway, or the radio's settings conflict
  */
-export function buildRadioTopology(demand: RadioTopologyOptions): NetworkPlan {
-  const { radio, topology } = demand;
-  const { graph, vertices } = buildGraph(demand);
+export function buildRadioTopology(options: RadioTopologyOptions): NetworkPlan {
+  const { radio, topology } = options;
+  const { graph, vertices } = buildGraph(options);
   // Real meshes have isolated nodes, which get a warning.
   if (topology.kind !== "file") checkConnected({ graph, vertices }, topology);
   // Each kind takes its own settings.
   const layer = withSetupErrors(["radio"], () => radioCatalogue[radio.kind].build(radio as never));
-  const powers = graph.measured === undefined ? uniformPowers(layer) : measuredPowers(graph.measured, demand, layer);
+  const powers = graph.measured === undefined ? uniformPowers(layer) : measuredPowers(graph.measured, options, layer);
   const rowsOfSite = (): RadioSite["rowsOf"] => {
     let received: number[][] | undefined;
     return ({ noiseDbm, lockThresholdDb }) => {
@@ -70,12 +70,12 @@ export function buildRadioTopology(demand: RadioTopologyOptions): NetworkPlan {
     };
   };
   const { positions, assumptions } = mapPositions(
-    demand,
+    options,
     graph,
     vertices.map(({ name }) => name),
   );
   const loss = buildLinkLoss(topology.link);
-  const plan = planSite(demand, { vertices, positions, loss, lost: TOPOLOGY_ADVICE, rowsOfSite });
+  const plan = planSite(options, { vertices, positions, loss, unreachable: TOPOLOGY_ADVICE, rowsOfSite });
   return {
     ...plan,
     warnings: [...plan.warnings, ...sleepingRelayWarnings(plan), ...unusedLinkWarnings(topology.link, radio)],
@@ -95,11 +95,11 @@ function measuredPowers(
 ): EdgePowers {
   // Only a file has qualities.
   const { snrBandwidth } = topology as { readonly snrBandwidth?: number };
-  const at = kind === "snr" ? bandwidthCorrection(radio, layer, snrBandwidth) : undefined;
-  const addedDb = at?.addedDb ?? 0;
+  const correction = kind === "snr" ? bandwidthCorrection(radio, layer, snrBandwidth) : undefined;
+  const addedDb = correction?.addedDb ?? 0;
   return {
     receivedDbm: (vertex, i, noiseDbm) => addedDb + receivedDbm(kind, qualities[vertex]![i]!, noiseDbm, layer),
-    assumptions: [AS_MEASURED, ...(at === undefined ? [] : [at.assumption])],
+    assumptions: [AS_MEASURED, ...(correction === undefined ? [] : [correction.assumption])],
   };
 }
 
@@ -157,29 +157,34 @@ interface BandwidthCorrection {
 
 /**
  * Corrects for the bandwidth at which SNRs were measured: a wider channel has more noise but the same signal.
- * @param said the scenario's `snrBandwidth`, Hz, if set
+ * @param configuredHz the scenario's `snrBandwidth`, if set
  * @returns `undefined` if the radio has a fixed bandwidth
  * @throws SetupError if it is set for such a radio
  */
 function bandwidthCorrection(
   radio: RadioChoice,
   layer: PhysicalLayer,
-  said: number | undefined,
+  configuredHz: number | undefined,
 ): BandwidthCorrection | undefined {
   const model = findRadio(radio.kind)!;
   if (!("bandwidth" in model.parameters)) {
-    if (said === undefined) return undefined;
+    if (configuredHz === undefined) return undefined;
     const path = ["topology", "snrBandwidth"];
-    throw new SetupError(path, `${said / KHZ} kHz, and radios whose channels are all alike`, "nothing", "leave it out");
+    throw new SetupError(
+      path,
+      `${configuredHz / KHZ} kHz, and radios whose channels are all alike`,
+      "nothing",
+      "leave it out",
+    );
   }
-  const ownHz = Math.round(fromDecibel(layer.thermalNoiseDbm - THERMAL_DBM_PER_HZ));
-  const isOwn =
+  const radioHz = Math.round(fromDecibel(layer.thermalNoiseDbm - THERMAL_DBM_PER_HZ));
+  const usesRadioHz =
     ("bandwidth" in radio && radio.bandwidth !== undefined) ||
     model.wayToGateway?.(radio) === "server" ||
-    ownHz < MESHTASTIC.leastHz;
-  const bandwidthHz = said ?? (isOwn ? ownHz : MESHTASTIC.usualHz);
+    radioHz < MESHTASTIC.leastHz;
+  const bandwidthHz = configuredHz ?? (usesRadioHz ? radioHz : MESHTASTIC.usualHz);
   return {
-    addedDb: toDecibel(bandwidthHz / ownHz),
+    addedDb: toDecibel(bandwidthHz / radioHz),
     assumption: `The file's signal-to-noise ratios are taken as measured at ${bandwidthHz / KHZ} kHz (topology.snrBandwidth): in a channel twice as wide they are 3 dB lower.`,
   };
 }

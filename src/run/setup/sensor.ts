@@ -15,24 +15,24 @@ interface CachedSensor {
 }
 
 /** One-entry cache: parsing a long log takes longer than simulating a protocol on it. */
-let latest: CachedSensor | undefined;
+let cached: CachedSensor | undefined;
 
 /**
  * Builds the sensor, or reuses the last one.
  * @throws SetupError for invalid settings or files
  */
 export function buildSensor(settings: Settings["sensor"], text: FileTexts): Sensor {
-  const asked = JSON.stringify(settings);
-  if (latest?.settings === asked) {
-    const { texts: before, sensor } = latest;
+  const key = JSON.stringify(settings);
+  if (cached?.settings === key) {
+    const { texts: before, sensor } = cached;
     const texts = new Map([...before.keys()].map((path) => [path, text(path)]));
     if ([...before].every(([path, content]) => texts.get(path) === content)) {
-      latest = { settings: asked, texts, sensor }; // release the older texts, so that no log is in memory twice
+      cached = { settings: key, texts, sensor }; // release the older texts, so that no log is in memory twice
       return sensor;
     }
   }
   const texts = new Map<string, string>();
-  const noted = (path: string) => {
+  const readAndCache = (path: string) => {
     const content = text(path);
     texts.set(path, content);
     return content;
@@ -44,8 +44,8 @@ export function buildSensor(settings: Settings["sensor"], text: FileTexts): Sens
     return pieces;
   };
   const sensor = withSetupErrors(["sensor"], () =>
-    builtInCatalogues.sensors[settings.kind].build(settings as never, { text: noted, long }),
+    builtInCatalogues.sensors[settings.kind].build(settings as never, { text: readAndCache, long }),
   );
-  if (texts.size > 0 && !isLong) latest = { settings: asked, texts, sensor };
+  if (texts.size > 0 && !isLong) cached = { settings: key, texts, sensor };
   return sensor;
 }

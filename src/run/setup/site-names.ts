@@ -39,13 +39,15 @@ export function readSiteNames(
   if (topology?.kind === "file") {
     const { path, gatewayNodes, gateway } = topology;
     const names = withSetupErrors(["topology"], () => readTopologyNodeNames(text(path), path));
-    const known = findGateways(names, gatewayNodes, { gateways, path: ["topology"] });
+    const listed = findGateways(names, gatewayNodes, { gateways, path: ["topology"] });
     if (isNamed) return { names: undefined, gatewayNames: gatewayNodes };
-    if (known !== undefined || gateways === 0) return withoutGateways(names, known);
+    if (listed !== undefined || gateways === 0) return withoutGateways(names, listed);
     const context = { order: names.length, names, text, random: () => 0 };
-    const piece = largestComponent(withSetupErrors(["topology"], () => file.build(topology, context)));
-    if (piece.graph.order <= gateways) return withoutGateways(names, undefined);
-    const chosen = [...placeGateways(piece.graph, gateways, gateway)].map((vertex) => names[piece.vertices[vertex]!]!);
+    const component = largestComponent(withSetupErrors(["topology"], () => file.build(topology, context)));
+    if (component.graph.order <= gateways) return withoutGateways(names, undefined);
+    const chosen = [...placeGateways(component.graph, gateways, gateway)].map(
+      (vertex) => names[component.vertices[vertex]!]!,
+    );
     return withoutGateways(names, chosen);
   }
   if (placement?.kind !== "file") return NO_NAMES;
@@ -63,20 +65,20 @@ function withoutGateways(names: readonly string[], gatewayNames: readonly string
 /** The gateways that the scenario lists, or nodes with default gateway names; `undefined` if neither. */
 function findGateways(
   names: readonly string[],
-  asked: readonly string[] | undefined,
+  requested: readonly string[] | undefined,
   { gateways, path }: { readonly gateways: number; readonly path: readonly string[] },
 ): readonly string[] | undefined {
-  if (asked === undefined) {
-    const usual = defaultGatewayNames(gateways);
-    return gateways > 0 && usual.every((name) => names.includes(name)) ? usual : undefined;
+  if (requested === undefined) {
+    const defaults = defaultGatewayNames(gateways);
+    return gateways > 0 && defaults.every((name) => names.includes(name)) ? defaults : undefined;
   }
-  const known = new Set(names);
-  for (const [index, name] of asked.entries()) requireNode(name, [...path, "gatewayNodes", index], known);
-  if (asked.length === gateways) return asked;
+  const nameSet = new Set(names);
+  for (const [index, name] of requested.entries()) requireNode(name, [...path, "gatewayNodes", index], nameSet);
+  if (requested.length === gateways) return requested;
   throw new SetupError(
     [...path, "gatewayNodes"],
-    `${asked.length} of them`,
+    `${requested.length} of them`,
     `${gateways}, as many as nodes.gateways`,
-    `set nodes.gateways to ${asked.length}`,
+    `set nodes.gateways to ${requested.length}`,
   );
 }

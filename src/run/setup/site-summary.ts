@@ -6,18 +6,21 @@ import type { BuiltWorld } from "./world.ts";
 const MAX_NAMES_LISTED = 6;
 
 /** Returns `undefined` if the nodes do not come from a file. */
-export function summariseSite({ nodes: own, topology }: Settings, { world }: BuiltWorld): string | undefined {
-  const named = [topology, own.placement].find((one) => one?.kind === "file") as { readonly path: string } | undefined;
-  if (named === undefined) return undefined;
+export function summariseSite({ nodes: nodeSettings, topology }: Settings, { world }: BuiltWorld): string | undefined {
+  const file = [topology, nodeSettings.placement].find((one) => one?.kind === "file") as
+    | { readonly path: string }
+    | undefined;
+  if (file === undefined) return undefined;
   const { nodes, medium } = world;
   const { neighbours } = createMedium(medium).reachability().graph;
   const gateways = nodes.filter(({ isGateway }) => isGateway).map(({ name }) => name);
-  const alone = nodes.filter((_, node) => neighbours[node]!.length === 0).map(({ name }) => name);
-  const who =
+  const isolated = nodes.filter((_, node) => neighbours[node]!.length === 0).map(({ name }) => name);
+  const gatewayText =
     gateways.length === 0 ? "no gateway" : `${formatNames(gateways)} as the gateway${gateways.length > 1 ? "s" : ""}`;
   const links = neighbours.reduce((sum, one) => sum + one.length, 0) / 2;
-  const rest = alone.length === 0 ? "" : `; ${formatNames(alone)} ${alone.length === 1 ? "has" : "have"} no links`;
-  return `${named.path}: ${nodes.length} nodes, with ${who}, and ${links} usable links${rest}.`;
+  const rest =
+    isolated.length === 0 ? "" : `; ${formatNames(isolated)} ${isolated.length === 1 ? "has" : "have"} no links`;
+  return `${file.path}: ${nodes.length} nodes, with ${gatewayText}, and ${links} usable links${rest}.`;
 }
 
 function formatNames(names: readonly string[]): string {

@@ -17,14 +17,14 @@ export function assignSubscribers(
   const key = streamKey(seed, "audience");
   const order = nodes.map((node, index) => ({ index, name: node.name, rank: rankOf(key, node.name) }));
   order.sort((a, b) => a.rank - b.rank || (a.name < b.name ? -1 : 1));
-  const members = new Int32Array(nodes.length).fill(NOT_A_SUBSCRIBER);
-  for (const { index } of order.slice(0, audience)) members[index] = index;
-  return members;
+  const subscribers = new Int32Array(nodes.length).fill(NOT_A_SUBSCRIBER);
+  for (const { index } of order.slice(0, audience)) subscribers[index] = index;
+  return subscribers;
 }
 
 /** The number of distinct subscribers. */
-export function subscriberCount(members: Int32Array): number {
-  const distinct = new Set(members);
+export function subscriberCount(subscribers: Int32Array): number {
+  const distinct = new Set(subscribers);
   distinct.delete(NOT_A_SUBSCRIBER);
   return distinct.size;
 }

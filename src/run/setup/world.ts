@@ -118,10 +118,10 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   const plan = planNetwork(settings, { ...site, ...sensing }, text);
   const groupWarnings = checkGroups(settings.nodes, plan.vertices);
   checkAddresses(plan.medium, plan.vertices);
-  const atFirst = buildWorldNodes(settings, { plan, sensor, sensing, durationUs, dataSeed });
-  const struck = { seed, durationUs, nodes: atFirst, medium: plan.medium, positions: plan.positions };
-  const { faults: drawnFaults, drawn, warnings: faultWarnings } = buildFaults(scenario, struck);
-  const { nodes, faults } = applyJoins(atFirst, drawnFaults);
+  const initialNodes = buildWorldNodes(settings, { plan, sensor, sensing, durationUs, dataSeed });
+  const faultContext = { seed, durationUs, nodes: initialNodes, medium: plan.medium, positions: plan.positions };
+  const { faults: drawnFaults, drawn, warnings: faultWarnings } = buildFaults(scenario, faultContext);
+  const { nodes, faults } = applyJoins(initialNodes, drawnFaults);
   checkAudience(settings.audience.who, nodes.length, settings.nodes.gateways);
   const members = assignSubscribers(settings.audience.who, nodes, seed);
   const samplePeriodUs = sensor.periodUs;
@@ -233,9 +233,11 @@ function buildProtocolContext(
 
 /** Radio properties exposed to protocols. */
 function radioHints(medium: MediumSpec): RadioProtocolHints | undefined {
-  const told = findRadio(medium.kind)?.toldProtocols?.(medium);
-  const frameBytes = told?.lorawanFrameBytes;
-  return frameBytes === undefined ? told : { ...told, lorawanFrameBytes: () => withSetupErrors(["radio"], frameBytes) };
+  const hints = findRadio(medium.kind)?.toldProtocols?.(medium);
+  const frameBytes = hints?.lorawanFrameBytes;
+  return frameBytes === undefined
+    ? hints
+    : { ...hints, lorawanFrameBytes: () => withSetupErrors(["radio"], frameBytes) };
 }
 
 interface NodeInputs {
@@ -309,18 +311,18 @@ function resolveWarmup({ warmup = 0 }: Settings, durationUs: number): Pick<World
 
 function resolveDuration(settings: Settings, sensor: Sensor): number {
   const { durationUs, periodUs } = sensor;
-  const lastsUs =
+  const runUs =
     settings.duration ??
     (durationUs === undefined ? undefined : durationForSeries(durationUs, periodUs, settings.nodes.bootSpread));
-  if (lastsUs === undefined) {
+  if (runUs === undefined) {
     throw new SetupError(["duration"], "nothing", "a time such as 6 h", "this sensor's series has no end of its own");
   }
-  if (lastsUs / settings.digestWindow > WINDOWS_MAX) {
+  if (runUs / settings.digestWindow > WINDOWS_MAX) {
     throw new SetupError(
       ["digestWindow"],
       `${settings.digestWindow} µs`,
-      `at least ${Math.ceil(lastsUs / WINDOWS_MAX)} µs`,
+      `at least ${Math.ceil(runUs / WINDOWS_MAX)} µs`,
     );
   }
-  return lastsUs;
+  return runUs;
 }

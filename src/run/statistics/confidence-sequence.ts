@@ -69,15 +69,15 @@ export function summarizeSample(values: readonly number[]): Sample {
  * @param count sample size; a larger one forecasts the interval for more seeds like these
  */
 export function anytimeValidInterval(sample: Sample, alpha: number, count: number = sample.sorted.length): Interval {
-  const seen = sample.sorted.length;
+  const observed = sample.sorted.length;
   const majority = requiredMajority(count, alpha);
   const factor = tFactor(count, alpha);
-  if (seen === 0 || majority > count || !Number.isFinite(factor) || !Number.isFinite(sample.deviation))
+  if (observed === 0 || majority > count || !Number.isFinite(factor) || !Number.isFinite(sample.deviation))
     return UNBOUNDED;
   const radius = factor * sample.deviation;
-  const rank = Math.floor(((count - majority) * seen) / count);
+  const rank = Math.floor(((count - majority) * observed) / count);
   return {
     low: Math.min(sample.mean - radius, sample.sorted[rank]!),
-    high: Math.max(sample.mean + radius, sample.sorted[seen - 1 - rank]!),
+    high: Math.max(sample.mean + radius, sample.sorted[observed - 1 - rank]!),
   };
 }

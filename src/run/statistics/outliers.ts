@@ -33,6 +33,6 @@ export function splitOutliers(values: readonly number[], minDistance = 0): Outli
  * Returns the frequency below which an event may plausibly be absent from all observed seeds.
  * @param alpha probability of missing an event of exactly that frequency
  */
-export function unseenShare(worlds: number, alpha: number): number {
-  return 1 - pow(alpha, 1 / worlds);
+export function unseenShare(seedCount: number, alpha: number): number {
+  return 1 - pow(alpha, 1 / seedCount);
 }

@@ -110,8 +110,8 @@ export const ELIMINATION_MIN_SEEDS = 2;
 /**
  * Whether the first costs far more than the second in every seed.
  * @param logRatios ln(first / second) per seed
- * @param worlds minimum number of seeds
+ * @param minCount minimum number of seeds
  */
-export function isClearlyWorse(logRatios: readonly number[], worlds: number = ELIMINATION_MIN_SEEDS): boolean {
-  return logRatios.length >= worlds && logRatios.every((ratio) => ratio >= ELIMINATION_LOG_RATIO);
+export function isClearlyWorse(logRatios: readonly number[], minCount: number = ELIMINATION_MIN_SEEDS): boolean {
+  return logRatios.length >= minCount && logRatios.every((ratio) => ratio >= ELIMINATION_LOG_RATIO);
 }

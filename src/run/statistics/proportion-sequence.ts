@@ -26,11 +26,11 @@ export interface BoundErrors {
 
 function logMarginalLikelihood({ holds, worlds }: SuccessCount): number {
   // ∫ q^holds (1 − q)^misses dq = holds! misses! / (worlds + 1)!
-  let even = -ln(worlds + 1);
-  for (let i = 1; i <= worlds - holds; i++) even += ln(i / (holds + i));
+  let logUniform = -ln(worlds + 1);
+  for (let i = 1; i <= worlds - holds; i++) logUniform += ln(i / (holds + i));
   return holds === worlds
-    ? ln(PRIOR_MASS_AT_ONE + (1 - PRIOR_MASS_AT_ONE) * exp(even))
-    : ln(1 - PRIOR_MASS_AT_ONE) + even;
+    ? ln(PRIOR_MASS_AT_ONE + (1 - PRIOR_MASS_AT_ONE) * exp(logUniform))
+    : ln(1 - PRIOR_MASS_AT_ONE) + logUniform;
 }
 
 function logLikelihood({ holds, worlds }: SuccessCount, share: number): number {
@@ -38,20 +38,20 @@ function logLikelihood({ holds, worlds }: SuccessCount, share: number): number {
 }
 
 /** Returns anytime-valid bounds on the proportion. */
-export function proportionBounds(held: SuccessCount, errors: BoundErrors): Interval {
-  const { holds, worlds } = held;
+export function proportionBounds(counts: SuccessCount, errors: BoundErrors): Interval {
+  const { holds, worlds } = counts;
   if (worlds === 0) return { low: 0, high: 1 };
-  const seen = holds / worlds;
-  const all = logMarginalLikelihood(held);
-  const edge = (end: 0 | 1, error: number): number => {
-    if (seen === end) return end;
-    let [outside, inside]: [number, number] = [end, seen];
+  const observed = holds / worlds;
+  const logMarginal = logMarginalLikelihood(counts);
+  const bound = (end: 0 | 1, error: number): number => {
+    if (observed === end) return end;
+    let [outside, inside]: [number, number] = [end, observed];
     for (let i = 0; i < BISECTION_STEPS; i++) {
       const middle = (outside + inside) / 2;
-      if (all - logLikelihood(held, middle) >= -ln(error)) outside = middle;
+      if (logMarginal - logLikelihood(counts, middle) >= -ln(error)) outside = middle;
       else inside = middle;
     }
     return inside;
   };
-  return { low: edge(0, errors.low), high: edge(1, errors.high) };
+  return { low: bound(0, errors.low), high: bound(1, errors.high) };
 }

@@ -1,16 +1,11 @@
 /**
- * How far the mean of normally distributed values may lie from the mean seen so far, whenever one looks: the t confidence
- * sequence of H. Wang and A. Ramdas ("Anytime-valid t-tests and confidence sequences for Gaussian means with unknown
- * variance", arXiv 2310.03722, Theorem 4.9).
- *
- * Let x₁ … xₙ have mean μ and standard deviation σ. Their ratios to |x₁| do not depend on σ but on δ = μ / σ alone.
- * The likelihood of these ratios under δ, averaged over δ ~ N(0, 1/c²), over that under δ = 0 is
- *
- *     Mₙ = √(c² / (n + c²)) · ((n + c²) V / ((n + c²) V − S²))^(n/2)    with S = Σ xᵢ, V = Σ xᵢ².
- *
- * If μ = 0 it is a martingale that starts at 1, so that it ever reaches 1/α with a probability of at most α (J. Ville,
- * 1939). The interval holds every m for which the values minus m stay below that; solved for m it is the mean ± the factor
- * below × the standard deviation (divided by n).
+ * Anytime-valid t confidence sequence for the mean of normally distributed values (H. Wang and A. Ramdas, "Anytime-valid t-tests and
+ * confidence sequences for Gaussian means with unknown variance", arXiv 2310.03722, Theorem 4.9).
+ * Let x₁ … xₙ have mean μ and standard deviation σ. Their ratios to |x₁| depend only on δ = μ / σ. The likelihood of these ratios under δ,
+ * averaged over δ ~ N(0, 1/c²), over that under δ = 0 is
+ * Mₙ = √(c² / (n + c²)) · ((n + c²) V / ((n + c²) V − S²))^(n/2)    with S = Σ xᵢ, V = Σ xᵢ².
+ * If μ = 0 it is a martingale starting at 1, so it ever reaches 1/α with probability at most α (J. Ville, 1939). The interval contains
+ * every m for which the values minus m stay below that: the mean ± `tFactor` × the standard deviation (divisor n).
  */
 import { pow } from "../../../models/base/maths.ts";
 

@@ -25,14 +25,14 @@ function studentT(freedom: number): number {
  * Returns the 95 % Wilson score interval; `undefined` without cases. If seeds are overdispersed, the sample size is divided by the design
  * effect.
  */
-export function wilsonInterval(worlds: readonly HitCount[]): Interval | undefined {
-  const known = worlds.filter(({ of }) => of > 0);
-  const cases = known.reduce((sum, { of }) => sum + of, 0);
+export function wilsonInterval(seeds: readonly HitCount[]): Interval | undefined {
+  const nonEmpty = seeds.filter(({ of: total }) => total > 0);
+  const cases = nonEmpty.reduce((sum, { of: total }) => sum + total, 0);
   if (cases === 0) return undefined;
-  const share = known.reduce((sum, { hits }) => sum + hits, 0) / cases;
-  const effect = designEffect(known, share, cases);
+  const share = nonEmpty.reduce((sum, { hits }) => sum + hits, 0) / cases;
+  const effect = designEffect(nonEmpty, share, cases);
   const n = cases / Math.max(1, effect);
-  const z = effect > 1 ? studentT(known.length - 1) : Z;
+  const z = effect > 1 ? studentT(nonEmpty.length - 1) : Z;
   const square = (z * z) / n;
   const middle = (share + square / 2) / (1 + square);
   const radius = (z / (1 + square)) * Math.sqrt((share * (1 - share)) / n + square / (4 * n));
@@ -40,9 +40,9 @@ export function wilsonInterval(worlds: readonly HitCount[]): Interval | undefine
 }
 
 /** Observed variance between seeds, divided by that of independent cases. */
-function designEffect(worlds: readonly HitCount[], share: number, cases: number): number {
-  const count = worlds.length;
+function designEffect(seeds: readonly HitCount[], share: number, cases: number): number {
+  const count = seeds.length;
   if (count < 2 || share === 0 || share === 1) return 1;
-  const squares = worlds.reduce((sum, { hits, of }) => sum + (hits - share * of) ** 2, 0);
+  const squares = seeds.reduce((sum, { hits, of: total }) => sum + (hits - share * total) ** 2, 0);
   return (squares * count) / (count - 1) / (cases * share * (1 - share));
 }

@@ -46,14 +46,14 @@ export async function openResults(folder: string): Promise<StoredRun> {
   if (missing !== undefined)
     throw new StoreError(join(folder, MANIFEST_FILE), "no mention of it", missing, REPAIR_HINT);
   // Skip traces, which are large.
-  const wanted = Object.keys(manifest.contents).filter((path) => tracedProtocol(path) === undefined);
-  const read = new Map(wanted.map((path) => [path, readVerifiedFile(folder, path, manifest)]));
-  const text = (path: string) => read.get(path)!.toString("utf8");
+  const paths = Object.keys(manifest.contents).filter((path) => tracedProtocol(path) === undefined);
+  const contents = new Map(paths.map((path) => [path, readVerifiedFile(folder, path, manifest)]));
+  const text = (path: string) => contents.get(path)!.toString("utf8");
   // Imported lazily: reading only the manifest needs no Parquet reader.
   const { readParquetTable: tableFrom } = await import("./read-table.ts");
   const tables = await Promise.all(
     TABLE_NAMES.map(async (name) => {
-      const stored = read.get(tableFile(name));
+      const stored = contents.get(tableFile(name));
       if (stored === undefined) return [name, new TableBuilder(name).table()] as const;
       const bytes = Uint8Array.from(stored);
       return [name, await tableFrom(name, bytes, join(folder, tableFile(name)))] as const;

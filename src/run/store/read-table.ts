@@ -31,13 +31,13 @@ export async function readParquetTable<Name extends TableName>(
 }
 
 function checkSchema(name: TableName, { schema }: FileMetaData, file: string): void {
-  const found = describeColumns(schema);
+  const actual = describeColumns(schema);
   const expected = describeColumns(tableSchema(name));
-  const missing = expected.find((column) => !found.includes(column) && !isAddedLater(name, column.split(" ")[0]!));
-  const foreign = found.find((column) => !expected.includes(column));
-  if (missing === undefined && foreign === undefined) return;
+  const missing = expected.find((column) => !actual.includes(column) && !isAddedLater(name, column.split(" ")[0]!));
+  const unexpected = actual.find((column) => !expected.includes(column));
+  if (missing === undefined && unexpected === undefined) return;
   const hint = "other versions of resonance-sim have other columns: run the folder's resolved.yaml again";
-  throw new StoreError(file, foreign ?? "fewer columns", missing ?? "no such column", hint);
+  throw new StoreError(file, unexpected ?? "fewer columns", missing ?? "no such column", hint);
 }
 
 /** Whether folders of earlier versions may lack this column. */
@@ -77,10 +77,10 @@ async function readColumns<Name extends TableName>(
 }
 
 /** Copies a column chunk into place and returns its row count. */
-function fill(data: string[] | Float64Array, piece: DecodedArray, rowStart: number): number {
-  const end = Math.min(data.length, rowStart + piece.length);
+function fill(data: string[] | Float64Array, chunk: DecodedArray, rowStart: number): number {
+  const end = Math.min(data.length, rowStart + chunk.length);
   for (let row = rowStart; row < end; row++) {
-    const value = piece[row - rowStart];
+    const value = chunk[row - rowStart];
     if (data instanceof Float64Array) data[row] = value === null || value === undefined ? Number.NaN : Number(value);
     else data[row] = String(value);
   }

@@ -56,9 +56,9 @@ interface StoredColumn {
 /** Builds a Parquet schema from column descriptions. */
 export function buildParquetSchema(
   name: string,
-  described: { readonly [column: string]: StoredColumn },
+  descriptions: { readonly [column: string]: StoredColumn },
 ): SchemaElement[] {
-  const columns = Object.entries(described);
+  const columns = Object.entries(descriptions);
   return [
     { name, num_children: columns.length },
     ...columns.map(
@@ -85,12 +85,12 @@ const PHYSICAL = {
 function toWriterColumn(
   { type, isOptional }: ColumnDescription,
   data: readonly string[] | Float64Array,
-  what: string,
+  label: string,
 ): DecodedArray {
   if (!(data instanceof Float64Array)) return [...data];
-  const isUndefined = data.some(Number.isNaN);
-  if (isUndefined && isOptional !== true) throw new RangeError(`${what} holds a NaN`);
-  if (type === "number" && !isUndefined) return data;
+  const hasNaN = data.some(Number.isNaN);
+  if (hasNaN && isOptional !== true) throw new RangeError(`${label} holds a NaN`);
+  if (type === "number" && !hasNaN) return data;
   const convert = type === "integer" ? BigInt : type === "boolean" ? Boolean : Number;
   return Array.from(data, (value) => (Number.isNaN(value) ? null : convert(value)));
 }

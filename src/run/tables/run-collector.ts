@@ -19,10 +19,10 @@ export class ActivityCounters {
     this.airtimeUs = new Float64Array(length);
   }
 
-  addFrames(at: number, frames: number, bytes: number, airtimeUs: number): void {
-    this.frames[at] += frames;
-    this.bytes[at] += bytes;
-    this.airtimeUs[at] += airtimeUs;
+  addFrames(index: number, frames: number, bytes: number, airtimeUs: number): void {
+    this.frames[index] += frames;
+    this.bytes[index] += bytes;
+    this.airtimeUs[index] += airtimeUs;
   }
 }
 
@@ -93,7 +93,7 @@ export class RunCollector implements Observer {
 
   private sample(world: World): void {
     let drawnJ = 0;
-    let left = 0;
+    let leftSum = 0;
     let leftMin = Number.POSITIVE_INFINITY;
     let batteries = 0;
     const { nowUs } = world.kernel;
@@ -101,16 +101,16 @@ export class RunCollector implements Observer {
       if (battery === undefined) return;
       const share = batteryShareLeft(world, node);
       drawnJ += world.chargeC(node, nowUs) * board.supplyV;
-      left += share;
+      leftSum += share;
       leftMin = Math.min(leftMin, share);
       batteries++;
     });
-    const isPowered = batteries > 0;
+    const hasBatteries = batteries > 0;
     this.samples.push({
       endUs: nowUs,
       drawnJ,
-      leftMean: isPowered ? left / batteries : Number.NaN,
-      leftMin: isPowered ? leftMin : Number.NaN,
+      leftMean: hasBatteries ? leftSum / batteries : Number.NaN,
+      leftMin: hasBatteries ? leftMin : Number.NaN,
       aliveNodes: this.aliveNodes,
     });
   }
@@ -128,5 +128,5 @@ export class RunCollector implements Observer {
 export function batteryShareLeft(world: World, node: number): number {
   const { battery } = world.spec.nodes[node];
   if (battery === undefined) return Number.NaN;
-  return (world.mortality.remainingC(node) ?? battery.capacityC) / battery.capacityC;
+  return (world.depletion.remainingC(node) ?? battery.capacityC) / battery.capacityC;
 }

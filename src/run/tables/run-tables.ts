@@ -29,8 +29,8 @@ const LATENCY_SHARES = [...Array.from({ length: CURVE_STEPS + 1 }, (_, i) => i /
 
 interface RunObservations {
   readonly record: RunRecord;
-  readonly seen: RunCollector;
-  readonly judgement: Evaluation | undefined;
+  readonly collector: RunCollector;
+  readonly evaluation: Evaluation | undefined;
   readonly coherence: CoherenceRecord;
 }
 
@@ -45,7 +45,7 @@ export class Tabulation {
   private readonly coherence = new TableBuilder("coherence");
   private readonly phases = new TableBuilder("phases");
   /** Kept to the end, since the plotted nodes depend on all protocols' misses. */
-  private readonly judged: ProtocolEvaluation[] = [];
+  private readonly evaluations: ProtocolEvaluation[] = [];
   private links: Table<"links"> | undefined;
 
   /** @param slices number of slices per protocol run */
@@ -62,14 +62,14 @@ export class Tabulation {
 
   /**
    * Adds a finished run.
-   * @param judgement `undefined` without ground truth
+   * @param evaluation `undefined` without ground truth
    */
-  add(protocol: string, world: World, { record, seen, judgement, coherence }: RunObservations): void {
+  add(protocol: string, world: World, { record, collector, evaluation, coherence }: RunObservations): void {
     this.links ??= buildLinksTable(world);
-    if (judgement !== undefined) this.judged.push({ protocol, judgement });
-    this.addNodes(protocol, world, { record, seen, judgement });
+    if (evaluation !== undefined) this.evaluations.push({ protocol, judgement: evaluation });
+    this.addNodes(protocol, world, { record, collector, evaluation });
     this.addCoherence(protocol, coherence);
-    this.addTimeline(protocol, seen);
+    this.addTimeline(protocol, collector);
     this.addLatencies(protocol, record.latencyS.values());
     for (const [cause, frames] of record.traffic.losses) this.losses.push({ protocol, cause, frames });
   }
@@ -80,17 +80,17 @@ export class Tabulation {
       nodes: this.nodes.table(),
       timeline: this.timeline.table(),
       latencies: this.latencies.table(),
-      ...buildTimeSeriesTables(this.built.world.nodes, this.judged),
+      ...buildTimeSeriesTables(this.built.world.nodes, this.evaluations),
       links: this.links ?? new TableBuilder("links").table(),
       losses: this.losses.table(),
       coherence: this.coherence.table(),
       phases: this.phases.table(),
-      heard: buildHeardTable(this.built.world.nodes, this.judged),
+      heard: buildHeardTable(this.built.world.nodes, this.evaluations),
     };
   }
 
-  private addCoherence(protocol: string, { looks, shown }: CoherenceRecord): void {
-    for (const { atUs, orderParameter, inStepShare, aheadUs } of looks) {
+  private addCoherence(protocol: string, { snapshots: looks, shown }: CoherenceRecord): void {
+    for (const { atUs, orderParameter, lockedShare: inStepShare, aheadUs } of looks) {
       const atS = atUs / US_PER_S;
       this.coherence.push({ protocol, atS, orderParameter, inStepShare });
       shown.forEach((node, i) => {
@@ -107,12 +107,12 @@ export class Tabulation {
   private addNodes(
     protocol: string,
     world: World,
-    { record, seen, judgement }: Omit<RunObservations, "coherence">,
+    { record, collector, evaluation }: Omit<RunObservations, "coherence">,
   ): void {
     const { members, positions } = this.built;
-    const all = subscriberCount(members);
+    const subscribers = subscriberCount(members);
     const hops = hopsToGateway(world);
-    const { byNode } = seen;
+    const { byNode } = collector;
     world.spec.nodes.forEach(({ name, isGateway }, node) => {
       const due = byNode.transmissions[node] + record.droppedAtSource[node];
       const diedUs = world.diedUs[node];
@@ -126,7 +126,7 @@ export class Tabulation {
         samples: samplesTaken(world, node),
         transmissions: byNode.transmissions[node],
         deliveries: byNode.deliveries[node],
-        expectedDeliveries: due * (all - (members[node] === NOT_A_SUBSCRIBER ? 0 : 1)),
+        expectedDeliveries: due * (subscribers - (members[node] === NOT_A_SUBSCRIBER ? 0 : 1)),
         framesOnAir: byNode.frames[node],
         bytesOnAir: byNode.bytes[node],
         airtimeS: byNode.airtimeUs[node] / US_PER_S,
@@ -134,9 +134,9 @@ export class Tabulation {
         lifeDays: lifeColumn(world, node, record.baseline),
         batteryLeft: batteryShareLeft(world, node),
         diedS: diedUs === Number.POSITIVE_INFINITY ? Number.NaN : diedUs / US_PER_S,
-        events: judgement?.events[node] ?? Number.NaN,
-        missedEvents: judgement?.missedEvents[node] ?? Number.NaN,
-        falseAlarms: judgement?.falseAlarms[node] ?? Number.NaN,
+        events: evaluation?.events[node] ?? Number.NaN,
+        missedEvents: evaluation?.missedEvents[node] ?? Number.NaN,
+        falseAlarms: evaluation?.falseAlarms[node] ?? Number.NaN,
       });
     });
   }
@@ -183,8 +183,8 @@ export function intervalsFor(nodes: number, slices: number): number {
 }
 
 function energyColumns(world: World, node: number, baseline: WarmupTotals) {
-  const isPowered = world.spec.nodes[node].battery !== undefined;
-  const energy = isPowered ? nodeEnergyByState(world, node, baseline) : undefined;
+  const hasBattery = world.spec.nodes[node].battery !== undefined;
+  const energy = hasBattery ? nodeEnergyByState(world, node, baseline) : undefined;
   return {
     sleepJ: energy?.sleep ?? Number.NaN,
     cpuJ: energy?.cpu ?? Number.NaN,
@@ -209,8 +209,8 @@ function hopsToGateway(world: World): Float64Array {
     const path: number[] = [];
     let at: number | undefined = node;
     for (; at !== undefined && hops[at] === -1; at = world.network.nextHopToGateway(at)) path.push(at);
-    let known = at === undefined ? Number.NaN : hops[at];
-    for (const passed of path.reverse()) hops[passed] = ++known;
+    let hopCount = at === undefined ? Number.NaN : hops[at];
+    for (const passed of path.reverse()) hops[passed] = ++hopCount;
   }
   return hops;
 }
@@ -222,16 +222,16 @@ const MAX_HEARD_ROWS = 10_000;
  * Lists the events of text or multi-quantity sensors and their detection per protocol, for as many whole nodes as fit. Empty for scalar
  * readings.
  */
-function buildHeardTable(nodes: readonly NodeSpec[], judged: readonly ProtocolEvaluation[]): Table<"heard"> {
+function buildHeardTable(nodes: readonly NodeSpec[], evaluations: readonly ProtocolEvaluation[]): Table<"heard"> {
   const heard = new TableBuilder("heard");
   let rows = 0;
   for (const [node, { name, sensor }] of nodes.entries()) {
     if (sensor?.subjects === undefined) continue;
     const { subjects } = sensor;
-    const traces = judged.map(({ judgement }) => judgement.trace([node], MAX_HEARD_ROWS).events);
+    const traces = evaluations.map(({ judgement: evaluation }) => evaluation.trace([node], MAX_HEARD_ROWS).events);
     rows += traces.reduce((sum, { length }) => sum + length, 0);
     if (rows > MAX_HEARD_ROWS) break;
-    judged.forEach(({ protocol }, i) => {
+    evaluations.forEach(({ protocol }, i) => {
       for (const { startS, endS, isDetected, delayS } of traces[i]) {
         const first = sensor.countBefore(Math.round(startS * US_PER_S) + 1) - 1;
         const about = subjects.nameOf(subjects.at(first));

@@ -122,7 +122,7 @@ const latencies = {
   latencyS: { type: "number", doc: "Latency at this quantile.", unit: "s" },
 } as const satisfies Columns;
 
-/** What chosen nodes really measured: a row where the value changes; of long courses, so many that a drawing looks the same. Where beliefs rest on a value, there is a row for it. */
+/** Ground truth of selected nodes: one row per change, downsampled for plotting if long. Every sample behind an estimate has a row. */
 const truth = {
   node,
   atS: { type: "number", doc: "From the start of the run; the value holds until the next row.", unit: "s" },
@@ -134,7 +134,7 @@ const truth = {
   },
 } as const satisfies Columns;
 
-/** What one member of the audience believed of those nodes. */
+/** One subscriber's estimates of those nodes. */
 const beliefs = {
   protocol,
   node,
@@ -152,7 +152,7 @@ const beliefs = {
   },
 } as const satisfies Columns;
 
-/** Per protocol, chosen node and event of the truth; evenly spread events where there are very many. */
+/** Per protocol, selected node and ground-truth event; an evenly spaced subset if there are very many. */
 const events = {
   protocol,
   node,
@@ -167,7 +167,7 @@ const events = {
   },
 } as const satisfies Columns;
 
-/** Where sensors give texts: events that these tell of, per protocol. */
+/** For text sensors: the events that the texts report, per protocol. */
 const heard = {
   protocol,
   node,
@@ -185,8 +185,8 @@ const heard = {
 } as const satisfies Columns;
 
 /**
- * Who hears whom, the same for every protocol: over a topology its edges, by radio every receiver that can lock on the
- * sender, once in each direction. Networks of more than 50,000 links list only those that the routing tree uses.
+ * Connectivity, the same for every protocol: a topology's edges, or every receiver that can lock on to the sender, once per direction.
+ * Networks of more than 50,000 links list only those of the routing tree.
  */
 const links = {
   from: { type: "text", doc: "A node's name." },
@@ -202,7 +202,7 @@ const losses = {
   frames: { type: "integer", doc: "Number of frames." },
 } as const satisfies Columns;
 
-/** Per protocol that keeps a rhythm: how well its nodes agree, at 200 instants, and more often at first. */
+/** Per protocol with oscillators: phase coherence at 200 instants, and more often at first. */
 const coherence = {
   protocol,
   atS: { type: "number", doc: "From the start of the run.", unit: "s" },

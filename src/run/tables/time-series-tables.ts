@@ -24,16 +24,16 @@ export interface NodeSeries {
 /**
  * Downsamples if there are too many rows. Keeps selected ground-truth rows, each protocol's estimate just before the following row, and the
  * samples behind those estimates. So no estimate precedes its sample, and few appear late through omission (none if every sample is sent).
- * @param most total row budget; may be exceeded if it is only a few rows per series
+ * @param maxRows total row budget; may be exceeded if it is only a few rows per series
  */
-export function downsampleSeries(lines: NodeSeries, most: number): NodeSeries {
-  const { truth, beliefs } = lines;
-  if (beliefs.reduce((sum, { length }) => sum + length, truth.length) <= most) return lines;
-  for (let share = most / (beliefs.length + 1); ; share *= SHRINK_FACTOR) {
+export function downsampleSeries(series: NodeSeries, maxRows: number): NodeSeries {
+  const { truth, beliefs } = series;
+  if (beliefs.reduce((sum, { length }) => sum + length, truth.length) <= maxRows) return series;
+  for (let share = maxRows / (beliefs.length + 1); ; share *= SHRINK_FACTOR) {
     const intervals = Math.max(1, Math.floor(share / ROWS_PER_INTERVAL));
-    const kept = addDependentRows(lines, selectM4Rows(truth, intervals));
+    const kept = addDependentRows(series, selectM4Rows(truth, intervals));
     const rows = kept.believed.reduce((sum, { size }) => sum + size, kept.measured.size);
-    if (rows > most && intervals > 1) continue;
+    if (rows > maxRows && intervals > 1) continue;
     return {
       truth: truth.filter((_, i) => kept.measured.has(i)),
       beliefs: beliefs.map((line, p) => line.filter((_, i) => kept.believed[p].has(i))),
@@ -46,47 +46,47 @@ function selectM4Rows(truth: readonly StepRow[], intervals: number): Set<number>
   const startS = truth.at(0)?.atS ?? 0;
   const widthS = ((truth.at(-1)?.atS ?? 0) - startS) / intervals;
   let interval = -1;
-  let [first, least, largest] = [0, 0, 0];
+  let [first, minRow, maxRow] = [0, 0, 0];
   const keep = (last: number) => {
-    for (const row of [first, least, largest, last]) kept.add(row);
+    for (const row of [first, minRow, maxRow, last]) kept.add(row);
   };
   truth.forEach(({ atS, value }, row) => {
-    const own = Math.min(intervals - 1, Math.floor((atS - startS) / widthS));
-    if (own !== interval) {
+    const bucket = Math.min(intervals - 1, Math.floor((atS - startS) / widthS));
+    if (bucket !== interval) {
       if (row > 0) keep(row - 1);
-      interval = own;
-      [first, least, largest] = [row, row, row];
+      interval = bucket;
+      [first, minRow, maxRow] = [row, row, row];
     }
     // NaN counts as an extreme.
-    if (!(value >= truth[least].value)) least = row;
-    if (!(value <= truth[largest].value)) largest = row;
+    if (!(value >= truth[minRow].value)) minRow = row;
+    if (!(value <= truth[maxRow].value)) maxRow = row;
   });
   if (truth.length > 0) keep(truth.length - 1);
   return kept;
 }
 
 /** Adds the estimates for the kept ground-truth rows, and the samples behind them. */
-function addDependentRows({ truth, beliefs }: NodeSeries, measured: Set<number>) {
+function addDependentRows({ truth, beliefs }: NodeSeries, truthRows: Set<number>) {
   const times = truth.map(({ atS }) => atS);
-  const believedTimes = beliefs.map((line) => line.map(({ atS }) => atS));
-  const believed = beliefs.map(() => new Set<number>());
-  let fresh: readonly number[] = [...measured];
+  const estimateTimes = beliefs.map((line) => line.map(({ atS }) => atS));
+  const estimateRows = beliefs.map(() => new Set<number>());
+  let fresh: readonly number[] = [...truthRows];
   for (let round = 0; round <= ROUNDS && fresh.length > 0; round++) {
     const isLast = round === ROUNDS; // the last round omits estimates whose sample is not kept
     const sources = new Set<number>();
     beliefs.forEach((line, p) => {
       for (const row of fresh) {
-        const held = lastBefore(believedTimes[p], times[row + 1] ?? Number.POSITIVE_INFINITY);
+        const held = lastBefore(estimateTimes[p], times[row + 1] ?? Number.POSITIVE_INFINITY);
         if (held < 0) continue;
         const source = lastNotAfter(times, line[held].takenS);
-        if (measured.has(source) || !isLast) believed[p].add(held);
-        if (source >= 0 && !measured.has(source) && !isLast) sources.add(source);
+        if (truthRows.has(source) || !isLast) estimateRows[p].add(held);
+        if (source >= 0 && !truthRows.has(source) && !isLast) sources.add(source);
       }
     });
-    for (const row of sources) measured.add(row);
+    for (const row of sources) truthRows.add(row);
     fresh = [...sources];
   }
-  return { measured, believed };
+  return { measured: truthRows, believed: estimateRows };
 }
 
 /** Index of the last ascending time before `atS`, or −1. */
@@ -114,24 +114,25 @@ export interface ProtocolEvaluation {
 /** Builds the tables, with the same nodes for every protocol. */
 export function buildTimeSeriesTables(
   nodes: readonly NodeSpec[],
-  judged: readonly ProtocolEvaluation[],
+  evaluations: readonly ProtocolEvaluation[],
 ): Pick<RunTables, "truth" | "beliefs" | "events"> {
   const truth = new TableBuilder("truth");
   const beliefs = new TableBuilder("beliefs");
   const events = new TableBuilder("events");
   const chosen = selectPlottedNodes(
     nodes.flatMap(({ sensor }, node) => (sensor === undefined ? [] : [node])),
-    judged.map(({ judgement }) => judgement.missedEvents),
+    evaluations.map(({ judgement: evaluation }) => evaluation.missedEvents),
   );
   const rows = Math.floor(ROWS_TOTAL_MAX / Math.max(1, chosen.length));
-  for (const one of chosen) {
-    const { name } = nodes[one];
-    const traces = judged.map(({ judgement }) => judgement.trace([one], EVENTS_MAX));
-    const lines = { truth: traces.at(0)?.truth ?? [], beliefs: traces.map((trace) => trace.beliefs) };
-    const kept = downsampleSeries(lines, rows);
-    for (const { atS, value } of kept.truth) truth.push({ node: name, atS, value });
-    judged.forEach(({ protocol }, i) => {
-      for (const { atS, value, takenS } of kept.beliefs[i]) beliefs.push({ protocol, node: name, atS, value, takenS });
+  for (const plotted of chosen) {
+    const { name } = nodes[plotted];
+    const traces = evaluations.map(({ judgement: evaluation }) => evaluation.trace([plotted], EVENTS_MAX));
+    const series = { truth: traces.at(0)?.truth ?? [], beliefs: traces.map((trace) => trace.beliefs) };
+    const sampled = downsampleSeries(series, rows);
+    for (const { atS, value } of sampled.truth) truth.push({ node: name, atS, value });
+    evaluations.forEach(({ protocol }, i) => {
+      for (const { atS, value, takenS } of sampled.beliefs[i])
+        beliefs.push({ protocol, node: name, atS, value, takenS });
       for (const { startS, endS, isDetected, delayS } of traces[i].events) {
         events.push({ protocol, node: name, startS, endS, detected: isDetected, delayS });
       }
@@ -145,10 +146,11 @@ export function buildTimeSeriesTables(
  * @param missed missed events per protocol and node; NaN if undefined
  */
 export function selectPlottedNodes(sensing: readonly number[], missed: readonly Float64Array[]): readonly number[] {
-  const missedOf = (node: number) => missed.reduce((sum, of) => (Number.isNaN(of[node]) ? sum : sum + of[node]), 0);
-  const losers = sensing.map((node) => ({ node, missed: missedOf(node) })).filter((one) => one.missed > 0);
-  losers.sort((a, b) => b.missed - a.missed || a.node - b.node);
-  const chosen = new Set(losers.slice(0, MOST_MISSED_MAX).map(({ node }) => node));
+  const missedOf = (node: number) =>
+    missed.reduce((sum, counts) => (Number.isNaN(counts[node]) ? sum : sum + counts[node]), 0);
+  const withMisses = sensing.map((node) => ({ node, missed: missedOf(node) })).filter((one) => one.missed > 0);
+  withMisses.sort((a, b) => b.missed - a.missed || a.node - b.node);
+  const chosen = new Set(withMisses.slice(0, MOST_MISSED_MAX).map(({ node }) => node));
   const others = sensing.filter((node) => !chosen.has(node));
   const room = Math.min(others.length, NODES_MAX - chosen.size);
   for (let i = 0; i < room; i++) chosen.add(others[Math.floor((i * others.length) / room)]);

@@ -12,7 +12,7 @@ import { createTimeFormatter, formatRoundedDuration } from "./time-format.ts";
 // Mapping from simulation time to the dates of the replayed log.
 
 /** Timestamps before 1975 are relative to the log's start, not dates (same rule as in the advice output), µs. */
-const FIRST_US = Date.UTC(1975) * US_PER_MS;
+const MIN_DATE_US = Date.UTC(1975) * US_PER_MS;
 
 /** The parts of a run that determine its dates. */
 export interface DatedRun {
@@ -29,7 +29,7 @@ interface ReplaySettings {
 export function buildLogTime({ world, scenario }: DatedRun): LogTime | undefined {
   const logs = world.nodes.flatMap(({ sensor }) => sensor?.log ?? []);
   const [log] = logs;
-  if (log === undefined || log.originUs < FIRST_US || (log.source === "" && logs.length > 1)) return undefined;
+  if (log === undefined || log.originUs < MIN_DATE_US || (log.source === "" && logs.length > 1)) return undefined;
   const { parts = [[0, Infinity]], format } = scenario.settings.sensor as ReplaySettings;
   const zone = parseZoneOffsets(format?.zone ?? []);
   const localMs = (logUs: number) => {
@@ -81,8 +81,13 @@ export function findRunDates(built: DatedRun): LogTime | undefined {
   const { epochMs } = built.scenario.settings;
   // A scenario that sets its epoch is shown with dates.
   const hasCustomEpoch = epochMs !== Date.parse(scenarioDescription.settings.epoch.default);
-  const ofScenario = { zone: "UTC", stretches: [{ fromUs: 0, logMs: epochMs }], periodMs: 1000, speedup: 1 } as const;
-  return buildLogTime(built) ?? (hasCustomEpoch ? ofScenario : undefined);
+  const scenarioDates = {
+    zone: "UTC",
+    stretches: [{ fromUs: 0, logMs: epochMs }],
+    periodMs: 1000,
+    speedup: 1,
+  } as const;
+  return buildLogTime(built) ?? (hasCustomEpoch ? scenarioDates : undefined);
 }
 
 /**
@@ -95,8 +100,8 @@ export function createTimePhrases(dates: LogTime | undefined): TimePhrases {
     : buildTimePhrases(createTimeFormatter(dates), "at");
 }
 
-function buildTimePhrases(text: TimeFormatter, before: "at" | "after"): TimePhrases {
-  const at = (atUs: number) => `${before} ${text(atUs)}`;
+function buildTimePhrases(text: TimeFormatter, preposition: "at" | "after"): TimePhrases {
+  const at = (atUs: number) => `${preposition} ${text(atUs)}`;
   return {
     text,
     at,
@@ -106,12 +111,12 @@ function buildTimePhrases(text: TimeFormatter, before: "at" | "after"): TimePhra
         : `${at(fromUs)}, for ${formatRoundedDuration(toUs - fromUs)}`,
     near: (nearUs) => {
       const [day] = DAY.exec(text(nearUs)) ?? [];
-      if (day === undefined) return buildTimePhrases(text, before);
+      if (day === undefined) return buildTimePhrases(text, preposition);
       const short = (atUs: number) =>
         text(atUs)
           .replace(day, "")
           .replace(/^(\d\d:\d\d) UTC$/, "$1");
-      return buildTimePhrases(short, before);
+      return buildTimePhrases(short, preposition);
     },
   };
 }

@@ -2,9 +2,9 @@
 import type { BuiltWorld } from "../setup/world.ts";
 
 /** "a", "a and b", "a, b and 3 more". */
-export function formatNameList(names: readonly string[], most = 3): string {
-  const left = names.length - most;
-  const shown = left > 1 ? [...names.slice(0, most), `${left} more`] : names;
+export function formatNameList(names: readonly string[], maxNames = 3): string {
+  const left = names.length - maxNames;
+  const shown = left > 1 ? [...names.slice(0, maxNames), `${left} more`] : names;
   return shown.length < 2 ? (shown[0] ?? "") : `${shown.slice(0, -1).join(", ")} and ${shown.at(-1)}`;
 }
 
@@ -19,8 +19,8 @@ export function formatReading(value: number, { context }: Pick<BuiltWorld, "cont
 }
 
 /** "1 message", "2,007 messages". */
-export function formatCountOf(count: number, one: string): string {
-  return `${count.toLocaleString("en")} ${one}${count === 1 ? "" : "s"}`;
+export function formatCountOf(count: number, noun: string): string {
+  return `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** "once", "twice", "5 times". */

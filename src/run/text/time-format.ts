@@ -3,7 +3,7 @@ import { S_PER_MIN, US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 
 const MIN_PER_H = 60;
 const H_PER_DAY = 24;
-const PARTS = [1, S_PER_MIN, S_PER_MIN * MIN_PER_H] as const;
+const SECONDS_PER_FIELD = [1, S_PER_MIN, S_PER_MIN * MIN_PER_H] as const;
 
 const twoDigits = (value: number) => String(value).padStart(2, "0");
 
@@ -51,8 +51,8 @@ export function parseClockUs(text: string): number | undefined {
   const [, days = "0", time] = /^(?:(\d{1,6}) d )?(\d{1,2}(?::\d\d){1,2})$/.exec(text.trim()) ?? [];
   if (time === undefined) return undefined;
   const parts = time.split(":").reverse().map(Number);
-  const s = parts.reduce((sum, part, i) => sum + part * PARTS[i]!, 0);
-  return (Number(days) * H_PER_DAY * PARTS[2] + s) * US_PER_S;
+  const s = parts.reduce((sum, part, i) => sum + part * SECONDS_PER_FIELD[i]!, 0);
+  return (Number(days) * H_PER_DAY * SECONDS_PER_FIELD[2] + s) * US_PER_S;
 }
 
 /** Formats a duration: "0.2 s", "14 s", "3 min", "5 h". */

@@ -27,16 +27,16 @@ export interface RunInterval {
 
 /** Parses a simulation time (µs) or a date; `undefined` if the text is neither. */
 export function parseTime(text: string): number | ParsedDate | undefined {
-  const asked = text.trim();
-  const [, day, minute, zone] = DATE.exec(asked) ?? [];
+  const trimmed = text.trim();
+  const [, day, minute, zone] = DATE.exec(trimmed) ?? [];
   if (day !== undefined) {
     const logMs = Date.parse(`${day}T${minute}Z`);
-    return Number.isNaN(logMs) ? undefined : { logMs, isUtc: zone !== undefined, text: asked };
+    return Number.isNaN(logMs) ? undefined : { logMs, isUtc: zone !== undefined, text: trimmed };
   }
-  const clock = parseClockUs(asked);
+  const clock = parseClockUs(trimmed);
   if (clock !== undefined) return clock;
-  const [, d = 0, h = 0, min = 0, s = 0] = (ELAPSED.exec(asked) ?? []).map((part) => Number(part ?? 0));
-  return ELAPSED.test(asked) ? (((d * 24 + h) * 60 + min) * 60 + s) * US_PER_S : undefined;
+  const [, d = 0, h = 0, min = 0, s = 0] = (ELAPSED.exec(trimmed) ?? []).map((part) => Number(part ?? 0));
+  return ELAPSED.test(trimmed) ? (((d * 24 + h) * 60 + min) * 60 + s) * US_PER_S : undefined;
 }
 
 /** Returns the interval that prints as this date, or else that minute itself; `undefined` if the run has no such date. */
@@ -47,15 +47,16 @@ export function dateToInterval(
   for (const [i, { fromUs, logMs: firstMs }] of stretches.entries()) {
     const endUs = stretches[i + 1]?.fromUs ?? Number.POSITIVE_INFINITY;
     const usOf = (sinceMs: number) => fromUs + (sinceMs * US_PER_MS) / speedup;
-    // Printed dates are those of the log's latest reading: see {@link clockBy}.
+    // Printed dates are those of the log's latest reading: see `formatLogTime`.
     const period = Math.max(0, Math.ceil((logMs - firstMs) / periodMs));
     const end = Math.max(0, Math.ceil((logMs + MS_PER_MIN - firstMs) / periodMs));
     const sinceMs = logMs - firstMs;
-    const found =
+    const interval =
       end > period
         ? { atUs: usOf(period * periodMs), untilUs: usOf(end * periodMs) }
         : { atUs: usOf(sinceMs), untilUs: usOf(sinceMs + MS_PER_MIN) };
-    if (sinceMs > -MS_PER_MIN && found.atUs < endUs) return { ...found, untilUs: Math.min(found.untilUs, endUs) };
+    if (sinceMs > -MS_PER_MIN && interval.atUs < endUs)
+      return { ...interval, untilUs: Math.min(interval.untilUs, endUs) };
   }
   return undefined;
 }

@@ -111,13 +111,13 @@ export class Instruments {
 
   /** Collects the trace and profile of a finished run. */
   end(protocol: string, world: World): void {
-    const { clockNs, trace: wanted } = this.options;
+    const { clockNs, trace: traceOptions } = this.options;
     const profile = clockNs && buildProfile(protocol, world, clockNs() - this.startNs);
     if (profile !== undefined) this.profiles.push(profile);
-    if (this.trace === undefined || wanted === undefined) return;
+    if (this.trace === undefined || traceOptions === undefined) return;
     const { length: rows, stoppedUs } = this.trace;
     const names = world.spec.nodes.map(({ name }) => name);
-    this.traces.push({ protocol, bytes: wanted.write(this.trace, names), rows, stoppedUs });
+    this.traces.push({ protocol, bytes: traceOptions.write(this.trace, names), rows, stoppedUs });
     this.trace = undefined;
   }
 }

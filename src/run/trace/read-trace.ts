@@ -58,18 +58,18 @@ async function readColumns(file: ArrayBuffer, metadata: FileMetaData, path: stri
   const names = Object.keys(TRACE_COLUMNS) as TraceColumnName[];
   const length = Number(metadata.num_rows);
   // Allocate by actual chunk content, not by the declared row count.
-  const pieces = new Map<string, { at: number; data: DecodedArray }[]>(names.map((name) => [name, []]));
+  const chunks = new Map<string, { at: number; data: DecodedArray }[]>(names.map((name) => [name, []]));
   await parquetRead({
     file,
     metadata,
     onChunk: ({ columnName, columnData, rowStart }) => {
-      pieces.get(columnName)?.push({ at: rowStart, data: columnData });
+      chunks.get(columnName)?.push({ at: rowStart, data: columnData });
     },
   });
   const column = (name: TraceColumnName) => {
-    const parts = (pieces.get(name) ?? []).sort((one, other) => one.at - other.at);
-    const found = parts.reduce((sum, { data }) => sum + data.length, 0);
-    if (found !== length) throw new StoreError(path, `${found} rows of ${name}`, `${length}, as the file says`);
+    const parts = (chunks.get(name) ?? []).sort((one, other) => one.at - other.at);
+    const rows = parts.reduce((sum, { data }) => sum + data.length, 0);
+    if (rows !== length) throw new StoreError(path, `${rows} rows of ${name}`, `${length}, as the file says`);
     return parts;
   };
   const numbers = (name: TraceColumnName) => {
@@ -118,11 +118,11 @@ export async function openTrace(folder: string, protocol: string | undefined): P
   const manifest = readManifest(folder);
   const traced = Object.keys(manifest.contents).flatMap((path) => tracedProtocol(path) ?? []);
   if (traced.length === 0) throw new StoreError(folder, "no trace", "one", "`resonance run FILE --trace --out FOLDER`");
-  const wanted = protocol ?? (traced.length === 1 ? traced[0] : undefined);
+  const selected = protocol ?? (traced.length === 1 ? traced[0] : undefined);
   const choice = `one of ${traced.join(", ")}`;
-  if (wanted === undefined) throw new StoreError(folder, `${traced.length} traces`, choice, "--protocol NAME");
-  if (!traced.includes(wanted)) throw new StoreError(folder, `no trace of ${wanted}`, choice);
-  const path = traceFile(wanted);
+  if (selected === undefined) throw new StoreError(folder, `${traced.length} traces`, choice, "--protocol NAME");
+  if (!traced.includes(selected)) throw new StoreError(folder, `no trace of ${selected}`, choice);
+  const path = traceFile(selected);
   const bytes = Uint8Array.from(readVerifiedFile(folder, path, manifest));
-  return { protocol: wanted, trace: await parseTrace(bytes, join(folder, path)) };
+  return { protocol: selected, trace: await parseTrace(bytes, join(folder, path)) };
 }

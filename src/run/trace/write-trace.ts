@@ -67,21 +67,21 @@ function buildRowGroup(
   const origin = new Array<string | undefined>(length);
   const timestampMs = new Array<bigint | undefined>(length);
   for (let i = 0; i < length; i++) {
-    const one = trace.row(from + i);
-    const { name, group: its } = kinds[one.kind];
+    const entry = trace.row(from + i);
+    const { name, group: groupName } = kinds[entry.kind];
     row[i] = from + i;
-    timeUs[i] = BigInt(one.timeUs);
-    cause[i] = one.cause;
-    a[i] = one.a;
-    b[i] = one.b;
-    node[i] = names[one.node];
+    timeUs[i] = BigInt(entry.timeUs);
+    cause[i] = entry.cause;
+    a[i] = entry.a;
+    b[i] = entry.b;
+    node[i] = names[entry.node];
     kind[i] = name;
-    group[i] = its;
-    if (one.about === NOBODY) continue;
-    if (its === "frame") peer[i] = names[one.about];
+    group[i] = groupName;
+    if (entry.about === NOBODY) continue;
+    if (groupName === "frame") peer[i] = names[entry.about];
     else {
-      origin[i] = messages[one.about].origin;
-      timestampMs[i] = stamps[one.about];
+      origin[i] = messages[entry.about].origin;
+      timestampMs[i] = stamps[entry.about];
     }
   }
   return { row, timeUs, node, kind, group, cause, peer, origin, timestampMs, a, b };

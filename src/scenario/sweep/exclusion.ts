@@ -97,11 +97,11 @@ export type StepPredicate = (steps: readonly number[]) => boolean;
 export function compileComparison({ left, relation, right }: Comparison, columns: AxisColumns): StepPredicate {
   const [a, b] = [operandColumn(left, columns), operandColumn(right, columns)];
   const keys = toComparisonKeys([...a.values, ...b.values]);
-  const [ofA, ofB] = [keys.slice(0, a.values.length), keys.slice(a.values.length)];
+  const [keysA, keysB] = [keys.slice(0, a.values.length), keys.slice(a.values.length)];
   const holds = RELATIONS[relation];
   const isOrder = relation !== "=" && relation !== "!=";
   return (steps) => {
-    const [x, y] = [ofA[steps[a.axis] ?? 0]!, ofB[steps[b.axis] ?? 0]!];
+    const [x, y] = [keysA[steps[a.axis] ?? 0]!, keysB[steps[b.axis] ?? 0]!];
     return isOrder && (typeof x !== "number" || typeof y !== "number") ? false : holds(x, y);
   };
 }

@@ -35,22 +35,22 @@ const MAX_PRECHECKED_CELLS = 1000;
 export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions): LoadedSweepResult {
   const { set = [] } = options;
   const loader = new ScenarioLoader(input, { ...options, set: singleValueOverrides(set) });
-  const varied = readSweep(loader.rawSection("sweep"), set, (path, about) => loader.saidAt(path, about));
+  const sweep = readSweep(loader.rawSection("sweep"), set, (path, about) => loader.originOf(path, about));
   const repeat = readRepeat(repeatWithLiteralSeeds(loader));
-  const problems = [...(varied.ok ? [] : varied.problems), ...repeatProblems(repeat, loader, options.seeds)];
-  if (!varied.ok || "expected" in repeat || problems.length > 0) return { ok: false, problems: sortProblems(problems) };
-  const own = String(loader.rawSection("seed") ?? "1");
-  const seeds = expandSeeds(repeat, own, options.seeds);
+  const problems = [...(sweep.ok ? [] : sweep.problems), ...repeatProblems(repeat, loader, options.seeds)];
+  if (!sweep.ok || "expected" in repeat || problems.length > 0) return { ok: false, problems: sortProblems(problems) };
+  const baseSeed = String(loader.rawSection("seed") ?? "1");
+  const seeds = expandSeeds(repeat, baseSeed, options.seeds);
   const scenario = (parameters: Parameters, seed = seeds[0]): LoadResult => {
-    const all = { ...varied.fixed, ...parameters };
-    const places = locationsByOverride(all, varied);
-    const loaded = loader.load(cellOverrides(all), seed, (text) => places.get(text)?.line !== undefined);
+    const all = { ...sweep.fixed, ...parameters };
+    const locations = locationsByOverride(all, sweep);
+    const loaded = loader.load(cellOverrides(all), seed, (text) => locations.get(text)?.line !== undefined);
     return loaded.ok
       ? loaded
-      : { ok: false, problems: sortProblems(loaded.problems.map((one) => relocateProblem(places, one))) };
+      : { ok: false, problems: sortProblems(loaded.problems.map((one) => relocateProblem(locations, one))) };
   };
-  const wrong = checkSweptValues(varied, scenario);
-  return wrong.length > 0 ? { ok: false, problems: wrong } : { ...varied, seeds, scenario };
+  const invalid = checkSweptValues(sweep, scenario);
+  return invalid.length > 0 ? { ok: false, problems: invalid } : { ...sweep, seeds, scenario };
 }
 
 /** Numeric seeds are taken as written. */
@@ -58,7 +58,7 @@ function repeatWithLiteralSeeds(loader: ScenarioLoader): unknown {
   const repeat = loader.rawSection("repeat");
   if (!isSettings(repeat) || !Array.isArray(repeat.seeds)) return repeat;
   const seeds = repeat.seeds.map((seed: unknown, index) =>
-    typeof seed === "number" ? (loader.saidAt(["repeat", "seeds", index]).source ?? seed) : seed,
+    typeof seed === "number" ? (loader.originOf(["repeat", "seeds", index]).source ?? seed) : seed,
   );
   return { ...repeat, seeds };
 }
@@ -68,23 +68,25 @@ function repeatProblems(
   loader: ScenarioLoader,
   seeds: number | undefined,
 ): readonly ScenarioProblem[] {
-  if ("expected" in repeat) return [problemAt(loader.saidAt(["repeat"]), ["repeat"], repeat, "")];
+  if ("expected" in repeat) return [problemAt(loader.originOf(["repeat"]), ["repeat"], repeat, "")];
   if (seeds === undefined || (Number.isInteger(seeds) && seeds >= 1 && seeds <= MAXIMUM_SEEDS)) return [];
-  const place = { file: `--seeds ${seeds}`, line: undefined, column: undefined };
-  return [problemAt(place, [], { expected: `a whole number from 1 to ${MAXIMUM_SEEDS}` }, String(seeds))];
+  const location = { file: `--seeds ${seeds}`, line: undefined, column: undefined };
+  return [problemAt(location, [], { expected: `a whole number from 1 to ${MAXIMUM_SEEDS}` }, String(seeds))];
 }
 
 function locationsByOverride(
   parameters: Parameters,
-  { places }: SweepDefinition,
+  { locations }: SweepDefinition,
 ): ReadonlyMap<string, ProblemLocation> {
-  return new Map(Object.entries(parameters).map(([path, value]) => [formatAssignment(path, value), places[path]!]));
+  return new Map(Object.entries(parameters).map(([path, value]) => [formatAssignment(path, value), locations[path]!]));
 }
 
 /** Moves a problem from a generated override to the swept value's own location. */
-function relocateProblem(places: ReadonlyMap<string, ProblemLocation>, problem: ScenarioProblem): ScenarioProblem {
-  const place = places.get(problem.file.replace(/^--set /u, ""));
-  return place === undefined ? problem : { ...problem, file: place.file, line: place.line, column: place.column };
+function relocateProblem(locations: ReadonlyMap<string, ProblemLocation>, problem: ScenarioProblem): ScenarioProblem {
+  const location = locations.get(problem.file.replace(/^--set /u, ""));
+  return location === undefined
+    ? problem
+    : { ...problem, file: location.file, line: location.line, column: location.column };
 }
 
 /** Checks each value in the first cell that has it. */

@@ -61,7 +61,7 @@ function arithmeticSeries(low: Decimal, high: Decimal, step: Decimal): readonly 
   const steps = BigDecimal.toNumberUnsafe(BigDecimal.subtract(high, low)) / BigDecimal.toNumberUnsafe(step);
   if (!(steps < MAXIMUM_VALUES)) return tooMany;
   const values: Decimal[] = [];
-  for (let at = low; !BigDecimal.isGreaterThan(at, high); at = BigDecimal.sum(at, step)) values.push(at);
+  for (let value = low; !BigDecimal.isGreaterThan(value, high); value = BigDecimal.sum(value, step)) values.push(value);
   if (values.length > 1 || BigDecimal.equals(low, high)) return values;
   return { expected: "a step that is smaller than the range", hint: "a range goes by one where it names no step" };
 }
@@ -74,10 +74,10 @@ function geometricSeries(low: Decimal, high: Decimal, factor: Decimal): readonly
   if (log10(number(high) / number(low)) / log10(number(factor)) > MAXIMUM_VALUES) return tooMany;
   const isWhole = BigDecimal.isInteger(factor);
   const values: Decimal[] = [];
-  let at = low;
-  while (!BigDecimal.isGreaterThan(at, high)) {
-    values.push(isWhole ? at : roundToDigits(at, GEOMETRIC_DIGITS));
-    at = roundToDigits(BigDecimal.multiply(at, factor), DIGITS_CARRIED);
+  let value = low;
+  while (!BigDecimal.isGreaterThan(value, high)) {
+    values.push(isWhole ? value : roundToDigits(value, GEOMETRIC_DIGITS));
+    value = roundToDigits(BigDecimal.multiply(value, factor), DIGITS_CARRIED);
   }
   return values;
 }

@@ -28,15 +28,15 @@ export interface SweepSection {
 }
 
 /** Reads a scenario's `sweep` section: paths, `together` and `except`. */
-function readSweepSection(sweep: unknown, placeOf: LocateSetting, report: ProblemCollector): SweepSection {
+function readSweepSection(sweep: unknown, locate: LocateSetting, report: ProblemCollector): SweepSection {
   if (!isSettings(sweep ?? {})) {
-    report.add(placeOf(["sweep"], "value"), "sweep", { found: describeValue(sweep), expected: SWEEP_EXPECTED });
+    report.add(locate(["sweep"], "value"), "sweep", { found: describeValue(sweep), expected: SWEEP_EXPECTED });
     return { groups: [], conditions: [] };
   }
   const entries = Object.entries((sweep ?? {}) as object);
   const groups = entries.flatMap(([key, input]): readonly ZippedSettings[] => {
     if (key === "except") return [];
-    const context = { placeOf, report };
+    const context = { placeOf: locate, report };
     if (key !== "together") return [readSweptSetting(key, input, { ...context, outer: ["sweep"] })];
     return asEntries(input, ["sweep", key]).map(([settings, outer]) => readTogether(settings, { ...context, outer }));
   });
@@ -61,11 +61,11 @@ interface SectionContext {
 }
 
 function readTogether(settings: unknown, context: SectionContext): ZippedSettings {
-  const { outer, placeOf, report } = context;
+  const { outer, placeOf: locate, report } = context;
   if (isSettings(settings)) {
     return Object.entries(settings).flatMap(([path, input]) => readSweptSetting(path, input, context));
   }
-  report.add(placeOf(outer, "value"), "sweep.together", {
+  report.add(locate(outer, "value"), "sweep.together", {
     found: describeValue(settings),
     expected: TOGETHER_EXPECTED,
   });
@@ -75,16 +75,16 @@ function readTogether(settings: unknown, context: SectionContext): ZippedSetting
 function readSweptSetting(
   path: string,
   input: unknown,
-  { outer, placeOf, report }: SectionContext,
+  { outer, placeOf: locate, report }: SectionContext,
 ): readonly SweptSetting[] {
-  const refuse = (about: "key" | "value", fault: InvalidValue): SweptSetting[] => {
-    report.add(placeOf([...outer, path], about), `sweep.${path}`, { found: describeValue(input), ...fault });
+  const refuse = (about: "key" | "value", error: InvalidValue): SweptSetting[] => {
+    report.add(locate([...outer, path], about), `sweep.${path}`, { found: describeValue(input), ...error });
     return [];
   };
   const fault = checkSweptPath(path);
   if (fault !== undefined) return refuse("key", fault);
   const values = readSweptValues(input);
-  return "expected" in values ? refuse("value", values) : [{ path, values, place: placeOf([...outer, path], "value") }];
+  return "expected" in values ? refuse("value", values) : [{ path, values, place: locate([...outer, path], "value") }];
 }
 
 export const MAXIMUM_AXES = 16;
@@ -98,7 +98,7 @@ export interface SweepDefinition {
   /** Settings with a single value, which apply to every cell. */
   readonly fixed: Parameters;
   /** Source location of each setting's values. */
-  readonly places: { readonly [path: string]: ProblemLocation };
+  readonly locations: { readonly [path: string]: ProblemLocation };
   /** Notes on duplicate values and ineffective conditions. */
   readonly notes: readonly string[];
 }
@@ -117,24 +117,24 @@ const DEFAULT_LOCATOR: LocateSetting = () => ({ file: "sweep", line: undefined, 
 export function readSweep(
   sweep: unknown,
   set: readonly string[] = [],
-  placeOf: LocateSetting = DEFAULT_LOCATOR,
+  locate: LocateSetting = DEFAULT_LOCATOR,
 ): SweepDefinitionResult {
   const report = new ProblemCollector();
-  const file = readSweepSection(sweep, placeOf, report);
+  const file = readSweepSection(sweep, locate, report);
   const assigned = applySetOptions(file.groups, set, report);
   const { axes, fixed, notes } = buildAxes(assigned.groups, report);
-  const known = { swept: axes.flatMap(({ paths }) => paths), fixed: { ...assigned.fixed, ...fixed } };
+  const scope = { swept: axes.flatMap(({ paths }) => paths), fixed: { ...assigned.fixed, ...fixed } };
   const conditions = report.problems.length === 0 ? file.conditions : []; // after an error they could name a dropped setting
-  const except = readExclusions(conditions, { known, axes, placeOf, report });
-  const size = checkSize(axes);
-  if (size !== undefined) report.add(placeOf(["sweep"], "key"), "sweep", size);
+  const except = readExclusions(conditions, { scope, axes, placeOf: locate, report });
+  const sizeError = checkSize(axes);
+  if (sizeError !== undefined) report.add(locate(["sweep"], "key"), "sweep", sizeError);
   else if (report.problems.length === 0 && countCells(axes, except) === 0) {
     const expected = "conditions that leave some combinations";
-    report.add(placeOf(["sweep", "except"], "key"), "sweep.except", { found: "all of them excluded", expected });
+    report.add(locate(["sweep", "except"], "key"), "sweep.except", { found: "all of them excluded", expected });
   }
   if (report.problems.length > 0) return { ok: false, problems: report.problems };
-  const places = Object.fromEntries(assigned.groups.flat().map(({ path, place }) => [path, place]));
-  return { ok: true, axes, except, fixed, places, notes };
+  const locations = Object.fromEntries(assigned.groups.flat().map(({ path, place: location }) => [path, location]));
+  return { ok: true, axes, except, fixed, locations, notes };
 }
 
 function buildAxes(
@@ -144,20 +144,20 @@ function buildAxes(
   const axes: SweptAxis[] = [];
   const fixed: { [path: string]: Parameters[string] } = {};
   const notes: string[] = [];
-  const met = new Set<string>();
+  const seenPaths = new Set<string>();
   for (const group of groups) {
-    const { path, place } = group[0]!;
-    const duplicate = group.find((one) => met.has(one.path));
-    for (const one of group) met.add(one.path);
-    const made =
+    const { path, place: location } = group[0]!;
+    const duplicate = group.find((one) => seenPaths.has(one.path));
+    for (const one of group) seenPaths.add(one.path);
+    const built =
       duplicate === undefined
         ? buildAxis(group)
         : { found: `${duplicate.path} a second time`, expected: "each setting once" };
-    if ("expected" in made) {
-      report.add(place, path, made);
+    if ("expected" in built) {
+      report.add(location, path, built);
       continue;
     }
-    const { axis, repeated } = made;
+    const { axis, repeated } = built;
     if (repeated > 0) notes.push(`${axis.paths.join(" with ")}: values that are there twice count once.`);
     if (axis.steps.length > 1) axes.push(axis);
     else for (const [at, path] of axis.paths.entries()) fixed[path] = axis.steps[0]![at]!;
@@ -166,7 +166,7 @@ function buildAxes(
 }
 
 interface ExclusionContext {
-  readonly known: ConditionScope;
+  readonly scope: ConditionScope;
   readonly axes: readonly SweptAxis[];
   readonly placeOf: LocateSetting;
   readonly report: ProblemCollector;
@@ -174,13 +174,13 @@ interface ExclusionContext {
 
 function readExclusions(
   conditions: readonly RawCondition[],
-  { known, axes, placeOf, report }: ExclusionContext,
+  { scope, axes, placeOf: locate, report }: ExclusionContext,
 ): Exclusion[] {
   const columns = indexAxisColumns(axes);
   return conditions.flatMap(({ input, path }) => {
-    const read = readExclusion(input, known, columns);
-    if (!("expected" in read)) return [read];
-    report.add(placeOf(path, "value"), "sweep.except", read);
+    const exclusion = readExclusion(input, scope, columns);
+    if (!("expected" in exclusion)) return [exclusion];
+    report.add(locate(path, "value"), "sweep.except", exclusion);
     return [];
   });
 }

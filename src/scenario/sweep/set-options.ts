@@ -20,23 +20,23 @@ export function applySetOptions(
   set: readonly string[],
   report: ProblemCollector,
 ): SweepAssignments {
-  let varied = groups;
+  let swept = groups;
   const fixed = new Map<string, Parameters[string]>();
   for (const text of set) {
     const multi = parseMultiValue(text);
     if (multi !== undefined) {
-      varied = addSweptSetting(varied, text, multi, report);
+      swept = addSweptSetting(swept, text, multi, report);
       fixed.delete(formatSettingPath(multi.path));
       continue;
     }
     const [override] = readOverrides([text], undefined).overrides;
     if (override === undefined) continue; // reported when the scenario is loaded
     const path = formatSettingPath(override.path);
-    varied = varied.map((group) => group.filter((one) => one.path !== path)).filter(({ length }) => length > 0);
+    swept = swept.map((group) => group.filter((one) => one.path !== path)).filter(({ length }) => length > 0);
     if (!isStudyLevelPath(path)) fixed.set(path, toSweptValue(override.value));
-    rejectNestedOverride(varied, path, text, report);
+    rejectNestedOverride(swept, path, text, report);
   }
-  return { groups: varied, fixed: Object.fromEntries(fixed) };
+  return { groups: swept, fixed: Object.fromEntries(fixed) };
 }
 
 /** Returns the `--set` texts with a single value, which apply to the base scenario. */
@@ -62,14 +62,14 @@ function addSweptSetting(
   report: ProblemCollector,
 ): readonly ZippedSettings[] {
   const path = formatSettingPath(steps);
-  const place = { file: `--set ${text}`, line: undefined, column: undefined };
+  const location = { file: `--set ${text}`, line: undefined, column: undefined };
   const values = readSweptValues(value);
-  const fault = checkSweptPath(path) ?? ("expected" in values ? values : undefined);
-  if (fault !== undefined) report.add(place, path, fault);
-  if (fault !== undefined || "expected" in values) return groups;
-  const varied = { path, values, place };
-  if (!groups.some((group) => group.some((one) => one.path === path))) return [...groups, [varied]];
-  return groups.map((group) => group.map((one) => (one.path === path ? varied : one)));
+  const error = checkSweptPath(path) ?? ("expected" in values ? values : undefined);
+  if (error !== undefined) report.add(location, path, error);
+  if (error !== undefined || "expected" in values) return groups;
+  const swept = { path, values, place: location };
+  if (!groups.some((group) => group.some((one) => one.path === path))) return [...groups, [swept]];
+  return groups.map((group) => group.map((one) => (one.path === path ? swept : one)));
 }
 
 /** A fixed value inside a swept setting would be overwritten. */
@@ -82,8 +82,8 @@ function rejectNestedOverride(
   const outer = groups.flat().find((one) => path.startsWith(`${one.path}.`) || path.startsWith(`${one.path}[`));
   if (outer === undefined) return;
   const expected = `a setting outside of ${outer.path}, which is varied as a whole`;
-  const place = { file: `--set ${text}`, line: undefined, column: undefined };
-  report.add(place, path, {
+  const location = { file: `--set ${text}`, line: undefined, column: undefined };
+  report.add(location, path, {
     found: "one of its settings",
     expected,
     hint: `write it into each value of ${outer.path}`,

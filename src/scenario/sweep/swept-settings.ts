@@ -63,7 +63,7 @@ export class ProblemCollector {
   readonly problems: ScenarioProblem[] = [];
 
   /** @param path the formatted setting path */
-  add(place: ProblemLocation, path: string, fault: InvalidValue): void {
-    this.problems.push(problemAt(place, [path], fault, "nothing"));
+  add(location: ProblemLocation, path: string, error: InvalidValue): void {
+    this.problems.push(problemAt(location, [path], error, "nothing"));
   }
 }

@@ -47,7 +47,7 @@ interface TrafficProfile {
   /** Application bytes per transmission. */
   readonly bytes: number;
   /** Transmissions per message, including forwards. */
-  readonly passes: number;
+  readonly txPerMessage: number;
   readonly usesTcp: boolean;
 }
 
@@ -59,53 +59,53 @@ export function attributeSavings(study: Study): readonly AttributedSaving[] {
   const positions = [...study.seeds.keys()];
   const byProtocol = [...Map.groupBy(realisable, ({ protocol }) => protocol).values()];
   const hasSettings = byProtocol.some(({ length }) => length > 1);
-  const judging = hasSettings ? positions.filter((seedIndex) => !isTuningSeed(seedIndex)) : positions;
-  const choosing = hasSettings ? positions.filter(isTuningSeed) : [];
+  const testSeeds = hasSettings ? positions.filter((seedIndex) => !isTuningSeed(seedIndex)) : positions;
+  const tuningSeeds = hasSettings ? positions.filter(isTuningSeed) : [];
   const chosen = byProtocol.map((arms) =>
     arms.length === 1
       ? arms
-      : choicesAfterEachSeed(arms, realisable, choosing, { kind, mayMiss: study.verdict?.mayMiss }),
+      : choicesAfterEachSeed(arms, realisable, tuningSeeds, { kind, mayMiss: study.verdict?.mayMiss }),
   );
-  const run = chosen.flatMap((choices) => choices.at(-1) ?? []);
-  const services = new Map(run.map((arm) => [arm, sumReliability(arm, judging)]));
-  const best = bestReliability([...services.values()]);
+  const finalArms = chosen.flatMap((choices) => choices.at(-1) ?? []);
+  const reliability = new Map(finalArms.map((arm) => [arm, sumReliability(arm, testSeeds)]));
+  const best = bestReliability([...reliability.values()]);
   // Exclude arms that save by failing to deliver.
-  const delivering = run.filter((arm) => pooledPdr(services.get(arm)!) >= MIN_RELATIVE_PDR * best.delivered);
-  const profiles = delivering.flatMap((arm) => trafficProfile(arm, judging) ?? []);
+  const delivering = finalArms.filter((arm) => pooledPdr(reliability.get(arm)!) >= MIN_RELATIVE_PDR * best.pdr);
+  const profiles = delivering.flatMap((arm) => trafficProfile(arm, testSeeds) ?? []);
   const alphaShare = ({ protocol }: Arm) =>
     alphaShareOfLastChoice(chosen.find(([arm]) => arm?.protocol === protocol)!.map(({ id }) => id));
   const pairs = findAblationPairs(profiles);
-  const found = pairs.map(([part, from, to]): AttributedSaving => {
+  const savings = pairs.map(([part, from, to]): AttributedSaving => {
     const share = hasSettings ? alphaShare(from.arm) * alphaShare(to.arm) : 1;
     const rule = { alpha: (STUDY_ALPHA / pairs.length) * share, margin: EQUIVALENCE_MARGIN };
-    const ratios = logCostRatios(to.arm, from.arm, judging, kind);
+    const ratios = logCostRatios(to.arm, from.arm, testSeeds, kind);
     const comparison = comparePaired(ratios, rule);
     // An eliminated arm has few seeds, but they were enough to show which is cheaper.
     const isDropped = !(isRunning(from.arm) && isRunning(to.arm));
-    const isFarLess = isDropped && isClearlyWorse(ratios.map((ratio) => -ratio));
+    const isClearlyCheaper = isDropped && isClearlyWorse(ratios.map((ratio) => -ratio));
     return {
       part,
       from: from.arm,
       to: to.arm,
-      comparison: isFarLess ? { ...comparison, outcome: "first" } : comparison,
-      missedMore: missedMore(from.arm, to.arm, judging),
+      comparison: isClearlyCheaper ? { ...comparison, outcome: "first" } : comparison,
+      missedMore: extraMissRate(from.arm, to.arm, testSeeds),
     };
   });
   // An open comparison with an eliminated arm can never be settled.
   const isReportable = ({ from, to, comparison: { mean, outcome } }: AttributedSaving) =>
     Number.isFinite(mean) && (outcome !== "open" || (isRunning(from) && isRunning(to)));
-  return found.filter(isReportable);
+  return savings.filter(isReportable);
 }
 
 /** A protocol's best setting after each tuning seed: the cheapest that meets the target. */
 function choicesAfterEachSeed(
   arms: readonly Arm[],
   all: readonly Arm[],
-  choosing: readonly number[],
+  tuningSeeds: readonly number[],
   { kind, mayMiss }: TuningRule,
 ): readonly Arm[] {
   const tallies = new Map(all.map((arm) => [arm, { needs: [] as number[], service: new ReliabilityTotals(arm) }]));
-  return choosing.flatMap((seedIndex) => {
+  return tuningSeeds.flatMap((seedIndex) => {
     if (all.some((arm) => isRunning(arm) && arm.worlds[seedIndex] === undefined)) return [];
     for (const [arm, tally] of tallies) {
       const world = arm.worlds[seedIndex];
@@ -113,7 +113,7 @@ function choicesAfterEachSeed(
       tally.needs.push(runCost(world, kind));
       tally.service.add(world);
     }
-    const best = bestReliability([...tallies.values()].map(({ service }) => service));
+    const best = bestReliability([...tallies.values()].map(({ service: reliability }) => reliability));
     const eligible = arms.filter(
       (arm) => checkReliabilityTarget(tallies.get(arm)!.service, best, mayMiss) === undefined,
     );
@@ -126,15 +126,16 @@ function choicesAfterEachSeed(
 }
 
 /** `undefined` if it sent nothing, or the results are too old. */
-function trafficProfile(arm: Arm, judging: readonly number[]): TrafficProfile | undefined {
-  const worlds = judging.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
-  const sum = (of: (world: Measures) => number | undefined) => worlds.reduce((all, one) => all + (of(one) ?? 0), 0);
+function trafficProfile(arm: Arm, testSeeds: readonly number[]): TrafficProfile | undefined {
+  const runs = testSeeds.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
+  const sum = (getValue: (world: Measures) => number | undefined) =>
+    runs.reduce((all, one) => all + (getValue(one) ?? 0), 0);
   const messages = sum(({ transmissions }) => transmissions);
   const bytes = sum(({ bytesByLayer }) => bytesByLayer?.application);
   if (messages === 0 || bytes === 0) return undefined;
-  const passes = 1 + sum(({ forwards }) => forwards) / messages;
+  const txPerMessage = 1 + sum(({ forwards }) => forwards) / messages;
   const usesTcp = sum(({ bytesByLayer }) => bytesByLayer?.transport) > 0;
-  return { arm, messages: messages / worlds.length, bytes: bytes / messages / passes, passes, usesTcp };
+  return { arm, messages: messages / runs.length, bytes: bytes / messages / txPerMessage, txPerMessage, usesTcp };
 }
 
 /** MQTT over LoRa does not use TCP. */
@@ -143,28 +144,28 @@ const isStream = ({ usesTcp }: TrafficProfile): boolean => usesTcp;
 type Pair = readonly [part: SavingSource, from: TrafficProfile, to: TrafficProfile];
 
 function findAblationPairs(profiles: readonly TrafficProfile[]): readonly Pair[] {
-  const of = (kind: string) => profiles.filter(({ arm }) => arm.kind === kind);
-  const [mqtt, quietMqtt, sendAll, deadband, resonance] = [
-    of("mqtt"),
-    of("mqtt-deadband"),
-    of("send-all"),
-    of("deadband"),
-    of("resonance"),
+  const ofKind = (kind: string) => profiles.filter(({ arm }) => arm.kind === kind);
+  const [mqtt, mqttDeadband, sendAll, deadband, resonance] = [
+    ofKind("mqtt"),
+    ofKind("mqtt-deadband"),
+    ofKind("send-all"),
+    ofKind("deadband"),
+    ofKind("resonance"),
   ];
   const pair = (part: SavingSource, found: readonly [TrafficProfile, TrafficProfile] | undefined): readonly Pair[] =>
     found === undefined ? [] : [[part, ...found]];
   return [
-    ...pair("silence", closestPair(mqtt, quietMqtt, formDistance) ?? closestPair(sendAll, deadband, formDistance)),
-    ...pair("form", formatPair(mqtt) ?? formatPair(quietMqtt)),
+    ...pair("silence", closestPair(mqtt, mqttDeadband, sizeRatio) ?? closestPair(sendAll, deadband, sizeRatio)),
+    ...pair("form", formatPair(mqtt) ?? formatPair(mqttDeadband)),
     ...pair(
       "transport",
-      sameCountPair(quietMqtt.filter(isStream), deadband) ??
+      sameCountPair(mqttDeadband.filter(isStream), deadband) ??
         sameCountPair(mqtt.filter(isStream), sendAll) ??
-        sameCountPair([...quietMqtt, ...mqtt].filter(isStream), [...of("mqtt-sn"), ...of("coap")]),
+        sameCountPair([...mqttDeadband, ...mqtt].filter(isStream), [...ofKind("mqtt-sn"), ...ofKind("coap")]),
     ),
     ...pair(
       "vectors",
-      closestPair(deadband, resonance, (a, b) => ratio(a.passes, b.passes)),
+      closestPair(deadband, resonance, (a, b) => ratio(a.txPerMessage, b.txPerMessage)),
     ),
     ...pair("route", routingPair(resonance)),
   ];
@@ -185,23 +186,21 @@ function sameCountPair(
   some: readonly TrafficProfile[],
   others: readonly TrafficProfile[],
 ): readonly [TrafficProfile, TrafficProfile] | undefined {
-  const found = closestPair(some, others, (a, b) =>
-    hasSameCount(a, b) ? formDistance(a, b) : Number.POSITIVE_INFINITY,
-  );
+  const found = closestPair(some, others, (a, b) => (hasSameCount(a, b) ? sizeRatio(a, b) : Number.POSITIVE_INFINITY));
   return found !== undefined && hasSameCount(...found) ? found : undefined;
 }
 
 /** The longest and shortest payload format of a protocol, at equal message counts. */
-function formatPair(same: readonly TrafficProfile[]): readonly [TrafficProfile, TrafficProfile] | undefined {
-  const [first, ...others] = same.toSorted((a, b) => b.bytes - a.bytes);
+function formatPair(profiles: readonly TrafficProfile[]): readonly [TrafficProfile, TrafficProfile] | undefined {
+  const [first, ...others] = profiles.toSorted((a, b) => b.bytes - a.bytes);
   const last = others.findLast((one) => hasSameCount(first!, one) && first!.bytes > FORMAT_SIZE_FACTOR * one.bytes);
   return last && [first!, last];
 }
 
 /** The arms of a protocol with the most and fewest forwards, at equal message counts. */
-function routingPair(same: readonly TrafficProfile[]): readonly [TrafficProfile, TrafficProfile] | undefined {
-  const [first, ...others] = same.toSorted((a, b) => b.passes - a.passes);
-  const last = others.findLast((one) => hasSameCount(first!, one) && first!.passes > 2 * one.passes);
+function routingPair(profiles: readonly TrafficProfile[]): readonly [TrafficProfile, TrafficProfile] | undefined {
+  const [first, ...others] = profiles.toSorted((a, b) => b.txPerMessage - a.txPerMessage);
+  const last = others.findLast((one) => hasSameCount(first!, one) && first!.txPerMessage > 2 * one.txPerMessage);
   return last && [first!, last];
 }
 
@@ -209,7 +208,7 @@ function hasSameCount(a: TrafficProfile, b: TrafficProfile): boolean {
   return Math.abs(a.messages - b.messages) <= COUNT_TOLERANCE * Math.max(a.messages, b.messages);
 }
 
-function formDistance(a: TrafficProfile, b: TrafficProfile): number {
+function sizeRatio(a: TrafficProfile, b: TrafficProfile): number {
   return ratio(a.bytes, b.bytes);
 }
 
@@ -218,13 +217,13 @@ function ratio(x: number, y: number): number {
 }
 
 /** Uses the reliability target's tolerance to decide what counts as equal. */
-function missedMore(from: Arm, to: Arm, judging: readonly number[]): number {
-  const [before, after] = [from, to].map((arm) => sumReliability(arm, judging)) as [
+function extraMissRate(from: Arm, to: Arm, testSeeds: readonly number[]): number {
+  const [before, after] = [from, to].map((arm) => sumReliability(arm, testSeeds)) as [
     ReliabilityTotals,
     ReliabilityTotals,
   ];
-  const isAlike = [before, after].every(
+  const isEquivalent = [before, after].every(
     (one) => checkReliabilityTarget(one, bestReliability([before, after]), undefined) !== "missed",
   );
-  return isAlike ? 0 : pooledMissRate(after) - pooledMissRate(before);
+  return isEquivalent ? 0 : pooledMissRate(after) - pooledMissRate(before);
 }

@@ -74,13 +74,13 @@ export function buildAnswer(finding: Finding): Answer {
 /** Returns the best arm, or several equivalent ones; none while the comparison is open. */
 export function recommendedArms({ outcome, rivals, third }: Finding): readonly Arm[] {
   if (outcome === "open" || outcome === "undecided" || outcome === "none") return [];
-  const [less, more] = rivals;
+  const [cheaper, costlier] = rivals;
   const best =
     outcome === "alone"
       ? [rivals.find(({ state }) => state !== "out")!.arm]
       : outcome === "equal"
-        ? [less!.arm, more!.arm]
-        : [less!.arm];
+        ? [cheaper!.arm, costlier!.arm]
+        : [cheaper!.arm];
   if (third?.comparison.outcome === "first") return [third.arm];
   return third?.comparison.outcome === "equal" ? [...best, third.arm] : best;
 }
@@ -92,8 +92,8 @@ function armClaims(arm: Arm, seedIndices: readonly number[]): readonly Claim[] {
     range === undefined || value === undefined
       ? []
       : [{ arm: arm.id, quantity, value, range, error: STUDY_ALPHA, worlds: runs }];
-  const lifetime = (quantity: ClaimedQuantity, of: typeof lifeYears) =>
-    claim(quantity, worlds.length, medianOverRuns({ worlds }, of), lifetimeInterval(arm, seedIndices, of));
+  const lifetime = (quantity: ClaimedQuantity, getYears: typeof lifeYears) =>
+    claim(quantity, worlds.length, medianOverRuns({ worlds }, getYears), lifetimeInterval(arm, seedIndices, getYears));
   const missed = missStatistics(arm);
   return [
     ...lifetime("life", lifeYears),
@@ -108,10 +108,10 @@ function armClaims(arm: Arm, seedIndices: readonly number[]): readonly Claim[] {
 export function lifetimeInterval(
   arm: Arm,
   seedIndices: readonly number[],
-  of: typeof lifeYears = lifeYears,
+  getYears: typeof lifeYears = lifeYears,
 ): Interval | undefined {
   const worlds = seedIndices.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
-  const years = worlds.flatMap((world) => of(world) ?? []).map((life) => Math.min(life, LIFE_HORIZON_YEARS));
+  const years = worlds.flatMap((world) => getYears(world) ?? []).map((life) => Math.min(life, LIFE_HORIZON_YEARS));
   const { low, high } = widenForLogs(anytimeValidInterval(summarizeSample(years), STUDY_ALPHA), arm);
   if (years.length === 0 || !Number.isFinite(high)) return undefined;
   return { low: Math.max(0, low), high: high >= LIFE_HORIZON_YEARS ? Number.POSITIVE_INFINITY : high };

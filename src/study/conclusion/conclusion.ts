@@ -32,8 +32,8 @@ export function concludeStudy(study: Study, { isSpent }: ConclusionOptions = {})
   const kind = chooseCostMetric(study);
   const groups = groupByFactors(arms);
   const rule = { kind, mayMiss: verdict?.mayMiss, alpha: STUDY_ALPHA / groups.length };
-  const circumstances = groups.map((own) =>
-    computeFinding(own, { ...rule, isSpent: missing === undefined && (isSpent ?? hasLastSeed(own, seeds.length)) }),
+  const circumstances = groups.map((group) =>
+    computeFinding(group, { ...rule, isSpent: missing === undefined && (isSpent ?? hasLastSeed(group, seeds.length)) }),
   );
   return {
     kind,

@@ -28,16 +28,16 @@ export function sideOf({ kind }: Pick<Arm, "kind">): Side {
 
 export interface Contest {
   /** Whether the contestants are MQTT, Resonance and others, rather than protocols or settings. */
-  readonly isOfSides: boolean;
+  readonly isByFamily: boolean;
   /** Returns an arm's contestant. */
-  readonly of: (arm: Arm) => string;
+  readonly contestantOf: (arm: Arm) => string;
   readonly contestants: readonly string[];
 }
 
 /** Chooses the contestants: sides if there are several, else protocols, else settings. */
 export function defineContest(arms: readonly Arm[]): Contest {
   const realisable = arms.filter(({ readsTruth }) => !readsTruth);
-  const of = [sideOf, ({ protocol }: Arm) => protocol].find((name) => new Set(realisable.map(name)).size > 1);
-  const named = of ?? (({ id }) => id);
-  return { isOfSides: of === sideOf, of: named, contestants: [...new Set(realisable.map(named))] };
+  const classifier = [sideOf, ({ protocol }: Arm) => protocol].find((name) => new Set(realisable.map(name)).size > 1);
+  const nameOf = classifier ?? (({ id }) => id);
+  return { isByFamily: classifier === sideOf, contestantOf: nameOf, contestants: [...new Set(realisable.map(nameOf))] };
 }

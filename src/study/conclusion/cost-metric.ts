@@ -22,11 +22,11 @@ export const LIFE_HORIZON_YEARS = 10;
 /** Chooses the cost metric for a study. */
 export function chooseCostMetric({ arms, verdict }: Pick<Study, "arms" | "verdict">): CostMetric {
   if (arms.length > 0 && arms.every(isInference)) return "tokenTime";
-  const worlds = arms.flatMap(completedRuns);
+  const runs = arms.flatMap(completedRuns);
   // Instantaneous transmissions cost no energy, so compare bytes.
-  if (!worlds.some(({ airtimeS, energyJ }) => airtimeS > 0 && energyJ > 0)) return "bytes";
-  if (verdict?.by !== "energy" && worlds.every(({ lifeDays }) => lifeDays !== null)) return "firstBattery";
-  return worlds.some(({ deaths, aliveS }) => deaths > 0 && aliveS > 0) ? "power" : "energy";
+  if (!runs.some(({ airtimeS, energyJ }) => airtimeS > 0 && energyJ > 0)) return "bytes";
+  if (verdict?.by !== "energy" && runs.every(({ lifeDays }) => lifeDays !== null)) return "firstBattery";
+  return runs.some(({ deaths, aliveS }) => deaths > 0 && aliveS > 0) ? "power" : "energy";
 }
 
 /** Returns a run's cost, in J, W, B, batteries per year or seconds per token. */

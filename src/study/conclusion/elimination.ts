@@ -17,40 +17,42 @@ import {
 import { buildSuppressionMap } from "./suppression-map.ts";
 import type { TuningRule } from "./tuning.ts";
 
-const PERFECT: BestReliability = { delivered: 1, missed: 0 };
+const PERFECT: BestReliability = { pdr: 1, missed: 0 };
 const CONTESTANTS_COMPARED = 2;
 
 /**
  * Returns the ids of arms that need no more seeds.
- * An arm is beaten if, on each of at least `worlds` seeds, another arm of its contestant, or arms of two other contestants, cost far less
+ * An arm is beaten if, on each of at least `minSeeds` seeds, another arm of its contestant, or arms of two other contestants, cost far less
  * and meet the reliability target even relative to a perfect arm. A remaining arm must miss no more alarms, and removing arms must not
  * change which others meet the target.
  * Empty if the study reports figures for every arm: expectations, sensitivity analysis or a suppression map.
  */
-export function findBeatenArms(study: Study, worlds: number): ReadonlySet<string> {
+export function findBeatenArms(study: Study, minSeeds: number): ReadonlySet<string> {
   const needsAllArms =
     study.expect !== undefined || study.flip !== undefined || buildSuppressionMap(study) !== undefined;
   if (needsAllArms) return new Set();
   const kind = chooseCostMetric(study);
   const groups = groupByFactors(toComparableStudy(study).arms.filter(({ readsTruth }) => !readsTruth));
-  return new Set(groups.flatMap((arms) => beatenAmong(arms, { kind, worlds, mayMiss: study.verdict?.mayMiss })));
+  return new Set(
+    groups.flatMap((arms) => beatenAmong(arms, { kind, worlds: minSeeds, mayMiss: study.verdict?.mayMiss })),
+  );
 }
 
 interface EliminationRule extends TuningRule {
   readonly worlds: number;
 }
 
-function beatenAmong(arms: readonly Arm[], { kind, worlds, mayMiss }: EliminationRule): readonly string[] {
+function beatenAmong(arms: readonly Arm[], { kind, worlds: minSeeds, mayMiss }: EliminationRule): readonly string[] {
   const contest = defineContest(arms);
   const eligible = arms.filter((arm) => checkReliabilityTarget(sumReliability(arm), PERFECT, mayMiss) === undefined);
   const best = bestPerContestant(eligible, contest, kind);
   const isOutclassed = (arm: Arm): boolean => {
-    const own = contest.of(arm);
-    const isBetter = (other: Arm) => isClearlyWorse(logCostRatios(arm, other, [...arm.worlds.keys()], kind), worlds);
-    if (best.some((other) => contest.of(other) === own && isBetter(other))) return true;
+    const contestant = contest.contestantOf(arm);
+    const isBetter = (other: Arm) => isClearlyWorse(logCostRatios(arm, other, [...arm.worlds.keys()], kind), minSeeds);
+    if (best.some((other) => contest.contestantOf(other) === contestant && isBetter(other))) return true;
     // MQTT and Resonance are compared however far apart they are.
-    if (contest.isOfSides && own !== "other") return false;
-    const rivals = best.filter((other) => contest.of(other) !== own).slice(0, CONTESTANTS_COMPARED);
+    if (contest.isByFamily && contestant !== "other") return false;
+    const rivals = best.filter((other) => contest.contestantOf(other) !== contestant).slice(0, CONTESTANTS_COMPARED);
     return rivals.length === CONTESTANTS_COMPARED && rivals.every(isBetter);
   };
   const beaten = new Set(arms.filter(isOutclassed));
@@ -61,11 +63,11 @@ function beatenAmong(arms: readonly Arm[], { kind, worlds, mayMiss }: Eliminatio
 
 /** Whether the same arms would meet the target if a perfect arm were added. */
 function isEligibilityStable(arms: readonly Arm[], mayMiss: MayMiss): boolean {
-  const services = arms.map((arm) => sumReliability(arm));
-  const best = bestReliability(services);
-  const isEligible = (service: ReliabilityTotals, beside: BestReliability) =>
-    checkReliabilityTarget(service, beside, mayMiss) === undefined;
-  return services.every((service) => isEligible(service, best) === isEligible(service, PERFECT));
+  const totals = arms.map((arm) => sumReliability(arm));
+  const best = bestReliability(totals);
+  const isEligible = (total: ReliabilityTotals, reference: BestReliability) =>
+    checkReliabilityTarget(total, reference, mayMiss) === undefined;
+  return totals.every((total) => isEligible(total, best) === isEligible(total, PERFECT));
 }
 
 /** Compared on the seeds of `other`. */
@@ -75,8 +77,8 @@ function missesNoMore(one: Arm, other: Arm): boolean {
 }
 
 /** The cheapest arm of each contestant, cheapest first. */
-function bestPerContestant(arms: readonly Arm[], { of }: Contest, kind: CostMetric): readonly Arm[] {
-  const needs = arms.map((arm) => ({ arm, need: meanCost(arm, kind) }));
-  const sorted = needs.toSorted((a, b) => a.need - b.need).map(({ arm }) => arm);
+function bestPerContestant(arms: readonly Arm[], { contestantOf: of }: Contest, kind: CostMetric): readonly Arm[] {
+  const costs = arms.map((arm) => ({ arm, need: meanCost(arm, kind) }));
+  const sorted = costs.toSorted((a, b) => a.need - b.need).map(({ arm }) => arm);
   return [...Map.groupBy(sorted, of).values()].map(([first]) => first!);
 }

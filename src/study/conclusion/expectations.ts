@@ -48,11 +48,11 @@ export interface StudyExpectation {
 /** Evaluates each expectation. It is met only if met by every arm that it applies to. */
 export function evaluateExpectations({ expect, arms }: Pick<Study, "expect" | "arms">): readonly StudyExpectation[] {
   return parseExpectations(expect).flatMap((one) => {
-    const own = arms.filter(({ protocol }) => one.about?.includes(protocol) ?? true);
-    if (own.length === 0) return [];
+    const matchingArms = arms.filter(({ protocol }) => one.about?.includes(protocol) ?? true);
+    if (matchingArms.length === 0) return [];
     // A false "met" needs an error in one particular arm; a false "not met" can come from any, hence the Bonferroni correction.
-    const errors = { low: STUDY_ALPHA, high: STUDY_ALPHA / own.length };
-    const protocols = own.map((arm) => evaluateArm(one, arm, errors));
+    const errors = { low: STUDY_ALPHA, high: STUDY_ALPHA / matchingArms.length };
+    const protocols = matchingArms.map((arm) => evaluateArm(one, arm, errors));
     const { text, worlds: wanted, limit, unit } = one;
     const outcome = combineOutcomes(protocols);
     return [{ text, outcome, wanted, limit, unit: unit.word, error: STUDY_ALPHA, protocols }];
@@ -69,17 +69,17 @@ const MAX_FORECAST_SEEDS = 10_000;
 /** Minimum number of further seeds to settle an expectation, if it holds in all of them; `undefined` if it is settled or needs too many. */
 export function seedsToDecide({ outcome, wanted, error, protocols }: StudyExpectation): number | undefined {
   if (outcome !== "open") return undefined;
-  const isMet = (more: number) =>
+  const isMet = (extraSeeds: number) =>
     protocols.every(({ holds, worlds }) => {
-      const held = { holds: holds + more, worlds: worlds + more };
-      return proportionBounds(held, { low: error, high: error }).low >= wanted;
+      const counts = { holds: holds + extraSeeds, worlds: worlds + extraSeeds };
+      return proportionBounds(counts, { low: error, high: error }).low >= wanted;
     });
-  let enough = 1;
-  while (!isMet(enough)) {
-    enough *= 2;
-    if (enough > MAX_FORECAST_SEEDS) return undefined;
+  let upperBound = 1;
+  while (!isMet(upperBound)) {
+    upperBound *= 2;
+    if (upperBound > MAX_FORECAST_SEEDS) return undefined;
   }
-  return bisectFirst(Math.floor(enough / 2), enough, isMet);
+  return bisectFirst(Math.floor(upperBound / 2), upperBound, isMet);
 }
 
 function combineOutcomes(arms: readonly ExpectedOfArm[]): ExpectedOutcome {
@@ -89,15 +89,15 @@ function combineOutcomes(arms: readonly ExpectedOfArm[]): ExpectedOutcome {
 
 function evaluateArm(expected: Expectation, arm: Arm, errors: BoundErrors): ExpectedOfArm {
   const values = completedRuns(arm).map((world) => evaluateExpectation(expected, world));
-  const held = { holds: values.filter(({ isMet }) => isMet).length, worlds: values.length };
-  const share = proportionBounds(held, errors);
-  const { worlds: wanted } = expected;
+  const counts = { holds: values.filter(({ isMet }) => isMet).length, worlds: values.length };
+  const share = proportionBounds(counts, errors);
+  const { worlds: required } = expected;
   const why = values.find((one) => one.why !== undefined)?.why;
   return {
     protocol: arm.protocol,
     settings: { ...arm.circumstances, ...arm.choices },
-    outcome: share.low >= wanted ? "met" : share.high < wanted ? "not met" : "open",
-    ...held,
+    outcome: share.low >= required ? "met" : share.high < required ? "not met" : "open",
+    ...counts,
     share,
     typical: quartiles(values.flatMap(({ value }) => value ?? []))?.median ?? null,
     ...(values.some(({ isAtWorst }) => isAtWorst) && { isAtWorst: true as const }),

@@ -37,7 +37,7 @@ export interface Failure {
 }
 
 /** `counts`: meets the target on pooled totals; `out`: fails it significantly; `doubt`: fails it, but not significantly. */
-interface Standing {
+interface Eligibility {
   readonly state: "counts" | "doubt" | "out";
   readonly missedShare: number;
   /** `undefined` if it meets the target. */
@@ -48,7 +48,7 @@ interface Standing {
  * Tests whether a chosen arm meets the reliability target on the evaluation seeds.
  * @param alpha probability of ever wrongly excluding it
  */
-function testEligibility(arm: Arm, tuning: TuningResult, mayMiss: MayMiss, alpha: number): Standing {
+function testEligibility(arm: Arm, tuning: TuningResult, mayMiss: MayMiss, alpha: number): Eligibility {
   const { fewestMisses, bestDelivery } = tuning.choices.at(-1)!;
   const totals = [arm, fewestMisses, bestDelivery].map((one) => sumReliability(one, tuning.judging));
   const [own, best] = [totals[0], bestReliability(totals)];
@@ -63,19 +63,19 @@ function testEligibility(arm: Arm, tuning: TuningResult, mayMiss: MayMiss, alpha
     return (failing === "missed" ? choice.fewestMisses : choice.bestDelivery).id;
   };
   // Earlier choices for this contestant were tested too, so share alpha among them.
-  const contestant = tuning.contest.of(arm);
-  const partOfMeasure = isAbsolute ? 1 : 1 / Math.max(1, tuning.contest.contestants.length - 1);
-  const part = tuning.hasSettings
+  const contestant = tuning.contest.contestantOf(arm);
+  const untunedShare = isAbsolute ? 1 : 1 / Math.max(1, tuning.contest.contestants.length - 1);
+  const alphaFraction = tuning.needsTuning
     ? alphaShare(tuning, (choice) => `${choice.chosen.get(contestant)?.id} ${referenceArm(choice)}`)
-    : partOfMeasure;
+    : untunedShare;
   const { excesses, limit } = excessPerRun(arm, tuning, failing, allowed);
   return {
-    state: isExcessive(excesses, limit, alpha * part) ? "out" : "doubt",
+    state: isExcessive(excesses, limit, alpha * alphaFraction) ? "out" : "doubt",
     missedShare: missed,
     failure: {
       failing,
       share: failing === "undelivered" ? pooledPdr(own) : missed,
-      best: failing === "undelivered" ? best.delivered : allowed === undefined ? best.missed : undefined,
+      best: failing === "undelivered" ? best.pdr : allowed === undefined ? best.missed : undefined,
       allowed,
     },
   };
@@ -89,17 +89,17 @@ function excessPerRun(
   allowed: number | undefined,
 ) {
   const { fewestMisses, bestDelivery } = choices.at(-1)!;
-  const each = (other: Arm, of: (own: Measures, best: Measures) => number | null) =>
+  const perRun = (other: Arm, getExcess: (own: Measures, best: Measures) => number | null) =>
     judging.flatMap((position) => {
       const [own, best] = [arm.worlds[position], other.worlds[position]];
-      return own === undefined || best === undefined ? [] : (of(own, best) ?? []);
+      return own === undefined || best === undefined ? [] : (getExcess(own, best) ?? []);
     });
   switch (failing) {
     case "silent":
-      return { excesses: each(arm, (own) => (isSilentRun(arm, own) ? 1 : 0)), limit: 0.5 };
+      return { excesses: perRun(arm, (own) => (isSilentRun(arm, own) ? 1 : 0)), limit: 0.5 };
     case "undelivered":
       return {
-        excesses: each(
+        excesses: perRun(
           bestDelivery,
           (own, best) => MIN_RELATIVE_PDR * (best.deliveryRatio ?? 0) - (own.deliveryRatio ?? 0),
         ),
@@ -107,11 +107,11 @@ function excessPerRun(
       };
     case "missed":
       return {
-        excesses: each(fewestMisses, (own, best) => {
-          const [here, there] = [countRunMisses(own), countRunMisses(best)];
-          if (here === null) return null;
-          if (allowed !== undefined) return here.missed / here.of;
-          return there === null ? null : here.missed / here.of - there.missed / there.of;
+        excesses: perRun(fewestMisses, (own, best) => {
+          const [armMisses, bestMisses] = [countRunMisses(own), countRunMisses(best)];
+          if (armMisses === null) return null;
+          if (allowed !== undefined) return armMisses.missed / armMisses.total;
+          return bestMisses === null ? null : armMisses.missed / armMisses.total - bestMisses.missed / bestMisses.total;
         }),
         limit: allowed ?? MAX_EXTRA_MISS_RATE,
       };
@@ -125,7 +125,7 @@ function excessPerRun(
 export type Outcome = Side | "equal" | "alone" | "open" | "undecided" | "none";
 
 /** One of the two compared arms. */
-export interface Rival extends Standing {
+export interface Rival extends Eligibility {
   readonly side: Side;
   readonly arm: Arm;
 }
@@ -188,9 +188,9 @@ function compareChosen(tuning: TuningResult, rule: FindingRule, share: number): 
   const unsettled = rule.isSpent ? "undecided" : "open";
   const [a, b] = comparedPair(choices.at(-1), contest);
   if (contest.contestants.length < 2 || a === undefined || b === undefined) {
-    const nothing = { rivals: [], comparison: undefined, ratios: [], quietRatios: [], judging, choosingWorlds: 0 };
+    const emptyFields = { rivals: [], comparison: undefined, ratios: [], quietRatios: [], judging, choosingWorlds: 0 };
     const outcome = contest.contestants.length < 2 ? "none" : unsettled;
-    return { kind, ...nothing, moreWorlds: undefined, third: undefined, outcome };
+    return { kind, ...emptyFields, moreWorlds: undefined, third: undefined, outcome };
   }
   // Alpha is split, since either rival may be wrongly excluded.
   const toRival = (arm: Arm): Rival => ({
@@ -211,7 +211,7 @@ function compareChosen(tuning: TuningResult, rule: FindingRule, share: number): 
   const { ratios, quietRatios } = ratiosOf(rivals);
   const comparison = comparePaired(ratios, pairRule);
   const outcome = decideOutcome(rivals, comparison) ?? unsettled;
-  const missing = outcome === unsettled ? forecastExtraSeeds(ratios, pairRule) : undefined;
+  const extraSeeds = outcome === unsettled ? forecastExtraSeeds(ratios, pairRule) : undefined;
   const best = rivals.find(({ state }) => state === "counts");
   const third = best && compareThird(best.arm, [a, b], tuning, rule);
   const finding = {
@@ -222,9 +222,9 @@ function compareChosen(tuning: TuningResult, rule: FindingRule, share: number): 
     ratios,
     quietRatios,
     judging,
-    choosingWorlds: tuning.hasSettings ? choices.length : 0,
+    choosingWorlds: tuning.needsTuning ? choices.length : 0,
     // With 0 missing, only the reliability target is open, which cannot be forecast.
-    moreWorlds: missing ? seedsNeededFor(missing, tuning, [a, b]) : undefined,
+    moreWorlds: extraSeeds ? seedsNeededFor(extraSeeds, tuning, [a, b]) : undefined,
     third,
   };
   const mayThirdWin = third?.comparison.outcome === "open" && third.comparison.mean < -EQUIVALENCE_MARGIN;
@@ -243,7 +243,7 @@ function compareChosen(tuning: TuningResult, rule: FindingRule, share: number): 
 
 /** Compares the best arm that is neither MQTT nor Resonance with the best rival, if it meets the target and is no rival itself. */
 function compareThird(best: Arm, rivals: readonly Arm[], tuning: TuningResult, { kind, mayMiss, alpha }: FindingRule) {
-  const arm = tuning.contest.isOfSides ? tuning.choices.at(-1)!.chosen.get("other") : undefined;
+  const arm = tuning.contest.isByFamily ? tuning.choices.at(-1)!.chosen.get("other") : undefined;
   if (arm === undefined || rivals.includes(arm)) return undefined;
   if (testEligibility(arm, tuning, mayMiss, alpha).state !== "counts") return undefined;
   const share = alphaShare(tuning, ({ chosen }) => `${chosen.get("other")?.id} ${chosen.get(sideOf(best))?.id}`);
@@ -253,7 +253,10 @@ function compareThird(best: Arm, rivals: readonly Arm[], tuning: TuningResult, {
 }
 
 /** Returns MQTT and Resonance, with `other` replacing an absent side; without sides, the two best. */
-export function comparedPair(choice: TuningChoice | undefined, { isOfSides }: Contest): readonly (Arm | undefined)[] {
+export function comparedPair(
+  choice: TuningChoice | undefined,
+  { isByFamily: isOfSides }: Contest,
+): readonly (Arm | undefined)[] {
   if (choice === undefined) return [];
   const { chosen } = choice;
   if (!isOfSides) return [...chosen.values()].slice(0, 2);
@@ -261,13 +264,13 @@ export function comparedPair(choice: TuningChoice | undefined, { isOfSides }: Co
 }
 
 /** `undefined` while open. */
-function decideOutcome([less, more]: readonly Rival[], { outcome }: Comparison): Outcome | undefined {
-  if (less!.state === "out" && more!.state === "out") return "none";
-  if (less!.state === "out") return more!.state === "counts" ? "alone" : undefined;
-  if (more!.state === "out") return less!.state === "counts" ? "alone" : undefined;
-  if (outcome === "open" || less!.state === "doubt") return undefined;
-  if (outcome === "equal") return more!.state === "doubt" ? undefined : "equal";
-  return less!.side;
+function decideOutcome([cheaper, costlier]: readonly Rival[], { outcome }: Comparison): Outcome | undefined {
+  if (cheaper!.state === "out" && costlier!.state === "out") return "none";
+  if (cheaper!.state === "out") return costlier!.state === "counts" ? "alone" : undefined;
+  if (costlier!.state === "out") return cheaper!.state === "counts" ? "alone" : undefined;
+  if (outcome === "open" || cheaper!.state === "doubt") return undefined;
+  if (outcome === "equal") return costlier!.state === "doubt" ? undefined : "equal";
+  return cheaper!.side;
 }
 
 /** Returns ln(cost of a / cost of b) for each seed that both have. */

@@ -12,7 +12,7 @@ import { tuneContestants } from "./tuning.ts";
 export interface Lead {
   readonly less: Arm;
   readonly more: Arm;
-  /** Mean of ln(less / more). */
+  /** Mean of ln(cheaper / costlier). */
   readonly mean: number;
 }
 

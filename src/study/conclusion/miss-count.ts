@@ -1,12 +1,12 @@
 /** Extracts the number of missed events from a run's metrics. */
 import type { Metrics } from "../../run/result.ts";
 
-/** `missed` out of `of` events. */
+/** `missed` out of `total` events. */
 export interface RunMisses {
   readonly missed: number;
-  readonly of: number;
+  readonly total: number;
   /** Times that each ground-truth event is counted: once per subscriber. */
-  readonly each: number;
+  readonly countsPerEvent: number;
 }
 
 export type MissMetrics = Partial<Pick<Metrics, "missedEvents" | "unheardEvents" | "events" | "trueEvents">>;
@@ -18,5 +18,9 @@ export type MissMetrics = Partial<Pick<Metrics, "missedEvents" | "unheardEvents"
 export function countRunMisses({ missedEvents, unheardEvents, events, trueEvents }: MissMetrics): RunMisses | null {
   const missed = missedEvents ?? unheardEvents;
   if (typeof missed !== "number" || typeof events !== "number" || events === 0) return null;
-  return { missed, of: events, each: typeof trueEvents === "number" && trueEvents > 0 ? events / trueEvents : 1 };
+  return {
+    missed,
+    total: events,
+    countsPerEvent: typeof trueEvents === "number" && trueEvents > 0 ? events / trueEvents : 1,
+  };
 }

@@ -43,10 +43,10 @@ export interface MissStatistics {
 export function missStatistics(arm: Arm): MissStatistics | undefined {
   if (isInference(arm)) return undefined;
   const counts = completedRuns(arm).flatMap((world) => countRunMisses(world) ?? []);
-  const spread = quartiles(counts.map(({ missed, of }) => missed / of));
+  const spread = quartiles(counts.map(({ missed, total: of }) => missed / of));
   if (spread === undefined) return undefined;
   const missed = sumOf(counts.map((one) => one.missed));
-  const events = sumOf(counts.map((one) => one.of));
+  const events = sumOf(counts.map((one) => one.total));
   const share = missed / events;
   const logged = aggregateLoggedAlarms(arm);
   if (logged.length > 0) {
@@ -54,7 +54,9 @@ export function missStatistics(arm: Arm): MissStatistics | undefined {
     const everMissed = logged.filter((one) => one.missed > 0).length;
     return { missed, events, share, spread, alarms: logged.length, everMissed, interval: wilsonInterval(cases) };
   }
-  const cases = counts.map(({ missed, of, each }): HitCount => ({ hits: missed / each, of: of / each }));
+  const cases = counts.map(
+    ({ missed, total: of, countsPerEvent: each }): HitCount => ({ hits: missed / each, of: of / each }),
+  );
   const alarms = Math.round(sumOf(cases.map(({ of }) => of)));
   const interval = counts.length < 2 ? undefined : wilsonInterval(cases);
   return { missed, events, share, spread, alarms, everMissed: undefined, interval };
@@ -65,15 +67,15 @@ export function aggregateLoggedAlarms({ fates = [] }: Pick<Arm, "fates">): reado
   const all = fates.flatMap((world) => world ?? []);
   const byAlarm = Map.groupBy(all, ({ source, startMs }) => `${startMs} ${source}`);
   const worst = (values: readonly (number | null)[]) => {
-    const known = values.filter((value) => value !== null);
-    return known.length === 0 ? undefined : Math.max(...known);
+    const delays = values.filter((value) => value !== null);
+    return delays.length === 0 ? undefined : Math.max(...delays);
   };
   return [...byAlarm.values()]
-    .map((own): LoggedAlarm => {
-      const { source, startMs, lastsS } = own[0]!;
-      const missed = own.filter(({ delayS }) => delayS === null).length;
-      const [delayS, staleS] = [worst(own.map((one) => one.delayS)), worst(own.map((one) => one.staleS))];
-      return { source, startMs, lastsS, times: own.length, missed, delayS, staleS };
+    .map((outcomes): LoggedAlarm => {
+      const { source, startMs, lastsS } = outcomes[0]!;
+      const missed = outcomes.filter(({ delayS }) => delayS === null).length;
+      const [delayS, staleS] = [worst(outcomes.map((one) => one.delayS)), worst(outcomes.map((one) => one.staleS))];
+      return { source, startMs, lastsS, times: outcomes.length, missed, delayS, staleS };
     })
     .toSorted((a, b) => a.startMs - b.startMs || (a.source < b.source ? -1 : 1));
 }

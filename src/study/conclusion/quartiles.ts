@@ -28,6 +28,6 @@ export function completedRuns({ worlds }: Pick<Arm, "worlds">): readonly Measure
 }
 
 /** Returns a metric's median over the runs that have it, if any. */
-export function medianOverRuns(arm: Pick<Arm, "worlds">, of: (world: Measures) => number | null | undefined) {
-  return quartiles(completedRuns(arm).flatMap((world) => of(world) ?? []))?.median;
+export function medianOverRuns(arm: Pick<Arm, "worlds">, getValue: (world: Measures) => number | null | undefined) {
+  return quartiles(completedRuns(arm).flatMap((world) => getValue(world) ?? []))?.median;
 }

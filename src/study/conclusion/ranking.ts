@@ -34,8 +34,9 @@ export function rankArms(arms: readonly Arm[], kind: CostMetric, { finding, mayM
   }));
   return entries
     .toSorted((a, b) => {
-      const first = Number(recommended.has(b.arm)) - Number(recommended.has(a.arm));
-      if (first !== 0 || a.isEligible !== b.isEligible) return first || Number(b.isEligible) - Number(a.isEligible);
+      const byRecommended = Number(recommended.has(b.arm)) - Number(recommended.has(a.arm));
+      if (byRecommended !== 0 || a.isEligible !== b.isEligible)
+        return byRecommended || Number(b.isEligible) - Number(a.isEligible);
       const byCost = a.costs.reduce((found, cost, i) => found || cost - b.costs[i]!, 0);
       return a.isEligible ? byCost || a.missed - b.missed : a.missed - b.missed || byCost;
     })

@@ -24,7 +24,7 @@ export class ReliabilityTotals {
   missed = 0;
   events = 0;
   /** `events` without the duplicates for several subscribers. */
-  distinct = 0;
+  distinctEvents = 0;
 
   readonly #arm: Pick<Arm, "kind">;
 
@@ -40,8 +40,8 @@ export class ReliabilityTotals {
     const misses = countRunMisses(measures);
     if (misses === null) return;
     this.missed += misses.missed;
-    this.events += misses.of;
-    this.distinct += misses.of / misses.each;
+    this.events += misses.total;
+    this.distinctEvents += misses.total / misses.countsPerEvent;
   }
 }
 
@@ -59,7 +59,7 @@ export function sumReliability(arm: Arm, seedIndices: Iterable<number> = arm.wor
 
 /** The best PDR and miss rate over all arms. */
 export interface BestReliability {
-  readonly delivered: number;
+  readonly pdr: number;
   readonly missed: number;
 }
 
@@ -76,10 +76,10 @@ export function pooledMissRate({ missed, events }: ReliabilityTotals): number {
 }
 
 export function bestReliability(allTotals: readonly ReliabilityTotals[]): BestReliability {
-  const known = allTotals.filter(({ events }) => events > 0);
+  const withEvents = allTotals.filter(({ events }) => events > 0);
   return {
-    delivered: Math.max(0, ...allTotals.map(pooledPdr)),
-    missed: known.length === 0 ? 0 : Math.min(...known.map(pooledMissRate)),
+    pdr: Math.max(0, ...allTotals.map(pooledPdr)),
+    missed: withEvents.length === 0 ? 0 : Math.min(...withEvents.map(pooledMissRate)),
   };
 }
 
@@ -93,9 +93,9 @@ export function checkReliabilityTarget(
   mayMiss: MayMiss,
 ): TargetFailure | undefined {
   if (totals.isSilent) return "silent";
-  if (pooledPdr(totals) < MIN_RELATIVE_PDR * best.delivered) return "undelivered";
-  const most = absoluteMissLimit(totals, best, mayMiss);
-  if (most !== undefined) return pooledMissRate(totals) > most ? "missed" : undefined;
+  if (pooledPdr(totals) < MIN_RELATIVE_PDR * best.pdr) return "undelivered";
+  const missLimit = absoluteMissLimit(totals, best, mayMiss);
+  if (missLimit !== undefined) return pooledMissRate(totals) > missLimit ? "missed" : undefined;
   return missesMoreThanBest(totals, best) ? "missed" : undefined;
 }
 
@@ -117,11 +117,11 @@ export function absoluteMissLimit(
 
 function missesMoreThanBest(totals: ReliabilityTotals, best: BestReliability): boolean {
   const { missed, events } = totals;
-  const more = missed - best.missed * events;
-  const isFew = more <= FEW_EVENTS * countsPerEvent(totals) && more < events / 2;
-  return more > MAX_EXTRA_MISS_RATE * events && !isFew;
+  const extraMisses = missed - best.missed * events;
+  const isFew = extraMisses <= FEW_EVENTS * countsPerEvent(totals) && extraMisses < events / 2;
+  return extraMisses > MAX_EXTRA_MISS_RATE * events && !isFew;
 }
 
-function countsPerEvent({ events, distinct }: ReliabilityTotals): number {
+function countsPerEvent({ events, distinctEvents: distinct }: ReliabilityTotals): number {
   return distinct === 0 ? 1 : events / distinct;
 }

@@ -45,17 +45,19 @@ const SAMPLING_PATH = "sensor.every";
 /** Builds the map; `undefined` unless exactly two numeric settings are swept and two protocols differ only in suppression. */
 export function buildSuppressionMap(study: Study): SilenceMap | undefined {
   const [pair] = study.silencePairs ?? [];
-  const swept = study.axes.filter(({ steps }) => steps.length > 1);
-  if (pair === undefined || swept.length !== 2 || !swept.every(isNumeric)) return undefined;
+  const sweptAxes = study.axes.filter(({ steps }) => steps.length > 1);
+  if (pair === undefined || sweptAxes.length !== 2 || !sweptAxes.every(isNumeric)) return undefined;
   if (chooseCostMetric(study) !== "firstBattery") return undefined;
-  const [across, up] = swept.toSorted((a, b) => rankOf(a) - rankOf(b)) as [SweptAxis, SweptAxis];
+  const [across, up] = sweptAxes.toSorted((a, b) => rankOf(a) - rankOf(b)) as [SweptAxis, SweptAxis];
   const mayMiss = study.verdict?.mayMiss;
   const cells = across.steps.flatMap(([x], i) =>
     up.steps.flatMap(([y], j) => {
-      const at = (protocol: string) =>
+      const findArm = (protocol: string) =>
         study.arms.find((arm) => arm.protocol === protocol && axisValue(arm, across) === x && axisValue(arm, up) === y);
-      const [all, changes] = [at(pair.everyReading), at(pair.changes)];
-      return all === undefined || changes === undefined ? [] : buildCell({ across: i, up: j }, all, changes, mayMiss);
+      const [periodicArm, onChangeArm] = [findArm(pair.everyReading), findArm(pair.changes)];
+      return periodicArm === undefined || onChangeArm === undefined
+        ? []
+        : buildCell({ across: i, up: j }, periodicArm, onChangeArm, mayMiss);
     }),
   );
   return cells.length === 0 ? undefined : { pair, across, up, cells };
@@ -73,16 +75,21 @@ function isNumeric({ paths, steps }: SweptAxis): boolean {
 }
 
 /** Empty if no seed has both arms. */
-function buildCell(place: Pick<SilenceCell, "across" | "up">, all: Arm, changes: Arm, mayMiss: MayMiss): SilenceCell[] {
-  const seeds = all.worlds.flatMap((world, i) => (world && changes.worlds[i] ? [i] : []));
+function buildCell(
+  place: Pick<SilenceCell, "across" | "up">,
+  periodicArm: Arm,
+  onChangeArm: Arm,
+  mayMiss: MayMiss,
+): SilenceCell[] {
+  const seeds = periodicArm.worlds.flatMap((world, i) => (world && onChangeArm.worlds[i] ? [i] : []));
   if (seeds.length === 0) return [];
   const factors = seeds.map(
-    (i) => runCost(all.worlds[i]!, "firstBattery") / runCost(changes.worlds[i]!, "firstBattery"),
+    (i) => runCost(periodicArm.worlds[i]!, "firstBattery") / runCost(onChangeArm.worlds[i]!, "firstBattery"),
   );
   const years = ({ worlds }: Arm) =>
     quartiles(seeds.map((i) => lifeYears(worlds[i]!) ?? Number.POSITIVE_INFINITY))!.median;
   const factor = quartiles(factors)!.median;
-  const totals = [all, changes].map((arm) => sumReliability(arm, seeds));
+  const totals = [periodicArm, onChangeArm].map((arm) => sumReliability(arm, seeds));
   const [periodic, onChange] = totals.map((own) => checkReliabilityTarget(own, bestReliability(totals), mayMiss));
   // A failure of the periodic arm takes precedence: suppression is then more than a saving.
   const why = periodic ?? onChange;
@@ -93,8 +100,8 @@ function buildCell(place: Pick<SilenceCell, "across" | "up">, all: Arm, changes:
       effect: classifyEffect(factor),
       isAgreed: new Set(factors.map(classifyEffect)).size === 1,
       worlds: seeds.length,
-      yearsWithAll: years(all),
-      yearsWithChanges: years(changes),
+      yearsWithAll: years(periodicArm),
+      yearsWithChanges: years(onChangeArm),
       ...(why && { failing: { isQuiet: periodic === undefined, why } }),
     },
   ];

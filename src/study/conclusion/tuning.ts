@@ -29,7 +29,7 @@ export interface TuningResult {
   /** The choice after each tuning seed; the last is current. Empty until a seed is complete. */
   readonly choices: readonly TuningChoice[];
   /** Whether tuning is needed, so that seeds are split into tuning and evaluation. */
-  readonly hasSettings: boolean;
+  readonly needsTuning: boolean;
   /** Indices of the evaluation seeds; all seeds without tuning. */
   readonly judging: readonly number[];
 }
@@ -59,19 +59,22 @@ const CONTESTANTS_COMPARED = 2;
 
 export function tuneContestants(arms: readonly Arm[], contest: Contest, rule: TuningRule): TuningResult {
   const realisable = arms.filter(({ readsTruth }) => !readsTruth);
-  const run = realisable.filter((arm) => isRunning(arm) && arm.worlds.some((world) => world !== undefined));
-  const seedIndices = [...Array(Math.max(0, ...run.map(({ worlds }) => worlds.length))).keys()];
-  const isComplete = (seedIndex: number) => run.every(({ worlds }) => worlds[seedIndex] !== undefined);
-  const { contestants, isOfSides } = contest;
+  const activeArms = realisable.filter((arm) => isRunning(arm) && arm.worlds.some((world) => world !== undefined));
+  const seedIndices = [...Array(Math.max(0, ...activeArms.map(({ worlds }) => worlds.length))).keys()];
+  const isComplete = (seedIndex: number) => activeArms.every(({ worlds }) => worlds[seedIndex] !== undefined);
+  const { contestants, isByFamily: isOfSides } = contest;
   if (realisable.length === contestants.length && (isOfSides || contestants.length <= CONTESTANTS_COMPARED)) {
     const complete = seedIndices.filter(isComplete);
-    const choices = choicesAfterEachSeed(run, complete, { ...rule, contest }, complete.length - 1);
-    return { contest, choices, hasSettings: false, judging: seedIndices };
+    const choices = choicesAfterEachSeed(activeArms, complete, { ...rule, contest }, complete.length - 1);
+    return { contest, choices, needsTuning: false, judging: seedIndices };
   }
   return {
     contest,
-    choices: choicesAfterEachSeed(run, seedIndices.filter(isTuningSeed).filter(isComplete), { ...rule, contest }),
-    hasSettings: true,
+    choices: choicesAfterEachSeed(activeArms, seedIndices.filter(isTuningSeed).filter(isComplete), {
+      ...rule,
+      contest,
+    }),
+    needsTuning: true,
     judging: seedIndices.filter((seedIndex) => !isTuningSeed(seedIndex)),
   };
 }
@@ -87,23 +90,26 @@ const FIRST_ALPHA_SHARE = 0.85;
 export function alphaShareOfLastChoice(choices: readonly string[]): number {
   const distinct = [...new Set(choices)];
   if (distinct.length === 0) return 1;
-  let part = FIRST_ALPHA_SHARE;
-  for (let before = distinct.indexOf(choices.at(-1)!); before > 0; before--) part *= 1 - FIRST_ALPHA_SHARE;
-  return part;
+  let share = FIRST_ALPHA_SHARE;
+  for (let before = distinct.indexOf(choices.at(-1)!); before > 0; before--) share *= 1 - FIRST_ALPHA_SHARE;
+  return share;
 }
 
 /**
  * Returns the share of the error probability allotted to the latest choice, among all choices made.
  * @param nameOf identifies the aspect of a choice that is tested
  */
-export function alphaShare({ choices, hasSettings }: TuningResult, nameOf: (choice: TuningChoice) => string): number {
+export function alphaShare(
+  { choices, needsTuning: hasSettings }: TuningResult,
+  nameOf: (choice: TuningChoice) => string,
+): number {
   return hasSettings ? alphaShareOfLastChoice(choices.map(nameOf)) : 1;
 }
 
 /** Returns how many seeds must run to gain `judging` more evaluation seeds. */
 export function seedsNeededFor(
   judging: number,
-  { judging: seedIndices, hasSettings }: TuningResult,
+  { judging: seedIndices, needsTuning: hasSettings }: TuningResult,
   arms: readonly Arm[],
 ): number {
   if (!hasSettings) return judging;
@@ -141,7 +147,7 @@ function chooseArms(records: readonly ArmTotals[], contest: Contest, mayMiss: Ma
   const eligible = new Set(
     records.filter(({ reliability }) => checkReliabilityTarget(reliability, best, mayMiss) === undefined),
   );
-  const members = Map.groupBy(records, ({ arm }) => contest.of(arm));
+  const members = Map.groupBy(records, ({ arm }) => contest.contestantOf(arm));
   const chosen = [...members].map(([contestant, own]) => [contestant, representative(own, eligible)] as const);
   const order = (a: ArmTotals, b: ArmTotals) => {
     if (eligible.has(a) !== eligible.has(b)) return eligible.has(a) ? -1 : 1;
@@ -155,11 +161,13 @@ function chooseArms(records: readonly ArmTotals[], contest: Contest, mayMiss: Ma
 }
 
 function representative(members: readonly ArmTotals[], eligible: ReadonlySet<ArmTotals>): ArmTotals {
-  const own = members.filter((one) => eligible.has(one));
-  if (own.length === 0) return minBy(members, ({ reliability }) => shortfall(reliability));
-  const { cost } = minBy(own, (one) => one.cost);
-  const least = own.filter((one) => compare(one.cost, cost, POLICIES.tuning) === 0).toSorted((a, b) => a.cost - b.cost);
-  return minBy(least, ({ reliability }) => pooledMissRate(reliability));
+  const candidates = members.filter((one) => eligible.has(one));
+  if (candidates.length === 0) return minBy(members, ({ reliability }) => shortfall(reliability));
+  const { cost } = minBy(candidates, (one) => one.cost);
+  const cheapest = candidates
+    .filter((one) => compare(one.cost, cost, POLICIES.tuning) === 0)
+    .toSorted((a, b) => a.cost - b.cost);
+  return minBy(cheapest, ({ reliability }) => pooledMissRate(reliability));
 }
 
 /** Distance from perfect delivery and detection. */

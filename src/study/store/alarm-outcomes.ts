@@ -20,10 +20,10 @@ const VALUES_PER_ALARM = 3;
 export function storeAlarmOutcomes(
   store: StoreConnection,
   { code, seed, arm }: ResultKey,
-  fates: readonly AlarmFate[],
+  outcomes: readonly AlarmFate[],
 ): void {
-  const numbers = new Float64Array(VALUES_PER_ALARM * fates.length);
-  for (const [i, fate] of fates.entries()) {
+  const numbers = new Float64Array(VALUES_PER_ALARM * outcomes.length);
+  for (const [i, fate] of outcomes.entries()) {
     numbers.set(
       [findOrInsertAlarm(store, fate), fate.delayS ?? Number.NaN, fate.staleS ?? Number.NaN],
       VALUES_PER_ALARM * i,
@@ -38,8 +38,8 @@ export function storeAlarmOutcomes(
 function findOrInsertAlarm(store: StoreConnection, { node, source, startMs, lastsS }: AlarmFate): number {
   const key = [node, source, startMs, lastsS];
   const find = store.statement("SELECT id FROM alarms WHERE node = ? AND source = ? AND start_ms = ? AND lasts_s = ?");
-  const known = find.get(...key);
-  if (known !== undefined) return Number(known.id);
+  const existing = find.get(...key);
+  if (existing !== undefined) return Number(existing.id);
   const put = store.statement("INSERT INTO alarms (node, source, start_ms, lasts_s) VALUES (?, ?, ?, ?)");
   return Number(put.run(...key).lastInsertRowid);
 }
@@ -48,8 +48,8 @@ function findOrInsertAlarm(store: StoreConnection, { node, source, startMs, last
 export function createAlarmOutcomeReader(
   store: StoreConnection,
 ): ((key: ResultKey) => readonly AlarmFate[] | undefined) | undefined {
-  const isThere = store.statement("SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = 'fates'").get();
-  if (isThere === undefined || store.statement("SELECT 1 FROM fates LIMIT 1").get() === undefined) return undefined;
+  const hasTable = store.statement("SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = 'fates'").get();
+  if (hasTable === undefined || store.statement("SELECT 1 FROM fates LIMIT 1").get() === undefined) return undefined;
   const alarms = new Map(
     store
       .statement("SELECT id, node, source, start_ms, lasts_s FROM alarms")

@@ -8,21 +8,21 @@ import { unflattenMetrics } from "./flat-metrics.ts";
 
 /**
  * Returns a function that reads one result's measures from numbers in these columns.
- * @param more metrics to include besides the standard ones and those that the expectations need
+ * @param extraMetrics metrics to include besides the standard ones and those that the expectations need
  */
 export function createMeasuresReader(
   columns: readonly string[],
   { expect }: Pick<Study, "expect">,
-  more: readonly string[] = [],
+  extraMetrics: readonly string[] = [],
 ): (numbers: ArrayLike<number>) => Measures {
-  const requested = new Set([...MEASURES, ...metricsRead(expect), ...more]);
-  const wanted = columns.flatMap((name, index) => (requested.has(name.split(".")[0]!) ? [index] : []));
-  const names = wanted.map((index) => columns[index]!);
-  return (numbers) => unflattenMetrics(names, (index) => numbers[wanted[index]!] ?? Number.NaN) as unknown as Measures;
+  const requested = new Set([...MEASURES, ...metricsRead(expect), ...extraMetrics]);
+  const indices = columns.flatMap((name, index) => (requested.has(name.split(".")[0]!) ? [index] : []));
+  const names = indices.map((index) => columns[index]!);
+  return (numbers) => unflattenMetrics(names, (index) => numbers[indices[index]!] ?? Number.NaN) as unknown as Measures;
 }
 
 /** An arm in one cell. */
-export interface PlacedArm {
+export interface CellArm {
   readonly arm: number;
   readonly protocol: string;
   /** The cell's swept values. */
@@ -33,16 +33,18 @@ export interface PlacedArm {
  * Returns the swept parameters that each arm depends on: those equal in all its cells. Protocols with identical settings share an arm; only
  * the first protocol's cells count.
  */
-export function parametersByArm(cells: Iterable<PlacedArm>): ReadonlyMap<number, Parameters> {
-  const found = new Map<number, { readonly protocol: string; readonly own: { [path: string]: SweptValue } }>();
+export function parametersByArm(cells: Iterable<CellArm>): ReadonlyMap<number, Parameters> {
+  const byArm = new Map<number, { readonly protocol: string; readonly own: { [path: string]: SweptValue } }>();
   for (const { arm, protocol, parameters } of cells) {
-    const known = found.get(arm);
-    if (known !== undefined && known.protocol !== protocol) continue;
-    const here = parameters();
-    if (known === undefined) found.set(arm, { protocol, own: { ...here } });
-    else for (const path of Object.keys(known.own)) if (known.own[path] !== here[path]) delete known.own[path];
+    const existing = byArm.get(arm);
+    if (existing !== undefined && existing.protocol !== protocol) continue;
+    const cellParameters = parameters();
+    if (existing === undefined) byArm.set(arm, { protocol, own: { ...cellParameters } });
+    else
+      for (const path of Object.keys(existing.own))
+        if (existing.own[path] !== cellParameters[path]) delete existing.own[path];
   }
-  return new Map([...found].map(([arm, { own }]) => [arm, own]));
+  return new Map([...byArm].map(([arm, { own }]) => [arm, own]));
 }
 
 /** An arm with its results, as a store holds them. */
@@ -54,28 +56,29 @@ export interface ArmRecord extends Omit<JobArm, "entry">, Pick<Arm, "readsTruth"
 /** Builds a study's arms, with their parameters split into tuned parameters and factors. */
 export function buildArms(
   records: readonly ArmRecord[],
-  placed: Iterable<PlacedArm>,
+  cellArms: Iterable<CellArm>,
   { axes, flip, dropped }: Pick<Study, "axes"> & { readonly flip?: object; readonly dropped?: EliminatedArms },
 ): readonly Arm[] {
-  const parameters = parametersByArm(placed);
+  const parameters = parametersByArm(cellArms);
   const swept = new Set(axes.flatMap(({ paths }) => paths));
   const tuned = new Set(axes.filter(({ isChoice }) => isChoice).flatMap(({ paths }) => paths));
   return records.map(({ id, key, protocol, kind, readsTruth, hasFailed, worlds, fates }) => {
     // With --flip, settings varied one at a time are reported with their steps, not as part of an arm.
-    const own = Object.entries(parameters.get(id) ?? {}).filter(([path]) => flip === undefined || swept.has(path));
-    const after = dropped?.[key];
+    const entries = Object.entries(parameters.get(id) ?? {}).filter(([path]) => flip === undefined || swept.has(path));
+    const droppedAfter = dropped?.[key];
     // Discard results that workers finished after the arm was eliminated.
-    const truncate = <A>(all: readonly A[]) => all.map((one, i) => (i < (after ?? all.length) ? one : undefined));
+    const truncate = <A>(all: readonly A[]) =>
+      all.map((one, i) => (i < (droppedAfter ?? all.length) ? one : undefined));
     return {
       id: key,
       protocol,
       kind,
       readsTruth,
-      choices: Object.fromEntries(own.filter(([path]) => tuned.has(path))),
-      circumstances: Object.fromEntries(own.filter(([path]) => !tuned.has(path))),
+      choices: Object.fromEntries(entries.filter(([path]) => tuned.has(path))),
+      circumstances: Object.fromEntries(entries.filter(([path]) => !tuned.has(path))),
       worlds: truncate(worlds),
       ...(hasFailed && { hasFailed }),
-      ...(after !== undefined && { droppedAfter: after }),
+      ...(droppedAfter !== undefined && { droppedAfter: droppedAfter }),
       ...(fates && { fates: truncate(fates) }),
     };
   });

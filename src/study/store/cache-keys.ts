@@ -40,15 +40,15 @@ export interface KeyedSettings {
 
 /** Splits a scenario into World and arm settings, each with its cache key. */
 export function computeCacheKeys({ readable }: Pick<Scenario, "readable">, files: readonly NamedFile[]): KeyedSettings {
-  const byPlace = splitSettings(withFilePaths(readable, files));
+  const byPath = splitSettings(withFilePaths(readable, files));
   const byContent = splitSettings(
     withFilePaths(
       readable,
       files.map(({ path, sha256 }) => ({ path, place: sha256 })),
     ),
   );
-  const world = { key: hashData(byContent.world), settings: byPlace.world };
-  const arms = Object.entries(byPlace.protocols).map(([protocol, entry]) => ({
+  const world = { key: hashData(byContent.world), settings: byPath.world };
+  const arms = Object.entries(byPath.protocols).map(([protocol, entry]) => ({
     key: hashData([world.key, byContent.protocols[protocol]]),
     protocol,
     kind: String(entry.kind),
@@ -67,8 +67,8 @@ function splitSettings(readable: FreeSettings): SplitSettings {
   const { title, description, seed, sweep, repeat, expect, verdict, references, encoder, protocols, ...world } =
     withoutExampleMarks(readable);
   const entries = Object.entries(protocols as { readonly [name: string]: FreeSettings }).map(([name, entry]) => {
-    const { encoder: own, ...rest } = entry;
-    const used = own ?? encoder;
+    const { encoder: protocolEncoder, ...rest } = entry;
+    const used = protocolEncoder ?? encoder;
     return [name, encodes(entry) && used !== undefined ? { ...rest, encoder: used } : rest] as const;
   });
   return { world, protocols: Object.fromEntries(entries) };

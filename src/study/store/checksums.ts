@@ -40,10 +40,10 @@ export function hasJsonChecksum(text: string): boolean {
  * @throws {SweepStoreError} on a mismatch
  */
 export function verifyJsonChecksum(text: string, path: string): string {
-  const seal = CHECKSUM_PREFIX.exec(text);
-  if (seal === null) return text;
-  const json = `{${text.slice(seal[0].length)}`;
-  if (crc32(json) !== Number(seal[1])) throw corruptStoreError(path);
+  const match = CHECKSUM_PREFIX.exec(text);
+  if (match === null) return text;
+  const json = `{${text.slice(match[0].length)}`;
+  if (crc32(json) !== Number(match[1])) throw corruptStoreError(path);
   return json;
 }
 

@@ -51,8 +51,8 @@ export interface ResultGaps {
 }
 
 /** Returns the shard (from 1) that simulates a World configuration with a seed. */
-export function shardFor(worldPlace: number, seedPlace: number, parts: number): number {
-  return ((worldPlace + seedPlace) % parts) + 1;
+export function shardFor(worldIndex: number, seedIndex: number, shardCount: number): number {
+  return ((worldIndex + seedIndex) % shardCount) + 1;
 }
 
 /**
@@ -66,36 +66,36 @@ export function findResultGaps(
   dropped: EliminatedArms = {},
 ): ResultGaps {
   const { arms, done, failed } = store.counts(code, seeds);
-  const unwanted = Object.values(dropped).reduce((sum, worlds) => sum + Math.max(0, seeds.length - worlds), 0);
-  const all = arms * seeds.length - unwanted;
-  const missing = all - done - failed + countSurplusResults(store, code, seeds, dropped);
-  return { missing, all, shards: missing === 0 ? [] : shardsMissing(store, code, seeds) };
+  const skipped = Object.values(dropped).reduce((sum, worlds) => sum + Math.max(0, seeds.length - worlds), 0);
+  const total = arms * seeds.length - skipped;
+  const missing = total - done - failed + countSurplusResults(store, code, seeds, dropped);
+  return { missing, all: total, shards: missing === 0 ? [] : shardsMissing(store, code, seeds) };
 }
 
 function shardsMissing(store: SweepStore, code: string, seeds: readonly string[]): readonly string[] {
-  const parts = Number(store.getMeta(SHARD_COUNT_KEY) ?? 0);
-  if (parts === 0) return [];
-  const places = new Map(seeds.map((seed, place) => [seed, place]));
+  const shardCount = Number(store.getMeta(SHARD_COUNT_KEY) ?? 0);
+  if (shardCount === 0) return [];
+  const seedIndices = new Map(seeds.map((seed, place) => [seed, place]));
   const result = store.statement(`SELECT 1 FROM results r JOIN codes k ON k.id = r.code JOIN seeds s ON s.id = r.seed
     WHERE k.code = ? AND s.seed = ? AND r.arm = ?`);
-  const found = new Set<number>();
-  for (const { seed, worldPlace, arms } of store.missing(code, seeds, 1)) {
-    const part = shardFor(worldPlace, places.get(seed)!, parts);
-    if (found.has(part) || result.get(code, seed, arms[0]!.id) !== undefined) continue;
-    found.add(part);
-    if (found.size === parts) break;
+  const shards = new Set<number>();
+  for (const { seed, worldPlace: worldIndex, arms } of store.missing(code, seeds, 1)) {
+    const shard = shardFor(worldIndex, seedIndices.get(seed)!, shardCount);
+    if (shards.has(shard) || result.get(code, seed, arms[0]!.id) !== undefined) continue;
+    shards.add(shard);
+    if (shards.size === shardCount) break;
   }
-  return [...found].sort((a, b) => a - b).map((part) => `${part}/${parts}`);
+  return [...shards].sort((a, b) => a - b).map((part) => `${part}/${shardCount}`);
 }
 
 /** Maximum number of shards named. */
-const NAMED_MAX = 10;
+const MAX_LISTED = 10;
 
 /** "results of shards 2/3 and 3/3 are missing"; `undefined` if none are. */
 export function describeGaps({ missing, all, shards }: ResultGaps): string | undefined {
   if (missing === 0) return undefined;
   if (shards.length === 0) return `${missing} of ${all} results are missing`;
-  const named = shards.slice(0, NAMED_MAX);
+  const named = shards.slice(0, MAX_LISTED);
   const left = shards.length - named.length;
   const list = left > 0 ? [...named, `${left} more`] : named;
   const words = list.length === 1 ? list[0] : `${list.slice(0, -1).join(", ")} and ${list.at(-1)}`;

@@ -3,15 +3,15 @@ import type { StoreConnection } from "./store-connection.ts";
 import { SweepStoreError } from "./store-connection.ts";
 
 /** Maximum number of results named in the message. */
-const NAMED_MAX = 3;
+const MAX_LISTED = 3;
 
 export class DamagedResultsError extends SweepStoreError {
   /** Row ids in the store. */
   readonly ids: readonly number[];
 
   constructor(store: StoreConnection, ids: readonly number[]) {
-    const named = ids.slice(0, NAMED_MAX).map((id) => describeResult(store, id));
-    const more = ids.length > NAMED_MAX ? ` and ${ids.length - NAMED_MAX} more` : "";
+    const named = ids.slice(0, MAX_LISTED).map((id) => describeResult(store, id));
+    const more = ids.length > MAX_LISTED ? ` and ${ids.length - MAX_LISTED} more` : "";
     const what = ids.length === 1 ? "a damaged result" : `${ids.length} damaged results`;
     super(
       `${store.path} holds ${what} (${named.join("; ")}${more}). Run the same sweep again: they are simulated again.`,

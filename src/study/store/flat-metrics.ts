@@ -39,9 +39,9 @@ export function unflattenMetrics(columns: readonly string[], numberAt: (index: n
 function collapseNullGroups(tree: Tree): Tree | null {
   let isAllNull = true;
   for (const [name, value] of Object.entries(tree)) {
-    const kept = typeof value === "object" && value !== null ? collapseNullGroups(value as Tree) : value;
-    tree[name] = kept;
-    if (kept !== null) isAllNull = false;
+    const collapsed = typeof value === "object" && value !== null ? collapseNullGroups(value as Tree) : value;
+    tree[name] = collapsed;
+    if (collapsed !== null) isAllNull = false;
   }
   return isAllNull ? null : tree;
 }

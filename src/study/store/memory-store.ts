@@ -3,7 +3,7 @@ import { type Job, type JobResult, MAX_ARMS_PER_JOB, type RunMetadata, type Simu
 import type { StudyStore } from "../runner.ts";
 import type { Study } from "../study.ts";
 import { withStudyWarnings } from "../warnings.ts";
-import { buildArms, createMeasuresReader, type PlacedArm } from "./arms.ts";
+import { buildArms, type CellArm, createMeasuresReader } from "./arms.ts";
 import { visitNumbers } from "./flat-metrics.ts";
 import { type ArmRow, groupIntoJobs } from "./missing-jobs.ts";
 import type { StudyHeader } from "./read-study.ts";
@@ -20,7 +20,7 @@ export class MemoryStore implements StudyStore {
   readonly #arms: ArmRow[] = [];
   /** JSON of each World's settings. */
   readonly #worlds: string[] = [];
-  readonly #placed: (PlacedArm & { readonly cell: number })[] = [];
+  readonly #cellArms: (CellArm & { readonly cell: number })[] = [];
   readonly #firstSeed: string;
 
   constructor(
@@ -44,7 +44,7 @@ export class MemoryStore implements StudyStore {
           world: ids.get(world.key)!,
           own: 1,
         };
-        this.#placed.push({ cell: index, arm: id, protocol, parameters: () => parameters });
+        this.#cellArms.push({ cell: index, arm: id, protocol, parameters: () => parameters });
       }
     }
   }
@@ -72,7 +72,7 @@ export class MemoryStore implements StudyStore {
 
   /** The digests of the first cell and seed, by protocol. */
   digests(): { readonly [protocol: string]: string } {
-    const entries = this.#placed.flatMap(({ cell, arm, protocol }) => {
+    const entries = this.#cellArms.flatMap(({ cell, arm, protocol }) => {
       const one = this.#get(arm, this.#firstSeed);
       return cell === 0 && one !== undefined && "digest" in one ? [[protocol, one.digest]] : [];
     });
@@ -102,16 +102,16 @@ export class MemoryStore implements StudyStore {
     );
     const measuresOf = createMeasuresReader([...columns.keys()], header);
     const records = this.#arms.map((arm) => {
-      const own = results[arm.id]!;
+      const armResults = results[arm.id]!;
       return {
         ...arm,
-        readsTruth: own.some((one) => one?.readsTruth),
-        hasFailed: own.includes(null),
-        worlds: own.map((one) => (one ? measuresOf(one.numbers) : undefined)),
-        fates: own.some((one) => one?.alarms) ? own.map((one) => one?.alarms) : undefined,
+        readsTruth: armResults.some((one) => one?.readsTruth),
+        hasFailed: armResults.includes(null),
+        worlds: armResults.map((one) => (one ? measuresOf(one.numbers) : undefined)),
+        fates: armResults.some((one) => one?.alarms) ? armResults.map((one) => one?.alarms) : undefined,
       };
     });
-    const arms = buildArms(records, this.#placed, { ...header, ...(dropped && { dropped }) });
+    const arms = buildArms(records, this.#cellArms, { ...header, ...(dropped && { dropped }) });
     return withStudyWarnings({ ...header, arms, failures });
   }
 

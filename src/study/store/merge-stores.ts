@@ -28,20 +28,20 @@ const PAGE = 1000;
 const DIGEST = /\b[0-9a-f]{16}\b/g;
 
 /** Adds the results of one store to another and returns the conflicts. */
-export function mergeResults(into: SweepStore, from: SweepStore): readonly DigestConflict[] {
-  const differences: DigestConflict[] = [];
-  into.transaction(() => {
-    const arms = addArms(into, from);
-    const numbersOf = createColumnMapper(into, from);
+export function mergeResults(target: SweepStore, from: SweepStore): readonly DigestConflict[] {
+  const conflicts: DigestConflict[] = [];
+  target.transaction(() => {
+    const arms = addArms(target, from);
+    const numbersOf = createColumnMapper(target, from);
     const page =
       from.statement(`SELECT r.id, r.arm, k.code, k.version, s.seed, r.digest, r.failure, r.took_s, r.metrics, ${from.sum} sum, r.code code_id, r.seed seed_id
       FROM results r JOIN codes k ON k.id = r.code JOIN seeds s ON s.id = r.seed WHERE r.id > ? ORDER BY r.id LIMIT ${PAGE}`);
-    const findExisting = into.statement(
+    const findExisting = target.statement(
       "SELECT id, digest, failure FROM results WHERE code = ? AND seed = ? AND arm = ?",
     );
-    const put = into.statement(PUT_RESULT);
-    const mark = into.statement("UPDATE results SET failure = ?, sum = NULL WHERE id = ?");
-    const fatesOf = createAlarmOutcomeReader(from);
+    const put = target.statement(PUT_RESULT);
+    const mark = target.statement("UPDATE results SET failure = ?, sum = NULL WHERE id = ?");
+    const readOutcomes = createAlarmOutcomeReader(from);
     const damaged: number[] = [];
     for (let last = 0; ; ) {
       const rows = page.all(last);
@@ -51,37 +51,37 @@ export function mergeResults(into: SweepStore, from: SweepStore): readonly Diges
         const { id: arm, protocol } = arms.get(Number(row.arm))!;
         const seed = String(row.seed);
         const key = [
-          into.ensureRow("codes", String(row.code), () => [String(row.version)]),
-          into.ensureRow("seeds", seed),
+          target.ensureRow("codes", String(row.code), () => [String(row.version)]),
+          target.ensureRow("seeds", seed),
           arm,
         ];
-        const old = findExisting.get(...key) as (StoredResult & { readonly id: number }) | undefined;
-        const digests = collectDigests(old, row as unknown as StoredResult);
-        if (supersedes(row as unknown as StoredResult, old)) {
+        const existing = findExisting.get(...key) as (StoredResult & { readonly id: number }) | undefined;
+        const digests = collectDigests(existing, row as unknown as StoredResult);
+        if (supersedes(row as unknown as StoredResult, existing)) {
           const failure = row.failure as string | null;
           const metrics = row.metrics === null ? null : numbersOf(row.metrics as Uint8Array);
           const digest = row.digest as string | null;
           const sum =
             failure !== null || metrics === null ? null : resultChecksum({ arm, seed, digest: digest! }, metrics);
           put.run(...key, digest, failure, Number(row.took_s), metrics, sum);
-          const fates = fatesOf?.({ code: Number(row.code_id), seed: Number(row.seed_id), arm: Number(row.arm) });
-          if (fates !== undefined) storeAlarmOutcomes(into, { code: key[0]!, seed: key[1]!, arm }, fates);
-        } else if (digests.length > 1) mark.run(differenceText(digests), old!.id);
-        if (digests.length > 1) differences.push({ protocol, seed, digests });
+          const fates = readOutcomes?.({ code: Number(row.code_id), seed: Number(row.seed_id), arm: Number(row.arm) });
+          if (fates !== undefined) storeAlarmOutcomes(target, { code: key[0]!, seed: key[1]!, arm }, fates);
+        } else if (digests.length > 1) mark.run(differenceText(digests), existing!.id);
+        if (digests.length > 1) conflicts.push({ protocol, seed, digests });
       }
       if (rows.length < PAGE) break;
       last = Number(rows.at(-1)!.id);
     }
     if (damaged.length > 0) throw new DamagedResultsError(from, damaged);
   });
-  return differences;
+  return conflicts;
 }
 
 /** Whether a result replaces the existing one, which must be absent or a failure. */
-function supersedes(result: StoredResult, old: StoredResult | undefined): boolean {
-  if (old === undefined) return true;
-  if (old.digest !== null) return false;
-  return result.digest !== null || result.failure! < old.failure!;
+function supersedes(result: StoredResult, existing: StoredResult | undefined): boolean {
+  if (existing === undefined) return true;
+  if (existing.digest !== null) return false;
+  return result.digest !== null || result.failure! < existing.failure!;
 }
 
 /** All digests recorded for one key, sorted. */
@@ -98,36 +98,39 @@ function differenceText(digests: readonly string[]): string {
 }
 
 /** Copies the arms; returns their target ids by source id. */
-function addArms(into: SweepStore, from: SweepStore) {
+function addArms(target: SweepStore, from: SweepStore) {
   const arms = new Map<number, { readonly id: number; readonly protocol: string }>();
-  const describe = into.statement("UPDATE arms SET notes = ?, reads_truth = ? WHERE id = ? AND notes IS NULL");
+  const describe = target.statement("UPDATE arms SET notes = ?, reads_truth = ? WHERE id = ? AND notes IS NULL");
   const rows = from
     .statement(`SELECT a.*, w.key world_key, w.settings, w.facts, w.facts_seed, w.facts_arm = a.id is_source
       FROM arms a JOIN worlds w ON w.id = a.world ORDER BY a.id`)
     .iterate();
   for (const row of rows) {
-    const world = into.ensureWorld({ key: String(row.world_key), settings: JSON.parse(String(row.settings)) });
+    const world = target.ensureWorld({ key: String(row.world_key), settings: JSON.parse(String(row.settings)) });
     const [key, protocol, kind] = [row.key, row.protocol, row.kind].map(String) as [string, string, string];
-    const id = into.ensureArm({ key, protocol, kind, entry: JSON.parse(String(row.entry)) }, world);
+    const id = target.ensureArm({ key, protocol, kind, entry: JSON.parse(String(row.entry)) }, world);
     arms.set(Number(row.id), { id, protocol });
     if (row.notes !== null) describe.run(row.notes as string, row.reads_truth as number, id);
     if (row.is_source === 1)
-      saveWorldInfo(into, verifyJsonChecksum(String(row.facts), from.path), { seed: String(row.facts_seed), arm: id });
+      saveWorldInfo(target, verifyJsonChecksum(String(row.facts), from.path), {
+        seed: String(row.facts_seed),
+        arm: id,
+      });
   }
   return arms;
 }
 
 /** Returns a function that reorders a result's numbers to the target store's columns. */
-function createColumnMapper(into: SweepStore, from: SweepStore): (metrics: Uint8Array) => Uint8Array {
-  const places = from.columnNames().map((name) => into.ensureColumn(name) - 1);
-  if (places.every((place, at) => place === at)) return (metrics) => metrics;
+function createColumnMapper(target: SweepStore, from: SweepStore): (metrics: Uint8Array) => Uint8Array {
+  const targetIndices = from.columnNames().map((name) => target.ensureColumn(name) - 1);
+  if (targetIndices.every((place, at) => place === at)) return (metrics) => metrics;
   return (metrics) => {
     const numbers = decodeMetricValues(metrics);
-    const moved = new Float64Array(Math.max(...places) + 1).fill(Number.NaN);
+    const reordered = new Float64Array(Math.max(...targetIndices) + 1).fill(Number.NaN);
     numbers.forEach((value, at) => {
-      moved[places[at]!] = value;
+      reordered[targetIndices[at]!] = value;
     });
-    return new Uint8Array(moved.buffer);
+    return new Uint8Array(reordered.buffer);
   };
 }
 

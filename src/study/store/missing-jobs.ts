@@ -28,7 +28,7 @@ interface MissingJobsQuery {
   /** Maximum simulations per job. */
   readonly armsMax: number;
   /** Number of leading cells with the scenario's own settings; default: all. */
-  readonly ownCells: number | undefined;
+  readonly baselineCells: number | undefined;
 }
 
 /** Rows per query. */
@@ -37,7 +37,7 @@ const PAGE = 500;
 /** Yields the missing jobs in seed order, including failed ones. */
 export function* missingJobs(
   store: StoreConnection,
-  { code, seeds, armsMax, ownCells = Number.MAX_SAFE_INTEGER }: MissingJobsQuery,
+  { code, seeds, armsMax, baselineCells: ownCells = Number.MAX_SAFE_INTEGER }: MissingJobsQuery,
 ): Generator<Job> {
   // Paged instead of one long cursor, since results are written meanwhile.
   const page = store.statement(`
@@ -47,17 +47,17 @@ export function* missingJobs(
       AND NOT EXISTS (SELECT 1 FROM results r WHERE r.code = (SELECT id FROM codes WHERE code = ?)
         AND r.seed = (SELECT id FROM seeds WHERE seed = ?) AND r.arm = arms.id AND r.failure IS NULL)
     ORDER BY world, id LIMIT ${PAGE}`);
-  const places = worldIndices(store);
+  const indexByWorld = worldIndices(store);
   for (const seed of seeds) {
-    const after = ({ world, id }: Pick<ArmRow, "world" | "id">): readonly ArmRow[] =>
+    const pageAfter = ({ world, id }: Pick<ArmRow, "world" | "id">): readonly ArmRow[] =>
       page.all(ownCells, world, id, code, seed) as unknown as ArmRow[];
-    let rows = after({ world: -1, id: -1 });
+    let rows = pageAfter({ world: -1, id: -1 });
     while (rows.length > 0) {
       for (const arms of groupIntoJobs(rows, armsMax)) {
         const { world } = arms[0]!;
-        yield { seed, worldPlace: places.get(world)!, world: worldText(store, world), arms };
+        yield { seed, worldPlace: indexByWorld.get(world)!, world: worldText(store, world), arms };
       }
-      rows = rows.length < PAGE ? [] : after(rows.at(-1)!);
+      rows = rows.length < PAGE ? [] : pageAfter(rows.at(-1)!);
     }
   }
 }

@@ -5,7 +5,7 @@ import type { Measures, Parameters, Study } from "../study.ts";
 import { type PlannedFlip, splitSensitivityArms } from "../variations/read-sensitivity.ts";
 import { withStudyWarnings } from "../warnings.ts";
 import { createAlarmOutcomeReader } from "./alarm-outcomes.ts";
-import { buildArms, createMeasuresReader, type PlacedArm } from "./arms.ts";
+import { buildArms, type CellArm, createMeasuresReader } from "./arms.ts";
 import { isResultIntact } from "./checksums.ts";
 import type { EliminatedArms } from "./completeness.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
@@ -23,12 +23,11 @@ const FAILURES_MAX = 20;
 
 /**
  * Reads the results of all planned arms for the header's code and seeds.
- * @param more extra metrics to read
  * @throws {DamagedResultsError} on a checksum mismatch
  */
-export function readStudy(store: SweepStore, stored: StudyHeader, more: readonly string[] = []): Study {
+export function readStudy(store: SweepStore, stored: StudyHeader, extraMetrics: readonly string[] = []): Study {
   const { flip, dropped, ...header } = stored;
-  const { worlds, fates } = readResultsByArm(store, header, more);
+  const { worlds, fates } = readResultsByArm(store, header, extraMetrics);
   const rows = store
     .statement(
       `SELECT a.id, a.key, a.kind, a.reads_truth truth, min(c.cell * 1000 + c.place) place, c.protocol,
@@ -53,7 +52,7 @@ export function readStudy(store: SweepStore, stored: StudyHeader, more: readonly
 }
 
 /** The arms of every cell, in plan order. */
-function* readCellArms(store: SweepStore): Generator<PlacedArm> {
+function* readCellArms(store: SweepStore): Generator<CellArm> {
   const cells =
     store.statement(`SELECT c.parameters, m.arm, m.protocol FROM cells c CROSS JOIN cell_arms m ON m.cell = c.id
     ORDER BY c.id, m.place`);
@@ -69,14 +68,14 @@ function* readCellArms(store: SweepStore): Generator<PlacedArm> {
 function readResultsByArm(
   store: SweepStore,
   header: Pick<StudyHeader, "code" | "seeds" | "expect">,
-  more: readonly string[],
+  extraMetrics: readonly string[],
 ) {
   const { code, seeds } = header;
-  const measuresOf = createMeasuresReader(store.columnNames(), header, more);
-  const places = new Map(seeds.map((seed, place) => [seed, place]));
+  const measuresOf = createMeasuresReader(store.columnNames(), header, extraMetrics);
+  const seedIndices = new Map(seeds.map((seed, seedIndex) => [seed, seedIndex]));
   const worlds = new Map<number, (Measures | undefined)[]>();
   const fates = new Map<number, (readonly AlarmFate[] | undefined)[]>();
-  const fatesOf = createAlarmOutcomeReader(store);
+  const readOutcomes = createAlarmOutcomeReader(store);
   const damaged: number[] = [];
   const rows = store
     .statement(
@@ -86,12 +85,12 @@ function readResultsByArm(
     .iterate(code);
   for (const row of rows as Iterable<unknown> as Iterable<ResultRow>) {
     const { arm, seed } = row;
-    const place = places.get(seed);
+    const place = seedIndices.get(seed);
     if (!isResultIntact(row)) damaged.push(row.id);
     if (place === undefined) continue;
     putAt(worlds, arm, place, measuresOf(decodeMetricValues(row.metrics)), seeds.length);
-    const known = fatesOf?.({ code: row.code, seed: row.seed_id, arm });
-    if (known !== undefined) putAt(fates, arm, place, known, seeds.length);
+    const outcomes = readOutcomes?.({ code: row.code, seed: row.seed_id, arm });
+    if (outcomes !== undefined) putAt(fates, arm, place, outcomes, seeds.length);
   }
   if (damaged.length > 0) throw new DamagedResultsError(store, damaged);
   return { worlds, fates };
@@ -109,9 +108,15 @@ interface ResultRow {
 }
 
 /** Sets an element of an arm's list, creating the list if needed. */
-function putAt<A>(lists: Map<number, (A | undefined)[]>, arm: number, place: number, what: A, length: number): void {
+function putAt<A>(
+  lists: Map<number, (A | undefined)[]>,
+  arm: number,
+  seedIndex: number,
+  value: A,
+  length: number,
+): void {
   const list = lists.get(arm) ?? new Array<undefined>(length).fill(undefined);
-  list[place] = what;
+  list[seedIndex] = value;
   lists.set(arm, list);
 }
 

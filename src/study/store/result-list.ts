@@ -85,12 +85,12 @@ function buildResultList(store: SweepStore, isDistinct: boolean): ResultList {
   checkPlan(store);
   const { seeds = [], dropped = {} } = JSON.parse(store.getMeta(STUDY_KEY) ?? "{}") as Partial<StudyHeader>;
   createSurplusTable(store, planned.code, seeds, dropped);
-  const places = mapColumns(store.columnNames());
+  const mappings = mapColumns(store.columnNames());
   const damaged: number[] = [];
   const tally = { damaged, repeats: 0 };
   return {
     parameters: readParameterColumns(store),
-    metrics: places.map(({ metric }) => metric),
+    metrics: mappings.map(({ metric }) => metric),
     leftOut: describeOmitted(store, planned.code),
     get damaged() {
       return damaged.length === 0 ? undefined : new DamagedResultsError(store, damaged).message;
@@ -102,7 +102,7 @@ function buildResultList(store: SweepStore, isDistinct: boolean): ResultList {
       damaged.length = 0;
       tally.repeats = 0;
       try {
-        yield* results(store, planned.code, places, isDistinct, tally);
+        yield* results(store, planned.code, mappings, isDistinct, tally);
       } catch (error) {
         throw translateCorruptionError(error, store.path);
       }
@@ -116,8 +116,8 @@ function readParameterColumns(store: SweepStore): readonly ListedParameter[] {
   const types = store.statement(`SELECT path, iif(count(DISTINCT type) = 1, min(type), 'text') type FROM (
       SELECT j.key path, CASE WHEN j.type IN ('integer', 'real') THEN 'number' WHEN j.type IN ('true', 'false')
         THEN 'boolean' ELSE 'text' END type FROM cells, json_each(cells.parameters) j) GROUP BY path`);
-  const found = new Map(types.all().map(({ path, type }) => [path, type as ListedParameter["type"]]));
-  return Object.keys(parseParameters(first.parameters)).map((path) => ({ path, type: found.get(path)! }));
+  const typeByPath = new Map(types.all().map(({ path, type }) => [path, type as ListedParameter["type"]]));
+  return Object.keys(parseParameters(first.parameters)).map((path) => ({ path, type: typeByPath.get(path)! }));
 }
 
 interface ColumnMapping {
@@ -125,36 +125,36 @@ interface ColumnMapping {
   /** Index among the stored numbers, or -1. */
   readonly from: number;
   /** Default for a missing value; named counters store only what occurred. */
-  readonly otherwise: number;
+  readonly fallback: number;
 }
 
 /** All current metrics, stored or not, so that all sweeps have the same columns; then those of older versions. */
 function mapColumns(stored: readonly string[]): readonly ColumnMapping[] {
   const indices = new Map(stored.map((path, index) => [path, index]));
-  const place = (metric: ListedMetric, otherwise: number): ColumnMapping => {
+  const toMapping = (metric: ListedMetric, fallback: number): ColumnMapping => {
     const from = indices.get(metric.path) ?? -1;
     indices.delete(metric.path);
-    return { metric, from, otherwise };
+    return { metric, from, fallback };
   };
-  const known = (Object.keys(METRICS) as MetricName[]).flatMap((name) => {
+  const current = (Object.keys(METRICS) as MetricName[]).flatMap((name) => {
     if (METRICS[name].type !== "counts") {
-      return METRIC_COLUMNS.filter(({ metric }) => metric === name).map((one) => place(one, Number.NaN));
+      return METRIC_COLUMNS.filter(({ metric }) => metric === name).map((one) => toMapping(one, Number.NaN));
     }
     const counted = stored.filter((path) => path.startsWith(`${name}.`)).sort();
-    return counted.map((path) => place(metricColumn(path)!, name === "alignmentErrorByHops" ? Number.NaN : 0));
+    return counted.map((path) => toMapping(metricColumn(path)!, name === "alignmentErrorByHops" ? Number.NaN : 0));
   });
   for (const name of Object.keys(METRICS)) indices.delete(name); // a whole group that was null
-  const unknown = [...indices.keys()].sort();
+  const obsolete = [...indices.keys()].sort();
   return [
-    ...known,
-    ...unknown.map((path) => place({ path, unit: "", doc: "of an earlier version", isFlag: false }, Number.NaN)),
+    ...current,
+    ...obsolete.map((path) => toMapping({ path, unit: "", doc: "of an earlier version", isFlag: false }, Number.NaN)),
   ];
 }
 
 function* results(
   store: SweepStore,
   code: string,
-  places: readonly ColumnMapping[],
+  mappings: readonly ColumnMapping[],
   isDistinct: boolean,
   tally: { readonly damaged: number[]; repeats: number },
 ): Generator<ListedResult> {
@@ -183,7 +183,7 @@ function* results(
           parameters = parseParameters(parametersOf.get(cell)!.parameters);
         }
         const { failure, numbers } =
-          row.failure === null ? readRowNumbers(row, places, tally.damaged) : failedNumbers(row.failure, places);
+          row.failure === null ? readRowNumbers(row, mappings, tally.damaged) : failedNumbers(row.failure, mappings);
         tally.repeats += Number(row.is_repeat);
         yield {
           cell,
@@ -202,7 +202,7 @@ function* results(
 }
 
 /** Returns a function that nulls the cell settings on which an arm does not depend. */
-function applicableSettings(store: SweepStore): (arm: number, ofCell: Settings) => Settings {
+function applicableSettings(store: SweepStore): (arm: number, cellSettings: Settings) => Settings {
   const rows = store.statement(`SELECT m.arm, m.protocol, c.parameters FROM cell_arms m JOIN cells c ON c.id = m.cell
     ORDER BY m.cell, m.place`);
   const byArm = parametersByArm(
@@ -212,7 +212,8 @@ function applicableSettings(store: SweepStore): (arm: number, ofCell: Settings) 
       parameters: () => parseParameters(parameters),
     })),
   );
-  return (arm, ofCell) => Object.fromEntries(Object.keys(ofCell).map((path) => [path, byArm.get(arm)![path] ?? null]));
+  return (arm, cellSettings) =>
+    Object.fromEntries(Object.keys(cellSettings).map((path) => [path, byArm.get(arm)![path] ?? null]));
 }
 
 /**
@@ -236,28 +237,28 @@ function createSeedOrder(store: SweepStore): {
   return { cells: Number(cells), seeds: Number(seeds), armsMax: Number(armsMax ?? 1) };
 }
 
-function numbersAt(places: readonly ColumnMapping[], metrics: Uint8Array): Float64Array {
+function numbersAt(mappings: readonly ColumnMapping[], metrics: Uint8Array): Float64Array {
   const stored = decodeMetricValues(metrics);
-  const numbers = new Float64Array(places.length);
+  const numbers = new Float64Array(mappings.length);
   for (let i = 0; i < numbers.length; i++) {
-    const { from, otherwise } = places[i]!;
+    const { from, fallback } = mappings[i]!;
     const value = from < 0 || from >= stored.length ? Number.NaN : stored[from]!;
-    numbers[i] = Number.isNaN(value) ? otherwise : value;
+    numbers[i] = Number.isNaN(value) ? fallback : value;
   }
   return numbers;
 }
 
 type Numbers = Pick<ListedResult, "failure" | "numbers">;
 
-function readRowNumbers(row: object, places: readonly ColumnMapping[], damaged: number[]): Numbers {
+function readRowNumbers(row: object, mappings: readonly ColumnMapping[], damaged: number[]): Numbers {
   const result = row as Parameters<typeof isResultIntact>[0] & { readonly id: number };
-  if (isResultIntact(result)) return { failure: null, numbers: numbersAt(places, result.metrics) };
+  if (isResultIntact(result)) return { failure: null, numbers: numbersAt(mappings, result.metrics) };
   damaged.push(result.id);
-  return failedNumbers(DAMAGED, places);
+  return failedNumbers(DAMAGED, mappings);
 }
 
-function failedNumbers(failure: unknown, places: readonly ColumnMapping[]): Numbers {
-  return { failure: String(failure), numbers: new Float64Array(places.length).fill(Number.NaN) };
+function failedNumbers(failure: unknown, mappings: readonly ColumnMapping[]): Numbers {
+  return { failure: String(failure), numbers: new Float64Array(mappings.length).fill(Number.NaN) };
 }
 
 function describeOmitted(store: SweepStore, code: string): readonly string[] {
@@ -267,12 +268,12 @@ function describeOmitted(store: SweepStore, code: string): readonly string[] {
     );
   const older = count("k.code <> ?");
   const unplanned = count("k.code = ? AND r.arm NOT IN (SELECT arm FROM cell_arms)");
-  const further = count(`k.code = ? AND r.arm IN (SELECT arm FROM cell_arms)
+  const surplus = count(`k.code = ? AND r.arm IN (SELECT arm FROM cell_arms)
     AND (r.seed IN (SELECT id FROM seeds WHERE NOT ${IS_IN_STUDY}) OR r.id IN (SELECT id FROM temp.ahead))`);
   return [
     ...(older === 0 ? [] : [`Left out: ${older} results of other simulation code, which may differ.`]),
     ...(unplanned === 0 ? [] : [`Left out: ${unplanned} results of settings that are no longer part of the sweep.`]),
-    ...(further === 0 ? [] : [`Left out: ${further} results that the reported result does not include.`]),
+    ...(surplus === 0 ? [] : [`Left out: ${surplus} results that the reported result does not include.`]),
   ];
 }
 

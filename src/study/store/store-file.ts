@@ -103,7 +103,7 @@ export const RESULTS_FILE = "results.sqlite";
 /** SQLite's magic string and the offset of user_version ("Database File Format", 1.3). */
 const MAGIC = "SQLite format 3\0";
 const HEADER_BYTES = 100;
-const USER_VERSION_AT = 60;
+const USER_VERSION_OFFSET = 60;
 
 /** Checks the header for a sweep store, without loading SQLite. */
 export function isStoreFile(path: string): boolean {
@@ -118,7 +118,7 @@ export function isStoreFile(path: string): boolean {
   } catch {
     return false;
   }
-  const format = header.readUInt32BE(USER_VERSION_AT);
+  const format = header.readUInt32BE(USER_VERSION_OFFSET);
   return header.toString("latin1", 0, MAGIC.length) === MAGIC && format >= 1 && format <= STORE_FORMAT;
 }
 

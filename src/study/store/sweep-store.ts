@@ -116,33 +116,34 @@ export class SweepStore implements StoreConnection {
     this.transaction(() => {
       this.note(PLAN_KEY, formatPlanIdentity(planned));
       this.db.exec("DELETE FROM cell_arms; DELETE FROM cells;");
-      const cellIn = this.statement("INSERT INTO cells VALUES (?, ?)");
-      const armIn = this.statement("INSERT INTO cell_arms VALUES (?, ?, ?, ?)");
+      const insertCell = this.statement("INSERT INTO cells VALUES (?, ?)");
+      const insertArm = this.statement("INSERT INTO cell_arms VALUES (?, ?, ?, ?)");
       for (const { index, parameters, world, arms } of cells) {
-        cellIn.run(index, JSON.stringify(parameters));
+        insertCell.run(index, JSON.stringify(parameters));
         const worldId = this.ensureWorld(world);
-        for (const [place, arm] of arms.entries()) armIn.run(index, place, arm.protocol, this.ensureArm(arm, worldId));
+        for (const [place, arm] of arms.entries())
+          insertArm.run(index, place, arm.protocol, this.ensureArm(arm, worldId));
       }
       writePlanChecksum(this);
     });
   }
 
   /** Simulations that have no result yet: {@link missingJobs}. */
-  missing(code: string, seeds: readonly string[], armsMax: number, ownCells?: number): Generator<Job> {
-    return missingJobs(this, { code, seeds, armsMax, ownCells });
+  missing(code: string, seeds: readonly string[], armsMax: number, baselineCells?: number): Generator<Job> {
+    return missingJobs(this, { code, seeds, armsMax, baselineCells });
   }
 
   /**
    * Atomically saves the outcomes of simulations in one World.
-   * @param facts descriptive data about the World
+   * @param worldInfo descriptive data about the World
    */
-  saveResults(code: string, version: string, finished: readonly SimulationOutcome[], facts?: object): void {
+  saveResults(code: string, version: string, outcomes: readonly SimulationOutcome[], worldInfo?: object): void {
     this.transaction(() => {
       const codeId = this.ensureRow("codes", code, () => [version]);
       this.statement("UPDATE codes SET version = ? WHERE id = ?").run(version, codeId);
       const put = this.statement(`${PUT_RESULT} WHERE results.failure IS NOT NULL`);
       const describe = this.statement("UPDATE arms SET notes = ?, reads_truth = ? WHERE id = ? AND notes IS NULL");
-      for (const one of finished) {
+      for (const one of outcomes) {
         const seedId = this.ensureRow("seeds", one.seed);
         if ("failure" in one) {
           put.run(codeId, seedId, one.arm, null, one.failure, one.tookS, null, null);
@@ -156,8 +157,8 @@ export class SweepStore implements StoreConnection {
           describe.run(JSON.stringify(one.notes), one.readsTruth ? 1 : 0, one.arm);
         }
       }
-      const [first] = finished;
-      if (facts !== undefined && first !== undefined) saveWorldInfo(this, JSON.stringify(facts), first);
+      const [first] = outcomes;
+      if (worldInfo !== undefined && first !== undefined) saveWorldInfo(this, JSON.stringify(worldInfo), first);
     });
   }
 
@@ -191,15 +192,15 @@ export class SweepStore implements StoreConnection {
     return statement;
   }
 
-  transaction(act: () => void): void {
+  transaction(work: () => void): void {
     if (this.isInTransaction) {
-      act();
+      work();
       return;
     }
     this.db.exec("BEGIN IMMEDIATE");
     this.isInTransaction = true;
     try {
-      act();
+      work();
       this.db.exec("COMMIT");
     } catch (error) {
       if (this.db.isTransaction) this.db.exec("ROLLBACK"); // a full disk has already ended it
@@ -223,15 +224,15 @@ export class SweepStore implements StoreConnection {
 
   /** Returns the row id for a key, inserting a row if needed. */
   ensureRow(table: keyof typeof KEYS, key: string, rest: () => readonly (string | number | null)[] = () => []): number {
-    const known = this.ids.get(`${table} ${key}`);
-    if (known !== undefined) return known;
+    const cachedId = this.ids.get(`${table} ${key}`);
+    if (cachedId !== undefined) return cachedId;
     const column = KEYS[table];
     const row = this.statement(`SELECT id FROM ${table} WHERE ${column} = ?`).get(key);
     let id = Number(row?.id);
     if (row === undefined) {
       const values = [key, ...rest()];
-      const places = values.map(() => "?").join(", ");
-      id = Number(this.statement(`INSERT INTO ${table} VALUES (NULL, ${places})`).run(...values).lastInsertRowid);
+      const placeholders = values.map(() => "?").join(", ");
+      id = Number(this.statement(`INSERT INTO ${table} VALUES (NULL, ${placeholders})`).run(...values).lastInsertRowid);
     }
     if (this.ids.size > ID_CACHE_MAX) this.ids.clear();
     this.ids.set(`${table} ${key}`, id);
@@ -259,8 +260,8 @@ export class SweepStore implements StoreConnection {
   /** Returns a column's id (from 1), inserting it if needed. */
   ensureColumn(name: string): number {
     if (!this.columns.has(name)) this.readColumns();
-    const known = this.columns.get(name);
-    if (known !== undefined) return known;
+    const cachedId = this.columns.get(name);
+    if (cachedId !== undefined) return cachedId;
     const id = Number(this.statement("INSERT INTO columns VALUES (NULL, ?)").run(name).lastInsertRowid);
     this.columns.set(name, id);
     writeColumnsChecksum(this, [...this.columns.keys()]);

@@ -11,12 +11,12 @@ export interface WorldInfoSource {
 }
 
 /** Saves the data (JSON) for an arm's World, unless an earlier seed or arm has done so. */
-export function saveWorldInfo(store: StoreConnection, facts: string, { seed, arm }: WorldInfoSource): void {
+export function saveWorldInfo(store: StoreConnection, json: string, { seed, arm }: WorldInfoSource): void {
   store
     .statement(`UPDATE worlds SET facts = :facts, facts_seed = :seed, facts_arm = :arm
       WHERE id = (SELECT world FROM arms WHERE id = :arm) AND (facts IS NULL
         OR (length(facts_seed), facts_seed, facts_arm) >= (length(:seed), :seed, :arm))`)
-    .run({ facts: addJsonChecksum(facts), seed, arm });
+    .run({ facts: addJsonChecksum(json), seed, arm });
 }
 
 /** Returns the data of the first planned World that has any. */

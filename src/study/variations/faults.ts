@@ -24,8 +24,11 @@ export function planFaults({ durationS, warmupS, nodes }: Study, ...scenario: Pa
 
 /** The variation that adds a fault to a scenario's own. Recovery is measured only for the added one. */
 export function faultVariation({ faults }: CommonFault, scenario?: Scenario): Variation {
-  const own = ((scenario?.readable.faults ?? []) as readonly object[]).map((one) => ({ ...one, recovery: "ignored" }));
-  return { path: "faults", value: toSweptValue([...own, ...faults]) };
+  const existing = ((scenario?.readable.faults ?? []) as readonly object[]).map((one) => ({
+    ...one,
+    recovery: "ignored",
+  }));
+  return { path: "faults", value: toSweptValue([...existing, ...faults]) };
 }
 
 /** An arm of a study, and the faults to inject into it. */
@@ -44,16 +47,16 @@ export async function measureFaults(
   trials: readonly FaultTrial[],
   simulate: (arms: readonly Arm[], faults: readonly CommonFault[]) => Promise<Study | undefined>,
 ): Promise<readonly ProtocolFaultImpact[] | undefined> {
-  const harms = new Map<Arm, ProtocolFaultImpact["harms"]>();
+  const impactsByArm = new Map<Arm, ProtocolFaultImpact["harms"]>();
   for (const group of groupCompatible(trials.filter(({ faults }) => faults.length > 0))) {
     const [arms, { faults }] = [group.map(({ arm }) => arm), group[0]!];
     const faulted = await simulate(arms, faults);
     if (faulted === undefined) return undefined;
     const variations = faults.map((fault) => faultVariation(fault));
     const results = variations.map((one) => ({ ...faulted, arms: armsUnder(faulted, variations, one) }));
-    for (const arm of arms) harms.set(arm, impactsOn(arm, study, faults, results));
+    for (const arm of arms) impactsByArm.set(arm, impactsOn(arm, study, faults, results));
   }
-  return trials.map(({ arm, label }) => ({ id: arm.id, label, harms: harms.get(arm) ?? {} }));
+  return trials.map(({ arm, label }) => ({ id: arm.id, label, harms: impactsByArm.get(arm) ?? {} }));
 }
 
 /** Groups trials that have the same faults and no conflicting tuned parameters. */
@@ -81,7 +84,7 @@ export function impactsOn(
   faults: readonly CommonFault[],
   results: readonly Pick<Study, "arms" | "seeds">[],
 ): ProtocolFaultImpact["harms"] {
-  const impacts = faults.flatMap(({ name, strikes }, i) => {
+  const impacts = faults.flatMap(({ name, occurrences: strikes }, i) => {
     const faulted = results[i]!.arms.find(({ protocol }) => protocol === arm.protocol);
     const indices = results[i]!.seeds.map((seed) => seeds.indexOf(seed));
     const baseline = { worlds: indices.map((at) => arm.worlds[at]), fates: indices.map((at) => arm.fates?.[at]) };
@@ -103,8 +106,9 @@ export function measureFaultImpact(
   const seeds = [...faulted.worlds.keys()].filter((seed) => faulted.worlds[seed] && faultFree.worlds[seed]);
   if (seeds.length === 0) return undefined;
   const [runs, baselines] = [faulted, faultFree].map(({ worlds }) => seeds.map((seed) => worlds[seed]!));
-  const [fates, baselineFates] = [faulted, faultFree].map((arm) => seeds.map((seed) => arm.fates?.[seed]));
-  const alarms = isKnown(fates) && isKnown(baselineFates) ? countAlarmChanges(fates, baselineFates) : undefined;
+  const [outcomes, baselineOutcomes] = [faulted, faultFree].map((arm) => seeds.map((seed) => arm.fates?.[seed]));
+  const alarms =
+    isKnown(outcomes) && isKnown(baselineOutcomes) ? countAlarmChanges(outcomes, baselineOutcomes) : undefined;
   const [missed, baselineMissed] = [runs, baselines].map((all) => all.map((run) => countRunMisses(run)?.missed));
   const extraMissed = isKnown(missed) && isKnown(baselineMissed) ? sumOf(missed) - sumOf(baselineMissed) : undefined;
   const [energyJ, baselineJ] = [runs, baselines].map((all) => sumOf(all.map((run) => run.energyJ)));
@@ -119,15 +123,15 @@ export function measureFaultImpact(
   };
 }
 
-type FatesBySeed = readonly (readonly AlarmFate[])[];
+type OutcomesBySeed = readonly (readonly AlarmFate[])[];
 
 /** Counts alarms detected without the fault that, with it, were missed or detected later than any fault-free alarm. */
-function countAlarmChanges(faulted: FatesBySeed, faultFree: FatesBySeed) {
+function countAlarmChanges(faulted: OutcomesBySeed, faultFree: OutcomesBySeed) {
   const key = ({ node, source, startMs }: AlarmFate) => JSON.stringify([node, source, startMs]);
   const slowestS = faultFree.flat().reduce((most, { delayS }) => Math.max(most, delayS ?? 0), 0);
-  const delaysS = faulted.flatMap((fates, seed) => {
+  const delaysS = faulted.flatMap((outcomes, seed) => {
     const detected = new Set(faultFree[seed]!.filter(({ delayS }) => delayS !== null).map(key));
-    return fates.filter((fate) => detected.has(key(fate))).map(({ delayS }) => delayS);
+    return outcomes.filter((fate) => detected.has(key(fate))).map(({ delayS }) => delayS);
   });
   return {
     missed: delaysS.filter((delayS) => delayS === null).length,

@@ -26,15 +26,15 @@ export function splitSensitivityArms(
     const from = Number(cell) - (Number(cell) % cells);
     byStep.set(from, (byStep.get(from) ?? new Set()).add(String(key)));
   }
-  const own = byStep.get(0) ?? new Set();
+  const baselineIds = byStep.get(0) ?? new Set();
   return {
-    arms: all.filter(({ id }) => own.has(id)),
+    arms: all.filter(({ id }) => baselineIds.has(id)),
     flip: {
       ranges: ranges.map(({ steps, ...range }) => ({
         ...range,
         steps: steps.map(({ value, from }) => ({ value, arms: [...(byStep.get(from) ?? [])] })),
       })),
-      arms: all.filter(({ id }) => !own.has(id)),
+      arms: all.filter(({ id }) => !baselineIds.has(id)),
     },
   };
 }

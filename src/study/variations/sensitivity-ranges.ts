@@ -91,16 +91,16 @@ type Entries = { readonly [protocol: string]: { readonly kind: string } };
 
 /**
  * Returns the {@link PLAUSIBLE_RANGES} that apply to a scenario.
- * @param taken paths that are already swept
+ * @param sweptPaths paths that are already swept
  */
 export function findSensitivityRanges(
   { readable }: Pick<Scenario, "readable">,
-  taken: ReadonlySet<string> = new Set(),
+  sweptPaths: ReadonlySet<string> = new Set(),
 ): readonly SensitivityRange[] {
   return PLAUSIBLE_RANGES.flatMap((range) => {
     const found =
       "paths" in range ? findWorldSettings(range.paths, readable) : findProtocolSettings(range.ofProtocols, readable);
-    if (found.length === 0 || found.some(([path]) => taken.has(path))) return [];
+    if (found.length === 0 || found.some(([path]) => sweptPaths.has(path))) return [];
     return buildSteps(range, found) ?? [];
   });
 }
@@ -122,44 +122,47 @@ function findProtocolSettings(name: string, readable: Scenario["readable"]): rea
   });
 }
 
-function buildSteps(range: PlausibleRange, found: readonly Located[]): SensitivityRange | undefined {
+function buildSteps(range: PlausibleRange, settings: readonly Located[]): SensitivityRange | undefined {
   const { name, source, values } = range;
-  const paths = found.map(([path]) => path);
-  const { parameter, value } = found[0]![1];
-  const owns = found.map(([, setting]) => normalizeOwnValue(setting.value));
-  const own = owns.every((one) => one === owns[0]) ? owns[0]! : null;
-  const isOrdered = values !== "options" && own !== null;
-  const tried = candidateValues(range, parameter, value);
-  const keys = toComparisonKeys([own, ...tried]);
-  const others = tried.filter((_, i) => own === null || keys[i + 1] !== keys[0]);
+  const paths = settings.map(([path]) => path);
+  const { parameter, value } = settings[0]![1];
+  const baselines = settings.map(([, setting]) => normalizeValue(setting.value));
+  const baseline = baselines.every((one) => one === baselines[0]) ? baselines[0]! : null;
+  const isOrdered = values !== "options" && baseline !== null;
+  const candidates = candidateValues(range, parameter, value);
+  const keys = toComparisonKeys([baseline, ...candidates]);
+  const others = candidates.filter((_, i) => baseline === null || keys[i + 1] !== keys[0]);
   if (others.length === 0) return undefined;
-  const ownStep = { value: own, parameters: Object.fromEntries(paths.map((path, i) => [path, owns[i]!])) };
+  const baselineStep = {
+    value: baseline,
+    parameters: Object.fromEntries(paths.map((path, i) => [path, baselines[i]!])),
+  };
   const steps = others.map((one) => ({
     value: one,
     parameters: Object.fromEntries(paths.map((path) => [path, one])),
   }));
-  const place = isOrdered ? ownValueIndex(range, keys, others.length) : 0;
-  return { name, source, isOrdered, steps: steps.toSpliced(place, 0, ownStep), own: place };
+  const index = isOrdered ? baselineIndex(range, keys, others.length) : 0;
+  return { name, source, isOrdered, steps: steps.toSpliced(index, 0, baselineStep), own: index };
 }
 
 /** Number of values before the scenario's own. */
-function ownValueIndex(
+function baselineIndex(
   { values }: PlausibleRange,
-  [own, ...tried]: readonly (number | string)[],
+  [baseline, ...candidates]: readonly (number | string)[],
   others: number,
 ): number {
   if (typeof values === "object" && "widths" in values) return values.widths.filter((width) => width < 1).length;
-  return Math.min(others, tried.filter((key) => typeof key === "number" && key < Number(own)).length);
+  return Math.min(others, candidates.filter((key) => typeof key === "number" && key < Number(baseline)).length);
 }
 
 function candidateValues(
   { values }: PlausibleRange,
   parameter: FoundSetting["parameter"],
-  own: unknown,
+  baseline: unknown,
 ): readonly SweptValue[] {
   if (values === "options") return parameter.type === "choice" ? parameter.options : [];
   if (!("widths" in values)) return values;
-  const widened = values.widths.filter((width) => width !== 1).map((width) => scaleInterval(width, own));
+  const widened = values.widths.filter((width) => width !== 1).map((width) => scaleInterval(width, baseline));
   return widened.flatMap((one) => one ?? []);
 }
 
@@ -179,7 +182,7 @@ function scaleInterval(factor: number, interval: unknown): SweptValue | undefine
 }
 
 /** The written form; Bernoulli loss becomes its rate, and no loss "0 %". */
-function normalizeOwnValue(value: unknown): SweptValue {
+function normalizeValue(value: unknown): SweptValue {
   const { kind, rate } = (value ?? {}) as { readonly kind?: string; readonly rate?: SweptValue };
   if (kind === "none" || value === "none") return "0 %";
   return kind === "bernoulli" && rate !== undefined ? rate : toSweptValue(value);

@@ -53,8 +53,8 @@ const EFFECT_ORDER: readonly RangeEffect[] = ["turns", "ends", "may", "open", "h
  */
 export function analyseSensitivity(study: Study, { circumstances }: Verdict): Sensitivity | undefined {
   const { flip } = study;
-  const [own] = circumstances;
-  if (flip === undefined || own === undefined) return undefined;
+  const [baseline] = circumstances;
+  if (flip === undefined || baseline === undefined) return undefined;
   const arms = new Map([...study.arms, ...flip.arms].map((arm) => [arm.id, arm]));
   const kind = chooseCostMetric({ ...study, arms: [...arms.values()] });
   // Skip settings that no protocol reads.
@@ -62,10 +62,10 @@ export function analyseSensitivity(study: Study, { circumstances }: Verdict): Se
   const comparisons = ranges.reduce((sum, { steps }) => sum + steps.length - 1, 0);
   // Each comparison has two tests: cost and reliability.
   const rule = { kind, mayMiss: study.verdict?.mayMiss, alpha: STUDY_ALPHA / comparisons / 2, isSpent: true };
-  const reference = { finding: own, winner: certainWinner(own), likely: likelyWinner(own) };
+  const reference = { finding: baseline, winner: certainWinner(baseline), likely: likelyWinner(baseline) };
   const winner = reference.winner ?? reference.likely;
-  const judged = ranges.map(({ steps, ...range }): RangeResult => {
-    const each = steps.map(({ value, arms: ids }, position): StepResult => {
+  const results = ranges.map(({ steps, ...range }): RangeResult => {
+    const stepResults = steps.map(({ value, arms: ids }, position): StepResult => {
       const isOwn = position === range.own;
       if (isOwn) return { value, isOwn, ...reference };
       const finding = computeFinding(
@@ -74,12 +74,12 @@ export function analyseSensitivity(study: Study, { circumstances }: Verdict): Se
       );
       return { value, isOwn, finding, winner: certainWinner(finding), likely: likelyWinner(finding) };
     });
-    return { ...range, steps: each, turn: rangeEffect(each, winner) };
+    return { ...range, steps: stepResults, turn: rangeEffect(stepResults, winner) };
   });
   return {
     winner,
     isCertain: reference.winner !== undefined,
-    ranges: judged.toSorted(
+    ranges: results.toSorted(
       (a, b) =>
         EFFECT_ORDER.indexOf(a.turn) - EFFECT_ORDER.indexOf(b.turn) ||
         stepsToChange(a, winner) - stepsToChange(b, winner) ||
@@ -95,20 +95,20 @@ export function isSensitivitySettled(study: Study, verdict: Verdict): boolean {
   return ranges.every(({ steps }) => steps.every(({ winner }) => winner !== undefined));
 }
 
-/** Whether a step's winner differs from the reference: certainly if `isSure`, otherwise at least probably. */
+/** Whether a step's winner differs from the reference: certainly if `mustBeCertain`, otherwise at least probably. */
 export function changesResult(
   { isOwn, winner, likely }: StepResult,
   reference: Winner | undefined,
-  isSure: boolean,
+  mustBeCertain: boolean,
 ): boolean {
-  const here = isSure ? winner : (winner ?? likely);
-  return !isOwn && here !== undefined && here !== reference;
+  const stepWinner = mustBeCertain ? winner : (winner ?? likely);
+  return !isOwn && stepWinner !== undefined && stepWinner !== reference;
 }
 
 function rangeEffect(steps: readonly StepResult[], reference: Winner | undefined): RangeEffect {
-  const turned = steps.filter((step) => changesResult(step, reference, true));
-  if (turned.some(({ winner }) => winner !== "equal" && winner !== "none")) return "turns";
-  if (turned.length > 0) return "ends";
+  const changed = steps.filter((step) => changesResult(step, reference, true));
+  if (changed.some(({ winner }) => winner !== "equal" && winner !== "none")) return "turns";
+  if (changed.length > 0) return "ends";
   if (steps.some((step) => changesResult(step, reference, false))) return "may";
   return steps.every(({ winner }) => winner !== undefined) ? "holds" : "open";
 }
@@ -121,16 +121,18 @@ function certainWinner({ outcome, rivals }: Finding): Winner | undefined {
 
 function likelyWinner({ rivals, comparison }: Finding): Winner | undefined {
   if (comparison === undefined || comparison.worlds === 0) return undefined;
-  const able = rivals.filter(({ state }) => state === "counts");
-  if (able.length < 2) return able[0]?.side ?? "none";
-  return compare(Math.exp(comparison.mean), 1, POLICIES.conclusion) === 0 ? "equal" : able[0]!.side;
+  const eligible = rivals.filter(({ state }) => state === "counts");
+  if (eligible.length < 2) return eligible[0]?.side ?? "none";
+  return compare(Math.exp(comparison.mean), 1, POLICIES.conclusion) === 0 ? "equal" : eligible[0]!.side;
 }
 
 /** Steps from the scenario's value to the nearest that changes the result; 1 for unordered options. */
 function stepsToChange({ steps, own, isOrdered, turn }: RangeResult, reference: Winner | undefined): number {
-  const isSure = turn === "turns" || turn === "ends";
-  const turned = steps.flatMap((step, i) => (changesResult(step, reference, isSure) ? [Math.abs(i - own)] : []));
-  return turned.length === 0 ? 0 : isOrdered ? Math.min(...turned) : 1;
+  const mustBeCertain = turn === "turns" || turn === "ends";
+  const changed = steps.flatMap((step, i) =>
+    changesResult(step, reference, mustBeCertain) ? [Math.abs(i - own)] : [],
+  );
+  return changed.length === 0 ? 0 : isOrdered ? Math.min(...changed) : 1;
 }
 
 /** The largest change in the logarithm of the cost ratio. */

@@ -17,9 +17,9 @@ export interface DescribedVariation extends Variation {
 
 /** One axis per varied setting, with its usual value first. */
 function toAxes(variations: readonly Variation[]) {
-  return [...Map.groupBy(variations, ({ path }) => path)].map(([path, own]) => {
-    const { usual } = own[0]!;
-    return { path, values: [...(usual === undefined ? [] : [usual]), ...own.map(({ value }) => value)] };
+  return [...Map.groupBy(variations, ({ path }) => path)].map(([path, group]) => {
+    const { usual } = group[0]!;
+    return { path, values: [...(usual === undefined ? [] : [usual]), ...group.map(({ value }) => value)] };
   });
 }
 
@@ -39,15 +39,15 @@ export function oneAtATime(variations: readonly Variation[], needsBaseline = fal
  * Returns the arms that ran under one variation, or under none.
  * @param study the results of the sweep from {@link oneAtATime}
  */
-export function armsUnder(study: Study, variations: readonly Variation[], one?: Variation): readonly Arm[] {
+export function armsUnder(study: Study, variations: readonly Variation[], variation?: Variation): readonly Arm[] {
   // Values are found by position, since the sweep may spell them differently.
-  const wanted = toAxes(variations).map(({ path, values }) => {
+  const required = toAxes(variations).map(({ path, values }) => {
     const steps = study.axes.find(({ paths }) => paths[0] === path)?.steps;
-    return [path, steps?.[path === one?.path ? values.lastIndexOf(one.value) : 0]?.[0]] as const;
+    return [path, steps?.[path === variation?.path ? values.lastIndexOf(variation.value) : 0]?.[0]] as const;
   });
   return study.arms.filter(({ circumstances, choices }) => {
     const settings = { ...circumstances, ...choices };
-    return wanted.every(([path, value]) => settings[path] === value);
+    return required.every(([path, value]) => settings[path] === value);
   });
 }
 

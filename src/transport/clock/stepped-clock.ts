@@ -18,7 +18,7 @@ export class StepError extends Error {
 
 interface Entry extends ClockTimer {
   readonly atUs: number;
-  readonly act: () => void;
+  readonly callback: () => void;
 }
 
 export class SteppedClock implements Clock {
@@ -44,13 +44,13 @@ export class SteppedClock implements Clock {
     return this.#nowUs;
   }
 
-  after(delayUs: number, act: () => void): ClockTimer {
+  after(delayUs: number, callback: () => void): ClockTimer {
     const rate = 1 + this.#options.driftPpm / PER_MILLION;
-    return this.at(this.#nowUs + Math.ceil(Math.max(0, delayUs) / rate), act);
+    return this.at(this.#nowUs + Math.ceil(Math.max(0, delayUs) / rate), callback);
   }
 
-  at(runUs: number, act: () => void): ClockTimer {
-    const entry: Entry = { atUs: Math.max(runUs, this.#nowUs), act, cancel: () => this.#callOff(entry) };
+  at(runUs: number, callback: () => void): ClockTimer {
+    const entry: Entry = { atUs: Math.max(runUs, this.#nowUs), callback, cancel: () => this.#cancel(entry) };
     const behind = this.#entries.findLastIndex(({ atUs }) => atUs <= entry.atUs);
     this.#entries.splice(behind + 1, 0, entry);
     return entry;
@@ -71,12 +71,12 @@ export class SteppedClock implements Clock {
     for (let first = this.#entries[0]; first !== undefined && first.atUs <= runUs; first = this.#entries[0]) {
       this.#entries.shift();
       this.#nowUs = first.atUs;
-      first.act();
+      first.callback();
     }
     this.#nowUs = runUs;
   }
 
-  #callOff(entry: Entry): void {
+  #cancel(entry: Entry): void {
     const index = this.#entries.indexOf(entry);
     if (index >= 0) this.#entries.splice(index, 1);
   }

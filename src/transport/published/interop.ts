@@ -25,8 +25,8 @@ export type InteropAdapter =
   | { readonly kind: "frames"; readonly space: Capabilities };
 
 /** Returns the name of a node's embedding space, if it has one. */
-export function eventSpaceName(outlet: InteropAdapter | undefined): string | undefined {
-  return outlet?.kind === "events" ? formatSpace(outlet.space) : undefined;
+export function eventSpaceName(adapter: InteropAdapter | undefined): string | undefined {
+  return adapter?.kind === "events" ? formatSpace(adapter.space) : undefined;
 }
 
 /** Returns the bytes from `write`, or the reason why encoding failed. */

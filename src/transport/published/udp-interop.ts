@@ -82,9 +82,9 @@ function answerHandshake(document: JsonObject, source: string, streamId: number)
   };
 }
 
-function refuse(why: Refusal, source: string, streamId: number): Exchange {
-  const heard = { kind: "other-space", source, theirs: `${why.got}`, own: `${why.expected}` } as const;
-  return { heard, answer: syncFrame(errorDocument(why), streamId) };
+function refuse(refusal: Refusal, source: string, streamId: number): Exchange {
+  const heard = { kind: "other-space", source, theirs: `${refusal.got}`, own: `${refusal.expected}` } as const;
+  return { heard, answer: syncFrame(errorDocument(refusal), streamId) };
 }
 
 /** As in the specification's example, a reply is frame 0 of the requesting stream. */
@@ -109,15 +109,15 @@ export function pingFrame({ space }: EventAdapter, streamId: number, timestampMs
  * Translates a mesh event to a Think frame with one row of float16.
  * @throws EventError, VectorError or FrameError if the frame is not a valid event
  */
-export function thinkFrame(frame: Uint8Array, outlet: EventAdapter, streamId: number, frameSeq: bigint): Uint8Array {
-  const vector = outlet.vectorOf(decodeEvent(frame));
-  return plainFrame(think(f16Slice(vector, [1, vector.length])), outlet.space, streamId, frameSeq);
+export function thinkFrame(frame: Uint8Array, adapter: EventAdapter, streamId: number, frameSeq: bigint): Uint8Array {
+  const vector = adapter.vectorOf(decodeEvent(frame));
+  return plainFrame(think(f16Slice(vector, [1, vector.length])), adapter.space, streamId, frameSeq);
 }
 
 /** Builds the error frame for an embedding space mismatch. */
-export function refusalFrame(own: string, theirs: string, streamId: number): Uint8Array {
+export function refusalFrame(ours: string, theirs: string, streamId: number): Uint8Array {
   return syncFrame(
-    errorDocument({ ...spaceMismatch(REFERENCE_CAPABILITIES, REFERENCE_CAPABILITIES), expected: own, got: theirs }),
+    errorDocument({ ...spaceMismatch(REFERENCE_CAPABILITIES, REFERENCE_CAPABILITIES), expected: ours, got: theirs }),
     streamId,
   );
 }
@@ -131,12 +131,12 @@ export function parseHandshakeReply(
   return catchExpected([FrameError, HandshakeError], () => {
     const message = readMessage(decodeFrame(datagram));
     const answer = message.kind === "sync" ? readHandshake(message.document) : undefined;
-    const own = formatSpace(space);
+    const ours = formatSpace(space);
     if (answer?.kind === "error" && answer.refusal.code === "SPACE_MISMATCH")
-      return { kind: "other-space", source, theirs: `${answer.refusal.expected}`, own };
+      return { kind: "other-space", source, theirs: `${answer.refusal.expected}`, own: ours };
     if (answer?.kind !== "capability") return undefined;
     const isOwn = answer.offer.spaceHash32 === space.spaceHash32;
-    return isOwn ? { kind: "greeting" } : { kind: "other-space", source, theirs: formatSpace(answer.offer), own };
+    return isOwn ? { kind: "greeting" } : { kind: "other-space", source, theirs: formatSpace(answer.offer), own: ours };
   });
 }
 

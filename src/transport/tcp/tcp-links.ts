@@ -55,8 +55,8 @@ interface ConnectionListener {
   introduced(other: PeerIdentity): boolean;
   frame(frame: Uint8Array): void;
   /** A reference sender's message arrived. Returns whether to accept it. */
-  published(heard: InteropMessage, bytes: number): boolean;
-  refused(reason: RejectReason): void;
+  published(interop: InteropMessage, bytes: number): boolean;
+  rejected(reason: RejectReason): void;
   /** Called once, whichever side closed. */
   closed(): void;
 }
@@ -69,10 +69,10 @@ class PeerConnection {
   readonly #introduction: Uint8Array;
   readonly #listener: ConnectionListener;
   readonly #parser = new StreamParser();
-  readonly #patience: NodeJS.Timeout;
+  readonly #handshakeTimer: NodeJS.Timeout;
   /** An accepting node introduces itself only after the caller has, since a reference sender never reads. */
-  readonly #isCalled: boolean;
-  #speaker: "unknown" | "neighbour" | "published" = "unknown";
+  readonly #isInbound: boolean;
+  #peerKind: "unknown" | "neighbour" | "published" = "unknown";
 
   /**
    * @param socket connected or connecting
@@ -82,28 +82,28 @@ class PeerConnection {
     this.#socket = socket;
     this.#introduction = introduction;
     this.#listener = listener;
-    this.#isCalled = peerRole === "caller";
-    this.#patience = setTimeout(() => this.#refuse("stranger"), INTRODUCTION_TIMEOUT_MS);
+    this.#isInbound = peerRole === "caller";
+    this.#handshakeTimer = setTimeout(() => this.#reject("stranger"), INTRODUCTION_TIMEOUT_MS);
     socket.setNoDelay(true);
     socket.setKeepAlive(true);
-    socket.on("data", (bytes) => this.#take(bytes));
+    socket.on("data", (bytes) => this.#onData(bytes));
     // Handled by the "close" event that follows.
     socket.on("error", () => {});
     socket.on("close", () => {
-      clearTimeout(this.#patience);
+      clearTimeout(this.#handshakeTimer);
       listener.closed();
     });
     if (peerRole === "called") this.#introduce();
     else if (peerRole !== "caller") {
       // A reference receiver never sends.
       const { publishedReceiver } = peerRole;
-      socket.once("connect", () => this.#know({ name: publishedReceiver, space: undefined }));
+      socket.once("connect", () => this.#acceptPeer({ name: publishedReceiver, space: undefined }));
     }
   }
 
   /** Whether the handshake is complete and frames can be sent. */
   get isOpen(): boolean {
-    return this.#speaker === "neighbour" && this.#socket.writable;
+    return this.#peerKind === "neighbour" && this.#socket.writable;
   }
 
   send(frame: Uint8Array): SendResult {
@@ -119,44 +119,44 @@ class PeerConnection {
     this.#socket.destroy();
   }
 
-  #take(bytes: Uint8Array): void {
+  #onData(bytes: Uint8Array): void {
     const messages = catchExpected([EventError], () => this.#parser.push(bytes));
-    if (messages === undefined) this.#refuse("too-long");
+    if (messages === undefined) this.#reject("too-long");
     for (const message of messages ?? []) {
       if (this.#socket.destroyed) return;
-      if (this.#speaker === "neighbour") this.#listener.frame(message);
-      else this.#meet(message);
+      if (this.#peerKind === "neighbour") this.#listener.frame(message);
+      else this.#onFirstMessage(message);
     }
   }
 
   /** Neighbours start with an introduction, reference senders with a state. */
-  #meet(message: Uint8Array): void {
-    const other = this.#speaker === "unknown" ? parseIntroduction(message) : undefined;
-    const heard = other === undefined && this.#isCalled ? parsePointState(message) : undefined;
+  #onFirstMessage(message: Uint8Array): void {
+    const other = this.#peerKind === "unknown" ? parseIntroduction(message) : undefined;
+    const interop = other === undefined && this.#isInbound ? parsePointState(message) : undefined;
     if (other !== undefined) {
-      if (this.#isCalled) this.#introduce();
-      this.#know(other);
-    } else if (heard === undefined) this.#refuse("malformed");
-    else if (!this.#listener.published(heard, message.length)) this.#refuse("stranger");
+      if (this.#isInbound) this.#introduce();
+      this.#acceptPeer(other);
+    } else if (interop === undefined) this.#reject("malformed");
+    else if (!this.#listener.published(interop, message.length)) this.#reject("stranger");
     else {
-      this.#speaker = "published";
-      clearTimeout(this.#patience);
+      this.#peerKind = "published";
+      clearTimeout(this.#handshakeTimer);
     }
   }
 
-  #know(other: PeerIdentity): void {
-    this.#speaker = "neighbour";
-    if (this.#listener.introduced(other)) clearTimeout(this.#patience);
-    else this.#refuse("stranger");
+  #acceptPeer(other: PeerIdentity): void {
+    this.#peerKind = "neighbour";
+    if (this.#listener.introduced(other)) clearTimeout(this.#handshakeTimer);
+    else this.#reject("stranger");
   }
 
   #introduce(): void {
     this.#socket.write(withLengthPrefix(this.#introduction));
   }
 
-  #refuse(reason: RejectReason): void {
+  #reject(reason: RejectReason): void {
     this.close();
-    this.#listener.refused(reason);
+    this.#listener.rejected(reason);
   }
 }
 
@@ -175,7 +175,7 @@ interface PeerLink {
   readonly peer: Peer;
   connection: PeerConnection | undefined;
   /** Oldest first. */
-  readonly waiting: Uint8Array[];
+  readonly queue: Uint8Array[];
   backoffMs: number;
   /** When it was last opened, by performance.now(). */
   openedMs: number;
@@ -188,11 +188,11 @@ export class TcpLinks implements Links {
   readonly #server: Server;
   readonly #options: TcpOptions;
   readonly #listener: LinkListener;
-  readonly #lines = new Map<Address, PeerLink>();
+  readonly #links = new Map<Address, PeerLink>();
   readonly #connections = new Set<PeerConnection>();
   /** IP addresses of peers. */
-  readonly #machines = new Set<string>();
-  #crowdedOut = 0;
+  readonly #peerIps = new Set<string>();
+  #queueDrops = 0;
   #isStopped = false;
 
   private constructor(server: Server, options: TcpOptions, listener: LinkListener) {
@@ -217,48 +217,48 @@ export class TcpLinks implements Links {
   }
 
   get isReady(): boolean {
-    for (const { connection } of this.#lines.values()) if (connection?.isOpen !== true) return false;
+    for (const { connection } of this.#links.values()) if (connection?.isOpen !== true) return false;
     return !this.#isStopped;
   }
 
   get unsent(): number {
     let waiting = 0;
-    for (const line of this.#lines.values()) waiting += line.waiting.length;
-    return this.#crowdedOut + waiting;
+    for (const link of this.#links.values()) waiting += link.queue.length;
+    return this.#queueDrops + waiting;
   }
 
   linkTo(peers: readonly Peer[]): void {
     this.#server.maxConnections = MAX_UNIDENTIFIED + 2 * peers.length;
     for (const peer of peers) {
-      this.#machines.add(peer.endpoint.ip);
+      this.#peerIps.add(peer.endpoint.ip);
       // A reference program without a port only connects to us.
       if (peer.endpoint.port === 0) continue;
-      const line: PeerLink = {
-        ...{ peer, connection: undefined, waiting: [] },
+      const link: PeerLink = {
+        ...{ peer, connection: undefined, queue: [] },
         ...{ backoffMs: RECONNECT_MS.first, openedMs: 0, redial: undefined },
       };
-      this.#lines.set(peer.address, line);
-      if (this.#calls(peer)) this.#dial(line);
+      this.#links.set(peer.address, link);
+      if (this.#shouldDial(peer)) this.#dial(link);
     }
   }
 
   send(to: Address, frame: Uint8Array): SendResult {
-    const line = this.#lines.get(to);
-    if (line === undefined || this.#isStopped) return "unlinked";
-    const result = this.#handOver(line, frame);
+    const link = this.#links.get(to);
+    if (link === undefined || this.#isStopped) return "unlinked";
+    const result = this.#sendOnLink(link, frame);
     if (result !== "unlinked") return result;
-    line.waiting.push(frame);
-    if (line.waiting.length > MAX_QUEUED_FRAMES) {
-      line.waiting.shift();
-      this.#crowdedOut++;
+    link.queue.push(frame);
+    if (link.queue.length > MAX_QUEUED_FRAMES) {
+      link.queue.shift();
+      this.#queueDrops++;
     }
     return "waited-for-link";
   }
 
-  #handOver({ peer, connection }: PeerLink, frame: Uint8Array): SendResult {
-    const { outlet } = this.#options;
-    const isOurs = peer.endpoint.isPublished !== true || outlet?.kind !== "events";
-    const message = isOurs ? frame : tryEncode(() => toPointEvent(frame, outlet));
+  #sendOnLink({ peer, connection }: PeerLink, frame: Uint8Array): SendResult {
+    const { outlet: adapter } = this.#options;
+    const isOurs = peer.endpoint.isPublished !== true || adapter?.kind !== "events";
+    const message = isOurs ? frame : tryEncode(() => toPointEvent(frame, adapter));
     const result = typeof message === "string" ? message : (connection?.send(message) ?? "unlinked");
     if (result === "sent") {
       this.counts.framesSent++;
@@ -270,54 +270,54 @@ export class TcpLinks implements Links {
   async stop(): Promise<void> {
     if (this.#isStopped) return;
     this.#isStopped = true;
-    for (const { redial } of this.#lines.values()) clearTimeout(redial);
+    for (const { redial } of this.#links.values()) clearTimeout(redial);
     for (const connection of this.#connections) connection.close();
     await new Promise((resolve) => this.#server.close(resolve));
   }
 
   /** Whether this node dials. Reference receivers never do. */
-  #calls({ address, endpoint }: Peer): boolean {
+  #shouldDial({ address, endpoint }: Peer): boolean {
     return endpoint.isPublished === true || this.#options.address < address;
   }
 
-  #dial(line: PeerLink): void {
-    const { ip, port } = line.peer.endpoint;
-    const peerRole = line.peer.endpoint.isPublished === true ? { publishedReceiver: line.peer.name } : "called";
-    this.#attach(connect({ host: ip, port }), peerRole, line);
+  #dial(link: PeerLink): void {
+    const { ip, port } = link.peer.endpoint;
+    const peerRole = link.peer.endpoint.isPublished === true ? { publishedReceiver: link.peer.name } : "called";
+    this.#attach(connect({ host: ip, port }), peerRole, link);
   }
 
-  /** @param called the link, for an outgoing connection */
-  #attach(socket: Socket, peerRole: PeerRole, called?: PeerLink): void {
-    let line: PeerLink | undefined;
+  /** @param dialled the link, for an outgoing connection */
+  #attach(socket: Socket, peerRole: PeerRole, dialled?: PeerLink): void {
+    let link: PeerLink | undefined;
     const callbacks: ConnectionListener = {
       introduced: (other) => {
-        line = this.#isElsewhere(other) ? undefined : this.#lineOf(other.name, called);
-        if (line !== undefined) this.#takes(line, connection);
-        return line !== undefined;
+        link = this.#hasSpaceMismatch(other) ? undefined : this.#findLink(other.name, dialled);
+        if (link !== undefined) this.#bindConnection(link, connection);
+        return link !== undefined;
       },
       frame: (frame) => {
-        if (line !== undefined) this.#arrived(frame, line.peer.address);
+        if (link !== undefined) this.#onFrame(frame, link.peer.address);
       },
-      published: (heard, bytes) => {
-        const machine = socket.remoteAddress?.replace(IPV4_MAPPED_PREFIX, "") ?? "";
-        if (this.#isStopped || this.#options.isGateway !== true || !this.#machines.has(machine)) return false;
+      published: (interop, bytes) => {
+        const ip = socket.remoteAddress?.replace(IPV4_MAPPED_PREFIX, "") ?? "";
+        if (this.#isStopped || this.#options.isGateway !== true || !this.#peerIps.has(ip)) return false;
         this.counts.framesReceived++;
         this.counts.bytesReceived += bytes;
-        this.#listener.heard(heard);
+        this.#listener.heard(interop);
         return true;
       },
-      refused: (fault) => {
-        if (!this.#isStopped) this.#listener.refused(fault);
+      rejected: (reason) => {
+        if (!this.#isStopped) this.#listener.rejected(reason);
       },
       closed: () => {
         this.#connections.delete(connection);
-        this.#lost(line ?? called, connection);
+        this.#onClosed(link ?? dialled, connection);
       },
     };
-    const { name, outlet } = this.#options;
+    const { name, outlet: adapter } = this.#options;
     const connection = new PeerConnection(
       socket,
-      encodeIntroduction(name, eventSpaceName(outlet)),
+      encodeIntroduction(name, eventSpaceName(adapter)),
       peerRole,
       callbacks,
     );
@@ -325,44 +325,44 @@ export class TcpLinks implements Links {
   }
 
   /** Checks for an embedding space mismatch, and reports it. */
-  #isElsewhere({ name, space: theirs }: PeerIdentity): boolean {
-    const own = eventSpaceName(this.#options.outlet);
-    if (own === undefined || theirs === undefined || own === theirs) return false;
-    this.#listener.heard({ kind: "other-space", source: name, theirs, own });
+  #hasSpaceMismatch({ name, space: theirs }: PeerIdentity): boolean {
+    const ours = eventSpaceName(this.#options.outlet);
+    if (ours === undefined || theirs === undefined || ours === theirs) return false;
+    this.#listener.heard({ kind: "other-space", source: name, theirs, own: ours });
     return true;
   }
 
   /** Finds the link for a peer name: the one dialled, or one that is expected to dial us. */
-  #lineOf(name: string, called: PeerLink | undefined): PeerLink | undefined {
-    if (called !== undefined) return called.peer.name === name ? called : undefined;
-    for (const line of this.#lines.values()) if (line.peer.name === name && !this.#calls(line.peer)) return line;
+  #findLink(name: string, dialled: PeerLink | undefined): PeerLink | undefined {
+    if (dialled !== undefined) return dialled.peer.name === name ? dialled : undefined;
+    for (const link of this.#links.values()) if (link.peer.name === name && !this.#shouldDial(link.peer)) return link;
     return undefined;
   }
 
   /** A new connection means that the neighbour restarted, so close the old one. */
-  #takes(line: PeerLink, connection: PeerConnection): void {
-    const before = line.connection;
-    line.connection = connection;
-    line.openedMs = performance.now();
-    before?.close();
-    for (const frame of line.waiting.splice(0)) this.#handOver(line, frame);
+  #bindConnection(link: PeerLink, connection: PeerConnection): void {
+    const previous = link.connection;
+    link.connection = connection;
+    link.openedMs = performance.now();
+    previous?.close();
+    for (const frame of link.queue.splice(0)) this.#sendOnLink(link, frame);
     this.#listener.changed();
   }
 
-  #lost(line: PeerLink | undefined, connection: PeerConnection): void {
-    if (line === undefined || this.#isStopped) return;
-    const wasInUse = line.connection === connection;
-    if (wasInUse) line.connection = undefined;
-    if (this.#calls(line.peer)) {
+  #onClosed(link: PeerLink | undefined, connection: PeerConnection): void {
+    if (link === undefined || this.#isStopped) return;
+    const wasInUse = link.connection === connection;
+    if (wasInUse) link.connection = undefined;
+    if (this.#shouldDial(link.peer)) {
       // Reset the back-off only after a connection that lasted.
-      if (wasInUse && performance.now() - line.openedMs > RECONNECT_MS.longest) line.backoffMs = RECONNECT_MS.first;
-      line.redial = setTimeout(() => this.#dial(line), line.backoffMs);
-      line.backoffMs = Math.min(2 * line.backoffMs, RECONNECT_MS.longest);
+      if (wasInUse && performance.now() - link.openedMs > RECONNECT_MS.longest) link.backoffMs = RECONNECT_MS.first;
+      link.redial = setTimeout(() => this.#dial(link), link.backoffMs);
+      link.backoffMs = Math.min(2 * link.backoffMs, RECONNECT_MS.longest);
     }
     if (wasInUse) this.#listener.changed();
   }
 
-  #arrived(frame: Uint8Array, from: Address): void {
+  #onFrame(frame: Uint8Array, from: Address): void {
     if (this.#isStopped) return;
     this.counts.framesReceived++;
     this.counts.bytesReceived += frame.length;

@@ -22,31 +22,31 @@ export class TcpStreams {
   /** Totals over all streams. */
   bytesSent = 0;
   bytesReceived = 0;
-  readonly #reactions: StreamCallbacks;
+  readonly #callbacks: StreamCallbacks;
   readonly #target: StreamTarget;
-  readonly #unanswered: (at: string) => void;
+  readonly #onConnectError: (at: string) => void;
   readonly #sockets = new Map<StreamId, Socket>();
   #servers: Server[] = [];
   /** Connections accepted before the node booted; `undefined` afterwards. */
-  #early: Socket[] | undefined = [];
+  #backlog: Socket[] | undefined = [];
   #lastStream = 0;
 
-  /** @param unanswered called with the gateway's address when a connection attempt fails */
+  /** @param onConnectError called with the gateway's address when a connection attempt fails */
   constructor(
     callbacks: StreamCallbacks,
     target: StreamTarget = { hostname: "127.0.0.1" },
-    unanswered: (at: string) => void = () => {},
+    onConnectError: (at: string) => void = () => {},
   ) {
-    this.#reactions = callbacks;
+    this.#callbacks = callbacks;
     this.#target = target;
-    this.#unanswered = unanswered;
+    this.#onConnectError = onConnectError;
   }
 
   /** Passes waiting and future connections to the node. */
   serve(): void {
-    const early = this.#early ?? [];
-    this.#early = undefined;
-    for (const socket of early) if (!socket.destroyed) this.#accept(socket);
+    const backlog = this.#backlog ?? [];
+    this.#backlog = undefined;
+    for (const socket of backlog) if (!socket.destroyed) this.#accept(socket);
   }
 
   /**
@@ -56,9 +56,9 @@ export class TcpStreams {
    */
   async listen(port: number, hostname: string): Promise<number> {
     const server = createServer({ pauseOnConnect: true }, (socket) => {
-      if (this.#early === undefined) this.#accept(socket);
+      if (this.#backlog === undefined) this.#accept(socket);
       // Without a listener, a reset would crash the process.
-      else this.#early.push(socket.on("error", () => {}));
+      else this.#backlog.push(socket.on("error", () => {}));
     });
     this.#servers.push(server);
     // After a failed accept, the caller retries.
@@ -70,12 +70,13 @@ export class TcpStreams {
   open(port: number): StreamId {
     const target = { host: this.#target.hostname, port: this.#target.port ?? port };
     const socket = connect(target);
-    const unanswered = () => this.#unanswered(formatEndpoint({ carriage: "tcp", ip: target.host, port: target.port }));
-    socket.once("error", unanswered);
+    const onConnectError = () =>
+      this.#onConnectError(formatEndpoint({ carriage: "tcp", ip: target.host, port: target.port }));
+    socket.once("error", onConnectError);
     const stream = this.#adopt(socket);
     socket.once("connect", () => {
-      socket.off("error", unanswered);
-      if (this.#sockets.has(stream)) this.#reactions.onStreamOpen(stream, false);
+      socket.off("error", onConnectError);
+      if (this.#sockets.has(stream)) this.#callbacks.onStreamOpen(stream, false);
     });
     return stream;
   }
@@ -99,7 +100,7 @@ export class TcpStreams {
 
   /** Closes all streams and servers; no callbacks follow. */
   async stop(): Promise<void> {
-    for (const socket of [...this.#sockets.values(), ...(this.#early ?? [])]) socket.destroy();
+    for (const socket of [...this.#sockets.values(), ...(this.#backlog ?? [])]) socket.destroy();
     this.#sockets.clear();
     const servers = this.#servers;
     this.#servers = [];
@@ -107,7 +108,7 @@ export class TcpStreams {
   }
 
   #accept(socket: Socket): void {
-    this.#reactions.onStreamOpen(this.#adopt(socket), true);
+    this.#callbacks.onStreamOpen(this.#adopt(socket), true);
     socket.resume();
   }
 
@@ -115,21 +116,21 @@ export class TcpStreams {
     this.#lastStream += 1;
     const stream = this.#lastStream;
     this.#sockets.set(stream, socket);
-    let why: StreamClosure = "closed";
+    let reason: StreamClosure = "closed";
     socket.setNoDelay(true);
     socket.on("data", (bytes) => {
       if (!this.#sockets.has(stream)) return;
       this.bytesReceived += bytes.length;
-      this.#reactions.onStreamData(stream, bytes);
+      this.#callbacks.onStreamData(stream, bytes);
     });
     socket.on("drain", () => {
-      if (this.#sockets.has(stream)) this.#reactions.onStreamWritable(stream);
+      if (this.#sockets.has(stream)) this.#callbacks.onStreamWritable(stream);
     });
     socket.on("error", (error: NodeJS.ErrnoException) => {
-      why = closeReason(error.code);
+      reason = closeReason(error.code);
     });
     socket.on("close", () => {
-      if (this.#sockets.delete(stream)) this.#reactions.onStreamClosed(stream, why);
+      if (this.#sockets.delete(stream)) this.#callbacks.onStreamClosed(stream, reason);
     });
     return stream;
   }

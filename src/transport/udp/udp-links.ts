@@ -50,11 +50,11 @@ interface MeshEnvelope {
  * Encodes a datagram.
  * @throws FrameError `too-long`, or `out-of-range` if a number does not fit its field
  */
-export function encodeEnvelope({ frame, sender, number, space, spaceName }: MeshEnvelope): Uint8Array {
+export function encodeEnvelope({ frame, sender, number: sequence, space, spaceName }: MeshEnvelope): Uint8Array {
   const datagram = encodeFrame({
     ...sync({ method: METHOD, ...(spaceName !== undefined && { space: spaceName }) }, [byteSlice(frame)]),
     streamId: sender,
-    frameSeq: number,
+    frameSeq: sequence,
     spaceHash32: space,
     modality: MODALITY.mixed,
   });
@@ -101,7 +101,7 @@ export class UdpLinks implements Links {
   readonly #peers = new Map<Address, Peer & { sent: bigint }>();
   readonly #byEndpoint = new Map<string, Address>();
   /** IP addresses of peers; reference senders use any port. */
-  readonly #machines = new Set<string>();
+  readonly #peerIps = new Set<string>();
   #isStopped = false;
 
   private constructor(socket: Socket, options: UdpOptions, listener: LinkListener) {
@@ -109,7 +109,7 @@ export class UdpLinks implements Links {
     this.#socket = socket;
     this.#options = options;
     this.#listener = listener;
-    socket.on("message", (datagram, { address: ip, port }) => this.#arrived(datagram, ip, port));
+    socket.on("message", (datagram, { address: ip, port }) => this.#onDatagram(datagram, ip, port));
     // Ignore errors about earlier datagrams, such as port unreachable.
     socket.on("error", () => {});
   }
@@ -134,7 +134,7 @@ export class UdpLinks implements Links {
       this.#peers.set(peer.address, { ...peer, sent: 0n });
       const { ip, port } = peer.endpoint;
       this.#byEndpoint.set(formatEndpoint({ carriage: "udp", ip, port }), peer.address);
-      this.#machines.add(ip);
+      this.#peerIps.add(ip);
     }
   }
 
@@ -142,11 +142,11 @@ export class UdpLinks implements Links {
     const peer = this.#peers.get(to);
     if (peer === undefined || peer.endpoint.port === 0 || this.#isStopped) return "unlinked";
     if (this.#socket.getSendQueueSize() > MAX_BUFFERED_BYTES) return "overflow";
-    const datagram = tryEncode(() => this.#datagram(frame, peer));
+    const datagram = tryEncode(() => this.#encodeFor(frame, peer));
     if (typeof datagram === "string") return datagram;
     if (datagram.length > DATAGRAM_BYTES_MAX) return "too-long";
     peer.sent++;
-    this.#post(datagram, peer.endpoint, peer.endpoint.isPublished === true ? datagram.length : frame.length);
+    this.#transmit(datagram, peer.endpoint, peer.endpoint.isPublished === true ? datagram.length : frame.length);
     // An unwrapped frame went to a reference receiver, which never replies.
     const answer = datagram === frame ? synthesizeReply(frame) : undefined;
     if (answer !== undefined) setImmediate(() => this.#isStopped || this.#listener.frame(answer, to));
@@ -160,14 +160,14 @@ export class UdpLinks implements Links {
   }
 
   /** @throws FrameError, EventError or VectorError if the frame cannot be encoded for this peer */
-  #datagram(frame: Uint8Array, { endpoint, sent }: Peer & { sent: bigint }): Uint8Array {
-    const { address, space, outlet } = this.#options;
-    if (endpoint.isPublished !== true || outlet === undefined)
-      return encodeEnvelope({ frame, sender: address, number: sent, space, spaceName: eventSpaceName(outlet) });
-    if (outlet.kind === "frames") return frame;
+  #encodeFor(frame: Uint8Array, { endpoint, sent }: Peer & { sent: bigint }): Uint8Array {
+    const { address, space, outlet: adapter } = this.#options;
+    if (endpoint.isPublished !== true || adapter === undefined)
+      return encodeEnvelope({ frame, sender: address, number: sent, space, spaceName: eventSpaceName(adapter) });
+    if (adapter.kind === "frames") return frame;
     // Frame 0 is the ping, which needs no reply.
-    const state = thinkFrame(frame, outlet, address, sent + 1n);
-    if (sent === 0n) this.#post(pingFrame(outlet, address, decodeEvent(frame).timestampMs), endpoint);
+    const state = thinkFrame(frame, adapter, address, sent + 1n);
+    if (sent === 0n) this.#transmit(pingFrame(adapter, address, decodeEvent(frame).timestampMs), endpoint);
     return state;
   }
 
@@ -175,21 +175,21 @@ export class UdpLinks implements Links {
    * A send error is treated as packet loss.
    * @param frameBytes size of the enclosed frame
    */
-  #post(datagram: Uint8Array, { port, ip }: Pick<Endpoint, "port" | "ip">, frameBytes = datagram.length): void {
+  #transmit(datagram: Uint8Array, { port, ip }: Pick<Endpoint, "port" | "ip">, frameBytes = datagram.length): void {
     this.counts.framesSent++;
     this.counts.bytesSent += frameBytes;
     this.#socket.send(datagram, port, ip, () => {});
   }
 
-  #arrived(datagram: Uint8Array, ip: string, port: number): void {
+  #onDatagram(datagram: Uint8Array, ip: string, port: number): void {
     if (this.#isStopped) return;
     const from = this.#byEndpoint.get(formatEndpoint({ carriage: "udp", ip, port }));
     const decoded = from === undefined ? undefined : catchExpected([FrameError], () => decodeEnvelope(datagram));
-    if (decoded === undefined && this.#hearPublished(datagram, from, { ip, port })) return;
-    if (from === undefined) this.#listener.refused("stranger");
-    else if (decoded === undefined) this.#listener.refused("malformed");
-    else if (decoded.sender !== from) this.#listener.refused("stranger");
-    else if (decoded.space !== this.#options.space) this.#refuse(decoded, this.#peers.get(from)!);
+    if (decoded === undefined && this.#handleInterop(datagram, from, { ip, port })) return;
+    if (from === undefined) this.#listener.rejected("stranger");
+    else if (decoded === undefined) this.#listener.rejected("malformed");
+    else if (decoded.sender !== from) this.#listener.rejected("stranger");
+    else if (decoded.space !== this.#options.space) this.#reject(decoded, this.#peers.get(from)!);
     else {
       this.counts.framesReceived++;
       this.counts.bytesReceived += decoded.frame.length;
@@ -198,12 +198,12 @@ export class UdpLinks implements Links {
   }
 
   /** Another network is rejected; another embedding space is reported to both sides. */
-  #refuse({ spaceName: theirs }: MeshEnvelope, { name, endpoint }: Peer): void {
-    const own = eventSpaceName(this.#options.outlet);
-    if (own === undefined || theirs === undefined || own === theirs) this.#listener.refused("stranger");
+  #reject({ spaceName: theirs }: MeshEnvelope, { name, endpoint }: Peer): void {
+    const ours = eventSpaceName(this.#options.outlet);
+    if (ours === undefined || theirs === undefined || ours === theirs) this.#listener.rejected("stranger");
     else {
-      this.#post(refusalFrame(own, theirs, this.#options.address), endpoint);
-      this.#listener.heard({ kind: "other-space", source: name, theirs, own });
+      this.#transmit(refusalFrame(ours, theirs, this.#options.address), endpoint);
+      this.#listener.heard({ kind: "other-space", source: name, theirs, own: ours });
     }
   }
 
@@ -211,19 +211,19 @@ export class UdpLinks implements Links {
    * Handles a datagram without an envelope.
    * @returns whether it was a peer's reply or an accepted reference message
    */
-  #hearPublished(datagram: Uint8Array, from: Address | undefined, at: Pick<Endpoint, "port" | "ip">): boolean {
-    const { isGateway, outlet } = this.#options;
+  #handleInterop(datagram: Uint8Array, from: Address | undefined, source: Pick<Endpoint, "port" | "ip">): boolean {
+    const { isGateway, outlet: adapter } = this.#options;
     const peer = from === undefined ? undefined : this.#peers.get(from);
     const reply =
-      peer === undefined || outlet === undefined ? undefined : parseHandshakeReply(datagram, outlet, peer.name);
-    const isAccepted = isGateway === true && this.#machines.has(at.ip);
+      peer === undefined || adapter === undefined ? undefined : parseHandshakeReply(datagram, adapter, peer.name);
+    const isAccepted = isGateway === true && this.#peerIps.has(source.ip);
     const exchange = reply === undefined && isAccepted ? handleReferenceDatagram(datagram, peer?.name) : undefined;
-    const heard = reply ?? exchange?.heard;
-    if (heard === undefined) return false;
+    const message = reply ?? exchange?.heard;
+    if (message === undefined) return false;
     this.counts.framesReceived++;
     this.counts.bytesReceived += datagram.length;
-    if (exchange?.answer !== undefined) this.#post(exchange.answer, at);
-    this.#listener.heard(heard);
+    if (exchange?.answer !== undefined) this.#transmit(exchange.answer, source);
+    this.#listener.heard(message);
     return true;
   }
 }

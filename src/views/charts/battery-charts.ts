@@ -21,8 +21,8 @@ const STEPS_MAX = 100;
 function batteryLivesChart(result: RunResult, { nodes }: RunTables): Chart | undefined {
   const rows = groupRowIndices(nodes.protocol);
   const lives = Object.keys(result.protocols).map((protocol) => {
-    const own = (rows.get(protocol) ?? []).filter((row) => nodes.isGateway[row] !== 1);
-    const days = own.map((row) => nodes.lifeDays[row]!);
+    const protocolRows = (rows.get(protocol) ?? []).filter((row) => nodes.isGateway[row] !== 1);
+    const days = protocolRows.map((row) => nodes.lifeDays[row]!);
     return {
       protocol,
       lives: days.map((one) => (Number.isNaN(one) ? Number.POSITIVE_INFINITY : one * DAY_S)).sort(byValue),
@@ -55,10 +55,10 @@ function byValue(a: number, b: number): number {
 
 function survivalLine(protocol: string, lives: readonly number[], end: number, unitS: number): Line {
   if (lives.length === 0) return { protocol, t: [], value: [] };
-  const every = Math.max(1, Math.ceil(lives.length / STEPS_MAX));
+  const stride = Math.max(1, Math.ceil(lives.length / STEPS_MAX));
   // Always keep the first step: it is the network lifetime.
   const steps = lives.flatMap((life, i) =>
-    life <= end && (i === 0 || (i + 1) % every === 0 || i + 1 === lives.length)
+    life <= end && (i === 0 || (i + 1) % stride === 0 || i + 1 === lives.length)
       ? [{ at: life / unitS, left: 1 - (i + 1) / lives.length }]
       : [],
   );
@@ -86,9 +86,9 @@ export function batteryChart(result: RunResult, tables: RunTables): Chart | unde
   const protocols = Object.keys(result.protocols);
   const time = chooseTimeUnit(result.durationS);
   const lines = timelineLines(tables.timeline, "batteryLeftMin", protocols, time, 1);
-  const least = lines.flatMap(({ value }) => value.filter((one) => one !== null));
-  if (least.length === 0) return undefined;
-  if (Math.min(...least) > PROJECTION_THRESHOLD) return batteryLivesChart(result, tables);
+  const charges = lines.flatMap(({ value }) => value.filter((one) => one !== null));
+  if (charges.length === 0) return undefined;
+  if (Math.min(...charges) > PROJECTION_THRESHOLD) return batteryLivesChart(result, tables);
   return timeSeriesChart(lines, {
     id: "battery",
     title: "Battery over time",
@@ -132,14 +132,16 @@ function timelineLines(
 ) {
   const rows = groupRowIndices(timeline.protocol);
   return protocols.map((protocol): Line => {
-    const own = rows.get(protocol) ?? [];
-    const every = Math.max(1, Math.ceil(own.length / POINTS_MAX));
-    const kept = own.filter((_, i) => (own.length - 1 - i) % every === 0);
-    if (kept.length === 0 || !Number.isFinite(timeline[column][kept[0]!])) return { protocol, t: [], value: [] };
+    const protocolRows = rows.get(protocol) ?? [];
+    const stride = Math.max(1, Math.ceil(protocolRows.length / POINTS_MAX));
+    const sampled = protocolRows.filter((_, i) => (protocolRows.length - 1 - i) % stride === 0);
+    if (sampled.length === 0 || !Number.isFinite(timeline[column][sampled[0]!])) return { protocol, t: [], value: [] };
     return {
       protocol,
-      t: [timeline.startS[own[0]!]!, ...kept.map((row) => timeline.endS[row]!)].map((at) => at / time.seconds),
-      value: [atBegin, ...kept.map((row) => roundSignificant(timeline[column][row], SHARE_DIGITS))],
+      t: [timeline.startS[protocolRows[0]!]!, ...sampled.map((row) => timeline.endS[row]!)].map(
+        (at) => at / time.seconds,
+      ),
+      value: [atBegin, ...sampled.map((row) => roundSignificant(timeline[column][row], SHARE_DIGITS))],
     };
   });
 }

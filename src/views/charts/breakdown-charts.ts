@@ -196,18 +196,18 @@ export function lossesChart(result: RunResult, { losses }: RunTables): Chart | u
   });
   const causes = [...totals].filter(([, lost]) => lost > 0).sort(([, a], [, b]) => b - a);
   if (causes.length === 0) return undefined;
-  const own = causes.slice(0, causes.length > CAUSES_MAX ? CAUSES_MAX - 1 : CAUSES_MAX).map(([cause]) => cause);
-  const rest = causes.slice(own.length).map(([cause]) => cause);
+  const topCauses = causes.slice(0, causes.length > CAUSES_MAX ? CAUSES_MAX - 1 : CAUSES_MAX).map(([cause]) => cause);
+  const rest = causes.slice(topCauses.length).map(([cause]) => cause);
   const bars = Object.keys(result.protocols).map((protocol) => {
     const lost = (cause: string) => orZero(frames.get(JSON.stringify([protocol, cause])));
     const others = rest.reduce((sum, cause) => sum + lost(cause), 0);
-    return { protocol, values: [...own.map(lost), ...(rest.length > 0 ? [others] : [])] };
+    return { protocol, values: [...topCauses.map(lost), ...(rest.length > 0 ? [others] : [])] };
   });
   return stackedBarChart(bars, {
     id: "losses",
     title: "Why frames get lost",
     partTitle: "cause",
-    parts: [...own.map((cause) => cause.replaceAll("-", " ")), ...(rest.length > 0 ? [OTHERS] : [])],
+    parts: [...topCauses.map((cause) => cause.replaceAll("-", " ")), ...(rest.length > 0 ? [OTHERS] : [])],
     range: COLOUR_RANGE.parts,
     valueTitle: "frames lost",
     unit: "",

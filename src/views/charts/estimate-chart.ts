@@ -98,20 +98,23 @@ function groupEvents(events: RunTables["events"], time: TimeUnit) {
     end: rows.map(at(events.endS)),
   });
   const all = events.node.map((_, row) => row);
-  const alike = Map.groupBy(all, (row) => JSON.stringify([events.node[row], events.startS[row], events.endS[row]]));
-  const once = Array.from(alike.values(), (rows) => rows[0]!);
+  const byEvent = Map.groupBy(all, (row) => JSON.stringify([events.node[row], events.startS[row], events.endS[row]]));
+  const unique = Array.from(byEvent.values(), (rows) => rows[0]!);
   const missed = all.filter((row) => orZero(events.detected[row]) === 0);
   const grouped = (rows: readonly number[], key: (row: number) => string) => [
     ...Map.groupBy(rows.slice(0, EVENTS_MAX), key).values(),
   ];
   return {
-    events: grouped(once, (row) => events.node[row]!).map((rows) => ({ node: events.node[rows[0]!]!, ...spans(rows) })),
+    events: grouped(unique, (row) => events.node[row]!).map((rows) => ({
+      node: events.node[rows[0]!]!,
+      ...spans(rows),
+    })),
     missed: grouped(missed, (row) => protocolNodeKey(events.protocol[row]!, events.node[row]!)).map((rows) => ({
       protocol: events.protocol[rows[0]!]!,
       node: events.node[rows[0]!]!,
       ...spans(rows),
     })),
-    isCut: once.length > EVENTS_MAX || missed.length > EVENTS_MAX,
+    isCut: unique.length > EVENTS_MAX || missed.length > EVENTS_MAX,
   };
 }
 
@@ -246,7 +249,7 @@ function tooltipFields({ time, unit }: EstimateView) {
   ];
 }
 
-function controlParams({ protocols, data, node, end, from, span, spans, lengths }: EstimateView) {
+function controlParams({ protocols, data, node, end, from, span, spans, lengths: spanLabels }: EstimateView) {
   // One significant digit keeps the slider's value readable.
   const step = roundSignificant(end / 512, 1) ?? 1;
   const begin = roundSignificant(Math.floor(from / step) * step) ?? 0;
@@ -256,7 +259,7 @@ function controlParams({ protocols, data, node, end, from, span, spans, lengths 
     {
       name: "span",
       value: span,
-      bind: { input: "select", options: [...spans], labels: [...lengths], name: "window " },
+      bind: { input: "select", options: [...spans], labels: [...spanLabels], name: "window " },
     },
     { name: "from", value: begin, bind: { input: "range", min: 0, max: end, step, name: "from " } },
   ];
@@ -286,7 +289,7 @@ export function estimateChart(result: RunResult, tables: RunTables): Chart | und
   const end = result.durationS / time.seconds;
   const unit = result.sensorUnit === null ? null : printable(result.sensorUnit);
   const title = "Ground truth and the sink’s estimate";
-  const isThin = hasFewerThanSamples(data, tables.nodes, node);
+  const isDownsampled = hasFewerThanSamples(data, tables.nodes, node);
   return {
     id: "belief",
     title,
@@ -295,7 +298,7 @@ export function estimateChart(result: RunResult, tables: RunTables): Chart | und
       data.nodes.length < result.nodes
         ? `Courses are kept of ${count(data.nodes.length)} of the ${count(result.nodes)} nodes; the list has these.`
         : "",
-      isThin
+      isDownsampled
         ? "Lines are thinned out: not every sample has a point, but peaks have, and what was believed when the next point came."
         : "",
       data.isCut ? "Not all alarms are marked." : "",
@@ -308,7 +311,7 @@ export function estimateChart(result: RunResult, tables: RunTables): Chart | und
       time,
       unit,
       end,
-      ...initialWindow(data, { node, durationS: result.durationS, unitS: time.seconds, isThin }),
+      ...initialWindow(data, { node, durationS: result.durationS, unitS: time.seconds, isDownsampled }),
     }),
     signals: { protocols, node: data.nodes },
     isWide: true,
@@ -327,10 +330,7 @@ const DOWNSAMPLED_BELOW = 0.9;
 
 function hasFewerThanSamples({ truth }: EstimateData, nodes: RunTables["nodes"], node: string): boolean {
   const points = truth.find((line) => line.node === node)?.t.length ?? 0;
-  const samples = nodes.node.reduce(
-    (most, name, row) => (name === node ? Math.max(most, nodes.samples[row]!) : most),
-    0,
-  );
+  const samples = nodes.node.reduce((max, name, row) => (name === node ? Math.max(max, nodes.samples[row]!) : max), 0);
   return points < DOWNSAMPLED_BELOW * samples;
 }
 
@@ -339,22 +339,25 @@ interface WindowInput {
   readonly durationS: number;
   /** Seconds per axis unit. */
   readonly unitS: number;
-  readonly isThin: boolean;
+  readonly isDownsampled: boolean;
 }
 
 /** Chooses a legible window that starts shortly before the first missed event. */
-function initialWindow({ truth, events, missed }: EstimateData, { node, durationS, unitS, isThin }: WindowInput) {
+function initialWindow(
+  { truth, events, missed }: EstimateData,
+  { node, durationS, unitS, isDownsampled }: WindowInput,
+) {
   const changes = truth.find((line) => line.node === node)?.t.length ?? 0;
   const shorter = WINDOWS_S.filter((one) => 1.5 * one <= durationS && PARTS_MAX * one >= durationS);
   const lengthsS = [durationS, ...shorter];
-  const most = isThin ? DOWNSAMPLED_CHANGES_SHOWN : CHANGES_SHOWN;
+  const max = isDownsampled ? DOWNSAMPLED_CHANGES_SHOWN : CHANGES_SHOWN;
   const [end, ...spans] = lengthsS.map((one) => one / unitS) as [number, ...number[]];
-  const span = [end, ...spans].find((one) => (changes * one) / end <= most) ?? spans.at(-1) ?? end;
-  const own = [...missed, ...events].filter((one) => one.node === node);
+  const span = [end, ...spans].find((one) => (changes * one) / end <= max) ?? spans.at(-1) ?? end;
+  const nodeEvents = [...missed, ...events].filter((one) => one.node === node);
   const firstOf = (spans: readonly { readonly start: readonly (number | null)[] }[]) =>
     Math.min(...spans.flatMap(({ start }) => start.filter((at) => at !== null)));
-  const lost = firstOf(own.filter((one) => "protocol" in one));
-  const first = Number.isFinite(lost) ? lost : firstOf(own);
+  const firstMiss = firstOf(nodeEvents.filter((one) => "protocol" in one));
+  const first = Number.isFinite(firstMiss) ? firstMiss : firstOf(nodeEvents);
   const from = Number.isFinite(first) ? first - span / 4 : 0;
   return {
     span,

@@ -115,12 +115,12 @@ function latencySpec(title: string, protocols: ProtocolStyles, curves: readonly 
 
 /** The curve starts at the minimum latency with a fraction of 0. */
 function latencyCdf(latencies: RunTables["latencies"], protocol: string, rows: readonly number[]): readonly Curve[] {
-  const every = Math.max(1, Math.ceil(rows.length / POINTS_MAX));
-  const kept = rows.filter(
-    (row, i) => (i % every === 0 || i === rows.length - 1) && Number.isFinite(latencies.latencyS[row]),
+  const stride = Math.max(1, Math.ceil(rows.length / POINTS_MAX));
+  const sampled = rows.filter(
+    (row, i) => (i % stride === 0 || i === rows.length - 1) && Number.isFinite(latencies.latencyS[row]),
   );
-  if (kept.length === 0) return [];
-  const t = kept.map((row) => Math.max(MIN_LATENCY_S, roundSignificant(latencies.latencyS[row]) ?? 0));
-  const share = kept.map((row) => roundSignificant(latencies.share[row]));
+  if (sampled.length === 0) return [];
+  const t = sampled.map((row) => Math.max(MIN_LATENCY_S, roundSignificant(latencies.latencyS[row]) ?? 0));
+  const share = sampled.map((row) => roundSignificant(latencies.share[row]));
   return [{ protocol, t: [t[0]!, ...t], share: [0, ...share] }];
 }

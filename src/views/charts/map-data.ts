@@ -1,4 +1,4 @@
-/** What the map holds: where every node is, who hears whom, and what each protocol made of the nodes. */
+/** Data of the network map: node positions, links, and per-node results of each protocol. */
 
 import { groupRowIndices, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { ringLayout } from "../../../reports/charts/ring-layout.ts";
@@ -25,7 +25,7 @@ export interface MapData {
   readonly others: readonly (readonly [number, number])[];
   readonly shade: ColourMetric | undefined;
   readonly hasPositions: boolean;
-  readonly nodesInAll: number;
+  readonly totalNodes: number;
   readonly areLinksLeftOut: boolean;
   /** Table rows by protocol and node index; `undefined` if a protocol lacks the node. */
   readonly rows: ReadonlyMap<string, readonly (number | undefined)[]>;
@@ -43,15 +43,15 @@ export function buildMapData({ nodes, links }: RunTables): MapData | undefined {
   const byProtocol = groupRowIndices(nodes.protocol);
   const first = [...byProtocol.values()][0];
   if (first === undefined) return undefined;
-  const kept = subsampleNodes(first, (row) => nodes.isGateway[row] === 1);
-  const hasPositions = kept.every((row) => Number.isFinite(nodes.xM[row]) && Number.isFinite(nodes.yM[row]));
-  const places = hasPositions ? undefined : ringPositions(nodes, links, kept);
-  const mapNodes = kept.map((row): MapNode => {
-    const place = places?.get(nodes.node[row]!) ?? { x: nodes.xM[row]!, y: nodes.yM[row]! };
+  const drawn = subsampleNodes(first, (row) => nodes.isGateway[row] === 1);
+  const hasPositions = drawn.every((row) => Number.isFinite(nodes.xM[row]) && Number.isFinite(nodes.yM[row]));
+  const positions = hasPositions ? undefined : ringPositions(nodes, links, drawn);
+  const mapNodes = drawn.map((row): MapNode => {
+    const position = positions?.get(nodes.node[row]!) ?? { x: nodes.xM[row]!, y: nodes.yM[row]! };
     return {
       node: nodes.node[row]!,
-      x: roundSignificant(place.x) ?? 0,
-      y: roundSignificant(place.y) ?? 0,
+      x: roundSignificant(position.x) ?? 0,
+      y: roundSignificant(position.y) ?? 0,
       hops: roundSignificant(nodes.hopsToGateway[row]),
       isGateway: nodes.isGateway[row] === 1,
     };
@@ -65,7 +65,7 @@ export function buildMapData({ nodes, links }: RunTables): MapData | undefined {
     others: areLinksLeftOut ? [] : others,
     shade: chooseColourMetric(nodes),
     hasPositions,
-    nodesInAll: first.length,
+    totalNodes: first.length,
     areLinksLeftOut: areLinksLeftOut && others.length > 0,
     rows: new Map([...byProtocol].map(([protocol, rows]) => [protocol, rowsInNodeOrder(nodes.node, rows, indices)])),
   };
@@ -81,9 +81,9 @@ function subsampleNodes(rows: readonly number[], isKept: (row: number) => boolea
 }
 
 function ringPositions(nodes: RunTables["nodes"], links: RunTables["links"], rows: readonly number[]) {
-  const kept = new Set(rows.map((row) => nodes.node[row]!));
+  const drawn = new Set(rows.map((row) => nodes.node[row]!));
   const routes = links.from.flatMap((from, row) =>
-    links.isRoute[row] === 1 && kept.has(from) && kept.has(links.to[row]!) ? [[from, links.to[row]!] as const] : [],
+    links.isRoute[row] === 1 && drawn.has(from) && drawn.has(links.to[row]!) ? [[from, links.to[row]!] as const] : [],
   );
   return ringLayout(
     rows.map((row) => ({ name: nodes.node[row]!, hops: nodes.hopsToGateway[row]! })),
@@ -100,9 +100,9 @@ function uniqueLinks(links: RunTables["links"], indices: ReadonlyMap<string, num
     if (a === undefined || b === undefined || a === b) return;
     const key = Math.min(a, b) * indices.size + Math.max(a, b);
     const isRoute = links.isRoute[row] === 1;
-    const known = pairs.get(key);
-    if (known === undefined) pairs.set(key, { ends: [a, b], isRoute });
-    else known.isRoute ||= isRoute;
+    const existing = pairs.get(key);
+    if (existing === undefined) pairs.set(key, { ends: [a, b], isRoute });
+    else existing.isRoute ||= isRoute;
   });
   const all = [...pairs.values()];
   const endsOf = (wanted: boolean) => all.filter(({ isRoute }) => isRoute === wanted).map(({ ends }) => ends);
@@ -118,8 +118,8 @@ const DAYS_MAX = 100;
 /** Remaining charge if it differs visibly, otherwise lifetime, otherwise energy used. */
 function chooseColourMetric(nodes: RunTables["nodes"]): ColourMetric | undefined {
   const left = [...nodes.batteryLeft].filter(Number.isFinite);
-  const most = left.reduce((a, b) => Math.max(a, b), 0);
-  if (left.some((one) => most - one >= VISIBLE_SHARE))
+  const max = left.reduce((a, b) => Math.max(a, b), 0);
+  if (left.some((one) => max - one >= VISIBLE_SHARE))
     return { column: "batteryLeft", title: "battery left at the end" };
   const longestDays = nodes.lifeDays.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
   if (longestDays >= DAYS_MAX) return { column: "lifeDays", title: "battery life, years" };

@@ -63,19 +63,18 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
 /** Nodes without a value, such as gateways, get the theme's default colour. */
 function fillEncoding({ shade }: MapData, shadings: readonly NodeValues[]) {
   const values = shadings.flatMap((one) => one.shade.filter((value) => value !== null));
-  const least = Math.min(...values);
-  const most = Math.max(...values);
-  const isLog = least > 0 && most > LOG_SCALE_RATIO * least;
+  const min = Math.min(...values);
+  const max = Math.max(...values);
+  const isLog = min > 0 && max > LOG_SCALE_RATIO * min;
   // Shared by all protocols, so that colours are comparable.
-  const domain =
-    least < most ? [least, most] : [least - Math.abs(least) / 2 - 1e-9, least + Math.abs(least) / 2 + 1e-9];
+  const domain = min < max ? [min, max] : [min - Math.abs(min) / 2 - 1e-9, min + Math.abs(min) / 2 + 1e-9];
   const range =
     shade!.column === "energyJ" ? { range: COLOUR_RANGE.ramp, reverse: true } : { range: COLOUR_RANGE.ramp };
   const format = shade!.column === "batteryLeft" ? { format: "~%" } : { format: ",.3~r" };
-  const ticks = isLog ? { values: [...logTicks([least, most])] } : {};
+  const ticks = isLog ? { values: [...logTicks([min, max])] } : {};
   // No legend if all values are equal.
   const legend =
-    least === most
+    min === max
       ? null
       : wrappingLegend([], { title: shade!.title, gradientLength: 180, columns: undefined, ...format, ...ticks });
   return {
@@ -140,9 +139,9 @@ interface Box {
 
 function boundingBox(nodes: readonly MapNode[]): Box {
   const range = (values: readonly number[]) => {
-    const least = values.reduce((a, b) => Math.min(a, b));
-    const most = values.reduce((a, b) => Math.max(a, b));
-    return { centre: (least + most) / 2, length: most - least };
+    const min = values.reduce((a, b) => Math.min(a, b));
+    const max = values.reduce((a, b) => Math.max(a, b));
+    return { centre: (min + max) / 2, length: max - min };
   };
   const x = range(nodes.map((node) => node.x));
   const y = range(nodes.map((node) => node.y));
@@ -160,11 +159,11 @@ function squareAxes({ hasPositions }: MapData, { centreX, centreY, width, height
   });
   const axis = (tickCount: string) =>
     hasPositions ? { grid: false, tickCount: { expr: tickCount }, format: "~s" } : null;
-  const encoding = (field: string, title: string, of: object, shown: object | null) => ({
+  const encoding = (field: string, title: string, axisScale: object, shown: object | null) => ({
     field,
     type: "quantitative",
     title,
-    scale: of,
+    scale: axisScale,
     axis: shown,
   });
   return {

@@ -32,8 +32,8 @@ export function mapChart(result: RunResult, tables: RunTables): Chart | undefine
         : "",
       data.hasPositions ? "" : "Without positions, nodes stand on rings by their hops.",
       describeUnroutedNodes(data),
-      data.nodes.length < data.nodesInAll
-        ? `Of ${count(data.nodesInAll)} nodes, ${count(data.nodes.length)} are drawn, evenly chosen in their order.`
+      data.nodes.length < data.totalNodes
+        ? `Of ${count(data.totalNodes)} nodes, ${count(data.nodes.length)} are drawn, evenly chosen in their order.`
         : "",
       data.areLinksLeftOut ? "Of the links, only those of the routing tree are drawn." : "",
     ),
@@ -44,9 +44,9 @@ export function mapChart(result: RunResult, tables: RunTables): Chart | undefine
 }
 
 function collectNodeValues(nodes: RunTables["nodes"], { rows, shade }: MapData, protocol: string): NodeValues {
-  const own = rows.get(protocol)!;
-  const index = own.flatMap((row, i) => (row === undefined ? [] : [i]));
-  const of = (value: (row: number) => number) => index.map((i) => roundSignificant(value(own[i]!)));
+  const protocolRows = rows.get(protocol)!;
+  const index = protocolRows.flatMap((row, i) => (row === undefined ? [] : [i]));
+  const mapColumn = (value: (row: number) => number) => index.map((i) => roundSignificant(value(protocolRows[i]!)));
   const awake = [nodes.cpuJ, nodes.transmitJ, nodes.receiveJ, nodes.idleListeningJ, nodes.partsJ];
   const energyJ = (row: number) => awake.reduce((sum, column) => sum + orZero(column[row]), nodes.sleepJ[row]!);
   const column = shade?.column;
@@ -57,10 +57,10 @@ function collectNodeValues(nodes: RunTables["nodes"], { rows, shade }: MapData, 
   return {
     protocol,
     index,
-    shade: of(value),
-    transmissions: of((row) => nodes.transmissions[row]!),
-    energyJ: of(energyJ),
-    missed: of((row) => nodes.missedEvents[row]!),
+    shade: mapColumn(value),
+    transmissions: mapColumn((row) => nodes.transmissions[row]!),
+    energyJ: mapColumn(energyJ),
+    missed: mapColumn((row) => nodes.missedEvents[row]!),
   };
 }
 
@@ -74,6 +74,6 @@ function hasNodesOnMains({ isGateway, batteryLeft }: RunTables["nodes"]): boolea
 }
 
 function describeUnroutedNodes(data: MapData): string {
-  const lost = hasRoutes(data) ? data.nodes.filter(({ hops }) => hops === null).length : 0;
-  return lost === 0 ? "" : `${count(lost)} ${lost === 1 ? "node has" : "nodes have"} no route.`;
+  const unrouted = hasRoutes(data) ? data.nodes.filter(({ hops }) => hops === null).length : 0;
+  return unrouted === 0 ? "" : `${count(unrouted)} ${unrouted === 1 ? "node has" : "nodes have"} no route.`;
 }

@@ -39,7 +39,7 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
   if (protocols.length === 0) return undefined;
   const time = chooseTimeUnit(result.durationS);
   const maps = protocols.map((protocol) => buildCells(phases, protocol, rows.get(protocol)!, time.seconds));
-  const most = Math.max(2 * MIN_PHASE_ERROR_MS, ...maps.flatMap(({ off }) => off.map(orZero)));
+  const maxErrorMs = Math.max(2 * MIN_PHASE_ERROR_MS, ...maps.flatMap(({ off }) => off.map(orZero)));
   const title = "Keeping step: coherence map";
   const nodes = [...new Set(maps[0]!.node)];
   return {
@@ -77,7 +77,7 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
           type: "quantitative",
           scale: {
             type: "log",
-            domain: [MIN_PHASE_ERROR_MS, most],
+            domain: [MIN_PHASE_ERROR_MS, maxErrorMs],
             nice: false,
             reverse: true,
             interpolate: "lab",
@@ -106,13 +106,13 @@ function buildCells(
 ): HeatMapCells {
   const instants = [...new Set(rows.map((row) => phases.atS[row]!))];
   const kept = thinLogarithmically(instants);
-  const before = new Map(kept.map((atS, i) => [atS, kept[i - 1] ?? atS / 2]));
-  const drawn = rows.filter((row) => before.has(phases.atS[row]!));
+  const previous = new Map(kept.map((atS, i) => [atS, kept[i - 1] ?? atS / 2]));
+  const drawn = rows.filter((row) => previous.has(phases.atS[row]!));
   const at = (seconds: number) => roundSignificant(seconds / unitS) ?? 0;
   return {
     protocol,
     node: drawn.map((row) => phases.node[row]!),
-    from: drawn.map((row) => at(before.get(phases.atS[row]!)!)),
+    from: drawn.map((row) => at(previous.get(phases.atS[row]!)!)),
     to: drawn.map((row) => at(phases.atS[row]!)),
     off: drawn.map((row) => roundSignificant(Math.abs(phases.aheadS[row]!) * 1000, 3)),
   };
@@ -130,10 +130,10 @@ function thinLogarithmically(instants: readonly number[]): readonly number[] {
 export function coherenceChart(result: RunResult, { coherence }: RunTables): Chart | undefined {
   const rows = groupRowIndices(coherence.protocol);
   const protocols = Object.keys(result.protocols);
-  const keeping = protocols.filter((protocol) => rows.has(protocol));
-  if (keeping.length === 0) return undefined;
+  const locking = protocols.filter((protocol) => rows.has(protocol));
+  if (locking.length === 0) return undefined;
   const time = chooseTimeUnit(result.durationS);
-  const lines = keeping.map(
+  const lines = locking.map(
     (protocol): Line => ({
       protocol,
       t: rows.get(protocol)!.map((row) => coherence.atS[row]! / time.seconds),

@@ -8,12 +8,12 @@ import type { RunRanking } from "../conclusion/run-ranking.ts";
 import { barsNote, capital, formatAnswered, missedLabel, shelfLifeNote } from "../protocols/metric-text.ts";
 
 /** Charts lifetime (bytes if no radio uses energy; tokens/s for language models) with missed alarms, one row per protocol. */
-export function tradeOffChart({ rows: summaries, unable, gauge }: RunRanking): Chart | undefined {
-  const isLife = gauge.kind === "life";
+export function tradeOffChart({ rows: summaries, ineligible, metric }: RunRanking): Chart | undefined {
+  const isLife = metric.kind === "life";
   const rows = summaries.flatMap((summary) => {
     if (summary.cost === undefined) return [];
     const years = summary.cost.median;
-    const cost = roundSignificant((isLife ? Math.min(years, LIFE_HORIZON_YEARS) : years) * gauge.perBase)!;
+    const cost = roundSignificant((isLife ? Math.min(years, LIFE_HORIZON_YEARS) : years) * metric.perBase)!;
     return [
       {
         protocol: summary.named.name,
@@ -21,37 +21,37 @@ export function tradeOffChart({ rows: summaries, unable, gauge }: RunRanking): C
         cost,
         low: cost,
         high: cost,
-        shownCost: gauge.show(years),
+        shownCost: metric.show(years),
         shownMissed:
-          gauge.events === "questions" ? `${formatAnswered(summary.missed)} right` : missedLabel(summary.missed),
-        isFit: !unable.has(summary),
+          metric.events === "questions" ? `${formatAnswered(summary.missed)} right` : missedLabel(summary.missed),
+        isFit: !ineligible.has(summary),
       },
     ];
   });
   if (rows.length === 0) return undefined;
-  const isSpeed = gauge.kind === "speed";
-  const beside = gauge.events === "questions" ? "questions answered rightly" : "missed alarms";
-  const title = `${capital(gauge.name)}${isSpeed ? "" : ` and ${beside}`}`;
+  const isSpeed = metric.kind === "speed";
+  const secondMetric = metric.events === "questions" ? "questions answered rightly" : "missed alarms";
+  const title = `${capital(metric.name)}${isSpeed ? "" : ` and ${secondMetric}`}`;
   return {
     id: "trade-off",
     title,
     description: joinSentences(
-      barsNote(gauge),
+      barsNote(metric),
       rows.some(({ isFit }) => !isFit) && !isSpeed
-        ? `Pale: too many ${gauge.events} are missed, or too few messages arrive.`
+        ? `Pale: too many ${metric.events} are missed, or too few messages arrive.`
         : "",
       shelfLifeNote(summaries),
     ),
     spec: protocolBarsSpec({
       title,
       rows,
-      costTitle: gauge.title,
+      costTitle: metric.title,
       params: [],
       transform: [],
       tooltip: [
         { field: "protocol", type: "nominal", title: "protocol" },
-        { field: "shownCost", type: "nominal", title: gauge.name },
-        ...(isSpeed ? [] : [{ field: "shownMissed", type: "nominal", title: gauge.events }]),
+        { field: "shownCost", type: "nominal", title: metric.name },
+        ...(isSpeed ? [] : [{ field: "shownMissed", type: "nominal", title: metric.events }]),
       ],
     }),
     signals: {},

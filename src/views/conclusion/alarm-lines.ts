@@ -7,13 +7,13 @@ import { STALE_S } from "../protocols/metric-text.ts";
 
 /**
  * Returns the lines.
- * @param most line limit, including the line that counts the rest
+ * @param maxLines includes the line that counts the rest
  * @param clock the log's UTC offsets; without it, times are marked UTC
  * @param protocol named in each line, if several are listed
  */
 export function alarmLines(
   alarms: readonly LoggedAlarm[],
-  most: number,
+  maxLines: number,
   clock: Study["clock"],
   protocol?: string,
 ): readonly string[] {
@@ -23,14 +23,14 @@ export function alarmLines(
       roundUpS(b.delayS ?? 0) - roundUpS(a.delayS ?? 0) ||
       a.startMs - b.startMs,
   );
-  const shown = sorted.length <= most ? sorted : sorted.slice(0, most - 1);
-  const left = sorted.slice(shown.length);
-  const missed = left.filter((one) => one.missed > 0).length;
+  const shown = sorted.length <= maxLines ? sorted : sorted.slice(0, maxLines - 1);
+  const omitted = sorted.slice(shown.length);
+  const missed = omitted.filter((one) => one.missed > 0).length;
   const start = protocol === undefined ? "" : `with ${protocol} `;
   const rest = `${start}${missed === 0 ? "all noticed" : `${count(missed)} of them missed at times`}`;
   return [
     ...shown.map((one) => `Alarm ${alarmLabel(one, clock)}: ${start}${alarmOutcome(one)}.`),
-    ...(left.length === 0 ? [] : [`… and ${count(left.length)} more, ${rest}.`]),
+    ...(omitted.length === 0 ? [] : [`… and ${count(omitted.length)} more, ${rest}.`]),
   ];
 }
 

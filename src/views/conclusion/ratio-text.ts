@@ -68,8 +68,8 @@ export function percentOf(share: number): string {
   const percent = share * 100;
   if (percent === 0) return "0 %";
   if (percent >= 99.5 && percent < 100) return `${percent.toFixed(1)} %`;
-  const inTwo = Number(percent.toPrecision(2));
+  const rounded = Number(percent.toPrecision(2));
   // The result changes at the margin, so it must be clear on which side a share lies.
-  if (inTwo === 100 * EQUIVALENCE_MARGIN) return `${Number(percent.toPrecision(3))} %`;
-  return `${percent >= 10 ? percent.toFixed(0) : inTwo} %`;
+  if (rounded === 100 * EQUIVALENCE_MARGIN) return `${Number(percent.toPrecision(3))} %`;
+  return `${percent >= 10 ? percent.toFixed(0) : rounded} %`;
 }

@@ -69,9 +69,9 @@ export function findingSentence(finding: Finding, nameOf: ArmNamer): string {
       .map((rival) => `${nameOf(rival.arm)} ${failureClause(rival)}`)
       .join("; ");
   if (outcome === "none" || outcome === "alone") {
-    const able = rivals.find(({ state }) => state !== "out");
-    const start = able === undefined ? `Neither ${first} nor ${second}` : nameOf(able.arm);
-    return `${start} meets the reliability target${able === undefined ? ":" : ", but"} ${failures("out")}`;
+    const eligible = rivals.find(({ state }) => state !== "out");
+    const start = eligible === undefined ? `Neither ${first} nor ${second}` : nameOf(eligible.arm);
+    return `${start} meets the reliability target${eligible === undefined ? ":" : ", but"} ${failures("out")}`;
   }
   if (comparison.worlds === 0) return `${first} and ${second} were chosen, but no seed has compared them yet`;
   const ratio = `${comparisonText(first, second, comparison, kind)} over ${formatSeeds(comparison.worlds)}`;
@@ -93,7 +93,7 @@ function failureClause({ failure, arm }: Rival): string {
 }
 
 /** Outliers and busy hours are mentioned if they move the log ratio by this much. Our choice. */
-const NOTABLE = 0.2 * EQUIVALENCE_MARGIN;
+const NOTABLE_SHIFT = 0.2 * EQUIVALENCE_MARGIN;
 
 /** What the ratio hides: a better third protocol, outliers, busy hours, and congestion in a minority of the seeds. */
 function findingRemarks(finding: Finding, nameOf: ArmNamer): readonly string[] {
@@ -111,9 +111,9 @@ function findingRemarks(finding: Finding, nameOf: ArmNamer): readonly string[] {
     remarks.push(`${comparisonText(nameOf(third.arm), nameOf(best.arm), third.comparison, kind)}.`);
   }
   const { ordinary, outliers } = splitOutliers(ratios);
-  if (outliers.length > 0 && shift(ordinary) >= NOTABLE)
+  if (outliers.length > 0 && shift(ordinary) >= NOTABLE_SHIFT)
     remarks.push(`Without ${formatCountWithNoun(outliers.length, "outlier")}, the ratio is ${ratio(ordinary)}.`);
-  if (quietRatios.length > 0 && shift(quietRatios) >= Math.max(NOTABLE, Math.abs(comparison.mean) / 2))
+  if (quietRatios.length > 0 && shift(quietRatios) >= Math.max(NOTABLE_SHIFT, Math.abs(comparison.mean) / 2))
     remarks.push(`Without the busiest tenth of the time, the ratio is ${ratio(quietRatios)}.`);
   for (const { arm } of rivals) {
     const loads = arm.worlds.flatMap((world) => world?.channelLoad?.max ?? []);
@@ -150,12 +150,12 @@ export function bestSettingLines(study: Study, verdict: Verdict): readonly strin
 function overviewSentence(findings: readonly Finding[], nameOf: ArmNamer): string {
   if (findings.length === 0) return "Nothing was run.";
   const byOutcome = Map.groupBy(findings, (finding) => outcomeClause(finding, nameOf));
-  const parts = [...byOutcome].map(([words, own]) => `${words} in ${count(own.length)}`);
+  const parts = [...byOutcome].map(([words, group]) => `${words} in ${count(group.length)}`);
   return `Of ${count(findings.length)} combinations, ${parts.join(", ")}.`;
 }
 
 /** Events in a smaller share of the seeds than this are called rare. */
-const RARE = 0.1;
+const RARE_SHARE = 0.1;
 
 function methodNotes({ arms }: Study, findings: readonly Finding[]): readonly string[] {
   const counts = findings.flatMap(({ outcome, comparison }) => (outcome !== "open" && comparison?.worlds) || []);
@@ -166,7 +166,7 @@ function methodNotes({ arms }: Study, findings: readonly Finding[]): readonly st
       `It caps lifetimes at ${LIFE_HORIZON_YEARS} years; where network lifetimes are within ${percentOf(EQUIVALENCE_MARGIN)}, the median node lifetime decides.`,
     findings.some(({ choosingWorlds }) => choosingWorlds > 0) &&
       "Seeds 1, 5, 9 … only choose each side’s best protocol and settings; the other seeds compare them, which avoids selection bias.",
-    unseenShare(seeds, STUDY_ALPHA) > RARE &&
+    unseenShare(seeds, STUDY_ALPHA) > RARE_SHARE &&
       findings.some(({ kind }) => kind !== "tokenTime") &&
       `An outlier that occurs with one seed in ten may be missing from ${formatSeeds(seeds)}.`,
   ];
@@ -190,8 +190,8 @@ export function leaderText(study: Study): string | undefined {
     return comparisonText(nameOf(first.less), nameOf(first.more), first, chooseCostMetric(study));
   }
   const names = leads.map(({ less }) => (sideOf(less) === "other" ? nameOf(less) : sideOf(less)));
-  const [most] = [...Map.groupBy(names, (name) => name)].toSorted(([, a], [, b]) => b.length - a.length);
-  return `${most![0]} leads in ${count(most![1].length)} of ${count(leads.length)}`;
+  const [leader] = [...Map.groupBy(names, (name) => name)].toSorted(([, a], [, b]) => b.length - a.length);
+  return `${leader![0]} leads in ${count(leader![1].length)} of ${count(leads.length)}`;
 }
 
 const PART_TITLES: { readonly [part in SavingSource]: string } = {

@@ -9,14 +9,14 @@ import { type FactorGroup, factorGroups } from "../study/factor-groups.ts";
 export interface RunRanking {
   /** All protocols, the best first; those that miss the reliability target last. */
   readonly rows: readonly ArmSummary[];
-  readonly unable: FactorGroup["unable"];
-  readonly gauge: PrimaryMetric;
+  readonly ineligible: FactorGroup["unable"];
+  readonly metric: PrimaryMetric;
 }
 
 /** Ranks the protocols of a run, which must have at least one. */
 export function rankRun(result: RunResult): RunRanking {
   const study = runAsStudy(result);
-  const gauge = primaryMetric(study);
-  const [{ best, unable }] = factorGroups(study, concludeStudy(study, { isSpent: true }), gauge);
-  return { rows: best, unable, gauge };
+  const metric = primaryMetric(study);
+  const [{ best, unable: ineligible }] = factorGroups(study, concludeStudy(study, { isSpent: true }), metric);
+  return { rows: best, ineligible, metric };
 }

@@ -23,15 +23,15 @@ const COLUMNS: readonly Column[] = [
 
 /** Builds the table, without rows that were not simulated and columns that are wholly unknown. */
 export function buildFaultTable(report: FaultImpactReport): Table {
-  const tried = FAULTS.flatMap((name) =>
+  const simulated = FAULTS.flatMap((name) =>
     report.protocols.flatMap(({ label, harms }) => (harms[name] ? [{ name, label, impact: harms[name] }] : [])),
   );
-  const columns = COLUMNS.filter(([, cell]) => tried.some(({ impact, name }) => cell(impact, name) !== undefined));
+  const columns = COLUMNS.filter(([, cell]) => simulated.some(({ impact, name }) => cell(impact, name) !== undefined));
   return {
     id: "faults",
     caption: "",
     columns: columns.map(([title]) => ({ title, unit: "" })),
-    groups: [...Map.groupBy(tried, ({ name }) => name)].map(([name, rows]) => ({
+    groups: [...Map.groupBy(simulated, ({ name }) => name)].map(([name, rows]) => ({
       heading: `If ${describeFault(name, report)}`,
       rows: rows.map(({ label, impact }) => ({
         label,

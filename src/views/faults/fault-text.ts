@@ -26,23 +26,23 @@ const MAX_SENTENCE_LENGTH = 100;
 /** Returns a one-line sentence for each fault that has results. */
 export function faultSentences(report: FaultImpactReport): readonly string[] {
   const [first, ...others] = report.protocols;
-  const passing = (["gateway", "jam"] as const).flatMap((name) => {
-    const harm = first?.harms[name];
-    if (harm === undefined) return [];
+  const transient = (["gateway", "jam"] as const).flatMap((name) => {
+    const impact = first?.harms[name];
+    if (impact === undefined) return [];
     const [alarms, recovery, battery] = [
-      formatMissedAlarms(first!.label, harm),
-      formatRecovery(harm),
-      formatBatteryCost(harm),
+      formatMissedAlarms(first!.label, impact),
+      formatRecovery(impact),
+      formatBatteryCost(impact),
     ];
-    const recoveryWithOthers = `${recovery}${formatOtherRecoveryTimes(harm, others, name)}`;
+    const recoveryWithOthers = `${recovery}${formatOtherRecoveryTimes(impact, others, name)}`;
     const forms = [[alarms, recoveryWithOthers, battery], [alarms, recovery, battery], [alarms, recovery], [alarms]];
     const lines = forms.map((parts) => {
       const clauses = parts.filter((part) => part !== "").join("; ");
-      return `${faultLabel(name, report)}, ${count(harm.strikes)} ×: ${clauses}.`;
+      return `${faultLabel(name, report)}, ${count(impact.strikes)} ×: ${clauses}.`;
     });
     return [lines.find(({ length }) => length <= MAX_SENTENCE_LENGTH) ?? lines.at(-1)!];
   });
-  return [...passing, ...relaySentences(report)];
+  return [...transient, ...relaySentences(report)];
 }
 
 /** "MQTT misses 1 alarm, 2 late"; "" if unknown. */
@@ -54,10 +54,10 @@ function formatMissedAlarms(label: string, { missed, late }: FaultImpact): strin
   return `${label} misses ${formatCountWithNoun(missed, "alarm")}${late === undefined || late === 0 ? "" : `, ${count(late)} late`}`;
 }
 
-function formatRecovery(harm: FaultImpact): string {
-  const heard = formatRecoveryTime(harm);
-  if (heard !== undefined) return `all back in ${heard}`;
-  return harm.unheard === undefined ? "" : `${count(harm.unheard)} not heard again`;
+function formatRecovery(impact: FaultImpact): string {
+  const recovery = formatRecoveryTime(impact);
+  if (recovery !== undefined) return `all back in ${recovery}`;
+  return impact.unheard === undefined ? "" : `${count(impact.unheard)} not heard again`;
 }
 
 /** Battery life lost per occurrence, if at least an hour. */
@@ -67,11 +67,15 @@ function formatBatteryCost({ energyS, strikes }: FaultImpact): string {
 }
 
 /** " (Resonance: 53 min)" for protocols with a different recovery time. */
-function formatOtherRecoveryTimes(harm: FaultImpact, others: readonly ProtocolFaultImpact[], name: FaultName): string {
-  const own = formatRecoveryTime(harm);
+function formatOtherRecoveryTimes(
+  impact: FaultImpact,
+  others: readonly ProtocolFaultImpact[],
+  name: FaultName,
+): string {
+  const baseline = formatRecoveryTime(impact);
   const clauses = others.flatMap(({ label, harms }) => {
     const theirs = harms[name] && formatRecoveryTime(harms[name]);
-    return own === undefined || theirs === undefined || theirs === own ? [] : [`${label}: ${theirs}`];
+    return baseline === undefined || theirs === undefined || theirs === baseline ? [] : [`${label}: ${theirs}`];
   });
   return clauses.length === 0 ? "" : ` (${clauses.join(", ")})`;
 }
@@ -121,11 +125,11 @@ const METHOD_NOTES = [
 /** Lists protocols that were not simulated with a fault although others were. */
 function describeUntestedFaults({ protocols, gateways }: FaultImpactReport): readonly string[] {
   return FAULTS.flatMap((name) => {
-    const [tried, untried] = [true, false].map((is) =>
+    const [tested, untested] = [true, false].map((is) =>
       protocols.filter(({ harms }) => (harms[name] !== undefined) === is),
     );
-    if (tried!.length === 0 || untried!.length === 0) return [];
-    return [`Not simulated if ${describeFault(name, { gateways })}: ${joinList(untried!.map(({ label }) => label))}.`];
+    if (tested!.length === 0 || untested!.length === 0) return [];
+    return [`Not simulated if ${describeFault(name, { gateways })}: ${joinList(untested!.map(({ label }) => label))}.`];
   });
 }
 

@@ -20,11 +20,11 @@ export function armNames(study: Pick<Study, "arms" | "axes">): ArmNamer {
 
 export class ArmNames {
   readonly #protocols: ReturnType<typeof namedProtocols>;
-  readonly #words: SettingNames;
+  readonly #settingNames: SettingNames;
 
   constructor(study: Pick<Study, "arms" | "axes">) {
     this.#protocols = namedProtocols(study.arms);
-    this.#words = new SettingNames(study);
+    this.#settingNames = new SettingNames(study);
   }
 
   /** For a row: "MQTT, deadband, delta 6 Hz". */
@@ -39,6 +39,6 @@ export class ArmNames {
 
   /** "topology ring, number of nodes 50"; "" where there are none. */
   settings(parameters: Parameters): string {
-    return this.#words.list(parameters);
+    return this.#settingNames.list(parameters);
   }
 }

@@ -44,33 +44,34 @@ export interface ArmSummary {
 /** The summaries of all arms, in the order of the study. */
 export function summariseArms(
   study: Pick<Study, "arms" | "leavesOpen">,
-  gauge: PrimaryMetric,
-  words: SettingNames,
+  metric: PrimaryMetric,
+  settingNames: SettingNames,
 ): readonly ArmSummary[] {
-  const isOpen = gauge.kind === "life" && (study.leavesOpen ?? []).length > 0;
+  const isOpen = metric.kind === "life" && (study.leavesOpen ?? []).length > 0;
   const names = namedProtocols(study.arms);
-  const isOfSettings = names.size === 1 && new Set(study.arms.map(({ choices }) => words.list(choices))).size > 1;
+  const labelsBySettings =
+    names.size === 1 && new Set(study.arms.map(({ choices }) => settingNames.list(choices))).size > 1;
   return study.arms.map((arm) => {
-    const worlds = completedRuns(arm);
+    const runs = completedRuns(arm);
     const named = names.get(arm.protocol)!;
-    const settings = words.list(arm.choices);
-    const cost = quartiles(worlds.flatMap((world) => gauge.of(world) ?? []));
+    const settings = settingNames.list(arm.choices);
+    const cost = quartiles(runs.flatMap((world) => metric.of(world) ?? []));
     return {
       arm,
       named,
-      label: isOfSettings && settings !== "" ? settings : named.name,
+      label: labelsBySettings && settings !== "" ? settings : named.name,
       settings,
-      worlds: worlds.length,
+      worlds: runs.length,
       cost,
       range: undefined,
-      worstYears: isOpen ? worstYears(worlds, cost) : undefined,
+      worstYears: isOpen ? worstYears(runs, cost) : undefined,
       missed: missStatistics(arm),
       staleS: typicalStaleS(arm),
       delivered: pooledPdr(sumReliability(arm)),
-      energyJ: quartiles(worlds.map(({ energyJ }) => energyJ)),
-      powerW: quartiles(worlds.map((world) => powerW(world, world.energyJ))),
-      bytes: quartiles(worlds.map(({ bytesOnAir }) => bytesOnAir)),
-      isAtShelfLife: 2 * worlds.filter(isFirstAtShelfLife).length > worlds.length,
+      energyJ: quartiles(runs.map(({ energyJ }) => energyJ)),
+      powerW: quartiles(runs.map((world) => powerW(world, world.energyJ))),
+      bytes: quartiles(runs.map(({ bytesOnAir }) => bytesOnAir)),
+      isAtShelfLife: 2 * runs.filter(isFirstAtShelfLife).length > runs.length,
     };
   });
 }
@@ -79,8 +80,8 @@ export function summariseArms(
 const WORST_CASE_GAP_MIN = 0.1;
 
 /** Median over the seeds. */
-function worstYears(worlds: readonly Measures[], cost: Spread | undefined): number | undefined {
-  const worst = quartiles(worlds.flatMap((world) => worstLifeYears(world) ?? []))?.median;
+function worstYears(runs: readonly Measures[], cost: Spread | undefined): number | undefined {
+  const worst = quartiles(runs.flatMap((world) => worstLifeYears(world) ?? []))?.median;
   if (worst === undefined || cost === undefined) return undefined;
   return worst < (1 - WORST_CASE_GAP_MIN) * Math.min(cost.median, LIFE_HORIZON_YEARS) ? worst : undefined;
 }

@@ -20,11 +20,11 @@ const NOT_KNOWN = "not known";
  * The primary metric and missed alarms; for language models, token rate, latency and energy.
  * @param missedIn formats the missed alarms
  */
-export function primaryColumns(gauge: PrimaryMetric, missedIn = formatMissed): readonly TableColumn[] {
-  if (gauge.kind === "speed") return INFERENCE_COLUMNS;
+export function primaryColumns(metric: PrimaryMetric, missedIn = formatMissed): readonly TableColumn[] {
+  if (metric.kind === "speed") return INFERENCE_COLUMNS;
   return [
-    { title: gauge.name, cell: (one) => formatMedianCost(one, gauge) },
-    gauge.events === "questions"
+    { title: metric.name, cell: (one) => formatMedianCost(one, metric) },
+    metric.events === "questions"
       ? { title: "answered rightly", cell: ({ missed }) => formatAnswered(missed) }
       : { id: "missed", title: "alarms missed", cell: (one) => missedIn(one.missed) },
   ];
@@ -44,13 +44,13 @@ export function medianColumn(
   title: string,
   metric: (world: Measures) => number | null | undefined,
   show: (value: number) => string,
-  otherwise = "none",
+  fallback = "none",
 ): TableColumn {
   return {
     title,
     cell: ({ arm }) => {
-      const found = medianOverRuns(arm, metric);
-      return found === undefined ? otherwise : show(found);
+      const median = medianOverRuns(arm, metric);
+      return median === undefined ? fallback : show(median);
     },
   };
 }
@@ -77,8 +77,8 @@ const BYTES: TableColumn = {
 };
 
 /** The delay column, for protocols that answer questions. */
-export function answerColumns(gauge: PrimaryMetric, rows: readonly ArmSummary[]): readonly TableColumn[] {
-  return gauge.events === "questions" ? delayColumns(rows) : [];
+export function answerColumns(metric: PrimaryMetric, rows: readonly ArmSummary[]): readonly TableColumn[] {
+  return metric.events === "questions" ? delayColumns(rows) : [];
 }
 
 /** The median detection delay in the first run, if any alarm was detected. */

@@ -52,10 +52,10 @@ const FEW_ALARMS = 20;
 
 /** Counts the distinct alarms missed. `isAtTimes`: only some of the nodes and seeds missed them. */
 export function countMissed({ alarms, everMissed, share }: MissStatistics) {
-  const usual = share * alarms;
+  const meanMissed = share * alarms;
   const isFew = alarms < FEW_ALARMS;
-  const gone = Math.max(1, everMissed ?? (isFew ? Math.ceil(usual - ROUNDING_TOLERANCE) : Math.round(usual)));
-  return { gone, isAtTimes: (everMissed !== undefined || isFew) && usual < gone - ROUNDING_TOLERANCE };
+  const gone = Math.max(1, everMissed ?? (isFew ? Math.ceil(meanMissed - ROUNDING_TOLERANCE) : Math.round(meanMissed)));
+  return { gone, isAtTimes: (everMissed !== undefined || isFew) && meanMissed < gone - ROUNDING_TOLERANCE };
 }
 
 function missedCountText(missed: MissStatistics, share: string | undefined): string {
@@ -76,9 +76,9 @@ export function joinList(names: readonly string[], word = "and"): string {
 }
 
 /** The median of the primary metric: "6.8 years", marked if capped by shelf life. */
-export function formatMedianCost({ cost, isAtShelfLife }: ArmSummary, gauge: PrimaryMetric): string {
+export function formatMedianCost({ cost, isAtShelfLife }: ArmSummary, metric: PrimaryMetric): string {
   if (cost === undefined) return "not known";
-  return `${gauge.show(cost.median)}${gauge.kind === "life" && isAtShelfLife ? " (shelf life)" : ""}`;
+  return `${metric.show(cost.median)}${metric.kind === "life" && isAtShelfLife ? " (shelf life)" : ""}`;
 }
 
 /** A note that lifetimes are capped by shelf life; "" if none is. */
@@ -105,27 +105,27 @@ export function capital(text: string): string {
 }
 
 /** "the network lifetime is 6.7 to 6.9 years". */
-export function costClause(one: ArmSummary, gauge: PrimaryMetric): string {
-  const amount = formatCostRange(one, gauge);
-  if (gauge.kind !== "life") return `${gauge.name}: ${amount}`;
-  return `the network lifetime is ${amount}${one.isAtShelfLife ? " (shelf life)" : ""}`;
+export function costClause(summary: ArmSummary, metric: PrimaryMetric): string {
+  const amount = formatCostRange(summary, metric);
+  if (metric.kind !== "life") return `${metric.name}: ${amount}`;
+  return `the network lifetime is ${amount}${summary.isAtShelfLife ? " (shelf life)" : ""}`;
 }
 
 /**
  * The primary metric's value: with its interval if there are enough seeds, and starting at the worst case if the scenario leaves parameters
  * open. A lifetime capped by shelf life has no interval.
  */
-export function formatCostRange({ range, cost, isAtShelfLife, worstYears }: ArmSummary, gauge: PrimaryMetric): string {
+export function formatCostRange({ range, cost, isAtShelfLife, worstYears }: ArmSummary, metric: PrimaryMetric): string {
   const isKnown = range !== undefined && !isAtShelfLife;
-  if (worstYears === undefined) return isKnown ? formatYearRange(range) : gauge.show(cost!.median);
-  const most = formatYears(isKnown ? range.high : cost!.median);
-  return `${formatLowerEnd(worstYears, most)} to ${most}`;
+  if (worstYears === undefined) return isKnown ? formatYearRange(range) : metric.show(cost!.median);
+  const upper = formatYears(isKnown ? range.high : cost!.median);
+  return `${formatLowerEnd(worstYears, upper)} to ${upper}`;
 }
 
 /** The lower end of a range: "9 months", rounded down, if the upper end is in years. */
-function formatLowerEnd(years: number, most: string): string {
+function formatLowerEnd(years: number, upper: string): string {
   const months = Math.floor(12 * years);
-  if (!/ years?$/.test(most)) return withoutUnit(formatYears(years), most);
+  if (!/ years?$/.test(upper)) return withoutUnit(formatYears(years), upper);
   return years < 1 && months > 1 ? `${months} months` : formatYears(years).replace(/ years?$/, "");
 }
 
@@ -162,9 +162,9 @@ export function missedClause({ missed, arm }: ArmSummary): string {
 export const STALE_S = 30 * 60;
 
 /** Drops a unit that the next quantity repeats: "6.7 instead of 3 years". */
-function withoutUnit(here: string, next: string): string {
+function withoutUnit(text: string, next: string): string {
   const unit = next.slice(next.lastIndexOf(" "));
-  return here.endsWith(unit) ? here.slice(0, -unit.length) : here;
+  return text.endsWith(unit) ? text.slice(0, -unit.length) : text;
 }
 
 /** Channel load above which queues and collisions matter more than the protocol. */

@@ -17,7 +17,7 @@ interface RowSpec extends MetricRow {
 
 /** Builds the rows that these metrics declare. All energies share one unit, as do the times of one metric. */
 function metricRows(rows: RowBuilder, ...metrics: readonly MetricName[]): readonly Row[] {
-  const all = metrics.flatMap((metric) =>
+  const specs = metrics.flatMap((metric) =>
     (METRICS[metric].rows ?? []).flatMap((row) => expandRowSpec(rows, metric, row)),
   );
   const scaled = (one: RowSpec, scales: readonly UnitScale[], others: readonly RowSpec[]) =>
@@ -25,17 +25,17 @@ function metricRows(rows: RowBuilder, ...metrics: readonly MetricName[]): readon
       scales,
       others.map(({ label, pick }) => [label, pick]),
     )[others.indexOf(one)]!;
-  return all.map((one) => {
+  return specs.map((one) => {
     const { label, as, pick, metric } = one;
     if (as === "number") return rows.number(label, one.unit ?? METRICS[metric].unit ?? "", pick);
     if (as === "percent") return rows.percent(label, pick, one.unit);
-    const alike = all.filter((other) => other.as === as);
-    if (as === "energy") return scaled(one, ENERGY_UNITS, alike);
+    const sameFormat = specs.filter((other) => other.as === as);
+    if (as === "energy") return scaled(one, ENERGY_UNITS, sameFormat);
     if (as !== "time") return rows[as](label, pick);
     return scaled(
       one,
       TIME_UNITS,
-      alike.filter((other) => other.metric === metric),
+      sameFormat.filter((other) => other.metric === metric),
     );
   });
 }
@@ -79,8 +79,8 @@ const PREFERRED_REFERENCES = ["mqtt", "send-all"];
 export function buildComparison(result: RunResult): Comparison {
   const protocols = Object.keys(result.protocols);
   const metrics = protocols.map((name) => result.protocols[name]!.metrics);
-  const usual = PREFERRED_REFERENCES.map((name) => protocols.indexOf(name)).find((index) => index >= 0);
-  const reference = usual ?? 0;
+  const preferred = PREFERRED_REFERENCES.map((name) => protocols.indexOf(name)).find((index) => index >= 0);
+  const reference = preferred ?? 0;
   const rows = new RowBuilder(metrics, reference);
   /** Omitted if no protocol has any of these metrics. */
   const optionalSection = (title: string, ...names: readonly MetricName[]): readonly Section[] => {

@@ -15,15 +15,15 @@ const NAMES_MAX = 4;
 
 /** Formats a run's expectations. Older results have none. */
 export function expectationLines({ expectations = [] }: Pick<RunResult, "expectations">): readonly string[] {
-  return expectations.map((one) => {
-    const values = Object.entries(one.protocols);
+  return expectations.map((expectation) => {
+    const values = Object.entries(expectation.protocols);
     const failing = values.filter(([, { isMet }]) => !isMet);
     const formatList = (some: typeof values) =>
-      joinList(some.map(([name, value]) => `${name} ${formatValue(value, one)}`));
-    if (failing.length === 0) return `Met: ${one.text} (${formatList(values)}).`;
+      joinList(some.map(([name, value]) => `${name} ${formatValue(value, expectation)}`));
+    if (failing.length === 0) return `Met: ${expectation.text} (${formatList(values)}).`;
     const met = values.filter(([, { isMet }]) => isMet);
     const rest = met.length === 0 ? "" : `; met with ${formatList(met)}`;
-    return `Not met: ${one.text} (${formatList(failing)}${rest}).`;
+    return `Not met: ${expectation.text} (${formatList(failing)}${rest}).`;
   });
 }
 
@@ -56,25 +56,25 @@ export function studyExpectationLines(
   expectations: readonly StudyExpectation[],
   words: Pick<SettingNames, "list">,
 ): readonly string[] {
-  return expectations.map((one) => {
-    const { outcome, text, wanted, protocols } = one;
+  return expectations.map((expectation) => {
+    const { outcome, text, wanted, protocols } = expectation;
     const deciding = protocols.filter((arm) => arm.outcome === outcome).toSorted((a, b) => a.share.low - b.share.low);
-    const alike = [...Map.groupBy(deciding, ({ holds, worlds }) => `${holds} of ${worlds}`).values()];
-    const clauses = alike.slice(0, GROUPS_MAX).map((arms) => formatPassCounts(arms, one, words));
-    const left = alike.length > clauses.length ? ["and others"] : [];
-    return `${OUTCOMES[outcome]} in ${wholePercent(wanted)} of seeds: ${text} (${[...clauses, ...left].join("; ")}).${formatSeedsNeeded(one)}`;
+    const groups = [...Map.groupBy(deciding, ({ holds, worlds }) => `${holds} of ${worlds}`).values()];
+    const clauses = groups.slice(0, GROUPS_MAX).map((arms) => formatPassCounts(arms, expectation, words));
+    const left = groups.length > clauses.length ? ["and others"] : [];
+    return `${OUTCOMES[outcome]} in ${wholePercent(wanted)} of seeds: ${text} (${[...clauses, ...left].join("; ")}).${formatSeedsNeeded(expectation)}`;
   });
 }
 
-/** How many seeds it takes in all if it holds in each, a sentence with a space before it; "" where it is certain, or did not hold in one. */
-function formatSeedsNeeded(one: StudyExpectation): string {
-  const more = seedsToDecide(one);
-  if (more === undefined || one.protocols.some(({ holds, worlds }) => holds < worlds)) return "";
-  const all = more + Math.max(...one.protocols.map(({ worlds }) => worlds));
+/** A sentence, with a leading space, on the total seeds needed if all pass; "" if already decided or any seed failed. */
+function formatSeedsNeeded(expectation: StudyExpectation): string {
+  const more = seedsToDecide(expectation);
+  if (more === undefined || expectation.protocols.some(({ holds, worlds }) => holds < worlds)) return "";
+  const all = more + Math.max(...expectation.protocols.map(({ worlds }) => worlds));
   return ` If it holds in all others, too, ${formatSeeds(all)} make it certain: --seeds ${all}.`;
 }
 
-/** What protocols say that hold it in as many seeds: "32 of 32 with mqtt and coap, so 90 to 100 % of all, typically 1.4 to 1.7 J". */
+/** Formats protocols with the same pass count: "32 of 32 with mqtt and coap, so 90 to 100 % of all, typically 1.4 to 1.7 J". */
 function formatPassCounts(
   arms: readonly ExpectedOfArm[],
   { limit, unit }: StudyExpectation,

@@ -1,4 +1,4 @@
-/** How to get the same result again, and how to try more seeds: commands, digests, the scenario in full. */
+/** The page section on reproducing a run and adding seeds: commands, digests and the resolved scenario. */
 
 import { type Html, html, line } from "../../../reports/page/html.ts";
 import type { RunResult } from "../../run/result.ts";
@@ -19,16 +19,16 @@ export function reproduceSection(result: RunResult, provenance: Provenance): Htm
       html`<tr><th scope="row">${setting}</th><td>${path}<br><code>${sha256}</code></td></tr>`,
   );
   const [, verb, file] = LOCAL_FILE_COMMAND.exec(provenance.command) ?? [];
-  const again =
+  const repeatCommand =
     file === undefined ? html`npx ${provenance.command}` : html`npx resonance ${verb!} ${localFilePath(file)}`;
-  const more =
+  const moreSeeds =
     verb === "run"
       ? html`<h3>More seeds, for confidence intervals</h3>${copyableCommand("more", html`npx resonance sweep ${localFilePath(file!)} --until certain`)}`
       : "";
   return html`<section class="rest repeat" aria-labelledby="repeat"><h2 id="repeat">Try it yourself</h2>
 <p>In a clone of resonance-sim<span data-without-folder>, with the path to this page’s folder before the file’s name</span>:</p>
-${more}
-<h3>The same run again</h3>${copyableCommand("command", again)}
+${moreSeeds}
+<h3>The same run again</h3>${copyableCommand("command", repeatCommand)}
 <p>The same scenario, seed and version give the same digests on every machine.</p>
 <details><summary>Digests</summary><table><caption>A digest covers all that could be observed of a protocol’s run.</caption><tbody>${digests}</tbody></table></details>
 <details><summary>Files and versions</summary><table><caption>SHA-256 of every file read; resonance-sim ${line(result.version)} on Node ${provenance.node}.</caption><tbody>${files}</tbody></table></details>

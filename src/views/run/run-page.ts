@@ -38,14 +38,14 @@ const MAIN_CHART_ID = "trade-off";
 export function renderPage({ result, answer, charts, provenance, simulator }: PageInput): string {
   const ranked = rankRun(result);
   const protocols = ranked.rows.map(({ named }) => named);
-  const picture = charts.filter(({ chart }) => chart.id === MAIN_CHART_ID);
+  const mainChart = charts.filter(({ chart }) => chart.id === MAIN_CHART_ID);
   const details = charts.filter(({ chart }) => chart.id !== MAIN_CHART_ID);
   return renderInteractivePage({
     title: result.scenario,
     facts: formatRunSummary(result),
     about: provenance.description,
     main: html`${answerHtml(answer)}
-${renderFigures(picture)}
+${renderFigures(mainChart)}
 ${answerDetailsHtml(answer)}
 ${simulatorSection(simulator)}
 ${faultsSection(result.broken)}
@@ -54,25 +54,25 @@ ${chartSection(protocols, details)}
 ${detailsSection(result, protocols)}
 ${assumptionsSection(result)}
 ${reproduceSection(result, provenance)}`,
-    drawings: buildClientChartData(
+    chartData: buildClientChartData(
       protocols.map(({ name }) => name),
-      [...picture, ...details],
+      [...mainChart, ...details],
     ),
     simulator,
   });
 }
 
-function protocolSection({ rows, unable, gauge }: RunRanking, data: CsvTable): Html {
+function protocolSection({ rows, ineligible, metric }: RunRanking, data: CsvTable): Html {
   const caption = [
-    unable.size === 0 ? "The best first." : "The best first; bold rows meet the reliability target.",
-    gauge.kind === "life" ? "Network lifetime is the time to the first node death." : "",
+    ineligible.size === 0 ? "The best first." : "The best first; bold rows meet the reliability target.",
+    metric.kind === "life" ? "Network lifetime is the time to the first node death." : "",
   ];
   return html`<section aria-labelledby="figures"><h2 id="figures">Key figures</h2>
 ${protocolTable({
   caption: caption.filter((sentence) => sentence !== "").join(" "),
   rows,
-  columns: [...primaryColumns(gauge), ...loraColumns(rows), ...delayColumns(rows), ...costColumns(gauge)],
-  strong: new Set(unable.size === 0 ? [] : rows.filter((one) => !unable.has(one))),
+  columns: [...primaryColumns(metric), ...loraColumns(rows), ...delayColumns(rows), ...costColumns(metric)],
+  emphasised: new Set(ineligible.size === 0 ? [] : rows.filter((one) => !ineligible.has(one))),
   withShortName: true,
 })}
 <p class="data">${dataLink("figures.csv", data)}</p>
@@ -88,7 +88,7 @@ ${renderFigures(charts)}
 </section>`;
 }
 
-/** What an engineer checks: every figure. */
+/** The section with all metrics. */
 function detailsSection(result: RunResult, protocols: readonly NamedProtocol[]): Html {
   const comparison = buildComparison(result);
   const rows = comparison.sections.reduce((sum, section) => sum + section.rows.length, 0);

@@ -68,9 +68,9 @@ function layOutBlock(columns: readonly Column[], rows: readonly Row[], available
   const widths = columns.map((column) => cellsWidth(column, rows));
   let room = available - totalWidth(widths);
   for (let isWider = true; room > 0 && isWider; ) {
-    const wanting = columns.flatMap(({ title }, i) => (displayWidth(title) > widths[i]! ? [i] : []));
-    const narrowest = Math.min(...wanting.map((i) => widths[i]!));
-    const next = wanting.find((i) => widths[i] === narrowest);
+    const truncated = columns.flatMap(({ title }, i) => (displayWidth(title) > widths[i]! ? [i] : []));
+    const narrowest = Math.min(...truncated.map((i) => widths[i]!));
+    const next = truncated.find((i) => widths[i] === narrowest);
     isWider = next !== undefined;
     if (next !== undefined) widths[next] = narrowest + 1;
     room--;
@@ -102,8 +102,8 @@ const MAX_WIDTH = 160;
 
 /** Returns the notes on settings, all metrics, digests and assumptions, with a final newline. */
 export function metricsText(result: RunResult, options: TableOptions = {}): string {
-  const { width: wanted, style } = resolveTerminal(options);
-  const width = Math.min(Math.max(wanted, MIN_WIDTH), MAX_WIDTH);
+  const { width: requested, style } = resolveTerminal(options);
+  const width = Math.min(Math.max(requested, MIN_WIDTH), MAX_WIDTH);
   const comparison = buildComparison(result);
   const notes = formatRunNotes(result).flatMap((note) => wrap(printable(note), width, "  "));
   const lines = [

@@ -3,7 +3,7 @@ import { NOT_AVAILABLE } from "../../../reports/number-format.ts";
 import type { Html } from "../../../reports/page/html.ts";
 import { html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
 import type { NamedProtocol } from "../../../reports/protocol-names.ts";
-import { glossaryEntries, isAsWritten } from "../../../reports/protocol-names.ts";
+import { glossaryEntries, matchesScenarioName } from "../../../reports/protocol-names.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import type { TableColumn } from "../protocols/columns.ts";
 import type { Comparison } from "./comparison.ts";
@@ -32,9 +32,9 @@ ${bodies}</table></div>`;
 }
 
 function comparisonRow(row: Row, columnOrder: readonly number[], reference: number): Html {
-  const cells = columnOrder.map((place) => {
-    const value = row.shown[place]!;
-    const ratio = place === reference || row.ratios[place] === NOT_AVAILABLE ? "" : row.ratios[place]!;
+  const cells = columnOrder.map((index) => {
+    const value = row.shown[index]!;
+    const ratio = index === reference || row.ratios[index] === NOT_AVAILABLE ? "" : row.ratios[index]!;
     const small = ratio === "" ? "" : html`<small>${ratio}</small>`;
     return html`<td${value === NOT_AVAILABLE ? html` class="none"` : ""}>${value}${small}</td>`;
   });
@@ -47,7 +47,7 @@ export interface ProtocolTable {
   readonly rows: readonly ArmSummary[];
   readonly columns: readonly TableColumn[];
   /** Rows that are emphasised. */
-  readonly strong: ReadonlySet<ArmSummary>;
+  readonly emphasised: ReadonlySet<ArmSummary>;
   /** Whether to also show the scenario's protocol names, where they differ. */
   readonly withShortName?: boolean;
 }
@@ -56,8 +56,9 @@ export interface ProtocolTable {
  * Renders a table with one row per protocol. On phones each row becomes a block, so cells carry their titles; ARIA roles keep it a table
  * for screen readers.
  */
-export function protocolTable({ caption: about, rows, columns, strong, ...more }: ProtocolTable): Html {
-  const withShortName = more.withShortName === true && rows.some(({ label, named }) => !isAsWritten(label, named));
+export function protocolTable({ caption: about, rows, columns, emphasised, ...more }: ProtocolTable): Html {
+  const withShortName =
+    more.withShortName === true && rows.some(({ label, named }) => !matchesScenarioName(label, named));
   const caption = withShortName ? `${about} Small names are those in the scenario, which has their settings.` : about;
   const textClass = (column: TableColumn) => (column.isText ? html` class="settings"` : "");
   const lines = rows.map((one) => {
@@ -66,7 +67,7 @@ export function protocolTable({ caption: about, rows, columns, strong, ...more }
       (column) =>
         html`<td role="cell"${textClass(column)}${column.id === undefined ? "" : html` data-column="${column.id}"`} data-title="${column.title}">${keepUnitsTogether(column.cell(one))}</td>`,
     );
-    return html`<tr role="row" data-arm="${arm.id}"${strong.has(one) ? html` class="best"` : ""}><th role="rowheader" scope="row"><span class="name"><span class="swatch c${String(named.colour)}"></span><span><bdi>${line(label)}</bdi>${withShortName ? html`<small>${line(named.protocol)}</small>` : ""}</span></span></th>${cells}</tr>`;
+    return html`<tr role="row" data-arm="${arm.id}"${emphasised.has(one) ? html` class="best"` : ""}><th role="rowheader" scope="row"><span class="name"><span class="swatch c${String(named.colour)}"></span><span><bdi>${line(label)}</bdi>${withShortName ? html`<small>${line(named.protocol)}</small>` : ""}</span></span></th>${cells}</tr>`;
   });
   return html`<div class="scroll arms" tabindex="0" role="region" aria-label="${caption}"><table role="table">
 <caption><span>${caption}</span></caption>

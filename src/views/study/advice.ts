@@ -46,22 +46,22 @@ export interface AdvisedArm {
 
 /** Restricts a study to the arms of a recommendation; `undefined` if the results have changed since. */
 export function selectAdvisedArms(study: Study, { arms, asked }: StudyAdvice): Study | undefined {
-  const found = arms.flatMap(({ id, worlds }) => {
+  const matching = arms.flatMap(({ id, worlds }) => {
     const arm = study.arms.find((one) => one.id === id);
     return arm?.worlds.filter((world) => world !== undefined).length === worlds ? [arm] : [];
   });
-  if (found.length < arms.length) return undefined;
-  const last = Math.max(...found.map((arm) => arm.worlds.findLastIndex((world) => world !== undefined)));
+  if (matching.length < arms.length) return undefined;
+  const last = Math.max(...matching.map((arm) => arm.worlds.findLastIndex((world) => world !== undefined)));
   // The answers themselves report failures of the other arms.
-  const isReported = asked !== undefined && !found.some(({ hasFailed }) => hasFailed);
-  return { ...study, arms: found, seeds: study.seeds.slice(0, last + 1), ...(isReported && { failures: [] }) };
+  const isReported = asked !== undefined && !matching.some(({ hasFailed }) => hasFailed);
+  return { ...study, arms: matching, seeds: study.seeds.slice(0, last + 1), ...(isReported && { failures: [] }) };
 }
 
 /** Sorts a group's protocols in the order of the recommendation. */
-export function orderByAdvice(site: FactorGroup, { arms }: StudyAdvice): FactorGroup {
-  const placeOf = ({ arm }: ArmSummary) => arms.findIndex(({ id }) => id === arm.id);
-  const sorted = site.arms
-    .map((one) => ({ ...one, settings: arms[placeOf(one)]?.settings ?? one.settings }))
-    .toSorted((a, b) => placeOf(a) - placeOf(b));
-  return { ...site, arms: sorted, best: sorted };
+export function orderByAdvice(group: FactorGroup, { arms }: StudyAdvice): FactorGroup {
+  const rankOf = ({ arm }: ArmSummary) => arms.findIndex(({ id }) => id === arm.id);
+  const sorted = group.arms
+    .map((one) => ({ ...one, settings: arms[rankOf(one)]?.settings ?? one.settings }))
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
+  return { ...group, arms: sorted, best: sorted };
 }

@@ -28,20 +28,20 @@ export interface FactorGroup {
 }
 
 /** Groups and ranks a study's arms by factor combination, in the order of `verdict.circumstances`. */
-export function factorGroups(study: Study, verdict: Verdict, gauge: PrimaryMetric): readonly FactorGroup[] {
-  const words = new SettingNames(study);
-  const all = new Map(summariseArms(study, gauge, words).map((one) => [one.arm, one]));
+export function factorGroups(study: Study, verdict: Verdict, metric: PrimaryMetric): readonly FactorGroup[] {
+  const settingNames = new SettingNames(study);
+  const all = new Map(summariseArms(study, metric, settingNames).map((one) => [one.arm, one]));
   const mayMiss = study.verdict?.mayMiss;
   return groupByFactors(study.arms).map((group, i) => {
     const finding = verdict.circumstances[i]!;
     const byArm = new Map(group.map((arm) => [arm, withLifeInterval(all.get(arm)!, verdict, finding)]));
-    const known = group.filter(({ worlds }) => worlds.some((world) => world !== undefined));
-    const arms = rankArms(known, verdict.kind, { finding, mayMiss });
+    const withResults = group.filter(({ worlds }) => worlds.some((world) => world !== undefined));
+    const arms = rankArms(withResults, verdict.kind, { finding, mayMiss });
     const failures = findIneligibleArms(arms, mayMiss);
-    const able = arms.filter((arm) => !failures.has(arm));
-    const best = bestArms(arms, finding, (own) => bestSetting(own, able, verdict.kind));
+    const eligible = arms.filter((arm) => !failures.has(arm));
+    const best = bestArms(arms, finding, (settings) => bestSetting(settings, eligible, verdict.kind));
     return {
-      label: words.list(group[0]!.circumstances),
+      label: settingNames.list(group[0]!.circumstances),
       circumstances: group[0]!.circumstances,
       finding,
       arms: group.map((arm) => byArm.get(arm)!),
@@ -58,29 +58,33 @@ function withLifeInterval(one: ArmSummary, { kind }: Verdict, { judging }: Findi
 
 /**
  * @param arms in ranked order
- * @param bestSetting picks the best setting of a protocol that the sequential test did not compare
+ * @param pickSetting picks the best setting of a protocol that the sequential test did not compare
  */
 function bestArms(
   arms: Study["arms"],
   { rivals, third }: Finding,
-  standIn: (own: Study["arms"]) => Arm,
+  pickSetting: (settings: Study["arms"]) => Arm,
 ): Study["arms"] {
   if (new Set(arms.map(({ protocol }) => protocol)).size === 1) return arms;
   const chosen = [...rivals.map(({ arm }) => arm), ...(third === undefined ? [] : [third.arm])];
   const byProtocol = Map.groupBy(arms, ({ protocol }) => protocol);
-  const best = new Set([...byProtocol.values()].map((own) => own.find((one) => chosen.includes(one)) ?? standIn(own)));
+  const best = new Set(
+    [...byProtocol.values()].map((settings) => settings.find((one) => chosen.includes(one)) ?? pickSetting(settings)),
+  );
   return arms.filter((arm) => best.has(arm));
 }
 
 /**
  * The sequential test's rule: of the settings that meet the target and cost about as little as the best, the one that misses fewest alarms.
  */
-function bestSetting(own: Study["arms"], able: readonly Arm[], kind: CostMetric): Arm {
-  const [first] = own as [Arm];
-  if (!able.includes(first)) return first;
-  const need = (arm: Arm) => medianOverRuns(arm, (world) => runCost(world, kind))!;
-  const alike = own.filter((one) => able.includes(one) && compare(need(one), need(first), POLICIES.tuning) <= 0);
-  return alike.reduce((least, one) =>
-    pooledMissRate(sumReliability(one)) < pooledMissRate(sumReliability(least)) ? one : least,
+function bestSetting(settings: Study["arms"], eligible: readonly Arm[], kind: CostMetric): Arm {
+  const [first] = settings as [Arm];
+  if (!eligible.includes(first)) return first;
+  const costOf = (arm: Arm) => medianOverRuns(arm, (world) => runCost(world, kind))!;
+  const tied = settings.filter(
+    (one) => eligible.includes(one) && compare(costOf(one), costOf(first), POLICIES.tuning) <= 0,
+  );
+  return tied.reduce((best, one) =>
+    pooledMissRate(sumReliability(one)) < pooledMissRate(sumReliability(best)) ? one : best,
   );
 }

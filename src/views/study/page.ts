@@ -28,20 +28,20 @@ const ROWS_MAX = 200;
 
 /**
  * Renders the whole page.
- * @param pictures the view's rendered charts
+ * @param rendered the view's rendered charts
  * @param simulator the embedded simulator, or the reason for its absence
  */
 export function renderStudyPage(
   view: StudyView,
-  pictures: readonly PageChart[],
+  rendered: readonly PageChart[],
   simulator?: PageSimulator | string,
 ): string {
   const { study, answer, comparison } = view;
   // The comparison table and the explorer already show the primary metric.
-  const shown = pictures.filter(({ chart }) => comparison === undefined || chart.id !== "battery");
+  const shown = rendered.filter(({ chart }) => comparison === undefined || chart.id !== "battery");
   const figures = shown.map(
     (picture) =>
-      html`<section class="picture-part" aria-label="${picture.chart.title}">${dataFigure(picture, view.charts[pictures.indexOf(picture)])}</section>`,
+      html`<section class="picture-part" aria-label="${picture.chart.title}">${dataFigure(picture, view.charts[rendered.indexOf(picture)])}</section>`,
   );
   return renderInteractivePage({
     title: study.title,
@@ -59,7 +59,7 @@ ${faultsSection(view.broken)}
 ${comparison === undefined ? advisedSection(view) : ""}
 ${methodSection(study, comparison === undefined || view.silence !== undefined ? view.confidence : [])}
 ${repeatSection(study)}`,
-    drawings: buildClientChartData([], shown),
+    chartData: buildClientChartData([], shown),
     simulator,
   });
 }
@@ -83,33 +83,33 @@ function questionMarkup({ question, answer, lines = [] }: Answered): Html {
 }
 
 /** The arms of a recommendation, for a page without the comparison table. */
-function advisedSection({ study, sites, gauge, answer }: StudyView): Html {
-  const rows = sites.flatMap(({ best }) => best).slice(0, ROWS_MAX);
+function advisedSection({ study, sites: factorGroups, metric, answer }: StudyView): Html {
+  const rows = factorGroups.flatMap(({ best }) => best).slice(0, ROWS_MAX);
   if (rows.length === 0) return html`<p>No run of this study has a result yet.</p>`;
   const seeds = study.seeds.length;
   // A page that answers several questions has no ranking.
   const caption = `${seeds === 1 ? "One seed" : "Medians over the seeds"}${answer.asked === undefined ? ", the best first" : ""}.`;
-  const factors = new Map(sites.flatMap(({ best, label }) => best.map((one) => [one, label])));
+  const factors = new Map(factorGroups.flatMap(({ best, label }) => best.map((one) => [one, label])));
   const columns: readonly TableColumn[] = [
-    ...primaryColumns(gauge, formatMissedCi),
+    ...primaryColumns(metric, formatMissedCi),
     ...settingsColumns(rows),
-    ...(sites[0].label === ""
+    ...(factorGroups[0].label === ""
       ? []
       : [{ title: "factors", isText: true as const, cell: (one: ArmSummary) => factors.get(one)! }]),
-    ...costColumns(gauge),
-    ...answerColumns(gauge, rows),
+    ...costColumns(metric),
+    ...answerColumns(metric, rows),
     ...(rows.every(({ worlds }) => worlds === seeds)
       ? []
       : [{ title: "seeds", cell: ({ worlds }: ArmSummary) => `${worlds} of ${seeds}` }]),
   ];
   return html`<section aria-labelledby="best"><h2 id="best">What was compared</h2>
-${protocolTable({ caption, rows, strong: new Set(), withShortName: true, columns })}
+${protocolTable({ caption, rows, emphasised: new Set(), withShortName: true, columns })}
 </section>`;
 }
 
 /** The best settings that missed alarms. The page's simulator adds a button to each, which animates such a run. */
-function missedAlarmList({ sites }: StudyView): Html {
-  const items = sites.flatMap(({ best, label: factors }) =>
+function missedAlarmList({ sites: factorGroups }: StudyView): Html {
+  const items = factorGroups.flatMap(({ best, label: factors }) =>
     best
       .filter(({ missed }) => (missed?.missed ?? 0) > 0)
       .map(({ arm, named, settings, missed }) => {
@@ -164,7 +164,7 @@ export async function renderStudyFiles(
   view: StudyView,
   simulator?: PageSimulator | string,
 ): Promise<{ readonly [path: string]: string | Uint8Array }> {
-  const pictures = await renderPictures(view);
+  const rendered = await renderPictures(view);
   const tradeOff = view.explorer?.tradeOff;
   const figures: [path: string, svg: string][] = [];
   for (const [name, spec] of Object.entries({ ...(tradeOff && { "trade-off": tradeOff }), ...view.figures }))
@@ -175,13 +175,13 @@ export async function renderStudyFiles(
     ...Object.fromEntries(figures),
     ...Object.fromEntries(view.charts.map(({ file, table }) => [`data/${file}`, formatCsv(table)])),
     ...(view.flip !== undefined && { [`data/${SENSITIVITY_FILE}`]: formatCsv(view.flip.table) }),
-    ...Object.fromEntries(pictures.map(({ chart, svg }) => [`charts/${chart.id}.svg`, svg])),
-    "report.html": renderStudyPage(view, pictures, simulator),
+    ...Object.fromEntries(rendered.map(({ chart, svg }) => [`charts/${chart.id}.svg`, svg])),
+    "report.html": renderStudyPage(view, rendered, simulator),
   };
 }
 
 async function renderPictures({ charts }: StudyView): Promise<readonly PageChart[]> {
-  const pictures: PageChart[] = [];
-  for (const { chart } of charts) pictures.push({ chart, svg: await renderSvg(chart, "light") });
-  return pictures;
+  const rendered: PageChart[] = [];
+  for (const { chart } of charts) rendered.push({ chart, svg: await renderSvg(chart, "light") });
+  return rendered;
 }

@@ -38,8 +38,13 @@ function sensitivityText(verdict: Sensitivity, nameOf: ArmNamer): SensitivityTex
         : "There is no result yet that a setting could change.";
     return { headline, turning: [], others: [], confidence: "" };
   }
-  const of = (...turns: readonly RangeResult["turn"][]) => ranges.filter(({ turn }) => turns.includes(turn));
-  const [sure, likely, open, holding] = [of("turns", "ends"), of("may"), of("open"), of("holds")];
+  const withEffect = (...turns: readonly RangeResult["turn"][]) => ranges.filter(({ turn }) => turns.includes(turn));
+  const [sure, likely, open, holding] = [
+    withEffect("turns", "ends"),
+    withEffect("may"),
+    withEffect("open"),
+    withEffect("holds"),
+  ];
   const result = isCertain ? "the result" : "the result, which is not yet certain itself";
   const settle = `; ${moreSeedsText([...likely, ...open])} may settle it`;
   const headline = (): string => {
@@ -63,44 +68,44 @@ function sensitivityText(verdict: Sensitivity, nameOf: ArmNamer): SensitivityTex
 function moreSeedsText(ranges: readonly RangeResult[]): string {
   const open = ranges.flatMap(({ steps }) => steps.filter(({ winner, isOwn }) => winner === undefined && !isOwn));
   const counts = open.map(({ finding }) => finding.moreWorlds ?? Number.NaN);
-  const most = Math.max(...counts);
-  return Number.isFinite(most) ? `about ${formatCountWithNoun(most, "more seed")}` : "more seeds";
+  const maxSeeds = Math.max(...counts);
+  return Number.isFinite(maxSeeds) ? `about ${formatCountWithNoun(maxSeeds, "more seed")}` : "more seeds";
 }
 
 /** "Listening interval 1 s or more: Resonance uses 0.930 times the energy of MQTT …." */
 function changeSentence(range: RangeResult, { winner }: Sensitivity, nameOf: ArmNamer): string {
   const isSure = range.turn !== "may";
-  const turned = range.steps.flatMap((step, i) => (changesResult(step, winner, isSure) ? [i] : []));
-  const groups = Map.groupBy(turned, (i) => range.steps[i]![isSure ? "winner" : "likely"]);
-  const parts = [...groups.values()].map((places) => {
-    const nearest = places.reduce((a, b) => (Math.abs(b - range.own) < Math.abs(a - range.own) ? b : a));
-    const at = places.length === 1 ? "" : ` (at ${formatStepValue(range.steps[nearest]!.value)})`;
+  const changed = range.steps.flatMap((step, i) => (changesResult(step, winner, isSure) ? [i] : []));
+  const groups = Map.groupBy(changed, (i) => range.steps[i]![isSure ? "winner" : "likely"]);
+  const parts = [...groups.values()].map((indices) => {
+    const nearest = indices.reduce((a, b) => (Math.abs(b - range.own) < Math.abs(a - range.own) ? b : a));
+    const at = indices.length === 1 ? "" : ` (at ${formatStepValue(range.steps[nearest]!.value)})`;
     const { finding } = range.steps[nearest]!;
-    return `${formatSteps(range, places)}${at}: ${findingSentence(finding, nameOf)}`;
+    return `${formatSteps(range, indices)}${at}: ${findingSentence(finding, nameOf)}`;
   });
-  return `${capital(range.name)} ${parts.join("; ")}${isSure ? nearerValueNote(range, winner, turned) : ""}.`;
+  return `${capital(range.name)} ${parts.join("; ")}${isSure ? nearerValueNote(range, winner, changed) : ""}.`;
 }
 
 /** A note if a value closer to the scenario's may already change the result. */
-function nearerValueNote(range: RangeResult, winner: Winner | undefined, turned: readonly number[]): string {
+function nearerValueNote(range: RangeResult, winner: Winner | undefined, changed: readonly number[]): string {
   const { steps, own, isOrdered } = range;
-  const distance = (place: number): number => Math.abs(place - own);
-  const nearest = Math.min(...turned.map(distance));
-  const sooner = steps.findIndex(
+  const distance = (index: number): number => Math.abs(index - own);
+  const nearest = Math.min(...changed.map(distance));
+  const nearer = steps.findIndex(
     (step, i) => isOrdered && step.winner === undefined && changesResult(step, winner, false) && distance(i) < nearest,
   );
-  return sooner < 0 ? "" : `; ${formatStepValue(steps[sooner]!.value)} may already change the result`;
+  return nearer < 0 ? "" : `; ${formatStepValue(steps[nearer]!.value)} may already change the result`;
 }
 
 /** "1 s or more" for values at one end of the range; otherwise a list. */
-function formatSteps({ steps, isOrdered, own }: RangeResult, places: readonly number[]): string {
-  const [first, last] = [places[0]!, places.at(-1)!];
-  const isWhole = isOrdered && places.length > 1 && last - first === places.length - 1;
+function formatSteps({ steps, isOrdered, own }: RangeResult, indices: readonly number[]): string {
+  const [first, last] = [indices[0]!, indices.at(-1)!];
+  const isWhole = isOrdered && indices.length > 1 && last - first === indices.length - 1;
   const isInterval = String(steps[own]!.value).startsWith("[");
   if (isWhole && last === steps.length - 1)
     return `${formatStepValue(steps[first]!.value)} or ${isInterval ? "wider" : "more"}`;
   if (isWhole && first === 0) return `${formatStepValue(steps[last]!.value)} or ${isInterval ? "narrower" : "less"}`;
-  return joinList(places.map((place) => formatStepValue(steps[place]!.value)));
+  return joinList(indices.map((index) => formatStepValue(steps[index]!.value)));
 }
 
 /** "keep-alive (1 min to 18 h) and payload (json, compact, binary)". */
@@ -147,12 +152,12 @@ function rangeItem(range: RangeResult, verdict: Sensitivity): Html {
 
 /** "Resonance, 0.900× energy", with a question mark if not significant. */
 function stepText({ finding, winner, likely }: StepResult): string {
-  const who = winner ?? likely;
+  const leader = winner ?? likely;
   const doubt = winner === undefined ? "?" : "";
-  if (who === undefined) return "not known yet";
-  if (who === "equal") return `equal${doubt}`;
-  if (who === "none") return `none meets the target${doubt}`;
-  const name = who === "other" ? "neither" : who;
+  if (leader === undefined) return "not known yet";
+  if (leader === "equal") return `equal${doubt}`;
+  if (leader === "none") return `none meets the target${doubt}`;
+  const name = leader === "other" ? "neither" : leader;
   const isAlone = finding.outcome === "alone" || finding.rivals.some(({ state }) => state !== "counts");
   if (isAlone) return `only ${name}${doubt}`;
   return `${name}, ${ratioLabel(finding.comparison!.mean, finding.kind)}${doubt}`;
@@ -160,13 +165,13 @@ function stepText({ finding, winner, likely }: StepResult): string {
 
 /** Builds the view; `undefined` if no setting was varied alone. */
 export function sensitivityView(study: Study, verdict: Verdict): SensitivityView | undefined {
-  const found = analyseSensitivity(study, verdict);
-  if (found === undefined) return undefined;
+  const analysis = analyseSensitivity(study, verdict);
+  if (analysis === undefined) return undefined;
   const arms = [...study.arms, ...(study.flip?.arms ?? [])];
   return {
-    verdict: found,
-    words: sensitivityText(found, armNames({ arms, axes: study.axes })),
-    table: sensitivityCsv(found),
+    verdict: analysis,
+    words: sensitivityText(analysis, armNames({ arms, axes: study.axes })),
+    table: sensitivityCsv(analysis),
   };
 }
 

@@ -4,7 +4,7 @@ import { printable } from "../../../reports/terminal-text.ts";
 import type { Parameters, Study, SweptAxis, SweptValue } from "../../study/study.ts";
 
 /** Settings whose paths would read badly. */
-const COMMON: ReadonlyMap<string, string> = new Map([
+const NAME_OVERRIDES: ReadonlyMap<string, string> = new Map([
   ["nodes.count", "number of nodes"],
   ["sensor.every", "sampling interval"],
   ["radio.leaves.pollInterval", "polling interval"],
@@ -21,7 +21,7 @@ export interface NamedAxis {
 
 /** Names each setting by the shortest suffix of its path that is unique in the sweep. */
 export class SettingNames {
-  readonly #words: ReadonlyMap<string, string>;
+  readonly #names: ReadonlyMap<string, string>;
   /** Paths with values that differ only in the keys that the short form omits. */
   readonly #ambiguous: ReadonlySet<string>;
 
@@ -31,8 +31,8 @@ export class SettingNames {
       for (const path of [...Object.keys(choices), ...Object.keys(circumstances)]) paths.add(path);
     }
     const parts = [...paths].map((path) => [path, pathParts(path)] as const);
-    const all = parts.map(([, own]) => own);
-    this.#words = new Map(parts.map(([path, own]) => [path, uniqueSuffix(own, all)]));
+    const all = parts.map(([, segments]) => segments);
+    this.#names = new Map(parts.map(([path, segments]) => [path, uniqueSuffix(segments, all)]));
     this.#ambiguous = new Set(
       axes.flatMap(({ paths, steps }) =>
         paths.filter((_, i) => {
@@ -45,7 +45,7 @@ export class SettingNames {
 
   /** "listening interval" for "radio.listening.interval". */
   name(path: string): string {
-    return COMMON.get(path) ?? this.#words.get(path) ?? printable(path);
+    return NAME_OVERRIDES.get(path) ?? this.#names.get(path) ?? printable(path);
   }
 
   /** "lpl 125 ms" for "{kind: lpl, interval: 125 ms}". */
@@ -55,7 +55,7 @@ export class SettingNames {
 
   /** The name, or the whole path if several protocols have a swept setting of that name. */
   title(path: string): string {
-    const isShared = [...this.#words.keys()].some((other) => other !== path && this.name(other) === this.name(path));
+    const isShared = [...this.#names.keys()].some((other) => other !== path && this.name(other) === this.name(path));
     return isShared ? printable(path) : this.name(path);
   }
 
@@ -95,19 +95,19 @@ function shortenMapping(text: string): string {
 /** Splits a path into words, without the protocol's name, which is shown separately, and without a final "kind". */
 function pathParts(path: string): readonly string[] {
   const parts = path.split(".");
-  const own = parts[0] === "protocols" && parts.length > 2 ? parts.slice(2) : parts;
-  if (own.length > 1 && own.at(-1) === "kind") own.pop();
-  return own.map((part) => printable(part.replace(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase()));
+  const segments = parts[0] === "protocols" && parts.length > 2 ? parts.slice(2) : parts;
+  if (segments.length > 1 && segments.at(-1) === "kind") segments.pop();
+  return segments.map((part) => printable(part.replace(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase()));
 }
 
 /** Fewest path parts in a name: "listening interval" rather than "interval". */
 const PARTS_MIN = 2;
 
-function uniqueSuffix(own: readonly string[], all: readonly (readonly string[])[]): string {
-  for (let length = PARTS_MIN; length < own.length; length++) {
-    const ending = own.slice(-length).join(" ");
+function uniqueSuffix(segments: readonly string[], all: readonly (readonly string[])[]): string {
+  for (let length = PARTS_MIN; length < segments.length; length++) {
+    const ending = segments.slice(-length).join(" ");
     const sharing = all.filter((parts) => parts.slice(-length).join(" ") === ending);
-    if (sharing.every((parts) => parts.join(" ") === own.join(" "))) return ending;
+    if (sharing.every((parts) => parts.join(" ") === segments.join(" "))) return ending;
   }
-  return own.join(" ");
+  return segments.join(" ");
 }

@@ -10,7 +10,7 @@ import type { FactorGroup } from "./factor-groups.ts";
 export const SETTINGS_FILE = "settings.csv";
 
 /** Metrics that get columns for the median and the quartiles. */
-const SPREADS = [
+const QUARTILE_METRICS = [
   ["lifeYears", ({ arm }) => quartiles(arm.worlds.flatMap((world) => (world && lifeYears(world)) ?? []))],
   ["missedShare", ({ missed }) => missed?.spread],
   ["energyJ", ({ energyJ }) => energyJ],
@@ -19,10 +19,10 @@ const SPREADS = [
 ] as const satisfies readonly (readonly [string, (summary: ArmSummary) => Spread | undefined])[];
 
 /** All arms, in the order of the study; settings that a protocol does not read are empty. */
-export function settingsCsv(study: Study, sites: readonly FactorGroup[]): CsvTable {
+export function settingsCsv(study: Study, groups: readonly FactorGroup[]): CsvTable {
   const paths = [...new Set([...study.axes.flatMap((axis) => axis.paths), ...study.arms.flatMap(settingPaths)])];
-  const best = new Set(sites.flatMap((site) => site.best));
-  const summaries = sites.flatMap(({ arms }) => arms);
+  const best = new Set(groups.flatMap((group) => group.best));
+  const summaries = groups.flatMap(({ arms }) => arms);
   return {
     columns: [
       "protocol",
@@ -33,21 +33,21 @@ export function settingsCsv(study: Study, sites: readonly FactorGroup[]): CsvTab
       "worlds",
       "events",
       "missedEvents",
-      ...SPREADS.flatMap(([name]) => [`${name}.median`, `${name}.lowerQuartile`, `${name}.upperQuartile`]),
+      ...QUARTILE_METRICS.flatMap(([name]) => [`${name}.median`, `${name}.lowerQuartile`, `${name}.upperQuartile`]),
     ],
-    rows: summaries.map((one): readonly CsvCell[] => {
-      const settings = { ...one.arm.choices, ...one.arm.circumstances };
+    rows: summaries.map((summary): readonly CsvCell[] => {
+      const settings = { ...summary.arm.choices, ...summary.arm.circumstances };
       return [
-        one.arm.protocol,
-        one.arm.kind,
-        one.named.name,
+        summary.arm.protocol,
+        summary.arm.kind,
+        summary.named.name,
         ...paths.map((path) => settings[path]),
-        best.has(one),
-        one.worlds,
-        one.missed?.events,
-        one.missed?.missed,
-        ...SPREADS.flatMap(([, pick]) => {
-          const spread = pick(one);
+        best.has(summary),
+        summary.worlds,
+        summary.missed?.events,
+        summary.missed?.missed,
+        ...QUARTILE_METRICS.flatMap(([, pick]) => {
+          const spread = pick(summary);
           return [spread?.median, spread?.low, spread?.high].map(roundDigits);
         }),
       ];

@@ -42,7 +42,7 @@ export interface StudyView {
   readonly factors: CsvTable | undefined;
   /** Sentences on the method and its limits. */
   readonly confidence: readonly string[];
-  readonly gauge: PrimaryMetric;
+  readonly metric: PrimaryMetric;
   readonly sites: readonly FactorGroup[];
   /** In page order. */
   readonly charts: readonly StudyChart[];
@@ -63,47 +63,47 @@ export interface StudyView {
  * Builds the view model.
  * @param advice a recommendation to present as the answer; the study must be restricted to its arms
  */
-export function buildStudyView(whole: Study, verdict: Verdict, advice?: StudyAdvice): StudyView {
-  const study = toComparableStudy(whole);
-  const gauge = primaryMetric(study);
-  const words = new SettingNames(study);
-  const all = factorGroups(study, verdict, gauge);
-  const sites = advice === undefined ? all : all.map((site) => orderByAdvice(site, advice));
-  const said = describeTestResult(study, verdict);
+export function buildStudyView(fullStudy: Study, verdict: Verdict, advice?: StudyAdvice): StudyView {
+  const study = toComparableStudy(fullStudy);
+  const metric = primaryMetric(study);
+  const settingNames = new SettingNames(study);
+  const all = factorGroups(study, verdict, metric);
+  const groups = advice === undefined ? all : all.map((group) => orderByAdvice(group, advice));
+  const resultText = describeTestResult(study, verdict);
   const savings = advice === undefined ? attributeSavings(study) : [];
-  const silence = advice === undefined ? suppressionView(study, words) : undefined;
-  const answer = advice ?? { headline: said.headline, sentences: [] };
-  const { drawn, leftOut } = selectChartGroups(sites);
-  const settings = settingsCsv(study, sites);
-  const costs = costChart(drawn, gauge);
-  const { confidence } = advice ?? said;
-  const expectations = evaluateExpectations(whole);
-  const flip = advice === undefined ? sensitivityView(study, verdict) : undefined;
+  const suppression = advice === undefined ? suppressionView(study, settingNames) : undefined;
+  const answer = advice ?? { headline: resultText.headline, sentences: [] };
+  const { drawn, leftOut } = selectChartGroups(groups);
+  const settings = settingsCsv(study, groups);
+  const costs = costChart(drawn, metric);
+  const { confidence } = advice ?? resultText;
+  const expectations = evaluateExpectations(fullStudy);
+  const sensitivity = advice === undefined ? sensitivityView(study, verdict) : undefined;
   return {
     study,
     answer,
-    confidence: silence === undefined ? confidence : [SUPPRESSION_METHOD],
-    gauge,
-    sites,
+    confidence: suppression === undefined ? confidence : [SUPPRESSION_METHOD],
+    metric,
+    sites: groups,
     settings,
     factors: factorsCsv(study, verdict),
     charts: [
-      ...(silence === undefined ? [] : [silence.chart]),
+      ...(suppression === undefined ? [] : [suppression.chart]),
       ...(costs === undefined ? [] : [{ chart: costs, file: SETTINGS_FILE, table: settings, leftOut }]),
     ],
     savings: describeSavings(study, savings),
-    silence,
+    silence: suppression,
     expectations,
-    expected: studyExpectationLines(expectations, words),
-    flip,
+    expected: studyExpectationLines(expectations, settingNames),
+    flip: sensitivity,
     broken: advice?.broken,
   };
 }
 
 /** Seeds, size, duration and version of a study. Omits swept values, and the single seed of language models. */
 export function studySubtitle({ seeds, nodes, durationS, warmupS, version, axes, arms }: Study): readonly string[] {
-  const isVaried = (what: RegExp) =>
-    axes.some(({ paths, steps }) => steps.length > 1 && paths.some((path) => what.test(path)));
+  const isVaried = (pattern: RegExp) =>
+    axes.some(({ paths, steps }) => steps.length > 1 && paths.some((path) => pattern.test(path)));
   const isSingle = seeds.length === 1;
   return [
     ...(isSingle && arms.every(isInference) ? [] : [formatSeeds(seeds.length)]),

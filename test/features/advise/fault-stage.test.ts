@@ -53,7 +53,7 @@ async function asked(names, isAlike, isWhole = true) {
     ...{ best, taken: best[1], answer: { recommended: names }, study: { durationS: 86_400, seeds: ["1"], arms } },
     ...{ question: { world: WORLD, protocols, relays: 0, nodes: 3 }, part: { fixed: {}, varied: [], seed: "1" } },
   };
-  return { told: await runFaultStage(judged, 40, { run, isOver: false }), plans };
+  return { told: await runFaultStage(judged, 40, { run, isExpired: false }), plans };
 }
 
 it("simulates together what shares its radio's settings, and tells each protocol its own", async () => {

@@ -15,19 +15,19 @@ afterAll(() => rmSync(folder, { recursive: true }));
 describe("the time that a recommendation may take", () => {
   it("ends, however much memory was tidied up before", async () => {
     const runs = new FolderRunner({ folder, code: "", timeS: 1, signal: new AbortController().signal });
-    expect(runs.isOver).toBe(false);
+    expect(runs.isExpired).toBe(false);
     for (let round = 0; round < 2; round++) {
       await wait(100);
       collectGarbage();
     }
     await wait(1000);
-    expect(runs.isOver).toBe(true);
+    expect(runs.isExpired).toBe(true);
   });
 
   it("ends early where it is told to", () => {
     const early = new AbortController();
     const runs = new FolderRunner({ folder, code: "", timeS: 60, signal: early.signal });
     early.abort();
-    expect(runs.isOver).toBe(true);
+    expect(runs.isExpired).toBe(true);
   });
 });

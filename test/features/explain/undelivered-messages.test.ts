@@ -32,7 +32,7 @@ function fate(
   const medium = { eachHearer: (_: number, tell: (node: number, link: number) => void) => hearers.forEach(tell) };
   return explainDeliveryFailure(journey!, {
     ...{ trace, names, listeners, medium, faults, untilUs: AT + 10e6 },
-    hasForgotten: () => hasForgotten,
+    hasLostState: () => hasForgotten,
     bootUs: (node) => (node === OTHER ? 2 * AT : 0),
   }).words;
 }

@@ -17,13 +17,13 @@ describe("a log of texts", () => {
   it("is understood by its longest texts, whatever its columns are called", () => {
     const log = settled("Zeit;Gerät;Meldung;Störung", ROWS)!;
     expect(log.columns).toEqual({ timestamp: "Zeit", text: "Meldung", node: "Gerät", event: "Störung" });
-    expect([log.different, log.aboutEvents, log.first]).toEqual([4, 3, "Alles in Ordnung"]);
+    expect([log.different, log.eventRowCount, log.first]).toEqual([4, 3, "Alles in Ordnung"]);
     expect(log.recordings.nodes).toHaveLength(2);
   });
 
   it("holds no event where its column says that a text is mere information", () => {
     const rows = ["INFO", "alarm", "debug"].map((event, i) => `01.03.2026 08:0${i};Ventil ist undicht;${event}`);
-    expect(settled("Zeit;Meldung;Alarm", rows)!.aboutEvents).toBe(1);
+    expect(settled("Zeit;Meldung;Alarm", rows)!.eventRowCount).toBe(1);
   });
 
   it("tells machines apart in German too", () => {
@@ -74,7 +74,7 @@ describe("a log of texts", () => {
     const open = settled("time,message,priority", rows)!;
     expect([open.columns.event, open.priority]).toEqual([undefined, { column: "priority", values: ["B2", "info"] }]);
     const told = settled("time,message,priority", rows, { event: "priority = b2" })!;
-    expect([told.columns.event, told.eventValues, told.aboutEvents]).toEqual(["priority", ["b2"], 4]);
+    expect([told.columns.event, told.eventValues, told.eventRowCount]).toEqual(["priority", ["b2"], 4]);
     expect(() => settled("time,message,priority", rows, { event: "priority=B3" })).toThrow("holds B2, info");
     expect(() => settled("time,message,priority", rows, { event: "prio" })).toThrow('no column "prio"');
     expect(() => settled("time,message,priority", rows, { event: "priority=" })).toThrow("names no value");

@@ -12,7 +12,7 @@ describe("each kind of file with a mesh", () => {
   });
 
   it.each(Object.entries(EXAMPLES))("is known from all others, and read: %s", (name, { text, nodes, links, place }) => {
-    const known = MESH_FORMATS.filter((kind) => kind.is(new MeshText(text)));
+    const known = MESH_FORMATS.filter((kind) => kind.matches(new MeshText(text)));
     expect(known.map((kind) => kind.name)).toEqual([name]);
     const mesh = parseMesh(`\uFEFF${text}`)!;
     expect(mesh.nodes.map((node) => node.name)).toEqual(nodes);

@@ -60,7 +60,7 @@ describe("a film says", () => {
 
   it("that it does not know what it has not kept", () => {
     const later = new Recording(site.nodes.length, site.durationUs, 90e6);
-    expect(nodeStatusAt(later, site, 3, 70e6).keptFromUs).toBeUndefined();
+    expect(nodeStatusAt(later, site, 3, 70e6).recordedFromUs).toBeUndefined();
   });
 
   it("what is known of a node", () => {

@@ -3,7 +3,7 @@
  * few. Films are tried with it where the real engine would take too long, or would not do what a test needs.
  */
 
-import type { Story } from "../../../src/features/explain/alarm-explanation.ts";
+import type { AlarmExplanation } from "../../../src/features/explain/alarm-explanation.ts";
 import {
   ENERGY_COLUMNS,
   type Engine,
@@ -51,7 +51,7 @@ function struck(site: SiteLayout, { set = [] }: RunSpec): SiteLayout {
       (who as string[]).includes(name) ? [{ what: "down", node, fromUs, untilUs: Infinity }] : [],
     ),
   );
-  return { ...site, faults: { entries, strikes } };
+  return { ...site, faults: { entries, intervals: strikes } };
 }
 
 /** Draws from 0 to 1 that are the same each time. */
@@ -130,7 +130,7 @@ export function* madeUpReels(
     const frames: number[][] = [];
     const outcomes: number[][] = [];
     const events: number[][] = [];
-    const stories: Story[] = [];
+    const stories: AlarmExplanation[] = [];
     site.nodes.forEach(({ role }, node) => {
       if (role === "gateway") return;
       const first = (node * 7919 * 1000) % READING_US;

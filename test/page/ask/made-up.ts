@@ -40,7 +40,7 @@ export function madeUpJudged(asked: RunSpec, worlds: number): ComparisonUpdate {
     isSettled: worlds === CERTAIN,
     headline: `Use ${best.label}: the network lifetime is ${best.amount}.`,
     sentences: [],
-    compared: "battery life",
+    metricLabel: "battery life",
     metric: "life",
     rows: rows.toReversed(),
     digests: Object.fromEntries(PROTOCOLS.map((name) => [name, "0123456789abcdef".repeat(4)])),

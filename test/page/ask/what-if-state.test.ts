@@ -5,12 +5,12 @@ import {
   baselineState,
   isSettingVisible,
   listChanges,
-  moved,
   restoreState,
   toRunSpec,
   toShellCommand,
   withFaults,
   withPositions,
+  withStep,
 } from "../../../src/page/ask/what-if-state.ts";
 import { openRunSpec } from "../../../src/page/engine/open-spec.ts";
 import type { AdjustableSetting, AdjustableSettings } from "../../../src/page/messages.ts";
@@ -47,27 +47,31 @@ describe("what is moved", () => {
   });
 
   test("is added to what was set, and to the command", () => {
-    const state = moved(own, 1, 0);
+    const state = withStep(own, 1, 0);
     expect(listChanges(state)).toEqual([{ doing: "Polling", label: "every 10 s", before: "every 20 s" }]);
     expect(toRunSpec(state).set).toEqual(["nodes.count=5", "radio.leaves.pollInterval=10s"]);
     expect(toShellCommand(state)).toBe("npx resonance run x --set radio.leaves.pollInterval=10s");
   });
 
   test("counts only while it is there, and comes back as it was left", () => {
-    const without = moved(moved(own, 1, 0), 0, 0);
+    const without = withStep(withStep(own, 1, 0), 0, 0);
     expect(isSettingVisible(without, 1)).toBe(false);
     expect(toRunSpec(without).set).toEqual(["nodes.count=5", "nodes.mains=none"]);
-    expect(toRunSpec(moved(without, 0, 1))).toEqual(toRunSpec(moved(own, 1, 0)));
+    expect(toRunSpec(withStep(without, 0, 1))).toEqual(toRunSpec(withStep(own, 1, 0)));
   });
 
   test("sets first what others depend on, wherever that stands", () => {
     const listens = { ...polls, onlyWith: { setting: 1, step: 0 } };
-    const state = moved(moved(baselineState({ scenario: "" }, { ...shown, settings: [listens, relays] }), 1, 0), 0, 0);
+    const state = withStep(
+      withStep(baselineState({ scenario: "" }, { ...shown, settings: [listens, relays] }), 1, 0),
+      0,
+      0,
+    );
     expect(toRunSpec(state).set).toEqual(["nodes.mains=none", "radio.leaves.pollInterval=10s"]);
   });
 
   test("is moved again for whom a link brings it", () => {
-    const sent = moved(own, 1, 0);
+    const sent = withStep(own, 1, 0);
     const asked = toRunSpec(sent);
     expect(baselineSpec(asked)).toEqual(own.asked);
     expect(restoreState(own, asked)).toEqual(sent);
@@ -117,7 +121,7 @@ describe("what is moved", () => {
       { role: "gateway", x: 2.504, y: 5 },
       { role: "relay", x: 0, y: 25 },
     ] as const;
-    const state = withPositions(moved(own, 1, 0), placed);
+    const state = withPositions(withStep(own, 1, 0), placed);
     const placement = "nodes.placement={kind: points,nodes: [[0m,0m],[10m,20m]],gateways: [[12.5m,0m]]}";
     expect(toRunSpec(state).set?.slice(2)).toEqual(["nodes.gateways=1", placement]);
     expect(toShellCommand(state)).toMatch(`10s --set 'nodes.gateways=1' --set '${placement}'`);

@@ -45,10 +45,10 @@ describe("places without positions", () => {
 describe("a map", () => {
   it("of more nodes than can be seen draws some, gateways among them, and says so", () => {
     const data = buildMapData(madeTables({ protocols: ["mqtt"], nodes: 5_000 }))!;
-    expect([data.nodes.length, data.nodesInAll]).toEqual([2_000, 5_001]);
+    expect([data.nodes.length, data.totalNodes]).toEqual([2_000, 5_001]);
     expect(data.nodes.filter(({ isGateway }) => isGateway)).toHaveLength(1);
     const small = buildMapData(madeTables({ protocols: ["mqtt"], nodes: 50 }))!;
-    expect([small.nodes.length, small.nodesInAll, small.routes.length]).toEqual([51, 51, 50]);
+    expect([small.nodes.length, small.totalNodes, small.routes.length]).toEqual([51, 51, 50]);
   });
 });
 

@@ -16,7 +16,7 @@ function isApart(faults, durationS) {
 it("lets a network recover from each strike, however long the run", () => {
   fc.assert(
     fc.property(fc.integer({ min: 60, max: 400 * 86_400 }), fc.boolean(), (durationS, hasRelays) => {
-      for (const { faults, strikes } of commonFaults(durationS, { gateways: 1, hasRelays })) {
+      for (const { faults, occurrences: strikes } of commonFaults(durationS, { gateways: 1, hasRelays })) {
         expect(new Set(faults.map(({ at }) => at)).size).toBe(strikes);
         expect(isApart(faults, durationS)).toBe(true);
       }

@@ -12,21 +12,21 @@ function recordOf(phases: readonly number[], guardUs?: number): CoherenceRecord 
   phases.forEach((phase, node) => {
     record.keptRhythm(node, -phase * PERIOD, PERIOD, guardUs, 1000 + node);
   });
-  record.look(2_000_000);
+  record.sample(2_000_000);
   return record;
 }
 
 describe("the record of coherence", () => {
   it("tells nothing of nodes without a rhythm", () => {
     const record = new CoherenceRecord(3);
-    record.look(1);
+    record.sample(1);
     expect(computeMetricGroup(COHERENCE_METRICS, record)).toEqual({
       orderParameter: null,
       lockTimeS: null,
       residualJitterUs: null,
       lockedShare: null,
     });
-    expect(record.looks).toEqual([]);
+    expect(record.snapshots).toEqual([]);
   });
 
   it("finds the order parameter, whoever is in step by his own judgement", () => {
@@ -43,8 +43,8 @@ describe("the record of coherence", () => {
     expect(computeMetricGroup(COHERENCE_METRICS, record).lockTimeS).toBeCloseTo(0.001003, 12);
     // Two are off by 0.03 of a cycle, 3000 µs, and two are not.
     expect(computeMetricGroup(COHERENCE_METRICS, record).residualJitterUs!).toBeCloseTo(3000 / Math.SQRT2, 6);
-    expect([...record.looks.at(-1)!.aheadUs].map(Math.round)).toEqual([0, 0, 3000, -3000]);
-    expect(record.looks.at(-1)!.inStepShare).toBe(1);
+    expect([...record.snapshots.at(-1)!.aheadUs].map(Math.round)).toEqual([0, 0, 3000, -3000]);
+    expect(record.snapshots.at(-1)!.lockedShare).toBe(1);
   });
 
   it("follows clocks that drift apart", () => {
@@ -52,8 +52,8 @@ describe("the record of coherence", () => {
     record.keptRhythm(0, 0, PERIOD, 5000, 0);
     record.keptRhythm(1, 0, PERIOD * 1.001, 5000, 0);
     // After ten periods the second is ten µs of a thousand behind the first: each is half of that off the middle.
-    record.look(10 * PERIOD);
-    const [first, second] = record.looks.at(-1)!.aheadUs;
+    record.sample(10 * PERIOD);
+    const [first, second] = record.snapshots.at(-1)!.aheadUs;
     expect(first - second).toBeCloseTo(1000, -1);
   });
 
@@ -61,13 +61,13 @@ describe("the record of coherence", () => {
     const record = recordOf([0, 0, 0.5], 5000);
     record.died(2);
     record.died(2);
-    record.look(3_000_000);
+    record.sample(3_000_000);
     expect(computeMetricGroup(COHERENCE_METRICS, record).orderParameter).toBeCloseTo(1, 12);
-    expect(record.looks.at(-1)!.inStepShare).toBe(1);
-    expect(record.looks.at(-1)!.aheadUs[2]).toBeNaN();
+    expect(record.snapshots.at(-1)!.lockedShare).toBe(1);
+    expect(record.snapshots.at(-1)!.aheadUs[2]).toBeNaN();
     record.booted(2);
-    record.look(4_000_000);
-    expect(record.looks.at(-1)!.inStepShare).toBeCloseTo(2 / 3, 12);
+    record.sample(4_000_000);
+    expect(record.snapshots.at(-1)!.lockedShare).toBeCloseTo(2 / 3, 12);
   });
 
   it("shows up to 48 of many nodes", () => {

@@ -72,7 +72,7 @@ describe("a warm-up", () => {
       record.delivered(1, "node", 1, 0, 1, 12 * S);
       record.delivered(1, "node", 2, 0, 1, 12 * S);
       record.noted(1, "message-arrived", 12 * S, 3);
-      return [record.transmissions, record.deliveries, record.latencyS.quantiles()!.max, record.facts.size];
+      return [record.transmissions, record.deliveries, record.latencyS.quantiles()!.max, record.counters.size];
     };
     expect(counted(10 * S)).toEqual([1, 1, 1, 0]);
     expect(counted(0)).toEqual([2, 2, 3, 2]);

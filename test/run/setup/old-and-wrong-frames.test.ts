@@ -80,7 +80,10 @@ const nodes = spec.nodes.map((_, node) => node);
 const always = { nodes, atUs: 0, untilUs: Number.POSITIVE_INFINITY };
 describe.each(Object.entries(PROTOCOLS))("%s", (_, protocol) => {
   it("delivers nothing twice that is repeated", () => {
-    const world: WorldSpec = { ...specOf(20), faults: [{ kind: "replay", ...always, ageUs: 5e6, everyUs: 700_000 }] };
+    const world: WorldSpec = {
+      ...specOf(20),
+      faults: [{ kind: "replay", ...always, ageUs: 5e6, intervalUs: 700_000 }],
+    };
     let felt = new Set();
     const found = violationsOf(world, protocol, ({ failures }) => {
       felt = failures.effectiveFaults;

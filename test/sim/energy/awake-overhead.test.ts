@@ -39,12 +39,12 @@ describe("a processor that stays awake around messages", () => {
 
   it("is awake once for messages that leave together", () => {
     const awake = AwakeOverhead.of([{ awake: AWAKE }, {}])!;
-    awake.prolong(0, 1_000_000);
-    awake.prolong(0, 1_000_000);
+    awake.extend(0, 1_000_000);
+    awake.extend(0, 1_000_000);
     expect(awake.drawnC(0)).toBeCloseTo(0.0006, 15);
-    awake.prolong(0, 1_150_000);
+    awake.extend(0, 1_150_000);
     expect(awake.drawnC(0)).toBeCloseTo(0.003 * 0.35, 15);
-    awake.prolong(1, 1_150_000);
+    awake.extend(1, 1_150_000);
     expect(awake.drawnC(1)).toBe(0);
     expect(AwakeOverhead.of([{}])).toBeUndefined();
   });

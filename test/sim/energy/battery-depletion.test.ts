@@ -27,7 +27,7 @@ describe("death of a node", () => {
     run.run();
     expect(run.diedUs[1]).toBe(Math.ceil((1 / receiveA) * 1e6));
     expect(run.diedUs[0]).toBe(Number.POSITIVE_INFINITY);
-    expect(run.mortality.remainingC(1)).toBeLessThan(1e-8);
+    expect(run.depletion.remainingC(1)).toBeLessThan(1e-8);
   });
 
   it("comes earlier by what the battery loses by itself, which is no energy of the node's", () => {
@@ -37,7 +37,7 @@ describe("death of a node", () => {
     const run = new World({ ...spec, nodes: spec.nodes.with(1, { ...spec.nodes[1], battery }) }, silent(0));
     run.runUntil(60_000_000);
     expect(run.chargeC(1, 60_000_000)).toBeCloseTo(60 * receiveA, 12);
-    expect(run.mortality.remainingC(1)).toBeCloseTo(1 - 66 * receiveA, 12);
+    expect(run.depletion.remainingC(1)).toBeCloseTo(1 - 66 * receiveA, 12);
     run.run();
     expect(run.diedUs[1]).toBe(Math.ceil((1 / (receiveA + leakA)) * 1e6));
     expect(run.chargeC(1, run.diedUs[1])).toBeCloseTo(1 / 1.1, 7);
@@ -102,7 +102,7 @@ describe("death of a node", () => {
       const run = new World(world({ samples: 30 }, capacityC, 32_000_000), silent(1e6));
       run.run();
       const drawnC = run.chargeC(1, Math.min(run.diedUs[1], 32_000_000));
-      expect(Math.abs(drawnC + run.mortality.remainingC(1)! - capacityC)).toBeLessThan(2e-8); // what flows in one µs
+      expect(Math.abs(drawnC + run.depletion.remainingC(1)! - capacityC)).toBeLessThan(2e-8); // what flows in one µs
       expect(run.stateChargeC(1, POWER_STATE.cpu, run.kernel.nowUs)).toBeGreaterThan(0);
     }
   });

@@ -120,7 +120,7 @@ describe("parts beside processor and radio", () => {
     const parts = [{ steadyA: 0.005, sample: { currentA: 0.02, lastsUs: 300_000 } }];
     const battery = createLinearBattery(0.05);
     const world = ran({ ...equipped({ samples: 80 }, parts, { battery, panel }), durationUs: 90 * S });
-    const { mortality } = world;
+    const { depletion: mortality } = world;
     expect(mortality.outages.of(1).length).toBeGreaterThan(3);
     const balanceC = (drawnC: number) => 0.05 + mortality.harvestedC(1) - drawnC - mortality.remainingC(1)!;
     const drawnC = world.chargeC(1, world.kernel.nowUs);

@@ -42,7 +42,7 @@ export function deathUs(
     },
     currentA,
     largestCurrentA: () => largestA,
-    followClosely: () => {
+    trackEveryChange: () => {
       isNear = true;
     },
     die: () => {

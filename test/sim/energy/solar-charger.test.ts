@@ -49,17 +49,17 @@ describe("a battery in the sun", () => {
         const world = ran({ ...spec, durationUs: 90 * S });
         world.spec.nodes.forEach(({ battery, bootUs }, node) => {
           if (battery === undefined) return;
-          const of = world.mortality.outages.of(node);
+          const of = world.depletion.outages.of(node);
           outages += of.length;
           const drawnC = world.chargeC(node, world.kernel.nowUs);
-          const givenC = world.mortality.harvestedC(node);
-          const leftC = world.mortality.remainingC(node)!;
+          const givenC = world.depletion.harvestedC(node);
+          const leftC = world.depletion.remainingC(node)!;
           // Of two wells, the bound one still holds charge when the other is empty.
           const isDown = of.at(-1)?.toUs === Number.POSITIVE_INFINITY;
           if (!(isKibam && isDown))
             expect(Math.abs(capacityC + givenC - drawnC - leftC)).toBeLessThan(1e-7 * (1 + of.length));
           expect(leftC).toBeLessThanOrEqual(capacityC * (1 + 1e-9));
-          const downUs = world.mortality.outages.downtimeUs(node, world.kernel.nowUs);
+          const downUs = world.depletion.outages.downtimeUs(node, world.kernel.nowUs);
           expect(world.ledger.residency(node, POWER_STATE.sleep, world.kernel.nowUs)).toBe(90 * S - bootUs - downUs);
         });
       }),
@@ -70,8 +70,8 @@ describe("a battery in the sun", () => {
 
   it("would not balance, were the sun left out", () => {
     const world = ran(sunny({ ...worldOf(PLAIN), durationUs: 60 * S }, 0.2, panelOf(2 * receiveA, 10)), silent(0));
-    expect(world.mortality.harvestedC(1)).toBeGreaterThan(0.1);
-    const withoutSunC = 0.2 - world.chargeC(1, world.kernel.nowUs) - world.mortality.remainingC(1)!;
+    expect(world.depletion.harvestedC(1)).toBeGreaterThan(0.1);
+    const withoutSunC = 0.2 - world.chargeC(1, world.kernel.nowUs) - world.depletion.remainingC(1)!;
     expect(Math.abs(withoutSunC)).toBeGreaterThan(0.1);
   });
 
@@ -80,15 +80,15 @@ describe("a battery in the sun", () => {
     const watched = new World(spec, flooder(50));
     for (let s = 1; s <= 60; s++) {
       watched.runUntil(s * S);
-      watched.mortality.harvestedC(1);
-      watched.mortality.remainingC(1);
+      watched.depletion.harvestedC(1);
+      watched.depletion.remainingC(1);
     }
     watched.run();
     const once = ran(spec);
     expect(watched.digest.total()).toBe(once.digest.total());
     expect(ran({ ...spec, everySampleIsAnEvent: true }).digest.total()).toBe(once.digest.total());
-    expect(watched.mortality.outages.of(1)).toEqual(once.mortality.outages.of(1));
-    expect(once.mortality.outages.of(1).length).toBeGreaterThan(2);
+    expect(watched.depletion.outages.of(1)).toEqual(once.depletion.outages.of(1));
+    expect(once.depletion.outages.of(1).length).toBeGreaterThan(2);
   });
 });
 
@@ -100,7 +100,7 @@ describe("a node whose battery is empty", () => {
   it("is down from the computed instant until the sun has charged it to the threshold, and has not died", () => {
     const world = ran(spec, silent(0));
     // 20 % of the charge is 0.8 s of listening: half a second of sun, and the step that it falls into ends at 11 s.
-    expect(world.mortality.outages.of(1)).toEqual([
+    expect(world.depletion.outages.of(1)).toEqual([
       { fromUs: 4 * S, toUs: 11 * S, isEmpty: true },
       { fromUs: 24 * S, toUs: 31 * S, isEmpty: true },
     ]);
@@ -125,7 +125,7 @@ describe("a node whose battery is empty", () => {
 
   it("stays down where the sun gives less than the battery loses by itself", () => {
     const dim = sunny({ ...worldOf(PLAIN), durationUs: 40 * S }, 4 * receiveA, panelOf(1e-4, 20), false, 1e-3);
-    const [outage, another] = ran(dim, silent(0)).mortality.outages.of(1);
+    const [outage, another] = ran(dim, silent(0)).depletion.outages.of(1);
     expect(outage.toUs).toBe(Number.POSITIVE_INFINITY);
     expect(another).toBeUndefined();
   });

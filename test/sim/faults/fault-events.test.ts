@@ -50,12 +50,12 @@ it("a trace has a row where each fault begins at a node, and where it ends; what
 });
 
 it("faults that repeat frames go unnoticed where each is dropped as a copy", () => {
-  const twice: WorldFault = { kind: "arrivals", ...lasting, nodes: [0], lateUs: 0, share: 1 };
-  const late: WorldFault = { ...twice, lateUs: 10_000 };
+  const twice: WorldFault = { kind: "arrivals", ...lasting, nodes: [0], delayUs: 0, share: 1 };
+  const late: WorldFault = { ...twice, delayUs: 10_000 };
   const noticedIn = (protocol: keyof typeof PROTOCOLS, fault: WorldFault) => {
     const world = new World({ ...spec, faults: [fault] }, PROTOCOLS[protocol]);
     world.run();
-    return [world.failures.effectiveFaults.has(fault), world.copies!.noticed.has(fault)];
+    return [world.failures.effectiveFaults.has(fault), world.copies!.effectiveFaults.has(fault)];
   };
   expect(noticedIn("send-all", twice)).toEqual([true, false]);
   expect(noticedIn("latent-stream", twice)).toEqual([true, true]);

@@ -61,7 +61,7 @@ class Line {
     };
     this.net = new IpNetwork({
       kernel: this.kernel,
-      carrier,
+      linkLayer: carrier,
       routes: new Routes(graph, [0], () => 0),
       isGateway: (node) => node === 0,
       segmentSizes: { longest: 1220, framed: 88 },

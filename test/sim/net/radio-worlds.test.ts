@@ -103,7 +103,7 @@ function energyViolations(spec: WorldSpec, protocol: Protocol, tamper: (world: W
       if (of(state as PowerState) < 0) violations.push(`${name} was in state ${state} for ${of(state as PowerState)}`);
     }
     if (battery === undefined) return;
-    const missingC = world.chargeC(node, endUs) + world.mortality.remainingC(node)! - battery.capacityC;
+    const missingC = world.chargeC(node, endUs) + world.depletion.remainingC(node)! - battery.capacityC;
     if (Math.abs(missingC) > OWED_C) {
       violations.push(`${name} drew ${missingC} C that its battery does not know of`);
     }

@@ -178,7 +178,7 @@ describe("a node that dies in mid-stream", () => {
   it("is let go of by the broker after one and a half times its keep-alive", () => {
     const spec = dying(0.1, false, 3);
     const world = new World(spec, mqtt({ qos: 1, keepAlive: 60 * S }));
-    const clients = () => (world.protocolNode(0) as MqttGatewayNode).broker.clients;
+    const clients = () => (world.protocolNode(0) as MqttGatewayNode).broker.clientCount;
     world.kernel.runUntil(12 * S);
     expect([clients(), Number.isFinite(world.diedUs[3])]).toEqual([3, false]);
     world.kernel.runUntil(spec.durationUs);
@@ -203,7 +203,7 @@ describe("a gateway with many clients", () => {
     const { world, tally } = tallied(spec, mqtt({ qos: 1 }));
     expectAll(spec, tally, [0]);
     expect(tally.sent).toHaveLength(clients * 5);
-    expect((world.protocolNode(0) as MqttGatewayNode).broker.clients).toBe(clients);
+    expect((world.protocolNode(0) as MqttGatewayNode).broker.clientCount).toBe(clients);
   });
 });
 

@@ -15,7 +15,7 @@ const r = { kind: "resonance", ...lives(7) };
 
 describe("the ranking of a run", () => {
   it("lists the best first, last who is out", () => {
-    const { rows, unable } = answer({
+    const { rows, ineligible: unable } = answer({
       out: { kind: "deadband", transmissions: 0, ...lives(9) },
       loud: { kind: "mqtt", ...lives(2) },
       quiet: { kind: "mqtt-deadband", ...lives(5) },

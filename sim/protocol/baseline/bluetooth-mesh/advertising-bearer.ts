@@ -21,7 +21,7 @@ export interface AdvertiserSettings {
 }
 
 export const BEARER_TIMER = 1;
-const SHORTEST_INTERVAL_US = 20_000;
+const MIN_INTERVAL_US = 20_000;
 /** Bluetooth Core Specification, volume 6, part B, 4.4.2.2: advDelay. */
 const ADV_DELAY_MAX_US = 10_000;
 
@@ -59,7 +59,7 @@ export class AdvertisingBearer {
    */
   add(frame: Uint8Array, { times, interval }: TransmitSettings, isRelayed: boolean, to?: Address): boolean {
     if (this.#queue.length >= this.#buffers) return false;
-    const intervalUs = Math.max(SHORTEST_INTERVAL_US, interval);
+    const intervalUs = Math.max(MIN_INTERVAL_US, interval);
     const heldUs = this.#processingUs + intervalUs + times * (intervalUs + ADV_DELAY_MAX_US);
     this.#queue.push({ frame, ...(to !== undefined && { to }), isRelayed, intervalUs, left: times, heldUs });
     if (this.#queue.length === 1) this.#begin(this.#queue[0]!);
@@ -68,15 +68,15 @@ export class AdvertisingBearer {
 
   /** Runs the next advertising event or starts the next message. Returns the frame sent, if any. */
   onTimer(): Uint8Array | undefined {
-    const [first] = this.#queue;
-    if (first === undefined) return undefined;
-    if (first.left > 0) {
-      if (first.to === undefined) this.#host.broadcast(first.frame, 0);
-      else this.#host.send(first.to, first.frame, 0);
-      if (first.isRelayed && first.left === 1) this.#host.note("forwarded");
-      const delayUs = first.left === 1 ? first.heldUs : first.intervalUs + this.#host.random() * ADV_DELAY_MAX_US;
-      this.#wait(first, first.left - 1, delayUs);
-      return first.frame;
+    const [head] = this.#queue;
+    if (head === undefined) return undefined;
+    if (head.left > 0) {
+      if (head.to === undefined) this.#host.broadcast(head.frame, 0);
+      else this.#host.send(head.to, head.frame, 0);
+      if (head.isRelayed && head.left === 1) this.#host.note("forwarded");
+      const delayUs = head.left === 1 ? head.heldUs : head.intervalUs + this.#host.random() * ADV_DELAY_MAX_US;
+      this.#wait(head, head.left - 1, delayUs);
+      return head.frame;
     }
     this.#queue.shift();
     if (this.#queue.length > 0) this.#begin(this.#queue[0]!);
@@ -87,12 +87,12 @@ export class AdvertisingBearer {
     return [...this.#queue] as unknown as PlainData;
   }
 
-  #begin(first: QueuedMessage): void {
-    this.#wait(first, first.left, this.#processingUs + this.#host.random() * first.intervalUs);
+  #begin(head: QueuedMessage): void {
+    this.#wait(head, head.left, this.#processingUs + this.#host.random() * head.intervalUs);
   }
 
-  #wait(first: QueuedMessage, left: number, delayUs: number): void {
-    this.#queue[0] = { ...first, left, heldUs: first.heldUs - Math.floor(delayUs) };
+  #wait(head: QueuedMessage, remaining: number, delayUs: number): void {
+    this.#queue[0] = { ...head, left: remaining, heldUs: head.heldUs - Math.floor(delayUs) };
     this.#host.setTimer(BEARER_TIMER, Math.floor(delayUs));
   }
 }

@@ -61,7 +61,7 @@ export class BluetoothMeshNode extends BaseNode {
   readonly #seen: SeenCache;
   /** Replay protection list: highest sequence number per origin. Unbounded here. */
   readonly #replayList: Map<number, number>;
-  readonly #readings: MeshReporter;
+  readonly #reporter: MeshReporter;
   readonly #bearer: AdvertisingBearer;
   readonly #friend: Friend;
   /** Set only on Low Power nodes that poll. */
@@ -73,11 +73,11 @@ export class BluetoothMeshNode extends BaseNode {
     const saved = state as State | undefined;
     this.#host = host;
     this.#network = network;
-    this.#address = network.numbers.numberFor(host.name, saved?.address);
+    this.#address = network.numbers.idFor(host.name, saved?.address);
     this.#isRelay = host.isLeaf !== true && network.isRelay(host.name) && !(host.isGateway && network.isForGateway);
     this.#seen = new SeenCache(network, saved?.seen);
     this.#replayList = new Map(saved?.newest);
-    this.#readings = new MeshReporter(host, network.reporting, saved);
+    this.#reporter = new MeshReporter(host, network.reporting, saved);
     this.#bearer = new AdvertisingBearer(host, network, saved?.bearer);
     this.#friend = new Friend(host, this.#bearer, saved?.friend);
     if (host.isLeaf === true && network.pollUs !== undefined)
@@ -92,23 +92,23 @@ export class BluetoothMeshNode extends BaseNode {
   }
 
   override start(): void {
-    this.#readings.start();
+    this.#reporter.start();
     this.#bearer.start();
     this.#friend.start();
     this.#lowPower?.start();
   }
 
   override scanSamples(block: SampleBlock, from: number, to: number): number {
-    return this.#readings.choice.scan(block, from, to);
+    return this.#reporter.selector.scan(block, from, to);
   }
 
   compare(value: number, label: number): Comparison | undefined {
-    return this.#readings.choice.compare(value, label);
+    return this.#reporter.selector.compare(value, label);
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    if (!this.#readings.choice.isDue(block, index)) return;
-    const timeS = this.#readings.report(block, index, takenAtUs);
+    if (!this.#reporter.selector.isDue(block, index)) return;
+    const timeS = this.#reporter.report(block, index, takenAtUs);
     this.#host.published(block.firstOrdinal + index, timeS * MS_PER_S);
     // A sensor on the gateway needs no transmission.
     if (this.#network.isForGateway && this.#host.isGateway) return;
@@ -150,7 +150,7 @@ export class BluetoothMeshNode extends BaseNode {
       if (sent !== undefined) this.#lowPower?.onSent(sent);
     } else if (timer === RESPONSE_TIMER) this.#friend.onTimer();
     else if (timer === POLL_TIMER) this.#lowPower?.onTimer();
-    else this.#readings.onTimer();
+    else this.#reporter.onTimer();
   }
 
   snapshot(): PlainData {
@@ -159,7 +159,7 @@ export class BluetoothMeshNode extends BaseNode {
       sequence: this.#sequence,
       seen: this.#seen.identities,
       newest: [...this.#replayList],
-      ...this.#readings.snapshot(),
+      ...this.#reporter.snapshot(),
       bearer: this.#bearer.snapshot(),
       friend: this.#friend.snapshot(),
       lowPower: this.#lowPower?.snapshot() ?? null,

@@ -119,12 +119,12 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   const { report, relays, poll: _, ...rest } = settings;
   const pollUs = pollIntervalUs(settings, context);
   const reporting = resolveReportingPolicy(report, context);
-  const choose = createRoleAssigner({ relay: relays }, context.networkKey);
+  const roleOf = createRoleAssigner({ relay: relays }, context.networkKey);
   const network = {
     ...rest,
     numbers: new NumericIds(ADDRESS_MAX),
     identities: new MessageIdTable(),
-    isRelay: (name: string) => choose(name) === "relay",
+    isRelay: (name: string) => roleOf(name) === "relay",
     isForGateway: context.audience === "sink" && context.gateways === 1,
     reporting,
     ...(pollUs !== undefined && { pollUs }),

@@ -39,7 +39,7 @@ export class Friend {
     const saved = (state as unknown as readonly FriendQueue[] | undefined) ?? [];
     this.#host = host;
     this.#bearer = bearer;
-    this.#queues = new Map(saved.map((sleeper) => [sleeper.neighbour, sleeper]));
+    this.#queues = new Map(saved.map((queue) => [queue.neighbour, queue]));
   }
 
   start(): void {
@@ -50,31 +50,31 @@ export class Friend {
   enqueue(reading: MeshReading): void {
     if (this.#queues.size === 0) return;
     const frame = encodePacket(reading);
-    for (const sleeper of this.#queues.values()) {
-      if (sleeper.address === reading.from) continue;
-      const waiting = [...sleeper.waiting, frame];
+    for (const queue of this.#queues.values()) {
+      if (queue.address === reading.from) continue;
+      const waiting = [...queue.waiting, frame];
       if (waiting.length > FRIEND_QUEUE_SIZE) this.#host.note("crowded-out");
-      this.#update(sleeper, { waiting: waiting.slice(-FRIEND_QUEUE_SIZE) });
+      this.#update(queue, { waiting: waiting.slice(-FRIEND_QUEUE_SIZE) });
     }
   }
 
-  onPoll(neighbour: Address, { from, turn }: Poll): void {
-    const known = this.#queues.get(neighbour);
+  onPoll(neighbour: Address, { from, turn: fsn }: Poll): void {
+    const existing = this.#queues.get(neighbour);
     // Each poll is sent twice; ignore the copy.
-    if (known !== undefined && known.dueUs > 0) return;
-    const sleeper = known ?? { neighbour, address: from, turn, waiting: [], answer: null, dueUs: 0 };
-    const answer = sleeper.turn === turn ? sleeper.answer : null;
-    this.#update(sleeper, { turn, answer, dueUs: this.#host.clockUs() + RESPONSE_DELAY_US });
+    if (existing !== undefined && existing.dueUs > 0) return;
+    const queue = existing ?? { neighbour, address: from, turn: fsn, waiting: [], answer: null, dueUs: 0 };
+    const answer = queue.turn === fsn ? queue.answer : null;
+    this.#update(queue, { turn: fsn, answer, dueUs: this.#host.clockUs() + RESPONSE_DELAY_US });
     this.#armTimer();
   }
 
   onTimer(): void {
-    for (const sleeper of this.#queues.values()) {
-      if (sleeper.dueUs === 0 || sleeper.dueUs > this.#host.clockUs()) continue;
-      const isNew = sleeper.answer === null;
-      const answer = sleeper.answer ?? sleeper.waiting[0] ?? encodeUpdate();
-      this.#update(sleeper, { answer, waiting: sleeper.waiting.slice(isNew ? 1 : 0), dueUs: 0 });
-      if (!this.#bearer.add(answer, RESPONSE_TRANSMIT, false, sleeper.neighbour)) this.#host.note("crowded-out");
+    for (const queue of this.#queues.values()) {
+      if (queue.dueUs === 0 || queue.dueUs > this.#host.clockUs()) continue;
+      const isNew = queue.answer === null;
+      const answer = queue.answer ?? queue.waiting[0] ?? encodeUpdate();
+      this.#update(queue, { answer, waiting: queue.waiting.slice(isNew ? 1 : 0), dueUs: 0 });
+      if (!this.#bearer.add(answer, RESPONSE_TRANSMIT, false, queue.neighbour)) this.#host.note("crowded-out");
     }
     this.#armTimer();
   }
@@ -83,8 +83,8 @@ export class Friend {
     return [...this.#queues.values()] as unknown as PlainData;
   }
 
-  #update(sleeper: FriendQueue, changes: Partial<FriendQueue>): void {
-    this.#queues.set(sleeper.neighbour, { ...sleeper, ...changes });
+  #update(queue: FriendQueue, changes: Partial<FriendQueue>): void {
+    this.#queues.set(queue.neighbour, { ...queue, ...changes });
   }
 
   #armTimer(): void {
@@ -114,7 +114,7 @@ type LowPowerState = {
   readonly turn: number;
   readonly attempts: number;
   /** Number of Friends abandoned. */
-  readonly givenUp: number;
+  readonly abandonedCount: number;
 };
 
 export class LowPowerNode {
@@ -130,7 +130,7 @@ export class LowPowerNode {
     this.#bearer = bearer;
     this.#address = address;
     this.#intervalUs = intervalUs;
-    this.#state = (state as LowPowerState | undefined) ?? { phase: "asleep", turn: 0, attempts: 0, givenUp: 0 };
+    this.#state = (state as LowPowerState | undefined) ?? { phase: "asleep", turn: 0, attempts: 0, abandonedCount: 0 };
   }
 
   /** Starts with a random offset, to desynchronise nodes. */
@@ -169,7 +169,7 @@ export class LowPowerNode {
   #friend(): Address | undefined {
     const strength = (neighbour: Address) => this.#host.signalStrengthDbm?.(neighbour) ?? 0;
     const friends = [...this.#host.neighbours()].sort((a, b) => strength(b) - strength(a));
-    return friends[this.#state.givenUp % friends.length];
+    return friends[this.#state.abandonedCount % friends.length];
   }
 
   #poll(): void {
@@ -188,15 +188,19 @@ export class LowPowerNode {
 
   #onTimeout(): void {
     const attempts = this.#state.attempts + 1;
-    const isOver = attempts === POLL_ATTEMPTS_MAX;
-    const { givenUp } = this.#state;
-    this.#state = { ...this.#state, attempts: isOver ? 0 : attempts, givenUp: givenUp + (isOver ? 1 : 0) };
-    this.#sleep(isOver ? this.#intervalUs : POLL_RETRY_US);
+    const isExhausted = attempts === POLL_ATTEMPTS_MAX;
+    const { abandonedCount } = this.#state;
+    this.#state = {
+      ...this.#state,
+      attempts: isExhausted ? 0 : attempts,
+      abandonedCount: abandonedCount + (isExhausted ? 1 : 0),
+    };
+    this.#sleep(isExhausted ? this.#intervalUs : POLL_RETRY_US);
   }
 
-  #sleep(forUs: number): void {
+  #sleep(durationUs: number): void {
     this.#state = { ...this.#state, phase: "asleep" };
     this.#host.restRadio?.(true);
-    this.#host.setTimer(POLL_TIMER, Math.floor(forUs));
+    this.#host.setTimer(POLL_TIMER, Math.floor(durationUs));
   }
 }

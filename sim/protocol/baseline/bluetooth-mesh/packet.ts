@@ -21,10 +21,10 @@ import { DecodeCache } from "../../mesh/decode-cache.ts";
 import { EventError } from "../../mesh/event-error.ts";
 
 const HEADER_BYTES = 9;
-const CONTENT_AT = HEADER_BYTES + 1 + 3;
+const PAYLOAD_OFFSET = HEADER_BYTES + 1 + 3;
 const MIC_BYTES = 4;
 /** Size with the largest unsegmented payload: eleven bytes including the opcode. */
-export const PACKET_BYTES: number = CONTENT_AT + 8 + 2 * MIC_BYTES;
+export const PACKET_BYTES: number = PAYLOAD_OFFSET + 8 + 2 * MIC_BYTES;
 export const TTL_MAX = 127;
 /** Highest unicast address. */
 export const ADDRESS_MAX = 0x7fff;
@@ -51,8 +51,8 @@ export function encodePacket({ from, sequence, ttl, timeS, value }: MeshReading)
   const view = new DataView(bytes.buffer);
   view.setUint32(1, ((ttl << 24) | (sequence % SEQUENCE_MODULUS)) >>> 0);
   view.setUint16(5, from);
-  view.setUint32(CONTENT_AT, timeS);
-  view.setFloat32(CONTENT_AT + 4, value);
+  view.setUint32(PAYLOAD_OFFSET, timeS);
+  view.setFloat32(PAYLOAD_OFFSET + 4, value);
   return bytes;
 }
 
@@ -60,11 +60,11 @@ function decode(frame: Uint8Array): MeshPacket {
   if (frame.length !== PACKET_BYTES)
     throw new EventError("malformed", `A reading takes ${PACKET_BYTES} bytes, not ${frame.length}.`);
   const view = new DataView(frame.buffer, frame.byteOffset);
-  const [control, value] = [view.getUint32(1), view.getFloat32(CONTENT_AT + 4)];
+  const [control, value] = [view.getUint32(1), view.getFloat32(PAYLOAD_OFFSET + 4)];
   const [ttl, sequence, from] = [control >>> 24, control % SEQUENCE_MODULUS, view.getUint16(5)];
   if (ttl > TTL_MAX || from === 0 || from > ADDRESS_MAX || !Number.isFinite(value))
     throw new EventError("malformed", "The frame holds no reading of a single node.");
-  return { from, sequence, ttl, timeS: view.getUint32(CONTENT_AT), value, identity: `${from}/${sequence}` };
+  return { from, sequence, ttl, timeS: view.getUint32(PAYLOAD_OFFSET), value, identity: `${from}/${sequence}` };
 }
 
 const memo = new DecodeCache(decode, EventError);
@@ -86,11 +86,11 @@ export function decodePacket(frame: Uint8Array): MeshPacket | undefined {
  *
  * Source: zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/lpn.c and friend.c.
  */
-const OPCODE_AT = 9;
+const OPCODE_OFFSET = 9;
 const CONTROL = 0x80;
 const [POLL, UPDATE] = [1, 2];
-const POLL_BYTES = OPCODE_AT + 1 + 1 + 8;
-const UPDATE_BYTES = OPCODE_AT + 1 + 6 + 8;
+const POLL_BYTES = OPCODE_OFFSET + 1 + 1 + 8;
+const UPDATE_BYTES = OPCODE_OFFSET + 1 + 6 + 8;
 
 export interface Poll {
   /** Address of the polling node. */
@@ -102,24 +102,24 @@ export interface Poll {
 function encodeControl(bytes: number, opcode: number): Uint8Array {
   const frame = new Uint8Array(bytes);
   frame[1] = CONTROL;
-  frame[OPCODE_AT] = opcode;
+  frame[OPCODE_OFFSET] = opcode;
   return frame;
 }
 
 const isControlMessage = (frame: Uint8Array, bytes: number, opcode: number) =>
-  frame.length === bytes && frame[1] === CONTROL && frame[OPCODE_AT] === opcode;
+  frame.length === bytes && frame[1] === CONTROL && frame[OPCODE_OFFSET] === opcode;
 
-export function encodePoll({ from, turn }: Poll): Uint8Array {
+export function encodePoll({ from, turn: fsn }: Poll): Uint8Array {
   const frame = encodeControl(POLL_BYTES, POLL);
   new DataView(frame.buffer).setUint16(5, from);
-  frame[OPCODE_AT + 1] = turn;
+  frame[OPCODE_OFFSET + 1] = fsn;
   return frame;
 }
 
 /** Decodes a Friend Poll; `undefined` for any other frame. */
 export function decodePoll(frame: Uint8Array): Poll | undefined {
   if (!isControlMessage(frame, POLL_BYTES, POLL)) return undefined;
-  return { from: (frame[5]! << 8) | frame[6]!, turn: frame[OPCODE_AT + 1]! & 1 };
+  return { from: (frame[5]! << 8) | frame[6]!, turn: frame[OPCODE_OFFSET + 1]! & 1 };
 }
 
 /** Encodes a Friend Update, which signals an empty queue. */

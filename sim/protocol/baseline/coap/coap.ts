@@ -51,7 +51,7 @@ const MESSAGE_ID_COUNT = 65_536;
 const BYTE_VALUES = 256;
 
 class CoapGatewayNode extends ReportingNode {
-  protected readonly outlet = NULL_SINK;
+  protected readonly sink = NULL_SINK;
   readonly #resource: ObservedResource;
   /** By node address, which is also the observation's timer ID. */
   readonly #observations: Map<Address, Observation>;
@@ -123,8 +123,8 @@ class CoapGatewayNode extends ReportingNode {
   }
 
   #getOrCreateObservation(node: Address, endpoint: string): Observation {
-    const known = this.#observations.get(node);
-    if (known?.endpoint === endpoint) return known;
+    const existing = this.#observations.get(node);
+    if (existing?.endpoint === endpoint) return existing;
     const token = Uint8Array.from({ length: TOKEN_BYTES }, () => this.host.random() * BYTE_VALUES);
     const observation = Observation.create(endpoint, token, this.#resource, this.#createPort(node));
     this.#observations.set(node, observation);
@@ -136,7 +136,7 @@ class CoapGatewayNode extends ReportingNode {
     return {
       clockUs: () => host.clockUs(),
       random: () => host.random(),
-      takeId: () => {
+      nextId: () => {
         const id = this.#nextId;
         this.#nextId = (id + 1) % MESSAGE_ID_COUNT;
         return id;
@@ -145,7 +145,7 @@ class CoapGatewayNode extends ReportingNode {
       startTimer: (delayUs) => host.setTimer(node, delayUs),
       stopTimer: () => host.cancelTimer(node),
       deliver: ({ origin, timestampMs, value }) => host.deliver(origin, timestampMs, value, 0),
-      stampFor: (origin, value, afterMs) => recoverTimestamp(host, origin, value, afterMs),
+      timestampFor: (origin, value, afterMs) => recoverTimestamp(host, origin, value, afterMs),
       note: (fact) => host.note(fact),
     };
   }
@@ -204,13 +204,13 @@ const PATH = /^[\w.~-]+(\/[\w.~-]+)*$/;
 function build(values: CoapValues, context: ProtocolContext): Protocol {
   requireGatewaySink(context);
   const settings = resolveServerSettings(values, context);
-  const make = (host: Host, state?: PlainData): ProtocolNode =>
+  const createNode = (host: Host, state?: PlainData): ProtocolNode =>
     host.isGateway ? new CoapGatewayNode(host, settings, state) : new CoapServerNode(host, settings, state);
   return {
     sampleWork: reportingWork(values, context),
     usesDatagrams: true,
-    create: (host) => make(host),
-    restore: make,
+    create: (host) => createNode(host),
+    restore: createNode,
   };
 }
 
@@ -239,9 +239,18 @@ function resolveServerSettings(values: CoapValues, context: ProtocolContext): Se
       "write sensors/reading, for example",
     );
   const format = resolvePayloadFormat(values, context);
-  const maxAgeS = Math.floor(silenceUs(values, context) / US_PER_S);
-  const pace = rateLimitSettings(context, delta === undefined ? "samples" : "changes");
-  return { pace, path, confirmable, delta, format, batchUs: batchUs(values), maxAgeS, queueReadings: queueMessages };
+  const maxAgeS = Math.floor(maxSilenceUs(values, context) / US_PER_S);
+  const rateLimit = rateLimitSettings(context, delta === undefined ? "samples" : "changes");
+  return {
+    pace: rateLimit,
+    path,
+    confirmable,
+    delta,
+    format,
+    batchUs: batchUs(values),
+    maxAgeS,
+    queueReadings: queueMessages,
+  };
 }
 
 function notes(values: CoapValues, context: ProtocolContext): string[] {
@@ -260,9 +269,9 @@ function warnings(_values: CoapValues, { hearsAfterSending }: ProtocolContext): 
 }
 
 /** Longest gap between a live node's messages; batches may be up to twice the batching delay apart. */
-function silenceUs({ maxAge, batch }: CoapValues, context: ProtocolContext): number {
-  const longestUs = maxAge ?? defaultHeartbeatUs(context) ?? DAY_US;
-  return Math.min(batch === "off" ? longestUs : Math.max(longestUs, 2 * batch), DAY_US);
+function maxSilenceUs({ maxAge, batch }: CoapValues, context: ProtocolContext): number {
+  const maxUs = maxAge ?? defaultHeartbeatUs(context) ?? DAY_US;
+  return Math.min(batch === "off" ? maxUs : Math.max(maxUs, 2 * batch), DAY_US);
 }
 
 /** Describes a typical report's size and frame count. */
@@ -274,13 +283,13 @@ function reportNote(values: CoapValues, context: ProtocolContext): string {
     buildNotification(settings, { type: "non", id: 1, token, sequence: TYPICAL_SEQUENCE, payload }),
   ).length;
   const frames = context.datagramFrames?.(bytes);
-  const travels = frames === undefined ? "" : `, in ${frames === 1 ? "one frame" : `${frames} frames`}`;
-  return `A report is a notification of about ${bytes} bytes in a UDP datagram${travels}.`;
+  const framesText = frames === undefined ? "" : `, in ${frames === 1 ? "one frame" : `${frames} frames`}`;
+  return `A report is a notification of about ${bytes} bytes in a UDP datagram${framesText}.`;
 }
 
-function signsOfLife(values: CoapValues, context: ProtocolContext): SignOfLife[] {
-  const silence: SignOfLife = { everyUs: silenceUs(values, context), carriedBy: "messages" };
-  return values.delta === undefined ? [everySampleHeartbeat(values.batch), silence] : [silence];
+function heartbeats(values: CoapValues, context: ProtocolContext): SignOfLife[] {
+  const heartbeat: SignOfLife = { everyUs: maxSilenceUs(values, context), carriedBy: "messages" };
+  return values.delta === undefined ? [everySampleHeartbeat(values.batch), heartbeat] : [heartbeat];
 }
 
 const { duplicate, malformed } = FORWARDING_COUNTERS;
@@ -292,7 +301,7 @@ export const coap = defineProtocol({
   build,
   notes,
   warnings,
-  signsOfLife,
+  signsOfLife: heartbeats,
   carriesTexts: true,
   facts: {
     duplicate,

@@ -70,14 +70,14 @@ export class ConfirmableExchange {
 
   /** Retransmits on timeout; returns false after the last attempt. */
   retransmit(): boolean {
-    const before = this.#outstanding;
-    if (before === undefined) return true;
-    if (before.retransmissions === MAX_RETRANSMIT) {
+    const outstanding = this.#outstanding;
+    if (outstanding === undefined) return true;
+    if (outstanding.retransmissions === MAX_RETRANSMIT) {
       this.#outstanding = undefined;
       return false;
     }
-    const retransmissions = before.retransmissions + 1;
-    this.#transmit({ ...before, retransmissions, timeoutUs: 2 * before.timeoutUs });
+    const retransmissions = outstanding.retransmissions + 1;
+    this.#transmit({ ...outstanding, retransmissions, timeoutUs: 2 * outstanding.timeoutUs });
     return true;
   }
 

@@ -84,20 +84,20 @@ export function emptyMessage(type: "ack" | "rst", id: number): CoapMessage {
 /** Builds the piggybacked response to a confirmable request (§5.2.1). */
 export function piggybackedResponse(
   request: CoapMessage,
-  answer: Partial<CoapMessage> & Pick<CoapMessage, "code">,
+  response: Partial<CoapMessage> & Pick<CoapMessage, "code">,
 ): CoapMessage {
-  return { options: [], payload: NO_BYTES, ...answer, type: "ack", id: request.id, token: request.token };
+  return { options: [], payload: NO_BYTES, ...response, type: "ack", id: request.id, token: request.token };
 }
 
 /** Builds a uint option of minimal length (§3.2). */
-export function numberOption(number: number, value: number): CoapOption {
+export function uintOption(number: number, value: number): CoapOption {
   const bytes: number[] = [];
   for (let rest = value; rest > 0; rest = Math.floor(rest / 256)) bytes.unshift(rest % 256);
   return { number, value: Uint8Array.from(bytes) };
 }
 
 /** Reads a uint option; `undefined` if absent. */
-export function readNumberOption({ options }: CoapMessage, number: number): number | undefined {
+export function readUintOption({ options }: CoapMessage, number: number): number | undefined {
   const option = options.find((one) => one.number === number);
   return option?.value.reduce((sum, byte) => sum * 256 + byte, 0);
 }
@@ -141,16 +141,16 @@ const TWO_BYTES = { nibble: 14, from: 269 };
 export function encodeMessage({ type, code, id, token, options, payload }: CoapMessage): Uint8Array {
   if (token.length > TOKEN_BYTES_MAX) throw new RangeError(`A token has up to 8 bytes, not ${token.length}.`);
   const bytes = [(VERSION << 6) | (TYPES.indexOf(type) << 4) | token.length, code, id >>> 8, id & 0xff, ...token];
-  let before = 0;
+  let previous = 0;
   for (const { number, value } of options.toSorted((a, b) => a.number - b.number)) {
-    const delta = number - before;
+    const delta = number - previous;
     bytes.push(
       (optionNibble(delta) << 4) | optionNibble(value.length),
       ...extendedBytes(delta),
       ...extendedBytes(value.length),
       ...value,
     );
-    before = number;
+    previous = number;
   }
   if (payload.length > 0) bytes.push(PAYLOAD_MARKER);
   const message = new Uint8Array(bytes.length + payload.length);

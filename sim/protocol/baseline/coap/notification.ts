@@ -1,6 +1,6 @@
 /** CoAP responses and Observe notifications that carry a reading. */
 import type { PayloadFormat } from "../payload.ts";
-import { CODE, CONTENT_FORMAT, type CoapMessage, DEFAULT_MAX_AGE_S, numberOption, OPTION } from "./message.ts";
+import { CODE, CONTENT_FORMAT, type CoapMessage, DEFAULT_MAX_AGE_S, OPTION, uintOption } from "./message.ts";
 
 export interface ContentSettings {
   readonly format: PayloadFormat;
@@ -17,8 +17,8 @@ export function contentResponse(
   payload: Uint8Array,
 ): Pick<CoapMessage, "code" | "options" | "payload"> {
   const contentFormat = format.form === "binary" ? CONTENT_FORMAT.octetStream : CONTENT_FORMAT.json;
-  const maxAge = maxAgeS === DEFAULT_MAX_AGE_S ? [] : [numberOption(OPTION.maxAge, maxAgeS)];
-  return { code: CODE.content, options: [numberOption(OPTION.contentFormat, contentFormat), ...maxAge], payload };
+  const maxAge = maxAgeS === DEFAULT_MAX_AGE_S ? [] : [uintOption(OPTION.maxAge, maxAgeS)];
+  return { code: CODE.content, options: [uintOption(OPTION.contentFormat, contentFormat), ...maxAge], payload };
 }
 
 /**
@@ -27,8 +27,8 @@ export function contentResponse(
  */
 export function buildNotification(
   settings: ContentSettings,
-  { sequence, payload, ...addressed }: Pick<CoapMessage, "type" | "id" | "token" | "payload"> & { sequence: number },
+  { sequence, payload, ...header }: Pick<CoapMessage, "type" | "id" | "token" | "payload"> & { sequence: number },
 ): CoapMessage {
   const { options, ...content } = contentResponse(settings, payload);
-  return { ...content, ...addressed, options: [numberOption(OPTION.observe, sequence), ...options] };
+  return { ...content, ...header, options: [uintOption(OPTION.observe, sequence), ...options] };
 }

@@ -13,11 +13,11 @@ import {
   type CoapMessage,
   DEFAULT_MAX_AGE_S,
   isSuccess,
-  numberOption,
   OPTION,
   pathOptions,
-  readNumberOption,
+  readUintOption,
   request,
+  uintOption,
 } from "./message.ts";
 import { REGISTRATION_LIFETIME_US } from "./resource-directory.ts";
 
@@ -26,10 +26,10 @@ export type ObservationCounter = "duplicate" | "outdated" | "malformed" | "given
 /** Services that the gateway provides. */
 export interface ObservationPort extends ExchangePort {
   clockUs(): number;
-  takeId(): number;
+  nextId(): number;
   deliver(reading: Reading): void;
   /** Timestamp of a bare value, ms; see `recoverTimestamp`. */
-  stampFor(origin: string, value: number, afterMs: number): number;
+  timestampFor(origin: string, value: number, afterMs: number): number;
   note(fact: ObservationCounter): void;
 }
 
@@ -158,8 +158,8 @@ export class Observation {
   }
 
   #sendObserveRequest(): void {
-    const options = [numberOption(OPTION.observe, 0), ...pathOptions(this.#resource.path)];
-    this.#exchange.begin({ ...request(CODE.get, this.#port.takeId(), options), token: this.#s.token });
+    const options = [uintOption(OPTION.observe, 0), ...pathOptions(this.#resource.path)];
+    this.#exchange.begin({ ...request(CODE.get, this.#port.nextId(), options), token: this.#s.token });
   }
 
   /** Waits for Max-Age plus the retransmission time, doubled after each failed request. */
@@ -169,23 +169,23 @@ export class Observation {
 
   #processResponse(message: CoapMessage): void {
     this.#s.patience = 1;
-    this.#s.maxAgeUs = (readNumberOption(message, OPTION.maxAge) ?? DEFAULT_MAX_AGE_S) * US_PER_S;
+    this.#s.maxAgeUs = (readUintOption(message, OPTION.maxAge) ?? DEFAULT_MAX_AGE_S) * US_PER_S;
     this.#armTimeout();
     const readings = decodeReadings(message.payload, this.#resource.format, this.#s.endpoint, (origin, value) =>
-      this.#port.stampFor(origin, value, this.#s.newestMs),
+      this.#port.timestampFor(origin, value, this.#s.newestMs),
     );
     if (readings === undefined) {
       this.#port.note("malformed");
       return;
     }
-    const sequence = readNumberOption(message, OPTION.observe);
-    const age = this.#classifyFreshness(sequence);
-    const taken = readings.filter((reading) => this.#deliverIfNew(reading, age));
-    if (taken.length > 0) {
-      const times = [taken[0]!.timestampMs, taken.at(-1)!.timestampMs] as const;
+    const sequence = readUintOption(message, OPTION.observe);
+    const freshness = this.#classifyFreshness(sequence);
+    const accepted = readings.filter((reading) => this.#deliverIfNew(reading, freshness));
+    if (accepted.length > 0) {
+      const times = [accepted[0]!.timestampMs, accepted.at(-1)!.timestampMs] as const;
       this.#s.taken = [...(this.#s.taken ?? []).slice(1 - RECENT_NOTIFICATIONS), times];
     }
-    if (sequence !== undefined && (age === "newer" || taken.length > 0))
+    if (sequence !== undefined && (freshness === "newer" || accepted.length > 0))
       this.#s.newest = { sequence, atUs: this.#port.clockUs() };
   }
 
@@ -200,14 +200,14 @@ export class Observation {
    * Delivers a reading unless it is stale. A newer notification may carry an earlier timestamp if the node's clock was set back, so such a
    * reading is stale only if already received. Once Observe values have expired, timestamps decide.
    */
-  #deliverIfNew(reading: Reading, age: "newer" | "older" | "unknown"): boolean {
+  #deliverIfNew(reading: Reading, freshness: "newer" | "older" | "unknown"): boolean {
     const { timestampMs } = reading;
-    const { newestMs, taken = [] } = this.#s;
-    const isKnown = () => taken.some(([fromMs, toMs]) => timestampMs >= fromMs && timestampMs <= toMs);
+    const { newestMs, taken: accepted = [] } = this.#s;
+    const isKnown = () => accepted.some(([fromMs, toMs]) => timestampMs >= fromMs && timestampMs <= toMs);
     const isNew =
-      age === "newer"
+      freshness === "newer"
         ? timestampMs > newestMs || (timestampMs < newestMs && !isKnown())
-        : age === "unknown" && isNewerReading(timestampMs, newestMs, this.#port.clockUs());
+        : freshness === "unknown" && isNewerReading(timestampMs, newestMs, this.#port.clockUs());
     if (!isNew) {
       this.#port.note(timestampMs === newestMs ? "duplicate" : "outdated");
       return false;

@@ -6,12 +6,12 @@ import {
   CODE,
   CONTENT_FORMAT,
   type CoapMessage,
-  numberOption,
   OPTION,
   pathOptions,
   readTextOptions,
   request,
   textOption,
+  uintOption,
 } from "./message.ts";
 
 /** The path that RFC 9176 uses in its examples. */
@@ -30,7 +30,7 @@ const utf8 = new TextEncoder();
 export function buildRegistration(id: number, endpoint: string, path: string): CoapMessage {
   const options = [
     ...pathOptions(DIRECTORY_PATH),
-    numberOption(OPTION.contentFormat, CONTENT_FORMAT.linkFormat),
+    uintOption(OPTION.contentFormat, CONTENT_FORMAT.linkFormat),
     textOption(OPTION.uriQuery, `${ENDPOINT_QUERY}${endpoint}`),
   ];
   return { ...request(CODE.post, id, options), payload: utf8.encode(`</${path}>;obs`) };
@@ -38,6 +38,6 @@ export function buildRegistration(id: number, endpoint: string, path: string): C
 
 /** The endpoint name in a registration, or `undefined`. */
 export function readEndpointName(message: CoapMessage): string | undefined {
-  const named = readTextOptions(message, OPTION.uriQuery).find((query) => query.startsWith(ENDPOINT_QUERY));
-  return named === undefined || named === ENDPOINT_QUERY ? undefined : named.slice(ENDPOINT_QUERY.length);
+  const option = readTextOptions(message, OPTION.uriQuery).find((query) => query.startsWith(ENDPOINT_QUERY));
+  return option === undefined || option === ENDPOINT_QUERY ? undefined : option.slice(ENDPOINT_QUERY.length);
 }

@@ -22,7 +22,7 @@ import {
   isSuccess,
   OPTION,
   piggybackedResponse,
-  readNumberOption,
+  readUintOption,
   readUriPath,
 } from "./message.ts";
 import type { ContentSettings } from "./notification.ts";
@@ -38,13 +38,13 @@ type ReadingQueueState = {
 
 class ReadingQueue {
   readonly #limit: number;
-  readonly #waiting: Uint8Array[];
+  readonly #queue: Uint8Array[];
   #latest: Uint8Array | undefined;
 
   constructor(limit: number, state?: PlainData) {
     const saved = state as ReadingQueueState | undefined;
     this.#limit = limit;
-    this.#waiting = [...(saved?.waiting ?? [])];
+    this.#queue = [...(saved?.waiting ?? [])];
     this.#latest = saved?.latest ?? undefined;
   }
 
@@ -54,34 +54,34 @@ class ReadingQueue {
   }
 
   /** Whether any reading is unsent. */
-  get isWaiting(): boolean {
-    return this.#waiting.length > 0;
+  get hasPending(): boolean {
+    return this.#queue.length > 0;
   }
 
   /** Appends a reading. Returns false if the oldest was dropped, since observers want the newest state. */
   add(reading: Uint8Array): boolean {
     this.#latest = reading;
-    this.#waiting.push(reading);
+    this.#queue.push(reading);
     return this.#enforceLimit();
   }
 
   take(): Uint8Array | undefined {
-    return this.#waiting.shift();
+    return this.#queue.shift();
   }
 
   /** Requeues an undelivered reading; returns false if there is no room. */
-  putBack(reading: Uint8Array): boolean {
-    this.#waiting.unshift(reading);
+  requeue(reading: Uint8Array): boolean {
+    this.#queue.unshift(reading);
     return this.#enforceLimit();
   }
 
   snapshot(): PlainData {
-    return { waiting: [...this.#waiting], latest: this.#latest ?? null } satisfies ReadingQueueState;
+    return { waiting: [...this.#queue], latest: this.#latest ?? null } satisfies ReadingQueueState;
   }
 
   #enforceLimit(): boolean {
-    if (this.#waiting.length <= this.#limit) return true;
-    this.#waiting.shift();
+    if (this.#queue.length <= this.#limit) return true;
+    this.#queue.shift();
     return false;
   }
 }
@@ -96,7 +96,7 @@ export interface ServerSettings extends SampleReporterSettings, ContentSettings 
 }
 
 /** Spacing of non-confirmable notifications until an RTT is measured (RFC 7641 §4.5.1). */
-const FIRST_PAUSE_US = 3_000_000;
+const INITIAL_RTT_US = 3_000_000;
 
 interface ServerState {
   nextId: number;
@@ -105,7 +105,7 @@ interface ServerState {
   /** Observe value of the last notification. */
   sequence: number;
   /** The reading in the outstanding message; `null` for a registration or when idle. */
-  sending: Uint8Array | null;
+  inFlight: Uint8Array | null;
   /** First transmission time of the outstanding message. */
   sentUs: number;
   /** ID of the last non-confirmable notification, for matching an RST; −1 if none. */
@@ -118,10 +118,10 @@ interface ServerState {
   lastReportUs: number;
   registeredUs: number;
   /** No registration before this instant. */
-  quietUntilUs: number;
+  holdOffUntilUs: number;
   /** When the observation began or a notification was last acknowledged. */
   confirmedUs: number;
-  roundTripUs: number;
+  rttUs: number;
   /** No further non-confirmable notification before this instant. */
   pausedUntilUs: number;
 }
@@ -130,16 +130,16 @@ const INITIAL_SERVER_STATE: ServerState = {
   nextId: 0,
   observer: null,
   sequence: 0,
-  sending: null,
+  inFlight: null,
   sentUs: 0,
   lastNonId: -1,
   lastRequestId: -1,
   isNotificationDue: false,
   lastReportUs: Number.MIN_SAFE_INTEGER,
   registeredUs: 0,
-  quietUntilUs: 0,
+  holdOffUntilUs: 0,
   confirmedUs: 0,
-  roundTripUs: FIRST_PAUSE_US,
+  rttUs: INITIAL_RTT_US,
   pausedUntilUs: 0,
 };
 
@@ -160,7 +160,7 @@ export class CoapServerNode extends ReportingNode {
   readonly #readings: ReadingQueue;
   readonly #exchange: ConfirmableExchange;
   readonly #s: ServerState;
-  protected readonly outlet: PayloadSink = {
+  protected readonly sink: PayloadSink = {
     hasRoom: () => true,
     publish: (reading) => {
       this.#s.lastReportUs = this.host.clockUs();
@@ -231,7 +231,7 @@ export class CoapServerNode extends ReportingNode {
       if (timer === SERVER_TIMERS.silence && this.isObserved && !this.#exchange.isBusy)
         this.#s.isNotificationDue = true;
       this.#sendNext();
-    } else this.reporter.onTimer(timer, this.outlet);
+    } else this.reporter.onTimer(timer, this.sink);
   }
 
   snapshot(): PlainData {
@@ -248,12 +248,12 @@ export class CoapServerNode extends ReportingNode {
     if (this.#exchange.isBusy) return;
     const nowUs = this.host.clockUs();
     const needsRegistration = !this.isObserved || nowUs - this.#s.registeredUs >= DAY_US;
-    if (needsRegistration && nowUs >= this.#s.quietUntilUs) this.#register();
-    else if (this.isObserved && (this.#readings.isWaiting || this.#s.isNotificationDue)) this.#notify(nowUs);
+    if (needsRegistration && nowUs >= this.#s.holdOffUntilUs) this.#register();
+    else if (this.isObserved && (this.#readings.hasPending || this.#s.isNotificationDue)) this.#notify(nowUs);
   }
 
   #register(): void {
-    this.#sendConfirmable(buildRegistration(this.#takeId(), this.host.name, this.#settings.path), null);
+    this.#sendConfirmable(buildRegistration(this.#nextId(), this.host.name, this.#settings.path), null);
   }
 
   #notify(nowUs: number): void {
@@ -263,13 +263,13 @@ export class CoapServerNode extends ReportingNode {
       return;
     }
     const reading = this.#takeReading();
-    const id = this.#takeId();
+    const id = this.#nextId();
     if (isConfirmable) {
       this.#sendConfirmable(this.#notification("con", id, reading), reading);
       return;
     }
     this.#s.lastNonId = id;
-    this.#s.pausedUntilUs = nowUs + this.#s.roundTripUs;
+    this.#s.pausedUntilUs = nowUs + this.#s.rttUs;
     this.#send(this.#notification("non", id, reading));
     this.#sendNext();
   }
@@ -283,7 +283,7 @@ export class CoapServerNode extends ReportingNode {
    */
   #takeReading(): Uint8Array {
     this.#s.isNotificationDue = false;
-    if (this.#readings.isWaiting) return this.#readings.take()!;
+    if (this.#readings.hasPending) return this.#readings.take()!;
     const nowUs = this.host.clockUs();
     const freshUs = Math.min(MAX_TRANSMIT_WAIT_US, this.#settings.maxAgeS * US_PER_S);
     if (nowUs - this.#s.lastReportUs < freshUs) return this.#readings.latest!;
@@ -307,7 +307,7 @@ export class CoapServerNode extends ReportingNode {
   }
 
   #sendConfirmable(message: CoapMessage, reading: Uint8Array | null): void {
-    this.#s.sending = reading;
+    this.#s.inFlight = reading;
     this.#s.sentUs = this.host.clockUs();
     this.#exchange.begin(message);
   }
@@ -315,19 +315,19 @@ export class CoapServerNode extends ReportingNode {
   #onAckOrReset({ type, code, id }: CoapMessage): void {
     const isRejected = type === "rst";
     if (isRejected && id === this.#s.lastNonId) {
-      this.#loseObserver();
+      this.#dropObserver();
       this.#registerSoon();
     }
     if (!this.#exchange.matches(id)) return;
     const nowUs = this.host.clockUs();
-    if (this.#exchange.isFirstTry) this.#s.roundTripUs = nowUs - this.#s.sentUs;
+    if (this.#exchange.isFirstTry) this.#s.rttUs = nowUs - this.#s.sentUs;
     this.#exchange.end();
-    const { sending } = this.#s;
-    this.#s.sending = null;
-    if (sending === null) this.#registrationEnded(isSuccess(code));
+    const { inFlight } = this.#s;
+    this.#s.inFlight = null;
+    if (inFlight === null) this.#registrationEnded(isSuccess(code));
     else if (isRejected) {
-      this.#putBack(sending);
-      this.#loseObserver();
+      this.#requeue(inFlight);
+      this.#dropObserver();
     } else this.#s.confirmedUs = nowUs;
     if (isRejected) this.#registerSoon();
     else this.#sendNext();
@@ -336,11 +336,11 @@ export class CoapServerNode extends ReportingNode {
   /** Retransmissions are exhausted: drop the observer (RFC 7641 §4.5). */
   #giveUp(): void {
     this.host.note("given-up");
-    const { sending } = this.#s;
-    this.#s.sending = null;
-    if (sending !== null) {
-      this.#putBack(sending);
-      this.#loseObserver();
+    const { inFlight } = this.#s;
+    this.#s.inFlight = null;
+    if (inFlight !== null) {
+      this.#requeue(inFlight);
+      this.#dropObserver();
     }
     this.#registrationEnded(false);
   }
@@ -349,22 +349,22 @@ export class CoapServerNode extends ReportingNode {
   #registrationEnded(isRegistered: boolean): void {
     const nowUs = this.host.clockUs();
     if (isRegistered) this.#s.registeredUs = nowUs;
-    this.#s.quietUntilUs = nowUs + MAX_TRANSMIT_WAIT_US;
+    this.#s.holdOffUntilUs = nowUs + MAX_TRANSMIT_WAIT_US;
     this.host.setTimer(SERVER_TIMERS.silence, MAX_TRANSMIT_WAIT_US);
   }
 
   /** Registers now, or when the hold-off after the last registration ends. */
   #registerSoon(): void {
-    const waitUs = this.#s.quietUntilUs - this.host.clockUs();
+    const waitUs = this.#s.holdOffUntilUs - this.host.clockUs();
     if (waitUs > 0) this.host.setTimer(SERVER_TIMERS.silence, waitUs);
     else this.#sendNext();
   }
 
-  #putBack(reading: Uint8Array): void {
-    if (!this.#readings.putBack(reading)) this.host.note("crowded-out");
+  #requeue(reading: Uint8Array): void {
+    if (!this.#readings.requeue(reading)) this.host.note("crowded-out");
   }
 
-  #loseObserver(): void {
+  #dropObserver(): void {
     this.#s.observer = null;
     this.#s.isNotificationDue = false;
   }
@@ -376,7 +376,7 @@ export class CoapServerNode extends ReportingNode {
     else if (message.code !== CODE.get) this.#send(piggybackedResponse(message, { code: CODE.methodNotAllowed }));
     else if (this.#readings.latest === undefined)
       this.#send(piggybackedResponse(message, { code: CODE.serviceUnavailable }));
-    else if (readNumberOption(message, OPTION.observe) === 0) this.#observe(message);
+    else if (readUintOption(message, OPTION.observe) === 0) this.#observe(message);
     else this.#send(piggybackedResponse(message, contentResponse(this.#settings, this.#readings.latest)));
   }
 
@@ -386,7 +386,7 @@ export class CoapServerNode extends ReportingNode {
     if (!this.isObserved) this.#s.confirmedUs = this.host.clockUs();
     this.#s.observer = token.slice();
     // An Observe request implies that the registration arrived.
-    if (this.#exchange.isBusy && this.#s.sending === null) {
+    if (this.#exchange.isBusy && this.#s.inFlight === null) {
       this.#exchange.end();
       this.#registrationEnded(true);
     }
@@ -400,7 +400,7 @@ export class CoapServerNode extends ReportingNode {
     this.#sendNext();
   }
 
-  #takeId(): number {
+  #nextId(): number {
     const id = this.#s.nextId;
     this.#s.nextId = (id + 1) % MESSAGE_ID_COUNT;
     return id;

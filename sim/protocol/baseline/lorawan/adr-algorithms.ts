@@ -13,7 +13,7 @@ export type UplinkRecord = readonly [counter: number, signalToNoiseDb: number];
 export type LinkRecord = {
   readonly current: LinkSettings;
   /** The last {@link ADR_HISTORY_LENGTH} uplinks with these settings, oldest first; never empty. */
-  readonly heard: readonly UplinkRecord[];
+  readonly history: readonly UplinkRecord[];
 };
 
 interface AdrAlgorithm {
@@ -44,18 +44,18 @@ export const networkServers = {
 export type NetworkServerName = keyof typeof networkServers;
 
 /** Best SNR above the data rate's demodulation floor, dB. */
-function marginDb({ current, heard }: LinkRecord, { thresholdsDb }: DataRates): number {
-  const best = heard.reduce((most, [, signalToNoiseDb]) => Math.max(most, signalToNoiseDb), Number.NEGATIVE_INFINITY);
+function marginDb({ current, history }: LinkRecord, { thresholdsDb }: DataRates): number {
+  const best = history.reduce((most, [, signalToNoiseDb]) => Math.max(most, signalToNoiseDb), Number.NEGATIVE_INFINITY);
   return best - thresholdsDb[current.dataRate];
 }
 
 /** Uplinks lost between the first and last received. */
-function countLost(heard: readonly UplinkRecord[]): number {
-  return counterSpan(heard) - heard.length;
+function countLost(history: readonly UplinkRecord[]): number {
+  return counterSpan(history) - history.length;
 }
 
-function counterSpan(heard: readonly UplinkRecord[]): number {
-  const [[first], [last]] = [heard[0], heard[heard.length - 1]];
+function counterSpan(history: readonly UplinkRecord[]): number {
+  const [[first], [last]] = [history[0], history[history.length - 1]];
   return ((last - first + FCNT_MODULUS) % FCNT_MODULUS) + 1;
 }
 
@@ -64,38 +64,38 @@ const SHORT_HISTORY_MARGIN_DB = 2.5;
 const RATE_STEP_DB = 2.5;
 
 function theThingsStack(link: LinkRecord, rates: DataRates): LinkSettings {
-  const { current, heard } = link;
-  const hasFullHistory = heard.length >= ADR_HISTORY_LENGTH;
+  const { current, history } = link;
+  const hasFullHistory = history.length >= ADR_HISTORY_LENGTH;
   let spareDb = marginDb(link, rates) - 15 - (hasFullHistory ? 0 : SHORT_HISTORY_MARGIN_DB);
   const steps = Math.max(0, Math.trunc(spareDb / RATE_STEP_DB));
   const dataRate = Math.min(rates.thresholdsDb.length - 1, current.dataRate + steps);
   spareDb -= (dataRate - current.dataRate) * RATE_STEP_DB;
-  const before = dataRate > current.dataRate ? 0 : current.power;
+  const previous = dataRate > current.dataRate ? 0 : current.power;
   return {
     dataRate,
-    power: choosePower(before, spareDb, rates.weakestPower, hasFullHistory),
-    transmissions: theThingsTransmissions(current.transmissions, heard),
+    power: choosePower(previous, spareDb, rates.weakestPower, hasFullHistory),
+    transmissions: theThingsNbTrans(current.transmissions, history),
   };
 }
 
 /** The lowest power that keeps the margin. With a short history, small increases are skipped. */
-function choosePower(before: number, spareDb: number, weakest: number, hasFullHistory: boolean): number {
-  let power = weakest;
-  while (power > 0 && (power - before) * POWER_STEP_DB > spareDb) power--;
-  const moreDb = (before - power) * POWER_STEP_DB;
-  return !hasFullHistory && moreDb > 0 && moreDb <= SHORT_HISTORY_MARGIN_DB ? before : power;
+function choosePower(previous: number, spareDb: number, maxIndex: number, hasFullHistory: boolean): number {
+  let power = maxIndex;
+  while (power > 0 && (power - previous) * POWER_STEP_DB > spareDb) power--;
+  const increaseDb = (previous - power) * POWER_STEP_DB;
+  return !hasFullHistory && increaseDb > 0 && increaseDb <= SHORT_HISTORY_MARGIN_DB ? previous : power;
 }
 
-function theThingsTransmissions(before: number, heard: readonly UplinkRecord[]): number {
-  if (heard.length < ADR_HISTORY_LENGTH / 2) return before;
-  const lost = countLost(heard) / counterSpan(heard);
-  if (lost < 0.05) return 1 + Math.trunc(before / 3);
-  if (lost < 0.1) return before;
-  return lost < 0.3 ? 2 + Math.trunc(before / 2) : NB_TRANS_MAX;
+function theThingsNbTrans(previous: number, history: readonly UplinkRecord[]): number {
+  if (history.length < ADR_HISTORY_LENGTH / 2) return previous;
+  const lossRatio = countLost(history) / counterSpan(history);
+  if (lossRatio < 0.05) return 1 + Math.trunc(previous / 3);
+  if (lossRatio < 0.1) return previous;
+  return lossRatio < 0.3 ? 2 + Math.trunc(previous / 2) : NB_TRANS_MAX;
 }
 
 /** By upper bound on the loss ratio: the next NbTrans after 1, 2 and 3. */
-const CHIRPSTACK_TRANSMISSIONS = [
+const CHIRPSTACK_NB_TRANS = [
   [0.05, [1, 1, 2]],
   [0.1, [1, 2, 3]],
   [0.3, [2, 3, 3]],
@@ -103,13 +103,13 @@ const CHIRPSTACK_TRANSMISSIONS = [
 ] as const;
 
 function chirpstack(link: LinkRecord, rates: DataRates): LinkSettings {
-  const { current, heard } = link;
-  const lost = heard.length < ADR_HISTORY_LENGTH ? 0 : countLost(heard) / heard.length;
-  const [, following] = CHIRPSTACK_TRANSMISSIONS.find(([below]) => lost < below)!;
-  const transmissions = following[Math.min(NB_TRANS_MAX, current.transmissions) - 1];
+  const { current, history } = link;
+  const lossRatio = history.length < ADR_HISTORY_LENGTH ? 0 : countLost(history) / history.length;
+  const [, nextNbTrans] = CHIRPSTACK_NB_TRANS.find(([below]) => lossRatio < below)!;
+  const transmissions = nextNbTrans[Math.min(NB_TRANS_MAX, current.transmissions) - 1];
   const steps = Math.trunc((marginDb(link, rates) - 10) / 3);
   if (steps < 0) {
-    const power = heard.length < ADR_HISTORY_LENGTH ? current.power : Math.max(0, current.power + steps);
+    const power = history.length < ADR_HISTORY_LENGTH ? current.power : Math.max(0, current.power + steps);
     return { ...current, power, transmissions };
   }
   const dataRate = Math.min(rates.thresholdsDb.length - 1, current.dataRate + steps);

@@ -20,22 +20,22 @@ const ADR_ACK = { limit: 64, delay: 32 } as const;
 type DeviceAdrState = {
   readonly settings: LinkSettings;
   /** Uplinks since the last downlink (ADR_ACK_CNT). */
-  readonly unanswered: number;
-  readonly owesAnswer: boolean;
+  readonly adrAckCount: number;
+  readonly isAdrAnsDue: boolean;
 };
 
 class DeviceAdr {
   /** `undefined` if ADR is off. */
   readonly #radio: LorawanRadio | undefined;
   #settings: LinkSettings;
-  #unanswered: number;
-  #owesAnswer: boolean;
+  #adrAckCount: number;
+  #isAdrAnsDue: boolean;
 
   constructor({ lorawan }: LorawanHost, saved?: DeviceAdrState) {
     this.#radio = lorawan;
     this.#settings = saved?.settings ?? DEFAULT_LINK_SETTINGS;
-    this.#unanswered = saved?.unanswered ?? 0;
-    this.#owesAnswer = saved?.owesAnswer ?? false;
+    this.#adrAckCount = saved?.adrAckCount ?? 0;
+    this.#isAdrAnsDue = saved?.isAdrAnsDue ?? false;
   }
 
   /** NbTrans as set by the server. */
@@ -57,35 +57,35 @@ class DeviceAdr {
    */
   nextUplinkFields(hasRoom: boolean): Pick<DataFrame, "isAdaptive" | "asksForAnswer" | "options"> {
     if (this.#radio === undefined) return {};
-    this.#fallBack();
-    const asksForAnswer = this.#unanswered >= ADR_ACK.limit || undefined;
-    this.#unanswered++;
-    if (!this.#owesAnswer || !hasRoom) return { isAdaptive: true, asksForAnswer };
-    this.#owesAnswer = false;
+    this.#backOff();
+    const asksForAnswer = this.#adrAckCount >= ADR_ACK.limit || undefined;
+    this.#adrAckCount++;
+    if (!this.#isAdrAnsDue || !hasRoom) return { isAdaptive: true, asksForAnswer };
+    this.#isAdrAnsDue = false;
     return { isAdaptive: true, asksForAnswer, options: LINK_ADR_ANS_OK };
   }
 
   onDownlink({ options }: DataFrame): void {
-    this.#unanswered = 0;
+    this.#adrAckCount = 0;
     const requested = decodeLinkAdrReq(options);
     if (requested === undefined || this.#radio === undefined) return;
-    this.#owesAnswer = true;
+    this.#isAdrAnsDue = true;
     this.#apply(requested);
   }
 
   snapshot(): DeviceAdrState {
-    return { settings: this.#settings, unanswered: this.#unanswered, owesAnswer: this.#owesAnswer };
+    return { settings: this.#settings, adrAckCount: this.#adrAckCount, isAdrAnsDue: this.#isAdrAnsDue };
   }
 
-  #fallBack(): void {
-    const beyond = this.#unanswered - ADR_ACK.limit;
-    if (beyond < ADR_ACK.delay || beyond % ADR_ACK.delay !== 0) return;
+  #backOff(): void {
+    const overLimit = this.#adrAckCount - ADR_ACK.limit;
+    if (overLimit < ADR_ACK.delay || overLimit % ADR_ACK.delay !== 0) return;
     const { dataRate, transmissions } = this.#settings;
-    const isLater = beyond >= 2 * ADR_ACK.delay;
+    const lowersRate = overLimit >= 2 * ADR_ACK.delay;
     this.#apply({
-      dataRate: isLater ? Math.max(0, dataRate - 1) : dataRate,
+      dataRate: lowersRate ? Math.max(0, dataRate - 1) : dataRate,
       power: 0,
-      transmissions: isLater && dataRate === 0 ? 1 : transmissions,
+      transmissions: lowersRate && dataRate === 0 ? 1 : transmissions,
     });
   }
 
@@ -136,14 +136,14 @@ export function persistentUplinkState(state: PlainData): PlainData {
 export class ClassAMac {
   readonly #host: LorawanHost;
   readonly #settings: UplinkSettings;
-  readonly #device: number;
-  readonly #link: DeviceAdr;
-  readonly #waiting: Uint8Array[];
+  readonly #devAddr: number;
+  readonly #adr: DeviceAdr;
+  readonly #queue: Uint8Array[];
   /** The frame being sent, until acknowledged or out of transmissions. */
   #current: Uint8Array | undefined;
-  #sent: number;
+  #txCount: number;
   /** FCnt of the next uplink. */
-  #counter: number;
+  #fCnt: number;
   /** Identifies the current transmission. */
   #token: number;
 
@@ -151,17 +151,17 @@ export class ClassAMac {
     const saved = state as UplinkState | undefined;
     this.#host = host;
     this.#settings = settings;
-    this.#device = device;
-    this.#link = new DeviceAdr(host, saved?.link);
-    this.#waiting = [...(saved?.waiting ?? [])];
+    this.#devAddr = device;
+    this.#adr = new DeviceAdr(host, saved?.link);
+    this.#queue = [...(saved?.waiting ?? [])];
     this.#current = saved?.current ?? undefined;
-    this.#sent = saved?.sent ?? 0;
-    this.#counter = saved?.counter ?? 0;
+    this.#txCount = saved?.sent ?? 0;
+    this.#fCnt = saved?.counter ?? 0;
     this.#token = saved?.token ?? 0;
   }
 
   get hasRoom(): boolean {
-    return this.#waiting.length < this.#settings.queueMessages;
+    return this.#queue.length < this.#settings.queueMessages;
   }
 
   /**
@@ -169,13 +169,13 @@ export class ClassAMac {
    * @param dataRate defaults to the previous one
    */
   start(dataRate?: number): void {
-    this.#link.start(dataRate);
+    this.#adr.start(dataRate);
     if (this.#current === undefined) this.#sendNext();
     else this.#transmit();
   }
 
   publish(payload: Uint8Array): void {
-    this.#waiting.push(payload);
+    this.#queue.push(payload);
     if (this.#current === undefined) this.#sendNext();
   }
 
@@ -188,7 +188,7 @@ export class ClassAMac {
   }
 
   onDownlink(frame: DataFrame): void {
-    this.#link.onDownlink(frame);
+    this.#adr.onDownlink(frame);
     const { acknowledges } = frame;
     if (this.#current === undefined || (this.#settings.isConfirmed && !acknowledges)) return;
     this.#host.cancelTimer(UPLINK_TIMER);
@@ -198,7 +198,7 @@ export class ClassAMac {
   /** The receive windows have closed. */
   onTimer(): void {
     if (this.#current === undefined) return;
-    if (this.#sent < (this.#settings.transmissions ?? this.#link.transmissions)) {
+    if (this.#txCount < (this.#settings.transmissions ?? this.#adr.transmissions)) {
       this.#host.note("repeated");
       this.#transmit();
       return;
@@ -209,12 +209,12 @@ export class ClassAMac {
 
   snapshot(): PlainData {
     return {
-      waiting: [...this.#waiting],
+      waiting: [...this.#queue],
       current: this.#current ?? null,
-      sent: this.#sent,
-      counter: this.#counter,
+      sent: this.#txCount,
+      counter: this.#fCnt,
       token: this.#token,
-      link: this.#link.snapshot(),
+      link: this.#adr.snapshot(),
     } satisfies UplinkState;
   }
 
@@ -224,26 +224,26 @@ export class ClassAMac {
   }
 
   #sendNext(): void {
-    const payload = this.#waiting.shift();
+    const payload = this.#queue.shift();
     if (payload === undefined) return;
     const { isConfirmed, payloadBytes = Number.POSITIVE_INFINITY } = this.#settings;
     this.#current = encodeFrame({
-      ...this.#link.nextUplinkFields(payload.length + LINK_ADR_ANS_OK.length <= payloadBytes),
+      ...this.#adr.nextUplinkFields(payload.length + LINK_ADR_ANS_OK.length <= payloadBytes),
       direction: "up",
       isConfirmed,
-      device: this.#device,
+      device: this.#devAddr,
       acknowledges: false,
-      counter: this.#counter,
+      counter: this.#fCnt,
       port: PORT,
       payload,
     });
-    this.#counter = (this.#counter + 1) % FCNT_MODULUS;
-    this.#sent = 0;
+    this.#fCnt = (this.#fCnt + 1) % FCNT_MODULUS;
+    this.#txCount = 0;
     this.#transmit();
   }
 
   #transmit(): void {
-    this.#sent++;
+    this.#txCount++;
     this.#host.broadcast(this.#current!, ++this.#token);
   }
 }

@@ -40,7 +40,7 @@ export const OVERHEAD_BYTES = 13;
 export const FCNT_MODULUS = 65_536;
 
 const MIC_BYTES = 4;
-const OPTIONS_AT = 8;
+const FOPTS_OFFSET = 8;
 const FCTRL_ADR = 0x80;
 const FCTRL_ADR_ACK_REQ = 0x40;
 const FCTRL_ACK = 0x20;
@@ -58,21 +58,30 @@ const MTYPE_SHIFT = 5;
 const EMPTY_BYTES = new Uint8Array(0);
 
 export function encodeFrame(frame: DataFrame): Uint8Array {
-  const { direction, isConfirmed, device, acknowledges, counter, port, payload, options = EMPTY_BYTES } = frame;
-  const portAt = OPTIONS_AT + options.length;
+  const {
+    direction,
+    isConfirmed,
+    device: devAddr,
+    acknowledges: isAck,
+    counter: fCnt,
+    port,
+    payload,
+    options = EMPTY_BYTES,
+  } = frame;
+  const portAt = FOPTS_OFFSET + options.length;
   const payloadAt = portAt + (port === undefined ? 0 : 1);
   const bytes = new Uint8Array(payloadAt + payload.length + MIC_BYTES);
   const view = new DataView(bytes.buffer);
   const kind = MESSAGE_TYPES.findIndex((one) => one?.direction === direction && one.isConfirmed === isConfirmed);
   bytes[0] = kind << MTYPE_SHIFT;
-  view.setUint32(1, device, true);
+  view.setUint32(1, devAddr, true);
   bytes[5] =
     (frame.isAdaptive ? FCTRL_ADR : 0) |
     (frame.asksForAnswer ? FCTRL_ADR_ACK_REQ : 0) |
-    (acknowledges ? FCTRL_ACK : 0) |
+    (isAck ? FCTRL_ACK : 0) |
     options.length;
-  view.setUint16(6, counter, true);
-  bytes.set(options, OPTIONS_AT);
+  view.setUint16(6, fCnt, true);
+  bytes.set(options, FOPTS_OFFSET);
   if (port !== undefined) bytes[portAt] = port;
   bytes.set(payload, payloadAt);
   return bytes;
@@ -80,10 +89,10 @@ export function encodeFrame(frame: DataFrame): Uint8Array {
 
 /** Decodes a data frame; `undefined` for anything else. Never throws. The payload is a view of `bytes`. */
 export function decodeFrame(bytes: Uint8Array): DataFrame | undefined {
-  if (bytes.length < OPTIONS_AT + MIC_BYTES) return undefined;
+  if (bytes.length < FOPTS_OFFSET + MIC_BYTES) return undefined;
   const isFirstVersion = (bytes[0] & ((1 << MTYPE_SHIFT) - 1)) === 0;
   const kind = isFirstVersion ? MESSAGE_TYPES[bytes[0] >>> MTYPE_SHIFT] : undefined;
-  const portAt = OPTIONS_AT + (bytes[5] & FCTRL_FOPTS_LEN);
+  const portAt = FOPTS_OFFSET + (bytes[5] & FCTRL_FOPTS_LEN);
   const endAt = bytes.length - MIC_BYTES;
   if (kind === undefined || portAt > endAt) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -94,7 +103,7 @@ export function decodeFrame(bytes: Uint8Array): DataFrame | undefined {
     isAdaptive: (bytes[5] & FCTRL_ADR) !== 0 || undefined,
     asksForAnswer: (bytes[5] & FCTRL_ADR_ACK_REQ) !== 0 || undefined,
     counter: view.getUint16(6, true),
-    options: portAt > OPTIONS_AT ? bytes.subarray(OPTIONS_AT, portAt) : undefined,
+    options: portAt > FOPTS_OFFSET ? bytes.subarray(FOPTS_OFFSET, portAt) : undefined,
     port: portAt < endAt ? bytes[portAt] : undefined,
     payload: bytes.subarray(Math.min(portAt + 1, endAt), endAt),
   };
@@ -123,21 +132,21 @@ const JOIN_LAYOUTS = {
   accept: { header: 0x20, bytes: 33, deviceAt: 7 },
 } as const;
 const JOIN_KINDS = ["request", "accept"] as const;
-const NONCE_AT = 17;
-const NONCES = 65_536;
+const NONCE_OFFSET = 17;
+const NONCE_MODULUS = 65_536;
 
 /**
  * Encodes a Join-Request.
  * @param requestCount requests sent so far
  */
-export function encodeJoinRequest(device: number, requestCount: number): Uint8Array {
-  const bytes = encodeJoin("request", device);
-  new DataView(bytes.buffer).setUint16(NONCE_AT, requestCount % NONCES, true);
+export function encodeJoinRequest(devAddr: number, requestCount: number): Uint8Array {
+  const bytes = encodeJoin("request", devAddr);
+  new DataView(bytes.buffer).setUint16(NONCE_OFFSET, requestCount % NONCE_MODULUS, true);
   return bytes;
 }
 
-export function encodeJoinAccept(device: number): Uint8Array {
-  return encodeJoin("accept", device);
+export function encodeJoinAccept(devAddr: number): Uint8Array {
+  return encodeJoin("accept", devAddr);
 }
 
 /** Decodes a join frame; `undefined` for anything else. Never throws. */
@@ -146,17 +155,17 @@ export function decodeJoin(bytes: Uint8Array): JoinFrame | undefined {
     (one) => JOIN_LAYOUTS[one].header === bytes[0] && JOIN_LAYOUTS[one].bytes === bytes.length,
   );
   if (kind === undefined) return undefined;
-  const device = new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(
+  const devAddr = new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(
     JOIN_LAYOUTS[kind].deviceAt,
     true,
   );
-  return { kind, device };
+  return { kind, device: devAddr };
 }
 
-function encodeJoin(kind: JoinFrame["kind"], device: number): Uint8Array {
+function encodeJoin(kind: JoinFrame["kind"], devAddr: number): Uint8Array {
   const { header, bytes: length, deviceAt } = JOIN_LAYOUTS[kind];
   const bytes = new Uint8Array(length);
   bytes[0] = header;
-  new DataView(bytes.buffer).setUint32(deviceAt, device, true);
+  new DataView(bytes.buffer).setUint32(deviceAt, devAddr, true);
   return bytes;
 }

@@ -37,12 +37,12 @@ export function createJoinBudget(bootedUs: number): JoinBudget {
 }
 
 /** The budget after one more request; `undefined` if it would be exceeded. */
-export function spendJoinBudget(before: JoinBudget, airtimeUs: number, nowUs: number): JoinBudget | undefined {
-  const { bootedUs } = before;
-  const upUs = nowUs - bootedUs;
-  const { fromUs, mostUs: budgetUs } = JOIN_BUDGET_PERIODS.find((one) => one.fromUs <= upUs)!;
-  const periodUs = fromUs === JOIN_BUDGET_PERIODS[0].fromUs ? upUs - ((upUs - fromUs) % DAY_US) : fromUs;
-  const spentUs = (periodUs === before.periodUs ? before.spentUs : 0) + airtimeUs;
+export function spendJoinBudget(budget: JoinBudget, airtimeUs: number, nowUs: number): JoinBudget | undefined {
+  const { bootedUs } = budget;
+  const uptimeUs = nowUs - bootedUs;
+  const { fromUs, mostUs: budgetUs } = JOIN_BUDGET_PERIODS.find((one) => one.fromUs <= uptimeUs)!;
+  const periodUs = fromUs === JOIN_BUDGET_PERIODS[0].fromUs ? uptimeUs - ((uptimeUs - fromUs) % DAY_US) : fromUs;
+  const spentUs = (periodUs === budget.periodUs ? budget.spentUs : 0) + airtimeUs;
   return spentUs > budgetUs ? undefined : { bootedUs, periodUs, spentUs };
 }
 
@@ -54,9 +54,9 @@ type JoiningState = {
   readonly isJoined: boolean;
   readonly requests: number;
   /** Whether a Join-Accept is awaited. */
-  readonly isAsking: boolean;
+  readonly isPending: boolean;
   /** `null` until joining starts after a boot. */
-  readonly allowance: JoinBudget | null;
+  readonly budget: JoinBudget | null;
   /** Data rate of the last request, and remaining quota per data rate. */
   readonly dataRate: number;
   readonly ratesLeft: readonly number[];
@@ -82,24 +82,24 @@ export function withoutSession(state: PlainData): PlainData {
 
 export class JoinProcedure {
   readonly #host: LorawanHost;
-  readonly #device: number;
+  readonly #devAddr: number;
   readonly #stack: DeviceStackName;
   #isJoined: boolean;
   #requests: number;
-  #isAsking: boolean;
-  #allowance: JoinBudget | null;
+  #isPending: boolean;
+  #budget: JoinBudget | null;
   #dataRate: number;
   #ratesLeft: readonly number[];
 
   constructor(host: LorawanHost, device: number, stack: DeviceStackName, state: PlainData) {
-    const { isJoined, requests, isAsking, allowance, dataRate, ratesLeft } = state as JoiningState;
+    const { isJoined, requests, isPending, budget, dataRate, ratesLeft } = state as JoiningState;
     this.#host = host;
-    this.#device = device;
+    this.#devAddr = device;
     this.#stack = stack;
     this.#isJoined = isJoined;
     this.#requests = requests;
-    this.#isAsking = isAsking;
-    this.#allowance = allowance;
+    this.#isPending = isPending;
+    this.#budget = budget;
     this.#dataRate = dataRate;
     this.#ratesLeft = ratesLeft;
   }
@@ -118,33 +118,33 @@ export class JoinProcedure {
     const { firstWithinUs } = deviceStacks[this.#stack];
     this.#host.setServer?.(undefined);
     this.#host.note("joining");
-    this.#allowance = createJoinBudget(this.#host.clockUs());
-    this.#isAsking = firstWithinUs > 0;
-    if (this.#isAsking) this.#host.setTimer(UPLINK_TIMER, Math.floor(firstWithinUs * this.#host.random()));
+    this.#budget = createJoinBudget(this.#host.clockUs());
+    this.#isPending = firstWithinUs > 0;
+    if (this.#isPending) this.#host.setTimer(UPLINK_TIMER, Math.floor(firstWithinUs * this.#host.random()));
     else this.requestJoin();
   }
 
   /** Sends a Join-Request unless one is pending or the budget is spent. */
   requestJoin(): void {
-    if (this.#isAsking || this.#allowance === null) return;
+    if (this.#isPending || this.#budget === null) return;
     this.#chooseRate();
-    const left = spendJoinBudget(this.#allowance, this.#requestAirtimeUs, this.#host.clockUs());
-    if (left === undefined) return;
-    this.#allowance = left;
-    this.#isAsking = true;
-    this.#host.broadcast(encodeJoinRequest(this.#device, this.#requests++), TOKEN);
+    const budget = spendJoinBudget(this.#budget, this.#requestAirtimeUs, this.#host.clockUs());
+    if (budget === undefined) return;
+    this.#budget = budget;
+    this.#isPending = true;
+    this.#host.broadcast(encodeJoinRequest(this.#devAddr, this.#requests++), TOKEN);
   }
 
   /** Schedules the retry after a request's receive windows. */
   onTransmitted(): void {
-    const { againAfterUs } = deviceStacks[this.#stack];
-    const againUs = againAfterUs(this.#host.random(), this.#requestAirtimeUs, this.#upUs);
-    this.#host.setTimer(UPLINK_TIMER, JOIN_ACCEPT_DELAY2_US + againUs);
+    const { againAfterUs: retryDelayUs } = deviceStacks[this.#stack];
+    const retryUs = retryDelayUs(this.#host.random(), this.#requestAirtimeUs, this.#uptimeUs);
+    this.#host.setTimer(UPLINK_TIMER, JOIN_ACCEPT_DELAY2_US + retryUs);
   }
 
   /** No Join-Accept arrived. */
   onTimer(): void {
-    this.#isAsking = false;
+    this.#isPending = false;
     this.requestJoin();
   }
 
@@ -152,15 +152,15 @@ export class JoinProcedure {
     this.#host.cancelTimer(UPLINK_TIMER);
     this.#host.note("joined");
     this.#isJoined = true;
-    this.#isAsking = false;
+    this.#isPending = false;
   }
 
   snapshot(): PlainData {
     return {
       isJoined: this.#isJoined,
       requests: this.#requests,
-      isAsking: this.#isAsking,
-      allowance: this.#allowance,
+      isPending: this.#isPending,
+      budget: this.#budget,
       dataRate: this.#dataRate,
       ratesLeft: this.#ratesLeft,
     } satisfies JoiningState;
@@ -170,17 +170,17 @@ export class JoinProcedure {
     return this.#host.airtimeUs?.(JOIN_REQUEST_BYTES) ?? 0;
   }
 
-  get #upUs(): number {
-    return this.#host.clockUs() - this.#allowance!.bootedUs;
+  get #uptimeUs(): number {
+    return this.#host.clockUs() - this.#budget!.bootedUs;
   }
 
   #chooseRate(): void {
     const { lorawan } = this.#host;
-    const shares = lorawan?.dataRates.joinShares;
+    const quotas = lorawan?.dataRates.joinShares;
     this.#dataRate = DEFAULT_LINK_SETTINGS.dataRate;
-    if (shares !== undefined && this.#upUs < deviceStacks[this.#stack].variesRateUs)
+    if (quotas !== undefined && this.#uptimeUs < deviceStacks[this.#stack].variesRateUs)
       ({ dataRate: this.#dataRate, left: this.#ratesLeft } = drawDataRate(
-        shares,
+        quotas,
         this.#ratesLeft,
         this.#host.random(),
       ));

@@ -17,9 +17,9 @@ interface DeviceStack {
    * Delay from a request's RX2 window to the next request, µs.
    * @param random in [0, 1)
    * @param airtimeUs of one request
-   * @param upUs time since boot
+   * @param uptimeUs time since boot
    */
-  againAfterUs(random: number, airtimeUs: number, upUs: number): number;
+  againAfterUs(random: number, airtimeUs: number, uptimeUs: number): number;
 }
 
 /** Join-Accept in RX2 at SF12 (Semtech AN1200.13). */
@@ -44,8 +44,8 @@ export const deviceStacks = {
       "smtc_real_get_next_tx_dr",
     firstWithinUs: 5 * US_PER_S,
     variesRateUs: 11 * HOUR_US,
-    againAfterUs: (random, airtimeUs, upUs) => {
-      const isWithin = (hours: number, requests: number) => upUs + requests * airtimeUs < hours * HOUR_US;
+    againAfterUs: (random, airtimeUs, uptimeUs) => {
+      const isWithin = (hours: number, requests: number) => uptimeUs + requests * airtimeUs < hours * HOUR_US;
       const requests = isWithin(1, 100) ? 100 : isWithin(11, 1000) ? 1200 : 12_000;
       return JOIN_ACCEPT_AIRTIME_US + requests * airtimeUs + Math.floor(5 * US_PER_S * random);
     },
@@ -56,15 +56,15 @@ export type DeviceStackName = keyof typeof deviceStacks;
 
 /**
  * Draws uniformly among the data rates with quota left, and returns the remaining quotas. They reset when all are used.
- * @param shares quota per data rate; not all 0
+ * @param quotas per data rate; not all 0
  */
 export function drawDataRate(
-  shares: readonly number[],
-  before: readonly number[],
+  quotas: readonly number[],
+  remaining: readonly number[],
   random: number,
 ): { readonly dataRate: number; readonly left: readonly number[] } {
-  const from = before.some((count) => count > 0) ? before : shares;
-  const open = from.flatMap((count, rate) => (count > 0 ? [rate] : []));
-  const dataRate = open[Math.floor(random * open.length)];
-  return { dataRate, left: from.map((count, rate) => (rate === dataRate ? count - 1 : count)) };
+  const counts = remaining.some((count) => count > 0) ? remaining : quotas;
+  const available = counts.flatMap((count, rate) => (count > 0 ? [rate] : []));
+  const dataRate = available[Math.floor(random * available.length)];
+  return { dataRate, left: counts.map((count, rate) => (rate === dataRate ? count - 1 : count)) };
 }

@@ -47,33 +47,33 @@ function persistentDeviceState(state: PlainData, { joins }: Pick<LorawanNetwork,
 
 class LorawanDeviceNode extends ReportingNode<LorawanHost> {
   readonly #address: number;
-  readonly #uplinks: ClassAMac;
-  readonly #joining: JoinProcedure;
+  readonly #mac: ClassAMac;
+  readonly #join: JoinProcedure;
   readonly #server: string;
   /** Before joining, single readings are dropped and counted once; a dropped batch makes the next sample due. */
-  protected readonly outlet: PayloadSink;
+  protected readonly sink: PayloadSink;
 
   constructor(host: LorawanHost, network: LorawanNetwork, state?: PlainData) {
     const saved = state as DeviceState | undefined;
     super(host, network.reporter, saved?.reporter);
     this.#server = network.server;
-    this.#address = network.addresses.numberFor(host.name, saved?.address);
-    this.#uplinks = new ClassAMac(host, network.uplinks, this.#address, saved?.uplinks ?? undefined);
+    this.#address = network.addresses.idFor(host.name, saved?.address);
+    this.#mac = new ClassAMac(host, network.uplinks, this.#address, saved?.uplinks ?? undefined);
     const joining = saved?.joining ?? initialJoinState(network.joins !== true);
-    this.#joining = new JoinProcedure(host, this.#address, network.deviceStack, joining);
+    this.#join = new JoinProcedure(host, this.#address, network.deviceStack, joining);
     const isBatched = network.reporter.batchUs !== undefined;
-    this.outlet = {
-      hasRoom: () => (this.#joining.isJoined ? this.#uplinks.hasRoom : !isBatched),
+    this.sink = {
+      hasRoom: () => (this.#join.isJoined ? this.#mac.hasRoom : !isBatched),
       publish: (payload) => {
-        if (this.#joining.isJoined) this.#uplinks.publish(payload);
+        if (this.#join.isJoined) this.#mac.publish(payload);
         else this.host.note("not-joined");
       },
     };
   }
 
   override start(): void {
-    if (this.#joining.isJoined) this.#startSession();
-    else this.#joining.start();
+    if (this.#join.isJoined) this.#startSession();
+    else this.#join.start();
     this.reporter.start();
   }
 
@@ -82,8 +82,8 @@ class LorawanDeviceNode extends ReportingNode<LorawanHost> {
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    if (!this.#joining.isJoined) this.#joining.requestJoin();
-    this.reporter.report(block, index, takenAtUs, this.outlet);
+    if (!this.#join.isJoined) this.#join.requestJoin();
+    this.reporter.report(block, index, takenAtUs, this.sink);
   }
 
   /** Ignores frames from and to other devices. */
@@ -92,19 +92,19 @@ class LorawanDeviceNode extends ReportingNode<LorawanHost> {
     const frame = decodeFrame(bytes);
     if (join !== undefined) this.#onJoinFrame(join);
     else if (frame === undefined) this.host.note("malformed");
-    else if (frame.direction === "down" && frame.device === this.#address) this.#uplinks.onDownlink(frame);
+    else if (frame.direction === "down" && frame.device === this.#address) this.#mac.onDownlink(frame);
   }
 
   override onSendOutcome(token: number): void {
-    if (this.#joining.isJoined) this.#uplinks.onTransmitted(token);
-    else this.#joining.onTransmitted();
+    if (this.#join.isJoined) this.#mac.onTransmitted(token);
+    else this.#join.onTransmitted();
   }
 
   override onTimer(timer: number): void {
-    if (timer === UPLINK_TIMER) (this.#joining.isJoined ? this.#uplinks : this.#joining).onTimer();
+    if (timer === UPLINK_TIMER) (this.#join.isJoined ? this.#mac : this.#join).onTimer();
     else {
-      if (!this.#joining.isJoined) this.#joining.requestJoin();
-      this.reporter.onTimer(timer, this.outlet);
+      if (!this.#join.isJoined) this.#join.requestJoin();
+      this.reporter.onTimer(timer, this.sink);
     }
   }
 
@@ -112,22 +112,22 @@ class LorawanDeviceNode extends ReportingNode<LorawanHost> {
     return {
       address: this.#address,
       reporter: this.reporter.snapshot(),
-      uplinks: this.#uplinks.snapshot(),
-      joining: this.#joining.snapshot(),
+      uplinks: this.#mac.snapshot(),
+      joining: this.#join.snapshot(),
     } satisfies DeviceState;
   }
 
   #onJoinFrame({ kind, device }: JoinFrame): void {
-    if (kind !== "accept" || device !== this.#address || this.#joining.isJoined) return;
-    this.#joining.onAccepted();
-    this.#startSession(this.#joining.dataRate);
-    this.reporter.republishLast(this.outlet);
+    if (kind !== "accept" || device !== this.#address || this.#join.isJoined) return;
+    this.#join.onAccepted();
+    this.#startSession(this.#join.dataRate);
+    this.reporter.republishLast(this.sink);
   }
 
   /** @param dataRate defaults to the previous one */
   #startSession(dataRate?: number): void {
     this.host.setServer?.(this.#server);
-    this.#uplinks.start(dataRate);
+    this.#mac.start(dataRate);
   }
 }
 
@@ -149,7 +149,7 @@ function persistentGatewayState(state: PlainData): PlainData {
 const UNKNOWN_SIGNAL_DB = 0;
 
 class LorawanGatewayNode extends ReportingNode<LorawanHost> {
-  protected readonly outlet = NULL_SINK;
+  protected readonly sink = NULL_SINK;
   readonly #server: NetworkServer;
 
   constructor(host: LorawanHost, network: LorawanNetwork, state?: PlainData) {
@@ -231,11 +231,11 @@ function payloadLimit(values: LorawanValues, context: ProtocolContext): number |
   const lengths = representativeReadings(context).map(
     (one) => encodeReadings([one], resolvePayloadFormat(values, context)).length,
   );
-  const [needed, most] = [Math.max(...lengths), frameBytes - OVERHEAD_BYTES];
-  if (needed <= most) return most;
+  const [neededBytes, maxBytes] = [Math.max(...lengths), frameBytes - OVERHEAD_BYTES];
+  if (neededBytes <= maxBytes) return maxBytes;
   const isText = context.texts !== undefined;
   throw new ProtocolSettingError(
-    `${isText ? "the longest text" : "a reading"} takes ${needed} bytes, and LoRaWAN allows ${most} at the slowest data rate in use`,
+    `${isText ? "the longest text" : "a reading"} takes ${neededBytes} bytes, and LoRaWAN allows ${maxBytes} at the slowest data rate in use`,
     ["payload"],
     `${isText ? "write payload: code, shorten texts" : "write payload: float"}, or give nodes a faster data rate: place them closer to gateways, or write radio.preset: DR5`,
   );
@@ -293,7 +293,7 @@ function notes(values: LorawanValues, context: ProtocolContext): string[] {
   return lines;
 }
 
-function signsOfLife({ delta, batch }: LorawanValues, context: ProtocolContext): SignOfLife[] {
+function heartbeats({ delta, batch }: LorawanValues, context: ProtocolContext): SignOfLife[] {
   const everyUs = defaultHeartbeatUs(context);
   return [
     ...(delta === undefined ? [everySampleHeartbeat(batch)] : []),
@@ -309,7 +309,7 @@ export const lorawan = defineProtocol({
   parameters: LORAWAN_PARAMETERS,
   build,
   notes,
-  signsOfLife,
+  signsOfLife: heartbeats,
   carriesTexts: true,
   facts: {
     duplicate,

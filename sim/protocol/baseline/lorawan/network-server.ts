@@ -36,17 +36,17 @@ type PendingUplink = {
 
 type DeviceRecord = {
   /** FCnt of the newest uplink. */
-  readonly counter: number;
+  readonly fCntUp: number;
   readonly newestMs: number;
   /** FCnt of the next downlink. */
-  readonly downCounter: number;
+  readonly fCntDown: number;
   /** `null` if ADR is off. */
   readonly link: ServerLinkState | null;
 };
 
 type ServerLinkState = LinkRecord & {
   /** The settings requested by ADR. */
-  readonly asked: LinkSettings;
+  readonly requested: LinkSettings;
 };
 
 type ServerState = {
@@ -61,7 +61,7 @@ const DEDUPLICATION_US = 200_000;
 /** Every uplink is a single hop. */
 const HOPS = 1;
 const EMPTY_PAYLOAD = new Uint8Array(0);
-const NEW_DEVICE: DeviceRecord = { counter: -1, newestMs: 0, downCounter: 0, link: null };
+const NEW_DEVICE: DeviceRecord = { fCntUp: -1, newestMs: 0, fCntDown: 0, link: null };
 
 export class NetworkServer {
   readonly #host: LorawanHost;
@@ -91,16 +91,16 @@ export class NetworkServer {
    * @param from the sender, if this gateway received it
    */
   onReception(reception: Reception, from: Address | undefined): void {
-    const known = this.#pending.find(({ best }) => isSameBytes(best.bytes, reception.bytes));
-    if (known === undefined) {
+    const existing = this.#pending.find(({ best }) => isSameBytes(best.bytes, reception.bytes));
+    if (existing === undefined) {
       const dueUs = this.#host.clockUs() + DEDUPLICATION_US;
       this.#pending = [...this.#pending, { best: reception, from: from ?? null, dueUs }];
       if (this.#pending.length === 1) this.#host.setTimer(SERVER_TIMER, DEDUPLICATION_US);
       return;
     }
-    const best = isBetter(reception, known.best) ? reception : known.best;
-    const updated = { best, from: from ?? known.from, dueUs: known.dueUs };
-    this.#pending = this.#pending.map((one) => (one === known ? updated : one));
+    const best = isBetter(reception, existing.best) ? reception : existing.best;
+    const updated = { best, from: from ?? existing.from, dueUs: existing.dueUs };
+    this.#pending = this.#pending.map((one) => (one === existing ? updated : one));
   }
 
   /** Processes uplinks whose deduplication window has ended. */
@@ -133,48 +133,52 @@ export class NetworkServer {
   }
 
   #handleDataFrame(name: string, frame: DataFrame, best: Reception, from: Address | null): void {
-    const before = this.#devices.get(frame.device) ?? NEW_DEVICE;
-    const isNew = before.counter < 0 || isLater(frame.counter, before.counter);
+    const previous = this.#devices.get(frame.device) ?? NEW_DEVICE;
+    const isNew = previous.fCntUp < 0 || isLater(frame.counter, previous.fCntUp);
     const isBestHere = best.gateway === this.#host.name;
     if (from !== null && !(isNew && isBestHere)) this.#host.note("duplicate");
-    const link = frame.isAdaptive && isNew ? this.#updateAdr(before.link, frame, best) : before.link;
-    const newSettings = link === null || isSameSetting(link.asked, link.current) ? undefined : link.asked;
+    const link = frame.isAdaptive && isNew ? this.#updateAdr(previous.link, frame, best) : previous.link;
+    const newSettings = link === null || isSameSetting(link.requested, link.current) ? undefined : link.requested;
     const needsDownlink = frame.isConfirmed || frame.asksForAnswer === true || newSettings !== undefined;
     this.#devices.set(frame.device, {
-      counter: isNew ? frame.counter : before.counter,
-      newestMs: isNew ? this.#publish(name, frame, before.newestMs, isBestHere) : before.newestMs,
-      downCounter: (before.downCounter + (needsDownlink ? 1 : 0)) % FCNT_MODULUS,
+      fCntUp: isNew ? frame.counter : previous.fCntUp,
+      newestMs: isNew ? this.#publish(name, frame, previous.newestMs, isBestHere) : previous.newestMs,
+      fCntDown: (previous.fCntDown + (needsDownlink ? 1 : 0)) % FCNT_MODULUS,
       link,
     });
-    if (needsDownlink && isBestHere && from !== null) this.#sendDownlink(frame, before.downCounter, newSettings, from);
+    if (needsDownlink && isBestHere && from !== null) this.#sendDownlink(frame, previous.fCntDown, newSettings, from);
   }
 
-  #updateAdr(before: ServerLinkState | null, { counter, options }: DataFrame, best: Reception): ServerLinkState | null {
+  #updateAdr(
+    previous: ServerLinkState | null,
+    { counter, options }: DataFrame,
+    best: Reception,
+  ): ServerLinkState | null {
     if (this.#radio === undefined) return null;
     const { signalToNoiseDb, dataRate } = best;
-    let current = before?.current ?? DEFAULT_LINK_SETTINGS;
-    if (before !== null && isLinkAdrAnsOk(options)) current = before.asked;
+    let current = previous?.current ?? DEFAULT_LINK_SETTINGS;
+    if (previous !== null && isLinkAdrAnsOk(options)) current = previous.requested;
     // ADR back-off restores full power before lowering the data rate.
     if (dataRate !== current.dataRate)
       current = { ...current, dataRate, power: dataRate < current.dataRate ? 0 : current.power };
-    const isChanged = before === null || !isSameSetting(current, before.current);
+    const isChanged = previous === null || !isSameSetting(current, previous.current);
     const newest: UplinkRecord = [counter, signalToNoiseDb];
-    const heard = [...(isChanged ? [] : before.heard), newest].slice(-ADR_HISTORY_LENGTH);
-    const asked = networkServers[this.#network.server].choose({ current, heard }, this.#radio.dataRates);
-    return { current, heard, asked };
+    const history = [...(isChanged ? [] : previous.history), newest].slice(-ADR_HISTORY_LENGTH);
+    const requested = networkServers[this.#network.server].choose({ current, history }, this.#radio.dataRates);
+    return { current, history, requested };
   }
 
   /** Publishes the readings if this replica is responsible. Returns the newest timestamp, ms. */
-  #publish(name: string, { payload }: DataFrame, newestMs: number, isDoneHere: boolean): number {
+  #publish(name: string, { payload }: DataFrame, newestMs: number, isResponsible: boolean): number {
     const { format } = this.#network.reporter;
     const readings = decodeReadings(payload, format, name, (origin, value) =>
       recoverTimestamp(this.#host, origin, value, newestMs),
     );
     if (readings === undefined) {
-      if (isDoneHere) this.#host.note("malformed");
+      if (isResponsible) this.#host.note("malformed");
       return newestMs;
     }
-    if (isDoneHere)
+    if (isResponsible)
       for (const { origin, timestampMs, value } of readings) this.#host.deliver(origin, timestampMs, value, HOPS);
     return readings.reduce((newest, { timestampMs }) => Math.max(newest, timestampMs), newestMs);
   }
@@ -199,7 +203,7 @@ function isBetter(one: Reception, other: Reception): boolean {
 }
 
 /** Serial number comparison of 16-bit frame counters. */
-function isLater(counter: number, than: number): boolean {
-  const ahead = (counter - than + FCNT_MODULUS) % FCNT_MODULUS;
+function isLater(counter: number, other: number): boolean {
+  const ahead = (counter - other + FCNT_MODULUS) % FCNT_MODULUS;
   return ahead > 0 && ahead < FCNT_MODULUS / 2;
 }

@@ -77,30 +77,30 @@ class PendingAcks {
   }
 
   /** Records a transmission or retransmission. */
-  onSent(reading: MeshCoreReading, ack: number, answerUs: number): void {
+  onSent(reading: MeshCoreReading, ack: number, timeoutUs: number): void {
     const isSame = (one: PendingAck) => one.reading.timeS === reading.timeS;
     const acks = [...(this.#pending.find(isSame)?.acks ?? []), ack];
     const others = this.#pending.filter((one) => !isSame(one));
-    this.#pending = [...others, { reading, acks, dueUs: this.#host.clockUs() + answerUs }].slice(-PENDING_ACKS_MAX);
+    this.#pending = [...others, { reading, acks, dueUs: this.#host.clockUs() + timeoutUs }].slice(-PENDING_ACKS_MAX);
     this.#armTimer();
   }
 
   /** Returns the acknowledged reading, if it is this node's. */
   onAck(ack: number): MeshCoreReading | undefined {
-    const ours = this.#pending.find((one) => one.acks.includes(ack));
-    this.#pending = this.#pending.filter((one) => one !== ours);
-    return ours?.reading;
+    const match = this.#pending.find((one) => one.acks.includes(ack));
+    this.#pending = this.#pending.filter((one) => one !== match);
+    return match?.reading;
   }
 
   /** Returns the next attempts of overdue readings. Those out of attempts are dropped and counted. */
   onTimer(): readonly MeshCoreReading[] {
     const nowUs = this.#host.clockUs();
     const overdue = this.#pending.filter(({ dueUs }) => dueUs <= nowUs);
-    const again = overdue.filter(({ reading }) => reading.attempt + 1 < ATTEMPTS_MAX);
-    this.#pending = this.#pending.filter((one) => !overdue.includes(one) || again.includes(one));
-    for (let i = again.length; i < overdue.length; i++) this.#host.note("given-up");
-    if (again.length === 0) this.#armTimer();
-    return again.map(({ reading }) => ({ ...reading, attempt: reading.attempt + 1 }));
+    const retries = overdue.filter(({ reading }) => reading.attempt + 1 < ATTEMPTS_MAX);
+    this.#pending = this.#pending.filter((one) => !overdue.includes(one) || retries.includes(one));
+    for (let i = retries.length; i < overdue.length; i++) this.#host.note("given-up");
+    if (retries.length === 0) this.#armTimer();
+    return retries.map(({ reading }) => ({ ...reading, attempt: reading.attempt + 1 }));
   }
 
   snapshot(): PlainData {
@@ -158,12 +158,12 @@ export function persistentPaths(state: PlainData): PlainData {
 export class Delivery {
   readonly #network: DeliveryNetwork;
   readonly #flow: Flow;
-  readonly #number: number;
+  readonly #nodeId: number;
   readonly #send: SendPacket;
   readonly #airtimeUs: (bytes: number) => number;
   /** Deduplicates readings, since each attempt is a distinct packet. */
   readonly #delivered: SeenCache;
-  readonly #awaited: PendingAcks;
+  readonly #pendingAcks: PendingAcks;
   /** Repeaters on the path to the destination, once known. */
   #path: readonly number[] | undefined;
   /** At the destination: the return path to each node. */
@@ -179,11 +179,11 @@ export class Delivery {
     const saved = state as DeliveryState | undefined;
     this.#network = network;
     this.#flow = flow;
-    this.#number = node.number;
+    this.#nodeId = node.number;
     this.#send = node.send;
     this.#airtimeUs = node.airtimeUs;
     this.#delivered = new SeenCache(network, saved?.taken);
-    this.#awaited = new PendingAcks(host, flow.timer, saved?.awaited);
+    this.#pendingAcks = new PendingAcks(host, flow.timer, saved?.awaited);
     this.#path = saved?.path ?? undefined;
     this.#paths = new Map(saved?.paths);
   }
@@ -193,7 +193,7 @@ export class Delivery {
   }
 
   start(): void {
-    this.#awaited.start();
+    this.#pendingAcks.start();
   }
 
   send(reading: MeshCoreReading): void {
@@ -205,12 +205,12 @@ export class Delivery {
     const path = this.#path;
     const content = { type: TYPE.text, payload: encodeReading(reading, this.#flow.to) };
     const sent = this.#send({ content, path, priority: path === undefined ? PRIORITY.flood : PRIORITY.direct });
-    this.#awaited.onSent(reading, ackCode(sent.identity), ackTimeoutUs(this.#airtimeUs(sent.bytes), path?.length));
+    this.#pendingAcks.onSent(reading, ackCode(sent.identity), ackTimeoutUs(this.#airtimeUs(sent.bytes), path?.length));
   }
 
   /** Retransmits overdue messages. */
   onTimer(): void {
-    for (const reading of this.#awaited.onTimer()) {
+    for (const reading of this.#pendingAcks.onTimer()) {
       this.#flow.onRetransmit();
       if (isLastAttempt(reading)) this.#path = undefined;
       this.send(reading);
@@ -223,9 +223,9 @@ export class Delivery {
     if (reading !== undefined) return this.#receiveReading(packet, reading);
     if (packet.type === TYPE.ack) return this.overhear(packet);
     const { to, isReceiver } = this.#flow;
-    const isForUs = packet.payload[0] === (isReceiver ? to : nodeHash(this.#number));
-    const returned = isForUs ? decodePathReturn(packet) : undefined;
-    return returned !== undefined && this.#receivePath(packet, returned);
+    const isForUs = packet.payload[0] === (isReceiver ? to : nodeHash(this.#nodeId));
+    const pathReturn = isForUs ? decodePathReturn(packet) : undefined;
+    return pathReturn !== undefined && this.#receivePath(packet, pathReturn);
   }
 
   /** Accepts an ACK even if overheard; returns whether it was for this node. */
@@ -237,14 +237,14 @@ export class Delivery {
   snapshot(): PlainData {
     return {
       taken: this.#delivered.identities,
-      awaited: this.#awaited.snapshot(),
+      awaited: this.#pendingAcks.snapshot(),
       path: this.#path ?? null,
       paths: [...this.#paths],
     } satisfies DeliveryState;
   }
 
   #processAck(ack: number): boolean {
-    const reading = this.#awaited.onAck(ack);
+    const reading = this.#pendingAcks.onAck(ack);
     if (reading !== undefined) this.#flow.onAcknowledged(reading);
     return reading !== undefined;
   }
@@ -252,15 +252,15 @@ export class Delivery {
   #receiveReading(packet: MeshCorePacket, reading: MeshCoreReading): boolean {
     const { from, timeS } = reading;
     const { to, isReceiver } = this.#flow;
-    const isForEveryone = packet.type === TYPE.groupData;
-    if (!isForEveryone && !(isReceiver && packet.payload[0] === to)) return false;
+    const isGroup = packet.type === TYPE.groupData;
+    if (!isGroup && !(isReceiver && packet.payload[0] === to)) return false;
     const message = `${from}/${timeS}`;
     if (!this.#delivered.has(message)) {
       this.#delivered.add(message);
       this.#flow.onArrival(reading, packet.route === "flood" ? packet.path.length + 1 : 0);
     }
-    if (!isForEveryone) this.#acknowledge(packet, from);
-    return !isForEveryone;
+    if (!isGroup) this.#acknowledge(packet, from);
+    return !isGroup;
   }
 
   #acknowledge({ route, path, identity }: MeshCorePacket, from: number): void {
@@ -270,12 +270,17 @@ export class Delivery {
       this.#send({ content: { type: TYPE.path, payload }, priority: PRIORITY.path, delayUs: ACK_DELAY_US });
       return;
     }
-    const back = this.#paths.get(from);
-    const priority = back === undefined ? PRIORITY.flood : PRIORITY.direct;
-    this.#send({ content: { type: TYPE.ack, payload: encodeAck(ack) }, path: back, priority, delayUs: ACK_DELAY_US });
+    const returnPath = this.#paths.get(from);
+    const priority = returnPath === undefined ? PRIORITY.flood : PRIORITY.direct;
+    this.#send({
+      content: { type: TYPE.ack, payload: encodeAck(ack) },
+      path: returnPath,
+      priority,
+      delayUs: ACK_DELAY_US,
+    });
   }
 
-  #receivePath({ route, path: back }: MeshCorePacket, { path, extra }: PathReturn): boolean {
+  #receivePath({ route, path: returnPath }: MeshCorePacket, { path, extra }: PathReturn): boolean {
     if ("from" in extra) {
       if (this.#flow.isReceiver) this.#paths.set(extra.from, path);
       return this.#flow.isReceiver;
@@ -283,7 +288,7 @@ export class Delivery {
     if (!this.#processAck(extra.ack)) return false;
     this.#path = path;
     if (route === "flood") {
-      const payload = encodePathReturn({ path: back, extra: { from: this.#number } }, this.#flow.to);
+      const payload = encodePathReturn({ path: returnPath, extra: { from: this.#nodeId } }, this.#flow.to);
       this.#send({
         content: { type: TYPE.path, payload },
         path,
@@ -299,14 +304,14 @@ const FLOW_TIMERS = { readings: 3, texts: 8 } as const;
 /** All gateways share one key, so a node uses the path to the last one that answered. */
 const GATEWAY_HASH = 255;
 
-export function createReadingFlow(host: Host, numbers: NumericIds): Flow {
+export function createReadingFlow(host: Host, nodeIds: NumericIds): Flow {
   return {
     to: GATEWAY_HASH,
     isReceiver: host.isGateway,
     timer: FLOW_TIMERS.readings,
     decode: decodeReading,
     onArrival: ({ from, timeS, value }, hops) =>
-      host.deliver(numbers.nameOf(from) ?? `node ${from}`, timeS * MS_PER_S, value, hops),
+      host.deliver(nodeIds.nameOf(from) ?? `node ${from}`, timeS * MS_PER_S, value, hops),
     onRetransmit: () => host.note("repeated"),
     onAcknowledged: () => {},
   };
@@ -319,11 +324,11 @@ export function createReadingFlow(host: Host, numbers: NumericIds): Flow {
 export function createTextFlow(
   to: string,
   host: Host,
-  numbers: NumericIds,
+  nodeIds: NumericIds,
   messages: DirectMessageSource | undefined,
 ): Flow {
   return {
-    to: nodeHash(numbers.numberFor(to)),
+    to: nodeHash(nodeIds.idFor(to)),
     isReceiver: host.name === to,
     timer: FLOW_TIMERS.texts,
     decode: decodeDirectText,

@@ -41,29 +41,29 @@ const TIMERS = { advert: 4, localAdvert: 5, text: 6 } as const;
 
 class BackgroundTraffic {
   readonly #host: Host;
-  readonly #number: number;
+  readonly #nodeId: number;
   readonly #textBytes: number;
-  readonly #recurrences: { readonly [name in keyof typeof TIMERS]: PeriodicTimer | undefined };
+  readonly #timers: { readonly [name in keyof typeof TIMERS]: PeriodicTimer | undefined };
   #serial: number;
 
   constructor(host: Host, number: number, settings: BackgroundTrafficSettings, state?: PlainData) {
     const saved = state as unknown as BackgroundTrafficState | undefined;
-    const every = (timer: number, us: number | undefined, before: PlainData | undefined) =>
-      us === undefined ? undefined : new PeriodicTimer(host, timer, () => us, before ?? undefined);
+    const createTimer = (timer: number, us: number | undefined, savedTimer: PlainData | undefined) =>
+      us === undefined ? undefined : new PeriodicTimer(host, timer, () => us, savedTimer ?? undefined);
     const [advert, localAdvert, text] = saved?.recurrences ?? [];
     this.#host = host;
-    this.#number = number;
+    this.#nodeId = number;
     this.#textBytes = settings.textBytes;
-    this.#recurrences = {
-      advert: every(TIMERS.advert, settings.advertUs, advert),
-      localAdvert: every(TIMERS.localAdvert, settings.localAdvertUs, localAdvert),
-      text: every(TIMERS.text, settings.textUs, text),
+    this.#timers = {
+      advert: createTimer(TIMERS.advert, settings.advertUs, advert),
+      localAdvert: createTimer(TIMERS.localAdvert, settings.localAdvertUs, localAdvert),
+      text: createTimer(TIMERS.text, settings.textUs, text),
     };
     this.#serial = saved?.serial ?? 0;
   }
 
   start(): void {
-    const { advert, localAdvert, text } = this.#recurrences;
+    const { advert, localAdvert, text } = this.#timers;
     advert?.start();
     localAdvert?.start();
     text?.start(exponentialGap);
@@ -71,10 +71,10 @@ class BackgroundTraffic {
 
   /** Returns the packet due on this timer, if any. */
   onTimer(timer: number): OutgoingPacket | undefined {
-    const { advert, localAdvert, text } = this.#recurrences;
+    const { advert, localAdvert, text } = this.#timers;
     if (timer === TIMERS.text && text?.isDue() === true) {
       text.restart(exponentialGap(this.#host.random()));
-      const payload = encodeText(this.#number, ++this.#serial, this.#textBytes);
+      const payload = encodeText(this.#nodeId, ++this.#serial, this.#textBytes);
       return { content: { type: TYPE.groupText, payload }, priority: PRIORITY.flood };
     }
     if (timer === TIMERS.advert && advert?.isDue() === true) {
@@ -89,13 +89,13 @@ class BackgroundTraffic {
   }
 
   snapshot(): PlainData {
-    const { advert, localAdvert, text } = this.#recurrences;
+    const { advert, localAdvert, text } = this.#timers;
     const recurrences = [advert, localAdvert, text].map((one) => one?.snapshot() ?? null);
     return { serial: this.#serial, recurrences };
   }
 
   #advert(): OutgoingPacket["content"] {
-    return { type: TYPE.advert, payload: encodeAdvert(this.#number, this.#host.name, ++this.#serial) };
+    return { type: TYPE.advert, payload: encodeAdvert(this.#nodeId, this.#host.name, ++this.#serial) };
   }
 }
 
@@ -137,10 +137,10 @@ const FALLBACK_AIRTIME_US = 280_000;
 export class MeshCoreNode extends BaseNode {
   readonly #host: Host;
   readonly #network: MeshCoreNetwork;
-  readonly #number: number;
+  readonly #nodeId: number;
   readonly #isRepeater: boolean;
   readonly #seen: SeenCache;
-  readonly #readings: MeshReporter;
+  readonly #reporter: MeshReporter;
   readonly #background: BackgroundTraffic;
   readonly #queue: SendQueue;
   readonly #delivery: Delivery;
@@ -153,29 +153,29 @@ export class MeshCoreNode extends BaseNode {
     const saved = state as State | undefined;
     this.#host = host;
     this.#network = network;
-    this.#number = network.numbers.numberFor(host.name, saved?.number);
+    this.#nodeId = network.numbers.idFor(host.name, saved?.number);
     this.#isRepeater = host.isLeaf !== true && network.isRepeater(host.name);
     this.#seen = new SeenCache(network, saved?.seen);
-    this.#readings = new MeshReporter(host, network.reporting, saved);
-    this.#background = new BackgroundTraffic(host, this.#number, network.chatter, saved?.chatter);
+    this.#reporter = new MeshReporter(host, network.reporting, saved);
+    this.#background = new BackgroundTraffic(host, this.#nodeId, network.chatter, saved?.chatter);
     this.#queue = new SendQueue(host, saved?.queue);
     const node = {
-      number: this.#number,
+      number: this.#nodeId,
       send: (outgoing: OutgoingPacket) => this.#send(outgoing),
       airtimeUs: (bytes: number) => this.#airtimeUs(bytes),
     };
-    const { numbers, correspondence } = network;
-    this.#delivery = new Delivery(host, network, createReadingFlow(host, numbers), node, saved?.delivery);
-    if (correspondence !== undefined) {
-      const { to, everyUs, bytes, writes } = correspondence;
-      if (writes(host.name))
+    const { numbers: nodeIds, correspondence: directMessages } = network;
+    this.#delivery = new Delivery(host, network, createReadingFlow(host, nodeIds), node, saved?.delivery);
+    if (directMessages !== undefined) {
+      const { to, intervalUs: everyUs, bytes, isSender } = directMessages;
+      if (isSender(host.name))
         this.#messages = new DirectMessageSource(host, MESSAGE_TIMER, everyUs, bytes, saved?.messages);
-      this.#texts = new Delivery(host, network, createTextFlow(to, host, numbers, this.#messages), node, saved?.texts);
+      this.#texts = new Delivery(host, network, createTextFlow(to, host, nodeIds, this.#messages), node, saved?.texts);
     }
   }
 
   override start(): void {
-    this.#readings.start();
+    this.#reporter.start();
     this.#background.start();
     this.#queue.start();
     this.#delivery.start();
@@ -184,20 +184,20 @@ export class MeshCoreNode extends BaseNode {
   }
 
   override scanSamples(block: SampleBlock, from: number, to: number): number {
-    return this.#readings.choice.scan(block, from, to);
+    return this.#reporter.selector.scan(block, from, to);
   }
 
   compare(value: number, label: number): Comparison | undefined {
-    return this.#readings.choice.compare(value, label);
+    return this.#reporter.selector.compare(value, label);
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    if (!this.#readings.choice.isDue(block, index)) return;
-    const timeS = this.#readings.report(block, index, takenAtUs);
+    if (!this.#reporter.selector.isDue(block, index)) return;
+    const timeS = this.#reporter.report(block, index, takenAtUs);
     this.#host.published(block.firstOrdinal + index, timeS * MS_PER_S);
     // A sensor on the gateway needs no transmission.
     if (this.#network.isDirect && this.#host.isGateway) return;
-    this.#delivery.send({ from: this.#number, timeS, value: block.values[index], attempt: 0 });
+    this.#delivery.send({ from: this.#nodeId, timeS, value: block.values[index], attempt: 0 });
   }
 
   override onFrame(frame: Uint8Array): void {
@@ -216,7 +216,7 @@ export class MeshCoreNode extends BaseNode {
     else if (timer === this.#delivery.timer) this.#delivery.onTimer();
     else if (timer === this.#texts?.timer) this.#texts.onTimer();
     else if (timer === MESSAGE_TIMER) this.#sendUserText();
-    else if (timer === REPORT_TIMER) this.#readings.onTimer();
+    else if (timer === REPORT_TIMER) this.#reporter.onTimer();
     else {
       const due = this.#background.onTimer(timer);
       if (due !== undefined) this.#send(due);
@@ -225,9 +225,9 @@ export class MeshCoreNode extends BaseNode {
 
   snapshot(): PlainData {
     return {
-      number: this.#number,
+      number: this.#nodeId,
       seen: this.#seen.identities,
-      ...this.#readings.snapshot(),
+      ...this.#reporter.snapshot(),
       chatter: this.#background.snapshot(),
       queue: this.#queue.snapshot(),
       delivery: this.#delivery.snapshot(),
@@ -246,7 +246,7 @@ export class MeshCoreNode extends BaseNode {
     if (text === undefined) return;
     const timeS = Math.floor(this.#host.clockUs() / US_PER_S);
     this.#messages?.expectAck(timeS);
-    this.#texts?.send({ from: this.#number, timeS, value: 0, attempt: 0, text });
+    this.#texts?.send({ from: this.#nodeId, timeS, value: 0, attempt: 0, text });
   }
 
   /** Counts duplicates and remembers new packets. */
@@ -275,7 +275,7 @@ export class MeshCoreNode extends BaseNode {
   #forwardDirect(packet: MeshCorePacket): void {
     this.#delivery.overhear(packet);
     this.#texts?.overhear(packet);
-    if (!this.#isRepeater || packet.path[0] !== nodeHash(this.#number) || !this.#isNew(packet)) return;
+    if (!this.#isRepeater || packet.path[0] !== nodeHash(this.#nodeId) || !this.#isNew(packet)) return;
     this.#relay(withPath(packet, packet.path.slice(1)), "direct", PRIORITY.direct);
   }
 
@@ -286,12 +286,12 @@ export class MeshCoreNode extends BaseNode {
     const hopsMax = packet.type === TYPE.advert ? Math.min(ADVERT_HOPS_MAX, floodMax) : floodMax;
     const { path } = packet;
     if (path.length >= hopsMax) this.#host.note("ttl-expired");
-    else this.#relay(withPath(packet, [...path, nodeHash(this.#number)]), "flood", path.length + 1);
+    else this.#relay(withPath(packet, [...path, nodeHash(this.#nodeId)]), "flood", path.length + 1);
   }
 
   #relay(frame: Uint8Array, route: Route, priority: number): void {
-    const mostUs = RELAY_TIMES * TX_DELAY_FACTOR[route] * this.#airtimeUs(frame.length);
-    if (!this.#queue.add(frame, priority, Math.floor(this.#host.random() * mostUs), true))
+    const maxDelayUs = RELAY_TIMES * TX_DELAY_FACTOR[route] * this.#airtimeUs(frame.length);
+    if (!this.#queue.add(frame, priority, Math.floor(this.#host.random() * maxDelayUs), true))
       this.#host.note("crowded-out");
   }
 

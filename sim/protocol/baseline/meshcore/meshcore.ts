@@ -129,14 +129,14 @@ function effectiveRepeaters({ repeaters }: Settings, { relays, nodes }: Protocol
 
 function build(settings: Settings, context: ProtocolContext): Protocol {
   const reporting = resolveReportingPolicy(settings.report, context);
-  const choose = createRoleAssigner({ repeater: effectiveRepeaters(settings, context) }, context.networkKey);
-  const isRepeater = (name: string) => choose(name) === "repeater";
-  const correspondence = resolveDirectMessageTraffic(settings.messages, context.networkKey);
+  const roleOf = createRoleAssigner({ repeater: effectiveRepeaters(settings, context) }, context.networkKey);
+  const isRepeater = (name: string) => roleOf(name) === "repeater";
+  const directMessages = resolveDirectMessageTraffic(settings.messages, context.networkKey);
   // Companions and sensors run different firmware: examples/companion_radio and examples/simple_sensor.
   const hasPhone = (name: string) =>
-    settings.text !== "off" || correspondence?.writes(name) === true || correspondence?.to === name;
+    settings.text !== "off" || directMessages?.isSender(name) === true || directMessages?.to === name;
   const network = {
-    correspondence,
+    correspondence: directMessages,
     numbers: new NumericIds(NODE_NUMBER_MAX),
     identities: new MessageIdTable(),
     seenCache: settings.seenCache,
@@ -177,11 +177,11 @@ const LISTENING_NOTE =
 function notes(settings: Settings, context: ProtocolContext): string[] {
   const isDirect = isForGateway(settings, context);
   const payload = encodeReading({ from: 1, timeS: 0, value: 0, attempt: 0 }, isDirect ? 1 : undefined);
-  const way = isDirect
+  const routeText = isDirect
     ? "to the gateway, which acknowledges it. The first floods the mesh, and later ones take the path that it took"
     : "to everyone, by flooding";
   return [
-    `A reading is a packet of ${frameBytes({ path: [], payload })} bytes, and one more for each repeater on its path. It goes ${way}.`,
+    `A reading is a packet of ${frameBytes({ path: [], payload })} bytes, and one more for each repeater on its path. It goes ${routeText}.`,
     ...reportNotes(settings.report, context),
     LISTENING_NOTE,
     "Where the region limits how long a node may send, as Europe does to 10 % of an hour, that holds here. The firmware ships with 50 %: set dutycycle 10 on your nodes.",
@@ -205,19 +205,19 @@ function repeaterWarnings(settings: Settings, context: ProtocolContext): string[
       `${leaves.join(", ")} ${leaves.length === 1 ? "is a leaf and repeats" : "are leaves and repeat"} nothing, whatever repeaters says: name repeaters in nodes.mains or nodes.relays too.`,
     ];
   }
-  const share = effectiveRepeaters(settings, context) as number;
-  if (share === 0 || share === 1) return [];
+  const fraction = effectiveRepeaters(settings, context) as number;
+  if (fraction === 0 || fraction === 1) return [];
   const among = relays === undefined ? "the nodes" : "the nodes that relay";
   return [
-    `${Number((share * 100).toPrecision(3))} % of ${among}, chosen at random, are repeaters, and how much arrives depends on which: name those of your mesh, or the nodes that hear most others (repeaters: [roof, tower]).`,
+    `${Number((fraction * 100).toPrecision(3))} % of ${among}, chosen at random, are repeaters, and how much arrives depends on which: name those of your mesh, or the nodes that hear most others (repeaters: [roof, tower]).`,
   ];
 }
 
 function warnings(settings: Settings, context: ProtocolContext): string[] {
   const { report } = settings;
-  const slow =
+  const intervalWarnings =
     report.kind === "clock" && report.interval !== undefined ? reportIntervalWarnings(report.interval, context) : [];
-  return [...slow, ...repeaterWarnings(settings, context)];
+  return [...intervalWarnings, ...repeaterWarnings(settings, context)];
 }
 
 export const meshcore = defineProtocol({

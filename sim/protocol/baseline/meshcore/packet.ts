@@ -118,18 +118,18 @@ const ADVERT_DATA_BYTES_MAX = 32;
 /** Time, attempt, two Cayenne LPP bytes, value, and the sender's ID in the padding. */
 const READING_BYTES = 15;
 /** A text follows time and attempt; it starts with its send time and the sender's ID. */
-const TEXT_AT = 5;
-const TEXT_FROM_AT = TEXT_AT + 8;
+const TEXT_OFFSET = 5;
+const TEXT_SENDER_OFFSET = TEXT_OFFSET + 8;
 /** Dummy type after a path without ACK; its four random bytes hold the sender's ID here. */
 const NO_EXTRA = 0xff;
 
-function allocatePadded(before: number, bytes: number): Uint8Array {
-  return new Uint8Array(before + Math.ceil(bytes / BLOCK_BYTES) * BLOCK_BYTES);
+function allocatePadded(headerBytes: number, bytes: number): Uint8Array {
+  return new Uint8Array(headerBytes + Math.ceil(bytes / BLOCK_BYTES) * BLOCK_BYTES);
 }
 
 /** A node's one-byte hash in paths and headers: the first byte of its key, never 0 or 255. */
-export function nodeHash(number: number): number {
-  return 1 + (number % 254);
+export function nodeHash(nodeId: number): number {
+  return 1 + (nodeId % 254);
 }
 
 /**
@@ -141,14 +141,14 @@ export function encodeReading(
   to: number | undefined,
 ): Uint8Array {
   const start = to === undefined ? CHANNEL_HEADER_BYTES : DIRECT_HEADER_BYTES;
-  const bytes = allocatePadded(start, text === undefined ? READING_BYTES : TEXT_AT + text.length);
+  const bytes = allocatePadded(start, text === undefined ? READING_BYTES : TEXT_OFFSET + text.length);
   if (to !== undefined) bytes.set([to, nodeHash(from)]);
   const view = new DataView(bytes.buffer, start);
   view.setUint32(0, timeS, true);
   view.setUint8(4, attempt);
   if (text === undefined) view.setFloat32(7, value);
-  else bytes.set(text, start + TEXT_AT);
-  view.setUint32(text === undefined ? 11 : TEXT_FROM_AT, from, true);
+  else bytes.set(text, start + TEXT_OFFSET);
+  view.setUint32(text === undefined ? 11 : TEXT_SENDER_OFFSET, from, true);
   return bytes;
 }
 
@@ -156,8 +156,8 @@ export function encodeReading(
 export function decodeDirectText({ type, payload }: MeshCorePacket): MeshCoreReading | undefined {
   if (type !== TYPE.text || payload.length <= DIRECT_HEADER_BYTES + BLOCK_BYTES) return undefined;
   const view = new DataView(payload.buffer, payload.byteOffset + DIRECT_HEADER_BYTES);
-  const from = view.getUint32(TEXT_FROM_AT, true);
-  const text = payload.subarray(DIRECT_HEADER_BYTES + TEXT_AT);
+  const from = view.getUint32(TEXT_SENDER_OFFSET, true);
+  const text = payload.subarray(DIRECT_HEADER_BYTES + TEXT_OFFSET);
   return { from, timeS: view.getUint32(0, true), value: 0, attempt: view.getUint8(4), text };
 }
 
@@ -204,8 +204,8 @@ export function encodePathReturn({ path, extra }: PathReturn, to: number): Uint8
 }
 
 export function decodePathReturn({ type, payload }: MeshCorePacket): PathReturn | undefined {
-  const steps = payload[DIRECT_HEADER_BYTES];
-  const end = DIRECT_HEADER_BYTES + 1 + steps;
+  const hops = payload[DIRECT_HEADER_BYTES];
+  const end = DIRECT_HEADER_BYTES + 1 + hops;
   if (type !== TYPE.path || !(end + 5 <= payload.length)) return undefined;
   const number = new DataView(payload.buffer, payload.byteOffset).getUint32(end + 1, true);
   const path = [...payload.subarray(DIRECT_HEADER_BYTES + 1, end)];

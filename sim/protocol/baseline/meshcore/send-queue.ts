@@ -22,7 +22,7 @@ type QueuedPacket = {
 
 type QueueState = {
   readonly packets: readonly QueuedPacket[];
-  readonly leaving: QueuedPacket | null;
+  readonly inFlight: QueuedPacket | null;
 };
 
 export class SendQueue {
@@ -35,7 +35,7 @@ export class SendQueue {
     const saved = state as QueueState | undefined;
     this.#host = host;
     this.#packets = [...(saved?.packets ?? [])];
-    this.#inFlight = saved?.leaving ?? undefined;
+    this.#inFlight = saved?.inFlight ?? undefined;
   }
 
   /** Restarts after a boot; the packet in the radio is lost. */
@@ -80,7 +80,7 @@ export class SendQueue {
   }
 
   snapshot(): PlainData {
-    return { packets: [...this.#packets], leaving: this.#inFlight ?? null } satisfies QueueState;
+    return { packets: [...this.#packets], inFlight: this.#inFlight ?? null } satisfies QueueState;
   }
 
   #armTimer(): void {

@@ -85,7 +85,7 @@ export interface BackgroundPacket {
   readonly payload: Uint8Array;
   readonly priority: number;
   /** Retransmitted until a neighbour is heard relaying it. */
-  readonly isRepeated: boolean;
+  readonly isReliable: boolean;
 }
 
 interface TrafficKind {
@@ -111,7 +111,7 @@ const ONCE_US = 3_600_000_000;
 export class BackgroundTraffic {
   readonly #host: Host;
   readonly #settings: BackgroundSettings;
-  readonly #recurrences: readonly (PeriodicTimer | undefined)[];
+  readonly #timers: readonly (PeriodicTimer | undefined)[];
   readonly #isDone: boolean[];
 
   /** @param scaledUs applies this node's current congestion scaling to an interval */
@@ -120,43 +120,48 @@ export class BackgroundTraffic {
     this.#host = host;
     this.#settings = settings;
     this.#isDone = TRAFFIC_KINDS.map((_, i) => saved?.[i] === "over");
-    this.#recurrences = TRAFFIC_KINDS.map(({ name, timer, isScaled }, i) => {
+    this.#timers = TRAFFIC_KINDS.map(({ name, timer, isScaled }, i) => {
       const every = settings[name];
       if (every === "off" || every === undefined) return undefined;
       const everyUs = every === "once" ? ONCE_US : every;
       const intervalUs = isScaled && every !== "once" ? () => scaledUs(everyUs) : () => everyUs;
-      const before = saved?.[i];
-      return new PeriodicTimer(host, timer, intervalUs, before === "over" || before === null ? undefined : before);
+      const savedTimer = saved?.[i];
+      return new PeriodicTimer(
+        host,
+        timer,
+        intervalUs,
+        savedTimer === "over" || savedTimer === null ? undefined : savedTimer,
+      );
     });
   }
 
   start(): void {
-    this.#recurrences.forEach((recurrence, i) => {
-      if (!this.#isDone[i]) recurrence?.start(TRAFFIC_KINDS[i].name === "text" ? exponentialGap : undefined);
+    this.#timers.forEach((periodic, i) => {
+      if (!this.#isDone[i]) periodic?.start(TRAFFIC_KINDS[i].name === "text" ? exponentialGap : undefined);
     });
   }
 
   /** Returns the packet due on this timer, if any and if the channel allows. */
   onTimer(timer: number): BackgroundPacket | undefined {
     const i = TRAFFIC_KINDS.findIndex((kind) => kind.timer === timer);
-    const recurrence = this.#recurrences[i];
-    if (recurrence?.isDue() !== true) return undefined;
-    const { name, port, utilisationLimit: busy } = TRAFFIC_KINDS[i];
-    if ((this.#host.channelUtilisation?.() ?? 0) >= busy) {
+    const periodic = this.#timers[i];
+    if (periodic?.isDue() !== true) return undefined;
+    const { name, port, utilisationLimit } = TRAFFIC_KINDS[i];
+    if ((this.#host.channelUtilisation?.() ?? 0) >= utilisationLimit) {
       this.#host.note("put-off");
       // Node info waits for its next period, as in src/modules/NodeInfoModule.cpp.
-      if (name === "nodeInfo" && this.#settings.nodeInfo !== "once") recurrence.restart();
-      else recurrence.retry(BUSY_RETRY_US);
+      if (name === "nodeInfo" && this.#settings.nodeInfo !== "once") periodic.restart();
+      else periodic.retry(BUSY_RETRY_US);
       return undefined;
     }
     const isText = name === "text";
     if (this.#settings[name] === "once") this.#isDone[i] = true;
-    else recurrence.restart(isText ? exponentialGap(this.#host.random()) : 1);
+    else periodic.restart(isText ? exponentialGap(this.#host.random()) : 1);
     const payload = new Uint8Array(this.#settings[`${name}Bytes`]);
-    return { port, payload, priority: isText ? PRIORITY.high : PRIORITY.background, isRepeated: isText };
+    return { port, payload, priority: isText ? PRIORITY.high : PRIORITY.background, isReliable: isText };
   }
 
   snapshot(): PlainData {
-    return this.#recurrences.map((recurrence, i) => (this.#isDone[i] ? "over" : (recurrence?.snapshot() ?? null)));
+    return this.#timers.map((periodic, i) => (this.#isDone[i] ? "over" : (periodic?.snapshot() ?? null)));
   }
 }

@@ -12,8 +12,8 @@ import { congestionFactor } from "./online-nodes.ts";
 import type { Role, RoleName } from "./roles.ts";
 import { ROLES } from "./roles.ts";
 
-const MIN_US = 60e6;
-const HOUR_US = 60 * MIN_US;
+const MINUTE_US = 60e6;
+const HOUR_US = 60 * MINUTE_US;
 
 type Interval = number | "off" | "once";
 interface BroadcastIntervals {
@@ -36,10 +36,15 @@ const ROUTER_INTERVALS: BroadcastIntervals = {
   position: 12 * HOUR_US,
   deviceMetrics: 12 * HOUR_US,
 };
-const SENSOR_INTERVALS: BroadcastIntervals = { ...CLIENT_INTERVALS, reading: 5 * MIN_US, deviceMetrics: HOUR_US };
+const SENSOR_INTERVALS: BroadcastIntervals = { ...CLIENT_INTERVALS, reading: 5 * MINUTE_US, deviceMetrics: HOUR_US };
 
 /** `min_default_telemetry_interval_secs`, `min_default_broadcast_interval_secs`, `min_node_info_broadcast_secs` */
-const MIN_INTERVALS_US = { reading: 30 * MIN_US, deviceMetrics: 30 * MIN_US, position: HOUR_US, nodeInfo: HOUR_US };
+const MIN_INTERVALS_US = {
+  reading: 30 * MINUTE_US,
+  deviceMetrics: 30 * MINUTE_US,
+  position: HOUR_US,
+  nodeInfo: HOUR_US,
+};
 const ROUTER_MIN_INTERVALS_US = {
   ...MIN_INTERVALS_US,
   reading: 12 * HOUR_US,
@@ -67,14 +72,14 @@ export interface RaisedInterval {
   readonly leastUs: number;
 }
 
-function defaultIntervals({ isInfrastructure: isReserved, isLate, isSensor }: Role): BroadcastIntervals {
+function defaultIntervals({ isInfrastructure, isLate, isSensor }: Role): BroadcastIntervals {
   if (isSensor) return SENSOR_INTERVALS;
-  if (!isReserved) return CLIENT_INTERVALS;
+  if (!isInfrastructure) return CLIENT_INTERVALS;
   return isLate ? { ...ROUTER_INTERVALS, deviceMetrics: 24 * HOUR_US } : ROUTER_INTERVALS;
 }
 
-const minimumIntervals = ({ isInfrastructure: isReserved }: Role) =>
-  isReserved ? ROUTER_MIN_INTERVALS_US : MIN_INTERVALS_US;
+const minimumIntervals = ({ isInfrastructure }: Role) =>
+  isInfrastructure ? ROUTER_MIN_INTERVALS_US : MIN_INTERVALS_US;
 
 function configuredIntervals({ report, background }: IntervalSettings): {
   readonly [kind in keyof BroadcastIntervals]: Interval | undefined;
@@ -84,12 +89,12 @@ function configuredIntervals({ report, background }: IntervalSettings): {
 
 /** A node's intervals after defaults and minimums, µs. `reading` is `off` unless reports are periodic. */
 export function effectiveIntervals(settings: IntervalSettings, role: Role): BroadcastIntervals {
-  const given = configuredIntervals(settings);
+  const configured = configuredIntervals(settings);
   const defaults = defaultIntervals(role);
-  const least = minimumIntervals(role);
+  const minimums = minimumIntervals(role);
   const intervalFor = (kind: keyof BroadcastIntervals) => {
-    const every = given[kind] ?? defaults[kind];
-    return typeof every === "number" && settings.publicChannel ? Math.max(every, least[kind]) : every;
+    const every = configured[kind] ?? defaults[kind];
+    return typeof every === "number" && settings.publicChannel ? Math.max(every, minimums[kind]) : every;
   };
   return Object.fromEntries(KINDS.map((kind) => [kind, intervalFor(kind)])) as unknown as BroadcastIntervals;
 }
@@ -97,12 +102,12 @@ export function effectiveIntervals(settings: IntervalSettings, role: Role): Broa
 /** The configured intervals that are below the public channel's minimum for this role. */
 function raisedIntervals(settings: IntervalSettings, role: Role): readonly RaisedInterval[] {
   if (!settings.publicChannel) return [];
-  const given = configuredIntervals(settings);
-  const least = minimumIntervals(role);
+  const configured = configuredIntervals(settings);
+  const minimums = minimumIntervals(role);
   return KINDS.flatMap((kind) => {
-    const setUs = given[kind];
-    return typeof setUs === "number" && setUs < least[kind]
-      ? [{ what: LABELS[kind], setUs, leastUs: least[kind] }]
+    const configuredUs = configured[kind];
+    return typeof configuredUs === "number" && configuredUs < minimums[kind]
+      ? [{ what: LABELS[kind], setUs: configuredUs, leastUs: minimums[kind] }]
       : [];
   });
 }
@@ -137,11 +142,12 @@ export function defaultIntervalNotes(settings: IntervalNoteSettings): string[] {
 
 /** Warns of intervals that the public channel raises. */
 export function raisedIntervalWarnings(settings: IntervalNoteSettings): string[] {
-  const describeRole = (who: string, role: RoleName) => {
+  const describeRole = (subject: string, role: RoleName) => {
     const raised = raisedIntervals(settings, ROLES[role]).map(
-      ({ what, setUs, leastUs }) => `${what} every ${formatInterval(leastUs)}, not every ${formatInterval(setUs)}`,
+      ({ what: label, setUs: configuredUs, leastUs: minUs }) =>
+        `${label} every ${formatInterval(minUs)}, not every ${formatInterval(configuredUs)}`,
     );
-    return raised.length === 0 ? [] : [`${who} send ${raised.join(", ")}`];
+    return raised.length === 0 ? [] : [`${subject} send ${raised.join(", ")}`];
   };
   const all = [
     ...describeRole("a node", "client"),
@@ -163,11 +169,11 @@ export function slowSensorWarnings(settings: IntervalNoteSettings, context: Prot
 export function largeMeshWarnings(settings: IntervalNoteSettings, context: ProtocolContext): string[] {
   const { report, scaleIntervals, nodeDatabase } = settings;
   const { nodes = 0, symbolUs = LONG_FAST_SYMBOL_US } = context;
-  const known = Math.min(nodes, nodeDatabase + 1);
-  const factor = congestionFactor(known, symbolUs);
+  const onlineCount = Math.min(nodes, nodeDatabase + 1);
+  const factor = congestionFactor(onlineCount, symbolUs);
   if (report.kind !== "clock" || !scaleIntervals || factor === 1) return [];
   const everyUs = effectiveIntervals(settings, ROLES.client).reading as number;
   return [
-    `in a large mesh nodes send less often than configured, as the firmware does: one that hears of all ${known} sends a reading every ${formatInterval(everyUs * factor)}, not every ${formatInterval(everyUs)} (scaleIntervals). Sensors and routers do not (roles).`,
+    `in a large mesh nodes send less often than configured, as the firmware does: one that hears of all ${onlineCount} sends a reading every ${formatInterval(everyUs * factor)}, not every ${formatInterval(everyUs)} (scaleIntervals). Sensors and routers do not (roles).`,
   ];
 }

@@ -5,34 +5,34 @@
 import { US_PER_MS } from "../../../../models/base/units.ts";
 
 /** Channel activity detection takes 2.5 symbols (`computeSlotTimeMsec`); propagation, turnaround and processing the rest. */
-const DETECTION_SYMBOLS = 2.5;
+const CAD_SYMBOLS = 2.5;
 const TURNAROUND_US = 7600;
 /** Bounds of the window exponent (`CWmin`, `CWmax`). */
-const WINDOW_MIN = 3;
-const WINDOW_MAX = 8;
+const CW_MIN = 3;
+const CW_MAX = 8;
 /** SNR range that LoRa radios report, dB (`getCWsize`). */
-const SIGNAL_MIN_DB = -20;
-const SIGNAL_MAX_DB = 10;
+const SNR_MIN_DB = -20;
+const SNR_MAX_DB = 10;
 /** Used without an SNR model, as on point-to-point links: mid-range. */
-const UNKNOWN_SIGNAL_DB = (SIGNAL_MIN_DB + SIGNAL_MAX_DB) / 2;
+const UNKNOWN_SNR_DB = (SNR_MIN_DB + SNR_MAX_DB) / 2;
 /** Time to build and parse a packet (`PROCESSING_TIME_MSEC`). */
 const PROCESSING_US = 4_500_000;
 
 /** Slot time for a symbol time, truncated to whole ms as in the firmware. */
 export function slotUs(symbolUs: number): number {
-  return Math.floor((DETECTION_SYMBOLS * symbolUs + TURNAROUND_US) / US_PER_MS) * US_PER_MS;
+  return Math.floor((CAD_SYMBOLS * symbolUs + TURNAROUND_US) / US_PER_MS) * US_PER_MS;
 }
 
 /** Window exponent for originated packets; grows with channel utilisation (0 to 1). */
 function windowForUtilisation(utilisation: number): number {
-  return WINDOW_MIN + Math.floor(utilisation * (WINDOW_MAX - WINDOW_MIN));
+  return CW_MIN + Math.floor(utilisation * (CW_MAX - CW_MIN));
 }
 
 /** Window exponent for relayed packets; smaller at low SNR, so that distant nodes relay first. */
 function windowForSnr(signalToNoiseDb: number | undefined): number {
-  const snrDb = Math.min(SIGNAL_MAX_DB, Math.max(SIGNAL_MIN_DB, Math.trunc(signalToNoiseDb ?? UNKNOWN_SIGNAL_DB)));
-  const share = (snrDb - SIGNAL_MIN_DB) / (SIGNAL_MAX_DB - SIGNAL_MIN_DB);
-  return WINDOW_MIN + Math.floor(share * (WINDOW_MAX - WINDOW_MIN));
+  const snrDb = Math.min(SNR_MAX_DB, Math.max(SNR_MIN_DB, Math.trunc(signalToNoiseDb ?? UNKNOWN_SNR_DB)));
+  const fraction = (snrDb - SNR_MIN_DB) / (SNR_MAX_DB - SNR_MIN_DB);
+  return CW_MIN + Math.floor(fraction * (CW_MAX - CW_MIN));
 }
 
 /**
@@ -46,17 +46,16 @@ export function originBackoffSlots(utilisation: number, draw: number): number {
 /** Back-off before a relayed packet, in slots. Other roles wait out the routers' longest window. */
 export function relayBackoffSlots(signalToNoiseDb: number | undefined, isEarly: boolean, draw: number): number {
   const window = windowForSnr(signalToNoiseDb);
-  return isEarly ? Math.floor(draw * 2 * window) : 2 * WINDOW_MAX + Math.floor(draw * (1 << window));
+  return isEarly ? Math.floor(draw * 2 * window) : 2 * CW_MAX + Math.floor(draw * (1 << window));
 }
 
 /** Slots after which all other nodes with this SNR have relayed. */
 export function lateRelaySlots(signalToNoiseDb: number | undefined): number {
-  return 2 * WINDOW_MAX + (1 << windowForSnr(signalToNoiseDb));
+  return 2 * CW_MAX + (1 << windowForSnr(signalToNoiseDb));
 }
 
 /** Time to wait for an implicit ACK before retransmitting (`getRetransmissionMsec`). */
 export function retransmissionTimeoutUs(airtimeUs: number, slot: number, utilisation: number): number {
-  const slots =
-    (1 << windowForUtilisation(utilisation)) + 2 * WINDOW_MAX + (1 << Math.floor((WINDOW_MAX + WINDOW_MIN) / 2));
+  const slots = (1 << windowForUtilisation(utilisation)) + 2 * CW_MAX + (1 << Math.floor((CW_MAX + CW_MIN) / 2));
   return 2 * airtimeUs + slots * slot + PROCESSING_US;
 }

@@ -113,8 +113,8 @@ export class MeshtasticNode extends BaseNode {
   readonly #host: Host;
   readonly #network: MeshtasticNetwork;
   readonly #role: Role;
-  readonly #number: number;
-  readonly #readings: MeshReporter;
+  readonly #nodeId: number;
+  readonly #reporter: MeshReporter;
   readonly #router: Router;
   readonly #online: OnlineNodes;
   readonly #background: BackgroundTraffic | undefined;
@@ -130,14 +130,14 @@ export class MeshtasticNode extends BaseNode {
     this.#host = host;
     this.#network = network;
     this.#role = network.roleOf(host.name);
-    this.#number = network.numbers.numberFor(host.name, saved?.number);
+    this.#nodeId = network.numbers.idFor(host.name, saved?.number);
     this.#online = new OnlineNodes(network.nodeDatabase, saved?.online);
     const { reading, ...intervals } = effectiveIntervals(network.intervals, this.#role);
-    const silenceUs = typeof reading === "number" ? reading : reporting.silenceUs;
+    const maxIntervalUs = typeof reading === "number" ? reading : reporting.maxIntervalUs;
     const intervalUs = reporting.filter === undefined ? (us: number) => this.#scaledUs(us) : undefined;
-    this.#readings = new MeshReporter(host, { ...reporting, silenceUs }, saved, intervalUs);
+    this.#reporter = new MeshReporter(host, { ...reporting, maxIntervalUs }, saved, intervalUs);
     this.#router = new Router(
-      { host, network, role: this.#role, number: this.#number },
+      { host, network, role: this.#role, number: this.#nodeId },
       (packet) => this.#onPacket(packet),
       saved,
     );
@@ -148,15 +148,15 @@ export class MeshtasticNode extends BaseNode {
       const settings = this.#sleep === undefined ? configured : withNodeInfoAtWake(configured);
       this.#background = new BackgroundTraffic(host, settings, scaledUs, saved?.background ?? undefined);
     }
-    const { correspondence } = network;
-    if (this.#role.originates && correspondence?.writes(host.name) === true) {
-      const { everyUs, bytes } = correspondence;
+    const { correspondence: directMessages } = network;
+    if (this.#role.originates && directMessages?.isSender(host.name) === true) {
+      const { intervalUs: everyUs, bytes } = directMessages;
       this.#messages = new DirectMessageSource(host, MESSAGE_TIMER, everyUs, bytes, saved?.messages);
     }
   }
 
   override start(): void {
-    this.#readings.start();
+    this.#reporter.start();
     this.#router.start();
     this.#background?.start();
     this.#sleep?.start();
@@ -164,17 +164,17 @@ export class MeshtasticNode extends BaseNode {
   }
 
   override scanSamples(block: SampleBlock, from: number, to: number): number {
-    return this.#role.originates ? this.#readings.choice.scan(block, from, to) : to;
+    return this.#role.originates ? this.#reporter.selector.scan(block, from, to) : to;
   }
 
   compare(value: number, label: number): Comparison | undefined {
-    return this.#readings.choice.compare(value, label);
+    return this.#reporter.selector.compare(value, label);
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    if (!this.#role.originates || !this.#readings.choice.isDue(block, index)) return;
+    if (!this.#role.originates || !this.#reporter.selector.isDue(block, index)) return;
     if (this.#deferIfBusy()) return;
-    const timeS = this.#readings.report(block, index, takenAtUs);
+    const timeS = this.#reporter.report(block, index, takenAtUs);
     this.#wake();
     this.#host.published(block.firstOrdinal + index, timeS * MS_PER_S);
     this.#router.originate(
@@ -195,20 +195,20 @@ export class MeshtasticNode extends BaseNode {
 
   override onTimer(timer: number): void {
     if (this.#router.onTimer(timer)) return;
-    if (timer === REPORT_TIMER) this.#readings.onTimer();
+    if (timer === REPORT_TIMER) this.#reporter.onTimer();
     else if (timer === SLEEP_TIMER) this.#onSleepTimer();
     else if (timer === MESSAGE_TIMER) this.#sendUserText();
     else if (this.#sleep?.isAsleep !== true) {
       const due = this.#background?.onTimer(timer);
-      if (due !== undefined) this.#router.originate(due, due.priority, due.isRepeated);
+      if (due !== undefined) this.#router.originate(due, due.priority, due.isReliable);
     }
   }
 
   snapshot(): PlainData {
     return {
       ...this.#router.snapshot(),
-      number: this.#number,
-      ...this.#readings.snapshot(),
+      number: this.#nodeId,
+      ...this.#reporter.snapshot(),
       online: this.#online.snapshot(),
       background: this.#background?.snapshot() ?? null,
       ...(this.#sleep && { naps: this.#sleep.snapshot() }),
@@ -225,8 +225,8 @@ export class MeshtasticNode extends BaseNode {
     const text = this.#messages?.onTimer();
     if (text === undefined) return;
     this.#wake();
-    const { numbers, correspondence } = this.#network;
-    this.#messages?.expectAck(this.#router.sendTo(numbers.numberFor(correspondence!.to), text));
+    const { numbers: nodeIds, correspondence: directMessages } = this.#network;
+    this.#messages?.expectAck(this.#router.sendTo(nodeIds.idFor(directMessages!.to), text));
   }
 
   #wake(): void {
@@ -235,8 +235,8 @@ export class MeshtasticNode extends BaseNode {
 
   #onPacket({ from, to, port, payload, requestId, reading, hopStart, hopLimit }: Packet): void {
     this.#online.markHeard(from, this.#host.clockUs());
-    if (to === this.#number && port === PORT.text) countDirectMessageArrival(this.#host, payload);
-    else if (to === this.#number) this.#messages?.onAck(requestId);
+    if (to === this.#nodeId && port === PORT.text) countDirectMessageArrival(this.#host, payload);
+    else if (to === this.#nodeId) this.#messages?.onAck(requestId);
     if (reading === undefined) return;
     const origin = this.#network.numbers.nameOf(from) ?? formatNodeId(from);
     this.#host.deliver(origin, reading.timeS * MS_PER_S, reading.value, Math.max(0, hopStart - hopLimit + 1));

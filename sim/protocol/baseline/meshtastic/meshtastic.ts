@@ -109,14 +109,14 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   const reporting = resolveReportingPolicy(settings.report, context);
   const symbolUs = context.symbolUs ?? LONG_FAST_SYMBOL_US;
   const roleOf = assignRoles(settings.roles, context.networkKey);
-  const numbers = new NumericIds(NODE_NUMBER_MAX);
+  const nodeIds = new NumericIds(NODE_NUMBER_MAX);
   const relays = settings.favourites.filter((name) => roleOf(name).preservesHopLimit);
   const network = {
     ...settings,
-    favourites: new Set(settings.favourites.map((name) => numbers.numberFor(name))),
-    favouriteRelays: new Set(relays.map((name) => lastByte(numbers.numberFor(name)))),
+    favourites: new Set(settings.favourites.map((name) => nodeIds.idFor(name))),
+    favouriteRelays: new Set(relays.map((name) => lastByte(nodeIds.idFor(name)))),
     correspondence: resolveDirectMessageTraffic(settings.messages, context.networkKey),
-    numbers,
+    numbers: nodeIds,
     identities: new MessageIdTable(),
     roleOf,
     slotUs: slotUs(symbolUs),
@@ -125,8 +125,8 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
     intervals: settings,
   };
   const sleepOf = (name: string) => {
-    const { isSensor, isInfrastructure: isReserved } = roleOf(name);
-    if (!settings.powerSaving && !isReserved) return "none";
+    const { isSensor, isInfrastructure } = roleOf(name);
+    if (!settings.powerSaving && !isInfrastructure) return "none";
     return isSensor ? "deep" : "light";
   };
   return {
@@ -188,8 +188,8 @@ function duplicateRoleWarnings({ roles }: Settings): string[] {
   const named = Object.values(roles).flatMap((selection) =>
     Array.isArray(selection) ? (selection as readonly string[]) : [],
   );
-  const twice = [...new Set(named.filter((name, place) => named.indexOf(name) < place))];
-  return twice.map((name) => `${name} is named in two roles, and a node has one.`);
+  const duplicates = [...new Set(named.filter((name, index) => named.indexOf(name) < index))];
+  return duplicates.map((name) => `${name} is named in two roles, and a node has one.`);
 }
 
 const { duplicate, forwarded, malformed, withheld } = FORWARDING_COUNTERS;

@@ -8,7 +8,7 @@ import { encodePacket, type Packet, type PacketDraft } from "./packet.ts";
 /** History of a direct packet that this node sent or received. */
 interface PacketRecord {
   /** Whether this node was the designated next hop. */
-  readonly isAsked: boolean;
+  readonly isNextHop: boolean;
   /** Hop limit of the copy that this node sent; −1 if none. */
   readonly hopLimit: number;
   /** Nodes that relayed it after this one. */
@@ -20,13 +20,13 @@ interface NextHopsState {
   readonly known: readonly (readonly [string, PacketRecord])[];
 }
 
-const EMPTY_RECORD: PacketRecord = { isAsked: false, hopLimit: -1, relays: [] };
+const EMPTY_RECORD: PacketRecord = { isNextHop: false, hopLimit: -1, relays: [] };
 /** Our choice: messages are answered or abandoned before this many others arrive. */
 const HISTORY_MAX = 32;
 
 /** A node's one-byte relay ID (`getLastByteOfNodeNum`). */
-export function lastByte(number: number): number {
-  return number & 255 || 255;
+export function lastByte(nodeId: number): number {
+  return nodeId & 255 || 255;
 }
 
 /** Number of times a packet has been relayed. */
@@ -41,9 +41,9 @@ export class NextHopTable {
   /** By packet identity, oldest first. */
   readonly #history: Map<string, PacketRecord>;
 
-  constructor(number: number, state?: PlainData) {
+  constructor(nodeId: number, state?: PlainData) {
     const saved = state as unknown as NextHopsState | undefined;
-    this.#ownByte = lastByte(number);
+    this.#ownByte = lastByte(nodeId);
     this.#routes = new Map(saved?.routes);
     this.#history = new Map(saved?.known);
   }
@@ -54,23 +54,23 @@ export class NextHopTable {
   }
 
   wasNextHop(identity: string): boolean {
-    return this.#history.get(identity)?.isAsked === true;
+    return this.#history.get(identity)?.isNextHop === true;
   }
 
   /** The next hop to a destination; 0 to flood. */
-  nextHopFor(number: number): number {
-    return this.#routes.get(number) ?? 0;
+  nextHopFor(nodeId: number): number {
+    return this.#routes.get(nodeId) ?? 0;
   }
 
-  forget(number: number): void {
-    this.#routes.delete(number);
+  forget(nodeId: number): void {
+    this.#routes.delete(nodeId);
   }
 
   onReceived({ identity, nextHop, hopLimit, relay }: Packet): void {
-    const known = this.#history.get(identity);
-    if (known === undefined) this.#remember(identity, { ...EMPTY_RECORD, isAsked: nextHop === this.#ownByte });
-    else if (hopLimit === known.hopLimit || hopLimit === known.hopLimit - 1)
-      this.#remember(identity, { ...known, relays: [...new Set([...known.relays, relay])] });
+    const record = this.#history.get(identity);
+    if (record === undefined) this.#remember(identity, { ...EMPTY_RECORD, isNextHop: nextHop === this.#ownByte });
+    else if (hopLimit === record.hopLimit || hopLimit === record.hopLimit - 1)
+      this.#remember(identity, { ...record, relays: [...new Set([...record.relays, relay])] });
   }
 
   /** Encodes a direct packet with this node as relay, and records it. */
@@ -81,19 +81,19 @@ export class NextHopTable {
   }
 
   /** Adopts a reply's relay as next hop if it also relayed the request. */
-  learn(answer: Packet): void {
-    const known = this.#history.get(`${answer.to}/${answer.requestId}`);
-    if (known === undefined || known.hopLimit < 0) return;
-    const isDirect = hopsAway(answer) === 0 && known.relays.length === 0;
-    if (isDirect || known.relays.includes(answer.relay)) this.#routes.set(answer.from, answer.relay);
+  learn(reply: Packet): void {
+    const record = this.#history.get(`${reply.to}/${reply.requestId}`);
+    if (record === undefined || record.hopLimit < 0) return;
+    const isDirect = hopsAway(reply) === 0 && record.relays.length === 0;
+    if (isDirect || record.relays.includes(reply.relay)) this.#routes.set(reply.from, reply.relay);
   }
 
   snapshot(): PlainData {
     return { routes: [...this.#routes], known: [...this.#history] } as unknown as PlainData;
   }
 
-  #remember(identity: string, known: PacketRecord): void {
-    this.#history.set(identity, known);
+  #remember(identity: string, record: PacketRecord): void {
+    this.#history.set(identity, record);
     if (this.#history.size > HISTORY_MAX) this.#history.delete(this.#history.keys().next().value!);
   }
 }

@@ -25,13 +25,13 @@ export class OnlineNodes {
   }
 
   markHeard(node: number, nowUs: number): void {
-    const known = this.#indexOf(node);
+    const oldIndex = this.#indexOf(node);
     const isFull = this.#size >= this.#limit;
-    if (known < 0 && !isFull) this.#grow();
+    if (oldIndex < 0 && !isFull) this.#grow();
     const nodes = this.#nodes;
     const heardUs = this.#heardUs;
     const last = this.#size - 1;
-    const first = known < 0 ? (isFull ? 0 : last) : known;
+    const first = oldIndex < 0 ? (isFull ? 0 : last) : oldIndex;
     for (let index = first; index < last; index++) {
       nodes[index] = nodes[index + 1];
       heardUs[index] = heardUs[index + 1];

@@ -185,8 +185,8 @@ const copies = new WeakMap<Packet, Uint8Array>();
 
 /** The frame with its hop limit decremented; one array shared by all relays of this packet. */
 export function relayedCopy(packet: Packet): Uint8Array {
-  const before = copies.get(packet);
-  if (before !== undefined) return before;
+  const cached = copies.get(packet);
+  if (cached !== undefined) return cached;
   if (packet.hopLimit === 0) throw new RangeError("A packet without hops left is not forwarded.");
   const next = { ...packet, hopLimit: packet.hopLimit - 1, relay: 0 };
   const copy = encodePacket(next);

@@ -84,6 +84,6 @@ export const BASE_ROLE_FOR_FAVOURITES = ROLES.routerLate;
 
 /** Returns a function that gives each node's role. */
 export function assignRoles(settings: Values<typeof ROLE_PARAMETERS>, networkKey?: RngKey): (name: string) => Role {
-  const choose = createRoleAssigner(settings, networkKey);
-  return (name) => ROLES[choose(name) ?? "client"];
+  const roleOf = createRoleAssigner(settings, networkKey);
+  return (name) => ROLES[roleOf(name) ?? "client"];
 }

@@ -34,12 +34,12 @@ interface PendingRetransmission extends OutgoingPacket {
 class Retransmissions {
   readonly #host: Host;
   readonly #slotUs: number;
-  readonly #waiting: PendingRetransmission[];
+  readonly #pending: PendingRetransmission[];
 
   constructor(host: Host, slotUs: number, state?: PlainData) {
     this.#host = host;
     this.#slotUs = slotUs;
-    this.#waiting = ((state ?? []) as unknown as readonly PendingRetransmission[]).map((one) => ({ ...one }));
+    this.#pending = ((state ?? []) as unknown as readonly PendingRetransmission[]).map((one) => ({ ...one }));
   }
 
   start(): void {
@@ -48,32 +48,32 @@ class Retransmissions {
 
   add({ frame, identity, priority }: OutgoingPacket, left: number = RETRANSMISSIONS.own): void {
     this.cancel(identity);
-    this.#waiting.push({ frame, identity, priority, left, dueUs: this.#nextUs(frame) });
+    this.#pending.push({ frame, identity, priority, left, dueUs: this.#nextUs(frame) });
     this.#armTimer();
   }
 
   /** Drops all pending retransmissions when the node sleeps. */
   clear(): void {
-    this.#waiting.length = 0;
+    this.#pending.length = 0;
     this.#host.cancelTimer(RETRANSMIT_TIMER);
   }
 
   cancel(identity: string): void {
-    const index = this.#waiting.findIndex((one) => one.identity === identity);
-    if (index >= 0) this.#waiting.splice(index, 1);
+    const index = this.#pending.findIndex((one) => one.identity === identity);
+    if (index >= 0) this.#pending.splice(index, 1);
   }
 
   /** Extends the timeouts, since no ACK could arrive while this frame was on the air. */
   extendByAirtime(frame: Uint8Array): void {
-    if (this.#waiting.length === 0) return;
+    if (this.#pending.length === 0) return;
     const airtimeUs = this.#host.airtimeUs?.(frame.length) ?? 0;
-    for (const one of this.#waiting) one.dueUs += airtimeUs;
+    for (const one of this.#pending) one.dueUs += airtimeUs;
   }
 
   /** Returns the packets to retransmit. */
   onTimer(): readonly (OutgoingPacket & { readonly left: number })[] {
     const nowUs = this.#host.clockUs();
-    const due = this.#waiting.filter(({ dueUs }) => dueUs <= nowUs);
+    const due = this.#pending.filter(({ dueUs }) => dueUs <= nowUs);
     for (const one of due) {
       one.left--;
       one.dueUs = this.#nextUs(one.frame);
@@ -84,18 +84,18 @@ class Retransmissions {
   }
 
   snapshot(): PlainData {
-    return this.#waiting.map((one) => ({ ...one })) as unknown as PlainData;
+    return this.#pending.map((one) => ({ ...one })) as unknown as PlainData;
   }
 
   #nextUs(frame: Uint8Array): number {
     const host = this.#host;
-    const use = host.channelUtilisation?.() ?? 0;
-    return host.clockUs() + retransmissionTimeoutUs(host.airtimeUs?.(frame.length) ?? 0, this.#slotUs, use);
+    const utilisation = host.channelUtilisation?.() ?? 0;
+    return host.clockUs() + retransmissionTimeoutUs(host.airtimeUs?.(frame.length) ?? 0, this.#slotUs, utilisation);
   }
 
   #armTimer(): void {
-    if (this.#waiting.length === 0) return;
-    const dueUs = Math.min(...this.#waiting.map((one) => one.dueUs));
+    if (this.#pending.length === 0) return;
+    const dueUs = Math.min(...this.#pending.map((one) => one.dueUs));
     this.#host.setTimer(RETRANSMIT_TIMER, Math.max(0, dueUs - this.#host.clockUs()));
   }
 }
@@ -130,7 +130,7 @@ export class Router {
   readonly #host: Host;
   readonly #network: RoutingNetwork;
   readonly #role: Role;
-  readonly #number: number;
+  readonly #nodeId: number;
   readonly #onNewPacket: (packet: Packet) => void;
   readonly #seen: SeenCache;
   readonly #queue: TransmitQueue;
@@ -147,7 +147,7 @@ export class Router {
     this.#host = host;
     this.#network = network;
     this.#role = role;
-    this.#number = number;
+    this.#nodeId = number;
     this.#onNewPacket = onNewPacket;
     this.#seen = new SeenCache(network, state?.seen);
     this.#queue = new TransmitQueue(host, network.slotUs, role, state?.queue);
@@ -176,7 +176,7 @@ export class Router {
     this.#retransmissions.extendByAirtime(frame);
     const packet = decodePacket(frame);
     if (packet === undefined) this.#host.note("malformed");
-    else if (packet.from === this.#number || this.#seen.has(packet.identity)) this.#handleDuplicate(packet, from);
+    else if (packet.from === this.#nodeId || this.#seen.has(packet.identity)) this.#handleDuplicate(packet, from);
     else this.#handleNew(packet, from);
   }
 
@@ -205,16 +205,16 @@ export class Router {
 
   /**
    * Broadcasts a packet.
-   * @param isRepeated retransmit until a neighbour is heard relaying it
+   * @param isReliable retransmit until a neighbour is heard relaying it
    */
-  originate(content: Pick<PacketDraft, "port" | "payload">, priority: number, isRepeated: boolean): void {
+  originate(content: Pick<PacketDraft, "port" | "payload">, priority: number, isReliable: boolean): void {
     const { hopLimit } = this.#network;
     const { port, payload } = content;
-    const draft = { from: this.#number, id: this.#nextId(), hopLimit, hopStart: hopLimit, port, payload };
+    const draft = { from: this.#nodeId, id: this.#nextId(), hopLimit, hopStart: hopLimit, port, payload };
     const frame = encodePacket(draft);
     const { identity } = decodePacket(frame)!;
     this.#send({ frame, identity, priority });
-    if (isRepeated) this.#retransmissions.add({ frame, identity, priority });
+    if (isReliable) this.#retransmissions.add({ frame, identity, priority });
   }
 
   /** Sends a text to one node, which acknowledges it. Returns the packet's id. */
@@ -227,7 +227,7 @@ export class Router {
   }
 
   #sendDirect(content: Omit<PacketDraft, "from" | "id" | "hopStart"> & { to: number }, priority: number): void {
-    const draft = { ...content, from: this.#number, id: this.#nextId(), hopStart: content.hopLimit };
+    const draft = { ...content, from: this.#nodeId, id: this.#nextId(), hopStart: content.hopLimit };
     const frame = this.#nextHops.encodeAndRecord(draft, this.#nextHops.nextHopFor(content.to));
     const { identity } = decodePacket(frame)!;
     this.#send({ frame, identity, priority });
@@ -241,15 +241,15 @@ export class Router {
 
   #send({ frame, identity, priority }: OutgoingPacket): void {
     const { hopLimit, from } = decodePacket(frame)!;
-    const isOwn = from === this.#number;
-    const waiting = { frame, identity, priority, hopLimit, signalToNoiseDb: undefined, isOwn, lateUs: 0 };
-    if (!this.#queue.add(waiting)) this.#host.note("crowded-out");
+    const isOwn = from === this.#nodeId;
+    const queued = { frame, identity, priority, hopLimit, signalToNoiseDb: undefined, isOwn, lateUs: 0 };
+    if (!this.#queue.add(queued)) this.#host.note("crowded-out");
   }
 
   /** On the last retransmission, a direct packet's route is dropped and it is flooded. */
   #retransmit(packet: OutgoingPacket, isLast: boolean): void {
     const decoded = decodePacket(packet.frame)!;
-    if (decoded.from === this.#number)
+    if (decoded.from === this.#nodeId)
       this.#host.note(decoded.to !== BROADCAST && decoded.port === PORT.text ? "message-repeated" : "repeated");
     if (decoded.to === BROADCAST) {
       this.#send(packet);
@@ -262,21 +262,21 @@ export class Router {
   /** Learns routes from replies, cancels answered packets, and sends an ACK if this node is the destination. */
   #handleDirect(packet: Packet, isNew: boolean): void {
     const { to, from, id, requestId, wantsAck, nextHop, port, hopStart } = packet;
-    const isForThis = to === this.#number;
+    const isForUs = to === this.#nodeId;
     if (requestId !== 0) {
       this.#nextHops.learn(packet);
-      const answered = `${to}/${requestId}`;
-      this.#queue.cancel(answered);
-      this.#retransmissions.cancel(answered);
+      const requestIdentity = `${to}/${requestId}`;
+      this.#queue.cancel(requestIdentity);
+      this.#retransmissions.cancel(requestIdentity);
     }
-    if (!isForThis || !wantsAck) return;
-    const answer = { to: from, port: PORT.routing, payload: NO_ERROR, requestId: id };
+    if (!isForUs || !wantsAck) return;
+    const ack = { to: from, port: PORT.routing, payload: NO_ERROR, requestId: id };
     const { hopLimit } = this.#network;
     if (isNew && port === PORT.text) {
       // The return path may be longer (`getHopLimitForResponse`).
       const hops = hopStart === 0 ? 0 : Math.min(hopsAway(packet) + 2, hopLimit);
-      this.#sendDirect({ ...answer, hopLimit: hops, wantsAck: true }, PRIORITY.ack);
-    } else if (hopsAway(packet) === 0 || nextHop !== 0) this.#sendDirect({ ...answer, hopLimit: 0 }, PRIORITY.ack);
+      this.#sendDirect({ ...ack, hopLimit: hops, wantsAck: true }, PRIORITY.ack);
+    } else if (hopsAway(packet) === 0 || nextHop !== 0) this.#sendDirect({ ...ack, hopLimit: 0 }, PRIORITY.ack);
   }
 
   #handleNew(packet: Packet, from: Address): void {
@@ -296,37 +296,37 @@ export class Router {
       this.#nextHops.onReceived(packet);
       this.#retransmissions.cancel(identity);
     }
-    if (packet.from === this.#number) {
+    if (packet.from === this.#nodeId) {
       this.#retransmissions.cancel(identity);
       this.#queue.cancel(identity);
       return;
     }
-    const waiting = this.#queue.find(identity);
+    const queued = this.#queue.find(identity);
     // A retransmission by the origin, which heard no relay: relay again.
     if (hopStart > 0 && hopStart === hopLimit) {
-      if (to === this.#number) this.#handleDirect(packet, false);
-      else if (waiting === undefined) this.#relay(packet, from);
-    } else if (waiting !== undefined && !this.#nextHops.wasNextHop(identity))
-      this.#reconsiderRelay(packet, from, waiting.hopLimit);
+      if (to === this.#nodeId) this.#handleDirect(packet, false);
+      else if (queued === undefined) this.#relay(packet, from);
+    } else if (queued !== undefined && !this.#nextHops.wasNextHop(identity))
+      this.#reconsiderRelay(packet, from, queued.hopLimit);
   }
 
   /** Handles a duplicate of a packet that is queued for relay. */
-  #reconsiderRelay(packet: Packet, from: Address, waitingHops: number): void {
+  #reconsiderRelay(packet: Packet, from: Address, queuedHopLimit: number): void {
     const { identity, hopLimit, to } = packet;
     const { favourites } = this.#network;
     const isFavoured = this.#role.isBase && (favourites.has(packet.from) || favourites.has(to));
-    const { isLate, alwaysRelays: insists } = isFavoured ? BASE_ROLE_FOR_FAVOURITES : this.#role;
-    if (hopLimit > waitingHops + 1) {
+    const { isLate, alwaysRelays } = isFavoured ? BASE_ROLE_FOR_FAVOURITES : this.#role;
+    if (hopLimit > queuedHopLimit + 1) {
       // This copy has more hops left than the queued one.
       this.#queue.cancel(identity);
       this.#relay(packet, from);
     } else if (isLate) this.#queue.postpone(identity);
-    else if (!insists && this.#queue.cancel(identity)) this.#host.note("withheld");
+    else if (!alwaysRelays && this.#queue.cancel(identity)) this.#host.note("withheld");
   }
 
   #relay(packet: Packet, from: Address): void {
     if (!this.#role.relays || this.#host.isLeaf === true) return;
-    if (packet.to === this.#number || !this.#nextHops.mayRelay(packet)) return;
+    if (packet.to === this.#nodeId || !this.#nextHops.mayRelay(packet)) return;
     if (packet.hopLimit === 0) {
       this.#host.note("ttl-expired");
       return;
@@ -358,8 +358,8 @@ export class Router {
   /** The frame to rebroadcast; usually identical for all relays. */
   #floodCopy(packet: Packet, hopLimit: number): Uint8Array {
     const { favourites } = this.#network;
-    const isNamed = this.#role.preservesHopLimit && favourites.has(this.#number);
-    if (!isNamed && hopLimit < packet.hopLimit) return relayedCopy(packet);
-    return encodePacket({ ...packet, hopLimit, relay: isNamed ? lastByte(this.#number) : 0 });
+    const isFavourite = this.#role.preservesHopLimit && favourites.has(this.#nodeId);
+    if (!isFavourite && hopLimit < packet.hopLimit) return relayedCopy(packet);
+    return encodePacket({ ...packet, hopLimit, relay: isFavourite ? lastByte(this.#nodeId) : 0 });
   }
 }

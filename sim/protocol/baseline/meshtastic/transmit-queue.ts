@@ -28,7 +28,7 @@ export interface QueuedPacket {
 interface QueueState {
   readonly packets: readonly QueuedPacket[];
   readonly dueUs: number | null;
-  readonly leaving: QueuedPacket | null;
+  readonly inFlight: QueuedPacket | null;
   readonly token: number;
 }
 
@@ -50,7 +50,7 @@ export class TransmitQueue {
     this.#role = role;
     this.#packets = [...(saved?.packets ?? [])];
     this.#dueUs = saved?.dueUs ?? undefined;
-    this.#inFlight = saved?.leaving ?? undefined;
+    this.#inFlight = saved?.inFlight ?? undefined;
     this.#token = saved?.token ?? 0;
   }
 
@@ -98,23 +98,23 @@ export class TransmitQueue {
     const packet = this.find(identity);
     if (packet === undefined || packet.lateUs > 0) return;
     this.cancel(identity);
-    const lateUs = this.#host.clockUs() + lateRelaySlots(packet.signalToNoiseDb) * this.#slotUs;
-    this.add({ ...packet, lateUs });
+    const notBeforeUs = this.#host.clockUs() + lateRelaySlots(packet.signalToNoiseDb) * this.#slotUs;
+    this.add({ ...packet, lateUs: notBeforeUs });
   }
 
   /** Restarts the back-off, so that nodes do not all transmit when a frame ends. */
   onFrameReceived(): void {
-    const leaving = this.#inFlight;
-    if (leaving !== undefined && this.#host.withdraw?.(this.#token) === true) this.#packets.unshift(leaving);
+    const inFlight = this.#inFlight;
+    if (inFlight !== undefined && this.#host.withdraw?.(this.#token) === true) this.#packets.unshift(inFlight);
     if (this.#packets.length > 0) this.#startBackoff();
   }
 
   /** The back-off has ended. */
   onTimer(): void {
     this.#dueUs = undefined;
-    const front = this.#packets[0];
-    if (front === undefined || this.#inFlight !== undefined) return;
-    const remainingUs = front.lateUs - this.#host.clockUs();
+    const head = this.#packets[0];
+    if (head === undefined || this.#inFlight !== undefined) return;
+    const remainingUs = head.lateUs - this.#host.clockUs();
     if (remainingUs > 0) {
       this.#armTimer(remainingUs);
       return;
@@ -124,41 +124,41 @@ export class TransmitQueue {
       return;
     }
     this.#packets.shift();
-    this.#inFlight = front;
-    this.#host.broadcast(front.frame, ++this.#token);
+    this.#inFlight = head;
+    this.#host.broadcast(head.frame, ++this.#token);
   }
 
   /** Called when the radio is free; returns the packet sent. */
   onSent(): QueuedPacket | undefined {
-    const left = this.#inFlight;
+    const sent = this.#inFlight;
     this.#inFlight = undefined;
     this.#startBackoff();
-    return left;
+    return sent;
   }
 
   snapshot(): PlainData {
     const state: QueueState = {
       packets: [...this.#packets],
       dueUs: this.#dueUs ?? null,
-      leaving: this.#inFlight ?? null,
+      inFlight: this.#inFlight ?? null,
       token: this.#token,
     };
     return state as unknown as PlainData;
   }
 
   #startBackoff(): void {
-    const front = this.#packets[0];
-    if (front === undefined || this.#inFlight !== undefined) return;
-    const delayUs = this.#slotsFor(front) * this.#slotUs;
-    if (front.lateUs === 0) {
+    const head = this.#packets[0];
+    if (head === undefined || this.#inFlight !== undefined) return;
+    const delayUs = this.#slotsFor(head) * this.#slotUs;
+    if (head.lateUs === 0) {
       this.#armTimer(delayUs);
       return;
     }
     const nowUs = this.#host.clockUs();
-    const latestUs = nowUs + 2 * lateRelaySlots(front.signalToNoiseDb) * this.#slotUs;
-    const lateUs = Math.min(Math.max(front.lateUs, nowUs) + delayUs, latestUs);
-    this.#packets[0] = { ...front, lateUs };
-    this.#armTimer(lateUs - nowUs);
+    const latestUs = nowUs + 2 * lateRelaySlots(head.signalToNoiseDb) * this.#slotUs;
+    const notBeforeUs = Math.min(Math.max(head.lateUs, nowUs) + delayUs, latestUs);
+    this.#packets[0] = { ...head, lateUs: notBeforeUs };
+    this.#armTimer(notBeforeUs - nowUs);
   }
 
   #slotsFor({ isOwn, signalToNoiseDb }: QueuedPacket): number {
@@ -173,11 +173,11 @@ export class TransmitQueue {
   }
 
   /** Evicts the last lower-priority packet, or an overdue postponed one. */
-  #makeRoomFor({ priority, lateUs }: QueuedPacket): boolean {
+  #makeRoomFor({ priority, lateUs: notBeforeUs }: QueuedPacket): boolean {
     const index = this.#packets.findLastIndex((packet) => packet.lateUs === 0);
     const last = this.#packets[this.#packets.length - 1];
     if (index >= 0 && this.#packets[index].priority < priority) this.#packets.splice(index, 1);
-    else if (last.lateUs > 0 && last.lateUs < this.#host.clockUs() && (lateUs === 0 || last.lateUs > lateUs))
+    else if (last.lateUs > 0 && last.lateUs < this.#host.clockUs() && (notBeforeUs === 0 || last.lateUs > notBeforeUs))
       this.#packets.pop();
     else return false;
     return true;

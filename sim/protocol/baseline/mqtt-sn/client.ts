@@ -46,7 +46,7 @@ type Phase = "off" | "connecting" | "active" | "asleep" | "waiting";
 
 interface PendingRequest {
   readonly packet: SnPacket;
-  readonly triesLeft: number;
+  readonly retriesLeft: number;
 }
 
 type SnClientState = {
@@ -61,10 +61,10 @@ type SnClientState = {
   readonly messageId: number;
   readonly lastSentUs: number;
   /** When it last polled for buffered messages. */
-  readonly fetchedUs: number;
+  readonly lastPollUs: number;
 };
 
-const MESSAGE_IDS = 65_535;
+const MESSAGE_ID_MAX = 65_535;
 
 export class SnClient {
   readonly #settings: SnClientSettings;
@@ -81,7 +81,7 @@ export class SnClient {
   #isSubscribed: boolean;
   #messageId: number;
   #lastSentUs: number;
-  #fetchedUs: number;
+  #lastPollUs: number;
 
   constructor(
     settings: SnClientSettings,
@@ -104,7 +104,7 @@ export class SnClient {
     this.#topics = new Map(saved?.topics);
     this.#messageId = saved?.messageId ?? 0;
     this.#lastSentUs = saved?.lastSentUs ?? 0;
-    this.#fetchedUs = saved?.fetchedUs ?? 0;
+    this.#lastPollUs = saved?.lastPollUs ?? 0;
   }
 
   get hasRoom(): boolean {
@@ -177,7 +177,7 @@ export class SnClient {
       topics: [...this.#topics],
       messageId: this.#messageId,
       lastSentUs: this.#lastSentUs,
-      fetchedUs: this.#fetchedUs,
+      lastPollUs: this.#lastPollUs,
     };
     return state as unknown as PlainData;
   }
@@ -225,7 +225,7 @@ export class SnClient {
     const cleanSession = this.#phase !== "asleep";
     if (cleanSession) {
       this.#resetSession();
-      this.#fetchedUs = this.#port.clockUs();
+      this.#lastPollUs = this.#port.clockUs();
     }
     this.#phase = "connecting";
     const { clientId } = this.#port;
@@ -264,8 +264,8 @@ export class SnClient {
   #fallAsleep(): void {
     const { filter, sleepUs } = this.#settings;
     this.#phase = "asleep";
-    const passedUs = filter === undefined ? 0 : this.#port.clockUs() - this.#fetchedUs;
-    this.#port.startTimer(SN_TIMERS.alive, Math.max(1, sleepUs! - passedUs));
+    const elapsedUs = filter === undefined ? 0 : this.#port.clockUs() - this.#lastPollUs;
+    this.#port.startTimer(SN_TIMERS.alive, Math.max(1, sleepUs! - elapsedUs));
   }
 
   /** Sends PINGREQ: a keep-alive if active and idle, a poll if asleep. */
@@ -275,12 +275,12 @@ export class SnClient {
     const idleUs = this.#phase === "asleep" ? periodUs : this.#port.clockUs() - this.#lastSentUs;
     this.#port.startTimer(SN_TIMERS.alive, idleUs < periodUs ? periodUs - idleUs : periodUs);
     if (idleUs < periodUs || this.#request !== undefined) return;
-    if (this.#phase === "asleep") this.#fetchedUs = this.#port.clockUs();
+    if (this.#phase === "asleep") this.#lastPollUs = this.#port.clockUs();
     this.#sendRequest({ cmd: "pingreq", clientId: this.#phase === "asleep" ? this.#port.clientId : "" });
   }
 
   #sendRequest(packet: SnPacket): void {
-    this.#request = { packet, triesLeft: this.#settings.retries };
+    this.#request = { packet, retriesLeft: this.#settings.retries };
     this.#send(packet);
     this.#port.startTimer(SN_TIMERS.response, this.#settings.retryAfterUs);
   }
@@ -288,18 +288,18 @@ export class SnClient {
   /** Restarts the PINGRESP timeout while buffered messages are arriving. */
   #extendPollTimeout({ cmd }: SnPacket): void {
     if (this.#request?.packet.cmd !== "pingreq" || (cmd !== "publish" && cmd !== "register")) return;
-    this.#request = { ...this.#request, triesLeft: this.#settings.retries };
+    this.#request = { ...this.#request, retriesLeft: this.#settings.retries };
     this.#port.startTimer(SN_TIMERS.response, this.#settings.retryAfterUs);
   }
 
   #retransmit(): void {
     if (this.#request === undefined) return;
-    const { packet, triesLeft } = this.#request;
-    if (triesLeft === 0) {
+    const { packet, retriesLeft } = this.#request;
+    if (retriesLeft === 0) {
       this.#onSessionLost();
       return;
     }
-    this.#request = { packet, triesLeft: triesLeft - 1 };
+    this.#request = { packet, retriesLeft: retriesLeft - 1 };
     this.#send(packet.cmd === "publish" ? { ...packet, dup: true } : packet);
     this.#port.startTimer(SN_TIMERS.response, this.#settings.retryAfterUs);
   }
@@ -339,7 +339,7 @@ export class SnClient {
   }
 
   #nextId(): number {
-    this.#messageId = (this.#messageId % MESSAGE_IDS) + 1;
+    this.#messageId = (this.#messageId % MESSAGE_ID_MAX) + 1;
     return this.#messageId;
   }
 

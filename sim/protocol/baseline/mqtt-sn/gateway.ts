@@ -10,7 +10,7 @@ import { topicMatches } from "../mqtt/topic.ts";
 import type { PublishPacket, SnPacket } from "./packet.ts";
 import { RETURN_CODE } from "./packet.ts";
 
-const MESSAGE_IDS = 65_535;
+const MESSAGE_ID_MAX = 65_535;
 
 interface QueuedMessage {
   readonly topicId: number;
@@ -20,7 +20,7 @@ interface QueuedMessage {
 /** An unanswered request to a client. */
 interface PendingRequest {
   readonly packet: SnPacket & { readonly messageId: number };
-  readonly triesLeft: number;
+  readonly retriesLeft: number;
   readonly dueUs: number;
 }
 
@@ -43,7 +43,7 @@ interface Session {
 
 /** Allocates the next message ID. */
 function nextMessageId(session: Session): number {
-  session.messageId = (session.messageId % MESSAGE_IDS) + 1;
+  session.messageId = (session.messageId % MESSAGE_ID_MAX) + 1;
   return session.messageId;
 }
 
@@ -80,12 +80,12 @@ export interface SnGatewaySettings {
 interface GatewaySnapshot {
   readonly topics: readonly string[];
   readonly sessions: readonly (readonly [Address, Omit<Session, "known"> & { readonly known: readonly number[] }])[];
-  readonly isTimed: boolean;
+  readonly isTimerRunning: boolean;
 }
 
 /** MQTT-SN 1.2 §7.2: 50 % tolerance for short keep-alive periods. */
 const TOLERANCE = 1.5;
-const TOPIC_IDS = 65_535;
+const TOPIC_ID_MAX = 65_535;
 
 export class SnGateway {
   readonly #settings: SnGatewaySettings;
@@ -109,7 +109,7 @@ export class SnGateway {
         { ...one, waiting: [...one.waiting], known: new Set(one.known) },
       ]),
     );
-    this.#isTimerRunning = saved?.isTimed ?? false;
+    this.#isTimerRunning = saved?.isTimerRunning ?? false;
   }
 
   /** At boot, retransmits the requests of any restored sessions. */
@@ -175,17 +175,17 @@ export class SnGateway {
       address,
       { ...one, waiting: [...one.waiting], known: [...one.known] },
     ]);
-    const state: GatewaySnapshot = { topics: [...this.#topics], sessions, isTimed: this.#isTimerRunning };
+    const state: GatewaySnapshot = { topics: [...this.#topics], sessions, isTimerRunning: this.#isTimerRunning };
     return state as unknown as PlainData;
   }
 
   #connect(cleanSession: boolean, aliveS: number, from: Address): void {
-    const before = cleanSession ? undefined : this.#sessions.get(from);
-    if (!cleanSession && before === undefined) {
+    const previous = cleanSession ? undefined : this.#sessions.get(from);
+    if (!cleanSession && previous === undefined) {
       this.#rejectUnknownClient(from);
       return;
     }
-    const session = before ?? {
+    const session = previous ?? {
       subscription: undefined,
       known: new Set<number>(),
       waiting: [],
@@ -293,7 +293,7 @@ export class SnGateway {
 
   #sendRequest(packet: PendingRequest["packet"], session: Session, to: Address): void {
     const { retries, retryAfterUs } = this.#settings;
-    session.request = { packet, triesLeft: retries, dueUs: this.#port.clockUs() + retryAfterUs };
+    session.request = { packet, retriesLeft: retries, dueUs: this.#port.clockUs() + retryAfterUs };
     this.#port.send(to, packet);
     if (!this.#isTimerRunning) this.#startTimer(retryAfterUs);
   }
@@ -305,14 +305,14 @@ export class SnGateway {
 
   /** Drops the session when retries run out. */
   #retransmit(session: Session, to: Address): void {
-    const { packet, triesLeft } = session.request!;
-    if (triesLeft === 0) {
+    const { packet, retriesLeft } = session.request!;
+    if (retriesLeft === 0) {
       this.#sessions.delete(to);
       session.request = undefined;
       return;
     }
     const dueUs = this.#port.clockUs() + this.#settings.retryAfterUs;
-    session.request = { packet, triesLeft: triesLeft - 1, dueUs };
+    session.request = { packet, retriesLeft: retriesLeft - 1, dueUs };
     this.#port.send(to, asRetransmission(packet));
   }
 
@@ -328,9 +328,9 @@ export class SnGateway {
 
   /** Returns a topic's ID; 0 if none is free. */
   #register(topic: string): number {
-    const known = this.#topicIds.get(topic);
-    if (known !== undefined) return known;
-    if (this.#topics.length === TOPIC_IDS) return 0;
+    const existingId = this.#topicIds.get(topic);
+    if (existingId !== undefined) return existingId;
+    if (this.#topics.length === TOPIC_ID_MAX) return 0;
     this.#topics.push(topic);
     this.#topicIds.set(topic, this.#topics.length);
     return this.#topics.length;

@@ -48,11 +48,11 @@ const GATEWAY_TIMER = 0;
 
 /** Common base. MQTT-SN uses only datagrams, so raw frames count as malformed. */
 abstract class SnNode extends ReportingNode {
-  protected readonly reader: ReadingReceiver;
+  protected readonly receiver: ReadingReceiver;
 
   constructor(host: Host, { reporter }: SnNetwork, saved: NodeSnapshot | undefined) {
     super(host, reporter, saved?.reporter);
-    this.reader = new ReadingReceiver(host, reporter.topic, reporter.format, saved?.reader);
+    this.receiver = new ReadingReceiver(host, reporter.topic, reporter.format, saved?.reader);
   }
 
   compare(value: number): Comparison | undefined {
@@ -67,7 +67,7 @@ abstract class SnNode extends ReportingNode {
 class SnClientNode extends SnNode {
   readonly #client: SnClient;
   readonly #predefinedId: number;
-  protected readonly outlet: PayloadSink = {
+  protected readonly sink: PayloadSink = {
     hasRoom: () => this.#client.hasRoom,
     publish: (payload) => this.#client.publish(payload),
   };
@@ -75,7 +75,7 @@ class SnClientNode extends SnNode {
   constructor(host: Host, network: SnNetwork, settings: SnClientSettings, state?: PlainData) {
     const saved = state as NodeSnapshot | undefined;
     super(host, network, saved);
-    this.#predefinedId = network.predefined.numberFor(host.name, saved?.predefinedId);
+    this.#predefinedId = network.predefined.idFor(host.name, saved?.predefinedId);
     const port = {
       clientId: host.name,
       clockUs: () => host.clockUs(),
@@ -89,8 +89,8 @@ class SnClientNode extends SnNode {
         host.cancelTimer(timer);
         if (timer === SN_TIMERS.response) host.expectAnswer?.(false);
       },
-      renewed: () => this.reporter.republishLast(this.outlet),
-      message: (topic: string, payload: Uint8Array) => this.reader.receive(topic, payload),
+      renewed: () => this.reporter.republishLast(this.sink),
+      message: (topic: string, payload: Uint8Array) => this.receiver.receive(topic, payload),
     };
     const topic = network.reporter.topic.topicFor(host.name);
     this.#client = new SnClient(settings, port, topic, this.#predefinedId, saved?.session);
@@ -106,14 +106,14 @@ class SnClientNode extends SnNode {
     else this.#client.onPacket(packet);
   }
   override onTimer(timer: number): void {
-    this.reporter.onTimer(timer, this.outlet);
+    this.reporter.onTimer(timer, this.sink);
     for (const clientTimer of Object.values(SN_TIMERS)) if (clientTimer === timer) this.#client.onTimer(clientTimer);
   }
   snapshot(): PlainData {
     return {
       session: this.#client.snapshot(),
       reporter: this.reporter.snapshot(),
-      reader: this.reader.snapshot(),
+      reader: this.receiver.snapshot(),
       predefinedId: this.#predefinedId,
     } satisfies NodeSnapshot;
   }
@@ -121,13 +121,13 @@ class SnClientNode extends SnNode {
 
 class SnGatewayNode extends SnNode {
   readonly #gateway: SnGateway;
-  protected readonly outlet: PayloadSink;
+  protected readonly sink: PayloadSink;
 
   constructor(host: Host, network: SnNetwork, state?: PlainData) {
     const saved = state as NodeSnapshot | undefined;
     super(host, network, saved);
     const { predefined, reporter } = network;
-    this.outlet = {
+    this.sink = {
       hasRoom: () => true,
       publish: (payload) => this.#gateway.publish(reporter.topic.topicFor(host.name), payload),
     };
@@ -135,7 +135,7 @@ class SnGatewayNode extends SnNode {
       clockUs: () => host.clockUs(),
       send: (to: Address, packet: Parameters<typeof encodeSn>[0]) => host.sendDatagram!(encodeSn(packet), to),
       startTimer: (delayUs: number) => host.setTimer(GATEWAY_TIMER, delayUs),
-      message: (topic: string, payload: Uint8Array) => this.reader.receive(topic, payload),
+      message: (topic: string, payload: Uint8Array) => this.receiver.receive(topic, payload),
       predefinedTopic: (id: number) => {
         const name = predefined.nameOf(id);
         return name === undefined ? undefined : reporter.topic.topicFor(name);
@@ -156,13 +156,13 @@ class SnGatewayNode extends SnNode {
   }
   override onTimer(timer: number): void {
     if (timer === GATEWAY_TIMER) this.#gateway.onTimer();
-    else this.reporter.onTimer(timer, this.outlet);
+    else this.reporter.onTimer(timer, this.sink);
   }
   snapshot(): PlainData {
     return {
       session: this.#gateway.snapshot(),
       reporter: this.reporter.snapshot(),
-      reader: this.reader.snapshot(),
+      reader: this.receiver.snapshot(),
       predefinedId: 0,
     } satisfies NodeSnapshot;
   }
@@ -272,8 +272,8 @@ function buildNetworkConfig(values: MqttSnValues, context: ProtocolContext): SnN
 
 /** QoS −1 has no connection, so a repeated reading is the heartbeat. */
 function planSnKeepAlive({ qos, keepAlive }: MqttSnValues, context: ProtocolContext): KeepAlivePlan {
-  const signs = planKeepAlive({ keepAlive, connection: "kept" }, context);
-  return qos < 0 ? { ...signs, silenceUs: defaultHeartbeatUs(context) } : signs;
+  const plan = planKeepAlive({ keepAlive, connection: "kept" }, context);
+  return qos < 0 ? { ...plan, silenceUs: defaultHeartbeatUs(context) } : plan;
 }
 
 function clientSettings(values: MqttSnValues, keepAliveUs: number, filter: string | undefined): SnClientSettings {
@@ -304,8 +304,8 @@ function notes(values: MqttSnValues, context: ProtocolContext): string[] {
     payload,
   });
   const frames = context.datagramFrames?.(packet.length);
-  const travels = frames === undefined ? "" : `, in ${frames === 1 ? "one frame" : `${frames} frames`}`;
-  const lines = [`A report is a PUBLISH of about ${packet.length} bytes in a UDP datagram${travels}.`];
+  const framesText = frames === undefined ? "" : `, in ${frames === 1 ? "one frame" : `${frames} frames`}`;
+  const lines = [`A report is a PUBLISH of about ${packet.length} bytes in a UDP datagram${framesText}.`];
   lines.push(...deadbandNotes(values.delta, context), ...batchNotes(values.batch, context));
   if (qos === 1) lines.push("QoS 1: every message is acknowledged by the gateway with a PUBACK of 7 bytes.");
   if (values.sleep !== "off" && qos >= 0)
@@ -314,13 +314,13 @@ function notes(values: MqttSnValues, context: ProtocolContext): string[] {
   return lines;
 }
 
-function signsOfLife(values: MqttSnValues, context: ProtocolContext): SignOfLife[] {
+function heartbeats(values: MqttSnValues, context: ProtocolContext): SignOfLife[] {
   const { qos, delta, sleep, batch } = values;
   const { keepAliveUs, silenceUs } = planSnKeepAlive(values, context);
-  const pingsUs = sleep === "off" ? keepAliveUs : sleep;
+  const pingIntervalUs = sleep === "off" ? keepAliveUs : sleep;
   return [
     ...(delta === undefined ? [everySampleHeartbeat(batch)] : []),
-    ...heartbeatGuarantees({ keepAliveUs: qos < 0 ? 0 : pingsUs, silenceUs }),
+    ...heartbeatGuarantees({ keepAliveUs: qos < 0 ? 0 : pingIntervalUs, silenceUs }),
   ];
 }
 
@@ -333,7 +333,7 @@ export const mqttSn = defineProtocol({
   parameters: MQTT_SN_PARAMETERS,
   build,
   notes,
-  signsOfLife,
+  signsOfLife: heartbeats,
   carriesTexts: true,
   facts: { duplicate, malformed, ...OVERFLOW_COUNTER },
 });

@@ -74,9 +74,9 @@ const fromUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 export function encodeSn(packet: SnPacket): Uint8Array {
   const { head, tail } = encodeFields(packet);
-  const short = 2 + head.length + tail.length;
-  const isLong = short > SHORT_BYTES_MAX;
-  const length = isLong ? short + 2 : short;
+  const shortLength = 2 + head.length + tail.length;
+  const isLong = shortLength > SHORT_BYTES_MAX;
+  const length = isLong ? shortLength + 2 : shortLength;
   const bytes = new Uint8Array(length);
   let at = 0;
   if (isLong) {
@@ -144,7 +144,7 @@ class FieldReader {
   constructor(bytes: Uint8Array) {
     this.bytes = bytes;
   }
-  get left(): number {
+  get remaining(): number {
     return this.bytes.length - this.at;
   }
   byte(): number {
@@ -182,8 +182,8 @@ const LENGTHS: { readonly [cmd in SnPacket["cmd"]]: { readonly least: number; re
 };
 
 function decodeBody(cmd: SnPacket["cmd"], fields: FieldReader): SnPacket | undefined {
-  const { least, exactly } = LENGTHS[cmd];
-  if (fields.left < least || (exactly && fields.left > least)) return undefined;
+  const { least: minBytes, exactly } = LENGTHS[cmd];
+  if (fields.remaining < minBytes || (exactly && fields.remaining > minBytes)) return undefined;
   switch (cmd) {
     case "connect":
       return decodeConnect(fields);
@@ -215,8 +215,8 @@ function decodeBody(cmd: SnPacket["cmd"], fields: FieldReader): SnPacket | undef
     case "pingresp":
       return { cmd };
     case "disconnect":
-      if (fields.left !== 0 && fields.left !== 2) return undefined;
-      return { cmd, durationS: fields.left === 0 ? undefined : fields.word() };
+      if (fields.remaining !== 0 && fields.remaining !== 2) return undefined;
+      return { cmd, durationS: fields.remaining === 0 ? undefined : fields.word() };
   }
 }
 

@@ -23,7 +23,7 @@ import { WriteBacklog } from "./write-backlog.ts";
 interface ConnectionState {
   readonly clientId: string | null;
   readonly lastHeardUs: number;
-  readonly allowanceUs: number;
+  readonly timeoutUs: number;
   readonly pending: Uint8Array;
   readonly backlog: Uint8Array;
   readonly will: Message | null;
@@ -36,22 +36,22 @@ class BrokerConnection {
   clientId: string | undefined;
   lastHeardUs: number;
   /** Idle timeout; `Infinity` for none. */
-  allowanceUs: number;
+  timeoutUs: number;
   /** Last will; `undefined` if there is none or after DISCONNECT. */
   will: Message | undefined;
 
-  constructor(nowUs: number, allowanceUs: number, pending?: Uint8Array, backlog?: Uint8Array) {
+  constructor(nowUs: number, timeoutUs: number, pending?: Uint8Array, backlog?: Uint8Array) {
     this.decoder = pending === undefined ? new PacketDecoder() : PacketDecoder.resume(pending);
     this.backlog = new WriteBacklog(backlog);
     this.lastHeardUs = nowUs;
-    this.allowanceUs = allowanceUs;
+    this.timeoutUs = timeoutUs;
   }
 
   static restore(state: PlainData): BrokerConnection {
     const saved = state as unknown as ConnectionState;
     // JSON has no Infinity, so it is stored as −1.
-    const allowanceUs = saved.allowanceUs < 0 ? Number.POSITIVE_INFINITY : saved.allowanceUs;
-    const connection = new BrokerConnection(saved.lastHeardUs, allowanceUs, saved.pending, saved.backlog);
+    const timeoutUs = saved.timeoutUs < 0 ? Number.POSITIVE_INFINITY : saved.timeoutUs;
+    const connection = new BrokerConnection(saved.lastHeardUs, timeoutUs, saved.pending, saved.backlog);
     connection.clientId = saved.clientId ?? undefined;
     connection.will = saved.will ?? undefined;
     return connection;
@@ -59,14 +59,14 @@ class BrokerConnection {
 
   /** When the idle timeout expires. */
   get deadlineUs(): number {
-    return this.lastHeardUs + this.allowanceUs;
+    return this.lastHeardUs + this.timeoutUs;
   }
 
   snapshot(): PlainData {
     const state: ConnectionState = {
       clientId: this.clientId ?? null,
       lastHeardUs: this.lastHeardUs,
-      allowanceUs: this.allowanceUs === Number.POSITIVE_INFINITY ? -1 : this.allowanceUs,
+      timeoutUs: this.timeoutUs === Number.POSITIVE_INFINITY ? -1 : this.timeoutUs,
       pending: this.decoder.pending,
       backlog: this.backlog.bytes,
       will: this.will ?? null,
@@ -180,8 +180,8 @@ class RetainedMessages {
 
   /** Replaces the topic's message; an empty payload deletes it. Returns false if there is no room. */
   store(message: Message): boolean {
-    const before = this.#byTopic.get(message.topic);
-    if (before !== undefined) this.#bytes -= retainedSize(before);
+    const previous = this.#byTopic.get(message.topic);
+    if (previous !== undefined) this.#bytes -= retainedSize(previous);
     this.#byTopic.delete(message.topic);
     if (message.payload.length === 0) return true;
     if (this.#bytes + retainedSize(message) > RETAINED_BYTES_MAX) return false;
@@ -253,7 +253,7 @@ export class Broker {
   }
 
   /** Number of connected clients. */
-  get clients(): number {
+  get clientCount(): number {
     let connected = 0;
     for (const connection of this.#connections.values()) if (connection.clientId !== undefined) connected += 1;
     return connected;
@@ -326,8 +326,8 @@ export class Broker {
   publish({ topic, payload, qos, retain }: Message): void {
     if (retain && !this.#retained.store({ topic, payload, qos, retain })) this.#port.overflow();
     for (const session of this.#sessions.values()) {
-      const wanted = session.subscribedQos(topic);
-      if (wanted !== undefined) this.#enqueue(session, { topic, payload, qos: minQos(wanted, qos) });
+      const maxQos = session.subscribedQos(topic);
+      if (maxQos !== undefined) this.#enqueue(session, { topic, payload, qos: minQos(maxQos, qos) });
     }
   }
 
@@ -392,21 +392,21 @@ export class Broker {
     }
     // An empty client ID is replaced by a unique one (clause 3.1.3.1).
     const clientId = packet.clientId === "" ? `\0${stream}` : packet.clientId;
-    const before = this.#sessions.get(clientId);
+    const previous = this.#sessions.get(clientId);
     // Clause 3.1.4: a client's new connection replaces its old one.
-    if (before !== undefined && before.stream !== NO_STREAM) this.#drop(before.stream);
-    const kept = packet.cleanSession ? undefined : this.#sessions.get(clientId);
-    const session = kept ?? new BrokerSession(clientId, packet.cleanSession, stream, this.#settings);
+    if (previous !== undefined && previous.stream !== NO_STREAM) this.#drop(previous.stream);
+    const stored = packet.cleanSession ? undefined : this.#sessions.get(clientId);
+    const session = stored ?? new BrokerSession(clientId, packet.cleanSession, stream, this.#settings);
     session.stream = stream;
     session.cleanSession = packet.cleanSession;
     this.#sessions.set(clientId, session);
     evictExcessSession(this.#sessions);
     connection.clientId = clientId;
     connection.will = packet.will;
-    connection.allowanceUs =
+    connection.timeoutUs =
       packet.keepAliveS === 0 ? Number.POSITIVE_INFINITY : packet.keepAliveS * US_PER_S * KEEP_ALIVE_GRACE;
     this.#armTimer(connection.deadlineUs);
-    this.#send(stream, { cmd: "connack", sessionPresent: kept !== undefined, returnCode });
+    this.#send(stream, { cmd: "connack", sessionPresent: stored !== undefined, returnCode });
     this.#flush(session, connection);
     return true;
   }
@@ -432,8 +432,8 @@ export class Broker {
     const granted = subscriptions.map((one) => (valid.includes(one) ? one.qos : SUBSCRIPTION_REFUSED));
     this.#send(stream, { cmd: "suback", messageId, granted });
     for (const { filter, qos } of valid)
-      for (const kept of this.#retained.matching(filter))
-        this.#enqueue(session, { ...kept, qos: minQos(qos as Qos, kept.qos) });
+      for (const stored of this.#retained.matching(filter))
+        this.#enqueue(session, { ...stored, qos: minQos(qos as Qos, stored.qos) });
   }
 
   #enqueue(session: BrokerSession, message: Message): void {

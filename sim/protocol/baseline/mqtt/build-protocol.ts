@@ -13,7 +13,7 @@ import type { BrokerSettings } from "./broker.ts";
 import { Broker } from "./broker.ts";
 import type { ClientPort, ClientSettings, ClientTimer } from "./client.ts";
 import { CLIENT_TIMERS, ClientSession } from "./client.ts";
-import { isBrief, planKeepAlive } from "./keep-alive.ts";
+import { connectsPerMessage, planKeepAlive } from "./keep-alive.ts";
 import type { Message } from "./packet.ts";
 import { ReadingReceiver } from "./reading-receiver.ts";
 import type { MqttReporterSettings } from "./report-message.ts";
@@ -41,16 +41,16 @@ type ClientNodeState = {
 export class MqttClientNode extends ReportingNode {
   readonly session: ClientSession;
   readonly #port: HostClientPort;
-  protected readonly outlet: PayloadSink;
+  protected readonly sink: PayloadSink;
 
   constructor(host: Host, settings: ClientNodeSettings, state?: PlainData) {
     const saved = state as ClientNodeState | undefined;
     super(host, settings, saved?.reporter);
-    this.outlet = {
+    this.sink = {
       hasRoom: () => this.session.hasRoom,
       publish: (payload) => this.session.publish(buildReportMessage(settings, host.name, payload)),
     };
-    this.#port = new HostClientPort(host, settings, saved, () => this.reporter.republishLast(this.outlet));
+    this.#port = new HostClientPort(host, settings, saved, () => this.reporter.republishLast(this.sink));
     this.session = new ClientSession(settings.session, this.#port, saved?.session);
   }
 
@@ -65,12 +65,12 @@ export class MqttClientNode extends ReportingNode {
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    this.reporter.report(block, index, takenAtUs, this.outlet);
+    this.reporter.report(block, index, takenAtUs, this.sink);
     this.session.retry();
   }
 
   override onTimer(timer: number): void {
-    this.reporter.onTimer(timer, this.outlet);
+    this.reporter.onTimer(timer, this.sink);
     for (const clientTimer of Object.values(CLIENT_TIMERS))
       if (clientTimer === timer) this.session.onTimer(clientTimer);
   }
@@ -98,14 +98,14 @@ export class MqttClientNode extends ReportingNode {
       stream: this.#port.stream ?? null,
       session: this.session.snapshot(),
       reporter: this.reporter.snapshot(),
-      reader: this.#port.reader.snapshot(),
+      reader: this.#port.receiver.snapshot(),
     } satisfies ClientNodeState;
   }
 }
 
 /** Adapts the node's host to the session's I/O interface. */
 class HostClientPort implements ClientPort {
-  readonly reader: ReadingReceiver;
+  readonly receiver: ReadingReceiver;
   readonly #host: Host;
   readonly #brokerPort: number;
   readonly #status: StatusMessages | undefined;
@@ -116,13 +116,13 @@ class HostClientPort implements ClientPort {
     host: Host,
     { port, topic, format, session }: ClientNodeSettings,
     saved: ClientNodeState | undefined,
-    renewed: () => void,
+    onReconnected: () => void,
   ) {
-    this.renewed = renewed;
+    this.renewed = onReconnected;
     this.#host = host;
     this.#brokerPort = port;
     this.#status = session.status;
-    this.reader = new ReadingReceiver(host, topic, format, saved?.reader);
+    this.receiver = new ReadingReceiver(host, topic, format, saved?.reader);
     this.stream = saved?.stream ?? undefined;
   }
 
@@ -160,7 +160,7 @@ class HostClientPort implements ClientPort {
   }
 
   message(topic: string, payload: Uint8Array): void {
-    if (!this.#status?.handleStatus(this.#host, topic, payload)) this.reader.receive(topic, payload);
+    if (!this.#status?.handleStatus(this.#host, topic, payload)) this.receiver.receive(topic, payload);
   }
 
   malformed(): void {
@@ -187,15 +187,15 @@ const BROKER_TIMER = 0;
 
 export class MqttGatewayNode extends ReportingNode {
   readonly broker: Broker;
-  readonly #reader: ReadingReceiver;
+  readonly #receiver: ReadingReceiver;
   /** The gateway's own sensor publishes directly to the broker. */
-  protected readonly outlet: PayloadSink;
+  protected readonly sink: PayloadSink;
 
   constructor(host: Host, settings: GatewayNodeSettings, state?: PlainData) {
     const saved = state as GatewayNodeState | undefined;
     super(host, settings, saved?.reporter);
-    this.#reader = new ReadingReceiver(host, settings.topic, settings.format, saved?.reader);
-    this.outlet = {
+    this.#receiver = new ReadingReceiver(host, settings.topic, settings.format, saved?.reader);
+    this.sink = {
       hasRoom: () => true,
       publish: (payload) => this.broker.publish(buildReportMessage(settings, host.name, payload)),
     };
@@ -205,7 +205,7 @@ export class MqttGatewayNode extends ReportingNode {
       close: (stream: StreamId) => host.closeStream(stream),
       startTimer: (delayUs: number) => host.setTimer(BROKER_TIMER, delayUs),
       message: (topic: string, payload: Uint8Array) => {
-        if (!settings.status?.handleStatus(host, topic, payload)) this.#reader.receive(topic, payload);
+        if (!settings.status?.handleStatus(host, topic, payload)) this.#receiver.receive(topic, payload);
       },
       malformed: () => host.note("malformed"),
       overflow: () => host.note("overflow"),
@@ -220,7 +220,7 @@ export class MqttGatewayNode extends ReportingNode {
 
   override onTimer(timer: number): void {
     if (timer === BROKER_TIMER) this.broker.onTimer();
-    else this.reporter.onTimer(timer, this.outlet);
+    else this.reporter.onTimer(timer, this.sink);
   }
 
   override onStreamOpen(stream: StreamId, incoming: boolean): void {
@@ -243,7 +243,7 @@ export class MqttGatewayNode extends ReportingNode {
     return {
       broker: this.broker.snapshot(),
       reporter: this.reporter.snapshot(),
-      reader: this.#reader.snapshot(),
+      reader: this.#receiver.snapshot(),
     } satisfies GatewayNodeState;
   }
 }
@@ -272,9 +272,9 @@ export function buildMqttProtocol(
   const status = createStatusMessages(values, topic, { qos, ...retain });
   const { queueMessages, inflightMessages, port, cleanSession } = values;
   const format = resolvePayloadFormat({ ...values, delta }, context);
-  const pace = rateLimitSettings(context, delta === undefined ? "samples" : "changes");
+  const rateLimit = rateLimitSettings(context, delta === undefined ? "samples" : "changes");
   const { keepAliveUs, silenceUs } = planKeepAlive(values, context);
-  const brief = isBrief(values.connection, context) ? { isBrief: true as const } : {};
+  const brief = connectsPerMessage(values.connection, context) ? { isBrief: true as const } : {};
   checkConnection(values, context);
   const reporter: MqttReporterSettings = {
     qos,
@@ -284,7 +284,7 @@ export function buildMqttProtocol(
     isWanted,
     batchUs: batchUs(values),
     silenceUs,
-    pace,
+    pace: rateLimit,
     ...retain,
   };
   const broker: BrokerSettings = {
@@ -310,15 +310,15 @@ export function buildMqttProtocol(
   const subscriptions = filters.map((filter) => ({ filter, qos }));
   // Subscribers must stay connected.
   const subscriber = { ...reporter, port, session: { ...session, isBrief: undefined, subscriptions } };
-  const make = (host: Host, state?: PlainData): ProtocolNode => {
+  const createNode = (host: Host, state?: PlainData): ProtocolNode => {
     if (host.isGateway) return new MqttGatewayNode(host, gateway, state);
     return new MqttClientNode(host, isSubscriber(host.name) ? subscriber : publisher, state);
   };
   return {
     sampleWork: reportingWork({ ...values, delta }, context),
     streamPort: port,
-    create: (host) => make(host),
-    restore: make,
+    create: (host) => createNode(host),
+    restore: createNode,
   };
 }
 

@@ -66,8 +66,9 @@ function reportSizeNote(values: ReportValues, context: ProtocolContext): string 
   const sentence = `A report of one ${context.texts === undefined ? "reading" : "text"} is a PUBLISH of about ${bytes} bytes: ${topic} of topic, ${payload} of payload and ${header} of header`;
   if (context.streamCarriage === undefined) return `${sentence}.`;
   const { segments, frames } = context.streamCarriage(bytes);
-  const many = segments === 1 ? "one TCP segment" : `${segments} TCP segments, each acknowledged before the next,`;
-  return `${sentence}. It travels as ${many} in ${formatFrames(frames)}${formatFrameBoundary(bytes, context.streamCarriage)}.`;
+  const segmentsText =
+    segments === 1 ? "one TCP segment" : `${segments} TCP segments, each acknowledged before the next,`;
+  return `${sentence}. It travels as ${segmentsText} in ${formatFrames(frames)}${formatFrameBoundary(bytes, context.streamCarriage)}.`;
 }
 
 function publishSizes(values: ReportValues, context: ProtocolContext) {
@@ -82,16 +83,16 @@ function publishSizes(values: ReportValues, context: ProtocolContext) {
 }
 
 /** Describes the frames that a few bytes less would save, or a few more would cost. */
-function formatFrameBoundary(bytes: number, carriage: NonNullable<ProtocolContext["streamCarriage"]>): string {
-  const { frames } = carriage(bytes);
+function formatFrameBoundary(bytes: number, streamCost: NonNullable<ProtocolContext["streamCarriage"]>): string {
+  const { frames } = streamCost(bytes);
   const steps = Array.from({ length: Math.min(NEAR_BYTES, bytes - 1) }, (_, i) => i + 1);
-  const fewer = steps.find((step) => carriage(bytes - step).frames < frames);
+  const fewer = steps.find((step) => streamCost(bytes - step).frames < frames);
   if (fewer !== undefined)
-    return `; ${formatBytes(fewer)} less, of topic or payload, would fit ${formatFrames(carriage(bytes - fewer).frames)}`;
-  const more = steps.find((step) => carriage(bytes + step).frames > frames);
+    return `; ${formatBytes(fewer)} less, of topic or payload, would fit ${formatFrames(streamCost(bytes - fewer).frames)}`;
+  const more = steps.find((step) => streamCost(bytes + step).frames > frames);
   return more === undefined
     ? ""
-    : `; ${formatBytes(more)} more would take ${formatFrames(carriage(bytes + more).frames)}`;
+    : `; ${formatBytes(more)} more would take ${formatFrames(streamCost(bytes + more).frames)}`;
 }
 
 function formatFrames(count: number): string {

@@ -47,7 +47,7 @@ export interface ClientSettings extends OutboxLimits {
   /** 0 switches the keep-alive off. */
   readonly keepAliveUs: number;
   readonly cleanSession: boolean;
-  /** Connect for each message and then disconnect, instead of staying connected. */
+  /** Brief mode: connect for each message and then disconnect, instead of staying connected. */
   readonly isBrief?: true | undefined;
   /** CONNACK timeout. PINGRESP may take until the next keep-alive, if that is later. */
   readonly responseTimeoutUs: number;
@@ -66,7 +66,7 @@ type ClientState = {
   readonly attempts: number;
   readonly lastSentUs: number;
   readonly lastHeardUs: number;
-  readonly awaitsPing: boolean;
+  readonly awaitsPingresp: boolean;
   readonly pending: Uint8Array;
   readonly backlog: Uint8Array;
   readonly outbox: PlainData;
@@ -89,7 +89,7 @@ export class ClientSession {
   #attempts = 0;
   #lastSentUs = 0;
   #lastHeardUs = 0;
-  #awaitsPing = false;
+  #awaitsPingresp = false;
 
   constructor(settings: ClientSettings, port: ClientPort, state?: PlainData) {
     this.#settings = settings;
@@ -101,7 +101,7 @@ export class ClientSession {
     this.#attempts = saved.attempts;
     this.#lastSentUs = saved.lastSentUs;
     this.#lastHeardUs = saved.lastHeardUs;
-    this.#awaitsPing = saved.awaitsPing;
+    this.#awaitsPingresp = saved.awaitsPingresp;
     this.#decoder = PacketDecoder.resume(saved.pending);
     this.#backlog = new WriteBacklog(saved.backlog);
   }
@@ -198,7 +198,7 @@ export class ClientSession {
       attempts: this.#attempts,
       lastSentUs: this.#lastSentUs,
       lastHeardUs: this.#lastHeardUs,
-      awaitsPing: this.#awaitsPing,
+      awaitsPingresp: this.#awaitsPingresp,
       pending: this.#decoder.pending,
       backlog: this.#backlog.bytes,
       outbox: this.#outbox.snapshot(),
@@ -218,7 +218,7 @@ export class ClientSession {
         if (this.#outbox.acknowledge(packet.messageId)) this.#flush();
         return true;
       case "pingresp":
-        this.#awaitsPing = false;
+        this.#awaitsPingresp = false;
         return true;
       case "suback":
         return true;
@@ -263,13 +263,13 @@ export class ClientSession {
       this.#port.startTimer(CLIENT_TIMERS.keepAlive, keepAliveUs - idleUs);
       return;
     }
-    if (this.#awaitsPing && idleUs >= responseTimeoutUs) {
+    if (this.#awaitsPingresp && idleUs >= responseTimeoutUs) {
       this.#abortConnection();
       return;
     }
     this.#port.startTimer(CLIENT_TIMERS.keepAlive, keepAliveUs);
-    if (this.#awaitsPing) return;
-    this.#awaitsPing = true;
+    if (this.#awaitsPingresp) return;
+    this.#awaitsPingresp = true;
     this.#send({ cmd: "pingreq" });
   }
 
@@ -306,7 +306,7 @@ export class ClientSession {
 
   #resetConnection(): void {
     this.#phase = "off";
-    this.#awaitsPing = false;
+    this.#awaitsPingresp = false;
     this.#decoder = new PacketDecoder();
     this.#backlog.clear();
     this.#outbox.connectionLost();

@@ -33,7 +33,8 @@ function writePublish({ topic, payload, qos, retain, dup, messageId }: PublishPa
   const bytes = arenaBytes(headerBytes + length);
   bytes[0] = PUBLISH | (dup ? DUP : 0) | (qos << 1) | (retain ? RETAIN : 0);
   let at = 1;
-  for (let left = length; at < headerBytes; left >>>= 7) bytes[at++] = (left & 0x7f) | (left > 0x7f ? 0x80 : 0);
+  for (let remaining = length; at < headerBytes; remaining >>>= 7)
+    bytes[at++] = (remaining & 0x7f) | (remaining > 0x7f ? 0x80 : 0);
   at = put16(bytes, at, name.length);
   bytes.set(name, at);
   at += name.length;
@@ -56,7 +57,7 @@ function put16(bytes: Uint8Array, at: number, value: number): number {
 const VERSION = { protocolVersion: PROTOCOL_LEVEL };
 const MESSAGE_ID_MAX = 65_535;
 /** Remaining length of acknowledgements and CONNACK (clauses 3.4.1 and 3.2.1). */
-const TWO_BYTES = 2;
+const ACK_LENGTH = 2;
 
 /**
  * Encodes a packet.
@@ -97,15 +98,15 @@ export function decodePacket(bytes: Uint8Array): MqttPacket {
  * @throws the library's errors; MqttError `malformed` if truncated
  */
 function parsePacket(bytes: Buffer): Packet {
-  const found: Packet[] = [];
+  const packets: Packet[] = [];
   const packetParser = parser(VERSION);
-  packetParser.on("packet", (packet) => found.push(packet));
+  packetParser.on("packet", (packet) => packets.push(packet));
   packetParser.on("error", (error) => {
     throw error;
   });
   packetParser.parse(bytes);
-  if (found.length === 0) throw new MqttError("malformed", "An MQTT packet is shorter than it says.");
-  return found.at(-1)!;
+  if (packets.length === 0) throw new MqttError("malformed", "An MQTT packet is shorter than it says.");
+  return packets.at(-1)!;
 }
 
 function asLibraryPacket(packet: Exclude<MqttPacket, PublishPacket>): Packet {
@@ -153,7 +154,7 @@ function fromLibraryPacket(packet: Packet): MqttPacket {
         ...(packet.will !== undefined && { will: toMessage(packet, packet.will) }),
       };
     case "connack":
-      requireLength(packet, TWO_BYTES);
+      requireLength(packet, ACK_LENGTH);
       return { cmd: "connack", sessionPresent: packet.sessionPresent, returnCode: packet.returnCode ?? 0 };
     case "publish":
       return {
@@ -167,7 +168,7 @@ function fromLibraryPacket(packet: Packet): MqttPacket {
     case "pubrel":
     case "pubcomp":
     case "unsuback":
-      requireLength(packet, TWO_BYTES);
+      requireLength(packet, ACK_LENGTH);
       return { cmd: packet.cmd, messageId: requireMessageId(packet) };
     case "subscribe":
       if (packet.subscriptions.length === 0) throw new MqttError("malformed", "A SUBSCRIBE names no topic filter.");
@@ -203,7 +204,7 @@ function requireLength(packet: Packet, length: number): void {
 function requireMessageId(packet: Packet): number {
   const id = packet.messageId;
   // The library returns −1 at the end of the buffer, and otherwise reads past the packet's end.
-  if (id === undefined || !(id >= 1 && id <= MESSAGE_ID_MAX) || (packet.length ?? 0) < TWO_BYTES)
+  if (id === undefined || !(id >= 1 && id <= MESSAGE_ID_MAX) || (packet.length ?? 0) < ACK_LENGTH)
     throw new MqttError("malformed", `A ${packet.cmd} packet has no valid packet identifier.`);
   return id;
 }
@@ -211,9 +212,9 @@ function requireMessageId(packet: Packet): number {
 /** Extracts a PUBLISH's message or a CONNECT's will. */
 function toMessage(
   { cmd }: Packet,
-  found: { readonly topic: string; readonly payload: string | Buffer; readonly qos?: Qos; readonly retain?: boolean },
+  fields: { readonly topic: string; readonly payload: string | Buffer; readonly qos?: Qos; readonly retain?: boolean },
 ): Message {
-  const { topic, payload, qos = 0, retain = false } = found;
+  const { topic, payload, qos = 0, retain = false } = fields;
   if (!isTopicName(topic))
     throw new MqttError("malformed", `A ${cmd} packet names no topic, or one with a wildcard in it.`);
   return { topic, payload: toBytes(payload), qos, ...(retain && { retain }) };

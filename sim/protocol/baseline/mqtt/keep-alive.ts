@@ -8,7 +8,7 @@ const KEEP_ALIVE_MAX_US = 65_535_000_000;
 const PING_AFTER_READING_US = 1_000_000;
 
 /** Whether a client connects for each message. Subscribers must stay connected. */
-export function isBrief(connection: "kept" | "brief" | undefined, context: ProtocolContext): boolean {
+export function connectsPerMessage(connection: "kept" | "brief" | undefined, context: ProtocolContext): boolean {
   return connection === undefined ? context.forgetsConnections === true : connection === "brief";
 }
 
@@ -31,7 +31,7 @@ export function planKeepAlive(
   { keepAlive, will = "off", connection }: KeepAliveSettings,
   context: ProtocolContext,
 ): KeepAlivePlan {
-  if (isBrief(connection, context)) return { keepAliveUs: 0, silenceUs: defaultHeartbeatUs(context) };
+  if (connectsPerMessage(connection, context)) return { keepAliveUs: 0, silenceUs: defaultHeartbeatUs(context) };
   if (keepAlive !== undefined) return { keepAliveUs: keepAlive, silenceUs: undefined };
   const silenceUs = defaultHeartbeatUs(context);
   if (silenceUs === undefined) return { keepAliveUs: 0, silenceUs };

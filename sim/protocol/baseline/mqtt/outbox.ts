@@ -7,7 +7,7 @@ import type { AckPacket, Message, PublishPacket } from "./packet.ts";
 
 const MESSAGE_ID_MAX = 65_535;
 
-interface Unacknowledged {
+interface InFlightMessage {
   readonly message: Message;
   readonly messageId: number;
   /** Sent on the current connection. */
@@ -24,28 +24,28 @@ export interface OutboxLimits {
 }
 
 interface OutboxState {
-  readonly waiting: readonly Message[];
-  readonly unacknowledged: readonly Unacknowledged[];
+  readonly queue: readonly Message[];
+  readonly unacknowledged: readonly InFlightMessage[];
   readonly lastMessageId: number;
 }
 
 export class Outbox {
   readonly #limits: OutboxLimits;
-  #waiting: Message[] = [];
-  #unacknowledged: Unacknowledged[] = [];
+  #queue: Message[] = [];
+  #unacknowledged: InFlightMessage[] = [];
   #lastMessageId = 0;
 
   constructor(limits: OutboxLimits, state?: PlainData) {
     this.#limits = limits;
     if (state === undefined) return;
     const saved = state as unknown as OutboxState;
-    this.#waiting = [...saved.waiting];
+    this.#queue = [...saved.queue];
     this.#unacknowledged = [...saved.unacknowledged];
     this.#lastMessageId = saved.lastMessageId;
   }
 
   get size(): number {
-    return this.#waiting.length + this.#unacknowledged.length;
+    return this.#queue.length + this.#unacknowledged.length;
   }
 
   /** Whether an acknowledgement is expected on the current connection. */
@@ -56,29 +56,29 @@ export class Outbox {
   /** Queues a message. Returns false if full: the newest is refused, as in client libraries. */
   offer(message: Message): boolean {
     if (this.size >= this.#limits.queueMessages) return false;
-    this.#waiting.push(message);
+    this.#queue.push(message);
     return true;
   }
 
   /** Queues a message first, ignoring the limit, unless one on the same topic is already held. */
   offerFirst(message: Message): void {
-    const held = [...this.#waiting, ...this.#unacknowledged.map((entry) => entry.message)];
-    if (!held.some(({ topic }) => topic === message.topic)) this.#waiting.unshift(message);
+    const held = [...this.#queue, ...this.#unacknowledged.map((entry) => entry.message)];
+    if (!held.some(({ topic }) => topic === message.topic)) this.#queue.unshift(message);
   }
 
   /** The next packet to send, or `undefined`. What was sent on an earlier connection goes first, in order, marked DUP. */
   next(): PublishPacket | AckPacket | undefined {
-    const again = this.#unacknowledged.findIndex((entry) => !entry.sentNow);
-    if (again >= 0) {
-      const entry = this.#unacknowledged[again];
-      this.#unacknowledged[again] = { ...entry, sentNow: true };
+    const resendIndex = this.#unacknowledged.findIndex((entry) => !entry.sentNow);
+    if (resendIndex >= 0) {
+      const entry = this.#unacknowledged[resendIndex];
+      this.#unacknowledged[resendIndex] = { ...entry, sentNow: true };
       if (entry.isReceived) return { cmd: "pubrel", messageId: entry.messageId };
       return toPublishPacket(entry.message, entry.messageId, true);
     }
-    const [message] = this.#waiting;
+    const [message] = this.#queue;
     if (message === undefined) return undefined;
     if (message.qos > 0 && this.#unacknowledged.length >= this.#limits.inflightMessages) return undefined;
-    this.#waiting.shift();
+    this.#queue.shift();
     if (message.qos === 0) return toPublishPacket(message, 0, false);
     const messageId = this.allocateMessageId();
     this.#unacknowledged.push({ message, messageId, sentNow: true });
@@ -87,16 +87,16 @@ export class Outbox {
 
   /** Handles PUBACK or PUBCOMP. Returns false for an unknown ID. */
   acknowledge(messageId: number): boolean {
-    const at = this.#indexOfSent(messageId);
-    if (at < 0) return false;
-    this.#unacknowledged.splice(at, 1);
+    const index = this.#indexOfSent(messageId);
+    if (index < 0) return false;
+    this.#unacknowledged.splice(index, 1);
     return true;
   }
 
   /** After PUBREC the message is never resent, even on a new connection. */
   onPubrec(messageId: number): void {
-    const at = this.#indexOfSent(messageId);
-    if (at >= 0) this.#unacknowledged[at] = { ...this.#unacknowledged[at], isReceived: true };
+    const index = this.#indexOfSent(messageId);
+    if (index >= 0) this.#unacknowledged[index] = { ...this.#unacknowledged[index], isReceived: true };
   }
 
   /** Marks all unacknowledged messages for resending on the next connection. */
@@ -117,7 +117,7 @@ export class Outbox {
 
   snapshot(): PlainData {
     const state: OutboxState = {
-      waiting: [...this.#waiting],
+      queue: [...this.#queue],
       unacknowledged: [...this.#unacknowledged],
       lastMessageId: this.#lastMessageId,
     };

@@ -40,9 +40,9 @@ export class TopicTemplate {
   readonly #prefix: string;
   readonly #suffix: string;
 
-  private constructor(before: string, after: string) {
-    this.#prefix = before;
-    this.#suffix = after;
+  private constructor(prefix: string, suffix: string) {
+    this.#prefix = prefix;
+    this.#suffix = suffix;
   }
 
   /** Parses a template; returns an error message if it is invalid. */
@@ -67,10 +67,10 @@ export class TopicTemplate {
 
   /** The node name in a topic; `undefined` if the topic does not match. */
   parseSender(topic: string): string | undefined {
-    const fits =
+    const matches =
       topic.startsWith(this.#prefix) &&
       topic.endsWith(this.#suffix) &&
       topic.length > this.#prefix.length + this.#suffix.length;
-    return fits ? topic.slice(this.#prefix.length, topic.length - this.#suffix.length) : undefined;
+    return matches ? topic.slice(this.#prefix.length, topic.length - this.#suffix.length) : undefined;
   }
 }

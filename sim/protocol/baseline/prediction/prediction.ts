@@ -30,7 +30,7 @@ export interface LineSettings {
 type LineState = {
   readonly recent: readonly number[];
   readonly line: ScalarReport | null;
-  readonly off: number;
+  readonly misses: number;
 };
 
 export class LinearPredictionRule implements ScalarRule {
@@ -46,7 +46,7 @@ export class LinearPredictionRule implements ScalarRule {
     this.#settings = settings;
     this.#recent = [...(saved?.recent ?? [])];
     this.#line = saved?.line ?? undefined;
-    this.#misses = saved?.off ?? 0;
+    this.#misses = saved?.misses ?? 0;
   }
 
   /** No lookahead: every sample advances the line and the window. */
@@ -75,7 +75,7 @@ export class LinearPredictionRule implements ScalarRule {
   }
 
   snapshot(): PlainData {
-    return { recent: [...this.#recent], line: this.#line ?? null, off: this.#misses } satisfies LineState;
+    return { recent: [...this.#recent], line: this.#line ?? null, misses: this.#misses } satisfies LineState;
   }
 
   /** Slope per sample. 0 if the window is not full, or its line misses the newest sample (a jump, not a trend). */

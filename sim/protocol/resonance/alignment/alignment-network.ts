@@ -45,7 +45,7 @@ export interface AlignmentSettings {
   readonly plan: AnchorPlan;
   /** The plan of a single anchor, for probes. */
   readonly probePlan: AnchorPlan;
-  readonly dialects: NodeEmbeddingSpaces;
+  readonly spaces: NodeEmbeddingSpaces;
   /** Residual above which an alignment is rejected. */
   readonly residualMax: number;
   /** Interval between a sensor's drift probes, µs; `undefined` for none. */
@@ -54,10 +54,10 @@ export interface AlignmentSettings {
   readonly replacedAtUs: number | undefined;
   /** The true cosine error below which a node counts as aligned in the metrics. */
   readonly errorMax: number;
-  /** Of the vectors in events. */
+  /** Wire packing of the vectors in events. */
   readonly packing: Packing;
   /** Whether a sensor uses other nodes' states, and so pays for rotating them. */
-  readonly reads: (node: string) => boolean;
+  readonly isConsumer: (node: string) => boolean;
 }
 
 export class AlignmentNetwork {
@@ -71,15 +71,15 @@ export class AlignmentNetwork {
 
   constructor(settings: AlignmentSettings) {
     const { count, dimensions, chunkComponents } = settings.plan;
-    const dataSig = `${count}/${chunkComponents}/${settings.dialects.baseAnchor(0)[0]}`;
+    const dataSig = `${count}/${chunkComponents}/${settings.spaces.baseAnchor(0)[0]}`;
     this.settings = settings;
     this.anchorSpace = spaceHash32({ spaceId: "anchors", arch: `${dimensions}`, dataSig });
   }
 
   /** A node's current embedding space. */
   spaceOf(host: Pick<Host, "name" | "isGateway" | "clockUs">): NodeEmbeddingSpace {
-    const { dialects } = this.settings;
-    return host.isGateway ? dialects.ofGateways() : dialects.ofSensor(host.name, this.generationOf(host));
+    const { spaces } = this.settings;
+    return host.isGateway ? spaces.gatewaySpace() : spaces.sensorSpace(host.name, this.generationOf(host));
   }
 
   /** Number of times a sensor's encoder has been replaced so far. */
@@ -90,8 +90,8 @@ export class AlignmentNetwork {
 
   /** The anchors in the gateways' space. */
   get gatewayAnchors(): PointSet {
-    const { plan, dialects } = this.settings;
-    const space = dialects.ofGateways();
+    const { plan, spaces } = this.settings;
+    const space = spaces.gatewaySpace();
     this.#gatewayAnchors ??= buildPointSet(plan.count, plan.dimensions, (row) => space.anchor(row));
     return this.#gatewayAnchors;
   }
@@ -115,16 +115,16 @@ export class AlignmentNetwork {
 
   /** A sensor's solution from the anchors it received; `undefined` if the residual is too high. */
   solveAtNode(node: string, generation: number, received: AnchorCollection): Solution | undefined {
-    return this.#solve(received, this.settings.dialects.ofSensor(node, generation), (own) => [
-      own,
-      { ...own, values: dequantiseAnchors(received.bytes) },
+    return this.#solve(received, this.settings.spaces.sensorSpace(node, generation), (local) => [
+      local,
+      { ...local, values: dequantiseAnchors(received.bytes) },
     ]);
   }
 
   /** The gateway's solution for a sensor. Only for {@link recordTrueError}: the sensor has no access to it. */
   solveAtGateway(node: string, generation: number): Solution | undefined {
-    return this.#solve(this, this.settings.dialects.ofSensor(node, generation), (own) => [
-      { ...own, values: decodeFloat16(encodeFloat16(own.values)) },
+    return this.#solve(this, this.settings.spaces.sensorSpace(node, generation), (local) => [
+      { ...local, values: decodeFloat16(encodeFloat16(local.values)) },
       this.gatewayAnchors,
     ]);
   }
@@ -140,29 +140,29 @@ export class AlignmentNetwork {
   /** Records the true error of a sensor's rotation, and arms the timer for its next change. For metrics only. */
   recordTrueError(host: Host, solution: Solution | undefined): void {
     if (solution === undefined) return;
-    const { dialects, errorMax, replacedAtUs } = this.settings;
+    const { spaces, errorMax, replacedAtUs } = this.settings;
     const { alignment, errors } = solution;
     const space = this.spaceOf(host);
     const error =
-      errors.get(space) ?? setAndReturn(errors, space, space.trueError(alignment.rotation, dialects.ofGateways()));
+      errors.get(space) ?? setAndReturn(errors, space, space.trueError(alignment.rotation, spaces.gatewaySpace()));
     host.note("alignment-error", error, errorMax);
     if (replacedAtUs !== undefined && host.clockUs() < replacedAtUs)
       host.setTimer(REPLACED_TIMER, replacedAtUs - host.clockUs());
   }
 
   #solve(
-    against: object,
+    target: object,
     space: NodeEmbeddingSpace,
-    pair: (own: PointSet) => [PointSet, PointSet],
+    pair: (local: PointSet) => [PointSet, PointSet],
   ): Solution | undefined {
     const { plan, residualMax } = this.settings;
-    const known = this.#solutions.get(against) ?? new Map<NodeEmbeddingSpace, Solution | undefined>();
-    this.#solutions.set(against, known);
-    if (known.has(space)) return known.get(space);
+    const cache = this.#solutions.get(target) ?? new Map<NodeEmbeddingSpace, Solution | undefined>();
+    this.#solutions.set(target, cache);
+    if (cache.has(space)) return cache.get(space);
     const [from, to] = pair(buildPointSet(plan.count, plan.dimensions, (row) => space.anchor(row)));
     const alignment = catchExpected([AlignmentError], () => cachedProcrustes(from, to, { precision: HALF_PRECISION }));
     const fits = alignment !== undefined && alignment.residual <= residualMax;
-    return setAndReturn(known, space, fits ? { alignment, errors: new Map() } : undefined);
+    return setAndReturn(cache, space, fits ? { alignment, errors: new Map() } : undefined);
   }
 
   /** A node's handshake capabilities. */
@@ -208,7 +208,7 @@ export function rotationWork(vectors: number, dimensions: number): Work {
   return { operations: 2 * vectors * square, bytes: vectors * (square + 2 * dimensions) * SINGLE_BYTES };
 }
 
-/** Cost of encoding anchors at `each` per anchor. */
-export function encodingWork(anchors: number, each: Work): Work {
-  return { ...each, operations: anchors * each.operations, bytes: anchors * each.bytes };
+/** Cost of encoding anchors, given the cost per anchor. */
+export function encodingWork(anchors: number, perAnchor: Work): Work {
+  return { ...perAnchor, operations: anchors * perAnchor.operations, bytes: anchors * perAnchor.bytes };
 }

@@ -43,7 +43,7 @@ function buildPlan(
   dimensions: number,
   frameBytes: number,
   componentBytes: number,
-  cut: (maxComponents: number) => number,
+  chunkSizeFor: (maxComponents: number) => number,
 ): AnchorPlan {
   const most = Math.floor((frameBytes - ANCHOR_FRAME_BYTES) / componentBytes);
   const components = count * dimensions;
@@ -52,7 +52,7 @@ function buildPlan(
       "bad-plan",
       `${count} × ${dimensions} anchors cannot travel in frames of ${frameBytes} bytes.`,
     );
-  const chunkComponents = cut(most);
+  const chunkComponents = chunkSizeFor(most);
   return { count, dimensions, chunkComponents, chunks: Math.ceil(components / chunkComponents), componentBytes };
 }
 
@@ -85,46 +85,47 @@ export function planBytes({ count, dimensions, chunks, componentBytes }: AnchorP
   return chunks * ANCHOR_FRAME_BYTES + count * dimensions * componentBytes;
 }
 
-/** The anchor bytes, and a received flag per chunk. */
+/** The anchor bytes, and in `held` a received flag per chunk. */
 export type AnchorCollectionState = { readonly bytes: Uint8Array; readonly held: Uint8Array };
 
 /** Reassembles an anchor set from chunks in any order, ignoring duplicates. */
 export class AnchorCollection {
   readonly #plan: AnchorPlan;
   readonly #bytes: Uint8Array;
-  readonly #held: Uint8Array;
-  #missing: number;
+  readonly #received: Uint8Array;
+  #missingCount: number;
 
   /** @param state a saved {@link state} of the same plan */
   constructor(plan: AnchorPlan, state?: AnchorCollectionState) {
     this.#plan = plan;
     this.#bytes = state?.bytes.slice() ?? new Uint8Array(plan.count * plan.dimensions * plan.componentBytes);
-    this.#held = state?.held.slice() ?? new Uint8Array(plan.chunks);
-    this.#missing = this.#held.reduce((sum, held) => sum - held, plan.chunks);
+    this.#received = state?.held.slice() ?? new Uint8Array(plan.chunks);
+    this.#missingCount = this.#received.reduce((sum, held) => sum - held, plan.chunks);
   }
 
   get state(): AnchorCollectionState {
-    return { bytes: this.#bytes.slice(), held: this.#held.slice() };
+    return { bytes: this.#bytes.slice(), held: this.#received.slice() };
   }
 
   get isComplete(): boolean {
-    return this.#missing === 0;
+    return this.#missingCount === 0;
   }
 
   /** @returns whether it is a chunk of this set that was missing */
   addChunk(chunk: number, bytes: Uint8Array): boolean {
-    if (!(Number.isInteger(chunk) && chunk >= 0 && chunk < this.#plan.chunks) || this.#held[chunk] === 1) return false;
+    if (!(Number.isInteger(chunk) && chunk >= 0 && chunk < this.#plan.chunks) || this.#received[chunk] === 1)
+      return false;
     const { first, end } = chunkSpan(this.#plan, chunk);
     if (bytes.length !== (end - first) * this.#plan.componentBytes) return false;
     this.#bytes.set(bytes, first * this.#plan.componentBytes);
-    this.#held[chunk] = 1;
-    this.#missing--;
+    this.#received[chunk] = 1;
+    this.#missingCount--;
     return true;
   }
 
   missing(): readonly Range[] {
     const held: number[] = [];
-    for (let chunk = 0; chunk < this.#held.length; chunk++) if (this.#held[chunk] === 1) held.push(chunk);
+    for (let chunk = 0; chunk < this.#received.length; chunk++) if (this.#received[chunk] === 1) held.push(chunk);
     return missingRanges(held, this.#plan.chunks);
   }
 

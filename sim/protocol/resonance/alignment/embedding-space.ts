@@ -38,12 +38,12 @@ export class NodeEmbeddingSpaces {
     this.settings = settings;
   }
 
-  ofGateways(): NodeEmbeddingSpace {
+  gatewaySpace(): NodeEmbeddingSpace {
     return this.#getOrCreate(GATEWAYS, GATEWAYS);
   }
 
   /** @param generation number of encoder replacements; the space ID stays the same */
-  ofSensor(node: string, generation: number): NodeEmbeddingSpace {
+  sensorSpace(node: string, generation: number): NodeEmbeddingSpace {
     const { encoders } = this.settings;
     const spaceId = encoders === undefined ? `sensor/${node}` : `encoder/${encoderIndex(node, encoders)}`;
     return this.#getOrCreate(spaceId, `${spaceId}/${generation}`);
@@ -52,11 +52,11 @@ export class NodeEmbeddingSpaces {
   /** Anchor `row` before any rotation, equal for all nodes. */
   baseAnchor(row: number): Float64Array {
     const { networkKey, encoder } = this.settings;
-    const kept = this.#anchors[row];
-    if (kept !== undefined) return kept;
-    const one = anchor(networkKey, row, encoder.dimensions);
-    if (row < CACHED_ANCHORS) this.#anchors[row] = one;
-    return one;
+    const cached = this.#anchors[row];
+    if (cached !== undefined) return cached;
+    const generated = anchor(networkKey, row, encoder.dimensions);
+    if (row < CACHED_ANCHORS) this.#anchors[row] = generated;
+    return generated;
   }
 
   #getOrCreate(spaceId: string, name: string): NodeEmbeddingSpace {
@@ -115,18 +115,18 @@ export class NodeEmbeddingSpace {
 
   /** Rotates a vector back and quantises it to int8. */
   toCodewordComponents(vector: ArrayLike<number>): Int8Array {
-    const back = this.rotateBack(vector);
-    const largest = back.reduce((most, component) => Math.max(most, Math.abs(component)), 0);
-    return Int8Array.from(back, (component) => (largest === 0 ? 0 : Math.round((component / largest) * INT8_MAX)));
+    const unrotated = this.rotateBack(vector);
+    const largest = unrotated.reduce((most, component) => Math.max(most, Math.abs(component)), 0);
+    return Int8Array.from(unrotated, (component) => (largest === 0 ? 0 : Math.round((component / largest) * INT8_MAX)));
   }
 
   /** Anchor number `row`, passed through this encoder. */
   anchor(row: number): Float64Array {
     const { noise, encoder } = this.#network.settings;
-    const seen = rotateVector(this.#network.baseAnchor(row), this.#rotation);
-    if (noise === 0) return seen;
+    const rotated = rotateVector(this.#network.baseAnchor(row), this.#rotation);
+    if (noise === 0) return rotated;
     const error = normals(this.#noiseKey, row * encoder.dimensions, encoder.dimensions);
-    return seen.map((component, i) => component + noise * error[i]);
+    return rotated.map((component, i) => component + noise * error[i]);
   }
 }
 

@@ -15,7 +15,7 @@ import { type DownwardRoutes, isEnvelope, SessionRoutes } from "./session-routes
 
 const ROTATE_WORK = 14;
 /** Our choice: limit on events queued for the gateway's processor. */
-const UNREAD_MAX = 1024;
+const PENDING_MAX = 1024;
 
 export type GatewayAlignedState = {
   /** `null` for a first boot. */
@@ -34,7 +34,7 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
   readonly #sensor: SensorSession | undefined;
   readonly #gateway: GatewaySessions | undefined;
   /** Events awaiting rotation at the gateway. */
-  #unread: GatewayAlignedState["unread"];
+  #pending: GatewayAlignedState["unread"];
 
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, resonance: ResonanceNetwork, alignment: AlignmentNetwork, state?: GatewayAlignedState) {
@@ -49,7 +49,7 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
     this.#routes = routes;
     this.#gateway = gateway;
     this.inner = new ResonanceNode(host, { ...resonance, vectors }, state?.protocol ?? undefined);
-    this.#unread = state?.unread ?? [];
+    this.#pending = state?.unread ?? [];
     if (!host.isGateway) {
       const onAligned = () => this.inner.resendLast();
       this.#sensor = new SensorSession(host, alignment, routes, onAligned, state?.sensor ?? undefined);
@@ -60,7 +60,7 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
     this.inner.start();
     this.#sensor?.start();
     this.#gateway?.start();
-    for (const _ of this.#unread) this.#scheduleRotation();
+    for (const _ of this.#pending) this.#scheduleRotation();
   }
 
   override onFrame(frame: Uint8Array, from: Address): void {
@@ -91,7 +91,7 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
       ways: this.#routes.state,
       sensor: this.#sensor?.state ?? null,
       gateway: this.#gateway?.state ?? null,
-      unread: this.#unread,
+      unread: this.#pending,
     };
   }
 
@@ -106,11 +106,11 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
     const { framing, route } = this.#resonance;
     const event = framing.decode(frame);
     // Flood duplicates are not rotated.
-    if (event === undefined || (route === "flood" && this.inner.knows(event))) this.inner.onFrame(frame, from);
+    if (event === undefined || (route === "flood" && this.inner.hasSeen(event))) this.inner.onFrame(frame, from);
     else if (gateway.alignmentFor(event) === undefined) this.#reject(event, frame, from);
-    else if (this.#unread.length >= UNREAD_MAX) this.#host.note("overflow");
+    else if (this.#pending.length >= PENDING_MAX) this.#host.note("overflow");
     else {
-      this.#unread = [...this.#unread, { frame, from }];
+      this.#pending = [...this.#pending, { frame, from }];
       this.#scheduleRotation();
     }
   }
@@ -126,9 +126,9 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
   }
 
   #onRotated(): void {
-    const [first, ...others] = this.#unread;
+    const [first, ...others] = this.#pending;
     if (first === undefined || this.#gateway === undefined) return;
-    this.#unread = others;
+    this.#pending = others;
     const event = this.#resonance.framing.decode(first.frame);
     // The alignment may have been invalidated meanwhile.
     if (event !== undefined && this.#gateway.alignmentFor(event) === undefined)

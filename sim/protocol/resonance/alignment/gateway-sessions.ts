@@ -33,7 +33,7 @@ import type { SessionRoutes } from "./session-routes.ts";
 
 // The gateway's session with one sensor: the anchors received so far, and the resulting rotation.
 
-/** A snapshot; the alignment is recomputed from its anchors. */
+/** A snapshot; the alignment is recomputed from its anchors (`halves`, as float16 bytes). */
 type GatewaySessionState = {
   readonly responder: ResponderState;
   readonly collecting: { readonly session: string; readonly anchors: AnchorCollectionState } | null;
@@ -54,9 +54,9 @@ class GatewaySession {
 
   /** @param state a saved {@link state}; anchors of a different plan are discarded */
   constructor(network: AlignmentNetwork, port: Port, state?: GatewaySessionState) {
-    const { plan, probePlan, dialects } = network.settings;
+    const { plan, probePlan, spaces } = network.settings;
     this.#network = network;
-    this.responder = new HandshakeResponder(port, network.capabilitiesOf(dialects.ofGateways()), state?.responder);
+    this.responder = new HandshakeResponder(port, network.capabilitiesOf(spaces.gatewaySpace()), state?.responder);
     const { collecting, aligned, probing } = state ?? {};
     if (collecting && collecting.anchors.held.length === plan.chunks)
       this.#collecting = { ...collecting, anchors: new AnchorCollection(plan, collecting.anchors) };
@@ -66,11 +66,11 @@ class GatewaySession {
   }
 
   get state(): GatewaySessionState {
-    const { session, halves } = this.#aligned ?? {};
+    const { session, halves: f16Bytes } = this.#aligned ?? {};
     return {
       responder: this.responder.state,
       collecting: this.#collecting ? { ...this.#collecting, anchors: this.#collecting.anchors.state } : null,
-      aligned: session && halves ? { session, halves } : null,
+      aligned: session && f16Bytes ? { session, halves: f16Bytes } : null,
       probing: this.#probing ? { ...this.#probing, anchor: this.#probing.anchor.state } : null,
     };
   }
@@ -106,20 +106,21 @@ class GatewaySession {
    * @param number runs on across probes; may restart in a new session
    * @returns the anchor's residual, once it is complete and the session is aligned
    */
-  addProbeChunk(number: number, halves: Uint8Array): number | undefined {
+  addProbeChunk(number: number, f16Bytes: Uint8Array): number | undefined {
     const { session, alignment } = this;
     if (session === undefined || alignment === undefined) return undefined;
-    const { plan, probePlan, dialects } = this.#network.settings;
+    const { plan, probePlan, spaces } = this.#network.settings;
     const probe = Math.floor(number / probePlan.chunks);
     if (this.#probing?.session !== session || this.#probing.probe < probe)
       this.#probing = { session, probe, anchor: new AnchorCollection(probePlan) };
     const { anchor } = this.#probing;
-    if (this.#probing.probe !== probe || !anchor.addChunk(number - probe * probePlan.chunks, halves)) return undefined;
+    if (this.#probing.probe !== probe || !anchor.addChunk(number - probe * probePlan.chunks, f16Bytes))
+      return undefined;
     const values = decodeFloat16(anchor.bytes);
     if (!anchor.isComplete || !values.every(Number.isFinite)) return undefined;
     const shape = { count: 1, dimensions: plan.dimensions };
-    const ours = dialects.ofGateways().anchor(plan.count + probe);
-    return alignmentResidual(alignment, { ...shape, values }, { ...shape, values: ours });
+    const reference = spaces.gatewaySpace().anchor(plan.count + probe);
+    return alignmentResidual(alignment, { ...shape, values }, { ...shape, values: reference });
   }
 
   /** Discards the alignment and any collected anchors. */
@@ -139,15 +140,15 @@ class GatewaySession {
     return collected.session === this.session && this.#align(collected.session, collected.anchors.bytes);
   }
 
-  #align(session: string, halves: Uint8Array): boolean {
+  #align(session: string, f16Bytes: Uint8Array): boolean {
     const { plan, residualMax } = this.#network.settings;
     const { count, dimensions } = plan;
     try {
-      const theirs = { count, dimensions, values: decodeFloat16(halves) };
-      const alignment = cachedProcrustes(theirs, this.#network.gatewayAnchors, { precision: HALF_PRECISION });
+      const sensorAnchors = { count, dimensions, values: decodeFloat16(f16Bytes) };
+      const alignment = cachedProcrustes(sensorAnchors, this.#network.gatewayAnchors, { precision: HALF_PRECISION });
       // Also rejects NaN.
       if (!(alignment.residual <= residualMax)) return false;
-      this.#aligned = { session, halves, alignment };
+      this.#aligned = { session, halves: f16Bytes, alignment };
       return true;
     } catch (error) {
       if (error instanceof AlignmentError) return false;
@@ -170,11 +171,11 @@ export type GatewayState = {
   /** Least recently heard first. */
   readonly sessions: readonly (readonly [name: string, session: GatewaySessionState])[];
   readonly waiting: readonly string[];
-  readonly turn: CollectionTurn | null;
+  readonly turn: ActiveCollection | null;
 };
 
 /** The sensor whose anchors are being collected. */
-type CollectionTurn = {
+type ActiveCollection = {
   readonly name: string;
   readonly session: string;
   /** Requests since the last new chunk. */
@@ -191,7 +192,7 @@ export class GatewaySessions {
   readonly #routes: SessionRoutes;
   readonly #sessions = new Map<string, GatewaySession>();
   readonly #waiting: string[];
-  #turn: CollectionTurn | undefined;
+  #active: ActiveCollection | undefined;
 
   /** @param state a saved {@link state} to restore */
   constructor(host: Host, network: AlignmentNetwork, routes: SessionRoutes, state?: GatewayState) {
@@ -199,7 +200,7 @@ export class GatewaySessions {
     this.#network = network;
     this.#routes = routes;
     this.#waiting = [...(state?.waiting ?? [])];
-    this.#turn = state?.turn ?? undefined;
+    this.#active = state?.turn ?? undefined;
     for (const [name, session] of state?.sessions ?? []) this.#add(name, session);
   }
 
@@ -207,16 +208,16 @@ export class GatewaySessions {
     return {
       sessions: [...this.#sessions].map(([name, session]) => [name, session.state] as const),
       waiting: [...this.#waiting],
-      turn: this.#turn ?? null,
+      turn: this.#active ?? null,
     };
   }
 
   start(): void {
-    const { plan, dialects } = this.#network.settings;
-    this.#host.work(encodingWork(plan.count, dialects.settings.encoder.work), BACKGROUND_WORK);
-    if (this.#turn?.isSolving) this.#startSolving();
-    else if (this.#turn !== undefined) this.#request();
-    else this.#nextTurn();
+    const { plan, spaces } = this.#network.settings;
+    this.#host.work(encodingWork(plan.count, spaces.settings.encoder.work), BACKGROUND_WORK);
+    if (this.#active?.isSolving) this.#startSolving();
+    else if (this.#active !== undefined) this.#request();
+    else this.#collectNext();
   }
 
   /** The alignment for an event; `undefined` if its sender or space is not aligned. */
@@ -224,8 +225,9 @@ export class GatewaySessions {
     const session = this.#sessions.get(nodeId);
     const { agreement } = session ?? {};
     const space = meta.find(([key]) => key === SPACE_KEY)?.[1];
-    const agreed = agreement?.peer.spaceHash32;
-    const isAgreed = agreed !== undefined && space === formatSpaceHash(agreed) && (spaceHash32 ?? agreed) === agreed;
+    const agreedHash = agreement?.peer.spaceHash32;
+    const isAgreed =
+      agreedHash !== undefined && space === formatSpaceHash(agreedHash) && (spaceHash32 ?? agreedHash) === agreedHash;
     return isAgreed ? session?.alignment : undefined;
   }
 
@@ -239,10 +241,10 @@ export class GatewaySessions {
     const session = this.#touchSession(name);
     if (frame.type === TYPE.sync) this.#onControl(name, session, readControl(frame));
     else {
-      const passage = admitFrame(frame, session.agreement);
+      const admission = admitFrame(frame, session.agreement);
       const anchors = readAnchors(frame);
-      if (passage === "no-session") session.responder.onDataWithoutSession();
-      else if (passage !== "data") this.#host.note("not-aligned");
+      if (admission === "no-session") session.responder.onDataWithoutSession();
+      else if (admission !== "data") this.#host.note("not-aligned");
       else if (anchors === undefined) this.#host.note("malformed");
       else if (anchors.kind === "set") this.#onChunk(name, session, anchors);
       else this.#onProbe(name, session, anchors);
@@ -250,44 +252,44 @@ export class GatewaySessions {
   }
 
   onTimer(): void {
-    if (this.#turn === undefined || this.#turn.isSolving) return;
-    if (this.#turn.requests < REQUESTS_MAX) this.#request();
-    else this.#nextTurn();
+    if (this.#active === undefined || this.#active.isSolving) return;
+    if (this.#active.requests < REQUESTS_MAX) this.#request();
+    else this.#collectNext();
   }
 
   onSolved(): void {
-    const turn = this.#turn;
-    if (turn?.isSolving !== true) return;
-    const session = this.#sessions.get(turn.name);
-    if (session?.session === turn.session) {
-      if (session.solve()) this.#sendAligned(turn.name, session);
+    const collection = this.#active;
+    if (collection?.isSolving !== true) return;
+    const session = this.#sessions.get(collection.name);
+    if (session?.session === collection.session) {
+      if (session.solve()) this.#sendAligned(collection.name, session);
       // The anchors mix two encoder generations; the sensor will retry.
       else this.#host.note("drifted");
     }
-    this.#nextTurn();
+    this.#collectNext();
   }
 
   /** Gets or creates a sensor's session and marks it most recently heard. */
   #touchSession(name: string): GatewaySession {
-    const known = this.#sessions.get(name);
-    if (known === undefined) {
+    const existing = this.#sessions.get(name);
+    if (existing === undefined) {
       if (this.#sessions.size >= SESSIONS_MAX) this.#evictSession();
       return this.#add(name);
     }
     this.#sessions.delete(name);
-    this.#sessions.set(name, known);
-    return known;
+    this.#sessions.set(name, existing);
+    return existing;
   }
 
   #evictSession(): void {
-    let least: string | undefined;
+    let victim: string | undefined;
     for (const [name, { alignment }] of this.#sessions) {
-      least ??= name;
-      if (alignment !== undefined || name === this.#turn?.name) continue;
-      least = name;
+      victim ??= name;
+      if (alignment !== undefined || name === this.#active?.name) continue;
+      victim = name;
       break;
     }
-    if (least !== undefined) this.#sessions.delete(least);
+    if (victim !== undefined) this.#sessions.delete(victim);
   }
 
   #add(name: string, state?: GatewaySessionState): GatewaySession {
@@ -313,72 +315,72 @@ export class GatewaySessions {
   }
 
   #enqueue(name: string, session: string): void {
-    const turn = this.#turn;
-    if ((turn?.name === name && turn.session === session) || this.#waiting.includes(name)) return;
+    const collection = this.#active;
+    if ((collection?.name === name && collection.session === session) || this.#waiting.includes(name)) return;
     this.#waiting.push(name);
     // Do not wait for chunks requested in a superseded session.
-    if (turn === undefined || (turn.name === name && !turn.isSolving)) this.#nextTurn();
+    if (collection === undefined || (collection.name === name && !collection.isSolving)) this.#collectNext();
   }
 
   /** Starts collecting from the next waiting sensor that still has a session. */
-  #nextTurn(): void {
+  #collectNext(): void {
     this.#host.cancelTimer(COLLECT_TIMER);
-    this.#turn = undefined;
+    this.#active = undefined;
     for (let name = this.#waiting.shift(); name !== undefined; name = this.#waiting.shift()) {
       const session = this.#sessions.get(name)?.session;
       if (session === undefined) continue;
-      this.#turn = { name, session, requests: 0, last: 0, isSolving: false };
+      this.#active = { name, session, requests: 0, last: 0, isSolving: false };
       this.#request();
       return;
     }
   }
 
   #request(): void {
-    const turn = this.#turn;
-    const session = this.#sessions.get(turn?.name ?? "");
-    if (turn === undefined || session === undefined || session.session !== turn.session) {
-      this.#nextTurn();
+    const collection = this.#active;
+    const session = this.#sessions.get(collection?.name ?? "");
+    if (collection === undefined || session === undefined || session.session !== collection.session) {
+      this.#collectNext();
       return;
     }
     const { plan } = this.#network.settings;
     const missing = session.anchors.missing();
     const request = requestDocument({
-      session: turn.session,
+      session: collection.session,
       count: plan.count,
       chunkComponents: plan.chunkComponents,
       missing,
     });
     const ranges = request.missing as readonly (readonly [number, number])[];
-    this.#turn = { ...turn, requests: turn.requests + 1, last: ranges[ranges.length - 1]?.[1] ?? 0 };
-    this.#host.setTimer(COLLECT_TIMER, CHUNK_TIMEOUT_US * (1 << turn.requests));
-    this.#sendControl(turn.name, request);
+    this.#active = { ...collection, requests: collection.requests + 1, last: ranges[ranges.length - 1]?.[1] ?? 0 };
+    this.#host.setTimer(COLLECT_TIMER, CHUNK_TIMEOUT_US * (1 << collection.requests));
+    this.#sendControl(collection.name, request);
   }
 
-  #onChunk(name: string, session: GatewaySession, { number, halves }: AnchorChunk): void {
+  #onChunk(name: string, session: GatewaySession, { number, f16Bytes }: AnchorChunk): void {
     // Ignore late and out-of-turn chunks.
-    if (this.#turn?.name !== name || this.#turn.session !== session.session || this.#turn.isSolving) return;
-    const isNew = session.anchors.addChunk(number, halves);
+    if (this.#active?.name !== name || this.#active.session !== session.session || this.#active.isSolving) return;
+    const isNew = session.anchors.addChunk(number, f16Bytes);
     if (isNew) {
-      this.#turn = { ...this.#turn, requests: 0 };
+      this.#active = { ...this.#active, requests: 0 };
       this.#host.setTimer(COLLECT_TIMER, CHUNK_TIMEOUT_US);
     }
     if (session.anchors.isComplete) this.#startSolving();
-    else if (isNew && number === this.#turn.last) this.#request();
+    else if (isNew && number === this.#active.last) this.#request();
   }
 
   #startSolving(): void {
-    if (this.#turn === undefined) return;
+    if (this.#active === undefined) return;
     const { count, dimensions } = this.#network.settings.plan;
-    this.#turn = { ...this.#turn, isSolving: true };
+    this.#active = { ...this.#active, isSolving: true };
     this.#host.cancelTimer(COLLECT_TIMER);
     this.#host.work(solvingWork(count, dimensions), SOLVE_WORK);
   }
 
-  #onProbe(name: string, session: GatewaySession, { number, halves }: AnchorChunk): void {
-    const residual = session.addProbeChunk(number, halves);
+  #onProbe(name: string, session: GatewaySession, { number, f16Bytes }: AnchorChunk): void {
+    const residual = session.addProbeChunk(number, f16Bytes);
     if (residual === undefined || session.session === undefined) return;
-    const { plan, dialects, residualMax } = this.#network.settings;
-    this.#host.work(encodingWork(1, dialects.settings.encoder.work), BACKGROUND_WORK);
+    const { plan, spaces, residualMax } = this.#network.settings;
+    this.#host.work(encodingWork(1, spaces.settings.encoder.work), BACKGROUND_WORK);
     this.#host.work(rotationWork(1, plan.dimensions), BACKGROUND_WORK);
     if (residual <= residualMax) return;
     this.#host.note("drifted", residual);
@@ -393,6 +395,6 @@ export class GatewaySessions {
   }
 
   #sendControl(name: string, document: JsonObject): void {
-    this.#routes.sendDown(name, controlFrame(document, this.#network.settings.dialects.ofGateways().spaceHash32));
+    this.#routes.sendDown(name, controlFrame(document, this.#network.settings.spaces.gatewaySpace().spaceHash32));
   }
 }

@@ -80,11 +80,11 @@ function decodeAnchorFrame(bytes: Uint8Array): AnchorMessage {
   return { ...common, kind: "request", chunks };
 }
 
-const memo = new DecodeCache(decodeAnchorFrame, FrameError);
+const decodeCache = new DecodeCache(decodeAnchorFrame, FrameError);
 
 /** Decodes an anchor exchange frame; `undefined` if malformed. */
 function readAnchorMessage(bytes: Uint8Array): AnchorMessage | undefined {
-  return memo.tryDecode(bytes);
+  return decodeCache.tryDecode(bytes);
 }
 
 // State codec of a node with its own rotation into the common space; rotates on send and on receive.
@@ -130,7 +130,7 @@ class CommonSpaceCodec implements StateCodec {
     const { vectors, encoder } = this.#resonance;
     const common = vectors.unpack(event);
     if (common === undefined || common instanceof VectorError) return common;
-    if (!this.#network.settings.reads(this.#host.name)) return undefined;
+    if (!this.#network.settings.isConsumer(this.#host.name)) return undefined;
     const alignment = this.#alignment();
     if (alignment === undefined) {
       this.#host.note("not-aligned");
@@ -138,8 +138,8 @@ class CommonSpaceCodec implements StateCodec {
     }
     this.#host.work(rotationWork(1, encoder.dimensions), BACKGROUND_WORK);
     const received = this.#network.settings.packing.decode(event.vector, encoder.dimensions);
-    const own = this.#network.spaceOf(this.#host).rotateBack(rotateVectorBack(received, alignment.rotation));
-    const components = quantiseLike(own, received);
+    const local = this.#network.spaceOf(this.#host).rotateBack(rotateVectorBack(received, alignment.rotation));
+    const components = quantiseLike(local, received);
     return { state: encoder.recognise(components), value: encoder.decode(components) };
   }
 }
@@ -225,15 +225,15 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     super();
     const { plan } = network.settings;
     // After a fork to another plan, the anchors are collected again.
-    const kept = state?.anchors.bytes.length === plan.count * plan.dimensions ? state : undefined;
-    const isKept = kept?.anchors.held.length === plan.chunks;
+    const saved = state?.anchors.bytes.length === plan.count * plan.dimensions ? state : undefined;
+    const canRestore = saved?.anchors.held.length === plan.chunks;
     this.#host = host;
     this.#network = network;
-    this.#progress = { ...(isKept ? kept.progress : INITIAL_PROGRESS) };
-    this.#queues = new Map(isKept ? kept.queues.map(([to, chunks]) => [to, new Set(chunks)]) : []);
+    this.#progress = { ...(canRestore ? saved.progress : INITIAL_PROGRESS) };
+    this.#queues = new Map(canRestore ? saved.queues.map(([to, chunks]) => [to, new Set(chunks)]) : []);
     this.#anchors = host.isGateway
       ? network.commonAnchors
-      : network.intern(new AnchorCollection(plan, isKept ? kept.anchors : undefined));
+      : network.intern(new AnchorCollection(plan, canRestore ? saved.anchors : undefined));
     const vectors = new CommonSpaceCodec(host, resonance, network, () => this.#solution?.alignment);
     this.inner = new ResonanceNode(
       host,
@@ -243,13 +243,13 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   }
 
   override start(): void {
-    const { plan, dialects } = this.#network.settings;
+    const { plan, spaces } = this.#network.settings;
     this.inner.start();
     this.#progress.isSending = false;
     this.#progress.isExpecting = false;
-    this.#sendSoon(GAP_US);
+    this.#scheduleSend(GAP_US);
     if (this.#host.isGateway) {
-      this.#host.work(encodingWork(plan.count, dialects.settings.encoder.work), BACKGROUND_WORK);
+      this.#host.work(encodingWork(plan.count, spaces.settings.encoder.work), BACKGROUND_WORK);
       return;
     }
     this.#host.note("aligning");
@@ -281,7 +281,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   override onSendOutcome(token: number, outcome: SendOutcome): void {
     if (token !== CHUNK_TOKEN) return;
     this.#progress.isSending = false;
-    this.#sendSoon(outcome === "dropped" ? PAUSE_US : GAP_US);
+    this.#scheduleSend(outcome === "dropped" ? PAUSE_US : GAP_US);
   }
 
   override onWorkDone(token: number): void {
@@ -358,11 +358,11 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     const { source, unanswered } = this.#progress;
     const parent = host.nextHopToGateway();
     if (unanswered < REQUESTS_BEFORE_FALLBACK && (source ?? parent) !== undefined) return source ?? parent;
-    const turn = Math.max(0, unanswered - REQUESTS_BEFORE_FALLBACK);
+    const attempt = Math.max(0, unanswered - REQUESTS_BEFORE_FALLBACK);
     const signalDbm = (neighbour: Address) => host.signalStrengthDbm?.(neighbour) ?? 0;
     const others = host.neighbours().filter((neighbour) => neighbour !== parent);
-    if (others.length === 0 || (turn % 2 === 1 && parent !== undefined)) return parent;
-    return others.sort((a, b) => signalDbm(b) - signalDbm(a))[(turn >>> 1) % others.length];
+    if (others.length === 0 || (attempt % 2 === 1 && parent !== undefined)) return parent;
+    return others.sort((a, b) => signalDbm(b) - signalDbm(a))[(attempt >>> 1) % others.length];
   }
 
   #setExpectingAnswer(isExpected: boolean): void {
@@ -382,21 +382,21 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
       this.#solve();
       return;
     }
-    const isServed = from === progress.source || from === this.#host.nextHopToGateway();
-    if (isServed) {
+    const isFromSource = from === progress.source || from === this.#host.nextHopToGateway();
+    if (isFromSource) {
       progress.source = from;
       progress.unanswered = 0;
     }
     // Defer requests while chunks arrive: another node's request may cover this one's.
-    if (isServed || isNew) this.#waitForChunks();
+    if (isFromSource || isNew) this.#waitForChunks();
   }
 
   // Solving and drift checks.
 
   #solve(): void {
-    const { plan, dialects } = this.#network.settings;
+    const { plan, spaces } = this.#network.settings;
     this.#progress.isSolving = true;
-    this.#host.work(encodingWork(plan.count, dialects.settings.encoder.work), ENCODE_WORK);
+    this.#host.work(encodingWork(plan.count, spaces.settings.encoder.work), ENCODE_WORK);
   }
 
   #monitor(): void {
@@ -407,10 +407,10 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
 
   /** Encodes one anchor again and compares it with the stored one. */
   #probe(): void {
-    const { plan, dialects, residualMax, probeEveryUs } = this.#network.settings;
+    const { plan, spaces, residualMax, probeEveryUs } = this.#network.settings;
     const host = this.#host;
     const solution = this.#solution;
-    host.work(encodingWork(1, dialects.settings.encoder.work), BACKGROUND_WORK);
+    host.work(encodingWork(1, spaces.settings.encoder.work), BACKGROUND_WORK);
     host.work(rotationWork(1, plan.dimensions), BACKGROUND_WORK);
     const residual = solution && this.#network.probeResidual(host, solution, this.#anchors);
     if (residual !== undefined && residual <= residualMax) {
@@ -441,10 +441,10 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     const wasIdle = queues.size === 0;
     // A requester's latest list replaces its earlier one; broadcasts serve the lists of all.
     queues.set(to, new Set(to === BROADCAST ? [...(queues.get(to) ?? []), ...chunks] : chunks));
-    if (wasIdle) this.#sendSoon(GAP_US);
+    if (wasIdle) this.#scheduleSend(GAP_US);
   }
 
-  #sendSoon(withinUs: number): void {
+  #scheduleSend(withinUs: number): void {
     if (this.#progress.isSending || this.#queues.size === 0) return;
     this.#host.setTimer(SEND_TIMER, Math.ceil(withinUs * (0.5 + this.#host.random() / 2)));
   }

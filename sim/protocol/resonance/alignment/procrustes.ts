@@ -40,9 +40,9 @@ export function centroid({ count, dimensions, values }: PointSet): Float64Array 
 
 /** Subtracts `shift` from every vector. */
 export function subtractFromAll({ count, dimensions, values }: PointSet, shift: Float64Array): PointSet {
-  const moved = new Float64Array(count * dimensions);
-  for (let i = 0; i < moved.length; i++) moved[i] = values[i] - shift[i % dimensions];
-  return { count, dimensions, values: moved };
+  const shifted = new Float64Array(count * dimensions);
+  for (let i = 0; i < shifted.length; i++) shifted[i] = values[i] - shift[i % dimensions];
+  return { count, dimensions, values: shifted };
 }
 
 /** Sum of the squares of all components. */
@@ -55,8 +55,8 @@ function sumOfSquares({ values }: PointSet): number {
 /** @throws AlignmentError `wrong-shape`, `too-few-anchors` or `not-finite` */
 function requireMatchingSets(from: PointSet, to: PointSet, countMin: number): void {
   const { count, dimensions } = from;
-  const isWhole = [from, to].every((set) => set.values.length === set.count * set.dimensions);
-  if (!isWhole || dimensions < 1 || to.count !== count || to.dimensions !== dimensions)
+  const isConsistent = [from, to].every((set) => set.values.length === set.count * set.dimensions);
+  if (!isConsistent || dimensions < 1 || to.count !== count || to.dimensions !== dimensions)
     throw new AlignmentError(
       "wrong-shape",
       `${count} × ${dimensions} anchors cannot be paired with ${to.count} × ${to.dimensions}.`,

@@ -31,7 +31,7 @@ export const CHUNK_TOKEN = 11;
  * Initial back-off after a failed handshake, or before reminding an unresponsive gateway; doubles each time. Our choice: a quarter of an
  * offer's lifetime.
  */
-const FIRST_WAIT_US = 30_000_000;
+const INITIAL_BACKOFF_US = 30_000_000;
 /** Our choice: back-off of about an hour at most. */
 const DOUBLINGS_MAX = 7;
 /** Pause after a chunk was dropped from a full queue. Our choice: a few strobes. */
@@ -184,7 +184,7 @@ export class SensorSession {
 
   #backOff(): void {
     const { waits } = this.#state;
-    this.#host.setTimer(SESSION_TIMER, FIRST_WAIT_US * (1 << Math.min(waits, DOUBLINGS_MAX)));
+    this.#host.setTimer(SESSION_TIMER, INITIAL_BACKOFF_US * (1 << Math.min(waits, DOUBLINGS_MAX)));
     this.#update({ waits: waits + 1 });
   }
 
@@ -200,8 +200,8 @@ export class SensorSession {
 
   #handleRequest({ session, count, chunkComponents, missing }: AnchorRequest): void {
     const { plan } = this.#network.settings;
-    const isOurs = session === this.#state.session && count === plan.count && chunkComponents === plan.chunkComponents;
-    if (!isOurs) return;
+    const matches = session === this.#state.session && count === plan.count && chunkComponents === plan.chunkComponents;
+    if (!matches) return;
     // A new request invalidates the alignment.
     if (this.#state.isAligned) {
       this.#update({ isAligned: false });
@@ -238,30 +238,30 @@ export class SensorSession {
     const { plan, chunk } = this.#locateChunk(range[0]);
     const { first, end } = chunkRows(plan, chunk);
     this.#update({ isBusy: true });
-    this.#host.work(encodingWork(end - first, this.#network.settings.dialects.settings.encoder.work), ENCODE_WORK);
+    this.#host.work(encodingWork(end - first, this.#network.settings.spaces.settings.encoder.work), ENCODE_WORK);
   }
 
   #sendChunk(number: number): boolean {
-    const { plan, chunk, firstRow, name } = this.#locateChunk(number);
-    const dialect = this.#network.spaceOf(this.#host);
+    const { plan, chunk, firstRow, name: id } = this.#locateChunk(number);
+    const space = this.#network.spaceOf(this.#host);
     const rows = chunkRows(plan, chunk);
     const { first, end } = chunkSpan(plan, chunk);
     const components = new Float64Array((rows.end - rows.first) * plan.dimensions);
     for (let row = rows.first; row < rows.end; row++)
-      components.set(dialect.anchor(firstRow + row), (row - rows.first) * plan.dimensions);
-    const before = rows.first * plan.dimensions;
-    const part = components.subarray(first - before, end - before);
-    return this.#routes.sendUp(anchorFrame(name, part, dialect.spaceHash32), CHUNK_TOKEN);
+      components.set(space.anchor(firstRow + row), (row - rows.first) * plan.dimensions);
+    const offset = rows.first * plan.dimensions;
+    const part = components.subarray(first - offset, end - offset);
+    return this.#routes.sendUp(anchorFrame(id, part, space.spaceHash32), CHUNK_TOKEN);
   }
 
   /** Resolves a queue index. Each probe is a fresh anchor outside the set. */
   #locateChunk(number: number): ChunkLocation {
     const { plan, probePlan } = this.#network.settings;
     if (number < plan.chunks) return { plan, chunk: number, firstRow: 0, name: { kind: "set", number } };
-    const behind = number - plan.chunks;
-    const probe = Math.floor(behind / probePlan.chunks);
-    const chunk = behind - probe * probePlan.chunks;
-    return { plan: probePlan, chunk, firstRow: plan.count + probe, name: { kind: "probe", number: behind } };
+    const probeChunk = number - plan.chunks;
+    const probe = Math.floor(probeChunk / probePlan.chunks);
+    const chunk = probeChunk - probe * probePlan.chunks;
+    return { plan: probePlan, chunk, firstRow: plan.count + probe, name: { kind: "probe", number: probeChunk } };
   }
 
   #sendProbe(): void {

@@ -27,7 +27,7 @@ export class SensorSpaceCodec implements StateCodec {
 
   /** @param alignmentFor looks up an event's alignment; omitted on non-gateways */
   constructor(host: Host, network: AlignmentNetwork, alignmentFor?: (event: SemanticEvent) => Alignment | undefined) {
-    this.#encoder = network.settings.dialects.settings.encoder;
+    this.#encoder = network.settings.spaces.settings.encoder;
     this.#packing = network.settings.packing;
     this.#space = () => network.spaceOf(host);
     this.#alignmentFor = alignmentFor;
@@ -52,8 +52,8 @@ export class SensorSpaceCodec implements StateCodec {
     const alignment = this.#alignmentFor?.(event);
     if (alignment === undefined) return undefined;
     try {
-      const ours = applyAlignment(alignment, this.#packing.decode(event.vector, dimensions));
-      const components = this.#space().toCodewordComponents(ours);
+      const aligned = applyAlignment(alignment, this.#packing.decode(event.vector, dimensions));
+      const components = this.#space().toCodewordComponents(aligned);
       return { state: this.#encoder.recognise(components), value: this.#encoder.decode(components) };
     } catch (error) {
       if (error instanceof VectorError) return error;

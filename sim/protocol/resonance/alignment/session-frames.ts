@@ -39,15 +39,15 @@ export function anchorFrame({ kind, number }: ChunkId, components: ArrayLike<num
 
 /** A received chunk, in float16. */
 export interface AnchorChunk extends ChunkId {
-  readonly halves: Uint8Array;
+  readonly f16Bytes: Uint8Array;
 }
 
 /** Extracts a frame's anchor chunk, if any. */
 export function readAnchors({ type, streamId, frameSeq, slices }: Frame): AnchorChunk | undefined {
-  const isKnown = streamId === STREAM.anchors || streamId === STREAM.probes;
-  if (type !== TYPE.think || !isKnown || slices.length !== 1 || slices[0].dtype !== DTYPE.f16) return undefined;
+  const isAnchorStream = streamId === STREAM.anchors || streamId === STREAM.probes;
+  if (type !== TYPE.think || !isAnchorStream || slices.length !== 1 || slices[0].dtype !== DTYPE.f16) return undefined;
   const kind = streamId === STREAM.anchors ? "set" : "probe";
-  return { kind, number: Number(frameSeq), halves: slices[0].payload };
+  return { kind, number: Number(frameSeq), f16Bytes: slices[0].payload };
 }
 
 function headerFields(streamId: number, frameSeq: number, spaceHash32: number) {

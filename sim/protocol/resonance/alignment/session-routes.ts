@@ -12,7 +12,7 @@ import { TREE_HOPS_MAX } from "../../mesh/tree-route.ts";
 const ENVELOPE_MARKER = 0x02;
 const TO_GATEWAY = 0x80;
 const HOPS_MASK = 0x7f;
-const HEAD_BYTES = 4;
+const HEADER_BYTES = 4;
 /** Our choice, to bound the memory used for names. */
 const NAME_BYTES_MAX = 1024;
 
@@ -35,27 +35,27 @@ export function isEnvelope(bytes: Uint8Array): boolean {
 
 export function encodeEnvelope({ isToGateway, hops, name, frame }: Envelope): Uint8Array {
   const text = toUtf8.encode(name);
-  const bytes = new Uint8Array(HEAD_BYTES + text.length + frame.length);
+  const bytes = new Uint8Array(HEADER_BYTES + text.length + frame.length);
   bytes[0] = ENVELOPE_MARKER;
   bytes[1] = (isToGateway ? TO_GATEWAY : 0) | hops;
   bytes[2] = text.length >>> 8;
   bytes[3] = text.length & 0xff;
-  bytes.set(text, HEAD_BYTES);
-  bytes.set(frame, HEAD_BYTES + text.length);
+  bytes.set(text, HEADER_BYTES);
+  bytes.set(frame, HEADER_BYTES + text.length);
   return bytes;
 }
 
 /** Decodes an envelope; `undefined` if malformed. The frame is a view of `bytes`. */
 export function decodeEnvelope(bytes: Uint8Array): Envelope | undefined {
-  if (!isEnvelope(bytes) || bytes.length < HEAD_BYTES) return undefined;
+  if (!isEnvelope(bytes) || bytes.length < HEADER_BYTES) return undefined;
   const nameBytes = (bytes[2] << 8) | bytes[3];
-  const end = HEAD_BYTES + nameBytes;
+  const end = HEADER_BYTES + nameBytes;
   if (nameBytes > NAME_BYTES_MAX || end > bytes.length) return undefined;
   try {
     return {
       isToGateway: (bytes[1] & TO_GATEWAY) !== 0,
       hops: bytes[1] & HOPS_MASK,
-      name: fromUtf8.decode(bytes.subarray(HEAD_BYTES, end)),
+      name: fromUtf8.decode(bytes.subarray(HEADER_BYTES, end)),
       frame: bytes.subarray(end),
     };
   } catch {
@@ -73,16 +73,16 @@ export type DownwardRoutes = readonly (readonly [name: string, next: Address])[]
 
 export class SessionRoutes {
   readonly #host: Host;
-  readonly #down: Map<string, Address>;
+  readonly #nextHops: Map<string, Address>;
 
   /** @param state a saved {@link state} to restore */
   constructor(host: Host, state: DownwardRoutes = []) {
     this.#host = host;
-    this.#down = new Map(state);
+    this.#nextHops = new Map(state);
   }
 
   get state(): DownwardRoutes {
-    return [...this.#down];
+    return [...this.#nextHops];
   }
 
   /**
@@ -90,12 +90,12 @@ export class SessionRoutes {
    * @returns whether there is a route
    */
   sendUp(frame: Uint8Array, token: number = NO_TOKEN): boolean {
-    return this.#passUp({ isToGateway: true, hops: TREE_HOPS_MAX - 1, name: this.#host.name, frame }, token);
+    return this.#forwardUp({ isToGateway: true, hops: TREE_HOPS_MAX - 1, name: this.#host.name, frame }, token);
   }
 
   /** Sends a frame to a sensor. */
   sendDown(name: string, frame: Uint8Array): void {
-    this.#passDown({ isToGateway: false, hops: TREE_HOPS_MAX - 1, name, frame });
+    this.#forwardDown({ isToGateway: false, hops: TREE_HOPS_MAX - 1, name, frame });
   }
 
   /** Returns an envelope addressed to this node; forwards or drops others. */
@@ -109,23 +109,23 @@ export class SessionRoutes {
     if (isToGateway) this.#learn(name, from);
     if (isToGateway ? this.#host.isGateway : name === this.#host.name) return envelope;
     if (hops === 0) this.#host.note("ttl-expired");
-    else if (isToGateway) this.#passUp({ ...envelope, hops: hops - 1 }, NO_TOKEN);
-    else this.#passDown({ ...envelope, hops: hops - 1 });
+    else if (isToGateway) this.#forwardUp({ ...envelope, hops: hops - 1 }, NO_TOKEN);
+    else this.#forwardDown({ ...envelope, hops: hops - 1 });
     return undefined;
   }
 
   #learn(name: string, from: Address): void {
-    this.#down.delete(name);
-    this.#down.set(name, from);
-    if (this.#down.size > ROUTES_MAX) this.#down.delete(this.#down.keys().next().value!);
+    this.#nextHops.delete(name);
+    this.#nextHops.set(name, from);
+    if (this.#nextHops.size > ROUTES_MAX) this.#nextHops.delete(this.#nextHops.keys().next().value!);
   }
 
-  #passUp(envelope: Envelope, token: number): boolean {
+  #forwardUp(envelope: Envelope, token: number): boolean {
     return this.#send(this.#host.nextHopToGateway(), envelope, token);
   }
 
-  #passDown(envelope: Envelope): void {
-    this.#send(this.#down.get(envelope.name), envelope, NO_TOKEN);
+  #forwardDown(envelope: Envelope): void {
+    this.#send(this.#nextHops.get(envelope.name), envelope, NO_TOKEN);
   }
 
   #send(next: Address | undefined, envelope: Envelope, token: number): boolean {

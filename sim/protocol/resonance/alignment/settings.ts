@@ -183,7 +183,7 @@ export function alignedNodeFactory(
   const network = new AlignmentNetwork({
     plan: chooseAnchorPlan(settings, encoder.dimensions, context),
     probePlan: anchorPlan(1, encoder.dimensions, frame ?? UNICAST_FRAME_BYTES),
-    dialects: new NodeEmbeddingSpaces({
+    spaces: new NodeEmbeddingSpaces({
       encoder,
       networkKey,
       noise,
@@ -195,7 +195,7 @@ export function alignedNodeFactory(
     replacedAtUs: replaced === "never" ? undefined : context.epochMs * US_PER_MS + replaced,
     errorMax: ERROR_SHARE * (threshold || NO_FILTER_THRESHOLD),
     packing,
-    reads: (node) => comparesStates(resonance) || (audience !== "sink" && (isAudienceMember?.(node) ?? true)),
+    isConsumer: (node) => comparesStates(resonance) || (audience !== "sink" && (isAudienceMember?.(node) ?? true)),
   });
   if (settings.with === "gateway")
     return {

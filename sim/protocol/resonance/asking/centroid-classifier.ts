@@ -13,7 +13,7 @@ export interface ModelCapacity {
   /** Capacity; each class needs one weight per component. */
   readonly weights: number;
   /** Selects the subset of components if not all fit. */
-  readonly part: number;
+  readonly subsetIndex: number;
 }
 
 const WEIGHT_BYTES = 4;
@@ -26,18 +26,21 @@ export class CentroidClassifier {
   readonly #centroids: readonly (readonly [name: number, middle: Float64Array])[];
 
   /** @throws RangeError where there are no examples, or no room for one component of each class */
-  constructor(examples: readonly Example[], { weights, part }: ModelCapacity) {
+  constructor(examples: readonly Example[], { weights, subsetIndex }: ModelCapacity) {
     const classes = [...new Set(examples.map((one) => one.class))];
     const dimensions = examples[0]?.vector.length ?? 0;
-    const kept = Math.min(dimensions, Math.floor(weights / classes.length));
-    if (!(kept >= 1)) throw new RangeError(`${weights} weights are too few for ${classes.length} classes.`);
-    this.#components = Array.from({ length: kept }, (_, i) => (part * kept + i) % dimensions);
-    this.#centroids = classes.map((name) => [
-      name,
-      normalise(sumVectors(examples.filter((one) => one.class === name).map(({ vector }) => this.#project(vector)))),
+    const componentCount = Math.min(dimensions, Math.floor(weights / classes.length));
+    if (!(componentCount >= 1)) throw new RangeError(`${weights} weights are too few for ${classes.length} classes.`);
+    this.#components = Array.from(
+      { length: componentCount },
+      (_, i) => (subsetIndex * componentCount + i) % dimensions,
+    );
+    this.#centroids = classes.map((label) => [
+      label,
+      normalise(sumVectors(examples.filter((one) => one.class === label).map(({ vector }) => this.#project(vector)))),
     ]);
-    const used = kept * classes.length;
-    this.work = { operations: 2 * used, bytes: WEIGHT_BYTES * used };
+    const weightCount = componentCount * classes.length;
+    this.work = { operations: 2 * weightCount, bytes: WEIGHT_BYTES * weightCount };
   }
 
   /** Each class with its centroid, a unit vector over the components used. */
@@ -47,11 +50,11 @@ export class CentroidClassifier {
 
   /** The class with the most similar centroid; the first learned on a tie. */
   classify(vector: ArrayLike<number>): number {
-    const seen = this.#project(vector);
-    let [best, most] = [this.#centroids[0][0], Number.NEGATIVE_INFINITY];
-    for (const [name, centroid] of this.#centroids) {
-      const similarity = dot(centroid, seen);
-      if (similarity > most) [best, most] = [name, similarity];
+    const projected = this.#project(vector);
+    let [best, bestSimilarity] = [this.#centroids[0][0], Number.NEGATIVE_INFINITY];
+    for (const [label, centroid] of this.#centroids) {
+      const similarity = dot(centroid, projected);
+      if (similarity > bestSimilarity) [best, bestSimilarity] = [label, similarity];
     }
     return best;
   }

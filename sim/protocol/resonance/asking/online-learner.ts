@@ -50,19 +50,19 @@ export class OnlineLearner {
     { divergence, explanation }: MessageView & { readonly kind: "critique" },
   ): void {
     const delta = sliceValues(divergence.slice);
-    const own = normalise(Float64Array.from(vector));
+    const unit = normalise(Float64Array.from(vector));
     const answer = Number(explanation?.answer);
     // Earlier critiques of this class gave the same centroid.
     this.#examples = this.#examples.filter((one) => one.class !== answer);
     this.#learn(
-      own.map((component, i) => component + delta[i]),
+      unit.map((component, i) => component + delta[i]),
       answer,
     );
   }
 
   classify(vector: ArrayLike<number>): number {
     const examples = this.#examples.map((one) => ({ vector: decodeFloat16(one.halves), class: one.class }));
-    return new CentroidClassifier(examples, { weights: this.#learning.weights, part: 0 }).classify(vector);
+    return new CentroidClassifier(examples, { weights: this.#learning.weights, subsetIndex: 0 }).classify(vector);
   }
 
   snapshot(): LearnerState {
@@ -76,6 +76,6 @@ export class OnlineLearner {
 
 /** Builds a critique: the offset from a question's vector to a class centroid. */
 export function buildCritique(vector: ArrayLike<number>, centroid: ArrayLike<number>, answer: number): Message {
-  const own = normalise(Float64Array.from(vector));
-  return critique(f16Slice(own.map((component, i) => centroid[i] - component)), undefined, { answer });
+  const unit = normalise(Float64Array.from(vector));
+  return critique(f16Slice(unit.map((component, i) => centroid[i] - component)), undefined, { answer });
 }

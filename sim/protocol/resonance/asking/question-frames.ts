@@ -19,7 +19,7 @@ export type Question = {
   /** The sender, to which the answer returns. */
   readonly from: Address;
   readonly stream: number;
-  /** Timestamp and origin; "" if forwarded by the gateway. */
+  /** Question ID: "timestamp/origin", or "" if forwarded by the gateway. */
   readonly about: string;
   /** A packed vector, or a text. */
   readonly query: Uint8Array;
@@ -96,9 +96,9 @@ export class QuestionReassembler {
   /** The whole question with its last frame, else `undefined`. */
   add({ streamId: stream, frameSeq, slices }: DecodedFrame, from: Address): Question | undefined {
     const left = Number(frameSeq);
-    const begun = this.#partial.get(from);
-    const isNext = begun?.question.stream === stream && begun.left === left + 1;
-    const query = Uint8Array.from([...(isNext ? begun.question.query : []), ...slices[0].payload]);
+    const partial = this.#partial.get(from);
+    const isNext = partial?.question.stream === stream && partial.left === left + 1;
+    const query = Uint8Array.from([...(isNext ? partial.question.query : []), ...slices[0].payload]);
     const question = { from, stream, about: fromUtf8.decode(slices[1]?.payload), query };
     this.#partial.delete(from);
     if (left === 0) return question;

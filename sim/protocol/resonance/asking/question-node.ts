@@ -32,9 +32,9 @@ export class QuestionNode extends BaseNode {
   readonly #network: QuestionNetwork;
   /** −1 if not a specialist. */
   readonly #specialistIndex: number;
-  readonly #stamps: TimestampGenerator;
-  readonly #parts: QuestionReassembler;
-  readonly #waiting: QuestionQueue;
+  readonly #timestamps: TimestampGenerator;
+  readonly #reassembler: QuestionReassembler;
+  readonly #queue: QuestionQueue;
   /** Whether the gateway has acknowledged this specialist. */
   #isRegistered: boolean;
 
@@ -43,14 +43,14 @@ export class QuestionNode extends BaseNode {
     this.#host = host;
     this.#network = network;
     this.#specialistIndex = network.specialists.indexOf(host.name);
-    this.#stamps = new TimestampGenerator(host, state?.lastStampMs);
+    this.#timestamps = new TimestampGenerator(host, state?.lastStampMs);
     this.#isRegistered = state?.isKnown ?? false;
-    this.#parts = new QuestionReassembler(state?.parts);
-    this.#waiting = new QuestionQueue(host, answeringWork(network), ANSWER_WORK, state?.waiting);
+    this.#reassembler = new QuestionReassembler(state?.parts);
+    this.#queue = new QuestionQueue(host, answeringWork(network), ANSWER_WORK, state?.waiting);
   }
 
   override start(): void {
-    this.#waiting.start();
+    this.#queue.start();
     this.#announce();
   }
 
@@ -60,7 +60,7 @@ export class QuestionNode extends BaseNode {
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    const timestampMs = this.#stamps.next(takenAtUs);
+    const timestampMs = this.#timestamps.next(takenAtUs);
     this.#host.published(block.firstOrdinal + index, timestampMs);
     const about = messageIdentity(this.#host.name, timestampMs);
     const query = this.#network.queryOf(block.values[index]);
@@ -69,11 +69,11 @@ export class QuestionNode extends BaseNode {
   }
 
   onDatagram(datagram: Uint8Array, from: Address): void {
-    const read = readDatagram(datagram);
-    switch (read?.message.kind) {
+    const decoded = readDatagram(datagram);
+    switch (decoded?.message.kind) {
       case "ask": {
-        const question = this.#parts.add(read.frame, from);
-        if (question !== undefined) this.#waiting.add(question);
+        const question = this.#reassembler.add(decoded.frame, from);
+        if (question !== undefined) this.#queue.add(question);
         return;
       }
       case "think":
@@ -94,7 +94,7 @@ export class QuestionNode extends BaseNode {
   }
 
   override onWorkDone(): void {
-    const question = this.#waiting.next();
+    const question = this.#queue.next();
     if (question === undefined || this.#specialistIndex < 0) return;
     const vector = this.#network.vectorOf(question.query);
     if (vector === undefined) this.#host.note("malformed");
@@ -106,10 +106,10 @@ export class QuestionNode extends BaseNode {
 
   snapshot(): QuestionNodeState & PlainData {
     return {
-      lastStampMs: this.#stamps.lastMs,
+      lastStampMs: this.#timestamps.lastMs,
       isKnown: this.#isRegistered,
-      parts: this.#parts.snapshot(),
-      waiting: this.#waiting.snapshot(),
+      parts: this.#reassembler.snapshot(),
+      waiting: this.#queue.snapshot(),
     };
   }
 

@@ -45,10 +45,10 @@ type LearningState = {
 class LearningNode extends BaseNode {
   readonly #host: Host;
   readonly #network: QuestionNetwork;
-  readonly #asking: QuestionNode;
+  readonly #client: QuestionNode;
   readonly #learner: OnlineLearner;
-  readonly #stamps: TimestampGenerator;
-  readonly #waiting: QuestionQueue;
+  readonly #timestamps: TimestampGenerator;
+  readonly #queue: QuestionQueue;
   /** The last query sent to the gateway. */
   #lastQuery: Uint8Array;
 
@@ -56,16 +56,16 @@ class LearningNode extends BaseNode {
     super();
     this.#host = host;
     this.#network = network;
-    this.#asking = new QuestionNode(host, network, state?.asking);
+    this.#client = new QuestionNode(host, network, state?.asking);
     this.#learner = new OnlineLearner(learning, state?.learner);
-    this.#stamps = new TimestampGenerator(host, state?.lastStampMs);
-    this.#waiting = new QuestionQueue(host, answeringWork(network), ANSWER_WORK, state?.waiting);
+    this.#timestamps = new TimestampGenerator(host, state?.lastStampMs);
+    this.#queue = new QuestionQueue(host, answeringWork(network), ANSWER_WORK, state?.waiting);
     this.#lastQuery = state?.asked ?? new Uint8Array();
   }
 
   override start(): void {
-    this.#asking.start();
-    this.#waiting.start();
+    this.#client.start();
+    this.#queue.start();
   }
 
   /** Every sample is a question. */
@@ -77,32 +77,33 @@ class LearningNode extends BaseNode {
     const query = this.#network.queryOf(block.values[index]);
     if (!this.#learner.isReady) {
       this.#lastQuery = query;
-      this.#asking.onSample(block, index, takenAtUs);
+      this.#client.onSample(block, index, takenAtUs);
       return;
     }
-    const timestampMs = this.#stamps.next(takenAtUs);
+    const timestampMs = this.#timestamps.next(takenAtUs);
     this.#host.published(block.firstOrdinal + index, timestampMs);
-    this.#waiting.add({ from: LOCAL_ADDRESS, stream: 0, about: messageIdentity(this.#host.name, timestampMs), query });
+    this.#queue.add({ from: LOCAL_ADDRESS, stream: 0, about: messageIdentity(this.#host.name, timestampMs), query });
   }
 
   onDatagram(datagram: Uint8Array, from: Address): void {
-    const read = readDatagram(datagram);
+    const decoded = readDatagram(datagram);
     const vector = this.#network.vectorOf(this.#lastQuery);
-    if (vector !== undefined && read?.message.kind === "critique") {
-      this.#learner.onCritique(vector, read.message);
+    if (vector !== undefined && decoded?.message.kind === "critique") {
+      this.#learner.onCritique(vector, decoded.message);
       return;
     }
-    if (vector !== undefined && read?.message.kind === "think") this.#learner.onAnswer(vector, readAnswer(read.frame));
-    this.#asking.onDatagram(datagram, from);
+    if (vector !== undefined && decoded?.message.kind === "think")
+      this.#learner.onAnswer(vector, readAnswer(decoded.frame));
+    this.#client.onDatagram(datagram, from);
   }
 
   override onTimer(): void {
-    this.#asking.onTimer();
+    this.#client.onTimer();
   }
 
   /** Reports the answer to the gateway, without the question. */
   override onWorkDone(): void {
-    const question = this.#waiting.next();
+    const question = this.#queue.next();
     const vector = question && this.#network.vectorOf(question.query);
     if (vector === undefined) return;
     this.#host.note("answered-here");
@@ -111,11 +112,11 @@ class LearningNode extends BaseNode {
 
   snapshot(): LearningState & PlainData {
     return {
-      asking: this.#asking.snapshot(),
+      asking: this.#client.snapshot(),
       learner: this.#learner.snapshot(),
-      lastStampMs: this.#stamps.lastMs,
+      lastStampMs: this.#timestamps.lastMs,
       asked: this.#lastQuery,
-      waiting: this.#waiting.snapshot(),
+      waiting: this.#queue.snapshot(),
     };
   }
 }
@@ -207,7 +208,7 @@ function resolveTrainingSetup(settings: Settings, context: ProtocolContext): Tra
   const { lessons } = texts;
   const { who, weights, vector, answer } = settings;
   return {
-    ...{ who, weights, encoder, texts, lessons, answerBytes: answer },
+    ...{ who, weights, encoder, texts, trainingSet: lessons, answerBytes: answer },
     packing: packings[vector],
     specialists: requireSpecialists(settings, lessons),
     learning: resolveLearning(settings, lessons),

@@ -16,7 +16,7 @@ import {
 } from "./question-frames.ts";
 import { answeringWork, type QuestionNetwork, QuestionQueue } from "./question-network.ts";
 
-const CHOICE_WORK = 1;
+const ROUTING_WORK = 1;
 /** A question awaiting a specialist's answer. */
 type PendingQuestion = {
   /** Stream ID of the expected answer. */
@@ -49,8 +49,8 @@ export class RouterNode extends BaseNode {
   readonly #latest: Map<string, AskerRecord>;
   /** By asker. A new question replaces one whose answer was lost. */
   readonly #pending: Map<string, PendingQuestion>;
-  readonly #parts: QuestionReassembler;
-  readonly #waiting: QuestionQueue;
+  readonly #reassembler: QuestionReassembler;
+  readonly #queue: QuestionQueue;
   #nextStream: number;
 
   constructor(host: Host, network: QuestionNetwork, state?: RouterState) {
@@ -60,29 +60,29 @@ export class RouterNode extends BaseNode {
     this.#specialists = new Map(state?.specialists);
     this.#latest = new Map(state?.latest);
     this.#pending = new Map(state?.awaited);
-    this.#parts = new QuestionReassembler(state?.parts);
+    this.#reassembler = new QuestionReassembler(state?.parts);
     const work = network.specialists.length === 0 ? answeringWork(network) : network.choiceWork;
-    this.#waiting = new QuestionQueue(host, work, CHOICE_WORK, state?.waiting);
+    this.#queue = new QuestionQueue(host, work, ROUTING_WORK, state?.waiting);
     this.#nextStream = state?.nextStream ?? 0;
   }
 
   override start(): void {
-    this.#waiting.start();
+    this.#queue.start();
   }
 
   onDatagram(datagram: Uint8Array, from: Address): void {
-    const read = readDatagram(datagram);
-    switch (read?.message.kind) {
+    const decoded = readDatagram(datagram);
+    switch (decoded?.message.kind) {
       case "ask": {
-        const question = this.#parts.add(read.frame, from);
+        const question = this.#reassembler.add(decoded.frame, from);
         if (question !== undefined) this.#onQuestion(question);
         return;
       }
       case "think":
-        this.#onAnswer(read.frame.streamId, readAnswer(read.frame));
+        this.#onAnswer(decoded.frame.streamId, readAnswer(decoded.frame));
         return;
       case "sync":
-        this.#onSync(read.message.document, from);
+        this.#onSync(decoded.message.document, from);
         return;
       default:
         this.#host.note("malformed");
@@ -90,7 +90,7 @@ export class RouterNode extends BaseNode {
   }
 
   override onWorkDone(): void {
-    const question = this.#waiting.next();
+    const question = this.#queue.next();
     if (question === undefined) return;
     if (this.#network.specialists.length === 0) this.#answerLocally(question);
     else this.#routeToSpecialists(question);
@@ -102,8 +102,8 @@ export class RouterNode extends BaseNode {
       specialists: [...this.#specialists],
       latest: [...this.#latest],
       awaited: [...this.#pending],
-      parts: this.#parts.snapshot(),
-      waiting: this.#waiting.snapshot(),
+      parts: this.#reassembler.snapshot(),
+      waiting: this.#queue.snapshot(),
     };
   }
 
@@ -116,7 +116,7 @@ export class RouterNode extends BaseNode {
   }
 
   #onQuestion(question: Question): void {
-    if (this.#isNew(question)) this.#waiting.add(question);
+    if (this.#isNew(question)) this.#queue.add(question);
   }
 
   /** Counts duplicates. */
@@ -158,11 +158,11 @@ export class RouterNode extends BaseNode {
 
   /** Decides on a majority, or else on the first plurality once all have answered. */
   #onAnswer(stream: number, answer: number): void {
-    const awaited = [...this.#pending.values()].find((one) => one.stream === stream);
-    if (awaited === undefined || Number.isNaN(answer)) return;
-    const { question, specialists } = awaited;
+    const pending = [...this.#pending.values()].find((one) => one.stream === stream);
+    if (pending === undefined || Number.isNaN(answer)) return;
+    const { question, specialists } = pending;
     this.#pending.delete(parseQuestionId(question).name);
-    const answers = [...awaited.answers, answer];
+    const answers = [...pending.answers, answer];
     const votesFor = (one: number) => answers.filter((other) => other === one).length;
     const leading = answers.reduce((best, one) => (votesFor(one) > votesFor(best) ? one : best));
     const isDecided = answers.length === specialists.length || 2 * votesFor(leading) > specialists.length;

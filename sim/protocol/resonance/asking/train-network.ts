@@ -17,9 +17,9 @@ export class KeywordRouter {
   readonly #counts = new Map<string, number[]>();
   readonly #topics: number;
 
-  constructor(lessons: readonly { readonly text: string; readonly topic: number }[]) {
-    this.#topics = Math.max(...lessons.map(({ topic }) => topic)) + 1;
-    for (const { text, topic } of lessons)
+  constructor(trainingSet: readonly { readonly text: string; readonly topic: number }[]) {
+    this.#topics = Math.max(...trainingSet.map(({ topic }) => topic)) + 1;
+    for (const { text, topic } of trainingSet)
       for (const word of tokenise(text)) {
         const counts = this.#counts.get(word) ?? Array.from({ length: this.#topics }, () => 0);
         counts[topic]++;
@@ -32,9 +32,9 @@ export class KeywordRouter {
     const votes = Array.from({ length: this.#topics }, () => 0);
     for (const word of tokenise(text)) {
       const counts = this.#counts.get(word) ?? [];
-      const all = counts.reduce((sum, count) => sum + count, 0);
+      const total = counts.reduce((sum, count) => sum + count, 0);
       counts.forEach((count, topic) => {
-        votes[topic] += count / all;
+        votes[topic] += count / total;
       });
     }
     return votes.indexOf(Math.max(...votes));
@@ -55,7 +55,7 @@ export interface TrainingSetup {
   readonly encoder: Encoder;
   readonly packing: Packing;
   readonly texts: TextTable;
-  readonly lessons: readonly TrainingExample[];
+  readonly trainingSet: readonly TrainingExample[];
   /** `undefined` if nodes do not learn. */
   readonly learning: LearningSettings | undefined;
   readonly answerBytes: number;
@@ -69,28 +69,28 @@ const UNLIMITED = Number.POSITIVE_INFINITY;
  * @throws VectorError if the packing cannot carry the encoder's output; RangeError if models are too small
  */
 export function trainNetwork(setup: TrainingSetup): QuestionNetwork {
-  const { specialists, lessons, answerBytes } = setup;
+  const { specialists, trainingSet, answerBytes } = setup;
   const models = trainModels(setup);
   return {
     specialists,
     models,
     answerBytes,
     correctionFor: createCorrections(models[0], setup.learning),
-    answerText: (answer) => lessons.find((one) => one.answer === answer)?.text ?? Number.NaN,
+    answerText: (answer) => trainingSet.find((one) => one.answer === answer)?.text ?? Number.NaN,
     ...(setup.who === "keywords" ? keywordRouting(setup) : vectorRouting(setup)),
   };
 }
 
 /** A model for each specialist, or one for the gateway. */
 function trainModels(setup: TrainingSetup): readonly CentroidClassifier[] {
-  const { who, specialists, lessons, learning } = setup;
+  const { who, specialists, trainingSet, learning } = setup;
   const learnsAllTopics = who === "all" || who === "gateway";
   // A teaching gateway uses all components; the size limit applies to the learners.
   const weights = learning === undefined ? setup.weights : UNLIMITED;
   return Array.from({ length: Math.max(1, specialists.length) }, (_, part) => {
-    const own = lessons.filter(({ topic }) => learnsAllTopics || topic === part);
-    const examples = own.map(({ text, answer }) => ({ vector: receivedVector(setup, text), class: answer }));
-    return new CentroidClassifier(examples, { weights, part });
+    const training = trainingSet.filter(({ topic }) => learnsAllTopics || topic === part);
+    const examples = training.map(({ text, answer }) => ({ vector: receivedVector(setup, text), class: answer }));
+    return new CentroidClassifier(examples, { weights, subsetIndex: part });
   });
 }
 
@@ -99,10 +99,10 @@ function createCorrections(
   learning: LearningSettings | undefined,
 ): QuestionNetwork["correctionFor"] {
   if (learning === undefined || learning.from === "labels") return () => undefined;
-  const { centroids: middles } = model;
+  const { centroids } = model;
   return (question, answer, n) => {
-    const own = learning.from === "critiques" ? middles.find(([name]) => name === answer) : undefined;
-    const [name, centroid] = own ?? middles[n % middles.length];
+    const match = learning.from === "critiques" ? centroids.find(([label]) => label === answer) : undefined;
+    const [name, centroid] = match ?? centroids[n % centroids.length];
     return buildCritique(question, centroid, name);
   };
 }
@@ -111,10 +111,10 @@ function createCorrections(
 type QueryRouting = Pick<QuestionNetwork, "queryOf" | "vectorOf" | "readingWork" | "choiceWork" | "chosenFor">;
 
 function vectorRouting(setup: TrainingSetup): QueryRouting {
-  const { who, specialists, lessons, packing, encoder } = setup;
+  const { who, specialists, trainingSet, packing, encoder } = setup;
   const router = new CentroidClassifier(
-    lessons.map(({ text, topic }) => ({ vector: receivedVector(setup, text), class: topic })),
-    { weights: UNLIMITED, part: 0 },
+    trainingSet.map(({ text, topic }) => ({ vector: receivedVector(setup, text), class: topic })),
+    { weights: UNLIMITED, subsetIndex: 0 },
   );
   const vectorOf = (query: Uint8Array) => catchExpected([VectorError], () => packing.decode(query, encoder.dimensions));
   return {
@@ -132,8 +132,8 @@ function vectorRouting(setup: TrainingSetup): QueryRouting {
 
 /** The query is the text itself, which the answering node encodes. */
 function keywordRouting(setup: TrainingSetup): QueryRouting {
-  const { encoder, texts, lessons } = setup;
-  const keywords = new KeywordRouter(lessons.map(({ text, topic }) => ({ text: texts.textOf(text), topic })));
+  const { encoder, texts, trainingSet } = setup;
+  const keywords = new KeywordRouter(trainingSet.map(({ text, topic }) => ({ text: texts.textOf(text), topic })));
   const [toUtf8, fromUtf8] = [new TextEncoder(), new TextDecoder()];
   return {
     queryOf: (text) => toUtf8.encode(texts.textOf(text)),

@@ -58,53 +58,57 @@ export interface Refusal {
 }
 
 /**
- * Computes the terms that the responder (`own`) offers. Features that only one side has are dropped. Refuses only without a common version,
- * for unalignable spaces, or if required encryption is unavailable.
+ * Computes the terms that the responder (`local`) offers. Features that only one side has are dropped. Refuses only without a common
+ * version, for unalignable spaces, or if required encryption is unavailable.
  * @param isSalted whether the initiator sent salt, which encryption needs
  */
-export function negotiate(own: Capabilities, theirs: Capabilities, isSalted: boolean): Terms | Refusal {
-  const common = own.protocols.filter((version) => theirs.protocols.includes(version));
+export function negotiate(local: Capabilities, peer: Capabilities, isSalted: boolean): Terms | Refusal {
+  const common = local.protocols.filter((version) => peer.protocols.includes(version));
   if (common.length === 0)
     return {
       code: "VERSION_MISMATCH",
       message: "No version of the protocol in common.",
-      expected: own.protocols.join(", "),
-      got: theirs.protocols.join(", "),
+      expected: local.protocols.join(", "),
+      got: peer.protocols.join(", "),
     };
-  const isSame = own.spaceHash32 === theirs.spaceHash32 && own.dModel === theirs.dModel;
-  if (!isSame && !(own.align && theirs.align && own.dModel === theirs.dModel)) return spaceMismatch(own, theirs);
-  const crypto = isSalted ? firstCommon(CIPHERS, own.crypto, theirs.crypto) : "none";
-  if (own.sealedOnly === true && crypto === "none") return sealRequired(own, theirs);
+  const isSameSpace = local.spaceHash32 === peer.spaceHash32 && local.dModel === peer.dModel;
+  if (!isSameSpace && !(local.align && peer.align && local.dModel === peer.dModel)) return spaceMismatch(local, peer);
+  const crypto = isSalted ? firstCommon(CIPHERS, local.crypto, peer.crypto) : "none";
+  if (local.sealedOnly === true && crypto === "none") return sealRequired(local, peer);
   return {
     protocol: common.reduce((best, version) => Math.max(best, version)),
-    compress: firstCommon(COMPRESSIONS, own.compress, theirs.compress),
+    compress: firstCommon(COMPRESSIONS, local.compress, peer.compress),
     crypto,
-    critique: own.critique && theirs.critique,
-    dtypes: DTYPE_IDS.filter((name) => own.dtypes.includes(name) && theirs.dtypes.includes(name)),
-    align: !isSame,
+    critique: local.critique && peer.critique,
+    dtypes: DTYPE_IDS.filter((name) => local.dtypes.includes(name) && peer.dtypes.includes(name)),
+    align: !isSameSpace,
   };
 }
 
 /** The refusal for spaces that cannot be aligned, e.g. of different dimensions. */
-export function spaceMismatch(own: Capabilities, theirs: Capabilities): Refusal {
+export function spaceMismatch(local: Capabilities, peer: Capabilities): Refusal {
   return {
     code: "SPACE_MISMATCH",
     message: "The embedding spaces differ, and cannot be aligned.",
-    expected: formatSpace(own),
-    got: formatSpace(theirs),
+    expected: formatSpace(local),
+    got: formatSpace(peer),
   };
 }
 
 /** Prevents a downgrade by an attacker who strips the ciphers from an offer. */
-function sealRequired(own: Capabilities, theirs: Capabilities): Refusal {
+function sealRequired(local: Capabilities, peer: Capabilities): Refusal {
   return {
     code: "SEAL_REQUIRED",
     message: "Plaintext is not allowed here; sealing needs a common cipher and a salt from each side.",
-    expected: own.crypto.join(", "),
-    got: theirs.crypto.join(", "),
+    expected: local.crypto.join(", "),
+    got: peer.crypto.join(", "),
   };
 }
 
-function firstCommon<W extends string>(known: readonly W[], a: readonly string[], b: readonly string[]): W | "none" {
-  return known.find((name) => a.includes(name) && b.includes(name)) ?? "none";
+function firstCommon<W extends string>(
+  supported: readonly W[],
+  a: readonly string[],
+  b: readonly string[],
+): W | "none" {
+  return supported.find((name) => a.includes(name) && b.includes(name)) ?? "none";
 }

@@ -13,7 +13,7 @@ export interface HandshakePort {
   setTimer(delayUs: number): void;
   cancelTimer(): void;
   /** Reports unalignable embedding spaces, by name. */
-  spacesDiffer?(theirs: string, own: string): void;
+  spacesDiffer?(peerSpace: string, localSpace: string): void;
 }
 
 /** A host that can show messages to the user. */
@@ -23,12 +23,17 @@ export interface ReportingHost extends Host {
 }
 
 /** Counts a space mismatch with a neighbour and shows it to the user. */
-export function reportSpaceMismatch(host: ReportingHost, peer: Address | undefined, theirs: string, own: string): void {
+export function reportSpaceMismatch(
+  host: ReportingHost,
+  peer: Address | undefined,
+  peerSpace: string,
+  localSpace: string,
+): void {
   host.note("space-mismatch");
-  if (peer !== undefined) host.tell?.(peer, formatSpaceMismatch(theirs, host.name, own));
+  if (peer !== undefined) host.tell?.(peer, formatSpaceMismatch(peerSpace, host.name, localSpace));
 }
 
 /** The mismatch message, to follow the neighbour's name. */
-export function formatSpaceMismatch(theirs: string, ownName: string, own: string): string {
-  return `has the embedding space ${theirs}, ${ownName} has ${own}: nothing is exchanged`;
+export function formatSpaceMismatch(peerSpace: string, localName: string, localSpace: string): string {
+  return `has the embedding space ${peerSpace}, ${localName} has ${localSpace}: nothing is exchanged`;
 }

@@ -18,7 +18,7 @@ import type { HandshakePort } from "./handshake-port.ts";
 import { errorDocument, type HandshakeDocument, pingDocument, readyDocument, UNKNOWN_SESSION } from "./messages.ts";
 
 /** Initial timeout, µs; doubles with each ping, as in RFC 6298 §2. */
-export const FIRST_WAIT_US = 1_000_000;
+export const INITIAL_TIMEOUT_US = 1_000_000;
 /** Our choice: pings per handshake, 63 s in all. */
 export const PINGS_MAX = 6;
 
@@ -37,13 +37,13 @@ export type InitiatorState =
 
 export class HandshakeInitiator {
   readonly #port: HandshakePort;
-  readonly #own: Capabilities;
+  readonly #capabilities: Capabilities;
   #state: InitiatorState;
 
   /** @param state a saved {@link state}; call {@link resume} after restoring */
-  constructor(port: HandshakePort, own: Capabilities, state: InitiatorState = { phase: "idle" }) {
+  constructor(port: HandshakePort, local: Capabilities, state: InitiatorState = { phase: "idle" }) {
     this.#port = port;
-    this.#own = own;
+    this.#capabilities = local;
     this.#state = state;
   }
 
@@ -63,7 +63,7 @@ export class HandshakeInitiator {
 
   /** Re-arms the timeout after a restart. */
   resume(): void {
-    if (this.#state.phase === "asking") this.#port.setTimer(FIRST_WAIT_US);
+    if (this.#state.phase === "asking") this.#port.setTimer(INITIAL_TIMEOUT_US);
   }
 
   onTimer(): void {
@@ -86,10 +86,10 @@ export class HandshakeInitiator {
     if (this.#state.phase !== "asking") return;
     const { salt, pings } = this.#state;
     this.#state = { phase: "asking", salt, pings: pings + 1 };
-    let waitUs = FIRST_WAIT_US;
-    for (let before = 0; before < pings; before++) waitUs *= 2;
+    let waitUs = INITIAL_TIMEOUT_US;
+    for (let i = 0; i < pings; i++) waitUs *= 2;
     this.#port.setTimer(waitUs);
-    this.#port.send(pingDocument(this.#own, salt, Math.floor(this.#port.clockUs() / US_PER_S)));
+    this.#port.send(pingDocument(this.#capabilities, salt, Math.floor(this.#port.clockUs() / US_PER_S)));
   }
 
   #onOffer(answer: HandshakeDocument & { readonly kind: "capability" }): void {
@@ -101,9 +101,9 @@ export class HandshakeInitiator {
     if (phase !== "asking" || (echo !== undefined && echo !== this.#state.salt)) return;
     const session = echo === undefined || salt === undefined ? null : `${echo}${salt}`;
     this.#port.cancelTimer();
-    const offer = withSpace(answer.offer, this.#own);
+    const offer = withSpace(answer.offer, this.#capabilities);
     const terms = session === null ? this.#termsWith(offer) : answer.terms;
-    const problem = validateOffer(this.#own, offer, terms, session);
+    const problem = validateOffer(this.#capabilities, offer, terms, session);
     if (terms === undefined || problem !== undefined) this.#decline(problem ?? "bad-offer", offer);
     else {
       this.#state = { phase: "agreed", salt: this.#state.salt, agreement: { terms, peer: offer, session } };
@@ -113,7 +113,7 @@ export class HandshakeInitiator {
 
   /** The published programs reply with all their capabilities, so intersect them here. */
   #termsWith(offer: Capabilities): Terms | undefined {
-    const terms = negotiate(this.#own, offer, false);
+    const terms = negotiate(this.#capabilities, offer, false);
     return "code" in terms ? undefined : terms;
   }
 
@@ -130,7 +130,7 @@ export class HandshakeInitiator {
       if (refusal.code === UNKNOWN_SESSION.code) return;
       this.#port.cancelTimer();
       const why = refusal.code === "SPACE_MISMATCH" ? "space-mismatch" : "refused";
-      if (why === "space-mismatch") this.#port.spacesDiffer?.(`${refusal.expected}`, formatSpace(this.#own));
+      if (why === "space-mismatch") this.#port.spacesDiffer?.(`${refusal.expected}`, formatSpace(this.#capabilities));
       this.#state = { phase: "failed", why, code: refusal.code };
     } else if (refusal.code === UNKNOWN_SESSION.code) this.#onNoSession(echo);
   }
@@ -145,8 +145,8 @@ export class HandshakeInitiator {
   #decline(why: "space-mismatch" | "bad-offer", offer: Capabilities): void {
     this.#state = { phase: "failed", why, code: null };
     if (why === "bad-offer") return;
-    this.#port.spacesDiffer?.(formatSpace(offer), formatSpace(this.#own));
-    this.#port.send(errorDocument(spaceMismatch(this.#own, offer)));
+    this.#port.spacesDiffer?.(formatSpace(offer), formatSpace(this.#capabilities));
+    this.#port.send(errorDocument(spaceMismatch(this.#capabilities, offer)));
   }
 }
 
@@ -156,21 +156,21 @@ function withSpace(offer: Capabilities, { spaceHash32, spaceId }: Capabilities):
 
 /** Why an offer is unacceptable, if it is. */
 function validateOffer(
-  own: Capabilities,
+  local: Capabilities,
   offer: Capabilities,
   terms: Terms | undefined,
   session: string | null,
 ): "space-mismatch" | "bad-offer" | undefined {
-  const isSame = offer.spaceHash32 === own.spaceHash32 && offer.dModel === own.dModel;
-  if (!isSame && !(own.align && offer.align && offer.dModel === own.dModel)) return "space-mismatch";
+  const isSameSpace = offer.spaceHash32 === local.spaceHash32 && offer.dModel === local.dModel;
+  if (!isSameSpace && !(local.align && offer.align && offer.dModel === local.dModel)) return "space-mismatch";
   if (terms === undefined) return "bad-offer";
   const { protocol, compress, crypto, critique, dtypes } = terms;
   const isSupported =
-    own.protocols.includes(protocol) &&
-    (compress === "none" || own.compress.includes(compress)) &&
-    (crypto === "none" ? own.sealedOnly !== true : own.crypto.includes(crypto) && session !== null) &&
-    (!critique || own.critique) &&
-    dtypes.every((word) => own.dtypes.includes(word)) &&
-    terms.align === !isSame;
+    local.protocols.includes(protocol) &&
+    (compress === "none" || local.compress.includes(compress)) &&
+    (crypto === "none" ? local.sealedOnly !== true : local.crypto.includes(crypto) && session !== null) &&
+    (!critique || local.critique) &&
+    dtypes.every((dtype) => local.dtypes.includes(dtype)) &&
+    terms.align === !isSameSpace;
   return isSupported ? undefined : "bad-offer";
 }

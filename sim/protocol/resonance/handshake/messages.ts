@@ -58,13 +58,13 @@ export function pingDocument(offer: Capabilities, salt: string, timestampS: numb
  * @param salts the ping's and the responder's
  */
 export function capabilityDocument(
-  own: Capabilities,
+  local: Capabilities,
   terms: Terms,
   salts?: { readonly echo: string; readonly salt: string },
 ): JsonObject {
   const { protocol, compress, crypto, critique, dtypes, align } = terms;
   const agreed = {
-    ...own,
+    ...local,
     compress: compress === "none" ? [] : [compress],
     crypto: crypto === "none" ? [] : [crypto],
     critique,
@@ -176,8 +176,8 @@ function readOffer(document: JsonObject, protocols: readonly number[]): Capabili
 }
 
 function readExtensions(document: JsonObject): JsonObject | undefined {
-  const kept = Object.entries(document).filter(([name]) => name.startsWith("x-"));
-  return kept.length === 0 ? undefined : Object.fromEntries(kept);
+  const extensions = Object.entries(document).filter(([name]) => name.startsWith("x-"));
+  return extensions.length === 0 ? undefined : Object.fromEntries(extensions);
 }
 
 function readRefusal(document: JsonObject): Refusal {
@@ -192,8 +192,8 @@ function readRefusal(document: JsonObject): Refusal {
 /** Keeps numbers and truncates anything else to text, without calling an object's `toString`. */
 function toDisplayValue(value: Json | undefined): string | number {
   if (typeof value === "number") return value;
-  const words = typeof value === "string" ? value : (JSON.stringify(value) ?? "");
-  return words.slice(0, TEXT_MAX);
+  const text = typeof value === "string" ? value : (JSON.stringify(value) ?? "");
+  return text.slice(0, TEXT_MAX);
 }
 
 function readUint32(document: JsonObject, name: string): number {

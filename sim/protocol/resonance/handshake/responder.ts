@@ -23,13 +23,13 @@ type DocumentOfKind<K extends HandshakeDocument["kind"]> = HandshakeDocument & {
 
 export class HandshakeResponder {
   readonly #port: Omit<HandshakePort, "setTimer" | "cancelTimer">;
-  readonly #own: Capabilities;
+  readonly #capabilities: Capabilities;
   #state: ResponderState;
 
   /** @param state a saved {@link state} to restore */
-  constructor(port: Omit<HandshakePort, "setTimer" | "cancelTimer">, own: Capabilities, state = INITIAL_STATE) {
+  constructor(port: Omit<HandshakePort, "setTimer" | "cancelTimer">, local: Capabilities, state = INITIAL_STATE) {
     this.#port = port;
-    this.#own = own;
+    this.#capabilities = local;
     this.#state = state;
   }
 
@@ -59,21 +59,23 @@ export class HandshakeResponder {
     return offered?.session === null;
   }
 
-  #onPing({ offer, salt: theirSalt }: DocumentOfKind<"ping">): void {
+  #onPing({ offer, salt: peerSalt }: DocumentOfKind<"ping">): void {
     const { offered, agreed, suspended } = this.#state;
-    const isSame = (known: Agreement | undefined) => theirSalt !== undefined && known?.session?.startsWith(theirSalt);
+    const matchesSalt = (existing: Agreement | undefined) =>
+      peerSalt !== undefined && existing?.session?.startsWith(peerSalt);
     // A retransmitted ping gets the same answer.
-    if (agreed !== null && isSame(agreed)) this.#offer(agreed);
-    else if (offered !== null && isSame(offered.agreement)) this.#renew(offered.agreement);
+    if (agreed !== null && matchesSalt(agreed)) this.#offer(agreed);
+    else if (offered !== null && matchesSalt(offered.agreement)) this.#renew(offered.agreement);
     else {
       this.#state = { offered: null, agreed: null, suspended: agreed ?? suspended };
       // The published ping has no capabilities; its sender checks the space in the answer.
-      const peer = offer ?? { ...this.#own, crypto: [] };
-      const terms = negotiate(this.#own, peer, theirSalt !== undefined);
+      const peer = offer ?? { ...this.#capabilities, crypto: [] };
+      const terms = negotiate(this.#capabilities, peer, peerSalt !== undefined);
       if ("code" in terms) {
-        if (terms.code === "SPACE_MISMATCH") this.#port.spacesDiffer?.(formatSpace(peer), formatSpace(this.#own));
-        this.#port.send(errorDocument(terms, theirSalt));
-      } else this.#renew({ terms, peer, session: theirSalt === undefined ? null : `${theirSalt}${this.#drawSalt()}` });
+        if (terms.code === "SPACE_MISMATCH")
+          this.#port.spacesDiffer?.(formatSpace(peer), formatSpace(this.#capabilities));
+        this.#port.send(errorDocument(terms, peerSalt));
+      } else this.#renew({ terms, peer, session: peerSalt === undefined ? null : `${peerSalt}${this.#drawSalt()}` });
     }
   }
 
@@ -88,7 +90,7 @@ export class HandshakeResponder {
 
   #offer({ terms, session }: Agreement): void {
     const salts = session === null ? undefined : { echo: initiatorSalt(session), salt: responderSalt(session) };
-    this.#port.send(capabilityDocument(this.#own, terms, salts));
+    this.#port.send(capabilityDocument(this.#capabilities, terms, salts));
   }
 
   #validOffer(): Agreement | undefined {
@@ -98,8 +100,8 @@ export class HandshakeResponder {
 
   #onReady(session: string): void {
     const { agreed, suspended } = this.#state;
-    const known = [agreed, this.#validOffer(), suspended].find((agreement) => agreement?.session === session);
-    if (known) this.#state = { ...INITIAL_STATE, agreed: known };
+    const existing = [agreed, this.#validOffer(), suspended].find((agreement) => agreement?.session === session);
+    if (existing) this.#state = { ...INITIAL_STATE, agreed: existing };
     else this.#port.send(errorDocument(UNKNOWN_SESSION, initiatorSalt(session)));
   }
 
@@ -108,7 +110,8 @@ export class HandshakeResponder {
     const { offered, agreed, suspended } = this.#state;
     if (refusal.code === UNKNOWN_SESSION.code) this.#state = { offered, agreed: null, suspended: agreed ?? suspended };
     else {
-      if (refusal.code === "SPACE_MISMATCH") this.#port.spacesDiffer?.(`${refusal.expected}`, formatSpace(this.#own));
+      if (refusal.code === "SPACE_MISMATCH")
+        this.#port.spacesDiffer?.(`${refusal.expected}`, formatSpace(this.#capabilities));
       this.#state = { ...this.#state, offered: null };
     }
   }

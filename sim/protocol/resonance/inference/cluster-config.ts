@@ -17,7 +17,7 @@ export interface InferenceNetwork {
   /** Participants; the first issues prompts and emits tokens. */
   readonly machines: readonly Pick<Machine, "name" | "address">[];
   /** Whether every node participates. */
-  readonly isAlone: boolean;
+  readonly hasAllNodes: boolean;
   /** Each machine's share of the model. */
   readonly shares: readonly ModelShare[];
   /** Users per batch. */
@@ -36,17 +36,17 @@ export interface InferenceNetwork {
 
 /** The batch that a step computes: the whole prompt first, then one token. */
 export function batchForStep(
-  { groups, promptTokens }: InferenceNetwork,
+  { groups: batchSizes, promptTokens }: InferenceNetwork,
   { group, written }: InferenceStep,
 ): TokenBatch {
-  const users = groups[group]!;
+  const users = batchSizes[group]!;
   if (written === 0) return { users, tokens: promptTokens, before: 0 };
   return { users, tokens: 1, before: promptTokens + written - 1 };
 }
 
 /** Tokens of all conversations at full length, which size the KV cache. */
-export function contextTokens({ groups, promptTokens, answerTokens }: InferenceNetwork): number {
-  return groups.reduce((sum, users) => sum + users, 0) * (promptTokens + answerTokens);
+export function contextTokens({ groups: batchSizes, promptTokens, answerTokens }: InferenceNetwork): number {
+  return batchSizes.reduce((sum, users) => sum + users, 0) * (promptTokens + answerTokens);
 }
 
 /** Our choice: a token times out after this multiple of the compute time, plus a network allowance. */
@@ -98,18 +98,18 @@ function assignShares(
       ["machines"],
       "name fewer",
     );
-  const cut =
+  const partition =
     split === "pipeline" && layers !== undefined
       ? layers
       : partitionLayers(model, machines, { users, tokens: users * (prompt + answer) });
-  const sum = cut.reduce((all, one) => all + one, 0);
-  if (cut.length !== machines.length || sum !== model.layers)
+  const sum = partition.reduce((all, one) => all + one, 0);
+  if (partition.length !== machines.length || sum !== model.layers)
     throw new ProtocolSettingError(
-      `${cut.length} machines with ${sum} layers; there are ${machines.length} machines, and ${model.name} has ${model.layers} layers.`,
+      `${partition.length} machines with ${sum} layers; there are ${machines.length} machines, and ${model.name} has ${model.layers} layers.`,
       ["layers"],
       "give each machine its layers, or leave this out",
     );
-  return cut.map((own, index) => ({ layers: own, part: 1, output: index === cut.length - 1 ? 1 : 0 }));
+  return partition.map((count, index) => ({ layers: count, part: 1, output: index === partition.length - 1 ? 1 : 0 }));
 }
 
 /** @throws ProtocolSettingError unless the machine count divides the KV heads */
@@ -133,15 +133,17 @@ export function buildInferenceNetwork(settings: InferenceSettings, context: Prot
   const speeds = machines.map((machine) => effectiveSpeed(model, machine));
   const shares = assignShares(settings, model, speeds);
   const { users, batch, prompt, answer, states, format, kept, handling, sums } = settings;
-  const groups = Array.from({ length: Math.ceil(users / batch) }, (_, group) => Math.min(batch, users - group * batch));
+  const batchSizes = Array.from({ length: Math.ceil(users / batch) }, (_, group) =>
+    Math.min(batch, users - group * batch),
+  );
   const key = context.networkKey ?? streamKey("inference", "encoder");
   const computingUs = speeds.reduce((sum, speed, index) => {
     const { layers, part } = shares[index]!;
     return sum + layers * part * layerTimeUs(model, speed, prompt);
   }, 0);
   return {
-    ...{ model, machines, shares, groups, sums },
-    isAlone: machines.length === context.machines?.().length,
+    ...{ model, machines, shares, groups: batchSizes, sums },
+    hasAllNodes: machines.length === context.machines?.().length,
     promptTokens: prompt,
     answerTokens: answer,
     stateBytes: createStateSizer(key, model.width, { states, format, kept }),

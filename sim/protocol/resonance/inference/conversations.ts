@@ -28,16 +28,16 @@ export class ConversationTracker {
   }
 
   /** Starts a new prompt for each user of a group. */
-  ask(group: number): InferenceStep {
+  startPrompt(group: number): InferenceStep {
     const question = this.#states[group]!.question + 1;
     this.#states[group] = { question, written: 0, sinceUs: this.#host.clockUs() };
     return { group, question, written: 0 };
   }
 
   /** Abandons the current answer after a timeout and asks again. */
-  giveUp(group: number): InferenceStep {
+  abandon(group: number): InferenceStep {
     this.#host.note("given-up", this.#waitedUs(group));
-    return this.ask(group);
+    return this.startPrompt(group);
   }
 
   isCurrent({ group, question, written }: InferenceStep): boolean {
@@ -56,7 +56,7 @@ export class ConversationTracker {
       this.#host.note(written === 0 ? "first-token" : "token", waitedUs);
       if (written + 1 === this.#network.answerTokens) this.#host.note("answered");
     }
-    if (written + 1 === this.#network.answerTokens) return this.ask(group);
+    if (written + 1 === this.#network.answerTokens) return this.startPrompt(group);
     this.#states[group] = { question, written: written + 1, sinceUs: this.#host.clockUs() };
     return { group, question, written: written + 1 };
   }

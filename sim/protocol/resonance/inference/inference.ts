@@ -37,8 +37,8 @@ class PipelineNode extends BaseNode {
   readonly #conversations: ConversationTracker;
   readonly #computing: Map<number, InferenceStep>;
   /** By group. */
-  readonly #leaving: Map<number, InferenceStep>;
-  #jobs: number;
+  readonly #handovers: Map<number, InferenceStep>;
+  #nextJobId: number;
 
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: InferenceNetwork, state?: PipelineState) {
@@ -48,17 +48,17 @@ class PipelineNode extends BaseNode {
     this.#stage = network.machines.findIndex(({ name }) => name === host.name);
     this.#conversations = new ConversationTracker(host, network, state?.conversations);
     this.#computing = new Map(state?.computing);
-    this.#leaving = new Map(state?.leaving.map((step) => [step.group, step]));
-    this.#jobs = state?.jobs ?? 0;
+    this.#handovers = new Map(state?.leaving.map((step) => [step.group, step]));
+    this.#nextJobId = state?.jobs ?? 0;
   }
 
   /** Work in progress is lost on a restart, so every group starts a new prompt. */
   override start(): void {
     this.#computing.clear();
-    this.#leaving.clear();
+    this.#handovers.clear();
     if (this.#stage !== 0) return;
     this.#network.groups.forEach((_, group) => {
-      this.#begin(this.#conversations.ask(group));
+      this.#begin(this.#conversations.startPrompt(group));
     });
   }
 
@@ -76,17 +76,17 @@ class PipelineNode extends BaseNode {
     if (this.#isLast) this.#returnToken(step);
     else if (this.#network.handlingUs === 0) this.#sendState(step);
     else {
-      this.#leaving.set(step.group, step);
-      this.#host.setTimer(handOnTimer(step.group), this.#network.handlingUs);
+      this.#handovers.set(step.group, step);
+      this.#host.setTimer(handoverTimer(step.group), this.#network.handlingUs);
     }
   }
 
   override onTimer(timer: number): void {
     const group = timer >> 1;
-    const step = this.#leaving.get(group);
-    if (timer !== handOnTimer(group)) this.#begin(this.#conversations.giveUp(group));
+    const step = this.#handovers.get(group);
+    if (timer !== handoverTimer(group)) this.#begin(this.#conversations.abandon(group));
     else if (step !== undefined) {
-      this.#leaving.delete(group);
+      this.#handovers.delete(group);
       this.#sendState(step);
     }
   }
@@ -95,8 +95,8 @@ class PipelineNode extends BaseNode {
     return {
       conversations: [...this.#conversations.states],
       computing: [...this.#computing],
-      leaving: [...this.#leaving.values()],
-      jobs: this.#jobs,
+      leaving: [...this.#handovers.values()],
+      jobs: this.#nextJobId,
     };
   }
 
@@ -112,14 +112,14 @@ class PipelineNode extends BaseNode {
   #compute({ group, question, written }: InferenceStep): void {
     const network = this.#network;
     const step = { group, question, written };
-    this.#computing.set(this.#jobs, step);
+    this.#computing.set(this.#nextJobId, step);
     const work = stepWork(
       network.model,
       network.shares[this.#stage]!,
       batchForStep(network, step),
       contextTokens(network),
     );
-    this.#host.work(work, this.#jobs++);
+    this.#host.work(work, this.#nextJobId++);
   }
 
   #sendState(step: InferenceStep): void {
@@ -142,7 +142,7 @@ class PipelineNode extends BaseNode {
 }
 
 /** Each group has two timers. */
-function handOnTimer(group: number): number {
+function handoverTimer(group: number): number {
   return 2 * group;
 }
 function timeoutTimer(group: number): number {
@@ -180,11 +180,11 @@ function notes(settings: InferenceSettings, context: ProtocolContext): string[] 
 function warnings(settings: InferenceSettings, context: ProtocolContext): string[] {
   const network = buildInferenceNetwork(settings, context);
   return selectMachines(settings, context).flatMap((machine, index) => {
-    const needed = shareBytes(network.model, network.shares[index]!, contextTokens(network));
+    const requiredBytes = shareBytes(network.model, network.shares[index]!, contextTokens(network));
     const { memoryBytes } = effectiveSpeed(network.model, machine);
-    if (needed <= memoryBytes) return [];
+    if (requiredBytes <= memoryBytes) return [];
     return [
-      `${machine.name} holds ${formatGigabytes(memoryBytes)}, and its part of ${network.model.name} takes ${formatGigabytes(needed)}: it reads that from its disk for every token.`,
+      `${machine.name} holds ${formatGigabytes(memoryBytes)}, and its part of ${network.model.name} takes ${formatGigabytes(requiredBytes)}: it reads that from its disk for every token.`,
     ];
   });
 }

@@ -46,7 +46,7 @@ export interface LayerCost {
   /** Weights read. */
   readonly readBytes: number;
   /** Weights resident in memory. */
-  readonly heldBytes: number;
+  readonly residentBytes: number;
   /** A multiply-accumulate is two. */
   readonly operations: number;
 }
@@ -70,19 +70,19 @@ export function layerCost(model: LanguageModel): LayerCost {
     (attention * weightBits + networks * feedForward * expertBits) / BITS_PER_BYTE;
   return {
     readBytes: bytesWith(experts.active),
-    heldBytes: bytesWith(experts.all),
+    residentBytes: bytesWith(experts.all),
     operations: 2 * (attention + experts.active * feedForward),
   };
 }
 
 /** Weight bytes that a layer reads for a batch: shared weights once, plus the expected distinct experts under random routing. */
 export function batchReadBytes(model: LanguageModel, tokens: number): number {
-  const { readBytes, heldBytes } = layerCost(model);
+  const { readBytes, residentBytes } = layerCost(model);
   const { experts } = model;
   if (experts === undefined || tokens === 1) return readBytes;
   const idle = 1 - experts.active / experts.all;
   const expertSets = (1 - pow(idle, tokens)) / (1 - idle);
-  const bytesPerExpert = (heldBytes - readBytes) / (experts.all - experts.active);
+  const bytesPerExpert = (residentBytes - readBytes) / (experts.all - experts.active);
   return readBytes + (expertSets - 1) * experts.active * bytesPerExpert;
 }
 
@@ -91,7 +91,7 @@ export function outputCost(model: LanguageModel): LayerCost {
   const { width, vocabulary, tables = 2, weightBits, outputBits = weightBits } = model;
   const weights = width * vocabulary;
   const readBytes = (weights * outputBits) / BITS_PER_BYTE;
-  return { readBytes, heldBytes: tables * readBytes, operations: 2 * weights };
+  return { readBytes, residentBytes: tables * readBytes, operations: 2 * weights };
 }
 
 /** KV cache bytes per layer and token, read for every later token. */

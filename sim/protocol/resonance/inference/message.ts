@@ -1,5 +1,5 @@
 /** Messages between machines during inference. They identify the step; the payload is padding of realistic length. */
-import { HEAD_BYTES } from "./state-message-size.ts";
+import { HEADER_BYTES } from "./state-message-size.ts";
 
 /**
  * `state`: hidden states for the next pipeline stage; `token`: the result; `begin`: start of a tensor-parallel step; `part`: a partial sum;
@@ -14,7 +14,7 @@ export type InferenceStep = {
   readonly group: number;
   /** Prompt counter, to discard messages of abandoned prompts. */
   readonly question: number;
-  /** Answer tokens so far. */
+  /** Answer tokens generated so far. */
   readonly written: number;
 };
 
@@ -29,12 +29,12 @@ const TOKEN_BYTES = 4;
 
 /** Length of a message with so many tokens, bytes. */
 export function tokenMessageBytes(tokens: number): number {
-  return HEAD_BYTES + tokens * TOKEN_BYTES;
+  return HEADER_BYTES + tokens * TOKEN_BYTES;
 }
 
 /** Encodes a message, padded to `bytes`. */
 export function writeMessage(message: InferenceMessage, bytes: number): Uint8Array {
-  const frame = new Uint8Array(Math.max(HEAD_BYTES, bytes));
+  const frame = new Uint8Array(Math.max(HEADER_BYTES, bytes));
   const view = new DataView(frame.buffer);
   view.setUint16(0, MESSAGE_KINDS.indexOf(message.kind), true);
   view.setUint16(2, message.group, true);
@@ -46,7 +46,7 @@ export function writeMessage(message: InferenceMessage, bytes: number): Uint8Arr
 
 /** Decodes a message; `undefined` if malformed. */
 export function readMessage(frame: Uint8Array): InferenceMessage | undefined {
-  if (frame.length < HEAD_BYTES) return undefined;
+  if (frame.length < HEADER_BYTES) return undefined;
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   const kind = MESSAGE_KINDS[view.getUint16(0, true)];
   if (kind === undefined) return undefined;

@@ -28,8 +28,8 @@ export function layerCapacity(
   { tokens }: ConversationLoad,
   isLast: boolean,
 ): number {
-  const tables = isLast ? outputCost(model).heldBytes : 0;
-  const layer = layerCost(model).heldBytes + tokens * kvCacheBytes(model);
+  const tables = isLast ? outputCost(model).residentBytes : 0;
+  const layer = layerCost(model).residentBytes + tokens * kvCacheBytes(model);
   return Math.max(0, Math.floor((memoryBytes - tables) / layer));
 }
 
@@ -45,16 +45,17 @@ export function partitionLayers(
   const last = machines.length - 1;
   const timesUs = machines.map((machine) => layerTimeUs(model, machine));
   const outputUs = (US_PER_S * outputCost(model).readBytes) / machines[last]!.bytesPerS;
-  const room = machines.map((machine, index) => layerCapacity(model, machine, conversations, index === last));
+  const capacity = machines.map((machine, index) => layerCapacity(model, machine, conversations, index === last));
   const layers = machines.map(() => 1);
   const cost = (machine: number) =>
     conversations.users > 1
       ? timesUs[machine]! * (layers[machine]! + 1) + (machine === last ? outputUs : 0)
       : timesUs[machine]!;
-  const cheapest = (among: readonly number[]) => among.reduce((best, one) => (cost(one) < cost(best) ? one : best));
+  const cheapest = (candidates: readonly number[]) =>
+    candidates.reduce((best, one) => (cost(one) < cost(best) ? one : best));
   const all = machines.map((_, machine) => machine);
-  for (let left = model.layers - machines.length; left > 0; left--) {
-    const withRoom = all.filter((machine) => layers[machine]! < room[machine]!);
+  for (let remaining = model.layers - machines.length; remaining > 0; remaining--) {
+    const withRoom = all.filter((machine) => layers[machine]! < capacity[machine]!);
     layers[cheapest(withRoom.length > 0 ? withRoom : all)]!++;
   }
   return layers;

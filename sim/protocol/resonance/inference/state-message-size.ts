@@ -20,7 +20,7 @@ export interface StateEncoding {
 }
 
 /** Size of the header that identifies a message. */
-export const HEAD_BYTES = 16;
+export const HEADER_BYTES = 16;
 
 /** A typical HTTP request header for JSON transfer; the response is empty. */
 const HTTP_HEAD =
@@ -31,29 +31,31 @@ const HTTP_HEAD =
  * @param width hidden state dimension
  * @throws RangeError if a state does not fit a V-Frame
  */
-export function createStateSizer(key: RngKey, width: number, form: StateEncoding): (tokens: number) => number {
-  const halves = encodeFloat16(normals(key, 0, width));
+export function createStateSizer(key: RngKey, width: number, encoding: StateEncoding): (tokens: number) => number {
+  const f16Bytes = encodeFloat16(normals(key, 0, width));
   const tensor =
-    form.states === "sparse" ? sparsify(halves, form.kept) : quantise(halves, form.states, i8Scale(halves));
-  if (form.format === "v-frame") {
+    encoding.states === "sparse"
+      ? sparsify(f16Bytes, encoding.kept)
+      : quantise(f16Bytes, encoding.states, i8Scale(f16Bytes));
+  if (encoding.format === "v-frame") {
     const bytes = encodeStateFrame(tensor).length;
     return (tokens) => tokens * bytes;
   }
   const slices: readonly Slice[] = "payload" in tensor ? [tensor] : tensor;
-  if (form.format === "json") {
+  if (encoding.format === "json") {
     const bytes = JSON.stringify(Array.from(sliceValues(slices[0]!))).length;
     return (tokens) => HTTP_HEAD.length + tokens * bytes;
   }
   const bytes = slices.reduce((sum, { payload }) => sum + payload.length, 0);
-  return (tokens) => HEAD_BYTES + tokens * bytes;
+  return (tokens) => HEADER_BYTES + tokens * bytes;
 }
 
 /** Keeps the largest elements and zeroes the rest. */
-function sparsify(halves: Uint8Array, kept: number): Slice {
-  const values = decodeFloat16(halves);
-  const sizes = values.map(Math.abs).sort();
-  const least = sizes[Math.floor((1 - kept) * sizes.length)] ?? 0;
-  return sparseSlice(values.map((value) => (Math.abs(value) < least ? 0 : value)));
+function sparsify(f16Bytes: Uint8Array, density: number): Slice {
+  const values = decodeFloat16(f16Bytes);
+  const magnitudes = values.map(Math.abs).sort();
+  const cutoff = magnitudes[Math.floor((1 - density) * magnitudes.length)] ?? 0;
+  return sparseSlice(values.map((value) => (Math.abs(value) < cutoff ? 0 : value)));
 }
 
 function encodeStateFrame(tensor: TensorSlices): Uint8Array {

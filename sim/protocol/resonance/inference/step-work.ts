@@ -21,9 +21,13 @@ export interface TokenBatch {
 }
 
 /** Memory of a share, including the KV cache for `contextTokens`. */
-export function shareBytes(model: LanguageModel, { layers, part, output }: ModelShare, contextTokens: number): number {
-  const layer = layerCost(model).heldBytes + contextTokens * kvCacheBytes(model);
-  return layers * part * layer + output * outputCost(model).heldBytes;
+export function shareBytes(
+  model: LanguageModel,
+  { layers, part: fraction, output }: ModelShare,
+  contextTokens: number,
+): number {
+  const layer = layerCost(model).residentBytes + contextTokens * kvCacheBytes(model);
+  return layers * fraction * layer + output * outputCost(model).residentBytes;
 }
 
 /**
@@ -31,14 +35,14 @@ export function shareBytes(model: LanguageModel, { layers, part, output }: Model
  * @param contextTokens total KV cache tokens, as in {@link shareBytes}
  */
 export function stepWork(model: LanguageModel, share: ModelShare, batch: TokenBatch, contextTokens: number): Work {
-  const { layers, part, output } = share;
-  const { users, tokens, before } = batch;
+  const { layers, part: fraction, output } = share;
+  const { users, tokens, before: pastTokens } = batch;
   const layer = layerCost(model);
   const head = outputCost(model);
-  const read = batchReadBytes(model, users * tokens) + users * (before + tokens) * kvCacheBytes(model);
+  const layerBytes = batchReadBytes(model, users * tokens) + users * (pastTokens + tokens) * kvCacheBytes(model);
   return {
-    operations: users * (layers * part * tokens * layer.operations + output * head.operations),
-    bytes: layers * part * read + output * head.readBytes,
+    operations: users * (layers * fraction * tokens * layer.operations + output * head.operations),
+    bytes: layers * fraction * layerBytes + output * head.readBytes,
     modelBytes: shareBytes(model, share, contextTokens),
     layers,
     ...(model.isTernary && { forAccelerator: true }),

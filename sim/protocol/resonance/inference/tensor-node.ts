@@ -44,7 +44,7 @@ export class TensorNode extends BaseNode {
   readonly #progress: StepProgress[];
   readonly #jobs: number[];
   /** All-reduces per step, excluding the output. */
-  readonly #sums: number;
+  readonly #allReduceCount: number;
 
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: InferenceNetwork, state?: TensorState) {
@@ -55,7 +55,7 @@ export class TensorNode extends BaseNode {
     this.#conversations = new ConversationTracker(host, network, state?.conversations);
     this.#progress = [...(state?.progress ?? network.groups.map(() => INITIAL_PROGRESS))];
     this.#jobs = [...(state?.jobs ?? network.groups.map(() => 0))];
-    this.#sums = network.model.layers * network.sums.perLayer;
+    this.#allReduceCount = network.model.layers * network.sums.perLayer;
   }
 
   /** Work in progress is lost on a restart, so every group starts a new prompt. */
@@ -63,7 +63,7 @@ export class TensorNode extends BaseNode {
     this.#progress.fill(INITIAL_PROGRESS);
     if (this.#rank !== 0) return;
     this.#network.groups.forEach((_, group) => {
-      this.#begin(this.#conversations.ask(group));
+      this.#begin(this.#conversations.startPrompt(group));
     });
   }
 
@@ -79,7 +79,7 @@ export class TensorNode extends BaseNode {
     const progress = this.#progress[group]!;
     if (token !== this.#workToken(group)) return;
     this.#progress[group] = { ...progress, isComputed: true };
-    const isOutput = progress.sum === this.#sums;
+    const isOutput = progress.sum === this.#allReduceCount;
     if (this.#rank > 0 && (isOutput || this.#network.sums.through === "first")) this.#sendPart(group, 0);
     else if (!isOutput && this.#network.sums.through === "all")
       this.#sendToAll({ ...this.#currentStep(group), kind: "part" }, this.#partBytes(group));
@@ -87,7 +87,7 @@ export class TensorNode extends BaseNode {
   }
 
   override onTimer(group: number): void {
-    this.#begin(this.#conversations.giveUp(group));
+    this.#begin(this.#conversations.abandon(group));
   }
 
   snapshot(): TensorState {
@@ -127,7 +127,7 @@ export class TensorNode extends BaseNode {
   #advanceIfComplete(group: number): void {
     const { isComputed, heard, sum, question, written } = this.#progress[group]!;
     const { machines, sums } = this.#network;
-    const isOutput = sum === this.#sums;
+    const isOutput = sum === this.#allReduceCount;
     const isWaiting = this.#rank > 0 && (isOutput || sums.through === "first");
     const parts = isOutput && sums.through === "first" ? 0 : machines.length - 1;
     if (isWaiting || !isComputed || heard[0] < parts) return;
@@ -150,9 +150,12 @@ export class TensorNode extends BaseNode {
   #compute(group: number): void {
     const { model, shares, sums } = this.#network;
     const { question, written, sum } = this.#progress[group]!;
-    const { part, output } = shares[this.#rank]!;
-    if (sum === this.#sums && output === 0) return;
-    const share = sum === this.#sums ? { layers: 0, part: 0, output } : { layers: 1 / sums.perLayer, part, output: 0 };
+    const { part: fraction, output } = shares[this.#rank]!;
+    if (sum === this.#allReduceCount && output === 0) return;
+    const share =
+      sum === this.#allReduceCount
+        ? { layers: 0, part: 0, output }
+        : { layers: 1 / sums.perLayer, part: fraction, output: 0 };
     const work = stepWork(model, share, batchForStep(this.#network, { group, question, written }), 0);
     this.#jobs[group]!++;
     this.#host.work(work, this.#workToken(group));
@@ -176,15 +179,15 @@ export class TensorNode extends BaseNode {
     const { model, machines, stateBytes } = this.#network;
     const { question, written, sum } = this.#progress[group]!;
     const { users, tokens } = batchForStep(this.#network, { group, question, written });
-    if (sum < this.#sums) return stateBytes(users * tokens);
+    if (sum < this.#allReduceCount) return stateBytes(users * tokens);
     return tokenMessageBytes(0) + Math.ceil((users * model.vocabulary * LOGIT_BYTES) / machines.length);
   }
 
   /** Broadcasts if every node participates, else unicasts to each machine. */
   #sendToAll(message: InferenceMessage, bytes: number): void {
-    const { machines, isAlone } = this.#network;
+    const { machines, hasAllNodes } = this.#network;
     const frame = writeMessage(message, bytes);
-    if (isAlone) this.#host.broadcast(frame, 0);
+    if (hasAllNodes) this.#host.broadcast(frame, 0);
     else for (const { name, address } of machines) if (name !== this.#host.name) this.#host.send(address, frame, 0);
   }
 

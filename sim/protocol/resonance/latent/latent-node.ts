@@ -40,9 +40,9 @@ export class LatentNode extends BaseNode {
   readonly #uplink: SessionSender;
   /** Least recently heard first. */
   readonly #downlinks = new Map<Address, SessionReceiver>();
-  readonly #stamps: TimestampGenerator;
+  readonly #timestamps: TimestampGenerator;
   /** `undefined` over UDP. */
-  readonly #packets: ReliableTransport | undefined;
+  readonly #transport: ReliableTransport | undefined;
 
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: LatentNetwork, state?: LatentNodeState) {
@@ -51,15 +51,15 @@ export class LatentNode extends BaseNode {
     this.#network = network;
     const { transport } = network;
     if (transport !== "udp")
-      this.#packets = new ReliableTransport(host, PACKET_TIMER, transport === "tcp", state?.packets);
+      this.#transport = new ReliableTransport(host, PACKET_TIMER, transport === "tcp", state?.packets);
     this.#uplink = new SessionSender(host, network, this.#send, state?.uplink);
     for (const [peer, downlink] of state?.downlinks ?? [])
       this.#downlinks.set(peer, new SessionReceiver(host, network, peer, this.#send, downlink));
-    this.#stamps = new TimestampGenerator(host, state?.lastStampMs);
+    this.#timestamps = new TimestampGenerator(host, state?.lastStampMs);
   }
 
   override start(): void {
-    this.#packets?.setTimer();
+    this.#transport?.setTimer();
     this.#uplink.start();
     this.#setTimer();
   }
@@ -72,7 +72,7 @@ export class LatentNode extends BaseNode {
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
     if (this.#host.isGateway) return;
     const ordinal = block.firstOrdinal + index;
-    const timestampMs = this.#stamps.next(takenAtUs);
+    const timestampMs = this.#timestamps.next(takenAtUs);
     this.#host.published(ordinal, timestampMs);
     const origin = this.#host.name;
     const halves = this.#generateState(origin, ordinal, timestampMs);
@@ -81,9 +81,9 @@ export class LatentNode extends BaseNode {
 
   override onFrame(bytes: Uint8Array, from: Address): void {
     let frames: readonly Uint8Array[] = [bytes];
-    if (this.#packets !== undefined && isPacket(bytes))
+    if (this.#transport !== undefined && isPacket(bytes))
       this.#catchMalformed(() => {
-        frames = this.#packets!.hear(bytes, from);
+        frames = this.#transport!.receive(bytes, from);
       });
     for (const wire of frames) this.#catchMalformed(() => this.#dispatch(wire, from));
     this.#setTimer();
@@ -94,7 +94,7 @@ export class LatentNode extends BaseNode {
   }
 
   override onTimer(timer: number): void {
-    if (timer === PACKET_TIMER) this.#packets?.onTimer();
+    if (timer === PACKET_TIMER) this.#transport?.onTimer();
     else if (timer !== NACK_TIMER) this.#uplink.onTimer(timer);
     else for (const downlink of this.#downlinks.values()) this.#catchMalformed(() => downlink.sendDueNacks());
     this.#setTimer();
@@ -102,15 +102,15 @@ export class LatentNode extends BaseNode {
 
   snapshot(): LatentNodeState {
     return {
-      lastStampMs: this.#stamps.lastMs,
+      lastStampMs: this.#timestamps.lastMs,
       uplink: this.#uplink.snapshot(),
       downlinks: [...this.#downlinks].map(([peer, downlink]) => [peer, downlink.snapshot()]),
-      ...(this.#packets !== undefined && { packets: this.#packets.snapshot() }),
+      ...(this.#transport !== undefined && { packets: this.#transport.snapshot() }),
     };
   }
 
   /** For stream frames. Handshakes always use datagrams, since they retransmit themselves. */
-  readonly #send: Host["send"] = (to, frame, token) => (this.#packets ?? this.#host).send(to, frame, token);
+  readonly #send: Host["send"] = (to, frame, token) => (this.#transport ?? this.#host).send(to, frame, token);
 
   #dispatch(wire: Uint8Array, from: Address): void {
     const header = readHeader(wire);

@@ -40,8 +40,8 @@ export function chunkElements({ frameBytes, kind, parity, seal }: ChunkPlan, pre
   const slices = precision === "q4" ? 2 * tensors : tensors;
   const tag = seal ? TAG_BYTES : 0;
   const parityBytes = parity === undefined ? 0 : frameOverhead(2) + PARITY_JSON_BYTES + SHARD_LENGTH_BYTES + tag;
-  const room = frameBytes - parityBytes - frameOverhead(slices) - tag;
-  const elements = Math.floor((room * GROUP_ELEMENTS) / GROUP_BYTES[precision]);
+  const payloadBytes = frameBytes - parityBytes - frameOverhead(slices) - tag;
+  const elements = Math.floor((payloadBytes * GROUP_ELEMENTS) / GROUP_BYTES[precision]);
   return elements - (elements % (precision === "q4" ? tensors * GROUP_ELEMENTS : tensors));
 }
 

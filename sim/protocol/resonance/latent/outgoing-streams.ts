@@ -40,9 +40,9 @@ export class OutgoingStreams {
   readonly #host: Host;
   readonly #network: LatentNetwork;
   readonly #sealer: Sealer | undefined;
-  readonly #onEnded: (tookUs: number) => void;
+  readonly #onEnded: (durationUs: number) => void;
   readonly #streams: OutgoingStream[];
-  #turn: number;
+  #cursor: number;
 
   /**
    * @param sealer the session's, if encrypted
@@ -53,14 +53,14 @@ export class OutgoingStreams {
     host: Host,
     network: LatentNetwork,
     sealer: Sealer | undefined,
-    onEnded: (tookUs: number) => void,
+    onEnded: (durationUs: number) => void,
     state?: OutgoingStreamsState,
   ) {
     this.#host = host;
     this.#network = network;
     this.#sealer = sealer;
     this.#onEnded = onEnded;
-    this.#turn = state?.turn ?? 0;
+    this.#cursor = state?.turn ?? 0;
     this.#streams = (state?.streams ?? []).map(({ streamId, openedUs, latent, sender, attempts, missing, dueUs }) => ({
       openedUs,
       latent,
@@ -87,7 +87,7 @@ export class OutgoingStreams {
       ...{ streamId: sender.streamId, openedUs, latent, attempts, missing },
       ...{ sender: sender.state, dueUs: dueUs ?? null },
     }));
-    return { streams, turn: this.#turn };
+    return { streams, turn: this.#cursor };
   }
 
   open(streamId: number, latent: LatentState, precision: Precision): void {
@@ -101,14 +101,14 @@ export class OutgoingStreams {
 
   /** The next frame to send, if there is one. */
   next(): Uint8Array | undefined {
-    const again = this.#retransmitBacklog();
+    const backlog = this.#retransmitBacklog();
     const interleaver = new Interleaver(
       this.#streams.map(({ sender }) => sender),
-      this.#turn,
+      this.#cursor,
     );
     const wire = interleaver.next();
-    this.#turn = interleaver.turn;
-    if (this.#retransmitBacklog() < again) this.#host.note("sent-again");
+    this.#cursor = interleaver.cursor;
+    if (this.#retransmitBacklog() < backlog) this.#host.note("sent-again");
     this.#checkDrained();
     return wire;
   }
@@ -117,14 +117,14 @@ export class OutgoingStreams {
   onFeedback(streamId: number, control: StreamControl): void {
     const stream = this.#streams.find(({ sender }) => sender.streamId === streamId);
     if (stream === undefined) return;
-    stream.sender.answer(control);
+    stream.sender.onFeedback(control);
     if (stream.sender.isAcknowledged) this.#remove(stream);
     else if (control.kind === "nack") {
       // Count identical NACKs: a frame too large for the path would be requested forever.
       const missing = JSON.stringify(control.missing);
       stream.attempts = missing === stream.missing ? stream.attempts + 1 : 0;
       stream.missing = missing;
-      if (stream.attempts > this.#network.attempts) this.#giveUp(stream);
+      if (stream.attempts > this.#network.attempts) this.#abandon(stream);
       else if (stream.sender.hasMore) stream.dueUs = undefined;
     }
   }
@@ -137,11 +137,11 @@ export class OutgoingStreams {
       stream.dueUs = undefined;
       stream.attempts++;
       if (stream.attempts <= this.#network.attempts) stream.sender.probe();
-      else this.#giveUp(stream);
+      else this.#abandon(stream);
     }
   }
 
-  #giveUp(stream: OutgoingStream): void {
+  #abandon(stream: OutgoingStream): void {
     this.#host.note("incomplete");
     this.#remove(stream);
   }
@@ -152,7 +152,7 @@ export class OutgoingStreams {
 
   /** Starts the timeout of fully sent streams, or ends them if retransmission is off. */
   #checkDrained(): void {
-    const { retransmits, retryAfterUs } = this.#network;
+    const { retransmits, probeTimeoutUs: retryAfterUs } = this.#network;
     for (const stream of [...this.#streams]) {
       if (stream.sender.hasMore || stream.dueUs !== undefined) continue;
       if (!retransmits) this.#remove(stream);
@@ -164,8 +164,8 @@ export class OutgoingStreams {
     const index = this.#streams.indexOf(stream);
     this.#streams.splice(index, 1);
     this.#onEnded(this.#host.clockUs() - stream.openedUs);
-    if (index < this.#turn) this.#turn--;
-    if (this.#turn >= this.#streams.length) this.#turn = 0;
+    if (index < this.#cursor) this.#cursor--;
+    if (this.#cursor >= this.#streams.length) this.#cursor = 0;
   }
 
   #streamOptions(streamId: number, latent: LatentState, step?: number): StreamOptions {
@@ -183,8 +183,8 @@ export class OutgoingStreams {
   }
 }
 
-function powerOfTwo(times: number): number {
+function powerOfTwo(exponent: number): number {
   let factor = 1;
-  for (let n = 0; n < times; n++) factor *= 2;
+  for (let n = 0; n < exponent; n++) factor *= 2;
   return factor;
 }

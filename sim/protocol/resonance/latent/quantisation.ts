@@ -23,8 +23,8 @@ export const GROUP_BYTES: Readonly<Record<Precision, number>> = {
 };
 
 /** The I8 scale for a whole state, since a V-Frame's I8 slice has none. */
-export function i8Scale(halves: Uint8Array): number {
-  const largest = decodeFloat16(halves).reduce((most, value) => Math.max(most, Math.abs(value)), 0);
+export function i8Scale(f16Bytes: Uint8Array): number {
+  const largest = decodeFloat16(f16Bytes).reduce((most, value) => Math.max(most, Math.abs(value)), 0);
   return largest === 0 ? 1 : largest / I8_LARGEST;
 }
 
@@ -32,10 +32,10 @@ export function i8Scale(halves: Uint8Array): number {
  * Encodes float16 elements at a precision.
  * @param step the I8 scale
  */
-export function quantise(halves: Uint8Array, precision: Precision, step: number): TensorSlices {
-  const elements = halves.length / FLOAT16_BYTES;
-  if (precision === "f16") return { dtype: DTYPE.f16, shape: [elements], payload: halves };
-  const values = decodeFloat16(halves);
+export function quantise(f16Bytes: Uint8Array, precision: Precision, step: number): TensorSlices {
+  const elements = f16Bytes.length / FLOAT16_BYTES;
+  if (precision === "f16") return { dtype: DTYPE.f16, shape: [elements], payload: f16Bytes };
+  const values = decodeFloat16(f16Bytes);
   if (precision === "i8") return i8Slice(Array.from(values, (value) => Math.round(value / step)));
   return scaledQ4(values, [elements], elements % GROUP_ELEMENTS === 0 ? GROUP_ELEMENTS : elements);
 }
@@ -52,8 +52,8 @@ export function dequantise(tensor: Tensor, step: number): Uint8Array {
 }
 
 /** Relative L2 error of a state. */
-export function relativeError(halves: Uint8Array, truth: Uint8Array): number {
-  const [values, trueValues] = [decodeFloat16(halves), decodeFloat16(truth)];
+export function relativeError(f16Bytes: Uint8Array, reference: Uint8Array): number {
+  const [values, trueValues] = [decodeFloat16(f16Bytes), decodeFloat16(reference)];
   let [errorSquares, truthSquares] = [0, 0];
   for (let i = 0; i < trueValues.length; i++) {
     const difference = values[i] - trueValues[i];

@@ -48,12 +48,12 @@ export class SessionReceiver {
   #agreement: Agreement | undefined;
   #link: StreamLink;
   #sealer: Sealer | undefined;
-  readonly #due: Map<number, number>;
+  readonly #nackDueUs: Map<number, number>;
   /** Stream IDs, oldest first. */
   #ended: number[];
   readonly #delivered: string[];
-  #documents: number;
-  #answers: number;
+  #handshakeSeq: number;
+  #feedbackSeq: number;
 
   /**
    * @param send transport for stream frames
@@ -68,16 +68,16 @@ export class SessionReceiver {
     this.#agreement = state?.agreement ?? undefined;
     this.#link = this.#newLink(state?.link);
     this.#sealer = this.#agreement && createSealer(this.#agreement, "responder", network.key, state?.sealer);
-    this.#due = new Map(state?.due);
+    this.#nackDueUs = new Map(state?.due);
     this.#ended = [...(state?.ended ?? [])];
     this.#delivered = [...(state?.taken ?? [])];
-    this.#documents = state?.documents ?? 0;
-    this.#answers = state?.answers ?? 0;
+    this.#handshakeSeq = state?.documents ?? 0;
+    this.#feedbackSeq = state?.answers ?? 0;
   }
 
   /** Local time of the next NACK, µs, if any. */
   get dueUs(): number | undefined {
-    return this.#due.size === 0 ? undefined : Math.min(...this.#due.values());
+    return this.#nackDueUs.size === 0 ? undefined : Math.min(...this.#nackDueUs.values());
   }
 
   onHandshake(document: HandshakeDocument): void {
@@ -97,8 +97,8 @@ export class SessionReceiver {
     }
     const agreement = this.#responder.agreement!;
     this.#adopt(agreement);
-    const passage = admitFrame(header, agreement);
-    if (passage === "wrong-space" || !meetsSealRequirement(header, agreement)) {
+    const admission = admitFrame(header, agreement);
+    if (admission === "wrong-space" || !meetsSealRequirement(header, agreement)) {
       this.#host.note("malformed");
       return undefined;
     }
@@ -113,9 +113,9 @@ export class SessionReceiver {
   /** Sends NACKs for streams that have timed out. */
   sendDueNacks(): void {
     const nowUs = this.#host.clockUs();
-    for (const [streamId, dueUs] of this.#due) {
+    for (const [streamId, dueUs] of this.#nackDueUs) {
       if (dueUs > nowUs) continue;
-      this.#due.delete(streamId);
+      this.#nackDueUs.delete(streamId);
       this.#sendFeedback(streamId);
     }
   }
@@ -125,11 +125,11 @@ export class SessionReceiver {
       responder: this.#responder.state,
       agreement: this.#agreement ?? null,
       link: this.#link.state,
-      due: [...this.#due],
+      due: [...this.#nackDueUs],
       ended: [...this.#ended],
       taken: [...this.#delivered],
-      documents: this.#documents,
-      answers: this.#answers,
+      documents: this.#handshakeSeq,
+      answers: this.#feedbackSeq,
       sealer: this.#sealer?.state ?? [],
     } satisfies SessionReceiverState as SessionReceiverState & PlainData;
   }
@@ -140,13 +140,13 @@ export class SessionReceiver {
     this.#agreement = agreement;
     this.#link = this.#newLink();
     this.#sealer = createSealer(agreement, "responder", this.#network.key);
-    this.#due.clear();
+    this.#nackDueUs.clear();
     this.#ended = [];
-    this.#answers = 0;
+    this.#feedbackSeq = 0;
   }
 
   #newLink(state?: SessionReceiverState["link"]): StreamLink {
-    const { key, streams, heldBytesMax } = this.#network;
+    const { key, streams, bufferBytes: heldBytesMax } = this.#network;
     const limits = { ...LINK_LIMITS, streamsMax: streams, bytesMax: heldBytesMax };
     const opener = this.#agreement && createOpener(this.#agreement, "initiator", key);
     return new StreamLink(limits, opener === undefined ? {} : { opener }, state);
@@ -165,7 +165,7 @@ export class SessionReceiver {
   }
 
   #process(wire: Uint8Array, streamId: number): LatentState | undefined {
-    const before = this.#link.receiver(streamId)?.report().recovered ?? 0;
+    const recoveredBefore = this.#link.receiver(streamId)?.report().recovered ?? 0;
     try {
       this.#receive(wire, streamId);
     } catch (error) {
@@ -175,12 +175,12 @@ export class SessionReceiver {
     const receiver = this.#link.receiver(streamId);
     if (receiver === undefined) return undefined;
     const { state, recovered } = receiver.report();
-    for (let n = before; n < recovered; n++) this.#host.note("recovered");
+    for (let n = recoveredBefore; n < recovered; n++) this.#host.note("recovered");
     if (state !== "receiving") return this.#finish(receiver, streamId);
-    const { transport, answerAfterUs, retryAfterUs } = this.#network;
+    const { transport, nackDelayUs: answerAfterUs, probeTimeoutUs: retryAfterUs } = this.#network;
     // On a reliable transport, only frames from before the session stay missing for long.
     const silenceUs = transport === "udp" ? answerAfterUs : retryAfterUs;
-    this.#due.set(streamId, this.#host.clockUs() + silenceUs);
+    this.#nackDueUs.set(streamId, this.#host.clockUs() + silenceUs);
     return undefined;
   }
 
@@ -217,14 +217,14 @@ export class SessionReceiver {
 
   #end(streamId: number): void {
     this.#link.close(streamId);
-    this.#due.delete(streamId);
+    this.#nackDueUs.delete(streamId);
     if (this.#ended.length === ENDED_MAX) this.#ended.shift();
     this.#ended.push(streamId);
   }
 
   #sendFeedback(streamId: number): void {
     const receiver = this.#link.receiver(streamId);
-    const answer = this.#network.retransmits ? receiver?.answer() : undefined;
+    const answer = this.#network.retransmits ? receiver?.feedback() : undefined;
     if (receiver === undefined || answer === undefined) return;
     for (const [first, last] of receiver.report().missing)
       for (let seq = first; seq <= last; seq++) this.#host.note("asked-again");
@@ -236,7 +236,7 @@ export class SessionReceiver {
     const frame = {
       ...sync(document),
       streamId,
-      frameSeq: FEEDBACK_BASE + BigInt(this.#answers++),
+      frameSeq: FEEDBACK_BASE + BigInt(this.#feedbackSeq++),
       spaceHash32: capabilities.spaceHash32,
       modality: MODALITY.mixed,
     };
@@ -247,9 +247,10 @@ export class SessionReceiver {
     return {
       clockUs: () => this.#host.clockUs(),
       random: () => this.#host.random(),
-      spacesDiffer: (theirs: string, own: string) => reportSpaceMismatch(this.#host, this.#peer, theirs, own),
+      spacesDiffer: (peerSpace: string, localSpace: string) =>
+        reportSpaceMismatch(this.#host, this.#peer, peerSpace, localSpace),
       send: (document: JsonObject) => {
-        this.#host.send(this.#peer, handshakeFrame(document, this.#documents++, this.#network), 0);
+        this.#host.send(this.#peer, handshakeFrame(document, this.#handshakeSeq++, this.#network), 0);
       },
     };
   }

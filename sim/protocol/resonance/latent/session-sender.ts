@@ -31,7 +31,7 @@ const EWMA_WEIGHT = 1 / 8;
 export type AdaptivePrecisionState = {
   /** Index into {@link PRECISIONS}. */
   readonly level: number;
-  /** Smoothed transfer time and interval, µs; 0 until measured. */
+  /** Smoothed transfer time (`takesUs`) and interval between states (`everyUs`), µs; 0 until measured. */
   readonly takesUs: number;
   readonly everyUs: number;
   readonly lastUs: number;
@@ -50,13 +50,13 @@ export function recordOffer(state: AdaptivePrecisionState, nowUs: number): Adapt
 }
 
 /** Updates the mean transfer time when a state arrives or is abandoned, and adapts the level. */
-export function recordTransfer(state: AdaptivePrecisionState, tookUs: number): AdaptivePrecisionState {
-  const now = { ...state, takesUs: ewma(state.takesUs, tookUs) };
-  const { level, takesUs, everyUs } = now;
-  if (everyUs === 0) return now;
-  if (takesUs > everyUs && level < PRECISIONS.length - 1) return switchLevel(now, level + 1);
-  const canUpgrade = level > 0 && switchLevel(now, level - 1).takesUs < UPGRADE_HEADROOM * everyUs;
-  return canUpgrade ? switchLevel(now, level - 1) : now;
+export function recordTransfer(state: AdaptivePrecisionState, durationUs: number): AdaptivePrecisionState {
+  const updated = { ...state, takesUs: ewma(state.takesUs, durationUs) };
+  const { level, takesUs, everyUs } = updated;
+  if (everyUs === 0) return updated;
+  if (takesUs > everyUs && level < PRECISIONS.length - 1) return switchLevel(updated, level + 1);
+  const canUpgrade = level > 0 && switchLevel(updated, level - 1).takesUs < UPGRADE_HEADROOM * everyUs;
+  return canUpgrade ? switchLevel(updated, level - 1) : updated;
 }
 
 /** Rescales the expected transfer time by the new size. */
@@ -76,7 +76,7 @@ const RETRY_TIMER = 2;
 const PAUSE_TIMER = 4;
 
 /** Our choice: queue capacity in states; more are dropped. */
-const WAITING_MAX = 16;
+const QUEUE_MAX = 16;
 /** Our choice: pause after a failed handshake, about its duration. */
 const HANDSHAKE_RETRY_US = 60_000_000;
 /** Pause after a queue drop. Our choice: about the time to drain eight frames. */
@@ -106,11 +106,11 @@ export class SessionSender {
   #agreement: Agreement | undefined;
   #sealer: Sealer | undefined;
   #outgoing: OutgoingStreams;
-  #waiting: LatentState[];
+  #queue: LatentState[];
   #nextStream: number;
-  #opened: number;
-  #documents: number;
-  #pace: AdaptivePrecisionState;
+  #streamCount: number;
+  #handshakeSeq: number;
+  #adaptive: AdaptivePrecisionState;
   /** Whether the link has a frame that is not yet sent. */
   #isBusy = false;
 
@@ -125,12 +125,12 @@ export class SessionSender {
     this.#initiator = new HandshakeInitiator(this.#port(), network.capabilities, state?.initiator);
     this.#agreement = state?.agreement ?? undefined;
     this.#sealer = this.#agreement && createSealer(this.#agreement, "initiator", network.key, state?.sealer);
-    this.#pace = state?.pace ?? INITIAL_ADAPTIVE_PRECISION;
+    this.#adaptive = state?.pace ?? INITIAL_ADAPTIVE_PRECISION;
     this.#outgoing = new OutgoingStreams(host, network, this.#sealer, this.#onStreamEnded, state?.outgoing);
-    this.#waiting = [...(state?.waiting ?? [])];
+    this.#queue = [...(state?.waiting ?? [])];
     this.#nextStream = state?.nextStream ?? 1;
-    this.#opened = state?.opened ?? 0;
-    this.#documents = state?.documents ?? 0;
+    this.#streamCount = state?.opened ?? 0;
+    this.#handshakeSeq = state?.documents ?? 0;
   }
 
   /** Resumes after a restart. */
@@ -147,17 +147,17 @@ export class SessionSender {
 
   /** Queues a state, or drops it if the queue is full. */
   offer(latent: LatentState): void {
-    this.#pace = recordOffer(this.#pace, this.#host.clockUs());
-    if (this.#waiting.length >= WAITING_MAX) this.#host.note("crowded-out");
-    else this.#waiting.push(latent);
+    this.#adaptive = recordOffer(this.#adaptive, this.#host.clockUs());
+    if (this.#queue.length >= QUEUE_MAX) this.#host.note("crowded-out");
+    else this.#queue.push(latent);
     this.#pump();
   }
 
   onHandshake(document: HandshakeDocument): void {
-    const before = this.agreement?.session;
+    const oldSession = this.agreement?.session;
     this.#initiator.receive(document);
     this.#scheduleHandshakeRetry();
-    if (this.agreement !== undefined && this.agreement.session !== before) this.#host.note("agreed");
+    if (this.agreement !== undefined && this.agreement.session !== oldSession) this.#host.note("agreed");
     this.#pump();
   }
 
@@ -192,30 +192,30 @@ export class SessionSender {
     return {
       initiator: this.#initiator.state,
       agreement: this.#agreement ?? null,
-      waiting: [...this.#waiting],
+      waiting: [...this.#queue],
       outgoing: this.#outgoing.snapshot(),
       nextStream: this.#nextStream,
-      opened: this.#opened,
-      documents: this.#documents,
+      opened: this.#streamCount,
+      documents: this.#handshakeSeq,
       sealer: this.#sealer?.state ?? [],
-      pace: this.#pace,
+      pace: this.#adaptive,
     } satisfies SessionSenderState as SessionSenderState & PlainData;
   }
 
   get #precision(): Precision {
     const { precision } = this.#network;
-    return precision === "adaptive" ? currentPrecision(this.#pace) : precision;
+    return precision === "adaptive" ? currentPrecision(this.#adaptive) : precision;
   }
 
-  readonly #onStreamEnded = (tookUs: number): void => {
-    const { level } = this.#pace;
+  readonly #onStreamEnded = (durationUs: number): void => {
+    const { level } = this.#adaptive;
     if (this.#network.precision !== "adaptive") return;
-    this.#pace = recordTransfer(this.#pace, tookUs);
-    if (this.#pace.level !== level) this.#host.note(this.#pace.level > level ? "coarser" : "finer");
+    this.#adaptive = recordTransfer(this.#adaptive, durationUs);
+    if (this.#adaptive.level !== level) this.#host.note(this.#adaptive.level > level ? "coarser" : "finer");
   };
 
   get #hasWork(): boolean {
-    return this.#waiting.length + this.#outgoing.latents.length > 0;
+    return this.#queue.length + this.#outgoing.latents.length > 0;
   }
 
   /** Sends the next frame if the link is idle. */
@@ -243,22 +243,22 @@ export class SessionSender {
 
   /** Restarts the active streams, whose frames are bound to the old session. */
   #switchSession(agreement: Agreement): void {
-    this.#waiting = [...this.#outgoing.latents, ...this.#waiting];
+    this.#queue = [...this.#outgoing.latents, ...this.#queue];
     this.#agreement = agreement;
     this.#sealer = createSealer(agreement, "initiator", this.#network.key);
     this.#outgoing = new OutgoingStreams(this.#host, this.#network, this.#sealer, this.#onStreamEnded);
-    this.#opened = 0;
+    this.#streamCount = 0;
   }
 
   #sendNext(): void {
-    while (this.#outgoing.latents.length < this.#network.streams && this.#waiting.length > 0) {
-      if (this.#sealer !== undefined && this.#opened === SESSION_STREAMS_MAX) {
+    while (this.#outgoing.latents.length < this.#network.streams && this.#queue.length > 0) {
+      if (this.#sealer !== undefined && this.#streamCount === SESSION_STREAMS_MAX) {
         // The sealer's stream limit is reached: start a session with a new salt.
         if (this.#outgoing.latents.length === 0) this.#initiator.begin();
         break;
       }
-      this.#outgoing.open(this.#nextStream++, this.#waiting.shift()!, this.#precision);
-      this.#opened++;
+      this.#outgoing.open(this.#nextStream++, this.#queue.shift()!, this.#precision);
+      this.#streamCount++;
     }
     const to = this.#host.nextHopToGateway();
     const wire = to === undefined || this.agreement === undefined ? undefined : this.#outgoing.next();
@@ -273,11 +273,11 @@ export class SessionSender {
       random: () => this.#host.random(),
       send: (document: JsonObject) => {
         const to = this.#host.nextHopToGateway();
-        const frame = handshakeFrame(document, this.#documents++, this.#network);
+        const frame = handshakeFrame(document, this.#handshakeSeq++, this.#network);
         if (to !== undefined) this.#host.send(to, frame, 0);
       },
-      spacesDiffer: (theirs: string, own: string) =>
-        reportSpaceMismatch(this.#host, this.#host.nextHopToGateway(), theirs, own),
+      spacesDiffer: (peerSpace: string, localSpace: string) =>
+        reportSpaceMismatch(this.#host, this.#host.nextHopToGateway(), peerSpace, localSpace),
       setTimer: (delayUs: number) => this.#host.setTimer(HANDSHAKE_TIMER, delayUs),
       cancelTimer: () => this.#host.cancelTimer(HANDSHAKE_TIMER),
     };

@@ -30,15 +30,15 @@ export interface LatentNetwork {
   readonly retransmits: boolean;
   readonly transport: Transport;
   /** Stream idle time before the receiver sends a NACK. */
-  readonly answerAfterUs: number;
+  readonly nackDelayUs: number;
   /** Timeout before the sender probes; doubles each time. */
-  readonly retryAfterUs: number;
+  readonly probeTimeoutUs: number;
   /** Probes before a stream is abandoned. */
   readonly attempts: number;
   /** Concurrent streams per node. */
   readonly streams: number;
   /** Receive buffer per sender, bytes. */
-  readonly heldBytesMax: number;
+  readonly bufferBytes: number;
   readonly compresses: boolean;
   readonly capabilities: Capabilities;
 }

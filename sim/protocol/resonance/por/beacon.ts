@@ -36,17 +36,17 @@ export function beaconSpaceHash(periodUs: number): number {
  * Encodes a beacon.
  * @param space from {@link beaconSpaceHash}
  */
-export function encodeBeacon({ cycles, isAsking, ordinal }: Beacon, space: number): Uint8Array {
+export function encodeBeacon({ cycles, isAsking: wantsReply, ordinal: sequence }: Beacon, space: number): Uint8Array {
   const payload = new Uint8Array(PAYLOAD_BYTES);
   const view = new DataView(payload.buffer);
   const whole = Math.floor(cycles);
   view.setUint32(0, Math.floor((cycles - whole) * FRACTION_STEPS), true);
   view.setUint32(4, whole, true);
-  view.setUint8(8, isAsking ? 1 : 0);
+  view.setUint8(8, wantsReply ? 1 : 0);
   return encodeFrame({
     ...think(byteSlice(payload)),
     streamId: STREAM.control,
-    frameSeq: BigInt(ordinal),
+    frameSeq: BigInt(sequence),
     spaceHash32: space,
     modality: MODALITY.mixed,
   });

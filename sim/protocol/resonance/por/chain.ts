@@ -42,7 +42,7 @@ export function stepChain(chain: Float64Array, noise: ArrayLike<number>, strengt
 export class ResonanceChain {
   readonly settings: ChainSettings;
   #values: Float64Array;
-  #before: Float64Array | undefined;
+  #previous: Float64Array | undefined;
   readonly #normal: () => number;
 
   /**
@@ -79,14 +79,14 @@ export class ResonanceChain {
 
   /** The values before the last step; initially the current ones. */
   get before(): Float64Array {
-    return this.#before ?? this.#values;
+    return this.#previous ?? this.#values;
   }
 
   step(): void {
     const { noise, strength } = this.settings;
-    const drawn = this.#values.map(() => noise * this.#normal());
-    this.#before = this.#values;
-    this.#values = stepChain(this.#values, drawn, strength);
+    const perturbation = this.#values.map(() => noise * this.#normal());
+    this.#previous = this.#values;
+    this.#values = stepChain(this.#values, perturbation, strength);
   }
 }
 
@@ -116,14 +116,14 @@ export function coherence(chain: ArrayLike<number>): number {
   let sum = 0;
   for (let i = 0; i < chain.length; i++) sum += chain[i];
   const mean = sum / chain.length;
-  let atZero = 0;
-  let atOne = 0;
+  let lag0 = 0;
+  let lag1 = 0;
   for (let i = 0; i < chain.length; i++) {
     const deviation = chain[i] - mean;
-    atZero += deviation * deviation;
-    if (i > 0) atOne += deviation * (chain[i - 1] - mean);
+    lag0 += deviation * deviation;
+    if (i > 0) lag1 += deviation * (chain[i - 1] - mean);
   }
-  return atZero === 0 ? 0 : Math.abs(atOne / atZero);
+  return lag0 === 0 ? 0 : Math.abs(lag1 / lag0);
 }
 
 /** RMS change in one step. Our definition: the published texts name phase drift but do not define it. */
@@ -138,7 +138,7 @@ export function phaseDrift(before: ArrayLike<number>, after: ArrayLike<number>):
 
 /** The score of a chain after a step, in [0, 1]. */
 export function porScore(before: ArrayLike<number>, after: ArrayLike<number>): number {
-  const [ofStability, ofCoherence, ofDrift] = SCORE_WEIGHTS;
+  const [w1, w2, w3] = SCORE_WEIGHTS;
   const steadiness = Math.max(0, 1 - phaseDrift(before, after));
-  return ofStability * stability(after) + ofCoherence * coherence(after) + ofDrift * steadiness;
+  return w1 * stability(after) + w2 * coherence(after) + w3 * steadiness;
 }

@@ -30,14 +30,14 @@ export type FtspState = {
 export class FtspLock {
   readonly #host: Host;
   readonly #network: PhaseNetwork;
-  readonly #space: BeaconCodec;
+  readonly #codec: BeaconCodec;
   readonly #periodUs: number;
   /** Oldest first. */
   #points: readonly SyncPoint[];
   /** Sequence number of the latest flood. */
-  #ordinal: number;
+  #sequence: number;
   /** When its next beacon is due. */
-  #beaconUs: number;
+  #nextBeaconUs: number;
   #isSending: boolean;
   /** Floods started, as the root. */
   #floods: number;
@@ -47,10 +47,10 @@ export class FtspLock {
     this.#periodUs = host.timing?.checkIntervalUs ?? network.periodUs;
     this.#host = host;
     this.#network = network;
-    this.#space = network.spaces.of(this.#periodUs);
+    this.#codec = network.codecs.of(this.#periodUs);
     this.#points = state?.points ?? [];
-    this.#ordinal = state?.ordinal ?? -1;
-    this.#beaconUs = state?.beaconUs ?? host.clockUs() + host.random() * network.beaconUs;
+    this.#sequence = state?.ordinal ?? -1;
+    this.#nextBeaconUs = state?.beaconUs ?? host.clockUs() + host.random() * network.beaconUs;
     this.#isSending = state?.isSending ?? false;
     this.#floods = state?.floods ?? 0;
   }
@@ -60,15 +60,15 @@ export class FtspLock {
   }
 
   onFrame(frame: Uint8Array, ageUs = 0): void {
-    const beacon = this.#space.decodeOrError(frame);
+    const beacon = this.#codec.decodeOrError(frame);
     if (beacon instanceof FrameError) {
       this.#host.note("malformed");
       return;
     }
-    if (this.#host.isGateway || beacon.ordinal <= this.#ordinal) return;
+    if (this.#host.isGateway || beacon.ordinal <= this.#sequence) return;
     const wasLocked = this.#isLocked;
     const atUs = this.#host.clockUs() - ageUs;
-    this.#ordinal = beacon.ordinal;
+    this.#sequence = beacon.ordinal;
     this.#points = [...this.#points, { atUs, originUs: atUs - beacon.cycles * this.#periodUs }].slice(-POINTS_MAX);
     if (!wasLocked && this.#isLocked) this.#host.note("in-step");
     this.#updateWakeSchedule();
@@ -78,12 +78,12 @@ export class FtspLock {
   onTimer(): void {
     const nowUs = this.#host.clockUs();
     const { beaconUs } = this.#network;
-    if (nowUs >= this.#beaconUs) {
-      this.#beaconUs += beaconUs * Math.ceil((nowUs - this.#beaconUs + 1) / beaconUs);
+    if (nowUs >= this.#nextBeaconUs) {
+      this.#nextBeaconUs += beaconUs * Math.ceil((nowUs - this.#nextBeaconUs + 1) / beaconUs);
       if (this.#host.isGateway || this.#points.length >= POINTS_TO_SEND) this.#sendBeacon(nowUs);
     }
     this.#updateWakeSchedule();
-    this.#host.setTimer(BEACON_TIMER, Math.min(CORRECTION_US, Math.ceil(this.#beaconUs - nowUs)));
+    this.#host.setTimer(BEACON_TIMER, Math.min(CORRECTION_US, Math.ceil(this.#nextBeaconUs - nowUs)));
   }
 
   onSent(): void {
@@ -94,8 +94,8 @@ export class FtspLock {
   snapshot(): FtspState {
     return {
       points: this.#points,
-      ordinal: this.#ordinal,
-      beaconUs: this.#beaconUs,
+      ordinal: this.#sequence,
+      beaconUs: this.#nextBeaconUs,
       isSending: this.#isSending,
       floods: this.#floods,
     };
@@ -112,17 +112,17 @@ export class FtspLock {
     const count = this.#points.length;
     const [first] = this.#points;
     // Centre first: squares of epoch times would lose precision.
-    const at = this.#points.reduce((sum, { atUs }) => sum + (atUs - first.atUs), 0) / count;
-    const origin = this.#points.reduce((sum, { originUs }) => sum + (originUs - first.originUs), 0) / count;
+    const meanAtUs = this.#points.reduce((sum, { atUs }) => sum + (atUs - first.atUs), 0) / count;
+    const meanOriginUs = this.#points.reduce((sum, { originUs }) => sum + (originUs - first.originUs), 0) / count;
     let squares = 0;
     let products = 0;
     for (const { atUs, originUs } of this.#points) {
-      const x = atUs - first.atUs - at;
+      const x = atUs - first.atUs - meanAtUs;
       squares += x * x;
-      products += x * (originUs - first.originUs - origin);
+      products += x * (originUs - first.originUs - meanOriginUs);
     }
     const rate = squares === 0 ? 0 : products / squares;
-    return first.originUs + origin + rate * (nowUs - first.atUs - at);
+    return first.originUs + meanOriginUs + rate * (nowUs - first.atUs - meanAtUs);
   }
 
   /** No guard while sending, so that beacons also reach nodes that wake at another phase. */
@@ -135,11 +135,11 @@ export class FtspLock {
   #sendBeacon(nowUs: number): void {
     // Sequence numbers come from the root's clock, so they survive a restart.
     if (this.#host.isGateway) {
-      this.#ordinal = Math.floor(nowUs / this.#network.beaconUs);
+      this.#sequence = Math.floor(nowUs / this.#network.beaconUs);
       this.#floods++;
     }
     const cycles = (nowUs - this.#originUs(nowUs)) / this.#periodUs;
-    const frame = encodeBeacon({ cycles, isAsking: false, ordinal: this.#ordinal }, this.#space.hash);
+    const frame = encodeBeacon({ cycles, isAsking: false, ordinal: this.#sequence }, this.#codec.hash);
     this.#isSending = true;
     this.#updateWakeSchedule();
     this.#host.note("beacon");

@@ -22,20 +22,20 @@ import { wrapPhase } from "./phase-math.ts";
 type CouplingRule = "mean" | "kuramoto" | "pulse" | "root";
 
 /** A fraction of the neighbours' mean lead; 0 if there are none. */
-export function meanShift(strength: number, ahead: readonly number[]): number {
+export function meanShift(strength: number, leads: readonly number[]): number {
   let sum = 0;
-  for (const difference of ahead) sum += difference;
-  return ahead.length === 0 ? 0 : (strength * sum) / ahead.length;
+  for (const difference of leads) sum += difference;
+  return leads.length === 0 ? 0 : (strength * sum) / leads.length;
 }
 
 /**
  * One Euler step of the Kuramoto model, φ += K · mean sin(φⱼ − φᵢ), in radians. It equals {@link meanShift} near synchrony and vanishes at
  * half a cycle.
  */
-export function kuramotoShift(strength: number, ahead: readonly number[]): number {
+export function kuramotoShift(strength: number, leads: readonly number[]): number {
   let sum = 0;
-  for (const difference of ahead) sum += sin(TWO_PI * difference);
-  return ahead.length === 0 ? 0 : (strength * sum) / ahead.length / TWO_PI;
+  for (const difference of leads) sum += sin(TWO_PI * difference);
+  return leads.length === 0 ? 0 : (strength * sum) / leads.length / TWO_PI;
 }
 
 /** The concavity b of Mirollo and Strogatz, whose example uses 3. */
@@ -73,7 +73,7 @@ export interface PhaseNetwork {
   /** Oscillator period, unless the radio has a channel check interval. */
   readonly periodUs: number;
   /** Shared beacon decoders. */
-  readonly spaces: BeaconCodecs;
+  readonly codecs: BeaconCodecs;
 }
 
 export type PhaseState = {
@@ -117,7 +117,7 @@ const RATE_GAIN = 0.2;
 /** Our choice: limit on the rate correction, beyond a crystal's tolerance. */
 const RATE_MAX = 200e-6;
 /** Our choice: beacons stored per round, enough for their mean. */
-const HEARD_MAX = 256;
+const LEADS_MAX = 256;
 
 /** A new node begins at a random phase. */
 function initialState(host: Host, periodUs: number): PhaseState {
@@ -135,7 +135,7 @@ function initialState(host: Host, periodUs: number): PhaseState {
 export class PhaseLock {
   readonly #host: Host;
   readonly #network: PhaseNetwork;
-  readonly #space: BeaconCodec;
+  readonly #codec: BeaconCodec;
   readonly #periodUs: number;
   readonly #state: PhaseState;
 
@@ -145,7 +145,7 @@ export class PhaseLock {
     this.#periodUs = host.timing?.checkIntervalUs ?? network.periodUs;
     this.#host = host;
     this.#network = network;
-    this.#space = network.spaces.of(this.#periodUs);
+    this.#codec = network.codecs.of(this.#periodUs);
     this.#state = state === undefined ? initialState(host, this.#periodUs) : { ...state, aheadUs: [...state.aheadUs] };
   }
 
@@ -159,7 +159,7 @@ export class PhaseLock {
   }
 
   onFrame(frame: Uint8Array, ageUs: number | undefined): void {
-    const beacon = this.#space.decodeOrError(frame);
+    const beacon = this.#codec.decodeOrError(frame);
     if (beacon instanceof FrameError) this.#host.note("malformed");
     else this.#onBeacon(beacon, ageUs ?? 0);
   }
@@ -175,11 +175,11 @@ export class PhaseLock {
   #endRound(): void {
     this.#applyCoupling();
     this.#updateLockStatus();
-    const isAsking = !this.isLocked || this.#state.silentRounds > 1;
+    const wantsReply = !this.isLocked || this.#state.silentRounds > 1;
     const shouldSend = this.#state.agreeing < REDUNDANCY_CONSTANT;
-    this.#state.owesReply = shouldSend && (isAsking || this.#state.owesReply);
+    this.#state.owesReply = shouldSend && (wantsReply || this.#state.owesReply);
     this.#updateWakeSchedule();
-    if (shouldSend) this.#sendBeacon(isAsking);
+    if (shouldSend) this.#sendBeacon(wantsReply);
     this.#state.aheadUs = [];
     this.#state.agreeing = 0;
     this.#state.roundUs = this.#host.clockUs();
@@ -209,30 +209,30 @@ export class PhaseLock {
     return { ...this.#state, aheadUs: [...this.#state.aheadUs] };
   }
 
-  #onBeacon({ cycles, isAsking }: Beacon, ageUs: number): void {
+  #onBeacon({ cycles, isAsking: wantsReply }: Beacon, ageUs: number): void {
     const { guardUs, rule } = this.#network;
     const atUs = this.#host.clockUs() - ageUs;
-    const otherUs = atUs - cycles * this.#periodUs;
-    const aheadUs = this.#originAt(atUs) - otherUs;
+    const peerOriginUs = atUs - cycles * this.#periodUs;
+    const aheadUs = this.#originAt(atUs) - peerOriginUs;
     if (aheadUs > guardUs) {
-      this.#adoptPhase(otherUs);
+      this.#adoptPhase(peerOriginUs);
       return;
     }
     const isBehind = aheadUs < -guardUs;
     // An unlocked node sends soon anyway.
-    if (this.isLocked && (isAsking || isBehind)) this.#scheduleReply();
+    if (this.isLocked && (wantsReply || isBehind)) this.#scheduleReply();
     else if (!isBehind) this.#state.agreeing++;
     if (isBehind) return;
-    if (this.#state.aheadUs.length < HEARD_MAX) this.#state.aheadUs.push(aheadUs);
+    if (this.#state.aheadUs.length < LEADS_MAX) this.#state.aheadUs.push(aheadUs);
     if (rule !== "pulse") return;
     this.#advance(pulseShift(this.#network.strength, wrapPhase(-aheadUs / this.#periodUs)));
     this.#updateWakeSchedule();
   }
 
   /** Adopts a leading neighbour's count and rebroadcasts it soon. */
-  #adoptPhase(otherUs: number): void {
+  #adoptPhase(peerOriginUs: number): void {
     if (this.isLocked) this.#host.note("out-of-step");
-    this.#state.originUs = otherUs;
+    this.#state.originUs = peerOriginUs;
     this.#state.asOfUs = this.#host.clockUs();
     this.#state.aheadUs = [0];
     this.#state.agreeing = 1;
@@ -260,8 +260,8 @@ export class PhaseLock {
 
   #applyCoupling(): void {
     const { rule, strength } = this.#network;
-    const ahead = this.#state.aheadUs.map((aheadUs) => aheadUs / this.#periodUs);
-    if (rule !== "pulse") this.#advance(rule === "mean" ? meanShift(strength, ahead) : kuramotoShift(strength, ahead));
+    const leads = this.#state.aheadUs.map((aheadUs) => aheadUs / this.#periodUs);
+    if (rule !== "pulse") this.#advance(rule === "mean" ? meanShift(strength, leads) : kuramotoShift(strength, leads));
     if (!this.isLocked) return;
     // The leads have accumulated since the last round.
     const gainedUs = meanShift(RATE_GAIN, this.#state.aheadUs);
@@ -283,8 +283,8 @@ export class PhaseLock {
       if (this.#state.silentRounds === SILENT_ROUNDS) this.#state.steadyRounds = 0;
     } else {
       this.#state.silentRounds = 0;
-      const toleratedUs = this.#network.guardUs / (wasLocked ? 1 : 2);
-      const isSteady = this.#state.aheadUs.every((aheadUs) => Math.abs(aheadUs) <= toleratedUs);
+      const toleranceUs = this.#network.guardUs / (wasLocked ? 1 : 2);
+      const isSteady = this.#state.aheadUs.every((aheadUs) => Math.abs(aheadUs) <= toleranceUs);
       this.#state.steadyRounds = isSteady ? Math.min(STEADY_ROUNDS + DOUBLINGS_MAX, this.#state.steadyRounds + 1) : 0;
     }
     if (wasLocked !== this.isLocked) this.#host.note(wasLocked ? "out-of-step" : "in-step");
@@ -295,10 +295,10 @@ export class PhaseLock {
     this.#host.timing?.keepRhythm(this.#originAt(this.#host.clockUs()), this.#periodUs, guardUs);
   }
 
-  #sendBeacon(isAsking: boolean): void {
+  #sendBeacon(wantsReply: boolean): void {
     const nowUs = this.#host.clockUs();
     const cycles = (nowUs - this.#originAt(nowUs)) / this.#periodUs;
-    const frame = encodeBeacon({ cycles, isAsking, ordinal: this.#state.beacons++ }, this.#space.hash);
+    const frame = encodeBeacon({ cycles, isAsking: wantsReply, ordinal: this.#state.beacons++ }, this.#codec.hash);
     this.#host.note("beacon");
     if (this.#host.timing === undefined) this.#host.broadcast(frame, BEACON_TOKEN);
     else this.#host.timing.broadcastTimed(frame, BEACON_TOKEN);

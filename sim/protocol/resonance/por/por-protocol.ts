@@ -78,7 +78,7 @@ export function buildPhaseNetwork(settings: Values<typeof phaseParameters>): Pha
     searchUs: search,
     guardUs: guard,
     periodUs: period,
-    spaces: new BeaconCodecs(),
+    codecs: new BeaconCodecs(),
   };
 }
 

@@ -169,10 +169,10 @@ function encodeSparse(components: ArrayLike<number>): Uint8Array {
   }
   const bytes = new Uint8Array(sparseByteLength(components.length, indices.length));
   const view = new DataView(bytes.buffer);
-  const signs = indices.length * INDEX_BYTES;
+  const signsOffset = indices.length * INDEX_BYTES;
   for (let n = 0; n < indices.length; n++) {
     view.setUint16(n * INDEX_BYTES, indices[n], true);
-    if (components[indices[n]] < 0) bytes[signs + (n >>> 3)] |= 1 << (n & 7);
+    if (components[indices[n]] < 0) bytes[signsOffset + (n >>> 3)] |= 1 << (n & 7);
   }
   return bytes;
 }
@@ -192,14 +192,14 @@ function decodeSparse(bytes: Uint8Array, dimensions: number): Int8Array {
   requireLength(bytes, sparseByteLength(dimensions, count), dimensions);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const components = new Int8Array(dimensions);
-  const signs = count * INDEX_BYTES;
-  let before = -1;
+  const signsOffset = count * INDEX_BYTES;
+  let previous = -1;
   for (let n = 0; n < count; n++) {
     const index = view.getUint16(n * INDEX_BYTES, true);
-    if (index <= before || index >= dimensions)
-      throw new VectorError("bad-code", `Index ${index} follows ${before} in a vector of ${dimensions} components.`);
-    components[index] = (bytes[signs + (n >>> 3)] >>> (n & 7)) & 1 ? -1 : 1;
-    before = index;
+    if (index <= previous || index >= dimensions)
+      throw new VectorError("bad-code", `Index ${index} follows ${previous} in a vector of ${dimensions} components.`);
+    components[index] = (bytes[signsOffset + (n >>> 3)] >>> (n & 7)) & 1 ? -1 : 1;
+    previous = index;
   }
   if (count % 8 !== 0 && bytes[bytes.length - 1] >>> (count & 7) !== 0)
     throw new VectorError("bad-code", "There are bits beyond the last sign.");
@@ -278,7 +278,7 @@ function decodeTrit5(bytes: Uint8Array, dimensions: number): Int8Array {
   for (let byte = 0, i = 0; byte < bytes.length; byte++) {
     let rest = bytes[byte];
     if (rest >= TRIT5_CODES) throw new VectorError("bad-code", `Byte ${byte} is ${rest}; five trits are at most 242.`);
-    for (let place = 0; place < TRIT5_TRITS_PER_BYTE && i < dimensions; place++) {
+    for (let digit = 0; digit < TRIT5_TRITS_PER_BYTE && i < dimensions; digit++) {
       components[i++] = (rest % 3) - 1;
       rest = Math.floor(rest / 3);
     }

@@ -75,16 +75,16 @@ function tooShort(found: number, expected: number): FrameError {
 
 function requireCrc(bytes: Uint8Array, view: DataView): number {
   const at = bytes.length - CRC_BYTES;
-  const stated = view.getUint32(at, true);
+  const declared = view.getUint32(at, true);
   const computed = crc32(bytes.subarray(0, at));
-  if (stated !== computed)
+  if (declared !== computed)
     throw new FrameError("bad-crc", {
       offset: at,
-      found: formatHex(stated, 4),
+      found: formatHex(declared, 4),
       expected: formatHex(computed, 4),
       hint: "The frame was changed or cut short on its way.",
     });
-  return stated;
+  return declared;
 }
 
 function requireType(type: number): FrameType {
@@ -94,13 +94,13 @@ function requireType(type: number): FrameType {
 
 /** The slice count, checked against the room for their lengths. */
 function requireSliceCount(view: DataView): number {
-  const stated = view.getBigUint64(HEADER_OFFSET.numSlices, true);
-  const room = Math.floor((view.byteLength - FRAME_BYTES_MIN) / SLICE_LEN_BYTES);
-  if (stated <= BigInt(room)) return Number(stated);
+  const declared = view.getBigUint64(HEADER_OFFSET.numSlices, true);
+  const maxSlices = Math.floor((view.byteLength - FRAME_BYTES_MIN) / SLICE_LEN_BYTES);
+  if (declared <= BigInt(maxSlices)) return Number(declared);
   throw new FrameError("too-short", {
     offset: HEADER_OFFSET.numSlices,
-    found: `${stated} slices in ${view.byteLength} bytes`,
-    expected: `at most ${room}`,
+    found: `${declared} slices in ${view.byteLength} bytes`,
+    expected: `at most ${maxSlices}`,
   });
 }
 
@@ -150,14 +150,14 @@ function readBody(bytes: Uint8Array, header: FrameHeader, opener: Opener | undef
   const { flags, bodyStart, bodyEnd, sliceLengths } = header;
   const isSealed = (flags & FLAG.xchacha) !== 0;
   const onWire = bytes.subarray(bodyStart, bodyEnd);
-  const opened = isSealed ? decryptBody(bytes.subarray(0, bodyStart), onWire, header, opener) : onWire;
+  const decrypted = isSealed ? decryptBody(bytes.subarray(0, bodyStart), onWire, header, opener) : onWire;
   const start = isSealed ? undefined : bodyStart;
-  if ((flags & FLAG.zstd) === 0) return { slices: readSlices(opened, sliceLengths, start), warnings: [] };
-  if (beginsAsZstd(opened)) {
-    const plain = decompress(opened, declaredBytesMax(sliceLengths), start);
+  if ((flags & FLAG.zstd) === 0) return { slices: readSlices(decrypted, sliceLengths, start), warnings: [] };
+  if (beginsAsZstd(decrypted)) {
+    const plain = decompress(decrypted, declaredBytesMax(sliceLengths), start);
     return { slices: readSlices(plain, sliceLengths, undefined), warnings: [] };
   }
-  return { slices: readUncompressed(opened, sliceLengths, start), warnings: [UNCOMPRESSED_WARNING] };
+  return { slices: readUncompressed(decrypted, sliceLengths, start), warnings: [UNCOMPRESSED_WARNING] };
 }
 
 function decryptBody(
@@ -197,27 +197,27 @@ function readUncompressed(body: Uint8Array, lengths: readonly number[], start: n
 /** @param start the body's offset in the frame; `undefined` after decryption or decompression */
 function readSlices(body: Uint8Array, lengths: readonly number[], start: number | undefined): readonly Slice[] {
   const view = new DataView(body.buffer, body.byteOffset, body.byteLength);
-  const where = (position: number) =>
+  const locate = (position: number) =>
     start === undefined ? { offset: position, inBody: true } : { offset: start + position };
   const slices: Slice[] = [];
   let position = 0;
   const requireBytes = (bytes: number, what: string) => {
     if (bytes > body.length - position)
       throw new FrameError("too-short", {
-        ...where(position),
+        ...locate(position),
         found: `${body.length - position} bytes`,
         expected: `${bytes} of ${what} of slice ${slices.length}`,
       });
   };
   for (const length of lengths) {
     requireBytes(SLICE_HEAD_BYTES, "the dtype and the rank");
-    const at = where(position);
+    const at = locate(position);
     const dtype = body[position];
     const rank = body[position + 1];
     if (!isDtype(dtype))
       throw new FrameError("unknown-dtype", { ...at, found: formatHex(dtype, 1), expected: "1, 2, 3 or 16" });
     if (rank === 0)
-      throw new FrameError("bad-rank", { ...where(position + 1), found: "0 dimensions", expected: "at least 1" });
+      throw new FrameError("bad-rank", { ...locate(position + 1), found: "0 dimensions", expected: "at least 1" });
     position += SLICE_HEAD_BYTES;
     requireBytes(rank * DIMENSION_BYTES, "the dimensions");
     const shape: number[] = [];
@@ -231,7 +231,7 @@ function readSlices(body: Uint8Array, lengths: readonly number[], start: number 
   }
   if (position < body.length)
     throw new FrameError("trailing-bytes", {
-      ...where(position),
+      ...locate(position),
       found: `${body.length - position} bytes behind the last slice`,
       expected: "none",
     });

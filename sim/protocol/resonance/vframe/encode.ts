@@ -134,11 +134,11 @@ function compressAndSeal(
   const header = plain.slice(0, bodyStart);
   new DataView(header.buffer).setUint16(HEADER_OFFSET.flags, allFlags, true);
   if (sealer !== undefined) {
-    requireRoom(bodyStart + body.length + TAG_BYTES + CRC_BYTES);
+    requireFits(bodyStart + body.length + TAG_BYTES + CRC_BYTES);
     body = sealer.seal(frame, header, body);
   }
   const length = bodyStart + body.length + CRC_BYTES;
-  requireRoom(length);
+  requireFits(length);
   const bytes = new Uint8Array(length);
   bytes.set(header);
   bytes.set(body, bodyStart);
@@ -151,7 +151,7 @@ function withCrc(bytes: Uint8Array, view: DataView): Uint8Array {
   return bytes;
 }
 
-function requireRoom(length: number): void {
+function requireFits(length: number): void {
   if (length > FRAME_BYTES_MAX) throw tooLong(length);
 }
 

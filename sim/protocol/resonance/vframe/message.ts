@@ -152,7 +152,7 @@ class SliceReader {
   }
 
   slice(name: string): Slice {
-    if (!this.hasMore) throw this.#bad(`${this.#slices.length} slices`, `one more for the ${name}`);
+    if (!this.hasMore) throw this.#error(`${this.#slices.length} slices`, `one more for the ${name}`);
     return this.#slices[this.#next++];
   }
 
@@ -166,11 +166,11 @@ class SliceReader {
 
   /** Returns the view after checking that no slices remain. */
   finish<View>(view: View): View {
-    if (this.hasMore) throw this.#bad(`${this.#slices.length} slices`, `${this.#next}`);
+    if (this.hasMore) throw this.#error(`${this.#slices.length} slices`, `${this.#next}`);
     return view;
   }
 
-  #bad(found: string, expected: string): FrameError {
+  #error(found: string, expected: string): FrameError {
     return new FrameError("bad-message", { found: `${found} in a ${TYPE_NAMES[this.#type]}`, expected });
   }
 }

@@ -20,14 +20,14 @@ export type ErrorLocation = Pick<FrameErrorDetails, "offset" | "inBody">;
  * Number of elements in a shape.
  * @throws FrameError `shape-overflow` beyond the safe integers
  */
-function elementCount(shape: readonly number[], where: ErrorLocation = {}): number {
+function elementCount(shape: readonly number[], location: ErrorLocation = {}): number {
   if (shape.includes(0)) return 0;
   let count = 1;
   for (const dimension of shape) {
     count *= dimension;
     if (count > Number.MAX_SAFE_INTEGER)
       throw new FrameError("shape-overflow", {
-        ...where,
+        ...location,
         found: `shape [${shape.join(", ")}]`,
         expected: "a number of elements below 2^53",
       });
@@ -56,12 +56,12 @@ export function requirePayload(
   dtype: Dtype,
   shape: readonly number[],
   payload: Uint8Array,
-  where: ErrorLocation = {},
+  location: ErrorLocation = {},
 ): void {
-  const elements = elementCount(shape, where);
+  const elements = elementCount(shape, location);
   const expected = denseBytes(dtype, elements);
-  if (expected === undefined) requireSparse(elements, shape, payload, where);
-  else if (payload.length !== expected) throw lengthMismatch(dtype, shape, payload.length, expected, where);
+  if (expected === undefined) requireSparse(elements, shape, payload, location);
+  else if (payload.length !== expected) throw lengthMismatch(dtype, shape, payload.length, expected, location);
 }
 
 function lengthMismatch(
@@ -69,38 +69,38 @@ function lengthMismatch(
   shape: readonly number[],
   found: number,
   expected: number,
-  where: ErrorLocation,
+  location: ErrorLocation,
 ): FrameError {
   return new FrameError("slice-length-mismatch", {
-    ...where,
+    ...location,
     found: `${found} bytes`,
     expected: `${expected} bytes of ${DTYPE_NAMES[dtype]} [${shape.join(", ")}]`,
   });
 }
 
-function requireSparse(elements: number, shape: readonly number[], payload: Uint8Array, where: ErrorLocation): void {
+function requireSparse(elements: number, shape: readonly number[], payload: Uint8Array, location: ErrorLocation): void {
   if (elements > UINT32_MAX + 1)
     throw new FrameError("shape-overflow", {
-      ...where,
+      ...location,
       found: `${elements} elements`,
       expected: "at most 2^32, which 32-bit indices reach",
     });
   const view = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
   if (payload.length < SPARSE_COUNT_BYTES)
-    throw lengthMismatch(DTYPE.sparseCoo, shape, payload.length, SPARSE_COUNT_BYTES, where);
+    throw lengthMismatch(DTYPE.sparseCoo, shape, payload.length, SPARSE_COUNT_BYTES, location);
   const nonZeros = view.getUint32(0, true);
   if (payload.length !== sparseBytes(nonZeros))
-    throw lengthMismatch(DTYPE.sparseCoo, shape, payload.length, sparseBytes(nonZeros), where);
-  let before = -1;
+    throw lengthMismatch(DTYPE.sparseCoo, shape, payload.length, sparseBytes(nonZeros), location);
+  let previous = -1;
   for (let n = 0; n < nonZeros; n++) {
     const index = view.getUint32(SPARSE_COUNT_BYTES + n * SPARSE_INDEX_BYTES, true);
-    if (index <= before || index >= elements)
+    if (index <= previous || index >= elements)
       throw new FrameError("bad-payload", {
-        ...where,
-        found: `index ${index} after ${before}`,
+        ...location,
+        found: `index ${index} after ${previous}`,
         expected: `ascending indices below ${elements}`,
       });
-    before = index;
+    previous = index;
   }
 }
 

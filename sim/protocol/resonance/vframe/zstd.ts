@@ -36,9 +36,10 @@ export function compress(plain: Uint8Array): Uint8Array {
  * @throws FrameError `bad-compression` or `bomb`
  */
 export function decompress(compressed: Uint8Array, bytesMax: number, offset: number | undefined): Uint8Array {
-  const at = (inner: number) => (offset === undefined ? {} : { offset: offset + inner });
-  const { declared, windowAt } = scanFrame(compressed, at);
-  if (declared !== undefined && declared > bytesMax) throw bombError(`${declared} bytes declared`, bytesMax, at(0));
+  const locate = (inner: number) => (offset === undefined ? {} : { offset: offset + inner });
+  const { declared: contentSize, windowAt } = scanFrame(compressed, locate);
+  if (contentSize !== undefined && contentSize > bytesMax)
+    throw bombError(`${contentSize} bytes declared`, bytesMax, locate(0));
   let plain: Uint8Array;
   try {
     plain = zstdDecompressSync(withSmallerWindow(compressed, windowAt), {
@@ -48,12 +49,12 @@ export function decompress(compressed: Uint8Array, bytesMax: number, offset: num
     });
   } catch (cause) {
     const { code, message } = cause as { code?: string; message: string };
-    if (code === "ERR_BUFFER_TOO_LARGE") throw bombError("more", bytesMax, at(0));
-    throw compressionError(`data that zstd refuses (${code ?? message})`, "a valid zstd frame", at(0));
+    if (code === "ERR_BUFFER_TOO_LARGE") throw bombError("more", bytesMax, locate(0));
+    throw compressionError(`data that zstd refuses (${code ?? message})`, "a valid zstd frame", locate(0));
   }
-  if (plain.length > bytesMax) throw bombError(`${plain.length} bytes`, bytesMax, at(0));
-  if (declared !== undefined && plain.length !== declared)
-    throw compressionError(`${plain.length} bytes of content`, `the declared ${declared}`, at(0));
+  if (plain.length > bytesMax) throw bombError(`${plain.length} bytes`, bytesMax, locate(0));
+  if (contentSize !== undefined && plain.length !== contentSize)
+    throw compressionError(`${plain.length} bytes of content`, `the declared ${contentSize}`, locate(0));
   // A Uint8Array, not a Buffer.
   return new Uint8Array(plain.buffer, plain.byteOffset, plain.length);
 }
@@ -74,24 +75,24 @@ function windowLog(descriptor: number): number {
 type OffsetLocator = (inner: number) => { readonly offset?: number };
 
 /** Scans a zstd frame's blocks and checks that it ends with the bytes. */
-function scanFrame(bytes: Uint8Array, at: OffsetLocator): Pick<ZstdHeader, "declared" | "windowAt"> {
-  const { start, declared, hasChecksum, windowAt } = readHeader(bytes, at);
+function scanFrame(bytes: Uint8Array, locate: OffsetLocator): Pick<ZstdHeader, "declared" | "windowAt"> {
+  const { start, declared: contentSize, hasChecksum, windowAt } = readHeader(bytes, locate);
   let position = start;
   for (let isLast = false; !isLast; ) {
-    requireBytes(bytes, position + BLOCK_HEADER_BYTES, at);
+    requireBytes(bytes, position + BLOCK_HEADER_BYTES, locate);
     const head = bytes[position] | (bytes[position + 1] << 8) | (bytes[position + 2] << 16);
     isLast = (head & 1) === 1;
     const kind = (head >>> 1) & 3;
     const size = head >>> 3;
     if (kind === BLOCK.reserved || size > BLOCK_BYTES_MAX)
-      throw compressionError(`block header 0x${head.toString(16)}`, "a block of a known kind", at(position));
+      throw compressionError(`block header 0x${head.toString(16)}`, "a block of a known kind", locate(position));
     position += BLOCK_HEADER_BYTES + (kind === BLOCK.rle ? 1 : size);
   }
   if (hasChecksum) position += CHECKSUM_BYTES;
-  requireBytes(bytes, position, at);
+  requireBytes(bytes, position, locate);
   if (position < bytes.length)
-    throw compressionError(`${bytes.length - position} bytes behind the zstd frame`, "none", at(position));
-  return { declared, windowAt };
+    throw compressionError(`${bytes.length - position} bytes behind the zstd frame`, "none", locate(position));
+  return { declared: contentSize, windowAt };
 }
 
 interface ZstdHeader {
@@ -104,25 +105,25 @@ interface ZstdHeader {
   readonly hasChecksum: boolean;
 }
 
-function readHeader(bytes: Uint8Array, at: OffsetLocator): ZstdHeader {
-  requireBytes(bytes, MAGIC_BYTES + 1, at);
+function readHeader(bytes: Uint8Array, locate: OffsetLocator): ZstdHeader {
+  requireBytes(bytes, MAGIC_BYTES + 1, locate);
   const descriptor = bytes[MAGIC_BYTES];
   const isSingleSegment = (descriptor & 0x20) !== 0;
-  if ((descriptor & 0x08) !== 0) throw compressionError("a reserved bit set", "it clear", at(MAGIC_BYTES));
-  if ((descriptor & 0x03) !== 0) throw compressionError("a dictionary asked for", "none", at(MAGIC_BYTES));
+  if ((descriptor & 0x08) !== 0) throw compressionError("a reserved bit set", "it clear", locate(MAGIC_BYTES));
+  if ((descriptor & 0x03) !== 0) throw compressionError("a dictionary asked for", "none", locate(MAGIC_BYTES));
   const sizeField = MAGIC_BYTES + 1 + (isSingleSegment ? 0 : 1);
   const sizeBytes = [isSingleSegment ? 1 : 0, 2, 4, 8][descriptor >>> 6];
   const start = sizeField + sizeBytes;
-  requireBytes(bytes, start, at);
+  requireBytes(bytes, start, locate);
   const windowAt = isSingleSegment ? undefined : MAGIC_BYTES + 1;
   if (windowAt !== undefined && windowLog(bytes[windowAt]) > WINDOW_LOG_MAX)
     throw compressionError(
       `a window of 2^${windowLog(bytes[windowAt])} bytes`,
       `at most 2^${WINDOW_LOG_MAX}`,
-      at(windowAt),
+      locate(windowAt),
     );
-  const declared = declaredSize(viewOf(bytes), sizeField, sizeBytes);
-  return { start, declared, windowAt, hasChecksum: (descriptor & 0x04) !== 0 };
+  const contentSize = declaredSize(viewOf(bytes), sizeField, sizeBytes);
+  return { start, declared: contentSize, windowAt, hasChecksum: (descriptor & 0x04) !== 0 };
 }
 
 /** Frame_Content_Size; the two-byte form is offset by 256. */
@@ -133,12 +134,12 @@ function declaredSize(view: DataView, position: number, bytes: number): number |
   return bytes === 8 ? Number(view.getBigUint64(position, true)) : undefined;
 }
 
-function requireBytes(bytes: Uint8Array, end: number, at: OffsetLocator): void {
+function requireBytes(bytes: Uint8Array, end: number, locate: OffsetLocator): void {
   if (bytes.length < end)
     throw compressionError(
       `${bytes.length} bytes of zstd`,
       `at least ${end}`,
-      at(bytes.length),
+      locate(bytes.length),
       "The body is cut short.",
     );
 }

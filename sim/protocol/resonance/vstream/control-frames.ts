@@ -107,14 +107,14 @@ export function readControl(document: JsonObject, attachments: readonly Slice[])
 function readHead(document: JsonObject): Head {
   const { direction } = document;
   if (direction !== "initiator" && direction !== "responder") throw controlError("direction", direction);
-  const kept = Object.entries(document).filter(([name]) => name.startsWith("x-"));
+  const extensions = Object.entries(document).filter(([name]) => name.startsWith("x-"));
   return {
     totalBytes: count(document, "total_len"),
     frames: count(document, "frames"),
     xxh3: readHash(document, "xxh3_64", 16),
     ...(document.md5 !== undefined && { md5: readHash(document, "md5", 32) }),
     direction,
-    ...(kept.length > 0 && { extensions: Object.fromEntries(kept) }),
+    ...(extensions.length > 0 && { extensions: Object.fromEntries(extensions) }),
   };
 }
 

@@ -41,8 +41,9 @@ export interface ParityBlock {
 export function requireParity({ first, count, index, shard }: Parity, block: ParityBlock | undefined): void {
   const fits = count >= 1 && index + count < SHARDS_MAX && shard.length > LENGTH_BYTES;
   const length = block && [...block.shards.values()][0]?.length;
-  const isSame = block === undefined || (block.count === count && (length === undefined || length === shard.length));
-  if (!fits || !isSame)
+  const isConsistent =
+    block === undefined || (block.count === count && (length === undefined || length === shard.length));
+  if (!fits || !isConsistent)
     throw new StreamError(
       "bad-control",
       `Parity ${index} of ${count} frames from ${first} on does not fit the others.`,
@@ -60,8 +61,8 @@ export function recoverFrames(
   const wires = Array.from({ length: block.count }, (_, i) => held(block.first + i));
   const lost = wires.filter((wire) => wire === undefined).length;
   if (lost === 0 || lost > block.shards.size) return [];
-  const [any] = block.shards.values();
-  if (wires.some((wire) => wire !== undefined && LENGTH_BYTES + wire.length > any.length)) return [];
+  const [firstShard] = block.shards.values();
+  if (wires.some((wire) => wire !== undefined && LENGTH_BYTES + wire.length > firstShard.length)) return [];
   const shards = recoverShards(
     wires.map((wire) => wire && toShard(wire)),
     block.shards,

@@ -47,21 +47,21 @@ export interface StreamReport {
   readonly recovered: number;
 }
 
-interface HeldFrame {
+interface BufferedFrame {
   readonly wire: Uint8Array;
   readonly frame: DecodedFrame;
 }
 
 export class StreamReceiver {
-  readonly #room: () => number;
-  readonly #announced: StreamManifest;
+  readonly #capacity: () => number;
+  readonly #manifest: StreamManifest;
   readonly #decoding: DecodeOptions;
-  readonly #held = new Map<number, HeldFrame>();
+  readonly #buffered = new Map<number, BufferedFrame>();
   /** Keyed by first frame number. */
   readonly #blocks = new Map<number, ParityBlock>();
   #parity: Uint8Array[] = [];
   #bytes = 0;
-  #hearts: number;
+  #heartbeats: number;
   #duplicates: number;
   #recovered = 0;
   #isIntact: boolean | undefined;
@@ -76,19 +76,19 @@ export class StreamReceiver {
     state?: ReceiverState,
     room = () => limits.bytesMax,
   ) {
-    this.#room = room;
-    this.#announced = new StreamManifest(limits);
+    this.#capacity = room;
+    this.#manifest = new StreamManifest(limits);
     this.#decoding = decoding;
     for (const wire of [...(state?.wires ?? []), ...(state?.parity ?? [])])
       this.receive(wire, decodeFrame(wire, decoding));
-    this.#hearts = state?.hearts ?? 0;
+    this.#heartbeats = state?.hearts ?? 0;
     this.#duplicates = state?.duplicates ?? 0;
     this.#recovered = 0;
   }
 
   get state(): ReceiverState {
-    const wires = [...this.#held.values()].map(({ wire }) => wire);
-    return { wires, parity: this.#parity, hearts: this.#hearts, duplicates: this.#duplicates };
+    const wires = [...this.#buffered.values()].map(({ wire }) => wire);
+    return { wires, parity: this.#parity, hearts: this.#heartbeats, duplicates: this.#duplicates };
   }
 
   /**
@@ -99,16 +99,16 @@ export class StreamReceiver {
    */
   receive(wire: Uint8Array, frame: DecodedFrame): ReceiveOutcome {
     const counter = sequenceSpace(frame.frameSeq);
-    if (counter === "heart") this.#hearts++;
+    if (counter === "heart") this.#heartbeats++;
     if (counter === "heart" || counter === "feedback") return "heart";
-    const outcome = counter === "parity" ? this.#takeParity(wire, frame) : this.#takeFrame(wire, frame);
-    if (this.#held.size === this.#announced.end) this.#finish();
+    const outcome = counter === "parity" ? this.#receiveParity(wire, frame) : this.#receiveFrame(wire, frame);
+    if (this.#buffered.size === this.#manifest.end) this.#finish();
     return outcome;
   }
 
   /** The HEAD message, once received. */
   get head(): Head | undefined {
-    return this.#announced.head;
+    return this.#manifest.head;
   }
 
   get heldBytes(): number {
@@ -116,20 +116,21 @@ export class StreamReceiver {
   }
 
   report(): StreamReport {
-    const end = this.#announced.end ?? 1 + [...this.#held.keys()].reduce((highest, seq) => Math.max(highest, seq), -1);
+    const end =
+      this.#manifest.end ?? 1 + [...this.#buffered.keys()].reduce((highest, seq) => Math.max(highest, seq), -1);
     return {
       state: this.#isIntact === undefined ? "receiving" : this.#isIntact ? "complete" : "corrupt",
-      missing: missingRanges(this.#held.keys(), end),
-      held: this.#held.size,
+      missing: missingRanges(this.#buffered.keys(), end),
+      held: this.#buffered.size,
       heldBytes: this.#bytes,
       duplicates: this.#duplicates,
-      hearts: this.#hearts,
+      hearts: this.#heartbeats,
       recovered: this.#recovered,
     };
   }
 
   /** Feedback for the sender: an ACK, a NACK, or undefined if no gap is known. */
-  answer(): JsonObject | undefined {
+  feedback(): JsonObject | undefined {
     const { state, missing } = this.report();
     if (state === "complete") return ackDocument();
     return missing.length === 0 ? undefined : nackDocument(missing.slice(0, NACK_RANGES_MAX));
@@ -153,54 +154,55 @@ export class StreamReceiver {
     return concatBytes(payloadsOf(this.frames()));
   }
 
-  #takeFrame(wire: Uint8Array, frame: DecodedFrame): ReceiveOutcome {
-    const seq = this.#announced.requireSequence(frame.frameSeq);
-    const before = this.#held.get(seq);
-    if (before !== undefined) {
-      if (!isSameBytes(before.wire, wire)) throw new StreamError("conflict", `Two different frames are number ${seq}.`);
+  #receiveFrame(wire: Uint8Array, frame: DecodedFrame): ReceiveOutcome {
+    const seq = this.#manifest.requireSequence(frame.frameSeq);
+    const existing = this.#buffered.get(seq);
+    if (existing !== undefined) {
+      if (!isSameBytes(existing.wire, wire))
+        throw new StreamError("conflict", `Two different frames are number ${seq}.`);
       this.#duplicates++;
       return "duplicate";
     }
-    if (this.#bytes + wire.length > this.#room()) return "refused";
-    this.#announced.applyControl(seq, parseControl(frame), this.#held.keys());
-    this.#held.set(seq, { wire, frame });
+    if (this.#bytes + wire.length > this.#capacity()) return "refused";
+    this.#manifest.applyControl(seq, parseControl(frame), this.#buffered.keys());
+    this.#buffered.set(seq, { wire, frame });
     this.#bytes += wire.length;
     for (const block of this.#blocks.values())
       if (block.first <= seq && seq < block.first + block.count) this.#recover(block);
     return "accepted";
   }
 
-  #takeParity(wire: Uint8Array, frame: DecodedFrame): ReceiveOutcome {
+  #receiveParity(wire: Uint8Array, frame: DecodedFrame): ReceiveOutcome {
     const control = parseControl(frame);
     if (control?.kind !== "parity") throw new StreamError("bad-control", "A parity frame holds no parity.");
     const { parity } = control;
     const block = this.#blocks.get(parity.first);
     requireParity(parity, block);
-    this.#announced.requireSequence(BigInt(parity.first) + BigInt(parity.count - 1));
-    if (block?.shards.has(parity.index) || this.#isWhole(parity)) {
+    this.#manifest.requireSequence(BigInt(parity.first) + BigInt(parity.count - 1));
+    if (block?.shards.has(parity.index) || this.#isBlockComplete(parity)) {
       this.#duplicates++;
       return "duplicate";
     }
-    if (this.#bytes + wire.length > this.#room()) return "refused";
+    if (this.#bytes + wire.length > this.#capacity()) return "refused";
     this.#bytes += wire.length;
     this.#parity.push(wire);
-    const known = block ?? { first: parity.first, count: parity.count, shards: new Map<number, Uint8Array>() };
-    known.shards.set(parity.index, parity.shard);
-    this.#blocks.set(parity.first, known);
-    this.#recover(known);
+    const target = block ?? { first: parity.first, count: parity.count, shards: new Map<number, Uint8Array>() };
+    target.shards.set(parity.index, parity.shard);
+    this.#blocks.set(parity.first, target);
+    this.#recover(target);
     return "accepted";
   }
 
-  #isWhole({ first, count }: Pick<Parity, "first" | "count">): boolean {
-    for (let seq = first; seq < first + count; seq++) if (!this.#held.has(seq)) return false;
+  #isBlockComplete({ first, count }: Pick<Parity, "first" | "count">): boolean {
+    for (let seq = first; seq < first + count; seq++) if (!this.#buffered.has(seq)) return false;
     return true;
   }
 
   #recover(block: ParityBlock): void {
-    for (const wire of recoverFrames(block, (seq) => this.#held.get(seq)?.wire)) {
+    for (const wire of recoverFrames(block, (seq) => this.#buffered.get(seq)?.wire)) {
       try {
         const frame = decodeFrame(wire, this.#decoding);
-        if (sequenceSpace(frame.frameSeq) === "stream" && this.#takeFrame(wire, frame) === "accepted")
+        if (sequenceSpace(frame.frameSeq) === "stream" && this.#receiveFrame(wire, frame) === "accepted")
           this.#recovered++;
       } catch (error) {
         if (!(error instanceof FrameError || error instanceof StreamError)) throw error;
@@ -212,13 +214,13 @@ export class StreamReceiver {
 
   #dataFrames(): readonly DecodedFrame[] {
     const frames: DecodedFrame[] = [];
-    for (let seq = 1; seq < this.#announced.end! - 1; seq++) frames.push(this.#held.get(seq)!.frame);
+    for (let seq = 1; seq < this.#manifest.end! - 1; seq++) frames.push(this.#buffered.get(seq)!.frame);
     return frames;
   }
 
   /** Verifies the complete stream against HEAD and TAIL. */
   #finish(): void {
-    this.#isIntact = this.#announced.matches(payloadsOf(this.#dataFrames()));
+    this.#isIntact = this.#manifest.matches(payloadsOf(this.#dataFrames()));
     this.#blocks.clear();
     for (const wire of this.#parity) this.#bytes -= wire.length;
     this.#parity = [];

@@ -43,8 +43,8 @@ export class StreamSender {
   #frames: SenderState["frames"];
   #next = 0;
   /** In request order. */
-  #again = new Set<number>();
-  #hearts = 0;
+  #retransmits = new Set<number>();
+  #heartbeats = 0;
   #isAcknowledged = false;
 
   /**
@@ -56,8 +56,8 @@ export class StreamSender {
     if ("frames" in content) {
       this.#frames = content.frames;
       this.#next = content.next;
-      this.#again = new Set(content.again);
-      this.#hearts = content.hearts;
+      this.#retransmits = new Set(content.again);
+      this.#heartbeats = content.hearts;
       this.#isAcknowledged = content.isAcknowledged;
     } else this.#frames = encodeStream(content, options);
   }
@@ -66,8 +66,8 @@ export class StreamSender {
     return {
       frames: this.#frames,
       next: this.#next,
-      again: [...this.#again],
-      hearts: this.#hearts,
+      again: [...this.#retransmits],
+      hearts: this.#heartbeats,
       isAcknowledged: this.#isAcknowledged,
     };
   }
@@ -81,46 +81,53 @@ export class StreamSender {
   }
 
   get retransmitCount(): number {
-    return this.#again.size;
+    return this.#retransmits.size;
   }
 
   /** Whether {@link next} has a frame. */
   get hasMore(): boolean {
-    return this.#again.size > 0 || this.#next < this.#frames.length;
+    return this.#retransmits.size > 0 || this.#next < this.#frames.length;
   }
 
   /** Queues the last frame again to elicit an ACK or NACK. */
   probe(): void {
     const last = this.#frames.reduce((highest, [seq]) => Math.max(highest, seq ?? 0), 0);
-    if (!this.#isAcknowledged) this.#again.add(last);
+    if (!this.#isAcknowledged) this.#retransmits.add(last);
   }
 
   /** The next frame to send; retransmissions come first. */
   next(): Uint8Array | undefined {
-    for (const seq of this.#again) {
-      this.#again.delete(seq);
+    for (const seq of this.#retransmits) {
+      this.#retransmits.delete(seq);
       return this.#frames.find(([number]) => number === seq)?.[1];
     }
     return this.#next < this.#frames.length ? this.#frames[this.#next++][1] : undefined;
   }
 
   /** Encodes a heartbeat frame. */
-  heart(): Uint8Array {
+  heartbeat(): Uint8Array {
     const { streamId, spaceHash32, modality, sealer } = this.#options;
-    const frame: Frame = { ...heart(), streamId, spaceHash32, modality, frameSeq: HEART_BASE + BigInt(this.#hearts++) };
+    const frame: Frame = {
+      ...heart(),
+      streamId,
+      spaceHash32,
+      modality,
+      frameSeq: HEART_BASE + BigInt(this.#heartbeats++),
+    };
     return encodeFrame(frame, sealer === undefined ? {} : { sealer });
   }
 
   /** Handles an ACK or NACK. NACKed frames that have not been sent yet are ignored. */
-  answer(control: StreamControl): void {
+  onFeedback(control: StreamControl): void {
     if (control.kind === "ack") {
       this.#isAcknowledged = true;
       this.#next = this.#frames.length;
-      this.#again.clear();
+      this.#retransmits.clear();
     }
     if (control.kind !== "nack" || this.#isAcknowledged) return;
     for (const [seq] of this.#frames.slice(0, this.#next))
-      if (seq !== null && control.missing.some(([first, last]) => first <= seq && seq <= last)) this.#again.add(seq);
+      if (seq !== null && control.missing.some(([first, last]) => first <= seq && seq <= last))
+        this.#retransmits.add(seq);
   }
 }
 

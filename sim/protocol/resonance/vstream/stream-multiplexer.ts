@@ -69,25 +69,25 @@ export class StreamLink {
     const { streamId } = frame;
     const control = parseControl(frame);
     if (control?.kind === "ack" || control?.kind === "nack") return { kind: "feedback", streamId, control };
-    const isSingle = frame.type === TYPE.sync && control === undefined && frame.slices.length > 0;
-    if (isSingle && sequenceSpace(frame.frameSeq) === "stream" && !this.#receivers.has(streamId))
+    const isStandalone = frame.type === TYPE.sync && control === undefined && frame.slices.length > 0;
+    if (isStandalone && sequenceSpace(frame.frameSeq) === "stream" && !this.#receivers.has(streamId))
       return { kind: "message", frame };
-    const known = this.#receivers.get(streamId);
-    if (known === undefined && this.#receivers.size >= this.#limits.streamsMax) return refused(streamId);
-    const receiver = known ?? this.#newReceiver(streamId);
+    const existing = this.#receivers.get(streamId);
+    if (existing === undefined && this.#receivers.size >= this.#limits.streamsMax) return refused(streamId);
+    const receiver = existing ?? this.#newReceiver(streamId);
     const outcome = receiver.receive(copy, frame);
-    if (known === undefined && outcome === "accepted") this.#receivers.set(streamId, receiver);
+    if (existing === undefined && outcome === "accepted") this.#receivers.set(streamId, receiver);
     return { kind: "stream", streamId, outcome };
   }
 
   /** Creates a receiver limited to the buffer space that the others leave. */
   #newReceiver(streamId: number, state?: ReceiverState): StreamReceiver {
-    const room = () => {
+    const capacity = () => {
       let bytes = this.#limits.bytesMax;
       for (const [other, receiver] of this.#receivers) if (other !== streamId) bytes -= receiver.heldBytes;
       return bytes;
     };
-    return new StreamReceiver(this.#limits, this.#decoding, state, room);
+    return new StreamReceiver(this.#limits, this.#decoding, state, capacity);
   }
 }
 
@@ -98,24 +98,24 @@ function refused(streamId: number): Arrival {
 /** Round-robin scheduler over senders, one frame each. */
 export class Interleaver {
   readonly #senders: readonly StreamSender[];
-  #turn: number;
+  #cursor: number;
 
-  /** @param turn a saved {@link turn} to restore */
-  constructor(senders: readonly StreamSender[], turn = 0) {
+  /** @param cursor a saved {@link cursor} to restore */
+  constructor(senders: readonly StreamSender[], cursor = 0) {
     this.#senders = [...senders];
-    this.#turn = turn;
+    this.#cursor = cursor;
   }
 
   /** The round-robin position. */
-  get turn(): number {
-    return this.#turn;
+  get cursor(): number {
+    return this.#cursor;
   }
 
   /** The next frame of any sender that has one. */
   next(): Uint8Array | undefined {
-    for (let tried = 0; tried < this.#senders.length; tried++) {
-      const wire = this.#senders[this.#turn].next();
-      this.#turn = (this.#turn + 1) % this.#senders.length;
+    for (let attempt = 0; attempt < this.#senders.length; attempt++) {
+      const wire = this.#senders[this.#cursor].next();
+      this.#cursor = (this.#cursor + 1) % this.#senders.length;
       if (wire !== undefined) return wire;
     }
     return undefined;

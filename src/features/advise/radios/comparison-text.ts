@@ -26,21 +26,21 @@ import { boardCaveats, boardName } from "../board-text.ts";
 import { thresholdText } from "../recommendation-text.ts";
 import { selfDischargeNotes } from "../self-discharge.ts";
 import type { ExcludedRadio, RadioRanking, Reversal } from "./comparison.ts";
-import { isCutOff } from "./lifetime.ts";
+import { isCapped } from "./lifetime.ts";
 import { questionBoard, type RadioTrial } from "./trial.ts";
 
 /** All radios compared on one log, best first. */
 export type RadioComparison = ReturnType<typeof comparisonJson>;
 
 /** @param program command prefix: "npx resonance" */
-export function comparisonAnswer(compared: RadioRanking, assumed: readonly Assumption[], program: string): Answer {
-  const { ways, leftOut } = compared;
+export function comparisonAnswer(ranking: RadioRanking, assumed: readonly Assumption[], program: string): Answer {
+  const { ways, leftOut } = ranking;
   const [first] = ways;
   const range = first && worstCaseNote([first.one], first.recommendation.study.leavesOpen);
   const notes = [
-    ...reversalLines(compared),
+    ...reversalLines(ranking),
     ...exclusionLines(leftOut),
-    ...radioCaveats(compared),
+    ...radioCaveats(ranking),
     ...ways.map(settingLine),
     ...glossaryEntries(ways.map(({ one }) => one.named.kind)).map(({ name, meaning }) => `${name}: ${meaning}`),
     ...relayLines(ways),
@@ -52,7 +52,7 @@ export function comparisonAnswer(compared: RadioRanking, assumed: readonly Assum
   return createAnswer({
     title: "Radios, best first",
     tables: first === undefined ? [] : [radioTable("radios", RESULTS, ways), radioTable("hardware", HARDWARE, ways)],
-    headline: [radioHeadline(compared)],
+    headline: [radioHeadline(ranking)],
     sections: [{ id: "notes", title: "Notes", lines: notes }],
     next: first === undefined ? [] : nextCommands(first, program),
   });
@@ -69,22 +69,22 @@ function nextCommands({ way, scenario }: RadioTrial, program: string): readonly 
 /** "Over ESP-NOW the network lifetime is 2.6 to 5.9 years, over Wi-Fi 57 to 107 days: take ESP-NOW." */
 export function radioHeadline({ ways, taken }: RadioRanking): string {
   if (ways.length === 0) return "There are no results: the time limit passed before any run finished.";
-  const lives = ways.map(({ way, one, recommendation }, place) => {
-    const words = place === 0 ? "the network lifetime is " : "";
+  const lifetimes = ways.map(({ way, one, recommendation }, index) => {
+    const words = index === 0 ? "the network lifetime is " : "";
     return `over ${way.name} ${words}${formatCostRange(one, recommendation.gauge)}`;
   });
   const failing = ways.filter(({ life }) => !life.doesWork).map(({ way }) => way.name);
-  const but = failing.length === 0 ? "" : ` Too many alarms are missed over ${joinList(failing)}.`;
-  if (taken.length === 0) return `${capital(lives.join(", "))}.${but} No radio meets the reliability target.`;
+  const caveat = failing.length === 0 ? "" : ` Too many alarms are missed over ${joinList(failing)}.`;
+  if (taken.length === 0) return `${capital(lifetimes.join(", "))}.${caveat} No radio meets the reliability target.`;
   const [first, second] = ways as readonly [RadioTrial, RadioTrial | undefined];
   const isClose =
     taken.length === 1 && second?.life.doesWork && compare(second.life.years, first.life.years, POLICIES.radio) >= 0;
   const equal = `. Their lifetimes differ by ${100 * POLICIES.radio.margin} % at most, which is within the noise: let price and reach decide`;
   const why = taken.length > 1 ? equal : isClose ? ", which lasts longest in poor conditions" : "";
-  return `${capital(lives.join(", "))}: take ${joinList(
+  return `${capital(lifetimes.join(", "))}: take ${joinList(
     taken.map(({ way }) => way.name),
     "or",
-  )}${why}.${but}`;
+  )}${why}.${caveat}`;
 }
 
 /** "Wi-Fi and ESP-NOW are left out: 4 of 8 nodes out of reach …", a sentence for each reason. */
@@ -105,11 +105,11 @@ function reversalLines({ ways, taken, turns }: RadioRanking): readonly string[] 
   if (turns.length > 0) return turns.map(reversalText);
   // Skip variations of radios tied with the best, and those under which the best fails.
   const [first] = taken as readonly [RadioTrial];
-  const judged = ways.flatMap((one) => {
+  const relevant = ways.flatMap((one) => {
     if (one === first) return one.changed.filter(({ life }) => life.doesWork);
     return taken.includes(one) ? [] : one.changed.filter(({ change }) => !change.isOfAll);
   });
-  const tried = new Set(judged.map(({ change }) => change.words));
+  const tried = new Set(relevant.map(({ change }) => change.words));
   return [`The choice of radio also holds ${joinList([`in each of ${ways[0]!.lives.length} simulations`, ...tried])}.`];
 }
 
@@ -125,21 +125,21 @@ function relayLines(ways: readonly RadioTrial[]): readonly string[] {
 export function radioCaveats({ ways }: RadioRanking): readonly string[] {
   const worlds = ways.map(({ question }) => question.world);
   if (worlds.length === 0) return [];
-  const lives = ways.map(({ way, life }) => ({ years: life.years, over: way.name }));
-  return [...selfDischargeNotes(worlds[0]!.battery as FreeSettings, lives), ...boardCaveats(worlds)];
+  const lifetimes = ways.map(({ way, life }) => ({ years: life.years, over: way.name }));
+  return [...selfDischargeNotes(worlds[0]!.battery as FreeSettings, lifetimes), ...boardCaveats(worlds)];
 }
 
 /** Explains how the figures were obtained. */
 function basisLines(ways: readonly RadioTrial[]): readonly string[] {
   if (ways.length === 0) return [];
-  const leastS = Math.min(...ways.map(({ recommendation }) => recommendation.study.durationS));
-  const played = duration(leastS < 36_000 ? Math.round(leastS) : Math.floor(leastS / 3600) * 3600);
-  const isCut = ways.some(({ life }) => isCutOff(life.years));
+  const minS = Math.min(...ways.map(({ recommendation }) => recommendation.study.durationS));
+  const simulated = duration(minS < 36_000 ? Math.round(minS) : Math.floor(minS / 3600) * 3600);
+  const isCut = ways.some(({ life }) => isCapped(life.years));
   const cut = isCut
     ? ` They are cut off at ${LIFE_HORIZON_YEARS} years; where several get there, the lower end decides.`
     : "";
   return [
-    `Lifetimes are projected from at least ${played} of the log, with each radio’s best protocol, no faults and no other network on the air.${cut}`,
+    `Lifetimes are projected from at least ${simulated} of the log, with each radio’s best protocol, no faults and no other network on the air.${cut}`,
     ...alarmNotes(ways),
     "Reach is computed for one link from the assumed path loss. Lifetimes and alarms were not simulated at that distance.",
   ];
@@ -158,8 +158,8 @@ function alarmNotes(ways: readonly RadioTrial[]): readonly string[] {
 }
 
 function priceLines(ways: readonly RadioTrial[]): readonly string[] {
-  const known = new Set(ways.flatMap((one) => Object.values(pricesOf(one)).filter((price) => price !== null)));
-  const sources = [...known].map(({ product, source, year }) => `${product} (${source}, ${year})`);
+  const prices = new Set(ways.flatMap((one) => Object.values(pricesOf(one)).filter((price) => price !== null)));
+  const sources = [...prices].map(({ product, source, year }) => `${product} (${source}, ${year})`);
   return sources.length === 0 ? [] : [`Example unit prices: ${sources.join(", ")}.`];
 }
 
@@ -198,13 +198,13 @@ function settingLine({ way, one, recommendation, question }: RadioTrial): string
 }
 
 /** The comparison as plain data; `null` means unknown. */
-export function comparisonJson(compared: RadioRanking, assumed: readonly Assumption[]) {
-  const { ways, taken, leftOut, turns } = compared;
+export function comparisonJson(ranking: RadioRanking, assumed: readonly Assumption[]) {
+  const { ways, taken, leftOut, turns } = ranking;
   return {
-    headline: radioHeadline(compared),
+    headline: radioHeadline(ranking),
     take: taken.map(({ way }) => way.name),
-    radios: ways.map((tried) => {
-      const { way, question, one, recommendation, life, reachM, scenario } = tried;
+    radios: ways.map((trial) => {
+      const { way, question, one, recommendation, life, reachM, scenario } = trial;
       const { change = null, radio, further } = recommendation.adviceFor(one);
       return {
         name: way.name,
@@ -219,14 +219,14 @@ export function comparisonJson(compared: RadioRanking, assumed: readonly Assumpt
         reachM,
         relays: question.relays ?? null,
         gateway: way.gateway ?? "another such board",
-        prices: pricesOf(tried),
+        prices: pricesOf(trial),
         /** Its file in the output folder; `null` if nothing was saved. */
         scenario: scenario as string | null,
       };
     }),
     leftOut: leftOut.map(({ way, reason }) => ({ name: way.name, reason })),
     turns: turns.map(reversalText),
-    caveats: radioCaveats(compared),
+    caveats: radioCaveats(ranking),
     assumed: assumed.map(([words]) => words) as readonly string[],
   };
 }

@@ -103,7 +103,7 @@ export async function compareRadios(
   { deployment, mayMiss, onLeftOut }: ComparisonOptions,
   runs: StageRunner,
 ): Promise<RadioRanking> {
-  const file = runs.fileOf("judge");
+  const file = runs.scenarioPath("judge");
   const problems: ScenarioProblem[] = [];
   const leftOut: ExcludedRadio[] = [];
   const candidates = RADIO_OPTIONS.flatMap((way): readonly RadioCandidate[] => {
@@ -119,15 +119,15 @@ export async function compareRadios(
   });
   if (candidates.length === 0) throw new ScenarioError(problems);
   onLeftOut?.(leftOut);
-  const tried: RadioTrial[] = [];
+  const trials: RadioTrial[] = [];
   // Multi-hop networks are slowest to simulate.
   const quickFirst = candidates.toSorted((a, b) => Number(!a.way.devices) - Number(!b.way.devices));
   for (const candidate of quickFirst) {
-    const found = await runRadioTrial(candidate, mayMiss, runs.asideFor(fileName(candidate.way)));
-    if (found === undefined) leftOut.push({ way: candidate.way, reason: "there was no time to simulate it (--time)" });
-    else tried.push(found);
+    const trial = await runRadioTrial(candidate, mayMiss, runs.subRunner(fileName(candidate.way)));
+    if (trial === undefined) leftOut.push({ way: candidate.way, reason: "there was no time to simulate it (--time)" });
+    else trials.push(trial);
   }
-  const ways = tried.toSorted((a, b) => compareLifetimes(a.life, b.life, POLICIES.exact));
+  const ways = trials.toSorted((a, b) => compareLifetimes(a.life, b.life, POLICIES.exact));
   const [first] = ways;
   const taken = first?.life.doesWork ? ways.filter(({ life }) => compareLifetimes(first.life, life) === 0) : [];
   return { ways, taken, leftOut, turns: findReversals(ways, taken) };
@@ -139,8 +139,8 @@ function fileName({ name }: RadioOption): string {
 }
 
 function reasonOf({ problems }: ScenarioError): string {
-  const [{ found, expected }] = problems as readonly [ScenarioProblem];
-  return `${found}; needed: ${expected}`;
+  const [{ found: trial, expected }] = problems as readonly [ScenarioProblem];
+  return `${trial}; needed: ${expected}`;
 }
 
 /** Upper bound for all radios here. */
@@ -154,12 +154,12 @@ export function reachM(world: FreeSettings, request: Request): number {
   const { shadowing: _shadowing, ...mean } = (pathLoss ?? {}) as FreeSettings;
   const { board } = world.nodes as FreeSettings;
   const reaches = (distanceM: number): boolean => {
-    const site = {
+    const layout = {
       nodes: { board, gateways: 1, placement: { kind: "line", spacing: `${distanceM} m` } },
       radio: world.radio,
       channel: { pathLoss: { ...mean, shadowing: "0 dB" } },
     };
-    return countOutOfReach(site, 1, request, 1) === 0;
+    return countOutOfReach(layout, 1, request, 1) === 0;
   };
   let [near, far] = [1, MAX_RANGE_M];
   if (!reaches(near)) return 0;

@@ -39,7 +39,7 @@ export function keepFeasible<Q extends LogQuestion>(ways: readonly RadioOption[]
     openScenarioText(JSON.stringify({ ...question.world, protocols: question.protocols }), request),
   );
   const built = buildWorld(scenario, text);
-  const going = Object.keys(question.protocols).flatMap((name): readonly ProtocolFit[] => {
+  const fits = Object.keys(question.protocols).flatMap((name): readonly ProtocolFit[] => {
     try {
       const { protocol } = buildProtocol(built, name, scenario.settings);
       const way = ways.find((one) => one.carries(protocol));
@@ -49,22 +49,23 @@ export function keepFeasible<Q extends LogQuestion>(ways: readonly RadioOption[]
       return [{ name, way: ways[0]!, trouble: error, mustWait: false }];
     }
   });
-  const able = going.filter(({ trouble }) => trouble === undefined);
+  const feasible = fits.filter(({ trouble }) => trouble === undefined);
   // The last has the fewest layers below it, so its error is due to the radio itself.
-  const refused = going.at(-1);
-  if (able.length === 0 && refused !== undefined)
-    throw new ScenarioError([setupProblem(request, scenario, refused.trouble)]);
-  const waiting = new Set(able.flatMap(({ name, mustWait }) => (mustWait ? [batchPath(name)] : [])));
-  const isOwn = (path: string) => !path.startsWith("protocols.") || able.some(({ name }) => appliesTo(path, name));
+  const lastFit = fits.at(-1);
+  if (feasible.length === 0 && lastFit !== undefined)
+    throw new ScenarioError([setupProblem(request, scenario, lastFit.trouble)]);
+  const batchPaths = new Set(feasible.flatMap(({ name, mustWait }) => (mustWait ? [batchPath(name)] : [])));
+  const isApplicable = (path: string) =>
+    !path.startsWith("protocols.") || feasible.some(({ name }) => appliesTo(path, name));
   return {
     ...question,
-    protocols: Object.fromEntries(able.map(({ name }) => [name, question.protocols[name]!])),
+    protocols: Object.fromEntries(feasible.map(({ name }) => [name, question.protocols[name]!])),
     choices: question.choices
-      .filter(({ path }) => isOwn(path))
+      .filter(({ path }) => isApplicable(path))
       .map((one) =>
-        waiting.has(one.path) ? { ...one, values: one.values.slice(1), words: one.words!.slice(1) } : one,
+        batchPaths.has(one.path) ? { ...one, values: one.values.slice(1), words: one.words!.slice(1) } : one,
       ),
-    ...(ways.length > 1 && { over: Object.fromEntries(able.map(({ name, way }) => [name, way.name])) }),
+    ...(ways.length > 1 && { over: Object.fromEntries(feasible.map(({ name, way }) => [name, way.name])) }),
   };
 }
 
@@ -79,18 +80,18 @@ function checkLoad(
   question: LogQuestion,
   built: ReturnType<typeof buildWorld>,
 ): Pick<ProtocolFit, "trouble" | "mustWait"> {
-  const carried = messageAirtime(protocol, built);
-  if (carried === undefined) return { trouble: undefined, mustWait: false };
-  const { frames, airtimeUs, share } = carried;
+  const airtime = messageAirtime(protocol, built);
+  if (airtime === undefined) return { trouble: undefined, mustWait: false };
+  const { frames, airtimeUs, share } = airtime;
   const path = ["protocols", name];
   if (frames > 1) {
     const found = `messages that take ${frames} frames`;
     return { trouble: new SetupError(path, found, "messages that fit one"), mustWait: false };
   }
-  const apartUs = messageGapUs(question, name);
-  if (airtimeUs <= share * apartUs) return { trouble: undefined, mustWait: false };
+  const gapUs = messageGapUs(question, name);
+  if (airtimeUs <= share * gapUs) return { trouble: undefined, mustWait: false };
   if (question.choices.some((choice) => choice.path === batchPath(name))) return { trouble: undefined, mustWait: true };
-  const [every, allowed] = [apartUs, airtimeUs / share].map((us) => duration(Math.max(1, Math.round(us / 1e6))));
+  const [every, allowed] = [gapUs, airtimeUs / share].map((us) => duration(Math.max(1, Math.round(us / 1e6))));
   const found = `a message every ${every}`;
   return { trouble: new SetupError(path, found, `one every ${allowed} at most, as the law allows`), mustWait: false };
 }

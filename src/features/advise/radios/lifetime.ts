@@ -19,7 +19,7 @@ export interface Lifetime {
 export const NO_LIFETIME: Lifetime = { doesWork: false, years: 0, worstYears: 0 };
 
 /** Whether a lifetime is at the reporting limit. The ten-year shelf life has no leap days. */
-export function isCutOff(years: number): boolean {
+export function isCapped(years: number): boolean {
   return years > 0.99 * LIFE_HORIZON_YEARS;
 }
 
@@ -29,14 +29,14 @@ export function isCutOff(years: number): boolean {
  */
 export function armLifetime(arm: Arm, mayMiss: number, world?: number): Lifetime {
   const worlds = arm.worlds.filter((_, i) => world === undefined || world === i);
-  const typical = (of: (one: Measures) => number | undefined) =>
-    medianOverRuns({ worlds }, (one) => Math.min(LIFE_HORIZON_YEARS, of(one) ?? LIFE_HORIZON_YEARS));
-  const years = typical(lifeYears);
+  const median = (metric: (one: Measures) => number | undefined) =>
+    medianOverRuns({ worlds }, (one) => Math.min(LIFE_HORIZON_YEARS, metric(one) ?? LIFE_HORIZON_YEARS));
+  const years = median(lifeYears);
   if (years === undefined) return NO_LIFETIME;
   return {
     doesWork: !findIneligibleArms([arm], mayMiss).has(arm),
     years,
-    worstYears: Math.min(years, typical(worstLifeYears)!),
+    worstYears: Math.min(years, median(worstLifeYears)!),
   };
 }
 

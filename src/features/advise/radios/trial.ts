@@ -83,23 +83,24 @@ export interface RadioTrial extends RadioCandidate {
 export async function runRadioTrial(
   candidate: RadioCandidate,
   mayMiss: number,
-  runs: StageRunner,
+  runner: StageRunner,
 ): Promise<RadioTrial | undefined> {
   const { way } = candidate;
-  const asked = candidate.question.power.kind === "batteries" ? narrowSearch(candidate.question) : candidate.question;
-  let best = await findBest(way, asked, runs);
+  const baseQuestion =
+    candidate.question.power.kind === "batteries" ? narrowSearch(candidate.question) : candidate.question;
+  let best = await findBest(way, baseQuestion, runner);
   // Missed alarms may be due to the threshold, not the radio: retry with finer ones, then the finest.
   for (const isLast of [false, true]) {
     if (best === undefined || armLifetime(best.one.arm, mayMiss).doesWork) break;
     const { change } = best.recommendation.adviceFor(best.one);
-    if (change !== undefined) best = await findBest(way, refineBelow(isLast ? 0 : change, asked), runs);
+    if (change !== undefined) best = await findBest(way, refineBelow(isLast ? 0 : change, baseQuestion), runner);
   }
   if (best === undefined) return undefined;
   const { question, part, recommendation, one } = best;
   const variations = listVariations(way, question, part.fixed);
   const scenario = renderScenario(question, { ...part, worlds: 1, ...oneAtATime(variations, true) });
-  const varied = await runs.run("vary", scenario);
-  const lifeWith = (variation?: RadioVariation): Lifetime => {
+  const varied = await runner.run("vary", scenario);
+  const lifetimeWith = (variation?: RadioVariation): Lifetime => {
     const [arm] = armsUnder(varied.study, variations, variation);
     return arm === undefined ? NO_LIFETIME : armLifetime(arm, mayMiss);
   };
@@ -110,16 +111,16 @@ export async function runRadioTrial(
     one,
     life: armLifetime(one.arm, mayMiss),
     lives: recommendation.study.seeds.map((_, world) => armLifetime(one.arm, mayMiss, world)),
-    asIs: lifeWith(),
-    changed: varied.isWhole ? variations.map((change) => ({ change, life: lifeWith(change) })) : [],
-    scenario: runs.fileOf("judge"),
+    asIs: lifetimeWith(),
+    changed: varied.isWhole ? variations.map((change) => ({ change, life: lifetimeWith(change) })) : [],
+    scenario: runner.scenarioPath("judge"),
   };
 }
 
 /** Searches for the best protocol and settings, and confirms them on other seeds. */
-async function findBest(way: RadioOption, question: Question, runs: StageRunner) {
+async function findBest(way: RadioOption, question: Question, runner: StageRunner) {
   const isRelaying = question.power.kind === "batteries";
-  const searched = await searchSettings(question, (text, isNeeded) => runs.run("look", text, { isNeeded }), {
+  const searched = await searchSettings(question, (text, isNeeded) => runner.run("look", text, { isNeeded }), {
     samples: SAMPLES.round,
     // One seed is enough when radios sleep.
     worlds: isRelaying ? RELAYING.worlds : 1,
@@ -131,7 +132,7 @@ async function findBest(way: RadioOption, question: Question, runs: StageRunner)
   const lifeIn = (arm: Arm): Lifetime => armLifetime(arm, question.mayMiss);
   const chosen = others.reduce((best, arm) => (compareLifetimes(lifeIn(arm), lifeIn(best)) < 0 ? arm : best), first);
   const part = { ...planConfirmation(question, [chosen], SAMPLES.world), varied: [], worlds: SEEDS };
-  const { study, isWhole } = await runs.run("judge", renderScenario(question, part));
+  const { study, isWhole } = await runner.run("judge", renderScenario(question, part));
   const recommendation = recommend(study, { question, fixed: part.fixed, isSpent: true });
   const [one] = recommendation.best;
   return one === undefined || !isWhole ? undefined : { question, part, recommendation, one };
@@ -141,7 +142,7 @@ async function findBest(way: RadioOption, question: Question, runs: StageRunner)
 function refineBelow(change: number, question: Question): Question {
   const choices = question.choices.map((choice) => {
     if (choice.tried === undefined) return choice;
-    const finer = choice.tried.filter((one, place) => place === 0 || one.change < change);
+    const finer = choice.tried.filter((one, index) => index === 0 || one.change < change);
     const changes = safeThresholds(finer, question.measure, question.mayMiss).map((one) => one.change);
     return { ...choice, changes, values: choice.written ? changes.map(choice.written) : changes };
   });
@@ -152,7 +153,7 @@ function refineBelow(change: number, question: Question): Question {
 function narrowSearch({ power, choices, protocols, ...question }: Question): Question {
   const { values, words } = power.radio;
   const step = Math.ceil(values.length / RELAYING.intervals);
-  const isKept = (_: unknown, place: number) => place % step === step - 1;
+  const isKept = (_: unknown, index: number) => index % step === step - 1;
   const radio = { ...power.radio, values: values.filter(isKept), words: words!.filter(isKept) };
   return {
     ...question,

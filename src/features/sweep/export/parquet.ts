@@ -22,13 +22,13 @@ interface Column {
   readonly doc: string;
   readonly unit?: string;
   /** The column's value in a row, if any. */
-  of(result: ListedResult): string | number | boolean | undefined;
+  getValue(result: ListedResult): string | number | boolean | undefined;
 }
 
 export function* exportParquet(list: ResultList): Generator<Uint8Array<ArrayBuffer>> {
   const columns = buildColumns(list);
   const writer = new ByteWriter();
-  const meanings = columns.map(({ name, doc, unit }) => [name, { doc, ...(unit && { unit }) }]);
+  const columnDocs = columns.map(({ name, doc, unit }) => [name, { doc, ...(unit && { unit }) }]);
   const file = new ParquetWriter({
     writer,
     schema: [
@@ -37,7 +37,7 @@ export function* exportParquet(list: ResultList): Generator<Uint8Array<ArrayBuff
         ({ name, type }): SchemaElement => ({ name, repetition_type: "OPTIONAL", ...PARQUET_TYPES[type] }),
       ),
     ],
-    kvMetadata: [{ key: COLUMNS_KEY, value: JSON.stringify(Object.fromEntries(meanings)) }],
+    kvMetadata: [{ key: COLUMNS_KEY, value: JSON.stringify(Object.fromEntries(columnDocs)) }],
     createdBy: `resonance-sim version ${VERSION}`,
   });
   /** Returns the bytes written since the last call. */
@@ -48,7 +48,11 @@ export function* exportParquet(list: ResultList): Generator<Uint8Array<ArrayBuff
   };
   let rows: ListedResult[] = [];
   const write = (): void => {
-    const columnData = columns.map((column) => ({ name: column.name, data: rows.map(column.of), offsetIndex: false }));
+    const columnData = columns.map((column) => ({
+      name: column.name,
+      data: rows.map(column.getValue),
+      offsetIndex: false,
+    }));
     file.write({ columnData: columnData as ColumnSource[], rowGroupSize: ROW_GROUP_SIZE });
     rows = [];
   };
@@ -67,14 +71,19 @@ function buildColumns({ parameters, metrics }: ResultList): readonly Column[] {
   return [
     ...fixedColumns(COLUMNS_BEFORE, "integer"),
     ...parameters.map(({ path, type }): Column => {
-      const of = ({ parameters }: ListedResult) => parameters[path] ?? undefined;
-      return { name: path, type, doc: "A swept setting.", of: type === "text" ? (one) => of(one)?.toString() : of };
+      const getValue = ({ parameters }: ListedResult) => parameters[path] ?? undefined;
+      return {
+        name: path,
+        type,
+        doc: "A swept setting.",
+        getValue: type === "text" ? (one) => getValue(one)?.toString() : getValue,
+      };
     }),
     ...fixedColumns(COLUMNS_AFTER, "text"),
     ...metrics.map(({ path, doc, unit, isFlag }, at): Column => {
       const numberOf = ({ numbers }: ListedResult) => (Number.isNaN(numbers[at]) ? undefined : numbers[at]);
       const flagOf = ({ numbers }: ListedResult) => (Number.isNaN(numbers[at]) ? undefined : numbers[at] === 1);
-      return { name: path, doc, unit, type: isFlag ? "boolean" : "number", of: isFlag ? flagOf : numberOf };
+      return { name: path, doc, unit, type: isFlag ? "boolean" : "number", getValue: isFlag ? flagOf : numberOf };
     }),
     ...fixedColumns(COLUMNS_LAST, "text"),
   ];
@@ -82,7 +91,7 @@ function buildColumns({ parameters, metrics }: ResultList): readonly Column[] {
 
 function fixedColumns(docs: { readonly [name in keyof ListedResult]?: string }, type: Column["type"]) {
   return Object.entries(docs).map(([name, doc]): Column => {
-    const of = (result: ListedResult) => (result[name as keyof ListedResult] ?? undefined) as string | undefined;
-    return { name, type, doc, of };
+    const getValue = (result: ListedResult) => (result[name as keyof ListedResult] ?? undefined) as string | undefined;
+    return { name, type, doc, getValue };
   });
 }

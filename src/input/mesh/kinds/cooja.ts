@@ -5,7 +5,7 @@ import { childText, findElements, type XmlElement } from "../xml.ts";
 
 export const cooja: MeshFormat = {
   name: "a simulation of Cooja",
-  is: ({ xml }) => xml?.name === "simconf",
+  matches: ({ xml }) => xml?.name === "simconf",
   read: ({ xml }) => ({
     nodes: findElements(xml, "mote").map(parseMote),
     links: findElements(xml, "edge").flatMap(parseEdge),
@@ -17,9 +17,9 @@ function parseMote(mote: XmlElement, i: number): MeshNode {
   const settings = findElements(mote, "interface_config");
   const id = settings.map((one) => childText(one, "id")).find((text) => text !== "") ?? String(i + 1);
   const [at] = findElements(mote, "pos");
-  const around = settings.find((one) => childText(one, "x") !== "");
+  const legacyPos = settings.find((one) => childText(one, "x") !== "");
   const read = (axis: "x" | "y" | "z") =>
-    Number.parseFloat(at?.attributes[axis] ?? (around ? childText(around, axis) : ""));
+    Number.parseFloat(at?.attributes[axis] ?? (legacyPos ? childText(legacyPos, axis) : ""));
   const [x, y, z] = [read("x"), read("y"), read("z")];
   const place = Number.isNaN(x) || Number.isNaN(y) ? undefined : { x, y, isGeographic: false, heightM: z || undefined };
   return { name: `mote-${id}`, ids: [id], where: `mote ${id}`, place };

@@ -7,7 +7,7 @@ const COLUMNS = /^datetime,src,dst,channels?,mean_rssi,pdr\b/u;
 
 export const k7: MeshFormat = {
   name: "a K7 trace of links",
-  is: ({ text }) => text.startsWith("{") && COLUMNS.test(secondLine(text)),
+  matches: ({ text }) => text.startsWith("{") && COLUMNS.test(secondLine(text)),
   read({ text }) {
     const sums = new Map<string, { sum: number; count: number }>();
     const [, , ...rows] = text.split(/\r\n|\r|\n/u);
@@ -15,11 +15,11 @@ export const k7: MeshFormat = {
       // Newer traces have a list of channels, which may hold commas.
       const [, heard, hearer, , , pdr] = row.replace(/\[[^\]]*\]/u, "all").split(",");
       if (pdr === undefined) continue;
-      const share = Number(pdr);
-      if (pdr === "" || !(share >= 0 && share <= 1)) throw pdrError(row);
+      const ratio = Number(pdr);
+      if (pdr === "" || !(ratio >= 0 && ratio <= 1)) throw pdrError(row);
       const key = `${hearer},${heard}`;
-      const known = sums.get(key) ?? { sum: 0, count: 0 };
-      sums.set(key, { sum: known.sum + share, count: known.count + 1 });
+      const previous = sums.get(key) ?? { sum: 0, count: 0 };
+      sums.set(key, { sum: previous.sum + ratio, count: previous.count + 1 });
     }
     // The mean PDR over all channels and times equals the PDR with channel hopping.
     const links = Array.from(sums, ([key, { sum, count }]): MeshLink => {

@@ -5,7 +5,7 @@ import { childText, findElements, type XmlElement } from "../xml.ts";
 
 export const kml: MeshFormat = {
   name: "KML",
-  is: ({ xml }) => xml?.name === "kml",
+  matches: ({ xml }) => xml?.name === "kml",
   read({ xml }) {
     const nodes = findElements(xml, "Placemark").flatMap((mark, i) => {
       const [point] = findElements(mark, "Point");
@@ -20,7 +20,7 @@ export const kml: MeshFormat = {
 
 export const gpx: MeshFormat = {
   name: "GPX",
-  is: ({ xml }) => xml?.name === "gpx",
+  matches: ({ xml }) => xml?.name === "gpx",
   read({ xml }) {
     const points = [...findElements(xml, "wpt"), ...findElements(xml, "rtept")];
     const nodes = points.flatMap((point: XmlElement, i) => {

@@ -10,25 +10,27 @@ const SHOWN_DIGITS = 12;
 
 export const meshcore: MeshFormat = {
   name: "MeshCore's contacts or map",
-  is: (file) => findContacts(file).length > 0,
+  matches: (file) => findContacts(file).length > 0,
   read: (file) => ({ nodes: findContacts(file).map(toNode), links: [] }),
 };
 
 function findContacts({ json }: MeshText): readonly JsonObject[] {
-  const inside = isObject(json) && Array.isArray(json.contacts) ? json.contacts : json;
-  const contacts = (Array.isArray(inside) ? inside : isObject(inside) ? Object.values(inside) : []).filter(isObject);
-  return contacts.every((one) => "adv_name" in one || "adv_lat" in one) ? contacts : [];
+  const container = isObject(json) && Array.isArray(json.contacts) ? json.contacts : json;
+  const contacts = (Array.isArray(container) ? container : isObject(container) ? Object.values(container) : []).filter(
+    isObject,
+  );
+  return contacts.every((contact) => "adv_name" in contact || "adv_lat" in contact) ? contacts : [];
 }
 
-function toNode(one: JsonObject, i: number): MeshNode {
-  const key = String(one.public_key ?? `contact ${i + 1}`);
+function toNode(contact: JsonObject, i: number): MeshNode {
+  const key = String(contact.public_key ?? `contact ${i + 1}`);
   const ids = [key.slice(0, SHOWN_DIGITS), key];
   return {
-    name: String(one.adv_name ?? ids[0]),
+    name: String(contact.adv_name ?? ids[0]),
     ids,
     where: ids[0]!,
-    place: toPosition(one),
-    role: ROLES[Number(one.type)],
+    place: toPosition(contact),
+    role: ROLES[Number(contact.type)],
   };
 }
 

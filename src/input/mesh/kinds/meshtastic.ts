@@ -8,8 +8,8 @@ import { framedRows, geoPosition, isObject, objectAfter } from "../mesh-format.t
 
 /** Formats a node number as the usual Meshtastic ID: "!" and eight hex digits. */
 function nodeId(number: unknown): string {
-  const known = typeof number === "string" && /^\d{6,}$/u.test(number) ? Number(number) : number;
-  return typeof known === "number" ? `!${known.toString(16).padStart(8, "0")}` : String(known);
+  const value = typeof number === "string" && /^\d{6,}$/u.test(number) ? Number(number) : number;
+  return typeof value === "number" ? `!${value.toString(16).padStart(8, "0")}` : String(value);
 }
 
 /** Roles that never forward messages: https://meshtastic.org/docs/configuration/radio/device/#roles. */
@@ -35,24 +35,24 @@ const NODES = /^Nodes in mesh:/mu;
 
 export const meshtasticInfo: MeshFormat = {
   name: "the output of meshtastic --info",
-  is: ({ text }) => NODES.test(text),
+  matches: ({ text }) => NODES.test(text),
   read({ text }) {
-    const known = Object.values(objectAfter(text, NODES) ?? parsePythonDicts(text)).filter(isObject);
-    const own = objectAfter(text, /^My info:/mu)?.myNodeNum;
-    const self = own === undefined ? undefined : nodeId(own);
-    const links = self === undefined ? [] : known.flatMap((one) => directLink(self, one));
-    return { nodes: known.map(infoNode), links, linksOf: self };
+    const entries = Object.values(objectAfter(text, NODES) ?? parsePythonDicts(text)).filter(isObject);
+    const ownNumber = objectAfter(text, /^My info:/mu)?.myNodeNum;
+    const self = ownNumber === undefined ? undefined : nodeId(ownNumber);
+    const links = self === undefined ? [] : entries.flatMap((one) => directLink(self, one));
+    return { nodes: entries.map(infoNode), links, linksOf: self };
   },
 };
 
-function infoNode(one: JsonObject): MeshNode {
-  const user = isObject(one.user) ? one.user : {};
-  const id = String(user.id ?? nodeId(one.num));
-  const { latitude, longitude, altitude } = isObject(one.position) ? one.position : {};
-  const metrics = isObject(one.deviceMetrics) ? one.deviceMetrics : {};
+function infoNode(entry: JsonObject): MeshNode {
+  const user = isObject(entry.user) ? entry.user : {};
+  const id = String(user.id ?? nodeId(entry.num));
+  const { latitude, longitude, altitude } = isObject(entry.position) ? entry.position : {};
+  const metrics = isObject(entry.deviceMetrics) ? entry.deviceMetrics : {};
   return {
     name: String(user.longName ?? id),
-    ids: [id, String(one.num), String(user.shortName ?? id)],
+    ids: [id, String(entry.num), String(user.shortName ?? id)],
     where: id,
     place: geoPosition(latitude, longitude, altitude),
     role: parseRole(user.role),
@@ -88,7 +88,7 @@ const UNITS_PER_DEGREE = 1e7;
 
 export const meshtasticMap: MeshFormat = {
   name: "the data of a map of Meshtastic's nodes",
-  is: (file) => findMapNodes(file).length > 0,
+  matches: (file) => findMapNodes(file).length > 0,
   read(file) {
     const nodes = findMapNodes(file);
     return {
@@ -104,21 +104,21 @@ function findMapNodes({ json }: MeshText): readonly (readonly [id: string, node:
   const nodes = listed
     ? listed.map((one) => [nodeId(one.node_id), one] as const)
     : Object.entries(json).flatMap(([number, one]) => (isObject(one) ? [[nodeId(number), one] as const] : []));
-  const isOne = ([, one]: (typeof nodes)[number]) => "hwModel" in one || "hardware_model" in one;
-  return nodes.length > 0 && nodes.every(isOne) ? nodes : [];
+  const isMapNode = ([, one]: (typeof nodes)[number]) => "hwModel" in one || "hardware_model" in one;
+  return nodes.length > 0 && nodes.every(isMapNode) ? nodes : [];
 }
 
-function mapNode(id: string, one: JsonObject): MeshNode {
-  const name = one.longName ?? one.long_name ?? id;
-  const hardware = one.hardware_model_name ?? one.hwModel;
+function mapNode(id: string, entry: JsonObject): MeshNode {
+  const name = entry.longName ?? entry.long_name ?? id;
+  const hardware = entry.hardware_model_name ?? entry.hwModel;
   return {
     name: String(name),
-    ids: [id, String(Number.parseInt(id.slice(1), 16)), String(one.shortName ?? one.short_name ?? id)],
+    ids: [id, String(Number.parseInt(id.slice(1), 16)), String(entry.shortName ?? entry.short_name ?? id)],
     where: id,
-    place: geoPosition(one.latitude, one.longitude, one.altitude, UNITS_PER_DEGREE),
-    role: parseRole(one.role_name ?? one.role),
+    place: geoPosition(entry.latitude, entry.longitude, entry.altitude, UNITS_PER_DEGREE),
+    role: parseRole(entry.role_name ?? entry.role),
     hardware: hardware === undefined ? undefined : String(hardware),
-    isOnMains: isPowered(one.batteryLevel ?? one.battery_level),
+    isOnMains: isPowered(entry.batteryLevel ?? entry.battery_level),
   };
 }
 
@@ -138,7 +138,7 @@ type Row = { readonly [column: string]: string };
 
 export const meshtasticNodes: MeshFormat = {
   name: "the output of meshtastic --nodes",
-  is: (file) => findRows(file).length > 0,
+  matches: (file) => findRows(file).length > 0,
   read: (file) => ({ nodes: findRows(file).map(rowNode), links: [] }),
 };
 
@@ -179,7 +179,7 @@ interface Report {
 
 export const neighbourInfo: MeshFormat = {
   name: "Meshtastic's NeighborInfo",
-  is: (file) => findReports(file).length > 0,
+  matches: (file) => findReports(file).length > 0,
   read(file) {
     const reports = findReports(file);
     const links = reports.flatMap(({ where, hearer, neighbours }) =>

@@ -7,7 +7,7 @@ import { geoPosition, isObject, type JsonObject } from "../mesh-format.ts";
 
 export const netjson: MeshFormat = {
   name: "NetJSON's NetworkGraph",
-  is: ({ json }) => isObject(json) && json.type === "NetworkGraph" && Array.isArray(json.nodes),
+  matches: ({ json }) => isObject(json) && json.type === "NetworkGraph" && Array.isArray(json.nodes),
   read({ json }) {
     const { nodes, links, metric } = json as { readonly [key: string]: unknown };
     const isEtx = /etx/iu.test(String(metric));
@@ -19,11 +19,11 @@ export const netjson: MeshFormat = {
 };
 
 function toNode({ id, label, local_addresses: addresses, properties }: JsonObject): MeshNode {
-  const own = Array.isArray(addresses) ? addresses.map(String) : [];
+  const aliases = Array.isArray(addresses) ? addresses.map(String) : [];
   const { latitude, longitude } = isObject(properties) ? properties : {};
   return {
     name: String(label || id),
-    ids: [String(id), ...own],
+    ids: [String(id), ...aliases],
     where: String(id),
     place: geoPosition(latitude, longitude),
   };

@@ -10,13 +10,13 @@ const SELF = "this node";
 
 export const threadNeighbours: MeshFormat = {
   name: "OpenThread's table of neighbours or routers",
-  is: (file) => findRows(file).length > 0,
+  matches: (file) => findRows(file).length > 0,
   read(file) {
-    const all = findRows(file);
+    const allRows = findRows(file);
     // The router table includes the node itself, with path cost 0.
-    const own = all.find((row) => row["path cost"] === "0" && row.link === "0");
-    const self = own?.["extended mac"] ?? SELF;
-    const rows = all.filter((row) => row !== own);
+    const selfRow = allRows.find((row) => row["path cost"] === "0" && row.link === "0");
+    const self = selfRow?.["extended mac"] ?? SELF;
+    const rows = allRows.filter((row) => row !== selfRow);
     const nodes = rows.map((row): MeshNode => {
       const name = row["extended mac"]!;
       // The low nine bits of a child's RLOC16 are non-zero (Thread specification, 5.9.1).
@@ -28,9 +28,11 @@ export const threadNeighbours: MeshFormat = {
       const rssi = Number(row["avg rssi"]);
       const quality: Quality | undefined = rssi < 0 ? { kind: "rssi", value: rssi } : linkMargin(row["lq in"]);
       if (quality === undefined) return [];
-      const back = rssi < 0 ? undefined : linkMargin(row["lq out"]);
-      const there = { where: heard, hearer: self, heard, quality };
-      return back === undefined ? [there] : [there, { where: heard, hearer: heard, heard: self, quality: back }];
+      const outQuality = rssi < 0 ? undefined : linkMargin(row["lq out"]);
+      const inLink = { where: heard, hearer: self, heard, quality };
+      return outQuality === undefined
+        ? [inLink]
+        : [inLink, { where: heard, hearer: heard, heard: self, quality: outQuality }];
     });
     return { nodes: [{ name: self, where: "the table", role: "gateway" }, ...nodes], links, linksOf: self };
   },
@@ -54,7 +56,7 @@ const LINKS = /([123])-links:\{([^}]*)\}/gu;
 
 export const threadTopology: MeshFormat = {
   name: "OpenThread's meshdiag topology",
-  is: ({ text }) => /^\s*id:\d+\s+rloc16:0x[\da-f]+\s+ext-addr:/imu.test(text),
+  matches: ({ text }) => /^\s*id:\d+\s+rloc16:0x[\da-f]+\s+ext-addr:/imu.test(text),
   read({ text }) {
     const nodes: MeshNode[] = [];
     const links: MeshLink[] = [];

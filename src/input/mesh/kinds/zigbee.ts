@@ -23,7 +23,7 @@ function deviceRole(type: unknown): MeshRole | undefined {
 
 export const zha: MeshFormat = {
   name: "ZHA's devices",
-  is: (file) => findDevices(file).length > 0,
+  matches: (file) => findDevices(file).length > 0,
   read(file) {
     const devices = findDevices(file);
     return { nodes: devices.map(zhaNode), links: devices.flatMap(zhaLinks) };
@@ -66,7 +66,7 @@ interface NetworkMap {
 
 export const zigbee2mqtt: MeshFormat = {
   name: "Zigbee2MQTT's network map",
-  is: (file) => findMap(file) !== undefined,
+  matches: (file) => findMap(file) !== undefined,
   read(file) {
     const { nodes, links } = findMap(file)!;
     return { nodes: nodes.map(mapNode), links: links.flatMap(mapLink) };

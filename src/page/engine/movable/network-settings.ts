@@ -74,28 +74,28 @@ export function relayPowerSetting(readable: ReadableSettings): AdjustableSetting
 const LOSSES = ["0 %", "10 %", "20 %", "30 %"];
 
 export function nodeCountSetting(readable: ReadableSettings): AdjustableSetting | undefined {
-  const found = locateSetting("nodes.count", readable);
-  if (found === undefined) return undefined;
-  const own = Number(found.value);
+  const setting = locateSetting("nodes.count", readable);
+  if (setting === undefined) return undefined;
+  const current = Number(setting.value);
   const others = STEP_FACTORS.flatMap((factor) => {
-    const count = Math.round(roundNumber(own * factor));
-    if (factor === 1 || !isWithinBounds(count, found.parameter)) return [];
-    return [{ isMore: factor > 1, step: createStep(String(count), [[found.path, count]]) }];
+    const count = Math.round(roundNumber(current * factor));
+    if (factor === 1 || !isWithinBounds(count, setting.parameter)) return [];
+    return [{ isMore: factor > 1, step: createStep(String(count), [[setting.path, count]]) }];
   });
-  return createOrderedSetting({ name: "number of sensors" }, createStep(String(own), []), others);
+  return createOrderedSetting({ name: "number of sensors" }, createStep(String(current), []), others);
 }
 
 /** Offers loss rates, except for burst-loss models. */
 export function lossSetting(readable: ReadableSettings): AdjustableSetting | undefined {
-  const found = locateSetting("channel.loss", readable) ?? locateSetting("topology.link.loss", readable);
-  const { kind, rate } = (found?.value ?? {}) as { readonly kind?: string; readonly rate?: string };
-  const own = kind === "none" || found?.value === "none" ? LOSSES[0]! : kind === "bernoulli" ? rate : undefined;
-  if (found === undefined || own === undefined) return undefined;
-  const [ownKey, ...keys] = toComparisonKeys([own, ...LOSSES]);
+  const setting = locateSetting("channel.loss", readable) ?? locateSetting("topology.link.loss", readable);
+  const { kind, rate } = (setting?.value ?? {}) as { readonly kind?: string; readonly rate?: string };
+  const current = kind === "none" || setting?.value === "none" ? LOSSES[0]! : kind === "bernoulli" ? rate : undefined;
+  if (setting === undefined || current === undefined) return undefined;
+  const [ownKey, ...keys] = toComparisonKeys([current, ...LOSSES]);
   const others = LOSSES.flatMap((loss, i) =>
-    keys[i] === ownKey ? [] : [{ isMore: keys[i]! > ownKey!, step: createStep(loss, [[found.path, loss]]) }],
+    keys[i] === ownKey ? [] : [{ isMore: keys[i]! > ownKey!, step: createStep(loss, [[setting.path, loss]]) }],
   );
-  return createOrderedSetting({ name: "losses by interference" }, createStep(own, []), others);
+  return createOrderedSetting({ name: "losses by interference" }, createStep(current, []), others);
 }
 
 /** Offers the scenario's battery and the catalogue's cells; `undefined` if batteries do not matter. */
@@ -109,18 +109,18 @@ export function batterySetting({ battery, radio, topology, verdict }: ReadableSe
     readonly capacity?: string;
   };
   const steps = Object.entries(cells).map(([name, { summary, parameters }]) => {
-    const keepsMore = capacity === undefined && Object.keys(more).every((key) => key in parameters);
-    const change = [keepsMore ? "battery.kind" : "battery", name] as const;
+    const keepsParameters = capacity === undefined && Object.keys(more).every((key) => key in parameters);
+    const change = [keepsParameters ? "battery.kind" : "battery", name] as const;
     return createStep(summary.split(":")[0]!, name === kind ? [] : [change]);
   });
-  const own = Object.keys(cells).indexOf(kind);
-  if (own >= 0) return { name: "battery", isOrdered: false, steps, own };
+  const current = Object.keys(cells).indexOf(kind);
+  if (current >= 0) return { name: "battery", isOrdered: false, steps, own: current };
   return { name: "battery", isOrdered: false, steps: [createStep(capacity ?? kind, []), ...steps], own: 0 };
 }
 
 /** Offers LoRaWAN data rates or mesh presets, whichever family the scenario uses. */
 export function presetSetting(readable: ReadableSettings): AdjustableSetting | undefined {
-  const isSameFamily = (name: string, own: string) => isDataRate(name) === isDataRate(own);
+  const isSameFamily = (name: string, current: string) => isDataRate(name) === isDataRate(current);
   return choiceSetting("radio.preset", readable, "radio preset", isSameFamily);
 }
 
@@ -133,13 +133,13 @@ function choiceSetting(
   path: string,
   readable: ReadableSettings,
   name: string,
-  isOffered: (option: string, own: string) => boolean = () => true,
+  isOffered: (option: string, current: string) => boolean = () => true,
 ): AdjustableSetting | undefined {
-  const found = locateSetting(path, readable);
-  if (found?.parameter.type !== "choice") return undefined;
-  const own = String(found.value);
-  const options = found.parameter.options.filter((option) => isOffered(option, own));
-  const steps = options.map((option) => createStep(option, option === own ? [] : [[found.path, option]]));
+  const setting = locateSetting(path, readable);
+  if (setting?.parameter.type !== "choice") return undefined;
+  const own = String(setting.value);
+  const options = setting.parameter.options.filter((option) => isOffered(option, own));
+  const steps = options.map((option) => createStep(option, option === own ? [] : [[setting.path, option]]));
   return { name, isOrdered: false, steps, own: options.indexOf(own) };
 }
 
@@ -179,17 +179,17 @@ export function listeningSetting(
 ): AdjustableSetting | undefined {
   const paths = Object.keys(INTERVAL_LABELS).filter((path) => leaves || !isLeafPath(path));
   const inOrder = relays ? paths : paths.toSorted((a, b) => +isLeafPath(b) - +isLeafPath(a));
-  const [found] = inOrder.flatMap((path) => locateSetting(path, readable) ?? []);
-  return found && intervalSetting(found);
+  const [setting] = inOrder.flatMap((path) => locateSetting(path, readable) ?? []);
+  return setting && intervalSetting(setting);
 }
 
 function intervalSetting({ path, parameter, value }: LocatedSetting): AdjustableSetting | undefined {
-  const own = parseQuantity("time", String(value));
-  if (!own.ok) return undefined;
+  const current = parseQuantity("time", String(value));
+  if (!current.ok) return undefined;
   const others = STEP_FACTORS.flatMap((factor) => {
-    const us = roundTime(own.value * factor);
+    const us = roundTime(current.value * factor);
     if (factor === 1 || !isWithinBounds(us, parameter)) return [];
     return [{ isMore: factor > 1, step: createStep(formatInterval(us), [[path, printQuantity("time", us)]]) }];
   });
-  return createOrderedSetting(INTERVAL_LABELS[path]!, createStep(formatInterval(own.value), []), others);
+  return createOrderedSetting(INTERVAL_LABELS[path]!, createStep(formatInterval(current.value), []), others);
 }

@@ -32,14 +32,16 @@ export function createStep(label: string, changes: SettingOverrides): SettingSte
 /** Creates a setting with ascending steps around the scenario's own; `undefined` if there is no other step. */
 export function createOrderedSetting(
   texts: Pick<AdjustableSetting, "name" | "doing" | "about">,
-  own: SettingStep,
+  current: SettingStep,
   others: readonly { readonly isMore: boolean; readonly step: SettingStep }[],
 ): AdjustableSetting | undefined {
-  const labels = new Set([own.label]);
+  const labels = new Set([current.label]);
   const different = others.filter(({ step: { label } }) => !labels.has(label) && labels.add(label));
   if (different.length === 0) return undefined;
-  const [less, more] = [false, true].map((side) => different.flatMap((one) => (one.isMore === side ? one.step : [])));
-  return { ...texts, isOrdered: true, steps: [...less!, own, ...more!], own: less!.length };
+  const [lower, higher] = [false, true].map((side) =>
+    different.flatMap((one) => (one.isMore === side ? one.step : [])),
+  );
+  return { ...texts, isOrdered: true, steps: [...lower!, current, ...higher!], own: lower!.length };
 }
 
 interface Bounds {
@@ -54,13 +56,15 @@ export function isWithinBounds(value: number, parameter: Parameter): boolean {
   return value >= minimum && value > exclusiveMinimum && value <= maximum;
 }
 
-const MS = 1000;
-const S = 1000 * MS;
+const US_PER_MS = 1000;
+const S = 1000 * US_PER_MS;
 const MIN = 60 * S;
 const H = 60 * MIN;
 /** Our choice: rounded halves and doubles of the values in boards and standards. */
 const ROUND_TIMES_US = [
-  ...[1, 2, 4, 5, 8, 10, 15, 20, 30, 40, 60, 80, 100, 125, 150, 200, 250, 300, 400, 500, 600, 800].map((n) => n * MS),
+  ...[1, 2, 4, 5, 8, 10, 15, 20, 30, 40, 60, 80, 100, 125, 150, 200, 250, 300, 400, 500, 600, 800].map(
+    (n) => n * US_PER_MS,
+  ),
   ...[1, 1.5, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 30, 40].map((n) => n * S),
   ...[1, 2, 3, 4, 5, 8, 10, 15, 20, 30, 40].map((n) => n * MIN),
   ...[1, 2, 3, 4, 6, 8, 12, 24].map((n) => n * H),
@@ -80,8 +84,8 @@ export function roundNumber(value: number): number {
 
 /** Nearest by ratio. */
 function nearest(value: number, numbers: readonly number[]): number {
-  const off = (one: number) => Math.max(one / value, value / one);
-  return numbers.reduce((best, one) => (off(one) < off(best) ? one : best));
+  const deviation = (one: number) => Math.max(one / value, value / one);
+  return numbers.reduce((best, one) => (deviation(one) < deviation(best) ? one : best));
 }
 
 const ONCE_LABELS = new Map([

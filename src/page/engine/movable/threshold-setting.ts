@@ -35,23 +35,25 @@ export function thresholdSetting(
 ): AdjustableSetting | undefined {
   const { kind, range } = (readable.encoder ?? {}) as { readonly kind?: string; readonly range?: unknown };
   const span = encoderSpan(range);
-  const found = findThresholds(readable).map((one): Threshold => {
+  const thresholds = findThresholds(readable).map((one): Threshold => {
     const isSemantic = one.path.endsWith("threshold");
     return { ...one, change: one.own * (isSemantic ? (span ?? 1) : 1) };
   });
-  if (found.length === 0) return undefined;
+  if (thresholds.length === 0) return undefined;
   // Without an encoder range, thresholds are fractions of the maximum vector distance.
-  const isShare = span === undefined && found.every(({ path }) => path.endsWith("threshold"));
-  const shown = isShare ? found : found.filter(({ path }) => span !== undefined || !path.endsWith("threshold"));
-  const [least, most] = [Math.min, Math.max].map((pick) => pick(...shown.map(({ change }) => change))) as [
+  const isShare = span === undefined && thresholds.every(({ path }) => path.endsWith("threshold"));
+  const shown = isShare
+    ? thresholds
+    : thresholds.filter(({ path }) => span !== undefined || !path.endsWith("threshold"));
+  const [minChange, maxChange] = [Math.min, Math.max].map((pick) => pick(...shown.map(({ change }) => change))) as [
     number,
     number,
   ];
   const isText = isShare && kind !== "level-bundle";
   const labelOf = (factor: number) => {
     const scale = isShare ? 100 : 1;
-    const isRange = most > (1 + SAME_WITHIN) * least;
-    const [low, high] = [least, most].map((change) =>
+    const isRange = maxChange > (1 + SAME_WITHIN) * minChange;
+    const [low, high] = [minChange, maxChange].map((change) =>
       Number((change * scale * factor).toPrecision(isRange ? PRECISION - 1 : PRECISION)),
     );
     const unit = isShare ? "%" : sensorUnit;
@@ -59,15 +61,15 @@ export function thresholdSetting(
     return `${isText ? "what differs by more than" : "changes above"} ${amount}${unit === undefined ? "" : ` ${unit}`}`;
   };
   const others = STEP_FACTORS.flatMap((multiplier) => {
-    const round = roundNumber(least * multiplier);
-    const factor = (isShare ? Math.min(MAX_SHARE, round) : round) / least;
-    const values = found.map(({ own }) => Number((own * factor).toPrecision(PRECISION)));
+    const round = roundNumber(minChange * multiplier);
+    const factor = (isShare ? Math.min(MAX_SHARE, round) : round) / minChange;
+    const values = thresholds.map(({ own }) => Number((own * factor).toPrecision(PRECISION)));
     // A semantic threshold cannot exceed the whole range.
-    const isPossible = found.every(({ parameter, path }, i) =>
+    const isPossible = thresholds.every(({ parameter, path }, i) =>
       path.endsWith("threshold") ? values[i]! < 1 : isWithinBounds(values[i]!, parameter),
     );
     if (multiplier === 1 || !isPossible || factor < 1 !== multiplier < 1) return [];
-    const changes = found.map(
+    const changes = thresholds.map(
       ({ path, unit }, i) => [path, unit === undefined ? values[i]! : `${values[i]} ${unit}`] as const,
     );
     return [{ isMore: multiplier > 1, step: createStep(labelOf(factor), changes) }];
@@ -76,11 +78,11 @@ export function thresholdSetting(
 }
 
 function thresholdLabels(isShare: boolean, isText: boolean): Pick<AdjustableSetting, "name" | "doing" | "about"> {
-  const words = { name: "what is reported", doing: "Reporting" };
+  const labels = { name: "what is reported", doing: "Reporting" };
   if (isText)
-    return { ...words, about: "0 %: the same words as in the last report; 100 %: nothing in common with it." };
-  if (isShare) return { ...words, about: "In the mean of all that a node measures, as a share of its range." };
-  return { ...words, about: "Nodes are silent while readings stay closer to the last one reported." };
+    return { ...labels, about: "0 %: the same words as in the last report; 100 %: nothing in common with it." };
+  if (isShare) return { ...labels, about: "In the mean of all that a node measures, as a share of its range." };
+  return { ...labels, about: "Nodes are silent while readings stay closer to the last one reported." };
 }
 
 /** Width of the encoder's range, if it has one. */

@@ -72,15 +72,15 @@ export class EmbeddingNetwork {
   readonly dimensions: number;
   readonly #tf: TensorFlow;
   readonly #compute: Computation;
-  readonly #cut: Tokeniser;
-  readonly #works = new Map<number, Work>();
+  readonly #tokenise: Tokeniser;
+  readonly #workByLength = new Map<number, Work>();
   /** The same network in WebAssembly. Back ends split a graph into different kernels, and a node's work must not depend on that. */
   #reference: EmbeddingNetwork = this;
 
-  private constructor(tf: TensorFlow, compute: Computation, cut: Tokeniser, dimensions: number) {
+  private constructor(tf: TensorFlow, compute: Computation, tokenise: Tokeniser, dimensions: number) {
     this.#tf = tf;
     this.#compute = compute;
-    this.#cut = cut;
+    this.#tokenise = tokenise;
     this.dimensions = dimensions;
   }
 
@@ -94,7 +94,7 @@ export class EmbeddingNetwork {
     return network;
   }
 
-  static async #load(tf: TensorFlow, { artifacts, cut }: ModelFiles, file: string): Promise<EmbeddingNetwork> {
+  static async #load(tf: TensorFlow, { artifacts, tokenise }: ModelFiles, file: string): Promise<EmbeddingNetwork> {
     const model = await tf
       .loadGraphModel({ load: async () => artifacts })
       .catch((error: Error) => Promise.reject(unusableError(file, error)));
@@ -107,31 +107,33 @@ export class EmbeddingNetwork {
     output.dispose();
     if (output.shape.length !== 2 || texts !== 1 || !(dimensions! > 1))
       throw wrongOutputError(file, `numbers in the shape ${output.shape.join(" × ") || "of one"} for one text`);
-    return new EmbeddingNetwork(tf, compute, cut, dimensions!);
+    return new EmbeddingNetwork(tf, compute, tokenise, dimensions!);
   }
 
   /** Batches texts of equal length, which is bit-exact in WebAssembly. A text without letters gives a zero vector. */
   async encode(texts: readonly string[]): Promise<readonly EncodedText[]> {
-    const tokens = texts.map((text) => this.#cut(text).slice(0, MAX_TOKENS));
+    const tokens = texts.map((text) => this.#tokenise(text).slice(0, MAX_TOKENS));
     const encoded: EncodedText[] = new Array(texts.length);
-    for (const [length, all] of Map.groupBy(tokens.keys(), (at) => tokens[at]!.length)) {
-      if (length === 0) for (const at of all) encoded[at] = this.#nothing();
-      else await this.#encodeAlike(length, all, tokens, encoded);
+    for (const [length, indices] of Map.groupBy(tokens.keys(), (at) => tokens[at]!.length)) {
+      if (length === 0) for (const at of indices) encoded[at] = this.#zeroVector();
+      else await this.#encodeSameLength(length, indices, tokens, encoded);
     }
     return encoded;
   }
 
-  async #encodeAlike(
+  async #encodeSameLength(
     length: number,
-    all: readonly number[],
+    indices: readonly number[],
     tokens: readonly (readonly number[])[],
     encoded: EncodedText[],
   ): Promise<void> {
-    const work = this.#works.get(length) ?? (await onBackend("wasm", () => this.#reference.#count(tokens[all[0]!]!)));
-    this.#works.set(length, work);
+    const work =
+      this.#workByLength.get(length) ??
+      (await onBackend("wasm", () => this.#reference.#profileWork(tokens[indices[0]!]!)));
+    this.#workByLength.set(length, work);
     const batchSize = Math.max(1, Math.floor(BATCH_TOKENS / length));
-    for (let from = 0; from < all.length; from += batchSize) {
-      const batch = all.slice(from, from + batchSize);
+    for (let from = 0; from < indices.length; from += batchSize) {
+      const batch = indices.slice(from, from + batchSize);
       const output = await this.#compute(batch.map((at) => tokens[at]!));
       const numbers = Float32Array.from(await output.data());
       output.dispose();
@@ -142,13 +144,13 @@ export class EmbeddingNetwork {
   }
 
   /** Profiles the work for one text of this length. */
-  async #count(tokens: readonly number[]): Promise<Work> {
+  async #profileWork(tokens: readonly number[]): Promise<Work> {
     const { result, kernels } = await this.#tf.profile(() => this.#compute([tokens]));
     result.dispose();
     return countInferenceWork(kernels);
   }
 
-  #nothing(): EncodedText {
+  #zeroVector(): EncodedText {
     return { vector: new Float32Array(this.dimensions), work: { operations: 0, bytes: 0, forAccelerator: true } };
   }
 }
@@ -208,8 +210,8 @@ function denseInput(tf: TensorFlow, { name, shape, dtype }: TensorPort, texts: r
 
 function requireInputs(inputs: readonly TensorPort[], file: string): void {
   const [only] = inputs;
-  const isTable = inputs.length === 1 && (only!.shape?.length ?? 2) === 2 && ["int32", "float32"].includes(only!.dtype);
-  if (isSparse(inputs) || isTable) return;
+  const isDense = inputs.length === 1 && (only!.shape?.length ?? 2) === 2 && ["int32", "float32"].includes(only!.dtype);
+  if (isSparse(inputs) || isDense) return;
   const found = inputs.map(({ name, dtype, shape }) => `${name} (${dtype}${shape ? `, ${shape.join(" × ")}` : ""})`);
   throw new EncoderError(
     `${file} asks for ${found.join(", ") || "nothing"}, which texts are not.`,

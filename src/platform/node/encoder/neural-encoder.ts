@@ -21,7 +21,7 @@ export class NeuralEncoder implements MeaningEncoder {
   readonly backend: Backend;
   readonly #source: NeuralEncoderSource;
   readonly #cache: VectorCache;
-  readonly #known = new Map<string, EncodedText>();
+  readonly #byText = new Map<string, EncodedText>();
   #network: Promise<EmbeddingNetwork> | undefined;
 
   readonly #onEncode: ((texts: number) => void) | undefined;
@@ -45,19 +45,19 @@ export class NeuralEncoder implements MeaningEncoder {
         if (missing.length > 0) await this.#encode(missing);
       });
     }
-    return texts.map((text) => this.#known.get(text)!.vector);
+    return texts.map((text) => this.#byText.get(text)!.vector);
   }
 
   /** Loads cached vectors and returns the distinct texts that remain. */
   #missing(texts: readonly string[]): readonly string[] {
-    const uncached = [...new Set(texts)].filter((text) => !this.#known.has(text));
-    for (const [text, encoded] of this.#cache.load(uncached)) this.#known.set(text, encoded);
-    return uncached.filter((text) => !this.#known.has(text));
+    const uncached = [...new Set(texts)].filter((text) => !this.#byText.has(text));
+    for (const [text, encoded] of this.#cache.load(uncached)) this.#byText.set(text, encoded);
+    return uncached.filter((text) => !this.#byText.has(text));
   }
 
   /** @throws RangeError if the text has not been encoded */
   workOf(text: string): Work {
-    const encoded = this.#known.get(text);
+    const encoded = this.#byText.get(text);
     if (encoded === undefined)
       throw new RangeError(`The work for ${JSON.stringify(text)} is known once it is encoded.`);
     const { work } = encoded;
@@ -72,9 +72,9 @@ export class NeuralEncoder implements MeaningEncoder {
       this.#onEncode?.(texts.length);
       return network.encode(texts);
     });
-    const made = new Map(texts.map((text, at) => [text, encoded[at]!]));
-    for (const [text, one] of made) this.#known.set(text, one);
+    const entries = new Map(texts.map((text, at) => [text, encoded[at]!]));
+    for (const [text, one] of entries) this.#byText.set(text, one);
     // A write failure is ignored: the texts are simply encoded again next time.
-    await this.#cache.store(made);
+    await this.#cache.store(entries);
   }
 }

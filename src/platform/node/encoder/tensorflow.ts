@@ -59,7 +59,7 @@ const NATIVE_HINT = `Install it: npm install --save-dev ${NATIVE_PACKAGE}@4.22.0
 /** The names under which the back ends register with TensorFlow.js. */
 const REGISTERED_AS = { wasm: "wasm", native: "tensorflow" } as const;
 
-const opened: { [backend in Backend]?: Promise<TensorFlow> } = {};
+const backends: { [backend in Backend]?: Promise<TensorFlow> } = {};
 
 /**
  * Runs `compute` on a back end, which is loaded on first use. All copies of TensorFlow.js in a thread share the active back end, so the
@@ -67,15 +67,15 @@ const opened: { [backend in Backend]?: Promise<TensorFlow> } = {};
  * @throws EncoderError if the back end is missing or unusable
  */
 export async function onBackend<T>(backend: Backend, compute: (tf: TensorFlow) => Promise<T>): Promise<T> {
-  opened[backend] ??= open(backend);
-  const tf = await opened[backend];
-  const before = tf.getBackend();
-  if (before === REGISTERED_AS[backend]) return compute(tf);
+  backends[backend] ??= open(backend);
+  const tf = await backends[backend];
+  const previous = tf.getBackend();
+  if (previous === REGISTERED_AS[backend]) return compute(tf);
   await tf.setBackend(REGISTERED_AS[backend]);
   try {
     return await compute(tf);
   } finally {
-    await tf.setBackend(before);
+    await tf.setBackend(previous);
   }
 }
 
@@ -115,10 +115,10 @@ function loadNative(): TensorFlow {
 /** Removes the process-wide error handlers that the back end installs. */
 async function withoutGlobalErrorHandlers<T>(run: () => Promise<T>): Promise<T> {
   const events = ["uncaughtException", "unhandledRejection"];
-  const before = events.map((event) => process.rawListeners(event));
+  const previous = events.map((event) => process.rawListeners(event));
   const result = await run();
   for (const [at, event] of events.entries()) {
-    const added = process.rawListeners(event).filter((listener) => !before[at]!.includes(listener));
+    const added = process.rawListeners(event).filter((listener) => !previous[at]!.includes(listener));
     for (const listener of added) process.off(event, listener as () => void);
   }
   return result;

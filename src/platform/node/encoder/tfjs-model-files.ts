@@ -13,7 +13,7 @@ import { systemReason } from "../system-reason.ts";
 export interface ModelFiles {
   /** Input for `loadGraphModel`. */
   readonly artifacts: object;
-  readonly cut: Tokeniser;
+  readonly tokenise: Tokeniser;
   /** Hex hash of all bytes that affect the vectors. */
   readonly hash: string;
 }
@@ -60,12 +60,12 @@ export function readTfjsModel(file: string): ModelFiles {
     document.weightsManifest.flatMap(({ paths }) => paths.map((path) => read(path, `A part of ${basename(file)}`))),
   );
   requireWeights(weights, specs, file);
-  const cut = createTokenizer(
+  const tokenise = createTokenizer(
     parseJson(read(VOCABULARY, "The vocabulary of the network"), VOCABULARY),
     join(dirname(file), VOCABULARY),
   );
   const weightData = weights.buffer.slice(weights.byteOffset, weights.byteOffset + weights.length);
-  return { artifacts: { ...document, weightSpecs: specs, weightData }, cut, hash: hash.digest("hex") };
+  return { artifacts: { ...document, weightSpecs: specs, weightData }, tokenise, hash: hash.digest("hex") };
 }
 
 /**

@@ -47,15 +47,15 @@ export class VectorCache {
 
   /** Returns the cached entries for these texts. */
   load(texts: readonly string[]): ReadonlyMap<string, EncodedText> {
-    const found = new Map<string, EncodedText>();
-    for (const [name, some] of groupByFile(texts)) {
+    const hits = new Map<string, EncodedText>();
+    for (const [name, shard] of groupByFile(texts)) {
       const records = this.#read(name);
-      for (const { text, hash } of some) {
+      for (const { text, hash } of shard) {
         const record = records.get(hash);
-        if (record !== undefined) found.set(text, this.#encodedOf(record));
+        if (record !== undefined) hits.set(text, this.#decodeRecord(record));
       }
     }
-    return found;
+    return hits;
   }
 
   /**
@@ -64,9 +64,9 @@ export class VectorCache {
    */
   async store(encoded: ReadonlyMap<string, EncodedText>): Promise<FileError | undefined> {
     try {
-      for (const [name, some] of groupByFile([...encoded.keys()])) {
+      for (const [name, shard] of groupByFile([...encoded.keys()])) {
         const records = new Map(this.#read(name));
-        for (const { text, hash } of some) records.set(hash, this.#recordOf(hash, encoded.get(text)!));
+        for (const { text, hash } of shard) records.set(hash, this.#encodeRecord(hash, encoded.get(text)!));
         const body = Buffer.concat([...records.values()]);
         await writeAtomically(join(this.#folder, name), [createHash("sha256").update(body).digest(), body]);
       }
@@ -90,7 +90,7 @@ export class VectorCache {
     return records;
   }
 
-  #recordOf(hash: string, { vector, work }: EncodedText): Buffer {
+  #encodeRecord(hash: string, { vector, work }: EncodedText): Buffer {
     const record = Buffer.alloc(HASH_BYTES + WORK_BYTES + 4 * this.#dimensions);
     record.write(hash, "hex");
     record.writeDoubleLE(work.operations, HASH_BYTES);
@@ -99,7 +99,7 @@ export class VectorCache {
     return record;
   }
 
-  #encodedOf(record: Buffer): EncodedText {
+  #decodeRecord(record: Buffer): EncodedText {
     const vector = Float32Array.from({ length: this.#dimensions }, (_, at) =>
       record.readFloatLE(HASH_BYTES + WORK_BYTES + 4 * at),
     );
@@ -139,8 +139,8 @@ async function tryLock(file: string): Promise<boolean> {
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "EEXIST") return true;
-    const seen = await stat(file).catch(() => undefined);
-    if (seen !== undefined && Date.now() - seen.mtimeMs > LOCK_STALE_MS) await rm(file, { force: true });
+    const stats = await stat(file).catch(() => undefined);
+    if (stats !== undefined && Date.now() - stats.mtimeMs > LOCK_STALE_MS) await rm(file, { force: true });
     return false;
   }
 }

@@ -37,16 +37,16 @@ let lastResult: { readonly key: string; readonly content: PackedText } | undefin
  * @throws LogError if it is corrupt or too large, or the table is ambiguous
  */
 export function readPackedTextSync(pathWithPart: string): PackedText | undefined {
-  const place = splitPackedPath(pathWithPart);
-  if (place === undefined || !isPacked(place.path)) return undefined;
-  const { size, mtimeMs } = statSync(place.path);
+  const location = splitPackedPath(pathWithPart);
+  if (location === undefined || !isPacked(location.path)) return undefined;
+  const { size, mtimeMs } = statSync(location.path);
   const key = JSON.stringify([pathWithPart, size, mtimeMs]);
   if (lastResult?.key !== key) {
     lastResult = undefined; // free it first: two may not fit in memory
     const text = decodePieces(
-      unpackInWorker(place).map((piece) => Buffer.from(piece.buffer, piece.byteOffset, piece.length)),
+      unpackInWorker(location).map((piece) => Buffer.from(piece.buffer, piece.byteOffset, piece.length)),
     );
-    lastResult = { key, content: { text, sha256: hashContent(place) } };
+    lastResult = { key, content: { text, sha256: hashContent(location) } };
   }
   return lastResult.content;
 }
@@ -81,13 +81,13 @@ function decodePieces(pieces: readonly Buffer[]): string | LogText {
 }
 
 function bytesAt(pieces: readonly Buffer[], from: number, to: number): Buffer {
-  const found: Buffer[] = [];
+  const slices: Buffer[] = [];
   let begin = 0;
   for (const piece of pieces) {
-    if (begin + piece.length > from && begin < to) found.push(piece.subarray(Math.max(0, from - begin), to - begin));
+    if (begin + piece.length > from && begin < to) slices.push(piece.subarray(Math.max(0, from - begin), to - begin));
     begin += piece.length;
   }
-  return Buffer.concat(found);
+  return Buffer.concat(slices);
 }
 
 /** Results are cached by content hash, so tables of one file need distinct hashes. */

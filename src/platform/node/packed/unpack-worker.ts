@@ -21,8 +21,8 @@ export type UnpackAnswer =
 /** Smaller buffers come from Node's shared pool and cannot be transferred. */
 const PIECE_BYTES = 2 ** 20;
 
-await serveBlockingCall(answer, (given) =>
-  given.kind === "unpacked" ? [...new Set(given.pieces.map(({ buffer }) => buffer))] : [],
+await serveBlockingCall(answer, (reply) =>
+  reply.kind === "unpacked" ? [...new Set(reply.pieces.map(({ buffer }) => buffer))] : [],
 );
 
 async function answer({ path, name, part }: UnpackJob): Promise<UnpackAnswer> {

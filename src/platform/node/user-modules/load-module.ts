@@ -51,8 +51,8 @@ export function scanModule(path: string): ModuleCode {
     unsteady ??= findNondeterminism(file, text);
     for (const [, , name] of text.matchAll(IMPORT_PATTERN)) {
       if (isBuiltin(name!) || /^resonance-sim(\/|$)/.test(name!)) continue;
-      const own = resolveUserFile(name!, file);
-      if (own !== undefined) visit(own);
+      const userFile = resolveUserFile(name!, file);
+      if (userFile !== undefined) visit(userFile);
       const { version, linked } = inspectPackage(name!, file);
       hash.update(`${version}\n`);
       linked.forEach(visit);
@@ -65,11 +65,11 @@ export function scanModule(path: string): ModuleCode {
 /** Resolves an import to a real path, allowing a missing or compiled extension; `undefined` for installed packages. */
 function resolveUserFile(name: string, parent: string): string | undefined {
   const path = resolve(dirname(parent), name.startsWith("file:///") ? fileURLToPath(name) : name);
-  const tried = [path, path.replace(/js$/, "ts"), `${path}.ts`, ...["js", "json"].map((end) => `${path}.${end}`)];
-  tried.push(join(path, "index.ts"), join(path, "index.js"));
+  const candidates = [path, path.replace(/js$/, "ts"), `${path}.ts`, ...["js", "json"].map((end) => `${path}.${end}`)];
+  candidates.push(join(path, "index.ts"), join(path, "index.js"));
   try {
     const isPath = /^(\.|file:)/.test(name) || path === name;
-    const found = isPath ? tried.find(isFile) : createRequire(parent).resolve(name);
+    const found = isPath ? candidates.find(isFile) : createRequire(parent).resolve(name);
     const real = found && realpathSync(found);
     return real !== undefined && isInstalled(real) && !isPath ? undefined : real;
   } catch {
@@ -181,26 +181,29 @@ function importModule(path: string, { files, unsteady }: ModuleCode): CustomKind
 }
 
 function stampFiles({ files }: ModuleCode): string {
-  const states = Array.from(files.keys(), (file) => statSync(file, { throwIfNoEntry: false }));
-  return states.map((state) => `${state?.mtimeMs} ${state?.size}`).join();
+  const stats = Array.from(files.keys(), (file) => statSync(file, { throwIfNoEntry: false }));
+  return stats.map((state) => `${state?.mtimeMs} ${state?.size}`).join();
 }
 
 function describeLoadError(path: string, files: ModuleCode["files"], error: unknown): InvalidValue {
   const { message = String(error), code } = (error ?? {}) as NodeJS.ErrnoException;
   const fault = locateUserError(error) ?? locateFailedImport(files, message);
-  const place = fault === undefined ? displayPath(path) : `${displayPath(fault.file)}:${fault.line}`;
-  const [, hint] = LOAD_ERROR_HINTS.find(([sign]) => sign.test(`${code} ${message}`)) ?? [];
-  const found = `an error in ${place} (${message.split("\n")[0]})`;
+  const location = fault === undefined ? displayPath(path) : `${displayPath(fault.file)}:${fault.line}`;
+  const [, hint] = LOAD_ERROR_HINTS.find(([pattern]) => pattern.test(`${code} ${message}`)) ?? [];
+  const found = `an error in ${location} (${message.split("\n")[0]})`;
   return { found, expected: "a module that loads", ...(hint && { hint }) };
 }
 
 /** For a failed import, Node reports the missing name but no line. */
 function locateFailedImport(files: ModuleCode["files"], message: string): Omit<SourceLocation, "column"> | undefined {
-  const [, missed] = /(?:export named|find module|find package) '(?:[^']*[/\\])?([^'/\\]+)'/.exec(message) ?? [];
-  if (missed === undefined) return undefined;
-  const isThere = (line: string) => !/^\s*[/*]/.test(line) && line.includes(missed);
-  const places = Array.from(files, ([file, bytes]) => ({ file, line: `${bytes}`.split("\n").findIndex(isThere) + 1 }));
-  return places.find(({ line }) => line > 0);
+  const [, missingName] = /(?:export named|find module|find package) '(?:[^']*[/\\])?([^'/\\]+)'/.exec(message) ?? [];
+  if (missingName === undefined) return undefined;
+  const mentionsName = (line: string) => !/^\s*[/*]/.test(line) && line.includes(missingName);
+  const locations = Array.from(files, ([file, bytes]) => ({
+    file,
+    line: `${bytes}`.split("\n").findIndex(mentionsName) + 1,
+  }));
+  return locations.find(({ line }) => line > 0);
 }
 
 /** Supports the import styles of TypeScript projects in user files, regardless of their package.json. */
@@ -224,8 +227,8 @@ function installLoaderHooks(): void {
       return found;
     },
     load(url, context, next) {
-      const isOwn = url.endsWith(".ts") && isUserFile(pathOf(url));
-      return next(url, isOwn ? { ...context, format: "module-typescript" } : context);
+      const isUserTs = url.endsWith(".ts") && isUserFile(pathOf(url));
+      return next(url, isUserTs ? { ...context, format: "module-typescript" } : context);
     },
   });
 }

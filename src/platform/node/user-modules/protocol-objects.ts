@@ -51,6 +51,6 @@ function isDefaultExport(file: string, model: CustomKind): boolean {
   } catch {
     return false;
   }
-  const own = loadModule(file);
-  return "model" in own && own.model === model;
+  const loaded = loadModule(file);
+  return "model" in loaded && loaded.model === model;
 }

@@ -38,11 +38,14 @@ export function scaffoldProject(family: CustomFamily, folder: string): readonly 
       `${JSON.stringify(name)} is not a valid name: use up to 32 lower-case letters, digits and hyphens that name no ${family} of resonance-sim, such as my-${family}.`,
     );
   if (existsSync(absolute)) throw new FolderError(`${folder} already exists and was not changed. Choose another name.`);
-  const example = (ending: string) => {
+  const example = (suffix: string) => {
     // Families without their own test share the board's.
-    const own = join(PACKAGE_ROOT, `scenarios/own/my-${family}${ending}`);
-    const text = readFileSync(existsSync(own) ? own : join(PACKAGE_ROOT, `scenarios/own/my-board${ending}`), "utf8");
-    return [`${name}${ending}`, text.replace(new RegExp(`my-(${family}|board(?=\\.yaml))`, "g"), name)] as const;
+    const template = join(PACKAGE_ROOT, `scenarios/own/my-${family}${suffix}`);
+    const text = readFileSync(
+      existsSync(template) ? template : join(PACKAGE_ROOT, `scenarios/own/my-board${suffix}`),
+      "utf8",
+    );
+    return [`${name}${suffix}`, text.replace(new RegExp(`my-(${family}|board(?=\\.yaml))`, "g"), name)] as const;
   };
   const files = new Map([
     ...[".ts", ".yaml", ".test.ts"].map(example),
@@ -63,8 +66,8 @@ export function scaffoldProject(family: CustomFamily, folder: string): readonly 
 
 /** Depends on this installation, and on the Node types and compiler that it is tested with. */
 function createPackageJson(name: string, absolute: string): object {
-  const ours = JSON.parse(readFileSync(join(PACKAGE_ROOT, "package.json"), "utf8"));
-  const { typescript, "@types/node": nodeTypes } = ours.devDependencies ?? {};
+  const manifest = JSON.parse(readFileSync(join(PACKAGE_ROOT, "package.json"), "utf8"));
+  const { typescript, "@types/node": nodeTypes } = manifest.devDependencies ?? {};
   return {
     name,
     private: true,
@@ -75,6 +78,6 @@ function createPackageJson(name: string, absolute: string): object {
     },
     dependencies: { "resonance-sim": `file:${relative(absolute, PACKAGE_ROOT).split(sep).join("/")}` },
     devDependencies: { "@types/node": nodeTypes, typescript },
-    optionalDependencies: ours.optionalDependencies,
+    optionalDependencies: manifest.optionalDependencies,
   };
 }

@@ -85,7 +85,7 @@ export const INFERENCE_METRICS = {
     type: "number",
     isOptional: true,
     doc: "tokens per second during generation, of all users together; the wait for a machine that was lost counts; `null` without a language model, as the next",
-    of: ({ record, world }) => record.answers.tokensPerS(world.kernel.nowUs),
+    of: ({ record, world }) => record.inference.tokensPerS(world.kernel.nowUs),
     rows: [{ label: "tokens per second", as: "number" }],
   },
   firstTokenS: {
@@ -93,7 +93,7 @@ export const INFERENCE_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "time to first token: from a question to the first token of its answer",
-    of: ({ record }) => record.answers.firstTokenS.quantiles(),
+    of: ({ record }) => record.inference.firstTokenS.quantiles(),
     rows: [
       { at: "p50", label: "first token median", as: "time" },
       { at: "max", label: "first token max", as: "time" },
@@ -104,7 +104,7 @@ export const INFERENCE_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "from a question to the last token of its answer, also where the run ends before; `null` where no answer gets beyond its first token",
-    of: ({ record, world }) => record.answers.wholeS(world.kernel.nowUs),
+    of: ({ record, world }) => record.inference.responseS(world.kernel.nowUs),
     rows: [{ label: "whole answer", as: "time" }],
   },
   tokenJ: {
@@ -112,7 +112,7 @@ export const INFERENCE_METRICS = {
     unit: "J",
     isOptional: true,
     doc: "energy of all machines that computed, idle power included, per generated token",
-    of: ({ record, computingJ }) => (record.answers.tokens === 0 ? null : computingJ / record.answers.tokens),
+    of: ({ record, computingJ }) => (record.inference.tokens === 0 ? null : computingJ / record.inference.tokens),
   },
   answerTokenJ: {
     type: "number",
@@ -121,8 +121,8 @@ export const INFERENCE_METRICS = {
     doc: "the same for each token of a whole answer, its share of the question included, wherever the run ends; `null` where no answer gets beyond its first token",
     of: ({ record, computingJ, world }) => {
       const { nowUs } = world.kernel;
-      const wholeS = record.answers.wholeTokenS(nowUs);
-      return wholeS === null ? null : (computingJ * wholeS * US_PER_S) / (nowUs - (world.spec.warmupUs ?? 0));
+      const perTokenS = record.inference.responsePerTokenS(nowUs);
+      return perTokenS === null ? null : (computingJ * perTokenS * US_PER_S) / (nowUs - (world.spec.warmupUs ?? 0));
     },
     rows: [{ label: "energy per token", as: "energy" }],
   },

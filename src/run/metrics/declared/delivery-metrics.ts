@@ -34,7 +34,7 @@ export const DELIVERY_METRICS = {
   audienceMembers: {
     type: "number",
     doc: "number of subscribers",
-    of: ({ members }) => members,
+    of: ({ subscribers: members }) => members,
   },
   latencyS: {
     type: "quantiles",
@@ -85,7 +85,7 @@ export const DELIVERY_METRICS = {
   duplicates: {
     type: "number",
     doc: "messages that a node received more than once",
-    of: ({ record }) => record.facts.get("duplicate") ?? 0,
+    of: ({ record }) => record.counters.get("duplicate") ?? 0,
     rows: [{ label: "duplicates heard", as: "events" }],
   },
   losses: {
@@ -97,7 +97,7 @@ export const DELIVERY_METRICS = {
   facts: {
     type: "counts",
     doc: "protocol counters (`forwarded`, `ttl-expired` …), by name; `resonance list PROTOCOL` explains them",
-    of: ({ record }) => Object.fromEntries(record.facts),
+    of: ({ record }) => Object.fromEntries(record.counters),
     rows: [{ label: "noted", as: "events" }],
   },
 } as const satisfies MetricDeclarations<RunTotals>;
@@ -107,7 +107,7 @@ export const DELIVERY_METRICS = {
 /** Reads a counter; `null` if no direct message was sent. */
 const directCounter =
   (fact: string) =>
-  ({ record: { facts } }: RunTotals): number | null =>
+  ({ record: { counters: facts } }: RunTotals): number | null =>
     facts.has("message-sent") ? (facts.get(fact) ?? 0) : null;
 
 export const DIRECT_MESSAGE_METRICS = {
@@ -160,14 +160,14 @@ export const RECOVERY_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "from the end of a fault (`faults`) until the subscribers had heard from every node with a sensor that is up at the end of the run, at worst; `null` where some were never heard, and where no fault ended within the run. A permanent fault counts as ending when it starts; time during which a node or all gateways are down is excluded",
-    of: ({ tookUs }) => (tookUs === undefined ? null : tookUs / US_PER_S),
+    of: ({ recoveryUs: tookUs }) => (tookUs === undefined ? null : tookUs / US_PER_S),
     rows: [{ label: "all heard again after a fault", as: "time" }],
   },
   unheardAfterFaults: {
     type: "number",
     isOptional: true,
     doc: "of these nodes, those that were not heard again; `null` where no fault ended within the run",
-    of: ({ unheard }) => unheard ?? null,
+    of: ({ unrecovered: unheard }) => unheard ?? null,
     rows: [{ label: "nodes not heard again", as: "events" }],
   },
 } as const satisfies MetricDeclarations<Recovery>;

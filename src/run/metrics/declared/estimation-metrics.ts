@@ -13,20 +13,20 @@ export const ESTIMATION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "ground-truth events, counted once for each subscriber that should detect them",
-    of: (tally) => sumDefined(tally.events),
+    of: (totals) => sumDefined(totals.events),
     rows: [{ label: "events × subscribers", as: "size" }],
   },
   trueEvents: {
     type: "number",
     isOptional: true,
     doc: "the same, each counted once, however many subscribers should detect it",
-    of: (tally) => (sumDefined(tally.events) === null ? null : tally.trueEvents),
+    of: (totals) => (sumDefined(totals.events) === null ? null : totals.trueEvents),
   },
   missedEvents: {
     type: "number",
     isOptional: true,
     doc: "of `events`, those that the subscriber did not detect",
-    of: (tally) => sumDefined(tally.missedEvents),
+    of: (totals) => sumDefined(totals.missedEvents),
     rows: [
       { label: "missed events", as: "events" },
       { label: "share of events", as: "percent", per: "events" },
@@ -36,9 +36,9 @@ export const ESTIMATION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "where windows are labelled and there is no `audience.alarm`: of `events`, those from which the subscriber received no reading taken during them, by their end plus `audience.grace`; `null` elsewhere",
-    of: (tally) => {
-      const events = sumDefined(tally.events);
-      return events !== null && tally.isOnlyHeard ? events - tally.heard : null;
+    of: (totals) => {
+      const events = sumDefined(totals.events);
+      return events !== null && totals.isDeliveryOnly ? events - totals.deliveredEvents : null;
     },
     rows: [
       { label: "events unheard", as: "events" },
@@ -49,7 +49,7 @@ export const ESTIMATION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "how often a subscriber's estimate entered alarm outside every event",
-    of: (tally) => sumDefined(tally.falseAlarms),
+    of: (totals) => sumDefined(totals.falseAlarms),
     rows: [{ label: "false alarms", as: "events" }],
   },
   detectionDelayS: {
@@ -57,7 +57,7 @@ export const ESTIMATION_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "from the start of each detected event to its detection, the wait for a sample included",
-    of: (tally) => (sumDefined(tally.missedEvents) === null ? null : tally.detectionsUs.quantiles(US_PER_S)),
+    of: (totals) => (sumDefined(totals.missedEvents) === null ? null : totals.detectionsUs.quantiles(US_PER_S)),
     rows: [
       { at: "p50", label: "detection delay median", as: "time" },
       { at: "p99", label: "detection delay p99", as: "time" },
@@ -68,7 +68,7 @@ export const ESTIMATION_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "from the end of each detected event until the subscriber cleared the alarm, the next event began or the run ended; for texts and several quantities, until it received anything taken after that end",
-    of: (tally) => (sumDefined(tally.missedEvents) === null ? null : tally.staleUs.quantiles(US_PER_S)),
+    of: (totals) => (sumDefined(totals.missedEvents) === null ? null : totals.staleUs.quantiles(US_PER_S)),
     rows: [
       { at: "p50", label: "clearing delay median", as: "time" },
       { at: "max", label: "clearing delay max", as: "time" },
@@ -79,7 +79,7 @@ export const ESTIMATION_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "age of information: time since the newest sample known to the subscriber was taken (before the first message: since the first sample)",
-    of: ({ deviation }) => deviation.aoiUs.quantiles(US_PER_S),
+    of: ({ errors: deviation }) => deviation.aoiUs.quantiles(US_PER_S),
     rows: [
       { at: "mean", label: "age of information mean", as: "time" },
       { at: "p99", label: "age of information p99", as: "time" },
@@ -90,7 +90,7 @@ export const ESTIMATION_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "age of incorrect information (AoII): time since the estimate was last within `audience.tolerance` of the ground truth; 0 while it is",
-    of: ({ isCompared, deviation }) => (isCompared ? deviation.aoiiUs.quantiles(US_PER_S) : null),
+    of: ({ isCompared, errors: deviation }) => (isCompared ? deviation.aoiiUs.quantiles(US_PER_S) : null),
     rows: [
       { at: "mean", label: "AoII mean", as: "time" },
       { at: "p99", label: "AoII p99", as: "time" },
@@ -100,7 +100,7 @@ export const ESTIMATION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "time-weighted RMS error of the estimate against the ground truth, normalised by the range of all nodes' true readings",
-    of: ({ deviation: { knownUs, squareUs }, high, low }) =>
+    of: ({ errors: { estimatedUs: knownUs, squareUs }, high, low }) =>
       knownUs > 0 && high - low > 0 ? Math.sqrt(squareUs / knownUs) / (high - low) : null,
     rows: [{ label: "RMS error", as: "percent", unit: "% of data range" }],
   },
@@ -108,21 +108,21 @@ export const ESTIMATION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "share of the evaluated time before the first estimate: `nrmse` leaves it out, `aoiS` and `aoiiS` do not",
-    of: ({ deviation: { judgedUs, knownUs } }) => (judgedUs > 0 ? 1 - knownUs / judgedUs : null),
+    of: ({ errors: { evaluatedUs: judgedUs, estimatedUs: knownUs } }) => (judgedUs > 0 ? 1 - knownUs / judgedUs : null),
     rows: [{ label: "time without estimate", as: "percent" }],
   },
   changes: {
     type: "number",
     isOptional: true,
     doc: "times at which an estimate left the tolerance",
-    of: ({ isCompared, deviation }) => (isCompared ? deviation.changes : null),
+    of: ({ isCompared, errors: deviation }) => (isCompared ? deviation.changes : null),
     rows: [{ label: "estimates out of tolerance", as: "events" }],
   },
   unfollowedChanges: {
     type: "number",
     isOptional: true,
     doc: "of these, those that no message corrected: the true value returned by itself, or the run ended",
-    of: ({ isCompared, deviation }) => (isCompared ? deviation.changes - deviation.followedUs.length : null),
+    of: ({ isCompared, errors: deviation }) => (isCompared ? deviation.changes - deviation.correctionsUs.length : null),
     rows: [{ label: "not corrected by a message", as: "events" }],
   },
   changeLatencyS: {
@@ -130,7 +130,7 @@ export const ESTIMATION_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "of the others, from the true change to the message that corrected the estimate",
-    of: ({ isCompared, deviation }) => (isCompared ? deviation.followedUs.quantiles(US_PER_S) : null),
+    of: ({ isCompared, errors: deviation }) => (isCompared ? deviation.correctionsUs.quantiles(US_PER_S) : null),
     rows: [
       { at: "p50", label: "corrected after median", as: "time" },
       { at: "p99", label: "corrected after p99", as: "time" },
@@ -141,7 +141,7 @@ export const ESTIMATION_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "failure detection delay: from the death of a node until a subscriber detects it",
-    of: ({ notices }) => notices.delaysUs.quantiles(US_PER_S),
+    of: ({ failures: notices }) => notices.delaysUs.quantiles(US_PER_S),
     rows: [
       { at: "p50", label: "failure detection median", as: "time" },
       { at: "max", label: "failure detection max", as: "time" },
@@ -151,14 +151,14 @@ export const ESTIMATION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "pairs of a dead node and a subscriber that did not detect its death; `null` where no node died",
-    of: ({ notices }) => (notices.delaysUs.length + notices.unnoticed === 0 ? null : notices.unnoticed),
+    of: ({ failures: notices }) => (notices.delaysUs.length + notices.undetected === 0 ? null : notices.undetected),
     rows: [{ label: "deaths undetected", as: "events" }],
   },
   falseDeathNotices: {
     type: "number",
     isOptional: true,
     doc: "how often a subscriber declared a live node dead; `null` where the protocol guarantees no heartbeat and no broker reports lost nodes",
-    of: ({ notices }) => (notices.isPromised ? notices.falseNotices : null),
+    of: ({ failures: notices }) => (notices.hasGuarantee ? notices.falsePositives : null),
     rows: [{ label: "falsely declared dead", as: "events" }],
   },
 } as const satisfies MetricDeclarations<EvaluationTotals>;

@@ -95,7 +95,7 @@ export const COHERENCE_METRICS = {
     type: "number",
     isOptional: true,
     doc: "order parameter: how well the phases of the nodes' oscillators agree at the end: Kuramoto's r = |mean of e^{iφ}|, 1 where locked, near 0 where phases are spread evenly; `null` without phase locking, as the next three",
-    of: ({ looks }) => looks.at(-1)?.orderParameter ?? null,
+    of: ({ snapshots: looks }) => looks.at(-1)?.orderParameter ?? null,
     rows: [{ label: "order parameter at the end", as: "number" }],
   },
   lockTimeS: {
@@ -111,7 +111,7 @@ export const COHERENCE_METRICS = {
     unit: "µs",
     isOptional: true,
     doc: "from then on, the RMS deviation of the nodes' phases from their mean",
-    of: ({ errors, squaresUs2 }) => (errors === 0 ? null : Math.sqrt(squaresUs2 / errors)),
+    of: ({ offsetCount: errors, squaresUs2 }) => (errors === 0 ? null : Math.sqrt(squaresUs2 / errors)),
     rows: [{ label: "jitter afterwards", as: "number" }],
   },
   lockedShare: {

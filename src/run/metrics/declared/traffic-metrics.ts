@@ -26,7 +26,7 @@ export const TRAFFIC_METRICS = {
   forwards: {
     type: "number",
     doc: "messages forwarded by nodes that did not originate them",
-    of: ({ record }) => record.facts.get("forwarded") ?? 0,
+    of: ({ record }) => record.counters.get("forwarded") ?? 0,
     rows: [{ label: "messages forwarded", as: "count" }],
   },
   framesOnAir: {

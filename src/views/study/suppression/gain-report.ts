@@ -20,17 +20,17 @@ import type { NamedAxis, SettingNames } from "../setting-names.ts";
 const TITLE = "How much longer batteries last when only changes are reported";
 
 /** Row height for two lines, px. */
-const ROW = 44;
+const ROW_PX = 44;
 /** Narrowest column that fits "3.2 → 5.8 y", px. */
-const COLUMN_MIN = 84;
+const COLUMN_MIN_PX = 84;
 /** The colour scale spans at least this factor on either side of 1, so that small differences look small. */
-const REACH_MIN = 2;
+const MIN_COLOUR_FACTOR = 2;
 /** Dark on every colour of the ramp, in both themes. */
-const TEXT = "#16181d";
+const TEXT_COLOUR = "#16181d";
 
 function gainChart({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis]): Chart {
-  const reach = Math.log(Math.max(REACH_MIN, ...cells.map(({ factor }) => Math.max(factor, 1 / factor))));
-  const place = (field: "across" | "up", { title, steps }: NamedAxis) => ({
+  const logRange = Math.log(Math.max(MIN_COLOUR_FACTOR, ...cells.map(({ factor }) => Math.max(factor, 1 / factor))));
+  const axisEncoding = (field: "across" | "up", { title, steps }: NamedAxis) => ({
     field,
     type: "ordinal",
     title,
@@ -39,7 +39,7 @@ function gainChart({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis
     axis: { labelAngle: 0, labelExpr: `${JSON.stringify(steps)}[datum.value]` },
   });
   const text = (field: string, mark: object) => ({
-    mark: { type: "text", color: TEXT, tooltip: null, ...mark },
+    mark: { type: "text", color: TEXT_COLOUR, tooltip: null, ...mark },
     encoding: { text: { field, type: "nominal" } },
   });
   return {
@@ -50,10 +50,12 @@ function gainChart({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis
     signals: {},
     spec: vegaLiteSpec({
       title: TITLE,
-      height: { step: ROW },
+      height: { step: ROW_PX },
       data: { values: cells.map(chartCell) },
-      transform: [{ calculate: `room / ${x.steps.length + 1} < ${COLUMN_MIN} ? '' : datum.lives`, as: "shownLives" }],
-      encoding: { x: place("across", x), y: place("up", y) },
+      transform: [
+        { calculate: `room / ${x.steps.length + 1} < ${COLUMN_MIN_PX} ? '' : datum.lives`, as: "shownLives" },
+      ],
+      encoding: { x: axisEncoding("across", x), y: axisEncoding("up", y) },
       layer: [
         {
           transform: [{ filter: "datum.log === null" }],
@@ -66,7 +68,7 @@ function gainChart({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis
             color: {
               field: "log",
               type: "quantitative",
-              scale: { domain: [-reach, reach], range: COLOUR_RANGE.ramp, interpolate: "lab", nice: false },
+              scale: { domain: [-logRange, logRange], range: COLOUR_RANGE.ramp, interpolate: "lab", nice: false },
               legend: null,
             },
             tooltip: [
@@ -78,7 +80,7 @@ function gainChart({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis
         text("factor", {
           fontSize: 13,
           fontWeight: "bold",
-          dy: { expr: `room / ${x.steps.length + 1} < ${COLUMN_MIN} ? 0 : -8` },
+          dy: { expr: `room / ${x.steps.length + 1} < ${COLUMN_MIN_PX} ? 0 : -8` },
         }),
         text("shownLives", { fontSize: 10, dy: 9 }),
       ],
@@ -140,29 +142,31 @@ interface SuppressionText {
 export const SUPPRESSION_METHOD = `Lifetimes are capped at ${LIFE_HORIZON_YEARS} years, and count as equal within ${percentOf(EQUIVALENCE_MARGIN)}. Both protocols see the same readings and losses.`;
 
 function suppressionText(map: SilenceMap, axes: readonly [NamedAxis, NamedAxis]): SuppressionText {
-  const fair = map.cells.filter(({ failing }) => failing === undefined);
-  const of = (effect: SuppressionEffect) => fair.filter((cell) => cell.effect === effect);
-  const [paying, costing] = [of("pays"), of("costs")];
+  const comparable = map.cells.filter(({ failing }) => failing === undefined);
+  const withEffect = (effect: SuppressionEffect) => comparable.filter((cell) => cell.effect === effect);
+  const [gains, losses] = [withEffect("pays"), withEffect("costs")];
   const others = [
-    ...(costing.length === 0 ? [] : [lossSentence(costing, axes)]),
+    ...(losses.length === 0 ? [] : [lossSentence(losses, axes)]),
     ...failureSentences(map, axes),
     agreementSentence(map),
   ];
-  if (fair.length === 0)
+  if (comparable.length === 0)
     return { headline: "In no case do both protocols meet the reliability target.", sentences: others };
-  if (paying.length === 0)
+  if (gains.length === 0)
     return {
       headline: "Report by exception extends the network lifetime in no case.",
       sentences: others,
     };
-  const best = paying.reduce((a, b) => (b.factor > a.factor ? b : a));
+  const best = gains.reduce((a, b) => (b.factor > a.factor ? b : a));
   const [now, before] = [formatYears(best.yearsWithChanges), formatYears(best.yearsWithAll)];
-  const most = `by a factor of up to ${short(best.factor)}, from ${before} to ${now} (${cellSettings(best, axes)})`;
-  const idle = noGainSentence(fair, axes);
+  const maxGain = `by a factor of up to ${short(best.factor)}, from ${before} to ${now} (${cellSettings(best, axes)})`;
+  const noGain = noGainSentence(comparable, axes);
   const where =
-    paying.length === fair.length ? "in every case" : `in ${count(paying.length)} of ${count(fair.length)} cases`;
+    gains.length === comparable.length
+      ? "in every case"
+      : `in ${count(gains.length)} of ${count(comparable.length)} cases`;
   return {
-    headline: `Report by exception extends the network lifetime ${where}, ${most}.${idle === "" ? "" : ` ${idle}`}`,
+    headline: `Report by exception extends the network lifetime ${where}, ${maxGain}.${noGain === "" ? "" : ` ${noGain}`}`,
     sentences: others,
   };
 }
@@ -183,29 +187,29 @@ function noGainEnds(
   cells: readonly SilenceCell[],
   axis: "across" | "up",
 ): readonly string[] {
-  const pays = steps.map((_, step) => cells.some((cell) => cell[axis] === step && cell.effect === "pays"));
-  const [first, last] = [pays.indexOf(true), pays.lastIndexOf(true)];
-  const of = (step: number, more: string, isEnd: boolean) =>
+  const hasGain = steps.map((_, step) => cells.some((cell) => cell[axis] === step && cell.effect === "pays"));
+  const [first, last] = [hasGain.indexOf(true), hasGain.lastIndexOf(true)];
+  const describeEnd = (step: number, more: string, isEnd: boolean) =>
     `the ${title} is ${steps[step]!}${isEnd ? "" : ` or ${more}`}`;
   return [
-    ...(first > 0 ? [of(first - 1, "less", first === 1)] : []),
-    ...(last < steps.length - 1 ? [of(last + 1, "more", last === steps.length - 2)] : []),
+    ...(first > 0 ? [describeEnd(first - 1, "less", first === 1)] : []),
+    ...(last < steps.length - 1 ? [describeEnd(last + 1, "more", last === steps.length - 2)] : []),
   ];
 }
 
-function lossSentence(costing: readonly SilenceCell[], axes: readonly [NamedAxis, NamedAxis]): string {
-  const worst = costing.reduce((a, b) => (b.factor < a.factor ? b : a));
-  return `In ${count(costing.length)} ${costing.length === 1 ? "case" : "cases"} it shortens the lifetime, by a factor down to ${short(worst.factor)} (${cellSettings(worst, axes)}).`;
+function lossSentence(losses: readonly SilenceCell[], axes: readonly [NamedAxis, NamedAxis]): string {
+  const worst = losses.reduce((a, b) => (b.factor < a.factor ? b : a));
+  return `In ${count(losses.length)} ${losses.length === 1 ? "case" : "cases"} it shortens the lifetime, by a factor down to ${short(worst.factor)} (${cellSettings(worst, axes)}).`;
 }
 
 /** Lifetimes are not compared where one of the two misses the reliability target. */
 function failureSentences({ cells }: SilenceMap, axes: readonly [NamedAxis, NamedAxis]): readonly string[] {
   return [false, true].flatMap((isQuiet) => {
-    const own = cells.filter(({ failing }) => failing?.isQuiet === isQuiet);
-    if (own.length === 0) return [];
-    const who = `${isQuiet ? "report by exception" : "sending every reading"} misses the reliability target`;
+    const matching = cells.filter(({ failing }) => failing?.isQuiet === isQuiet);
+    if (matching.length === 0) return [];
+    const clause = `${isQuiet ? "report by exception" : "sending every reading"} misses the reliability target`;
     return [
-      `In ${count(own.length)} ${own.length === 1 ? "case" : "cases"} ${who}: ${cellSettings(own[0]!, axes)}${own.length > 1 ? " and others" : ""}.`,
+      `In ${count(matching.length)} ${matching.length === 1 ? "case" : "cases"} ${clause}: ${cellSettings(matching[0]!, axes)}${matching.length > 1 ? " and others" : ""}.`,
     ];
   });
 }
@@ -261,8 +265,8 @@ function gainCsv({ across, up, cells }: SilenceMap): CsvTable {
 function gainTable({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis]): Html {
   const caption = `Gain in network lifetime from send-on-delta, by ${x.title} and ${y.title}`;
   const rows = y.steps.map((step, up) => {
-    const own = x.steps.map((_, across) => cells.find((cell) => cell.across === across && cell.up === up));
-    return html`<tr><th scope="row">${line(step)}</th>${own.map((cell) => html`<td>${cell === undefined ? "n/a" : formatGain(cell.factor)}</td>`)}</tr>`;
+    const matching = x.steps.map((_, across) => cells.find((cell) => cell.across === across && cell.up === up));
+    return html`<tr><th scope="row">${line(step)}</th>${matching.map((cell) => html`<td>${cell === undefined ? "n/a" : formatGain(cell.factor)}</td>`)}</tr>`;
   });
   return html`<details><summary>The map as a table</summary><div class="scroll" tabindex="0" role="region" aria-label="${caption}"><table>
 <caption><span>${caption}.</span></caption>

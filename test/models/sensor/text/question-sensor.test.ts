@@ -83,7 +83,7 @@ async function rightOf(texts: readonly Sorted[], name: string): Promise<number> 
   const all = texts.map((one, i) => ({ ...one, vector: vectors[i]! }));
   const model = new CentroidClassifier(
     all.filter(({ isTaught }) => isTaught),
-    { weights: Number.POSITIVE_INFINITY, part: 0 },
+    { weights: Number.POSITIVE_INFINITY, subsetIndex: 0 },
   );
   const asked = all.filter(({ isTaught }) => !isTaught);
   return asked.filter((one) => model.classify(one.vector) === one.class).length / asked.length;

@@ -25,13 +25,13 @@ test.each([
     clock.nowUs = toUs;
     air.end(0, true);
   };
-  air.beginAssessment(1, 100);
+  air.beginCca(1, 100);
   send(110, 120);
-  expect(air.endAssessment(1)).toBe(true);
-  air.beginAssessment(1, 200 - clock.nowUs);
+  expect(air.endCca(1)).toBe(true);
+  air.beginCca(1, 200 - clock.nowUs);
   send(150, 160);
-  expect(air.endAssessment(1)).toBe(false);
-  expect(air.endAssessment(1)).toBe(false);
+  expect(air.endCca(1)).toBe(false);
+  expect(air.endCca(1)).toBe(false);
 });
 
 /** Transmissions at even times, assessments at odd ones. */
@@ -55,8 +55,8 @@ function verdicts(rows: RadioRows, ccaDb: number, all: readonly Span[], rule: "p
       ];
     return [
       // Asked for ahead of time.
-      { atUs: 2 * fromUs - 199, run: () => air.beginAssessment(node, 200) },
-      { atUs: 2 * (fromUs + lastsUs) + 1, run: () => void found.set(node, air.endAssessment(node)) },
+      { atUs: 2 * fromUs - 199, run: () => air.beginCca(node, 200) },
+      { atUs: 2 * (fromUs + lastsUs) + 1, run: () => void found.set(node, air.endCca(node)) },
     ];
   });
   for (const { atUs, run } of steps.sort((a, b) => a.atUs - b.atUs)) {

@@ -41,7 +41,7 @@ describe("the chance of a frame", () => {
     const first = over.start[from];
     const nodes = Int32Array.from(over.receiver.subarray(first, Math.min(over.split[from], first + chances.length)));
     const finished = { ...allocateEndedReceptions(nodes.length), nodes, links: nodes.map((_, i) => first + i) };
-    finished.logs.set(chances.slice(0, nodes.length));
+    finished.logSuccess.set(chances.slice(0, nodes.length));
     finished.sinceUs.fill(startUs);
     chance.decideAll(from, finished, 0, nodes.length);
     return Array.from(nodes, (node, i) => ({

@@ -132,15 +132,15 @@ describe("interference", () => {
       clock.nowUs++;
       air.begin(node, 50, TO_ALL);
     }
-    air.beginAssessment(0, 0);
-    expect(air.endAssessment(0)).toBe(true);
+    air.beginCca(0, 0);
+    expect(air.endCca(0)).toBe(true);
     for (const node of ends) {
       clock.nowUs++;
       air.end(node, true);
       air.mode[node] = RADIO_MODE.listening;
     }
-    air.beginAssessment(0, 1);
-    return !air.endAssessment(0);
+    air.beginCca(0, 1);
+    return !air.endCca(0);
   }
 
   const others = Array.from({ length: NODES - 1 }, (_, i) => i + 1);
@@ -233,7 +233,7 @@ describe("what the channel takes", () => {
   }
 
   test("is told to those within reach alone, as every loss is; whoever gets a frame from beyond is told of it", () => {
-    const isWithin = ([edge]: [number, string]) => rows.power[edge] >= new PowerThresholds(layer).withinUnits(BYTES);
+    const isWithin = ([edge]: [number, string]) => rows.power[edge] >= new PowerThresholds(layer).inRangeUnits(BYTES);
     const received = fates(() => false).filter(([, outcome]) => outcome === "received");
     const taken = fates(() => true).filter(([, outcome]) => outcome === "link-loss");
     expect(received.some((fate) => !isWithin(fate))).toBe(true);
@@ -244,8 +244,8 @@ describe("what the channel takes", () => {
 test("a frame of a thousand bytes is within reach of fewer than one of its last 232, and told to these alone", () => {
   const long = { ...layer, longestFrameBytes: 1500 };
   const reach = new PowerThresholds(long);
-  const least = reach.withinUnits(1000);
-  const between = toDecibel((least + reach.withinUnits(1000 % 256)) / 2 / NOISE_UNITS);
+  const least = reach.inRangeUnits(1000);
+  const between = toDecibel((least + reach.inRangeUnits(1000 % 256)) / 2 / NOISE_UNITS);
   const pairsOf: RowSource["pairsOf"] = (node, add) => node === 0 && add(1, between, between);
   const rows = buildRows({ nodes: 2, pairsOf, noiseDbm: () => 0, lockThresholdDb: -5 });
   const clock = { nowUs: 0 };

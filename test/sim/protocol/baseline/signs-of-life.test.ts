@@ -24,7 +24,7 @@ const S = 1e6;
 function promised(set: readonly string[] = []): { [name: string]: number | undefined } {
   const { protocols } = build(scenarioOf(QUIET, set), () => "");
   return Object.fromEntries(
-    protocols.map(({ name, signsOfLife }) => {
+    protocols.map(({ name, heartbeats: signsOfLife }) => {
       const shortestUs = Math.min(...signsOfLife.map(({ everyUs }) => (everyUs === "sample" ? 60 * S : everyUs)));
       return [name, shortestUs / S];
     }),

@@ -23,7 +23,7 @@ test("a copy is passed on unless its own message was heard often enough meanwhil
       numbers.forEach((number, i) => {
         if (i === at)
           relay = new CounterGossip(host, codec, { ...settings, threshold }, structuredClone(relay.snapshot()));
-        if (numbers.indexOf(number) === i) relay.pass(messageOf(number), 7);
+        if (numbers.indexOf(number) === i) relay.onAccepted(messageOf(number), 7);
         else relay.onDuplicate(messageOf(number));
       });
       host.advance(1000, { onTimer: (timer: number) => relay.onTimer(timer) } as never);
@@ -39,11 +39,11 @@ test("a copy is passed on unless its own message was heard often enough meanwhil
 test("it is decided within the backoff, as the draw says, and what has no hops left never waits", () => {
   const host = new FakeHost({ draws: [0.25, 0.75] });
   const relay = new CounterGossip(host, codec, settings);
-  relay.pass(messageOf(1, 0), 7);
+  relay.onAccepted(messageOf(1, 0), 7);
   expect(host.notes).toEqual(["ttl-expired"]);
   expect(host.timers.has(FORWARD_TIMER)).toBe(false);
-  relay.pass(messageOf(2), 7);
-  relay.pass(messageOf(3), 7);
+  relay.onAccepted(messageOf(2), 7);
+  relay.onAccepted(messageOf(3), 7);
   const node = { onTimer: (timer: number) => relay.onTimer(timer) } as never;
   host.advance(249, node);
   expect(host.sent).toEqual([]);

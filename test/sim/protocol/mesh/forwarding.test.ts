@@ -52,7 +52,7 @@ describe("a coin", () => {
     const relay = new Gossip(host, codec, { ttl: 3, jitter: 0 }, probabilisticForwarding(0.3));
     relay.originate(frame);
     expect([host.sent.length, host.notes]).toEqual([1, []]);
-    for (let copy = 0; copy < 3; copy++) relay.pass(message, 5);
+    for (let copy = 0; copy < 3; copy++) relay.onAccepted(message, 5);
     expect(host.notes).toEqual(["withheld", "withheld", "forwarded"]);
     expect(host.sent.map(({ except }) => except)).toEqual([undefined, 5]);
   });
@@ -60,8 +60,8 @@ describe("a coin", () => {
   it("is not thrown in a flood", () => {
     const host = new FakeHost({ draws: [0.999] });
     const relay = new Gossip(host, codec, { ttl: 3, jitter: 0 }, flooding);
-    relay.pass(message, 5);
-    relay.pass({ ...message, ttl: 0 }, 5);
+    relay.onAccepted(message, 5);
+    relay.onAccepted({ ...message, ttl: 0 }, 5);
     expect(host.notes).toEqual(["forwarded", "ttl-expired"]);
   });
 });

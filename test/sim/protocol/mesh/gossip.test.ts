@@ -22,8 +22,8 @@ function gossip(host: FakeHost, jitterUs: number) {
   const receive = (number: number, ttl: number, from: number) => {
     const message = hearing.receive(Uint8Array.of(number, ttl), from);
     if (message === undefined) return;
-    hearing.remember(message);
-    relay.pass(message, from);
+    hearing.markSeen(message);
+    relay.onAccepted(message, from);
   };
   return { relay, receive };
 }

@@ -120,8 +120,8 @@ function said(
     else {
       const message = hearing.receive(frameOf(one), one.from);
       if (message !== undefined) {
-        hearing.remember(message);
-        relay.pass(message, one.from);
+        hearing.markSeen(message);
+        relay.onAccepted(message, one.from);
       }
     }
     if (i % 5 !== 4) return;

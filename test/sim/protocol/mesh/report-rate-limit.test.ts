@@ -13,7 +13,7 @@ function hastes(values: readonly number[], { apartUs = 0, limits = undefined as 
   return values.map((value, i) => {
     const haste = pace.classify(value, i * S, lastMs);
     if (haste === "later") return haste;
-    pace.reported();
+    pace.markReported();
     lastMs = i * 1000;
     return haste;
   });
@@ -48,7 +48,7 @@ describe("the pace of reports", () => {
     const pace = new ReportRateLimiter({ apartUs: 0, alarmOf: () => LIMITS }, "n");
     const looks = () => pace.classify(50, 0, 0);
     looks();
-    pace.reported();
+    pace.markReported();
     expect(looks()).toBe("soon");
     pace.dropped();
     expect(looks()).toBe("now");
@@ -65,8 +65,8 @@ describe("the pace of reports", () => {
           restored = new ReportRateLimiter(settings, "n", JSON.parse(JSON.stringify(restored.snapshot())));
           expect(restored.classify(value, i * S, 0)).toBe(whole.classify(value, i * S, 0));
           if (!isReported) continue;
-          whole.reported();
-          restored.reported();
+          whole.markReported();
+          restored.markReported();
         }
       }),
     );

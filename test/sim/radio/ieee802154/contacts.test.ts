@@ -39,7 +39,7 @@ function isMap(
     for (let a = 0; a < NODES; a++)
       for (let b = 0; b < NODES; b++) {
         const lastUs = expected.get(`${a} ${b}`)?.atUs;
-        if (contacts.agoUs(a, b) !== (lastUs === undefined ? undefined : nowUs - lastUs)) return false;
+        if (contacts.sinceAckUs(a, b) !== (lastUs === undefined ? undefined : nowUs - lastUs)) return false;
       }
     return true;
   });

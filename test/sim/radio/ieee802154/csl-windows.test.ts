@@ -37,7 +37,7 @@ describe("a synchronised leaf", () => {
     // 40 ppm of each window's age, before and after: 19 windows, the first `first` µs after the start.
     const first = windowUs([ALWAYS_ON, LEAF], 1, 1);
     const longerUs = Math.round(2 * 40e-6 * (19 * first + (S * 19 * 18) / 2));
-    expect(harness.medium.windows!.longerUs(1)).toBe(longerUs);
+    expect(harness.medium.windows!.widenedUs(1)).toBe(longerUs);
     expect(harness.spentUs(1, "listen")).toBe(longerUs + CCA_US + 2 * TURN_US + ACK_US);
   });
 
@@ -59,7 +59,7 @@ describe("a synchronised leaf", () => {
     expect(harness.of("air", 1)).toHaveLength(1);
     const driftUs = 40e-6 * (atUs - TURN_US);
     const restUs = Math.round(TURN_US + 192 + 240 + driftUs);
-    const longerUs = harness.medium.windows!.longerUs(1);
+    const longerUs = harness.medium.windows!.widenedUs(1);
     // From its parent's look on, less the rest of the window, which is paid for as that of any other.
     expect(harness.spentUs(1, "listen")).toBe(TURN_US + FRAME_US + TURN_US - restUs + longerUs);
   });

@@ -102,7 +102,7 @@ describe("the table", () => {
     const table = new SuccessTable({ logPerUs, certainRatio: 4, stepsPerUnit: 1024 });
     table.logPerUs(0.7);
     const closed = Array.from({ length: 4096 }, (_, step) => logPerUs(step / 1024));
-    expect(table.complete()).toEqual(Float64Array.of(...closed, 0, 0));
+    expect(table.fillAll()).toEqual(Float64Array.of(...closed, 0, 0));
   });
 });
 

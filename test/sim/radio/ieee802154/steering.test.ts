@@ -37,7 +37,7 @@ describe("checks that follow their node", () => {
           expect((cycles - Math.floor(cycles + 1e-4)) * interval).toBeLessThan(1.1);
           expect(next - nowUs).toBeLessThan(interval + 2);
           expect(listening.sinceWakeUs(0, next)).toBe(0);
-          expect(listening.nextBeatUs(0, nowUs)).toBe(next);
+          expect(listening.nextCheckUs(0, nowUs)).toBe(next);
         },
       ),
     );

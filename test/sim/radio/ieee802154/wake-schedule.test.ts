@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { telosb } from "../../../../models/board/telosb.ts";
-import { ASSESSMENT_US, CHECK_US, COPY_GAP_US, samplingFraction } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
+import { CCA_ON_US, CHECK_US, COPY_GAP_US, samplingFraction } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
 import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { checkOnUs } from "../../../../sim/radio/ieee802154/wake-up-charge.ts";
 import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
@@ -193,7 +193,7 @@ describe("energy against Dunkels 2011 (TelosB, CC2420: receive 18.8 mA, transmit
   // The published figures come from hardware with an unknown frame length, and are themselves known from memory only:
   // the model, which knows no start-up currents, is asked to be within a factor of two.
   test.each([
-    ["a wake that hears nothing", 12, () => 2 * ASSESSMENT_US * RECEIVE_W],
+    ["a wake that hears nothing", 12, () => 2 * CCA_ON_US * RECEIVE_W],
     ["receiving a broadcast", 178, () => exchange(-1)[1]],
     ["receiving a unicast", 222, () => exchange(1)[1]],
   ] as const)("%s: %f µJ within a factor of two", (_what, published, energy) => {

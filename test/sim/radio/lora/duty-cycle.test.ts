@@ -9,24 +9,24 @@ const HOUR_US = 60 * MINUTE_US;
 
 it("after a frame a band of 1 % is closed for 99 times as long, others and other nodes' are not", () => {
   const duty = createDutyCycle("silence", 2, [0.01, 0.1]);
-  duty.sent(1, 0, 1_318_912, 0);
-  expect(duty.opensUs(1, 0, 1, 0)).toBe(1_318_912 + 130_572_288);
-  expect([duty.opensUs(1, 1, 1, 0), duty.opensUs(0, 0, 1, 0)]).toEqual([0, 0]);
+  duty.recordTx(1, 0, 1_318_912, 0);
+  expect(duty.nextAllowedUs(1, 0, 1, 0)).toBe(1_318_912 + 130_572_288);
+  expect([duty.nextAllowedUs(1, 1, 1, 0), duty.nextAllowedUs(0, 0, 1, 0)]).toEqual([0, 0]);
 });
 
 it("a budget by the hour may be spent at once, and comes back as its minutes are an hour old", () => {
   const duty = createDutyCycle("hour", 1, [0.01]);
   const second = 1_000_000;
   for (let i = 0; i < 35; i++) {
-    expect(duty.opensUs(0, 0, second, i * second)).toBe(i * second);
-    duty.sent(0, 0, second, i * second);
+    expect(duty.nextAllowedUs(0, 0, second, i * second)).toBe(i * second);
+    duty.recordTx(0, 0, second, i * second);
   }
-  duty.sent(0, 0, second, 2 * MINUTE_US);
+  duty.recordTx(0, 0, second, 2 * MINUTE_US);
   // 36 s are 1 % of an hour: the next frame has to wait until the first minute does not count any more.
-  expect(duty.opensUs(0, 0, second, 3 * MINUTE_US)).toBe(HOUR_US);
-  expect(duty.opensUs(0, 0, 36 * second, 3 * MINUTE_US)).toBe(HOUR_US + 2 * MINUTE_US);
-  expect(duty.opensUs(0, 0, second, HOUR_US)).toBe(HOUR_US);
-  expect(duty.opensUs(0, 0, 37 * second, 0)).toBe(Number.POSITIVE_INFINITY);
+  expect(duty.nextAllowedUs(0, 0, second, 3 * MINUTE_US)).toBe(HOUR_US);
+  expect(duty.nextAllowedUs(0, 0, 36 * second, 3 * MINUTE_US)).toBe(HOUR_US + 2 * MINUTE_US);
+  expect(duty.nextAllowedUs(0, 0, second, HOUR_US)).toBe(HOUR_US);
+  expect(duty.nextAllowedUs(0, 0, 37 * second, 0)).toBe(Number.POSITIVE_INFINITY);
 });
 
 it("an hour's allowance may be spent at once, and the next comes an hour after its first frame", () => {
@@ -34,25 +34,28 @@ it("an hour's allowance may be spent at once, and the next comes an hour after i
   const second = 1_000_000;
   const beganUs = 10 * MINUTE_US;
   for (let i = 0; i < 36; i++) {
-    expect(duty.opensUs(1, 0, second, beganUs + i * second)).toBe(beganUs + i * second);
-    duty.sent(1, 0, second, beganUs + i * second);
+    expect(duty.nextAllowedUs(1, 0, second, beganUs + i * second)).toBe(beganUs + i * second);
+    duty.recordTx(1, 0, second, beganUs + i * second);
   }
   const laterUs = beganUs + 40 * second;
-  expect(duty.opensUs(1, 0, second, laterUs)).toBe(beganUs + HOUR_US);
-  expect([duty.opensUs(1, 1, second, laterUs), duty.opensUs(0, 0, second, laterUs)]).toEqual([laterUs, laterUs]);
-  duty.sent(1, 0, second, beganUs + HOUR_US);
-  expect(duty.opensUs(1, 0, 35 * second, beganUs + HOUR_US)).toBe(beganUs + HOUR_US);
-  expect(duty.opensUs(1, 0, 37 * second, laterUs)).toBe(Number.POSITIVE_INFINITY);
+  expect(duty.nextAllowedUs(1, 0, second, laterUs)).toBe(beganUs + HOUR_US);
+  expect([duty.nextAllowedUs(1, 1, second, laterUs), duty.nextAllowedUs(0, 0, second, laterUs)]).toEqual([
+    laterUs,
+    laterUs,
+  ]);
+  duty.recordTx(1, 0, second, beganUs + HOUR_US);
+  expect(duty.nextAllowedUs(1, 0, 35 * second, beganUs + HOUR_US)).toBe(beganUs + HOUR_US);
+  expect(duty.nextAllowedUs(1, 0, 37 * second, laterUs)).toBe(Number.POSITIVE_INFINITY);
 });
 
 it("a node that was without power does not know what it has sent, and others do", () => {
   for (const rule of ["allowance", "hour", "silence"] as const) {
     const duty = createDutyCycle(rule, 3, [0.01, 0.1]);
     const second = 1_000_000;
-    const opens = () => [0, 1, 2].map((node) => duty.opensUs(node, 0, second, MINUTE_US) > MINUTE_US);
-    for (let node = 0; node < 3; node++) duty.sent(node, 0, 36 * second, 0);
+    const opens = () => [0, 1, 2].map((node) => duty.nextAllowedUs(node, 0, second, MINUTE_US) > MINUTE_US);
+    for (let node = 0; node < 3; node++) duty.recordTx(node, 0, 36 * second, 0);
     expect(opens()).toEqual([true, true, true]);
-    duty.forget(1);
+    duty.reset(1);
     expect(opens()).toEqual([true, false, true]);
   }
 });

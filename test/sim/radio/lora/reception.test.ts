@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { captureRatioDb, captureRules } from "../../../../sim/radio/lora/capture.ts";
 import {
-  chanceInNoise,
   demodulationThresholdDb,
   noiseFloorDbm,
   sensitivityDbm,
+  successProbability,
 } from "../../../../sim/radio/lora/demodulation.ts";
 
 test("sensitivity is what the SX127x data sheet implies at 125 kHz and a noise figure of 6 dB", () => {
@@ -16,7 +16,7 @@ test("sensitivity is what the SX127x data sheet implies at 125 kHz and a noise f
 test("a frame's chance grows from none to certain within 3 dB below the threshold", () => {
   for (let factor = 5; factor <= 12; factor++) {
     const threshold = demodulationThresholdDb(factor);
-    const chances = [-4, -3, -1.5, 0, 10].map((above) => chanceInNoise(threshold + above, factor));
+    const chances = [-4, -3, -1.5, 0, 10].map((above) => successProbability(threshold + above, factor));
     expect(chances).toEqual([0, 0, 0.5, 1, 1]);
   }
 });

@@ -5,7 +5,7 @@ import { describe } from "../../../../models/base/parameters.ts";
 import { POWER_STATE } from "../../../../sim/energy/ledger.ts";
 import type { EndedReceptions } from "../../../../sim/net/air/channel-types.ts";
 import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
-import type { SpreadLayer } from "../../../../sim/net/air/physical-layer.ts";
+import type { SinrPhy } from "../../../../sim/net/air/physical-layer.ts";
 import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
 import { receivedDbm } from "../../../../sim/net/air/power-rows.ts";
 import { SuccessTable } from "../../../../sim/net/air/success-table.ts";
@@ -22,7 +22,7 @@ const LOCK_DB = 3;
 const airtimeUs = (frameBytes: number) => 100 + 8 * frameBytes;
 const success = new SuccessTable({ logPerUs: (ratio) => -exp(-ratio), certainRatio: 32, stepsPerUnit: 16 });
 
-export const layer: SpreadLayer = {
+export const layer: SinrPhy = {
   frequencyHz: 5.8e9,
   longestFrameBytes: 1500,
   airtimeUs,

@@ -13,7 +13,7 @@ const HEADER_BYTES = 14;
 export const PACKET_OVERHEAD_BYTES = HEADER_BYTES + CRC_BYTES;
 /** kind u8 · connection u32 · highest u32 · bits of those before it · crc32 u32. */
 const ACKNOWLEDGEMENT_BYTES = 17 + CRC_BYTES;
-const BITS_AT = 9;
+const BITMAP_OFFSET = 9;
 /**
  * Maximum frames in flight, and packets covered by one acknowledgement. Our choice: large enough not to limit the states that fit a link.
  */
@@ -67,7 +67,7 @@ export function encodeAcknowledgement(connection: number, numbers: readonly numb
   view.setUint32(5, numbers[0], true);
   for (const number of numbers.slice(1)) {
     const bit = numbers[0] - number - 1;
-    if (bit < WINDOW) bytes[BITS_AT + (bit >>> 3)] |= 1 << (bit & 7);
+    if (bit < WINDOW) bytes[BITMAP_OFFSET + (bit >>> 3)] |= 1 << (bit & 7);
   }
   return withCrc(bytes);
 }
@@ -94,10 +94,10 @@ export function decodePacket(bytes: Uint8Array): FramePacket | Acknowledgement {
   const connection = view.getUint32(1, true);
   const number = view.getUint32(5, true);
   if (!isFrame) {
-    const before = Array.from({ length: WINDOW }, (_, bit) => bit).filter(
-      (bit) => ((bytes[BITS_AT + (bit >>> 3)] >>> (bit & 7)) & 1) === 1,
+    const ackedBits = Array.from({ length: WINDOW }, (_, bit) => bit).filter(
+      (bit) => ((bytes[BITMAP_OFFSET + (bit >>> 3)] >>> (bit & 7)) & 1) === 1,
     );
-    return { kind: "acknowledgement", connection, numbers: [number, ...before.map((bit) => number - 1 - bit)] };
+    return { kind: "acknowledgement", connection, numbers: [number, ...ackedBits.map((bit) => number - 1 - bit)] };
   }
   const ordinal = view.getUint32(9, true);
   const oldest = ordinal - view.getUint8(13);

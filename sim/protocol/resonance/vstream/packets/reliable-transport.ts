@@ -59,79 +59,79 @@ type InboundState = {
   /** Ordinal of the first missing frame. */
   readonly next: number;
   /** Frames received beyond `next`; null once delivered. */
-  readonly beyond: readonly (readonly [ordinal: number, frame: Uint8Array | null])[];
+  readonly outOfOrder: readonly (readonly [ordinal: number, frame: Uint8Array | null])[];
   /** Most recent packet numbers, highest first. */
   readonly numbers: readonly number[];
   /** Packets since the last acknowledgement. */
-  readonly unsaid: number;
+  readonly unacked: number;
   /** Acknowledgement deadline in local time. */
   readonly dueUs: number | null;
 };
 
 function initialInboundState(connection: number): InboundState {
-  return { connection, next: 0, beyond: [], numbers: [], unsaid: 0, dueUs: null };
+  return { connection, next: 0, outOfOrder: [], numbers: [], unacked: 0, dueUs: null };
 }
 
 class Inbound {
   readonly #isOrdered: boolean;
   readonly #acknowledge: (packet: Uint8Array) => void;
-  #s: InboundState;
+  #state: InboundState;
 
   /** @param isOrdered deliver in order, as TCP does */
   constructor(isOrdered: boolean, acknowledge: (packet: Uint8Array) => void, state = initialInboundState(0)) {
     this.#isOrdered = isOrdered;
     this.#acknowledge = acknowledge;
-    this.#s = state;
+    this.#state = state;
   }
 
   get state(): InboundState {
-    return this.#s;
+    return this.#state;
   }
 
   /** Returns the frames that can now be delivered. */
   receive(packet: FramePacket, nowUs: number): readonly Uint8Array[] {
-    if (packet.connection !== this.#s.connection) this.#s = initialInboundState(packet.connection);
-    this.#count(packet.number, nowUs);
-    return this.#take(packet);
+    if (packet.connection !== this.#state.connection) this.#state = initialInboundState(packet.connection);
+    this.#recordPacket(packet.number, nowUs);
+    return this.#reorder(packet);
   }
 
   /** Sends the delayed acknowledgement if due. */
   onTimer(nowUs: number): void {
-    const { dueUs, connection, numbers } = this.#s;
+    const { dueUs, connection, numbers } = this.#state;
     if (dueUs === null || dueUs > nowUs) return;
-    this.#s = { ...this.#s, unsaid: 0, dueUs: null };
+    this.#state = { ...this.#state, unacked: 0, dueUs: null };
     this.#acknowledge(encodeAcknowledgement(connection, numbers));
   }
 
   /** Out-of-order packets are acknowledged at once to speed up loss detection (RFC 9000, 13.2.1). */
-  #count(number: number, nowUs: number): void {
-    const { numbers: before, dueUs } = this.#s;
-    const isNext = number === (before[0] ?? -1) + 1;
-    const numbers = [...new Set([number, ...before])].sort((a, b) => b - a).slice(0, WINDOW);
-    const unsaid = this.#s.unsaid + 1;
-    const isDue = !isNext || unsaid >= PACKETS_TO_ACKNOWLEDGE;
-    this.#s = { ...this.#s, numbers, unsaid, dueUs: isDue ? nowUs : (dueUs ?? nowUs + MAX_ACK_DELAY_US) };
+  #recordPacket(number: number, nowUs: number): void {
+    const { numbers: previous, dueUs } = this.#state;
+    const isNext = number === (previous[0] ?? -1) + 1;
+    const numbers = [...new Set([number, ...previous])].sort((a, b) => b - a).slice(0, WINDOW);
+    const unacked = this.#state.unacked + 1;
+    const isDue = !isNext || unacked >= PACKETS_TO_ACKNOWLEDGE;
+    this.#state = { ...this.#state, numbers, unacked, dueUs: isDue ? nowUs : (dueUs ?? nowUs + MAX_ACK_DELAY_US) };
     this.onTimer(nowUs);
   }
 
-  #take({ ordinal, oldest, frame }: FramePacket): readonly Uint8Array[] {
-    const beyond = new Map(this.#s.beyond);
+  #reorder({ ordinal, oldest, frame }: FramePacket): readonly Uint8Array[] {
+    const outOfOrder = new Map(this.#state.outOfOrder);
     const ready: Uint8Array[] = [];
-    let { next } = this.#s;
-    if (ordinal >= next && !beyond.has(ordinal)) {
+    let { next } = this.#state;
+    if (ordinal >= next && !outOfOrder.has(ordinal)) {
       if (!this.#isOrdered) ready.push(frame);
-      beyond.set(ordinal, this.#isOrdered ? frame.slice() : null);
+      outOfOrder.set(ordinal, this.#isOrdered ? frame.slice() : null);
     }
-    const handOver = (from: number) => {
-      const held = beyond.get(from);
+    const deliver = (from: number) => {
+      const held = outOfOrder.get(from);
       if (held) ready.push(held);
-      beyond.delete(from);
+      outOfOrder.delete(from);
     };
     // Frames below `oldest` were acknowledged before this node lost its state.
-    for (const skipped of [...beyond.keys()].sort((a, b) => a - b)) if (skipped < oldest) handOver(skipped);
+    for (const skipped of [...outOfOrder.keys()].sort((a, b) => a - b)) if (skipped < oldest) deliver(skipped);
     next = Math.max(next, oldest);
-    while (beyond.has(next)) handOver(next++);
-    this.#s = { ...this.#s, next, beyond: [...beyond] };
+    while (outOfOrder.has(next)) deliver(next++);
+    this.#state = { ...this.#state, next, outOfOrder: [...outOfOrder] };
     return ready;
   }
 }
@@ -152,7 +152,7 @@ type OutboundState = {
   /** Unacknowledged, in order. */
   readonly frames: readonly NumberedFrame[];
   /** Packets in flight, in send order. */
-  readonly flying: readonly InFlightPacket[];
+  readonly inFlight: readonly InFlightPacket[];
   /** Frames waiting for room in the window. */
   readonly waiting: readonly (readonly [frame: Uint8Array, token: number])[];
   /** The highest number acknowledged. */
@@ -168,100 +168,103 @@ type OutboundState = {
  */
 export function initialOutboundState(connection: number): OutboundState {
   return {
-    ...{ connection, nextNumber: 0, nextOrdinal: 0, frames: [], flying: [], waiting: [] },
+    ...{ connection, nextNumber: 0, nextOrdinal: 0, frames: [], inFlight: [], waiting: [] },
     ...{ highest: -1, roundTrip: INITIAL_ROUND_TRIP, timeouts: 0 },
   };
 }
 
 export class Outbound {
   readonly #send: (packet: Uint8Array, token: number | undefined) => void;
-  #s: OutboundState;
+  #state: OutboundState;
 
   /** @param send transmits a packet with its frame's token; retransmissions have no token */
   constructor(state: OutboundState, send: (packet: Uint8Array, token: number | undefined) => void) {
-    this.#s = state;
+    this.#state = state;
     this.#send = send;
   }
 
   get state(): OutboundState {
-    return this.#s;
+    return this.#state;
   }
 
   /** The next timer deadline in local time, if any. */
   get dueUs(): number | undefined {
-    const { flying, highest, roundTrip, timeouts } = this.#s;
-    const overtaken = flying.find(({ number }) => number < highest);
+    const { inFlight, highest: largestAcked, roundTrip, timeouts } = this.#state;
+    const overtaken = inFlight.find(({ number }) => number < largestAcked);
     if (overtaken !== undefined) return overtaken.sentAtUs + lossDelayUs(roundTrip);
-    const last = flying.at(-1);
+    const last = inFlight.at(-1);
     return last && last.sentAtUs + probeTimeoutUs(roundTrip, timeouts);
   }
 
   offer(frame: Uint8Array, token: number, nowUs: number): void {
-    this.#s = { ...this.#s, waiting: [...this.#s.waiting, [frame, token]] };
-    this.#fill(nowUs);
+    this.#state = { ...this.#state, waiting: [...this.#state.waiting, [frame, token]] };
+    this.#fillWindow(nowUs);
   }
 
   onAcknowledgement({ connection, numbers }: Acknowledgement, nowUs: number): void {
-    const { flying, frames, highest, roundTrip } = this.#s;
-    const news = connection === this.#s.connection ? flying.filter(({ number }) => numbers.includes(number)) : [];
-    if (news.length === 0) return;
-    const last = news.at(-1)!;
-    const arrived = new Set(news.map(({ ordinal }) => ordinal));
-    this.#s = {
-      ...this.#s,
+    const { inFlight, frames, highest: largestAcked, roundTrip } = this.#state;
+    const newlyAcked =
+      connection === this.#state.connection ? inFlight.filter(({ number }) => numbers.includes(number)) : [];
+    if (newlyAcked.length === 0) return;
+    const last = newlyAcked.at(-1)!;
+    const arrived = new Set(newlyAcked.map(({ ordinal }) => ordinal));
+    this.#state = {
+      ...this.#state,
       frames: frames.filter(({ ordinal }) => !arrived.has(ordinal)),
-      flying: flying.filter(({ ordinal }) => !arrived.has(ordinal)),
-      highest: Math.max(highest, last.number),
+      inFlight: inFlight.filter(({ ordinal }) => !arrived.has(ordinal)),
+      highest: Math.max(largestAcked, last.number),
       // Sample the RTT from the highest only: the others may include ACK delay.
       roundTrip: last.number === numbers[0] ? updateRoundTrip(roundTrip, nowUs - last.sentAtUs) : roundTrip,
       timeouts: 0,
     };
-    this.#repeatLost(nowUs);
-    this.#fill(nowUs);
+    this.#retransmitLost(nowUs);
+    this.#fillWindow(nowUs);
   }
 
   onTimer(nowUs: number): void {
     const { dueUs } = this;
     if (dueUs === undefined || dueUs > nowUs) return;
-    if (this.#repeatLost(nowUs)) return;
-    this.#s = { ...this.#s, timeouts: this.#s.timeouts + 1 };
-    this.#launch(this.#s.frames[0], undefined, nowUs);
+    if (this.#retransmitLost(nowUs)) return;
+    this.#state = { ...this.#state, timeouts: this.#state.timeouts + 1 };
+    this.#transmit(this.#state.frames[0], undefined, nowUs);
   }
 
   /** Retransmits lost packets; returns whether there were any. */
-  #repeatLost(nowUs: number): boolean {
-    const { flying, frames, highest, roundTrip } = this.#s;
+  #retransmitLost(nowUs: number): boolean {
+    const { inFlight, frames, highest: largestAcked, roundTrip } = this.#state;
     const sentBeforeUs = nowUs - lossDelayUs(roundTrip);
-    const lost = flying.filter(
-      ({ number, sentAtUs }) => number < highest && (number <= highest - PACKET_THRESHOLD || sentAtUs <= sentBeforeUs),
+    const lost = inFlight.filter(
+      ({ number, sentAtUs }) =>
+        number < largestAcked && (number <= largestAcked - PACKET_THRESHOLD || sentAtUs <= sentBeforeUs),
     );
-    for (const { ordinal } of lost) this.#launch(frames.find((frame) => frame.ordinal === ordinal)!, undefined, nowUs);
+    for (const { ordinal } of lost)
+      this.#transmit(frames.find((frame) => frame.ordinal === ordinal)!, undefined, nowUs);
     return lost.length > 0;
   }
 
   /** Sends waiting frames while the window has room. */
-  #fill(nowUs: number): void {
+  #fillWindow(nowUs: number): void {
     for (;;) {
-      const { waiting, nextOrdinal: ordinal, frames } = this.#s;
+      const { waiting, nextOrdinal: ordinal, frames } = this.#state;
       if (waiting.length === 0 || ordinal - (frames[0]?.ordinal ?? ordinal) >= WINDOW) return;
       const [frame, token] = waiting[0];
-      this.#s = {
-        ...this.#s,
+      this.#state = {
+        ...this.#state,
         waiting: waiting.slice(1),
         nextOrdinal: ordinal + 1,
         frames: [...frames, { ordinal, frame }],
       };
-      this.#launch({ ordinal, frame }, token, nowUs);
+      this.#transmit({ ordinal, frame }, token, nowUs);
     }
   }
 
-  #launch({ ordinal, frame }: NumberedFrame, token: number | undefined, nowUs: number): void {
-    const { connection, nextNumber: number, frames, flying } = this.#s;
-    const others = flying.filter((packet) => packet.ordinal !== ordinal);
-    this.#s = {
-      ...this.#s,
+  #transmit({ ordinal, frame }: NumberedFrame, token: number | undefined, nowUs: number): void {
+    const { connection, nextNumber: number, frames, inFlight } = this.#state;
+    const others = inFlight.filter((packet) => packet.ordinal !== ordinal);
+    this.#state = {
+      ...this.#state,
       nextNumber: number + 1,
-      flying: [...others, { number, ordinal, sentAtUs: nowUs }],
+      inFlight: [...others, { number, ordinal, sentAtUs: nowUs }],
     };
     this.#send(encodePacket({ connection, number, ordinal, oldest: frames[0].ordinal, frame }), token);
   }
@@ -303,10 +306,10 @@ export class ReliableTransport {
 
   /** Like the host's `send`; the outcome is reported once the window has room. */
   send(to: Address, frame: Uint8Array, token: number): void {
-    const known = this.#outbound.get(to);
+    const existing = this.#outbound.get(to);
     const outbound =
-      known ?? this.#outboundTo(to, initialOutboundState(Math.floor(this.#host.random() * CONNECTION_IDS)));
-    if (known === undefined) this.#outbound.set(to, outbound);
+      existing ?? this.#outboundTo(to, initialOutboundState(Math.floor(this.#host.random() * CONNECTION_IDS)));
+    if (existing === undefined) this.#outbound.set(to, outbound);
     outbound.offer(frame, token, this.#host.clockUs());
     this.setTimer();
   }
@@ -315,7 +318,7 @@ export class ReliableTransport {
    * Receives a packet and returns the frames that can be delivered.
    * @throws StreamError
    */
-  hear(bytes: Uint8Array, from: Address): readonly Uint8Array[] {
+  receive(bytes: Uint8Array, from: Address): readonly Uint8Array[] {
     const packet = decodePacket(bytes);
     const nowUs = this.#host.clockUs();
     let frames: readonly Uint8Array[] = [];

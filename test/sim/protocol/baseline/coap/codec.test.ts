@@ -6,9 +6,9 @@ import {
   decodeMessage,
   emptyMessage,
   encodeMessage,
-  numberOption,
   OPTION,
-  readNumberOption,
+  readUintOption,
+  uintOption,
 } from "../../../../../sim/protocol/baseline/coap/message.ts";
 
 const bytes = (maxLength: number) => fc.uint8Array({ maxLength });
@@ -91,8 +91,8 @@ describe("a message", () => {
 
   it("holds numbers in as few bytes as they take", () => {
     const lengths = [0, 1, 255, 256, 65_536, 4_294_967_295].map((value) => {
-      const options = [numberOption(OPTION.maxAge, value)];
-      expect(readNumberOption({ ...emptyMessage("ack", 1), options }, OPTION.maxAge)).toBe(value);
+      const options = [uintOption(OPTION.maxAge, value)];
+      expect(readUintOption({ ...emptyMessage("ack", 1), options }, OPTION.maxAge)).toBe(value);
       return options[0].value.length;
     });
     expect(lengths).toEqual([0, 1, 1, 2, 3, 4]);

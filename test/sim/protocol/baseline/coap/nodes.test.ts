@@ -5,12 +5,12 @@ import {
   CODE,
   emptyMessage,
   encodeMessage,
-  numberOption,
   OPTION,
   pathOptions,
-  readNumberOption,
+  readUintOption,
   readUriPath,
   request,
+  uintOption,
 } from "../../../../../sim/protocol/baseline/coap/message.ts";
 import { ProtocolSettingError } from "../../../../../sim/protocol/mesh/protocol-model.ts";
 import { EPOCH_US } from "../../../../support/fake-host.ts";
@@ -28,8 +28,8 @@ describe("the first reading", () => {
     expect([readUriPath(registration), text(registration.payload)]).toEqual(["rd", "</reading>;obs"]);
     expect(text(registration.options.find(({ number }) => number === OPTION.uriQuery).value)).toBe("ep=vib_01");
     expect(created.id).toBe(registration.id);
-    expect([readUriPath(get), readNumberOption(get, OPTION.observe), get.token.length]).toEqual(["reading", 0, 4]);
-    expect([readNumberOption(content, OPTION.observe), readNumberOption(content, OPTION.maxAge)]).toEqual([1, 600]);
+    expect([readUriPath(get), readUintOption(get, OPTION.observe), get.token.length]).toEqual(["reading", 0, 4]);
+    expect([readUintOption(content, OPTION.observe), readUintOption(content, OPTION.maxAge)]).toEqual([1, 600]);
     expect([...content.token]).toEqual([...get.token]);
     expect(text(content.payload)).toBe(
       `{"sensor_id":"vib_01","timestamp":${EPOCH_US / 1000},"value":50.23,"unit":"Hz"}`,
@@ -147,7 +147,7 @@ describe("silence", () => {
   it("is not ended by a gateway that asks twice: the value is published once more only when a while has passed", () => {
     const pair = observed();
     const ask = (id) => {
-      const options = [numberOption(OPTION.observe, 0), ...pathOptions("reading")];
+      const options = [uintOption(OPTION.observe, 0), ...pathOptions("reading")];
       pair.node.onDatagram(encodeMessage({ ...request(CODE.get, id, options), token: Uint8Array.of(1) }), 0);
       return pair.host.publications.length;
     };

@@ -50,7 +50,7 @@ function run(aboveNoiseDb: number, samples: number, settings: object = {}, chang
   world.run();
   const sentUs = sentMs[1].reduce((sum, ms) => sum + ms, 0) * 1000;
   const sendingA = (world.stateChargeC(1, POWER_STATE.transmit, world.kernel.nowUs) / sentUs) * US_PER_S;
-  return { device: sentMs[1], gateway: sentMs[0], facts, sendingA, settlingUs: world.carrier.settlingUs!(1) };
+  return { device: sentMs[1], gateway: sentMs[0], facts, sendingA, settlingUs: world.linkLayer.settlingUs!(1) };
 }
 
 describe("a device whose network server chooses its data rate", () => {

@@ -14,7 +14,7 @@ function link(signalToNoiseDb: number, messages: number, current = FIRST, missed
     { length: messages },
     (_, i) => [i === messages - 1 ? i + missed : i, signalToNoiseDb] as const,
   );
-  return { current, heard };
+  return { current, history: heard };
 }
 
 describe("The Things Stack", () => {

@@ -18,7 +18,7 @@ function exchange(qos: 0 | 1): Network {
   expect(member.node.session.outstanding).toBe(0);
   member.node.session.disconnect();
   network.settle();
-  expect(network.gateway.broker.clients).toBe(0);
+  expect(network.gateway.broker.clientCount).toBe(0);
   expect(network.gatewayHost.deliveries.map((d) => d.value)).toEqual([...block.values]);
   expect(network.gatewayHost.deliveries.map((d) => d.timestampMs)).toEqual(
     member.host.publications.map((p) => p.timestampMs),

@@ -182,9 +182,9 @@ describe("keep-alive", () => {
   it("makes the broker let go after one and a half times as long", () => {
     const { network } = quiet();
     network.gatewayHost.advance(89 * S, network.gateway);
-    expect(network.gateway.broker.clients).toBe(1);
+    expect(network.gateway.broker.clientCount).toBe(1);
     network.gatewayHost.advance(2 * S, network.gateway);
-    expect(network.gateway.broker.clients).toBe(0);
+    expect(network.gateway.broker.clientCount).toBe(0);
     expect(network.gatewayHost.timers.size).toBe(0);
   });
 });
@@ -283,6 +283,6 @@ describe("a persistent session", () => {
     network.connect(b);
     expect(network.gatewayHost.closedStreams).toEqual([older]);
     report(network, a, 7);
-    expect([network.gateway.broker.clients, b.host.deliveries.length]).toEqual([2, 1]);
+    expect([network.gateway.broker.clientCount, b.host.deliveries.length]).toEqual([2, 1]);
   });
 });

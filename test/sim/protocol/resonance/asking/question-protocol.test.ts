@@ -103,13 +103,13 @@ describe("a learnt model", () => {
   ];
 
   it("takes a vector for one of the class that is most like it", () => {
-    const model = new CentroidClassifier(examples, { weights: 8, part: 0 });
+    const model = new CentroidClassifier(examples, { weights: 8, subsetIndex: 0 });
     expect([model.classify([3, 1, 0, 0]), model.classify([1, 3, 0, 0])]).toEqual([7, 9]);
     expect(model.work).toEqual({ operations: 16, bytes: 32 });
   });
 
   it("sees a part only where it has little room", () => {
-    const [first, second] = [0, 1].map((part) => new CentroidClassifier(examples, { weights: 4, part }));
+    const [first, second] = [0, 1].map((part) => new CentroidClassifier(examples, { weights: 4, subsetIndex: part }));
     expect([first!.classify([1, 0, 0, 5]), second!.classify([1, 0, 0, 5])]).toEqual([7, 9]);
   });
 });

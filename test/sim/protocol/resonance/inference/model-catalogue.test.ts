@@ -12,7 +12,8 @@ type Name = keyof typeof languageModels;
 const GIB = 2 ** 30;
 const OF_8 = { weightBits: 8, expertBits: 8, outputBits: 8 } as const;
 /** Bytes that the whole model takes in memory. */
-const heldBytes = (model: LanguageModel) => model.layers * layerCost(model).heldBytes + outputCost(model).heldBytes;
+const heldBytes = (model: LanguageModel) =>
+  model.layers * layerCost(model).residentBytes + outputCost(model).residentBytes;
 /** Billions of weights: all, and those that a token uses. */
 const weightsOf = (model: LanguageModel) => {
   const bytes: LanguageModel = { ...model, ...OF_8 };

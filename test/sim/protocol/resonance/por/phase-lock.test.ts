@@ -20,9 +20,9 @@ const network: PhaseNetwork = {
   searchUs: 5_000_000,
   guardUs: 5000,
   periodUs: PERIOD,
-  spaces: new BeaconCodecs(),
+  codecs: new BeaconCodecs(),
 };
-const space = network.spaces.of(PERIOD);
+const space = network.codecs.of(PERIOD);
 /** When locks of these tests began to count, by all clocks. */
 const ORIGIN_US = EPOCH_US - 10 * PERIOD;
 

@@ -35,7 +35,7 @@ const network = { rule: "mean", strength: 0.5, beaconUs: 60e6, searchUs: 5e6, gu
 
 it("keeps beacons, their timer and what becomes of them from the protocol, and nothing else", () => {
   const host = new FakeHost();
-  const node = withPhaseLock(inner, { ...network, spaces: new BeaconCodecs() }).create(host);
+  const node = withPhaseLock(inner, { ...network, codecs: new BeaconCodecs() }).create(host);
   node.start();
   host.nowUs += network.searchUs;
   node.onTimer(BEACON_TIMER);
@@ -54,7 +54,7 @@ it("keeps beacons, their timer and what becomes of them from the protocol, and n
 it("ends rounds up to half an interval earlier or later, so that others speak first each time", () => {
   const delayWith = (draw: number) => {
     const host = new FakeHost({ draws: [draw] });
-    const node = withPhaseLock(inner, { ...network, spaces: new BeaconCodecs() }).create(host);
+    const node = withPhaseLock(inner, { ...network, codecs: new BeaconCodecs() }).create(host);
     node.onTimer(BEACON_TIMER);
     return (host.timers.get(BEACON_TIMER)! - host.nowUs) / network.searchUs;
   };

@@ -27,7 +27,7 @@ it("streams that take turns on a link are told apart, across a snapshot too", ()
     const arrival = link.receive(wire);
     expect(arrival).toMatchObject({ kind: "stream", outcome: "accepted" });
     if (arrival.kind === "stream") order.push(arrival.streamId);
-    if (order.length === 8) interleaver = new Interleaver(all, interleaver.turn);
+    if (order.length === 8) interleaver = new Interleaver(all, interleaver.cursor);
     if (order.length === 8) link = new StreamLink(LINK_LIMITS, {}, structuredClone(link.state));
   }
   expect(order.slice(0, 9)).toEqual([1, 2, 3, 1, 2, 3, 1, 3, 1]);

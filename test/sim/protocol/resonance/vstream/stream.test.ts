@@ -49,7 +49,7 @@ describe("a stream", () => {
     take(receiver, wires);
     expect(receiver.report()).toMatchObject({ state: "complete", missing: [], held: 12 });
     expect(receiver.bytes()).toEqual(bytes);
-    expect(receiver.answer()).toEqual({ method: "ack" });
+    expect(receiver.feedback()).toEqual({ method: "ack" });
   });
 
   it("may be empty, and may be of messages", () => {
@@ -101,16 +101,16 @@ describe("a stream", () => {
         if (isRestored) sender = new StreamSender(structuredClone(sender.state), options);
         for (let round = 0; round < 3 && receiver.report().state !== "complete"; round++) {
           // Where nothing tells how much there was, the sender's timer sends the TAIL again.
-          const answer = receiver.answer() ?? { method: "nack", missing: [[11, 11]] };
-          sender.answer(readControl(answer, [])!);
+          const answer = receiver.feedback() ?? { method: "nack", missing: [[11, 11]] };
+          sender.onFeedback(readControl(answer, [])!);
           const again = drain(sender);
           expect(again.length).toBeGreaterThan(0);
           expect(take(receiver, again)).not.toContain("duplicate");
         }
         expect(receiver.bytes()).toEqual(bytes);
-        sender.answer({ kind: "ack" });
+        sender.onFeedback({ kind: "ack" });
         expect(sender.isAcknowledged).toBe(true);
-        sender.answer({ kind: "nack", missing: [[0, 11]] });
+        sender.onFeedback({ kind: "nack", missing: [[0, 11]] });
         expect(sender.next()).toBeUndefined();
       }),
     );
@@ -123,10 +123,10 @@ describe("a stream", () => {
       sealer: new Sealer(session),
     });
     const wires = drain(sender);
-    sender.answer({ kind: "nack", missing: [[3, 3]] });
+    sender.onFeedback({ kind: "nack", missing: [[3, 3]] });
     expect(sender.next()).toBe(wires[3]);
     const receiver = new StreamReceiver();
-    take(receiver, [sender.heart(), ...wires, sender.heart()], new Opener(session));
+    take(receiver, [sender.heartbeat(), ...wires, sender.heartbeat()], new Opener(session));
     expect(receiver.bytes()).toEqual(bytes);
     expect(receiver.report()).toMatchObject({ hearts: 2 });
   });
@@ -142,7 +142,7 @@ describe("a stream", () => {
     );
     expect(receiver.report().state).toBe("corrupt");
     expect(() => receiver.bytes()).toThrow(/announced/);
-    expect(receiver.answer()).toBeUndefined();
+    expect(receiver.feedback()).toBeUndefined();
   });
 
   it.each([

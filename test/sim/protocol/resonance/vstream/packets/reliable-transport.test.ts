@@ -79,7 +79,7 @@ class Channel {
     const arriving = this.#underWay.filter(({ atUs }) => atUs <= nowUs);
     this.#underWay = this.#underWay.filter(({ atUs }) => atUs > nowUs);
     for (const { to, packet } of arriving)
-      for (const frame of this.ends[to].hear(packet, 1 - to))
+      for (const frame of this.ends[to].receive(packet, 1 - to))
         this.got.push({ byte: frame[0], atUs: nowUs - this.#startUs });
     timers.forEach((dueUs, end) => {
       if (dueUs > nowUs) return;

@@ -78,11 +78,11 @@ export async function searchSettings(
   const searchRound = async (round: Round): Promise<SearchResult> => {
     const result = await runRound(question, { of: round, samples }, (text) => run(text, rounds.length === 0));
     rounds.push(result);
-    const tried = new Set(rounds.flatMap(({ arms }) => arms.map(keyOf))).size;
+    const armCount = new Set(rounds.flatMap(({ arms }) => arms.map(keyOf))).size;
     // A round includes the previous round's best, unless it was stopped before reaching them.
     const coversAll = round.protocols.every((name) => result.arms.some(({ protocol }) => protocol === name));
     const completed =
-      coversAll || rounds.length === 1 ? { ...result, tried } : { ...rounds.at(-2)!, tried, isWhole: false };
+      coversAll || rounds.length === 1 ? { ...result, armCount } : { ...rounds.at(-2)!, armCount, isWhole: false };
     onRound?.(completed);
     return completed;
   };

@@ -15,7 +15,7 @@ const EFFECT = join(import.meta.dirname, "effect-types.d.ts");
 /** Users may lack Node's types, so `Buffer` becomes `Uint8Array`. */
 const BUFFER = /\bBuffer\b/g;
 /** Node and chart types share files with public types but are not part of them. */
-const EXTERNAL_IMPORT = /^import type \{ (\w+) \} from "(?:node:\w+|vega-lite)";$/gm;
+const EXTERNAL_IMPORT = /^import (?:type \{|\{ type) (\w+) \} from "(?:node:\w+|vega-lite)";$/gm;
 const IMPORT_SPECIFIER = /(?<=\bfrom |\bimport\(|\bimport )"([^"]+)"/g;
 
 /**

@@ -23,6 +23,7 @@ import type {
   Variant,
 } from "../../models/base/parameters.ts";
 import { checkBounds, formatExpected, formatKinds } from "./expected-text.ts";
+import type { SensorUnit } from "./quantity.ts";
 import { parseQuantity, printQuantity } from "./quantity.ts";
 import type { CompiledSchema } from "./schema-combinators.ts";
 import {
@@ -40,11 +41,6 @@ import { describeValue, didYouMean, formatAlternatives } from "./value-error.ts"
 
 /** A setting that holds a single value. */
 export type LeafParameter = Quantity | Numeric | Flag | Text | FilePath | Choice;
-
-/** The scenario's sensor unit. The first unit seen fixes it and later ones must agree; bare numbers agree with any. */
-export interface SensorUnit {
-  word: string | undefined;
-}
 
 /** Linux's PATH_MAX. */
 const MAX_PATH_LENGTH = 4096;

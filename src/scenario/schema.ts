@@ -4,10 +4,10 @@ import * as Schema from "effect/Schema";
 import * as SchemaParser from "effect/SchemaParser";
 import type { Parameter, Parameters, Variant } from "../../models/base/parameters.ts";
 import { BoundedCache } from "./bounded-cache.ts";
-import type { SensorUnit } from "./compile-schema.ts";
 import { compileMembers, compileSetting } from "./compile-schema.ts";
 import { customKindCount } from "./custom-kinds.ts";
 import { scenarioDescription } from "./description.ts";
+import type { SensorUnit } from "./quantity.ts";
 import {
   type CompiledSchema,
   dispatchSchema,

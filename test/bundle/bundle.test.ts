@@ -141,7 +141,7 @@ describe("the bundle of the program", () => {
     const text = readFileSync(join(root, "src/bundle/bundled.mjs"), "utf8");
     const madeOf = JSON.parse(/MADE_OF = (\[.*\])/.exec(text)![1]!) as readonly string[];
     const code = readdirSync(root, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-    const others = [".ci", ".git", "dist", "node_modules", "out", "scenarios", "test"];
+    const others = [".ci", ".git", "dist", "docs", "node_modules", "out", "scenarios", "test"];
     expect(code.map(({ name }) => name).filter((name) => !others.includes(name) && !madeOf.includes(name))).toEqual([]);
   });
 });

@@ -186,7 +186,7 @@ describe("time awake", () => {
     const booked: number[] = [];
     const clock = { nowUs: 100 };
     const account = new ListenTimeAccount(1, clock, { book: (_node, _state, durationUs) => booked.push(durationUs) });
-    account.isDutyCycled(0);
+    account.recordSleep(0);
     clock.nowUs = 150;
     account.book(0, 100);
     account.book(0, 20, 10);

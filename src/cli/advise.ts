@@ -34,7 +34,11 @@ const flags = {
   mayMiss: textFlag("may-miss", "share", "Share of the alarms that may be missed (default: 1 %)"),
   batteryCost: textFlag("battery-cost", "money", 'Price of a battery: "3 €"'),
   visitCost: textFlag("visit-cost", "money", 'Price of a visit that changes one: "40 €"'),
-  time: textFlag("time", "time", "Time limit (default: 3 min); an unfinished answer is marked as preliminary"),
+  time: textFlag(
+    "time",
+    "time",
+    "Time limit, at least 10 s (default: 3 min; 45 s for a mesh); an unfinished answer is marked as preliminary",
+  ),
   unit: textFlag("unit", "unit", 'The unit of the readings, e.g. "°C"'),
   out: textFlag("out", "folder", "Folder for the scenario, results and page (default: out/advise-NAME)"),
   places: textFlag("places", "file", "For a mesh file with links only: a file with the nodes' positions and hardware"),
@@ -117,12 +121,16 @@ const adviseOnMesh = Effect.fnUntraced(function* (file: string, mesh: ParsedMesh
   // The graph's answers are known at once, so they are printed before the simulation.
   const withLinks = `${programName()} advise NEIGHBOURS --places ${shellQuote(places ?? file)}`;
   if (!args.json) yield* printResult(false, { data: analysis, answer: topologyAnswer(analysis, withLinks) });
-  const study = yield* withProgress(args.time === undefined ? MESH_TIME_S : timeS, (signal, onProgress) =>
+  const limitS = args.time === undefined ? MESH_TIME_S : timeS;
+  const study = yield* withProgress(limitS, (signal, onProgress) =>
     sweepMesh(analysis, { folder, signal, onProgress: (progress) => onProgress("look", progress) }),
   );
   const findings = yield* attemptRead(() => concludeMesh(analysis, study, folder));
   if (!args.json) yield* print("\n");
-  const answer = simulationAnswer(analysis, findings, folder, programName());
+  const longer = longerCommand(programName(), file, args, limitS);
+  if (args.json && findings?.isSettled === false)
+    yield* printToStderr(`The time ran out, so the answer is preliminary. For a final answer: ${longer}`);
+  const answer = simulationAnswer(analysis, findings, folder, programName(), longer);
   yield* printResult(args.json, { data: meshJson(analysis, findings, folder), answer });
 });
 

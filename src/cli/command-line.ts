@@ -42,7 +42,7 @@ import { validate } from "./validate.ts";
 
 const app = Command.make("resonance").pipe(
   Command.withDescription(
-    "A deterministic discrete-event network simulator that compares MQTT, Resonance and other protocols on battery-powered sensors.",
+    "A deterministic discrete-event network simulator that compares MQTT, Resonance and other protocols on battery-powered sensors. The manual starts at docs/getting-started.md.",
   ),
   Command.withSubcommands([
     inspect,

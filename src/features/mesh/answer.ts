@@ -14,6 +14,7 @@ import type { MeshAnalysis } from "./index.ts";
 import { ARMS, EXAMPLE_ALARM_NOTE } from "./mesh-scenario.ts";
 import { formatConsistency, formatSharePercent } from "./paired-comparison.ts";
 import {
+  type Change,
   type Configuration,
   type Effect,
   MAX_CHANNEL_LOAD,
@@ -54,12 +55,14 @@ export function topologyAnswer(analysis: MeshAnalysis, withLinks: string): Answe
 /**
  * The answers from simulation, to be printed after those from the graph.
  * @param findings `undefined` if the mesh cannot be simulated
+ * @param longerCommand the command that repeats the question with more time
  */
 export function simulationAnswer(
   analysis: MeshAnalysis,
   findings: MeshFindings | undefined,
   folder: string,
   program: string,
+  longerCommand: string,
 ): Answer {
   const figures = [{ title: "All answers, with all names", path: join(folder, ANSWERS_FILE) }];
   if (findings === undefined) return createAnswer({ headline: [whyNotSimulated(analysis)], figures });
@@ -68,15 +71,20 @@ export function simulationAnswer(
     return [describe(one, analysis), ...cells, count(one.seeds)] as const;
   });
   const head = ["configuration", "PDR", "channel load", "alarms missed", "seeds"] as const;
+  const unanswered = unansweredQuestions(analysis, findings);
   const report = `${program} report ${shellQuote(folder)}`;
   return createAnswer({
     title: "Simulation",
     tables: rows.length === 0 ? [] : [simpleTable("configurations", head, rows)],
-    headline: [headline(analysis, findings) ?? "No configuration has a result."],
+    headline: [headline(analysis, findings) ?? `No configuration has a result.${preliminaryNote(findings)}`],
     method: findings.solar.length === 0 ? "" : "--battery selects another battery.",
-    sections: simulationQuestions(analysis, findings).map(toSection),
+    sections: [
+      ...simulationQuestions(analysis, findings).map(toSection),
+      ...(unanswered.length === 0 ? [] : [{ id: "unanswered", title: "Not answered in the time", lines: unanswered }]),
+    ],
     figures,
     next: [
+      ...(findings.isSettled ? [] : [{ purpose: "For a final answer", command: longerCommand }]),
       { purpose: "For a report", command: report },
       { purpose: "For a report that embeds the input files and can simulate", command: `${report} --with-log` },
       sweepAgain(program, folder),
@@ -93,9 +101,11 @@ export function fullAnswer(analysis: MeshAnalysis, findings: MeshFindings | unde
 /** What `--json` prints. `null` means not known or not simulated. */
 export function meshJson(analysis: MeshAnalysis, findings: MeshFindings | undefined, folder: string) {
   const { plan, basis, topology = null, router = null } = analysis;
-  const { solar: _, ...simulation } = findings ?? {};
+  const { solar: _, isSettled = true, ...simulation } = findings ?? {};
   return {
     headline: findings === undefined ? whyNotSimulated(analysis) : (headline(analysis, findings) ?? null),
+    answer: { isSettled }, // as in the advice on a log
+    unanswered: findings === undefined ? [] : unansweredQuestions(analysis, findings),
     assumed: formatMeshAssumptions(analysis),
     system: plan.system,
     gateways: plan.gateways,
@@ -140,7 +150,35 @@ function headline({ topology, router }: MeshAnalysis, findings: MeshFindings): s
     weak === 0 ? "" : ` It is below ${percent(LOW_PDR)} for ${formatCountOf(weak, "node")}.`,
     topology === undefined ? " This rests on links estimated without terrain or buildings." : "",
     baseline.seeds === 1 ? " Only one seed was simulated: others may differ." : "",
+    preliminaryNote(findings),
   ].join("");
+}
+
+function preliminaryNote({ isSettled }: MeshFindings): string {
+  return isSettled ? "" : " The time ran out, so this answer is preliminary.";
+}
+
+const PRESET_QUESTION = "Which preset?";
+
+function changeQuestions({ router }: MeshAnalysis): { readonly [change in Change]: string } {
+  const lessOften = "Does reporting less often help?";
+  return {
+    router: `Does it help if ${router} is a ROUTER?`,
+    fewRelays: "Does it help if only the suggested relays forward?",
+    hourly: lessOften,
+    onChange: lessOften,
+    frequent: "Does reporting more often help?",
+  };
+}
+
+/** The questions that have no answer because the time ran out. */
+function unansweredQuestions(analysis: MeshAnalysis, findings: MeshFindings): readonly string[] {
+  const { preset, untried } = findings;
+  const titles = changeQuestions(analysis);
+  const answered = simulationQuestions(analysis, findings).map(({ question }) => question);
+  const isPresetOpen = preset !== undefined && preset.chosen === undefined && preset.untried.length > 0;
+  const open = untried.map((change) => titles[change]).filter((question) => !answered.includes(question));
+  return [...(isPresetOpen ? [PRESET_QUESTION] : []), ...new Set(open)];
 }
 
 function describe({ protocol }: Configuration, { plan, router }: MeshAnalysis): string {
@@ -168,13 +206,14 @@ function allQuestions(
 
 /** The questions that have results. */
 function simulationQuestions(
-  { plan, router }: MeshAnalysis,
+  analysis: MeshAnalysis,
   findings: MeshFindings,
   maxNames = MAX_NAMES,
 ): readonly Answered[] {
   const { preset, effects, fewRelaysElsewhere: elsewhere, presetTopology, solar } = findings;
   const { hourly, frequent, onChange } = effects;
-  const isMeshtastic = plan.system === "meshtastic";
+  const isMeshtastic = analysis.plan.system === "meshtastic";
+  const titles = changeQuestions(analysis);
   const weak = lowPdrNodes(findings).map(({ node, pdr }) => `${node} ${percent(pdr)}`);
   // Meshtastic's `EnvironmentTelemetryModule::runOnce` checks only the time since the last reading, not its value.
   const onDelta = findings.configurations.find(({ protocol }) => protocol === ARMS.onChange);
@@ -187,21 +226,21 @@ function simulationQuestions(
         `send-on-delta misses ${count(onDelta.missed)}${isMeshtastic ? ", but Meshtastic's firmware does not offer it" : ""}`,
     ]);
   const questions = {
-    "Which preset?": preset && presetText(preset),
-    [`Does it help if ${router} is a ROUTER?`]:
+    [PRESET_QUESTION]: preset && presetText(preset),
+    [titles.router]:
       effects.router &&
       effectText(effects.router, "with it", [
         effects.router.outcome === "better" && "a ROUTER never sleeps, so it needs permanent power",
       ]),
-    "Does it help if only the suggested relays forward?":
+    [titles.fewRelays]:
       effects.fewRelays &&
       effectText(effects.fewRelays, "with few relays", [
         elsewhere && `it does help with ${elsewhere.preset}, at a PDR of ${percent(elsewhere.pdr)}`,
       ]),
-    "Does reporting less often help?": hourlyText
+    [titles.hourly]: hourlyText
       ? `${hourlyText} ${EXAMPLE_ALARM_NOTE}`
       : onChange && effectText(onChange, "with send-on-delta"),
-    "Does reporting more often help?":
+    [titles.frequent]:
       frequent &&
       effectText(frequent, "with a reading every 5 min", [
         `${clause(frequent, "load")}, and ${percent(frequent.changed.peakChannelLoad)} at the busiest node`,
@@ -219,16 +258,15 @@ function simulationQuestions(
 }
 
 function presetText({ chosen, tied, worse, partitioned, untried }: PresetChoice): string {
-  if (chosen === undefined) return "Not known: with each preset, most nodes are out of reach or the time ran out.";
   const list = (some: readonly Configuration[]) =>
     joinList(some.map(({ preset, pdr }) => `${preset} (${percent(pdr)})`));
   return [
-    `${chosen.preset}, with a PDR of ${percent(chosen.pdr)}.`,
-    tied.length > 0 && `It ties with ${list(tied)}, and has the lowest channel load (${percent(chosen.channelLoad)}).`,
+    chosen ? `${chosen.preset}, with a PDR of ${percent(chosen.pdr)}.` : "Not known.",
+    tied.length > 0 && `It ties with ${list(tied)}, and has the lowest channel load (${percent(chosen?.channelLoad)}).`,
     worse.length > 0 && `The PDR is lower with ${list(worse)}.`,
     partitioned.length > 0 && `With ${joinList(partitioned)}, most nodes are out of reach.`,
     untried.length > 0 && `There was no time to try ${joinList(untried)}.`,
-    `The following results are for ${chosen.preset}.`,
+    chosen && `The following results are for ${chosen.preset}.`,
   ]
     .filter(Boolean)
     .join(" ");

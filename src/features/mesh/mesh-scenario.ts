@@ -41,7 +41,7 @@ export const ARMS = {
   router: "one-router",
 } as const;
 /** Eight seeds all agree by chance with probability 1/128. Our choice. */
-const SEEDS = 8;
+export const SEEDS = 8;
 /**
  * All Meshtastic presets that fit the European band of 869.4 to 869.65 MHz. The first is the factory default; the last are dropped when
  * time is short.

@@ -1,7 +1,7 @@
 /** Findings from the sweep of a mesh: the best LoRa preset, and the effect of other roles and reporting rates under it. */
 import { POLICIES } from "../../study/comparison-policies.ts";
 import type { Arm, Measures, Study } from "../../study/study.ts";
-import { ARMS } from "./mesh-scenario.ts";
+import { ARMS, SEEDS } from "./mesh-scenario.ts";
 import {
   channelLoadMetric,
   compareArmsBySeed,
@@ -48,12 +48,18 @@ export interface Effect {
   readonly baseline: Configuration;
 }
 
+export type Change = Exclude<keyof typeof ARMS, "baseline">;
+
 export interface SweepFindings {
+  /** False if the time ran out before every configuration had all its seeds. */
+  readonly isSettled: boolean;
   /** Absent if presets were not compared. */
   readonly preset: PresetChoice | undefined;
   /** Those with results under the chosen preset. */
   readonly configurations: readonly Configuration[];
-  readonly effects: { readonly [change in Exclude<keyof typeof ARMS, "baseline">]: Effect | undefined };
+  readonly effects: { readonly [change in Change]: Effect | undefined };
+  /** Changes that were not compared with the baseline for lack of time. */
+  readonly untried: readonly Change[];
   /** Few relays with another preset, if that beats both configurations of the chosen preset. */
   readonly fewRelaysElsewhere: Configuration | undefined;
 }
@@ -72,7 +78,16 @@ export function analyzeSweep({ arms: all }: Pick<Study, "arms">): SweepFindings 
   };
   const isBetter = (arm: Arm) =>
     [baseline, find(ARMS.fewRelays)].every((other) => other && pdrEffect(arm, other)?.outcome === "better");
+  const isSettled = all.every((arm) => arm.hasFailed || summarize(arm).seeds >= SEEDS);
+  const isUntried = (name: string) => {
+    const changed = find(name);
+    if (changed === undefined) return all.some((arm) => arm.protocol === name && !arm.hasFailed);
+    return !changed.hasFailed && !baseline?.hasFailed && summarize(changed, baseline).seeds === 0;
+  };
+  const changes = Object.keys(ARMS).filter((change) => change !== "baseline") as Change[];
   return {
+    isSettled,
+    untried: isSettled ? [] : changes.filter((change) => isUntried(ARMS[change])),
     preset,
     configurations: arms.map((arm) => summarize(arm)).filter(({ seeds }) => seeds > 0),
     effects: {

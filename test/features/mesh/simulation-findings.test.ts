@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { meshPageAdvice } from "../../../src/features/mesh/answer.ts";
+import { meshJson, meshPageAdvice, simulationAnswer } from "../../../src/features/mesh/answer.ts";
 import { analyzeSweep } from "../../../src/features/mesh/simulation-findings.ts";
 
 /** An arm whose worlds have these shares of readings delivered. */
@@ -145,5 +145,41 @@ describe("the page of a mesh", () => {
 
   it("has no advice without results", () => {
     expect(page(baseline(undefined, []))).toBeUndefined();
+  });
+});
+
+describe("a mesh whose time ran out", () => {
+  const plan = { mesh: { kind: "a table", nodes: [] }, nodes: [], system: "meshtastic", gateways: ["roof"] };
+  const analysis = { plan, basis: "town", router: "tower" };
+  const all = Array(8).fill(0.9);
+  const failed = { ...baseline("ShortFast", []), hasFailed: true };
+  function present(...arms) {
+    const findings = { ...analyze(...arms), nodes: [], solar: [] };
+    const { next } = simulationAnswer(analysis, findings, "out", "resonance", "longer");
+    return { ...meshJson(analysis, findings, "out"), offersLonger: next.some(({ command }) => command === "longer") };
+  }
+
+  it("is preliminary, and tells untried presets from partitioned ones", () => {
+    const result = present(baseline("LongFast", []), failed, arm("one-router", "LongFast", []));
+    expect(result).toMatchObject({
+      answer: { isSettled: false },
+      unanswered: [expect.stringContaining("preset"), expect.stringContaining("tower")],
+      offersLonger: true,
+    });
+    expect(result.asked.at(-1).answer).toMatch(/ShortFast.*reach.*time.*LongFast/);
+  });
+
+  it("lists only the questions without a result", () => {
+    const arms = [baseline("LongFast", [0.5]), arm("hourly", "LongFast", [0.6]), arm("one-router", "LongFast", [])];
+    expect(present(...arms)).toMatchObject({
+      answer: { isSettled: false },
+      unanswered: [expect.stringContaining("tower")],
+    });
+  });
+
+  it("differs from one with all seeds, or with every preset out of reach", () => {
+    const settled = { answer: { isSettled: true }, unanswered: [], offersLonger: false };
+    expect(present(baseline("LongFast", all), failed)).toMatchObject(settled);
+    expect(present(failed)).toMatchObject(settled);
   });
 });

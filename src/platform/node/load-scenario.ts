@@ -61,7 +61,7 @@ export function resolveSource(source: ScenarioSource, directory?: string): Pick<
   const file = join(directory ?? "", "<scenario>");
   if (typeof source?.text === "string" && Object.keys(source).length === 1) return { file, text: source.text };
   try {
-    return { file, text: stringify(source ?? null, { aliasDuplicateObjects: false }) };
+    return { file, text: stringify(withDefaultProtocols(source) ?? null, { aliasDuplicateObjects: false }) };
   } catch {
     const expected = "plain data, as in a YAML file";
     const hint = "pass the results of defineProtocol in the option `protocols`";
@@ -70,6 +70,16 @@ export function resolveSource(source: ScenarioSource, directory?: string): Pick<
       problemAt(location, [], { expected, hint }, "a function, a symbol or a circular reference"),
     ]);
   }
+}
+
+/** YAML omits a key whose value is `undefined`, which would drop that protocol; `null` keeps it with its defaults. */
+function withDefaultProtocols(source: { readonly [setting: string]: unknown } | undefined): unknown {
+  const protocols = source?.protocols;
+  if (typeof protocols !== "object" || protocols === null || !Object.values(protocols).includes(undefined))
+    return source;
+  if (Array.isArray(protocols)) return source;
+  const entries = Object.entries(protocols).map(([name, settings]) => [name, settings ?? null]);
+  return { ...source, protocols: Object.fromEntries(entries) };
 }
 
 /**

@@ -43,6 +43,11 @@ describe("loadScenario", () => {
     expect(run(loadScenario(object, { directory, seed: "other" })).manifest.digests).not.toEqual(digests);
   });
 
+  it.each([undefined, null, {}])("keeps a protocol whose settings are %j", (mqtt) => {
+    const { scenario } = loadScenario({ ...object, protocols: { mqtt, "send-all": {} } }, { directory });
+    expect(Object.keys(scenario.settings.protocols)).toEqual(["mqtt", "send-all"]);
+  });
+
   it("looks for input files in the working directory by default", () => {
     expect(problemsOf(() => loadScenario(object))).toMatchObject([{ file: "<scenario>", path: "sensor.file" }]);
   });

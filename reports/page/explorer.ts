@@ -28,6 +28,8 @@ export type MarkPosition = readonly [arm: number, panel: number, line: number, x
 /** A figure's layout. It holds no values, so that its size does not grow with the number of metrics. */
 export interface ExplorerView {
   readonly kind: "lines" | "heat" | "trade-off" | "cdf";
+  /** Added to the caption while the metric is missed alarms. */
+  readonly missedNote?: string;
   /** The parameter on the x axis; left out where the view does not depend on that choice. */
   readonly by?: string | undefined;
   /** Its name among the views with the same `kind` and `by`. */

@@ -244,7 +244,7 @@ export interface ComparisonUpdate {
   readonly isSettled: boolean;
   readonly headline: string;
   readonly sentences: readonly string[];
-  /** Name of the metric in {@link ComparisonTableRow.amount}: "battery life", or "bytes sent" if links cost no energy. */
+  /** Name of the metric in {@link ComparisonTableRow.amount}: "network lifetime", or "bytes sent" if links cost no energy. */
   readonly metricLabel: string;
   /** The same for programs. */
   readonly metric: "life" | "energy" | "power" | "bytes" | "speed";

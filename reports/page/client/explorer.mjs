@@ -121,6 +121,7 @@ function startExplorer({ vega, showTip, download, element }) {
       const isCut = (/** @type {Mark} */ { low }) => isLog && low <= 0;
       const marks = known.map((mark) => (isCut(mark) ? { ...mark, low: undefined, high: undefined } : mark));
       caption.textContent = [
+        metric === missed && layout.missedNote ? `${layout.missedNote} ` : "",
         known.length < all.length ? "Infinite and undefined values are not drawn. " : "",
         wantsLog && !isLog ? "The scale stays linear, because some values are zero." : "",
         known.some(isCut) ? "Intervals that reach zero are not drawn on a log scale." : "",

@@ -24,7 +24,7 @@ import { renderSvg } from "../../../reports/render/svg.ts";
 import type { EncodersResult } from "./encoder-results.ts";
 import { encodersAnswer } from "./encoder-text.ts";
 
-/** Height of the chart of missed changes against repeats sent, one curve per encoder. */
+/** Height of the chart of missed changes against paraphrases sent, one curve per encoder. */
 const CHART_HEIGHT_PX = 380;
 
 function encodersChart({ encoders, mayMiss }: EncodersResult): Chart {
@@ -36,16 +36,16 @@ function encodersChart({ encoders, mayMiss }: EncodersResult): Chart {
       ...{ missed: changesMissed, sent: repeatsSent },
     })),
   );
-  const title = "Changes missed against repeats sent, at every threshold";
+  const title = "Changes missed against paraphrases sent, at every threshold";
   const share = { type: "quantitative", scale: { domain: [0, 1] }, axis: percentAxis() };
   const encoding = {
     x: { field: "missed", ...share, title: "changes in meaning missed" },
-    y: { field: "sent", ...share, title: "repeats sent" },
+    y: { field: "sent", ...share, title: "paraphrases sent" },
   };
   return {
     id: "encoders" as Chart["id"],
     title,
-    description: `The nearer a line comes to the lower left corner, the better its encoder separates changes from repeats. Guessing stays on the falling diagonal. The vertical line is what may be missed.`,
+    description: `The nearer a line comes to the lower left corner, the better its encoder separates changes from paraphrases. Guessing stays on the falling diagonal. The vertical line is what may be missed.`,
     isWide: true,
     signals: {},
     spec: vegaLiteSpec({
@@ -94,7 +94,7 @@ function encodersChart({ encoders, mayMiss }: EncodersResult): Chart {
             tooltip: [
               ...tooltipEntries({ encoder: "encoder", packing: "vector" }),
               { field: "threshold", type: "quantitative", title: "θ" },
-              ...tooltipEntries({ shownMissed: "changes missed", shownSent: "repeats sent" }),
+              ...tooltipEntries({ shownMissed: "changes missed", shownSent: "paraphrases sent" }),
             ],
           },
         },
@@ -127,7 +127,7 @@ ${glossarySection()}`,
 function glossarySection(): Html {
   return html`<section class="rules" aria-labelledby="terms"><h2 id="terms">Definitions</h2>
 <dl class="glossary"><dt>Change</dt><dd>A pair whose texts share some details at most: a score of 2 or less out of 5.</dd>
-<dt>Repeat</dt><dd>A pair of which only unimportant details differ: 4 or more.</dd>
+<dt>Paraphrase</dt><dd>A pair of which only unimportant details differ: 4 or more.</dd>
 <dt>Missed, sent</dt><dd>A node suppresses a text while the cosine distance to the text it sent last is θ or less.</dd>
 <dt>Correlation</dt><dd>Pearson’s, between the similarity of two vectors and the score of their texts.</dd>
 <dt>Ops</dt><dd>Operations for encoding one text, on average; a multiply-accumulate is two.</dd></dl>

@@ -31,8 +31,8 @@ export function encodersAnswer({ encoders, mayMiss, pairs, alignments, observers
   const ties = others.filter(({ wanted }) => wanted.repeatsSentInterval.low <= repeatsSentInterval.high);
   const conclusion =
     threshold < 0
-      ? `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning has to send every text: no encoder separates these changes from repeats.`
-      : `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning still sends ${wholePercent(repeatsSent)} of the repeats, with ${best!.name} and the threshold θ = ${threshold}.`;
+      ? `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning has to send every text: no encoder separates these changes from paraphrases.`
+      : `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning still sends ${wholePercent(repeatsSent)} of the paraphrases, with ${best!.name} and the threshold θ = ${threshold}.`;
   const sections = [
     {
       id: "published",
@@ -58,7 +58,7 @@ export function encodersAnswer({ encoders, mayMiss, pairs, alignments, observers
     ],
     tables: [encoderTable(encoders), ...(observers.length === 0 ? [] : [observerTable(observers)])],
     headline: [conclusion, ...(ties.length === 0 ? [] : [describeTies(ties.length, others.length)])],
-    method: "In brackets: 95 % confidence intervals; for repeats, with the threshold fitted again.",
+    method: "In brackets: 95 % confidence intervals; for paraphrases, with the threshold fitted again.",
     sections: sections.filter(({ lines }) => lines.length > 0),
     warnings: pairs.labelledBy === null ? [] : [labels],
   });
@@ -70,7 +70,7 @@ function describeTies(tieCount: number, others: number): string {
   return `Of the ${count(others)} other rows of the table, ${count(tieCount)} may be as good.`;
 }
 
-/** Fewest repeats sent first, then fewest bytes and operations. */
+/** Fewest paraphrases sent first, then fewest bytes and operations. */
 function byRank(a: EncoderResult, b: EncoderResult): number {
   const repeats = ({ wanted }: EncoderResult) => Math.round(wanted.repeatsSent * 100);
   return repeats(a) - repeats(b) || a.bytes - b.bytes || a.operations - b.operations;
@@ -81,7 +81,7 @@ function publishedSentence(encoders: readonly EncoderResult[]): readonly string[
     const at = curve.find(({ threshold }) => threshold === PUBLISHED_THRESHOLD);
     if (at === undefined) return [];
     return [
-      `${encoder} misses ${wholePercent(at.changesMissed)} of the changes and sends ${wholePercent(at.repeatsSent)} of the repeats`,
+      `${encoder} misses ${wholePercent(at.changesMissed)} of the changes and sends ${wholePercent(at.repeatsSent)} of the paraphrases`,
     ];
   });
   return clauses.length === 0
@@ -115,7 +115,7 @@ function formatShare(share: number, interval: Interval): string {
 function encoderTable(encoders: readonly EncoderResult[]): Table {
   return simpleTable(
     "encoders",
-    ["encoder", textColumn("vector"), "bytes", "ops", "correlation", "θ", "missed", "repeats sent"],
+    ["encoder", textColumn("vector"), "bytes", "ops", "correlation", "θ", "missed", "paraphrases sent"],
     encoders.map(({ encoder, packing, bytes, operations, correlation, correlationInterval, wanted }) => [
       encoder,
       packing,

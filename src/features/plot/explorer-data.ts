@@ -185,9 +185,11 @@ class ViewBuilder {
     const marks = [
       ...new Map(places.map(({ panel, line, x }) => [`${x === null}${line}`, { panel, line, x, mean: 0 }])).values(),
     ];
-    const note = figureNote(this.#study, MISSED_ALARMS);
+    const note = figureNote(this.#study, ANY_METRIC);
+    const noteOfMissed = figureNote(this.#study, MISSED_ALARMS);
     return {
       ...layout,
+      ...(noteOfMissed !== note && { missedNote: "Missed alarms are pooled: Wilson's interval with design effect." }),
       kind: "lines",
       by,
       variant: facet === undefined ? "all other parameters" : this.settingNames.axis(facet).title,

@@ -53,7 +53,7 @@ const INFERENCE_ROWS: readonly Row[] = [
 const SENSOR_ROWS: readonly Row[] = [
   SENT_ROW,
   {
-    title: "Alarms heard",
+    title: "Alarms delivered",
     text: ({ heard, alarms }) => `${count(heard)} of ${count(alarms)}`,
     share: ({ heard }, { alarms }) => heard / alarms,
   },

@@ -79,7 +79,7 @@ function staticEntries({ nodes, faults }: SiteLayout): readonly HTMLElement[] {
   return [
     ...(others.length < nodes.length ? [createEntry("gateway", "gateway")] : []),
     ...(modes.has("always") ? [createEntry("always", always)] : []),
-    ...(modes.has("now and then") ? [createEntry("now and then", "listens now and then")] : []),
+    ...(modes.has("now and then") ? [createEntry("now and then", "duty-cycled")] : []),
     ...(modes.has("asleep") ? [createEntry("asleep", "sleeps")] : []),
     ...(faultKinds.has("down") ? [createEntry("down", "down")] : []),
     ...(faultKinds.has("jammed") ? [createEntry("jammed", "jammed")] : []),

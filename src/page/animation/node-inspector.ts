@@ -28,7 +28,7 @@ const ROLE_LABELS = {
 };
 const LISTENING_LABELS = {
   always: "always listens",
-  "now and then": "listens now and then",
+  "now and then": "is duty-cycled",
   asleep: "sleeps between messages",
 };
 

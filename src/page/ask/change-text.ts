@@ -35,7 +35,7 @@ export function formatChangeEffect(now: ComparisonUpdate, before: ComparisonUpda
   if (pair === undefined) return "what it changes is not known.";
   const prefix = now.rows.length === 1 ? "" : `with ${pair[0].label}, `;
   const cost = faults ? [] : [formatCost(pair, now.metric)];
-  const lost = faults === "passing" ? [`it costs ${formatLostLifetime(...pair, now)} of battery life`] : [];
+  const lost = faults === "passing" ? [`it costs ${formatLostLifetime(...pair, now)} of lifetime`] : [];
   return `${prefix}${[...cost, ...formatMisses(pair, faults), ...formatUnreachable(pair), ...lost].join("; ")}.`;
 }
 

@@ -124,6 +124,7 @@ function buildUpdate(study: Study, isSpent: boolean, spec: RunSpec): Omit<Compar
   const comparison = compareStudy({ ...study, isUntilCertain: true });
   const conclusion = writeConclusion({ study, comparison, names: new ArmNames(study) });
   const { circumstances, confidence } = describeTestResult(study, verdict);
+  const rangeNote = worstCaseNote(best, study.leavesOpen);
   return {
     worlds: study.seeds.length,
     durationS: study.durationS - (study.warmupS ?? 0),
@@ -132,11 +133,11 @@ function buildUpdate(study: Study, isSpent: boolean, spec: RunSpec): Omit<Compar
     headline: [...conclusion, ...(study.hasExampleAlarms === true ? ["The alarm limits are examples."] : [])].join(" "),
     sentences: [
       ...circumstances.flatMap(({ headline, remarks }) => [headline, ...remarks]),
-      ...[worstCaseNote(best, study.leavesOpen) ?? []].flat().map((range) => `Lifetimes in the table are ${range}.`),
+      ...[rangeNote ?? []].flat().map((range) => `Lifetimes in the table are ${range}.`),
       ...confidence,
       ...studyExpectationLines(evaluateExpectations(study), new SettingNames(study)),
     ],
-    metricLabel: metric.name,
+    metricLabel: rangeNote === undefined ? metric.name : `${metric.name} (worst case to nominal)`,
     metric: metric.kind,
     rows: best.map((summary) => ({ ...buildRow(summary, metric), scene: missedAlarmScene(summary, best, simulated) })),
   };

@@ -35,7 +35,7 @@ function batteryLivesChart(result: RunResult, { nodes }: RunTables): Chart | und
   const lines = lives.map((one) => survivalLine(one.protocol, one.lives, end, time.seconds));
   return timeSeriesChart(lines, {
     id: "battery",
-    title: "How long batteries last",
+    title: "Node lifetimes",
     description:
       "Share of nodes still alive, projected from this run. A line leaves the top at the first node death; a steep line means that all batteries can be replaced in one visit.",
     valueTitle: "batteries still working",

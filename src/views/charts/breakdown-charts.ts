@@ -174,7 +174,7 @@ export function energyChart(result: RunResult): Chart | undefined {
     valueTitle: "energy of all battery-powered nodes",
     unit: "J",
     description: joinSentences(
-      "Where the batteries' energy goes. The grey part of a bar is listening while nobody sends: what nodes say hardly changes it, how often they listen does.",
+      "Where the batteries' energy goes. The grey part of a bar is idle listening: it depends on the duty cycle, and hardly on the traffic.",
       hasParts ? "No protocol changes what sensors and other parts take." : "",
     ),
   });

@@ -294,9 +294,9 @@ export function estimateChart(result: RunResult, tables: RunTables): Chart | und
     id: "belief",
     title,
     description: joinSentences(
-      "What one node measured (thick line), and what was believed of it with each protocol (thin steps). Shaded: an alarm. A cross above it: missed with the protocol of that colour.",
+      "What one node measured (thick line), and the receiver's estimate with each protocol (thin steps). Shaded: an alarm. A cross above it: missed with the protocol of that colour.",
       data.nodes.length < result.nodes
-        ? `Courses are kept of ${count(data.nodes.length)} of the ${count(result.nodes)} nodes; the list has these.`
+        ? `Time series are stored for ${count(data.nodes.length)} of the ${count(result.nodes)} nodes; the list has these.`
         : "",
       isDownsampled
         ? "Lines are thinned out: not every sample has a point, but peaks have, and what was believed when the next point came."

@@ -122,8 +122,8 @@ function chooseColourMetric(nodes: RunTables["nodes"]): ColourMetric | undefined
   if (left.some((one) => max - one >= VISIBLE_SHARE))
     return { column: "batteryLeft", title: "battery left at the end" };
   const longestDays = nodes.lifeDays.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
-  if (longestDays >= DAYS_MAX) return { column: "lifeDays", title: "battery life, years" };
-  if (longestDays > 0) return { column: "lifeDays", title: "battery life, days", unitDays: 1 };
+  if (longestDays >= DAYS_MAX) return { column: "lifeDays", title: "lifetime, years" };
+  if (longestDays > 0) return { column: "lifeDays", title: "lifetime, days", unitDays: 1 };
   if (nodes.sleepJ.some(Number.isFinite)) return { column: "energyJ", title: "energy, J" };
   return undefined;
 }

@@ -82,8 +82,8 @@ function lifetimeMetric(measured: readonly Measures[], events: PrimaryMetric["ev
   return {
     kind: "life",
     events,
-    name: "battery life",
-    title: `battery life, ${scale.unit}`,
+    name: "network lifetime",
+    title: `network lifetime, ${scale.unit}`,
     perBase: scale.perBase,
     of: lifeYears,
     show: formatYears,

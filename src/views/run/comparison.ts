@@ -199,7 +199,7 @@ function energySection(rows: RowBuilder): Section {
 function lifetimeSection(rows: RowBuilder, nodes: number): Section {
   const lives = metricRows(rows, "lifeDays", "lifeWithoutIdleListeningDays");
   return {
-    title: "Battery life (* were idle listening free)",
+    title: "Lifetime (* were idle listening free)",
     rows: [
       // With up to ten nodes, the first 10 % is the first node.
       ...(nodes <= 10 ? lives.filter(({ label }) => !label.startsWith("10 %")) : lives),

@@ -63,7 +63,7 @@ describe("what a change changes", () => {
   test("is what a passing fault costs, not a shorter life", () => {
     const now = { amount: "2.1 years", energiesJ: [1.25, 9], alarms: alarms(2) };
     expect(formatChangeEffect(judged(now), judged({}), "passing")).toBe(
-      "alarms missed: 2 instead of 1 of 93; it costs 6 h of battery life.",
+      "alarms missed: 2 instead of 1 of 93; it costs 6 h of lifetime.",
     );
     expect(formatChangeEffect(judged({ energiesJ: [0.9] }), judged({}), "passing")).toMatch(/costs less than 1 h of/);
     expect(formatChangeEffect(judged({ ...now, unheard: 1 }), judged({}), "lasting")).toBe(

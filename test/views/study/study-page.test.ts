@@ -161,7 +161,7 @@ protocols:
     const page = markupOf(await pageOf(study));
     expect(page).toContain("Resonance (tree)");
     expect(page).toContain("MQTT with deadband");
-    expect(page).toMatch(/batter(y|ies)[^<]*years/);
+    expect(page).toMatch(/lifetime[^<]*years/);
     for (const assumption of study.assumptions) expect(page).toContain(escapeHtml(keepUnitsTogether(assumption)));
   });
 });

@@ -64,7 +64,11 @@ function anchorTouchedControl(container: HTMLElement, controls: string): () => v
   };
   /** Follows scrolling by the user or a screen reader. */
   const onScroll = () => {
-    if (anchor !== undefined) setAnchor(anchor.element, anchor.top - (scrollY - anchor.scrolled));
+    if (anchor === undefined) return;
+    const movedPx = scrollY - anchor.scrolled;
+    // Moving up and ending at the bottom is the browser's doing: the page has become shorter.
+    const isClamped = movedPx < 0 && scrollY + innerHeight >= document.documentElement.scrollHeight - 1;
+    setAnchor(anchor.element, anchor.top - (isClamped ? 0 : movedPx));
   };
   for (const touch of ANCHOR_EVENTS) document.addEventListener(touch, onTouch, listenerOptions);
   for (const leave of RELEASE_EVENTS) document.addEventListener(leave, release, listenerOptions);

@@ -36,7 +36,7 @@ describe("what is left to send of a log of texts", () => {
     const safest = { change: 0.7, reports: 3, noticed: [true], staleUs: 3 * HOUR };
     expect(trafficLines(texts([1]), log, safest)).toEqual([
       "Of the log’s 18 messages (149 bytes of text), 5 without repetitions (43 bytes), 1 by priority (9 bytes) and 3 with Resonance at 0.7 are left to send.",
-      "That has its price: by priority, an alarm stays raised for up to 5 h after its end; with Resonance at 0.7, an alarm stays raised for up to 3 h after its end.",
+      "The cost of filtering: by priority, an alarm stays raised for up to 5 h after its end; with Resonance at 0.7, an alarm stays raised for up to 3 h after its end.",
       "A code for each of the 3 texts takes 1 byte a message.",
     ]);
     // Where nobody knows what matters, nothing is to be left out.
@@ -47,7 +47,7 @@ describe("what is left to send of a log of texts", () => {
     const again = { ...logOf([0, 1, 1, 0]), alarms: [1, 2].map((hour) => alarmAt(0, hour)) };
     const fine = { change: 0.1, reports: 3, noticed: [true, true], staleUs: 0 };
     expect(trafficLines(texts(), again, fine)).toContain(
-      "That has its price: without repetitions, 1 of 2 alarms is missed.",
+      "The cost of filtering: without repetitions, 1 of 2 alarms is missed.",
     );
   });
 

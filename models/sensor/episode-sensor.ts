@@ -107,12 +107,12 @@ export const episodes = defineModel({
   source: "own definition: alternating renewal process with exponential times (D. R. Cox, Renewal Theory, 1962, ch. 7)",
   parameters: episodesParameters,
   build({ every, baseline, noise, episode }, _context: SensorContext): Sensor {
-    const process = { gapUs: episode.every, lastsUs: episode.lasts, magnitude: episode.magnitude };
+    const episodeProcess = { gapUs: episode.every, lastsUs: episode.lasts, magnitude: episode.magnitude };
     let config: SeriesConfig = {
       periodUs: every,
       baseline,
       noise,
-      faults: process,
+      faults: episodeProcess,
       durationUs: 0,
       cacheBudget: new SampleCacheBudget(),
     };

@@ -4,3 +4,4 @@ export function bundledOrSource(source: string): URL;
 export function digestOfSources(): string;
 export function isToRun(bundle: string): boolean;
 export function stateOfSources(): string;
+export const PACKAGE_ROOT: string;

@@ -11,6 +11,8 @@ import { fileURLToPath } from "url";
 // biome-ignore-end lint/style/useNodejsImportProtocol: old versions of Node do not know the protocol
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
+/** The package's folder, whether this runs from the sources or from the bundle. */
+export const PACKAGE_ROOT = root;
 /** What a bundle is made of; the lock file stands for the packages. */
 const MADE_OF = ["models", "package-lock.json", "reports", "sim", "src"];
 

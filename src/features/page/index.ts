@@ -3,14 +3,14 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { packForPage } from "../../../reports/page/pack.ts";
 import { type PageExample, renderStandalonePage } from "../../../reports/page/standalone-page.ts";
+import { PACKAGE_ROOT } from "../../bundle/bundled.mjs";
 import { pageParts } from "../../bundle/page-parts.ts";
 import { makeFolder } from "../../platform/node/fs-helpers.ts";
 import { systemReason } from "../../platform/node/system-reason.ts";
 import { InputError } from "../../run/input-error.ts";
 import { pageScenario } from "./page-scenario.ts";
 
-/** This relative path holds for both the sources and the bundle. */
-const SCENARIOS = resolve(import.meta.dirname, "../../../scenarios");
+const SCENARIOS = join(PACKAGE_ROOT, "scenarios");
 
 /** Examples, and their files below {@link SCENARIOS}. */
 const EXAMPLES: readonly (PageExample & { readonly file: string })[] = [

@@ -86,6 +86,11 @@ describe("the library installed as a package", () => {
     expect(node(folder, launcher, "--version")).toEqual(version);
   });
 
+  it("writes the standalone page with the package's examples", () => {
+    expect(node(folder, join(installed, "src/cli/resonance.mjs"), "page", "page.html").status).toBe(0);
+    expect(statSync(join(folder, "page.html")).size).toBeGreaterThan(500_000);
+  });
+
   it("has nothing to prepare where a new project links to it", () => {
     const [, ...words] = JSON.parse(read("package.json")).scripts.prepare.split(" ");
     expect(node(installed, ...words)).toEqual({ status: 0, stdout: "", stderr: "" });

@@ -74,7 +74,7 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
     await expect.poll(() => openQuestions(page)).toEqual([onBatteries]);
     await interval.press("End");
     await expect.poll(() => openQuestions(page)).toEqual([`${onBatteries},radio.listening.interval=500ms`]);
-    await page.getByLabel("on the mains").press("Space"); // the page may be moving under a pointer
+    await page.getByLabel("on mains power").press("Space"); // the page may be moving under a pointer
     expect(await interval.getAttribute("aria-valuetext")).toBe("every 20 s");
     await page.close();
   });

@@ -39,7 +39,7 @@ describe("the settings that pages move", () => {
       "once a minute",
     ]);
     expect(labels(hall, "what is reported")?.slice(1, 3)).toEqual(["changes above 3 Hz", "[changes above 6 Hz]"]);
-    expect(labels(hall, "nodes that relay")).toEqual(["on batteries", "[on the mains]"]);
+    expect(labels(hall, "nodes that relay")).toEqual(["on batteries", "[on mains power]"]);
     expect(labels(hall, "radio preset")).toBeUndefined();
     expect(labels(shown("machine-messages"), "what is reported")?.[2]).toBe("[what differs by more than 70 %]");
   });

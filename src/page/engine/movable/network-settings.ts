@@ -65,7 +65,7 @@ export function relayPowerSetting(readable: ReadableSettings): AdjustableSetting
   ];
   const steps = [
     createStep("on batteries", isOnMains ? toBatteries : []),
-    createStep("on the mains", isOnMains ? [] : toMains),
+    createStep("on mains power", isOnMains ? [] : toMains),
   ];
   return { name: "nodes that relay", isOrdered: false, steps, own: isOnMains ? 1 : 0 };
 }

@@ -1,14 +1,11 @@
 /** Creates a new project from an example in `scenarios/own/`. */
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve, sep } from "node:path";
-import { fileURLToPath } from "node:url";
 import type { CustomFamily } from "../../../../sim/protocol/custom/custom-kind.ts";
-import { bundledOrSource } from "../../../bundle/bundled.mjs";
+import { PACKAGE_ROOT } from "../../../bundle/bundled.mjs";
 import { isBuiltIn } from "../../../scenario/custom-kinds.ts";
 import { FolderError } from "../result-folder.ts";
 
-/** Two levels up, both in the bundle and in the source tree. */
-const PACKAGE_ROOT = fileURLToPath(new URL("../..", bundledOrSource("src/cli/main.ts")));
 /** Valid both as a protocol name and as an npm package name. */
 const VALID_NAME = /^[a-z][a-z0-9-]{0,31}$/;
 

@@ -25,7 +25,7 @@ const KINDS: { readonly [kind: string]: KindInfo } = {
   "mqtt-sn": { name: "MQTT-SN", meaning: "MQTT for sensors: short packets over UDP instead of TCP.", colour: 3 },
   coap: {
     name: "CoAP",
-    meaning: "Every node is a small server over UDP, whose readings the gateway observes.",
+    meaning: "Every node is a small UDP server, and the gateway observes its readings.",
     colour: 4,
   },
   lorawan: {
@@ -35,29 +35,29 @@ const KINDS: { readonly [kind: string]: KindInfo } = {
   },
   meshtastic: {
     name: "Meshtastic",
-    meaning: "Every message floods the mesh; a node stays silent where a neighbour has passed it on before.",
+    meaning: "Every message floods the mesh; a node does not relay it if a neighbour already has.",
     colour: 2,
   },
   meshcore: {
     name: "MeshCore",
-    meaning: "Only repeaters pass messages on, along paths that a first flood has found.",
+    meaning: "Only repeaters forward messages, along paths found by an initial flood.",
     colour: 3,
   },
   "bluetooth-mesh": {
     name: "Bluetooth mesh",
-    meaning: "Short advertisements, which every relay that has not heard them before passes on.",
+    meaning: "Short advertisements, which every relay forwards on first reception.",
     colour: 5,
   },
-  "send-all": { name: "Raw UDP", meaning: "Every reading travels in a few bytes, without MQTT.", colour: 6 },
+  "send-all": { name: "Raw UDP", meaning: "Every reading is sent in a few bytes, without MQTT.", colour: 6 },
   deadband: {
     name: "Raw UDP with deadband",
     label: "Raw UDP, deadband",
-    meaning: "A reading travels in a few bytes, without MQTT, and only when it differs enough from the last one.",
+    meaning: "A reading is sent in a few bytes, without MQTT, and only when it differs enough from the last one.",
     colour: 2,
   },
   prediction: {
     name: "Prediction",
-    meaning: "A node sends a line through its last readings, and is silent while readings keep to it.",
+    meaning: "A node sends a linear fit of its recent readings, and is silent while readings follow it.",
     colour: 4,
   },
   resonance: {
@@ -67,12 +67,12 @@ const KINDS: { readonly [kind: string]: KindInfo } = {
   },
   "resonance-aligned": {
     name: "Resonance aligned",
-    meaning: "Resonance whose sensors have encoders of their own, which the gateway aligns with its own first.",
+    meaning: "Resonance with a separate encoder per sensor, which the gateway first aligns with its own.",
     colour: 3,
   },
   "resonance-por": {
     name: "Resonance with PoR",
-    meaning: "Resonance whose nodes are phase-locked by beacons, so that they wake when a neighbour sends.",
+    meaning: "Resonance with nodes phase-locked by beacons, so that they wake when a neighbour sends.",
     colour: 4,
   },
   "latent-stream": {
@@ -82,12 +82,12 @@ const KINDS: { readonly [kind: string]: KindInfo } = {
   },
   asking: {
     name: "Asking",
-    meaning: "Nodes ask in their own words, and the gateway finds who should answer.",
+    meaning: "Nodes send free-text queries, and the gateway finds the node best suited to answer.",
     colour: 2,
   },
   inference: {
     name: "Language model",
-    meaning: "Machines run a language model: one alone, one after the other, or all together.",
+    meaning: "Machines run a language model: on one machine, in sequence, or in parallel.",
     colour: 1,
     isCalledByScenario: true,
   },

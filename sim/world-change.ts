@@ -38,7 +38,7 @@ export function buildChangeSchedule(
     if (protocol === undefined) return;
     const { operations, bytes } = protocol.sampleWork;
     if (operations !== sampleWork.operations || bytes !== sampleWork.bytes)
-      throw new RangeError("a protocol with other work for each sample cannot take another's place in a run");
+      throw new RangeError("a protocol cannot be replaced mid-run by one with different per-sample work");
   });
   const events = buildFaultEvents(faults, isTraced).map(({ atUs, ...event }) => ({ atUs, event }));
   return [...events, ...changes].sort((a, b) => a.atUs - b.atUs);

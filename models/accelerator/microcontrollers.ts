@@ -10,7 +10,7 @@ import { BITS_PER_BYTE } from "../base/units.ts";
 import { defineBuiltInAccelerator, describeRoofline, FLASH_LOAD_RATE } from "./accelerator-model.ts";
 import type { AcceleratorContext, Processor } from "./processor.ts";
 
-const SAME_CHIP_SOURCE = "own definition: it is the node's own chip, whose sleep is the board's";
+const SAME_CHIP_SOURCE = "own definition: this is the node's own chip, so the board's sleep figures apply";
 const WAKE = { default: "20 us", source: "unverified: microcontrollers take 5 to 50 µs" } as const;
 
 const M4 = "MLPerf Tiny v1.1, closed division, STMicroelectronics, NUCLEO-L4R5ZI, keyword spotting";

@@ -6,8 +6,7 @@
  * @throws RangeError if the lengths differ
  */
 export function cosineDistance(a: Int8Array, b: Int8Array): number {
-  if (a.length !== b.length)
-    throw new RangeError(`Vectors of ${a.length} and ${b.length} components have no distance.`);
+  if (a.length !== b.length) throw new RangeError(`Cannot compare vectors of ${a.length} and ${b.length} components.`);
   let dot = 0;
   let squareA = 0;
   let squareB = 0;

@@ -117,6 +117,6 @@ export function createFullState(battery: BatteryModel): Float64Array {
  * @throws RangeError if the current or the duration is negative or NaN
  */
 export function checkLoad(currentA: number, durationS: number): void {
-  if (!(currentA >= 0)) throw new RangeError(`a battery cannot be loaded with ${currentA} A`);
-  if (!(durationS >= 0)) throw new RangeError(`a battery cannot be loaded for ${durationS} s`);
+  if (!(currentA >= 0)) throw new RangeError(`invalid battery load current: ${currentA} A`);
+  if (!(durationS >= 0)) throw new RangeError(`invalid battery load duration: ${durationS} s`);
 }

@@ -116,7 +116,7 @@ function buildCell(
     path: "cutOff",
     found: `${cutOff} V${origin}`,
     expected: `less than ${highestV} V`,
-    hint: "a battery of more cells has more voltage",
+    hint: "more cells give a higher voltage",
   });
 }
 

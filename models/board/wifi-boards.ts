@@ -63,7 +63,7 @@ export const esp8266 = {
     "Espressif ESP8266 with Wi-Fi, and nothing beside it that draws in deep sleep, as a regulator or a lamp does.",
   source:
     "ESP8266EX data sheet, power consumption; Ai-Thinker's module with it, sensitivity; softplus/esp8266-wifi-timing: time to join; pokewithastick.net, Floater: charge per wake-up, " +
-    "to which the boot was fitted",
+    "used to fit the boot cost",
   supplyV: 3.3,
   minimumV: 2.5,
   sleepA: ESP8266_SLEEP_A,

@@ -61,7 +61,7 @@ export function defineBoard(definition: BoardDefinition): OwnPart<"board"> {
   const board = deepMerge(base, { name: custom.summary, ...custom, source, ownKind: part.ownKind }) as Board &
     OwnPart<"board">;
   const aboveSleep = is.rule(
-    `more than sleepA, ${board.sleepA}: all currents are the whole board's`,
+    `more than sleepA, ${board.sleepA}: all currents are for the whole board`,
     (a) => a > board.sleepA,
   );
   check(aboveSleep, board.cpuA, "cpuA");
@@ -105,7 +105,7 @@ export function defineBattery(definition: BatteryDefinition): OwnPart<"battery">
   const isDescending = (points: Curve) =>
     points.every(([, share], i) => (i === 0 ? share > 0 : share <= points[i - 1][1]));
   check(
-    is.rule("shares that fall as the voltage rises: [[2, 1], [3, 0]]", isDescending),
+    is.rule("fractions that fall as the voltage rises: [[2, 1], [3, 0]]", isDescending),
     definition.byVoltage,
     "byVoltage",
   );

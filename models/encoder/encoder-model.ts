@@ -53,7 +53,7 @@ export function requireReadings({ texts, quantities }: EncoderContext): void {
   const [inputKind, remedy] =
     texts === undefined ? ["several quantities", "level-bundle"] : ["texts", "letter-grams, use-lite or network"];
   throw new EncoderError(
-    `This encoder takes single readings, and the sensor gives ${inputKind}.`,
+    `This encoder takes single readings, but the sensor produces ${inputKind}.`,
     ["kind"],
     `Use ${remedy}.`,
   );

@@ -44,7 +44,7 @@ export class LevelCodebook {
   constructor(key: RngKey, dimensions: number, levels: number) {
     this.#flipsPerLevel = dimensions / 2 / (levels - 1);
     if (!(levels >= 2 && Number.isInteger(this.#flipsPerLevel) && this.#flipsPerLevel >= 1 && dimensions % 2 === 0))
-      throw new RangeError(`${levels} levels cannot share ${dimensions} dimensions equally.`);
+      throw new RangeError(`${dimensions} dimensions cannot be split evenly into ${levels} levels.`);
     this.dimensions = dimensions;
     this.levels = levels;
     this.#base = randomSigns(deriveKey(key, "base"), dimensions);

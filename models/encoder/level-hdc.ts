@@ -147,9 +147,9 @@ function build(values: Values<typeof parameters>, context: EncoderContext): Leve
   const [low, high] = resolveRange(values.range, context);
   if (!(low < high))
     throw new EncoderError(
-      `The range from ${low} to ${high} has no width.`,
+      `The range from ${low} to ${high} is empty.`,
       ["range"],
-      "Give a range whose first value is below the second.",
+      "Give a range with the lower value first.",
     );
   return new LevelHdcEncoder(new LevelCodebook(context.key, dimensions, levels), low, high);
 }

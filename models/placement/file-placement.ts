@@ -34,7 +34,7 @@ export const file = defineModel({
         path: "path",
         found: `no position for ${quoted(name)} in ${path}`,
         expected: "a position for each node",
-        hint: "leave nodes.count out, and the nodes are those of the file",
+        hint: "omit nodes.count to use the nodes in the file",
       });
     };
     const nodes = names.map(positionOf);
@@ -69,8 +69,8 @@ function parseValidPlaces(text: string, path: string): readonly NamedPosition[] 
       throw new SettingError({
         path: "path",
         found: `${quoted(name)} twice in ${path} (${first} and ${where})`,
-        expected: "each node once, by a name of its own",
-        hint: "remove the older one, or take a column that distinguishes them as the name",
+        expected: "each node once, with a unique name",
+        hint: "remove the older one, or use a column with unique values as the name",
       });
     }
     lines.set(name, where);
@@ -135,7 +135,7 @@ function checkOutliers(places: readonly NamedPosition[], path: string): void {
     hint:
       x === 0 && y === 0
         ? "0, 0 stands for a node without a fix: remove it"
-        : "remove it, or see whether its latitude and longitude are swapped",
+        : "remove it, or check whether its latitude and longitude are swapped",
   });
 }
 

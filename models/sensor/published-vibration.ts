@@ -85,7 +85,7 @@ function secondNodeError(nodeName: string): SettingError {
   return new SettingError({
     path: "kind",
     found: `a second sensing node, ${nodeName}`,
-    expected: "one sensing node, since the published data are those of one",
+    expected: "one sensing node, since the published data cover only one",
     hint: "Use one node, or kind: vibration, which gives every node its own series of the same process.",
   });
 }

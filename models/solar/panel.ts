@@ -158,7 +158,7 @@ export interface Panel {
 }
 
 const DEFAULT_CLEARNESS_PERCENT = 50;
-const CLEARNESS_OF_MONTHS = "months have from 25 % (December in London) to 75 % (June in Phoenix)";
+const CLEARNESS_OF_MONTHS = "monthly values range from 25 % (December in London) to 75 % (June in Phoenix)";
 /** Caveat shown when the clearness is left at its default. */
 export const DEFAULT_CLEARNESS_NOTE = `The default clearness, ${DEFAULT_CLEARNESS_PERCENT} %, is no winter's: ${CLEARNESS_OF_MONTHS}.`;
 

@@ -79,7 +79,7 @@ function checkColumns(order: number, columns: number, wrap: boolean): void {
   if (!wrap) return;
   if (order % columns !== 0) {
     throw new TopologyError(
-      `a grid that wraps has full rows, but ${order} nodes (gateways included) are no multiple of ${columns} columns`,
+      `a wrapped grid needs full rows, but ${order} nodes (gateways included) is not a multiple of ${columns} columns`,
       ["columns"],
       `use ${order + columns - (order % columns)} nodes, or set wrap: false`,
     );
@@ -88,7 +88,7 @@ function checkColumns(order: number, columns: number, wrap: boolean): void {
     throw new TopologyError(
       `a grid that wraps needs at least ${MIN_TORUS_SIDE} rows and columns, not ${order / columns} × ${columns}`,
       ["columns"],
-      "use more nodes or another number of columns, or set wrap: false",
+      "use more nodes or a different column count, or set wrap: false",
     );
   }
 }

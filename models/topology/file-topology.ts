@@ -48,7 +48,7 @@ export const file = defineModel({
         path,
         where,
         `there is no node "${name}"`,
-        `the nodes are ${formatNameList(context.names)}; leave nodes.count out to take the file's`,
+        `the nodes are ${formatNameList(context.names)}; omit nodes.count to use those in the file`,
       );
     const measured = neighbourTable(text, path);
     return measured === undefined
@@ -84,7 +84,7 @@ function parseLinkList(text: string, path: string, order: number, vertexOf: Vert
       fail(path, line, `"${words[0]}" and "${words[1]}" are linked already`, "list each link once");
     unratedCount += quality === undefined ? 1 : 0;
     if (unratedCount > 0 && qualities.kind !== undefined)
-      fail(path, line, "some links have a quality, and others have none", "give one for each link, or for none");
+      fail(path, line, "some links have a quality and others do not", "give one for each link, or for none");
   }
   return qualities.kind === undefined ? edges.toGraph() : qualities.toGraph();
 }
@@ -103,12 +103,12 @@ function addQuality(
 ): void {
   qualities.kind ??= kind;
   if (qualities.kind !== kind)
-    fail(path, line, `a quality as ${kind}, and others as ${qualities.kind}`, "give all of them in one unit");
+    fail(path, line, `a quality as ${kind}, and others as ${qualities.kind}`, "use the same unit for all");
   qualities.add(receiver, sender, value);
 }
 
 function malformedLinkError(path: string, line: string, words: readonly string[]): TopologyError {
-  const hint = 'write a link as "a b", or with a quality as "a b 12 %", "a b -7.5 dB" or "a b -101 dBm", one a line';
+  const hint = 'write a link as "a b", or with a quality as "a b 12 %", "a b -7.5 dB" or "a b -101 dBm", one per line';
   return new TopologyError(
     `${path}, ${line}: two node names are expected, not ${words.length}`,
     ["path"],

@@ -207,6 +207,6 @@ export function checkEdgeCount(edges: number, path: readonly string[]): void {
   throw new TopologyError(
     `this makes about ${Math.round(edges)} edges, more than the ${MAXIMUM_EDGES} that a network may have`,
     path,
-    "ask for fewer neighbours a node, or for fewer nodes",
+    "use fewer neighbours per node, or fewer nodes",
   );
 }

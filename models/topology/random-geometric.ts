@@ -38,7 +38,7 @@ export const randomGeometric = defineModel({
       throw new TopologyError(
         givenRadius === undefined ? "neither radius nor meanDegree is given" : "both radius and meanDegree are given",
         [],
-        "give one of them: each follows from the other",
+        "give only one: each determines the other",
       );
     }
     const radius = givenRadius ?? radiusForMeanDegree(order, meanDegree ?? 0);
@@ -61,9 +61,9 @@ function radiusForMeanDegree(order: number, meanDegree: number): number {
   const largest = Math.floor(linkProbability(1) * (order - 1) * 100) / 100;
   if (meanDegree > largest) {
     throw new TopologyError(
-      `${order} nodes (gateways included) scattered over a square cannot have ${meanDegree} neighbours each by distance`,
+      `${order} nodes (gateways included) scattered over a square cannot have ${meanDegree} neighbours each in range`,
       ["meanDegree"],
-      `ask for at most ${largest}, or give a radius`,
+      `use at most ${largest}, or give a radius`,
     );
   }
   let [low, high] = [0, 1];

@@ -40,7 +40,7 @@ export const randomRegular = defineModel({
     throw new TopologyError(
       `no network of ${order} nodes with ${degree} links each was found in ${ATTEMPTS} attempts`,
       ["degree"],
-      "use another seed, or another degree",
+      "use a different seed or degree",
     );
   },
 });

@@ -62,7 +62,7 @@ function drawNonNeighbour(edges: EdgeCollection, vertex: number, random: () => n
 function checkNeighbours(order: number, neighbours: number): void {
   if (neighbours % 2 !== 0) {
     throw new TopologyError(
-      `${neighbours} neighbours cannot be shared out equally to both sides of the ring`,
+      `${neighbours} neighbours cannot be split evenly between the two sides of the ring`,
       ["neighbours"],
       `use ${neighbours - 1} or ${neighbours + 1}`,
     );

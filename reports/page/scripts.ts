@@ -14,7 +14,7 @@ const require = createRequire(import.meta.url);
 function interpreterAsClassicScript(source: string): string {
   const imports = /^import (\{[^}]*\}) from 'vega-util';$/m;
   const exports = /^export \{ expression as expressionInterpreter \};$/m;
-  if (!imports.test(source) || !exports.test(source)) throw new Error("vega-interpreter is not the module it was");
+  if (!imports.test(source) || !exports.test(source)) throw new Error("vega-interpreter has changed unexpectedly");
   const body = source.replace(imports, "const $1 = vega;").replace(exports, "vega.expressionInterpreter = expression;");
   return `(() => {\n${body}\n})();`;
 }

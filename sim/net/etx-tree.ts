@@ -48,7 +48,7 @@ export function expectedTransmissions(from: number, to: number, linkLoss: LinkLo
   const forward = linkLoss(from, to);
   const reverse = linkLoss(to, from);
   if (!(forward >= 0 && forward <= 1 && reverse >= 0 && reverse <= 1)) {
-    throw new RangeError(`the losses ${forward} and ${reverse} between ${from} and ${to} are no probabilities`);
+    throw new RangeError(`the losses ${forward} and ${reverse} between ${from} and ${to} are not probabilities`);
   }
   return 1 / ((1 - forward) * (1 - reverse));
 }

@@ -107,7 +107,7 @@ export class InstantLinks extends BaseLinks implements StochasticLinkLayer {
 
   send(node: number, to: Address, frame: Uint8Array): void {
     const edge = this.random.edgeOf(node, to);
-    if (edge === NO_EDGE) throw new RangeError(`no link leads from ${node} to ${to}`);
+    if (edge === NO_EDGE) throw new RangeError(`no link from ${node} to ${to}`);
     this.random.drawForFrame(node, edge, 1, this.random.nextRepeat(node));
     const flight = this.flights.allocate(node, frame, this.parts.echoes.messageIn(frame), 1);
     this.reportOnAir(node, to, frame);

@@ -38,7 +38,7 @@ export function linkMedium(spec: LinkMediumSpec): Medium {
 
 function linkAssumptions({ shared, bitRate, headerBytes, retries }: LinkMediumSpec): string[] {
   return [
-    "Receivers are always on; energy and life are therefore also shown without idle listening.",
+    "Receivers are always on, so energy and lifetime are also shown without idle listening.",
     "Links have no collisions and no interference; real radios do.",
     shared
       ? "One transmission reaches every neighbour."
@@ -47,7 +47,7 @@ function linkAssumptions({ shared, bitRate, headerBytes, retries }: LinkMediumSp
       ? "Transmissions take no time and no transmit energy."
       : `A frame takes (payload + ${headerBytes} B) at ${bitRate / 1000} kbit/s.`,
     ...(retries > 0
-      ? [`Unicast frames are acknowledged for free and without loss, and repeated up to ${retries} times.`]
+      ? [`Unicast frames are acknowledged at no cost and without loss, and retried up to ${retries} times.`]
       : []),
   ];
 }
@@ -58,13 +58,13 @@ function switchedAssumptions(
 ): string[] {
   const roundTrips = [...new Set(latencyUs)].map((us) => `${(2 * us) / 1000}`).join(" to ");
   return [
-    `Programs talk over TCP, in packets of ${PACKET_BYTES} bytes and ${PACKET_HEADER_BYTES} of headers at ${bitRate / 1e6} Mbit/s; a round trip takes ${roundTrips} ms beside that. Connections are open from the start.`,
+    `Programs use TCP, with packets of ${PACKET_BYTES} bytes plus ${PACKET_HEADER_BYTES} of headers at ${bitRate / 1e6} Mbit/s; a round trip adds ${roundTrips} ms. Connections are open from the start.`,
     sharesChannel
-      ? "All machines share one channel, which a message passes twice."
+      ? "All machines share one channel; each message crosses it twice."
       : bufferBytes === Number.POSITIVE_INFINITY
-        ? "The switch has room for everything."
-        : `The switch holds back up to ${bufferBytes / 1000} kB for a machine, and drops what exceeds that; TCP waits up to ${timeoutUs / 1000} ms before it sends the end of a message again.`,
-    "What network cards draw is part of their machines.",
+        ? "The switch has unlimited buffers."
+        : `The switch buffers up to ${bufferBytes / 1000} kB per machine and drops the excess; TCP waits up to ${timeoutUs / 1000} ms before retransmitting the end of a message.`,
+    "Machine power includes the network cards.",
   ];
 }
 

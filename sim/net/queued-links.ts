@@ -155,7 +155,7 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
     const { to } = transmission;
     if (to !== TO_ALL) {
       const edge = random.edgeOf(node, to);
-      if (edge === NO_EDGE) throw new RangeError(`no link leads from ${node} to ${to}`);
+      if (edge === NO_EDGE) throw new RangeError(`no link from ${node} to ${to}`);
       random.drawForFrame(node, edge, 1, transmission.repeat);
       this.launch(edge, index, transmission);
       return;

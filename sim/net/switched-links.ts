@@ -153,7 +153,7 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
 
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
     const edge = this.random.edgeOf(node, to);
-    if (edge === NO_EDGE) throw new RangeError(`no link leads from ${node} to ${to}`);
+    if (edge === NO_EDGE) throw new RangeError(`no link from ${node} to ${to}`);
     this.enqueue(node, edge, frame, token, NO_TRANSMISSION);
   }
 

@@ -47,7 +47,7 @@ const askNodes = ask(
   (text) => (/^[1-9]\d{0,5}$/.test(text) ? Number(text) : undefined),
 );
 const askArea = ask(
-  'Over which area? (such as "120 m x 80 m"; Enter: 25 m between nodes)',
+  'How large is the area? (such as "120 m x 80 m"; Enter: 25 m between nodes)',
   'two lengths such as "120 m x 80 m"',
   (text) => parseArea(text) && text,
 );

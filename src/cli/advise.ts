@@ -33,7 +33,7 @@ const flags = {
   ),
   mayMiss: textFlag("may-miss", "share", "Share of the alarms that may be missed (default: 1 %)"),
   batteryCost: textFlag("battery-cost", "money", 'Price of a battery: "3 €"'),
-  visitCost: textFlag("visit-cost", "money", 'Price of a visit that changes one: "40 €"'),
+  visitCost: textFlag("visit-cost", "money", 'Cost of a battery-change visit: "40 €"'),
   time: textFlag(
     "time",
     "time",

@@ -25,8 +25,8 @@ function writeNewFile(out: string, text: string): void {
     if ((error as NodeJS.ErrnoException).code !== "EEXIST")
       throw wrongInput(`${out} could not be written: ${systemReason(error)}.`);
     throw wrongInput(
-      `${out} is there already and was not changed.`,
-      "Give another name with --out, or remove the file.",
+      `${out} already exists and was not changed.`,
+      "Choose another name with --out, or remove the file.",
     );
   }
 }
@@ -40,7 +40,7 @@ export const init = Command.make(
     const { readMeshFile } = yield* Effect.promise(() => import("../features/mesh/mesh-file.ts"));
     const mesh = yield* attemptRead(() => readMeshFile(file));
     if (mesh !== undefined) {
-      const cause = `${file} holds no readings: it is ${mesh.kind}, with ${mesh.nodes.length} nodes.`;
+      const cause = `${file} contains no readings: it is ${mesh.kind}, with ${mesh.nodes.length} nodes.`;
       return yield* wrongInput(cause, `${programName()} advise ${file} answers questions about a mesh.`);
     }
     const hints = toLogReadOptions(logFlags);

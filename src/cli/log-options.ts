@@ -21,7 +21,7 @@ export const logOptions = {
   timezone: textFlag("timezone", "zone", "Time zone of local times: Europe/Berlin, +01:00 (default: UTC)"),
   decimal: optional(
     Flag.Literals("decimal", ["point", "comma"]),
-    "Decimal separator: whether 1.234 has decimals (point) or is above a thousand (comma)",
+    "Decimal separator: whether 1.234 is a decimal (point) or means 1234 (comma)",
   ),
 };
 

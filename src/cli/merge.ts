@@ -10,9 +10,9 @@ import { argument, json } from "./flags.ts";
 import { printConclusion, writeReportPage } from "./study-output.ts";
 import { jsonText, print, printToStderr } from "./terminal.ts";
 
-const out = argument("out", "Output folder; results of the same sweep that it already holds are kept");
+const out = argument("out", "Output folder; existing results of the same sweep are kept");
 const folders = Argument.String("folder").pipe(
-  Argument.withDescription("Folders that `resonance sweep --shard` has written"),
+  Argument.withDescription("Folders written by `resonance sweep --shard`"),
   Argument.atLeast(1),
 );
 /** Further differences have the same cause. */

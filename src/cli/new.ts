@@ -18,7 +18,7 @@ export const create = Command.make("new", { what, folder, json }, ({ what, folde
     const { scaffoldProject } = await import("../platform/node/user-modules/scaffold-project.ts");
     const [module, ...others] = scaffoldProject(what, folder);
     const notes = [
-      `${folder} holds the ${what} in ${module}, and ${others.join(", ")}. Next:`,
+      `${folder} contains the ${what} in ${module}, and ${others.join(", ")}. Next:`,
       `  cd ${shellQuote(folder)} && npm install`,
       "  npm start    # results and a page",
       "  npm test     # types and tests",

@@ -12,7 +12,7 @@ const file = Argument.String("file").pipe(
 export const page = Command.make("page", { file, json }, ({ file, json }) =>
   runFeature(json, async () => {
     await (await import("../features/page/index.ts")).writeStandalonePage(file);
-    const note = `The page is ${file}: open it in a browser, drop a log on it, or pass it on. It needs no network.`;
+    const note = `The page is ${file}: open it in a browser, drop a log on it, or share it. It works offline.`;
     return { data: { page: file }, notes: [note] };
   }),
 ).pipe(Command.withDescription("Write a page that inspects logs, gives advice and simulates in any browser"));

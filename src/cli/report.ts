@@ -62,7 +62,7 @@ const locateLogs = Effect.fnUntraced(function* (folder: string, study: Study) {
   if (location === undefined) {
     const why = "they are no longer where the sweep read them, or have changed";
     yield* printToStderr(
-      `The page asks for the scenario's files: ${why}. Run this in the folder in which the sweep was run.`,
+      `The page will prompt for the scenario's files: ${why}. Run this in the folder where the sweep was run.`,
     );
   }
   return location;
@@ -71,7 +71,7 @@ const locateLogs = Effect.fnUntraced(function* (folder: string, study: Study) {
 const showPage = Effect.fnUntraced(function* (folder: string, open: boolean, isJson: boolean) {
   const page = join(folder, REPORT_FILE);
   yield* print(isJson ? jsonText({ page }) : `${page}\n`);
-  if (open && !(yield* openFile(page))) yield* printToStderr(`No browser could be started; open ${page} in yours.`);
+  if (open && !(yield* openFile(page))) yield* printToStderr(`Could not start a browser; open ${page} manually.`);
 });
 
 /** Some openers run as long as the browser does, so no failure within this time means success. */

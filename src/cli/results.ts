@@ -8,7 +8,7 @@ import { attempt, wrongInput, wrongResult } from "./failure.ts";
 import { argument, optional, switchFlag, textFlag } from "./flags.ts";
 import { printAll, printToStderr } from "./terminal.ts";
 
-const folder = argument("folder", "A folder that `resonance sweep` has written");
+const folder = argument("folder", "A folder written by `resonance sweep`");
 const names = ["csv", "json", "parquet"] as const satisfies readonly ExportFormat[];
 const format = optional(Flag.Literals("format", names), "Format (default: from the extension of --out, else csv)");
 const out = textFlag("out", "file", "Write to this file instead of stdout");
@@ -24,7 +24,7 @@ export const results = Command.make(
     const extension = names.find((name) => extname(file ?? "").toLowerCase() === `.${name}`);
     const form = json ? "json" : (format ?? extension ?? "csv");
     if (form === "parquet" && file === undefined && process.stdout.isTTY)
-      return yield* wrongInput("Parquet is not for terminals: add --out results.parquet.");
+      return yield* wrongInput("Parquet is a binary format: add --out results.parquet.");
     const { openResults } = yield* Effect.promise(() => import("../features/sweep/stored-study.ts"));
     yield* Effect.acquireUseRelease(
       attempt(() => openResults(folder)),
@@ -35,7 +35,7 @@ export const results = Command.make(
         const chunks = EXPORT_FORMATS[form](list);
         if (file === undefined) yield* printAll(chunks);
         else if (resolve(file) === resolve(store.path))
-          return yield* wrongInput(`--out ${file} is the file that holds the results: name another.`);
+          return yield* wrongInput(`--out ${file} is the sweep's results file: choose another name.`);
         else
           yield* attempt(async (signal) =>
             (await import("../platform/node/atomic-file.ts")).writeAtomically(file, chunks, signal),

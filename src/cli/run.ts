@@ -119,7 +119,7 @@ function findFlagError(flags: RunFlagValues): string | undefined {
   if (trace && out === undefined) return "--trace needs --out FOLDER for the trace.";
   if (!(traceLimit >= 1 && traceLimit <= TRACE_ROWS_MAX))
     return `--trace-limit: found ${traceLimit}, expected a whole number from 1 to ${TRACE_ROWS_MAX}.`;
-  if (flags.json && flags.markdown) return "--json and --markdown exclude each other.";
+  if (flags.json && flags.markdown) return "--json and --markdown cannot be combined.";
   if (flags.saveAt !== undefined && out === undefined) return "--save-at needs --out.";
   return flags.withLog && out === undefined ? "--with-log needs --out." : undefined;
 }

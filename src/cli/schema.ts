@@ -10,7 +10,7 @@ const modules = Argument.String("module").pipe(
   Argument.variadic(),
 );
 
-const json = switchFlag("json", "Accepted as by every command: the schema is always JSON");
+const json = switchFlag("json", "Accepted for consistency: the schema is always JSON");
 
 export const schema = Command.make("schema", { modules, json }, ({ modules }) =>
   runFeature(true, async () => {

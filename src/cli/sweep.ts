@@ -69,7 +69,7 @@ export const sweep = Command.make(
     }
     if (flags.until !== undefined && part !== undefined)
       return yield* wrongInput(
-        "--until certain needs all results, and a shard has only some: leave one of the two out.",
+        "--until certain needs all results, but a shard has only some: omit one of the two options.",
       );
     const output = yield* parseOutputFlags(flags);
     if ((output !== undefined || flags.full) && (flags.json || part !== undefined))

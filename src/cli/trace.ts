@@ -14,4 +14,4 @@ const flags = {
 
 export const trace = Command.make("trace", { folder, ...flags, json }, ({ folder, protocol, json, ...question }) =>
   runFeature(json, async () => (await import("../features/trace/index.ts")).traceCauses(folder, protocol, question)),
-).pipe(Command.withDescription("Explain what led to an event at a node or to a message, in a traced run"));
+).pipe(Command.withDescription("Trace the causes of a node's event or of a message in a traced run"));

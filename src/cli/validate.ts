@@ -13,7 +13,7 @@ export const validate = Command.make(
   { file, set, backend, json, resolved },
   Effect.fnUntraced(function* (options) {
     const { file, json, resolved } = options;
-    if (json && resolved) return yield* wrongInput("--json and --resolved exclude each other.");
+    if (json && resolved) return yield* wrongInput("--json and --resolved cannot be combined.");
     const set = yield* changesOf(options);
     const { validateScenario } = yield* Effect.promise(() => import("../features/validate/index.ts"));
     const { scenario, notes = [], ...result } = runBlocking(() => validateScenario(file, set));
@@ -25,4 +25,4 @@ export const validate = Command.make(
     yield* printResult(json, result);
     if (scenario === undefined) return yield* wrongInput();
   }),
-).pipe(Command.withDescription("Check a scenario and the files that it names, without running it"));
+).pipe(Command.withDescription("Check a scenario and the files it refers to, without running it"));

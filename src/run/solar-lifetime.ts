@@ -22,7 +22,8 @@ export function daysWithPanel(
   { lifeDays, days }: PanelLifetimeOptions,
 ): number {
   const { battery, panel } = world.nodes.find(({ isGateway }) => !isGateway)!;
-  if (battery === undefined || panel === undefined) throw new Error("A node without a panel was asked about the sun.");
+  if (battery === undefined || panel === undefined)
+    throw new Error("Solar data was requested for a node without a panel.");
   const state = createFullState(battery);
   const drawnA = battery.capacityC / (lifeDays * S_PER_DAY);
   const durationS = panel.stepUs / US_PER_S;

@@ -33,7 +33,7 @@ const DIMENSIONS = [...Object.keys(UNITS), "sensor"];
 export function checkKindDescription(model: CustomKind, location: string): InvalidValue | undefined {
   const { summary, parameters = {} } = model as { readonly summary?: unknown; readonly parameters?: Parameters };
   if (typeof summary !== "string")
-    return { found: `no summary in ${location}`, expected: "one sentence on what it is" };
+    return { found: `no summary in ${location}`, expected: "a one-sentence description" };
   const reserved = ["kind", ...Object.keys(inheritedParameters(model))].find((name) => name in parameters);
   if (reserved !== undefined)
     return {
@@ -54,7 +54,7 @@ function checkParameter(parameter: Parameter, location: string): readonly Invali
   if (!isSettings(parameter)) return invalid("", parameter, '{ type: "integer", doc: "What it is.", default: 3 }');
   if (!Object.hasOwn(REQUIRED_MEMBER, parameter.type))
     return invalid(".type", parameter.type, formatAlternatives(Object.keys(REQUIRED_MEMBER)));
-  if (typeof parameter.doc !== "string") return invalid(".doc", parameter.doc, "one sentence on what it is");
+  if (typeof parameter.doc !== "string") return invalid(".doc", parameter.doc, "a one-sentence description");
   if (parameter.type === "quantity" && !DIMENSIONS.includes(parameter.dimension))
     return invalid(".dimension", parameter.dimension, formatAlternatives(DIMENSIONS));
   const needed = REQUIRED_MEMBER[parameter.type];

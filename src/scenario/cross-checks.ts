@@ -150,7 +150,7 @@ function checkAudience({ nodes, audience }: DecodedScenario): InvalidSetting[] {
   const who = subscribersOf(audience);
   const nodeCount = nodes.count === undefined ? Infinity : nodes.count + (nodes.gateways ?? 0);
   if (typeof who !== "number" || who <= nodeCount) return [];
-  const expected = `at most ${nodeCount}, the number of nodes with the gateways`;
+  const expected = `at most ${nodeCount}, the number of nodes including gateways`;
   return [{ path: ["audience", "who"], about: "value", expected, hint: "all stands for every node" }];
 }
 
@@ -158,7 +158,7 @@ function checkTexts({ nodes, epoch, seed }: DecodedScenario): InvalidSetting[] {
   const errors: InvalidSetting[] = [];
   if (seed === "") errors.push({ path: ["seed"], about: "value", expected: "a seed of at least one character" });
   if (!NODE_PREFIX.test(nodes.prefix)) {
-    const expected = "letters, digits, points, hyphens and underscores, at most 32";
+    const expected = "at most 32 letters, digits, dots, hyphens and underscores";
     errors.push({ path: ["nodes", "prefix"], about: "value", expected });
   }
   if (parseEpochMs(epoch) === undefined) {

@@ -57,7 +57,7 @@ export function scenarioJsonSchema(
     $defs: {
       protocol: orModule(variantSchema(protocol, protocolRef)),
       module: {
-        description: "A module of your own, with its settings.",
+        description: "A custom module, with its settings.",
         ...(modules.length > 0 && { allOf: modules.map(moduleSchema) }),
       },
       ...protocolDefs(protocol.catalogue),

@@ -266,7 +266,7 @@ function misplacedKeyHint(path: InvalidSetting["path"]): string | undefined {
   }
   // "nodes" inside nodes is a wrong key, not a misplaced one.
   if (path.length > 1 && key !== path[0] && Object.hasOwn(settings, key)) {
-    return `${key} holds for the whole scenario: write it at the top, beside protocols`;
+    return `${key} applies to the whole scenario: put it at the top level, beside protocols`;
   }
   const groups = Object.entries<Parameter>(settings).filter(
     ([group, parameter]) =>

@@ -130,12 +130,12 @@ function collectProblems(
   const syntax = all.find(({ code }) => code !== "TAG_RESOLVE_FAILED");
   const fence = syntax === undefined ? -1 : text.search(FENCE);
   if (fence >= 0) {
-    const hint = "leave out the lines that begin with ``` or ~~~, and what is not between them";
+    const hint = "remove the lines that begin with ``` or ~~~, and everything outside them";
     return [yamlProblem(file, lines, fence, { found: "a Markdown fence", expected: "YAML alone", hint })];
   }
   if (syntax !== undefined) {
     const hint =
-      syntax.code === "TAB_AS_INDENT" ? "indent with spaces: YAML takes no tabs there" : excerpt(syntax.message);
+      syntax.code === "TAB_AS_INDENT" ? "indent with spaces: YAML does not allow tabs" : excerpt(syntax.message);
     return [yamlProblem(file, lines, syntax.pos[0], { found: "text that is not YAML", expected: "YAML", hint })];
   }
   const tag = { found: "a tag", expected: "plain YAML without tags" };

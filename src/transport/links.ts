@@ -87,7 +87,7 @@ export class ListenError extends Error {
 const REASONS: { readonly [code: string]: string } = {
   EADDRINUSE: "something listens there already",
   EADDRNOTAVAIL: "this machine has no such address",
-  EACCES: "the system does not permit it",
+  EACCES: "permission is denied",
 };
 
 /**

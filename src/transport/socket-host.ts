@@ -50,7 +50,7 @@ export interface SocketHostOptions {
 export class NoStreamsError extends Error {
   override readonly name = "NoStreamsError";
   constructor() {
-    super("The protocol opens byte streams, which take their own time: they need a clock that runs.");
+    super("The protocol opens byte streams, which run in real time: they need a free-running clock.");
   }
 }
 

@@ -33,7 +33,7 @@ const macMini = {
 
 /** Without published benchmarks, 80 % of the data-sheet bandwidth is assumed (such computers achieve 73 to 94 %). */
 const NOMINAL = "bandwidth assumed: 80 % of the data sheet's";
-const SCALED = "prompt speed assumed: an M4's by graphics cores";
+const SCALED = "prompt speed assumed: an M4's, scaled by GPU cores";
 
 export const macs = {
   "mac-mini-m4": mac({ ...macMini, memoryGib: 16 }),

@@ -160,7 +160,7 @@ function orderError(backwards: number, fileName: string): SettingError {
 function noStepsError(rowCount: number, fileName: string): SettingError {
   return new SettingError({
     path: "file",
-    found: `${rowCount} readable row${rowCount === 1 ? "" : "s"} in ${fileName} and no two times that differ`,
+    found: `${rowCount} readable row${rowCount === 1 ? "" : "s"} in ${fileName} and no two distinct times`,
     expected: "at least two samples of one node at different times",
   });
 }

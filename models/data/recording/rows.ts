@@ -235,7 +235,7 @@ function fromFirstDay(timesUs: Float64Array): Float64Array {
 function fractionError(name: string): SettingError {
   return new SettingError({
     path: "format.fraction",
-    found: `parts of a second in a column of their own, and the timestamp in ${quoted(name)} alone`,
+    found: `fractional seconds in a separate column, and a timestamp read from ${quoted(name)} only`,
     expected: `both columns under timestamp, such as "${name} + ms"`,
   });
 }

@@ -71,8 +71,8 @@ function tooLongError(text: string, bytes: number, line: number, fileName: strin
   return new SettingError({
     path: "text",
     found: `a text of ${bytes} bytes on line ${line} of ${fileName}, ${quoted(text)}`,
-    expected: `texts of at most ${MAX_TEXT_BYTES} bytes of UTF-8, which one packet carries`,
-    hint: "Shorten it, or leave out columns that are no messages.",
+    expected: `texts of at most ${MAX_TEXT_BYTES} bytes of UTF-8, to fit in one packet`,
+    hint: "Shorten it, or omit columns that are not messages.",
   });
 }
 

@@ -52,9 +52,9 @@ export function readNamedTable<Column extends string>(
     const names = header.headings.filter((_, i) => header.columns[i] === duplicate).map(quoted);
     throw new SettingError({
       path: "path",
-      found: `two columns for the same (${names.join(" and ")}) in ${file}`,
+      found: `two columns for the same field (${names.join(" and ")}) in ${file}`,
       expected: "each thing in one column",
-      hint: "remove or rename the one that is not meant",
+      hint: "remove or rename the unwanted one",
     });
   }
   const rows: NamedRow<Column>[] = [];

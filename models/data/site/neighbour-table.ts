@@ -49,7 +49,7 @@ export function neighbourTable(text: string, path: string): readonly MeasuredLin
     throw new SettingError({
       path: "path",
       found: `a table with ${[...columns.keys()].map((column) => ALIASES[column][0]).join(" and ")} alone (${path})`,
-      expected: "columns named node, neighbour (whom the node hears), and snr, rssi, loss, pdr, etx or lqi",
+      expected: "columns named node, neighbour (the transmitter), and snr, rssi, loss, pdr, etx or lqi",
       hint: "name them in the file's first line",
     });
   }
@@ -72,7 +72,7 @@ export function neighbourTable(text: string, path: string): readonly MeasuredLin
   if (links.length > 0) return links;
   throw new SettingError({
     path: "path",
-    found: `a table without a row that has a quality (${path})`,
+    found: `a table with no link quality in any row (${path})`,
     expected: MEASURE_HINTS[measure],
   });
 }
@@ -89,9 +89,9 @@ function rejectMessageLog({ columns, rows }: NamedTable<Column>, path: string): 
   if (row === undefined) return;
   throw new SettingError({
     path: "path",
-    found: `messages and for whom they are (${row.cells.hearer} in ${path}, line ${row.line})`,
+    found: `messages and their destinations (${row.cells.hearer} in ${path}, line ${row.line})`,
     expected: "who heard whom",
-    hint: "take a log with the node that heard them, in a column named gateway_id, or the nodes' neighbour tables",
+    hint: "use a log with the receiving node in a column named gateway_id, or the nodes' neighbour tables",
   });
 }
 

@@ -101,7 +101,7 @@ function columnIndex(setting: string, name: string, columns: readonly string[], 
       path: setting,
       found: `two columns ${quoted(name)} in ${fileName}`,
       expected: "one column of that name",
-      hint: `Name one of them by its number: ${quoted(distinctNames(columns)[index]!)}.`,
+      hint: `Select one by its number: ${quoted(distinctNames(columns)[index]!)}.`,
     });
   }
   return index;

@@ -121,8 +121,8 @@ function splitAtReturns(line: string): readonly string[] {
 function unclosedError(line: number, fileName: string): SettingError {
   return new SettingError({
     path: "file",
-    found: `${fileName} malformed (a quote that is still open on line ${line})`,
-    expected: "cells in quotes that end with a quote",
+    found: `${fileName} malformed (unclosed quote on line ${line})`,
+    expected: "quoted cells with a closing quote",
     hint: "Remove the quote, or double it where it belongs to the text.",
   });
 }
@@ -131,6 +131,6 @@ function tooLongError(fileName: string): SettingError {
   return new SettingError({
     path: "file",
     found: `a line of more than ${MAX_LINE_LENGTH} characters in ${fileName}`,
-    expected: "a table with one row a line",
+    expected: "a table with one row per line",
   });
 }

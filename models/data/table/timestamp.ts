@@ -5,7 +5,7 @@ import { parseDecimal } from "./number.ts";
 
 /** The formats that {@link parseTimestampUs} accepts, for error messages. */
 export const TIMESTAMP_FORMS =
-  "ISO 8601 (2024-05-01T12:00:00Z, 2024-05-01 12:00:00.250; without a zone UTC), day.month.year (31.12.2024 23:59) or Unix epoch in seconds or milliseconds";
+  "ISO 8601 (2024-05-01T12:00:00Z, 2024-05-01 12:00:00.250; UTC by default), day.month.year (31.12.2024 23:59) or Unix epoch in seconds or milliseconds";
 
 const ISO_8601 =
   /^(\d{4})-(\d{2})-(\d{2})(?:[Tt ](\d{2}):(\d{2})(?::(\d{2})(?:[.,](\d+))?)?(?: ?([Zz]|[+-]\d{2}(?::?\d{2})?))?)?$/;
@@ -185,8 +185,6 @@ function badEntry(entry: string, at: number): SettingError {
     path: "format.zone",
     found: `"${entry}"`,
     expected:
-      at === 0
-        ? 'an offset for the beginning, such as "+01:00"'
-        : 'a later offset, such as "+02:00 from 2026-03-29T01:00:00Z"',
+      at === 0 ? 'an initial offset, such as "+01:00"' : 'a later offset, such as "+02:00 from 2026-03-29T01:00:00Z"',
   });
 }

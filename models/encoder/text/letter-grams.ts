@@ -25,7 +25,7 @@ export class LetterGrams implements MeaningEncoder {
   /** @throws RangeError unless there are 1 to 32,768 dimensions */
   constructor(dimensions = 512) {
     if (!(Number.isInteger(dimensions) && dimensions >= 1 && dimensions <= DIMENSIONS_MAX))
-      throw new RangeError(`Vectors of letters have 1 to ${DIMENSIONS_MAX} dimensions, not ${dimensions}.`);
+      throw new RangeError(`Letter vectors must have 1 to ${DIMENSIONS_MAX} dimensions, not ${dimensions}.`);
     this.dimensions = dimensions;
   }
 

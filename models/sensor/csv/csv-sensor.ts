@@ -157,7 +157,7 @@ function groundTruthWindows(
     throw new SettingError({
       path: "truth",
       found: "a rule for changes of state beside a file of windows",
-      expected: "one truth: windows or truth, not both",
+      expected: "one ground truth: windows or truth, not both",
     });
   }
   if (truth !== undefined) {

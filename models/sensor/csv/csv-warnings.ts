@@ -68,7 +68,7 @@ function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceWarningI
   const hint = isUnexplained ? " If the file holds several nodes, node: names the column that identifies them." : "";
   if (restarts.count > 0)
     warnings.push(
-      `${fileName}: the time begins again at ${restarts}, as after a restart of the logger; it goes on from the ${noun} before.`,
+      `${fileName}: time resets at ${restarts}, as after a logger restart; it is continued from the previous ${noun}.`,
     );
   if (outOfOrder.count > 0) {
     warnings.push(
@@ -77,7 +77,7 @@ function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceWarningI
   }
   if (duplicates.count > 0) {
     warnings.push(
-      `${fileName}: ${counted(duplicates.count, noun)} stamped like the one before (${duplicates}); spread evenly until the next possible timestamp.${hint}`,
+      `${fileName}: ${counted(duplicates.count, noun)} repeating the previous timestamp (${duplicates}); spread evenly up to the next possible timestamp.${hint}`,
     );
   }
   if (rows.likelyNodeColumn !== undefined) {
@@ -88,9 +88,7 @@ function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceWarningI
   }
   const nodesWithoutRows = rows.nodeNames?.filter((_, n) => traces[n]?.timesUs.length === 0) ?? [];
   if (nodesWithoutRows.length > 0)
-    warnings.push(
-      `${fileName}: no ${noun} of ${quotedList(nodesWithoutRows)} in the parts of the log that are simulated.`,
-    );
+    warnings.push(`${fileName}: no ${noun} from ${quotedList(nodesWithoutRows)} in the simulated parts of the log.`);
   return warnings;
 }
 
@@ -99,11 +97,11 @@ function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: T
   const first = rows.values[0]!;
   if (rows.values.every((value) => value === first))
     warnings.push(
-      `${fileName}: every reading is ${first}, so nothing ever changes; is the sensor stuck, or is this another column?`,
+      `${fileName}: every reading is ${first}, so nothing ever changes; is the sensor stuck, or is this the wrong column?`,
     );
   if (gaps.lines.count > 0)
     warnings.push(
-      `${fileName}: ${counted(gaps.lines.count, "gap")} of more than three periods of ${seconds(recordings.periodUs)}, the longest ${seconds(gaps.longestUs)} (before ${gaps.lines}); the sensor counts as absent there, no samples are invented.`,
+      `${fileName}: ${counted(gaps.lines.count, "gap")} of more than three periods of ${seconds(recordings.periodUs)}, the longest ${seconds(gaps.longestUs)} (before ${gaps.lines}); the sensor is treated as absent there; no samples are filled in.`,
     );
   if (listed !== undefined) warnings.push(...windowWarnings(fileName, listed, recordings, traces));
   return warnings;

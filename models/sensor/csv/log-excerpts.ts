@@ -34,7 +34,7 @@ export function checkParts(parts: LogExcerpts, { nodes, periodUs }: Recordings, 
         `${part} after one that ends at ${formatDuration(parts[i - 1]![1])}`,
         "parts in the order of time, none of which overlap",
       );
-    if (to > lengthUs) throw partsError(part, `parts within the ${formatDuration(lengthUs)} that ${fileName} lasts`);
+    if (to > lengthUs) throw partsError(part, `parts within the ${formatDuration(lengthUs)} covered by ${fileName}`);
     if (nodes.every(({ timesUs }) => firstNotBefore(timesUs, from) === firstNotBefore(timesUs, to)))
       throw partsError(`${part}, in which ${fileName} has no row`, "parts with at least one row each");
   });

@@ -105,8 +105,8 @@ function scaledPeriod({ nodes, periodUs }: Recordings, speedup: number): number 
   if (periodUs / speedup >= 1 && speedup >= minSpeedup) return Math.floor(periodUs / speedup);
   throw new SettingError({
     path: "speedup",
-    found: `${speedup}, with ${periodUs / 1e6} s between samples and ${longestUs / 1e6} s in all`,
-    expected: `from ${minSpeedup} to ${periodUs}, so that whole microseconds up to 285 years can tell the samples apart`,
+    found: `${speedup}, with ${periodUs / 1e6} s between samples and ${longestUs / 1e6} s in total`,
+    expected: `from ${minSpeedup} to ${periodUs}, so that sample times stay distinct in whole microseconds, up to 285 years`,
   });
 }
 
@@ -130,8 +130,8 @@ function sharedLogAssumption(sensingNodes: number): string {
 function unknownNodeError(nodeName: string, nodeNames: readonly string[], fileName: string): SettingError {
   return new SettingError({
     path: "node",
-    found: `no rows of a node ${quoted(nodeName)} in ${fileName}, whose nodes are ${listedNames(nodeNames)}`,
+    found: `no rows for node ${quoted(nodeName)} in ${fileName}, which has nodes ${listedNames(nodeNames)}`,
     expected: "the name of one of the file's nodes",
-    hint: didYouMean(nodeName, nodeNames, "Name the scenario's nodes as the file does."),
+    hint: didYouMean(nodeName, nodeNames, "Use the file's node names in the scenario."),
   });
 }

@@ -72,7 +72,7 @@ export const quantities = defineModel({
     throw new SettingError({
       path: file === undefined ? "file" : "machine",
       found: file === undefined ? "neither a log nor a machine" : "a machine beside a log",
-      expected: "one of both: file, or machine: { every: 1 min, fault: { every: 1 d, lasts: 10 min } }",
+      expected: "one of these: file, or machine: { every: 1 min, fault: { every: 1 d, lasts: 10 min } }",
     });
   },
 });

@@ -87,7 +87,7 @@ export function fragmentHeaderBytes(frame: Uint8Array): number {
   const size = readDatagramSize(frame);
   if (size > MTU_BYTES) throw new SixlowpanError("too-long", `A fragment belongs to a packet of ${size} bytes.`);
   if (dispatch === FRAGN && frame[4] === 0)
-    throw new SixlowpanError("bad-fragment", "A later fragment claims the first place.");
+    throw new SixlowpanError("bad-fragment", "A subsequent fragment has offset 0.");
   return bytes;
 }
 
@@ -210,7 +210,7 @@ function toPiece({ size, offset, isFirst, data }: Fragment, isCopied: boolean): 
   const start = offset * OFFSET_UNIT_BYTES;
   const end = start + uncompressed + data.length - compressed;
   if (end > size || (end < size && end % OFFSET_UNIT_BYTES !== 0))
-    throw new SixlowpanError("bad-fragment", `A fragment of bytes ${start} to ${end} is no part of ${size}.`);
+    throw new SixlowpanError("bad-fragment", `Fragment bytes ${start} to ${end} do not fit packet size ${size}.`);
   return { start, end, data: isCopied ? data.slice() : data };
 }
 

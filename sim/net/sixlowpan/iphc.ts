@@ -165,7 +165,7 @@ export function decompress(bytes: Uint8Array, from = UNKNOWN, to = UNKNOWN): Pac
   if ((addressing & MULTICAST) === MULTICAST) destination = ALL_NODES;
   else if ((addressing & DESTINATION_ELIDED) === 0) destination = (bytes[at] << 8) | bytes[at + 1];
   if (source === UNKNOWN || destination === UNKNOWN)
-    throw new SixlowpanError("unsupported", "A packet leaves its addresses to a MAC header that is not there.");
+    throw new SixlowpanError("unsupported", "A packet elides its addresses, but there is no MAC header.");
   const payload = bytes.subarray(compressed);
   if (!isUdp) return { kind: "tcp", source, destination, hopLimit, payload };
   const { sourcePort, destinationPort } = portsIn(bytes[compressed - 3]);
@@ -219,17 +219,17 @@ function parseIphcHeader(bytes: Uint8Array) {
   if (bytes.length < 2) throw new SixlowpanError("truncated", "A packet is shorter than the IPHC encoding.");
   const [first, second] = bytes;
   if ((first & DISPATCH_MASK) !== DISPATCH || (first & TF_ELIDED) !== TF_ELIDED)
-    throw new SixlowpanError("unsupported", `Dispatch ${first} is not the IPHC form in use.`);
+    throw new SixlowpanError("unsupported", `Dispatch ${first} is not the supported IPHC form.`);
   const isMulticast = (second & ~SOURCE_ELIDED) === MULTICAST;
   if (!isMulticast && (second & ~(SOURCE_ELIDED | DESTINATION_ELIDED)) !== UNICAST)
-    throw new SixlowpanError("unsupported", `Address mode ${second} is not in use.`);
+    throw new SixlowpanError("unsupported", `Address mode ${second} is not supported.`);
   const isUdp = (first & NH_COMPRESSED) !== 0;
   const hopLimitCode = first & HLIM_MASK;
   const compressed = compressedLength(isUdp, second, hopLimitCode);
   const addressEnd = isUdp ? compressed - NHC_UDP_BYTES : compressed;
-  if (bytes.length < compressed) throw new SixlowpanError("truncated", "A packet ends within its header.");
+  if (bytes.length < compressed) throw new SixlowpanError("truncated", "A packet's header is truncated.");
   if (isUdp ? bytes[addressEnd] !== NHC_UDP : bytes[2] !== NEXT_HEADER.tcp)
-    throw new SixlowpanError("unsupported", "A packet carries neither UDP in the compressed form in use nor TCP.");
+    throw new SixlowpanError("unsupported", "A packet carries neither TCP nor UDP in the supported compressed form.");
   if (isMulticast && bytes[addressEnd - 1] !== ALL_NODES_GROUP)
     throw new SixlowpanError("unsupported", "A packet goes to a group that is not in use.");
   return { isUdp, addressing: second, hopLimitCode, compressed };
@@ -248,7 +248,7 @@ function portsIn(bits: number): Pick<UdpPacket, "sourcePort" | "destinationPort"
 
 function portBits(port: number): number {
   const bits = port - UDP_PORT_BASE;
-  if (!(bits >= 0 && bits < 16)) throw new SixlowpanError("unsupported", `UDP port ${port} does not fit four bits.`);
+  if (!(bits >= 0 && bits < 16)) throw new SixlowpanError("unsupported", `UDP port ${port} does not fit in four bits.`);
   return bits;
 }
 

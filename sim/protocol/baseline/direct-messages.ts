@@ -38,8 +38,8 @@ export type MessageSettings = Values<typeof MESSAGE_PARAMETERS>;
 
 export const DIRECT_MESSAGE_COUNTERS = {
   "message-sent": "a direct message was written",
-  "message-arrived": "a direct message came to the node that it was for",
-  "message-repeated": "the sender of a direct message sent it once more",
+  "message-arrived": "a direct message reached its destination",
+  "message-repeated": "the sender of a direct message retransmitted it",
   "message-acknowledged": "the sender of a direct message received its acknowledgement",
 } as const;
 

@@ -196,7 +196,7 @@ export function reportIntervalWarnings(everyUs: number, { samplePeriodUs = 0 }: 
   const [requested, actual] = [everyUs, samplePeriodUs].map(formatInterval);
   if (everyUs >= samplePeriodUs || requested === actual) return [];
   return [
-    `the sensor is read every ${actual}, and each reading is sent once: nodes report every ${actual}, not every ${requested}. To hear more, read it more often (sensor.every).`,
+    `the sensor is read every ${actual}, and each reading is sent once: nodes report every ${actual}, not every ${requested}. For more reports, sample more often (sensor.every).`,
   ];
 }
 

@@ -395,7 +395,7 @@ export function resolvePayloadFormat(settings: PayloadSettings, context: Protoco
   const { payload, decimals } = settings;
   if (payload === "code" && texts === undefined)
     throw new ProtocolSettingError(
-      "codes stand for texts, and the sensor gives none",
+      "codes represent texts, but the sensor produces none",
       ["payload"],
       "write payload: binary",
     );

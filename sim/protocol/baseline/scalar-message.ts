@@ -73,15 +73,15 @@ export function scalarBytes(node: string, hasSlope: boolean, earlier: number): n
 export function encodeScalar(message: Draft): Uint8Array {
   const name = toUtf8.encode(message.nodeId);
   if (name.length === 0 || name.length > NAME_BYTES_MAX || !message.nodeId.isWellFormed())
-    throw new ScalarMessageError("bad-name", `A name takes 1 to ${NAME_BYTES_MAX} bytes of UTF-8.`);
+    throw new ScalarMessageError("bad-name", `A name must be 1 to ${NAME_BYTES_MAX} bytes of UTF-8.`);
   const { timestampMs, ttl, value, perSample = 0, earlier = NO_READINGS } = message;
   if (!(Number.isInteger(timestampMs) && timestampMs >= 0 && timestampMs < TIME_LIMIT))
-    throw new ScalarMessageError("out-of-range", `The time ${timestampMs} does not fit 48 bits.`);
+    throw new ScalarMessageError("out-of-range", `The time ${timestampMs} does not fit in 48 bits.`);
   if (!(Number.isInteger(ttl) && ttl >= 0 && ttl <= TTL_MAX))
-    throw new ScalarMessageError("out-of-range", `The ttl ${ttl} does not fit a byte.`);
+    throw new ScalarMessageError("out-of-range", `The TTL ${ttl} does not fit in a byte.`);
   for (const number of [value, perSample, ...earlier.map((one) => one.value)])
     if (!Number.isFinite(Math.fround(number)))
-      throw new ScalarMessageError("out-of-range", `The value ${number} is not near a finite single.`);
+      throw new ScalarMessageError("out-of-range", `The value ${number} is not a finite float32.`);
   const hasSlope = Math.fround(perSample) !== 0;
   const batchAt = FIXED_BYTES + name.length + (hasSlope ? SLOPE_BYTES : 0);
   const bytes = new Uint8Array(batchAt + BATCHED_BYTES * earlier.length);
@@ -107,8 +107,8 @@ export function decodeScalar(frame: Uint8Array): ScalarMessage {
   const extraBytes = frame.length - FIXED_BYTES - nameBytes;
   const hasSlope = extraBytes % BATCHED_BYTES === SLOPE_BYTES;
   if (extraBytes < 0 || (!hasSlope && extraBytes % BATCHED_BYTES !== 0))
-    throw new ScalarMessageError("wrong-length", `${frame.length} bytes do not hold a name of ${nameBytes}.`);
-  if (nameBytes === 0) throw new ScalarMessageError("bad-name", "The message names no node.");
+    throw new ScalarMessageError("wrong-length", `${frame.length} bytes cannot hold a ${nameBytes}-byte name.`);
+  if (nameBytes === 0) throw new ScalarMessageError("bad-name", "The message has no node name.");
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   const timeAt = 1 + nameBytes;
   const nodeId = decodeName(frame.subarray(1, timeAt));
@@ -117,7 +117,7 @@ export function decodeScalar(frame: Uint8Array): ScalarMessage {
   const perSample = hasSlope ? view.getFloat32(timeAt + 11) : 0;
   if (!(Number.isFinite(value) && Number.isFinite(perSample)))
     throw new ScalarMessageError("out-of-range", "The value is not a finite number.");
-  if (hasSlope && perSample === 0) throw new ScalarMessageError("out-of-range", "A change of nothing is left out.");
+  if (hasSlope && perSample === 0) throw new ScalarMessageError("out-of-range", "A zero change must be omitted.");
   const earlier = decodeBatchedReadings(view, FIXED_BYTES + nameBytes + (hasSlope ? SLOPE_BYTES : 0));
   const identity = messageIdentity(nodeId, timestampMs);
   return { nodeId, timestampMs, ttl: view.getUint8(timeAt + 6), value, perSample, earlier, identity };
@@ -131,7 +131,7 @@ function decodeBatchedReadings(view: DataView, from: number): readonly BatchedRe
     earlier.push({ agoMs: view.getUint32(at), value: view.getFloat32(at + 4) });
   const isInOrder = earlier.every(({ agoMs }, i) => agoMs > (earlier[i + 1]?.agoMs ?? 0));
   if (!(isInOrder && earlier.every(({ value }) => Number.isFinite(value))))
-    throw new ScalarMessageError("out-of-range", "Earlier readings are numbers, the oldest first.");
+    throw new ScalarMessageError("out-of-range", "Earlier readings must be numbers, oldest first.");
   return earlier;
 }
 
@@ -152,7 +152,7 @@ export const scalarCodec: MessageCodec<ScalarMessage> = {
   forwardedCopy(message) {
     const cached = copies.get(message);
     if (cached !== undefined) return cached;
-    if (message.ttl === 0) throw new RangeError("A message without hops left is not forwarded.");
+    if (message.ttl === 0) throw new RangeError("A message with no hops left cannot be forwarded.");
     const next = { ...message, ttl: message.ttl - 1 };
     const copy = encodeScalar(next);
     copies.set(message, copy);

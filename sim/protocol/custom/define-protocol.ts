@@ -96,7 +96,7 @@ function checkedRecordCalls(host: Host, bounds: HostBounds): Pick<Host, "publish
       host.published(ordinal, timestampMs, value);
     },
     deliver(origin, timestampMs, value, hops = 0, perSample) {
-      requireArgument(typeof origin === "string", "deliver", "the name of the node that measured", origin);
+      requireArgument(typeof origin === "string", "deliver", "the name of the measuring node", origin);
       requireArgument(isCount(timestampMs), "deliver", STAMP, timestampMs);
       requireArgument(typeof value === "number", "deliver", "a number as the value", value);
       requireArgument(isCount(hops), "deliver", "a whole number of hops, 0 if not known", hops);
@@ -210,11 +210,11 @@ function validateHandlers(node: NodeReactions, isRestored: boolean): string | un
   if (typeof node !== "object" || node === null || "then" in node)
     return "node() has to return the node's reactions at once: { onSample, onFrame, … }";
   const unknown = Object.keys(node).find((name) => /^on[A-Z]/.test(name) && !(name in DEFAULT_HANDLERS));
-  if (unknown !== undefined) return `${unknown} is never called; the reactions are ${HANDLER_NAMES.join(", ")}`;
+  if (unknown !== undefined) return `${unknown} is never called; the handlers are ${HANDLER_NAMES.join(", ")}`;
   const asyncName = HANDLER_NAMES.find((name) => node[name]?.constructor.name === "AsyncFunction");
-  if (asyncName !== undefined) return `${asyncName} is async, but a node waits by host.setTimer() only`;
+  if (asyncName !== undefined) return `${asyncName} is async, but nodes can only wait with host.setTimer()`;
   if (isRestored && (node.snapshot === undefined || node.restore === undefined))
-    return "a node needs snapshot() and restore(state) to keep its memory through a fault or a change of settings";
+    return "a node needs snapshot() and restore(state) to keep its state across a fault or a change of settings";
   return undefined;
 }
 

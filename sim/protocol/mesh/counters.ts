@@ -3,12 +3,12 @@ export type Facts = { readonly [fact: string]: string };
 
 /** Counters of all forwarding protocols. */
 export const FORWARDING_COUNTERS = {
-  duplicate: "a message seen before was heard again",
+  duplicate: "a duplicate message was received",
   forwarded: "a message was forwarded",
-  malformed: "bytes arrived that do not decode",
+  malformed: "received bytes could not be decoded",
   "not-routed": "there was no route to the destination",
   "ttl-expired": "a message was accepted but not forwarded, because its hop limit was reached",
-  withheld: "a message was not forwarded though it had hops left, because the forwarding strategy decided so",
+  withheld: "the forwarding strategy suppressed a message that still had hops left",
 } as const satisfies Facts;
 
 /** For bounded queues. */
@@ -16,7 +16,7 @@ export const OVERFLOW_COUNTER = { overflow: "a message was dropped because a que
 
 /** For messages already counted as published, which `overflow` would count as due a second time. */
 export const CROWDED_OUT_COUNTER = {
-  "crowded-out": "a message that waited at its node was dropped because the queue was full",
+  "crowded-out": "a message waiting at its node was dropped because the queue was full",
 } as const satisfies Facts;
 
 /** Counted by the network layer for every protocol. */

@@ -165,7 +165,7 @@ export function checkForward(
 ): void {
   if (route === "tree" || sharedMedium !== true || !UNICAST_STRATEGIES.includes(forward.kind)) return;
   throw new ProtocolSettingError(
-    `${forward.kind} sends to single neighbours, and here one transmission reaches all of them`,
+    `${forward.kind} sends to individual neighbours, but here each transmission reaches them all`,
     ["forward", "kind"],
     "write forward: counter or forward: probabilistic, or use a topology of point-to-point links",
   );
@@ -235,7 +235,7 @@ export function resolveRoute(route: RouteSetting, context: ProtocolContext): Rou
   }
   if (chosen === "tree" && context.gateways === 0) {
     throw new ProtocolSettingError(
-      "there is no gateway for a tree to lead to",
+      "there is no gateway to root the tree at",
       ["route"],
       "write route: flood, or nodes: { gateways: 1 }",
     );

@@ -75,7 +75,7 @@ export function decodeControlOrError(frame: Uint8Array): GossipControl | EventEr
 }
 
 function decodeControl(frame: Uint8Array): GossipControl {
-  if (!isControl(frame)) throw new EventError("malformed", "A control frame begins with a zero byte.");
+  if (!isControl(frame)) throw new EventError("malformed", "A control frame must start with a zero byte.");
   let code = 0;
   let nodeId = "";
   let timestampMs = 0;
@@ -88,7 +88,7 @@ function decodeControl(frame: Uint8Array): GossipControl {
   });
   if (code === CODES.prune) return Object.freeze({ kind: "prune" });
   if (code !== CODES.ihave && code !== CODES.graft) throw new EventError("malformed", `There is no control ${code}.`);
-  if (nodeId === "") throw new EventError("no-identity", "The message names no node.");
+  if (nodeId === "") throw new EventError("no-identity", "The message has no node name.");
   const message = Object.freeze({ nodeId, timestampMs });
   return Object.freeze({ kind: code === CODES.ihave ? "ihave" : "graft", message });
 }

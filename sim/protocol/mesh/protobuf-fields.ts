@@ -41,7 +41,7 @@ export function requireUint32(count: number): number {
 
 /** @throws EventError `malformed` for a lone surrogate, which UTF-8 cannot encode */
 export function requireWellFormed(text: string): string {
-  if (!text.isWellFormed()) throw new EventError("malformed", "A text holds half a surrogate pair.");
+  if (!text.isWellFormed()) throw new EventError("malformed", "A string has an unpaired surrogate.");
   return text;
 }
 

@@ -353,7 +353,7 @@ export class SeenCache {
 
   /** @param identities saved {@link identities} to restore, oldest first */
   constructor(shared: SeenCacheSettings, identities: readonly string[] = []) {
-    if (!(shared.seenCache >= 1)) throw new RangeError(`A cache of ${shared.seenCache} identities remembers nothing.`);
+    if (!(shared.seenCache >= 1)) throw new RangeError(`A cache of ${shared.seenCache} IDs cannot store anything.`);
     this.shared = shared;
     for (const identity of identities) this.add(identity);
   }

@@ -63,7 +63,7 @@ export const THRESHOLD_PARAMETER = setting({
 export function requireEncoder(subject: string, context: ProtocolContext): Encoder {
   if (context.encoder !== undefined) return context.encoder;
   throw new ProtocolSettingError(
-    `${subject} compares meanings, and the scenario has no encoder that gives samples one.`,
+    `${subject} compares embeddings, but the scenario has no encoder to produce them.`,
     [],
     `Add an encoder, for example \`encoder: ${exampleEncoder(context)}\`.`,
   );
@@ -82,14 +82,14 @@ export function thresholdNotes(
 ): readonly string[] {
   if (texts !== undefined)
     return [
-      `A text is sent when its vector is farther than ${threshold} from that of the last one sent. Receivers are assumed to know all ${texts.texts.length} texts, and decode a vector as the nearest of them; an unforeseen text could not be decoded.`,
+      `A text is sent when its vector is more than ${threshold} from the last one sent. Receivers are assumed to store all ${texts.texts.length} texts and decode a vector to the nearest one; an unforeseen text could not be decoded.`,
     ];
   if (quantities !== undefined) {
     const count = quantities.all.length;
     const singleChange = count * threshold;
-    const singleText = singleChange < 1 ? `one alone by ${percent(singleChange)} %` : "no single one by itself";
+    const singleText = singleChange < 1 ? `one alone by ${percent(singleChange)} %` : "no single one alone";
     return [
-      `A sample is sent when its ${count} quantities have changed by more than ${percent(threshold)} % of their ranges in the mean: all together by that much, or ${singleText}.`,
+      `A sample is sent when its ${count} quantities change by more than ${percent(threshold)} % of their ranges on average: all of them by that much, or ${singleText}.`,
     ];
   }
   const deadband = encoder.distanceInSensorUnits(threshold);
@@ -100,7 +100,7 @@ export function thresholdNotes(
   return [
     `θ = ${threshold} is ${amount} here: on a scalar the semantic filter is a deadband${inLevels}.`,
     // Opposite ends of the encoder's range are at distance 1, and no two values are farther apart.
-    ...(threshold >= 1 ? ["No two values are farther apart than 1: only first samples are sent."] : []),
+    ...(threshold >= 1 ? ["Distances never exceed 1, so only first samples are sent."] : []),
   ];
 }
 

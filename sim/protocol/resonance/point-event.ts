@@ -34,7 +34,7 @@ const DEBUG_LABEL = fieldTag(4, LENGTH_DELIMITED);
 
 /** @throws EventError `too-long`, `no-identity`, `out-of-range` or `malformed` (ill-formed text) */
 export function encodePointEvent(event: PointEvent): Uint8Array {
-  if (event.sourceId === "") throw new EventError("no-identity", "An event must name its source.");
+  if (event.sourceId === "") throw new EventError("no-identity", "An event needs a source.");
   return writeMessage((writer) => {
     writer.uint32(SOURCE_ID).string(requireWellFormed(event.sourceId));
     if (event.createdAtS !== 0) writer.uint32(CREATED_AT).int64(requireSafeInteger(event.createdAtS));
@@ -64,6 +64,6 @@ export function decodePointEvent(bytes: Uint8Array): PointEvent {
     else return false;
     return true;
   });
-  if (sourceId === "") throw new EventError("no-identity", "The event names no source.");
+  if (sourceId === "") throw new EventError("no-identity", "The event has no source.");
   return { sourceId, createdAtS, embedding: Float32Array.from(embedding), debugLabel };
 }

@@ -249,7 +249,7 @@ const stack = {
     ...FILTER_COUNTERS,
     ...ALIGNMENT_COUNTERS,
     ...PHASE_COUNTERS,
-    "unknown-space": "a V-Frame was rejected, because it names an embedding space that the receiver does not know",
+    "unknown-space": "a V-Frame was rejected because its embedding space is unknown to the receiver",
   },
 } as const;
 

@@ -124,7 +124,7 @@ function decode(frame: Uint8Array): SemanticEvent {
     } else return false;
     return true;
   });
-  if (nodeId === "") throw new EventError("no-identity", "The event names no node.");
+  if (nodeId === "") throw new EventError("no-identity", "The event has no node name.");
   return freeze({ nodeId, timestampMs, vector, dimensions, ttl, label, meta: sortedByKey([...(meta ?? NO_META)]) });
 }
 
@@ -166,7 +166,7 @@ export function forwardedCopy(event: SemanticEvent): Uint8Array {
   const vector: Uint8Array & { [COPIES]?: Copy | undefined } = event.vector;
   for (let entry = vector[COPIES]; entry !== undefined; entry = entry.next)
     if (entry.original === event) return entry.bytes;
-  if (event.ttl === 0) throw new RangeError("An event without hops left is not forwarded.");
+  if (event.ttl === 0) throw new RangeError("An event with no hops left cannot be forwarded.");
   const content = { ...event, ttl: event.ttl - 1 };
   const copy = encodeEvent(content);
   vector[COPIES] = { original: event, bytes: copy, next: vector[COPIES] };

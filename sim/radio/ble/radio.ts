@@ -28,10 +28,10 @@ function describeBleAssumptions(spec: BleSpec): string[] {
   const scanning = scans.filter((scan) => scan === SCAN.always).length;
   return [
     `Bluetooth LE, advertisements at 1 Mbit/s and ${transmitPowerDbm} dBm: a message of up to ${BEACON_BYTES} bytes goes out ${events} times, every ${intervalUs / US_PER_MS} ms, on all three channels. There are no acknowledgements and no carrier sensing.`,
-    `${scanning} of ${scans.length} nodes listen, gateways among them, for ${share} % of the time, on one channel after the other. All others only send.`,
-    "Wi-Fi and other networks in the band are left out, unless channel.loss or topology.link.loss stands for them.",
+    `${scanning} of ${scans.length} nodes, including gateways, scan ${share} % of the time, one channel at a time. All others only transmit.`,
+    "Wi-Fi and other networks in the band are not modelled, except through channel.loss or topology.link.loss.",
     ...(loss.meanLoss > 0
-      ? ["Beside noise and interference, packets are lost on their way (channel.loss or topology.link.loss)."]
+      ? ["In addition to noise and interference, packets are lost in transit (channel.loss or topology.link.loss)."]
       : []),
   ];
 }
@@ -143,7 +143,7 @@ function planBle(radio: Values<typeof parameters>, site: RadioSite): BleSpec {
   const { scanInterval, scanWindow = scanInterval } = radio;
   if (scanWindow > scanInterval) {
     const expected = `at most radio.scanInterval, ${scanInterval / 1000} ms`;
-    throw new RadioError(["scanWindow"], `${scanWindow / 1000} ms`, expected, "leave it out to listen all the time");
+    throw new RadioError(["scanWindow"], `${scanWindow / 1000} ms`, expected, "omit it to listen continuously");
   }
   const rows = site.rowsOf({
     transmitPowerDbm: radio.txPower,
@@ -188,7 +188,7 @@ export const ble = defineRadio({
   // Under the only firmware modelled, sleeping nodes scan on demand.
   underFirmware: (spec) => ({ ...spec, scans: spec.scans.map((scan) => (scan === SCAN.never ? SCAN.told : scan)) }),
   decisive: [
-    { path: "radio.events", change: "fewer take less energy, and more is lost", favours: FEWER_FRAMES },
+    { path: "radio.events", change: "fewer use less energy but increase loss", favours: FEWER_FRAMES },
     { path: "radio.scanWindow", change: "a shorter one loses more messages", favours: "protocols that repeat them" },
   ],
   moreReach: ({ scan }) =>
@@ -206,7 +206,7 @@ export const ble = defineRadio({
           path: "radio.scanWindow",
           usual: "30 ms",
           value: "3 ms",
-          words: "with a gateway that listens a tenth of the time, as ESP32s do beside Wi-Fi",
+          words: "with a gateway that listens a tenth of the time, as ESP32s do alongside Wi-Fi",
         },
       ],
     },

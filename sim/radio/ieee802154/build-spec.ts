@@ -104,7 +104,7 @@ function listeningByRole(radio: RadioSettings, site: RadioSite, reachability: Re
       throw new RadioError(
         [role],
         `${leaves}, while ${isRelay ? `others reach the gateway through ${name}` : `${name} has no one to poll`}`,
-        "relays that listen, and a parent in reach of every leaf",
+        "relays that listen, and a parent in range of every leaf",
         isRelay
           ? `keep ${relays} here, and write \`leaves: ${settings.kind}\` for nodes that relay for no one`
           : `parents lead to a gateway: add one (nodes.gateways), ${leaves === undefined ? "" : "make more nodes mains-powered (nodes.mains), "}or place the nodes closer`,
@@ -129,7 +129,7 @@ function sleepingOnMainsError({ listening, leaves }: RadioSettings): RadioError 
   return new RadioError(
     ["listening"],
     `${listening.kind}, while the nodes that relay are mains-powered (nodes.mains)`,
-    "always-on, which it is there where it is left out",
+    "always-on, the default in that case",
     `write \`listening: always-on, leaves: ${leafMode}\`, which sets the MAC mode of all others`,
   );
 }
@@ -140,7 +140,7 @@ type CslSettings = Extract<RadioSettings["listening"], { readonly kind: "csl" }>
 function sleepingParentError(leaf: string, parent: string, { listening }: RadioSettings): RadioError {
   return new RadioError(
     ["leaves"],
-    `csl, while ${parent}, the parent of ${leaf}, listens as ${listening.kind}`,
+    `csl, but ${parent}, the parent of ${leaf}, uses ${listening.kind}`,
     "parents that are always on, as Thread's routers are",
     "write `listening: always-on`, or `leaves: sleepy-leaf`, whose parents may sleep",
   );
@@ -158,7 +158,7 @@ function cslSpec(
       [role, "timeout"],
       `${timeout / 1e6} s, by when clocks of ±${clockTolerancePpm} ppm need windows of ${Math.ceil(longestUs / 1000)} ms`,
       `windows shorter than the period, ${period / 1000} ms`,
-      "take a shorter timeout, a longer period, or better clocks (nodes.clockDrift)",
+      "use a shorter timeout, a longer period, or better clocks (nodes.clockDrift)",
     );
   }
   return { kind: "csl", periodUs: period, timeoutUs: timeout, clockTolerancePpm };
@@ -194,11 +194,11 @@ function checkSteering({ listening, leaves }: RadioSettings): void {
   throw new RadioError(
     ["leaves", "interval"],
     `${other.interval} µs`,
-    `${one.interval} µs, as of radio.listening, where phases are steered`,
+    `${one.interval} µs, as in radio.listening, when phases are steered`,
   );
 }
 
 function checkSpread({ guard, phase, spread }: LplSettings, role: "listening" | "leaves"): void {
   if (phase !== "locked" || spread <= guard) return;
-  throw new RadioError([role, "spread"], `${spread} µs`, `at most the guard, ${guard} µs, where phases are locked`);
+  throw new RadioError([role, "spread"], `${spread} µs`, `at most the guard time, ${guard} µs, when phases are locked`);
 }

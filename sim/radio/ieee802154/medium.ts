@@ -29,7 +29,7 @@ function describeIeee802154Assumptions({
     ...describeListening(listening),
     ...(loss.meanLoss > 0
       ? [
-          `Beside noise and interference, ${percent(loss.meanLoss)} % of all frames are lost on their way (channel.loss or topology.link.loss).`,
+          `In addition to noise and interference, ${percent(loss.meanLoss)} % of frames are lost in transit (channel.loss or topology.link.loss).`,
         ]
       : []),
     ...(errorRule === "ns3" ? ["The error rate ignores interference that ends within a chunk, as ns-3 does."] : []),
@@ -45,22 +45,22 @@ const BROADCAST_REPEATED = {
   independent: "for a whole interval",
   locked: "for the spread of the common wake-up, and synchronisation costs nothing here",
   steered:
-    "for a whole interval, or around one check where the protocol keeps nodes phase-locked, whose beacons are on the air and counted; time stamps of beacons err by no more than the clocks do",
+    "for a whole interval, or around one check if the protocol keeps nodes phase-locked (its beacons are transmitted and counted); beacon timestamps have no error beyond clock error",
 } as const;
 
 function describeListening(policies: readonly ListeningSpec[]): string[] {
   const lplPolicy = policies.find((policy) => policy.kind === "lpl");
   return [
-    "Energy and life are shown with and without idle listening.",
+    "Energy and lifetime are shown with and without idle listening.",
     ...(lplPolicy === undefined
       ? []
       : [
-          "Links count for routes only where both ends' channel checks see each other, towards a gateway too.",
-          `Low-power listening: channel checks every ${lplPolicy.intervalUs / 1000} ms, which keep the receiver on for ${percent(samplingFraction(lplPolicy.intervalUs, lplPolicy.checkOnUs))} % of the time and cost the chip's whole wake-up; a unicast sender knows when a neighbour wakes from its last acknowledgement; a broadcast is repeated ${BROADCAST_REPEATED[lplPolicy.phase]}.${lplPolicy.phase === "independent" ? "" : SHORTER_GUARD}`,
+          "Routes, even to a gateway, use only links where each end's channel checks detect the other.",
+          `Low-power listening: channel checks every ${lplPolicy.intervalUs / 1000} ms keep the receiver on ${percent(samplingFraction(lplPolicy.intervalUs, lplPolicy.checkOnUs))} % of the time and each cost a full chip wake-up; a unicast sender predicts a neighbour's wake-up from its last acknowledgement; a broadcast is repeated ${BROADCAST_REPEATED[lplPolicy.phase]}.${lplPolicy.phase === "independent" ? "" : SHORTER_GUARD}`,
         ]),
     ...(policies.some(({ kind }) => kind === "sleepy-leaf")
       ? [
-          "Sleepy leaves hear no broadcasts; they poll their parent for waiting frames, each 188 ms while they expect an answer.",
+          "Sleepy leaves receive no broadcasts; they poll their parent for pending frames, every 188 ms while awaiting a reply.",
         ]
       : []),
     ...describeCsl(policies.find((policy) => policy.kind === "csl")),

@@ -10,29 +10,29 @@ import { checkOnUs } from "./wake-up-charge.ts";
 const decisive: readonly DecisiveSetting[] = [
   {
     path: "radio.listening.interval",
-    change: "longer ones leave less idle listening, and strobes count for more",
+    change: "longer ones reduce idle listening, so strobes matter more",
     favours: FEWER_FRAMES,
   },
   {
     path: "radio.listening.period",
-    change: "longer ones leave less idle listening, and frames count for more",
+    change: "longer ones reduce idle listening, so frames matter more",
     favours: FEWER_FRAMES,
   },
   {
     path: "radio.listening.check",
-    change: "shorter ones leave less idle listening, and frames count for more",
+    change: "shorter ones reduce idle listening, so frames matter more",
     favours: FEWER_FRAMES,
     boardsValue: (board, { listening }) =>
       (listening as { readonly kind: string }).kind === "lpl" ? `${checkOnUs(board)} us (${board.source})` : undefined,
   },
   {
     path: "radio.listening.guard",
-    change: "a longer one makes each frame to a sleeping neighbour dearer",
+    change: "a longer one makes each frame to a sleeping neighbour cost more",
     favours: FEWER_FRAMES,
   },
   {
     path: "nodes.clockDrift",
-    change: "worse clocks make frames to a sleeping neighbour dearer",
+    change: "worse clocks make frames to a sleeping neighbour cost more",
     favours: FEWER_FRAMES,
   },
 ];

@@ -64,11 +64,11 @@ export function resolveLoraConfig(settings: Settings): LoraConfig {
   const modulation = resolveModulation(settings, preset);
   const isMesh = preset.network === "mesh";
   if (isMesh && settings.listening === "windows") {
-    const hint = "take a preset of LoRaWAN, such as DR5";
+    const hint = "use a LoRaWAN preset, such as DR5";
     throw new RadioError(["listening"], "windows in a mesh", "always-on, since nodes relay for others", hint);
   }
   if (!isMesh && settings.retries > 0) {
-    const hint = "write confirmed: true at the protocol lorawan";
+    const hint = "set confirmed: true on the lorawan protocol";
     throw new RadioError(
       ["retries"],
       `${settings.retries} in LoRaWAN`,
@@ -119,8 +119,8 @@ function checkDwell({ dwellUs }: Region, modulation: Modulation, frameBytes: num
   throw new RadioError(
     ["spreadingFactor"],
     `${spreadingFactor}, at which ${frameBytes} bytes last ${Math.round(durationUs / US_PER_MS)} ms`,
-    `frames of at most ${dwellUs / US_PER_MS} ms, as the region asks on narrow channels`,
-    "take a preset as it is, or write region: none",
+    `frames of at most ${dwellUs / US_PER_MS} ms, the region's limit on narrow channels`,
+    "use an unmodified preset, or write region: none",
   );
 }
 
@@ -148,7 +148,7 @@ function requireBand(region: Region, hertz: number, { bandwidthHz }: Modulation,
   const channel = `${bandwidthHz / KHZ} kHz around ${hertz / MHZ} MHz`;
   if (band === undefined) {
     const bands = region.bands.map(({ fromHz, toHz }) => `${fromHz / MHZ} to ${toHz / MHZ}`).join(", ");
-    const hint = "take a narrower preset or another frequency, or write region: none";
+    const hint = "use a narrower preset or another frequency, or write region: none";
     throw new RadioError(
       [settings.frequency === undefined ? "preset" : "frequency"],
       `${channel}, which no band of ${settings.region} holds`,
@@ -161,7 +161,7 @@ function requireBand(region: Region, hertz: number, { bandwidthHz }: Modulation,
     ["txPower"],
     `${settings.txPower} dBm`,
     `at most ${band.maxDbm} dBm, which ${settings.region} allows on ${channel}`,
-    "transmit with less, or write region: none",
+    "lower the power, or write region: none",
   );
 }
 

@@ -24,7 +24,7 @@ function describeLoraAssumptions(spec: LoraSpec): string[] {
     ...describeListening(spec),
     ...(loss.meanLoss > 0
       ? [
-          `Beside noise and interference, ${Number((loss.meanLoss * 100).toPrecision(2))} % of all frames are lost on their way (channel.loss or topology.link.loss).`,
+          `In addition to noise and interference, ${Number((loss.meanLoss * 100).toPrecision(2))} % of frames are lost in transit (channel.loss or topology.link.loss).`,
         ]
       : []),
   ];
@@ -39,7 +39,7 @@ function describeRates({ rateRange }: LoraSpec): string[] {
   if (rateRange === undefined) return [];
   const { slowest } = rateRange;
   return [
-    `Devices whose protocol has a network server (LoRaWAN) begin with spreading factor ${slowest} at full power, and it chooses from there on. Lifetimes exclude the cost of this slow start.`,
+    `With a network server (LoRaWAN), devices start at spreading factor ${slowest} and full power, and the server then adapts these. Lifetimes exclude the cost of this slow start.`,
   ];
 }
 
@@ -49,18 +49,18 @@ function formatSpreadingFactors({ spreadingFactors }: LoraSpec): string {
 }
 
 function describeListening({ downlink }: LoraSpec): string[] {
-  const shown = "energy and life are shown with and without idle listening.";
+  const shown = "energy and lifetime are shown with and without idle listening.";
   if (downlink === undefined) return [`Receivers are always on; ${shown}`];
   return [
     downlink.deviceClass === "A"
-      ? `Devices sleep, but for two short windows after each transmission in which gateways can answer (class A); ${shown}`
+      ? `Devices sleep except for two short receive windows after each transmission (class A); ${shown}`
       : `Devices are always on (class C); ${shown}`,
-    "Devices of LoRaWAN hear gateways only, and relay nothing.",
+    "LoRaWAN devices receive only from gateways and do not relay.",
   ];
 }
 
 const ACCESS = {
-  cad: "nodes wait for a random time and send where they detect no other frame",
+  cad: "nodes wait a random time and send if they detect no other frame",
   aloha: "nodes send at once",
   receiving: "nodes send unless they receive a frame",
 } as const;
@@ -68,15 +68,15 @@ const ACCESS = {
 const DUTY_RULE = {
   allowance: "of each hour, also at once",
   hour: "of any hour",
-  silence: "of the time, by an off time after each frame",
+  silence: "of the time, enforced by an off time after each frame",
 } as const;
 
 function describeDutyCycle({ dutyRule, shares: dutyCycles, isPatient: waitsForBudget }: LoraSpec): string[] {
   const limited = dutyCycles.filter((share) => share < 1);
-  if (dutyRule === "none" || limited.length === 0) return ["Nodes may send for as long as they like."];
+  if (dutyRule === "none" || limited.length === 0) return ["There is no duty-cycle limit."];
   const percent = limited.map((share) => `${share * 100} %`).join(" and ");
   return [
-    `A node may send for ${percent} ${DUTY_RULE[dutyRule]}; what exceeds that ${waitsForBudget ? "waits" : "is dropped"}.`,
+    `A node may send for ${percent} ${DUTY_RULE[dutyRule]}; excess traffic ${waitsForBudget ? "waits" : "is dropped"}.`,
   ];
 }
 

@@ -200,7 +200,7 @@ export const lora = defineRadio({
   usualFirmware: ({ downlink }) => (downlink === undefined ? DEFAULT_MESH_FIRMWARE : undefined),
   server: lorawanServer,
   priced: {
-    title: "one device of LoRaWAN on a RAK4631",
+    title: "one LoRaWAN device on a RAK4631",
     board: "rak4631",
     // The fastest data rate, a middle one and the slowest.
     settings: { "LoRa SF7": { preset: "DR5" }, "LoRa SF10": { preset: "DR2" }, "LoRa SF12": { preset: "DR0" } },

@@ -44,13 +44,13 @@ function describeAssumptions(spec: PacketSpec): readonly string[] {
   const { kind, layer, longestFrameBytes, sensitivityDbm, captureDb, listenBeforeTalk, acknowledgements } = spec;
   const sleeping = spec.sleeps?.filter(Boolean).length ?? 0;
   return [
-    `${kind} is a packet radio of your own, on one channel at ${layer.frequencyHz / 1e6} MHz and ${spec.transmitPowerDbm} dBm, without a limit on its duty cycle. A frame has up to ${longestFrameBytes} bytes, ${spec.headerBytes} of them header, and lasts up to ${layer.airtimeUs(longestFrameBytes)} µs (${Math.round((8000 * longestFrameBytes) / layer.airtimeUs(longestFrameBytes))} kbit/s). Its currents come on top of the board's; the processor does no work for a frame.`,
+    `${kind} is a custom packet radio on one channel at ${layer.frequencyHz / 1e6} MHz and ${spec.transmitPowerDbm} dBm, with no duty-cycle limit. A frame has up to ${longestFrameBytes} bytes, including ${spec.headerBytes} of header, and lasts up to ${layer.airtimeUs(longestFrameBytes)} µs (${Math.round((8000 * longestFrameBytes) / layer.airtimeUs(longestFrameBytes))} kbit/s). Its currents add to the board's; frames take no CPU time.`,
     sensitivityDbm === undefined
-      ? `A receiver follows a frame that begins ${captureDb} dB above noise (${layer.thermalNoiseDbm} dBm) and interference, and loses it with any wrong bit.`
+      ? `A receiver locks onto a frame that starts ${captureDb} dB above noise (${layer.thermalNoiseDbm} dBm) and interference, and loses it on any bit error.`
       : `A frame arrives if it is stronger than ${sensitivityDbm} dBm, and stays ${captureDb} dB above noise and interference. Links have no partial loss unless channel.loss or topology.link.loss is set.`,
-    `${listenBeforeTalk ? `Nodes back off and listen before they send, up to ${listenBeforeTalk.attempts} times` : "Nodes send without listening first"}. ${acknowledgements ? `A frame to one neighbour is acknowledged, or repeated up to ${acknowledgements.retries} times` : "No frame is acknowledged or repeated"}.`,
+    `${listenBeforeTalk ? `Nodes back off and listen before they send, up to ${listenBeforeTalk.attempts} times` : "Nodes send without listening first"}. ${acknowledgements ? `A unicast frame is acknowledged, or retried up to ${acknowledgements.retries} times` : "No frame is acknowledged or repeated"}.`,
     sleeping === 0
-      ? "All nodes listen whenever they do not send."
+      ? "All nodes listen when not transmitting."
       : `${sleeping} leaves sleep unless they have just sent. Frames are not buffered for them: what arrives while they sleep is lost, which favours protocols that send in one direction.`,
   ];
 }
@@ -111,10 +111,10 @@ export function defineRadio<const G extends Parameters = Record<never, never>>(
     medium: packetMedium,
     carriesStreams: true,
     decisive: [
-      { path: "radio.linger", change: "a longer one makes each message of a leaf dearer", favours: FEWER_FRAMES },
+      { path: "radio.linger", change: "a longer one makes each leaf message cost more", favours: FEWER_FRAMES },
       {
         path: "radio.answerWait",
-        change: "a longer one makes lost answers dearer",
+        change: "a longer one makes lost replies cost more",
         favours: "protocols that await none",
       },
     ],
@@ -125,7 +125,7 @@ export function defineRadio<const G extends Parameters = Record<never, never>>(
 function createPhy(figures: PacketFigures, frequencyHz: number, timeOf: (bytes: number) => number, check: Check) {
   const { headerBytes, longestFrameBytes, sensitivityDbm, bitErrors, captureDb } = figures;
   const minBytes = headerBytes + MIN_PAYLOAD_BYTES;
-  const expected = `at least ${minBytes}: beside headerBytes, fragments of packets need ${MIN_PAYLOAD_BYTES} bytes`;
+  const expected = `at least ${minBytes}: packet fragments need ${MIN_PAYLOAD_BYTES} bytes on top of headerBytes`;
   check(
     is.rule(expected, (bytes) => bytes >= minBytes),
     longestFrameBytes,
@@ -149,7 +149,7 @@ function createPhy(figures: PacketFigures, frequencyHz: number, timeOf: (bytes: 
       rateAt(certainDb),
       `bitErrors.rateAt(${certainDb})`,
     );
-    const growthRule = is.rule("more than for the shortest frame: the bit rate follows from it", (us) => us > times[0]);
+    const growthRule = is.rule("more than for the shortest frame: it determines the bit rate", (us) => us > times[0]);
     const longestUs = check(growthRule, airtimeUs(longestFrameBytes), `airtimeUs(${longestFrameBytes})`);
     const bitsPerUs = (8 * (times.length - 1)) / (longestUs - times[0]);
     logPerUs = (ratio) => bitsPerUs * ln(1 - (ratio > 0 ? rateAt(toDecibel(ratio)) : 0.5));

@@ -22,19 +22,19 @@ import { MTU_BYTES } from "./standard.ts";
 // Modelling assumptions by sleep mode.
 
 const SLEEP_ASSUMPTIONS = {
-  deep: "Devices are off between samples: each sample boots them, and each packet of IP makes them join the network again. What their program keeps over that time takes no energy.",
+  deep: "Devices are off between samples: they boot for each sample and rejoin the network for each IP packet. Retaining program state in between costs no energy.",
   light:
-    "Devices stay in the network while they sleep, and hear its beacons; packets wait for these at the access point.",
-  off: "Receivers of devices are always on.",
+    "Devices stay associated while asleep and receive beacons; the access point buffers packets until the next beacon.",
+  off: "Device receivers are always on.",
 } as const;
 
 function describeWifiAssumptions({ rate, sleep, transmitPowerDbm, loss }: WifiSpec): string[] {
   return [
-    `Wi-Fi at 2.4 GHz, ${transmitPowerDbm} dBm, all frames at ${rate}, on one channel. Messages between neighbours travel by ESP-NOW, those of more than 250 bytes in several frames, packets of IP over the access point, which gateways are.`,
+    `Wi-Fi at 2.4 GHz, ${transmitPowerDbm} dBm, all frames at ${rate}, on one channel. Messages between neighbours use ESP-NOW, in several frames if over 250 bytes; IP packets go through the gateways, which act as access points.`,
     SLEEP_ASSUMPTIONS[sleep],
     "To join takes its time and the receiver's and processor's current; the frames that it takes are left out of the channel.",
     ...(loss.meanLoss > 0
-      ? ["Beside noise and interference, frames are lost on their way (channel.loss or topology.link.loss)."]
+      ? ["In addition to noise and interference, frames are lost in transit (channel.loss or topology.link.loss)."]
       : []),
   ];
 }
@@ -151,7 +151,7 @@ function planWifi(radio: Values<typeof parameters>, site: RadioSite): WifiSpec {
     throw new RadioError(
       ["address"],
       `${radio.address}, with ${unmeasured.name}`,
-      "one for which its time to join was measured",
+      "one with a measured join time",
       "write dhcp or fixed",
     );
   const { layer } = wifiRates[radio.rate];
@@ -212,10 +212,10 @@ export const wifi = defineRadio({
     },
     {
       path: "radio.address",
-      change: "a fixed address makes joining shorter",
+      change: "a static address speeds up joining",
       favours: "protocols over IP, such as MQTT",
     },
-    { path: "radio.linger", change: "a shorter one makes each packet of IP cheaper", favours: FEWER_FRAMES },
+    { path: "radio.linger", change: "a shorter one makes each IP packet cheaper", favours: FEWER_FRAMES },
   ],
   moreReach: () => "take a slower radio.rate",
   ways: [

@@ -165,7 +165,7 @@ const FLAGS: readonly (readonly [path: string, flag: string])[] = [
   ["battery", "--battery"],
   ["audience", "--alarm"],
 ];
-const TOO_FAR = "Give a smaller --area, more gateways with --mains, or more --nodes in between.";
+const TOO_FAR = "Use a smaller --area, more gateways with --mains, or more --nodes in between.";
 
 /** Rewords scenario problems in terms of command-line options. */
 export function problemSentences(problems: readonly ScenarioProblem[]): readonly string[] {

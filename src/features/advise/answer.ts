@@ -105,7 +105,7 @@ export function buildPageAdvice(advice: WithAssumptions<AdviceResult>): StudyAdv
     ],
     confidence: [
       "The range of missed alarms is a 95 % confidence interval, for alarms like those of the log.",
-      "A range of lifetimes is an anytime-valid 95 % interval, unless it begins at the worst case. Lifetimes within 5 % count as equal.",
+      "Lifetime ranges are anytime-valid 95 % intervals, unless they start at the worst case. Lifetimes within 5 % count as equal.",
     ],
     arms: best.map((one) => {
       const armAdvice = adviceFor(one);

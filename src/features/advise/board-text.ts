@@ -14,7 +14,7 @@ export function boardName(board: string): string {
  * (en.kohacraft.com, ESP32-DevKitC's DeepSleep is consuming quite a bit of current). Boot times are from `models/board/wifi-boards.ts`.
  */
 const ESP32 = [
-  "The ESP32 is a bare module. A DevKitC sleeps at 4 to 11 mA: 2,000 mAh last one to three weeks.",
+  "The ESP32 is a bare module. A DevKitC draws 4 to 11 mA asleep: 2,000 mAh lasts one to three weeks.",
   "Its firmware boots in 70 ms for each reading; ordinary MicroPython takes six times as long.",
 ];
 

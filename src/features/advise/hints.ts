@@ -160,7 +160,7 @@ function aboutParts({ parts, question }: AdviceResult): readonly string[] {
         ? " These parts are quieter than the rest, so lifetimes are overestimated."
         : "";
   return [
-    `Of the log’s ${formatRoundedDuration(durationUs / 1e6)}, ${formatRoundedDuration(partsLengthUs(parts) / 1e6)} were simulated${alarmsText}.${biasText}`,
+    `Simulated ${formatRoundedDuration(partsLengthUs(parts) / 1e6)} of the log’s ${formatRoundedDuration(durationUs / 1e6)}${alarmsText}.${biasText}`,
   ];
 }
 

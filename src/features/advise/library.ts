@@ -71,7 +71,7 @@ export async function advise<const Radio extends string = "">(
     const mesh = readMeshFile(log);
     if (mesh !== undefined)
       throw new OptionError(
-        `${log} holds no readings: it is ${mesh.kind}. For a mesh, use the command resonance advise.`,
+        `${log} contains no readings: it is ${mesh.kind}. For a mesh, use the command resonance advise.`,
       );
     const hints = { ...options, dateOrder: dateOrder && DATE_ORDERS[dateOrder] };
     const source = { path: log, text: openLog(log), hints, unit, folder };

@@ -129,7 +129,7 @@ function checkReach(
 ): void {
   if (unreachable === undefined || unreachable === 0) return;
   const found = `${unreachable} of ${count} nodes out of reach`;
-  const error = new SetupError(["nodes", "placement"], found, "a gateway in reach of each, since none relays here");
+  const error = new SetupError(["nodes", "placement"], found, "a gateway in range of each, since no node relays here");
   throw new ScenarioError([setupProblem(request, opened.scenario, error)]);
 }
 

@@ -134,7 +134,7 @@ export function settingSentences(advice: AdviceResult): readonly string[] {
 function interimPrefix(missing: string | undefined, study: Study): string {
   if (missing === undefined) return "";
   const done = completedSeeds(study);
-  const why = done < MIN_SEEDS ? missing : `${count(done)} seeds were not enough for a certain result`;
+  const why = done < MIN_SEEDS ? missing : `${count(done)} seeds were too few for a conclusive result`;
   return `Interim answer: ${why}. `;
 }
 

@@ -51,6 +51,6 @@ export function selfDischargeNotes(
   });
   if (limits.length === 0) return [];
   return [
-    `A Li-ion cell of this size (self-discharge some ${percent(liIon)} a year, not ${percent(loss)}) lasts at most ${limits.join(", ")}.`,
+    `A Li-ion cell of this size (self-discharge about ${percent(liIon)} a year, not ${percent(loss)}) lasts at most ${limits.join(", ")}.`,
   ];
 }

@@ -44,7 +44,7 @@ export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
   return {
     id: "break-even" as Chart["id"],
     title: "Break-even message energy of semantic filtering",
-    description: `For ${encoders.length} encoders on ${encoders[0]!.decisions.length} processors, beside the prices of messages on ${messages.length} radios; the tables have the numbers.`,
+    description: `For ${encoders.length} encoders on ${encoders[0]!.decisions.length} processors, against the energy per message of ${messages.length} radios; see the tables for values.`,
     signals: {},
     isWide: true,
     spec: vegaLiteSpec({

@@ -19,9 +19,7 @@ export function samplingText({ everyS, batch }: BreakEven): string {
 export function batchNotes({ batch }: BreakEven): readonly string[] {
   return batch === 1
     ? []
-    : [
-        "Samples that wait to be decided together could also be sent together, and would cost less each: that is not counted.",
-      ];
+    : ["Samples batched for a decision could also be sent together, at a lower cost each; this saving is not counted."];
 }
 
 const PREFIXES = [

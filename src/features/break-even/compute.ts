@@ -82,22 +82,22 @@ function countedEncoders(): readonly CountedEncoder[] {
     },
     {
       name: "random projection",
-      about: `a spectrum of ${SPECTRUM} numbers, by ternary weights, to ${DIMENSIONS}`,
+      about: `a spectrum of ${SPECTRUM} values, ternary projection to ${DIMENSIONS}`,
       work: projectionWork((at) => bits32(key, at)),
     },
     {
       name: "letter hypervectors",
-      about: `“${EXAMPLE_TEXT}”, by its groups of three letters`,
+      about: `“${EXAMPLE_TEXT}”, as letter trigrams`,
       work: withComparison(new LetterGrams().workOf(EXAMPLE_TEXT), 512),
     },
     {
       name: "sentence encoder",
-      about: "the same text, by the Universal Sentence Encoder lite with 32-bit weights (use-lite)",
+      about: "the same text, using Universal Sentence Encoder lite with 32-bit weights (use-lite)",
       work: withComparison(SENTENCE_ENCODER, 512),
     },
     {
       name: "MiniLM-sized network",
-      about: `the same text in ${TOKENS} word pieces, by a transformer of six layers with 8-bit weights`,
+      about: `the same text in ${TOKENS} word pieces, using a six-layer transformer with 8-bit weights`,
       work: withComparison(transformerWork(MINI_LM, TOKENS), MINI_LM.width),
     },
   ];
@@ -215,6 +215,6 @@ function simulateCost(name: string, text: string): MessageCost {
   const { settings } = builtInScenario(`${text}protocols: { send-all: }`);
   const scenario = builtInScenario(`${text}protocols: ${JSON.stringify(pricedProtocols(settings))}`);
   const price = simulatedCost(run(scenario, () => "").result, name);
-  if (price === undefined) throw new Error(`A message by ${name} costs no energy.`);
+  if (price === undefined) throw new Error(`A message over ${name} costs no energy.`);
   return { ...price, from: "simulated" };
 }

@@ -68,7 +68,7 @@ export function simulatedCost({ protocols, scenario }: RunResult, radio: string)
 }
 
 const MICROPYTHON =
-  "glenn20/upy-esp32-experiments, ESPNowvsWifiEnergyUsage: an ESP32 at 5 V, from deep sleep, without its start";
+  "glenn20/upy-esp32-experiments, ESPNowvsWifiEnergyUsage: an ESP32 at 5 V, from deep sleep, excluding boot";
 const MEASURED_AT_V = 5;
 const START_C = 3.32e-3;
 

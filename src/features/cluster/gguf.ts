@@ -108,7 +108,7 @@ class Reader {
   count(what: string, max: number): number {
     const count = this.uint64();
     if (count <= max) return count;
-    throw new ModelFileError(`its header declares ${count} ${what}: it is damaged, or big-endian`);
+    throw new ModelFileError(`its header declares ${count} ${what}: it is corrupt or big-endian`);
   }
 
   text(max: number): string {
@@ -120,7 +120,7 @@ class Reader {
     if (type === STRING) return this.take(this.count("bytes in a text", LIMITS.elements)).toString("utf8");
     if (type === ARRAY) return this.array();
     const size = SIZES[type];
-    if (size === undefined) throw new ModelFileError(`its header has a value of the unknown type ${type}`);
+    if (size === undefined) throw new ModelFileError(`its header has a value of unknown type ${type}`);
     return decodeScalar(this.take(size), type);
   }
 

@@ -76,8 +76,7 @@ function notFoundText(name: string, chip: string | undefined): string {
           name,
           kinds.map(({ id, board }) => ({ id, names: [board.name] })),
         );
-  const hint =
-    names.length > 0 ? `Near matches: ${names.join(", ")}.` : `Known are for example ${EXAMPLES.join(", ")}.`;
+  const hint = names.length > 0 ? `Near matches: ${names.join(", ")}.` : `Examples: ${EXAMPLES.join(", ")}.`;
   return `--machines: no machine is called ${JSON.stringify(name)}. ${hint} Or describe yours: ${CUSTOM_EXAMPLE}. All names: npx resonance list computers`;
 }
 

@@ -45,13 +45,13 @@ function parseSpecs(name: string, figures: readonly string[]): MachineSpecs {
     const spec = parseSpec(figure);
     if (spec !== undefined) return [spec.setting, normalizeUnits(figure)] as const;
     throw new ClusterError(
-      `--machines: ${JSON.stringify(figure)} is not a property of ${name}. Expected memory, its bandwidth and power, as in ${CUSTOM_EXAMPLE}.`,
+      `--machines: ${JSON.stringify(figure)} is not a property of ${name}. Expected memory size, bandwidth and power, as in ${CUSTOM_EXAMPLE}.`,
     );
   });
   const givenSpecs = Object.fromEntries(pairs);
   if (Object.keys(givenSpecs).length === pairs.length) return givenSpecs;
   throw new ClusterError(
-    `--machines: ${JSON.stringify(figures.join(", "))} are figures of more than one machine. Give each a name, as in ${CUSTOM_EXAMPLE}.`,
+    `--machines: ${JSON.stringify(figures.join(", "))} describes more than one machine. Give each a name, as in ${CUSTOM_EXAMPLE}.`,
   );
 }
 
@@ -176,7 +176,7 @@ function memoryFor({ board }: NamedComputer, size: string): string {
   if (board.memoryOf !== "graphics card")
     return `${Number((usableMemoryBytes(board.memoryOf, toGib(size)) / 1e9).toPrecision(4))} GB`;
   throw new ClusterError(
-    `--machines: models run in the memory of the graphics card, and that of ${board.name} is ${board.memoryGib} GB. Leave ${size} out.`,
+    `--machines: models run in GPU memory, and ${board.name} has ${board.memoryGib} GB. Omit ${size}.`,
   );
 }
 

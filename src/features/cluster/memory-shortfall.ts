@@ -24,7 +24,7 @@ export function tooLargeSentences(question: ClusterQuestion): readonly string[] 
   const missing =
     needed > available
       ? `: ${formatGigabytes(needed - available)} are missing`
-      : ", but their parts do not fit each memory";
+      : ", but the parts do not fit on the individual machines";
   const suggestions = [...suggestMore(question), ...suggestOthers(question, needed)];
   return [
     `${model.name} does not fit. It needs ${formatGigabytes(needed)}, and ${capacityText}${missing}.`,

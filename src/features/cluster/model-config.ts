@@ -40,7 +40,7 @@ export class ModelFields {
       const figure = Array.isArray(value) ? value.reduce((most, one) => Math.max(most, Number(one)), 0) : value;
       if (typeof figure !== "number" || !Number.isInteger(figure) || figure < 0 || figure > FIELD_MAX)
         throw new ModelFileError(
-          `${key} in ${this.source} is ${JSON.stringify(value)?.slice(0, 40)}, no sensible number`,
+          `${key} in ${this.source} is ${JSON.stringify(value)?.slice(0, 40)}, not a valid number`,
         );
       if (figure > 0) return figure;
     }

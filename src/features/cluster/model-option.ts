@@ -214,7 +214,7 @@ function readSafetensorsBits(file: FileBytes): number | undefined {
     bytesByType.set(dtype, (bytesByType.get(dtype) ?? 0) + Number(offsets[1]) - Number(offsets[0]));
   }
   const [dominant] = [...bytesByType].toSorted(([, one], [, other]) => other - one);
-  if (dominant === undefined) throw new ModelFileError("its header names no tensors");
+  if (dominant === undefined) throw new ModelFileError("its header lists no tensors");
   const [dtype] = dominant;
   const bits = DTYPE_BITS.exec(dtype)?.[1];
   return dtype.includes("F") && bits !== undefined ? Number(bits) : undefined;
@@ -223,5 +223,5 @@ function readSafetensorsBits(file: FileBytes): number | undefined {
 function parseHeader(text: string): object {
   const header: unknown = tryRead(() => JSON.parse(text));
   if (typeof header === "object" && header !== null) return header;
-  throw new ModelFileError("its header is not JSON: it is damaged, or no safetensors file");
+  throw new ModelFileError("its header is not JSON: it is corrupt or not a safetensors file");
 }

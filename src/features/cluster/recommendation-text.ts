@@ -109,7 +109,7 @@ function describeAlternatives(
   const other = results.find(({ kind }) => kind !== best.kind && (kind === "tensor" || kind === "pipeline"));
   const how = other?.kind === "tensor" ? "With tensor parallelism" : "With a pipeline";
   return [
-    `No machine holds ${model.name} alone: it needs ${formatGigabytes(neededBytes(question))}, and the largest has ${formatGigabytes(maxBytes)}.`,
+    `${model.name} does not fit on any one machine: it needs ${formatGigabytes(neededBytes(question))}, and the largest has ${formatGigabytes(maxBytes)}.`,
     ...(other === undefined ? [] : [`${how}: ${formatTwoDigits(other.tokensPerS)}.`]),
   ];
 }
@@ -175,7 +175,7 @@ export function formatClusterAssumptions(
   const assumed = [
     ...new Set(machines.flatMap(({ kind }) => kind.assumed)),
     ...modelAssumptions,
-    ...[...withoutPower].map((name) => `that ${name} draws as much as others of its speed`),
+    ...[...withoutPower].map((name) => `that ${name} draws the same power as machines of similar speed`),
     ...(network.isAssumed && machines.length > 1 ? [`${network.name} between the machines (--network)`] : []),
     ...(areLengthsGiven ? [] : [`prompts and answers of ${talk.prompt} tokens (--prompt, --answer)`]),
     ...(users > 1 ? [BATCHING_ASSUMPTION] : []),

@@ -82,7 +82,7 @@ export function comparisonAnswer(study: Study, comparison: StudyComparison = com
         ratios: groups.some(({ pairs }) => pairs.length > 0),
         missedAlarms: metrics.includes(MISSED_ALARMS),
       }) + (metrics.includes(LATENCY) ? " Latency is the median." : ""),
-    sections: section("alarms", `Alarms of the log, with ${best?.protocol}`, alarms, true),
+    sections: section("alarms", `Alarms in the log, with ${best?.protocol}`, alarms, true),
     figures: [],
     warnings: [
       ...(study.missing === undefined ? [] : [`The results are incomplete: ${study.missing}.`]),

@@ -23,7 +23,7 @@ const TERMS: { readonly [metric: string]: QuantityTerms } = {
 /** Returns the sentences, or a notice if there are no results yet. */
 export function writeConclusion(context: ComparisonContext): readonly string[] {
   const { groups } = context.comparison;
-  if (groups.length === 0) return ["No simulation has a result yet."];
+  if (groups.length === 0) return ["No simulation results yet."];
   const first = groups.length === 1 ? pairSentence(context, groups[0]) : rangeSentence(context);
   return [first, referenceSentence(context) ?? causesSentence(context), bestSentence(context)].filter(
     (one) => one !== undefined,
@@ -75,7 +75,7 @@ function failureClause(arms: readonly ComparedArm[]): string | undefined {
     case "oracle":
       return "reads the ground truth";
     case "silent":
-      return kind === "inference" ? "generates no token in the time simulated" : "sends nothing";
+      return kind === "inference" ? "generates no tokens in the simulated time" : "sends nothing";
     case "undelivered":
       return `has a PDR of ${percent("deliveryRatio")}`;
     case "missed":

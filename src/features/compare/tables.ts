@@ -96,12 +96,12 @@ export function comparisonTable(context: ComparisonContext): Table {
       ...(arms.some(({ failing }) => failing !== undefined && failing !== "oracle")
         ? [
             comparison.primary === "tokensPerS"
-              ? "† Generates no token in the time simulated: set a longer duration."
+              ? "† Generates no token in the simulated time: set a longer duration."
               : `† Fails the reliability target: ${targetText(study)}.`,
           ]
         : []),
       ...(arms.some(({ failing }) => failing === "oracle")
-        ? ["* Its encoder reads the ground truth, as no real node can."]
+        ? ["* Its encoder reads the ground truth, which no real node can do."]
         : []),
       ...(isCapped ? ["Some lifetimes are capped by the battery's shelf life."] : []),
     ],

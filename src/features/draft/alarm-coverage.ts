@@ -33,7 +33,7 @@ export function checkAlarmReached(
 export function substituteAlarmNote({ extremes }: ScenarioDraft, alarm: ParsedAlarm | undefined): string | undefined {
   const unreached = extremes && checkAlarmReached(alarm?.rule, extremes);
   if (unreached === undefined) return undefined;
-  const typo = unreached.isFar ? " If the limit has a wrong digit, stop and correct it." : "";
+  const typo = unreached.isFar ? " If the limit has a typo, stop and correct it." : "";
   return `The readings never reach your alarm limit: ${unreached.words}. A limit that they do cross is used instead.${typo}`;
 }
 

@@ -55,8 +55,8 @@ export function checkAlarmFits(
   if (alarm !== undefined && isOfTexts)
     throw new LogError({
       path: "alarm",
-      cause: `--alarm is a limit of readings, and ${name} holds texts`,
-      cure: "Name the column that marks what must not be missed with --event instead",
+      cause: `--alarm is a numeric limit, but ${name} contains text`,
+      cure: "Use --event instead to name the column that marks critical events",
     });
   if (alarm?.unit !== undefined && unit !== undefined && alarm.unit !== unit)
     throw new LogError({

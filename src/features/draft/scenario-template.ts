@@ -60,7 +60,7 @@ ${sensorLines(log)}
 ${alarm === undefined ? audienceLines(log, suggestion, value) : userAudienceLines(log, suggestion, value, alarm)}
 
 # For Resonance: all readings of the log, and a tenth to spare on either side. Values outside it are indistinguishable.
-${dimensions === undefined ? "" : `# This many dimensions resolve ${value(tolerance)} in this range; they make longer messages.\n`}encoder: { kind: level-hdc, range: [${value(range[0])}, ${value(range[1])}]${dimensions === undefined ? "" : `, dimensions: ${dimensions}`} }
+${dimensions === undefined ? "" : `# This many dimensions resolve ${value(tolerance)} in this range, but make messages longer.\n`}encoder: { kind: level-hdc, range: [${value(range[0])}, ${value(range[1])}]${dimensions === undefined ? "" : `, dimensions: ${dimensions}`} }
 
 # What is compared: to send every reading; to send changes of more than the tolerance; and Resonance, as sensitive as that
 # (${threshold} of the encoder's range is ${value(tolerance)}).
@@ -108,12 +108,12 @@ function durationLine({ nodes, rows, isShared, spanS, periodS }: LogProperties):
 
 function nodesComment({ columns: { node }, isShared, nodes }: LogProperties): string {
   return isShared
-    ? `# The log is of one sensor: ${nodes} nodes read it, each from a different offset.`
+    ? `# The log covers one sensor: ${nodes} nodes read it, each from a different offset.`
     : `# The log has ${count(nodes)} nodes (${node === undefined ? "a column each" : `column ${printable(node)}`}). With a greater count, they are copied: count: ${10 * nodes}`;
 }
 
 const TOLERANCE_COMMENT =
-  "Smaller differences than the tolerance count as none: it is one and a half usual steps between readings.";
+  "Differences below the tolerance are ignored: it is 1.5 times the typical step between readings.";
 
 /** The `audience` section for a user-supplied alarm. */
 function userAudienceLines(
@@ -156,8 +156,8 @@ function audienceLines(
 ): string {
   const lines = [
     "# What must not be missed? The log does not define it, so enter the limits that matter to you. These are examples that the log reaches,",
-    "# so that a first run shows what each protocol misses. Smaller differences than the tolerance count as none: it is one and a",
-    "# half usual steps from one reading to the next.",
+    "# so that a first run shows what each protocol misses. Differences below the tolerance are ignored: it is one and a",
+    "# half times the typical step between readings.",
     "audience:",
     "  who: sink # the gateway",
     `  tolerance: ${value(tolerance)}`,
@@ -193,7 +193,7 @@ function sensorLines({ path, columns: { timestamp, value, node }, format, otherV
     `  value: ${formatYamlString(value)}${others}`,
     ...(node === undefined ? [] : [`  node: ${formatYamlString(node)}`]),
     `  format: ${formatTableSettings(format)} # how the log is written: "resonance list csv"`,
-    "  # windows: failures.json # if you know when something was wrong: a list of [start, end]; these are then the events",
+    "  # windows: failures.json # known failure periods, as a list of [start, end]; these are then the events",
   ];
   return lines.join("\n");
 }
@@ -264,7 +264,7 @@ encoder: { kind: letter-grams }
 protocols:
   mqtt: { payload: compact }
   mqtt-deadband: { delta: 0, payload: compact }
-${eventValues === undefined ? "" : "  mqtt-urgent: { kind: mqtt, only: urgent, payload: compact } # by priority: those of eventValues alone\n"}  mqtt-sn: { delta: 0, payload: compact }
+${eventValues === undefined ? "" : "  mqtt-urgent: { kind: mqtt, only: urgent, payload: compact } # by priority: sends only the eventValues\n"}  mqtt-sn: { delta: 0, payload: compact }
   resonance: { threshold: ${LETTER_GRAM_THRESHOLD}, route: flood }
   resonance-tree: { kind: resonance, threshold: ${LETTER_GRAM_THRESHOLD}, route: tree }
 `;
@@ -282,7 +282,8 @@ ${eventValues === undefined ? "" : "  mqtt-urgent: { kind: mqtt, only: urgent, p
 function eventLine({ columns: { event }, eventValues, priority }: DetectedTextLog): string {
   if (event !== undefined) {
     const values =
-      eventValues && `\n  eventValues: [${eventValues.map(formatYamlString).join(", ")}] # the values of it that count`;
+      eventValues &&
+      `\n  eventValues: [${eventValues.map(formatYamlString).join(", ")}] # the values that count as events`;
     return `  event: ${formatYamlString(event)} # the topic of a message: these are the events that must not be missed${values ?? ""}`;
   }
   if (priority !== undefined) {

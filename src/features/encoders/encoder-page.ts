@@ -45,7 +45,7 @@ function encodersChart({ encoders, mayMiss }: EncodersResult): Chart {
   return {
     id: "encoders" as Chart["id"],
     title,
-    description: `The nearer a line comes to the lower left corner, the better its encoder separates changes from paraphrases. Guessing stays on the falling diagonal. The vertical line is what may be missed.`,
+    description: `The closer a line is to the lower left corner, the better its encoder separates changes from paraphrases. Random guessing follows the falling diagonal. The vertical line is the allowed miss rate.`,
     isWide: true,
     signals: {},
     spec: vegaLiteSpec({

@@ -48,7 +48,7 @@ export function encodersAnswer({ encoders, mayMiss, pairs, alignments, observers
           : [...alignments.map(alignmentSentence), describeAlignmentAlternatives(pairs.textBytes)],
     },
   ];
-  const labels = `${capital(pairs.labelledBy ?? "")} wrote and labelled these pairs. For agreement with people, give pairs that people have rated: --pairs FILE.`;
+  const labels = `${capital(pairs.labelledBy ?? "")} wrote and labelled these pairs. To measure agreement with people, use human-rated pairs: --pairs FILE.`;
   return createAnswer({
     title: pairs.source,
     facts: [
@@ -86,7 +86,7 @@ function publishedSentence(encoders: readonly EncoderResult[]): readonly string[
   });
   return clauses.length === 0
     ? []
-    : [`At θ = ${PUBLISHED_THRESHOLD}, which the protocol publishes for sentences, ${clauses.join("; ")}.`];
+    : [`At θ = ${PUBLISHED_THRESHOLD}, the protocol's published threshold for sentences, ${clauses.join("; ")}.`];
 }
 
 /** Alignment is poor below this fraction of the within-encoder correlation. Our choice. */
@@ -95,7 +95,7 @@ const POOR_ALIGNMENT_RATIO = 0.5;
 function alignmentSentence(one: AlignmentResult): string {
   const { from, to, correlation, correlationInterval, correlationWithin, recognised, texts } = one;
   const much = correlation < POOR_ALIGNMENT_RATIO * correlationWithin ? "little" : "much";
-  return `Nodes with ${to} understand ${much} of the vectors of ${from}, after aligning both spaces by ${count(one.anchors)} texts: likeness follows the scores with a correlation of ${formatCorrelationWithInterval(correlation, correlationInterval)}, and of ${formatCorrelation(correlationWithin)} among themselves. Of ${count(texts)} texts they recognise ${wholePercent(recognised)}.`;
+  return `Nodes with ${to} understand ${much} of the vectors of ${from}, after aligning both spaces on ${count(one.anchors)} texts: the correlation of similarity with the scores is ${formatCorrelationWithInterval(correlation, correlationInterval)}, against ${formatCorrelation(correlationWithin)} among themselves. They recognise ${wholePercent(recognised)} of ${count(texts)} texts.`;
 }
 
 function describeAlignmentAlternatives(textBytes: number): string {

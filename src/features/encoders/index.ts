@@ -42,7 +42,7 @@ export async function evaluateEncoders(
   if (options.out !== undefined) requirePageFolderFree(PAGE_FILES, options.out);
   const { pairs, unscored } =
     options.pairs === undefined ? { pairs: MESSAGE_PAIRS, unscored: 0 } : readPairs(options.pairs);
-  if (unscored > 0) notify(`Pairs left out because they have no score: ${count(unscored)}.`);
+  if (unscored > 0) notify(`Pairs skipped because they have no score: ${count(unscored)}.`);
   const origin =
     options.pairs === undefined
       ? ({ source: "machine messages", labelledBy: "a language model" } as const)

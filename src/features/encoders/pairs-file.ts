@@ -81,7 +81,7 @@ function findColumns(head: string, fileName: string): Columns {
     cause:
       head.trim() === ""
         ? `${fileName} is empty`
-        : `${fileName} does not name the columns of pairs (${quotedCells([lines[0]!])})`,
+        : `${fileName} has no header that names the pair columns (${quotedCells([lines[0]!])})`,
     cure: "Begin with a line of names: sentence1, sentence2 and score, separated by tabs, commas or semicolons",
   });
 }
@@ -94,7 +94,7 @@ function parsePair(cells: readonly string[], indices: Columns["indices"], where:
     throw new LogError({
       path: "file",
       cause: `A text is missing on ${where}`,
-      cure: "Give two texts and a score a line",
+      cure: "Give two texts and a score per line",
     });
   if (isGap(raw)) return undefined;
   const score = parseDecimal(raw, true);
@@ -126,6 +126,6 @@ function requireBothClasses(pairs: readonly TextPair[], fileName: string): void 
   throw new LogError({
     path: "file",
     cause: `${fileName} has ${same} pairs with the same meaning (score 4 or more) and ${different} with different ones (2 or less)`,
-    cure: `Give at least ${MIN_PAIRS_PER_CLASS} of either kind`,
+    cure: `Give at least ${MIN_PAIRS_PER_CLASS} of each kind`,
   });
 }

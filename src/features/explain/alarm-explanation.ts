@@ -195,7 +195,7 @@ function describeLateSending(context: AlarmContext, [first]: readonly Journey[])
   return [
     ...(samplingDelayUs < minUs
       ? []
-      : [`Its sensor was read ${formatRoundedDuration(samplingDelayUs)} after it began.`]),
+      : [`Its sensor was read ${formatRoundedDuration(samplingDelayUs)} after the onset.`]),
     ...(waitedUs < minUs
       ? []
       : [
@@ -273,7 +273,7 @@ function describeDetection(
   if (takenUs >= alarm.beginUs && takenUs < alarm.endUs) return [];
   const which = takenUs < alarm.beginUs ? "an earlier" : "a later";
   const value = formatReading(beliefs.value(last), recorder.built);
-  return [`${sinks} detected it from ${which} reading, ${value}, which came ${when.at(beliefs.atUs(last))}.`];
+  return [`${sinks} detected it from ${which} reading, ${value}, received ${when.at(beliefs.atUs(last))}.`];
 }
 
 /** Index of the last update before a time, or −1. */

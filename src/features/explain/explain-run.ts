@@ -95,10 +95,10 @@ function resolveInterval(built: BuiltScenario, requested: number | ParsedDate): 
   }
   if (dates === undefined)
     throw new QuestionError(
-      `${requested.text}: this run has no dates, expected a time since its begin such as "2 h 5 min".`,
+      `${requested.text}: this run has no dates, expected a time since its start such as "2 h 5 min".`,
     );
   if (requested.isUtc && dates.zone === "")
-    throw new QuestionError(`${requested.text}: times of this run are by its log's own clock; leave out the zone.`);
+    throw new QuestionError(`${requested.text}: this run uses the log's own clock; omit the time zone.`);
   const interval = dateToInterval(dates, requested);
   if (interval !== undefined && interval.atUs < durationUs) return interval;
   const { text } = createTimePhrases(dates);

@@ -163,5 +163,5 @@ function describeStallCauses(sent: Journey, node: number, context: LossContext):
     return outcomes.filter(isLoss).map((one) => `${way}: ${describeLossReasons([one], from, context)}`);
   }
   const delayed = [...sent.holders].find(([at, { atUs, hops }]) => hops > 0 && hasDelayFault(faults, at, atUs));
-  return delayed === undefined ? [] : [`a fault delayed what ${names[node]} had sent, at ${names[delayed[0]]}`];
+  return delayed === undefined ? [] : [`a fault delayed a message from ${names[node]} at ${names[delayed[0]]}`];
 }

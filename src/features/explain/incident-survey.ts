@@ -178,7 +178,7 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
   const bursts = traffic.findBursts().toSorted((a, b) => b.frames - a.frames);
   const burstFinding = ({ fromUs, toUs, frames }: TrafficBurst): Finding => {
     const whose = onlyNode === undefined ? "" : ` by ${names[onlyNode]}`;
-    const sentence = `Burst of messages ${when.from(fromUs, toUs)}: ${formatCountOf(frames, "frame")}${whose}, where ${traffic.medianFrames.toLocaleString("en")} a minute are usual.`;
+    const sentence = `Burst of messages ${when.from(fromUs, toUs)}: ${formatCountOf(frames, "frame")}${whose}, against a typical ${traffic.medianFrames.toLocaleString("en")} per minute.`;
     return toFinding("storm", fromUs, onlyNode, sentence);
   };
   const alarmFinding = (kind: "missed" | "late", alarm: Alarm) =>

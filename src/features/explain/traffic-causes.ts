@@ -113,7 +113,7 @@ export function describeTraffic(traffic: TrafficBreakdown, names: readonly strin
   const restCount = frames - dataFrames - empty;
   const originsText =
     byOrigin.length > 3
-      ? `${formatCountOf(byOrigin.length, "node")}, most from those of ${formatNameList(top)}`
+      ? `${formatCountOf(byOrigin.length, "node")}, mostly ${formatNameList(top)}`
       : formatNameList(top);
   const forwardedText = forwarded === 0 ? "" : `; others forwarded ${forwarded.toLocaleString("en")} of them`;
   return [

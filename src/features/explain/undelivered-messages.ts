@@ -69,7 +69,7 @@ function describeUnicastEnd(journey: Journey, context: LossContext, later: strin
   const isWaiting = journey.transfers.some(({ from, outcomes }) => from === node && outcomes.length === 0);
   if (hops > 0) {
     if (hasDelayFault(context.faults, node, atUs)) return `reached ${names[node]}, where a fault delayed it`;
-    if (isWaiting) return `reached ${names[node]}, and had got no further${later}`;
+    if (isWaiting) return `reached ${names[node]}, but got no further${later}`;
     if (context.listeners.has(node) && context.hasLostState(node, atUs))
       return `reached ${names[node]}, which had been restarted and had lost its state for ${names[origin!]}`;
     return `reached ${names[node]}; what happened to it there is not known${clockFaultNote(node, context)}`;

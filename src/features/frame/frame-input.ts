@@ -86,7 +86,7 @@ export interface SealingOptions {
  */
 export function parseSession({ key, salt, direction = "initiator" }: SealingOptions): SealedSession | undefined {
   if (direction !== "initiator" && direction !== "responder")
-    throw new InputError(`--direction is initiator or responder, not ${JSON.stringify(direction)}.`);
+    throw new InputError(`--direction must be initiator or responder, not ${JSON.stringify(direction)}.`);
   if (key === undefined && salt === undefined) return undefined;
   if (key === undefined || salt === undefined) throw new InputError("--key and --salt must be given together.");
   return { key: hexBytes(key, "--key"), salt: hexBytes(salt, "--salt"), direction };
@@ -102,7 +102,7 @@ function hexBytes(text: string, what: string): Uint8Array {
   const badChar = /[^0-9a-f]/i.exec(digits);
   if (badChar !== null) throw new InputError(`${what} is not hexadecimal: it contains ${JSON.stringify(badChar[0])}.`);
   if (digits.length % 2 === 1)
-    throw new InputError(`${what} has ${digits.length} hexadecimal digits; a byte has two of them.`);
+    throw new InputError(`${what} has ${digits.length} hexadecimal digits; each byte needs two.`);
   return new Uint8Array(Buffer.from(digits, "hex"));
 }
 

@@ -30,7 +30,7 @@ export async function listMatches(word: string, width: number): Promise<CommandR
   if (!lookup.ok) {
     const hint = lookup.hint === undefined ? "" : ` ${lookup.hint.replace(/^d/u, "D")}`;
     throw new InputError(
-      `There is no ${JSON.stringify(word)} to list, and no name or description contains it; there are ${formatAlternatives(catalogueNames)}, their kinds and their settings.${hint}`,
+      `There is no ${JSON.stringify(word)} to list, and no name or description contains it; you can list ${formatAlternatives(catalogueNames)}, their kinds and their settings.${hint}`,
     );
   }
   const { query } = lookup;

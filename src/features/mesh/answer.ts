@@ -80,7 +80,9 @@ export function simulationAnswer(
     method: findings.solar.length === 0 ? "" : "--battery selects another battery.",
     sections: [
       ...simulationQuestions(analysis, findings).map(toSection),
-      ...(unanswered.length === 0 ? [] : [{ id: "unanswered", title: "Not answered in the time", lines: unanswered }]),
+      ...(unanswered.length === 0
+        ? []
+        : [{ id: "unanswered", title: "Not answered within the time limit", lines: unanswered }]),
     ],
     figures,
     next: [
@@ -148,14 +150,14 @@ function headline({ topology, router }: MeshAnalysis, findings: MeshFindings): s
     ` PDR is ${percent(baseline.pdr)}`,
     outcome === "better" ? `, or ${percent(changed!.pdr)} if ${router} is a ROUTER.` : ".",
     weak === 0 ? "" : ` It is below ${percent(LOW_PDR)} for ${formatCountOf(weak, "node")}.`,
-    topology === undefined ? " This rests on links estimated without terrain or buildings." : "",
+    topology === undefined ? " This is based on links estimated without terrain or buildings." : "",
     baseline.seeds === 1 ? " Only one seed was simulated: others may differ." : "",
     preliminaryNote(findings),
   ].join("");
 }
 
 function preliminaryNote({ isSettled }: MeshFindings): string {
-  return isSettled ? "" : " The time ran out, so this answer is preliminary.";
+  return isSettled ? "" : " Time ran out, so this answer is preliminary.";
 }
 
 const PRESET_QUESTION = "Which preset?";
@@ -244,7 +246,7 @@ function simulationQuestions(
       frequent &&
       effectText(frequent, "with a reading every 5 min", [
         `${clause(frequent, "load")}, and ${percent(frequent.changed.peakChannelLoad)} at the busiest node`,
-        isMeshtastic && `Meshtastic withholds telemetry from ${percent(MAX_CHANNEL_LOAD)} on`,
+        isMeshtastic && `Meshtastic withholds telemetry at ${percent(MAX_CHANNEL_LOAD)} or more`,
       ]),
     [`Which nodes are single points of failure with ${preset?.chosen?.preset}?`]:
       presetTopology && criticalText(presetTopology, maxNames),

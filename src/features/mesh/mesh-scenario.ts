@@ -50,7 +50,7 @@ const PRESETS = ["LongFast", "MediumFast", "MediumSlow", "ShortFast", "ShortSlow
 
 /** Mesh files specify neither sensors nor alarms. */
 const EXAMPLE_ALARM = { outside: ["11 °C", "19 °C"], lasts: "1 h" } as const;
-export const EXAMPLE_ALARM_NOTE = `The alarms are an example: temperatures below ${EXAMPLE_ALARM.outside[0]} or above ${EXAMPLE_ALARM.outside[1]}, for an hour on average. Put your own into the scenario.`;
+export const EXAMPLE_ALARM_NOTE = `The alarms are an example: temperatures below ${EXAMPLE_ALARM.outside[0]} or above ${EXAMPLE_ALARM.outside[1]}, for an hour on average. Set your own in the scenario.`;
 
 export interface MeshScenarioOptions {
   readonly paths: MeshPaths;

@@ -39,7 +39,7 @@ export function solarAnswers(plan: MeshPlan, lifetimes: ReadonlyMap<string, numb
   const isSouth = latitude < 0;
   const isDark = Math.abs(latitude) >= DARK_WINTER.latitude;
   const skies = buildWeatherWorlds(latitude, battery, isDark);
-  const where = `At ${short(Math.abs(latitude))}° ${isSouth ? "south" : "north"}${isDark ? " with clouds as over London" : ""}`;
+  const where = `At ${short(Math.abs(latitude))}° ${isSouth ? "south" : "north"}${isDark ? " with London's cloud cover" : ""}`;
   const charge = battery.capacity ?? `the kind ${battery.kind}`;
   const boards = Map.groupBy(batteryNodes, (node) => meshNodeBoard(system, node));
   return [

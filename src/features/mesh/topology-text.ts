@@ -21,8 +21,8 @@ const GATEWAY_REASONS: { readonly [why in GatewayReason]: string } = {
 const NO_TERRAIN = "Terrain and buildings are not modelled; neighbour tables would be more reliable.";
 const LINK_BASIS_TEXTS: { readonly [basis in LinkBasis]: string } = {
   good: "Only links that deliver most frames count",
-  all: "All links of the file count, however weak, since the good ones leave most nodes unreachable.",
-  unrated: "All links of the file count, since it gives no link quality.",
+  all: "All links in the file count, however weak, since the good ones alone leave most nodes unreachable.",
+  unrated: "All links in the file count, since it gives no link quality.",
   town: `Links are estimated from distances, for a flat town. ${NO_TERRAIN}`,
   open: `Links are estimated from distances, for line of sight. ${NO_TERRAIN}`,
 };
@@ -33,7 +33,7 @@ export function formatMeshAssumptions({ plan, topology, basis }: MeshAnalysis): 
   const unplaced = hasLinks ? 0 : mesh.nodes.length - plan.nodes.length;
   const preset = system === "meshtastic" ? " at the default preset, LongFast" : "";
   const links = basis === "good" ? `: ${formatCountOf(topology!.links, "link")}${preset}.` : "";
-  const omitted = unplaced === 0 ? "" : ` Left out for lack of a position: ${formatCountOf(unplaced, "node")}.`;
+  const omitted = unplaced === 0 ? "" : ` Omitted for lack of a position: ${formatCountOf(unplaced, "node")}.`;
   return `${capital(mesh.kind)}, with ${count(mesh.nodes.length)} nodes. Gateway: ${formatNameList(gateways)}${GATEWAY_REASONS[why]}. ${LINK_BASIS_TEXTS[basis]}${links}${omitted}`;
 }
 

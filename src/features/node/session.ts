@@ -54,7 +54,7 @@ export class NodeSession {
     const { stepping } = options.planned;
     const [minUs, maxUs] = stepping.latencyUs;
     if (options.isStepped && minUs !== maxUs)
-      throw new InputError("A stepped clock needs links of one latency, such as latency: 5 ms.");
+      throw new InputError("A stepped clock needs the same latency on all links, such as latency: 5 ms.");
     this.#clock = options.isStepped ? new SteppedClock(stepping) : new WallClock();
     this.#lockstep = this.#clock instanceof SteppedClock ? new Lockstep(this.#clock, minUs) : undefined;
   }
@@ -134,7 +134,7 @@ export class NodeSession {
   #start(peers: PeerMap): void {
     const { planned, isStepped } = this.#options;
     const node = this.#node!;
-    if (this.#isStarted) throw new InputError("On stdin: the peers are known already.");
+    if (this.#isStarted) throw new InputError("On stdin: the peers are already set.");
     const neighbours = resolveNeighbours(peers, planned, node.endpoint);
     this.#isStarted = true;
     // The duration excludes the wait for peers; a stepped clock stays at zero until stepped.
@@ -170,7 +170,7 @@ export class NodeSession {
     if (command.kind === "end") this.#end();
     else if (command.kind === "peers") this.#start(parsePeers(command.peers, "stdin", this.#options.planned.names));
     else if (stepping === undefined) throw new InputError("On stdin: the clock is not stepped; give --stepped.");
-    else if (!this.#isStarted) throw new InputError("On stdin: the peers come before the first step.");
+    else if (!this.#isStarted) throw new InputError("On stdin: send the peers before the first step.");
     else {
       stepping.stepTo(command.toUs, command.framesBefore);
       this.#reportClock();

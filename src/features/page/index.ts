@@ -16,7 +16,7 @@ const SCENARIOS = join(PACKAGE_ROOT, "scenarios");
 const EXAMPLES: readonly (PageExample & { readonly file: string })[] = [
   {
     part: "pumps",
-    label: "The vibration of twelve pumps",
+    label: "Vibration of twelve pumps",
     file: "data/pump-vibration-sample.csv",
     name: "pump-vibration-sample.csv",
     known: { alarm: ">7.1 mm/s", unit: "mm/s", value: "all", area: "200 m x 60 m", sockets: "no" },
@@ -67,7 +67,7 @@ function exampleFiles(example: string): { readonly [name: string]: string } {
 export async function writeStandalonePage(file: string): Promise<void> {
   try {
     if (existsSync(file) && !readFileSync(file, "utf8").includes('<meta name="generator" content="resonance page">'))
-      throw new InputError(`${file} already exists and was not changed. Give another name.`);
+      throw new InputError(`${file} already exists and was not changed. Use another name.`);
     const text = await standaloneHtml();
     makeFolder(dirname(resolve(file)));
     writeFileSync(file, text);

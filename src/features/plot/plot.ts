@@ -92,9 +92,9 @@ export function plotWarnings({ study, points }: Plot): readonly string[] {
   const minSeeds = counts.reduce((least, n) => Math.min(least, n), study.seeds.length);
   return [
     ...(study.missing === undefined ? [] : [`The results are incomplete: ${study.missing}.`]),
-    ...study.failures.slice(0, 1).map((one) => `Some simulations failed and are missing here. The first: ${one}`),
+    ...study.failures.slice(0, 1).map((one) => `Some simulations failed and are missing here. First failure: ${one}`),
     ...(minSeeds < study.seeds.length
-      ? [`Some values rest on only ${minSeeds} of ${study.seeds.length} seeds; --format csv gives n for each.`]
+      ? [`Some values are based on only ${minSeeds} of ${study.seeds.length} seeds; --format csv gives n for each.`]
       : []),
   ];
 }

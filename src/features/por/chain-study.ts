@@ -99,7 +99,7 @@ function validate({ chainLength, noiseLevel, lockStrength, iterations, chains }:
     isIntAtLeast(iterations, 3) || `${iterations} iterations have no middle. Give a whole number from 3 on.`,
     isIntAtLeast(chains, MIN_CHAINS) || `${chains} chains are too few for an estimate. Give ${MIN_CHAINS} or more.`,
     chainLength * iterations * chains <= MAX_VALUES ||
-      `${chains} chains of ${chainLength} values take too long for ${iterations} iterations. Give fewer of them.`,
+      `${chains} chains of ${chainLength} values would take too long for ${iterations} iterations. Use fewer.`,
   ].find((sentence) => sentence !== true);
   if (typeof problem === "string") throw new QuestionError(problem);
 }

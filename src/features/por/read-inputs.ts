@@ -48,7 +48,7 @@ function readJsonLines<Line>(
   isLine: (value: unknown) => value is Line,
   expected: string,
 ): readonly Line[] {
-  const lines = readText(path, "a file of answers, one JSON object a line").split(/\r?\n/);
+  const lines = readText(path, "a file of answers, one JSON object per line").split(/\r?\n/);
   return lines.flatMap((line, i) => {
     if (line.trim() === "") return [];
     const value: unknown = tryRead(() => JSON.parse(line));

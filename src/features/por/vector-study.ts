@@ -86,14 +86,14 @@ function validate({ pair, dimensions, alpha, steps, pairs }: VectorQuestion): vo
       `Vectors of ${dimensions} components have no angle. Give a whole number from 2 on.`,
     pair === undefined ||
       pair[0].length === pair[1].length ||
-      `The vectors have ${pair[0].length} and ${pair[1].length} components. Give two that are equally long.`,
+      `The vectors have ${pair[0].length} and ${pair[1].length} components. Use two of equal length.`,
     pair === undefined ||
       pair.every(
         (vector) => vector.length > 1 && vector.some((value) => value !== 0) && vector.every(Number.isFinite),
       ) ||
       "A vector without a direction has no coherence. Give two of at least 2 finite numbers, not all of them 0.",
     (pair?.[0].length ?? dimensions) * steps * pairs <= MAX_VALUES ||
-      `${steps} steps of ${pairs} pairs take too long for so many components. Give fewer of them.`,
+      `${steps} steps of ${pairs} pairs would take too long with this many components. Use fewer.`,
   ].find((sentence) => sentence !== true);
   if (typeof problem === "string") throw new QuestionError(problem);
 }

@@ -64,7 +64,7 @@ function storedDigestsAt(path: string, { manifest, checkpoint }: OpenedRun, atUs
     ...(checkpoint === undefined ? [] : [`--until "${checkpoint.atUs / 1e6} s" (its checkpoint)`]),
     ...(manifest === undefined ? [] : [`${durationUs / 1e6} s (its end; leave --until out)`]),
   ];
-  const sentence = `${path}: found no digests of ${atUs / 1e6} s, expected a time with stored digests: ${storedTimes.join(" or ")}.`;
+  const sentence = `${path}: found no digests at ${atUs / 1e6} s, expected a time with stored digests: ${storedTimes.join(" or ")}.`;
   throw new InputError(sentence);
 }
 
@@ -90,7 +90,7 @@ function driftCauses(path: string, storedBy: string | undefined): readonly strin
     return [bug, `\`resonance diff ${path} OTHER\` shows where two runs first differ.`];
   }
   const changes = changesSince(storedBy).map((change) => `- ${change}`);
-  const settings = `The settings are those in the folder, defaults of ${storedBy} included.`;
+  const settings = `The settings come from the folder, including the defaults of ${storedBy}.`;
   return changes.length === 0 ? [version] : [version, settings, "What has changed since:", ...changes];
 }
 

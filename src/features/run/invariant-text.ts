@@ -9,8 +9,7 @@ import type { CommandResult } from "../command-result.ts";
 /** The suggested trace starts this long before a violation. Our choice. */
 const TRACE_LEAD_S = 60;
 
-const NOT_CHECKED =
-  "Not checked: airtime where the radio has no limit for it, and memory that a node's snapshot leaves out.";
+const NOT_CHECKED = "Not checked: airtime for radios with no airtime limit, and memory outside a node's snapshot.";
 
 /** Fails if any protocol violated an invariant; empty if none was checked. */
 export function reportInvariants(

@@ -66,7 +66,7 @@ export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Ge
 function checkpointMarks({ asked, checkpoint }: OpenedRun, saveAtUs: number | undefined): readonly DigestMark[] {
   if (asked.verb !== "resume" || checkpoint === undefined) return [];
   if (saveAtUs !== undefined && saveAtUs < checkpoint.atUs) {
-    throw new InputError("--save-at lies before the checkpoint from which the run continues.");
+    throw new InputError("--save-at is earlier than the checkpoint being resumed.");
   }
   if (asked.isFresh) return [];
   const reached = (protocol: string, digest: string) => verifyCheckpoint(checkpoint, protocol, digest, VERSION);

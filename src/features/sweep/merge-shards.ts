@@ -68,7 +68,7 @@ function requireSameStudy(one: ShardFolder, other: ShardFolder): void {
     );
   if (one.planned.fingerprint !== other.planned.fingerprint)
     throw new SweepStoreError(
-      `${both} hold different studies: the scenario, its files or what is varied differ. Merge shards of one command only.`,
+      `${both} hold different studies: the scenario, its files or the swept parameters differ. Merge only shards of the same command.`,
     );
   if (one.planned.code !== other.planned.code)
     throw new SweepStoreError(

@@ -12,7 +12,7 @@ import { FolderError } from "../../platform/node/result-folder.ts";
 export function requirePageFolderFree(pageFiles: readonly string[], folder: string): void {
   const stats = statSync(folder, { throwIfNoEntry: false });
   if (stats === undefined) return;
-  if (!stats.isDirectory()) throw new FolderError(`The page cannot go to ${folder}: it is a file.`);
+  if (!stats.isDirectory()) throw new FolderError(`Cannot write the page to ${folder}: it is a file.`);
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => !entry.isDirectory())
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)));

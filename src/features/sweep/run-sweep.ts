@@ -68,7 +68,7 @@ export async function sweep(
       } catch (error) {
         if (!(error instanceof DamagedResultsError)) throw error;
         deleteResults(file, error.ids);
-        options.onNote?.(`${error.ids.length} results in the folder were damaged: they are simulated again.`);
+        options.onNote?.(`${error.ids.length} results in the folder were damaged and will be simulated again.`);
       }
     }
   } catch (error) {
@@ -130,7 +130,7 @@ const PAGE_REPLACED_NOTE =
   "The folder's page and summary will be replaced by this sweep's. Earlier results are kept, and the earlier command shows them again; to keep both pages, give this sweep its own folder with --out.";
 
 const CODE_CHANGED_NOTE =
-  "Results of other code are never mixed in, but stay in the folder: the earlier version shows them again with the same command, without simulating. `resonance report` and `resonance results` show the latest sweep; to keep both, give this one its own folder with --out.";
+  "Results from other code versions are never mixed in, but stay in the folder: the earlier version shows them again with the same command, without simulating. `resonance report` and `resonance results` show the latest sweep; to keep both, give this one its own folder with --out.";
 
 const PLAN_REPAIRED_NOTE = "The sweep's stored settings were damaged and have been rewritten.";
 

@@ -140,7 +140,7 @@ function selectQuantity(
     throw new LogError({
       path: "format.metric",
       cause: `${fileName} holds no quantity ${quotedCells([requested])}${available}`,
-      cure: "Name another one with --metric, or leave it out",
+      cure: "Choose another with --metric, or omit it",
     });
   }
   const multiValued = quantities.find(({ names }) => names.length > 1);
@@ -153,7 +153,7 @@ function selectQuantity(
   throw new LogError({
     path: "format.metric",
     cause: `${fileName} holds ${multiValued.names.length} quantities in one column: ${shortList(multiValued.names)}`,
-    cure: `Name one of them with --metric, such as --metric ${JSON.stringify(multiValued.names[0])}; if they are sensors, say --node ${JSON.stringify(multiValued.column.name)}`,
+    cure: `Choose one with --metric, such as --metric ${JSON.stringify(multiValued.names[0])}; if they are sensors, use --node ${JSON.stringify(multiValued.column.name)}`,
   });
 }
 
@@ -200,7 +200,7 @@ function requireColumn(columns: readonly Column[], setting: "value" | "node", na
   throw new LogError({
     path: setting,
     cause,
-    cure: `Name one of its columns: ${shortList(columns.map((one) => one.name))}`,
+    cure: `Choose one of its columns: ${shortList(columns.map((one) => one.name))}`,
   });
 }
 
@@ -230,7 +230,7 @@ function selectValueColumns(
   if (first === undefined && (requested === undefined || isAll)) {
     throw new LogError({
       path: "value",
-      cause: `No column of ${fileName} holds readings beside the time (${quotedCells(table.first)})`,
+      cause: `${fileName} has no column of readings besides the time (${quotedCells(table.first)})`,
       cure: "Name a column of numbers with --value, or save the readings as CSV in a column of their own, such as time,value",
     });
   }
@@ -264,6 +264,6 @@ function codePageNotes({ columns, first }: Table): readonly string[] {
   const garbled = [...columns.map(({ name }) => name), ...first].find((text) => GARBLED.test(text));
   if (garbled === undefined) return [];
   return [
-    `names such as ${quotedCells([garbled])} are garbled, as the file is not in UTF-8: save it as UTF-8 to have them right; numbers and times are not concerned`,
+    `names such as ${quotedCells([garbled])} are garbled because the file is not UTF-8: save it as UTF-8 to fix them; numbers and times are unaffected`,
   ];
 }

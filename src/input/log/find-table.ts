@@ -98,7 +98,7 @@ function noTimeColumnError(tables: readonly Table[], fileName: string, isJson: b
   if (table === undefined) {
     return new LogError({
       path: "file",
-      cause: `${fileName} holds no table: no lines with a time and a number side by side`,
+      cause: `${fileName} contains no table: no line has both a time and a number`,
       cure: "Save it as CSV, one reading a line, with a line of column names above, such as time,value",
     });
   }
@@ -112,7 +112,7 @@ function noTimeColumnError(tables: readonly Table[], fileName: string, isJson: b
 function tooManyCellsError({ first }: Table, fileName: string): LogError {
   return new LogError({
     path: "file",
-    cause: `Rows of ${fileName} have more cells (${first.length}) than there are column names (${quotedCells(first)}), so that commas seem to be decimal signs, too`,
+    cause: `Rows of ${fileName} have more cells (${first.length}) than column names (${quotedCells(first)}), so commas seem to be decimal separators too`,
     cure: "Save it with semicolons between the columns, or with decimal points",
   });
 }

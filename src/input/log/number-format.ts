@@ -63,7 +63,7 @@ export function detectNumberFormat(column: Column, hints: NumberHints): Detected
   if (separator === point && hints.hasCommas && !hints.hasDecimalCommas) return form("point", false);
   if (isGrouped || (separator === point && hints.hasDecimalCommas)) return form(asGroup, true);
   const example = numbers.find((number) => /[.,]/.test(number))!;
-  const note = `${quotedCells([example])} is read as a number with three decimals; --decimal ${asGroup} says that its sign groups thousands`;
+  const note = `${quotedCells([example])} is read as a number with three decimals; use --decimal ${asGroup} if the separator groups thousands`;
   return form(asDecimal, false, [note]);
 }
 
@@ -75,7 +75,7 @@ function checkDecimalOption({ cells }: Column, form: NumberForm, fileName: strin
   if (invalid.length * 2 <= numbers.length) return;
   throw new LogError({
     path: "format.decimal",
-    cause: `${fileName} has numbers such as ${quotedCells(invalid.slice(0, 1))}, which are none with a decimal ${form.decimal}`,
+    cause: `${fileName} has numbers such as ${quotedCells(invalid.slice(0, 1))}, which are invalid with a decimal ${form.decimal}`,
     cure: "Leave out --decimal: these show their decimal sign themselves",
   });
 }

@@ -49,7 +49,7 @@ export function readFullLog(
   const { restarts } = recordings;
   if (restarts.count > 0)
     allNotes.push(
-      `the time begins again at ${restarts}, as after a restart of the logger; it goes on from the reading before, one usual step later`,
+      `the time resets at ${restarts}, as after a logger restart; it is continued one typical interval after the previous reading`,
     );
   return { rows, format: resolved, notes: allNotes, recordings };
 }
@@ -70,7 +70,7 @@ function resolveZone(
   const offsets = inferDstOffsets(rows, order === "newest-first", medianStepUs(rows));
   if (offsets === undefined) return undefined;
   const note =
-    "the times are local ones, as the hour shows that the clocks repeat; --timezone Europe/Berlin, or wherever it was, gives the right instants";
+    "a repeated hour shows that the times are local; use --timezone Europe/Berlin, or the log's own zone, to convert them correctly";
   return { offsets, notes: [note] };
 }
 

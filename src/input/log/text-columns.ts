@@ -167,6 +167,6 @@ function requireNodeColumn(columns: readonly Column[], name: string, fileName: s
   throw new LogError({
     path: "node",
     cause: `${fileName} has no column ${quotedCells([name])}`,
-    cure: `Name one of its columns with --node: ${shortList(columns.map((one) => one.name))}`,
+    cure: `Choose one of its columns with --node: ${shortList(columns.map((one) => one.name))}`,
   });
 }

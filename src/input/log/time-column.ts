@@ -108,7 +108,7 @@ function resolveNamed(columns: readonly Column[], requested: string, hints: LogH
   const column = matches[0];
   if (column === undefined || matches.includes(undefined)) {
     const cause = `${fileName} has no column ${quotedCells([parts[matches.indexOf(undefined)]!])}`;
-    throw new LogError({ path: "timestamp", cause, cure: `Name one of its columns: ${shortList(names)}` });
+    throw new LogError({ path: "timestamp", cause, cure: `Choose one of its columns: ${shortList(names)}` });
   }
   const last = matches.at(-1)!;
   if (matches.length > 1 && detectFractionUnit(last) !== undefined) {
@@ -121,7 +121,7 @@ function resolveNamed(columns: readonly Column[], requested: string, hints: LogH
     column.kind === "date" ? fromDate(column, undefined, hints, fileName) : fromNumbers({ ...column, name: date });
   if (choice !== undefined) return { ...choice, name: bare };
   if (column.kind === "number") {
-    const note = `${quotedCells([bare])} gives no plausible date and names no unit: it is read as seconds; --timestamp "${bare} (ms)" would say milliseconds`;
+    const note = `${quotedCells([bare])} has no plausible date and no unit, so it is read as seconds; use --timestamp "${bare} (ms)" for milliseconds`;
     return { name: bare, columns: [column], form: "any", isZoned: true, notes: [note] };
   }
   const cells = column.cells.filter((cell) => cell !== "");
@@ -192,10 +192,10 @@ function fromClock(column: Column): TimeColumn {
   if (MINUTES.test(column.name)) return { ...choice, form: "elapsed-min-s" };
   const overflowCell = column.cells.find(isBeyondDay);
   if (overflowCell !== undefined) {
-    const note = `${quotedCells([overflowCell])} is read as hours and minutes; --timestamp "${column.name} (mm:ss)" would say minutes and seconds`;
+    const note = `${quotedCells([overflowCell])} is read as hours and minutes; use --timestamp "${column.name} (mm:ss)" for minutes and seconds`;
     return { ...choice, form: "elapsed-clock", notes: /^\d+:\d+$/.test(overflowCell) ? [note] : [] };
   }
-  const note = "the times have no date, and count from the first day's midnight";
+  const note = "the times have no date and count from midnight on the first day";
   return { name: column.name, columns: [column], form: "clock", isZoned: true, notes: [note] };
 }
 
@@ -246,7 +246,7 @@ function inferOrder(
   const cell = cells.find((one) => splitDate(one) !== undefined)!;
   const ambiguity = `${quotedCells([cell])} may begin with the day or with the month`;
   if (isOneDay) {
-    const note = `${ambiguity}, and is read as the day; --date-order mdy says that it is the month (all rows are of one day, so that their steps are the same)`;
+    const note = `${ambiguity}, and is read as day first; use --date-order mdy for month first (all rows are from one day, so the intervals are the same)`;
     return { order: order!, notes: [note] };
   }
   throw new LogError({

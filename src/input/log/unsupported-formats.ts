@@ -7,11 +7,11 @@ interface UnsupportedFormat {
   readonly remedy: string;
 }
 
-const AS_CSV = "Open it in the program that it comes from, and save or export it as CSV";
+const AS_CSV = "Open it in the program that created it, and save or export it as CSV";
 
 /** Magic bytes, from the formats' specifications. */
 const UNSUPPORTED_FORMATS: readonly UnsupportedFormat[] = [
-  { magic: "PK\u0003\u0004", what: "a spreadsheet or another packed file", remedy: AS_CSV },
+  { magic: "PK\u0003\u0004", what: "a spreadsheet or other compressed file", remedy: AS_CSV },
   { magic: "\u00d0\u00cf\u0011\u00e0", what: "an old spreadsheet (.xls)", remedy: AS_CSV },
   { magic: "\u001f\u008b", what: "packed (gzip)", remedy: "Unpack it first: gunzip FILE" },
   {

@@ -138,8 +138,8 @@ export function resolveMixedColumn(
     if (names.cells.filter((_, row) => isTextRow(row)).length * 2 > names.cells.length) {
       throw new LogError({
         path: "value",
-        cause: `Most rows of ${fileName} say words, not numbers: those of ${subject}`,
-        cure: "Save the sensors with numbers alone",
+        cause: `Most rows of ${fileName} contain text, not numbers: those of ${subject}`,
+        cure: "Save only the numeric sensors",
       });
     }
     const note = `${subject} ${textEntities.length === 1 ? "says" : "say"} words, not numbers, and ${textEntities.length === 1 ? "is" : "are"} left out`;

@@ -52,7 +52,7 @@ export function parseMesh(text: string): ParsedMesh | undefined {
     path: "path",
     found: `${format.name} without a node`,
     expected: "nodes with names",
-    hint: "Save the nodes themselves: in programs for maps they are points or waypoints, not tracks.",
+    hint: "Export the nodes themselves: in mapping software these are points or waypoints, not tracks.",
   });
 }
 

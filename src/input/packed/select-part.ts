@@ -42,7 +42,7 @@ export function selectPart<Content>(parts: readonly Part<Content>[], { name, par
   if (selected !== undefined) return selected;
   if (parts.length === 0)
     throw new LogError({ path: "file", cause: `${name} holds no ${kind}s`, cure: "Give a file with a table" });
-  const summary = tables.length > 1 ? `${tables.length} ${kind}s with tables` : `no ${kind} that is surely a table`;
+  const summary = tables.length > 1 ? `${tables.length} ${kind}s with tables` : `no ${kind} that is clearly a table`;
   const details = {
     path: "file",
     cause: `${name} holds ${part === undefined ? summary : `no ${kind} ${quotedCells([part])}`}: there ${names.length === 1 ? "is" : "are"} ${shortList(names, MAX_LISTED)}`,

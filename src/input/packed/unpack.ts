@@ -45,7 +45,7 @@ export async function unpackFile(file: PackedFile, unpackers: Unpackers): Promis
     ({ pieces, part } = layer);
   }
   if (part === undefined) return pieces;
-  throw new LogError({ path: "file", cause: `${file.name} has no part "${part}"`, cure: "Leave out what follows #" });
+  throw new LogError({ path: "file", cause: `${file.name} has no part "${part}"`, cure: "Omit the part after #" });
 }
 
 interface Layer {
@@ -85,7 +85,7 @@ async function gunzipAll(
       pieces.push(piece);
     }
   } catch (error) {
-    const remedy = "Copy it again from where it was written";
+    const remedy = "Copy it again from its source";
     throw wrapAsLogError(error, `${name} cannot be unpacked: it is cut off or broken`, remedy);
   }
   return pieces;
@@ -94,8 +94,8 @@ async function gunzipAll(
 function documentError(name: string): LogError {
   return new LogError({
     path: "file",
-    cause: `${name} is a document of an office program, and no workbook of the kind .xlsx`,
-    cure: "Open it in the program that it comes from, and save the table as .xlsx or CSV",
+    cause: `${name} is an office document, but not an .xlsx workbook`,
+    cure: "Open it in the program that created it, and save the table as .xlsx or CSV",
   });
 }
 

@@ -42,7 +42,7 @@ function unzip(bytes: Uint8Array, name: string, filter: FileFilter) {
   try {
     return unzipSync(bytes, { filter });
   } catch (error) {
-    const remedy = "Copy it again, or unpack it yourself and give the file that was in it";
+    const remedy = "Copy it again, or unpack it yourself and use the extracted file";
     throw wrapAsLogError(error, `${name} cannot be unpacked: it is cut off, broken, or locked with a password`, remedy);
   }
 }

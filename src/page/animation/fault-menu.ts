@@ -117,8 +117,8 @@ export class FaultMenu {
       button.hidden = text === undefined || isOver;
       setText(button, text ?? "");
     });
-    const more = node === undefined ? "Choose a node on a map to pull its plug, or to jam its corner." : "";
-    setText(this.#hint, isOver ? "The animation has ended: go back to the time at which to inject a fault." : more);
+    const more = node === undefined ? "Select a node on a map to cut its power or jam its area." : "";
+    setText(this.#hint, isOver ? "The animation has ended: rewind to inject a fault." : more);
   }
 
   #open(isOpen: boolean): void {

@@ -63,7 +63,7 @@ class PlaybackControls {
 
   constructor(durationUs: number, callbacks: PlaybackCallbacks) {
     this.#durationUs = durationUs;
-    const step = button("Step", callbacks.step, { title: "To the next message or alarm" });
+    const step = button("Step", callbacks.step, { title: "Skip to next message or alarm" });
     this.#speed = make(
       "select",
       { "aria-label": "Speed" },
@@ -353,9 +353,7 @@ export class AnimationPlayer {
   }
 
   #captionText(): string {
-    return this.#wasPlaying === undefined
-      ? this.#focus.caption()
-      : "The network is simulated again, with this change …";
+    return this.#wasPlaying === undefined ? this.#focus.caption() : "Rerunning the simulation with this change …";
   }
 
   /** Updates counters and captions. */

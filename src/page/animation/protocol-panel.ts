@@ -61,7 +61,7 @@ class ExplanationView {
     const begins = `Alarm of ${formatClock(beginUs)} at ${this.#site.nodes[node]!.name}.`;
     const isOver = Math.min(missedUs, heardUs) < Infinity;
     if (isOver) return [begins, "Why is not known."];
-    return [begins, untilUs > Math.min(beginUs, endUs) ? "Nobody has heard of it yet." : "It is being simulated …"];
+    return [begins, untilUs > Math.min(beginUs, endUs) ? "No node has received it yet." : "Simulating …"];
   }
 }
 
@@ -221,7 +221,7 @@ class MissedAlarmButton {
 /** Explains phase colours and battery arcs, if present. */
 function mapFootnote(snapshot: Snapshot | undefined): string {
   const notes = [
-    snapshot?.phase === undefined ? "" : "Nodes of one colour wake at the same phase.",
+    snapshot?.phase === undefined ? "" : "Nodes of the same colour wake in phase.",
     snapshot?.charge.some((charge) => charge <= FULL_CHARGE)
       ? "The arc around a node is what its battery has left."
       : "",

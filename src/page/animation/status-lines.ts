@@ -40,7 +40,7 @@ export class ProgressLine {
     if (untilUs >= this.#durationUs) return "";
     const remainingMs = Math.max(...sessions.map((one) => one.msUntil(this.#durationUs) ?? Infinity));
     if (remainingMs === Infinity) return "The simulation begins …";
-    return `Simulated until ${formatClock(untilUs)}, all of it in ${formatRoundedDuration(remainingMs * US_PER_MS)}.`;
+    return `Simulated up to ${formatClock(untilUs)}; finishing in ${formatRoundedDuration(remainingMs * US_PER_MS)}.`;
   }
 }
 
@@ -81,5 +81,5 @@ export function formatWaitTime(sessions: readonly RecordingSession[], atUs: numb
   const untilUs = Math.min(...sessions.map(({ recording }) => recording.untilUs));
   const remainingMs = Math.max(...sessions.map((one) => one.msUntil(atUs) ?? Infinity));
   if (remainingMs === Infinity) return "The simulation begins …";
-  return `Simulated until ${formatClock(untilUs)} of ${formatClock(atUs)}, the rest in ${formatRoundedDuration(remainingMs * US_PER_MS)}.`;
+  return `Simulated up to ${formatClock(untilUs)} of ${formatClock(atUs)}; ${formatRoundedDuration(remainingMs * US_PER_MS)} remaining.`;
 }

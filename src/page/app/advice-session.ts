@@ -242,8 +242,8 @@ export class AdviceSession {
     else
       this.#setStatus(
         "ended",
-        `${who} stopped the search before it was certain. Finished runs are kept.`,
-        "Continue until it is certain",
+        `${who} stopped the search before it was conclusive. Finished runs are kept.`,
+        "Continue until conclusive",
       );
   }
 

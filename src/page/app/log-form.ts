@@ -85,7 +85,7 @@ export const LOG_FORMAT_FIELDS: readonly FormField[] = [
   { name: "timestamp", label: "Column of the time", width: "9rem" },
   { name: "value", label: "Column of the reading", width: "9rem" },
   { name: "node", label: "Column of the sensors’ names", width: "9rem" },
-  { name: "event", label: "What marks messages that must not be missed", example: "priority=high", width: "10rem" },
+  { name: "event", label: "Marker for messages that must not be missed", example: "priority=high", width: "10rem" },
   { name: "metric", label: "Quantity, where one column has several", width: "9rem" },
   {
     name: "date-order",

@@ -37,7 +37,7 @@ export class MeshView {
   readonly #positionsField = make(
     "div",
     {},
-    createDropZone(`${FIELD_LABELS.places}: a file with them, such as the output of meshtastic --info`, (files) => {
+    createDropZone(`${FIELD_LABELS.places}: a file listing them, such as the output of meshtastic --info`, (files) => {
       void this.#add(files);
     }),
   );

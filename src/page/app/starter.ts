@@ -22,7 +22,7 @@ async function start(): Promise<Api> {
   script.textContent = await readEmbeddedPart("live");
   document.head.append(script); // runs at once: the content security policy lists its hash
   const { resonanceLive } = globalThis as PageGlobals;
-  if (resonanceLive === undefined) throw new Error("This browser did not start the simulator.");
+  if (resonanceLive === undefined) throw new Error("The simulator failed to start in this browser.");
   return resonanceLive;
 }
 

@@ -19,7 +19,7 @@ export function previewSharedScenario(
 ): () => void {
   addStyleSheet(WHAT_IF_STYLE);
   container.classList.add("ask");
-  const status = make("p", { role: "status" }, "The link brings a scenario, which is being read …");
+  const status = make("p", { role: "status" }, "Loading the scenario from the link …");
   container.append(status);
   let stop: (() => void) | undefined;
   let isEnded = false;
@@ -48,13 +48,13 @@ export function previewSharedScenario(
     const baseline = baselineSpec(spec);
     stop = engine.ask({ kind: "settings", asked: baseline }, (answer) => {
       if (answer.kind === "refused")
-        status.textContent = `The link brings a scenario that is not right: ${answer.problems.join(" ")}`;
+        status.textContent = `The scenario in the link is invalid: ${answer.problems.join(" ")}`;
       if (answer.kind !== "settings") return;
       title.textContent = answer.title;
       const changes = formatChanges(listChanges(restoreState(baselineState(baseline, answer), spec)));
       changed.textContent = changes === "" ? "" : `${changes}.`;
       const reason = checkLinkLimits(answer);
-      status.textContent = reason ?? "A link brought this scenario. Nothing has been simulated yet.";
+      status.textContent = reason ?? "This scenario came from a link. Nothing has been simulated yet.";
       acceptButton.disabled = reason !== undefined;
       // A short page could not otherwise scroll it to the top.
       container.style.minHeight = "100vh";

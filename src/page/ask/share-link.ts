@@ -78,8 +78,8 @@ function validateRunSpec(data: unknown): RunSpec | undefined {
 /** Returns why a linked scenario is too large to simulate, if it is. */
 export function checkLinkLimits({ nodes, durationUs }: AdjustableSettings): string | undefined {
   if ((nodes ?? 0) > MAX_NODES)
-    return `It has ${nodes} sensors. Links may bring ${MAX_NODES}: save the scenario, and run it in a terminal.`;
+    return `It has ${nodes} sensors. Links are limited to ${MAX_NODES}: save the scenario and run it in a terminal.`;
   if ((durationUs ?? 0) > MAX_DAYS * DAY_US)
-    return `It runs for ${Math.round(durationUs! / DAY_US)} days. Links may bring ${MAX_DAYS}: save the scenario, and run it in a terminal.`;
+    return `It runs for ${Math.round(durationUs! / DAY_US)} days. Links are limited to ${MAX_DAYS}: save the scenario and run it in a terminal.`;
   return undefined;
 }

@@ -204,7 +204,7 @@ export function mountWhatIfPanel(
 ): WhatIfPanel {
   addStyleSheet(WHAT_IF_STYLE);
   container.classList.add("ask");
-  const status = make("p", { role: "status" }, "The scenario is being read …");
+  const status = make("p", { role: "status" }, "Loading the scenario …");
   container.append(status);
   let panel: ReturnType<typeof startPanel> | undefined;
   /** Changes made before the settings arrived. */

@@ -125,7 +125,7 @@ export function listChanges(state: WhatIfState): readonly WhatIfChange[] {
           {
             ...(faults === "[]"
               ? { doing: "without", label: "faults" }
-              : { doing: "with", label: "what is broken in the animation" }),
+              : { doing: "with", label: "faults injected in the animation" }),
             isPassing: areFaultsTemporary(state),
           },
         ]),

@@ -44,7 +44,7 @@ export function openToSimulate(spec: RunSpec): OpenedSpec {
   const { count = 0 } = openedSpec.opened.scenario.settings.nodes;
   if (count <= MAX_NODES) return openedSpec;
   throw new Refusal([
-    `The scenario has ${count} nodes. A page simulates up to ${MAX_NODES}: run it in a terminal, or take fewer.`,
+    `The scenario has ${count} nodes. A page can simulate up to ${MAX_NODES}: run it in a terminal, or use fewer.`,
   ]);
 }
 
@@ -57,7 +57,7 @@ export function createFileReader(files: RunSpec["files"] = {}): ReadFile {
   const texts = new Map(Object.entries(files).map(([name, text]) => [resolve(name), text]));
   return (absolute) => {
     const text = texts.get(absolute);
-    if (text === undefined) return { reason: "it was not sent along" };
+    if (text === undefined) return { reason: "it was not included" };
     return { text, sha256: createHash("sha256").update(text, "utf8").digest("hex") };
   };
 }

@@ -40,7 +40,7 @@ export async function* gunzip(bytes: Bytes): AsyncGenerator<Bytes> {
   let pending: Bytes[] = [];
   let crc = 0;
   const check = (end: number): void => {
-    if (view.getUint32(end - TRAILER_BYTES, true) !== crc) throw new Error("its checksum is another one");
+    if (view.getUint32(end - TRAILER_BYTES, true) !== crc) throw new Error("its checksum does not match");
     crc = 0;
   };
   const stream = new Gunzip((piece) => {

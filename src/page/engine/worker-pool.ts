@@ -99,7 +99,7 @@ export class WorkerPool {
         slot.worker.postMessage({ kind: "start", script: text, workers: this.workers } satisfies WorkerRequest);
       }
     } catch (error) {
-      return fail(`This browser does not start the simulator here: ${error}`);
+      return fail(`The simulator failed to start in this browser: ${error}`);
     }
     slot.worker.onmessage = ({ data }: MessageEvent<EngineResponse>) => this.#receive(slot, data);
     slot.worker.onerror = ({ message }) => fail(`The simulator stopped: ${message || "out of memory?"}.`);

@@ -54,7 +54,7 @@ function toSettingError({ path, sentences }: LogError): SettingError {
   const flagNote = remedy.includes("--") ? " These are options of resonance init, which writes sensor.format." : "";
   return new SettingError({
     path: path === "timestamp" || path === "value" || path === "node" ? path : "file",
-    found: "a log that cannot be read as it is",
+    found: "a log that cannot be read as is",
     expected: "an unambiguous table of times and readings",
     hint: `${cause} ${remedy}${flagNote}`,
   });

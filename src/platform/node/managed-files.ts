@@ -15,7 +15,7 @@ import { systemReason } from "./system-reason.ts";
 import { tryRead } from "./try-read.ts";
 
 const LEDGER_FILE = ".resonance.json";
-const ABOUT = "Files here that resonance-sim wrote, with the SHA-256 of their content. It writes over no others.";
+const ABOUT = "Files written here by resonance-sim, with their SHA-256 hashes. It never overwrites other files.";
 /** Early versions kept no ledger. Their folders are recognised by sweep or `advise` results, and their files by name. */
 const LEGACY_RESULTS = [RESULTS_FILE, join("first-look", RESULTS_FILE)];
 /** Files written by sweeps and `advise`. */

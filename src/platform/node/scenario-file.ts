@@ -249,5 +249,5 @@ function failure(problem: ScenarioProblem): Extract<OpenResult, { readonly ok: f
 }
 
 function throwUnlistedFile(path: string): never {
-  throw new Error(`The model asks for ${path}, which no setting names.`);
+  throw new Error(`The model requests ${path}, which no setting refers to.`);
 }

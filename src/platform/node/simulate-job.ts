@@ -50,7 +50,7 @@ export function* simulateJobStepwise(
   const opened = openLoaded(loader.load([], job.seed), request, read);
   if (!opened.ok) return fail(formatProblems(opened.problems, directory));
   const changed = opened.files.find(({ written, sha256 }) => job.hashes[written] !== sha256);
-  if (changed !== undefined) return fail(`${changed.written} was changed since the sweep began: start it again.`);
+  if (changed !== undefined) return fail(`${changed.written} has changed since the sweep began: restart the sweep.`);
   const userModules = findCustomKindUses(opened.scenario.settings);
   try {
     const isTrusted = verifiedLoaders.has(loader) && userModules.every(({ unsteady }) => unsteady === undefined);

@@ -9,6 +9,6 @@ const code = await codeIdentity();
 setLoading(false);
 
 parentPort?.on("message", (job: SweepJob) => {
-  if (job.code !== code) throw new Error("the program was changed since the sweep began: start it again");
+  if (job.code !== code) throw new Error("the program has changed since the sweep began: restart the sweep");
   parentPort?.postMessage(simulateJob(job));
 });

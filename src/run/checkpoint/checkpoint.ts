@@ -85,7 +85,7 @@ export function verifyCheckpoint(checkpoint: Checkpoint, protocol: string, diges
       ? "The checkpoint or its inputs were changed"
       : `It was written by resonance-sim ${checkpoint.version}, and this is ${version}: --fresh starts the run from its beginning`;
   throw new CheckpointError(
-    `${protocol} does not match the checkpoint: its digest there is ${digest}, and was ${stored ?? "not noted"}. ${drift}.`,
+    `${protocol} does not match the checkpoint: its digest at that point is ${digest}, but was ${stored ?? "not noted"}. ${drift}.`,
     true,
   );
 }

@@ -88,8 +88,8 @@ function unchangeableError(path: SettingPath, readable: unknown): SetupError {
   return new SetupError(
     path,
     isUnset ? "nothing" : isGroup(value) ? "other settings" : String(value),
-    "the value with which the run began",
-    `a fork may change the seed, the sensor, and of its protocols ${FORKABLE_SETTINGS.join(", ")}`,
+    "the value the run started with",
+    `a fork may change the seed, the sensor, and the protocol settings ${FORKABLE_SETTINGS.join(", ")}`,
   );
 }
 

@@ -92,7 +92,7 @@ function describeMissingEvents(sensing: readonly NodeSpec[]): string[] {
 
 function describeAlarmEvents({ grace }: EvaluationRules, sensing: readonly NodeSpec[]): string[] {
   const isLabelled = sensing.some(({ sensor }) => sensor?.windows !== undefined);
-  const event = isLabelled ? "a labelled window in which a sample is taken" : "a run of ground-truth samples in alarm";
+  const event = isLabelled ? "a labelled window that contains a sample" : "a run of ground-truth samples in alarm";
   return [
     `An event is ${event}; a subscriber detects it when its estimate enters alarm between the event's start and ${grace / US_PER_S} s after its end (of several such events, the one that began last). Events continue when the node that should report them is dead.`,
   ];
@@ -133,7 +133,7 @@ export function undetectableEventWarnings(
   const undetectableShare = events === 0 ? 0 : 1 - detectable / events;
   if (undetectableShare <= UNDETECTABLE_SHARE_LIMIT) return [];
   return [
-    `About ${Math.round(undetectableShare * 100)} % of the sensor's labelled events never reach audience.alarm, so every protocol misses them: give limits that they pass, such as outside: [low, high].`,
+    `About ${Math.round(undetectableShare * 100)} % of the sensor's labelled events never reach audience.alarm, so every protocol misses them: set limits that they cross, such as outside: [low, high].`,
   ];
 }
 

@@ -174,7 +174,7 @@ class EnergyChecker implements Observer {
     if (differenceC <= roundingC + this.#activity[node].owedC) return;
     const [lost, drew] = [lostC, drawnC].map((chargeC) => `${Number((chargeC * 1000).toPrecision(9))} mC`);
     this.#violations.add("energy", node, atUs, () =>
-      battery === undefined ? `was billed ${lost} and drew ${drew}` : `drew ${drew}, and its battery lost ${lost}`,
+      battery === undefined ? `was billed ${lost} but drew ${drew}` : `drew ${drew}, and its battery lost ${lost}`,
     );
   }
 
@@ -311,7 +311,7 @@ export class MessageChecker implements Observer {
 
   delivered(node: number, origin: string, timestampMs: number, _value: number, _hops: number, atUs: number): void {
     const message = () => `${origin}'s message of ${formatTimestamp(timestampMs)}`;
-    if (!this.#isUp[node]) this.#violations.add("down", node, atUs, () => `was handed ${message()} while it was down`);
+    if (!this.#isUp[node]) this.#violations.add("down", node, atUs, () => `received ${message()} while it was down`);
     if (atUs >= this.#corruptUs) return;
     const id = this.#sent.get(origin)?.get(timestampMs);
     if (id === undefined) {
@@ -319,7 +319,7 @@ export class MessageChecker implements Observer {
         "unsent",
         node,
         atUs,
-        () => `was handed ${message()}, which was never sent, according to host.published`,
+        () => `received ${message()}, which was never sent according to host.published`,
       );
       return;
     }
@@ -391,7 +391,7 @@ class RecoveryChecker implements Observer {
       if (atUs - sinceUs < RECOVERY_DEADLINE_US) return;
       const minutes = Math.round((atUs - this.#lastFaultEndUs!) / US_PER_MIN);
       const describe = () =>
-        `published ${messages} messages since the last fault ended, ${minutes} min ago, and was not heard`;
+        `published ${messages} messages since the last fault ended ${minutes} min ago, but none arrived`;
       this.#violations.add("recovery", node, atUs, describe);
     });
   }

@@ -122,7 +122,7 @@ function clearnessWarning(protocol: string, world: World, baseline: WarmupTotals
   });
   if (!isMarginal) return [];
   return [
-    `${protocol}: solar panels cover the nodes' consumption, but would not with half of the light. ${DEFAULT_CLEARNESS_NOTE} Set battery.solar.clearness to that of your site and month.`,
+    `${protocol}: solar panels cover the nodes' consumption, but would not with half the light. ${DEFAULT_CLEARNESS_NOTE} Set battery.solar.clearness for your site and month.`,
   ];
 }
 

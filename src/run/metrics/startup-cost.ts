@@ -89,7 +89,7 @@ export function startupWarnings(
     ];
   if (warmupUs === undefined || completed.endUs <= warmupUs) return [];
   return [
-    `${protocol}: the warm-up of ${quantityText("time", warmupUs)} ends before the start-up does: ${when}. The metrics include the rest of it; lengthen warmup.`,
+    `${protocol}: the warm-up of ${quantityText("time", warmupUs)} ends before start-up completes: ${when}. The metrics include the remainder; increase warmup.`,
   ];
 }
 
@@ -100,7 +100,7 @@ function findDominatedTotal(startup: StartupRecord, durationUs: number): string 
   if (first === undefined) return undefined;
   const total = startup.costSoFar();
   const excess = (key: keyof StartupCost) => 1 - (1 - first[key] / total[key]) / (1 - first.endUs / durationUs);
-  if (excess("energyJ") >= DOMINANT_SHARE) return "the energy, and lifetimes project it as if it recurred";
+  if (excess("energyJ") >= DOMINANT_SHARE) return "energy use, and lifetimes extrapolate it as if it recurred";
   if (excess("bytes") >= DOMINANT_SHARE) return "the bytes on air";
   return first === completed && first.endUs > durationUs / 2 ? "the run" : undefined;
 }

@@ -42,7 +42,7 @@ export function buildBoard(
     return withCurrents(board, currents);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    throw new SetupError([...path, "currents"], error.message, "less asleep than in any other state");
+    throw new SetupError([...path, "currents"], error.message, "less in sleep than in any other state");
   }
 }
 

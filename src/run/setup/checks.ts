@@ -21,7 +21,7 @@ export function checkAudience(audience: SubscriberChoice, nodes: number, gateway
     throw new SetupError(["nodes", "gateways"], "0", "at least 1 where the audience is the sink");
   }
   if (typeof audience === "number" && audience > nodes) {
-    throw new SetupError(["audience"], String(audience), `at most ${nodes}, the number of nodes with the gateways`);
+    throw new SetupError(["audience"], String(audience), `at most ${nodes}, the number of nodes including gateways`);
   }
 }
 
@@ -67,7 +67,7 @@ function figuresFor({ board, name, path }: NamedBoard, kind: BoardRadio): RadioF
     path,
     `${name}, a board without a radio of the kind ${kind}, as far as it is modelled`,
     `a board that has one: ${formatAlternatives(suitableBoards)}`,
-    `this one goes with the radio ${radioKinds}`,
+    `this board supports the radio ${radioKinds}`,
   );
 }
 
@@ -89,7 +89,7 @@ export function checkProcessorKeepsUp(name: string, { sampleWork }: Protocol, no
     const isMostlyWaking = processor.wakeUs > workUs / 2;
     throw new SetupError(
       ["protocols", name],
-      `${workUs / US_PER_MS} ms of computation for each sample of ${node}, which come every ${periodUs / US_PER_MS} ms${isMostlyWaking ? `; ${processor.wakeUs / US_PER_MS} ms of it are to wake up` : ""}`,
+      `${workUs / US_PER_MS} ms of computation per sample on ${node}, which samples every ${periodUs / US_PER_MS} ms${isMostlyWaking ? `; ${processor.wakeUs / US_PER_MS} ms of it are to wake up` : ""}`,
       "a processor that keeps up with the sensor",
       isMostlyWaking
         ? "sample less often, use another nodes.accelerator, or keep it awake: wakeUp 0 s, and its idle current as sleepCurrent"
@@ -145,7 +145,7 @@ export function checkAddressCount(nodes: number, gateways: number, routing: Sett
 }
 
 function addressShortageError(found: string): SetupError {
-  return new SetupError(["nodes", "gateways"], found, "networks that 16-bit addresses suffice for", "add gateways");
+  return new SetupError(["nodes", "gateways"], found, "networks small enough for 16-bit addresses", "add gateways");
 }
 
 /** @throws SetupError if one gateway's network has more nodes than short addresses */

@@ -109,6 +109,6 @@ function buildPart(draw: Draws[number], path: readonly (string | number)[]): Per
   if (currentA === undefined && lastsUs === undefined) return { steadyA };
   if (currentA !== undefined && lastsUs !== undefined) return { steadyA, sample: { currentA, lastsUs } };
   const [missing, expected] = lastsUs === undefined ? ["for", "a time"] : ["sample", "a current"];
-  const hint = "a part that draws at each sample has both: { sample: 5 mA, for: 300 ms }";
+  const hint = "a part that draws current per sample needs both: { sample: 5 mA, for: 300 ms }";
   throw new SetupError([...path, missing!], "nothing", expected!, hint);
 }

@@ -340,10 +340,10 @@ export function faultTimeUs(at: NonNullable<FaultSettings["at"]>, entry: number,
       path,
       "a date",
       TIME,
-      "nodes have no dates in common here: write the time since the start, or set the start date with `epoch`",
+      "nodes share no calendar here: give the time since the start, or set the start date with `epoch`",
     );
   if (date.isUtc && dates.zone === "")
-    throw new SetupError(path, `the zone of ${at}`, "a date by the log's own clock", "leave out the zone");
+    throw new SetupError(path, `the zone of ${at}`, "a date on the log's own clock", "leave out the zone");
   const interval = dateToInterval(dates, date);
   if (interval === undefined) throw new SetupError(path, at, `a date from ${createTimePhrases(dates).text(0)} on`);
   return interval.atUs;

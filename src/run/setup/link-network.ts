@@ -170,7 +170,7 @@ function switchedMediumSpec(
   if (medium === "broadcast") {
     throw new SetupError(
       ["topology", "medium"],
-      "broadcast, and programs that talk over TCP (link: switched)",
+      "broadcast, and programs that use TCP (link: switched)",
       "point-to-point",
     );
   }

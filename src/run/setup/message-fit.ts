@@ -49,7 +49,7 @@ export function messageAirtimeNotes(
     throw new SetupError(
       ["protocols", name],
       `datagrams on a radio whose frames carry ${payloadBytes} bytes, too few even for a part of one`,
-      "a protocol that sends frames of its own, such as lorawan or mqtt",
+      "a protocol that sends its own frames, such as lorawan or mqtt",
       "Or use a faster radio.preset, or place nodes closer to gateways",
     );
   const airtime = messageAirtime(protocol, { world, context });
@@ -83,7 +83,7 @@ export function checkMessagesFit(name: string, protocol: Protocol, world: WorldS
   if (carriesPackets !== false) return;
   const { usesDatagrams, streamPort, drivesRadio, messageBytes, messageBytesOf } = protocol;
   const path = ["protocols", name];
-  const expected = `messages of at most ${payloadBytes} bytes, which is what one advertisement of this radio carries`;
+  const expected = `messages of at most ${payloadBytes} bytes, the payload of one advertisement on this radio`;
   if (usesDatagrams === true || streamPort !== undefined)
     throw new SetupError(path, "IP packets", expected, "use send-all, deadband, prediction or bluetooth-mesh");
   // A protocol that drives the radio handles this itself.
@@ -96,13 +96,13 @@ export function checkMessagesFit(name: string, protocol: Protocol, world: WorldS
   const remedy =
     messageBytesOf === undefined
       ? "use send-all, deadband or bluetooth-mesh, which send single values"
-      : "give nodes shorter names, and send each reading by itself (batch: off)";
+      : "give nodes shorter names, and send each reading separately (batch: off)";
   throw new SetupError(path, `messages of ${longest} bytes`, expected, remedy);
 }
 
 /** @throws SetupError for security or routing, which need IP packets or longer frames */
 function checkNoNetworkOverhead({ security = "none", routing = "known" }: WorldSpec): void {
-  const reason = "an advertisement of this radio has no room for more than the message";
+  const reason = "an advertisement on this radio only has room for the message";
   if (security !== "none") throw new SetupError(["security"], security, "none", reason);
   if (routing !== "known") throw new SetupError(["routing"], routing, "known", reason);
 }

@@ -59,7 +59,7 @@ export function findRelays(
   if (gateways.length === 0)
     throw new SetupError(
       ["nodes", "groups"],
-      "relays or leaves, and no gateway that relays lead to",
+      "relays or leaves, but no gateway to relay to",
       "the names of the nodes, or a gateway",
       "write for example `who: [node-1]`, or `gateways: 1`",
     );
@@ -80,7 +80,7 @@ export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly V
         ["nodes", "groups", group, "who"],
         `${gateway.name}, a gateway`,
         "nodes that sense",
-        "gateways are mains-powered and have the board of nodes.board",
+        "gateways are mains-powered and use the board in nodes.board",
       );
     if (members.length === 0) return [`No node is among the ${who} of nodes.groups.${group}, which changes nothing.`];
     const mainsPowered = members.filter(({ isOnMains }) => isOnMains === true);
@@ -90,8 +90,8 @@ export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly V
     throw new SetupError(
       ["nodes", "groups", group, "battery"],
       `a battery for ${mainsPowered[0]!.name}, which is mains-powered (nodes.mains)`,
-      "a battery for nodes that run on one",
-      "leave the battery out, or name the node in nodes.relays, which relay on their batteries",
+      "a battery only for battery-powered nodes",
+      "omit the battery, or list the node in nodes.relays (battery-powered relays)",
     );
   });
 }

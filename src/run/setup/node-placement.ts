@@ -120,7 +120,7 @@ export function checkReachability(
     throw new PartitionError(
       path,
       `${unreachable.length} of ${sensing} nodes out of reach (${unreachable[0]} first)`,
-      `a field in which most nodes reach ${target}, directly or over relays`,
+      `a field in which most nodes reach ${target}, directly or via relays`,
       advice,
     );
   }

@@ -52,7 +52,7 @@ function namedOnMains(mains: readonly string[], onBattery: ReadonlySet<string>):
     ["nodes", "relays"],
     `${both}, which is mains-powered (nodes.mains)`,
     "nodes that relay on their batteries",
-    "leave it out: mains-powered nodes always relay",
+    "omit it: mains-powered nodes always relay",
   );
 }
 
@@ -143,7 +143,7 @@ export function mainsAssumptions(
   const which = mains === "relays" ? "those through which others reach a gateway" : "those that the scenario names";
   if (powered === 0 && relays === undefined)
     return [
-      `None of the ${nodes.length} nodes needs mains power (nodes.mains): each that reaches a gateway reaches it directly.`,
+      `None of the ${nodes.length} nodes needs mains power (nodes.mains): all that reach a gateway do so directly.`,
     ];
   const others = onBattery === 0 ? "which do not relay" : `of which ${onBattery} relay too (nodes.relays)`;
   return [

@@ -118,7 +118,7 @@ export function nameSensingNodes(
       ["nodes", "count"],
       String(count),
       `at least ${nodeNames.length}, the number of nodes that the sensor's file distinguishes`,
-      "leave the count out; above that number, nodes are copied",
+      "omit the count; above that number, nodes are copied",
     );
   }
   return withCopies(nodeNames, count ?? nodeNames.length);

@@ -167,7 +167,7 @@ export function languageNotes(
   const note = `The encoder supports ${language} only: similarities of texts in other languages are unreliable.`;
   const foreign = texts.filter((text) => /(?![A-Za-zµΩ])\p{L}/u.test(text)).length;
   if (foreign * FOREIGN_TEXT_ONE_IN <= texts.length) return { notes: [note], warnings: [] };
-  const warning = `${foreign} of ${texts.length} texts have letters that ${language} lacks, and the encoder supports no other language: letter-grams compares spelling in any.`;
+  const warning = `${foreign} of ${texts.length} texts have letters not used in ${language}, the encoder's only language: letter-grams compares spelling in any language.`;
   return { notes: [note], warnings: [warning] };
 }
 
@@ -193,7 +193,7 @@ export function thresholdWarnings(
   if (kind !== "use-lite" || form !== "ternary" || typeof threshold !== "number") return [];
   if (threshold <= USE_LITE_THRESHOLD || !hasPairBetween(encoder, texts.length, threshold)) return [];
   return [
-    `${name}: a threshold of ${threshold} is high for use-lite, and events may be missed. With messages of forty machines, this encoder missed few at ${USE_LITE_THRESHOLD}: compare with threshold: ${USE_LITE_THRESHOLD}.`,
+    `${name}: a threshold of ${threshold} is high for use-lite, and events may be missed. On messages from forty machines, this encoder missed few at ${USE_LITE_THRESHOLD}: compare with threshold: ${USE_LITE_THRESHOLD}.`,
   ];
 }
 

@@ -292,7 +292,7 @@ function planNetwork(settings: Settings, site: SiteNames & SensingNodes, text: F
     return buildRadioTopology({ ...common, topology, placement, loss: { kind: "none" }, radio, ...radioNodes });
   }
   if (placement === undefined || channel === undefined || radio.kind === "link") {
-    throw new Error("A scenario without a topology has a placement, a channel and radios: loading it saw to that.");
+    throw new Error("A scenario without a topology has a placement, a channel and radios: the loader ensures this.");
   }
   const { pathLoss, loss } = channel;
   return buildRadioNetwork({ ...common, placement, pathLoss, loss, radio, ...radioNodes });
@@ -315,7 +315,7 @@ function resolveDuration(settings: Settings, sensor: Sensor): number {
     settings.duration ??
     (durationUs === undefined ? undefined : durationForSeries(durationUs, periodUs, settings.nodes.bootSpread));
   if (runUs === undefined) {
-    throw new SetupError(["duration"], "nothing", "a time such as 6 h", "this sensor's series has no end of its own");
+    throw new SetupError(["duration"], "nothing", "a time such as 6 h", "this sensor's series is unbounded");
   }
   if (runUs / settings.digestWindow > WINDOWS_MAX) {
     throw new SetupError(

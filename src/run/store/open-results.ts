@@ -33,7 +33,7 @@ export interface StoredRun {
   readonly resolvedText: string;
 }
 
-const CREATE_HINT = "`resonance run FILE --out FOLDER` makes one";
+const CREATE_HINT = "`resonance run FILE --out FOLDER` creates one";
 const REPAIR_HINT = "run its resolved.yaml again, or restore the folder";
 
 /**

@@ -35,13 +35,13 @@ export const STUDY_SCHEMAS = {
         items: { type: "object" },
       },
       except: {
-        description: "Conditions that leave combinations out, such as nodes.count > 100 and sensor.every < 30 s.",
+        description: "Conditions that exclude combinations, such as nodes.count > 100 and sensor.every < 30 s.",
         type: ["string", "array"],
         items: { type: "string" },
       },
     },
     additionalProperties: {
-      description: "Values, or a range: 1..5, 10 s..60 s:10 s, or 1 s..64 s:x2 for doubled values.",
+      description: "Values, or a range: 1..5, 10 s..60 s:10 s, or 1 s..64 s:x2 to double each step.",
       type: ["array", ...SCALAR_TYPES],
       minItems: 1,
     },

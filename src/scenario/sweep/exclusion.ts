@@ -67,7 +67,7 @@ function readComparison(text: string, scope: ConditionScope): Comparison | Inval
     return { found: path, expected, ...(hint && { hint }) };
   }
   const right = settingOperand(value, scope) ?? literalOperand(value);
-  if (right === undefined) return { found: describeValue(value), expected: "a value, or a setting that is swept" };
+  if (right === undefined) return { found: describeValue(value), expected: "a value, or a swept setting" };
   return { left, relation: (sign === "==" ? "=" : sign) as Relation, right };
 }
 

@@ -30,7 +30,7 @@ const LIKE_A_RANGE = /^[+-]?\.?\d.*\.\.\s*[+-]?\.?\d/u;
 const LONGEST_TEXT = 200;
 
 /** The syntax, for error messages. */
-export const RANGE_EXPECTED = "a range such as 10 s..60 s:10 s, 1..5, or 1 s..64 s:x2 for doubled values";
+export const RANGE_EXPECTED = "a range such as 10 s..60 s:10 s, 1..5, or 1 s..64 s:x2 to double each step";
 
 /** Parses a range, including its end if a step lands on it; `undefined` if the text is not a range. */
 export function readRange(input: string): ParsedRange | undefined {
@@ -63,7 +63,7 @@ function arithmeticSeries(low: Decimal, high: Decimal, step: Decimal): readonly 
   const values: Decimal[] = [];
   for (let value = low; !BigDecimal.isGreaterThan(value, high); value = BigDecimal.sum(value, step)) values.push(value);
   if (values.length > 1 || BigDecimal.equals(low, high)) return values;
-  return { expected: "a step that is smaller than the range", hint: "a range goes by one where it names no step" };
+  return { expected: "a step that is smaller than the range", hint: "the default step of a range is 1" };
 }
 
 function geometricSeries(low: Decimal, high: Decimal, factor: Decimal): readonly Decimal[] | InvalidValue {
@@ -82,7 +82,7 @@ function geometricSeries(low: Decimal, high: Decimal, factor: Decimal): readonly
   return values;
 }
 
-const tooMany: InvalidValue = { found: "a range of very many values", expected: `at most ${MAXIMUM_VALUES} values` };
+const tooMany: InvalidValue = { found: "a range with too many values", expected: `at most ${MAXIMUM_VALUES} values` };
 
 interface Scale {
   read(digits: string, unit: string | undefined): Decimal;

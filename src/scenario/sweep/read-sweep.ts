@@ -129,7 +129,7 @@ export function readSweep(
   const sizeError = checkSize(axes);
   if (sizeError !== undefined) report.add(locate(["sweep"], "key"), "sweep", sizeError);
   else if (report.problems.length === 0 && countCells(axes, except) === 0) {
-    const expected = "conditions that leave some combinations";
+    const expected = "conditions that keep some combinations";
     report.add(locate(["sweep", "except"], "key"), "sweep.except", { found: "all of them excluded", expected });
   }
   if (report.problems.length > 0) return { ok: false, problems: report.problems };
@@ -192,7 +192,7 @@ function checkSize(axes: readonly SweptAxis[]): InvalidValue | undefined {
   return {
     found: `${cells} combinations`,
     expected: `at most ${MAXIMUM_CELLS}`,
-    hint: "take fewer values, or several sweeps",
+    hint: "use fewer values, or several sweeps",
   };
 }
 

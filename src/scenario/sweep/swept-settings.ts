@@ -24,7 +24,7 @@ export type ZippedSettings = readonly SweptSetting[];
 export function readSweptValues(input: unknown): readonly SweptValue[] | InvalidValue {
   if (isSettings(input)) {
     const [name = "count"] = Object.keys(input);
-    return { expected: "a list of values, or a range", hint: `join names by dots, as in nodes.${name}: [20, 50]` };
+    return { expected: "a list of values, or a range", hint: `join names with dots, as in nodes.${name}: [20, 50]` };
   }
   const values: SweptValue[] = [];
   for (const item of Array.isArray(input) ? input : [input]) {

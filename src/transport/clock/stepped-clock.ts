@@ -67,7 +67,7 @@ export class SteppedClock implements Clock {
    */
   stepTo(runUs: number): void {
     if (!(Number.isSafeInteger(runUs) && runUs >= this.#nowUs))
-      throw new StepError(`The clock stands at ${this.#nowUs} µs and cannot be set to ${runUs} µs.`);
+      throw new StepError(`The clock is at ${this.#nowUs} µs and cannot be set to ${runUs} µs.`);
     for (let first = this.#entries[0]; first !== undefined && first.atUs <= runUs; first = this.#entries[0]) {
       this.#entries.shift();
       this.#nowUs = first.atUs;

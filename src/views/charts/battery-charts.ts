@@ -112,7 +112,7 @@ export function aliveChart(result: RunResult, { timeline }: RunTables): Chart | 
   return timeSeriesChart(lines, {
     id: "alive",
     title: "Nodes alive over time",
-    description: "Nodes whose battery is not empty yet. A line that falls early leaves parts of the field unwatched.",
+    description: "Nodes with charge remaining. A line that falls early means that parts of the field go unmonitored.",
     valueTitle: "nodes alive",
     unit: "",
     time,

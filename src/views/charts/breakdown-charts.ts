@@ -131,16 +131,16 @@ export function bytesChart(result: RunResult): Chart | undefined {
   }));
   return stackedBarChart(bars, {
     id: "bytes",
-    title: "What the bytes are for",
+    title: "Bytes by purpose",
     partTitle: "layer",
     parts: layers.map(([, name]) => name),
     range: COLOUR_RANGE.parts,
     valueTitle: "bytes on air",
     unit: "B",
     description: joinSentences(
-      "What the bytes on the air are for: only the first part of a bar is what nodes have to say.",
+      "Bytes on the air by purpose: only the first segment of a bar is application payload.",
       layers.some(([layer]) => layer === "repetitions")
-        ? "Repetitions are copies by which sleeping neighbours are reached."
+        ? "Repetitions are copies sent to reach sleeping neighbours."
         : "",
     ),
   });
@@ -213,7 +213,7 @@ export function lossesChart(result: RunResult, { losses }: RunTables): Chart | u
     unit: "",
     description: joinSentences(
       "Frames that did not arrive, by what took them. Many are sent again: a lost frame is not yet a lost message.",
-      rest.length > 0 ? `The ${count(rest.length)} rarest causes are drawn together.` : "",
+      rest.length > 0 ? `The ${count(rest.length)} rarest causes are combined.` : "",
     ),
   });
 }

@@ -296,7 +296,7 @@ export function estimateChart(result: RunResult, tables: RunTables): Chart | und
     description: joinSentences(
       "What one node measured (thick line), and the receiver's estimate with each protocol (thin steps). Shaded: an alarm. A cross above it: missed with the protocol of that colour.",
       data.nodes.length < result.nodes
-        ? `Time series are stored for ${count(data.nodes.length)} of the ${count(result.nodes)} nodes; the list has these.`
+        ? `Time series are stored for ${count(data.nodes.length)} of the ${count(result.nodes)} nodes; only these are listed.`
         : "",
       isDownsampled
         ? "Lines are thinned out: not every sample has a point, but peaks have, and what was believed when the next point came."

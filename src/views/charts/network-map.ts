@@ -22,20 +22,20 @@ export function mapChart(result: RunResult, tables: RunTables): Chart | undefine
     title,
     description: joinSentences(
       hasRoutes(data)
-        ? "Who passes on whose messages: thick lines are routes to the gateway (the square), numbers count the hops."
-        : "Who hears whom. There is no gateway to route to.",
+        ? "Routing tree: thick lines are routes to the gateway (the square), numbers are hop counts."
+        : "Connectivity. There is no gateway to route to.",
       data.shade === undefined
         ? ""
-        : `Colours tell ${data.shade.title.split(",")[0]!}, for one protocol at a time: orange nodes fare worst.`,
+        : `Colours show ${data.shade.title.split(",")[0]!}, for one protocol at a time: orange nodes fare worst.`,
       data.shade !== undefined && hasNodesOnMains(tables.nodes)
         ? "Nodes without a colour are mains-powered, like the gateway."
         : "",
-      data.hasPositions ? "" : "Without positions, nodes stand on rings by their hops.",
+      data.hasPositions ? "" : "Without positions, nodes are placed on rings by hop count.",
       describeUnroutedNodes(data),
       data.nodes.length < data.totalNodes
-        ? `Of ${count(data.totalNodes)} nodes, ${count(data.nodes.length)} are drawn, evenly chosen in their order.`
+        ? `Of ${count(data.totalNodes)} nodes, ${count(data.nodes.length)} are drawn, sampled evenly by index.`
         : "",
-      data.areLinksLeftOut ? "Of the links, only those of the routing tree are drawn." : "",
+      data.areLinksLeftOut ? "Only links of the routing tree are drawn." : "",
     ),
     spec: mapSpec(title, data, shadings),
     signals: { protocol: protocols },

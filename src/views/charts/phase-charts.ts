@@ -47,7 +47,7 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
     title,
     description: joinSentences(
       "Phase error over time, one row per node. Blue is phase-locked; rows that stay orange never lock.",
-      maps.some(({ off }) => off.includes(null)) ? "Grey: the node is not up." : "",
+      maps.some(({ off }) => off.includes(null)) ? "Grey: the node is down." : "",
       nodes.length < result.nodes ? `${count(nodes.length)} of ${count(result.nodes)} nodes are drawn.` : "",
     ),
     spec: vegaLiteSpec({

@@ -46,11 +46,11 @@ export function textEventsChart(result: RunResult, { heard }: RunTables): Chart 
     id: "heard",
     title: "What was heard",
     description: joinSentences(
-      "Events with the first text about each. ●: a text about it arrived in time, in whatever words; ×: none did with the protocol of that column.",
+      "Events, each with its first text. ●: a text about it arrived in time, in any wording; ×: none did with that column's protocol.",
       missed === 0
-        ? `All ${count(events.length)} events were heard of with every protocol.`
+        ? `All ${count(events.length)} events were detected with every protocol.`
         : `${count(missed)} of ${count(events.length)} events stayed unheard with at least one protocol.`,
-      shown.length < events.length ? `Drawn are ${count(shown.length)}, those that most protocols missed first.` : "",
+      shown.length < events.length ? `Showing ${count(shown.length)}, sorted by how many protocols missed them.` : "",
     ),
     spec: textEventsSpec(result.protocols, shown, time),
     signals: { protocols: Object.keys(result.protocols) },

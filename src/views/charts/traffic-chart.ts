@@ -28,8 +28,8 @@ export function trafficChart(result: RunResult, { timeline }: RunTables): Chart 
     id: "traffic",
     title: "Traffic over time",
     description: joinSentences(
-      "Bytes that all nodes together send each second. Peaks show when many report at once.",
-      isBinned ? `Intervals are joined to at most ${POINTS_MAX} points a line, each their mean.` : "",
+      "Total bytes sent per second by all nodes. Peaks occur when many report at once.",
+      isBinned ? `Intervals are averaged to at most ${POINTS_MAX} points per line.` : "",
     ),
     valueTitle: "bytes on air a second",
     unit: "B/s",

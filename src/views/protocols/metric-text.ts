@@ -145,10 +145,10 @@ function formatYearRange({ low, high }: Interval): string {
 export function missedClause({ missed, arm }: ArmSummary): string {
   if (missed === undefined) return "missed alarms are not known";
   if (eventNoun(arm.kind) === "questions")
-    return `${formatAnswered(missed)} of ${count(missed.alarms)} questions are answered rightly`;
+    return `${formatAnswered(missed)} of ${count(missed.alarms)} questions are answered correctly`;
   const { alarms, interval, share } = missed;
   if (missed.missed === 0) {
-    return alarms === 1 ? "the one alarm simulated is noticed" : `none of ${count(alarms)} alarms is missed`;
+    return alarms === 1 ? "the one alarm simulated is detected" : `none of ${count(alarms)} alarms is missed`;
   }
   if (alarms === 1) return `the one alarm simulated is missed${share === 1 ? "" : " at times"}`;
   if (alarms < FEW_ALARMS) {

@@ -24,7 +24,7 @@ export function comparisonTable(comparison: Comparison, protocols: readonly Name
     return html`<tbody>${head}${rows.map((row) => comparisonRow(row, columnOrder, reference))}</tbody>`;
   });
   const note = protocols.length > 1 ? ` Small figures are ratios to ${line(comparison.protocols[reference]!)}.` : "";
-  const caption = "All figures of every protocol";
+  const caption = "All metrics for every protocol";
   return html`<div class="scroll" tabindex="0" role="region" aria-label="${caption}"><table>
 <caption><span>${caption}.${note}</span></caption>
 <thead><tr><td></td>${heads}</tr></thead>

@@ -45,7 +45,7 @@ function sensitivityText(verdict: Sensitivity, nameOf: ArmNamer): SensitivityTex
     withEffect("open"),
     withEffect("holds"),
   ];
-  const result = isCertain ? "the result" : "the result, which is not yet certain itself";
+  const result = isCertain ? "the result" : "the result, which is itself still uncertain";
   const settle = `; ${moreSeedsText([...likely, ...open])} may settle it`;
   const headline = (): string => {
     const more = likely.length > 0 ? `, and ${count(likely.length)} more may` : "";
@@ -57,7 +57,7 @@ function sensitivityText(verdict: Sensitivity, nameOf: ArmNamer): SensitivityTex
     headline: headline(),
     turning: [...sure, ...likely].map((range) => changeSentence(range, verdict, nameOf)),
     others: [
-      ...(open.length === 0 ? [] : [`The result seems to hold, without certainty, for ${formatRanges(open)}.`]),
+      ...(open.length === 0 ? [] : [`The result seems to hold, but is unconfirmed, for ${formatRanges(open)}.`]),
       ...(holding.length === 0 ? [] : [`The result holds for ${formatRanges(holding)}.`]),
     ],
     confidence: `Settings were varied one at a time. The ${count(comparisons)} comparisons hold jointly at ${percentOf(1 - STUDY_ALPHA)}, so each needs more seeds than the main result.`,

@@ -59,7 +59,7 @@ const parameters = describe({
   },
   transmit: transmit("How a node sends its own messages.", `${ZEPHYR}, BT_MESH_NETWORK_TRANSMIT_COUNT and _INTERVAL`),
   relayTransmit: transmit(
-    "How it forwards those of others.",
+    "How it forwards other nodes' messages.",
     `${ZEPHYR}, BT_MESH_RELAY_RETRANSMIT_COUNT and _INTERVAL`,
   ),
   seenCache: {
@@ -163,7 +163,7 @@ export const bluetoothMesh = defineProtocol({
     `A reading is a message of ${PACKET_BYTES} bytes, sent ${times} times and forwarded over up to ${ttl} hops. It is not acknowledged.`,
     ...friendNotes(settings, context),
     ...reportNotes(report, context),
-    ...(report.kind === "clock" ? ["Readings are sent periodically: alarms between two of them are not seen."] : []),
+    ...(report.kind === "clock" ? ["Readings are sent periodically: alarms between readings are missed."] : []),
   ],
   signsOfLife: ({ report }, context) => reportHeartbeats(report, context),
   facts: {

@@ -63,7 +63,7 @@ function decode(frame: Uint8Array): MeshPacket {
   const [control, value] = [view.getUint32(1), view.getFloat32(PAYLOAD_OFFSET + 4)];
   const [ttl, sequence, from] = [control >>> 24, control % SEQUENCE_MODULUS, view.getUint16(5)];
   if (ttl > TTL_MAX || from === 0 || from > ADDRESS_MAX || !Number.isFinite(value))
-    throw new EventError("malformed", "The frame holds no reading of a single node.");
+    throw new EventError("malformed", "The frame is not a single node's reading.");
   return { from, sequence, ttl, timeS: view.getUint32(PAYLOAD_OFFSET), value, identity: `${from}/${sequence}` };
 }
 

@@ -224,7 +224,7 @@ function requireGatewaySink({ audience, gateways }: ProtocolContext): void {
     );
   if (gateways === 0)
     throw new ProtocolSettingError(
-      "CoAP nodes need a gateway that observes them, and there is none",
+      "CoAP nodes need a gateway to observe them, but there is none",
       [],
       "write nodes: { gateways: 1 }",
     );
@@ -257,7 +257,7 @@ function notes(values: CoapValues, context: ProtocolContext): string[] {
   const lines = [reportNote(values, context)];
   lines.push(...deadbandNotes(values.delta, context), ...batchNotes(values.batch, context));
   if (values.confirmable) lines.push("Each reading is acknowledged by the gateway with 4 bytes.");
-  lines.push("The processor's work for composing a message is not counted; its bytes and airtime are.");
+  lines.push("CPU time to build a message is not counted; its bytes and airtime are.");
   return lines;
 }
 
@@ -307,7 +307,7 @@ export const coap = defineProtocol({
     duplicate,
     malformed,
     ...CROWDED_OUT_COUNTER,
-    "given-up": "a confirmable message was repeated as often as allowed, and never acknowledged",
+    "given-up": "a confirmable message reached the retransmission limit without being acknowledged",
     outdated: "a reading arrived after a newer one, and was discarded",
   },
 });

@@ -215,10 +215,10 @@ function requireGatewaySink({ audience, gateways }: ProtocolContext): void {
     throw new ProtocolSettingError(
       "LoRaWAN devices talk to gateways only, so readings reach no other node",
       [],
-      "write audience: sink, or take a mesh such as meshtastic",
+      "set audience: sink, or use a mesh such as meshtastic",
     );
   if (gateways === 0)
-    throw new ProtocolSettingError("LoRaWAN needs a gateway, and there is none", [], "write nodes: { gateways: 1 }");
+    throw new ProtocolSettingError("LoRaWAN needs a gateway, but there is none", [], "write nodes: { gateways: 1 }");
 }
 
 /**
@@ -237,7 +237,7 @@ function payloadLimit(values: LorawanValues, context: ProtocolContext): number |
   throw new ProtocolSettingError(
     `${isText ? "the longest text" : "a reading"} takes ${neededBytes} bytes, and LoRaWAN allows ${maxBytes} at the slowest data rate in use`,
     ["payload"],
-    `${isText ? "write payload: code, shorten texts" : "write payload: float"}, or give nodes a faster data rate: place them closer to gateways, or write radio.preset: DR5`,
+    `${isText ? "write payload: code, shorten texts" : "write payload: float"}, or use a faster data rate: place nodes closer to gateways, or set radio.preset: DR5`,
   );
 }
 
@@ -274,7 +274,7 @@ function payloadBytes(values: LorawanValues, context: ProtocolContext): number {
 
 /** By the setting `joins`. */
 const JOIN_NOTES = {
-  again: "Devices joined the network before the run, and join again after they were without power.",
+  again: "Devices joined the network before the run, and rejoin after a power loss.",
   true: "Devices join the network whenever they boot.",
   false: "Devices never have to join the network.",
 } as const;
@@ -282,13 +282,13 @@ const JOIN_NOTES = {
 function notes(values: LorawanValues, context: ProtocolContext): string[] {
   const payload = payloadBytes(values, context);
   const lines = [
-    `A report is a frame of ${OVERHEAD_BYTES + payload} bytes, ${payload} of them payload, to all gateways in reach. The network server forwards it to an MQTT broker, which delivers it to the subscribers.`,
+    `A report is a frame of ${OVERHEAD_BYTES + payload} bytes, ${payload} of them payload, to all gateways in range. The network server forwards it to an MQTT broker, which delivers it to the subscribers.`,
   ];
   const bytes = Math.min(BATCH_BYTES_MAX, payloadLimit(values, context) ?? BATCH_BYTES_MAX);
   lines.push(...deadbandNotes(values.delta, context), ...batchNotes(values.batch, context, { bytes }));
   if (values.confirmed) lines.push("The network server acknowledges each message with a frame of 12 bytes.");
   lines.push(JOIN_NOTES[`${values.joins ?? "again"}`]);
-  if (values.joins !== false) lines.push(`They ask to join as ${deviceStacks[values.deviceStack].summary}.`);
+  if (values.joins !== false) lines.push(`They send join requests as ${deviceStacks[values.deviceStack].summary}.`);
   lines.push("Encryption is a part of LoRaWAN, regardless of the security setting.");
   return lines;
 }
@@ -316,9 +316,9 @@ export const lorawan = defineProtocol({
     malformed,
     ...OVERFLOW_COUNTER,
     repeated: "a device sent a message again",
-    joining: "a device began to ask whether it may join the network",
+    joining: "a device started the join procedure",
     joined: "a device joined the network",
-    "not-joined": "a device had a message, but no network yet, and dropped it",
-    "given-up": "a confirmed message was sent as often as allowed, and never acknowledged",
+    "not-joined": "a device dropped a message because it had not yet joined",
+    "given-up": "a confirmed message reached the retry limit without being acknowledged",
   },
 });

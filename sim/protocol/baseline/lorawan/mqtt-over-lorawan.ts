@@ -42,7 +42,7 @@ function lorawanSettings(
 ): LorawanValues {
   if (only !== undefined)
     throw new ProtocolSettingError(
-      "LoRaWAN devices repeat their last message as a heartbeat, which would be an old alarm",
+      "LoRaWAN devices repeat their last message as a heartbeat, which would resend a stale alarm",
       ["only"],
       "leave it out",
     );

@@ -52,7 +52,7 @@ const parameters = describe({
   repeaters: nodeSelectionSetting(
     "Nodes that forward messages. All others do not.",
     "20 %",
-    "own choice: the firmware leaves it to the installer, and advises few, at high sites",
+    "own choice: the firmware leaves it to the installer, and recommends a few at high sites",
   ),
   powerSaving: {
     type: "boolean",
@@ -86,7 +86,7 @@ const parameters = describe({
     `${FIRMWARE}, src/helpers/CommonCLI.cpp: off once a node has been configured, or 60 to 240 min`,
   ),
   text: interval(
-    "How often a user writes to the channel at a node, on average.",
+    "How often a user at a node posts to the channel, on average.",
     "off",
     "own choice: user messages are not part of a comparison unless requested",
   ),
@@ -112,7 +112,7 @@ function isForGateway({ to }: Settings, { audience, gateways }: ProtocolContext)
   const chosen = to ?? (audience === "sink" ? "gateway" : "channel");
   if (chosen === "gateway" && (audience !== "sink" || gateways === 0))
     throw new ProtocolSettingError(
-      audience === "sink" ? "there is no gateway to send to" : "what goes to the gateway reaches no other node",
+      audience === "sink" ? "there is no gateway to send to" : "messages to the gateway reach no other node",
       ["to"],
       audience === "sink" ? "write to: channel, or nodes: { gateways: 1 }" : "write to: channel, or audience: sink",
     );
@@ -172,22 +172,22 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
 }
 
 const LISTENING_NOTE =
-  "While they listen, boards draw what they do under this firmware, whose processors stay awake (powerSaving lets those of repeaters sleep). Nodes at which people write have Bluetooth on for their phones; repeaters and sensors have not. Protocols without a firmware of their own draw what Meshtastic's nodes do.";
+  "Listening current is that of this firmware, which keeps processors awake (powerSaving lets repeaters' processors sleep). Nodes with users keep Bluetooth on for their phones; repeaters and sensors do not. Protocols without their own firmware draw the same as Meshtastic nodes.";
 
 function notes(settings: Settings, context: ProtocolContext): string[] {
   const isDirect = isForGateway(settings, context);
   const payload = encodeReading({ from: 1, timeS: 0, value: 0, attempt: 0 }, isDirect ? 1 : undefined);
   const routeText = isDirect
-    ? "to the gateway, which acknowledges it. The first floods the mesh, and later ones take the path that it took"
+    ? "to the gateway, which acknowledges it. The first floods the mesh, and later ones follow its path"
     : "to everyone, by flooding";
   return [
-    `A reading is a packet of ${frameBytes({ path: [], payload })} bytes, and one more for each repeater on its path. It goes ${routeText}.`,
+    `A reading is a packet of ${frameBytes({ path: [], payload })} bytes, plus one per repeater on its path. It goes ${routeText}.`,
     ...reportNotes(settings.report, context),
     LISTENING_NOTE,
     "Where the region limits how long a node may send, as Europe does to 10 % of an hour, that holds here. The firmware ships with 50 %: set dutycycle 10 on your nodes.",
     "Its nodes send unless they receive a frame: they look for no others on the channel, unless radio.access is cad.",
     ...(settings.report.kind === "clock"
-      ? ["Readings are sent periodically: alarms between two of them are not seen."]
+      ? ["Readings are sent periodically: alarms between readings are missed."]
       : []),
   ];
 }
@@ -202,7 +202,7 @@ function repeaterWarnings(settings: Settings, context: ProtocolContext): string[
     const leaves = repeaters.filter((name) => relays?.has(name) === false);
     if (leaves.length === 0) return [];
     return [
-      `${leaves.join(", ")} ${leaves.length === 1 ? "is a leaf and repeats" : "are leaves and repeat"} nothing, whatever repeaters says: name repeaters in nodes.mains or nodes.relays too.`,
+      `${leaves.join(", ")} ${leaves.length === 1 ? "is a leaf and repeats" : "are leaves and repeat"} nothing, regardless of repeaters: also list repeaters in nodes.mains or nodes.relays.`,
     ];
   }
   const fraction = effectiveRepeaters(settings, context) as number;

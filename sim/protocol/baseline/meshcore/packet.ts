@@ -42,7 +42,7 @@ export function frameBytes({ path, payload }: Pick<MeshCorePacket, "path" | "pay
 
 export function encodePacket({ route, type, path, payload }: Omit<MeshCorePacket, "identity">): Uint8Array {
   if (path.length > PATH_MAX || payload.length > PAYLOAD_BYTES_MAX)
-    throw new RangeError(`A packet holds ${PATH_MAX} steps and ${PAYLOAD_BYTES_MAX} bytes.`);
+    throw new RangeError(`A packet holds at most ${PATH_MAX} hops and ${PAYLOAD_BYTES_MAX} bytes.`);
   const bytes = new Uint8Array(frameBytes({ path, payload }));
   bytes[0] = ROUTES[route] | (type << 2);
   bytes[1] = path.length;
@@ -58,7 +58,7 @@ function decode(frame: Uint8Array): MeshCorePacket {
   const pathBytes = frame[1];
   const payload = frame.subarray(2 + pathBytes);
   if (pathBytes > PATH_MAX || 2 + pathBytes > frame.length || payload.length > PAYLOAD_BYTES_MAX)
-    throw new EventError("malformed", "The path or the payload has a wrong length.");
+    throw new EventError("malformed", "The path or payload length is invalid.");
   const type = (frame[0] >> 2) & 15;
   const identity = String.fromCharCode(type, ...payload);
   return { route, type, path: [...frame.subarray(2, 2 + pathBytes)], payload, identity };

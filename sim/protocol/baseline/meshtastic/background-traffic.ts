@@ -45,7 +45,7 @@ export const BACKGROUND_PARAMETERS = describe({
     `${FIRMWARE}/Default.h, default_broadcast_interval_secs`,
   ),
   deviceMetrics: interval(
-    "its battery's state. Left out: never; sensors 1 h, routers 12 h, late ones 24 h",
+    "its battery state. Default: never; sensors 1 h, routers 12 h, late routers 24 h",
     { optional: true },
     `${FIRMWARE}/NodeDB.cpp, initModuleConfigIntervals and installRoleDefaults; older firmware sent it each hour`,
   ),

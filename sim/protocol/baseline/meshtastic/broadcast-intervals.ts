@@ -136,7 +136,7 @@ export function defaultIntervalNotes(settings: IntervalNoteSettings): string[] {
     ...(hasRouters(settings) ? [`routers every ${formatReadingInterval("router")}`] : []),
   ];
   return [
-    `Nodes send a reading every ${[formatReadingInterval("client"), ...others].join(", ")}, as the firmware ships.`,
+    `Nodes send a reading every ${[formatReadingInterval("client"), ...others].join(", ")}, the firmware default.`,
   ];
 }
 

@@ -144,11 +144,11 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
 function checkRoles({ roles }: Settings): void {
   const shares = Object.values(roles).filter((share) => typeof share === "number");
   if (shares.reduce((sum, share) => sum + share, 0) > 1)
-    throw new ProtocolSettingError("the shares of the roles come to more than 100 %", ["roles"], "make them smaller");
+    throw new ProtocolSettingError("the role shares add up to more than 100 %", ["roles"], "make them smaller");
 }
 
 const LISTENING_NOTE =
-  "While they listen, boards draw what they do under this firmware, whose processors and Bluetooth stay on unless it saves power (powerSaving). Protocols without a firmware of their own draw the same.";
+  "Listening current is that of this firmware, which keeps processors and Bluetooth on except in power-saving mode (powerSaving). Protocols without their own firmware draw the same.";
 
 function notes(settings: Settings, context: ProtocolContext): string[] {
   const reading = { port: PORT.telemetry, payload: encodeReading({ timeS: 0, value: 0 }) };
@@ -159,8 +159,8 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
     ...reportNotes(settings.report, context),
     LISTENING_NOTE,
     settings.report.kind === "clock"
-      ? "Readings are sent periodically: alarms between two of them are not seen."
-      : "Meshtastic's firmware sends readings only periodically: to send changes, it has to be changed.",
+      ? "Readings are sent periodically: alarms between readings are missed."
+      : "Meshtastic's firmware sends readings only periodically: send-on-delta requires modifying it.",
   ];
 }
 
@@ -169,7 +169,7 @@ function warnings(settings: Settings, context: ProtocolContext): string[] {
     ...raisedIntervalWarnings(settings),
     ...slowSensorWarnings(settings, context),
     ...(settings.roles.clientBase !== 0 && settings.favourites.length === 0
-      ? ["a base without favourites relays as any client does: name some (favourites)."]
+      ? ["a base without favourites relays like any client: list some (favourites)."]
       : []),
     ...unusedFavouriteWarnings(settings),
     ...duplicateRoleWarnings(settings),
@@ -196,7 +196,7 @@ const { duplicate, forwarded, malformed, withheld } = FORWARDING_COUNTERS;
 
 /** Counters in addition to the forwarding ones. */
 export const DEFERRAL_COUNTERS = {
-  "put-off": "a periodic packet was due, and was deferred because the channel was busy",
+  "put-off": "a periodic packet was deferred because the channel was busy",
 } as const;
 
 export const meshtastic = defineProtocol({

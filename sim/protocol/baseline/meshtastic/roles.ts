@@ -68,12 +68,12 @@ export const ROLE_PARAMETERS = describe({
   ),
   clientMute: nodeSelectionSetting("Nodes that relay nothing.", "0 %", SOURCE),
   clientBase: nodeSelectionSetting(
-    "Clients on a roof that always relay what is from or for their favourites, after everyone else where a neighbour has done so.",
+    "Rooftop clients that always relay packets from or to their favourites, but last if a neighbour has already done so.",
     "0 %",
     SOURCE,
   ),
   sensor: nodeSelectionSetting(
-    "Nodes whose readings matter most: they are more frequent, stay so in a large mesh, and come first. With powerSaving they sleep between them, hear nothing and relay nothing.",
+    "Nodes with priority readings: these are sent first and more often, even in a large mesh. With powerSaving the nodes sleep between readings, and neither receive nor relay.",
     "0 %",
     SOURCE,
   ),

@@ -310,7 +310,7 @@ function notes(values: MqttSnValues, context: ProtocolContext): string[] {
   if (qos === 1) lines.push("QoS 1: every message is acknowledged by the gateway with a PUBACK of 7 bytes.");
   if (values.sleep !== "off" && qos >= 0)
     lines.push("A sleeping client connects for every message that it publishes, and disconnects again.");
-  lines.push("The processor's work for composing a message is not counted; its bytes and airtime are.");
+  lines.push("CPU time to compose a message is not counted; its bytes and airtime are.");
   return lines;
 }
 

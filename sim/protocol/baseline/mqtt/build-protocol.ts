@@ -330,7 +330,7 @@ function checkConnection({ connection }: MqttValues, { forgetsConnections, audie
       ? "Nodes in deep sleep lose their connections, and cannot keep them."
       : "Nodes in deep sleep lose their connections, and cannot listen to others.",
     ["connection"],
-    "write radio.sleep: light, with which nodes stay in the network",
+    "write radio.sleep: light, which keeps nodes in the network",
   );
 }
 
@@ -345,6 +345,6 @@ function createStatusMessages(
   const hint = "write sensors/{node}/status, or off";
   if (typeof topic === "string") throw new ProtocolSettingError(topic, ["will"], hint);
   if (topic.filter === readings.filter)
-    throw new ProtocolSettingError("A last will needs another topic than readings.", ["will"], hint);
+    throw new ProtocolSettingError("The last will and readings need different topics.", ["will"], hint);
   return new StatusMessages(topic, common);
 }

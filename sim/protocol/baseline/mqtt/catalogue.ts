@@ -37,7 +37,7 @@ function urgentFilter(values: OnlyValues, context: ProtocolContext): ((value: nu
     );
   if (planKeepAlive(values, context).silenceUs !== undefined)
     throw new ProtocolSettingError(
-      "nodes repeat their last message as a heartbeat here, which would be an old alarm",
+      "heartbeats here repeat a node's last message, which would be a stale alarm",
       ["only"],
       "write will: sensors/{node}/status, so that the broker reports which nodes are alive",
     );
@@ -144,7 +144,7 @@ export const MQTT_PROTOCOLS = {
 function commonNotes(values: MqttValues, context: ProtocolContext): string[] {
   const notes = [
     reportSizeNote(values, context),
-    "The processor's work for composing a message (JSON, MQTT, TCP) is not counted; its bytes and airtime are.",
+    "CPU time to compose a message (JSON, MQTT, TCP) is not counted; its bytes and airtime are.",
   ];
   notes.push(...batchNotes(values.batch, context));
   if (values.will !== "off")

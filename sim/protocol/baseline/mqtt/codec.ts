@@ -105,7 +105,7 @@ function parsePacket(bytes: Buffer): Packet {
     throw error;
   });
   packetParser.parse(bytes);
-  if (packets.length === 0) throw new MqttError("malformed", "An MQTT packet is shorter than it says.");
+  if (packets.length === 0) throw new MqttError("malformed", "An MQTT packet is shorter than its declared length.");
   return packets.at(-1)!;
 }
 
@@ -171,7 +171,7 @@ function fromLibraryPacket(packet: Packet): MqttPacket {
       requireLength(packet, ACK_LENGTH);
       return { cmd: packet.cmd, messageId: requireMessageId(packet) };
     case "subscribe":
-      if (packet.subscriptions.length === 0) throw new MqttError("malformed", "A SUBSCRIBE names no topic filter.");
+      if (packet.subscriptions.length === 0) throw new MqttError("malformed", "A SUBSCRIBE has no topic filter.");
       return {
         cmd: "subscribe",
         messageId: requireMessageId(packet),
@@ -180,8 +180,7 @@ function fromLibraryPacket(packet: Packet): MqttPacket {
     case "suback":
       return { cmd: "suback", messageId: requireMessageId(packet), granted: packet.granted.map(Number) };
     case "unsubscribe":
-      if (packet.unsubscriptions.length === 0)
-        throw new MqttError("malformed", "An UNSUBSCRIBE names no topic filter.");
+      if (packet.unsubscriptions.length === 0) throw new MqttError("malformed", "An UNSUBSCRIBE has no topic filter.");
       return { cmd: "unsubscribe", messageId: requireMessageId(packet), filters: packet.unsubscriptions };
     case "pingreq":
     case "pingresp":
@@ -189,7 +188,7 @@ function fromLibraryPacket(packet: Packet): MqttPacket {
       requireLength(packet, 0);
       return { cmd: packet.cmd };
     default:
-      throw new MqttError("unsupported", `A ${packet.cmd} packet came; this baseline does not use it.`);
+      throw new MqttError("unsupported", `Received a ${packet.cmd} packet, which this baseline does not use.`);
   }
 }
 
@@ -216,7 +215,7 @@ function toMessage(
 ): Message {
   const { topic, payload, qos = 0, retain = false } = fields;
   if (!isTopicName(topic))
-    throw new MqttError("malformed", `A ${cmd} packet names no topic, or one with a wildcard in it.`);
+    throw new MqttError("malformed", `A ${cmd} packet's topic is missing or contains a wildcard.`);
   return { topic, payload: toBytes(payload), qos, ...(retain && { retain }) };
 }
 
@@ -322,7 +321,7 @@ function packetEnd(bytes: Uint8Array, start: number): number | undefined {
     scale *= 128;
     if ((bytes[at] & 0x80) === 0) {
       const total = 2 + i + length;
-      if (total > PACKET_LIMIT) throw new MqttError("too-long", `A packet of ${total} bytes was announced.`);
+      if (total > PACKET_LIMIT) throw new MqttError("too-long", `A packet declares a length of ${total} bytes.`);
       return start + total;
     }
   }

@@ -34,5 +34,5 @@ export function subscriberPredicate(
   if (audience === "sink") return () => false;
   if (audience === "all") return () => true;
   if (isAudienceMember !== undefined) return isAudienceMember;
-  throw new ProtocolSettingError(`${name} has to know which nodes subscribe.`, [], "use audience: sink or all");
+  throw new ProtocolSettingError(`${name} needs the list of subscribing nodes.`, [], "use audience: sink or all");
 }

@@ -50,7 +50,7 @@ export class TopicTemplate {
     const levels = text.split("/");
     const at = levels.indexOf(PLACEHOLDER);
     if (at < 0 || levels.indexOf(PLACEHOLDER, at + 1) >= 0)
-      return `The topic "${text}" needs one level that is ${PLACEHOLDER}, as in sensors/${PLACEHOLDER}.`;
+      return `The topic "${text}" needs one ${PLACEHOLDER} level, as in sensors/${PLACEHOLDER}.`;
     if (!isTopicName(text)) return `The topic "${text}" contains a wildcard (+ or #).`;
     const start = text.indexOf(PLACEHOLDER, levels.slice(0, at).join("/").length);
     return new TopicTemplate(text.slice(0, start), text.slice(start + PLACEHOLDER.length));

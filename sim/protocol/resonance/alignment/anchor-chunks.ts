@@ -50,7 +50,7 @@ function buildPlan(
   if (!(count >= 1 && dimensions >= 1 && most >= 1 && components <= COMPONENTS_MAX))
     throw new AlignmentError(
       "bad-plan",
-      `${count} × ${dimensions} anchors cannot travel in frames of ${frameBytes} bytes.`,
+      `${count} × ${dimensions} anchors do not fit in frames of ${frameBytes} bytes.`,
     );
   const chunkComponents = chunkSizeFor(most);
   return { count, dimensions, chunkComponents, chunks: Math.ceil(components / chunkComponents), componentBytes };

@@ -95,7 +95,7 @@ class GatewaySession {
    */
   get anchors(): AnchorCollection {
     const { session } = this;
-    if (session === undefined) throw new TypeError("Anchors are collected in a session.");
+    if (session === undefined) throw new TypeError("Collecting anchors needs a session.");
     if (this.#collecting?.session !== session)
       this.#collecting = { session, anchors: new AnchorCollection(this.#network.settings.plan) };
     return this.#collecting.anchors;

@@ -117,7 +117,7 @@ function checkReaders(
     );
   if (settings.with === "gateway" && comparesStates(resonance))
     throw new ProtocolSettingError(
-      "Sensors that are aligned with the gateway alone cannot compare each other's states.",
+      "Sensors aligned only with the gateway cannot compare each other's states.",
       resonance.scope === "mesh" ? ["filter", "scope"] : ["semanticDedup"],
       "write alignment: { with: neighbour }, or leave this setting out",
     );
@@ -139,7 +139,7 @@ function checkAnchors(settings: AlignmentValues, dimensions: number): void {
   const noise = Math.max(settings.noise, settings.with === "neighbour" ? ROUNDING_NOISE : 0);
   if (anchors < dimensions)
     throw new ProtocolSettingError(
-      `${anchors} anchors leave directions of ${dimensions} dimensions open.`,
+      `${anchors} anchors are too few for ${dimensions} dimensions.`,
       ["alignment", "anchors"],
       `Use ${dimensions} anchors or more, or an encoder of fewer dimensions.`,
     );
@@ -215,7 +215,7 @@ export function alignedNodeFactory(
 /** Describes the cost of alignment for the user. */
 export function alignmentNotes(settings: AlignmentValues, dimensions: number, context: ProtocolContext): string[] {
   const plan = chooseAnchorPlan(settings, dimensions, context);
-  const set = `${plan.count} anchors of ${dimensions} dimensions travel in ${plan.chunks} frames of ${planBytes(plan)} bytes together`;
+  const set = `${plan.count} anchors of ${dimensions} dimensions are sent in ${plan.chunks} frames totalling ${planBytes(plan)} bytes`;
   if (settings.with === "gateway") return [`A sensor's ${set}, before the gateway can read its events.`];
   return [
     `The gateways' ${set}, from neighbour to neighbour. Each node keeps them in flash and needs ${solvingMemoryBytes(dimensions)} bytes of RAM to solve; neither is checked against the board.`,
@@ -224,10 +224,10 @@ export function alignmentNotes(settings: AlignmentValues, dimensions: number, co
 
 export const ALIGNMENT_COUNTERS = {
   ...OVERFLOW_COUNTER,
-  agreed: "a handshake came to an agreement",
+  agreed: "a handshake succeeded",
   aligned: "a node's embedding space is aligned with the network's",
-  aligning: "a node set out to align its embedding space with the network's",
+  aligning: "a node started aligning its embedding space with the network's",
   "alignment-error": "the true error of a node's alignment changed",
-  drifted: "a node found that its space no longer fits",
+  drifted: "a node detected that it is misaligned",
   "not-aligned": "an event could not be read, because its sender or its receiver was not aligned yet",
 } as const satisfies Facts;

@@ -194,13 +194,13 @@ function resolveTrainingSetup(settings: Settings, context: ProtocolContext): Tra
   const { texts, audience, gateways } = context;
   if (audience !== "sink" || gateways !== 1)
     throw new ProtocolSettingError(
-      "Questions go through one gateway, which is the audience.",
+      "Questions go through one gateway, which is the sink.",
       [],
       "write audience: sink, and nodes: { gateways: 1 }",
     );
   if (texts?.lessons === undefined)
     throw new ProtocolSettingError(
-      "Models learn from questions whose answers are known, and this sensor gives none.",
+      "Models learn from questions with known answers, but this sensor provides none.",
       [],
       "write sensor: { kind: text, questions: { every: 10 min } }",
     );
@@ -239,7 +239,7 @@ function resolveLearning(
   if (learns === "off") return undefined;
   if (who !== "gateway")
     throw new ProtocolSettingError(
-      "Nodes learn from the gateway, and here others answer.",
+      "Nodes learn from the gateway, but other nodes answer here.",
       ["learns"],
       "write who: gateway",
     );
@@ -286,7 +286,7 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
   const bytes = datagrams.reduce((sum, { length }) => sum + length, 0);
   const frames = datagrams.map(({ length }) => context.datagramFrames?.(length) ?? 1).reduce((a, b) => a + b);
   return [
-    `A question of ${network.queryOf(0).length} bytes travels in V-Frames of ${bytes}, and takes ${frames} ${frames === 1 ? "frame" : "frames"} a hop.`,
+    `A question of ${network.queryOf(0).length} bytes is sent in V-Frames of ${bytes} and takes ${frames} ${frames === 1 ? "frame" : "frames"} per hop.`,
     "An answer counts once it reaches the gateway, which forwards it to the asking node.",
   ];
 }
@@ -295,7 +295,7 @@ const { duplicate, malformed } = FORWARDING_COUNTERS;
 const QUESTION_COUNTERS = {
   duplicate,
   malformed,
-  answered: "an answer came back to the node that had asked",
+  answered: "an answer reached the asking node",
   "answered-here": "a node answered its own question, since it had learnt enough",
   "no-specialist": "no node that could answer was known yet",
 } as const satisfies Facts;

@@ -18,7 +18,7 @@ export type Agreement = {
  * @throws RangeError if it has none
  */
 export function sessionSalt({ session }: Agreement): Uint8Array {
-  if (session === null) throw new RangeError("A session without salts seals nothing.");
+  if (session === null) throw new RangeError("A session needs salts to encrypt.");
   return hexToBytes(session);
 }
 

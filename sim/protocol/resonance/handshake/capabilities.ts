@@ -67,7 +67,7 @@ export function negotiate(local: Capabilities, peer: Capabilities, isSalted: boo
   if (common.length === 0)
     return {
       code: "VERSION_MISMATCH",
-      message: "No version of the protocol in common.",
+      message: "No common protocol version.",
       expected: local.protocols.join(", "),
       got: peer.protocols.join(", "),
     };
@@ -99,7 +99,7 @@ export function spaceMismatch(local: Capabilities, peer: Capabilities): Refusal 
 function sealRequired(local: Capabilities, peer: Capabilities): Refusal {
   return {
     code: "SEAL_REQUIRED",
-    message: "Plaintext is not allowed here; sealing needs a common cipher and a salt from each side.",
+    message: "Plaintext is not allowed here; encryption needs a common cipher and a salt from each side.",
     expected: local.crypto.join(", "),
     got: peer.crypto.join(", "),
   };

@@ -94,7 +94,7 @@ function assignShares(
   }
   if (machines.length > model.layers)
     throw new ProtocolSettingError(
-      `${machines.length} machines are more than the ${model.layers} layers of ${model.name}.`,
+      `More machines (${machines.length}) than the ${model.layers} layers of ${model.name}.`,
       ["machines"],
       "name fewer",
     );
@@ -107,7 +107,7 @@ function assignShares(
     throw new ProtocolSettingError(
       `${partition.length} machines with ${sum} layers; there are ${machines.length} machines, and ${model.name} has ${model.layers} layers.`,
       ["layers"],
-      "give each machine its layers, or leave this out",
+      "assign layers to each machine, or omit this",
     );
   return partition.map((count, index) => ({ layers: count, part: 1, output: index === partition.length - 1 ? 1 : 0 }));
 }

@@ -172,7 +172,7 @@ function notes(settings: InferenceSettings, context: ProtocolContext): string[] 
     settings.split === "pipeline"
       ? `Layers of ${model.name}: ${layerCounts}.`
       : `${model.name} on ${machines.map(({ name }) => name).join(", ")}.`,
-    ...(machines.length === 1 ? [] : [`A token's hidden state travels in ${network.stateBytes(1)} bytes.`]),
+    ...(machines.length === 1 ? [] : [`A token's hidden state takes ${network.stateBytes(1)} bytes.`]),
   ];
 }
 
@@ -184,7 +184,7 @@ function warnings(settings: InferenceSettings, context: ProtocolContext): string
     const { memoryBytes } = effectiveSpeed(network.model, machine);
     if (requiredBytes <= memoryBytes) return [];
     return [
-      `${machine.name} holds ${formatGigabytes(memoryBytes)}, and its part of ${network.model.name} takes ${formatGigabytes(requiredBytes)}: it reads that from its disk for every token.`,
+      `${machine.name} has ${formatGigabytes(memoryBytes)} of memory, but its part of ${network.model.name} needs ${formatGigabytes(requiredBytes)}, so it reads from disk for every token.`,
     ];
   });
 }
@@ -195,10 +195,10 @@ function formatGigabytes(bytes: number): string {
 
 const INFERENCE_COUNTERS = {
   malformed: FORWARDING_COUNTERS.malformed,
-  "first-token": "the first token of an answer was written",
+  "first-token": "the first token of an answer was generated",
   token: "a further token was written",
   answered: "an answer was whole",
-  "given-up": "no token came for so long that the question was asked again",
+  "given-up": "a question was resent after a timeout waiting for a token",
 } as const satisfies Facts;
 
 export const inference = defineProtocol({

@@ -81,12 +81,16 @@ export const languageModels = {
     keyHeads: 8,
     hidden: 28_672,
   }),
-  "llama-3-8b": model("Llama 3 8B", `${litgpt("meta-llama/Meta-Llama-3-8B")}; 3.1 and R1's copy have its shape`, {
-    ...llama3,
-    layers: 32,
-    width: 4096,
-    hidden: 14_336,
-  }),
+  "llama-3-8b": model(
+    "Llama 3 8B",
+    `${litgpt("meta-llama/Meta-Llama-3-8B")}; 3.1 and the R1 distillation have the same shape`,
+    {
+      ...llama3,
+      layers: 32,
+      width: 4096,
+      hidden: 14_336,
+    },
+  ),
   "llama-3-70b": model("Llama 3 70B", `${litgpt("meta-llama/Meta-Llama-3-70B")}; 3.1 and 3.3 have its shape`, {
     ...llama3,
     layers: 80,

@@ -63,7 +63,7 @@ function encodeStateFrame(tensor: TensorSlices): Uint8Array {
     return encodeFrame({ ...think(tensor), streamId: 1, frameSeq: 0n, spaceHash32: 0, modality: MODALITY.mixed });
   } catch (error) {
     if (error instanceof FrameError && error.fault === "too-long")
-      throw new RangeError("a hidden state that no V-Frame holds");
+      throw new RangeError("a hidden state that fits no V-Frame");
     throw error;
   }
 }

@@ -148,7 +148,7 @@ export class LatentNode extends BaseNode {
   #onFeedbackFrame(wire: Uint8Array, from: Address, header: FrameHeader): void {
     const { agreement } = this.#uplink;
     if (agreement === undefined || from !== this.#host.nextHopToGateway() || !meetsSealRequirement(header, agreement))
-      throw unexpectedFrame("an answer that nobody awaits");
+      throw unexpectedFrame("an unexpected answer");
     const opener = createOpener(agreement, "responder", this.#network.key);
     const control = parseControl(decodeFrame(wire, opener === undefined ? {} : { opener }));
     if (control === undefined) throw unexpectedFrame("no answer");

@@ -203,23 +203,24 @@ function notes(settings: Settings): string[] {
     ...(settings.transport === "udp"
       ? []
       : [
-          `Each packet has ${PACKET_OVERHEAD_BYTES} bytes of numbers and checksum; TCP has 12 beyond UDP. QUIC's own handshake and seal are not counted, and nothing is slowed down for a full network.`,
+          `Each packet has ${PACKET_OVERHEAD_BYTES} bytes of numbering and checksum; TCP adds 12 over UDP. QUIC's own handshake and encryption are not counted, and there is no congestion control.`,
         ]),
-    "A completed stream counts as a delivery; what its layers make of it is not modelled, nor what they cost.",
+    "A completed stream counts as a delivery; its processing by the layers, and their cost, are not modelled.",
   ];
 }
 
 const STREAM_COUNTERS = {
-  agreed: "a handshake came to an agreement",
+  agreed: "a handshake succeeded",
   "asked-again": "a frame of a stream was found missing and asked for",
-  coarser: "a node went over to fewer bits an element, because states took longer than it takes until the next one",
-  finer: "a node went over to more bits an element, because states would still arrive in time",
-  incomplete: "a stream was given up by its sender or its receiver",
-  "no-session": "data was refused because no handshake had come before it",
-  rounded: "a state arrived whose elements had been rounded on their way",
-  recovered: "parity brought back a frame of a stream",
-  "sent-again": "a frame of a stream was sent once more",
-  "space-mismatch": "a neighbour lives in another embedding space, so nothing is exchanged with it",
+  coarser:
+    "a node switched to fewer bits per element, because sending a state took longer than the interval between states",
+  finer: "a node switched to more bits per element, because states would still arrive in time",
+  incomplete: "a stream was aborted by its sender or receiver",
+  "no-session": "data was rejected because no handshake preceded it",
+  rounded: "a state arrived with elements rounded in transit",
+  recovered: "a stream frame was recovered from parity",
+  "sent-again": "a stream frame was retransmitted",
+  "space-mismatch": "a neighbour uses a different embedding space, so nothing is exchanged with it",
 } as const satisfies Facts;
 
 export const latentStream = defineProtocol({

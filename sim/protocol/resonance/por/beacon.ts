@@ -66,7 +66,7 @@ export function decodeBeacon(frame: Uint8Array, space: number): Beacon {
   const decoded = decodeFrame(frame, { spaceHash32: space });
   const message = readMessage(decoded);
   if (message.kind !== "think")
-    throw new FrameError("bad-message", { found: `a frame of the kind ${message.kind}`, expected: "a beacon" });
+    throw new FrameError("bad-message", { found: `a frame of kind ${message.kind}`, expected: "a beacon" });
   const { payload } = message.hidden.slice;
   if (payload.length !== PAYLOAD_BYTES)
     throw new FrameError("bad-message", {

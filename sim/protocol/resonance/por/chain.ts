@@ -31,7 +31,7 @@ export function lockChain(chain: Float64Array, strength: number): Float64Array {
  */
 export function stepChain(chain: Float64Array, noise: ArrayLike<number>, strength: number): Float64Array {
   if (noise.length !== chain.length)
-    throw new RangeError(`${noise.length} values of noise for a chain of ${chain.length}`);
+    throw new RangeError(`${noise.length} noise values for a chain of ${chain.length}`);
   return lockChain(
     chain.map((value, i) => value + noise[i]),
     strength,

@@ -64,8 +64,8 @@ export const phaseParameters = describe({
 
 export const PHASE_COUNTERS = {
   beacon: "a node broadcast its phase",
-  "in-step": "its neighbours' phases came within its guard",
-  "out-of-step": "its neighbours' phases no longer are within its guard",
+  "in-step": "its neighbours' phases came within its guard time",
+  "out-of-step": "its neighbours' phases drifted outside its guard time",
 } as const satisfies Facts;
 
 /** Builds the configuration shared by all nodes. */

@@ -33,7 +33,7 @@ export function requireLength(bytes: Uint8Array, expected: number, dimensions: n
   if (bytes.length !== expected)
     throw new VectorError(
       "wrong-length",
-      `A vector of ${dimensions} components takes ${expected} bytes; these are ${bytes.length}.`,
+      `A vector of ${dimensions} components takes ${expected} bytes; found ${bytes.length}.`,
     );
 }
 

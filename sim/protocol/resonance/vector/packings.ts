@@ -74,7 +74,7 @@ function floatPacking(summary: string, float: FloatFormat): Packing {
         if (!Number.isFinite(float.read(view, i * float.bytes)))
           throw new VectorError(
             "not-representable",
-            `Component ${i} is ${components[i]}; no finite ${float.name} is near it.`,
+            `Component ${i} is ${components[i]}, which is not a finite ${float.name}.`,
           );
       }
       return new Uint8Array(view.buffer);
@@ -119,7 +119,7 @@ function i8Scale(components: ArrayLike<number>): number {
   let largest = 0;
   for (let i = 0; i < components.length; i++) {
     if (!Number.isFinite(Math.fround(components[i])))
-      throw new VectorError("not-representable", `Component ${i} is ${components[i]}; no finite single is near it.`);
+      throw new VectorError("not-representable", `Component ${i} is ${components[i]}, which is not a finite float32.`);
     largest = Math.max(largest, Math.abs(components[i]));
   }
   return Math.fround(largest / I8_MAX);

@@ -170,7 +170,7 @@ function decryptBody(
   throw new FrameError("no-key", {
     offset: header.bodyStart,
     found: "a sealed body",
-    expected: "a key to open it with",
+    expected: "a decryption key",
   });
 }
 
@@ -188,8 +188,8 @@ function readUncompressed(body: Uint8Array, lengths: readonly number[], start: n
     throw new FrameError("bad-compression", {
       ...(start !== undefined && { offset: start }),
       found: "a body that does not begin with 28 b5 2f fd",
-      expected: "a zstd frame, as the ZSTD flag says",
-      hint: `It is no plain body either: ${(cause as FrameError).message}`,
+      expected: "a zstd frame, as the ZSTD flag is set",
+      hint: `It is not a plain body either: ${(cause as FrameError).message}`,
     });
   }
 }
@@ -232,7 +232,7 @@ function readSlices(body: Uint8Array, lengths: readonly number[], start: number 
   if (position < body.length)
     throw new FrameError("trailing-bytes", {
       ...locate(position),
-      found: `${body.length - position} bytes behind the last slice`,
+      found: `${body.length - position} bytes after the last slice`,
       expected: "none",
     });
   return slices;

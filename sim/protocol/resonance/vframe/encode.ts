@@ -159,6 +159,6 @@ function tooLong(length: number): FrameError {
   return new FrameError("too-long", {
     found: `a frame of ${length} bytes`,
     expected: `at most ${FRAME_BYTES_MAX}`,
-    hint: "Cut it into several frames of a stream.",
+    hint: "Split it into several stream frames.",
   });
 }

@@ -91,7 +91,7 @@ export class Sealer {
       throw new FrameError("sequence-reused", {
         found: `frame_seq ${frameSeq} of stream ${streamId}`,
         expected: `one above ${highest}`,
-        hint: "A frame that is sent again must be the same bytes, not sealed anew.",
+        hint: "A retransmitted frame must reuse the same bytes, not be re-encrypted.",
       });
     if (highest === undefined && this.#highest.size >= STREAMS_MAX)
       throw new FrameError("out-of-range", {
@@ -123,8 +123,8 @@ export class Opener {
     } catch {
       throw new FrameError("bad-seal", {
         offset,
-        found: "a body that does not authenticate",
-        expected: "one sealed with this key, salt and direction",
+        found: "a body that fails authentication",
+        expected: "one encrypted with this key, salt and direction",
       });
     }
   }

@@ -83,7 +83,7 @@ function requireSparse(elements: number, shape: readonly number[], payload: Uint
     throw new FrameError("shape-overflow", {
       ...location,
       found: `${elements} elements`,
-      expected: "at most 2^32, which 32-bit indices reach",
+      expected: "at most 2^32, the limit of 32-bit indices",
     });
   const view = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
   if (payload.length < SPARSE_COUNT_BYTES)

@@ -50,7 +50,7 @@ export function decompress(compressed: Uint8Array, bytesMax: number, offset: num
   } catch (cause) {
     const { code, message } = cause as { code?: string; message: string };
     if (code === "ERR_BUFFER_TOO_LARGE") throw bombError("more", bytesMax, locate(0));
-    throw compressionError(`data that zstd refuses (${code ?? message})`, "a valid zstd frame", locate(0));
+    throw compressionError(`data that zstd rejects (${code ?? message})`, "a valid zstd frame", locate(0));
   }
   if (plain.length > bytesMax) throw bombError(`${plain.length} bytes`, bytesMax, locate(0));
   if (contentSize !== undefined && plain.length !== contentSize)
@@ -140,7 +140,7 @@ function requireBytes(bytes: Uint8Array, end: number, locate: OffsetLocator): vo
       `${bytes.length} bytes of zstd`,
       `at least ${end}`,
       locate(bytes.length),
-      "The body is cut short.",
+      "The body is truncated.",
     );
 }
 
@@ -158,5 +158,5 @@ function compressionError(
 }
 
 function bombError(found: string, bytesMax: number, where: { readonly offset?: number }): FrameError {
-  return new FrameError("bomb", { ...where, found, expected: `at most ${bytesMax} bytes, by the slice lengths` });
+  return new FrameError("bomb", { ...where, found, expected: `at most ${bytesMax} bytes, given the slice lengths` });
 }

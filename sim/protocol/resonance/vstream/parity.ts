@@ -46,7 +46,7 @@ export function requireParity({ first, count, index, shard }: Parity, block: Par
   if (!fits || !isConsistent)
     throw new StreamError(
       "bad-control",
-      `Parity ${index} of ${count} frames from ${first} on does not fit the others.`,
+      `Parity ${index} of ${count} frames starting at ${first} does not match the others.`,
     );
 }
 

@@ -142,7 +142,7 @@ export class StreamReceiver {
    */
   frames(): readonly DecodedFrame[] {
     if (this.#isIntact === undefined) throw new StreamError("incomplete", "Frames of the stream are missing.");
-    if (!this.#isIntact) throw new StreamError("corrupt", "The stream's bytes are not those that were announced.");
+    if (!this.#isIntact) throw new StreamError("corrupt", "The stream's bytes do not match those announced.");
     return this.#dataFrames();
   }
 
@@ -159,7 +159,7 @@ export class StreamReceiver {
     const existing = this.#buffered.get(seq);
     if (existing !== undefined) {
       if (!isSameBytes(existing.wire, wire))
-        throw new StreamError("conflict", `Two different frames are number ${seq}.`);
+        throw new StreamError("conflict", `Two different frames have sequence number ${seq}.`);
       this.#duplicates++;
       return "duplicate";
     }
@@ -174,7 +174,7 @@ export class StreamReceiver {
 
   #receiveParity(wire: Uint8Array, frame: DecodedFrame): ReceiveOutcome {
     const control = parseControl(frame);
-    if (control?.kind !== "parity") throw new StreamError("bad-control", "A parity frame holds no parity.");
+    if (control?.kind !== "parity") throw new StreamError("bad-control", "A parity frame has no parity data.");
     const { parity } = control;
     const block = this.#blocks.get(parity.first);
     requireParity(parity, block);

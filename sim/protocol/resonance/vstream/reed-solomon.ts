@@ -80,7 +80,7 @@ export function recoverShards(
 ): ReadonlyMap<number, Uint8Array> {
   const missing = data.flatMap((shard, i) => (shard === undefined ? [i] : []));
   if (missing.length > parity.size)
-    throw new RangeError(`${missing.length} shards are missing; ${parity.size} parity shards replace fewer.`);
+    throw new RangeError(`${missing.length} shards are missing; ${parity.size} parity shards are too few.`);
   const used = [...parity].slice(0, missing.length);
   // Subtract the known data shards from the parity.
   const sums = used.map(([j, shard]) => {

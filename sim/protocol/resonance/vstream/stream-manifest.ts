@@ -35,7 +35,7 @@ export class StreamManifest {
    */
   requireSequence(frameSeq: bigint): number {
     if (frameSeq >= BigInt(this.#limits.framesMax))
-      throw new StreamError("too-long", `Frame ${frameSeq}; at most ${this.#limits.framesMax} are taken.`);
+      throw new StreamError("too-long", `Frame ${frameSeq}; at most ${this.#limits.framesMax} are accepted.`);
     const seq = Number(frameSeq);
     if (this.end !== undefined && seq >= this.end)
       throw new StreamError("beyond-end", `Frame ${seq} is behind the last one, ${this.end - 1}.`);
@@ -50,7 +50,7 @@ export class StreamManifest {
   applyControl(seq: number, control: StreamControl | undefined, held: Iterable<number>): void {
     if (seq === 0 && control?.kind !== "head") throw new StreamError("bad-control", "Frame 0 is no HEAD.");
     if (control?.kind === "head") {
-      if (seq !== 0) throw new StreamError("bad-control", `A HEAD is number ${seq}, not 0.`);
+      if (seq !== 0) throw new StreamError("bad-control", `A HEAD has sequence number ${seq}, not 0.`);
       this.#requireFrames(control.head.frames, held);
       const { totalBytes } = control.head;
       if (totalBytes > this.#limits.bytesMax)
@@ -58,7 +58,8 @@ export class StreamManifest {
       this.#head = control.head;
     } else if (control?.kind === "tail") {
       const { frames } = control.tail;
-      if (seq !== frames + 1) throw new StreamError("bad-control", `The TAIL of ${frames} frames is number ${seq}.`);
+      if (seq !== frames + 1)
+        throw new StreamError("bad-control", `The TAIL of ${frames} frames has sequence number ${seq}.`);
       this.#requireFrames(frames, held);
       this.#tail = control.tail;
     }
@@ -70,7 +71,7 @@ export class StreamManifest {
     let isBeyond = false;
     for (const seq of held) isBeyond ||= seq >= frames + 2;
     if (isBeyond || (this.end !== undefined && this.end !== frames + 2))
-      throw new StreamError("conflict", `${frames} frames are announced, but others have come.`);
+      throw new StreamError("conflict", `The ${frames} frames announced do not match those received.`);
   }
 
   /** Whether the payloads, in order, match the announced length and hashes. */

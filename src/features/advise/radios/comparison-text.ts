@@ -79,7 +79,7 @@ export function radioHeadline({ ways, taken }: RadioRanking): string {
   const [first, second] = ways as readonly [RadioTrial, RadioTrial | undefined];
   const isClose =
     taken.length === 1 && second?.life.doesWork && compare(second.life.years, first.life.years, POLICIES.radio) >= 0;
-  const equal = `. Their lifetimes differ by ${100 * POLICIES.radio.margin} % at most, which is within the noise: let price and reach decide`;
+  const equal = `. Their lifetimes differ by at most ${100 * POLICIES.radio.margin} %, which is within the noise: choose by price and range`;
   const why = taken.length > 1 ? equal : isClose ? ", which lasts longest in poor conditions" : "";
   return `${capital(lifetimes.join(", "))}: take ${joinList(
     taken.map(({ way }) => way.name),
@@ -141,7 +141,7 @@ function basisLines(ways: readonly RadioTrial[]): readonly string[] {
   return [
     `Lifetimes are projected from at least ${simulated} of the log, with each radio’s best protocol, no faults and no other network on the air.${cut}`,
     ...alarmNotes(ways),
-    "Reach is computed for one link from the assumed path loss. Lifetimes and alarms were not simulated at that distance.",
+    "Range is computed for one link from the assumed path loss. Lifetimes and alarms were not simulated at that distance.",
   ];
 }
 

@@ -93,7 +93,7 @@ function checkLoad(
   if (question.choices.some((choice) => choice.path === batchPath(name))) return { trouble: undefined, mustWait: true };
   const [every, allowed] = [gapUs, airtimeUs / share].map((us) => duration(Math.max(1, Math.round(us / 1e6))));
   const found = `a message every ${every}`;
-  return { trouble: new SetupError(path, found, `one every ${allowed} at most, as the law allows`), mustWait: false };
+  return { trouble: new SetupError(path, found, `at most one every ${allowed}, the legal limit`), mustWait: false };
 }
 
 /** Mean interval between a node's messages at the coarsest threshold. */

@@ -79,10 +79,9 @@ export function thresholdSetting(
 
 function thresholdLabels(isShare: boolean, isText: boolean): Pick<AdjustableSetting, "name" | "doing" | "about"> {
   const labels = { name: "what is reported", doing: "Reporting" };
-  if (isText)
-    return { ...labels, about: "0 %: the same words as in the last report; 100 %: nothing in common with it." };
-  if (isShare) return { ...labels, about: "In the mean of all that a node measures, as a share of its range." };
-  return { ...labels, about: "Nodes are silent while readings stay closer to the last one reported." };
+  if (isText) return { ...labels, about: "0 %: the same words as the last report; 100 %: no words in common." };
+  if (isShare) return { ...labels, about: "Averaged over all of a node's quantities, as a share of the range." };
+  return { ...labels, about: "Nodes suppress readings closer than this to the last one reported." };
 }
 
 /** Width of the encoder's range, if it has one. */

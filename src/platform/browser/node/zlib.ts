@@ -25,7 +25,7 @@ export const constants = {};
 
 function missing(): never {
   throw new Refusal([
-    "Browsers have no zstd, by which a protocol of this scenario compresses. Set its compress to false, or run the scenario in a terminal: npx resonance run FILE",
+    "A protocol in this scenario compresses with zstd, which browsers lack. Set its compress to false, or run the scenario in a terminal: npx resonance run FILE",
   ]);
 }
 

@@ -8,7 +8,7 @@ export function loadModule(): InvalidValue {
 }
 
 export function codeOf(): never {
-  throw new Error("Pages run no code of your own.");
+  throw new Error("Pages cannot run custom code.");
 }
 
 export function locateUserError(): undefined {

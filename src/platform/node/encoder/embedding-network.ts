@@ -214,25 +214,25 @@ function requireInputs(inputs: readonly TensorPort[], file: string): void {
   if (isSparse(inputs) || isDense) return;
   const found = inputs.map(({ name, dtype, shape }) => `${name} (${dtype}${shape ? `, ${shape.join(" × ")}` : ""})`);
   throw new EncoderError(
-    `${file} asks for ${found.join(", ") || "nothing"}, which texts are not.`,
+    `${file} expects ${found.join(", ") || "nothing"}, which is not text input.`,
     [],
-    "Give a network with one input of numbers of words, one row a text, or with the inputs indices and values.",
+    "Use a network with a single input of token IDs, one row per text, or with the inputs indices and values.",
   );
 }
 
 function wrongOutputError(file: string, found: string): EncoderError {
   return new EncoderError(
-    `${file} gives ${found}, where one vector a text is expected.`,
+    `${file} outputs ${found}; expected one vector per text.`,
     [],
-    "Let the network end with a layer that joins all words into one vector, such as a mean.",
+    "End the network with a layer that pools all tokens into one vector, such as a mean.",
   );
 }
 
 function nonFiniteError(): EncoderError {
   return new EncoderError(
-    "The network gives vectors with components that are no finite numbers.",
+    "The network outputs vectors with non-finite components.",
     [],
-    "Its weights are damaged, or it was trained for other texts.",
+    "Its weights are corrupt, or it was trained on other texts.",
   );
 }
 
@@ -241,6 +241,6 @@ function unusableError(file: string, error: Error): EncoderError {
   return new EncoderError(
     `${file} cannot be run: ${error.message.split("\n")[0]}`,
     [],
-    "Its computations must be known to the WebAssembly back end of TensorFlow.js, and its files must belong together.",
+    "Its operations must be supported by the TensorFlow.js WebAssembly back end, and its files must be from the same model.",
   );
 }

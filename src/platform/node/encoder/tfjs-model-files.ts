@@ -61,7 +61,7 @@ export function readTfjsModel(file: string): ModelFiles {
   );
   requireWeights(weights, specs, file);
   const tokenise = createTokenizer(
-    parseJson(read(VOCABULARY, "The vocabulary of the network"), VOCABULARY),
+    parseJson(read(VOCABULARY, "The network's vocabulary"), VOCABULARY),
     join(dirname(file), VOCABULARY),
   );
   const weightData = weights.buffer.slice(weights.byteOffset, weights.byteOffset + weights.length);
@@ -120,7 +120,7 @@ function requireGraph(document: Partial<ModelDocument> | null, file: string): as
     throw new EncoderError(
       `${file} is no network of TensorFlow.js: it has no modelTopology or no weightsManifest.`,
       [],
-      "Give the model.json that tensorflowjs_converter writes.",
+      "Use the model.json written by tensorflowjs_converter.",
     );
 }
 

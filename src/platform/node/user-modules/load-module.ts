@@ -122,7 +122,7 @@ const LOAD_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   [/UNSUPPORTED_TYPESCRIPT_SYNTAX/, "Node only strips types: no enum, namespace or parameter property"],
   [/REQUIRE_ASYNC_MODULE/, "it and its imports must not use top-level await, as the main entry of resonance-sim does"],
   [/does not provide an export named/, "import types by import type { … }"],
-  [/REQUIRE_CYCLE_MODULE/, "put the definition into a file that runs no simulation itself"],
+  [/REQUIRE_CYCLE_MODULE/, "move the definition to a file that does not run a simulation"],
 ];
 
 interface CachedModule {

@@ -19,7 +19,8 @@ export type GivenProtocols = { readonly [name: string]: CustomKind<"protocol"> }
  */
 export function changesOf(protocols: GivenProtocols = {}, needsFiles = false): readonly string[] {
   return Object.entries(protocols).flatMap(([name, model]) => {
-    if (!/^[\w-]+$/.test(name)) throw new QuestionError(`A protocol's name has letters, digits and hyphens: ${name}.`);
+    if (!/^[\w-]+$/.test(name))
+      throw new QuestionError(`Protocol names may contain only letters, digits and hyphens: ${name}.`);
     if (!isCustomKind(model) || model.ownKind !== "protocol")
       throw new QuestionError(`protocols.${name} has to be made by defineProtocol of resonance-sim/protocol.`);
     const problem = checkKindDescription(model, `protocols.${name}`);

@@ -154,7 +154,7 @@ function suppressionText(map: SilenceMap, axes: readonly [NamedAxis, NamedAxis])
     return { headline: "In no case do both protocols meet the reliability target.", sentences: others };
   if (gains.length === 0)
     return {
-      headline: "Report by exception extends the network lifetime in no case.",
+      headline: "Report by exception never extends the network lifetime.",
       sentences: others,
     };
   const best = gains.reduce((a, b) => (b.factor > a.factor ? b : a));
@@ -221,7 +221,7 @@ function agreementSentence({ cells }: SilenceMap): string {
   const open = cells.filter(({ isAgreed }) => !isAgreed).length;
   return open === 0
     ? `All ${count(seeds)} seeds agree on each cell.`
-    : `The ${count(seeds)} seeds disagree in ${count(open)} of ${count(cells.length)} cells, which have a question mark.`;
+    : `The ${count(seeds)} seeds disagree in ${count(open)} of ${count(cells.length)} cells, shown with a question mark.`;
 }
 
 export interface SuppressionView {

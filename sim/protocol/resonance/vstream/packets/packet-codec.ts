@@ -90,7 +90,7 @@ export function decodePacket(bytes: Uint8Array): FramePacket | Acknowledgement {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const end = bytes.length - CRC_BYTES;
   if (view.getUint32(end, true) !== crc32(bytes.subarray(0, end)))
-    throw new StreamError("bad-control", "A packet whose CRC does not match.");
+    throw new StreamError("bad-control", "Packet CRC mismatch.");
   const connection = view.getUint32(1, true);
   const number = view.getUint32(5, true);
   if (!isFrame) {

@@ -40,7 +40,7 @@ describe("a first scenario for a log", () => {
   it("takes no limit for texts", () => {
     const text = log("time,message", (time, i) => `${time},the valve leaks ${i % 5}`);
     expect(() => drafted(text, { alarm: parseAlarmOption(">62 °C")! })).toThrow(
-      "my log.csv holds texts. Name the column",
+      "my log.csv contains text. Use --event",
     );
     expect(drafted(text).settings.sensor.kind).toBe("text");
   });

@@ -11,7 +11,7 @@ describe("the README", () => {
     const uses = [...readme.matchAll(/\| `(npx resonance [^`]+)` \|/g)].map(([, command]) => `${command}\n`);
     expect(uses).toHaveLength(4);
     for (const text of [scenario, ...uses]) expect(read("docs/getting-started.md")).toContain(text);
-    const [, picture] = /!\[[^\]]+\]\(([^)]+\.png)\)/.exec(readme)!;
+    const [, picture] = /<img src="([^"]+\.png)"/.exec(readme)!;
     const bytes = readFileSync(join(root, picture!));
     expect(bytes.subarray(0, 8).toString("latin1")).toBe("\x89PNG\r\n\x1a\n");
     expect(bytes.length).toBeLessThan(200_000);

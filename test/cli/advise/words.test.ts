@@ -106,7 +106,7 @@ describe("an alarm that the log never reaches", () => {
 
 it("lets another alarm stand in for one that the log never gets to, and asks whether a digit slipped in", () => {
   const standIn = (above) => substituteAlarmNote({ extremes: { min: 50, max: 114.5 } }, { rule: { above } });
-  expect([standIn(98), standIn(120)?.includes("digit"), standIn(980)?.includes("digit")]).toEqual([
+  expect([standIn(98), standIn(120)?.includes("typo"), standIn(980)?.includes("typo")]).toEqual([
     undefined,
     false,
     true,

@@ -51,7 +51,7 @@ async function asked(names, isAlike, isWhole = true) {
   };
   const judged = {
     ...{ best, taken: best[1], answer: { recommended: names }, study: { durationS: 86_400, seeds: ["1"], arms } },
-    ...{ question: { world: WORLD, protocols, relays: 0, nodes: 3 }, part: { fixed: {}, varied: [], seed: "1" } },
+    ...{ question: { world: WORLD, protocols, relays: 0, nodes: 3 }, plan: { fixed: {}, varied: [], seed: "1" } },
   };
   return { told: await runFaultStage(judged, 40, { run, isExpired: false }), plans };
 }

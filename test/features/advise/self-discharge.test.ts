@@ -21,7 +21,7 @@ it("gives an upper bound where the life ends at the shelf life", () => {
 it("names the ways whose life a Li-ion cell shortens, and no others", () => {
   const lives = [10, 10, 8.2, 0.3].map((years, i) => ({ years, over: "ABCD"[i]! }));
   expect(selfDischargeNotes(PLAIN, lives)).toEqual([
-    expect.stringMatching(/some 30 % .* not 1 %.* at most 3\.3 years over A or B, 2\.4 years over C\.$/),
+    expect.stringMatching(/about 30 % .* not 1 %.* at most 3\.3 years over A or B, 2\.4 years over C\.$/),
   ]);
   expect(selfDischargeNotes(PLAIN, [{ years: 0.3 }])).toEqual([]);
 });

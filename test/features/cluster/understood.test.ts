@@ -64,7 +64,7 @@ describe("--machines", () => {
     ["24 GB, 936 GB/s, 400 W, mac mini m4", 'Give this one a name: "my-box: 24 GB, 936 GB/s, 400 W"'],
     ["mac mini m4, 24 GB, 936 GB/s", "If it is another machine, give it a name"],
     ["my-box: 24 GB, 936 GB/s, 32 GB, 100 GB/s", "more than one machine"],
-    ["RTX 3090 64 GB", "that of PC with NVIDIA RTX 3090 is 24 GB"],
+    ["RTX 3090 64 GB", "PC with NVIDIA RTX 3090 has 24 GB"],
     ["2", "no machine is called"],
     ["my-box: fast", "not a property of my-box"],
     ["my-box: 64 GB", "memory size and bandwidth"],

@@ -66,7 +66,7 @@ describe.skipIf(!isInstalled("@energetic-ai/core"))("a network of one's own", ()
     [
       "gives a vector a word",
       () => network(GRAPH.filter(({ name }) => name !== "mean" && name !== "axis1")),
-      "gives numbers in the shape 1 × 1 × 2 for one text",
+      "outputs numbers in the shape 1 × 1 × 2 for one text",
     ],
     [
       "computes what is unknown",
@@ -79,7 +79,7 @@ describe.skipIf(!isInstalled("@energetic-ai/core"))("a network of one's own", ()
         network(
           GRAPH.map((node) => (node.op === "Placeholder" ? { ...node, attr: { dtype: { type: "DT_STRING" } } } : node)),
         ),
-      "asks for words (string",
+      "expects words (string",
     ],
   ])("is refused where it %s", async (_, file, sentence) => {
     expect(await refusal(file())).toContain(sentence);

@@ -142,7 +142,7 @@ it("says by which reading an alarm was noticed, where it was none of its own", (
   ];
   const story = storyOf([`faults=${JSON.stringify(faults)}`]);
   expect(story[0]).toBe("Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: detected after 2 min.");
-  expect(story.at(-1)).toBe("gateway detected it from a later reading, 70 °C, which came at 00:07.");
+  expect(story.at(-1)).toBe("gateway detected it from a later reading, 70 °C, received at 00:07.");
 });
 
 describe("where there is no alarm, tells", () => {

@@ -25,7 +25,7 @@ describe("a history", () => {
   });
 
   it("of words for the most part is refused with those that say them", () => {
-    expect(() => understood(history([loft, door(1), door(2)]))).toThrow(/Most rows .*door_1.*door_2.* numbers alone/);
+    expect(() => understood(history([loft, door(1), door(2)]))).toThrow(/Most rows .*door_1.*door_2.* numeric sensors/);
   });
 
   it("of different quantities asks for one", () => {

@@ -144,7 +144,7 @@ describe("the encoder", () => {
     const failing = [
       [() => encoder([20, 80], 100), "levels", "97"],
       [() => encoder([20, 80], undefined, 7), "dimensions", "even"],
-      [() => encoder([20, 20]), "range", "below"],
+      [() => encoder([20, 20]), "range", "lower value first"],
       [
         () => levelHdc.build({ dimensions: 8, range: "auto", levels: undefined }, { key, earlyRange: undefined }),
         "range",

@@ -9,7 +9,7 @@ const gateway = whole.nodes.findIndex(({ role }) => role === "gateway");
 const withDown = (node, untilUs = Infinity, more = {}) => ({
   ...whole,
   ...more,
-  faults: { entries: [], strikes: [{ what: "down", node, fromUs: 60e6, untilUs }] },
+  faults: { entries: [], intervals: [{ what: "down", node, fromUs: 60e6, untilUs }] },
 });
 
 /** Node 3 speaks through 4, which speaks through 5 and passes on what 3 hears; node 6 speaks to all. */

@@ -12,7 +12,7 @@ const whole = madeUpSite({ nodes: 50, durationUs: 6e8 });
 const [sampled, begins, ends, missed] = [0, 3, 4, 6];
 const downAt = (node, fromUs, untilUs = Infinity) => ({
   ...whole,
-  faults: { entries: [], strikes: [{ what: "down", node, fromUs, untilUs }] },
+  faults: { entries: [], intervals: [{ what: "down", node, fromUs, untilUs }] },
 });
 
 /** Node 3 speaks through node 4, which speaks through node 5; its alarm of 60 s is missed. */
@@ -54,7 +54,7 @@ describe("faults in a film", () => {
     const jammed = (name, node) => {
       const who = jammedArea(opened(name), node);
       const { faults } = opened(name, [`faults=${JSON.stringify([{ kind: "jammed", who, at: "1 s", for: "1 min" }])}`]);
-      return faults.strikes.map((one) => one.node);
+      return faults.intervals.map((one) => one.node);
     };
     expect(jammed("factory-hall", 0)).toEqual([0, 1, 10, 11]);
     expect(jammed("line-of-ten", 4)).toEqual([3, 4, 5]);

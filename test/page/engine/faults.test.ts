@@ -19,14 +19,19 @@ test("a site has what goes wrong there, as entries that can be written again", (
 test("a node is down until all that keeps it down is over", () => {
   const down = { who: ["node-3"], for: "10 min" };
   const shown = faultsOf({ ...down, at: "1 min" }, { ...down, at: "5 min" }, { who: ["node-4"], at: "1 min" });
-  expect(shown.strikes).toEqual([
+  expect(shown.intervals).toEqual([
     { what: "down", node: 2, fromUs: 60e6, untilUs: 900e6 },
     { what: "down", node: 3, fromUs: 60e6, untilUs: Infinity },
   ]);
 });
 
 test("jammed nodes are named", () => {
-  const { strikes } = faultsOf({ kind: "jammed", who: { near: "node-1", within: "26 m" }, at: "1 min", for: "1 min" });
-  expect(strikes.map(({ node }) => node)).toEqual([0, 1, 10]);
-  expect(strikes[0]).toEqual({ what: "jammed", node: 0, fromUs: 60e6, untilUs: 120e6 });
+  const { intervals } = faultsOf({
+    kind: "jammed",
+    who: { near: "node-1", within: "26 m" },
+    at: "1 min",
+    for: "1 min",
+  });
+  expect(intervals.map(({ node }) => node)).toEqual([0, 1, 10]);
+  expect(intervals[0]).toEqual({ what: "jammed", node: 0, fromUs: 60e6, untilUs: 120e6 });
 });

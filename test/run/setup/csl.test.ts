@@ -111,7 +111,7 @@ describe("synchronised leaves are refused", () => {
   it("where their parents sleep", () => {
     const { path, message, hint } = refusal("listening: lpl, leaves: csl", line);
     expect(path).toEqual(["radio", "leaves"]);
-    expect(message).toContain("listens as lpl");
+    expect(message).toContain("uses lpl");
     expect(hint).toContain("listening: always-on");
   });
 

@@ -167,7 +167,7 @@ describe("radios beside relays on the mains", () => {
         hint: "write `listening: always-on, leaves: csl`, which sets the MAC mode of all others",
       });
     }
-    expect(() => built(radios(", listening: csl", "none"))).toThrow("found csl, while node-2");
+    expect(() => built(radios(", listening: csl", "none"))).toThrow("found csl, but node-2");
   });
 });
 

@@ -11,7 +11,7 @@ describe("a restart of the logger", () => {
   it("lets elapsed time go on, the usual step later, with a note", () => {
     const log = logged(times(8, 5, 9));
     expect([log.rows, log.spanS, log.periodS]).toEqual([22, 21 * 60, 60]);
-    expect(log.warnings.join()).toContain("begins again at lines 10 and 15");
+    expect(log.warnings.join()).toContain("resets at lines 10 and 15");
   });
 
   it("is joined for each node by itself", () => {

@@ -65,7 +65,7 @@ describe("a CSV file", () => {
     expect(sensor.periodUs).toBe(MINUTE);
     expect(sensor.warnings).toEqual([
       expect.stringMatching(/^readings\.csv: 2 readings with times that the log had reached .*\(lines 5–6\)/),
-      expect.stringMatching(/^readings\.csv: 1 reading stamped like .*\(line 8\)/),
+      expect.stringMatching(/^readings\.csv: 1 reading repeating .*\(line 8\)/),
     ]);
     expect(sensor.warnings[0]).toContain("node:");
   });

@@ -69,7 +69,7 @@ describe("parts of a log", () => {
     const log = ["timestamp,value,room", "0,1,a", "60,2,a", "120,3,a", "180,4,b", "240,5,b"].join("\n");
     const sensor = csvSensor({ "data/readings.csv": log }, { node: "room", parts: minutes([0, 2]) });
     expect([played(sensor, 0, "a").values, played(sensor, 1, "b").values]).toEqual([[1, 2], []]);
-    expect(sensor.warnings.join()).toContain('no reading of "b" in the parts');
+    expect(sensor.warnings.join()).toContain('no reading from "b" in the simulated parts');
   });
 
   it("hold what messages are about", () => {
@@ -91,7 +91,7 @@ describe("parts of a log", () => {
   it.each([
     [minutes([0, 3], [2, 5]), "the part from 2 min to 5 min after one that ends at 3 min"],
     [minutes([5, 7], [0, 2]), "parts in the order of time"],
-    [minutes([0, 2], [5, 11]), "parts within the 10 min that readings.csv lasts"],
+    [minutes([0, 2], [5, 11]), "parts within the 10 min covered by readings.csv"],
     [[[1e6, 2e6]], "the part from 1 s to 2 s, in which readings.csv has no row"],
   ])("that cannot be played are refused: %j", (parts, message) => {
     expect(() => sensorOf(parts)).toThrow(message);

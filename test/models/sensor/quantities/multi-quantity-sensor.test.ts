@@ -123,6 +123,6 @@ describe("their encoder", () => {
         { dimensions: 64, range: [0, 1], levels: undefined },
         { key: streamKey("", ""), earlyRange: undefined, quantities },
       ),
-    ).toThrow("the sensor gives several quantities");
+    ).toThrow("the sensor produces several quantities");
   });
 });

@@ -140,7 +140,7 @@ it.each([
   ["board", "receiveA", "rxA", "radios.ieee802154.rxA is unknown; the members are receiveA"],
   ["battery", "capacityMah: 120,", "", "capacityMah is missing; give a number above 0"],
   ["battery", "[2.7, 0.85]", "[1.7, 0.85]", "give the lowest first"],
-  ["battery", "[3, 0]", "[3, 0.9]", "give shares that fall"],
+  ["battery", "[3, 0]", "[3, 0.9]", "give fractions that fall"],
   ["accelerator", "40e-12 * clock", "-clock", "activeW is -50000000; give a number of at least 0"],
   ["sensor", "+ warmth +", "+ undefined +", "a sample of node-6 is NaN; give a number"],
   ["sensor", "return (timeUs)", "(timeUs)", "what node() returns is missing; give a function"],

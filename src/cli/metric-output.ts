@@ -102,5 +102,5 @@ export const printOutput = Effect.fnUntraced(function* (
     const { runCommandsIn } = await import("../features/sweep/study-report.ts");
     return outlierCommands(study, [metric], runCommandsIn(folder));
   });
-  yield* printToStderr(...outliers.map(({ purpose, command }) => `Outlier, ${purpose}: ${command}`));
+  yield* printToStderr(...outliers.map(({ purpose, command }) => `Outlier ${purpose}: ${command}`));
 });

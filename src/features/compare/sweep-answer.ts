@@ -54,7 +54,7 @@ export function sweepAnswer(
       ...section("best", "Best settings, checked on held-out seeds", bestSettingLines(judgedStudy, verdict), true),
       ...section("assumptions", "Assumptions", study.assumptions, true),
     ],
-    next: outliers.slice(0, 1).map(({ purpose, command }) => ({ purpose: `Outlier, ${purpose}`, command })),
+    next: outliers.slice(0, 1).map(({ purpose, command }) => ({ purpose: `Outlier ${purpose}`, command })),
     warnings: [
       ...answer.warnings,
       ...congestionWarnings(study),

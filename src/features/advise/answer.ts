@@ -1,6 +1,8 @@
 /** Presents a recommendation: as an `Answer`, and as the data that is stored for its page. */
+
 import { join } from "node:path";
 import { type Answer, createAnswer, type Row, type Table, textColumn } from "../../../reports/answer/answer.ts";
+import { answerText } from "../../../reports/answer/terminal.ts";
 import { count, duration } from "../../../reports/number-format.ts";
 import { halfLifeYears } from "../../study/conclusion/cost-metric.ts";
 import { medianOverRuns, quartiles } from "../../study/conclusion/quartiles.ts";
@@ -21,7 +23,7 @@ import { tableColumns } from "./recommendation.ts";
 import { fullHeadline, settingSentences, thresholdText } from "./recommendation-text.ts";
 
 /** A terminal shows about one screen; the page has all notes. */
-const TERMINAL = { alarms: 4, hints: 5 };
+const TERMINAL = { alarms: 4, lines: 25 };
 const PAGE_ALARMS = 10;
 
 export interface AnswerOptions {
@@ -39,25 +41,34 @@ export function adviceAnswer(
   { prices, program, longerCommand: longer }: AnswerOptions,
 ): Answer {
   const { question, alarms, study, taken, missing, assumed } = advice;
-  const notes = [
+  const notes = (hints: readonly string[]): readonly string[] => [
     ...alarmLines(alarms, TERMINAL.alarms, study.clock, taken?.label),
-    ...adviceHints(advice).slice(0, TERMINAL.hints),
+    ...hints,
     ...noFaultsNote(advice),
     ...assumedLines(assumed, "with flags"),
     ...lifetimeNotes(advice),
   ];
-  return createAnswer({
-    title: `Protocols for ${count(question.nodes)} ${question.nodes === 1 ? "node" : "nodes"}, best first`,
-    tables: [adviceTable(advice, prices)],
-    headline: [fullHeadline(advice)],
-    method: settingSentences(advice).join(" "),
-    sections: [{ id: "notes", title: "Notes", lines: notes }],
-    figures: [{ title: "Report", path: join(folder, "report.html") }],
-    next: [
-      ...(missing === undefined ? [] : [{ purpose: "For a final answer", command: longer }]),
-      sweepAgain(program, folder),
-    ],
-  });
+  const answerWith = (hints: readonly string[]): Answer =>
+    createAnswer({
+      title: `Protocols for ${count(question.nodes)} ${question.nodes === 1 ? "node" : "nodes"}, best first`,
+      tables: [adviceTable(advice, prices)],
+      headline: [fullHeadline(advice)],
+      method: settingSentences(advice).join(" "),
+      sections: [{ id: "notes", title: "Notes", lines: notes(hints) }],
+      figures: [{ title: "Report", path: join(folder, "report.html") }],
+      next: [
+        ...(missing === undefined ? [] : [{ purpose: "For a final answer", command: longer }]),
+        sweepAgain(program, folder),
+      ],
+    });
+  const hints: string[] = [];
+  for (const hint of adviceHints(advice)) {
+    const lines = answerText(answerWith([...hints, hint]))
+      .trimEnd()
+      .split("\n");
+    if (lines.length <= TERMINAL.lines) hints.push(hint);
+  }
+  return answerWith(hints);
 }
 
 /** One column per protocol, best first. */
@@ -76,7 +87,7 @@ export function adviceTable(advice: AdviceResult, prices?: Prices): Table {
     row("threshold", "sends", (one) => thresholdText(adviceFor(one), question)),
     row("dutyCycle", sleepersLabel(question), (one) => adviceFor(one).radio),
     row("lifetime", "network lifetime", (one) => formatCostRange(one, gauge)),
-    row("changes", "battery changes", (one) => `${short(changesPerYear(one))} a year`),
+    row("changes", "battery replacements", (one) => `${short(changesPerYear(one))} a year`),
   ];
   if (prices !== undefined) {
     const { battery, visit, currency } = prices;

@@ -35,7 +35,7 @@ it("leads from a log to a recommendation and a scenario that runs", async () => 
     ...["advise", log, "--alarm", ">60 °C", "--nodes", "3", "--battery-cost", "3 €", "--out", out],
   );
   expect([code, code === 0 ? "" : stderr]).toEqual([0, ""]);
-  expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(35);
+  expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(25);
   expect(stdout).toMatch(/alarms missed +none of \d+ \(at most/);
   expect(stdout).toContain("€ a year");
   expect(stdout).not.toContain("--nodes");

@@ -91,14 +91,14 @@ describe("sentences beside a result", () => {
   it("say for how long channel checks keep the receiver on, as the setting says", () => {
     const said = (check: string) =>
       runText(RADIO("sink", "{ mqtt: {} }"), [`radio.listening={ kind: lpl, check: ${check} }`]).assumptions.join();
-    expect(said("664 us")).toContain(" 0.53 % of the time");
-    expect(said("1250 us")).toContain(" 1 % of the time");
+    expect(said("664 us")).toContain("receiver on 0.53 % of the time");
+    expect(said("1250 us")).toContain("receiver on 1 % of the time");
   });
 
   it("say so of the board's own check, where the scenario sets none", () => {
     const said = (board: string) => runText(RADIO("sink", "{ mqtt: {} }"), [`nodes.board=${board}`]).assumptions.join();
-    expect(said("nrf52840")).toContain(" 0.27 % of the time");
-    expect(said("telosb")).toContain(" 0.51 % of the time");
+    expect(said("nrf52840")).toContain("receiver on 0.27 % of the time");
+    expect(said("telosb")).toContain("receiver on 0.51 % of the time");
     expect(said("nrf52840")).toContain("radio.listening.check is 336 us (Nordic nRF52840 Product Specification");
     expect(said("telosb")).toContain("radio.listening.check is 640 us (TI CC2420 datasheet");
   });

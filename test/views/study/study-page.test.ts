@@ -97,7 +97,7 @@ describe("the page of a study", () => {
   it("stays small with very many settings", async () => {
     expect(LARGE.arms.length).toBeGreaterThan(1900);
     const page = String((await renderStudyFiles(exploredView(LARGE)))["report.html"]);
-    expect(page.length).toBeLessThan(2_500_000);
+    expect(page.length).toBeLessThan(2_100_000);
   });
 });
 

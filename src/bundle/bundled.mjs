@@ -10,14 +10,13 @@ import { fileURLToPath } from "url";
 
 // biome-ignore-end lint/style/useNodejsImportProtocol: old versions of Node do not know the protocol
 
-const root = fileURLToPath(new URL("../..", import.meta.url));
 /** The package's folder, whether this runs from the sources or from the bundle. */
-export const PACKAGE_ROOT = root;
+export const PACKAGE_ROOT = fileURLToPath(new URL("../..", import.meta.url));
 /** What a bundle is made of; the lock file stands for the packages. */
 const MADE_OF = ["models", "package-lock.json", "reports", "sim", "src"];
 
 /** The bundle's folder. */
-export const BUNDLE = join(root, "dist", "program");
+export const BUNDLE = join(PACKAGE_ROOT, "dist", "program");
 /** The file in it that says what it was made of. */
 export const STATE = "made-of.txt";
 
@@ -38,7 +37,8 @@ export function required(source) {
 /** Whether a bundle runs instead of the sources: where there are none, as in an installed package, or it was made of them. */
 export function isToRun(bundle) {
   // Node strips no types below `node_modules`: whatever lies there of sources could not run.
-  if (root.includes(`${sep}node_modules${sep}`) || !existsSync(join(root, "src", "index.ts"))) return true;
+  if (PACKAGE_ROOT.includes(`${sep}node_modules${sep}`) || !existsSync(join(PACKAGE_ROOT, "src", "index.ts")))
+    return true;
   try {
     return isMadeOfSources(readFileSync(join(bundle, STATE), "utf8"));
   } catch {
@@ -75,11 +75,11 @@ function isMadeOfSources(state) {
 function sources() {
   const lines = [];
   const visit = (path) => {
-    const { size, mtimeMs } = statSync(`${root}/${path}`);
+    const { size, mtimeMs } = statSync(`${PACKAGE_ROOT}/${path}`);
     lines.push(`${path} ${size} ${mtimeMs}`);
   };
   const walk = (folder) => {
-    for (const entry of readdirSync(`${root}/${folder}`, { withFileTypes: true })) {
+    for (const entry of readdirSync(`${PACKAGE_ROOT}/${folder}`, { withFileTypes: true })) {
       const path = `${folder}/${entry.name}`;
       if (entry.isDirectory()) walk(path);
       else visit(path);
@@ -101,6 +101,6 @@ function pathOf(line) {
 function digestOf(path) {
   const { createHash } = process.getBuiltinModule("crypto");
   return createHash("sha256")
-    .update(readFileSync(`${root}/${path}`))
+    .update(readFileSync(`${PACKAGE_ROOT}/${path}`))
     .digest("hex");
 }

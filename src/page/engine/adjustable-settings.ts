@@ -19,7 +19,7 @@ import {
 import type { ReadableSettings } from "./movable/setting-steps.ts";
 import { thresholdSetting } from "./movable/threshold-setting.ts";
 import { openRunSpec, setupErrorToRefusal, toScenarioRequest } from "./open-spec.ts";
-import { dutyCycleMode as waitingOf } from "./site-layout.ts";
+import { dutyCycleMode } from "./site-layout.ts";
 
 /** Larger worlds are not built for inspection, since a link may carry any size. Our choice. */
 const MAX_NODES = 1000;
@@ -96,7 +96,7 @@ function relayPowerMatters(nodes: Nodes): boolean {
 function findSleepers({ nodes, medium }: WorldSpec): Sleepers {
   const built = createMedium(medium);
   const areLeaves = nodes.flatMap(({ battery, isLeaf }, node) =>
-    battery === undefined ? [] : [isLeaf === true || waitingOf(built, node) === "asleep"],
+    battery === undefined ? [] : [isLeaf === true || dutyCycleMode(built, node) === "asleep"],
   );
   return { leaves: areLeaves.includes(true), relays: areLeaves.includes(false) };
 }

@@ -13,8 +13,8 @@ import {
   DEFAULT_LINK_SETTINGS,
   encodeLinkAdrReq,
   isLinkAdrAnsOk,
-  linkSettingsEqual as isSameSetting,
   type LinkSettings,
+  linkSettingsEqual,
 } from "./link-adr-commands.ts";
 import type { LorawanNetwork } from "./settings.ts";
 
@@ -138,7 +138,7 @@ export class NetworkServer {
     const isBestHere = best.gateway === this.#host.name;
     if (from !== null && !(isNew && isBestHere)) this.#host.note("duplicate");
     const link = frame.isAdaptive && isNew ? this.#updateAdr(previous.link, frame, best) : previous.link;
-    const newSettings = link === null || isSameSetting(link.requested, link.current) ? undefined : link.requested;
+    const newSettings = link === null || linkSettingsEqual(link.requested, link.current) ? undefined : link.requested;
     const needsDownlink = frame.isConfirmed || frame.asksForAnswer === true || newSettings !== undefined;
     this.#devices.set(frame.device, {
       fCntUp: isNew ? frame.counter : previous.fCntUp,
@@ -161,7 +161,7 @@ export class NetworkServer {
     // ADR back-off restores full power before lowering the data rate.
     if (dataRate !== current.dataRate)
       current = { ...current, dataRate, power: dataRate < current.dataRate ? 0 : current.power };
-    const isChanged = previous === null || !isSameSetting(current, previous.current);
+    const isChanged = previous === null || !linkSettingsEqual(current, previous.current);
     const newest: UplinkRecord = [counter, signalToNoiseDb];
     const history = [...(isChanged ? [] : previous.history), newest].slice(-ADR_HISTORY_LENGTH);
     const requested = networkServers[this.#network.server].choose({ current, history }, this.#radio.dataRates);

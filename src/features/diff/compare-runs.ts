@@ -60,9 +60,9 @@ type EventCollector = ReturnType<typeof collectEvents>;
 
 /**
  * Collects selected nodes' observables in a time span, and the last few before it.
- * @param counted per node: whether it is selected
+ * @param isIncluded per node: whether it is selected
  * @param context how many earlier observables to keep
- * @param most how many to keep per node
+ * @param maxPerNode how many to keep per node
  */
 function collectEvents(
   { names, symbols }: ComparedRun,
@@ -110,7 +110,7 @@ type WindowChecksums = ReturnType<typeof checksumWindows>;
 
 /**
  * A digest per time window, restricted to selected nodes and one span, with seed-independent keys.
- * @param counted per node: whether it is included
+ * @param isIncluded per node: whether it is included
  */
 function checksumWindows(names: readonly string[], isIncluded: readonly boolean[], span: TimeSpan, windows: number) {
   const keys = new RngKeyArray(names.length, (node) => deriveKey(COMMON_KEY, names[node]));
@@ -169,7 +169,7 @@ export interface FirstDifference {
   readonly before: readonly Observable[];
 }
 
-export interface CompareOptions {
+interface CompareOptions {
   /** Observables to show before the difference. */
   readonly context: number;
   /** Start of the comparison. Default: 0. */
@@ -236,7 +236,7 @@ function* withFollowingEvents(
 ): Generator<number, FirstDifference> {
   const sequences: (readonly Observable[])[] = [];
   for (const i of [0, 1] as const) {
-    const events = [first.here[i], ...first.next[i]].filter((protocol) => protocol !== undefined);
+    const events = [first.here[i], ...first.next[i]].filter((event) => event !== undefined);
     const missing = 1 + FOLLOWING_SHOWN - events.length;
     sequences.push(
       missing === 0 ? events : [...events, ...(yield* collectFollowing(sides[i], first.node, fromUs, missing))],
@@ -318,9 +318,9 @@ function precedingEvents(
 ): readonly Observable[] {
   const order = new Map(names.map((name, i) => [name, i]));
   const earlier = within.flatMap((events) => {
-    const end = events.findIndex((protocol) => protocol.atUs > atUs || protocol === here[0]);
+    const end = events.findIndex((event) => event.atUs > atUs || event === here[0]);
     const prefix = end < 0 ? events : events.slice(0, end);
-    return prefix.filter((protocol) => protocol.atUs < atUs || protocol.node === node);
+    return prefix.filter((event) => event.atUs < atUs || event.node === node);
   });
   earlier.sort((x, y) => x.atUs - y.atUs || order.get(x.node)! - order.get(y.node)!);
   return context === 0 ? [] : [...before, ...earlier].slice(-context);

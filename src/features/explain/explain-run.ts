@@ -8,21 +8,19 @@ import { QuestionError } from "../../run/input-error.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { mapYields, runInSlices, SLICES } from "../../run/slices.ts";
-import type { TimePhrases } from "../../run/text/run-dates.ts";
-import { createTimePhrases, findRunDates, formatElapsedTime } from "../../run/text/run-dates.ts";
+import { createTimePhrases, findRunDates, formatElapsedTime, type TimePhrases } from "../../run/text/run-dates.ts";
 import { formatFigure, formatNameList } from "../../run/text/text-format.ts";
 import { formatRoundedDuration } from "../../run/text/time-format.ts";
 import { dateToInterval, type ParsedDate, type RunInterval } from "../../run/text/time-parser.ts";
 import { hasFault } from "./active-faults.ts";
-import { type AlarmExplanation, explainAlarm } from "./alarm-explanation.ts";
+import { type AlarmDiagnosis, type AlarmExplanation, explainAlarm } from "./alarm-explanation.ts";
 import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
 import { MINUTE_US } from "./bursts.ts";
-import { TX_QUEUE_FULL } from "./frame-losses.ts";
+import type { Queue } from "./frame-losses.ts";
 import { type Finding, type Survey, surveyRun } from "./incident-survey.ts";
 import { describeMainEnergyUse, describeOutage, findOutages, overlaps } from "./node-outages.ts";
 import { MAX_TRACE_ROWS, RunRecorder } from "./run-recorder.ts";
 import { classifyTraffic, describeSendReasons, describeTraffic, listReadings } from "./traffic-causes.ts";
-import { FULL_QUEUE } from "./undelivered-messages.ts";
 
 /** The event or node to explain. */
 export interface Question {
@@ -33,7 +31,7 @@ export interface Question {
 }
 
 /** Explanation of the traffic in an interval. */
-export interface TrafficExplanation {
+interface TrafficExplanation {
   readonly beginUs: number;
   /** Absent: all nodes. */
   readonly node?: number;
@@ -61,7 +59,7 @@ const TRACE_LEAD_US = 10e6;
  */
 export function* explainRun(
   built: BuiltScenario,
-  one: BuiltProtocol,
+  protocol: BuiltProtocol,
   question: Question,
 ): Generator<number, Explained> {
   const { world: spec } = built;
@@ -69,18 +67,21 @@ export function* explainRun(
   if (node === -1)
     throw new QuestionError(`found no node ${question.node}, expected one such as ${spec.nodes[0]!.name}.`);
   if (question.atUs === undefined) {
-    const survey = yield* mapYields(surveyRun(built, one, node), (share) => share * (node === undefined ? 1 : 0.5));
+    const survey = yield* mapYields(
+      surveyRun(built, protocol, node),
+      (share) => share * (node === undefined ? 1 : 0.5),
+    );
     const requested = node === undefined ? [] : alarmsForFindings(built, survey.findings.slice(0, MAX_EXPLANATIONS));
-    const stories = requested.length === 0 ? [] : yield* explainAlarms(built, one, requested, 0.5);
-    return { protocol: one.name, survey, stories, remedies: suggestRemedies(built, one, stories) };
+    return { protocol: protocol.name, survey, ...(yield* explainAlarms(built, protocol, requested, 0.5)) };
   }
   const interval = resolveInterval(built, question.atUs);
   const alarms = alarmsAt(built, interval, node).slice(0, MAX_EXPLANATIONS);
-  const stories =
-    alarms.length > 0
-      ? yield* explainAlarms(built, one, alarms, 0)
-      : yield* explainMinute(built, one, interval.atUs, node);
-  return { protocol: one.name, stories, remedies: suggestRemedies(built, one, stories) };
+  if (alarms.length > 0) return { protocol: protocol.name, ...(yield* explainAlarms(built, protocol, alarms, 0)) };
+  return {
+    protocol: protocol.name,
+    stories: [yield* explainMinute(built, protocol, interval.atUs, node)],
+    remedies: [],
+  };
 }
 
 /** Maps a time to one second of the run, or a date to its interval. */
@@ -107,19 +108,23 @@ function resolveInterval(built: BuiltScenario, requested: number | ParsedDate): 
   );
 }
 
-type Event = Pick<Alarm, "node" | "beginUs" | "endUs">;
+type AlarmInterval = Pick<Alarm, "node" | "beginUs" | "endUs">;
 
-function alarmsForFindings(built: BuiltScenario, findings: readonly Finding[]): readonly Event[] {
+function alarmsForFindings(built: BuiltScenario, findings: readonly Finding[]): readonly AlarmInterval[] {
   return findings.flatMap(({ kind, node, atUs }) =>
     kind === "missed" || kind === "late" ? alarmsAt(built, { atUs, untilUs: atUs + 1 }, node) : [],
   );
 }
 
 /** Alarms that begin in the interval; for a single node, falls back to the alarm active then. */
-function alarmsAt(built: BuiltScenario, { atUs, untilUs }: RunInterval, node: number | undefined): readonly Event[] {
+function alarmsAt(
+  built: BuiltScenario,
+  { atUs, untilUs }: RunInterval,
+  node: number | undefined,
+): readonly AlarmInterval[] {
   const nodes = node === undefined ? [...built.world.nodes.keys()] : [node];
-  const active: Event[] = [];
-  const starting: Event[] = [];
+  const active: AlarmInterval[] = [];
+  const starting: AlarmInterval[] = [];
   for (const one of nodes) {
     const { startUs, endUs } = findAlarmEvents(built, one);
     startUs.forEach((beginUs, i) => {
@@ -134,69 +139,63 @@ function alarmsAt(built: BuiltScenario, { atUs, untilUs }: RunInterval, node: nu
 /** Simulates as far as needed to explain the alarms. If the trace fills up, the rest take another run. */
 function* explainAlarms(
   built: BuiltScenario,
-  one: BuiltProtocol,
-  requested: readonly Event[],
-  from: number,
-): Generator<number, AlarmExplanation[]> {
+  protocol: BuiltProtocol,
+  requested: readonly AlarmInterval[],
+  progressBefore: number,
+): Generator<number, Pick<Explained, "stories" | "remedies">> {
   const { world: spec } = built;
-  const stories: AlarmExplanation[] = [];
+  const diagnoses: AlarmDiagnosis[] = [];
   let pending = requested.toSorted((a, b) => a.beginUs - b.beginUs);
   while (pending.length > 0) {
     const [first] = pending;
     const recorder = new RunRecorder(built, new Trace(MAX_TRACE_ROWS, first!.beginUs - TRACE_LEAD_US));
-    const deferred: Event[] = [];
+    const deferred: AlarmInterval[] = [];
     const ends = pending.map((event) => {
       const atUs = decidedUs(built, event);
       const reached = (world: World) => {
         const isCut = (recorder.trace.stoppedUs ?? atUs) < atUs;
         if (isCut && event !== first) deferred.push(event);
-        else stories.push(explainEvent(recorder, world, event, atUs));
+        else {
+          const alarms = evaluateAlarms(built, recorder.record, event.node, findAlarmEvents(built, event.node), atUs);
+          diagnoses.push(explainAlarm(recorder, world, alarms.find(({ beginUs }) => beginUs === event.beginUs)!, atUs));
+        }
       };
       return { atUs, reached };
     });
     const probes = recorder.probes(pending);
     const instants = [...probes, ...ends].sort((a, b) => a.atUs - b.atUs);
-    const world = new World({ ...spec, trace: recorder.trace }, one.protocol, [recorder.record], one.changes);
-    const done = from + ((1 - from) * stories.length) / requested.length;
+    const world = new World({ ...spec, trace: recorder.trace }, protocol.protocol, [recorder.record], protocol.changes);
+    const done = progressBefore + ((1 - progressBefore) * diagnoses.length) / requested.length;
     for (const slice of runInSlices(world, instants.at(-1)!.atUs, instants)) yield done + ((1 - done) * slice) / SLICES;
     pending = deferred;
   }
-  return stories;
+  const fullQueues = new Set(diagnoses.flatMap(({ fullQueues }) => fullQueues));
+  return {
+    stories: diagnoses.map(({ node, beginUs, sentences }) => ({ node, beginUs, sentences })),
+    remedies: suggestRemedies(built, protocol, fullQueues),
+  };
 }
 
 /** Time at which an alarm's outcome is final. */
-function decidedUs({ world, audience }: BuiltScenario, { endUs }: Event): number {
+function decidedUs({ world, audience }: BuiltScenario, { endUs }: AlarmInterval): number {
   return Math.min(world.durationUs, endUs + audience.rules.grace + 1);
-}
-
-function explainEvent(
-  recorder: RunRecorder,
-  world: World,
-  { node, beginUs }: Event,
-  untilUs: number,
-): AlarmExplanation {
-  const { built, record } = recorder;
-  const alarms = evaluateAlarms(built, record, node, findAlarmEvents(built, node), untilUs);
-  const alarm = alarms.find((one) => one.beginUs === beginUs)!;
-  return explainAlarm(recorder, world, alarm, untilUs);
 }
 
 /** Explains the traffic of one minute. */
 function* explainMinute(
   built: BuiltScenario,
-  one: BuiltProtocol,
+  protocol: BuiltProtocol,
   atUs: number,
   node?: number,
-): Generator<number, TrafficExplanation[]> {
+): Generator<number, TrafficExplanation> {
   const { world: spec } = built;
   const untilUs = Math.min(spec.durationUs, atUs + MINUTE_US);
   const trace = new Trace(MAX_TRACE_ROWS, atUs - MINUTE_US);
   const recorder = new RunRecorder(built, trace);
-  const { timePhrases: when } = recorder;
+  const { timePhrases: when, names } = recorder;
   const readings = node === undefined ? [] : listReadings(built, node, atUs, untilUs);
-  const world = new World({ ...spec, trace }, one.protocol, [], one.changes);
+  const world = new World({ ...spec, trace }, protocol.protocol, [], protocol.changes);
   for (const slice of runInSlices(world, untilUs, recorder.probes(readings))) yield slice / SLICES;
-  const names = spec.nodes.map(({ name }) => name);
   const nodes = node === undefined ? [...names.keys()] : [node];
   const outages = nodes.flatMap((each) =>
     findOutages(world, each)
@@ -216,7 +215,7 @@ function* explainMinute(
     ),
     ...(isTruncated ? [`What happened after ${when.text(trace.stoppedUs!)} is not known: the trace was full.`] : []),
   ];
-  return [{ beginUs: atUs, ...(node !== undefined && { node }), sentences }];
+  return { beginUs: atUs, ...(node !== undefined && { node }), sentences };
 }
 
 /** Further faults are only counted. Our choice. */
@@ -228,8 +227,8 @@ const EFFECTS: {
 } = {
   loss: ({ share }, who) =>
     `Links of ${who} lost ${share === 1 ? "all" : `${formatFigure(100 * share)} % of all`} frames`,
-  arrivals: ({ delayUs: lateUs }, who) =>
-    `Frames to ${who} came ${lateUs === 0 ? "twice" : `${formatRoundedDuration(lateUs)} late`}`,
+  arrivals: ({ delayUs }, who) =>
+    `Frames to ${who} came ${delayUs === 0 ? "twice" : `${formatRoundedDuration(delayUs)} late`}`,
   clock: (_, who) => `Clocks were wrong at ${who}`,
   babble: (_, who) => `${who} transmitted invalid frames continuously`,
   replay: (_, who) => `${who} replayed old messages`,
@@ -260,50 +259,21 @@ function describeFaults(
     : sentences;
 }
 
-interface Remedy {
-  /** Phrase in an explanation that triggers this suggestion. */
-  readonly words: string;
-  readonly description: string;
-  /** Candidate paths of the setting. */
-  readonly paths: (protocol: string) => readonly (readonly string[])[];
-}
-
-const REMEDIES: readonly Remedy[] = [
-  {
-    words: FULL_QUEUE,
-    description: "limits how many messages may wait at a node",
-    paths: (protocol) => [["protocols", protocol, "queueMessages"]],
-  },
-  {
-    words: TX_QUEUE_FULL,
-    description: "limits how many frames may wait to be sent",
-    paths: () => [
-      ["radio", "queue"],
-      ["topology", "link", "queue"],
-    ],
-  },
-];
-
-/**
- * Suggests scenario settings that address the problems in an explanation:
- * "protocols.mqtt.queueMessages limits how many messages may wait at a node: 20 now."
- */
+/** Names the settings that limit the full queues: "protocols.mqtt.queueMessages limits how many messages may wait at a node: 20 now." */
 function suggestRemedies(
   { scenario }: BuiltScenario,
   { name }: BuiltProtocol,
-  stories: Explained["stories"],
+  fullQueues: ReadonlySet<Queue>,
 ): readonly string[] {
-  const sentences = stories.flatMap((story) => story.sentences);
-  return REMEDIES.filter(({ words }) => sentences.some((one) => one.includes(words))).flatMap(
-    ({ description, paths }) =>
-      paths(name).flatMap((path) => {
-        const value = path.reduce<unknown>(
-          (at, key) => (at as { [key: string]: unknown } | undefined)?.[key],
-          scenario.settings,
-        );
-        return typeof value === "number"
-          ? [`${path.join(".")} ${description}: ${value.toLocaleString("en")} now.`]
-          : [];
-      }),
-  );
+  const candidates = [
+    ["messages", "at a node", ["protocols", name, "queueMessages"]],
+    ["frames", "to be sent", ["radio", "queue"]],
+    ["frames", "to be sent", ["topology", "link", "queue"]],
+  ] as const;
+  return candidates.flatMap(([queue, where, path]) => {
+    let value: unknown = scenario.settings;
+    for (const key of path) value = (value as { [key: string]: unknown } | undefined)?.[key];
+    if (!fullQueues.has(queue) || typeof value !== "number") return [];
+    return [`${path.join(".")} limits how many ${queue} may wait ${where}: ${value.toLocaleString("en")} now.`];
+  });
 }

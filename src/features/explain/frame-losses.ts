@@ -1,36 +1,51 @@
 /** Explains why frames were lost. */
 import type { Medium } from "../../../sim/net/medium.ts";
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
-import type { Trace } from "../../../sim/trace/trace.ts";
-import { NO_ROW } from "../../../sim/trace/trace.ts";
+import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { formatNameList, formatTimes } from "../../run/text/text-format.ts";
 import { findLinkFault, hasDelayFault } from "./active-faults.ts";
-import type { Journey, Outcome, Transfer } from "./message-journeys.ts";
-import { traceJourneys } from "./message-journeys.ts";
+import { type Journey, type Outcome, type Transfer, traceJourneys } from "./message-journeys.ts";
 
 export interface LossContext {
   readonly trace: Trace;
   readonly names: readonly string[];
-  readonly listeners: ReadonlySet<number>;
+  readonly sinks: ReadonlySet<number>;
   readonly medium: Pick<Medium, "eachHearer">;
   readonly faults: WorldSpec["faults"];
   /** End of the period explained. */
   readonly untilUs: number;
   /** Whether a sink restarted before `atUs` and has received nothing from the node since. */
-  readonly hasLostState: (listener: number, atUs: number) => boolean;
+  readonly hasLostState: (sink: number, atUs: number) => boolean;
   /** Time of a node's first boot, µs. */
   readonly bootUs: (node: number) => number;
 }
 
-/** Reason text for a full radio or link queue. */
-export const TX_QUEUE_FULL = "had no room for it";
+/** A node's queue of messages (in the protocol) or of frames (in the link layer). */
+export type Queue = "messages" | "frames";
+
+/** Part of an explanation, with the queues whose overflow it reports. */
+export interface Cause {
+  readonly text: string;
+  readonly fullQueues?: readonly Queue[];
+}
+
+/** Embeds a cause in a longer text. */
+export function embedCause(prefix: string, { text, fullQueues = [] }: Cause, suffix = ""): Cause {
+  return { text: `${prefix}${text}${suffix}`, fullQueues };
+}
+
+/** Returns the most frequent cause with its count; ties go to the earliest. */
+export function mostFrequent(causes: readonly Cause[]): (Cause & { readonly count: number }) | undefined {
+  const [largest] = [...Map.groupBy(causes, ({ text }) => text).values()].sort((a, b) => b.length - a.length);
+  return largest && { ...largest[0]!, count: largest.length };
+}
 
 /** Reason text by frame outcome. */
 const LOSS_REASONS: { readonly [outcome: string]: (from: string, to: string) => string } = {
   "receiver-down": (_, to) => `${to} was down`,
   "sender-died": (from) => `${from} went down meanwhile`,
-  "queue-full": (from) => `${from} ${TX_QUEUE_FULL}`,
+  "queue-full": (from) => `${from} had no room for it`,
   "below-sensitivity": (_, to) => `too weak at ${to}`,
   "half-duplex": (_, to) => `${to} was transmitting`,
   "not-listening": (_, to) => `${to} was asleep`,
@@ -43,42 +58,48 @@ const LOSS_REASONS: { readonly [outcome: string]: (from: string, to: string) => 
 const NO_ACK = "no-acknowledgement";
 
 function hasArrived({ to, outcomes }: Transfer): boolean {
-  return outcomes.some(({ node, what }) => node === to && what === "received");
+  return outcomes.some(({ node, kind }) => node === to && kind === "received");
 }
 
-/** Returns the loss that ended a unicast message's path, with all tries on that link merged; `undefined` if no loss ended it. */
-export function furthestLoss({ transfers, holders }: Journey): Transfer | undefined {
-  const hops = (node: number) => holders.get(node)?.hops ?? 0;
-  const furthest = [...holders.keys()].reduce((best, node) => Math.max(best, hops(node)), 0);
+/** Returns the loss that ended a unicast message's path, with all attempts on that link merged; `undefined` if no loss ended it. */
+export function furthestLoss({ transfers, receptions }: Journey): Transfer | undefined {
+  const hops = (node: number) => receptions.get(node)?.hops ?? 0;
+  const furthest = [...receptions.keys()].reduce((best, node) => Math.max(best, hops(node)), 0);
   const lost = transfers.filter((one) => !hasArrived(one) && one.outcomes.length > 0 && hops(one.from) >= furthest);
   const last = lost.at(-1);
   if (last === undefined) return undefined;
   const sameLink = lost.filter(({ from, to }) => from === last.from && to === last.to);
-  const tries = sameLink.reduce((sum, one) => sum + one.tries, 0);
-  return { ...last, tries, outcomes: sameLink.flatMap(({ outcomes }) => outcomes) };
+  const transmissions = sameLink.reduce((sum, one) => sum + one.transmissions, 0);
+  return { ...last, transmissions, outcomes: sameLink.flatMap(({ outcomes }) => outcomes) };
 }
 
 /** Whether an outcome gives the cause of a frame loss. */
-function isLoss({ what }: Outcome): boolean {
-  return what !== "received" && what !== NO_ACK;
+function isLoss({ kind }: Outcome): boolean {
+  return kind !== "received" && kind !== NO_ACK;
 }
 
 /** "a collision with node-9, and node-7 was asleep (twice)" */
-export function describeLossReasons(outcomes: readonly Outcome[], from: number, context: LossContext): string {
-  const { names } = context;
-  const counts = new Map<string, number>();
+export function describeLossReasons(outcomes: readonly Outcome[], from: number, context: LossContext): Cause {
   const losses = outcomes.filter(isLoss);
-  for (const { what, node, row, atUs } of losses) {
-    const isAbsent = what === "receiver-down" && atUs < context.bootUs(node);
-    const text = isAbsent ? `${names[node]} had not joined yet` : LOSS_REASONS[what]?.(names[from]!, names[node]!);
-    const why = what === "collision" ? describeCollision(row, context) : text;
-    const reason = what === "link-loss" ? describeLinkLoss(from, node, row, context) : (why ?? what);
-    counts.set(reason, (counts.get(reason) ?? 0) + 1);
-  }
-  if (counts.size === 0) return "no acknowledgement came";
-  return formatNameList(
-    Array.from(counts, ([why, n]) => (n > 1 && counts.size > 1 ? `${why} (${formatTimes(n)})` : why)),
+  if (losses.length === 0) return { text: "no acknowledgement came" };
+  const byReason = Map.groupBy(losses, (loss) => describeLossReason(loss, from, context));
+  const reasons = Array.from(byReason, ([reason, { length }]) =>
+    length > 1 && byReason.size > 1 ? `${reason} (${formatTimes(length)})` : reason,
   );
+  return {
+    text: formatNameList(reasons),
+    fullQueues: losses.some(({ kind }) => kind === "queue-full") ? ["frames"] : [],
+  };
+}
+
+function describeLossReason({ kind, node, row, atUs }: Outcome, from: number, context: LossContext): string {
+  const { names, faults } = context;
+  if (kind === "collision") return describeCollision(row, context);
+  if (kind === "receiver-down" && atUs < context.bootUs(node)) return `${names[node]} had not joined yet`;
+  if (kind !== "link-loss") return LOSS_REASONS[kind]?.(names[from]!, names[node]!) ?? kind;
+  const fault = findLinkFault(faults, from, node, atUs);
+  if (fault === undefined) return "the link lost it";
+  return fault.share === 1 ? "a fault cut the link" : "the link lost it, while a fault disturbed it";
 }
 
 /** With several interferers, names those in range of the receiver. */
@@ -96,12 +117,6 @@ export function nodesInRange(medium: LossContext["medium"], from: number): reado
   const receivers: number[] = [];
   medium.eachHearer(from, (node) => receivers.push(node));
   return receivers;
-}
-
-function describeLinkLoss(from: number, to: number, row: number, { trace, faults }: LossContext): string {
-  const fault = findLinkFault(faults, from, to, trace.row(row).timeUs);
-  if (fault === undefined) return "the link lost it";
-  return fault.share === 1 ? "a fault cut the link" : "the link lost it, while a fault disturbed it";
 }
 
 /** Upper bound on airtime, µs: the longest LoRa frames (SF12, 255 bytes at 125 kHz) take 9 s. */
@@ -133,35 +148,26 @@ function findInterferers(trace: Trace, row: number): readonly number[] {
 /** Look-back window for unacknowledged frames, µs. Our choice: the longest pause of a stream. */
 const MAX_STALL_US = 60e6;
 
-/**
- * Returns the most frequent cause of a node's stall, if any: "what node-3 had sent was lost on the way from node-3 to node-4: node-4 was
- * down".
- */
-export function explainStall(node: number, atUs: number, context: LossContext): string | undefined {
-  const { trace, listeners, untilUs } = context;
-  const sent = traceJourneys(trace, {
-    node,
-    fromUs: Math.max(0, atUs - MAX_STALL_US),
-    untilUs,
-    listeners,
-    isOfFrames: true,
-  });
-  const counts = new Map<string, number>();
-  for (const one of sent) {
-    for (const words of describeStallCauses(one, node, context)) counts.set(words, (counts.get(words) ?? 0) + 1);
-  }
-  return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
-}
-
-/** One entry per lost transmission. */
-function describeStallCauses(sent: Journey, node: number, context: LossContext): readonly string[] {
-  const { names, faults } = context;
-  const lost = furthestLoss(sent);
-  if (lost !== undefined) {
-    const { from, to, outcomes } = lost;
-    const way = `what ${names[node]} had sent was lost on the way from ${names[from]} to ${names[to]}`;
-    return outcomes.filter(isLoss).map((one) => `${way}: ${describeLossReasons([one], from, context)}`);
-  }
-  const delayed = [...sent.holders].find(([at, { atUs, hops }]) => hops > 0 && hasDelayFault(faults, at, atUs));
-  return delayed === undefined ? [] : [`a fault delayed a message from ${names[node]} at ${names[delayed[0]]}`];
+/** Returns the most frequent reason why the node's recent frames were lost or delayed, if any were. */
+export function explainStall(node: number, atUs: number, context: LossContext): Cause | undefined {
+  const { trace, sinks, untilUs, names, faults } = context;
+  const fromUs = Math.max(0, atUs - MAX_STALL_US);
+  const causes = traceJourneys(trace, { node, fromUs, untilUs, sinks, startsAt: "frame" }).flatMap(
+    (journey): Cause[] => {
+      const lost = furthestLoss(journey);
+      if (lost !== undefined) {
+        const { from, to, outcomes } = lost;
+        const where = `what ${names[node]} had sent was lost on the way from ${names[from]} to ${names[to]}`;
+        const reasons = outcomes.filter(isLoss).map((loss) => describeLossReasons([loss], from, context));
+        return reasons.map((reason) => embedCause(`${where}: `, reason));
+      }
+      const delayed = [...journey.receptions].find(
+        ([at, { atUs, hops }]) => hops > 0 && hasDelayFault(faults, at, atUs),
+      );
+      return delayed === undefined
+        ? []
+        : [{ text: `a fault delayed a message from ${names[node]} at ${names[delayed[0]]}` }];
+    },
+  );
+  return mostFrequent(causes);
 }

@@ -7,12 +7,10 @@ import { routingTree } from "../../run/common-faults/relay-loss.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { runInSlices, SLICES } from "../../run/slices.ts";
-import type { TimePhrases } from "../../run/text/run-dates.ts";
-import { createTimePhrases, findRunDates, formatElapsedTime } from "../../run/text/run-dates.ts";
+import { createTimePhrases, findRunDates, formatElapsedTime, type TimePhrases } from "../../run/text/run-dates.ts";
 import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
 import { headline } from "./alarm-explanation.ts";
-import type { Alarm } from "./alarms.ts";
-import { createEstimateRecord, evaluateAlarms, findAlarmEvents, findSinkNodes } from "./alarms.ts";
+import { type Alarm, createEstimateRecord, evaluateAlarms, findAlarmEvents, findSinkNodes } from "./alarms.ts";
 import { BurstDetector, type TrafficBurst } from "./bursts.ts";
 import { describeMainEnergyUse, describeOutage, findOutages } from "./node-outages.ts";
 
@@ -22,9 +20,8 @@ import { describeMainEnergyUse, describeOutage, findOutages } from "./node-outag
 const IN_FLIGHT_US = 60e6;
 
 /** Nodes that are up but no longer reach the sink. */
-export interface Disconnection {
-  /** The failed node. */
-  readonly by: number;
+interface Disconnection {
+  readonly failedNode: number;
   /** Simulation time, µs. */
   readonly fromUs: number;
   readonly nodes: readonly number[];
@@ -68,54 +65,59 @@ class ContactObserver implements Observer {
 /** Finds the nodes disconnected at the end of a run, earliest first. */
 function findDisconnections(
   world: World,
-  { publishedUs, deliveredUs: heardUs, destinations: addressees }: ContactObserver,
+  { publishedUs, deliveredUs, destinations }: ContactObserver,
 ): readonly Disconnection[] {
   const { spec, ledger } = world;
-  const failures = spec.nodes.flatMap((_, by) => {
-    const last = findOutages(world, by).at(-1);
-    return last?.toUs === Number.POSITIVE_INFINITY ? [{ by, fromUs: last.fromUs }] : [];
+  const failures = spec.nodes.flatMap((_, failedNode) => {
+    const last = findOutages(world, failedNode).at(-1);
+    return last?.toUs === Number.POSITIVE_INFINITY ? [{ failedNode, fromUs: last.fromUs }] : [];
   });
   if (failures.length === 0) return [];
   const { parents, without } = routingTree(spec);
   // Traffic that leaves the routing tree may take any path.
-  const isRouted = addressees.every((some, node) =>
+  const isRouted = destinations.every((some, node) =>
     [...some].every((to) => to >= 0 && (parents[node] === to || parents[to] === node)),
   );
   const reported = new Set<number>();
   return failures
     .sort((a, b) => a.fromUs - b.fromUs)
-    .map(({ by, fromUs }) => {
-      const others = without(by);
+    .map(({ failedNode, fromUs }) => {
+      const others = without(failedNode);
       const nodes = spec.nodes.flatMap(({ sensor }, node) => {
-        if (sensor === undefined || !ledger.isUp(node) || reported.has(node) || !leadsThrough(parents, node, by))
+        if (
+          sensor === undefined ||
+          !ledger.isUp(node) ||
+          reported.has(node) ||
+          !leadsThrough(parents, node, failedNode)
+        )
           return [];
-        if (heardUs[node]! > fromUs + IN_FLIGHT_US) return [];
+        if (deliveredUs[node]! > fromUs + IN_FLIGHT_US) return [];
         // A node that has not sent since may still be connected, if it has an alternative route.
         const hasSent = publishedUs[node]! > fromUs;
         const hasSingleRoute = others[node] === NO_PARENT || (isRouted && spec.routing !== "rpl");
         return hasSent || hasSingleRoute ? [node] : [];
       });
       for (const node of nodes) reported.add(node);
-      return { by, fromUs, nodes };
+      return { failedNode, fromUs, nodes };
     })
     .filter(({ nodes }) => nodes.length > 0);
 }
 
-function leadsThrough(parents: Int32Array, node: number, by: number): boolean {
+function leadsThrough(parents: Int32Array, node: number, failedNode: number): boolean {
   let at = parents[node]!;
-  while (at !== NO_PARENT && at !== by) at = parents[at]!;
-  return at === by;
+  while (at !== NO_PARENT && at !== failedNode) at = parents[at]!;
+  return at === failedNode;
 }
 
 /** "motor30 is cut off from 04:35 on, since motor12 is down: its alarms would be missed." */
 function describeDisconnection(
-  { by, fromUs, nodes }: Disconnection,
+  { failedNode, fromUs, nodes }: Disconnection,
   names: readonly string[],
   when: TimePhrases,
 ): string {
   const [are, their] = nodes.length === 1 ? ["is", "its"] : ["are", "their"];
   const who = formatNameList(nodes.map((node) => names[node]!));
-  return `${who} ${are} cut off ${when.from(fromUs)}, since ${names[by]} is down: ${their} alarms would be missed.`;
+  return `${who} ${are} cut off ${when.from(fromUs)}, since ${names[failedNode]} is down: ${their} alarms would be missed.`;
 }
 
 /** Incident kinds, in reporting order. */
@@ -147,7 +149,7 @@ const MAX_FINDINGS = 20;
 
 /**
  * Runs a protocol to the end and collects incidents; yields progress from 0 to 1.
- * @param only restrict to this node
+ * @param onlyNode restrict to this node
  */
 export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: number): Generator<number, Survey> {
   const { world: spec, audience } = built;
@@ -172,7 +174,9 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
   const outages = nodes.flatMap((node) => outageFindings(world, node, when)).sort((a, b) => a.atUs - b.atUs);
   const names = spec.nodes.map(({ name }) => name);
   const cutOff = findDisconnections(world, contacts).flatMap((one) => {
-    const nodes = one.nodes.filter((node) => onlyNode === undefined || node === onlyNode || one.by === onlyNode);
+    const nodes = one.nodes.filter(
+      (node) => onlyNode === undefined || node === onlyNode || one.failedNode === onlyNode,
+    );
     return nodes.length === 0 ? [] : [{ ...one, nodes }];
   });
   const bursts = traffic.findBursts().toSorted((a, b) => b.frames - a.frames);
@@ -199,7 +203,7 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
       ...outages.slice(0, MAX_FINDINGS),
       ...cutOff
         .slice(0, MAX_FINDINGS)
-        .map((one) => toFinding("cut off", one.fromUs, one.by, describeDisconnection(one, names, when))),
+        .map((one) => toFinding("cut off", one.fromUs, one.failedNode, describeDisconnection(one, names, when))),
       ...bursts.slice(0, MAX_FINDINGS).map(burstFinding),
     ],
   };

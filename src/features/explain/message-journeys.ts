@@ -1,243 +1,171 @@
-/** Follows a node's messages through a trace, collecting the frames, losses and drops they cause. */
+/**
+ * Follows a node's messages through a trace. Every trace row names the earlier row that caused it, so one forward pass suffices: a
+ * publication starts a journey, and every later row inherits the journey of its cause, unless it is a frame that does not carry the
+ * message (a reply, an acknowledgement, a ping).
+ */
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { MILLIONTHS, NODE_KINDS } from "../../../sim/trace/message-trace.ts";
-import type { Trace, TraceRow } from "../../../sim/trace/trace.ts";
-import { NO_ROW } from "../../../sim/trace/trace.ts";
+import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
 
-/** One unicast or broadcast frame, with its retries. */
+/** The destination of a broadcast frame. */
+export const BROADCAST = -1;
+/** A frame queued later than this after a message is taken for a ping or beacon, unless it repeats an earlier frame. Our choice. */
+export const MAX_MESSAGE_AGE_US = 60e6;
+
+/** Everything that happened to one message, or to a batch of messages published together. */
+export interface Journey {
+  readonly publishedUs: number;
+  /** Ordinals of the samples that it carries. */
+  readonly samples: number[];
+  readonly transfers: Transfer[];
+  /** Protocol counters that nodes incremented while handling it, such as "ttl-expired". */
+  readonly counterEvents: CounterEvent[];
+  /** The first delivery to each node's application. */
+  readonly deliveries: Map<number, { readonly atUs: number; readonly row: number }>;
+  /** The first reception at each node, in time order. The origin comes first, with 0 hops and no previous hop. */
+  readonly receptions: Map<number, { readonly previousHop?: number; readonly atUs: number; readonly hops: number }>;
+}
+
+/** One frame on one hop, with its link-layer retries. */
 export interface Transfer {
   readonly from: number;
-  /** −1: broadcast. */
+  /** A node, or {@link BROADCAST}. */
   readonly to: number;
   readonly bytes: number;
-  /** Number of transmissions. */
-  tries: number;
-  /** In chronological order. Recorded at the sender if it gave up or never transmitted. */
+  transmissions: number;
+  /** In time order. */
   readonly outcomes: Outcome[];
 }
 
+/** What became of a transmission at a receiver, or at the sender if it gave up or never transmitted. */
 export interface Outcome {
   readonly atUs: number;
   readonly node: number;
-  /** Frame outcome kind. */
-  readonly what: string;
+  /** "received", "collision", "queue-full" … */
+  readonly kind: string;
   readonly row: number;
 }
 
-/** A counter event that a node recorded for the message. */
 export interface CounterEvent {
   readonly atUs: number;
   readonly node: number;
   readonly counter: string;
+  /** The value that the node tested and its threshold, if the counter records them. */
   readonly amount: number;
   readonly limit: number;
 }
 
-/** The path of one message, or of several sent together. */
-export interface Journey {
-  readonly publishedUs: number;
-  /** Ordinals of the samples it carries. */
-  readonly samples: number[];
-  readonly transfers: Transfer[];
-  readonly noted: CounterEvent[];
-  /** First delivery at each node, with its trace row. */
-  readonly delivered: Map<number, { readonly atUs: number; readonly row: number }>;
-  /** Previous hop of each node that has the message; none for the origin. */
-  readonly holders: Map<number, Holder>;
-}
-
-interface Holder {
-  readonly from: number;
-  readonly atUs: number;
-  readonly hops: number;
-}
-
-const NONE = -1;
-/**
- * A frame caused later than this carries the message only if its length matches an earlier one; otherwise it is a ping or beacon. Our
- * choice, µs.
- */
-const AGE_MAX_US = 60e6;
-
-/** Selects the messages that a node published in an interval; they are followed to its end. */
-export interface JourneyQuery {
+interface JourneyQuery {
+  /** The origin of the journeys. */
   readonly node: number;
+  /** Journeys that start in this interval are followed until its end. */
   readonly fromUs: number;
   readonly untilUs: number;
-  /** Destination nodes; frames from them are replies. */
-  readonly listeners: ReadonlySet<number>;
-  /** Follow the unicast frames that the node originated, instead of messages. */
-  readonly isOfFrames?: boolean;
+  /** The destinations of the messages. */
+  readonly sinks: ReadonlySet<number>;
+  /** What starts a journey: a published message (the default), or a unicast frame that the node originated. */
+  readonly startsAt?: "message" | "frame";
 }
 
+/** Returns a node's journeys in the order in which they started. */
 export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journey[] {
-  return new JourneyTracer(trace, query).journeys;
-}
+  const { node: origin, sinks, startsAt = "message" } = query;
+  const [firstRow, endRow] = [trace.firstFrom(query.fromUs), trace.firstFrom(query.untilUs)];
+  const journeys: Journey[] = [];
+  const journeyByMessage = new Map<number, Journey>();
+  const transferByQueuedRow = new Map<number, Transfer>();
+  /** Indexed by `row - firstRow`. */
+  const journeyByRow: (Journey | undefined)[] = [];
+  for (let row = firstRow; row < endRow; row++) journeyByRow.push(recordRow(row));
+  return journeys;
 
-class JourneyTracer {
-  readonly journeys: Journey[] = [];
-  readonly #trace: Trace;
-  readonly #query: JourneyQuery;
-  readonly #firstRow: number;
-  readonly #publishedKind: number;
-  readonly #deliveredKind: number;
-  /** Row kind that starts a journey when following frames; otherwise −1. */
-  readonly #queuedKind: number;
-  readonly #byMessage = new Map<number, Journey>();
-  /** Journey index per row, or −1. */
-  readonly #journeyByRow: Int32Array;
-  /** Transfers by the row that queued the frame. */
-  readonly #transfers = new Map<number, Transfer>();
-
-  constructor(trace: Trace, query: JourneyQuery) {
-    this.#trace = trace;
-    this.#query = query;
-    this.#firstRow = trace.firstFrom(query.fromUs);
-    this.#publishedKind = trace.kind(NODE_KINDS.published, "message");
-    this.#deliveredKind = trace.kind(NODE_KINDS.delivered, "message");
-    this.#queuedKind = query.isOfFrames === true ? trace.kind(FRAME_KINDS.queued, "frame") : -1;
-    const end = trace.firstFrom(query.untilUs);
-    this.#journeyByRow = new Int32Array(Math.max(0, end - this.#firstRow)).fill(NONE);
-    for (let row = this.#firstRow; row < end; row++) this.#journeyByRow[row - this.#firstRow] = this.#processRow(row);
+  /** Adds a row to its journey, and returns the journey that the row's effects inherit. */
+  function recordRow(row: number): Journey | undefined {
+    const cause = trace.causeOf(row);
+    const inherited = cause < firstRow ? undefined : journeyByRow[cause - firstRow];
+    const { name, group } = trace.kinds[trace.kindOf(row)]!;
+    if (group === "message" && startsAt === "message") {
+      if (name === NODE_KINDS.published) return recordPublication(row, inherited);
+      if (name === NODE_KINDS.delivered) recordDelivery(row);
+    } else if (group === "frame" && name === FRAME_KINDS.queued) {
+      const journey = inherited ?? (startsAt === "frame" && isOriginatedUnicast(row) ? startJourney(row) : undefined);
+      return journey && recordQueuedFrame(row, journey);
+    } else if (group === "frame") {
+      return inherited && recordTransmission(row, name, inherited);
+    } else if (group === "node") inherited?.counterEvents.push(readCounterEvent(trace, row));
+    return inherited;
   }
 
-  /** @returns index of the journey to which the row's effects belong */
-  #processRow(row: number): number {
-    const cause = this.#trace.causeOf(row);
-    const kind = this.#trace.kindOf(row);
-    const journeyIndex = cause < this.#firstRow ? NONE : this.#journeyByRow[cause - this.#firstRow]!;
-    // Most rows are about other messages.
-    if (
-      journeyIndex === NONE &&
-      kind !== this.#publishedKind &&
-      kind !== this.#deliveredKind &&
-      kind !== this.#queuedKind
-    )
-      return NONE;
-    const one = this.#trace.row(row);
-    if (journeyIndex === NONE && kind === this.#queuedKind) return this.#beginFrame(one, row);
-    if (kind === this.#publishedKind) return this.#queuedKind < 0 ? this.#begin(one, journeyIndex) : journeyIndex;
-    const { name, group } = this.#trace.kinds[kind]!;
-    if (kind === this.#deliveredKind) {
-      const delivered = this.#byMessage.get(one.about)?.delivered;
-      if (delivered?.has(one.node) === false) delivered.set(one.node, { atUs: one.timeUs, row });
-      return journeyIndex;
-    }
-    const journey = this.journeys[journeyIndex]!;
-    if (group === "frame") return this.#frame(one, row, name, journey) ? journeyIndex : NONE;
-    if (group === "node") {
-      const { timeUs: atUs, node, a, b } = one;
-      journey.noted.push({ atUs, node, counter: name, amount: a / MILLIONTHS, limit: b / MILLIONTHS });
-    }
-    return journeyIndex;
+  function startJourney(row: number): Journey {
+    const publishedUs = trace.row(row).timeUs;
+    const receptions = new Map([[origin, { atUs: publishedUs, hops: 0 }]]);
+    journeys.push({ publishedUs, samples: [], transfers: [], counterEvents: [], deliveries: new Map(), receptions });
+    return journeys.at(-1)!;
   }
 
-  #begin({ node, timeUs, a, cause, about }: TraceRow, journeyIndex: number): number {
-    if (node !== this.#query.node) return NONE;
-    const before = cause === NO_ROW ? undefined : this.#trace.row(cause);
-    const isBatched = before?.timeUs === timeUs && before.kind === this.#publishedKind;
-    if (isBatched && journeyIndex !== NONE) {
-      const journey = this.journeys[journeyIndex]!;
-      journey.samples.push(a);
-      this.#byMessage.set(about, journey);
-      return journeyIndex;
-    }
-    const holders = new Map([[node, { from: NONE, atUs: timeUs, hops: 0 }]]);
-    const journey = { publishedUs: timeUs, samples: [a], transfers: [], noted: [], delivered: new Map(), holders };
-    this.#byMessage.set(about, journey);
-    return this.journeys.push(journey) - 1;
+  /** A publication caused by another one at the same instant joins its batch. */
+  function recordPublication(row: number, inherited: Journey | undefined): Journey | undefined {
+    const { node, timeUs, kind, cause, about: message, a: sample } = trace.row(row);
+    if (node !== origin) return undefined;
+    const isBatched = inherited !== undefined && trace.kindOf(cause) === kind && trace.row(cause).timeUs === timeUs;
+    const journey = isBatched ? inherited : startJourney(row);
+    journey.samples.push(sample);
+    journeyByMessage.set(message, journey);
+    return journey;
   }
 
-  /** Replies and forwarded frames do not start a journey. */
-  #beginFrame(one: TraceRow, row: number): number {
-    const { node, about, cause, timeUs } = one;
-    if (node !== this.#query.node || about === NONE) return NONE;
-    if (cause !== NO_ROW && this.#trace.kinds[this.#trace.kindOf(cause)]!.group === "frame") return NONE;
-    const holders = new Map([[node, { from: NONE, atUs: timeUs, hops: 0 }]]);
-    const journey = { publishedUs: timeUs, samples: [], transfers: [], noted: [], delivered: new Map(), holders };
-    this.#frame(one, row, FRAME_KINDS.queued, journey);
-    return this.journeys.push(journey) - 1;
+  /** Matched by message and not by cause, since a broker or a stream may deliver it during another message's journey. */
+  function recordDelivery(row: number): void {
+    const { node, timeUs: atUs, about: message } = trace.row(row);
+    const deliveries = journeyByMessage.get(message)?.deliveries;
+    if (deliveries?.has(node) === false) deliveries.set(node, { atUs, row });
   }
 
-  /** @returns whether the frame carries the message */
-  #frame(one: TraceRow, row: number, kind: string, journey: Journey): boolean {
-    const { node, about, cause } = one;
-    if (kind === FRAME_KINDS.queued) {
-      // A frame back to the previous hop is a reply.
-      const isReply = this.#query.listeners.has(node) || journey.holders.get(node)?.from === about;
-      if (isReply && about !== NONE) return false;
-      const isOld = one.timeUs - journey.publishedUs > AGE_MAX_US;
-      if (isOld && !journey.transfers.some(({ bytes }) => bytes === one.a)) return false;
-      const transfer = { from: node, to: about, bytes: one.a, tries: 0, outcomes: [] };
-      this.#transfers.set(row, transfer);
-      journey.transfers.push(transfer);
-      return true;
-    }
-    const sent = this.#transferOf(cause);
-    const isSending = kind === FRAME_KINDS.onAir || kind === FRAME_KINDS.copies;
-    // An acknowledgement is caused by another node's frame.
-    if (sent === undefined || sent.from !== (isSending ? node : about)) return false;
-    if (kind === FRAME_KINDS.onAir) sent.tries++;
-    else if (!isSending) this.#outcome(sent, one, row, kind, journey);
-    return true;
+  /** A frame caused by another frame is a reply or is being forwarded. */
+  function isOriginatedUnicast(row: number): boolean {
+    const { node, cause, about: to } = trace.row(row);
+    if (node !== origin || to === BROADCAST) return false;
+    return cause === NO_ROW || trace.kinds[trace.kindOf(cause)]!.group !== "frame";
   }
 
-  #outcome(transfer: Transfer, { node, timeUs: atUs }: TraceRow, row: number, what: string, journey: Journey): void {
-    // Ignore nodes that only overhear the frame.
-    if (transfer.to !== NONE && node !== transfer.to && node !== transfer.from) return;
-    transfer.outcomes.push({ atUs, node, what, row });
-    if (what !== "received" || journey.holders.has(node)) return;
-    const hops = (journey.holders.get(transfer.from)?.hops ?? 0) + 1;
-    journey.holders.set(node, { from: transfer.from, atUs, hops });
+  /** Starts a transfer; returns `undefined` if the frame does not carry the message. */
+  function recordQueuedFrame(row: number, journey: Journey): Journey | undefined {
+    const { node: from, timeUs, about: to, a: bytes } = trace.row(row);
+    const isReply = to !== BROADCAST && (sinks.has(from) || journey.receptions.get(from)?.previousHop === to);
+    const isOld = timeUs - journey.publishedUs > MAX_MESSAGE_AGE_US;
+    if (isReply || (isOld && !journey.transfers.some((earlier) => earlier.bytes === bytes))) return undefined;
+    const transfer = { from, to, bytes, transmissions: 0, outcomes: [] };
+    transferByQueuedRow.set(row, transfer);
+    journey.transfers.push(transfer);
+    return journey;
   }
 
-  /** Finds the transfer of the most recently queued frame in a row's cause chain. */
-  #transferOf(row: number): Transfer | undefined {
-    for (let at = row; at >= this.#firstRow; at = this.#trace.row(at).cause) {
-      const transfer = this.#transfers.get(at);
-      if (transfer !== undefined) return transfer;
-    }
-    return undefined;
+  /** Adds a transmission or its outcome to its transfer; returns `undefined` for an acknowledgement, which has another sender. */
+  function recordTransmission(row: number, kind: string, journey: Journey): Journey | undefined {
+    const { node, timeUs: atUs, cause, about: peer } = trace.row(row);
+    const isOutcome = kind !== FRAME_KINDS.onAir && kind !== FRAME_KINDS.copies;
+    const sender = isOutcome ? peer : node;
+    const transfer = findTransfer(cause);
+    if (transfer?.from !== sender) return undefined;
+    if (kind === FRAME_KINDS.onAir) transfer.transmissions++;
+    const isOverheard = transfer.to !== BROADCAST && node !== transfer.to && node !== sender;
+    if (!isOutcome || isOverheard) return journey;
+    transfer.outcomes.push({ atUs, node, kind, row });
+    const { receptions } = journey;
+    if (kind === "received" && !receptions.has(node))
+      receptions.set(node, { previousHop: sender, atUs, hops: (receptions.get(sender)?.hops ?? 0) + 1 });
+    return journey;
+  }
+
+  /** Finds the transfer of the most recently queued frame among a row and its causes. */
+  function findTransfer(row: number): Transfer | undefined {
+    while (row >= firstRow && !transferByQueuedRow.has(row)) row = trace.causeOf(row);
+    return transferByQueuedRow.get(row);
   }
 }
 
-// Time that a message spent waiting at one node.
-
-export interface Wait {
-  readonly node: number;
-  readonly fromUs: number;
-  readonly waitedUs: number;
-  /** Destination of the frame, if it waited in the transmit queue. */
-  readonly to: number | undefined;
-}
-
-/** Arrival event of a frame delayed by a fault. */
-const DELAYED_FRAME_EVENT = "late frame";
-
-/**
- * Finds the longest wait in a delivery's cause chain, and the total delay added by faults, µs.
- * @param row the delivery
- * @param fromUs publication time
- */
-export function analyzeDelays(
-  trace: Trace,
-  row: number,
-  fromUs: number,
-): { slowest: Wait | undefined; lateUs: number } {
-  let slowest: Wait | undefined;
-  let lateUs = 0;
-  let after = trace.row(row);
-  while (after.cause >= 0 && after.timeUs > fromUs) {
-    const before = trace.row(after.cause);
-    const beganUs = Math.max(before.timeUs, fromUs);
-    const waitedUs = after.timeUs - beganUs;
-    const [what, then] = [trace.kinds[before.kind]!.name, trace.kinds[after.kind]!.name];
-    if (then === DELAYED_FRAME_EVENT) lateUs += waitedUs;
-    if (waitedUs > (slowest?.waitedUs ?? 0)) {
-      const isHeld = what === FRAME_KINDS.queued && then === FRAME_KINDS.onAir && before.about >= 0;
-      slowest = { node: before.node, fromUs: beganUs, waitedUs, to: isHeld ? before.about : undefined };
-    }
-    after = before;
-  }
-  return { slowest, lateUs };
+/** Decodes a row of the trace group "node". */
+export function readCounterEvent(trace: Trace, row: number): CounterEvent {
+  const { timeUs: atUs, node, kind, a: amount, b: limit } = trace.row(row);
+  return { atUs, node, counter: trace.kinds[kind]!.name, amount: amount / MILLIONTHS, limit: limit / MILLIONTHS };
 }

@@ -44,14 +44,10 @@ export function describeOutage(
 }
 
 /** Returns the time of the node's last restart with loss of memory up to `atUs`, if any. */
-export function lastColdRestartUs(
-  { depletion: mortality, spec }: World,
-  node: number,
-  atUs: number,
-): number | undefined {
+export function lastColdRestartUs({ depletion, spec }: World, node: number, atUs: number): number | undefined {
   const keepsMemory = (upUs: number) =>
     faultsOfKind(spec.faults, "up").some((one) => one.node === node && one.atUs === upUs && one.keepsMemory);
-  return mortality.outages.of(node).findLast(({ toUs }) => toUs <= atUs && !keepsMemory(toUs))?.toUs;
+  return depletion.outages.of(node).findLast(({ toUs }) => toUs <= atUs && !keepsMemory(toUs))?.toUs;
 }
 
 export function overlaps({ fromUs, toUs }: Outage, beginUs: number, endUs: number): boolean {

@@ -35,14 +35,14 @@ export class RunRecorder {
     built: BuiltScenario,
     trace = new Trace(MAX_TRACE_ROWS),
     record = createEstimateRecord(built),
-    when = createTimePhrases(findRunDates(built)),
+    timePhrases = createTimePhrases(findRunDates(built)),
   ) {
     const { world } = built;
     this.built = built;
     this.#measured = applySensorFaults(world, new Set());
     this.trace = trace;
     this.record = record;
-    this.timePhrases = when;
+    this.timePhrases = timePhrases;
     this.names = world.nodes.map(({ name }) => name);
     this.sinks = findSinkNodes(built);
   }

@@ -1,14 +1,14 @@
 /** Explains the traffic in an interval of a trace: the cause of each frame, and why a node sent its readings. */
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
-import type { Trace, TraceRow } from "../../../sim/trace/trace.ts";
-import { NO_ROW } from "../../../sim/trace/trace.ts";
+import { NO_ROW, type Trace, type TraceRow } from "../../../sim/trace/trace.ts";
 import type { BuiltWorld } from "../../run/setup/world.ts";
 import { formatCountOf, formatFigure, formatNameList, formatReading } from "../../run/text/text-format.ts";
+import { MAX_MESSAGE_AGE_US } from "./message-journeys.ts";
 import type { AlarmStart, RunRecorder } from "./run-recorder.ts";
 
 /** Frame counts by cause. */
-export interface TrafficBreakdown {
+interface TrafficBreakdown {
   readonly frames: number;
   /** Frames without payload: acknowledgements and polls. */
   readonly empty: number;
@@ -20,9 +20,6 @@ export interface TrafficBreakdown {
   /** All other frames, by root event: "timer", "boot" … */
   readonly others: ReadonlyMap<string, number>;
 }
-
-/** A frame caused this long after a message does not carry it. Our choice, µs. */
-const AGE_MAX_US = 60e6;
 
 /** Cause name for frames from a babbling node. */
 const BABBLE = "babble";
@@ -89,7 +86,7 @@ function findRootCause(trace: Trace, sent: TraceRow, kindOf: (row: TraceRow) => 
   let at = sent;
   while (at.cause !== NO_ROW) {
     const before = trace.row(at.cause);
-    if (sent.timeUs - before.timeUs > AGE_MAX_US) return at;
+    if (sent.timeUs - before.timeUs > MAX_MESSAGE_AGE_US) return at;
     at = before;
     if (kindOf(at) === NODE_KINDS.published) return at;
   }
@@ -100,7 +97,7 @@ function add<Key>(counts: Map<Key, number>, key: Key): void {
   counts.set(key, (counts.get(key) ?? 0) + 1);
 }
 
-/** "412 frames were on the air: 300 with readings (most of node-4: 120), of which 200 were passed on …" */
+/** Describes the frame counts, one sentence per class of cause. */
 export function describeTraffic(traffic: TrafficBreakdown, names: readonly string[]): readonly string[] {
   const { frames, empty, retransmissions, readings, forwarded, others } = traffic;
   if (frames === 0) return ["Nothing was sent."];
@@ -157,8 +154,8 @@ export function listReadings(
  */
 export function describeSendReasons(recorder: RunRecorder, readings: readonly AlarmStart[]): readonly string[] {
   const { built, trace, timePhrases: when } = recorder;
-  const [{ node, beginUs: fromUs } = { node: NO_ROW, beginUs: 0 }] = readings;
-  if (node === NO_ROW) return [];
+  if (readings.length === 0) return [];
+  const { node, beginUs: fromUs } = readings[0]!;
   const sensor = built.world.nodes[node]!.sensor!;
   const byOrdinal = new Map(readings.map((one) => [sensor.countBefore(one.beginUs), one]));
   const sentences: string[] = [];
@@ -171,10 +168,10 @@ export function describeSendReasons(recorder: RunRecorder, readings: readonly Al
     else {
       const [value] = recorder.readingsOf(reading);
       const what = value === undefined ? "" : `, ${formatReading(value, built)},`;
-      const { found: publications, limit } = comparison;
+      const { found, limit } = comparison;
       const change =
-        publications > limit
-          ? `it exceeded the threshold (${formatFigure(publications)} > ${formatFigure(limit)})`
+        found > limit
+          ? `it exceeded the threshold (${formatFigure(found)} > ${formatFigure(limit)})`
           : "why is not known";
       sentences.push(`It sent its reading taken ${when.at(reading.beginUs)}${what} since ${change}.`);
     }

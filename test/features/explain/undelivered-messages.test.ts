@@ -20,22 +20,24 @@ function traceOf(rows: readonly (readonly [number, number, string, number, numbe
   return trace;
 }
 
-function fate(
+function failureOf(
   rows: Parameters<typeof traceOf>[0],
   hearers: readonly number[] = [GATEWAY, RELAY],
   faults?: WorldSpec["faults"],
   hasForgotten = false,
 ) {
   const trace = traceOf(rows);
-  const listeners = new Set([GATEWAY]);
-  const [journey] = traceJourneys(trace, { node: ORIGIN, fromUs: AT, untilUs: AT + 80e6, listeners });
+  const sinks = new Set([GATEWAY]);
+  const [journey] = traceJourneys(trace, { node: ORIGIN, fromUs: AT, untilUs: AT + 80e6, sinks });
   const medium = { eachHearer: (_: number, tell: (node: number, link: number) => void) => hearers.forEach(tell) };
   return explainDeliveryFailure(journey!, {
-    ...{ trace, names, listeners, medium, faults, untilUs: AT + 10e6 },
+    ...{ trace, names, sinks, medium, faults, untilUs: AT + 10e6 },
     hasLostState: () => hasForgotten,
     bootUs: (node) => (node === OTHER ? 2 * AT : 0),
-  }).words;
+  });
 }
+
+const fate = (...args: Parameters<typeof failureOf>) => failureOf(...args).text;
 
 const queued = [0, ORIGIN, "frame queued", 0, GATEWAY, 30] as const;
 const sent = [10, ORIGIN, "frame on air", 1, GATEWAY, 40, 1000] as const;
@@ -127,6 +129,20 @@ it("readings that a node drops as it takes them are told apart from others'", ()
     [20, RELAY, "overflow", 3],
     [30, ORIGIN, "overflow", 0],
   ]);
-  expect(countDroppedReadings(trace, ORIGIN, AT, AT + 100)).toEqual({ why: "its queue was full", count: 1 });
+  expect(countDroppedReadings(trace, ORIGIN, AT, AT + 100)).toMatchObject({ fullQueues: ["messages"], count: 1 });
   expect(countDroppedReadings(trace, OTHER, AT, AT + 100)).toBeUndefined();
+});
+
+it("reports which queue overflowed, and none for other losses", () => {
+  const queuesOf = (rows: Parameters<typeof traceOf>[0]) => failureOf(rows).fullQueues;
+  expect(queuesOf([queued, [0, ORIGIN, "queue-full", 1, ORIGIN]])).toEqual(["frames"]);
+  expect(queuesOf([[0, ORIGIN, "overflow", 0]])).toEqual(["messages"]);
+  const flood = [
+    [0, ORIGIN, "frame queued", 0, ALL, 30],
+    [10, ORIGIN, "frame on air", 1, ALL, 40, 1000],
+    [1010, RELAY, "received", 2, ORIGIN],
+  ] as const;
+  expect(queuesOf([...flood, [1010, RELAY, "overflow", 3]])).toEqual(["messages"]);
+  expect(queuesOf([...flood, [1010, RELAY, "not-accepted", 3]])).toEqual([]);
+  expect(queuesOf([queued, sent, collision])).toEqual([]);
 });

@@ -89,7 +89,7 @@ function describeOutages({ recorder, world, alarm, untilUs, when }: AlarmContext
   return [
     ...outages,
     ...sensors,
-    `It reported ${formatReading(reported, recorder.built)} where ${formatReading(truth!, recorder.built)} was the true value.`,
+    `It reported ${formatReading(reported, recorder.built)} when the true value was ${formatReading(truth!, recorder.built)}.`,
   ];
 }
 
@@ -97,7 +97,7 @@ function describeMessages(context: AlarmContext): readonly Cause[] {
   const { recorder, alarm, untilUs, when } = context;
   const { trace, sinks } = recorder;
   if (trace.stoppedUs !== undefined && trace.stoppedUs <= alarm.beginUs)
-    return [{ text: "Its messages are not known: the trace was already full." }];
+    return [{ text: "Its messages were not recorded: the trace was already full." }];
   const query = { node: alarm.node, fromUs: alarm.beginUs, untilUs, sinks };
   const journeys = traceJourneys(trace, query).filter((one) => carriesAlarmReading(one, context));
   if (journeys.length === 0) return [describeSuppression(context)];

@@ -81,7 +81,7 @@ function isLoss({ kind }: Outcome): boolean {
 /** "a collision with node-9, and node-7 was asleep (twice)" */
 export function describeLossReasons(outcomes: readonly Outcome[], from: number, context: LossContext): Cause {
   const losses = outcomes.filter(isLoss);
-  if (losses.length === 0) return { text: "no acknowledgement came" };
+  if (losses.length === 0) return { text: "no acknowledgement arrived" };
   const byReason = Map.groupBy(losses, (loss) => describeLossReason(loss, from, context));
   const reasons = Array.from(byReason, ([reason, { length }]) =>
     length > 1 && byReason.size > 1 ? `${reason} (${formatTimes(length)})` : reason,
@@ -99,7 +99,7 @@ function describeLossReason({ kind, node, row, atUs }: Outcome, from: number, co
   if (kind !== "link-loss") return LOSS_REASONS[kind]?.(names[from]!, names[node]!) ?? kind;
   const fault = findLinkFault(faults, from, node, atUs);
   if (fault === undefined) return "the link lost it";
-  return fault.share === 1 ? "a fault cut the link" : "the link lost it, while a fault disturbed it";
+  return fault.share === 1 ? "a fault cut the link" : "it was lost during a link fault";
 }
 
 /** With several interferers, names those in range of the receiver. */
@@ -157,7 +157,7 @@ export function explainStall(node: number, atUs: number, context: LossContext): 
       const lost = furthestLoss(journey);
       if (lost !== undefined) {
         const { from, to, outcomes } = lost;
-        const where = `what ${names[node]} had sent was lost on the way from ${names[from]} to ${names[to]}`;
+        const where = `earlier data from ${names[node]} was lost on the way from ${names[from]} to ${names[to]}`;
         const reasons = outcomes.filter(isLoss).map((loss) => describeLossReasons([loss], from, context));
         return reasons.map((reason) => embedCause(`${where}: `, reason));
       }

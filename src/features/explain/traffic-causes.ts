@@ -117,12 +117,12 @@ export function describeTraffic(traffic: TrafficBreakdown, names: readonly strin
     `${formatCountOf(frames, "frame")} went on the air.`,
     ...(dataFrames === 0
       ? []
-      : [`${dataFrames.toLocaleString("en")} followed from readings of ${originsText}${forwardedText}.`]),
+      : [`${dataFrames.toLocaleString("en")} were caused by readings of ${originsText}${forwardedText}.`]),
     ...(retransmissions === 0 ? [] : [`${retransmissions.toLocaleString("en")} were retransmissions.`]),
     ...(empty === 0 ? [] : [`${empty.toLocaleString("en")} carried no payload: acknowledgements and polls.`]),
     ...(restCount === 0
       ? []
-      : [`${restCount.toLocaleString("en")} followed from no reading, but from: ${formatNameList(rest)}.`]),
+      : [`${restCount.toLocaleString("en")} were caused not by readings but by: ${formatNameList(rest)}.`]),
   ];
 }
 
@@ -183,7 +183,7 @@ export function describeSendReasons(recorder: RunRecorder, readings: readonly Al
     ...(uncompared > 0
       ? [`It sent ${formatCountOf(uncompared, "reading")} without comparing them with earlier ones.`]
       : []),
-    ...(timed > 0 ? [`It sent ${formatCountOf(timed, "reading")} by a timer: as a heartbeat, or in a batch.`] : []),
+    ...(timed > 0 ? [`It sent ${formatCountOf(timed, "reading")} on a timer: as a heartbeat, or in a batch.`] : []),
   ];
 }
 

@@ -87,7 +87,7 @@ function describeUnicastEnd(journey: Journey, context: LossContext, later: strin
 
 /** Mentions a clock fault that may account for an unknown cause. */
 function clockFaultNote(node: number, { faults, untilUs, names }: LossContext): string {
-  return hasFault(faults, "clock", node, untilUs) ? `, but ${names[node]} had a wrong clock by a fault` : "";
+  return hasFault(faults, "clock", node, untilUs) ? `, but ${names[node]} had a clock fault` : "";
 }
 
 function describeLoss(
@@ -119,7 +119,7 @@ function describeFloodEnd(journey: Journey, floods: readonly Transfer[], context
     return embedCause(`reached ${names[sinkDrop.node]}, which did not accept it, since `, sinkDrop);
   const reachedSink = reached.find((node) => sinks.has(node));
   if (reachedSink !== undefined)
-    return { text: `reached ${names[reachedSink]}; why it did not accept it is not known` };
+    return { text: `reached ${names[reachedSink]}, which rejected it for an unknown reason` };
   const [{ from }] = floods as [Transfer];
   if (reached.length === 0 && nodesInRange(context.medium, from).length === 0)
     return { text: `reached no node: none is in range of ${names[from]}` };
@@ -149,7 +149,9 @@ function describeFloodEnd(journey: Journey, floods: readonly Transfer[], context
   if (causes.length === 0) {
     const delayedAt = reached.find((node) => hasDelayFault(context.faults, node, journey.receptions.get(node)!.atUs));
     const why =
-      delayedAt === undefined ? "why it went no further is not known" : `a fault delayed it at ${names[delayedAt]}`;
+      delayedAt === undefined
+        ? "it went no further, for an unknown reason"
+        : `a fault delayed it at ${names[delayedAt]}`;
     return { text: `${extent}; ${why}` };
   }
   return {

@@ -8,7 +8,7 @@ interface BlockingCall<Job> {
   readonly isDone: Int32Array<SharedArrayBuffer>;
 }
 
-type Reply<Answer> = { readonly answer: Answer } | { readonly fault: string };
+type Reply<Answer> = { readonly answer: Answer } | { readonly stack: string };
 
 /**
  * Runs a job in a new thread and blocks until it is done.
@@ -22,24 +22,24 @@ export function callBlocking<Job, Answer>(program: URL, job: Job): Answer {
   Atomics.wait(isDone, 0, 0);
   const reply = receiveMessageOnPort(replyPort)?.message as Reply<Answer>;
   replyPort.close();
-  if ("fault" in reply) throw new Error(reply.fault);
+  if ("stack" in reply) throw new Error(reply.stack);
   return reply.answer;
 }
 
 /**
  * Worker side: runs the job and wakes the caller.
- * @param memoryOf buffers of the answer to transfer instead of copying
+ * @param transferablesOf buffers of the answer to transfer instead of copying
  */
 export async function serveBlockingCall<Job, Answer>(
   work: (job: Job) => Promise<Answer>,
-  memoryOf: (answer: Answer) => ArrayBuffer[] = () => [],
+  transferablesOf: (answer: Answer) => ArrayBuffer[] = () => [],
 ): Promise<void> {
   const { job, port, isDone } = workerData as BlockingCall<Job>;
   try {
     const answer = await work(job);
-    port.postMessage({ answer }, memoryOf(answer));
+    port.postMessage({ answer }, transferablesOf(answer));
   } catch (error) {
-    port.postMessage({ fault: String(error instanceof Error ? error.stack : error) });
+    port.postMessage({ stack: String(error instanceof Error ? error.stack : error) });
   }
   Atomics.store(isDone, 0, 1);
   Atomics.notify(isDone, 0);

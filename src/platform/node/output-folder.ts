@@ -39,7 +39,7 @@ export async function withOutputFolder<A>(
 }
 
 /** Replaces flags in a message by API option names: `mayMiss` for --may-miss. */
-export function withOptionNames(message: string): string {
+function withOptionNames(message: string): string {
   return message.replace(
     FLAG,
     (_, name: string) => `\`${name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())}\``,

@@ -34,7 +34,7 @@ export function chartFile(id: string, kind: "svg" | "png"): string {
 }
 
 /** All possible chart paths. */
-export const CHART_FILES: readonly string[] = CHART_IDS.flatMap((id) => [chartFile(id, "svg"), chartFile(id, "png")]);
+const CHART_FILES: readonly string[] = CHART_IDS.flatMap((id) => [chartFile(id, "svg"), chartFile(id, "png")]);
 
 // Cleanup of staging folders left by killed runs. Interrupted runs clean up themselves.
 
@@ -56,10 +56,9 @@ export function ownerMark(): string {
 /**
  * Removes staging folders of dead processes, and restores old results that were about to be replaced. Keeps folders that are unmarked or
  * belong to another host or a live process.
- * @param isOurs whether a folder holds only results
  * @returns names of the removed folders
  */
-function clearLeftovers(target: string, isOurs: (folder: string) => boolean): readonly string[] {
+function clearLeftovers(target: string): readonly string[] {
   const parent = dirname(target);
   if (!existsSync(parent)) return [];
   const prefix = `.${basename(target)}-`;
@@ -68,7 +67,7 @@ function clearLeftovers(target: string, isOurs: (folder: string) => boolean): re
   for (const name of stagingNames.filter((name) => name.endsWith(OLD_SUFFIX))) {
     const backup = join(parent, name);
     const staging = backup.slice(0, -OLD_SUFFIX.length);
-    if (!isDead(readOwner(staging) ?? readOwner(target)) || !isOurs(backup)) continue;
+    if (!isDead(readOwner(staging) ?? readOwner(target)) || findObstacle(backup) !== undefined) continue;
     if (existsSync(target)) rmSync(backup, { recursive: true, force: true });
     else renameSync(backup, target);
     cleared.push(name);
@@ -114,7 +113,7 @@ export interface StagingFolder {
  * @throws {FolderError} if it is not writable or holds anything but results
  */
 export function reserveFolder(folder: string): StagingFolder {
-  if (folder === "") throw new FolderError("Results need a folder: its name is empty.");
+  if (folder === "") throw new FolderError("The results folder name is empty.");
   return createStaging(folder, (target) => {
     const obstacle = findObstacle(target);
     if (obstacle !== undefined) throw new FolderError(`Results cannot go to ${folder}: ${obstacle}.`);
@@ -173,7 +172,7 @@ export function discardStaging({ temporary }: StagingFolder): void {
 function createStaging(folder: string, check: (target: string) => void = () => {}): StagingFolder {
   try {
     const target = resolveLinks(folder);
-    const cleared = clearLeftovers(target, (path) => findObstacle(path) === undefined);
+    const cleared = clearLeftovers(target);
     check(target);
     makeFolder(dirname(target));
     const temporary = mkdtempSync(join(dirname(target), `.${basename(target)}-`));

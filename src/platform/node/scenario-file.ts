@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { SettingError } from "../../../models/base/setting-error.ts";
-import { type LogText, toLogText as logText } from "../../../models/data/table/sample.ts";
+import { type LogText, toLogText } from "../../../models/data/table/sample.ts";
 import type { EncodeTexts } from "../../../models/encoder/encoder-model.ts";
 import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import { LogError } from "../../input/log/log-error.ts";
@@ -49,7 +49,8 @@ export interface OpenedScenario {
 }
 
 /** An opened scenario, or all its problems. */
-export type OpenResult = OpenedScenario | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
+export type OpenResult = OpenedScenario | Failure;
+type Failure = { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
 
 /** Reads and validates a scenario file and its referenced files. */
 export function openScenario(request: Request): OpenResult {
@@ -59,9 +60,7 @@ export function openScenario(request: Request): OpenResult {
 }
 
 /** Reads the bytes of a scenario file. */
-export function readScenario(
-  file: string,
-): { readonly ok: true; readonly bytes: Buffer } | Extract<OpenResult, { readonly ok: false }> {
+export function readScenario(file: string): { readonly ok: true; readonly bytes: Buffer } | Failure {
   const read = readBytes(file);
   if ("bytes" in read) return { ok: true, bytes: read.bytes };
   const location = { file, line: undefined, column: undefined };
@@ -93,7 +92,7 @@ export function openLoaded(loaded: LoadResult, request: Request, read: ReadFile 
     const content = read(reference.absolute);
     if ("reason" in content) {
       const found = `${reference.absolute} (${content.reason})`;
-      problems.push(locateProblem(request, scenario, reference.path, { found, expected: "a file that can be read" }));
+      problems.push(locateProblem(request, scenario, reference.path, { found, expected: "a readable file" }));
     } else {
       texts.set(reference.written, content.text);
       files.push({ ...reference, sha256: content.sha256 });
@@ -108,7 +107,7 @@ export function openLoaded(loaded: LoadResult, request: Request, read: ReadFile 
   const text = fileTexts(texts, files);
   const log = (path: string): LogText => {
     const content = texts.get(path)!;
-    return typeof content === "string" ? logText(content) : content;
+    return typeof content === "string" ? toLogText(content) : content;
   };
   try {
     return { ok: true, scenario: resolveLogFormat(scenario, log, files), files, text };
@@ -121,7 +120,8 @@ export function openLoaded(loaded: LoadResult, request: Request, read: ReadFile 
 
 function fileTexts(texts: ReadonlyMap<string, string | LogText>, files: readonly OpenedFile[]): FileTexts {
   const text = (path: string): string => {
-    const content = texts.get(path) ?? throwUnlistedFile(path);
+    const content = texts.get(path);
+    if (content === undefined) throw new Error(`The model requests ${path}, which no setting refers to.`);
     if (typeof content === "string") return content;
     throw new SettingError({
       path: "file",
@@ -171,7 +171,7 @@ export type CheckResult =
       /** Summary of the site's nodes, if they come from a file. */
       readonly site: string | undefined;
     })
-  | Extract<OpenResult, { readonly ok: false }>;
+  | Failure;
 
 /** The sections of a scenario that a single run ignores. */
 export function sweepOnlyKeys(scenario: Scenario): readonly string[] {
@@ -203,7 +203,7 @@ export function setupProblem(request: Request, scenario: Scenario, error: unknow
     return problemAt({ ...location, file: displayPath(location.file) }, [], { expected }, found);
   // For example, an invalid return value.
   const names = [...new Set(uses.map(({ name }) => name))].join(", ");
-  const hint = `it names no line of your code (${names}); if the scenario fails without that code too, please report it`;
+  const hint = `it points to no line in your code (${names}); if the scenario also fails without that code, please report it`;
   return locateProblem(request, scenario, first.path, { found, expected, hint });
 }
 
@@ -244,10 +244,6 @@ function readBytes(path: string): { readonly bytes: Buffer } | { readonly reason
   }
 }
 
-function failure(problem: ScenarioProblem): Extract<OpenResult, { readonly ok: false }> {
+function failure(problem: ScenarioProblem): Failure {
   return { ok: false, problems: [problem] };
-}
-
-function throwUnlistedFile(path: string): never {
-  throw new Error(`The model requests ${path}, which no setting refers to.`);
 }

@@ -72,7 +72,7 @@ export function fileBytesAt(path: string, from: number, to: number): Buffer {
   }
 }
 
-/** Detects the encoding from the start of the file, like {@link fileText}. Ignores a character cut off at the end. */
+/** Detects the encoding from the start of the file, like `decodeText`. Ignores a character cut off at the end. */
 function detectEncoding(head: Buffer): Encoding {
   const utf16 = detectUtf16(head);
   if (utf16 !== undefined) return utf16;

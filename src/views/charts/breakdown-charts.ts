@@ -21,12 +21,12 @@ import type { RunTables } from "../../run/tables/table-schemas.ts";
 // Generic stacked-bar chart with one bar per protocol. Name and total go above the bar, so long names get the full width.
 
 /** One protocol's bar, with values in the order of `parts`. */
-export interface Bar {
+interface Bar {
   readonly protocol: string;
   readonly values: readonly number[];
 }
 
-export interface StackedBarsOptions extends Pick<Chart, "id" | "title" | "description"> {
+interface StackedBarsOptions extends Pick<Chart, "id" | "title" | "description"> {
   /** Title of the segments' category, such as "layer". */
   readonly partTitle: string;
   readonly parts: readonly string[];
@@ -39,19 +39,9 @@ export interface StackedBarsOptions extends Pick<Chart, "id" | "title" | "descri
 
 const ROW_PX = 44;
 
-/** Builds a stacked-bar chart. */
 function stackedBarChart(bars: readonly Bar[], options: StackedBarsOptions): Chart {
-  const { id, title, description } = options;
-  return {
-    id,
-    title,
-    description,
-    spec: barsSpec(bars, options),
-    signals: { protocols: bars.map(({ protocol }) => protocol) },
-  };
-}
-
-function barsSpec(bars: readonly Bar[], { title, parts, partTitle, range, valueTitle, unit }: StackedBarsOptions) {
+  const { id, title, description, parts, partTitle, range, valueTitle, unit } = options;
+  const protocols = bars.map(({ protocol }) => protocol);
   const y = {
     field: "protocol",
     type: "nominal",
@@ -68,10 +58,10 @@ function barsSpec(bars: readonly Bar[], { title, parts, partTitle, range, valueT
     total: formatSiQuantity(sumOf(values), unit),
   }));
   const aboveBar = { type: "text", color: INK, baseline: "bottom", dy: -11, fontSize: 11 };
-  return vegaLiteSpec({
+  const spec = vegaLiteSpec({
     title,
     height: { step: ROW_PX },
-    params: [protocolsParam(bars.map(({ protocol }) => protocol))],
+    params: [protocolsParam(protocols)],
     encoding: { y },
     layer: [
       {
@@ -106,6 +96,7 @@ function barsSpec(bars: readonly Bar[], { title, parts, partTitle, range, valueT
       },
     ],
   });
+  return { id, title, description, spec, signals: { protocols } };
 }
 
 const LAYERS: readonly (readonly [keyof ByLayer, string])[] = [
@@ -175,7 +166,7 @@ export function energyChart(result: RunResult): Chart | undefined {
     unit: "J",
     description: joinSentences(
       "Where the batteries' energy goes. The grey part of a bar is idle listening: it depends on the duty cycle, and hardly on the traffic.",
-      hasParts ? "No protocol changes what sensors and other parts take." : "",
+      hasParts ? "Energy for sensors and other parts is protocol-independent." : "",
     ),
   });
 }
@@ -205,14 +196,14 @@ export function lossesChart(result: RunResult, { losses }: RunTables): Chart | u
   });
   return stackedBarChart(bars, {
     id: "losses",
-    title: "Why frames get lost",
+    title: "Frame losses by cause",
     partTitle: "cause",
     parts: [...topCauses.map((cause) => cause.replaceAll("-", " ")), ...(rest.length > 0 ? [OTHERS] : [])],
     range: COLOUR_RANGE.parts,
     valueTitle: "frames lost",
     unit: "",
     description: joinSentences(
-      "Frames that did not arrive, by what took them. Many are sent again: a lost frame is not yet a lost message.",
+      "Lost frames by cause. Many are retransmitted, so a lost frame need not mean a lost message.",
       rest.length > 0 ? `The ${count(rest.length)} rarest causes are combined.` : "",
     ),
   });

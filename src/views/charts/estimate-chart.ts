@@ -1,18 +1,18 @@
 /** Chart of a node's ground truth against the sink's estimate under each protocol. */
 
 import type { Chart } from "../../../reports/charts/chart.ts";
-import type { TimeUnit } from "../../../reports/charts/chart-values.ts";
 import {
   chooseTimeUnit,
   groupRowIndices,
   joinSentences,
   orZero,
   roundSignificant,
+  type TimeUnit,
 } from "../../../reports/charts/chart-values.ts";
-import type { ProtocolStyles } from "../../../reports/charts/spec-helpers.ts";
 import {
   HOVER,
   HOVER_MARK,
+  type ProtocolStyles,
   protocolColourEncoding,
   protocolDashEncoding,
   protocolLegend,
@@ -36,7 +36,7 @@ const TIME_DIGITS = 5;
 const BY_NAME = new Intl.Collator("en", { numeric: true });
 
 /** A protocol's estimate, or the ground truth if `protocol` is omitted. */
-export interface StepLine {
+interface StepLine {
   readonly protocol?: string;
   readonly node: string;
   readonly t: readonly (number | null)[];
@@ -44,14 +44,14 @@ export interface StepLine {
 }
 
 /** Events of one node. */
-export interface EventSpans {
+interface EventSpans {
   readonly node: string;
   readonly start: readonly (number | null)[];
   readonly end: readonly (number | null)[];
 }
 
 /** Events of one node that one protocol missed. */
-export interface MissedEventSpans extends EventSpans {
+interface MissedEventSpans extends EventSpans {
   readonly protocol: string;
 }
 
@@ -124,7 +124,7 @@ function protocolNodeKey(protocol: string, node: string): string {
 
 // Inputs of the Vega-Lite specification that plots ground truth against estimates.
 
-export interface EstimateView {
+interface EstimateView {
   readonly title: string;
   readonly protocols: ProtocolStyles;
   readonly data: EstimateData;
@@ -139,7 +139,7 @@ export interface EstimateView {
   readonly span: number;
   /** Selectable window lengths, in `time` units, and their labels. */
   readonly spans: readonly number[];
-  readonly lengths: readonly string[];
+  readonly spanLabels: readonly string[];
 }
 
 const HEIGHT_PX = 300;
@@ -217,7 +217,7 @@ function estimateChartSpec(view: EstimateView) {
           color: protocolColourEncoding(protocols, legend),
           tooltip: [
             { field: "protocol", type: "nominal", title: "missed with" },
-            ...tooltipEntries({ start: `begin, ${time.unit}`, end: `end, ${time.unit}` }, "quantitative"),
+            ...tooltipEntries({ start: `start, ${time.unit}`, end: `end, ${time.unit}` }, "quantitative"),
           ],
         },
       },
@@ -243,13 +243,13 @@ function clipToWindow({ end }: EstimateView) {
 
 function tooltipFields({ time, unit }: EstimateView) {
   return [
-    { field: "protocol", type: "nominal", title: "believed with" },
+    { field: "protocol", type: "nominal", title: "estimate with" },
     { field: "value", type: "quantitative", format: ".4~r", title: unit === null ? "value" : `value, ${unit}` },
     { field: "t", type: "quantitative", format: ".5~r", title: `from, ${time.unit}` },
   ];
 }
 
-function controlParams({ protocols, data, node, end, from, span, spans, lengths: spanLabels }: EstimateView) {
+function controlParams({ protocols, data, node, end, from, span, spans, spanLabels }: EstimateView) {
   // One significant digit keeps the slider's value readable.
   const step = roundSignificant(end / 512, 1) ?? 1;
   const begin = roundSignificant(Math.floor(from / step) * step) ?? 0;
@@ -277,7 +277,7 @@ const WINDOWS_S = [
   ...[30, 10, 5, 2, 1],
 ];
 /** The shortest window is at least the run's duration divided by this. */
-const PARTS_MAX = 150;
+const WINDOWS_PER_RUN_MAX = 150;
 
 /** Charts one node's ground truth, estimates and events over time, with selectors for node and window. */
 export function estimateChart(result: RunResult, tables: RunTables): Chart | undefined {
@@ -298,9 +298,7 @@ export function estimateChart(result: RunResult, tables: RunTables): Chart | und
       data.nodes.length < result.nodes
         ? `Time series are stored for ${count(data.nodes.length)} of the ${count(result.nodes)} nodes; only these are listed.`
         : "",
-      isDownsampled
-        ? "Lines are thinned out: not every sample has a point, but peaks have, and what was believed when the next point came."
-        : "",
+      isDownsampled ? "Lines are downsampled: peaks are kept, as is the estimate at the time of the next point." : "",
       data.isCut ? "Not all alarms are marked." : "",
     ),
     spec: estimateChartSpec({
@@ -311,7 +309,7 @@ export function estimateChart(result: RunResult, tables: RunTables): Chart | und
       time,
       unit,
       end,
-      ...initialWindow(data, { node, durationS: result.durationS, unitS: time.seconds, isDownsampled }),
+      ...initialWindow(data, node, result.durationS, time, isDownsampled),
     }),
     signals: { protocols, node: data.nodes },
     isWide: true,
@@ -334,35 +332,31 @@ function hasFewerThanSamples({ truth }: EstimateData, nodes: RunTables["nodes"],
   return points < DOWNSAMPLED_BELOW * samples;
 }
 
-interface WindowInput {
-  readonly node: string;
-  readonly durationS: number;
-  /** Seconds per axis unit. */
-  readonly unitS: number;
-  readonly isDownsampled: boolean;
-}
-
 /** Chooses a legible window that starts shortly before the first missed event. */
 function initialWindow(
   { truth, events, missed }: EstimateData,
-  { node, durationS, unitS, isDownsampled }: WindowInput,
+  node: string,
+  durationS: number,
+  time: TimeUnit,
+  isDownsampled: boolean,
 ) {
   const changes = truth.find((line) => line.node === node)?.t.length ?? 0;
-  const shorter = WINDOWS_S.filter((one) => 1.5 * one <= durationS && PARTS_MAX * one >= durationS);
+  const shorter = WINDOWS_S.filter((one) => 1.5 * one <= durationS && WINDOWS_PER_RUN_MAX * one >= durationS);
   const lengthsS = [durationS, ...shorter];
   const max = isDownsampled ? DOWNSAMPLED_CHANGES_SHOWN : CHANGES_SHOWN;
-  const [end, ...spans] = lengthsS.map((one) => one / unitS) as [number, ...number[]];
-  const span = [end, ...spans].find((one) => (changes * one) / end <= max) ?? spans.at(-1) ?? end;
+  const spans = lengthsS.map((one) => one / time.seconds);
+  const end = spans[0]!;
+  const span = spans.find((one) => (changes * one) / end <= max) ?? spans.at(-1)!;
   const nodeEvents = [...missed, ...events].filter((one) => one.node === node);
-  const firstOf = (spans: readonly { readonly start: readonly (number | null)[] }[]) =>
-    Math.min(...spans.flatMap(({ start }) => start.filter((at) => at !== null)));
+  const firstOf = (list: readonly EventSpans[]) =>
+    Math.min(...list.flatMap(({ start }) => start.filter((at) => at !== null)));
   const firstMiss = firstOf(nodeEvents.filter((one) => "protocol" in one));
   const first = Number.isFinite(firstMiss) ? firstMiss : firstOf(nodeEvents);
   const from = Number.isFinite(first) ? first - span / 4 : 0;
   return {
     span,
     from: Math.max(0, Math.min(end - span, from)),
-    spans: [end, ...spans],
-    lengths: lengthsS.map(duration),
+    spans,
+    spanLabels: lengthsS.map(duration),
   };
 }

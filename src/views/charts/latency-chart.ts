@@ -38,13 +38,13 @@ export function latencyChart(result: RunResult, { latencies }: RunTables): Chart
   const rows = groupRowIndices(latencies.protocol);
   const curves = protocols.flatMap((protocol) => latencyCdf(latencies, protocol, rows.get(protocol) ?? []));
   if (curves.length === 0) return undefined;
-  const title = "How long messages take";
+  const title = "Latency";
   return {
     id: "latency",
     title,
     description: joinSentences(
-      "How many of the messages arrived within a time. Curves further left are faster; the axis of time is logarithmic.",
-      curves.some(({ t }) => t[0] === MIN_LATENCY_S) ? "Deliveries at once are drawn at 1 µs." : "",
+      "Cumulative distribution of latency. Curves further left are faster; the time axis is logarithmic.",
+      curves.some(({ t }) => t[0] === MIN_LATENCY_S) ? "Zero latencies are drawn at 1 µs." : "",
     ),
     spec: latencySpec(title, result.protocols, curves),
     signals: { protocols },
@@ -105,7 +105,7 @@ function latencySpec(title: string, protocols: ProtocolStyles, curves: readonly 
           tooltip: tooltipEntries({
             protocol: "protocol",
             percent: "share of deliveries",
-            shown: "took no longer than",
+            shown: "latency at most",
           }),
         },
       },

@@ -40,7 +40,7 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
   const time = chooseTimeUnit(result.durationS);
   const maps = protocols.map((protocol) => buildCells(phases, protocol, rows.get(protocol)!, time.seconds));
   const maxErrorMs = Math.max(2 * MIN_PHASE_ERROR_MS, ...maps.flatMap(({ off }) => off.map(orZero)));
-  const title = "Keeping step: coherence map";
+  const title = "Phase locking: error by node";
   const nodes = [...new Set(maps[0]!.node)];
   return {
     id: "phases",
@@ -83,12 +83,17 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
             interpolate: "lab",
             range: COLOUR_RANGE.ramp,
           },
-          legend: wrappingLegend([], { title: "off by, ms", gradientLength: 180, columns: undefined, format: ".3~r" }),
+          legend: wrappingLegend([], {
+            title: "phase error, ms",
+            gradientLength: 180,
+            columns: undefined,
+            format: ".3~r",
+          }),
         },
         tooltip: [
           { field: "node", type: "nominal", title: "node" },
           { field: "at", type: "nominal", title: "time" },
-          { field: "off", type: "quantitative", format: ".3~r", title: "off by, ms" },
+          { field: "off", type: "quantitative", format: ".3~r", title: "phase error, ms" },
         ],
       },
     }),
@@ -142,9 +147,9 @@ export function coherenceChart(result: RunResult, { coherence }: RunTables): Cha
   );
   return timeSeriesChart(lines, {
     id: "coherence",
-    title: "Keeping step: order parameter",
+    title: "Phase locking: order parameter",
     description:
-      "How well nodes keep step: at 1, all wake together; at 0, each at a time of its own. Time is stretched at the begin, since nodes find their step quickly.",
+      "Phase coherence: at 1, all nodes wake together; at 0, each at a different time. The time axis is stretched at the start, since nodes lock quickly.",
     valueTitle: "order parameter r",
     unit: "",
     time,

@@ -44,12 +44,12 @@ export function textEventsChart(result: RunResult, { heard }: RunTables): Chart 
   const missed = events.filter((event) => missCount(event) > 0).length;
   return {
     id: "heard",
-    title: "What was heard",
+    title: "Detected events",
     description: joinSentences(
       "Events, each with its first text. ●: a text about it arrived in time, in any wording; ×: none did with that column's protocol.",
       missed === 0
         ? `All ${count(events.length)} events were detected with every protocol.`
-        : `${count(missed)} of ${count(events.length)} events stayed unheard with at least one protocol.`,
+        : `${count(missed)} of ${count(events.length)} events were missed with at least one protocol.`,
       shown.length < events.length ? `Showing ${count(shown.length)}, sorted by how many protocols missed them.` : "",
     ),
     spec: textEventsSpec(result.protocols, shown, time),
@@ -87,7 +87,7 @@ function textEventsSpec(protocols: ProtocolStyles, events: readonly TextEvent[],
   // Marks take the right part of the chart, labels the rest.
   const room = `min(width / 2, ${names.length * ROW_PX})`;
   return vegaLiteSpec({
-    title: "What was heard",
+    title: "Detected events",
     height: { step: ROW_PX },
     params: [protocolsParam(names)],
     layer: [
@@ -122,7 +122,7 @@ function textEventsSpec(protocols: ProtocolStyles, events: readonly TextEvent[],
           color: protocolColourEncoding(protocols, null),
           tooltip: [
             ...tooltipEntries({ protocol: "protocol", node: "node", text: "text" }),
-            ...tooltipEntries({ start: `begin, ${time.unit}`, delay: "detected after, s" }, "quantitative"),
+            ...tooltipEntries({ start: `start, ${time.unit}`, delay: "detected after, s" }, "quantitative"),
           ],
         },
       },

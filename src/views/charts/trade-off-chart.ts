@@ -12,8 +12,8 @@ export function tradeOffChart({ rows: summaries, ineligible, metric }: RunRankin
   const isLife = metric.kind === "life";
   const rows = summaries.flatMap((summary) => {
     if (summary.cost === undefined) return [];
-    const years = summary.cost.median;
-    const cost = roundSignificant((isLife ? Math.min(years, LIFE_HORIZON_YEARS) : years) * metric.perBase)!;
+    const median = summary.cost.median;
+    const cost = roundSignificant((isLife ? Math.min(median, LIFE_HORIZON_YEARS) : median) * metric.perBase)!;
     return [
       {
         protocol: summary.named.name,
@@ -21,7 +21,7 @@ export function tradeOffChart({ rows: summaries, ineligible, metric }: RunRankin
         cost,
         low: cost,
         high: cost,
-        shownCost: metric.show(years),
+        shownCost: metric.show(median),
         shownMissed:
           metric.events === "questions" ? `${formatAnswered(summary.missed)} right` : missedLabel(summary.missed),
         isFit: !ineligible.has(summary),
@@ -30,7 +30,7 @@ export function tradeOffChart({ rows: summaries, ineligible, metric }: RunRankin
   });
   if (rows.length === 0) return undefined;
   const isSpeed = metric.kind === "speed";
-  const secondMetric = metric.events === "questions" ? "questions answered rightly" : "missed alarms";
+  const secondMetric = metric.events === "questions" ? "questions answered correctly" : "missed alarms";
   const title = `${capital(metric.name)}${isSpeed ? "" : ` and ${secondMetric}`}`;
   return {
     id: "trade-off",
@@ -38,7 +38,7 @@ export function tradeOffChart({ rows: summaries, ineligible, metric }: RunRankin
     description: joinSentences(
       barsNote(metric),
       rows.some(({ isFit }) => !isFit) && !isSpeed
-        ? `Pale: too many ${metric.events} are missed, or too few messages arrive.`
+        ? `Pale: too many ${metric.events} are missed, or the PDR is too low.`
         : "",
       shelfLifeNote(summaries),
     ),

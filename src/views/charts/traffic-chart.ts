@@ -31,7 +31,7 @@ export function trafficChart(result: RunResult, { timeline }: RunTables): Chart 
       "Total bytes sent per second by all nodes. Peaks occur when many report at once.",
       isBinned ? `Intervals are averaged to at most ${POINTS_MAX} points per line.` : "",
     ),
-    valueTitle: "bytes on air a second",
+    valueTitle: "bytes on air per second",
     unit: "B/s",
     time,
     protocols: result.protocols,

@@ -49,7 +49,7 @@ export function faultSentences(report: FaultImpactReport): readonly string[] {
 function formatMissedAlarms(label: string, { missed, late }: FaultImpact): string {
   if (missed === undefined) return "";
   // Alarms are rare, so none may have occurred during the fault.
-  if (missed === 0 && (late ?? 0) === 0) return `${label} misses no alarm, perhaps since none came`;
+  if (missed === 0 && (late ?? 0) === 0) return `${label} misses no alarm, perhaps as none occurred`;
   if (missed === 0) return `${label} hears ${formatCountWithNoun(late!, "alarm")} late`;
   return `${label} misses ${formatCountWithNoun(missed, "alarm")}${late === undefined || late === 0 ? "" : `, ${count(late)} late`}`;
 }
@@ -115,7 +115,7 @@ export function faultNotes(report: FaultImpactReport): readonly string[] {
 }
 
 const RUN_TOO_SHORT_NOTE =
-  'No fault was simulated: that takes a run of more than two hours, so that nodes have time to recover. --set "duration=1 d" makes it longer.';
+  'No fault was simulated: the run must exceed two hours, so that nodes have time to recover. Extend it with --set "duration=1 d".';
 
 const METHOD_NOTES = [
   "Each fault was injected at random times, and compared with the same seeds without it.",

@@ -18,15 +18,15 @@ const NOT_KNOWN = "not known";
 
 /**
  * The primary metric and missed alarms; for language models, token rate, latency and energy.
- * @param missedIn formats the missed alarms
+ * @param formatMissedCell formats the missed alarms
  */
-export function primaryColumns(metric: PrimaryMetric, missedIn = formatMissed): readonly TableColumn[] {
+export function primaryColumns(metric: PrimaryMetric, formatMissedCell = formatMissed): readonly TableColumn[] {
   if (metric.kind === "speed") return INFERENCE_COLUMNS;
   return [
     { title: metric.name, cell: (one) => formatMedianCost(one, metric) },
     metric.events === "questions"
-      ? { title: "answered rightly", cell: ({ missed }) => formatAnswered(missed) }
-      : { id: "missed", title: "alarms missed", cell: (one) => missedIn(one.missed) },
+      ? { title: "answered correctly", cell: ({ missed }) => formatAnswered(missed) }
+      : { id: "missed", title: "alarms missed", cell: (one) => formatMissedCell(one.missed) },
   ];
 }
 
@@ -40,7 +40,7 @@ const INFERENCE_COLUMNS: readonly TableColumn[] = [
 ];
 
 /** A column with a metric's median over the seeds. */
-export function medianColumn(
+function medianColumn(
   title: string,
   metric: (world: Measures) => number | null | undefined,
   show: (value: number) => string,

@@ -109,9 +109,9 @@ export function formatYears(years: number): string {
 }
 
 /** Whether two values are within the equivalence margin, or print the same. */
-export function isEquivalent(a: number, b: number, { show: format }: PrimaryMetric): boolean {
+export function isEquivalent(a: number, b: number, { show }: PrimaryMetric): boolean {
   const max = Math.max(a, b);
-  return format(a) === format(b) || (Number.isFinite(max) && Math.abs(a - b) <= EQUIVALENCE_MARGIN * max);
+  return show(a) === show(b) || (Number.isFinite(max) && Math.abs(a - b) <= EQUIVALENCE_MARGIN * max);
 }
 
 /** An amount of data in the unit that fits: 1.2 MB. */

@@ -1,13 +1,10 @@
 /** The sections and rows of a protocol comparison, independent of the output format. */
 
-import type { UnitScale } from "../../../reports/number-format.ts";
-import { count, NOT_AVAILABLE } from "../../../reports/number-format.ts";
-import type { MetricName } from "../../run/metrics/catalogue.ts";
-import { METRICS } from "../../run/metrics/catalogue.ts";
+import { count, NOT_AVAILABLE, type UnitScale } from "../../../reports/number-format.ts";
+import { METRICS, type MetricName } from "../../run/metrics/catalogue.ts";
 import type { MetricRow } from "../../run/metrics/metric-declaration.ts";
 import type { Life, Metrics, RunResult } from "../../run/result.ts";
-import type { MetricSelector, Row } from "./row-builder.ts";
-import { ENERGY_UNITS, RowBuilder, share, TIME_UNITS } from "./row-builder.ts";
+import { ENERGY_UNITS, type MetricSelector, type Row, RowBuilder, share, TIME_UNITS } from "./row-builder.ts";
 
 /** A row declared by a metric, before formatting. */
 interface RowSpec extends MetricRow {
@@ -96,7 +93,7 @@ export function buildComparison(result: RunResult): Comparison {
       "directRepeats",
       "directDelayS",
     ),
-    ...optionalSection("Writing", "tokensPerS", "firstTokenS", "answerS", "answerTokenJ"),
+    ...optionalSection("Text generation", "tokensPerS", "firstTokenS", "answerS", "answerTokenJ"),
     trafficSection(rows),
     deliverySection(rows),
     energySection(rows),
@@ -199,7 +196,7 @@ function energySection(rows: RowBuilder): Section {
 function lifetimeSection(rows: RowBuilder, nodes: number): Section {
   const lives = metricRows(rows, "lifeDays", "lifeWithoutIdleListeningDays");
   return {
-    title: "Lifetime (* were idle listening free)",
+    title: "Lifetime (* if idle listening were free)",
     rows: [
       // With up to ten nodes, the first 10 % is the first node.
       ...(nodes <= 10 ? lives.filter(({ label }) => !label.startsWith("10 %")) : lives),
@@ -230,17 +227,6 @@ function lifetimeBasis(life: Life | null): string {
 
 /** Cost of suppression: unsent anomalies, missed events, and age and error of the sinks' estimates. */
 function suppressionSection(rows: RowBuilder): Section {
-  return { title: "Cost of suppression", rows: [...sourceRows(rows), ...rows.defined(sinkRows(rows))] };
-}
-
-function sourceRows(rows: RowBuilder): readonly Row[] {
-  return [
-    ...metricRows(rows, "anomalousWindows", "missedAnomalousWindows", "anomalousSamples", "missedAnomalousSamples"),
-    ...rows.defined(metricRows(rows, "repeats")),
-  ];
-}
-
-function sinkRows(rows: RowBuilder): readonly Row[] {
   const events = ["events", "missedEvents", "unheardEvents", "falseAlarms", "detectionDelayS", "staleAlarmS"] as const;
   const estimates = [
     "aoiS",
@@ -252,7 +238,14 @@ function sinkRows(rows: RowBuilder): readonly Row[] {
     "changeLatencyS",
   ] as const;
   const deaths = ["deathNoticeS", "unnoticedDeaths", "falseDeathNotices"] as const;
-  return metricRows(rows, ...events, ...estimates, ...deaths);
+  return {
+    title: "Cost of suppression",
+    rows: [
+      ...metricRows(rows, "anomalousWindows", "missedAnomalousWindows", "anomalousSamples", "missedAnomalousSamples"),
+      ...rows.defined(metricRows(rows, "repeats")),
+      ...rows.defined(metricRows(rows, ...events, ...estimates, ...deaths)),
+    ],
+  };
 }
 
 export interface Section {

@@ -71,7 +71,7 @@ function formatSeedsNeeded(expectation: StudyExpectation): string {
   const more = seedsToDecide(expectation);
   if (more === undefined || expectation.protocols.some(({ holds, worlds }) => holds < worlds)) return "";
   const all = more + Math.max(...expectation.protocols.map(({ worlds }) => worlds));
-  return ` If it holds in all others, too, ${formatSeeds(all)} make it certain: --seeds ${all}.`;
+  return ` If it holds for all other seeds, ${formatSeeds(all)} would confirm it: --seeds ${all}.`;
 }
 
 /** Formats protocols with the same pass count: "32 of 32 with mqtt and coap, so 90 to 100 % of all, typically 1.4 to 1.7 J". */

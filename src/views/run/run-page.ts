@@ -19,7 +19,7 @@ import { costColumns, delayColumns, loraColumns, primaryColumns } from "../proto
 import { buildComparison } from "./comparison.ts";
 import { type Provenance, reproduceSection } from "./reproduce-section.ts";
 import { formatRunNotes, formatRunSummary } from "./run-notes.ts";
-import { comparisonTable, glossary, protocolTable, renderTitledList } from "./tables-and-lists.ts";
+import { comparisonTable, glossary, protocolTable } from "./tables-and-lists.ts";
 
 export interface PageInput {
   readonly result: RunResult;
@@ -64,7 +64,7 @@ ${reproduceSection(result, provenance)}`,
 
 function protocolSection({ rows, ineligible, metric }: RunRanking, data: CsvTable): Html {
   const caption = [
-    ineligible.size === 0 ? "The best first." : "The best first; bold rows meet the reliability target.",
+    ineligible.size === 0 ? "Best first." : "Best first; bold rows meet the reliability target.",
     metric.kind === "life" ? "Network lifetime is the time to the first node death." : "",
   ];
   return html`<section aria-labelledby="figures"><h2 id="figures">Key figures</h2>
@@ -73,7 +73,6 @@ ${protocolTable({
   rows,
   columns: [...primaryColumns(metric), ...loraColumns(rows), ...delayColumns(rows), ...costColumns(metric)],
   emphasised: new Set(ineligible.size === 0 ? [] : rows.filter((one) => !ineligible.has(one))),
-  withShortName: true,
 })}
 <p class="data">${dataLink("figures.csv", data)}</p>
 ${glossary(rows.map(({ arm }) => arm.kind))}
@@ -92,14 +91,15 @@ ${renderFigures(charts)}
 function detailsSection(result: RunResult, protocols: readonly NamedProtocol[]): Html {
   const comparison = buildComparison(result);
   const rows = comparison.sections.reduce((sum, section) => sum + section.rows.length, 0);
-  return html`<section class="rest" aria-labelledby="all"><h2 id="all">To check</h2>
+  return html`<section class="rest" aria-labelledby="all"><h2 id="all">All metrics</h2>
 <details><summary>All figures (${String(rows)} rows)</summary>${comparisonTable(comparison, protocols)}</details>
 </section>`;
 }
 
 function assumptionsSection(result: RunResult): Html {
   const { assumptions } = result;
-  return html`<section class="rest rules" aria-labelledby="rules"><h2 id="rules">Settings and assumptions</h2>${renderTitledList("What the settings mean", formatRunNotes(result))}
+  const notes = formatRunNotes(result);
+  return html`<section class="rest rules" aria-labelledby="rules"><h2 id="rules">Settings and assumptions</h2>${notes.length === 0 ? "" : html`<h3>What the settings mean</h3>${renderBulletList(notes)}`}
 ${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${String(assumptions.length)})</summary>${renderBulletList(assumptions)}</details>`}
 </section>`;
 }

@@ -1,19 +1,19 @@
 /** Formats a run's result as a terminal table: protocols side by side, with ratios to a reference. */
 
 import { NOT_AVAILABLE } from "../../../reports/number-format.ts";
-import type { Style, TableOptions } from "../../../reports/terminal-text.ts";
 import {
   displayWidth,
   padEnd,
   padStart,
   printable,
   resolveTerminal,
+  type Style,
+  type TableOptions,
   truncate,
   wrap,
 } from "../../../reports/terminal-text.ts";
 import type { RunResult } from "../../run/result.ts";
-import type { Comparison } from "./comparison.ts";
-import { buildComparison } from "./comparison.ts";
+import { buildComparison, type Comparison } from "./comparison.ts";
 import type { Row } from "./row-builder.ts";
 import { formatRunNotes } from "./run-notes.ts";
 
@@ -28,7 +28,7 @@ interface Column {
 }
 
 /** Adjacent columns with their widths; longer titles are truncated. */
-export interface Block {
+interface Block {
   readonly columns: readonly Column[];
   readonly widths: readonly number[];
 }
@@ -67,13 +67,10 @@ function protocolColumns({ protocols, reference }: Comparison, index: number): r
 function layOutBlock(columns: readonly Column[], rows: readonly Row[], available: number): Block {
   const widths = columns.map((column) => cellsWidth(column, rows));
   let room = available - totalWidth(widths);
-  for (let isWider = true; room > 0 && isWider; ) {
+  for (; room > 0; room--) {
     const truncated = columns.flatMap(({ title }, i) => (displayWidth(title) > widths[i]! ? [i] : []));
-    const narrowest = Math.min(...truncated.map((i) => widths[i]!));
-    const next = truncated.find((i) => widths[i] === narrowest);
-    isWider = next !== undefined;
-    if (next !== undefined) widths[next] = narrowest + 1;
-    room--;
+    if (truncated.length === 0) break;
+    widths[truncated.reduce((narrowest, i) => (widths[i]! < widths[narrowest]! ? i : narrowest))]++;
   }
   return { columns, widths };
 }
@@ -145,19 +142,11 @@ function footer(result: RunResult, width: number, style: Style): readonly string
   const names = Object.keys(result.protocols).map(printable);
   const longest = Math.max(...names.map(displayWidth));
   const digests = Object.values(result.protocols).map(({ digest }, i) => `  ${padEnd(names[i]!, longest)}  ${digest}`);
+  const assumptions = result.assumptions.flatMap((text) => wrap(`- ${printable(text)}`, width - 2, "  "));
   return [
     "",
     style.bold(`Digest (resonance-sim ${printable(result.version)}, the same on every machine)`),
     ...digests,
-    ...bulletList("Assumptions", result.assumptions, width, style),
-  ];
-}
-
-function bulletList(title: string, list: readonly string[], width: number, style: Style): readonly string[] {
-  if (list.length === 0) return [];
-  return [
-    "",
-    style.bold(title),
-    ...list.flatMap((text) => wrap(`- ${printable(text)}`, width - 2, "  ").map((l) => `  ${l}`)),
+    ...(assumptions.length === 0 ? [] : ["", style.bold("Assumptions"), ...assumptions.map((line) => `  ${line}`)]),
   ];
 }

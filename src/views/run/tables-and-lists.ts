@@ -42,24 +42,23 @@ function comparisonRow(row: Row, columnOrder: readonly number[], reference: numb
   return html`<tr><th scope="row">${row.label}${unit}</th>${cells}</tr>`;
 }
 
-export interface ProtocolTable {
+interface ProtocolTable {
   readonly caption: string;
   readonly rows: readonly ArmSummary[];
   readonly columns: readonly TableColumn[];
   /** Rows that are emphasised. */
   readonly emphasised: ReadonlySet<ArmSummary>;
-  /** Whether to also show the scenario's protocol names, where they differ. */
-  readonly withShortName?: boolean;
 }
 
 /**
  * Renders a table with one row per protocol. On phones each row becomes a block, so cells carry their titles; ARIA roles keep it a table
  * for screen readers.
  */
-export function protocolTable({ caption: about, rows, columns, emphasised, ...more }: ProtocolTable): Html {
-  const withShortName =
-    more.withShortName === true && rows.some(({ label, named }) => !matchesScenarioName(label, named));
-  const caption = withShortName ? `${about} Small names are those in the scenario, which has their settings.` : about;
+export function protocolTable({ caption: baseCaption, rows, columns, emphasised }: ProtocolTable): Html {
+  const showsScenarioNames = rows.some(({ label, named }) => !matchesScenarioName(label, named));
+  const caption = showsScenarioNames
+    ? `${baseCaption} Names in small print refer to the scenario, which lists their settings.`
+    : baseCaption;
   const textClass = (column: TableColumn) => (column.isText ? html` class="settings"` : "");
   const lines = rows.map((one) => {
     const { arm, named, label } = one;
@@ -67,18 +66,12 @@ export function protocolTable({ caption: about, rows, columns, emphasised, ...mo
       (column) =>
         html`<td role="cell"${textClass(column)}${column.id === undefined ? "" : html` data-column="${column.id}"`} data-title="${column.title}">${keepUnitsTogether(column.cell(one))}</td>`,
     );
-    return html`<tr role="row" data-arm="${arm.id}"${emphasised.has(one) ? html` class="best"` : ""}><th role="rowheader" scope="row"><span class="name"><span class="swatch c${String(named.colour)}"></span><span><bdi>${line(label)}</bdi>${withShortName ? html`<small>${line(named.protocol)}</small>` : ""}</span></span></th>${cells}</tr>`;
+    return html`<tr role="row" data-arm="${arm.id}"${emphasised.has(one) ? html` class="best"` : ""}><th role="rowheader" scope="row"><span class="name"><span class="swatch c${String(named.colour)}"></span><span><bdi>${line(label)}</bdi>${showsScenarioNames ? html`<small>${line(named.protocol)}</small>` : ""}</span></span></th>${cells}</tr>`;
   });
   return html`<div class="scroll arms" tabindex="0" role="region" aria-label="${caption}"><table role="table">
 <caption><span>${caption}</span></caption>
 <thead role="rowgroup"><tr role="row"><td></td>${columns.map((column) => html`<th role="columnheader" scope="col"${textClass(column)}>${column.title}</th>`)}</tr></thead>
 <tbody role="rowgroup">${lines}</tbody></table></div>`;
-}
-
-/** Renders a list under a heading; empty if there are no items. */
-export function renderTitledList(title: string, list: readonly string[]): Html {
-  if (list.length === 0) return html``;
-  return html`<h3>${title}</h3>${renderBulletList(list)}`;
 }
 
 /**

@@ -11,13 +11,13 @@ import type { PrimaryMetric } from "../protocols/primary-metric.ts";
 import type { FactorGroup } from "./factor-groups.ts";
 
 /** Most protocols that fit in the chart with a label each. */
-export const PROTOCOLS_MAX = 12;
+const PROTOCOLS_MAX = 12;
 /** Most factor combinations in the drop-down list. */
 const GROUPS_MAX = 100;
 
 /** A factor combination and the arms drawn for it. */
 interface ChartGroup {
-  readonly site: FactorGroup;
+  readonly group: FactorGroup;
   readonly best: readonly ArmSummary[];
 }
 
@@ -27,9 +27,7 @@ export function selectChartGroups(groups: readonly FactorGroup[]): {
   readonly leftOut: readonly string[];
 } {
   const withResults = groups.filter(({ best }) => best.length > 0);
-  const drawn = withResults
-    .slice(0, GROUPS_MAX)
-    .map((group) => ({ site: group, best: group.best.slice(0, PROTOCOLS_MAX) }));
+  const drawn = withResults.slice(0, GROUPS_MAX).map((group) => ({ group, best: group.best.slice(0, PROTOCOLS_MAX) }));
   const others = Math.max(0, ...withResults.map(({ best }) => best.length - PROTOCOLS_MAX));
   const named = new Map(groups.flatMap(({ arms }) => arms).map(({ named }) => [named.protocol, named.name]));
   for (const { arm, cost } of groups.flatMap(({ arms }) => arms)) if (cost !== undefined) named.delete(arm.protocol);
@@ -43,28 +41,18 @@ export function selectChartGroups(groups: readonly FactorGroup[]): {
   return { drawn, leftOut: leftOut.filter((sentence) => sentence !== "") };
 }
 
-/** The drop-down list of factor combinations, which the page puts below the chart. */
-function factorParam(groups: readonly string[]): readonly object[] {
-  return groups.length < 2 ? [] : [selectParam("site", "Factors", groups)];
-}
-
-/** The title of a standalone chart, which has no drop-down list: the subtitle names its factors. */
-function chartTitle(title: string, shown: string): { readonly title: object } {
-  return { title: { text: title, ...(shown === "" ? {} : { subtitle: `With ${shown}` }) } };
-}
-
 const NONE_MISSED = "No alarm was missed in any run.";
 const NONE_KNOWN = "No alarm occurred or is defined, so missed alarms are not known.";
 
 export function costChart(drawn: readonly ChartGroup[], metric: PrimaryMetric): Chart | undefined {
   // Where alarms were missed, cost alone would mislead: the explorer shows the trade-off.
-  if (drawn.some(({ site: group }) => group.arms.some(({ missed }) => (missed?.missed ?? 0) > 0))) return undefined;
+  if (drawn.some(({ group }) => group.arms.some(({ missed }) => (missed?.missed ?? 0) > 0))) return undefined;
   const highs = drawn
     .flatMap(({ best }) => best.map(({ cost }) => cost!.high * metric.perBase))
     .filter(Number.isFinite);
   const top = Math.max(0, ...highs) || 1;
   const cost = (value: number) => (Number.isFinite(value) ? roundSignificant(value * metric.perBase)! : top);
-  const rows = drawn.flatMap(({ site: group, best }) =>
+  const rows = drawn.flatMap(({ group, best }) =>
     best.map((one) => ({
       site: group.label,
       protocol: one.label,
@@ -80,8 +68,8 @@ export function costChart(drawn: readonly ChartGroup[], metric: PrimaryMetric): 
     })),
   );
   if (rows.length === 0) return undefined;
-  const isKnown = drawn.some(({ site: group }) => group.arms.some(({ missed }) => missed !== undefined));
-  const groups = drawn.map(({ site: group }) => group.label);
+  const isKnown = drawn.some(({ group }) => group.arms.some(({ missed }) => missed !== undefined));
+  const groups = drawn.map(({ group }) => group.label);
   const isTuned =
     metric.kind !== "speed" || drawn.some(({ best }) => best.some(({ arm }) => Object.keys(arm.choices).length > 0));
   const title = `${capital(metric.name)}${isTuned ? " with each protocol at its best setting" : ""}`;
@@ -99,10 +87,11 @@ export function costChart(drawn: readonly ChartGroup[], metric: PrimaryMetric): 
     isWide: true,
     signals: {},
     spec: protocolBarsSpec({
-      ...chartTitle(title, groups[0]!),
+      // A standalone chart has no drop-down list, so the subtitle names its factors.
+      title: { text: title, ...(groups[0] !== "" && { subtitle: `With ${groups[0]}` }) },
       rows,
       costTitle: metric.title,
-      params: factorParam(groups),
+      params: groups.length < 2 ? [] : [selectParam("site", "Factors", groups)],
       transform: groups.length < 2 ? [] : [{ filter: "datum.site === site" }],
       tooltip: [
         ...tooltipEntries({ protocol: "protocol", settings: "settings", shownCost: metric.name }),

@@ -103,7 +103,7 @@ function advisedSection({ study, sites: factorGroups, metric, answer }: StudyVie
       : [{ title: "seeds", cell: ({ worlds }: ArmSummary) => `${worlds} of ${seeds}` }]),
   ];
   return html`<section aria-labelledby="best"><h2 id="best">What was compared</h2>
-${protocolTable({ caption, rows, emphasised: new Set(), withShortName: true, columns })}
+${protocolTable({ caption, rows, emphasised: new Set(), columns })}
 </section>`;
 }
 
@@ -164,7 +164,8 @@ export async function renderStudyFiles(
   view: StudyView,
   simulator?: PageSimulator | string,
 ): Promise<{ readonly [path: string]: string | Uint8Array }> {
-  const rendered = await renderPictures(view);
+  const rendered: PageChart[] = [];
+  for (const { chart } of view.charts) rendered.push({ chart, svg: await renderSvg(chart, "light") });
   const tradeOff = view.explorer?.tradeOff;
   const figures: [path: string, svg: string][] = [];
   for (const [name, spec] of Object.entries({ ...(tradeOff && { "trade-off": tradeOff }), ...view.figures }))
@@ -178,10 +179,4 @@ export async function renderStudyFiles(
     ...Object.fromEntries(rendered.map(({ chart, svg }) => [`charts/${chart.id}.svg`, svg])),
     "report.html": renderStudyPage(view, rendered, simulator),
   };
-}
-
-async function renderPictures({ charts }: StudyView): Promise<readonly PageChart[]> {
-  const rendered: PageChart[] = [];
-  for (const { chart } of charts) rendered.push({ chart, svg: await renderSvg(chart, "light") });
-  return rendered;
 }

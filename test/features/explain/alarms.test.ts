@@ -48,7 +48,7 @@ it.each([
     struck({ kind: "sensor-stuck", who: ["node-1"] }),
     [
       "Its sensor was stuck from 00:04 on: a fault.",
-      "It reported 50 °C where 70 °C was the true value.",
+      "It reported 50 °C when the true value was 70 °C.",
       "node-1 sent no reading of it: the change was below its threshold (0 ≤ 5).",
     ],
   ],
@@ -65,7 +65,7 @@ describe("tells why a message was late, or never came", () => {
   it.each(["mqtt-deadband", "mqtt-sn"])("behind what was lost before: %s", (protocol) => {
     // Another reading is on its way by then, and is repeated.
     const earlier = { kind: "sensor-drift", who: ["node-1"], offset: "8 °C", at: "250 s", for: "40 s" };
-    const because = `Its message sent at 00:05 waited at node-1, since what node-1 had sent was lost ${HOP}`;
+    const because = `Its message sent at 00:05 waited at node-1, since earlier data from node-1 was lost ${HOP}`;
     expect(messageIn(protocol, earlier, { who: ["node-2"] })).toBe(`${because}: node-2 was down.`);
     expect(messageIn(protocol, earlier, { kind: "partition", who: ["node-1"] })).toBe(
       `${because}: a fault cut the link.`,
@@ -75,7 +75,7 @@ describe("tells why a message was late, or never came", () => {
   it.each(["mqtt-deadband", "mqtt-sn"])("repeated until it arrived: %s", (protocol) => {
     expect(messageIn(protocol, { kind: "partition", who: ["node-1"], for: "3 min" })).toMatch(
       new RegExp(
-        `^Its message sent at 00:05 arrived .* later, since what node-1 had sent was lost ${HOP}: a fault cut the link.$`,
+        `^Its message sent at 00:05 arrived .* later, since earlier data from node-1 was lost ${HOP}: a fault cut the link.$`,
       ),
     );
   });
@@ -112,7 +112,7 @@ it("names the setting of a queue that was full, where there is one", () => {
 it("says that an alarm was believed in already", () => {
   const story = storyOf(struck({ kind: "sensor-drift", who: ["node-1"], offset: "30 °C" }));
   expect(story.slice(2)).toEqual([
-    "It reported 100 °C where 70 °C was the true value.",
+    "It reported 100 °C when the true value was 70 °C.",
     "Its message sent at 00:05 arrived 7 ms later.",
     "gateway was already in alarm, from 80 °C received at 00:04, and detected no new one.",
   ]);
@@ -153,7 +153,7 @@ describe("where there is no alarm, tells", () => {
     expect(minute([])).toEqual([
       "In the minute from 2026-01-01 00:05 UTC on:",
       "2 frames went on the air.",
-      "2 followed from readings of node-1 (2); others forwarded 1 of them.",
+      "2 were caused by readings of node-1 (2); others forwarded 1 of them.",
     ]);
   });
 
@@ -166,7 +166,7 @@ describe("where there is no alarm, tells", () => {
       "It sent 6 readings without comparing them with earlier ones.",
     ]);
     expect(minute(["reporting={ apart: 0 s, silence: 5 min }"], "node-2")[1]).toBe(
-      "It sent 1 reading by a timer: as a heartbeat, or in a batch.",
+      "It sent 1 reading on a timer: as a heartbeat, or in a batch.",
     );
   });
 
@@ -174,7 +174,7 @@ describe("where there is no alarm, tells", () => {
     const storm = minute(struck({ kind: "babbling", who: ["node-4"] }));
     expect(storm[1]).toBe("node-4 transmitted invalid frames continuously from 2026-01-01 00:04 UTC on: a fault.");
     expect(storm.at(-1)).toMatch(
-      /^([\d,]+) followed from no reading, but from: a fault that makes nodes transmit continuously \(\1\)\.$/,
+      /^([\d,]+) were caused not by readings but by: a fault that makes nodes transmit continuously \(\1\)\.$/,
     );
     expect(minute(struck({ kind: "duplicated", who: ["node-2", "node-3"], for: "2 min" }))[1]).toBe(
       "Frames to node-2 and node-3 came twice at 2026-01-01 00:04 UTC, for 2 min: a fault.",

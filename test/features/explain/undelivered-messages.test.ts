@@ -62,7 +62,9 @@ describe("the fate of a message", () => {
     const told = "reached node-7, of which none forwarded it; ";
     expect(fate([...flood, refused])).toBe(`${told}node-7 did not forward it, since its filter found 0.11 < 0.35`);
     // What is noted about something else explains nothing.
-    expect(fate([...flood, [1010, RELAY, "not-accepted", -1]])).toBe(`${told}why it went no further is not known`);
+    expect(fate([...flood, [1010, RELAY, "not-accepted", -1]])).toBe(
+      `${told}it went no further, for an unknown reason`,
+    );
   });
 
   it("is that nobody is there, or that nothing is known", () => {
@@ -74,7 +76,7 @@ describe("the fate of a message", () => {
     expect(fate([])).toBe("had not left node-3 10 s later; why is not known");
     const clockOf = (node: number) =>
       [{ kind: "clock", atUs: 0, untilUs: 2 * AT, nodes: [node], aheadUs: -AT, driftPpm: 0 }] as const;
-    const wrong = ", but node-3 had a wrong clock by a fault";
+    const wrong = ", but node-3 had a clock fault";
     expect(fate([], [], clockOf(ORIGIN))).toBe(`had not left node-3 10 s later; why is not known${wrong}`);
     expect(fate([], [], clockOf(OTHER))).toBe("had not left node-3 10 s later; why is not known");
   });

@@ -112,7 +112,7 @@ describe("a result folder", () => {
   });
 
   it("is never the folder of whoever calls, where the name is empty", () => {
-    expect(failureOf(() => reserveFolder(""))).toBe("Results need a folder: its name is empty.");
+    expect(failureOf(() => reserveFolder(""))).toBe("The results folder name is empty.");
   });
 
   it("never takes the place of inputs that no run copied, nor of files among the tables", () => {

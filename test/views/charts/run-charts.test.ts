@@ -122,7 +122,7 @@ describe("charts of a run", () => {
     expect(charts(hall).map(({ id }) => id)).not.toContain("heard");
     const unheard = '<b>=1+1</b> "datum.x"';
     const chart = named({ ...hall, unheard }, "heard");
-    expect(chart.description).toContain("1 of 40 events stayed unheard with at least one protocol.");
+    expect(chart.description).toContain("1 of 40 events were missed");
     const { layer } = chart.spec as unknown as { layer: { data: { values: { label: string }[] } }[] };
     expect(layer[0]!.data.values[0]!.label).toBe(`n0: ${unheard}`);
     expect(layer[0]!.data.values).toHaveLength(30);
@@ -161,8 +161,8 @@ describe("charts of a run", () => {
     const all = charts(long);
     const size = all.reduce((sum, { spec }) => sum + JSON.stringify(spec).length, 0);
     expect(size).toBeLessThan(400_000);
-    expect(named(long, "belief").description).toContain("thinned out");
-    expect(named(hall, "belief").description).not.toContain("thinned out");
+    expect(named(long, "belief").description).toContain("downsampled");
+    expect(named(hall, "belief").description).not.toContain("downsampled");
   });
 
   it("name no field after a protocol", () => {

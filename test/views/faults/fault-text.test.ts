@@ -28,10 +28,10 @@ it("says what the user asked, most important first", () => {
 
 it("is no surer than it is", () => {
   expect(faultSentences(told())).toEqual([]);
-  expect(faultNotes(told()).join(" ")).toMatch(/No fault was simulated: .* more than two hours.* --set "duration=1 d"/);
+  expect(faultNotes(told()).join(" ")).toMatch(/No fault was simulated: .* two hours.* --set "duration=1 d"/);
   expect(faultNotes(told(harm())).join(" ")).toContain("Not simulated if the gateway is down for 1 h: Resonance.");
   expect(faultNotes(told(harm(), harm())).join(" ")).not.toContain("Not simulated");
-  expect(faultSentences(told(harm({ missed: 0, late: 0 })))[0]).toContain("perhaps since none came");
+  expect(faultSentences(told(harm({ missed: 0, late: 0 })))[0]).toContain("perhaps as none occurred");
   expect(faultSentences(told(harm({ heardAgainS: undefined, unheard: 2 })))[0]).toContain("2 not heard again");
   const cut = (stranded) => faultSentences(told(undefined, undefined, { relays: 3, vital: 1, behind: 4, stranded }));
   expect(cut(4)[0]).toContain("no alternative route");

@@ -136,7 +136,7 @@ Energy of battery-powered nodes
   transmit, J: 0.01269 | 0.001498
   receive, J: 0.01794 | 0.0006767
   idle listening, J: 2.994 | 2.994
-Lifetime (* were idle listening free)
+Lifetime (* if idle listening were free)
   first node dead, d: 2,181 | 2,201
   half dead, d: 2,181 | 2,201
   first node dead *, d: 23,516 | 26,121

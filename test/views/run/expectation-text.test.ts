@@ -41,7 +41,7 @@ describe("the sentence on an expectation of a study", () => {
       return studyExpectationLines(evaluateExpectations(study), new SettingNames(study))[0];
     };
     expect(lines(8, "missedAlarms = 0")).toBe(
-      "Not certain yet in 90 % of seeds: missedAlarms = 0 (8 of 8 with mqtt (keep alive 1 min) and coap, so 66 to 100 % of all, typically 0). If it holds in all others, too, 32 seeds make it certain: --seeds 32.",
+      "Not certain yet in 90 % of seeds: missedAlarms = 0 (8 of 8 with mqtt (keep alive 1 min) and coap, so 66 to 100 % of all, typically 0). If it holds for all other seeds, 32 seeds would confirm it: --seeds 32.",
     );
     const [first, ...others] = evaluateExpectations({ ...studyOf(arms, 8), expect: ["missedAlarms = 0"] });
     const failed = { ...first!, protocols: first!.protocols.map((one) => ({ ...one, holds: one.worlds - 1 })) };

@@ -85,7 +85,7 @@ async function open(backend: Backend): Promise<TensorFlow> {
       const tf = backend === "native" ? loadNative() : await loadWasm();
       tf.env().set("IS_TEST", true); // suppresses the banner on stderr
       await tf.ready();
-      if (!(await tf.setBackend(REGISTERED_AS[backend]))) throw new Error(`the back end ${backend} does not start`);
+      if (!(await tf.setBackend(REGISTERED_AS[backend]))) throw new Error(`the ${backend} back end failed to start`);
       return tf;
     });
   } catch (error) {

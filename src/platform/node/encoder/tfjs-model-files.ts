@@ -133,7 +133,7 @@ function requireWeights(weights: Buffer, specs: readonly WeightSpec[], file: str
   throw new EncoderError(
     `The weights of ${file} have ${weights.length} bytes, not the ${bytes} that it asks for.`,
     [],
-    "A file beside it is cut off or belongs to another network: copy them all again.",
+    "One of its files is truncated or belongs to another network: copy them all again.",
   );
 }
 

@@ -121,7 +121,7 @@ const STACK_DEPTH = 50;
 const LOAD_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   [/UNSUPPORTED_TYPESCRIPT_SYNTAX/, "Node only strips types: no enum, namespace or parameter property"],
   [/REQUIRE_ASYNC_MODULE/, "it and its imports must not use top-level await, as the main entry of resonance-sim does"],
-  [/does not provide an export named/, "import types by import type { … }"],
+  [/does not provide an export named/, "import types with import type { … }"],
   [/REQUIRE_CYCLE_MODULE/, "move the definition to a file that does not run a simulation"],
 ];
 
@@ -152,7 +152,7 @@ export function loadModule(absolute: string): CustomKindEntry | InvalidValue {
     path = realpathSync(absolute);
     code = codeOf(path);
   } catch (error) {
-    return { found: `${absolute} (${systemReason(error)})`, expected: "a module that can be read" };
+    return { found: `${absolute} (${systemReason(error)})`, expected: "a readable module" };
   }
   if (moduleCache.size === 0) installLoaderHooks();
   const module = moduleCache.get(path) ?? { code, states: stampFiles(code) };
@@ -223,7 +223,7 @@ function installLoaderHooks(): void {
       const path = pathOf(found.url);
       // The file would be missing from the cache key of results.
       if (path !== "" && !isUserFile(path) && !isInstalled(path))
-        throw new Error(`${displayPath(path)} is imported by a path that is computed: write it as plain text`);
+        throw new Error(`${displayPath(path)} is imported through a computed path: use a string literal`);
       return found;
     },
     load(url, context, next) {

@@ -22,7 +22,7 @@ export function changesOf(protocols: GivenProtocols = {}, needsFiles = false): r
     if (!/^[\w-]+$/.test(name))
       throw new QuestionError(`Protocol names may contain only letters, digits and hyphens: ${name}.`);
     if (!isCustomKind(model) || model.ownKind !== "protocol")
-      throw new QuestionError(`protocols.${name} has to be made by defineProtocol of resonance-sim/protocol.`);
+      throw new QuestionError(`protocols.${name} must be created with defineProtocol from resonance-sim/protocol.`);
     const problem = checkKindDescription(model, `protocols.${name}`);
     if (problem !== undefined) throw new QuestionError(`Found ${problem.found}, expected ${problem.expected}.`);
     // The caller of defineProtocol and its caller, in case of a factory function.
@@ -38,7 +38,7 @@ export function changesOf(protocols: GivenProtocols = {}, needsFiles = false): r
       return replaceSetting("kind", `from=${JSON.stringify(relative(".", file).split(sep).join("/"))}`);
     if (needsFiles)
       throw new QuestionError(
-        `A sweep runs ${name} in threads, which load it from its file. Make it the default export of a file of its own; if it is, name that file: set: ["protocols.${name}.from=./${name}.ts"].`,
+        `A sweep runs ${name} in threads, which load it from its file. Make it the default export of its own file; if it already is, specify that file: set: ["protocols.${name}.from=./${name}.ts"].`,
       );
     if (callers[0] !== undefined) loadedUserFiles.add(callers[0]);
     return replaceSetting("from", `kind=${JSON.stringify(registerCustomKind({ model, name }))}`);

@@ -32,7 +32,7 @@ export function scaffoldProject(family: CustomFamily, folder: string): readonly 
   const name = basename(absolute);
   if (!VALID_NAME.test(name) || isBuiltIn(family, name) || name === "resonance-sim")
     throw new FolderError(
-      `${JSON.stringify(name)} is not a valid name: use up to 32 lower-case letters, digits and hyphens that name no ${family} of resonance-sim, such as my-${family}.`,
+      `${JSON.stringify(name)} is not a valid name: use up to 32 lower-case letters, digits and hyphens, such as my-${family}, and not the name of a built-in ${family}.`,
     );
   if (existsSync(absolute)) throw new FolderError(`${folder} already exists and was not changed. Choose another name.`);
   const example = (suffix: string) => {

@@ -12,14 +12,14 @@ describe("an error in a module of one's own", () => {
   it.each([
     ["const value = block", "const value = nix.x + block", "nix is not defined"],
     ["let lastSent: number", "let lastSent: : number", "Unexpected token"],
-    ["type Reading }", "Reading }", "Import types by import type"],
+    ["type Reading }", "Reading }", "Import types with import type"],
     ["import {", 'import "./nowhere"; import {', "Cannot find module"],
     ["export default", "enum A { b }; export default", "no enum"],
     ["export default", "nix.y; export default", "nix is not defined"],
     [
       "export default",
       "const n = \"s\"; createRequire(import.meta.url)(n.replace(/^/, './') + '.yaml'); import { createRequire } from \"node:module\"; export default",
-      "by a path that is computed",
+      "through a computed path",
     ],
     ["lastSent = value;", "host.work({ operations: -1, bytes: 0 }, 0);", "each 0 or more"],
     ["encodeReading(reading), 0", '"hello", 0', "host.send() takes a frame"],
@@ -55,7 +55,7 @@ describe("an error in a module of one's own", () => {
     ["default: 3, minimum: 1", "default: 0, minimum: 1", "fanout.default, expected a whole number of at least 1"],
     ["fanout: {", "from: {", "a setting from in gossip.ts, expected another name"],
     ["export default", "export const mine =", "gossip.ts without such a default export"],
-    ["const value = block", 'throw "x"; const value = block', "It names no line of your code (gossip"],
+    ["const value = block", 'throw "x"; const value = block', "It points to no line in your code (gossip"],
   ])("is never called internal: %s as %s", async (passage, instead, words) => {
     const { code, stderr } = await runOf(gossipWith(passage, instead));
     expect(stderr).toContain(words);
@@ -75,7 +75,7 @@ describe("the settings of a protocol of one's own", () => {
   it.each([
     ["fanout: 1", "fanout: 0", "s.yaml:8:51 protocols.mine.fanout: found 0, expected a whole number of at least 1."],
     ["fanout: 1", "fanot: 1", "id you mean fanout?"],
-    ["./gossip.ts", "./gosip.ts", "expected a module that can be read"],
+    ["./gossip.ts", "./gosip.ts", "expected a readable module"],
     ["./gossip.ts", "gossip", "expected the path of a module"],
     ["{ count: 4 }", "{ count: 4, board: ./gossip.ts }", "found a module with a protocol, expected one with a board"],
   ])("are checked by its description: %s as %s", async (passage, instead, words) => {

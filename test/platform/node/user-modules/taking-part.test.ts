@@ -86,13 +86,14 @@ describe("a run with a protocol of one's own", () => {
 });
 
 describe("a sweep with a protocol of one's own", () => {
-  it("simulates it again after a file that it imports has changed, and only it; its page runs no code", () => {
+  it("simulates it again after a file that it imports has changed, and only it; its page runs no code", async () => {
     const cwd = project(split(1));
     const mark = `import { writeFileSync } from "node:fs"; writeFileSync("ran", "");\n`;
-    const swept = () => resonance(["sweep", "s.yaml", "--seeds", "2", "--workers", "1", "--out", "out"], { cwd });
-    expect(swept().stdout).toContain("mine");
+    const words = ["sweep", "./s.yaml", "--seeds", "2", "--workers", "1", "--out", "./out"];
+    expect((await calledIn(cwd, ...words)).stdout).toContain("mine");
     writeFileSync(join(cwd, "n.ts"), `${mark}export const b = 3;`);
-    expect(swept().stderr).toContain("2 of 4 results still apply");
+    // Only a new process loads the changed module.
+    expect(resonance(words, { cwd }).stderr).toContain("2 of 4 results still apply");
     rmSync(join(cwd, "ran"));
     expect(resonance(["report", "out"], { cwd }).code).toBe(0);
     expect(existsSync(join(cwd, "ran"))).toBe(false);
@@ -153,7 +154,7 @@ describe("a program", () => {
   });
 
   it("cannot sweep such a one, and learns why", async () => {
-    await expect(sweep(four(), { protocols: { silent } })).rejects.toThrow("default export of a file of its own");
+    await expect(sweep(four(), { protocols: { silent } })).rejects.toThrow("default export of its own file");
   });
 
   it("sweeps one that it imports", async () => {

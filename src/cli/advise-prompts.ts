@@ -3,7 +3,7 @@ import * as Prompt from "effect/cli/Prompt";
 import * as Effect from "effect/Effect";
 import { printable } from "../../reports/terminal-text.ts";
 import type { AdviceInput } from "../features/advise/advice-options.ts";
-import { ALARM_EXPECTED, parseAlarmOption } from "../features/draft/alarm-option.ts";
+import { ALARM_EXPECTED, parseAlarm } from "../features/draft/alarm-option.ts";
 import type { ScenarioDraft } from "../features/draft/draft-scenario.ts";
 import { parseArea } from "../features/draft/parse-amounts.ts";
 import type { PriorityColumn } from "../input/log/text-columns.ts";
@@ -11,9 +11,9 @@ import type { PriorityColumn } from "../input/log/text-columns.ts";
 /** Returns the typed or prompted values. */
 export const promptForMissing = Effect.fnUntraced(function* (
   typed: AdviceInput & { readonly event: string | undefined },
-  { isOfTexts, priority }: ScenarioDraft,
+  { isTextLog, priority }: ScenarioDraft,
 ) {
-  const alarm = typed.alarm ?? (isOfTexts ? undefined : yield* askAlarm);
+  const alarm = typed.alarm ?? (isTextLog ? undefined : yield* askAlarm);
   const values = priority && (yield* askEventValues(priority));
   const event = values === undefined ? typed.event : `${priority!.column}=${values}`;
   const nodes = typed.nodes ?? (yield* askNodes);
@@ -39,7 +39,7 @@ const askEventValues = ({ column, values }: PriorityColumn) =>
 const askAlarm = ask(
   'Which readings are an alarm? (such as ">62 °C"; Enter: guess from the log)',
   ALARM_EXPECTED,
-  (text) => parseAlarmOption(text) && text,
+  (text) => parseAlarm(text) && text,
 );
 const askNodes = ask(
   "How many nodes will there be? (Enter: as many as in the log, or 8)",

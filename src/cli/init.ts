@@ -44,9 +44,7 @@ export const init = Command.make(
       return yield* wrongInput(cause, `${programName()} advise ${file} answers questions about a mesh.`);
     }
     const hints = toLogReadOptions(logFlags);
-    const draft = yield* attemptRead(() =>
-      draftForLog(file, out, { alarm: parseAlarmOption(alarm), wishes: hints, unit }),
-    );
+    const draft = yield* attemptRead(() => draftForLog(file, out, { alarm: parseAlarmOption(alarm), hints, unit }));
     if (out !== undefined) yield* attemptSync(() => writeNewFile(out, draft.scenario));
     if (json) return yield* print(jsonText(draft));
     yield* printToStderr(...draft.notes);

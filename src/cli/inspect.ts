@@ -5,7 +5,7 @@ import * as Effect from "effect/Effect";
 import { argument, json } from "./flags.ts";
 import { logOptions, toLogReadOptions } from "./log-options.ts";
 import { attemptRead } from "./read-input.ts";
-import { jsonText, print, printToStderr } from "./terminal.ts";
+import { printResult, printToStderr } from "./terminal.ts";
 
 const log = argument("log", "A table of readings, such as CSV, or a file that describes a mesh");
 
@@ -14,10 +14,10 @@ export const inspect = Command.make(
   { log, json, ...logOptions },
   Effect.fnUntraced(function* ({ log, json, ...logFlags }) {
     const { inspectFile } = yield* Effect.promise(() => import("../features/draft/inspect-log.ts"));
-    const { summary, text, warnings } = yield* attemptRead(() => inspectFile(log, toLogReadOptions(logFlags)));
-    if (json) return yield* print(jsonText(summary));
-    yield* printToStderr(...warnings.map((warning) => `Note: ${warning}`));
-    yield* print(text);
+    const { warnings, ...result } = yield* attemptRead(() => inspectFile(log, toLogReadOptions(logFlags)));
+    // The JSON includes the warnings.
+    if (!json) yield* printToStderr(...warnings.map((warning) => `Note: ${warning}`));
+    yield* printResult(json, result);
   }),
 ).pipe(
   Command.withDescription(

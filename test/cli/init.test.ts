@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../models/base/setting-error.ts";
-import { parseAlarmOption } from "../../src/features/draft/alarm-option.ts";
+import { parseAlarm } from "../../src/features/draft/alarm-option.ts";
 import { type DraftOptions, draftScenario } from "../../src/features/draft/draft-scenario.ts";
 import { suggestSettings } from "../../src/features/draft/suggest-settings.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
@@ -39,9 +39,7 @@ function refusal(text: string): SettingError {
 describe("a first scenario for a log", () => {
   it("takes no limit for texts", () => {
     const text = log("time,message", (time, i) => `${time},the valve leaks ${i % 5}`);
-    expect(() => drafted(text, { alarm: parseAlarmOption(">62 °C")! })).toThrow(
-      "my log.csv contains text. Use --event",
-    );
+    expect(() => drafted(text, { alarm: parseAlarm(">62 °C")! })).toThrow("my log.csv contains text. Use --event");
     expect(drafted(text).settings.sensor.kind).toBe("text");
   });
 
@@ -59,14 +57,14 @@ describe("a first scenario for a log", () => {
 
   it("has the alarm that was given, in the unit of the log", () => {
     const text = log("time,temperature (°C)", (time, i) => `${time},${20 + (i % 5)}`);
-    const alarm = parseAlarmOption(">22 °C")!;
+    const alarm = parseAlarm(">22 °C")!;
     const { settings, scenario } = drafted(text, { alarm });
     expect(settings.audience).toMatchObject({ alarm: { above: 22 } });
     expect(scenario).toContain("alarm: { above: 22 °C } # as given");
-    expect(() => drafted(text, { alarm: parseAlarmOption(">72 °F")! })).toThrow(
+    expect(() => drafted(text, { alarm: parseAlarm(">72 °F")! })).toThrow(
       expect.objectContaining({ sentences: expect.arrayContaining(["--alarm is in °F, the log in °C."]) }),
     );
-    expect(drafted(text, { alarm: parseAlarmOption("3 °C in 2 min")! }).scenario).toContain(
+    expect(drafted(text, { alarm: parseAlarm("3 °C in 2 min")! }).scenario).toContain(
       "rate: { change: 3 °C, within: 2 min }",
     );
   });
@@ -106,7 +104,7 @@ describe("a first scenario for a log", () => {
 
   it("takes columns and a unit that are named", () => {
     const text = log("time,a,b", (time, i) => `${time},${i % 5},${100 + (i % 7)}`);
-    const { settings, sensorUnit, scenario } = drafted(text, { wishes: { value: "b" }, unit: "°C" });
+    const { settings, sensorUnit, scenario } = drafted(text, { hints: { value: "b" }, unit: "°C" });
     expect(settings.sensor).toMatchObject({ value: "b" });
     expect(sensorUnit).toBe("°C");
     expect(scenario).toContain("# or: a");
@@ -159,7 +157,7 @@ describe("what a log suggests", () => {
           const isReached = high > limits.above;
           expect(isReached).toBe(limits.events > 0);
           if (!isReached) expect(high - low).toBeLessThanOrEqual(2 * limits.tolerance);
-          expect(limits.heard).toBeLessThanOrEqual(limits.events);
+          expect(limits.detected).toBeLessThanOrEqual(limits.events);
           expect(range[0]).toBeLessThan(low);
           expect(range[1]).toBeGreaterThan(Math.max(high, limits.above));
           expect(limits.tolerance).toBeGreaterThanOrEqual(tolerance);
@@ -173,14 +171,14 @@ describe("what a log suggests", () => {
     const values = Float64Array.from({ length: 1000 }, (_, i) => 50 + (i % 2) + (i % 500 >= 490 ? 40 : 0));
     const { common, range, tolerance, dimensions } = suggestSettings([values]);
     // Steps are of 1, but for four. 2 % of the readings are from 90 on, and a round limit below them is 51.
-    expect(common).toEqual({ tolerance: 1.5, above: 51, share: 0.98, events: 2, heard: 2 });
+    expect(common).toEqual({ tolerance: 1.5, above: 51, share: 0.98, events: 2, detected: 2 });
     expect({ range, tolerance, dimensions }).toEqual({ range: [45, 96], tolerance: 1.5, dimensions: undefined });
   });
 
   it("leaves a thermometer at rest silent, which goes up and down by its last digit", () => {
     const resting = Float64Array.from({ length: 60 }, (_, i) => (i % 3 === 0 ? 20.6 : 20.5));
     const { common } = suggestSettings([resting]);
-    expect(common).toEqual({ tolerance: 0.15, above: 20.75, share: 1, events: 0, heard: 0 });
+    expect(common).toEqual({ tolerance: 0.15, above: 20.75, share: 1, events: 0, detected: 0 });
   });
 
   it("comes from each node's own readings, not from what lies between a freezer and a boiler", () => {

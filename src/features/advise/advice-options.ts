@@ -5,10 +5,9 @@ import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import { formatProblem, type ScenarioProblem } from "../../scenario/problem.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { RADIO_OPTIONS, type RadioOption } from "../../scenario/radio-options.ts";
-import { ALARM_EXPECTED, parseAlarmOption as alarmOf, type ParsedAlarm } from "../draft/alarm-option.ts";
+import { ALARM_EXPECTED, type ParsedAlarm, parseAlarm } from "../draft/alarm-option.ts";
 import {
   BATTERY_EXPECTED,
-  type Money,
   normalizeDecimalCommas,
   parseArea,
   parseBattery,
@@ -64,7 +63,7 @@ export class OptionError extends Error {
 /** Default time limit. */
 const TIME_S = 180;
 /** Default share of alarms that may be missed. */
-const MAY_MISS = "1 %";
+const MAY_MISS = 0.01;
 /** The first search round takes a few seconds. */
 const TIME_MIN_S = 10;
 
@@ -93,7 +92,7 @@ const quantity = (dimension: Parameters<typeof parseQuantity>[0]) => (text: stri
  * @throws {OptionError}
  */
 export function parseAlarmOption(text: string | undefined): ParsedAlarm | undefined {
-  return parseOption("--alarm", text, alarmOf, ALARM_EXPECTED);
+  return parseOption("--alarm", text, parseAlarm, ALARM_EXPECTED);
 }
 
 /**
@@ -105,7 +104,7 @@ export function parseAdviceInput(input: AdviceInput): ParsedOptions {
   const areaM = parseOption("--area", input.area, parseArea, 'two lengths such as "120 m x 80 m"');
   const battery = parseOption("--battery", input.battery, parseBattery, BATTERY_EXPECTED);
   const isAnyRadio = input.radio === ANY;
-  const ways = isAnyRadio ? undefined : parseOption("--radio", input.radio, parseRadio, RADIO_EXPECTED);
+  const technologies = isAnyRadio ? undefined : parseOption("--radio", input.radio, parseRadio, RADIO_EXPECTED);
   const mayMiss = parseOption("--may-miss", input.mayMiss, quantity("fraction"), "a share such as 1 %");
   const timeUs = parseOption("--time", input.time, quantity("time"), "a time such as 3 min");
   const timeS = timeUs === undefined ? TIME_S : timeUs / US_PER_S;
@@ -122,10 +121,10 @@ export function parseAdviceInput(input: AdviceInput): ParsedOptions {
       battery,
       gateways: input.mains,
       sockets: input.sockets && input.sockets === "yes",
-      ways,
+      technologies,
     },
     alarm,
-    mayMiss: mayMiss ?? quantity("fraction")(MAY_MISS)!,
+    mayMiss: mayMiss ?? MAY_MISS,
     timeS,
     prices: parsePrices(input),
     isAnyRadio,
@@ -134,8 +133,8 @@ export function parseAdviceInput(input: AdviceInput): ParsedOptions {
 
 function parsePrices({ batteryCost, visitCost }: AdviceInput): Prices | undefined {
   const expected = "an amount such as 3 €";
-  const battery: Money | undefined = parseOption("--battery-cost", batteryCost, parseMoney, expected);
-  const visit: Money | undefined = parseOption("--visit-cost", visitCost, parseMoney, expected);
+  const battery = parseOption("--battery-cost", batteryCost, parseMoney, expected);
+  const visit = parseOption("--visit-cost", visitCost, parseMoney, expected);
   if (battery === undefined && visit === undefined) return undefined;
   const currencies = new Set([battery, visit].flatMap((money) => money?.currency || []));
   if (currencies.size > 1) throw new OptionError("--battery-cost and --visit-cost have to be in the same currency.");

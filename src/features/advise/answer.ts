@@ -14,13 +14,12 @@ import type { StudyAdvice } from "../../views/study/advice.ts";
 import { sweepAgain } from "../sweep/sweep-again.ts";
 import type { Prices } from "./advice-options.ts";
 import { assumedLines } from "./assumptions.ts";
-import { recommendedSummaries } from "./equals.ts";
 import { adviceHints, noFaultsNote } from "./hints.ts";
-import type { WithAssumptions } from "./index.ts";
-import type { AdviceResult } from "./pipeline.ts";
+import type { AdviceResult } from "./index.ts";
 import type { Question } from "./question.ts";
 import { tableColumns } from "./recommendation.ts";
 import { fullHeadline, settingSentences, thresholdText } from "./recommendation-text.ts";
+import { recommendedSummaries } from "./tie-breaking.ts";
 
 /** A terminal shows about one screen; the page has all notes. */
 const TERMINAL = { alarms: 4, lines: 25 };
@@ -36,13 +35,13 @@ export interface AnswerOptions {
 
 /** The recommendation for the results in `folder`. */
 export function adviceAnswer(
-  advice: WithAssumptions<AdviceResult>,
+  advice: AdviceResult,
   folder: string,
-  { prices, program, longerCommand: longer }: AnswerOptions,
+  { prices, program, longerCommand }: AnswerOptions,
 ): Answer {
-  const { question, alarms, study, taken, missing, assumed } = advice;
+  const { question, alarms, study, selected, missing, assumed } = advice;
   const notes = (hints: readonly string[]): readonly string[] => [
-    ...alarmLines(alarms, TERMINAL.alarms, study.clock, taken?.label),
+    ...alarmLines(alarms, TERMINAL.alarms, study.clock, selected?.label),
     ...hints,
     ...noFaultsNote(advice),
     ...assumedLines(assumed, "with flags"),
@@ -57,7 +56,7 @@ export function adviceAnswer(
       sections: [{ id: "notes", title: "Notes", lines: notes(hints) }],
       figures: [{ title: "Report", path: join(folder, "report.html") }],
       next: [
-        ...(missing === undefined ? [] : [{ purpose: "For a final answer", command: longer }]),
+        ...(missing === undefined ? [] : [{ purpose: "For a final answer", command: longerCommand }]),
         sweepAgain(program, folder),
       ],
     });
@@ -73,7 +72,7 @@ export function adviceAnswer(
 
 /** One column per protocol, best first. */
 export function adviceTable(advice: AdviceResult, prices?: Prices): Table {
-  const { question, gauge, adviceFor } = advice;
+  const { question, metric, adviceFor } = advice;
   const summaries = tableColumns(advice);
   const row = (id: string, label: string, cell: (one: ArmSummary) => string): Row => ({
     id,
@@ -86,7 +85,7 @@ export function adviceTable(advice: AdviceResult, prices?: Prices): Table {
   const rows = [
     row("threshold", "sends", (one) => thresholdText(adviceFor(one), question)),
     row("dutyCycle", sleepersLabel(question), (one) => adviceFor(one).radio),
-    row("lifetime", "network lifetime", (one) => formatCostRange(one, gauge)),
+    row("lifetime", "network lifetime", (one) => formatCostRange(one, metric)),
     row("changes", "battery replacements", (one) => `${short(changesPerYear(one))} a year`),
   ];
   if (prices !== undefined) {
@@ -102,13 +101,13 @@ export function adviceTable(advice: AdviceResult, prices?: Prices): Table {
 }
 
 /** The recommendation as stored beside its results, which is also what `--json` prints. */
-export function buildPageAdvice(advice: WithAssumptions<AdviceResult>): StudyAdvice {
-  const { answer, alarms, best, taken, question, missing, adviceFor } = advice;
+export function buildPageAdvice(advice: AdviceResult): StudyAdvice {
+  const { answer, alarms, best, selected, question, missing, adviceFor } = advice;
   return {
     headline: fullHeadline(advice),
     sentences: [
       ...settingSentences(advice),
-      ...alarmLines(alarms, PAGE_ALARMS, advice.study.clock, taken?.label),
+      ...alarmLines(alarms, PAGE_ALARMS, advice.study.clock, selected?.label),
       ...adviceHints(advice),
       ...noFaultsNote(advice),
       ...assumedLines(advice.assumed, "without flags"),

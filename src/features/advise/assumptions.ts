@@ -1,9 +1,9 @@
-/** Lists the defaults that a recommendation assumed, each with the flag that overrides it. */
+/** What a recommendation assumed: defaults, each with the flag that overrides it, and caveats about the modelled boards. */
 import { printable } from "../../../reports/terminal-text.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { boardName } from "./board-text.ts";
 import type { Deployment } from "./deployment.ts";
-import type { Question } from "./question.ts";
+import type { PowerPlan } from "./power-plan.ts";
 
 /** A phrase and its flag: "8 nodes", "--nodes". */
 export type Assumption = readonly [words: string, flag: string];
@@ -13,7 +13,7 @@ export type Assumption = readonly [words: string, flag: string];
  * @param alike columns that may be separate sensors, of which all nodes read the first
  */
 export function listAssumptions(
-  { world, nodes, power }: Question,
+  { world, nodes, power }: { readonly world: FreeSettings; readonly nodes: number; readonly power: PowerPlan },
   deployment: Deployment,
   alike: readonly string[],
 ): readonly Assumption[] {
@@ -21,19 +21,16 @@ export function listAssumptions(
   const alarm = alarmSummary(world.audience as FreeSettings);
   const { spacing } = placement as FreeSettings;
   const { capacity } = world.battery as FreeSettings;
-  return [
-    ...(deployment.alarm === undefined && alarm !== undefined ? [[alarm, "--alarm"] as const] : []),
-    ...(deployment.nodes === undefined ? [[`${nodes} nodes`, "--nodes"] as const] : []),
-    ...(alike.length < 2
-      ? []
-      : [[`all nodes replay the column ${printable(alike[0]!)}`, "--value all: each column is a node"] as const]),
-    ...(deployment.sockets === undefined && power.kind === "mains"
-      ? [["mains-powered relays", "--sockets"] as const]
-      : []),
-    ...(deployment.areaM === undefined ? [[`${spacing} apart`, "--area"] as const] : []),
-    ...(deployment.board === undefined ? [[`${boardName(String(board))} boards`, "--board"] as const] : []),
-    ...(deployment.battery === undefined ? [[`batteries of ${capacity}`, "--battery"] as const] : []),
-  ];
+  const assumed: Assumption[] = [];
+  if (deployment.alarm === undefined && alarm !== undefined) assumed.push([alarm, "--alarm"]);
+  if (deployment.nodes === undefined) assumed.push([`${nodes} nodes`, "--nodes"]);
+  if (alike.length > 1)
+    assumed.push([`all nodes replay the column ${printable(alike[0]!)}`, "--value all: each column is a node"]);
+  if (deployment.sockets === undefined && power.kind === "mains") assumed.push(["mains-powered relays", "--sockets"]);
+  if (deployment.areaM === undefined) assumed.push([`${spacing} apart`, "--area"]);
+  if (deployment.board === undefined) assumed.push([`${boardName(String(board))} boards`, "--board"]);
+  if (deployment.battery === undefined) assumed.push([`batteries of ${capacity}`, "--battery"]);
+  return assumed;
 }
 
 /** The assumptions as a sentence, if there are any. Pages have no flags. */
@@ -59,4 +56,24 @@ function limitText({ example: _example, ...alarm }: FreeSettings): string {
   return Object.entries(alarm)
     .map(([side, limit]) => `${side} ${Array.isArray(limit) ? limit.join(" … ") : limit}`)
     .join(" ");
+}
+
+/** The display name for a scenario's board key. Unknown keys are returned as they are. */
+export function boardName(board: string): string {
+  const { boards } = builtInCatalogues;
+  return Object.hasOwn(boards, board) ? boards[board as keyof typeof boards].name : printable(board);
+}
+
+/**
+ * Measured deep-sleep current: 3.8 mA for an ESP32-DevKitC V4 (lucidar.me, ESP32-DevKitC V4 real current consumption), 11.38 mA for a clone
+ * (en.kohacraft.com, ESP32-DevKitC's DeepSleep is consuming quite a bit of current). Boot times are from `models/board/wifi-boards.ts`.
+ */
+const ESP32 = [
+  "The ESP32 is a bare module. A DevKitC draws 4 to 11 mA asleep: 2,000 mAh lasts one to three weeks.",
+  "Its firmware boots in 70 ms for each reading; ordinary MicroPython takes six times as long.",
+];
+
+/** Caveats for the boards of the simulated scenarios, most important first. */
+export function boardCaveats(worlds: readonly FreeSettings[]): readonly string[] {
+  return worlds.some(({ nodes }) => (nodes as FreeSettings).board === "esp32") ? ESP32 : [];
 }

@@ -20,19 +20,25 @@ export interface Deployment {
   /** Whether relays have mains power; if omitted, both cases are tried. */
   readonly sockets?: boolean | undefined;
   /** Link technologies to try, all on one radio. */
-  readonly ways?: readonly [RadioOption, ...RadioOption[]] | undefined;
+  readonly technologies?: readonly [RadioOption, ...RadioOption[]] | undefined;
 }
 
 /** Applies a deployment to a drafted scenario with `count` nodes. */
 export function applyDeployment(drafted: FreeSettings, deployment: Deployment, count: number): FreeSettings {
-  const { nodes, areaM, battery, gateways, alarm, ways } = deployment;
-  const board = deployment.board ?? ways?.[0].board;
+  const { nodes, areaM, battery, gateways, alarm, technologies } = deployment;
+  const board = deployment.board ?? technologies?.[0].board;
   return {
     ...drafted,
-    ...(ways && { radio: radioOf(ways[0].radio, drafted.radio as FreeSettings | undefined) }),
+    // Settings drafted for another radio do not apply.
+    ...(technologies &&
+      (drafted.radio as FreeSettings | undefined)?.kind !== technologies[0].radio && {
+        radio: { kind: technologies[0].radio },
+      }),
     nodes: {
       ...(drafted.nodes as FreeSettings),
-      ...definedOnly({ count: nodes, board, gateways }),
+      ...Object.fromEntries(
+        Object.entries({ count: nodes, board, gateways }).filter(([, value]) => value !== undefined),
+      ),
       ...(areaM && { placement: gridPlacement(areaM, count) }),
     },
     ...(battery && {
@@ -42,11 +48,6 @@ export function applyDeployment(drafted: FreeSettings, deployment: Deployment, c
     }),
     ...(alarm && { audience: withAlarm(drafted.audience as FreeSettings, alarm) }),
   };
-}
-
-/** Settings drafted for another radio do not apply. */
-function radioOf(kind: string, drafted: FreeSettings | undefined): FreeSettings {
-  return drafted?.kind === kind ? drafted : { kind };
 }
 
 /** Replaces per-node alarms by a single rule. */
@@ -61,10 +62,6 @@ export function gridPlacement([widthM, heightM]: readonly [number, number], coun
   const spacingM = Math.sqrt((widthM * heightM) / count);
   const columns = Math.min(count, Math.max(1, Math.round(widthM / spacingM)));
   return { kind: "grid", spacing: `${Number(spacingM.toPrecision(3))} m`, columns };
-}
-
-function definedOnly(settings: FreeSettings): FreeSettings {
-  return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
 }
 
 /**

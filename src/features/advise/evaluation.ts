@@ -4,13 +4,13 @@ import { concludeStudy } from "../../study/conclusion/conclusion.ts";
 import type { Arm, Study } from "../../study/study.ts";
 import { sweepCommand } from "../sweep/study-header.ts";
 import { bestPerProtocol } from "./best-settings.ts";
-import { thresholdChoice } from "./choice.ts";
 import { type LogParts, selectParts } from "./log-parts.ts";
 import { minKeepAliveUs } from "./power-plan.ts";
 import type { Question } from "./question.ts";
 import { completedSeeds, type Recommendation, recommend } from "./recommendation.ts";
 import { renderScenario, type StagePlan } from "./scenario.ts";
 import { SAMPLES_UNBEATABLE, type SearchResult, searchSettings } from "./search.ts";
+import { thresholdParameter } from "./search-space.ts";
 import type { StageRunner } from "./stages.ts";
 
 /** A recommendation and the evidence for it. */
@@ -43,14 +43,14 @@ const SAMPLES = 50_000;
 /** Seeds needed for a clear answer: three to select and seven to confirm. */
 export const MIN_SEEDS = 10;
 /** After this many seeds, an open result is declared undecided. Our choice. */
-const SEEDS_MAX = 24;
+const MAX_SEEDS = 24;
 
 /** Callbacks for interim results. */
-export interface InterimListeners<Known = Evaluation> {
+export interface InterimListeners<Result = Evaluation> {
   /** Called with the search result, before confirmation. */
-  readonly onFirst?: ((first: Known) => void) | undefined;
+  readonly onFirst?: ((first: Result) => void) | undefined;
   /** Called with each interim answer. If omitted, none is computed. */
-  readonly onSoFar?: ((interim: Known) => void) | undefined;
+  readonly onSoFar?: ((interim: Result) => void) | undefined;
 }
 
 /**
@@ -67,32 +67,22 @@ export async function evaluateQuestion(
     const first = preliminary(searched, question, runner);
     if (first !== undefined) onSoFar?.({ ...first, missing: SEARCH_INCOMPLETE });
   };
-  const search = (isThorough: boolean) =>
-    searchSettings(question, (text, isNeeded) => runner.run("look", text, { isNeeded }), {
-      isThorough,
-      ...(onSoFar && { onRound }),
-    });
+  const search = (isThorough: boolean) => searchSettings(question, runner, { isThorough, onRound: onSoFar && onRound });
   const searched = await search(false);
-  const confirmed = await confirm(searched, { question, runs: runner, listeners });
+  const confirmed = await confirm(searched, question, runner, listeners);
   const { unbeatable } = searched;
   const isConfirmed = confirmed.best.some(
     ({ arm }) => arm.protocol === unbeatable?.protocol && confirmed.answer.recommended.includes(arm.id),
   );
   if (unbeatable === undefined || confirmed.missing !== undefined || isConfirmed) return confirmed;
-  return await confirm(await search(true), { question, runs: runner, listeners });
-}
-
-interface EvaluationContext {
-  readonly question: Question;
-  readonly runs: StageRunner;
-  readonly listeners: InterimListeners;
+  return await confirm(await search(true), question, runner, listeners);
 }
 
 const SEARCH_INCOMPLETE = "not all settings were tried";
 
 /** The recommendation from the search alone; `undefined` if it has no result. */
 function preliminary(searched: SearchResult, question: Question, runner: StageRunner): Evaluation | undefined {
-  const { unbeatable, study, armCount: tried, parts } = searched;
+  const { unbeatable, study, armCount, parts } = searched;
   const chosen = bestPerProtocol(searched.arms, question);
   if (chosen.length === 0) return undefined;
   // To continue, the user sweeps the confirmation scenario.
@@ -100,45 +90,38 @@ function preliminary(searched: SearchResult, question: Question, runner: StageRu
     { ...study, command: sweepCommand(runner.scenarioPath("judge")), arms: chosen },
     { question, fixed: {}, isSpent: false },
   );
-  const part =
+  const plan =
     unbeatable === undefined
       ? planConfirmation(question, chosen)
       : planConfirmation(question, withResonance(unbeatable, question), SAMPLES_UNBEATABLE);
-  const triedForS = study.durationS;
-  return {
-    ...first,
-    question,
-    plan: part,
-    armCount: tried,
-    searchDurationS: triedForS,
-    parts,
-    isUnconfirmed: true,
-    missing: "it is not yet confirmed",
-  };
+  const search = { armCount, searchDurationS: study.durationS, parts };
+  return { ...first, ...search, question, plan, isUnconfirmed: true, missing: "it is not yet confirmed" };
 }
 
 /** Confirms the search's choice on other seeds. */
 async function confirm(
   searched: SearchResult,
-  { question, runs: runner, listeners }: EvaluationContext,
+  question: Question,
+  runner: StageRunner,
+  listeners: InterimListeners,
 ): Promise<Evaluation> {
   const first = preliminary(searched, question, runner);
   if (first === undefined) {
     const [failure = "The search was stopped before any run finished."] = searched.study.failures;
     throw new NothingKnownError(failure);
   }
-  const { plan: part, armCount: tried, searchDurationS: triedForS } = first;
+  const { plan, armCount, searchDurationS } = first;
   if (!searched.isWhole) {
-    runner.write("judge", renderScenario(question, { ...part, worlds: MIN_SEEDS })); // For manual follow-up.
+    runner.write("judge", renderScenario(question, { ...plan, seeds: MIN_SEEDS })); // For manual follow-up.
     return { ...first, missing: SEARCH_INCOMPLETE };
   }
   listeners.onFirst?.(first);
   const evaluateStudy = (study: Study, isSpent: boolean, missing: string | undefined): Evaluation => {
-    const last = recommend(study, { question, fixed: part.fixed, isSpent });
-    return { ...last, question, plan: part, armCount: tried, searchDurationS: triedForS, parts: part.parts, missing };
+    const last = recommend(study, { question, fixed: plan.fixed, isSpent });
+    return { ...last, question, plan, armCount, searchDurationS, parts: plan.parts, missing };
   };
-  const stageResult = await runner.run("judge", renderScenario(question, part), {
-    seeds: SEEDS_MAX,
+  const stageResult = await runner.run("judge", renderScenario(question, plan), {
+    seeds: MAX_SEEDS,
     isEnough: (study) => {
       const { isSettled } = concludeStudy(study, { isSpent: false });
       if (!isSettled) listeners.onSoFar?.(evaluateStudy(study, false, progressText(study.seeds.length, MIN_SEEDS)));
@@ -148,7 +131,7 @@ async function confirm(
   const seedCount = stageResult.isWhole
     ? stageResult.study.seeds.length
     : Math.max(MIN_SEEDS, startedSeeds(stageResult.study));
-  const { study } = await runner.run("judge", renderScenario(question, { ...part, worlds: seedCount }));
+  const { study } = await runner.run("judge", renderScenario(question, { ...plan, seeds: seedCount }));
   const done = completedSeeds(study);
   const missing = stageResult.isWhole ? undefined : progressText(done, seedCount);
   if (missing !== undefined && done === 0) return { ...first, missing };
@@ -164,7 +147,7 @@ type Chosen = Pick<Arm, "protocol" | "choices">;
 /** Pairs the unbeatable arm with Resonance at its finest threshold: two fixed arms need the fewest seeds. */
 function withResonance(unbeatable: Arm, question: Question): readonly Chosen[] {
   const { path } = question.power.radio;
-  const threshold = thresholdChoice(question, "resonance");
+  const threshold = thresholdParameter(question, "resonance");
   const choices = {
     [path]: unbeatable.choices[path]!,
     ...(threshold !== undefined && { [threshold.path]: threshold.values[0]! }),
@@ -182,7 +165,7 @@ export function planConfirmation(question: Question, chosen: readonly Chosen[], 
   const { path } = power.radio;
   const radios = power.radio.values.filter((value) => chosen.some(({ choices }) => choices[path] === value));
   const finer = chosen.flatMap(({ protocol, choices }) => {
-    const threshold = thresholdChoice(question, protocol);
+    const threshold = thresholdParameter(question, protocol);
     const index = threshold?.values.indexOf(choices[threshold.path]!) ?? 0;
     return index > 0
       ? [{ path: threshold!.path, values: [threshold!.values[index]!, threshold!.values[index - 1]!] }]
@@ -200,8 +183,5 @@ export function planConfirmation(question: Question, chosen: readonly Chosen[], 
 
 /** Counts the seeds with at least one result. */
 function startedSeeds({ arms }: Study): number {
-  return Math.max(
-    0,
-    ...arms.map(({ worlds: seedCount }) => 1 + seedCount.findLastIndex((world) => world !== undefined)),
-  );
+  return Math.max(0, ...arms.map(({ worlds }) => 1 + worlds.findLastIndex((run) => run !== undefined)));
 }

@@ -9,11 +9,11 @@ import type { FreeSettings } from "../../scenario/description.ts";
 import type { Arm } from "../../study/study.ts";
 import { faultVariation, MAX_FAULT_SEEDS, measureFaults } from "../../study/variations/faults.ts";
 import { oneAtATime } from "../../study/variations/variation.ts";
-import { appliesTo } from "./choice.ts";
 import type { Evaluation } from "./evaluation.ts";
 import { topologyScenario } from "./power-plan.ts";
 import { tableColumns } from "./recommendation.ts";
 import { renderScenario, type StagePlan } from "./scenario.ts";
+import { appliesTo } from "./search-space.ts";
 import type { StageRunner } from "./stages.ts";
 
 /** Simulation budget, as a share of the runs so far. */
@@ -21,7 +21,7 @@ const BUDGET_SHARE = 0.1;
 
 /**
  * Reruns the confirmation seeds with faults. Partial results are discarded, so that the answer does not depend on machine speed.
- * @param simulated work so far, in runs of this length
+ * @param runsSoFar work so far, in runs of this length
  * @returns `undefined` if time ran out
  */
 export async function runFaultStage(
@@ -29,19 +29,19 @@ export async function runFaultStage(
   runsSoFar: number,
   runner: StageRunner,
 ): Promise<FaultImpactReport | undefined> {
-  const { question, study, taken, plan: part } = evaluation;
+  const { question, study, selected, plan } = evaluation;
   const gateways = Number((question.world.nodes as FreeSettings).gateways ?? 1);
   const faults = commonFaults(study.durationS, { gateways, hasRelays: question.relays !== 0 }, study.warmupS);
-  const protocols = tableColumns(evaluation).toSorted((a, b) => Number(b === taken) - Number(a === taken));
-  const { worlds, pairs } = planFaultRuns(protocols, faults, Math.floor(BUDGET_SHARE * runsSoFar));
-  const seeds = study.seeds.slice(0, worlds);
-  const trials = protocols.map((one) => ({
-    ...one,
-    faults: pairs.filter((pair) => pair.one === one).map(({ fault }) => fault),
+  const protocols = tableColumns(evaluation).toSorted((a, b) => Number(b === selected) - Number(a === selected));
+  const { seedCount, pairs } = planFaultRuns(protocols, faults, Math.floor(BUDGET_SHARE * runsSoFar));
+  const seeds = study.seeds.slice(0, seedCount);
+  const trials = protocols.map((protocol) => ({
+    ...protocol,
+    faults: pairs.filter((pair) => pair.protocol === protocol).map(({ fault }) => fault),
   }));
   const impacts = await measureFaults(study, trials, async (arms, faultSubset) => {
     if (runner.isExpired) return undefined;
-    const scenario = renderScenario(question, { ...faultPlan(part, arms, faultSubset), worlds: seeds });
+    const scenario = renderScenario(question, { ...faultPlan(plan, arms, faultSubset), seeds });
     const result = await runner.run("break", scenario);
     return result.isWhole ? result.study : undefined;
   });
@@ -56,26 +56,30 @@ export async function runFaultStage(
 }
 
 /** Selects the protocol–fault pairs that fit the budget, most important first. */
-export function planFaultRuns<One>(protocols: readonly One[], faults: readonly CommonFault[], simulations: number) {
+export function planFaultRuns<Protocol>(
+  protocols: readonly Protocol[],
+  faults: readonly CommonFault[],
+  simulations: number,
+) {
   const pairCount = faults.length * protocols.length;
-  const worlds = Math.min(MAX_FAULT_SEEDS, Math.max(1, Math.floor(simulations / pairCount)));
+  const seedCount = Math.min(MAX_FAULT_SEEDS, Math.max(1, Math.floor(simulations / pairCount)));
   // Relay faults come last, since their effect follows from the topology.
   const [relay, others] = [true, false].map((is) => faults.filter(({ name }) => (name === "relay") === is));
   const candidates = [others!, relay!].flatMap((faultSubset) =>
-    protocols.flatMap((one) => faultSubset.map((fault) => ({ one, fault }))),
+    protocols.flatMap((protocol) => faultSubset.map((fault) => ({ protocol, fault }))),
   );
-  return { worlds, pairs: candidates.slice(0, Math.floor(simulations / worlds)) };
+  return { seedCount, pairs: candidates.slice(0, Math.floor(simulations / seedCount)) };
 }
 
 /** The confirmation stage's plan, reduced to some arms at their own settings and swept over faults. */
-function faultPlan(part: StagePlan, arms: readonly Arm[], faults: readonly CommonFault[]): StagePlan {
+function faultPlan(plan: StagePlan, arms: readonly Arm[], faults: readonly CommonFault[]): StagePlan {
   const protocols = arms.map(({ protocol }) => protocol);
-  const settings: StagePlan["fixed"] = Object.assign({}, part.fixed, ...arms.map(({ choices }) => choices));
+  const settings: StagePlan["fixed"] = Object.assign({}, plan.fixed, ...arms.map(({ choices }) => choices));
   const applicable = Object.entries(settings).filter(([path]) =>
     protocols.some((protocol) => appliesTo(path, protocol)),
   );
   const variations = faults.map((fault) => faultVariation(fault));
   // A single fault makes no axis.
   const fixed = { ...Object.fromEntries(applicable), faults: variations[0]!.value };
-  return { ...part, protocols, fixed, varied: oneAtATime(variations).varied };
+  return { ...plan, protocols, fixed, varied: oneAtATime(variations).varied };
 }

@@ -45,8 +45,8 @@ export async function adviseInFolder(request: LogQuestion, options: FolderOption
       const ranking = await rankRadios(question, runner, {
         onLeftOut: (leftOut) => exclusionLines(leftOut).map(printable).forEach(notify),
       });
-      const present = ({ program }: AnswerOptions) => comparisonAnswer(ranking, ranking.assumed, program);
-      return { document: comparisonJson(ranking, ranking.assumed), present, save: async () => {} };
+      const present = ({ program }: AnswerOptions) => comparisonAnswer(ranking, program);
+      return { document: comparisonJson(ranking), present, save: async () => {} };
     }
     const advice = await recommendProtocol(question, runner, { onFirst: (first) => notify(previewText(first)) });
     const document = buildPageAdvice(advice);

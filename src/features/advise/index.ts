@@ -7,15 +7,21 @@ import type { LogText } from "../../../models/data/table/sample.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import type { LogHints } from "../../input/log/log-hints.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
+import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
+import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import { constantAlarmWarning, substituteAlarmNote } from "../draft/alarm-coverage.ts";
 import { checkAlarmFits } from "../draft/alarm-option.ts";
 import { draftScenario, type ScenarioDraft } from "../draft/draft-scenario.ts";
 import { OptionError, type ParsedOptions, problemSentences } from "./advice-options.ts";
 import { type Assumption, listAssumptions } from "./assumptions.ts";
 import type { InterimListeners } from "./evaluation.ts";
-import { type AdviceResult, computeAdvice } from "./pipeline.ts";
-import { type ComparisonOptions, compareRadios, type RadioRanking } from "./radios/comparison.ts";
+import { type Evaluation, evaluateQuestion, NothingKnownError } from "./evaluation.ts";
+import { runFaultStage } from "./fault-stage.ts";
+import { BATTERIES } from "./power-plan.ts";
+import { buildQuestion, withPowerPlan } from "./question.ts";
+import { compareRadios, type ExcludedRadio, type RadioRanking } from "./radios/comparison.ts";
+import { testSensitivity, type Variation } from "./sensitivity.ts";
 import type { StageRunner } from "./stages.ts";
 
 /** Receives a status message for the user. */
@@ -37,9 +43,6 @@ export interface LogQuestion extends Pick<ParsedOptions, "deployment" | "mayMiss
   readonly drafted: FreeSettings;
 }
 
-/** Findings, with the defaults that they rest on. */
-export type WithAssumptions<Findings> = Findings & { readonly assumed: readonly Assumption[] };
-
 /** Fewer columns could be several sensors of one node. Our choice. */
 const NUMBERED_MIN = 3;
 
@@ -59,7 +62,7 @@ function columnsAsNodesNote(alike: readonly string[], nodes: number | undefined)
  */
 export function readLog({ path, text, hints, unit, folder }: LogSource, nodes: number | undefined, notify: Notify) {
   const readsAll = (alike: readonly string[]) => columnsAsNodesNote(alike, nodes) !== undefined;
-  const draft = draftScenario(path, text, { wishes: hints, unit, folder, readsAll });
+  const draft = draftScenario(path, text, { hints, unit, folder, readsAll });
   draft.sentences.forEach(notify);
   return draft;
 }
@@ -87,42 +90,99 @@ export function openLogQuestion(
 }
 
 /**
- * Recommends a protocol and its settings.
- * @throws {OptionError | NothingKnownError}, and errors of the runner
- */
-export async function recommendProtocol(
-  { drafted, deployment, mayMiss, alike }: LogQuestion,
-  runner: StageRunner,
-  { onFirst, onSoFar }: InterimListeners<WithAssumptions<AdviceResult>> = {},
-): Promise<WithAssumptions<AdviceResult>> {
-  const complete = (result: AdviceResult) => ({
-    ...result,
-    assumed: listAssumptions(result.question, deployment, alike),
-  });
-  const listeners = {
-    onFirst: onFirst && ((result: AdviceResult) => onFirst(complete(result))),
-    onSoFar: onSoFar && ((result: AdviceResult) => onSoFar(complete(result))),
-  };
-  return complete(await computeAdvice(drafted, { deployment, mayMiss, ...listeners }, runner).catch(blameOptions));
-}
-
-/**
  * Compares all radios.
  * @throws {OptionError}, and errors of the runner
  */
-export async function rankRadios(
+export function rankRadios(
   { drafted, deployment, mayMiss, alike }: LogQuestion,
   runner: StageRunner,
-  listeners: Pick<ComparisonOptions, "onLeftOut"> = {},
-): Promise<WithAssumptions<RadioRanking>> {
-  const ranking = await compareRadios(drafted, { deployment, mayMiss, ...listeners }, runner).catch(blameOptions);
-  const [best] = ranking.ways;
-  const assumed = best === undefined ? [] : listAssumptions(best.question, deployment, alike);
-  // The table already lists the boards.
-  return { ...ranking, assumed: assumed.filter(([, flag]) => flag !== "--board") };
+  { onLeftOut }: { readonly onLeftOut?: (leftOut: readonly ExcludedRadio[]) => void } = {},
+): Promise<RadioRanking> {
+  return compareRadios(drafted, { deployment, mayMiss, alike, onLeftOut }, runner).catch(blameOptions);
 }
 
 /** The user has not seen the generated scenario, so errors in it refer to options. */
 function blameOptions(error: unknown): never {
   throw error instanceof ScenarioError ? new OptionError(problemSentences(error.problems).join("\n")) : error;
+}
+
+/** A recommendation with its supporting analyses. */
+export interface AdviceResult extends Evaluation {
+  /**
+   * The result with battery-powered relays, if mains power was unspecified. `unknown` if time ran out; `undefined` if not asked for or
+   * irrelevant.
+   */
+  readonly onBatteries: Evaluation | "unknown" | undefined;
+  /** Results of the sensitivity analysis. */
+  readonly variations: readonly Variation[];
+  /** Results under faults; absent if time ran out. */
+  readonly broken?: FaultImpactReport | undefined;
+  /** The defaults that the result rests on. */
+  readonly assumed: readonly Assumption[];
+  /** Marks an interim result. */
+  readonly isInterim?: true;
+}
+
+/** Base name of the scenario and results for battery-powered relays. */
+const NO_MAINS_NAME = "without-sockets";
+
+/**
+ * Finds the best protocol for a log. The simulations depend only on the log and the deployment, so a final answer is the same on every
+ * machine.
+ * @throws {OptionError | NothingKnownError}, and errors of the runner
+ */
+export function recommendProtocol(
+  log: LogQuestion,
+  runner: StageRunner,
+  listeners: InterimListeners<AdviceResult> = {},
+): Promise<AdviceResult> {
+  return computeAdvice(log, runner, listeners).catch(blameOptions);
+}
+
+async function computeAdvice(
+  { drafted, deployment, mayMiss, alike }: LogQuestion,
+  runner: StageRunner,
+  { onFirst, onSoFar }: InterimListeners<AdviceResult>,
+): Promise<AdviceResult> {
+  const question = buildQuestion(drafted, deployment, runner.scenarioPath("judge"), mayMiss);
+  const assumed = listAssumptions(question, deployment, alike);
+  // A planned network often leaves the relays' power supply open, so both cases are covered.
+  const isPowerOpen = deployment.sockets === undefined && question.power.kind === "mains";
+  const toInterim = (evaluation: Evaluation): AdviceResult => {
+    return {
+      ...evaluation,
+      assumed,
+      onBatteries: isPowerOpen ? "unknown" : undefined,
+      variations: [],
+      isInterim: true,
+    };
+  };
+  const first = await evaluateQuestion(question, runner, {
+    onFirst: (evaluation) => onFirst?.(toInterim(evaluation)),
+    ...(onSoFar && { onSoFar: (evaluation) => onSoFar(toInterim(evaluation)) }),
+  });
+  onSoFar?.(toInterim(first));
+  const onBatteries = isPowerOpen ? await evaluateOnBatteries(first, runner) : undefined;
+  const isFinal = first.missing === undefined && !runner.isExpired;
+  const variations = isFinal ? await testSensitivity(first, deployment, runner) : [];
+  const broken =
+    isFinal && !runner.isExpired ? await runFaultStage(first, estimateEffort(first, variations), runner) : undefined;
+  return { ...first, assumed, onBatteries, variations, broken };
+}
+
+/** Lower bound on the work so far, in units of one confirmation run. */
+function estimateEffort({ armCount, searchDurationS, study, best }: Evaluation, variations: readonly Variation[]) {
+  const confirmationRuns = study.arms.reduce((sum, arm) => sum + completedRuns(arm).length, 0);
+  return (armCount * searchDurationS) / study.durationS + confirmationRuns + variations.length * best.length;
+}
+
+/** Repeats the evaluation with battery-powered relays in the remaining time. */
+async function evaluateOnBatteries({ question }: Evaluation, runner: StageRunner): Promise<Evaluation | "unknown"> {
+  if (runner.isExpired) return "unknown";
+  try {
+    return await evaluateQuestion(withPowerPlan(question, BATTERIES), runner.subRunner(NO_MAINS_NAME));
+  } catch (error) {
+    if (error instanceof NothingKnownError) return "unknown";
+    throw error;
+  }
 }

@@ -37,26 +37,25 @@ export function selectParts(
   const { durationUs, alarms } = readings;
   const periodUs = (durationUs * nodes) / readings.samples;
   const [fromUs, toUs] = within ?? [0, durationUs];
-  const part = (toUs - fromUs) / durationUs;
+  const usableShare = (toUs - fromUs) / durationUs;
   // Heartbeats and polls add work, which dominates for hourly readings.
   const work = Math.max(readings.samples, (nodes * durationUs) / HEARTBEAT_US) + (nodes * durationUs) / keepAliveUs;
-  const share = Math.max(samples / work, (READINGS_MIN * nodes) / readings.samples) / part;
+  const share = Math.max(samples / work, (READINGS_MIN * nodes) / readings.samples) / usableShare;
   if (share >= 1) return within === undefined ? undefined : [[fromUs, toUs]];
   const days = (toUs - fromUs) / DAY_US;
   const lengthUs = days < PIECES_MIN ? (toUs - fromUs) / PIECES_MIN : DAY_US * Math.ceil(days / PIECES_MAX);
   const count = Math.ceil((toUs - fromUs) / lengthUs);
   const pieces = Array.from({ length: count }, (_, i) => {
     const [start, end] = [fromUs + i * lengthUs, Math.min(toUs, fromUs + (i + 1) * lengthUs)];
-    const own = alarms.filter(({ startUs, endUs }) => startUs < end && endUs > start);
-    return { start, end, own };
+    return { start, end, alarms: alarms.filter(({ startUs, endUs }) => startUs < end && endUs > start) };
   });
-  const [busy, quiet] = [true, false].map((isBusy) => pieces.filter(({ own }) => own.length > 0 === isBusy));
+  const [busy, quiet] = [true, false].map((isBusy) => pieces.filter(({ alarms }) => alarms.length > 0 === isBusy));
   const pieceCount = Math.max(1, Math.min(busy!.length, ALARM_PIECES_MIN), Math.round(share * count));
   const chosen = [...pickEvenly(busy!, pieceCount), ...pickEvenly(quiet!, pieceCount - busy!.length)];
   // Extend pieces so that no alarm is cut.
-  const extended = chosen.map(({ start, end, own }): readonly [number, number] => [
-    Math.max(fromUs, Math.min(start, ...own.map(({ startUs }) => startUs - periodUs))),
-    Math.min(toUs, Math.max(end, ...own.map(({ endUs }) => endUs + periodUs))),
+  const extended = chosen.map(({ start, end, alarms }): readonly [number, number] => [
+    Math.max(fromUs, Math.min(start, ...alarms.map(({ startUs }) => startUs - periodUs))),
+    Math.min(toUs, Math.max(end, ...alarms.map(({ endUs }) => endUs + periodUs))),
   ]);
   return mergeParts(extended);
 }
@@ -82,11 +81,11 @@ export function partsLengthUs(parts: LogParts): number {
   return parts.reduce((sum, [from, to]) => sum + to - from, 0);
 }
 
-/** Report rate within the parts relative to the whole log, at threshold `change`. */
-export function relativeActivity(parts: LogParts, { series, durationUs }: Readings, change: number): number {
+/** Report rate within the parts relative to the whole log, at threshold `delta`. */
+export function relativeActivity(parts: LogParts, { series, durationUs }: Readings, delta: number): number {
   let [all, within] = [0, 0];
   for (const one of series) {
-    for (const i of reportedIndices(one, change)) {
+    for (const i of reportedIndices(one, delta)) {
       all++;
       if (isWithin(parts, one.timesUs[i]!)) within++;
     }

@@ -1,13 +1,13 @@
 /** The finest threshold at which suppression misses alarms, computed from the log alone. */
 import { count } from "../../../reports/number-format.ts";
 import type { SweptValue } from "../../scenario/sweep/axis.ts";
-import { thresholdChoice } from "./choice.ts";
 import type { Evaluation } from "./evaluation.ts";
 import { isWithin } from "./log-parts.ts";
+import { thresholdParameter } from "./search-space.ts";
 
 export interface LossyThreshold {
   /** The threshold, and its scenario path and value. */
-  readonly change: number;
+  readonly delta: number;
   readonly path: string;
   readonly value: SweptValue;
   /** Alarms of the log missed even with lossless delivery. */
@@ -25,19 +25,16 @@ export function findLossyThreshold({
 }: Pick<Evaluation, "question" | "parts">): LossyThreshold | undefined {
   const { alarms } = question.readings;
   const isSimulated = alarms.map(({ startUs }) => isWithin(parts, startUs));
-  const { tried = [], written, path = "" } = thresholdChoice(question, SUPPRESSION_PROTOCOL) ?? {};
-  const first = tried.find(({ noticed }) => noticed.some((isNoticed, alarm) => !isNoticed && isSimulated[alarm]));
-  if (first === undefined || written === undefined) return undefined;
-  const { change, noticed } = first;
-  const missed = noticed.filter((isNoticed) => !isNoticed).length;
-  return { change, path, value: written(change), missed, total: alarms.length };
+  const { trials = [], toValue, path = "" } = thresholdParameter(question, SUPPRESSION_PROTOCOL) ?? {};
+  const first = trials.find(({ detected }) => detected.some((isDetected, alarm) => !isDetected && isSimulated[alarm]));
+  if (first === undefined || toValue === undefined) return undefined;
+  const { delta, detected } = first;
+  const missed = detected.filter((isDetected) => !isDetected).length;
+  return { delta, path, value: toValue(delta), missed, total: alarms.length };
 }
 
 /** "With Resonance, reporting only changes above 0.2 °C would miss 3 of the log’s 55 alarms, even if every message arrived." */
-export function lossyThresholdText(
-  { change, missed, total: of }: LossyThreshold,
-  sensorUnit: string | undefined,
-): string {
+export function lossyThresholdText({ delta, missed, total }: LossyThreshold, sensorUnit: string | undefined): string {
   const unit = sensorUnit === undefined ? "" : ` ${sensorUnit}`;
-  return `With Resonance, reporting only changes above ${change}${unit} would miss ${count(missed)} of the log’s ${count(of)} alarms, even if every message arrived.`;
+  return `With Resonance, reporting only changes above ${delta}${unit} would miss ${count(missed)} of the log’s ${count(total)} alarms, even if every message arrived.`;
 }

@@ -11,7 +11,7 @@ import type { DeviceSetting } from "../../scenario/radio-options.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { SweptValue } from "../../scenario/sweep/axis.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
-import type { Choice } from "./choice.ts";
+import type { TunedParameter } from "./search-space.ts";
 
 /** How a network's nodes are powered, and their radio's options. */
 export interface PowerPlan {
@@ -22,7 +22,7 @@ export interface PowerPlan {
   readonly kind: "mains" | "batteries" | "direct";
   /** Short description of the hardware to buy. */
   readonly hardware: string;
-  readonly radio: Choice;
+  readonly radio: TunedParameter;
   /** Per value of `radio`, the interval at which an idle node still sends a frame. */
   readonly keepAlivesUs: readonly number[];
 }
@@ -43,7 +43,7 @@ const SLEEP_OPTIONS = {
   radio: {
     path: "radio.leaves",
     values: LEAVES.map(({ leaves }) => toSweptValue(leaves)),
-    words: LEAVES.map(({ words }) => words),
+    labels: LEAVES.map(({ words }) => words),
   },
   keepAlivesUs: LEAVES.map(({ keepAliveUs }) => keepAliveUs),
 };
@@ -58,7 +58,7 @@ export const BATTERIES: PowerPlan = {
   radio: {
     path: "radio.listening.interval",
     values: INTERVALS,
-    words: INTERVALS.map((interval) => (interval === "1 s" ? "listen once a second" : `listen every ${interval}`)),
+    labels: INTERVALS.map((interval) => (interval === "1 s" ? "listen once a second" : `listen every ${interval}`)),
   },
   keepAlivesUs: INTERVALS.map(() => Number.POSITIVE_INFINITY),
 };
@@ -78,7 +78,7 @@ export function choosePowerPlan(hasMains: boolean | undefined, relays: number | 
  * @param hardware short description of what to buy
  */
 export function starPowerPlan({ path, value, words }: DeviceSetting, hardware: string): PowerPlan {
-  const radio = { path, values: [value], words: [words] };
+  const radio = { path, values: [value], labels: [words] };
   return { kind: "direct", hardware, radio, keepAlivesUs: [Number.POSITIVE_INFINITY] };
 }
 
@@ -96,17 +96,19 @@ export function applyPowerPlan({ kind }: PowerPlan, world: FreeSettings): FreeSe
   return { ...world, nodes, radio: { ...radio, listening: { kind: "lpl", interval: INTERVALS[0] } } };
 }
 
-/** Seeds for counting relays: they share distances but differ in link attenuation. Our choice. */
-const SEEDS = ["look 1", "look 2", "look 3", "look 4"];
+/**
+ * Seeds for counting relays and for the search; they share distances but differ in link attenuation. One is not enough: a low duty cycle
+ * saves most when all nodes reach the gateway, but drains batteries within months if one needs a relay. Our choice.
+ */
+export const SEARCH_SEEDS = ["look 1", "look 2", "look 3", "look 4"];
 
 /**
  * Relays needed in the worst of a few seeds; `undefined` if some nodes reach no gateway.
  * @param count number of nodes
  */
 export function countRelays(world: FreeSettings, count: number, request: Request): number | undefined {
-  return maxOverSeeds(applyPowerPlan(MAINS, world), count, request, ({ world: { nodes } }) => {
-    return nodes.filter(({ isLeaf, isGateway }) => !isGateway && isLeaf !== true).length;
-  });
+  const countIn = ({ world: { nodes } }: BuiltWorld) => nodes.filter((node) => !node.isGateway && !node.isLeaf).length;
+  return maxOverSeeds(applyPowerPlan(MAINS, world), count, request, countIn);
 }
 
 /** Nodes without a direct link to a gateway, in the worst of a few seeds; `undefined` if that is most of them. */
@@ -124,12 +126,12 @@ function maxOverSeeds(
   count: number,
   request: Request,
   countIn: (built: BuiltWorld) => number,
-  seedCount = SEEDS.length,
+  seedCount = SEARCH_SEEDS.length,
 ): number | undefined {
   const opened = openScenarioText(topologyScenario(world, count), request);
   if (!opened.ok) return undefined;
   const { scenario, text } = opened;
-  const counts = SEEDS.slice(0, seedCount).map((seed) => {
+  const counts = SEARCH_SEEDS.slice(0, seedCount).map((seed) => {
     const built = tryBuild({ ...scenario, settings: { ...scenario.settings, seed } }, text);
     return built && countIn(built);
   });

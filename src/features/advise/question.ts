@@ -9,8 +9,7 @@ import type { FreeSettings } from "../../scenario/description.ts";
 import type { RadioOption } from "../../scenario/radio-options.ts";
 import type { SweptValue } from "../../scenario/sweep/axis.ts";
 import { findValueRange } from "../draft/suggest-settings.ts";
-import { boardName } from "./board-text.ts";
-import { holdoutStartUs } from "./choice.ts";
+import { boardName } from "./assumptions.ts";
 import { applyDeployment, type Deployment, rankingSettings } from "./deployment.ts";
 import {
   applyPowerPlan,
@@ -24,7 +23,7 @@ import { keepFeasible } from "./radios/feasibility.ts";
 import { loadReadings, type Readings } from "./readings.ts";
 import { buildSearchSpace } from "./search-space.ts";
 import { analyzeTexts, type LogAnalysis, textSettings } from "./text-question.ts";
-import { signalStats } from "./thresholds.ts";
+import { holdoutStartUs, signalStats } from "./thresholds.ts";
 
 export interface Question extends LogAnalysis {
   /** The scenario without protocols. */
@@ -40,7 +39,7 @@ export interface Question extends LogAnalysis {
   readonly sensorUnit: string | undefined;
   readonly nodes: number;
   /** The log holds texts instead of readings. */
-  readonly isOfTexts?: true;
+  readonly isTextLog?: true;
   /** Link technology per protocol, if the radio has several. */
   readonly over?: { readonly [protocol: string]: string };
 }
@@ -60,8 +59,10 @@ const DIMENSIONS = 384;
  */
 export function buildQuestion(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): Question {
   const question = analyzeDraft(drafted, deployment, file, mayMiss);
-  const { ways } = deployment;
-  return ways === undefined ? question : keepFeasible(ways, question, { file, seed: SEARCH_SEED, set: [] });
+  const { technologies } = deployment;
+  return technologies === undefined
+    ? question
+    : keepFeasible(technologies, question, { file, seed: SEARCH_SEED, set: [] });
 }
 
 function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): Question {
@@ -69,17 +70,29 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
   const request = { file, seed: SEARCH_SEED, set: [] };
   const count = deployment.nodes ?? nodeCount(openDraft(draft, request));
   const deployed = applyDeployment(draft, deployment, count);
-  const { sockets, ways } = deployment;
-  const devices = ways?.[0].devices;
+  const { sockets, technologies } = deployment;
+  const devices = technologies?.[0].devices;
   const relays = devices === undefined ? countRelays(deployed, count, request) : 0;
   const power =
-    devices === undefined ? choosePowerPlan(sockets, relays) : starPowerPlan(devices, hardwareText(deployed, ways!));
+    devices === undefined
+      ? choosePowerPlan(sockets, relays)
+      : starPowerPlan(devices, hardwareText(deployed, technologies!));
   const world = applyPowerPlan(power, deployed);
   const opened = openDraft(world, request);
-  if (devices !== undefined) checkReach(countOutOfReach(world, count, request), { well: opened, request, count });
+  // If most devices of a star network are out of reach, building the world reports it.
+  const unreachable = devices && countOutOfReach(world, count, request);
+  if (unreachable) {
+    const found = `${unreachable} of ${count} nodes out of reach`;
+    const error = new SetupError(
+      ["nodes", "placement"],
+      found,
+      "a gateway in range of each, since no node relays here",
+    );
+    throw new ScenarioError([setupProblem(request, opened.scenario, error)]);
+  }
   const { sensorUnit } = opened.scenario;
   const common = { power, relays, mayMiss, sensorUnit, nodes: count };
-  if (isTextLog(opened)) {
+  if (opened.scenario.settings.sensor.kind === "text") {
     const { choices, ...texts } = analyzeTexts(opened, request, mayMiss);
     return {
       ...common,
@@ -87,15 +100,15 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
       choices: [power.radio, ...choices],
       world: textSettings(world, mayMiss),
       holdoutFromUs: undefined,
-      isOfTexts: true,
+      isTextLog: true,
     };
   }
   const readings = loadReadings(opened, request);
-  const measure = signalStats(readings);
+  const signal = signalStats(readings);
   const holdoutFromUs = holdoutStartUs(readings);
   const range = encoderRange(readings);
   const { protocols, choices } = buildSearchSpace(readings, {
-    ...{ measure, mayMiss, sensorUnit, range },
+    ...{ signal, mayMiss, sensorUnit, range },
     isForTuning: (alarm) => holdoutFromUs === undefined || readings.alarms[alarm]!.startUs < holdoutFromUs,
     dimensions: (encoder as { readonly dimensions?: number }).dimensions ?? DIMENSIONS,
   });
@@ -107,40 +120,21 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
       encoder: { ...(encoder as FreeSettings), range: range.map(inUnit) },
       verdict: rankingSettings(mayMiss),
     },
-    ...{ protocols, choices: [power.radio, ...choices], readings, measure, holdoutFromUs },
+    ...{ protocols, choices: [power.radio, ...choices], readings, signal, holdoutFromUs },
   };
 }
 
 /** "Espressif ESP32 boards with Wi-Fi or ESP-NOW". */
-function hardwareText({ nodes }: FreeSettings, ways: readonly RadioOption[]): string {
+function hardwareText({ nodes }: FreeSettings, technologies: readonly RadioOption[]): string {
   const { board } = nodes as FreeSettings;
-  const names = ways.map(({ name }) => name);
+  const names = technologies.map(({ name }) => name);
   return `${boardName(String(board))} boards with ${names.join(" or ")}`;
-}
-
-/** @throws {ScenarioError} if some devices of a star network reach no gateway. If most do not, building the world reports it. */
-function checkReach(
-  unreachable: number | undefined,
-  {
-    well: opened,
-    request,
-    count,
-  }: { readonly well: OpenedScenario; readonly request: Request; readonly count: number },
-): void {
-  if (unreachable === undefined || unreachable === 0) return;
-  const found = `${unreachable} of ${count} nodes out of reach`;
-  const error = new SetupError(["nodes", "placement"], found, "a gateway in range of each, since no node relays here");
-  throw new ScenarioError([setupProblem(request, opened.scenario, error)]);
 }
 
 /** The same question with another power plan. */
 export function withPowerPlan(question: Question, power: PowerPlan): Question {
   const otherChoices = question.choices.filter((choice) => choice !== question.power.radio);
   return { ...question, power, world: applyPowerPlan(power, question.world), choices: [power.radio, ...otherChoices] };
-}
-
-function isTextLog({ scenario }: OpenedScenario): boolean {
-  return scenario.settings.sensor.kind === "text";
 }
 
 /** Opens a scenario without protocols. @throws {ScenarioError} */

@@ -16,71 +16,71 @@ import {
   missedClause,
   STALE_S,
 } from "../../views/protocols/metric-text.ts";
-import { bestInWorstCase, isTie, recommendedSummaries, tiedProtocols } from "./equals.ts";
 import { type Evaluation, MIN_SEEDS } from "./evaluation.ts";
-import type { AdviceResult } from "./pipeline.ts";
+import type { AdviceResult } from "./index.ts";
 import type { Question } from "./question.ts";
 import { type Advice, completedSeeds, type Recommendation } from "./recommendation.ts";
+import { bestInWorstCase, isTie, recommendedSummaries, tiedProtocols } from "./tie-breaking.ts";
 
 /** Describes the reporting threshold: "changes above 0.5 °C", "every reading". */
-export function thresholdText({ change, further }: Advice, question: Question): string {
-  return [changeText(change, question), ...further].join(" ");
+export function thresholdText({ delta, further }: Advice, question: Question): string {
+  return [changeText(delta, question), ...further].join(" ");
 }
 
-function changeText(change: number | undefined, { sensorUnit, isOfTexts }: Question): string {
-  if (isOfTexts) {
-    if (change === undefined) return "every message";
-    return change === 0 ? "messages that differ from the last" : `messages at a distance above ${change}`;
+function changeText(delta: number | undefined, { sensorUnit, isTextLog }: Question): string {
+  if (isTextLog) {
+    if (delta === undefined) return "every message";
+    return delta === 0 ? "messages that differ from the last" : `messages at a distance above ${delta}`;
   }
-  if (change === undefined) return "every reading";
-  return `changes above ${change}${sensorUnit === undefined ? "" : ` ${sensorUnit}`}`;
+  if (delta === undefined) return "every reading";
+  return `changes above ${delta}${sensorUnit === undefined ? "" : ` ${sensorUnit}`}`;
 }
 
 /** The recommended protocol with its settings and results; the table has the others. */
-export function headlineOf(recommendation: Recommendation, question: Question, missing?: string): string {
-  const { taken, finding, gauge, study, arms, unable } = recommendation;
+export function formatHeadline(recommendation: Recommendation, question: Question, missing?: string): string {
+  const { selected, finding, metric, study, arms, unable } = recommendation;
   const start = interimPrefix(missing, study);
-  if (taken === undefined) return `${start}There are no results yet.`;
-  const results = `${costClause(taken, gauge)}, and ${missedClause(taken)}`;
-  const equals = isTie(recommendation) ? tieText(recommendation, question) : undefined;
+  if (selected === undefined) return `${start}There are no results yet.`;
+  const results = `${costClause(selected, metric)}, and ${missedClause(selected)}`;
+  const tied = isTie(recommendation) ? tieText(recommendation, question) : undefined;
   const summaryOf = (id: string) => arms.find(({ arm }) => arm.id === id)!;
   const comparison = `${findingSentence(finding, ({ id }) => summaryOf(id).label)}.`;
-  const end = listWarnings(taken);
-  if (equals !== undefined) {
-    const choice = isSettled(finding) ? capital(equals) : `So far, ${equals}`;
+  const end = listWarnings(selected);
+  if (tied !== undefined) {
+    const choice = isSettled(finding) ? capital(tied) : `So far, ${tied}`;
     return [`${start}${choice}: ${results}.`, ...delayNotes(tiedProtocols(recommendation)), ...end].join(" ");
   }
   if (recommendedSummaries(recommendation).length === 0)
-    return [start + comparison, `With ${taken.label}, ${results}.`, ...end].join(" ");
-  const others = finding.rivals.flatMap(({ arm }) => (arm.id === taken.arm.id ? [] : [summaryOf(arm.id)]));
+    return [start + comparison, `With ${selected.label}, ${results}.`, ...end].join(" ");
+  const others = finding.rivals.flatMap(({ arm }) => (arm.id === selected.arm.id ? [] : [summaryOf(arm.id)]));
   const comparisons =
     finding.outcome === "alone" || finding.kind === "batteries"
       ? [comparison]
       : others.map(
           (one) =>
-            `With ${one.label} it is ${formatCostRange(one, gauge)}${unable.has(one) ? `, and ${missedClause(one)}` : ""}.`,
+            `With ${one.label} it is ${formatCostRange(one, metric)}${unable.has(one) ? `, and ${missedClause(one)}` : ""}.`,
         );
-  const use = `${start}Use ${taken.label}${setupText(taken, recommendation, question)}: ${results}.`;
+  const use = `${start}Use ${selected.label}${setupText(selected, recommendation, question)}: ${results}.`;
   return [use, ...comparisons, ...end].join(" ");
 }
 
 /** "MQTT and Resonance are equally good, so take MQTT on …"; `undefined` where the best has no equal. */
 function tieText(recommendation: Recommendation, question: Question): string | undefined {
-  const equals = tiedProtocols(recommendation);
-  const [first, ...others] = equals;
+  const tied = tiedProtocols(recommendation);
+  const [first, ...others] = tied;
   if (others.length === 0) return undefined;
   const chosen = recommendedSummaries(recommendation);
   const inTable = others.filter((one) => chosen.includes(one) || sideOf(one.arm) !== "other");
   // Nothing outlasts the battery's shelf life, whatever else one might try.
   const subject =
-    first.isAtShelfLife && equals.length === recommendation.best.length
+    first.isAtShelfLife && tied.length === recommendation.best.length
       ? "all protocols"
       : joinList([first, ...(inTable.length > 0 ? inTable : others)].map(({ label }) => label));
-  const why = bestInWorstCase(equals, recommendation.gauge).size < equals.length ? "; for the worst case," : ", so";
+  const why = bestInWorstCase(tied, recommendation.metric).size < tied.length ? "; for the worst case," : ", so";
   return `${subject} are equally good${why} take ${first.label}${setupText(first, recommendation, question)}`;
 }
 
-/** Which of the equals report an alarm, or its end, much later than the first. */
+/** Names the tied protocols that report an alarm, or its end, much later than the first. */
 function delayNotes([first, ...others]: readonly ArmSummary[]): readonly string[] {
   const isLate = ({ arm, staleS = 0 }: ArmSummary) =>
     staleS >= STALE_S || arm.worlds.some((world) => (world?.detectionDelayS?.max ?? 0) >= STALE_S);
@@ -108,7 +108,7 @@ export function fullHeadline(advice: AdviceResult): string {
 
 function headlineForAll(advice: AdviceResult): string {
   const { question, missing, onBatteries, study } = advice;
-  if (onBatteries === undefined) return headlineOf(advice, question, missing);
+  if (onBatteries === undefined) return formatHeadline(advice, question, missing);
   const start = interimPrefix(missing, study);
   const choice = choiceText(advice);
   if (onBatteries === "unknown")
@@ -142,18 +142,18 @@ function interimPrefix(missing: string | undefined, study: Study): string {
 const MIN_READINGS = 50;
 
 /** Warns that the log is too short (with a trailing space); otherwise "". */
-export function shortLogNote({ readings, isOfTexts }: Question): string {
+export function shortLogNote({ readings, isTextLog }: Question): string {
   const total = readings.series.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
   if (total >= MIN_READINGS) return "";
-  const noun = isOfTexts ? "message" : "reading";
+  const noun = isTextLog ? "message" : "reading";
   return `The log has only ${count(total)} ${total === 1 ? noun : `${noun}s`}, so this result is unreliable. `;
 }
 
 /** "take MQTT-SN: the network lifetime is 5 years": the rest of a sentence. */
 function choiceText(evaluation: Evaluation): string {
-  const { best, finding, gauge } = evaluation;
+  const { best, finding, metric } = evaluation;
   const first = best[0]!;
-  const cost = costClause(first, gauge);
+  const cost = costClause(first, metric);
   if (settingText(evaluation) !== undefined) return `take ${first.label}: ${cost}`;
   if (finding.outcome === "none") return "no protocol meets the reliability target";
   return `it is not certain which is best; with ${first.label}, ${cost}`;
@@ -169,13 +169,13 @@ function settingText(evaluation: Evaluation): string | undefined {
 /** " on Thread or Zigbee nodes, report changes above 0.5 °C and poll every 4 min". */
 function setupText(one: ArmSummary, { adviceFor }: Recommendation, question: Question): string {
   const advice = adviceFor(one);
-  return ` on ${question.power.hardware}, ${question.isOfTexts ? "send" : "report"} ${thresholdText(advice, question)} and ${advice.radio}`;
+  return ` on ${question.power.hardware}, ${question.isTextLog ? "send" : "report"} ${thresholdText(advice, question)} and ${advice.radio}`;
 }
 
 /** The preliminary result, shown while further runs confirm it. */
-export function previewText({ best, gauge }: Recommendation): string {
+export function previewText({ best, metric }: Recommendation): string {
   const [first] = best;
   return first === undefined
     ? ""
-    : `Preliminary: with ${first.label}, ${costClause(first, gauge)}. Confirming on fresh seeds.`;
+    : `Preliminary: with ${first.label}, ${costClause(first, metric)}. Confirming on fresh seeds.`;
 }

@@ -10,9 +10,9 @@ import type { Arm, Study } from "../../study/study.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import { primaryMetric } from "../../views/protocols/primary-metric.ts";
 import { factorGroups } from "../../views/study/factor-groups.ts";
-import { type Choice, thresholdChoice } from "./choice.ts";
-import { pickProtocol, type Ranking } from "./equals.ts";
 import type { Question } from "./question.ts";
+import { type TunedParameter, thresholdParameter } from "./search-space.ts";
+import { pickProtocol, type Ranking } from "./tie-breaking.ts";
 
 /** Recommended settings of one protocol. */
 export interface Advice {
@@ -21,7 +21,7 @@ export interface Advice {
   /** Further settings, in words: "at QoS −1". */
   readonly further: readonly string[];
   /** Reporting threshold in the sensor's unit; `undefined`: report every reading. */
-  readonly change: number | undefined;
+  readonly delta: number | undefined;
 }
 
 export interface Recommendation extends Ranking {
@@ -29,12 +29,12 @@ export interface Recommendation extends Ranking {
   readonly answer: Answer;
   readonly adviceFor: (one: ArmSummary) => Advice;
   /** The recommended protocol; `undefined` if there are no results. */
-  readonly taken: ArmSummary | undefined;
+  readonly selected: ArmSummary | undefined;
   /** Outcome of the log's alarms with that protocol. */
   readonly alarms: readonly LoggedAlarm[];
 }
 
-export interface RecommendOptions {
+interface RecommendOptions {
   readonly question: Question;
   /** Settings common to all arms. */
   readonly fixed: Parameters;
@@ -42,23 +42,23 @@ export interface RecommendOptions {
   readonly isSpent: boolean;
 }
 
+/** Ranks a study's protocols and selects one. */
 export function recommend(study: Study, { question, fixed, isSpent }: RecommendOptions): Recommendation {
   const conclusion = concludeStudy(study, { isSpent });
-  const gauge = primaryMetric(study);
-
-  const group = factorGroups(study, conclusion, gauge)[0]!;
+  const metric = primaryMetric(study);
+  const group = factorGroups(study, conclusion, metric)[0]!;
   const answer = buildAnswer(group.finding);
-  const taken = pickProtocol({ ...group, gauge });
+  const selected = pickProtocol({ ...group, metric });
   return {
     ...group,
     // Tables, animations and files list the recommended protocol first.
-    best: taken === undefined ? group.best : [taken, ...group.best.filter((one) => one !== taken)],
-    gauge,
+    best: selected === undefined ? group.best : [selected, ...group.best.filter((one) => one !== selected)],
+    metric,
     study,
     answer,
     adviceFor: ({ arm }) => armAdvice(arm, fixed, question),
-    taken,
-    alarms: taken === undefined ? [] : aggregateLoggedAlarms(taken.arm),
+    selected,
+    alarms: selected === undefined ? [] : aggregateLoggedAlarms(selected.arm),
   };
 }
 
@@ -66,15 +66,15 @@ function armAdvice({ protocol, choices }: Arm, fixed: Parameters, question: Ques
   const settings = { ...fixed, ...choices };
   const { radio } = question.power;
   const protocolChoices = question.choices.filter(({ path }) => path.startsWith(`protocols.${protocol}.`));
-  const threshold = thresholdChoice(question, protocol);
-  const wordsOf = ({ path, values, words }: Choice) => words?.[values.indexOf(settings[path]!)] ?? "";
+  const threshold = thresholdParameter(question, protocol);
+  const labelOf = ({ path, values, labels }: TunedParameter) => labels?.[values.indexOf(settings[path]!)] ?? "";
   return {
-    radio: wordsOf(radio),
+    radio: labelOf(radio),
     further: [
-      ...protocolChoices.map(wordsOf).filter((words) => words !== ""),
+      ...protocolChoices.map(labelOf).filter((label) => label !== ""),
       ...(question.over === undefined ? [] : [`over ${question.over[protocol]}`]),
     ],
-    change: threshold?.changes?.[threshold.values.indexOf(settings[threshold.path]!)],
+    delta: threshold?.deltas?.[threshold.values.indexOf(settings[threshold.path]!)],
   };
 }
 

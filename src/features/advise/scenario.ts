@@ -2,9 +2,9 @@
 import { parse, stringify } from "yaml";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { Parameters, SweptValue } from "../../scenario/sweep/axis.ts";
-import type { Choice } from "./choice.ts";
 import type { LogParts } from "./log-parts.ts";
 import type { Question } from "./question.ts";
+import type { TunedParameter } from "./search-space.ts";
 
 /** What one stage simulates. */
 export interface StagePlan {
@@ -12,14 +12,14 @@ export interface StagePlan {
   /** Settings that have one value for all runs. */
   readonly fixed: Parameters;
   /** Settings that are varied. */
-  readonly varied: readonly Choice[];
+  readonly varied: readonly TunedParameter[];
   /** Conditions that exclude combinations. */
   readonly except?: readonly string[];
   /** Parts of the log; `undefined` for all of it. */
   readonly parts: LogParts | undefined;
   readonly seed: string;
   /** Number or names of the seeds; default: one. */
-  readonly worlds?: number | readonly string[];
+  readonly seeds?: number | readonly string[];
 }
 
 const COMMENT = ` Written by "resonance advise". Adjust it to your deployment, then: npx resonance run FILE, or npx resonance sweep FILE`;
@@ -51,7 +51,7 @@ export function renderScenario({ world, protocols }: Question, plan: StagePlan):
   const document = {
     ...fixed,
     ...(varied.length > 0 && { sweep }),
-    ...(plan.worlds && { repeat: { seeds: plan.worlds } }),
+    ...(plan.seeds && { repeat: { seeds: plan.seeds } }),
   };
   return `#${COMMENT}\n${stringify(document, { lineWidth: 120, flowCollectionPadding: true })}`;
 }

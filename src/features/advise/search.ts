@@ -8,12 +8,12 @@ import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS, lifeYears } from "../../study/c
 import { findIneligibleArms } from "../../study/conclusion/ranking.ts";
 import type { Arm, Measures, Study } from "../../study/study.ts";
 import { bestPerProtocol, rankProtocols } from "./best-settings.ts";
-import { appliesTo, type Choice } from "./choice.ts";
 import { type LogParts, selectParts } from "./log-parts.ts";
-import { minKeepAliveUs } from "./power-plan.ts";
+import { minKeepAliveUs, SEARCH_SEEDS } from "./power-plan.ts";
 import { type Question, SEARCH_SEED } from "./question.ts";
 import { renderScenario } from "./scenario.ts";
-import type { StageResult } from "./stages.ts";
+import { appliesTo, type TunedParameter } from "./search-space.ts";
+import type { StageResult, StageRunner } from "./stages.ts";
 
 /** Sample budget of a round: about 5 s on a typical machine. */
 const SAMPLES = 200_000;
@@ -22,15 +22,8 @@ const SAMPLES = 200_000;
  * choice.
  */
 export const SAMPLES_UNBEATABLE = 10_000;
-/**
- * A low duty cycle saves most when all nodes reach the gateway, but drains batteries within months if one needs a relay, so one seed is not
- * enough. Our choice.
- */
-const SEEDS = ["look 1", "look 2", "look 3", "look 4"];
-/** Thresholds of each protocol in the last round. */
-const THRESHOLDS = 3;
 /** Radios with more values are searched in two steps: every other value, then the neighbours of the best. */
-const RADIOS = 3;
+const MAX_DUTY_CYCLES = 3;
 /** The protocols that users decide between. */
 const MAIN_PROTOCOLS = ["mqtt", "resonance"];
 /** Never eliminated: users ask about them, and they show what suppression saves. */
@@ -56,27 +49,27 @@ export interface SearchOptions {
   /** Continue even if one seed shows MQTT to be unbeatable. */
   readonly isThorough?: boolean;
   /** Called with the result so far after each round. */
-  readonly onRound?: (soFar: SearchResult) => void;
+  readonly onRound?: ((soFar: SearchResult) => void) | undefined;
   /** Sample budget of a round (all nodes, settings and seeds); default: about 5 s of work. */
   readonly samples?: number;
   /** Seeds per setting, at most 4; default: as many as multi-hop networks need. */
-  readonly worlds?: number;
+  readonly seedCount?: number;
 }
 
-/**
- * Searches for the best settings of each protocol.
- * @param run runs a scenario's sweep; the first round is required for any answer
- */
+/** Searches for the best settings of each protocol. */
 export async function searchSettings(
   question: Question,
-  run: (scenario: string, isNeeded: boolean) => Promise<StageResult>,
-  { isThorough = false, onRound, samples = SAMPLES, worlds = SEEDS.length }: SearchOptions = {},
+  runner: StageRunner,
+  { isThorough = false, onRound, samples = SAMPLES, seedCount = SEARCH_SEEDS.length }: SearchOptions = {},
 ): Promise<SearchResult> {
   const { choices, power } = question;
   const all = Object.keys(question.protocols);
   const rounds: SearchResult[] = [];
   const searchRound = async (round: Round): Promise<SearchResult> => {
-    const result = await runRound(question, { of: round, samples }, (text) => run(text, rounds.length === 0));
+    const result = await runRound(question, round, samples, (text) =>
+      // Any answer needs the first round.
+      runner.run("look", text, { isNeeded: rounds.length === 0 }),
+    );
     rounds.push(result);
     const armCount = new Set(rounds.flatMap(({ arms }) => arms.map(keyOf))).size;
     // A round includes the previous round's best, unless it was stopped before reaching them.
@@ -86,8 +79,8 @@ export async function searchSettings(
     onRound?.(completed);
     return completed;
   };
-  const coarsest = choices.map((choice): Choice => {
-    return choice === power.radio || choice.changes === undefined
+  const coarsest = choices.map((choice): TunedParameter => {
+    return choice === power.radio || choice.deltas === undefined
       ? choice
       : { ...choice, values: choice.values.slice(-1) };
   });
@@ -96,7 +89,7 @@ export async function searchSettings(
     const plain = await searchRound({
       protocols: MAIN_PROTOCOLS,
       choices: choices.map((choice) => ({ ...choice, values: choice.values.slice(0, 1) })),
-      worlds: 1,
+      seedCount: 1,
       samples: SAMPLES_UNBEATABLE,
     });
     const unbeatable = findUnbeatable(plain.arms, question);
@@ -112,7 +105,7 @@ export async function searchSettings(
         ...choice,
         values: choice === power.radio ? everyOther(choice.values) : choice.values.slice(0, 1),
       })),
-      worlds: power.kind === "batteries" ? worlds : 1,
+      seedCount: power.kind === "batteries" ? seedCount : 1,
     });
     if (!radios.isWhole) return radios;
     dutyCycles = bestValues(power.radio, bestPerProtocol(radios.arms, question));
@@ -120,18 +113,18 @@ export async function searchSettings(
   const coarse = await searchRound({
     protocols: all,
     choices: coarsest.map((choice) => (choice === power.radio ? { ...choice, values: dutyCycles } : choice)),
-    worlds,
+    seedCount,
   });
   if (!coarse.isWhole) return coarse;
   const best = pickContenders(coarse.arms, question);
-  const refined = choices.map((choice): Choice => {
+  const refined = choices.map((choice): TunedParameter => {
     if (choice === power.radio) return withNeighbours(choice, best);
     return {
       ...choice,
-      values: choice.changes === undefined ? bestValues(choice, best) : endsAndMiddle(choice.values),
+      values: choice.deltas === undefined ? bestValues(choice, best) : endsAndMiddle(choice.values),
     };
   });
-  return await searchRound({ protocols: best.map(({ protocol }) => protocol), choices: refined, worlds });
+  return await searchRound({ protocols: best.map(({ protocol }) => protocol), choices: refined, seedCount });
 }
 
 /** Returns unfiltered MQTT if it meets the reliability target and reaches the lifetime cap in every run. */
@@ -152,16 +145,16 @@ export function pickContenders(arms: readonly Arm[], question: Question): readon
 
 interface Round {
   readonly protocols: readonly string[];
-  readonly choices: readonly Choice[];
-  /** Number of seeds. */
-  readonly worlds: number;
+  readonly choices: readonly TunedParameter[];
+  readonly seedCount: number;
   /** Sample budget of one run; default: its share of the round's. */
   readonly samples?: number;
 }
 
 async function runRound(
   question: Question,
-  { of: { protocols, choices, worlds, ...round }, samples }: { readonly of: Round; readonly samples: number },
+  { protocols, choices, seedCount, ...round }: Round,
+  samples: number,
   run: (scenario: string) => Promise<StageResult>,
 ): Promise<SearchResult> {
   const applicable = choices.filter(({ path }) => protocols.some((name) => appliesTo(path, name)));
@@ -170,21 +163,20 @@ async function runRound(
   );
   const { holdoutFromUs, nodes, readings, power } = question;
   const parts = selectParts(readings, {
-    samples: round.samples ?? samples / worlds / countArms(applicable, protocols),
+    samples: round.samples ?? samples / seedCount / countArms(applicable, protocols),
     nodes,
     within: holdoutFromUs === undefined ? undefined : [0, holdoutFromUs],
     keepAliveUs: minKeepAliveUs(power, applicable.find(({ path }) => path === power.radio.path)!.values),
   });
-  const { study, isWhole } = await run(
-    renderScenario(question, {
-      protocols,
-      fixed,
-      varied: applicable,
-      parts,
-      seed: SEARCH_SEED,
-      worlds: SEEDS.slice(0, worlds),
-    }),
-  );
+  const plan = {
+    protocols,
+    fixed,
+    varied: applicable,
+    parts,
+    seed: SEARCH_SEED,
+    seeds: SEARCH_SEEDS.slice(0, seedCount),
+  };
+  const { study, isWhole } = await run(renderScenario(question, plan));
   const completed = study.arms
     .map((arm) => ({ ...arm, choices: { ...fixedFor(fixed, arm), ...arm.choices } }))
     .filter(({ worlds }) => worlds.some((world) => world !== undefined));
@@ -201,31 +193,29 @@ function fixedFor(fixed: Parameters, { protocol }: Arm): Parameters {
 }
 
 function everyOther<T>(values: readonly T[]): readonly T[] {
-  return values.length > RADIOS ? values.filter((_, index) => index % 2 === 0) : values;
+  return values.length > MAX_DUTY_CYCLES ? values.filter((_, index) => index % 2 === 0) : values;
 }
 
 function endsAndMiddle<T>(values: readonly T[]): readonly T[] {
-  const indices = Array.from({ length: THRESHOLDS }, (_, i) =>
-    Math.round((i * (values.length - 1)) / (THRESHOLDS - 1)),
-  );
+  const indices = [0, Math.round((values.length - 1) / 2), values.length - 1];
   return [...new Set(indices)].map((index) => values[index]!);
 }
 
-function bestValues({ path, values }: Choice, best: readonly Arm[]): Choice["values"] {
+function bestValues({ path, values }: TunedParameter, best: readonly Arm[]): TunedParameter["values"] {
   return values.filter((value) => best.some(({ choices }) => choices[path] === value));
 }
 
 /** The best arms' values, plus their neighbours if values were skipped before. */
-function withNeighbours(choice: Choice, best: readonly Arm[]): Choice {
+function withNeighbours(choice: TunedParameter, best: readonly Arm[]): TunedParameter {
   const { values } = choice;
   const chosen = bestValues(choice, best);
-  if (values.length <= RADIOS) return { ...choice, values: chosen };
+  if (values.length <= MAX_DUTY_CYCLES) return { ...choice, values: chosen };
   const indices = chosen.map((value) => values.indexOf(value));
   return { ...choice, values: values.filter((_, index) => indices.some((one) => Math.abs(one - index) <= 1)) };
 }
 
 /** Sums, over protocols, the combinations of protocol-specific and common settings. */
-function countArms(varied: readonly Choice[], protocols: readonly string[]): number {
+function countArms(varied: readonly TunedParameter[], protocols: readonly string[]): number {
   return protocols.reduce((sum, name) => {
     const applicable = varied.filter(({ path }) => appliesTo(path, name));
     return sum + applicable.reduce((product, { values }) => product * values.length, 1);

@@ -32,7 +32,7 @@ export function yearsWithLoss(years: number, loss: number, otherLoss: number): n
  */
 export function selfDischargeNotes(
   battery: FreeSettings,
-  lifetimes: readonly { readonly years: number; readonly over?: string }[],
+  lifetimes: readonly { readonly years: number; readonly radio?: string }[],
 ): readonly string[] {
   const [loss, liIon] = [yearlyLoss(battery), yearlyLoss({ kind: LI_ION })];
   const percent = (share: number) => `${short(100 * share)} %`;
@@ -43,10 +43,10 @@ export function selfDischargeNotes(
   // The user chose a specific cell.
   if (Object.hasOwn(cells, String(battery.kind))) return [];
   const shorter = lifetimes
-    .map(({ years, over }) => ({ years, over, most: yearsWithLoss(years, loss, liIon) }))
-    .filter(({ years, most: maxYears }) => maxYears < WARN_AT.lifeLeft * years);
-  const limits = [...Map.groupBy(shorter, ({ most: maxYears }) => formatYears(maxYears))].map(([maxYears, some]) => {
-    const names = some.flatMap(({ over }) => over ?? []);
+    .map(({ years, radio }) => ({ years, radio, maxYears: yearsWithLoss(years, loss, liIon) }))
+    .filter(({ years, maxYears }) => maxYears < WARN_AT.lifeLeft * years);
+  const limits = [...Map.groupBy(shorter, ({ maxYears }) => formatYears(maxYears))].map(([maxYears, group]) => {
+    const names = group.flatMap(({ radio }) => radio ?? []);
     return names.length === 0 ? maxYears : `${maxYears} over ${joinList(names, "or")}`;
   });
   if (limits.length === 0) return [];

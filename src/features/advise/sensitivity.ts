@@ -9,11 +9,11 @@ import { findIneligibleArms } from "../../study/conclusion/ranking.ts";
 import type { Arm } from "../../study/study.ts";
 import { armsUnder, type DescribedVariation, doubleSpacing, oneAtATime } from "../../study/variations/variation.ts";
 import type { Deployment } from "./deployment.ts";
+import type { Evaluation } from "./evaluation.ts";
 import { selectParts } from "./log-parts.ts";
 import { minKeepAliveUs } from "./power-plan.ts";
 import type { Question } from "./question.ts";
-import type { Recommendation } from "./recommendation.ts";
-import { renderScenario, type StagePlan } from "./scenario.ts";
+import { renderScenario } from "./scenario.ts";
 import type { StageRunner } from "./stages.ts";
 
 /** A variation, and whether the recommended protocol still matches the best under it. */
@@ -25,31 +25,24 @@ export interface Variation {
 /** Samples of all nodes in each simulation. */
 const SAMPLES = 10_000;
 
-interface SensitivityOptions {
-  readonly question: Question;
-  readonly deployment: Deployment;
-  /** The plan of the confirmation stage. */
-  readonly plan: StagePlan;
-  readonly runs: Pick<StageRunner, "run">;
-}
-
 /** Tries each change separately with one seed. Skips changes that put nodes out of reach. */
 export async function testSensitivity(
-  { answer, best }: Recommendation,
-  { question, deployment, plan: part, runs }: SensitivityOptions,
+  { answer, best, question, plan }: Evaluation,
+  deployment: Deployment,
+  runner: StageRunner,
 ): Promise<readonly Variation[]> {
   const variations = listVariations(question, deployment);
   const [leader] = best;
   if (variations.length === 0 || leader === undefined || answer.recommended.length === 0) return [];
   const { readings, nodes, power } = question;
-  const fixed = { ...part.fixed, ...Object.assign({}, ...best.map(({ arm }) => arm.choices), leader.arm.choices) };
+  const fixed = { ...plan.fixed, ...Object.assign({}, ...best.map(({ arm }) => arm.choices), leader.arm.choices) };
   const parts = selectParts(readings, {
     samples: SAMPLES,
     nodes,
     keepAliveUs: minKeepAliveUs(power, [fixed[power.radio.path]]),
   });
-  const scenario = renderScenario(question, { ...part, fixed, parts, ...oneAtATime(variations) });
-  const { study, isWhole } = await runs.run("vary", scenario);
+  const scenario = renderScenario(question, { ...plan, fixed, parts, ...oneAtATime(variations) });
+  const { study, isWhole } = await runner.run("vary", scenario);
   if (!isWhole) return [];
   const cost = ({ worlds }: Arm) => runCost(worlds[0]!, "firstBattery");
   return variations.flatMap((variation) => {

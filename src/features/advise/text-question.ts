@@ -7,12 +7,11 @@ import type { BuiltWorld } from "../../run/setup/world.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
-import type { Choice } from "./choice.ts";
 import { rankingSettings } from "./deployment.ts";
 import type { Readings, Series } from "./readings.ts";
 import { loadReadings } from "./readings.ts";
-import type { SearchSpace } from "./search-space.ts";
-import { extraChoices } from "./search-space.ts";
+import type { SearchSpace, TunedParameter } from "./search-space.ts";
+import { otherParameters } from "./search-space.ts";
 import type { SignalStats, ThresholdTrial } from "./thresholds.ts";
 import { safeThresholds } from "./thresholds.ts";
 
@@ -23,7 +22,7 @@ export interface FilteredLog {
   /** Indices of the texts sent. */
   readonly texts: readonly number[];
   /** Per alarm, whether it is reported. */
-  readonly noticed: readonly boolean[];
+  readonly detected: readonly boolean[];
   /** Longest time from the end of a reported alarm to the next message. */
   readonly staleUs: number;
 }
@@ -38,7 +37,7 @@ type TextTrial = ThresholdTrial & Pick<FilteredLog, "staleUs">;
 export function filterLog(log: Log, isSent: (text: number, last: number | undefined) => boolean): FilteredLog {
   const texts: number[] = [];
   let staleUs = 0;
-  const noticed = log.series.flatMap(({ timesUs, values }, node) => {
+  const detected = log.series.flatMap(({ timesUs, values }, node) => {
     let last: number | undefined;
     const sentUs = Array.from(values).flatMap((text, i) => {
       if (!isSent(text, last)) return [];
@@ -55,7 +54,7 @@ export function filterLog(log: Log, isSent: (text: number, last: number | undefi
       return isDetected;
     });
   });
-  return { texts, noticed, staleUs };
+  return { texts, detected, staleUs };
 }
 
 /** Distinct values of a one-byte code. */
@@ -69,7 +68,7 @@ export function isCodable({ texts }: TextTable, series: readonly Series[]): bool
   return new Set(early.map(({ text }) => text)).size === texts.length;
 }
 
-interface Filter extends Pick<FilteredLog, "noticed" | "staleUs"> {
+interface Filter extends Pick<FilteredLog, "detected" | "staleUs"> {
   readonly how: string;
   readonly messages: number;
   /** Bytes of text; `undefined` if vectors are sent. */
@@ -97,7 +96,7 @@ export function trafficLines(texts: TextTable, log: Log, resonance: TextTrial | 
   const filters: readonly Filter[] = [
     applyFilter("without repetitions", (text, last) => text !== last),
     ...(urgent === undefined ? [] : [applyFilter("by priority", (text) => urgent.has(text))]),
-    { ...resonance, how: `with Resonance at ${resonance.change}`, messages: resonance.reports },
+    { ...resonance, how: `with Resonance at ${resonance.delta}`, messages: resonance.reports },
   ];
   const remaining = filters.map(({ how, messages, bytes }) => {
     return `${count(messages)} ${how}${bytes === undefined ? "" : ` (${count(bytes)} bytes)`}`;
@@ -107,15 +106,17 @@ export function trafficLines(texts: TextTable, log: Log, resonance: TextTrial | 
 
 /** Describes what filtering loses, if anything. */
 function lossLines(filters: readonly Filter[], all: Filter): readonly string[] {
-  const costs = filters.flatMap(({ how, noticed, staleUs }) => {
-    const missed = noticed.filter((isDetected) => !isDetected).length;
+  const costs = filters.flatMap(({ how, detected, staleUs }) => {
+    const missed = detected.filter((isDetected) => !isDetected).length;
     // Even unfiltered, an alarm's end is only seen with the next log entry.
     const late =
       staleUs > all.staleUs
         ? [`an alarm stays raised for up to ${formatCoarseDuration(staleUs / 1e6)} after its end`]
         : [];
     const lost =
-      missed === 0 ? [] : [`${count(missed)} of ${count(noticed.length)} alarms ${missed === 1 ? "is" : "are"} missed`];
+      missed === 0
+        ? []
+        : [`${count(missed)} of ${count(detected.length)} alarms ${missed === 1 ? "is" : "are"} missed`];
     const losses = [...lost, ...late];
     return losses.length === 0 ? [] : [`${how}, ${joinList(losses)}`];
   });
@@ -135,12 +136,12 @@ const CODING = ["mqtt-sn", "coap", "mqtt-urgent"];
 /** Protocols that suppress repeated texts. */
 const QUIET = ["mqtt-deadband", "mqtt-sn", "coap"];
 /** Texts have no noise and no distance to a limit. */
-const TEXT_STATS: SignalStats = { digit: 0, noise: 0, toAlarm: 0 };
+const TEXT_STATS: SignalStats = { resolution: 0, noise: 0, alarmMargin: 0 };
 
 /** The search space and statistics derived from a log. */
 export interface LogAnalysis extends SearchSpace {
   readonly readings: Readings;
-  readonly measure: SignalStats;
+  readonly signal: SignalStats;
   /** No events are defined, so the cost of suppression is unknown. */
   readonly isWithoutEvents?: true;
   /** For text logs: sentences on the messages and bytes under each filter. */
@@ -158,66 +159,66 @@ export function analyzeTexts(opened: OpenedScenario, request: Request, mayMiss: 
   const readings = { ...log, series };
   const texts = encoding.texts!;
   const coded = isCodable(texts, series) ? CODED : VERBATIM;
-  const codes = coded === CODED ? CODING.map(codeChoice) : [];
+  const codes = coded === CODED ? CODING.map(codeParameter) : [];
   if (log.alarms.length === 0) {
     const protocols = { mqtt: VERBATIM, "mqtt-sn": coded, coap: coded };
     return {
       protocols,
-      choices: [...codes, ...extraChoices(Object.keys(protocols), periodUs)],
+      choices: [...codes, ...otherParameters(Object.keys(protocols), periodUs)],
       readings,
-      measure: TEXT_STATS,
+      signal: TEXT_STATS,
       isWithoutEvents: true,
       traffic: trafficLines(texts, readings, undefined),
     };
   }
   const trials = tryTextThresholds(encoding, readings);
-  const changes = safeThresholds(trials, TEXT_STATS, mayMiss).map(({ change }) => change);
+  const deltas = safeThresholds(trials, TEXT_STATS, mayMiss).map(({ delta }) => delta);
   return {
     protocols: {
       mqtt: VERBATIM,
       ...Object.fromEntries(QUIET.map((name) => [name, { delta: 0, ...(CODING.includes(name) ? coded : VERBATIM) }])),
       ...(texts.urgent && { "mqtt-urgent": { kind: "mqtt", only: "urgent", ...coded } }),
-      resonance: { threshold: changes[0], route: "tree" },
+      resonance: { threshold: deltas[0], route: "tree" },
     },
     choices: [
-      { path: "protocols.mqtt-deadband.delta", values: [0], changes: [0] },
+      { path: "protocols.mqtt-deadband.delta", values: [0], deltas: [0] },
       // Without a delta, these send every message, like MQTT.
       ...["mqtt-sn", "coap"].map((name) => ({
         path: `protocols.${name}.delta`,
         values: [null, 0],
-        changes: [undefined, 0],
+        deltas: [undefined, 0],
       })),
-      { path: "protocols.resonance.threshold", values: changes, changes, tried: trials },
-      { path: "protocols.mqtt-urgent.only", values: ["urgent"], words: ["of an urgent priority"] },
+      { path: "protocols.resonance.threshold", values: deltas, deltas, trials },
+      { path: "protocols.mqtt-urgent.only", values: ["urgent"], labels: ["of an urgent priority"] },
       ...codes,
-      ...extraChoices(["mqtt", ...QUIET], periodUs),
+      ...otherParameters(["mqtt", ...QUIET], periodUs),
     ],
     readings,
-    measure: TEXT_STATS,
+    signal: TEXT_STATS,
     traffic: trafficLines(texts, readings, coarsestSafe(trials, mayMiss)),
   };
 }
 
-function codeChoice(protocol: string): Choice {
-  return { path: `protocols.${protocol}.payload`, values: [CODED.payload], words: ["(codes of 1 byte)"] };
+function codeParameter(protocol: string): TunedParameter {
+  return { path: `protocols.${protocol}.payload`, values: [CODED.payload], labels: ["(codes of 1 byte)"] };
 }
 
 /** Finds the events reported at each threshold, assuming instant, lossless delivery. */
 function tryTextThresholds(encoding: BuiltWorld["encoding"], readings: Readings): readonly TextTrial[] {
   const encoder = builtInCatalogues.encoders[ENCODER.kind].build(ENCODER, encoding);
   const distance = (a: number, b: number) => encoder.distance(encoder.encode(a), encoder.encode(b));
-  return THRESHOLDS.map((change) => {
+  return THRESHOLDS.map((delta) => {
     const isChanged = (text: number, last: number | undefined) =>
-      last === undefined || (text !== last && distance(text, last) > change);
-    const { texts, noticed, staleUs } = filterLog(readings, isChanged);
-    return { change, reports: texts.length, noticed, staleUs };
+      last === undefined || (text !== last && distance(text, last) > delta);
+    const { texts, detected, staleUs } = filterLog(readings, isChanged);
+    return { delta, reports: texts.length, detected, staleUs };
   });
 }
 
 /** The coarsest threshold that misses no more than allowed, else the finest. */
 function coarsestSafe(trials: readonly TextTrial[], mayMiss: number): TextTrial {
-  const missed = ({ noticed }: TextTrial) => noticed.filter((isDetected) => !isDetected).length;
-  return trials.findLast((one) => missed(one) <= mayMiss * one.noticed.length) ?? trials[0]!;
+  const missed = ({ detected }: TextTrial) => detected.filter((isDetected) => !isDetected).length;
+  return trials.findLast((one) => missed(one) <= mayMiss * one.detected.length) ?? trials[0]!;
 }
 
 /** Adds the text encoder and ranking criteria to a drafted scenario. */

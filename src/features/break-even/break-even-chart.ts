@@ -3,8 +3,8 @@
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { siWithUnit, vegaLiteSpec, wrappingLegend } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE, SOFT_INK } from "../../../reports/charts/theme.ts";
+import { breakEvenMessageJ } from "./break-even-answer.ts";
 import type { BreakEven, DecisionCost } from "./break-even-result.ts";
-import { breakEvenMessageJ } from "./break-even-text.ts";
 
 const ROW_PX = 30;
 
@@ -21,19 +21,13 @@ export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
   const { encoders, messages } = study;
   const bars = encoders.flatMap(({ name, decisions }) =>
     decisions.flatMap((decision) => {
-      const prices = decision.energyJ.flatMap((one) => (one === null ? [] : breakEvenMessageJ(one)));
-      if (prices.length === 0) return [];
-      return [
-        {
-          encoder: name,
-          processor: processorLabel(decision, study),
-          from: Math.min(...prices),
-          to: Math.max(...prices),
-        },
-      ];
+      const energies = decision.energyJ.flatMap((one) => (one === null ? [] : breakEvenMessageJ(one)));
+      if (energies.length === 0) return [];
+      const processor = processorLabel(decision, study);
+      return [{ encoder: name, processor, from: Math.min(...energies), to: Math.max(...energies) }];
     }),
   );
-  const prices = placeLabels(messages, bars, labelGap);
+  const energies = placeLabels(messages, bars, labelGap);
   const x = {
     field: "from",
     type: "quantitative",
@@ -51,7 +45,7 @@ export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
       height: { step: ROW_PX, for: "position" },
       layer: [
         {
-          data: { values: prices },
+          data: { values: energies },
           layer: [
             { mark: { type: "rect", color: SOFT_INK, opacity: 0.25 }, encoding: { x, x2: { field: "to" } } },
             { mark: { type: "rule", color: SOFT_INK, strokeDash: [2, 3] }, encoding: { x: { ...x, field: "middle" } } },
@@ -97,16 +91,16 @@ interface EnergyRange {
 
 /** Centres each radio's label on its band, shifted right if too close to the previous one. */
 function placeLabels(messages: BreakEven["messages"], bars: readonly EnergyRange[], labelGap: number) {
-  const prices = messages.map(({ name, energyJ: [from, to] }) => ({ name, from, to, middle: Math.sqrt(from * to) }));
-  const all = [...bars, ...prices];
+  const energies = messages.map(({ name, energyJ: [from, to] }) => ({ name, from, to, middle: Math.sqrt(from * to) }));
+  const all = [...bars, ...energies];
   const gap = (Math.max(...all.map(({ to }) => to)) / Math.min(...all.map(({ from }) => from))) ** labelGap;
   let nextFree = 0;
-  return prices
+  return energies
     .toSorted((a, b) => a.middle - b.middle)
-    .map((price) => {
-      const label = Math.max(price.middle, nextFree);
+    .map((band) => {
+      const label = Math.max(band.middle, nextFree);
       nextFree = label * gap;
-      return { ...price, label };
+      return { ...band, label };
     });
 }
 

@@ -65,13 +65,7 @@ export const SENTENCE_ENCODER: Work = {
   forAccelerator: true,
 };
 
-interface CountedEncoder {
-  readonly name: string;
-  readonly about: string;
-  readonly work: Work;
-}
-
-function countedEncoders(): readonly CountedEncoder[] {
+function countedEncoders(): readonly { readonly name: string; readonly about: string; readonly work: Work }[] {
   const key = streamKey("break-even", "encoder");
   return [
     {

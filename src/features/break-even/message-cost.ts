@@ -10,12 +10,12 @@ const HUGE_DELTA = 1e12;
 
 /** Message formats: the protocol that sends every sample, its suppressing variant, and a label. */
 const FORMATS = {
-  number: { all: "send-all", kept: "deadband", words: "a plain number" },
-  mqtt: { all: "mqtt", kept: "mqtt-deadband", words: "MQTT" },
-  lorawan: { all: "lorawan", kept: "lorawan", words: "LoRaWAN" },
+  number: { all: "send-all", suppressing: "deadband", label: "a plain number" },
+  mqtt: { all: "mqtt", suppressing: "mqtt-deadband", label: "MQTT" },
+  lorawan: { all: "lorawan", suppressing: "lorawan", label: "LoRaWAN" },
 } as const;
-type Form = keyof typeof FORMATS;
-const suppressedName = (form: Form): string => `${form}-kept`;
+type Format = keyof typeof FORMATS;
+const suppressedName = (format: Format): string => `${format}-kept`;
 
 /**
  * Two protocols per applicable format, one sending every sample and one almost none; their difference gives the message cost. For texts,
@@ -24,17 +24,17 @@ const suppressedName = (form: Form): string => `${form}-kept`;
 export function pricedProtocols({ nodes, sensor, radio }: Pick<Settings, "nodes" | "sensor" | "radio">): FreeSettings {
   const isText = sensor.kind === "text";
   const isNumber = !isText && sensor.kind !== "quantities";
-  const way = findRadio(radio.kind)?.wayToGateway?.(radio) ?? "routes";
-  const toGateway: Form = way === "server" ? "lorawan" : "mqtt";
-  const forms: readonly Form[] = [
+  const route = findRadio(radio.kind)?.wayToGateway?.(radio) ?? "routes";
+  const toGateway: Format = route === "server" ? "lorawan" : "mqtt";
+  const formats: readonly Format[] = [
     ...(isNumber ? ["number" as const] : []),
-    ...(nodes.gateways > 0 && !(way === "flood" && isNumber) ? [toGateway] : []),
+    ...(nodes.gateways > 0 && !(route === "flood" && isNumber) ? [toGateway] : []),
   ];
   const delta = isText ? 0 : HUGE_DELTA;
   return Object.fromEntries(
-    forms.flatMap((form) => [
-      [form, { kind: FORMATS[form].all }],
-      [suppressedName(form), { kind: FORMATS[form].kept, delta }],
+    formats.flatMap((format) => [
+      [format, { kind: FORMATS[format].all }],
+      [suppressedName(format), { kind: FORMATS[format].suppressing, delta }],
     ]),
   );
 }
@@ -42,7 +42,7 @@ export function pricedProtocols({ nodes, sensor, radio }: Pick<Settings, "nodes"
 /** The number of messages that the cost estimate is based on. */
 export function pricedMessages({ protocols }: RunResult): number {
   const sent = (name: string) => protocols[name]?.metrics.transmissions ?? 0;
-  return Math.max(...(Object.keys(FORMATS) as Form[]).map((form) => sent(form) - sent(suppressedName(form))));
+  return Math.max(...(Object.keys(FORMATS) as Format[]).map((format) => sent(format) - sent(suppressedName(format))));
 }
 
 /**
@@ -50,19 +50,19 @@ export function pricedMessages({ protocols }: RunResult): number {
  * @returns `undefined` if messages take no energy, as on links without a radio
  */
 export function simulatedCost({ protocols, scenario }: RunResult, radio: string): MessageCost | undefined {
-  const costs = (Object.keys(FORMATS) as Form[]).flatMap((form) => {
-    const [unfiltered, filtered] = [protocols[form]?.metrics, protocols[suppressedName(form)]?.metrics];
+  const costs = (Object.keys(FORMATS) as Format[]).flatMap((format) => {
+    const [unfiltered, filtered] = [protocols[format]?.metrics, protocols[suppressedName(format)]?.metrics];
     if (unfiltered === undefined || filtered === undefined || unfiltered.deliveries === 0) return [];
     if (unfiltered.transmissions <= filtered.transmissions) return [];
     const energyJ = (unfiltered.energyJ - filtered.energyJ) / (unfiltered.transmissions - filtered.transmissions);
-    return energyJ > 0 ? [{ energyJ, words: FORMATS[form].words }] : [];
+    return energyJ > 0 ? [{ energyJ, label: FORMATS[format].label }] : [];
   });
   if (costs.length === 0) return undefined;
   const energies = costs.map(({ energyJ }) => energyJ);
   return {
     name: radio,
     energyJ: [Math.min(...energies), Math.max(...energies)],
-    source: `simulated in “${scenario}”: ${costs.map(({ words }) => words).join(", and ")}`,
+    source: `simulated in “${scenario}”: ${costs.map(({ label }) => label).join(", and ")}`,
     from: "scenario",
   };
 }
@@ -74,7 +74,7 @@ const START_C = 3.32e-3;
 
 /** Measured costs, less the start-up charge: the node is already awake from encoding. */
 export const measuredCosts: readonly MessageCost[] = [
-  { name: "ESP-NOW", chargesC: [7.68e-3, 15.4e-3], between: "heard at once, and not heard" },
+  { name: "ESP-NOW", chargesC: [7.68e-3, 15.4e-3], between: "received at once, and not received" },
   { name: "Wi-Fi", chargesC: [108.6e-3, 341.3e-3], between: "MQTT with a fixed address, and HTTP with DHCP" },
 ].map(({ name, chargesC: [min, max], between }) => ({
   name,

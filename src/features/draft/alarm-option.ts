@@ -13,7 +13,7 @@ export interface ParsedAlarm {
   readonly unit: string | undefined;
 }
 
-export function parseAlarmOption(input: string): ParsedAlarm | undefined {
+export function parseAlarm(input: string): ParsedAlarm | undefined {
   const text = normalizeDecimalCommas(input);
   const change = /^±?\s*(.+?)\s+(?:in|within)\s+(.+)$/iu.exec(text.trim());
   if (change !== null) {
@@ -49,10 +49,10 @@ function parseLimit(text: string) {
  */
 export function checkAlarmFits(
   alarm: ParsedAlarm | undefined,
-  { isOfTexts, unit }: { readonly isOfTexts: boolean; readonly unit?: string | undefined },
+  { isTextLog, unit }: { readonly isTextLog: boolean; readonly unit?: string | undefined },
   name: string,
 ): void {
-  if (alarm !== undefined && isOfTexts)
+  if (alarm !== undefined && isTextLog)
     throw new LogError({
       path: "alarm",
       cause: `--alarm is a numeric limit, but ${name} contains text`,

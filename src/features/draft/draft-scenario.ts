@@ -16,7 +16,7 @@ import { findValueRange, suggestSettings, type ValueRange } from "./suggest-sett
 export interface DraftOptions {
   /** Whether these columns will each be read as a node afterwards, so that no note need suggest it. */
   readonly readsAll?: (columns: readonly string[]) => boolean;
-  readonly wishes?: LogHints | undefined;
+  readonly hints?: LogHints | undefined;
   /** The unit of the readings. */
   readonly unit: string | undefined;
   /** Default: example limits that the log reaches. */
@@ -34,7 +34,7 @@ export interface NodeRange extends ValueRange {
 export interface ScenarioDraft {
   readonly text: string;
   /** The log holds texts instead of readings. */
-  readonly isOfTexts: boolean;
+  readonly isTextLog: boolean;
   /** The unit of the readings, if known. */
   readonly unit?: string | undefined;
   /** A summary of the log, then any warnings. */
@@ -57,12 +57,12 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
   const fileName = baseName(file);
   const content = typeof log === "string" ? toLogText(log) : log;
   const path = scenarioPath(options.folder, file);
-  const texts = detectTextLog(content, fileName, options.wishes);
+  const texts = detectTextLog(content, fileName, options.hints);
   if (texts !== undefined) {
-    checkAlarmFits(options.alarm, { isOfTexts: true }, fileName);
-    return { ...draftTextScenario(texts, path), isOfTexts: true, ranges: [], alike: [] };
+    checkAlarmFits(options.alarm, { isTextLog: true }, fileName);
+    return { ...draftTextScenario(texts, path), isTextLog: true, ranges: [], alike: [] };
   }
-  const detected = detectLog(content, fileName, options.wishes);
+  const detected = detectLog(content, fileName, options.hints);
   const { columns, format, rows, otherValues } = detected;
   const { nodes, periodUs } = detected.recordings;
   // A single-sensor log is shared by all nodes, even if it names the sensor.
@@ -85,12 +85,12 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
   };
   const { alarm } = options;
   const unit = options.unit ?? usableUnit(detected.unit) ?? alarm?.unit;
-  checkAlarmFits(alarm, { isOfTexts: false, unit }, fileName);
+  checkAlarmFits(alarm, { isTextLog: false, unit }, fileName);
   const suggestion = suggestSettings(nodes.map(({ values }) => values));
-  const text = renderNumericScenario(properties, suggestion, { unit, alarm: alarm?.rule });
+  const text = renderNumericScenario(properties, suggestion, unit, alarm?.rule);
   return {
     text,
-    isOfTexts: false,
+    isTextLog: false,
     unit,
     sentences: [formatLogSummary(summary), ...summary.warnings.map((warning) => `Note: ${warning}`)],
     alike: detected.alikeValues,

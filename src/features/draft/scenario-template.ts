@@ -30,17 +30,15 @@ const MAX_FIRST_RUN_SAMPLES = 250_000;
 const HOUR_S = 3600;
 const DAY_S = 24 * HOUR_S;
 
-export interface TemplateOptions {
-  readonly unit: string | undefined;
-  /** The alarm rule in scenario form; `undefined` for example limits that the log reaches. */
-  readonly alarm: FreeSettings | undefined;
-}
-
-/** Renders the scenario for a numeric log. */
+/**
+ * Renders the scenario for a numeric log.
+ * @param alarm the rule in scenario form; `undefined` for example limits that the log reaches
+ */
 export function renderNumericScenario(
   log: LogProperties,
   suggestion: SuggestedSettings,
-  { unit, alarm }: TemplateOptions,
+  unit: string | undefined,
+  alarm: FreeSettings | undefined,
 ): string {
   const { fileName, rows, spanS, periodS } = log;
   const value = (one: number) => (unit === undefined ? String(one) : `${one} ${unit}`);
@@ -57,12 +55,12 @@ ${deploymentLines(log.isShared ? log.nodes : undefined)}
 
 ${sensorLines(log)}
 
-${alarm === undefined ? audienceLines(log, suggestion, value) : userAudienceLines(log, suggestion, value, alarm)}
+${audienceLines(log, suggestion, value, alarm)}
 
-# For Resonance: all readings of the log, and a tenth to spare on either side. Values outside it are indistinguishable.
+# Resonance's range covers the log's readings with a 10 % margin on either side. Values outside it are indistinguishable.
 ${dimensions === undefined ? "" : `# This many dimensions resolve ${value(tolerance)} in this range, but make messages longer.\n`}encoder: { kind: level-hdc, range: [${value(range[0])}, ${value(range[1])}]${dimensions === undefined ? "" : `, dimensions: ${dimensions}`} }
 
-# What is compared: to send every reading; to send changes of more than the tolerance; and Resonance, as sensitive as that
+# Compared: sending every reading, a deadband at the tolerance, and Resonance with the equivalent threshold
 # (${threshold} of the encoder's range is ${value(tolerance)}).
 protocols:
   mqtt:
@@ -80,12 +78,7 @@ protocols:
  */
 function deploymentLines(count: number | undefined): string {
   return `nodes:
-${
-  count === undefined
-    ? ""
-    : `  count: ${count}
-`
-}  board: nrf52840
+${count === undefined ? "" : `  count: ${count}\n`}  board: nrf52840
   gateways: 1
   placement: { kind: grid, spacing: 25 m }
   mains: relays # relays are mains-powered, as with Thread and Zigbee. If all run on batteries: none
@@ -112,30 +105,6 @@ function nodesComment({ columns: { node }, isShared, nodes }: LogProperties): st
     : `# The log has ${count(nodes)} nodes (${node === undefined ? "a column each" : `column ${printable(node)}`}). With a greater count, they are copied: count: ${10 * nodes}`;
 }
 
-const TOLERANCE_COMMENT =
-  "Differences below the tolerance are ignored: it is 1.5 times the typical step between readings.";
-
-/** The `audience` section for a user-supplied alarm. */
-function userAudienceLines(
-  { nodeNames, periodS }: LogProperties,
-  { perNode, tolerance }: SuggestedSettings,
-  value: (one: number) => string,
-  alarm: FreeSettings,
-): string {
-  const nodeLines = (perNode ?? []).map(
-    (limits, node) => `    - { node: ${formatYamlString(nodeNames[node]!)}, tolerance: ${value(limits.tolerance)} }`,
-  );
-  return [
-    `# ${TOLERANCE_COMMENT}`,
-    "audience:",
-    "  who: sink # the gateway",
-    `  tolerance: ${value(tolerance)}`,
-    `  alarm: ${formatYamlFlow(alarm)} # as given`,
-    `  grace: ${formatPeriodSetting(periodS)} # an alarm still counts when it arrives up to one reading after the event`,
-    ...(nodeLines.length === 0 ? [] : ["  perNode:", ...nodeLines]),
-  ].join("\n");
-}
-
 /** Formats a value as one-line YAML. */
 function formatYamlFlow(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(formatYamlFlow).join(", ")}]`;
@@ -146,40 +115,44 @@ function formatYamlFlow(value: unknown): string {
 }
 
 /**
- * The `audience` section with example alarms.
+ * Renders the `audience` section, with the user's alarm or else with example limits.
  * @param value formats a reading with its unit
  */
 function audienceLines(
   { nodeNames, periodS }: LogProperties,
   { common, perNode, tolerance }: SuggestedSettings,
-  value: (one: number) => string,
+  value: (reading: number) => string,
+  alarm: FreeSettings | undefined,
 ): string {
-  const lines = [
-    "# What must not be missed? The log does not define it, so enter the limits that matter to you. These are examples that the log reaches,",
-    "# so that a first run shows what each protocol misses. Differences below the tolerance are ignored: it is one and a",
-    "# half times the typical step between readings.",
+  const example = ({ above }: SuggestedLimits) => `alarm: { above: ${value(above)}, example: true }`;
+  const nodeLines = (perNode ?? []).map((limits, node) => {
+    const start = `    - { node: ${formatYamlString(nodeNames[node]!)}, tolerance: ${value(limits.tolerance)}`;
+    return alarm ? `${start} }` : `${start}, ${example(limits)} } # ${describeEvents(limits)}`;
+  });
+  return [
+    !alarm &&
+      "# The log defines no alarm, so enter your own limits. These are examples that the log reaches, to show what each protocol misses.",
+    "# Differences below the tolerance are ignored: it is 1.5 times the typical step between readings.",
     "audience:",
     "  who: sink # the gateway",
     `  tolerance: ${value(tolerance)}`,
-    ...(common === undefined
-      ? []
-      : [`  alarm: { above: ${value(common.above)}, example: true } # ${describeEvents(common)}`]),
+    alarm
+      ? `  alarm: ${formatYamlFlow(alarm)} # as given`
+      : common && `  ${example(common)} # ${describeEvents(common)}`,
     `  grace: ${formatPeriodSetting(periodS)} # an alarm still counts when it arrives up to one reading after the event`,
-  ];
-  if (perNode === undefined) return lines.join("\n");
-  const nodeLines = perNode.map(
-    (limits, node) =>
-      `    - { node: ${formatYamlString(nodeNames[node]!)}, tolerance: ${value(limits.tolerance)}, alarm: { above: ${value(limits.above)}, example: true } } # ${describeEvents(limits)}`,
-  );
-  return [...lines, "  perNode: # the nodes' readings lie too far apart for one alarm", ...nodeLines].join("\n");
+    perNode && `  perNode:${alarm ? "" : " # the nodes' readings lie too far apart for one alarm"}`,
+    ...nodeLines,
+  ]
+    .filter(Boolean)
+    .join("\n");
 }
 
-function describeEvents({ share, events, heard }: SuggestedLimits): string {
+function describeEvents({ share, events, detected }: SuggestedLimits): string {
   if (events === 0) return "never reached: the log's readings differ by no more than noise";
   const percent = Number((100 * share).toPrecision(3));
   const timesText = events === 1 ? "once" : `${count(events)} times`;
   const noiseText =
-    heard === events ? "" : `, ${events === 1 ? "" : `${count(events - heard)} of them `}by no more than noise`;
+    detected === events ? "" : `, ${events === 1 ? "" : `${count(events - detected)} of them `}by no more than noise`;
   return `${percent} % of the readings are at or below it; the log goes above it ${timesText}${noiseText}`;
 }
 
@@ -254,13 +227,13 @@ sensor:
 ${eventLine(detected)}
 ${isShared || columns.node === undefined ? "" : `  node: ${formatYamlString(columns.node)}\n`}  format: ${formatTableSettings(format)} # how the log is written: "resonance list text"
 
-audience: { who: sink, grace: ${formatPeriodSetting(periodUs / 1e6)} } # a message still counts when it arrives so long after its event
+audience: { who: sink, grace: ${formatPeriodSetting(periodUs / 1e6)} } # a message still counts when it arrives up to this long after its event
 
-# Letters need no package. For meanings, of English texts only: { kind: use-lite }, with a threshold of 0.45
+# Letter trigrams need no package. To compare English texts by meaning: { kind: use-lite }, with a threshold of 0.45
 encoder: { kind: letter-grams }
 
-# What is compared: to send every message; to leave out those that are the same letter by letter; and Resonance, which leaves out
-# those that are similar. The higher its threshold, the more it leaves out, real changes too: "resonance encoders" measures how much.
+# Compared: sending every message, suppressing exact repeats, and Resonance, which suppresses similar messages.
+# A higher threshold suppresses more, including real changes: "resonance encoders" measures how much.
 protocols:
   mqtt: { payload: compact }
   mqtt-deadband: { delta: 0, payload: compact }

@@ -34,7 +34,7 @@ export interface SuggestedLimits {
   /** Upward crossings of the limit; 0 if the readings vary only by noise. */
   readonly events: number;
   /** Crossings that a deadband at the tolerance reports. */
-  readonly heard: number;
+  readonly detected: number;
 }
 
 export interface SuggestedSettings {
@@ -88,27 +88,27 @@ function suggestLimits(recordings: readonly Float64Array[], sorted: Float64Array
   );
   // Only noise: no limit within the range is meaningful.
   if (highest - sorted[0]! <= 2 * tolerance) {
-    return { tolerance, above: trimFloatError(highest + tolerance), share: 1, events: 0, heard: 0 };
+    return { tolerance, above: trimFloatError(highest + tolerance), share: 1, events: 0, detected: 0 };
   }
-  const { above, events, heard } = chooseCandidate(
+  const { above, events, detected } = chooseCandidate(
     ALARM_QUANTILES.map((share) => {
       const limit = roundLimit(sorted, share);
       const counts = recordings.map((values) => countEventsAbove(values, limit, tolerance));
-      const sumOf = (name: "events" | "heard") => counts.reduce((sum, one) => sum + one[name], 0);
-      return { above: limit, events: sumOf("events"), heard: sumOf("heard") };
+      const sumOf = (name: "events" | "detected") => counts.reduce((sum, one) => sum + one[name], 0);
+      return { above: limit, events: sumOf("events"), detected: sumOf("detected") };
     }),
   );
   const share = (sorted.findLastIndex((value) => value <= above) + 1) / sorted.length;
-  return { tolerance, above, share, events, heard };
+  return { tolerance, above, share, events, detected };
 }
 
-type Candidate = Pick<SuggestedLimits, "above" | "events" | "heard">;
+type Candidate = Pick<SuggestedLimits, "above" | "events" | "detected">;
 
 function chooseCandidate(all: readonly Candidate[]): Candidate {
-  const reliable = all.filter(({ events, heard }) => heard > 0 && heard >= MIN_DETECTED_SHARE * events);
+  const reliable = all.filter(({ events, detected }) => detected > 0 && detected >= MIN_DETECTED_SHARE * events);
   const candidates = reliable.length > 0 ? reliable : all; // the whole log may be noisy
-  const best = candidates.reduce((a, b) => (b.heard > a.heard ? b : a));
-  return candidates.find(({ heard }) => heard >= MIN_EVENTS) ?? best;
+  const best = candidates.reduce((a, b) => (b.detected > a.detected ? b : a));
+  return candidates.find(({ detected }) => detected >= MIN_EVENTS) ?? best;
 }
 
 /** The shortest decimal at or slightly below the given quantile. */
@@ -125,7 +125,7 @@ function roundLimit(sorted: Float64Array, share: number): number {
 
 /** Counts upward crossings of a limit, and those that a deadband at the tolerance reports. */
 function countEventsAbove(values: Float64Array, limit: number, tolerance: number) {
-  let [events, heard] = [0, 0];
+  let [events, detected] = [0, 0];
   let lastReported = Number.NaN;
   let [isAbove, isDetected] = [false, false];
   for (const value of values) {
@@ -136,12 +136,12 @@ function countEventsAbove(values: Float64Array, limit: number, tolerance: number
     isAbove = value > limit;
     if (Math.abs(value - lastReported) <= tolerance) continue;
     if (isAbove && !isDetected && !(lastReported > limit)) {
-      heard++;
+      detected++;
       isDetected = true;
     }
     lastReported = value;
   }
-  return { events, heard };
+  return { events, detected };
 }
 
 /** Non-zero absolute differences between consecutive readings. */

@@ -28,41 +28,12 @@ export interface TextLogInspection extends MessageLogSummary {
 }
 
 export function inspectTextLog(detected: DetectedTextLog): TextLogInspection {
-  const {
-    fileName,
-    columns,
-    rows,
-    recordings,
-    different,
-    first,
-    eventRowCount: aboutEvents,
-    eventValues,
-    priority,
-  } = detected;
+  const { fileName, columns, rows, recordings, different, first, eventRowCount, eventValues, priority } = detected;
   return {
     ...{ file: fileName, rows: rows.values.length, nodes: recordings.nodes.length, texts: different },
-    ...{ aboutEvents: columns.event === undefined ? null : aboutEvents, first, columns },
+    ...{ aboutEvents: columns.event === undefined ? null : eventRowCount, first, columns },
     ...{ eventValues: eventValues ?? null, priority: priority ?? null },
   };
-}
-
-/** Formats the summary line, followed by the columns it is based on. */
-export function formatTextLogInspection(inspection: TextLogInspection): string {
-  const { timestamp, text, node, event } = inspection.columns;
-  const { eventValues, priority } = inspection;
-  const values = eventValues === null ? "" : ` = ${eventValues.join(", ")}`;
-  const lines = [
-    ["time", timestamp],
-    ["text", text],
-    ["nodes", node ?? "not distinguished; name their column with --node COLUMN"],
-    ["events", event === undefined ? noEventColumnHint(priority) : `${event}${values}`],
-  ];
-  return `${formatMessageSummary(inspection)}\n${lines.map(([name, column]) => `  ${name!.padEnd(8)} ${column}\n`).join("")}`;
-}
-
-function noEventColumnHint(priority: TextLogInspection["priority"]): string {
-  if (priority !== null) return formatPriorityPrompt(priority);
-  return "no column, such as event, holds the topic of a text, so missed events are not known";
 }
 
 /** Asks which values of a priority column are events, with an example. */
@@ -70,7 +41,7 @@ export function formatPriorityPrompt({ column, values }: PriorityColumn): string
   const named = values.map((value) => quotedText(value));
   const listed = `${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
   const example = JSON.stringify(`${column}=${values.find(isSeverity) ?? values[0]}`);
-  return `${quotedText(column)} says ${listed}: which of these must not be missed? Specify it with --event ${example}; until then missed events are not known`;
+  return `${quotedText(column)} has the values ${listed}: which of these must not be missed? Specify it with --event ${example}; until then missed events are not known`;
 }
 
 /** Formats the summary as one sentence. */

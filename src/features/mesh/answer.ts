@@ -6,13 +6,12 @@ import { shellQuote } from "../../platform/node/command.ts";
 import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
-import { joinList } from "../../views/protocols/metric-text.ts";
-import { formatYears } from "../../views/protocols/primary-metric.ts";
+import { formatSeeds, joinList } from "../../views/protocols/metric-text.ts";
+import { formatYears, short } from "../../views/protocols/primary-metric.ts";
 import type { Answered, StudyAdvice } from "../../views/study/advice.ts";
 import { sweepAgain } from "../sweep/sweep-again.ts";
 import type { MeshAnalysis } from "./index.ts";
 import { ARMS, EXAMPLE_ALARM_NOTE } from "./mesh-scenario.ts";
-import { formatConsistency, formatSharePercent } from "./paired-comparison.ts";
 import {
   type Change,
   type Configuration,
@@ -137,7 +136,8 @@ function toSection({ question, answer, lines = [] }: Answered, i: number): Secti
   return { id: `question-${i + 1}`, title: question, lines: [answer, ...lines] };
 }
 
-const percent = (share: number | undefined) => (share === undefined ? "not known" : formatSharePercent(share));
+const percent = (share: number | undefined) =>
+  share === undefined ? "not known" : `${short(Math.round(share * 1000) / 10)} %`;
 const lowPdrNodes = ({ nodes }: MeshFindings) => nodes.filter(({ pdr }) => pdr < LOW_PDR);
 
 function headline({ topology, router }: MeshAnalysis, findings: MeshFindings): string | undefined {
@@ -290,7 +290,9 @@ function effectText(
 ): string {
   const { outcome, by, changed } = effect;
   const isUnanimous = by !== "missed" && (outcome === "better" || outcome === "worse");
-  const main = `${condition} ${clause(effect, by)}${isUnanimous ? formatConsistency(changed.seeds) : ""}`;
+  const seeds =
+    changed.seeds === 1 ? ", with a single seed: others may differ" : `, in each of ${formatSeeds(changed.seeds)}`;
+  const main = `${condition} ${clause(effect, by)}${isUnanimous ? seeds : ""}`;
   return `${OUTCOME_TEXTS[outcome]}: ${[main, ...extraClauses].filter(Boolean).join("; ")}.`;
 }
 

@@ -23,7 +23,7 @@ const NONE = -1;
  */
 export function computeRelayDependence(topology: MeshTopology): RelayDependence {
   const { graph } = topology;
-  const { order, place: bfsIndex } = breadthFirstOrder(topology);
+  const { order, bfsIndex } = breadthFirstOrder(topology);
   // A virtual root above all gateways: a node that reaches several depends on none of them.
   const root = graph.order;
   const dominator = new Int32Array(graph.order + 1).fill(NONE);
@@ -66,7 +66,7 @@ function forwards({ gateways, isLeaf }: MeshTopology, vertex: number): boolean {
 }
 
 /** Reachable vertices in breadth-first order, and each vertex's index in it. */
-function breadthFirstOrder(topology: MeshTopology): { readonly order: readonly number[]; readonly place: Int32Array } {
+function breadthFirstOrder(topology: MeshTopology) {
   const { graph, gateways } = topology;
   const bfsIndex = new Int32Array(graph.order + 1).fill(NONE);
   const order = [...gateways];
@@ -80,5 +80,5 @@ function breadthFirstOrder(topology: MeshTopology): { readonly order: readonly n
       order.push(other);
     }
   }
-  return { order, place: bfsIndex };
+  return { order, bfsIndex };
 }

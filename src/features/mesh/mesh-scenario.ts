@@ -6,14 +6,6 @@ import { toSweptValue } from "../../scenario/sweep/format-value.ts";
 import { toMatchKey } from "../draft/parse-amounts.ts";
 import type { MeshPlan, MeshSystem } from "./mesh-plan.ts";
 
-/** Paths of the mesh's files, as written in the scenario. */
-export interface MeshPaths {
-  /** The main file, with the links if any. */
-  readonly mesh: string;
-  /** A separate file of positions. */
-  readonly places?: string | undefined;
-}
-
 /**
  * 3GPP's suburban macro cell with both antennas 1 m above the ground, as Meshtastic's own simulator has it (meshtastic/Meshtasticator,
  * lib/phy.py, model 5), at 868 MHz.
@@ -53,7 +45,8 @@ const EXAMPLE_ALARM = { outside: ["11 °C", "19 °C"], lasts: "1 h" } as const;
 export const EXAMPLE_ALARM_NOTE = `The alarms are an example: temperatures below ${EXAMPLE_ALARM.outside[0]} or above ${EXAMPLE_ALARM.outside[1]}, for an hour on average. Set your own in the scenario.`;
 
 export interface MeshScenarioOptions {
-  readonly paths: MeshPaths;
+  /** The main file, with the links if any, and a separate file of positions, as the scenario names them. */
+  readonly paths: { readonly mesh: string; readonly places?: string | undefined };
   readonly title: string;
   /** Line of sight instead of a town; used only without measured links. */
   readonly isOpen: boolean;
@@ -122,13 +115,10 @@ function equipmentSettings({ system, gateways, nodes }: MeshPlan): object {
 }
 
 /** Returns the node's board if the catalogue has it, otherwise the system's default. */
-export function meshNodeBoard(system: MeshSystem, node: MeshNode): string {
-  return findCatalogueBoard(node) ?? DEFAULT_BOARDS[system];
-}
-
-/** Mesh files spell hardware like "HELTEC_V3". */
-function findCatalogueBoard({ hardware = "" }: MeshNode): string | undefined {
-  return Object.keys(builtInCatalogues.boards).find((name) => toMatchKey(name) === toMatchKey(hardware));
+export function meshNodeBoard(system: MeshSystem, { hardware = "" }: MeshNode): string {
+  // Mesh files spell hardware like "HELTEC_V3".
+  const board = Object.keys(builtInCatalogues.boards).find((name) => toMatchKey(name) === toMatchKey(hardware));
+  return board ?? DEFAULT_BOARDS[system];
 }
 
 function protocolLines(
@@ -142,43 +132,28 @@ function protocolLines(
   const relays = namesOf(nodes.filter(({ role }) => role === "relay"));
   const leaves = namesOf(sensing.filter(({ role }) => role === "leaf"));
   const muted = namesOf(sensing).filter((name) => !chosenRelays.includes(name));
-  const rolesOf = (router: readonly string[], clientMute: readonly string[]): FreeSettings =>
-    system === "meshcore"
-      ? omitEmpty({ repeaters: [...new Set([...gateways, ...router])] })
-      : omitEmpty({
-          roles: Object.values(omitEmpty({ router, clientMute })).length > 0 && omitEmpty({ router, clientMute }),
-        });
+  const rolesOf = (router: readonly string[], clientMute: readonly string[]): FreeSettings => {
+    if (system === "meshcore") return { repeaters: [...new Set([...gateways, ...router])] };
+    const roles = Object.entries({ router, clientMute }).filter(([, names]) => names.length > 0);
+    return roles.length === 0 ? {} : { roles: Object.fromEntries(roles) };
+  };
   const baseRoles = rolesOf(relays.length > 0 || system === "meshtastic" ? relays : chosenRelays, leaves);
-  const defaultReport = { interval: "15 min" };
   // On its public channel, Meshtastic sends readings every 30 min at most, and those of routers every 12 h.
   const privateChannel = system === "meshtastic" ? { publicChannel: false } : {};
   const line = (name: string, settings: FreeSettings) => `  ${name}: ${toSweptValue({ kind: system, ...settings })}`;
   const isAlreadyMinimal =
     system === "meshcore" && relays.every((name) => [...gateways, ...chosenRelays].includes(name));
+  const periodic = (name: string, interval: string, roles = baseRoles) =>
+    line(name, { report: { interval }, ...privateChannel, ...roles });
+  const fewRelays = rolesOf(system === "meshcore" ? chosenRelays : [], muted);
   return [
-    line(ARMS.baseline, { report: defaultReport, ...privateChannel, ...baseRoles }),
-    line(ARMS.frequent, { report: { interval: "5 min" }, ...privateChannel, ...baseRoles }),
-    line(ARMS.hourly, { report: { interval: "1 h" }, ...privateChannel, ...baseRoles }),
+    periodic(ARMS.baseline, "15 min"),
+    periodic(ARMS.frequent, "5 min"),
+    periodic(ARMS.hourly, "1 h"),
     line(ARMS.onChange, { report: { kind: "change", delta: "2 °C" }, ...baseRoles }),
-    ...(router === undefined
-      ? []
-      : [line(ARMS.router, { report: defaultReport, ...privateChannel, ...rolesOf([...relays, router], leaves) })]),
-    ...(chosenRelays.length === 0 || isAlreadyMinimal
-      ? []
-      : [
-          line(ARMS.fewRelays, {
-            report: defaultReport,
-            ...privateChannel,
-            ...rolesOf(system === "meshcore" ? chosenRelays : [], muted),
-          }),
-        ]),
+    ...(router === undefined ? [] : [periodic(ARMS.router, "15 min", rolesOf([...relays, router], leaves))]),
+    ...(chosenRelays.length === 0 || isAlreadyMinimal ? [] : [periodic(ARMS.fewRelays, "15 min", fewRelays)]),
   ];
-}
-
-/** Drops settings that are `false` or an empty list. */
-function omitEmpty(settings: FreeSettings): FreeSettings {
-  const hasValue = (value: unknown) => value !== false && !(Array.isArray(value) && value.length === 0);
-  return Object.fromEntries(Object.entries(settings).filter(([, value]) => hasValue(value)));
 }
 
 function namesOf(nodes: readonly MeshNode[]): readonly string[] {

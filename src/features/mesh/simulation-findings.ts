@@ -1,13 +1,7 @@
 /** Findings from the sweep of a mesh: the best LoRa preset, and the effect of other roles and reporting rates under it. */
-import { POLICIES } from "../../study/comparison-policies.ts";
+import { compare, POLICIES, pairBySeed } from "../../study/comparison-policies.ts";
 import type { Arm, Measures, Study } from "../../study/study.ts";
 import { ARMS, SEEDS } from "./mesh-scenario.ts";
-import {
-  channelLoadMetric,
-  compareArmsBySeed,
-  deliveryRatioMetric,
-  MIN_RELEVANT_DIFFERENCE,
-} from "./paired-comparison.ts";
 
 /** One configuration. Means and totals are over its seeds; a metric that was not measured is absent. */
 export interface Configuration {
@@ -108,19 +102,27 @@ function presetOf({ circumstances, choices }: Arm): string | undefined {
   return (circumstances["radio.preset"] ?? choices["radio.preset"])?.toString();
 }
 
+const MIN_RELEVANT_DIFFERENCE = POLICIES.meshDelivery.margin;
+
+type Metric = (run: Measures) => number | undefined;
+const bySeed = ({ worlds }: Arm, metric: Metric) => worlds.map((run) => run && metric(run));
+const pdrMetric: Metric = ({ deliveryRatio }) => deliveryRatio ?? undefined;
 const lifetimeMetric = ({ lifeDays }: Measures) => lifeDays?.firstDead;
 
 /** @param paired only seeds that this arm also has count */
 function summarize(arm: Arm, paired = arm): Configuration {
   const runs = arm.worlds.flatMap((run, seed) => (run === undefined || paired.worlds[seed] === undefined ? [] : [run]));
-  const mean = (metric: (run: Measures) => number | undefined) => compareArmsBySeed(arm, paired, metric)?.meanA;
+  const mean = (metric: Metric) => {
+    const pairs = pairBySeed(bySeed(arm, metric), bySeed(paired, metric));
+    return pairs.length === 0 ? undefined : pairs.reduce((sum, [value]) => sum + value, 0) / pairs.length;
+  };
   return {
     id: arm.id,
     protocol: arm.protocol,
     preset: presetOf(arm),
     seeds: runs.length,
-    pdr: mean(deliveryRatioMetric),
-    channelLoad: mean(channelLoadMetric),
+    pdr: mean(pdrMetric),
+    channelLoad: mean(({ channelLoad }) => channelLoad?.mean),
     peakChannelLoad: mean(({ channelLoad }) => channelLoad?.max),
     lifetimeDays: mean(lifetimeMetric),
     alarms: runs.reduce((sum, { events }) => sum + (events ?? 0), 0),
@@ -136,11 +138,11 @@ function choosePreset(all: readonly Arm[]): PresetChoice | undefined {
     .filter(({ result }) => result.pdr !== undefined)
     .toSorted((a, b) => b.result.pdr! - a.result.pdr!);
   const [best] = ranked;
-  const contenders = ranked.filter(
-    ({ arm, result }) =>
-      best!.result.pdr! - result.pdr! < MIN_RELEVANT_DIFFERENCE ||
-      compareArmsBySeed(best!.arm, arm, deliveryRatioMetric)?.isEverLess !== false,
-  );
+  const contenders = ranked.filter(({ arm, result }) => {
+    const pairs = pairBySeed(bySeed(best!.arm, pdrMetric), bySeed(arm, pdrMetric));
+    const isNeverBetter = pairs.length > 0 && !pairs.some(([bestPdr, pdr]) => bestPdr < pdr);
+    return best!.result.pdr! - result.pdr! < MIN_RELEVANT_DIFFERENCE || !isNeverBetter;
+  });
   const [chosen, ...tied] = contenders
     .map(({ result }) => result)
     .toSorted((a, b) => (a.channelLoad ?? 1) - (b.channelLoad ?? 1));
@@ -159,12 +161,12 @@ function summarizePair(changed: Arm, baseline: Arm): Pick<Effect, "changed" | "b
 }
 
 function pdrEffect(changed: Arm, baseline: Arm): Effect | undefined {
-  const pdr = compareArmsBySeed(changed, baseline, deliveryRatioMetric);
-  if (pdr === undefined) return undefined;
-  const { sign } = pdr;
-  const isRelevant = Math.abs(pdr.meanA - pdr.meanB) >= MIN_RELEVANT_DIFFERENCE;
+  const pair = summarizePair(changed, baseline);
+  if (pair.changed.pdr === undefined) return undefined;
+  const sign = compare(bySeed(changed, pdrMetric), bySeed(baseline, pdrMetric), POLICIES.meshDelivery);
+  const isRelevant = Math.abs(pair.changed.pdr - pair.baseline.pdr!) >= MIN_RELEVANT_DIFFERENCE;
   const outcome = sign === 1 ? "better" : sign === -1 ? "worse" : isRelevant ? "uncertain" : "same";
-  return { outcome, by: "pdr", ...summarizePair(changed, baseline) };
+  return { outcome, by: "pdr", ...pair };
 }
 
 /** More missed alarms outweigh a higher PDR. */
@@ -184,9 +186,10 @@ function higherRateEffect(changedArm: Arm, baselineArm: Arm): Effect | undefined
 }
 
 function lifetimeEffect(changed: Arm, baseline: Arm): Effect | undefined {
-  const life = compareArmsBySeed(changed, baseline, lifetimeMetric, POLICIES.meshLifetime);
-  if (life === undefined) return undefined;
-  return { outcome: life.sign === 1 ? "better" : "same", by: "lifetime", ...summarizePair(changed, baseline) };
+  const pair = summarizePair(changed, baseline);
+  if (pair.changed.lifetimeDays === undefined) return undefined;
+  const sign = compare(bySeed(changed, lifetimeMetric), bySeed(baseline, lifetimeMetric), POLICIES.meshLifetime);
+  return { outcome: sign === 1 ? "better" : "same", by: "lifetime", ...pair };
 }
 
 /** By more than two standard deviations of the difference of two counts. */

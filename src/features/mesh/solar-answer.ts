@@ -38,7 +38,7 @@ export function solarAnswers(plan: MeshPlan, lifetimes: ReadonlyMap<string, numb
   const latitude = latitudes.reduce((sum, one) => sum + one, 0) / latitudes.length;
   const isSouth = latitude < 0;
   const isDark = Math.abs(latitude) >= DARK_WINTER.latitude;
-  const skies = buildWeatherWorlds(latitude, battery, isDark);
+  const winters = buildWeatherWorlds(latitude, battery, isDark);
   const where = `At ${short(Math.abs(latitude))}° ${isSouth ? "south" : "north"}${isDark ? " with London's cloud cover" : ""}`;
   const charge = battery.capacity ?? `the kind ${battery.kind}`;
   const boards = Map.groupBy(batteryNodes, (node) => meshNodeBoard(system, node));
@@ -48,24 +48,13 @@ export function solarAnswers(plan: MeshPlan, lifetimes: ReadonlyMap<string, numb
       answer: `${where}, with a battery of ${charge} that is full on 1 ${isSouth ? "May" : "November"}, it does in each of ${WEATHER_SEEDS} winters with these flat panels:`,
       lines: [...boards].map(([board, nodes]) => {
         const lifeDays = Math.min(...nodes.map(({ name }) => lifetimes.get(name)!));
-        return formatBoardLine(board, nodes.length, {
-          weatherWorlds: skies,
-          lifeDays,
-          savingA: powerSavingCurrentA(board, system),
-        });
+        return formatBoardLine(board, nodes.length, winters, lifeDays, powerSavingCurrentA(board, system));
       }),
     },
   ];
 }
 
-interface WinterCase {
-  readonly weatherWorlds: readonly BuiltWorld[];
-  /** Without solar power. */
-  readonly lifeDays: number;
-  /** Current with the firmware's power saving, if known. */
-  readonly savingA: number | undefined;
-}
-
+/** Current with the firmware's power saving, if known. */
 function powerSavingCurrentA(board: string, system: MeshPlan["system"]): number | undefined {
   const { radios } = builtInCatalogues.boards[board as keyof typeof builtInCatalogues.boards];
   const firmwares: { readonly [name: string]: { readonly savingA: number } } | undefined =
@@ -73,22 +62,28 @@ function powerSavingCurrentA(board: string, system: MeshPlan["system"]): number 
   return firmwares?.[system]?.savingA;
 }
 
-function formatBoardLine(board: string, nodes: number, winter: WinterCase): string {
+/** @param lifeDays battery life without solar power */
+function formatBoardLine(
+  board: string,
+  nodes: number,
+  winters: readonly BuiltWorld[],
+  lifeDays: number,
+  savingA?: number,
+): string {
   const { name } = builtInCatalogues.boards[board as keyof typeof builtInCatalogues.boards];
-  const { capacityC } = winter.weatherWorlds[0]!.world.nodes.find(({ battery }) => battery !== undefined)!.battery!;
-  const { lifeDays, savingA } = winter;
+  const { capacityC } = winters[0]!.world.nodes.find(({ battery }) => battery !== undefined)!.battery!;
   const currentA = capacityC / (lifeDays * S_PER_DAY);
   const savingText =
     savingA === undefined || savingA > SAVING_RATIO * currentA
       ? ""
-      : ` With power saving it draws ${formatCurrent(savingA)}: ${describeSmallestPanel({ ...winter, lifeDays: capacityC / savingA / S_PER_DAY })}.`;
-  return `${name}, ${formatCountOf(nodes, "node")}: ${describeSmallestPanel(winter)}. It draws ${formatCurrent(currentA)}: without a panel, the battery lasts ${short(lifeDays)} days.${savingText}`;
+      : ` With power saving it draws ${formatCurrent(savingA)}: ${describeSmallestPanel(winters, capacityC / savingA / S_PER_DAY)}.`;
+  return `${name}, ${formatCountOf(nodes, "node")}: ${describeSmallestPanel(winters, lifeDays)}. It draws ${formatCurrent(currentA)}: without a panel, the battery lasts ${short(lifeDays)} days.${savingText}`;
 }
 
 /** "3 W or more". */
-function describeSmallestPanel({ weatherWorlds: skies, lifeDays }: WinterCase): string {
+function describeSmallestPanel(winters: readonly BuiltWorld[], lifeDays: number): string {
   const isEnough = (panelW: number) =>
-    skies.every((sky) => daysWithPanel(sky, panelW, { lifeDays, days: DAYS }) === Number.POSITIVE_INFINITY);
+    winters.every((winter) => daysWithPanel(winter, panelW, { lifeDays, days: DAYS }) === Number.POSITIVE_INFINITY);
   const minPanelW = PANELS_W.find(isEnough);
   return minPanelW === undefined
     ? `not even ${PANELS_W.at(-1)} W are enough with this battery`
@@ -109,7 +104,7 @@ function buildWeatherWorlds(latitude: number, battery: MeshPlan["battery"], isDa
   });
   const opened = requireOpened(openScenarioText(text, { file: "sun.yaml", seed: undefined, set: [] }));
   const { scenario } = opened;
-  return Array.from({ length: WEATHER_SEEDS }, (_, sky) =>
-    buildWorld({ ...scenario, settings: { ...scenario.settings, seed: `sky ${sky + 1}` } }, opened.text),
+  return Array.from({ length: WEATHER_SEEDS }, (_, winter) =>
+    buildWorld({ ...scenario, settings: { ...scenario.settings, seed: `sky ${winter + 1}` } }, opened.text),
   );
 }

@@ -1,7 +1,6 @@
 /** Findings from a mesh's graph alone: single points of failure, isolated nodes and a choice of relays. */
 import { hopDistances, largestComponent } from "../../../models/topology/graph.ts";
 import { computeRelayDependence, type MeshTopology } from "./dominators.ts";
-import { selectRelays } from "./relay-selection.ts";
 
 export interface NamedTopology extends MeshTopology {
   readonly names: readonly string[];
@@ -34,7 +33,7 @@ export function analyzeTopology(topology: NamedTopology): TopologyFindings {
   const { names, gateways, graph } = topology;
   const namesOf = (vertices: readonly number[]) => vertices.map((vertex) => names[vertex]!);
   const { cutOff, isReached } = computeRelayDependence(topology);
-  const { relays, reached } = selectRelays(topology, topology.isOnMains);
+  const { relays, reached } = selectRelays(topology);
   const soleGateway = gateways.length === 1 ? gateways[0] : undefined;
   return {
     gateways: namesOf(gateways),
@@ -62,4 +61,45 @@ function splitBy({ names, graph }: NamedTopology, failed: number): readonly stri
   );
   const rest = new Set(largestComponent({ order: graph.order, neighbours }).vertices);
   return names.filter((_, vertex) => vertex !== failed && hops[vertex]! >= 0 && !rest.has(vertex));
+}
+
+/**
+ * Selects relays greedily, outward from the gateways, by most newly covered nodes: S. Guha, S. Khuller, "Approximation algorithms for
+ * connected dominating sets", Algorithmica 20, 1998. The set is seldom much larger than the minimum.
+ * Mains power breaks ties.
+ * @returns the relays in order of selection, and the number of connected nodes other than gateways
+ */
+function selectRelays({ graph, gateways, isLeaf, isOnMains }: NamedTopology) {
+  const isReached = new Uint8Array(graph.order);
+  const candidates = new Set<number>();
+  const relays: number[] = [];
+  const reach = (from: number): void => {
+    candidates.delete(from);
+    for (const vertex of graph.neighbours[from]!) {
+      if (isReached[vertex] === 1) continue;
+      isReached[vertex] = 1;
+      if (!isLeaf(vertex)) candidates.add(vertex);
+    }
+  };
+  const newlyCovered = (vertex: number): number =>
+    graph.neighbours[vertex]!.filter((other) => isReached[other] === 0).length;
+  for (const gateway of gateways) isReached[gateway] = 1;
+  gateways.forEach(reach);
+  for (;;) {
+    let best: { readonly vertex: number; readonly gain: number } | undefined;
+    for (const vertex of candidates) {
+      const gain = newlyCovered(vertex);
+      if (gain === 0) candidates.delete(vertex);
+      else if (
+        best === undefined ||
+        gain > best.gain ||
+        (gain === best.gain && isOnMains(vertex) && !isOnMains(best.vertex))
+      )
+        best = { vertex, gain };
+    }
+    if (best === undefined) break;
+    relays.push(best.vertex);
+    reach(best.vertex);
+  }
+  return { relays, reached: isReached.reduce((sum, is) => sum + is, 0) - gateways.length };
 }

@@ -1,8 +1,8 @@
 /** Finds runs with a missed alarm, so that a table can link to their animation. */
 import { count } from "../../../reports/number-format.ts";
+import type { AdviceResult } from "../../features/advise/index.ts";
 import { isWithin } from "../../features/advise/log-parts.ts";
 import { findLossyThreshold, lossyThresholdText, SUPPRESSION_PROTOCOL } from "../../features/advise/lossy-threshold.ts";
-import type { AdviceResult } from "../../features/advise/pipeline.ts";
 import { thresholdText } from "../../features/advise/recommendation-text.ts";
 import { findMissedAlarmScene } from "../../features/sweep/missed-alarm-scene.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
@@ -36,7 +36,7 @@ export function suppressionScene(advice: AdviceResult, { asked, seeds }: Simulat
   const rival = advice.best.find(({ arm }) => arm.protocol !== SUPPRESSION_PROTOCOL);
   if (lossy === undefined || suppressing === undefined || rival === undefined) return null;
   const set = [...(asked.set ?? []), formatAssignment(lossy.path, lossy.value)];
-  const unlike = [describeDeviation(advice, suppressing, lossy.change), ...describeLogCoverage(advice)].join(" ");
+  const unlike = [describeDeviation(advice, suppressing, lossy.delta), ...describeLogCoverage(advice)].join(" ");
   return {
     words: lossyThresholdText(lossy, advice.question.sensorUnit),
     scene: { asked: { ...asked, seed: seeds[0]!, set, unlike }, protocols: [SUPPRESSION_PROTOCOL, rival.arm.protocol] },
@@ -44,9 +44,9 @@ export function suppressionScene(advice: AdviceResult, { asked, seeds }: Simulat
 }
 
 /** "Unlike the advice, Resonance sends changes above 0.2 °C here, not changes above 0.1 °C." */
-function describeDeviation({ question, adviceFor }: AdviceResult, suppressing: ArmSummary, change: number): string {
+function describeDeviation({ question, adviceFor }: AdviceResult, suppressing: ArmSummary, delta: number): string {
   const own = adviceFor(suppressing);
-  const [here, there] = [{ ...own, change }, own].map((one) => thresholdText(one, question));
+  const [here, there] = [{ ...own, delta }, own].map((one) => thresholdText(one, question));
   return `Unlike the advice, ${suppressing.named.name} sends ${here} here, not ${there}.`;
 }
 

@@ -2,12 +2,12 @@
 
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { toLogText } from "../../../models/data/table/sample.ts";
+import { answerText } from "../../../reports/answer/terminal.ts";
 import { count, duration } from "../../../reports/number-format.ts";
 import { OptionError, parseAdviceInput, problemSentences } from "../../features/advise/advice-options.ts";
 import { adviceTable, buildPageAdvice } from "../../features/advise/answer.ts";
 import { NothingKnownError } from "../../features/advise/evaluation.ts";
-import { openLogQuestion, readLog, recommendProtocol, type WithAssumptions } from "../../features/advise/index.ts";
-import type { AdviceResult } from "../../features/advise/pipeline.ts";
+import { type AdviceResult, openLogQuestion, readLog, recommendProtocol } from "../../features/advise/index.ts";
 import { tableColumns } from "../../features/advise/recommendation.ts";
 import type { Stage } from "../../features/advise/stages.ts";
 import { inspectLogText } from "../../features/draft/inspect-log.ts";
@@ -78,8 +78,12 @@ function listScenarioFiles(text: string) {
 }
 
 function inspect({ name, text, hints: wishes }: UploadedLog): LogDescription {
-  const { summary, warnings: notes, ...shown } = inspectLogText(toLogText(text), name, wishes);
-  return { ...shown, notes, ...("texts" in summary ? summarizeTexts(summary) : summarizeReadings(summary)) };
+  const { data: summary, answer, warnings: notes } = inspectLogText(toLogText(text), name, wishes);
+  return {
+    text: answerText(answer),
+    notes,
+    ...("texts" in summary ? summarizeTexts(summary) : summarizeReadings(summary)),
+  };
 }
 
 function summarizeReadings(log: LogSummary): Omit<LogDescription, "text" | "notes"> {
@@ -124,7 +128,7 @@ async function advise({ log, input, unit }: AdviceRequest, respond: Respond, end
     end: end.signal,
     onProgress: createStepReporter((words) => respond({ kind: "doing", words })),
   });
-  const show = (advice: WithAssumptions<AdviceResult>, about: Pick<AdviceView, "isFinal"> = {}): void =>
+  const show = (advice: AdviceResult, about: Pick<AdviceView, "isFinal"> = {}): void =>
     respond({ kind: "advised", ...toAdviceView(advice, log, runner), ...about });
   const result = await recommendProtocol(question, runner, { onFirst: show, onSoFar: show });
   show(result, { isFinal: !end.signal.aborted || isComplete(result) });
@@ -154,7 +158,7 @@ function createStepReporter(report: (words: string) => void): RoundsOptions["onP
   };
 }
 
-function toAdviceView(advice: WithAssumptions<AdviceResult>, log: UploadedLog, runner: MemoryStageRunner): AdviceView {
+function toAdviceView(advice: AdviceResult, log: UploadedLog, runner: MemoryStageRunner): AdviceView {
   // For a preview, the number of pending simulations would not describe its basis.
   const missing = advice.isUnconfirmed && advice.missing ? "it is not yet confirmed" : advice.missing;
   const { headline, sentences } = buildPageAdvice({ ...advice, missing });

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, vi } from "vitest";
 import { recommendProtocol } from "../../../src/features/advise/index.ts";
-import { headlineOf } from "../../../src/features/advise/recommendation-text.ts";
+import { formatHeadline } from "../../../src/features/advise/recommendation-text.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 import { inFolder } from "./in-folder.ts";
@@ -41,7 +41,7 @@ async function advised(name: string, pace: number, timeS: number, signal?: Abort
   });
   clock.mockRestore();
   const texts = ["first-look.yaml", "scenario.yaml"].map((file) => readFileSync(join(folder, file), "utf8"));
-  return { texts, missing: found.missing, headline: headlineOf(found, found.question, found.missing) };
+  return { texts, missing: found.missing, headline: formatHeadline(found, found.question, found.missing) };
 }
 
 it("simulates and says the same on fast and slow machines, however much time there is", async () => {
@@ -59,5 +59,5 @@ it("calls an answer interim, and says what is missing, where it was ended early"
   const { missing, question, ...found } = await inFolder(recommendProtocol, DRAFTED, options);
   expect(found.isUnconfirmed).toBe(true);
   expect(missing).toBe("0 of at least 10 seeds are done");
-  expect(headlineOf({ ...found }, question, missing)).toMatch(/^Interim answer: 0 of .* are done\. ./);
+  expect(formatHeadline({ ...found }, question, missing)).toMatch(/^Interim answer: 0 of .* are done\. ./);
 }, 120_000);

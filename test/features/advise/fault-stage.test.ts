@@ -6,7 +6,7 @@ import { planStudyFromText } from "../../../src/features/sweep/study-plan.ts";
 import { commonFaults } from "../../../src/run/common-faults/common-faults.ts";
 
 const FAULTS = commonFaults(86_400, { gateways: 1, hasRelays: true });
-const costOf = ({ worlds, pairs }) => worlds * pairs.length;
+const costOf = ({ seedCount, pairs }) => seedCount * pairs.length;
 
 it("never simulates more faults than there is room for, and the first protocol's first", () => {
   fc.assert(
@@ -16,13 +16,13 @@ it("never simulates more faults than there is room for, and the first protocol's
     }),
   );
   const { pairs } = planFaultRuns(["mqtt", "resonance"], FAULTS, 2);
-  expect(pairs.map(({ one, fault }) => [one, fault.name])).toEqual([
+  expect(pairs.map(({ protocol, fault }) => [protocol, fault.name])).toEqual([
     ["mqtt", "gateway"],
     ["mqtt", "jam"],
   ]);
   // With one world more than there is room for, the check would notice.
   const many = planFaultRuns(["mqtt"], FAULTS, 6);
-  expect(costOf({ ...many, worlds: many.worlds + 1 })).toBeGreaterThan(6);
+  expect(costOf({ ...many, seedCount: many.seedCount + 1 })).toBeGreaterThan(6);
 });
 
 const WORLD = {
@@ -50,13 +50,13 @@ async function asked(names, isAlike, isWhole = true) {
     return { study: { axes: varied.axes, arms: struck, seeds }, isWhole };
   };
   const judged = {
-    ...{ best, taken: best[1], answer: { recommended: names }, study: { durationS: 86_400, seeds: ["1"], arms } },
+    ...{ best, selected: best[1], answer: { recommended: names }, study: { durationS: 86_400, seeds: ["1"], arms } },
     ...{ question: { world: WORLD, protocols, relays: 0, nodes: 3 }, plan: { fixed: {}, varied: [], seed: "1" } },
   };
   return { told: await runFaultStage(judged, 40, { run, isExpired: false }), plans };
 }
 
-it("simulates together what shares its radio's settings, and tells each protocol its own", async () => {
+it("simulates protocols with the same radio settings together", async () => {
   const alike = await asked(["mqtt", "resonance"], true);
   expect(alike.plans).toEqual([4]);
   expect((await asked(["mqtt", "resonance"], false)).plans).toEqual([2, 2]);
@@ -64,7 +64,7 @@ it("simulates together what shares its radio's settings, and tells each protocol
   for (const { harms } of alike.told.protocols) expect(Object.keys(harms)).toEqual(["gateway", "jam"]);
 });
 
-it("tells nothing of a part, which depends on the machine, and says why", async () => {
+it("discards partial results, with a note", async () => {
   const part = await asked(["mqtt", "resonance"], true, false);
   expect(part.told).toBeUndefined();
   const final = { missing: undefined, study: { durationS: 86_400 } };

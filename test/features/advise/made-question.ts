@@ -26,7 +26,7 @@ export function questionFor(protocols: readonly string[], more: Partial<Question
     protocols: Object.fromEntries(protocols.map((name) => [name, {}])),
     choices: [
       BATTERIES.radio,
-      ...quiet.map((name) => ({ path: `protocols.${name}.delta`, values: [0.2, 0.5], changes: [0.2, 0.5] })),
+      ...quiet.map((name) => ({ path: `protocols.${name}.delta`, values: [0.2, 0.5], deltas: [0.2, 0.5] })),
     ],
     power: BATTERIES,
     mayMiss: 0.01,

@@ -25,15 +25,15 @@ describe("what is left to send of a log of texts", () => {
   const log = logOf([0, 0, 0, 1, 2, 2, 0, 0, 0], [0, 0, 0, 0, 0, 0, 0, 0, 0]);
 
   it("is counted, with the alarms that are heard of and how long they are believed in", () => {
-    const changed = filterLog(log, (text, last) => text !== last);
-    expect([changed.texts, changed.noticed, changed.staleUs]).toEqual([[0, 1, 2, 0, 0], [true], 0]);
+    const variations = filterLog(log, (text, last) => text !== last);
+    expect([variations.texts, variations.detected, variations.staleUs]).toEqual([[0, 1, 2, 0, 0], [true], 0]);
     const urgent = filterLog(log, (text) => text === 1);
-    expect([urgent.texts, urgent.noticed, urgent.staleUs]).toEqual([[1], [true], 5 * HOUR]);
-    expect(filterLog(log, (text) => text === 2).noticed).toEqual([false]);
+    expect([urgent.texts, urgent.detected, urgent.staleUs]).toEqual([[1], [true], 5 * HOUR]);
+    expect(filterLog(log, (text) => text === 2).detected).toEqual([false]);
   });
 
   it("stands in messages and bytes, with what stays believed", () => {
-    const safest = { change: 0.7, reports: 3, noticed: [true], staleUs: 3 * HOUR };
+    const safest = { delta: 0.7, reports: 3, detected: [true], staleUs: 3 * HOUR };
     expect(trafficLines(texts([1]), log, safest)).toEqual([
       "Of the log’s 18 messages (149 bytes of text), 5 without repetitions (43 bytes), 1 by priority (9 bytes) and 3 with Resonance at 0.7 are left to send.",
       "The cost of filtering: by priority, an alarm stays raised for up to 5 h after its end; with Resonance at 0.7, an alarm stays raised for up to 3 h after its end.",
@@ -45,7 +45,7 @@ describe("what is left to send of a log of texts", () => {
 
   it("names alarms that are missed, such as one that repeats another word by word", () => {
     const again = { ...logOf([0, 1, 1, 0]), alarms: [1, 2].map((hour) => alarmAt(0, hour)) };
-    const fine = { change: 0.1, reports: 3, noticed: [true, true], staleUs: 0 };
+    const fine = { delta: 0.1, reports: 3, detected: [true, true], staleUs: 0 };
     expect(trafficLines(texts(), again, fine)).toContain(
       "The cost of filtering: without repetitions, 1 of 2 alarms is missed.",
     );

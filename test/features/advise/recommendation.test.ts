@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { recommend } from "../../../src/features/advise/recommendation.ts";
-import { fullHeadline, headlineOf, settingSentences } from "../../../src/features/advise/recommendation-text.ts";
+import { formatHeadline, fullHeadline, settingSentences } from "../../../src/features/advise/recommendation-text.ts";
 import { recommendedArms } from "../../../src/study/conclusion/claims.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { type MadeArm, studyOf } from "../../study/conclusion/made-study.ts";
@@ -35,7 +35,7 @@ function told(protocols: readonly MadeArm[], { mayMiss = 0.01, worlds = 12, isSp
   const found = recommend(study, { question, fixed: FIXED, isSpent });
   return {
     ...found,
-    headline: headlineOf(found, question),
+    headline: formatHeadline(found, question),
     named: found.best.filter(({ arm }) => found.answer.recommended.includes(arm.id)).map(({ arm }) => arm.protocol),
     swept: recommendedArms(concludeStudy(study, { isSpent }).circumstances[0]).map(({ protocol }) => protocol),
   };
@@ -46,10 +46,10 @@ describe("the advice", () => {
   const attentive = made("mqtt-sn", { years: 5 });
 
   it("recommends the longest lifetime, with its settings", () => {
-    const { named, taken, adviceFor } = told([made("resonance", { years: 4 }), attentive]);
-    expect([named, adviceFor(taken)]).toEqual([
+    const { named, selected, adviceFor } = told([made("resonance", { years: 4 }), attentive]);
+    expect([named, adviceFor(selected)]).toEqual([
       ["mqtt-sn"],
-      { radio: "listen once a second", further: [], change: 0.5 },
+      { radio: "listen once a second", further: [], delta: 0.5 },
     ]);
   });
 
@@ -62,9 +62,9 @@ describe("the advice", () => {
   const atWorst = [made("mqtt", { years: 5, worstYears: 1 }), made("resonance", { years: 5, worstYears: 2 })];
 
   it("takes of equals the best known, unless another has a longer worst-case lifetime", () => {
-    const { named, taken } = told(equals);
-    expect([named.toSorted(), taken.arm.protocol]).toEqual([["deadband", "mqtt-sn", "resonance"], "mqtt-sn"]);
-    expect(told(atWorst).taken!.arm.protocol).toBe("resonance");
+    const { named, selected } = told(equals);
+    expect([named.toSorted(), selected.arm.protocol]).toEqual([["deadband", "mqtt-sn", "resonance"], "mqtt-sn"]);
+    expect(told(atWorst).selected!.arm.protocol).toBe("resonance");
   });
 
   const early = () => told([made("resonance", { years: 8 }), attentive], { worlds: 3, isSpent: false });
@@ -87,7 +87,7 @@ describe("the advice", () => {
   });
 });
 
-describe("the advice with sockets for relays and without", () => {
+describe("the advice with and without mains-powered relays", () => {
   const with_ = told([made("resonance", { years: 4 }), made("mqtt-sn", { years: 5 })]);
   const readings = logOf(Array.from({ length: 100 }, (_, i) => 20 + (i % 3)));
   const question = questionFor(["resonance", "mqtt-sn"], { readings });

@@ -18,8 +18,8 @@ it("gives an upper bound where the life ends at the shelf life", () => {
   expect(yearsWithLoss(3650 / 365.25, 0.01, 0.3)).toBeGreaterThanOrEqual(modelYears(1e-6, 0.3));
 });
 
-it("names the ways whose life a Li-ion cell shortens, and no others", () => {
-  const lives = [10, 10, 8.2, 0.3].map((years, i) => ({ years, over: "ABCD"[i]! }));
+it("names only the radios whose lifetime a Li-ion cell shortens", () => {
+  const lives = [10, 10, 8.2, 0.3].map((years, i) => ({ years, radio: "ABCD"[i]! }));
   expect(selfDischargeNotes(PLAIN, lives)).toEqual([
     expect.stringMatching(/about 30 % .* not 1 %.* at most 3\.3 years over A or B, 2\.4 years over C\.$/),
   ]);

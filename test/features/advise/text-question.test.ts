@@ -2,9 +2,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
-import { thresholdChoice } from "../../../src/features/advise/choice.ts";
 import { buildQuestion } from "../../../src/features/advise/question.ts";
 import { renderScenario } from "../../../src/features/advise/scenario.ts";
+import { thresholdParameter } from "../../../src/features/advise/search-space.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
 const temporary = temporaryFolder();
@@ -33,17 +33,17 @@ function asked(event: string | undefined, mayMiss: number, more = {}, texts = TE
 
 it("a log of texts is tried at the thresholds that miss no more of its events than allowed", () => {
   const strict = asked("event", 0);
-  const { values, tried } = thresholdChoice(strict, "resonance")!;
-  expect(values.length).toBeLessThan(thresholdChoice(asked("event", 0.5), "resonance")!.values.length);
-  for (const { change, noticed } of tried!) if (values.includes(change)) expect(noticed).toEqual([true, true]);
+  const { values, trials } = thresholdParameter(strict, "resonance")!;
+  expect(values.length).toBeLessThan(thresholdParameter(asked("event", 0.5), "resonance")!.values.length);
+  for (const { delta, detected } of trials!) if (values.includes(delta)) expect(detected).toEqual([true, true]);
   expect(strict.world.encoder).toEqual({ kind: "letter-grams" });
 });
 
-it("no silence is tried where nothing says which texts matter", () => {
+it("tries no suppression if no events are defined", () => {
   const { protocols, choices, isWithoutEvents } = asked(undefined, 0.01);
   expect(isWithoutEvents).toBe(true);
   expect(Object.values(protocols)).toEqual(Object.keys(protocols).map(() => ({ payload: "compact" })));
-  expect(choices.filter(({ changes }) => changes !== undefined)).toEqual([]);
+  expect(choices.filter(({ deltas }) => deltas !== undefined)).toEqual([]);
 });
 
 it("has rivals that engineers build by hand: by priority, and a code for each text", () => {
@@ -58,13 +58,13 @@ it("has rivals that engineers build by hand: by priority, and a code for each te
 
 it("lets MQTT-SN and CoAP send every message, too", () => {
   const question = asked("event", 0);
-  const written = (delta: 0 | null) =>
+  const toValue = (delta: 0 | null) =>
     parse(
       renderScenario(question, {
         ...{ protocols: ["coap"], varied: [], parts: undefined, seed: "1" },
         fixed: { "protocols.coap.delta": delta },
       }),
     ).protocols.coap;
-  expect(thresholdChoice(question, "coap")!.values).toEqual([null, 0]);
-  expect([written(0), written(null)]).toEqual([{ delta: 0, payload: "compact" }, { payload: "compact" }]);
+  expect(thresholdParameter(question, "coap")!.values).toEqual([null, 0]);
+  expect([toValue(0), toValue(null)]).toEqual([{ delta: 0, payload: "compact" }, { payload: "compact" }]);
 });

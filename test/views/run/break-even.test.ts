@@ -2,16 +2,16 @@ import { describe, expect, it } from "vitest";
 import { answerText } from "../../../reports/answer/terminal.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { renderSvg } from "../../../reports/render/svg.ts";
-import { breakEvenAnswer } from "../../../src/features/break-even/break-even-answer.ts";
-import { breakEvenChart, phoneChart } from "../../../src/features/break-even/break-even-chart.ts";
-import { breakEvenPage } from "../../../src/features/break-even/break-even-page.ts";
-import type { BreakEven, EncoderCost } from "../../../src/features/break-even/break-even-result.ts";
 import {
+  breakEvenAnswer,
   energyText,
   formatBreakEvenFindings,
   rangeText,
   shareText,
-} from "../../../src/features/break-even/break-even-text.ts";
+} from "../../../src/features/break-even/break-even-answer.ts";
+import { breakEvenChart, phoneChart } from "../../../src/features/break-even/break-even-chart.ts";
+import { breakEvenPage } from "../../../src/features/break-even/break-even-page.ts";
+import type { BreakEven, EncoderCost } from "../../../src/features/break-even/break-even-result.ts";
 
 const encoder = (name: string, energyJ: number | null): EncoderCost => ({
   ...{ name, about: "", operations: 1, bytes: 1, modelBytes: 0 },

@@ -21,8 +21,7 @@ import {
   worstCaseNote,
 } from "../../../views/protocols/metric-text.ts";
 import { sweepAgain } from "../../sweep/sweep-again.ts";
-import { type Assumption, assumedLines } from "../assumptions.ts";
-import { boardCaveats, boardName } from "../board-text.ts";
+import { assumedLines, boardCaveats, boardName } from "../assumptions.ts";
 import { thresholdText } from "../recommendation-text.ts";
 import { selfDischargeNotes } from "../self-discharge.ts";
 import type { ExcludedRadio, RadioRanking, Reversal } from "./comparison.ts";
@@ -33,56 +32,61 @@ import { questionBoard, type RadioTrial } from "./trial.ts";
 export type RadioComparison = ReturnType<typeof comparisonJson>;
 
 /** @param program command prefix: "npx resonance" */
-export function comparisonAnswer(ranking: RadioRanking, assumed: readonly Assumption[], program: string): Answer {
-  const { ways, leftOut } = ranking;
-  const [first] = ways;
-  const range = first && worstCaseNote([first.one], first.recommendation.study.leavesOpen);
+export function comparisonAnswer(ranking: RadioRanking, program: string): Answer {
+  const { trials, leftOut, assumed } = ranking;
+  const [first] = trials;
+  const range = first && worstCaseNote([first.summary], first.recommendation.study.leavesOpen);
   const notes = [
     ...reversalLines(ranking),
     ...exclusionLines(leftOut),
     ...radioCaveats(ranking),
-    ...ways.map(settingLine),
-    ...glossaryEntries(ways.map(({ one }) => one.named.kind)).map(({ name, meaning }) => `${name}: ${meaning}`),
-    ...relayLines(ways),
-    ...priceLines(ways),
-    ...basisLines(ways),
+    ...trials.map(settingLine),
+    ...glossaryEntries(trials.map(({ summary }) => summary.named.kind)).map(
+      ({ name, meaning }) => `${name}: ${meaning}`,
+    ),
+    ...relayLines(trials),
+    ...priceLines(trials),
+    ...basisLines(trials),
     ...(range === undefined ? [] : [`Lifetimes are ${range}.`]),
     ...assumedLines(assumed, "with flags"),
   ];
   return createAnswer({
     title: "Radios, best first",
-    tables: first === undefined ? [] : [radioTable("radios", RESULTS, ways), radioTable("hardware", HARDWARE, ways)],
+    tables:
+      first === undefined ? [] : [radioTable("radios", RESULTS, trials), radioTable("hardware", HARDWARE, trials)],
     headline: [radioHeadline(ranking)],
     sections: [{ id: "notes", title: "Notes", lines: notes }],
     next: first === undefined ? [] : nextCommands(first, program),
   });
 }
 
-function nextCommands({ way, scenario }: RadioTrial, program: string): readonly NextCommand[] {
+function nextCommands({ technology, scenario }: RadioTrial, program: string): readonly NextCommand[] {
   const results = scenario.replace(/\.yaml$/u, "");
   return [
-    { purpose: `For a report on ${way.name}`, command: `${program} report ${shellQuote(results)}` },
+    { purpose: `For a report on ${technology.name}`, command: `${program} report ${shellQuote(results)}` },
     sweepAgain(program, results, scenario),
   ];
 }
 
 /** "Over ESP-NOW the network lifetime is 2.6 to 5.9 years, over Wi-Fi 57 to 107 days: take ESP-NOW." */
-export function radioHeadline({ ways, taken }: RadioRanking): string {
-  if (ways.length === 0) return "There are no results: the time limit passed before any run finished.";
-  const lifetimes = ways.map(({ way, one, recommendation }, index) => {
+function radioHeadline({ trials, selected }: RadioRanking): string {
+  if (trials.length === 0) return "There are no results: the time limit passed before any run finished.";
+  const lifetimes = trials.map(({ technology, summary, recommendation }, index) => {
     const words = index === 0 ? "the network lifetime is " : "";
-    return `over ${way.name} ${words}${formatCostRange(one, recommendation.gauge)}`;
+    return `over ${technology.name} ${words}${formatCostRange(summary, recommendation.metric)}`;
   });
-  const failing = ways.filter(({ life }) => !life.doesWork).map(({ way }) => way.name);
+  const failing = trials.filter(({ life }) => !life.meetsTarget).map(({ technology }) => technology.name);
   const caveat = failing.length === 0 ? "" : ` Too many alarms are missed over ${joinList(failing)}.`;
-  if (taken.length === 0) return `${capital(lifetimes.join(", "))}.${caveat} No radio meets the reliability target.`;
-  const [first, second] = ways as readonly [RadioTrial, RadioTrial | undefined];
+  if (selected.length === 0) return `${capital(lifetimes.join(", "))}.${caveat} No radio meets the reliability target.`;
+  const [first, second] = trials as readonly [RadioTrial, RadioTrial | undefined];
   const isClose =
-    taken.length === 1 && second?.life.doesWork && compare(second.life.years, first.life.years, POLICIES.radio) >= 0;
+    selected.length === 1 &&
+    second?.life.meetsTarget &&
+    compare(second.life.years, first.life.years, POLICIES.radio) >= 0;
   const equal = `. Their lifetimes differ by at most ${100 * POLICIES.radio.margin} %, which is within the noise: choose by price and range`;
-  const why = taken.length > 1 ? equal : isClose ? ", which lasts longest in poor conditions" : "";
+  const why = selected.length > 1 ? equal : isClose ? ", which lasts longest in poor conditions" : "";
   return `${capital(lifetimes.join(", "))}: take ${joinList(
-    taken.map(({ way }) => way.name),
+    selected.map(({ technology }) => technology.name),
     "or",
   )}${why}.${caveat}`;
 }
@@ -90,66 +94,70 @@ export function radioHeadline({ ways, taken }: RadioRanking): string {
 /** "Wi-Fi and ESP-NOW are left out: 4 of 8 nodes out of reach …", a sentence for each reason. */
 export function exclusionLines(leftOut: readonly ExcludedRadio[]): readonly string[] {
   return [...Map.groupBy(leftOut, ({ reason }) => reason)].map(([reason, some]) => {
-    const names = some.map(({ way }) => way.name);
+    const names = some.map(({ technology }) => technology.name);
     return `${joinList(names)} ${names.length === 1 ? "is" : "are"} left out: ${reason}.`;
   });
 }
 
 /** "LoRaWAN is better than IEEE 802.15.4 if nodes poll every 20 s." */
-export function reversalText({ words, of, better }: Reversal): string {
-  return `${better} is better ${of === undefined || of === better ? "" : `than ${of} `}${words}.`;
+function reversalText({ words, radio, better }: Reversal): string {
+  return `${better} is better ${radio === undefined || radio === better ? "" : `than ${radio} `}${words}.`;
 }
 
-function reversalLines({ ways, taken, turns }: RadioRanking): readonly string[] {
-  if (taken.length === 0 || ways.length < 2) return [];
-  if (turns.length > 0) return turns.map(reversalText);
+function reversalLines({ trials, selected, reversals }: RadioRanking): readonly string[] {
+  if (selected.length === 0 || trials.length < 2) return [];
+  if (reversals.length > 0) return reversals.map(reversalText);
   // Skip variations of radios tied with the best, and those under which the best fails.
-  const [first] = taken as readonly [RadioTrial];
-  const relevant = ways.flatMap((one) => {
-    if (one === first) return one.changed.filter(({ life }) => life.doesWork);
-    return taken.includes(one) ? [] : one.changed.filter(({ change }) => !change.isOfAll);
+  const [first] = selected as readonly [RadioTrial];
+  const relevant = trials.flatMap((trial) => {
+    if (trial === first) return trial.variations.filter(({ life }) => life.meetsTarget);
+    return selected.includes(trial) ? [] : trial.variations.filter(({ variation }) => !variation.isCommon);
   });
-  const tried = new Set(relevant.map(({ change }) => change.words));
-  return [`The choice of radio also holds ${joinList([`in each of ${ways[0]!.lives.length} simulations`, ...tried])}.`];
+  const labels = new Set(relevant.map(({ variation }) => variation.words));
+  return [
+    `The choice of radio also holds ${joinList([`in each of ${trials[0]!.lives.length} simulations`, ...labels])}.`,
+  ];
 }
 
-function relayLines(ways: readonly RadioTrial[]): readonly string[] {
-  return ways.flatMap(({ way, question: { relays, nodes, power } }) => {
+function relayLines(trials: readonly RadioTrial[]): readonly string[] {
+  return trials.flatMap(({ technology, question: { relays, nodes, power } }) => {
     if (relays === undefined || relays === 0) return [];
     const how = power.kind === "batteries" ? "on their batteries" : "which need mains power";
-    return [`Over ${way.name} up to ${count(relays)} of ${count(nodes)} nodes have to relay for others, ${how}.`];
+    return [
+      `Over ${technology.name} up to ${count(relays)} of ${count(nodes)} nodes have to relay for others, ${how}.`,
+    ];
   });
 }
 
 /** Lists effects that make lifetimes far shorter than tabulated, one sentence each. */
-export function radioCaveats({ ways }: RadioRanking): readonly string[] {
-  const worlds = ways.map(({ question }) => question.world);
+function radioCaveats({ trials }: RadioRanking): readonly string[] {
+  const worlds = trials.map(({ question }) => question.world);
   if (worlds.length === 0) return [];
-  const lifetimes = ways.map(({ way, life }) => ({ years: life.years, over: way.name }));
+  const lifetimes = trials.map(({ technology, life }) => ({ years: life.years, radio: technology.name }));
   return [...selfDischargeNotes(worlds[0]!.battery as FreeSettings, lifetimes), ...boardCaveats(worlds)];
 }
 
 /** Explains how the figures were obtained. */
-function basisLines(ways: readonly RadioTrial[]): readonly string[] {
-  if (ways.length === 0) return [];
-  const minS = Math.min(...ways.map(({ recommendation }) => recommendation.study.durationS));
+function basisLines(trials: readonly RadioTrial[]): readonly string[] {
+  if (trials.length === 0) return [];
+  const minS = Math.min(...trials.map(({ recommendation }) => recommendation.study.durationS));
   const simulated = duration(minS < 36_000 ? Math.round(minS) : Math.floor(minS / 3600) * 3600);
-  const isCut = ways.some(({ life }) => isCapped(life.years));
+  const isCut = trials.some(({ life }) => isCapped(life.years));
   const cut = isCut
     ? ` They are cut off at ${LIFE_HORIZON_YEARS} years; where several get there, the lower end decides.`
     : "";
   return [
     `Lifetimes are projected from at least ${simulated} of the log, with each radio’s best protocol, no faults and no other network on the air.${cut}`,
-    ...alarmNotes(ways),
+    ...alarmNotes(trials),
     "Range is computed for one link from the assumed path loss. Lifetimes and alarms were not simulated at that distance.",
   ];
 }
 
 /** Explains why the table counts fewer alarms than the log has. */
-function alarmNotes(ways: readonly RadioTrial[]): readonly string[] {
-  const { readings, holdoutFromUs } = ways[0]!.question;
+function alarmNotes(trials: readonly RadioTrial[]): readonly string[] {
+  const { readings, holdoutFromUs } = trials[0]!.question;
   const all = readings.alarms.length;
-  if (ways.every(({ one }) => (one.missed?.alarms ?? 0) >= all)) return [];
+  if (trials.every(({ summary }) => (summary.missed?.alarms ?? 0) >= all)) return [];
   const why =
     holdoutFromUs === undefined
       ? "the others lie outside the part that was simulated"
@@ -157,8 +165,8 @@ function alarmNotes(ways: readonly RadioTrial[]): readonly string[] {
   return [`The table counts only some of the log’s ${count(all)} alarms: ${why}.`];
 }
 
-function priceLines(ways: readonly RadioTrial[]): readonly string[] {
-  const prices = new Set(ways.flatMap((one) => Object.values(pricesOf(one)).filter((price) => price !== null)));
+function priceLines(trials: readonly RadioTrial[]): readonly string[] {
+  const prices = new Set(trials.flatMap((trial) => Object.values(pricesOf(trial)).filter((price) => price !== null)));
   const sources = [...prices].map(({ product, source, year }) => `${product} (${source}, ${year})`);
   return sources.length === 0 ? [] : [`Example unit prices: ${sources.join(", ")}.`];
 }
@@ -167,65 +175,66 @@ function formatPrice(price: Price | null): string {
   return price === null ? "not known" : `${Math.round(price.amount)} ${price.currency}`;
 }
 
-type Column = readonly [heading: string, of: (one: RadioTrial) => string];
+type Column = readonly [heading: string, cell: (trial: RadioTrial) => string];
 
 const RESULTS: readonly Column[] = [
-  ["protocol", ({ one }) => one.named.name],
-  ["lifetime", ({ one, recommendation }) => formatCostRange(one, recommendation.gauge)],
-  ["alarms missed", ({ one }) => formatMissedCi(one.missed)],
-  ["reach", (one) => formatRange(one.reachM)],
+  ["protocol", ({ summary }) => summary.named.name],
+  ["lifetime", ({ summary, recommendation }) => formatCostRange(summary, recommendation.metric)],
+  ["alarms missed", ({ summary }) => formatMissedCi(summary.missed)],
+  ["range", (trial) => formatRange(trial.reachM)],
 ];
 const HARDWARE: readonly Column[] = [
   ["board", ({ question }) => boardName(questionBoard(question))],
-  ["price", (one) => formatPrice(pricesOf(one).board)],
-  ["gateway", ({ way }) => way.gateway ?? "another such board"],
-  ["price", (one) => formatPrice(pricesOf(one).gateway)],
+  ["price", (trial) => formatPrice(pricesOf(trial).board)],
+  ["gateway", ({ technology }) => technology.gateway ?? "another such board"],
+  ["price", (trial) => formatPrice(pricesOf(trial).gateway)],
 ];
 
 function formatRange(m: number): string {
   return m < 1000 ? `${m} m` : `${m / 1000} km`;
 }
 
-function radioTable(id: string, columns: readonly Column[], ways: readonly RadioTrial[]): Table {
-  const rows = ways.map((one) => [one.way.name, ...columns.map(([, cell]) => cell(one))] as const);
+function radioTable(id: string, columns: readonly Column[], trials: readonly RadioTrial[]): Table {
+  const rows = trials.map((trial) => [trial.technology.name, ...columns.map(([, cell]) => cell(trial))] as const);
   return simpleTable(id, ["radio", ...columns.map(([title]) => textColumn(title))], rows);
 }
 
 /** "Over ESP-NOW, nodes send changes above 1 °C and sleep deeply in between." */
-function settingLine({ way, one, recommendation, question }: RadioTrial): string {
-  const advice = recommendation.adviceFor(one);
-  return `Over ${way.name}, nodes send ${thresholdText(advice, question)} and ${advice.radio}.`;
+function settingLine({ technology, summary, recommendation, question }: RadioTrial): string {
+  const advice = recommendation.adviceFor(summary);
+  return `Over ${technology.name}, nodes send ${thresholdText(advice, question)} and ${advice.radio}.`;
 }
 
 /** The comparison as plain data; `null` means unknown. */
-export function comparisonJson(ranking: RadioRanking, assumed: readonly Assumption[]) {
-  const { ways, taken, leftOut, turns } = ranking;
+export function comparisonJson(ranking: RadioRanking) {
+  const { trials, selected, leftOut, reversals, assumed } = ranking;
   return {
     headline: radioHeadline(ranking),
-    take: taken.map(({ way }) => way.name),
-    radios: ways.map((trial) => {
-      const { way, question, one, recommendation, life, reachM, scenario } = trial;
-      const { change = null, radio, further } = recommendation.adviceFor(one);
+    take: selected.map(({ technology }) => technology.name),
+    radios: trials.map((trial) => {
+      const { technology, question, summary, recommendation, life, reachM, scenario } = trial;
+      const { delta = null, radio, further } = recommendation.adviceFor(summary);
       return {
-        name: way.name,
-        radio: way.radio,
+        name: technology.name,
+        radio: technology.radio,
         board: questionBoard(question),
-        protocol: one.arm.protocol,
-        changesAbove: change,
+        protocol: summary.arm.protocol,
+        changesAbove: delta,
         settings: [radio, ...further],
-        doesWork: life.doesWork,
+        doesWork: life.meetsTarget,
         lifeYears: { typical: rounded(life.years), poorConditions: rounded(life.worstYears) },
-        alarms: one.missed === undefined ? null : { simulated: one.missed.alarms, missedShare: one.missed.share },
+        alarms:
+          summary.missed === undefined ? null : { simulated: summary.missed.alarms, missedShare: summary.missed.share },
         reachM,
         relays: question.relays ?? null,
-        gateway: way.gateway ?? "another such board",
+        gateway: technology.gateway ?? "another such board",
         prices: pricesOf(trial),
         /** Its file in the output folder; `null` if nothing was saved. */
         scenario: scenario as string | null,
       };
     }),
-    leftOut: leftOut.map(({ way, reason }) => ({ name: way.name, reason })),
-    turns: turns.map(reversalText),
+    leftOut: leftOut.map(({ technology, reason }) => ({ name: technology.name, reason })),
+    turns: reversals.map(reversalText),
     caveats: radioCaveats(ranking),
     assumed: assumed.map(([words]) => words) as readonly string[],
   };
@@ -264,10 +273,10 @@ const GATEWAY_PRICES = new Map([
 ]);
 
 /** Unit prices; `null` if unknown. */
-function pricesOf({ way, question }: RadioTrial): {
+function pricesOf({ technology, question }: RadioTrial): {
   readonly board: Price | null;
   readonly gateway: Price | null;
 } {
   const board = BOARD_PRICES.get(questionBoard(question)) ?? null;
-  return { board, gateway: way.gateway === undefined ? board : (GATEWAY_PRICES.get(way.name) ?? null) };
+  return { board, gateway: technology.gateway === undefined ? board : (GATEWAY_PRICES.get(technology.name) ?? null) };
 }

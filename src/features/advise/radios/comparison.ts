@@ -7,6 +7,7 @@ import type { ScenarioProblem } from "../../../scenario/problem.ts";
 import type { RadioOption } from "../../../scenario/radio-options.ts";
 import { RADIO_OPTIONS } from "../../../scenario/radio-options.ts";
 import { POLICIES } from "../../../study/comparison-policies.ts";
+import { type Assumption, listAssumptions } from "../assumptions.ts";
 import type { Deployment } from "../deployment.ts";
 import { countOutOfReach } from "../power-plan.ts";
 import { buildQuestion } from "../question.ts";
@@ -21,24 +22,24 @@ export interface Reversal {
   /** "on Heltec V3 boards". */
   readonly words: string;
   /** The radio that the change applies to; `undefined` for all. */
-  readonly of: string | undefined;
+  readonly radio: string | undefined;
   /** The radio that then wins. */
   readonly better: string;
 }
 
-export function findReversals(ways: readonly RadioTrial[], taken: readonly RadioTrial[]): readonly Reversal[] {
-  const [first] = taken;
+export function findReversals(trials: readonly RadioTrial[], selected: readonly RadioTrial[]): readonly Reversal[] {
+  const [first] = selected;
   if (first === undefined) return [];
-  const rivals = ways.filter((one) => !taken.includes(one));
-  return [...bySeed(first, rivals), ...byRadioChange(taken, rivals), ...byCommonChange(ways, taken)];
+  const rivals = trials.filter((one) => !selected.includes(one));
+  return [...bySeed(first, rivals), ...byRadioChange(selected, rivals), ...byCommonChange(trials, selected)];
 }
 
 function bySeed({ lives }: RadioTrial, rivals: readonly RadioTrial[]): readonly Reversal[] {
-  return rivals.flatMap(({ way, lives: others }) => {
+  return rivals.flatMap(({ technology, lives: others }) => {
     const better = lives.filter((life, world) => compareLifetimes(others[world] ?? NO_LIFETIME, life) < 0).length;
     return better === 0
       ? []
-      : [{ words: `in ${better} of ${lives.length} simulations`, of: undefined, better: way.name }];
+      : [{ words: `in ${better} of ${lives.length} simulations`, radio: undefined, better: technology.name }];
   });
 }
 
@@ -47,73 +48,90 @@ const isClearlyBetter = (a: Lifetime, b: Lifetime): boolean => compareLifetimes(
 /** Variations that drop the winner below another radio, or lift another above it. */
 function byRadioChange([first, ...tied]: readonly RadioTrial[], rivals: readonly RadioTrial[]): readonly Reversal[] {
   const [second] = [...tied, ...rivals];
-  const reversals = ({ way, changed }: RadioTrial, winner: RadioTrial, isReversed: (life: Lifetime) => boolean) =>
-    changed
-      .filter(({ change, life }) => !change.isOfAll && isReversed(life))
-      .map(({ change }) => ({ words: change.words, of: way.name, better: winner.way.name }));
+  const reversalsOf = (
+    { technology, variations }: RadioTrial,
+    winner: RadioTrial,
+    isReversed: (life: Lifetime) => boolean,
+  ) =>
+    variations
+      .filter(({ variation, life }) => !variation.isCommon && isReversed(life))
+      .map(({ variation }) => ({ words: variation.words, radio: technology.name, better: winner.technology.name }));
   return [
-    ...(second === undefined ? [] : reversals(first!, second, (life) => isClearlyBetter(second.asIs, life))),
-    ...rivals.flatMap((rival) => reversals(rival, rival, (life) => isClearlyBetter(life, first!.asIs))),
+    ...(second === undefined ? [] : reversalsOf(first!, second, (life) => isClearlyBetter(second.baseline, life))),
+    ...rivals.flatMap((rival) => reversalsOf(rival, rival, (life) => isClearlyBetter(life, first!.baseline))),
   ];
 }
 
-function byCommonChange(ways: readonly RadioTrial[], [first]: readonly RadioTrial[]): readonly Reversal[] {
+function byCommonChange(trials: readonly RadioTrial[], [first]: readonly RadioTrial[]): readonly Reversal[] {
   const words = [
-    ...new Set(ways.flatMap(({ changed }) => changed.flatMap(({ change }) => (change.isOfAll ? [change.words] : [])))),
+    ...new Set(
+      trials.flatMap(({ variations }) =>
+        variations.flatMap(({ variation }) => (variation.isCommon ? [variation.words] : [])),
+      ),
+    ),
   ];
   return words.flatMap((one) => {
-    const changedIn = ({ changed }: RadioTrial) => changed.find(({ change }) => change.words === one);
-    const lifeOf = (way: RadioTrial): Lifetime => changedIn(way)?.life ?? NO_LIFETIME;
-    const [best] = ways.toSorted((a, b) => compareLifetimes(lifeOf(a), lifeOf(b), POLICIES.exact));
+    const changedIn = ({ variations }: RadioTrial) => variations.find(({ variation }) => variation.words === one);
+    const lifeOf = (technology: RadioTrial): Lifetime => changedIn(technology)?.life ?? NO_LIFETIME;
+    const [best] = trials.toSorted((a, b) => compareLifetimes(lifeOf(a), lifeOf(b), POLICIES.exact));
     return best === undefined || !isClearlyBetter(lifeOf(best), lifeOf(first!))
       ? []
-      : [{ words: `${one}${changedIn(best)?.change.proviso ?? ""}`, of: undefined, better: best.way.name }];
+      : [
+          {
+            words: `${one}${changedIn(best)?.variation.proviso ?? ""}`,
+            radio: undefined,
+            better: best.technology.name,
+          },
+        ];
   });
 }
 
 /** A radio excluded from the comparison, with the reason. */
 export interface ExcludedRadio {
-  readonly way: RadioOption;
+  readonly technology: RadioOption;
   readonly reason: string;
 }
 
 export interface RadioRanking {
   /** The simulated radios, best first. */
-  readonly ways: readonly RadioTrial[];
+  readonly trials: readonly RadioTrial[];
   /** The best and those tied with it; empty if none meets the reliability target. */
-  readonly taken: readonly RadioTrial[];
+  readonly selected: readonly RadioTrial[];
   readonly leftOut: readonly ExcludedRadio[];
-  readonly turns: readonly Reversal[];
+  readonly reversals: readonly Reversal[];
+  readonly assumed: readonly Assumption[];
 }
 
-export interface ComparisonOptions {
+interface ComparisonOptions {
+  /** Columns that may be separate sensors, of which only the first is read. */
+  readonly alike: readonly string[];
   readonly deployment: Deployment;
   readonly mayMiss: number;
   /** Called with the excluded radios before any simulation. */
-  readonly onLeftOut?: (leftOut: readonly ExcludedRadio[]) => void;
+  readonly onLeftOut: ((leftOut: readonly ExcludedRadio[]) => void) | undefined;
 }
 
 /**
  * Runs the comparison. The simulations depend only on the log and the deployment.
- * @param drafted scenario for the log; its paths are relative to the scenarios of `runs`
+ * @param drafted scenario for the log; its paths are relative to the scenarios of `runner`
  * @throws {ScenarioError} if no radio is usable
  */
 export async function compareRadios(
   drafted: FreeSettings,
-  { deployment, mayMiss, onLeftOut }: ComparisonOptions,
-  runs: StageRunner,
+  { deployment, mayMiss, alike, onLeftOut }: ComparisonOptions,
+  runner: StageRunner,
 ): Promise<RadioRanking> {
-  const file = runs.scenarioPath("judge");
+  const file = runner.scenarioPath("judge");
   const problems: ScenarioProblem[] = [];
   const leftOut: ExcludedRadio[] = [];
-  const candidates = RADIO_OPTIONS.flatMap((way): readonly RadioCandidate[] => {
+  const candidates = RADIO_OPTIONS.flatMap((technology): readonly RadioCandidate[] => {
     try {
-      const question = buildQuestion(drafted, { ...deployment, ways: [way] }, file, mayMiss);
-      return [{ way, question, reachM: reachM(question.world, { file, seed: "1", set: [] }) }];
+      const question = buildQuestion(drafted, { ...deployment, technologies: [technology] }, file, mayMiss);
+      return [{ technology, question, reachM: reachM(question.world, { file, seed: "1", set: [] }) }];
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       problems.push(...error.problems);
-      leftOut.push({ way, reason: reasonOf(error) });
+      leftOut.push({ technology, reason: reasonOf(error) });
       return [];
     }
   });
@@ -121,16 +139,20 @@ export async function compareRadios(
   onLeftOut?.(leftOut);
   const trials: RadioTrial[] = [];
   // Multi-hop networks are slowest to simulate.
-  const quickFirst = candidates.toSorted((a, b) => Number(!a.way.devices) - Number(!b.way.devices));
+  const quickFirst = candidates.toSorted((a, b) => Number(!a.technology.devices) - Number(!b.technology.devices));
   for (const candidate of quickFirst) {
-    const trial = await runRadioTrial(candidate, mayMiss, runs.subRunner(fileName(candidate.way)));
-    if (trial === undefined) leftOut.push({ way: candidate.way, reason: "there was no time to simulate it (--time)" });
+    const trial = await runRadioTrial(candidate, mayMiss, runner.subRunner(fileName(candidate.technology)));
+    if (trial === undefined)
+      leftOut.push({ technology: candidate.technology, reason: "there was no time to simulate it (--time)" });
     else trials.push(trial);
   }
-  const ways = trials.toSorted((a, b) => compareLifetimes(a.life, b.life, POLICIES.exact));
-  const [first] = ways;
-  const taken = first?.life.doesWork ? ways.filter(({ life }) => compareLifetimes(first.life, life) === 0) : [];
-  return { ways, taken, leftOut, turns: findReversals(ways, taken) };
+  trials.sort((a, b) => compareLifetimes(a.life, b.life, POLICIES.exact));
+  const [first] = trials;
+  const selected = first?.life.meetsTarget ? trials.filter(({ life }) => compareLifetimes(first.life, life) === 0) : [];
+  const defaults = first === undefined ? [] : listAssumptions(first.question, deployment, alike);
+  // The table already lists the boards.
+  const assumed = defaults.filter(([, flag]) => flag !== "--board");
+  return { trials, selected, leftOut, reversals: findReversals(trials, selected), assumed };
 }
 
 /** "esp-now". */
@@ -139,8 +161,8 @@ function fileName({ name }: RadioOption): string {
 }
 
 function reasonOf({ problems }: ScenarioError): string {
-  const [{ found: trial, expected }] = problems as readonly [ScenarioProblem];
-  return `${trial}; needed: ${expected}`;
+  const [{ found, expected }] = problems as readonly [ScenarioProblem];
+  return `${found}; needed: ${expected}`;
 }
 
 /** Upper bound for all radios here. */

@@ -10,31 +10,31 @@ import { SetupError } from "../../../run/setup/setup-error.ts";
 import { buildWorld } from "../../../run/setup/world.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { RadioOption } from "../../../scenario/radio-options.ts";
-import { appliesTo, thresholdChoice } from "../choice.ts";
 import type { Readings } from "../readings.ts";
 import type { SearchSpace } from "../search-space.ts";
+import { appliesTo, thresholdParameter } from "../search-space.ts";
 
-/** The parts of a question that determine feasibility. */
-interface LogQuestion extends SearchSpace {
-  readonly world: FreeSettings;
-  readonly readings: Readings;
-}
+type LogQuestion = SearchSpace & { readonly world: FreeSettings; readonly readings: Readings };
 
 /** A protocol and the link technology it runs over. */
 interface ProtocolFit {
   readonly name: string;
-  readonly way: RadioOption;
+  readonly technology: RadioOption;
   /** Why the radio cannot carry its messages; `undefined` if it can. */
-  readonly trouble: SetupError | undefined;
+  readonly error: SetupError | undefined;
   /** Readings must be batched: sent singly, they exceed the airtime limit. */
-  readonly mustWait: boolean;
+  readonly mustBatch: boolean;
 }
 
 /**
- * Restricts a question to the protocols that one of `ways` can carry.
+ * Restricts a question to the protocols that one of `technologies` can carry.
  * @throws {ScenarioError} if there is none: messages are too long or too frequent
  */
-export function keepFeasible<Q extends LogQuestion>(ways: readonly RadioOption[], question: Q, request: Request): Q {
+export function keepFeasible<Q extends LogQuestion>(
+  technologies: readonly RadioOption[],
+  question: Q,
+  request: Request,
+): Q {
   const { scenario, text } = requireOpened(
     openScenarioText(JSON.stringify({ ...question.world, protocols: question.protocols }), request),
   );
@@ -42,19 +42,19 @@ export function keepFeasible<Q extends LogQuestion>(ways: readonly RadioOption[]
   const fits = Object.keys(question.protocols).flatMap((name): readonly ProtocolFit[] => {
     try {
       const { protocol } = buildProtocol(built, name, scenario.settings);
-      const way = ways.find((one) => one.carries(protocol));
-      return way === undefined ? [] : [{ name, way, ...checkLoad(name, protocol, question, built) }];
+      const technology = technologies.find((one) => one.carries(protocol));
+      return technology === undefined ? [] : [{ name, technology, ...checkLoad(name, protocol, question, built) }];
     } catch (error) {
       if (!(error instanceof SetupError)) throw error;
-      return [{ name, way: ways[0]!, trouble: error, mustWait: false }];
+      return [{ name, technology: technologies[0]!, error, mustBatch: false }];
     }
   });
-  const feasible = fits.filter(({ trouble }) => trouble === undefined);
+  const feasible = fits.filter(({ error }) => error === undefined);
   // The last has the fewest layers below it, so its error is due to the radio itself.
   const lastFit = fits.at(-1);
   if (feasible.length === 0 && lastFit !== undefined)
-    throw new ScenarioError([setupProblem(request, scenario, lastFit.trouble)]);
-  const batchPaths = new Set(feasible.flatMap(({ name, mustWait }) => (mustWait ? [batchPath(name)] : [])));
+    throw new ScenarioError([setupProblem(request, scenario, lastFit.error)]);
+  const batchPaths = new Set(feasible.flatMap(({ name, mustBatch }) => (mustBatch ? [batchPath(name)] : [])));
   const isApplicable = (path: string) =>
     !path.startsWith("protocols.") || feasible.some(({ name }) => appliesTo(path, name));
   return {
@@ -63,9 +63,11 @@ export function keepFeasible<Q extends LogQuestion>(ways: readonly RadioOption[]
     choices: question.choices
       .filter(({ path }) => isApplicable(path))
       .map((one) =>
-        batchPaths.has(one.path) ? { ...one, values: one.values.slice(1), words: one.words!.slice(1) } : one,
+        batchPaths.has(one.path) ? { ...one, values: one.values.slice(1), labels: one.labels!.slice(1) } : one,
       ),
-    ...(ways.length > 1 && { over: Object.fromEntries(feasible.map(({ name, way }) => [name, way.name])) }),
+    ...(technologies.length > 1 && {
+      over: Object.fromEntries(feasible.map(({ name, technology }) => [name, technology.name])),
+    }),
   };
 }
 
@@ -79,28 +81,28 @@ function checkLoad(
   protocol: Protocol,
   question: LogQuestion,
   built: ReturnType<typeof buildWorld>,
-): Pick<ProtocolFit, "trouble" | "mustWait"> {
+): Pick<ProtocolFit, "error" | "mustBatch"> {
   const airtime = messageAirtime(protocol, built);
-  if (airtime === undefined) return { trouble: undefined, mustWait: false };
+  if (airtime === undefined) return { error: undefined, mustBatch: false };
   const { frames, airtimeUs, share } = airtime;
   const path = ["protocols", name];
   if (frames > 1) {
     const found = `messages that take ${frames} frames`;
-    return { trouble: new SetupError(path, found, "messages that fit one"), mustWait: false };
+    return { error: new SetupError(path, found, "messages that fit one"), mustBatch: false };
   }
   const gapUs = messageGapUs(question, name);
-  if (airtimeUs <= share * gapUs) return { trouble: undefined, mustWait: false };
-  if (question.choices.some((choice) => choice.path === batchPath(name))) return { trouble: undefined, mustWait: true };
+  if (airtimeUs <= share * gapUs) return { error: undefined, mustBatch: false };
+  if (question.choices.some((choice) => choice.path === batchPath(name))) return { error: undefined, mustBatch: true };
   const [every, allowed] = [gapUs, airtimeUs / share].map((us) => duration(Math.max(1, Math.round(us / 1e6))));
   const found = `a message every ${every}`;
-  return { trouble: new SetupError(path, found, `at most one every ${allowed}, the legal limit`), mustWait: false };
+  return { error: new SetupError(path, found, `at most one every ${allowed}, the legal limit`), mustBatch: false };
 }
 
 /** Mean interval between a node's messages at the coarsest threshold. */
 function messageGapUs(question: LogQuestion, protocol: string): number {
   const { series, durationUs } = question.readings;
-  const { changes = [], tried = [] } = thresholdChoice(question, protocol) ?? {};
-  const reports = tried.find(({ change }) => change === changes.at(-1))?.reports;
+  const { deltas = [], trials = [] } = thresholdParameter(question, protocol) ?? {};
+  const reports = trials.find(({ delta }) => delta === deltas.at(-1))?.reports;
   const readings = series.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
   return (series.length * durationUs) / Math.max(1, reports ?? readings);
 }

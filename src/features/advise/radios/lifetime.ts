@@ -9,14 +9,14 @@ import type { Arm, Measures } from "../../../study/study.ts";
 /** The result of a network with one radio. */
 export interface Lifetime {
   /** Whether it delivers and stays within the limit on missed alarms. */
-  readonly doesWork: boolean;
+  readonly meetsTarget: boolean;
   /** Time to first node death in the median run, capped at the reporting limit. */
   readonly years: number;
   /** The same with all unspecified parameters at their worst. */
   readonly worstYears: number;
 }
 
-export const NO_LIFETIME: Lifetime = { doesWork: false, years: 0, worstYears: 0 };
+export const NO_LIFETIME: Lifetime = { meetsTarget: false, years: 0, worstYears: 0 };
 
 /** Whether a lifetime is at the reporting limit. The ten-year shelf life has no leap days. */
 export function isCapped(years: number): boolean {
@@ -34,7 +34,7 @@ export function armLifetime(arm: Arm, mayMiss: number, world?: number): Lifetime
   const years = median(lifeYears);
   if (years === undefined) return NO_LIFETIME;
   return {
-    doesWork: !findIneligibleArms([arm], mayMiss).has(arm),
+    meetsTarget: !findIneligibleArms([arm], mayMiss).has(arm),
     years,
     worstYears: Math.min(years, median(worstLifeYears)!),
   };
@@ -42,6 +42,6 @@ export function armLifetime(arm: Arm, mayMiss: number, world?: number): Lifetime
 
 /** Negative if `a` is better, 0 if within the margin. Ranks by reliability target, then lifetime, then worst-case lifetime. */
 export function compareLifetimes(a: Lifetime, b: Lifetime, policy: Policy = POLICIES.radio): number {
-  if (a.doesWork !== b.doesWork) return a.doesWork ? -1 : 1;
+  if (a.meetsTarget !== b.meetsTarget) return a.meetsTarget ? -1 : 1;
   return compare(b.years, a.years, policy) || compare(b.worstYears, a.worstYears, policy);
 }

@@ -41,11 +41,13 @@ const REQUEST = { file: join(temporary.folder, "made-up.yaml"), seed: "1", set: 
 
 it.each(RADIO_OPTIONS)(
   "$name has a board with its radio, carries a log, and reaches as far as the path loss lets it",
-  (way) => {
-    expect(Object.keys(boardCatalogue[way.board as keyof typeof boardCatalogue].radios)).toContain(way.radio);
-    const { protocols, power, world } = buildQuestion(drafted(60), { ways: [way] }, REQUEST.file, 0.01);
+  (technology) => {
+    expect(Object.keys(boardCatalogue[technology.board as keyof typeof boardCatalogue].radios)).toContain(
+      technology.radio,
+    );
+    const { protocols, power, world } = buildQuestion(drafted(60), { technologies: [technology] }, REQUEST.file, 0.01);
     expect(Object.keys(protocols)).not.toEqual([]);
-    expect(power.radio.words!.every((words) => words !== "")).toBe(true);
+    expect(power.radio.labels!.every((words) => words !== "")).toBe(true);
     const far = reachM(world, REQUEST);
     expect(far).toBeGreaterThan(25);
     const behindWalls = { ...world, channel: { pathLoss: { kind: "log-distance", exponent: 4 } } };
@@ -54,19 +56,19 @@ it.each(RADIO_OPTIONS)(
   },
 );
 
-it("knows radios and their ways by name", () => {
+it("parses the names of radios and link technologies", () => {
   expect(parseRadio("Wi-Fi")?.map(({ name }) => name)).toEqual(["Wi-Fi", "ESP-NOW"]);
   expect(parseRadio("espnow")?.map(({ name }) => name)).toEqual(["ESP-NOW"]);
   expect(parseRadio("lora")).toEqual(parseRadio("LoRaWAN"));
   expect(parseRadio("pigeons")).toBeUndefined();
 });
 
-it("says before it simulates what a radio cannot carry", () => {
+it("detects infeasible loads before simulating", () => {
   const lora = parseRadio("lora")!;
   const asked = (everyS: number, spacing: string) => () => {
     const { nodes, ...others } = drafted(everyS);
     const far = { ...nodes, placement: { kind: "grid", spacing } };
-    return buildQuestion({ ...others, nodes: far }, { ways: lora }, REQUEST.file, 0.01);
+    return buildQuestion({ ...others, nodes: far }, { technologies: lora }, REQUEST.file, 0.01);
   };
   expect(asked(60, "25 m")().choices.find(({ path }) => path === "protocols.mqtt.batch")?.values).toHaveLength(2);
   // Each second is more than the law allows, so readings have to wait for others.
@@ -74,16 +76,16 @@ it("says before it simulates what a radio cannot carry", () => {
   expect(asked(60, "100 km")).toThrow(ScenarioError);
 });
 
-it("compares all radios, and leaves out those that the board has not", async () => {
+it("compares all radios, and excludes those that the board lacks", async () => {
   const options = { deployment: {}, mayMiss: 0.01, code: "1", timeS: 1000 };
   const told: string[] = [];
   const compare = async (folder: string, board?: string) => {
     const found = await inFolder(rankRadios, drafted(60), {
       ...{ ...options, folder: join(temporary.folder, folder), deployment: { board } },
-      onLeftOut: (leftOut) => told.push(...leftOut.map(({ way }) => way.name)),
+      onLeftOut: (leftOut) => told.push(...leftOut.map(({ technology }) => technology.name)),
     });
-    const { radios, ...document } = comparisonJson(found, []);
-    const text = answerText(comparisonAnswer(found, [], "resonance"));
+    const { radios, ...document } = comparisonJson(found);
+    const text = answerText(comparisonAnswer(found, "resonance"));
     return { document: { ...document, radios: radios.map(({ scenario: _, ...one }) => one) }, text };
   };
   const { document, text } = await compare("any");
@@ -127,15 +129,15 @@ it("rejects no radio for a threshold that only the first half of a log passes", 
   const log = { ...drafted(60), sensor: { kind: "csv", file } };
   const options = { deployment: { board: "esp32" }, mayMiss: 0.01, code: "1", timeS: 1000 };
   const found = await inFolder(rankRadios, log, { ...options, folder: join(temporary.folder, "creeping") });
-  const { radios, headline } = comparisonJson(found, []);
+  const { radios, headline } = comparisonJson(found);
   expect(radios.map(({ name, doesWork }) => [name, doesWork])).toEqual([
     ["ESP-NOW", true],
     ["Wi-Fi", true],
   ]);
   expect(radios[0]!.changesAbove).toBe(1);
   expect(headline).not.toContain("missed");
-  const text = answerText(comparisonAnswer(found, [], "resonance"));
+  const text = answerText(comparisonAnswer(found, "resonance"));
   expect(text).toContain("only some of the log’s 20 alarms");
   expect(text).toMatch(/^ +The choice of radio also holds/m);
-  expect(text).toMatch(new RegExp(`^ +${found.ways[0]!.one.named.name}: [A-Z]`, "m"));
+  expect(text).toMatch(new RegExp(`^ +${found.trials[0]!.summary.named.name}: [A-Z]`, "m"));
 }, 240_000);

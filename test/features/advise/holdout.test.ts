@@ -1,29 +1,34 @@
 import { describe, expect, it } from "vitest";
-import { crossValidatedMisses, holdoutStartUs } from "../../../src/features/advise/choice.ts";
-import { safeThresholds, signalStats, tryThresholds } from "../../../src/features/advise/thresholds.ts";
+import {
+  crossValidatedMisses,
+  holdoutStartUs,
+  safeThresholds,
+  signalStats,
+  tryThresholds,
+} from "../../../src/features/advise/thresholds.ts";
 import { logOf } from "./made-question.ts";
 
 const HOUR_US = 3600e6;
 const alarmsAt = (hours: readonly number[], lastsH = 1) =>
   hours.map((hour) => ({ series: 0, startUs: hour * HOUR_US, endUs: (hour + lastsH) * HOUR_US }));
 
-describe("the middle of a log", () => {
+describe("the hold-out split", () => {
   const everyFifthHour = Array.from({ length: 20 }, (_, i) => 2 + 5 * i);
 
-  it("parts it where both halves hold enough alarms, and cuts none", () => {
+  it("needs enough alarms in both halves, and cuts none", () => {
     expect(holdoutStartUs({ alarms: alarmsAt(everyFifthHour), durationUs: 100 * HOUR_US })).toBe(50 * HOUR_US);
     const over = holdoutStartUs({ alarms: alarmsAt(everyFifthHour, 4), durationUs: 100 * HOUR_US })!;
     expect(over).toBeGreaterThan(51 * HOUR_US);
     expect(over).toBeLessThan(52 * HOUR_US);
   });
 
-  it("is of no use with few alarms, or where all are in one half", () => {
+  it("is absent with few alarms, or if all are in one half", () => {
     expect(holdoutStartUs({ alarms: alarmsAt([10, 80]), durationUs: 100 * HOUR_US })).toBeUndefined();
     expect(holdoutStartUs({ alarms: alarmsAt(everyFifthHour), durationUs: 400 * HOUR_US })).toBeUndefined();
   });
 });
 
-it("counts what half of the alarms would not have foreseen", () => {
+it("counts missed alarms in two-fold cross-validation", () => {
   // Readings jump to every other alarm from afar, and creep up to the rest.
   const log = (before: number) =>
     logOf(
@@ -33,10 +38,10 @@ it("counts what half of the alarms would not have foreseen", () => {
       }),
     );
   const lostIn = (readings: ReturnType<typeof logOf>) => {
-    const measure = signalStats(readings);
-    const tried = tryThresholds(readings, measure);
-    const chosen = safeThresholds(tried, measure, 0.01).at(-1)!;
-    return crossValidatedMisses({ path: "", values: [], tried }, measure, 0.01, chosen.change);
+    const signal = signalStats(readings);
+    const trials = tryThresholds(readings, signal);
+    const chosen = safeThresholds(trials, signal, 0.01).at(-1)!;
+    return crossValidatedMisses(trials, signal, 0.01, chosen.delta);
   };
   expect(lostIn(log(23.9))).toBe(10);
   expect(lostIn(log(20))).toBe(0);

@@ -6,7 +6,7 @@ import {
   constantAlarmWarning,
   substituteAlarmNote,
 } from "../../../src/features/draft/alarm-coverage.ts";
-import { parseAlarmOption } from "../../../src/features/draft/alarm-option.ts";
+import { parseAlarm } from "../../../src/features/draft/alarm-option.ts";
 import { parseArea, parseBattery, parseMoney } from "../../../src/features/draft/parse-amounts.ts";
 
 describe("a rule of alarm as people say it", () => {
@@ -21,13 +21,13 @@ describe("a rule of alarm as people say it", () => {
     ["0,5 °C in 1,5 h", { rate: { change: "0.5 °C", within: "1.5 h" } }, "°C"],
     ["10 °C in 15 min", { rate: { change: "10 °C", within: "15 min" } }, "°C"],
   ])("%s", (text, rule, unit) => {
-    expect(parseAlarmOption(text)).toEqual({ rule, unit });
+    expect(parseAlarm(text)).toEqual({ rule, unit });
   });
 
   it.each(["62 °C", "", ">", "hot", ">5 or >6", "<30 or >5", "<5 °C or >90 °F", "10 °C in a while", ">1,500"])(
     "is refused: %s",
     (text) => {
-      expect(parseAlarmOption(text)).toBeUndefined();
+      expect(parseAlarm(text)).toBeUndefined();
     },
   );
 });

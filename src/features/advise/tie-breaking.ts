@@ -10,7 +10,7 @@ import type { FactorGroup } from "../../views/study/factor-groups.ts";
 
 /** The ranked protocols of a study, and what they are compared by. */
 export interface Ranking extends Pick<FactorGroup, "finding" | "best" | "unable" | "arms"> {
-  readonly gauge: PrimaryMetric;
+  readonly metric: PrimaryMetric;
 }
 
 /** The recommended protocols, the best first. */
@@ -28,18 +28,18 @@ function hasEqualMisses({ missed: a }: ArmSummary, { missed: b }: ArmSummary): b
 }
 
 /**
- * The recommended protocols, and others that meet the reliability target, last as long as the best and miss as many alarms. The
- * one to take is first: the longest worst-case lifetime, then the best known.
+ * The recommended protocols, and others that meet the reliability target, last as long as the best and miss as many alarms. They
+ * are ordered by worst-case lifetime, then by how widely they are used.
  */
 export function tiedProtocols(ranking: Ranking): readonly ArmSummary[] {
-  const { best, unable, gauge } = ranking;
+  const { best, unable, metric } = ranking;
   const [first] = best;
   const chosen = recommendedSummaries(ranking);
   const isAsGood = (one: ArmSummary) =>
-    !unable.has(one) && isEquivalent(one.cost!.median, first.cost!.median, gauge) && hasEqualMisses(one, first);
-  const equals = best.filter((one) => one === first || chosen.includes(one) || isAsGood(one));
-  const longestLived = bestInWorstCase(equals, gauge);
-  return equals.toSorted(
+    !unable.has(one) && isEquivalent(one.cost!.median, first.cost!.median, metric) && hasEqualMisses(one, first);
+  const tied = best.filter((one) => one === first || chosen.includes(one) || isAsGood(one));
+  const longestLived = bestInWorstCase(tied, metric);
+  return tied.toSorted(
     (a, b) =>
       Number(longestLived.has(b)) - Number(longestLived.has(a)) ||
       FAMILIARITY_ORDER.indexOf(sideOf(a.arm)) - FAMILIARITY_ORDER.indexOf(sideOf(b.arm)),
@@ -47,19 +47,19 @@ export function tiedProtocols(ranking: Ranking): readonly ArmSummary[] {
 }
 
 /** Those with the longest worst-case lifetime; all of them where lifetimes are not compared. */
-export function bestInWorstCase(equals: readonly ArmSummary[], gauge: PrimaryMetric): ReadonlySet<ArmSummary> {
-  if (gauge.kind !== "life") return new Set(equals);
+export function bestInWorstCase(tied: readonly ArmSummary[], metric: PrimaryMetric): ReadonlySet<ArmSummary> {
+  if (metric.kind !== "life") return new Set(tied);
   const worstCaseYears = ({ worstYears, cost }: ArmSummary) => worstYears ?? cost!.median;
-  const longest = Math.max(...equals.map(worstCaseYears));
-  return new Set(equals.filter((one) => isEquivalent(worstCaseYears(one), longest, gauge)));
+  const longest = Math.max(...tied.map(worstCaseYears));
+  return new Set(tied.filter((one) => isEquivalent(worstCaseYears(one), longest, metric)));
 }
 
-/** Whether the advice chooses among equals: several are recommended, or the ranking is open. */
+/** Whether a tie must be broken: several protocols are recommended, or the ranking is not yet significant. */
 export function isTie(ranking: Ranking): boolean {
   return !isSettled(ranking.finding) || recommendedSummaries(ranking).length > 1;
 }
 
-/** The protocol to take; `undefined` where nothing has a result. */
+/** Selects the protocol to recommend; `undefined` if there are no results. */
 export function pickProtocol(ranking: Ranking): ArmSummary | undefined {
   return isTie(ranking) ? tiedProtocols(ranking)[0] : (recommendedSummaries(ranking)[0] ?? ranking.best[0]);
 }

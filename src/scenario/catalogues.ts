@@ -1,18 +1,5 @@
-/** The catalogues of model kinds that a scenario can choose from. */
+/** Helpers that turn catalogues of model kinds into settings. */
 import type { Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
-
-export interface Catalogues {
-  /** Boards have no settings; only their names matter here. */
-  readonly boards: { readonly [name: string]: object };
-  readonly accelerators: VariantCatalogue;
-  readonly placements: VariantCatalogue;
-  readonly topologies: VariantCatalogue;
-  readonly losses: VariantCatalogue;
-  readonly batteries: VariantCatalogue;
-  readonly sensors: VariantCatalogue;
-  readonly encoders: VariantCatalogue;
-  readonly protocols: VariantCatalogue;
-}
 
 export type WithSharedSettings<C extends VariantCatalogue, S extends Parameters> = {
   readonly [K in keyof C]: { readonly summary: string; readonly parameters: C[K]["parameters"] & S };

@@ -1,10 +1,9 @@
 /** Validates the setting descriptions of a user module, since Node does not check its types. */
-import * as Result from "effect/Result";
-import * as SchemaParser from "effect/SchemaParser";
+
 import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 import type { CustomKind } from "../../sim/protocol/custom/custom-kind.ts";
-import { compileSetting } from "./compile-schema.ts";
 import { inheritedParameters } from "./custom-kinds.ts";
+import { SettingsDecoder } from "./decode.ts";
 import { formatExpected } from "./expected-text.ts";
 import { isSettings } from "./shape.ts";
 import { UNITS } from "./units.ts";
@@ -62,6 +61,10 @@ function checkParameter(parameter: Parameter, location: string): readonly Invali
   if (parameter.type === "group") return checkParameters(parameter.members, `${location}.members`);
   const inner = "of" in parameter ? checkParameter(parameter.of, `${location}.of`) : [];
   if (inner.length > 0 || !("default" in parameter) || parameter.type === "variant") return inner;
-  const decoded = SchemaParser.decodeUnknownResult(compileSetting(parameter, { word: undefined }))(parameter.default);
-  return Result.isSuccess(decoded) ? [] : invalid(".default", parameter.default, formatExpected(parameter));
+  const decoder = new SettingsDecoder();
+  decoder.decode(parameter, parameter.default);
+  // Unknown keys are reported only if the default is used.
+  return decoder.errors.every(({ about }) => about === "key")
+    ? []
+    : invalid(".default", parameter.default, formatExpected(parameter));
 }

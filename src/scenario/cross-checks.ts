@@ -1,9 +1,10 @@
 /** Validation that involves more than one setting of a scenario. */
+
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
-import type { DecodedScenario } from "./description.ts";
+import type { DecodedScenario, FreeSettings } from "./description.ts";
 import { isSettings } from "./shape.ts";
-import { describeValue, formatAlternatives, type InvalidSetting } from "./value-error.ts";
+import { describeValue, formatAlternatives, type InvalidSetting, type SettingPath } from "./value-error.ts";
 
 /** Protocol names are used as keys, columns and file names. */
 const PROTOCOL_NAME = /^[a-z][a-z0-9-]{0,63}$/i;
@@ -19,7 +20,7 @@ const REQUIRED_ENCODERS: { readonly [sensor: string]: string } = {
 };
 
 /** Checks a file's structure, before its values are decoded. */
-export function checkStructure(root: { readonly [key: string]: unknown }): InvalidSetting[] {
+export function checkStructure(root: FreeSettings): InvalidSetting[] {
   return [...checkTopologyOrPlacement(root), ...checkProtocolNames(root), ...checkAlarm(root)];
 }
 
@@ -28,7 +29,7 @@ export function checkStructure(root: { readonly [key: string]: unknown }): Inval
  * fix an unusable encoder.
  */
 export function reportIncompatibleEncoders(
-  { sensor, encoder, protocols }: { readonly [key: string]: unknown },
+  { sensor, encoder, protocols }: FreeSettings,
   errors: readonly InvalidSetting[],
 ): InvalidSetting[] {
   const expected = REQUIRED_ENCODERS[String(kindOf(sensor))];
@@ -58,7 +59,7 @@ function kindOf(written: unknown): unknown {
 
 /** Checks the consistency of individually valid settings. */
 export function checkSettings(decoded: DecodedScenario): InvalidSetting[] {
-  return [...checkSensor(decoded), ...checkGateways(decoded), ...checkAudience(decoded), ...checkTexts(decoded)];
+  return [...checkSensor(decoded), ...checkAudience(decoded), ...checkTexts(decoded)];
 }
 
 /** Parses an ISO 8601 time to ms since the Unix epoch, as UTC by default; `undefined` if invalid. */
@@ -73,7 +74,7 @@ export function parseEpochMs(text: string): number | undefined {
 }
 
 /** Exactly one of topology and placement, unless both are files: then links decide and positions only draw the map. */
-function checkTopologyOrPlacement(root: { readonly [key: string]: unknown }): InvalidSetting[] {
+function checkTopologyOrPlacement(root: FreeSettings): InvalidSetting[] {
   const { nodes, topology } = root;
   const placement = isSettings(nodes) ? nodes.placement : undefined;
   const hasTopology = Object.hasOwn(root, "topology");
@@ -90,21 +91,21 @@ function checkTopologyOrPlacement(root: { readonly [key: string]: unknown }): In
   return hasPlacement ? checkPlacedRadio(root) : checkNoChannel(root);
 }
 
-function checkPlacedRadio({ radio }: { readonly [key: string]: unknown }): InvalidSetting[] {
+function checkPlacedRadio({ radio }: FreeSettings): InvalidSetting[] {
   if (kindOf(radio) !== "link") return [];
   const path = isSettings(radio) ? ["radio", "kind"] : ["radio"];
   const expected = `${formatAlternatives(Object.keys(radioCatalogue))}, which goes with a placement`;
   return [{ path, about: "value", found: describeValue("link"), expected }];
 }
 
-function checkNoChannel(root: { readonly [key: string]: unknown }): InvalidSetting[] {
+function checkNoChannel(root: FreeSettings): InvalidSetting[] {
   if (!Object.hasOwn(root, "channel")) return [];
   const expected = "no channel, since the links of a topology carry the frames";
   const hint = "for frame loss write topology.link: { kind: lossy, loss: 5 % }";
   return [{ path: ["channel"], about: "key", found: "a channel", expected, hint }];
 }
 
-function checkProtocolNames({ protocols }: { readonly [key: string]: unknown }): InvalidSetting[] {
+function checkProtocolNames({ protocols }: FreeSettings): InvalidSetting[] {
   if (!isSettings(protocols)) return [];
   const expected = "a name of letters, digits and hyphens, a letter first, at most 64 long";
   return Object.keys(protocols)
@@ -112,7 +113,7 @@ function checkProtocolNames({ protocols }: { readonly [key: string]: unknown }):
     .map((name) => ({ path: ["protocols", name], about: "key", found: describeValue(name), expected }));
 }
 
-function checkAlarm({ audience }: { readonly [key: string]: unknown }): InvalidSetting[] {
+function checkAlarm({ audience }: FreeSettings): InvalidSetting[] {
   if (!isSettings(audience)) return [];
   const { perNode } = audience;
   const entries = Array.isArray(perNode) ? perNode : [];
@@ -122,7 +123,7 @@ function checkAlarm({ audience }: { readonly [key: string]: unknown }): InvalidS
   ];
 }
 
-function checkRule(alarm: unknown, path: InvalidSetting["path"]): InvalidSetting[] {
+function checkRule(alarm: unknown, path: SettingPath): InvalidSetting[] {
   if (!isSettings(alarm)) return [];
   const rules = ALARM_RULES.filter((rule) => Object.hasOwn(alarm, rule));
   if (rules.length === 1) return [];
@@ -139,15 +140,10 @@ function checkSensor({ sensor, protocols }: DecodedScenario): InvalidSetting[] {
   return [{ path: ["sensor"], about: "value", expected: `settings of one kind: ${kinds}`, hint }];
 }
 
-function checkGateways({ nodes, audience }: DecodedScenario): InvalidSetting[] {
-  const who = subscribersOf(audience);
-  if (who !== "sink" || nodes.gateways !== 0) return [];
-  const expected = "at least 1, where the audience is the sink";
-  return [{ path: ["nodes", "gateways"], about: "value", expected }];
-}
-
 function checkAudience({ nodes, audience }: DecodedScenario): InvalidSetting[] {
-  const who = subscribersOf(audience);
+  const who = typeof audience === "object" ? audience.who : audience;
+  if (who === "sink" && nodes.gateways === 0)
+    return [{ path: ["nodes", "gateways"], about: "value", expected: "at least 1 when the audience is the sink" }];
   const nodeCount = nodes.count === undefined ? Infinity : nodes.count + (nodes.gateways ?? 0);
   if (typeof who !== "number" || who <= nodeCount) return [];
   const expected = `at most ${nodeCount}, the number of nodes including gateways`;
@@ -166,8 +162,4 @@ function checkTexts({ nodes, epoch, seed }: DecodedScenario): InvalidSetting[] {
     errors.push({ path: ["epoch"], about: "value", expected });
   }
   return errors;
-}
-
-function subscribersOf(audience: DecodedScenario["audience"]): "sink" | "all" | number {
-  return typeof audience === "object" ? audience.who : audience;
 }

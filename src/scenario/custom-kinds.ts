@@ -1,7 +1,7 @@
 /** Registry of user-defined model kinds. They are found by name like built-in kinds, but are not listed. */
 import { describe, type VariantCatalogue } from "../../models/base/parameters.ts";
 import type { CustomFamily, CustomKind } from "../../sim/protocol/custom/custom-kind.ts";
-import { builtInCatalogues as known } from "./built-in-catalogues.ts";
+import { builtInCatalogues } from "./built-in-catalogues.ts";
 import { scenarioDescription } from "./description.ts";
 
 export interface CustomKindEntry {
@@ -16,15 +16,15 @@ const { settings, protocol } = scenarioDescription;
 
 /** Each family's catalogue of models and, if separate, of descriptions. */
 const CATALOGUES: { readonly [family in CustomFamily]: readonly [object, object?] } = {
-  protocol: [known.protocols, protocol.catalogue],
-  board: [known.boards],
-  sensor: [known.sensors],
-  encoder: [known.encoders],
-  battery: [known.batteries],
-  accelerator: [known.accelerators],
-  topology: [known.topologies, settings.topology.catalogue],
-  placement: [known.placements],
-  radio: [known.radios, settings.radio.catalogue],
+  protocol: [builtInCatalogues.protocols, protocol.catalogue],
+  board: [builtInCatalogues.boards],
+  sensor: [builtInCatalogues.sensors],
+  encoder: [builtInCatalogues.encoders],
+  battery: [builtInCatalogues.batteries],
+  accelerator: [builtInCatalogues.accelerators],
+  topology: [builtInCatalogues.topologies, settings.topology.catalogue],
+  placement: [builtInCatalogues.placements],
+  radio: [builtInCatalogues.radios, settings.radio.catalogue],
 };
 
 /** As a file setting, the module is copied with the results and is part of their cache key. */
@@ -50,11 +50,6 @@ export function registerCustomKind(entry: CustomKindEntry): string {
     if (model.ownKind !== "board") addHidden(described, name, { ...model, parameters: allParameters(model) });
     return name;
   }
-}
-
-/** Number of registered kinds. It only grows, and a name never changes its meaning. */
-export function customKindCount(): number {
-  return registry.size;
 }
 
 /** Looks up a user-defined kind. */

@@ -2,22 +2,21 @@
  * Resolves user modules named in a scenario: `protocols: { mine: { from: ./my-gossip.ts } }`, `board: ./my-board.ts`. They are loaded
  * before decoding, since they describe their own settings.
  */
+
 import { relative, resolve, sep } from "node:path";
 import { CUSTOM_FAMILIES, type CustomFamily, isModulePath } from "../../sim/protocol/custom/custom-kind.ts";
 import { type CustomKindEntry, findCustomKind, isBuiltIn, registerCustomKind } from "./custom-kinds.ts";
+import type { MutableSettings } from "./description.ts";
 import { isSettings } from "./shape.ts";
-import { describeValue, type InvalidSetting, type InvalidValue } from "./value-error.ts";
+import { describeValue, type InvalidSetting, type InvalidValue, type SettingPath } from "./value-error.ts";
 
 /** Loads a module by absolute path, or returns an error. */
 export type LoadModule = (absolute: string) => CustomKindEntry | InvalidValue;
 
-type Path = InvalidSetting["path"];
-type MutableSettings = { [key: string]: unknown };
-
 /** A setting whose kind can come from a module. */
 interface Slot {
   readonly family: CustomFamily;
-  readonly path: Path;
+  readonly path: SettingPath;
   readonly owner: MutableSettings;
   readonly key: string;
 }
@@ -39,7 +38,7 @@ export function setModuleLoader(loader: LoadModule): void {
  */
 export function loadCustomModules(
   root: MutableSettings,
-  directoryOf: (path: Path) => string,
+  directoryOf: (path: SettingPath) => string,
 ): readonly InvalidSetting[] {
   return findSlots(root).flatMap((slot): InvalidSetting[] => {
     const { family, owner, key } = slot;
@@ -55,7 +54,7 @@ export function loadCustomModules(
     const { ownKind } = entry.model;
     if (ownKind !== family) return fail({ found: `a module with a ${ownKind}`, expected: `one with a ${family}` });
     const kind = registerCustomKind(entry);
-    const pathIn = (setting: Path) => relative(directoryOf(setting), absolute).split(sep).join("/");
+    const pathIn = (setting: SettingPath) => relative(directoryOf(setting), absolute).split(sep).join("/");
     if (family === "board") Object.assign(owner, { board: kind, boardFrom: pathIn(boardFromPath(slot)) });
     else owner[key] = { ...(isSettings(owner[key]) && owner[key]), kind, from: pathIn([...slot.path, "from"]) };
     return [];
@@ -64,7 +63,7 @@ export function loadCustomModules(
 
 /** A user-defined kind and the setting that uses it. */
 export interface CustomKindUse extends CustomKindEntry {
-  readonly path: Path;
+  readonly path: SettingPath;
 }
 
 /** Lists the user-defined kinds in validated settings. */
@@ -84,7 +83,7 @@ export function usesCustomCode(root: object): boolean {
 }
 
 /** The module path that a setting names, and where it is written. */
-function moduleReference(slot: Slot): { readonly from: unknown; readonly path: Path } | undefined {
+function moduleReference(slot: Slot): { readonly from: unknown; readonly path: SettingPath } | undefined {
   const { family, path, owner, key } = slot;
   const value = owner[key];
   if (isModulePath(value)) return { from: value, path };
@@ -100,12 +99,12 @@ function moduleReference(slot: Slot): { readonly from: unknown; readonly path: P
   return undefined;
 }
 
-function boardFromPath({ path }: Slot): Path {
+function boardFromPath({ path }: Slot): SettingPath {
   return [...path.slice(0, -1), "boardFrom"];
 }
 
 /** Skips `sweep`, whose values are checked when they are applied. */
-function findSlots(owner: MutableSettings, outer: Path = []): readonly Slot[] {
+function findSlots(owner: MutableSettings, outer: SettingPath = []): readonly Slot[] {
   const areProtocols = outer.length === 1 && outer[0] === "protocols";
   return Object.entries(owner).flatMap(([key, value]) => {
     if (outer.length === 0 && key === "sweep") return [];

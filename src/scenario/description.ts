@@ -1,13 +1,399 @@
-/** The scenario description for the built-in catalogues, and the types it decodes to. */
-import type { Value, Values, Variant } from "../../models/base/parameters.ts";
-import { builtInCatalogues } from "./built-in-catalogues.ts";
-import { describeProtocol, describeScenario } from "./describe-scenario.ts";
-import type { describeLink, describeTopologyShared } from "./describe-topology.ts";
+/** Declarative description of a scenario file, from which validation, defaults, error messages and the JSON Schema are derived. */
 
-export const scenarioDescription = {
-  settings: describeScenario(builtInCatalogues),
-  protocol: describeProtocol(builtInCatalogues.protocols, builtInCatalogues.encoders, builtInCatalogues.accelerators),
+import { describe, setting, type Value, type Values, type Variant } from "../../models/base/parameters.ts";
+import { pathLosses } from "../../models/channel/path-loss.ts";
+import { lossCatalogue } from "../../models/link/loss-catalogue.ts";
+import { radioCatalogue } from "../../sim/radio/catalogue.ts";
+import { builtInCatalogues } from "./built-in-catalogues.ts";
+import { withSharedSettings } from "./catalogues.ts";
+import { expectSetting } from "./describe-expect.ts";
+import { faultsSetting } from "./describe-faults.ts";
+import { describeNodes } from "./describe-nodes.ts";
+import { type describeLink, describeTopology, type describeTopologyShared } from "./describe-topology.ts";
+
+// The `audience` section: the subscribers, their tolerance and the alarm rules.
+
+const WHO_DOC = "The subscribers: the gateway (sink), every node (all), or this many nodes.";
+
+const everyoneOrSink = setting({ type: "choice", doc: "The gateway, or every node.", options: ["sink", "all"] });
+const someNodes = setting({ type: "integer", doc: "This many nodes.", minimum: 1, maximum: 1_000_000 });
+
+const tolerance = setting({
+  type: "quantity",
+  dimension: "sensor",
+  doc: "An estimate this close to the ground truth counts as correct.",
+  minimum: 0,
+  optional: true,
+});
+
+const alarm = setting({
+  type: "group",
+  doc: "The alarm condition; exactly one rule.",
+  optional: true,
+  members: {
+    outside: {
+      type: "interval",
+      doc: "Below the first or above the second value.",
+      of: { type: "quantity", dimension: "sensor", doc: "A limit." },
+      optional: true,
+    },
+    above: { type: "quantity", dimension: "sensor", doc: "Above this value.", optional: true },
+    below: { type: "quantity", dimension: "sensor", doc: "Below this value.", optional: true },
+    rate: {
+      type: "group",
+      doc: "Rate of change: at least `change`, up or down, within `within`.",
+      optional: true,
+      members: {
+        change: { type: "quantity", dimension: "sensor", doc: "Size of the change.", exclusiveMinimum: 0 },
+        within: { type: "quantity", dimension: "time", doc: "Time in which it happens.", exclusiveMinimum: 0 },
+      },
+    },
+    example: {
+      type: "boolean",
+      doc: "Whether the limit is only an example, as `init` writes it; results then carry a note. Remove it once the limit is yours.",
+      optional: true,
+    },
+  },
+});
+
+/** Shared by all protocols of a scenario. */
+const audienceSetting = setting({
+  type: "one-of",
+  doc: "The subscribers of the nodes' states, and their alarm limits and tolerance.",
+  options: [
+    everyoneOrSink,
+    someNodes,
+    {
+      type: "group",
+      doc: "Subscribers, alarm limits and tolerance.",
+      members: {
+        who: {
+          type: "one-of",
+          doc: WHO_DOC,
+          options: [everyoneOrSink, someNodes],
+          default: "sink",
+          source: "own definition: the case that MQTT is made for",
+        },
+        tolerance,
+        alarm,
+        grace: {
+          type: "quantity",
+          dimension: "time",
+          doc: "An alarm raised this long after its event has ended still counts as detected.",
+          default: "0 s",
+          source: "own choice: no grace unless the scenario gives it",
+        },
+        perNode: {
+          type: "list",
+          doc: "Per-node limits that override the common ones: { node: freezer, tolerance: 0.5 °C, alarm: { above: -15 °C } }.",
+          optional: true,
+          of: {
+            type: "group",
+            doc: "A node's own limits; omitted ones are inherited.",
+            members: {
+              node: { type: "text", names: "node", doc: "The node's name; copies of it have its limits." },
+              tolerance,
+              alarm,
+            },
+          },
+        },
+      },
+    },
+  ],
+  default: "sink",
+  source: "own definition: the case that MQTT is made for",
+});
+
+// The `radio` and `channel` sections.
+
+const radios = {
+  link: {
+    summary:
+      "No radio of its own: the links of the topology carry the frames, without collisions; receivers are always on.",
+    parameters: describe({
+      txPower: {
+        type: "quantity",
+        dimension: "power",
+        doc: "Transmit power; determines the transmit current.",
+        default: "0 dBm",
+        minimum: -40,
+        maximum: 30,
+        source: "nRF52840 product specification: the level at which its currents are given",
+      },
+    }),
+  },
+  ...radioCatalogue,
 } as const;
+
+/** Defaults to `ieee802154` with a placement, otherwise to `link`. */
+const radioSetting = setting({
+  type: "variant",
+  doc: "PHY and MAC between nodes in range, or between neighbours in a topology.",
+  catalogue: radios,
+  default: "link",
+});
+
+/** Propagation and loss; requires a placement. */
+const channelSetting = setting({
+  type: "group",
+  doc: "The radio channel between nodes; needs a placement.",
+  optional: true,
+  members: {
+    pathLoss: {
+      type: "variant",
+      doc: "Path loss model.",
+      catalogue: pathLosses,
+      default: "log-distance",
+    },
+    loss: {
+      type: "variant",
+      doc: "Frame loss in addition to noise and interference (foreign networks, machines); a bare fraction loses each frame with that probability.",
+      catalogue: lossCatalogue,
+      default: "none",
+    },
+  },
+});
+
+// `references`: published or measured values that reports show beside the simulated ones.
+
+/** Our choice, far more than a table can show. */
+const MAX_REFERENCES = 100;
+
+const referencesSetting = setting({
+  type: "list",
+  doc: "Values from elsewhere, which reports show beside the simulated ones. They change no result.",
+  of: {
+    type: "group",
+    doc: "The values that one source gives for one protocol.",
+    members: {
+      protocol: { type: "text", doc: "Its name under `protocols`." },
+      source: { type: "text", doc: "Where the values come from." },
+      messages: { type: "number", doc: "Messages sent by all nodes.", minimum: 0, optional: true },
+      bytes: { type: "quantity", dimension: "size", doc: "Bytes on air.", minimum: 0, optional: true },
+      pdr: { type: "quantity", dimension: "fraction", doc: "Packet delivery ratio.", optional: true },
+      latency: { type: "quantity", dimension: "time", doc: "Median latency.", minimum: 0, optional: true },
+      charge: {
+        type: "quantity",
+        dimension: "charge",
+        doc: "Charge drawn by all nodes, such as 75 mAh, at the supply voltage of `nodes.board`.",
+        minimum: 0,
+        optional: true,
+      },
+      lifetime: { type: "quantity", dimension: "age", doc: "Network lifetime.", minimum: 0, optional: true },
+    },
+  },
+  maximumLength: MAX_REFERENCES,
+  optional: true,
+});
+
+// The `reporting` section: minimum reporting interval and heartbeat interval.
+
+/** The two settings with one preset's defaults. */
+function describeIntervals<const A extends string, const S extends string>(apart: A, silence: S, source: string) {
+  return describe({
+    apart: {
+      type: "quantity",
+      dimension: "time",
+      doc: "Minimum interval between reports; a reading that enters or leaves an alarm (audience.alarm) is sent at once. meshtastic and meshcore keep the timing of their firmware.",
+      minimum: 0,
+      default: apart,
+      source,
+    },
+    silence: {
+      type: "one-of",
+      doc: "Heartbeat interval: the longest time without a report. A protocol's own keepAlive, maxAge or heartbeat takes precedence.",
+      options: [
+        { type: "choice", doc: "No heartbeat.", options: ["off"] },
+        { type: "quantity", dimension: "time", doc: "The heartbeat interval.", minimum: 1_000_000 },
+      ],
+      default: silence,
+      source,
+    },
+  });
+}
+
+const reportingPresets = {
+  own: {
+    summary: "Custom intervals.",
+    parameters: describeIntervals(
+      "0 s",
+      "1 h",
+      "own choice: the heartbeat interval is that of Zigbee2MQTT, and changes are sent at once",
+    ),
+  },
+  zigbee2mqtt: {
+    summary: "Zigbee2MQTT's reporting intervals for temperature, humidity, pressure and similar sensors.",
+    parameters: describeIntervals(
+      "10 s",
+      "1 h",
+      "Koenkk/zigbee-herdsman-converters, src/lib/reporting.ts: temperature, humidity",
+    ),
+  },
+  matter: {
+    summary: "Home Assistant's subscription intervals for battery-powered Matter devices.",
+    parameters: describeIntervals(
+      "0 s",
+      "10 min",
+      "home-assistant-libs/python-matter-server, device_controller.py: NODE_SUBSCRIPTION_FLOOR_ICD, NODE_SUBSCRIPTION_CEILING_BATTERY_POWERED",
+    ),
+  },
+} as const;
+
+/** Shared by all protocols. */
+const reportingSetting = setting({
+  type: "variant",
+  doc: "Reporting intervals for all protocols: zigbee2mqtt, matter, or { apart: 10 s, silence: 1 h }.",
+  catalogue: reportingPresets,
+  default: "own",
+});
+
+/** `verdict`: the criterion by which a sweep compares protocols. */
+const verdictSetting = setting({
+  type: "group",
+  doc: "The criteria by which a sweep compares protocols. They change no simulation, and a single run ignores them.",
+  optional: true,
+  members: {
+    by: {
+      type: "choice",
+      doc: "Total energy of all nodes, or network lifetime: time to first node death, with ties broken by the median node.",
+      options: ["energy", "battery-life"],
+      default: "battery-life",
+      source: "own choice: what owners of sensors notice",
+    },
+    mayMiss: {
+      type: "one-of",
+      doc: "Reliability target: the share of alarms that a protocol may miss. Left out: 2 % more than the best protocol misses, and no more than 10 %.",
+      options: [
+        { type: "quantity", dimension: "fraction", doc: "This share.", minimum: 0 },
+        {
+          type: "choice",
+          doc: "2 % more than the best protocol misses, however much that is.",
+          options: ["as-the-best"],
+        },
+      ],
+      optional: true,
+    },
+  },
+});
+
+const routingSetting = setting({
+  type: "choice",
+  doc: "Routing to the gateway. known: static routes, at no cost; rpl: nodes choose another parent when theirs fails, and RPL's control traffic is counted.",
+  options: ["known", "rpl"],
+  default: "known",
+  source: "own choice: as in the published comparisons; every result lists it as an assumption",
+});
+
+const encoderSetting = setting({
+  type: "variant",
+  doc: "Encodes samples as vectors whose distance is semantic; required by protocols that compare semantic distance.",
+  catalogue: builtInCatalogues.encoders,
+  optional: true,
+});
+
+/** Typed so that any name is allowed, since users can register boards. */
+const boards: { readonly [name: string]: object; readonly nrf52840: object } = builtInCatalogues.boards;
+
+/** The top-level settings, except those with free keys (`protocols`, `sweep`, `repeat`). */
+const settings = describe({
+  title: { type: "text", doc: "What is simulated, in a few words." },
+  description: { type: "text", doc: "More about it: the question, the assumptions.", optional: true },
+  seed: {
+    type: "text",
+    doc: "Seeds all RNG streams: the same seed gives the same run.",
+    default: "1",
+    source: "own definition",
+  },
+  duration: {
+    type: "quantity",
+    dimension: "time",
+    doc: "Simulated time. Left out: as long as the sensor's series, where it has an end.",
+    exclusiveMinimum: 0,
+    optional: true,
+  },
+  warmup: {
+    type: "quantity",
+    dimension: "time",
+    doc: "Warm-up period at the start of the run, part of `duration`. Metrics count only what follows it, and lifetime charges its energy once. It changes no digest. Left out: none.",
+    minimum: 0,
+    optional: true,
+  },
+  epoch: {
+    type: "text",
+    doc: "Date and time at the start of the run (ISO 8601; without a time zone: UTC).",
+    default: "2026-01-01T00:00:00Z",
+    source: "own definition",
+  },
+  digestWindow: {
+    type: "quantity",
+    dimension: "time",
+    doc: "Width of the time windows in which two runs can be compared.",
+    default: "1 min",
+    exclusiveMinimum: 0,
+    source: "own definition",
+  },
+  tieShuffle: {
+    type: "integer",
+    doc: "Shuffles the order of simultaneous events of different nodes, to find results that depend on it. Left out: by node.",
+    minimum: 0,
+    optional: true,
+  },
+  nodes: describeNodes(
+    boards,
+    builtInCatalogues.accelerators,
+    builtInCatalogues.batteries,
+    builtInCatalogues.placements,
+  ),
+  topology: describeTopology(builtInCatalogues.topologies, builtInCatalogues.losses),
+  radio: radioSetting,
+  channel: channelSetting,
+  security: {
+    type: "choice",
+    doc: "What is encrypted and authenticated, for all protocols alike. link: each frame, on each hop; tls: from end to end, with a handshake before the first message.",
+    options: ["none", "link", "tls"],
+    default: "none",
+    source: "own choice: as in the published comparisons; every result lists it as an assumption",
+  },
+  routing: routingSetting,
+  battery: {
+    type: "variant",
+    doc: "The battery of each node, unless nodes.groups overrides it; gateways run on mains power.",
+    catalogue: builtInCatalogues.batteries,
+    default: "linear",
+  },
+  sensor: {
+    type: "variant",
+    doc: "What the nodes measure. Left out: nothing, where protocols only compute.",
+    catalogue: builtInCatalogues.sensors,
+    default: "none",
+  },
+  encoder: encoderSetting,
+  audience: audienceSetting,
+  reporting: reportingSetting,
+  faults: faultsSetting,
+  expect: expectSetting,
+  verdict: verdictSetting,
+  references: referencesSetting,
+});
+
+const protocolAccelerator = setting({
+  type: "variant",
+  doc: "The accelerator of all sensing nodes while this protocol runs, in place of nodes.accelerator and those of nodes.groups; cpu: none.",
+  catalogue: builtInCatalogues.accelerators,
+  optional: true,
+});
+
+/** One entry of `protocols`: its settings and an optional encoder or accelerator. */
+const protocol = setting({
+  type: "variant",
+  doc: "A protocol with its settings; left empty, its defaults apply.",
+  catalogue: withSharedSettings(builtInCatalogues.protocols, {
+    encoder: encoderSetting,
+    accelerator: protocolAccelerator,
+  }),
+});
+
+export const scenarioDescription = { settings, protocol } as const;
 
 type BuiltInCatalogues = typeof builtInCatalogues;
 type Described = Values<(typeof scenarioDescription)["settings"]>;
@@ -35,6 +421,9 @@ export type DecodedScenario = Omit<Described, "topology"> & {
   readonly sweep?: FreeSettings;
   readonly repeat?: FreeSettings;
 };
+
+/** Untyped settings while overrides and short forms are applied. */
+export type MutableSettings = { [key: string]: unknown };
 
 /** Untyped settings, as written in the file. */
 export type FreeSettings = { readonly [key: string]: unknown };

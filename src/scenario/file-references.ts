@@ -1,9 +1,11 @@
 /** Finds and rewrites the file paths in a scenario's settings. Does no I/O. */
+
 import { relative, resolve, sep } from "node:path";
 import type { FreeSettings } from "./description.ts";
 import { findOverrideOf, type Override } from "./overrides.ts";
 import type { Settings } from "./resolved.ts";
-import { type SettingPath, type SettingsContainer, visitSettings } from "./visit-settings.ts";
+import type { SettingPath } from "./value-error.ts";
+import { type SettingsContainer, visitSettings } from "./visit-settings.ts";
 
 export interface FileReference {
   /** The setting's path: ["sensor", "file"]. */
@@ -35,9 +37,9 @@ export interface FileRelocation {
 /** Returns a copy of the settings with these file paths replaced. */
 export function withFilePaths(readable: FreeSettings, files: readonly FileRelocation[]): FreeSettings {
   const copy = structuredClone(readable);
-  for (const { path, place: newPath } of files) {
+  for (const { path, place } of files) {
     const owner = path.slice(0, -1).reduce<unknown>((at, key) => (at as SettingsContainer)[key], copy);
-    (owner as SettingsContainer)[path.at(-1)!] = newPath;
+    (owner as SettingsContainer)[path.at(-1)!] = place;
   }
   return copy;
 }

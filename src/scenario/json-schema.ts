@@ -8,14 +8,20 @@ import type {
   VariantCatalogue,
 } from "../../models/base/parameters.ts";
 import { CUSTOM_FAMILIES } from "../../sim/protocol/custom/custom-kind.ts";
-import { settingDefault } from "./compile-schema.ts";
 import { allParameters, type CustomKindEntry } from "./custom-kinds.ts";
+import { PROTOCOLS_DOC, settingDefault } from "./decode.ts";
 import { acceptedUnits } from "./quantity.ts";
-import { PROTOCOLS_DOC, type ScenarioDescription } from "./schema.ts";
+
 import { STUDY_SCHEMAS } from "./sweep/describe-sweep.ts";
 import { unitsOf } from "./units.ts";
 
 export type JsonSchema = { readonly [keyword: string]: unknown };
+
+/** The top-level settings, and the description of an entry of `protocols`. */
+interface ScenarioDescription {
+  readonly settings: Parameters;
+  readonly protocol: Variant;
+}
 
 const DIALECT = "https://json-schema.org/draft/2020-12/schema";
 const NUMBER = String.raw`[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?`;
@@ -31,7 +37,10 @@ export function scenarioJsonSchema(
   modules: readonly CustomKindEntry[] = [],
 ): JsonSchema {
   const kinds = Object.keys(protocol.catalogue);
-  const named = Object.fromEntries(kinds.map((kind) => [kind, orModule(namedProtocol(protocol, kind))]));
+  // An entry of `protocols` that is named after a kind defaults to that kind.
+  const named = Object.fromEntries(
+    kinds.map((kind) => [kind, orModule(variantSchema({ ...protocol, default: kind }, protocolRef))]),
+  );
   const properties = {
     ...propertySchemas(settings),
     // A numeric seed is taken as written.
@@ -158,14 +167,19 @@ function boundsOf({ minimum, exclusiveMinimum, maximum }: Numeric): JsonSchema {
  */
 function variantSchema(
   parameter: Variant,
-  ofKind: (kind: string) => JsonSchema = (kind) => kindSchema(parameter.catalogue, kind),
+  ofKind: (kind: string) => JsonSchema = (kind) =>
+    objectSchema(parameter.catalogue[kind]!.parameters, { kind: { const: kind } }),
 ): JsonSchema {
   const { catalogue } = parameter;
   const kinds = Object.keys(catalogue);
   const words = kinds.map((kind) => ({ const: kind, description: catalogue[kind]!.summary }));
   const chosen = kinds.map((kind) =>
     ifThen(
-      { type: "object", properties: { kind: { const: kind } }, ...requireKindUnlessDefault(parameter, kind) },
+      {
+        type: "object",
+        properties: { kind: { const: kind } },
+        ...(kind !== parameter.default && { required: ["kind"] }),
+      },
       ofKind(kind),
     ),
   );
@@ -188,15 +202,6 @@ function anyKindSchema(parameter: Variant): JsonSchema {
   return { description: parameter.doc, anyOf: kinds.map((kind) => variantSchema({ ...parameter, default: kind })) };
 }
 
-function requireKindUnlessDefault(parameter: Variant, kind: string): JsonSchema {
-  return kind === parameter.default ? {} : { required: ["kind"] };
-}
-
-/** An entry of `protocols` that is named after a kind defaults to that kind. */
-function namedProtocol(protocol: Variant, kind: string): JsonSchema {
-  return variantSchema({ ...protocol, default: kind }, protocolRef);
-}
-
 /** Any entry can have any kind, so each kind is defined once in `$defs`. */
 const definitionName = (kind: string): string => `protocol-${kind}`;
 const protocolRef = (kind: string): JsonSchema => ({ $ref: `#/$defs/${definitionName(kind)}` });
@@ -211,10 +216,6 @@ function protocolDefs(catalogue: VariantCatalogue): { readonly [name: string]: J
     defs[definitionName(kind)] = objectSchema(others, { kind: { const: kind }, ...shared });
   }
   return defs;
-}
-
-function kindSchema(catalogue: VariantCatalogue, kind: string): JsonSchema {
-  return objectSchema(catalogue[kind]!.parameters, { kind: { const: kind } });
 }
 
 function objectSchema(members: Parameters, extra: { readonly [name: string]: JsonSchema } = {}): JsonSchema {

@@ -1,12 +1,14 @@
 /** Parses and validates scenario text with overrides, returning a frozen scenario or all its problems. */
+
 import { createHash } from "node:crypto";
 import { dirname, resolve } from "node:path";
-import * as Result from "effect/Result";
 import type { Parameter } from "../../models/base/parameters.ts";
 import { BoundedCache } from "./bounded-cache.ts";
 import { checkSettings, checkStructure, parseEpochMs, reportIncompatibleEncoders } from "./cross-checks.ts";
 import { loadCustomModules } from "./custom-modules.ts";
-import { type DecodedScenario, type FreeSettings, scenarioDescription } from "./description.ts";
+import { SettingsDecoder } from "./decode.ts";
+import { type DecodedScenario, type MutableSettings, scenarioDescription } from "./description.ts";
+import { encodeScenario } from "./encode.ts";
 import { rebaseFiles } from "./file-references.ts";
 import {
   applyOverride,
@@ -17,13 +19,12 @@ import {
   readOverrides,
   staleKindHint,
 } from "./overrides.ts";
-import { MAXIMUM_PROBLEMS, parseYaml, toPlainData } from "./parse-yaml.ts";
+import { MAXIMUM_PROBLEMS, parseYaml } from "./parse-yaml.ts";
 import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "./problem.ts";
 import { deepFreeze, type Scenario, type Settings, type TopologySettings } from "./resolved.ts";
-import { type ScenarioSchema, scenarioSchema } from "./schema.ts";
 import { isSettings } from "./shape.ts";
 import { expandScenario } from "./short-forms.ts";
-import { describeValue, formatAlternatives, type InvalidSetting } from "./value-error.ts";
+import { describeValue, formatAlternatives, type InvalidSetting, type SettingPath } from "./value-error.ts";
 import { YamlLocator } from "./yaml-locator.ts";
 
 const LOG_EXTENSION = /\.(csv|tsv)$/i;
@@ -67,11 +68,9 @@ export function builtInScenario(text: string, set: readonly string[] = []): Scen
 export class ScenarioLoader {
   readonly #options: LoadOptions;
   readonly #parsed: ParsedText;
-  readonly #schema: ScenarioSchema;
   readonly #overrides = new BoundedCache<ParsedOverrides>(MAX_CACHED_OVERRIDES);
 
-  constructor(input: string | Uint8Array, options: LoadOptions, schema = scenarioSchema()) {
-    this.#schema = schema;
+  constructor(input: string | Uint8Array, options: LoadOptions) {
     this.#options = options;
     this.#parsed = parseText(input, options.file);
   }
@@ -89,7 +88,7 @@ export class ScenarioLoader {
     const { root, blocked } = applyOverrides(this.#parsed.root, overrides);
     const workingDirectory = this.#options.workingDirectory ?? process.cwd();
     const directory = resolve(workingDirectory, dirname(file));
-    const directoryOf = (path: InvalidSetting["path"]) => {
+    const directoryOf = (path: SettingPath) => {
       const override = findOverrideOf(overrides, path);
       return override === undefined || override.isInFile ? directory : workingDirectory;
     };
@@ -97,15 +96,17 @@ export class ScenarioLoader {
     if (moduleErrors.length > 0)
       return failure(moduleErrors.map((error) => toProblem(error, { root, file, locator, overrides })));
     expandScenario(root);
-    const decoded = decodeAndCheck(root, this.#schema);
-    const errors = [...blocked, ...(Result.isFailure(decoded) ? decoded.failure : [])];
+    const decoder = new SettingsDecoder();
+    const decoded = decoder.decodeScenario(root);
+    const invalid =
+      decoder.errors.length > 0 ? reportIncompatibleEncoders(root, decoder.errors) : checkSettings(decoded);
+    const errors = [...blocked, ...checkStructure(root), ...invalid];
     const shown = errors.slice(0, MAXIMUM_PROBLEMS); // locating errors is slow, so cap their number
     const all = problems.concat(shown.map((error) => toProblem(error, { root, file, locator, overrides })));
-    if (Result.isFailure(decoded) || all.length > 0) return failure(all);
-    const settings = structuredClone(decoded.success); // the schema caches its result
-    rebaseFiles(settings, overrides, { workingDirectory, directory });
-    const readable = this.#schema.encode(settings) as FreeSettings;
-    return { ok: true, scenario: buildScenario({ text, sha256 }, settings, readable, this.#schema.unit.word) };
+    if (all.length > 0) return failure(all);
+
+    rebaseFiles(decoded, overrides, { workingDirectory, directory });
+    return { ok: true, scenario: buildScenario({ text, sha256 }, decoded, decoder.sensorUnit) };
   }
 
   /** Returns an unvalidated top-level section, with overrides applied. */
@@ -115,7 +116,7 @@ export class ScenarioLoader {
   }
 
   /** Finds where a setting was given: in the file or in an override. */
-  originOf(path: InvalidSetting["path"], about: InvalidSetting["about"] = "value"): SettingOrigin {
+  originOf(path: SettingPath, about: InvalidSetting["about"] = "value"): SettingOrigin {
     const { file } = this.#options;
     const { overrides } = this.#overridesOf([], this.#options.seed);
     if (!this.#parsed.ok) return { file, line: 1, column: 1, source: undefined };
@@ -144,13 +145,7 @@ function applyOverrides(
   overrides: readonly Override[],
 ): { root: MutableSettings; blocked: InvalidSetting[] } {
   const copy = structuredClone(root) as MutableSettings;
-  return { root: copy, blocked: overrides.flatMap((override) => applyOverride(copy, cloneOverride(override)) ?? []) };
-}
-
-type MutableSettings = { [key: string]: unknown };
-
-function cloneOverride(override: Override): Override {
-  return typeof override.value === "object" ? structuredClone(override) : override;
+  return { root: copy, blocked: overrides.flatMap((override) => applyOverride(copy, structuredClone(override)) ?? []) };
 }
 
 type ParsedText =
@@ -165,10 +160,9 @@ type ParsedText =
 
 function parseText(input: string | Uint8Array, file: string): ParsedText {
   const yaml = parseYaml(input, file);
-  const plain = yaml.ok ? toPlainData(yaml.yaml, file) : yaml;
-  if (!yaml.ok || !plain.ok) return { ok: false, problems: plain.ok ? [] : plain.problems };
-  const root = plain.value;
-  const locator = new YamlLocator(yaml.yaml);
+  if (!yaml.ok) return yaml;
+  const { text, value: root } = yaml;
+  const locator = new YamlLocator(yaml);
   if (!isSettings(root)) {
     const { line, column } = locator.locate([]);
     const hint = LOG_EXTENSION.test(file) ? { hint: `For a log of readings, resonance init ${file} writes one.` } : {};
@@ -176,21 +170,7 @@ function parseText(input: string | Uint8Array, file: string): ParsedText {
     return { ok: false, problems: [problemAt({ file, line, column }, [], error, describeValue(root))] };
   }
   keepSeedLiteral(root, locator);
-  const { text } = yaml.yaml;
   return { ok: true, text, sha256: createHash("sha256").update(text, "utf8").digest("hex"), root, locator };
-}
-
-function decodeAndCheck(
-  root: { readonly [key: string]: unknown },
-  schema: ScenarioSchema,
-): Result.Result<DecodedScenario, InvalidSetting[]> {
-  const structure = checkStructure(root);
-  const decoded = schema.decode(root);
-  if (Result.isFailure(decoded))
-    return Result.fail([...structure, ...reportIncompatibleEncoders(root, decoded.failure)]);
-  const scenario = decoded.success as DecodedScenario;
-  const errors = [...structure, ...checkSettings(scenario)];
-  return errors.length > 0 ? Result.fail(errors) : Result.succeed(scenario);
 }
 
 function failure(problems: readonly ScenarioProblem[]): LoadResult {
@@ -217,9 +197,9 @@ function findOrigin(
   { path, about }: Pick<InvalidSetting, "path" | "about">,
   { file, locator, overrides }: OriginContext,
 ): SettingOrigin {
-  const { line, column, isExact: isWhole, source } = locator.locate(path, about);
-  const override = findOverrideOf(overrides, path) ?? (isWhole ? undefined : findOverrideWithin(overrides, path));
-  if (override === undefined) return { file, line, column, source: isWhole ? source : undefined };
+  const { line, column, isExact, source } = locator.locate(path, about);
+  const override = findOverrideOf(overrides, path) ?? (isExact ? undefined : findOverrideWithin(overrides, path));
+  if (override === undefined) return { file, line, column, source: isExact ? source : undefined };
   return { file: override.place, line: undefined, column: undefined, source: undefined };
 }
 
@@ -240,9 +220,9 @@ function toProblem(
 function buildScenario(
   source: Pick<Scenario, "text" | "sha256">,
   decoded: DecodedScenario,
-  readable: FreeSettings,
   sensorUnit: string | undefined,
 ): Scenario {
+  const readable = encodeScenario(decoded, sensorUnit);
   const { epoch, sweep, repeat, ...rest } = decoded;
   const settings = { ...rest, epochMs: parseEpochMs(epoch), topology: withLatencyPair(decoded.topology) } as Settings;
   return deepFreeze({ ...source, readable, settings, sensorUnit, sweep, repeat });
@@ -257,7 +237,7 @@ function withLatencyPair(topology: DecodedScenario["topology"]): TopologySetting
 }
 
 /** Suggests the right place for a key that exists at the top level, in another group or in another protocol. */
-function misplacedKeyHint(path: InvalidSetting["path"]): string | undefined {
+function misplacedKeyHint(path: SettingPath): string | undefined {
   const key = String(path.at(-1));
   const { settings, protocol } = scenarioDescription;
   if (path[0] === "protocols") {

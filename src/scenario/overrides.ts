@@ -1,15 +1,15 @@
 /** Parses and applies the overrides `--set path=value` and `--seed`. */
 
-import { parseYaml, toPlainData } from "./parse-yaml.ts";
+import { parseYaml } from "./parse-yaml.ts";
 import type { ScenarioProblem } from "./problem.ts";
 import { isSettings } from "./shape.ts";
 import { expandShortForm } from "./short-forms.ts";
-import { describeValue, type InvalidSetting } from "./value-error.ts";
+import { describeValue, type InvalidSetting, type SettingPath } from "./value-error.ts";
 
 /** A parsed override, with its name for messages. */
 export interface Override {
   readonly place: string;
-  readonly path: readonly (string | number)[];
+  readonly path: SettingPath;
   readonly value: unknown;
   /** It comes from the file's own `sweep`, so its file names are relative to that file. */
   readonly isInFile?: boolean;
@@ -63,7 +63,8 @@ export function applyOverride(root: object, { path, value }: Override): InvalidS
       };
     }
     const container = target as { [key: string]: unknown };
-    if (isLast && removesSetting(container, { path, value })) delete container[key];
+    const isProtocol = path.length === 2 && path[0] === "protocols";
+    if (isLast && value === null && !isProtocol && !Array.isArray(container)) delete container[key];
     else if (isLast) container[key] = value;
     else if (!Object.hasOwn(container, key) || container[key] === null) container[key] = {};
     else container[key] = expandShortForm(path.slice(0, index + 1), container[key]);
@@ -72,23 +73,18 @@ export function applyOverride(root: object, { path, value }: Override): InvalidS
   return undefined;
 }
 
-function removesSetting(container: object, { path, value }: Pick<Override, "path" | "value">): boolean {
-  const isProtocol = path.length === 2 && path[0] === "protocols";
-  return value === null && !isProtocol && !Array.isArray(container);
-}
-
 /** Returns the last override that set this path or an ancestor. */
-export function findOverrideOf(overrides: readonly Override[], path: InvalidSetting["path"]): Override | undefined {
+export function findOverrideOf(overrides: readonly Override[], path: SettingPath): Override | undefined {
   return overrides.findLast((override) => startsWith(path, override.path));
 }
 
 /** Returns the last override that set this path or a descendant. */
-export function findOverrideWithin(overrides: readonly Override[], path: InvalidSetting["path"]): Override | undefined {
+export function findOverrideWithin(overrides: readonly Override[], path: SettingPath): Override | undefined {
   return overrides.findLast((override) => startsWith(override.path, path));
 }
 
 /** Returns a hint if an override changed a section's `kind` but left the old kind's settings. */
-export function staleKindHint(overrides: readonly Override[], path: InvalidSetting["path"]): string | undefined {
+export function staleKindHint(overrides: readonly Override[], path: SettingPath): string | undefined {
   if (findOverrideOf(overrides, path) !== undefined) return undefined;
   const changed = overrides.findLast(({ path: set }) => set.at(-1) === "kind" && startsWith(path, set.slice(0, -1)));
   if (changed === undefined) return undefined;
@@ -96,7 +92,7 @@ export function staleKindHint(overrides: readonly Override[], path: InvalidSetti
   return `--set ${part}=${String(changed.value)} takes that kind without the settings of the former one`;
 }
 
-function startsWith(path: InvalidSetting["path"], start: InvalidSetting["path"]): boolean {
+function startsWith(path: SettingPath, start: SettingPath): boolean {
   return start.length <= path.length && start.every((key, index) => String(key) === String(path[index]));
 }
 
@@ -115,8 +111,7 @@ function readAssignment(assignment: string): Override | ScenarioProblem[] {
   const steps = path.split(/[.[]/u).map((step) => (step.endsWith("]") ? Number(step.slice(0, -1)) : step));
   if (steps.length > MAX_PATH_DEPTH) return problem("a path this long", `at most ${MAX_PATH_DEPTH} names`);
   if (text.trim() === "") return { place: label, path: steps, value: null };
-  const yaml = parseYaml(text, label);
-  const plain = yaml.ok ? toPlainData(yaml.yaml, label) : yaml;
+  const plain = parseYaml(text, label);
   if (plain.ok) {
     // As in a file, a numeric seed is taken as written.
     const isSeed = path === "seed" && typeof plain.value === "number";

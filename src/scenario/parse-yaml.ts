@@ -2,9 +2,9 @@
 
 import type { Document, Node, Pair } from "yaml";
 import { Composer, isAlias, isMap, isScalar, isSeq, Lexer, LineCounter, Parser } from "yaml";
-import type { ScenarioProblem } from "./problem.ts";
+import { problemAt, type ScenarioProblem } from "./problem.ts";
 import { decodeUnicode } from "./unicode-text.ts";
-import { excerpt } from "./value-error.ts";
+import { excerpt, type InvalidValue } from "./value-error.ts";
 
 /** Far above any readable scenario, far below what exhausts memory. */
 export const MAXIMUM_BYTES = 4 * 1024 * 1024;
@@ -19,8 +19,9 @@ export interface ParsedYaml {
   readonly lines: LineCounter;
 }
 
+/** `value` is plain data in which no mapping or list is shared. */
 export type YamlResult =
-  | { readonly ok: true; readonly yaml: ParsedYaml }
+  | (ParsedYaml & { readonly ok: true; readonly value: unknown })
   | { readonly ok: false; readonly problems: ScenarioProblem[] };
 
 /** Maximum number of problems reported for one text. */
@@ -35,7 +36,7 @@ const FENCE = /^(?:```|~~~)/mu;
 const UNICODE_SPACES = /^[ \u00A0\u202F\u3000]+|:[\u00A0\u202F\u3000]/gmu;
 
 /**
- * Parses YAML 1.2 (core schema): one document, string keys, no tags.
+ * Parses YAML 1.2 (core schema): one document, unique string keys, no tags. Aliases are expanded.
  * @param file name for messages
  */
 export function parseYaml(input: string | Uint8Array, file: string): YamlResult {
@@ -58,28 +59,26 @@ export function parseYaml(input: string | Uint8Array, file: string): YamlResult 
     if (!(error instanceof NestingError)) throw error;
     return { ok: false, problems: [nestingProblem(file, lines, error.offset)] };
   }
-  const problems = collectProblems(documents, { text, file, lines });
+  const problems = collectProblems(documents, text, file, lines);
   if (problems.length > 0) return { ok: false, problems };
   const document = documents[0]!; // the composer always yields one
   if (document.contents === null) return reject("nothing", "a scenario");
-  return { ok: true, yaml: { text, document, lines } };
+  const reader = new PlainReader(lines, file);
+  const value = reader.read(document.contents, 0, false);
+  return reader.problems.length > 0
+    ? { ok: false, problems: reader.problems }
+    : { ok: true, text, document, lines, value };
 }
 
-/** Creates the problem for excessive nesting. */
 function nestingProblem(file: string, lines: LineCounter, offset: number): ScenarioProblem {
   const expected = `at most ${MAXIMUM_DEPTH} levels of nesting`;
   return yamlProblem(file, lines, offset, { found: "deeper nesting", expected });
 }
 
 /** Creates a problem at an offset in the text. */
-function yamlProblem(
-  file: string,
-  lines: LineCounter,
-  offset: number,
-  { found, expected, hint }: { readonly found: string; readonly expected: string; readonly hint?: string },
-): ScenarioProblem {
+function yamlProblem(file: string, lines: LineCounter, offset: number, error: InvalidValue): ScenarioProblem {
   const { line, col } = lines.linePos(offset);
-  return { file, line: Math.max(1, line), column: Math.max(1, col), path: "", found, expected, hint };
+  return problemAt({ file, line: Math.max(1, line), column: Math.max(1, col) }, [], error, "");
 }
 
 class NestingError extends Error {
@@ -123,8 +122,10 @@ function* tokens(text: string, lines: LineCounter): ReturnType<Parser["parse"]> 
 
 /** Reports only the first syntax error, since it causes many more. */
 function collectProblems(
-  [first, second]: readonly Document[],
-  { text, file, lines }: { readonly text: string; readonly file: string; readonly lines: LineCounter },
+  [first, second]: Document[],
+  text: string,
+  file: string,
+  lines: LineCounter,
 ): ScenarioProblem[] {
   const all = [...first!.errors, ...first!.warnings];
   const syntax = all.find(({ code }) => code !== "TAG_RESOLVE_FAILED");
@@ -179,33 +180,22 @@ export function nodeOffset(node: unknown): number | undefined {
 /** Stops a “billion laughs” file; no real scenario needs a tenth of this. */
 const MAXIMUM_ALIASED_VALUES = 10_000;
 
-/** Plain data in which no mapping or list is shared. */
-export type PlainResult =
-  | { readonly ok: true; readonly value: unknown }
-  | { readonly ok: false; readonly problems: ScenarioProblem[] };
-
-/** Converts a document to plain data, expanding aliases. Rejects duplicate or invalid keys, and dangling or excessive aliases. */
-export function toPlainData(yaml: ParsedYaml, file: string): PlainResult {
-  const reader = new PlainReader(yaml, file);
-  const value = reader.read(yaml.document.contents, 0, false);
-  return reader.problems.length === 0 ? { ok: true, value } : { ok: false, problems: reader.problems };
-}
-
+/** Converts a document to plain data. Rejects duplicate or invalid keys, and dangling or excessive aliases. */
 class PlainReader {
   readonly problems: ScenarioProblem[] = [];
-  readonly #yaml: ParsedYaml;
+  readonly #lines: LineCounter;
   readonly #file: string;
   readonly #anchors = new Map<string, Node>();
   #aliased = 0;
 
-  constructor(yaml: ParsedYaml, file: string) {
-    this.#yaml = yaml;
+  constructor(lines: LineCounter, file: string) {
+    this.#lines = lines;
     this.#file = file;
   }
 
   read(node: unknown, depth: number, isAliased: boolean): unknown {
     if (depth > MAXIMUM_DEPTH) {
-      this.#add(nestingProblem(this.#file, this.#yaml.lines, nodeOffset(node) ?? 0));
+      this.#add(nestingProblem(this.#file, this.#lines, nodeOffset(node) ?? 0));
       return null;
     }
     if (isAliased && ++this.#aliased > MAXIMUM_ALIASED_VALUES) {
@@ -250,7 +240,7 @@ class PlainReader {
   }
 
   #problem(node: unknown, found: string, expected: string): void {
-    this.#add(yamlProblem(this.#file, this.#yaml.lines, nodeOffset(node) ?? 0, { found, expected }));
+    this.#add(yamlProblem(this.#file, this.#lines, nodeOffset(node) ?? 0, { found, expected }));
   }
 
   #add(problem: ScenarioProblem): void {

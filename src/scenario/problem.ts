@@ -1,5 +1,5 @@
 /** Scenario errors with their location in a file or an override. */
-import type { InvalidSetting, InvalidValue } from "./value-error.ts";
+import type { InvalidValue, SettingPath } from "./value-error.ts";
 
 /** An error in a scenario, as shown to the user. */
 export interface ScenarioProblem {
@@ -27,7 +27,7 @@ export interface ProblemLocation {
  */
 export function problemAt(
   location: ProblemLocation,
-  path: InvalidSetting["path"],
+  path: SettingPath,
   error: InvalidValue,
   found: string,
 ): ScenarioProblem {
@@ -52,7 +52,7 @@ export function sortProblems(problems: readonly ScenarioProblem[]): ScenarioProb
 }
 
 /** Formats a path: `sensor.episode.magnitude[0]`. */
-export function formatSettingPath(path: InvalidSetting["path"]): string {
+export function formatSettingPath(path: SettingPath): string {
   return path.map((key, index) => (typeof key === "number" ? `[${key}]` : index === 0 ? key : `.${key}`)).join("");
 }
 

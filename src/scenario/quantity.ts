@@ -146,8 +146,3 @@ export function parseTimeUs(written: string): number {
   if (!time.ok) throw new Error(`"${written}" is no time.`);
   return time.value;
 }
-
-/** The scenario's sensor unit. The first unit seen fixes it and later ones must agree; bare numbers agree with any. */
-export interface SensorUnit {
-  word: string | undefined;
-}

@@ -7,15 +7,16 @@ import { BAND_HZ, defaultReferenceLoss } from "../../models/channel/path-loss.ts
 import { DEFAULT_RADIO } from "../../sim/radio/catalogue.ts";
 import { findRadio } from "../../sim/radio/medium-factory.ts";
 import { expandExpect } from "./describe-expect.ts";
-import { scenarioDescription } from "./description.ts";
+import { type MutableSettings, scenarioDescription } from "./description.ts";
 import { parseQuantity } from "./quantity.ts";
 import { isSettings } from "./shape.ts";
+import type { SettingPath } from "./value-error.ts";
 
 /**
  * Expands the short form at a path (`audience: sink`, a fraction as loss, a bare kind), so that its members can be set. Other values are
  * unchanged.
  */
-export function expandShortForm(path: readonly (string | number)[], value: unknown): unknown {
+export function expandShortForm(path: SettingPath, value: unknown): unknown {
   if (typeof value !== "string" && typeof value !== "number") return value;
   if (path.length === 1 && path[0] === "audience") return { who: value };
   const holder = { loss: value };
@@ -24,14 +25,14 @@ export function expandShortForm(path: readonly (string | number)[], value: unkno
   return typeof value === "string" && isVariantPath(path) ? { kind: value } : value;
 }
 
-function isVariantPath(path: readonly (string | number)[]): boolean {
+function isVariantPath(path: SettingPath): boolean {
   const [first, ...rest] = path;
   if (first !== "protocols") return leadsToVariant(scenarioDescription.settings, path);
   const { protocol } = scenarioDescription;
   return rest.length === 1 || leadsToVariant({ protocol }, ["protocol", ...rest.slice(1)]);
 }
 
-function leadsToVariant(members: Parameters, [name, ...rest]: readonly (string | number)[]): boolean {
+function leadsToVariant(members: Parameters, [name, ...rest]: SettingPath): boolean {
   const member = name !== undefined && Object.hasOwn(members, name) ? members[name]! : undefined;
   const forms: readonly Parameter[] = member?.type === "one-of" ? member.options : member === undefined ? [] : [member];
   return forms.some((form) => {
@@ -41,8 +42,6 @@ function leadsToVariant(members: Parameters, [name, ...rest]: readonly (string |
     return rest.length === 0 || kinds.some(({ parameters }) => leadsToVariant(parameters, rest));
   });
 }
-
-type MutableSettings = { [key: string]: unknown };
 
 /** Expands short forms and fills in defaults that depend on other settings (gateways, radio, board, reference loss), in place. */
 export function expandScenario(root: MutableSettings): void {

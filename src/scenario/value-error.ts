@@ -10,9 +10,12 @@ export interface InvalidValue {
   readonly hint?: string;
 }
 
+/** From the scenario's root: ["sensor", "file"]. */
+export type SettingPath = readonly (string | number)[];
+
 /** An invalid value with its path in the settings. `about` selects the key or the value. */
 export interface InvalidSetting extends InvalidValue {
-  readonly path: readonly (string | number)[];
+  readonly path: SettingPath;
   readonly about: "key" | "value";
 }
 

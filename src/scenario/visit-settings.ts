@@ -1,10 +1,10 @@
 /** Walks a scenario's settings together with their descriptions. */
+
 import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 import { scenarioDescription } from "./description.ts";
 import { acceptsDecoded } from "./shape.ts";
+import type { SettingPath } from "./value-error.ts";
 
-/** From the scenario's root: ["sensor", "file"]. */
-export type SettingPath = readonly (string | number)[];
 export type SettingsContainer = { [key: string | number]: unknown };
 /** Receives a setting's description, its path, and the mapping or list that holds it. */
 type Visitor = (parameter: Parameter, path: SettingPath, owner: SettingsContainer) => void;

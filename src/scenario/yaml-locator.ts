@@ -1,8 +1,8 @@
 /** Finds the line and column of a setting in a YAML document. */
+
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, type YAMLMap } from "yaml";
-import type { ParsedYaml } from "./parse-yaml.ts";
-import { nodeOffset } from "./parse-yaml.ts";
-import type { InvalidSetting } from "./value-error.ts";
+import { nodeOffset, type ParsedYaml } from "./parse-yaml.ts";
+import type { SettingPath } from "./value-error.ts";
 
 export interface YamlLocation {
   readonly line: number;
@@ -23,7 +23,7 @@ export class YamlLocator {
   }
 
   /** Locates a setting's value or key. */
-  locate(path: InvalidSetting["path"], about: "key" | "value" = "value"): YamlLocation {
+  locate(path: SettingPath, about: "key" | "value" = "value"): YamlLocation {
     let node = this.#resolved(this.#yaml.document.contents);
     let offset = 0;
     for (const [index, step] of path.entries()) {

@@ -1,11 +1,9 @@
-import { Result, SchemaParser } from "effect";
 import { describe, expect, it } from "vitest";
 import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 import { withSharedSettings } from "../../src/scenario/catalogues.ts";
-import { compileSetting, settingDefault } from "../../src/scenario/compile-schema.ts";
+import { SettingsDecoder, settingDefault } from "../../src/scenario/decode.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
 import { formatExpected } from "../../src/scenario/expected-text.ts";
-import { PARSE_OPTIONS } from "../../src/scenario/schema-combinators.ts";
 
 /** Every setting of a description with its path, kinds included. */
 function* everySetting(parameters: Parameters, path = ""): Generator<readonly [string, Parameter]> {
@@ -50,16 +48,14 @@ describe("the description of scenario files", () => {
     if (assumed === undefined || parameter.type === "group") return;
     const needsSource = parameter.type !== "variant";
     if (needsSource) expect(parameter.source?.trim()).toBeTruthy();
-    const decoded = SchemaParser.decodeUnknownResult(compileSetting(parameter, { word: undefined }))(
-      assumed,
-      PARSE_OPTIONS,
-    );
-    expect(Result.isSuccess(decoded)).toBe(true);
+    const decoder = new SettingsDecoder();
+    decoder.decode(parameter, assumed);
+    expect(decoder.errors).toEqual([]);
   });
 
   it("has no word of one catalogue hide another's setting", () => {
     const own = { a: { summary: "A.", parameters: { size: { type: "integer", doc: "Own." } } } } as const;
     const shared = { size: { type: "integer", doc: "Shared." } } as const;
-    expect(() => withSharedSettings(own, shared)).toThrow("The kind a has a setting size of its own.");
+    expect(() => withSharedSettings(own, shared)).toThrow(/kind a\b.*\bsize\b/);
   });
 });

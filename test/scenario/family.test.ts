@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ScenarioLoader } from "../../src/scenario/load.ts";
-import { createSchema } from "../../src/scenario/schema.ts";
+
 import { scenarios } from "./arbitrary.ts";
 
 /** Changes of every sort: right ones, wrong ones, short forms, whole settings, files, units that disagree. */
@@ -52,7 +52,7 @@ describe("a family of scenarios", () => {
         const file = "scenarios/hall.yaml";
         const family = new ScenarioLoader(text, { file, set });
         const alone = asked.map(([more, seed]) =>
-          new ScenarioLoader(text, { file, set: [...set, ...more] }, createSchema()).load([], seed),
+          new ScenarioLoader(text, { file, set: [...set, ...more] }).load([], seed),
         );
         for (let round = 0; round < 2; round++) {
           expect(asked.map(([more, seed]) => family.load(more, seed))).toStrictEqual(alone);

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { problemLines } from "../../platform/node/scenario-file.ts";
 import { systemReason } from "../../platform/node/system-reason.ts";
 import { InputError } from "../../run/input-error.ts";
-import { parseYaml, toPlainData } from "../../scenario/parse-yaml.ts";
+import { parseYaml } from "../../scenario/parse-yaml.ts";
 import { type Endpoint, formatEndpoint, parseEndpoint, type SocketTransport } from "../../transport/endpoint.ts";
 import type { Peer } from "../../transport/links.ts";
 import type { PlannedNode } from "./plan.ts";
@@ -32,9 +32,7 @@ export function requireEndpoint(text: string, transport?: SocketTransport): Endp
 export function readPeersFile(file: string, names: readonly string[]): PeerMap {
   const parsed = parseYaml(readBytes(file), file);
   if (!parsed.ok) throw new InputError(...problemLines(parsed.problems));
-  const plain = toPlainData(parsed.yaml, file);
-  if (!plain.ok) throw new InputError(...problemLines(plain.problems));
-  return parsePeers(plain.value, file, names);
+  return parsePeers(parsed.value, file, names);
 }
 
 /**

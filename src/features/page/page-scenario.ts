@@ -7,7 +7,7 @@ import { usesCustomCode } from "../../scenario/custom-modules.ts";
 import { collectFiles, type FileReference } from "../../scenario/file-references.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import { applyOverride, readOverrides } from "../../scenario/overrides.ts";
-import { parseYaml, toPlainData } from "../../scenario/parse-yaml.ts";
+import { parseYaml } from "../../scenario/parse-yaml.ts";
 import { isSettings } from "../../scenario/shape.ts";
 
 /**
@@ -44,8 +44,7 @@ export function pageScenario(
 
 /** Whether a scenario with these overrides references user code. Runs none, since rendering a page must not. */
 export function hasUserCode(text: string, set: readonly string[]): boolean {
-  const yaml = parseYaml(text, "");
-  const plain = yaml.ok ? toPlainData(yaml.yaml, "") : yaml;
+  const plain = parseYaml(text, "");
   if (!plain.ok || !isSettings(plain.value)) return false;
   for (const override of readOverrides(set, undefined).overrides) applyOverride(plain.value, override);
   return usesCustomCode(plain.value);

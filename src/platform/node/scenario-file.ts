@@ -232,7 +232,7 @@ function locateProblem(
     return problemAt({ file: override.place, line: undefined, column: undefined }, path, fault, found);
   }
   const yaml = parseYaml(scenario.text, request.file);
-  const { line, column } = yaml.ok ? new YamlLocator(yaml.yaml).locate(path) : { line: 1, column: 1 };
+  const { line, column } = yaml.ok ? new YamlLocator(yaml).locate(path) : { line: 1, column: 1 };
   return problemAt({ file: request.file, line, column }, path, fault, found);
 }
 

@@ -1,8 +1,8 @@
 /** Validates the node names that appear in settings. */
 
 import type { Settings } from "../../scenario/resolved.ts";
-import { didYouMean, formatAlternatives } from "../../scenario/value-error.ts";
-import { type SettingPath, visitSettings } from "../../scenario/visit-settings.ts";
+import { didYouMean, formatAlternatives, type SettingPath } from "../../scenario/value-error.ts";
+import { visitSettings } from "../../scenario/visit-settings.ts";
 import { SetupError } from "./setup-error.ts";
 
 /**

@@ -1,90 +1,56 @@
 /** Validates a scenario's `sweep` section and the command line's `--set` options, and turns them into axes. */
 
+import { SWEEP_EXPECTED } from "../decode.ts";
 import type { ProblemLocation, ScenarioProblem } from "../problem.ts";
 import { isSettings } from "../shape.ts";
-import type { InvalidValue } from "../value-error.ts";
-import { describeValue } from "../value-error.ts";
+import { describeValue, type InvalidValue, type SettingPath } from "../value-error.ts";
 import type { Parameters, SweptAxis } from "./axis.ts";
 import { countCells, indexAxisColumns } from "./cells.ts";
 import { toComparisonKeys } from "./comparison-keys.ts";
-import type { ConditionScope, Exclusion } from "./exclusion.ts";
-import { readExclusion } from "./exclusion.ts";
+import { type Exclusion, readExclusion } from "./exclusion.ts";
 import { applySetOptions } from "./set-options.ts";
-import type { LocateSetting, SweptSetting, ZippedSettings } from "./swept-settings.ts";
+import type { LocateSetting, ZippedSettings } from "./swept-settings.ts";
 import { checkSweptPath, ProblemCollector, readSweptValues } from "./swept-settings.ts";
 
-const SWEEP_EXPECTED = "settings to vary, such as { protocols.resonance.threshold: [0.1, 0.2] }";
 const TOGETHER_EXPECTED = "settings that move together, such as { nodes.count: [20, 50], duration: [6 h, 3 h] }";
 
-/** An unparsed condition and its path in the file. */
-interface RawCondition {
-  readonly input: unknown;
-  readonly path: readonly (string | number)[];
-}
-
-export interface SweepSection {
-  readonly groups: readonly ZippedSettings[];
-  readonly conditions: readonly RawCondition[];
-}
-
-/** Reads a scenario's `sweep` section: paths, `together` and `except`. */
-function readSweepSection(sweep: unknown, locate: LocateSetting, report: ProblemCollector): SweepSection {
-  if (!isSettings(sweep ?? {})) {
-    report.add(locate(["sweep"], "value"), "sweep", { found: describeValue(sweep), expected: SWEEP_EXPECTED });
-    return { groups: [], conditions: [] };
-  }
-  const entries = Object.entries((sweep ?? {}) as object);
-  const groups = entries.flatMap(([key, input]): readonly ZippedSettings[] => {
-    if (key === "except") return [];
-    const context = { placeOf: locate, report };
-    if (key !== "together") return [readSweptSetting(key, input, { ...context, outer: ["sweep"] })];
-    return asEntries(input, ["sweep", key]).map(([settings, outer]) => readTogether(settings, { ...context, outer }));
-  });
-  const conditions = entries
-    .filter(([key]) => key === "except")
-    .flatMap(([key, input]) => asEntries(input, ["sweep", key]).map(([input, path]) => ({ input, path })));
-  return { groups: groups.filter(({ length }) => length > 0), conditions };
-}
-
-type Path = readonly (string | number)[];
+/** A raw value and its path in the file. */
+type Entry = readonly [input: unknown, path: SettingPath];
 
 /** Accepts one entry or a list. */
-function asEntries(input: unknown, path: Path): readonly (readonly [input: unknown, path: Path])[] {
+function asEntries(input: unknown, path: SettingPath): readonly Entry[] {
   if (input === undefined || input === null) return [];
   return Array.isArray(input) ? input.map((entry, index) => [entry, [...path, index]]) : [[input, path]];
 }
 
-interface SectionContext {
-  readonly outer: Path;
-  readonly placeOf: LocateSetting;
-  readonly report: ProblemCollector;
-}
-
-function readTogether(settings: unknown, context: SectionContext): ZippedSettings {
-  const { outer, placeOf: locate, report } = context;
-  if (isSettings(settings)) {
-    return Object.entries(settings).flatMap(([path, input]) => readSweptSetting(path, input, context));
+/** Reads the swept settings of a scenario's `sweep` section, including those under `together`. */
+function readGroups(sweep: unknown, locate: LocateSetting, report: ProblemCollector): readonly ZippedSettings[] {
+  if (!isSettings(sweep)) {
+    report.add(locate(["sweep"], "value"), "sweep", { found: describeValue(sweep), expected: SWEEP_EXPECTED });
+    return [];
   }
-  report.add(locate(outer, "value"), "sweep.together", {
-    found: describeValue(settings),
-    expected: TOGETHER_EXPECTED,
-  });
-  return [];
-}
-
-function readSweptSetting(
-  path: string,
-  input: unknown,
-  { outer, placeOf: locate, report }: SectionContext,
-): readonly SweptSetting[] {
-  const refuse = (about: "key" | "value", error: InvalidValue): SweptSetting[] => {
-    report.add(locate([...outer, path], about), `sweep.${path}`, { found: describeValue(input), ...error });
+  const readSetting = (path: string, input: unknown, outer: SettingPath): ZippedSettings => {
+    const pathError = checkSweptPath(path);
+    const values = pathError ?? readSweptValues(input);
+    const location = locate([...outer, path], pathError === undefined ? "value" : "key");
+    if (!("expected" in values)) return [{ path, values, location }];
+    report.add(location, `sweep.${path}`, { found: describeValue(input), ...values });
     return [];
   };
-  const fault = checkSweptPath(path);
-  if (fault !== undefined) return refuse("key", fault);
-  const values = readSweptValues(input);
-  return "expected" in values ? refuse("value", values) : [{ path, values, place: locate([...outer, path], "value") }];
+  const readTogether = ([settings, outer]: Entry): ZippedSettings => {
+    if (isSettings(settings))
+      return Object.entries(settings).flatMap(([path, input]) => readSetting(path, input, outer));
+    const error = { found: describeValue(settings), expected: TOGETHER_EXPECTED };
+    report.add(locate(outer, "value"), "sweep.together", error);
+    return [];
+  };
+  const groups = Object.entries(sweep).flatMap(([key, input]) => {
+    if (key === "except") return [];
+    return key === "together"
+      ? asEntries(input, ["sweep", key]).map(readTogether)
+      : [readSetting(key, input, ["sweep"])];
+  });
+  return groups.filter(({ length }) => length > 0);
 }
 
 export const MAXIMUM_AXES = 16;
@@ -120,12 +86,18 @@ export function readSweep(
   locate: LocateSetting = DEFAULT_LOCATOR,
 ): SweepDefinitionResult {
   const report = new ProblemCollector();
-  const file = readSweepSection(sweep, locate, report);
-  const assigned = applySetOptions(file.groups, set, report);
+  const assigned = applySetOptions(readGroups(sweep ?? {}, locate, report), set, report);
   const { axes, fixed, notes } = buildAxes(assigned.groups, report);
   const scope = { swept: axes.flatMap(({ paths }) => paths), fixed: { ...assigned.fixed, ...fixed } };
-  const conditions = report.problems.length === 0 ? file.conditions : []; // after an error they could name a dropped setting
-  const except = readExclusions(conditions, { scope, axes, placeOf: locate, report });
+  // After an error, conditions could name a dropped setting.
+  const conditions = report.problems.length === 0 && isSettings(sweep) ? sweep.except : undefined;
+  const columns = indexAxisColumns(axes);
+  const except = asEntries(conditions, ["sweep", "except"]).flatMap(([input, path]) => {
+    const exclusion = readExclusion(input, scope, columns);
+    if (!("expected" in exclusion)) return [exclusion];
+    report.add(locate(path, "value"), "sweep.except", exclusion);
+    return [];
+  });
   const sizeError = checkSize(axes);
   if (sizeError !== undefined) report.add(locate(["sweep"], "key"), "sweep", sizeError);
   else if (report.problems.length === 0 && countCells(axes, except) === 0) {
@@ -133,7 +105,7 @@ export function readSweep(
     report.add(locate(["sweep", "except"], "key"), "sweep.except", { found: "all of them excluded", expected });
   }
   if (report.problems.length > 0) return { ok: false, problems: report.problems };
-  const locations = Object.fromEntries(assigned.groups.flat().map(({ path, place: location }) => [path, location]));
+  const locations = Object.fromEntries(assigned.groups.flat().map(({ path, location }) => [path, location]));
   return { ok: true, axes, except, fixed, locations, notes };
 }
 
@@ -146,7 +118,7 @@ function buildAxes(
   const notes: string[] = [];
   const seenPaths = new Set<string>();
   for (const group of groups) {
-    const { path, place: location } = group[0]!;
+    const { path, location } = group[0]!;
     const duplicate = group.find((one) => seenPaths.has(one.path));
     for (const one of group) seenPaths.add(one.path);
     const built =
@@ -163,26 +135,6 @@ function buildAxes(
     else for (const [at, path] of axis.paths.entries()) fixed[path] = axis.steps[0]![at]!;
   }
   return { axes, fixed, notes };
-}
-
-interface ExclusionContext {
-  readonly scope: ConditionScope;
-  readonly axes: readonly SweptAxis[];
-  readonly placeOf: LocateSetting;
-  readonly report: ProblemCollector;
-}
-
-function readExclusions(
-  conditions: readonly RawCondition[],
-  { scope, axes, placeOf: locate, report }: ExclusionContext,
-): Exclusion[] {
-  const columns = indexAxisColumns(axes);
-  return conditions.flatMap(({ input, path }) => {
-    const exclusion = readExclusion(input, scope, columns);
-    if (!("expected" in exclusion)) return [exclusion];
-    report.add(locate(path, "value"), "sweep.except", exclusion);
-    return [];
-  });
 }
 
 function checkSize(axes: readonly SweptAxis[]): InvalidValue | undefined {

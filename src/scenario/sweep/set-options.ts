@@ -67,7 +67,7 @@ function addSweptSetting(
   const error = checkSweptPath(path) ?? ("expected" in values ? values : undefined);
   if (error !== undefined) report.add(location, path, error);
   if (error !== undefined || "expected" in values) return groups;
-  const swept = { path, values, place: location };
+  const swept = { path, values, location };
   if (!groups.some((group) => group.some((one) => one.path === path))) return [...groups, [swept]];
   return groups.map((group) => group.map((one) => (one.path === path ? swept : one)));
 }

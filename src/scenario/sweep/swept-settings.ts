@@ -1,11 +1,9 @@
 /** Reads and checks swept settings, for both `sweep` and `--set`. */
 
 import { readOverrides } from "../overrides.ts";
-import type { ProblemLocation, ScenarioProblem } from "../problem.ts";
-import { problemAt } from "../problem.ts";
+import { type ProblemLocation, problemAt, type ScenarioProblem } from "../problem.ts";
 import { isSettings } from "../shape.ts";
-import type { InvalidValue } from "../value-error.ts";
-import { describeValue } from "../value-error.ts";
+import { describeValue, type InvalidValue, type SettingPath } from "../value-error.ts";
 import type { SweptValue } from "./axis.ts";
 import { toSweptValue } from "./format-value.ts";
 import { MAXIMUM_VALUES, RANGE_EXPECTED, readRange } from "./range.ts";
@@ -14,7 +12,7 @@ import { MAXIMUM_VALUES, RANGE_EXPECTED, readRange } from "./range.ts";
 export interface SweptSetting {
   readonly path: string;
   readonly values: readonly SweptValue[];
-  readonly place: ProblemLocation;
+  readonly location: ProblemLocation;
 }
 
 /** Settings that vary together; usually one. */
@@ -56,7 +54,7 @@ export function isStudyLevelPath(path: string): boolean {
 }
 
 /** Returns the source location of a setting's key or value. */
-export type LocateSetting = (path: readonly (string | number)[], about: "key" | "value") => ProblemLocation;
+export type LocateSetting = (path: SettingPath, about: "key" | "value") => ProblemLocation;
 
 /** Collects the problems found while reading a sweep. */
 export class ProblemCollector {

@@ -1,9 +1,8 @@
-import { Result, SchemaParser } from "effect";
 import { describe, expect, it } from "vitest";
 import type { Parameter, Parameters } from "../../models/base/parameters.ts";
-import { compileMembers, compileSetting } from "../../src/scenario/compile-schema.ts";
+import { SettingsDecoder } from "../../src/scenario/decode.ts";
+import { encodeSetting } from "../../src/scenario/encode.ts";
 import { formatSettingPath } from "../../src/scenario/problem.ts";
-import { flattenIssue, PARSE_OPTIONS, struct } from "../../src/scenario/schema-combinators.ts";
 
 const time: Parameter = { type: "quantity", dimension: "time", doc: "A time.", minimum: 1 };
 const celsius: Parameter = { type: "quantity", dimension: "sensor", doc: "A reading." };
@@ -14,14 +13,10 @@ const shapes = {
 } as const;
 
 function run(parameter: Parameter, input: unknown) {
-  const unit = { word: undefined };
-  const schema = compileSetting(parameter, unit);
-  const result = SchemaParser.decodeUnknownResult(schema)(input, PARSE_OPTIONS);
-  if (Result.isSuccess(result)) {
-    const value = result.success;
-    return { value, readable: SchemaParser.encodeUnknownSync(schema)(value, PARSE_OPTIONS) };
-  }
-  const faults = flattenIssue(result.failure).map(({ path, found, expected, hint }) => {
+  const decoder = new SettingsDecoder();
+  const value = decoder.decode(parameter, input);
+  if (decoder.errors.length === 0) return { value, readable: encodeSetting(parameter, value, decoder.sensorUnit) };
+  const faults = decoder.errors.map(({ path, found, expected, hint }) => {
     const told = [formatSettingPath(path), found, expected, hint].filter((part) => part !== undefined && part !== "");
     return told.join(" | ");
   });
@@ -185,14 +180,13 @@ describe("one of several forms", () => {
 
 describe("the sensor's unit", () => {
   it("is the first one named; others must agree, bare numbers agree with any, and all are printed with it", () => {
-    const unit = { word: undefined };
-    const schema = struct(compileMembers({ a: celsius, b: celsius, c: celsius }, unit));
-    const decode = SchemaParser.decodeUnknownResult(schema);
-    const value = Result.getOrThrow(decode({ a: 20, b: "21 °C", c: "22.5" }, PARSE_OPTIONS));
-    expect(SchemaParser.encodeUnknownSync(schema)(value)).toEqual({ a: "20 °C", b: "21 °C", c: "22.5 °C" });
-    const conflict = decode({ a: 20, b: "21 °C", c: "22.5 K" }, PARSE_OPTIONS);
-    expect(Result.isFailure(conflict) && flattenIssue(conflict.failure)).toMatchObject([
-      { path: ["c"], expected: "a sensor value in °C" },
-    ]);
+    const members = { a: celsius, b: celsius, c: celsius };
+    expect(runGroup(members, { a: 20, b: "21 °C", c: "22.5" }).readable).toEqual({
+      a: "20 °C",
+      b: "21 °C",
+      c: "22.5 °C",
+    });
+    const { faults } = runGroup(members, { a: 20, b: "21 °C", c: "22.5 K" });
+    expect(faults).toEqual([expect.stringContaining("c | a sensor value in °C")]);
   });
 });

@@ -1,0 +1,250 @@
+/** Converts file values ("125 ms") to model values (125000) by their descriptions, filling in defaults and collecting all errors. */
+
+import type {
+  Interval,
+  List,
+  Numeric,
+  OneOf,
+  Parameter,
+  Parameters,
+  Quantity,
+  Variant,
+} from "../../models/base/parameters.ts";
+import { type DecodedScenario, type FreeSettings, scenarioDescription } from "./description.ts";
+import { checkBounds, formatExpected, formatKinds } from "./expected-text.ts";
+import { parseQuantity } from "./quantity.ts";
+import { acceptsShape, isOption, isSettings } from "./shape.ts";
+import {
+  describeValue,
+  didYouMean,
+  formatAlternatives,
+  type InvalidSetting,
+  type InvalidValue,
+  type SettingPath,
+} from "./value-error.ts";
+
+export const PROTOCOLS_DOC =
+  "The protocols to compare, each under a unique name; `kind` is optional if the name is a kind.";
+
+export const SWEEP_EXPECTED = "settings to vary, such as { protocols.resonance.threshold: [0.1, 0.2] }";
+
+/** Sections that a single run only passes on, and what they should hold. */
+const STUDY_SECTIONS = { sweep: SWEEP_EXPECTED, repeat: "settings (seeds), such as { seeds: 10 }" };
+
+/** Linux's PATH_MAX. */
+const MAX_PATH_LENGTH = 4096;
+
+/** Returns the default of an omitted setting, if it has one. */
+export function settingDefault(parameter: Parameter): unknown {
+  if (parameter.optional) return undefined;
+  if (parameter.type === "group") return {};
+  if (parameter.type === "variant") return parameter.default === undefined ? undefined : { kind: parameter.default };
+  return parameter.type === "file" ? undefined : parameter.default;
+}
+
+/** Decodes one scenario or setting. Results are meaningful only while {@link errors} is empty. */
+export class SettingsDecoder {
+  readonly errors: InvalidSetting[] = [];
+  /** The first unit of a sensor value. Later ones must agree; bare numbers agree with any. */
+  sensorUnit: string | undefined;
+
+  /** Decodes a whole scenario whose short forms are expanded. */
+  decodeScenario(root: FreeSettings): DecodedScenario {
+    const { settings } = scenarioDescription;
+    this.#rejectUnknownKeys(root, [...Object.keys(settings), "protocols", ...Object.keys(STUDY_SECTIONS)], []);
+    const decoded = this.#members(settings, root, []);
+    decoded.protocols = this.#protocols(root.protocols);
+    for (const [name, expected] of Object.entries(STUDY_SECTIONS)) {
+      if (Object.hasOwn(root, name))
+        decoded[name] = isSettings(root[name]) ? root[name] : this.#fail([name], { expected });
+    }
+    return decoded as DecodedScenario;
+  }
+
+  /** Decodes one setting, reporting its errors under `path`. */
+  decode(parameter: Parameter, input: unknown, path: SettingPath = []): unknown {
+    switch (parameter.type) {
+      case "quantity":
+        return this.#quantity(parameter, input, path);
+      case "number":
+      case "integer":
+        return this.#number(parameter, input, path);
+      case "boolean":
+        return typeof input === "boolean" ? input : this.#mismatch(parameter, path);
+      case "choice":
+        if (typeof input !== "string") return this.#mismatch(parameter, path);
+        return isOption(parameter, input)
+          ? input
+          : this.#mismatch(parameter, path, didYouMean(input, parameter.options));
+      case "text": {
+        const isScalar = typeof input === "number" || typeof input === "boolean";
+        return typeof input === "string"
+          ? input
+          : this.#mismatch(parameter, path, isScalar ? "put it in quotes" : undefined);
+      }
+      case "file": {
+        const isPath =
+          typeof input === "string" && input !== "" && !input.includes("\0") && input.length <= MAX_PATH_LENGTH;
+        return isPath ? input : this.#mismatch(parameter, path);
+      }
+      case "interval":
+        return this.#interval(parameter, input, path);
+      case "list":
+        return this.#list(parameter, input, path);
+      case "one-of":
+        return this.#oneOf(parameter, input, path);
+      case "variant":
+        return this.#variant(parameter, input, path);
+      case "group": {
+        const settings = input === null ? {} : input;
+        if (!isSettings(settings)) return this.#mismatch(parameter, path);
+        this.#rejectUnknownKeys(settings, Object.keys(parameter.members), path);
+        return this.#members(parameter.members, settings, path);
+      }
+    }
+  }
+
+  #fail(path: SettingPath, error: InvalidValue): undefined {
+    this.errors.push({ path, about: "value", ...error });
+  }
+
+  #mismatch(parameter: Parameter, path: SettingPath, hint?: string): undefined {
+    this.#fail(path, { expected: formatExpected(parameter), ...(hint && { hint }) });
+  }
+
+  #quantity(parameter: Quantity, input: unknown, path: SettingPath): unknown {
+    if (typeof input !== "string" && typeof input !== "number") return this.#mismatch(parameter, path);
+    const parsed = parseQuantity(parameter.dimension, input);
+    if (!parsed.ok) return this.#fail(path, parsed.fault);
+    const allowedRange = checkBounds(parameter, parsed.value);
+    if (allowedRange !== undefined) return this.#fail(path, { expected: allowedRange });
+    if (parameter.dimension !== "sensor" || parsed.unit === undefined) return parsed.value;
+    this.sensorUnit ??= parsed.unit;
+    if (this.sensorUnit === parsed.unit) return parsed.value;
+    const hint = `all sensor values in a scenario share one unit, here ${this.sensorUnit}`;
+    return this.#fail(path, { expected: `a sensor value in ${this.sensorUnit}`, hint });
+  }
+
+  #number(parameter: Numeric, input: unknown, path: SettingPath): unknown {
+    if (typeof input !== "number" || !Number.isFinite(input)) {
+      const isQuoted = typeof input === "string" && /^[+-]?\d+(\.\d+)?$/u.test(input.trim());
+      return this.#mismatch(parameter, path, isQuoted ? "leave the quotes out" : undefined);
+    }
+    if (parameter.type === "integer" && !Number.isSafeInteger(input)) return this.#mismatch(parameter, path);
+    const allowedRange = checkBounds(parameter, input);
+    return allowedRange === undefined ? input + 0 : this.#fail(path, { expected: allowedRange }); // + 0: no negative zero
+  }
+
+  #interval(parameter: Interval, input: unknown, path: SettingPath): unknown {
+    if (!Array.isArray(input) || input.length !== 2) return this.#mismatch(parameter, path);
+    const errorCount = this.errors.length;
+    const [low, high] = input.map((end, index) => this.decode(parameter.of, end, [...path, index])) as [number, number];
+    if (this.errors.length > errorCount || low < high || (low === high && !parameter.strict)) return [low, high];
+    const order = parameter.strict ? "low below high" : "low not above high";
+    return this.#fail(path, { expected: `a pair [low, high] with ${order}` });
+  }
+
+  #list(parameter: List, input: unknown, path: SettingPath): unknown {
+    const { minimumLength = 0, maximumLength = Number.POSITIVE_INFINITY } = parameter;
+    if (!Array.isArray(input)) return this.#mismatch(parameter, path);
+    if (input.length < minimumLength) return this.#fail(path, { expected: `a list of at least ${minimumLength}` });
+    if (input.length > maximumLength) return this.#fail(path, { expected: `a list of at most ${maximumLength}` });
+    return input.map((entry, index) => this.decode(parameter.of, entry, [...path, index]));
+  }
+
+  #oneOf(parameter: OneOf, input: unknown, path: SettingPath): unknown {
+    const fitting = parameter.options.filter((option) => acceptsShape(option, input));
+    const errorCount = this.errors.length;
+    let reported: InvalidSetting[] = [];
+    for (const option of fitting) {
+      const value = this.decode(option, input, path);
+      const errors = this.errors.splice(errorCount);
+      if (errors.length === 0) return value;
+      // For nested values, report the inner errors; for scalars, list all accepted forms.
+      if (fitting.length === 1 || ["group", "variant", "interval", "list"].includes(option.type)) reported = errors;
+    }
+    if (reported.length === 0) return this.#mismatch(parameter, path, suggestOption(parameter, input));
+    for (const error of reported) this.errors.push(error);
+    return undefined;
+  }
+
+  /** A bare word selects a kind with its defaults. */
+  #variant(parameter: Variant, input: unknown, path: SettingPath): unknown {
+    const { catalogue } = parameter;
+    const settings = typeof input === "string" ? { kind: input } : input === null ? {} : input;
+    if (!isSettings(settings)) return this.#mismatch(parameter, path);
+    const kind = settings.kind ?? parameter.default;
+    if (kind === undefined)
+      return this.#fail(path, {
+        expected: `a kind: ${formatKinds(catalogue)}`,
+        hint: `write kind: ${Object.keys(catalogue)[0]}`,
+      });
+    if (typeof kind !== "string" || !Object.hasOwn(catalogue, kind)) {
+      const hint = typeof kind === "string" && didYouMean(kind, Object.keys(catalogue));
+      const error = { found: `unknown kind ${describeValue(kind)}`, expected: formatKinds(catalogue) };
+      return this.#fail(typeof input === "string" ? path : [...path, "kind"], { ...error, ...(hint && { hint }) });
+    }
+    const { parameters } = catalogue[kind]!;
+    this.#rejectUnknownKeys(settings, ["kind", ...Object.keys(parameters)], path);
+    return { kind, ...this.#members(parameters, settings, path) };
+  }
+
+  #members(members: Parameters, input: FreeSettings, path: SettingPath): { [name: string]: unknown } {
+    const decoded: { [name: string]: unknown } = {};
+    for (const [name, member] of Object.entries(members)) {
+      const written = Object.hasOwn(input, name) && input[name] !== undefined ? input[name] : settingDefault(member);
+      if (written !== undefined) decoded[name] = this.decode(member, written, [...path, name]);
+      else if (!member.optional)
+        this.#fail([...path, name], { found: "nothing", expected: formatExpected(member), hint: member.doc });
+    }
+    return decoded;
+  }
+
+  #rejectUnknownKeys(input: FreeSettings, validKeys: readonly string[], path: SettingPath): void {
+    for (const key of Object.keys(input).filter((name) => !validKeys.includes(name))) {
+      const expected = validKeys.length === 0 ? "no settings" : formatAlternatives(validKeys);
+      const hint = didYouMean(key, validKeys);
+      this.errors.push({
+        path: [...path, key],
+        about: "key",
+        found: "an unknown key",
+        expected,
+        ...(hint && { hint }),
+      });
+    }
+  }
+
+  #protocols(input: unknown): unknown {
+    if (isSettings(input) && Object.keys(input).length > 0)
+      return Object.fromEntries(Object.keys(input).map((name) => [name, this.#protocol(name, input[name] ?? {})]));
+    return this.#fail(["protocols"], { expected: "at least one protocol", hint: PROTOCOLS_DOC });
+  }
+
+  /** The kind defaults to the entry's name. */
+  #protocol(name: string, input: unknown): unknown {
+    const { protocol } = scenarioDescription;
+    const path = ["protocols", name];
+    if (!isSettings(input) || (input.kind ?? undefined) !== undefined) return this.decode(protocol, input, path);
+    const kinds = Object.keys(protocol.catalogue);
+    if (kinds.includes(name)) return this.decode(protocol, { ...input, kind: name }, path);
+    const suggestion = didYouMean(name, kinds);
+    const hint = `the name is not a kind, so specify one with kind: …${suggestion ? `; ${suggestion}` : ""}`;
+    return this.#fail(path, { expected: `a kind: ${formatAlternatives(kinds)}`, hint });
+  }
+}
+
+/** Suggests the options of a category ("did you mean scd41 or ee895?" for "co2"), or else a similar word. */
+function suggestOption({ options }: OneOf, input: unknown): string | undefined {
+  if (typeof input !== "string") return undefined;
+  const category = input.trim().toLowerCase();
+  const matches = options.flatMap((option) =>
+    option.type === "choice"
+      ? option.options.filter((name) => option.kinds?.[name]?.toLowerCase().split(", ").includes(category))
+      : [],
+  );
+  if (matches.length > 0) return `did you mean ${formatAlternatives(matches)}?`;
+  const words = options.flatMap((option) =>
+    option.type === "choice" ? option.options : option.type === "variant" ? Object.keys(option.catalogue) : [],
+  );
+  return didYouMean(input, words);
+}

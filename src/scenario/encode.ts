@@ -1,0 +1,56 @@
+/** Converts decoded settings back to file form ("125 ms" for 125000), with every default included. */
+
+import type { Parameter, Parameters } from "../../models/base/parameters.ts";
+import { BoundedCache } from "./bounded-cache.ts";
+import { type DecodedScenario, type FreeSettings, scenarioDescription } from "./description.ts";
+import { printQuantity } from "./quantity.ts";
+import { acceptsDecoded } from "./shape.ts";
+
+/** Printing needs exact decimal division, and the cells of a sweep repeat the same few values. */
+const printed = new BoundedCache<string | number>(4096);
+
+/** Encodes a whole scenario. */
+export function encodeScenario(scenario: DecodedScenario, sensorUnit: string | undefined): FreeSettings {
+  const { settings, protocol } = scenarioDescription;
+  const protocols = Object.entries(scenario.protocols).map(([name, one]) => [
+    name,
+    encodeSetting(protocol, one, sensorUnit),
+  ]);
+  return { ...encodeMembers(settings, scenario, sensorUnit), protocols: Object.fromEntries(protocols) };
+}
+
+/** Encodes one setting. */
+export function encodeSetting(parameter: Parameter, value: unknown, sensorUnit: string | undefined): unknown {
+  switch (parameter.type) {
+    case "quantity":
+      return printed.get(`${parameter.dimension} ${value} ${sensorUnit ?? ""}`, () =>
+        printQuantity(parameter.dimension, value as number, sensorUnit),
+      );
+    case "interval":
+    case "list":
+      return (value as unknown[]).map((entry) => encodeSetting(parameter.of, entry, sensorUnit));
+    case "one-of": {
+      const option = parameter.options.find((one: Parameter) => acceptsDecoded(one, value));
+      return encodeSetting(option, value, sensorUnit);
+    }
+    case "group":
+      return encodeMembers(parameter.members, value as object, sensorUnit);
+    case "variant":
+      return encodeMembers(
+        parameter.catalogue[(value as { kind: string }).kind].parameters,
+        value as object,
+        sensorUnit,
+      );
+    default:
+      return value;
+  }
+}
+
+/** Undescribed members, such as `kind`, stay as they are. */
+function encodeMembers(members: Parameters, values: object, sensorUnit: string | undefined): FreeSettings {
+  const entries = Object.entries(values).map(([name, value]) => [
+    name,
+    Object.hasOwn(members, name) ? encodeSetting(members[name]!, value, sensorUnit) : value,
+  ]);
+  return Object.fromEntries(entries);
+}

@@ -2,7 +2,6 @@
 
 import { defineModel, describe } from "../base/parameters.ts";
 import { BITS_PER_BYTE } from "../base/units.ts";
-import type { Board } from "../board/board.ts";
 import type { AcceleratorContext, Processor } from "./processor.ts";
 
 /**
@@ -69,21 +68,16 @@ export function defineBuiltInAccelerator(sheet: AcceleratorDataSheet) {
         wakeUs: values.wakeUp,
         operationsPerS: values.operationsPerSecond,
         bytesPerS: values.memory / BITS_PER_BYTE,
-        activeA: values.current * supplyScale(board),
-        sleepA: values.sleepCurrent * supplyScale(board),
+        activeA: values.current * (CURRENTS_AT_V / board.supplyV),
+        sleepA: values.sleepCurrent * (CURRENTS_AT_V / board.supplyV),
         models: { keptBytes: values.keeps, loadBytesPerS: values.load / BITS_PER_BYTE },
       }),
     }),
   };
 }
 
-/** Supply voltage to which the current settings refer. */
+/** Supply voltage to which the current settings refer. They are converted to the board's at equal power. */
 const CURRENTS_AT_V = 3;
-
-/** Factor that converts a current at 3 V to the board's supply voltage at equal power. */
-function supplyScale({ supplyV }: Board): number {
-  return CURRENTS_AT_V / supplyV;
-}
 
 /** A default value with its source. */
 interface Sourced<T> {

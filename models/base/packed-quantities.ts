@@ -25,7 +25,7 @@ export class PackedQuantities {
   /** @throws RangeError if the packed value would exceed the safe integer range */
   constructor(all: readonly QuantisedQuantity[]) {
     if (all.reduce((product, { steps }) => product * steps, 1) > MAX_PACKED)
-      throw new RangeError("One number cannot tell so many steps apart.");
+      throw new RangeError("Too many steps to encode in one number.");
     this.all = all;
   }
 
@@ -65,7 +65,7 @@ export class PackedQuantities {
   }
 
   /** "temperature 61.2 °C, humidity 40 %". */
-  say(packed: number): string {
+  format(packed: number): string {
     const readings = this.readingsOf(packed);
     return this.all
       .map(({ name, unit }, i) => `${name} ${Number(readings[i].toPrecision(4))}${unit === "" ? "" : ` ${unit}`}`)

@@ -7,7 +7,7 @@ export interface SettingProblem {
   readonly found: string;
   readonly expected: string;
   /** Suggested remedy. */
-  readonly hint?: string;
+  readonly hint?: string | undefined;
 }
 
 export class SettingError extends Error {

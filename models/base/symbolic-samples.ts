@@ -15,7 +15,7 @@ export function isSymbolic({ texts, quantities }: SampleSymbols): boolean {
 
 /** Formats a sample value as text. */
 export function formatSampleValue({ texts, quantities }: SampleSymbols, value: number): string {
-  return texts?.textOf(value) ?? quantities?.say(value) ?? String(value);
+  return texts?.textOf(value) ?? quantities?.format(value) ?? String(value);
 }
 
 /** Converts a sample value to the members of a JSON object. */

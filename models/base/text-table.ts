@@ -33,7 +33,7 @@ export class TextTable {
   /** @throws RangeError if the index is out of range */
   textOf(index: number): string {
     const text = this.texts[index];
-    if (text === undefined) throw new RangeError(`There is no text ${index} among ${this.texts.length}.`);
+    if (text === undefined) throw new RangeError(`Text index ${index} is out of range (${this.texts.length} texts).`);
     return text;
   }
 

@@ -3,8 +3,7 @@
  * caller, so a snapshot is a copy and no per-battery object is needed.
  */
 
-import type { Values } from "../base/parameters.ts";
-import { describe } from "../base/parameters.ts";
+import { describe, type Values } from "../base/parameters.ts";
 import { S_PER_DAY } from "../base/units.ts";
 
 const S_PER_YEAR = 365 * S_PER_DAY;
@@ -100,7 +99,7 @@ export interface BatteryModel extends Ageing {
 }
 
 /**
- * {@link BatteryModel.worstCaseShare} of a generic battery: that of a coin cell, the lowest in `cells.ts`. One node was measured to use 42
+ * {@link BatteryModel.leastShare} of a generic battery: that of a coin cell, the lowest in `cells.ts`. One node was measured to use 42
  * % of its cell's rating (pokewithastick.net, battery life).
  */
 export const WORST_CASE_USABLE_SHARE = 0.54;

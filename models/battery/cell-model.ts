@@ -7,8 +7,7 @@
 import { defineModel, describe, type Values } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
 import { solar } from "../solar/panel.ts";
-import type { BatteryModel } from "./battery.ts";
-import { computeAgeing, describeAgeing, type SourcedValue } from "./battery.ts";
+import { type BatteryModel, computeAgeing, describeAgeing, type SourcedValue } from "./battery.ts";
 import { createLinearBattery } from "./linear.ts";
 
 /** A piecewise linear curve, ascending in the first coordinate. */

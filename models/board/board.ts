@@ -124,7 +124,7 @@ export interface ListeningFigures {
  */
 export function boardRadio<R extends BoardRadio>(board: Board, kind: R): NonNullable<BoardRadios[R]> {
   const radio = board.radios[kind];
-  if (radio === undefined) throw new RangeError(`a board without a radio of the kind ${kind}`);
+  if (radio === undefined) throw new RangeError(`a board without a radio of kind ${kind}`);
   return radio;
 }
 

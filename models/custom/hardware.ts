@@ -144,13 +144,13 @@ export function defineAccelerator<const G extends Parameters = Record<never, nev
   definition: AcceleratorDefinition<G>,
 ): OwnPart<"accelerator"> {
   const rate = is.between(1, 1e18);
-  const { NON_NEGATIVE: FROM_0 } = is;
+
   const varying = {
     operationsPerS: rate,
     bytesPerS: rate,
     wakeUs: is.between(0, 6e7),
-    activeW: FROM_0,
-    sleepW: FROM_0,
+    activeW: is.NON_NEGATIVE,
+    sleepW: is.NON_NEGATIVE,
   };
   const { part, figuresAt } = is.validateDefinition("accelerator", definition, { varying, shared: {} });
   const build = (settings: object, { board: { supplyV } }: AcceleratorContext): Processor => {

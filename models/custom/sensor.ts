@@ -44,11 +44,9 @@ export function defineSensor<const G extends Parameters = Record<never, never>>(
     shared: { every: vibrationParameters.every },
   });
   const build = (settings: Values<G> & { readonly every: number }): Sensor => ({
-    durationUs: undefined,
-    nodeNames: undefined,
     periodUs: settings.every,
     warnings: [],
-    earlyRange: undefined,
+
     series(name, index, key, phaseUs, durationUs) {
       const times = periodicTimes({ periodUs: settings.every, phaseUs, durationUs });
       const next = definition.node({ name, index, ...createDraws(key) }, settings);

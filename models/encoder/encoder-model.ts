@@ -38,7 +38,7 @@ export type EncodeTexts = (encoder: string, texts: readonly string[], backend?: 
 export function requireTexts({ texts }: EncoderContext): TextTable {
   if (texts !== undefined) return texts;
   throw new EncoderError(
-    "This encoder takes texts, and the sensor gives readings.",
+    "This encoder takes text, but the sensor produces readings.",
     ["kind"],
     "Use level-hdc, or a sensor of kind text.",
   );

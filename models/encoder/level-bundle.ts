@@ -118,7 +118,7 @@ export const levelBundle = defineModel({
   build({ dimensions }, { key, quantities }: EncoderContext): LevelBundleEncoder {
     if (quantities === undefined)
       throw new EncoderError(
-        "This encoder takes several quantities at once, and the sensor gives something else.",
+        "This encoder takes several quantities at once, which the sensor does not produce.",
         ["kind"],
         "Use level-hdc for single readings, letter-grams for texts, or a sensor of kind quantities.",
       );

@@ -96,7 +96,7 @@ export class LevelCodebook {
 
   #createCodeword(level: number): LevelCodeword {
     if (!(Number.isInteger(level) && level >= 0 && level < this.levels))
-      throw new RangeError(`There is no level ${level} among ${this.levels}.`);
+      throw new RangeError(`Level ${level} is out of range (${this.levels} levels).`);
     const components = this.#base.slice();
     for (let i = 0; i < level * this.#flipsPerLevel; i++) components[this.#order[i]] *= -1;
     const codeword = new LevelCodeword(components, level, this);

@@ -82,7 +82,7 @@ export class LevelHdcEncoder implements Encoder {
     if (value >= this.high) return this.levels - 1;
     if (value > this.low) return Math.floor((value - this.low) * this.#levelsPerUnit + 0.5);
     if (value <= this.low) return 0;
-    throw new RangeError("A sample that is not a number has no level.");
+    throw new RangeError("Cannot assign a level to a non-numeric sample.");
   }
 
   /** The centre value of a level. */
@@ -115,8 +115,14 @@ export function levelWork(dimensions: number, quantities = 1): Work {
   const counter = new WorkCounter();
   const [base, last, output] = [0, 1, 2].map(() => new Int8Array(dimensions));
   for (let i = 0; i < quantities; i++)
-    encodeAndCompare(0, { low: 0, levelsAUnit: 1, flipsALevel: 1 }, base, last, output, counter);
+    encodeAndCompare(0, { low: 0, levelsPerUnit: 1, flipsPerLevel: 1 }, base, last, output, counter);
   return counter.work;
+}
+
+/** @throws EncoderError for an odd number of dimensions, since a codebook flips half of them */
+export function requireEven(dimensions: number): void {
+  if (dimensions % 2 !== 0)
+    throw new EncoderError(`${dimensions} dimensions cannot be halved.`, ["dimensions"], "Use an even number.");
 }
 
 function resolveRange(range: readonly [number, number] | "auto", context: EncoderContext): readonly [number, number] {
@@ -135,8 +141,7 @@ function resolveRange(range: readonly [number, number] | "auto", context: Encode
 function build(values: Values<typeof parameters>, context: EncoderContext): LevelHdcEncoder {
   requireReadings(context);
   const { dimensions } = values;
-  if (dimensions % 2 !== 0)
-    throw new EncoderError(`${dimensions} dimensions have no half.`, ["dimensions"], "Use an even number.");
+  requireEven(dimensions);
   const levels = values.levels ?? dimensions / 2 + 1;
   if ((dimensions / 2) % (levels - 1) !== 0)
     throw new EncoderError(

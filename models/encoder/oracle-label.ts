@@ -8,10 +8,10 @@
 import type { Codeword, Encoder } from "../base/encoder.ts";
 import { defineModel } from "../base/parameters.ts";
 import type { Work } from "../base/work.ts";
-import { type EncoderContext, EncoderError, requireReadings } from "./encoder-model.ts";
+import { type EncoderContext, requireReadings } from "./encoder-model.ts";
 import { comparisonWork } from "./kernels/counted-kernels.ts";
 import { LevelCodebook } from "./level-codebook.ts";
-import { levelHdc } from "./level-hdc.ts";
+import { levelHdc, requireEven } from "./level-hdc.ts";
 
 export class OracleLabelEncoder implements Encoder {
   readonly readsTruth = true;
@@ -27,7 +27,7 @@ export class OracleLabelEncoder implements Encoder {
 
   /** @throws RangeError if the label is neither 0 nor 1 */
   encode(_value: number, label: number): Codeword {
-    if (label !== 0 && label !== 1) throw new RangeError(`The label ${label} is no ground truth; it is 0 or 1.`);
+    if (label !== 0 && label !== 1) throw new RangeError(`Invalid ground-truth label ${label}; use 0 or 1.`);
     return this.#codebook.codeword(label);
   }
 
@@ -57,8 +57,7 @@ export const oracleLabel = defineModel({
   parameters: { dimensions: levelHdc.parameters.dimensions },
   build({ dimensions }, context: EncoderContext): OracleLabelEncoder {
     requireReadings(context);
-    if (dimensions % 2 !== 0)
-      throw new EncoderError(`${dimensions} dimensions have no half.`, ["dimensions"], "Use an even number.");
+    requireEven(dimensions);
     return new OracleLabelEncoder(new LevelCodebook(context.key, dimensions, 2));
   },
 });

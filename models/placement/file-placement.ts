@@ -81,12 +81,11 @@ function parseValidPlaces(text: string, path: string): readonly NamedPosition[] 
 
 /** Converts to metres. Missing altitudes default to the median of the given ones. */
 function toPositions(places: readonly NamedPosition[]): readonly Position[] {
-  const heights = places.flatMap(({ heightM }) => heightM ?? []).sort((a, b) => a - b);
-  const medianHeightM = heights[heights.length >> 1];
+  const heights = places.flatMap(({ heightM }) => heightM ?? []);
   const projected = projectToPlane(places);
-  return projected.map((position, i) =>
-    medianHeightM === undefined ? position : { ...position, z: places[i]!.heightM ?? medianHeightM },
-  );
+  if (heights.length === 0) return projected;
+  const medianHeightM = highMedianOf(heights);
+  return projected.map((position, i) => ({ ...position, z: places[i]!.heightM ?? medianHeightM }));
 }
 
 /** The earth's mean radius, m (H. Moritz, Geodetic Reference System 1980). */

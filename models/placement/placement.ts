@@ -58,14 +58,7 @@ export function gatewaysForLattice(nodes: readonly Position[], gateways: number,
   return nodes.length === 1 && gateways === 1 ? [{ x: -spacing, y: 0 }] : centredGateways(nodes, gateways);
 }
 
-interface Bounds {
-  readonly left: number;
-  readonly right: number;
-  readonly bottom: number;
-  readonly top: number;
-}
-
-function boundingBox(positions: readonly Position[]): Bounds {
+function boundingBox(positions: readonly Position[]) {
   if (positions.length === 0) return { left: 0, right: 0, bottom: 0, top: 0 };
   let left = positions[0].x;
   let right = left;

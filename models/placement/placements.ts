@@ -1,7 +1,6 @@
 /** Node placements available to a scenario. */
 
-import type { Quantity } from "../base/parameters.ts";
-import { defineModel, describe } from "../base/parameters.ts";
+import { defineModel, describe, type Quantity } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
 import { file } from "./file-placement.ts";
 import type { Placement, PlacementContext, Position } from "./placement.ts";

@@ -4,8 +4,6 @@ import type { TimeWindow } from "../base/time-window.ts";
 import type { PeriodicTimes } from "./periodic-times.ts";
 import type { SensorSeries } from "./sensor.ts";
 
-export type { TimeWindow };
-
 const BLOCK = 4096;
 
 /**

@@ -21,7 +21,7 @@ export const none = defineModel({
       periodUs: PERIOD_US,
       warnings: [],
       series: (_nodeName, _nodeIndex, _key, phaseUs, durationUs) => ({
-        ...periodicTimes({ periodUs: PERIOD_US, phaseUs, durationUs, mostSamples: 0 }),
+        ...periodicTimes({ periodUs: PERIOD_US, phaseUs, durationUs, maxSamples: 0 }),
         read: () => {},
         windows: undefined,
       }),

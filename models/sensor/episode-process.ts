@@ -4,7 +4,7 @@ import { exp, exponentialFromUniform } from "../base/maths.ts";
 import { describe } from "../base/parameters.ts";
 import { deriveKey, type RngKey, uniform } from "../base/random.ts";
 import { SettingError } from "../base/setting-error.ts";
-import type { TimeWindow } from "./alarm-windows.ts";
+import type { TimeWindow } from "../base/time-window.ts";
 
 /** Means in µs, magnitudes in sensor units. */
 export interface EpisodeProcess {
@@ -43,12 +43,8 @@ const MAX_EPISODES = 10_000_000;
  * episodes.
  * @throws SettingError if more than ten million episodes are expected for one node
  */
-export function drawEpisodes(
-  key: RngKey,
-  { gapUs, lastsUs: lengthUs, magnitude }: EpisodeProcess,
-  durationUs: number,
-): Episodes {
-  if (durationUs / (gapUs + lengthUs) > MAX_EPISODES) throw tooManyEpisodesError(durationUs / (gapUs + lengthUs));
+export function drawEpisodes(key: RngKey, { gapUs, lastsUs, magnitude }: EpisodeProcess, durationUs: number): Episodes {
+  if (durationUs / (gapUs + lastsUs) > MAX_EPISODES) throw tooManyEpisodesError(durationUs / (gapUs + lastsUs));
   const gapKey = deriveKey(key, "gap");
   const lengthKey = deriveKey(key, "length");
   const magnitudeKey = deriveKey(key, "magnitude");
@@ -60,7 +56,7 @@ export function drawEpisodes(
   for (let n = 0; ; n++) {
     const startUs = endUs + wholeUs(exponentialFromUniform(uniform(gapKey, n), gapUs));
     if (startUs >= durationUs) break;
-    endUs = startUs + wholeUs(exponentialFromUniform(uniform(lengthKey, n), lengthUs));
+    endUs = startUs + wholeUs(exponentialFromUniform(uniform(lengthKey, n), lastsUs));
     windows.push([startUs, endUs]);
     const size = low + (high - low) * uniform(magnitudeKey, n);
     offsets.push(uniform(signKey, n) < 0.5 ? size : -size);
@@ -93,8 +89,8 @@ export function episodeAt(episodes: Episodes, timeUs: number): number {
  * for exponential L with mean m, that averages 1 − (m/period)·(1 − e^(−period/m)).
  * @param episodes the noun to use in the warning
  */
-export function missedEpisodeWarnings(periodUs: number, lengthUs: number, episodes: string): string[] {
-  const missedShare = 1 - (lengthUs / periodUs) * (1 - exp(-periodUs / lengthUs));
+export function missedEpisodeWarnings(periodUs: number, lastsUs: number, episodes: string): string[] {
+  const missedShare = 1 - (lastsUs / periodUs) * (1 - exp(-periodUs / lastsUs));
   if (missedShare < 0.01) return [];
   const percent = Math.round(missedShare * 1000) / 10;
   return [`About ${percent} % of the ${episodes} fall between two samples: undetectable, and not counted.`];

@@ -1,9 +1,8 @@
 /** Sensor with anomaly episodes in continuous time, independent of the sampling. */
 
 import { defineModel, describe } from "../base/parameters.ts";
-import type { RngKey } from "../base/random.ts";
-import { deriveKey, normal } from "../base/random.ts";
-import type { TimeWindow } from "./alarm-windows.ts";
+import { deriveKey, normal, type RngKey } from "../base/random.ts";
+import type { TimeWindow } from "../base/time-window.ts";
 import { clipWindows } from "./alarm-windows.ts";
 import type { EpisodeProcess, Episodes } from "./episode-process.ts";
 import { drawEpisodes, firstEndingAfter, missedEpisodeWarnings } from "./episode-process.ts";
@@ -12,11 +11,6 @@ import type { Sensor, SensorContext, SensorSeries } from "./sensor.ts";
 import { PUBLISHED_PROCESS, vibrationParameters } from "./vibration.ts";
 
 // Cache of generated samples, which every protocol and its metrics read several times.
-
-interface SampleSource {
-  /** Fills `values` and `labels` from index 0 with the samples [from, to). */
-  draw(from: number, to: number, values: Float64Array, labels: Uint8Array): void;
-}
 
 /** Cache limit per sensor. Our choice: four million samples, less than the rest of a world takes. */
 const MAX_CACHE_BYTES = 36e6;
@@ -51,7 +45,7 @@ class SampleCache {
   }
 
   /** Like `SensorSeries.read`; missing samples are drawn from `source`. */
-  read(from: number, to: number, values: Float64Array, labels: Uint8Array, source: SampleSource): void {
+  read(from: number, to: number, values: Float64Array, labels: Uint8Array, source: EpisodeSeries): void {
     if (to > this.drawn) {
       const end = Math.min(this.values.length, Math.max(to, this.drawn + BLOCK));
       source.draw(this.drawn, end, this.values.subarray(this.drawn), this.labels.subarray(this.drawn));
@@ -139,7 +133,7 @@ interface SeriesConfig {
 }
 
 /** One node's series. It is small and draws its episodes lazily, since there may be a million nodes. */
-class EpisodeSeries implements SensorSeries, SampleSource {
+class EpisodeSeries implements SensorSeries {
   readonly count: number;
   private readonly config: SeriesConfig;
   /** The RNG key, inlined: a separate object would take three times the memory. */
@@ -177,6 +171,7 @@ class EpisodeSeries implements SensorSeries, SampleSource {
     else this.cache.read(from, to, values, labels, this);
   }
 
+  /** Like `read`, but without the cache. */
   draw(from: number, to: number, values: Float64Array, labels: Uint8Array): void {
     const { baseline, noise } = this.config;
     const noiseKey = deriveKey(this.key(), "noise");

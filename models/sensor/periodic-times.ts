@@ -6,7 +6,7 @@ export interface PeriodicSampling {
   readonly phaseUs: number;
   readonly durationUs: number;
   /** Maximum length of the series, even if the run continues. */
-  readonly mostSamples?: number;
+  readonly maxSamples?: number;
 }
 
 /** The timing part of a series. */
@@ -17,13 +17,8 @@ export interface PeriodicTimes {
 }
 
 /** Returns the times phase + k · period that precede the end of the run. */
-export function periodicTimes({
-  periodUs,
-  phaseUs,
-  durationUs,
-  mostSamples: maxSamples,
-}: PeriodicSampling): PeriodicTimes {
-  const count = Math.min(periodicInstantsBefore(durationUs, phaseUs, periodUs), maxSamples ?? Number.POSITIVE_INFINITY);
+export function periodicTimes({ periodUs, phaseUs, durationUs, maxSamples }: PeriodicSampling): PeriodicTimes {
+  const count = Math.min(periodicInstantsBefore(durationUs, phaseUs, periodUs), maxSamples ?? Infinity);
   return {
     count,
     timeUs: (ordinal) => phaseUs + ordinal * periodUs,

@@ -69,7 +69,7 @@ export const publishedVibration = defineModel({
       earlyRange: [early.reduce((a, b) => Math.min(a, b)), early.reduce((a, b) => Math.max(a, b))],
       series(nodeName, nodeIndex, _key, phaseUs, durationUs) {
         if (nodeIndex > 0) throw secondNodeError(nodeName);
-        const times = periodicTimes({ periodUs: every, phaseUs, durationUs, mostSamples: samples });
+        const times = periodicTimes({ periodUs: every, phaseUs, durationUs, maxSamples: samples });
         return labelledSeries(times, durationUs, read);
       },
     };

@@ -1,10 +1,8 @@
 /** Solar panel that charges a node's battery: settings and charging current per time step. */
 
 import { cos, erfc, exp, expm1, ln, PI, sin } from "../base/maths.ts";
-import type { Values } from "../base/parameters.ts";
-import { describe, setting } from "../base/parameters.ts";
-import type { RngKey } from "../base/random.ts";
-import { normal } from "../base/random.ts";
+import { describe, setting, type Values } from "../base/parameters.ts";
+import { normal, type RngKey } from "../base/random.ts";
 import { MS_PER_DAY, US_PER_MIN } from "../base/units.ts";
 
 // Daily clearness index: the fraction of extraterrestrial irradiation that reaches the ground, common to all nodes.
@@ -160,7 +158,7 @@ export interface Panel {
 const DEFAULT_CLEARNESS_PERCENT = 50;
 const CLEARNESS_OF_MONTHS = "monthly values range from 25 % (December in London) to 75 % (June in Phoenix)";
 /** Caveat shown when the clearness is left at its default. */
-export const DEFAULT_CLEARNESS_NOTE = `The default clearness, ${DEFAULT_CLEARNESS_PERCENT} %, is no winter's: ${CLEARNESS_OF_MONTHS}.`;
+export const DEFAULT_CLEARNESS_NOTE = `The default clearness, ${DEFAULT_CLEARNESS_PERCENT} %, is not a winter value: ${CLEARNESS_OF_MONTHS}.`;
 
 /** The settings of `battery.solar`. */
 export const solarSettings = describe({

@@ -1,8 +1,7 @@
 /** Deterministic topologies: line, ring, grid and complete graph. */
 import { defineModel, describe } from "../base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./graph.ts";
-import type { Graph, TopologyContext } from "./topology.ts";
-import { TopologyError } from "./topology.ts";
+import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
 /** The path on `order` vertices: edges i – i+1. */
 export function linkInLine(order: number): EdgeCollection {
@@ -103,7 +102,7 @@ export const ring = defineModel({
   build(_settings: Record<never, never>, { order }: TopologyContext): Graph {
     if (order < SMALLEST_RING) {
       throw new TopologyError(
-        `${order} nodes do not make a ring`,
+        `${order} nodes cannot form a ring`,
         [],
         `use at least ${SMALLEST_RING} nodes, gateways included, or the topology "line"`,
       );

@@ -7,9 +7,11 @@
 
 import { medianOf } from "../base/median.ts";
 import { defineModel, describe } from "../base/parameters.ts";
-import { parseQuality, type Quality, type QualityKind } from "../data/site/link-quality.ts";
+import { setAndReturn } from "../base/set-and-return.ts";
+import { parseQuality, type QualityKind } from "../data/site/link-quality.ts";
 import type { MeasuredLink } from "../data/site/mesh.ts";
 import { neighbourTable } from "../data/site/neighbour-table.ts";
+import { shortList } from "../data/table/name-text.ts";
 import { EdgeCollection } from "./graph.ts";
 import { type MeasuredGraph, type TopologyContext, TopologyError } from "./topology.ts";
 
@@ -48,7 +50,7 @@ export const file = defineModel({
         path,
         where,
         `there is no node "${name}"`,
-        `the nodes are ${formatNameList(context.names)}; omit nodes.count to use those in the file`,
+        `the nodes are ${shortList(context.names, NAMES_SHOWN)}; omit nodes.count to use those in the file`,
       );
     const measured = neighbourTable(text, path);
     return measured === undefined
@@ -79,8 +81,17 @@ function parseLinkList(text: string, path: string, order: number, vertexOf: Vert
     if (words.length !== 2 && quality === undefined) throw malformedLinkError(path, line, words);
     const [receiver, sender] = [vertexOf(words[0], line), vertexOf(words[1], line)];
     if (receiver === sender) fail(path, line, `"${words[0]}" is linked with itself`, "name two different nodes");
-    if (quality !== undefined) addQuality(qualities, quality, { path, line, receiver, sender });
-    else if (!edges.add(receiver, sender))
+    if (quality !== undefined) {
+      qualities.kind ??= quality.kind;
+      if (qualities.kind !== quality.kind)
+        fail(
+          path,
+          line,
+          `one quality given as ${quality.kind}, others as ${qualities.kind}`,
+          "use the same unit for all",
+        );
+      qualities.add(receiver, sender, quality.value);
+    } else if (!edges.add(receiver, sender))
       fail(path, line, `"${words[0]}" and "${words[1]}" are linked already`, "list each link once");
     unratedCount += quality === undefined ? 1 : 0;
     if (unratedCount > 0 && qualities.kind !== undefined)
@@ -89,28 +100,10 @@ function parseLinkList(text: string, path: string, order: number, vertexOf: Vert
   return qualities.kind === undefined ? edges.toGraph() : qualities.toGraph();
 }
 
-interface LinkEntry {
-  readonly path: string;
-  readonly line: string;
-  readonly receiver: number;
-  readonly sender: number;
-}
-
-function addQuality(
-  qualities: LinkQualities,
-  { kind, value }: Quality,
-  { path, line, receiver, sender }: LinkEntry,
-): void {
-  qualities.kind ??= kind;
-  if (qualities.kind !== kind)
-    fail(path, line, `a quality as ${kind}, and others as ${qualities.kind}`, "use the same unit for all");
-  qualities.add(receiver, sender, value);
-}
-
 function malformedLinkError(path: string, line: string, words: readonly string[]): TopologyError {
   const hint = 'write a link as "a b", or with a quality as "a b 12 %", "a b -7.5 dB" or "a b -101 dBm", one per line';
   return new TopologyError(
-    `${path}, ${line}: two node names are expected, not ${words.length}`,
+    `${path}, ${line}: expected two node names, found ${words.length}`,
     ["path"],
     words.length === 3 ? `${hint}; or name the columns in the first line: node, neighbour, snr` : hint,
   );
@@ -129,11 +122,6 @@ function tokenise(line: string): readonly string[] {
   return content.split(/\s*,\s*|\s+/u).filter((name) => name !== "");
 }
 
-function formatNameList(names: readonly string[]): string {
-  const shown = names.slice(0, NAMES_SHOWN).join(", ");
-  return names.length > NAMES_SHOWN ? `${shown} and ${names.length - NAMES_SHOWN} more` : shown;
-}
-
 /** Collects the quality of each directed link while a file is read. */
 class LinkQualities {
   private readonly order: number;
@@ -147,9 +135,7 @@ class LinkQualities {
 
   add(receiver: number, sender: number, value: number): void {
     const key = receiver * this.order + sender;
-    const values = this.values.get(key);
-    if (values === undefined) this.values.set(key, [value]);
-    else values.push(value);
+    (this.values.get(key) ?? setAndReturn(this.values, key, [])).push(value);
   }
 
   /** Uses each link's median quality. A missing direction takes the quality of the reverse one. */
@@ -166,11 +152,7 @@ class LinkQualities {
 }
 
 /** @param vertexOf throws for an unknown node */
-function graphFromMeasuredLinks(
-  links: readonly MeasuredLink[],
-  order: number,
-  vertexOf: (name: string, where: string) => number,
-): MeasuredGraph {
+function graphFromMeasuredLinks(links: readonly MeasuredLink[], order: number, vertexOf: VertexLookup): MeasuredGraph {
   const qualities = new LinkQualities(order);
   for (const { where, hearer: receiver, heard: sender, quality } of links) {
     qualities.kind = quality.kind;

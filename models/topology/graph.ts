@@ -1,6 +1,5 @@
 /** Graph construction and algorithms: hop distances, connectivity and centre. */
-import type { Graph } from "./topology.ts";
-import { TopologyError } from "./topology.ts";
+import { type Graph, TopologyError } from "./topology.ts";
 
 /** Limits on vertices and edge visits for the exact centre; larger graphs get a bounded number of BFS sweeps. */
 const EXACT_ORDER = 2000;
@@ -68,7 +67,8 @@ export function edgeCount(graph: Graph): number {
  */
 export function centre(graph: Graph): number {
   if (graph.order === 0) throw new RangeError("an empty graph has no centre");
-  return isSmallEnoughForExact(graph) ? exactCentre(graph) : boundedCentre(graph);
+  const isSmall = graph.order <= EXACT_ORDER && graph.order * 2 * edgeCount(graph) <= EXACT_VISITS;
+  return isSmall ? exactCentre(graph) : boundedCentre(graph);
 }
 
 function exactCentre(graph: Graph): number {
@@ -103,10 +103,6 @@ function boundedCentre(graph: Graph): number {
     candidate = argMin(bounds);
   }
   return best;
-}
-
-function isSmallEnoughForExact(graph: Graph): boolean {
-  return graph.order <= EXACT_ORDER && graph.order * 2 * edgeCount(graph) <= EXACT_VISITS;
 }
 
 function raiseBounds(bounds: Int32Array, distances: Int32Array): void {
@@ -205,7 +201,7 @@ function swapRemove(list: number[], vertex: number): void {
 export function checkEdgeCount(edges: number, path: readonly string[]): void {
   if (edges <= MAXIMUM_EDGES) return;
   throw new TopologyError(
-    `this makes about ${Math.round(edges)} edges, more than the ${MAXIMUM_EDGES} that a network may have`,
+    `this gives about ${Math.round(edges)} edges, above the limit of ${MAXIMUM_EDGES} per network`,
     path,
     "use fewer neighbours per node, or fewer nodes",
   );

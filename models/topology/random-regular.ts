@@ -127,7 +127,7 @@ function checkDegree(order: number, degree: number): void {
   }
   if ((order * degree) % 2 !== 0) {
     throw new TopologyError(
-      `${order} nodes (gateways included) with ${degree} links each have an odd number of ends`,
+      `${order} nodes (gateways included) with ${degree} links each give an odd degree sum`,
       ["degree"],
       `use an even degree, or ${order + 1} nodes`,
     );

@@ -12,7 +12,7 @@ export function withSharedSettings<C extends VariantCatalogue, S extends Paramet
 ): WithSharedSettings<C, S> {
   const entries = Object.entries(catalogue).map(([kind, { summary, parameters }]) => {
     const clash = Object.keys(shared).find((name) => Object.hasOwn(parameters, name));
-    if (clash !== undefined) throw new Error(`The kind ${kind} has a setting ${clash} of its own.`);
+    if (clash !== undefined) throw new Error(`The kind ${kind} defines its own setting ${clash}.`);
     return [kind, { summary, parameters: { ...parameters, ...shared } }];
   });
   return Object.fromEntries(entries) as WithSharedSettings<C, S>;

@@ -6,7 +6,7 @@ import { inheritedParameters } from "./custom-kinds.ts";
 import { SettingsDecoder } from "./decode.ts";
 import { formatExpected } from "./expected-text.ts";
 import { isSettings } from "./shape.ts";
-import { UNITS } from "./units.ts";
+import { DIMENSIONS } from "./units.ts";
 import { describeValue, formatAlternatives, type InvalidValue } from "./value-error.ts";
 
 const REQUIRED_MEMBER: { readonly [type in Parameter["type"]]: string } = {
@@ -23,7 +23,6 @@ const REQUIRED_MEMBER: { readonly [type in Parameter["type"]]: string } = {
   group: "members",
   variant: "catalogue",
 };
-const DIMENSIONS = [...Object.keys(UNITS), "sensor"];
 
 /**
  * Returns the first error in a kind's summary or settings, if any.

@@ -15,8 +15,8 @@ const ALARM_RULES = ["outside", "above", "below", "rate"];
 
 /** Suitable encoders for sensors that do not produce scalar readings. */
 const REQUIRED_ENCODERS: { readonly [sensor: string]: string } = {
-  text: "an encoder of texts: letter-grams, use-lite or network",
-  quantities: "an encoder of several quantities: level-bundle",
+  text: "a text encoder: letter-grams, use-lite or network",
+  quantities: "a multivariate encoder: level-bundle",
 };
 
 /** Checks a file's structure, before its values are decoded. */
@@ -80,7 +80,7 @@ function checkTopologyOrPlacement(root: FreeSettings): InvalidSetting[] {
   const hasTopology = Object.hasOwn(root, "topology");
   const areFiles = [topology, placement].every((one) => isSettings(one) && one.kind === "file");
   const hasPlacement = isSettings(nodes) && Object.hasOwn(nodes, "placement") && !areFiles;
-  const expected = "one of topology and nodes.placement; both only where each is a file";
+  const expected = "either topology or nodes.placement; both only if each is a file";
   if (hasTopology && hasPlacement) {
     return [{ path: ["nodes", "placement"], about: "key", found: "both a topology and a placement", expected }];
   }
@@ -107,7 +107,7 @@ function checkNoChannel(root: FreeSettings): InvalidSetting[] {
 
 function checkProtocolNames({ protocols }: FreeSettings): InvalidSetting[] {
   if (!isSettings(protocols)) return [];
-  const expected = "a name of letters, digits and hyphens, a letter first, at most 64 long";
+  const expected = "a name of up to 64 letters, digits and hyphens, starting with a letter";
   return Object.keys(protocols)
     .filter((name) => !PROTOCOL_NAME.test(name))
     .map((name) => ({ path: ["protocols", name], about: "key", found: describeValue(name), expected }));

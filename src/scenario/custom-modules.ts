@@ -22,7 +22,7 @@ interface Slot {
 }
 
 /** Pages run no user code. */
-export const NO_MODULES: InvalidValue = { expected: "a kind of resonance-sim: pages run no code of your own" };
+export const NO_MODULES: InvalidValue = { expected: "a built-in kind: web pages do not run custom code" };
 
 let loadModule: LoadModule = () => NO_MODULES;
 

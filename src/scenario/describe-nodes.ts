@@ -1,9 +1,15 @@
 /** The `nodes` section: number, hardware, power supply, groups and placement. */
 
-import type { VariantCatalogue } from "../../models/base/parameters.ts";
-import { setting } from "../../models/base/parameters.ts";
+import { setting, type VariantCatalogue } from "../../models/base/parameters.ts";
 import { partCatalogue } from "../../models/part/catalogue.ts";
 import { catalogueNames } from "./catalogues.ts";
+
+const NODE_LIST = {
+  type: "list",
+  of: { type: "text", names: "node", doc: "A node's name." },
+  doc: "These nodes.",
+  minimumLength: 1,
+} as const;
 
 // `nodes.currents`: overrides for a custom board.
 
@@ -126,12 +132,7 @@ function describeGroups<B extends object, A extends VariantCatalogue, T extends 
               doc: "Relays on routes to a gateway, or all other nodes.",
               options: ["relays", "leaves"],
             },
-            {
-              type: "list",
-              of: { type: "text", names: "node", doc: "A node's name; its copies get the same hardware." },
-              doc: "These nodes.",
-              minimumLength: 1,
-            },
+            { ...NODE_LIST, of: { ...NODE_LIST.of, doc: "A node's name; its copies get the same hardware." } },
           ],
         },
         board: { type: "choice", doc: "Their board.", options: catalogueNames(boards), among: boards, optional: true },
@@ -165,13 +166,6 @@ function describeGroups<B extends object, A extends VariantCatalogue, T extends 
 }
 
 export const MAXIMUM_NODES = 1_000_000;
-
-const NODE_LIST = {
-  type: "list",
-  of: { type: "text", names: "node", doc: "A node's name." },
-  doc: "These nodes.",
-  minimumLength: 1,
-} as const;
 
 /** Describes `nodes` for the given catalogues. */
 export function describeNodes<

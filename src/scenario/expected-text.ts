@@ -11,7 +11,7 @@ export function formatExpected(parameter: Parameter): string {
       return expectedQuantity(parameter.dimension);
     case "number":
     case "integer":
-      return boundedNumber(parameter);
+      return formatLimits(parameter);
     case "boolean":
       return "true or false";
     case "text":
@@ -48,19 +48,18 @@ export function formatKinds(catalogue: VariantCatalogue): string {
 /** Describes the allowed range if `value` is outside it; otherwise `undefined`. */
 export function checkBounds(parameter: Quantity | Numeric, value: number): string | undefined {
   const { minimum, exclusiveMinimum, maximum } = parameter;
-  if (minimum !== undefined && value < minimum) return formatLimits(parameter);
-  if (exclusiveMinimum !== undefined && value <= exclusiveMinimum) return formatLimits(parameter);
-  if (maximum !== undefined && value > maximum) return formatLimits(parameter);
-  return undefined;
+  const isOutside =
+    value < (minimum ?? -Infinity) || value <= (exclusiveMinimum ?? -Infinity) || value > (maximum ?? Infinity);
+  return isOutside ? formatLimits(parameter) : undefined;
 }
 
 function formatLimits(parameter: Quantity | Numeric): string {
-  if (parameter.type !== "quantity") return boundedNumber(parameter);
-  return [unitsOf(parameter.dimension).noun, ...formatBounds(parameter)].join(" ");
-}
-
-function boundedNumber(parameter: Numeric): string {
-  const noun = parameter.type === "integer" ? "a whole number" : "a number";
+  const noun =
+    parameter.type === "quantity"
+      ? unitsOf(parameter.dimension).noun
+      : parameter.type === "integer"
+        ? "a whole number"
+        : "a number";
   return [noun, ...formatBounds(parameter)].join(" ");
 }
 

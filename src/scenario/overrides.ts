@@ -89,7 +89,7 @@ export function staleKindHint(overrides: readonly Override[], path: SettingPath)
   const changed = overrides.findLast(({ path: set }) => set.at(-1) === "kind" && startsWith(path, set.slice(0, -1)));
   if (changed === undefined) return undefined;
   const part = changed.path.slice(0, -1).join(".");
-  return `--set ${part}=${String(changed.value)} takes that kind without the settings of the former one`;
+  return `--set ${part}=${String(changed.value)} selects that kind and drops the previous kind's settings`;
 }
 
 function startsWith(path: SettingPath, start: SettingPath): boolean {

@@ -137,7 +137,7 @@ function collectProblems(
   if (syntax !== undefined) {
     const hint =
       syntax.code === "TAB_AS_INDENT" ? "indent with spaces: YAML does not allow tabs" : excerpt(syntax.message);
-    return [yamlProblem(file, lines, syntax.pos[0], { found: "text that is not YAML", expected: "YAML", hint })];
+    return [yamlProblem(file, lines, syntax.pos[0], { found: "invalid YAML", expected: "YAML", hint })];
   }
   const tag = { found: "a tag", expected: "plain YAML without tags" };
   const problems = all.slice(0, MAXIMUM_PROBLEMS).map(({ pos }) => yamlProblem(file, lines, pos[0], tag));
@@ -160,9 +160,9 @@ function encodingProblem(bytes: Uint8Array, file: string): ScenarioProblem {
     line: before.split("\n").length,
     column: before.length - before.lastIndexOf("\n"),
     path: "",
-    found: "bytes that are not UTF-8",
+    found: "invalid UTF-8",
     expected: EXPECTED_TEXT,
-    hint: isText ? "save the file again with the encoding UTF-8 (in PowerShell: -Encoding utf8)" : WRONG_FILE_HINT,
+    hint: isText ? "save the file as UTF-8 (in PowerShell: -Encoding utf8)" : WRONG_FILE_HINT,
   };
 }
 
@@ -200,7 +200,7 @@ class PlainReader {
     }
     if (isAliased && ++this.#aliased > MAXIMUM_ALIASED_VALUES) {
       if (this.#aliased === MAXIMUM_ALIASED_VALUES + 1) {
-        this.#problem(node, "aliases that repeat very many values", `at most ${MAXIMUM_ALIASED_VALUES} of them`);
+        this.#problem(node, "aliases that expand to too many values", `at most ${MAXIMUM_ALIASED_VALUES} of them`);
       }
       return null;
     }
@@ -229,7 +229,7 @@ class PlainReader {
     for (const { key, value } of items) {
       const name = isScalar(key) && typeof key.value === "string" ? key.value : undefined;
       if (name === undefined || name === "" || name === "__proto__") {
-        this.#problem(key, "a key that names no setting", "the name of a setting");
+        this.#problem(key, "a key that is not a setting name", "the name of a setting");
       } else if (entries.has(name)) {
         this.#problem(key, `the key ${name} a second time`, "each key once");
       } else {

@@ -47,7 +47,7 @@ export function parseQuantity(dimension: Dimension, input: string | number): Par
   if (unit === "")
     return unitsOf(dimension).bare
       ? checkRange(dimension, multiplyExactly(digits, "1"), undefined)
-      : missingUnitError(dimension);
+      : { ok: false, fault: { expected, hint: "add the unit" } };
   if (dimension === "sensor") {
     if (!SENSOR_UNIT.test(unit)) return { ok: false, fault: { expected, ...commaHint(text) } };
     return checkRange(dimension, multiplyExactly(digits, "1"), unit);
@@ -121,10 +121,6 @@ export function quantityText(dimension: Dimension, value: number): string {
   return String(printQuantity(dimension, value));
 }
 
-function missingUnitError(dimension: Dimension): ParsedQuantity {
-  return { ok: false, fault: { expected: expectedQuantity(dimension), hint: "add the unit" } };
-}
-
 function commaHint(text: string): { hint?: string } {
   return /^[+-]?\d+,\d/u.test(text) ? { hint: "write decimals with a point" } : {};
 }
@@ -143,6 +139,6 @@ function unitHint(dimension: Dimension, text: string, unit: string): { hint?: st
  */
 export function parseTimeUs(written: string): number {
   const time = parseQuantity("time", written);
-  if (!time.ok) throw new Error(`"${written}" is no time.`);
+  if (!time.ok) throw new Error(`"${written}" is not a time.`);
   return time.value;
 }

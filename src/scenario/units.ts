@@ -167,6 +167,8 @@ export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUni
   drift: { ...DEFAULTS, noun: "a clock drift", example: "20 ppm", factors: { ppm: "1" }, printed: ["ppm"] },
 };
 
+export const DIMENSIONS = [...Object.keys(UNITS), "sensor"] as Dimension[];
+
 /** Sensor values accept any unit, or none. */
 export const SENSOR_UNITS: DimensionUnits = {
   ...DEFAULTS,

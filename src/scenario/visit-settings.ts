@@ -14,38 +14,26 @@ export function visitSettings(settings: object, visit: Visitor): void {
   const root = settings as SettingsContainer & { protocols: SettingsContainer };
   visitMembers(scenarioDescription.settings, root, [], visit);
   for (const name of Object.keys(root.protocols))
-    visitMember(scenarioDescription.protocol, { owner: root.protocols, key: name, outer: ["protocols"] }, visit);
+    visitMember(scenarioDescription.protocol, root.protocols, ["protocols", name], visit);
 }
 
 function visitMembers(members: Parameters, owner: SettingsContainer, outer: SettingPath, visit: Visitor): void {
   for (const [key, parameter] of Object.entries(members)) {
-    if (owner[key] !== undefined) visitMember(parameter, { owner, key, outer }, visit);
+    if (owner[key] !== undefined) visitMember(parameter, owner, [...outer, key], visit);
   }
 }
 
-interface Slot {
-  readonly owner: SettingsContainer;
-  readonly key: string | number;
-  /** The owner's own path. */
-  readonly outer: SettingPath;
-}
-
-function visitMember(parameter: Parameter, slot: Slot, visit: Visitor): void {
-  const { owner, key, outer } = slot;
-  const value = owner[key] as SettingsContainer & { kind: string };
-  const path = [...outer, key];
+/** @param path ends with the setting's key in `owner` */
+function visitMember(parameter: Parameter, owner: SettingsContainer, path: SettingPath, visit: Visitor): void {
+  const value = owner[path.at(-1)!] as SettingsContainer & unknown[] & { kind: string };
   if (parameter.type === "group") {
     visitMembers(parameter.members, value, path, visit);
   } else if (parameter.type === "variant") {
     visitMembers(parameter.catalogue[value.kind].parameters, value, path, visit);
   } else if (parameter.type === "list") {
-    for (const index of (owner[key] as unknown[]).keys())
-      visitMember(parameter.of, { owner: value, key: index, outer: path }, visit);
+    for (const index of value.keys()) visitMember(parameter.of, value, [...path, index], visit);
   } else if (parameter.type === "one-of") {
-    visitMember(
-      parameter.options.find((option: Parameter) => acceptsDecoded(option, value)),
-      slot,
-      visit,
-    );
+    const option = parameter.options.find((one: Parameter) => acceptsDecoded(one, value));
+    visitMember(option, owner, path, visit);
   } else visit(parameter, path, owner);
 }

@@ -124,7 +124,7 @@ describe("a first scenario for a log", () => {
   it.each([
     ["nothing in it", "", "an empty file (my.csv)"],
     ["only a byte order mark", "\uFEFF\n", "an empty file (my.csv)"],
-    ["zero bytes", "\0\x01\0time,value", "a file with zero bytes"],
+    ["zero bytes", "\0\x01\0time,value", "NUL bytes"],
     ["no rows", "time,value\n", "my.csv holds a single line"],
     ["a single reading", "2026-03-14 13:00:00,21.4\n", "my.csv holds a single line"],
   ])("refuses a file with %s by its name, not by what it guessed of it", (_, text, found) => {

@@ -86,7 +86,7 @@ describe("a scenario of texts", () => {
     expect(refusal("protocols.same.delta=2")).toContain("write delta: 0 to leave out what is the same");
     expect(refusal("encoder={ kind: level-hdc, range: [0, 1] }")).toContain("Use letter-grams");
     const unfit = refusal("encoder=level-hdc");
-    expect(unfit).toMatch(/level-hdc, which takes single readings.*an encoder of texts: letter-grams, use-lite/);
+    expect(unfit).toMatch(/level-hdc, which takes single readings.*encoder: letter-grams, use-lite/);
     expect(unfit).not.toContain("50 Hz");
     expect(refusal("audience={ alarm: { above: 3 } }")).toContain("name its column under sensor.event");
     expect(refusal("encoder=null")).toContain("encoder: { kind: letter-grams }");

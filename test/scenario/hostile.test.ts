@@ -39,11 +39,11 @@ describe("texts that are no scenario", () => {
     ["a list", "- a\n- b\n", "x.yaml:1:1: found a list of 2, expected a scenario: settings such as"],
     ["a word", "hello", 'x.yaml:1:1: found "hello", expected a scenario: settings such as'],
     ["NUL bytes", "title: a\0b", "x.yaml:1:1: found control characters, expected YAML text in UTF-8."],
-    ["an image", Uint8Array.of(0x89, 0x50, 0x4e, 0x47), "x.yaml:1:1: found bytes that are not UTF-8, expected YAML"],
+    ["an image", Uint8Array.of(0x89, 0x50, 0x4e, 0x47), "x.yaml:1:1: found invalid UTF-8, expected YAML"],
     [
       "text of another encoding",
       Buffer.from("title: a\nduration: 10 \u00B5s\n", "latin1"),
-      "x.yaml:2:14: found bytes that are not UTF-8, expected YAML text in UTF-8. Save the file again with the encoding",
+      "x.yaml:2:14: found invalid UTF-8, expected YAML text in UTF-8. Save the file as UTF-8",
     ],
     ["a large file", "#".repeat(5 * 2 ** 20), "x.yaml:1:1: found 5 MiB, expected a scenario of at most 4 MiB."],
     [
@@ -51,15 +51,19 @@ describe("texts that are no scenario", () => {
       "title: a\n---\ntitle: b\n",
       "x.yaml:2:1: found a second document, expected one scenario a file.",
     ],
-    ["open brackets", "a: [1, 2\nb: 3\n", "x.yaml:2:1: found text that is not YAML, expected YAML. Flow sequence"],
+    ["open brackets", "a: [1, 2\nb: 3\n", "x.yaml:2:1: found invalid YAML, expected YAML. Flow sequence"],
     [
       "a key twice",
       "title: a\nseed: b\ntitle: c\n",
       "x.yaml:3:1: found the key title a second time, expected each key",
     ],
-    ["a list as key", "? [a]\n: b\n", "x.yaml:1:3: found text that is not YAML, expected YAML. With stringKeys"],
-    ["an empty key", '"": 1\n', "x.yaml:1:1: found a key that names no setting, expected the name of a setting."],
-    ["__proto__", "__proto__: { title: a }\n", "x.yaml:1:1: found a key that names no setting, expected the name of"],
+    ["a list as key", "? [a]\n: b\n", "x.yaml:1:3: found invalid YAML, expected YAML. With stringKeys"],
+    ["an empty key", '"": 1\n', "x.yaml:1:1: found a key that is not a setting name, expected the name of a setting."],
+    [
+      "__proto__",
+      "__proto__: { title: a }\n",
+      "x.yaml:1:1: found a key that is not a setting name, expected the name of",
+    ],
     ["a tag", "title: !!js/function x\n", "x.yaml:1:8: found a tag, expected plain YAML without tags."],
     ["binary in YAML", "title: !!binary aaaa\n", "x.yaml:1:8: found a tag, expected plain YAML without tags."],
     [
@@ -80,13 +84,13 @@ describe("texts that are no scenario", () => {
       ":3:1: found a Markdown fence",
     ],
     ["tabs", "sensor:\n\tkind: csv\n\tfile: a.csv\nprotocols:\n\tmqtt:\n", "YAML. Indent with spaces"],
-    ["keys without a space", "title:a\nseed:1\nnodes:\n  count:3\n  x:{a: b}\n", "found text that is not YAML"],
+    ["keys without a space", "title:a\nseed:1\nnodes:\n  count:3\n  x:{a: b}\n", "found invalid YAML"],
   ])("have one problem, however often it shows: %s", (_, text, problem) => {
     expect(problemsOf(text).map(formatProblem)).toEqual([expect.stringContaining(problem)]);
   });
 
   it("may have a fence inside a text, and still tell what is wrong", () => {
-    expect(firstOf("description: |\n  ```\n  a\n  ```\ntitle: [a\n")).toContain("found text that is not YAML");
+    expect(firstOf("description: |\n  ```\n  a\n  ```\ntitle: [a\n")).toContain("found invalid YAML");
   });
 
   it.each([
@@ -109,7 +113,7 @@ describe("texts that are no scenario", () => {
       );
     const problems = problemsOf(lines.join("\n"));
     expect(problems.map(formatProblem)).toEqual([
-      expect.stringContaining("found aliases that repeat very many values"),
+      expect.stringContaining("found aliases that expand to too many values"),
     ]);
   });
 

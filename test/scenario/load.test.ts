@@ -216,10 +216,10 @@ protocols:
   it.each<[{ readonly [key: string]: string }, string]>([
     [
       { topology: "" },
-      "hall.yaml:1:1: found nothing, expected one of topology and nodes.placement; both only where each is a file.",
+      "hall.yaml:1:1: found nothing, expected either topology or nodes.placement; both only if each is a file.",
     ],
     [{ nodes: "nodes: { placement: grid }" }, "hall.yaml:3:10 nodes.placement: found both a topology and a placement"],
-    [{ nodes: "nodes: { gateways: 0 }" }, "hall.yaml:3:20 nodes.gateways: found 0, expected at least 1, where the"],
+    [{ nodes: "nodes: { gateways: 0 }" }, "hall.yaml:3:20 nodes.gateways: found 0, expected at least 1 when the"],
     [{ nodes: "nodes: { prefix: a/b }" }, 'hall.yaml:3:18 nodes.prefix: found "a/b", expected at most 32 letters'],
     [{ nodes: "nodes:\n  prefix: ''\n" }, 'hall.yaml:4:11 nodes.prefix: found "", expected at most 32 letters'],
     [{ duration: "duration:" }, "hall.yaml:2:1 duration: found nothing, expected a time such as 10 s"],
@@ -261,7 +261,7 @@ protocols:
     });
     expect(problems(text)).toEqual([
       'hall.yaml:9:36 protocols.narrow.delta: found "5 Hz", expected a sensor value in °C. ' +
-        "All sensor values of a scenario have one unit, here °C.",
+        "All sensor values in a scenario share one unit, here °C.",
     ]);
   });
 });

@@ -113,7 +113,7 @@ describe("overrides", () => {
     ["=4", '--set =4: found the path "", expected names joined by dots'],
     ["a..b=4", '--set a..b=4: found the path "a..b", expected names joined by dots'],
     ["__proto__.x=4", '--set __proto__.x=4: found the path "__proto__.x", expected names joined by dots'],
-    ["title=[1", "--set title=[1 title: found text that is not YAML, expected YAML. Flow sequence"],
+    ["title=[1", "--set title=[1 title: found invalid YAML, expected YAML. Flow sequence"],
     ["title=*x", "--set title=*x title: found the alias *x, expected an anchor &x before it."],
     [`${Array(50).fill("a").join(".")}=1`, "found a path this long, expected at most 16 names."],
     ["title.x=5", 'scenarios/trace.yaml:1:8 title: found "A trace", expected settings, to set one of them.'],
@@ -130,7 +130,7 @@ describe("overrides", () => {
     const field = FILE.replace(/^topology.*$/m, "radio: { kind: ieee802154, queue: 4, retries: 2, coordinator: 1 }");
     const loaded = parseScenario(field, { file: "a.yaml", set: ["radio.kind=lora"] });
     expect(loaded.ok ? [] : loaded.problems.map(({ hint }) => hint)).toContain(
-      "--set radio=lora takes that kind without the settings of the former one",
+      "--set radio=lora selects that kind and drops the previous kind's settings",
     );
   });
 

@@ -108,7 +108,7 @@ describe("a place that does not hold together is refused", () => {
     ],
     [
       ["topology: ring", FIELD],
-      "a.yaml:3:10 nodes.placement: found both a topology and a placement, expected one of topology and nodes.placement; both only where each is a file.",
+      "a.yaml:3:10 nodes.placement: found both a topology and a placement, expected either topology or nodes.placement; both only if each is a file.",
     ],
     [
       [FIELD, "radio: { kind: zigbee }"],

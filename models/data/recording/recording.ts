@@ -152,7 +152,7 @@ function orderError(backwards: number, fileName: string): SettingError {
   return new SettingError({
     path: "file",
     found: `${backwards} rows of ${fileName} older than the row before`,
-    expected: "rows in the order of time",
+    expected: "rows in chronological order",
     hint: "Sort the file with the oldest row first, or name the column that identifies its nodes (node: …).",
   });
 }

@@ -1,21 +1,17 @@
 /** Reads a table into numeric columns in one pass, with no object per row, in linear time and memory. */
 import { SettingError } from "../../base/setting-error.ts";
 import { US_PER_DAY } from "../../base/units.ts";
-import type { ColumnLayout, ColumnNames } from "../table/columns.ts";
-import { columnNames, locateColumns } from "../table/columns.ts";
+import { type ColumnLayout, type ColumnNames, columnNames, locateColumns } from "../table/columns.ts";
 import { defaultFormat } from "../table/default-format.ts";
-import type { TableFormat } from "../table/format.ts";
-import { SEPARATORS } from "../table/format.ts";
+import { SEPARATORS, type TableFormat } from "../table/format.ts";
 import { GrowingArray } from "../table/growing-array.ts";
 import { LineTally } from "../table/line-tally.ts";
 import { quoted } from "../table/name-text.ts";
 import { isGap, numberReader } from "../table/number.ts";
-import type { TextChunks } from "../table/records.ts";
-import { forEachRecord } from "../table/records.ts";
+import { forEachRecord, type TextChunks } from "../table/records.ts";
 import { joinedTimeReader, timeReader } from "../table/time-format.ts";
 import { TIMESTAMP_FORMS } from "../table/timestamp.ts";
-import type { NodeColumn } from "./node-column.ts";
-import { NodeColumnSearch } from "./node-column.ts";
+import { type NodeColumn, NodeColumnSearch } from "./node-column.ts";
 
 // Quality flags, as written next to each reading by historians and OPC servers.
 
@@ -245,18 +241,18 @@ function tooLargeError(found: string, fileName: string): SettingError {
     path: "file",
     found: `${found} in ${fileName}`,
     expected: `at most ${MAX_ROWS} rows and ${MAX_COLUMNS} columns`,
-    hint: "Keep a part of it, or every tenth row.",
+    hint: "Keep only part of it, or every tenth row.",
   });
 }
 
 const DECIMAL_HINT =
-  "format.decimal says whether the decimal sign is a point or a comma; resonance init finds it out and writes the format.";
+  "format.decimal sets the decimal separator (point or comma); resonance init detects it and writes the format.";
 
 function unreadableError(first: RowError, skipped: LineTally, total: number, fileName: string): SettingError {
   const expected = { timestamp: TIMESTAMP_FORMS, value: "a number", node: "the name of a node" }[first.setting];
   return new SettingError({
     path: first.setting,
-    found: `${skipped.count} of ${total} rows of ${fileName} unreadable (${skipped}), the first for its ${first.setting} ${quoted(first.cell)} on line ${first.line}`,
+    found: `${skipped.count} of ${total} rows of ${fileName} unreadable (${skipped}), the first due to its ${first.setting} ${quoted(first.cell)} on line ${first.line}`,
     expected: `${expected} in at least half of the rows`,
     ...(first.setting === "value" && /\d[.,]\d/.test(first.cell) ? { hint: DECIMAL_HINT } : {}),
   });

@@ -81,6 +81,6 @@ function tooManyError(line: number, fileName: string): SettingError {
     path: "text",
     found: `more than ${MAX_TEXTS} distinct texts in ${fileName}, up to line ${line}`,
     expected: `at most ${MAX_TEXTS}`,
-    hint: "Keep a part of the log, or take numbers and names out that make every message another one.",
+    hint: "Keep only part of the log, or remove the numbers and names that make every message unique.",
   });
 }

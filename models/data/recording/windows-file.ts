@@ -3,8 +3,7 @@ import { SettingError } from "../../base/setting-error.ts";
 import type { TimeWindow } from "../../base/time-window.ts";
 import { US_PER_DAY } from "../../base/units.ts";
 import { type DateOrder, epochDays, parseTimeOfDay, splitDate } from "../table/calendar.ts";
-import type { TableFormat } from "../table/format.ts";
-import { SEPARATORS } from "../table/format.ts";
+import { SEPARATORS, type TableFormat } from "../table/format.ts";
 import { didYouMean, quoted, quotedList } from "../table/name-text.ts";
 import { forEachRecord } from "../table/records.ts";
 import { epochUs, localToUtcUs, parseTimestampUs, parseZoneOffsets, TIMESTAMP_FORMS } from "../table/timestamp.ts";
@@ -30,7 +29,7 @@ export function readWindows(
         path: "windows",
         found: `${quoted(found)} as part of window ${index + 1} of ${windowsName}`,
         expected,
-        ...(hint !== undefined && { hint }),
+        hint,
       });
     if (!Array.isArray(entry) || entry.length !== 2) {
       const isCut = Array.isArray(entry) && entry.length > 2 && entry.every((one) => typeof one === "number");
@@ -66,7 +65,8 @@ function contentOf(text: string, windowsName: string): unknown {
     const reason = error instanceof Error ? error.message : String(error);
     throw new SettingError({
       path: "windows",
-      found: text.trim() === "" ? `${windowsName}, which is empty` : `${windowsName}, which is no JSON (${reason})`,
+      found:
+        text.trim() === "" ? `${windowsName}, which is empty` : `${windowsName}, which is not valid JSON (${reason})`,
       expected: "a list of [start, end], an object from file name to such a list, or lines with a start and an end",
     });
   }
@@ -162,7 +162,6 @@ function parseTable(text: string): readonly (readonly string[])[] | undefined {
     const rows: (readonly string[])[] = [];
     forEachRecord([text], separator, "", (cells) => {
       if (cells.some((cell) => cell.trim() !== "") && !cells[0]!.startsWith("#")) rows.push(cells.slice(0, 2));
-      return undefined;
     });
     const first = rows.findIndex(isWindow);
     if (first >= 0 && rows.slice(first).every(isWindow)) return rows.slice(first);

@@ -41,10 +41,10 @@ export type Measure = QualityKind | "delivered" | "etx" | "lqi";
 
 /** Expected cell content, for error messages. */
 export const MEASURE_HINTS: { readonly [measure in Measure]: string } = {
-  loss: "the share of frames that are lost, such as 12 % or 0.12 (or 12 in a column named loss_percent)",
+  loss: "the frame loss rate, such as 12 % or 0.12 (or 12 in a column named loss_percent)",
   snr: "a signal-to-noise ratio in dB from -40 to 60, such as -7.5",
   rssi: "a received power in dBm from -160 to 20, such as -101",
-  delivered: "the share of frames that arrive, such as 88 % or 0.88 (or 88 in a column named pdr_percent)",
+  delivered: "the packet delivery ratio, such as 88 % or 0.88 (or 88 in a column named pdr_percent)",
   etx: "expected transmissions, 1 or more",
   lqi: "a link quality from 0 to 255",
 };

@@ -53,13 +53,13 @@ export function readNamedTable<Column extends string>(
     throw new SettingError({
       path: "path",
       found: `two columns for the same field (${names.join(" and ")}) in ${file}`,
-      expected: "each thing in one column",
+      expected: "one column per field",
       hint: "remove or rename the unwanted one",
     });
   }
   const rows: NamedRow<Column>[] = [];
   forEachRecord([content], header.separator, file, (cells, line) => {
-    if (line <= header.line) return undefined;
+    if (line <= header.line) return;
     const row = Object.fromEntries(Object.keys(aliases).map((column) => [column, ""])) as {
       [column in Column]: string;
     };
@@ -67,7 +67,6 @@ export function readNamedTable<Column extends string>(
       if (column !== undefined) row[column] = (cells[i] ?? "").trim();
     });
     rows.push({ line, cells: row });
-    return undefined;
   });
   return {
     width: header.headings.length,

@@ -50,7 +50,7 @@ function fromTable(text: string, path: string): readonly NamedPosition[] {
   const isGeographic = columns.has("latitude") && columns.has("longitude");
   if (table === undefined || !columns.has("name") || !(isGeographic || (columns.has("x") && columns.has("y")))) {
     const present =
-      columns.size === 0 ? "none of the columns needed" : `only the columns ${[...columns.keys()].join(", ")}`;
+      columns.size === 0 ? "none of the required columns" : `only the columns ${[...columns.keys()].join(", ")}`;
     throw new SettingError({
       path: "path",
       found: `${present} in ${path}`,

@@ -91,9 +91,9 @@ function columnIndex(setting: string, name: string, columns: readonly string[], 
   if (index < 0) {
     throw new SettingError({
       path: setting,
-      found: `no column ${quoted(name)} in ${fileName}, whose columns are ${quotedList(columns)}`,
+      found: `no column ${quoted(name)} in ${fileName}, which has columns ${quotedList(columns)}`,
       expected: `the name of one of its columns`,
-      hint: didYouMean(name, columns, `Set ${setting}: to the name that the file's first line gives the column.`),
+      hint: didYouMean(name, columns, `Set ${setting}: to the column's name in the file's first line.`),
     });
   }
   if (columns.indexOf(name, index + 1) >= 0) {
@@ -110,7 +110,7 @@ function columnIndex(setting: string, name: string, columns: readonly string[], 
 function nodeConflictError(value: string, node: string): SettingError {
   return new SettingError({
     path: "value",
-    found: `several columns (${quoted(value)}) beside the column ${quoted(node)}, which identifies nodes`,
-    expected: "either a column of readings for each node, or one column of readings and one of the nodes' names",
+    found: `several columns (${quoted(value)}) as well as the column ${quoted(node)}, which identifies nodes`,
+    expected: "either one column of readings per node, or one column of readings and one of node names",
   });
 }

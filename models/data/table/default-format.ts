@@ -18,11 +18,13 @@ export function readTextPrefix(pieces: TextChunks, fileName: string): string {
     prefix += piece.slice(0, PREFIX_LENGTH - prefix.length);
     if (prefix.length >= PREFIX_LENGTH) break;
   }
-  if (prefix.replace(/^\uFEFF/, "").trim() === "") throw new SettingError({ ...fileError("an empty file", fileName) });
-  if (prefix.includes("\0")) {
-    const hint = "Save it as text in UTF-8, one row a sample.";
-    throw new SettingError({ ...fileError("a file with zero bytes, which is no UTF-8 text", fileName), hint });
-  }
+  if (prefix.replace(/^\uFEFF/, "").trim() === "") throw fileError("an empty file", fileName);
+  if (prefix.includes("\0"))
+    throw fileError(
+      "a file with NUL bytes, which is not UTF-8 text",
+      fileName,
+      "Save it as UTF-8 text, one sample per row.",
+    );
   return prefix;
 }
 
@@ -64,10 +66,7 @@ function firstRecord(prefix: string, separator: SeparatorName): { names: readonl
   return first;
 }
 
-function fileError(found: string, fileName: string) {
-  return {
-    path: "file",
-    found: `${found} (${fileName})`,
-    expected: "a CSV file with a header line and at least two rows",
-  };
+function fileError(found: string, fileName: string, hint?: string): SettingError {
+  const expected = "a CSV file with a header line and at least two rows";
+  return new SettingError({ path: "file", found: `${found} (${fileName})`, expected, hint });
 }

@@ -18,7 +18,7 @@ export const SEPARATORS = {
 
 export type SeparatorName = keyof typeof SEPARATORS;
 
-const DEFAULT_SOURCE = "own definition: a plain CSV file, as of RFC 4180, its names in the first line";
+const DEFAULT_SOURCE = "own definition: a plain CSV file as per RFC 4180, with a header line";
 
 export const formatParameters = describe({
   separator: {

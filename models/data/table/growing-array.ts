@@ -7,10 +7,9 @@ export class GrowingArray<A extends Numbers> {
   #array: A;
   #length = 0;
 
-  /** @param make allocates an array of the element type */
-  constructor(make: (length: number) => A) {
-    this.#allocate = make;
-    this.#array = make(1024);
+  constructor(allocate: (length: number) => A) {
+    this.#allocate = allocate;
+    this.#array = allocate(1024);
   }
 
   get length(): number {

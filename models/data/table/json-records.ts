@@ -56,16 +56,16 @@ function* listItems(
   let [rest, nesting, key, list, line] = ["", "", "", "", 1];
   for (const piece of pieces) {
     const text = rest + piece;
-    let checkpoint = { at: 0, around: nesting, line }; // the next chunk rescans from here
+    let checkpoint = { at: 0, nesting, line }; // the next chunk rescans from here
     let start = -1;
     for (const { 0: token, index } of text.matchAll(TOKENS)) {
       if (token === '"') {
-        if (start < 0) checkpoint = { at: index, around: nesting, line };
+        if (start < 0) checkpoint = { at: index, nesting, line };
         break;
       }
       if (token === "{" && start < 0 && nesting === listNesting) {
         start = index;
-        checkpoint = { at: index, around: nesting, line };
+        checkpoint = { at: index, nesting, line };
       }
       if (token === "\n") line++;
       if (token === "[" && start < 0) list = key;
@@ -75,9 +75,9 @@ function* listItems(
       const end = index + token.length;
       if (start >= 0) yield { text: text.slice(start, end), list, line };
       start = -1;
-      checkpoint = { at: end, around: nesting, line };
+      checkpoint = { at: end, nesting, line };
     }
-    ({ around: nesting, line } = checkpoint);
+    ({ nesting, line } = checkpoint);
     rest = text.slice(checkpoint.at);
     checkRest(rest);
   }
@@ -87,7 +87,7 @@ function* listItems(
 const PREFIX_LENGTH = 200_000;
 const MAX_OBJECT_LENGTH = 1_000_000;
 
-type RecordHandler = (cells: string[], line: number) => boolean | undefined;
+type RecordHandler = (cells: string[], line: number) => unknown;
 
 /** Column with the key of a reading's list, if one object holds the lists. */
 export const LIST_COLUMN = "list";

@@ -12,8 +12,13 @@ export function quoted(text: string): string {
 
 /** Formats names as a quoted, truncated list. */
 export function quotedList(names: readonly string[]): string {
-  const shown = names.slice(0, MAX_NAMES).map(quoted).join(", ");
-  return names.length > MAX_NAMES ? `${shown} and ${names.length - MAX_NAMES} more` : shown;
+  return shortList(names.map(quoted), MAX_NAMES);
+}
+
+/** Formats names as a truncated list for a message. */
+export function shortList(names: readonly string[], maxCount = 12): string {
+  const shown = names.slice(0, maxCount).join(", ");
+  return names.length > maxCount ? `${shown} and ${names.length - maxCount} more` : shown;
 }
 
 /** Returns "Did you mean …?" if a name is close to the input, else `fallback`. */

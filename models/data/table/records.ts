@@ -23,7 +23,7 @@ export function forEachRecord(
   pieces: TextChunks,
   separator: Separator,
   fileName: string,
-  onRecord: (cells: string[], line: number) => boolean | undefined,
+  onRecord: (cells: string[], line: number) => unknown,
 ): void {
   if (separator === "{") {
     forEachObject(pieces, fileName, onRecord);

@@ -88,7 +88,6 @@ function parseRows(text: string, separator: SeparatorName): readonly Row[] {
   try {
     forEachRecord([text], SEPARATORS[separator], "", (cells, line) => {
       records.push({ cells: cells.map((cell) => cell.trim()), line });
-      return undefined;
     });
   } catch {
     // The rows so far suffice for detection; the full read reports the error.
@@ -194,12 +193,8 @@ function cellKind(cell: string): CellKind {
   if (isBeyondDay(cell)) return "clock";
   const date = splitDate(cell);
   if (date !== undefined && parseTimeOfDay(date.clock) !== undefined) {
-    const isDay = [
-      epochDays(date, "day-month-year"),
-      epochDays(date, "month-day-year"),
-      epochDays(date, "year-month-day"),
-    ];
-    if (isDay.some((days) => !Number.isNaN(days))) return "date";
+    const orders = ["day-month-year", "month-day-year", "year-month-day"] as const;
+    if (orders.some((order) => !Number.isNaN(epochDays(date, order)))) return "date";
   }
   // Numeric times count as numbers; `time-column.ts` detects their format.
   if (NUMBER.test(cell) || BASIC.test(cell)) return "number";

@@ -43,8 +43,8 @@ export function comparisonWork(dimensions: number): Work {
 /** Precomputed mapping: level = (value − low) × levels per unit. */
 export interface LevelScale {
   readonly low: number;
-  readonly levelsAUnit: number;
-  readonly flipsALevel: number;
+  readonly levelsPerUnit: number;
+  readonly flipsPerLevel: number;
 }
 
 /**
@@ -56,7 +56,7 @@ export interface LevelScale {
  */
 export function encodeAndCompare(
   value: number,
-  { low, levelsAUnit: levelsPerUnit, flipsALevel: flipsPerLevel }: LevelScale,
+  { low, levelsPerUnit, flipsPerLevel }: LevelScale,
   base: NumericArray,
   last: NumericArray,
   output: NumericArray,

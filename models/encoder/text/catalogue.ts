@@ -2,16 +2,13 @@
 
 import { cosineDistance } from "../../base/cosine-distance.ts";
 import type { Codeword, Encoder } from "../../base/encoder.ts";
-import { defineModel, setting } from "../../base/parameters.ts";
+import { defineModel, setting, type Values } from "../../base/parameters.ts";
 import type { Work } from "../../base/work.ts";
-import type { EncoderContext } from "../encoder-model.ts";
-import { EncoderError, requireTexts } from "../encoder-model.ts";
+import { type EncoderContext, EncoderError, requireTexts } from "../encoder-model.ts";
 import { comparisonWork } from "../kernels/counted-kernels.ts";
 import { LetterGrams } from "./letter-grams.ts";
-import type { Quantisation } from "./quantise.ts";
-import { quantise } from "./quantise.ts";
-import type { Backend } from "./text-encoder.ts";
-import { BACKENDS } from "./text-encoder.ts";
+import { type Quantisation, quantise } from "./quantise.ts";
+import { BACKENDS, type Backend } from "./text-encoder.ts";
 
 // Codebook of a scenario's texts: one precomputed codeword per text index.
 
@@ -175,16 +172,13 @@ export const letterGrams = defineModel({
   },
 });
 
+const neuralSettings = { form, projection, numbers, backend };
+
 export const useLite = defineModel({
   summary: "Encodes English sentences with the Universal Sentence Encoder lite; needs optional packages",
   source: "D. Cer et al., Universal Sentence Encoder, arXiv 1803.11175, 2018",
-  parameters: { form, projection, numbers, backend },
-  build: ({ form, projection, numbers, backend }, context: EncoderContext) =>
-    buildNeuralCodebook(
-      projectedEncoderName("use-lite", projection),
-      { form, numbers, backend, language: "English" },
-      context,
-    ),
+  parameters: neuralSettings,
+  build: (settings, context: EncoderContext) => buildNeuralCodebook("use-lite", settings, context, "English"),
 });
 
 export const network = defineModel({
@@ -195,36 +189,21 @@ export const network = defineModel({
       type: "file",
       doc: "The network's model.json, with its weights and its vocabulary (vocab.json) in the same folder.",
     },
-    form,
-    projection,
-    numbers,
-    backend,
+    ...neuralSettings,
   },
-  build: ({ model, form, projection, numbers, backend }, context: EncoderContext) =>
-    buildNeuralCodebook(projectedEncoderName(model, projection), { form, numbers, backend }, context),
+  build: (settings, context: EncoderContext) => buildNeuralCodebook(settings.model, settings, context),
 });
 
-/** Appends the projection's dimension to an encoder name, in the library's syntax. */
-function projectedEncoderName(encoder: string, dimensions: number | undefined): string {
-  return dimensions === undefined ? encoder : `${encoder}:${dimensions}`;
-}
-
-interface NetworkSettings {
-  readonly form: keyof typeof FORMS;
-  readonly numbers: boolean | undefined;
-  readonly backend: Backend;
-  /** The only language that the encoder supports. */
-  readonly language?: string;
-}
-
+/** @param language the only language that the encoder supports */
 function buildNeuralCodebook(
-  encoder: string,
-  { form, numbers, backend, language }: NetworkSettings,
+  model: string,
+  { form, projection, numbers, backend }: Values<typeof neuralSettings>,
   context: EncoderContext,
+  language?: string,
 ): TextCodebook {
   const texts = preprocessTexts(requireTexts(context).texts, numbers);
-  if (context.encoded === undefined) throw new Error("Networks are opened by the library, which was not asked.");
-  const encoded = context.encoded(encoder, texts, backend);
+  if (context.encoded === undefined) throw new Error("Neural encoders must be loaded before the world is built.");
+  const encoded = context.encoded(projection === undefined ? model : `${model}:${projection}`, texts, backend);
   return new TextCodebook(
     encoded.map(({ vector }) => quantise(vector, FORMS[form])),
     encoded.map(({ work }) => work),

@@ -1,14 +1,12 @@
 /** Sensor that replays a CSV file. Ground truth comes from labelled windows or a state-change rule. */
 
-import type { Values } from "../../base/parameters.ts";
-import { defineModel, describe } from "../../base/parameters.ts";
+import { defineModel, describe, type Values } from "../../base/parameters.ts";
 import { SettingError } from "../../base/setting-error.ts";
-import type { Recording, Recordings } from "../../data/recording/recording.ts";
-import { toRecordings } from "../../data/recording/recording.ts";
+import type { TimeWindow } from "../../base/time-window.ts";
+import { type Recording, type Recordings, toRecordings } from "../../data/recording/recording.ts";
 import { readRows } from "../../data/recording/rows.ts";
 import { baseName, readWindows } from "../../data/recording/windows-file.ts";
 import { formatParameters } from "../../data/table/format.ts";
-import type { TimeWindow } from "../alarm-windows.ts";
 import { mergeWindows } from "../alarm-windows.ts";
 import type { Sensor, SensorContext } from "../sensor.ts";
 import type { ListedWindows } from "./csv-warnings.ts";
@@ -142,7 +140,7 @@ export const csv = defineModel({
     const listed = readListedWindows(settings, context, recordings);
     const windowsOf = groundTruthWindows(settings, listed, recordings, ABSENT_PERIODS * recordings.periodUs);
     const annotate = (_recording: Recording, n: number) => ({ windows: windowsOf(n) });
-    return logSensor({ fileName, rows, recordings, toldOf: annotate, speedup, parts, listed, noun: "reading" });
+    return logSensor({ fileName, rows, recordings, annotate, speedup, parts, listed, noun: "reading" });
   },
 });
 
@@ -156,7 +154,7 @@ function groundTruthWindows(
   if (listed !== undefined && truth !== undefined) {
     throw new SettingError({
       path: "truth",
-      found: "a rule for changes of state beside a file of windows",
+      found: "both a state-change rule and a windows file",
       expected: "one ground truth: windows or truth, not both",
     });
   }

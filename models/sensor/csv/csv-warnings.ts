@@ -1,11 +1,11 @@
 /** Warnings about irregularities in a replayed log file. */
 
+import type { TimeWindow } from "../../base/time-window.ts";
 import type { Recordings } from "../../data/recording/recording.ts";
 import type { Rows } from "../../data/recording/rows.ts";
 import { LineTally } from "../../data/table/line-tally.ts";
 import { quoted, quotedList } from "../../data/table/name-text.ts";
 import { timestampText } from "../../data/table/timestamp.ts";
-import type { TimeWindow } from "../alarm-windows.ts";
 import { firstNotBefore, type Trace } from "./trace.ts";
 
 /** Gaps in a recording. */
@@ -43,7 +43,7 @@ export interface TraceWarningInput {
   readonly recordings: Recordings;
   readonly gaps: Gaps;
   /** Set if the ground truth comes from a windows file. */
-  readonly listed: ListedWindows | undefined;
+  readonly listed?: ListedWindows | undefined;
   /** Each node's replayed trace; empty if nothing is replayed. */
   readonly traces: readonly Trace[];
   /** The word for a row in messages. */
@@ -65,14 +65,14 @@ function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceWarningI
   }
   const isFrequent = (outOfOrder.count + duplicates.count) * 10 > rows.timesUs.length;
   const isUnexplained = isFrequent && rows.nodes === undefined && rows.likelyNodeColumn === undefined;
-  const hint = isUnexplained ? " If the file holds several nodes, node: names the column that identifies them." : "";
+  const hint = isUnexplained ? " If the file holds several nodes, set node: to the column that identifies them." : "";
   if (restarts.count > 0)
     warnings.push(
       `${fileName}: time resets at ${restarts}, as after a logger restart; it is continued from the previous ${noun}.`,
     );
   if (outOfOrder.count > 0) {
     warnings.push(
-      `${fileName}: ${counted(outOfOrder.count, noun)} with times that the log had reached before (${outOfOrder}), as after a clock was set back; kept in the file's order, 1 µs apart.${hint}`,
+      `${fileName}: ${counted(outOfOrder.count, noun)} with out-of-order timestamps (${outOfOrder}), as after a clock was set back; kept in file order, 1 µs apart.${hint}`,
     );
   }
   if (duplicates.count > 0) {
@@ -83,7 +83,7 @@ function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceWarningI
   if (rows.likelyNodeColumn !== undefined) {
     const { name, distinctCount } = rows.likelyNodeColumn;
     warnings.push(
-      `${fileName}: the column ${quoted(name)} seems to identify ${distinctCount} nodes, and all rows are taken for one node's; if so, write sensor.node: ${name}.`,
+      `${fileName}: the column ${quoted(name)} seems to identify ${distinctCount} nodes, but all rows are treated as one node; if so, set sensor.node: ${name}.`,
     );
   }
   const nodesWithoutRows = rows.nodeNames?.filter((_, n) => traces[n]?.timesUs.length === 0) ?? [];
@@ -126,7 +126,7 @@ function windowWarnings(
     traces.every(({ timesUs }) => firstNotBefore(timesUs, start) === firstNotBefore(timesUs, end)),
   );
   if (empty.length === 0) return [];
-  return [`${fileName}: ${empty.length} of ${counted(scaled.length, "labelled window")} without any sample inside.`];
+  return [`${fileName}: ${empty.length} of ${counted(scaled.length, "labelled window")} with no samples.`];
 }
 
 function counted(count: number, noun: string): string {

@@ -1,8 +1,8 @@
 /** Excerpts of a log (the `parts` setting), replayed back to back instead of the whole log. */
 import { setting } from "../../base/parameters.ts";
 import { SettingError } from "../../base/setting-error.ts";
+import type { TimeWindow } from "../../base/time-window.ts";
 import type { Recording, Recordings } from "../../data/recording/recording.ts";
-import type { TimeWindow } from "../alarm-windows.ts";
 import { firstNotBefore, type RecordingAnnotations } from "./trace.ts";
 
 /** Sorted, disjoint intervals [from, to) in µs since the log's first row. */
@@ -32,7 +32,7 @@ export function checkParts(parts: LogExcerpts, { nodes, periodUs }: Recordings, 
     if (from < (parts[i - 1]?.[1] ?? 0))
       throw partsError(
         `${part} after one that ends at ${formatDuration(parts[i - 1]![1])}`,
-        "parts in the order of time, none of which overlap",
+        "non-overlapping parts in chronological order",
       );
     if (to > lengthUs) throw partsError(part, `parts within the ${formatDuration(lengthUs)} covered by ${fileName}`);
     if (nodes.every(({ timesUs }) => firstNotBefore(timesUs, from) === firstNotBefore(timesUs, to)))

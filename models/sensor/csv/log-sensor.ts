@@ -2,7 +2,7 @@
 
 import { SettingError } from "../../base/setting-error.ts";
 import type { Recording, Recordings } from "../../data/recording/recording.ts";
-import { didYouMean, quotedList as listedNames, quoted } from "../../data/table/name-text.ts";
+import { didYouMean, quoted, quotedList } from "../../data/table/name-text.ts";
 import { lazily } from "../alarm-windows.ts";
 import type { LogMapping, Sensor, SensorSeries } from "../sensor.ts";
 import { findGaps, type TraceWarningInput, traceWarnings } from "./csv-warnings.ts";
@@ -22,7 +22,7 @@ export const ABSENT_PERIODS = 3;
 /** A parsed log with its replay settings. */
 export interface ReplayLog extends Pick<TraceWarningInput, "fileName" | "rows" | "recordings" | "listed" | "noun"> {
   /** Returns a recording's ground truth. */
-  readonly toldOf: (recording: Recording, node: number) => RecordingAnnotations;
+  readonly annotate: (recording: Recording, node: number) => RecordingAnnotations;
   readonly speedup: number;
   /** `undefined` replays the whole log. */
   readonly parts: LogExcerpts | undefined;
@@ -35,7 +35,7 @@ export interface ReplayLog extends Pick<TraceWarningInput, "fileName" | "rows" |
  * @throws SettingError if the speedup or the parts do not fit the log
  */
 export function logSensor(log: ReplayLog): Sensor {
-  const { fileName, rows, recordings, toldOf: annotate, speedup, parts, listed, noun } = log;
+  const { fileName, rows, recordings, annotate, speedup, parts, listed, noun } = log;
   const periodUs = scaledPeriod(recordings, speedup);
   if (parts !== undefined) checkParts(parts, recordings, fileName);
   const replayed = parts === undefined ? recordings.nodes : recordings.nodes.map((one) => excerptRecording(one, parts));
@@ -61,17 +61,17 @@ export function logSensor(log: ReplayLog): Sensor {
     assumptions: (sensingNodes) =>
       rows.nodeNames === undefined && sensingNodes > 1 ? [sharedLogAssumption(sensingNodes)] : [],
     series(nodeName, nodeIndex, _key, phaseUs, durationUs): SensorSeries {
-      const { trace, aheadUs: offsetUs } = traceAndOffset(nodeName, nodeIndex);
+      const { trace, offsetUs } = traceAndOffset(nodeName, nodeIndex);
       return traceSeries(trace, { lengthUs, shiftUs: (phaseUs + lengthUs - offsetUs) % lengthUs, durationUs });
     },
   };
 
-  function traceAndOffset(nodeName: string, nodeIndex: number): { readonly trace: Trace; readonly aheadUs: number } {
+  function traceAndOffset(nodeName: string, nodeIndex: number): { readonly trace: Trace; readonly offsetUs: number } {
     if (rows.nodeNames === undefined)
-      return { trace: traces[0]!, aheadUs: Math.floor(lengthUs * vanDerCorput(nodeIndex)) };
+      return { trace: traces[0]!, offsetUs: Math.floor(lengthUs * vanDerCorput(nodeIndex)) };
     const index = rows.nodeNames.indexOf(nodeName);
     if (index < 0) throw unknownNodeError(nodeName, rows.nodeNames, fileName);
-    return { trace: traces[index]!, aheadUs: 0 };
+    return { trace: traces[index]!, offsetUs: 0 };
   }
 }
 
@@ -124,13 +124,13 @@ function earlyRange(traces: readonly Trace[]): readonly [number, number] {
 }
 
 function sharedLogAssumption(sensingNodes: number): string {
-  return `${sensingNodes} nodes read the same log, each from another offset: the first as it is, the others cyclically, its beginning after its end; a window that this turn cuts becomes two.`;
+  return `${sensingNodes} nodes read the same log at different offsets: the first unshifted, the others wrapping from its end to its start; a window cut by the wrap is split in two.`;
 }
 
 function unknownNodeError(nodeName: string, nodeNames: readonly string[], fileName: string): SettingError {
   return new SettingError({
     path: "node",
-    found: `no rows for node ${quoted(nodeName)} in ${fileName}, which has nodes ${listedNames(nodeNames)}`,
+    found: `no rows for node ${quoted(nodeName)} in ${fileName}, which has nodes ${quotedList(nodeNames)}`,
     expected: "the name of one of the file's nodes",
     hint: didYouMean(nodeName, nodeNames, "Use the file's node names in the scenario."),
   });

@@ -2,8 +2,9 @@
 
 import type { PackedQuantities } from "../../base/packed-quantities.ts";
 import type { TextTable } from "../../base/text-table.ts";
+import type { TimeWindow } from "../../base/time-window.ts";
 import type { Recording } from "../../data/recording/recording.ts";
-import { clipWindows, mergeWindows, type TimeWindow } from "../alarm-windows.ts";
+import { clipWindows, mergeWindows } from "../alarm-windows.ts";
 import type { LogMapping, SensorSeries, Subjects } from "../sensor.ts";
 
 /** One node's samples from time 0. Times are strictly increasing integers. */

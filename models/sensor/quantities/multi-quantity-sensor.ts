@@ -100,17 +100,7 @@ function createLogSensor(file: string, settings: LogSettings, context: SensorCon
     const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
     return { windows, messages: { quantities, subjects, meanings } };
   };
-  const log = {
-    fileName,
-    rows,
-    recordings,
-    toldOf: annotate,
-    speedup,
-    parts,
-    listed: undefined,
-    noun: "message",
-  } as const;
-  return { ...logSensor(log), quantities };
+  return { ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, noun: "message" }), quantities };
 }
 
 /** Collects each row's readings. A row's value is its index until all ranges are known. */

@@ -1,9 +1,7 @@
 /** Synthetic machine log messages: mostly routine status in varying wording, with occasional machine faults. */
 
-import type { Values } from "../../base/parameters.ts";
-import { describe } from "../../base/parameters.ts";
-import type { RngKey } from "../../base/random.ts";
-import { deriveKey, uniform, uniformBelow } from "../../base/random.ts";
+import { describe, type Values } from "../../base/parameters.ts";
+import { deriveKey, type RngKey, uniform, uniformBelow } from "../../base/random.ts";
 import { TextTable } from "../../base/text-table.ts";
 import { clipWindows } from "../alarm-windows.ts";
 import { drawEpisodes, episodeAt, episodeTimingSettings, missedEpisodeWarnings } from "../episode-process.ts";

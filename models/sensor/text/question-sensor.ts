@@ -1,13 +1,10 @@
 /** Sensor that produces people's questions. Each question is one event, detected once it is answered correctly. */
 
-import type { Values } from "../../base/parameters.ts";
-import { describe } from "../../base/parameters.ts";
-import type { RngKey } from "../../base/random.ts";
-import { deriveKey, uniformBelow } from "../../base/random.ts";
+import { describe, type Values } from "../../base/parameters.ts";
+import { deriveKey, type RngKey, uniformBelow } from "../../base/random.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import { TextTable } from "../../base/text-table.ts";
-import type { ColumnAliases } from "../../data/site/named-columns.ts";
-import { readNamedTable } from "../../data/site/named-columns.ts";
+import { type ColumnAliases, readNamedTable } from "../../data/site/named-columns.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorContext, SensorSeries, Subjects } from "../sensor.ts";
 

@@ -94,15 +94,5 @@ function createLogSensor(
     const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
     return { windows, messages: { texts, subjects, meanings: collector.meanings } };
   };
-  const log = {
-    fileName,
-    rows,
-    recordings,
-    toldOf: annotate,
-    speedup,
-    parts,
-    listed: undefined,
-    noun: "message",
-  } as const;
-  return { ...logSensor(log), texts };
+  return { ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, noun: "message" }), texts };
 }

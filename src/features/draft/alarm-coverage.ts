@@ -1,5 +1,5 @@
 /** Checks whether a log exercises an alarm rule: it may never reach the limit, or never leave it. */
-import { shortList } from "../../input/log/time-column.ts";
+import { shortList } from "../../../models/data/table/name-text.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { ParsedAlarm } from "./alarm-option.ts";
 import type { NodeRange, ScenarioDraft } from "./draft-scenario.ts";

@@ -1,10 +1,10 @@
 /** Summary of a parsed numeric log, as a JSON object and as one line of text. */
 
+import { shortList } from "../../../models/data/table/name-text.ts";
 import { timestampText } from "../../../models/data/table/timestamp.ts";
 import { count, duration, formatCountWithNoun, formatRoundedDuration } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import type { DetectedLog } from "../../input/log/detect-log.ts";
-import { shortList } from "../../input/log/time-column.ts";
 import { capital } from "../../views/protocols/metric-text.ts";
 import { findValueRange } from "./suggest-settings.ts";
 

@@ -27,7 +27,7 @@ export function detectDateOrders(cells: readonly string[], name: string): DateOr
   const best = Math.max(...candidates.map(({ fits }) => fits));
   const fitting = candidates.filter(({ fits }) => fits === best);
   // With dots, the day comes first, as in much of Europe (DIN 5008).
-  if (dates.every(({ isDotted: isPointed }) => isPointed) && fitting.some(({ order }) => order === "day-month-year")) {
+  if (dates.every(({ isDotted }) => isDotted) && fitting.some(({ order }) => order === "day-month-year")) {
     return { orders: ["day-month-year"], isOneDay: false };
   }
   // A leading two-digit year is rare; accept it only if nothing else fits.

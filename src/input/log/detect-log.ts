@@ -7,16 +7,17 @@ import { isGoodQuality } from "../../../models/data/recording/rows.ts";
 import { type ColumnNames, splitNames } from "../../../models/data/table/columns.ts";
 import { readTextPrefix } from "../../../models/data/table/default-format.ts";
 import type { TableFormat } from "../../../models/data/table/format.ts";
+import { shortList } from "../../../models/data/table/name-text.ts";
 import { unitInName } from "../../../models/data/table/number.ts";
 import type { LogText } from "../../../models/data/table/sample.ts";
 import type { Column, Table } from "../../../models/data/table/table-layout.ts";
 import { findTimedTable } from "./find-table.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import type { LogHints } from "./log-hints.ts";
-import { findNodeColumn, findQuantityColumns, findTagColumn } from "./node-column.ts";
+import { findNodeColumn, findQuantityColumns, findTagColumn, requireColumn } from "./node-column.ts";
 import { type DetectedNumberFormat, detectNumberFormat, hasDecimalComma } from "./number-format.ts";
 import { type ParsedLog, readFullLog } from "./read-full-log.ts";
-import { isNewestFirst, parseRowTimes, shortList, type TimeColumn } from "./time-column.ts";
+import { isNewestFirst, parseRowTimes, type TimeColumn } from "./time-column.ts";
 import { rejectUnsupportedFormat } from "./unsupported-formats.ts";
 import {
   findBinaryStates,
@@ -48,7 +49,7 @@ export function detectLog(text: LogText, fileName: string, hints: LogHints = {})
   const { table: rawTable, time } = findTimedTable(text, fileName, hints);
   const resolved = resolveMixedColumn(rawTable.columns, hints.value, fileName);
   const table = { ...rawTable, columns: resolved.columns };
-  const context = { wishes: hints, table, fileName };
+  const context = { hints, table, fileName };
   const metric = selectQuantity(context, time);
   const columns = metric === undefined ? table.columns : filterRows(table.columns, metric.column, metric.name);
   const filtered = (column: Column) => columns[column.index]!;
@@ -104,7 +105,7 @@ export function detectLog(text: LogText, fileName: string, hints: LogHints = {})
       columnNames,
       format,
       time,
-      wishes: hints,
+      hints,
       notes: [...codePageNotes(rawTable), ...time.notes, ...resolved.notes, ...number.notes, ...stateNotes],
     }),
   };
@@ -123,7 +124,7 @@ function qualityColumn(columns: readonly Column[], { value, node }: ColumnNames)
 
 /** Selects the quantity to read if one column holds several. */
 function selectQuantity(
-  { table: { columns }, wishes: { metric: requested, node }, fileName }: DetectionContext,
+  { table: { columns }, hints: { metric: requested, node }, fileName }: DetectionContext,
   time: TimeColumn,
 ): { readonly column: Column; readonly name: string } | undefined {
   if (requested === null) return undefined;
@@ -164,7 +165,7 @@ function filterRows(columns: readonly Column[], by: Column, text: string): reado
 }
 
 interface DetectionContext {
-  readonly wishes: LogHints;
+  readonly hints: LogHints;
   readonly table: Table;
   readonly fileName: string;
 }
@@ -173,7 +174,7 @@ function selectNodeColumn(
   columns: readonly Column[],
   assigned: readonly Column[],
   timesUs: readonly number[],
-  { wishes: hints, table, fileName }: DetectionContext,
+  { hints, table, fileName }: DetectionContext,
 ): Column | undefined {
   if (hints.node === null) return undefined;
   if (hints.node !== undefined) return requireColumn(columns, "node", hints.node, fileName);
@@ -193,17 +194,6 @@ function mayHoldNames(column: Column): boolean {
   );
 }
 
-function requireColumn(columns: readonly Column[], setting: "value" | "node", name: string, fileName: string): Column {
-  const matches = columns.filter((column) => column.name === name);
-  if (matches.length === 1) return matches[0]!;
-  const cause = `${fileName} has ${matches.length === 0 ? "no" : "more than one"} column ${quotedCells([name])}`;
-  throw new LogError({
-    path: setting,
-    cause,
-    cure: `Choose one of its columns: ${shortList(columns.map((one) => one.name))}`,
-  });
-}
-
 interface ValueColumns {
   /** One column, or one per node. */
   readonly columns: readonly Column[];
@@ -218,7 +208,7 @@ const ALL = "all";
 function selectValueColumns(
   columns: readonly Column[],
   assigned: readonly Column[],
-  { wishes: { value: requested }, table, fileName }: DetectionContext,
+  { hints: { value: requested }, table, fileName }: DetectionContext,
 ): ValueColumns {
   const numbers = rankValueColumns(columns, assigned);
   const names = columns.map(({ name }) => name);

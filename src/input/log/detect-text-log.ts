@@ -5,14 +5,14 @@ import { TextCollector } from "../../../models/data/recording/text-log.ts";
 import { readTextPrefix } from "../../../models/data/table/default-format.ts";
 import type { TableFormat } from "../../../models/data/table/format.ts";
 import { ASSUMED_YEAR, detectLog } from "../../../models/data/table/log-lines.ts";
+import { shortList } from "../../../models/data/table/name-text.ts";
 import { type LogText, sampleLog } from "../../../models/data/table/sample.ts";
 import { findTimedTable, TEXT_SEPARATORS, type TimedTable } from "./find-table.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import type { LogHints } from "./log-hints.ts";
 import { type ParsedLog, readFullLog } from "./read-full-log.ts";
-import type { EventColumn, PriorityColumn } from "./text-columns.ts";
-import { findTextColumns } from "./text-columns.ts";
-import { isNewestFirst, parseRowTimes, shortList } from "./time-column.ts";
+import { type EventColumn, findTextColumns, type PriorityColumn } from "./text-columns.ts";
+import { isNewestFirst, parseRowTimes } from "./time-column.ts";
 import { rejectUnsupportedFormat } from "./unsupported-formats.ts";
 
 export interface DetectedTextLog extends ParsedLog {
@@ -36,7 +36,7 @@ export interface DetectedTextLog extends ParsedLog {
   readonly eventRowCount: number;
 }
 
-const WITHOUT_YEAR = `the lines name no year: ${ASSUMED_YEAR} is assumed`;
+const WITHOUT_YEAR = `the timestamps have no year: ${ASSUMED_YEAR} is assumed`;
 
 /**
  * Reads a log of text messages.
@@ -68,7 +68,7 @@ export function detectTextLog(text: LogText, fileName: string, hints: LogHints =
     columnNames,
     format,
     time,
-    wishes: hints,
+    hints,
     notes: time.notes,
     readCell: collector.read,
   });

@@ -4,8 +4,7 @@ import { MAX_ROWS } from "../../../models/data/recording/rows.ts";
 import { SEPARATORS, type SeparatorName } from "../../../models/data/table/format.ts";
 import { forEachRecord } from "../../../models/data/table/records.ts";
 import { type LogSample, type LogText, sampleLog, shrinkSample } from "../../../models/data/table/sample.ts";
-import type { Column } from "../../../models/data/table/table-layout.ts";
-import { detectTable, type Table } from "../../../models/data/table/table-layout.ts";
+import { type Column, detectTable, type Table } from "../../../models/data/table/table-layout.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import type { LogHints } from "./log-hints.ts";
 import { findTimeColumn, type TimeColumn } from "./time-column.ts";
@@ -47,25 +46,25 @@ export function findTimedTable(text: LogText, fileName: string, hints: LogHints,
 }
 
 /** Rejects a log far beyond the row limit by its size, without reading it all. */
-function rejectOversized({ length }: LogText, { head, chunks: later }: LogSample, fileName: string): void {
-  if (later.length === 0) return;
+function rejectOversized({ length }: LogText, { head, chunks }: LogSample, fileName: string): void {
+  if (chunks.length === 0) return;
   const rows = length / (head.length / head.split("\n").length);
   if (rows < 1.5 * MAX_ROWS) return;
   throw new LogError({
     path: "file",
-    cause: `${fileName} has some ${Math.round(rows / 1e6)} million rows, and at most ${MAX_ROWS / 1e6} million are read`,
-    cure: "Keep a part of it, or every tenth row",
+    cause: `${fileName} has about ${Math.round(rows / 1e6)} million rows; the limit is ${MAX_ROWS / 1e6} million`,
+    cure: "Keep only part of it, or every tenth row",
   });
 }
 
 /** A single line, whether header or reading, is nothing to simulate. */
-function rejectSingleLine({ head, chunks: later }: LogSample, fileName: string): void {
+function rejectSingleLine({ head, chunks }: LogSample, fileName: string): void {
   const lines = head.split(/\r\n?|\n/).filter((line) => line.trim() !== "");
-  if (later.length > 0 || lines.length !== 1) return;
+  if (chunks.length > 0 || lines.length !== 1) return;
   throw new LogError({
     path: "file",
     cause: `${fileName} holds a single line`,
-    cure: "Give a log of several readings, one a line, with a line of column names above, such as time,value",
+    cure: "Provide a log with several readings, one per line, and a header row such as time,value",
   });
 }
 
@@ -91,21 +90,21 @@ function noTimeColumnError(tables: readonly Table[], fileName: string, isJson: b
   if (table === undefined && isJson) {
     return new LogError({
       path: "file",
-      cause: `${fileName} is JSON, but no list of objects with a time and a number each`,
-      cure: "Save the list of readings alone, or as CSV with a line of column names above, such as time,value",
+      cause: `${fileName} is JSON, but not a list of objects that each have a time and a number`,
+      cure: "Save only the list of readings, or save it as CSV with a header row such as time,value",
     });
   }
   if (table === undefined) {
     return new LogError({
       path: "file",
       cause: `${fileName} contains no table: no line has both a time and a number`,
-      cure: "Save it as CSV, one reading a line, with a line of column names above, such as time,value",
+      cure: "Save it as CSV, one reading per line, with a header row such as time,value",
     });
   }
   return new LogError({
     path: "timestamp",
-    cause: `No column of ${fileName} holds a time (${quotedCells(table.first)})`,
-    cure: "Name the column with --timestamp; write times as 2026-03-14 13:00:00, or say in the name what they count, such as time (s)",
+    cause: `${fileName} has no time column (${quotedCells(table.first)})`,
+    cure: "Select the column with --timestamp; write times as 2026-03-14 13:00:00, or put the unit in the header, such as time (s)",
   });
 }
 
@@ -135,12 +134,6 @@ function withHeadings(table: Table, text: string): Table {
   return { ...table, columns: table.columns.map(headed) };
 }
 
-interface Word {
-  readonly text: string;
-  readonly from: number;
-  readonly to: number;
-}
-
-function splitWords(line: string): readonly Word[] {
+function splitWords(line: string) {
   return Array.from(line.matchAll(/\S+/g), ({ 0: text, index }) => ({ text, from: index, to: index + text.length }));
 }

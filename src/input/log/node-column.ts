@@ -1,7 +1,9 @@
 /** Detects the columns that identify a row's node and its measured quantity. */
 
 import { NodeColumnSearch } from "../../../models/data/recording/node-column.ts";
+import { shortList } from "../../../models/data/table/name-text.ts";
 import type { Column } from "../../../models/data/table/table-layout.ts";
+import { LogError, quotedCells } from "./log-error.ts";
 
 /** Names of quantity columns. */
 const QUANTITY =
@@ -95,4 +97,15 @@ export function findNodeColumn(
     (one) =>
       isConstant(one) && (hasHeader ? SENSOR.test(one.name) : one.kind === "number" && /^\d+$/.test(one.cells[0]!)),
   );
+}
+
+/**
+ * Returns the column that the user named.
+ * @throws LogError if there is none
+ */
+export function requireColumn(columns: readonly Column[], setting: string, name: string, fileName: string): Column {
+  const column = columns.find((one) => one.name === name);
+  if (column !== undefined) return column;
+  const cure = `Choose one of its columns with --${setting}: ${shortList(columns.map((one) => one.name))}`;
+  throw new LogError({ path: setting, cause: `${fileName} has no column ${quotedCells([name])}`, cure });
 }

@@ -76,7 +76,7 @@ function checkDecimalOption({ cells }: Column, form: NumberForm, fileName: strin
   throw new LogError({
     path: "format.decimal",
     cause: `${fileName} has numbers such as ${quotedCells(invalid.slice(0, 1))}, which are invalid with a decimal ${form.decimal}`,
-    cure: "Leave out --decimal: these show their decimal sign themselves",
+    cure: "Omit --decimal: the separator is clear from the numbers",
   });
 }
 

@@ -16,7 +16,7 @@ export interface LogReadOptions {
   readonly columnNames: ColumnNames;
   readonly format: TableFormat;
   readonly time: TimeColumn;
-  readonly wishes: LogHints;
+  readonly hints: LogHints;
   readonly notes: readonly string[];
   /** Reader for non-numeric values. */
   readonly readCell?: CellReader;
@@ -32,7 +32,7 @@ export interface ParsedLog {
 
 export function readFullLog(
   text: LogText,
-  { fileName, columnNames, format, time, wishes: hints, notes, readCell }: LogReadOptions,
+  { fileName, columnNames, format, time, hints, notes, readCell }: LogReadOptions,
 ): ParsedLog {
   const read = (gaps: readonly number[] | undefined) =>
     readRows(text.pieces(), fileName, columnNames, { ...format, gaps }, readCell);
@@ -44,7 +44,7 @@ export function readFullLog(
   const resolved = { ...format, gaps, zone: zone?.offsets };
   const allNotes = [...notes, ...(zone?.notes ?? [])];
   if (time.isZoned && hints.timezone !== undefined)
-    allNotes.push("--timezone changes nothing: the log's times name their zone");
+    allNotes.push("--timezone has no effect: the log's times include a zone");
   const recordings = toRecordings(rows, fileName, resolved);
   const { restarts } = recordings;
   if (restarts.count > 0)

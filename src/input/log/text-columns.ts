@@ -1,11 +1,11 @@
 /** Detects the message, node, event and priority columns of a text log. */
 
 import { isNoEvent } from "../../../models/data/recording/event-column.ts";
+import { shortList } from "../../../models/data/table/name-text.ts";
 import type { Column, Table } from "../../../models/data/table/table-layout.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import type { LogHints } from "./log-hints.ts";
-import { findNodeColumn } from "./node-column.ts";
-import { shortList } from "./time-column.ts";
+import { findNodeColumn, requireColumn } from "./node-column.ts";
 import { mayBeReading, rankValueColumns } from "./value-column.ts";
 
 // Event and priority columns.
@@ -56,7 +56,7 @@ function findEventColumn(free: readonly Column[], hints: LogHints, fileName: str
     cause:
       column === undefined
         ? `${fileName} has no column ${quotedCells([name])}`
-        : `--event names no value of ${quotedCells([name])}`,
+        : `--event specifies no value for ${quotedCells([name])}`,
     cure: `Write --event COLUMN, or --event "COLUMN=VALUE,VALUE", with one of its columns: ${shortList(free.map((one) => one.name))}`,
   });
 }
@@ -126,7 +126,7 @@ export function findTextColumns(
       ? findNodeColumn(candidates, timesUs, names > 0)
       : hints.node === null
         ? undefined
-        : requireNodeColumn(columns, hints.node, fileName);
+        : requireColumn(columns, "node", hints.node, fileName);
   return { message, event, node, priority: event === undefined ? priority : undefined };
 }
 
@@ -159,14 +159,4 @@ function wordiestColumn(columns: readonly Column[]): Column | undefined {
   };
   const [first] = columns.toSorted((a, b) => meanWords(b) - meanWords(a));
   return first !== undefined && meanWords(first) >= MIN_MEAN_WORDS ? first : undefined;
-}
-
-function requireNodeColumn(columns: readonly Column[], name: string, fileName: string): Column {
-  const found = columns.find((one) => one.name === name);
-  if (found !== undefined) return found;
-  throw new LogError({
-    path: "node",
-    cause: `${fileName} has no column ${quotedCells([name])}`,
-    cure: `Choose one of its columns with --node: ${shortList(columns.map((one) => one.name))}`,
-  });
 }

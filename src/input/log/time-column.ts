@@ -1,9 +1,9 @@
 /** Detects a log's time column and its format. */
 
 import { US_PER_DAY } from "../../../models/base/units.ts";
-import type { DateOrder } from "../../../models/data/table/calendar.ts";
-import { isBeyondDay, parseTimeOfDay, splitDate } from "../../../models/data/table/calendar.ts";
+import { type DateOrder, isBeyondDay, parseTimeOfDay, splitDate } from "../../../models/data/table/calendar.ts";
 import { splitNames } from "../../../models/data/table/columns.ts";
+import { shortList } from "../../../models/data/table/name-text.ts";
 import type { Column, Table } from "../../../models/data/table/table-layout.ts";
 import type { Fraction, TimeForm, TimeFormat } from "../../../models/data/table/time-format.ts";
 import { FRACTIONS, joinedTimeReader, timeReader } from "../../../models/data/table/time-format.ts";
@@ -82,13 +82,9 @@ function withFraction(choice: TimeColumn, columns: readonly Column[], hints: Log
 }
 
 function addFraction(choice: TimeColumn, fractionColumn: Column): TimeColumn {
-  const fraction = detectFractionUnit(fractionColumn)!;
-  return {
-    ...choice,
-    name: `${choice.name} + ${fractionColumn.name}`,
-    columns: [...choice.columns, fractionColumn],
-    fraction,
-  };
+  const name = `${choice.name} + ${fractionColumn.name}`;
+  const columns = [...choice.columns, fractionColumn];
+  return { ...choice, name, columns, fraction: detectFractionUnit(fractionColumn)! };
 }
 
 /** Whether times already have sub-second resolution, or are elapsed times. */
@@ -180,8 +176,7 @@ function findDateParts(columns: readonly Column[]): readonly Column[] | undefine
 }
 
 function fromDateParts(columns: readonly Column[]): TimeColumn {
-  const name = columns.map((column) => column.name).join(" + ");
-  return { name, columns, form: "year-month-day", isZoned: false, notes: [] };
+  return { ...joinColumns(...columns), form: "year-month-day", isZoned: false, notes: [] };
 }
 
 /** Headings that mark minutes and seconds: "Elapsed (mm:ss)". */
@@ -196,7 +191,7 @@ function fromClock(column: Column): TimeColumn {
     return { ...choice, form: "elapsed-clock", notes: /^\d+:\d+$/.test(overflowCell) ? [note] : [] };
   }
   const note = "the times have no date and count from midnight on the first day";
-  return { name: column.name, columns: [column], form: "clock", isZoned: true, notes: [note] };
+  return { ...choice, form: "clock", notes: [note] };
 }
 
 function hasClock({ cells }: Column): boolean {
@@ -221,8 +216,8 @@ function isClockAlone(cell: string): boolean {
   return cell === "" || /^(?:[01]?\d|2[0-4])(?:[.:]?[0-5]\d){0,2}$/.test(cell) || /^0?[.,]\d{3,}$/.test(cell);
 }
 
-function joinColumns(date: Column, clock: Column): Pick<TimeColumn, "name" | "columns"> {
-  return { name: `${date.name} + ${clock.name}`, columns: [date, clock] };
+function joinColumns(...columns: readonly Column[]): Pick<TimeColumn, "name" | "columns"> {
+  return { name: columns.map(({ name }) => name).join(" + "), columns };
 }
 
 function fromDate(date: Column, clock: Column | undefined, hints: LogHints, fileName: string): TimeColumn {
@@ -252,7 +247,7 @@ function inferOrder(
   throw new LogError({
     path: "format.time",
     cause: `In ${fileName}, ${ambiguity}`,
-    cure: "Say which with --date-order dmy or --date-order mdy",
+    cure: "Specify --date-order dmy or --date-order mdy",
   });
 }
 
@@ -322,12 +317,6 @@ function elapsedUnit(name: string): ElapsedUnit | undefined {
   if (bareUnit === undefined && !(isElapsed && unitOf(unit) !== undefined))
     return /^(?:elapsed|uptime|runtime)$/i.test(name) ? "s" : undefined;
   return bareUnit ?? unitOf(unit);
-}
-
-/** Formats names as a truncated list for a message. */
-export function shortList(names: readonly string[], maxCount = 12): string {
-  const shown = names.slice(0, maxCount).join(", ");
-  return names.length > maxCount ? `${shown} and ${names.length - maxCount} more` : shown;
 }
 
 // Row times and row order.

@@ -1,6 +1,7 @@
 /** Resolves time zones to the UTC offsets listed in a log's format settings. */
+
 import { US_PER_DAY } from "../../../models/base/units.ts";
-import { timestampText, zoneOffsetS } from "../../../models/data/table/timestamp.ts";
+import { timestampText, twoDigits, zoneOffsetS } from "../../../models/data/table/timestamp.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 
 /**
@@ -32,7 +33,7 @@ function offsetReader(zone: string): (us: number) => number {
   try {
     format = new Intl.DateTimeFormat("en-US", { timeZone: zone, timeZoneName: "longOffset" });
   } catch {
-    const cause = `${quotedCells([zone])} is no time zone`;
+    const cause = `${quotedCells([zone])} is not a time zone`;
     throw new LogError({ path: "format.zone", cause, cure: 'Write --timezone as "Europe/Berlin" or "+01:00"' });
   }
   return (us) => {
@@ -44,8 +45,8 @@ function offsetReader(zone: string): (us: number) => number {
 /** Formats a UTC offset as "+01:00". */
 export function offsetText(offsetS: number): string {
   const minutes = Math.round(Math.abs(offsetS) / 60);
-  const pad2 = (number: number) => String(number).padStart(2, "0");
-  return `${offsetS < 0 ? "-" : "+"}${pad2(Math.floor(minutes / 60))}:${pad2(minutes % 60)}`;
+
+  return `${offsetS < 0 ? "-" : "+"}${twoDigits(Math.floor(minutes / 60))}:${twoDigits(minutes % 60)}`;
 }
 
 /** IANA names for pairs of standard and summer time abbreviations. */

@@ -1,16 +1,10 @@
-/** A file format that is not tabular text, with advice for converting it. */
+/** Rejects files that are not tabular text, with advice for converting them. */
 import { LogError } from "./log-error.ts";
-
-interface UnsupportedFormat {
-  readonly magic: string | RegExp;
-  readonly what: string;
-  readonly remedy: string;
-}
 
 const AS_CSV = "Open it in the program that created it, and save or export it as CSV";
 
 /** Magic bytes, from the formats' specifications. */
-const UNSUPPORTED_FORMATS: readonly UnsupportedFormat[] = [
+const UNSUPPORTED_FORMATS = [
   { magic: "PK\u0003\u0004", what: "a spreadsheet or other compressed file", remedy: AS_CSV },
   { magic: "\u00d0\u00cf\u0011\u00e0", what: "an old spreadsheet (.xls)", remedy: AS_CSV },
   { magic: "\u001f\u008b", what: "packed (gzip)", remedy: "Unpack it first: gunzip FILE" },
@@ -20,7 +14,7 @@ const UNSUPPORTED_FORMATS: readonly UnsupportedFormat[] = [
     remedy: "Export the table as CSV: sqlite3 -header -csv FILE 'SELECT …'",
   },
   { magic: "PAR1", what: "a Parquet file", remedy: AS_CSV },
-  { magic: /^\s*(?:<!doctype|<html|<\?xml|<[a-z]\w*>)/i, what: "a page or an XML file", remedy: AS_CSV },
+  { magic: /^\s*(?:<!doctype|<html|<\?xml|<[a-z]\w*>)/i, what: "an HTML or XML file", remedy: AS_CSV },
 ];
 
 /**
@@ -34,7 +28,7 @@ export function rejectUnsupportedFormat(beginning: string, fileName: string): vo
   if (format === undefined) return;
   throw new LogError({
     path: "file",
-    cause: `${fileName} is ${format.what}, not a table as text`,
+    cause: `${fileName} is ${format.what}, not a plain-text table`,
     cure: format.remedy,
   });
 }

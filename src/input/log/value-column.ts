@@ -1,7 +1,6 @@
 /** Ranks numeric columns by how likely they hold sensor readings rather than counters, ids, diagnostics or states. */
 import { isGap, splitUnit, unitInName } from "../../../models/data/table/number.ts";
-import type { Column } from "../../../models/data/table/table-layout.ts";
-import { columnKind } from "../../../models/data/table/table-layout.ts";
+import { type Column, columnKind } from "../../../models/data/table/table-layout.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 
 /** Generic names of a value column. */

@@ -1,8 +1,7 @@
 /** The interface and helpers of mesh file readers. `MeshText` caches the parsed JSON or XML for all of them. */
 import type { Mesh, MeshPosition } from "../../../models/data/site/mesh.ts";
 import { tryParseJson } from "../../../models/data/table/json-records.ts";
-import type { XmlElement } from "./xml.ts";
-import { parseXml } from "./xml.ts";
+import { parseXml, type XmlElement } from "./xml.ts";
 
 /** Every JSON mesh format has one of these keys near its start. Checking first avoids parsing long logs. */
 const KEYS = /"(?:nodes|neighbors|adv_name|adv_lat|ieee|hwModel)"/u;
@@ -74,19 +73,16 @@ export function objectAfter(text: string, marker: RegExp): JsonObject | undefine
   return undefined;
 }
 
-/**
- * Builds a geographic position; `undefined` if the coordinates are not numbers.
- * @param parts units per degree
- */
+/** Builds a geographic position; `undefined` if the coordinates are not numbers. */
 export function geoPosition(
   latitude: unknown,
   longitude: unknown,
   altitude?: unknown,
-  parts = 1,
+  unitsPerDegree = 1,
 ): MeshPosition | undefined {
   if (typeof latitude !== "number" || typeof longitude !== "number") return undefined;
   const heightM = typeof altitude === "number" ? altitude : undefined;
-  return { x: longitude / parts, y: latitude / parts, isGeographic: true, heightM };
+  return { x: longitude / unitsPerDegree, y: latitude / unitsPerDegree, isGeographic: true, heightM };
 }
 
 // A reader for one mesh file format.

@@ -10,8 +10,7 @@ import { meshtasticInfo, meshtasticMap, meshtasticNodes, neighbourInfo } from ".
 import { netjson } from "./kinds/netjson.ts";
 import { threadNeighbours, threadTopology } from "./kinds/openthread.ts";
 import { zha, zigbee2mqtt } from "./kinds/zigbee.ts";
-import type { MeshFormat } from "./mesh-format.ts";
-import { MeshText } from "./mesh-format.ts";
+import { type MeshFormat, MeshText } from "./mesh-format.ts";
 
 // Supported formats. A new one needs a reader, an example in its test, and a line here.
 
@@ -58,8 +57,7 @@ export function parseMesh(text: string): ParsedMesh | undefined {
 
 function resolveNames({ nodes, links, linksOf }: Mesh): Mesh {
   const uniqueNodes = withUniqueNames(nodes);
-  const names = new Map(uniqueNodes.flatMap(({ name, ids = [] }) => ids.map((id) => [id, name])));
-  for (const { name } of uniqueNodes) names.set(name, name);
+  const names = namesById(uniqueNodes);
   const nameOf = (id: string) => names.get(id) ?? id;
   const unlisted = new Map<string, MeshNode>();
   const resolvedLinks = links.map((link): MeshLink => {
@@ -71,6 +69,12 @@ function resolveNames({ nodes, links, linksOf }: Mesh): Mesh {
     links: resolvedLinks.filter(({ hearer, heard }) => hearer !== heard),
     linksOf: linksOf && nameOf(linksOf),
   };
+}
+
+/** Maps aliases and names to names; names take precedence. */
+function namesById(nodes: readonly MeshNode[]): ReadonlyMap<string, string> {
+  const aliases = nodes.flatMap(({ name, ids = [] }) => ids.map((id) => [id, name] as const));
+  return new Map([...aliases, ...nodes.map(({ name }) => [name, name] as const)]);
 }
 
 /** Appends an id to duplicate node names. */
@@ -85,8 +89,7 @@ function withUniqueNames(nodes: readonly MeshNode[]): readonly MeshNode[] {
 
 /** Renames a mesh's nodes using the names from another file, matched by name or alias. */
 export function applyNodeNames({ nodes }: Mesh, mesh: Mesh): Mesh {
-  const names = new Map(nodes.flatMap(({ name, ids = [] }) => ids.map((id) => [id, name] as const)));
-  for (const { name } of nodes) names.set(name, name);
+  const names = namesById(nodes);
   const nameOf = (name: string, ids: readonly string[] = []) =>
     [name, ...ids].map((id) => names.get(id)).find((known) => known !== undefined) ?? name;
   return {

@@ -1,6 +1,7 @@
 /** Fast ISO 8601 formatting for bulk conversion. */
 
-export const DAY_MS = 86_400_000;
+import { MS_PER_DAY } from "../../../models/base/units.ts";
+
 const TWO_DIGITS = Array.from({ length: 100 }, (_, number) => String(number).padStart(2, "0"));
 
 let lastDay = Number.NaN;
@@ -9,7 +10,7 @@ let lastDate = "";
 /** Formats days since 1970-01-01 as "2026-03-14". */
 export function isoDate(day: number): string {
   if (day !== lastDay) {
-    lastDate = new Date(day * DAY_MS).toISOString().replace(/T.*/, "");
+    lastDate = new Date(day * MS_PER_DAY).toISOString().replace(/T.*/, "");
     lastDay = day;
   }
   return lastDate;
@@ -32,6 +33,6 @@ export function isoClock(ms: number, subMs = ""): string {
  * @param subMs digits after the milliseconds
  */
 export function isoTime(ms: number, subMs = ""): string {
-  const day = Math.floor(ms / DAY_MS);
-  return `${isoDate(day)}T${isoClock(ms - day * DAY_MS, subMs)}`;
+  const day = Math.floor(ms / MS_PER_DAY);
+  return `${isoDate(day)}T${isoClock(ms - day * MS_PER_DAY, subMs)}`;
 }

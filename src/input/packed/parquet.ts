@@ -49,8 +49,8 @@ export async function parquetToCsv(
       }
     csv.end();
   } catch (error) {
-    const remedy = "Copy it again, in case it is cut off; or save the table as CSV";
-    throw wrapAsLogError(error, `${name} is a Parquet file that cannot be read`, remedy);
+    const remedy = "Copy it again in case it is truncated, or save the table as CSV";
+    throw wrapAsLogError(error, `${name} is an unreadable Parquet file`, remedy);
   }
   return csv.pieces;
 }

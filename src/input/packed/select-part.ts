@@ -1,6 +1,6 @@
 /** Selects a table from an archive or workbook that holds several. */
+import { shortList } from "../../../models/data/table/name-text.ts";
 import { LogError, type LogErrorDetails, quotedCells } from "../log/log-error.ts";
-import { shortList } from "../log/time-column.ts";
 
 /** A file in an archive, or a sheet of a workbook. */
 export interface Part<Content> {
@@ -46,7 +46,7 @@ export function selectPart<Content>(parts: readonly Part<Content>[], { name, par
   const details = {
     path: "file",
     cause: `${name} holds ${part === undefined ? summary : `no ${kind} ${quotedCells([part])}`}: there ${names.length === 1 ? "is" : "are"} ${shortList(names, MAX_LISTED)}`,
-    cure: `Name one behind the file: "${name}#${names[0]}"`,
+    cure: `Append one to the file name: "${name}#${names[0]}"`,
   };
   throw part === undefined ? new PartError(names, details) : new LogError(details);
 }

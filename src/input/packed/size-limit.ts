@@ -23,7 +23,7 @@ export class SizeLimit {
     throw new LogError({
       path: "file",
       cause: `${this.#name} holds more than ${this.#maxBytes / 1e9} GB, unpacked`,
-      cure: "Keep a part of it, or every tenth row",
+      cure: "Keep only part of it, or every tenth row",
     });
   }
 

@@ -1,5 +1,7 @@
 /** Extracts the text from gzip, zip, .xlsx and Parquet files, which may be nested. Each format's libraries load on demand. */
+
 import type { Compressors } from "hyparquet";
+import { concatBytes } from "../../../models/base/bytes.ts";
 import { LogError, wrapAsLogError } from "../log/log-error.ts";
 import { selectPart } from "./select-part.ts";
 import { packedKind } from "./signatures.ts";
@@ -41,7 +43,8 @@ export async function unpackFile(file: PackedFile, unpackers: Unpackers): Promis
   let { part } = file;
   const limit = new SizeLimit(file.name, file.most);
   for (let depth = 0; depth < MAX_DEPTH && packedKind(pieces[0] ?? new Uint8Array()) !== undefined; depth++) {
-    const layer = await unpackLayer({ ...file, bytes: concatBytes(pieces), part }, limit.fresh(), unpackers);
+    const bytes = pieces.length === 1 ? pieces[0]! : (concatBytes(pieces) as Bytes);
+    const layer = await unpackLayer({ ...file, bytes, part }, limit.fresh(), unpackers);
     ({ pieces, part } = layer);
   }
   if (part === undefined) return pieces;
@@ -72,12 +75,7 @@ async function unpackLayer({ bytes, name, part }: PackedFile, limit: SizeLimit, 
   return { pieces: [content], part: part?.slice(memberName.length + 1) || undefined };
 }
 
-async function gunzipAll(
-  bytes: Bytes,
-  name: string,
-  limit: SizeLimit,
-  { gunzip }: Unpackers,
-): Promise<readonly Bytes[]> {
+async function gunzipAll(bytes: Bytes, name: string, limit: SizeLimit, { gunzip }: Unpackers): Promise<Bytes[]> {
   const pieces: Bytes[] = [];
   try {
     for await (const piece of gunzip(bytes)) {
@@ -86,7 +84,7 @@ async function gunzipAll(
     }
   } catch (error) {
     const remedy = "Copy it again from its source";
-    throw wrapAsLogError(error, `${name} cannot be unpacked: it is cut off or broken`, remedy);
+    throw wrapAsLogError(error, `${name} cannot be unpacked: it is truncated or corrupt`, remedy);
   }
   return pieces;
 }
@@ -97,15 +95,4 @@ function documentError(name: string): LogError {
     cause: `${name} is an office document, but not an .xlsx workbook`,
     cure: "Open it in the program that created it, and save the table as .xlsx or CSV",
   });
-}
-
-function concatBytes(pieces: readonly Bytes[]): Bytes {
-  if (pieces.length === 1) return pieces[0]!;
-  const joined = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const piece of pieces) {
-    joined.set(piece, at);
-    at += piece.length;
-  }
-  return joined;
 }

@@ -2,13 +2,12 @@
 
 import { unzipSync } from "fflate";
 import { Parser } from "saxen";
+import { MS_PER_DAY } from "../../../models/base/units.ts";
 import { wrapAsLogError } from "../log/log-error.ts";
-import type { XmlElement } from "../mesh/xml.ts";
-import { findElements, localName, parseXml } from "../mesh/xml.ts";
+import { findElements, localName, parseXml, type XmlElement } from "../mesh/xml.ts";
 import { CsvWriter } from "./csv-writer.ts";
-import { DAY_MS, isoClock, isoDate, isoTime } from "./iso-time.ts";
-import type { Part } from "./select-part.ts";
-import { selectPart } from "./select-part.ts";
+import { isoClock, isoDate, isoTime } from "./iso-time.ts";
+import { type Part, selectPart } from "./select-part.ts";
 import type { SizeLimit } from "./size-limit.ts";
 
 // Workbook metadata: sheets, styles and shared strings (ECMA-376, part 1, chapter 18).
@@ -143,16 +142,16 @@ function sheetRows(xml: string, parts: WorkbookParts): readonly (readonly SheetC
 function parseCell(
   text: string,
   { type, style }: { readonly type: string; readonly style: string },
-  { sharedStrings: sharedTexts, isDateStyle, isFrom1904 }: WorkbookParts,
+  { sharedStrings, isDateStyle, isFrom1904 }: WorkbookParts,
 ): SheetCell {
-  if (type === "s") return sharedTexts[Number(text)] ?? "";
+  if (type === "s") return sharedStrings[Number(text)] ?? "";
   if (type === "b") return text === "1" ? "true" : "false";
   if (type !== "n") return text;
   const number = Number(text);
   if (style === "" || !isDateStyle[Number(style)]) return String(number);
   // Times of day have no date, so they use the same epoch in both date systems.
   const epochDay = isFrom1904 && number >= 1 ? EPOCH_DAY_1904 : EPOCH_DAY;
-  return Math.round((number - epochDay) * DAY_MS);
+  return Math.round((number - epochDay) * MS_PER_DAY);
 }
 
 /** "AB12" → 27. */
@@ -205,7 +204,7 @@ function readSheets(bytes: Uint8Array, name: string): readonly Part<Rows>[] {
     });
   } catch (error) {
     const remedy = "Open it in a spreadsheet program, and save the sheet as CSV";
-    throw wrapAsLogError(error, `${name} is a workbook that cannot be read`, remedy);
+    throw wrapAsLogError(error, `${name} is an unreadable workbook`, remedy);
   }
 }
 
@@ -213,9 +212,9 @@ type WriteDate = (ms: number) => string;
 
 /** Writes dates only if the column has no times; those may be in another column. */
 function dateWriter(rows: Rows, column: number): WriteDate {
-  const isDay = rows.every((row) => typeof row[column] !== "number" || row[column] % DAY_MS === 0);
+  const isDay = rows.every((row) => typeof row[column] !== "number" || row[column] % MS_PER_DAY === 0);
   return (ms) => {
     if (ms < MIN_DATE_MS) return isoClock(ms - EPOCH_MS);
-    return isDay ? isoDate(ms / DAY_MS) : isoTime(ms);
+    return isDay ? isoDate(ms / MS_PER_DAY) : isoTime(ms);
   };
 }

@@ -43,7 +43,7 @@ function unzip(bytes: Uint8Array, name: string, filter: FileFilter) {
     return unzipSync(bytes, { filter });
   } catch (error) {
     const remedy = "Copy it again, or unpack it yourself and use the extracted file";
-    throw wrapAsLogError(error, `${name} cannot be unpacked: it is cut off, broken, or locked with a password`, remedy);
+    throw wrapAsLogError(error, `${name} cannot be unpacked: it is truncated, corrupt or password-protected`, remedy);
   }
 }
 

@@ -1,13 +1,11 @@
 /** Keys for comparing swept values across units: 10 s equals 10000 ms and is less than 1 min. */
 import type { Dimension } from "../../../models/base/parameters.ts";
 import { parseQuantity } from "../quantity.ts";
-import { UNITS } from "../units.ts";
+import { DIMENSIONS } from "../units.ts";
 import type { SweptValue } from "./axis.ts";
 
 /** A number if values can be ordered, otherwise a string. */
 export type ComparisonKey = number | string;
-
-const DIMENSIONS = [...Object.keys(UNITS), "sensor"] as Dimension[];
 
 /** Returns mutually comparable keys: numbers if one dimension fits all values. */
 export function toComparisonKeys(values: readonly SweptValue[]): readonly ComparisonKey[] {

@@ -3,7 +3,7 @@ import { MAXIMUM_SEEDS } from "./seeds.ts";
 
 export const STUDY_SECTION_DOCS = {
   sweep: "Settings to vary: path → list of values, or a range. A single run ignores it.",
-  repeat: "How often to repeat with other seeds, or which seeds. A single run ignores it.",
+  repeat: "The number of seeds to run, or a list of seeds. A single run ignores it.",
 } as const;
 
 export const STUDY_SYNTAX_EXAMPLES = {
@@ -12,7 +12,7 @@ export const STUDY_SYNTAX_EXAMPLES = {
     range: "sensor.every: 10 s..60 s:10 s",
     "range by one": "protocols.resonance.ttl: 4..8",
     "doubled values": "radio.listening.interval: 62.5 ms..1 s:x2",
-    "settings that move together": "together: { nodes.count: [20, 50], duration: [6 h, 3 h] }",
+    "settings varied together": "together: { nodes.count: [20, 50], duration: [6 h, 3 h] }",
     "combinations to leave out": "except: [nodes.count > 100 and sensor.every < 30 s]",
   },
   repeat: {
@@ -29,8 +29,7 @@ export const STUDY_SCHEMAS = {
     type: "object",
     properties: {
       together: {
-        description:
-          "Settings that move together: the first values of all of them, then the second ones. Or a list of such.",
+        description: "Settings varied together: all first values, then all second values. Or a list of such groups.",
         type: ["object", "array"],
         items: { type: "object" },
       },
@@ -52,7 +51,7 @@ export const STUDY_SCHEMAS = {
     type: "object",
     properties: {
       seeds: {
-        description: "Their number, or the seeds themselves.",
+        description: "A seed count, or a list of seeds.",
         anyOf: [
           { type: "integer", minimum: 1, maximum: MAXIMUM_SEEDS },
           { type: "array", minItems: 1, items: { type: ["string", "number"] } },

@@ -47,7 +47,7 @@ export function readExclusion(input: unknown, scope: ConditionScope, columns: Ax
     const comparison = readComparison(text, scope);
     if ("expected" in comparison) return comparison;
     if (!canCompare(comparison, columns)) {
-      return { found: describeValue(text), expected: "values of one kind that have an order, or = and !=" };
+      return { found: describeValue(text), expected: "ordered values of the same type, or = and !=" };
     }
     comparisons.push(comparison);
   }

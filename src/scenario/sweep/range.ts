@@ -43,7 +43,7 @@ export function readRange(input: string): ParsedRange | undefined {
   // A range in dBm has steps in dB.
   const units = [unit, toUnit ?? unit, stepUnit === "dB" && unit === "dBm" ? unit : (stepUnit ?? unit)];
   const scale = commonScale(units);
-  if (scale === undefined) return { ok: false, expected: "a range whose ends and step have units that go together" };
+  if (scale === undefined) return { ok: false, expected: "a range whose ends and step have compatible units" };
   const [low, high] = [scale.read(from!, units[0]), scale.read(to!, units[1])];
   if (BigDecimal.isGreaterThan(low, high))
     return { ok: false, expected: "a range from the smaller value to the larger" };
@@ -67,7 +67,7 @@ function arithmeticSeries(low: Decimal, high: Decimal, step: Decimal): readonly 
 }
 
 function geometricSeries(low: Decimal, high: Decimal, factor: Decimal): readonly Decimal[] | InvalidValue {
-  if (!BigDecimal.isPositive(low)) return { expected: "a range that begins above 0, to multiply" };
+  if (!BigDecimal.isPositive(low)) return { expected: "a geometric range that starts above 0" };
   if (!BigDecimal.isGreaterThan(factor, decimal("1"))) return { expected: "a factor above 1, such as x2" };
   if (BigDecimal.equals(low, high)) return [low];
   const number = BigDecimal.toNumberUnsafe;

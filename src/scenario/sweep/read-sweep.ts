@@ -12,7 +12,7 @@ import { applySetOptions } from "./set-options.ts";
 import type { LocateSetting, ZippedSettings } from "./swept-settings.ts";
 import { checkSweptPath, ProblemCollector, readSweptValues } from "./swept-settings.ts";
 
-const TOGETHER_EXPECTED = "settings that move together, such as { nodes.count: [20, 50], duration: [6 h, 3 h] }";
+const TOGETHER_EXPECTED = "settings varied together, such as { nodes.count: [20, 50], duration: [6 h, 3 h] }";
 
 /** A raw value and its path in the file. */
 type Entry = readonly [input: unknown, path: SettingPath];
@@ -130,7 +130,7 @@ function buildAxes(
       continue;
     }
     const { axis, repeated } = built;
-    if (repeated > 0) notes.push(`${axis.paths.join(" with ")}: values that are there twice count once.`);
+    if (repeated > 0) notes.push(`${axis.paths.join(" with ")}: duplicate values count once.`);
     if (axis.steps.length > 1) axes.push(axis);
     else for (const [at, path] of axis.paths.entries()) fixed[path] = axis.steps[0]![at]!;
   }
@@ -161,7 +161,7 @@ function buildAxis(group: ZippedSettings): GroupAxis {
   const other = others.find(({ values }) => values.length !== first.values.length);
   if (other !== undefined) {
     const found = `${first.values.length} values of ${first.path} and ${other.values.length} of ${other.path}`;
-    return { found, expected: "as many values for each of the settings that move together" };
+    return { found, expected: "the same number of values for all settings varied together" };
   }
   const columns = group.map(({ values }) => toComparisonKeys(values));
   const seen = new Set<string>();

@@ -41,11 +41,11 @@ export function checkSweptPath(path: string): InvalidValue | undefined {
   if (path === "seed") {
     return {
       found: "seeds",
-      expected: "settings of the network or of a protocol",
+      expected: "network or protocol settings",
       hint: "name seeds by repeat: { seeds: [hall-1, hall-2] }",
     };
   }
-  return isStudyLevelPath(path) ? { found: path, expected: "settings of the network or of a protocol" } : undefined;
+  return isStudyLevelPath(path) ? { found: path, expected: "network or protocol settings" } : undefined;
 }
 
 /** Whether a path belongs to the study as a whole, and so cannot differ between runs. */

@@ -52,7 +52,7 @@ describe("pairs", () => {
       "sentence1\tsentence2\tscore\na\tb\t5",
       "has 1 pairs with the same meaning (score 4 or more) and 0 with different",
     ],
-    ["PK\u0003\u0004", "cannot be unpacked: it is cut off, broken"],
+    ["PK\u0003\u0004", "cannot be unpacked: it is truncated, corrupt"],
   ])("are refused: %j", (text, sentence) => {
     expect(() => read(text)).toThrow(sentence);
   });

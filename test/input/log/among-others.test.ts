@@ -6,7 +6,7 @@ import { detectLog } from "../../../src/input/log/detect-log.ts";
 const at = (i, stepS = 600) => new Date(Date.UTC(2026, 11, 1) + i * stepS * 1000).toISOString();
 const warmth = (i) => (21 + Math.sin(i)).toFixed(2);
 const rows = (make, count = 24) => Array.from({ length: count }, (_, i) => make(i));
-const read = (lines, wishes = {}) => detectLog(toLogText(lines.join("\n")), "log.csv", wishes);
+const read = (lines, hints = {}) => detectLog(toLogText(lines.join("\n")), "log.csv", hints);
 
 describe("the reading", () => {
   it.each([
@@ -116,13 +116,13 @@ it("nodes that report at times of their own are told apart, whatever the column 
 });
 
 describe("tags in one column", () => {
-  const log = (pressure, wishes = {}) =>
+  const log = (pressure, hints = {}) =>
     read(
       [
         "time,tag,value",
         ...rows((i) => `${at(i >> 1)},${i % 2 === 0 ? "TT101" : "PT205"},${i % 2 === 0 ? warmth(i) : pressure}`),
       ],
-      wishes,
+      hints,
     );
 
   it("that are different quantities do not share a range and an alarm", () => {

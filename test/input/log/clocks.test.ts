@@ -33,7 +33,7 @@ describe("local times", () => {
   it("may have an offset, and nothing else", () => {
     const text = "time,temp\n2026-03-14 13:00,1\n2026-03-14 13:10,2\n";
     expect(understood(text, { timezone: "-07:00" }).first.time).toBe("2026-03-14T20:00:00Z");
-    expect(() => understood(text, { timezone: "Mars" })).toThrow(/"Mars" is no time zone.*Europe\/Berlin/);
+    expect(() => understood(text, { timezone: "Mars" })).toThrow(/"Mars".* time zone.*Europe\/Berlin/);
     const zoned = understood(text.replaceAll(/(13:.0)/g, "$1Z"), { timezone: "-07:00" });
     expect([zoned.first.time, zoned.warnings.join()]).toEqual([
       "2026-03-14T13:00:00Z",

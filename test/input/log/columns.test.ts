@@ -37,7 +37,7 @@ describe("a table with a column for each sensor", () => {
       expect([log.first.value, log.last.node, log.min, log.warnings]).toEqual([21.4, "Loft", 4.2, []]);
     }
     expect(() => understood(text, { value: "Loft + Attic" })).toThrow(/no column "Attic".*Cellar/);
-    expect(() => understood(text, { value: "all", node: "Battery" })).toThrow('beside the column "Battery"');
+    expect(() => understood(text, { value: "all", node: "Battery" })).toThrow(/^value: .*several columns.*"Battery"/);
   });
 
   it("differs from one with different quantities", () => {

@@ -10,8 +10,8 @@ const ROWS = [
   "13.03.2026 08:20;Presse 1;Riemen rutscht durch;Riemen",
   "13.03.2026 08:20;Presse 2;Alles in Ordnung;",
 ];
-const settled = (head: string, rows: readonly string[], wishes = {}) =>
-  detectTextLog(toLogText([head, ...rows].join("\n")), "log.csv", wishes);
+const settled = (head: string, rows: readonly string[], hints = {}) =>
+  detectTextLog(toLogText([head, ...rows].join("\n")), "log.csv", hints);
 
 describe("a log of texts", () => {
   it("is understood by its longest texts, whatever its columns are called", () => {
@@ -63,7 +63,7 @@ describe("a log of texts", () => {
     const log = settled(rows[0]!, rows.slice(1))!;
     expect(log.columns).toEqual({ timestamp: "time", text: "text", node: "host", event: undefined });
     expect([log.rows.nodeNames, log.first]).toEqual([["mill-0", "mill-1", "mill-2"], "plcd[4]: Cycle 0 done, well"]);
-    expect(log.notes).toEqual(["the lines name no year: 2024 is assumed"]);
+    expect(log.notes).toEqual([expect.stringMatching(/no year.*2024/)]);
   });
 
   it("asks which values of a priority count, and takes them", () => {
@@ -77,7 +77,9 @@ describe("a log of texts", () => {
     expect([told.columns.event, told.eventValues, told.eventRowCount]).toEqual(["priority", ["b2"], 4]);
     expect(() => settled("time,message,priority", rows, { event: "priority=B3" })).toThrow("holds B2, info");
     expect(() => settled("time,message,priority", rows, { event: "prio" })).toThrow('no column "prio"');
-    expect(() => settled("time,message,priority", rows, { event: "priority=" })).toThrow("names no value");
+    expect(() => settled("time,message,priority", rows, { event: "priority=" })).toThrow(
+      /--event.*no value.*"priority"/,
+    );
   });
 
   it("may have nothing but alarms, or codes", () => {

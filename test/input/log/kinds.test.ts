@@ -105,7 +105,7 @@ describe("a log", () => {
 
   it("takes a number for a time only if it gives a date, or is said to count", () => {
     const text = `time,temp\n${lines((r) => `${r.i},${r.value}`)}`;
-    expect(() => understood(text)).toThrow(/^No column of my\.csv holds a time .* --timestamp/);
+    expect(() => understood(text)).toThrow(/^my\.csv has no time column .* --timestamp/);
     expect(understood(text, { timestamp: "time (min)" }).spanS).toBe(660);
     const seconds = understood(text, { timestamp: "time" });
     expect([seconds.spanS, seconds.warnings.join()]).toEqual([11, expect.stringContaining("time (ms)")]);
@@ -166,8 +166,8 @@ describe("a log", () => {
       return `${toTenSeconds}${Math.floor(ms / 1000)},${(ms % 1000) * unit},${20 + ms / 1e4}`;
     });
     const text = `${names},temp\n${rows.join("\n")}\n`;
-    for (const wishes of [{}, { timestamp: names.replaceAll(",", " + ") }]) {
-      const log = understood(text, wishes);
+    for (const hints of [{}, { timestamp: names.replaceAll(",", " + ") }]) {
+      const log = understood(text, hints);
       expect([log.value, log.warnings]).toEqual(["temp", []]);
       expect([log.first.time, log.last.time]).toEqual(["2026-03-14T13:00:01.007Z", "2026-03-14T13:00:02.900Z"]);
     }
@@ -223,7 +223,7 @@ describe("grouped thousands", () => {
 
   it("are no reason for a decimal sign that does not fit", () => {
     const text = `Zeit;T\n${lines((r) => `${r.iso};${r.comma}`)}`;
-    expect(() => understood(text, { decimal: "point" })).toThrow(/"21,4".*Leave out --decimal/);
+    expect(() => understood(text, { decimal: "point" })).toThrow(/"21,4".*Omit --decimal/);
     expect(understood(text, { decimal: "comma" }).first.value).toBe(21.4);
   });
 

@@ -109,9 +109,9 @@ function tableText(form: Form, rows: readonly Written[]): string {
 }
 
 /** Whether a table gives back what was written into it. */
-function isReadBack(form: Form, rows: readonly Written[], wishes: LogHints = {}): void {
+function isReadBack(form: Form, rows: readonly Written[], hints: LogHints = {}): void {
   const text = decodeText(ENCODINGS[form.encoding]!(tableText(form, rows)));
-  const { recordings, rows: read, columns } = detectLog(toLogText(text), "my.csv", wishes);
+  const { recordings, rows: read, columns } = detectLog(toLogText(text), "my.csv", hints);
   const [node] = recordings.nodes;
   const times = Array.from(node!.timesUs, (us) => (us + recordings.originUs) / 1000);
   expect(times).toEqual(rows.map(({ date }) => date.getTime()));

@@ -5,8 +5,8 @@ import { type LogSummary, summarizeLog } from "../../../src/features/draft/log-s
 import { detectLog } from "../../../src/input/log/detect-log.ts";
 import type { LogHints } from "../../../src/input/log/log-hints.ts";
 
-export function understood(text: string, wishes: LogHints = {}): LogSummary {
-  return summarizeLog(detectLog(toLogText(text), "my.csv", wishes));
+export function understood(text: string, hints: LogHints = {}): LogSummary {
+  return summarizeLog(detectLog(toLogText(text), "my.csv", hints));
 }
 
 const HOUR = [21.4, 21.6, 21.9, 22.3, 22.8, 23.1, 22.9, 22.4, 21.8, 21.5, 21.2, 21.1];

@@ -57,7 +57,7 @@ export const EXAMPLES: { readonly [kind: string]: Example } = {
     nodes: ["!00000010", "!00000011", "!000000ff"],
     links: ["!00000010 < !00000011: snr -3.5", "!00000011 < !000000ff: snr 6"],
   },
-  "the data of a map of Meshtastic's nodes": {
+  "data from a Meshtastic node map": {
     text: json({
       16: { longName: "Tower", shortName: "TO", hwModel: "RAK4631", latitude: 483012000, longitude: 161021000 },
       17: { longName: "Roof", shortName: "RO", hwModel: "TBEAM", neighbors: { 16: { snr: -4.25, updated: 1 } } },
@@ -118,7 +118,7 @@ export const EXAMPLES: { readonly [kind: string]: Example } = {
     nodes: ["8aa57d2c603fe16c", "fe109d277e0175cc"],
     links: ["8aa57d2c603fe16c < fe109d277e0175cc: snr 20", "fe109d277e0175cc < 8aa57d2c603fe16c: snr 2"],
   },
-  "OpenThread's table of neighbours or routers": {
+  "an OpenThread neighbour or router table": {
     text: [
       "> neighbor table",
       "| Role | RLOC16 | Age | Avg RSSI | Last RSSI |R|D|N| Extended MAC     |",

@@ -45,7 +45,7 @@ describe("a packed text", () => {
     ["a workbook", workbook({ A: Array.from({ length: 9000 }, (_, row) => [row, row]) })],
     ["gzip in zip", archive({ "a.gz": gzip(new Uint8Array(200_000)) })],
   ])("that grows too long is refused (%s)", async (_, bytes) => {
-    await expect(textIn(bytes, { most: 100_000 })).rejects.toThrow(/holds more than 0.0001 GB.*Keep a part of it/);
+    await expect(textIn(bytes, { most: 100_000 })).rejects.toThrow(/holds more than 0.0001 GB.*every tenth row/);
   });
 });
 
@@ -58,7 +58,7 @@ describe("an archive", () => {
   it("with several tables asks for one, which can be named", async () => {
     const both = archive({ "logs/a.csv": LOG, "places.csv": PLACES });
     await expect(textIn(both)).rejects.toThrow(
-      'my.file holds 2 files with tables: there are logs/a.csv, places.csv. Name one behind the file: "my.file#logs/a.csv".',
+      'my.file holds 2 files with tables: there are logs/a.csv, places.csv. Append one to the file name: "my.file#logs/a.csv".',
     );
     expect(await textIn(both, { part: "places.csv" })).toBe(PLACES);
     await expect(textIn(both, { part: "b.csv" })).rejects.toThrow(/no file "b\.csv": there are logs\/a\.csv/);
@@ -204,8 +204,6 @@ describe("a Parquet file", () => {
     const text = await textIn(whole, { compressors });
     expect(text.split("\n").slice(0, 4)).toEqual(["v", "0", "1", "2"]);
     expect(text.split("\n")).toHaveLength(5002);
-    await expect(textIn(whole.subarray(0, whole.length >> 1))).rejects.toThrow(
-      /Parquet file that cannot be read.*cut off/,
-    );
+    await expect(textIn(whole.subarray(0, whole.length >> 1))).rejects.toThrow(/unreadable Parquet file.*truncated/);
   });
 });

@@ -36,7 +36,7 @@ describe("several quantities as one number", () => {
     const change = (one, other) => quantities.largestChange(quantities.numberOf(one), quantities.numberOf(other));
     expect(change([1, 50], [3, 60])).toBeCloseTo(0.2);
     expect(change([1, 50], [1, 80])).toBeCloseTo(0.3);
-    expect(quantities.say(quantities.numberOf([99, -7]))).toBe("a 15 °C, b 0");
+    expect(quantities.format(quantities.numberOf([99, -7]))).toBe("a 15 °C, b 0");
   });
 
   it("are refused where one number cannot hold them", () => {
@@ -45,7 +45,7 @@ describe("several quantities as one number", () => {
       const of = (many) =>
         Array.from({ length: count }, () => ({ name: "q", unit: "", range: [0, 1], low: 0, step: 1, steps: many }));
       expect(new PackedQuantities(of(steps)).all).toHaveLength(count);
-      if (count > 1) expect(() => new PackedQuantities(of(steps + 1))).toThrow("cannot tell");
+      if (count > 1) expect(() => new PackedQuantities(of(steps + 1))).toThrow(RangeError);
     }
   });
 });

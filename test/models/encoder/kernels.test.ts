@@ -70,7 +70,7 @@ describe("an encoder states what its kernel does", () => {
   it("level-hdc", () => {
     const { work } = levelHdc.build({ dimensions, range: [0, 1], levels: undefined }, context);
     const meter = new Meter();
-    const scale = { low: 0, levelsAUnit: 192, flipsALevel: 1 };
+    const scale = { low: 0, levelsPerUnit: 192, flipsPerLevel: 1 };
     const dot = encodeAndCompare(0.5, scale, vector(meter), vector(meter), vector(meter), new WorkCounter());
     expect(dot).toBe(384 - 2 * 96); // 96 of 192 levels up: as many signs differ
     expect(work.bytes).toBe(meter.bytes);

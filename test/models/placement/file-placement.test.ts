@@ -58,7 +58,7 @@ describe("a placement from a file", () => {
   const three = "a,48.1,11.5\nb,48.11,11.5\nc,48.12,11.5\n";
   it.each([
     ["a column that is missing", "name,lat\na,48.1\n", "only the columns name, latitude", "first line"],
-    ["no names of columns", "a,48.1,11.5\n", "none of the columns needed", "first line"],
+    ["no names of columns", "a,48.1,11.5\n", "none of the required columns", "first line"],
     ["swapped columns", "name,lat,lon\na,148.1,11.5\n", "latitude 148.1 and longitude 11.5", "swapped"],
     ["a swapped row", `name,lat,lon\n${three}d,11.5,48.12\n`, '"d" 4895 km from the others', "swapped"],
     ["a node at 0, 0", `name,lat,lon\n${three}d,0,0\n`, '"d" 5417 km from the others', "without a fix"],
@@ -67,7 +67,7 @@ describe("a placement from a file", () => {
     ["a point without a name", geoJson(point(undefined, 11.5, 48.1)), "a point without a name", undefined],
     ["other JSON", '{"nodes":[]}', "JSON without features", undefined],
     ["broken JSON", '{"type":', "broken JSON", undefined],
-    ["nothing", "", "none of the columns", "first line"],
+    ["nothing", "", "none of the required columns", "first line"],
   ])("is refused for %s", (_what, text, found, hint) => {
     const attempt = () => placed(text);
     expect(attempt).toThrow(found);

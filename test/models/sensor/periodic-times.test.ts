@@ -9,7 +9,7 @@ describe("the instants of a periodic sensor", () => {
     expect([0, 1, 2].map(times.timeUs)).toEqual([3, 13, 23]);
     expect(periodicTimes({ periodUs: 10, phaseUs: 3, durationUs: 34 }).count).toBe(4);
     expect(periodicTimes({ periodUs: 10, phaseUs: 3, durationUs: 3 }).count).toBe(0);
-    expect(periodicTimes({ periodUs: 10, phaseUs: 3, durationUs: 1000, mostSamples: 2 }).count).toBe(2);
+    expect(periodicTimes({ periodUs: 10, phaseUs: 3, durationUs: 1000, maxSamples: 2 }).count).toBe(2);
   });
 
   it("are counted exactly up to the last microsecond that a double can tell", () => {

@@ -44,8 +44,8 @@ describe("a topology file", () => {
 
   const faults: [string, string, RegExp][] = [
     ["an unknown node", "n0 n1\nn1 n7\n", /^edges\.txt, line 2: there is no node "n7"/],
-    ["a name on its own", "# x\n\nn0\n", /line 3: two node names are expected, not 1/],
-    ["three names", "n0 n1 n2", /line 1: two node names are expected, not 3/],
+    ["a name on its own", "# x\n\nn0\n", /line 3: .*two node names.* 1/],
+    ["three names", "n0 n1 n2", /line 1: .*two node names.* 3/],
     ["a loop", "n1 n1", /line 1: "n1" is linked with itself/],
     ["a link listed twice", "n0 n1\nn1 n2\nn1 n0", /line 3: "n1" and "n0" are linked already/],
   ];

@@ -5,7 +5,7 @@ import { contextOf } from "./support.ts";
 
 const geometric = t["random-geometric"];
 const cases: [string, () => unknown, string[], RegExp][] = [
-  ["a ring of two", () => t.ring.build({}, contextOf(2)), [], /2 nodes do not make a ring/],
+  ["a ring of two", () => t.ring.build({}, contextOf(2)), [], /2 nodes .* ring/],
   [
     "a row longer than the network",
     () => t.grid.build({ columns: 9, wrap: false }, contextOf(8)),
@@ -53,7 +53,12 @@ const cases: [string, () => unknown, string[], RegExp][] = [
   ],
   ["more links than nodes", () => t["scale-free"].build({ links: 5 }, contextOf(5)), ["links"], /5 links/],
   ["1e9 hub edges", () => t["scale-free"].build({ links: 10_000 }, contextOf(100_000)), ["links"], /edges/],
-  ["an odd number of ends", () => t["random-regular"].build({ degree: 3 }, contextOf(7)), ["degree"], /odd number/],
+  [
+    "an odd number of ends",
+    () => t["random-regular"].build({ degree: 3 }, contextOf(7)),
+    ["degree"],
+    /7 nodes .* 3 links .* odd/,
+  ],
   ["a degree too high", () => t["random-regular"].build({ degree: 8 }, contextOf(8)), ["degree"], /8 links/],
   ["1e9 regular edges", () => t["random-regular"].build({ degree: 20_000 }, contextOf(100_000)), ["degree"], /edges/],
 ];

@@ -61,9 +61,9 @@ protocols: { send-all: }
   });
 
   it("is warned of in winter at the default clearness, with the published range that the list of batteries gives", () => {
-    expect(DEFAULT_CLEARNESS_NOTE).toMatch(/no winter's: .* 25 % .* 75 %/u);
+    expect(DEFAULT_CLEARNESS_NOTE).toMatch(/winter.*: .* 25 % .* 75 %/u);
     expect(solarSettings.clearness.doc).toContain(DEFAULT_CLEARNESS_NOTE);
     expect(inMonth("12").warning).toContain(DEFAULT_CLEARNESS_NOTE);
-    expect(inMonth("12", ["battery.solar.panel=0.5 W"]).warning).toMatch(/supply less than .* no winter's/u);
+    expect(inMonth("12", ["battery.solar.panel=0.5 W"]).warning).toMatch(/supply less than .* winter value/u);
   });
 });

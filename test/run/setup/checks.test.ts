@@ -46,7 +46,7 @@ describe("a run longer than its log", () => {
 
 describe("the assumptions of a log", () => {
   const SHARED =
-    "3 nodes read the same log, each from another offset: the first as it is, the others cyclically, its beginning after its end; a window that this turn cuts becomes two.";
+    "3 nodes read the same log at different offsets: the first unshifted, the others wrapping from its end to its start; a window cut by the wrap is split in two.";
   const NO_EVENTS = expect.stringMatching(/^No alarm is defined: set audience\.alarm/);
 
   it("say that nodes share it", () => {

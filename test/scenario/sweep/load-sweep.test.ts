@@ -66,7 +66,7 @@ describe("a sweep", () => {
     expect(combinations(more, "duration=1 h", "sweep.except=null")).toHaveLength(4);
     expect(problems(more, { set: ["nodes.count=1..3"] })).toEqual([
       "--set nodes.count=1..3 nodes.count: found 3 values of nodes.count and 2 of duration, " +
-        "expected as many values for each of the settings that move together.",
+        "expected the same number of values for all settings varied together.",
     ]);
   });
 
@@ -94,10 +94,7 @@ describe("a sweep", () => {
   it("counts equal values once, and says so", () => {
     const { axes, notes } = sweep("sweep: { duration: [60 min, 1 h, 2 h], nodes.count: [10, 10] }");
     expect(axes).toMatchObject([{ steps: [["60 min"], ["2 h"]] }]);
-    expect(notes).toEqual([
-      "duration: values that are there twice count once.",
-      "nodes.count: values that are there twice count once.",
-    ]);
+    expect(notes).toEqual(["duration: duplicate values count once.", "nodes.count: duplicate values count once."]);
   });
 
   it.each([
@@ -156,13 +153,13 @@ describe("a sweep", () => {
     ],
     ["sweep: { nodes.cuont: [1, 2] }", "hall.yaml:8:23 nodes.cuont: found an unknown key, expected count, "],
     ["sweep: { a b: [1, 2] }", 'hall.yaml:8:10 sweep.a b: found the path "a b", expected names joined by dots'],
-    ["sweep: { seed: [1, 2] }", "expected settings of the network or of a protocol. Name seeds by repeat: {"],
-    ["sweep: { title: [a, b] }", "sweep.title: found title, expected settings of the network or of a protocol."],
-    ["sweep: { together: [5] }", "sweep.together: found 5, expected settings that move together"],
+    ["sweep: { seed: [1, 2] }", "expected network or protocol settings. Name seeds by repeat: {"],
+    ["sweep: { title: [a, b] }", "sweep.title: found title, expected network or protocol settings."],
+    ["sweep: { together: [5] }", "sweep.together: found 5, expected settings varied together"],
     ["sweep: { nodes.count: [1, 2], together: { nodes.count: [3, 4] } }", "found nodes.count a second time"],
     ["sweep: { nodes.count: [1, 2], except: [nodes.cuont > 1] }", "Did you mean nodes.count?"],
     ["sweep: { nodes.count: [1, 2], except: [nodes.count] }", 'found "nodes.count", expected a condition such as'],
-    ["sweep: { nodes.count: [1, 2], except: [nodes.count > many] }", "expected values of one kind that have an order"],
+    ["sweep: { nodes.count: [1, 2], except: [nodes.count > many] }", "expected ordered values of the same type"],
     [
       "sweep: { nodes.count: [1, 2], except: [nodes.count < 9] }",
       "hall.yaml:8:31 sweep.except: found all of them excluded",
@@ -183,7 +180,7 @@ describe("a sweep", () => {
 
   it.each<[string, string]>([
     ["nodes.count=10,0", "--set nodes.count=10,0 nodes.count: found 0, expected a whole number from 1 to 1000000."],
-    ["seed=1,2", "--set seed=1,2 seed: found seeds, expected settings of the network"],
+    ["seed=1,2", "--set seed=1,2 seed: found seeds, expected network or protocol settings"],
     ["nodes.count", '--set nodes.count: found "nodes.count", expected path=value'],
     ["battery.capacity=1 mAh", "expected a setting outside of battery, which is varied as a whole."],
   ])("says what is wrong with --set %s", (set, problem) => {

@@ -39,6 +39,6 @@ function pdrError(row: string): SettingError {
   return new SettingError({
     path: "path",
     found: `the row ${JSON.stringify(row.slice(0, 80))}`,
-    expected: "a share of frames that arrived, from 0 to 1, in the column pdr",
+    expected: "a frame delivery ratio from 0 to 1 in the pdr column",
   });
 }

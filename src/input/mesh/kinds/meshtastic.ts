@@ -87,7 +87,7 @@ function parsePythonDicts(text: string): readonly unknown[] {
 const UNITS_PER_DEGREE = 1e7;
 
 export const meshtasticMap: MeshFormat = {
-  name: "the data of a map of Meshtastic's nodes",
+  name: "data from a Meshtastic node map",
   matches: (file) => findMapNodes(file).length > 0,
   read(file) {
     const nodes = findMapNodes(file);

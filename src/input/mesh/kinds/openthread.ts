@@ -2,14 +2,13 @@
 
 import type { Quality } from "../../../../models/data/site/link-quality.ts";
 import type { MeshLink, MeshNode } from "../../../../models/data/site/mesh.ts";
-import type { MeshFormat, MeshText } from "../mesh-format.ts";
-import { framedRows } from "../mesh-format.ts";
+import { framedRows, type MeshFormat, type MeshText } from "../mesh-format.ts";
 
 /** Fallback name of the node that ran the command. */
 const SELF = "this node";
 
 export const threadNeighbours: MeshFormat = {
-  name: "OpenThread's table of neighbours or routers",
+  name: "an OpenThread neighbour or router table",
   matches: (file) => findRows(file).length > 0,
   read(file) {
     const allRows = findRows(file);

@@ -2,8 +2,7 @@
 
 import { rssiFromLqi } from "../../../../models/data/site/link-quality.ts";
 import type { MeshLink, MeshNode, MeshRole } from "../../../../models/data/site/mesh.ts";
-import type { JsonObject, MeshFormat, MeshText } from "../mesh-format.ts";
-import { isObject } from "../mesh-format.ts";
+import { isObject, type JsonObject, type MeshFormat, type MeshText } from "../mesh-format.ts";
 
 const ROLES: { readonly [type: string]: MeshRole } = { coordinator: "gateway", router: "relay", enddevice: "leaf" };
 
@@ -12,11 +11,8 @@ const ROLES: { readonly [type: string]: MeshRole } = { coordinator: "gateway", r
  * @param type "EndDevice", "End Device" or "end_device"
  */
 function deviceRole(type: unknown): MeshRole | undefined {
-  return ROLES[
-    String(type)
-      .toLowerCase()
-      .replace(/[^a-z]/gu, "")
-  ];
+  const letters = String(type).toLowerCase();
+  return ROLES[letters.replace(/[^a-z]/gu, "")];
 }
 
 // Home Assistant ZHA devices and their neighbours, from its diagnostics or WebSocket API.

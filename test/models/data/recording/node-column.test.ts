@@ -6,7 +6,7 @@ const FILE = "data/readings.csv";
 const warningsOf = (rows: readonly string[], settings = {}) =>
   csvSensor({ [FILE]: rows.join("\n") }, settings).warnings;
 const named = (column: string, texts: number) =>
-  `readings.csv: the column "${column}" seems to identify ${texts} nodes, and all rows are taken for one node's; if so, write sensor.node: ${column}.`;
+  `readings.csv: the column "${column}" seems to identify ${texts} nodes, but all rows are treated as one node; if so, set sensor.node: ${column}.`;
 
 /** Rows of two nodes that take turns, their times in one rising order. */
 const turns = (column: string) => [
@@ -30,7 +30,7 @@ describe("a column that tells nodes apart, and that nobody named", () => {
 
   it("is told of, whatever it is called, where it explains why times repeat", () => {
     expect(warningsOf(together("place"))).toContain(named("place", 2));
-    expect(warningsOf(together("place")).join()).not.toContain("node: names the column");
+    expect(warningsOf(together("place")).join()).not.toContain("set node: to the column");
     const blocks = ["timestamp,value,place"];
     for (const place of ["a", "b", "c"]) for (let k = 0; k < 9; k++) blocks.push(`${60 * k},${k},${place}`);
     expect(warningsOf(blocks)).toContain(named("place", 3));

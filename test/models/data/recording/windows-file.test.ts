@@ -75,7 +75,7 @@ describe("a file of windows", () => {
   });
 
   it("that is no JSON is refused", () => {
-    expect(() => readWindows("[[", "w.json", "x.csv")).toThrow(/^windows: found w\.json, which is no JSON/);
+    expect(() => readWindows("[[", "w.json", "x.csv")).toThrow(/^windows: found w\.json, .*JSON/);
   });
 
   it("labels what lies inside, ends included, and becomes one window where two overlap", () => {
@@ -94,7 +94,7 @@ describe("a file of windows", () => {
       [3 * MINUTE, 6 * MINUTE + 1],
       [7 * MINUTE + 10_000_000, 7 * MINUTE + 20_000_001],
     ]);
-    expect(sensor.warnings).toEqual(["readings.csv: 1 of 3 labelled windows without any sample inside."]);
+    expect(sensor.warnings).toEqual(["readings.csv: 1 of 3 labelled windows with no samples."]);
     expect(() => csvSensor(texts, { windows: "w.json", truth: { change: 1, hold: 0 } })).toThrow(/^truth/);
   });
 
@@ -108,7 +108,7 @@ describe("a file of windows", () => {
     ]);
     expect(said([])).toEqual([]);
     expect(said([before, ["2024-01-01T00:02:00Z", "2024-01-02"]])).toEqual([
-      "readings.csv: 1 of 2 labelled windows without any sample inside.",
+      "readings.csv: 1 of 2 labelled windows with no samples.",
     ]);
   });
 });

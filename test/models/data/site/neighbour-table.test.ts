@@ -59,12 +59,12 @@ describe("a neighbour table", () => {
   it.each([
     ["node,neighbour,signal\na,b,3", "columns named node, neighbour"],
     ["node,neighbour,snr\na,b,-101", "a signal-to-noise ratio in dB"],
-    ["node,neighbour,loss\na,b,12", "the share of frames that are lost"],
+    ["node,neighbour,loss\na,b,12", "loss_percent"],
     ["node,neighbour,snr\na,b,good", "a signal-to-noise ratio in dB"],
     ["from,to,rssi\na,^all,-90", "who heard whom"],
     ["node,neighbour,snr\na,a,1", "two different nodes"],
     ["node,neighbour,snr\na,b,", "a signal-to-noise ratio in dB"],
-    ["node,neighbour,snr,SNR\na,b,1,2", "each thing in one column"],
+    ["node,neighbour,snr,SNR\na,b,1,2", "one column per field"],
   ])("is refused with what is wrong: %j", (text, expected) => {
     expect(() => read(text)).toThrow(expected);
   });
@@ -90,10 +90,10 @@ describe("a list of links", () => {
   });
 
   it.each([
-    ["a b -7.5 dB\nb c -3 dBm", "line 2: a quality as rssi, and others as snr"],
+    ["a b -7.5 dB\nb c -3 dBm", "line 2: one quality given as rssi, others as snr"],
     ["a b -7.5 dB\nb c", "line 2: some links have a quality"],
     ["b c\na b -7.5 dB", "line 2: some links have a quality"],
-    ["a b -7.5", "line 1: two node names are expected, not 3"],
+    ["a b -7.5", "line 1: expected two node names, found 3"],
   ])("is refused where qualities do not go together: %j", (text, message) => {
     expect(() => read(text)).toThrow(message);
   });

@@ -45,7 +45,7 @@ describe("an encoder of texts", () => {
 
   it("takes texts only, as encoders of readings take readings only", () => {
     const readings = { ...context, texts: undefined };
-    expect(() => encoders["letter-grams"].build({ dimensions: 384, form: "ternary" }, readings)).toThrow("takes texts");
+    expect(() => encoders["letter-grams"].build({ dimensions: 384, form: "ternary" }, readings)).toThrow("takes text,");
     const range = [0, 1] as const;
     expect(() => encoders["level-hdc"].build({ dimensions: 384, range, levels: undefined }, context)).toThrow(
       "takes single readings",

@@ -64,7 +64,7 @@ describe("a CSV file", () => {
     expect(samplesOf(series).values).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
     expect(sensor.periodUs).toBe(MINUTE);
     expect(sensor.warnings).toEqual([
-      expect.stringMatching(/^readings\.csv: 2 readings with times that the log had reached .*\(lines 5–6\)/),
+      expect.stringMatching(/^readings\.csv: 2 readings with out-of-order .*\(lines 5–6\)/),
       expect.stringMatching(/^readings\.csv: 1 reading repeating .*\(line 8\)/),
     ]);
     expect(sensor.warnings[0]).toContain("node:");
@@ -140,7 +140,7 @@ describe("a CSV file that cannot be used", () => {
   it("for lack of a column lists those that are there, and the one that may be meant", () => {
     const error = trouble("timestamp;Value;unit\n0;1;Hz\n60;2;Hz\n");
     expect(error.path).toBe("value");
-    expect(error.found).toBe(`no column "value" in readings.csv, whose columns are "timestamp", "Value", "unit"`);
+    expect(error.found).toBe(`no column "value" in readings.csv, which has columns "timestamp", "Value", "unit"`);
     expect(error.hint).toBe(`Did you mean "Value"?`);
     expect(trouble("time,v\n0,1", { value: "v" }).path).toBe("timestamp");
     expect(trouble("time,v\n0,1", { timestamp: "time", value: "v", node: "room" }).path).toBe("node");
@@ -160,7 +160,7 @@ describe("a CSV file that cannot be used", () => {
       "mostly words for values",
       "timestamp,value\n0,hot\n60,cold\n120,3\n",
       "value",
-      `2 of 3 rows of readings.csv unreadable (lines 2–3), the first for its value "hot" on line 2`,
+      `2 of 3 rows of readings.csv unreadable (lines 2–3), the first due to its value "hot" on line 2`,
     ],
     ["another calendar", "timestamp,value\n12/02/2013 21:15,1\n12/02/2013 21:20,2\n", "timestamp", "12/02/2013 21:15"],
     ["decimal commas between commas", `timestamp,value\n0,"1,5"\n60,"2,5"\n`, "value", `"1,5"`],

@@ -90,7 +90,7 @@ describe("parts of a log", () => {
 
   it.each([
     [minutes([0, 3], [2, 5]), "the part from 2 min to 5 min after one that ends at 3 min"],
-    [minutes([5, 7], [0, 2]), "parts in the order of time"],
+    [minutes([5, 7], [0, 2]), "chronological order"],
     [minutes([0, 2], [5, 11]), "parts within the 10 min covered by readings.csv"],
     [[[1e6, 2e6]], "the part from 1 s to 2 s, in which readings.csv has no row"],
   ])("that cannot be played are refused: %j", (parts, message) => {

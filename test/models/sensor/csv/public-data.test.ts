@@ -59,7 +59,7 @@ describe.skipIf(folder === undefined)(`the public machine temperature ${HERE}`, 
     expect(series.count).toBe(22_695);
     expect(sensor.periodUs).toBe(300_000_000);
     expect(sensor.warnings).toEqual([
-      expect.stringContaining("12 readings with times that the log had reached before (lines 10151–10162)"),
+      expect.stringContaining("12 readings with out-of-order timestamps (lines 10151–10162)"),
     ]);
     const jumps = timesMs.filter((time, k) => k > 0 && time < timesMs[k - 1]!);
     expect(jumps).toEqual([timesMs[10_149]]);

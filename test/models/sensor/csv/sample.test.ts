@@ -39,7 +39,7 @@ describe("the sample of a machine's temperature", () => {
     expect([series.count, sensor.periodUs, series.windows!.length]).toEqual([2016, 300_000_000, 2]);
     expect(sensor.warnings).toEqual([
       expect.stringContaining(
-        "8 readings with times that the log had reached before (lines 1252–1259), as after a clock was set back",
+        "8 readings with out-of-order timestamps (lines 1252–1259), as after a clock was set back",
       ),
     ]);
     const { values, labels } = samplesOf(series);

@@ -36,7 +36,7 @@ describe("several quantities from a log", () => {
     const sensor = log();
     const series = sensor.series("a", 0, streamKey("", "sensor"), 0, sensor.durationUs!);
     const { values } = samplesOf(series);
-    expect(values.map((value) => sensor.quantities!.say(value))).toEqual([
+    expect(values.map((value) => sensor.quantities!.format(value))).toEqual([
       "temperature 21.5 °C, humidity 40",
       "temperature 21.6 °C, humidity 41",
       "temperature 30 °C, humidity 60",

@@ -37,7 +37,7 @@ describe("local times", () => {
     const zoned = understood(text.replaceAll(/(13:.0)/g, "$1Z"), { timezone: "-07:00" });
     expect([zoned.first.time, zoned.warnings.join()]).toEqual([
       "2026-03-14T13:00:00Z",
-      expect.stringContaining("changes nothing"),
+      expect.stringContaining("--timezone has no effect"),
     ]);
   });
 });

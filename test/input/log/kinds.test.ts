@@ -239,7 +239,7 @@ describe("a log that cannot be read", () => {
     ["decimal commas between commas", `time,temp\n${lines((r) => `${r.iso},${r.comma}`)}`, /more cells .* semicolons/],
     ["JSON of another kind", `{"channel":{"id":4},"feeds":[{"time":"2026-03-14T13:00:00Z","value":1}]}`, /is JSON/],
     ["a spreadsheet", "PK\u0003\u0004\u0014\0", /spreadsheet/],
-    ["a page", "<!DOCTYPE html><p>", /page/],
+    ["a page", "<!DOCTYPE html><p>", /HTML/],
     ["two days that may be two months", "Date,T\n03/04/2026,1\n04/05/2026,2\n03/06/2026,3\n", /--date-order/],
     ["words", `time,state\n${lines((r) => `${r.iso},on`)}`, /--value/],
     [

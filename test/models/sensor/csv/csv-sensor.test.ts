@@ -152,7 +152,7 @@ describe("a CSV file that cannot be used", () => {
     ["no rows", "timestamp,value\n", "file", "0 readable rows"],
     ["one row", "timestamp,value\n0,1\n", "file", "1 readable row "],
     ["one instant", "timestamp,value\n5,1\n5,2\n", "file", "2 readable rows"],
-    ["zero bytes", "timestamp,value\n\0\0\0", "file", "zero bytes"],
+    ["zero bytes", "timestamp,value\n\0\0\0", "file", "NUL bytes"],
     ["the newest row first", "timestamp,value\n9,1\n8,2\n7,3\n6,4\n", "file", "3 rows of readings.csv older"],
     ["a quote that never closes", `timestamp,value\n0,1\n60,"2\n${"x".repeat(70_000)}`, "file", "malformed"],
     ["two columns of one name", "timestamp,value,value\n0,1,1\n", "value", "two columns"],

@@ -11,8 +11,7 @@ import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
 import type { InvalidValue } from "../../../scenario/value-error.ts";
 import { displayPath } from "../display-path.ts";
 import { systemReason } from "../system-reason.ts";
-import type { SourceLocation } from "./error-location.ts";
-import { loadedUserFiles, locateUserError } from "./error-location.ts";
+import { loadedUserFiles, locateUserError, type SourceLocation } from "./error-location.ts";
 
 // Static scan of a user module: its files and the versions of the packages it imports.
 
@@ -163,8 +162,16 @@ export function loadModule(absolute: string): CustomKindEntry | InvalidValue {
   return { found, expected: "the same code", hint: "start the program again" };
 }
 
+/** A module that imports a clone by path has the simulator's sources among its files, but errors must not be located there. */
+function isSimulatorSource(file: string): boolean {
+  if (!import.meta.url.endsWith(".ts")) return false;
+  return ["models", "sim", "src"].some((folder) =>
+    file.startsWith(join(import.meta.dirname, "../../../..", folder, sep)),
+  );
+}
+
 function importModule(path: string, { files, unsteady }: ModuleCode): CustomKindEntry | InvalidValue {
-  for (const file of files.keys()) loadedUserFiles.add(file);
+  for (const file of files.keys()) if (!isSimulatorSource(file)) loadedUserFiles.add(file);
   let model: unknown;
   try {
     const exported = createRequire(path)(path);

@@ -130,3 +130,11 @@ it("warns where nothing is delivered", async () => {
   const { stdout } = await runOf(gossipWith("host.deliver(", "void ("), "--json");
   expect(JSON.parse(stdout).warnings.join()).toContain("have to call host.deliver");
 });
+
+it("names the user's line also if the module imports the simulator by path", async () => {
+  const source = new URL("../../../../src/protocol.ts", import.meta.url).href;
+  const module = gossipWith("lastSent = value;", "host.setTimer(1, NaN);").replace("resonance-sim/protocol", source);
+  const { code, stderr } = await runOf(module);
+  expect(stderr).toContain(`gossip.ts:${lineOf(GOSSIP, "lastSent = value;")}:`);
+  expect(code).toBe(2);
+});

@@ -1,7 +1,6 @@
 /**
- * Where the bundle of the program lies, and whether it is what the sources say. The launcher and whoever imports the library
- * take the bundle where it is, because it starts in about half the time and simulates faster; where a file changed since, the
- * sources. It parses on old versions of Node, as the launcher does.
+ * Locates the bundle and checks whether it is up to date. The launcher and the library prefer it to the sources, because it starts in
+ * about half the time and simulates faster. Uses only syntax that old versions of Node parse.
  */
 // biome-ignore-start lint/style/useNodejsImportProtocol: old versions of Node do not know the protocol
 import { existsSync, readdirSync, readFileSync, statSync } from "fs";
@@ -12,12 +11,12 @@ import { fileURLToPath } from "url";
 
 /** The package's folder, whether this runs from the sources or from the bundle. */
 export const PACKAGE_ROOT = fileURLToPath(new URL("../..", import.meta.url));
-/** What a bundle is made of; the lock file stands for the packages. */
-const MADE_OF = ["models", "package-lock.json", "reports", "sim", "src"];
+/** Inputs of the bundle; the lock file stands for the dependencies. */
+const INPUTS = ["models", "package-lock.json", "reports", "sim", "src"];
 
 /** The bundle's folder. */
 export const BUNDLE = join(PACKAGE_ROOT, "dist", "program");
-/** The file in it that says what it was made of. */
+/** The file in the bundle that records the state of its sources. */
 export const STATE = "made-of.txt";
 
 /**
@@ -29,24 +28,24 @@ export function bundledOrSource(source) {
   return new URL(isToRun(BUNDLE) ? `../../dist/program/${name}` : `../../${source}`, import.meta.url);
 }
 
-/** The exports of such a part, where it awaits nothing as it loads. */
+/** Loads a program or the library synchronously; it must not use top-level await. */
 export function required(source) {
   return process.getBuiltinModule("module").createRequire(import.meta.url)(fileURLToPath(bundledOrSource(source)));
 }
 
-/** Whether a bundle runs instead of the sources: where there are none, as in an installed package, or it was made of them. */
+/** Whether to run the bundle: it is up to date, or there are no sources, as in an installed package. */
 export function isToRun(bundle) {
-  // Node strips no types below `node_modules`: whatever lies there of sources could not run.
+  // Node does not strip types below `node_modules`, so sources cannot run there.
   if (PACKAGE_ROOT.includes(`${sep}node_modules${sep}`) || !existsSync(join(PACKAGE_ROOT, "src", "index.ts")))
     return true;
   try {
-    return isMadeOfSources(readFileSync(join(bundle, STATE), "utf8"));
+    return matchesSources(readFileSync(join(bundle, STATE), "utf8"));
   } catch {
     return false;
   }
 }
 
-/** All that a bundle is made of: a line a file, then a line a file with the digest of what is in it. */
+/** The state of the sources: one line of metadata per file, then one content digest per file. */
 export function stateOfSources() {
   const files = sources();
   return [...files, ...files.map((file) => digestOf(pathOf(file)))].join("\n");
@@ -61,17 +60,17 @@ export function digestOfSources() {
     .digest("hex");
 }
 
-/** Whether sources are what they were. Files that are only dated anew (copied, checked out again) are read to see it. */
-function isMadeOfSources(state) {
+/** Whether the sources match a recorded state. Files with a new timestamp (copied, checked out again) are compared by digest. */
+function matchesSources(state) {
   const found = sources();
   if (state.startsWith(`${found.join("\n")}\n`)) return true;
   const lines = state.split("\n");
-  const isTheSame = (file, i) =>
+  const isUnchanged = (file, i) =>
     file === lines[i] || (pathOf(file) === pathOf(lines[i]) && lines[found.length + i] === digestOf(pathOf(file)));
-  return lines.length === 2 * found.length && found.every(isTheSame);
+  return lines.length === 2 * found.length && found.every(isUnchanged);
 }
 
-/** A line a file: path, size in bytes, time of the last change in ms. */
+/** One line per source file: path, size in bytes, modification time in ms. */
 function sources() {
   const lines = [];
   const visit = (path) => {
@@ -85,19 +84,19 @@ function sources() {
       else visit(path);
     }
   };
-  for (const part of MADE_OF) {
+  for (const part of INPUTS) {
     if (part.includes(".")) visit(part);
     else walk(part);
   }
   return lines.sort();
 }
 
-/** Of such a line. */
+/** The path in a line of {@link sources}. */
 function pathOf(line) {
   return line.slice(0, line.indexOf(" "));
 }
 
-/** SHA-256. Few starts need it, so that what computes it is not loaded before. */
+/** SHA-256 of a file. `crypto` is loaded lazily, since most starts do not need it. */
 function digestOf(path) {
   const { createHash } = process.getBuiltinModule("crypto");
   return createHash("sha256")

@@ -44,20 +44,18 @@ const PACKAGES: { readonly [name: string]: string } = {
 const substitutionPlugin = (page: PageKind): Plugin => {
   const sources = page === "own" ? SOURCE_SUBSTITUTES : { ...SOURCE_SUBSTITUTES, ...RESULTS_PAGE_SUBSTITUTES };
   return {
-    name: "instead",
+    name: "substitutes",
     resolveId(id, importer = "") {
-      if (id.startsWith("node:")) return NODE_SUBSTITUTES[id] ?? throwMissingModule(id, importer);
+      if (Object.hasOwn(NODE_SUBSTITUTES, id)) return NODE_SUBSTITUTES[id];
+      if (id.startsWith("node:"))
+        throw new Error(
+          `${importer} imports ${id}, which pages do not have: add a substitute to src/bundle/page-engine.ts.`,
+        );
       if (Object.hasOwn(PACKAGES, id)) return this.resolve(PACKAGES[id]!, importer);
       return id.startsWith(".") ? sources[resolve(importer, "..", id)] : undefined;
     },
   };
 };
-
-function throwMissingModule(id: string, importer: string): never {
-  throw new Error(
-    `${importer} imports ${id}, which pages do not have: add what takes its place to src/bundle/page-engine.ts.`,
-  );
-}
 
 /**
  * Bundles the engine.

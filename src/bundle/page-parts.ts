@@ -8,15 +8,15 @@ import type { PageParts } from "./make-page-parts.ts";
 /** Stored next to the programs of a bundle. */
 export const PARTS_FILE = "page-parts.json";
 
-let known: Promise<PageParts | string> | undefined;
+let loaded: Promise<PageParts | string> | undefined;
 
 /**
  * The page scripts: from the bundle if it is current, else rebuilt, which takes a few seconds.
  * @returns an explanation instead if they cannot be built, e.g. without the bundler
  */
 export function pageParts(): Promise<PageParts | string> {
-  known ??= loadOrBuild();
-  return known;
+  loaded ??= loadOrBuild();
+  return loaded;
 }
 
 async function loadOrBuild(): Promise<PageParts | string> {

@@ -1,4 +1,4 @@
-/** npm prepares a clone, and also an installed package that another project links to: there nothing is to be made. */
+/** npm runs `prepare` in a clone, but also in a linked installed package, which has no sources to build. */
 import { existsSync } from "node:fs";
 
 if (existsSync(new URL("./make.ts", import.meta.url))) await import("./make.ts");

@@ -1,14 +1,14 @@
 /** Builds the library's type declarations: only those that public types need, with no package dependencies. */
 import { execFile } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { PACKAGE_ROOT } from "./bundled.mjs";
 import { replaceFolder, temporaryFolder } from "./folders.ts";
 
-const ROOT = resolve(import.meta.dirname, "../..");
 /** Must match `package.json`. */
-export const TYPES = join(ROOT, "dist/types");
+export const TYPES = join(PACKAGE_ROOT, "dist/types");
 const ENTRIES = ["src/index.d.ts", "src/formats.d.ts", "src/models.d.ts", "src/protocol.d.ts"];
 /** Replaces `effect`, which is not installed with the package. */
 const EFFECT = join(import.meta.dirname, "effect-types.d.ts");
@@ -27,7 +27,7 @@ export async function makeTypes(folder: string): Promise<void> {
   const staging = temporaryFolder(`${folder}-`);
   const compiler = fileURLToPath(new URL("bin/tsc", import.meta.resolve("typescript/package.json")));
   // Type checking is left to `npm run check`.
-  const options = ["-p", join(ROOT, "tsconfig.build.json"), "--noCheck", "--outDir", emitted];
+  const options = ["-p", join(PACKAGE_ROOT, "tsconfig.build.json"), "--noCheck", "--outDir", emitted];
   await promisify(execFile)(process.execPath, [compiler, ...options]);
   for (const entry of ENTRIES) copyWithImports(entry, emitted, staging);
   cpSync(EFFECT, join(staging, "effect.d.ts"));

@@ -11,10 +11,9 @@ import type { SweepProgress } from "../study/progress.ts";
 import { beginSweepThread } from "./early-thread.ts";
 import { attempt, wrongInput } from "./failure.ts";
 import { argument, type FlagValues, json, optional, textFlag, withLog } from "./flags.ts";
-import { withAbortSignal } from "./interruption.ts";
+import { attemptRead, withAbortSignal } from "./interruption.ts";
 import { logOptions, toLogReadOptions } from "./log-options.ts";
 import { progressLine } from "./progress.ts";
-import { attemptRead } from "./read-input.ts";
 import { print, printResult, printToStderr, programName } from "./terminal.ts";
 
 const log = argument("log", "A log of readings, such as a CSV file; or a file that describes a mesh");
@@ -68,7 +67,7 @@ const adviseOnLog = Effect.fnUntraced(function* (log: string, folder: string, ty
   const { openLog } = yield* Effect.promise(() => import("../platform/node/open-log.ts"));
   const { openLogQuestion, readLog } = yield* Effect.promise(() => import("../features/advise/index.ts"));
   const { adviseInFolder } = yield* Effect.promise(() => import("../features/advise/in-folder.ts"));
-  const { say: notify } = progressLine();
+  const { log: notify } = progressLine();
   const read = (args: Flags) => {
     const source = { path: log, text: openLog(log), hints: toLogReadOptions(args), unit: args.unit, folder };
     return { source, draft: readLog(source, args.nodes, notify) };

@@ -22,13 +22,13 @@ export const breakEven = Command.make(
   "break-even",
   { file, set, backend, seed, batch, out, json },
   Effect.fnUntraced(function* (options) {
-    if (options.batch < 1) return yield* wrongInput("--batch has to be 1 or more.");
+    if (options.batch < 1) return yield* wrongInput("--batch must be at least 1.");
     const { file, seed, out: path } = options;
     // Otherwise a typo could overwrite a scenario.
     if (path !== undefined && !/\.html?$/i.test(path))
       return yield* wrongInput(
         `--out ${path} is not an HTML file.`,
-        "Give a file that ends with .html, such as break-even.html.",
+        "Use a name ending in .html, such as break-even.html.",
       );
     const request = { file, set: yield* changesOf(options), seed };
     const result = yield* inThread("findBreakEven", { request, batch: options.batch });

@@ -9,8 +9,8 @@ import { beginSweepThread } from "./early-thread.ts";
 import { attempt, attemptSync, type Failure, wrongInput } from "./failure.ts";
 import { type FlagValues, json, optional, parseTimeFlag, textFlag } from "./flags.ts";
 import { withAbortSignal } from "./interruption.ts";
-import { analyseAndWritePage } from "./study-output.ts";
-import { printResult, programName } from "./terminal.ts";
+import { analyseStudy, writeReportPage } from "./study-output.ts";
+import { printResult, printToStderr, programName } from "./terminal.ts";
 
 const count = (name: string, description: string) => optional(Flag.Int(name), description);
 
@@ -55,13 +55,13 @@ export const cluster = Command.make(
     const { model, machines } = args;
     if (model === undefined || machines === undefined) return yield* missingFlags(args);
     const timeS = ((yield* parseTimeFlag("--time", args.time)) ?? TIME_S * US_PER_S) / US_PER_S;
-    if (timeS < 1) return yield* wrongInput("--time has to be 1 s or more.");
+    if (timeS < 1) return yield* wrongInput("--time must be at least 1 s.");
     const { parseCluster, simulateCluster } = yield* Effect.promise(() => import("../features/cluster/index.ts"));
     const query = yield* attemptSync(() => parseCluster({ ...args, model, machines }));
     const name = query.question.model.name.toLowerCase().replaceAll(/[^\p{L}\p{N}.]+/gu, "-");
     const folder = args.out ?? join("out", `cluster-${name}`);
     // Two threads load while this one does.
-    if (query.ways.length > 0) for (let i = 0; i < 2; i++) beginSweepThread();
+    if (query.strategies.length > 0) for (let i = 0; i < 2; i++) beginSweepThread();
     const findings = yield* withAbortSignal(timeS, (signal) =>
       attempt(() => simulateCluster(query, { folder, signal })),
     );
@@ -69,7 +69,9 @@ export const cluster = Command.make(
     if (findings.study !== undefined) {
       const { saveAdvice } = yield* Effect.promise(() => import("../features/advise/advice-file.ts"));
       if (findings.results.length > 0) yield* attemptSync(() => saveAdvice(folder, present.clusterAdvice(findings)));
-      yield* analyseAndWritePage(folder, findings.study);
+      const report = yield* analyseStudy(folder, findings.study);
+      // The answer is printed even if the page cannot be written.
+      yield* Effect.catch(writeReportPage(folder, report), ({ sentences }) => printToStderr(...sentences));
     }
     const answer = present.clusterAnswer(findings, folder, programName());
     yield* printResult(args.json, { data: present.clusterJson(findings, folder), answer });

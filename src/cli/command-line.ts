@@ -17,8 +17,7 @@ import { cluster } from "./cluster.ts";
 import { diff } from "./diff.ts";
 import { encoders } from "./encoders.ts";
 import { explain } from "./explain.ts";
-import type { Failure } from "./failure.ts";
-import { toFailure, wrongInput } from "./failure.ts";
+import { type Failure, toFailure, wrongInput } from "./failure.ts";
 import { frame } from "./frame.ts";
 import { init } from "./init.ts";
 import { inspect } from "./inspect.ts";
@@ -37,8 +36,6 @@ import { sweep } from "./sweep.ts";
 import { print, printToStderr } from "./terminal.ts";
 import { trace } from "./trace.ts";
 import { validate } from "./validate.ts";
-
-// The root command with all subcommands.
 
 const app = Command.make("resonance").pipe(
   Command.withDescription(
@@ -72,9 +69,7 @@ const app = Command.make("resonance").pipe(
   ]),
 );
 
-// Prints help and usage errors: requested help to stdout, anything else to stderr.
-
-/** Colour always follows stdout's terminal, so piped output has none. */
+/** Prints requested help to stdout and usage errors to stderr. Colour follows stdout's terminal, so piped output has none. */
 export const presenter = CliOutput.layerPresenter({
   present: Effect.fnUntraced(function* (event) {
     const { canColor } = yield* TerminalCapabilities;
@@ -86,17 +81,14 @@ export const presenter = CliOutput.layerPresenter({
       }
       case "InvalidInvocation": {
         const sentences = event.errors.map((error) => formatter.formatCliError(error));
-        return yield* printToStderr(...sentences, "", `Usage: ${event.helpDoc.usage}`, helpHint(event.commandPath));
+        const hint = `More: ${event.commandPath.join(" ")} --help`;
+        return yield* printToStderr(...sentences, "", `Usage: ${event.helpDoc.usage}`, hint);
       }
       case "Version":
         return yield* Effect.orDie(print(`${event.name} ${event.version}\n`));
     }
   }),
 });
-
-function helpHint(commandPath: readonly string[]): string {
-  return `More: ${commandPath.join(" ")} --help`;
-}
 
 const config = CliConfig.layer({ builtIns: [GlobalFlag.Help, GlobalFlag.Version, GlobalFlag.Completions] });
 

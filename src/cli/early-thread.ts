@@ -9,15 +9,11 @@ import { prestartThread, SWEEP_WORKER, startThread } from "../platform/node/thre
 export type Program = "run" | "rerun" | "page";
 
 /** Workers are TypeScript in a clone and JavaScript in a bundle, like this file. */
-const isSource = import.meta.url.endsWith(".ts");
-const FILES: { readonly [program in Program | "sweep"]: URL } = {
-  run: new URL(isSource ? "./run-worker.ts" : "./run-worker.js", import.meta.url),
-  rerun: new URL(isSource ? "./rerun-worker.ts" : "./rerun-worker.js", import.meta.url),
-  page: new URL(isSource ? "./page-worker.ts" : "./page-worker.js", import.meta.url),
-  sweep: SWEEP_WORKER,
-};
+const EXTENSION = import.meta.url.endsWith(".ts") ? "ts" : "js";
+const workerUrl = (program: Program | "sweep"): URL =>
+  program === "sweep" ? SWEEP_WORKER : new URL(`./${program}-worker.${EXTENSION}`, import.meta.url);
 /** The worker that each command uses. */
-const PROGRAMS: { readonly [command: string]: keyof typeof FILES } = {
+const PROGRAMS: { readonly [command: string]: Program | "sweep" } = {
   run: "run",
   resume: "run",
   replay: "rerun",
@@ -30,15 +26,15 @@ const PROGRAMS: { readonly [command: string]: keyof typeof FILES } = {
 /** Starts the thread that a command line will need first. */
 export function beginThreadFor([command = "", ...rest]: readonly string[]): void {
   const program = Object.hasOwn(PROGRAMS, command) ? PROGRAMS[command] : undefined;
-  if (program !== undefined && rest.length > 0 && !rest.includes("--help")) prestartThread(FILES[program]);
+  if (program !== undefined && rest.length > 0 && !rest.includes("--help")) prestartThread(workerUrl(program));
 }
 
 /** Starts another sweep thread. */
 export function beginSweepThread(): void {
-  prestartThread(FILES.sweep);
+  prestartThread(SWEEP_WORKER);
 }
 
 /** A worker ready for its job: one started early, or a new one. */
 export function acquireThread(program: Program): Worker {
-  return startThread(FILES[program]);
+  return startThread(workerUrl(program));
 }

@@ -28,7 +28,7 @@ export const explain = Command.make(
       (await import("../features/explain/study-scenario.ts")).findStudyScenario(run),
     );
     if (scenario !== undefined)
-      yield* printToStderr(`${run} holds a sweep; explaining a single run of its scenario, ${scenario}.`);
+      yield* printToStderr(`${run} contains a sweep; explaining a single run of its scenario, ${scenario}.`);
     const path = scenario ?? run;
     const changes = yield* changesOf({ file: path, set, backend }, "run");
     yield* printResult(json, yield* inThread("explainPath", { path, set: changes, protocol, atUs, node }));

@@ -26,6 +26,11 @@ export function textFlag(name: string, metavar: string, description: string) {
   return optional(Flag.String(name).pipe(Flag.withMetavar(metavar)), description);
 }
 
+/** An optional integer flag, shown as `metavar` in the help. */
+export function intFlag(name: string, metavar: string, description: string) {
+  return optional(Flag.Int(name).pipe(Flag.withMetavar(metavar)), description);
+}
+
 /** A repeatable string flag. */
 export function listFlag(name: string, metavar: string, description: string) {
   return Flag.String(name).pipe(Flag.withMetavar(metavar), Flag.withDescription(description), Flag.atLeast(0));
@@ -51,13 +56,10 @@ export const backend = optional(
 
 /** The `--set` overrides, followed by those that `--backend` implies. */
 export function changesOf(
-  {
-    file,
-    set,
-    backend,
-  }: { readonly file: string; readonly set: readonly string[]; readonly backend?: Backend | undefined },
+  options: { readonly file: string; readonly set: readonly string[]; readonly backend?: Backend | undefined },
   kind: SourceKind = "file",
 ): Effect.Effect<readonly string[], Failure> {
+  const { file, set, backend } = options;
   if (backend === undefined) return Effect.succeed(set);
   return attempt(async () => [
     ...set,
@@ -78,16 +80,12 @@ export const seed = textFlag("seed", "seed", "Use this seed instead of the scena
  * Parses a time flag into µs; `undefined` if it is not given.
  * @param flag its name in error messages
  */
-export function parseTimeFlag(flag: string, text: string | undefined): Effect.Effect<number | undefined, Failure> {
-  if (text === undefined) return Effect.succeed(undefined);
-  return Effect.flatMap(
-    Effect.promise(() => import("../scenario/quantity.ts")),
-    ({ expectedQuantity, parseQuantity }) => {
-      const parsed = parseQuantity("time", text);
-      if (parsed.ok && parsed.value > 0) return Effect.succeed(parsed.value);
-      const expected = parsed.ok ? "a time above 0" : (parsed.fault.expected ?? expectedQuantity("time"));
-      const hint = parsed.ok || parsed.fault.hint === undefined ? "" : ` (${parsed.fault.hint})`;
-      return Effect.fail(wrongInput(`${flag} ${text}: expected ${expected}${hint}.`));
-    },
-  );
-}
+export const parseTimeFlag = Effect.fnUntraced(function* (flag: string, text: string | undefined) {
+  if (text === undefined) return undefined;
+  const { expectedQuantity, parseQuantity } = yield* Effect.promise(() => import("../scenario/quantity.ts"));
+  const parsed = parseQuantity("time", text);
+  if (parsed.ok && parsed.value > 0) return parsed.value;
+  const expected = parsed.ok ? "a time above 0" : (parsed.fault.expected ?? expectedQuantity("time"));
+  const hint = parsed.ok || parsed.fault.hint === undefined ? "" : ` (${parsed.fault.hint})`;
+  return yield* wrongInput(`${flag} ${text}: expected ${expected}${hint}.`);
+});

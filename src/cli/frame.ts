@@ -1,8 +1,9 @@
 /** `resonance frame`: encodes, decodes and inspects V-Frames. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { attempt, attemptSync, wrongInput } from "./failure.ts";
+import { attempt, wrongInput } from "./failure.ts";
 import { argument, json, switchFlag, textFlag } from "./flags.ts";
+import { writeNewFile } from "./new-file.ts";
 import { print, printResult, runFeature } from "./terminal.ts";
 
 const feature = () => import("../features/frame/index.ts");
@@ -40,11 +41,10 @@ const encode = Command.make(
   Effect.fnUntraced(function* ({ out, json, ...options }) {
     if (out === undefined && !options.hex && !json && process.stdout.isTTY)
       return yield* wrongInput("A frame is binary: add --out or --hex.");
-    const { encodeFrameFile, writeNewFile } = yield* Effect.promise(feature);
-    const bytes = yield* attempt(() => encodeFrameFile(options));
+    const bytes = yield* attempt(async () => (await feature()).encodeFrameFile(options));
     const data = { bytes: bytes.length, hex: Buffer.from(bytes).toString("hex"), file: out ?? null };
     const output = options.hex ? `${data.hex}\n` : bytes;
-    if (out !== undefined) yield* attemptSync(() => writeNewFile(out, output));
+    if (out !== undefined) yield* writeNewFile(out, output);
     else if (!json) yield* print(output);
     yield* printResult(json, { data, notes: out === undefined ? [] : [`${bytes.length} bytes are in ${out}.`] });
   }),

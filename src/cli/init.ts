@@ -1,12 +1,11 @@
 /** `resonance init`: drafts a scenario for a user's log. */
-import { writeFileSync } from "node:fs";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { systemReason } from "../platform/node/system-reason.ts";
-import { attemptSync, wrongInput } from "./failure.ts";
+import { wrongInput } from "./failure.ts";
 import { argument, json, textFlag } from "./flags.ts";
+import { attemptRead } from "./interruption.ts";
 import { logOptions, toLogReadOptions } from "./log-options.ts";
-import { attemptRead } from "./read-input.ts";
+import { writeNewFile } from "./new-file.ts";
 import { jsonText, print, printToStderr, programName } from "./terminal.ts";
 
 const file = argument("file", "A log of readings, such as a CSV file");
@@ -17,19 +16,6 @@ const alarm = textFlag(
   'Which readings must not be missed: ">62 °C", "<5 °C or >30 °C", "10 °C in 15 min"',
 );
 const out = textFlag("out", "file", "Write the scenario to this file, which must not exist yet, instead of stdout");
-
-function writeNewFile(out: string, text: string): void {
-  try {
-    writeFileSync(out, text, { flag: "wx" });
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "EEXIST")
-      throw wrongInput(`${out} could not be written: ${systemReason(error)}.`);
-    throw wrongInput(
-      `${out} already exists and was not changed.`,
-      "Choose another name with --out, or remove the file.",
-    );
-  }
-}
 
 export const init = Command.make(
   "init",
@@ -45,7 +31,7 @@ export const init = Command.make(
     }
     const hints = toLogReadOptions(logFlags);
     const draft = yield* attemptRead(() => draftForLog(file, out, { alarm: parseAlarmOption(alarm), hints, unit }));
-    if (out !== undefined) yield* attemptSync(() => writeNewFile(out, draft.scenario));
+    if (out !== undefined) yield* writeNewFile(out, draft.scenario);
     if (json) return yield* print(jsonText(draft));
     yield* printToStderr(...draft.notes);
     if (out === undefined) return yield* print(draft.scenario);

@@ -3,8 +3,8 @@
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { argument, json } from "./flags.ts";
+import { attemptRead } from "./interruption.ts";
 import { logOptions, toLogReadOptions } from "./log-options.ts";
-import { attemptRead } from "./read-input.ts";
 import { printResult, printToStderr } from "./terminal.ts";
 
 const log = argument("log", "A table of readings, such as CSV, or a file that describes a mesh");

@@ -1,5 +1,6 @@
 /** Ctrl-C handling during work: either kill the process at once, or stop the work with partial results. */
 import * as Effect from "effect/Effect";
+import { attemptSync, type Failure } from "./failure.ts";
 
 const SIGNALS = ["SIGINT", "SIGTERM"] as const;
 
@@ -18,6 +19,11 @@ export function runBlocking<A>(action: () => A): A {
   } finally {
     for (const { signal, listeners } of savedListeners) for (const listener of listeners) process.on(signal, listener);
   }
+}
+
+/** {@link runBlocking} as an effect, for reading a user's file. */
+export function attemptRead<A>(read: () => A): Effect.Effect<A, Failure> {
+  return attemptSync(() => runBlocking(read));
 }
 
 /** Runs work with a signal that aborts on timeout or Ctrl-C. */

@@ -25,9 +25,8 @@ export const logOptions = {
   ),
 };
 
-export type LogFlagValues = FlagValues<typeof logOptions>;
-
-export function toLogReadOptions(flags: LogFlagValues): LogHints {
+/** Converts the flags to hints for the log reader. */
+export function toLogReadOptions(flags: FlagValues<typeof logOptions>): LogHints {
   const { timestamp, value, node, event, metric, dateOrder, timezone, decimal } = flags;
   return { timestamp, value, node, event, metric, dateOrder: dateOrder && DATE_ORDERS[dateOrder], timezone, decimal };
 }

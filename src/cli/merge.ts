@@ -7,8 +7,8 @@ import type { MergeResult } from "../features/sweep/merge-shards.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, wrongResult } from "./failure.ts";
 import { argument, json } from "./flags.ts";
-import { printConclusion, writeReportPage } from "./study-output.ts";
-import { jsonText, print, printToStderr } from "./terminal.ts";
+import { printConclusion, printStudyJson, writeReportPage } from "./study-output.ts";
+import { printToStderr } from "./terminal.ts";
 
 const out = argument("out", "Output folder; existing results of the same sweep are kept");
 const folders = Argument.String("folder").pipe(
@@ -24,8 +24,7 @@ export const merge = Command.make(
   Effect.fnUntraced(function* ({ out, folders, json }) {
     const merged = yield* attempt(async () => (await import("../features/sweep/index.ts")).merge(out, folders));
     const { study, report } = merged;
-    const { toStudyResult } = yield* Effect.promise(() => import("../features/sweep/study-report.ts"));
-    yield* json ? print(jsonText(toStudyResult(report, study))) : printConclusion(report);
+    yield* json ? printStudyJson(report, study) : printConclusion(report);
     yield* writeReportPage(out, report);
     yield* printToStderr(
       `The page is ${join(out, "report.html")}; all results: npx resonance results ${out}`,

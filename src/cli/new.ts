@@ -3,15 +3,13 @@ import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import { CUSTOM_FAMILIES } from "../../sim/protocol/custom/custom-kind.ts";
 import { shellQuote } from "../platform/node/command.ts";
-import { json } from "./flags.ts";
+import { argument, json } from "./flags.ts";
 import { runFeature } from "./terminal.ts";
 
 const what = Argument.Literals("what", CUSTOM_FAMILIES).pipe(
   Argument.withDescription(`One of ${CUSTOM_FAMILIES.join(", ")}`),
 );
-const folder = Argument.String("name").pipe(
-  Argument.withDescription("Its name and that of the new folder, such as my-gossip or ../my-gossip"),
-);
+const folder = argument("name", "Its name and that of the new folder, such as my-gossip or ../my-gossip");
 
 export const create = Command.make("new", { what, folder, json }, ({ what, folder, json }) =>
   runFeature(json, async () => {

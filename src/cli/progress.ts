@@ -95,26 +95,21 @@ export function progressLine(stream: Stream = process.stderr, now = () => perfor
     if (isTTY) stream.write(`${CLEAR_LINE}${text}`);
   };
   /** Writes a permanent line. */
-  const say = (sentence: string): void => void stream.write(`${isTTY ? CLEAR_LINE : ""}${sentence}\n`);
+  const log = (sentence: string): void => void stream.write(`${isTTY ? CLEAR_LINE : ""}${sentence}\n`);
   /** Updates the line or logs one, unless the last update was too recent. */
-  const atTimes = (text: () => string): void => {
+  const update = (text: () => string): void => {
     if (now() - shownMs < (isTTY ? MIN_INTERVAL_MS : LINE_INTERVAL_MS)) return;
     shownMs = now();
-    (isTTY ? replace : say)(text());
+    (isTTY ? replace : log)(text());
   };
-  return { replace, say, atTimes, clear: () => replace("") };
-}
-
-export interface Progress {
-  show(stage: JobStage): void;
-  clear(): void;
+  return { replace, log, update, clear: () => replace("") };
 }
 
 /**
  * Creates a display of job stages on a stream.
  * @param now any clock, in ms
  */
-export function createProgress(stream: Stream, now: () => number): Progress {
+export function createProgress(stream: Stream, now: () => number) {
   const line = progressLine(stream, now);
   let eta = new EtaEstimator(now());
   let protocol: string | undefined;
@@ -124,16 +119,16 @@ export function createProgress(stream: Stream, now: () => number): Progress {
       if (stage.done === 0 || stage.protocol?.name !== protocol) eta = new EtaEstimator(now());
       else eta.note(now(), (stage.protocol ?? stage).done);
       protocol = stage.protocol?.name;
-      line.atTimes(() => (stream.isTTY ? stageText(stage, eta.leftMs) : `Done: ${stageText(stage, eta.leftMs)}.`));
+      line.update(() => (stream.isTTY ? stageText(stage, eta.leftMs) : `Done: ${stageText(stage, eta.leftMs)}.`));
     } else if (stream.isTTY) line.replace(stageText(stage));
-    else if (stage.name === "building" && (stage.nodes ?? 0) >= MANY_NODES) line.say(`Now ${stageText(stage)}.`);
+    else if (stage.name === "building" && (stage.nodes ?? 0) >= MANY_NODES) line.log(`Now ${stageText(stage)}.`);
   };
   return { show, clear: line.clear };
 }
 
 /**
  * "42 %, about 7 s left".
- * @param leftMs remaining time, if known: of the current protocol, if the stage names one
+ * @param remainingMs remaining time, if known: of the current protocol, if the stage names one
  */
 export function stageText(stage: JobStage, remainingMs?: number): string {
   if (stage.name === "building")

@@ -23,7 +23,7 @@ export const report = Command.make(
   { folder, open, png, withLog, full, json, ...outputFlags },
   Effect.fnUntraced(function* ({ folder, open, png, withLog, full, json, ...flags }) {
     if (json && (full || flags.format !== undefined))
-      return yield* wrongInput(`--json and ${full ? "--full" : "--format"} exclude each other.`);
+      return yield* wrongInput(`--json and ${full ? "--full" : "--format"} cannot be combined.`);
     const output = yield* parseOutputFlags(flags);
     if (output !== undefined || full) {
       if (open || png || withLog)

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * Starts the command line: the bundle, or the sources where they changed since it was made. It parses on old versions of
- * Node, so that they get a sentence instead of a syntax error.
+ * Starts the CLI from the bundle, or from source if the bundle is stale. Uses only syntax that old versions of Node parse, so that
+ * they print a clear message instead of a syntax error.
  */
 // biome-ignore-start lint/style/useNodejsImportProtocol: old versions of Node do not know the protocol
 import { readFileSync } from "fs";
@@ -12,20 +12,20 @@ import { fileURLToPath } from "url";
 import { bundledOrSource } from "../bundle/bundled.mjs";
 import { complaintOfOldNode } from "../bundle/old-node.mjs";
 
-/** EX_SOFTWARE of sysexits.h: neither the input nor the run is at fault. */
-const UNSUITABLE = 70;
+/** From sysexits.h. */
+const EX_SOFTWARE = 70;
 
-const complaint = complaintOfOldNode("resonance");
+const versionError = complaintOfOldNode("resonance");
 
-if (complaint !== undefined) {
-  console.error(complaint);
-  process.exitCode = UNSUITABLE;
+if (versionError !== undefined) {
+  console.error(versionError);
+  process.exitCode = EX_SOFTWARE;
 } else if (process.argv.length === 3 && process.argv[2] === "--version") {
-  // Answered here: the rest takes ten times as long to load. Wherever else the flag stands, the rest finds it.
+  // A shortcut: the full CLI takes ten times as long to load. It handles --version in any other position.
   const { version } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
   console.log(`resonance ${version}`);
 } else {
-  // Compiled code is kept where tools keep their caches, which takes a third off every start; where it cannot be, it is not.
+  // The compile cache cuts start-up time by a third. It stays off if its folder is not writable.
   const isInstalled = /[\\/]node_modules[\\/]/.test(fileURLToPath(import.meta.url));
   const cache = isInstalled ? "../../../.cache/resonance-sim" : "../../node_modules/.cache/resonance-sim";
   const { directory } = module.enableCompileCache(fileURLToPath(new URL(cache, import.meta.url)));
@@ -38,6 +38,6 @@ if (complaint !== undefined) {
   start().catch((error) => {
     const what = error.code === "ERR_MODULE_NOT_FOUND" ? "is not completely installed" : "could not start";
     console.error(`resonance ${what}: ${error.message.split("\n")[0]} (in a clone, run npm ci).`);
-    process.exitCode = UNSUITABLE;
+    process.exitCode = EX_SOFTWARE;
   });
 }

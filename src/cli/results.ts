@@ -20,7 +20,7 @@ export const results = Command.make(
   { folder, format, out, distinct, json },
   Effect.fnUntraced(function* ({ folder, format, out: file, distinct, json }) {
     if (json && (format ?? "json") !== "json")
-      return yield* wrongInput(`--json and --format ${format} exclude each other.`);
+      return yield* wrongInput(`--json and --format ${format} cannot be combined.`);
     const extension = names.find((name) => extname(file ?? "").toLowerCase() === `.${name}`);
     const form = json ? "json" : (format ?? extension ?? "csv");
     if (form === "parquet" && file === undefined && process.stdout.isTTY)

@@ -3,7 +3,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as Command from "effect/cli/Command";
-import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import type { Backend } from "../../models/encoder/text/text-encoder.ts";
 import { reportInvariants } from "../features/run/invariant-text.ts";
@@ -20,8 +19,8 @@ import {
   backend,
   changesOf,
   file,
+  intFlag,
   json,
-  optional,
   parseTimeFlag,
   seed,
   set,
@@ -39,10 +38,7 @@ const TRACE_ROWS_MAX = 20_000_000;
 
 const diagnosticFlags = {
   trace: switchFlag("trace", "Also write every event and its cause to the folder, for `resonance trace`"),
-  traceLimit: optional(
-    Flag.Int("trace-limit").pipe(Flag.withMetavar("rows")),
-    `Maximum trace rows per protocol (default: ${TRACE_ROWS})`,
-  ),
+  traceLimit: intFlag("trace-limit", "rows", `Maximum trace rows per protocol (default: ${TRACE_ROWS})`),
   traceFrom: textFlag("trace-from", "time", 'Begin the trace at this simulated time, e.g. "12 d"'),
   check: switchFlag(
     "check",

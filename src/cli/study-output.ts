@@ -4,7 +4,7 @@ import type { StudyReport } from "../features/sweep/study-report.ts";
 import type { StudyPageOptions } from "../features/sweep/write-page.ts";
 import type { Study } from "../study/study.ts";
 import { attempt, EXIT, Failure, toFailure } from "./failure.ts";
-import { print, printToStderr, terminalStyle } from "./terminal.ts";
+import { jsonText, print, terminalStyle } from "./terminal.ts";
 
 /** Analyses a study's results. */
 export function analyseStudy(folder: string, study: Study): Effect.Effect<StudyReport, Failure> {
@@ -26,13 +26,6 @@ export function writeReportPage(
   });
 }
 
-/** Analyses a study and writes its page. If writing fails, it warns and still returns the analysis. */
-export const analyseAndWritePage = Effect.fnUntraced(function* (folder: string, study: Study, logsOf?: string) {
-  const report = yield* analyseStudy(folder, study);
-  yield* writeReportPage(folder, report, { logsOf }).pipe(Effect.catch(({ sentences }) => printToStderr(...sentences)));
-  return report;
-});
-
 /** Prints the comparison table and its conclusion. */
 export const printConclusion = ({ answer, view }: StudyReport, { isFull = false } = {}): Effect.Effect<void, Failure> =>
   Effect.gen(function* () {
@@ -40,6 +33,12 @@ export const printConclusion = ({ answer, view }: StudyReport, { isFull = false 
     const { renderFaultTable } = yield* Effect.promise(() => import("../views/faults/fault-table.ts"));
     yield* print(answerText(answer, { ...(yield* terminalStyle), isFull }) + renderFaultTable(view.broken));
   });
+
+/** Prints a study's result as JSON. */
+export const printStudyJson = Effect.fnUntraced(function* (report: StudyReport, study: Study) {
+  const { toStudyResult } = yield* Effect.promise(() => import("../features/sweep/study-report.ts"));
+  yield* print(jsonText(toStudyResult(report, study)));
+});
 
 /** Prints all tables and details of a sweep's or run's folder. */
 export const printStoredResults = Effect.fnUntraced(function* (folder: string) {

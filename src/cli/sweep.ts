@@ -9,11 +9,11 @@ import type { FolderSweepOptions } from "../features/sweep/index.ts";
 import type { SweepProgress } from "../study/progress.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
-import { backend, changesOf, file, json, listFlag, optional, switchFlag, textFlag, withLog } from "./flags.ts";
+import { backend, changesOf, file, intFlag, json, listFlag, optional, switchFlag, textFlag, withLog } from "./flags.ts";
 import { checkOutput, isFigure, outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
 import { progressLine } from "./progress.ts";
-import { printConclusion, writeReportPage } from "./study-output.ts";
-import { jsonText, print, printToStderr, stderrColumns } from "./terminal.ts";
+import { printConclusion, printStudyJson, writeReportPage } from "./study-output.ts";
+import { print, printToStderr, stderrColumns } from "./terminal.ts";
 
 const set = listFlag(
   "set",
@@ -21,14 +21,12 @@ const set = listFlag(
   "Vary a setting, e.g. --set protocols.resonance.threshold=0.05,0.1 or =0.05..0.3:0.05; one value changes it for all runs",
 );
 const seed = textFlag("seed", "seed", "First seed (default: the scenario's)");
-const seeds = optional(
-  Flag.Int("seeds").pipe(Flag.withMetavar("number")),
+const seeds = intFlag(
+  "seeds",
+  "number",
   "Number of seeds, i.e. independent replications (default: the scenario's `repeat`, or 1)",
 );
-const workers = optional(
-  Flag.Int("workers").pipe(Flag.withMetavar("number")),
-  "Parallel simulations (default: one per core)",
-);
+const workers = intFlag("workers", "number", "Parallel simulations (default: one per core)");
 const out = textFlag(
   "out",
   "folder",
@@ -61,12 +59,8 @@ export const sweep = Command.make(
   { file, set, backend, seed, seeds, workers, out, until, shard, flip, faults, withLog, json, full, ...outputFlags },
   Effect.fnUntraced(function* (flags) {
     const part = yield* parseShard(flags.shard);
-    for (const [name, value] of [
-      ["--seeds", flags.seeds],
-      ["--workers", flags.workers],
-    ] as const) {
-      if (value !== undefined && value < 1) return yield* wrongInput(`${name} has to be 1 or more.`);
-    }
+    for (const name of ["seeds", "workers"] as const)
+      if ((flags[name] ?? 1) < 1) return yield* wrongInput(`--${name} must be at least 1.`);
     if (flags.until !== undefined && part !== undefined)
       return yield* wrongInput(
         "--until certain needs all results, but a shard has only some: omit one of the two options.",
@@ -87,8 +81,8 @@ export const sweep = Command.make(
         ...flags,
         shard: part,
         signal,
-        onProgress: (done) => progress.atTimes(() => progressText(done, stderrColumns())),
-        onNote: progress.say,
+        onProgress: (done) => progress.update(() => progressText(done, stderrColumns())),
+        onNote: progress.log,
       }),
     ).pipe(
       Effect.ensuring(Effect.sync(progress.clear)),
@@ -103,8 +97,7 @@ export const sweep = Command.make(
       );
     }
     if (report !== undefined) {
-      const { toStudyResult } = yield* Effect.promise(() => import("../features/sweep/study-report.ts"));
-      if (flags.json) yield* print(jsonText(toStudyResult(report, study)));
+      if (flags.json) yield* printStudyJson(report, study);
       else if (output === undefined || isFigure(output.format)) yield* printConclusion(report, { isFull: flags.full });
       yield* writeReportPage(folder, report, {
         logsOf: flags.withLog ? flags.file : undefined,

@@ -71,24 +71,17 @@ export const printAll = Effect.fnUntraced(function* (chunks: Iterable<string | U
 /** @returns whether the pipe is still open */
 function printIfOpen(text: string | Uint8Array): Effect.Effect<boolean, Failure> {
   return Effect.suspend(() => {
-    if (!tryRead(() => fstatSync(process.stdout.fd).isFile())) return printStream(text);
-    return Effect.as(writeFile(process.stdout.fd, text), true);
+    if (tryRead(() => fstatSync(process.stdout.fd).isFile()))
+      return Effect.as(writeFile(process.stdout.fd, text), true);
+    return Effect.catch(Effect.as(write(process.stdout, text), true), (error: NodeJS.ErrnoException) =>
+      CLOSED_PIPE_CODES.includes(error.code ?? "") ? Effect.succeed(false) : Effect.fail(notWritten(error)),
+    );
   });
 }
 
 /** Writes lines to stderr, ignoring errors. */
 export function printToStderr(...sentences: readonly string[]): Effect.Effect<void> {
   return Effect.ignore(write(process.stderr, sentences.map((sentence) => `${sentence}\n`).join("")));
-}
-
-function printStream(text: string | Uint8Array): Effect.Effect<boolean, Failure> {
-  return write(process.stdout, text).pipe(
-    Effect.as(true),
-    Effect.catch((error) => {
-      const isClosed = CLOSED_PIPE_CODES.includes((error as NodeJS.ErrnoException).code ?? "");
-      return isClosed ? Effect.succeed(false) : Effect.fail(notWritten(error));
-    }),
-  );
 }
 
 function write(stream: NodeJS.WriteStream, text: string | Uint8Array): Effect.Effect<void, Error> {

@@ -79,13 +79,13 @@ export class ListenError extends Error {
 
   constructor(endpoint: string, cause: NodeJS.ErrnoException) {
     const code = cause.code ?? "unknown";
-    super(`${endpoint} cannot be listened on: ${REASONS[code] ?? code}.`, { cause });
+    super(`Cannot listen on ${endpoint}: ${REASONS[code] ?? code}.`, { cause });
     this.code = code;
   }
 }
 
 const REASONS: { readonly [code: string]: string } = {
-  EADDRINUSE: "something listens there already",
+  EADDRINUSE: "the address is already in use",
   EADDRNOTAVAIL: "this machine has no such address",
   EACCES: "permission is denied",
 };

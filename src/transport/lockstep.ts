@@ -48,7 +48,7 @@ export class Lockstep {
     const deliveryUs = this.#clock.runUs() + this.#latencyUs;
     const early = Math.max(0, this.#arrivedCount - framesBefore);
     const due = this.#pending.splice(0, this.#pending.length - early).sort((a, b) => a.from - b.from);
-    for (const { deliver: receive } of due) this.#clock.at(deliveryUs, receive);
+    for (const { deliver } of due) this.#clock.at(deliveryUs, deliver);
     this.#clock.stepTo(runUs);
   }
 }

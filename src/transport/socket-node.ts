@@ -1,18 +1,15 @@
-/** A mesh node on real sockets: owns its host, links and sampler from start to stop. */
+/** A mesh node on real sockets: owns its host and links, and feeds it samples from start to stop. */
 
 import { US_PER_MS } from "../../models/base/units.ts";
-import type { Address, Fact, Protocol, ProtocolNode, SampleBlock } from "../../sim/host.ts";
+import type { Address, Fact, Protocol } from "../../sim/host.ts";
 import { formatSpaceMismatch } from "../../sim/protocol/resonance/handshake/handshake-port.ts";
-import type { Clock, ClockTimer } from "./clock/clock.ts";
+import type { ClockTimer } from "./clock/clock.ts";
 import type { Endpoint } from "./endpoint.ts";
 import type { LinkCounts, LinkListener, Links, Peer, RejectReason } from "./links.ts";
 import type { InteropAdapter, InteropMessage } from "./published/interop.ts";
-import type { HostObserver, SocketHostOptions } from "./socket-host.ts";
-import { SocketHost } from "./socket-host.ts";
+import { type HostObserver, SocketHost, type SocketHostOptions } from "./socket-host.ts";
 import { TcpLinks } from "./tcp/tcp-links.ts";
 import { UdpLinks } from "./udp/udp-links.ts";
-
-// Feeds a sensor's samples to a node as they become due.
 
 /** A node's samples in time order, as provided by a sensor model. */
 interface SampleSource {
@@ -23,53 +20,6 @@ interface SampleSource {
   countBefore(runUs: number): number;
   /** Fills the arrays from index 0 with the samples [from, to). */
   read(from: number, to: number, values: Float64Array, labels: Uint8Array): void;
-}
-
-export interface SamplerOptions {
-  readonly clock: Clock;
-  readonly source: SampleSource;
-  /** Extra processing delay per sample. */
-  readonly sampleUs: number;
-  dispatch(reaction: (node: ProtocolNode) => void): void;
-}
-
-class Sampler {
-  readonly #options: SamplerOptions;
-  #next: ClockTimer | undefined;
-
-  constructor(options: SamplerOptions) {
-    this.#options = options;
-  }
-
-  start(): void {
-    this.#scheduleNext(0);
-  }
-
-  stop(): void {
-    this.#next?.cancel();
-  }
-
-  /** Skips samples that are already past, as after the machine has slept. */
-  #scheduleNext(after: number): void {
-    const { clock, source } = this.#options;
-    const ordinal = Math.max(after, source.countBefore(clock.runUs()));
-    if (ordinal < source.count) this.#next = clock.at(source.timeUs(ordinal), () => this.#takeSample(ordinal));
-  }
-
-  #takeSample(ordinal: number): void {
-    const { clock, source, sampleUs, dispatch } = this.#options;
-    const block: SampleBlock = { firstOrdinal: ordinal, values: new Float64Array(1), labels: new Uint8Array(1) };
-    source.read(ordinal, ordinal + 1, block.values, block.labels as Uint8Array);
-    const decide = () => {
-      const takenAtUs = clock.localUsAt(source.timeUs(ordinal));
-      dispatch((node) => {
-        if (node.scanSamples(block, 0, 1) === 0) node.onSample(block, 0, takenAtUs);
-      });
-      this.#scheduleNext(ordinal + 1);
-    };
-    if (sampleUs === 0) decide();
-    else this.#next = clock.at(clock.runUs() + sampleUs, decide);
-  }
 }
 
 /** A node's identity, neighbours and protocol. */
@@ -115,18 +65,17 @@ export class SocketNode {
   readonly #plan: NodePlan;
   readonly #options: SocketNodeOptions;
   readonly #links: Links;
-  readonly #sampler: Sampler | undefined;
   readonly #observer: HostObserver;
   readonly #counters = new Map<Fact, number>();
   readonly #rejected: Map<RejectReason, number>;
-  #bootTimer: ClockTimer | undefined;
+  /** The pending boot or sample. */
+  #timer: ClockTimer | undefined;
   #lastNotice = "";
   #published = 0;
   #delivered = 0;
 
   private constructor(plan: NodePlan, options: SocketNodeOptions, links: Links, rejected: Map<RejectReason, number>) {
-    const { clock, workUs } = options;
-    const { name, isGateway, isLeaf = false, random, nextHopToGateway, samples, protocol } = plan;
+    const { name, isGateway, isLeaf = false, random, nextHopToGateway } = plan;
     const neighbours = plan.neighbours.map(({ address }) => address);
     this.#plan = plan;
     this.#options = options;
@@ -143,9 +92,6 @@ export class SocketNode {
       nameOf: (address) => plan.neighbours.find((neighbour) => neighbour.address === address)?.name,
       observer: this.#observer,
     });
-    const dispatch = this.host.dispatch.bind(this.host);
-    const sampleUs = workUs?.(protocol.sampleWork) ?? 0;
-    this.#sampler = samples && new Sampler({ clock, source: samples, sampleUs, dispatch });
   }
 
   /**
@@ -157,22 +103,20 @@ export class SocketNode {
     let node: SocketNode | undefined;
     const deliver = (frame: Uint8Array, from: Address) =>
       node?.host.dispatch((protocolNode) => protocolNode.onFrame(frame, from));
-    const { arrived = (frame: Uint8Array, from: Address) => deliver(frame, from) } = options;
+    const { arrived = deliver } = options;
     const listener: LinkListener = {
       frame: (frame, from) => arrived(frame, from, deliver),
       rejected: (reason) => {
         rejected.set(reason, (rejected.get(reason) ?? 0) + 1);
         if (reason !== "stranger") node?.host.note("malformed");
       },
-      heard: (what) => {
-        if (node !== undefined) node.#onInterop(what);
+      heard: (message) => {
+        if (node !== undefined) node.#onInterop(message);
       },
       changed: () => options.linksChanged?.(),
     };
     const { endpoint } = options;
-    const links = await (endpoint.carriage === "udp"
-      ? UdpLinks.open({ ...plan, endpoint }, listener)
-      : TcpLinks.open({ ...plan, endpoint }, listener));
+    const links = await (endpoint.carriage === "udp" ? UdpLinks : TcpLinks).open({ ...plan, endpoint }, listener);
     node = new SocketNode(plan, options, links, rejected);
     return node;
   }
@@ -201,23 +145,48 @@ export class SocketNode {
   /** Sets the neighbours' endpoints and schedules the boot. Call once. */
   start(peers: readonly Peer[]): void {
     this.#links.linkTo(peers);
-    this.#bootTimer = this.#options.clock.at(this.#plan.bootUs, () => this.#boot());
+    this.#timer = this.#options.clock.at(this.#plan.bootUs, () => this.#boot());
   }
 
   /** Stops the node and closes its sockets. */
   async stop(): Promise<void> {
-    this.#bootTimer?.cancel();
-    this.#sampler?.stop();
+    this.#timer?.cancel();
     await Promise.all([this.host.stop(), this.#links.stop()]);
   }
 
   #boot(): void {
     try {
       this.host.run(this.#plan.protocol.create(this.host));
-      this.#sampler?.start();
+      this.#scheduleSample(0);
     } catch (error) {
       this.#options.failed(error);
     }
+  }
+
+  /** Schedules the next sample. Skips those that are already past, as after the machine has slept. */
+  #scheduleSample(firstOrdinal: number): void {
+    const { samples } = this.#plan;
+    if (samples === undefined) return;
+    const { clock } = this.#options;
+    const ordinal = Math.max(firstOrdinal, samples.countBefore(clock.runUs()));
+    if (ordinal < samples.count)
+      this.#timer = clock.at(samples.timeUs(ordinal), () => this.#takeSample(samples, ordinal));
+  }
+
+  #takeSample(samples: SampleSource, ordinal: number): void {
+    const { clock, workUs } = this.#options;
+    const block = { firstOrdinal: ordinal, values: new Float64Array(1), labels: new Uint8Array(1) };
+    samples.read(ordinal, ordinal + 1, block.values, block.labels);
+    const decide = () => {
+      const takenAtUs = clock.localUsAt(samples.timeUs(ordinal));
+      this.host.dispatch((node) => {
+        if (node.scanSamples(block, 0, 1) === 0) node.onSample(block, 0, takenAtUs);
+      });
+      this.#scheduleSample(ordinal + 1);
+    };
+    const processingUs = workUs?.(this.#plan.protocol.sampleWork) ?? 0;
+    if (processingUs === 0) decide();
+    else this.#timer = clock.at(clock.runUs() + processingUs, decide);
   }
 
   /** Messages from outside the protocol go straight to the observer. */
@@ -242,20 +211,19 @@ export class SocketNode {
   /** Wraps an observer with the node's counters. */
   #withCounters(observer: HostObserver = {}): HostObserver {
     return {
-      published: (...what) => {
+      ...observer,
+      published: (...event) => {
         this.#published++;
-        observer.published?.(...what);
+        observer.published?.(...event);
       },
-      delivered: (...what) => {
+      delivered: (...event) => {
         this.#delivered++;
-        observer.delivered?.(...what);
+        observer.delivered?.(...event);
       },
       noted: (fact) => {
         this.#counters.set(fact, (this.#counters.get(fact) ?? 0) + 1);
         observer.noted?.(fact);
       },
-      told: (...what) => observer.told?.(...what),
-      unanswered: (at) => observer.unanswered?.(at),
     };
   }
 }

@@ -39,11 +39,11 @@ it("tells programs what thinking costs", async () => {
 
 it("says what is wrong with what was asked", async () => {
   const wrong = await called("break-even", scenario, "--batch", "0");
-  expect(wrong).toEqual({ code: 2, stdout: "", stderr: "--batch has to be 1 or more.\n" });
+  expect(wrong).toEqual({ code: 2, stdout: "", stderr: expect.stringMatching(/^--batch .*\b1\b.*\n$/) });
   expect((await called("break-even", join(temporary.folder, "none.yaml"))).code).toBe(2);
   const other = await called("break-even", scenario, "--out", scenario);
   expect(other).toMatchObject({ code: 2, stdout: "" });
-  expect(other.stderr).toContain("Give a file that ends with .html");
+  expect(other.stderr).toMatch(/^--out .*\n.*\.html/);
   const short = await called("break-even", scenario, "--set", "duration=30s");
   expect(short.code).toBe(2);
   expect(short.stderr).toContain("messages in this scenario, too few to estimate the energy per message.");

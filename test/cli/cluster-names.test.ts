@@ -16,8 +16,8 @@ function loadedWith(path: string, known = new Set<string>()): ReadonlySet<string
 }
 
 it.each([
-  ["lama", "mac mini m4", /^--model: no model is called "lama"/],
-  ["llama3", "toaster", /^--machines: no machine is called "toaster"/],
+  ["lama", "mac mini m4", /^--model: unknown model "lama"/],
+  ["llama3", "toaster", /^--machines: unknown machine "toaster"/],
 ])("names that nobody knows are refused: %s, %s", async (model, machines, message) => {
   const { code, stderr } = await called("cluster", "--model", model, "--machines", machines);
   expect([code, stderr]).toEqual([2, expect.stringMatching(message)]);

@@ -30,7 +30,7 @@ describe("a thread begun early", () => {
     beginThreadFor(["report", "nowhere"]);
     const workers = [acquireThread("page"), acquireThread("page")];
     expect(workers[0].threadId).toBeLessThan(workers[1].threadId);
-    for (const worker of workers) expect(await answerOf(worker)).toEqual(refusal);
+    expect(await Promise.all(workers.map(answerOf))).toEqual([refusal, refusal]);
   });
 
   it("simulates for a sweep", async () => {

@@ -43,7 +43,7 @@ it("takes the scenario in a folder that keeps many runs", async () => {
   expect((await explained("sweep", "./many.yaml", "--out", "./many")).code).toBe(0);
   const { code, stdout, stderr } = await explained("explain", "./many");
   expect([code, stdout]).toEqual([0, (await explained("explain", "./many.yaml")).stdout]);
-  expect(stderr).toBe("many holds a sweep; explaining a single run of its scenario, many/scenario.yaml.\n");
+  expect(stderr).toBe("many contains a sweep; explaining a single run of its scenario, many/scenario.yaml.\n");
 });
 
 it("says what is wrong with a question", async () => {

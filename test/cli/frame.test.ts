@@ -40,7 +40,9 @@ describe("resonance frame", () => {
     const session = ["--key", key, "--salt", salt];
     const written = await called("frame", "encode", file, "--out", path, ...session);
     expect(written).toEqual({ code: 0, stdout: "", stderr: `${readFileSync(path).length} bytes are in ${path}.\n` });
-    expect((await called("frame", "encode", file, "--out", path, ...session)).stderr).toContain("exists already");
+    expect((await called("frame", "encode", file, "--out", path, ...session)).stderr).toContain(
+      `${path} already exists`,
+    );
     const { code, stdout } = await called("frame", "decode", path, "--json", ...session);
     expect(code).toBe(0);
     expect(JSON.parse(stdout)).toEqual({
@@ -115,7 +117,7 @@ describe("a description", () => {
     [{ streamID: 1 }, /unknown field "streamID"; did you mean streamId\?/],
     [{ streamId: 2 ** 32 }, /streamId is 4294967296; expected a whole number of 32 bits/],
     [{ frameSeq: -1 }, /frameSeq is -1/],
-    [{ frameSeq: 2 ** 53 }, /one above 2\^53 as a string/],
+    [{ frameSeq: 2 ** 53 }, /^frameSeq .*string.*2\^53/],
     [{ version: 2 }, /version is 2; expected 1/],
     [{ flags: 8 }, /flags is 8/],
     [{ flags: ["XCHACHA"] }, /give --key and --salt/],

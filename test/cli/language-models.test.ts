@@ -38,7 +38,7 @@ describe("resonance cluster", () => {
       expect([code, stdout]).toEqual([2, ""]);
       return stderr;
     };
-    expect(await wrong("--users", "0")).toContain("--users has to be from 1 to");
+    expect(await wrong("--users", "0")).toMatch(/--users .*\b1\b.*\b1000\b/);
     expect(await wrong("--time", "soon")).toContain("--time soon");
     expect(await wrong("--quantization", "q99")).toContain("expected one of");
   });

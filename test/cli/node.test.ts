@@ -102,9 +102,7 @@ describe("resonance node", () => {
     await first.until("it listens", () => first.nodes[0].at !== undefined);
     const second = mesh(["gateway"], "--listen", first.nodes[0].at!);
     expect(await second.nodes[0].exited).toBe(2);
-    expect(second.nodes[0].complaints).toBe(
-      `${first.nodes[0].at} cannot be listened on: something listens there already.\n`,
-    );
+    expect(second.nodes[0].complaints).toBe(`Cannot listen on ${first.nodes[0].at}: the address is already in use.\n`);
     first.nodes[0].tell({ stepTo: "soon" });
     expect(await first.nodes[0].exited).toBe(2);
     expect(first.nodes[0].complaints).toContain("is not a command such as");
@@ -177,7 +175,7 @@ describe("the map of peers", () => {
     [
       "two carriages",
       () => resolveNeighbours(parsePeers({ gateway: "tcp://127.0.0.1:1" }, "peers", names), planned("node-1"), udp),
-      "one of the two must change",
+      "must use the same transport",
     ],
     ...["udp", "tcp"].map((carriage): [string, () => unknown, string] => [
       `a published ${carriage} program that has to understand MQTT`,
@@ -195,7 +193,7 @@ describe("the map of peers", () => {
     [
       "port 0",
       () => resolveNeighbours(parsePeers({ gateway: "udp://127.0.0.1:0" }, "peers", names), planned("node-1"), udp),
-      "nothing is at port 0",
+      "port 0 cannot be reached",
     ],
   ])("is refused in a sentence: %s", (_what, act, sentence) => {
     expect(sentences(act)).toContain(sentence);

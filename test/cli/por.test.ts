@@ -58,11 +58,11 @@ describe("resonance por", () => {
     );
     const wrong = await called("por", "gain", res, solo);
     expect(wrong.code).toBe(2);
-    expect(wrong.stderr).toContain("is no such answer. Give a JSON object with a task_id, and turns");
+    expect(wrong.stderr).toMatch(/^Line 1 of .*solo\.jsonl .*task_id.*turns/);
   });
 
   it.each([
-    [["chain", "--chains", "2"], "2 chains are too few for an estimate. Give 10 or more."],
+    [["chain", "--chains", "2"], "2 chains are too few for an estimate. Use 10 or more."],
     [["vectors", "nowhere.txt"], "nowhere.txt could not be read: no such file or directory."],
   ])("refuses %j", async (words, sentence) => {
     const { code, stdout, stderr } = await called("por", ...words);

@@ -53,7 +53,7 @@ const MANY = 8;
 
 /** Caveat for tensor parallelism over a large cluster. */
 function largeClusterNote(results: readonly ClusterResult[]): string {
-  const split = results.find(({ kind }) => kind === "tensor")?.way.parts.flatMap(({ machines }) => machines) ?? [];
+  const split = results.find(({ kind }) => kind === "tensor")?.strategy.parts.flatMap(({ machines }) => machines) ?? [];
   if (split.length < MANY) return "";
   const reached = predictionErrors("tensor", MANY).map((error) => 1 / (1 + error));
   const [min, max] = [Math.min(...reached), Math.max(...reached)];

@@ -13,17 +13,17 @@ import { expectedSpeed } from "./strategies.ts";
 import { formatLayerAssignment, formatStrategy, strategyTables } from "./strategy-table.ts";
 
 /** The conclusion, then what qualifies it. */
-export function conclusionSentences({ question, ways, results }: ClusterFindings): readonly string[] {
-  if (ways.length === 0) return tooLargeSentences(question);
+export function conclusionSentences({ question, strategies, results }: ClusterFindings): readonly string[] {
+  if (strategies.length === 0) return tooLargeSentences(question);
   if (results.length === 0) {
-    const best = ways.reduce((most, one) => (expectedSpeed(one) > expectedSpeed(most) ? one : most));
+    const best = strategies.reduce((best, next) => (expectedSpeed(next) > expectedSpeed(best) ? next : best));
     const { machines } = best.parts[0]!;
     return [
       `No simulation finished within the time limit (--time). The analytical estimate for ${formatMachines(machines, machines)} is about ${formatTokenRate(expectedSpeed(best))}.`,
     ];
   }
-  const interim = `Interim answer: ${results.length} of ${ways.length} strategies were simulated within the time limit (--time).`;
-  return [...formatRecommendation(question, results), ...(results.length < ways.length ? [interim] : [])];
+  const interim = `Interim answer: ${results.length} of ${strategies.length} strategies were simulated within the time limit (--time).`;
+  return [...formatRecommendation(question, results), ...(results.length < strategies.length ? [interim] : [])];
 }
 
 /** @param program command prefix: "npx resonance" */
@@ -44,15 +44,15 @@ export function clusterAnswer(findings: ClusterFindings, folder: string, program
 /** What `--json` prints. */
 export function clusterJson(findings: ClusterFindings, folder: string) {
   const { question, assumed, results, study } = findings;
-  const { model, machines, network, users, talk } = question;
+  const { model, machines, network, users, tokenCounts } = question;
   return {
     answer: conclusionSentences(findings).join(" "),
     model: { name: model.name, weightBits: model.weightBits },
     machines: machines.map(({ name, kind }) => ({ name, machine: kind.name })),
     network: network.name,
     users,
-    promptTokens: talk.prompt,
-    answerTokens: talk.answer,
+    promptTokens: tokenCounts.prompt,
+    answerTokens: tokenCounts.answer,
     assumed,
     accuracy: accuracyText(results),
     ways: results.map((result) => ({
@@ -62,7 +62,7 @@ export function clusterJson(findings: ClusterFindings, folder: string) {
       firstTokenS: result.firstTokenS,
       tokenJ: result.tokenJ,
       limit: result.limit,
-      parts: result.way.parts.map(({ protocol, machines: participants, split, times }) => ({
+      parts: result.strategy.parts.map(({ protocol, machines: participants, split, times }) => ({
         protocol,
         times,
         machines: participants.map(({ name }, index) => ({ name, layers: split.shares[index]!.layers })),
@@ -77,7 +77,7 @@ export function clusterAdvice(findings: ClusterFindings): StudyAdvice {
   const { question, assumed, results, study } = findings;
   const [headline, ...sentences] = conclusionSentences(findings);
   const arms = results.flatMap((result) =>
-    result.way.parts.flatMap(({ protocol }) => {
+    result.strategy.parts.flatMap(({ protocol }) => {
       const arm = study?.arms.find((one) => one.protocol === protocol);
       const worlds = arm === undefined ? 0 : completedRuns(arm).length;
       const settings =

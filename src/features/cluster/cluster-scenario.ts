@@ -13,17 +13,12 @@ const MIN_TOKENS = 4;
 /** Messages per run: about a second of computing. Our choice. */
 const MESSAGE_BUDGET = 150_000;
 /** Replications when delays are random; enough for two digits. Our choice. */
-export const CLUSTER_SEEDS = 4;
+const CLUSTER_SEEDS = 4;
 
 /** Simulated time: until every strategy has generated some tokens, within the message budget if possible. */
 function durationS(strategies: readonly Strategy[]): number {
-  return Math.ceil(
-    Math.max(
-      1,
-      timeForTokensS(strategies, MIN_TOKENS),
-      Math.min(timeForTokensS(strategies, TARGET_TOKENS), MESSAGE_BUDGET / messagesPerS(strategies)),
-    ),
-  );
+  const affordableS = Math.min(timeForTokensS(strategies, TARGET_TOKENS), MESSAGE_BUDGET / messagesPerS(strategies));
+  return Math.ceil(Math.max(1, timeForTokensS(strategies, MIN_TOKENS), affordableS));
 }
 
 /** Time until every strategy has generated `tokens` tokens for each user. */
@@ -62,26 +57,26 @@ export function buildClusterScenario(
   const { network } = question;
   const parts = strategies.flatMap((strategy) => strategy.parts);
   const participants = new Set(parts.flatMap((part) => part.machines));
-  const machines = question.machines
-    .filter((machine) => participants.has(machine))
-    .map((machine, index) => ({ ...machine, own: machine, name: `machine-${index + 1}` }));
-  const names = new Map(machines.map(({ own, name }) => [own, name]));
-  const [first, ...others] = [...Map.groupBy(machines, ({ kind }) => kind)];
+  const machines = question.machines.filter((machine) => participants.has(machine));
+  const names = new Map(machines.map((machine, index) => [machine, `machine-${index + 1}`]));
+  const { board } = machines[0]!.kind;
+  // The first kind's board is the default, so it needs a group only for its overrides.
+  const groups = [...Map.groupBy(machines, ({ kind }) => kind)]
+    .filter(([kind], index) => index > 0 || kind.written !== undefined)
+    .map(([kind, members]) => ({
+      who: members.map((machine) => names.get(machine)),
+      board: kind.board,
+      ...(kind.written !== undefined && { machine: kind.written }),
+    }));
   const settings = {
     title,
     seed: "cluster",
     duration: `${durationS(strategies)} s`,
     nodes: {
       ...{ count: machines.length, gateways: 0, prefix: "machine" },
-      mains: machines.map(({ name }) => name),
-      board: first![0].board,
-      ...(others.length + Number(first![0].written !== undefined) > 0 && {
-        groups: [...(first![0].written === undefined ? [] : [first!]), ...others].map(([kind, same]) => ({
-          who: same.map(({ name }) => name),
-          board: kind.board,
-          ...(kind.written !== undefined && { machine: kind.written }),
-        })),
-      }),
+      mains: [...names.values()],
+      board,
+      ...(groups.length > 0 && { groups }),
       bootSpread: "0 s",
     },
     topology: { kind: "complete", link: { kind: "switched", ...network.link } },
@@ -102,7 +97,7 @@ export function needsReplications({ isSteady }: ClusterNetwork, machines: readon
 /** @param names the machines' names in the scenario */
 function protocolSettings(
   { split, machines }: StrategyPart,
-  { talk }: ClusterQuestion,
+  { tokenCounts }: ClusterQuestion,
   { setting }: ResolvedModel,
   names: ReadonlyMap<Machine, string>,
 ) {
@@ -114,6 +109,6 @@ function protocolSettings(
     ...(format !== undefined && { format }),
     ...(states !== undefined && { states }),
     ...(users > 1 && { users, batch }),
-    ...talk,
+    ...tokenCounts,
   };
 }

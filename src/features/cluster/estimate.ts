@@ -49,6 +49,7 @@ const ALL_REDUCES_PER_LAYER = 2;
 
 type Costs = Readonly<Partial<Record<CostKind, number>>>;
 
+/** Estimates the speed of a split, and its bottleneck. */
 export function estimate(
   model: LanguageModel,
   split: Split,
@@ -84,10 +85,9 @@ interface StepTime {
 function stepTime(model: LanguageModel, split: Split, network: ClusterNetwork, batch: TokenBatch): StepTime {
   const { kind, machines, shares } = split;
   const computing = machines.map((machine, index) => computingCosts(model, machine, shares[index]!, batch));
-  const longest = computing.reduce((most, one) => (sumOf(one) > sumOf(most) ? one : most));
-  const all = [...(kind === "tensor" ? [longest] : computing), messageCosts(model, split, network, batch)].reduce(
-    addCosts,
-  );
+  const longest = computing.reduce((best, next) => (sumOf(next) > sumOf(best) ? next : best));
+  const sequential = kind === "tensor" ? [longest] : computing;
+  const all = sequential.concat(messageCosts(model, split, network, batch)).reduce(addCosts);
   return { all, totalUs: sumOf(all), longest, longestUs: sumOf(longest) };
 }
 
@@ -122,14 +122,14 @@ function messageCosts(
   return { "network delay": (allReduces + 2) * oneWayUs, "network rate": allReduces * others * sendingUs };
 }
 
-const lengths = new Map<string, (tokens: number) => number>();
+const stateSizers = new Map<string, (tokens: number) => number>();
 
 /** Cached, since encoding a state takes milliseconds. */
 function stateSizer(width: number, format: Format, states: "f16" | "i8"): (tokens: number) => number {
   const key = `${width} ${format} ${states}`;
   const sizer =
-    lengths.get(key) ?? createStateSizer(streamKey("inference", "encoder"), width, { states, format, kept: 1 });
-  lengths.set(key, sizer);
+    stateSizers.get(key) ?? createStateSizer(streamKey("inference", "encoder"), width, { states, format, kept: 1 });
+  stateSizers.set(key, sizer);
   return sizer;
 }
 
@@ -143,6 +143,6 @@ function sumOf(costs: Costs): number {
 }
 
 function largest(costs: Costs): CostKind {
-  const [[most]] = Object.entries(costs).toSorted(([, one], [, other]) => other - one) as [[CostKind, number]];
-  return most;
+  const [[costKind]] = Object.entries(costs).toSorted(([, one], [, other]) => other - one) as [[CostKind, number]];
+  return costKind;
 }

@@ -20,7 +20,8 @@ const LIMITS = { pairs: 10_000, tensors: 200_000, elements: 10_000_000, keyBytes
 export function readGguf(file: FileBytes): ModelInfo {
   const reader = new Reader(file);
   const version = reader.uint32(4);
-  if (!VERSIONS.includes(version)) throw new ModelFileError(`it is of version ${version} of GGUF; 2 and 3 can be read`);
+  if (!VERSIONS.includes(version))
+    throw new ModelFileError(`it is GGUF version ${version}; only 2 and 3 are supported`);
   const tensors = reader.count("tensors", LIMITS.tensors);
   const pairs = reader.count("settings", LIMITS.pairs);
   const settings = new Map<string, unknown>();
@@ -40,13 +41,13 @@ function readShape(settings: ReadonlyMap<string, unknown>): ModelInfo {
   const headWidth = fields.optional("attention.key_length") ?? Math.floor(width / heads);
   const all = fields.optional("expert_count");
   const active = fields.optional("expert_used_count");
-  const tokens = settings.get("tokenizer.ggml.tokens");
+  const tokens = settings.get("tokenizer.ggml.tokens") as { readonly skippedElements?: number } | undefined;
   return {
     shape: {
       ...{ width, keyHeads, keyWidth: keyHeads * headWidth, queryWidth: heads * headWidth },
       layers: fields.required("block_count"),
       hidden: (all && fields.optional("expert_feed_forward_length")) ?? fields.required("feed_forward_length"),
-      vocabulary: tokens instanceof SkippedArray ? tokens.length : fields.required("vocab_size"),
+      vocabulary: tokens?.skippedElements ?? fields.required("vocab_size"),
       ...(all !== undefined && active !== undefined && { experts: { all, active } }),
     },
   };
@@ -64,17 +65,9 @@ function weightBits(reader: Reader, tensors: number): number | undefined {
     reader.uint32(); // tensor type
     offsets.push({ at: reader.uint64(), weights });
   }
-  const last = offsets.reduce((most, one) => (one.at > most.at ? one : most), { at: 0, weights: 0 });
+  const last = offsets.reduce((best, next) => (next.at > best.at ? next : best), { at: 0, weights: 0 });
   const before = offsets.reduce((sum, { weights }) => sum + weights, 0) - last.weights;
   return before > 0 && last.at > 0 ? (BITS_PER_BYTE * last.at) / before : undefined;
-}
-
-/** Placeholder for an array of which only the length is needed. */
-class SkippedArray {
-  readonly length: number;
-  constructor(length: number) {
-    this.length = length;
-  }
 }
 
 /** Sequential reader of GGUF values. */
@@ -102,7 +95,7 @@ class Reader {
   uint64(): number {
     const value = Number(this.take(8).readBigUInt64LE());
     if (Number.isSafeInteger(value)) return value;
-    throw new ModelFileError(`its header has a number of ${value.toExponential(1)}: it is damaged, or big-endian`);
+    throw new ModelFileError(`its header contains the value ${value.toExponential(1)}: it is corrupt or big-endian`);
   }
 
   count(what: string, max: number): number {
@@ -131,7 +124,7 @@ class Reader {
       return Array.from({ length }, () => this.value(type));
     if (type !== STRING && type !== ARRAY) this.offset += length * (SIZES[type] ?? 0);
     else for (let one = 0; one < length; one++) type === STRING ? this.skipText() : this.array();
-    return new SkippedArray(length);
+    return { skippedElements: length };
   }
 
   private skipText(): void {

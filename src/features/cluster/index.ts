@@ -30,7 +30,7 @@ export interface ClusterQuery {
   readonly question: ClusterQuestion;
   readonly model: ResolvedModel;
   /** Empty if the model does not fit the machines. */
-  readonly ways: readonly Strategy[];
+  readonly strategies: readonly Strategy[];
   readonly title: string;
   /** Defaults that were applied; "" if none. */
   readonly assumed: string;
@@ -55,22 +55,19 @@ const LIMITS = { users: 1000, prompt: 1_000_000, answer: 1_000_000 };
 export function parseCluster(input: ClusterInput): ClusterQuery {
   for (const name of ["users", "prompt", "answer"] as const) {
     const value = input[name] ?? 1;
-    if (value < 1 || value > LIMITS[name]) throw new ClusterError(`--${name} has to be from 1 to ${LIMITS[name]}.`);
+    if (value < 1 || value > LIMITS[name]) throw new ClusterError(`--${name} must be between 1 and ${LIMITS[name]}.`);
   }
   const model = resolveModel(input.model, input.quantization);
   const kinds = parseMachines(input.machines);
   const question: ClusterQuestion = {
     ...{ model: model.model, machines: expandMachineKinds(kinds), network: parseClusterNetwork(input.network) },
     users: input.users ?? 1,
-    talk: { prompt: input.prompt ?? DEFAULT_TOKENS, answer: input.answer ?? DEFAULT_TOKENS },
+    tokenCounts: { prompt: input.prompt ?? DEFAULT_TOKENS, answer: input.answer ?? DEFAULT_TOKENS },
   };
+  const areLengthsGiven = input.prompt !== undefined || input.answer !== undefined;
   return {
-    ...{ question, model, ways: listStrategies(question), title: titleOf(question, kinds) },
-    assumed: formatClusterAssumptions(
-      question,
-      input.prompt !== undefined || input.answer !== undefined,
-      model.assumed,
-    ),
+    ...{ question, model, strategies: listStrategies(question), title: titleOf(question, kinds) },
+    assumed: formatClusterAssumptions(question, areLengthsGiven, model.assumed),
   };
 }
 
@@ -88,8 +85,8 @@ export async function simulateCluster(
   query: ClusterQuery,
   sweepOptions: Omit<DraftSweepOptions, "code">,
 ): Promise<ClusterFindings> {
-  const { question, model, ways, title } = query;
-  if (ways.length === 0) return { ...query, results: [] };
+  const { question, model, strategies, title } = query;
+  if (strategies.length === 0) return { ...query, results: [] };
   const { sweepDraft } = await import("../sweep/drafted-sweep.ts");
   const { codeIdentity } = await import("../../bundle/code-identity.ts");
   const { ThreadPool } = await import("../../platform/node/thread-pool.ts");
@@ -102,14 +99,14 @@ export async function simulateCluster(
   };
   const studies: Study[] = [];
   try {
-    for (const [round, group] of groupIntoRounds(ways).entries()) {
+    for (const [round, group] of groupIntoRounds(strategies).entries()) {
       const scenario = buildClusterScenario(title, question, model, group);
       studies.push(await sweepDraft(scenario, options, ROUND_PATHS[round]));
     }
   } finally {
     await options.threads.end();
   }
-  return { ...query, results: collectResults(studies, ways, question.talk), study: studies[0]! };
+  return { ...query, results: collectResults(studies, strategies, question.tokenCounts), study: studies[0]! };
 }
 
 /** Scenario file and result folder of each round, relative to the output folder. */

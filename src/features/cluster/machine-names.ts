@@ -67,17 +67,11 @@ export function findComputer(name: string): FoundComputer {
 }
 
 function notFoundText(name: string, chip: string | undefined): string {
-  const related = chip && kinds.filter(({ board }) => chipOf(keywords(board.name))?.startsWith(`${chip} `));
-  const near = related ? related.map(({ id }) => id) : [];
-  const names =
-    near.length > 0
-      ? near
-      : findNearMatches(
-          name,
-          kinds.map(({ id, board }) => ({ id, names: [board.name] })),
-        );
+  const related = kinds.filter(({ board }) => chip && chipOf(keywords(board.name))?.startsWith(`${chip} `));
+  const entries = kinds.map(({ id, board }) => ({ id, names: [board.name] }));
+  const names = related.length > 0 ? related.map(({ id }) => id) : findNearMatches(name, entries);
   const hint = names.length > 0 ? `Near matches: ${names.join(", ")}.` : `Examples: ${EXAMPLES.join(", ")}.`;
-  return `--machines: no machine is called ${JSON.stringify(name)}. ${hint} Or describe yours: ${CUSTOM_EXAMPLE}. All names: npx resonance list computers`;
+  return `--machines: unknown machine ${JSON.stringify(name)}. ${hint} Or describe yours: ${CUSTOM_EXAMPLE}. All names: npx resonance list computers`;
 }
 
 /** Looks up a computer by its catalogue key. */

@@ -1,8 +1,11 @@
 /** Parses `--machines "mac mini m4, 2x Raspberry Pi 5"`, including custom specifications. */
 
 import { usableMemoryBytes } from "../../../models/board/computer/computer.ts";
-import type { CustomComputer } from "../../../models/board/custom-computer.ts";
-import { nearestComputerByBandwidth, withComputerFigures } from "../../../models/board/custom-computer.ts";
+import {
+  type CustomComputer,
+  nearestComputerByBandwidth,
+  withComputerFigures,
+} from "../../../models/board/custom-computer.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import type { NamedComputer } from "./machine-names.ts";
@@ -103,10 +106,10 @@ const NUMBERS = ["one", "two", "three", "four", "five", "six", "seven", "eight",
  */
 export function parseMachines(text: string): readonly MachineKind[] {
   const listed = splitList(text).map(parseMachine);
-  if (listed.length === 0) throw new ClusterError(`--machines has no machine in it. Write for example ${EXAMPLE}.`);
+  if (listed.length === 0) throw new ClusterError(`--machines lists no machines. Example: ${EXAMPLE}.`);
   const total = listed.reduce((sum, { count }) => sum + count, 0);
   if (total > MACHINES_MAX)
-    throw new ClusterError(`--machines names ${total} machines: up to ${MACHINES_MAX} can be simulated.`);
+    throw new ClusterError(`--machines lists ${total} machines; at most ${MACHINES_MAX} can be simulated.`);
   const keyOf = ({ name, board, written }: MachineKind) => JSON.stringify([name, board, written]);
   const kinds = Map.groupBy(listed, keyOf);
   return [...kinds.values()].map((same) => ({ ...same[0]!, count: same.reduce((sum, { count }) => sum + count, 0) }));
@@ -135,7 +138,7 @@ function splitList(text: string): readonly (readonly string[])[] {
 function namelessError(pieces: readonly string[]): string {
   const end = pieces.findIndex((piece) => parseSpec(piece) === undefined);
   const figures = pieces.slice(0, end < 0 ? undefined : end).join(", ");
-  return `--machines: ${JSON.stringify(figures)} belongs to no machine. Give this one a name: "my-box: ${figures}".`;
+  return `--machines: ${JSON.stringify(figures)} has no machine name. Add one: "my-box: ${figures}".`;
 }
 
 function parseMachine([written, ...figures]: readonly string[]): MachineKind {
@@ -149,7 +152,7 @@ function parseMachine([written, ...figures]: readonly string[]): MachineKind {
   if (bandwidth === undefined) return catalogueMachine(name, count, { memory, power });
   const givenSpecs = figures.join(", ");
   throw new ClusterError(
-    `--machines: ${JSON.stringify(givenSpecs)} is no ${findComputer(name).board.name}. If it is another machine, give it a name: "my-box: ${givenSpecs}".`,
+    `--machines: ${JSON.stringify(givenSpecs)} does not match ${findComputer(name).board.name}. If it is a different machine, name it: "my-box: ${givenSpecs}".`,
   );
 }
 
@@ -203,18 +206,14 @@ function customMachine(name: string, count: number, specs: MachineSpecs): Machin
   if (specs.memory === undefined || specs.bandwidth === undefined)
     throw new ClusterError(`--machines: ${name} needs a memory size and bandwidth, as in ${CUSTOM_EXAMPLE}.`);
   const nearest = computerById(nearestComputerByBandwidth(specsToMachine(specs).bandwidth!));
-  const assumed = [`that ${name} computes like a ${nearest.board.name}, whose memory is about as fast`];
+  const assumed = [`that ${name} computes as fast as a ${nearest.board.name}, which has similar memory bandwidth`];
   return { ...machineKind(nearest, count, specs, name), isNamed: true, assumed };
 }
 
 function machineKind({ id, board }: NamedComputer, count: number, specs: MachineSpecs | undefined, name: string) {
   const own = specs && specsToMachine(specs);
-  const {
-    models,
-    memoryBytesPerS,
-    operationsPerS,
-    layerUs = 0,
-  } = own === undefined ? board : withComputerFigures(board, own);
+  const figures = own === undefined ? board : withComputerFigures(board, own);
+  const { models, memoryBytesPerS, operationsPerS, layerUs = 0 } = figures;
   const speed = { memoryBytes: models.keptBytes, bytesPerS: memoryBytesPerS, operationsPerS, layerUs };
   return { name, count, board: id, own, written: specs as MachineKind["written"], speed };
 }

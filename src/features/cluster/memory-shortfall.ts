@@ -36,7 +36,7 @@ export function tooLargeSentences(question: ClusterQuestion): readonly string[] 
 /** "2 more Mac mini M4". */
 function suggestMore(question: ClusterQuestion): readonly string[] {
   const kinds = [...new Set(question.machines.map(({ kind }) => kind))];
-  const largest = kinds.reduce((most, one) => (one.speed.memoryBytes > most.speed.memoryBytes ? one : most));
+  const largest = kinds.reduce((best, next) => (next.speed.memoryBytes > best.speed.memoryBytes ? next : best));
   for (let more = 1; more <= MAX_EXTRA; more++) {
     const all: readonly MachineKind[] = kinds.map((kind) =>
       kind === largest ? { ...kind, count: kind.count + more } : kind,
@@ -49,7 +49,7 @@ function suggestMore(question: ClusterQuestion): readonly string[] {
 
 /** The smallest computers that fit the model alone. */
 function suggestOthers(question: ClusterQuestion, needed: number): readonly string[] {
-  const { model, network, users, talk } = question;
+  const { model, network, users, tokenCounts } = question;
   return bySize
     .filter(({ board }) => board.models.keptBytes >= needed)
     .slice(0, MAX_OTHERS)
@@ -57,7 +57,7 @@ function suggestOthers(question: ClusterQuestion, needed: number): readonly stri
       const [kind] = parseMachines(computer.id);
       const shares = [{ layers: model.layers, part: 1, output: 1 }];
       const split = { kind: "one-machine", machines: [kind!.speed], shares, users, batch: users } as const;
-      const { tokensPerS } = estimate(model, split, network, talk);
+      const { tokensPerS } = estimate(model, split, network, tokenCounts);
       return `a ${sizedName(computer)} alone (about ${formatTokenRate(tokensPerS)})`;
     });
 }

@@ -37,7 +37,7 @@ export class ModelFields {
       const value = this.lookup(key);
       if (value === undefined || value === null) continue;
       // Some models give one value per layer; the largest determines the memory needed.
-      const figure = Array.isArray(value) ? value.reduce((most, one) => Math.max(most, Number(one)), 0) : value;
+      const figure = Array.isArray(value) ? value.reduce((max, one) => Math.max(max, Number(one)), 0) : value;
       if (typeof figure !== "number" || !Number.isInteger(figure) || figure < 0 || figure > FIELD_MAX)
         throw new ModelFileError(
           `${key} in ${this.source} is ${JSON.stringify(value)?.slice(0, 40)}, not a valid number`,
@@ -127,20 +127,17 @@ export function withBytes<A>(path: string, work: (file: FileBytes) => A): A {
   const file = openSync(path, "r");
   let chunkOffset = 0;
   let chunk: Buffer = Buffer.alloc(0);
-  const read = (from: number, length: number): Buffer => {
-    const bytes = Buffer.alloc(Math.max(length, CHUNK_BYTES));
-    return bytes.subarray(0, readSync(file, bytes, 0, bytes.length, from));
-  };
   try {
     return work({
       at(from, length) {
         if (from < chunkOffset || from + length > chunkOffset + chunk.length) {
-          chunk = read(from, length);
+          const bytes = Buffer.alloc(Math.max(length, CHUNK_BYTES));
+          chunk = bytes.subarray(0, readSync(file, bytes, 0, bytes.length, from));
           chunkOffset = from;
         }
         if (chunk.length - (from - chunkOffset) >= length)
           return chunk.subarray(from - chunkOffset, from - chunkOffset + length);
-        throw new ModelFileError(`it ends after ${fstatSync(file).size} bytes, within its header`);
+        throw new ModelFileError(`its header is truncated after ${fstatSync(file).size} bytes`);
       },
     });
   } finally {

@@ -91,15 +91,15 @@ function findModelByName(name: string): ModelMatch {
   const id = exact?.id ?? OLLAMA_DEFAULTS[words.join(" ")] ?? only?.id;
   if (id !== undefined) return { id, model: languageModels[id], isGuessed: exact === undefined };
   const ids = matches.map((one) => one.id);
-  throw new ClusterError(`--model ${JSON.stringify(name)}: which one? There are ${joinList(ids)}.`);
+  throw new ClusterError(`--model ${JSON.stringify(name)} is ambiguous: it matches ${joinList(ids)}.`);
 }
 
 function unknownModelMessage(name: string): string {
   const all = catalogue.map(({ id }) => ({ id, names: [languageModels[id].name] }));
   const near = findNearMatches(name, all);
   const names =
-    near.length > 0 ? `Near matches: ${near.join(", ")}` : `Known are ${all.map(({ id }) => id).join(", ")}`;
-  return `--model: no model is called ${JSON.stringify(name)}. ${names}. Or name its file: GGUF, safetensors or config.json.`;
+    near.length > 0 ? `Near matches: ${near.join(", ")}` : `Known models: ${all.map(({ id }) => id).join(", ")}`;
+  return `--model: unknown model ${JSON.stringify(name)}. ${names}. Or pass its file: GGUF, safetensors or config.json.`;
 }
 
 export interface ResolvedModel {
@@ -123,14 +123,14 @@ const DEFAULT_WEIGHT_BITS = 4.5;
 export function resolveModel(text: string, quantization: string | undefined): ResolvedModel {
   if (existsSync(text)) return loadCustomModel(text, quantization);
   if (/[\\/]$|\.(?:gguf|safetensors|json|bin|pth?)$/iu.test(text))
-    throw new ClusterError(`--model ${text}: there is no such file.`);
+    throw new ClusterError(`--model ${text}: no such file.`);
   const { name, quantization: inName } = splitQuantization(text.replace(/^.*\//u, ""));
   const bits = quantization ?? inName;
   const { id, model, isGuessed } = findModelByName(name);
   const assumed = isGuessed ? [`${model.name} for ${JSON.stringify(text)}`] : [];
   if (bits === undefined) return { model, setting: id, assumed: [...assumed, ...describeAssumedBits(model)] };
   if (model.isTernary)
-    throw new ClusterError(`--quantization: the weights of ${model.name} are −1, 0 or 1, and have no other form.`);
+    throw new ClusterError(`--quantization: the weights of ${model.name} are −1, 0 or 1 and cannot be requantized.`);
   const weightBits = parseWeightBits(bits);
   if (weightBits === (model.expertBits ?? model.weightBits)) return { model, setting: id, assumed };
   return { ...customModelSetting(withWeightBits(model, weightBits)), assumed };
@@ -206,9 +206,13 @@ const DTYPE_BITS = /^[A-Z]+(\d+)/u;
  */
 function readSafetensorsBits(file: FileBytes): number | undefined {
   const length = Number(file.at(0, 8).readBigUInt64LE());
-  if (length < 2 || length > HEADER_MAX_BYTES) throw new ModelFileError("it does not begin as safetensors do");
+  if (length < 2 || length > HEADER_MAX_BYTES) throw new ModelFileError("it has no safetensors header");
+  const json = file.at(8, length).toString("utf8");
+  const header: unknown = tryRead(() => JSON.parse(json));
+  if (typeof header !== "object" || header === null)
+    throw new ModelFileError("its header is not JSON: it is corrupt or not a safetensors file");
   const bytesByType = new Map<string, number>();
-  for (const tensor of Object.values(parseHeader(file.at(8, length).toString("utf8")))) {
+  for (const tensor of Object.values(header)) {
     const { dtype, data_offsets: offsets } = (tensor ?? {}) as { dtype?: unknown; data_offsets?: unknown };
     if (typeof dtype !== "string" || !Array.isArray(offsets)) continue;
     bytesByType.set(dtype, (bytesByType.get(dtype) ?? 0) + Number(offsets[1]) - Number(offsets[0]));
@@ -218,10 +222,4 @@ function readSafetensorsBits(file: FileBytes): number | undefined {
   const [dtype] = dominant;
   const bits = DTYPE_BITS.exec(dtype)?.[1];
   return dtype.includes("F") && bits !== undefined ? Number(bits) : undefined;
-}
-
-function parseHeader(text: string): object {
-  const header: unknown = tryRead(() => JSON.parse(text));
-  if (typeof header === "object" && header !== null) return header;
-  throw new ModelFileError("its header is not JSON: it is corrupt or not a safetensors file");
 }

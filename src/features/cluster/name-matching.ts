@@ -1,4 +1,5 @@
 /** Fuzzy matching of machine and model names: "2x Raspberry Pi 5s", "llama3:8b". */
+import { closest } from "fastest-levenshtein";
 import { didYouMean } from "../../scenario/value-error.ts";
 
 /** Unknown or invalid cluster input. The message gives the cause and the remedy. */
@@ -39,12 +40,11 @@ export function findNearMatches(input: string, entries: readonly NamedEntry[]): 
     return words.filter((word) => /\p{L}{2}/u.test(word) && entryWords.includes(word)).length;
   };
   const maxShared = Math.max(0, ...entries.map(shared));
-  if (maxShared > 0)
-    return entries
-      .filter((one) => shared(one) === maxShared)
-      .slice(0, MAX_NEAR_MATCHES)
-      .map(({ id }) => id);
+  const bestEntries = entries.filter((entry) => shared(entry) === maxShared);
+  if (maxShared > 0) return bestEntries.slice(0, MAX_NEAR_MATCHES).map(({ id }) => id);
   const ids = entries.map(({ id }) => id);
-  const spelled = didYouMean(input.trim().toLowerCase().replaceAll(/\s+/gu, "-"), ids);
-  return ids.filter((id) => spelled === `did you mean ${id}?`);
+  const spelling = input.trim().toLowerCase().replaceAll(/\s+/gu, "-");
+  if (didYouMean(spelling, ids) === undefined) return [];
+  const completions = ids.filter((id) => id.startsWith(spelling));
+  return completions.length === 1 ? completions : [closest(spelling, ids)];
 }

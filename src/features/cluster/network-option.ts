@@ -45,6 +45,8 @@ const NAME_PATTERNS: readonly (readonly [pattern: RegExp, network: NetworkId])[]
   [/^1? ?-?g(?:b|ig)|ethernet|cable|^e?lan$|switch/u, "gigabit"],
 ];
 
+const EXPECTED = `expected ${Object.keys(DISPLAY_NAMES).join(", ")}, or a round-trip time, such as "40 ms" (measure it with ping).`;
+
 /**
  * Parses `--network`: a name, a round-trip time, a bit rate, or several of these.
  * @throws {ClusterError}
@@ -63,43 +65,23 @@ export function parseClusterNetwork(text: string | undefined): ClusterNetwork {
     else if (matched !== undefined) network = matched;
     else throw new ClusterError(`--network ${JSON.stringify(text)}: ${EXPECTED}`);
   }
-  return buildNetwork(network ?? "gigabit", { roundTripUs, bitRate, isNamed: network !== undefined, isAssumed: !text });
-}
-
-const EXPECTED = `expected ${Object.keys(DISPLAY_NAMES).join(", ")}, or a round-trip time, such as "40 ms" (measure it with ping).`;
-
-interface NetworkOverrides {
-  readonly roundTripUs: number | undefined;
-  readonly bitRate: number | undefined;
-  readonly isNamed: boolean;
-  readonly isAssumed: boolean;
-}
-
-function buildNetwork(
-  network: NetworkId,
-  { roundTripUs, bitRate, isNamed, isAssumed }: NetworkOverrides,
-): ClusterNetwork {
-  const preset: LocalNetwork = localNetworks[network];
+  const id = network ?? "gigabit";
+  const preset: LocalNetwork = localNetworks[id];
   const [shortest, longest] = roundTripUs === undefined ? preset.roundTripUs : [roundTripUs, roundTripUs];
-  const figures = [
-    ...(roundTripUs === undefined ? [] : [`${printQuantity("time", roundTripUs)} there and back`]),
-    ...(bitRate === undefined ? [] : [`${printQuantity("data-rate", bitRate)}`]),
-  ].join(" and ");
+  const overrides = {
+    ...(roundTripUs !== undefined && { roundTrip: String(printQuantity("time", roundTripUs)) }),
+    ...(bitRate !== undefined && { bitRate: String(printQuantity("data-rate", bitRate)) }),
+  };
+  const figures = [overrides.roundTrip && `${overrides.roundTrip} there and back`, overrides.bitRate]
+    .filter(Boolean)
+    .join(" and ");
   return {
     name:
-      figures === ""
-        ? DISPLAY_NAMES[network]
-        : isNamed
-          ? `${DISPLAY_NAMES[network]} with ${figures}`
-          : `a network with ${figures}`,
-    link: {
-      network,
-      ...(roundTripUs !== undefined && { roundTrip: String(printQuantity("time", roundTripUs)) }),
-      ...(bitRate !== undefined && { bitRate: String(printQuantity("data-rate", bitRate)) }),
-    },
+      figures === "" ? DISPLAY_NAMES[id] : `${network === undefined ? "a network" : DISPLAY_NAMES[id]} with ${figures}`,
+    link: { network: id, ...overrides },
     oneWayUs: Math.sqrt(shortest * longest) / 2, // geometric mean: long delays are rare
     bitRate: bitRate ?? preset.bitRate,
     isSteady: shortest === longest,
-    isAssumed,
+    isAssumed: !text,
   };
 }

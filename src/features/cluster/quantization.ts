@@ -49,7 +49,7 @@ const normalizeName = (name: string) =>
     .replace(/[-\s]?bits?$/u, "bit");
 
 /** Bits per weight; `undefined` for an unknown name. */
-export function findWeightBits(name: string): number | undefined {
+function findWeightBits(name: string): number | undefined {
   const canonical = ALIASES[normalizeName(name)] ?? normalizeName(name);
   return Object.hasOwn(BITS_PER_WEIGHT, canonical) ? BITS_PER_WEIGHT[canonical] : undefined;
 }

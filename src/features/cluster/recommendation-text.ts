@@ -49,14 +49,16 @@ export function chooseStrategy(results: readonly ClusterResult[]): ClusterResult
  * @param results fastest first
  */
 export function formatRecommendation(question: ClusterQuestion, results: readonly ClusterResult[]): readonly string[] {
-  const { machines, talk } = question;
+  const { machines, tokenCounts } = question;
   const best = chooseStrategy(results);
   const isSlow = best.firstTokenS > SLOW_FIRST_TOKEN_S;
   return [
     headline(question, best),
     ...(machines.length === 1 ? [] : describeAlternatives(question, results, best)),
     ...(isSlow
-      ? [`With a prompt of ${talk.prompt} tokens, the time to first token is ${formatTwoDigits(best.firstTokenS)} s.`]
+      ? [
+          `With a prompt of ${tokenCounts.prompt} tokens, the time to first token is ${formatTwoDigits(best.firstTokenS)} s.`,
+        ]
       : []),
   ];
 }
@@ -72,8 +74,8 @@ function headline({ machines, network, users, model }: ClusterQuestion, best: Cl
 }
 
 /** Whether published implementations mostly fall short of the prediction: tensor parallelism and batching. */
-function isOptimistic({ kind, way }: ClusterResult): boolean {
-  return kind === "tensor" || way.parts.some(({ split }) => split.batch > 1);
+function isOptimistic({ kind, strategy }: ClusterResult): boolean {
+  return kind === "tensor" || strategy.parts.some(({ split }) => split.batch > 1);
 }
 
 function describeAlternatives(
@@ -155,8 +157,8 @@ function formatOtherMachines(rest: readonly Machine[], all: readonly Machine[]):
 }
 
 /** The machines that a result uses; for copies, one of each kind. */
-export function machinesUsed({ way }: ClusterResult): readonly Machine[] {
-  return way.parts.flatMap(({ machines }) => machines);
+export function machinesUsed({ strategy }: ClusterResult): readonly Machine[] {
+  return strategy.parts.flatMap(({ machines }) => machines);
 }
 
 /** Measured on an M1 Pro: 24 tokens a second for one, 71 for eight. */
@@ -165,7 +167,7 @@ const BATCHING_ASSUMPTION =
 
 /** Lists the defaults assumed for options that were not given. */
 export function formatClusterAssumptions(
-  { network, machines, talk, users }: ClusterQuestion,
+  { network, machines, tokenCounts, users }: ClusterQuestion,
   areLengthsGiven: boolean,
   modelAssumptions: readonly string[] = [],
 ): string {
@@ -177,7 +179,7 @@ export function formatClusterAssumptions(
     ...modelAssumptions,
     ...[...withoutPower].map((name) => `that ${name} draws the same power as machines of similar speed`),
     ...(network.isAssumed && machines.length > 1 ? [`${network.name} between the machines (--network)`] : []),
-    ...(areLengthsGiven ? [] : [`prompts and answers of ${talk.prompt} tokens (--prompt, --answer)`]),
+    ...(areLengthsGiven ? [] : [`prompts and answers of ${tokenCounts.prompt} tokens (--prompt, --answer)`]),
     ...(users > 1 ? [BATCHING_ASSUMPTION] : []),
   ];
   return assumed.length === 0 ? "" : `Assumed: ${joinList(assumed)}.`;

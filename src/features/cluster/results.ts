@@ -7,7 +7,7 @@ import type { Strategy, StrategyKind, StrategyPart } from "./strategies.ts";
 /** Performance of one strategy. */
 export interface ClusterResult {
   readonly kind: StrategyKind;
-  readonly way: Strategy;
+  readonly strategy: Strategy;
   /** Generation rate, summed over users. */
   readonly tokensPerS: number;
   /** Time from prompt to first token. */
@@ -26,22 +26,26 @@ export function collectResults(
   tokenCounts: TokenCounts,
 ): readonly ClusterResult[] {
   return strategies
-    .flatMap((way) => strategyResult(studies, way, tokenCounts) ?? [])
+    .flatMap((strategy) => strategyResult(studies, strategy, tokenCounts) ?? [])
     .toSorted((one, other) => one.answerS - other.answerS);
 }
 
-function strategyResult(studies: readonly Study[], way: Strategy, tokenCounts: TokenCounts): ClusterResult | undefined {
-  const parts = way.parts.flatMap((part) =>
+function strategyResult(
+  studies: readonly Study[],
+  strategy: Strategy,
+  tokenCounts: TokenCounts,
+): ClusterResult | undefined {
+  const parts = strategy.parts.flatMap((part) =>
     studies.flatMap(({ arms }) => {
       const arm = arms.find(({ protocol }) => protocol === part.protocol);
       return arm === undefined ? [] : (measurePart(arm, part, tokenCounts) ?? []);
     }),
   );
-  if (parts.length < way.parts.length) return undefined;
+  if (parts.length < strategy.parts.length) return undefined;
   const tokensPerS = parts.reduce((sum, part) => sum + part.tokensPerS, 0);
-  const slowest = parts.reduce((most, one) => (one.firstTokenS > most.firstTokenS ? one : most));
+  const slowest = parts.reduce((best, next) => (next.firstTokenS > best.firstTokenS ? next : best));
   return {
-    ...{ kind: way.kind, way, tokensPerS, limit: way.parts[0]!.expected.limit },
+    ...{ kind: strategy.kind, strategy, tokensPerS, limit: strategy.parts[0]!.expected.limit },
     firstTokenS: slowest.firstTokenS,
     answerS: Math.max(...parts.map(({ answerS }) => answerS)),
     tokenJ: parts.reduce((sum, part) => sum + part.tokenJ * part.tokensPerS, 0) / tokensPerS,

@@ -22,7 +22,7 @@ export interface ClusterQuestion {
   readonly machines: readonly Machine[];
   readonly network: ClusterNetwork;
   readonly users: number;
-  readonly talk: TokenCounts;
+  readonly tokenCounts: TokenCounts;
 }
 
 /** A part of a strategy that is simulated separately; copies of a model are independent. */
@@ -54,8 +54,12 @@ export function expandMachineKinds(kinds: readonly MachineKind[]): readonly Mach
 }
 
 /** Memory needed on a single machine: the weights plus the context of all users. */
-export function neededBytes({ model, users, talk }: ClusterQuestion): number {
-  return shareBytes(model, { layers: model.layers, part: 1, output: 1 }, users * (talk.prompt + talk.answer));
+export function neededBytes({ model, users, tokenCounts }: ClusterQuestion): number {
+  return shareBytes(
+    model,
+    { layers: model.layers, part: 1, output: 1 },
+    users * (tokenCounts.prompt + tokenCounts.answer),
+  );
 }
 
 /** Lists the strategies worth simulating; none if the model does not fit in all machines together. */
@@ -88,19 +92,18 @@ function createPart(
   protocol: string,
   split: Split,
   machines: readonly Machine[],
-  times = 1,
 ): StrategyPart {
-  const { model, network, talk } = question;
-  return { protocol, split, machines, times, expected: estimate(model, split, network, talk) };
+  const { model, network, tokenCounts } = question;
+  return { protocol, split, machines, times: 1, expected: estimate(model, split, network, tokenCounts) };
 }
 
 /** A copy on each machine that can hold the model. Users are assigned greedily, by gain in tokens/s. */
 function copyStrategies(question: ClusterQuestion): readonly Strategy[] {
   const served = question.machines.map((machine) => ({ machine, users: 0 }));
   const cache = new Map<string, StrategyPart | undefined>();
-  const partFor = ({ kind, ...machine }: Machine, users: number) => {
-    const key = `${kind.name} ${users}`;
-    if (!cache.has(key)) cache.set(key, singleMachinePart(question, { kind, ...machine }, users));
+  const partFor = (machine: Machine, users: number) => {
+    const key = `${machine.kind.name} ${users}`;
+    if (!cache.has(key)) cache.set(key, singleMachinePart(question, machine, users));
     return cache.get(key);
   };
   const speed = (machine: Machine, users: number) => partFor(machine, users)?.expected.tokensPerS;
@@ -117,13 +120,9 @@ function copyStrategies(question: ClusterQuestion): readonly Strategy[] {
   if (busy.length < 2) return [];
   const groups = Map.groupBy(busy, ({ machine, users }) => `${machine.kind.name} ${users}`);
   const parts = [...groups.values()].map((same) => {
-    const [{ machine, users }] = same as [(typeof same)[0]];
+    const { machine, users } = same[0]!;
     const part = singleMachinePart(question, machine, users)!;
-    return {
-      ...part,
-      protocol: `${machineSlug(machine)}-for-${users}-of-${question.users}`,
-      times: same.length,
-    };
+    return { ...part, protocol: `${machineSlug(machine)}-for-${users}-of-${question.users}`, times: same.length };
   });
   return [{ kind: "copies", parts }];
 }
@@ -139,7 +138,7 @@ function pipelineStrategies(question: ClusterQuestion): readonly Strategy[] {
     return participants.length < 2 ? [] : (pipelinePart(question, participants) ?? []);
   });
   if (candidates.length === 0) return [];
-  const best = candidates.reduce((most, one) => (one.expected.tokensPerS > most.expected.tokensPerS ? one : most));
+  const best = candidates.reduce((best, next) => (next.expected.tokensPerS > best.expected.tokensPerS ? next : best));
   const all = candidates[0]!.machines.length === machines.length ? candidates[0]! : best;
   const strategies: Strategy[] = [...new Set([all, best])].map((part) => ({ kind: "pipeline", parts: [part] }));
   const forms = [
@@ -157,8 +156,8 @@ function pipelineStrategies(question: ClusterQuestion): readonly Strategy[] {
 }
 
 function pipelinePart(question: ClusterQuestion, machines: readonly Machine[]): StrategyPart | undefined {
-  const { model, users, talk } = question;
-  const tokens = users * (talk.prompt + talk.answer);
+  const { model, users, tokenCounts } = question;
+  const tokens = users * (tokenCounts.prompt + tokenCounts.answer);
   const conversations = { users, tokens };
   const holdsNoLayer = (machine: Machine, index: number) =>
     layerCapacity(model, machine, conversations, index === machines.length - 1) < 1;
@@ -178,8 +177,8 @@ function pipelinePart(question: ClusterQuestion, machines: readonly Machine[]): 
 
 /** Tensor parallelism over the best number of identical machines. */
 function tensorStrategies(question: ClusterQuestion): readonly Strategy[] {
-  const { model, machines, users, talk } = question;
-  const tokens = users * (talk.prompt + talk.answer);
+  const { model, machines, users, tokenCounts } = question;
+  const tokens = users * (tokenCounts.prompt + tokenCounts.answer);
   const parts = [...Map.groupBy(machines, ({ kind }) => kind).values()].flatMap((equal) =>
     equal.flatMap((_, index): readonly StrategyPart[] => {
       const participants = equal.slice(0, index + 1);
@@ -194,7 +193,7 @@ function tensorStrategies(question: ClusterQuestion): readonly Strategy[] {
     }),
   );
   if (parts.length === 0) return [];
-  const best = parts.reduce((most, one) => (one.expected.tokensPerS > most.expected.tokensPerS ? one : most));
+  const best = parts.reduce((best, next) => (next.expected.tokensPerS > best.expected.tokensPerS ? next : best));
   return [{ kind: "tensor", parts: [best] }];
 }
 

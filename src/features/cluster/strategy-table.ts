@@ -36,7 +36,7 @@ export function formatStrategy({ machines }: ClusterQuestion, result: ClusterRes
   const used = machinesUsed(result);
   if (result.kind === "alone") return `${formatMachines(used, used, "")} alone`;
   if (result.kind === "copies")
-    return `a copy on each of ${result.way.parts.reduce((sum, { times }) => sum + times, 0)}`;
+    return `a copy on each of ${result.strategy.parts.reduce((sum, { times }) => sum + times, 0)}`;
   const countText = used.length === machines.length ? `all ${used.length}` : String(used.length);
   if (result.kind === "tensor") return `tensor parallelism of ${countText}`;
   const form = { pipeline: "", json: ", states as JSON", "8-bit": ", states in 8 bits" }[result.kind];
@@ -44,8 +44,8 @@ export function formatStrategy({ machines }: ClusterQuestion, result: ClusterRes
 }
 
 /** Formats the layers per machine: "Raspberry Pi 5 1 + 1, Mac mini M4 30". */
-export function formatLayerAssignment({ kind, way }: ClusterResult): string {
-  const { split, machines } = way.parts[0]!;
+export function formatLayerAssignment({ kind, strategy }: ClusterResult): string {
+  const { split, machines } = strategy.parts[0]!;
   if (kind === "alone" || kind === "copies") return "all";
   if (kind === "tensor") return `1/${machines.length} of each on ${formatMachines(machines, machines, "")}`;
   const byKind = Map.groupBy(

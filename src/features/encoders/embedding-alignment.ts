@@ -5,19 +5,19 @@
  */
 import { EigenvalueDecomposition, Matrix } from "ml-matrix";
 import { type RngKey, streamKey, uniform } from "../../../models/base/random.ts";
-import type { PointSet } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
 import {
   type Alignment,
   AlignmentError,
   alignmentResidual,
   applyAlignment,
   centroid,
+  type PointSet,
   procrustes,
   subtractFromAll,
 } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
 import type { AlignmentResult } from "./encoder-results.ts";
 import { correlation, correlationInterval } from "./filter-error-rates.ts";
-import type { TextPair } from "./text-pair.ts";
+import { type TextPair, uniqueTexts } from "./text-pair.ts";
 import { embeddingDistance } from "./vector-formats.ts";
 
 /** An encoder's vectors, by text. */
@@ -110,10 +110,6 @@ function fitAlignment(anchors: readonly string[], from: Vectors, to: Vectors): A
   }
 }
 
-function uniqueTexts(pairs: readonly TextPair[]): ReadonlySet<string> {
-  return new Set(pairs.flatMap(({ first, second }) => [first, second]));
-}
-
 function toPointSet(texts: readonly string[], vectors: Vectors): PointSet {
   const dimensions = vectors.get(texts[0]!)!.length;
   const values = new Float64Array(texts.length * dimensions);
@@ -137,16 +133,12 @@ function nearest(vector: Float64Array, texts: readonly string[], vectors: Vector
   return best;
 }
 
-/*
+/**
+ * Returns a projection onto the first `count` principal axes.
  * Principal component analysis (H. Hotelling, Journal of Educational Psychology 24, 1933) makes spaces of any size comparable and drops
  * directions in which the anchors do not vary.
  */
-
-/** Projects a vector onto a set of axes. */
-type Reduction = (vector: ArrayLike<number>) => Float64Array;
-
-/** @param count number of axes, at most the number of dimensions */
-function principalAxes(points: PointSet, count: number): Reduction {
+function principalAxes(points: PointSet, count: number): (vector: ArrayLike<number>) => Float64Array {
   const { dimensions } = points;
   const centre = centroid(points);
   const decomposition = new EigenvalueDecomposition(covariance(subtractFromAll(points, centre)), {

@@ -30,10 +30,11 @@ export interface EncoderResult {
   readonly bytes: number;
   /** Mean operations per text; a multiply-accumulate counts as two. */
   readonly operations: number;
-  /** Pearson's correlation of vector similarity and score. `wanted` is the operating point at the target miss rate. */
+  /** Pearson's correlation of vector similarity and score. */
   readonly correlation: number;
   readonly correlationInterval: Interval;
   readonly curve: readonly OperatingPoint[];
+  /** The operating point at the target miss rate. */
   readonly wanted: TargetOperatingPoint;
 }
 

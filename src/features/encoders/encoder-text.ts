@@ -9,11 +9,6 @@ import type { AlignmentResult, EncoderResult, EncodersResult, ObserverResult } f
 /** The protocol authors' threshold for sentence vectors. */
 const PUBLISHED_THRESHOLD = 0.35;
 
-/** "36–47 %". */
-function formatPercentInterval({ low, high }: Interval): string {
-  return `${Math.round(low * 100)}–${wholePercent(high)}`;
-}
-
 /** "0.69 (0.66–0.72)". */
 function formatCorrelationWithInterval(value: number, { low, high }: Interval): string {
   return `${formatCorrelation(value)} (${formatCorrelation(low)}–${formatCorrelation(high)})`;
@@ -84,9 +79,8 @@ function publishedSentence(encoders: readonly EncoderResult[]): readonly string[
       `${encoder} misses ${wholePercent(at.changesMissed)} of the changes and sends ${wholePercent(at.repeatsSent)} of the paraphrases`,
     ];
   });
-  return clauses.length === 0
-    ? []
-    : [`At θ = ${PUBLISHED_THRESHOLD}, the protocol's published threshold for sentences, ${clauses.join("; ")}.`];
+  if (clauses.length === 0) return [];
+  return [`At θ = ${PUBLISHED_THRESHOLD}, the protocol's published threshold for sentences, ${clauses.join("; ")}.`];
 }
 
 /** Alignment is poor below this fraction of the within-encoder correlation. Our choice. */
@@ -99,7 +93,7 @@ function alignmentSentence(one: AlignmentResult): string {
 }
 
 function describeAlignmentAlternatives(textBytes: number): string {
-  return `The text itself takes ${count(textBytes)} bytes on average, needs no alignment, and is understood by all; of a list that both sides have agreed on, a number of two bytes is enough.`;
+  return `The text itself takes ${count(textBytes)} bytes on average, needs no alignment, and is understood by all; if both sides share a list of texts, a two-byte index is enough.`;
 }
 
 /** "929", "147 M". */
@@ -108,8 +102,8 @@ function shortCount(value: number): string {
 }
 
 /** "41 % (36–47 %)". */
-function formatShare(share: number, interval: Interval): string {
-  return `${wholePercent(share)} (${formatPercentInterval(interval)})`;
+function formatShare(share: number, { low, high }: Interval): string {
+  return `${wholePercent(share)} (${Math.round(low * 100)}–${wholePercent(high)})`;
 }
 
 function encoderTable(encoders: readonly EncoderResult[]): Table {

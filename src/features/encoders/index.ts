@@ -15,6 +15,7 @@ import { encodersAnswer } from "./encoder-text.ts";
 import { measureEncoders } from "./measure-encoders.ts";
 import { MESSAGE_PAIRS } from "./message-pairs.ts";
 import { readPairs } from "./pairs-file.ts";
+import { uniqueTexts } from "./text-pair.ts";
 
 export interface EncodersOptions {
   readonly pairs: string | undefined;
@@ -47,7 +48,7 @@ export async function evaluateEncoders(
     options.pairs === undefined
       ? ({ source: "machine messages", labelledBy: "a language model" } as const)
       : { source: baseName(options.pairs), labelledBy: null };
-  const texts = [...new Set(pairs.flatMap(({ first, second }) => [first, second]))];
+  const texts = [...uniqueTexts(pairs)];
   const encoders = await openEncoders(options, texts, notify);
   const data = await measureEncoders(encoders, { pairs, ...origin, mayMiss, isObserved: options.observer });
   return { data, answer: encodersAnswer(data) };

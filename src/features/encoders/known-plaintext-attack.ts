@@ -24,28 +24,28 @@ type Vector = ArrayLike<number>;
 /** Processing applied after the rotation. */
 interface Obfuscation {
   readonly name: string;
-  apply(rotatedVectors: Float64Array, noise: Float64Array): Vector;
+  apply(rotated: Float64Array, noise: Float64Array): Vector;
   /** Expected cosine of two processed vectors, given the original cosine. Public: only the rotation is secret. */
   readonly expectedCosine: (cosine: number) => number;
 }
 
 const OBFUSCATIONS: readonly Obfuscation[] = [
-  { name: "the whole vector", apply: (rotatedVectors) => rotatedVectors, expectedCosine: (cosine) => cosine },
+  { name: "the whole vector", apply: (rotated) => rotated, expectedCosine: (cosine) => cosine },
   {
     name: "its signs",
-    apply: (rotatedVectors) => quantise(rotatedVectors, { kind: "binary" }),
+    apply: (rotated) => quantise(rotated, { kind: "binary" }),
     // Signs differ with the probability that a random plane separates the vectors: M. Goemans, D. Williamson, Journal of the ACM 42(6),
     // 1995.
     expectedCosine: (cosine) => 1 - (2 / Math.PI) * vectorAngle(cosine, Math.sqrt(Math.max(0, 1 - cosine * cosine))),
   },
   {
     name: "an eighth of it",
-    apply: (rotatedVectors) => rotatedVectors.subarray(0, Math.ceil(rotatedVectors.length / 8)),
+    apply: (rotated) => rotated.subarray(0, Math.ceil(rotated.length / 8)),
     expectedCosine: (cosine) => cosine,
   },
   {
     name: "with noise as strong",
-    apply: (rotatedVectors, noise) => rotatedVectors.map((component, i) => component + noise[i]!),
+    apply: (rotated, noise) => rotated.map((component, i) => component + noise[i]!),
     // Both are longer by √2.
     expectedCosine: (cosine) => cosine / 2,
   },

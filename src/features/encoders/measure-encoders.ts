@@ -1,7 +1,7 @@
 /** Benchmarks text encoders against pairs of texts with similarity scores. */
 import type { MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
 import { alignSpaces, type EmbeddingSpace } from "./embedding-alignment.ts";
-import type { AlignmentResult, EncoderResult, EncodersResult } from "./encoder-results.ts";
+import type { EncoderResult, EncodersResult } from "./encoder-results.ts";
 import {
   correlation,
   correlationInterval,
@@ -10,7 +10,7 @@ import {
   splitDistances,
 } from "./filter-error-rates.ts";
 import { measureRotationLeakage } from "./known-plaintext-attack.ts";
-import { hasDifferentMeaning, hasSameMeaning, type TextPair } from "./text-pair.ts";
+import { hasDifferentMeaning, hasSameMeaning, type TextPair, uniqueTexts } from "./text-pair.ts";
 import {
   applyVectorFormat,
   embeddingDistance,
@@ -35,9 +35,10 @@ export interface EncoderBenchmarkOptions {
  */
 export async function measureEncoders(
   encoders: readonly MeaningEncoder[],
-  { pairs, source, labelledBy, mayMiss, isObserved }: EncoderBenchmarkOptions,
+  options: EncoderBenchmarkOptions,
 ): Promise<EncodersResult> {
-  const texts = [...new Set(pairs.flatMap(({ first, second }) => [first, second]))];
+  const { pairs, source, labelledBy, mayMiss, isObserved } = options;
+  const texts = [...uniqueTexts(pairs)];
   const results: EncoderResult[] = [];
   const spaces: EmbeddingSpace[] = [];
   for (const encoder of encoders) {
@@ -45,7 +46,7 @@ export async function measureEncoders(
     const operations = texts.reduce((sum, text) => sum + encoder.workOf(text).operations, 0) / texts.length;
     const { backend } = encoder;
     for (const format of VECTOR_FORMATS)
-      results.push({ ...evaluateEncoder(space, format, { pairs, mayMiss, operations }), ...(backend && { backend }) });
+      results.push({ ...evaluateEncoder(space, format, options, operations), ...(backend && { backend }) });
     spaces.push(space);
   }
   return {
@@ -59,7 +60,7 @@ export async function measureEncoders(
     },
     mayMiss,
     encoders: results,
-    alignments: alignAllSpaces(spaces, pairs),
+    alignments: spaces.flatMap((from, i) => spaces.slice(i + 1).flatMap((to) => alignSpaces(from, to, pairs) ?? [])),
     ...(isObserved === true && { observers: spaces.flatMap((space) => measureRotationLeakage(space, pairs)) }),
   };
 }
@@ -72,16 +73,12 @@ export async function buildEmbeddingSpace(encoder: MeaningEncoder, texts: readon
   return { name, dimensions: encoder.dimensions, vectors: new Map(texts.map((text, i) => [text, vectors[i]!])) };
 }
 
-interface EvaluationInput extends Pick<EncoderBenchmarkOptions, "pairs" | "mayMiss"> {
-  readonly operations: number;
-}
-
 function evaluateEncoder(
   { name, dimensions, vectors }: EmbeddingSpace,
   format: VectorFormat,
-  input: EvaluationInput,
+  { pairs, mayMiss }: EncoderBenchmarkOptions,
+  operations: number,
 ): EncoderResult {
-  const { pairs, mayMiss, operations } = input;
   const received = new Map([...vectors].map(([text, vector]) => [text, applyVectorFormat(vector, format)]));
   const distances = pairs.map(({ first, second }) => embeddingDistance(received.get(first)!, received.get(second)!));
   const classes = splitDistances(pairs, distances);
@@ -101,9 +98,4 @@ function evaluateEncoder(
     curve: errorTradeoffCurve(classes),
     wanted: findTargetOperatingPoint(mayMiss, classes),
   };
-}
-
-/** Aligns every pair of encoders. */
-function alignAllSpaces(spaces: readonly EmbeddingSpace[], pairs: readonly TextPair[]): readonly AlignmentResult[] {
-  return spaces.flatMap((from, i) => spaces.slice(i + 1).flatMap((to) => alignSpaces(from, to, pairs) ?? []));
 }

@@ -51,7 +51,11 @@ export function readPairs(path: string): PairsFile {
     const pair = parsePair(cells, indices, `line ${line} of ${fileName}`);
     if (pair === undefined) unscored++;
     else pairs.push(pair);
-    if (pairs.length > MAX_PAIRS) throw tooManyPairsError(fileName);
+    if (pairs.length > MAX_PAIRS)
+      throw pairsError(
+        `${fileName} has more than ${count(MAX_PAIRS)} pairs`,
+        "Use a subset: a few thousand pairs are enough",
+      );
     return true;
   });
   const scaled = pairs.every(({ score }) => score <= 1) ? pairs.map(toStsScale) : pairs;
@@ -65,6 +69,10 @@ interface Columns {
   readonly headLine: number;
 }
 
+function pairsError(cause: string, cure: string): LogError {
+  return new LogError({ path: "file", cause, cure });
+}
+
 /** Finds the header line, its separator and the column indices. */
 function findColumns(head: string, fileName: string): Columns {
   const lines = head.split(/\r?\n|\r/, HEAD_LINES);
@@ -76,34 +84,26 @@ function findColumns(head: string, fileName: string): Columns {
       const indices = { first: indexOfRole("first"), second: indexOfRole("second"), score: indexOfRole("score") };
       if (Object.values(indices).every((index) => index >= 0)) return { separator, indices, headLine: at + 1 };
     }
-  throw new LogError({
-    path: "file",
-    cause:
-      head.trim() === ""
-        ? `${fileName} is empty`
-        : `${fileName} has no header that names the pair columns (${quotedCells([lines[0]!])})`,
-    cure: "Begin with a line of names: sentence1, sentence2 and score, separated by tabs, commas or semicolons",
-  });
+  throw pairsError(
+    head.trim() === ""
+      ? `${fileName} is empty`
+      : `${fileName} has no header that names the pair columns (${quotedCells([lines[0]!])})`,
+    "Start with a header line: sentence1, sentence2 and score, separated by tabs, commas or semicolons",
+  );
 }
 
 /** @returns `undefined` if the pair has no score */
 function parsePair(cells: readonly string[], indices: Columns["indices"], where: string): TextPair | undefined {
   const raw = cells[indices.score] ?? "";
   const [first, second] = [cells[indices.first], cells[indices.second]];
-  if (!first || !second)
-    throw new LogError({
-      path: "file",
-      cause: `A text is missing on ${where}`,
-      cure: "Give two texts and a score per line",
-    });
+  if (!first || !second) throw pairsError(`A text is missing on ${where}`, "Give two texts and a score per line");
   if (isGap(raw)) return undefined;
   const score = parseDecimal(raw, true);
   if (!(score >= 0 && score <= SCORE_MAX))
-    throw new LogError({
-      path: "file",
-      cause: `The score on ${where} is ${quotedCells([raw])}`,
-      cure: `Give scores from 0 (nothing in common) to ${SCORE_MAX} (the same meaning)`,
-    });
+    throw pairsError(
+      `The score on ${where} is ${quotedCells([raw])}`,
+      `Give scores from 0 (nothing in common) to ${SCORE_MAX} (the same meaning)`,
+    );
   return { first, second, score };
 }
 
@@ -112,20 +112,11 @@ function toStsScale(pair: TextPair): TextPair {
   return { ...pair, score: pair.score * SCORE_MAX };
 }
 
-function tooManyPairsError(fileName: string): LogError {
-  return new LogError({
-    path: "file",
-    cause: `${fileName} has more than ${count(MAX_PAIRS)} pairs`,
-    cure: "Keep a part of it: some thousand pairs tell as much",
-  });
-}
-
 function requireBothClasses(pairs: readonly TextPair[], fileName: string): void {
   const [same, different] = [pairs.filter(hasSameMeaning).length, pairs.filter(hasDifferentMeaning).length];
   if (Math.min(same, different) >= MIN_PAIRS_PER_CLASS) return;
-  throw new LogError({
-    path: "file",
-    cause: `${fileName} has ${same} pairs with the same meaning (score 4 or more) and ${different} with different ones (2 or less)`,
-    cure: `Give at least ${MIN_PAIRS_PER_CLASS} of each kind`,
-  });
+  throw pairsError(
+    `${fileName} has ${same} pairs with the same meaning (score 4 or more) and ${different} with different ones (2 or less)`,
+    `Give at least ${MIN_PAIRS_PER_CLASS} of each kind`,
+  );
 }

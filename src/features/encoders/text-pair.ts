@@ -15,3 +15,8 @@ const MAX_DIFFERENT_SCORE = 2;
 
 export const hasSameMeaning = ({ score }: TextPair): boolean => score >= MIN_SAME_SCORE;
 export const hasDifferentMeaning = ({ score }: TextPair): boolean => score <= MAX_DIFFERENT_SCORE;
+
+/** The distinct texts of the pairs, in order of appearance. */
+export function uniqueTexts(pairs: readonly TextPair[]): ReadonlySet<string> {
+  return new Set(pairs.flatMap(({ first, second }) => [first, second]));
+}

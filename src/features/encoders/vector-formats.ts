@@ -1,4 +1,4 @@
-/** A wire format for text embeddings. */
+/** Wire formats and distances of text embeddings. */
 
 import { cosineDistance } from "../../../models/base/cosine-distance.ts";
 import { type Quantisation, quantise } from "../../../models/encoder/text/quantise.ts";

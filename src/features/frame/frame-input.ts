@@ -1,5 +1,5 @@
 /** Input of `resonance frame`: frames and JSON descriptions from files or stdin, and sealing keys from the command line. */
-import { createReadStream, rmSync, writeFileSync } from "node:fs";
+import { createReadStream } from "node:fs";
 import { distance } from "fastest-levenshtein";
 import type { SealedSession } from "../../../sim/protocol/resonance/vframe/encryption.ts";
 import type { Dtype, Frame, Slice } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
@@ -37,21 +37,6 @@ export async function readInputText(path: string): Promise<string> {
   if (bytes.length > INPUT_BYTES_MAX)
     throw new InputError(`${inputName(path)} is longer than ${INPUT_BYTES_MAX} bytes: no frame is that long.`);
   return decodeText(Buffer.from(bytes));
-}
-
-/**
- * Writes a file that must not exist yet; a failure leaves no file.
- * @throws InputError
- */
-export function writeNewFile(path: string, content: string | Uint8Array): void {
-  try {
-    writeFileSync(path, content, { flag: "wx" });
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code === "EEXIST") throw new InputError(`${path} exists already; give --out a new name.`);
-    if (code === "ENOSPC" || code === "EFBIG") rmSync(path, { force: true });
-    throw new InputError(`${path} could not be written: ${systemReason(error)}.`);
-  }
 }
 
 /** Reads at most `bytesMax` bytes, so that an endless input ends. */
@@ -108,11 +93,6 @@ function hexBytes(text: string, what: string): Uint8Array {
 
 // A frame read from JSON, such as `frame decode --data` prints.
 
-export interface FrameDescription {
-  readonly frame: Frame;
-  readonly zstd: boolean;
-}
-
 type Fields = { readonly [name: string]: unknown };
 
 /** Fields that decoding derives; they are recomputed here. */
@@ -126,7 +106,10 @@ const SLICE_FIELDS = ["dtype", "shape", ...DATA, "dtypeName", "bytes", "sha256"]
  * @param hasKey whether a sealing key was given
  * @throws InputError, or FrameError for an invalid frame
  */
-export function parseFrameDescription(text: string, hasKey: boolean): FrameDescription {
+export function parseFrameDescription(
+  text: string,
+  hasKey: boolean,
+): { readonly frame: Frame; readonly zstd: boolean } {
   const fields = requireObject(parseJson(text), "The description", FRAME_FIELDS);
   const flags = parseFlags(fields.flags);
   if (((flags & FLAG.xchacha) !== 0) !== hasKey)
@@ -217,7 +200,7 @@ function parseEnum(input: unknown, names: readonly string[], path: string): numb
 function parseFrameSeq(input: unknown): bigint {
   if (typeof input === "string" && /^\d{1,20}$/.test(input)) return BigInt(input);
   if (typeof input === "number" && Number.isSafeInteger(input) && input >= 0) return BigInt(input);
-  throw fieldError("frameSeq", input, "a whole number; one above 2^53 as a string");
+  throw fieldError("frameSeq", input, "a whole number, as a string if above 2^53");
 }
 
 function parseUint32(input: unknown, path: string): number {
@@ -234,7 +217,7 @@ function requireObject(input: unknown, path: string, allowed?: readonly string[]
   throw new InputError(`${path} has an unknown field ${JSON.stringify(unknown)}; did you mean ${nearest}?`);
 }
 
-function fieldError(path: string, match: unknown, expected: string) {
-  const shown = JSON.stringify(match) ?? String(match);
+function fieldError(path: string, value: unknown, expected: string) {
+  const shown = JSON.stringify(value) ?? String(value);
   return new InputError(`${path} is ${shown.length > 60 ? `${shown.slice(0, 60)}…` : shown}; expected ${expected}.`);
 }

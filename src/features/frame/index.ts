@@ -1,7 +1,7 @@
 /** Encodes, decodes and inspects V-Frames in files. */
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import { Opener, Sealer } from "../../../sim/protocol/resonance/vframe/encryption.ts";
+import { Opener, type SealedSession, Sealer } from "../../../sim/protocol/resonance/vframe/encryption.ts";
 import { FrameError } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
 import { InputError } from "../../run/input-error.ts";
 import type { CommandResult } from "../command-result.ts";
@@ -14,8 +14,6 @@ import {
 } from "./frame-input.ts";
 import { decodedAnswer, decodedDocument, dumpAnswer, dumpFrame } from "./frame-output.ts";
 
-export { writeNewFile } from "./frame-input.ts";
-
 interface FrameOptions extends SealingOptions {
   /** A path, or - for stdin. */
   readonly file: string;
@@ -25,12 +23,9 @@ interface FrameOptions extends SealingOptions {
 
 /** Checks a frame and returns its content; with `data`, also its payloads. */
 export function decodeFrameFile(options: FrameOptions & { readonly data: boolean }): Promise<CommandResult> {
-  return withFrameErrors(async () => {
-    const session = parseSession(options);
-    const frame = decodeFrame(
-      await readFrameBytes(options.file, options.hex),
-      session && { opener: new Opener(session) },
-    );
+  return withSession(options, async (session) => {
+    const bytes = await readFrameBytes(options.file, options.hex);
+    const frame = decodeFrame(bytes, session && { opener: new Opener(session) });
     const data = decodedDocument(frame, options.data);
     return { data, answer: decodedAnswer(data), notes: frame.warnings.map((warning) => `Warning: ${warning}`) };
   });
@@ -38,8 +33,7 @@ export function decodeFrameFile(options: FrameOptions & { readonly data: boolean
 
 /** Splits a frame into its fields, even if it is damaged; the data's `problem` then says why it is invalid. */
 export function inspectFrameFile(options: FrameOptions) {
-  return withFrameErrors(async () => {
-    const session = parseSession(options);
+  return withSession(options, async (session) => {
     const data = dumpFrame(await readFrameBytes(options.file, options.hex), session && new Opener(session));
     return { data, answer: dumpAnswer(data) };
   });
@@ -47,16 +41,15 @@ export function inspectFrameFile(options: FrameOptions) {
 
 /** Builds a frame from its JSON description. */
 export function encodeFrameFile(options: FrameOptions): Promise<Uint8Array> {
-  return withFrameErrors(async () => {
-    const session = parseSession(options);
+  return withSession(options, async (session) => {
     const { frame, zstd } = parseFrameDescription(await readInputText(options.file), session !== undefined);
     return encodeFrame(frame, { zstd: zstd ? "always" : "never", ...(session && { sealer: new Sealer(session) }) });
   });
 }
 
-/** An invalid frame is bad input. */
-function withFrameErrors<A>(work: () => Promise<A>): Promise<A> {
-  return work().catch((error) => {
+/** Runs work with the sealing session, if any, and reports an invalid frame as bad input. */
+async function withSession<A>(options: SealingOptions, work: (session?: SealedSession) => Promise<A>): Promise<A> {
+  return work(parseSession(options)).catch((error) => {
     throw error instanceof FrameError ? new InputError(`This frame is invalid. ${error.message}`) : error;
   });
 }

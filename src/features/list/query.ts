@@ -30,12 +30,8 @@ export function lookUp(word: string): ListLookup {
   if (name !== undefined) return { ok: true, catalogues: { [name]: CATALOGUES[name] } };
   const all = catalogueNames.map((one) => [one, CATALOGUES[one]] as const);
   const withKind = all.filter(([, catalogue]) => Object.hasOwn(catalogue, word));
-  if (withKind.length > 0) {
-    return {
-      ok: true,
-      catalogues: Object.fromEntries(withKind.map(([one, all]) => [one, withSharedSettings(one, all, word)])),
-    };
-  }
+  const entries = withKind.map(([one, catalogue]) => [one, withSharedSettings(one, catalogue, word)]);
+  if (entries.length > 0) return { ok: true, catalogues: Object.fromEntries(entries) };
   const isNamed: ListQuery["matchesSetting"] = (one, kind, row) =>
     isNamedBy(word, row, pathPrefixes(one, kind)) || row.choices?.some((choice) => choice.name === word) === true;
   const isSetting = all.some(([one, catalogue]) =>
@@ -81,6 +77,6 @@ function withSharedSettings(name: CatalogueName, all: Catalogue, kind: string): 
 }
 
 /** Possible prefixes of a setting's path: its section, singular or plural, and its protocol. */
-function pathPrefixes(catalogue: string, kind: string): readonly string[] {
-  return [SINGULARS[catalogue as CatalogueName], catalogue, `${catalogue}.${kind}`];
+function pathPrefixes(catalogue: CatalogueName, kind: string): readonly string[] {
+  return [SINGULARS[catalogue], catalogue, `${catalogue}.${kind}`];
 }

@@ -18,17 +18,8 @@ interface NodeOptions {
 }
 
 /** Plans a node; its session opens no socket yet. */
-export function createNodeSession({
-  file,
-  set,
-  name,
-  protocol,
-  listen,
-  streams,
-  stepped,
-  json,
-  ...options
-}: NodeOptions): NodeSession {
+export function createNodeSession(options: NodeOptions): NodeSession {
+  const { file, set, name, protocol, listen, streams, stepped, json } = options;
   const planned = planNode({ file, set, seed: undefined }, name, protocol, stepped ? "simulated" : "fresh");
   const peers = options.peers === "-" ? undefined : readPeersFile(options.peers, planned.names);
   const endpoint = listen === undefined ? peers?.get(name) : requireEndpoint(listen);

@@ -53,7 +53,7 @@ export function parsePeers(document: unknown, where: string, names: readonly str
 
 /**
  * The node's neighbours with their endpoints.
- * @throws InputError if one is missing or unreachable from `own`
+ * @throws InputError if one is missing or unreachable from `local`
  */
 export function resolveNeighbours(peers: PeerMap, { plan }: PlannedNode, local: Endpoint): readonly Peer[] {
   if (local.isPublished === true)
@@ -65,28 +65,22 @@ export function resolveNeighbours(peers: PeerMap, { plan }: PlannedNode, local: 
     throw new InputError(`${plan.name} needs the addresses of its neighbours: ${missing.join(", ")}.`);
   return plan.neighbours.map((neighbour) => {
     const endpoint = peers.get(neighbour.name)!;
-    if (endpoint.carriage !== local.carriage) throw transportMismatchError(neighbour.name, endpoint, local);
+    if (endpoint.carriage !== local.carriage)
+      throw new InputError(
+        `${neighbour.name} is at ${formatEndpoint(endpoint)}, and this node at ${formatEndpoint(local)}: both must use the same transport.`,
+      );
     const isReceiver = endpoint.isPublished === true && endpoint.port !== 0;
     const supportedKinds = local.carriage === "tcp" ? ["events"] : ["events", "frames"];
-    if (isReceiver && !supportedKinds.includes(plan.outlet?.kind ?? ""))
-      throw incompatiblePeerError(neighbour.name, local.carriage);
+    if (isReceiver && !supportedKinds.includes(plan.outlet?.kind ?? "")) {
+      const latent = local.carriage === "tcp" ? "" : ", or latent-stream without seal and compress,";
+      throw new InputError(
+        `${neighbour.name} is a published program, which reads plain vectors: name a protocol of kind resonance${latent} with --protocol.`,
+      );
+    }
     if (endpoint.port === 0 && endpoint.isPublished !== true)
-      throw new InputError(`${neighbour.name} is at ${formatEndpoint(endpoint)}, and nothing is at port 0.`);
+      throw new InputError(`${neighbour.name} is at ${formatEndpoint(endpoint)}, but port 0 cannot be reached.`);
     return { ...neighbour, endpoint };
   });
-}
-
-function incompatiblePeerError(name: string, transport: SocketTransport): InputError {
-  const latent = transport === "tcp" ? "" : ", or latent-stream without seal and compress,";
-  return new InputError(
-    `${name} is a published program, which reads plain vectors: name a protocol of kind resonance${latent} with --protocol.`,
-  );
-}
-
-function transportMismatchError(name: string, endpoint: Endpoint, local: Endpoint): InputError {
-  return new InputError(
-    `${name} is at ${formatEndpoint(endpoint)}, and this node at ${formatEndpoint(local)}: one of the two must change.`,
-  );
 }
 
 function readBytes(file: string): Uint8Array {

@@ -42,10 +42,7 @@ export interface PlannedNode {
   };
   /** The unit of the sensor's values. */
   readonly unit: string | undefined;
-  /**
-   * The node's neighbours with their endpoints.
-   * @throws InputError if one is missing or unreachable from `local`
-   */
+  /** Names of symbolic sample values. */
   readonly symbols: SampleSymbols;
   /** All node names. */
   readonly names: readonly string[];

@@ -36,7 +36,7 @@ const EXAMPLES: readonly (PageExample & { readonly file: string })[] = [
  * Renders the page as one self-contained HTML file.
  * @throws {InputError} if the simulator bundle is missing
  */
-export async function standaloneHtml(): Promise<string> {
+async function standaloneHtml(): Promise<string> {
   const parts = await pageParts();
   if (typeof parts === "string") throw new InputError(parts);
   const { starter, own } = parts;

@@ -28,7 +28,7 @@ export interface ChainQuestion {
 }
 
 /** The published defaults. The number of chains is our choice: they take a second. */
-export const CHAIN_DEFAULTS: ChainQuestion = {
+const CHAIN_DEFAULTS: ChainQuestion = {
   chainLength: REFERENCE_LENGTH,
   noiseLevel: REFERENCE_CHAIN_SETTINGS.noise,
   lockStrength: REFERENCE_CHAIN_SETTINGS.strength,
@@ -91,13 +91,13 @@ export function studyChains(overrides: Partial<ChainQuestion> = {}): ChainStudy 
 function validate({ chainLength, noiseLevel, lockStrength, iterations, chains }: ChainQuestion): void {
   const isIntAtLeast = (value: number, min: number) => Number.isSafeInteger(value) && value >= min;
   const problem = [
-    isIntAtLeast(chainLength, 3) || `A chain of ${chainLength} values has no interior. Give a whole number from 3 on.`,
+    isIntAtLeast(chainLength, 3) || `A chain of ${chainLength} values has no interior. Use an integer of at least 3.`,
     (noiseLevel >= 0 && noiseLevel < Number.POSITIVE_INFINITY) ||
-      `Noise of ${noiseLevel} is no standard deviation. Give 0 or more.`,
+      `Noise of ${noiseLevel} is not a valid standard deviation. Use 0 or more.`,
     (lockStrength >= 0 && lockStrength < MAX_STRENGTH) ||
-      `With a lock strength of ${lockStrength} values grow without end. Give 0 or more, and less than ${MAX_STRENGTH}.`,
-    isIntAtLeast(iterations, 3) || `${iterations} iterations have no middle. Give a whole number from 3 on.`,
-    isIntAtLeast(chains, MIN_CHAINS) || `${chains} chains are too few for an estimate. Give ${MIN_CHAINS} or more.`,
+      `With a lock strength of ${lockStrength}, values diverge. Use at least 0 and less than ${MAX_STRENGTH}.`,
+    isIntAtLeast(iterations, 3) || `${iterations} iterations have no midpoint. Use an integer of at least 3.`,
+    isIntAtLeast(chains, MIN_CHAINS) || `${chains} chains are too few for an estimate. Use ${MIN_CHAINS} or more.`,
     chainLength * iterations * chains <= MAX_VALUES ||
       `${chains} chains of ${chainLength} values would take too long for ${iterations} iterations. Use fewer.`,
   ].find((sentence) => sentence !== true);

@@ -51,7 +51,7 @@ export interface GainStudy {
  * @throws QuestionError if a task has no solo answer or no turns
  */
 export function studyGain(solo: readonly SoloAnswer[], alternating: readonly TurnsAnswer[]): GainStudy {
-  if (alternating.length === 0) throw new QuestionError("There are no answers in turns. Give at least one task.");
+  if (alternating.length === 0) throw new QuestionError("There are no turn-taking answers. Provide at least one task.");
   const soloScores = new Map(solo.map(({ task_id, task_score }) => [task_id, task_score ?? 0]));
   const scoreAll = (answers: readonly TurnsAnswer[]) =>
     answers.map(({ task_id, turns }) => scoreTask(task_id, soloScores.get(task_id), turns));
@@ -66,8 +66,8 @@ const EMPTY_TURN: Turn = { input: "", a_output: "", b_output: "" };
 
 function scoreTask(task: string, soloScore: number | undefined, turns: readonly Turn[]): TaskGain {
   if (soloScore === undefined)
-    throw new QuestionError(`There is no solo answer for the task ${task}. Give the solo answers of the same tasks.`);
-  if (turns.length === 0) throw new QuestionError(`The task ${task} has no turns. Give at least one, or leave it out.`);
+    throw new QuestionError(`There is no solo answer for task ${task}. Provide solo answers for the same tasks.`);
+  if (turns.length === 0) throw new QuestionError(`Task ${task} has no turns. Add at least one, or remove the task.`);
   const taskScore = Math.min(1, 0.5 + turns.length * 0.05);
   const harmonicScore = similarity(turns.map(({ a_output, b_output }) => distance(a_output, b_output)));
   const driftScore = similarity(turns.map(({ input, b_output }) => distance(input, b_output)));

@@ -14,6 +14,7 @@ const CHAIN_ROWS: readonly (readonly [title: string, name: keyof ChainFigures, s
   ["RMS drift of the ends", "endsMovedSquared", (square) => Math.sqrt(Math.max(0, square))],
 ];
 
+/** The metrics over time, and whether the chain converges. */
 export function chainAnswer(study: ChainStudy): Answer {
   const { first, halfway, last, growth, lateGrowth, iterations, chains } = study;
   const isSmoother = growth.stability.low > 0;
@@ -42,12 +43,11 @@ function interval({ mean, low, high }: Mean, toDisplay: (value: number) => numbe
   return `${decimals(toDisplay(mean))} (${decimals(toDisplay(low))} to ${decimals(toDisplay(high))})`;
 }
 
+/** Coherence before and after, and whether it separates related from unrelated pairs. */
 export function vectorAnswer(study: VectorStudy): Answer {
   const { related, unrelated, isGiven } = study;
-  const [before, after] = [
-    areDisjoint(related.coherenceBefore, unrelated.coherenceBefore),
-    areDisjoint(related.coherenceAfter, unrelated.coherenceAfter),
-  ];
+  const before = areDisjoint(related.coherenceBefore, unrelated.coherenceBefore);
+  const after = areDisjoint(related.coherenceAfter, unrelated.coherenceAfter);
   const name = isGiven ? "The given vectors" : "Related vectors";
   const [relatedRange, unrelatedRange] = [range(related.coherenceAfter), range(unrelated.coherenceAfter)];
   const others = relatedRange === unrelatedRange ? "and so do unrelated ones" : `unrelated ones at ${unrelatedRange}`;
@@ -57,7 +57,11 @@ export function vectorAnswer(study: VectorStudy): Answer {
     [
       ["Coherence before", range(related.coherenceBefore), range(unrelated.coherenceBefore)],
       ["Coherence after", relatedRange, unrelatedRange],
-      ["Remaining share of the distance", spread(related.distanceLeft), spread(unrelated.distanceLeft)],
+      [
+        "Remaining share of the distance",
+        range(related.distanceLeft, twoDigits),
+        range(unrelated.distanceLeft, twoDigits),
+      ],
     ],
   );
   return createAnswer({
@@ -77,16 +81,14 @@ function areDisjoint(one: Range, other: Range): boolean {
   return toDisplay(one.lowest) > toDisplay(other.highest) || toDisplay(other.lowest) > toDisplay(one.highest);
 }
 
-function range({ lowest, highest }: Range): string {
-  const [low, high] = [decimals(lowest), decimals(highest)];
+function range({ lowest, highest }: Range, format = decimals): string {
+  const [low, high] = [format(lowest), format(highest)];
   return low === high ? low : `${low} to ${high}`;
 }
 
-function spread({ lowest, highest }: Range): string {
-  const [low, high] = [lowest.toPrecision(2), highest.toPrecision(2)];
-  return low === high ? low : `${low} to ${high}`;
-}
+const twoDigits = (value: number): string => value.toPrecision(2);
 
+/** The scores by task, and how little the texts contribute to them. */
 export function gainAnswer({ tasks, meanGain, meanTotal, withoutTexts }: GainStudy): Answer {
   const [total, emptyTotal] = [decimals(meanTotal), decimals(withoutTexts.meanTotal)];
   const unscored = tasks.filter(({ soloScore }) => soloScore === 0).length;
@@ -110,7 +112,7 @@ export function gainAnswer({ tasks, meanGain, meanTotal, withoutTexts }: GainStu
     ],
     headline: [
       `By the published formula, two alternating models gain ${percent(meanGain)} % over one.`,
-      `If every answer were empty, the gain would be the same, and the total score ${emptyTotal === total ? "too" : `${emptyTotal} instead of ${total}`}: the formula counts turns, and by how much the texts of a turn differ in length.`,
+      `If every answer were empty, the gain would be the same, and the total score ${emptyTotal === total ? "too" : `${emptyTotal} instead of ${total}`}: the formula counts turns and the length difference between the texts of a turn.`,
     ],
   });
 }

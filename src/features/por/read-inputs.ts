@@ -53,7 +53,7 @@ function readJsonLines<Line>(
     if (line.trim() === "") return [];
     const value: unknown = tryRead(() => JSON.parse(line));
     if (isLine(value)) return [value];
-    throw new QuestionError(`Line ${i + 1} of ${path} is no such answer. Give a JSON object with ${expected}.`);
+    throw new QuestionError(`Line ${i + 1} of ${path} is not a valid answer. Expected a JSON object with ${expected}.`);
   });
 }
 

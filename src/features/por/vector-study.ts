@@ -21,7 +21,7 @@ export interface VectorQuestion {
 }
 
 /** `alpha` and `steps` are the published defaults; the published encoder, CLIP ViT-B/32, has 512 dimensions. */
-export const VECTOR_DEFAULTS: VectorQuestion = { dimensions: 512, alpha: 0.1, steps: 150, pairs: 100, seed: "por" };
+const VECTOR_DEFAULTS: VectorQuestion = { dimensions: 512, alpha: 0.1, steps: 150, pairs: 100, seed: "por" };
 
 export interface Range {
   readonly lowest: number;
@@ -79,11 +79,11 @@ export function studyVectors(overrides: Partial<VectorQuestion> = {}): VectorStu
 function validate({ pair, dimensions, alpha, steps, pairs }: VectorQuestion): void {
   const isPositiveInt = (value: number) => Number.isSafeInteger(value) && value > 0;
   const problem = [
-    (alpha > 0 && alpha < 1) || `With an alpha of ${alpha} vectors do not approach. Give more than 0 and less than 1.`,
-    isPositiveInt(steps) || `${steps} steps cannot be taken. Give a whole number from 1 on.`,
-    isPositiveInt(pairs) || `${pairs} pairs cannot be compared. Give a whole number from 1 on.`,
+    (alpha > 0 && alpha < 1) || `With an alpha of ${alpha}, vectors do not converge. Use a value above 0 and below 1.`,
+    isPositiveInt(steps) || `Cannot run ${steps} steps. Use an integer of at least 1.`,
+    isPositiveInt(pairs) || `Cannot compare ${pairs} pairs. Use an integer of at least 1.`,
     (isPositiveInt(dimensions) && dimensions > 1) ||
-      `Vectors of ${dimensions} components have no angle. Give a whole number from 2 on.`,
+      `Vectors of ${dimensions} components have no angle. Use an integer of at least 2.`,
     pair === undefined ||
       pair[0].length === pair[1].length ||
       `The vectors have ${pair[0].length} and ${pair[1].length} components. Use two of equal length.`,
@@ -91,7 +91,7 @@ function validate({ pair, dimensions, alpha, steps, pairs }: VectorQuestion): vo
       pair.every(
         (vector) => vector.length > 1 && vector.some((value) => value !== 0) && vector.every(Number.isFinite),
       ) ||
-      "A vector without a direction has no coherence. Give two of at least 2 finite numbers, not all of them 0.",
+      "Coherence is undefined for a vector with no direction. Use two non-zero vectors of at least 2 finite numbers.",
     (pair?.[0].length ?? dimensions) * steps * pairs <= MAX_VALUES ||
       `${steps} steps of ${pairs} pairs would take too long with this many components. Use fewer.`,
   ].find((sentence) => sentence !== true);

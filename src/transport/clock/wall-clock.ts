@@ -27,11 +27,11 @@ export class WallClock implements Clock {
   }
 
   after(delayUs: number, callback: () => void): ClockTimer {
-    return new WallTimer(delayUs / US_PER_MS, callback);
+    return startTimer(delayUs / US_PER_MS, callback);
   }
 
   at(runUs: number, callback: () => void): ClockTimer {
-    return new WallTimer(Math.max(0, runUs - this.runUs()) / US_PER_MS, callback);
+    return this.after(runUs - this.runUs(), callback);
   }
 }
 
@@ -40,25 +40,16 @@ function nowUs(): number {
 }
 
 /** Splits delays beyond the setTimeout limit; a zero delay uses setImmediate. */
-class WallTimer implements ClockTimer {
-  #timer: NodeJS.Timeout | undefined;
-  #immediate: NodeJS.Immediate | undefined;
-
-  constructor(delayMs: number, callback: () => void) {
-    if (delayMs <= 0) this.#immediate = setImmediate(callback);
-    else this.#wait(delayMs, callback);
+function startTimer(delayMs: number, callback: () => void): ClockTimer {
+  if (delayMs <= 0) {
+    const immediate = setImmediate(callback);
+    return { cancel: () => clearImmediate(immediate) };
   }
-
-  cancel(): void {
-    clearTimeout(this.#timer);
-    clearImmediate(this.#immediate);
-  }
-
-  #wait(delayMs: number, callback: () => void): void {
-    const pieceMs = Math.min(delayMs, MAX_TIMEOUT_MS);
-    this.#timer = setTimeout(() => {
-      if (delayMs > pieceMs) this.#wait(delayMs - pieceMs, callback);
-      else callback();
-    }, Math.ceil(pieceMs));
-  }
+  let timer: NodeJS.Timeout;
+  const wait = (leftMs: number): void => {
+    const pieceMs = Math.min(leftMs, MAX_TIMEOUT_MS);
+    timer = setTimeout(() => (leftMs > pieceMs ? wait(leftMs - pieceMs) : callback()), Math.ceil(pieceMs));
+  };
+  wait(delayMs);
+  return { cancel: () => clearTimeout(timer) };
 }

@@ -3,8 +3,7 @@
  * back-off.
  */
 
-import type { AddressInfo, Server, Socket } from "node:net";
-import { connect, createServer } from "node:net";
+import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { catchExpected } from "../../../models/base/codec-errors.ts";
 import type { Address } from "../../../sim/host.ts";
 import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
@@ -13,8 +12,7 @@ import { decodeEvent, encodeEvent } from "../../../sim/protocol/resonance/semant
 import type { Endpoint } from "../endpoint.ts";
 import type { InteropOptions, LinkListener, Links, Peer, RejectReason, SendResult } from "../links.ts";
 import { waitUntilListening, zeroLinkCounts } from "../links.ts";
-import type { InteropMessage } from "../published/interop.ts";
-import { eventSpaceName, tryEncode } from "../published/interop.ts";
+import { eventSpaceName, type InteropMessage, tryEncode } from "../published/interop.ts";
 import { parsePointState, toPointEvent } from "../published/tcp-interop.ts";
 
 // An introduction is the first message in each direction: an event with only the node's name and space. Other programs see an event with an
@@ -161,7 +159,7 @@ class PeerConnection {
 }
 
 /** Initial and maximum back-off. Our choices. */
-export const RECONNECT_MS = { first: 100, longest: 10_000 } as const;
+const RECONNECT_MS = { first: 100, longest: 10_000 } as const;
 /** Connections allowed in addition to the neighbours'. Our choice. */
 const MAX_UNIDENTIFIED = 16;
 /** Per link that is down; the oldest is dropped. Our choice: a minute at one frame per second. */
@@ -201,9 +199,7 @@ export class TcpLinks implements Links {
     this.#options = options;
     this.#listener = listener;
     server.maxConnections = MAX_UNIDENTIFIED;
-    server.on("connection", (socket) => {
-      this.#attach(socket, "caller");
-    });
+    server.on("connection", (socket) => this.#attach(socket, "caller"));
     // After a failed accept (too many open files), the caller retries.
     server.on("error", () => {});
   }
@@ -314,13 +310,8 @@ export class TcpLinks implements Links {
         this.#onClosed(link ?? dialled, connection);
       },
     };
-    const { name, outlet: adapter } = this.#options;
-    const connection = new PeerConnection(
-      socket,
-      encodeIntroduction(name, eventSpaceName(adapter)),
-      peerRole,
-      callbacks,
-    );
+    const introduction = encodeIntroduction(this.#options.name, eventSpaceName(this.#options.outlet));
+    const connection = new PeerConnection(socket, introduction, peerRole, callbacks);
     this.#connections.add(connection);
   }
 

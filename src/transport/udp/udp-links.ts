@@ -1,7 +1,6 @@
 /** Links over UDP, with one socket per node. A neighbour is identified by its source address. */
 
-import type { Socket } from "node:dgram";
-import { createSocket } from "node:dgram";
+import { createSocket, type Socket } from "node:dgram";
 import { isIPv6 } from "node:net";
 import { catchExpected } from "../../../models/base/codec-errors.ts";
 import type { Address } from "../../../sim/host.ts";
@@ -12,8 +11,7 @@ import { FrameError } from "../../../sim/protocol/resonance/vframe/frame-error.t
 import { FRAME_BYTES_MAX, MODALITY } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
 import { readMessage, sync } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { byteSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
-import type { Endpoint } from "../endpoint.ts";
-import { formatEndpoint } from "../endpoint.ts";
+import { type Endpoint, formatEndpoint } from "../endpoint.ts";
 import type { InteropOptions, LinkListener, Links, Peer, SendResult } from "../links.ts";
 import { waitUntilListening, zeroLinkCounts } from "../links.ts";
 import { eventSpaceName, tryEncode } from "../published/interop.ts";

@@ -8,8 +8,8 @@ it("errors are those of answers that people get, with the catalogue's machines",
   const row = publishedRuns.find(
     (run) => run.row.includes("Llama 3 8B on 4 Raspberry Pi 5") && run.row.includes("0.16"),
   )!;
-  const { ways } = parseCluster({ model: "llama-3-8b", machines: "4 raspberry-pi-5", prompt: 1, answer: 100 });
-  const told = ways.find(({ kind }) => kind === "tensor")!.parts[0]!.expected.tokensPerS;
+  const { strategies } = parseCluster({ model: "llama-3-8b", machines: "4 raspberry-pi-5", prompt: 1, answer: 100 });
+  const told = strategies.find(({ kind }) => kind === "tensor")!.parts[0]!.expected.tokensPerS;
   const closest = predictionErrors("tensor").map(
     (error) => Math.abs((1 + error) * Number(row.published) - told) / told,
   );

@@ -85,11 +85,11 @@ describe("a model's file", () => {
   });
 
   it.each([
-    ["cut.gguf", gguf().subarray(0, 1000), "it ends after 1000 bytes"],
-    ["old.gguf", gguf(1), "version 1 of GGUF"],
+    ["cut.gguf", gguf().subarray(0, 1000), "truncated after 1000 bytes"],
+    ["old.gguf", gguf(1), "GGUF version 1;"],
     ["many.gguf", gguf(3, 1e9), "1000000000 settings"],
-    ["some.gguf", "no model at all, but a text", "does not begin as safetensors do"],
-    ["empty.gguf", "", "it ends after 0 bytes"],
+    ["some.gguf", "no model at all, but a text", "no safetensors header"],
+    ["empty.gguf", "", "truncated after 0 bytes"],
     ["a/config.json", "{", "not a JSON document"],
     ["b/config.json", '{"model":"x"}', "lacks hidden_size"],
     ["c/config.json", JSON.stringify({ ...CONFIG, vocab_size: -1 }), "vocab_size in config.json is -1"],

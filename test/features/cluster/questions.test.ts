@@ -37,10 +37,12 @@ async function answerTo(said: ClusterInput) {
 
 /** By the formula that chooses what to simulate, which simulations agree with: for questions that would take seconds. */
 function reckoned(said: ClusterInput) {
-  const { ways } = parseCluster(said);
+  const { strategies } = parseCluster(said);
   return (kind: StrategyKind, machines?: number): number | undefined =>
-    ways
-      .filter((way) => way.kind === kind && [undefined, way.parts[0]!.machines.length].includes(machines))
+    strategies
+      .filter(
+        (strategy) => strategy.kind === kind && [undefined, strategy.parts[0]!.machines.length].includes(machines),
+      )
       .map(({ parts }) => parts.reduce((sum, { expected, times }) => sum + times * expected.tokensPerS, 0))
       .toSorted((one, other) => other - one)[0];
 }
@@ -75,9 +77,9 @@ describe("people ask", () => {
 
   it("do two machines hold a long conversation that neither holds alone? By cutting where their memories end", () => {
     const machines = "macbook m1, mac mini m4";
-    const { ways } = parseCluster({ model: "llama 2 13b", machines, prompt: 8000, answer: 100 });
-    expect(ways.map(({ kind }) => kind)).toContain("pipeline");
-    expect(ways.map(({ kind }) => kind)).not.toContain("alone");
+    const { strategies } = parseCluster({ model: "llama 2 13b", machines, prompt: 8000, answer: 100 });
+    expect(strategies.map(({ kind }) => kind)).toContain("pipeline");
+    expect(strategies.map(({ kind }) => kind)).not.toContain("alone");
   });
 
   it("why does a mini slow my MacBook? (exo, issue 489) Stages take turns", async () => {

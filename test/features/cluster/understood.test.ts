@@ -43,7 +43,7 @@ describe("--machines", () => {
     const assumed = (text: string) => parseMachines(text)[0]!.assumed;
     expect(assumed("mac-mini-m4")).toEqual(["Mac mini M4 with 16 GB"]);
     expect(assumed("MacBook Pro M4 Max")).toEqual(['Mac Studio M4 Max with 128 GB for "MacBook Pro M4 Max"']);
-    expect(assumed("box: 64 GB, 100 GB/s")[0]).toMatch(/^that box computes like a MacBook M2/);
+    expect(assumed("box: 64 GB, 100 GB/s")[0]).toMatch(/^that box .* MacBook M2/);
     expect([assumed("mac mini m4 16 GB"), assumed("rtx 3090")]).toEqual([[], []]);
   });
 
@@ -56,20 +56,20 @@ describe("--machines", () => {
   });
 
   it.each([
-    ["", "no machine in it"],
-    ["macmini m9", "no machine is called"],
+    ["", "no machines"],
+    ["macmini m9", "unknown machine"],
     ["raspberry pie", "Near matches: raspberry-pi-4"],
     ["macbook pro m3", "Near matches: mac-studio-m3-ultra, macbook-m3-max."],
     ["toaster", "raspberry-pi-5, pc-rtx-3090, mini-pc-n100"],
-    ["24 GB, 936 GB/s, 400 W, mac mini m4", 'Give this one a name: "my-box: 24 GB, 936 GB/s, 400 W"'],
-    ["mac mini m4, 24 GB, 936 GB/s", "If it is another machine, give it a name"],
+    ["24 GB, 936 GB/s, 400 W, mac mini m4", '"my-box: 24 GB, 936 GB/s, 400 W"'],
+    ["mac mini m4, 24 GB, 936 GB/s", 'name it: "my-box: 24 GB, 936 GB/s"'],
     ["my-box: 24 GB, 936 GB/s, 32 GB, 100 GB/s", "more than one machine"],
     ["RTX 3090 64 GB", "PC with NVIDIA RTX 3090 has 24 GB"],
-    ["2", "no machine is called"],
+    ["2", "unknown machine"],
     ["my-box: fast", "not a property of my-box"],
     ["my-box: 64 GB", "memory size and bandwidth"],
     ["0 mac mini m4", "one or more"],
-    ["1000 mac mini m4", "up to 64"],
+    ["1000 mac mini m4", "at most 64"],
   ])("%s is refused, with what would do", (text, message) => {
     expect(() => parseMachines(text)).toThrow(message);
   });
@@ -110,10 +110,12 @@ describe("--model", () => {
   });
 
   it.each([
-    ["llama", /which one\? There are llama-2-7b, .* and llama-4-maverick/],
-    ["llama4", /which one\? There are llama-4-scout and llama-4-maverick/],
-    ["llama 70b", /which one\? There are llama-2-70b and llama-3-70b/],
-    ["llama3.1:13b", /no model is called/],
+    ["llama", /ambiguous: .* llama-2-7b, .* and llama-4-maverick/],
+    ["llama4", /ambiguous: .* llama-4-scout and llama-4-maverick/],
+    ["llama 70b", /ambiguous: .* llama-2-70b and llama-3-70b/],
+    ["mistrel-7b", /Near matches: mistral-7b\./],
+    ["mixtr", /Near matches: mixtral-8x7b\./],
+    ["llama3.1:13b", /unknown model/],
   ])("%s is not guessed at", (text, message) => {
     expect(() => resolveModel(text, undefined)).toThrow(message);
   });
@@ -133,12 +135,12 @@ describe("--model", () => {
     const bits = (name: string, quantization?: string) => resolveModel(name, quantization).model.weightBits;
     expect([bits("llama3:8b-q8_0"), bits("llama-3-8b", "8bit"), bits("llama-3-8b", "f16")]).toEqual([8.5, 8.5, 16]);
     expect(() => bits("llama-3-8b", "q99")).toThrow("expected one of f32, f16");
-    expect(() => bits("bitnet-2b", "q4")).toThrow("no other form");
+    expect(() => bits("bitnet-2b", "q4")).toThrow("cannot be requantized");
   });
 
   it("has near matches where nobody knows it", () => {
     expect(() => resolveModel("llama 9 8b", undefined)).toThrow(/Near matches: .*llama-3-8b/);
-    expect(() => resolveModel("nowhere/model.gguf", undefined)).toThrow("there is no such file");
+    expect(() => resolveModel("nowhere/model.gguf", undefined)).toThrow("nowhere/model.gguf: no such file");
   });
 });
 

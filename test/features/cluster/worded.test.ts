@@ -15,8 +15,8 @@ describe("an answer", () => {
   });
 
   it("tells between which machines layers are split", () => {
-    const { ways } = parseCluster({ model: "llama-3-8b", machines: "mac mini m4, 2 raspberry pi 5" });
-    const way = ways.find(({ kind }) => kind === "tensor")!;
-    expect(formatLayerAssignment({ kind: "tensor", way } as never)).toBe("1/2 of each on 2 Raspberry Pi 5");
+    const { strategies } = parseCluster({ model: "llama-3-8b", machines: "mac mini m4, 2 raspberry pi 5" });
+    const strategy = strategies.find(({ kind }) => kind === "tensor")!;
+    expect(formatLayerAssignment({ kind: "tensor", strategy } as never)).toBe("1/2 of each on 2 Raspberry Pi 5");
   });
 });

@@ -43,8 +43,8 @@ describe("pairs", () => {
   });
 
   it.each([
-    ["", "pairs.tsv is empty. Begin with a line of names"],
-    ["time,value\n1,2", "Begin with a line of names: sentence1, sentence2 and score"],
+    ["", "pairs.tsv is empty. Start with a header line"],
+    ["time,value\n1,2", "Start with a header line: sentence1, sentence2 and score"],
     [`sentence1\tsentence2\tscore\n${rows("7")}`, 'The score on line 2 of pairs.tsv is "7". Give scores from 0'],
     [`sentence1\tsentence2\tscore\n${rows("")}`, "has 0 pairs with the same meaning"],
     ["sentence1\tsentence2\tscore\na\t\t3", "A text is missing on line 2 of pairs.tsv."],

@@ -28,9 +28,9 @@ describe("a study of chains", () => {
 
   it.each([
     [{ chainLength: 2 }, "A chain of 2 values has no interior."],
-    [{ noiseLevel: -1 }, "Noise of -1 is no standard deviation."],
-    [{ lockStrength: 1.5 }, "With a lock strength of 1.5 values grow without end."],
-    [{ iterations: 2.5 }, "2.5 iterations have no middle."],
+    [{ noiseLevel: -1 }, "Noise of -1 "],
+    [{ lockStrength: 1.5 }, "With a lock strength of 1.5,"],
+    [{ iterations: 2.5 }, "2.5 iterations "],
     [{ chains: 3 }, "3 chains are too few for an estimate."],
     [{ chains: 1e9 }, "take too long"],
   ])("refuses %o", (asked, sentence) => {

@@ -29,10 +29,8 @@ describe("PoR-Gain", () => {
 
   it("is refused for tasks that cannot be compared", () => {
     const solo = [{ task_id: "t", task_score: 0.5 }];
-    expect(() => studyGain(solo, [])).toThrow("There are no answers in turns.");
-    expect(() => studyGain(solo, [{ task_id: "t", turns: [] }])).toThrow("The task t has no turns.");
-    expect(() => studyGain([], [{ task_id: "t", turns: [turn("", "", "")] }])).toThrow(
-      "There is no solo answer for the task t.",
-    );
+    expect(() => studyGain(solo, [])).toThrow("at least one task");
+    expect(() => studyGain(solo, [{ task_id: "t", turns: [] }])).toThrow("t has no turns");
+    expect(() => studyGain([], [{ task_id: "t", turns: [turn("", "", "")] }])).toThrow("no solo answer for task t.");
   });
 });

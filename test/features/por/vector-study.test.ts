@@ -21,9 +21,9 @@ describe("a study of two vectors", () => {
   });
 
   it.each([
-    [{ alpha: 1 }, "With an alpha of 1 vectors do not approach."],
-    [{ steps: 0 }, "0 steps cannot be taken."],
-    [{ pairs: 0.5 }, "0.5 pairs cannot be compared."],
+    [{ alpha: 1 }, "alpha of 1,"],
+    [{ steps: 0 }, " 0 steps."],
+    [{ pairs: 0.5 }, " 0.5 pairs."],
     [{ dimensions: 1 }, "Vectors of 1 components have no angle."],
     [{ pair: [[1, 2], [1]] as const }, "The vectors have 2 and 1 components."],
     [
@@ -33,7 +33,7 @@ describe("a study of two vectors", () => {
           [0, 0],
         ] as const,
       },
-      "A vector without a direction has no coherence.",
+      "no direction",
     ],
   ])("refuses %o", (asked, sentence) => {
     expect(() => studyVectors(asked)).toThrow(sentence);

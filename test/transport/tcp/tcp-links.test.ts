@@ -177,7 +177,7 @@ describe("links over TCP", () => {
     const { links } = await open(1);
     const again = open(2, links.endpoint);
     await expect(again).rejects.toThrow(ListenError);
-    await expect(again).rejects.toThrow(/something listens there already/);
+    await expect(again).rejects.toMatchObject({ name: "ListenError", code: "EADDRINUSE" });
   });
 });
 

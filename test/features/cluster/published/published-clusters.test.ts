@@ -1,22 +1,30 @@
 import { describe, expect, it } from "vitest";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/model-catalogue.ts";
 import { fitBandwidth, fitMachine } from "../../../../src/features/cluster/published/machine-fit.ts";
-import { publishedTokensPerS } from "../../../../src/features/cluster/published/published-run.ts";
+import { type Cluster, publishedTokensPerS } from "../../../../src/features/cluster/published/published-run.ts";
 import { publishedRuns } from "../../../../src/features/cluster/published/published-runs.ts";
 import { clusterErrors, estimateTokensPerS } from "../../../validation/models/computing/clusters/prediction-errors.ts";
 import { simulatedTokensPerS } from "../../../validation/models/computing/clusters/simulate-cluster.ts";
 
 const ofOneUser = publishedRuns.filter(({ cluster }) => (cluster.settings.users ?? 1) === 1);
 
+const simulated = new Map<Cluster, number>();
+
+/** Simulates each cluster once for all tests. */
+function tokensPerSOf(cluster: Cluster): number {
+  if (!simulated.has(cluster)) simulated.set(cluster, simulatedTokensPerS(cluster));
+  return simulated.get(cluster)!;
+}
+
 describe("published clusters", () => {
   it.each(ofOneUser)("simulator and formula agree within 5 %%: $row", ({ cluster }) => {
-    expect(Math.abs(estimateTokensPerS(cluster) / simulatedTokensPerS(cluster) - 1)).toBeLessThan(0.05);
+    expect(Math.abs(estimateTokensPerS(cluster) / tokensPerSOf(cluster) - 1)).toBeLessThan(0.05);
   });
 
   it("are predicted as well as the page of validation says, and fitted ones do not count", () => {
     for (const split of ["pipeline", "tensor"] as const) {
       const predicted = ofOneUser.filter(({ cluster, isFitted }) => cluster.settings.split === split && !isFitted);
-      const errors = predicted.map((run) => Math.abs(simulatedTokensPerS(run.cluster) / publishedTokensPerS(run) - 1));
+      const errors = predicted.map((run) => Math.abs(tokensPerSOf(run.cluster) / publishedTokensPerS(run) - 1));
       const { runs, median, worst } = clusterErrors(split);
       expect(runs).toBe(errors.length);
       expect(worst).toBeCloseTo(Math.max(...errors), 0);

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
-import type { PlotRequest } from "../features/plot/layout.ts";
+import type { PlotRequest } from "../features/plot/index.ts";
 import type { StudyRequest } from "../features/sweep/study-plan.ts";
 import { attempt, type Failure, toFailure, wrongInput } from "./failure.ts";
 import { type FlagValues, listFlag, optional, textFlag } from "./flags.ts";
@@ -58,7 +58,7 @@ export function checkOutput(request: StudyRequest, { plot }: MetricOutput): Effe
   if (plot === undefined) return Effect.void;
   return attempt(async () => {
     const { planStudy } = await import("../features/sweep/study-plan.ts");
-    const { chooseLayout } = await import("../features/plot/layout.ts");
+    const { chooseLayout } = await import("../features/plot/index.ts");
     chooseLayout(planStudy(request).varied.axes, plot);
   }, toPlotFailure);
 }
@@ -69,14 +69,12 @@ export const printOutput = Effect.fnUntraced(function* (
   { plot: request, format }: MetricOutput,
   isJson = false,
 ) {
-  const { loadStudy, writeFigure } = yield* Effect.promise(() => import("../features/plot/figures.ts"));
-  const { resolveMetric } = yield* Effect.promise(() => import("../features/plot/layout.ts"));
-  const metric = yield* attempt(async () => request && resolveMetric(request.metric), toPlotFailure);
-  const study = yield* attempt(() => loadStudy(folder, metric));
+  const plots = yield* Effect.promise(() => import("../features/plot/index.ts"));
+  const { comparisonAnswer, outlierCommands } = yield* Effect.promise(() => import("../features/compare/index.ts"));
+  const metric = yield* attempt(async () => request && plots.resolveMetric(request.metric), toPlotFailure);
+  const study = yield* attempt(() => plots.loadStudy(folder, metric));
   const terminal = yield* terminalStyle;
   const { text, warnings } = yield* attempt(async () => {
-    const plots = await import("../features/plot/plot.ts");
-    const { comparisonAnswer } = await import("../features/compare/answer.ts");
     const plot = request && plots.buildPlot(study, request);
     const answer = plot === undefined ? comparisonAnswer(study) : plots.plotAnswer(plot);
     if (format === "csv") {
@@ -86,7 +84,7 @@ export const printOutput = Effect.fnUntraced(function* (
       return { text: formatCsv(plots.metricsCsv(study, metrics)), warnings: answer.warnings };
     }
     if (isFigure(format))
-      return { text: `${join(folder, await writeFigure(folder, plot!, format))}\n`, warnings: answer.warnings };
+      return { text: `${join(folder, await plots.writeFigure(folder, plot!, format))}\n`, warnings: answer.warnings };
     const { answerLatex } = await import("../../reports/answer/latex.ts");
     const { answerMarkdown } = await import("../../reports/answer/markdown.ts");
     const { answerText } = await import("../../reports/answer/terminal.ts");
@@ -98,7 +96,6 @@ export const printOutput = Effect.fnUntraced(function* (
   yield* print(text);
   if (metric === undefined) return;
   const outliers = yield* attempt(async () => {
-    const { outlierCommands } = await import("../features/plot/outliers.ts");
     const { runCommandsIn } = await import("../features/sweep/study-report.ts");
     return outlierCommands(study, [metric], runCommandsIn(folder));
   });

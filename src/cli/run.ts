@@ -208,10 +208,10 @@ async function loadResultPrinter(form: keyof typeof HINTS) {
   }
   const { renderFaultTable } = await import("../views/faults/fault-table.ts");
   if (form === "markdown") {
-    const { renderMarkdown } = await import("../features/compare/run-report.ts");
+    const { renderMarkdown } = await import("../features/compare/index.ts");
     return (result: RunResult) => print(renderMarkdown(result) + renderFaultTable(result.broken));
   }
-  const { renderSummary, renderTable } = await import("../features/compare/run-report.ts");
+  const { renderSummary, renderTable } = await import("../features/compare/index.ts");
   const render = form === "full" ? renderTable : renderSummary;
   return (result: RunResult) =>
     Effect.flatMap(terminalStyle, (terminal) => print(render(result, terminal) + renderFaultTable(result.broken)));

@@ -42,12 +42,12 @@ export const printStudyJson = Effect.fnUntraced(function* (report: StudyReport, 
 
 /** Prints all tables and details of a sweep's or run's folder. */
 export const printStoredResults = Effect.fnUntraced(function* (folder: string) {
-  const { isSweep, loadStudy } = yield* Effect.promise(() => import("../features/plot/figures.ts"));
+  const { isSweep, loadStudy } = yield* Effect.promise(() => import("../features/plot/index.ts"));
   if (isSweep(folder)) {
     const study = yield* attempt(() => loadStudy(folder));
     return yield* printConclusion(yield* analyseStudy(folder, study), { isFull: true });
   }
   const { result } = yield* attempt(async () => (await import("../run/store/open-results.ts")).openResults(folder));
-  const { renderTable } = yield* Effect.promise(() => import("../features/compare/run-report.ts"));
+  const { renderTable } = yield* Effect.promise(() => import("../features/compare/index.ts"));
   yield* print(renderTable(result, yield* terminalStyle));
 });

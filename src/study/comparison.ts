@@ -14,12 +14,13 @@ import {
   sumReliability,
 } from "./conclusion/reliability-target.ts";
 import { runAsStudy } from "./conclusion/single-run-study.ts";
+import { factorBetween, trafficProfile } from "./conclusion/traffic.ts";
 import type { Estimate, IntervalMethod } from "./estimate.ts";
 import { estimateMetric, estimateRatio, intervalMethod, MISSED_ALARMS, statisticOf } from "./estimate.ts";
-import type { Arm, Measures, Parameters, Study } from "./study.ts";
+import type { Arm, Parameters, Study } from "./study.ts";
+import { parametersOf } from "./study.ts";
 
-// A cause of the difference between MQTT and Resonance, isolated by the intermediate protocols.
-
+/** A cause of the difference between MQTT and Resonance, isolated by the intermediate protocols. */
 export type Cause = "filtering" | "transport" | "payload" | "routing";
 
 /** From one protocol to the next. All steps use the same seeds, so their mean ratios multiply to that of the two ends. */
@@ -37,22 +38,6 @@ const FILTERING_FACTOR = 1.25;
 /** Forwarding counts that differ by this factor indicate different routing, such as a flood against a tree. Our choice. */
 const ROUTING_FACTOR = 2;
 
-/** Messages per run, and transmissions and payload bytes per message, over all seeds. */
-function trafficProfile(arm: Arm) {
-  const seeds = completedRuns(arm);
-  const sum = (getValue: (measures: Measures) => number | undefined) =>
-    seeds.reduce((all, one) => all + (getValue(one) ?? 0), 0);
-  const messages = sum(({ transmissions }) => transmissions);
-  const txPerMessage = 1 + sum(({ forwards }) => forwards) / messages;
-  return {
-    messages: messages / seeds.length,
-    passes: txPerMessage,
-    bytes: sum(({ bytesByLayer }) => bytesByLayer?.application) / messages / txPerMessage,
-  };
-}
-
-const factorBetween = (a: number, b: number): number => Math.max(a, b) / Math.min(a, b);
-
 /**
  * The steps from MQTT to Resonance: MQTT with a deadband, the same with its shortest payload, raw UDP with a deadband. Where one
  * of them was not run, a step has several causes.
@@ -65,7 +50,7 @@ function attributionSteps(
   metric: string,
   method: IntervalMethod,
 ): readonly AttributionStep[] {
-  const profiles = new Map(arms.map((arm) => [arm, trafficProfile(arm)]));
+  const profiles = new Map(arms.map((arm) => [arm, trafficProfile(completedRuns(arm))]));
   const [start, end] = [profiles.get(mqtt)!, profiles.get(resonance)!];
   const distance = (arm: Arm) => factorBetween(profiles.get(arm)!.messages, end.messages);
   /** The arms of a kind whose message count is closest to Resonance's. */
@@ -100,7 +85,7 @@ function attributionSteps(
       transport: to.kind !== "mqtt-deadband" && (isMqtt(from) || from === mqtt),
       payload: to === resonance || from.kind === to.kind || (from === mqtt && !isMqtt(to)),
       // MQTT's relays forward below the application, uncounted, so only datagram protocols can be compared.
-      routing: !isMqtt(from) && factorBetween(a.passes, b.passes) > ROUTING_FACTOR,
+      routing: !isMqtt(from) && factorBetween(a.txPerMessage, b.txPerMessage) > ROUTING_FACTOR,
     };
     const causes = (Object.keys(differs) as Cause[]).filter((cause) => differs[cause]);
     const ratio = estimateRatio(onCommonSeeds(to), from, metric, method);
@@ -199,20 +184,12 @@ export function compareStudy(study: Study): StudyComparison {
           ? "oracle"
           : checkReliabilityTarget(reliability.get(arm)!, best, study.verdict?.mayMiss);
         const settings = Object.fromEntries(Object.entries(parametersOf(arm)).filter(([path]) => !(path in factors)));
-        const armEstimates = estimates((metric) => estimateMetric(arm, metric, method));
         const { id, protocol, kind } = arm;
-        return [
-          arm,
-          {
-            arm: id,
-            protocol,
-            kind,
-            settings,
-            n: completedRuns(arm).length,
-            estimates: armEstimates,
-            ...(failing && { failing }),
-          },
-        ];
+        const measured = {
+          n: completedRuns(arm).length,
+          estimates: estimates((metric) => estimateMetric(arm, metric, method)),
+        };
+        return [arm, { arm: id, protocol, kind, settings, ...measured, ...(failing && { failing }) }];
       }),
     );
     const rank = (arm: Arm) => {
@@ -221,15 +198,12 @@ export function compareStudy(study: Study): StudyComparison {
       const tier = failing === undefined ? 0 : failing === "oracle" || failing === "silent" ? 2 : 1;
       // An arm that delivers less also spends less, so cost must not rank those that miss the target.
       const shortfall = tier === 1 ? 1 - pooledPdr(reliability.get(arm)!) + pooledMissRate(reliability.get(arm)!) : 0;
-      return {
-        standing: tier,
-        shortfall,
-        cost: value === undefined ? Number.POSITIVE_INFINITY : isMoreBetter ? -value : value,
-      };
+      const cost = value === undefined ? Number.POSITIVE_INFINITY : isMoreBetter ? -value : value;
+      return { tier, shortfall, cost };
     };
     const ranked = arms.toSorted((one, other) => {
       const [a, b] = [rank(one), rank(other)];
-      return a.standing - b.standing || a.shortfall - b.shortfall || a.cost - b.cost || 0;
+      return a.tier - b.tier || a.shortfall - b.shortfall || a.cost - b.cost || 0;
     });
     const mqtt = findBaseline(arms, ranked);
     const resonances = ranked.filter(({ kind }) => protocolFamily(kind) === "Resonance");
@@ -266,19 +240,11 @@ function findBaseline(arms: readonly Arm[], ranked: readonly Arm[]): Arm | undef
   return ranked.find(({ protocol }) => protocol === first?.protocol);
 }
 
-/** All swept settings that an arm reads. */
-export function parametersOf({ circumstances, choices }: Pick<Arm, "circumstances" | "choices">): Parameters {
-  return { ...circumstances, ...choices };
-}
-
 /**
  * Factors are the swept settings that all protocols share. Where one protocol is compared with itself, there are none: its
  * settings are the rows.
  */
-function groupArms({
-  arms: all,
-  axes,
-}: Study): readonly { readonly factors: Parameters; readonly arms: readonly Arm[] }[] {
+function groupArms({ arms: all, axes }: Study) {
   const arms = all.filter((arm) => completedRuns(arm).length > 0);
   const protocols = [...new Set(all.map(({ protocol }) => protocol))];
   const paths = axes

@@ -103,8 +103,8 @@ export class JobQueue {
   }
 
   #unfinished(seedIndex: number): number {
-    const { pending, otherShards: elsewhere } = this.#backlog(seedIndex);
-    return pending.size + elsewhere - this.#droppedAt(seedIndex).filter((key) => pending.has(key)).length;
+    const { pending, otherShards } = this.#backlog(seedIndex);
+    return pending.size + otherShards - this.#droppedAt(seedIndex).filter((key) => pending.has(key)).length;
   }
 
   #backlog(seedIndex: number): Backlog {

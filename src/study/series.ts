@@ -1,9 +1,9 @@
 /** One metric over all swept parameters: an estimate for each protocol and combination of values. */
 import { METRICS } from "../run/metrics/catalogue.ts";
 import { metricColumn } from "../run/metrics/metric-columns.ts";
-import { parametersOf } from "./comparison.ts";
 import { type Estimate, estimateMetric, type IntervalMethod, intervalMethod, valuesBySeed } from "./estimate.ts";
 import type { Arm, Parameters, Study, SweptAxis } from "./study.ts";
+import { parametersOf } from "./study.ts";
 
 export interface SeriesPoint {
   readonly protocol: string;

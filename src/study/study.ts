@@ -90,6 +90,11 @@ export interface Arm {
   readonly fates?: readonly (readonly AlarmFate[] | undefined)[];
 }
 
+/** All swept settings that an arm reads. */
+export function parametersOf({ circumstances, choices }: Pick<Arm, "circumstances" | "choices">): Parameters {
+  return { ...circumstances, ...choices };
+}
+
 /** The scenario's comparison criteria (`verdict`). */
 export interface VerdictSettings {
   readonly by: "energy" | "battery-life";

@@ -1,14 +1,13 @@
 /** Warnings that depend on all results of a study. */
+
 import { idleListeningWarnings } from "../run/metrics/idle-listening-warning.ts";
-import { canonicalJson } from "./store/canonical-json.ts";
+import { groupByFactors } from "./conclusion/factor-groups.ts";
+import { completedRuns } from "./conclusion/quartiles.ts";
 import type { Study } from "./study.ts";
 
 /** Merges a study's repeated warnings, and adds the idle-listening warning if it applies. */
 export function withStudyWarnings(study: Study): Study {
-  const groups = Map.groupBy(study.arms, ({ circumstances }) => canonicalJson(circumstances));
-  const results = [...groups.values()].map((group) =>
-    group.flatMap(({ worlds }) => worlds.flatMap((one) => one ?? [])),
-  );
+  const results = groupByFactors(study.arms).map((arms) => arms.flatMap(completedRuns));
   const idle = idleListeningWarnings(results.filter(({ length }) => length > 0));
   return { ...study, warnings: [...mergeWarnings(study), ...idle] };
 }

@@ -31,7 +31,7 @@ describe("resume", () => {
         code: 2,
         stdout: "",
         stderr: `${path} was written by resonance-sim 0.1.0; this is ${VERSION}, which models some things differently: results may differ.
-Only resonance-sim 0.1.0 can continue from its checkpoint. Add --fresh to start from the beginning by ${VERSION}, with the same scenario, seed, changes and inputs.
+Only resonance-sim 0.1.0 can resume its checkpoint. Add --fresh to start from the beginning with ${VERSION}, using the same scenario, seed, changes and inputs.
 `,
       });
       expect(readdirSync(temporary.folder)).toEqual(before);
@@ -96,7 +96,7 @@ describe("resume --fresh", () => {
   it("says that defaults stay where a checkpoint does not tell them from settings", async () => {
     const { code, stderr } = await resume("./forked", "--fresh", "--json", "--out", "./fork");
     expect(code).toBe(0);
-    expect(stderr).toMatch(/^Settings that the scenario left out keep the defaults of resonance-sim 0\.1\.0: /);
+    expect(stderr).toMatch(/^Settings omitted from the scenario keep the defaults of resonance-sim 0\.1\.0: /);
     expect(documentIn("fork/manifest.json").command).toBe("resonance resume forked --fresh");
     const historyIn = (folder: string) =>
       documentIn(`${folder}/checkpoint.json`).history.map(({ scenario }: { scenario: string }) => parse(scenario));

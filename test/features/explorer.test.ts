@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { findOutliers } from "../../src/features/plot/outliers.ts";
+import { findOutliers } from "../../src/features/compare/outliers.ts";
 import { buildPlot, plotFigure } from "../../src/features/plot/plot.ts";
 import { sweepInFolder } from "../../src/features/sweep/index.ts";
 import { readStoredCell } from "../../src/features/sweep/stored-cell.ts";

@@ -1,6 +1,6 @@
 /** A plant whose relays and leaves are of different makes, from its file to the answer. */
 import { describe, expect, it } from "vitest";
-import { renderSummary } from "../../src/features/compare/run-report.ts";
+import { renderSummary } from "../../src/features/compare/index.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
@@ -25,13 +25,13 @@ const SMALL = "{ who: leaves, battery: cr2032, draws: [scd41] }";
 const resultOf = (scenario: ReturnType<typeof plant>) => run(scenario, () => "").result;
 
 describe("a mixed plant", () => {
-  it("tells whose battery is empty first, and what parts take", () => {
+  it("tells whose battery runs out first, and what parts take", () => {
     const result = resultOf(plant(`[${BIG}, ${SMALL}]`));
     const { metrics, firstBattery } = result.protocols.mqtt!;
     expect(firstBattery).toMatchObject({ among: "leaves" });
     expect(metrics.deliveryRatio).toBeGreaterThan(0.95);
     const text = renderSummary(result).replace(/\s+/gu, " ");
-    expect(text).toContain("The battery of a leaf is empty first. Sensors and other parts (nodes.draws) take");
+    expect(text).toContain("The battery of a leaf runs out first. Sensors and other parts (nodes.draws) take");
     expect(result.assumptions.join("\n")).toContain("2 relays (board, battery); 2 leaves (battery, draws)");
     expect(result.assumptions.join("\n")).toContain("2 of 4 battery-powered nodes have none that are counted");
   });
@@ -39,7 +39,7 @@ describe("a mixed plant", () => {
   it("turns round where relays have the small cells", () => {
     const result = resultOf(plant(`[{ who: relays, battery: cr2032 }, { who: leaves, battery: { capacity: 19 Ah } }]`));
     expect(result.protocols.mqtt!.firstBattery).toMatchObject({ among: "relays" });
-    expect(renderSummary(result)).toContain("The battery of a relay is empty first.");
+    expect(renderSummary(result)).toContain("The battery of a relay runs out first.");
     expect(renderSummary(result)).not.toContain("nodes.draws");
   });
 

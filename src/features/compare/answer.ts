@@ -62,7 +62,7 @@ const ALARMS_MAX = 6;
 
 /** The part of the answer that runs and sweeps share. */
 export function comparisonAnswer(study: Study, comparison: StudyComparison = compareStudy(study)): Answer {
-  const findings: ComparisonContext = { study, comparison, names: new ArmNames(study) };
+  const context: ComparisonContext = { study, comparison, names: new ArmNames(study) };
   const { groups, method, metrics } = comparison;
   const best = groups.length === 1 ? study.arms.find(({ id }) => id === groups[0].ranking[0]) : undefined;
   const alarms = alarmLines(aggregateLoggedAlarms(best ?? {}), ALARMS_MAX, study.clock);
@@ -73,10 +73,8 @@ export function comparisonAnswer(study: Study, comparison: StudyComparison = com
     title: study.title,
     facts: studyFacts(study),
     tables:
-      groups.length === 0
-        ? []
-        : [comparisonTable(findings), ...referenceTables(findings), ...explainingTables(findings)],
-    headline: writeConclusion(findings),
+      groups.length === 0 ? [] : [comparisonTable(context), ...referenceTables(context), ...explainingTables(context)],
+    headline: writeConclusion(context),
     method:
       methodText(method, {
         ratios: groups.some(({ pairs }) => pairs.length > 0),
@@ -85,8 +83,7 @@ export function comparisonAnswer(study: Study, comparison: StudyComparison = com
     sections: section("alarms", `Alarms in the log, with ${best?.protocol}`, alarms, true),
     figures: [],
     warnings: [
-      ...(study.missing === undefined ? [] : [`The results are incomplete: ${study.missing}.`]),
-      ...study.failures.slice(0, 1).map((one) => `Some simulations failed and are missing here. The first: ${one}`),
+      ...gapWarnings(study),
       ...(study.hasExampleAlarms === true ? ["The alarm limits are examples: set your own in audience.alarm."] : []),
       ...unknown.map(
         ({ protocol }) => `The reference values for ${protocol} are not shown, because no such protocol was run.`,
@@ -94,6 +91,14 @@ export function comparisonAnswer(study: Study, comparison: StudyComparison = com
     ],
     next: [],
   };
+}
+
+/** Warns of missing and failed simulations. */
+export function gapWarnings({ missing, failures }: Study): readonly string[] {
+  return [
+    ...(missing === undefined ? [] : [`The results are incomplete: ${missing}.`]),
+    ...failures.slice(0, 1).map((one) => `Some simulations failed and are missing here. The first: ${one}`),
+  ];
 }
 
 /** A section; none without lines. */
@@ -141,7 +146,7 @@ function firstBatteries({ protocols }: RunResult): readonly string[] {
   return [...Map.groupBy(entries, ({ node }) => node)].map(([node, group]) => {
     const where =
       group.length === Object.keys(protocols).length ? "" : ` with ${group.map(({ name }) => name).join(", ")}`;
-    return `The battery of ${node} is empty first${where}.`;
+    return `The battery of ${node} runs out first${where}.`;
   });
 }
 

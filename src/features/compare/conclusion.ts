@@ -10,7 +10,7 @@ import { estimateMetric, MISSED_ALARMS } from "../../study/estimate.ts";
 import { QUANTITIES, type QuantityTerms, ratioSentence } from "../../views/conclusion/ratio-text.ts";
 import { capital, formatSeeds, joinList } from "../../views/protocols/metric-text.ts";
 import { columnFor } from "./metric-column.ts";
-import { type ComparisonContext, findArm } from "./tables.ts";
+import { type ComparisonContext, findArm, simulatedReferences } from "./tables.ts";
 
 /** By primary metric. */
 const TERMS: { readonly [metric: string]: QuantityTerms } = {
@@ -128,7 +128,7 @@ function rangeSentence(context: ComparisonContext): string | undefined {
       "the interval includes 1",
       ends.filter(({ ratio }) => includesOne(ratio)),
     ),
-    some("the seeds are too few for an interval", withoutInterval),
+    some("there are too few seeds for an interval", withoutInterval),
     ".",
   ].join("");
 }
@@ -138,9 +138,7 @@ const REPRODUCED_WITHIN = 0.1;
 
 /** Whether any combination of factors reproduces the scenario's reference values. */
 function referenceSentence({ study, comparison, names }: ComparisonContext): string | undefined {
-  const references = (study.references ?? []).filter(({ protocol }) =>
-    study.arms.some((arm) => arm.protocol === protocol),
-  );
+  const references = simulatedReferences(study);
   const total = references.flatMap(({ values }) => Object.keys(values)).length;
   if (total === 0) return undefined;
   const byId = new Map(study.arms.map((arm) => [arm.id, arm]));

@@ -7,8 +7,8 @@ import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import type { Study } from "../../study/study.ts";
 import { bestSettingLines } from "../../views/conclusion/result-text.ts";
 import type { StudyView } from "../../views/study/view.ts";
-import { outlierCommands, type RunCommands } from "../plot/outliers.ts";
 import { comparisonAnswer, congestionWarnings, section } from "./answer.ts";
+import { outlierCommands, type RunCommands } from "./outliers.ts";
 
 /**
  * The study's own warnings are left out: commands print them on stderr.
@@ -18,7 +18,7 @@ import { comparisonAnswer, congestionWarnings, section } from "./answer.ts";
 export function sweepAnswer(
   study: Study,
   verdict: Verdict,
-  { silence, flip, expected, study: judgedStudy }: StudyView,
+  { silence, flip, expected, study: tunedStudy }: StudyView,
   runs?: RunCommands,
 ): Answer {
   const comparison = compareStudy(study);
@@ -26,22 +26,18 @@ export function sweepAnswer(
   const checked = [comparison.primary, "transmissions", "deliveryRatio", LATENCY, "latencyS.max"];
   const outliers = runs === undefined ? [] : outlierCommands(study, checked, runs);
   const isOpen = study.isUntilCertain === true && !verdict.isSettled && study.missing === undefined;
+  const filtering = silence?.words;
+  const sensitivity = flip
+    ? [flip.words.headline, ...flip.words.turning, ...flip.words.others, flip.words.confidence]
+    : [];
   return {
     ...answer,
     sections: [
-      ...section(
-        "filtering",
-        "Where filtering pays",
-        silence === undefined ? [] : [silence.words.headline, ...silence.words.sentences],
-      ),
+      ...section("filtering", "Where filtering pays", filtering ? [filtering.headline, ...filtering.sentences] : []),
       ...section(
         "sensitivity",
         "Sensitivity",
-        flip === undefined
-          ? []
-          : [flip.words.headline, ...flip.words.turning, ...flip.words.others, flip.words.confidence].filter(
-              (one) => one !== "",
-            ),
+        sensitivity.filter((line) => line !== ""),
       ),
       ...section("expectations", "Expectations", expected),
       ...answer.sections,
@@ -51,7 +47,7 @@ export function sweepAnswer(
         outliers.map(({ purpose, command }) => `${purpose}: ${command}`),
         true,
       ),
-      ...section("best", "Best settings, checked on held-out seeds", bestSettingLines(judgedStudy, verdict), true),
+      ...section("best", "Best settings, checked on held-out seeds", bestSettingLines(tunedStudy, verdict), true),
       ...section("assumptions", "Assumptions", study.assumptions, true),
     ],
     next: outliers.slice(0, 1).map(({ purpose, command }) => ({ purpose: `Outlier ${purpose}`, command })),

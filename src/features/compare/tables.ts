@@ -139,20 +139,14 @@ function metricTable(
   );
   const columns = metrics.flatMap((metric, index) => {
     const means = [...estimates.values()].flatMap((armEstimates) => armEstimates[index]?.mean ?? []);
-    return means.length === 0 ? [] : [{ at: index, column: columnFor(metric, means) }];
+    return means.length === 0 ? [] : [{ index, column: columnFor(metric, means) }];
   });
   const groups = comparison.groups.flatMap(({ factors, arms }): readonly RowGroup[] => {
-    const rows = arms.flatMap((arm) => {
-      const armEstimates = estimates.get(arm.arm);
-      return armEstimates === undefined
-        ? []
-        : [
-            {
-              label: names.label(arm),
-              cells: columns.map(({ at: index, column }) => estimateCell(armEstimates[index], column.perBase)),
-            },
-          ];
-    });
+    const cells = (id: string) =>
+      columns.map(({ index, column }) => estimateCell(estimates.get(id)![index], column.perBase));
+    const rows = arms
+      .filter(({ arm }) => estimates.has(arm))
+      .map((arm) => ({ label: names.label(arm), cells: cells(arm.arm) }));
     return rows.length === 0 ? [] : [{ heading: names.settings(factors), rows }];
   });
   return columns.length === 0 ? [] : [{ ...head, columns: plain(columns.map(({ column }) => column)), groups }];
@@ -226,25 +220,20 @@ function attributionTable({ comparison: { groups, primary }, names }: Comparison
     { title: "n", unit: "" },
   ];
   const rows = split.map((group) => ({ heading: names.settings(group.factors), rows: rowsOf(group) }));
-  return [
-    {
-      id: "attribution",
-      caption: "From MQTT to Resonance, one difference at a time",
-      columns,
-      groups: rows,
-      notes: [],
-      isDetail: true,
-    },
-  ];
+  const caption = "From MQTT to Resonance, one difference at a time";
+  return [{ id: "attribution", caption, columns, groups: rows, notes: [], isDetail: true }];
+}
+
+/** The scenario's reference values for the protocols that were simulated. */
+export function simulatedReferences({ references = [], arms }: Study): readonly Reference[] {
+  return references.filter(({ protocol }) => arms.some((arm) => arm.protocol === protocol));
 }
 
 const COULOMBS_PER_MAH = 3.6;
 
 /** The scenario's reference values above the simulated ones, with the ratio of each later protocol to the first. */
 export function referenceTables({ study, comparison, names }: ComparisonContext): readonly Table[] {
-  const references = (study.references ?? []).filter(({ protocol }) =>
-    study.arms.some((arm) => arm.protocol === protocol),
-  );
+  const references = simulatedReferences(study);
   if (references.length === 0) return [];
   const protocols = [...new Set(references.map(({ protocol }) => protocol))];
   const metrics = [...new Set(references.flatMap(({ values }) => Object.keys(values)))];
@@ -255,11 +244,8 @@ export function referenceTables({ study, comparison, names }: ComparisonContext)
     );
     // References give a charge, and are shown as given.
     const asCharge = { unit: "mAh", perBase: 1 / (references[0].supplyV * COULOMBS_PER_MAH) };
-    return metric === "energyJ"
-      ? { ...column, ...asCharge }
-      : metric === "bytesOnAir"
-        ? { ...column, unit: "kB", perBase: 1e-3 }
-        : column;
+    if (metric === "energyJ") return { ...column, ...asCharge };
+    return metric === "bytesOnAir" ? { ...column, unit: "kB", perBase: 1e-3 } : column;
   });
   const label = ({ protocol }: Reference) => names.label({ protocol, settings: {} });
   const published = [...Map.groupBy(references, ({ source }) => source)].map(([source, [first, ...others]]) => ({

@@ -1,4 +1,5 @@
 /** The data of a sweep page's explorer: estimates for each metric and arm, and layouts that place the arms. */
+
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import {
   cdfSpec,
@@ -16,17 +17,19 @@ import {
   METRIC_TITLE,
   PANELS_SHOWN,
 } from "../../../reports/page/explorer.ts";
+import { shellQuote } from "../../platform/node/command.ts";
 import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
-import { compareStudy, parametersOf } from "../../study/comparison.ts";
+import { compareStudy } from "../../study/comparison.ts";
 import { estimateMetric, intervalMethod, MISSED_ALARMS, statisticOf, valuesBySeed } from "../../study/estimate.ts";
 import { buildSeries, joinProtocolAxes, parameterKey, type SeriesPoint } from "../../study/series.ts";
 import type { Parameters, Study, SweptAxis } from "../../study/study.ts";
+import { parametersOf } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { capital } from "../../views/protocols/metric-text.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
-import { columnFor } from "../compare/metric-column.ts";
+import type { RunCommands } from "../compare/index.ts";
+import { columnFor } from "../compare/index.ts";
 import { chooseLayout } from "./layout.ts";
-import type { RunCommands } from "./outliers.ts";
 import { axisPaths, buildPlot, figureNote, figurePlaces, LINES_MAX, lineColours, pickParameters } from "./plot.ts";
 
 /** Limits that keep the explorer's data to about 1 MB. Our choices. */
@@ -43,7 +46,7 @@ const QUANTILES = [
 const ANY_METRIC = "transmissions";
 
 /** Builds the explorer's data; `undefined` if the study has no results. */
-export function buildExplorer(fullStudy: Study, { cells, quoted }: RunCommands): Explorer | undefined {
+export function buildExplorer(fullStudy: Study, { cells }: RunCommands): Explorer | undefined {
   const study = joinProtocolAxes(fullStudy);
   const { arms, seeds } = study;
   const isMeasured = (path: string) => arms.some((arm) => valuesBySeed(arm, path).some(Number.isFinite));
@@ -82,7 +85,7 @@ export function buildExplorer(fullStudy: Study, { cells, quoted }: RunCommands):
     .flatMap((make) => make() ?? []);
   const isEmpty = builtViews.length === 0;
   return {
-    seeds: seeds.map(quoted),
+    seeds: seeds.map(shellQuote),
     arms: (isEmpty ? [] : arms).map((arm) => ({
       label: views.names.label({ protocol: arm.protocol, settings: parametersOf(arm) }),
       cell: cells.get(arm.id),

@@ -4,7 +4,7 @@ import { UNITS } from "../../scenario/units.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import { MISSED_ALARMS } from "../../study/estimate.ts";
 import type { SweptAxis, SweptValue } from "../../study/study.ts";
-import { metricLabel } from "../compare/metric-column.ts";
+import { metricLabel } from "../compare/index.ts";
 
 /** A table or figure that cannot be made as requested. The message gives cause and remedy. */
 export class PlotError extends Error {

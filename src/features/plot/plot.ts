@@ -17,8 +17,7 @@ import {
 import type { Parameters, Study, SweptAxis } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
-import { methodText, studyFacts } from "../compare/answer.ts";
-import { columnFor, estimateCell, type MetricColumn } from "../compare/metric-column.ts";
+import { columnFor, estimateCell, gapWarnings, type MetricColumn, methodText, studyFacts } from "../compare/index.ts";
 import { chooseLayout, type Layout, numericSteps, PlotError, type PlotRequest, resolveMetric } from "./layout.ts";
 
 /** A point with the names of its panel and line, and its step on the x axis. */
@@ -87,12 +86,11 @@ function plotMethod(study: Study, metric: string): string {
 }
 
 /** Warnings about incomplete or failed results behind the plot. */
-export function plotWarnings({ study, points }: Plot): readonly string[] {
+function plotWarnings({ study, points }: Plot): readonly string[] {
   const counts = points.flatMap(({ estimate }) => estimate?.n ?? []);
   const minSeeds = counts.reduce((least, n) => Math.min(least, n), study.seeds.length);
   return [
-    ...(study.missing === undefined ? [] : [`The results are incomplete: ${study.missing}.`]),
-    ...study.failures.slice(0, 1).map((one) => `Some simulations failed and are missing here. First failure: ${one}`),
+    ...gapWarnings(study),
     ...(minSeeds < study.seeds.length
       ? [`Some values are based on only ${minSeeds} of ${study.seeds.length} seeds; --format csv gives n for each.`]
       : []),

@@ -7,7 +7,7 @@ import { groupByFactors } from "../../study/conclusion/factor-groups.ts";
 import type { Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
-import { metricLabel } from "../compare/metric-column.ts";
+import { metricLabel } from "../compare/index.ts";
 import { figureNote, pickParameters } from "./plot.ts";
 
 /** The figures by name; none if no factor was varied. */

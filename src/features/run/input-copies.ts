@@ -51,7 +51,7 @@ function copyModule(module: string, folder: string): readonly Copy[] {
 }
 
 /** Whether a setting names an encoder's neural network. */
-export function isEncoderModel(setting: FileReference["path"]): boolean {
+function isEncoderModel(setting: FileReference["path"]): boolean {
   return setting.at(-2) === "encoder" && setting.at(-1) === "model";
 }
 

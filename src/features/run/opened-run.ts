@@ -62,7 +62,7 @@ export function openRun(path: string, set: readonly string[] = []): OpenedRun {
   const entry = statSync(path, { throwIfNoEntry: false });
   if (entry === undefined) {
     const expected = "a scenario file, a result folder or a checkpoint.json";
-    throw new InputError(`${path}: found nothing there, expected ${expected}. Looked for ${resolve(path)}.`);
+    throw new InputError(`${path}: not found, expected ${expected}. Looked for ${resolve(path)}.`);
   }
   const request = { file: path, set, seed: undefined };
   if (entry.isDirectory()) return { asked: plainInvocation(request), ...openFolder(path, set) };

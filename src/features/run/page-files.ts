@@ -41,7 +41,7 @@ export async function loadRenderers() {
   const { renderSvg } = await import("../../../reports/render/svg.ts");
   const { renderPage } = await import("../../views/run/run-page.ts");
   const { rankRun } = await import("../../views/conclusion/run-ranking.ts");
-  const { runAnswer } = await import("../compare/answer.ts");
+  const { runAnswer } = await import("../compare/index.ts");
   await pageParts();
   return { buildRunCharts, renderSvg, renderPage, runAnswer, rankRun };
 }

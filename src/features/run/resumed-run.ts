@@ -49,7 +49,7 @@ function checkVersion(file: string, version: string): void {
   if (!isNewer(version) && changesSince(version).length === 0) return;
   throw new InputError(
     versionSentence(file, version)!,
-    `Only resonance-sim ${version} can continue from its checkpoint. Add --fresh to start from the beginning by ${VERSION}, with the same scenario, seed, changes and inputs.`,
+    `Only resonance-sim ${version} can resume its checkpoint. Add --fresh to start from the beginning with ${VERSION}, using the same scenario, seed, changes and inputs.`,
   );
 }
 
@@ -59,7 +59,7 @@ function restartRun(file: string, run: ResumedRun): ResumedRun {
   const original = originalScenario(file, checkpoint);
   if (original === undefined) {
     if (checkpoint.version === VERSION) return run;
-    const note = `Settings that the scenario left out keep the defaults of resonance-sim ${checkpoint.version}: ${file} does not distinguish them from explicit settings.`;
+    const note = `Settings omitted from the scenario keep the defaults of resonance-sim ${checkpoint.version}: ${file} does not distinguish them from explicit settings.`;
     return { ...run, notes: [note] };
   }
   if (!original.ok) throw new InputError(...problemLines(original.problems));

@@ -80,18 +80,14 @@ export async function runScenarioJob(job: RunJob, onStage: OnStage): Promise<Run
 /** Summarises how the sensor log was parsed, so that a misreading shows at once. */
 function logSummaries({ parts }: OpenedRun): readonly string[] {
   const { scenario, text } = parts[0].opened;
-  const logSummary = summariseCsvSensor(scenario, text);
-  const messages = summariseMessageSensor(scenario, text);
-  return [
-    ...(logSummary === undefined ? [] : [formatLogSummary(logSummary)]),
-    ...(messages === undefined ? [] : [formatMessageSummary(messages)]),
-  ];
+  const [csv, messages] = [summariseCsvSensor(scenario, text), summariseMessageSensor(scenario, text)];
+  return [csv && formatLogSummary(csv), messages && formatMessageSummary(messages)].filter((one) => one !== undefined);
 }
 
 /** The returned function never throws, so that the results are shown in any case. */
 async function loadFolderWriter(folder: string, options: PageOptions, onStage: OnStage) {
   const { recordRun } = await import("./run-record.ts");
-  const { buildRunFiles } = await import("./run-files.ts");
+  const { buildRunFiles } = await import("./results.ts");
   const { loadRenderers } = await import("./page-files.ts");
   await loadRenderers();
   return async (run: OpenedRun, simulated: SimulationOutput): Promise<FolderFiles | Error> => {

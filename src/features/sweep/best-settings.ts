@@ -1,5 +1,6 @@
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
+import { parametersOf } from "../../study/study.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 
 /**
@@ -7,7 +8,7 @@ import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
  * @param best best first
  */
 export function bestSettingOverrides(best: readonly ArmSummary[]): readonly string[] {
-  const chosen = best.toReversed().map(({ arm }) => ({ ...arm.circumstances, ...arm.choices }));
+  const chosen = best.toReversed().map(({ arm }) => parametersOf(arm));
   const settings: Parameters = Object.assign({}, ...chosen);
   const outerFirst = Object.keys(settings).toSorted((a, b) => a.length - b.length);
   return outerFirst.map((path) => formatAssignment(path, settings[path]!));

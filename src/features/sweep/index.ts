@@ -60,7 +60,7 @@ export async function sweep(
   for (const name of ["seeds", "workers"] as const) {
     const { [name]: value = 1 } = options;
     if (!(Number.isInteger(value) && value >= 1))
-      throw new QuestionError(`${name} has to be a whole number of at least 1.`);
+      throw new QuestionError(`${name} must be a whole number of at least 1.`);
   }
   const base = isLoaded(scenario) ? scenario.request : { ...resolveSource(scenario, options.directory), seed, set: [] };
   const overrides = [...base.set, ...changesOf(options.protocols, true), ...set];
@@ -102,12 +102,12 @@ export async function sweepInFolder(
   const { codeIdentity } = await import("../../bundle/code-identity.ts");
   const { UNTIL_CERTAIN } = await import("../../study/until-certain.ts");
   const { leaderText } = await import("../../views/conclusion/result-text.ts");
-  const { interimHeadline: firstLook } = await import("../compare/sweep-answer.ts");
+  const { interimHeadline } = await import("../compare/index.ts");
   const { sweep: runSweep } = await import("./run-sweep.ts");
   const code = await codeIdentity();
   const common = { workers, signal, onProgress, onFailure: (sentence: string) => onNote?.(`Failed: ${sentence}`) };
   const onFirst = (study: Study): boolean => {
-    const preview = firstLook(study);
+    const preview = interimHeadline(study);
     if (preview !== undefined) onNote?.(preview);
     return preview !== undefined;
   };

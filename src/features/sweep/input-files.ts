@@ -23,9 +23,9 @@ export class InputFiles {
   private readonly readUncached: ReadFile;
 
   /** @param scenario the scenario file */
-  constructor(scenario: string, readNew = readInputFile) {
+  constructor(scenario: string, readUncached = readInputFile) {
     this.directory = resolve(dirname(scenario));
-    this.readUncached = readNew;
+    this.readUncached = readUncached;
   }
 
   /** Reads each file once, however many cells use it. */

@@ -19,7 +19,9 @@ export function requirePageFolderFree(pageFiles: readonly string[], folder: stri
   const hasEarlierPage = pageFiles.every((path) => files.includes(join(path)));
   const foreign = hasEarlierPage ? files.filter((path) => !pageFiles.some((one) => join(one) === path)) : files;
   if (foreign.length === 0) return;
-  throw new FolderError(`The page cannot go to ${folder}: it holds other files (${foreign.slice(0, 3).join(", ")}).`);
+  throw new FolderError(
+    `Cannot write the page to ${folder}: it holds other files (${foreign.slice(0, 3).join(", ")}).`,
+  );
 }
 
 /** Replaces each file atomically. */

@@ -107,7 +107,7 @@ function toStudyStore(file: SweepStore, { fingerprint, flip }: StudyPlan, code: 
   const checkPlan = (): void => {
     if (file.getMeta(PLAN_KEY) === formatPlanIdentity({ fingerprint, code })) return;
     throw new SweepStoreError(
-      "Another sweep was started in this folder, with other settings. Finished results are kept. Start this one again in its own folder.",
+      "A sweep with different settings was started in this folder. Finished results are kept. Restart this one in its own folder.",
     );
   };
   return {
@@ -151,10 +151,10 @@ function storePlan(store: SweepStore, plan: StudyPlan, code: string): readonly s
   const { arms, done } = store.counts(code, plan.seeds);
   const total = arms * plan.seeds.length;
   const effect =
-    done === 0 ? "the sweep starts over" : `${done} of ${total} results still apply, the others are simulated`;
+    done === 0 ? "the sweep starts over" : `${done} of ${total} results still apply; the rest will be simulated`;
   const changed = (what: string) => `${what} has changed since this folder was last used: ${effect}.`;
   // A new version may serialise the same scenario differently, so a change of code takes precedence.
   if (previous.code !== code) return [changed("The simulation's code"), CODE_CHANGED_NOTE];
-  if (isSame) return [changed("A file that the scenario names")];
+  if (isSame) return [changed("An input file of the scenario")];
   return [changed("The scenario, or a swept parameter,"), PAGE_REPLACED_NOTE];
 }

@@ -9,14 +9,13 @@ import { parseScenario } from "../../scenario/load.ts";
 import type { Parameters as SweptValues } from "../../scenario/sweep/axis.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
 import { computeCacheKeys } from "../../study/store/cache-keys.ts";
-import { checkPlan, isResultIntact, translateCorruptionError } from "../../study/store/checksums.ts";
+import { isResultIntact } from "../../study/store/checksums.ts";
 import { readPlanIdentity } from "../../study/store/plan-identity.ts";
 import type { StudyHeader } from "../../study/store/read-study.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { loadFileHashes } from "./input-files.ts";
-import { locateOriginalScenario, openResults } from "./stored-study.ts";
-import { loadStudyHeader } from "./study-header.ts";
+import { locateOriginalScenario, withStoredSweep } from "./stored-study.ts";
 
 /** The request that repeats a run, and the run's stored digests. */
 export interface StoredCell {
@@ -41,25 +40,21 @@ const SEEDS_SHOWN = 5;
  * Reads a cell and seed, given as command-line text, from a sweep's folder.
  * @throws {SweepStoreError | ScenarioError} if either is missing or unknown, or the input files have changed
  */
-export async function readStoredCell(
+export function readStoredCell(
   folder: string,
   cell: string | undefined,
   seed: string | undefined,
 ): Promise<StoredCell> {
-  const store = await openResults(folder);
-  try {
-    const [header, planned] = [loadStudyHeader(store), readPlanIdentity(store)];
-    if (header === undefined || planned === undefined)
-      throw new SweepStoreError(`The sweep in ${folder} has not started yet: start it again.`);
-    checkPlan(store);
-    checkSelection(store, header, { folder, cell, seed });
+  return withStoredSweep(folder, async (store, header) => {
+    const code = readPlanIdentity(store)?.code ?? header.code;
+    checkSelection(store, header, folder, cell, seed);
     const arms = store
       .statement(`SELECT m.protocol, a.key, a.entry, w.settings world, c.parameters, r.digest, r.metrics, ${store.sum} sum, r.arm, s.seed
         FROM cells c JOIN cell_arms m ON m.cell = c.id JOIN arms a ON a.id = m.arm JOIN worlds w ON w.id = a.world
           LEFT JOIN seeds s ON s.seed = ?
           LEFT JOIN results r ON r.arm = a.id AND r.seed = s.id AND r.code = (SELECT id FROM codes WHERE code = ?)
         WHERE c.id = ? ORDER BY m.place`)
-      .all(seed!, planned.code, Number(cell)) as unknown as readonly ArmRow[];
+      .all(seed!, code, Number(cell)) as unknown as readonly ArmRow[];
     const copy = join(folder, SCENARIO_FILE);
     const inputs = Object.keys(loadFileHashes(store) ?? {});
     const original = inputs.length === 0 ? copy : await locateOriginalScenario(folder, header);
@@ -76,28 +71,11 @@ export async function readStoredCell(
       ? shortRequest
       : { file: copy, seed, set: storedSettings(arms, original) };
     const intact = arms.filter((arm) => arm.digest !== null && isResultIntact(arm));
-    return {
-      request,
-      parameters,
-      code: planned.code,
-      digests: new Map(intact.map(({ protocol, digest }) => [protocol, digest])),
-    };
-  } catch (error) {
-    throw translateCorruptionError(error, store.path);
-  } finally {
-    store.close();
-  }
+    return { request, parameters, code, digests: new Map(intact.map(({ protocol, digest }) => [protocol, digest])) };
+  });
 }
 
-function checkSelection(
-  store: SweepStore,
-  { seeds }: StudyHeader,
-  {
-    folder,
-    cell,
-    seed,
-  }: { readonly folder: string; readonly cell: string | undefined; readonly seed: string | undefined },
-): void {
+function checkSelection(store: SweepStore, { seeds }: StudyHeader, folder: string, cell?: string, seed?: string): void {
   const fail = (flag: string, found: string | undefined, expected: string): never => {
     const what = found === undefined ? `${flag} is missing` : `${flag} ${shellQuote(found)} is not in this sweep`;
     throw new SweepStoreError(

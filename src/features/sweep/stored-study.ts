@@ -2,7 +2,7 @@
 import { basename, join } from "node:path";
 import { checkPlan, translateCorruptionError } from "../../study/store/checksums.ts";
 import { describeGaps, findResultGaps } from "../../study/store/completeness.ts";
-import { readStudy } from "../../study/store/read-study.ts";
+import { readStudy, type StudyHeader } from "../../study/store/read-study.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
@@ -16,15 +16,28 @@ import { loadStudyHeader, pickRunMetadata } from "./study-header.ts";
  * @param extraMetrics metrics to read in addition to the standard ones
  * @throws {SweepStoreError} if it is missing or corrupt
  */
-export async function loadStoredStudy(folder: string, extraMetrics: readonly string[] = []): Promise<Study> {
-  const store = await SweepStore.open(join(folder, RESULTS_FILE), "read");
+export function loadStoredStudy(folder: string, extraMetrics: readonly string[] = []): Promise<Study> {
+  return withStoredSweep(folder, (store, header) => {
+    const study = readStudy(store, { ...header, ...pickRunMetadata(readWorldInfo(store)) }, extraMetrics);
+    const missing = describeGaps(findResultGaps(store, study.code, study.seeds, header.dropped));
+    return missing === undefined ? study : { ...study, missing };
+  });
+}
+
+/**
+ * Reads from a folder's store, after checking its header and plan.
+ * @throws {SweepStoreError} if it is missing or corrupt
+ */
+export async function withStoredSweep<T>(
+  folder: string,
+  read: (store: SweepStore, header: StudyHeader) => T | Promise<T>,
+): Promise<T> {
+  const store = await openResults(folder);
   try {
     const header = loadStudyHeader(store);
     if (header === undefined) throw new SweepStoreError(`The sweep in ${folder} has not started yet: start it again.`);
     checkPlan(store);
-    const study = readStudy(store, { ...header, ...pickRunMetadata(readWorldInfo(store)) }, extraMetrics);
-    const missing = describeGaps(findResultGaps(store, study.code, study.seeds, header.dropped));
-    return missing === undefined ? study : { ...study, missing };
+    return await read(store, header);
   } catch (error) {
     throw translateCorruptionError(error, store.path);
   } finally {
@@ -55,7 +68,7 @@ export async function locateOriginalScenario(
   const scenarioPath = quoted?.replaceAll("'\\''", "'") ?? plain;
   const originals = scenarioPath === undefined ? [] : [scenarioPath, join(folder, "..", basename(scenarioPath))];
   const candidates = [...originals, join(folder, SCENARIO_FILE)];
-  const store = await SweepStore.open(join(folder, RESULTS_FILE), "read");
+  const store = await openResults(folder);
   try {
     return candidates.find((file) => new InputFiles(file).compareWith(store) === "same");
   } finally {

@@ -17,11 +17,11 @@ import type { StudyHeader } from "../../study/store/read-study.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { SweepStore } from "../../study/store/sweep-store.ts";
 import type { SilencePair } from "../../study/study.ts";
-import type { SensitivityPlan } from "./sensitivity-plan.ts";
+import type { SensitivityPlan } from "../../study/variations/sensitivity-plan.ts";
 
 /** The parts of a plan that its header describes. */
 interface HeaderSource {
-  readonly request: Request;
+  readonly request: Request & { readonly flip?: boolean };
   readonly opened: OpenedScenario;
   readonly varied: Pick<StudyHeader, "axes">;
   readonly flip: SensitivityPlan | undefined;
@@ -35,6 +35,9 @@ export function buildStudyHeader(
   metadata: RunMetadata | undefined,
 ): StudyHeader {
   const { settings, sensorUnit } = opened.scenario;
+  const inputs = opened.files.map(({ absolute }) => absolute);
+  const display = (override: string) => withDisplayPaths(override, inputs);
+  const set = singleValueOverrides(request.set).map(display);
   const pairs = findSuppressionPairs(settings.protocols);
   return {
     title: settings.title,
@@ -54,8 +57,8 @@ export function buildStudyHeader(
     seeds,
     axes: varied.axes,
     ...(flip !== undefined && { flip: flip.planned }),
-    ...fixedOverrides(request, opened),
-    command: formatSweepCommand(request, seeds.length, opened),
+    ...(set.length > 0 && { set }),
+    command: formatSweepCommand({ ...request, set: request.set.map(display) }, seeds.length),
   };
 }
 
@@ -94,13 +97,6 @@ export function pickRunMetadata({
   return { nodes, durationS, ...(warmupS !== undefined && { warmupS }), warnings, assumptions };
 }
 
-/** Command-line overrides that apply to all runs. */
-function fixedOverrides({ set }: Request, { files }: OpenedScenario): Pick<StudyHeader, "set"> {
-  const absolute = files.map((one) => one.absolute);
-  const changes = singleValueOverrides(set).map((one) => withDisplayPaths(one, absolute));
-  return changes.length === 0 ? {} : { set: changes };
-}
-
 const quoted = (text: string): string => (/^[\w./=:,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 
 /** The command that sweeps a scenario as it is written, for a shell. */
@@ -109,24 +105,11 @@ export function sweepCommand(file: string): string {
 }
 
 /** The shell command that reproduces a study. */
-function formatSweepCommand(
-  { file, text, seed, set, flip }: Request & { readonly flip?: boolean },
-  seeds: number,
-  { files }: OpenedScenario,
-): string {
-  const absolute = files.map((one) => one.absolute);
-  const changes = set.flatMap((one) => ["--set", quoted(withDisplayPaths(one, absolute))]);
-  const seedArgs = seed === undefined ? [] : ["--seed", quoted(seed)];
-  const flipArgs = flip ? ["--flip"] : [];
+function formatSweepCommand({ file, text, seed, set, flip }: HeaderSource["request"], seeds: number): string {
   // A scenario in memory has no file but the folder's copy.
-  return [
-    sweepCommand(text === undefined ? file : SCENARIO_FILE),
-    ...seedArgs,
-    ...changes,
-    "--seeds",
-    seeds,
-    ...flipArgs,
-  ].join(" ");
+  const command = sweepCommand(text === undefined ? file : SCENARIO_FILE);
+  const options = [...(seed === undefined ? [] : ["--seed", seed]), ...set.flatMap((one) => ["--set", one])];
+  return [command, ...options.map(quoted), "--seeds", seeds, ...(flip ? ["--flip"] : [])].join(" ");
 }
 
 /** Maps each report-on-change kind to its counterpart that sends every reading. */
@@ -143,15 +126,13 @@ export function findSuppressionPairs(protocols: Protocols): readonly SilencePair
     const { kind, delta, ...others } = settings as { readonly kind: string; readonly delta?: number };
     return {
       name,
-      isQuiet: delta !== undefined,
+      hasDeadband: delta !== undefined,
       rest: canonicalJson({ ...others, kind: UNSUPPRESSED_KINDS[kind] ?? kind }),
     };
   });
-  return all
-    .filter(({ isQuiet: hasDeadband }) => !hasDeadband)
-    .flatMap((plain) =>
-      all
-        .filter(({ isQuiet: hasDeadband, rest }) => hasDeadband && rest === plain.rest)
-        .map((suppressed) => ({ everyReading: plain.name, changes: suppressed.name })),
-    );
+  return all.flatMap((plain) =>
+    all
+      .filter(({ hasDeadband, rest }) => !plain.hasDeadband && hasDeadband && rest === plain.rest)
+      .map((suppressed) => ({ everyReading: plain.name, changes: suppressed.name })),
+  );
 }

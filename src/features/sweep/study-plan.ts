@@ -9,8 +9,11 @@ import {
   type ReadFile,
   readScenario,
 } from "../../platform/node/scenario-file.ts";
+import { build } from "../../run/setup/build.ts";
 import { nodeNameSettings } from "../../run/setup/node-names.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
 import { buildWorld } from "../../run/setup/world.ts";
+import { problemAt } from "../../scenario/problem.ts";
 import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
 import { countCells, enumerateCells } from "../../scenario/sweep/cells.ts";
 import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
@@ -19,8 +22,9 @@ import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import type { RunnablePlan } from "../../study/runner.ts";
 import { computeCacheKeys } from "../../study/store/cache-keys.ts";
 import type { PlannedCell } from "../../study/store/sweep-store.ts";
+import { planSensitivity, type SensitivityPlan } from "../../study/variations/sensitivity-plan.ts";
+import { findSensitivityRanges } from "../../study/variations/sensitivity-ranges.ts";
 import { InputFiles } from "./input-files.ts";
-import { planSensitivity, type SensitivityPlan } from "./sensitivity-plan.ts";
 import { buildStudyHeader } from "./study-header.ts";
 
 export interface StudyRequest extends Request {
@@ -74,16 +78,13 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const { axes, except } = study;
   const inputFiles = new InputFiles(file, read);
   const tryOpen = (parameters: Parameters): OpenResult => openLoaded(study.scenario(parameters), base, inputFiles.read);
-  const open = (parameters: Parameters) => requireOpened(tryOpen(parameters));
   const [first] = enumerateCells(axes, except);
-  const opened = open(first!.parameters);
-  checkSweptNames(opened, axes, base, (changes) => open({ ...first!.parameters, ...changes }));
+  const openFirst = (changes: Parameters) => tryOpen({ ...first!.parameters, ...changes });
+  const opened = requireOpened(openFirst({}));
+  checkSweptNames(opened, axes, base, openFirst);
   const { scenario, files } = opened;
   const cells = countCells(axes, except);
-  const flip = request.flip
-    ? planSensitivity({ file, axes, opened, cells, open: (changes) => tryOpen({ ...first!.parameters, ...changes }) })
-    : undefined;
-  const nameOf = (absolute: string) => inputFiles.relativeName(absolute);
+  const flip = request.flip ? planFlip(file, axes, cells, openFirst) : undefined;
   const hashes = files.map(({ sha256 }) => sha256);
   const fingerprintInputs: unknown[] = [scenario.sha256, scenario.readable, axes, except, hashes];
   if (flip !== undefined) fingerprintInputs.push(flip.planned);
@@ -102,8 +103,8 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
     *cells() {
       for (const [step, { changes, listed }] of (flip?.steps ?? [{ changes: {}, listed: {} }]).entries()) {
         for (const { index, parameters } of enumerateCells(axes, except)) {
-          const { scenario, files } = open({ ...parameters, ...changes });
-          const placed = files.map((file) => ({ ...file, place: nameOf(file.absolute) }));
+          const { scenario, files } = requireOpened(tryOpen({ ...parameters, ...changes }));
+          const placed = files.map((file) => ({ ...file, place: inputFiles.relativeName(file.absolute) }));
           yield {
             index: step * cells + index,
             parameters: { ...parameters, ...listed },
@@ -127,7 +128,7 @@ function checkSweptNames(
   { scenario }: OpenedScenario,
   axes: readonly SweptAxis[],
   request: Request,
-  open: (changes: Parameters) => OpenedScenario,
+  open: (changes: Parameters) => OpenResult,
 ): void {
   const nameSettings = nodeNameSettings(scenario.settings);
   const swept = axes.filter(({ paths }) =>
@@ -135,8 +136,44 @@ function checkSweptNames(
   );
   for (const { paths, steps } of swept) {
     for (const values of steps.slice(0, MAX_CHECKED_VALUES)) {
-      const opened = open(Object.fromEntries(paths.map((path, i) => [path, values[i]!])));
+      const opened = requireOpened(open(Object.fromEntries(paths.map((path, i) => [path, values[i]!]))));
       withSetupErrors(request, opened.scenario, () => buildWorld(opened.scenario, opened.text));
     }
+  }
+}
+
+/**
+ * Plans `--flip`.
+ * @param open opens the first cell with overrides
+ * @throws {ScenarioError} if factors are already swept, or nothing can be varied
+ */
+function planFlip(file: string, axes: readonly SweptAxis[], cells: number, open: (changes: Parameters) => OpenResult) {
+  const place = { file, line: undefined, column: undefined };
+  const factor = axes.find(({ isChoice }) => !isChoice);
+  if (factor !== undefined) {
+    const found = `several values of ${factor.paths.join(" with ")}`;
+    const expected = "a single combination of factors, whose conclusion --flip tests";
+    const hint = `give it one value, as in --set ${factor.paths[0]}=${factor.steps[0]![0]}; --flip varies the factors itself`;
+    throw new ScenarioError([problemAt(place, ["sweep"], { found, expected, hint }, "")]);
+  }
+  const ranges = findSensitivityRanges(requireOpened(open({})).scenario, new Set(axes.flatMap(({ paths }) => paths)));
+  const plan = planSensitivity(ranges, cells, (changes) => {
+    const problem = findSetupProblem(open(changes));
+    return problem && `found ${problem.found}, expected ${problem.expected}.`;
+  });
+  if (plan.planned.ranges.length > 0) return plan;
+  const problem = { found: "none of them", expected: "a setting that --flip varies, such as a listening interval" };
+  throw new ScenarioError([problemAt(place, [], problem, "")]);
+}
+
+/** Why the world cannot be built; `undefined` if it can. */
+function findSetupProblem(opened: OpenResult) {
+  if (!opened.ok) return opened.problems[0];
+  try {
+    build(opened.scenario, opened.text);
+    return undefined;
+  } catch (error) {
+    if (error instanceof SetupError) return error;
+    throw error;
   }
 }

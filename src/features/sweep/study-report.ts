@@ -2,7 +2,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Answer as ShownAnswer } from "../../../reports/answer/answer.ts";
-import { shellQuote } from "../../platform/node/command.ts";
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import type { StudyComparison } from "../../study/comparison.ts";
 import { compareStudy } from "../../study/comparison.ts";
@@ -20,27 +19,21 @@ import { sensitivityData } from "../../views/study/sensitivity.ts";
 import type { StudyView } from "../../views/study/view.ts";
 import { buildStudyView } from "../../views/study/view.ts";
 import { loadAdvice } from "../advise/advice-file.ts";
-import { pageAnswer, sweepAnswer } from "../compare/sweep-answer.ts";
-import { buildExplorer } from "../plot/explorer-data.ts";
-import type { RunCommands } from "../plot/outliers.ts";
-import { ratioFigures } from "../plot/ratio-figures.ts";
+import { pageAnswer, type RunCommands, sweepAnswer } from "../compare/index.ts";
+import { buildExplorer, ratioFigures } from "../plot/index.ts";
 import { loadFaultSummary } from "./fault-summary-file.ts";
 
 /** Cell numbers come from the store: excluded combinations get none, so the axes do not determine them. */
 export function runCommandsIn(folder: string): RunCommands {
   const path = join(folder, RESULTS_FILE);
-  if (!existsSync(path)) return { folder, quoted: shellQuote, cells: new Map() };
+  if (!existsSync(path)) return { folder, cells: new Map() };
   const db = openDatabase(path);
   try {
     db.exec("PRAGMA busy_timeout = 10000");
     const rows = db.prepare(
       "SELECT a.key, min(c.cell) cell FROM cell_arms c JOIN arms a ON a.id = c.arm GROUP BY a.id",
     );
-    return {
-      folder,
-      quoted: shellQuote,
-      cells: new Map(rows.all().map(({ key, cell }) => [String(key), Number(cell)])),
-    };
+    return { folder, cells: new Map(rows.all().map(({ key, cell }) => [String(key), Number(cell)])) };
   } finally {
     db.close();
   }
@@ -85,17 +78,8 @@ export function buildStudyReport(folder: string, fullStudy: Study): StudyReport 
   const answer = sweepAnswer(study, verdict, view, runs);
   const explorer = buildExplorer(study, runs);
   const top = advice === undefined && { comparison: pageAnswer(answer) };
-  return {
-    verdict,
-    answer,
-    view: {
-      ...view,
-      ...top,
-      explorer,
-      figures: ratioFigures(study),
-      broken: loadFaultSummary(folder, view) ?? view.broken,
-    },
-  };
+  const broken = loadFaultSummary(folder, view) ?? view.broken;
+  return { verdict, answer, view: { ...view, ...top, explorer, figures: ratioFigures(study), broken } };
 }
 
 /**

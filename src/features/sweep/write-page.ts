@@ -19,13 +19,11 @@ import { bestSettingOverrides } from "./best-settings.ts";
 import { saveFaultSummary } from "./fault-summary-file.ts";
 import { findMissedAlarmScene } from "./missed-alarm-scene.ts";
 
-// The scenario embedded in a study's page: the first seed with the best settings.
-
 /** Larger logs are not embedded, to keep the page fast. Our choice, as for the copies in a run's folder. */
 const LOG_BYTES_MAX = 5_000_000;
 
 /**
- * Builds the page's scenario; `undefined` if the folder has none that this version can read.
+ * Builds the page's scenario, with the first seed and best settings; `undefined` if the folder has none that this version can read.
  * @param logsOf the scenario file whose logs are embedded, if any
  */
 function studyPageScenario(
@@ -50,9 +48,7 @@ export function pickInferenceProtocols(best: readonly ArmSummary[]): readonly st
     isInference(arm) && arm.worlds.some((world) => (world?.bytesOnAir ?? 0) > 0);
   const distributed = best.find(isDistributed);
   const other = best.find((one) => !isDistributed(one)) ?? best.find((one) => one !== distributed);
-  return distributed === undefined
-    ? []
-    : [distributed, ...(other === undefined ? [] : [other])].map(({ arm }) => arm.protocol);
+  return distributed === undefined ? [] : [distributed, other].flatMap((one) => one?.arm.protocol ?? []);
 }
 
 function readSmallLog({ absolute }: FileReference): string | undefined {

@@ -2,9 +2,10 @@
  * Attributes savings to single design differences, such as suppression, payload format or transport. Each compares two protocols on the
  * same seeds that, judging by kind and traffic, differ only in that respect.
  */
+
 import { meanOf } from "../../run/statistics/averages.ts";
 import { type Comparison, comparePaired, isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
-import type { Arm, Measures, Study } from "../study.ts";
+import type { Arm, Study } from "../study.ts";
 import { STUDY_ALPHA } from "./conclusion.ts";
 import { isInference } from "./contestants.ts";
 import { chooseCostMetric, EQUIVALENCE_MARGIN, runCost } from "./cost-metric.ts";
@@ -19,6 +20,7 @@ import {
   ReliabilityTotals,
   sumReliability,
 } from "./reliability-target.ts";
+import { factorBetween, type Traffic, trafficProfile } from "./traffic.ts";
 import { alphaShareOfLastChoice, isRunning, isTuningSeed, type TuningRule } from "./tuning.ts";
 
 /** Message counts within this fraction imply the same suppression. */
@@ -41,15 +43,7 @@ export interface AttributedSaving {
 }
 
 /** Traffic figures of a protocol's chosen arm. */
-interface TrafficProfile {
-  readonly arm: Arm;
-  readonly messages: number;
-  /** Application bytes per transmission. */
-  readonly bytes: number;
-  /** Transmissions per message, including forwards. */
-  readonly txPerMessage: number;
-  readonly usesTcp: boolean;
-}
+type ArmTraffic = Traffic & { readonly arm: Arm };
 
 /** Returns the effects, suppression first; none with several factor combinations or language models. */
 export function attributeSavings(study: Study): readonly AttributedSaving[] {
@@ -71,7 +65,9 @@ export function attributeSavings(study: Study): readonly AttributedSaving[] {
   const best = bestReliability([...reliability.values()]);
   // Exclude arms that save by failing to deliver.
   const delivering = finalArms.filter((arm) => pooledPdr(reliability.get(arm)!) >= MIN_RELATIVE_PDR * best.pdr);
-  const profiles = delivering.flatMap((arm) => trafficProfile(arm, testSeeds) ?? []);
+  const profiles = delivering
+    .map((arm) => ({ arm, ...trafficProfile(testSeeds.flatMap((seedIndex) => arm.worlds[seedIndex] ?? [])) }))
+    .filter(({ bytes }) => bytes > 0);
   const alphaShare = ({ protocol }: Arm) =>
     alphaShareOfLastChoice(chosen.find(([arm]) => arm?.protocol === protocol)!.map(({ id }) => id));
   const pairs = findAblationPairs(profiles);
@@ -104,124 +100,81 @@ function choicesAfterEachSeed(
   tuningSeeds: readonly number[],
   { kind, mayMiss }: TuningRule,
 ): readonly Arm[] {
-  const tallies = new Map(all.map((arm) => [arm, { needs: [] as number[], service: new ReliabilityTotals(arm) }]));
+  const tallies = new Map(all.map((arm) => [arm, { costs: [] as number[], reliability: new ReliabilityTotals(arm) }]));
   return tuningSeeds.flatMap((seedIndex) => {
     if (all.some((arm) => isRunning(arm) && arm.worlds[seedIndex] === undefined)) return [];
     for (const [arm, tally] of tallies) {
       const world = arm.worlds[seedIndex];
       if (world === undefined) continue;
-      tally.needs.push(runCost(world, kind));
-      tally.service.add(world);
+      tally.costs.push(runCost(world, kind));
+      tally.reliability.add(world);
     }
-    const best = bestReliability([...tallies.values()].map(({ service: reliability }) => reliability));
+    const best = bestReliability([...tallies.values()].map(({ reliability }) => reliability));
     const eligible = arms.filter(
-      (arm) => checkReliabilityTarget(tallies.get(arm)!.service, best, mayMiss) === undefined,
+      (arm) => checkReliabilityTarget(tallies.get(arm)!.reliability, best, mayMiss) === undefined,
     );
     const order = (a: Arm, b: Arm) =>
       eligible.length > 0
-        ? meanOf(tallies.get(a)!.needs) - meanOf(tallies.get(b)!.needs)
-        : pooledMissRate(tallies.get(a)!.service) - pooledMissRate(tallies.get(b)!.service);
+        ? meanOf(tallies.get(a)!.costs) - meanOf(tallies.get(b)!.costs)
+        : pooledMissRate(tallies.get(a)!.reliability) - pooledMissRate(tallies.get(b)!.reliability);
     return (eligible.length > 0 ? eligible : arms).toSorted(order).slice(0, 1);
   });
 }
 
-/** `undefined` if it sent nothing, or the results are too old. */
-function trafficProfile(arm: Arm, testSeeds: readonly number[]): TrafficProfile | undefined {
-  const runs = testSeeds.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
-  const sum = (getValue: (world: Measures) => number | undefined) =>
-    runs.reduce((all, one) => all + (getValue(one) ?? 0), 0);
-  const messages = sum(({ transmissions }) => transmissions);
-  const bytes = sum(({ bytesByLayer }) => bytesByLayer?.application);
-  if (messages === 0 || bytes === 0) return undefined;
-  const txPerMessage = 1 + sum(({ forwards }) => forwards) / messages;
-  const usesTcp = sum(({ bytesByLayer }) => bytesByLayer?.transport) > 0;
-  return { arm, messages: messages / runs.length, bytes: bytes / messages / txPerMessage, txPerMessage, usesTcp };
-}
+/** The arms without and with a difference. */
+type Pair = readonly [from: ArmTraffic, to: ArmTraffic];
+type Profiles = readonly ArmTraffic[];
 
-/** MQTT over LoRa does not use TCP. */
-const isStream = ({ usesTcp }: TrafficProfile): boolean => usesTcp;
-
-type Pair = readonly [part: SavingSource, from: TrafficProfile, to: TrafficProfile];
-
-function findAblationPairs(profiles: readonly TrafficProfile[]): readonly Pair[] {
+function findAblationPairs(profiles: Profiles): readonly (readonly [SavingSource, ...Pair])[] {
   const ofKind = (kind: string) => profiles.filter(({ arm }) => arm.kind === kind);
+  const overTcp = (some: Profiles) => some.filter(({ usesTcp }) => usesTcp);
   const [mqtt, mqttDeadband, sendAll, deadband, resonance] = [
-    ofKind("mqtt"),
-    ofKind("mqtt-deadband"),
-    ofKind("send-all"),
-    ofKind("deadband"),
-    ofKind("resonance"),
-  ];
-  const pair = (part: SavingSource, found: readonly [TrafficProfile, TrafficProfile] | undefined): readonly Pair[] =>
-    found === undefined ? [] : [[part, ...found]];
-  return [
-    ...pair("silence", closestPair(mqtt, mqttDeadband, sizeRatio) ?? closestPair(sendAll, deadband, sizeRatio)),
-    ...pair("form", formatPair(mqtt) ?? formatPair(mqttDeadband)),
-    ...pair(
-      "transport",
-      sameCountPair(mqttDeadband.filter(isStream), deadband) ??
-        sameCountPair(mqtt.filter(isStream), sendAll) ??
-        sameCountPair([...mqttDeadband, ...mqtt].filter(isStream), [...ofKind("mqtt-sn"), ...ofKind("coap")]),
-    ),
-    ...pair(
-      "vectors",
-      closestPair(deadband, resonance, (a, b) => ratio(a.txPerMessage, b.txPerMessage)),
-    ),
-    ...pair("route", routingPair(resonance)),
-  ];
+    "mqtt",
+    "mqtt-deadband",
+    "send-all",
+    "deadband",
+    "resonance",
+  ].map(ofKind);
+  const formatPair = (some: Profiles) => extremePair(some, "bytes", FORMAT_SIZE_FACTOR);
+  const pairs: { readonly [source in SavingSource]: Pair | undefined } = {
+    silence: closestPair(mqtt, mqttDeadband, sizeRatio) ?? closestPair(sendAll, deadband, sizeRatio),
+    form: formatPair(mqtt) ?? formatPair(mqttDeadband),
+    transport:
+      sameCountPair(overTcp(mqttDeadband), deadband) ??
+      sameCountPair(overTcp(mqtt), sendAll) ??
+      sameCountPair(overTcp([...mqttDeadband, ...mqtt]), ["mqtt-sn", "coap"].flatMap(ofKind)),
+    vectors: closestPair(deadband, resonance, (a, b) => factorBetween(a.txPerMessage, b.txPerMessage)),
+    route: extremePair(resonance, "txPerMessage", 2),
+  };
+  return Object.entries(pairs).flatMap(([source, pair]) => (pair ? [[source as SavingSource, ...pair] as const] : []));
 }
 
-type Distance = (a: TrafficProfile, b: TrafficProfile) => number;
-
-function closestPair(
-  some: readonly TrafficProfile[],
-  others: readonly TrafficProfile[],
-  distance: Distance,
-): readonly [TrafficProfile, TrafficProfile] | undefined {
+function closestPair(some: Profiles, others: Profiles, distance: (...pair: Pair) => number): Pair | undefined {
   const pairs = some.flatMap((a) => others.filter((b) => b !== a).map((b) => [a, b] as const));
   return pairs.toSorted((x, y) => distance(...x) - distance(...y))[0];
 }
 
-function sameCountPair(
-  some: readonly TrafficProfile[],
-  others: readonly TrafficProfile[],
-): readonly [TrafficProfile, TrafficProfile] | undefined {
+function sameCountPair(some: Profiles, others: Profiles): Pair | undefined {
   const found = closestPair(some, others, (a, b) => (hasSameCount(a, b) ? sizeRatio(a, b) : Number.POSITIVE_INFINITY));
   return found !== undefined && hasSameCount(...found) ? found : undefined;
 }
 
-/** The longest and shortest payload format of a protocol, at equal message counts. */
-function formatPair(profiles: readonly TrafficProfile[]): readonly [TrafficProfile, TrafficProfile] | undefined {
-  const [first, ...others] = profiles.toSorted((a, b) => b.bytes - a.bytes);
-  const last = others.findLast((one) => hasSameCount(first!, one) && first!.bytes > FORMAT_SIZE_FACTOR * one.bytes);
-  return last && [first!, last];
+/** The arms with the largest and the smallest figure at equal message counts, if they differ by more than a factor. */
+function extremePair(profiles: Profiles, figure: "bytes" | "txPerMessage", factor: number): Pair | undefined {
+  const [largest, ...others] = profiles.toSorted((a, b) => b[figure] - a[figure]);
+  const smallest = others.findLast((one) => hasSameCount(largest, one) && largest[figure] > factor * one[figure]);
+  return smallest && [largest, smallest];
 }
 
-/** The arms of a protocol with the most and fewest forwards, at equal message counts. */
-function routingPair(profiles: readonly TrafficProfile[]): readonly [TrafficProfile, TrafficProfile] | undefined {
-  const [first, ...others] = profiles.toSorted((a, b) => b.txPerMessage - a.txPerMessage);
-  const last = others.findLast((one) => hasSameCount(first!, one) && first!.txPerMessage > 2 * one.txPerMessage);
-  return last && [first!, last];
-}
-
-function hasSameCount(a: TrafficProfile, b: TrafficProfile): boolean {
+function hasSameCount(a: Traffic, b: Traffic): boolean {
   return Math.abs(a.messages - b.messages) <= COUNT_TOLERANCE * Math.max(a.messages, b.messages);
 }
 
-function sizeRatio(a: TrafficProfile, b: TrafficProfile): number {
-  return ratio(a.bytes, b.bytes);
-}
-
-function ratio(x: number, y: number): number {
-  return Math.max(x, y) / Math.min(x, y);
-}
+const sizeRatio = (a: Traffic, b: Traffic): number => factorBetween(a.bytes, b.bytes);
 
 /** Uses the reliability target's tolerance to decide what counts as equal. */
 function extraMissRate(from: Arm, to: Arm, testSeeds: readonly number[]): number {
-  const [before, after] = [from, to].map((arm) => sumReliability(arm, testSeeds)) as [
-    ReliabilityTotals,
-    ReliabilityTotals,
-  ];
+  const [before, after] = [from, to].map((arm) => sumReliability(arm, testSeeds));
   const isEquivalent = [before, after].every(
     (one) => checkReliabilityTarget(one, bestReliability([before, after]), undefined) !== "missed",
   );

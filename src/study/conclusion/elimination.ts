@@ -33,16 +33,10 @@ export function findBeatenArms(study: Study, minSeeds: number): ReadonlySet<stri
   if (needsAllArms) return new Set();
   const kind = chooseCostMetric(study);
   const groups = groupByFactors(toComparableStudy(study).arms.filter(({ readsTruth }) => !readsTruth));
-  return new Set(
-    groups.flatMap((arms) => beatenAmong(arms, { kind, worlds: minSeeds, mayMiss: study.verdict?.mayMiss })),
-  );
+  return new Set(groups.flatMap((arms) => beatenAmong(arms, { kind, mayMiss: study.verdict?.mayMiss }, minSeeds)));
 }
 
-interface EliminationRule extends TuningRule {
-  readonly worlds: number;
-}
-
-function beatenAmong(arms: readonly Arm[], { kind, worlds: minSeeds, mayMiss }: EliminationRule): readonly string[] {
+function beatenAmong(arms: readonly Arm[], { kind, mayMiss }: TuningRule, minSeeds: number): readonly string[] {
   const contest = defineContest(arms);
   const eligible = arms.filter((arm) => checkReliabilityTarget(sumReliability(arm), PERFECT, mayMiss) === undefined);
   const best = bestPerContestant(eligible, contest, kind);
@@ -77,8 +71,8 @@ function missesNoMore(one: Arm, other: Arm): boolean {
 }
 
 /** The cheapest arm of each contestant, cheapest first. */
-function bestPerContestant(arms: readonly Arm[], { contestantOf: of }: Contest, kind: CostMetric): readonly Arm[] {
-  const costs = arms.map((arm) => ({ arm, need: meanCost(arm, kind) }));
-  const sorted = costs.toSorted((a, b) => a.need - b.need).map(({ arm }) => arm);
-  return [...Map.groupBy(sorted, of).values()].map(([first]) => first!);
+function bestPerContestant(arms: readonly Arm[], { contestantOf }: Contest, kind: CostMetric): readonly Arm[] {
+  const costs = arms.map((arm) => ({ arm, cost: meanCost(arm, kind) }));
+  const sorted = costs.toSorted((a, b) => a.cost - b.cost).map(({ arm }) => arm);
+  return [...Map.groupBy(sorted, contestantOf).values()].map(([first]) => first!);
 }

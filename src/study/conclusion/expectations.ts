@@ -1,4 +1,5 @@
 /** Tests a scenario's `expect` assertions statistically over a study's runs. */
+
 import { evaluateExpectation } from "../../run/expect/check.ts";
 import type { Expectation } from "../../run/expect/parse-expectation.ts";
 import { parseExpectations } from "../../run/expect/parse-expectation.ts";
@@ -6,6 +7,7 @@ import { bisectFirst } from "../../run/statistics/bisect.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { type BoundErrors, proportionBounds } from "../../run/statistics/proportion-sequence.ts";
 import type { Arm, Parameters, Study } from "../study.ts";
+import { parametersOf } from "../study.ts";
 import { STUDY_ALPHA } from "./conclusion.ts";
 import { completedRuns, quartiles } from "./quartiles.ts";
 
@@ -95,7 +97,7 @@ function evaluateArm(expected: Expectation, arm: Arm, errors: BoundErrors): Expe
   const why = values.find((one) => one.why !== undefined)?.why;
   return {
     protocol: arm.protocol,
-    settings: { ...arm.circumstances, ...arm.choices },
+    settings: parametersOf(arm),
     outcome: share.low >= required ? "met" : share.high < required ? "not met" : "open",
     ...counts,
     share,

@@ -1,5 +1,7 @@
 /** Arms are compared only within the same combination of factors. */
+
 import type { Arm, Parameters, Study } from "../study.ts";
+import { parametersOf } from "../study.ts";
 
 /** Groups arms by their factors, in order of first appearance. */
 export function groupByFactors(arms: readonly Arm[]): readonly (readonly Arm[])[] {
@@ -18,12 +20,5 @@ export function toComparableStudy(study: Study): Study {
   const realisable = study.arms.filter(({ readsTruth }) => !readsTruth);
   const groups = groupByFactors(realisable);
   if (groups.length < 2 || groups.some((arms) => arms.length > 1)) return study;
-  return {
-    ...study,
-    arms: study.arms.map(({ choices, circumstances, ...arm }) => ({
-      ...arm,
-      choices: { ...circumstances, ...choices },
-      circumstances: {},
-    })),
-  };
+  return { ...study, arms: study.arms.map((arm) => ({ ...arm, choices: parametersOf(arm), circumstances: {} })) };
 }

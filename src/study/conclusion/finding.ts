@@ -253,13 +253,10 @@ function compareThird(best: Arm, rivals: readonly Arm[], tuning: TuningResult, {
 }
 
 /** Returns MQTT and Resonance, with `other` replacing an absent side; without sides, the two best. */
-export function comparedPair(
-  choice: TuningChoice | undefined,
-  { isByFamily: isOfSides }: Contest,
-): readonly (Arm | undefined)[] {
+export function comparedPair(choice: TuningChoice | undefined, { isByFamily }: Contest): readonly (Arm | undefined)[] {
   if (choice === undefined) return [];
   const { chosen } = choice;
-  if (!isOfSides) return [...chosen.values()].slice(0, 2);
+  if (!isByFamily) return [...chosen.values()].slice(0, 2);
   return (["MQTT", "Resonance"] as const).map((side) => chosen.get(side) ?? chosen.get("other"));
 }
 

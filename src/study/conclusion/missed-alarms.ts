@@ -43,7 +43,7 @@ export interface MissStatistics {
 export function missStatistics(arm: Arm): MissStatistics | undefined {
   if (isInference(arm)) return undefined;
   const counts = completedRuns(arm).flatMap((world) => countRunMisses(world) ?? []);
-  const spread = quartiles(counts.map(({ missed, total: of }) => missed / of));
+  const spread = quartiles(counts.map(({ missed, total }) => missed / total));
   if (spread === undefined) return undefined;
   const missed = sumOf(counts.map((one) => one.missed));
   const events = sumOf(counts.map((one) => one.total));
@@ -55,7 +55,7 @@ export function missStatistics(arm: Arm): MissStatistics | undefined {
     return { missed, events, share, spread, alarms: logged.length, everMissed, interval: wilsonInterval(cases) };
   }
   const cases = counts.map(
-    ({ missed, total: of, countsPerEvent: each }): HitCount => ({ hits: missed / each, of: of / each }),
+    ({ missed, total, countsPerEvent }): HitCount => ({ hits: missed / countsPerEvent, of: total / countsPerEvent }),
   );
   const alarms = Math.round(sumOf(cases.map(({ of }) => of)));
   const interval = counts.length < 2 ? undefined : wilsonInterval(cases);

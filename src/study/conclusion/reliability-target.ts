@@ -122,6 +122,6 @@ function missesMoreThanBest(totals: ReliabilityTotals, best: BestReliability): b
   return extraMisses > MAX_EXTRA_MISS_RATE * events && !isFew;
 }
 
-function countsPerEvent({ events, distinctEvents: distinct }: ReliabilityTotals): number {
-  return distinct === 0 ? 1 : events / distinct;
+function countsPerEvent({ events, distinctEvents }: ReliabilityTotals): number {
+  return distinctEvents === 0 ? 1 : events / distinctEvents;
 }

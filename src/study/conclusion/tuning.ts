@@ -62,21 +62,22 @@ export function tuneContestants(arms: readonly Arm[], contest: Contest, rule: Tu
   const activeArms = realisable.filter((arm) => isRunning(arm) && arm.worlds.some((world) => world !== undefined));
   const seedIndices = [...Array(Math.max(0, ...activeArms.map(({ worlds }) => worlds.length))).keys()];
   const isComplete = (seedIndex: number) => activeArms.every(({ worlds }) => worlds[seedIndex] !== undefined);
-  const { contestants, isByFamily: isOfSides } = contest;
-  if (realisable.length === contestants.length && (isOfSides || contestants.length <= CONTESTANTS_COMPARED)) {
-    const complete = seedIndices.filter(isComplete);
-    const choices = choicesAfterEachSeed(activeArms, complete, { ...rule, contest }, complete.length - 1);
-    return { contest, choices, needsTuning: false, judging: seedIndices };
-  }
-  return {
-    contest,
-    choices: choicesAfterEachSeed(activeArms, seedIndices.filter(isTuningSeed).filter(isComplete), {
-      ...rule,
-      contest,
-    }),
-    needsTuning: true,
-    judging: seedIndices.filter((seedIndex) => !isTuningSeed(seedIndex)),
-  };
+  const { contestants, isByFamily } = contest;
+  const needsTuning =
+    realisable.length !== contestants.length || (!isByFamily && contestants.length > CONTESTANTS_COMPARED);
+  const tuningSeeds = seedIndices.filter((index) => (!needsTuning || isTuningSeed(index)) && isComplete(index));
+  const judging = seedIndices.filter((index) => !(needsTuning && isTuningSeed(index)));
+  const totals = activeArms.map((arm) => ({ arm, cost: 0, reliability: new ReliabilityTotals(arm) }));
+  const choices = tuningSeeds.flatMap((seedIndex) => {
+    for (const total of totals) {
+      const run = total.arm.worlds[seedIndex]!;
+      total.cost += runCost(run, rule.kind);
+      total.reliability.add(run);
+    }
+    // Without tuning, only the latest choice matters.
+    return needsTuning || seedIndex === tuningSeeds.at(-1) ? chooseArms(totals, contest, rule.mayMiss) : [];
+  });
+  return { contest, choices, needsTuning, judging };
 }
 
 /** Share of α spent on the first choice; six agreeing seeds then suffice. */
@@ -99,20 +100,17 @@ export function alphaShareOfLastChoice(choices: readonly string[]): number {
  * Returns the share of the error probability allotted to the latest choice, among all choices made.
  * @param nameOf identifies the aspect of a choice that is tested
  */
-export function alphaShare(
-  { choices, needsTuning: hasSettings }: TuningResult,
-  nameOf: (choice: TuningChoice) => string,
-): number {
-  return hasSettings ? alphaShareOfLastChoice(choices.map(nameOf)) : 1;
+export function alphaShare({ choices, needsTuning }: TuningResult, nameOf: (choice: TuningChoice) => string): number {
+  return needsTuning ? alphaShareOfLastChoice(choices.map(nameOf)) : 1;
 }
 
 /** Returns how many seeds must run to gain `judging` more evaluation seeds. */
 export function seedsNeededFor(
   judging: number,
-  { judging: seedIndices, needsTuning: hasSettings }: TuningResult,
+  { judging: seedIndices, needsTuning }: TuningResult,
   arms: readonly Arm[],
 ): number {
-  if (!hasSettings) return judging;
+  if (!needsTuning) return judging;
   const last = seedIndices.findLast((seedIndex) => arms.every(({ worlds }) => worlds[seedIndex] !== undefined));
   let needed = 0;
   for (let left = judging; left > 0; needed++) if (!isTuningSeed((last ?? 0) + 1 + needed)) left--;
@@ -122,24 +120,6 @@ export function seedsNeededFor(
 /** Whether an arm has not been eliminated. */
 export function isRunning({ droppedAfter }: Arm): boolean {
   return droppedAfter === undefined;
-}
-
-/** @param from index of the first choice wanted */
-function choicesAfterEachSeed(
-  arms: readonly Arm[],
-  seedIndices: readonly number[],
-  rule: TuningRule & { readonly contest: Contest },
-  from = 0,
-): readonly TuningChoice[] {
-  const records = arms.map((arm) => ({ arm, cost: 0, reliability: new ReliabilityTotals(arm) }));
-  return seedIndices.flatMap((seedIndex, i) => {
-    for (const record of records) {
-      const world = record.arm.worlds[seedIndex]!;
-      record.cost += runCost(world, rule.kind);
-      record.reliability.add(world);
-    }
-    return i < from ? [] : chooseArms(records, rule.contest, rule.mayMiss);
-  });
 }
 
 function chooseArms(records: readonly ArmTotals[], contest: Contest, mayMiss: MayMiss): TuningChoice {

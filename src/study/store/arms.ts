@@ -78,7 +78,7 @@ export function buildArms(
       circumstances: Object.fromEntries(entries.filter(([path]) => !tuned.has(path))),
       worlds: truncate(worlds),
       ...(hasFailed && { hasFailed }),
-      ...(droppedAfter !== undefined && { droppedAfter: droppedAfter }),
+      ...(droppedAfter !== undefined && { droppedAfter }),
       ...(fates && { fates: truncate(fates) }),
     };
   });

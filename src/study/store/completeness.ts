@@ -12,20 +12,6 @@ const SURPLUS_RESULTS_SQL = `FROM json_each(?) d JOIN arms a ON a.key = d.key JO
   JOIN seeds s ON s.seed = p.value JOIN results r ON r.seed = s.id AND r.arm = a.id
   WHERE r.code = (SELECT id FROM codes WHERE code = ?)`;
 
-/**
- * Counts the results beyond each eliminated arm's last seed.
- * @param seeds the study's seeds, in order
- */
-function countSurplusResults(
-  store: StoreConnection,
-  code: string,
-  seeds: readonly string[],
-  dropped: EliminatedArms,
-): number {
-  const [all, after] = [JSON.stringify(seeds), JSON.stringify(dropped)];
-  return Number(store.statement(`SELECT count(*) n ${SURPLUS_RESULTS_SQL}`).get(after, all, code)!.n);
-}
-
 /** Creates the table `temp.ahead` with the ids of the surplus results. */
 export function createSurplusTable(
   store: StoreConnection,
@@ -68,7 +54,8 @@ export function findResultGaps(
   const { arms, done, failed } = store.counts(code, seeds);
   const skipped = Object.values(dropped).reduce((sum, worlds) => sum + Math.max(0, seeds.length - worlds), 0);
   const total = arms * seeds.length - skipped;
-  const missing = total - done - failed + countSurplusResults(store, code, seeds, dropped);
+  const surplus = store.statement(`SELECT count(*) n ${SURPLUS_RESULTS_SQL}`);
+  const missing = total - done - failed + Number(surplus.get(JSON.stringify(dropped), JSON.stringify(seeds), code)!.n);
   return { missing, all: total, shards: missing === 0 ? [] : shardsMissing(store, code, seeds) };
 }
 

@@ -32,18 +32,11 @@ export class MemoryStore implements StudyStore {
     const ids = new Map<string, number>();
     for (const { index, parameters, world, arms } of plan.cells()) {
       if (!ids.has(world.key)) ids.set(world.key, this.#worlds.push(JSON.stringify(world.settings)) - 1);
+      const worldId = ids.get(world.key)!;
       for (const { key, protocol, kind, entry } of arms) {
         const id = ids.get(key) ?? this.#arms.length;
         ids.set(key, id);
-        this.#arms[id] ??= {
-          id,
-          key,
-          protocol,
-          kind,
-          entry: JSON.stringify(entry),
-          world: ids.get(world.key)!,
-          own: 1,
-        };
+        this.#arms[id] ??= { id, key, protocol, kind, entry: JSON.stringify(entry), world: worldId, own: 1 };
         this.#cellArms.push({ cell: index, arm: id, protocol, parameters: () => parameters });
       }
     }

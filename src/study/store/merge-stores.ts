@@ -19,9 +19,16 @@ export interface DigestConflict {
 }
 
 interface StoredResult {
+  readonly id: number;
   readonly digest: string | null;
   readonly failure: string | null;
 }
+
+type SourceRow = StoredResult &
+  Readonly<Record<"arm" | "code_id" | "seed_id" | "took_s", number> & Record<"code" | "version" | "seed", string>> & {
+    readonly metrics: Uint8Array | null;
+    readonly sum: number | null;
+  };
 
 /** Rows per query. */
 const PAGE = 1000;
@@ -44,28 +51,21 @@ export function mergeResults(target: SweepStore, from: SweepStore): readonly Dig
     const readOutcomes = createAlarmOutcomeReader(from);
     const damaged: number[] = [];
     for (let last = 0; ; ) {
-      const rows = page.all(last);
+      const rows = page.all(last) as unknown as readonly SourceRow[];
       for (const row of rows) {
-        if (row.failure === null && !isResultIntact(row as unknown as Parameters<typeof isResultIntact>[0]))
-          damaged.push(Number(row.id));
-        const { id: arm, protocol } = arms.get(Number(row.arm))!;
-        const seed = String(row.seed);
-        const key = [
-          target.ensureRow("codes", String(row.code), () => [String(row.version)]),
-          target.ensureRow("seeds", seed),
-          arm,
-        ];
-        const existing = findExisting.get(...key) as (StoredResult & { readonly id: number }) | undefined;
-        const digests = collectDigests(existing, row as unknown as StoredResult);
-        if (supersedes(row as unknown as StoredResult, existing)) {
-          const failure = row.failure as string | null;
-          const metrics = row.metrics === null ? null : numbersOf(row.metrics as Uint8Array);
-          const digest = row.digest as string | null;
-          const sum =
-            failure !== null || metrics === null ? null : resultChecksum({ arm, seed, digest: digest! }, metrics);
-          put.run(...key, digest, failure, Number(row.took_s), metrics, sum);
-          const fates = readOutcomes?.({ code: Number(row.code_id), seed: Number(row.seed_id), arm: Number(row.arm) });
-          if (fates !== undefined) storeAlarmOutcomes(target, { code: key[0]!, seed: key[1]!, arm }, fates);
+        const { seed, digest, failure } = row;
+        if (failure === null && !isResultIntact({ ...row, digest: digest!, metrics: row.metrics! }))
+          damaged.push(row.id);
+        const { id: arm, protocol } = arms.get(row.arm)!;
+        const key = [target.ensureRow("codes", row.code, () => [row.version]), target.ensureRow("seeds", seed), arm];
+        const existing = findExisting.get(...key) as StoredResult | undefined;
+        const digests = collectDigests(existing, row);
+        if (supersedes(row, existing)) {
+          const metrics = row.metrics && numbersOf(row.metrics);
+          const sum = failure === null ? metrics && resultChecksum({ arm, seed, digest: digest! }, metrics) : null;
+          put.run(...key, digest, failure, row.took_s, metrics, sum);
+          const fates = readOutcomes?.({ code: row.code_id, seed: row.seed_id, arm: row.arm });
+          if (fates !== undefined) storeAlarmOutcomes(target, { code: key[0], seed: key[1], arm }, fates);
         } else if (digests.length > 1) mark.run(differenceText(digests), existing!.id);
         if (digests.length > 1) conflicts.push({ protocol, seed, digests });
       }
@@ -144,12 +144,7 @@ export function* readPlan(store: SweepStore): Generator<PlannedCell> {
       index: Number(id),
       parameters: JSON.parse(String(parameters)),
       world: { key: rows[0]!.world!, settings: JSON.parse(rows[0]!.settings!) },
-      arms: rows.map(({ key, protocol, kind, entry }) => ({
-        key: key!,
-        protocol: protocol!,
-        kind: kind!,
-        entry: JSON.parse(entry!),
-      })),
+      arms: rows.map(({ key, protocol, kind, entry }) => ({ key, protocol, kind, entry: JSON.parse(entry) })),
     };
   }
 }

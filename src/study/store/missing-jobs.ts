@@ -22,22 +22,19 @@ export function groupIntoJobs(rows: readonly ArmRow[], armsMax: number): readonl
   return jobs;
 }
 
-interface MissingJobsQuery {
-  readonly code: string;
-  readonly seeds: readonly string[];
-  /** Maximum simulations per job. */
-  readonly armsMax: number;
-  /** Number of leading cells with the scenario's own settings; default: all. */
-  readonly baselineCells: number | undefined;
-}
-
 /** Rows per query. */
 const PAGE = 500;
 
-/** Yields the missing jobs in seed order, including failed ones. */
+/**
+ * Yields the missing jobs in seed order, including failed ones.
+ * @param ownCells number of leading cells with the scenario's own settings
+ */
 export function* missingJobs(
   store: StoreConnection,
-  { code, seeds, armsMax, baselineCells: ownCells = Number.MAX_SAFE_INTEGER }: MissingJobsQuery,
+  code: string,
+  seeds: readonly string[],
+  armsMax: number,
+  ownCells = Number.MAX_SAFE_INTEGER,
 ): Generator<Job> {
   // Paged instead of one long cursor, since results are written meanwhile.
   const page = store.statement(`

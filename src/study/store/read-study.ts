@@ -1,8 +1,8 @@
 /** Reads a study from a sweep store. */
 
 import type { AlarmFate } from "../../run/result.ts";
-import type { Measures, Parameters, Study } from "../study.ts";
-import { type PlannedFlip, splitSensitivityArms } from "../variations/read-sensitivity.ts";
+import type { Arm, Measures, Parameters, Study } from "../study.ts";
+import type { PlannedFlip } from "../variations/sensitivity-plan.ts";
 import { withStudyWarnings } from "../warnings.ts";
 import { createAlarmOutcomeReader } from "./alarm-outcomes.ts";
 import { buildArms, type CellArm, createMeasuresReader } from "./arms.ts";
@@ -52,7 +52,7 @@ export function readStudy(store: SweepStore, stored: StudyHeader, extraMetrics: 
 }
 
 /** The arms of every cell, in plan order. */
-function* readCellArms(store: SweepStore): Generator<CellArm> {
+export function* readCellArms(store: SweepStore): Generator<CellArm> {
   const cells =
     store.statement(`SELECT c.parameters, m.arm, m.protocol FROM cells c CROSS JOIN cell_arms m ON m.cell = c.id
     ORDER BY c.id, m.place`);
@@ -77,6 +77,8 @@ function readResultsByArm(
   const fates = new Map<number, (readonly AlarmFate[] | undefined)[]>();
   const readOutcomes = createAlarmOutcomeReader(store);
   const damaged: number[] = [];
+  const listFor = <A>(lists: Map<number, (A | undefined)[]>, arm: number) =>
+    lists.get(arm) ?? lists.set(arm, Array(seeds.length).fill(undefined)).get(arm)!;
   const rows = store
     .statement(
       `SELECT r.id, r.code, r.seed seed_id, r.arm, s.seed, r.digest, r.metrics, ${store.sum} sum FROM results r JOIN seeds s ON s.id = r.seed JOIN codes k ON k.id = r.code
@@ -88,9 +90,9 @@ function readResultsByArm(
     const place = seedIndices.get(seed);
     if (!isResultIntact(row)) damaged.push(row.id);
     if (place === undefined) continue;
-    putAt(worlds, arm, place, measuresOf(decodeMetricValues(row.metrics)), seeds.length);
+    listFor(worlds, arm)[place] = measuresOf(decodeMetricValues(row.metrics));
     const outcomes = readOutcomes?.({ code: row.code, seed: row.seed_id, arm });
-    if (outcomes !== undefined) putAt(fates, arm, place, outcomes, seeds.length);
+    if (outcomes !== undefined) listFor(fates, arm)[place] = outcomes;
   }
   if (damaged.length > 0) throw new DamagedResultsError(store, damaged);
   return { worlds, fates };
@@ -107,19 +109,6 @@ interface ResultRow {
   readonly sum: number | null;
 }
 
-/** Sets an element of an arm's list, creating the list if needed. */
-function putAt<A>(
-  lists: Map<number, (A | undefined)[]>,
-  arm: number,
-  seedIndex: number,
-  value: A,
-  length: number,
-): void {
-  const list = lists.get(arm) ?? new Array<undefined>(length).fill(undefined);
-  list[seedIndex] = value;
-  lists.set(arm, list);
-}
-
 /** Decodes a stored result's numbers, in column order. */
 export function decodeMetricValues(bytes: Uint8Array): Float64Array {
   return new Float64Array(bytes.slice().buffer);
@@ -134,4 +123,31 @@ function readFailures(store: SweepStore, code: string): readonly string[] {
     )
     .all(code)
     .map(({ protocol, seed, failure }) => `${protocol}, seed ${seed}: ${failure}`);
+}
+
+/** Splits a plan's arms into the scenario's own and those of the variations. */
+function splitSensitivityArms(
+  store: SweepStore,
+  { cells, ranges }: PlannedFlip,
+  all: readonly Arm[],
+): Pick<Study, "arms" | "flip"> {
+  const byStep = new Map<number, Set<string>>();
+  const rows = store.statement(
+    "SELECT m.cell, a.key FROM cell_arms m JOIN arms a ON a.id = m.arm ORDER BY m.cell, m.place",
+  );
+  for (const { cell, key } of rows.iterate()) {
+    const from = Number(cell) - (Number(cell) % cells);
+    byStep.set(from, (byStep.get(from) ?? new Set()).add(String(key)));
+  }
+  const baselineIds = byStep.get(0) ?? new Set();
+  return {
+    arms: all.filter(({ id }) => baselineIds.has(id)),
+    flip: {
+      ranges: ranges.map(({ steps, ...range }) => ({
+        ...range,
+        steps: steps.map(({ value, from }) => ({ value, arms: [...(byStep.get(from) ?? [])] })),
+      })),
+      arms: all.filter(({ id }) => !baselineIds.has(id)),
+    },
+  };
 }

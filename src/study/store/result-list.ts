@@ -11,7 +11,7 @@ import { checkPlan, isResultIntact, translateCorruptionError } from "./checksums
 import { createSurplusTable } from "./completeness.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
 import { readPlanIdentity, STUDY_KEY } from "./plan-identity.ts";
-import { decodeMetricValues, type StudyHeader } from "./read-study.ts";
+import { decodeMetricValues, readCellArms, type StudyHeader } from "./read-study.ts";
 import { SweepStoreError } from "./store-connection.ts";
 import type { SweepStore } from "./sweep-store.ts";
 
@@ -203,15 +203,7 @@ function* results(
 
 /** Returns a function that nulls the cell settings on which an arm does not depend. */
 function applicableSettings(store: SweepStore): (arm: number, cellSettings: Settings) => Settings {
-  const rows = store.statement(`SELECT m.arm, m.protocol, c.parameters FROM cell_arms m JOIN cells c ON c.id = m.cell
-    ORDER BY m.cell, m.place`);
-  const byArm = parametersByArm(
-    rows.all().map(({ arm, protocol, parameters }) => ({
-      arm: Number(arm),
-      protocol: String(protocol),
-      parameters: () => parseParameters(parameters),
-    })),
-  );
+  const byArm = parametersByArm(readCellArms(store));
   return (arm, cellSettings) =>
     Object.fromEntries(Object.keys(cellSettings).map((path) => [path, byArm.get(arm)![path] ?? null]));
 }
@@ -220,11 +212,7 @@ function applicableSettings(store: SweepStore): (arm: number, cellSettings: Sett
  * Orders seeds by length first, so that hall/2 precedes hall/10.
  * @returns the numbers of cells and seeds, and the most protocols in one cell
  */
-function createSeedOrder(store: SweepStore): {
-  readonly cells: number;
-  readonly seeds: number;
-  readonly armsMax: number;
-} {
+function createSeedOrder(store: SweepStore) {
   store.statement("DROP TABLE IF EXISTS temp.seed_order").run();
   store.statement("CREATE TEMP TABLE seed_order (place INTEGER PRIMARY KEY, id INTEGER, seed TEXT)").run();
   store

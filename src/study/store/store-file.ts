@@ -5,8 +5,7 @@ import type { DatabaseSync } from "node:sqlite";
 import { hasJsonChecksum } from "./checksums.ts";
 import { STUDY_KEY } from "./plan-identity.ts";
 
-// Opens a database with node:sqlite, suppressing the warning that Node 22 prints.
-
+/** Opens a database with node:sqlite, suppressing the warning that Node 22 prints. */
 export function openDatabase(path: string): DatabaseSync {
   const { emitWarning } = process;
   process.emitWarning = () => {};

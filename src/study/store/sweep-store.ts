@@ -22,7 +22,7 @@ type StoreAccess = "begin" | "read";
  * Opens a sweep's database.
  * @throws SweepStoreError if the file is missing, not a store, or of a newer format
  */
-async function openSweepDatabase(path: string, access: StoreAccess): Promise<DatabaseSync> {
+function openSweepDatabase(path: string, access: StoreAccess): DatabaseSync {
   if (access === "read" && !existsSync(path))
     throw new SweepStoreError(`There is no ${path}: name a folder that \`resonance sweep\` has written.`);
   const db = openDatabase(path);
@@ -91,7 +91,7 @@ export class SweepStore implements StoreConnection {
    * @throws SweepStoreError
    */
   static async open(path: string, access: StoreAccess = "begin"): Promise<SweepStore> {
-    return new SweepStore(path, await openSweepDatabase(path, access));
+    return new SweepStore(path, openSweepDatabase(path, access));
   }
 
   close(): void {
@@ -130,7 +130,7 @@ export class SweepStore implements StoreConnection {
 
   /** Simulations that have no result yet: {@link missingJobs}. */
   missing(code: string, seeds: readonly string[], armsMax: number, baselineCells?: number): Generator<Job> {
-    return missingJobs(this, { code, seeds, armsMax, baselineCells });
+    return missingJobs(this, code, seeds, armsMax, baselineCells);
   }
 
   /**

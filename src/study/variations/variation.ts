@@ -1,7 +1,9 @@
 /** Variations: changes to one setting each, which are simulated one at a time on the same seeds. */
+
 import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import type { Arm, Study, SweptValue } from "../study.ts";
+import { parametersOf } from "../study.ts";
 
 export interface Variation {
   readonly path: string;
@@ -45,10 +47,7 @@ export function armsUnder(study: Study, variations: readonly Variation[], variat
     const steps = study.axes.find(({ paths }) => paths[0] === path)?.steps;
     return [path, steps?.[path === variation?.path ? values.lastIndexOf(variation.value) : 0]?.[0]] as const;
   });
-  return study.arms.filter(({ circumstances, choices }) => {
-    const settings = { ...circumstances, ...choices };
-    return required.every(([path, value]) => settings[path] === value);
-  });
+  return study.arms.filter((arm) => required.every(([path, value]) => parametersOf(arm)[path] === value));
 }
 
 /** Twice the distance between nodes; empty if their placement has no spacing. */

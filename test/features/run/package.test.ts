@@ -116,7 +116,13 @@ describe("the library installed as a package", () => {
   });
 
   it("tells its types", () => {
-    const compilerOptions = { module: "nodenext", target: "es2023", strict: true, noEmit: true };
+    const compilerOptions = {
+      module: "nodenext",
+      target: "es2023",
+      strict: true,
+      noEmit: true,
+      skipDefaultLibCheck: true,
+    };
     const options = { ...compilerOptions, types: ["node"], typeRoots: [join(root, "node_modules/@types")] };
     const programs = { "program.mts": PROGRAM, "sample.mts": SAMPLE, "wrong.mts": WRONG };
     for (const [name, text] of Object.entries(programs)) writeFileSync(join(folder, name), text);

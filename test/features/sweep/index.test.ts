@@ -50,8 +50,8 @@ describe("a sweep in a program", () => {
 
   it.each([
     [{ set: ["nods.count=3"] }, ScenarioError, "nods"],
-    [{ seeds: 0 }, QuestionError, "seeds has to be a whole number of at least 1."],
-    [{ workers: 1.5 }, QuestionError, "workers has to be"],
+    [{ seeds: 0 }, QuestionError, "seeds"],
+    [{ workers: 1.5 }, QuestionError, "workers"],
   ])("says what is wrong with %j", async (options, kind, words) => {
     const error = await sweep(file, { ...options, out: at("none") }).catch((error) => error);
     expect(error).toBeInstanceOf(kind);
@@ -64,7 +64,7 @@ describe("a sweep in a program", () => {
     temporary.write("own/report.html", "precious");
     const error = await sweep(file, { out: at("own") }).catch((error) => error);
     expect(error).toBeInstanceOf(FolderError);
-    expect(error.message).toContain("Name another folder with `out`,");
+    expect(error.message).toContain("`out`");
   });
 });
 

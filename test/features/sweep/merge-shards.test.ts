@@ -219,11 +219,9 @@ sweep: { sensor.file: [a.csv, b.csv] }
     const [one, two, three] = places.map((place) => join(place, "out"));
     const all = join(folder, "machines", "all");
     const refused = await called("merge", all, one, two).catch((error) => error);
-    expect(JSON.stringify(refused) + refused.message).toMatch(
-      /different content of b\.csv\. Give every machine the same/,
-    );
+    expect(JSON.stringify(refused) + refused.message).toMatch(/different versions of b\.csv\. Copy the same file/);
     expect(existsSync(all)).toBe(false);
     expect((await mergeShards(all, [one, three])).differences).toEqual([]);
-    await expect(mergeShards(all, [two])).rejects.toThrow("different content of b.csv");
+    await expect(mergeShards(all, [two])).rejects.toThrow("different versions of b.csv");
   });
 });

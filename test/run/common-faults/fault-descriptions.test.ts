@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { renderSummary } from "../../../src/features/compare/run-report.ts";
+import { renderSummary } from "../../../src/features/compare/index.ts";
 import { describeFaults } from "../../../src/run/common-faults/fault-descriptions.ts";
 import { runText } from "../../support/scenarios.ts";
 

@@ -1,6 +1,6 @@
 /** Results made up for the tests of what is said of a run. */
 
-import { verdictOf } from "../../../src/features/compare/run-report.ts";
+import { verdictOf } from "../../../src/features/compare/index.ts";
 import type { Metrics, ProtocolResult, RunResult } from "../../../src/run/result.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
-import { verdictOf } from "../../../src/features/compare/run-report.ts";
+import { verdictOf } from "../../../src/features/compare/index.ts";
 import type { Metrics } from "../../../src/run/result.ts";
 import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
 import { mqttMetrics } from "../../reports/sample.ts";

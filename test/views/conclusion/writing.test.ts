@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { renderSummary } from "../../../src/features/compare/run-report.ts";
+import { renderSummary } from "../../../src/features/compare/index.ts";
 import { compareStudy } from "../../../src/study/comparison.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { type MadeArm, studyOf } from "../../study/conclusion/made-study.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
-import { renderMarkdown } from "../../../src/features/compare/run-report.ts";
+import { renderMarkdown } from "../../../src/features/compare/index.ts";
 import { metricsMarkdown } from "../../../src/views/run/run-markdown.ts";
 import { sample } from "../../reports/sample.ts";
 

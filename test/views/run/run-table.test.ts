@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { displayWidth } from "../../../reports/terminal-text.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
-import { renderTable } from "../../../src/features/compare/run-report.ts";
+import { renderTable } from "../../../src/features/compare/index.ts";
 import type { Metrics, RunResult } from "../../../src/run/result.ts";
 import { buildComparison } from "../../../src/views/run/comparison.ts";
 import { mqttMetrics, resonanceMetrics, sample } from "../../reports/sample.ts";

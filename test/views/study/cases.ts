@@ -1,7 +1,6 @@
 /** Studies of every kind that a page must cope with. */
 
 import { buildExplorer } from "../../../src/features/plot/explorer-data.ts";
-import { shellQuote } from "../../../src/platform/node/command.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import type { Study } from "../../../src/study/study.ts";
 import { buildStudyView, type StudyView } from "../../../src/views/study/view.ts";
@@ -86,6 +85,6 @@ export function exploredView(study: Study): StudyView {
   const cells = new Map(study.arms.map(({ id }, i) => [id, i]));
   return {
     ...buildStudyView(study, concludeStudy(study)),
-    explorer: buildExplorer(study, { folder: "out", cells, quoted: shellQuote }),
+    explorer: buildExplorer(study, { folder: "out", cells }),
   };
 }

@@ -15,7 +15,7 @@ export const EXPORT_FORMATS = {
 export type ExportFormat = keyof typeof EXPORT_FORMATS;
 
 /** Balances latency against the number of writes. Our choice. */
-export const EXPORT_CHUNK_CHARS = 1 << 18;
+const EXPORT_CHUNK_CHARS = 1 << 18;
 
 /** Yields the results as CSV (RFC 4180). */
 export function* exportCsv({ parameters, metrics, results }: ResultList): Generator<string> {

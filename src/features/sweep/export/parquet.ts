@@ -72,12 +72,8 @@ function buildColumns({ parameters, metrics }: ResultList): readonly Column[] {
     ...fixedColumns(COLUMNS_BEFORE, "integer"),
     ...parameters.map(({ path, type }): Column => {
       const getValue = ({ parameters }: ListedResult) => parameters[path] ?? undefined;
-      return {
-        name: path,
-        type,
-        doc: "A swept setting.",
-        getValue: type === "text" ? (one) => getValue(one)?.toString() : getValue,
-      };
+      const getText = (result: ListedResult) => getValue(result)?.toString();
+      return { name: path, type, doc: "A swept setting.", getValue: type === "text" ? getText : getValue };
     }),
     ...fixedColumns(COLUMNS_AFTER, "text"),
     ...metrics.map(({ path, doc, unit, isFlag }, at): Column => {

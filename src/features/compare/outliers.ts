@@ -1,18 +1,18 @@
 /** Finds outlier runs, and builds the commands that repeat them. */
+
 import type { NextCommand } from "../../../reports/answer/answer.ts";
 import { significant } from "../../../reports/answer/cell-text.ts";
+import { shellQuote } from "../../platform/node/command.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
 import { OUTLIER_MIN_SEEDS, splitOutliers } from "../../run/statistics/outliers.ts";
 import { valuesBySeed } from "../../study/estimate.ts";
 import type { Arm, Study } from "../../study/study.ts";
-import { metricLabel } from "../compare/metric-column.ts";
+import { metricLabel } from "./metric-column.ts";
 
 export interface RunCommands {
   readonly folder: string;
   /** The first cell of each arm, by the arm's id. */
   readonly cells: ReadonlyMap<string, number>;
-  /** Quotes a word for a shell. */
-  readonly quoted: (word: string) => string;
 }
 
 /**
@@ -65,6 +65,6 @@ export function outlierCommands(study: Study, metrics: readonly string[], runs: 
     .slice(0, OUTLIERS_MAX)
     .map(({ arm, seed, metric, ratio }) => ({
       purpose: `${arm.protocol}, ${metricLabel(metric)} ${significant(ratio)} × median`,
-      command: `npx resonance run ${runs.quoted(runs.folder)} --cell ${runs.cells.get(arm.id)} --seed ${runs.quoted(seed)}`,
+      command: `npx resonance run ${shellQuote(runs.folder)} --cell ${runs.cells.get(arm.id)} --seed ${shellQuote(seed)}`,
     }));
 }

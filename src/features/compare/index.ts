@@ -1,4 +1,4 @@
-/** A run's result as terminal text, Markdown or structured data. The long forms list every metric below the comparison. */
+/** Compares protocols: the answer of a run or sweep, and a run's result as text, Markdown or data. */
 import { answerMarkdown } from "../../../reports/answer/markdown.ts";
 import { answerText } from "../../../reports/answer/terminal.ts";
 import type { TableOptions } from "../../../reports/terminal-text.ts";
@@ -12,6 +12,11 @@ import { isEquivalent } from "../../views/protocols/primary-metric.ts";
 import { metricsMarkdown } from "../../views/run/run-markdown.ts";
 import { metricsText } from "../../views/run/run-table.ts";
 import { runAnswer } from "./answer.ts";
+
+export { comparisonAnswer, gapWarnings, methodText, runAnswer, studyFacts } from "./answer.ts";
+export { columnFor, estimateCell, type MetricColumn, metricLabel } from "./metric-column.ts";
+export { outlierCommands, type RunCommands } from "./outliers.ts";
+export { interimHeadline, pageAnswer, sweepAnswer } from "./sweep-answer.ts";
 
 /** The comparison table and its conclusion, ending with a newline. */
 export function renderSummary(result: RunResult, options?: TableOptions): string {
@@ -46,20 +51,20 @@ export interface Verdict {
 
 /** The result of a run. One seed proves nothing: a sweep gives intervals. */
 export function verdictOf(result: RunResult): Verdict {
-  const { rows, ineligible: unable, metric: gauge } = rankRun(result);
-  const eligible = rows.filter((one) => !unable.has(one));
+  const { rows, ineligible, metric } = rankRun(result);
+  const eligible = rows.filter((one) => !ineligible.has(one));
   const [mqtt, resonance] = (["MQTT", "Resonance"] as const).map((family) =>
     eligible.find(({ arm }) => protocolFamily(arm.kind) === family),
   );
   const hasBoth = mqtt?.cost !== undefined && resonance?.cost !== undefined;
-  const isClose = hasBoth && isEquivalent(mqtt.cost.median, resonance.cost.median, gauge);
+  const isClose = hasBoth && isEquivalent(mqtt.cost.median, resonance.cost.median, metric);
   const first = eligible.find((one) => one === mqtt || one === resonance);
   const { headline, method, sections, warnings } = runAnswer(result);
   const linesOf = (...ids: string[]) => sections.flatMap(({ id, lines }) => (ids.includes(id) ? lines : []));
   const study = runAsStudy(result);
   return {
     outcome: !hasBoth ? "none" : isClose ? "close" : first === mqtt ? "MQTT" : "Resonance",
-    best: rows.length > 1 && !unable.has(rows[0]) ? rows[0].arm.protocol : undefined,
+    best: rows.length > 1 && !ineligible.has(rows[0]) ? rows[0].arm.protocol : undefined,
     headline: headline.join(" "),
     reasons: [
       ...describeSavings(study, attributeSavings(study)).map(({ sentence }) => sentence),
@@ -67,7 +72,7 @@ export function verdictOf(result: RunResult): Verdict {
     ],
     confidence: method,
     caveats: [
-      ...[...unable.keys()].map(
+      ...[...ineligible.keys()].map(
         ({ label }) => `${label} is not counted, because it misses the reliability target or reads the ground truth.`,
       ),
       ...linesOf("caveats"),

@@ -1,16 +1,20 @@
-/** Loads a result folder for tables and figures, and writes figures into it. */
+/** Tables and figures of one metric: loads a result folder, and writes figures into it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { figureSpec } from "../../../reports/figure/vega-specs.ts";
 import { makeFolder } from "../../platform/node/fs-helpers.ts";
 import { writeManaged } from "../../platform/node/managed-files.ts";
-import { openResults } from "../../run/store/open-results.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import type { Study } from "../../study/study.ts";
 import { loadStoredStudy } from "../sweep/stored-study.ts";
 import { PlotError } from "./layout.ts";
 import { type Plot, plotFigure, plotName } from "./plot.ts";
+
+export { buildExplorer } from "./explorer-data.ts";
+export { chooseLayout, type PlotRequest, resolveMetric } from "./layout.ts";
+export { buildPlot, metricsCsv, plotAnswer } from "./plot.ts";
+export { ratioFigures } from "./ratio-figures.ts";
 
 const FIGURES_FOLDER = "figures";
 const EXTENSIONS = { svg: "svg", png: "png", pdf: "pdf", "vega-lite": "vl.json" } as const;
@@ -27,6 +31,7 @@ export const isSweep = (folder: string): boolean => existsSync(join(folder, RESU
  */
 export async function loadStudy(folder: string, metric?: string): Promise<Study> {
   if (isSweep(folder)) return await loadStoredStudy(folder, metric?.split(".").slice(0, 1));
+  const { openResults } = await import("../../run/store/open-results.ts");
   return runAsStudy((await openResults(folder)).result);
 }
 

@@ -210,7 +210,7 @@ sweep: { sensor.file: [a.csv, b.csv] }
     expect((await again("before", 1)).simulated).toBe(4);
     writeFileSync(join(project("before"), "b.csv"), log(60));
     const changed = await again("before", 1);
-    expect([changed.simulated, changed.notes.join()]).toEqual([2, expect.stringContaining("A file")]);
+    expect([changed.simulated, changed.notes.join()]).toEqual([2, expect.stringContaining("input file")]);
     renameSync(project("before"), project("after"));
     const moved = await again("after", 2);
     expect([moved.simulated, moved.counts.failed, moved.notes]).toEqual([4, 0, []]);
@@ -223,7 +223,9 @@ sweep: { sensor.file: [a.csv, b.csv] }
       if (simulationsDone === 0 || others.length > 0) return;
       others.push(sweep(ask(["nodes.count=4,5"], 1), place, code, { workers: 1 }));
     };
-    await expect(sweep(ask([], 9), place, code, { workers: 1, onProgress })).rejects.toThrow("Another sweep");
+    await expect(sweep(ask([], 9), place, code, { workers: 1, onProgress })).rejects.toThrow(
+      /different settings.*Finished results are kept/,
+    );
     const { counts } = await others[0];
     expect([counts.done, counts.arms]).toEqual([6, 6]);
   });

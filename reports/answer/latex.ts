@@ -28,7 +28,7 @@ const REPLACEMENTS: { readonly [character: string]: string } = {
 };
 
 /** Escapes text for LaTeX. */
-export function latexText(text: string): string {
+function latexText(text: string): string {
   return printable(text).replace(
     /[^A-Za-z0-9 ]/gu,
     (one) => REPLACEMENTS[one] ?? (/[#$%&_{}]/.test(one) ? `\\${one}` : one),

@@ -51,10 +51,9 @@ export function simulatorSection(simulator: PageSimulator | string | undefined):
 
 function describeEmbeddedFiles({ files, missing }: PageScenario): string {
   const embedded = Object.keys(files);
-  const embeddedNote =
-    embedded.length === 0 ? "" : `It also holds ${embedded.join(", ")}, and so does each copy of it.`;
+  const embeddedNote = embedded.length === 0 ? "" : `It also embeds ${embedded.join(", ")}, as does every copy of it.`;
   const missingNote =
-    missing.length === 0 ? "" : `It does not hold ${missing.join(", ")}, and asks for it before it simulates.`;
+    missing.length === 0 ? "" : `It does not embed ${missing.join(", ")}; you are prompted for it before simulating.`;
   return [embeddedNote, missingNote].filter((sentence) => sentence !== "").join(" ");
 }
 

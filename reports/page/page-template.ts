@@ -21,14 +21,7 @@ export interface PageContent {
 }
 
 /** Renders a complete, self-contained page. */
-export function renderInteractivePage({
-  title,
-  facts,
-  about: description,
-  main,
-  chartData,
-  simulator,
-}: PageContent): string {
+export function renderInteractivePage({ title, facts, about, main, chartData, simulator }: PageContent): string {
   const heading = line(title);
   const live = typeof simulator === "object" ? simulator : undefined;
   const scripts = live === undefined ? PAGE_SCRIPTS : [...PAGE_SCRIPTS, live.starter];
@@ -41,7 +34,7 @@ export function renderInteractivePage({
 <header>
 <p class="facts">${facts.map(line).join(" · ")}</p>
 <h1 dir="auto">${heading}</h1>
-${description.trim() === "" ? "" : html`<p class="about" dir="auto">${renderInlineCode(description)}</p>`}
+${about.trim() === "" ? "" : html`<p class="about" dir="auto">${renderInlineCode(about)}</p>`}
 ${VIEW_CONTROLS}</header>
 <main id="main">
 ${main}

@@ -6,15 +6,12 @@
 
 import type { Table } from "../../reports/answer/answer.ts";
 import type { AdviceInput } from "../features/advise/advice-options.ts";
+import type { LogHints } from "../input/log/log-hints.ts";
 import type { RunResult } from "../run/result.ts";
 import type { LogTime } from "../run/text/time-format.ts";
 import type { JobResult, SweepJob } from "../study/job.ts";
-import type { FaultTimeline } from "./faults.ts";
-import type { LogDescription, UnpackResult, UploadedArchive, UploadedLog, UploadedMesh } from "./given.ts";
 import type { TraceChunk } from "./trace-chunk.ts";
 
-export * from "./faults.ts";
-export * from "./given.ts";
 export * from "./trace-chunk.ts";
 
 export type { LogTime };
@@ -277,3 +274,72 @@ export interface ComparisonTableRow {
   /** For charts; `null` if unknown. */
   readonly firstBatteryDays: number | null;
 }
+
+/** An entry of a scenario's `faults`, as written. */
+export interface FaultEntry {
+  readonly [setting: string]: unknown;
+}
+
+export interface TimedFaultEntry {
+  readonly entry: FaultEntry;
+  /** Start time; absent for random faults. */
+  readonly atUs?: number | undefined;
+}
+
+/** An interval in which a node is down, or is jammed or cut off. */
+export interface FaultInterval {
+  readonly what: "down" | "jammed";
+  readonly node: number;
+  readonly fromUs: number;
+  /** `Infinity`: until the end. */
+  readonly untilUs: number;
+}
+
+export interface FaultTimeline {
+  readonly entries: readonly TimedFaultEntry[];
+  /** The intervals drawn on the map. */
+  readonly intervals: readonly FaultInterval[];
+}
+
+export interface UploadedLog extends UploadedText {
+  /** Parsing options, as for `resonance inspect`. */
+  readonly hints: LogHints;
+}
+
+/** A text file that the user gave to the page. */
+export interface UploadedText {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Files that together describe a mesh: links in one; positions, names and hardware in another. */
+export interface UploadedMesh {
+  readonly files: readonly UploadedText[];
+  /** Default: from the files, or else the central node. */
+  readonly gateway?: string | undefined;
+}
+
+/** How a log was parsed. */
+export interface LogDescription {
+  /** As printed by the command line. */
+  readonly text: string;
+  /** Warnings. */
+  readonly notes: readonly string[];
+  /** One-line summary; absent for text logs. */
+  readonly gist?: string;
+  /** Number of sensors, if the log distinguishes them. */
+  readonly sensors?: number;
+  /** Further columns may be sensors of their own. */
+  readonly hasUnreadColumns?: boolean;
+}
+
+/** A packed file: gzip, zip, a workbook or Parquet. */
+export interface UploadedArchive {
+  readonly name: string;
+  readonly content: Blob;
+  /** The archive member or sheet, if there are several. */
+  readonly part?: string | undefined;
+}
+
+/** The unpacked text in its original encoding, or the parts to choose from. */
+export type UnpackResult = { readonly content: Blob } | { readonly parts: readonly string[] };

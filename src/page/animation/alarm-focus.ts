@@ -1,8 +1,7 @@
 /** Tracks the alarm that the viewer is watching or waiting for, across changes of settings. */
 import type { SiteLayout } from "../messages.ts";
 import type { RecordedAlarm } from "./alarm-log.ts";
-import type { DisplayedProtocol } from "./captions.ts";
-import { alarmCaption, captionAt, formatAlarmOutcome } from "./captions.ts";
+import { alarmCaption, captionAt, type DisplayedProtocol, formatAlarmOutcome } from "./captions.ts";
 import { formatClock } from "./format.ts";
 import { measuredUs } from "./node-status.ts";
 import type { Playhead } from "./playhead.ts";
@@ -38,18 +37,6 @@ function findGoalAlarm(
     ({ node, beginUs }) => beginUs === goal.beginUs && site.nodes[node]!.name === goal.node,
   );
   return untilUs > goal.measuredUs ? (alarm ?? null) : undefined;
-}
-
-/** Caption while searching for the alarm. */
-function formatSearching(goal: AlarmGoal, [first]: readonly DisplayedProtocol[]): string {
-  if (goal === "missed") return `Looking for an alarm that ${first!.label} missed …`;
-  return `The same alarm with the new settings: ${goal.node} at ${formatClock(goal.beginUs)} …`;
-}
-
-/** Caption if the alarm does not occur. */
-function formatNotFound(goal: AlarmGoal, [first]: readonly DisplayedProtocol[]): string {
-  if (goal === "missed") return `${first!.label} missed no alarm in this run.`;
-  return `The changed run has no alarm of ${goal.node} at ${formatClock(goal.beginUs)}.`;
 }
 
 /**
@@ -112,7 +99,6 @@ export class AlarmFocus {
     this.#hasWhatIfPanel = hasWhatIfPanel;
   }
 
-  /** The focused alarm. */
   get alarm(): RecordedAlarm | undefined {
     return this.#focused?.alarm;
   }
@@ -141,8 +127,9 @@ export class AlarmFocus {
     const goal = this.#goal;
     const alarm = goal && findGoalAlarm(goal, this.#site, this.#protocols);
     if (goal === undefined || alarm === undefined) return false;
-    if (alarm === null) this.#notFoundText = formatNotFound(goal, this.#protocols);
-    else this.focusOn(alarm, goal === "missed" ? undefined : goal);
+    if (alarm !== null) this.focusOn(alarm, goal === "missed" ? undefined : goal);
+    else if (goal === "missed") this.#notFoundText = `${this.#protocols[0]!.label} missed no alarm in this run.`;
+    else this.#notFoundText = `The changed run has no alarm of ${goal.node} at ${formatClock(goal.beginUs)}.`;
     this.#goal = undefined;
     return true;
   }
@@ -171,8 +158,11 @@ export class AlarmFocus {
   /** Describes what is shown or awaited. */
   caption(): string {
     const { atUs } = this.#playhead;
-    if (this.#goal !== undefined) return formatSearching(this.#goal, this.#protocols);
-    if (this.#isAhead()) return `On the way to ${formatClock(atUs)} …`;
+    const goal = this.#goal;
+    if (goal === "missed") return `Looking for an alarm that ${this.#protocols[0]!.label} missed …`;
+    if (goal !== undefined)
+      return `The same alarm with the new settings: ${goal.node} at ${formatClock(goal.beginUs)} …`;
+    if (this.#isAhead()) return `Advancing to ${formatClock(atUs)} …`;
     const focused = this.#isAtAlarm() ? this.alarm : undefined;
     if (focused !== undefined) return alarmCaption(this.#site, this.#protocols, focused, this.before);
     return captionAt(this.#site, this.#protocols, atUs, this.#lingerUs);

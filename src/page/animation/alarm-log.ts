@@ -13,12 +13,6 @@ export interface RecordedAlarm {
   missedUs: number;
 }
 
-export interface AlarmCounts {
-  readonly begun: number;
-  readonly heard: number;
-  readonly missed: number;
-}
-
 export class AlarmLog {
   /** In order of onset. */
   readonly list: RecordedAlarm[] = [];
@@ -45,7 +39,7 @@ export class AlarmLog {
   }
 
   /** Returns the counts as of an instant. */
-  countsAt(atUs: number): AlarmCounts {
+  countsAt(atUs: number): { readonly begun: number; readonly heard: number; readonly missed: number } {
     const counts = { begun: 0, heard: 0, missed: 0 };
     for (const { beginUs, heardUs, missedUs } of this.list) {
       if (beginUs > atUs) break;

@@ -1,16 +1,8 @@
 /** The animation's palette, derived from the page's theme. */
 
-export interface AnimationColours {
-  readonly ground: string;
-  readonly ink: string;
-  readonly soft: string;
-  readonly faint: string;
-  readonly message: string;
-  readonly alarm: string;
-  readonly heard: string;
-}
-
 const NAMES = ["ground", "ink", "soft", "faint", "message", "alarm", "heard"] as const;
+
+export type AnimationColours = { readonly [name in (typeof NAMES)[number]]: string };
 
 /** Reads the palette from an element's CSS variables. */
 export function readColours(element: HTMLElement): AnimationColours {

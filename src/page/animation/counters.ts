@@ -32,20 +32,20 @@ export function maxCounters(counts: readonly CounterValues[]): CounterValues {
 interface Row {
   readonly title: string;
   readonly text: (counts: CounterValues) => string;
-  readonly share: (counts: CounterValues, maxima: CounterValues) => number;
+  readonly fraction: (counts: CounterValues, maxima: CounterValues) => number;
 }
 
 const SENT_ROW: Row = {
   title: "Frames sent (no ACKs)",
   text: ({ sent }) => count(sent),
-  share: ({ sent }, maxima) => sent / maxima.sent,
+  fraction: ({ sent }, maxima) => sent / maxima.sent,
 };
 
 const INFERENCE_ROWS: readonly Row[] = [
   {
     title: "Tokens written",
-    text: ({ tokens: written }) => count(written),
-    share: ({ tokens: written }, maxima) => written / maxima.tokens,
+    text: ({ tokens }) => count(tokens),
+    fraction: ({ tokens }, maxima) => tokens / maxima.tokens,
   },
   SENT_ROW,
 ];
@@ -55,12 +55,12 @@ const SENSOR_ROWS: readonly Row[] = [
   {
     title: "Alarms delivered",
     text: ({ heard, alarms }) => `${count(heard)} of ${count(alarms)}`,
-    share: ({ heard }, { alarms }) => heard / alarms,
+    fraction: ({ heard }, { alarms }) => heard / alarms,
   },
   {
     title: "Battery energy",
     text: ({ energyJ }) => (energyJ === undefined ? "not known" : formatEnergy(energyJ)),
-    share: ({ energyJ }, maxima) => (energyJ ?? 0) / maxima.energyJ!,
+    fraction: ({ energyJ }, maxima) => (energyJ ?? 0) / maxima.energyJ!,
   },
 ];
 
@@ -80,7 +80,7 @@ export class CounterBars {
   show(counts: CounterValues, maxima: CounterValues): void {
     for (const { row, value, bar } of this.#cells) {
       setText(value, row.text(counts));
-      bar.style.width = `${Math.round((row.share(counts, maxima) || 0) * 1000) / 10}%`;
+      bar.style.width = `${Math.round((row.fraction(counts, maxima) || 0) * 1000) / 10}%`;
     }
   }
 }

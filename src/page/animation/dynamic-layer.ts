@@ -31,8 +31,8 @@ export interface DrawContext {
   readonly site: SiteLayout;
   readonly projection: MapProjection;
   readonly colours: AnimationColours;
-  /** Reduced motion: messages are drawn as fading lines. */
-  readonly isCalm: boolean;
+  /** Messages are then drawn as fading lines. */
+  readonly reducesMotion: boolean;
   readonly cutOff: readonly number[];
   /** Fraction of time that a node computes for a language model. */
   readonly cpuLoad: (node: number) => number;
@@ -40,30 +40,30 @@ export interface DrawContext {
 
 export function drawDynamicLayer(
   draw: DrawContext,
-  scene: VisibleMarks,
+  visible: VisibleMarks,
   atUs: number,
   selected: number | undefined,
 ): void {
   const { soft, message } = draw.colours;
-  drawAlarms(draw, scene, atUs);
+  drawAlarms(draw, visible, atUs);
   drawComputing(draw);
-  drawLines({ ...draw, isCalm: true }, scene.others, soft, OTHER_ALPHA);
-  drawRings({ ...draw, isCalm: true }, scene.others, soft, OTHER_ALPHA);
-  drawAwake(draw, scene.others, soft);
-  drawLines(draw, scene.readings, message, READING_ALPHA);
-  drawRings(draw, scene.readings, message, READING_ALPHA);
-  drawAwake(draw, scene.readings, message);
-  drawDeliveries(draw, scene.deliveries);
-  if (!draw.isCalm) drawHeads(draw, scene.readings);
-  drawLosses(draw, scene.losses);
+  drawLines({ ...draw, reducesMotion: true }, visible.others, soft, OTHER_ALPHA);
+  drawRings({ ...draw, reducesMotion: true }, visible.others, soft, OTHER_ALPHA);
+  drawAwake(draw, visible.others, soft);
+  drawLines(draw, visible.readings, message, READING_ALPHA);
+  drawRings(draw, visible.readings, message, READING_ALPHA);
+  drawAwake(draw, visible.readings, message);
+  drawDeliveries(draw, visible.deliveries);
+  if (!draw.reducesMotion) drawHeads(draw, visible.readings);
+  drawLosses(draw, visible.losses);
   drawFaults(draw, atUs);
-  drawNames(draw, scene, selected);
+  drawNames(draw, visible, selected);
 }
 
 /** Unicast frames: lines that fade with age. */
 function drawLines(draw: DrawContext, marks: Marks, colour: string, alpha: number): void {
-  const { context, projection: places, isCalm } = draw;
-  const { x, y, radius } = places;
+  const { context, reducesMotion } = draw;
+  const { x, y, radius } = draw.projection;
   const { count, node, to, age } = marks;
   context.strokeStyle = colour;
   context.lineWidth = alpha === READING_ALPHA ? Math.max(1, radius / 3) : 1;
@@ -72,9 +72,12 @@ function drawLines(draw: DrawContext, marks: Marks, colour: string, alpha: numbe
     context.beginPath();
     for (let i = 0; i < count; i++) {
       if (to[i]! < 0 || Math.floor(age[i]! * AGE_BUCKETS) !== step) continue;
-      const [a, b, progress] = [node[i]!, to[i]!, isCalm ? 1 : Math.min(1, age[i]! / TRAVEL_FRACTION)];
-      context.moveTo(x[a]!, y[a]!);
-      context.lineTo(x[a]! + (x[b]! - x[a]!) * progress, y[a]! + (y[b]! - y[a]!) * progress);
+      const [source, target, progress] = [node[i]!, to[i]!, reducesMotion ? 1 : Math.min(1, age[i]! / TRAVEL_FRACTION)];
+      context.moveTo(x[source]!, y[source]!);
+      context.lineTo(
+        x[source]! + (x[target]! - x[source]!) * progress,
+        y[source]! + (y[target]! - y[source]!) * progress,
+      );
     }
     context.stroke();
   }
@@ -83,7 +86,7 @@ function drawLines(draw: DrawContext, marks: Marks, colour: string, alpha: numbe
 
 /** Broadcasts: expanding rings. */
 function drawRings(
-  { context, projection: { x, y, radius }, isCalm }: DrawContext,
+  { context, projection: { x, y, radius }, reducesMotion }: DrawContext,
   { count, node, to, age }: Marks,
   colour: string,
   alpha: number,
@@ -95,7 +98,7 @@ function drawRings(
     context.beginPath();
     for (let i = 0; i < Math.min(count, MAX_RINGS); i++) {
       if (to[i]! >= 0 || Math.floor(age[i]! * AGE_BUCKETS) !== step) continue;
-      const ring = radius + (isCalm ? 0.5 : age[i]!) * Math.min(RING_PX, radius * 5);
+      const ring = radius + (reducesMotion ? 0.5 : age[i]!) * Math.min(RING_PX, radius * 5);
       context.moveTo(x[node[i]!]! + ring, y[node[i]!]!);
       context.arc(x[node[i]!]!, y[node[i]!]!, ring, 0, FULL_CIRCLE);
     }
@@ -105,29 +108,19 @@ function drawRings(
 }
 
 /** A disc whose opacity shows the machine's load. */
-function drawComputing({
-  context,
-  site,
-  projection: { x, y, radius },
-  colours,
-  cpuLoad: computing,
-}: DrawContext): void {
+function drawComputing({ context, site, projection: { x, y, radius }, colours, cpuLoad }: DrawContext): void {
   if (!site.writes) return;
   context.fillStyle = colours.heard;
   site.nodes.forEach((_, node) => {
-    context.globalAlpha = Math.min(1, computing(node));
+    context.globalAlpha = Math.min(1, cpuLoad(node));
     fillCircle(context, x[node]!, y[node]!, radius * 1.7);
   });
   context.globalAlpha = 1;
 }
 
 /** Duty-cycled nodes are filled while they send or are addressed. */
-function drawAwake(
-  { context, site, projection: places }: DrawContext,
-  { count, node, to }: Marks,
-  colour: string,
-): void {
-  const { x, y, radius } = places;
+function drawAwake({ context, site, projection }: DrawContext, { count, node, to }: Marks, colour: string): void {
+  const { x, y, radius } = projection;
   const half = Math.max(1, radius * 0.55);
   context.fillStyle = colour;
   for (let i = 0; i < 2 * count; i++) {
@@ -146,19 +139,16 @@ function fillCircle(context: CanvasRenderingContext2D, x: number, y: number, rad
 }
 
 /** Rings around nodes that have just received a reading. */
-function drawDeliveries(
-  { context, site, projection: places, colours }: DrawContext,
-  { count, node, age }: Marks,
-): void {
+function drawDeliveries({ context, site, projection, colours }: DrawContext, { count, node, age }: Marks): void {
   context.strokeStyle = colours.heard;
-  context.lineWidth = Math.max(1, places.radius / 3);
+  context.lineWidth = Math.max(1, projection.radius / 3);
   context.beginPath();
   for (let i = 0; i < Math.min(count, MAX_RINGS); i++) {
     if (age[i]! < TRAVEL_FRACTION / 2) continue; // still drawn in flight
     const scale = site.nodes[node[i]!]!.role === "gateway" ? GATEWAY_SCALE * 1.4 : 1;
-    const ring = places.radius * scale + 3;
-    context.moveTo(places.x[node[i]!]! + ring, places.y[node[i]!]!);
-    context.arc(places.x[node[i]!]!, places.y[node[i]!]!, ring, 0, FULL_CIRCLE);
+    const ring = projection.radius * scale + 3;
+    context.moveTo(projection.x[node[i]!]! + ring, projection.y[node[i]!]!);
+    context.arc(projection.x[node[i]!]!, projection.y[node[i]!]!, ring, 0, FULL_CIRCLE);
   }
   context.stroke();
 }
@@ -171,8 +161,11 @@ function drawHeads(
   context.fillStyle = colours.message;
   for (let i = 0; i < count; i++) {
     if (to[i]! < 0 || age[i]! >= TRAVEL_FRACTION) continue;
-    const [a, b, progress] = [node[i]!, to[i]!, age[i]! / TRAVEL_FRACTION];
-    const [atX, atY] = [x[a]! + (x[b]! - x[a]!) * progress, y[a]! + (y[b]! - y[a]!) * progress];
+    const [source, target, progress] = [node[i]!, to[i]!, age[i]! / TRAVEL_FRACTION];
+    const [atX, atY] = [
+      x[source]! + (x[target]! - x[source]!) * progress,
+      y[source]! + (y[target]! - y[source]!) * progress,
+    ];
     context.fillRect(atX - half, atY - half, 2 * half, 2 * half);
   }
 }
@@ -248,7 +241,7 @@ function drawFaults({ context, site, projection: { x, y, radius }, colours, cutO
 }
 
 function drawNames(draw: DrawContext, { alarms }: VisibleMarks, selected: number | undefined): void {
-  const { context, site, projection: places, colours, cutOff, cpuLoad: computing } = draw;
+  const { context, site, projection, colours, cutOff, cpuLoad } = draw;
   const labelled = new Set([...cutOff, ...alarms.map(({ node }) => node)].slice(-MAX_ALARM_LABELS));
   const machines = site.writes && site.nodes.length <= MAX_MACHINE_LABELS ? site.nodes.keys() : [];
   if (selected !== undefined) {
@@ -256,7 +249,7 @@ function drawNames(draw: DrawContext, { alarms }: VisibleMarks, selected: number
     context.strokeStyle = colours.ink;
     context.lineWidth = 2;
     context.beginPath();
-    context.arc(places.x[selected]!, places.y[selected]!, Math.max(8, places.radius * 2.4), 0, FULL_CIRCLE);
+    context.arc(projection.x[selected]!, projection.y[selected]!, Math.max(8, projection.radius * 2.4), 0, FULL_CIRCLE);
     context.stroke();
   }
   context.font = "600 12px system-ui, sans-serif";
@@ -266,8 +259,8 @@ function drawNames(draw: DrawContext, { alarms }: VisibleMarks, selected: number
   context.fillStyle = colours.ink;
   for (const node of machines) {
     labelled.add(node);
-    const share = computing(node);
-    if (share >= MIN_BUSY_SHARE) drawLabel(draw, node, `computes ${percent(share)}`, true);
+    const load = cpuLoad(node);
+    if (load >= MIN_BUSY_SHARE) drawLabel(draw, node, `computes ${percent(load)}`, true);
   }
   for (const node of labelled) {
     const { name, machine = name } = site.nodes[node]!;

@@ -29,17 +29,17 @@ const gatewayNames = ({ nodes }: SiteLayout) => nodes.filter(({ role }) => role 
 
 const ACTIONS: readonly FaultAction[] = [
   {
-    text: (site, node) => (node === undefined ? undefined : `Pull ${nameOf(site, node)}’s plug`),
+    text: (site, node) => (node === undefined ? undefined : `Power off ${nameOf(site, node)}`),
     entry: (site, node) => ({ kind: "down", who: [nameOf(site, node)] }),
   },
   {
-    text: (site, node) => (node === undefined ? undefined : `Jam ${nameOf(site, node)}’s corner`),
+    text: (site, node) => (node === undefined ? undefined : `Jam the area around ${nameOf(site, node)}`),
     entry: (site, node) => ({ kind: "jammed", who: jammedArea(site, node) }),
   },
   {
     text: (site) => {
       const gateways = gatewayNames(site).length;
-      return gateways === 0 ? undefined : `Close the gateway${gateways === 1 ? "" : "s"}`;
+      return gateways === 0 ? undefined : `Power off the gateway${gateways === 1 ? "" : "s"}`;
     },
     entry: (site) => ({ kind: "down", who: gatewayNames(site) }),
   },
@@ -49,7 +49,7 @@ const ACTIONS: readonly FaultAction[] = [
 export function jammedArea(site: SiteLayout, node: number): FaultEntry["who"] {
   const { nodes, links } = site;
   if (links === undefined) {
-    const side = (of: readonly number[]) => Math.max(...of) - Math.min(...of);
+    const side = (values: readonly number[]) => Math.max(...values) - Math.min(...values);
     const longer = Math.max(side(nodes.map(({ x }) => x)), side(nodes.map(({ y }) => y)));
     return { near: nameOf(site, node), within: `${Math.max(1, Math.round(longer * JAM_RADIUS_FRACTION))} m` };
   }
@@ -60,11 +60,7 @@ export function jammedArea(site: SiteLayout, node: number): FaultEntry["who"] {
 
 export class FaultMenu {
   /** Toggles the menu. */
-  readonly toggleButton = make(
-    "button",
-    { type: "button", "aria-label": "Break something", "aria-expanded": "false" },
-    "Break …",
-  );
+  readonly toggleButton = make("button", { type: "button", "aria-expanded": "false" }, "Inject a fault …");
   readonly element: HTMLElement;
   readonly #site: SiteLayout;
   readonly #onFaultsChanged: OnFaultsChanged;
@@ -73,7 +69,7 @@ export class FaultMenu {
   readonly #durationSelect = make(
     "select",
     {},
-    ...DURATIONS.map((one) => make("option", { value: one }, one || "good")),
+    ...DURATIONS.map((one) => make("option", { value: one }, one || "the rest of the run")),
   );
   readonly #durationLabel = make("label", {}, "For ", this.#durationSelect);
   readonly #menu = make(
@@ -83,7 +79,7 @@ export class FaultMenu {
     ...this.#actionButtons,
     this.#hint,
   );
-  readonly #list = make("div", { class: "film-row", role: "group", "aria-label": "What is broken" });
+  readonly #list = make("div", { class: "film-row", role: "group", "aria-label": "Injected faults" });
   #faults: readonly TimedFaultEntry[];
   #node: number | undefined;
   #atUs = 0;
@@ -153,7 +149,7 @@ export class FaultMenu {
     const hiddenCount = this.#faults.length - shown.length;
     const buttons = shown.map((fault) => {
       const text = formatFaultEntry(fault);
-      const button = make("button", { type: "button", "aria-label": `Take back: ${text}`, title: "Take it back" });
+      const button = make("button", { type: "button", "aria-label": `Remove: ${text}`, title: "Remove" });
       button.append(text, make("span", { "aria-hidden": "true" }, " ✕"));
       button.addEventListener("click", () => this.#change(this.#faults.filter((one) => one !== fault)));
       return button;

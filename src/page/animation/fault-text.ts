@@ -10,7 +10,7 @@ const STATES: { readonly [kind: string]: string } = { partition: "cut off" };
 export function formatFaultEntry({ entry, atUs }: TimedFaultEntry): string {
   const kind = String(entry.kind ?? "down");
   const state = STATES[kind] ?? kind.replace("-", " ");
-  const begins = atUs === undefined ? "by chance" : `from ${formatClock(atUs)}`;
+  const begins = atUs === undefined ? "at random" : `from ${formatClock(atUs)}`;
   const ends = entry.for === undefined ? (atUs === undefined ? "" : " on") : ` for ${entry.for}`;
   return `${formatTargets(entry)} ${state} ${begins}${ends}`;
 }
@@ -20,7 +20,7 @@ function formatTargets({ who = "all", pick }: FaultEntry): string {
   if (Array.isArray(who)) return prefix + formatNames(who);
   if (typeof who === "string") return prefix + (who === "all" ? "all nodes" : who);
   const { near } = who as { readonly near?: unknown };
-  return prefix + (typeof near === "string" ? `${near} and around it` : "a corner");
+  return prefix + (typeof near === "string" ? `${near} and around it` : "an area");
 }
 
 const formatNames = (names: readonly string[]) =>
@@ -45,22 +45,20 @@ export function formatNodeFaults(site: SiteLayout, node: number, atUs: number): 
 }
 
 function formatEnd({ durationUs }: SiteLayout, untilUs: number): string {
-  if (untilUs === Infinity) return "for good";
+  if (untilUs === Infinity) return "permanently";
   return untilUs < durationUs ? `until ${formatClock(untilUs)}` : "until the end";
 }
 
-/** Formats all active faults: "The gateway is down until 12:34. node-7 is jammed for good."; "" for none. */
+/** Formats all active faults: "The gateway is down until 12:34. node-7 is jammed permanently."; "" for none. */
 export function formatActiveFaults(site: SiteLayout, atUs: number): string {
   const byState = Map.groupBy(
     activeFaultsAt(site, atUs),
     ({ what, untilUs }) => `${what} ${formatEnd(site, untilUs)}.`,
   );
-  return Array.from(byState, ([state, strikes]) => {
-    const nodes = [...new Set(strikes.map(({ node }) => node))];
-    const isGateway = nodes.length === 1 && site.nodes[nodes[0]!]!.role === "gateway";
-    const who = isGateway
-      ? site.nodes[nodes[0]!]!.name.replace(/^gateway$/, "The gateway")
-      : formatNodeNames(site, nodes);
+  return Array.from(byState, ([state, intervals]) => {
+    const nodes = [...new Set(intervals.map(({ node }) => node))];
+    const names = formatNodeNames(site, nodes);
+    const who = names === "gateway" && site.nodes[nodes[0]!]!.role === "gateway" ? "The gateway" : names;
     return `${who} ${nodes.length === 1 ? "is" : "are"} ${state}`;
   }).join(" ");
 }

@@ -62,9 +62,7 @@ export class LayoutEditor {
         this.commit();
       }),
     );
-    const addButton = labelledButton("Add a gateway", "Add a gateway", () =>
-      this.#onPlaced?.(withGateway(this.#nodes)),
-    );
+    const addButton = button("Add a gateway", () => this.#onPlaced?.(withGateway(this.#nodes)));
     return { nodeButtons: arrows, siteButtons: [addButton] };
   }
 }

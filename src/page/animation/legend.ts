@@ -39,34 +39,32 @@ type Shape = keyof typeof SHAPES;
 
 /** Entries that appear once a recording contains their symbol. */
 const DYNAMIC_ENTRIES: readonly (readonly [shape: Shape, text: string, isIn: (recording: Recording) => boolean])[] = [
-  ["message", "reading on its way", ({ has }) => has.readings],
+  ["message", "reading in flight", ({ has }) => has.readings],
   ["other", "other radio traffic", ({ has }) => has.others],
   ["cut off", "cut off", ({ has }) => has.cutOff],
   ["lost", "frame lost", ({ losses }) => losses.length > 0],
   ["alarm", "alarm", ({ alarms }) => alarms.list.length > 0],
-  ["heard", "alarm that was heard", ({ alarms }) => alarms.list.some(({ heardUs }) => heardUs < Infinity)],
+  ["heard", "alarm detected", ({ alarms }) => alarms.list.some(({ heardUs }) => heardUs < Infinity)],
 ];
 
 export class Legend {
-  readonly element = make("ul", { class: "film-legend", "aria-label": "What the marks mean" });
-  readonly #dynamicEntries: readonly {
-    readonly element: HTMLElement;
-    readonly isIn: (recording: Recording) => boolean;
-  }[];
+  readonly element = make("ul", { class: "film-legend", "aria-label": "Legend" });
+  readonly #dynamicEntries: readonly HTMLElement[];
 
   constructor(site: SiteLayout) {
-    this.#dynamicEntries = DYNAMIC_ENTRIES.map(([shape, text, isIn]) => {
-      const label = shape === "message" && site.writes ? "message on its way" : text;
-      return { element: createEntry(shape, label), isIn };
-    });
+    this.#dynamicEntries = DYNAMIC_ENTRIES.map(([shape, text]) =>
+      createEntry(shape, shape === "message" && site.writes ? "message in flight" : text),
+    );
     const computing = site.writes ? [createEntry("heard", "computes")] : [];
-    this.element.append(...staticEntries(site), ...computing, ...this.#dynamicEntries.map(({ element }) => element));
-    for (const { element } of this.#dynamicEntries) element.hidden = true;
+    this.element.append(...staticEntries(site), ...computing, ...this.#dynamicEntries);
+    for (const entry of this.#dynamicEntries) entry.hidden = true;
   }
 
   /** Reveals the entries that now occur. */
   update(recordings: readonly Recording[]): void {
-    for (const { element, isIn } of this.#dynamicEntries) if (element.hidden) element.hidden = !recordings.some(isIn);
+    DYNAMIC_ENTRIES.forEach(([, , occursIn], i) => {
+      this.#dynamicEntries[i]!.hidden &&= !recordings.some(occursIn);
+    });
   }
 }
 

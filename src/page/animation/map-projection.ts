@@ -24,14 +24,7 @@ const MARGIN_PX = 24;
 /** Large enough for a finger. */
 const HIT_RADIUS_PX = 22;
 
-interface Box {
-  readonly left: number;
-  readonly bottom: number;
-  readonly width: number;
-  readonly height: number;
-}
-
-function boundingBox(nodes: readonly SiteNode[]): Box {
+function boundingBox(nodes: readonly SiteNode[]) {
   let [left, bottom, right, top] = [Infinity, Infinity, -Infinity, -Infinity];
   for (const { x, y } of nodes) {
     left = Math.min(left, x);
@@ -56,18 +49,11 @@ export function projectNodes(nodes: readonly SiteNode[], widthPx: number, height
   const [roomX, roomY] = [widthPx - 2 * MARGIN_PX, heightPx - 2 * MARGIN_PX];
   const scale = Math.min(box.width > 0 ? roomX / box.width : Infinity, box.height > 0 ? roomY / box.height : Infinity);
   const pxPerMetre = scale === Infinity ? 0 : scale;
-  const project = (from: number, extent: number, roomPx: number, pxPer: number) => (value: number) =>
-    MARGIN_PX + roomPx / 2 + (value - from - extent / 2) * pxPer;
+  const [centreX, centreY] = [box.left + box.width / 2, box.bottom + box.height / 2];
   const spacingPx = Math.sqrt((roomX * roomY) / Math.max(1, nodes.length));
   return {
-    x: Float32Array.from(
-      nodes.map(({ x }) => x),
-      project(box.left, box.width, roomX, pxPerMetre),
-    ),
-    y: Float32Array.from(
-      nodes.map(({ y }) => y),
-      project(box.bottom, box.height, roomY, -pxPerMetre),
-    ),
+    x: Float32Array.from(nodes, ({ x }) => widthPx / 2 + (x - centreX) * pxPerMetre),
+    y: Float32Array.from(nodes, ({ y }) => heightPx / 2 - (y - centreY) * pxPerMetre),
     radius: Math.min(MAX_RADIUS_PX, Math.max(MIN_RADIUS_PX, spacingPx * RADIUS_PER_SPACING)),
     width: widthPx,
     pxPerMetre,

@@ -58,15 +58,7 @@ export function mountAnimation(
       // Keep the height until the new maps are sized, or the page would scroll.
       stage.style.minHeight = `${stage.offsetHeight}px`;
       stage.replaceChildren();
-      player = new AnimationPlayer(stage, {
-        engine,
-        asked: next,
-        site: answer,
-        chosen: state,
-        onPlaced,
-        onStruck: onFaultsChanged,
-        goal,
-      });
+      player = new AnimationPlayer(stage, { engine, spec: next, site: answer, state, onPlaced, onFaultsChanged, goal });
       requestAnimationFrame(() =>
         requestAnimationFrame(() => {
           stage.style.minHeight = "";

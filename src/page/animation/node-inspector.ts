@@ -13,7 +13,7 @@ const STATE_LABELS: { readonly [state in (typeof ENERGY_COLUMNS)[number]]: strin
   cpu: "computing",
   transmit: "sending",
   receive: "receiving",
-  idleListening: "listening for nothing",
+  idleListening: "idle listening",
   parts: "sensors and other parts",
 };
 
@@ -22,9 +22,9 @@ const MIN_LISTED_SHARE = 0.005;
 
 const ROLE_LABELS = {
   gateway: "gateway",
-  relay: "passes messages on",
-  leaf: "passes nothing on",
-  node: "passes messages on",
+  relay: "forwards messages",
+  leaf: "does not forward",
+  node: "forwards messages",
 };
 const LISTENING_LABELS = {
   always: "always listens",
@@ -37,17 +37,17 @@ const formatTimedValue = (one: TimedValue | undefined) =>
 
 const PENDING = "being simulated …";
 
-const ROWS: readonly (readonly [name: string, of: (statuses: NodeStatus, node: SiteNode) => string])[] = [
-  ["It measured", ({ measured }) => formatTimedValue(measured)],
-  ["Known of it", ({ estimate }) => formatTimedValue(estimate)],
+const ROWS: readonly (readonly [name: string, format: (status: NodeStatus, node: SiteNode) => string])[] = [
+  ["Last reading", ({ measured }) => formatTimedValue(measured)],
+  ["Last reading at the sink", ({ estimate }) => formatTimedValue(estimate)],
   ["Frames sent or forwarded", formatMessages],
   ["Battery", formatBattery],
-  ["Energy went into", ({ energyJ, isSimulated }) => (isSimulated ? formatEnergyBreakdown(energyJ) : PENDING)],
+  ["Energy by state", ({ energyJ, isSimulated }) => (isSimulated ? formatEnergyBreakdown(energyJ) : PENDING)],
 ];
 
-function formatMessages({ recordedFromUs: keptFromUs, sent, lost }: NodeStatus): string {
-  if (keptFromUs === undefined) return "not known";
-  const since = keptFromUs > 0 ? ` since ${formatClock(keptFromUs)}` : "";
+function formatMessages({ recordedFromUs, sent, lost }: NodeStatus): string {
+  if (recordedFromUs === undefined) return "not known";
+  const since = recordedFromUs > 0 ? ` since ${formatClock(recordedFromUs)}` : "";
   return `${count(sent)}${since}${lost > 0 ? `, ${count(lost)} of them lost` : ""}`;
 }
 
@@ -57,7 +57,7 @@ function formatBattery({ charge, isSimulated }: NodeStatus, { isOnMains }: SiteN
   return isSimulated ? "not known" : PENDING;
 }
 
-/** Formats the largest shares: "listening for nothing 61 %, sleeping 30 %, sending 5 % (of 1.2 J)". */
+/** Formats the largest shares: "idle listening 61 %, sleeping 30 %, sending 5 % (of 1.2 J)". */
 function formatEnergyBreakdown(energyJ: readonly number[] | undefined): string {
   const total = energyJ?.reduce((sum, one) => sum + one, 0) ?? 0;
   if (energyJ === undefined || total === 0) return "not known";
@@ -83,7 +83,7 @@ export class NodeInspector {
   constructor(
     site: SiteLayout,
     onSelect: () => void,
-    { nodeButtons: ofNode, siteButtons: ofAll }: LayoutButtons,
+    { nodeButtons, siteButtons }: LayoutButtons,
     faultMenu: FaultMenu | undefined,
   ) {
     this.#site = site;
@@ -92,9 +92,9 @@ export class NodeInspector {
     const nodes = site.nodes.map(({ name }, i) => make("option", { value: `${i}` }, name));
     this.#nodeSelect = make("select", {}, make("option", { value: "" }, "none"), ...nodes);
     this.#nodeSelect.addEventListener("change", () => this.select(this.node));
-    this.#tools = make("span", { class: "film-arrows" }, ...ofNode);
-    const label = make("label", {}, "Look into a node ", this.#nodeSelect);
-    const row = make("div", { class: "film-row" }, label, faultMenu?.toggleButton ?? "", this.#tools, ...ofAll);
+    this.#tools = make("span", { class: "film-arrows" }, ...nodeButtons);
+    const label = make("label", {}, "Inspect node ", this.#nodeSelect);
+    const row = make("div", { class: "film-row" }, label, faultMenu?.toggleButton ?? "", this.#tools, ...siteButtons);
     this.element = make("div", {}, row, faultMenu?.element ?? "", this.#content);
   }
 

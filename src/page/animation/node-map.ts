@@ -1,92 +1,21 @@
 /** One protocol's map: a static canvas of nodes under a canvas of moving marks. */
 import { make } from "../dom.ts";
 import type { SiteLayout } from "../messages.ts";
-import type { AnimationColours } from "./colours.ts";
-import { readColours } from "./colours.ts";
+import { type AnimationColours, readColours } from "./colours.ts";
 import { findCutOffNodes } from "./cut-off.ts";
 import { drawDynamicLayer } from "./dynamic-layer.ts";
-import type { MapProjection } from "./map-projection.ts";
-import { mapHeightPx, nodeAt, projectNodes } from "./map-projection.ts";
+import { type MapProjection, mapHeightPx, nodeAt, projectNodes } from "./map-projection.ts";
 import type { Recording } from "./recording.ts";
 import type { Snapshot } from "./snapshots.ts";
 import { appearanceHash, drawStaticLayer } from "./static-layer.ts";
 import { MarkCollector } from "./visible-marks.ts";
 
-// Dragging of nodes on a map. A mouse drags any node; touch drags only the selected one, so that the page still scrolls.
-
-export interface DragTarget {
-  /** The node at a point, in px. */
-  readonly at: (x: number, y: number) => number | undefined;
-  readonly isSelected: (node: number) => boolean;
-  /** Moves a node by an offset in px. */
-  readonly move: (node: number, byX: number, byY: number) => void;
-  readonly drop: (node: number) => void;
-}
-
-/** A smaller movement is a click. */
-const CLICK_PX = 5;
-
-interface DragState {
-  readonly node: number;
-  x: number;
-  y: number;
-  isMoving: boolean;
-}
-
-function enableNodeDrag(canvas: HTMLCanvasElement, target: DragTarget): void {
-  let drag: DragState | undefined;
-  let hasDropped = false;
-  const canDrag = (event: PointerEvent, node: number) => event.pointerType === "mouse" || target.isSelected(node);
-
-  canvas.addEventListener("pointerdown", (event) => {
-    const node = target.at(event.offsetX, event.offsetY);
-    if (node === undefined || event.button !== 0 || !canDrag(event, node)) return;
-    hasDropped = false;
-    drag = { node, x: event.clientX, y: event.clientY, isMoving: false };
-    canvas.setPointerCapture(event.pointerId);
-  });
-  canvas.addEventListener("pointermove", ({ clientX, clientY }) => {
-    if (drag === undefined) return;
-    const [byX, byY] = [clientX - drag.x, clientY - drag.y];
-    drag.isMoving ||= Math.hypot(byX, byY) > CLICK_PX;
-    if (!drag.isMoving) return;
-    target.move(drag.node, byX, byY);
-    [drag.x, drag.y] = [clientX, clientY];
-  });
-  const release = () => {
-    const dropped = drag?.isMoving === true ? drag.node : undefined;
-    drag = undefined;
-    hasDropped = dropped !== undefined;
-    if (dropped !== undefined) target.drop(dropped);
-  };
-  // Ignore the click that ends a drag: the page may have moved under the pointer.
-  const ignoreOnce = (event: Event) => {
-    if (hasDropped) event.stopImmediatePropagation();
-    hasDropped = false;
-  };
-  canvas.addEventListener("click", ignoreOnce, { capture: true });
-  canvas.addEventListener("pointerup", release);
-  canvas.addEventListener("pointercancel", release);
-  // A touch on the selected node drags it instead of scrolling.
-  canvas.addEventListener(
-    "touchstart",
-    (event) => {
-      const { left, top } = canvas.getBoundingClientRect();
-      const { clientX, clientY } = event.touches[0]!;
-      const node = target.at(clientX - left, clientY - top);
-      if (node !== undefined && target.isSelected(node)) event.preventDefault();
-    },
-    { passive: false },
-  );
-}
-
 export interface MapViewState {
   readonly atUs: number;
   /** Simulated time for which a message stays visible. */
   readonly glowUs: number;
-  readonly chosen: number | undefined;
-  /** Reduced motion. */
-  readonly isCalm: boolean;
+  readonly selected: number | undefined;
+  readonly reducesMotion: boolean;
 }
 
 export interface MapCallbacks {
@@ -97,6 +26,8 @@ export interface MapCallbacks {
   readonly drop: () => void;
 }
 
+/** A smaller movement is a click. */
+const CLICK_PX = 5;
 /** A higher ratio costs time without visible gain. Our choice. */
 const MAX_PIXEL_RATIO = 2;
 
@@ -113,26 +44,66 @@ export class NodeMap {
   #appearanceKey = Number.NaN;
   #selected: number | undefined;
 
-  constructor(site: SiteLayout, recording: Recording, { node: choose, move, drop }: MapCallbacks) {
+  constructor(site: SiteLayout, recording: Recording, callbacks: MapCallbacks) {
     this.#site = site;
     this.#recording = recording;
     this.#collector = new MarkCollector(recording, site.nodes.length);
     this.element.append(this.#staticCanvas, this.#dynamicCanvas);
-    const at = (x: number, y: number) => this.#layout && nodeAt(this.#layout.projection, x, y);
-    this.#dynamicCanvas.addEventListener("click", ({ offsetX, offsetY }) => choose(at(offsetX, offsetY)));
-    if (move === undefined) return;
-    enableNodeDrag(this.#dynamicCanvas, {
-      at,
-      isSelected: (node) => node === this.#selected,
-      move: (node, byX, byY) => {
-        const { pxPerMetre } = this.#layout!.projection;
-        if (pxPerMetre > 0) move(node, [byX / pxPerMetre, -byY / pxPerMetre]);
-      },
-      drop: (node) => {
-        choose(node);
-        drop();
-      },
+    this.#dynamicCanvas.addEventListener("click", (event) =>
+      callbacks.node(this.#nodeAt(event.offsetX, event.offsetY)),
+    );
+    if (callbacks.move !== undefined) this.#enableDragging(callbacks);
+  }
+
+  #nodeAt(xPx: number, yPx: number): number | undefined {
+    return this.#layout && nodeAt(this.#layout.projection, xPx, yPx);
+  }
+
+  /** A mouse drags any node; touch drags only the selected one, so that the page still scrolls. */
+  #enableDragging({ node: select, move, drop }: MapCallbacks): void {
+    const canvas = this.#dynamicCanvas;
+    let drag: { readonly node: number; x: number; y: number; isMoving: boolean } | undefined;
+    let hasDropped = false;
+    canvas.addEventListener("pointerdown", (event) => {
+      const node = this.#nodeAt(event.offsetX, event.offsetY);
+      if (node === undefined || event.button !== 0) return;
+      if (event.pointerType !== "mouse" && node !== this.#selected) return;
+      hasDropped = false;
+      drag = { node, x: event.clientX, y: event.clientY, isMoving: false };
+      canvas.setPointerCapture(event.pointerId);
     });
+    canvas.addEventListener("pointermove", ({ clientX, clientY }) => {
+      if (drag === undefined) return;
+      const [byX, byY] = [clientX - drag.x, clientY - drag.y];
+      drag.isMoving ||= Math.hypot(byX, byY) > CLICK_PX;
+      if (!drag.isMoving) return;
+      const { pxPerMetre } = this.#layout!.projection;
+      if (pxPerMetre > 0) move!(drag.node, [byX / pxPerMetre, -byY / pxPerMetre]);
+      [drag.x, drag.y] = [clientX, clientY];
+    });
+    const release = () => {
+      const dropped = drag?.isMoving ? drag.node : undefined;
+      drag = undefined;
+      hasDropped = dropped !== undefined;
+      if (!hasDropped) return;
+      select(dropped);
+      drop();
+    };
+    // Ignore the click that ends a drag: the page may have moved under the pointer.
+    const ignoreOnce = (event: Event) => {
+      if (hasDropped) event.stopImmediatePropagation();
+      hasDropped = false;
+    };
+    const preventScrolling = (event: TouchEvent) => {
+      const { left, top } = canvas.getBoundingClientRect();
+      const { clientX, clientY } = event.touches[0]!;
+      const node = this.#nodeAt(clientX - left, clientY - top);
+      if (node !== undefined && node === this.#selected) event.preventDefault();
+    };
+    canvas.addEventListener("click", ignoreOnce, { capture: true });
+    canvas.addEventListener("pointerup", release);
+    canvas.addEventListener("pointercancel", release);
+    canvas.addEventListener("touchstart", preventScrolling, { passive: false });
   }
 
   /** Moves one node without refitting the map. */
@@ -168,16 +139,16 @@ export class NodeMap {
     this.#drawnSnapshot = null;
   }
 
-  draw({ atUs, glowUs, chosen, isCalm }: MapViewState): void {
-    this.#selected = chosen;
+  draw({ atUs, glowUs, selected, reducesMotion }: MapViewState): void {
+    this.#selected = selected;
     if (this.#layout === undefined) return;
     const site = this.#site;
-    const { projection: places, colours } = this.#layout;
+    const { projection, colours } = this.#layout;
     const snapshot = this.#recording.snapshots.at(atUs);
     if (snapshot !== this.#drawnSnapshot) {
       const appearanceKey = appearanceHash(site, snapshot);
       if (appearanceKey !== this.#appearanceKey || this.#drawnSnapshot === null)
-        drawStaticLayer(clearCanvas(this.#staticCanvas), site, places, colours, snapshot);
+        drawStaticLayer(clearCanvas(this.#staticCanvas), site, projection, colours, snapshot);
       this.#appearanceKey = appearanceKey;
       this.#drawnSnapshot = snapshot;
     }
@@ -186,10 +157,10 @@ export class NodeMap {
     if (cutOff.length > 0) this.#recording.has.cutOff = true;
     const cpuLoad = (node: number) => this.#recording.snapshots.busyShare(node, atUs);
     drawDynamicLayer(
-      { context, site, projection: places, colours, isCalm, cutOff, cpuLoad },
+      { context, site, projection, colours, reducesMotion, cutOff, cpuLoad },
       this.#collector.at(atUs, glowUs),
       atUs,
-      chosen,
+      selected,
     );
   }
 }

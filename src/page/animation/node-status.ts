@@ -1,4 +1,4 @@
-/** A reading with its time. The queries below derive a node's status at an instant from a recording. */
+/** Derives a node's status at an instant from a recording. */
 import { ENERGY_COLUMNS, type SiteLayout } from "../messages.ts";
 import { eventCode, OUTCOME_RECEIVED, OUTCOME_UNKNOWN, type Recording } from "./recording.ts";
 
@@ -30,9 +30,11 @@ export function nodeStatusAt(recording: Recording, site: SiteLayout, node: numbe
   const charge = snapshot?.charge[node];
   const energyJ = snapshot?.energyJ?.subarray(node * ENERGY_COLUMNS.length, (node + 1) * ENERGY_COLUMNS.length);
   const [sent, lost] = countFrames(recording, node, atUs);
+  const isDelivery = (row: number, events: EventColumns) =>
+    events.origin[row] === node && isSink(site, events.node[row]!);
   return {
     measured: findLastEvent(recording, atUs, eventCode("sampled"), isSampleOf(site, node)),
-    estimate: sinkEstimateAt(recording, site, node, atUs),
+    estimate: findLastEvent(recording, atUs, eventCode("delivered"), isDelivery),
     recordedFromUs: recording.covers(atUs) ? recording.window.fromUs : undefined,
     sent,
     lost,
@@ -53,25 +55,16 @@ export function measuredUs(
   return beginUs;
 }
 
-/** Returns the latest reading of a node that reached the sink. */
-export function sinkEstimateAt(
-  recording: Recording,
-  site: SiteLayout,
-  node: number,
-  atUs: number,
-): TimedValue | undefined {
-  return findLastEvent(recording, atUs, eventCode("delivered"), (row, columns) => {
-    if (columns.origin[row] !== node) return false;
-    const receiver = columns.node[row]!;
-    return site.listener === undefined ? site.nodes[receiver]!.role === "gateway" : receiver === site.listener;
-  });
+/** Whether a node must receive alarms. */
+export function isSink({ listener, nodes }: SiteLayout, node: number): boolean {
+  return listener === undefined ? nodes[node]!.role === "gateway" : node === listener;
 }
 
 /** The trace has samples even while a node is down, so exclude those. */
 function isSampleOf({ faults }: SiteLayout, node: number) {
   const outages = faults?.intervals.filter((one) => one.node === node && one.what === "down") ?? [];
-  return (row: number, { node: who, atUs }: EventColumns) =>
-    who[row] === node && !outages.some(({ fromUs, untilUs }) => fromUs <= atUs[row]! && atUs[row]! < untilUs);
+  return (row: number, { node: nodes, atUs }: EventColumns) =>
+    nodes[row] === node && !outages.some(({ fromUs, untilUs }) => fromUs <= atUs[row]! && atUs[row]! < untilUs);
 }
 
 type EventColumns = Recording["events"]["columns"];

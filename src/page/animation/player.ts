@@ -2,13 +2,11 @@
 
 import { button, make, onResizeOrThemeChange, setText } from "../dom.ts";
 import type { Engine, RunSpec, SiteLayout, SiteNode } from "../messages.ts";
-import type { AlarmGoal } from "./alarm-focus.ts";
-import { AlarmFocus } from "./alarm-focus.ts";
+import { AlarmFocus, type AlarmGoal } from "./alarm-focus.ts";
 import type { RecordedAlarm } from "./alarm-log.ts";
 import { readColours } from "./colours.ts";
 import { countsAt, maxCounters } from "./counters.ts";
-import type { OnFaultsChanged } from "./fault-menu.ts";
-import { FaultMenu } from "./fault-menu.ts";
+import { FaultMenu, type OnFaultsChanged } from "./fault-menu.ts";
 import { formatClock, formatPlayhead, setTimeBase } from "./format.ts";
 import { LayoutEditor } from "./layout-editor.ts";
 import { Legend } from "./legend.ts";
@@ -16,8 +14,7 @@ import { NodeInspector } from "./node-inspector.ts";
 import { defaultPlaybackSpeed, PLAYBACK_SPEEDS, Playhead, SLOW_MOTION } from "./playhead.ts";
 import { ProtocolPanel } from "./protocol-panel.ts";
 import { Recording } from "./recording.ts";
-import type { RecordingSession } from "./recording-session.ts";
-import { startRecording } from "./recording-session.ts";
+import { type RecordingSession, startRecording } from "./recording-session.ts";
 import { CaptionLine, ProgressLine } from "./status-lines.ts";
 
 /** The viewer's choices, carried over to the next animation. Missing fields get defaults. */
@@ -26,8 +23,7 @@ interface PlayerState {
   readonly speed?: number | undefined;
   readonly isPlaying?: boolean;
   readonly node?: number | undefined;
-  /** Whether the fault menu is open. */
-  readonly isBreaking?: boolean | undefined;
+  readonly isFaultMenuOpen?: boolean | undefined;
   /** Playhead position. */
   readonly atUs?: number;
 }
@@ -39,17 +35,16 @@ function initialProtocols({ protocols, writes }: SiteLayout, state: PlayerState 
   return remaining.length > 0 ? remaining : [...new Set([names[0]!, names.at(writes ? 1 : -1) ?? names[0]!])];
 }
 
-// Playback controls: play, step, speed and time slider.
-
 const SLIDER_STEPS = 2000;
 
-export interface PlaybackCallbacks {
+interface PlaybackCallbacks {
   readonly play: () => void;
   readonly step: () => void;
   readonly speed: (speed: number) => void;
   readonly seek: (atUs: number) => void;
 }
 
+/** Play, step, speed and time slider. */
 class PlaybackControls {
   readonly element: HTMLElement;
   readonly #durationUs: number;
@@ -116,15 +111,15 @@ const BUSY_FRAME_MS = 30;
 /** When re-recording around an alarm, the part of the window before it, which shows earlier deliveries. Our choice. */
 const PRE_ALARM_FRACTION = 0.25;
 
-export interface PlayerOptions {
+interface PlayerOptions {
   readonly engine: Engine;
-  readonly asked: RunSpec;
+  readonly spec: RunSpec;
   readonly site: SiteLayout;
-  readonly chosen?: PlayerState | undefined;
+  readonly state?: PlayerState | undefined;
   /** Enables moving nodes and adding gateways. */
   readonly onPlaced?: ((nodes: readonly SiteNode[]) => void) | undefined;
   /** Enables fault injection. */
-  readonly onStruck?: OnFaultsChanged | undefined;
+  readonly onFaultsChanged?: OnFaultsChanged | undefined;
   /** The alarm to jump to. Default: the first. */
   readonly goal?: AlarmGoal | undefined;
 }
@@ -156,23 +151,23 @@ export class AnimationPlayer {
 
   constructor(
     container: HTMLElement,
-    { engine, asked, site: initialSite, chosen, onPlaced, onStruck, goal }: PlayerOptions,
+    { engine, spec, site: initialSite, state, onPlaced, onFaultsChanged, goal }: PlayerOptions,
   ) {
     this.#engine = engine;
-    this.#spec = asked;
+    this.#spec = spec;
     this.#editor = new LayoutEditor(initialSite, onPlaced);
     const { site } = this.#editor;
     this.#site = site;
     setTimeBase(site.log);
     this.#playhead = new Playhead(site.durationUs, defaultPlaybackSpeed(site));
-    this.#panels = initialProtocols(site, chosen).map((name) => this.#createPanel(name));
+    this.#panels = initialProtocols(site, state).map((name) => this.#createPanel(name));
     this.#focus = new AlarmFocus(site, this.#playhead, this.#panels, goal, onPlaced !== undefined);
     const tools = this.#editor.createButtons(() => this.#inspector.node, this.#move);
     const handleFaults: OnFaultsChanged = (...faults) => {
       this.#hold();
-      onStruck?.(...faults);
+      onFaultsChanged?.(...faults);
     };
-    const faultMenu = onStruck && new FaultMenu(site, handleFaults, chosen?.isBreaking);
+    const faultMenu = onFaultsChanged && new FaultMenu(site, handleFaults, state?.isFaultMenuOpen);
     this.#inspector = new NodeInspector(site, () => this.#invalidate(), tools, faultMenu);
     this.#progress = new ProgressLine(site.durationUs, () => this.#recordAll(this.#playhead.atUs));
     this.#controls = new PlaybackControls(site.durationUs, {
@@ -191,19 +186,19 @@ export class AnimationPlayer {
       this.#invalidate();
     };
     onResizeOrThemeChange(container, fit, this.#abort.signal);
-    this.#previousUs = chosen?.atUs;
-    this.#inspector.select(chosen?.node);
-    if (chosen?.speed !== undefined) this.#setSpeed(chosen.speed);
-    if (goal === undefined) this.#begin(chosen?.isPlaying);
+    this.#previousUs = state?.atUs;
+    this.#inspector.select(state?.node);
+    if (state?.speed !== undefined) this.#setSpeed(state.speed);
+    if (goal === undefined) this.#begin(state?.isPlaying);
     requestAnimationFrame(this.#tick);
   }
 
   get state(): PlayerState {
     const protocols = this.#panels.map(({ protocol }) => protocol);
-    const { atUs, isPlaying: plays } = this.#playhead;
+    const { atUs } = this.#playhead;
     const { node, faultMenu } = this.#inspector;
-    const isPlaying = this.#wasPlaying ?? plays;
-    return { protocols, speed: this.#speed, isPlaying, node, isBreaking: faultMenu?.isOpen, atUs };
+    const isPlaying = this.#wasPlaying ?? this.#playhead.isPlaying;
+    return { protocols, speed: this.#speed, isPlaying, node, isFaultMenuOpen: faultMenu?.isOpen, atUs };
   }
 
   /** The alarm to show after a change of settings. */
@@ -286,8 +281,8 @@ export class AnimationPlayer {
     this.#invalidate();
   }
 
-  /** Called after the viewer moves the playhead. */
-  #afterSeek(): void {
+  #seek(atUs: number): void {
+    this.#playhead.atUs = atUs;
     this.#focus.handleSeek();
     this.#invalidate();
   }
@@ -298,19 +293,13 @@ export class AnimationPlayer {
     this.#invalidate();
   }
 
-  #seek(atUs: number): void {
-    this.#playhead.atUs = atUs;
-    this.#afterSeek();
-  }
-
   /** Steps to the next message or alarm in slow motion, to show single hops. */
   #step(): void {
     const { atUs } = this.#playhead;
     const nextUs = Math.min(...this.#panels.map(({ recording }) => recording.nextAfter(atUs)));
     this.#playhead.speed = SLOW_MOTION;
     this.#playhead.isPlaying = false;
-    if (nextUs < Infinity) this.#playhead.atUs = nextUs + this.#playhead.glowUs / 3;
-    this.#afterSeek();
+    this.#seek(nextUs < Infinity ? nextUs + this.#playhead.glowUs / 3 : atUs);
   }
 
   /** Plays an alarm in real time. */
@@ -348,12 +337,8 @@ export class AnimationPlayer {
   #draw(): void {
     this.#isStale = false;
     const { atUs, glowUs } = this.#playhead;
-    const viewState = { atUs, glowUs, chosen: this.#inspector.node, isCalm: this.#reducedMotion.matches };
+    const viewState = { atUs, glowUs, selected: this.#inspector.node, reducesMotion: this.#reducedMotion.matches };
     for (const panel of this.#panels) panel.map.draw(viewState);
-  }
-
-  #captionText(): string {
-    return this.#wasPlaying === undefined ? this.#focus.caption() : "Rerunning the simulation with this change …";
   }
 
   /** Updates counters and captions. */
@@ -382,7 +367,9 @@ export class AnimationPlayer {
     const wait = this.#focus.waitText(sessions);
     this.#progress.update(sessions, atUs, wait !== undefined);
     this.#inspector.show(this.#panels, atUs);
-    this.#caption.update(nowMs, () => this.#captionText(), wait ?? this.#focus.hint());
+    const isRerunning = this.#wasPlaying !== undefined;
+    const caption = () => (isRerunning ? "Rerunning the simulation with this change …" : this.#focus.caption());
+    this.#caption.update(nowMs, caption, wait ?? this.#focus.hint());
     // The explanation may have pushed the animation out of view.
     if (wasSeekingMiss && hasArrived) this.#caption.element.scrollIntoView({ block: "nearest" });
   }

@@ -55,7 +55,6 @@ export class Playhead {
   /** End of the real-time close-up. */
   #closeUpEndUs = Infinity;
   #speedAfter: number;
-  /** Whether it is buffering. */
   #isBuffering = true;
 
   /** @param defaultSpeed index into {@link PLAYBACK_SPEEDS} */

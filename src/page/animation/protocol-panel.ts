@@ -1,74 +1,44 @@
 /** One protocol's panel in the animation: selector, counters, map and alarm outcomes. */
 import { make, setText } from "../dom.ts";
 import type { SiteLayout } from "../messages.ts";
-import type { AlarmLog, RecordedAlarm } from "./alarm-log.ts";
+import type { RecordedAlarm } from "./alarm-log.ts";
 import { formatAlarmOutcome } from "./captions.ts";
-import type { CounterValues } from "./counters.ts";
-import { CounterBars } from "./counters.ts";
+import { CounterBars, type CounterValues } from "./counters.ts";
 import { formatClock } from "./format.ts";
-import type { MapCallbacks } from "./node-map.ts";
-import { NodeMap } from "./node-map.ts";
+import { type MapCallbacks, NodeMap } from "./node-map.ts";
+import { isSink } from "./node-status.ts";
 import type { Recording } from "./recording.ts";
 import type { Snapshot } from "./snapshots.ts";
 import { FULL_CHARGE } from "./static-layer.ts";
 
-// Shows below a map why an alarm was missed, or how it was detected.
+/** How an alarm has ended so far; "" while that is open. Style sheets select by it. */
+function alarmStatus(alarm: RecordedAlarm | undefined, atUs: number): keyof typeof EXPLANATION_TITLES {
+  if (alarm === undefined) return "";
+  return alarm.heardUs <= atUs ? "heard" : alarm.missedUs <= atUs ? "missed" : "";
+}
 
-class ExplanationView {
-  readonly element = make("div", { class: "film-story", hidden: "" });
-  readonly #site: SiteLayout;
-  #renderedKey = "";
+const EXPLANATION_TITLES = { heard: "How it was detected", missed: "Why it was missed", "": "What happens" };
 
-  constructor(site: SiteLayout) {
-    this.#site = site;
+/** The engine's explanation of an alarm, or a placeholder until it arrives. */
+function explanationSentences(site: SiteLayout, recording: Recording, alarm: RecordedAlarm): readonly string[] {
+  const { node, beginUs, missedUs, heardUs } = alarm;
+  const explanation = recording.explanationOf(alarm);
+  if (explanation !== undefined) {
+    const outage = missedUs < Infinity ? explainRelayOutage(site, recording, alarm) : undefined;
+    return outage === undefined ? explanation : explanation.toSpliced(1, 0, outage);
   }
-
-  /** @param alarm `undefined` hides the view */
-  update(recording: Recording, alarm: RecordedAlarm | undefined): void {
-    this.element.hidden = alarm === undefined;
-    if (alarm === undefined) return;
-    const localAlarm = recording.alarms.findSame(alarm) ?? alarm;
-    const title =
-      localAlarm.heardUs < Infinity
-        ? "How it was heard"
-        : localAlarm.missedUs < Infinity
-          ? "Why it was missed"
-          : "What happens";
-    this.element.dataset.now = localAlarm.heardUs < Infinity ? "heard" : "";
-    const sentences = this.#explanation(recording, localAlarm) ?? this.#placeholder(recording, localAlarm);
-    const key = [title, ...sentences].join();
-    if (key === this.#renderedKey) return;
-    this.#renderedKey = key;
-    const list = make("ol", {}, ...sentences.map((sentence) => make("li", {}, sentence)));
-    this.element.replaceChildren(make("h4", {}, title), list);
-  }
-
-  /** Adds the failed relay, which the engine does not name for a stalled stream. */
-  #explanation(recording: Recording, localAlarm: RecordedAlarm): readonly string[] | undefined {
-    const explanation = recording.explanationOf(localAlarm);
-    if (
-      explanation === undefined ||
-      localAlarm.missedUs === Infinity ||
-      explanation.some((one) => one.includes(" was down"))
-    )
-      return explanation;
-    const down = explainRelayOutage(this.#site, recording, localAlarm);
-    return down === undefined ? explanation : explanation.toSpliced(1, 0, down);
-  }
-
-  /** Placeholder until the outcome is decided and the engine sends its explanation. */
-  #placeholder({ untilUs }: Recording, { node, beginUs, endUs, missedUs, heardUs }: RecordedAlarm): readonly string[] {
-    const begins = `Alarm of ${formatClock(beginUs)} at ${this.#site.nodes[node]!.name}.`;
-    const isOver = Math.min(missedUs, heardUs) < Infinity;
-    if (isOver) return [begins, "Why is not known."];
-    return [begins, untilUs > Math.min(beginUs, endUs) ? "No node has received it yet." : "Simulating …"];
-  }
+  const onset = `Alarm of ${formatClock(beginUs)} at ${site.nodes[node]!.name}.`;
+  if (Math.min(missedUs, heardUs) < Infinity) return [onset, "The cause is not known."];
+  return [onset, recording.untilUs > beginUs ? "No node has received it yet." : "Simulating …"];
 }
 
 /** Our choice. */
 const MAX_HOPS = 16;
 
-/** Names a failed relay on the alarm's route, if one is known: "node-7, through which it speaks, was down from 12:00 to 12:20: a fault." */
+/**
+ * Names a failed relay on the alarm's route: "node-7, which relays for it, was down from 12:00 to 12:20 due to a fault."
+ * @returns `undefined` if none is known, or if the source or a sink was down: the engine's explanation has those outages
+ */
 export function explainRelayOutage(site: SiteLayout, recording: Recording, alarm: RecordedAlarm): string | undefined {
   const { beginUs, endUs, missedUs } = alarm;
   const untilUs = Math.min(endUs, missedUs, recording.untilUs);
@@ -76,6 +46,7 @@ export function explainRelayOutage(site: SiteLayout, recording: Recording, alarm
     (one) => one.what === "down" && one.fromUs < untilUs && one.untilUs > beginUs,
   );
   if (outages === undefined || outages.length === 0) return undefined;
+  if (outages.some(({ node }) => node === alarm.node || isSink(site, node))) return undefined;
   let node = alarm.node;
   for (let hops = 0; hops < MAX_HOPS; hops++) {
     const next = lastNextHop(recording, node, untilUs);
@@ -83,7 +54,7 @@ export function explainRelayOutage(site: SiteLayout, recording: Recording, alarm
     if (down !== undefined) {
       const until = down.untilUs < site.durationUs ? `to ${formatClock(down.untilUs)}` : "on";
       const { name } = site.nodes[down.node]!;
-      return `${name}, through which it speaks, was down from ${formatClock(down.fromUs)} ${until}: a fault.`;
+      return `${name}, which relays for it, was down from ${formatClock(down.fromUs)} ${until} due to a fault.`;
     }
     if (next === undefined) return undefined;
     node = next;
@@ -111,11 +82,12 @@ export class ProtocolPanel {
   readonly #protocolSelect: HTMLSelectElement;
   readonly map: NodeMap;
   readonly #counters: CounterBars;
-  readonly #missedButton: MissedAlarmButton;
-  readonly #outcomeLine = new AlarmOutcomeLine();
-  readonly #explanationView: ExplanationView;
+  readonly #missedButton = make("button", { type: "button", class: "film-missed", hidden: "" });
+  readonly #outcomeLine = make("p", { class: "film-became", hidden: "" });
+  readonly #explanation = make("div", { class: "film-story", hidden: "" });
   readonly #note = make("p", { class: "film-note" });
   #recording: Recording;
+  #nextMissed: RecordedAlarm | undefined;
 
   constructor(site: SiteLayout, protocol: string, recording: Recording, callbacks: PanelCallbacks) {
     this.#site = site;
@@ -126,18 +98,10 @@ export class ProtocolPanel {
     this.#protocolSelect.addEventListener("change", callbacks.protocol);
     this.map = new NodeMap(site, recording, callbacks);
     this.#counters = new CounterBars(site);
-    this.#missedButton = new MissedAlarmButton(callbacks.alarm);
-    this.#explanationView = new ExplanationView(site);
-    const parts = [
-      this.#counters,
-      this.map,
-      { element: this.#note },
-      this.#outcomeLine,
-      this.#explanationView,
-      this.#missedButton,
-    ];
-    const elements = parts.map(({ element }) => element);
-    this.element = make("section", { class: "film-panel" }, make("h3", {}, this.#protocolSelect), ...elements);
+    this.#missedButton.addEventListener("click", () => callbacks.alarm(this.#nextMissed!));
+    const heading = make("h3", {}, this.#protocolSelect);
+    this.element = make("section", { class: "film-panel" }, heading, this.#counters.element, this.map.element);
+    this.element.append(this.#note, this.#outcomeLine, this.#explanation, this.#missedButton);
   }
 
   get protocol(): string {
@@ -163,12 +127,14 @@ export class ProtocolPanel {
    * @param before its outcome under earlier settings, if any
    */
   explain(alarm: RecordedAlarm | undefined, before: string | undefined): void {
-    this.#outcomeLine.update(this.#site, this.#recording, alarm, before);
-    // The alarm may come from another protocol's run, with another outcome.
-    const localAlarm =
-      alarm && (this.#recording.alarms.findSame(alarm) ?? { ...alarm, heardUs: Infinity, missedUs: Infinity });
-    this.#explanationView.update(this.#recording, localAlarm);
-    this.#missedButton.update(this.#recording.alarms, alarm);
+    // The same alarm may have another outcome in this protocol's run.
+    const local = alarm && this.#recording.alarms.findSame(alarm);
+    this.#updateMissedButton(local);
+    this.#outcomeLine.hidden = alarm === undefined;
+    this.#explanation.hidden = alarm === undefined;
+    if (alarm === undefined) return;
+    this.#showOutcome(alarm, local, before);
+    this.#showExplanation(local ?? { ...alarm, heardUs: Infinity, missedUs: Infinity });
   }
 
   /** @param maxima each counter's maximum over all panels */
@@ -176,45 +142,35 @@ export class ProtocolPanel {
     setText(this.#note, mapFootnote(this.#recording.snapshots.at(atUs)));
     this.#counters.show(counts, maxima);
   }
-}
 
-/** The line below a map with the focused alarm's current and previous outcome. */
-class AlarmOutcomeLine {
-  readonly element = make("p", { class: "film-became", hidden: "" });
-
-  update(site: SiteLayout, recording: Recording, alarm: RecordedAlarm | undefined, before: string | undefined): void {
-    this.element.hidden = alarm === undefined;
-    if (alarm === undefined) return;
-    const outcome = formatAlarmOutcome(recording.alarms.findSame(alarm), recording.untilUs);
-    this.element.dataset.now = outcome?.split(" ")[0] ?? "";
-    const now = outcome ?? "being simulated …";
-    const name = `${site.nodes[alarm.node]!.name} at ${formatClock(alarm.beginUs)}`;
-    const hasChanged = before !== undefined && before !== now;
-    const asBefore = before === now ? ", as before" : "";
-    setText(this.element, hasChanged ? `${name}. Before: ${before}. Now: ${now}.` : `${name}: ${now}${asBefore}.`);
-  }
-}
-
-/** Button that cycles through a protocol's missed alarms. */
-class MissedAlarmButton {
-  readonly element = make("button", { type: "button", class: "film-missed", hidden: "" });
-  #next: RecordedAlarm | undefined;
-
-  constructor(show: (alarm: RecordedAlarm) => void) {
-    this.element.addEventListener("click", () => show(this.#next!));
+  #showOutcome({ node, beginUs }: RecordedAlarm, local: RecordedAlarm | undefined, before: string | undefined): void {
+    const { untilUs } = this.#recording;
+    this.#outcomeLine.dataset.now = alarmStatus(local, untilUs);
+    const now = formatAlarmOutcome(local, untilUs) ?? "being simulated …";
+    const name = `${this.#site.nodes[node]!.name} at ${formatClock(beginUs)}`;
+    if (before !== undefined && before !== now) setText(this.#outcomeLine, `${name}. Before: ${before}. Now: ${now}.`);
+    else setText(this.#outcomeLine, `${name}: ${now}${before === now ? ", as before" : ""}.`);
   }
 
-  /** @param shown the focused alarm */
-  update(alarms: AlarmLog, shown: RecordedAlarm | undefined): void {
-    const missed = alarms.list.filter(({ missedUs }) => missedUs < Infinity);
-    const now = shown === undefined ? -1 : missed.indexOf(alarms.findSame(shown)!);
-    const next = now + 1 < missed.length ? now + 1 : 0;
-    this.#next = missed[next];
-    this.element.hidden = missed.length === 0 || (missed.length === 1 && now === 0);
-    setText(
-      this.element,
-      missed.length === 1 ? "See the missed alarm" : `See missed alarm ${next + 1} of ${missed.length}`,
-    );
+  #showExplanation(alarm: RecordedAlarm): void {
+    const status = alarmStatus(alarm, Number.MAX_VALUE);
+    const title = EXPLANATION_TITLES[status];
+    const sentences = explanationSentences(this.#site, this.#recording, alarm);
+    this.#explanation.dataset.now = status;
+    if (this.#explanation.textContent === title + sentences.join("")) return;
+    const list = make("ol", {}, ...sentences.map((sentence) => make("li", {}, sentence)));
+    this.#explanation.replaceChildren(make("h4", {}, title), list);
+  }
+
+  /** The button cycles through the missed alarms, starting after the focused one. */
+  #updateMissedButton(focused: RecordedAlarm | undefined): void {
+    const missed = this.#recording.alarms.list.filter(({ missedUs }) => missedUs < Infinity);
+    const current = focused === undefined ? -1 : missed.indexOf(focused);
+    const next = current + 1 < missed.length ? current + 1 : 0;
+    this.#nextMissed = missed[next];
+    this.#missedButton.hidden = missed.length === 0 || (missed.length === 1 && current === 0);
+    const label = missed.length === 1 ? "See the missed alarm" : `See missed alarm ${next + 1} of ${missed.length}`;
+    setText(this.#missedButton, label);
   }
 }
 
@@ -222,9 +178,7 @@ class MissedAlarmButton {
 function mapFootnote(snapshot: Snapshot | undefined): string {
   const notes = [
     snapshot?.phase === undefined ? "" : "Nodes of the same colour wake in phase.",
-    snapshot?.charge.some((charge) => charge <= FULL_CHARGE)
-      ? "The arc around a node is what its battery has left."
-      : "",
+    snapshot?.charge.some((charge) => charge <= FULL_CHARGE) ? "The arc around a node shows its remaining charge." : "",
   ];
   return notes.join(" ").trim();
 }

@@ -44,5 +44,5 @@ export function startRecording(
     const [[fromMs, fromUs], [toMs, toUs]] = [recent[0] ?? [0, 0], recent.at(-1) ?? [0, 0]];
     return toUs > fromUs ? ((toMs - fromMs) / (toUs - fromUs)) * (atUs - toUs) : undefined;
   };
-  return { recording, msUntil, msToRerun: msToRerun, problems: () => problems, stop };
+  return { recording, msUntil, msToRerun, problems: () => problems, stop };
 }

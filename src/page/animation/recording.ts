@@ -59,7 +59,7 @@ function resized<Shape extends Columns>(columns: Shape, rows: number): Shape {
 }
 
 /** Per table; about 50 MB per protocol. Our choice. */
-export const MAX_RECORDED_ROWS = 1_000_000;
+const MAX_RECORDED_ROWS = 1_000_000;
 /** Our choice. */
 const MAX_ALARMS = 20_000;
 
@@ -80,11 +80,6 @@ const ACK_WINDOW_US = 200;
 const MAX_IN_FLIGHT = 8;
 
 export const eventCode = (what: EventKind) => EVENT_KINDS.indexOf(what);
-
-export interface RecordedWindow {
-  readonly fromUs: number;
-  readonly untilUs: number;
-}
 
 export class Recording {
   /** End of the simulated time. */
@@ -137,10 +132,10 @@ export class Recording {
   readonly #lastAckEndUs: Float64Array;
 
   /** @param keepFromUs earlier traffic is counted but not recorded */
-  constructor(nodes: number, durationUs: number, keepFromUs = 0, rowsMax = MAX_RECORDED_ROWS) {
+  constructor(nodes: number, durationUs: number, keepFromUs = 0, maxRows = MAX_RECORDED_ROWS) {
     this.snapshots = new Snapshots(durationUs);
     this.#keepFromUs = keepFromUs;
-    this.#maxRows = rowsMax;
+    this.#maxRows = maxRows;
     this.#lastFrame = new Int32Array(nodes).fill(NO_ROW);
     this.#lastEndUs = new Float64Array(nodes).fill(Number.NEGATIVE_INFINITY);
     this.#lastTo = new Int32Array(nodes);
@@ -148,7 +143,7 @@ export class Recording {
   }
 
   /** The interval whose messages are recorded. */
-  get window(): RecordedWindow {
+  get window(): { readonly fromUs: number; readonly untilUs: number } {
     return { fromUs: this.#keepFromUs, untilUs: Math.min(this.untilUs, this.#endUs) };
   }
 

@@ -66,11 +66,11 @@ export class MarkCollector {
    */
   at(atUs: number, glowUs: number): VisibleMarks {
     const { frames, losses, events, alarms } = this.#recording;
-    const scene = this.#visible;
+    const visible = this.#visible;
     const { from, to } = frames.columns;
     for (const [marks, withReading] of [
-      [scene.readings, true],
-      [scene.others, false],
+      [visible.readings, true],
+      [visible.others, false],
     ] as const) {
       const sender = (row: number) =>
         this.#recording.hasReading(row) === withReading && this.#isNew(from[row]!, to[row]!) && from[row]!;
@@ -78,17 +78,17 @@ export class MarkCollector {
     }
     const { node: lostAt, to: lostFor } = losses.columns;
     const lossNode = (row: number) => this.#isNew(lostAt[row]!, lostFor[row]!) && lostAt[row]!;
-    this.#collect(scene.losses, losses, atUs, glowUs, lossNode, lostFor);
+    this.#collect(visible.losses, losses, atUs, glowUs, lossNode, lostFor);
     const { node, what, origin } = events.columns;
     const receiver = (row: number) =>
       what[row] === DELIVERED && origin[row] !== node[row] && this.#isNew(node[row]!, BROADCAST) && node[row]!;
-    this.#collect(scene.deliveries, events, atUs, glowUs, receiver);
-    scene.alarms.length = 0;
+    this.#collect(visible.deliveries, events, atUs, glowUs, receiver);
+    visible.alarms.length = 0;
     for (const alarm of alarms.list) {
       if (alarm.beginUs > atUs) break;
-      if (alarm.endUs > atUs) scene.alarms.push(alarm);
+      if (alarm.endUs > atUs) visible.alarms.push(alarm);
     }
-    return scene;
+    return visible;
   }
 
   /** Filters repeats of a node and destination within one pass. */

@@ -7,23 +7,17 @@ import type { RequestHandle } from "../engine/worker-pool.ts";
 import type { AdviceRequest, AdviceView, EngineResponse, RunSpec, Scene } from "../messages.ts";
 import { optionsToFieldNames } from "./log-form.ts";
 
-export interface AdviceActions {
-  readonly onScene: (scene: Scene) => void;
-  /** Opens the animation without a particular alarm. */
-  readonly onWatch: () => void;
-}
-
-function renderAdvice(advice: Omit<AdviceView, "asked">, actions: AdviceActions): HTMLElement {
+function renderAdvice(advice: AdviceView, onScene: AdviceFollowUp["watch"]): HTMLElement {
   const { headline, table, scenes, sentences, silence } = advice;
   const watch = (row: Row, column: number) => {
     const scene = row.id === "missed" ? scenes[column] : undefined;
     if (!scene) return [];
     const name = `Watch an alarm that ${table.columns[column]!.title} missed`;
-    return [" ", button("Watch", () => actions.onScene(scene), { "aria-label": name })];
+    return [" ", button("Watch", () => onScene(scene), { "aria-label": name })];
   };
   const reasons = sentences.map((sentence) => {
     if (sentence !== silence?.words) return make("li", {}, sentence);
-    const watch = button("Watch", () => actions.onScene(silence.scene), {
+    const watch = button("Watch", () => onScene(silence.scene), {
       "aria-label": "Watch an alarm that would be missed",
     });
     return make("li", {}, sentence, " ", watch);
@@ -31,7 +25,7 @@ function renderAdvice(advice: Omit<AdviceView, "asked">, actions: AdviceActions)
   return make(
     "div",
     {},
-    renderConclusion(headline, make("p", {}, nextStepButton(advice, actions))),
+    renderConclusion(headline, make("p", {}, nextStepButton(advice, onScene))),
     renderTable(table, "best first", watch),
     renderGlossary(),
     make("ul", { class: "log-reasons" }, ...reasons),
@@ -39,7 +33,7 @@ function renderAdvice(advice: Omit<AdviceView, "asked">, actions: AdviceActions)
 }
 
 /** Prefers a missed alarm that another protocol detected. */
-function nextStepButton(advice: Omit<AdviceView, "asked">, { onScene, onWatch }: AdviceActions): HTMLElement {
+function nextStepButton(advice: AdviceView, onScene: AdviceFollowUp["watch"]): HTMLElement {
   const { table, scenes, silence } = advice;
   const comparisonIndex = scenes.findIndex((scene) => scene !== null && scene.protocols.length > 1);
   const index = comparisonIndex >= 0 ? comparisonIndex : scenes.findIndex((scene) => scene !== null);
@@ -49,7 +43,7 @@ function nextStepButton(advice: Omit<AdviceView, "asked">, { onScene, onWatch }:
     : scene
       ? "See what is missed if sensors report less"
       : "Watch the network";
-  return button(label, () => (scene ? onScene(scene) : onWatch()), { "aria-label": label, class: "log-go" });
+  return button(label, () => onScene(scene), { "aria-label": label, class: "log-go" });
 }
 
 const GLOSSARY = {
@@ -177,10 +171,10 @@ export class AdviceSession {
   }
 
   ask(request: AdviceRequest): void {
-    const { follow, showErrors: refuse, onBusy } = this.#options;
+    const { follow, showErrors, onBusy } = this.#options;
     this.stop();
     follow.restart();
-    refuse([]);
+    showErrors([]);
     onBusy(true);
     this.#request = request;
     this.#interim = undefined;
@@ -232,11 +226,8 @@ export class AdviceSession {
   }
 
   #showFinal(result: AdviceResponse, isFinal: boolean): void {
-    const { watch } = this.#options.follow;
-    const actions = { onScene: watch, onWatch: () => watch() };
-    this.#advice.replaceChildren(
-      renderAdvice({ ...result, sentences: result.sentences.map(optionsToFieldNames) }, actions),
-    );
+    const sentences = result.sentences.map(optionsToFieldNames);
+    this.#advice.replaceChildren(renderAdvice({ ...result, sentences }, this.#options.follow.watch));
     const who = this.#button.disabled ? "You" : "The time limit";
     if (isFinal) this.#setStatus("final", "Done: this answer is final.");
     else

@@ -14,7 +14,7 @@ export const documentReady = new Promise<void>((resolve) => {
 export async function readEmbeddedPart(name: string): Promise<string> {
   await documentReady;
   const packed = document.getElementById(`packed-${name}`)?.textContent;
-  if (packed === undefined || packed === null) throw new Error(`This page does not hold the part "${name}".`);
+  if (packed === undefined) throw new Error(`This page does not contain the part "${name}".`);
   const stream = new Blob([decodeBase85(packed)]).stream().pipeThrough(new DecompressionStream("gzip"));
   return await new Response(stream).text();
 }

@@ -11,11 +11,6 @@ const stage = new ScenarioStage(createEngine(readEmbeddedPart("engine")));
 let cachedScenario: Promise<RunSpec> | undefined;
 
 /** Resolves once all the scenario's input files are available. */
-function getPageScenario(container: HTMLElement): Promise<RunSpec> {
-  cachedScenario ??= readScenario(container);
-  return cachedScenario;
-}
-
 async function readScenario(container: HTMLElement): Promise<RunSpec> {
   const { scenario, files, missing, protocols } = JSON.parse(
     document.getElementById("live-data")!.textContent!,
@@ -30,11 +25,13 @@ const live: ReportPageApi = {
   run: stage.engine.run,
   previewLink: stage.previewLink,
   show: async (part, container) => {
-    const spec = await getPageScenario(container);
+    cachedScenario ??= readScenario(container);
+    const spec = await cachedScenario;
     (stage.view ?? stage.begin(container, spec)).show(part);
   },
   watch: async ({ seed, set, protocols }, container) => {
-    const spec = await getPageScenario(container);
+    cachedScenario ??= readScenario(container);
+    const spec = await cachedScenario;
     (stage.view ?? stage.begin(container, spec)).watch({ asked: { ...spec, seed, set }, protocols });
   },
 };

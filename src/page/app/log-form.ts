@@ -34,7 +34,6 @@ export class FieldSet {
     this.#inputs.get(name)!.value = value;
   }
 
-  /** Sets a field's placeholder. */
   setPlaceholder(name: string, text: string): void {
     (this.#inputs.get(name) as HTMLInputElement).placeholder = text;
   }
@@ -63,7 +62,7 @@ function createInput(
 
 /** Options of `resonance advise`. */
 export const DEPLOYMENT_FIELDS: readonly FormField[] = [
-  { name: "alarm", label: "Which readings are an alarm?", example: ">62 °C", width: "12rem" },
+  { name: "alarm", label: "Which readings are alarms?", example: ">62 °C", width: "12rem" },
   { name: "nodes", label: "How many sensors?", example: "8", width: "11rem" },
   { name: "area", label: "Over which area?", example: "120 m x 80 m", width: "14rem" },
   {

@@ -1,5 +1,5 @@
 /** View of an uploaded log: a form about the deployment, the advice, and how the log was parsed. */
-import { make } from "../dom.ts";
+import { button, make } from "../dom.ts";
 import type { PageEngine } from "../engine/client.ts";
 import type { EngineResponse, LogDescription, UploadedLog } from "../messages.ts";
 import { type AdviceFollowUp, AdviceSession } from "./advice-session.ts";
@@ -13,26 +13,22 @@ import {
   optionsToFieldNames,
 } from "./log-form.ts";
 
-export interface LogViewOptions {
-  /** Set if the log is one of the page's examples. */
-  readonly example: PageExample | undefined;
-  readonly follow: AdviceFollowUp;
-}
-
 /**
  * Mounts the view.
+ * @param example set if the log is one of the page's examples
  * @returns a function that unmounts it
  */
 export function mountLogView(
   container: HTMLElement,
   engine: PageEngine,
   log: Pick<UploadedLog, "name" | "text">,
-  { example, follow }: LogViewOptions,
+  example: PageExample | undefined,
+  follow: AdviceFollowUp,
 ): () => void {
   const presets = example?.presets ?? {};
   const summary = make("p", { role: "status", class: "log-gist" }, "Reading the log …");
   const errorLine = make("p", { role: "alert", class: "log-trouble" });
-  const { form, button, nodes, more } = createForm(presets);
+  const { form, submit, deployment, advanced } = createForm(presets);
   const formatFields = new FieldSet(LOG_FORMAT_FIELDS, presets);
   const showErrors = (problems: readonly string[]): void => {
     errorLine.textContent = problems.map(optionsToFieldNames).join(" ");
@@ -42,20 +38,19 @@ export function mountLogView(
     follow,
     showErrors,
     onBusy: (isBusy) => {
-      button.disabled = isBusy;
+      submit.disabled = isBusy;
     },
   });
   let stopReading = (): void => {};
   const currentLog = (): UploadedLog => ({ ...log, hints: toParseOptions(formatFields.values) });
   const parseDetails = new ParseDetailsView(formatFields);
-  const readAll = make("button", { type: "button" }, "Each column is a sensor");
-  readAll.addEventListener("click", () => {
+  const readAll = button("Each column is a sensor", () => {
     formatFields.set("value", "all");
     inspect();
   });
-  const showSummary = ({ gist: line = "", sensors, hasUnreadColumns }: LogDescription): void => {
-    summary.replaceChildren(line, ...(hasUnreadColumns ? [" Other columns like it are left out. ", readAll] : []));
-    nodes.setPlaceholder("nodes", sensors === undefined ? "such as 8" : `${sensors}, as in the log`);
+  const showSummary = ({ gist = "", sensors, hasUnreadColumns }: LogDescription): void => {
+    summary.replaceChildren(gist, ...(hasUnreadColumns ? [" Other similar columns are omitted. ", readAll] : []));
+    deployment.setPlaceholder("nodes", sensors === undefined ? "such as 8" : `${sensors}, as in the log`);
     if (!form.hidden) return;
     form.hidden = false;
     container.scrollIntoView({ block: "start" });
@@ -78,7 +73,7 @@ export function mountLogView(
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     const { unit } = formatFields.values;
-    advice.ask({ log: currentLog(), input: toAdviceOptions({ ...nodes.values, ...more.values }), unit });
+    advice.ask({ log: currentLog(), input: toAdviceOptions({ ...deployment.values, ...advanced.values }), unit });
   });
   const title = make("h2", {}, example?.title ?? log.name);
   container.replaceChildren(title, summary, form, errorLine, parseDetails.element, advice.element);
@@ -92,18 +87,18 @@ export function mountLogView(
 
 /** The deployment form, hidden until the log has been parsed. */
 function createForm(presets: FormValues) {
-  const [nodes, more] = [new FieldSet(DEPLOYMENT_FIELDS, presets), new FieldSet(ADVANCED_FIELDS, presets)];
-  const button = make("button", { type: "submit", class: "log-go" }, "Recommend a protocol");
+  const [deployment, advanced] = [new FieldSet(DEPLOYMENT_FIELDS, presets), new FieldSet(ADVANCED_FIELDS, presets)];
+  const submit = make("button", { type: "submit", class: "log-go" }, "Recommend a protocol");
   const hasPresets = Object.keys(presets).length > 0;
   const form = make(
     "form",
     { class: "log-form", hidden: "" },
     ...(hasPresets ? [make("p", {}, "The fields are filled in for this example; you can change them.")] : []),
-    nodes.element,
-    make("p", {}, button),
-    make("details", {}, make("summary", {}, "More about the sensors"), more.element),
+    deployment.element,
+    make("p", {}, submit),
+    make("details", {}, make("summary", {}, "More about the sensors"), advanced.element),
   );
-  return { form, button, nodes, more };
+  return { form, submit, deployment, advanced };
 }
 
 function toParseOptions(values: FormValues): UploadedLog["hints"] {

@@ -1,5 +1,6 @@
 /** View of an uploaded mesh: answers from its graph, and fields for the gateway and positions. */
 import { make } from "../dom.ts";
+import { fetchResponse } from "../engine/client.ts";
 import type { Engine, MeshDescription, RunSpec, UploadedMesh, UploadedText } from "../messages.ts";
 import { readUpload } from "./read-upload.ts";
 import { createDropZone, type UploadedFile } from "./uploads.ts";
@@ -12,16 +13,11 @@ function replaceMeshOptions(sentence: string): string {
   return sentence.replace(/--(gateway|places)\b/g, (_, name: keyof typeof FIELD_LABELS) => `“${FIELD_LABELS[name]}”`);
 }
 
-export type MeshResponse = MeshDescription | { readonly problems: readonly string[] };
+export type MeshResponse = MeshDescription | Error;
 
 /** Analyses files; `undefined` if they describe no mesh. */
 export function requestMeshAnalysis(engine: Engine, mesh: UploadedMesh): Promise<MeshResponse | undefined> {
-  return new Promise((resolve) => {
-    engine.ask({ kind: "mesh", mesh }, (answer) => {
-      if (answer.kind === "mesh" || answer.kind === "refused") resolve(answer);
-      if (answer.kind === "done") resolve(undefined);
-    });
-  });
+  return fetchResponse(engine, { kind: "mesh", mesh }, "mesh").catch((error: Error) => error);
 }
 
 export class MeshView {
@@ -63,16 +59,15 @@ export class MeshView {
 
   show(response: MeshResponse): void {
     const isFirst = this.#title.textContent === "";
-    this.#title.textContent = ("files" in response ? response.files : this.#files.map(({ name }) => name)).join(
-      " and ",
-    );
-    if ("problems" in response) this.#showErrors(response.problems);
+    const names = response instanceof Error ? this.#files.map(({ name }) => name) : response.files;
+    this.#title.textContent = names.join(" and ");
+    if (response instanceof Error) this.#showError(response);
     else this.#showDescription(response);
     if (isFirst) this.element.scrollIntoView({ block: "start" });
   }
 
-  #showErrors(problems: readonly string[]): void {
-    this.#errorLine.textContent = problems.map(replaceMeshOptions).join(" ");
+  #showError({ message }: Error): void {
+    this.#errorLine.textContent = replaceMeshOptions(message);
     this.#assumptions.textContent = "";
     this.#answers.replaceChildren();
     this.#gatewayField.hidden = this.#gateway.options.length === 0;
@@ -80,25 +75,17 @@ export class MeshView {
     this.#onSpec(undefined);
   }
 
-  #showDescription({
-    assumptions: taken,
-    answers,
-    nodes,
-    gateways,
-    files,
-    lacksPositions: lacksPlaces,
-    asked,
-  }: MeshDescription): void {
+  #showDescription({ assumptions, answers, nodes, gateways, files, lacksPositions, asked }: MeshDescription): void {
     const unused = this.#files.filter(({ name }) => !files.includes(name)).map(({ name }) => name);
     const unusedNote = unused.length === 0 ? "" : ` Not used: ${unused.join(", ")}.`;
-    this.#assumptions.textContent = `${taken}${unusedNote}`;
+    this.#assumptions.textContent = `${assumptions}${unusedNote}`;
     this.#errorLine.textContent = typeof asked === "string" ? replaceMeshOptions(asked) : "";
     this.#answers.replaceChildren(
       ...answers.flatMap(({ question, answer }) => [make("dt", {}, question), make("dd", {}, answer)]),
     );
     if (this.#gateway.options.length === 0) this.#listGateways(nodes, gateways);
     this.#gatewayField.hidden = false;
-    this.#positionsField.hidden = !lacksPlaces;
+    this.#positionsField.hidden = !lacksPositions;
     this.#onSpec(typeof asked === "string" ? undefined : asked);
   }
 
@@ -124,11 +111,8 @@ export class MeshView {
   }
 
   async #analyse(): Promise<void> {
-    const { value } = this.#gateway;
-    const response = await requestMeshAnalysis(this.#engine, {
-      files: this.#files,
-      ...(value !== "" && { gateway: value }),
-    });
+    const gateway = this.#gateway.value || undefined;
+    const response = await requestMeshAnalysis(this.#engine, { files: this.#files, gateway });
     if (!this.#isEnded && response !== undefined) this.show(response);
   }
 }

@@ -60,7 +60,7 @@ export class MissingFilesPrompt {
   #updateStatus(problem = ""): void {
     if (this.#remaining.length === 0) this.#ready.resolve(this.#texts);
     const names = this.#remaining.join(" and ");
-    this.#status.textContent = `${problem}To simulate, this page needs ${names}, which it does not hold. The file stays on this machine.`;
+    this.#status.textContent = `${problem}The simulation needs ${names}, which this page does not include. The file stays on this machine.`;
   }
 }
 

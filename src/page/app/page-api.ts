@@ -23,10 +23,10 @@ export interface StandalonePageApi extends PageApi {
   /**
    * Opens a log, a mesh, or a scenario with its input files.
    * @param place for the file's view
-   * @param partsPlace for the animation and what-if panel
+   * @param stagePlace for the animation and what-if panel
    * @returns a status message, or ""
    */
-  readonly openFiles: (files: readonly UploadedFile[], place: HTMLElement, partsPlace: HTMLElement) => Promise<string>;
+  readonly openFiles: (files: readonly UploadedFile[], place: HTMLElement, stagePlace: HTMLElement) => Promise<string>;
 }
 
 export type PageGlobals = typeof globalThis & {

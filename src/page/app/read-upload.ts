@@ -1,7 +1,8 @@
 /** Reads an uploaded file, unpacking it in the engine if necessary. */
 import { packedKind, SIGNATURE_BYTES } from "../../input/packed/signatures.ts";
 import { button, make } from "../dom.ts";
-import type { Engine, UnpackResult, UploadedArchive, UploadedText } from "../messages.ts";
+import { fetchResponse } from "../engine/client.ts";
+import type { Engine, UploadedText } from "../messages.ts";
 import { decodeUpload, type UploadedFile } from "./uploads.ts";
 
 /**
@@ -18,21 +19,12 @@ export async function readUpload(
   const signature = new Uint8Array(await content.slice(0, SIGNATURE_BYTES).arrayBuffer());
   if (packedKind(signature) === undefined) return { name, text: await decodeUpload({ content }) };
   for (let part = knownPart; ; ) {
-    const unpacked = await requestUnpack(engine, { name, content, part });
+    const unpacked = (await fetchResponse(engine, { kind: "unpack", file: { name, content, part } }, "unpacked"))!;
     const fullName = part === undefined ? name : `${name}#${part}`;
     if ("content" in unpacked) return { name: fullName, text: await decodeUpload(unpacked) };
     const chosen = await promptForPart(place, fullName, unpacked.parts);
     part = part === undefined ? chosen : `${part}#${chosen}`;
   }
-}
-
-function requestUnpack(engine: Engine, file: UploadedArchive): Promise<UnpackResult> {
-  return new Promise((resolve, reject) => {
-    engine.ask({ kind: "unpack", file }, (answer) => {
-      if (answer.kind === "unpacked") resolve(answer);
-      if (answer.kind === "refused") reject(new Error(answer.problems.join(" ")));
-    });
-  });
 }
 
 /** Restores the element's content afterwards. */

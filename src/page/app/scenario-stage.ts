@@ -8,7 +8,8 @@ import { SplitView } from "./split-view.ts";
 
 export class ScenarioStage {
   readonly engine: PageEngine;
-  #view: SplitView | undefined;
+  /** `undefined` if no scenario is shown. */
+  view: SplitView | undefined;
   #closePreview = (): void => {};
   /** Generation counter, to abandon asynchronous work that has been superseded. */
   #generation = 0;
@@ -17,21 +18,16 @@ export class ScenarioStage {
     this.engine = engine;
   }
 
-  /** `undefined` if no scenario is shown. */
-  get view(): SplitView | undefined {
-    return this.#view;
-  }
-
   /** Replaces the current scenario. */
   begin(container: HTMLElement, spec: RunSpec): SplitView {
     this.end();
-    this.#view = new SplitView(container, this.engine, spec);
-    return this.#view;
+    this.view = new SplitView(container, this.engine, spec);
+    return this.view;
   }
 
   end(): void {
-    this.#view?.end();
-    this.#view = undefined;
+    this.view?.end();
+    this.view = undefined;
   }
 
   /**

@@ -3,7 +3,7 @@
 import { type AnimationHandle, mountAnimation } from "../animation/mount-animation.ts";
 import { mountWhatIfPanel, type WhatIfPanel } from "../ask/what-if-panel.ts";
 import { addStyleSheet, button, make } from "../dom.ts";
-import type { Engine, RunSpec, Scene, SiteNode } from "../messages.ts";
+import type { Engine, RunSpec, Scene } from "../messages.ts";
 
 /** The `data-live` values of the page's buttons. */
 export type PaneId = "watch" | "ask";
@@ -126,16 +126,13 @@ export class SplitView {
       place,
       this.#engine,
       this.#currentSpec,
-      (nodes) => this.#moveNodes(nodes),
-      (...faults) => {
-        this.#openWhatIf();
-        this.#whatIf!.strike(...faults);
-      },
+      (nodes) => this.#openWhatIf().setPositions(nodes),
+      (...faults) => this.#openWhatIf().setFaults(...faults),
     );
     this.#arrange();
   }
 
-  #openWhatIf(): void {
+  #openWhatIf(): WhatIfPanel {
     this.#whatIf ??= mountWhatIfPanel(
       this.#panes.ask.place,
       this.#engine,
@@ -144,6 +141,7 @@ export class SplitView {
       (scene) => this.#showScene(scene),
     );
     this.#arrange();
+    return this.#whatIf;
   }
 
   #closeWhatIf(): void {
@@ -174,12 +172,6 @@ export class SplitView {
     const { section, title } = this.#panes[pane];
     section.scrollIntoView({ block: "start" });
     title.focus({ preventScroll: true });
-  }
-
-  /** Moving nodes on the map is a what-if change too. */
-  #moveNodes(nodes: readonly SiteNode[]): void {
-    this.#openWhatIf();
-    this.#whatIf!.place(nodes);
   }
 
   #setSpec(spec: RunSpec): void {

@@ -1,5 +1,6 @@
 /** Opens files given to the standalone page: a log, a mesh, or a scenario with its input files. */
 import { make } from "../dom.ts";
+import { fetchResponse } from "../engine/client.ts";
 import type { RunSpec, UploadedText } from "../messages.ts";
 import type { AdviceFollowUp } from "./advice-session.ts";
 import { findExample } from "./example.ts";
@@ -9,13 +10,6 @@ import { MissingFilesPrompt } from "./missing-files.ts";
 import { readUpload } from "./read-upload.ts";
 import { clearShareLink, type ScenarioStage } from "./scenario-stage.ts";
 import { decodeUpload, type UploadedFile } from "./uploads.ts";
-
-interface Containers {
-  /** For the file's view. */
-  readonly place: HTMLElement;
-  /** For the animation and what-if panel. */
-  readonly partsPlace: HTMLElement;
-}
 
 const SCENARIO_EXTENSION = /\.ya?ml$/i;
 
@@ -32,7 +26,7 @@ export class UploadHandler {
   readonly openFiles = async (
     files: readonly UploadedFile[],
     place: HTMLElement,
-    partsPlace: HTMLElement,
+    stagePlace: HTMLElement,
   ): Promise<string> => {
     const scenario = files.find(({ name }) => SCENARIO_EXTENSION.test(name));
     if (scenario === undefined && (await this.#prompt?.offer(files))) return "";
@@ -41,14 +35,15 @@ export class UploadHandler {
     this.#closeView();
     this.#closeView = () => {};
     const isCurrent = this.#stage.clear();
-    if (scenario === undefined) return await this.#openData(files, { place, partsPlace }, isCurrent);
-    await this.#openScenario(scenario, files, { place, partsPlace }, isCurrent);
+    if (scenario === undefined) return await this.#openData(files, place, stagePlace, isCurrent);
+    await this.#openScenario(scenario, files, place, stagePlace, isCurrent);
     return "";
   };
 
   async #openData(
     files: readonly UploadedFile[],
-    { place, partsPlace }: Containers,
+    place: HTMLElement,
+    stagePlace: HTMLElement,
     isCurrent: () => boolean,
   ): Promise<string> {
     const reading = make("div", {}, make("p", { role: "status" }, "Reading …"));
@@ -66,7 +61,7 @@ export class UploadHandler {
     const [example, mesh] = await Promise.all([findExample(log), requestMeshAnalysis(engine, { files: texts })]);
     if (!isCurrent()) return "";
     if (mesh !== undefined) {
-      const view = new MeshView(engine, texts, (asked) => this.#showMesh(partsPlace, asked));
+      const view = new MeshView(engine, texts, (asked) => this.#showMesh(stagePlace, asked));
       place.replaceChildren(view.element);
       view.show(mesh);
       this.#closeView = () => {
@@ -75,8 +70,8 @@ export class UploadHandler {
       };
       return "";
     }
-    this.#closeView = mountLogView(place, engine, log, { example, follow: this.#createFollowUp(partsPlace) });
-    return files.length === 1 ? "" : `One log at a time: this is ${log.name}.`;
+    this.#closeView = mountLogView(place, engine, log, example, this.#createFollowUp(stagePlace));
+    return files.length === 1 ? "" : `One log at a time: using ${log.name}.`;
   }
 
   /** Opens the animation without scrolling away from the answers. */
@@ -107,7 +102,8 @@ export class UploadHandler {
   async #openScenario(
     { name, content }: UploadedFile,
     files: readonly UploadedFile[],
-    { place, partsPlace }: Containers,
+    place: HTMLElement,
+    stagePlace: HTMLElement,
     isCurrent: () => boolean,
   ): Promise<void> {
     const waiting = make("div");
@@ -115,30 +111,23 @@ export class UploadHandler {
     const example = await findExample({ name, text });
     if (!isCurrent()) return;
     place.replaceChildren(make("h2", {}, example?.title ?? name), waiting);
-    const { scenario, names } = await this.#listInputFiles(text);
+    // The errors of an invalid scenario are reported when it is simulated.
+    const listed = await fetchResponse(this.#stage.engine, { kind: "files", scenario: text }, "files").catch(() => {});
+    const { scenario, names } = listed ?? { scenario: text, names: [] };
     if (!isCurrent()) return;
     let texts = {};
     if (names.length > 0) {
-      const asked = new MissingFilesPrompt(names, async (file, part) => {
+      const prompt = new MissingFilesPrompt(names, async (file, part) => {
         return (await readUpload(this.#stage.engine, waiting, file, part)).text;
       });
-      this.#prompt = asked;
-      await asked.offer(files.filter((file) => file.name !== name));
-      texts = await asked.ask(waiting);
+      this.#prompt = prompt;
+      await prompt.offer(files.filter((file) => file.name !== name));
+      texts = await prompt.ask(waiting);
       this.#prompt = undefined;
     }
     waiting.remove();
-    const splitView = this.#stage.begin(partsPlace, { scenario, files: texts });
+    const splitView = this.#stage.begin(stagePlace, { scenario, files: texts });
     splitView.addOpenButtons();
     splitView.show("watch");
-  }
-
-  #listInputFiles(scenario: string): Promise<{ readonly scenario: string; readonly names: readonly string[] }> {
-    return new Promise((resolve) => {
-      this.#stage.engine.ask({ kind: "files", scenario }, (answer) => {
-        if (answer.kind === "files") resolve(answer);
-        if (answer.kind === "refused") resolve({ scenario, names: [] });
-      });
-    });
   }
 }

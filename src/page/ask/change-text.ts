@@ -32,7 +32,7 @@ export function formatChangeEffect(now: ComparisonUpdate, before: ComparisonUpda
   });
   const differs = (pair: Pair) => (faults ? isHarmed(pair) : !isSameCost(pair) || !isMissChangeUncertain(pair));
   const pair = pairs.find(differs) ?? pairs[0];
-  if (pair === undefined) return "what it changes is not known.";
+  if (pair === undefined) return "its effect is not known.";
   const prefix = now.rows.length === 1 ? "" : `with ${pair[0].label}, `;
   const cost = faults ? [] : [formatCost(pair, now.metric)];
   const lost = faults === "passing" ? [`it costs ${formatLostLifetime(...pair, now)} of lifetime`] : [];
@@ -48,7 +48,7 @@ function isHarmed([now, before]: Pair): boolean {
 
 function formatUnreachable([{ unheard }, before]: Pair): readonly string[] {
   if (unheard <= before.unheard) return [];
-  return [unheard === 1 ? "1 node is not heard again" : `${unheard} nodes are not heard again`];
+  return [unheard === 1 ? "1 node is not heard from again" : `${unheard} nodes are not heard from again`];
 }
 
 function isSameCost([now, before]: Pair): boolean {
@@ -76,7 +76,7 @@ function isWithinMargin(a: number | null, b: number | null): boolean {
   return a !== null && b !== null && compare(a, b, POLICIES.pageLifetime) === 0;
 }
 
-/** Missed alarms; nothing where they are not known of both. An injected fault is the only difference, so its effect is no chance. */
+/** Formats missed alarms if both results have them. An injected fault is the only difference, so its effect is not random. */
 function formatMisses(pair: Pair, faults: FaultDuration | undefined): readonly string[] {
   const [now, before] = pair.map(({ alarms }) => alarms);
   if (now === null || before === null) return [];

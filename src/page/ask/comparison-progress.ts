@@ -46,12 +46,12 @@ export function matchUpdatesBySeeds(
   before: ComparisonProgress,
 ): { readonly now: ComparisonUpdate; readonly before: ComparisonUpdate } | undefined {
   const worlds = Math.max(...[...now.answers.keys()].filter((one) => before.answers.has(one)));
-  const [a, b] = [now.answers.get(worlds), before.answers.get(worlds)];
-  return a && b && { now: a, before: b };
+  if (worlds === -Infinity) return undefined;
+  return { now: now.answers.get(worlds)!, before: before.answers.get(worlds)! };
 }
 
 const formatPreviewNote = ({ lasts }: ComparisonUpdate) =>
-  `A rough answer: only the first ${lasts} are simulated. It grows surer here.`;
+  `Preliminary result: only the first ${lasts} are simulated so far.`;
 
 /** Describes how certain the result is. */
 export function formatCertainty(progress: ComparisonProgress): string {
@@ -100,7 +100,7 @@ const PLACEHOLDER = "…";
 
 /** Builds rows with only the baseline, so that the layout is stable while new results are pending. */
 export function placeholderRows(before: ComparisonUpdate): readonly BeforeAfterRow[] {
-  return compared(before, before).map(({ label, cost, missed, bar }) => ({
+  return beforeAfterRows(before, before).map(({ label, cost, missed, bar }) => ({
     label,
     cost: { now: PLACEHOLDER, before: cost.now },
     missed: { now: PLACEHOLDER, before: missed.now },
@@ -115,7 +115,7 @@ export function placeholderRows(before: ComparisonUpdate): readonly BeforeAfterR
  * @param before the baseline, if any
  * @param faults set if the faults were changed
  */
-export function compared(
+export function beforeAfterRows(
   now: ComparisonUpdate,
   before?: ComparisonUpdate,
   faults?: FaultDuration,

@@ -49,7 +49,7 @@ function createSlider(setting: AdjustableSetting, move: (step: number) => void):
   const value = make("output");
   const [first, last] = [steps[0]!.label, steps.at(-1)!.label];
   // Shortened, since the value above shows the full label.
-  const defaultLabel = make("small", {}, `it is ${dropCommonPrefix(steps[own]!.label, own === 0 ? last : first)}`);
+  const defaultLabel = make("small", {}, `baseline: ${dropCommonPrefix(steps[own]!.label, own === 0 ? last : first)}`);
   const [minLabel, maxLabel] = [dropCommonPrefix(first, last), dropCommonPrefix(last, first)].map((end) =>
     make("small", {}, end),
   );
@@ -73,7 +73,7 @@ function createSlider(setting: AdjustableSetting, move: (step: number) => void):
     show: (step) => {
       const { label } = steps[step]!;
       input.value = String(step);
-      input.setAttribute("aria-valuetext", step === own ? label : `${label}; it is ${steps[own]!.label}`);
+      input.setAttribute("aria-valuetext", step === own ? label : `${label}; baseline: ${steps[own]!.label}`);
       value.textContent = label;
       defaultLabel.hidden = step === own;
     },
@@ -101,7 +101,7 @@ function createRadioPair({ name, steps }: AdjustableSetting, move: (step: number
 
 function createSelect({ name, steps, own }: AdjustableSetting, move: (step: number) => void): Control {
   const select = make("select");
-  select.append(...steps.map(({ label }, step) => make("option", {}, step === own ? `${label} (as it is)` : label)));
+  select.append(...steps.map(({ label }, step) => make("option", {}, step === own ? `${label} (baseline)` : label)));
   select.addEventListener("change", () => move(select.selectedIndex));
   return {
     element: make("label", { class: "ask-setting" }, make("b", {}, name), select),

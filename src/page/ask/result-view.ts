@@ -5,9 +5,9 @@ import { formatChangeEffect, formatChanges } from "./change-text.ts";
 import {
   type BeforeAfterCell,
   type BeforeAfterRow,
+  beforeAfterRows,
   type ComparisonProgress,
   classifyFaultChange,
-  compared,
   formatCertainty,
   formatComparisonBasis,
   latestUpdate,
@@ -26,7 +26,7 @@ export interface ResultViewModel {
   readonly refused?: { readonly changes: readonly WhatIfChange[]; readonly problems: readonly string[] } | undefined;
 }
 
-const COMPARING = "Simulating the same as it was, to compare …";
+const COMPARING = "Simulating the baseline for comparison …";
 
 export type OnScene = (scene: Scene) => void;
 
@@ -52,7 +52,7 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
   const table = make("table");
   const figures = make("div", { class: "scroll" }, table);
   const details = make("div");
-  const more = make("details", {}, make("summary", {}, "More about this answer"), details);
+  const more = make("details", {}, make("summary", {}, "Details"), details);
   const note = make("p", { class: "ask-soft", ...(unlike === undefined && { hidden: "" }) }, unlike ?? "");
   const panel = make("section", { class: "ask-panel" }, errorLine, liveRegion, bar, note);
   /** The results last rendered, to skip redrawing on mere progress. */
@@ -93,7 +93,7 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
         return;
       lastRendered = [shown, shownBaseline, latest];
       const focused = table.contains(document.activeElement) ? document.activeElement?.ariaLabel : undefined;
-      const rows = isPending ? placeholderRows(shown) : compared(shown, shownBaseline, faultKind);
+      const rows = isPending ? placeholderRows(shown) : beforeAfterRows(shown, shownBaseline, faultKind);
       table.replaceChildren(...renderTable(rows, shown, onScene));
       if (focused) [...table.querySelectorAll("button")].find(({ ariaLabel }) => ariaLabel === focused)?.focus();
       details.replaceChildren(...renderDetails(latest, baseline));
@@ -102,7 +102,7 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
 }
 
 function formatRefusal({ changes, problems }: NonNullable<ResultViewModel["refused"]>): string {
-  return `${formatChanges(changes)}: this cannot be simulated. ${problems.join(" ")} What follows is the answer before.`;
+  return `${formatChanges(changes)}: this cannot be simulated. ${problems.join(" ")} The previous result is shown below.`;
 }
 
 function setTextOrHide(element: HTMLElement, text: string): void {
@@ -119,22 +119,19 @@ function renderDetails(
   if (before === undefined) return [make("ul", {}, ...sentences)];
   return [
     make("p", {}, make("b", {}, "Now: "), now.headline),
-    make("p", {}, make("b", {}, "As it was: "), before.headline),
+    make("p", {}, make("b", {}, "Baseline: "), before.headline),
     make("ul", {}, ...sentences),
   ];
 }
 
 function renderTable(
   rows: readonly BeforeAfterRow[],
-  { metricLabel: name, metric }: ComparisonUpdate,
+  { metricLabel, metric }: ComparisonUpdate,
   onScene?: OnScene,
 ): readonly HTMLElement[] {
   const hasAlarms = metric !== "speed";
-  const titles = [
-    "Protocol",
-    `${name.slice(0, 1).toUpperCase()}${name.slice(1)}`,
-    ...(hasAlarms ? ["Alarms missed"] : []),
-  ];
+  const metricTitle = metricLabel.charAt(0).toUpperCase() + metricLabel.slice(1);
+  const titles = ["Protocol", metricTitle, ...(hasAlarms ? ["Alarms missed"] : [])];
   const head = titles.map((text) => make("th", { scope: "col" }, text));
   const body = rows.map(({ label, cost, missed, scene, bar, barBefore }) => {
     const ariaAttributes = { "aria-label": `Watch an alarm that ${label} misses` };

@@ -2,17 +2,17 @@
  * Encodes a scenario in the URL fragment, which is never sent to a server. Decoded content is validated as untrusted data. Input files are
  * not included: logs are long and may be private.
  */
+import { US_PER_DAY } from "../../../models/base/units.ts";
 import type { AdjustableSettings, RunSpec } from "../messages.ts";
 
 const HASH_PREFIX = "#ask=";
 const COMPRESSION = "deflate-raw";
 /** Our choice: far more than any real scenario needs. */
 const MAX_LINK_CHARS = 32_768;
-const LONGEST_TEXT = 262_144;
+const MAX_TEXT_BYTES = 262_144;
 /** Our choice: as many nodes as a page can draw, for a month. */
 const MAX_NODES = 2000;
 const MAX_DAYS = 31;
-const DAY_US = 86_400_000_000;
 
 /** Whether `location.hash` carries a scenario. */
 export function isShareLink(hash: string): boolean {
@@ -28,7 +28,7 @@ export async function encodeShareLink({
   files = {},
 }: RunSpec): Promise<string | undefined> {
   const text = new TextEncoder().encode(JSON.stringify({ scenario, set, moved, seed }));
-  if (Object.keys(files).length > 0 || text.length > LONGEST_TEXT) return undefined;
+  if (Object.keys(files).length > 0 || text.length > MAX_TEXT_BYTES) return undefined;
   const packed = new Blob([text]).stream().pipeThrough(new CompressionStream(COMPRESSION));
   const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
   const encoded = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
@@ -58,7 +58,7 @@ async function readLimited(stream: ReadableStream<Uint8Array>): Promise<string |
     const { done, value } = await reader.read();
     if (done) return text + decoder.decode();
     length += value.length;
-    if (length > LONGEST_TEXT) {
+    if (length > MAX_TEXT_BYTES) {
       await reader.cancel();
       return undefined;
     }
@@ -79,7 +79,7 @@ function validateRunSpec(data: unknown): RunSpec | undefined {
 export function checkLinkLimits({ nodes, durationUs }: AdjustableSettings): string | undefined {
   if ((nodes ?? 0) > MAX_NODES)
     return `It has ${nodes} sensors. Links are limited to ${MAX_NODES}: save the scenario and run it in a terminal.`;
-  if ((durationUs ?? 0) > MAX_DAYS * DAY_US)
-    return `It runs for ${Math.round(durationUs! / DAY_US)} days. Links are limited to ${MAX_DAYS}: save the scenario and run it in a terminal.`;
+  if ((durationUs ?? 0) > MAX_DAYS * US_PER_DAY)
+    return `It runs for ${Math.round(durationUs! / US_PER_DAY)} days. Links are limited to ${MAX_DAYS}: save the scenario and run it in a terminal.`;
   return undefined;
 }

@@ -20,7 +20,11 @@ export function createSharePanel(): SharePanel {
   const linkNote = make("p", { class: "ask-soft" });
   const digestList = make("pre", { tabindex: "0" });
   const digestDetails = make("details", {}, make("summary", {}, "Digests of the first seed"), digestList);
-  const line = make("pre", { tabindex: "0" }, command);
+  const summary = make("summary", {}, "Reproduce in a terminal, or share");
+  const commandButton = copyButton("Copy", () => command.textContent, command);
+  const commandBox = make("div", { class: "command" }, make("pre", { tabindex: "0" }, command), commandButton);
+  const scenarioButton = copyButton("Copy the scenario", () => state?.asked.scenario ?? "");
+  const buttons = make("p", {}, scenarioButton, " ", linkButton);
 
   const showLink = async (shown: WhatIfState) => {
     const fragment = await encodeShareLink(toRunSpec(shown));
@@ -30,27 +34,7 @@ export function createSharePanel(): SharePanel {
     linkNote.textContent = formatLinkNote(shown.asked, link);
   };
   return {
-    element: make(
-      "details",
-      { class: "ask-along" },
-      make("summary", {}, "The same in a terminal, or for somebody else"),
-      about,
-      make(
-        "div",
-        { class: "command" },
-        line,
-        copyButton("Copy", () => command.textContent ?? "", command),
-      ),
-      digestDetails,
-      make(
-        "p",
-        {},
-        copyButton("Copy the scenario", () => state?.asked.scenario ?? ""),
-        " ",
-        linkButton,
-      ),
-      linkNote,
-    ),
+    element: make("details", { class: "ask-along" }, summary, about, commandBox, digestDetails, buttons, linkNote),
     show: (next, digests) => {
       digestDetails.hidden = digests === undefined;
       digestList.textContent = Object.entries(digests ?? {})
@@ -68,7 +52,7 @@ export function createSharePanel(): SharePanel {
 function formatInstructions({ files = {} }: RunSpec): string {
   const names = Object.keys(files);
   const filesNote = names.length === 0 ? "" : `, with ${names.join(" and ")} beside it`;
-  return `Copy the scenario into a file scenario.yaml${filesNote}. In a clone of resonance-sim, this gives the same digests:`;
+  return `Save the scenario as scenario.yaml${filesNote}. In a clone of resonance-sim, this gives the same digests:`;
 }
 
 function formatLinkNote({ files = {} }: RunSpec, link: string | undefined): string {
@@ -76,11 +60,11 @@ function formatLinkNote({ files = {} }: RunSpec, link: string | undefined): stri
   if (link === undefined) return "The scenario is too long for a link.";
   if (location.protocol !== "file:") return "";
   const name = decodeURIComponent(location.pathname.split("/").at(-1)!);
-  return `This page is a file on your disk, which the link opens on this computer only. Somebody else needs the file too: send ${name} along. Opened there, its address has to end as the link does, from “#ask=” on.`;
+  return `This page is a local file, so the link works only on this computer. To share it, also send ${name}. The recipient must append the end of the link, from “#ask=” on, to the file's address.`;
 }
 
 /** Creates a copy button. If the clipboard is unavailable, it selects the element `shown` instead. */
-function copyButton(label: string, text: () => Promise<string> | string, shown?: HTMLElement): HTMLButtonElement {
+function copyButton(label: string, text: () => string, shown?: HTMLElement): HTMLButtonElement {
   const button = make("button", { type: "button" }, label);
   const flashLabel = (word: string) => {
     button.textContent = word;
@@ -90,11 +74,11 @@ function copyButton(label: string, text: () => Promise<string> | string, shown?:
   };
   button.addEventListener("click", async () => {
     try {
-      await navigator.clipboard.writeText(await text());
+      await navigator.clipboard.writeText(text());
       flashLabel("Copied");
     } catch {
       if (shown !== undefined) getSelection()?.selectAllChildren(shown);
-      flashLabel(shown === undefined ? "Copying is not allowed here" : "Marked: copy it");
+      flashLabel(shown === undefined ? "Copying is not allowed here" : "Selected: copy it");
     }
   });
   return button;

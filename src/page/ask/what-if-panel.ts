@@ -2,11 +2,9 @@
 
 import { addStyleSheet, button, make } from "../dom.ts";
 import type { Engine, EngineResponse, FaultEntry, RunSpec } from "../messages.ts";
-import type { ComparisonProgress } from "./comparison-progress.ts";
-import { applyResponse, INITIAL_PROGRESS, latestUpdate } from "./comparison-progress.ts";
+import { applyResponse, type ComparisonProgress, INITIAL_PROGRESS, latestUpdate } from "./comparison-progress.ts";
 import { createControls } from "./controls.ts";
-import type { OnScene } from "./result-view.ts";
-import { createResultView } from "./result-view.ts";
+import { createResultView, type OnScene } from "./result-view.ts";
 import { createSharePanel } from "./share-panel.ts";
 import { WHAT_IF_STYLE } from "./style.ts";
 import type { NodePosition, WhatIfState } from "./what-if-state.ts";
@@ -180,12 +178,12 @@ const DEBOUNCE_MS = 250;
 export interface WhatIfPanel {
   (): void;
   /** Simulates with new node positions, in node order, and any added gateways. */
-  readonly place: (nodes: readonly NodePosition[]) => void;
+  readonly setPositions: (nodes: readonly NodePosition[]) => void;
   /**
    * Simulates with other faults.
    * @param before the previous faults
    */
-  readonly strike: (faults: readonly FaultEntry[], before: readonly FaultEntry[]) => void;
+  readonly setFaults: (faults: readonly FaultEntry[], before: readonly FaultEntry[]) => void;
 }
 
 type StateUpdate = (state: WhatIfState) => WhatIfState;
@@ -216,10 +214,7 @@ export function mountWhatIfPanel(
     if (answer.kind !== "settings") return;
     status.remove();
     const baseline = baselineState(asked, answer);
-    panel = startPanel(container, { own: baseline, first: restoreState(baseline, initialSpec) }, scheduler, {
-      onSpec,
-      onScene,
-    });
+    panel = startPanel(container, baseline, restoreState(baseline, initialSpec), scheduler, onSpec, onScene);
     for (const change of pendingUpdates.splice(0)) panel.change(change);
   });
   // Start simulating without waiting for the settings.
@@ -236,31 +231,21 @@ export function mountWhatIfPanel(
     else panel.change(update);
   };
   return Object.assign(end, {
-    place: (nodes: readonly NodePosition[]) => change((state) => withPositions(state, nodes)),
-    strike: (faults: readonly FaultEntry[], before: readonly FaultEntry[]) =>
+    setPositions: (nodes: readonly NodePosition[]) => change((state) => withPositions(state, nodes)),
+    setFaults: (faults: readonly FaultEntry[], before: readonly FaultEntry[]) =>
       change((state) => withFaults(state, faults, before)),
   });
 }
 
-interface Callbacks {
-  readonly onSpec: ((asked: RunSpec) => void) | undefined;
-  readonly onScene: OnScene | undefined;
-}
-
-interface InitialStates {
-  /** The unchanged scenario. */
-  readonly own: WhatIfState;
-  /** With the changes it was opened with. */
-  readonly first: WhatIfState;
-}
-
+/** @param state with the changes that the panel was opened with */
 function startPanel(
   container: HTMLElement,
-  { own: baseline, first }: InitialStates,
+  baseline: WhatIfState,
+  state: WhatIfState,
   scheduler: ComparisonScheduler,
-  { onSpec, onScene }: Callbacks,
+  onSpec?: (spec: RunSpec) => void,
+  onScene?: OnScene,
 ) {
-  let state = first;
   /** Shown while the current state is rejected. */
   let lastValid = baseline;
   let debounce: ReturnType<typeof setTimeout> | undefined;

@@ -21,8 +21,8 @@ export interface WhatIfState {
 export type NodePosition = Pick<SiteNode, "role" | "x" | "y">;
 
 /** Returns the state without changes. */
-export function baselineState(asked: RunSpec, shown: AdjustableSettings): WhatIfState {
-  return { asked, adjustable: shown, stepIndices: shown.settings.map(({ own }) => own) };
+export function baselineState(asked: RunSpec, adjustable: AdjustableSettings): WhatIfState {
+  return { asked, adjustable, stepIndices: adjustable.settings.map(({ own }) => own) };
 }
 
 /** Removes the what-if overrides from a spec. */
@@ -37,37 +37,28 @@ export function baselineSpec({ moved = 0, ...asked }: RunSpec): RunSpec {
 export function restoreState(baseline: WhatIfState, { set = [], moved = 0 }: RunSpec): WhatIfState {
   const unmatched = new Set(moved === 0 ? [] : set.slice(-moved));
   const { settings } = baseline.adjustable;
-  const chosen = settings.map(({ steps, own: before }) => {
+  const stepIndices = settings.map(({ steps, own }) => {
     const step = steps.findIndex((one) => one.set.length > 0 && one.set.every((change) => unmatched.has(change)));
     for (const change of steps[step]?.set ?? []) unmatched.delete(change);
-    return step < 0 ? before : step;
+    return step < 0 ? own : step;
   });
   const faults = [...unmatched].findLast((one) => one.startsWith(FAULTS_PREFIX));
   const brought = [...unmatched].filter((one) => one !== faults);
   return {
     ...baseline,
-    stepIndices: chosen,
+    stepIndices,
     ...(brought.length > 0 && { brought }),
     ...(faults !== undefined && { faults: faults.slice(FAULTS_PREFIX.length) }),
   };
 }
 
 /** Sets a setting to a step. Changing the node count resets positions and faults. */
-export function withStep(
-  { placed, brought, faults, ...state }: WhatIfState,
-  setting: number,
-  step: number,
-): WhatIfState {
+export function withStep(state: WhatIfState, setting: number, step: number): WhatIfState {
   const changesNodeCount = state.adjustable.settings[setting]!.steps.some(({ set }) =>
     set.some((one) => one.startsWith("nodes.count=")),
   );
-  return {
-    ...state,
-    stepIndices: state.stepIndices.with(setting, step),
-    ...(placed !== undefined && !changesNodeCount && { placed }),
-    ...(brought !== undefined && !changesNodeCount && { brought }),
-    ...(faults !== undefined && !changesNodeCount && { faults }),
-  };
+  const { placed: _placed, brought: _brought, faults: _faults, ...reset } = state;
+  return { ...(changesNodeCount ? reset : state), stepIndices: state.stepIndices.with(setting, step) };
 }
 
 /** Sets the node positions, including any added gateways. */
@@ -93,9 +84,9 @@ export function withFaults(
 }
 
 /** Whether a setting applies: battery relays have a listening interval, sleepy leaves a poll interval. */
-export function isSettingVisible({ adjustable: shown, stepIndices: chosen }: WhatIfState, setting: number): boolean {
-  const { onlyWith } = shown.settings[setting]!;
-  return onlyWith === undefined || chosen[onlyWith.setting] === onlyWith.step;
+export function isSettingVisible({ adjustable, stepIndices }: WhatIfState, setting: number): boolean {
+  const { onlyWith } = adjustable.settings[setting]!;
+  return onlyWith === undefined || stepIndices[onlyWith.setting] === onlyWith.step;
 }
 
 export interface WhatIfChange {
@@ -116,19 +107,14 @@ export function listChanges(state: WhatIfState): readonly WhatIfChange[] {
   const { placed, brought = [], faults } = state;
   const isPlaced = placed !== undefined || brought.some((one) => one.startsWith(PLACEMENT_PREFIX));
   const others = brought.filter((one) => !/^nodes\.(?:count|gateways|placement)=/.test(one));
+  const faultText =
+    faults === "[]"
+      ? { doing: "without", label: "faults" }
+      : { doing: "with", label: "faults injected in the animation" };
   return [
     ...moved,
-    ...(isPlaced ? [{ doing: "nodes", label: "as put on the map" }] : []),
-    ...(faults === undefined
-      ? []
-      : [
-          {
-            ...(faults === "[]"
-              ? { doing: "without", label: "faults" }
-              : { doing: "with", label: "faults injected in the animation" }),
-            isPassing: areFaultsTemporary(state),
-          },
-        ]),
+    ...(isPlaced ? [{ doing: "nodes", label: "as placed on the map" }] : []),
+    ...(faults === undefined ? [] : [{ ...faultText, isPassing: areFaultsTemporary(state) }]),
     ...(others.length > 0 ? [{ doing: "with", label: others.join(", ") }] : []),
   ];
 }
@@ -165,7 +151,7 @@ const FAULTS_PREFIX = "faults=";
 const CM_PER_M = 100;
 
 /** Lengths cannot be negative, so the layout is shifted to start at (0, 0). */
-function positionOverrides({ placed, adjustable: shown, brought = [] }: WhatIfState): readonly string[] {
+function positionOverrides({ placed, adjustable, brought = [] }: WhatIfState): readonly string[] {
   if (placed === undefined) return brought;
   const [left, low] = [Math.min(...placed.map(({ x }) => x)), Math.min(...placed.map(({ y }) => y))];
   const formatMetres = (metres: number) => `${Math.round(metres * CM_PER_M) / CM_PER_M}m`;
@@ -175,7 +161,7 @@ function positionOverrides({ placed, adjustable: shown, brought = [] }: WhatIfSt
   const nodes = placed.filter(({ role }) => role !== "gateway");
   return [
     // The count came from a file that is no longer read.
-    ...(shown.nodes === null ? [`nodes.count=${nodes.length}`] : []),
+    ...(adjustable.nodes === null ? [`nodes.count=${nodes.length}`] : []),
     `nodes.gateways=${gateways.length}`,
     `${PLACEMENT_PREFIX}{kind: points,nodes: ${listOf(nodes)},gateways: ${listOf(gateways)}}`,
   ];

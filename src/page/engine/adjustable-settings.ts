@@ -1,4 +1,5 @@
 /** Selects the scenario settings that the what-if panel offers, with their steps. */
+import { US_PER_DAY } from "../../../models/base/units.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { formatCommand } from "../../platform/node/command.ts";
@@ -23,7 +24,7 @@ import { dutyCycleMode } from "./site-layout.ts";
 
 /** Larger worlds are not built for inspection, since a link may carry any size. Our choice. */
 const MAX_NODES = 1000;
-const MAX_DURATION_US = 31 * 86_400_000_000;
+const MAX_DURATION_US = 31 * US_PER_DAY;
 
 type Nodes = WorldSpec["nodes"];
 /** Whether the scenario accepts these overrides. */

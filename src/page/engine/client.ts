@@ -1,6 +1,6 @@
 /** Page-side client of the engine: starts workers from the bundled script and routes responses to their requests. */
 import type { RunResult } from "../../run/result.ts";
-import type { AdviceRequest, Engine, EngineResponse, RunSpec } from "../messages.ts";
+import type { AdviceRequest, Engine, EngineResponse, RequestBody, RunSpec } from "../messages.ts";
 import { MAX_WORKERS, type RequestHandle, WorkerPool } from "./worker-pool.ts";
 
 export interface PageEngine extends Engine {
@@ -25,19 +25,30 @@ export function createEngine(script: string | Promise<string>, workers = MAX_WOR
   return {
     ask,
     advise: (body, onAnswer) => pool.add({ ...body, kind: "advise" }, onAnswer),
-    run: (scenario, options) => runWith(ask, { ...options, scenario }),
+    run: async (scenario, options) => {
+      const response = await fetchResponse({ ask }, { kind: "run", asked: { ...options, scenario } }, "ran");
+      // Round trip through JSON, so that infinite lifetimes become null.
+      return JSON.parse(JSON.stringify(response!.result)) as RunResult;
+    },
     end: () => pool.end(),
   };
 }
 
-function runWith(ask: Engine["ask"], spec: RunSpec): Promise<RunResult> {
+/**
+ * Sends a request and waits for its response of one kind; `undefined` if there is none.
+ * @throws Error with the engine's messages, one per line, if it refuses
+ */
+export function fetchResponse<Kind extends EngineResponse["kind"]>(
+  engine: Engine,
+  request: RequestBody,
+  kind: Kind,
+): Promise<Extract<EngineResponse, { readonly kind: Kind }> | undefined> {
   return new Promise((resolve, reject) => {
-    let result: RunResult | undefined;
-    ask({ kind: "run", asked: spec }, (answer) => {
-      if (answer.kind === "ran") result = answer.result;
-      if (answer.kind === "refused") reject(new Error(answer.problems.join("\n")));
-      // Round trip through JSON, so that infinite lifetimes become null.
-      if (answer.kind === "done" && result !== undefined) resolve(JSON.parse(JSON.stringify(result)) as RunResult);
+    let found: Extract<EngineResponse, { readonly kind: Kind }> | undefined;
+    engine.ask(request, (response) => {
+      if (response.kind === kind) found = response as typeof found;
+      if (response.kind === "refused") reject(new Error(response.problems.join("\n")));
+      if (response.kind === "done") resolve(found);
     });
   });
 }

@@ -30,10 +30,8 @@ export function* handleSimulationRequest(task: SimulationRequest): Generator<Eng
 
 function* dispatch(task: SimulationRequest): Generator<ResponseBody, void> {
   if (task.kind === "simulate") {
-    const steps = simulateJobStepwise(task.job, createFileReader(task.files));
-    let step = steps.next();
-    for (; !step.done; step = steps.next()) yield { kind: "progress", done: step.value.done };
-    yield { kind: "simulated", results: step.value };
+    const results = yield* withProgress(simulateJobStepwise(task.job, createFileReader(task.files)));
+    yield { kind: "simulated", results };
     return;
   }
   if (task.kind === "settings") {
@@ -44,18 +42,19 @@ function* dispatch(task: SimulationRequest): Generator<ResponseBody, void> {
   try {
     const built = build(spec.opened.scenario, spec.opened.text);
     if (task.kind === "open") yield { kind: "site", ...buildSiteLayout(built) };
-    else if (task.kind === "run") yield* run(built);
+    else if (task.kind === "run")
+      yield { kind: "ran", result: withComparison((yield* withProgress(runBuilt(built))).result) };
     else yield* streamTrace(built, task.protocol);
   } catch (error) {
     throw setupErrorToRefusal(error, spec);
   }
 }
 
-function* run(built: BuiltScenario): Generator<ResponseBody, void> {
-  const steps = runBuilt(built);
+/** Yields each step as a progress response, and returns the result. */
+function* withProgress<Result>(steps: Generator<{ readonly done: number }, Result>): Generator<ResponseBody, Result> {
   let step = steps.next();
   for (; !step.done; step = steps.next()) yield { kind: "progress", done: step.value.done };
-  yield { kind: "ran", result: withComparison(step.value.result) };
+  return step.value;
 }
 
 function* streamTrace(built: BuiltScenario, name: string): Generator<ResponseBody, void> {

@@ -55,5 +55,5 @@ function describeLogCoverage({ question, parts }: AdviceResult): readonly string
   const { alarms } = question.readings;
   const covered = alarms.filter(({ startUs }) => isWithin(parts, startUs));
   if (covered.length === alarms.length) return [];
-  return [`It plays a part of the log, with ${count(covered.length)} of its ${count(alarms.length)} alarms.`];
+  return [`It replays part of the log, with ${count(covered.length)} of its ${count(alarms.length)} alarms.`];
 }

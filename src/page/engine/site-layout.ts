@@ -17,8 +17,6 @@ import { AlarmTracker } from "./alarm-tracker.ts";
 /** Unmodified boards only: a customised one is not shown under its product name. */
 const CATALOGUE_BOARDS = new Set<Board>(Object.values(boardCatalogue));
 
-type Role = SiteNode["role"];
-
 export function buildSiteLayout(built: BuiltScenario): SiteLayout {
   const { world, positions, scenario, protocols } = built;
   const hasLeaves = world.nodes.some(({ isLeaf }) => isLeaf === true);
@@ -29,7 +27,7 @@ export function buildSiteLayout(built: BuiltScenario): SiteLayout {
   const coordinates = positions ?? layoutInRings(world.nodes, pairs!);
   const writes = protocols.every(isInference);
   const nodes = world.nodes.map(({ name, isGateway, isLeaf, battery, board }, node): SiteNode => {
-    const role: Role = isGateway ? "gateway" : isLeaf === true ? "leaf" : hasLeaves ? "relay" : "node";
+    const role = isGateway ? "gateway" : isLeaf === true ? "leaf" : hasLeaves ? "relay" : "node";
     const { x, y } = coordinates[node]!;
     const machine = writes && CATALOGUE_BOARDS.has(board) && { machine: board.name };
     return { name, ...machine, role, isOnMains: battery === undefined, listens: dutyCycleMode(medium, node), x, y };
@@ -81,11 +79,8 @@ function neighbourPairs(medium: Medium, nodes: number): readonly Pair[] {
 
 /** Without positions, nodes are drawn in rings around the gateways, as in a run's charts. */
 function layoutInRings(nodes: BuiltScenario["world"]["nodes"], pairs: readonly Pair[]) {
-  const hops = hopsFrom(
-    nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])),
-    pairs,
-    nodes.length,
-  );
+  const gateways = nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : []));
+  const hops = hopsFrom(gateways, pairs, nodes.length);
   const nameOf = (node: number) => nodes[node]!.name;
   const coordinates = ringLayout(
     nodes.map(({ name }, node) => ({ name, hops: hops[node]! })),

@@ -38,8 +38,7 @@ import { toProblemMessages } from "./run-requests.ts";
 import { missedAlarmScene, suppressionScene } from "./scenes.ts";
 import { unpackUpload } from "./unpack.ts";
 
-type ResponseBody = WithoutId<EngineResponse>;
-type Respond = (input: ResponseBody) => void;
+type Respond = (body: WithoutId<EngineResponse>) => void;
 
 export function isUploadRequest(request: EngineRequest): request is UploadRequest {
   return ["files", "unpack", "inspect", "mesh", "advise"].includes(request.kind);
@@ -55,7 +54,7 @@ export async function handleUploadRequest(
   end = new AbortController(),
 ): Promise<void> {
   const { id } = request;
-  const respond = (input: ResponseBody) => onAnswer({ id, ...input } as EngineResponse);
+  const respond: Respond = (body) => onAnswer({ id, ...body } as EngineResponse);
   try {
     if (request.kind === "files") respond({ kind: "files", ...listScenarioFiles(request.scenario) });
     else if (request.kind === "unpack") respond({ kind: "unpacked", ...(await unpackUpload(request.file)) });
@@ -77,8 +76,8 @@ function listScenarioFiles(text: string) {
   return { scenario: names.length === 0 ? text : scenario, names };
 }
 
-function inspect({ name, text, hints: wishes }: UploadedLog): LogDescription {
-  const { data: summary, answer, warnings: notes } = inspectLogText(toLogText(text), name, wishes);
+function inspect({ name, text, hints }: UploadedLog): LogDescription {
+  const { data: summary, answer, warnings: notes } = inspectLogText(toLogText(text), name, hints);
   return {
     text: answerText(answer),
     notes,
@@ -105,11 +104,11 @@ function summarizeTexts({ rows, nodes }: TextLogInspection): Pick<LogDescription
 }
 
 /** Results for the most recent log, so that interrupted advice can resume. */
-let last: { readonly text: string; readonly kept: ResultCache } | undefined;
+let last: { readonly text: string; readonly cache: ResultCache } | undefined;
 
 function cacheForLog({ text }: UploadedLog): ResultCache {
-  if (last?.text !== text) last = { text, kept: new Map() };
-  return last.kept;
+  if (last?.text !== text) last = { text, cache: new Map() };
+  return last.cache;
 }
 
 /** Recommends a protocol and settings, sending progressively better answers. */
@@ -168,14 +167,8 @@ function toAdviceView(advice: AdviceResult, log: UploadedLog, runner: MemoryStag
   const spec = { scenario, files };
   const simulated = { asked: spec, seeds: advice.study.seeds };
   const scenes = tableColumns(advice).map((one) => missedAlarmScene(one, advice.best, simulated));
-  return {
-    headline,
-    sentences,
-    table: adviceTable(advice),
-    scenes,
-    silence: suppressionScene(advice, simulated),
-    asked: spec,
-  };
+  const silence = suppressionScene(advice, simulated);
+  return { headline, sentences, table: adviceTable(advice), scenes, silence, asked: spec };
 }
 
 /** Converts input errors to a `Refusal`; returns other errors unchanged. */

@@ -70,9 +70,9 @@ describe("while something is broken, a film says", () => {
 
   it("who is cut off, by protocol where that differs", () => {
     const cut = "node-3 has been cut off since 01:00: its alarms would be missed.";
-    expect(at(withDown(4), recorded(), recorded())).toBe(`node-4 is down for good. ${cut}`);
+    expect(at(withDown(4), recorded(), recorded())).toBe(`node-4 is down permanently. ${cut}`);
     const other = recorded([[55e6, 2000, 3, 7, 60, 3]]);
-    expect(at(withDown(4), other, recorded())).toBe(`node-4 is down for good. P1: ${cut}`);
+    expect(at(withDown(4), other, recorded())).toBe(`node-4 is down permanently. P1: ${cut}`);
   });
 
   it("which alarm there is, and none from before", () => {
@@ -86,8 +86,8 @@ describe("while something is broken, a film says", () => {
       return recording;
     };
     expect(at(withDown(gateway), alarm(8e7, 12e7))).toMatch(
-      /^The gateway is down for good\. 01:20: node-8 is in alarm/,
+      /^The gateway is down permanently\. 01:20: node-8 is in alarm/,
     );
-    expect(at(withDown(gateway), alarm(50e6, 59e6))).toBe("The gateway is down for good.");
+    expect(at(withDown(gateway), alarm(50e6, 59e6))).toBe("The gateway is down permanently.");
   });
 });

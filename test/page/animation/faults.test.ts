@@ -38,14 +38,14 @@ describe("faults in a film", () => {
     expect(said({ who: ["node-7"], for: "10 min" }, 754e6)).toBe("node-7 down from 12:34 for 10 min");
     expect(said({ kind: "sensor-stuck", who: ["a", "b", "c", "d"] }, 0)).toBe("4 nodes sensor stuck from 00:00 on");
     expect(said({ kind: "jammed", who: { near: "node-7", within: "9 m" }, for: "1 min" }, 0)).toMatch(/^node-7 and ar/);
-    expect(said({ who: "relays", pick: 1, every: "30 d" })).toBe("1 of relays down by chance");
+    expect(said({ who: "relays", pick: 1, every: "30 d" })).toBe("1 of relays down at random");
   });
 
   it("are said of a node while they last", () => {
     const site = downAt(3, 60e6, 120e6);
     expect(formatNodeFaults(site, 3, 60e6)).toBe("; down since 01:00, until 02:00");
     expect([formatNodeFaults(site, 3, 120e6), formatNodeFaults(site, 4, 60e6)]).toEqual(["", ""]);
-    expect(formatNodeFaults(downAt(3, 60e6), 3, 5e8)).toBe("; down since 01:00, for good");
+    expect(formatNodeFaults(downAt(3, 60e6), 3, 5e8)).toBe("; down since 01:00, permanently");
   });
 
   it("jam a node's corner, or its neighbours where nodes have no places", () => {
@@ -68,12 +68,21 @@ describe("faults in a film", () => {
   it("are found on the way of a missed alarm, if they struck it", () => {
     const recording = recorded();
     const told = (site) => explainRelayOutage(site, recording, recording.alarms.list[0]);
-    expect(told(downAt(4, 55e6, 120e6))).toBe(
-      "node-4, through which it speaks, was down from 00:55 to 02:00: a fault.",
-    );
-    expect(told(downAt(5, 55e6))).toMatch(/^node-5, .* from 00:55 on: a fault\.$/);
+    expect(told(downAt(4, 55e6, 120e6))).toMatch(/^node-4, .*00:55 to 02:00/);
+    expect(told(downAt(5, 55e6))).toMatch(/^node-5, .* 00:55 on /);
     expect([told(whole), told(downAt(6, 55e6)), told(downAt(4, 10e6, 60e6)), told(downAt(4, 80e6))]).toEqual(
       Array(4).fill(undefined),
     );
+  });
+
+  it("are left to the engine's explanation if they struck the source or a sink", () => {
+    const recording = recorded();
+    const gateway = whole.nodes.findIndex(({ role }) => role === "gateway");
+    const alsoDown = (node) => {
+      const intervals = [4, node].flatMap((one) => downAt(one, 55e6).faults.intervals);
+      return explainRelayOutage({ ...whole, faults: { entries: [], intervals } }, recording, recording.alarms.list[0]);
+    };
+    expect(alsoDown(6)).toMatch(/^node-4/);
+    expect([alsoDown(3), alsoDown(gateway)]).toEqual([undefined, undefined]);
   });
 });

@@ -3,12 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Locator, Page } from "playwright-core";
-import { rolldown } from "rolldown";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 
 import { buildContentSecurityPolicy } from "../../../reports/page/content-security-policy.ts";
 import { STYLE } from "../../../reports/page/style.ts";
-import { chromiumPath, launch } from "../../reports/page/browser.ts";
+import { bundleScript, chromiumPath, launch } from "../../reports/page/browser.ts";
 import { LOSSLESS } from "./made-up.ts";
 
 const found = chromiumPath !== undefined;
@@ -20,10 +19,7 @@ const eventually: typeof expect.poll = (look, options) => expect.poll(look, { ti
 
 /** A page from a folder, under the policy of reports. */
 async function pageWithFilm(): Promise<string> {
-  const made = await rolldown({ input: join(import.meta.dirname, "./trial.ts"), platform: "browser" });
-  const { output } = await made.generate({ format: "iife", minify: true });
-  await made.close();
-  const script = output[0].code.replaceAll("</script", "<\\/script");
+  const script = await bundleScript(join(import.meta.dirname, "./trial.ts"));
   return `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="${buildContentSecurityPolicy([script], [STYLE])}"><title>Film</title>
 <style>${STYLE}</style><main><div id="film"></div></main><script>${script}</script></html>`;
@@ -93,11 +89,13 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     const story = page.locator(".film-story").first();
     await eventually(() => became.textContent()).toMatch(/^node-\d+ at \d\d:\d\d: missed\.$/);
     expect(await story.textContent()).toMatch(/^Why it was missed.*Alarm of node.*a collision/s);
+    expect(await became.getAttribute("data-now")).toBe("missed");
     const alarm = (await became.textContent())!.replace(": missed.", "");
     await page.evaluate(`film.show({ scenario: "", set: ["${LOSSLESS}"] })`);
     await eventually(() => became.textContent()).toMatch(/Before: missed\. Now: detected after \d+ ms\.$/);
     expect(await became.textContent()).toContain(alarm);
-    expect(await story.textContent()).toMatch(/^How it was heard/);
+    expect([await became.getAttribute("data-now"), await story.getAttribute("data-now")]).toEqual(["heard", "heard"]);
+    expect(await story.textContent()).toMatch(/^How it was detected/);
   });
 
   it("lets a node be moved by keys, and dragged", async () => {
@@ -106,7 +104,7 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     // A film that follows an alarm chooses its node whenever it has simulated that far.
     await page.reload();
     await page.getByRole("button", { name: "Pause" }).press("Enter");
-    await page.getByLabel("Look into a node").selectOption("node-0");
+    await page.getByLabel("Inspect node").selectOption("node-0");
     const firstFilm = await page.locator(".film-panels").elementHandle();
     await page.getByRole("button", { name: "Move the node right" }).press("Enter");
     await eventually(placed).toBeGreaterThan(0);
@@ -124,20 +122,20 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     await page.mouse.up();
     await eventually(placed).toBeGreaterThan(byKey + 10);
     expect((await first()).y).toBeGreaterThan(before);
-    expect(await page.getByLabel("Look into a node").inputValue()).toBe("0");
+    expect(await page.getByLabel("Inspect node").inputValue()).toBe("0");
   });
 
   it("lets a node's plug be pulled by keys, goes on from there, and takes it back", async () => {
     const time = () => page.getByRole("slider", { name: "Time" }).inputValue();
     await page.getByRole("slider", { name: "Time" }).fill("1000");
-    await page.getByRole("button", { name: "Break something" }).press("Enter");
+    await page.getByRole("button", { name: "Inject a fault" }).press("Enter");
     await page.getByLabel("For").selectOption("8 h");
-    await page.getByRole("button", { name: "Pull node-0’s plug" }).press("Enter");
+    await page.getByRole("button", { name: "Power off node-0" }).press("Enter");
     const card = page.locator(".film-card h4");
-    await eventually(() => card.textContent()).toMatch(/down since 05:0\d, for good$/);
+    await eventually(() => card.textContent()).toMatch(/down since 05:0\d, permanently$/);
     expect(Number(await time())).toBeGreaterThanOrEqual(1000);
     expect(await page.locator(".film-legend").textContent()).toContain("down");
-    await page.getByRole("button", { name: /^Take back: node-0 down from 05:0\d for 8 h/ }).press("Enter");
+    await page.getByRole("button", { name: /^Remove: node-0 down from 05:0\d for 8 h/ }).press("Enter");
     await eventually(() => card.textContent()).not.toContain("down");
   });
 
@@ -151,7 +149,7 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     const map = page.getByRole("img", { name: /Loud/ });
     const corner = cornerOf(await restingBox(map));
     await page.touchscreen.tap(corner.x, corner.y);
-    const chosen = page.getByLabel("Look into a node");
+    const chosen = page.getByLabel("Inspect node");
     await eventually(() => chosen.inputValue()).toBe("0");
     // What is said of the node may have moved the map.
     const held = cornerOf(await restingBox(map));

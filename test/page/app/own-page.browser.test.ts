@@ -7,9 +7,8 @@ import { encodeShareLink } from "../../../src/page/ask/share-link.ts";
 import { called } from "../../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../../cli/temporary.ts";
 import { archive, gzip } from "../../input/packed/support.ts";
-import { chromiumPath, launch } from "../../reports/page/browser.ts";
+import { chromiumPath, launch, type OpenedPage, openPage, overflowOf } from "../../reports/page/browser.ts";
 import { sweepHere } from "../../support/threads-here.ts";
-import { type Opened, openedIn, overflowOf } from "./opened.ts";
 
 sweepHere();
 
@@ -62,14 +61,14 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
   let browser: Browser;
   let file: string;
   /** One page for all tests: what is given to it takes the place of what was there. */
-  let opened: Opened;
+  let opened: OpenedPage;
 
   beforeAll(async () => {
     temporary = temporaryFolder();
     file = join(temporary.folder, "page.html");
     expect(await called("page", file)).toMatchObject({ code: 0 });
     browser = await launch();
-    opened = await openedIn(browser, file);
+    opened = await openPage(browser, file);
   });
   afterAll(async () => {
     await browser?.close();
@@ -123,7 +122,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     const { page } = opened;
     const name = await page.getAttribute("[data-known*=alarm]", "data-name");
     await dropped(page, { [name!]: LOG, "two.csv": LOG });
-    await expect.poll(() => page.textContent(".live-said"), PATIENT).toContain(`this is ${name}`);
+    await expect.poll(() => page.textContent(".live-said"), PATIENT).toContain(`using ${name}`);
     await page.waitForSelector(".log-form", PATIENT);
     expect(await page.textContent(".log-shown h2")).toBe(name);
     expect(await page.inputValue("[name=alarm]")).toBe("");
@@ -210,14 +209,15 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
       await title.waitFor(PATIENT);
       const isScenario = (await example.getAttribute("data-name"))!.endsWith(".yaml");
       await page.waitForSelector(isScenario ? ".film-map" : ".log-form", PATIENT);
-      expect(await page.textContent(".log-shown")).not.toContain("does not hold");
+      expect(await page.textContent(".log-shown")).not.toContain("does not include");
     }
     expect(await page.inputValue("[name=alarm]")).not.toBe("");
     expect(complaints).toEqual([]);
   });
 
   it("offers what its address brings, once, and then all that it does with a scenario", async () => {
-    const { page } = await openedIn(browser, file, "#ask=nonsense");
+    await opened.page.close(); // frees its workers
+    const { page } = await openPage(browser, file, "#ask=nonsense");
     await expect.poll(() => page.textContent(".live-place"), PATIENT).toContain("damaged");
     await page.evaluate(`location.hash = ${JSON.stringify(await encodeShareLink({ scenario: SCENARIO }))}`);
     await page.waitForSelector("text=Nothing has been simulated yet", PATIENT);

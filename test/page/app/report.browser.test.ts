@@ -4,8 +4,7 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { called } from "../../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../../cli/temporary.ts";
-import { chromiumPath, launch } from "../../reports/page/browser.ts";
-import { type Opened, openedIn, overflowOf } from "./opened.ts";
+import { chromiumPath, launch, type OpenedPage, openPage, overflowOf } from "../../reports/page/browser.ts";
 
 const LOG = `time,value\n${Array.from({ length: 30 }, (_, i) => `2024-03-04 00:${10 + i}:00,${20 + (i % 7)}`).join("\n")}\n`;
 /** A title that would end the element it stands in, if it were markup. */
@@ -25,7 +24,7 @@ describe.skipIf(chromiumPath === undefined)("a page of results", () => {
   let temporary: Temporary;
   let browser: Browser;
   /** Of a run that holds its log: one page for several tests, in their order. */
-  let opened: Opened;
+  let opened: OpenedPage;
   const folderOf = (name: string) => join(temporary.folder, name);
   const pageOf = (name: string) => join(folderOf(name), "report.html");
 
@@ -36,7 +35,7 @@ describe.skipIf(chromiumPath === undefined)("a page of results", () => {
     expect(await called("run", file, "--out", folderOf("without"))).toMatchObject({ code: 0 });
     expect(await called("run", file, "--with-log", "--out", folderOf("with"))).toMatchObject({ code: 0 });
     browser = await launch();
-    opened = await openedIn(browser, pageOf("with"));
+    opened = await openPage(browser, pageOf("with"));
   });
   afterAll(async () => {
     await browser?.close();
@@ -86,15 +85,15 @@ describe.skipIf(chromiumPath === undefined)("a page of results", () => {
   it("draws a page with its log again from the results", async () => {
     const folder = folderOf("without");
     expect(await called("report", folder, "--with-log")).toMatchObject({ code: 0 });
-    expect(readFileSync(pageOf("without"), "utf8")).toContain("It also holds secret.csv");
+    expect(readFileSync(pageOf("without"), "utf8")).toContain("It also embeds secret.csv");
     expect(await called("report", folder)).toMatchObject({ code: 0 });
   });
 
   it("holds a log only if asked to, says so, and asks for it before it simulates", async () => {
     const [without, withLog] = ["without", "with"].map((name) => readFileSync(pageOf(name), "utf8"));
-    expect(without).toContain("It does not hold secret.csv");
-    expect(withLog).toContain("It also holds secret.csv");
-    const { page, complaints } = await openedIn(browser, pageOf("without"));
+    expect(without).toContain("It does not embed secret.csv");
+    expect(withLog).toContain("It also embeds secret.csv");
+    const { page, complaints } = await openPage(browser, pageOf("without"));
     const held = () => page.evaluate<string>(`document.getElementById("live-data").textContent`);
     expect(await held()).not.toContain("2024-03-04");
     await page.click("[data-live=watch]");

@@ -1,17 +1,14 @@
 /** A page from disk that asks "what if?", under the policy that reports have. */
 import { resolve } from "node:path";
-import { rolldown } from "rolldown";
 import { buildContentSecurityPolicy } from "../../../reports/page/content-security-policy.ts";
 import { STYLE } from "../../../reports/page/style.ts";
 import { listAdjustableSettings } from "../../../src/page/engine/adjustable-settings.ts";
 import type { RunSpec } from "../../../src/page/messages.ts";
+import { bundleScript } from "../../reports/page/browser.ts";
 
 /** Its HTML. @param worldMs how long the made-up engine takes for a world */
 export async function askPage(asked: RunSpec, worldMs: number): Promise<string> {
-  const made = await rolldown({ input: resolve(import.meta.dirname, "./trial.ts"), platform: "browser" });
-  const { output } = await made.generate({ format: "iife", minify: true });
-  await made.close();
-  const script = output[0].code;
+  const script = await bundleScript(resolve(import.meta.dirname, "./trial.ts"));
   const data = JSON.stringify({ asked, settings: listAdjustableSettings(asked), worldMs }).replaceAll("<", "\\u003c");
   return `<!doctype html><html lang="en"><head><meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${buildContentSecurityPolicy([script], [STYLE])}">

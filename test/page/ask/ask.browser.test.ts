@@ -41,7 +41,7 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
     const interval = page.getByRole("slider", { name: "listening interval" });
     await page.getByText("Certain after 6 simulations.").waitFor();
     await interval.press("ArrowLeft");
-    expect(await interval.getAttribute("aria-valuetext")).toBe("every 10 s; it is every 20 s");
+    expect(await interval.getAttribute("aria-valuetext")).toBe("every 10 s; baseline: every 20 s");
     await page
       .getByText(
         "Polling every 10 s instead of 20 s: with CoAP, the network lifetime is 4.9 years instead of 4.4 years",
@@ -53,13 +53,13 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
     expect(await page.evaluate("scenes.map(({ asked, protocols }) => [protocols, asked.set])")).toEqual([
       [["CoAP"], ["radio.leaves.pollInterval=10s"]],
     ]);
-    await page.getByText("The same in a terminal").click();
+    await page.getByText("Reproduce in a terminal").click();
     const command = "npx resonance run scenario.yaml --set radio.leaves.pollInterval=10s";
     expect(await page.getByText(command).isVisible()).toBe(true);
     expect(await page.evaluate("document.documentElement.scrollWidth - innerWidth")).toBeLessThanOrEqual(0);
 
     await page.getByLabel("battery").selectOption("CR2450");
-    await page.getByText("this cannot be simulated. No such battery. What follows is the answer before.").waitFor();
+    await page.getByText("this cannot be simulated. No such battery.").waitFor();
     expect(await page.getByRole("row", { name: /CoAP/ }).textContent()).toMatch(/4\.9 years/);
     await page.getByRole("button", { name: "Undo all changes" }).click();
     await page.getByText("Use CoAP: the network lifetime is 4.4 years.").waitFor();

@@ -26,7 +26,7 @@ describe("what a change changes", () => {
     expect(formatChanges([battery, listening])).toBe(
       "Battery CR2450 instead of CR2032, listening every 125 ms instead of 250 ms",
     );
-    expect(formatChanges([{ doing: "nodes", label: "as put on the map" }])).toBe("Nodes as put on the map");
+    expect(formatChanges([{ doing: "nodes", label: "as placed on the map" }])).toBe("Nodes as placed on the map");
   });
 
   test("is told in years and alarms, chance by its name", () => {
@@ -67,7 +67,7 @@ describe("what a change changes", () => {
     );
     expect(formatChangeEffect(judged({ energiesJ: [0.9] }), judged({}), "passing")).toMatch(/costs less than 1 h of/);
     expect(formatChangeEffect(judged({ ...now, unheard: 1 }), judged({}), "lasting")).toBe(
-      "alarms missed: 2 instead of 1 of 93; 1 node is not heard again.",
+      "alarms missed: 2 instead of 1 of 93; 1 node is not heard from again.",
     );
   });
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import {
   applyResponse,
-  compared,
+  beforeAfterRows,
   formatCertainty,
   formatComparisonBasis,
   INITIAL_PROGRESS,
@@ -22,7 +22,7 @@ const courseOf = (...answers: readonly EngineResponse[]) => answers.reduce(apply
 describe("an answer", () => {
   test("says how sure it is", () => {
     expect(formatCertainty(INITIAL_PROGRESS)).toBe("Simulating …");
-    expect(formatCertainty(courseOf(judged(0)))).toMatch(/^A rough answer/);
+    expect(formatCertainty(courseOf(judged(0)))).toMatch(/^Preliminary result/);
     expect(formatCertainty(courseOf(judged(1)))).toBe("Not certain yet, after 1 simulation.");
     expect(formatCertainty(courseOf(judged(6)))).toBe("Certain after 6 simulations.");
     expect(formatCertainty(courseOf(judged(5), { id: 1, kind: "done" }))).toBe(
@@ -34,7 +34,7 @@ describe("an answer", () => {
   test("compared with the old one is not called certain: verdicts are so of protocols only", () => {
     expect(formatComparisonBasis(madeUpJudged({ scenario: "" }, 6))).toBe("Compared over 6 simulations of 24 h each.");
     expect(formatComparisonBasis(madeUpJudged({ scenario: "" }, 0))).toMatch(
-      /^A rough answer: only the first 24 h are/,
+      /^Preliminary result: only the first 24 h are/,
     );
   });
 
@@ -63,7 +63,7 @@ describe("an answer", () => {
 
   test("has the old one beside it, and says what is not known", () => {
     const [now, before] = [madeUpJudged({ scenario: "", set: ["a"] }, 1), madeUpJudged({ scenario: "" }, 1)];
-    const [first] = compared(now, { ...before, rows: before.rows.slice(1) });
+    const [first] = beforeAfterRows(now, { ...before, rows: before.rows.slice(1) });
     expect(first).toEqual({
       label: now.rows[0]!.label,
       cost: { now: now.rows[0]!.amount, before: "not known" },
@@ -72,15 +72,15 @@ describe("an answer", () => {
       bar: 1,
       barBefore: null,
     });
-    expect(compared(now, before)[0]!.barBefore).toBeCloseTo(8 / 9);
-    expect(compared(now)[0]!.cost).toEqual({ now: now.rows[0]!.amount });
+    expect(beforeAfterRows(now, before)[0]!.barBefore).toBeCloseTo(8 / 9);
+    expect(beforeAfterRows(now)[0]!.cost).toEqual({ now: now.rows[0]!.amount });
   });
 
   test("about what breaks once has lives of batteries without it, and what it costs", () => {
     const before = madeUpJudged({ scenario: "" }, 1);
     const now = { ...before, rows: before.rows.map((row) => ({ ...row, amount: "1 year", energiesJ: [1.5] })) };
     const [row] = before.rows;
-    const costIn = (broken: "passing" | "lasting") => compared(now, before, broken)[0]!.cost;
+    const costIn = (broken: "passing" | "lasting") => beforeAfterRows(now, before, broken)[0]!.cost;
     expect(costIn("passing")).toEqual({ now: row!.amount, note: "12 h shorter" });
     expect(costIn("lasting")).toEqual({ now: row!.amount, note: "if nothing breaks" });
   });
@@ -101,6 +101,6 @@ describe("an answer", () => {
   test("of batteries whose lives nobody knows has no bars", () => {
     const now = madeUpJudged({ scenario: "" }, 1);
     const rows = now.rows.map((row) => ({ ...row, leastDays: null }));
-    expect(compared({ ...now, rows }).every(({ bar }) => bar === null)).toBe(true);
+    expect(beforeAfterRows({ ...now, rows }).every(({ bar }) => bar === null)).toBe(true);
   });
 });

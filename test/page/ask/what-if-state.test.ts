@@ -127,7 +127,7 @@ describe("what is moved", () => {
     expect(toShellCommand(state)).toMatch(`10s --set 'nodes.gateways=1' --set '${placement}'`);
     const byFile = withPositions(baselineState({ scenario: "" }, { ...shown, nodes: null }), placed);
     expect(toRunSpec(byFile).set).toEqual(["nodes.count=2", "nodes.gateways=1", placement]);
-    expect(listChanges(state).at(-1)).toEqual({ doing: "nodes", label: "as put on the map" });
+    expect(listChanges(state).at(-1)).toEqual({ doing: "nodes", label: "as placed on the map" });
     const hall = { scenario: readFileSync("scenarios/factory-hall.yaml", "utf8") };
     const { settings } = openRunSpec({ ...hall, set: ["nodes.count=2", ...toRunSpec(state).set!.slice(2)] }).opened
       .scenario;

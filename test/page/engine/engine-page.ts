@@ -2,17 +2,15 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { pathToFileURL } from "node:url";
 import { gunzipSync } from "node:zlib";
 import type { Page } from "playwright-core";
-import { rolldown } from "rolldown";
 import { decodeBase85 } from "../../../reports/page/base85.ts";
 import { buildContentSecurityPolicy } from "../../../reports/page/content-security-policy.ts";
 import { pageParts } from "../../../src/bundle/page-parts.ts";
 import type { EngineResponse, RequestBody, RunSpec } from "../../../src/page/messages.ts";
 import type { RunResult } from "../../../src/run/result.ts";
 import { collectFiles } from "../../../src/scenario/file-references.ts";
-import { launch } from "../../reports/page/browser.ts";
+import { bundleScript, launch, openPage } from "../../reports/page/browser.ts";
 import { fileOfShipped, scenarioOf } from "../../support/scenarios.ts";
 
 const CLIENT = resolve(import.meta.dirname, "../../../src/page/engine/client.ts");
@@ -22,10 +20,7 @@ globalThis.engine = client.createEngine(engineText);`;
 
 /** The page's HTML: its script finds the engine as `engine`. @param more runs after that */
 export async function enginePage(more = ""): Promise<string> {
-  const made = await rolldown({ input: CLIENT, platform: "browser" });
-  const { output } = await made.generate({ format: "iife", name: "client", minify: true });
-  await made.close();
-  const script = `${output[0].code}\n${START}\n${more}`;
+  const script = `${await bundleScript(CLIENT, "client")}\n${START}\n${more}`;
   const parts = await pageParts();
   if (typeof parts === "string") throw new Error(parts);
   const engine = gunzipSync(decodeBase85(parts.results.packed.engine)).toString().replaceAll("</script", "<\\/script");
@@ -68,11 +63,7 @@ export async function engineInChromium(): Promise<EngineInBrowser> {
   const file = join(folder, "engine.html");
   writeFileSync(file, await enginePage());
   const browser = await launch();
-  const page = await browser.newPage();
-  const complaints: string[] = [];
-  page.on("console", (message) => complaints.push(message.text()));
-  page.on("pageerror", (error) => complaints.push(error.message));
-  await page.goto(pathToFileURL(file).href);
+  const { page, complaints } = await openPage(browser, file);
   return {
     complaints,
     run: (asked) => inPage(page, "({ scenario, ...more }) => engine.run(scenario, more)", asked),

@@ -1,6 +1,8 @@
 /** A browser for tests of pages: the system's Chromium, without a network. */
 import { existsSync } from "node:fs";
-import { type Browser, chromium, type Page } from "playwright-core";
+import { pathToFileURL } from "node:url";
+import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
+import { rolldown } from "rolldown";
 
 /** The first draws no window of its own, which saves a quarter of the time. */
 const PLACES = [
@@ -38,4 +40,43 @@ export async function reachAllCharts(page: Page): Promise<void> {
     await chart.locator("svg").waitFor();
   }
   await page.evaluate("scrollTo(0, 0)");
+}
+
+export interface OpenedPage {
+  readonly page: Page;
+  /** Console output, uncaught errors, and requests for anything but the page itself. */
+  readonly complaints: string[];
+}
+
+/** Opens a file, by default at the width of a phone. */
+export async function openPage(
+  browser: Browser,
+  file: string,
+  suffix = "",
+  options: BrowserContextOptions = {},
+): Promise<OpenedPage> {
+  const page = await browser.newPage({ viewport: { width: 390, height: 800 }, ...options });
+  const address = pathToFileURL(file).href;
+  const complaints: string[] = [];
+  page.on("console", (message) => complaints.push(message.text()));
+  page.on("pageerror", (error) => complaints.push(error.message));
+  page.on("request", (request) => {
+    const url = request.url();
+    if (url !== address && url !== address + suffix.split("#")[0] && !url.startsWith("blob:"))
+      complaints.push(`asked for ${url}`);
+  });
+  await page.goto(address + suffix);
+  return { page, complaints };
+}
+
+/** By how much a page is wider than its window, px. */
+export const overflowOf = (page: Page) =>
+  page.evaluate<number>("document.documentElement.scrollWidth - document.documentElement.clientWidth");
+
+/** Bundles a module as an inline script. @param name of the global that holds its exports */
+export async function bundleScript(input: string, name?: string): Promise<string> {
+  const bundle = await rolldown({ input, platform: "browser" });
+  const { output } = await bundle.generate({ format: "iife", name, minify: true });
+  await bundle.close();
+  return output[0].code.replaceAll("</script", "<\\/script");
 }

@@ -9,21 +9,10 @@ import { count } from "../../../reports/number-format.ts";
 import { keepUnitsTogether } from "../../../reports/page/html.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
-import { chromiumPath, launch, reachAllCharts } from "./browser.ts";
+import { chromiumPath, launch, openPage, overflowOf, reachAllCharts } from "./browser.ts";
 import { pageCharts, pageResult, samplePage } from "./sample-page.ts";
 
 const found = chromiumPath !== undefined;
-
-/** What a page complains of or asks for. */
-function complaintsOf(page: Page, address: string): string[] {
-  const complaints: string[] = [];
-  page.on("console", (message) => complaints.push(message.text()));
-  page.on("pageerror", (error) => complaints.push(error.message));
-  page.on("request", (request) => {
-    if (request.url() !== address && !request.url().startsWith("blob:")) complaints.push(`asked for ${request.url()}`);
-  });
-  return complaints;
-}
 
 describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skipped: no Chromium is installed)", () => {
   const folder = mkdtempSync(join(tmpdir(), "resonance-page-"));
@@ -38,9 +27,7 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
   beforeAll(async () => {
     writeFileSync(file, samplePage());
     browser = await launch();
-    page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
-    complaints = complaintsOf(page, url);
-    await page.goto(url);
+    ({ page, complaints } = await openPage(browser, file, "", { viewport: { width: 1280, height: 900 } }));
     drawnAtFirst = await page.locator(".chart svg").count();
     await reachAllCharts(page);
   });
@@ -50,8 +37,6 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
     rmSync(folder, { recursive: true, force: true });
   });
 
-  const overflow = (of: Page) =>
-    of.evaluate<number>("document.documentElement.scrollWidth - document.documentElement.clientWidth");
   const ground = () => page.evaluate<string>('getComputedStyle(document.querySelector("figure")).backgroundColor');
   const drawing = (id: string) => page.locator(`[data-chart="${id}"] svg`);
   const ink = () => drawing("trade-off").locator("text").first().getAttribute("fill");
@@ -64,7 +49,7 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
   ] as const)("fits at %i px, %s", async (width, colorScheme) => {
     await page.setViewportSize({ width, height: 900 });
     await page.emulateMedia({ colorScheme });
-    expect(await overflow(page)).toBe(0);
+    expect(await overflowOf(page)).toBe(0);
     expect(await ground()).toBe(rgb(PALETTES[colorScheme].background));
     await expect.poll(ink).toBe(PALETTES[colorScheme].ink);
     await expect.poll(() => drawing("energy").evaluate((svg) => svg.getBoundingClientRect().right)).toBeLessThan(width);
@@ -75,10 +60,8 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
     const extra = `<img src="https://example.org/x.png" alt=""><p style="width: 9px">${"w".repeat(9)}</p>`;
     const wide = `<table><tr><td>${"w".repeat(200)}</td></tr></table>`;
     writeFileSync(twin, samplePage({ charts: [] }).replace("</main>", `${extra}${wide}</main>`));
-    const other = await browser.newPage({ viewport: { width: 390, height: 900 } });
-    const heard = complaintsOf(other, pathToFileURL(twin).href);
-    await other.goto(pathToFileURL(twin).href);
-    expect(await overflow(other)).toBeGreaterThan(0);
+    const { page: other, complaints: heard } = await openPage(browser, twin);
+    expect(await overflowOf(other)).toBeGreaterThan(0);
     expect(heard.join()).toMatch(/img-src/);
     expect(heard.join()).toMatch(/style-src/);
     await other.close();
@@ -99,12 +82,12 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
 
   it("shows key figures on a phone without scrolling sideways", async () => {
     await page.setViewportSize({ width: 390, height: 900 });
-    const cells = await page.locator(".arms td").filter({ visible: true }).all();
-    expect(cells.length).toBeGreaterThan(9);
-    for (const cell of cells) {
-      const { x, width } = (await cell.boundingBox())!;
-      expect([x >= 0, x + width <= 390]).toEqual([true, true]);
-    }
+    const boxes = await page
+      .locator(".arms td")
+      .filter({ visible: true })
+      .evaluateAll((cells) => cells.map((cell) => cell.getBoundingClientRect().toJSON()));
+    expect(boxes.length).toBeGreaterThan(9);
+    expect(boxes.filter(({ left, right }) => left < 0 || right > 390)).toEqual([]);
     await page.setViewportSize({ width: 1280, height: 900 });
   });
 

@@ -1,8 +1,8 @@
 /** Helpers that build the steps of what-if settings from round values. */
 import type { Parameter } from "../../../../models/base/parameters.ts";
+import { US_PER_MIN, US_PER_MS, US_PER_S } from "../../../../models/base/units.ts";
 import { shellQuote } from "../../../platform/node/command.ts";
-import type { FoundSetting } from "../../../run/setup/find-setting.ts";
-import { findSetting } from "../../../run/setup/find-setting.ts";
+import { type FoundSetting, findSetting } from "../../../run/setup/find-setting.ts";
 import { scenarioDescription } from "../../../scenario/description.ts";
 import { printQuantity } from "../../../scenario/quantity.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";
@@ -56,18 +56,15 @@ export function isWithinBounds(value: number, parameter: Parameter): boolean {
   return value >= minimum && value > exclusiveMinimum && value <= maximum;
 }
 
-const US_PER_MS = 1000;
-const S = 1000 * US_PER_MS;
-const MIN = 60 * S;
-const H = 60 * MIN;
+const US_PER_H = 60 * US_PER_MIN;
 /** Our choice: rounded halves and doubles of the values in boards and standards. */
 const ROUND_TIMES_US = [
   ...[1, 2, 4, 5, 8, 10, 15, 20, 30, 40, 60, 80, 100, 125, 150, 200, 250, 300, 400, 500, 600, 800].map(
     (n) => n * US_PER_MS,
   ),
-  ...[1, 1.5, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 30, 40].map((n) => n * S),
-  ...[1, 2, 3, 4, 5, 8, 10, 15, 20, 30, 40].map((n) => n * MIN),
-  ...[1, 2, 3, 4, 6, 8, 12, 24].map((n) => n * H),
+  ...[1, 1.5, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 30, 40].map((n) => n * US_PER_S),
+  ...[1, 2, 3, 4, 5, 8, 10, 15, 20, 30, 40].map((n) => n * US_PER_MIN),
+  ...[1, 2, 3, 4, 6, 8, 12, 24].map((n) => n * US_PER_H),
 ];
 const ROUND_MANTISSAS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10];
 /** 236 s is shown as 4 min. */
@@ -89,9 +86,9 @@ function nearest(value: number, numbers: readonly number[]): number {
 }
 
 const ONCE_LABELS = new Map([
-  [S, "once a second"],
-  [MIN, "once a minute"],
-  [H, "once an hour"],
+  [US_PER_S, "once a second"],
+  [US_PER_MIN, "once a minute"],
+  [US_PER_H, "once an hour"],
 ]);
 
 /** Formats an interval: "every 125 ms", "once a second", "every 4 min" for 236 s. */

@@ -47,6 +47,6 @@ export function inputErrorLines(error: unknown): readonly string[] | undefined {
 export function noNeuralEncoderError(backend: string): InputError {
   return new InputError(
     `--backend ${backend} applies to neural encoders, and none is selected.`,
-    "Select use-lite or a network of your own, or leave out --backend.",
+    "Select use-lite or your own network, or omit --backend.",
   );
 }

@@ -5,21 +5,18 @@ import { EstimateRecord } from "./estimates/estimate-record.ts";
 import { evaluateEstimates } from "./estimates/evaluate.ts";
 import { Invariants } from "./invariants/invariants.ts";
 import { AlignmentRecord } from "./metrics/alignment-record.ts";
-import { ENCODING_METRICS, INFERENCE_METRICS } from "./metrics/declared/compute-metrics.ts";
-import { DELIVERY_METRICS, DIRECT_MESSAGE_METRICS, RECOVERY_METRICS } from "./metrics/declared/delivery-metrics.ts";
-import { ENERGY_METRICS } from "./metrics/declared/energy-metrics.ts";
-import { SUPPRESSION_METRICS } from "./metrics/declared/estimation-metrics.ts";
+import { OBSERVED_METRICS } from "./metrics/catalogue.ts";
+import { RECOVERY_METRICS } from "./metrics/declared/delivery-metrics.ts";
 import {
   ALIGNMENT_METRICS,
   COHERENCE_METRICS,
   SET_UP_METRICS,
   STARTUP_METRICS,
 } from "./metrics/declared/startup-metrics.ts";
-import { TRAFFIC_METRICS } from "./metrics/declared/traffic-metrics.ts";
 import { totalBatteryEnergyJ } from "./metrics/energy-timeline.ts";
 import { NO_FAULTS, RecoveryRecord } from "./metrics/fault-recovery.ts";
 import { findFirstDepleted } from "./metrics/first-depleted-node.ts";
-import { computeMetricGroup } from "./metrics/metric-declaration.ts";
+import { computeMetricGroup } from "./metrics/metric-types.ts";
 import { snapshotNodeTotals } from "./metrics/node-energy.ts";
 import { CoherenceRecord } from "./metrics/phase-coherence.ts";
 import { RunRecord } from "./metrics/run-record.ts";
@@ -77,29 +74,24 @@ export function* runProtocol(
   const { world: spec, members, audience } = built;
   const { nodes, durationUs, warmupUs } = spec;
   const collector = tabulation?.createCollector();
-  const names = spec.nodes.map(({ name }) => name);
-  const gateways = new Set(spec.nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])));
+  const names = nodes.map(({ name }) => name);
+  const gateways = new Set(nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])));
   const record = new RunRecord(names, members, gateways, collector?.onDelivery, warmupUs);
   const estimates = new EstimateRecord(names, audience.evaluated);
-  const coherence = new CoherenceRecord(spec.nodes.length);
-  const setUp = new SetUpRecord(spec.nodes.length, one.protocol, warmupUs);
-  const alignment = new AlignmentRecord(spec.nodes.length, gateways);
+  const coherence = new CoherenceRecord(nodes.length);
+  const setUp = new SetUpRecord(nodes.length, one.protocol, warmupUs);
+  const alignment = new AlignmentRecord(nodes.length, gateways);
   const startup: StartupRecord = new StartupRecord(alignment, coherence, () => ({
     bytes: (record.warmupTraffic?.bytes ?? 0) + record.traffic.bytes,
     energyJ: totalBatteryEnergyJ(world),
   }));
   const recovery = built.faults && new RecoveryRecord(built.faults, spec, members);
-  const optionalObservers = [collector, recovery].filter((one) => one !== undefined);
+
   const isSubscriber = (node: number) => members[node] !== NOT_A_SUBSCRIBER;
   const invariants = isChecked === true ? new Invariants(spec, one.protocol, isSubscriber) : undefined;
+  const recorders = [record, estimates, coherence, setUp, alignment, startup, collector, recovery];
   const allObservers = [
-    record,
-    estimates,
-    coherence,
-    setUp,
-    alignment,
-    startup,
-    ...optionalObservers,
+    ...recorders.filter((one) => one !== undefined),
     ...(invariants?.observers ?? []),
     ...observers,
   ];
@@ -136,18 +128,11 @@ export function* runProtocol(
     yield slice / SLICES;
   }
   instruments?.end(one.name, world);
-  const { heartbeats: signsOfLife } = one;
-  const { diedUs, depletion: mortality } = world;
-  const outages = (node: number) => mortality.outages.of(node);
-  const evaluation = evaluateEstimates(estimates, {
-    ...audience,
-    nodes,
-    durationUs,
-    warmupUs,
-    signsOfLife,
-    diedUs,
-    outages,
-  });
+
+  const { diedUs, depletion } = world;
+  const outages = (node: number) => depletion.outages.of(node);
+  const input = { ...audience, nodes, durationUs, warmupUs, signsOfLife: one.heartbeats, diedUs, outages };
+  const evaluation = evaluateEstimates(estimates, input);
   if (collector !== undefined) tabulation?.add(one.name, world, { record, collector, evaluation, coherence });
   const firstBattery = built.roles && findFirstDepleted(world, built.roles, record.baseline);
   return {
@@ -179,14 +164,5 @@ export function* runProtocol(
  * @param members each node's subscriber index, or −1
  */
 export function observedMetrics(world: World, record: RunRecord, members: Int32Array): ObservedMetrics {
-  const totals = collectRunTotals(world, record, members);
-  return {
-    ...computeMetricGroup(TRAFFIC_METRICS, totals),
-    ...computeMetricGroup(DELIVERY_METRICS, totals),
-    ...computeMetricGroup(ENERGY_METRICS, totals),
-    ...computeMetricGroup(ENCODING_METRICS, totals),
-    ...computeMetricGroup(SUPPRESSION_METRICS, totals),
-    ...computeMetricGroup(INFERENCE_METRICS, totals),
-    ...computeMetricGroup(DIRECT_MESSAGE_METRICS, totals),
-  };
+  return computeMetricGroup(OBSERVED_METRICS, collectRunTotals(world, record, members));
 }

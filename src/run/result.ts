@@ -2,25 +2,11 @@
 import type { UnspecifiedInput } from "../scenario/unspecified.ts";
 import type { FaultImpactReport } from "./common-faults/fault-impact.ts";
 import type { DrawnFault } from "./drawn-fault.ts";
-import type { CheckedExpectation } from "./expect/expectation-result.ts";
 import type { Violation } from "./invariants/violation.ts";
-import type { ENCODING_METRICS, INFERENCE_METRICS } from "./metrics/declared/compute-metrics.ts";
-import type {
-  DELIVERY_METRICS,
-  DIRECT_MESSAGE_METRICS,
-  RECOVERY_METRICS,
-} from "./metrics/declared/delivery-metrics.ts";
-import type { ENERGY_METRICS } from "./metrics/declared/energy-metrics.ts";
-import type { ESTIMATION_METRICS, SUPPRESSION_METRICS } from "./metrics/declared/estimation-metrics.ts";
-import type {
-  ALIGNMENT_METRICS,
-  COHERENCE_METRICS,
-  SET_UP_METRICS,
-  STARTUP_METRICS,
-} from "./metrics/declared/startup-metrics.ts";
-import type { TRAFFIC_METRICS } from "./metrics/declared/traffic-metrics.ts";
+import type { DECLARED_METRICS, OBSERVED_METRICS } from "./metrics/catalogue.ts";
+import type { ESTIMATION_METRICS } from "./metrics/declared/estimation-metrics.ts";
 import type { FirstBattery } from "./metrics/first-depleted-node.ts";
-import type { MetricsOf } from "./metrics/metric-declaration.ts";
+import type { MetricsOf } from "./metrics/metric-types.ts";
 
 /**
  * The outcome of one logged alarm at one node in one run, as seen by the sink or the first subscriber.
@@ -43,7 +29,6 @@ export interface AlarmFate {
   readonly staleS: number | null;
 }
 
-export type { CheckedExpectation, FoundValue } from "./expect/expectation-result.ts";
 export type { ByLayer, EnergyByState, Life, Quantiles, TimeQuantiles } from "./metrics/metric-types.ts";
 
 /**
@@ -53,24 +38,10 @@ export type { ByLayer, EnergyByState, Life, Quantiles, TimeQuantiles } from "./m
 export interface BeliefMetrics extends MetricsOf<typeof ESTIMATION_METRICS> {}
 
 /** Directly observed metrics, independent of any subscriber's estimate. */
-export interface ObservedMetrics
-  extends MetricsOf<typeof TRAFFIC_METRICS>,
-    MetricsOf<typeof DELIVERY_METRICS>,
-    MetricsOf<typeof ENERGY_METRICS>,
-    MetricsOf<typeof ENCODING_METRICS>,
-    MetricsOf<typeof SUPPRESSION_METRICS>,
-    MetricsOf<typeof INFERENCE_METRICS>,
-    MetricsOf<typeof DIRECT_MESSAGE_METRICS> {}
+export interface ObservedMetrics extends MetricsOf<typeof OBSERVED_METRICS> {}
 
 /** All metrics of one protocol; each is declared with its unit and definition in `metrics/declared/`. */
-export interface Metrics
-  extends ObservedMetrics,
-    BeliefMetrics,
-    MetricsOf<typeof COHERENCE_METRICS>,
-    MetricsOf<typeof SET_UP_METRICS>,
-    MetricsOf<typeof ALIGNMENT_METRICS>,
-    MetricsOf<typeof STARTUP_METRICS>,
-    MetricsOf<typeof RECOVERY_METRICS> {}
+export interface Metrics extends MetricsOf<typeof DECLARED_METRICS> {}
 
 /** One protocol's part of a result. */
 export interface ProtocolResult {
@@ -94,6 +65,28 @@ export interface ProtocolResult {
   readonly violations?: readonly Violation[];
   /** Notes on what the settings mean here ("θ = 0.35 is 21 Hz here"). */
   readonly notes: readonly string[];
+}
+
+/** An expectation's outcome for one protocol. */
+export interface FoundValue {
+  readonly isMet: boolean;
+  /** In the expectation's unit. `null` if unknown, with the reason in `why`; in JSON also for infinity. */
+  readonly value: number | null;
+  readonly why?: string;
+  /** Present if the value is the worst-case end of a range, which a lower limit is checked against. */
+  readonly isAtWorst?: true;
+}
+
+/** An expectation's outcome for a run. */
+export interface CheckedExpectation {
+  /** As written in the scenario. */
+  readonly text: string;
+  /** Whether every protocol that it applies to meets it. */
+  readonly isMet: boolean;
+  readonly limit: number;
+  /** Unit of the limit and values: "%", or "" for plain numbers. */
+  readonly unit: string;
+  readonly protocols: { readonly [name: string]: FoundValue };
 }
 
 /** Published or measured values for one protocol. */

@@ -13,7 +13,7 @@ import { describeFaults } from "./common-faults/fault-descriptions.ts";
 import { checkExpectations } from "./expect/check.ts";
 import { parseExpectations } from "./expect/parse-expectation.ts";
 import { idleListeningWarnings } from "./metrics/idle-listening-warning.ts";
-import type { DigestMark } from "./protocol-run.ts";
+import type { ProtocolRunOptions } from "./protocol-run.ts";
 import { runProtocol } from "./protocol-run.ts";
 import { referenceValues } from "./reference-values.ts";
 import type { ProtocolResult, RunResult } from "./result.ts";
@@ -25,14 +25,11 @@ import { SetupError } from "./setup/setup-error.ts";
 import { mapYields, SLICES } from "./slices.ts";
 import { Tabulation } from "./tables/run-tables.ts";
 import type { RunTables } from "./tables/table-schemas.ts";
-import type { Instruments } from "./trace/instruments.ts";
 import { VERSION } from "./version.ts";
 
-// Checks that user code is deterministic: it might read a clock or keep state between runs.
-
 /**
- * Rebuilds the scenario and repeats every run that involves user code.
- * @param watches whether the second run checks invariants
+ * Rebuilds the scenario and repeats every run that involves user code, which might read a clock or keep state between runs.
+ * @param isChecked whether the second run checks invariants
  * @returns the result, with the second run's warnings
  * @throws SetupError if the runs differ
  */
@@ -40,8 +37,8 @@ function* checkDeterminism(
   result: RunResult,
   first: BuiltScenario,
   build: () => BuiltScenario,
-  watches: boolean,
-): Generator<string, RunResult> {
+  isChecked: boolean,
+): Generator<Progress, RunResult> {
   // Boards and batteries are only data.
   const uses = findCustomKindUses(first.scenario.settings).filter(
     ({ model }) => !["board", "battery"].includes(model.ownKind),
@@ -52,10 +49,8 @@ function* checkDeterminism(
   for (const one of built.protocols) {
     const protocolUses = uses.filter(({ path }) => path[0] !== "protocols" || path[1] === one.name);
     if (protocolUses.length === 0) continue;
-    const steps = runProtocol(built, one, { isChecked: watches });
-    let step = steps.next();
-    for (; !step.done; step = steps.next()) yield one.name;
-    const { digest, metrics, violations = [] } = step.value.result;
+    const secondRun = yield* mapYields(runProtocol(built, one, { isChecked }), () => ({ protocol: one.name, done: 1 }));
+    const { digest, metrics, violations = [] } = secondRun.result;
     const firstRun = result.protocols[one.name]!;
     if (digest !== firstRun.digest)
       throw nondeterminismError(protocolUses, `two digests (${firstRun.digest}, ${digest})`);
@@ -83,7 +78,7 @@ function userCodeWarnings({ scenario }: BuiltScenario, protocols: RunResult["pro
     ),
     ...undelivered.map(
       (name) =>
-        `${name}: no reading was delivered. Where frames arrive, receivers have to call host.deliver with the sender's time stamp.`,
+        `${name}: no reading was delivered. When frames arrive, receivers must call host.deliver with the sender's timestamp.`,
     ),
   ];
 }
@@ -97,7 +92,7 @@ function nondeterminismError(uses: readonly CustomKindUse[], found: string): Set
   const suspects = uses.length > 1 && unsteady === undefined ? `${uses.map(({ name }) => name).join(" or ")}: ` : "";
   return new SetupError(
     path,
-    `${found} in two runs with one seed${unsteady === undefined ? "" : `, and ${unsteady}`}`,
+    `${found} in two runs with the same seed${unsteady === undefined ? "" : `, and ${unsteady}`}`,
     "deterministic code",
     `${suspects}${remedy}`,
   );
@@ -110,17 +105,11 @@ export interface Progress {
 }
 
 /** Optional outputs and checks. None affects the run. */
-export interface RunOptions {
+export interface RunOptions extends Pick<ProtocolRunOptions, "instruments" | "marks" | "isChecked"> {
   /** Creates additional observers for each protocol. */
   readonly observers?: (protocol: string, built: BuiltScenario) => readonly Observer[];
   /** Whether to collect tables. */
   readonly tables?: boolean;
-  /** Trace and profile. */
-  readonly instruments?: Instruments;
-  /** Times at which to report each protocol's digest, ascending and within the run. */
-  readonly marks?: readonly DigestMark[];
-  /** Whether to check invariants. */
-  readonly isChecked?: boolean | undefined;
 }
 
 interface ForkedRunOptions extends RunOptions {
@@ -159,8 +148,7 @@ export function* runStepwise(
   const built = build();
   const output = yield* runBuilt(built, options);
   if (ownCode === "trusted") return output;
-  const secondRun = checkDeterminism(output.result, built, build, ownCode === "watched");
-  return { ...output, result: yield* mapYields(secondRun, (protocol) => ({ protocol, done: 1 })) };
+  return { ...output, result: yield* checkDeterminism(output.result, built, build, ownCode === "watched") };
 }
 
 /**
@@ -192,11 +180,7 @@ export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Gener
  * Assembles a run's result from its protocols' results.
  * @param found warnings from the runs
  */
-export function assembleResult(
-  built: BuiltScenario,
-  protocols: RunResult["protocols"],
-  found: readonly string[],
-): RunResult {
+function assembleResult(built: BuiltScenario, protocols: RunResult["protocols"], found: readonly string[]): RunResult {
   const { scenario, lastFork, world } = built;
   const { title, seed, expect, radio } = (lastFork ?? scenario).settings;
   const durationS = world.durationUs / US_PER_S;

@@ -33,7 +33,10 @@ export function* runInSlices(
 }
 
 /** Maps a generator's yielded values and keeps its return value. */
-export function* mapYields<Step, Told, T>(steps: Generator<Step, T>, map: (step: Step) => Told): Generator<Told, T> {
+export function* mapYields<Step, Mapped, T>(
+  steps: Generator<Step, T>,
+  map: (step: Step) => Mapped,
+): Generator<Mapped, T> {
   for (;;) {
     const step = steps.next();
     if (step.done) return step.value;

@@ -37,7 +37,7 @@ describe("diff", () => {
     expect(first).toBe(
       `The versions differ: older was written by resonance-sim 0.1.0, newer by ${VERSION}. Both are run again by this version, ${VERSION}, and compared.`,
     );
-    expect(rest).toContain("- A channel check costs what the board's data sheet says.");
+    expect(rest).toContain("- Channel check costs follow the board's data sheet.");
     expect(rest).toContain("A is older, B is newer.");
     const { storedBy, changes } = JSON.parse((await inFolder("diff", "./older", "./newer", "--json")).stdout);
     expect({ storedBy, changes: changes.length > 0 }).toEqual({ storedBy: ["0.1.0", VERSION], changes: true });

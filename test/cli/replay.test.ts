@@ -50,7 +50,7 @@ describe("replay --verify", () => {
     expect(stderr).toContain(
       `${out} was written by resonance-sim 0.1.0; this is ${VERSION}, which models some things differently: results may differ.\n`,
     );
-    expect(stderr).toContain("\nWhat has changed since:\n- A channel check costs what the board's data sheet says.\n");
+    expect(stderr).toContain("\nWhat has changed since:\n- Channel check costs follow the board's data sheet.\n");
     expect(stderr).not.toMatch(/damage|report/);
   });
 
@@ -107,6 +107,6 @@ describe("replay", () => {
       differing: ["deadband"],
       damages: [],
     });
-    expect(JSON.parse(stdout).changes).toContain("A channel check costs what the board's data sheet says.");
+    expect(JSON.parse(stdout).changes).toContain("Channel check costs follow the board's data sheet.");
   });
 });

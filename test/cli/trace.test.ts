@@ -49,7 +49,7 @@ it("a trace that would begin after the run's end is refused before it runs", asy
   const file = join(temporary.folder, "three.yaml");
   const late = await called("run", file, "--trace", "--trace-from", "11 min", "--out", join(temporary.folder, "late"));
   expect(late.code).toBe(2);
-  expect(late.stderr).toMatch(/found 10 min, expected more than the instant asked for, 11 min\. Name an instant/);
+  expect(late.stderr).toMatch(/found 10 min, expected more than .*11 min/);
 });
 
 describe("trace", () => {

@@ -106,10 +106,12 @@ describe("a message", () => {
   const resonance = "protocols={ resonance: { threshold: 0.1, route: tree } }";
 
   it("that takes several frames is said to, with the cure, before the run", () => {
-    expect(built("radio.preset=DR0", resonance).warnings).toContainEqual(
-      "resonance: a message takes 3 frames of this radio, and is lost with any of them: use a faster radio.preset, or shorter messages.",
-    );
-    expect(built("radio.preset=DR5", resonance).warnings.join()).not.toContain("frames of this radio");
+    const frameCounts = (preset: string) =>
+      built(`radio.preset=${preset}`, resonance).warnings.flatMap(
+        (warning) => /^resonance: \D*(\d+) frames.*radio\.preset/.exec(warning)?.[1] ?? [],
+      );
+    expect(frameCounts("DR0")).toEqual(["3"]);
+    expect(frameCounts("DR5")).toEqual([]);
   });
 
   it("is refused before the run where frames are too short even for a part of it", () => {

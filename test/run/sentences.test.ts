@@ -84,7 +84,7 @@ describe("sentences beside a result", () => {
     expect(found(usual, "keepAlive of ").map((one) => one.split(" is ")[0])).toEqual(["keepAlive of slow"]);
     expect(found(usual, "reporting.silence is 1 h (")).toHaveLength(1);
     const [set] = found(said(["radio.listening.guard=2 ms"]), "radio.listening.guard");
-    expect(set).toContain("2 ms, as the scenario sets it");
+    expect(set).toContain("2 ms, as set in the scenario");
     expect(found(said(["radio.listening=always-on"]), "radio.listening.")).toEqual([]);
   });
 

@@ -2,7 +2,7 @@
 
 import type { EventIntervals } from "../../run/estimates/detection.ts";
 import { EstimateRecord } from "../../run/estimates/estimate-record.ts";
-import type { EvaluationInput } from "../../run/estimates/evaluation-input.ts";
+import type { EvaluationInput } from "../../run/estimates/evaluation-rules.ts";
 import { hasLimit, rulesFor } from "../../run/estimates/evaluation-rules.ts";
 import { matchAnyDelivery, matchEvents, subscriberView } from "../../run/estimates/event-matching.ts";
 import { EventFinder, GroundTruth } from "../../run/estimates/ground-truth.ts";

@@ -5,7 +5,7 @@ import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
 import { requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
 import { openScenarioText, setupProblem } from "../../platform/node/scenario-file.ts";
 import { type NetworkConnectivity, networkConnectivity } from "../../run/setup/connectivity.ts";
-import { PartitionError } from "../../run/setup/partition-error.ts";
+import { PartitionError } from "../../run/setup/setup-error.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { OptionError } from "../advise/advice-options.ts";
 import { buildMeshGraph } from "./mesh-file.ts";

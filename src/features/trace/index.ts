@@ -6,8 +6,14 @@ import { InputError } from "../../run/input-error.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { StoreError } from "../../run/store/store-error.ts";
 import { formatElapsedTime } from "../../run/text/run-dates.ts";
-import { type OpenedTrace, openTrace, type StoredTrace } from "../../run/trace/read-trace.ts";
-import { causeChain, findLastRow, findMessageRows } from "../../run/trace/trace-queries.ts";
+import {
+  causeChain,
+  findLastRow,
+  findMessageRows,
+  type OpenedTrace,
+  openTrace,
+  type StoredTrace,
+} from "../../run/trace/read-trace.ts";
 import { formatTraceRow, messageName } from "../../run/trace/trace-text.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import type { CommandResult } from "../command-result.ts";

@@ -62,14 +62,14 @@ export function parseCheckpoint(document: string, file: string): Checkpoint {
   const { format, version } = (data ?? {}) as { readonly format?: unknown; readonly version?: unknown };
   if (typeof format === "number" && format !== FORMAT) {
     const writer = typeof version === "string" ? ` (resonance-sim ${version} wrote it, and can read it)` : "";
-    throw invalid(`its format is ${format}, and ${FORMAT} can be read${writer}`);
+    throw invalid(`its format is ${format}, but only ${FORMAT} is supported${writer}`);
   }
   const decoded = decode(data);
   if (Result.isFailure(decoded)) throw invalid(decoded.failure.message.replaceAll(/\s+/g, " "));
   const { history, atUs } = decoded.success;
   if (history[0]?.fromUs !== 0) throw invalid("its history does not begin at 0");
   const isOrdered = history.every(({ fromUs }, i) => i === 0 || fromUs >= Math.max(1, history[i - 1].fromUs));
-  if (!isOrdered || atUs < history.at(-1)!.fromUs) throw invalid("its history is not in the order of time");
+  if (!isOrdered || atUs < history.at(-1)!.fromUs) throw invalid("its history is not in chronological order");
   return decoded.success;
 }
 
@@ -83,7 +83,7 @@ export function verifyCheckpoint(checkpoint: Checkpoint, protocol: string, diges
   const drift =
     checkpoint.version === version
       ? "The checkpoint or its inputs were changed"
-      : `It was written by resonance-sim ${checkpoint.version}, and this is ${version}: --fresh starts the run from its beginning`;
+      : `It was written by resonance-sim ${checkpoint.version}, but this is ${version}: use --fresh to restart the run`;
   throw new CheckpointError(
     `${protocol} does not match the checkpoint: its digest at that point is ${digest}, but was ${stored ?? "not noted"}. ${drift}.`,
     true,

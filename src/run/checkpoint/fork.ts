@@ -15,7 +15,6 @@ import { buildEvaluationSetup } from "../estimates/evaluation-setup.ts";
 import type { BuiltScenario } from "../setup/build.ts";
 import { build } from "../setup/build.ts";
 import type { FileTexts } from "../setup/file-texts.ts";
-import type { BuiltProtocol } from "../setup/protocol.ts";
 import { buildProtocol } from "../setup/protocol.ts";
 import { SetupError } from "../setup/setup-error.ts";
 
@@ -177,55 +176,51 @@ export function buildForked(scenario: Scenario, text: FileTexts, forks: readonly
   let built = build(scenario, text);
   let before = scenario;
   for (const fork of forks) {
-    built = applyFork(built, { scenario, before, fork, text });
+    built = applyFork(built, before, fork, text);
     before = fork.scenario;
   }
   return built;
 }
 
-interface ForkContext {
-  /** At the start of the run. */
-  readonly scenario: Scenario;
-  /** Just before the fork. */
-  readonly before: Scenario;
-  readonly fork: Fork;
-  readonly text: FileTexts;
-}
-
-function applyFork(built: BuiltScenario, forkContext: ForkContext): BuiltScenario {
-  const { scenario, before, fork } = forkContext;
-  checkInstant(fork.atUs, built.world.durationUs);
-  const changes = changesBetween(before.settings, fork.scenario.settings, fork.scenario.readable);
-  const assumptions = [...built.assumptions, ...describeFork(before.settings, fork)];
-  const nodes = changes.seed || changes.sensor ? forkSensors(built, forkContext) : built.world.nodes;
-  const { durationUs } = built.world;
-  const evaluated = { seed: scenario.settings.seed, nodes, durationUs, members: built.members };
-  const { rules, samplePeriodUs } = built.audience;
+/** @param before the scenario just before the fork */
+function applyFork(built: BuiltScenario, before: Scenario, fork: Fork, text: FileTexts): BuiltScenario {
+  const { world, audience, members } = built;
+  const { atUs, scenario: after } = fork;
+  checkInstant(atUs, world.durationUs);
+  const changes = changesBetween(before.settings, after.settings, after.readable);
+  const nodes = changes.seed || changes.sensor ? forkSensors(built, fork, text) : world.nodes;
+  // The encoder, and the seed that selects the evaluated subscribers, do not change.
+  const { seed, encoder } = built.scenario.settings;
+  const protocols = built.protocols.map((one) => {
+    const change: WorldChange = {
+      atUs,
+      ...(changes.seed && { seed: after.settings.seed }),
+      ...(changes.protocols.includes(one.name) && {
+        protocol: buildProtocol(built, one.name, { ...after.settings, encoder }).protocol,
+      }),
+    };
+    return { ...one, changes: [...one.changes, change] };
+  });
+  const sampled = { nodes, durationUs: world.durationUs, samplePeriodUs: audience.samplePeriodUs };
   return {
     ...built,
-    world: { ...built.world, nodes },
-    protocols: forkProtocols(built, changes, forkContext),
-    audience:
-      nodes === built.world.nodes ? built.audience : buildEvaluationSetup(rules, { ...evaluated, samplePeriodUs }),
-    assumptions,
-    lastFork: fork.scenario,
+    world: { ...world, nodes },
+    protocols,
+    audience: nodes === world.nodes ? audience : buildEvaluationSetup(audience.rules, sampled, members, seed),
+    assumptions: [...built.assumptions, ...describeFork(before.settings, fork)],
+    lastFork: after,
   };
 }
 
 /** @throws SetupError unless the time lies strictly within the run */
 export function checkInstant(atUs: number, durationUs: number): void {
   if (atUs > 0 && atUs < durationUs) return;
-  const expected = `more than the instant asked for, ${quantityText("time", atUs)}`;
-  throw new SetupError(
-    ["duration"],
-    quantityText("time", durationUs),
-    expected,
-    "name an instant between 0 s and the end",
-  );
+  const expected = `more than the requested time, ${quantityText("time", atUs)}`;
+  throw new SetupError(["duration"], quantityText("time", durationUs), expected, "choose a time within the run");
 }
 
 /** Splices in the new sensor data; the sampling times drawn at the start are kept. */
-function forkSensors({ world, audience, context }: BuiltScenario, { scenario, fork, text }: ForkContext): NodeSpec[] {
+function forkSensors({ scenario, world, audience, context }: BuiltScenario, fork: Fork, text: FileTexts): NodeSpec[] {
   const { sensor, seed } = fork.scenario.settings;
   if (scenario.sensorUnit !== fork.scenario.sensorUnit) {
     const found = `values in ${fork.scenario.sensorUnit ?? "no unit"}`;
@@ -260,26 +255,6 @@ function requireSameSymbols(before: SampleSymbols, after: SampleSymbols): void {
     texts !== undefined ? "texts" : quantities !== undefined ? "several quantities" : "single readings";
   const [found, expected] = [kindOf(after), kindOf(before)];
   throw new SetupError(["sensor"], found === expected ? `other ${found}` : found, `the ${expected} of the beginning`);
-}
-
-/** Adds the fork's change to each protocol. Encoders do not change. */
-function forkProtocols(
-  built: BuiltScenario,
-  changes: ForkChanges,
-  { scenario, fork }: ForkContext,
-): readonly BuiltProtocol[] {
-  const { atUs } = fork;
-  const { seed, protocols } = fork.scenario.settings;
-  return built.protocols.map((one) => {
-    const isChanged = changes.protocols.includes(one.name);
-    const { encoder } = scenario.settings;
-    const change: WorldChange = {
-      atUs,
-      ...(changes.seed && { seed }),
-      ...(isChanged && { protocol: buildProtocol(built, one.name, { protocols, encoder }).protocol }),
-    };
-    return { ...one, changes: [...one.changes, change] };
-  });
 }
 
 function describeFork(before: Settings, { atUs, scenario }: Fork): string[] {

@@ -26,7 +26,7 @@ export function silentLogWarnings(
   if (first === undefined) return [];
   const rest = unobserved.length === 1 ? "" : `, nor during ${unobserved.length - 1} more`;
   return [
-    `The log has no readings while the fault of ${formatClock(parseTimeUs(first.at))} lasts${rest}: this run does not show its effect on alarms.`,
+    `The log has no readings during the fault at ${formatClock(parseTimeUs(first.at))}${rest}: this run does not show its effect on alarms.`,
   ];
 }
 

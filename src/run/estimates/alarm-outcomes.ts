@@ -35,25 +35,17 @@ function cachedLogAlarms(log: LogMapping, rule: AlarmRule | undefined): EventInt
   const fullLog = log.whole();
   const byRule = logAlarmCache.get(fullLog) ?? new Map<string, EventIntervals>();
   logAlarmCache.set(fullLog, byRule);
-  const ruleInLog = inLogTime(rule, log.speedup);
+  // Rules are stated in simulated time.
+  const ruleInLog = rule?.rate ? { ...rule, rate: { ...rule.rate, within: rule.rate.within * log.speedup } } : rule;
   const key = JSON.stringify(ruleInLog ?? null);
-  const alarms = byRule.get(key) ?? findLogAlarms(fullLog, log, ruleInLog);
-  byRule.set(key, alarms);
-  return alarms;
-}
-
-function findLogAlarms(fullLog: SensorSeries, { periodUs }: LogMapping, rule: AlarmRule | undefined): EventIntervals {
-  const lengthUs = fullLog.timeUs(fullLog.count - 1) + periodUs;
-  const truth = new GroundTruth({ sensor: fullLog, bootUs: 0 }, lengthUs, periodUs);
-  const events = new EventFinder(truth, rule);
-  truth.eachStep((atUs, value) => events.step(atUs, value));
-  return events.events()!;
-}
-
-/** Rules are stated in simulated time. */
-function inLogTime(rule: AlarmRule | undefined, speedup: number): AlarmRule | undefined {
-  if (rule?.rate === undefined) return rule;
-  return { ...rule, rate: { ...rule.rate, within: rule.rate.within * speedup } };
+  if (!byRule.has(key)) {
+    const lengthUs = fullLog.timeUs(fullLog.count - 1) + log.periodUs;
+    const truth = new GroundTruth({ sensor: fullLog, bootUs: 0 }, lengthUs, log.periodUs);
+    const finder = new EventFinder(truth, ruleInLog);
+    truth.eachStep((atUs, value) => finder.step(atUs, value));
+    byRule.set(key, finder.events()!);
+  }
+  return byRule.get(key)!;
 }
 
 /** Limit over all nodes. Our choice: about 300 KB of JSON per protocol, more than anyone reads. */
@@ -72,19 +64,19 @@ export class AlarmOutcomeCollector {
 
   /**
    * Adds a node's events; ignored unless its sensor plays a log.
-   * @param noticed by event index; absent events were missed
+   * @param detections by event index; absent events were missed
    */
   add(
     node: NodeSpec,
     events: EventIntervals,
-    noticed: ReadonlyMap<number, AlarmDetection>,
+    detections: ReadonlyMap<number, AlarmDetection>,
     rule: AlarmRule | undefined,
   ): void {
     if (node.sensor?.log === undefined) return;
     this.#hasLog = true;
     this.#eventCount += events.startUs.length;
     if (this.#eventCount > MAX_ALARMS) return;
-    this.#outcomes.push(...alarmOutcomes(node, events, noticed, rule));
+    this.#outcomes.push(...alarmOutcomes(node, events, detections, rule));
   }
 
   /** Outcomes by node, in log order; `undefined` if they are undefined or too many. */
@@ -96,12 +88,12 @@ export class AlarmOutcomeCollector {
 function alarmOutcomes(
   { name, sensor }: NodeSpec,
   { startUs, endUs }: EventIntervals,
-  noticed: ReadonlyMap<number, AlarmDetection>,
+  detections: ReadonlyMap<number, AlarmDetection>,
   rule: AlarmRule | undefined,
 ): AlarmFate[] {
   const log = sensor!.log!;
   const { source, originUs, speedup } = log;
-  const longest = new Map<number, { readonly playedUs: number; readonly fate: AlarmFate }>();
+  const longest = new Map<number, { readonly playedUs: number; readonly outcome: AlarmFate }>();
   startUs.forEach((eventUs, event) => {
     const playedUs = endUs[event] - eventUs;
     const first = log.ordinalOf(sensor!.countBefore(eventUs));
@@ -109,7 +101,7 @@ function alarmOutcomes(
     const alarm = alarmAt(log, first, rule) ?? { startUs: beganUs, endUs: beganUs + playedUs * speedup };
     const startMs = Math.floor((originUs + alarm.startUs) / US_PER_MS);
     if ((longest.get(startMs)?.playedUs ?? 0) >= playedUs) return;
-    const { delayUs, staleUs = Number.NaN } = noticed.get(event) ?? {};
+    const { delayUs, staleUs = Number.NaN } = detections.get(event) ?? {};
     const outcome = {
       node: name,
       source,
@@ -119,7 +111,7 @@ function alarmOutcomes(
       delayS: delayUs === undefined ? null : delayUs / US_PER_S,
       staleS: Number.isNaN(staleUs) ? null : staleUs / US_PER_S,
     };
-    longest.set(startMs, { playedUs, fate: outcome });
+    longest.set(startMs, { playedUs, outcome });
   });
-  return [...longest.values()].map(({ fate: outcome }) => outcome).sort((a, b) => a.startMs - b.startMs);
+  return [...longest.values()].map(({ outcome }) => outcome).sort((a, b) => a.startMs - b.startMs);
 }

@@ -4,7 +4,7 @@ import { shortestFloat32Decimal } from "../../../models/base/reading-precision.t
 import type { Observer } from "../../../sim/observer.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
 import type { EvaluatedSubscribers } from "./evaluated-subscribers.ts";
-import type { EvaluationInput } from "./evaluation-input.ts";
+import type { EvaluationInput } from "./evaluation-rules.ts";
 
 /** The updates that one subscriber received from one node, in arrival order. */
 export interface UpdateSeries {
@@ -106,11 +106,8 @@ export class EstimateRecord implements Observer {
   }
 
   published(node: number, _ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void {
-    let published = this.#published[node];
-    if (published === undefined) {
-      published = { stampMs: new NumberColumn(8), takenUs: new NumberColumn(8), atUs: new NumberColumn(8) };
-      this.#published[node] = published;
-    }
+    this.#published[node] ??= { stampMs: new NumberColumn(8), takenUs: new NumberColumn(8), atUs: new NumberColumn(8) };
+    const published = this.#published[node];
     published.stampMs.push(timestampMs);
     published.takenUs.push(takenAtUs);
     published.atUs.push(atUs);

@@ -3,8 +3,8 @@
 import { US_PER_S } from "../../../models/base/units.ts";
 import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
 import type { EstimateRecord, UpdateSeries } from "./estimate-record.ts";
-import type { EvaluationInput } from "./evaluation-input.ts";
 import type { EstimateRow, EstimateTrace, EventRow, StepRow } from "./evaluation-result.ts";
+import type { EvaluationInput } from "./evaluation-rules.ts";
 import { rulesFor } from "./evaluation-rules.ts";
 import { matchEvents, type SubscriberView, subscriberView } from "./event-matching.ts";
 import { EventFinder, GroundTruth } from "./ground-truth.ts";

@@ -1,14 +1,14 @@
 /** Evaluates subscribers' estimates against the ground truth, by the same rules for every protocol. */
 
 import { ESTIMATION_METRICS } from "../metrics/declared/estimation-metrics.ts";
-import { computeMetricGroup } from "../metrics/metric-declaration.ts";
+import { computeMetricGroup } from "../metrics/metric-types.ts";
 import { type AlarmDetection, AlarmOutcomeCollector } from "./alarm-outcomes.ts";
 import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
 import { ErrorIntegrator } from "./estimate-error.ts";
 import type { EstimateRecord } from "./estimate-record.ts";
 import { buildEstimateTrace } from "./estimate-trace.ts";
-import type { EvaluationInput } from "./evaluation-input.ts";
 import type { Evaluation } from "./evaluation-result.ts";
+import type { EvaluationInput } from "./evaluation-rules.ts";
 import { rulesFor } from "./evaluation-rules.ts";
 import { EvaluationTotals } from "./evaluation-totals.ts";
 import {
@@ -51,11 +51,13 @@ function evaluateNode(
   totals: EvaluationTotals,
   outcomes: AlarmOutcomeCollector,
 ): void {
-  const { nodes, durationUs, samplePeriodUs, warmupUs = 0 } = input;
+  const { nodes, durationUs, samplePeriodUs, warmupUs = 0, signsOfLife, diedUs, outages } = input;
   const rules = rulesFor(input.rules, node);
   const truth = new GroundTruth(nodes[node], durationUs, samplePeriodUs);
   if (truth.samples === 0) return;
-  const pairs = subscriberPairs(record, input, node);
+  const { slots, slotOf } = record.evaluated;
+  const others = Array.from({ length: slots }, (_, slot) => slot).filter((slot) => slot !== slotOf[node]);
+  const pairs = others.map((slot): Pair => ({ slot, ...subscriberView(record, input, slot, node) }));
   const events = scanTruth(truth, pairs, rules, totals, warmupUs);
   if (events !== undefined) {
     const measured = events.startUs.length - firstAfterWarmup(events, warmupUs);
@@ -63,14 +65,18 @@ function evaluateNode(
     if (pairs.length > 0) totals.trueEvents += measured;
   }
   for (const pair of pairs) {
-    const { known: updates } = pair;
+    const { slot, updates } = pair;
     for (let i = 0; i < updates.length; i++) {
       totals.hasUpdates = true;
       totals.hasValues ||= !Number.isNaN(updates.value(i));
     }
     if (events !== undefined) evaluateEvents(events, pair, input, node, totals, outcomes);
+    const subscriber = slotOf.indexOf(slot);
+    const heartbeat = heartbeatGuarantee(signsOfLife, samplePeriodUs, nodes[subscriber].isGateway);
+    const untilUs = Math.min(diedUs[subscriber], durationUs);
+    const statuses = record.statuses(slot, node);
+    totals.failures.add(updates, statuses, heartbeat, truth.startUs, diedUs[node], untilUs, outages?.(node));
   }
-  evaluateFailureDetection(record, input, node, truth.startUs, pairs, totals);
 }
 
 function evaluateEvents(
@@ -100,12 +106,6 @@ function evaluateEvents(
   if (detections !== undefined) outcomes.add(nodes[node], measured, detections, rules.alarm);
 }
 
-function subscriberPairs(record: EstimateRecord, input: EvaluationInput, node: number): Pair[] {
-  const { slots, slotOf } = record.evaluated;
-  const others = Array.from({ length: slots }, (_, slot) => slot).filter((slot) => slot !== slotOf[node]);
-  return others.map((slot) => ({ slot, ...subscriberView(record, input, slot, node) }));
-}
-
 /** One pass over the ground truth, which may be costly, for all subscribers. Returns the node's events, if defined. */
 function scanTruth(
   truth: GroundTruth,
@@ -123,23 +123,6 @@ function scanTruth(
     finder.step(atUs, value);
     for (const integrator of integrators) integrator.setTruth(atUs, value);
   });
-  for (const walk of integrators) walk.end(truth.endUs);
+  for (const integrator of integrators) integrator.end(truth.endUs);
   return finder.events();
-}
-
-function evaluateFailureDetection(
-  record: EstimateRecord,
-  { nodes, durationUs, samplePeriodUs, signsOfLife, diedUs, outages }: EvaluationInput,
-  node: number,
-  startUs: number,
-  pairs: readonly Pair[],
-  totals: EvaluationTotals,
-): void {
-  for (const { slot, known: updates } of pairs) {
-    const subscriber = record.evaluated.slotOf.indexOf(slot);
-    const heartbeat = heartbeatGuarantee(signsOfLife, samplePeriodUs, nodes[subscriber].isGateway);
-    const untilUs = Math.min(diedUs[subscriber], durationUs);
-    const observations = { updates, statuses: record.statuses(slot, node) };
-    totals.failures.add(observations, heartbeat, startUs, diedUs[node], untilUs, outages?.(node));
-  }
 }

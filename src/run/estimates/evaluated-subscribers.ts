@@ -1,6 +1,6 @@
 /** Selects the subscribers to evaluate: all, or a sample that fits the time and memory budget. */
-import { bits32, deriveKey, streamKey } from "../../../models/base/random.ts";
-import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+import { deriveKey, streamKey } from "../../../models/base/random.ts";
+import { NOT_A_SUBSCRIBER, shuffleByName } from "../setup/subscribers.ts";
 
 /**
  * Budget of sample comparisons over all subscribers. Our choice: with every sample delivered, one was measured at about 1 µs and 120 bytes.
@@ -30,20 +30,9 @@ export function selectSubscribers(
 ): EvaluatedSubscribers {
   const costPerSubscriber = nodes.reduce((sum, { samples }) => sum + samples + 1, 0);
   const distinct = [...new Set(members)].filter((member) => member !== NOT_A_SUBSCRIBER);
-  const chosen = new Set(
-    shuffleBySeed(distinct, nodes, seed).slice(0, Math.max(1, Math.floor(budget / costPerSubscriber))),
-  );
-  const slots = new Map([...chosen].sort((a, b) => a - b).map((member, slot) => [member, slot]));
+  const key = deriveKey(streamKey(seed, "audience"), "judged");
+  const chosen = shuffleByName(distinct, nodes, key).slice(0, Math.max(1, Math.floor(budget / costPerSubscriber)));
+  const slots = new Map(chosen.sort((a, b) => a - b).map((member, slot) => [member, slot]));
   const slotOf = Int32Array.from(members, (member) => slots.get(member) ?? -1);
   return { slotOf, slots: slots.size, members: distinct.length };
-}
-
-function shuffleBySeed(members: readonly number[], nodes: readonly SampledNode[], seed: string): number[] {
-  const key = deriveKey(streamKey(seed, "audience"), "judged");
-  const ranked = members.map((member) => {
-    const { name } = nodes[member];
-    return { member, name, rank: bits32(deriveKey(key, name), 0) };
-  });
-  ranked.sort((a, b) => a.rank - b.rank || (a.name < b.name ? -1 : 1));
-  return ranked.map(({ member }) => member);
 }

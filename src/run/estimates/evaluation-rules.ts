@@ -1,12 +1,41 @@
-/** Resolves each node's tolerance and alarm rule from `audience` and `audience.perNode`. */
+/** The inputs of an evaluation, with each node's tolerance and alarm rule from `audience` and `audience.perNode`. */
 
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
+import type { Outage } from "../../../sim/energy/outages.ts";
+import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import { SetupError } from "../setup/setup-error.ts";
-import type { EvaluationRules, NodeLimits } from "./evaluation-input.ts";
+
+/** A node's tolerance and alarm rule. */
+type NodeLimits = Pick<AudienceSettings, "tolerance" | "alarm">;
+
+/** The scenario's evaluation rules. */
+export interface EvaluationRules extends NodeLimits, Pick<AudienceSettings, "grace"> {
+  /** Per-node overrides; see `rulesFor`. */
+  readonly perNode?: readonly (NodeLimits | undefined)[];
+  /** Samples are texts or several quantities, without limits: any message about an event detects it. */
+  readonly bySubject?: true;
+}
+
+/** What the evaluation needs from one protocol's run. */
+export interface EvaluationInput {
+  readonly nodes: readonly NodeSpec[];
+  readonly durationUs: number;
+  /** Events, false alarms and time before this are not counted, but earlier updates remain valid. */
+  readonly warmupUs?: number | undefined;
+  /** The nominal sampling period. */
+  readonly samplePeriodUs: number;
+  readonly rules: EvaluationRules;
+  /** The heartbeats that the protocol guarantees. */
+  readonly signsOfLife: readonly SignOfLife[];
+  /** Each node's time of death, or `Infinity`. */
+  readonly diedUs: Float64Array;
+  /** A node's temporary outages. Default: none. */
+  outages?(node: number): readonly Outage[];
+}
 
 /** Maximum nodes listed with their limits. */
 const MAX_LISTED = 5;
@@ -60,7 +89,7 @@ function buildSymbolicRules(
 }
 
 function perNodeError(found: string, hint?: string): SetupError {
-  return new SetupError(["audience", "perNode"], found, "each entry with the name of another sensing node", hint);
+  return new SetupError(["audience", "perNode"], found, "each entry to name a different sensing node", hint);
 }
 
 /** The rules that apply to one node. */

@@ -1,11 +1,11 @@
 /** Sets up the evaluation of subscribers' estimates: its rules, the subscribers evaluated, and its assumptions and warnings. */
 import { US_PER_S } from "../../../models/base/units.ts";
-import type { NodeSpec } from "../../../sim/world-spec.ts";
+import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { EstimateAlarms } from "./alarm-intervals.ts";
 import { detectEvents } from "./detection.ts";
 import type { EvaluatedSubscribers } from "./evaluated-subscribers.ts";
 import { selectSubscribers } from "./evaluated-subscribers.ts";
-import type { EvaluationRules } from "./evaluation-input.ts";
+import type { EvaluationRules } from "./evaluation-rules.ts";
 import { describePerNodeLimits, hasLimit, rulesFor } from "./evaluation-rules.ts";
 import { GroundTruth } from "./ground-truth.ts";
 
@@ -17,17 +17,18 @@ export interface EvaluationSetup {
   readonly samplePeriodUs: number;
 }
 
-interface EvaluatedWorld {
-  readonly seed: string;
-  readonly nodes: readonly NodeSpec[];
-  readonly durationUs: number;
-  /** Each node's subscriber index, or −1. */
-  readonly members: Int32Array;
-  readonly samplePeriodUs: number;
-}
+type SampledWorld = Pick<WorldSpec, "nodes" | "durationUs"> & { readonly samplePeriodUs: number };
 
-export function buildEvaluationSetup(rules: EvaluationRules, world: EvaluatedWorld): EvaluationSetup {
-  const { seed, nodes, durationUs, members, samplePeriodUs } = world;
+/**
+ * Selects the subscribers to evaluate.
+ * @param members each node's subscriber index, or −1
+ */
+export function buildEvaluationSetup(
+  rules: EvaluationRules,
+  { nodes, durationUs, samplePeriodUs }: SampledWorld,
+  members: Int32Array,
+  seed: string,
+): EvaluationSetup {
   const sampled = nodes.map((node) => ({
     name: node.name,
     samples: new GroundTruth(node, durationUs, samplePeriodUs).samples,
@@ -54,9 +55,17 @@ export function evaluationAssumptions(
   ];
 }
 
+const NO_ALARM_NOTE =
+  "No alarm is defined: set audience.alarm, or list the times of failures in sensor.windows, to measure missed alarms.";
+
 function eventSentences(rules: EvaluationRules, sensing: readonly NodeSpec[]): string[] {
   if (rules.bySubject) return describeSubjectEvents(rules, sensing);
-  return hasLimit(rules, "alarm") ? describeAlarmEvents(rules, sensing) : describeMissingEvents(sensing);
+  const isLabelled = sensing.some(({ sensor }) => sensor?.windows !== undefined);
+  if (!hasLimit(rules, "alarm")) return isLabelled ? [] : [NO_ALARM_NOTE];
+  const event = isLabelled ? "a labelled window that contains a sample" : "a run of ground-truth samples in alarm";
+  return [
+    `An event is ${event}; a subscriber detects it when its estimate enters alarm between the event's start and ${rules.grace / US_PER_S} s after its end (of several such events, the one that began last). Events continue when the node that should report them is dead.`,
+  ];
 }
 
 function describeSubjectEvents({ grace }: EvaluationRules, sensing: readonly NodeSpec[]): string[] {
@@ -82,22 +91,6 @@ function isWithoutSubjects(sensing: readonly NodeSpec[]): boolean {
   return sensing.every(({ sensor }) => sensor?.subjects === undefined);
 }
 
-/** For a scenario with neither alarm limits nor labelled events. */
-function describeMissingEvents(sensing: readonly NodeSpec[]): string[] {
-  if (sensing.some(({ sensor }) => sensor?.windows !== undefined)) return [];
-  return [
-    "No alarm is defined: set audience.alarm, or list the times of failures in sensor.windows, to measure missed alarms.",
-  ];
-}
-
-function describeAlarmEvents({ grace }: EvaluationRules, sensing: readonly NodeSpec[]): string[] {
-  const isLabelled = sensing.some(({ sensor }) => sensor?.windows !== undefined);
-  const event = isLabelled ? "a labelled window that contains a sample" : "a run of ground-truth samples in alarm";
-  return [
-    `An event is ${event}; a subscriber detects it when its estimate enters alarm between the event's start and ${grace / US_PER_S} s after its end (of several such events, the one that began last). Events continue when the node that should report them is dead.`,
-  ];
-}
-
 /** Warns about settings without effect, and about missing ones needed to measure what suppression misses. */
 export function evaluationWarnings(rules: EvaluationRules, nodes: readonly NodeSpec[]): string[] {
   const sensing = nodes.filter(({ sensor }) => sensor !== undefined);
@@ -116,35 +109,15 @@ const SAMPLES_MAX = 200_000;
 /** Our choice: comparisons exclude a protocol that misses 2 % more than others. */
 const UNDETECTABLE_SHARE_LIMIT = 0.02;
 
-interface EventfulWorld {
-  readonly nodes: readonly NodeSpec[];
-  readonly durationUs: number;
-  readonly samplePeriodUs: number;
-}
-
 /** Warns if even an ideal subscriber would miss over 2 % of the labelled events, because their readings never reach the alarm. */
 export function undetectableEventWarnings(
   rules: EvaluationRules,
-  world: EventfulWorld,
-  maxSamples = SAMPLES_MAX,
+  { nodes, durationUs, samplePeriodUs }: SampledWorld,
 ): string[] {
   if (!hasLimit(rules, "alarm")) return [];
-  const { events, seen: detectable } = countDetectableEvents(rules, world, maxSamples);
-  const undetectableShare = events === 0 ? 0 : 1 - detectable / events;
-  if (undetectableShare <= UNDETECTABLE_SHARE_LIMIT) return [];
-  return [
-    `About ${Math.round(undetectableShare * 100)} % of the sensor's labelled events never reach audience.alarm, so every protocol misses them: set limits that they cross, such as outside: [low, high].`,
-  ];
-}
-
-function countDetectableEvents(
-  rules: EvaluationRules,
-  { nodes, durationUs, samplePeriodUs }: EventfulWorld,
-  maxSamples: number,
-) {
   let events = 0;
   let detectable = 0;
-  let budget = maxSamples;
+  let budget = SAMPLES_MAX;
   for (const [index, node] of nodes.entries()) {
     const { alarm, grace } = rulesFor(rules, index);
     if (node.sensor?.windows === undefined || alarm === undefined) continue;
@@ -158,5 +131,9 @@ function countDetectableEvents(
     events += windows.startUs.length;
     detectEvents(windows, alarms.updates, { grace }, () => detectable++);
   }
-  return { events, seen: detectable };
+  const undetectableShare = events === 0 ? 0 : 1 - detectable / events;
+  if (undetectableShare <= UNDETECTABLE_SHARE_LIMIT) return [];
+  return [
+    `About ${Math.round(undetectableShare * 100)} % of the sensor's labelled events never reach audience.alarm, so every protocol misses them: set limits that they cross, such as outside: [low, high].`,
+  ];
 }

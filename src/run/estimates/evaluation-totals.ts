@@ -1,7 +1,7 @@
 /** Accumulates evaluation results over all node–subscriber pairs, for the metrics. */
 import { NumberColumn } from "../metrics/number-column.ts";
 import { ErrorTotals } from "./estimate-error.ts";
-import type { EvaluationRules } from "./evaluation-input.ts";
+import type { EvaluationRules } from "./evaluation-rules.ts";
 import { hasLimit, rulesFor } from "./evaluation-rules.ts";
 import { FailureDetections } from "./failure-detection.ts";
 

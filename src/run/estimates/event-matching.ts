@@ -7,12 +7,12 @@ import type { AlarmIntervals } from "./alarm-intervals.ts";
 import { estimateAlarms } from "./alarm-intervals.ts";
 import { detectEvents, type EventIntervals, lastStartedIndex } from "./detection.ts";
 import type { EstimateRecord, UpdateSeries } from "./estimate-record.ts";
-import type { EvaluationInput, EvaluationRules } from "./evaluation-input.ts";
+import type { EvaluationInput, EvaluationRules } from "./evaluation-rules.ts";
 import { detectSubjectEvents, isSubjectEvents, subjectEstimates } from "./subject-events.ts";
 
 /** A subscriber's updates from a node, and the resulting estimate over time. */
 export interface SubscriberView {
-  readonly known: UpdateSeries;
+  readonly updates: UpdateSeries;
   readonly estimates: UpdateSeries;
 }
 
@@ -34,7 +34,7 @@ export function subscriberView(
   const updates = record.updates(slot, node);
   const isOfSubjects = sensor !== undefined && isSymbolic(sensor);
   return {
-    known: updates,
+    updates,
     estimates: isOfSubjects ? subjectEstimates(updates, sensor) : record.estimates(slot, node, input),
   };
 }
@@ -46,7 +46,7 @@ export function subscriberView(
  */
 export function matchEvents(
   events: EventIntervals | undefined,
-  { known: updates, estimates }: SubscriberView,
+  { updates, estimates }: SubscriberView,
   { sensor }: NodeSpec,
   { alarm, grace, tolerance }: EvaluationRules,
   durationUs: number,
@@ -73,7 +73,7 @@ export function matchEvents(
  */
 export function matchAnyDelivery(
   events: EventIntervals,
-  { known: updates }: SubscriberView,
+  { updates }: SubscriberView,
   { grace }: EvaluationRules,
   durationUs: number,
   onDetected: DetectionCallback,

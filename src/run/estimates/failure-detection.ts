@@ -33,13 +33,6 @@ export function heartbeatGuarantee(
     .sort((a, b) => a.everyUs - b.everyUs)[0];
 }
 
-/** What one subscriber received about one node. */
-export interface NodeObservations {
-  readonly updates: UpdateSeries;
-  /** The broker's reports on the node's connection. */
-  readonly statuses: readonly ConnectionStatus[];
-}
-
 /** Failure detection statistics over all pairs of a node and an evaluated subscriber. */
 export class FailureDetections {
   readonly delaysUs = new NumberColumn(8);
@@ -57,20 +50,21 @@ export class FailureDetections {
   }
 
   /**
+   * @param statuses the broker's reports on the node's connection
    * @param startUs the node's first sample
    * @param diedUs when the node died, or `Infinity`
    * @param untilUs when the subscriber died or the run ended
    * @param outages temporary outages, during which a suspicion is not a false positive
    */
   add(
-    observations: NodeObservations,
+    updates: UpdateSeries,
+    statuses: readonly ConnectionStatus[],
     heartbeat: HeartbeatGuarantee | undefined,
     startUs: number,
     diedUs: number,
     untilUs: number,
     outages: readonly Outage[] = [],
   ): void {
-    const { updates, statuses } = observations;
     const aliveUntilUs = Math.min(diedUs, untilUs);
     const disconnects = disconnectedIntervals(statuses);
     const timeouts =

@@ -2,7 +2,6 @@
 
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { ABSENT_PERIODS } from "../../../models/sensor/csv/log-sensor.ts";
-import type { SensorSeries, Subjects } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
 import type { AlarmRule } from "./alarm-intervals.ts";
@@ -50,7 +49,7 @@ export class GroundTruth {
    */
   windows(): EventIntervals | undefined {
     const { sensor, bootUs } = this.#node;
-    if (sensor?.subjects !== undefined) return this.#subjectEvents(sensor, sensor.subjects);
+    if (sensor?.subjects !== undefined) return subjectEvents(sensor, this.#first, this.endUs, this.#periodUs);
     if (sensor?.windows === undefined) return undefined;
     const starts = new NumberColumn(8);
     const ends = new NumberColumn(8);
@@ -67,11 +66,6 @@ export class GroundTruth {
       }
     }
     return { startUs: starts.values(), endUs: ends.values() };
-  }
-
-  #subjectEvents(sensor: SensorSeries, subjects: Subjects): EventIntervals {
-    const end = this.#first + this.samples;
-    return subjectEvents(sensor, subjects, { first: this.#first, end, endUs: this.endUs, periodUs: this.#periodUs });
   }
 
   /** Calls back for every step in time order; for texts and multi-quantity samples, with their subject. */

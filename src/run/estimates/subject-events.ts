@@ -1,12 +1,12 @@
 /** Events in texts and multi-quantity samples, defined by their subject, and their detection. */
-import type { SensorSeries, Subjects } from "../../../models/sensor/sensor.ts";
+import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
 import { type EventIntervals, lastStartedIndex } from "./detection.ts";
 import type { UpdateSeries } from "./estimate-record.ts";
 
 /** Events of one node's messages. */
 export interface SubjectEvents extends EventIntervals {
-  /** Each event's subject: see {@link Subjects}. */
+  /** Each event's subject: see `Subjects`. */
   readonly subjects: Float64Array;
 }
 
@@ -14,18 +14,14 @@ export function isSubjectEvents(events: EventIntervals): events is SubjectEvents
   return "subjects" in events;
 }
 
-/** A node's samples from its boot to the end of the run. */
-interface SampleRange {
-  readonly first: number;
-  readonly end: number;
-  readonly endUs: number;
-  /** The nominal sampling period. */
-  readonly periodUs: number;
-}
-
-/** Consecutive samples on one subject form an event. It ends at the next sample, or one period after its last if that is sooner. */
-export function subjectEvents(sensor: SensorSeries, subjects: Subjects, range: SampleRange): SubjectEvents {
-  const { first, end, endUs, periodUs } = range;
+/**
+ * Consecutive samples on one subject form an event. It ends at the next sample, or one period after its last if that is sooner.
+ * @param first ordinal of the first sample after boot
+ * @param endUs the end of the run
+ */
+export function subjectEvents(sensor: SensorSeries, first: number, endUs: number, periodUs: number): SubjectEvents {
+  const subjects = sensor.subjects!;
+  const end = sensor.countBefore(endUs);
   const [starts, ends, eventSubjects] = [new NumberColumn(8), new NumberColumn(8), new NumberColumn(8)];
   let current = 0;
   for (let ordinal = first; ordinal <= end; ordinal++) {
@@ -44,7 +40,7 @@ export function subjectEvents(sensor: SensorSeries, subjects: Subjects, range: S
 /**
  * Any sample of an event that arrives within the grace period after its end detects it, whatever its wording. A text taken for another
  * subject is a false alarm.
- * @param heard called once per detected event
+ * @param onDetected called once per detected event
  * @param warmupUs earlier false alarms are not counted
  * @returns the number of false alarms
  */

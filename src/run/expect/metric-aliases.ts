@@ -1,7 +1,7 @@
 /** Resolves metric names in expectations: JSON paths, table labels and everyday aliases. */
 import { METRICS, type MetricName } from "../metrics/catalogue.ts";
 import { METRIC_COLUMNS } from "../metrics/metric-columns.ts";
-import type { MetricRow } from "../metrics/metric-declaration.ts";
+import type { MetricRow } from "../metrics/metric-types.ts";
 
 /** A metric's unit: `share` for fractions from 0 to 1, "" for counts and plain numbers. */
 export type MetricUnit = "B" | "J" | "s" | "d" | "µs" | "share" | "";

@@ -75,22 +75,17 @@ const UNITS_BY_METRIC: { readonly [unit in MetricUnit]: { readonly words: UnitFa
   "": { words: {}, example: "a number" },
 };
 
-/** A value with its unit as written. */
-export interface Amount {
-  readonly amount: number;
-  readonly unit: UnitWord;
-}
-
 /**
  * Parses a value for a metric.
  * @param isCounted whether the metric is part of a total, so that a percentage is allowed
- * @param saysUnit whether the metric's name includes its unit, so that the value need not: `energyJ < 40`
+ * @param nameHasUnit whether the metric's name includes its unit, so that the value need not: `energyJ < 40`
  */
 function readAmount(
   text: string,
   unit: MetricUnit,
-  { isCounted, saysUnit: nameHasUnit }: { readonly isCounted: boolean; readonly saysUnit: boolean },
-): Amount | InvalidValue {
+  isCounted: boolean,
+  nameHasUnit: boolean,
+): { readonly amount: number; readonly unit: UnitWord } | InvalidValue {
   const { words: unitWords, example } = UNITS_BY_METRIC[unit];
   const words = isCounted ? PERCENT : unitWords;
   const expected = isCounted ? "a number, or a share such as 1 %" : example;
@@ -100,7 +95,8 @@ function readAmount(
   const amount = Number(digits);
   if (word === "") {
     if (unit === "share" && amount > 1) return { expected, hint: `did you mean ${digits} %?` };
-    if (isCounted && amount > 0 && amount < 1) return { expected, hint: `did you mean ${toPercent(amount)} %?` };
+    if (isCounted && amount > 0 && amount < 1)
+      return { expected, hint: `did you mean ${Number((amount * 100).toPrecision(12))} %?` };
     if (unit !== "" && unit !== "share" && !nameHasUnit) return { expected, hint: "add the unit" };
     return { amount, unit: { word: unit === "share" ? "" : unit, times: 1, per: 1 } };
   }
@@ -109,10 +105,6 @@ function readAmount(
   const minutes = word === "m" && Object.hasOwn(words, "min") ? "minutes are written min" : undefined;
   const hint = minutes ?? didYouMean(word, Object.keys(words));
   return { expected, ...(hint !== undefined && { hint }) };
-}
-
-function toPercent(share: number): number {
-  return Number((share * 100).toPrecision(12));
 }
 
 /** Our choice: several times the longest sensible entry. */
@@ -208,7 +200,7 @@ function buildClaim(
 ): Claim | ExpectationError {
   const isCounted = metric.among !== undefined;
   const text = value.trim();
-  const parsed = readAmount(text, metric.unit, { isCounted, saysUnit: nameHasUnit });
+  const parsed = readAmount(text, metric.unit, isCounted, nameHasUnit);
   if ("expected" in parsed) return { found: describeValue(text), ...parsed };
   const { amount, unit } = parsed;
   return { metric, isShare: isCounted && unit.word !== "", comparison, limit: amount, unit };
@@ -223,16 +215,11 @@ function resolveMetric(name: string): NamedMetric | ExpectationError {
   return { found, expected: `a metric, ${excerpt(EXAMPLE)}`, hint };
 }
 
-/** An error with the index of its `expect` entry. */
-export interface IndexedExpectationError extends ExpectationError {
-  readonly index: number;
-}
-
-/** Validates all expectations against the scenario's protocols. */
+/** Validates all expectations against the scenario's protocols; an error has the index of its entry. */
 export function expectationErrors(
   texts: readonly string[] = [],
   protocols: readonly string[],
-): readonly IndexedExpectationError[] {
+): readonly (ExpectationError & { readonly index: number })[] {
   return texts.flatMap((text, index) => {
     const parsed = readExpectation(text, protocols);
     return "expected" in parsed ? [{ ...parsed, index }] : [];

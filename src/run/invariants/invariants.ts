@@ -80,7 +80,7 @@ interface NodeActivity {
   startUs: number;
   endUs: number;
   /** Its current saving relative to full power, A. */
-  lessA: number;
+  savingA: number;
   /** Airtime of earlier frames, µs, and charge saved by reduced power, C. */
   airUs: number;
   savedC: number;
@@ -110,7 +110,16 @@ class EnergyChecker implements Observer {
       const deferredC = world.medium.isAlwaysOn(node)
         ? 0
         : DEFERRED_LISTEN_S * nodeCurrents(board, medium.kind).receiveA;
-      return { upSinceUs: Number.NaN, upUs: 0, startUs: 0, endUs: 0, lessA: 0, airUs: 0, savedC: 0, owedC: deferredC };
+      return {
+        upSinceUs: Number.NaN,
+        upUs: 0,
+        startUs: 0,
+        endUs: 0,
+        savingA: 0,
+        airUs: 0,
+        savedC: 0,
+        owedC: deferredC,
+      };
     });
     const processors = selectProcessors(nodes, this.#protocol.sampleWork);
     this.#baselineA = nodes.map(({ board }, node) => board.sleepA + processors[node].sleepA);
@@ -134,8 +143,8 @@ class EnergyChecker implements Observer {
   frameOnAir(node: number, startUs: number, airtimeUs: number): void {
     const activity = this.#activity[node];
     activity.airUs += activity.endUs - activity.startUs;
-    activity.savedC += ((activity.endUs - activity.startUs) * activity.lessA) / US_PER_S;
-    activity.lessA = this.#world!.ledger.lessToSendA(node);
+    activity.savedC += ((activity.endUs - activity.startUs) * activity.savingA) / US_PER_S;
+    activity.savingA = this.#world!.ledger.lessToSendA(node);
     activity.startUs = startUs;
     activity.endUs = startUs + (this.#world!.medium.sendsForFree === true ? 0 : airtimeUs);
     this.#check(node, startUs);
@@ -174,7 +183,7 @@ class EnergyChecker implements Observer {
     if (differenceC <= roundingC + this.#activity[node].owedC) return;
     const [lost, drew] = [lostC, drawnC].map((chargeC) => `${Number((chargeC * 1000).toPrecision(9))} mC`);
     this.#violations.add("energy", node, atUs, () =>
-      battery === undefined ? `was billed ${lost} but drew ${drew}` : `drew ${drew}, and its battery lost ${lost}`,
+      battery === undefined ? `was billed ${lost} but drew ${drew}` : `drew ${drew}, but its battery lost ${lost}`,
     );
   }
 
@@ -185,19 +194,19 @@ class EnergyChecker implements Observer {
     const isDeepSleeping = this.#protocol.firmware?.sleepOf(spec.nodes[node].name) === "deep";
     const isAlwaysOn = medium.isAlwaysOn(node) && medium.sleepsUnasked?.(node) !== true && !isDeepSleeping;
     if (isAlwaysOn ? onUs === upUs : onUs <= upUs) return;
-    const describe = () => `was up for ${upUs / US_PER_S} s, and paid for its radio for ${onUs / US_PER_S} s`;
+    const describe = () => `was up for ${upUs / US_PER_S} s, but was billed for ${onUs / US_PER_S} s of radio time`;
     this.#violations.add("energy", node, atUs, describe);
   }
 
   /** Charge that the battery delivered to its node. */
-  #lostC({ spec, depletion: mortality }: World, node: number, atUs: number): number {
+  #lostC({ spec, depletion }: World, node: number, atUs: number): number {
     const { capacityC, leakA } = spec.nodes[node].battery!;
     const leakedC = (leakA * this.#upUs(node, atUs)) / US_PER_S;
-    return capacityC - mortality.remainingC(node)! + mortality.harvestedC(node) - leakedC;
+    return capacityC - depletion.remainingC(node)! + depletion.harvestedC(node) - leakedC;
   }
 
   #drawnC(world: World, node: number, atUs: number): number {
-    const { startUs, endUs, airUs, lessA: savingA, savedC } = this.#activity[node];
+    const { startUs, endUs, airUs, savingA, savedC } = this.#activity[node];
     const lastUs = Math.max(0, Math.min(endUs, atUs) - startUs);
     const sentUs = airUs + lastUs;
     const stateC = (state: PowerState) => world.stateChargeC(node, state, atUs);
@@ -231,7 +240,7 @@ export class MemoryChecker {
   readonly #smallChars: number;
   #midpointSizes: readonly number[] = [];
 
-  /** @param small size up to which states may grow freely */
+  /** @param smallChars size up to which states may grow freely */
   constructor(violations: Violations, smallChars = SMALL_STATE_CHARS) {
     this.#violations = violations;
     this.#smallChars = smallChars;
@@ -247,7 +256,7 @@ export class MemoryChecker {
       // Size 0 means that the node was down at the midpoint.
       if (length <= this.#smallChars || before === 0 || length <= MAX_STATE_GROWTH * before) return;
       this.#violations.add("memory", node, world.kernel.nowUs, () => {
-        return `stores ${length} characters (its state as JSON), after ${before} in the middle of the run`;
+        return `stores ${length} characters (its state as JSON), up from ${before} halfway through the run`;
       });
     });
   }
@@ -360,7 +369,7 @@ class RecoveryChecker implements Observer {
   /** End of the last fault, µs; `undefined` without faults or with a permanent one, which may partition the network. */
   readonly #lastFaultEndUs: number | undefined;
 
-  /** @param isMember whether a node is a subscriber */
+  /** @param isSubscriber whether a node is a subscriber */
   constructor({ nodes, faults = [] }: WorldSpec, isSubscriber: (node: number) => boolean, violations: Violations) {
     this.#violations = violations;
     this.#isSubscriber = isSubscriber;
@@ -414,7 +423,7 @@ export class Invariants {
   readonly #memory: MemoryChecker;
   readonly #recovery: RecoveryChecker;
 
-  /** @param isMember whether a node is a subscriber */
+  /** @param isSubscriber whether a node is a subscriber */
   constructor(spec: WorldSpec, protocol: Protocol, isSubscriber: (node: number) => boolean = () => true) {
     const violations = new Violations(spec.nodes.map(({ name }) => name));
     this.#violations = violations;

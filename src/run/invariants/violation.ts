@@ -9,7 +9,7 @@ export const INVARIANTS = {
   energy: "batteries lose exactly the charge that their nodes draw",
   "duty-cycle": "no node exceeds its band's duty-cycle limit",
   memory: "node memory is bounded",
-  recovery: "after the last fault, nodes are heard again",
+  recovery: "nodes are heard again after the last fault",
 } as const;
 
 export type InvariantName = keyof typeof INVARIANTS;

@@ -73,32 +73,6 @@ interface SolarShortfall {
   readonly lastsS: number;
 }
 
-/**
- * Compares harvest and load; `undefined` if the harvest suffices.
- * @param runS run duration
- * @param light scale factor for the irradiance
- */
-function computeSolarShortfall(
-  battery: BatteryModel,
-  panel: Panel,
-  currentA: number,
-  runS: number,
-  light: number,
-  startupC = 0,
-): SolarShortfall | undefined {
-  const year = cachedYear(panel);
-  const days = Math.max(MIN_DAYS, Math.ceil(runS / S_PER_DAY));
-  let harvestC = 0;
-  for (let day = 0; day < days; day++) {
-    const { brightS, brightA } = year[day % DAYS_A_YEAR];
-    harvestC += light * brightS * brightA;
-  }
-  const loadC = currentA * days * S_PER_DAY;
-  if (harvestC >= loadC) return undefined;
-  const lastsS = battery.secondsToEmpty(stateAfter(battery, startupC), 0, (loadC - harvestC) / (days * S_PER_DAY));
-  return { days, loadC, harvestC, lastsS };
-}
-
 function cachedYear(panel: Panel): readonly SolarDay[] {
   const days = yearCache.get(panel) ?? computeYear(panel);
   yearCache.set(panel, days);
@@ -162,13 +136,24 @@ export function nodeLifetimeDays(source: LifetimeInput): number {
 }
 
 /**
- * Returns a node's solar shortfall; `undefined` if it has none or no panel.
+ * Compares a node's harvest and load; `undefined` if the harvest suffices or the node has no panel.
  * @param light scale factor for the irradiance
  */
 export function nodeSolarShortfall(source: LifetimeInput, light = 1): SolarShortfall | undefined {
   const { battery, panel, bootUs } = source;
-  const runS = (bootUs + totalUptimeUs(source)) / US_PER_S;
-  return panel && computeSolarShortfall(battery, panel, steadyCurrentA(source), runS, light, startupChargeC(source));
+  if (panel === undefined) return undefined;
+  const year = cachedYear(panel);
+  const days = Math.max(MIN_DAYS, Math.ceil((bootUs + totalUptimeUs(source)) / US_PER_S / S_PER_DAY));
+  let harvestC = 0;
+  for (let day = 0; day < days; day++) {
+    const { brightS, brightA } = year[day % DAYS_A_YEAR];
+    harvestC += light * brightS * brightA;
+  }
+  const loadC = steadyCurrentA(source) * days * S_PER_DAY;
+  if (harvestC >= loadC) return undefined;
+  const deficitA = (loadC - harvestC) / (days * S_PER_DAY);
+  const lastsS = battery.secondsToEmpty(stateAfter(battery, startupChargeC(source)), 0, deficitA);
+  return { days, loadC, harvestC, lastsS };
 }
 
 function totalUptimeUs({ aliveUs, warmup }: LifetimeInput): number {
@@ -228,13 +213,13 @@ function nodeLifetime(source: LifetimeInput): NodeLifetime {
  * Quiescent current with regulators and sensors, A. Watteco's published lifetimes for five settings fit 15 µA (support.watteco.com);
  * Lansitec states 5 µA for a node without sensors.
  */
-export const QUIESCENT_A = 15e-6;
+const QUIESCENT_A = 15e-6;
 
 /**
  * Processor awake time per message, s: a Thread SensorTag draws 125 µA for 1.7 s per message, equal to 64 ms of its processor
  * (cnx-software.com, 2021-08-24).
  */
-export const AWAKE_S = 0.064;
+const AWAKE_S = 0.064;
 
 /**
  * Awake time for slower radios. LoRa: software without a sleep mode waits until LoRaWAN's second receive window (RECEIVE_DELAY2 of the

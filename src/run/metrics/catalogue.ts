@@ -1,16 +1,15 @@
 /** Catalogue of all metrics, in result order. To add one, declare it in its group's file. */
-import type { Metrics } from "../result.ts";
+
 import { ENCODING_METRICS, INFERENCE_METRICS } from "./declared/compute-metrics.ts";
 import { DELIVERY_METRICS, DIRECT_MESSAGE_METRICS, RECOVERY_METRICS } from "./declared/delivery-metrics.ts";
 import { ENERGY_METRICS } from "./declared/energy-metrics.ts";
 import { ESTIMATION_METRICS, SUPPRESSION_METRICS } from "./declared/estimation-metrics.ts";
 import { ALIGNMENT_METRICS, COHERENCE_METRICS, SET_UP_METRICS, STARTUP_METRICS } from "./declared/startup-metrics.ts";
 import { TRAFFIC_METRICS } from "./declared/traffic-metrics.ts";
-import type { MetricDescription } from "./metric-declaration.ts";
+import type { MetricDescription } from "./metric-types.ts";
 
-export type MetricName = keyof Metrics;
-
-export const METRICS: { readonly [name in MetricName]: MetricDescription } = {
+/** The metrics computed from a run's totals. */
+export const OBSERVED_METRICS = {
   ...TRAFFIC_METRICS,
   ...DELIVERY_METRICS,
   ...ENERGY_METRICS,
@@ -18,6 +17,11 @@ export const METRICS: { readonly [name in MetricName]: MetricDescription } = {
   ...SUPPRESSION_METRICS,
   ...INFERENCE_METRICS,
   ...DIRECT_MESSAGE_METRICS,
+};
+
+/** Every declaration, with its exact type. */
+export const DECLARED_METRICS = {
+  ...OBSERVED_METRICS,
   ...ESTIMATION_METRICS,
   ...COHERENCE_METRICS,
   ...SET_UP_METRICS,
@@ -25,3 +29,7 @@ export const METRICS: { readonly [name in MetricName]: MetricDescription } = {
   ...STARTUP_METRICS,
   ...RECOVERY_METRICS,
 };
+
+export type MetricName = keyof typeof DECLARED_METRICS;
+
+export const METRICS: { readonly [name in MetricName]: MetricDescription } = DECLARED_METRICS;

@@ -25,10 +25,10 @@ export class EnergyTimeline {
 
   /** Sampling callbacks, in time order. */
   instants({ durationUs, warmupUs = 0 }: Pick<WorldSpec, "durationUs" | "warmupUs">): TimedCallback[] {
-    const bounds = Array.from({ length: INTERVALS + 1 }, (_, part) => ({
-      atUs: warmupUs + Math.ceil(((durationUs - warmupUs) * part) / INTERVALS),
+    const bounds = Array.from({ length: INTERVALS + 1 }, (_, interval) => ({
+      atUs: warmupUs + Math.ceil(((durationUs - warmupUs) * interval) / INTERVALS),
       reached: (world: World) => {
-        this.drawnJ[part] = totalBatteryEnergyJ(world);
+        this.drawnJ[interval] = totalBatteryEnergyJ(world);
       },
     }));
     return bounds.filter(({ atUs }) => atUs > 0);
@@ -40,8 +40,8 @@ export class EnergyTimeline {
 
   /** Energy drawn in the busiest tenth of the intervals. */
   get busiestTenthJ(): number {
-    const parts = this.drawnJ.slice(1).map((endJ, part) => endJ - this.drawnJ[part]);
-    return parts
+    const intervalsJ = this.drawnJ.slice(1).map((endJ, interval) => endJ - this.drawnJ[interval]);
+    return intervalsJ
       .sort((a, b) => b - a)
       .slice(0, BUSIEST_INTERVALS)
       .reduce((sum, one) => sum + one, 0);

@@ -1,6 +1,6 @@
 /** Flattens metrics into columns named by path, such as "latencyS.p50", for tables and databases. */
 import { METRICS, type MetricName } from "./catalogue.ts";
-import type { MetricValueTypes } from "./metric-declaration.ts";
+import type { MetricValueTypes } from "./metric-types.ts";
 
 /** One numeric or boolean component of a metric. */
 export interface MetricColumn {

@@ -1,5 +1,3 @@
-/** Counts the anomalous samples and alarm windows that were suppressed at their source. */
-import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { World } from "../../../sim/world.ts";
 import type { RunRecord } from "./run-record.ts";
 
@@ -20,12 +18,32 @@ export function countMissedAnomalies(world: World, record: RunRecord): Anomalies
   const sent = nodes.map(() => new Set<number>());
   for (let i = 0; i < record.origin.length; i++) sent[record.origin.at(i)].add(record.ordinal.at(i));
   const counts: Anomalies = { samples: 0, missedSamples: 0, windows: 0, missedWindows: 0 };
+  const values = new Float64Array(BLOCK_SAMPLES);
+  const labels = new Uint8Array(BLOCK_SAMPLES);
   nodes.forEach(({ sensor, bootUs }, node) => {
     if (sensor === undefined) return;
     const first = sensor.countBefore(Math.max(bootUs, warmupUs ?? 0));
     const end = Math.max(first, sensor.countBefore(samplingEndUs(world, node)));
-    countSamples(sensor, first, end, sent[node], counts);
-    countWindows(sensor, first, end, sent[node], counts, warmupUs);
+    for (let from = first; from < end; from += BLOCK_SAMPLES) {
+      const to = Math.min(end, from + BLOCK_SAMPLES);
+      sensor.read(from, to, values, labels);
+      for (let i = 0; i < to - from; i++) {
+        if (labels[i] === 0) continue;
+        counts.samples++;
+        if (!sent[node].has(from + i)) counts.missedSamples++;
+      }
+    }
+    // A window counts if it begins after the warm-up and contains a sample. It is missed if none of its samples was sent.
+    for (const [startUs, endUs] of sensor.windows ?? []) {
+      if (warmupUs !== undefined && startUs < warmupUs) continue;
+      const from = Math.max(first, sensor.countBefore(startUs));
+      const to = Math.min(end, sensor.countBefore(endUs));
+      if (to <= from) continue;
+      counts.windows++;
+      let isSent = false;
+      for (let ordinal = from; ordinal < to && !isSent; ordinal++) isSent = sent[node].has(ordinal);
+      if (!isSent) counts.missedWindows++;
+    }
   });
   return counts;
 }
@@ -48,45 +66,4 @@ export function samplesTaken(world: World, node: number): number {
 /** Solar nodes that recover are counted to the end; anomalies during their outages are missed. */
 function samplingEndUs(world: World, node: number): number {
   return Math.min(world.diedUs[node], world.spec.durationUs);
-}
-
-function countSamples(
-  sensor: SensorSeries,
-  first: number,
-  end: number,
-  sent: ReadonlySet<number>,
-  counts: Anomalies,
-): void {
-  const values = new Float64Array(BLOCK_SAMPLES);
-  const labels = new Uint8Array(BLOCK_SAMPLES);
-  for (let from = first; from < end; from += BLOCK_SAMPLES) {
-    const to = Math.min(end, from + BLOCK_SAMPLES);
-    sensor.read(from, to, values, labels);
-    for (let i = 0; i < to - from; i++) {
-      if (labels[i] === 0) continue;
-      counts.samples++;
-      if (!sent.has(from + i)) counts.missedSamples++;
-    }
-  }
-}
-
-/** A window counts if it begins after the warm-up and contains a sample. It is missed if none of its samples was sent. */
-function countWindows(
-  sensor: SensorSeries,
-  first: number,
-  end: number,
-  sent: ReadonlySet<number>,
-  counts: Anomalies,
-  warmupUs: number | undefined,
-): void {
-  for (const [startUs, endUs] of sensor.windows ?? []) {
-    if (warmupUs !== undefined && startUs < warmupUs) continue;
-    const from = Math.max(first, sensor.countBefore(startUs));
-    const to = Math.min(end, sensor.countBefore(endUs));
-    if (to <= from) continue;
-    counts.windows++;
-    let isSent = false;
-    for (let ordinal = from; ordinal < to && !isSent; ordinal++) isSent = sent.has(ordinal);
-    if (!isSent) counts.missedWindows++;
-  }
 }

@@ -103,13 +103,13 @@ function totalConsumption(world: World, node: number): Consumption {
 }
 
 /** Extra charge due to starting at a slow data rate, C. */
-function settlingC({ ledger, linkLayer: carrier }: World, node: number): number {
-  return ledger.chargeOfC(node, POWER_STATE.transmit, carrier.settlingUs?.(node) ?? 0);
+function settlingC({ ledger, linkLayer }: World, node: number): number {
+  return ledger.chargeOfC(node, POWER_STATE.transmit, linkLayer.settlingUs?.(node) ?? 0);
 }
 
 /** Time at which the battery was first empty, µs, or `Infinity`. Outages by faults do not count. */
-function firstDepletionUs({ depletion: mortality, diedUs }: World, node: number): number {
-  const outages = mortality.outages.of(node);
+function firstDepletionUs({ depletion, diedUs }: World, node: number): number {
+  const outages = depletion.outages.of(node);
   const first = outages.find(({ isEmpty }) => isEmpty);
   if (first !== undefined) return first.fromUs;
   return outages.at(-1)?.fromUs === diedUs[node] ? Number.POSITIVE_INFINITY : diedUs[node];

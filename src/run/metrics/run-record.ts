@@ -194,11 +194,8 @@ export class RunRecord implements Observer {
       this.firstReceiver.set(message, subscriber);
       return true;
     }
-    let others = this.otherReceivers[message];
-    if (others === undefined) {
-      others = new Set();
-      this.otherReceivers[message] = others;
-    }
+    this.otherReceivers[message] ??= new Set();
+    const others = this.otherReceivers[message];
     if (others.has(subscriber)) return false;
     others.add(subscriber);
     return true;
@@ -206,11 +203,8 @@ export class RunRecord implements Observer {
 
   /** Records the sample as published; returns whether it already was. */
   private isRepeated(node: number, ordinal: number): boolean {
-    let ordinals = this.publishedOrdinals[node];
-    if (ordinals === undefined) {
-      ordinals = new Set();
-      this.publishedOrdinals[node] = ordinals;
-    }
+    this.publishedOrdinals[node] ??= new Set();
+    const ordinals = this.publishedOrdinals[node];
     if (ordinals.has(ordinal)) return true;
     ordinals.add(ordinal);
     return false;

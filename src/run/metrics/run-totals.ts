@@ -1,7 +1,9 @@
 /** Collects the totals from which a finished run's metrics are computed. */
+
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { NOT_A_SUBSCRIBER, subscriberCount } from "../setup/subscribers.ts";
+import { sumOf } from "../statistics/averages.ts";
 import { type LifetimeInput, networkLifetimeDays } from "./battery-lifetime.ts";
 import { type ChannelLoad, computeChannelLoad } from "./channel-load.ts";
 import type { EnergyByState, Life } from "./metric-types.ts";
@@ -61,7 +63,9 @@ export interface RunTotals {
 export function collectRunTotals(world: World, record: RunRecord, members: Int32Array): RunTotals {
   const { traffic, baseline } = record;
   const { nodes, durationUs, warmupUs = 0 } = world.spec;
-  const { depletion: mortality } = world;
+  const { depletion } = world;
+  const accelerated = nodes.flatMap(({ battery, accelerator }, node) => (battery && accelerator ? [node] : []));
+  const solar = nodes.flatMap(({ panel }, node) => (panel === undefined ? [] : [node]));
   const energy = energyByState(world, baseline);
   const sources = lifetimeInputs(world, true, baseline);
   return {
@@ -73,23 +77,25 @@ export function collectRunTotals(world: World, record: RunRecord, members: Int32
     subscribers: subscriberCount(members),
     expectedDeliveries: expectedDeliveries(record, members),
     energyByStateJ: energy,
-    energyJ: energy.sleep + energy.cpu + energy.transmit + energy.receive + energy.idleListening + (energy.parts ?? 0),
-    acceleratorJ: acceleratorsJ(world, baseline),
-    computingJ: world.spec.nodes.reduce(
-      (sum, _, node) => sum + computingJ(nodeEnergyByState(world, node, baseline)),
-      0,
+    energyJ: totalJ(energy),
+    acceleratorJ: sumOver(accelerated, (node) => acceleratorJ(world, node, baseline)),
+    computingJ: sumOf(
+      nodes
+        .map((_, node) => nodeEnergyByState(world, node, baseline))
+        .filter(({ cpu }) => cpu !== 0)
+        .map(totalJ),
     ),
     lifeDays: networkLifetimeDays(sources),
     lifeWithoutIdleListeningDays: networkLifetimeDays(lifetimeInputs(world, false, baseline)),
     lifeAtWorstDays: networkLifetimeDays(worstCaseInputs(world, record)),
     aliveUs: sources.reduce((sum, { aliveUs }) => sum + Math.max(0, aliveUs), 0),
-    harvestedJ: sumOverPanels(
-      world,
-      (node) => (mortality.harvestedC(node) - (baseline[node]?.harvestedC ?? 0)) * nodes[node].board.supplyV,
+    harvestedJ: sumOver(
+      solar,
+      (node) => (depletion.harvestedC(node) - (baseline[node]?.harvestedC ?? 0)) * nodes[node].board.supplyV,
     ),
-    downUs: sumOverPanels(
-      world,
-      (node) => mortality.outages.downtimeUs(node, durationUs) - mortality.outages.downtimeUs(node, warmupUs),
+    downUs: sumOver(
+      solar,
+      (node) => depletion.outages.downtimeUs(node, durationUs) - depletion.outages.downtimeUs(node, warmupUs),
     ),
     lowestCharge: lowestCharge(world),
     anomalies: countMissedAnomalies(world, record),
@@ -97,23 +103,14 @@ export function collectRunTotals(world: World, record: RunRecord, members: Int32
   };
 }
 
-function acceleratorsJ(world: World, baseline: WarmupTotals): number | null {
-  const accelerated = world.spec.nodes.flatMap(({ battery, accelerator }, node) =>
-    battery && accelerator ? [node] : [],
-  );
-  return accelerated.length === 0
-    ? null
-    : accelerated.reduce((sum, node) => sum + acceleratorJ(world, node, baseline), 0);
+/** `null` without nodes. */
+function sumOver(nodes: readonly number[], amount: (node: number) => number): number | null {
+  return nodes.length === 0 ? null : sumOf(nodes.map(amount));
 }
 
-function sumOverPanels({ spec }: World, amount: (node: number) => number): number | null {
-  const solarNodes = spec.nodes.flatMap(({ panel }, node) => (panel === undefined ? [] : [node]));
-  return solarNodes.length === 0 ? null : solarNodes.reduce((sum, node) => sum + amount(node), 0);
-}
-
-function lowestCharge({ spec, depletion: mortality }: World): number | null {
+function lowestCharge({ spec, depletion }: World): number | null {
   const shares = spec.nodes.flatMap(({ battery, panel }, node) =>
-    battery === undefined || panel === undefined ? [] : [mortality.lowestC(node) / battery.capacityC],
+    battery === undefined || panel === undefined ? [] : [depletion.lowestC(node) / battery.capacityC],
   );
   return shares.length === 0 ? null : shares.reduce((min, share) => Math.min(min, share));
 }
@@ -130,8 +127,8 @@ function energyByState(world: World, baseline: WarmupTotals): EnergyByState {
   return partsJ === undefined ? sum : { ...sum, parts: partsJ };
 }
 
-function computingJ({ sleep, cpu, transmit, receive, idleListening, parts = 0 }: EnergyByState): number {
-  return cpu === 0 ? 0 : sleep + cpu + transmit + receive + idleListening + parts;
+function totalJ({ sleep, cpu, transmit, receive, idleListening, parts = 0 }: EnergyByState): number {
+  return sleep + cpu + transmit + receive + idleListening + parts;
 }
 
 /** Every message, including those dropped at the source, should reach every subscriber but its origin. */

@@ -16,10 +16,10 @@ import type { RunRecord } from "./run-record.ts";
 export function collectRunWarnings(protocol: string, world: World, record: RunRecord): string[] {
   const congestion = loadWarning(protocol, world.spec, computeChannelLoad(world.spec, record.traffic));
   const tooLong = record.counters.get("too-long") ?? 0;
-  const queue = queueWarning(protocol, record);
+
   return [
     ...(congestion === undefined ? [] : [congestion]),
-    ...(queue === undefined ? [] : [queue]),
+    ...queueWarning(protocol, record),
     ...unmeasuredWarning(protocol, record),
     ...dutyCycleWarning(protocol, record),
     ...outageWarning(protocol, world),
@@ -78,12 +78,12 @@ function timeText(us: number): string {
 }
 
 /** Warns if solar nodes had outages. */
-function outageWarning(protocol: string, { spec, depletion: mortality }: World): string[] {
+function outageWarning(protocol: string, { spec, depletion }: World): string[] {
   const solarNodes = spec.nodes.flatMap(({ panel }, node) => (panel === undefined ? [] : [node]));
-  const down = solarNodes.filter((node) => mortality.outages.of(node).length > 0);
+  const down = solarNodes.filter((node) => depletion.outages.of(node).length > 0);
   if (down.length === 0) return [];
   const share =
-    down.reduce((sum, node) => sum + mortality.outages.downtimeUs(node, spec.durationUs), 0) / spec.durationUs;
+    down.reduce((sum, node) => sum + depletion.outages.downtimeUs(node, spec.durationUs), 0) / spec.durationUs;
   const percent = Number(((100 * share) / down.length).toPrecision(2));
   return [
     `${protocol}: ${down.length} of ${solarNodes.length} nodes ran out of solar energy and were down for ${percent} % of the time; their events during that time count as missed (battery.solar, battery.capacity).`,
@@ -98,19 +98,12 @@ function shortfallWarning(protocol: string, world: World, baseline: WarmupTotals
     return shortfall === undefined ? [] : [{ ...shortfall, supplyV: board.supplyV, panel }];
   });
   if (shortfalls.length === 0) return clearnessWarning(protocol, world, baseline);
-  const {
-    days,
-    loadC: takenC,
-    harvestC: givenC,
-    lastsS,
-    supplyV,
-    panel,
-  } = shortfalls.reduce((a, b) => (b.lastsS < a.lastsS ? b : a));
+  const { days, loadC, harvestC, lastsS, supplyV, panel } = shortfalls.reduce((a, b) => (b.lastsS < a.lastsS ? b : a));
   const kJ = (chargeC: number) => `${Number(((chargeC * supplyV) / 1000).toPrecision(3))} kJ`;
   const clearnessNote = panel?.hasDefaultClearness === true ? ` ${DEFAULT_CLEARNESS_NOTE}` : "";
   const lastsDays = Number((lastsS / 86_400).toPrecision(2));
   return [
-    `${protocol}: solar panels supply less than ${shortfalls.length === 1 ? "a node consumes" : `${shortfalls.length} nodes consume`}: in ${days} days a panel can supply ${kJ(givenC)}, and its node consumes ${kJ(takenC)}. At that rate a full battery is empty after ${lastsDays} days, unless sunnier weeks come first (battery.solar, battery.capacity).${clearnessNote}`,
+    `${protocol}: solar panels supply less than ${shortfalls.length === 1 ? "a node consumes" : `${shortfalls.length} nodes consume`}: in ${days} days a panel can supply ${kJ(harvestC)}, and its node consumes ${kJ(loadC)}. At that rate a full battery is empty after ${lastsDays} days, unless sunnier weeks come first (battery.solar, battery.capacity).${clearnessNote}`,
   ];
 }
 
@@ -130,11 +123,13 @@ function clearnessWarning(protocol: string, world: World, baseline: WarmupTotals
 const LOW_PDR = 0.5;
 
 /** Warns of a low PDR with full queues: a message with more frames than the queue holds is lost entirely. */
-function queueWarning(protocol: string, { transmissions, deliveries, traffic }: RunRecord): string | undefined {
+function queueWarning(protocol: string, { transmissions, deliveries, traffic }: RunRecord): string[] {
   const dropped = traffic.losses.get("queue-full") ?? 0;
-  if (dropped === 0 || deliveries >= LOW_PDR * transmissions) return undefined;
+  if (dropped === 0 || deliveries >= LOW_PDR * transmissions) return [];
   const arrived = deliveries === 0 ? "none" : `only ${deliveries}`;
-  return `${protocol}: ${arrived} of its ${transmissions} messages arrived, and ${dropped} frames found their node's queue full. A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue.`;
+  return [
+    `${protocol}: ${arrived} of its ${transmissions} messages arrived, and ${dropped} frames found their node's queue full. A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue.`,
+  ];
 }
 
 /** From this share of blocked frames on, the duty-cycle limit dominates the result. Our choice. */

@@ -60,6 +60,6 @@ function routingLoadWarnings(
   if (share < ROUTING_LOAD_LIMIT) return [];
   const { name } = nodes[proberCounts.indexOf(maxProbers)];
   return [
-    `With routing: rpl, nodes probe their links: that alone takes ${Math.round(100 * share)} % of the channel around ${name}, whatever the protocol. Write routing: known, or use a faster radio.preset.`,
+    `With routing: rpl, link probing alone uses ${Math.round(100 * share)} % of the channel around ${name}, regardless of the protocol. Set routing: known, or use a faster radio.preset.`,
   ];
 }

@@ -39,8 +39,7 @@ function checkBoard(radio: Settings["radio"], name: string, path: SettingPath): 
   const { kind, txPower } = radio;
   const board = buildBoard({ board: name, radio });
   const limitedBy = board === boardNamed(name) ? "board" : "radio";
-  const { transmitA } =
-    kind === "link" ? radioFiguresForMedium(board, "links") : figuresFor({ board, name, path }, kind);
+  const { transmitA } = kind === "link" ? radioFiguresForMedium(board, "links") : figuresFor(board, name, kind, path);
   const [maxDbm] = transmitA[transmitA.length - 1];
   if (txPower === undefined || txPower <= maxDbm) return;
   throw new SetupError(
@@ -51,21 +50,14 @@ function checkBoard(radio: Settings["radio"], name: string, path: SettingPath): 
   );
 }
 
-interface NamedBoard {
-  readonly board: Board;
-  readonly name: string;
-  /** Path of the setting that names it. */
-  readonly path: SettingPath;
-}
-
-function figuresFor({ board, name, path }: NamedBoard, kind: BoardRadio): RadioFigures {
+function figuresFor(board: Board, name: string, kind: BoardRadio, path: SettingPath): RadioFigures {
   const figures = board.radios[kind];
   if (figures !== undefined) return figures;
   const suitableBoards = Object.keys(boardCatalogue).filter((other) => boardNamed(other).radios[kind] !== undefined);
   const radioKinds = Object.keys(board.radios).join(" or ");
   throw new SetupError(
     path,
-    `${name}, a board without a radio of the kind ${kind}, as far as it is modelled`,
+    `${name}, a board for which no ${kind} radio is modelled`,
     `a board that has one: ${formatAlternatives(suitableBoards)}`,
     `this board supports the radio ${radioKinds}`,
   );

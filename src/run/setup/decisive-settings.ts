@@ -25,12 +25,10 @@ const CHANNEL: readonly DecisiveSetting[] = ["channel.pathLoss.exponent", "chann
   (path) => ({ path, change: "more loss needs more hops", favours: FEWER_FRAMES }),
 );
 
-/** A protocol setting; entries with the same value are listed together. */
-const KEEP_ALIVE = ["keepAlive", "shorter ones send more pings", "protocols without connections"] as const;
-
 /** Describes each decisive setting of the scenario. */
 export function decisiveSettings({ readable }: Pick<Scenario, "readable">): readonly string[] {
-  const { nodes, radio, ...sections } = readable as unknown as Readable;
+  const sections = readable as unknown as Readable;
+  const { nodes, radio } = sections;
   const model = findRadio(radio.kind);
   const carriesStreams = model?.carriesStreams ?? true;
   const decisive = [...(model?.decisive ?? []), ...(carriesStreams ? [SEGMENTS] : []), ...CHANNEL, HEARTBEAT_INTERVAL];
@@ -58,16 +56,14 @@ function formatSetting({ path, change, favours }: DecisiveSetting, value: string
 
 type Entries = { readonly [protocol: string]: { readonly kind: string; readonly qos?: number } };
 
-interface ProtocolSections {
-  readonly audience: unknown;
-  readonly protocols: Entries;
-}
-
 interface BoardName {
   readonly board: keyof typeof boardCatalogue;
 }
 
-interface Readable extends ProtocolSections {
+/** The parts of a scenario file that are read here. */
+interface Readable {
+  readonly audience: unknown;
+  readonly protocols: Entries;
   readonly nodes: BoardName & { readonly groups?: readonly Partial<BoardName>[] };
   readonly radio: RawRadioSettings & { readonly kind: string };
 }
@@ -75,7 +71,7 @@ interface Readable extends ProtocolSections {
 /**
  * Protocols whose nodes keep a connection. QoS −1 publishers need one only to subscribe; without TCP, MQTT clients sit behind the gateways.
  */
-function connectedProtocols({ audience, protocols }: ProtocolSections, carriesStreams: boolean): Entries {
+function connectedProtocols({ audience, protocols }: Readable, carriesStreams: boolean): Entries {
   const who = typeof audience === "object" && audience !== null && "who" in audience ? audience.who : audience;
   const isBehindGateway = (kind: string) => !carriesStreams && (kind === "mqtt" || kind === "mqtt-deadband");
   return Object.fromEntries(
@@ -85,20 +81,17 @@ function connectedProtocols({ audience, protocols }: ProtocolSections, carriesSt
 
 /** One sentence per distinct keep-alive value. */
 function describeKeepAlives(entries: Entries): readonly string[] {
-  const [setting, change, favoured] = KEEP_ALIVE;
   const namesByValue = new Map<string, string[]>();
   for (const [name, entry] of Object.entries(entries)) {
-    const keepAlive = findSetting(
-      [setting],
-      scenarioDescription.protocol.catalogue[entry.kind as "mqtt"].parameters,
-      entry,
-    );
+    const { parameters } = scenarioDescription.protocol.catalogue[entry.kind as "mqtt"];
+    const keepAlive = findSetting(["keepAlive"], parameters, entry);
     if (keepAlive === undefined) continue;
     const value = formatValue(keepAlive);
     namesByValue.set(value, [...(namesByValue.get(value) ?? []), name]);
   }
-  return [...namesByValue].map(
-    ([value, names]) => `${setting} of ${names.join(", ")} is ${value}: ${change}, which favours ${favoured}.`,
+  const effect = { change: "shorter ones send more pings", favours: "protocols without connections" };
+  return [...namesByValue].map(([value, names]) =>
+    formatSetting({ path: `keepAlive of ${names.join(", ")}`, ...effect }, value),
   );
 }
 
@@ -107,7 +100,7 @@ function formatValue({ parameter, value }: FoundSetting): string {
   const isDefault =
     "default" in parameter && normaliseValue(parameter, parameter.default) === normaliseValue(parameter, value);
   const source = isDefault && "source" in parameter ? parameter.source : undefined;
-  return source === undefined ? `${value}, as the scenario sets it` : `${value} (${source})`;
+  return source === undefined ? `${value}, as set in the scenario` : `${value} (${source})`;
 }
 
 /** Parses quantities, so that different spellings compare equal. */

@@ -74,8 +74,8 @@ export function rangeWarnings({ values, isComplete }: SampledValues, { range, pa
   if (share === 1) {
     throw new SetupError(
       path,
-      `the range ${span(low, high)}, in which none of the samples (${span(min, max)}) lies`,
-      "a range that holds the samples",
+      `the range ${span(low, high)}, which contains none of the samples (${span(min, max)})`,
+      "a range that covers the samples",
       "give the sensor's operating range",
     );
   }

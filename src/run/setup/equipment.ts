@@ -1,4 +1,5 @@
 /** Builds each node's hardware from the common and per-group settings. */
+
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { Value } from "../../../models/base/parameters.ts";
 import { streamKey } from "../../../models/base/random.ts";
@@ -7,10 +8,11 @@ import { batteryCatalogue } from "../../../models/battery/catalogue.ts";
 import { partCatalogue } from "../../../models/part/catalogue.ts";
 import type { PeripheralDraw } from "../../../models/part/peripheral.ts";
 import { createPanel } from "../../../models/solar/panel.ts";
+import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { drawsSetting } from "../../scenario/describe-nodes.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { type BoardSettings, createBoardLookup } from "./board.ts";
+import { createBoardLookup } from "./board.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 
 /** A sensing node's hardware. Mains-powered nodes have it too, but do not use the battery. */
@@ -18,47 +20,32 @@ export interface Equipment extends Pick<NodeSpec, "board" | "accelerator" | "par
   readonly battery: BatteryModel;
 }
 
-export interface EquipmentSettings extends BoardSettings {
-  readonly seed: string;
-  /** Start of the run, ms since the Unix epoch. */
-  readonly epochMs: number;
-  readonly battery: Settings["battery"];
-  readonly accelerator: { readonly kind: keyof typeof acceleratorCatalogue };
-  /** Loads besides processor and radio. Default: none. */
-  readonly draws?: Draws | undefined;
-  /** How long processors stay awake around messages, µs. Default: 0. */
-  readonly awake?: number | undefined;
-  readonly groups?: Settings["nodes"]["groups"];
-  /** Whether boards boot for each sample. */
-  readonly boots?: boolean;
-}
-
 /**
  * Returns a cached lookup from a node's groups to its hardware; later groups take precedence.
  * @param periodUs the sampling period
  * @throws SetupError if the settings cannot be satisfied
  */
-export function createEquipmentLookup(
-  settings: EquipmentSettings,
-  periodUs: number,
-): (groups: readonly number[]) => Equipment {
-  const { seed, epochMs, groups: entries = [] } = settings;
-  const boardOf = createBoardLookup(settings);
+export function createEquipmentLookup(settings: Settings, periodUs: number): (groups: readonly number[]) => Equipment {
+  const { seed, epochMs, nodes, radio } = settings;
+  const boardOf = createBoardLookup({ ...nodes, radio });
+  const bootsForEachSample = findRadio(radio.kind)?.bootsForSamples?.(radio) === true;
   const common = {
     battery: { choice: settings.battery, path: ["battery"] as readonly (string | number)[] },
-    accelerator: settings.accelerator,
-    parts: settings.draws && buildParts(settings.draws, periodUs, ["nodes"]),
-    awakeUs: settings.awake,
+    accelerator: nodes.accelerator,
+    parts: nodes.draws && buildParts(nodes.draws, periodUs, ["nodes"]),
+    awakeUs: nodes.awake,
   };
-  const overrides = entries.map(({ battery, accelerator, draws, awake }, group): Partial<typeof common> => {
-    const path = ["nodes", "groups", group];
-    return {
-      ...(battery && { battery: { choice: battery, path: [...path, "battery"] } }),
-      ...(accelerator && { accelerator }),
-      ...(draws && { parts: buildParts(draws, periodUs, path) }),
-      ...(awake !== undefined && { awakeUs: awake }),
-    };
-  });
+  const overrides = (nodes.groups ?? []).map(
+    ({ battery, accelerator, draws, awake }, group): Partial<typeof common> => {
+      const path = ["nodes", "groups", group];
+      return {
+        ...(battery && { battery: { choice: battery, path: [...path, "battery"] } }),
+        ...(accelerator && { accelerator }),
+        ...(draws && { parts: buildParts(draws, periodUs, path) }),
+        ...(awake !== undefined && { awakeUs: awake }),
+      };
+    },
+  );
   const cache = new Map<string, Equipment>();
   return (groups) => {
     const key = groups.join();
@@ -70,7 +57,7 @@ export function createEquipmentLookup(
     const board = boardOf(groups);
     const solar = "solar" in battery.choice ? battery.choice.solar : undefined;
     const charging = { epochMs, key: streamKey(seed, "clouds") };
-    const boot = settings.boots === true ? board.boot : undefined;
+    const boot = bootsForEachSample ? board.boot : undefined;
     const equipment = {
       board,
       // The settings were decoded with this kind's description.

@@ -41,8 +41,9 @@ function candidateNodes(who: FaultTarget, world: FaultTargetWorld, entry: number
   if (who === "gateways") return nodesWhere((node) => nodes[node]!.isGateway);
   if (who === "all") return nodesWhere((node) => !nodes[node]!.isGateway);
   if (isList(who)) return nodesNamed(who, world);
-  if (typeof who === "string" && !isRoleName(who)) return nodesNamed([who], world);
+
   if (typeof who !== "string") return nodesWhere(regionPredicate(who, world, ["faults", entry, "who"]));
+  if (!["relays", "leaves", "main-relay"].includes(who)) return nodesNamed([who], world);
   const { parents } = routingTree(world);
   if (who === "main-relay") return mainRelay(parents, (node) => nodes[node]!.isGateway);
   const relays = new Set(parents);
@@ -52,10 +53,6 @@ function candidateNodes(who: FaultTarget, world: FaultTargetWorld, entry: number
 function nodesNamed(names: readonly string[], { nodes }: Pick<FaultTargetWorld, "nodes">): readonly number[] {
   const named = new Set(names);
   return nodes.flatMap(({ name }, node) => (named.has(name) ? [node] : []));
-}
-
-function isRoleName(who: string): boolean {
-  return who === "relays" || who === "leaves" || who === "main-relay";
 }
 
 function isList(who: FaultTarget): who is readonly string[] {
@@ -72,7 +69,7 @@ function regionPredicate(
       path,
       "a position",
       "names of nodes",
-      "nodes have positions where the scenario has no topology",
+      "nodes have positions only if the scenario has no topology",
     );
   if ((near === undefined) !== (within === undefined) || (near ?? x ?? y) === undefined)
     throw new SetupError(
@@ -82,16 +79,15 @@ function regionPredicate(
     );
   const isBetween = (range: readonly [number, number] | undefined, at: number) =>
     range === undefined || (at >= range[0] && at <= range[1]);
-  const centre = typeof near === "string" ? positions[nodes.findIndex(({ name }) => name === near)]! : toPosition(near);
+  const centre =
+    typeof near === "string"
+      ? positions[nodes.findIndex(({ name }) => name === near)]!
+      : near && { x: near[0]!, y: near[1]! };
   return (node) => {
     const at = positions[node]!;
     const isNear = centre === undefined || (at.x - centre.x) ** 2 + (at.y - centre.y) ** 2 <= within! ** 2;
     return isNear && isBetween(x, at.x) && isBetween(y, at.y);
   };
-}
-
-function toPosition(point: readonly number[] | undefined): Position | undefined {
-  return point && { x: point[0]!, y: point[1]! };
 }
 
 /** Picks the affected nodes. Draws are keyed by name, so adding a node changes no other's draw. */
@@ -121,15 +117,21 @@ export interface FaultOccurrence {
 
 const HEALTHY_SENSOR = { isStuck: false, gain: 1, offset: 0, withinUs: 0, noise: 0 } as const;
 
-type FaultOfKind<K extends FaultSettings["kind"]> = Extract<FaultSettings, { readonly kind: K }>;
-
 function toWorldFaults(settings: FaultSettings, occurrence: FaultOccurrence): readonly WorldFault[] {
   const { nodes, atUs, world } = occurrence;
   if (settings.kind === "added") return [{ kind: "join", nodes, atUs, untilUs: atUs }];
   const span = { nodes, atUs, untilUs: atUs + (settings.for ?? Number.POSITIVE_INFINITY) };
   switch (settings.kind) {
     case "down":
-      return nodes.flatMap((node) => downFaults(settings, node, occurrence));
+      return nodes.flatMap((node): WorldFault[] => {
+        const { untilUs } = span;
+        const down = { kind: "down", atUs, node, isForGood: settings.for === undefined } as const;
+        if (untilUs >= world.durationUs) return [down];
+        return [
+          { ...down, untilUs },
+          { kind: "up", atUs: untilUs, node, keepsMemory: settings.memory === "kept" },
+        ];
+      });
     case "jammed": {
       const { share } = settings;
       return [{ kind: "loss", ...span, others: "all", isInwards: true, isOutwards: false, share }];
@@ -174,21 +176,6 @@ function requireReadings({ entry, world }: FaultOccurrence): void {
   throw new SetupError(["faults", entry, "kind"], "a fault of single readings", "one that fits the sensor", hint);
 }
 
-function downFaults(
-  { for: lastsUs, memory }: FaultOfKind<"down">,
-  node: number,
-  { atUs, world }: FaultOccurrence,
-): readonly WorldFault[] {
-  const isForGood = lastsUs === undefined;
-  const down = { kind: "down", atUs, node, isForGood } as const;
-  const untilUs = atUs + (lastsUs ?? Number.POSITIVE_INFINITY);
-  if (untilUs >= world.durationUs) return [down];
-  return [
-    { ...down, untilUs },
-    { kind: "up", atUs: untilUs, node, keepsMemory: memory === "kept" },
-  ];
-}
-
 export interface BuiltFaults {
   /** In time order. */
   readonly faults: readonly WorldFault[];
@@ -214,7 +201,7 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld): BuiltF
   const warnings: string[] = [];
   for (const [entry, fault] of settings.faults.entries()) {
     const candidates = candidateNodes(fault.who, world, entry);
-    const occurrences = scheduleFaults(fault, { key: deriveKey(key, `${entry}`), entry, scenario, world });
+    const occurrences = scheduleFaults(fault, deriveKey(key, `${entry}`), entry, { scenario, world });
     const drawnBefore = drawn.length;
     const { pick, every, ...fixed } = (readable.faults as readonly FreeSettings[])[entry]!;
     for (const { atUs, key } of occurrences) {
@@ -224,30 +211,18 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld): BuiltF
       const who = nodes.map((node) => world.nodes[node]!.name);
       drawn.push({ ...fixed, kind: fault.kind, who, at: String(printQuantity("time", atUs)) });
     }
-    const warning = faultWarning(fault, {
-      candidates: candidates.length,
-      occurrences: occurrences.length,
-      hits: drawn.length - drawnBefore,
-    });
+    const warning = faultWarning(fault, candidates.length, occurrences.length, drawn.length - drawnBefore);
     if (warning !== undefined) warnings.push(`faults[${entry}] ${warning}`);
   }
   const byTime = (a: WorldFault, b: WorldFault) => a.atUs - b.atUs;
   return { faults: faults.sort(byTime), drawn, warnings };
 }
 
-interface FaultCounts {
-  /** Candidate nodes. */
-  readonly candidates: number;
-  readonly occurrences: number;
-  /** Occurrences that hit a node. */
-  readonly hits: number;
-}
-
-/** A warning if an entry does not do what it appears to. */
-function faultWarning(fault: FaultSettings, { candidates, occurrences, hits }: FaultCounts): string | undefined {
+/** A warning if an entry does not do what it appears to. `hits` counts the occurrences that affected a node. */
+function faultWarning(fault: FaultSettings, candidates: number, occurrences: number, hits: number): string | undefined {
   const { who, pick, at } = fault;
   if (candidates === 0) return `affects no node: no node is ${describeTarget(who)}.`;
-  if (occurrences === 0 && at !== undefined) return "never happens: the run ends first.";
+  if (occurrences === 0 && at !== undefined) return "never occurs: the run ends first.";
   if (hits === 0)
     return "affects no node with this seed: another seed or a longer run may differ; use `at` for a fixed time.";
   if (pick !== undefined && pick > candidates)
@@ -262,21 +237,13 @@ function describeTarget(who: FaultSettings["who"]): string {
   return typeof who === "string" ? `among the ${who}` : "there";
 }
 
-interface ScheduledFault {
-  readonly atUs: number;
-  readonly key: RngKey;
-}
-
 function scheduleFaults(
   { at, every }: FaultSettings,
-  {
-    key,
-    entry,
-    scenario,
-    world,
-  }: { readonly key: RngKey; readonly entry: number } & DatedRun & { readonly world: FaultTargetWorld },
-): readonly ScheduledFault[] {
-  const endUs = world.durationUs;
+  key: RngKey,
+  entry: number,
+  run: DatedRun & { readonly world: FaultTargetWorld },
+) {
+  const endUs = run.world.durationUs;
   if ((at === undefined) === (every === undefined))
     throw new SetupError(
       ["faults", entry],
@@ -285,10 +252,10 @@ function scheduleFaults(
       "`at: 1 h` happens once, `every: 30 d` at random",
     );
   if (at !== undefined) {
-    const atUs = faultTimeUs(at, entry, { scenario, world });
+    const atUs = faultTimeUs(at, entry, run);
     return atUs < endUs ? [{ atUs, key: deriveKey(key, "0") }] : [];
   }
-  const occurrences: ScheduledFault[] = [];
+  const occurrences: { atUs: number; key: RngKey }[] = [];
   for (let atUs = 0; occurrences.length <= MAX_OCCURRENCES; ) {
     const occurrenceKey = deriveKey(key, `${occurrences.length}`);
     atUs += Math.ceil(exponentialFromUniform(uniform(occurrenceKey, TIME_DRAW), every!));

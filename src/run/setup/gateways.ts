@@ -16,7 +16,7 @@ export function checkedGatewayNames(gateways: number, names: readonly string[]):
   const taken = new Set(gatewayNames);
   const clash = names.find((name) => taken.has(name));
   if (clash === undefined) return gatewayNames;
-  throw new SetupError(["nodes"], `a node named ${clash}`, "names that no gateway has", "rename the nodes");
+  throw new SetupError(["nodes"], `a node named ${clash}`, "names not used by a gateway", "rename the nodes");
 }
 
 /** Places the first gateway as `first` specifies, and each further one as far as possible from the others (greedy k-centre). */

@@ -7,7 +7,7 @@ import type { LossModel } from "../../../models/link/loss-model.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
 import { unreachableName } from "../../../models/topology/graph.ts";
-import type { Graph, MeasuredGraph } from "../../../models/topology/topology.ts";
+import type { MeasuredGraph } from "../../../models/topology/topology.ts";
 import { PACKET_HEADER_BYTES } from "../../../sim/net/ethernet-overhead.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import type { MediumSpec } from "../../../sim/radio/medium-factory.ts";
@@ -86,11 +86,7 @@ export function buildLinkNetwork(options: LinkNetworkOptions): NetworkPlan {
   const { graph, vertices } = buildGraph(options);
   const medium = linkMediumSpec(graph, options.topology, options.transmitPowerDbm);
   checkConnected({ graph, vertices }, options.topology);
-  const layout = mapPositions(
-    options,
-    graph,
-    vertices.map(({ name }) => name),
-  );
+  const layout = mapPositions(options, graph, vertices);
   return { vertices, medium, ...layout, warnings: [] };
 }
 
@@ -105,8 +101,11 @@ export function buildGraph(options: Omit<LinkNetworkOptions, "transmitPowerDbm">
   const context = { order: allNames.length, random: setupStream(seed, "topology"), text, names: allNames };
   // The settings were decoded with this kind's description.
   const graph = withSetupErrors(["topology"], () => topologyCatalogue[topology.kind].build(topology as never, context));
+  // In a file's graph, the gateways come after the nodes.
   const gatewayVertices =
-    topology.kind === "file" ? lastVertices(graph, gateways) : placeGateways(graph, gateways, topology.gateway);
+    topology.kind === "file"
+      ? new Set(Array.from({ length: gateways }, (_, i) => graph.order - 1 - i))
+      : placeGateways(graph, gateways, topology.gateway);
   let node = 0;
   let gateway = 0;
   const vertices = Array.from({ length: graph.order }, (_, vertex) =>
@@ -119,10 +118,8 @@ export function buildGraph(options: Omit<LinkNetworkOptions, "transmitPowerDbm">
 
 /** @throws SetupError if the graph is not connected */
 export function checkConnected({ graph, vertices }: PopulatedGraph, { kind }: TopologyChoice): void {
-  const unreachable = unreachableName(
-    graph,
-    vertices.map(({ name }) => name),
-  );
+  const names = vertices.map(({ name }) => name);
+  const unreachable = unreachableName(graph, names);
   if (unreachable === undefined) return;
   throw new SetupError(
     ["topology"],
@@ -132,11 +129,6 @@ export function checkConnected({ graph, vertices }: PopulatedGraph, { kind }: To
       ? "add the links that are missing, or remove the disconnected nodes"
       : "add links or enlarge the radius, or try another seed",
   );
-}
-
-/** In a file's graph, the gateways come after the nodes. */
-function lastVertices(graph: Graph, gateways: number): Set<number> {
-  return new Set(Array.from({ length: gateways }, (_, i) => graph.order - 1 - i));
 }
 
 function linkMediumSpec(

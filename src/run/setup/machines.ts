@@ -29,6 +29,8 @@ export function machineAssumptions({ board: common, groups = [] }: Settings["nod
       similar === undefined
         ? `${common}, the board of all nodes`
         : `${similar}, whose memory is about as fast (board: …)`;
-    return [`What nodes.groups[${group}].machine leaves out, such as the speed of arithmetic, is as with ${fallback}.`];
+    return [
+      `Values omitted from nodes.groups[${group}].machine, such as arithmetic speed, are taken from ${fallback}.`,
+    ];
   });
 }

@@ -20,22 +20,19 @@ export interface MapPositions {
 
 const NO_POSITIONS: MapPositions = { positions: undefined, assumptions: [] };
 
-/**
- * Reads positions from the placement's file, or else the topology's.
- * @param names of all vertices
- */
+/** Reads positions from the placement's file, or else the topology's. */
 export function mapPositions(
   { topology, placement, text }: SiteFiles,
   graph: Graph,
-  names: readonly string[],
+  vertices: readonly { readonly name: string }[],
 ): MapPositions {
   const file = [placement, topology].find((one) => one?.kind === "file") as { readonly path: string } | undefined;
   if (file === undefined || (placement === undefined && !hasPositions(text(file.path)))) return NO_POSITIONS;
   const byName = withSetupErrors(["nodes", "placement"], () => readNodePositions(text(file.path), file.path));
-  const positions = names.map((name) => byName.get(name));
+  const positions = vertices.map(({ name }) => byName.get(name));
   const placed = positions.filter((position) => position !== undefined).length;
   if (placed === 0) return NO_POSITIONS;
-  const missing = names.length - placed;
+  const missing = vertices.length - placed;
   const [subject, reason] =
     missing === 1 ? ["1 node is drawn", "its position is"] : [`${missing} nodes are drawn`, "their positions are"];
   return {

@@ -48,7 +48,7 @@ export function messageAirtimeNotes(
   if (slow !== undefined && !drivesRadio && context.datagramFrames?.(FRAGMENTED_BYTES) === Number.POSITIVE_INFINITY)
     throw new SetupError(
       ["protocols", name],
-      `datagrams on a radio whose frames carry ${payloadBytes} bytes, too few even for a part of one`,
+      `datagrams on a radio whose frames carry ${payloadBytes} bytes, too few even for a fragment`,
       "a protocol that sends its own frames, such as lorawan or mqtt",
       "Or use a faster radio.preset, or place nodes closer to gateways",
     );
@@ -59,12 +59,10 @@ export function messageAirtimeNotes(
     dutyCycle < 1 ? `, so that a node may send one every ${timeText(airtimeUs / dutyCycle)} on average` : "";
   const notes = [`A message of ${messageBytes} bytes is on the air for about ${timeText(airtimeUs)} per hop${limit}.`];
   if (frames === 1) return { notes, warnings: [] };
-  return {
-    notes,
-    warnings: [
-      `${name}: a message takes ${frames} frames of this radio, and is lost with any of them: use a faster radio.preset, or shorter messages.`,
-    ],
-  };
+  const warnings = [
+    `${name}: a message needs ${frames} frames on this radio, and is lost if any of them is: use a faster radio.preset, or shorter messages.`,
+  ];
+  return { notes, warnings };
 }
 
 function timeText(us: number): string {

@@ -82,7 +82,7 @@ export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly V
         "nodes that sense",
         "gateways are mains-powered and use the board in nodes.board",
       );
-    if (members.length === 0) return [`No node is among the ${who} of nodes.groups.${group}, which changes nothing.`];
+    if (members.length === 0) return [`No node matches ${who} in nodes.groups.${group}, so the group has no effect.`];
     const mainsPowered = members.filter(({ isOnMains }) => isOnMains === true);
     // A role group may include some mains-powered nodes; a named node may not be one.
     if (battery === undefined || mainsPowered.length === 0) return [];

@@ -1,16 +1,14 @@
 /** Places the nodes of a radio network, builds its path loss model, and checks for unreachable nodes. */
 
 import { deriveKey, setupStream, streamKey } from "../../../models/base/random.ts";
-import { type PathLoss, pathLosses } from "../../../models/channel/path-loss.ts";
-import type { Position } from "../../../models/placement/placement.ts";
+import { pathLosses } from "../../../models/channel/path-loss.ts";
 import { placements } from "../../../models/placement/placements.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 import { findRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { checkedGatewayNames } from "./gateways.ts";
 import type { NetworkPlan } from "./link-network.ts";
-import { PartitionError } from "./partition-error.ts";
-import { withSetupErrors } from "./setup-error.ts";
+import { PartitionError, withSetupErrors } from "./setup-error.ts";
 
 /** Maximum names listed in a warning. */
 const NAMES_SHOWN = 5;
@@ -28,12 +26,6 @@ export interface PlacementOptions {
   readonly placement: { readonly kind: keyof typeof placements };
   /** A path loss model's kind together with its settings. */
   readonly pathLoss: { readonly kind: keyof typeof pathLosses };
-}
-
-export interface PlacedField {
-  readonly vertices: NetworkPlan["vertices"];
-  readonly positions: readonly Position[];
-  readonly pathLoss: PathLoss;
 }
 
 /** Advice on unreachable nodes, and the setting responsible. */
@@ -64,7 +56,7 @@ export const TOPOLOGY_ADVICE: UnreachableAdvice = {
  * Places nodes and gateways.
  * @throws SetupError if that is impossible
  */
-export function placeNodes({ seed, names, gateways, placement, text, ...options }: PlacementOptions): PlacedField {
+export function placeNodes({ seed, names, gateways, placement, text, ...options }: PlacementOptions) {
   const gatewayNames = options.gatewayNames ?? checkedGatewayNames(gateways, names);
   const vertices = [
     ...names.map((name) => ({ name, isGateway: false })),
@@ -99,20 +91,11 @@ export function checkReachability(
   leaves?: Uint8Array,
 ): string[] {
   const hasGateway = vertices.some(({ isGateway }) => isGateway);
-  const reached = new Uint8Array(graph.order);
-  const queue: number[] = [];
-  const reach = (vertex: number) => {
-    if (reached[vertex] === 1) return;
-    reached[vertex] = 1;
-    queue.push(vertex);
-  };
-  vertices.forEach(({ isGateway }, vertex) => {
-    if (isGateway || (!hasGateway && vertex === 0)) reach(vertex);
-  });
-  for (let next = 0; next < queue.length; next++) {
-    if (leaves?.[queue[next]] !== 1) graph.neighbours[queue[next]].forEach(reach);
-  }
-  const unreachable = vertices.filter((_, vertex) => reached[vertex] === 0).map(({ name }) => name);
+  const reached = new Set(hasGateway ? vertices.flatMap(({ isGateway }, vertex) => (isGateway ? [vertex] : [])) : [0]);
+  // Breadth-first search: iteration also visits the vertices added meanwhile.
+  for (const vertex of reached)
+    if (leaves?.[vertex] !== 1) for (const next of graph.neighbours[vertex]) reached.add(next);
+  const unreachable = vertices.filter((_, vertex) => !reached.has(vertex)).map(({ name }) => name);
   if (unreachable.length === 0) return [];
   const target = hasGateway ? "a gateway" : vertices[0].name;
   const sensing = vertices.filter(({ isGateway }) => !isGateway).length;

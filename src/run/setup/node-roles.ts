@@ -51,7 +51,7 @@ function namedOnMains(mains: readonly string[], onBattery: ReadonlySet<string>):
   throw new SetupError(
     ["nodes", "relays"],
     `${both}, which is mains-powered (nodes.mains)`,
-    "nodes that relay on their batteries",
+    "battery-powered relay nodes",
     "omit it: mains-powered nodes always relay",
   );
 }
@@ -61,7 +61,7 @@ function relaysInTree(vertices: readonly Vertex[], { graph, meanLoss }: Reachabi
   if (gateways.length > 0) return new Set(etxTree(graph, gateways, meanLoss));
   throw new SetupError(
     ["nodes", "mains"],
-    "relays, and no gateway that they lead to",
+    "relays, but no gateway to relay to",
     "the names of the mains-powered nodes, or a gateway",
     "write for example `mains: [node-1]`, or `gateways: 1`",
   );
@@ -76,7 +76,7 @@ export function withRelayAdvice({ mains, relays }: RoleSettings, unreachable: Un
   if (keys.length === 0 || relays === "all") return unreachable;
   return {
     ...unreachable,
-    advice: `name more nodes in ${keys.join(" or ")}, since all others do not relay, or ${unreachable.advice}`,
+    advice: `list more nodes in ${keys.join(" or ")}, since no others relay, or ${unreachable.advice}`,
   };
 }
 
@@ -137,10 +137,8 @@ export function mainsAssumptions(
   const powered = nodes.filter(({ isOnMains }) => isOnMains === true).length;
   const onBattery = nodes.filter(({ isOnMains, isLeaf }) => isOnMains !== true && isLeaf === false).length;
   if (mains === "none")
-    return onBattery === 0
-      ? []
-      : [`${onBattery} of ${nodes.length} nodes relay for others, on batteries (nodes.relays).`];
-  const which = mains === "relays" ? "those through which others reach a gateway" : "those that the scenario names";
+    return onBattery === 0 ? [] : [`${onBattery} of ${nodes.length} nodes are battery-powered relays (nodes.relays).`];
+  const which = mains === "relays" ? "those through which others reach a gateway" : "those listed in the scenario";
   if (powered === 0 && relays === undefined)
     return [
       `None of the ${nodes.length} nodes needs mains power (nodes.mains): all that reach a gateway do so directly.`,

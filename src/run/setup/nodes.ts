@@ -117,7 +117,7 @@ export function nameSensingNodes(
     throw new SetupError(
       ["nodes", "count"],
       String(count),
-      `at least ${nodeNames.length}, the number of nodes that the sensor's file distinguishes`,
+      `at least ${nodeNames.length}, the number of distinct nodes in the sensor's file`,
       "omit the count; above that number, nodes are copied",
     );
   }

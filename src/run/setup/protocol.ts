@@ -68,16 +68,11 @@ export function buildProtocol(
     withAccelerator(built.world.nodes, acceleratorOn),
   );
   const context = { ...built.context, encoder, ...(accelerator && { machines: () => describeMachines(nodes) }) };
-  const {
-    protocol,
-    notes,
-    warnings,
-    signsOfLife: heartbeats,
-  } = withSetupErrors(["protocols", name], () => ({
+  const { protocol, notes, warnings, heartbeats } = withSetupErrors(["protocols", name], () => ({
     protocol: model.build(entry as never, context),
     notes: model.notes(entry as never, context),
     warnings: (model.warnings?.(entry as never, context) ?? []).map((one) => `${name}: ${one}`),
-    signsOfLife: model.signsOfLife(entry as never, context),
+    heartbeats: model.signsOfLife(entry as never, context),
   }));
   checkProcessorKeepsUp(name, protocol, nodes);
   checkMessagesFit(name, protocol, built.world);
@@ -85,7 +80,7 @@ export function buildProtocol(
   const usedEncoder = encoder !== undefined && protocol.sampleWork === encoder.work ? { encoder, path } : undefined;
   const { texts } = built.context;
   const threshold = "threshold" in entry ? entry.threshold : undefined;
-  const high =
+  const thresholdWarning =
     usedEncoder === undefined || texts === undefined
       ? []
       : thresholdWarnings(name, { ...(entry.encoder ?? settings.encoder)!, threshold }, usedEncoder.encoder, texts);
@@ -102,7 +97,12 @@ export function buildProtocol(
     kind: entry.kind,
     protocol: acceleratorOn === undefined ? protocol : { ...protocol, acceleratorOn },
     notes: [...notes, ...remarks.flatMap((one) => one.notes)],
-    warnings: [...warnings, ...encoderWarnings(built, usedEncoder), ...high, ...remarks.flatMap((one) => one.warnings)],
+    warnings: [
+      ...warnings,
+      ...encoderWarnings(built, usedEncoder),
+      ...thresholdWarning,
+      ...remarks.flatMap((one) => one.warnings),
+    ],
     heartbeats,
     answers: model.answers?.(entry as never),
     encoder: usedEncoder,
@@ -162,7 +162,7 @@ const FOREIGN_TEXT_ONE_IN = 20;
 export function languageNotes(
   { language }: Pick<Encoder, "language">,
   { texts }: Pick<TextTable, "texts">,
-): { readonly notes: readonly string[]; readonly warnings: readonly string[] } {
+): Pick<BuiltProtocol, "notes" | "warnings"> {
   if (language === undefined) return { notes: [], warnings: [] };
   const note = `The encoder supports ${language} only: similarities of texts in other languages are unreliable.`;
   const foreign = texts.filter((text) => /(?![A-Za-zµΩ])\p{L}/u.test(text)).length;

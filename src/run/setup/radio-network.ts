@@ -1,18 +1,12 @@
-/** Builds a radio network from the settings: received powers, roles and boards. */
 import type { LossModel } from "../../../models/link/loss-model.ts";
-import { buildRowsFromPositions, type Culling } from "../../../sim/net/air/rows-from-positions.ts";
+import { buildRowsFromPositions } from "../../../sim/net/air/rows-from-positions.ts";
 import { createMedium, planRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
-import type { RadioPowers, RadioSite, SiteRoles } from "../../../sim/radio/radio-site.ts";
+import type { RadioSite, SiteRoles } from "../../../sim/radio/radio-site.ts";
 import { type BoardSettings, createBoardLookup } from "./board.ts";
 import { buildLoss, type LossChoice, type NetworkPlan } from "./link-network.ts";
 import { assignGroups, findRelays, hasRoleGroups } from "./node-groups.ts";
-import {
-  checkReachability,
-  type PlacementOptions,
-  placementAdvice,
-  placeNodes,
-  type UnreachableAdvice,
-} from "./node-placement.ts";
+import type { UnreachableAdvice } from "./node-placement.ts";
+import { checkReachability, type PlacementOptions, placementAdvice, placeNodes } from "./node-placement.ts";
 import { assignRoles, type RoleSettings, withRelayAdvice, withRoles } from "./node-roles.ts";
 import { withSetupErrors } from "./setup-error.ts";
 
@@ -28,8 +22,6 @@ export interface RadioSettings extends BoardSettings, RoleSettings {
   readonly clockTolerancePpm: number;
 }
 
-export interface RadioNetworkSettings extends PlacementOptions, RadioSettings {}
-
 /** A site's nodes and the links between them. */
 interface SiteLinks extends Pick<NetworkPlan, "vertices" | "positions"> {
   /** Creates the `rowsOf` of each {@link RadioSite}. */
@@ -43,7 +35,7 @@ interface SiteLinks extends Pick<NetworkPlan, "vertices" | "positions"> {
  * Builds a network of placed radios.
  * @throws SetupError if placement fails, too many nodes reach no gateway, or the radio's settings conflict
  */
-export function buildRadioNetwork(settings: RadioNetworkSettings): NetworkPlan {
+export function buildRadioNetwork(settings: PlacementOptions & RadioSettings): NetworkPlan {
   const { vertices, positions, pathLoss } = placeNodes(settings);
   const rowsOf: RadioSite["rowsOf"] = ({ noiseDbm, faint, ...powers }) =>
     buildRowsFromPositions({
@@ -51,16 +43,11 @@ export function buildRadioNetwork(settings: RadioNetworkSettings): NetworkPlan {
       positions,
       pathLoss,
       noiseDbm: vertices.map((_, vertex) => noiseDbm(vertex)),
-      culling: chooseCulling(vertices.length, faint),
+      culling: vertices.length <= EVERY_LINK_NODES ? { kind: "none" } : { kind: "cut-off", ...faint },
     });
   const loss = buildLoss(settings.loss, ["channel", "loss"]);
-  return planSite(settings, {
-    vertices,
-    positions,
-    loss,
-    unreachable: placementAdvice(settings.radio),
-    rowsOfSite: () => rowsOf,
-  });
+  const unreachable = placementAdvice(settings.radio);
+  return planSite(settings, { vertices, positions, loss, unreachable, rowsOfSite: () => rowsOf });
 }
 
 /**
@@ -113,8 +100,4 @@ function planWithBoards(
   };
   const medium = withSetupErrors(["radio"], () => planRadio(settings.radio, site));
   return { medium, warnings, roles };
-}
-
-function chooseCulling(nodes: number, faint: RadioPowers["faint"]): Culling {
-  return nodes <= EVERY_LINK_NODES ? { kind: "none" } : { kind: "cut-off", ...faint };
 }

@@ -36,7 +36,7 @@ const AS_MEASURED =
 const LINK_MARGIN_DB = 30;
 const UNIFORM = `Neighbours in the topology receive each other ${LINK_MARGIN_DB} dB above their sensitivity, regardless of radio.txPower, so colliding frames are equally strong. Other nodes neither hear nor interfere with each other, which favours protocols that send more.`;
 const ONLY_LOSS =
-  "Of topology.link only loss applies: bit rate, latency, headers, retries and queues are the radio's, and every neighbour hears a transmission, regardless of topology.medium.";
+  "In topology.link only loss applies: the radio sets bit rate, latency, headers, retries and queues, and every neighbour hears a transmission, regardless of topology.medium.";
 
 export interface RadioTopologyOptions extends Omit<LinkNetworkOptions, "transmitPowerDbm">, RadioSettings {}
 
@@ -69,11 +69,7 @@ export function buildRadioTopology(options: RadioTopologyOptions): NetworkPlan {
       return buildRowsFromLinks({ graph, receivedDbm: received, noiseDbm, lockThresholdDb });
     };
   };
-  const { positions, assumptions } = mapPositions(
-    options,
-    graph,
-    vertices.map(({ name }) => name),
-  );
+  const { positions, assumptions } = mapPositions(options, graph, vertices);
   const loss = buildLinkLoss(topology.link);
   const plan = planSite(options, { vertices, positions, loss, unreachable: TOPOLOGY_ADVICE, rowsOfSite });
   return {

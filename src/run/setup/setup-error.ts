@@ -40,3 +40,6 @@ export function withSetupErrors<T>(prefix: readonly (string | number)[], build: 
 function isModelError(error: unknown): error is ModelError {
   return error instanceof Error && "path" in error && "hint" in error && !(error instanceof SetupError);
 }
+
+/** At least half of the nodes have no route to a gateway. */
+export class PartitionError extends SetupError {}

@@ -14,11 +14,9 @@ export function assignSubscribers(
 ): Int32Array {
   if (audience === "sink") return Int32Array.from(nodes, (node) => (node.isGateway ? 0 : NOT_A_SUBSCRIBER));
   if (audience === "all") return Int32Array.from(nodes, (_, index) => index);
-  const key = streamKey(seed, "audience");
-  const order = nodes.map((node, index) => ({ index, name: node.name, rank: rankOf(key, node.name) }));
-  order.sort((a, b) => a.rank - b.rank || (a.name < b.name ? -1 : 1));
+  const order = shuffleByName([...nodes.keys()], nodes, streamKey(seed, "audience"));
   const subscribers = new Int32Array(nodes.length).fill(NOT_A_SUBSCRIBER);
-  for (const { index } of order.slice(0, audience)) subscribers[index] = index;
+  for (const index of order.slice(0, audience)) subscribers[index] = index;
   return subscribers;
 }
 
@@ -29,6 +27,13 @@ export function subscriberCount(subscribers: Int32Array): number {
   return distinct.size;
 }
 
-function rankOf(key: RngKey, name: string): number {
-  return bits32(deriveKey(key, name), 0);
+/** Shuffles node indices. Draws are keyed by name, so adding a node keeps the order of the others. */
+export function shuffleByName(
+  indices: readonly number[],
+  nodes: readonly { readonly name: string }[],
+  key: RngKey,
+): number[] {
+  const ranked = indices.map((index) => ({ index, rank: bits32(deriveKey(key, nodes[index].name), 0) }));
+  ranked.sort((a, b) => a.rank - b.rank || (nodes[a.index].name < nodes[b.index].name ? -1 : 1));
+  return ranked.map(({ index }) => index);
 }

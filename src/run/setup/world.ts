@@ -19,7 +19,7 @@ import { faultLifetimeWarnings, silentLogWarnings } from "../common-faults/fault
 import type { DrawnFault } from "../drawn-fault.ts";
 import type { AlarmRule } from "../estimates/alarm-intervals.ts";
 import { alarmBounds } from "../estimates/alarm-intervals.ts";
-import type { EvaluationRules } from "../estimates/evaluation-input.ts";
+import type { EvaluationRules } from "../estimates/evaluation-rules.ts";
 import { buildEvaluationRules, hasLimit, rulesFor } from "../estimates/evaluation-rules.ts";
 import type { EvaluationSetup } from "../estimates/evaluation-setup.ts";
 import {
@@ -53,8 +53,7 @@ import type { SiteNames } from "./site-names.ts";
 import { readSiteNames, siteAssumptions } from "./site-names.ts";
 import { assignSubscribers, NOT_A_SUBSCRIBER } from "./subscribers.ts";
 
-// The requirements passed to protocols: reporting intervals, and the alarms that must not wait.
-
+/** The requirements passed to protocols: reporting intervals, and the alarms that must not wait. */
 function reportingRequirements(
   { reporting: { apart, silence } }: Pick<Settings, "reporting">,
   rules: EvaluationRules,
@@ -118,7 +117,15 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   const plan = planNetwork(settings, { ...site, ...sensing }, text);
   const groupWarnings = checkGroups(settings.nodes, plan.vertices);
   checkAddresses(plan.medium, plan.vertices);
-  const initialNodes = buildWorldNodes(settings, { plan, sensor, sensing, durationUs, dataSeed });
+  const initialNodes = buildNodes(plan.vertices, sensor, createEquipmentLookup(settings, sensor.periodUs), {
+    seed,
+    dataSeed,
+    bootSpreadUs: settings.nodes.bootSpread,
+    clockDriftPpm: settings.nodes.clockDrift,
+    samplingPhase: settings.nodes.samplingPhase,
+    durationUs,
+    originals: sensing.originals,
+  });
   const faultContext = { seed, durationUs, nodes: initialNodes, medium: plan.medium, positions: plan.positions };
   const { faults: drawnFaults, drawn, warnings: faultWarnings } = buildFaults(scenario, faultContext);
   const { nodes, faults } = applyJoins(initialNodes, drawnFaults);
@@ -126,7 +133,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   const members = assignSubscribers(settings.audience.who, nodes, seed);
   const samplePeriodUs = sensor.periodUs;
   const rules = buildEvaluationRules(settings.audience, nodes, sensing.originals);
-  const audience = buildEvaluationSetup(rules, { seed, nodes, durationUs, members, samplePeriodUs });
+  const audience = buildEvaluationSetup(rules, { nodes, durationUs, samplePeriodUs }, members, seed);
   const faultFree = {
     seed,
     durationUs,
@@ -173,11 +180,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       ...evaluationAssumptions(audience, nodes, sensorUnit),
     ],
     context: {
-      ...buildProtocolContext(settings, world, members, {
-        sensorUnit,
-        texts: sensor.texts,
-        quantities: sensor.quantities,
-      }),
+      ...buildProtocolContext(scenario, world, members, sensor),
       samplePeriodUs,
       ...reportingRequirements(settings, rules, nodes),
     },
@@ -196,10 +199,10 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
 }
 
 function buildProtocolContext(
-  settings: Settings,
+  { settings, sensorUnit }: Scenario,
   world: WorldSpec,
   members: Int32Array,
-  { sensorUnit, texts, quantities }: Pick<Scenario, "sensorUnit"> & Pick<Sensor, "texts" | "quantities">,
+  { texts, quantities }: Sensor,
 ): BuiltWorld["context"] {
   const { nodes, security } = world;
   const medium = createMedium(world.medium);
@@ -238,42 +241,6 @@ function radioHints(medium: MediumSpec): RadioProtocolHints | undefined {
   return frameBytes === undefined
     ? hints
     : { ...hints, lorawanFrameBytes: () => withSetupErrors(["radio"], frameBytes) };
-}
-
-interface NodeInputs {
-  readonly plan: NetworkPlan;
-  readonly sensor: Sensor;
-  readonly sensing: SensingNodes;
-  readonly durationUs: number;
-  readonly dataSeed: string;
-}
-
-function buildWorldNodes(
-  settings: Settings,
-  { plan, sensor, sensing, durationUs, dataSeed }: NodeInputs,
-): WorldSpec["nodes"] {
-  const { seed, epochMs, battery, radio } = settings;
-  return buildNodes(
-    plan.vertices,
-    sensor,
-    createEquipmentLookup(
-      { ...settings.nodes, seed, epochMs, battery, radio, boots: bootsForEachSample(settings) },
-      sensor.periodUs,
-    ),
-    {
-      seed,
-      dataSeed,
-      bootSpreadUs: settings.nodes.bootSpread,
-      clockDriftPpm: settings.nodes.clockDrift,
-      samplingPhase: settings.nodes.samplingPhase,
-      durationUs,
-      originals: sensing.originals,
-    },
-  );
-}
-
-function bootsForEachSample({ radio }: Settings): boolean {
-  return radio !== undefined && findRadio(radio.kind)?.bootsForSamples?.(radio) === true;
 }
 
 /** Links or radios over a topology, or radios at positions. */

@@ -28,12 +28,22 @@ export function signTestWealth(hits: number, misses: number): number {
   return BETS.reduce((sum, [p, share]) => sum + share * pow(2 * p, hits) * pow(2 * (1 - p), misses), 0);
 }
 
+/** By α and sample size: the search costs more than the rest of a comparison. */
+const majorityCache = new Map<number, number[]>();
+
 /**
  * Returns how many values must lie on one side of a number to reject it as the median; above `count` if none suffice.
  * @param alpha two-sided probability of ever excluding the median
  */
 export function requiredMajority(count: number, alpha: number): number {
-  return bisectFirst(Math.floor(count / 2), count + 1, (hits) => signTestWealth(hits, count - hits) >= 2 / alpha);
+  const byCount = majorityCache.get(alpha) ?? [];
+  majorityCache.set(alpha, byCount);
+  byCount[count] ??= bisectFirst(
+    Math.floor(count / 2),
+    count + 1,
+    (hits) => signTestWealth(hits, count - hits) >= 2 / alpha,
+  );
+  return byCount[count];
 }
 
 export interface Interval {

@@ -50,17 +50,18 @@ export async function openResults(folder: string): Promise<StoredRun> {
   const contents = new Map(paths.map((path) => [path, readVerifiedFile(folder, path, manifest)]));
   const text = (path: string) => contents.get(path)!.toString("utf8");
   // Imported lazily: reading only the manifest needs no Parquet reader.
-  const { readParquetTable: tableFrom } = await import("./read-table.ts");
+  const { readParquetTable } = await import("./read-table.ts");
   const tables = await Promise.all(
     TABLE_NAMES.map(async (name) => {
       const stored = contents.get(tableFile(name));
       if (stored === undefined) return [name, new TableBuilder(name).table()] as const;
       const bytes = Uint8Array.from(stored);
-      return [name, await tableFrom(name, bytes, join(folder, tableFile(name)))] as const;
+      return [name, await readParquetTable(name, bytes, join(folder, tableFile(name)))] as const;
     }),
   );
+  const parseResult = () => parseRunResult(text(RESULT_FILE));
   return {
-    result: parseStoredResult(text(RESULT_FILE), join(folder, RESULT_FILE)),
+    result: parseStored(parseResult, join(folder, RESULT_FILE), "something else", "the result of a run"),
     tables: Object.fromEntries(tables) as RunTables,
     manifest,
     scenarioText: text(SCENARIO_FILE),
@@ -79,26 +80,24 @@ export function readManifest(folder: string): Manifest {
   const file = join(folder, MANIFEST_FILE);
   const bytes = tryReadFile(file);
   if (bytes === undefined) throw new StoreError(folder, `no ${MANIFEST_FILE}`, "a result folder", CREATE_HINT);
-  const data = parseJson(bytes.toString("utf8"), file);
+  const data = parseStored(
+    (): unknown => JSON.parse(bytes.toString("utf8")),
+    file,
+    "a damaged file",
+    "a JSON document",
+  );
   checkFormat(data as Partial<Manifest> | null, file);
   const manifest = decodeManifest(data);
   if (Result.isFailure(manifest)) throw new StoreError(file, manifest.failure, "a run's manifest", CREATE_HINT);
   return manifest.success;
 }
 
-function parseJson(text: string, file: string): unknown {
+/** Runs a parser, and reports its failure as a damaged file. */
+function parseStored<T>(parse: () => T, file: string, found: string, expected: string): T {
   try {
-    return JSON.parse(text);
+    return parse();
   } catch {
-    throw new StoreError(file, "a damaged file", "a JSON document", REPAIR_HINT);
-  }
-}
-
-function parseStoredResult(text: string, file: string): RunResult {
-  try {
-    return parseRunResult(text);
-  } catch {
-    throw new StoreError(file, "something else", "the result of a run", REPAIR_HINT);
+    throw new StoreError(file, found, expected, REPAIR_HINT);
   }
 }
 
@@ -130,7 +129,7 @@ export function readVerifiedFile(folder: string, path: string, manifest: Manifes
   if (!isKnown) throw new StoreError(join(folder, MANIFEST_FILE), path, "only files of a run", REPAIR_HINT);
   const file = join(folder, path);
   const bytes = tryReadFile(file);
-  if (bytes === undefined) throw new StoreError(file, "nothing", "the file that the manifest names", REPAIR_HINT);
+  if (bytes === undefined) throw new StoreError(file, "nothing", "the file listed in the manifest", REPAIR_HINT);
   const sha256 = sha256Hex(bytes);
   if (sha256 !== manifest.contents[path]) {
     throw new StoreError(

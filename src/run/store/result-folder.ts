@@ -11,7 +11,7 @@ export const CHECKPOINT_FILE = "checkpoint.json";
 export const REPORT_FILE = "report.html";
 /** Chart images; derived like the report. */
 export const CHARTS_FOLDER = "charts";
-export const TABLES_FOLDER = "tables";
+const TABLES_FOLDER = "tables";
 export const INPUTS_FOLDER = "inputs";
 /** Present only if traces were requested. */
 export const TRACE_FOLDER = "trace";

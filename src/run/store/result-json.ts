@@ -1,5 +1,5 @@
 /** JSON encoding of results. Infinity is stored as null, like undefined values. */
-import type { Life, ProtocolResult, RunResult } from "../result.ts";
+import type { Life, RunResult } from "../result.ts";
 
 /** Formats indented JSON with a final newline. */
 export function formatJsonDocument(content: object): string {
@@ -12,23 +12,13 @@ export function formatJsonDocument(content: object): string {
  */
 export function parseRunResult(document: string): RunResult {
   const result = JSON.parse(document) as RunResult;
-  const protocols = Object.entries(result.protocols).map(([name, protocol]) => [
-    name,
-    restoreInfiniteLifetimes(protocol),
-  ]);
+  const protocols = Object.entries(result.protocols).map(([name, protocol]) => {
+    const { metrics } = protocol;
+    const lifeDays = restoreInfinity(metrics.lifeDays);
+    const lifeWithoutIdleListeningDays = restoreInfinity(metrics.lifeWithoutIdleListeningDays);
+    return [name, { ...protocol, metrics: { ...metrics, lifeDays, lifeWithoutIdleListeningDays } }];
+  });
   return { ...result, sensorUnit: result.sensorUnit ?? null, protocols: Object.fromEntries(protocols) };
-}
-
-function restoreInfiniteLifetimes(protocol: ProtocolResult): ProtocolResult {
-  const { lifeDays, lifeWithoutIdleListeningDays } = protocol.metrics;
-  return {
-    ...protocol,
-    metrics: {
-      ...protocol.metrics,
-      lifeDays: restoreInfinity(lifeDays),
-      lifeWithoutIdleListeningDays: restoreInfinity(lifeWithoutIdleListeningDays),
-    },
-  };
 }
 
 type StoredLife = { readonly [key in keyof Life]: Life[key] | null };

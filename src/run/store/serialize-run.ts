@@ -1,6 +1,6 @@
 /** Serialises a run into the files of its result folder. */
 import type { RunResult } from "../result.ts";
-import type { RunTables } from "../tables/table-schemas.ts";
+import type { RunTables, TableName } from "../tables/table-schemas.ts";
 import type { Manifest } from "./manifest.ts";
 import {
   CHECKPOINT_FILE,
@@ -37,6 +37,8 @@ export interface RunArtifacts {
 /** Returns the folder's files, byte-identical for the same run. Does not modify the tables. */
 export function serializeRun(artifacts: RunArtifacts): FolderFiles {
   const { result, tables, scenarioText, resolvedText, inputs, traces, checkpointText, manifest } = artifacts;
+  const hasRows = (name: TableName) => Object.values(tables[name])[0]!.length > 0;
+  const stored = TABLE_NAMES.filter((name) => !OPTIONAL_TABLES.includes(name) || hasRows(name));
   const files: FolderFiles = {
     [RESULT_FILE]: formatJsonDocument(result),
     [SCENARIO_FILE]: scenarioText,
@@ -45,16 +47,9 @@ export function serializeRun(artifacts: RunArtifacts): FolderFiles {
     ...traces,
     ...(checkpointText !== undefined && { [CHECKPOINT_FILE]: checkpointText }),
     ...Object.fromEntries(
-      TABLE_NAMES.filter((name) => !OPTIONAL_TABLES.includes(name) || hasRows(tables[name])).map((name) => [
-        tableFile(name),
-        encodeParquetTable(name, tables[name], result.sensorUnit),
-      ]),
+      stored.map((name) => [tableFile(name), encodeParquetTable(name, tables[name], result.sensorUnit)]),
     ),
   };
   const contents = Object.fromEntries(Object.entries(files).map(([path, content]) => [path, sha256Hex(content)]));
   return { ...files, [MANIFEST_FILE]: formatJsonDocument({ ...manifest, contents }) };
-}
-
-function hasRows(table: RunTables[keyof RunTables]): boolean {
-  return Object.values(table)[0]!.length > 0;
 }

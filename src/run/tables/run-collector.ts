@@ -1,10 +1,13 @@
 /** Observer that counts a run's activity per node and time interval, in memory independent of the event count. */
+
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { totalBatteryEnergyJ } from "../metrics/energy-timeline.ts";
+import { meanOf } from "../statistics/averages.ts";
 
 /** Counters indexed by node or by interval. */
-export class ActivityCounters {
+class ActivityCounters {
   readonly transmissions: Float64Array;
   readonly deliveries: Float64Array;
   readonly frames: Float64Array;
@@ -88,29 +91,13 @@ export class RunCollector implements Observer {
 
   /** Called after each slice; samples the batteries at interval ends. */
   sliceEnds(slice: number, world: World): void {
-    if (slice % this.slicesPerInterval === 0) this.sample(world);
-  }
-
-  private sample(world: World): void {
-    let drawnJ = 0;
-    let leftSum = 0;
-    let leftMin = Number.POSITIVE_INFINITY;
-    let batteries = 0;
-    const { nowUs } = world.kernel;
-    this.spec.nodes.forEach(({ battery, board }, node) => {
-      if (battery === undefined) return;
-      const share = batteryShareLeft(world, node);
-      drawnJ += world.chargeC(node, nowUs) * board.supplyV;
-      leftSum += share;
-      leftMin = Math.min(leftMin, share);
-      batteries++;
-    });
-    const hasBatteries = batteries > 0;
+    if (slice % this.slicesPerInterval !== 0) return;
+    const shares = this.spec.nodes.flatMap(({ battery }, node) => (battery ? [batteryShareLeft(world, node)] : []));
     this.samples.push({
-      endUs: nowUs,
-      drawnJ,
-      leftMean: hasBatteries ? leftSum / batteries : Number.NaN,
-      leftMin: hasBatteries ? leftMin : Number.NaN,
+      endUs: world.kernel.nowUs,
+      drawnJ: totalBatteryEnergyJ(world),
+      leftMean: meanOf(shares),
+      leftMin: shares.length === 0 ? Number.NaN : shares.reduce((min, share) => Math.min(min, share)),
       aliveNodes: this.aliveNodes,
     });
   }

@@ -30,7 +30,7 @@ const LATENCY_SHARES = [...Array.from({ length: CURVE_STEPS + 1 }, (_, i) => i /
 interface RunObservations {
   readonly record: RunRecord;
   readonly collector: RunCollector;
-  readonly evaluation: Evaluation | undefined;
+  readonly evaluation: Evaluation;
   readonly coherence: CoherenceRecord;
 }
 
@@ -60,14 +60,12 @@ export class Tabulation {
     return new RunCollector(this.built.world, this.intervals, this.slicesPerInterval);
   }
 
-  /**
-   * Adds a finished run.
-   * @param evaluation `undefined` without ground truth
-   */
-  add(protocol: string, world: World, { record, collector, evaluation, coherence }: RunObservations): void {
+  /** Adds a finished run. */
+  add(protocol: string, world: World, observations: RunObservations): void {
+    const { record, collector, evaluation, coherence } = observations;
     this.links ??= buildLinksTable(world);
-    if (evaluation !== undefined) this.evaluations.push({ protocol, judgement: evaluation });
-    this.addNodes(protocol, world, { record, collector, evaluation });
+    this.evaluations.push({ protocol, evaluation });
+    this.addNodes(protocol, world, observations);
     this.addCoherence(protocol, coherence);
     this.addTimeline(protocol, collector);
     this.addLatencies(protocol, record.latencyS.values());
@@ -89,32 +87,24 @@ export class Tabulation {
     };
   }
 
-  private addCoherence(protocol: string, { snapshots: looks, shown }: CoherenceRecord): void {
-    for (const { atUs, orderParameter, lockedShare: inStepShare, aheadUs } of looks) {
+  private addCoherence(protocol: string, { snapshots, shown }: CoherenceRecord): void {
+    for (const { atUs, orderParameter, lockedShare: inStepShare, aheadUs } of snapshots) {
       const atS = atUs / US_PER_S;
       this.coherence.push({ protocol, atS, orderParameter, inStepShare });
       shown.forEach((node, i) => {
-        this.phases.push({
-          protocol,
-          node: this.built.world.nodes[node].name,
-          atS,
-          aheadS: aheadUs[i] / US_PER_S,
-        });
+        const { name } = this.built.world.nodes[node];
+        this.phases.push({ protocol, node: name, atS, aheadS: aheadUs[i] / US_PER_S });
       });
     }
   }
 
-  private addNodes(
-    protocol: string,
-    world: World,
-    { record, collector, evaluation }: Omit<RunObservations, "coherence">,
-  ): void {
+  private addNodes(protocol: string, world: World, { record, collector, evaluation }: RunObservations): void {
     const { members, positions } = this.built;
     const subscribers = subscriberCount(members);
     const hops = hopsToGateway(world);
     const { byNode } = collector;
     world.spec.nodes.forEach(({ name, isGateway }, node) => {
-      const due = byNode.transmissions[node] + record.droppedAtSource[node];
+      const dueMessages = byNode.transmissions[node] + record.droppedAtSource[node];
       const diedUs = world.diedUs[node];
       this.nodes.push({
         protocol,
@@ -126,7 +116,7 @@ export class Tabulation {
         samples: samplesTaken(world, node),
         transmissions: byNode.transmissions[node],
         deliveries: byNode.deliveries[node],
-        expectedDeliveries: due * (subscribers - (members[node] === NOT_A_SUBSCRIBER ? 0 : 1)),
+        expectedDeliveries: dueMessages * (subscribers - (members[node] === NOT_A_SUBSCRIBER ? 0 : 1)),
         framesOnAir: byNode.frames[node],
         bytesOnAir: byNode.bytes[node],
         airtimeS: byNode.airtimeUs[node] / US_PER_S,
@@ -134,9 +124,9 @@ export class Tabulation {
         lifeDays: lifeColumn(world, node, record.baseline),
         batteryLeft: batteryShareLeft(world, node),
         diedS: diedUs === Number.POSITIVE_INFINITY ? Number.NaN : diedUs / US_PER_S,
-        events: evaluation?.events[node] ?? Number.NaN,
-        missedEvents: evaluation?.missedEvents[node] ?? Number.NaN,
-        falseAlarms: evaluation?.falseAlarms[node] ?? Number.NaN,
+        events: evaluation.events[node],
+        missedEvents: evaluation.missedEvents[node],
+        falseAlarms: evaluation.falseAlarms[node],
       });
     });
   }
@@ -228,7 +218,7 @@ function buildHeardTable(nodes: readonly NodeSpec[], evaluations: readonly Proto
   for (const [node, { name, sensor }] of nodes.entries()) {
     if (sensor?.subjects === undefined) continue;
     const { subjects } = sensor;
-    const traces = evaluations.map(({ judgement: evaluation }) => evaluation.trace([node], MAX_HEARD_ROWS).events);
+    const traces = evaluations.map(({ evaluation }) => evaluation.trace([node], MAX_HEARD_ROWS).events);
     rows += traces.reduce((sum, { length }) => sum + length, 0);
     if (rows > MAX_HEARD_ROWS) break;
     evaluations.forEach(({ protocol }, i) => {

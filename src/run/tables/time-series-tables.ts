@@ -32,11 +32,11 @@ export function downsampleSeries(series: NodeSeries, maxRows: number): NodeSerie
   for (let share = maxRows / (beliefs.length + 1); ; share *= SHRINK_FACTOR) {
     const intervals = Math.max(1, Math.floor(share / ROWS_PER_INTERVAL));
     const kept = addDependentRows(series, selectM4Rows(truth, intervals));
-    const rows = kept.believed.reduce((sum, { size }) => sum + size, kept.measured.size);
+    const rows = kept.estimateRows.reduce((sum, { size }) => sum + size, kept.truthRows.size);
     if (rows > maxRows && intervals > 1) continue;
     return {
-      truth: truth.filter((_, i) => kept.measured.has(i)),
-      beliefs: beliefs.map((line, p) => line.filter((_, i) => kept.believed[p].has(i))),
+      truth: truth.filter((_, i) => kept.truthRows.has(i)),
+      beliefs: beliefs.map((line, p) => line.filter((_, i) => kept.estimateRows[p].has(i))),
     };
   }
 }
@@ -86,7 +86,7 @@ function addDependentRows({ truth, beliefs }: NodeSeries, truthRows: Set<number>
     for (const row of sources) truthRows.add(row);
     fresh = [...sources];
   }
-  return { measured: truthRows, believed: estimateRows };
+  return { truthRows, estimateRows };
 }
 
 /** Index of the last ascending time before `atS`, or −1. */
@@ -108,7 +108,7 @@ const EVENTS_MAX = 4000;
 
 export interface ProtocolEvaluation {
   readonly protocol: string;
-  readonly judgement: Evaluation;
+  readonly evaluation: Evaluation;
 }
 
 /** Builds the tables, with the same nodes for every protocol. */
@@ -121,12 +121,12 @@ export function buildTimeSeriesTables(
   const events = new TableBuilder("events");
   const chosen = selectPlottedNodes(
     nodes.flatMap(({ sensor }, node) => (sensor === undefined ? [] : [node])),
-    evaluations.map(({ judgement: evaluation }) => evaluation.missedEvents),
+    evaluations.map(({ evaluation }) => evaluation.missedEvents),
   );
   const rows = Math.floor(ROWS_TOTAL_MAX / Math.max(1, chosen.length));
   for (const plotted of chosen) {
     const { name } = nodes[plotted];
-    const traces = evaluations.map(({ judgement: evaluation }) => evaluation.trace([plotted], EVENTS_MAX));
+    const traces = evaluations.map(({ evaluation }) => evaluation.trace([plotted], EVENTS_MAX));
     const series = { truth: traces.at(0)?.truth ?? [], beliefs: traces.map((trace) => trace.beliefs) };
     const sampled = downsampleSeries(series, rows);
     for (const { atS, value } of sampled.truth) truth.push({ node: name, atS, value });

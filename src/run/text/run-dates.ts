@@ -47,11 +47,12 @@ export function buildLogTime({ world, scenario }: DatedRun): LogTime | undefined
       logMs: localMs(logUs),
     }));
   });
-  return { zone: format?.zone === undefined ? "UTC" : "", stretches, ...replayTiming(log) };
-}
-
-function replayTiming({ periodUs, speedup }: LogMapping): Pick<LogTime, "periodMs" | "speedup"> {
-  return { periodMs: periodUs / US_PER_MS, speedup };
+  return {
+    zone: format?.zone === undefined ? "UTC" : "",
+    stretches,
+    periodMs: log.periodUs / US_PER_MS,
+    speedup: log.speedup,
+  };
 }
 
 /** Time of the log's first sample at or after `fromUs`. */
@@ -81,12 +82,12 @@ export function findRunDates(built: DatedRun): LogTime | undefined {
   const { epochMs } = built.scenario.settings;
   // A scenario that sets its epoch is shown with dates.
   const hasCustomEpoch = epochMs !== Date.parse(scenarioDescription.settings.epoch.default);
-  const scenarioDates = {
+  const scenarioDates: LogTime = {
     zone: "UTC",
     stretches: [{ fromUs: 0, logMs: epochMs }],
     periodMs: 1000,
     speedup: 1,
-  } as const;
+  };
   return buildLogTime(built) ?? (hasCustomEpoch ? scenarioDates : undefined);
 }
 

@@ -28,14 +28,6 @@ export interface ProtocolProfile {
   readonly shares: { readonly [state in keyof typeof PROFILED_STATES | "radioOff"]: number };
 }
 
-/** Returns a finished run's profile; `undefined` without a profiling kernel. */
-function buildProfile(protocol: string, world: World, wallNs: number): ProtocolProfile | undefined {
-  const { kernel } = world;
-  if (!(kernel instanceof ProfilingKernel)) return undefined;
-  const shares = stateShares(world);
-  return { protocol, wallNs, simulatedUs: kernel.nowUs, kinds: kernel.profile(), shares };
-}
-
 /** Excludes gateways, which always listen. */
 function stateShares({ kernel, ledger, processors, spec }: World): ProtocolProfile["shares"] {
   const us = { transmit: 0, listen: 0, sampling: 0, cpu: 0 };
@@ -112,8 +104,12 @@ export class Instruments {
   /** Collects the trace and profile of a finished run. */
   end(protocol: string, world: World): void {
     const { clockNs, trace: traceOptions } = this.options;
-    const profile = clockNs && buildProfile(protocol, world, clockNs() - this.startNs);
-    if (profile !== undefined) this.profiles.push(profile);
+    const { kernel } = world;
+    if (clockNs !== undefined && kernel instanceof ProfilingKernel) {
+      const wallNs = clockNs() - this.startNs;
+      const shares = stateShares(world);
+      this.profiles.push({ protocol, wallNs, simulatedUs: kernel.nowUs, kinds: kernel.profile(), shares });
+    }
     if (this.trace === undefined || traceOptions === undefined) return;
     const { length: rows, stoppedUs } = this.trace;
     const names = world.spec.nodes.map(({ name }) => name);

@@ -2,7 +2,7 @@
 
 import { count, NOT_AVAILABLE, type UnitScale } from "../../../reports/number-format.ts";
 import { METRICS, type MetricName } from "../../run/metrics/catalogue.ts";
-import type { MetricRow } from "../../run/metrics/metric-declaration.ts";
+import type { MetricRow } from "../../run/metrics/metric-types.ts";
 import type { Life, Metrics, RunResult } from "../../run/result.ts";
 import { ENERGY_UNITS, type MetricSelector, type Row, RowBuilder, share, TIME_UNITS } from "./row-builder.ts";
 

@@ -5,6 +5,7 @@ import { replayDigests } from "../../../src/run/checkpoint/replay.ts";
 import { run } from "../../../src/run/run.ts";
 import { SetupError } from "../../../src/run/setup/setup-error.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
+import { setupErrorOf } from "../setup-errors.ts";
 
 const TEXT = `title: changed
 seed: one
@@ -103,10 +104,12 @@ describe("what cannot change on the way", () => {
   });
 
   it.each([0, 60_000_000, 61_000_000])("is refused at %s µs: not on the way", (atUs) => {
-    const REFUSED = "duration: found 1 min, expected more than the instant asked for, ";
+    const REFUSED = { path: ["duration"], found: "1 min" };
     const scenario = scenarioOf(TEXT);
-    expect(() => buildForked(scenario, () => "", [{ atUs, scenario }])).toThrow(REFUSED);
-    expect(() => run(scenario, () => "", { marks: [{ atUs, reached: () => {} }] })).toThrow(REFUSED);
+    expect(setupErrorOf(() => buildForked(scenario, () => "", [{ atUs, scenario }]))).toMatchObject(REFUSED);
+    expect(setupErrorOf(() => run(scenario, () => "", { marks: [{ atUs, reached: () => {} }] }))).toMatchObject(
+      REFUSED,
+    );
   });
 
   it("is nothing where nothing changes, and a title is only words", () => {

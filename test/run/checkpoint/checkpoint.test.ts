@@ -40,16 +40,16 @@ describe("a checkpoint", () => {
   it.each([
     ["no JSON", "{", "it is not JSON"],
     ["of another kind", '{"kind":"run"}', 'at ["kind"]'],
-    ["of another format", changed({ format: 2 }), "its format is 2, and 1 can be read"],
+    ["of another format", changed({ format: 2 }), /format\D*2\D*1\b/],
     ["without history", changed({ history: [] }), "does not begin at 0"],
     ["with a history from later on", changed({ history: [{ fromUs: 5, scenario: "" }] }), "does not begin at 0"],
-    ["twice at its beginning", changed({ history: [CHECKPOINT.history[0], CHECKPOINT.history[0]] }), "order of time"],
-    ["before its history", changed({ atUs: 1 }), "not in the order of time"],
+    ["twice at its beginning", changed({ history: [CHECKPOINT.history[0], CHECKPOINT.history[0]] }), "chronological"],
+    ["before its history", changed({ atUs: 1 }), "chronological"],
     ["at no whole time", changed({ atUs: 1.5 }), "integer"],
     ["at a time that JSON has none for", changed({ atUs: Number.NaN }), "number"],
   ])("%s is refused", (_, document, part) => {
     expect(messageOf(document)).toMatch(/^there\.json is not a checkpoint: /);
-    expect(messageOf(document)).toContain(part);
+    expect(messageOf(document)).toMatch(part);
   });
 
   it("is never anything but read or refused", () => {
@@ -77,7 +77,7 @@ describe("a run that comes to a checkpoint", () => {
 
   it.each([
     ["mqtt", "0123456789abcdee", "0.1.0", "were changed"],
-    ["mqtt", "0123456789abcdee", "0.2.0", "written by resonance-sim 0.1.0, and this is 0.2.0"],
+    ["mqtt", "0123456789abcdee", "0.2.0", /0\.1\.0.*0\.2\.0.*--fresh/],
     ["other", "0123456789abcdef", "0.1.0", "was not noted"],
   ])("may not where it is another (%s %s %s)", (protocol, digest, version, part) => {
     expect(() => verifyCheckpoint(checkpoint, protocol, digest, version)).toThrow(part);

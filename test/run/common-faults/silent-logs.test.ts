@@ -24,11 +24,9 @@ faults: [{ who: gateways, at: ${at}, for: ${lasts} }]`);
   return buildWorld(scenario, () => LOG).warnings.join("\n");
 };
 
-it("warns of faults while which a log has no readings", () => {
-  expect(warningsWith("150 min", "1 h")).toContain(
-    "The log has no readings while the fault of 2:30:00 lasts: this run",
-  );
+it("warns of faults during which a log has no readings", () => {
+  expect(warningsWith("150 min", "1 h")).toMatch(/no readings.* 2:30:00/);
   // Some of it is to be seen here, and what is shorter than the log's interval falls between readings anyway.
-  expect(warningsWith("100 min", "1 h")).not.toContain("no readings while");
-  expect(warningsWith("62 min", "1 min")).not.toContain("no readings while");
+  expect(warningsWith("100 min", "1 h")).not.toContain("no readings");
+  expect(warningsWith("62 min", "1 min")).not.toContain("no readings");
 });

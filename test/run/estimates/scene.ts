@@ -8,8 +8,8 @@ import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { EstimateRecord } from "../../../src/run/estimates/estimate-record.ts";
 import { evaluateEstimates } from "../../../src/run/estimates/evaluate.ts";
 import { selectSubscribers } from "../../../src/run/estimates/evaluated-subscribers.ts";
-import type { EvaluationInput, EvaluationRules } from "../../../src/run/estimates/evaluation-input.ts";
 import type { Evaluation } from "../../../src/run/estimates/evaluation-result.ts";
+import type { EvaluationInput, EvaluationRules } from "../../../src/run/estimates/evaluation-rules.ts";
 
 /** A message that arrived: which sample it tells of, and when it was there. */
 export interface News {

@@ -62,7 +62,7 @@ describe("energy", () => {
         battery.draw(states, at, { currentA: 1.001 * currentA, durationS });
       return { ...node, battery: { ...battery, draw } };
     });
-    expect(violationsOf({ ...spec, nodes }, talker).join()).toMatch(/^energy: node-\d drew .* and its battery lost/);
+    expect(violationsOf({ ...spec, nodes }, talker).join()).toMatch(/^energy: node-\d drew .* mC.* lost .* mC/);
   });
 
   it("is missed where a node pays for a radio that is off", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { COHERENCE_METRICS } from "../../../src/run/metrics/declared/startup-metrics.ts";
-import { computeMetricGroup } from "../../../src/run/metrics/metric-declaration.ts";
+import { computeMetricGroup } from "../../../src/run/metrics/metric-types.ts";
 import { CoherenceRecord } from "../../../src/run/metrics/phase-coherence.ts";
 import { outputOfShipped } from "../../support/scenarios.ts";
 

@@ -8,7 +8,7 @@ import { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import { buildForked } from "../../../src/run/checkpoint/fork.ts";
 import { SET_UP_METRICS } from "../../../src/run/metrics/declared/startup-metrics.ts";
-import { computeMetricGroup } from "../../../src/run/metrics/metric-declaration.ts";
+import { computeMetricGroup } from "../../../src/run/metrics/metric-types.ts";
 import { SetUpRecord } from "../../../src/run/metrics/setup-overhead.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 

@@ -4,6 +4,7 @@ import type { RunResult } from "../../../src/run/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { checkAddressCount, checkAddresses } from "../../../src/run/setup/checks.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
+import { setupErrorOf } from "../setup-errors.ts";
 
 const MINUTES = 60;
 /** A log of one hour, a value a minute. */
@@ -132,8 +133,10 @@ duration: 1 min
 nodes: { count: 1, board: ${board}, placement: { kind: line, spacing: 5 m } }
 sensor: { kind: vibration }
 protocols: { send-all: }`;
-  expect(() => run(scenarioOf(placed("t-beam")))).toThrow(
-    "nodes.board: found t-beam, a board without a radio of the kind ieee802154, as far as it is modelled, expected a board that has one: nrf52840, telosb or rak4631",
-  );
+  expect(setupErrorOf(() => run(scenarioOf(placed("t-beam"))))).toMatchObject({
+    path: ["nodes", "board"],
+    found: expect.stringMatching(/^t-beam.*ieee802154/),
+    expected: expect.stringMatching(/: nrf52840, telosb or rak4631$/),
+  });
   expect(run(scenarioOf(placed("rak4631")), () => "").result.protocols["send-all"]).toBeDefined();
 });

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { rangeWarnings, sampledValues } from "../../../src/run/setup/encoder-range.ts";
-import { SetupError } from "../../../src/run/setup/setup-error.ts";
 import { runText } from "../../support/scenarios.ts";
+import { setupErrorOf } from "../setup-errors.ts";
 
 const PATH = ["encoder", "range"];
 
@@ -67,11 +67,9 @@ describe("the warning of a range that misses samples", () => {
   });
 
   it("becomes an error where no sample is inside", () => {
-    const refused = () => rangeWarnings(sampled([35.2, 39.1]), setting);
-    expect(refused).toThrow(SetupError);
-    expect(refused).toThrow(
-      "encoder.range: found the range 20 … 30 °C, in which none of the samples (35.2 … 39.1 °C) lies, expected a range that holds the samples",
-    );
+    const { path, found } = setupErrorOf(() => rangeWarnings(sampled([35.2, 39.1]), setting));
+    expect(path).toEqual(["encoder", "range"]);
+    expect(found).toMatch(/20 … 30 °C.*35\.2 … 39\.1 °C/);
   });
 });
 

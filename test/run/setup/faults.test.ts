@@ -79,7 +79,7 @@ it("asks when a fault happens, and warns of one that never does", () => {
   expect(() => watched([{ who: "relais", at: "1 min" }])).toThrow(
     'faults.0.who: found no node "relais", expected all, relays, main-relay, leaves, gateways, or the name of a node: node-1 to node-8 or gateway',
   );
-  expect(watched([{ at: "2 h" }], SHORT).result.warnings).toContain("faults[0] never happens: the run ends first.");
+  expect(watched([{ at: "2 h" }], SHORT).result.warnings).toContainEqual(expect.stringMatching(/^faults\[0\] never /));
 });
 
 it("says where an entry does not do what it reads like", () => {

@@ -49,9 +49,9 @@ protocols: { inference: { split: one-machine } }
   it("tells what it takes for granted, unless its board is named", () => {
     const told = (group: object) => machineAssumptions({ board: "pc-rtx-4090", groups: [group] } as never).join();
     expect(told({ machine: { memory: 16e9, bandwidth: 8 * 100e9 } })).toMatch(
-      /arithmetic, is as with macbook-m2, whose memory/,
+      /nodes\.groups\[0\]\.machine.* macbook-m2/,
     );
-    expect(told({ machine: { memory: 16e9 } })).toContain("is as with pc-rtx-4090, the board of all nodes");
+    expect(told({ machine: { memory: 16e9 } })).toContain("pc-rtx-4090");
     expect(told({ board: "mac-mini-m4", machine: { memory: 16e9 } })).toBe("");
   });
 

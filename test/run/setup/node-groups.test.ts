@@ -105,7 +105,7 @@ describe("nodes.groups", () => {
   it.each([
     ["[{ who: [nod-1], draws: [] }]", "", 'nodes.groups.0.who.0: found no node "nod-1"'],
     ["[{ who: [gateway], draws: [] }]", "", "nodes.groups.0.who: found gateway, a gateway"],
-    ["[{ who: [node-1], board: t-beam }]", RADIO, "nodes.groups.0.board: found t-beam, a board without a radio"],
+    ["[{ who: [node-1], board: t-beam }]", RADIO, "nodes.groups.0.board: found t-beam"],
     [
       "[{ who: leaves }, { who: relays, battery: linear }]",
       "mains",
@@ -121,6 +121,6 @@ describe("nodes.groups", () => {
 
   it("say where a seed leaves a group empty", () => {
     const near = { network: RADIO, nodes: LINE.replace("40 m", "2 m"), groups: "[{ who: relays, board: telosb }]" };
-    expect(built(near).warnings.join()).toContain("No node is among the relays of nodes.groups.0");
+    expect(built(near).warnings.join()).toMatch(/relays .*nodes\.groups\.0/);
   });
 });

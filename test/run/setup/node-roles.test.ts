@@ -1,9 +1,11 @@
 /** Nodes on the mains: who they are, that they alone relay, and that no figure of batteries counts them. */
+
 import { describe, expect, it } from "vitest";
 import type { Observer } from "../../../sim/observer.ts";
 import { run } from "../../../src/run/run.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
+import { setupErrorOf } from "../setup-errors.ts";
 
 /** node-1, node-2, the gateway, node-3, node-4: the outer ones need the inner ones. */
 const LINKS = "topology: { kind: line }";
@@ -63,7 +65,7 @@ describe("nodes.mains", () => {
   it("says how many there are, and whose figures are shown", () => {
     const said = (mains: string) => built({ nodes: `mains: ${mains}` }).assumptions.join("\n");
     expect(said("relays")).toContain("2 of 4 nodes are mains-powered, those through which others reach a gateway");
-    expect(said("[node-2, node-3, node-4]")).toContain("3 of 4 nodes are mains-powered, those that the scenario names");
+    expect(said("[node-2, node-3, node-4]")).toMatch(/^3 of 4 nodes .*scenario \(nodes\.mains\)/m);
     expect(said("none")).not.toContain("nodes.mains");
     const near = built({ nodes: `${LINE.replace("50 m", "5 m")}mains: relays`, network: RADIO }).assumptions.join("\n");
     expect(near).toContain("None of the 4 nodes needs mains power");
@@ -71,11 +73,14 @@ describe("nodes.mains", () => {
 
   it("names nodes that exist, and enough of them to reach a gateway", () => {
     expect(() => built({ nodes: "mains: [node-2, nod-3]" })).toThrow('nodes.mains.1: found no node "nod-3"');
-    expect(built({ nodes: "mains: [node-2]" }).warnings.join()).toContain(
-      "1 of 4 nodes cannot reach a gateway (node-4), and what they send counts as not delivered: name more nodes in nodes.mains",
+    expect(built({ nodes: "mains: [node-2]" }).warnings.join()).toMatch(
+      /1 of 4 nodes [^.]*\(node-4\)[^.]* nodes\.mains/,
     );
     expect(() => built({ nodes: "mains: [node-1]" })).toThrow("2 of 4 nodes out of reach");
-    expect(() => built({ nodes: "mains: relays", audience: "all" })).toThrow("relays, and no gateway");
+    expect(setupErrorOf(() => built({ nodes: "mains: relays", audience: "all" }))).toMatchObject({
+      path: ["nodes", "mains"],
+      hint: expect.stringContaining("gateways: 1"),
+    });
   });
 });
 
@@ -102,7 +107,7 @@ describe("nodes.relays", () => {
   it("tells who relays on a battery", () => {
     const said = (nodes: string) => built({ nodes }).assumptions.join("\n");
     expect(said("mains: [node-2], relays: [node-3]")).toContain("those of the other 3, of which 1 relay too");
-    expect(said("relays: [node-2, node-3]")).toContain("2 of 4 nodes relay for others, on batteries");
+    expect(said("relays: [node-2, node-3]")).toMatch(/^2 of 4 nodes .*\(nodes\.relays\)/m);
   });
 
   it("leads to a gateway, and names no node on the mains", () => {

@@ -15,8 +15,7 @@ protocols: { deadband: { delta: 5 Hz, route: tree } }
 `,
     set,
   );
-const shareIn = (warnings: readonly string[]) =>
-  Number(/that alone takes (\d+) % of the channel/.exec(warnings.join())?.[1] ?? 0) / 100;
+const shareIn = (warnings: readonly string[]) => Number(/routing: rpl\D*(\d+) %/.exec(warnings.join())?.[1] ?? 0) / 100;
 
 it("tells how much of the air RPL takes on LoRa, about as much as a run measures", () => {
   const { warnings, protocols } = run([]);

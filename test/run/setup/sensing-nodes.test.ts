@@ -59,6 +59,6 @@ describe("more nodes than a log has", () => {
 
   it("are possible, fewer are not", () => {
     expect(() => nodesOf("count: 2")).toThrow(SetupError);
-    expect(() => nodesOf("count: 2")).toThrow("at least 3, the number of nodes");
+    expect(() => nodesOf("count: 2")).toThrow(/^nodes\.count: found 2, expected at least 3\b/);
   });
 });

@@ -91,7 +91,7 @@ describe("a folder", () => {
   it("of which half is there says what is missing", async () => {
     rmSync(join(folder, "tables", "nodes.parquet"));
     const file = join(folder, "tables/nodes.parquet");
-    expect(await failure()).toMatchObject({ file, found: "nothing", expected: "the file that the manifest names" });
+    expect(await failure()).toMatchObject({ file, found: "nothing", expected: expect.stringContaining("manifest") });
     const { "tables/nodes.parquet": _, ...contents } = manifest.contents;
     rewrite({ contents });
     expect((await failure()).expected).toBe("tables/nodes.parquet");

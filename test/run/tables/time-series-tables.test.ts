@@ -40,7 +40,7 @@ describe("courses", () => {
   const spec = (name: string) => ({ name, sensor: name === "gateway" ? undefined : {} }) as NodeSpec;
   const nodes = [spec("a"), spec("gateway"), spec("b")];
   const asked: [readonly number[], number][] = [];
-  const judgement = (trace: Partial<EstimateTrace>): Evaluation => ({
+  const evaluation = (trace: Partial<EstimateTrace>): Evaluation => ({
     metrics: {} as Evaluation["metrics"],
     events: Float64Array.of(1, Number.NaN, 0),
     missedEvents: Float64Array.of(1, Number.NaN, 0),
@@ -55,12 +55,12 @@ describe("courses", () => {
 
   it("have the truth once, and beliefs and events of every protocol, by the nodes' names", () => {
     const truth = [{ node: 2, atS: 1, value: Number.NaN }];
-    const first = judgement({ truth, beliefs: [{ node: 0, atS: 2, value: 5, takenS: 1.5 }] });
+    const first = evaluation({ truth, beliefs: [{ node: 0, atS: 2, value: 5, takenS: 1.5 }] });
     const event = { node: 0, startS: 1, endS: 2, isDetected: false, delayS: Number.NaN };
-    const second = judgement({ truth, events: [event] });
+    const second = evaluation({ truth, events: [event] });
     const courses = buildTimeSeriesTables(nodes, [
-      { protocol: "p", judgement: first },
-      { protocol: "q", judgement: second },
+      { protocol: "p", evaluation: first },
+      { protocol: "q", evaluation: second },
     ]);
     expect(courses).toEqual({
       truth: { node: ["b"], atS: Float64Array.of(1), value: Float64Array.of(Number.NaN) },
@@ -87,7 +87,7 @@ describe("courses", () => {
     const row = (node: number, i: number) => ({ node, atS: i, value: (i * 7919) % 101 });
     const course = (node: number) => range(1000).map((i) => row(node, i));
     const long = {
-      ...judgement({}),
+      ...evaluation({}),
       trace: ([node]: readonly number[]) => ({
         truth: course(node),
         beliefs: course(node).map((one) => ({ ...one, takenS: one.atS })),
@@ -96,7 +96,7 @@ describe("courses", () => {
     };
     const { truth, beliefs } = buildTimeSeriesTables(
       range(30).map((node) => spec(`n${node}`)),
-      range(10).map((i) => ({ protocol: `p${i}`, judgement: long })),
+      range(10).map((i) => ({ protocol: `p${i}`, evaluation: long })),
     );
     const rows = truth.node.length + beliefs.node.length;
     expect(rows).toBeLessThanOrEqual(15_000);

@@ -4,7 +4,7 @@
  */
 
 import { US_PER_S } from "../../../../models/base/units.ts";
-import type { MetricDeclarations } from "../metric-declaration.ts";
+import type { MetricDeclarations } from "../metric-types.ts";
 import type { RunTotals } from "../run-totals.ts";
 
 const meanS =
@@ -18,7 +18,7 @@ export const ENCODING_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "the part of each `latencyS` before the message is published: wake-up, compute and queueing at its source; 0 for a heartbeat",
-    of: ({ record }) => record.encodingLatencyS.quantiles(),
+    compute: ({ record }) => record.encodingLatencyS.quantiles(),
     rows: [
       { at: "mean", label: "encoding latency mean", as: "time" },
       { at: "p50", label: "encoding latency median", as: "time" },
@@ -30,7 +30,7 @@ export const ENCODING_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "part of the mean encoding latency: accelerator wake-up",
-    of: meanS("wakeUp"),
+    compute: meanS("wakeUp"),
     rows: [{ label: "wake-up mean", as: "time" }],
   },
   encodingComputeS: {
@@ -38,7 +38,7 @@ export const ENCODING_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "part of the mean encoding latency: model loading and computation, on the accelerator or the board's processor",
-    of: meanS("compute"),
+    compute: meanS("compute"),
     rows: [{ label: "compute mean", as: "time" }],
   },
   encodingQueueingS: {
@@ -46,7 +46,7 @@ export const ENCODING_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "rest of the mean encoding latency: queueing for the processor or for the protocol (a batch, a connection, an alignment)",
-    of: meanS("queueing"),
+    compute: meanS("queueing"),
     rows: [{ label: "queueing mean", as: "time" }],
   },
   networkLatencyS: {
@@ -54,7 +54,7 @@ export const ENCODING_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "the other part of each `latencyS`: from publication to delivery, with transmit queues, medium access, relays and any work at the receiver",
-    of: ({ record }) => record.networkLatencyS.quantiles(),
+    compute: ({ record }) => record.networkLatencyS.quantiles(),
     rows: [
       { at: "mean", label: "network latency mean", as: "time" },
       { at: "p50", label: "network latency median", as: "time" },
@@ -66,14 +66,14 @@ export const ENCODING_METRICS = {
     unit: "J",
     isOptional: true,
     doc: "of `energyJ`, active and sleep energy of accelerators; `energyByStateJ` has it in `cpu` and `sleep`; `null` where no battery-powered node has one, as the next",
-    of: ({ acceleratorJ }) => acceleratorJ,
+    compute: ({ acceleratorJ }) => acceleratorJ,
     rows: [{ label: "accelerator, within processor and sleep", as: "energy" }],
   },
   acceleratorShare: {
     type: "number",
     isOptional: true,
     doc: "`acceleratorJ` / `energyJ`",
-    of: ({ acceleratorJ, energyJ }) => (acceleratorJ === null || energyJ === 0 ? null : acceleratorJ / energyJ),
+    compute: ({ acceleratorJ, energyJ }) => (acceleratorJ === null || energyJ === 0 ? null : acceleratorJ / energyJ),
     rows: [{ label: "accelerator's share", as: "percent" }],
   },
 } as const satisfies MetricDeclarations<RunTotals>;
@@ -85,7 +85,7 @@ export const INFERENCE_METRICS = {
     type: "number",
     isOptional: true,
     doc: "tokens per second during generation, of all users together; the wait for a machine that was lost counts; `null` without a language model, as the next",
-    of: ({ record, world }) => record.inference.tokensPerS(world.kernel.nowUs),
+    compute: ({ record, world }) => record.inference.tokensPerS(world.kernel.nowUs),
     rows: [{ label: "tokens per second", as: "number" }],
   },
   firstTokenS: {
@@ -93,7 +93,7 @@ export const INFERENCE_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "time to first token: from a question to the first token of its answer",
-    of: ({ record }) => record.inference.firstTokenS.quantiles(),
+    compute: ({ record }) => record.inference.firstTokenS.quantiles(),
     rows: [
       { at: "p50", label: "first token median", as: "time" },
       { at: "max", label: "first token max", as: "time" },
@@ -104,7 +104,7 @@ export const INFERENCE_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "from a question to the last token of its answer, also where the run ends before; `null` where no answer gets beyond its first token",
-    of: ({ record, world }) => record.inference.responseS(world.kernel.nowUs),
+    compute: ({ record, world }) => record.inference.responseS(world.kernel.nowUs),
     rows: [{ label: "whole answer", as: "time" }],
   },
   tokenJ: {
@@ -112,14 +112,14 @@ export const INFERENCE_METRICS = {
     unit: "J",
     isOptional: true,
     doc: "energy of all machines that computed, idle power included, per generated token",
-    of: ({ record, computingJ }) => (record.inference.tokens === 0 ? null : computingJ / record.inference.tokens),
+    compute: ({ record, computingJ }) => (record.inference.tokens === 0 ? null : computingJ / record.inference.tokens),
   },
   answerTokenJ: {
     type: "number",
     unit: "J",
     isOptional: true,
     doc: "the same for each token of a whole answer, its share of the question included, wherever the run ends; `null` where no answer gets beyond its first token",
-    of: ({ record, computingJ, world }) => {
+    compute: ({ record, computingJ, world }) => {
       const { nowUs } = world.kernel;
       const perTokenS = record.inference.responsePerTokenS(nowUs);
       return perTokenS === null ? null : (computingJ * perTokenS * US_PER_S) / (nowUs - (world.spec.warmupUs ?? 0));

@@ -2,46 +2,47 @@
 
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Recovery } from "../fault-recovery.ts";
-import type { MetricDeclarations } from "../metric-declaration.ts";
+import type { MetricDeclarations } from "../metric-types.ts";
 import type { RunTotals } from "../run-totals.ts";
 
 export const DELIVERY_METRICS = {
   deliveries: {
     type: "number",
     doc: "messages delivered to subscribers",
-    of: ({ record }) => record.deliveries,
+    compute: ({ record }) => record.deliveries,
     rows: [{ label: "deliveries", as: "count" }],
   },
   expectedDeliveries: {
     type: "number",
     doc: "pairs of a message, sent or dropped at its source, and a subscriber that it should reach: every subscriber but its origin",
-    of: ({ expectedDeliveries }) => expectedDeliveries,
+    compute: ({ expectedDeliveries }) => expectedDeliveries,
     rows: [{ label: "expected deliveries", as: "count" }],
   },
   deliveryRatio: {
     type: "number",
     isOptional: true,
     doc: "packet delivery ratio (PDR): `deliveries` / `expectedDeliveries`",
-    of: ({ record, expectedDeliveries }) => (expectedDeliveries === 0 ? null : record.deliveries / expectedDeliveries),
+    compute: ({ record, expectedDeliveries }) =>
+      expectedDeliveries === 0 ? null : record.deliveries / expectedDeliveries,
     rows: [{ label: "delivery ratio", as: "percent" }],
   },
   membersReached: {
     type: "number",
     doc: "subscribers that received at least one message",
-    of: ({ record }) => record.reached.size,
+    compute: ({ record }) => record.reached.size,
     rows: [{ label: "subscribers reached", as: "size" }],
   },
   audienceMembers: {
     type: "number",
     doc: "number of subscribers",
-    of: ({ subscribers: members }) => members,
+    compute: ({ subscribers }) => subscribers,
   },
   latencyS: {
     type: "quantiles",
     unit: "s",
     isOptional: true,
     doc: "end-to-end latency, from the sampling time to each delivery; for a message that repeats a sample sent before (a heartbeat), from its publication",
-    of: ({ record }) => record.latencyS.quantiles(),
+    compute: ({ record }) => record.latencyS.quantiles(),
     rows: [
       { at: "mean", label: "latency mean", as: "time" },
       { at: "p50", label: "latency median", as: "time" },
@@ -55,7 +56,7 @@ export const DELIVERY_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "from the first publication of a message to the last subscriber that it reached, one value a message",
-    of: ({ record }) => record.spreadS(),
+    compute: ({ record }) => record.spreadS(),
     rows: [
       { at: "p50", label: "spread median", as: "time" },
       { at: "p99", label: "spread p99", as: "time" },
@@ -66,7 +67,7 @@ export const DELIVERY_METRICS = {
     type: "quantiles",
     isOptional: true,
     doc: "hop count from origin to subscriber",
-    of: ({ record }) => record.hops.quantiles(),
+    compute: ({ record }) => record.hops.quantiles(),
     rows: [
       { at: "mean", label: "hops mean", as: "number" },
       { at: "max", label: "hops max", as: "count" },
@@ -76,7 +77,7 @@ export const DELIVERY_METRICS = {
     type: "quantiles",
     isOptional: true,
     doc: "for hidden states sent with fewer than 16 bits per element: the quantisation error of the received vectors, relative to their norm",
-    of: ({ record }) => record.roundingError.quantiles(),
+    compute: ({ record }) => record.roundingError.quantiles(),
     rows: [
       { at: "mean", label: "rounding error mean", as: "percent" },
       { at: "max", label: "rounding error max", as: "percent" },
@@ -85,19 +86,19 @@ export const DELIVERY_METRICS = {
   duplicates: {
     type: "number",
     doc: "messages that a node received more than once",
-    of: ({ record }) => record.counters.get("duplicate") ?? 0,
+    compute: ({ record }) => record.counters.get("duplicate") ?? 0,
     rows: [{ label: "duplicates heard", as: "events" }],
   },
   losses: {
     type: "counts",
     doc: "frame losses, by cause",
-    of: ({ traffic }) => Object.fromEntries(traffic.losses),
+    compute: ({ traffic }) => Object.fromEntries(traffic.losses),
     rows: [{ label: "lost", as: "events" }],
   },
   facts: {
     type: "counts",
     doc: "protocol counters (`forwarded`, `ttl-expired` …), by name; `resonance list PROTOCOL` explains them",
-    of: ({ record }) => Object.fromEntries(record.counters),
+    compute: ({ record }) => Object.fromEntries(record.counters),
     rows: [{ label: "noted", as: "events" }],
   },
 } as const satisfies MetricDeclarations<RunTotals>;
@@ -106,37 +107,37 @@ export const DELIVERY_METRICS = {
 
 /** Reads a counter; `null` if no direct message was sent. */
 const directCounter =
-  (fact: string) =>
-  ({ record: { counters: facts } }: RunTotals): number | null =>
-    facts.has("message-sent") ? (facts.get(fact) ?? 0) : null;
+  (name: string) =>
+  ({ record: { counters } }: RunTotals): number | null =>
+    counters.has("message-sent") ? (counters.get(name) ?? 0) : null;
 
 export const DIRECT_MESSAGE_METRICS = {
   directMessages: {
     type: "number",
     isOptional: true,
     doc: "messages that users sent to a single node (`messages` of a mesh); `null` where there are none, as the next",
-    of: directCounter("message-sent"),
+    compute: directCounter("message-sent"),
     rows: [{ label: "direct messages", as: "events" }],
   },
   directArrived: {
     type: "number",
     isOptional: true,
     doc: "of these, those that were delivered",
-    of: directCounter("message-arrived"),
+    compute: directCounter("message-arrived"),
     rows: [{ label: "direct messages arrived", as: "percent", per: "directMessages" }],
   },
   directAcknowledged: {
     type: "number",
     isOptional: true,
     doc: "of these, those whose acknowledgement reached the sender",
-    of: directCounter("message-acknowledged"),
+    compute: directCounter("message-acknowledged"),
     rows: [{ label: "direct messages acknowledged", as: "percent", per: "directMessages" }],
   },
   directRepeats: {
     type: "number",
     isOptional: true,
     doc: "retransmissions by their senders",
-    of: directCounter("message-repeated"),
+    compute: directCounter("message-repeated"),
     rows: [{ label: "direct messages repeated", as: "events" }],
   },
   directDelayS: {
@@ -144,7 +145,7 @@ export const DIRECT_MESSAGE_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "latency of direct messages",
-    of: ({ record }) => record.messageDelayS.quantiles(),
+    compute: ({ record }) => record.messageDelayS.quantiles(),
     rows: [
       { at: "p50", label: "direct message delay median", as: "time" },
       { at: "max", label: "direct message delay max", as: "time" },
@@ -160,14 +161,14 @@ export const RECOVERY_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "from the end of a fault (`faults`) until the subscribers had heard from every node with a sensor that is up at the end of the run, at worst; `null` where some were never heard, and where no fault ended within the run. A permanent fault counts as ending when it starts; time during which a node or all gateways are down is excluded",
-    of: ({ recoveryUs: tookUs }) => (tookUs === undefined ? null : tookUs / US_PER_S),
+    compute: ({ recoveryUs }) => (recoveryUs === undefined ? null : recoveryUs / US_PER_S),
     rows: [{ label: "all heard again after a fault", as: "time" }],
   },
   unheardAfterFaults: {
     type: "number",
     isOptional: true,
     doc: "of these nodes, those that were not heard again; `null` where no fault ended within the run",
-    of: ({ unrecovered: unheard }) => unheard ?? null,
+    compute: ({ unrecovered }) => unrecovered ?? null,
     rows: [{ label: "nodes not heard again", as: "events" }],
   },
 } as const satisfies MetricDeclarations<Recovery>;

@@ -1,7 +1,7 @@
 /** Metrics of energy and battery life. */
 
 import { US_PER_S } from "../../../../models/base/units.ts";
-import type { MetricDeclarations } from "../metric-declaration.ts";
+import type { MetricDeclarations } from "../metric-types.ts";
 import type { RunTotals } from "../run-totals.ts";
 
 export const ENERGY_METRICS = {
@@ -9,14 +9,14 @@ export const ENERGY_METRICS = {
     type: "number",
     unit: "J",
     doc: "energy drawn by all battery-powered nodes together, without self-discharge",
-    of: ({ energyJ }) => energyJ,
+    compute: ({ energyJ }) => energyJ,
     rows: [{ label: "total", as: "energy" }],
   },
   energyByStateJ: {
     type: "energyByState",
     unit: "J",
     doc: "the same by state: `sleep`, `cpu`, `transmit`, `receive` (the receiver on because of traffic, and woken for it), `idleListening` (the receiver on without traffic: channel checks, or always on), `parts` (sensors and other parts: `nodes.draws`; left out where there are none)",
-    of: ({ energyByStateJ }) => energyByStateJ,
+    compute: ({ energyByStateJ }) => energyByStateJ,
     rows: [
       { at: "sleep", label: "sleep", as: "energy" },
       { at: "cpu", label: "processor", as: "energy" },
@@ -30,21 +30,21 @@ export const ENERGY_METRICS = {
     type: "number",
     unit: "J",
     doc: "`energyJ` less idle listening",
-    of: ({ energyJ, energyByStateJ }) => energyJ - energyByStateJ.idleListening,
+    compute: ({ energyJ, energyByStateJ }) => energyJ - energyByStateJ.idleListening,
     rows: [{ label: "without idle listening", as: "energy" }],
   },
   busiestTenthJ: {
     type: "number",
     unit: "J",
     doc: "of `energyJ`, what was drawn in the busiest tenth of the run: of 50 parts of equal length, the five that took most",
-    of: ({ record }) => record.energyTimeline.busiestTenthJ,
+    compute: ({ record }) => record.energyTimeline.busiestTenthJ,
   },
   lifeDays: {
     type: "life",
     unit: "d",
     isOptional: true,
     doc: "network lifetime: time until the first node is dead or, with a solar panel, down for the first time (`firstDead`), a tenth of them (`tenthDead`), half of them (`median`); `projected` says whether any of the three is projected from the mean current rather than observed, `atShelfLife` whether any is the shelf life of a battery whose charge would last longer",
-    of: ({ lifeDays }) => lifeDays,
+    compute: ({ lifeDays }) => lifeDays,
     rows: [
       { at: "firstDead", label: "first node dead", as: "number" },
       { at: "tenthDead", label: "10 % dead", as: "number" },
@@ -56,7 +56,7 @@ export const ENERGY_METRICS = {
     unit: "d",
     isOptional: true,
     doc: "the same if idle listening cost nothing",
-    of: ({ lifeWithoutIdleListeningDays }) => lifeWithoutIdleListeningDays,
+    compute: ({ lifeWithoutIdleListeningDays }) => lifeWithoutIdleListeningDays,
     rows: [
       { at: "firstDead", label: "first node dead *", as: "number" },
       { at: "tenthDead", label: "10 % dead *", as: "number" },
@@ -68,33 +68,33 @@ export const ENERGY_METRICS = {
     unit: "d",
     isOptional: true,
     doc: "the same if the unspecified parameters were as unfavourable as in published nodes: the cell and its temperature, the quiescent current of parts, and how long processors stay awake around messages",
-    of: ({ lifeAtWorstDays }) => lifeAtWorstDays,
+    compute: ({ lifeAtWorstDays }) => lifeAtWorstDays,
   },
   deaths: {
     type: "number",
     doc: "nodes that died in the run, warm-up included",
-    of: ({ world }) => world.diedUs.reduce((sum, at) => sum + (at === Number.POSITIVE_INFINITY ? 0 : 1), 0),
+    compute: ({ world }) => world.diedUs.reduce((sum, at) => sum + (at === Number.POSITIVE_INFINITY ? 0 : 1), 0),
     rows: [{ label: "deaths in the run", as: "events" }],
   },
   aliveS: {
     type: "number",
     unit: "s",
     doc: "total uptime of battery-powered nodes: the time in which `energyJ` was drawn",
-    of: ({ aliveUs }) => aliveUs / US_PER_S,
+    compute: ({ aliveUs }) => aliveUs / US_PER_S,
   },
   harvestedJ: {
     type: "number",
     unit: "J",
     isOptional: true,
     doc: "energy that solar panels supplied to nodes and their batteries, excluding the surplus when batteries were full",
-    of: ({ harvestedJ }) => harvestedJ,
+    compute: ({ harvestedJ }) => harvestedJ,
     rows: [{ label: "solar energy", as: "energy" }],
   },
   lowestCharge: {
     type: "number",
     isOptional: true,
     doc: "the minimum state of charge of any battery with a solar panel in the run, warm-up included, as a share of its capacity; batteries are full at first",
-    of: ({ lowestCharge }) => lowestCharge,
+    compute: ({ lowestCharge }) => lowestCharge,
     rows: [{ label: "lowest charge of a battery", as: "percent" }],
   },
   downS: {
@@ -102,7 +102,7 @@ export const ENERGY_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "total time for which nodes with a solar panel were down, because their batteries were empty and not yet recharged",
-    of: ({ downUs }) => (downUs === null ? null : downUs / US_PER_S),
+    compute: ({ downUs }) => (downUs === null ? null : downUs / US_PER_S),
     rows: [{ label: "down, all nodes", as: "time" }],
   },
 } as const satisfies MetricDeclarations<RunTotals>;

@@ -5,7 +5,7 @@
 
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { EvaluationTotals } from "../../estimates/evaluation-totals.ts";
-import type { MetricDeclarations } from "../metric-declaration.ts";
+import type { MetricDeclarations } from "../metric-types.ts";
 import type { RunTotals } from "../run-totals.ts";
 
 export const ESTIMATION_METRICS = {
@@ -13,20 +13,20 @@ export const ESTIMATION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "ground-truth events, counted once for each subscriber that should detect them",
-    of: (totals) => sumDefined(totals.events),
+    compute: (totals) => sumDefined(totals.events),
     rows: [{ label: "events × subscribers", as: "size" }],
   },
   trueEvents: {
     type: "number",
     isOptional: true,
     doc: "the same, each counted once, however many subscribers should detect it",
-    of: (totals) => (sumDefined(totals.events) === null ? null : totals.trueEvents),
+    compute: (totals) => (sumDefined(totals.events) === null ? null : totals.trueEvents),
   },
   missedEvents: {
     type: "number",
     isOptional: true,
     doc: "of `events`, those that the subscriber did not detect",
-    of: (totals) => sumDefined(totals.missedEvents),
+    compute: (totals) => sumDefined(totals.missedEvents),
     rows: [
       { label: "missed events", as: "events" },
       { label: "share of events", as: "percent", per: "events" },
@@ -36,7 +36,7 @@ export const ESTIMATION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "where windows are labelled and there is no `audience.alarm`: of `events`, those from which the subscriber received no reading taken during them, by their end plus `audience.grace`; `null` elsewhere",
-    of: (totals) => {
+    compute: (totals) => {
       const events = sumDefined(totals.events);
       return events !== null && totals.isDeliveryOnly ? events - totals.deliveredEvents : null;
     },
@@ -49,7 +49,7 @@ export const ESTIMATION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "how often a subscriber's estimate entered alarm outside every event",
-    of: (totals) => sumDefined(totals.falseAlarms),
+    compute: (totals) => sumDefined(totals.falseAlarms),
     rows: [{ label: "false alarms", as: "events" }],
   },
   detectionDelayS: {
@@ -57,7 +57,7 @@ export const ESTIMATION_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "from the start of each detected event to its detection, the wait for a sample included",
-    of: (totals) => (sumDefined(totals.missedEvents) === null ? null : totals.detectionsUs.quantiles(US_PER_S)),
+    compute: (totals) => (sumDefined(totals.missedEvents) === null ? null : totals.detectionsUs.quantiles(US_PER_S)),
     rows: [
       { at: "p50", label: "detection delay median", as: "time" },
       { at: "p99", label: "detection delay p99", as: "time" },
@@ -68,7 +68,7 @@ export const ESTIMATION_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "from the end of each detected event until the subscriber cleared the alarm, the next event began or the run ended; for texts and several quantities, until it received anything taken after that end",
-    of: (totals) => (sumDefined(totals.missedEvents) === null ? null : totals.staleUs.quantiles(US_PER_S)),
+    compute: (totals) => (sumDefined(totals.missedEvents) === null ? null : totals.staleUs.quantiles(US_PER_S)),
     rows: [
       { at: "p50", label: "clearing delay median", as: "time" },
       { at: "max", label: "clearing delay max", as: "time" },
@@ -79,7 +79,7 @@ export const ESTIMATION_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "age of information: time since the newest sample known to the subscriber was taken (before the first message: since the first sample)",
-    of: ({ errors: deviation }) => deviation.aoiUs.quantiles(US_PER_S),
+    compute: ({ errors }) => errors.aoiUs.quantiles(US_PER_S),
     rows: [
       { at: "mean", label: "age of information mean", as: "time" },
       { at: "p99", label: "age of information p99", as: "time" },
@@ -90,7 +90,7 @@ export const ESTIMATION_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "age of incorrect information (AoII): time since the estimate was last within `audience.tolerance` of the ground truth; 0 while it is",
-    of: ({ isCompared, errors: deviation }) => (isCompared ? deviation.aoiiUs.quantiles(US_PER_S) : null),
+    compute: ({ isCompared, errors }) => (isCompared ? errors.aoiiUs.quantiles(US_PER_S) : null),
     rows: [
       { at: "mean", label: "AoII mean", as: "time" },
       { at: "p99", label: "AoII p99", as: "time" },
@@ -100,29 +100,29 @@ export const ESTIMATION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "time-weighted RMS error of the estimate against the ground truth, normalised by the range of all nodes' true readings",
-    of: ({ errors: { estimatedUs: knownUs, squareUs }, high, low }) =>
-      knownUs > 0 && high - low > 0 ? Math.sqrt(squareUs / knownUs) / (high - low) : null,
+    compute: ({ errors: { estimatedUs, squareUs }, high, low }) =>
+      estimatedUs > 0 && high - low > 0 ? Math.sqrt(squareUs / estimatedUs) / (high - low) : null,
     rows: [{ label: "RMS error", as: "percent", unit: "% of data range" }],
   },
   unknownShare: {
     type: "number",
     isOptional: true,
     doc: "share of the evaluated time before the first estimate: `nrmse` leaves it out, `aoiS` and `aoiiS` do not",
-    of: ({ errors: { evaluatedUs: judgedUs, estimatedUs: knownUs } }) => (judgedUs > 0 ? 1 - knownUs / judgedUs : null),
+    compute: ({ errors: { evaluatedUs, estimatedUs } }) => (evaluatedUs > 0 ? 1 - estimatedUs / evaluatedUs : null),
     rows: [{ label: "time without estimate", as: "percent" }],
   },
   changes: {
     type: "number",
     isOptional: true,
     doc: "times at which an estimate left the tolerance",
-    of: ({ isCompared, errors: deviation }) => (isCompared ? deviation.changes : null),
+    compute: ({ isCompared, errors }) => (isCompared ? errors.changes : null),
     rows: [{ label: "estimates out of tolerance", as: "events" }],
   },
   unfollowedChanges: {
     type: "number",
     isOptional: true,
     doc: "of these, those that no message corrected: the true value returned by itself, or the run ended",
-    of: ({ isCompared, errors: deviation }) => (isCompared ? deviation.changes - deviation.correctionsUs.length : null),
+    compute: ({ isCompared, errors }) => (isCompared ? errors.changes - errors.correctionsUs.length : null),
     rows: [{ label: "not corrected by a message", as: "events" }],
   },
   changeLatencyS: {
@@ -130,7 +130,7 @@ export const ESTIMATION_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "of the others, from the true change to the message that corrected the estimate",
-    of: ({ isCompared, errors: deviation }) => (isCompared ? deviation.correctionsUs.quantiles(US_PER_S) : null),
+    compute: ({ isCompared, errors }) => (isCompared ? errors.correctionsUs.quantiles(US_PER_S) : null),
     rows: [
       { at: "p50", label: "corrected after median", as: "time" },
       { at: "p99", label: "corrected after p99", as: "time" },
@@ -141,7 +141,7 @@ export const ESTIMATION_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "failure detection delay: from the death of a node until a subscriber detects it",
-    of: ({ failures: notices }) => notices.delaysUs.quantiles(US_PER_S),
+    compute: ({ failures }) => failures.delaysUs.quantiles(US_PER_S),
     rows: [
       { at: "p50", label: "failure detection median", as: "time" },
       { at: "max", label: "failure detection max", as: "time" },
@@ -151,14 +151,14 @@ export const ESTIMATION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "pairs of a dead node and a subscriber that did not detect its death; `null` where no node died",
-    of: ({ failures: notices }) => (notices.delaysUs.length + notices.undetected === 0 ? null : notices.undetected),
+    compute: ({ failures }) => (failures.delaysUs.length + failures.undetected === 0 ? null : failures.undetected),
     rows: [{ label: "deaths undetected", as: "events" }],
   },
   falseDeathNotices: {
     type: "number",
     isOptional: true,
     doc: "how often a subscriber declared a live node dead; `null` where the protocol guarantees no heartbeat and no broker reports lost nodes",
-    of: ({ failures: notices }) => (notices.hasGuarantee ? notices.falsePositives : null),
+    compute: ({ failures }) => (failures.hasGuarantee ? failures.falsePositives : null),
     rows: [{ label: "falsely declared dead", as: "events" }],
   },
 } as const satisfies MetricDeclarations<EvaluationTotals>;
@@ -176,14 +176,14 @@ export const SUPPRESSION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "samples labelled anomalous in the ground truth",
-    of: ({ anomalies }) => anomalies?.samples ?? null,
+    compute: ({ anomalies }) => anomalies?.samples ?? null,
     rows: [{ label: "anomalous samples", as: "size" }],
   },
   missedAnomalousSamples: {
     type: "number",
     isOptional: true,
     doc: "of these, those that their node did not send (where only changes are reported, also those that changed nothing)",
-    of: ({ anomalies }) => anomalies?.missedSamples ?? null,
+    compute: ({ anomalies }) => anomalies?.missedSamples ?? null,
     rows: [
       { label: "anomalous samples not sent", as: "events" },
       { label: "share of samples", as: "percent", per: "anomalousSamples" },
@@ -193,14 +193,14 @@ export const SUPPRESSION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "ground-truth alarm windows with at least one sample",
-    of: ({ anomalies }) => anomalies?.windows ?? null,
+    compute: ({ anomalies }) => anomalies?.windows ?? null,
     rows: [{ label: "alarm windows", as: "size" }],
   },
   missedAnomalousWindows: {
     type: "number",
     isOptional: true,
     doc: "of these, those during which their node sent nothing",
-    of: ({ anomalies }) => anomalies?.missedWindows ?? null,
+    compute: ({ anomalies }) => anomalies?.missedWindows ?? null,
     rows: [
       { label: "windows without a message", as: "events" },
       { label: "share of windows", as: "percent", per: "anomalousWindows" },
@@ -210,7 +210,7 @@ export const SUPPRESSION_METRICS = {
     type: "number",
     isOptional: true,
     doc: "texts sent on the same topic as their node's previous one, in any wording; `null` for readings, and where texts have no topic labels",
-    of: ({ repeats }) => repeats ?? null,
+    compute: ({ repeats }) => repeats ?? null,
     rows: [
       { label: "repeats sent", as: "count" },
       { label: "share of messages", as: "percent", per: "transmissions" },

@@ -3,7 +3,7 @@
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Network } from "../../../../sim/net/network.ts";
 import type { AlignmentRecord } from "../alignment-record.ts";
-import type { MetricDeclarations } from "../metric-declaration.ts";
+import type { MetricDeclarations } from "../metric-types.ts";
 import type { CoherenceRecord } from "../phase-coherence.ts";
 import type { RunRecord } from "../run-record.ts";
 import type { SetUpRecord } from "../setup-overhead.ts";
@@ -15,7 +15,7 @@ export const STARTUP_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "from the start of the run until 95 % of the living nodes had been aligned and 95 % phase-locked, as far as the protocol does either; `null` where it does neither or that never happened, as the next two",
-    of: ({ startup: { completed } }) => (completed === undefined ? null : completed.endUs / US_PER_S),
+    compute: ({ startup: { completed } }) => (completed === undefined ? null : completed.endUs / US_PER_S),
     rows: [{ label: "start-up time", as: "time" }],
   },
   startupBytes: {
@@ -23,7 +23,7 @@ export const STARTUP_METRICS = {
     unit: "B",
     isOptional: true,
     doc: "all bytes on air until then",
-    of: ({ startup: { completed } }) => completed?.bytes ?? null,
+    compute: ({ startup: { completed } }) => completed?.bytes ?? null,
     rows: [{ label: "start-up bytes on air", as: "count" }],
   },
   startupEnergyJ: {
@@ -31,7 +31,7 @@ export const STARTUP_METRICS = {
     unit: "J",
     isOptional: true,
     doc: "all energy that battery-powered nodes drew until then",
-    of: ({ startup: { completed } }) => completed?.energyJ ?? null,
+    compute: ({ startup: { completed } }) => completed?.energyJ ?? null,
     rows: [{ label: "start-up energy", as: "energy" }],
   },
   warmupBytes: {
@@ -39,7 +39,7 @@ export const STARTUP_METRICS = {
     unit: "B",
     isOptional: true,
     doc: "bytes on air during the warm-up, which `bytesOnAir` leaves out; `null` without `warmup`, as the next",
-    of: ({ record }) => record.warmupTraffic?.bytes ?? null,
+    compute: ({ record }) => record.warmupTraffic?.bytes ?? null,
     rows: [{ label: "warm-up bytes on air", as: "count" }],
   },
   warmupEnergyJ: {
@@ -47,7 +47,7 @@ export const STARTUP_METRICS = {
     unit: "J",
     isOptional: true,
     doc: "energy drawn during the warm-up, which `energyJ` leaves out and lifetimes charge once",
-    of: ({ record }) => (record.warmupTraffic === undefined ? null : record.energyTimeline.warmupJ),
+    compute: ({ record }) => (record.warmupTraffic === undefined ? null : record.energyTimeline.warmupJ),
     rows: [{ label: "warm-up energy", as: "energy" }],
   },
 } as const satisfies MetricDeclarations<{ readonly startup: StartupRecord; readonly record: RunRecord }>;
@@ -59,7 +59,7 @@ export const ALIGNMENT_METRICS = {
     type: "number",
     isOptional: true,
     doc: "share of the living nodes that are aligned at the end: their true cosine error is below a tenth of the threshold; `null` without alignment",
-    of: ({ alignment }) => alignment.share,
+    compute: ({ alignment }) => alignment.share,
     rows: [{ label: "nodes aligned at the end", as: "percent" }],
   },
   alignTimeS: {
@@ -67,14 +67,14 @@ export const ALIGNMENT_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "when 95 % of the living nodes were first aligned; `null` where they never were",
-    of: ({ alignment }) => alignment.alignedS,
+    compute: ({ alignment }) => alignment.alignedS,
     rows: [{ label: "95 % aligned after", as: "time" }],
   },
   alignmentError: {
     type: "quantiles",
     isOptional: true,
     doc: "at the end, of each node that has a rotation: the mean cosine distance between a vector that it rotates into the common space and the true one",
-    of: ({ alignment }) => alignment.errorQuantiles(),
+    compute: ({ alignment }) => alignment.errorQuantiles(),
     rows: [
       { at: "p50", label: "cosine error median", as: "number" },
       { at: "max", label: "cosine error max", as: "number" },
@@ -83,7 +83,7 @@ export const ALIGNMENT_METRICS = {
   alignmentErrorByHops: {
     type: "counts",
     doc: "its mean, by the number of hops to the gateway",
-    of: ({ alignment, network }) => alignment.errorByHops((node) => network.nextHopToGateway(node)),
+    compute: ({ alignment, network }) => alignment.errorByHops((node) => network.nextHopToGateway(node)),
     rows: [{ label: "cosine error at hop", as: "number" }],
   },
 } as const satisfies MetricDeclarations<{ readonly alignment: AlignmentRecord; readonly network: Network }>;
@@ -95,7 +95,7 @@ export const COHERENCE_METRICS = {
     type: "number",
     isOptional: true,
     doc: "order parameter: how well the phases of the nodes' oscillators agree at the end: Kuramoto's r = |mean of e^{iφ}|, 1 where locked, near 0 where phases are spread evenly; `null` without phase locking, as the next three",
-    of: ({ snapshots: looks }) => looks.at(-1)?.orderParameter ?? null,
+    compute: ({ snapshots }) => snapshots.at(-1)?.orderParameter ?? null,
     rows: [{ label: "order parameter at the end", as: "number" }],
   },
   lockTimeS: {
@@ -103,7 +103,7 @@ export const COHERENCE_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "when 95 % of the living nodes were first phase-locked by their own criterion; `null` where they never were",
-    of: ({ lockedUs }) => (Number.isNaN(lockedUs) ? null : lockedUs / US_PER_S),
+    compute: ({ lockedUs }) => (Number.isNaN(lockedUs) ? null : lockedUs / US_PER_S),
     rows: [{ label: "95 % locked after", as: "number" }],
   },
   residualJitterUs: {
@@ -111,14 +111,14 @@ export const COHERENCE_METRICS = {
     unit: "µs",
     isOptional: true,
     doc: "from then on, the RMS deviation of the nodes' phases from their mean",
-    of: ({ offsetCount: errors, squaresUs2 }) => (errors === 0 ? null : Math.sqrt(squaresUs2 / errors)),
+    compute: ({ offsetCount, squaresUs2 }) => (offsetCount === 0 ? null : Math.sqrt(squaresUs2 / offsetCount)),
     rows: [{ label: "jitter afterwards", as: "number" }],
   },
   lockedShare: {
     type: "number",
     isOptional: true,
     doc: "share of the living nodes that are phase-locked at the end, by their own criterion",
-    of: ({ lockedShare }) => lockedShare,
+    compute: ({ lockedShare }) => lockedShare,
     rows: [{ label: "nodes locked at the end", as: "percent" }],
   },
 } as const satisfies MetricDeclarations<CoherenceRecord>;
@@ -129,7 +129,7 @@ export const SET_UP_METRICS = {
   setUp: {
     type: "onAir",
     doc: "traffic of joins, handshakes, anchors and probes, with acknowledgements, copies and retries: `frames`, `bytes` (B), `airtimeS` (s); connections of MQTT and registrations of CoAP are not counted here",
-    of: ({ frames, bytes, airtimeUs }) => ({ frames, bytes, airtimeS: airtimeUs / US_PER_S }),
+    compute: ({ frames, bytes, airtimeUs }) => ({ frames, bytes, airtimeS: airtimeUs / US_PER_S }),
     rows: [
       { at: "frames", label: "frames on air", as: "count" },
       { at: "bytes", label: "bytes on air", as: "count" },
@@ -142,7 +142,7 @@ export const SET_UP_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "where encoders differ: from a node's first step towards alignment until it learns that it is aligned; `null` elsewhere, as the next",
-    of: ({ alignmentS }) => alignmentS.quantiles(),
+    compute: ({ alignmentS }) => alignmentS.quantiles(),
     rows: [
       { at: "p50", label: "alignment time median", as: "number" },
       { at: "max", label: "alignment time max", as: "number" },
@@ -152,7 +152,7 @@ export const SET_UP_METRICS = {
     type: "quantiles",
     isOptional: true,
     doc: "Procrustes residual of the aligned spaces at the anchors: 0 is perfect, about 1.4 is random",
-    of: ({ residuals }) => residuals.quantiles(),
+    compute: ({ residuals }) => residuals.quantiles(),
     rows: [
       { at: "p50", label: "residual median", as: "number" },
       { at: "max", label: "residual max", as: "number" },
@@ -163,7 +163,7 @@ export const SET_UP_METRICS = {
     unit: "s",
     isOptional: true,
     doc: "in LoRaWAN: from a device's boot until it has joined the network; `null` where none had to, as the next",
-    of: ({ joinS }) => joinS.quantiles(),
+    compute: ({ joinS }) => joinS.quantiles(),
     rows: [
       { at: "p50", label: "joined after median", as: "time" },
       { at: "max", label: "joined after max", as: "time" },
@@ -173,7 +173,7 @@ export const SET_UP_METRICS = {
     type: "number",
     isOptional: true,
     doc: "devices still sending join requests at the end of the run",
-    of: ({ unjoined }) => unjoined ?? null,
+    compute: ({ unjoined }) => unjoined ?? null,
     rows: [{ label: "not joined at the end", as: "events" }],
   },
 } as const satisfies MetricDeclarations<SetUpRecord>;

@@ -1,65 +1,65 @@
 /** Metrics of traffic: samples, messages, frames and bytes. */
 
 import { US_PER_S } from "../../../../models/base/units.ts";
-import type { MetricDeclarations } from "../metric-declaration.ts";
+import type { MetricDeclarations } from "../metric-types.ts";
 import type { RunTotals } from "../run-totals.ts";
 
 export const TRAFFIC_METRICS = {
   samples: {
     type: "number",
     doc: "sensor samples taken and evaluated by all nodes",
-    of: ({ samples }) => samples,
+    compute: ({ samples }) => samples,
     rows: [{ label: "samples taken", as: "size" }],
   },
   transmissions: {
     type: "number",
     doc: "messages that nodes originated",
-    of: ({ record }) => record.transmissions,
+    compute: ({ record }) => record.transmissions,
     rows: [{ label: "messages originated", as: "count" }],
   },
   droppedAtSource: {
     type: "number",
     doc: "messages that were due but dropped, because their node's queue was full",
-    of: ({ record }) => record.droppedAtSource.reduce((sum, one) => sum + one, 0),
+    compute: ({ record }) => record.droppedAtSource.reduce((sum, one) => sum + one, 0),
     rows: [{ label: "dropped at their source", as: "count" }],
   },
   forwards: {
     type: "number",
     doc: "messages forwarded by nodes that did not originate them",
-    of: ({ record }) => record.counters.get("forwarded") ?? 0,
+    compute: ({ record }) => record.counters.get("forwarded") ?? 0,
     rows: [{ label: "messages forwarded", as: "count" }],
   },
   framesOnAir: {
     type: "number",
     doc: "frames transmitted: data, acknowledgements and polls, retries and repeated copies included; a frame cut short by node death or the end of the run counts in full",
-    of: ({ traffic }) => traffic.frames,
+    compute: ({ traffic }) => traffic.frames,
     rows: [{ label: "frames on air", as: "count" }],
   },
   bytesOnAir: {
     type: "number",
     unit: "B",
     doc: "their bytes, headers of every layer included",
-    of: ({ traffic }) => traffic.bytes,
+    compute: ({ traffic }) => traffic.bytes,
     rows: [{ label: "bytes on air", as: "count" }],
   },
   airtimeS: {
     type: "number",
     unit: "s",
     doc: "their airtime",
-    of: ({ traffic }) => traffic.airtimeUs / US_PER_S,
+    compute: ({ traffic }) => traffic.airtimeUs / US_PER_S,
     rows: [{ label: "airtime", as: "time" }],
   },
   copiesOnAir: {
     type: "number",
     doc: "of the frames, the copies of strobes after the first (low-power listening)",
-    of: ({ traffic }) => traffic.copies,
+    compute: ({ traffic }) => traffic.copies,
     rows: [{ label: "of them repeated copies", as: "count" }],
   },
   bytesByLayer: {
     type: "byLayer",
     unit: "B",
     doc: "`bytesOnAir` by layer: `application`, `transport` (TCP headers), `network` (IPv6 and UDP headers, compressed), `fragmentation`, `link` (what PHY and MAC add), `acknowledgements`, `repetitions` (those copies, whole)",
-    of: ({ traffic }) => traffic.layers.bytesByLayer(),
+    compute: ({ traffic }) => traffic.layers.bytesByLayer(),
     rows: [
       { at: "application", label: "of them application", as: "count" },
       { at: "transport", label: "of them TCP headers", as: "count" },
@@ -74,13 +74,13 @@ export const TRAFFIC_METRICS = {
     type: "byLayer",
     unit: "s",
     doc: "`airtimeS` by layer, in proportion to the bytes of each frame",
-    of: ({ traffic }) => traffic.layers.airtimeByLayerS(),
+    compute: ({ traffic }) => traffic.layers.airtimeByLayerS(),
   },
   channelLoad: {
     type: "load",
     isOptional: true,
     doc: "offered load: share of the run for which a node and all nodes in its range need the channel, including for frames dropped because a queue was full or channel access failed; `mean` over the nodes, and `max`. Above 0.5 a warning is printed",
-    of: ({ load }) => (load === undefined ? null : { mean: load.mean, max: load.max }),
+    compute: ({ load }) => (load === undefined ? null : { mean: load.mean, max: load.max }),
     rows: [
       { at: "mean", label: "channel load mean", as: "percent" },
       { at: "max", label: "channel load max", as: "percent" },

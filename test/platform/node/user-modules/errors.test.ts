@@ -94,7 +94,7 @@ describe("code that does not repeat", () => {
   it.each(["run", "sweep"])("is caught by %s, with the line that draws", async (command) => {
     const gossip = sometimes("Math.random() < 0.5");
     const { stderr } = await calledIn(project({ "gossip.ts": gossip }), command, "./s.yaml");
-    expect(stderr).toMatch(/two digests \([0-9a-f]{16}, [0-9a-f]{16}\) in two runs with one seed/);
+    expect(stderr).toMatch(/two digests \([0-9a-f]{16}, [0-9a-f]{16}\) in two runs/);
     expect(stderr).toContain(`gossip.ts:${lineOf(gossip, "Math.random")} calls Math.random()`);
   });
 
@@ -128,7 +128,7 @@ it("warns of readings that arrive without having been published", async () => {
 
 it("warns where nothing is delivered", async () => {
   const { stdout } = await runOf(gossipWith("host.deliver(", "void ("), "--json");
-  expect(JSON.parse(stdout).warnings.join()).toContain("have to call host.deliver");
+  expect(JSON.parse(stdout).warnings.join()).toContain("call host.deliver");
 });
 
 it("names the user's line also if the module imports the simulator by path", async () => {

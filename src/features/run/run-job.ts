@@ -87,7 +87,7 @@ function logSummaries({ parts }: OpenedRun): readonly string[] {
 /** The returned function never throws, so that the results are shown in any case. */
 async function loadFolderWriter(folder: string, options: PageOptions, onStage: OnStage) {
   const { recordRun } = await import("./run-record.ts");
-  const { buildRunFiles } = await import("./results.ts");
+  const { buildRunFiles } = await import("./run-files.ts");
   const { loadRenderers } = await import("./page-files.ts");
   await loadRenderers();
   return async (run: OpenedRun, simulated: SimulationOutput): Promise<FolderFiles | Error> => {

@@ -38,7 +38,7 @@ it("warns where chance places MeshCore's repeaters", () => {
 
 it("warns that CoAP's timeouts do not suit nodes that hear a gateway only after sending", () => {
   const warned = (radio: string) => runText(FIELD(radio, "{ coap: }")).warnings.join();
-  expect(warned("{ kind: lora, preset: DR5 }")).toContain("coap: the gateway's requests wait here");
+  expect(warned("{ kind: lora, preset: DR5 }")).toContain("coap: the gateway's requests are queued");
   expect(warned("{ kind: lora, preset: DR5, listening: always-on }")).not.toContain("requests wait");
   expect(warned("lora")).not.toContain("requests wait");
 });

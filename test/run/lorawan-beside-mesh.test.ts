@@ -32,7 +32,7 @@ describe("LoRaWAN beside a mesh", () => {
   it("is not where MeshCore runs, whose nodes get at the channel in their own way", () => {
     const { protocols, warnings } = runText(scenario(MESH, "{ meshcore: {}, send-all: {} }"));
     expect(warnings.join()).not.toContain("LoRaWAN");
-    expect(protocols.meshcore.notes.join()).toContain("unless they receive a frame");
+    expect(protocols.meshcore.notes.join()).toContain("only while receiving a frame");
   });
 
   it("encrypts by itself, whatever the scenario asks of others", () => {

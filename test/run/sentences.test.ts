@@ -26,7 +26,7 @@ describe("sentences beside a result", () => {
     expect(compact).toContain("as one TCP segment in one frame");
     const [cut] = said(["nodes.segmentSize=88 B"]);
     expect(cut).toContain(
-      "as 2 TCP segments, each acknowledged before the next, in 2 frames; 9 bytes less, of topic or payload,",
+      "as 2 TCP segments, each acknowledged before the next, in 2 frames; 9 bytes less topic or payload",
     );
   });
 

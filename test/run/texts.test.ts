@@ -55,9 +55,7 @@ describe("a scenario of texts", () => {
     expect(same!.metrics.missedEvents).toBe(0);
     const inFull = outcome(sensor("")).same!.metrics;
     expect(same!.metrics.bytesByLayer.application).toBeLessThan(inFull.bytesByLayer.application!);
-    expect(() => outcome(sensor(""), "protocols.mqtt.only=urgent")).toThrow(
-      "do not know which of their samples are urgent",
-    );
+    expect(() => outcome(sensor(""), "protocols.mqtt.only=urgent")).toThrow("cannot identify which samples are urgent");
   });
 
   it("warns where nothing says which texts are events, with the cure", () => {
@@ -83,7 +81,7 @@ describe("a scenario of texts", () => {
     expect(refusal("protocols.mqtt.kind=send-all", "protocols.mqtt.payload=null")).toMatch(
       /protocols.mqtt: found send-all, whose messages carry single readings.*a protocol that carries these: .*mqtt/,
     );
-    expect(refusal("protocols.same.delta=2")).toContain("write delta: 0 to leave out what is the same");
+    expect(refusal("protocols.same.delta=2")).toContain("write delta: 0 to suppress");
     expect(refusal("encoder={ kind: level-hdc, range: [0, 1] }")).toContain("Use letter-grams");
     const unfit = refusal("encoder=level-hdc");
     expect(unfit).toMatch(/level-hdc, which takes single readings.*encoder: letter-grams, use-lite/);

@@ -12,13 +12,8 @@ export type Batch = "off" | number;
  * The batching delay, or `undefined` if batching is off.
  * @throws ProtocolSettingError if batching is on and the payload has no timestamp
  */
-export function batchUs({
-  batch,
-  payload,
-}: {
-  readonly batch: Batch;
-  readonly payload: PayloadChoice;
-}): number | undefined {
+export function batchUs(settings: { readonly batch: Batch; readonly payload: PayloadChoice }): number | undefined {
+  const { batch, payload } = settings;
   if (batch !== "off" && !hasTimestamp(toPayloadForm(payload)))
     throw new ProtocolSettingError(
       "batched readings need timestamps, and a bare number has none",
@@ -46,7 +41,7 @@ export function batchNotes(
   const full =
     "bytes" in capacity ? `they fill a message of ${capacity.bytes} bytes` : `there are ${capacity.readings} of them`;
   const what = isSymbolic(context) ? "Samples" : "Readings";
-  const wait = `${what} wait up to ${batch / US_PER_S} s to travel together, or until ${full}.`;
+  const wait = `${what} are batched for up to ${batch / US_PER_S} s, or until ${full}.`;
   if (context.alarmOf === undefined) return [wait];
   return [`${wait} They are sent at once when a reading enters or leaves an alarm.`];
 }

@@ -47,8 +47,8 @@ export const DIRECT_MESSAGE_COUNTERS = {
 const PENDING_ACKS_MAX = 8;
 
 interface DirectMessageSourceState {
-  readonly recurrence: PlainData;
-  readonly awaited: readonly (readonly [number, number])[];
+  readonly timer: PlainData;
+  readonly pendingAcks: readonly (readonly [number, number])[];
 }
 
 export class DirectMessageSource {
@@ -62,9 +62,9 @@ export class DirectMessageSource {
   constructor(host: Host, timer: number, intervalUs: number, bytes: number, state?: PlainData) {
     const saved = state as unknown as DirectMessageSourceState | undefined;
     this.#host = host;
-    this.#timer = new PeriodicTimer(host, timer, () => intervalUs, saved?.recurrence);
+    this.#timer = new PeriodicTimer(host, timer, () => intervalUs, saved?.timer);
     this.#bytes = bytes;
-    this.#pendingAcks = new Map(saved?.awaited);
+    this.#pendingAcks = new Map(saved?.pendingAcks);
   }
 
   start(): void {
@@ -96,7 +96,7 @@ export class DirectMessageSource {
   }
 
   snapshot(): PlainData {
-    return { recurrence: this.#timer.snapshot(), awaited: [...this.#pendingAcks] } as unknown as PlainData;
+    return { timer: this.#timer.snapshot(), pendingAcks: [...this.#pendingAcks] } as unknown as PlainData;
   }
 }
 

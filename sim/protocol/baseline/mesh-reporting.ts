@@ -54,7 +54,7 @@ class SemanticChangeFilter implements ChangeFilter {
 }
 
 type SelectorState = {
-  readonly isAwaited: boolean;
+  readonly isForced: boolean;
   readonly filter: PlainData;
 };
 
@@ -67,7 +67,7 @@ class ReadingSelector {
   constructor(filter: ((state?: PlainData) => ChangeFilter) | undefined, state?: PlainData) {
     const saved = state as SelectorState | undefined;
     this.#filter = filter?.(saved?.filter);
-    this.#isForced = saved?.isAwaited ?? true;
+    this.#isForced = saved?.isForced ?? true;
   }
 
   /** See {@link ProtocolNode.scanSamples}. */
@@ -98,11 +98,10 @@ class ReadingSelector {
   }
 
   snapshot(): PlainData {
-    return { isAwaited: this.#isForced, filter: this.#filter?.snapshot() ?? null } satisfies SelectorState;
+    return { isForced: this.#isForced, filter: this.#filter?.snapshot() ?? null } satisfies SelectorState;
   }
 }
 
-/** Formatting of durations for notes and warnings. */
 const US_PER_HOUR = 60 * US_PER_MIN;
 /** Longer intervals are shown in hours. */
 const HOURS_FROM_US = 10 * US_PER_HOUR;

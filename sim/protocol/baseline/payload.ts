@@ -24,8 +24,8 @@ interface SampleCodec {
    * Encodes the sample as the whole payload.
    * @param isText human-readable rather than binary
    */
-  alone(value: number, isText: boolean): Uint8Array;
-  fromAlone(bytes: Uint8Array, isText: boolean): number | undefined;
+  encodeBare(value: number, isText: boolean): Uint8Array;
+  decodeBare(bytes: Uint8Array, isText: boolean): number | undefined;
   /** How much two samples differ, for a deadband. */
   change(a: number, b: number): number;
 }
@@ -52,7 +52,7 @@ export class TextCodec implements SampleCodec {
     return typeof encoded === "string" ? this.#texts.numberOf(encoded) : undefined;
   }
   bytes(value: number): Uint8Array {
-    const text = this.alone(value);
+    const text = this.encodeBare(value);
     const bytes = new Uint8Array(LENGTH_BYTES + text.length);
     new DataView(bytes.buffer).setUint16(0, text.length);
     bytes.set(text, LENGTH_BYTES);
@@ -61,12 +61,12 @@ export class TextCodec implements SampleCodec {
   fromBytes(bytes: Uint8Array): { readonly value: number | undefined; readonly length: number } | undefined {
     if (bytes.length < LENGTH_BYTES) return undefined;
     const length = LENGTH_BYTES + new DataView(bytes.buffer, bytes.byteOffset).getUint16(0);
-    return length > bytes.length ? undefined : { value: this.fromAlone(bytes.subarray(LENGTH_BYTES, length)), length };
+    return length > bytes.length ? undefined : { value: this.decodeBare(bytes.subarray(LENGTH_BYTES, length)), length };
   }
-  alone(value: number): Uint8Array {
+  encodeBare(value: number): Uint8Array {
     return utf8.encode(this.#texts.textOf(value));
   }
-  fromAlone(bytes: Uint8Array): number | undefined {
+  decodeBare(bytes: Uint8Array): number | undefined {
     return this.#texts.numberOf(exactUtf8.decode(bytes));
   }
   change(a: number, b: number): number {
@@ -134,10 +134,10 @@ export class QuantitiesCodec implements SampleCodec {
     const view = new DataView(bytes.buffer, bytes.byteOffset);
     return { value: this.#numberOf(this.#quantities.all.map((_, i) => view.getFloat32(FLOAT32_BYTES * i))), length };
   }
-  alone(value: number, isText: boolean): Uint8Array {
+  encodeBare(value: number, isText: boolean): Uint8Array {
     return isText ? utf8.encode(this.#rounded(value).join()) : this.bytes(value);
   }
-  fromAlone(bytes: Uint8Array, isText: boolean): number | undefined {
+  decodeBare(bytes: Uint8Array, isText: boolean): number | undefined {
     if (isText)
       return this.#numberOf(
         exactUtf8
@@ -201,7 +201,6 @@ type BytesWithJson = Uint8Array & { [JSON_SOURCE]?: object };
 
 const fromUtf8 = new TextDecoder();
 const TIME_BYTES = 6;
-const FLOAT_BYTES = 4;
 
 /** Encodes readings; several become a JSON array or are concatenated in binary. */
 export function encodeReadings(readings: readonly Reading[], format: PayloadFormat): Uint8Array {
@@ -217,7 +216,7 @@ export function encodeReadings(readings: readonly Reading[], format: PayloadForm
 
 function encodeBareValue(value: number, format: PayloadFormat): Uint8Array {
   const isText = format.form === "value";
-  if (format.samples !== undefined) return format.samples.alone(value, isText);
+  if (format.samples !== undefined) return format.samples.encodeBare(value, isText);
   return isText ? utf8Bytes(String(roundForText(value, format.decimals))) : encodeFloat(value);
 }
 
@@ -230,7 +229,7 @@ export function hasTimestamp(form: PayloadForm): boolean {
 export function untimedPayloadValue(value: number, format: PayloadFormat): number | undefined {
   if (hasTimestamp(format.form)) return undefined;
   if (format.samples !== undefined)
-    return format.samples.fromAlone(encodeBareValue(value, format), format.form === "value");
+    return format.samples.decodeBare(encodeBareValue(value, format), format.form === "value");
   return format.form === "float" ? Math.fround(value) : roundForText(value, format.decimals);
 }
 
@@ -274,7 +273,7 @@ function parseReadings(
   if (form === "binary") return parseBinaryReadings(payload, sender, samples);
   if (hasTimestamp(form)) return parseJsonReadings(payload, form, sender, samples);
   const isText = form === "value";
-  const value = samples === undefined ? parseNumber(payload, isText) : samples.fromAlone(payload, isText);
+  const value = samples === undefined ? parseNumber(payload, isText) : samples.decodeBare(payload, isText);
   return [sender === undefined || value === undefined ? undefined : reading(sender, stampOf(sender, value), value)];
 }
 
@@ -293,7 +292,7 @@ function encodeBinary(readings: readonly Reading[], samples: SampleCodec | undef
 }
 
 function encodeFloat(value: number): Uint8Array {
-  const bytes = new Uint8Array(FLOAT_BYTES);
+  const bytes = new Uint8Array(FLOAT32_BYTES);
   new DataView(bytes.buffer).setFloat32(0, value);
   return bytes;
 }
@@ -301,7 +300,7 @@ function encodeFloat(value: number): Uint8Array {
 const NUMBER = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
 
 function parseNumber(payload: Uint8Array, isText: boolean): number | undefined {
-  if (!isText) return payload.length === FLOAT_BYTES ? floatAt(payload, 0) : undefined;
+  if (!isText) return payload.length === FLOAT32_BYTES ? floatAt(payload, 0) : undefined;
   const text = fromUtf8.decode(payload);
   return NUMBER.test(text) ? Number(text) : undefined;
 }
@@ -328,7 +327,7 @@ function parseBinaryReadings(
 }
 
 function parseLeadingFloat(bytes: Uint8Array) {
-  return bytes.length < FLOAT_BYTES ? undefined : { value: floatAt(bytes, 0), length: FLOAT_BYTES };
+  return bytes.length < FLOAT32_BYTES ? undefined : { value: floatAt(bytes, 0), length: FLOAT32_BYTES };
 }
 
 function parseJsonReadings(
@@ -385,12 +384,12 @@ interface PayloadSettings {
  * @throws ProtocolSettingError for a nonzero deadband on texts, or `code` without texts
  */
 export function resolvePayloadFormat(settings: PayloadSettings, context: ProtocolContext): PayloadFormat {
-  const { sensorUnit, texts } = context;
+  const { sensorUnit, texts, quantities } = context;
   if (texts !== undefined && (settings.delta ?? 0) !== 0)
     throw new ProtocolSettingError(
-      "texts are the same or not, and have no difference in size",
+      "texts either match or differ; they have no numeric difference",
       ["delta"],
-      "write delta: 0 to leave out what is the same letter by letter",
+      "write delta: 0 to suppress identical texts",
     );
   const { payload, decimals } = settings;
   if (payload === "code" && texts === undefined)
@@ -400,17 +399,10 @@ export function resolvePayloadFormat(settings: PayloadSettings, context: Protoco
       "write payload: binary",
     );
   const samples =
-    payload === "code" && texts !== undefined ? new TextIndexCodec(texts) : createSampleCodec(context, decimals);
+    texts === undefined
+      ? quantities && new QuantitiesCodec(quantities, decimals)
+      : new (payload === "code" ? TextIndexCodec : TextCodec)(texts);
   return { form: toPayloadForm(payload), decimals, unit: settings.unit ?? sensorUnit ?? "", samples };
-}
-
-/** `undefined` for scalar samples. */
-function createSampleCodec(
-  { texts, quantities }: ProtocolContext,
-  decimals: number | undefined,
-): SampleCodec | undefined {
-  if (texts !== undefined) return new TextCodec(texts);
-  return quantities && new QuantitiesCodec(quantities, decimals);
 }
 
 /** A typical reading for size estimates: a text of median length, or quantities at mid-range. */

@@ -4,7 +4,7 @@ import type { Host, PlainData } from "../../host.ts";
 
 type PeriodicTimerState = {
   readonly sinceUs: number;
-  readonly share: number;
+  readonly fraction: number;
 };
 
 /**
@@ -30,7 +30,7 @@ export class PeriodicTimer {
     this.#timer = timer;
     this.#intervalUs = intervalUs;
     this.#sinceUs = saved?.sinceUs ?? 0;
-    this.#fraction = saved?.share ?? 0;
+    this.#fraction = saved?.fraction ?? 0;
   }
 
   /**
@@ -73,7 +73,7 @@ export class PeriodicTimer {
   }
 
   snapshot(): PlainData {
-    return { sinceUs: this.#sinceUs, share: this.#fraction } satisfies PeriodicTimerState;
+    return { sinceUs: this.#sinceUs, fraction: this.#fraction } satisfies PeriodicTimerState;
   }
 
   #remainingUs(): number {

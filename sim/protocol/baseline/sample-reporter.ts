@@ -26,7 +26,7 @@ export interface SampleReporterSettings {
   /** Idle time after which the last reading is republished, µs; omit if the protocol has its own keep-alive. */
   readonly silenceUs?: number | undefined;
   /** Rate limit and alarm priority; none by default. */
-  readonly pace?: RateLimitSettings;
+  readonly rateLimit?: RateLimitSettings;
   /** Payload size limit, bytes. Batches are also sent on reaching 512 bytes. */
   readonly payloadBytes?: number | undefined;
 }
@@ -44,9 +44,9 @@ type SampleReporterState = {
   readonly last: number | null;
   readonly lastOrdinal: number;
   readonly lastTimestampMs: number;
-  readonly saidMs?: number;
+  readonly lastMonotonicMs?: number;
   readonly batch: readonly PendingReading[];
-  readonly pace?: PlainData;
+  readonly rateLimit?: PlainData;
 };
 
 /** Sink for a sensor on the gateway itself, which needs no transmission. */
@@ -74,13 +74,13 @@ export class SampleReporter {
     this.#settings = settings;
     const saved = state as SampleReporterState | undefined;
     this.#rule = new ReportRule(settings.delta, saved?.last, sampleDistance(settings.format));
-    this.#rateLimiter = new ReportRateLimiter(settings.pace ?? { apartUs: 0 }, host.name, saved?.pace);
+    this.#rateLimiter = new ReportRateLimiter(settings.rateLimit ?? { apartUs: 0 }, host.name, saved?.rateLimit);
     this.#lastOrdinal = saved?.lastOrdinal ?? 0;
     // Wall-clock errors are irrelevant if payloads carry no timestamp.
     this.#timestamps = new TimestampGenerator(
       hasTimestamp(settings.format.form) ? host : {},
       saved?.lastTimestampMs,
-      saved?.saidMs,
+      saved?.lastMonotonicMs,
     );
     this.#batch = [...(saved?.batch ?? [])];
   }
@@ -171,9 +171,9 @@ export class SampleReporter {
       last: this.#rule.snapshot(),
       lastOrdinal: this.#lastOrdinal,
       lastTimestampMs: this.#timestamps.lastMs,
-      saidMs: this.#timestamps.lastMonotonicMs,
+      lastMonotonicMs: this.#timestamps.lastMonotonicMs,
       batch: [...this.#batch],
-      pace: this.#rateLimiter.snapshot(),
+      rateLimit: this.#rateLimiter.snapshot(),
     } satisfies SampleReporterState;
   }
 

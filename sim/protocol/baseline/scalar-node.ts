@@ -21,7 +21,7 @@ export interface ScalarNetwork extends FloodSettings {
   /** Creates a node's report rule, optionally from its snapshot. */
   readonly rule: (state?: PlainData) => ScalarRule;
   /** Rate limit and alarm priority. */
-  readonly pace: RateLimitSettings;
+  readonly rateLimit: RateLimitSettings;
   /** Maximum batching delay, µs; `undefined` disables batching. */
   readonly batchUs: number | undefined;
 }
@@ -32,9 +32,9 @@ export type ScalarState = {
   readonly sentOrdinal: number | null;
   readonly rule: PlainData;
   readonly lastStampMs: number;
-  readonly saidMs?: number;
+  readonly lastMonotonicMs?: number;
   readonly batch: readonly PendingReading[];
-  readonly pace?: PlainData;
+  readonly rateLimit?: PlainData;
   readonly seen: readonly string[];
   readonly relay: PlainData;
 };
@@ -64,11 +64,11 @@ export class ScalarNode extends BaseNode {
     this.#host = host;
     this.#network = network;
     this.#rule = network.rule(state?.rule);
-    this.#rateLimiter = new ReportRateLimiter(network.pace, host.name, state?.pace);
+    this.#rateLimiter = new ReportRateLimiter(network.rateLimit, host.name, state?.rateLimit);
     this.#relay = createRelay(network.route, network, host, scalarCodec, state?.relay);
     this.#duplicates = new DuplicateFilter(host, scalarCodec, network, this.#relay.overhears, state?.seen);
     this.#sentOrdinal = state?.sentOrdinal ?? undefined;
-    this.#timestamps = new TimestampGenerator(host, state?.lastStampMs, state?.saidMs);
+    this.#timestamps = new TimestampGenerator(host, state?.lastStampMs, state?.lastMonotonicMs);
     this.#batch = [...(state?.batch ?? [])];
   }
 
@@ -110,14 +110,12 @@ export class ScalarNode extends BaseNode {
   }
 
   override onTimer(timer: number): void {
-    if (timer === BATCH_TIMER) {
-      this.#sendBatch();
-      return;
-    }
-    if (timer !== HEARTBEAT_TIMER) {
-      this.#relay.onTimer(timer);
-      return;
-    }
+    if (timer === BATCH_TIMER) this.#sendBatch();
+    else if (timer === HEARTBEAT_TIMER) this.#sendHeartbeat();
+    else this.#relay.onTimer(timer);
+  }
+
+  #sendHeartbeat(): void {
     const report = this.#rule.current();
     if (report !== undefined && this.#sentOrdinal !== undefined)
       this.#transmit(report, this.#sentOrdinal, this.#host.clockUs());
@@ -128,16 +126,17 @@ export class ScalarNode extends BaseNode {
       sentOrdinal: this.#sentOrdinal ?? null,
       rule: this.#rule.snapshot(),
       lastStampMs: this.#timestamps.lastMs,
-      saidMs: this.#timestamps.lastMonotonicMs,
+      lastMonotonicMs: this.#timestamps.lastMonotonicMs,
       batch: [...this.#batch],
-      pace: this.#rateLimiter.snapshot(),
+      rateLimit: this.#rateLimiter.snapshot(),
       seen: this.#duplicates.identities,
       relay: this.#relay.snapshot(),
     };
   }
 
-  #deliver({ nodeId, timestampMs, value, perSample, earlier, ...message }: ScalarMessage): void {
-    const hops = hopCount({ nodeId, timestampMs, ...message }, this.#relay.initialTtl);
+  #deliver(message: ScalarMessage): void {
+    const { nodeId, timestampMs, value, perSample, earlier } = message;
+    const hops = hopCount(message, this.#relay.initialTtl);
     for (const one of earlier) this.#host.deliver(nodeId, timestampMs - one.agoMs, one.value, hops);
     this.#host.deliver(nodeId, timestampMs, value, hops, perSample);
   }

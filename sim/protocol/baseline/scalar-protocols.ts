@@ -40,7 +40,7 @@ interface ScalarProtocolOptions {
   readonly batch?: Batch;
   readonly reports?: "changes" | "samples";
   /** Whether messages include the slope. */
-  readonly saysChange?: boolean;
+  readonly hasSlope?: boolean;
 }
 
 /**
@@ -53,7 +53,7 @@ export function buildScalarProtocol(
   rule: (state?: PlainData) => ScalarRule,
   sampleWork: Work,
   context: ProtocolContext,
-  { batch = "off", reports = "changes", saysChange: hasSlope = false }: ScalarProtocolOptions = {},
+  { batch = "off", reports = "changes", hasSlope = false }: ScalarProtocolOptions = {},
 ): Protocol {
   const route = resolveRoute(settings.route, context);
   checkForward(route, settings, context);
@@ -63,7 +63,7 @@ export function buildScalarProtocol(
     heartbeatUs: heartbeatUs(settings, context),
     route,
     rule,
-    pace: rateLimit,
+    rateLimit,
     batchUs: batch === "off" ? undefined : batch,
     identities: new MessageIdTable(),
   };

@@ -74,7 +74,7 @@ function checkedTimerCalls(host: Host): Pick<Host, "setTimer" | "work"> {
       requireArgument(
         sameInstantCount <= SAME_INSTANT_TIMERS_MAX,
         "setTimer",
-        "a delay that lets time pass in a loop of timers",
+        "a delay that advances time in a timer loop",
         delayUs,
       );
       host.setTimer(timer, delayUs);
@@ -99,7 +99,7 @@ function checkedRecordCalls(host: Host, bounds: HostBounds): Pick<Host, "publish
       requireArgument(typeof origin === "string", "deliver", "the name of the measuring node", origin);
       requireArgument(isCount(timestampMs), "deliver", STAMP, timestampMs);
       requireArgument(typeof value === "number", "deliver", "a number as the value", value);
-      requireArgument(isCount(hops), "deliver", "a whole number of hops, 0 if not known", hops);
+      requireArgument(isCount(hops), "deliver", "a whole number of hops, 0 if unknown", hops);
       host.deliver(origin, timestampMs, value, hops, perSample);
     },
   };
@@ -208,7 +208,7 @@ const HANDLER_NAMES = Object.keys(DEFAULT_HANDLERS) as (keyof ProtocolNode)[];
 /** Run-time type check of a node's handlers; returns the problem, if any. */
 function validateHandlers(node: NodeReactions, isRestored: boolean): string | undefined {
   if (typeof node !== "object" || node === null || "then" in node)
-    return "node() has to return the node's reactions at once: { onSample, onFrame, … }";
+    return "node() must return its handlers synchronously: { onSample, onFrame, … }";
   const unknown = Object.keys(node).find((name) => /^on[A-Z]/.test(name) && !(name in DEFAULT_HANDLERS));
   if (unknown !== undefined) return `${unknown} is never called; the handlers are ${HANDLER_NAMES.join(", ")}`;
   const asyncName = HANDLER_NAMES.find((name) => node[name]?.constructor.name === "AsyncFunction");

@@ -13,7 +13,7 @@ import type { Message, MessageCodec, PendingForward, Relay } from "./relay.ts";
 import { defaultHeartbeatUs } from "./report-rate-limit.ts";
 import { TreeRoute } from "./tree-route.ts";
 
-/** Forwarding strategies by scenario name. A new one needs an entry here and a case in {@link relayFor}. */
+/** Forwarding strategies by scenario name. A new one needs an entry here and a case in {@link createRelay}. */
 const forwardCatalogue = {
   flood: { summary: "Flooding: every node rebroadcasts every message once.", parameters: describe({}) },
   probabilistic: {
@@ -255,7 +255,7 @@ export function routeNote(
   const isTree = resolveRoute(route, context) === "tree";
   const routeText = isTree ? "go hop by hop to the gateway" : `are flooded over ${ttl} hops`;
   if (route !== undefined) return `${what} ${routeText}.`;
-  return `${what} ${routeText}, since ${isTree ? "it alone listens" : "others than the gateway listen"} (route).`;
+  return `${what} ${routeText}, since ${isTree ? "it alone listens" : "nodes besides the gateway subscribe"} (route).`;
 }
 
 /** Warns if `forward` has no effect, or if subscribers sleep through floods. */
@@ -268,8 +268,8 @@ export function routeWarnings(
     return sleepingMembers === 0
       ? []
       : [
-          `${sleepingMembers}${nodes === undefined ? "" : ` of ${nodes}`} nodes are to hear what others send, and sleep through floods: write \`leaves: lpl\` under radio (\`leaves: listen\` for a radio of your own), or audience: sink.`,
+          `${sleepingMembers}${nodes === undefined ? "" : ` of ${nodes}`} nodes subscribe to other nodes but sleep through floods: write \`leaves: lpl\` under radio (\`leaves: listen\` for a custom radio), or audience: sink.`,
         ];
   if (forward.kind === "flood") return [];
-  return [`forward: ${forward.kind} changes nothing along a tree. To flood messages, write route: flood.`];
+  return [`forward: ${forward.kind} has no effect on a tree. To flood messages, write route: flood.`];
 }

@@ -29,12 +29,12 @@ import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay, Se
 // zero: protobuf has no field 0, and scalar messages have nonempty names.
 
 /** Identifies a message by origin and timestamp. */
-interface MessageId {
+type MessageId = {
   /** Never empty. */
   readonly nodeId: string;
   /** ms since the Unix epoch, a safe integer. */
   readonly timestampMs: number;
-}
+};
 
 export type GossipControl =
   /** Announces a message. */
@@ -56,7 +56,7 @@ export function encodeControl(control: GossipControl): Uint8Array {
     writer.uint32(CONTROL_MARKER).uint32(KIND).uint32(CODES[control.kind]);
     if (control.kind === "prune") return;
     const { nodeId, timestampMs } = control.message;
-    if (nodeId === "") throw new EventError("no-identity", "A message must name its node.");
+    if (nodeId === "") throw new EventError("no-identity", "A message needs a node name.");
     writer.uint32(NODE_ID).string(requireWellFormed(nodeId));
     if (timestampMs !== 0) writer.uint32(TIMESTAMP).int64(requireSafeInteger(timestampMs));
   });
@@ -87,7 +87,7 @@ function decodeControl(frame: Uint8Array): GossipControl {
     return true;
   });
   if (code === CODES.prune) return Object.freeze({ kind: "prune" });
-  if (code !== CODES.ihave && code !== CODES.graft) throw new EventError("malformed", `There is no control ${code}.`);
+  if (code !== CODES.ihave && code !== CODES.graft) throw new EventError("malformed", `Unknown control code ${code}.`);
   if (nodeId === "") throw new EventError("no-identity", "The message has no node name.");
   const message = Object.freeze({ nodeId, timestampMs });
   return Object.freeze({ kind: code === CODES.ihave ? "ihave" : "graft", message });
@@ -99,7 +99,7 @@ function decodeControl(frame: Uint8Array): GossipControl {
 const MISSING_MAX = 64;
 
 type MissingMessage = {
-  readonly message: { readonly nodeId: string; readonly timestampMs: number };
+  readonly message: MessageId;
   /** Local time of the next GRAFT, µs. */
   readonly dueUs: number;
   /** Announcers not yet asked, in order. */
@@ -126,10 +126,7 @@ class MissingMessages {
 
   /** Local time of the next GRAFT, µs, if any. */
   get dueUs(): number | undefined {
-    return this.#missing.reduce<number | undefined>(
-      (first, { dueUs }) => (first === undefined || dueUs < first ? dueUs : first),
-      undefined,
-    );
+    return this.#missing.length === 0 ? undefined : Math.min(...this.#missing.map(({ dueUs }) => dueUs));
   }
 
   /**
@@ -198,8 +195,8 @@ export interface PlumtreeSettings {
 /** GRAFT timer ID, distinct from those of {@link ForwardQueue} and the heartbeat. */
 export const GRAFT_TIMER = 3;
 
-type CachedMessage = { readonly nodeId: string; readonly timestampMs: number; readonly frame: Uint8Array };
-type PlumtreeForward = PendingForward & { readonly nodeId: string; readonly timestampMs: number };
+type CachedMessage = MessageId & { readonly frame: Uint8Array };
+type PlumtreeForward = PendingForward & MessageId;
 
 export type PlumtreeState = {
   readonly lazy: readonly Address[];

@@ -35,7 +35,7 @@ export function requireSafeInteger(integer: number): number {
 /** @throws EventError `out-of-range` unless 32 bits hold the count */
 export function requireUint32(count: number): number {
   if (!(Number.isInteger(count) && count >= 0 && count <= UINT32_MAX))
-    throw new EventError("out-of-range", `${count} is not a count of 32 bits.`);
+    throw new EventError("out-of-range", `${count} is not a 32-bit count.`);
   return count;
 }
 

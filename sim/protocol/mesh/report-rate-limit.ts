@@ -25,11 +25,6 @@ export type AlarmLimits =
   | { readonly low: number; readonly high: number }
   | { readonly change: number; readonly withinUs: number };
 
-interface RateLimitContext {
-  readonly reportTimes?: ReportTimes;
-  readonly alarmOf?: (node: string) => AlarmLimits | undefined;
-}
-
 export interface RateLimitSettings {
   /** Minimum interval between reports, µs. */
   readonly apartUs: number;
@@ -42,7 +37,7 @@ export interface RateLimitSettings {
  * @param reports only `changes` are rate-limited
  */
 export function rateLimitSettings(
-  { reportTimes, alarmOf }: RateLimitContext,
+  { reportTimes, alarmOf }: { readonly reportTimes?: ReportTimes } & Pick<RateLimitSettings, "alarmOf">,
   reports: "changes" | "samples",
 ): RateLimitSettings {
   return { apartUs: reports === "samples" ? 0 : (reportTimes?.apartUs ?? 0), alarmOf };

@@ -23,7 +23,7 @@ export interface ResonanceNetwork extends FloodSettings {
   readonly heartbeatUs: number | undefined;
   readonly encoder: Encoder;
   /** Rate limit and alarm priority. */
-  readonly pace: RateLimitSettings;
+  readonly rateLimit: RateLimitSettings;
   readonly vectors: StateCodec;
   readonly framing: EventFraming;
   readonly identities: MessageIdTable;
@@ -42,11 +42,11 @@ export type ResonanceState = {
   readonly sent: { readonly components: Uint8Array; readonly ordinal: number } | null;
   readonly isHeld?: boolean;
   readonly lastStampMs: number;
-  readonly saidMs?: number;
+  readonly lastMonotonicMs?: number;
   readonly seen: readonly string[];
   readonly relay: PlainData;
   readonly accepted: readonly Uint8Array[];
-  readonly pace?: PlainData;
+  readonly rateLimit?: PlainData;
 };
 
 /** Heartbeat timer ID; {@link Gossip} uses another. */
@@ -78,13 +78,13 @@ export class ResonanceNode extends BaseNode {
     this.host = host;
     this.network = network;
     this.reference = state?.last ? restoreCodeword(state.last) : undefined;
-    this.rateLimiter = new ReportRateLimiter(network.pace, host.name, state?.pace);
+    this.rateLimiter = new ReportRateLimiter(network.rateLimit, host.name, state?.rateLimit);
     this.relay = createRelay(network.route, network, host, network.framing, state?.relay);
     this.duplicates = new DuplicateFilter(host, network.framing, network, this.relay.overhears, state?.seen);
     this.lastSent = state?.sent ? restoreCodeword(state.sent.components) : undefined;
     this.sentOrdinal = state?.sent?.ordinal ?? 0;
     this.isHeld = state?.isHeld ?? false;
-    this.timestamps = new TimestampGenerator(host, state?.lastStampMs, state?.saidMs);
+    this.timestamps = new TimestampGenerator(host, state?.lastStampMs, state?.lastMonotonicMs);
     this.dedupHistory = network.dedupDepth === 0 ? undefined : (state?.accepted ?? []).map(restoreCodeword);
   }
 
@@ -148,11 +148,11 @@ export class ResonanceNode extends BaseNode {
       sent: this.lastSent === undefined ? null : { components: toBytes(this.lastSent), ordinal: this.sentOrdinal },
       ...(this.isHeld && { isHeld: true }),
       lastStampMs: this.timestamps.lastMs,
-      saidMs: this.timestamps.lastMonotonicMs,
+      lastMonotonicMs: this.timestamps.lastMonotonicMs,
       seen: this.duplicates.identities,
       relay: this.relay.snapshot(),
       accepted: (this.dedupHistory ?? []).map(toBytes),
-      pace: this.rateLimiter.snapshot(),
+      rateLimit: this.rateLimiter.snapshot(),
     };
   }
 

@@ -149,7 +149,7 @@ export function buildResonanceNetwork(settings: Settings, context: ProtocolConte
     seenCache: settings.seenCache,
     heartbeatUs: heartbeatUs(settings, context),
     // The two alarm comparisons are negligible beside encoding and are not charged.
-    pace: rateLimitSettings(context, "changes"),
+    rateLimit: rateLimitSettings(context, "changes"),
     encoder,
     // Bare events carry no space hash.
     vectors: new SharedSpaceCodec(
@@ -202,7 +202,7 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
   const eventBytes = typicalEvent(settings, dimensions, context.epochMs).length;
   const frames = context.datagramFrames?.(eventBytes) ?? 1;
   return [
-    `A state travels as a vector of ${qualifier}${packings[vector].byteLength(dimensions, dimensions)} bytes (${vector}).`,
+    `A state is sent as a vector of ${qualifier}${packings[vector].byteLength(dimensions, dimensions)} bytes (${vector}).`,
     ...thresholdNotes(settings.threshold, encoder, context),
     routeNote("States", settings, context),
     ...(semanticDedup > 0 ? ["Semantic dedup lets one node's alarm suppress another's."] : []),

@@ -60,7 +60,7 @@ const META_VALUE = fieldTag(2, LENGTH_DELIMITED);
  * @throws EventError `too-long`, `no-identity`, `out-of-range`, or `malformed` (ill-formed text, duplicate key)
  */
 export function encodeEvent(event: EventContent): Uint8Array {
-  if (event.nodeId === "") throw new EventError("no-identity", "An event must name its node.");
+  if (event.nodeId === "") throw new EventError("no-identity", "An event needs a node name.");
   const meta = sortedByKey(event.meta ?? NO_META);
   for (let i = 1; i < meta.length; i++)
     if (meta[i][0] === meta[i - 1][0]) throw new EventError("malformed", `The key "${meta[i][0]}" is given twice.`);

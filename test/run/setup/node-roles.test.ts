@@ -248,7 +248,7 @@ describe("floods beside leaves that sleep", () => {
 
   it("are said not to reach them, with a way out that works", () => {
     const asleep = heard("", "all", "{ send-all: }");
-    expect(asleep.said).toContain("send-all: 2 of 5 nodes are to hear what others send, and sleep through floods");
+    expect(asleep.said).toContain("send-all: 2 of 5 nodes subscribe to other nodes but sleep through floods");
     expect(asleep.share).toBeLessThan(0.7);
     const awake = heard(", leaves: lpl, ccaThreshold: 0 dB", "all", "{ send-all: }");
     expect(awake.said).not.toContain("sleep through");

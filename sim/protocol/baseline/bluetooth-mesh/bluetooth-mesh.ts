@@ -47,7 +47,7 @@ const parameters = describe({
   relays: nodeSelectionSetting(
     "Nodes that forward messages, and therefore always listen.",
     "100 %",
-    "own choice: any node that need not sleep can relay; which do is set when a network is installed",
+    "own choice: any node that need not sleep can relay; relays are chosen at installation",
   ),
   ttl: {
     type: "integer",

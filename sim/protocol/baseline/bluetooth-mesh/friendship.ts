@@ -22,7 +22,7 @@ const RESPONSE_TRANSMIT = { times: 1, interval: 20_000 };
 interface FriendQueue {
   readonly neighbour: Address;
   readonly address: number;
-  readonly turn: number;
+  readonly fsn: number;
   readonly waiting: readonly Uint8Array[];
   /** The last response, repeated until acknowledged. */
   readonly answer: Uint8Array | null;
@@ -58,13 +58,13 @@ export class Friend {
     }
   }
 
-  onPoll(neighbour: Address, { from, turn: fsn }: Poll): void {
+  onPoll(neighbour: Address, { from, fsn }: Poll): void {
     const existing = this.#queues.get(neighbour);
     // Each poll is sent twice; ignore the copy.
     if (existing !== undefined && existing.dueUs > 0) return;
-    const queue = existing ?? { neighbour, address: from, turn: fsn, waiting: [], answer: null, dueUs: 0 };
-    const answer = queue.turn === fsn ? queue.answer : null;
-    this.#update(queue, { turn: fsn, answer, dueUs: this.#host.clockUs() + RESPONSE_DELAY_US });
+    const queue = existing ?? { neighbour, address: from, fsn, waiting: [], answer: null, dueUs: 0 };
+    const answer = queue.fsn === fsn ? queue.answer : null;
+    this.#update(queue, { fsn, answer, dueUs: this.#host.clockUs() + RESPONSE_DELAY_US });
     this.#armTimer();
   }
 
@@ -111,7 +111,7 @@ type Phase = "asleep" | "asking" | "waiting" | "listening";
 
 type LowPowerState = {
   readonly phase: Phase;
-  readonly turn: number;
+  readonly fsn: number;
   readonly attempts: number;
   /** Number of Friends abandoned. */
   readonly abandonedCount: number;
@@ -130,7 +130,7 @@ export class LowPowerNode {
     this.#bearer = bearer;
     this.#address = address;
     this.#intervalUs = intervalUs;
-    this.#state = (state as LowPowerState | undefined) ?? { phase: "asleep", turn: 0, attempts: 0, abandonedCount: 0 };
+    this.#state = (state as LowPowerState | undefined) ?? { phase: "asleep", fsn: 0, attempts: 0, abandonedCount: 0 };
   }
 
   /** Starts with a random offset, to desynchronise nodes. */
@@ -158,7 +158,7 @@ export class LowPowerNode {
 
   /** @param isMessage more may be queued, so poll again at once */
   onResponse(isMessage: boolean): void {
-    this.#state = { ...this.#state, attempts: 0, turn: 1 - this.#state.turn };
+    this.#state = { ...this.#state, attempts: 0, fsn: 1 - this.#state.fsn };
     this.#sleep(isMessage ? 0 : this.#intervalUs);
   }
 
@@ -175,7 +175,7 @@ export class LowPowerNode {
   #poll(): void {
     const friend = this.#friend();
     if (friend === undefined) return;
-    const poll = encodePoll({ from: this.#address, turn: this.#state.turn });
+    const poll = encodePoll({ from: this.#address, fsn: this.#state.fsn });
     if (this.#bearer.add(poll, POLL_TRANSMIT, false, friend)) this.#state = { ...this.#state, phase: "asking" };
     else this.#sleep(POLL_RETRY_US);
   }

@@ -96,7 +96,7 @@ export interface Poll {
   /** Address of the polling node. */
   readonly from: number;
   /** FSN, 0 or 1; unchanged if the last response was lost. */
-  readonly turn: number;
+  readonly fsn: number;
 }
 
 function encodeControl(bytes: number, opcode: number): Uint8Array {
@@ -109,7 +109,7 @@ function encodeControl(bytes: number, opcode: number): Uint8Array {
 const isControlMessage = (frame: Uint8Array, bytes: number, opcode: number) =>
   frame.length === bytes && frame[1] === CONTROL && frame[OPCODE_OFFSET] === opcode;
 
-export function encodePoll({ from, turn: fsn }: Poll): Uint8Array {
+export function encodePoll({ from, fsn }: Poll): Uint8Array {
   const frame = encodeControl(POLL_BYTES, POLL);
   new DataView(frame.buffer).setUint16(5, from);
   frame[OPCODE_OFFSET + 1] = fsn;
@@ -119,7 +119,7 @@ export function encodePoll({ from, turn: fsn }: Poll): Uint8Array {
 /** Decodes a Friend Poll; `undefined` for any other frame. */
 export function decodePoll(frame: Uint8Array): Poll | undefined {
   if (!isControlMessage(frame, POLL_BYTES, POLL)) return undefined;
-  return { from: (frame[5]! << 8) | frame[6]!, turn: frame[OPCODE_OFFSET + 1]! & 1 };
+  return { from: (frame[5]! << 8) | frame[6]!, fsn: frame[OPCODE_OFFSET + 1]! & 1 };
 }
 
 /** Encodes a Friend Update, which signals an empty queue. */

@@ -2,7 +2,7 @@
 
 import type { Values } from "../../../../models/base/parameters.ts";
 import { describe } from "../../../../models/base/parameters.ts";
-import { US_PER_S } from "../../../../models/base/units.ts";
+import { US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
@@ -13,7 +13,6 @@ import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { recoverTimestamp } from "../reading-timestamps.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
-import type { SampleReporterSettings } from "../sample-reporter.ts";
 import { NULL_SINK, ReportingNode } from "../sample-reporter.ts";
 import type { CoapMessage } from "./message.ts";
 import {
@@ -36,11 +35,6 @@ import { CoapServerNode } from "./server-node.ts";
 
 // The CoAP gateway: a resource directory for node registrations, and a client that observes each node.
 
-export interface GatewaySettings extends SampleReporterSettings {
-  /** Path of the nodes' resource, without a leading slash. */
-  readonly path: string;
-}
-
 type GatewayState = {
   readonly nextId: number;
   readonly reporter: PlainData;
@@ -57,10 +51,10 @@ class CoapGatewayNode extends ReportingNode {
   readonly #observations: Map<Address, Observation>;
   #nextId: number;
 
-  constructor(host: Host, settings: GatewaySettings, state?: PlainData) {
+  constructor(host: Host, settings: ServerSettings, state?: PlainData) {
     const saved = state as GatewayState | undefined;
     super(host, settings, saved?.reporter);
-    this.#resource = { path: settings.path, format: settings.format };
+    this.#resource = settings;
     this.#nextId = saved?.nextId ?? 0;
     this.#observations = new Map(
       saved?.observations.map(([node, observation]) => [
@@ -195,7 +189,6 @@ const COAP_PARAMETERS = describe({
 
 export type CoapValues = Values<typeof COAP_PARAMETERS>;
 
-const DAY_US = 86_400 * US_PER_S;
 /** Encodes to two bytes, like most Observe values. */
 const TYPICAL_SEQUENCE = 1000;
 /** Segments of unreserved characters (RFC 3986 §2.3), which need no escape in links. */
@@ -220,7 +213,7 @@ function requireGatewaySink({ audience, gateways }: ProtocolContext): void {
     throw new ProtocolSettingError(
       "CoAP nodes are observed by their gateway, so readings reach no other node",
       [],
-      "write audience: sink, or take mqtt",
+      "write audience: sink, or use mqtt",
     );
   if (gateways === 0)
     throw new ProtocolSettingError(
@@ -234,7 +227,7 @@ function resolveServerSettings(values: CoapValues, context: ProtocolContext): Se
   const { path, confirmable, delta, queueMessages } = values;
   if (!PATH.test(path))
     throw new ProtocolSettingError(
-      `the path "${path}" is not made of letters, digits and . _ ~ - with single slashes between`,
+      `the path "${path}" must consist of letters, digits and . _ ~ - separated by single slashes`,
       ["path"],
       "write sensors/reading, for example",
     );
@@ -242,7 +235,7 @@ function resolveServerSettings(values: CoapValues, context: ProtocolContext): Se
   const maxAgeS = Math.floor(maxSilenceUs(values, context) / US_PER_S);
   const rateLimit = rateLimitSettings(context, delta === undefined ? "samples" : "changes");
   return {
-    pace: rateLimit,
+    rateLimit,
     path,
     confirmable,
     delta,
@@ -264,14 +257,14 @@ function notes(values: CoapValues, context: ProtocolContext): string[] {
 function warnings(_values: CoapValues, { hearsAfterSending }: ProtocolContext): string[] {
   if (hearsAfterSending !== true) return [];
   return [
-    "the gateway's requests wait here until a node has sent something, one after each transmission, while CoAP repeats them after 2 to 3 s (RFC 7252), which fills the channel and loses readings. Devices that fetch what waits with an empty frame, as LoRaMac-node's do, are not modelled.",
+    "the gateway's requests are queued until a node transmits, one per transmission, while CoAP retransmits them after 2 to 3 s (RFC 7252), which congests the channel and loses readings. Devices that fetch queued downlinks with an empty frame, as LoRaMac-node does, are not modelled.",
   ];
 }
 
 /** Longest gap between a live node's messages; batches may be up to twice the batching delay apart. */
 function maxSilenceUs({ maxAge, batch }: CoapValues, context: ProtocolContext): number {
-  const maxUs = maxAge ?? defaultHeartbeatUs(context) ?? DAY_US;
-  return Math.min(batch === "off" ? maxUs : Math.max(maxUs, 2 * batch), DAY_US);
+  const maxUs = maxAge ?? defaultHeartbeatUs(context) ?? US_PER_DAY;
+  return Math.min(batch === "off" ? maxUs : Math.max(maxUs, 2 * batch), US_PER_DAY);
 }
 
 /** Describes a typical report's size and frame count. */

@@ -139,7 +139,7 @@ const TWO_BYTES = { nibble: 14, from: 269 };
  * @throws RangeError if the token exceeds 8 bytes
  */
 export function encodeMessage({ type, code, id, token, options, payload }: CoapMessage): Uint8Array {
-  if (token.length > TOKEN_BYTES_MAX) throw new RangeError(`A token has up to 8 bytes, not ${token.length}.`);
+  if (token.length > TOKEN_BYTES_MAX) throw new RangeError(`A token has at most 8 bytes, not ${token.length}.`);
   const bytes = [(VERSION << 6) | (TYPES.indexOf(type) << 4) | token.length, code, id >>> 8, id & 0xff, ...token];
   let previous = 0;
   for (const { number, value } of options.toSorted((a, b) => a.number - b.number)) {

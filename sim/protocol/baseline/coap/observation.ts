@@ -3,6 +3,7 @@
  * timeout.
  */
 
+import { isSameBytes } from "../../../../models/base/bytes.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
 import { decodeReadings, type PayloadFormat, type Reading } from "../payload.ts";
@@ -21,8 +22,6 @@ import {
 } from "./message.ts";
 import { REGISTRATION_LIFETIME_US } from "./resource-directory.ts";
 
-export type ObservationCounter = "duplicate" | "outdated" | "malformed" | "given-up";
-
 /** Services that the gateway provides. */
 export interface ObservationPort extends ExchangePort {
   clockUs(): number;
@@ -30,7 +29,7 @@ export interface ObservationPort extends ExchangePort {
   deliver(reading: Reading): void;
   /** Timestamp of a bare value, ms; see `recoverTimestamp`. */
   timestampFor(origin: string, value: number, afterMs: number): number;
-  note(fact: ObservationCounter): void;
+  note(counter: "duplicate" | "outdated" | "malformed" | "given-up"): void;
 }
 
 /** The observed resource and its payload format. */
@@ -49,11 +48,11 @@ interface ObservationState {
   newest?: { readonly sequence: number; readonly atUs: number } | null;
   newestMs: number;
   /** Timestamp ranges of the most recently accepted notifications. */
-  taken?: readonly (readonly [fromMs: number, toMs: number])[];
+  recentRanges?: readonly (readonly [fromMs: number, toMs: number])[];
   /** Max-Age of the last reading. */
   maxAgeUs: number;
   /** Doubles with each failed request since the last notification. */
-  patience: number;
+  backoffFactor: number;
 }
 
 /** Our choice: while retransmitting a notification, a node sends no others except responses to requests. */
@@ -67,7 +66,7 @@ export class Observation {
   readonly #resource: ObservedResource;
   readonly #port: ObservationPort;
   readonly #exchange: ConfirmableExchange;
-  readonly #s: ObservationState;
+  readonly #state: ObservationState;
 
   private constructor(
     resource: ObservedResource,
@@ -77,7 +76,7 @@ export class Observation {
   ) {
     this.#resource = resource;
     this.#port = port;
-    this.#s = state;
+    this.#state = state;
     this.#exchange = new ConfirmableExchange(port, exchange);
   }
 
@@ -90,7 +89,7 @@ export class Observation {
       registrationId: -1,
       newestMs: Number.MIN_SAFE_INTEGER,
       maxAgeUs: DEFAULT_MAX_AGE_S * US_PER_S,
-      patience: 1,
+      backoffFactor: 1,
     });
   }
 
@@ -100,7 +99,7 @@ export class Observation {
   }
 
   get endpoint(): string {
-    return this.#s.endpoint;
+    return this.#state.endpoint;
   }
 
   /** Restarts the timers after a reboot. */
@@ -114,10 +113,10 @@ export class Observation {
    * @param id the registration's message ID
    */
   onRegistration(id: number): void {
-    if (id === this.#s.registrationId) return;
-    this.#s.registrationId = id;
-    this.#s.registeredUs = this.#port.clockUs();
-    this.#s.newest = null;
+    if (id === this.#state.registrationId) return;
+    this.#state.registrationId = id;
+    this.#state.registeredUs = this.#port.clockUs();
+    this.#state.newest = null;
     this.#sendObserveRequest();
   }
 
@@ -131,8 +130,7 @@ export class Observation {
 
   /** Handles a notification; returns false if its token does not match. */
   onNotification(message: CoapMessage): boolean {
-    const { token } = this.#s;
-    if (message.token.length !== token.length || message.token.some((byte, i) => byte !== token[i])) return false;
+    if (!isSameBytes(message.token, this.#state.token)) return false;
     // A separate response also ends the request's retransmission (RFC 7252 §5.2.2).
     this.#exchange.end();
     this.#processResponse(message);
@@ -144,35 +142,35 @@ export class Observation {
     if (this.#exchange.isBusy) {
       if (this.#exchange.retransmit()) return true;
       this.#port.note("given-up");
-      this.#s.patience *= 2;
+      this.#state.backoffFactor *= 2;
       this.#armTimeout();
       return true;
     }
-    if (this.#port.clockUs() - this.#s.registeredUs > REGISTRATION_LIFETIME_US) return false;
+    if (this.#port.clockUs() - this.#state.registeredUs > REGISTRATION_LIFETIME_US) return false;
     this.#sendObserveRequest();
     return true;
   }
 
   snapshot(): PlainData {
-    return { ...this.#s, exchange: this.#exchange.snapshot() };
+    return { ...this.#state, exchange: this.#exchange.snapshot() };
   }
 
   #sendObserveRequest(): void {
     const options = [uintOption(OPTION.observe, 0), ...pathOptions(this.#resource.path)];
-    this.#exchange.begin({ ...request(CODE.get, this.#port.nextId(), options), token: this.#s.token });
+    this.#exchange.begin({ ...request(CODE.get, this.#port.nextId(), options), token: this.#state.token });
   }
 
   /** Waits for Max-Age plus the retransmission time, doubled after each failed request. */
   #armTimeout(): void {
-    this.#port.startTimer((this.#s.maxAgeUs + MAX_TRANSMIT_WAIT_US) * this.#s.patience);
+    this.#port.startTimer((this.#state.maxAgeUs + MAX_TRANSMIT_WAIT_US) * this.#state.backoffFactor);
   }
 
   #processResponse(message: CoapMessage): void {
-    this.#s.patience = 1;
-    this.#s.maxAgeUs = (readUintOption(message, OPTION.maxAge) ?? DEFAULT_MAX_AGE_S) * US_PER_S;
+    this.#state.backoffFactor = 1;
+    this.#state.maxAgeUs = (readUintOption(message, OPTION.maxAge) ?? DEFAULT_MAX_AGE_S) * US_PER_S;
     this.#armTimeout();
-    const readings = decodeReadings(message.payload, this.#resource.format, this.#s.endpoint, (origin, value) =>
-      this.#port.timestampFor(origin, value, this.#s.newestMs),
+    const readings = decodeReadings(message.payload, this.#resource.format, this.#state.endpoint, (origin, value) =>
+      this.#port.timestampFor(origin, value, this.#state.newestMs),
     );
     if (readings === undefined) {
       this.#port.note("malformed");
@@ -183,15 +181,15 @@ export class Observation {
     const accepted = readings.filter((reading) => this.#deliverIfNew(reading, freshness));
     if (accepted.length > 0) {
       const times = [accepted[0]!.timestampMs, accepted.at(-1)!.timestampMs] as const;
-      this.#s.taken = [...(this.#s.taken ?? []).slice(1 - RECENT_NOTIFICATIONS), times];
+      this.#state.recentRanges = [...(this.#state.recentRanges ?? []).slice(1 - RECENT_NOTIFICATIONS), times];
     }
     if (sequence !== undefined && (freshness === "newer" || accepted.length > 0))
-      this.#s.newest = { sequence, atUs: this.#port.clockUs() };
+      this.#state.newest = { sequence, atUs: this.#port.clockUs() };
   }
 
   /** Orders a notification by its Observe value. A plain response, which has none, counts as newer. */
   #classifyFreshness(sequence: number | undefined): "newer" | "older" | "unknown" {
-    const { newest } = this.#s;
+    const { newest } = this.#state;
     if (sequence === undefined || !newest || isAhead(sequence, newest.sequence)) return "newer";
     return this.#port.clockUs() - newest.atUs > SEQUENCE_VALIDITY_US ? "unknown" : "older";
   }
@@ -202,8 +200,8 @@ export class Observation {
    */
   #deliverIfNew(reading: Reading, freshness: "newer" | "older" | "unknown"): boolean {
     const { timestampMs } = reading;
-    const { newestMs, taken: accepted = [] } = this.#s;
-    const isKnown = () => accepted.some(([fromMs, toMs]) => timestampMs >= fromMs && timestampMs <= toMs);
+    const { newestMs, recentRanges = [] } = this.#state;
+    const isKnown = () => recentRanges.some(([fromMs, toMs]) => timestampMs >= fromMs && timestampMs <= toMs);
     const isNew =
       freshness === "newer"
         ? timestampMs > newestMs || (timestampMs < newestMs && !isKnown())
@@ -212,7 +210,7 @@ export class Observation {
       this.#port.note(timestampMs === newestMs ? "duplicate" : "outdated");
       return false;
     }
-    this.#s.newestMs = timestampMs;
+    this.#state.newestMs = timestampMs;
     this.#port.deliver(reading);
     return true;
   }

@@ -19,11 +19,6 @@ export const DIRECTORY_PATH = "rd";
 const ENDPOINT_QUERY = "ep=";
 /** Default registration lifetime: 25 hours (RFC 9176 §5). */
 export const REGISTRATION_LIFETIME_US = 90_000_000_000;
-/** One notification a day must be confirmable (RFC 7641 §4.5); registrations are renewed as often. */
-export const DAY_US = 86_400_000_000;
-/** Our choice: a regular notification this close to the deadline is made confirmable, which saves an extra one. */
-export const CONFIRM_EARLY_US = 3_600_000_000;
-
 const utf8 = new TextEncoder();
 
 /** Builds the request that registers a node's resource as observable (RFC 7641 §6). */

@@ -6,7 +6,7 @@
  * resends its last reading.
  */
 
-import { US_PER_S } from "../../../../models/base/units.ts";
+import { US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
 import type { Host, PlainData } from "../../../host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
 import type { PayloadSink, SampleReporterSettings } from "../sample-reporter.ts";
@@ -27,67 +27,9 @@ import {
 } from "./message.ts";
 import type { ContentSettings } from "./notification.ts";
 import { buildNotification, contentResponse } from "./notification.ts";
-import { buildRegistration, CONFIRM_EARLY_US, DAY_US } from "./resource-directory.ts";
+import { buildRegistration } from "./resource-directory.ts";
 
-// Bounded queue of readings awaiting notification, plus the resource's latest value.
-
-type ReadingQueueState = {
-  readonly waiting: readonly Uint8Array[];
-  readonly latest: Uint8Array | null;
-};
-
-class ReadingQueue {
-  readonly #limit: number;
-  readonly #queue: Uint8Array[];
-  #latest: Uint8Array | undefined;
-
-  constructor(limit: number, state?: PlainData) {
-    const saved = state as ReadingQueueState | undefined;
-    this.#limit = limit;
-    this.#queue = [...(saved?.waiting ?? [])];
-    this.#latest = saved?.latest ?? undefined;
-  }
-
-  /** The newest reading, sent or not. */
-  get latest(): Uint8Array | undefined {
-    return this.#latest;
-  }
-
-  /** Whether any reading is unsent. */
-  get hasPending(): boolean {
-    return this.#queue.length > 0;
-  }
-
-  /** Appends a reading. Returns false if the oldest was dropped, since observers want the newest state. */
-  add(reading: Uint8Array): boolean {
-    this.#latest = reading;
-    this.#queue.push(reading);
-    return this.#enforceLimit();
-  }
-
-  take(): Uint8Array | undefined {
-    return this.#queue.shift();
-  }
-
-  /** Requeues an undelivered reading; returns false if there is no room. */
-  requeue(reading: Uint8Array): boolean {
-    this.#queue.unshift(reading);
-    return this.#enforceLimit();
-  }
-
-  snapshot(): PlainData {
-    return { waiting: [...this.#queue], latest: this.#latest ?? null } satisfies ReadingQueueState;
-  }
-
-  #enforceLimit(): boolean {
-    if (this.#queue.length <= this.#limit) return true;
-    this.#queue.shift();
-    return false;
-  }
-}
-
-// Configuration shared by all CoAP nodes.
-
+/** Configuration shared by all CoAP nodes. */
 export interface ServerSettings extends SampleReporterSettings, ContentSettings {
   /** Path of the resource, without a leading slash. */
   readonly path: string;
@@ -95,11 +37,15 @@ export interface ServerSettings extends SampleReporterSettings, ContentSettings 
   readonly queueReadings: number;
 }
 
+/** One notification a day must be confirmable (RFC 7641 §4.5). Our choice: one this close to the deadline is, which saves an extra one. */
+const CONFIRM_EARLY_US = 3_600_000_000;
 /** Spacing of non-confirmable notifications until an RTT is measured (RFC 7641 §4.5.1). */
 const INITIAL_RTT_US = 3_000_000;
 
 interface ServerState {
   nextId: number;
+  /** The newest reading, sent or not. */
+  latest: Uint8Array | null;
   /** The observer's token, or `null`. */
   observer: Uint8Array | null;
   /** Observe value of the last notification. */
@@ -128,6 +74,7 @@ interface ServerState {
 
 const INITIAL_SERVER_STATE: ServerState = {
   nextId: 0,
+  latest: null,
   observer: null,
   sequence: 0,
   inFlight: null,
@@ -146,25 +93,26 @@ const INITIAL_SERVER_STATE: ServerState = {
 type ServerSnapshot = {
   readonly server: ServerState;
   readonly reporter: PlainData;
-  readonly readings: PlainData;
+  readonly queue: readonly Uint8Array[];
   readonly exchange: PlainData;
 };
 
-const SERVER_TIMERS = { exchange: 0, silence: 1, pace: 2 } as const;
+const SERVER_TIMERS = { exchange: 0, silence: 1, pacing: 2 } as const;
 const MESSAGE_ID_COUNT = 65_536;
 /** An Observe option has up to three bytes. */
 const SEQUENCE_LIMIT = 0x1_00_00_00;
 
 export class CoapServerNode extends ReportingNode {
   readonly #settings: ServerSettings;
-  readonly #readings: ReadingQueue;
+  /** Readings awaiting notification, oldest first. */
+  readonly #queue: Uint8Array[];
   readonly #exchange: ConfirmableExchange;
-  readonly #s: ServerState;
+  readonly #state: ServerState;
   protected readonly sink: PayloadSink = {
     hasRoom: () => true,
     publish: (reading) => {
-      this.#s.lastReportUs = this.host.clockUs();
-      if (!this.#readings.add(reading)) this.host.note("crowded-out");
+      this.#state.lastReportUs = this.host.clockUs();
+      this.#enqueue(reading);
       this.#sendNext();
     },
   };
@@ -173,7 +121,7 @@ export class CoapServerNode extends ReportingNode {
     const saved = state as ServerSnapshot | undefined;
     super(host, settings, saved?.reporter);
     this.#settings = settings;
-    this.#readings = new ReadingQueue(settings.queueReadings, saved?.readings);
+    this.#queue = [...(saved?.queue ?? [])];
     this.#exchange = new ConfirmableExchange(
       {
         random: () => host.random(),
@@ -189,20 +137,20 @@ export class CoapServerNode extends ReportingNode {
       },
       saved?.exchange,
     );
-    this.#s = { ...(saved?.server ?? INITIAL_SERVER_STATE) };
+    this.#state = { ...(saved?.server ?? INITIAL_SERVER_STATE) };
   }
 
   /** Whether the gateway observes the resource. */
   get isObserved(): boolean {
-    return this.#s.observer !== null;
+    return this.#state.observer !== null;
   }
 
   /** After a reboot, sends any retained reading at once, since Max-Age may have expired. */
   override start(): void {
-    this.#s.nextId = Math.floor(this.host.random() * MESSAGE_ID_COUNT);
+    this.#state.nextId = Math.floor(this.host.random() * MESSAGE_ID_COUNT);
     this.reporter.start();
-    if (this.#readings.latest === undefined) return;
-    this.#s.isNotificationDue = this.isObserved;
+    if (this.#state.latest === null) return;
+    this.#state.isNotificationDue = this.isObserved;
     if (this.#exchange.isBusy) this.#exchange.resume();
     else if (this.isObserved) this.#sendNext();
     else this.#registerSoon();
@@ -227,18 +175,18 @@ export class CoapServerNode extends ReportingNode {
   override onTimer(timer: number): void {
     if (timer === SERVER_TIMERS.exchange) {
       if (!this.#exchange.retransmit()) this.#giveUp();
-    } else if (timer === SERVER_TIMERS.silence || timer === SERVER_TIMERS.pace) {
+    } else if (timer === SERVER_TIMERS.silence || timer === SERVER_TIMERS.pacing) {
       if (timer === SERVER_TIMERS.silence && this.isObserved && !this.#exchange.isBusy)
-        this.#s.isNotificationDue = true;
+        this.#state.isNotificationDue = true;
       this.#sendNext();
     } else this.reporter.onTimer(timer, this.sink);
   }
 
   snapshot(): PlainData {
     return {
-      server: { ...this.#s },
+      server: { ...this.#state },
       reporter: this.reporter.snapshot(),
-      readings: this.#readings.snapshot(),
+      queue: [...this.#queue],
       exchange: this.#exchange.snapshot(),
     } satisfies ServerSnapshot;
   }
@@ -247,19 +195,17 @@ export class CoapServerNode extends ReportingNode {
   #sendNext(): void {
     if (this.#exchange.isBusy) return;
     const nowUs = this.host.clockUs();
-    const needsRegistration = !this.isObserved || nowUs - this.#s.registeredUs >= DAY_US;
-    if (needsRegistration && nowUs >= this.#s.holdOffUntilUs) this.#register();
-    else if (this.isObserved && (this.#readings.hasPending || this.#s.isNotificationDue)) this.#notify(nowUs);
-  }
-
-  #register(): void {
-    this.#sendConfirmable(buildRegistration(this.#nextId(), this.host.name, this.#settings.path), null);
+    // Registrations are renewed daily.
+    const needsRegistration = !this.isObserved || nowUs - this.#state.registeredUs >= US_PER_DAY;
+    if (needsRegistration && nowUs >= this.#state.holdOffUntilUs)
+      this.#sendConfirmable(buildRegistration(this.#nextId(), this.host.name, this.#settings.path), null);
+    else if (this.isObserved && (this.#queue.length > 0 || this.#state.isNotificationDue)) this.#notify(nowUs);
   }
 
   #notify(nowUs: number): void {
     const isConfirmable = this.#needsConfirmable(nowUs);
-    if (!isConfirmable && nowUs < this.#s.pausedUntilUs) {
-      this.host.setTimer(SERVER_TIMERS.pace, this.#s.pausedUntilUs - nowUs);
+    if (!isConfirmable && nowUs < this.#state.pausedUntilUs) {
+      this.host.setTimer(SERVER_TIMERS.pacing, this.#state.pausedUntilUs - nowUs);
       return;
     }
     const reading = this.#takeReading();
@@ -268,67 +214,67 @@ export class CoapServerNode extends ReportingNode {
       this.#sendConfirmable(this.#notification("con", id, reading), reading);
       return;
     }
-    this.#s.lastNonId = id;
-    this.#s.pausedUntilUs = nowUs + this.#s.rttUs;
+    this.#state.lastNonId = id;
+    this.#state.pausedUntilUs = nowUs + this.#state.rttUs;
     this.#send(this.#notification("non", id, reading));
     this.#sendNext();
   }
 
   #needsConfirmable(nowUs: number): boolean {
-    return this.#settings.confirmable || nowUs + CONFIRM_EARLY_US >= this.#s.confirmedUs + DAY_US;
+    return this.#settings.confirmable || nowUs + CONFIRM_EARLY_US >= this.#state.confirmedUs + US_PER_DAY;
   }
 
   /**
    * The oldest queued reading, or else a heartbeat. A recent reading is resent unchanged, since a repeated request needs no new message.
    */
   #takeReading(): Uint8Array {
-    this.#s.isNotificationDue = false;
-    if (this.#readings.hasPending) return this.#readings.take()!;
+    this.#state.isNotificationDue = false;
+    if (this.#queue.length > 0) return this.#queue.shift()!;
     const nowUs = this.host.clockUs();
     const freshUs = Math.min(MAX_TRANSMIT_WAIT_US, this.#settings.maxAgeS * US_PER_S);
-    if (nowUs - this.#s.lastReportUs < freshUs) return this.#readings.latest!;
-    this.#s.lastReportUs = nowUs;
-    this.reporter.sendHeartbeat({ hasRoom: () => true, publish: (reading) => this.#readings.add(reading) });
-    return this.#readings.take()!;
+    if (nowUs - this.#state.lastReportUs < freshUs) return this.#state.latest!;
+    this.#state.lastReportUs = nowUs;
+    this.reporter.sendHeartbeat({ hasRoom: () => true, publish: (reading) => this.#enqueue(reading) });
+    return this.#queue.shift()!;
   }
 
   #notification(type: "con" | "non" | "ack", id: number, payload: Uint8Array): CoapMessage {
     const maxAgeUs = this.#settings.maxAgeS * US_PER_S;
-    const untilDueUs = type === "con" ? maxAgeUs : this.#s.confirmedUs + DAY_US - this.host.clockUs();
+    const untilDueUs = type === "con" ? maxAgeUs : this.#state.confirmedUs + US_PER_DAY - this.host.clockUs();
     this.host.setTimer(SERVER_TIMERS.silence, Math.max(0, Math.min(maxAgeUs, untilDueUs)));
-    this.#s.sequence = (this.#s.sequence + 1) % SEQUENCE_LIMIT;
+    this.#state.sequence = (this.#state.sequence + 1) % SEQUENCE_LIMIT;
     return buildNotification(this.#settings, {
       type,
       id,
-      token: this.#s.observer!,
-      sequence: this.#s.sequence,
+      token: this.#state.observer!,
+      sequence: this.#state.sequence,
       payload,
     });
   }
 
   #sendConfirmable(message: CoapMessage, reading: Uint8Array | null): void {
-    this.#s.inFlight = reading;
-    this.#s.sentUs = this.host.clockUs();
+    this.#state.inFlight = reading;
+    this.#state.sentUs = this.host.clockUs();
     this.#exchange.begin(message);
   }
 
   #onAckOrReset({ type, code, id }: CoapMessage): void {
     const isRejected = type === "rst";
-    if (isRejected && id === this.#s.lastNonId) {
+    if (isRejected && id === this.#state.lastNonId) {
       this.#dropObserver();
       this.#registerSoon();
     }
     if (!this.#exchange.matches(id)) return;
     const nowUs = this.host.clockUs();
-    if (this.#exchange.isFirstTry) this.#s.rttUs = nowUs - this.#s.sentUs;
+    if (this.#exchange.isFirstTry) this.#state.rttUs = nowUs - this.#state.sentUs;
     this.#exchange.end();
-    const { inFlight } = this.#s;
-    this.#s.inFlight = null;
+    const { inFlight } = this.#state;
+    this.#state.inFlight = null;
     if (inFlight === null) this.#registrationEnded(isSuccess(code));
     else if (isRejected) {
       this.#requeue(inFlight);
       this.#dropObserver();
-    } else this.#s.confirmedUs = nowUs;
+    } else this.#state.confirmedUs = nowUs;
     if (isRejected) this.#registerSoon();
     else this.#sendNext();
   }
@@ -336,8 +282,8 @@ export class CoapServerNode extends ReportingNode {
   /** Retransmissions are exhausted: drop the observer (RFC 7641 §4.5). */
   #giveUp(): void {
     this.host.note("given-up");
-    const { inFlight } = this.#s;
-    this.#s.inFlight = null;
+    const { inFlight } = this.#state;
+    this.#state.inFlight = null;
     if (inFlight !== null) {
       this.#requeue(inFlight);
       this.#dropObserver();
@@ -348,25 +294,35 @@ export class CoapServerNode extends ReportingNode {
   /** Waits MAX_TRANSMIT_WAIT for the gateway's request, or for the network to recover. */
   #registrationEnded(isRegistered: boolean): void {
     const nowUs = this.host.clockUs();
-    if (isRegistered) this.#s.registeredUs = nowUs;
-    this.#s.holdOffUntilUs = nowUs + MAX_TRANSMIT_WAIT_US;
+    if (isRegistered) this.#state.registeredUs = nowUs;
+    this.#state.holdOffUntilUs = nowUs + MAX_TRANSMIT_WAIT_US;
     this.host.setTimer(SERVER_TIMERS.silence, MAX_TRANSMIT_WAIT_US);
   }
 
   /** Registers now, or when the hold-off after the last registration ends. */
   #registerSoon(): void {
-    const waitUs = this.#s.holdOffUntilUs - this.host.clockUs();
+    const waitUs = this.#state.holdOffUntilUs - this.host.clockUs();
     if (waitUs > 0) this.host.setTimer(SERVER_TIMERS.silence, waitUs);
     else this.#sendNext();
   }
 
   #requeue(reading: Uint8Array): void {
-    if (!this.#readings.requeue(reading)) this.host.note("crowded-out");
+    // A full queue drops its oldest reading, which is this one.
+    if (this.#queue.length < this.#settings.queueReadings) this.#queue.unshift(reading);
+    else this.host.note("crowded-out");
+  }
+
+  /** Drops the oldest reading on overflow, since observers want the newest state. */
+  #enqueue(reading: Uint8Array): void {
+    this.#state.latest = reading;
+    if (this.#queue.push(reading) <= this.#settings.queueReadings) return;
+    this.#queue.shift();
+    this.host.note("crowded-out");
   }
 
   #dropObserver(): void {
-    this.#s.observer = null;
-    this.#s.isNotificationDue = false;
+    this.#state.observer = null;
+    this.#state.isNotificationDue = false;
   }
 
   #handleRequest(message: CoapMessage): void {
@@ -374,19 +330,18 @@ export class CoapServerNode extends ReportingNode {
     else if (readUriPath(message) !== this.#settings.path)
       this.#send(piggybackedResponse(message, { code: CODE.notFound }));
     else if (message.code !== CODE.get) this.#send(piggybackedResponse(message, { code: CODE.methodNotAllowed }));
-    else if (this.#readings.latest === undefined)
-      this.#send(piggybackedResponse(message, { code: CODE.serviceUnavailable }));
+    else if (this.#state.latest === null) this.#send(piggybackedResponse(message, { code: CODE.serviceUnavailable }));
     else if (readUintOption(message, OPTION.observe) === 0) this.#observe(message);
-    else this.#send(piggybackedResponse(message, contentResponse(this.#settings, this.#readings.latest)));
+    else this.#send(piggybackedResponse(message, contentResponse(this.#settings, this.#state.latest)));
   }
 
   #observe({ id, token }: CoapMessage): void {
-    const isRepeated = id === this.#s.lastRequestId;
-    this.#s.lastRequestId = id;
-    if (!this.isObserved) this.#s.confirmedUs = this.host.clockUs();
-    this.#s.observer = token.slice();
+    const isRepeated = id === this.#state.lastRequestId;
+    this.#state.lastRequestId = id;
+    if (!this.isObserved) this.#state.confirmedUs = this.host.clockUs();
+    this.#state.observer = token.slice();
     // An Observe request implies that the registration arrived.
-    if (this.#exchange.isBusy && this.#s.inFlight === null) {
+    if (this.#exchange.isBusy && this.#state.inFlight === null) {
       this.#exchange.end();
       this.#registrationEnded(true);
     }
@@ -395,14 +350,14 @@ export class CoapServerNode extends ReportingNode {
     } else {
       // Use a separate confirmable response, since ACKs are not retransmitted (RFC 7252 §5.2.2).
       this.#send(emptyMessage("ack", id));
-      if (!isRepeated && !this.#exchange.isBusy) this.#s.isNotificationDue = true;
+      if (!isRepeated && !this.#exchange.isBusy) this.#state.isNotificationDue = true;
     }
     this.#sendNext();
   }
 
   #nextId(): number {
-    const id = this.#s.nextId;
-    this.#s.nextId = (id + 1) % MESSAGE_ID_COUNT;
+    const id = this.#state.nextId;
+    this.#state.nextId = (id + 1) % MESSAGE_ID_COUNT;
     return id;
   }
 

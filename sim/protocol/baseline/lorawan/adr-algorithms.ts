@@ -45,7 +45,7 @@ export type NetworkServerName = keyof typeof networkServers;
 
 /** Best SNR above the data rate's demodulation floor, dB. */
 function marginDb({ current, history }: LinkRecord, { thresholdsDb }: DataRates): number {
-  const best = history.reduce((most, [, signalToNoiseDb]) => Math.max(most, signalToNoiseDb), Number.NEGATIVE_INFINITY);
+  const best = history.reduce((max, [, signalToNoiseDb]) => Math.max(max, signalToNoiseDb), Number.NEGATIVE_INFINITY);
   return best - thresholdsDb[current.dataRate];
 }
 

@@ -20,9 +20,9 @@ const HOUR_US = 3600 * S;
 const DAY_US = 24 * HOUR_US;
 /** Start after boot and budget of each period; the latest repeats daily. */
 const JOIN_BUDGET_PERIODS = [
-  { fromUs: 11 * HOUR_US, mostUs: 8.7 * S },
-  { fromUs: HOUR_US, mostUs: 36 * S },
-  { fromUs: 0, mostUs: 36 * S },
+  { fromUs: 11 * HOUR_US, budgetUs: 8.7 * S },
+  { fromUs: HOUR_US, budgetUs: 36 * S },
+  { fromUs: 0, budgetUs: 36 * S },
 ] as const;
 
 type JoinBudget = {
@@ -40,7 +40,7 @@ export function createJoinBudget(bootedUs: number): JoinBudget {
 export function spendJoinBudget(budget: JoinBudget, airtimeUs: number, nowUs: number): JoinBudget | undefined {
   const { bootedUs } = budget;
   const uptimeUs = nowUs - bootedUs;
-  const { fromUs, mostUs: budgetUs } = JOIN_BUDGET_PERIODS.find((one) => one.fromUs <= uptimeUs)!;
+  const { fromUs, budgetUs } = JOIN_BUDGET_PERIODS.find((one) => one.fromUs <= uptimeUs)!;
   const periodUs = fromUs === JOIN_BUDGET_PERIODS[0].fromUs ? uptimeUs - ((uptimeUs - fromUs) % DAY_US) : fromUs;
   const spentUs = (periodUs === budget.periodUs ? budget.spentUs : 0) + airtimeUs;
   return spentUs > budgetUs ? undefined : { bootedUs, periodUs, spentUs };

@@ -257,7 +257,7 @@ function buildNetworkConfig(values: LorawanValues, context: ProtocolContext): Lo
       delta,
       batchUs: batchUs(values),
       silenceUs: defaultHeartbeatUs(context),
-      pace: rateLimitSettings(context, delta === undefined ? "samples" : "changes"),
+      rateLimit: rateLimitSettings(context, delta === undefined ? "samples" : "changes"),
       payloadBytes,
     },
     uplinks: { isConfirmed: confirmed, transmissions, payloadBytes, queueMessages },
@@ -289,7 +289,7 @@ function notes(values: LorawanValues, context: ProtocolContext): string[] {
   if (values.confirmed) lines.push("The network server acknowledges each message with a frame of 12 bytes.");
   lines.push(JOIN_NOTES[`${values.joins ?? "again"}`]);
   if (values.joins !== false) lines.push(`They send join requests as ${deviceStacks[values.deviceStack].summary}.`);
-  lines.push("Encryption is a part of LoRaWAN, regardless of the security setting.");
+  lines.push("LoRaWAN always encrypts, regardless of the security setting.");
   return lines;
 }
 

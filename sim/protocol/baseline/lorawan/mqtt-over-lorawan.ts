@@ -8,7 +8,7 @@ import { lorawan } from "./lorawan.ts";
 import { LORAWAN_PARAMETERS, type LorawanValues } from "./settings.ts";
 
 const LORAWAN_NOTE =
-  "On LoRa, MQTT begins behind the network server of LoRaWAN: nodes send bare values without TCP, and the server publishes them. Of MQTT's settings, qos: 1 stands for confirmed messages; topic, payload (but for code), keepAlive and what else concerns a client's connection change nothing on the air.";
+  "On LoRa, MQTT starts at the LoRaWAN network server: nodes send bare values without TCP, and the server publishes them. Of MQTT's settings, qos: 1 selects confirmed messages; topic, payload (except code), keepAlive and other client connection settings have no effect on the air.";
 
 /**
  * Wraps an MQTT variant so that it runs as LoRaWAN on LoRa.
@@ -48,7 +48,7 @@ function lorawanSettings(
     );
   if (will !== "off")
     throw new ProtocolSettingError(
-      "LoRaWAN devices have no connection whose loss a broker could report",
+      "LoRaWAN devices have no connection that a broker could report as lost",
       ["will"],
       "write will: off",
     );

@@ -106,7 +106,7 @@ export interface MeshCoreNetwork extends DeliveryNetwork {
   readonly floodMax: number;
   readonly reporting: ReportingPolicy;
   readonly chatter: BackgroundTrafficSettings;
-  readonly correspondence: DirectMessageTraffic | undefined;
+  readonly directMessages: DirectMessageTraffic | undefined;
 }
 
 type State = MeshReporterState & {
@@ -164,7 +164,7 @@ export class MeshCoreNode extends BaseNode {
       send: (outgoing: OutgoingPacket) => this.#send(outgoing),
       airtimeUs: (bytes: number) => this.#airtimeUs(bytes),
     };
-    const { numbers: nodeIds, correspondence: directMessages } = network;
+    const { numbers: nodeIds, directMessages } = network;
     this.#delivery = new Delivery(host, network, createReadingFlow(host, nodeIds), node, saved?.delivery);
     if (directMessages !== undefined) {
       const { to, intervalUs: everyUs, bytes, isSender } = directMessages;

@@ -136,7 +136,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   const hasPhone = (name: string) =>
     settings.text !== "off" || directMessages?.isSender(name) === true || directMessages?.to === name;
   const network = {
-    correspondence: directMessages,
+    directMessages,
     numbers: new NumericIds(NODE_NUMBER_MAX),
     identities: new MessageIdTable(),
     seenCache: settings.seenCache,
@@ -184,8 +184,8 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
     `A reading is a packet of ${frameBytes({ path: [], payload })} bytes, plus one per repeater on its path. It goes ${routeText}.`,
     ...reportNotes(settings.report, context),
     LISTENING_NOTE,
-    "Where the region limits how long a node may send, as Europe does to 10 % of an hour, that holds here. The firmware ships with 50 %: set dutycycle 10 on your nodes.",
-    "Its nodes send unless they receive a frame: they look for no others on the channel, unless radio.access is cad.",
+    "Regional duty-cycle limits, such as Europe's 10 % per hour, apply here. The firmware ships with 50 %: set dutycycle 10 on your nodes.",
+    "Its nodes defer sending only while receiving a frame: they do not otherwise sense the channel, unless radio.access is cad.",
     ...(settings.report.kind === "clock"
       ? ["Readings are sent periodically: alarms between readings are missed."]
       : []),
@@ -209,7 +209,7 @@ function repeaterWarnings(settings: Settings, context: ProtocolContext): string[
   if (fraction === 0 || fraction === 1) return [];
   const among = relays === undefined ? "the nodes" : "the nodes that relay";
   return [
-    `${Number((fraction * 100).toPrecision(3))} % of ${among}, chosen at random, are repeaters, and how much arrives depends on which: name those of your mesh, or the nodes that hear most others (repeaters: [roof, tower]).`,
+    `${Number((fraction * 100).toPrecision(3))} % of ${among}, chosen at random, are repeaters, and delivery depends on which: list your mesh's repeaters, or the best-connected nodes (repeaters: [roof, tower]).`,
   ];
 }
 
@@ -234,8 +234,8 @@ export const meshcore = defineProtocol({
     malformed,
     "ttl-expired": FORWARDING_COUNTERS["ttl-expired"],
     ...CROWDED_OUT_COUNTER,
-    repeated: "a node sent a reading again, because it was not acknowledged in time",
+    repeated: "a node retransmitted a reading after an acknowledgement timeout",
     ...DIRECT_MESSAGE_COUNTERS,
-    "given-up": "a reading, or a direct message, was sent as often as allowed, and never acknowledged",
+    "given-up": "a reading or direct message reached the retry limit without being acknowledged",
   },
 });

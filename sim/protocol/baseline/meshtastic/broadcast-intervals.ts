@@ -174,6 +174,6 @@ export function largeMeshWarnings(settings: IntervalNoteSettings, context: Proto
   if (report.kind !== "clock" || !scaleIntervals || factor === 1) return [];
   const everyUs = effectiveIntervals(settings, ROLES.client).reading as number;
   return [
-    `in a large mesh nodes send less often than configured, as the firmware does: one that hears of all ${onlineCount} sends a reading every ${formatInterval(everyUs * factor)}, not every ${formatInterval(everyUs)} (scaleIntervals). Sensors and routers do not (roles).`,
+    `in a large mesh the firmware sends less often than configured: a node that hears of all ${onlineCount} sends a reading every ${formatInterval(everyUs * factor)}, not every ${formatInterval(everyUs)} (scaleIntervals). Sensors and routers are exempt (roles).`,
   ];
 }

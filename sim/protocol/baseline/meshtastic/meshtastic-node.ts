@@ -89,7 +89,7 @@ export interface MeshtasticNetwork extends RoutingNetwork {
   readonly repeatReadings: boolean;
   readonly powerSaving: boolean;
   readonly intervals: IntervalSettings;
-  readonly correspondence: DirectMessageTraffic | undefined;
+  readonly directMessages: DirectMessageTraffic | undefined;
 }
 
 type State = MeshReporterState &
@@ -148,7 +148,7 @@ export class MeshtasticNode extends BaseNode {
       const settings = this.#sleep === undefined ? configured : withNodeInfoAtWake(configured);
       this.#background = new BackgroundTraffic(host, settings, scaledUs, saved?.background ?? undefined);
     }
-    const { correspondence: directMessages } = network;
+    const { directMessages } = network;
     if (this.#role.originates && directMessages?.isSender(host.name) === true) {
       const { intervalUs: everyUs, bytes } = directMessages;
       this.#messages = new DirectMessageSource(host, MESSAGE_TIMER, everyUs, bytes, saved?.messages);
@@ -225,7 +225,7 @@ export class MeshtasticNode extends BaseNode {
     const text = this.#messages?.onTimer();
     if (text === undefined) return;
     this.#wake();
-    const { numbers: nodeIds, correspondence: directMessages } = this.#network;
+    const { numbers: nodeIds, directMessages } = this.#network;
     this.#messages?.expectAck(this.#router.sendTo(nodeIds.idFor(directMessages!.to), text));
   }
 

@@ -115,7 +115,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
     ...settings,
     favourites: new Set(settings.favourites.map((name) => nodeIds.idFor(name))),
     favouriteRelays: new Set(relays.map((name) => lastByte(nodeIds.idFor(name)))),
-    correspondence: resolveDirectMessageTraffic(settings.messages, context.networkKey),
+    directMessages: resolveDirectMessageTraffic(settings.messages, context.networkKey),
     numbers: nodeIds,
     identities: new MessageIdTable(),
     roleOf,
@@ -180,7 +180,7 @@ function warnings(settings: Settings, context: ProtocolContext): string[] {
 /** Only bases and routers use favourites. */
 function unusedFavouriteWarnings({ roles: { clientBase, router, routerLate }, favourites }: Settings): string[] {
   if (favourites.length === 0 || [clientBase, router, routerLate].some((selection) => selection !== 0)) return [];
-  return ["favourites change nothing without a base or a router (roles.clientBase, roles.router)."];
+  return ["favourites have no effect without a base or a router (roles.clientBase, roles.router)."];
 }
 
 /** A node has one role, and the precedence is not obvious. */
@@ -189,7 +189,7 @@ function duplicateRoleWarnings({ roles }: Settings): string[] {
     Array.isArray(selection) ? (selection as readonly string[]) : [],
   );
   const duplicates = [...new Set(named.filter((name, index) => named.indexOf(name) < index))];
-  return duplicates.map((name) => `${name} is named in two roles, and a node has one.`);
+  return duplicates.map((name) => `${name} has two roles; a node can have only one.`);
 }
 
 const { duplicate, forwarded, malformed, withheld } = FORWARDING_COUNTERS;
@@ -217,6 +217,6 @@ export const meshtastic = defineProtocol({
     ...CROWDED_OUT_COUNTER,
     ...DEFERRAL_COUNTERS,
     ...DIRECT_MESSAGE_COUNTERS,
-    repeated: "a node sent its own packet again, because no neighbour was heard to forward it",
+    repeated: "a node retransmitted its packet because it heard no neighbour forward it",
   },
 });

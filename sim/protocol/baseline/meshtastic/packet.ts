@@ -156,7 +156,7 @@ function decode(frame: Uint8Array): Packet {
   const view = new DataView(frame.buffer, frame.byteOffset, frame.length);
   const from = view.getUint32(4, true);
   const id = view.getUint32(8, true);
-  if (from === 0 || id === 0) throw new EventError("no-identity", "The packet names no node, or has no number.");
+  if (from === 0 || id === 0) throw new EventError("no-identity", "The packet lacks a node ID or packet ID.");
   let port = 0;
   let payload = new Uint8Array(0);
   let requestId = 0;

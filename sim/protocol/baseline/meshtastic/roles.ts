@@ -55,9 +55,13 @@ export const ROLES: { readonly [name in RoleName]: Role } = {
 const SOURCE = "the firmware's default role is CLIENT";
 
 export const ROLE_PARAMETERS = describe({
-  router: nodeSelectionSetting("Nodes that relay first, and always: for a few sites with a wide view.", "0 %", SOURCE),
+  router: nodeSelectionSetting(
+    "Nodes that always relay, and do so first: for a few sites with wide coverage.",
+    "0 %",
+    SOURCE,
+  ),
   routerLate: nodeSelectionSetting(
-    "Nodes that relay always, but after everyone else where a neighbour has done so.",
+    "Nodes that always relay, but last if a neighbour has already done so.",
     "0 %",
     SOURCE,
   ),

@@ -11,7 +11,7 @@ import { backoffUs } from "../reconnect-backoff.ts";
 import type { PublishPacket, SnPacket, SnQos } from "./packet.ts";
 import { RETURN_CODE } from "./packet.ts";
 
-export const SN_TIMERS = { response: 0, alive: 1, reconnect: 2 } as const;
+export const SN_TIMERS = { response: 0, keepAlive: 1, reconnect: 2 } as const;
 type SnTimer = (typeof SN_TIMERS)[keyof typeof SN_TIMERS];
 
 interface SnClientPort {
@@ -23,7 +23,7 @@ interface SnClientPort {
   startTimer(timer: SnTimer, delayUs: number): void;
   stopTimer(timer: SnTimer): void;
   /** Called after reconnecting with an empty queue, so that the node can republish its state. */
-  renewed(): void;
+  onReconnected(): void;
   /** Delivers a message from the gateway. */
   message(topic: string, payload: Uint8Array): void;
 }
@@ -220,7 +220,7 @@ export class SnClient {
 
   #connect(): void {
     const { keepAliveUs } = this.#settings;
-    this.#port.stopTimer(SN_TIMERS.alive);
+    this.#port.stopTimer(SN_TIMERS.keepAlive);
     // A waking client resumes its session; after a loss it starts a clean one.
     const cleanSession = this.#phase !== "asleep";
     if (cleanSession) {
@@ -240,8 +240,8 @@ export class SnClient {
     this.#phase = "active";
     const shouldRepublish = this.#attempts > 0 && this.#queue.length === 0;
     this.#attempts = 0;
-    if (this.#settings.keepAliveUs > 0) this.#port.startTimer(SN_TIMERS.alive, this.#settings.keepAliveUs);
-    if (shouldRepublish) this.#port.renewed();
+    if (this.#settings.keepAliveUs > 0) this.#port.startTimer(SN_TIMERS.keepAlive, this.#settings.keepAliveUs);
+    if (shouldRepublish) this.#port.onReconnected();
   }
 
   #onPuback(messageId: number, returnCode: number): void {
@@ -265,7 +265,7 @@ export class SnClient {
     const { filter, sleepUs } = this.#settings;
     this.#phase = "asleep";
     const elapsedUs = filter === undefined ? 0 : this.#port.clockUs() - this.#lastPollUs;
-    this.#port.startTimer(SN_TIMERS.alive, Math.max(1, sleepUs! - elapsedUs));
+    this.#port.startTimer(SN_TIMERS.keepAlive, Math.max(1, sleepUs! - elapsedUs));
   }
 
   /** Sends PINGREQ: a keep-alive if active and idle, a poll if asleep. */
@@ -273,7 +273,7 @@ export class SnClient {
     const { keepAliveUs, sleepUs } = this.#settings;
     const periodUs = this.#phase === "asleep" ? sleepUs! : keepAliveUs;
     const idleUs = this.#phase === "asleep" ? periodUs : this.#port.clockUs() - this.#lastSentUs;
-    this.#port.startTimer(SN_TIMERS.alive, idleUs < periodUs ? periodUs - idleUs : periodUs);
+    this.#port.startTimer(SN_TIMERS.keepAlive, idleUs < periodUs ? periodUs - idleUs : periodUs);
     if (idleUs < periodUs || this.#request !== undefined) return;
     if (this.#phase === "asleep") this.#lastPollUs = this.#port.clockUs();
     this.#sendRequest({ cmd: "pingreq", clientId: this.#phase === "asleep" ? this.#port.clientId : "" });
@@ -330,7 +330,7 @@ export class SnClient {
   /** Clears the session state but keeps queued messages. */
   #resetSession(): void {
     this.#clearRequest();
-    this.#port.stopTimer(SN_TIMERS.alive);
+    this.#port.stopTimer(SN_TIMERS.keepAlive);
     this.#port.stopTimer(SN_TIMERS.reconnect);
     this.#phase = "off";
     this.#topicId = undefined;

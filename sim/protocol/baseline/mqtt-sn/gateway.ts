@@ -29,16 +29,16 @@ interface Session {
   /** `undefined`: it has not subscribed. */
   subscription: { readonly filter: string; readonly qos: number } | undefined;
   /** Topic IDs registered with the client. */
-  known: Set<number>;
-  waiting: QueuedMessage[];
+  registeredIds: Set<number>;
+  queue: QueuedMessage[];
   request: PendingRequest | undefined;
   isAsleep: boolean;
   /** A sleeping client has polled and awaits PINGRESP. */
-  isFetching: boolean;
+  isPolling: boolean;
   messageId: number;
-  heardUs: number;
+  lastHeardUs: number;
   /** Keep-alive or sleep duration; the client is lost after 1.5 times this. 0 for never. */
-  aliveS: number;
+  keepAliveS: number;
 }
 
 /** Allocates the next message ID. */
@@ -48,8 +48,8 @@ function nextMessageId(session: Session): number {
 }
 
 /** Whether a client is asleep and not polling. */
-function isUnreachable({ isAsleep, isFetching }: Session): boolean {
-  return isAsleep && !isFetching;
+function isUnreachable({ isAsleep, isPolling }: Session): boolean {
+  return isAsleep && !isPolling;
 }
 
 /** Sets DUP on a PUBLISH. */
@@ -79,7 +79,10 @@ export interface SnGatewaySettings {
 
 interface GatewaySnapshot {
   readonly topics: readonly string[];
-  readonly sessions: readonly (readonly [Address, Omit<Session, "known"> & { readonly known: readonly number[] }])[];
+  readonly sessions: readonly (readonly [
+    Address,
+    Omit<Session, "registeredIds"> & { readonly registeredIds: readonly number[] },
+  ])[];
   readonly isTimerRunning: boolean;
 }
 
@@ -106,7 +109,7 @@ export class SnGateway {
     this.#sessions = new Map(
       saved?.sessions.map(([address, one]) => [
         address,
-        { ...one, waiting: [...one.waiting], known: new Set(one.known) },
+        { ...one, queue: [...one.queue], registeredIds: new Set(one.registeredIds) },
       ]),
     );
     this.#isTimerRunning = saved?.isTimerRunning ?? false;
@@ -130,7 +133,7 @@ export class SnGateway {
     const session = this.#sessions.get(from);
     if (session === undefined) this.#rejectUnknownClient(from);
     else {
-      session.heardUs = this.#port.clockUs();
+      session.lastHeardUs = this.#port.clockUs();
       this.#handlePacket(packet, session, from);
       this.#flush(session, from);
     }
@@ -145,12 +148,12 @@ export class SnGateway {
         this.#sessions.delete(address);
         continue;
       }
-      if (session.waiting.length >= this.#settings.queueMessages) {
+      if (session.queue.length >= this.#settings.queueMessages) {
         this.#port.overflow();
         continue;
       }
       topicId ??= this.#register(topic);
-      session.waiting.push({ topicId, payload });
+      session.queue.push({ topicId, payload });
       this.#flush(session, address);
     }
   }
@@ -173,13 +176,13 @@ export class SnGateway {
   snapshot(): PlainData {
     const sessions = Array.from(this.#sessions, ([address, one]): GatewaySnapshot["sessions"][number] => [
       address,
-      { ...one, waiting: [...one.waiting], known: [...one.known] },
+      { ...one, queue: [...one.queue], registeredIds: [...one.registeredIds] },
     ]);
     const state: GatewaySnapshot = { topics: [...this.#topics], sessions, isTimerRunning: this.#isTimerRunning };
     return state as unknown as PlainData;
   }
 
-  #connect(cleanSession: boolean, aliveS: number, from: Address): void {
+  #connect(cleanSession: boolean, keepAliveS: number, from: Address): void {
     const previous = cleanSession ? undefined : this.#sessions.get(from);
     if (!cleanSession && previous === undefined) {
       this.#rejectUnknownClient(from);
@@ -187,16 +190,16 @@ export class SnGateway {
     }
     const session = previous ?? {
       subscription: undefined,
-      known: new Set<number>(),
-      waiting: [],
+      registeredIds: new Set<number>(),
+      queue: [],
       request: undefined,
       isAsleep: false,
-      isFetching: false,
+      isPolling: false,
       messageId: 0,
-      heardUs: 0,
-      aliveS,
+      lastHeardUs: 0,
+      keepAliveS,
     };
-    Object.assign(session, { isAsleep: false, isFetching: false, aliveS, heardUs: this.#port.clockUs() });
+    Object.assign(session, { isAsleep: false, isPolling: false, keepAliveS, lastHeardUs: this.#port.clockUs() });
     this.#sessions.set(from, session);
     this.#port.send(from, { cmd: "connack", returnCode: RETURN_CODE.accepted });
     this.#flush(session, from);
@@ -231,22 +234,22 @@ export class SnGateway {
         });
         break;
       case "pingreq":
-        if (session.isAsleep) session.isFetching = true;
+        if (session.isAsleep) session.isPolling = true;
         else this.#port.send(from, { cmd: "pingresp" });
         break;
       case "disconnect":
         this.#port.send(from, { cmd: "disconnect", durationS: undefined });
         if (packet.durationS === undefined) this.#sessions.delete(from);
-        else Object.assign(session, { isAsleep: true, isFetching: false, aliveS: packet.durationS });
+        else Object.assign(session, { isAsleep: true, isPolling: false, keepAliveS: packet.durationS });
         break;
       case "regack":
-        if (this.#completeRequest(session, packet.messageId)) session.known.add(packet.topicId);
+        if (this.#completeRequest(session, packet.messageId)) session.registeredIds.add(packet.topicId);
         break;
       case "puback":
         if (packet.returnCode === RETURN_CODE.unknownTopic) {
-          session.known.delete(packet.topicId);
+          session.registeredIds.delete(packet.topicId);
           this.#completeRequest(session, packet.messageId);
-        } else if (this.#completeRequest(session, packet.messageId)) session.waiting.shift();
+        } else if (this.#completeRequest(session, packet.messageId)) session.queue.shift();
     }
   }
 
@@ -269,9 +272,9 @@ export class SnGateway {
     // Only a request that timed out during sleep is overdue here.
     if (session.request !== undefined && session.request.dueUs <= this.#port.clockUs())
       this.#sendRequest(asRetransmission(session.request.packet), session, to);
-    while (session.request === undefined && session.waiting.length > 0) {
-      const { topicId, payload } = session.waiting[0];
-      if (!session.known.has(topicId)) {
+    while (session.request === undefined && session.queue.length > 0) {
+      const { topicId, payload } = session.queue[0];
+      if (!session.registeredIds.has(topicId)) {
         const messageId = nextMessageId(session);
         this.#sendRequest({ cmd: "register", topicId, messageId, topic: this.#topics[topicId - 1] }, session, to);
         return;
@@ -282,11 +285,11 @@ export class SnGateway {
         this.#sendRequest({ ...message, messageId: nextMessageId(session) }, session, to);
         return;
       }
-      session.waiting.shift();
+      session.queue.shift();
       this.#port.send(to, { ...message, messageId: 0 });
     }
-    if (session.request === undefined && session.isFetching) {
-      session.isFetching = false;
+    if (session.request === undefined && session.isPolling) {
+      session.isPolling = false;
       this.#port.send(to, { cmd: "pingresp" });
     }
   }
@@ -322,8 +325,8 @@ export class SnGateway {
     return true;
   }
 
-  #isLost({ heardUs, aliveS }: Session): boolean {
-    return aliveS > 0 && this.#port.clockUs() - heardUs > TOLERANCE * aliveS * US_PER_S;
+  #isLost({ lastHeardUs, keepAliveS }: Session): boolean {
+    return keepAliveS > 0 && this.#port.clockUs() - lastHeardUs > TOLERANCE * keepAliveS * US_PER_S;
   }
 
   /** Returns a topic's ID; 0 if none is free. */

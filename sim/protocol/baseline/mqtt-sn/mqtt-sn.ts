@@ -25,7 +25,7 @@ import type { SnClientSettings } from "./client.ts";
 import { SN_TIMERS, SnClient } from "./client.ts";
 import type { SnGatewaySettings } from "./gateway.ts";
 import { SnGateway } from "./gateway.ts";
-import type { SnQos } from "./packet.ts";
+import type { SnPacket, SnQos } from "./packet.ts";
 import { decodeSn, encodeSn } from "./packet.ts";
 
 // MQTT-SN client and gateway nodes, which connect the state machines to the host.
@@ -39,7 +39,7 @@ interface SnNetwork {
 type NodeSnapshot = {
   readonly session: PlainData;
   readonly reporter: PlainData;
-  readonly reader: PlainData;
+  readonly receiver: PlainData;
   readonly predefinedId: number;
 };
 
@@ -52,7 +52,7 @@ abstract class SnNode extends ReportingNode {
 
   constructor(host: Host, { reporter }: SnNetwork, saved: NodeSnapshot | undefined) {
     super(host, reporter, saved?.reporter);
-    this.receiver = new ReadingReceiver(host, reporter.topic, reporter.format, saved?.reader);
+    this.receiver = new ReadingReceiver(host, reporter.topic, reporter.format, saved?.receiver);
   }
 
   compare(value: number): Comparison | undefined {
@@ -80,7 +80,7 @@ class SnClientNode extends SnNode {
       clientId: host.name,
       clockUs: () => host.clockUs(),
       random: () => host.random(),
-      send: (packet: Parameters<typeof encodeSn>[0]) => host.sendDatagram!(encodeSn(packet)),
+      send: (packet: SnPacket) => host.sendDatagram!(encodeSn(packet)),
       startTimer: (timer: number, delayUs: number) => {
         host.setTimer(timer, delayUs);
         if (timer === SN_TIMERS.response) host.expectAnswer?.(true);
@@ -89,7 +89,7 @@ class SnClientNode extends SnNode {
         host.cancelTimer(timer);
         if (timer === SN_TIMERS.response) host.expectAnswer?.(false);
       },
-      renewed: () => this.reporter.republishLast(this.sink),
+      onReconnected: () => this.reporter.republishLast(this.sink),
       message: (topic: string, payload: Uint8Array) => this.receiver.receive(topic, payload),
     };
     const topic = network.reporter.topic.topicFor(host.name);
@@ -113,7 +113,7 @@ class SnClientNode extends SnNode {
     return {
       session: this.#client.snapshot(),
       reporter: this.reporter.snapshot(),
-      reader: this.receiver.snapshot(),
+      receiver: this.receiver.snapshot(),
       predefinedId: this.#predefinedId,
     } satisfies NodeSnapshot;
   }
@@ -133,7 +133,7 @@ class SnGatewayNode extends SnNode {
     };
     const port = {
       clockUs: () => host.clockUs(),
-      send: (to: Address, packet: Parameters<typeof encodeSn>[0]) => host.sendDatagram!(encodeSn(packet), to),
+      send: (to: Address, packet: SnPacket) => host.sendDatagram!(encodeSn(packet), to),
       startTimer: (delayUs: number) => host.setTimer(GATEWAY_TIMER, delayUs),
       message: (topic: string, payload: Uint8Array) => this.receiver.receive(topic, payload),
       predefinedTopic: (id: number) => {
@@ -162,7 +162,7 @@ class SnGatewayNode extends SnNode {
     return {
       session: this.#gateway.snapshot(),
       reporter: this.reporter.snapshot(),
-      reader: this.receiver.snapshot(),
+      receiver: this.receiver.snapshot(),
       predefinedId: 0,
     } satisfies NodeSnapshot;
   }
@@ -234,17 +234,15 @@ function build(values: MqttSnValues, context: ProtocolContext): Protocol {
   const { keepAliveUs } = planSnKeepAlive(values, context);
   const publisher = clientSettings(values, keepAliveUs, undefined);
   const subscriber = clientSettings(values, keepAliveUs, filter);
+  const createNode = (host: Host, state?: PlainData): SnNode =>
+    host.isGateway
+      ? new SnGatewayNode(host, network, state)
+      : new SnClientNode(host, network, isSubscriber(host.name) ? subscriber : publisher, state);
   return {
     sampleWork: reportingWork(values, context),
     usesDatagrams: true,
-    create: (host) =>
-      host.isGateway
-        ? new SnGatewayNode(host, network)
-        : new SnClientNode(host, network, isSubscriber(host.name) ? subscriber : publisher),
-    restore: (host, state) =>
-      host.isGateway
-        ? new SnGatewayNode(host, network, state)
-        : new SnClientNode(host, network, isSubscriber(host.name) ? subscriber : publisher, state),
+    create: (host) => createNode(host),
+    restore: createNode,
   };
 }
 
@@ -260,13 +258,12 @@ function buildNetworkConfig(values: MqttSnValues, context: ProtocolContext): SnN
     delta: values.delta,
     batchUs: batchUs(values),
     silenceUs,
-    pace: rateLimitSettings(context, values.delta === undefined ? "samples" : "changes"),
+    rateLimit: rateLimitSettings(context, values.delta === undefined ? "samples" : "changes"),
   } as const;
-  const { retryAfter: retryAfterUs, retries } = values;
   return {
     reporter,
     predefined: new NumericIds(TOPIC_ID_MAX),
-    gateway: { retryAfterUs, retries, queueMessages: GATEWAY_QUEUE_MESSAGES },
+    gateway: { retryAfterUs: values.retryAfter, retries: values.retries, queueMessages: GATEWAY_QUEUE_MESSAGES },
   };
 }
 

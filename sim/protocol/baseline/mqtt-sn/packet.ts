@@ -1,4 +1,5 @@
 /** MQTT-SN 1.2 packet codec (A. Stanford-Clark, H. L. Truong, 2013). */
+import { NO_BYTES } from "../../../../models/base/bytes.ts";
 
 /** −1: published without a connection; 0 at most once; 1 at least once. */
 export type SnQos = -1 | 0 | 1;
@@ -73,7 +74,7 @@ const toUtf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 export function encodeSn(packet: SnPacket): Uint8Array {
-  const { head, tail } = encodeFields(packet);
+  const { head, tail = NO_BYTES } = encodeFields(packet);
   const shortLength = 2 + head.length + tail.length;
   const isLong = shortLength > SHORT_BYTES_MAX;
   const length = isLong ? shortLength + 2 : shortLength;
@@ -90,24 +91,23 @@ export function encodeSn(packet: SnPacket): Uint8Array {
   return bytes;
 }
 
-const EMPTY_BYTES = new Uint8Array(0);
 const word = (value: number): readonly [number, number] => [value >>> 8, value & 0xff];
 const qosBits = (qos: SnQos): number => (qos & 3) << QOS_SHIFT;
 
 /** Encodes the fixed-length fields and the variable-length last field. */
-function encodeFields(packet: SnPacket): { readonly head: readonly number[]; readonly tail: Uint8Array } {
+function encodeFields(packet: SnPacket): { readonly head: readonly number[]; readonly tail?: Uint8Array } {
   switch (packet.cmd) {
     case "connect": {
       const head = [packet.cleanSession ? CLEAN_SESSION : 0, PROTOCOL_ID, ...word(packet.durationS)];
       return { head, tail: toUtf8.encode(packet.clientId) };
     }
     case "connack":
-      return { head: [packet.returnCode], tail: EMPTY_BYTES };
+      return { head: [packet.returnCode] };
     case "register":
       return { head: [...word(packet.topicId), ...word(packet.messageId)], tail: toUtf8.encode(packet.topic) };
     case "regack":
     case "puback":
-      return { head: [...word(packet.topicId), ...word(packet.messageId), packet.returnCode], tail: EMPTY_BYTES };
+      return { head: [...word(packet.topicId), ...word(packet.messageId), packet.returnCode] };
     case "publish": {
       const flags = (packet.dup ? DUP : 0) | qosBits(packet.qos) | TOPIC_KINDS.indexOf(packet.topicKind);
       return { head: [flags, ...word(packet.topicId), ...word(packet.messageId)], tail: packet.payload };
@@ -116,14 +116,14 @@ function encodeFields(packet: SnPacket): { readonly head: readonly number[]; rea
       return { head: [qosBits(packet.qos), ...word(packet.messageId)], tail: toUtf8.encode(packet.topic) };
     case "suback": {
       const { qos, topicId, messageId, returnCode } = packet;
-      return { head: [qosBits(qos), ...word(topicId), ...word(messageId), returnCode], tail: EMPTY_BYTES };
+      return { head: [qosBits(qos), ...word(topicId), ...word(messageId), returnCode] };
     }
     case "pingreq":
       return { head: [], tail: toUtf8.encode(packet.clientId) };
     case "pingresp":
-      return { head: [], tail: EMPTY_BYTES };
+      return { head: [] };
     case "disconnect":
-      return { head: packet.durationS === undefined ? [] : word(packet.durationS), tail: EMPTY_BYTES };
+      return { head: packet.durationS === undefined ? [] : word(packet.durationS) };
   }
 }
 
@@ -167,22 +167,22 @@ class FieldReader {
 }
 
 /** Minimum body length; `exactly` if there is no variable-length field. */
-const LENGTHS: { readonly [cmd in SnPacket["cmd"]]: { readonly least: number; readonly exactly?: true } } = {
-  connect: { least: 5 },
-  connack: { least: 1, exactly: true },
-  register: { least: 5 },
-  regack: { least: 5, exactly: true },
-  publish: { least: 5 },
-  puback: { least: 5, exactly: true },
-  subscribe: { least: 4 },
-  suback: { least: 6, exactly: true },
-  pingreq: { least: 0 },
-  pingresp: { least: 0, exactly: true },
-  disconnect: { least: 0 },
+const LENGTHS: { readonly [cmd in SnPacket["cmd"]]: { readonly minBytes: number; readonly exactly?: true } } = {
+  connect: { minBytes: 5 },
+  connack: { minBytes: 1, exactly: true },
+  register: { minBytes: 5 },
+  regack: { minBytes: 5, exactly: true },
+  publish: { minBytes: 5 },
+  puback: { minBytes: 5, exactly: true },
+  subscribe: { minBytes: 4 },
+  suback: { minBytes: 6, exactly: true },
+  pingreq: { minBytes: 0 },
+  pingresp: { minBytes: 0, exactly: true },
+  disconnect: { minBytes: 0 },
 };
 
 function decodeBody(cmd: SnPacket["cmd"], fields: FieldReader): SnPacket | undefined {
-  const { least: minBytes, exactly } = LENGTHS[cmd];
+  const { minBytes, exactly } = LENGTHS[cmd];
   if (fields.remaining < minBytes || (exactly && fields.remaining > minBytes)) return undefined;
   switch (cmd) {
     case "connect":

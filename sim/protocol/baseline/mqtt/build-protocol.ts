@@ -35,7 +35,7 @@ type ClientNodeState = {
   readonly stream: StreamId | null;
   readonly session: PlainData;
   readonly reporter: PlainData;
-  readonly reader: PlainData;
+  readonly receiver: PlainData;
 };
 
 export class MqttClientNode extends ReportingNode {
@@ -98,7 +98,7 @@ export class MqttClientNode extends ReportingNode {
       stream: this.#port.stream ?? null,
       session: this.session.snapshot(),
       reporter: this.reporter.snapshot(),
-      reader: this.#port.receiver.snapshot(),
+      receiver: this.#port.receiver.snapshot(),
     } satisfies ClientNodeState;
   }
 }
@@ -110,7 +110,7 @@ class HostClientPort implements ClientPort {
   readonly #brokerPort: number;
   readonly #status: StatusMessages | undefined;
   stream: StreamId | undefined;
-  readonly renewed: () => void;
+  readonly onReconnected: () => void;
 
   constructor(
     host: Host,
@@ -118,11 +118,11 @@ class HostClientPort implements ClientPort {
     saved: ClientNodeState | undefined,
     onReconnected: () => void,
   ) {
-    this.renewed = onReconnected;
+    this.onReconnected = onReconnected;
     this.#host = host;
     this.#brokerPort = port;
     this.#status = session.status;
-    this.receiver = new ReadingReceiver(host, topic, format, saved?.reader);
+    this.receiver = new ReadingReceiver(host, topic, format, saved?.receiver);
     this.stream = saved?.stream ?? undefined;
   }
 
@@ -179,7 +179,7 @@ export interface GatewayNodeSettings extends MqttReporterSettings {
 type GatewayNodeState = {
   readonly broker: PlainData;
   readonly reporter: PlainData;
-  readonly reader: PlainData;
+  readonly receiver: PlainData;
 };
 
 /** The gateway's only timer. */
@@ -194,7 +194,7 @@ export class MqttGatewayNode extends ReportingNode {
   constructor(host: Host, settings: GatewayNodeSettings, state?: PlainData) {
     const saved = state as GatewayNodeState | undefined;
     super(host, settings, saved?.reporter);
-    this.#receiver = new ReadingReceiver(host, settings.topic, settings.format, saved?.reader);
+    this.#receiver = new ReadingReceiver(host, settings.topic, settings.format, saved?.receiver);
     this.sink = {
       hasRoom: () => true,
       publish: (payload) => this.broker.publish(buildReportMessage(settings, host.name, payload)),
@@ -243,7 +243,7 @@ export class MqttGatewayNode extends ReportingNode {
     return {
       broker: this.broker.snapshot(),
       reporter: this.reporter.snapshot(),
-      reader: this.#receiver.snapshot(),
+      receiver: this.#receiver.snapshot(),
     } satisfies GatewayNodeState;
   }
 }
@@ -284,7 +284,7 @@ export function buildMqttProtocol(
     isWanted,
     batchUs: batchUs(values),
     silenceUs,
-    pace: rateLimit,
+    rateLimit,
     ...retain,
   };
   const broker: BrokerSettings = {
@@ -327,7 +327,7 @@ function checkConnection({ connection }: MqttValues, { forgetsConnections, audie
   if (forgetsConnections !== true || (connection !== "kept" && audience === "sink")) return;
   throw new ProtocolSettingError(
     connection === "kept"
-      ? "Nodes in deep sleep lose their connections, and cannot keep them."
+      ? "Nodes in deep sleep cannot keep their connections open."
       : "Nodes in deep sleep lose their connections, and cannot listen to others.",
     ["connection"],
     "write radio.sleep: light, which keeps nodes in the network",

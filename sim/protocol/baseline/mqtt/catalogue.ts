@@ -31,9 +31,9 @@ function urgentFilter(values: OnlyValues, context: ProtocolContext): ((value: nu
   const urgent = context.texts?.urgent;
   if (urgent === undefined)
     throw new ProtocolSettingError(
-      "nodes do not know which of their samples are urgent",
+      "nodes cannot identify which samples are urgent",
       ["only"],
-      "name the column of a priority under sensor.event, and those of its values that count under sensor.eventValues",
+      "set sensor.event to the priority column, and sensor.eventValues to the values that count as events",
     );
   if (planKeepAlive(values, context).silenceUs !== undefined)
     throw new ProtocolSettingError(
@@ -48,7 +48,7 @@ function urgentOnlyNotes(only: OnlySetting, { texts }: Pick<ProtocolContext, "te
   if (only === undefined || texts?.urgent === undefined) return [];
   const { size } = texts.urgent;
   return [
-    `Only texts with a priority that counts are published: ${size} of the ${texts.texts.length} different ones. That all is well again is not among them.`,
+    `Only texts with an event priority are published: ${size} of the ${texts.texts.length} distinct texts. All-clear messages are not included.`,
   ];
 }
 
@@ -88,7 +88,7 @@ function formatFrameBoundary(bytes: number, streamCost: NonNullable<ProtocolCont
   const steps = Array.from({ length: Math.min(NEAR_BYTES, bytes - 1) }, (_, i) => i + 1);
   const fewer = steps.find((step) => streamCost(bytes - step).frames < frames);
   if (fewer !== undefined)
-    return `; ${formatBytes(fewer)} less, of topic or payload, would fit ${formatFrames(streamCost(bytes - fewer).frames)}`;
+    return `; ${formatBytes(fewer)} less topic or payload would fit in ${formatFrames(streamCost(bytes - fewer).frames)}`;
   const more = steps.find((step) => streamCost(bytes + step).frames > frames);
   return more === undefined
     ? ""
@@ -149,7 +149,7 @@ function commonNotes(values: MqttValues, context: ProtocolContext): string[] {
   notes.push(...batchNotes(values.batch, context));
   if (values.will !== "off")
     notes.push(
-      `The broker publishes on ${values.will} when a node's connection broke or was silent for too long; nodes publish there when they are back.`,
+      `The broker publishes on ${values.will} when a node's connection breaks or times out; nodes publish there when they reconnect.`,
     );
   if (values.retain) notes.push("The broker keeps each node's last message for later subscribers.");
   if (values.qos === 1) notes.push("QoS 1: every message is acknowledged by the broker with a PUBACK of 4 bytes.");

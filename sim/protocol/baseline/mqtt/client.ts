@@ -38,7 +38,7 @@ export interface ClientPort {
   /** Delivers a message from the broker. */
   message(topic: string, payload: Uint8Array): void;
   /** Called after reconnecting with an empty queue, so that the node can republish its state. */
-  renewed(): void;
+  onReconnected(): void;
   /** Reports invalid bytes or a protocol violation. */
   malformed(): void;
 }
@@ -242,7 +242,7 @@ export class ClientSession {
       this.#send({ cmd: "subscribe", messageId: this.#outbox.allocateMessageId(), subscriptions });
     if (keepAliveUs > 0) this.#port.startTimer(CLIENT_TIMERS.keepAlive, keepAliveUs);
     this.#flush();
-    if (shouldRepublish) this.#port.renewed();
+    if (shouldRepublish) this.#port.onReconnected();
     return true;
   }
 

@@ -25,7 +25,7 @@ const UINT16_MAX = 65_535;
 function writePublish({ topic, payload, qos, retain, dup, messageId }: PublishPacket): Uint8Array {
   const name = utf8Bytes(topic);
   if (name.length === 0 || name.length > UINT16_MAX)
-    throw new MqttError("malformed", `A topic of ${name.length} bytes cannot be written.`);
+    throw new MqttError("malformed", `A topic of ${name.length} bytes cannot be encoded.`);
   if (qos > 0 && !(messageId >= 1 && messageId <= UINT16_MAX))
     throw new MqttError("malformed", `${messageId} is no packet identifier.`);
   const length = 2 + name.length + (qos > 0 ? 2 : 0) + payload.length;
@@ -55,7 +55,6 @@ function put16(bytes: Uint8Array, at: number, value: number): number {
 }
 
 const VERSION = { protocolVersion: PROTOCOL_LEVEL };
-const MESSAGE_ID_MAX = 65_535;
 /** Remaining length of acknowledgements and CONNACK (clauses 3.4.1 and 3.2.1). */
 const ACK_LENGTH = 2;
 
@@ -203,7 +202,7 @@ function requireLength(packet: Packet, length: number): void {
 function requireMessageId(packet: Packet): number {
   const id = packet.messageId;
   // The library returns −1 at the end of the buffer, and otherwise reads past the packet's end.
-  if (id === undefined || !(id >= 1 && id <= MESSAGE_ID_MAX) || (packet.length ?? 0) < ACK_LENGTH)
+  if (id === undefined || !(id >= 1 && id <= UINT16_MAX) || (packet.length ?? 0) < ACK_LENGTH)
     throw new MqttError("malformed", `A ${packet.cmd} packet has no valid packet identifier.`);
   return id;
 }
@@ -216,11 +215,12 @@ function toMessage(
   const { topic, payload, qos = 0, retain = false } = fields;
   if (!isTopicName(topic))
     throw new MqttError("malformed", `A ${cmd} packet's topic is missing or contains a wildcard.`);
-  return { topic, payload: toBytes(payload), qos, ...(retain && { retain }) };
-}
-
-function toBytes(payload: string | Buffer): Uint8Array {
-  return new Uint8Array(typeof payload === "string" ? Buffer.from(payload) : payload);
+  return {
+    topic,
+    payload: new Uint8Array(typeof payload === "string" ? Buffer.from(payload) : payload),
+    qos,
+    ...(retain && { retain }),
+  };
 }
 
 function asBuffer(bytes: Uint8Array): Buffer {
@@ -240,18 +240,10 @@ type BytesWithPacket = Uint8Array & { [CACHED_PACKET]?: MqttPacket };
 /** Like {@link encodePacket}, but caches a PUBLISH on the result. The packet must not be modified afterwards. */
 export function encodeAndCache(packet: MqttPacket): Uint8Array {
   const bytes: BytesWithPacket = encodePacket(packet);
-  if (packet.cmd === "publish" && topicRoundTrips(packet.topic)) bytes[CACHED_PACKET] = packet;
+  // Only if decoding would give the same packet: it rejects wildcards, and UTF-8 cannot encode lone surrogates.
+  if (packet.cmd === "publish" && isTopicName(packet.topic) && packet.topic.isWellFormed())
+    bytes[CACHED_PACKET] = packet;
   return bytes;
-}
-
-/** The packet cached on these bytes, if any. */
-function cachedPacket(bytes: Uint8Array): MqttPacket | undefined {
-  return (bytes as BytesWithPacket)[CACHED_PACKET];
-}
-
-/** Receivers reject wildcards, and UTF-8 cannot encode lone surrogates. */
-function topicRoundTrips(topic: string): boolean {
-  return isTopicName(topic) && topic.isWellFormed();
 }
 
 // Stream decoder: splits a byte stream into packets, however it is chunked.
@@ -284,7 +276,7 @@ export class PacketDecoder {
 
   /** Decodes the next chunk; never throws. */
   push(chunk: Uint8Array): DecodeResult {
-    const cached = cachedPacket(chunk);
+    const cached = (chunk as BytesWithPacket)[CACHED_PACKET];
     if (cached !== undefined && this.#pending.length === 0 && this.#failure === undefined)
       return { packets: [cached], failure: undefined };
     const packets: MqttPacket[] = [];

@@ -146,7 +146,7 @@ export const prediction = defineProtocol({
       );
     const line = { tolerance, patience, window, edge };
     return buildScalarProtocol(settings, (state) => new LinearPredictionRule(line, state), SAMPLE_WORK, context, {
-      saysChange: true,
+      hasSlope: true,
     });
   },
   notes: (settings, context) => [

@@ -10,8 +10,7 @@ import type { AnchorPlan } from "./anchor-chunks.ts";
 import { AnchorCollection, buildPointSet } from "./anchor-chunks.ts";
 import type { NodeEmbeddingSpace, NodeEmbeddingSpaces } from "./embedding-space.ts";
 import type { Alignment, PointSet } from "./procrustes.ts";
-import { AlignmentError, alignmentResidual, HALF_PRECISION } from "./procrustes.ts";
-import { cachedProcrustes } from "./procrustes-cache.ts";
+import { AlignmentError, alignmentResidual, cachedProcrustes, HALF_PRECISION } from "./procrustes.ts";
 
 /** Fires when the node's encoder is replaced, to record the new true error. */
 export const REPLACED_TIMER = 15;
@@ -155,14 +154,19 @@ export class AlignmentNetwork {
     space: NodeEmbeddingSpace,
     pair: (local: PointSet) => [PointSet, PointSet],
   ): Solution | undefined {
-    const { plan, residualMax } = this.settings;
+    const { plan } = this.settings;
     const cache = this.#solutions.get(target) ?? new Map<NodeEmbeddingSpace, Solution | undefined>();
     this.#solutions.set(target, cache);
     if (cache.has(space)) return cache.get(space);
     const [from, to] = pair(buildPointSet(plan.count, plan.dimensions, (row) => space.anchor(row)));
+    const alignment = this.fit(from, to);
+    return setAndReturn(cache, space, alignment && { alignment, errors: new Map() });
+  }
+
+  /** Solves Procrustes; `undefined` if the anchors are unusable or the residual is too high. */
+  fit(from: PointSet, to: PointSet): Alignment | undefined {
     const alignment = catchExpected([AlignmentError], () => cachedProcrustes(from, to, { precision: HALF_PRECISION }));
-    const fits = alignment !== undefined && alignment.residual <= residualMax;
-    return setAndReturn(cache, space, fits ? { alignment, errors: new Map() } : undefined);
+    return alignment !== undefined && alignment.residual <= this.settings.residualMax ? alignment : undefined;
   }
 
   /** A node's handshake capabilities. */

@@ -45,14 +45,14 @@ function buildPlan(
   componentBytes: number,
   chunkSizeFor: (maxComponents: number) => number,
 ): AnchorPlan {
-  const most = Math.floor((frameBytes - ANCHOR_FRAME_BYTES) / componentBytes);
+  const maxComponents = Math.floor((frameBytes - ANCHOR_FRAME_BYTES) / componentBytes);
   const components = count * dimensions;
-  if (!(count >= 1 && dimensions >= 1 && most >= 1 && components <= COMPONENTS_MAX))
+  if (!(count >= 1 && dimensions >= 1 && maxComponents >= 1 && components <= COMPONENTS_MAX))
     throw new AlignmentError(
       "bad-plan",
       `${count} × ${dimensions} anchors do not fit in frames of ${frameBytes} bytes.`,
     );
-  const chunkComponents = chunkSizeFor(most);
+  const chunkComponents = chunkSizeFor(maxComponents);
   return { count, dimensions, chunkComponents, chunks: Math.ceil(components / chunkComponents), componentBytes };
 }
 

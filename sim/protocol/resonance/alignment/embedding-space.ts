@@ -116,7 +116,7 @@ export class NodeEmbeddingSpace {
   /** Rotates a vector back and quantises it to int8. */
   toCodewordComponents(vector: ArrayLike<number>): Int8Array {
     const unrotated = this.rotateBack(vector);
-    const largest = unrotated.reduce((most, component) => Math.max(most, Math.abs(component)), 0);
+    const largest = unrotated.reduce((max, component) => Math.max(max, Math.abs(component)), 0);
     return Int8Array.from(unrotated, (component) => (largest === 0 ? 0 : Math.round((component / largest) * INT8_MAX)));
   }
 

@@ -20,10 +20,10 @@ const PENDING_MAX = 1024;
 export type GatewayAlignedState = {
   /** `null` for a first boot. */
   readonly protocol: ResonanceState | null;
-  readonly ways: DownwardRoutes;
+  readonly routes: DownwardRoutes;
   readonly sensor: SensorState | null;
   readonly gateway: GatewayState | null;
-  readonly unread: readonly { readonly frame: Uint8Array; readonly from: Address }[];
+  readonly pending: readonly { readonly frame: Uint8Array; readonly from: Address }[];
 };
 
 export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
@@ -34,12 +34,12 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
   readonly #sensor: SensorSession | undefined;
   readonly #gateway: GatewaySessions | undefined;
   /** Events awaiting rotation at the gateway. */
-  #pending: GatewayAlignedState["unread"];
+  #pending: GatewayAlignedState["pending"];
 
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, resonance: ResonanceNetwork, alignment: AlignmentNetwork, state?: GatewayAlignedState) {
     super();
-    const routes = new SessionRoutes(host, state?.ways);
+    const routes = new SessionRoutes(host, state?.routes);
     const gateway = host.isGateway
       ? new GatewaySessions(host, alignment, routes, state?.gateway ?? undefined)
       : undefined;
@@ -49,7 +49,7 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
     this.#routes = routes;
     this.#gateway = gateway;
     this.inner = new ResonanceNode(host, { ...resonance, vectors }, state?.protocol ?? undefined);
-    this.#pending = state?.unread ?? [];
+    this.#pending = state?.pending ?? [];
     if (!host.isGateway) {
       const onAligned = () => this.inner.resendLast();
       this.#sensor = new SensorSession(host, alignment, routes, onAligned, state?.sensor ?? undefined);
@@ -88,10 +88,10 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
   snapshot(): GatewayAlignedState {
     return {
       protocol: this.inner.snapshot(),
-      ways: this.#routes.state,
+      routes: this.#routes.state,
       sensor: this.#sensor?.state ?? null,
       gateway: this.#gateway?.state ?? null,
-      unread: this.#pending,
+      pending: this.#pending,
     };
   }
 
@@ -142,5 +142,5 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
  * anchors.
  */
 export function persistentGatewayAlignedState(state: PlainData): PlainData {
-  return { ...(state as GatewayAlignedState), protocol: null, unread: [] };
+  return { ...(state as GatewayAlignedState), protocol: null, pending: [] };
 }

@@ -17,8 +17,7 @@ import { BACKGROUND_WORK, encodingWork, rotationWork, solvingWork } from "./alig
 import type { AnchorCollectionState } from "./anchor-chunks.ts";
 import { AnchorCollection } from "./anchor-chunks.ts";
 import type { Alignment } from "./procrustes.ts";
-import { AlignmentError, alignmentResidual, HALF_PRECISION } from "./procrustes.ts";
-import { cachedProcrustes } from "./procrustes-cache.ts";
+import { alignmentResidual } from "./procrustes.ts";
 import { formatSpaceHash, SPACE_KEY } from "./sensor-space-codec.ts";
 import type { AnchorChunk } from "./session-frames.ts";
 import {
@@ -33,11 +32,11 @@ import type { SessionRoutes } from "./session-routes.ts";
 
 // The gateway's session with one sensor: the anchors received so far, and the resulting rotation.
 
-/** A snapshot; the alignment is recomputed from its anchors (`halves`, as float16 bytes). */
+/** A snapshot; the alignment is recomputed from its anchors (`f16Bytes`). */
 type GatewaySessionState = {
   readonly responder: ResponderState;
   readonly collecting: { readonly session: string; readonly anchors: AnchorCollectionState } | null;
-  readonly aligned: { readonly session: string; readonly halves: Uint8Array } | null;
+  readonly aligned: { readonly session: string; readonly f16Bytes: Uint8Array } | null;
   readonly probing: { readonly session: string; readonly probe: number; readonly anchor: AnchorCollectionState } | null;
 };
 
@@ -47,7 +46,7 @@ class GatewaySession {
   readonly responder: HandshakeResponder;
   readonly #network: AlignmentNetwork;
   #collecting: { readonly session: string; readonly anchors: AnchorCollection } | undefined;
-  #aligned: { readonly session: string; readonly halves: Uint8Array; readonly alignment: Alignment } | undefined;
+  #aligned: { readonly session: string; readonly f16Bytes: Uint8Array; readonly alignment: Alignment } | undefined;
 
   /** The latest probe anchor, possibly incomplete. */
   #probing: { readonly session: string; readonly probe: number; readonly anchor: AnchorCollection } | undefined;
@@ -60,17 +59,17 @@ class GatewaySession {
     const { collecting, aligned, probing } = state ?? {};
     if (collecting && collecting.anchors.held.length === plan.chunks)
       this.#collecting = { ...collecting, anchors: new AnchorCollection(plan, collecting.anchors) };
-    if (aligned) this.#align(aligned.session, aligned.halves);
+    if (aligned) this.#align(aligned.session, aligned.f16Bytes);
     if (probing && probing.anchor.held.length === probePlan.chunks)
       this.#probing = { ...probing, anchor: new AnchorCollection(probePlan, probing.anchor) };
   }
 
   get state(): GatewaySessionState {
-    const { session, halves: f16Bytes } = this.#aligned ?? {};
+    const { session, f16Bytes } = this.#aligned ?? {};
     return {
       responder: this.responder.state,
       collecting: this.#collecting ? { ...this.#collecting, anchors: this.#collecting.anchors.state } : null,
-      aligned: session && f16Bytes ? { session, halves: f16Bytes } : null,
+      aligned: session && f16Bytes ? { session, f16Bytes } : null,
       probing: this.#probing ? { ...this.#probing, anchor: this.#probing.anchor.state } : null,
     };
   }
@@ -141,19 +140,11 @@ class GatewaySession {
   }
 
   #align(session: string, f16Bytes: Uint8Array): boolean {
-    const { plan, residualMax } = this.#network.settings;
-    const { count, dimensions } = plan;
-    try {
-      const sensorAnchors = { count, dimensions, values: decodeFloat16(f16Bytes) };
-      const alignment = cachedProcrustes(sensorAnchors, this.#network.gatewayAnchors, { precision: HALF_PRECISION });
-      // Also rejects NaN.
-      if (!(alignment.residual <= residualMax)) return false;
-      this.#aligned = { session, halves: f16Bytes, alignment };
-      return true;
-    } catch (error) {
-      if (error instanceof AlignmentError) return false;
-      throw error;
-    }
+    const { count, dimensions } = this.#network.settings.plan;
+    const sensorAnchors = { count, dimensions, values: decodeFloat16(f16Bytes) };
+    const alignment = this.#network.fit(sensorAnchors, this.#network.gatewayAnchors);
+    if (alignment !== undefined) this.#aligned = { session, f16Bytes, alignment };
+    return alignment !== undefined;
   }
 }
 
@@ -171,7 +162,7 @@ export type GatewayState = {
   /** Least recently heard first. */
   readonly sessions: readonly (readonly [name: string, session: GatewaySessionState])[];
   readonly waiting: readonly string[];
-  readonly turn: ActiveCollection | null;
+  readonly active: ActiveCollection | null;
 };
 
 /** The sensor whose anchors are being collected. */
@@ -200,7 +191,7 @@ export class GatewaySessions {
     this.#network = network;
     this.#routes = routes;
     this.#waiting = [...(state?.waiting ?? [])];
-    this.#active = state?.turn ?? undefined;
+    this.#active = state?.active ?? undefined;
     for (const [name, session] of state?.sessions ?? []) this.#add(name, session);
   }
 
@@ -208,7 +199,7 @@ export class GatewaySessions {
     return {
       sessions: [...this.#sessions].map(([name, session]) => [name, session.state] as const),
       waiting: [...this.#waiting],
-      turn: this.#active ?? null,
+      active: this.#active ?? null,
     };
   }
 

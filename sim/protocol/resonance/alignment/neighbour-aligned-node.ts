@@ -82,11 +82,6 @@ function decodeAnchorFrame(bytes: Uint8Array): AnchorMessage {
 
 const decodeCache = new DecodeCache(decodeAnchorFrame, FrameError);
 
-/** Decodes an anchor exchange frame; `undefined` if malformed. */
-function readAnchorMessage(bytes: Uint8Array): AnchorMessage | undefined {
-  return decodeCache.tryDecode(bytes);
-}
-
 // State codec of a node with its own rotation into the common space; rotates on send and on receive.
 
 class CommonSpaceCodec implements StateCodec {
@@ -263,7 +258,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
       this.inner.onFrame(frame, from);
       return;
     }
-    const message = readAnchorMessage(frame);
+    const message = decodeCache.tryDecode(frame);
     if (message === undefined) this.#host.note("malformed");
     else if (message.spaceHash32 !== this.#network.anchorSpace) this.#host.note("unknown-space");
     else if (message.kind === "request") this.#onRequest(message, from);

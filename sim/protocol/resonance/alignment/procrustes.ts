@@ -6,9 +6,9 @@
  * scale: J. Gower, "Generalized Procrustes analysis", Psychometrika 40(1), 1975. The library's decomposition uses
  * additions, products, divisions and square roots only, so that its bits are the same on every machine.
  */
-
 import { Matrix, SingularValueDecomposition } from "ml-matrix";
 import { CodedError } from "../../../../models/base/codec-errors.ts";
+import { xxh3Hex } from "../../../../models/base/hashes.ts";
 import { rotateVector } from "./rotation.ts";
 
 export type AlignmentErrorCode =
@@ -64,7 +64,7 @@ function requireMatchingSets(from: PointSet, to: PointSet, countMin: number): vo
   if (count < countMin)
     throw new AlignmentError(
       "too-few-anchors",
-      `${count} anchors leave directions of ${dimensions} dimensions open; it takes ${countMin} or more.`,
+      `${count} anchors are too few for ${dimensions} dimensions; at least ${countMin} are needed.`,
     );
   for (const { values } of [from, to])
     for (let i = 0; i < values.length; i++)
@@ -79,7 +79,7 @@ function requireMatchingSets(from: PointSet, to: PointSet, countMin: number): vo
 export const DOUBLE_PRECISION = Number.EPSILON / 2;
 export const HALF_PRECISION = 1 / 2048;
 
-export interface ProcrustesOptions {
+interface ProcrustesOptions {
   /** Whether to also fit a uniform scale. Default: false. */
   readonly scaling?: boolean;
   /** Relative error of the anchors' components, for the rank test. Default: float64. */
@@ -97,29 +97,35 @@ export interface Alignment {
 }
 
 /**
- * Aligns the space of `a` with that of `b`; row i of both is the same anchor.
+ * Aligns the space of `source` with that of `target`; row i of both is the same anchor.
  * @throws AlignmentError `wrong-shape`, `too-few-anchors`, `not-finite` or `rank-deficient`
  */
-export function procrustes(a: PointSet, b: PointSet, options: ProcrustesOptions = {}): Alignment {
+export function procrustes(source: PointSet, target: PointSet, options: ProcrustesOptions = {}): Alignment {
   const { scaling = false, precision = DOUBLE_PRECISION } = options;
-  const { dimensions } = a;
-  requireMatchingSets(a, b, dimensions);
-  const decomposition = new SingularValueDecomposition(crossProduct(a, b), { autoTranspose: true });
+  const { dimensions } = source;
+  requireMatchingSets(source, target, dimensions);
+  const decomposition = new SingularValueDecomposition(crossProduct(source, target), { autoTranspose: true });
   const { diagonal } = decomposition;
-  requireFullRank(diagonal, Math.max(a.count, dimensions) * 2 * DOUBLE_PRECISION + precision * precision);
+  requireFullRank(diagonal, Math.max(source.count, dimensions) * 2 * DOUBLE_PRECISION + precision * precision);
   const { leftSingularVectors: u, rightSingularVectors: v } = decomposition;
   const rotation = u.mmul(v.transpose());
   const trace = diagonal.reduce((sum, value) => sum + value, 0);
-  const [sizeA, sizeB] = [sumOfSquares(a), sumOfSquares(b)];
-  const scale = scaling ? trace / sizeA : 1;
+  const [sourceSquares, targetSquares] = [sumOfSquares(source), sumOfSquares(target)];
+  const scale = scaling ? trace / sourceSquares : 1;
   // ‖s A R − B‖² = s²‖A‖² − 2 s tr Σ + ‖B‖² saves N d² operations, but cannot resolve residuals below 1e-8.
-  const squaredError = Math.max(0, scale * scale * sizeA - 2 * scale * trace + sizeB);
-  return { dimensions, rotation: flatten(rotation), scale, residual: Math.sqrt(squaredError / sizeB) };
+  const squaredError = Math.max(0, scale * scale * sourceSquares - 2 * scale * trace + targetSquares);
+  return {
+    dimensions,
+    rotation: Float64Array.from(rotation.to1DArray()),
+    scale,
+    residual: Math.sqrt(squaredError / targetSquares),
+  };
 }
 
 /** Maps a vector into the other space, as a new array. */
 export function applyAlignment({ dimensions, rotation, scale }: Alignment, vector: ArrayLike<number>): Float64Array {
-  requireLength(vector, dimensions);
+  if (vector.length !== dimensions)
+    throw new AlignmentError("wrong-shape", `A vector of ${vector.length} components in a space of ${dimensions}.`);
   const scaled = Float64Array.from(vector, (component) => component * scale);
   return rotateVector(scaled, rotation);
 }
@@ -128,34 +134,34 @@ export function applyAlignment({ dimensions, rotation, scale }: Alignment, vecto
  * The residual on held-out anchors, which rises when a space drifts.
  * @throws AlignmentError `wrong-shape`, `too-few-anchors` (none) or `not-finite`
  */
-export function alignmentResidual(alignment: Alignment, a: PointSet, b: PointSet): number {
-  requireMatchingSets(a, b, 1);
-  const { dimensions } = a;
+export function alignmentResidual(alignment: Alignment, source: PointSet, target: PointSet): number {
+  requireMatchingSets(source, target, 1);
+  const { dimensions } = source;
   let squaredError = 0;
   let size = 0;
-  for (let row = 0; row < a.count; row++) {
+  for (let row = 0; row < source.count; row++) {
     const mapped = applyAlignment(
       alignment,
-      Array.from({ length: dimensions }, (_, i) => a.values[row * dimensions + i]),
+      Array.from({ length: dimensions }, (_, i) => source.values[row * dimensions + i]),
     );
     for (let i = 0; i < dimensions; i++) {
-      const target = b.values[row * dimensions + i];
-      squaredError += (mapped[i] - target) * (mapped[i] - target);
-      size += target * target;
+      const expected = target.values[row * dimensions + i];
+      squaredError += (mapped[i] - expected) * (mapped[i] - expected);
+      size += expected * expected;
     }
   }
   return Math.sqrt(squaredError / size);
 }
 
 /** Aᵀ B. */
-function crossProduct(a: PointSet, b: PointSet): Matrix {
-  const { count, dimensions } = a;
+function crossProduct(source: PointSet, target: PointSet): Matrix {
+  const { count, dimensions } = source;
   const product = new Float64Array(dimensions * dimensions);
   for (let row = 0; row < count; row++) {
     const at = row * dimensions;
     for (let i = 0; i < dimensions; i++) {
-      const component = a.values[at + i];
-      for (let j = 0; j < dimensions; j++) product[i * dimensions + j] += component * b.values[at + j];
+      const component = source.values[at + i];
+      for (let j = 0; j < dimensions; j++) product[i * dimensions + j] += component * target.values[at + j];
     }
   }
   return Matrix.from1DArray(dimensions, dimensions, product);
@@ -171,11 +177,27 @@ function requireFullRank(values: readonly number[], tolerance: number): void {
     );
 }
 
-function flatten(matrix: Matrix): Float64Array {
-  return Float64Array.from(matrix.to1DArray());
+// Process-wide cache of Procrustes solutions: 1000 anchors of 384 dimensions take a third of a second or more. It is keyed by the content
+// of both anchor sets, so results are unchanged. Each node is still charged the simulated work.
+
+/** LRU capacity; a 384-dimensional solution takes 1.2 MB. */
+const CACHE_SIZE = 64;
+const cache = new Map<string, Alignment>();
+
+/**
+ * {@link procrustes}, cached.
+ * @throws AlignmentError
+ */
+export function cachedProcrustes(source: PointSet, target: PointSet, options: ProcrustesOptions): Alignment {
+  const key = cacheKey(source, target, options);
+  const alignment = cache.get(key) ?? procrustes(source, target, options);
+  cache.delete(key);
+  cache.set(key, alignment);
+  if (cache.size > CACHE_SIZE) cache.delete(cache.keys().next().value!);
+  return alignment;
 }
 
-function requireLength(vector: ArrayLike<number>, dimensions: number): void {
-  if (vector.length !== dimensions)
-    throw new AlignmentError("wrong-shape", `A vector of ${vector.length} components in a space of ${dimensions}.`);
+function cacheKey(source: PointSet, target: PointSet, { scaling, precision }: ProcrustesOptions): string {
+  const hashes = [source, target].map(({ values }) => xxh3Hex([new Uint8Array(Float64Array.from(values).buffer)]));
+  return `${source.count}x${source.dimensions}/${target.count}x${target.dimensions}/${hashes}/${scaling}/${precision}`;
 }

@@ -65,15 +65,6 @@ const INITIAL_STATE: SensorState = {
   waits: 0,
 };
 
-/** A chunk and its plan. */
-interface ChunkLocation {
-  readonly plan: AnchorPlan;
-  readonly chunk: number;
-  /** Index of the plan's first anchor. */
-  readonly firstRow: number;
-  readonly name: ChunkId;
-}
-
 export class SensorSession {
   readonly #host: Host;
   readonly #network: AlignmentNetwork;
@@ -242,7 +233,7 @@ export class SensorSession {
   }
 
   #sendChunk(number: number): boolean {
-    const { plan, chunk, firstRow, name: id } = this.#locateChunk(number);
+    const { plan, chunk, firstRow, id } = this.#locateChunk(number);
     const space = this.#network.spaceOf(this.#host);
     const rows = chunkRows(plan, chunk);
     const { first, end } = chunkSpan(plan, chunk);
@@ -254,14 +245,14 @@ export class SensorSession {
     return this.#routes.sendUp(anchorFrame(id, part, space.spaceHash32), CHUNK_TOKEN);
   }
 
-  /** Resolves a queue index. Each probe is a fresh anchor outside the set. */
-  #locateChunk(number: number): ChunkLocation {
+  /** Resolves a queue index to a chunk, its plan and the plan's first anchor. Each probe is a fresh anchor outside the set. */
+  #locateChunk(number: number): { plan: AnchorPlan; chunk: number; firstRow: number; id: ChunkId } {
     const { plan, probePlan } = this.#network.settings;
-    if (number < plan.chunks) return { plan, chunk: number, firstRow: 0, name: { kind: "set", number } };
+    if (number < plan.chunks) return { plan, chunk: number, firstRow: 0, id: { kind: "set", number } };
     const probeChunk = number - plan.chunks;
     const probe = Math.floor(probeChunk / probePlan.chunks);
     const chunk = probeChunk - probe * probePlan.chunks;
-    return { plan: probePlan, chunk, firstRow: plan.count + probe, name: { kind: "probe", number: probeChunk } };
+    return { plan: probePlan, chunk, firstRow: plan.count + probe, id: { kind: "probe", number: probeChunk } };
   }
 
   #sendProbe(): void {

@@ -10,11 +10,10 @@ import { type Alignment, applyAlignment } from "./procrustes.ts";
 
 /** The `meta` key for an event's space hash, in hexadecimal. */
 export const SPACE_KEY = "space";
-const HEX = 16;
 
 /** Formats a space hash for an event's `meta`. */
 export function formatSpaceHash(spaceHash32: number): string {
-  return spaceHash32.toString(HEX);
+  return spaceHash32.toString(16);
 }
 
 export class SensorSpaceCodec implements StateCodec {

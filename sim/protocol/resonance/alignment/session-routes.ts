@@ -90,12 +90,12 @@ export class SessionRoutes {
    * @returns whether there is a route
    */
   sendUp(frame: Uint8Array, token: number = NO_TOKEN): boolean {
-    return this.#forwardUp({ isToGateway: true, hops: TREE_HOPS_MAX - 1, name: this.#host.name, frame }, token);
+    return this.#send({ isToGateway: true, hops: TREE_HOPS_MAX - 1, name: this.#host.name, frame }, token);
   }
 
   /** Sends a frame to a sensor. */
   sendDown(name: string, frame: Uint8Array): void {
-    this.#forwardDown({ isToGateway: false, hops: TREE_HOPS_MAX - 1, name, frame });
+    this.#send({ isToGateway: false, hops: TREE_HOPS_MAX - 1, name, frame });
   }
 
   /** Returns an envelope addressed to this node; forwards or drops others. */
@@ -109,8 +109,7 @@ export class SessionRoutes {
     if (isToGateway) this.#learn(name, from);
     if (isToGateway ? this.#host.isGateway : name === this.#host.name) return envelope;
     if (hops === 0) this.#host.note("ttl-expired");
-    else if (isToGateway) this.#forwardUp({ ...envelope, hops: hops - 1 }, NO_TOKEN);
-    else this.#forwardDown({ ...envelope, hops: hops - 1 });
+    else this.#send({ ...envelope, hops: hops - 1 });
     return undefined;
   }
 
@@ -120,15 +119,8 @@ export class SessionRoutes {
     if (this.#nextHops.size > ROUTES_MAX) this.#nextHops.delete(this.#nextHops.keys().next().value!);
   }
 
-  #forwardUp(envelope: Envelope, token: number): boolean {
-    return this.#send(this.#host.nextHopToGateway(), envelope, token);
-  }
-
-  #forwardDown(envelope: Envelope): void {
-    this.#send(this.#nextHops.get(envelope.name), envelope, NO_TOKEN);
-  }
-
-  #send(next: Address | undefined, envelope: Envelope, token: number): boolean {
+  #send(envelope: Envelope, token = NO_TOKEN): boolean {
+    const next = envelope.isToGateway ? this.#host.nextHopToGateway() : this.#nextHops.get(envelope.name);
     if (next === undefined) this.#host.note("not-routed");
     else this.#host.send(next, encodeEnvelope(envelope), token);
     return next !== undefined;

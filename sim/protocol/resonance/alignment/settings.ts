@@ -24,7 +24,7 @@ import { isEnvelope } from "./session-routes.ts";
 const RESIDUAL_NOISE_FACTOR = 2;
 
 /** Our choice: for metrics, a node is aligned when its true cosine error is below this fraction of the threshold. */
-const ERROR_SHARE = 0.1;
+const ERROR_FRACTION = 0.1;
 /** Replaces a threshold of 0. Our choice: half a level at 96 dimensions. */
 const NO_FILTER_THRESHOLD = 0.01;
 
@@ -111,7 +111,7 @@ function checkReaders(
 ): void {
   if (settings.with === "gateway" && audience !== "sink")
     throw new ProtocolSettingError(
-      "Sensors are aligned with the gateway alone, and here others listen too.",
+      "Sensors align only with the gateway, but other nodes subscribe too.",
       [],
       "write alignment: { with: neighbour }, or audience: sink",
     );
@@ -141,7 +141,7 @@ function checkAnchors(settings: AlignmentValues, dimensions: number): void {
     throw new ProtocolSettingError(
       `${anchors} anchors are too few for ${dimensions} dimensions.`,
       ["alignment", "anchors"],
-      `Use ${dimensions} anchors or more, or an encoder of fewer dimensions.`,
+      `Use at least ${dimensions} anchors, or an encoder with fewer dimensions.`,
     );
   if (residual <= RESIDUAL_NOISE_FACTOR * noise)
     throw new ProtocolSettingError(
@@ -193,7 +193,7 @@ export function alignedNodeFactory(
     residualMax: residual,
     probeEveryUs: probe === "off" ? undefined : probe,
     replacedAtUs: replaced === "never" ? undefined : context.epochMs * US_PER_MS + replaced,
-    errorMax: ERROR_SHARE * (threshold || NO_FILTER_THRESHOLD),
+    errorMax: ERROR_FRACTION * (threshold || NO_FILTER_THRESHOLD),
     packing,
     isConsumer: (node) => comparesStates(resonance) || (audience !== "sink" && (isAudienceMember?.(node) ?? true)),
   });

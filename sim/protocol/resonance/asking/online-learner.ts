@@ -17,7 +17,7 @@ export interface LearningSettings {
 }
 
 /** A training example in float16. */
-type StoredExample = { readonly halves: Uint8Array; readonly class: number };
+type StoredExample = { readonly f16Bytes: Uint8Array; readonly class: number };
 
 export type LearnerState = { readonly answers: number; readonly examples: readonly StoredExample[] };
 
@@ -61,7 +61,7 @@ export class OnlineLearner {
   }
 
   classify(vector: ArrayLike<number>): number {
-    const examples = this.#examples.map((one) => ({ vector: decodeFloat16(one.halves), class: one.class }));
+    const examples = this.#examples.map((one) => ({ vector: decodeFloat16(one.f16Bytes), class: one.class }));
     return new CentroidClassifier(examples, { weights: this.#learning.weights, subsetIndex: 0 }).classify(vector);
   }
 
@@ -70,7 +70,7 @@ export class OnlineLearner {
   }
 
   #learn(vector: Float64Array, answer: number): void {
-    this.#examples = [...this.#examples, { halves: f16Slice(vector).payload, class: answer }];
+    this.#examples = [...this.#examples, { f16Bytes: f16Slice(vector).payload, class: answer }];
   }
 }
 

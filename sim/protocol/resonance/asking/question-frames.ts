@@ -8,41 +8,42 @@ import { decodeFrame } from "../vframe/decode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
 import type { DecodedFrame } from "../vframe/frame-format.ts";
-import { MODALITY, UINT32_MAX } from "../vframe/frame-format.ts";
+import { MODALITY } from "../vframe/frame-format.ts";
 import { ask, type Message, readMessage, think } from "../vframe/message.ts";
 import { byteSlice } from "../vframe/tensor.ts";
 
 /** Our choice: query bytes per frame, to fit a 1280-byte IPv6 packet with headers. */
-const PART_BYTES = 1024;
+const QUERY_BYTES_PER_FRAME = 1024;
 
 export type Question = {
   /** The sender, to which the answer returns. */
   readonly from: Address;
   readonly stream: number;
   /** Question ID: "timestamp/origin", or "" if forwarded by the gateway. */
-  readonly about: string;
+  readonly id: string;
   /** A packed vector, or a text. */
   readonly query: Uint8Array;
 };
 
-/** Parses a question's origin and timestamp, as written by {@link identityOf}. */
-export function parseQuestionId({ about }: Pick<Question, "about">): {
-  readonly name: string;
-  readonly timestampMs: number;
-} {
-  const slash = about.indexOf("/");
-  return { name: about.slice(slash + 1), timestampMs: Number(about.slice(0, slash)) };
+/** Parses a question's origin and timestamp, as written by {@link messageIdentity}. */
+export function parseQuestionId(id: string): { readonly name: string; readonly timestampMs: number } {
+  const slash = id.indexOf("/");
+  return { name: id.slice(slash + 1), timestampMs: Number(id.slice(0, slash)) };
 }
 
 const toUtf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder();
 
 /** The datagrams of a question. */
-export function questionFrames({ stream, about, query }: Omit<Question, "from">): readonly Uint8Array[] {
-  const parts = Math.max(1, Math.ceil(query.length / PART_BYTES));
-  const context = about === "" ? undefined : byteSlice(toUtf8.encode(about));
-  return Array.from({ length: parts }, (_, i) =>
-    encodeDatagram(ask(byteSlice(query.slice(i * PART_BYTES, (i + 1) * PART_BYTES)), context), stream, parts - 1 - i),
+export function questionFrames({ stream, id, query }: Omit<Question, "from">): readonly Uint8Array[] {
+  const frames = Math.max(1, Math.ceil(query.length / QUERY_BYTES_PER_FRAME));
+  const context = id === "" ? undefined : byteSlice(toUtf8.encode(id));
+  return Array.from({ length: frames }, (_, i) =>
+    encodeDatagram(
+      ask(byteSlice(query.slice(i * QUERY_BYTES_PER_FRAME, (i + 1) * QUERY_BYTES_PER_FRAME)), context),
+      stream,
+      frames - 1 - i,
+    ),
   );
 }
 
@@ -58,14 +59,13 @@ export function answerFrame(stream: number, answer: number, bytes: number): Uint
 
 /**
  * Encodes a message as a V-Frame.
- * @param left frames that follow in the stream
+ * @param remaining frames that follow in the stream
  */
-export function encodeDatagram(message: Message, stream = 0, left = 0): Uint8Array {
-  const streamId = stream & UINT32_MAX;
+export function encodeDatagram(message: Message, stream = 0, remaining = 0): Uint8Array {
   return encodeFrame({
     ...message,
-    streamId: streamId >>> 0,
-    frameSeq: BigInt(left),
+    streamId: stream >>> 0,
+    frameSeq: BigInt(remaining),
     spaceHash32: 0,
     modality: MODALITY.text,
   });
@@ -87,7 +87,7 @@ export function readAnswer({ slices: [{ payload }] }: DecodedFrame): number {
 /** Reassembles questions. An incomplete one is discarded when its sender starts another. */
 export class QuestionReassembler {
   /** Remaining frame count and partial question, by sender. */
-  readonly #partial: Map<Address, { readonly left: number; readonly question: Question }>;
+  readonly #partial: Map<Address, { readonly remaining: number; readonly question: Question }>;
 
   constructor(state: QuestionReassemblerState = []) {
     this.#partial = new Map(state);
@@ -95,14 +95,14 @@ export class QuestionReassembler {
 
   /** The whole question with its last frame, else `undefined`. */
   add({ streamId: stream, frameSeq, slices }: DecodedFrame, from: Address): Question | undefined {
-    const left = Number(frameSeq);
+    const remaining = Number(frameSeq);
     const partial = this.#partial.get(from);
-    const isNext = partial?.question.stream === stream && partial.left === left + 1;
+    const isNext = partial?.question.stream === stream && partial.remaining === remaining + 1;
     const query = Uint8Array.from([...(isNext ? partial.question.query : []), ...slices[0].payload]);
-    const question = { from, stream, about: fromUtf8.decode(slices[1]?.payload), query };
+    const question = { from, stream, id: fromUtf8.decode(slices[1]?.payload), query };
     this.#partial.delete(from);
-    if (left === 0) return question;
-    this.#partial.set(from, { left, question });
+    if (remaining === 0) return question;
+    this.#partial.set(from, { remaining, question });
     return undefined;
   }
 
@@ -113,5 +113,5 @@ export class QuestionReassembler {
 
 export type QuestionReassemblerState = readonly (readonly [
   Address,
-  { readonly left: number; readonly question: Question },
+  { readonly remaining: number; readonly question: Question },
 ])[];

@@ -22,9 +22,9 @@ const ANNOUNCE_EVERY_US = 10_000_000;
 
 export type QuestionNodeState = {
   readonly lastStampMs: number;
-  readonly isKnown: boolean;
-  readonly parts: QuestionReassemblerState;
-  readonly waiting: readonly Question[];
+  readonly isRegistered: boolean;
+  readonly reassembler: QuestionReassemblerState;
+  readonly queue: readonly Question[];
 };
 
 export class QuestionNode extends BaseNode {
@@ -44,9 +44,9 @@ export class QuestionNode extends BaseNode {
     this.#network = network;
     this.#specialistIndex = network.specialists.indexOf(host.name);
     this.#timestamps = new TimestampGenerator(host, state?.lastStampMs);
-    this.#isRegistered = state?.isKnown ?? false;
-    this.#reassembler = new QuestionReassembler(state?.parts);
-    this.#queue = new QuestionQueue(host, answeringWork(network), ANSWER_WORK, state?.waiting);
+    this.#isRegistered = state?.isRegistered ?? false;
+    this.#reassembler = new QuestionReassembler(state?.reassembler);
+    this.#queue = new QuestionQueue(host, answeringWork(network), ANSWER_WORK, state?.queue);
   }
 
   override start(): void {
@@ -62,9 +62,9 @@ export class QuestionNode extends BaseNode {
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
     const timestampMs = this.#timestamps.next(takenAtUs);
     this.#host.published(block.firstOrdinal + index, timestampMs);
-    const about = messageIdentity(this.#host.name, timestampMs);
+    const id = messageIdentity(this.#host.name, timestampMs);
     const query = this.#network.queryOf(block.values[index]);
-    for (const frame of questionFrames({ stream: timestampMs, about, query })) this.#send(frame);
+    for (const frame of questionFrames({ stream: timestampMs, id, query })) this.#send(frame);
     this.#host.expectAnswer?.(true);
   }
 
@@ -107,9 +107,9 @@ export class QuestionNode extends BaseNode {
   snapshot(): QuestionNodeState & PlainData {
     return {
       lastStampMs: this.#timestamps.lastMs,
-      isKnown: this.#isRegistered,
-      parts: this.#reassembler.snapshot(),
-      waiting: this.#queue.snapshot(),
+      isRegistered: this.#isRegistered,
+      reassembler: this.#reassembler.snapshot(),
+      queue: this.#queue.snapshot(),
     };
   }
 

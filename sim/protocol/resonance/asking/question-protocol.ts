@@ -82,7 +82,7 @@ class LearningNode extends BaseNode {
     }
     const timestampMs = this.#timestamps.next(takenAtUs);
     this.#host.published(block.firstOrdinal + index, timestampMs);
-    this.#queue.add({ from: LOCAL_ADDRESS, stream: 0, about: messageIdentity(this.#host.name, timestampMs), query });
+    this.#queue.add({ from: LOCAL_ADDRESS, stream: 0, id: messageIdentity(this.#host.name, timestampMs), query });
   }
 
   onDatagram(datagram: Uint8Array, from: Address): void {
@@ -107,7 +107,7 @@ class LearningNode extends BaseNode {
     const vector = question && this.#network.vectorOf(question.query);
     if (vector === undefined) return;
     this.#host.note("answered-here");
-    this.#host.sendDatagram?.(encodeDatagram(sync({ answer: this.#learner.classify(vector), about: question!.about })));
+    this.#host.sendDatagram?.(encodeDatagram(sync({ answer: this.#learner.classify(vector), about: question!.id })));
   }
 
   snapshot(): LearningState & PlainData {
@@ -223,7 +223,7 @@ function requireSpecialists(
   const required = who === "gateway" ? 0 : topics;
   if (new Set(specialists).size === required && specialists.length === required) return specialists;
   throw new ProtocolSettingError(
-    `${specialists.length} nodes are named, and ${required} different ones are needed here.`,
+    `${specialists.length} nodes are listed, but ${required} distinct nodes are needed.`,
     ["specialists"],
     required === 0
       ? "leave them out: the gateway answers"
@@ -255,8 +255,7 @@ function buildCheckedNetwork(settings: Settings, context: ProtocolContext): Ques
   } catch (error) {
     if (error instanceof VectorError)
       throw new ProtocolSettingError(error.message, ["vector"], "write encoder: { form: steps }, or vector: binary");
-    if (error instanceof RangeError)
-      throw new ProtocolSettingError(error.message, ["weights"], "give models more room");
+    if (error instanceof RangeError) throw new ProtocolSettingError(error.message, ["weights"], "increase weights");
     throw error;
   }
 }
@@ -282,7 +281,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
 
 function notes(settings: Settings, context: ProtocolContext): string[] {
   const network = buildCheckedNetwork(settings, context);
-  const datagrams = questionFrames({ stream: 0, about: `${context.epochMs}/node-10`, query: network.queryOf(0) });
+  const datagrams = questionFrames({ stream: 0, id: `${context.epochMs}/node-10`, query: network.queryOf(0) });
   const bytes = datagrams.reduce((sum, { length }) => sum + length, 0);
   const frames = datagrams.map(({ length }) => context.datagramFrames?.(length) ?? 1).reduce((a, b) => a + b);
   return [

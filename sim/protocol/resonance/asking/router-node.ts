@@ -33,11 +33,11 @@ type AskerRecord = { readonly timestampMs: number; readonly questions: number };
 
 export type RouterState = {
   readonly nextStream: number;
-  readonly specialists: readonly (readonly [place: number, address: Address])[];
+  readonly specialists: readonly (readonly [index: number, address: Address])[];
   readonly latest: readonly (readonly [name: string, latest: AskerRecord])[];
-  readonly awaited: readonly (readonly [name: string, awaited: PendingQuestion])[];
-  readonly parts: QuestionReassemblerState;
-  readonly waiting: readonly Question[];
+  readonly pending: readonly (readonly [name: string, pending: PendingQuestion])[];
+  readonly reassembler: QuestionReassemblerState;
+  readonly queue: readonly Question[];
 };
 
 export class RouterNode extends BaseNode {
@@ -59,10 +59,10 @@ export class RouterNode extends BaseNode {
     this.#network = network;
     this.#specialists = new Map(state?.specialists);
     this.#latest = new Map(state?.latest);
-    this.#pending = new Map(state?.awaited);
-    this.#reassembler = new QuestionReassembler(state?.parts);
+    this.#pending = new Map(state?.pending);
+    this.#reassembler = new QuestionReassembler(state?.reassembler);
     const work = network.specialists.length === 0 ? answeringWork(network) : network.choiceWork;
-    this.#queue = new QuestionQueue(host, work, ROUTING_WORK, state?.waiting);
+    this.#queue = new QuestionQueue(host, work, ROUTING_WORK, state?.queue);
     this.#nextStream = state?.nextStream ?? 0;
   }
 
@@ -75,7 +75,7 @@ export class RouterNode extends BaseNode {
     switch (decoded?.message.kind) {
       case "ask": {
         const question = this.#reassembler.add(decoded.frame, from);
-        if (question !== undefined) this.#onQuestion(question);
+        if (question !== undefined && this.#isNew(question.id)) this.#queue.add(question);
         return;
       }
       case "think":
@@ -101,9 +101,9 @@ export class RouterNode extends BaseNode {
       nextStream: this.#nextStream,
       specialists: [...this.#specialists],
       latest: [...this.#latest],
-      awaited: [...this.#pending],
-      parts: this.#reassembler.snapshot(),
-      waiting: this.#queue.snapshot(),
+      pending: [...this.#pending],
+      reassembler: this.#reassembler.snapshot(),
+      queue: this.#queue.snapshot(),
     };
   }
 
@@ -112,16 +112,12 @@ export class RouterNode extends BaseNode {
     if (answer === undefined) {
       this.#specialists.set(Number(specialist), from);
       this.#host.sendDatagram?.(encodeDatagram(heart()), from);
-    } else if (this.#isNew({ about: String(about) })) this.#deliver({ about: String(about) }, Number(answer));
+    } else if (this.#isNew(String(about))) this.#deliver(String(about), Number(answer));
   }
 
-  #onQuestion(question: Question): void {
-    if (this.#isNew(question)) this.#queue.add(question);
-  }
-
-  /** Counts duplicates. */
-  #isNew(question: Pick<Question, "about">): boolean {
-    const { name, timestampMs } = parseQuestionId(question);
+  /** Whether a question is newer than its asker's last; counts duplicates. */
+  #isNew(id: string): boolean {
+    const { name, timestampMs } = parseQuestionId(id);
     const latest = this.#latest.get(name) ?? { timestampMs: 0, questions: 0 };
     const isNew = timestampMs > latest.timestampMs;
     if (isNew) this.#latest.set(name, { timestampMs, questions: latest.questions + 1 });
@@ -137,7 +133,7 @@ export class RouterNode extends BaseNode {
     }
     const answer = this.#network.models[0].classify(vector);
     this.#reply(question, answer);
-    const { questions } = this.#latest.get(parseQuestionId(question).name)!;
+    const { questions } = this.#latest.get(parseQuestionId(question.id).name)!;
     const correction = this.#network.correctionFor(vector, answer, questions);
     if (correction !== undefined) this.#host.sendDatagram?.(encodeDatagram(correction, question.stream), question.from);
   }
@@ -151,8 +147,8 @@ export class RouterNode extends BaseNode {
 
   #askNext(question: Question, specialists: readonly Address[], answers: readonly number[]): void {
     const stream = this.#nextStream++;
-    this.#pending.set(parseQuestionId(question).name, { stream, question, specialists, answers });
-    for (const frame of questionFrames({ stream, about: "", query: question.query }))
+    this.#pending.set(parseQuestionId(question.id).name, { stream, question, specialists, answers });
+    for (const frame of questionFrames({ stream, id: "", query: question.query }))
       this.#host.sendDatagram?.(frame, specialists[answers.length]);
   }
 
@@ -161,7 +157,7 @@ export class RouterNode extends BaseNode {
     const pending = [...this.#pending.values()].find((one) => one.stream === stream);
     if (pending === undefined || Number.isNaN(answer)) return;
     const { question, specialists } = pending;
-    this.#pending.delete(parseQuestionId(question).name);
+    this.#pending.delete(parseQuestionId(question.id).name);
     const answers = [...pending.answers, answer];
     const votesFor = (one: number) => answers.filter((other) => other === one).length;
     const leading = answers.reduce((best, one) => (votesFor(one) > votesFor(best) ? one : best));
@@ -172,12 +168,12 @@ export class RouterNode extends BaseNode {
 
   /** Records the answer and returns it to the asker. */
   #reply(question: Question, answer: number): void {
-    this.#deliver(question, answer);
+    this.#deliver(question.id, answer);
     this.#host.sendDatagram?.(answerFrame(question.stream, answer, this.#network.answerBytes), question.from);
   }
 
-  #deliver(question: Pick<Question, "about">, answer: number): void {
-    const { name, timestampMs } = parseQuestionId(question);
+  #deliver(id: string, answer: number): void {
+    const { name, timestampMs } = parseQuestionId(id);
     this.#host.deliver(name, timestampMs, this.#network.answerText(answer), 0);
   }
 }

@@ -87,10 +87,10 @@ function trainModels(setup: TrainingSetup): readonly CentroidClassifier[] {
   const learnsAllTopics = who === "all" || who === "gateway";
   // A teaching gateway uses all components; the size limit applies to the learners.
   const weights = learning === undefined ? setup.weights : UNLIMITED;
-  return Array.from({ length: Math.max(1, specialists.length) }, (_, part) => {
-    const training = trainingSet.filter(({ topic }) => learnsAllTopics || topic === part);
+  return Array.from({ length: Math.max(1, specialists.length) }, (_, index) => {
+    const training = trainingSet.filter(({ topic }) => learnsAllTopics || topic === index);
     const examples = training.map(({ text, answer }) => ({ vector: receivedVector(setup, text), class: answer }));
-    return new CentroidClassifier(examples, { weights, subsetIndex: part });
+    return new CentroidClassifier(examples, { weights, subsetIndex: index });
   });
 }
 

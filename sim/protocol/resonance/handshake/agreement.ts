@@ -1,5 +1,5 @@
 /** The result of a completed handshake, its session salt, and the check of data frames against it. */
-import { hexToBytes } from "@noble/hashes/utils.js";
+import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import type { Frame } from "../vframe/frame-format.ts";
 import { TYPE } from "../vframe/frame-format.ts";
 import type { Capabilities, Terms } from "./capabilities.ts";
@@ -22,30 +22,12 @@ export function sessionSalt({ session }: Agreement): Uint8Array {
   return hexToBytes(session);
 }
 
-/** The initiator's half of a session's salt. */
-export function initiatorSalt(session: string): string {
-  return session.slice(0, SALT_DIGITS);
-}
-
-/** The responder's half of a session's salt. */
-export function responderSalt(session: string): string {
-  return session.slice(SALT_DIGITS);
-}
-
-const BYTE_VALUES = 256;
-const HEX_DIGITS = 2;
-
 /**
  * Draws six bytes of salt, in hexadecimal.
  * @param random uniform in [0, 1)
  */
 export function drawSalt(random: () => number): string {
-  let salt = "";
-  while (salt.length < SALT_DIGITS)
-    salt += Math.floor(random() * BYTE_VALUES)
-      .toString(16)
-      .padStart(HEX_DIGITS, "0");
-  return salt;
+  return bytesToHex(Uint8Array.from({ length: SALT_DIGITS / 2 }, () => Math.floor(random() * 256)));
 }
 
 /** Control frames always pass, so that errors can be reported. */

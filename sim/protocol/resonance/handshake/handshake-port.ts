@@ -19,7 +19,7 @@ export interface HandshakePort {
 /** A host that can show messages to the user. */
 export interface ReportingHost extends Host {
   /** Shows a message about a neighbour; the text follows its name. */
-  tell?(about: Address, text: string): void;
+  tell?(neighbour: Address, text: string): void;
 }
 
 /** Counts a space mismatch with a neighbour and shows it to the user. */

@@ -86,9 +86,7 @@ export class HandshakeInitiator {
     if (this.#state.phase !== "asking") return;
     const { salt, pings } = this.#state;
     this.#state = { phase: "asking", salt, pings: pings + 1 };
-    let waitUs = INITIAL_TIMEOUT_US;
-    for (let i = 0; i < pings; i++) waitUs *= 2;
-    this.#port.setTimer(waitUs);
+    this.#port.setTimer(INITIAL_TIMEOUT_US * (1 << pings));
     this.#port.send(pingDocument(this.#capabilities, salt, Math.floor(this.#port.clockUs() / US_PER_S)));
   }
 

@@ -3,6 +3,7 @@
  * The published exchange is `ping` → `capability` or `error`. The ping's lists, both salts and `ready` are backward-compatible additions.
  * Unknown fields are ignored, except that `x-` fields are preserved.
  */
+import { UINT32_MAX } from "../vframe/frame-format.ts";
 import type { Json, JsonObject } from "../vframe/json-slice.ts";
 import type { Capabilities, Refusal, Terms } from "./capabilities.ts";
 import { UNSPECIFIED_SPACE } from "./capabilities.ts";
@@ -18,9 +19,8 @@ export class HandshakeError extends Error {
   }
 }
 
-/** Each side's share of the session salt: 6 bytes in hexadecimal. */
+/** Each side's half of the session salt: 6 bytes in hexadecimal. */
 export const SALT_DIGITS = 12;
-const UINT32_MAX = 0xffff_ffff;
 /** The version implied by a ping without a list. */
 const FIRST_PROTOCOL = 1;
 /** Our choice: limits on texts and lists, far above actual use. */
@@ -90,25 +90,15 @@ export function errorDocument({ code, message, expected, got }: Refusal, echo?: 
   return { method: "error", code, message, expected, got, ...(echo !== undefined && { echo }) };
 }
 
-function offerFields({
-  dModel,
-  spaceId,
-  spaceHash32,
-  compress,
-  crypto,
-  critique,
-  dtypes,
-  align,
-  extensions,
-  supportExtensions,
-}: Capabilities) {
+function offerFields(offer: Capabilities) {
+  const { dModel, spaceId, spaceHash32, compress, crypto, critique, dtypes, align, extensions } = offer;
   return {
     d_model: dModel,
     embedding_space_id: spaceId,
     space_hash32: spaceHash32,
     compress,
     crypto,
-    supports: { critique, dtype: dtypes, ...(align && { align }), ...supportExtensions },
+    supports: { critique, dtype: dtypes, ...(align && { align }), ...offer.supportExtensions },
     ...extensions,
   };
 }
@@ -205,7 +195,7 @@ function readUint32(document: JsonObject, name: string): number {
 function readText(document: JsonObject, name: string): string {
   const value = document[name];
   if (typeof value === "string" && value.length <= TEXT_MAX) return value;
-  throw new HandshakeError(name, value, `a text of ${TEXT_MAX} letters or fewer`);
+  throw new HandshakeError(name, value, `a string of at most ${TEXT_MAX} characters`);
 }
 
 function readFlag(document: JsonObject, name: string): boolean {

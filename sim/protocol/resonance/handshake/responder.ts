@@ -2,10 +2,10 @@
  * Responder side of the handshake. An offer becomes an agreement on `ready` or, for peers without salt (the published programs), on their
  * first data. A new ping suspends the current agreement, since the peer may have lost it; if the ping was merely late, `ready` restores it.
  */
-import { type Agreement, drawSalt, initiatorSalt, responderSalt } from "./agreement.ts";
+import { type Agreement, drawSalt } from "./agreement.ts";
 import { type Capabilities, formatSpace, negotiate } from "./capabilities.ts";
 import type { HandshakePort } from "./handshake-port.ts";
-import { capabilityDocument, errorDocument, type HandshakeDocument, UNKNOWN_SESSION } from "./messages.ts";
+import { capabilityDocument, errorDocument, type HandshakeDocument, SALT_DIGITS, UNKNOWN_SESSION } from "./messages.ts";
 
 /** Our choice: longer than all of the initiator's timeouts together. */
 export const OFFER_LIFETIME_US = 120_000_000;
@@ -75,12 +75,13 @@ export class HandshakeResponder {
         if (terms.code === "SPACE_MISMATCH")
           this.#port.spacesDiffer?.(formatSpace(peer), formatSpace(this.#capabilities));
         this.#port.send(errorDocument(terms, peerSalt));
-      } else this.#renew({ terms, peer, session: peerSalt === undefined ? null : `${peerSalt}${this.#drawSalt()}` });
+      } else
+        this.#renew({
+          terms,
+          peer,
+          session: peerSalt === undefined ? null : `${peerSalt}${drawSalt(() => this.#port.random())}`,
+        });
     }
-  }
-
-  #drawSalt(): string {
-    return drawSalt(() => this.#port.random());
   }
 
   #renew(agreement: Agreement): void {
@@ -89,7 +90,8 @@ export class HandshakeResponder {
   }
 
   #offer({ terms, session }: Agreement): void {
-    const salts = session === null ? undefined : { echo: initiatorSalt(session), salt: responderSalt(session) };
+    const salts =
+      session === null ? undefined : { echo: session.slice(0, SALT_DIGITS), salt: session.slice(SALT_DIGITS) };
     this.#port.send(capabilityDocument(this.#capabilities, terms, salts));
   }
 
@@ -102,7 +104,7 @@ export class HandshakeResponder {
     const { agreed, suspended } = this.#state;
     const existing = [agreed, this.#validOffer(), suspended].find((agreement) => agreement?.session === session);
     if (existing) this.#state = { ...INITIAL_STATE, agreed: existing };
-    else this.#port.send(errorDocument(UNKNOWN_SESSION, initiatorSalt(session)));
+    else this.#port.send(errorDocument(UNKNOWN_SESSION, session.slice(0, SALT_DIGITS)));
   }
 
   /** The peer has lost the session or rejects the offer. */

@@ -117,7 +117,7 @@ function checkHeads({ name, keyHeads }: LanguageModel, machines: number): void {
   if (keyHeads % machines === 0) return;
   const divisors = Array.from({ length: keyHeads }, (_, i) => i + 1).filter((one) => keyHeads % one === 0);
   throw new ProtocolSettingError(
-    `${machines} machines cannot share the ${keyHeads} heads of keys of ${name} out.`,
+    `The ${keyHeads} key heads of ${name} cannot be split across ${machines} machines.`,
     ["machines"],
     `name ${divisors.join(" or ")} of them, or write split: pipeline`,
   );

@@ -22,7 +22,7 @@ export type StepProgress = {
   readonly sum: number;
   readonly isComputed: boolean;
   /** Parts received for this sum and the next. */
-  readonly heard: readonly [now: number, next: number];
+  readonly received: readonly [now: number, next: number];
 };
 
 export type TensorState = {
@@ -32,7 +32,7 @@ export type TensorState = {
   readonly jobs: readonly number[];
 };
 
-const INITIAL_PROGRESS: StepProgress = { question: 0, written: 0, sum: 0, isComputed: false, heard: [0, 0] };
+const INITIAL_PROGRESS: StepProgress = { question: 0, written: 0, sum: 0, isComputed: false, received: [0, 0] };
 
 export class TensorNode extends BaseNode {
   readonly #host: Host;
@@ -118,19 +118,19 @@ export class TensorNode extends BaseNode {
     if (kind === "begin") this.#compute(group);
     else if (kind === "sum") this.#next(group);
     else if (kind === "part") {
-      const [now, next] = progress.heard;
-      this.#progress[group] = { ...progress, heard: sum === progress.sum ? [now + 1, next] : [now, next + 1] };
+      const [now, next] = progress.received;
+      this.#progress[group] = { ...progress, received: sum === progress.sum ? [now + 1, next] : [now, next + 1] };
       this.#advanceIfComplete(group);
     }
   }
 
   #advanceIfComplete(group: number): void {
-    const { isComputed, heard, sum, question, written } = this.#progress[group]!;
+    const { isComputed, received, sum, question, written } = this.#progress[group]!;
     const { machines, sums } = this.#network;
     const isOutput = sum === this.#allReduceCount;
     const isWaiting = this.#rank > 0 && (isOutput || sums.through === "first");
     const parts = isOutput && sums.through === "first" ? 0 : machines.length - 1;
-    if (isWaiting || !isComputed || heard[0] < parts) return;
+    if (isWaiting || !isComputed || received[0] < parts) return;
     if (isOutput) {
       if (this.#conversations.isCurrent({ group, question, written }))
         this.#begin(this.#conversations.emitToken(group));
@@ -142,7 +142,12 @@ export class TensorNode extends BaseNode {
 
   #next(group: number): void {
     const progress = this.#progress[group]!;
-    this.#progress[group] = { ...progress, sum: progress.sum + 1, isComputed: false, heard: [progress.heard[1], 0] };
+    this.#progress[group] = {
+      ...progress,
+      sum: progress.sum + 1,
+      isComputed: false,
+      received: [progress.received[1], 0],
+    };
     this.#compute(group);
   }
 

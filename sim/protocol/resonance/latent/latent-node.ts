@@ -2,6 +2,7 @@
 import type { Address, Host, PlainData, SampleBlock, SendOutcome } from "../../../host.ts";
 import { BaseNode } from "../../mesh/base-node.ts";
 import { TimestampGenerator } from "../../mesh/timestamp-generator.ts";
+import { TREE_HOPS_MAX } from "../../mesh/tree-route.ts";
 import { type HandshakeDocument, HandshakeError, readHandshake } from "../handshake/messages.ts";
 import { decodeFrame, readHeader } from "../vframe/decode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
@@ -23,8 +24,6 @@ const NACK_TIMER = 3;
 const PACKET_TIMER = 5;
 /** Our choice: senders remembered, evicted LRU. */
 const PEERS_MAX = 256;
-/** Same as {@link TREE_HOPS_MAX}; only guards against routing loops. */
-const HOPS_MAX = 64;
 
 export type LatentNodeState = {
   readonly lastStampMs: number;
@@ -75,8 +74,8 @@ export class LatentNode extends BaseNode {
     const timestampMs = this.#timestamps.next(takenAtUs);
     this.#host.published(ordinal, timestampMs);
     const origin = this.#host.name;
-    const halves = this.#generateState(origin, ordinal, timestampMs);
-    this.#forward({ origin, timestampMs, hops: 0, halves });
+    const f16Bytes = this.#generateState(origin, ordinal, timestampMs);
+    this.#forward({ origin, timestampMs, hops: 0, f16Bytes });
   }
 
   override onFrame(bytes: Uint8Array, from: Address): void {
@@ -160,17 +159,17 @@ export class LatentNode extends BaseNode {
     if (latent === undefined) return;
     const hops = latent.hops + 1;
     if (this.#host.isGateway) this.#deliver(latent, hops);
-    else if (hops >= HOPS_MAX) this.#host.note("ttl-expired");
+    else if (hops >= TREE_HOPS_MAX) this.#host.note("ttl-expired");
     else {
       this.#host.note("forwarded");
       this.#forward({ ...latent, hops });
     }
   }
 
-  #deliver({ origin, timestampMs, halves }: LatentState, hops: number): void {
+  #deliver({ origin, timestampMs, f16Bytes }: LatentState, hops: number): void {
     this.#host.deliver(origin, timestampMs, Number.NaN, hops);
     if (this.#network.precision !== "f16")
-      this.#host.note("rounded", relativeError(halves, this.#generateState(origin, timestampMs, timestampMs)));
+      this.#host.note("rounded", relativeError(f16Bytes, this.#generateState(origin, timestampMs, timestampMs)));
   }
 
   /** With quantisation, the state is seeded by its timestamp, so that the gateway can regenerate it and measure the error. */
@@ -189,7 +188,7 @@ export class LatentNode extends BaseNode {
 
   /** Arms the timer for the earliest NACK. */
   #setTimer(): void {
-    const due = [...this.#downlinks.values()].flatMap(({ dueUs }) => (dueUs === undefined ? [] : [dueUs]));
+    const due = [...this.#downlinks.values()].flatMap(({ dueUs }) => dueUs ?? []);
     if (due.length > 0) this.#host.setTimer(NACK_TIMER, Math.max(0, Math.min(...due) - this.#host.clockUs()));
     else this.#host.cancelTimer(NACK_TIMER);
   }

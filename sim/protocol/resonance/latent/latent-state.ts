@@ -18,7 +18,7 @@ export type LatentState = {
   /** Hops travelled so far. */
   readonly hops: number;
   /** The elements, as little-endian float16. */
-  readonly halves: Uint8Array;
+  readonly f16Bytes: Uint8Array;
 };
 
 /** A parity frame's JSON: at most 5 digits, 3 and 3 in `{"method":"fec","first":…,"count":…,"index":…}`. */
@@ -26,6 +26,7 @@ const PARITY_JSON_BYTES = 56;
 /** The length prefix of a shard. */
 const SHARD_LENGTH_BYTES = 4;
 
+/** The settings that determine how a state is split into frames. */
 export interface ChunkPlan {
   /** The longest frame, bytes. */
   readonly frameBytes: number;
@@ -67,19 +68,19 @@ function frameOverhead(slices: number): number {
 /**
  * Splits a state into messages; for a cache, half of each is keys and half values.
  * @param elements per frame
- * @param step I8 scale, see {@link stepOf}
+ * @param step see {@link i8Scale}
  */
 export function splitState(
-  { halves }: LatentState,
+  { f16Bytes }: LatentState,
   kind: ChunkPlan["kind"],
   elements: number,
   precision: Precision = "f16",
   step = 1,
 ): readonly Message[] {
   const messages: Message[] = [];
-  const tensor = (part: Uint8Array) => quantise(part, precision, step);
-  for (let at = 0; at < halves.length; at += elements * FLOAT16_BYTES) {
-    const chunk = halves.subarray(at, at + elements * FLOAT16_BYTES);
+  const tensor = (bytes: Uint8Array) => quantise(bytes, precision, step);
+  for (let at = 0; at < f16Bytes.length; at += elements * FLOAT16_BYTES) {
+    const chunk = f16Bytes.subarray(at, at + elements * FLOAT16_BYTES);
     const half = chunk.length / 2;
     messages.push(
       kind === "think" ? think(tensor(chunk)) : cache(tensor(chunk.subarray(0, half)), tensor(chunk.subarray(half))),
@@ -105,7 +106,7 @@ export function reassembleState(
   if (typeof origin !== "string" || !isCount(timestampMs) || !isCount(hops) || typeof step !== "number")
     return undefined;
   const pieces = frames.flatMap((frame) => readTensors(frame).map((tensor) => dequantise(tensor, step)));
-  return { origin, timestampMs, hops, halves: concatBytes(pieces) };
+  return { origin, timestampMs, hops, f16Bytes: concatBytes(pieces) };
 }
 
 /**
@@ -144,13 +145,13 @@ export class StateSource {
    * @param ordinal identifies the sample
    */
   generate(origin: string, ordinal: number, elements: number): Uint8Array {
-    const halves = new Uint8Array(elements * FLOAT16_BYTES);
+    const f16Bytes = new Uint8Array(elements * FLOAT16_BYTES);
     let from = (bits32(deriveKey(this.#key, origin), ordinal) % POOL_ELEMENTS) * FLOAT16_BYTES;
-    for (let at = 0; at < halves.length; from = 0) {
-      const piece = this.#pool.subarray(from, from + halves.length - at);
-      halves.set(piece, at);
+    for (let at = 0; at < f16Bytes.length; from = 0) {
+      const piece = this.#pool.subarray(from, from + f16Bytes.length - at);
+      f16Bytes.set(piece, at);
       at += piece.length;
     }
-    return halves;
+    return f16Bytes;
   }
 }

@@ -1,4 +1,9 @@
-/** The `latent-stream` protocol definition: each sample becomes a hidden state, sent as a stream of V-Frames in a session. */
+/**
+ * The `latent-stream` protocol: its settings, their validation, and the node factory.
+ * It models the traffic of a neural network split across nodes. For every sample, a node generates a tensor of `dimensions` × `tokens`
+ * elements (a "state": hidden states or a KV cache) and sends it hop by hop to the gateway. On each hop a state is one stream of V-Frames:
+ * a HEAD, data frames and a TAIL, protected by retransmission, Reed–Solomon parity or both.
+ */
 
 import { describe, type Values } from "../../../../models/base/parameters.ts";
 import { streamKey } from "../../../../models/base/random.ts";
@@ -7,10 +12,11 @@ import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS } from "../../mesh
 import { resolveRoute } from "../../mesh/forwarding-settings.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { PACKET_OVERHEAD_BYTES } from "../vstream/packets/packet-codec.ts";
+import { SHARDS_MAX } from "../vstream/reed-solomon.ts";
 import { LINK_LIMITS } from "../vstream/stream-multiplexer.ts";
 import { LatentNode, type LatentNodeState } from "./latent-node.ts";
-import { type ChunkPlan, chunkElements, frameCounts, StateSource } from "./latent-state.ts";
-import { GROUP_BYTES, GROUP_ELEMENTS, PRECISIONS, type Precision } from "./quantisation.ts";
+import { type ChunkPlan, frameCounts, StateSource } from "./latent-state.ts";
+import { GROUP_BYTES, GROUP_ELEMENTS, PRECISIONS } from "./quantisation.ts";
 import { type LatentNetwork, latentCapabilities, looksLikeHandshake } from "./session.ts";
 
 const parameters = describe({
@@ -38,11 +44,11 @@ const parameters = describe({
   },
   tokens: {
     type: "integer",
-    doc: "Tokens per stream.",
+    doc: "Tokens per state; each adds one vector of `dimensions` elements.",
     minimum: 1,
     maximum: 4096,
     default: 8,
-    source: "own choice: some thirty frames",
+    source: "own choice: about 30 frames per state",
   },
   frame: {
     type: "quantity",
@@ -131,60 +137,61 @@ const parameters = describe({
 
 type Settings = Values<typeof parameters>;
 
-function chunkPlan({ state, frame, transport, parity, seal }: Settings): ChunkPlan {
-  const frameBytes = transport === "udp" ? frame : frame - PACKET_OVERHEAD_BYTES;
-  return { frameBytes, kind: state, parity: parity === "none" ? undefined : parity, seal };
-}
-
-function finestPrecision({ precision }: Settings): Precision {
-  return precision === "adaptive" ? "f16" : precision;
-}
-
-function buildNetworkConfig(settings: Settings, context: ProtocolContext): LatentNetwork {
-  resolveRoute("tree", context);
-  const plan = chunkPlan(settings);
-  const { parity } = plan;
-  if (parity !== undefined && parity.data + parity.parity > 256)
+/** Rejects parity blocks that Reed–Solomon cannot encode, and states that overflow a receiver's buffer. */
+function checkLimits({ parity, streams }: Settings, bufferBytes: number): void {
+  if (parity !== "none" && parity.data + parity.parity > SHARDS_MAX)
     throw new ProtocolSettingError(
-      `${parity.data} data and ${parity.parity} parity frames are more than a code of 256 covers`,
+      `${parity.data} data and ${parity.parity} parity frames exceed the code's limit of ${SHARDS_MAX}`,
       ["parity"],
       "make blocks smaller",
     );
-  const { dimensions, tokens, compress, seal, streams } = settings;
-  const heldBytesMax = streams * frameCounts(plan, dimensions * tokens, finestPrecision(settings)).bytesMax;
-  if (heldBytesMax > LINK_LIMITS.bytesMax)
+  if (bufferBytes > LINK_LIMITS.bytesMax)
     throw new ProtocolSettingError(
-      `${streams} states at a time are ${heldBytesMax} bytes of frames; a receiver holds ${LINK_LIMITS.bytesMax}`,
+      `${streams} concurrent states need ${bufferBytes} bytes of frames; a receiver holds ${LINK_LIMITS.bytesMax}`,
       ["tokens"],
       "make states smaller, or send fewer streams at a time",
     );
+}
+
+/** How states are split into frames, and the size of the largest state: with `adaptive` precision, that is a float16 one. */
+function planFrames(settings: Settings) {
+  const { state, frame, transport, parity, seal, dimensions, tokens } = settings;
+  const plan: ChunkPlan = {
+    frameBytes: transport === "udp" ? frame : frame - PACKET_OVERHEAD_BYTES,
+    kind: state,
+    parity: parity === "none" ? undefined : parity,
+    seal,
+  };
+  const elements = dimensions * tokens;
+  const precision = settings.precision === "adaptive" ? "f16" : settings.precision;
+  const stateBytes = Math.ceil((elements * GROUP_BYTES[precision]) / GROUP_ELEMENTS);
+  return { plan, elements, stateBytes, frames: frameCounts(plan, elements, precision) };
+}
+
+function build(settings: Settings, context: ProtocolContext): Protocol {
+  // Throws unless the gateway is the only subscriber.
+  resolveRoute("tree", context);
+  const { dimensions, precision, compress, seal, streams } = settings;
+  const { plan, elements, frames } = planFrames(settings);
+  const bufferBytes = streams * frames.bytesMax;
+  checkLimits(settings, bufferBytes);
   const key = context.networkKey ?? streamKey("latent-stream", "encoder");
-  return {
+  const network: LatentNetwork = {
+    ...plan,
     key,
     states: new StateSource(key),
-    kind: settings.state,
-    elements: dimensions * tokens,
-    chunkElements: {
-      f16: chunkElements(plan, "f16"),
-      i8: chunkElements(plan, "i8"),
-      q4: chunkElements(plan, "q4"),
-    },
-    precision: settings.precision,
-    parity,
+    elements,
+    precision,
     retransmits: settings.retransmit,
     transport: settings.transport,
     nackDelayUs: settings.answerAfter,
     probeTimeoutUs: settings.retryAfter,
     attempts: settings.attempts,
     streams,
-    bufferBytes: heldBytesMax,
+    bufferBytes,
     compresses: compress,
-    capabilities: latentCapabilities(dimensions, compress, seal, ["q4", "adaptive"].includes(settings.precision)),
+    capabilities: latentCapabilities(dimensions, compress, seal, precision === "q4" || precision === "adaptive"),
   };
-}
-
-function build(settings: Settings, context: ProtocolContext): Protocol {
-  const network = buildNetworkConfig(settings, context);
   return {
     sampleWork: { operations: 0, bytes: 0 },
     isSetUp: looksLikeHandshake,
@@ -193,25 +200,22 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   };
 }
 
+/** Explains the size of a state, and what is not modelled, beside the results. */
 function notes(settings: Settings): string[] {
-  const elements = settings.dimensions * settings.tokens;
-  const finest = finestPrecision(settings);
-  const { data, parity } = frameCounts(chunkPlan(settings), elements, finest);
-  const bytes = Math.ceil((elements * GROUP_BYTES[finest]) / GROUP_ELEMENTS);
-  return [
-    `A state of ${bytes} bytes travels in ${data} frames, a HEAD and a TAIL${parity === 0 ? "" : `, and ${parity} of parity`}.`,
-    ...(settings.transport === "udp"
-      ? []
-      : [
-          `Each packet has ${PACKET_OVERHEAD_BYTES} bytes of numbering and checksum; TCP adds 12 over UDP. QUIC's own handshake and encryption are not counted, and there is no congestion control.`,
-        ]),
-    "A completed stream counts as a delivery; its processing by the layers, and their cost, are not modelled.",
-  ];
+  const { stateBytes, frames } = planFrames(settings);
+  const parityText = frames.parity === 0 ? "" : `, and ${frames.parity} of parity`;
+  const lines = [`A state of ${stateBytes} bytes travels in ${frames.data} frames, a HEAD and a TAIL${parityText}.`];
+  if (settings.transport !== "udp")
+    lines.push(
+      `Each packet has ${PACKET_OVERHEAD_BYTES} bytes of numbering and checksum; TCP adds 12 over UDP. QUIC's own handshake and encryption are not counted, and there is no congestion control.`,
+    );
+  return [...lines, "A completed stream counts as a delivery; the neural network's computation is not modelled."];
 }
 
+/** Descriptions of the counters that nodes increment with `host.note`. */
 const STREAM_COUNTERS = {
   agreed: "a handshake succeeded",
-  "asked-again": "a frame of a stream was found missing and asked for",
+  "asked-again": "a missing stream frame was requested",
   coarser:
     "a node switched to fewer bits per element, because sending a state took longer than the interval between states",
   finer: "a node switched to more bits per element, because states would still arrive in time",

@@ -4,26 +4,11 @@ import type { Sealer } from "../vframe/encryption.ts";
 import { MODALITY } from "../vframe/frame-format.ts";
 import type { StreamControl } from "../vstream/control-frames.ts";
 import { type SenderState, type StreamOptions, StreamSender } from "../vstream/sender.ts";
-import { Interleaver } from "../vstream/stream-multiplexer.ts";
-import { headExtensions, type LatentState, splitState } from "./latent-state.ts";
+import { chunkElements, headExtensions, type LatentState, splitState } from "./latent-state.ts";
 import { i8Scale, type Precision } from "./quantisation.ts";
 import type { LatentNetwork } from "./session.ts";
 
-export type OutgoingStreamsState = {
-  readonly streams: readonly {
-    readonly streamId: number;
-    readonly latent: LatentState;
-    readonly sender: SenderState;
-    readonly openedUs: number;
-    readonly attempts: number;
-    readonly missing: string;
-    readonly dueUs: number | null;
-  }[];
-  /** Round-robin position. */
-  readonly turn: number;
-};
-
-interface OutgoingStream {
+type OutgoingStream = {
   /** Local time, µs. */
   readonly openedUs: number;
   readonly latent: LatentState;
@@ -32,9 +17,18 @@ interface OutgoingStream {
   attempts: number;
   /** The last NACK's ranges, as JSON. */
   missing: string;
-  /** Local time of the next probe, µs; `undefined` while frames remain to send. */
-  dueUs: number | undefined;
-}
+  /** Local time of the next probe, µs; null while frames remain to send. */
+  dueUs: number | null;
+};
+
+export type OutgoingStreamsState = {
+  readonly streams: readonly (Omit<OutgoingStream, "sender"> & {
+    readonly streamId: number;
+    readonly sender: SenderState;
+  })[];
+  /** Round-robin position. */
+  readonly cursor: number;
+};
 
 export class OutgoingStreams {
   readonly #host: Host;
@@ -60,14 +54,10 @@ export class OutgoingStreams {
     this.#network = network;
     this.#sealer = sealer;
     this.#onEnded = onEnded;
-    this.#cursor = state?.turn ?? 0;
-    this.#streams = (state?.streams ?? []).map(({ streamId, openedUs, latent, sender, attempts, missing, dueUs }) => ({
-      openedUs,
-      latent,
-      sender: new StreamSender(sender, this.#streamOptions(streamId, latent)),
-      attempts,
-      missing,
-      dueUs: dueUs ?? undefined,
+    this.#cursor = state?.cursor ?? 0;
+    this.#streams = (state?.streams ?? []).map(({ streamId, ...stream }) => ({
+      ...stream,
+      sender: new StreamSender(stream.sender, this.#streamOptions(streamId, stream.latent)),
     }));
   }
 
@@ -78,37 +68,36 @@ export class OutgoingStreams {
 
   /** Local time of the next probe, µs, if any. */
   get dueUs(): number | undefined {
-    const due = this.#streams.flatMap(({ dueUs }) => (dueUs === undefined ? [] : [dueUs]));
+    const due = this.#streams.flatMap(({ dueUs }) => dueUs ?? []);
     return due.length === 0 ? undefined : Math.min(...due);
   }
 
   snapshot(): OutgoingStreamsState {
-    const streams = this.#streams.map(({ openedUs, latent, sender, attempts, missing, dueUs }) => ({
-      ...{ streamId: sender.streamId, openedUs, latent, attempts, missing },
-      ...{ sender: sender.state, dueUs: dueUs ?? null },
+    const streams = this.#streams.map(({ sender, ...rest }) => ({
+      ...rest,
+      streamId: sender.streamId,
+      sender: sender.state,
     }));
-    return { streams, turn: this.#cursor };
+    return { streams, cursor: this.#cursor };
   }
 
   open(streamId: number, latent: LatentState, precision: Precision): void {
-    const { kind, chunkElements } = this.#network;
-    const step = precision === "i8" ? i8Scale(latent.halves) : undefined;
-    const messages = splitState(latent, kind, chunkElements[precision], precision, step);
+    const step = precision === "i8" ? i8Scale(latent.f16Bytes) : undefined;
+    const messages = splitState(latent, this.#network.kind, chunkElements(this.#network, precision), precision, step);
     const sender = new StreamSender(messages, this.#streamOptions(streamId, latent, step));
     const openedUs = this.#host.clockUs();
-    this.#streams.push({ openedUs, latent, sender, attempts: 0, missing: "", dueUs: undefined });
+    this.#streams.push({ openedUs, latent, sender, attempts: 0, missing: "", dueUs: null });
   }
 
   /** The next frame to send, if there is one. */
   next(): Uint8Array | undefined {
-    const backlog = this.#retransmitBacklog();
-    const interleaver = new Interleaver(
-      this.#streams.map(({ sender }) => sender),
-      this.#cursor,
-    );
-    const wire = interleaver.next();
-    this.#cursor = interleaver.cursor;
-    if (this.#retransmitBacklog() < backlog) this.#host.note("sent-again");
+    let wire: Uint8Array | undefined;
+    for (let tried = 0; wire === undefined && tried < this.#streams.length; tried++) {
+      const { sender } = this.#streams[this.#cursor];
+      this.#cursor = (this.#cursor + 1) % this.#streams.length;
+      if (sender.retransmitCount > 0) this.#host.note("sent-again");
+      wire = sender.next();
+    }
     this.#checkDrained();
     return wire;
   }
@@ -125,7 +114,7 @@ export class OutgoingStreams {
       stream.attempts = missing === stream.missing ? stream.attempts + 1 : 0;
       stream.missing = missing;
       if (stream.attempts > this.#network.attempts) this.#abandon(stream);
-      else if (stream.sender.hasMore) stream.dueUs = undefined;
+      else if (stream.sender.hasMore) stream.dueUs = null;
     }
   }
 
@@ -133,8 +122,8 @@ export class OutgoingStreams {
   retry(): void {
     const nowUs = this.#host.clockUs();
     for (const stream of [...this.#streams]) {
-      if (stream.dueUs === undefined || stream.dueUs > nowUs) continue;
-      stream.dueUs = undefined;
+      if (stream.dueUs === null || stream.dueUs > nowUs) continue;
+      stream.dueUs = null;
       stream.attempts++;
       if (stream.attempts <= this.#network.attempts) stream.sender.probe();
       else this.#abandon(stream);
@@ -146,17 +135,13 @@ export class OutgoingStreams {
     this.#remove(stream);
   }
 
-  #retransmitBacklog(): number {
-    return this.#streams.reduce((sum, { sender }) => sum + sender.retransmitCount, 0);
-  }
-
   /** Starts the timeout of fully sent streams, or ends them if retransmission is off. */
   #checkDrained(): void {
-    const { retransmits, probeTimeoutUs: retryAfterUs } = this.#network;
+    const { retransmits, probeTimeoutUs } = this.#network;
     for (const stream of [...this.#streams]) {
-      if (stream.sender.hasMore || stream.dueUs !== undefined) continue;
+      if (stream.sender.hasMore || stream.dueUs !== null) continue;
       if (!retransmits) this.#remove(stream);
-      else stream.dueUs = this.#host.clockUs() + retryAfterUs * powerOfTwo(stream.attempts);
+      else stream.dueUs = this.#host.clockUs() + probeTimeoutUs * (1 << stream.attempts);
     }
   }
 
@@ -181,10 +166,4 @@ export class OutgoingStreams {
       ...(this.#sealer !== undefined && { sealer: this.#sealer }),
     };
   }
-}
-
-function powerOfTwo(exponent: number): number {
-  let factor = 1;
-  for (let n = 0; n < exponent; n++) factor *= 2;
-  return factor;
 }

@@ -30,11 +30,11 @@ export type SessionReceiverState = {
   readonly agreement: Agreement | null;
   readonly link: readonly (readonly [streamId: number, receiver: ReceiverState])[];
   /** Local time of each stream's next NACK, µs. */
-  readonly due: readonly (readonly [streamId: number, dueUs: number])[];
+  readonly nackDueUs: readonly (readonly [streamId: number, dueUs: number])[];
   readonly ended: readonly number[];
-  readonly taken: readonly string[];
-  readonly documents: number;
-  readonly answers: number;
+  readonly delivered: readonly string[];
+  readonly handshakeSeq: number;
+  readonly feedbackSeq: number;
   readonly sealer: SealerState;
 };
 
@@ -68,11 +68,11 @@ export class SessionReceiver {
     this.#agreement = state?.agreement ?? undefined;
     this.#link = this.#newLink(state?.link);
     this.#sealer = this.#agreement && createSealer(this.#agreement, "responder", network.key, state?.sealer);
-    this.#nackDueUs = new Map(state?.due);
+    this.#nackDueUs = new Map(state?.nackDueUs);
     this.#ended = [...(state?.ended ?? [])];
-    this.#delivered = [...(state?.taken ?? [])];
-    this.#handshakeSeq = state?.documents ?? 0;
-    this.#feedbackSeq = state?.answers ?? 0;
+    this.#delivered = [...(state?.delivered ?? [])];
+    this.#handshakeSeq = state?.handshakeSeq ?? 0;
+    this.#feedbackSeq = state?.feedbackSeq ?? 0;
   }
 
   /** Local time of the next NACK, µs, if any. */
@@ -125,11 +125,11 @@ export class SessionReceiver {
       responder: this.#responder.state,
       agreement: this.#agreement ?? null,
       link: this.#link.state,
-      due: [...this.#nackDueUs],
+      nackDueUs: [...this.#nackDueUs],
       ended: [...this.#ended],
-      taken: [...this.#delivered],
-      documents: this.#handshakeSeq,
-      answers: this.#feedbackSeq,
+      delivered: [...this.#delivered],
+      handshakeSeq: this.#handshakeSeq,
+      feedbackSeq: this.#feedbackSeq,
       sealer: this.#sealer?.state ?? [],
     } satisfies SessionReceiverState as SessionReceiverState & PlainData;
   }
@@ -146,14 +146,14 @@ export class SessionReceiver {
   }
 
   #newLink(state?: SessionReceiverState["link"]): StreamLink {
-    const { key, streams, bufferBytes: heldBytesMax } = this.#network;
-    const limits = { ...LINK_LIMITS, streamsMax: streams, bytesMax: heldBytesMax };
+    const { key, streams, bufferBytes } = this.#network;
+    const limits = { ...LINK_LIMITS, streamsMax: streams, bytesMax: bufferBytes };
     const opener = this.#agreement && createOpener(this.#agreement, "initiator", key);
     return new StreamLink(limits, opener === undefined ? {} : { opener }, state);
   }
 
   #hasEnded(streamId: number): boolean {
-    const highest = this.#ended.reduce((most, one) => Math.max(most, one), 0);
+    const highest = Math.max(0, ...this.#ended);
     return this.#ended.includes(streamId) || streamId <= highest - ENDED_MAX;
   }
 
@@ -177,9 +177,9 @@ export class SessionReceiver {
     const { state, recovered } = receiver.report();
     for (let n = recoveredBefore; n < recovered; n++) this.#host.note("recovered");
     if (state !== "receiving") return this.#finish(receiver, streamId);
-    const { transport, nackDelayUs: answerAfterUs, probeTimeoutUs: retryAfterUs } = this.#network;
+    const { transport, nackDelayUs, probeTimeoutUs } = this.#network;
     // On a reliable transport, only frames from before the session stay missing for long.
-    const silenceUs = transport === "udp" ? answerAfterUs : retryAfterUs;
+    const silenceUs = transport === "udp" ? nackDelayUs : probeTimeoutUs;
     this.#nackDueUs.set(streamId, this.#host.clockUs() + silenceUs);
     return undefined;
   }
@@ -224,11 +224,11 @@ export class SessionReceiver {
 
   #sendFeedback(streamId: number): void {
     const receiver = this.#link.receiver(streamId);
-    const answer = this.#network.retransmits ? receiver?.feedback() : undefined;
-    if (receiver === undefined || answer === undefined) return;
+    const feedback = this.#network.retransmits ? receiver?.feedback() : undefined;
+    if (receiver === undefined || feedback === undefined) return;
     for (const [first, last] of receiver.report().missing)
       for (let seq = first; seq <= last; seq++) this.#host.note("asked-again");
-    this.#send(streamId, answer);
+    this.#send(streamId, feedback);
   }
 
   #send(streamId: number, document: JsonObject): void {

@@ -31,38 +31,35 @@ const EWMA_WEIGHT = 1 / 8;
 export type AdaptivePrecisionState = {
   /** Index into {@link PRECISIONS}. */
   readonly level: number;
-  /** Smoothed transfer time (`takesUs`) and interval between states (`everyUs`), µs; 0 until measured. */
-  readonly takesUs: number;
-  readonly everyUs: number;
+  /** Smoothed transfer time of a state; 0 until measured. */
+  readonly transferUs: number;
+  /** Smoothed interval between states; 0 until measured. */
+  readonly intervalUs: number;
   readonly lastUs: number;
 };
 
-export const INITIAL_ADAPTIVE_PRECISION: AdaptivePrecisionState = { level: 0, takesUs: 0, everyUs: 0, lastUs: 0 };
-
-export function currentPrecision({ level }: AdaptivePrecisionState): Precision {
-  return PRECISIONS[level];
-}
+export const INITIAL_ADAPTIVE_PRECISION: AdaptivePrecisionState = { level: 0, transferUs: 0, intervalUs: 0, lastUs: 0 };
 
 /** Updates the mean interval when a state is queued. */
 export function recordOffer(state: AdaptivePrecisionState, nowUs: number): AdaptivePrecisionState {
-  const everyUs = state.lastUs === 0 ? 0 : ewma(state.everyUs, nowUs - state.lastUs);
-  return { ...state, everyUs, lastUs: nowUs };
+  const intervalUs = state.lastUs === 0 ? 0 : ewma(state.intervalUs, nowUs - state.lastUs);
+  return { ...state, intervalUs, lastUs: nowUs };
 }
 
 /** Updates the mean transfer time when a state arrives or is abandoned, and adapts the level. */
 export function recordTransfer(state: AdaptivePrecisionState, durationUs: number): AdaptivePrecisionState {
-  const updated = { ...state, takesUs: ewma(state.takesUs, durationUs) };
-  const { level, takesUs, everyUs } = updated;
-  if (everyUs === 0) return updated;
-  if (takesUs > everyUs && level < PRECISIONS.length - 1) return switchLevel(updated, level + 1);
-  const canUpgrade = level > 0 && switchLevel(updated, level - 1).takesUs < UPGRADE_HEADROOM * everyUs;
+  const updated = { ...state, transferUs: ewma(state.transferUs, durationUs) };
+  const { level, transferUs, intervalUs } = updated;
+  if (intervalUs === 0) return updated;
+  if (transferUs > intervalUs && level < PRECISIONS.length - 1) return switchLevel(updated, level + 1);
+  const canUpgrade = level > 0 && switchLevel(updated, level - 1).transferUs < UPGRADE_HEADROOM * intervalUs;
   return canUpgrade ? switchLevel(updated, level - 1) : updated;
 }
 
 /** Rescales the expected transfer time by the new size. */
 function switchLevel(state: AdaptivePrecisionState, level: number): AdaptivePrecisionState {
   const [from, to] = [state.level, level].map((one) => GROUP_BYTES[PRECISIONS[one]]);
-  return { ...state, level, takesUs: (state.takesUs * to) / from };
+  return { ...state, level, transferUs: (state.transferUs * to) / from };
 }
 
 function ewma(mean: number, newest: number): number {
@@ -86,15 +83,15 @@ export type SessionSenderState = {
   readonly initiator: InitiatorState;
   /** The streams' session; null before the first. */
   readonly agreement: Agreement | null;
-  readonly waiting: readonly LatentState[];
+  readonly queue: readonly LatentState[];
   readonly outgoing: OutgoingStreamsState;
   /** Not reset between sessions, so that late frames match no new stream. */
   readonly nextStream: number;
   /** Streams of this session so far. */
-  readonly opened: number;
-  readonly documents: number;
+  readonly streamCount: number;
+  readonly handshakeSeq: number;
   readonly sealer: SealerState;
-  readonly pace: AdaptivePrecisionState;
+  readonly adaptive: AdaptivePrecisionState;
 };
 
 export class SessionSender {
@@ -125,12 +122,12 @@ export class SessionSender {
     this.#initiator = new HandshakeInitiator(this.#port(), network.capabilities, state?.initiator);
     this.#agreement = state?.agreement ?? undefined;
     this.#sealer = this.#agreement && createSealer(this.#agreement, "initiator", network.key, state?.sealer);
-    this.#adaptive = state?.pace ?? INITIAL_ADAPTIVE_PRECISION;
+    this.#adaptive = state?.adaptive ?? INITIAL_ADAPTIVE_PRECISION;
     this.#outgoing = new OutgoingStreams(host, network, this.#sealer, this.#onStreamEnded, state?.outgoing);
-    this.#queue = [...(state?.waiting ?? [])];
+    this.#queue = [...(state?.queue ?? [])];
     this.#nextStream = state?.nextStream ?? 1;
-    this.#streamCount = state?.opened ?? 0;
-    this.#handshakeSeq = state?.documents ?? 0;
+    this.#streamCount = state?.streamCount ?? 0;
+    this.#handshakeSeq = state?.handshakeSeq ?? 0;
   }
 
   /** Resumes after a restart. */
@@ -192,19 +189,19 @@ export class SessionSender {
     return {
       initiator: this.#initiator.state,
       agreement: this.#agreement ?? null,
-      waiting: [...this.#queue],
+      queue: [...this.#queue],
       outgoing: this.#outgoing.snapshot(),
       nextStream: this.#nextStream,
-      opened: this.#streamCount,
-      documents: this.#handshakeSeq,
+      streamCount: this.#streamCount,
+      handshakeSeq: this.#handshakeSeq,
       sealer: this.#sealer?.state ?? [],
-      pace: this.#adaptive,
+      adaptive: this.#adaptive,
     } satisfies SessionSenderState as SessionSenderState & PlainData;
   }
 
   get #precision(): Precision {
     const { precision } = this.#network;
-    return precision === "adaptive" ? currentPrecision(this.#adaptive) : precision;
+    return precision === "adaptive" ? PRECISIONS[this.#adaptive.level] : precision;
   }
 
   readonly #onStreamEnded = (durationUs: number): void => {

@@ -9,26 +9,19 @@ import { FLAG, HEADER_OFFSET, MODALITY, TYPE, VERSION } from "../vframe/frame-fo
 import type { JsonObject } from "../vframe/json-slice.ts";
 import { sync } from "../vframe/message.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
-import type { ParityPlan } from "../vstream/parity.ts";
-import type { StateSource } from "./latent-state.ts";
+import type { ChunkPlan, StateSource } from "./latent-state.ts";
 import type { Precision } from "./quantisation.ts";
 
-/** Plain datagrams, or reliable packets ordered globally (tcp) or per stream (quic). */
-export type Transport = "udp" | "tcp" | "quic";
-
-/** Configuration shared by all nodes. Times are µs. */
-export interface LatentNetwork {
+/** Configuration shared by all nodes. */
+export interface LatentNetwork extends ChunkPlan {
   readonly key: RngKey;
-  readonly kind: "think" | "cache";
   readonly states: StateSource;
   /** Elements per state. */
   readonly elements: number;
-  /** Elements per frame. */
-  readonly chunkElements: Readonly<Record<Precision, number>>;
   readonly precision: Precision | "adaptive";
-  readonly parity: ParityPlan | undefined;
   readonly retransmits: boolean;
-  readonly transport: Transport;
+  /** Plain datagrams, or reliable packets ordered globally (tcp) or per stream (quic). */
+  readonly transport: "udp" | "tcp" | "quic";
   /** Stream idle time before the receiver sends a NACK. */
   readonly nackDelayUs: number;
   /** Timeout before the sender probes; doubles each time. */

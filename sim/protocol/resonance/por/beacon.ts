@@ -22,7 +22,7 @@ export interface Beacon {
   /** The sender's fractional cycle count when it queued the beacon. */
   readonly cycles: number;
   /** Whether it requests a reply. */
-  readonly isAsking: boolean;
+  readonly wantsReply: boolean;
   /** Sequence number. */
   readonly ordinal: number;
 }
@@ -36,7 +36,7 @@ export function beaconSpaceHash(periodUs: number): number {
  * Encodes a beacon.
  * @param space from {@link beaconSpaceHash}
  */
-export function encodeBeacon({ cycles, isAsking: wantsReply, ordinal: sequence }: Beacon, space: number): Uint8Array {
+export function encodeBeacon({ cycles, wantsReply, ordinal: sequence }: Beacon, space: number): Uint8Array {
   const payload = new Uint8Array(PAYLOAD_BYTES);
   const view = new DataView(payload.buffer);
   const whole = Math.floor(cycles);
@@ -76,7 +76,7 @@ export function decodeBeacon(frame: Uint8Array, space: number): Beacon {
   const view = new DataView(payload.buffer, payload.byteOffset);
   return {
     cycles: view.getUint32(4, true) + view.getUint32(0, true) / FRACTION_STEPS,
-    isAsking: view.getUint8(8) === 1,
+    wantsReply: view.getUint8(8) === 1,
     ordinal: Number(decoded.frameSeq),
   };
 }

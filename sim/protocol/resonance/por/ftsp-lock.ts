@@ -139,7 +139,7 @@ export class FtspLock {
       this.#floods++;
     }
     const cycles = (nowUs - this.#originUs(nowUs)) / this.#periodUs;
-    const frame = encodeBeacon({ cycles, isAsking: false, ordinal: this.#sequence }, this.#codec.hash);
+    const frame = encodeBeacon({ cycles, wantsReply: false, ordinal: this.#sequence }, this.#codec.hash);
     this.#isSending = true;
     this.#updateWakeSchedule();
     this.#host.note("beacon");

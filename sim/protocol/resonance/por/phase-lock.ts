@@ -209,7 +209,7 @@ export class PhaseLock {
     return { ...this.#state, aheadUs: [...this.#state.aheadUs] };
   }
 
-  #onBeacon({ cycles, isAsking: wantsReply }: Beacon, ageUs: number): void {
+  #onBeacon({ cycles, wantsReply }: Beacon, ageUs: number): void {
     const { guardUs, rule } = this.#network;
     const atUs = this.#host.clockUs() - ageUs;
     const peerOriginUs = atUs - cycles * this.#periodUs;
@@ -298,7 +298,7 @@ export class PhaseLock {
   #sendBeacon(wantsReply: boolean): void {
     const nowUs = this.#host.clockUs();
     const cycles = (nowUs - this.#originAt(nowUs)) / this.#periodUs;
-    const frame = encodeBeacon({ cycles, isAsking: wantsReply, ordinal: this.#state.beacons++ }, this.#codec.hash);
+    const frame = encodeBeacon({ cycles, wantsReply, ordinal: this.#state.beacons++ }, this.#codec.hash);
     this.#host.note("beacon");
     if (this.#host.timing === undefined) this.#host.broadcast(frame, BEACON_TOKEN);
     else this.#host.timing.broadcastTimed(frame, BEACON_TOKEN);

@@ -2,7 +2,7 @@
 import { crc32 } from "node:zlib";
 import type { Opener } from "./encryption.ts";
 import { FrameError, formatHex } from "./frame-error.ts";
-import type { DecodedFrame, FrameHeader, FrameType, Slice } from "./frame-format.ts";
+import type { DecodedFrame, FrameHeader, Slice } from "./frame-format.ts";
 import {
   CRC_BYTES,
   DIMENSION_BYTES,
@@ -41,7 +41,9 @@ export function readHeader(bytes: Uint8Array): FrameHeader {
     });
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const crc = requireCrc(bytes, view);
-  const type = requireType(bytes[HEADER_OFFSET.type]);
+  const type = bytes[HEADER_OFFSET.type];
+  if (!isFrameType(type))
+    throw new FrameError("unknown-type", { offset: HEADER_OFFSET.type, found: `${type}`, expected: "0 to 4" });
   const flags = view.getUint16(HEADER_OFFSET.flags, true);
   if ((flags & ~FLAGS_KNOWN) !== 0)
     throw new FrameError("unknown-flags", {
@@ -82,14 +84,9 @@ function requireCrc(bytes: Uint8Array, view: DataView): number {
       offset: at,
       found: formatHex(declared, 4),
       expected: formatHex(computed, 4),
-      hint: "The frame was changed or cut short on its way.",
+      hint: "The frame was corrupted or truncated in transit.",
     });
   return declared;
-}
-
-function requireType(type: number): FrameType {
-  if (isFrameType(type)) return type;
-  throw new FrameError("unknown-type", { offset: HEADER_OFFSET.type, found: `${type}`, expected: "0 to 4" });
 }
 
 /** The slice count, checked against the room for their lengths. */
@@ -134,23 +131,24 @@ export function decodeFrame(received: Uint8Array, options: DecodeOptions = {}): 
       offset: header.bodyStart - 5,
       found: formatHex(spaceHash32, 4),
       expected: formatHex(options.spaceHash32, 4),
-      hint: "The sender's vectors mean something else; align the spaces first.",
+      hint: "The sender uses a different embedding space; align the spaces first.",
     });
   const { slices, warnings } = readBody(bytes, header, options.opener);
   const strongTail = (flags & FLAG.strongTail) !== 0;
   return { type, streamId, frameSeq, spaceHash32, modality, strongTail, slices, header, warnings };
 }
 
-interface Body {
-  readonly slices: readonly Slice[];
-  readonly warnings: readonly string[];
-}
-
-function readBody(bytes: Uint8Array, header: FrameHeader, opener: Opener | undefined): Body {
+function readBody(
+  bytes: Uint8Array,
+  header: FrameHeader,
+  opener: Opener | undefined,
+): Pick<DecodedFrame, "slices" | "warnings"> {
   const { flags, bodyStart, bodyEnd, sliceLengths } = header;
   const isSealed = (flags & FLAG.xchacha) !== 0;
   const onWire = bytes.subarray(bodyStart, bodyEnd);
-  const decrypted = isSealed ? decryptBody(bytes.subarray(0, bodyStart), onWire, header, opener) : onWire;
+  if (isSealed && opener === undefined)
+    throw new FrameError("no-key", { offset: bodyStart, found: "a sealed body", expected: "a decryption key" });
+  const decrypted = isSealed ? opener!.open(header, bytes.subarray(0, bodyStart), onWire) : onWire;
   const start = isSealed ? undefined : bodyStart;
   if ((flags & FLAG.zstd) === 0) return { slices: readSlices(decrypted, sliceLengths, start), warnings: [] };
   if (beginsAsZstd(decrypted)) {
@@ -158,20 +156,6 @@ function readBody(bytes: Uint8Array, header: FrameHeader, opener: Opener | undef
     return { slices: readSlices(plain, sliceLengths, undefined), warnings: [] };
   }
   return { slices: readUncompressed(decrypted, sliceLengths, start), warnings: [UNCOMPRESSED_WARNING] };
-}
-
-function decryptBody(
-  head: Uint8Array,
-  sealed: Uint8Array,
-  header: FrameHeader,
-  opener: Opener | undefined,
-): Uint8Array {
-  if (opener !== undefined) return opener.open(header, head, sealed);
-  throw new FrameError("no-key", {
-    offset: header.bodyStart,
-    found: "a sealed body",
-    expected: "a decryption key",
-  });
 }
 
 /** The longest plain body with payloads of these lengths. */

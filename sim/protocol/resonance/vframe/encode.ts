@@ -39,7 +39,7 @@ export function encodeFrame(frame: Frame, options: EncodeOptions = {}): Uint8Arr
   requireFields(frame);
   const bodyStart = headerBytes(frame.slices.length);
   const plainBytes = bodyStart + bodyBytes(frame.slices) + CRC_BYTES;
-  if (plainBytes > FRAME_BYTES_MAX) throw tooLong(plainBytes);
+  requireFits(plainBytes);
   const bytes = new Uint8Array(plainBytes);
   const view = new DataView(bytes.buffer);
   const flags = frame.strongTail === true ? FLAG.strongTail : 0;
@@ -142,21 +142,19 @@ function compressAndSeal(
   const bytes = new Uint8Array(length);
   bytes.set(header);
   bytes.set(body, bodyStart);
-  return withCrc(bytes, new DataView(bytes.buffer));
+  return withCrc(bytes);
 }
 
-function withCrc(bytes: Uint8Array, view: DataView): Uint8Array {
+/** Writes the CRC into the last four bytes. */
+export function withCrc(bytes: Uint8Array, view = new DataView(bytes.buffer)): Uint8Array {
   const end = bytes.length - CRC_BYTES;
   view.setUint32(end, crc32(bytes.subarray(0, end)), true);
   return bytes;
 }
 
 function requireFits(length: number): void {
-  if (length > FRAME_BYTES_MAX) throw tooLong(length);
-}
-
-function tooLong(length: number): FrameError {
-  return new FrameError("too-long", {
+  if (length <= FRAME_BYTES_MAX) return;
+  throw new FrameError("too-long", {
     found: `a frame of ${length} bytes`,
     expected: `at most ${FRAME_BYTES_MAX}`,
     hint: "Split it into several stream frames.",

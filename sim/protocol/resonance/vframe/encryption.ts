@@ -6,6 +6,7 @@
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";
+import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { FrameError } from "./frame-error.ts";
 import type { Frame } from "./frame-format.ts";
 
@@ -34,13 +35,7 @@ export type FrameIdentity = Pick<Frame, "streamId" | "frameSeq">;
 export function directionKey({ key, salt, direction }: SealedSession): Uint8Array {
   if (key.length !== KEY_BYTES) throw wrongLength("key", key, KEY_BYTES);
   if (salt.length !== SALT_BYTES) throw wrongLength("salt", salt, SALT_BYTES);
-  return hkdf(
-    sha256,
-    key,
-    salt,
-    Uint8Array.from(direction, (letter) => letter.charCodeAt(0)),
-    KEY_BYTES,
-  );
+  return hkdf(sha256, key, salt, utf8ToBytes(direction), KEY_BYTES);
 }
 
 function wrongLength(name: string, bytes: Uint8Array, expected: number): FrameError {

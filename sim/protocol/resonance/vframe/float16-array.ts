@@ -8,17 +8,13 @@ const NOT_FINITE = 0x7c00;
 
 let decodeTable: Float32Array | undefined;
 
-function getDecodeTable(): Float32Array {
-  decodeTable ??= Float32Array.from({ length: FLOAT16_VALUES }, (_, bits) => fromFloat16Bits(bits));
-  return decodeTable;
-}
-
 /**
  * Decodes little-endian float16 values.
  * @param bytes of even length
  */
 export function decodeFloat16(bytes: Uint8Array): Float32Array {
-  const table = getDecodeTable();
+  decodeTable ??= Float32Array.from({ length: FLOAT16_VALUES }, (_, bits) => fromFloat16Bits(bits));
+  const table = decodeTable;
   const values = new Float32Array(bytes.length >>> 1);
   for (let i = 0; i < values.length; i++) values[i] = table[bytes[2 * i] | (bytes[2 * i + 1] << 8)];
   return values;

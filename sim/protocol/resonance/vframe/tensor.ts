@@ -190,8 +190,8 @@ export function sparseSlice(values: ArrayLike<number>, shape: readonly number[] 
   indices.forEach((index, n) => {
     view.setUint32(SPARSE_COUNT_BYTES + n * SPARSE_INDEX_BYTES, index, true);
   });
-  const halves = encodeFloat16(indices.map((index) => values[index]));
-  payload.set(halves, SPARSE_COUNT_BYTES + indices.length * SPARSE_INDEX_BYTES);
+  const f16Bytes = encodeFloat16(indices.map((index) => values[index]));
+  payload.set(f16Bytes, SPARSE_COUNT_BYTES + indices.length * SPARSE_INDEX_BYTES);
   return { dtype: DTYPE.sparseCoo, shape, payload };
 }
 

@@ -37,7 +37,7 @@ export function compress(plain: Uint8Array): Uint8Array {
  */
 export function decompress(compressed: Uint8Array, bytesMax: number, offset: number | undefined): Uint8Array {
   const locate = (inner: number) => (offset === undefined ? {} : { offset: offset + inner });
-  const { declared: contentSize, windowAt } = scanFrame(compressed, locate);
+  const { contentSize, windowAt } = scanFrame(compressed, locate);
   if (contentSize !== undefined && contentSize > bytesMax)
     throw bombError(`${contentSize} bytes declared`, bytesMax, locate(0));
   let plain: Uint8Array;
@@ -75,8 +75,8 @@ function windowLog(descriptor: number): number {
 type OffsetLocator = (inner: number) => { readonly offset?: number };
 
 /** Scans a zstd frame's blocks and checks that it ends with the bytes. */
-function scanFrame(bytes: Uint8Array, locate: OffsetLocator): Pick<ZstdHeader, "declared" | "windowAt"> {
-  const { start, declared: contentSize, hasChecksum, windowAt } = readHeader(bytes, locate);
+function scanFrame(bytes: Uint8Array, locate: OffsetLocator): Pick<ZstdHeader, "contentSize" | "windowAt"> {
+  const { start, contentSize, hasChecksum, windowAt } = readHeader(bytes, locate);
   let position = start;
   for (let isLast = false; !isLast; ) {
     requireBytes(bytes, position + BLOCK_HEADER_BYTES, locate);
@@ -91,15 +91,15 @@ function scanFrame(bytes: Uint8Array, locate: OffsetLocator): Pick<ZstdHeader, "
   if (hasChecksum) position += CHECKSUM_BYTES;
   requireBytes(bytes, position, locate);
   if (position < bytes.length)
-    throw compressionError(`${bytes.length - position} bytes behind the zstd frame`, "none", locate(position));
-  return { declared: contentSize, windowAt };
+    throw compressionError(`${bytes.length - position} bytes after the zstd frame`, "none", locate(position));
+  return { contentSize, windowAt };
 }
 
 interface ZstdHeader {
   /** Where the first block begins. */
   readonly start: number;
   /** Length of the content, where it is stated. */
-  readonly declared: number | undefined;
+  readonly contentSize: number | undefined;
   /** Offset of the window descriptor; `undefined` in a single-segment frame. */
   readonly windowAt: number | undefined;
   readonly hasChecksum: boolean;
@@ -123,7 +123,7 @@ function readHeader(bytes: Uint8Array, locate: OffsetLocator): ZstdHeader {
       locate(windowAt),
     );
   const contentSize = declaredSize(viewOf(bytes), sizeField, sizeBytes);
-  return { start, declared: contentSize, windowAt, hasChecksum: (descriptor & 0x04) !== 0 };
+  return { start, contentSize, windowAt, hasChecksum: (descriptor & 0x04) !== 0 };
 }
 
 /** Frame_Content_Size; the two-byte form is offset by 256. */

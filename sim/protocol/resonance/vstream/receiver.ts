@@ -1,5 +1,5 @@
 /** Stream receiver: reassembles frames that arrive in any order and tracks which are missing. */
-import { concatBytes, isSameBytes } from "../../../../models/base/bytes.ts";
+import { isSameBytes } from "../../../../models/base/bytes.ts";
 import { type DecodeOptions, decodeFrame } from "../vframe/decode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
 import type { DecodedFrame } from "../vframe/frame-format.ts";
@@ -24,14 +24,13 @@ export const RECEIVER_LIMITS: ReceiverLimits = { bytesMax: 16_777_216, framesMax
 /** Maximum ranges per NACK; the rest are requested later. */
 const NACK_RANGES_MAX = 64;
 
-/** Result of receiving a frame. `refused`: the buffer is full, and the frame may be resent. */
-export type ReceiveOutcome = "accepted" | "duplicate" | "heart" | "refused";
+/** Result of receiving a frame. `ignored`: a heartbeat or feedback. `refused`: the buffer is full, and the frame may be resent. */
+export type ReceiveOutcome = "accepted" | "duplicate" | "ignored" | "refused";
 
 /** Serialisable receiver state: the bytes of all buffered frames. */
 export type ReceiverState = {
   readonly wires: readonly Uint8Array[];
   readonly parity: readonly Uint8Array[];
-  readonly hearts: number;
   readonly duplicates: number;
 };
 
@@ -42,7 +41,6 @@ export interface StreamReport {
   readonly held: number;
   readonly heldBytes: number;
   readonly duplicates: number;
-  readonly hearts: number;
   /** Frames recovered from parity. */
   readonly recovered: number;
 }
@@ -61,34 +59,32 @@ export class StreamReceiver {
   readonly #blocks = new Map<number, ParityBlock>();
   #parity: Uint8Array[] = [];
   #bytes = 0;
-  #heartbeats: number;
   #duplicates: number;
   #recovered = 0;
   #isIntact: boolean | undefined;
 
   /**
    * @param state a saved {@link state} to resume from
-   * @param room bytes currently available, if the buffer is shared
+   * @param capacity bytes currently available, if the buffer is shared
    */
   constructor(
     limits = RECEIVER_LIMITS,
     decoding: DecodeOptions = {},
     state?: ReceiverState,
-    room = () => limits.bytesMax,
+    capacity = () => limits.bytesMax,
   ) {
-    this.#capacity = room;
+    this.#capacity = capacity;
     this.#manifest = new StreamManifest(limits);
     this.#decoding = decoding;
     for (const wire of [...(state?.wires ?? []), ...(state?.parity ?? [])])
       this.receive(wire, decodeFrame(wire, decoding));
-    this.#heartbeats = state?.hearts ?? 0;
     this.#duplicates = state?.duplicates ?? 0;
     this.#recovered = 0;
   }
 
   get state(): ReceiverState {
     const wires = [...this.#buffered.values()].map(({ wire }) => wire);
-    return { wires, parity: this.#parity, hearts: this.#heartbeats, duplicates: this.#duplicates };
+    return { wires, parity: this.#parity, duplicates: this.#duplicates };
   }
 
   /**
@@ -98,10 +94,9 @@ export class StreamReceiver {
    * @throws StreamError `too-long`, `conflict`, `bad-control` or `beyond-end`; the state is unchanged
    */
   receive(wire: Uint8Array, frame: DecodedFrame): ReceiveOutcome {
-    const counter = sequenceSpace(frame.frameSeq);
-    if (counter === "heart") this.#heartbeats++;
-    if (counter === "heart" || counter === "feedback") return "heart";
-    const outcome = counter === "parity" ? this.#receiveParity(wire, frame) : this.#receiveFrame(wire, frame);
+    const space = sequenceSpace(frame.frameSeq);
+    if (space === "heartbeat" || space === "feedback") return "ignored";
+    const outcome = space === "parity" ? this.#receiveParity(wire, frame) : this.#receiveFrame(wire, frame);
     if (this.#buffered.size === this.#manifest.end) this.#finish();
     return outcome;
   }
@@ -124,7 +119,6 @@ export class StreamReceiver {
       held: this.#buffered.size,
       heldBytes: this.#bytes,
       duplicates: this.#duplicates,
-      hearts: this.#heartbeats,
       recovered: this.#recovered,
     };
   }
@@ -144,14 +138,6 @@ export class StreamReceiver {
     if (this.#isIntact === undefined) throw new StreamError("incomplete", "Frames of the stream are missing.");
     if (!this.#isIntact) throw new StreamError("corrupt", "The stream's bytes do not match those announced.");
     return this.#dataFrames();
-  }
-
-  /**
-   * The concatenated payloads.
-   * @throws StreamError `incomplete` or `corrupt`
-   */
-  bytes(): Uint8Array {
-    return concatBytes(payloadsOf(this.frames()));
   }
 
   #receiveFrame(wire: Uint8Array, frame: DecodedFrame): ReceiveOutcome {

@@ -48,7 +48,7 @@ function coefficient(parity: number, data: number): number {
 function requireShards(data: number, parity: number): void {
   if (data < 1 || parity < 0 || data + parity > SHARDS_MAX)
     throw new RangeError(
-      `${data} data and ${parity} parity shards; there are at most ${SHARDS_MAX}, one of them data.`,
+      `${data} data and ${parity} parity shards; the limit is ${SHARDS_MAX}, with at least one data shard.`,
     );
 }
 

@@ -5,11 +5,11 @@ import { encodeFrame } from "../vframe/encode.ts";
 import type { Direction } from "../vframe/encryption.ts";
 import type { Frame } from "../vframe/frame-format.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
-import { heart, type Message, sync } from "../vframe/message.ts";
+import { type Message, sync } from "../vframe/message.ts";
 import { byteSlice } from "../vframe/tensor.ts";
 import { headDocument, parityDocument, type StreamControl, tailDocument } from "./control-frames.ts";
 import { computeParity, type ParityPlan } from "./parity.ts";
-import { HEART_BASE, PARITY_BASE } from "./sequence-spaces.ts";
+import { PARITY_BASE } from "./sequence-spaces.ts";
 import { StreamError } from "./stream-error.ts";
 
 /** Settings shared by all frames of a stream. */
@@ -18,8 +18,6 @@ export interface StreamOptions extends EncodeOptions {
   readonly spaceHash32: number;
   readonly modality: Frame["modality"];
   readonly direction: Direction;
-  /** Include the xxh3-64 in TAIL. Default: true. */
-  readonly strongTail?: boolean;
   /** Default: none. */
   readonly parity?: ParityPlan;
   /** Extra HEAD fields; names must start with `x-`. */
@@ -33,8 +31,7 @@ export type SenderState = {
   /** Index of the first unsent frame. */
   readonly next: number;
   /** Sequence numbers to retransmit. */
-  readonly again: readonly number[];
-  readonly hearts: number;
+  readonly retransmits: readonly number[];
   readonly isAcknowledged: boolean;
 };
 
@@ -44,7 +41,6 @@ export class StreamSender {
   #next = 0;
   /** In request order. */
   #retransmits = new Set<number>();
-  #heartbeats = 0;
   #isAcknowledged = false;
 
   /**
@@ -56,8 +52,7 @@ export class StreamSender {
     if ("frames" in content) {
       this.#frames = content.frames;
       this.#next = content.next;
-      this.#retransmits = new Set(content.again);
-      this.#heartbeats = content.hearts;
+      this.#retransmits = new Set(content.retransmits);
       this.#isAcknowledged = content.isAcknowledged;
     } else this.#frames = encodeStream(content, options);
   }
@@ -66,8 +61,7 @@ export class StreamSender {
     return {
       frames: this.#frames,
       next: this.#next,
-      again: [...this.#retransmits],
-      hearts: this.#heartbeats,
+      retransmits: [...this.#retransmits],
       isAcknowledged: this.#isAcknowledged,
     };
   }
@@ -104,19 +98,6 @@ export class StreamSender {
     return this.#next < this.#frames.length ? this.#frames[this.#next++][1] : undefined;
   }
 
-  /** Encodes a heartbeat frame. */
-  heartbeat(): Uint8Array {
-    const { streamId, spaceHash32, modality, sealer } = this.#options;
-    const frame: Frame = {
-      ...heart(),
-      streamId,
-      spaceHash32,
-      modality,
-      frameSeq: HEART_BASE + BigInt(this.#heartbeats++),
-    };
-    return encodeFrame(frame, sealer === undefined ? {} : { sealer });
-  }
-
   /** Handles an ACK or NACK. NACKed frames that have not been sent yet are ignored. */
   onFeedback(control: StreamControl): void {
     if (control.kind === "ack") {
@@ -132,16 +113,16 @@ export class StreamSender {
 }
 
 function encodeStream(messages: readonly Message[], options: StreamOptions): SenderState["frames"] {
-  const { strongTail = true, direction, parity, extensions } = options;
+  const { direction, parity, extensions } = options;
   const pieces = messages.flatMap(({ slices }) => slices.map(({ payload }) => payload));
   const totalBytes = pieces.reduce((sum, piece) => sum + piece.length, 0);
   const frames = messages.length;
   const xxh3 = xxh3Hex(pieces);
   const announced = { totalBytes, frames, xxh3, md5: md5Hex(pieces), direction };
   const head = sync(headDocument({ ...announced, ...(extensions !== undefined && { extensions }) }));
-  const tail = sync(tailDocument({ frames, ...(strongTail && { xxh3 }) }));
+  const tail = sync(tailDocument({ frames, xxh3 }));
   const wires = [head, ...messages, tail].map((message, seq) =>
-    encodeStreamFrame(message, BigInt(seq), strongTail && (seq === 0 || seq === frames + 1), options),
+    encodeStreamFrame(message, BigInt(seq), seq === 0 || seq === frames + 1, options),
   );
   if (parity === undefined) return wires.map((wire, seq) => [seq, wire]);
   return withParity(wires, parity, options);

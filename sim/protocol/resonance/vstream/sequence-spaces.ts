@@ -6,15 +6,12 @@
 
 /** Parity frames count from here. */
 export const PARITY_BASE = 1n << 62n;
-/** HEART frames count from here. */
-export const HEART_BASE = 2n << 62n;
 /** ACKs and NACKs count from here. */
 export const FEEDBACK_BASE = 3n << 62n;
 
-export type SequenceSpace = "stream" | "parity" | "heart" | "feedback";
+const SEQUENCE_SPACES = ["stream", "parity", "heartbeat", "feedback"] as const;
 
-const SEQUENCE_SPACES: readonly SequenceSpace[] = ["stream", "parity", "heart", "feedback"];
-
-export function sequenceSpace(frameSeq: bigint): SequenceSpace {
+/** The counter that a sequence number belongs to. */
+export function sequenceSpace(frameSeq: bigint): (typeof SEQUENCE_SPACES)[number] {
   return SEQUENCE_SPACES[Number(frameSeq >> 62n)];
 }

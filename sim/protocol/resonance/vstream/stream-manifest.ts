@@ -38,7 +38,7 @@ export class StreamManifest {
       throw new StreamError("too-long", `Frame ${frameSeq}; at most ${this.#limits.framesMax} are accepted.`);
     const seq = Number(frameSeq);
     if (this.end !== undefined && seq >= this.end)
-      throw new StreamError("beyond-end", `Frame ${seq} is behind the last one, ${this.end - 1}.`);
+      throw new StreamError("beyond-end", `Frame ${seq} is beyond the last one, ${this.end - 1}.`);
     return seq;
   }
 
@@ -48,13 +48,13 @@ export class StreamManifest {
    * @throws StreamError `bad-control`, `conflict` or `too-long`
    */
   applyControl(seq: number, control: StreamControl | undefined, held: Iterable<number>): void {
-    if (seq === 0 && control?.kind !== "head") throw new StreamError("bad-control", "Frame 0 is no HEAD.");
+    if (seq === 0 && control?.kind !== "head") throw new StreamError("bad-control", "Frame 0 is not a HEAD.");
     if (control?.kind === "head") {
       if (seq !== 0) throw new StreamError("bad-control", `A HEAD has sequence number ${seq}, not 0.`);
       this.#requireFrames(control.head.frames, held);
       const { totalBytes } = control.head;
       if (totalBytes > this.#limits.bytesMax)
-        throw new StreamError("too-long", `${totalBytes} bytes; at most ${this.#limits.bytesMax} are taken.`);
+        throw new StreamError("too-long", `${totalBytes} bytes; at most ${this.#limits.bytesMax} are accepted.`);
       this.#head = control.head;
     } else if (control?.kind === "tail") {
       const { frames } = control.tail;
@@ -67,7 +67,7 @@ export class StreamManifest {
 
   #requireFrames(frames: number, held: Iterable<number>): void {
     if (frames + 2 > this.#limits.framesMax)
-      throw new StreamError("too-long", `${frames} frames; at most ${this.#limits.framesMax} are taken.`);
+      throw new StreamError("too-long", `${frames} frames; at most ${this.#limits.framesMax} are accepted.`);
     let isBeyond = false;
     for (const seq of held) isBeyond ||= seq >= frames + 2;
     if (isBeyond || (this.end !== undefined && this.end !== frames + 2))

@@ -1,10 +1,9 @@
-/** Multiplexing of several streams on one link by stream_id: demultiplexes received frames and interleaves senders. */
+/** Demultiplexes the frames of several streams on one link by stream_id. */
 import { type DecodeOptions, decodeFrame } from "../vframe/decode.ts";
 import type { DecodedFrame } from "../vframe/frame-format.ts";
 import { TYPE } from "../vframe/frame-format.ts";
 import type { StreamControl } from "./control-frames.ts";
 import { parseControl, RECEIVER_LIMITS, type ReceiveOutcome, type ReceiverState, StreamReceiver } from "./receiver.ts";
-import type { StreamSender } from "./sender.ts";
 import { sequenceSpace } from "./sequence-spaces.ts";
 import type { ReceiverLimits } from "./stream-manifest.ts";
 
@@ -73,7 +72,8 @@ export class StreamLink {
     if (isStandalone && sequenceSpace(frame.frameSeq) === "stream" && !this.#receivers.has(streamId))
       return { kind: "message", frame };
     const existing = this.#receivers.get(streamId);
-    if (existing === undefined && this.#receivers.size >= this.#limits.streamsMax) return refused(streamId);
+    if (existing === undefined && this.#receivers.size >= this.#limits.streamsMax)
+      return { kind: "stream", streamId, outcome: "refused" };
     const receiver = existing ?? this.#newReceiver(streamId);
     const outcome = receiver.receive(copy, frame);
     if (existing === undefined && outcome === "accepted") this.#receivers.set(streamId, receiver);
@@ -88,36 +88,5 @@ export class StreamLink {
       return bytes;
     };
     return new StreamReceiver(this.#limits, this.#decoding, state, capacity);
-  }
-}
-
-function refused(streamId: number): Arrival {
-  return { kind: "stream", streamId, outcome: "refused" };
-}
-
-/** Round-robin scheduler over senders, one frame each. */
-export class Interleaver {
-  readonly #senders: readonly StreamSender[];
-  #cursor: number;
-
-  /** @param cursor a saved {@link cursor} to restore */
-  constructor(senders: readonly StreamSender[], cursor = 0) {
-    this.#senders = [...senders];
-    this.#cursor = cursor;
-  }
-
-  /** The round-robin position. */
-  get cursor(): number {
-    return this.#cursor;
-  }
-
-  /** The next frame of any sender that has one. */
-  next(): Uint8Array | undefined {
-    for (let attempt = 0; attempt < this.#senders.length; attempt++) {
-      const wire = this.#senders[this.#cursor].next();
-      this.#cursor = (this.#cursor + 1) % this.#senders.length;
-      if (wire !== undefined) return wire;
-    }
-    return undefined;
   }
 }

@@ -29,7 +29,7 @@ describe("an error in a module of one's own", () => {
     [
       "snapshot: ()",
       "start: () => host.setTimer(0, 0), onTimer: () => host.setTimer(0, 0), snapshot: ()",
-      "lets time pass",
+      "advances time",
     ],
   ])("names file and line: %s as %s", async (passage, instead, words) => {
     const { code, stderr } = await runOf(gossipWith(passage, instead));

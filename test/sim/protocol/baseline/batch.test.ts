@@ -49,7 +49,7 @@ describe("readings that travel together", () => {
     ["send-all", "there are 60 of them"],
   ])("say with %s when a batch goes earlier than its time", (kind, full) => {
     const notes = (batch) => hour(`{ ${kind}: { batch: ${batch} } }`)[kind].notes.join(" ");
-    expect(notes("3 h")).toContain(`Readings wait up to 10800 s to travel together, or until ${full}.`);
+    expect(notes("3 h")).toContain(`Readings are batched for up to 10800 s, or until ${full}.`);
     expect(notes("off")).not.toContain("travel together");
   });
 

@@ -143,6 +143,6 @@ test("notes say what is sent, and which way", () => {
     "Values go hop by hop to the gateway, since it alone listens (route).",
   ]);
   expect(sendAll.notes(settings, context)).toEqual([
-    "Values are flooded over 3 hops, since others than the gateway listen (route).",
+    "Values are flooded over 3 hops, since nodes besides the gateway subscribe (route).",
   ]);
 });

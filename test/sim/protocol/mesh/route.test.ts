@@ -39,13 +39,13 @@ describe("the way messages take where a scenario leaves it open", () => {
   it.each(KINDS)("of %s is a flood where others listen, too", (kind, settings) => {
     const { open, flood, notes } = digestsOf(kind, settings, "all");
     expect(open).toBe(flood);
-    expect(notes).toContain("are flooded over 3 hops, since others than the gateway listen (route).");
+    expect(notes).toContain("are flooded over 3 hops, since nodes besides the gateway subscribe (route).");
   });
 
   it("makes settings of a flood idle along a tree, which is said", () => {
     const said = (audience: string) =>
       digestsOf("resonance", "threshold: 0.2, forward: { kind: counter }", audience).warnings.join("\n");
-    expect(said("sink")).toContain("open: forward: counter changes nothing along a tree. To flood messages, write");
+    expect(said("sink")).toContain("open: forward: counter has no effect on a tree. To flood messages, write");
     expect(said("all")).not.toContain("changes nothing");
   });
 });

@@ -48,7 +48,7 @@ describe("on the data of the published benchmark, θ = 0.35", () => {
 describe("settings", () => {
   test("notes say what the threshold means here, and how large a vector is", () => {
     expect(resonance.notes(defaults, { ...context, sensorUnit: "Hz" })).toEqual([
-      "A state travels as a vector of 77 bytes (trit5).",
+      "A state is sent as a vector of 77 bytes (trit5).",
       // 193 levels over 60 Hz: 0.35 × 192 = 67.2, so 68 levels or more, 67.5 on average.
       "θ = 0.35 is 21 Hz here: on a scalar the semantic filter is a deadband (of about 21.1 Hz, its levels being 0.31 Hz wide).",
       "States are flooded over 3 hops.",

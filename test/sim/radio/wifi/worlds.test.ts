@@ -99,7 +99,7 @@ it("devices that speak at once get through one after another", () => {
 });
 
 it("refuses to keep connections where devices forget them", () => {
-  expect(() => world({ protocols: "{ mqtt: { connection: kept } }" })).toThrow("lose their connections");
+  expect(() => world({ protocols: "{ mqtt: { connection: kept } }" })).toThrow("cannot keep their connections");
 });
 
 it("goes on after an outage in which more messages waited than there is room for", () => {

@@ -4,6 +4,7 @@
  * permanently.
  */
 import { crc32 } from "node:zlib";
+import { withCrc } from "../../vframe/encode.ts";
 import { CRC_BYTES, VERSION } from "../../vframe/frame-format.ts";
 import { StreamError } from "../stream-error.ts";
 
@@ -70,13 +71,6 @@ export function encodeAcknowledgement(connection: number, numbers: readonly numb
     if (bit < WINDOW) bytes[BITMAP_OFFSET + (bit >>> 3)] |= 1 << (bit & 7);
   }
   return withCrc(bytes);
-}
-
-/** Writes the trailing CRC. */
-function withCrc(bytes: Uint8Array): Uint8Array {
-  const end = bytes.length - CRC_BYTES;
-  new DataView(bytes.buffer).setUint32(end, crc32(bytes.subarray(0, end)), true);
-  return bytes;
 }
 
 /**

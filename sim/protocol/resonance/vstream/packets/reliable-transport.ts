@@ -41,11 +41,11 @@ export function lossDelayUs({ latestUs, smoothedUs }: RoundTrip): number {
 
 /**
  * Probe timeout (PTO), counted from the last packet sent.
- * @param times consecutive timeouts so far
+ * @param timeouts consecutive timeouts so far
  */
-export function probeTimeoutUs({ smoothedUs, variationUs }: RoundTrip, times: number): number {
+export function probeTimeoutUs({ smoothedUs, variationUs }: RoundTrip, timeouts: number): number {
   let timeout = smoothedUs + Math.max(GRANULARITY_US, 4 * variationUs) + MAX_ACK_DELAY_US;
-  for (let n = 0; n < times && timeout < TIMEOUT_MAX_US; n++) timeout *= 2;
+  for (let n = 0; n < timeouts && timeout < TIMEOUT_MAX_US; n++) timeout *= 2;
   return Math.ceil(Math.min(TIMEOUT_MAX_US, timeout));
 }
 
@@ -156,7 +156,7 @@ type OutboundState = {
   /** Frames waiting for room in the window. */
   readonly waiting: readonly (readonly [frame: Uint8Array, token: number])[];
   /** The highest number acknowledged. */
-  readonly highest: number;
+  readonly largestAcked: number;
   readonly roundTrip: RoundTrip;
   /** Consecutive timeouts. */
   readonly timeouts: number;
@@ -169,7 +169,7 @@ type OutboundState = {
 export function initialOutboundState(connection: number): OutboundState {
   return {
     ...{ connection, nextNumber: 0, nextOrdinal: 0, frames: [], inFlight: [], waiting: [] },
-    ...{ highest: -1, roundTrip: INITIAL_ROUND_TRIP, timeouts: 0 },
+    ...{ largestAcked: -1, roundTrip: INITIAL_ROUND_TRIP, timeouts: 0 },
   };
 }
 
@@ -189,7 +189,7 @@ export class Outbound {
 
   /** The next timer deadline in local time, if any. */
   get dueUs(): number | undefined {
-    const { inFlight, highest: largestAcked, roundTrip, timeouts } = this.#state;
+    const { inFlight, largestAcked, roundTrip, timeouts } = this.#state;
     const overtaken = inFlight.find(({ number }) => number < largestAcked);
     if (overtaken !== undefined) return overtaken.sentAtUs + lossDelayUs(roundTrip);
     const last = inFlight.at(-1);
@@ -202,7 +202,7 @@ export class Outbound {
   }
 
   onAcknowledgement({ connection, numbers }: Acknowledgement, nowUs: number): void {
-    const { inFlight, frames, highest: largestAcked, roundTrip } = this.#state;
+    const { inFlight, frames, largestAcked, roundTrip } = this.#state;
     const newlyAcked =
       connection === this.#state.connection ? inFlight.filter(({ number }) => numbers.includes(number)) : [];
     if (newlyAcked.length === 0) return;
@@ -212,7 +212,7 @@ export class Outbound {
       ...this.#state,
       frames: frames.filter(({ ordinal }) => !arrived.has(ordinal)),
       inFlight: inFlight.filter(({ ordinal }) => !arrived.has(ordinal)),
-      highest: Math.max(largestAcked, last.number),
+      largestAcked: Math.max(largestAcked, last.number),
       // Sample the RTT from the highest only: the others may include ACK delay.
       roundTrip: last.number === numbers[0] ? updateRoundTrip(roundTrip, nowUs - last.sentAtUs) : roundTrip,
       timeouts: 0,
@@ -231,7 +231,7 @@ export class Outbound {
 
   /** Retransmits lost packets; returns whether there were any. */
   #retransmitLost(nowUs: number): boolean {
-    const { inFlight, frames, highest: largestAcked, roundTrip } = this.#state;
+    const { inFlight, frames, largestAcked, roundTrip } = this.#state;
     const sentBeforeUs = nowUs - lossDelayUs(roundTrip);
     const lost = inFlight.filter(
       ({ number, sentAtUs }) =>

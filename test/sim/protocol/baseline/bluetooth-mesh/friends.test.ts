@@ -82,9 +82,9 @@ describe("a friend", () => {
     const host = new FakeHost({ neighbours: [1] });
     const bearer = new AdvertisingBearer(host, { buffers: 6 });
     let friend = new Friend(host, bearer);
-    return turns.map((turn, i) => {
+    return turns.map((fsn, i) => {
       friend = new Friend(host, bearer, structuredClone(friend.snapshot()));
-      friend.onPoll(1, { from: 7, turn });
+      friend.onPoll(1, { from: 7, fsn });
       fire(host, 4, () => friend.onTimer());
       if (i === 0) for (const from of [9, 7]) friend.enqueue({ ...reading, from });
       while (host.timers.has(BEARER_TIMER)) fire(host, BEARER_TIMER, () => bearer.onTimer());
@@ -99,8 +99,8 @@ describe("a friend", () => {
 });
 
 it("questions and answers are as long as in the standard, and no readings", () => {
-  const poll = encodePoll({ from: 300, turn: 1 });
-  expect(decodePoll(poll)).toEqual({ from: 300, turn: 1 });
+  const poll = encodePoll({ from: 300, fsn: 1 });
+  expect(decodePoll(poll)).toEqual({ from: 300, fsn: 1 });
   expect([poll.length, encodeUpdate().length]).toEqual([19, 24]);
   expect([decodePoll(encodeUpdate()), decodePacket(poll), isUpdate(poll)]).toEqual([undefined, undefined, false]);
 });

@@ -34,7 +34,7 @@ describe("MQTT on LoRa", () => {
     const signsIn = (context) =>
       deadband.signsOfLife(settings, { ...context, reportTimes }).map((one) => one.carriedBy);
     const settings = defaultsOf(deadband.parameters, { delta: 5 });
-    expect(deadband.notes(settings, onLora)[0]).toContain("behind the network server");
+    expect(deadband.notes(settings, onLora)[0]).toContain("LoRaWAN network server");
     expect(signsIn(onLora)).toEqual(["messages"]);
     expect(deadband.notes(settings, wired).join()).not.toContain("LoRaWAN");
     expect(signsIn(wired)).toEqual(["connection"]);
@@ -42,7 +42,9 @@ describe("MQTT on LoRa", () => {
 
   it("has no last will", () => {
     const settings = defaultsOf(mqtt.parameters, { will: "sensors/{node}/status" });
-    expect(() => mqtt.build(settings, onLora)).toThrow("no connection whose loss");
+    expect(() => mqtt.build(settings, onLora)).toThrow(
+      expect.objectContaining({ name: "ProtocolSettingError", path: ["will"] }),
+    );
     expect(() => mqtt.build(settings, wired)).not.toThrow();
   });
 });

@@ -103,7 +103,7 @@ describe("a node without news", () => {
     const said = (nodes: number, settings: object = {}) =>
       meshtastic.warnings!(defaultsOf(meshtastic.parameters, settings), { ...context, nodes, symbolUs: 8192 }).join();
     // 1 + 40 · 0.08192 hours (Default.h).
-    expect(said(80)).toContain("one that hears of all 80 sends a reading every 260 min, not every 60 min");
+    expect(said(80)).toContain("hears of all 80 sends a reading every 260 min, not every 60 min");
     expect(said(40)).toBe("");
     expect(said(80, { scaleIntervals: false })).toBe("");
   });

@@ -15,10 +15,10 @@ protocols: { meshtastic: { ${meshtastic} } }`),
   ).warnings.join("\n");
 
 it("settings of a mesh that do nothing are told", () => {
-  const favourites = "favourites change nothing";
+  const favourites = "favourites have no effect";
   expect(warningsOf("favourites: [node-1]")).toContain(favourites);
   expect(warningsOf("favourites: [node-1], roles: { clientBase: [node-2] }")).not.toContain(favourites);
-  expect(warningsOf("roles: { sensor: [node-2], clientMute: [node-2] }")).toContain("node-2 is named in two roles");
+  expect(warningsOf("roles: { sensor: [node-2], clientMute: [node-2] }")).toContain("node-2 has two roles");
   expect(() => warningsOf("messages: { to: node-1 }")).toThrow("never written");
 });
 

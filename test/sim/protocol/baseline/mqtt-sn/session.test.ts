@@ -48,7 +48,7 @@ function pair(settings) {
       },
       startTimer,
       stopTimer: (timer) => world.timers.delete(timer),
-      renewed: () => {},
+      onReconnected: () => {},
       message: () => world.heard++,
     },
     "sensors/a",

@@ -61,13 +61,13 @@ describe("an exchange of anchors", () => {
         for (const one of all) {
           act(exchange, one);
           const aligned = exchange.session?.aligned;
-          if (aligned) expect(aligned.halves).toEqual(truth);
+          if (aligned) expect(aligned.f16Bytes).toEqual(truth);
         }
         exchange.settle();
         exchange.sample(last);
         exchange.settle(30_000_000);
         expect(exchange.isAligned).toBe(true);
-        expect(exchange.session!.aligned!.halves).toEqual(truth);
+        expect(exchange.session!.aligned!.f16Bytes).toEqual(truth);
         // What was sampled last has been understood, as a new state or as the last one repeated.
         const told = toldOf(exchange);
         expect(told[told.length - 1]).toBeCloseTo(encoder.decode(encoder.encode(last).components), 6);

@@ -166,7 +166,7 @@ export class Exchange {
 export function trueHalves(): Uint8Array {
   const exchange = new Exchange();
   exchange.settle(60_000_000);
-  return exchange.session!.aligned!.halves;
+  return exchange.session!.aligned!.f16Bytes;
 }
 
 /** Values that the gateway was told of the sensor. */

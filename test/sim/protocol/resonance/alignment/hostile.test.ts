@@ -61,10 +61,10 @@ describe("a gateway", () => {
     exchange.sample(20);
     const event = exchange.inFlight.find(({ frame }) => !isEnvelope(frame))!.frame;
     for (let n = 0; n < 1030; n++) hear(exchange, event);
-    expect(exchange.stateOf(GATEWAY).unread.length).toBe(1024);
+    expect(exchange.stateOf(GATEWAY).pending.length).toBe(1024);
     expect(exchange.gateway.count("overflow")).toBe(6);
     exchange.settle(30_000_000);
-    expect(exchange.stateOf(GATEWAY).unread.length).toBe(0);
+    expect(exchange.stateOf(GATEWAY).pending.length).toBe(0);
     expect(toldOf(exchange)).toEqual([20]);
   });
 

@@ -7,10 +7,10 @@ import {
   AlignmentError,
   alignmentResidual,
   applyAlignment,
+  cachedProcrustes,
   HALF_PRECISION,
   procrustes,
 } from "../../../../../sim/protocol/resonance/alignment/procrustes.ts";
-import { cachedProcrustes } from "../../../../../sim/protocol/resonance/alignment/procrustes-cache.ts";
 import { rotateVectorBack } from "../../../../../sim/protocol/resonance/alignment/rotation.ts";
 import {
   anchors,

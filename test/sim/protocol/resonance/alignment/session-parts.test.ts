@@ -214,7 +214,7 @@ describe("settings that cannot be satisfied", () => {
     expect(faultOf({})).toBe("none");
     expect(faultOf({ anchors: 15 })).toBe("alignment.anchors");
     expect(faultOf({ noise: 0.05 })).toBe("alignment.residual");
-    expect(faultOf({}, { audience: "all" })).toMatch(/others listen too/);
+    expect(faultOf({}, { audience: "all" })).toMatch(/other nodes subscribe/);
     expect(faultOf({}, { gateways: 0 })).toBe("route");
     expect(faultOf({}, { encoder: undefined })).toMatch(/no encoder/);
   });

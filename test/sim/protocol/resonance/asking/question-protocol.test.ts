@@ -80,8 +80,8 @@ describe("asking", () => {
   });
 
   it.each([
-    [["protocols.signs.specialists=[node-1]"], "1 nodes are named, and 4 different ones"],
-    [["protocols.gateway.specialists=[node-1]"], "0 different ones are needed"],
+    [["protocols.signs.specialists=[node-1]"], "1 nodes are listed, but 4 distinct nodes"],
+    [["protocols.gateway.specialists=[node-1]"], "0 distinct nodes are needed"],
     [["protocols.signs.learns={ from: labels }"], "Nodes learn from the gateway"],
     [["protocols.signs.vector=trit5"], "a trit is -1, 0 or 1"],
     [["protocols.signs.weights=3"], "3 weights are too few"],
@@ -127,20 +127,20 @@ describe("keywords", () => {
 
 describe("a long question", () => {
   const query = Uint8Array.from({ length: 2048 }, (_, i) => i % 251);
-  const frames = questionFrames({ stream: 5, about: "12/node-1", query }).map((bytes) => decodeFrame(bytes));
+  const frames = questionFrames({ stream: 5, id: "12/node-1", query }).map((bytes) => decodeFrame(bytes));
 
   it("travels in frames, and is put together again", () => {
     const parts = new QuestionReassembler();
     expect(frames.map((frame) => parts.add(frame, 3))).toEqual([
       undefined,
-      { from: 3, stream: 5, about: "12/node-1", query },
+      { from: 3, stream: 5, id: "12/node-1", query },
     ]);
     expect(parts.snapshot()).toEqual([]);
   });
 
   it("is not mixed with another node's, nor with one that lost its end", () => {
     const parts = new QuestionReassembler();
-    const [other] = questionFrames({ stream: 6, about: "13/node-1", query: query.subarray(0, 9) });
+    const [other] = questionFrames({ stream: 6, id: "13/node-1", query: query.subarray(0, 9) });
     parts.add(frames[0]!, 3);
     expect(parts.add(frames[1]!, 4)!.query).toHaveLength(1024);
     expect(parts.add(decodeFrame(other!), 3)!.query).toEqual(query.subarray(0, 9));

@@ -93,7 +93,7 @@ describe("questions of people with a cluster", () => {
 
   it("can I use three machines? (exo, issue 1834) In a pipeline; in parallel only where heads can be shared out", () => {
     expect(rate(times(MINI, 3), PIPELINE)).toBeGreaterThan(15);
-    expect(() => rate(times(MINI, 3), TENSOR)).toThrow("3 machines cannot share the 8 heads");
+    expect(() => rate(times(MINI, 3), TENSOR)).toThrow(/8 key heads .* 3 machines/);
   });
 
   it("can Raspberry Pis run a model of 65 to 70 billion weights? (llama.cpp, issue 2164) Yes, for 82 J a token", () => {

@@ -70,8 +70,8 @@ const withDownlink = (state: PlainData, change: Partial<SessionReceiverState>): 
 const { spaceHash32 } = latentCapabilities(SETTINGS.dimensions, false, false);
 /** All frames of a stream in the open. */
 const streamOf = (streamId: number, hops: number, tokens: number = SETTINGS.tokens) => {
-  const halves = new Uint8Array(2 * SETTINGS.dimensions * tokens);
-  const latent = { origin: "far", timestampMs: streamId, hops, halves };
+  const f16Bytes = new Uint8Array(2 * SETTINGS.dimensions * tokens);
+  const latent = { origin: "far", timestampMs: streamId, hops, f16Bytes };
   const common = { streamId, spaceHash32, modality: MODALITY.mixed, direction: "initiator" } as const;
   const sender = new StreamSender(splitState(latent, "think", 200), { ...common, extensions: headExtensions(latent) });
   const frames: Uint8Array[] = [];

@@ -237,5 +237,7 @@ describe("a session", () => {
 it("is not built for an audience beyond the gateway, nor with a code that cannot be", () => {
   const context = { encoder: undefined, epochMs: 0, audience: "all" } as const;
   expect(() => latentStream.build(SETTINGS, context)).toThrow(/reaches only the gateway/);
-  expect(() => protocolOf({ parity: { data: 200, parity: 100 } })).toThrow(/more than a code of 256/);
+  expect(() => protocolOf({ parity: { data: 200, parity: 100 } })).toThrow(
+    expect.objectContaining({ path: ["parity"], message: expect.stringMatching(/200 .*100 .*256/) }),
+  );
 });

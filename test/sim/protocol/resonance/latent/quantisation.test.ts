@@ -15,7 +15,6 @@ import {
 } from "../../../../../sim/protocol/resonance/latent/quantisation.ts";
 import {
   type AdaptivePrecisionState,
-  currentPrecision,
   INITIAL_ADAPTIVE_PRECISION,
   recordOffer,
   recordTransfer,
@@ -30,10 +29,10 @@ const elements = fc.array(fc.double({ min: -100, max: 100, noNaN: true }), { min
 const kinds = fc.constantFrom("think" as const, "cache" as const);
 
 /** What arrives of a state, and the longest frame that it took. */
-function travelled(halves: Uint8Array, kind: "think" | "cache", precision: Precision) {
-  const latent = { origin: "node-1", timestampMs: 5, hops: 0, halves };
+function travelled(f16Bytes: Uint8Array, kind: "think" | "cache", precision: Precision) {
+  const latent = { origin: "node-1", timestampMs: 5, hops: 0, f16Bytes };
   const plan = { frameBytes: 640, kind, parity: undefined, seal: false };
-  const step = precision === "i8" ? i8Scale(halves) : undefined;
+  const step = precision === "i8" ? i8Scale(f16Bytes) : undefined;
   const common = { streamId: 1, frameSeq: 1n, spaceHash32: 0, modality: MODALITY.mixed };
   const wires = splitState(latent, kind, chunkElements(plan, precision), precision, step).map((message) =>
     encodeFrame({ ...message, ...common }),
@@ -42,7 +41,7 @@ function travelled(halves: Uint8Array, kind: "think" | "cache", precision: Preci
     headExtensions(latent, step),
     wires.map((wire) => decodeFrame(wire)),
   )!;
-  return { halves: arrived.halves, longest: Math.max(...wires.map(({ length }) => length)) };
+  return { f16Bytes: arrived.f16Bytes, longest: Math.max(...wires.map(({ length }) => length)) };
 }
 
 describe("elements", () => {
@@ -53,13 +52,13 @@ describe("elements", () => {
         const largest = values.reduce((most, value) => Math.max(most, Math.abs(value)), 0);
         const bounds = { f16: 0, i8: largest / 127, q4: largest / 7 };
         for (const precision of PRECISIONS) {
-          const { halves, longest } = travelled(even, kind, precision);
+          const { f16Bytes, longest } = travelled(even, kind, precision);
           expect(longest).toBeLessThanOrEqual(640);
-          expect(halves.length).toBe(even.length);
+          expect(f16Bytes.length).toBe(even.length);
           // Half a step each, and what rounding to halves adds.
           const length = Math.sqrt(even.length / 2) * (0.51 * bounds[precision] + largest / 1000);
           const norm = Math.hypot(...values.slice(0, values.length & ~1));
-          expect(relativeError(halves, even) * norm).toBeLessThanOrEqual(precision === "f16" ? 0 : length + 1e-6);
+          expect(relativeError(f16Bytes, even) * norm).toBeLessThanOrEqual(precision === "f16" ? 0 : length + 1e-6);
         }
       }),
       { numRuns: 100 },
@@ -78,26 +77,26 @@ describe("an adaptive node", () => {
     let now = pace;
     for (let n = 1; n <= states; n++) {
       now = recordOffer(now, nowUs + n * 1_000_000);
-      now = recordTransfer(now, usPerBit * bits[currentPrecision(now)]);
+      now = recordTransfer(now, usPerBit * bits[PRECISIONS[now.level]]);
     }
     return now;
   };
 
   it("sends as finely as states keep up with those that follow, and turns back when the link is better", () => {
     const good = paced(INITIAL_ADAPTIVE_PRECISION, 50, 30_000);
-    expect(currentPrecision(good)).toBe("f16");
+    expect(PRECISIONS[good.level]).toBe("f16");
     const poor = paced(good, 100, 100_000, 1e9);
-    expect(currentPrecision(poor)).toBe("i8");
+    expect(PRECISIONS[poor.level]).toBe("i8");
     const bad = paced(poor, 100, 200_000, 2e9);
-    expect(currentPrecision(bad)).toBe("q4");
-    expect(currentPrecision(paced(bad, 100, 30_000, 3e9))).toBe("f16");
+    expect(PRECISIONS[bad.level]).toBe("q4");
+    expect(PRECISIONS[paced(bad, 100, 30_000, 3e9).level]).toBe("f16");
   });
 
   it("does not turn back and forth where the finer form would just fit", () => {
     const between = paced(INITIAL_ADAPTIVE_PRECISION, 100, 70_000);
-    expect(currentPrecision(between)).toBe("i8");
+    expect(PRECISIONS[between.level]).toBe("i8");
     // 16 bits would take 0.8 s of each second.
-    for (let n = 0; n < 50; n++) expect(currentPrecision(paced(between, n, 50_000, 1e8))).toBe("i8");
+    for (let n = 0; n < 50; n++) expect(PRECISIONS[paced(between, n, 50_000, 1e8).level]).toBe("i8");
   });
 });
 

@@ -15,7 +15,7 @@ import { heart, think } from "../../../../../sim/protocol/resonance/vframe/messa
 import { f16Slice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
 
 const SPACE = beaconSpaceHash(125_000);
-const BEACON = { cycles: 3.25, isAsking: false, ordinal: 7 };
+const BEACON = { cycles: 3.25, wantsReply: false, ordinal: 7 };
 const head = { streamId: 0, frameSeq: 0n, spaceHash32: SPACE, modality: 4 } as const;
 
 describe("a beacon", () => {
@@ -25,10 +25,10 @@ describe("a beacon", () => {
         fc.double({ min: 0, max: 2 ** 32 - 1, noNaN: true }),
         fc.boolean(),
         fc.nat(),
-        (cycles, isAsking, ordinal) => {
-          const frame = encodeBeacon({ cycles, isAsking, ordinal }, SPACE);
+        (cycles, wantsReply, ordinal) => {
+          const frame = encodeBeacon({ cycles, wantsReply, ordinal }, SPACE);
           const back = decodeBeacon(frame, SPACE);
-          expect(back).toMatchObject({ isAsking, ordinal });
+          expect(back).toMatchObject({ wantsReply, ordinal });
           expect(cycles - back.cycles).toBeGreaterThanOrEqual(0);
           expect(cycles - back.cycles).toBeLessThanOrEqual(2 ** -32);
           expect(frame).toHaveLength(56);

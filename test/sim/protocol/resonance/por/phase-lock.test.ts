@@ -44,9 +44,9 @@ function lockAt(host: FakeHost, settings: Partial<PhaseNetwork> = {}): PhaseLock
 }
 
 /** A beacon of someone who was ahead of that by so many µs when it was sent, `ageUs` ago. */
-function beaconAhead(host: FakeHost, byUs: number, { ageUs = 0, isAsking = false } = {}): Uint8Array {
+function beaconAhead(host: FakeHost, byUs: number, { ageUs = 0, wantsReply = false } = {}): Uint8Array {
   const cycles = (host.nowUs - ageUs - ORIGIN_US + byUs) / PERIOD;
-  return encodeBeacon({ cycles, isAsking, ordinal: 0 }, space.hash);
+  return encodeBeacon({ cycles, wantsReply, ordinal: 0 }, space.hash);
 }
 
 const aheadUs = (host: TimedHost) => ORIGIN_US - host.rhythm.beatUs;
@@ -117,7 +117,7 @@ describe("a round", () => {
       expect(host.sent).toEqual([expect.objectContaining({ to: undefined, token: BEACON_TOKEN })]);
       expect(space.decodeOrError(host.sent[0].frame)).toMatchObject({
         cycles: expect.closeTo(10.25, 6),
-        isAsking: true,
+        wantsReply: true,
       });
       expect(host.timers.has(BEACON_TIMER)).toBe(true);
     }
@@ -200,9 +200,9 @@ describe("a node", () => {
   it.each([
     ["asks", 0, true],
     ["is behind", -PERIOD, false],
-  ])("in step answers soon who %s, whenever that one is awake", (_, offUs, isAsking) => {
+  ])("in step answers soon who %s, whenever that one is awake", (_, offUs, wantsReply) => {
     const { host, lock } = inStep();
-    lock.onFrame(beaconAhead(host, offUs, { isAsking }), 0);
+    lock.onFrame(beaconAhead(host, offUs, { wantsReply }), 0);
     expect(lock.isLocked).toBe(true);
     expect(host.timers.get(BEACON_TIMER)! - host.nowUs).toBeLessThanOrEqual(network.searchUs);
     endRound(host, lock);
@@ -231,8 +231,8 @@ describe("a node", () => {
     const seen = [1, 2, 3].map(() => {
       endRound(host, lock);
       lock.onSent();
-      const { isAsking } = space.decodeOrError(host.sent.at(-1)!.frame) as { isAsking: boolean };
-      return [isAsking, lock.isLocked];
+      const { wantsReply } = space.decodeOrError(host.sent.at(-1)!.frame) as { wantsReply: boolean };
+      return [wantsReply, lock.isLocked];
     });
     expect(seen).toEqual([
       [false, true],
@@ -245,7 +245,7 @@ describe("a node", () => {
     const host = new TimedHost();
     const lock = lockAt(host);
     lock.onFrame(Uint8Array.of(1, 2, 3), 0);
-    lock.onFrame(encodeBeacon({ cycles: 0, isAsking: false, ordinal: 0 }, 1), 0);
+    lock.onFrame(encodeBeacon({ cycles: 0, wantsReply: false, ordinal: 0 }, 1), 0);
     expect(host.count("malformed")).toBe(2);
     expect(lock.snapshot().aheadUs).toEqual([]);
   });
@@ -269,7 +269,7 @@ describe("a node", () => {
     for (let ordinal = 0; ordinal < 5; ordinal++) {
       host.nowUs += 1_000_000;
       const cycles = (host.nowUs - ORIGIN_US) / PERIOD;
-      node.onFrame(encodeBeacon({ cycles, isAsking: false, ordinal }, space.hash), 4, 0);
+      node.onFrame(encodeBeacon({ cycles, wantsReply: false, ordinal }, space.hash), 4, 0);
     }
     const state = structuredClone(node.snapshot()) as PlainData;
     const twin = new TimedHost({ draws: [0.9], nowUs: host.nowUs });

@@ -116,7 +116,12 @@ describe("decoding", () => {
     expect(() => decodeFrame(changed(THINK, { 2: 8 }))).toThrow(
       "unknown-flags at offset 2: found 0x0008, expected no bits but ZSTD (1), XCHACHA (2) and STRONG_TAIL (4).",
     );
-    expect(() => decodeFrame(THINK.subarray(0, -1))).toThrow(/changed or cut short/);
+    expect(() => decodeFrame(THINK.subarray(0, -1))).toThrow(
+      expect.objectContaining({
+        fault: "bad-crc",
+        details: expect.objectContaining({ hint: expect.stringContaining("truncated") }),
+      }),
+    );
   });
 });
 

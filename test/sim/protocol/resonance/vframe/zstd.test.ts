@@ -53,7 +53,7 @@ describe("a zstd body", () => {
       for (let end = 4; end < whole.length; end++)
         expect(() => decompress(whole.subarray(0, end), 100, 0)).toThrow(/^bad-compression/);
       for (const more of [[0], [...whole], [0x50, 0x2a, 0x4d, 0x18, 0, 0, 0, 0]])
-        expect(() => decompress(Uint8Array.from([...whole, ...more]), 100, 0)).toThrow(/behind the zstd frame/);
+        expect(() => decompress(Uint8Array.from([...whole, ...more]), 100, 0)).toThrow(/after the zstd frame/);
     }
   });
 

@@ -4,12 +4,8 @@ import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode
 import { sync } from "../../../../../sim/protocol/resonance/vframe/message.ts";
 import { StreamSender } from "../../../../../sim/protocol/resonance/vstream/sender.ts";
 import { FEEDBACK_BASE } from "../../../../../sim/protocol/resonance/vstream/sequence-spaces.ts";
-import {
-  Interleaver,
-  LINK_LIMITS,
-  StreamLink,
-} from "../../../../../sim/protocol/resonance/vstream/stream-multiplexer.ts";
-import { chunked } from "./chunked.ts";
+import { LINK_LIMITS, StreamLink } from "../../../../../sim/protocol/resonance/vstream/stream-multiplexer.ts";
+import { chunked, contentOf } from "./chunked.ts";
 
 const common = { spaceHash32: 1, modality: 0, direction: "initiator" } as const;
 const content = [300, 0, 1000].map((length, n) => Uint8Array.from({ length }, (_, i) => i * (n + 3)));
@@ -20,20 +16,15 @@ const syncFrame = (document: Parameters<typeof sync>[0], streamId: number, frame
 
 it("streams that take turns on a link are told apart, across a snapshot too", () => {
   const all = senders();
-  let interleaver = new Interleaver(all);
   let link = new StreamLink();
-  const order: number[] = [];
-  for (let wire = interleaver.next(); wire !== undefined; wire = interleaver.next()) {
-    const arrival = link.receive(wire);
-    expect(arrival).toMatchObject({ kind: "stream", outcome: "accepted" });
-    if (arrival.kind === "stream") order.push(arrival.streamId);
-    if (order.length === 8) interleaver = new Interleaver(all, interleaver.cursor);
-    if (order.length === 8) link = new StreamLink(LINK_LIMITS, {}, structuredClone(link.state));
+  for (let round = 0; all.some(({ hasMore }) => hasMore); round++) {
+    for (const sender of all.filter(({ hasMore }) => hasMore))
+      expect(link.receive(sender.next()!)).toEqual({ kind: "stream", streamId: sender.streamId, outcome: "accepted" });
+    if (round === 2) link = new StreamLink(LINK_LIMITS, {}, structuredClone(link.state));
   }
-  expect(order.slice(0, 9)).toEqual([1, 2, 3, 1, 2, 3, 1, 3, 1]);
   expect(link.streamIds).toEqual([1, 2, 3]);
   content.forEach((bytes, n) => {
-    expect(link.receiver(n + 1)!.bytes()).toEqual(bytes);
+    expect(contentOf(link.receiver(n + 1)!)).toEqual(bytes);
   });
   link.close(2);
   expect(link.streamIds).toEqual([1, 3]);
@@ -102,5 +93,5 @@ it("frames that its owner changes later are kept as they came", () => {
     link.receive(lent);
     lent.fill(0);
   }
-  expect(link.receiver(1)!.bytes()).toEqual(content[0]);
+  expect(contentOf(link.receiver(1)!)).toEqual(content[0]);
 });

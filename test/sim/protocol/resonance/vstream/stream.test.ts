@@ -4,7 +4,7 @@ import { decodeFrame } from "../../../../../sim/protocol/resonance/vframe/decode
 import { encodeFrame } from "../../../../../sim/protocol/resonance/vframe/encode.ts";
 import { Opener, Sealer } from "../../../../../sim/protocol/resonance/vframe/encryption.ts";
 import { readJson } from "../../../../../sim/protocol/resonance/vframe/json-slice.ts";
-import { sync, think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
+import { heart, sync, think } from "../../../../../sim/protocol/resonance/vframe/message.ts";
 import { byteSlice, f16Slice } from "../../../../../sim/protocol/resonance/vframe/tensor.ts";
 import {
   headDocument,
@@ -15,7 +15,7 @@ import { missingRanges } from "../../../../../sim/protocol/resonance/vstream/ran
 import { RECEIVER_LIMITS, StreamReceiver } from "../../../../../sim/protocol/resonance/vstream/receiver.ts";
 import { type StreamOptions, StreamSender } from "../../../../../sim/protocol/resonance/vstream/sender.ts";
 import type { StreamError } from "../../../../../sim/protocol/resonance/vstream/stream-error.ts";
-import { chunked } from "./chunked.ts";
+import { chunked, contentOf } from "./chunked.ts";
 
 const options = { streamId: 5, spaceHash32: 1, modality: 0, direction: "initiator" } as const;
 const bytes = Uint8Array.from({ length: 1000 }, (_, i) => (i * i) >>> 3);
@@ -48,14 +48,14 @@ describe("a stream", () => {
     const receiver = new StreamReceiver();
     take(receiver, wires);
     expect(receiver.report()).toMatchObject({ state: "complete", missing: [], held: 12 });
-    expect(receiver.bytes()).toEqual(bytes);
+    expect(contentOf(receiver)).toEqual(bytes);
     expect(receiver.feedback()).toEqual({ method: "ack" });
   });
 
   it("may be empty, and may be of messages", () => {
     const receiver = new StreamReceiver();
     take(receiver, drain(new StreamSender([], options)));
-    expect(receiver.bytes()).toHaveLength(0);
+    expect(contentOf(receiver)).toHaveLength(0);
     const states = new StreamReceiver();
     take(states, drain(new StreamSender([think(f16Slice([1])), think(f16Slice([2, 3]))], options)));
     expect(states.frames().map(({ slices }) => slices[0].shape)).toEqual([[1], [2]]);
@@ -82,8 +82,8 @@ describe("a stream", () => {
         const report = receiver.report();
         expect(report.missing.flatMap(([a, b]) => Array.from({ length: b - a + 1 }, (_, i) => a + i))).toEqual(missing);
         expect(report).toMatchObject({ held: came.size, duplicates: order.length - came.size });
-        if (came.size === 12) expect(receiver.bytes()).toEqual(bytes);
-        else expect(() => receiver.bytes()).toThrow(/missing/);
+        if (came.size === 12) expect(contentOf(receiver)).toEqual(bytes);
+        else expect(() => contentOf(receiver)).toThrow(/missing/);
       }),
     );
   });
@@ -107,7 +107,7 @@ describe("a stream", () => {
           expect(again.length).toBeGreaterThan(0);
           expect(take(receiver, again)).not.toContain("duplicate");
         }
-        expect(receiver.bytes()).toEqual(bytes);
+        expect(contentOf(receiver)).toEqual(bytes);
         sender.onFeedback({ kind: "ack" });
         expect(sender.isAcknowledged).toBe(true);
         sender.onFeedback({ kind: "nack", missing: [[0, 11]] });
@@ -126,9 +126,11 @@ describe("a stream", () => {
     sender.onFeedback({ kind: "nack", missing: [[3, 3]] });
     expect(sender.next()).toBe(wires[3]);
     const receiver = new StreamReceiver();
-    take(receiver, [sender.heartbeat(), ...wires, sender.heartbeat()], new Opener(session));
-    expect(receiver.bytes()).toEqual(bytes);
-    expect(receiver.report()).toMatchObject({ hearts: 2 });
+    const sealer = new Sealer(session);
+    const heartbeat = (n: bigint) => encodeFrame({ ...options, ...heart(), frameSeq: (2n << 62n) + n }, { sealer });
+    const outcomes = take(receiver, [heartbeat(0n), ...wires, heartbeat(1n)], new Opener(session));
+    expect(contentOf(receiver)).toEqual(bytes);
+    expect(outcomes).toEqual(["ignored", ...wires.map(() => "accepted"), "ignored"]);
   });
 
   it("that is not what was announced is corrupt", () => {
@@ -141,7 +143,7 @@ describe("a stream", () => {
       mine.map((wire, i) => (i === 6 ? foreign[6] : wire)),
     );
     expect(receiver.report().state).toBe("corrupt");
-    expect(() => receiver.bytes()).toThrow(/announced/);
+    expect(() => contentOf(receiver)).toThrow(/announced/);
     expect(receiver.feedback()).toBeUndefined();
   });
 
@@ -249,7 +251,7 @@ describe("parity", () => {
         const dataLost = lost.filter((i) => i % 6 < 4);
         const isWhole = [0, 1, 2].every((block) => lossesOf(block) <= 2);
         if (isWhole) {
-          expect(receiver.bytes()).toEqual(bytes);
+          expect(contentOf(receiver)).toEqual(bytes);
           // Backwards, parity comes first and brings back frames that were only late.
           if (isForwards) expect(receiver.report().recovered).toBe(dataLost.length);
         }
@@ -267,7 +269,7 @@ describe("parity", () => {
     const after = new StreamReceiver(RECEIVER_LIMITS, { opener }, structuredClone(receiver.state));
     expect(after.report()).toEqual(receiver.report());
     take(after, wires.slice(5), opener);
-    expect(after.bytes()).toEqual(bytes);
+    expect(contentOf(after)).toEqual(bytes);
   });
 
   it("of another stream recovers nothing, and harms nothing", () => {
@@ -276,7 +278,7 @@ describe("parity", () => {
     take(receiver, [...mine.slice(0, 3), ...foreign.slice(4, 6)]);
     expect(receiver.report()).toMatchObject({ recovered: 0, held: 3 });
     take(receiver, mine.slice(3));
-    expect(receiver.bytes()).toEqual(bytes);
+    expect(contentOf(receiver)).toEqual(bytes);
   });
 });
 

@@ -88,8 +88,8 @@ describe("a gateway", () => {
 
   it("takes no anchors of another space than the one agreed on", () => {
     const exchange = new Exchange({ frame: 96 });
-    const turn = () => exchange.stateOf(GATEWAY).gateway?.turn;
-    for (let n = 0; n < 1000 && turn()?.name !== "sensor"; n++) {
+    const active = () => exchange.stateOf(GATEWAY).gateway?.active;
+    for (let n = 0; n < 1000 && active()?.name !== "sensor"; n++) {
       exchange.deliver(0);
       exchange.pay();
     }
@@ -105,11 +105,11 @@ describe("a gateway", () => {
 
   it("goes on to the next sensor where it has forgotten whose anchors it works on", () => {
     const exchange = new Exchange();
-    while (!exchange.stateOf(GATEWAY).gateway?.turn?.isSolving) {
+    while (!exchange.stateOf(GATEWAY).gateway?.active?.isSolving) {
       exchange.deliver(0);
-      if (!exchange.stateOf(GATEWAY).gateway?.turn?.isSolving) exchange.pay();
+      if (!exchange.stateOf(GATEWAY).gateway?.active?.isSolving) exchange.pay();
     }
-    const { name } = exchange.stateOf(GATEWAY).gateway!.turn!;
+    const { name } = exchange.stateOf(GATEWAY).gateway!.active!;
     exchange.restart(GATEWAY, false, (state) => {
       const { gateway, ...rest } = state as GatewayAlignedState;
       const sessions = gateway!.sessions.filter(([one]) => one !== name);

@@ -43,18 +43,18 @@ describe("a gateway", () => {
     ["has its anchors in another order", inPairsSwapped],
   ])("does not align by a set that %s", (_, spoilt) => {
     const exchange = new Exchange();
-    while (exchange.stateOf(GATEWAY).gateway?.turn == null) {
+    while (exchange.stateOf(GATEWAY).gateway?.active == null) {
       exchange.deliver(0);
       exchange.pay();
     }
     exchange.restart(GATEWAY, false, (state) => {
       const { gateway, ...rest } = state as GatewayAlignedState;
-      const turn = { ...gateway!.turn!, isSolving: true };
+      const active = { ...gateway!.active!, isSolving: true };
       const sessions = gateway!.sessions.map(([name, one]) => {
         const anchors = { bytes: spoilt(trueHalves()), held: new Uint8Array(40).fill(1) };
-        return [name, { ...one, collecting: { session: turn.session, anchors } }] as const;
+        return [name, { ...one, collecting: { session: active.session, anchors } }] as const;
       });
-      return { ...rest, gateway: { ...gateway!, turn, sessions } };
+      return { ...rest, gateway: { ...gateway!, active, sessions } };
     });
     exchange.nodes[GATEWAY].onWorkDone(13);
     expect(exchange.gateway.count("drifted")).toBe(1);
@@ -82,7 +82,7 @@ describe("a gateway that has forgotten everything", () => {
     exchange.sample(20);
     exchange.settle(30_000_000);
     expect(toldOf(exchange)).toEqual([20]);
-    exchange.restart(GATEWAY, true, (state) => ({ ...(state as GatewayAlignedState), gateway: null, ways: [] }));
+    exchange.restart(GATEWAY, true, (state) => ({ ...(state as GatewayAlignedState), gateway: null, routes: [] }));
     exchange.sample(60);
     exchange.settle(30_000_000);
     expect(exchange.gateway.count("not-aligned")).toBe(1);

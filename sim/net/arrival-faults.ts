@@ -1,4 +1,4 @@
-/** Dependencies of the faults that duplicate or delay received frames. */
+/** Injects the faults that duplicate or delay received frames. A fault with `delayUs` 0 duplicates; any other delays. */
 
 import type { RngKeyArray } from "../../models/base/random.ts";
 import { deriveKeyFrom, uniformAt } from "../../models/base/random.ts";
@@ -84,6 +84,7 @@ class FaultyReceiver implements FrameReceiver {
     for (const { fault } of applicable) effectiveFaults.add(fault);
     const delayUs = applicable.reduce((sum, { fault }) => sum + fault.delayUs, 0);
     const duplicating = applicable.filter(({ fault }) => fault.delayUs === 0);
+    // The original, then one copy for each duplicating fault.
     for (const duplicate of [undefined, ...duplicating]) {
       if (!ledger.isUp(node)) return;
       if (delayUs > 0) this.hold(node, { frame: copyFrame(frame), from, duplicatedBy: duplicate?.fault }, delayUs);

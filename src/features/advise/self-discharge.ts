@@ -8,7 +8,8 @@ import { formatYears, short } from "../../views/protocols/primary-metric.ts";
 import { isCapped } from "./radios/lifetime.ts";
 
 /** Warn if less than this share of the lifetime remains, or more than this share of the charge is lost. Our choices. */
-const WARN_AT = { lifeLeft: 0.8, chargeLost: 0.5 };
+const WARN_AT = { minLifetimeRatio: 0.8, maxChargeLost: 0.5 };
+/** The comparison, since a battery given only by its capacity is often a rechargeable cell, which loses charge much faster. */
 const LI_ION = "li-ion-18650";
 
 /** Share of its charge that a battery loses per year. */
@@ -22,8 +23,8 @@ function yearlyLoss({ kind, selfDischarge }: FreeSettings): number {
  * Upper bound on lifetime at another yearly self-discharge rate, modelled as a constant current. A capped lifetime gives no information on
  * the load.
  */
-export function yearsWithLoss(years: number, loss: number, otherLoss: number): number {
-  return 1 / ((isCapped(years) ? 0 : 1 / years - loss) + otherLoss);
+export function yearsWithLoss(years: number, loss: number, newLoss: number): number {
+  return 1 / ((isCapped(years) ? 0 : 1 / years - loss) + newLoss);
 }
 
 /**
@@ -36,7 +37,7 @@ export function selfDischargeNotes(
 ): readonly string[] {
   const [loss, liIon] = [yearlyLoss(battery), yearlyLoss({ kind: LI_ION })];
   const percent = (share: number) => `${short(100 * share)} %`;
-  if (lifetimes.some(({ years }) => years * loss > WARN_AT.chargeLost))
+  if (lifetimes.some(({ years }) => years * loss > WARN_AT.maxChargeLost))
     return [
       `The cell self-discharges by ${percent(loss)} a year, which limits its lifetime to ${formatYears(1 / loss)}.`,
     ];
@@ -44,7 +45,7 @@ export function selfDischargeNotes(
   if (Object.hasOwn(cells, String(battery.kind))) return [];
   const shorter = lifetimes
     .map(({ years, radio }) => ({ years, radio, maxYears: yearsWithLoss(years, loss, liIon) }))
-    .filter(({ years, maxYears }) => maxYears < WARN_AT.lifeLeft * years);
+    .filter(({ years, maxYears }) => maxYears < WARN_AT.minLifetimeRatio * years);
   const limits = [...Map.groupBy(shorter, ({ maxYears }) => formatYears(maxYears))].map(([maxYears, group]) => {
     const names = group.flatMap(({ radio }) => radio ?? []);
     return names.length === 0 ? maxYears : `${maxYears} over ${joinList(names, "or")}`;

@@ -8,7 +8,7 @@ import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { formatSeeds, joinList } from "../../views/protocols/metric-text.ts";
 import { formatYears, short } from "../../views/protocols/primary-metric.ts";
-import type { Answered, StudyAdvice } from "../../views/study/advice.ts";
+import type { QuestionAndAnswer, StudyAdvice } from "../../views/study/advice.ts";
 import { sweepAgain } from "../sweep/sweep-again.ts";
 import type { MeshAnalysis } from "./index.ts";
 import { ARMS, EXAMPLE_ALARM_NOTE } from "./mesh-scenario.ts";
@@ -29,7 +29,7 @@ export interface MeshFindings extends SweepFindings {
   readonly presetTopology: TopologyFindings | undefined;
   /** From one run of the baseline, lowest PDR first. */
   readonly nodes: readonly { readonly node: string; readonly pdr: number }[];
-  readonly solar: readonly Answered[];
+  readonly solar: readonly QuestionAndAnswer[];
 }
 
 export const ANSWERS_FILE = "answers.txt";
@@ -132,7 +132,7 @@ export function meshPageAdvice(analysis: MeshAnalysis, findings: MeshFindings): 
   return { headline: text, asked, sentences: [formatMeshAssumptions(analysis)], confidence: [], arms };
 }
 
-function toSection({ question, answer, lines = [] }: Answered, i: number): Section {
+function toSection({ question, answer, lines = [] }: QuestionAndAnswer, i: number): Section {
   return { id: `question-${i + 1}`, title: question, lines: [answer, ...lines] };
 }
 
@@ -199,7 +199,7 @@ function allQuestions(
   analysis: MeshAnalysis,
   findings: MeshFindings | undefined,
   maxNames: number,
-): readonly Answered[] {
+): readonly QuestionAndAnswer[] {
   return [
     ...topologyQuestions(analysis, maxNames),
     ...(findings ? simulationQuestions(analysis, findings, maxNames) : []),
@@ -211,7 +211,7 @@ function simulationQuestions(
   analysis: MeshAnalysis,
   findings: MeshFindings,
   maxNames = MAX_NAMES,
-): readonly Answered[] {
+): readonly QuestionAndAnswer[] {
   const { preset, effects, fewRelaysElsewhere: elsewhere, presetTopology, solar } = findings;
   const { hourly, frequent, onChange } = effects;
   const isMeshtastic = analysis.plan.system === "meshtastic";

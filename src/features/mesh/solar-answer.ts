@@ -8,7 +8,7 @@ import { daysWithPanel } from "../../run/solar-lifetime.ts";
 import { formatCountOf } from "../../run/text/text-format.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { short } from "../../views/protocols/primary-metric.ts";
-import type { Answered } from "../../views/study/advice.ts";
+import type { QuestionAndAnswer } from "../../views/study/advice.ts";
 import type { MeshPlan } from "./mesh-plan.ts";
 import { meshNodeBoard } from "./mesh-scenario.ts";
 
@@ -28,7 +28,7 @@ const SAVING_RATIO = 0.9;
  * Answers whether solar power lasts; empty without geographic positions or rechargeable nodes.
  * Lifetimes are without solar power, in days, by node name.
  */
-export function solarAnswers(plan: MeshPlan, lifetimes: ReadonlyMap<string, number>): readonly Answered[] {
+export function solarAnswers(plan: MeshPlan, lifetimes: ReadonlyMap<string, number>): readonly QuestionAndAnswer[] {
   const { nodes, gateways, battery, system } = plan;
   const batteryNodes = nodes.filter(({ name }) => lifetimes.has(name) && !gateways.includes(name));
   const latitudes = batteryNodes.flatMap(({ place }) => (place?.isGeographic ? [place.y] : []));

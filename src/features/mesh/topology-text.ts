@@ -2,7 +2,7 @@
 import { count } from "../../../reports/number-format.ts";
 import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
 import { capital } from "../../views/protocols/metric-text.ts";
-import type { Answered } from "../../views/study/advice.ts";
+import type { QuestionAndAnswer } from "../../views/study/advice.ts";
 import type { LinkBasis, MeshAnalysis } from "./index.ts";
 import type { GatewayReason, MeshSystem } from "./mesh-plan.ts";
 import type { TopologyFindings } from "./topology-findings.ts";
@@ -65,7 +65,7 @@ const RELAY_ROLE_HINTS: { readonly [system in MeshSystem]: string } = {
 export function topologyQuestions(
   { topology, plan: { system, why } }: MeshAnalysis,
   maxNames = MAX_NAMES,
-): readonly Answered[] {
+): readonly QuestionAndAnswer[] {
   if (topology === undefined) {
     const answer = `Not known: no links were measured. To measure them, ${LINK_SURVEY_HINTS[system]}.`;
     return [{ question: "Which nodes are single points of failure, isolated or needed as relays?", answer }];

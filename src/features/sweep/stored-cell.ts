@@ -28,7 +28,7 @@ export interface StoredCell {
   readonly code: string;
 }
 
-/** A protocol of a cell with its stored result. `entry` and `world` are JSON. */
+/** A protocol of a cell with its stored result. `entry` (its settings) and `world` (the rest of the scenario) are JSON. */
 type ArmRow = Parameters<typeof isResultIntact>[0] & {
   readonly [column in "protocol" | "key" | "entry" | "world" | "parameters"]: string;
 };
@@ -55,9 +55,9 @@ export function readStoredCell(
           LEFT JOIN results r ON r.arm = a.id AND r.seed = s.id AND r.code = (SELECT id FROM codes WHERE code = ?)
         WHERE c.id = ? ORDER BY m.place`)
       .all(seed!, code, Number(cell)) as unknown as readonly ArmRow[];
-    const copy = join(folder, SCENARIO_FILE);
+    const storedScenario = join(folder, SCENARIO_FILE);
     const inputs = Object.keys(loadFileHashes(store) ?? {});
-    const original = inputs.length === 0 ? copy : await locateOriginalScenario(folder, header);
+    const original = inputs.length === 0 ? storedScenario : await locateOriginalScenario(folder, header);
     if (original === undefined) {
       throw new SweepStoreError(
         `An input file of the sweep in ${folder} has changed or is missing (it read ${inputs.join(", ")}). Restore it, and run this command in the directory in which the sweep was started.`,
@@ -66,10 +66,11 @@ export function readStoredCell(
     const swept = Object.entries(JSON.parse(arms[0].parameters) as SweptValues);
     const parameters = swept.map(([path, value]) => formatAssignment(path, value));
     const set = [...(header.set ?? []), ...parameters];
+    // Prefer the user's own file with a few overrides; fall back on the stored settings if that gives another run.
     const shortRequest = { file: original, seed, set };
     const request = matchesStoredArms(shortRequest, arms)
       ? shortRequest
-      : { file: copy, seed, set: storedSettings(arms, original) };
+      : { file: storedScenario, seed, set: overridesFromStoredArms(arms, original) };
     const intact = arms.filter((arm) => arm.digest !== null && isResultIntact(arm));
     return { request, parameters, code, digests: new Map(intact.map(({ protocol, digest }) => [protocol, digest])) };
   });
@@ -88,7 +89,7 @@ function checkSelection(store: SweepStore, { seeds }: StudyHeader, folder: strin
   if (seed === undefined || !seeds.includes(seed)) fail("--seed", seed, `one of ${shown.join(", ")}`);
 }
 
-/** Whether a request resolves to the stored settings. It does not after an edit of the scenario, or for a cell of `--flip`. */
+/** Whether a request resolves to the stored settings. It does not after an edit of the scenario, or for a cell of the sensitivity analysis (`--flip`). */
 function matchesStoredArms(request: Request, stored: readonly ArmRow[]): boolean {
   const opened = openScenario(request);
   if (!opened.ok) return false;
@@ -99,7 +100,7 @@ function matchesStoredArms(request: Request, stored: readonly ArmRow[]): boolean
 }
 
 /** Overrides that replace every section of the scenario with the stored one. @param file the base of relative file names */
-function storedSettings(arms: readonly ArmRow[], file: string): readonly string[] {
+function overridesFromStoredArms(arms: readonly ArmRow[], file: string): readonly string[] {
   const entries = arms.map(({ entry }) => JSON.parse(entry) as FreeSettings);
   // The store copies the shared encoder into each protocol, where `--set encoder.…` would not reach it.
   const shared = entries.find(({ encoder }) => encoder !== undefined)?.encoder;

@@ -85,6 +85,7 @@ export class MemoryStore implements StudyStore {
       });
       return numbers;
     };
+    // By arm and seed: `undefined` if not simulated, `null` if the run failed.
     const results = this.#arms.map(({ id, protocol }) =>
       header.seeds.map((seed) => {
         const one = this.#get(id, seed);

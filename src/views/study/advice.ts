@@ -10,7 +10,7 @@ import type { FactorGroup } from "./factor-groups.ts";
 export interface StudyAdvice {
   readonly headline: string;
   /** The questions with their answers, in the order shown. */
-  readonly asked?: readonly Answered[];
+  readonly asked?: readonly QuestionAndAnswer[];
   /** Supporting sentences. */
   readonly sentences: readonly string[];
   /** Sentences on the method and its limits. */
@@ -29,7 +29,7 @@ export interface StudyAdvice {
 export type StudyAnswer = Pick<StudyAdvice, "headline" | "sentences" | "asked">;
 
 /** A question, and its answer in a sentence or two. */
-export interface Answered {
+export interface QuestionAndAnswer {
   readonly question: string;
   readonly answer: string;
   /** A list that follows the answer. */
@@ -53,8 +53,13 @@ export function selectAdvisedArms(study: Study, { arms, asked }: StudyAdvice): S
   if (matching.length < arms.length) return undefined;
   const last = Math.max(...matching.map((arm) => arm.worlds.findLastIndex((world) => world !== undefined)));
   // The answers themselves report failures of the other arms.
-  const isReported = asked !== undefined && !matching.some(({ hasFailed }) => hasFailed);
-  return { ...study, arms: matching, seeds: study.seeds.slice(0, last + 1), ...(isReported && { failures: [] }) };
+  const answersCoverFailures = asked !== undefined && !matching.some(({ hasFailed }) => hasFailed);
+  return {
+    ...study,
+    arms: matching,
+    seeds: study.seeds.slice(0, last + 1),
+    ...(answersCoverFailures && { failures: [] }),
+  };
 }
 
 /** Sorts a group's protocols in the order of the recommendation. */

@@ -17,7 +17,7 @@ import type { ArmSummary } from "../protocols/arm-summary.ts";
 import { answerColumns, costColumns, primaryColumns, settingsColumns, type TableColumn } from "../protocols/columns.ts";
 import { formatMissedCi, joinList, missedLabel } from "../protocols/metric-text.ts";
 import { glossary, listSection, protocolTable } from "../run/tables-and-lists.ts";
-import type { Answered, StudyAnswer } from "./advice.ts";
+import type { QuestionAndAnswer, StudyAnswer } from "./advice.ts";
 import { FACTORS_FILE } from "./factors-csv.ts";
 import { SENSITIVITY_FILE, sensitivitySection } from "./sensitivity.ts";
 import { SETTINGS_FILE } from "./settings-csv.ts";
@@ -78,7 +78,7 @@ ${asked.length === 0 ? "" : html`<dl class="asked">${asked.map(questionMarkup)}<
 </section>`;
 }
 
-function questionMarkup({ question, answer, lines = [] }: Answered): Html {
+function questionMarkup({ question, answer, lines = [] }: QuestionAndAnswer): Html {
   return html`<dt>${question}</dt><dd>${keepUnitsTogether(answer)}${renderBulletList(lines)}</dd>`;
 }
 

@@ -62,11 +62,13 @@ export class WakeSchedule {
   readonly policies: readonly ListeningPolicy[];
   /** Whether any node has to be strobed. */
   readonly hasLplNodes: boolean;
+  /** The longest check interval of any node; 0 if none checks. */
+  readonly longestIntervalUs: number;
   private readonly phaseUs: Float64Array;
   /** Each node's {@link POLICY_CODE}. */
   private readonly policyCode: Uint8Array;
-  /** Check interval: one number if common to all, else per node. */
-  private readonly intervalUs: number | Float64Array;
+  /** Each node's check interval; 0 if it makes no checks. */
+  private readonly intervalUs: Float64Array;
   private readonly steered: SteeredSchedules | undefined;
 
   /**
@@ -88,6 +90,7 @@ export class WakeSchedule {
     });
     this.steered = createSteeredSchedules(policies, clockDriftPpm);
     this.intervalUs = checkIntervals(policies, this.steered);
+    this.longestIntervalUs = this.intervalUs.reduce((most, each) => Math.max(most, each), 0);
   }
 
   /** Check interval of steered nodes, in local time; `undefined` if there are none. */
@@ -129,12 +132,6 @@ export class WakeSchedule {
     return nextPeriodicUs(this.steered!.intervalUs[node], this.steered!.phaseUs[node], fromUs);
   }
 
-  /** The longest check interval of any node; 0 if none checks. */
-  get longestIntervalUs(): number {
-    const { intervalUs } = this;
-    return typeof intervalUs === "number" ? intervalUs : intervalUs.reduce((most, each) => Math.max(most, each), 0);
-  }
-
   isLpl(node: number): boolean {
     return this.policyCode[node] === SAMPLER;
   }
@@ -151,9 +148,7 @@ export class WakeSchedule {
 
   /** A node's check interval; 0 if it makes no checks. */
   intervalOf(node: number): number {
-    const { policyCode, intervalUs } = this;
-    if (policyCode[node] !== SAMPLER) return 0;
-    return typeof intervalUs === "number" ? intervalUs : intervalUs[node];
+    return this.intervalUs[node];
   }
 
   /** Receiver on-time of an idle check. */
@@ -187,16 +182,11 @@ function nextPeriodicUs(interval: number, phase: number, fromUs: number): number
 }
 
 /** Nominal intervals, or local-clock intervals for steered nodes. */
-function checkIntervals(
-  policies: readonly ListeningPolicy[],
-  steered: SteeredSchedules | undefined,
-): number | Float64Array {
-  const intervalUs = Float64Array.from(policies, (policy, node) => {
+function checkIntervals(policies: readonly ListeningPolicy[], steered: SteeredSchedules | undefined): Float64Array {
+  return Float64Array.from(policies, (policy, node) => {
     if (policy.kind !== "lpl") return 0;
     return policy.phase === "steered" ? steered!.intervalUs[node] : policy.intervalUs;
   });
-  const maxUs = intervalUs.reduce((most, each) => Math.max(most, each), 0);
-  return intervalUs.every((each) => each === 0 || each === maxUs) ? maxUs : intervalUs;
 }
 
 /** @throws RangeError if steered intervals differ, which scenario validation should have rejected */

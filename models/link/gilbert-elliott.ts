@@ -18,7 +18,9 @@
 
 import { exp, expm1 } from "../base/maths.ts";
 import { defineModel, describe } from "../base/parameters.ts";
-import { type RngKey, uniform } from "../base/random.ts";
+import { type RngKey, wordsToUniform } from "../base/random.ts";
+import { threefryEach } from "../base/threefry.ts";
+import { TWO_POW_32 } from "../base/units.ts";
 import type { LossModel } from "./loss-model.ts";
 
 /** e^-37 < 2^-53: a state's remaining influence is below double precision. */
@@ -46,26 +48,40 @@ export function createGilbertElliott(rate: number, burstUs: number): LossModel {
     bridges.push(computeBridge(rate, epochUs / timeConstantUs));
     epochUs *= 2;
   }
-  const isBadAtBorder = (state: RngKey, borderUs: number) => uniform(state, borderUs) < rate;
+  const levels = bridges.length;
+  /** Four Threefry words per draw: one draw for each level's midpoint, then two for the epoch's borders. */
+  const words = new Int32Array((levels + 2) * 4);
+  const setDraw = (draw: number, { k0, k1 }: RngKey, atUs: number) => {
+    words[draw * 4] = k0;
+    words[draw * 4 + 1] = k1;
+    words[draw * 4 + 2] = atUs;
+    words[draw * 4 + 3] = atUs / TWO_POW_32;
+  };
+  const uniformOf = (draw: number) => wordsToUniform(words[draw * 4], words[draw * 4 + 1]);
 
   return {
     meanLoss: rate,
-    isLost(link, startUs) {
-      let fromUs = startUs - (startUs % epochUs);
-      let badAtStart = isBadAtBorder(link.state, fromUs);
-      if (fromUs === startUs) return badAtStart;
-      let badAtEnd = isBadAtBorder(link.state, fromUs + epochUs);
-      let halfUs = epochUs;
-      for (let level = bridges.length - 1; level >= 0 && fromUs !== startUs; level--) {
+    isLost({ state }, startUs) {
+      // The midpoints depend only on the instant, so all draws are made in one batch, which the CPU can pipeline.
+      let halfUs = 1;
+      let halves = Math.floor(startUs);
+      for (let level = 0; level < levels; level++) {
+        halves = Math.floor(halves / 2);
+        setDraw(level, state, (2 * halves + 1) * halfUs);
+        halfUs *= 2;
+      }
+      setDraw(levels, state, halves * halfUs);
+      setDraw(levels + 1, state, (halves + 1) * halfUs);
+      threefryEach(words, levels + 2);
+      let badAtStart = uniformOf(levels) < rate;
+      let badAtEnd = uniformOf(levels + 1) < rate;
+      for (let level = levels - 1; level >= 0; level--) {
         halfUs /= 2;
-        const middleUs = fromUs + halfUs;
-        const bad = uniform(link.state, middleUs) < midpointBadProbability(bridges[level], badAtStart, badAtEnd);
-        if (startUs < middleUs) {
-          badAtEnd = bad;
-        } else {
-          fromUs = middleUs;
-          badAtStart = bad;
-        }
+        const bad = uniformOf(level) < midpointBadProbability(bridges[level], badAtStart, badAtEnd);
+        // Usually nothing changes, which avoids an unpredictable branch.
+        if (bad === badAtStart && bad === badAtEnd) continue;
+        if ((Math.floor(startUs / halfUs) & 1) === 0) badAtEnd = bad;
+        else badAtStart = bad;
       }
       return badAtStart;
     },

@@ -9,7 +9,7 @@ import { type ArrivalFault, faultsOfKind, type WorldFault } from "../faults/faul
 import type { Address, SendOutcome } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import { LinkFrameCounter } from "./link-frame-counter.ts";
-import type { LinkKeyCache } from "./link-keys.ts";
+import type { LinkKeys } from "./link-keys.ts";
 import type { FrameReceiver } from "./link-layer.ts";
 import type { LinkFaultsParts } from "./loss-faults.ts";
 import { copyFrame } from "./packet-cache.ts";
@@ -32,7 +32,7 @@ interface Arrival {
 export function withArrivalFaults(
   upper: FrameReceiver,
   faults: readonly WorldFault[] | undefined,
-  links: LinkKeyCache | undefined,
+  links: LinkKeys | undefined,
   parts: ArrivalParts,
 ): FrameReceiver {
   const arrivalFaults = faultsOfKind(faults, "arrivals");
@@ -44,14 +44,14 @@ export function withArrivalFaults(
 class FaultyReceiver implements FrameReceiver {
   private readonly upper: FrameReceiver;
   private readonly parts: ArrivalParts;
-  private readonly links: LinkKeyCache;
+  private readonly links: LinkKeys;
   private readonly activeFaults: ActiveFaults<ArrivalFault>;
   private readonly delayed = new Map<number, Arrival>();
   private delayedCount = 0;
   private readonly delayedKind: number;
   private readonly counts: LinkFrameCounter;
 
-  constructor(upper: FrameReceiver, faults: readonly ArrivalFault[], links: LinkKeyCache, parts: ArrivalParts) {
+  constructor(upper: FrameReceiver, faults: readonly ArrivalFault[], links: LinkKeys, parts: ArrivalParts) {
     this.upper = upper;
     this.parts = parts;
     this.links = links;

@@ -7,7 +7,7 @@ import type { Address, SendOutcome } from "../host.ts";
 import { TO_ALL } from "./air/channel-types.ts";
 import type { RadioRows } from "./air/power-rows.ts";
 import { findLink, reportedDbm } from "./air/power-rows.ts";
-import { LinkKeyCache } from "./link-keys.ts";
+import { LinkKeys } from "./link-keys.ts";
 import { combineFrameLoss, type FrameLossTest } from "./loss-faults.ts";
 import type { LinkLayerParts } from "./medium.ts";
 import { deriveNodeKeys } from "./purpose-keys.ts";
@@ -19,14 +19,14 @@ export abstract class BaseRadioLinkLayer<Spec extends { readonly rows: RadioRows
   protected readonly parts: LinkLayerParts;
   /** Combines the loss model and faults. */
   protected readonly isFrameLost: FrameLossTest;
-  private readonly links: LinkKeyCache;
+  private readonly links: LinkKeys;
   private readonly neighboursOf: (node: number) => readonly Address[];
   /** Filled on demand, since most nodes never query their neighbours. */
   private readonly neighbourCache = new Map<number, readonly Address[]>();
 
   constructor(spec: Spec, parts: LinkLayerParts, neighboursOf: (node: number) => readonly Address[]) {
     const { loss } = spec;
-    const links = new LinkKeyCache(parts.seed, parts.nodeKeys);
+    const links = new LinkKeys(parts.seed, parts.nodeKeys);
     this.spec = spec;
     this.parts = parts;
     this.links = links;

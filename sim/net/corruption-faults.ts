@@ -8,7 +8,7 @@ import { type CorruptionFault, faultsOfKind, type WorldFault } from "../faults/f
 import type { Address } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import { LinkFrameCounter } from "./link-frame-counter.ts";
-import type { LinkKeyCache } from "./link-keys.ts";
+import type { LinkKeys } from "./link-keys.ts";
 import type { NetworkListener } from "./network.ts";
 
 /**
@@ -31,7 +31,7 @@ interface CorruptionParts {
 export function withCorruptionFaults(
   listener: NetworkListener,
   faults: readonly WorldFault[] | undefined,
-  links: LinkKeyCache | undefined,
+  links: LinkKeys | undefined,
   parts: CorruptionParts,
 ): NetworkListener {
   const corruptionFaults = faultsOfKind(faults, "corrupt");
@@ -61,7 +61,7 @@ export function withCorruptionFaults(
 }
 
 /** Returns a function that corrupts a copy of a message, or returns the same array if it is unaffected. */
-function createCorrupter(faults: readonly CorruptionFault[], links: LinkKeyCache, parts: CorruptionParts) {
+function createCorrupter(faults: readonly CorruptionFault[], links: LinkKeys, parts: CorruptionParts) {
   const count = parts.nodeKeys.length;
   const corruptionFaults = new ActiveFaults(faults, parts.kernel, (fault) => affectedNodeMask(fault, count));
   const counts = new LinkFrameCounter(parts.kernel, count);

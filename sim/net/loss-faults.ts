@@ -5,7 +5,7 @@ import { uniformAt } from "../../models/base/random.ts";
 import { type ActiveFault, ActiveFaults } from "../faults/active-faults.ts";
 import { type FrameLossFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import { LinkKeyCache } from "./link-keys.ts";
+import { LinkKeys } from "./link-keys.ts";
 
 /** Our choice: longer than the airtime of any frame or train of copies. */
 const LONGEST_FRAME_US = 60_000_000;
@@ -24,7 +24,7 @@ export interface LinkFaultsParts {
 export class LinkFaults {
   private readonly effectiveFaults: Set<WorldFault>;
   /** RNG keys of the faults' draws. */
-  readonly links: LinkKeyCache;
+  readonly links: LinkKeys;
   private readonly activeFaults: ActiveFaults<FrameLossFault>;
 
   /** Returns `undefined` if no fault affects frames. */
@@ -37,7 +37,7 @@ export class LinkFaults {
 
   private constructor(faults: readonly FrameLossFault[], { kernel, nodeKeys, seed, effectiveFaults }: LinkFaultsParts) {
     this.effectiveFaults = effectiveFaults;
-    this.links = new LinkKeyCache(seed, nodeKeys, "faults");
+    this.links = new LinkKeys(seed, nodeKeys, "faults");
     this.activeFaults = new ActiveFaults(faults, kernel, (fault) => nodeRoles(fault, nodeKeys.length), {
       lingersUs: LONGEST_FRAME_US,
     });

@@ -40,8 +40,14 @@ export class Receptions {
   private readonly lockRatio: number;
   /** Inverse of the SINR above which there are no errors. */
   private readonly inverseCertainRatio: number;
-  /** Links whose receivers may lock on the starting frame, and the interference at each. */
-  private readonly candidateLinks: Int32Array;
+  /**
+   * By transmitter: the links whose receivers were listening when its frame began. With duty cycling they are few, so its end need not
+   * search the row. `undefined` for a train.
+   */
+  private readonly candidatesOf: (Int32Array | undefined)[];
+  private readonly spareLists: Int32Array[] = [];
+  private readonly singleLink = new Int32Array(1);
+  /** The interference at each candidate of the starting frame. */
   private readonly interferenceUnits: Float64Array;
   /** Links whose SINR is below the lock threshold. */
   private readonly jammedLinks: Int32Array;
@@ -64,9 +70,9 @@ export class Receptions {
     this.totalLockedUs = new Float64Array(rows.nodes);
     this.lockRatio = fromDecibel(lockThresholdDb);
     this.inverseCertainRatio = 1 / layer.success.certainRatio;
-    this.candidateLinks = new Int32Array(longestRow(rows));
-    this.interferenceUnits = new Float64Array(this.candidateLinks.length);
-    this.jammedLinks = new Int32Array(this.candidateLinks.length);
+    this.candidatesOf = new Array(rows.nodes).fill(undefined);
+    this.jammedLinks = new Int32Array(longestRow(rows));
+    this.interferenceUnits = new Float64Array(this.jammedLinks.length);
     this.deafUntilUs = 0;
     this.audible = new Array(rows.nodes).fill(undefined);
     this.airtimeUs = layer.airtimeUs;
@@ -109,7 +115,9 @@ export class Receptions {
    * `missedLinks`, and returns their number.
    */
   lockAll(transmitter: number, frameBytes: number, destination: number, missedLinks: Int32Array): number {
-    const { mode, candidateLinks, jammedLinks } = this;
+    const { mode, jammedLinks } = this;
+    const candidateLinks = this.spareLists.pop() ?? new Int32Array(jammedLinks.length);
+    this.candidatesOf[transmitter] = candidateLinks;
     const { state } = this.interference;
     const { receiver, power, start, split } = this.rows;
     const { nowUs } = this.clock;
@@ -119,12 +127,13 @@ export class Receptions {
     let missedCount = 0;
     for (let link = start[transmitter]; link < to; link++) {
       const node = receiver[link];
-      candidateLinks[count] = link;
-      if (mode[node] === RADIO_MODE.listening && state[(node << STATE_SHIFT) | DEAF_UNTIL] <= nowUs) count++;
-      else if (power[link] >= inRangeUnits || node === destination) missedLinks[missedCount++] = link;
+      if (mode[node] === RADIO_MODE.listening && state[(node << STATE_SHIFT) | DEAF_UNTIL] <= nowUs)
+        candidateLinks[count++] = link;
+      else if (destination === TO_ALL ? power[link] >= inRangeUnits : node === destination)
+        missedLinks[missedCount++] = link;
     }
     this.interference.sumInterference(transmitter, candidateLinks, count, this.interferenceUnits);
-    const lockedCount = this.lock(transmitter, frameBytes, destination, count);
+    const lockedCount = this.lock(transmitter, frameBytes, destination, candidateLinks, count);
     for (let i = 0; i < count - lockedCount; i++) {
       const link = jammedLinks[i];
       if (power[link] >= inRangeUnits || receiver[link] === destination) missedLinks[missedCount++] = link;
@@ -136,17 +145,23 @@ export class Receptions {
   lockOne(transmitter: number, frameBytes: number, link: number): boolean {
     const node = this.rows.receiver[link];
     if (this.mode[node] !== RADIO_MODE.listening || this.isDeaf(node)) return false;
-    this.candidateLinks[0] = link;
+    this.singleLink[0] = link;
     this.interferenceUnits[0] = this.interference.powerAt(node) - this.rows.power[link];
-    return this.lock(transmitter, frameBytes, TO_ALL, 1) === 1;
+    return this.lock(transmitter, frameBytes, TO_ALL, this.singleLink, 1) === 1;
   }
 
   /**
    * Locks the receivers of the first `count` candidate links if the SINR suffices, lists the rest in {@link jammedLinks}, and returns the
    * number locked. A node that overhears a unicast frame is busy, but its reception is not evaluated.
    */
-  private lock(transmitter: number, frameBytes: number, destination: number, count: number): number {
-    const { interference, mode, candidateLinks, interferenceUnits, jammedLinks, lockRatio, inverseCertainRatio } = this;
+  private lock(
+    transmitter: number,
+    frameBytes: number,
+    destination: number,
+    candidateLinks: Int32Array,
+    count: number,
+  ): number {
+    const { interference, mode, interferenceUnits, jammedLinks, lockRatio, inverseCertainRatio } = this;
     const { state, received, locks, open } = interference;
     const { receiver, power, noise } = this.rows;
     const { nowUs } = this.clock;
@@ -216,19 +231,24 @@ export class Receptions {
     return audible;
   }
 
-  /** Lists the receivers locked on a transmission, with their links, from index `base`. Returns the end index. */
+  /** Lists the receivers locked on an ending transmission, with their links, from index `base`. Returns the end index. */
   findLocked(transmitter: number, { nodes, links }: EndedReceptions, base: number): number {
     const { locks } = this.interference;
     const { receiver, start, split } = this.rows;
-    const to = split[transmitter];
+    const candidateLinks = this.candidatesOf[transmitter];
+    const from = start[transmitter];
+    const count = split[transmitter] - from;
     const end = base + locks[(transmitter << LOCK_SHIFT) | LOCKED_COUNT];
     let top = base;
-    for (let link = start[transmitter]; link < to && top < end; link++) {
+    for (let i = 0; i < count && top < end; i++) {
+      const link = candidateLinks === undefined ? from + i : candidateLinks[i];
       const node = receiver[link];
       nodes[top] = node;
       links[top] = link;
       if (locks[node << LOCK_SHIFT] === transmitter) top++;
     }
+    this.candidatesOf[transmitter] = undefined;
+    if (candidateLinks !== undefined) this.spareLists.push(candidateLinks);
     return top;
   }
 

@@ -217,7 +217,8 @@ export function hasIphcDispatch(bytes: Uint8Array): boolean {
 
 function parseIphcHeader(bytes: Uint8Array) {
   if (bytes.length < 2) throw new SixlowpanError("truncated", "A packet is shorter than the IPHC encoding.");
-  const [first, second] = bytes;
+  const first = bytes[0];
+  const second = bytes[1];
   if ((first & DISPATCH_MASK) !== DISPATCH || (first & TF_ELIDED) !== TF_ELIDED)
     throw new SixlowpanError("unsupported", `Dispatch ${first} is not the supported IPHC form.`);
   const isMulticast = (second & ~SOURCE_ELIDED) === MULTICAST;

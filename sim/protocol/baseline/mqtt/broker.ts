@@ -234,6 +234,8 @@ export class Broker {
   readonly #port: BrokerPort;
   readonly #connections = new Map<number, BrokerConnection>();
   readonly #sessions = new Map<string, BrokerSession>();
+  /** The sessions with subscriptions, in order, and perhaps some that have ended; `undefined` after a new subscription. */
+  #subscribers: readonly BrokerSession[] | undefined;
   readonly #retained: RetainedMessages;
   #timerAtUs = Number.POSITIVE_INFINITY;
 
@@ -325,7 +327,9 @@ export class Broker {
   /** Sends a message to every subscriber in session order, and retains it if flagged. */
   publish({ topic, payload, qos, retain }: Message): void {
     if (retain && !this.#retained.store({ topic, payload, qos, retain })) this.#port.overflow();
-    for (const session of this.#sessions.values()) {
+    this.#subscribers ??= [...this.#sessions.values()].filter(({ subscriptions }) => subscriptions.size > 0);
+    for (const session of this.#subscribers) {
+      if (this.#sessions.get(session.clientId) !== session) continue;
       const maxQos = session.subscribedQos(topic);
       if (maxQos !== undefined) this.#enqueue(session, { topic, payload, qos: minQos(maxQos, qos) });
     }
@@ -429,6 +433,7 @@ export class Broker {
   #subscribe(stream: number, session: BrokerSession, { messageId, subscriptions }: SubscribePacket): void {
     const valid = subscriptions.filter(({ filter }) => isTopicFilter(filter));
     for (const { filter, qos } of valid) session.subscriptions.set(filter, qos as Qos);
+    this.#subscribers = undefined;
     const granted = subscriptions.map((one) => (valid.includes(one) ? one.qos : SUBSCRIPTION_REFUSED));
     this.#send(stream, { cmd: "suback", messageId, granted });
     for (const { filter, qos } of valid)

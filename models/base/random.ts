@@ -116,7 +116,7 @@ export function uniformAt(key: RngKey, timeUs: number, repeat: number): number {
   return uniform({ k0: lanes[0], k1: lanes[1] }, timeUs);
 }
 
-/** Scratch space of {@link uniformsAt}, four words per draw. */
+/** Scratch space of {@link uniformsAt} and {@link normals}, four words per draw. */
 let quadruples = new Int32Array(128);
 
 /**
@@ -182,7 +182,25 @@ export function normal(key: RngKey, ordinal: number): number {
 
 /** `count` consecutive standard normal draws, starting at index `first`. */
 export function normals(key: RngKey, first: number, count: number): Float64Array {
-  return Float64Array.from({ length: count }, (_, i) => normal(key, first + i));
+  const draws = new Float64Array(count);
+  const quads = quadruples;
+  const batchMax = quads.length >>> 3;
+  for (let done = 0; done < count; done += batchMax) {
+    const batch = Math.min(batchMax, count - done);
+    for (let at = 0, ordinal = 2 * (first + done); at < batch << 3; at += 4, ordinal++) {
+      quads[at] = key.k0;
+      quads[at | 1] = key.k1;
+      quads[at | 2] = ordinal;
+      quads[at | 3] = ordinal / TWO_POW_32;
+    }
+    threefryEach(quads, 2 * batch);
+    for (let i = 0, at = 0; i < batch; i++, at += 8)
+      draws[done + i] = normalFromUniforms(
+        wordsToUniform(quads[at], quads[at | 1]),
+        wordsToUniform(quads[at | 4], quads[at | 5]),
+      );
+  }
+  return draws;
 }
 
 // A packed array of RNG keys; separate objects would take five times the memory.

@@ -4,6 +4,8 @@ import {
   bits32,
   deriveKey,
   deriveKeyFrom,
+  normal,
+  normals,
   type RngKey,
   type RngPurpose,
   setupStream,
@@ -258,4 +260,10 @@ describe("the set-up stream", () => {
     expect(take("a", "topology")).not.toEqual(take("b", "topology"));
     expect(take("a", "topology")).not.toEqual(take("a", "placement"));
   });
+});
+
+it("draws normal deviates in batches as it does singly, also across 2^32 draws", () => {
+  const key = { k0: -5, k1: 7 };
+  for (const first of [0, 2 ** 31 - 20])
+    expect([...normals(key, first, 50)]).toEqual(Array.from({ length: 50 }, (_, i) => normal(key, first + i)));
 });

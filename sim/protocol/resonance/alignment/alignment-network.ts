@@ -6,8 +6,8 @@ import type { Capabilities } from "../handshake/capabilities.ts";
 import type { Packing } from "../vector/packing.ts";
 import { decodeFloat16, encodeFloat16 } from "../vframe/float16-array.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
-import type { AnchorPlan } from "./anchor-chunks.ts";
-import { AnchorCollection, buildPointSet } from "./anchor-chunks.ts";
+import type { AnchorCollectionState, AnchorPlan } from "./anchor-chunks.ts";
+import { AnchorCollection } from "./anchor-chunks.ts";
 import type { NodeEmbeddingSpace, NodeEmbeddingSpaces } from "./embedding-space.ts";
 import type { Alignment, PointSet } from "./procrustes.ts";
 import { AlignmentError, alignmentResidual, cachedProcrustes, HALF_PRECISION } from "./procrustes.ts";
@@ -28,10 +28,9 @@ function quantiseAnchors(values: ArrayLike<number>): Uint8Array {
 }
 
 function dequantiseAnchors(bytes: Uint8Array): Float64Array {
-  return Float64Array.from(
-    new Int8Array(bytes.buffer, bytes.byteOffset, bytes.length),
-    (steps) => steps / STEPS_PER_SIGMA,
-  );
+  const values = new Float64Array(new Int8Array(bytes.buffer, bytes.byteOffset, bytes.length));
+  for (let i = 0; i < values.length; i++) values[i] /= STEPS_PER_SIGMA;
+  return values;
 }
 
 /** A rotation into the gateways' space, with its true error for each encoder that it was applied to. */
@@ -63,14 +62,15 @@ export class AlignmentNetwork {
   readonly settings: AlignmentSettings;
   /** Hash identifying the exchanged anchor set and its chunking. */
   readonly anchorSpace: number;
-  #gatewayAnchors: PointSet | undefined;
   #commonAnchors: AnchorCollection | undefined;
+  /** Broadcast frames of the common anchors by chunk, so that each is encoded and decoded once. */
+  readonly commonChunkFrames: Uint8Array[] = [];
   /** Cache by target anchors, then by encoder. Each node is still charged the simulated work. */
   readonly #solutions = new WeakMap<object, Map<NodeEmbeddingSpace, Solution | undefined>>();
 
   constructor(settings: AlignmentSettings) {
     const { count, dimensions, chunkComponents } = settings.plan;
-    const dataSig = `${count}/${chunkComponents}/${settings.spaces.baseAnchor(0)[0]}`;
+    const dataSig = `${count}/${chunkComponents}/${settings.spaces.baseAnchors(1)[0]}`;
     this.settings = settings;
     this.anchorSpace = spaceHash32({ spaceId: "anchors", arch: `${dimensions}`, dataSig });
   }
@@ -89,10 +89,12 @@ export class AlignmentNetwork {
 
   /** The anchors in the gateways' space. */
   get gatewayAnchors(): PointSet {
-    const { plan, spaces } = this.settings;
-    const space = spaces.gatewaySpace();
-    this.#gatewayAnchors ??= buildPointSet(plan.count, plan.dimensions, (row) => space.anchor(row));
-    return this.#gatewayAnchors;
+    return this.#anchorsOf(this.settings.spaces.gatewaySpace());
+  }
+
+  #anchorsOf(space: NodeEmbeddingSpace): PointSet {
+    const { count, dimensions } = this.settings.plan;
+    return { count, dimensions, values: space.anchorSet(count) };
   }
 
   /** The same, quantised for transmission. */
@@ -105,11 +107,14 @@ export class AlignmentNetwork {
     return this.#commonAnchors;
   }
 
-  /** Shares one object among all complete copies of the common anchors, to save memory and repeated solving. */
+  /** A sensor's collection of the common anchors, empty or restored. */
+  collectAnchors(state: AnchorCollectionState | undefined): AnchorCollection {
+    return this.intern(new AnchorCollection(this.settings.plan, state, this.commonAnchors.bytes));
+  }
+
+  /** Shares one object among all complete copies of the common anchors, to save repeated solving. */
   intern(anchors: AnchorCollection): AnchorCollection {
-    if (!anchors.isComplete) return anchors;
-    const { bytes } = this.commonAnchors;
-    return anchors.bytes.every((byte, i) => byte === bytes[i]) ? this.commonAnchors : anchors;
+    return anchors.isComplete && anchors.bytes === this.commonAnchors.bytes ? this.commonAnchors : anchors;
   }
 
   /** A sensor's solution from the anchors it received; `undefined` if the residual is too high. */
@@ -154,11 +159,11 @@ export class AlignmentNetwork {
     space: NodeEmbeddingSpace,
     pair: (local: PointSet) => [PointSet, PointSet],
   ): Solution | undefined {
-    const { plan } = this.settings;
     const cache = this.#solutions.get(target) ?? new Map<NodeEmbeddingSpace, Solution | undefined>();
     this.#solutions.set(target, cache);
     if (cache.has(space)) return cache.get(space);
-    const [from, to] = pair(buildPointSet(plan.count, plan.dimensions, (row) => space.anchor(row)));
+    const [from, to] = pair(this.#anchorsOf(space));
+    space.releaseAnchorSet();
     const alignment = this.fit(from, to);
     return setAndReturn(cache, space, alignment && { alignment, errors: new Map() });
   }

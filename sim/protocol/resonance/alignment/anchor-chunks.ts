@@ -1,6 +1,5 @@
 /** Splitting and reassembly of anchor sets. Each chunk is one datagram, so that lost ones can be requested by index. */
 import { missingRanges, type Range } from "../vstream/ranges.ts";
-import type { PointSet } from "./procrustes.ts";
 import { AlignmentError } from "./procrustes.ts";
 
 /** Frame overhead: header, one one-dimensional slice, CRC. */
@@ -91,20 +90,29 @@ export type AnchorCollectionState = { readonly bytes: Uint8Array; readonly held:
 /** Reassembles an anchor set from chunks in any order, ignoring duplicates. */
 export class AnchorCollection {
   readonly #plan: AnchorPlan;
-  readonly #bytes: Uint8Array;
+  readonly #expected: Uint8Array | undefined;
+  #bytes: Uint8Array;
   readonly #received: Uint8Array;
   #missingCount: number;
 
-  /** @param state a saved {@link state} of the same plan */
-  constructor(plan: AnchorPlan, state?: AnchorCollectionState) {
+  /**
+   * @param state a saved {@link state} of the same plan
+   * @param expected the set that is likely to arrive. It is shared until a chunk differs, which saves a copy per node.
+   */
+  constructor(plan: AnchorPlan, state?: AnchorCollectionState, expected?: Uint8Array) {
     this.#plan = plan;
-    this.#bytes = state?.bytes.slice() ?? new Uint8Array(plan.count * plan.dimensions * plan.componentBytes);
-    this.#received = state?.held.slice() ?? new Uint8Array(plan.chunks);
-    this.#missingCount = this.#received.reduce((sum, held) => sum - held, plan.chunks);
+    this.#expected = expected;
+    this.#bytes = expected ?? new Uint8Array(plan.count * plan.dimensions * plan.componentBytes);
+    this.#received = new Uint8Array(plan.chunks);
+    this.#missingCount = plan.chunks;
+    for (let chunk = 0; chunk < plan.chunks; chunk++)
+      if (state?.held[chunk] === 1) this.addChunk(chunk, chunkBytes(plan, state.bytes, chunk));
   }
 
   get state(): AnchorCollectionState {
-    return { bytes: this.#bytes.slice(), held: this.#received.slice() };
+    const bytes = this.#bytes.slice();
+    for (const chunk of this.missingChunks()) chunkBytes(this.#plan, bytes, chunk).fill(0);
+    return { bytes, held: this.#received.slice() };
   }
 
   get isComplete(): boolean {
@@ -117,7 +125,11 @@ export class AnchorCollection {
       return false;
     const { first, end } = chunkSpan(this.#plan, chunk);
     if (bytes.length !== (end - first) * this.#plan.componentBytes) return false;
-    this.#bytes.set(bytes, first * this.#plan.componentBytes);
+    const offset = first * this.#plan.componentBytes;
+    if (!containsAt(this.#bytes, offset, bytes)) {
+      if (this.#bytes === this.#expected) this.#bytes = this.#bytes.slice();
+      this.#bytes.set(bytes, offset);
+    }
     this.#received[chunk] = 1;
     this.#missingCount--;
     return true;
@@ -129,15 +141,20 @@ export class AnchorCollection {
     return missingRanges(held, this.#plan.chunks);
   }
 
-  /** The bytes of all anchors; those that are missing read 0. */
+  /** The chunks of {@link missing}, one by one. */
+  missingChunks(): number[] {
+    const chunks: number[] = [];
+    for (let chunk = 0; chunk < this.#received.length; chunk++) if (this.#received[chunk] === 0) chunks.push(chunk);
+    return chunks;
+  }
+
+  /** The bytes of all anchors, valid for the chunks received. */
   get bytes(): Uint8Array {
     return this.#bytes;
   }
 }
 
-/** Builds a point set from a function of the row index. */
-export function buildPointSet(count: number, dimensions: number, row: (row: number) => ArrayLike<number>): PointSet {
-  const values = new Float64Array(count * dimensions);
-  for (let i = 0; i < count; i++) values.set(row(i), i * dimensions);
-  return { count, dimensions, values };
+function containsAt(whole: Uint8Array, offset: number, part: Uint8Array): boolean {
+  for (let i = 0; i < part.length; i++) if (whole[offset + i] !== part[i]) return false;
+  return true;
 }

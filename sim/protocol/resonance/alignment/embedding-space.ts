@@ -8,6 +8,7 @@ import { hashName } from "../../../../models/base/name-index.ts";
 import { deriveKey, normals, type RngKey } from "../../../../models/base/random.ts";
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
+import { identity, multiply } from "./linear-algebra.ts";
 import { randomRotation, rotateVector, rotateVectorBack } from "./rotation.ts";
 
 export interface EmbeddingSpaceSettings {
@@ -23,8 +24,6 @@ export interface EmbeddingSpaceSettings {
 
 /** Decoded vectors are scaled to the int8 range. */
 const INT8_MAX = 127;
-/** Covers an alignment of the published size; further anchors are regenerated on demand. */
-const CACHED_ANCHORS = 1000;
 
 const GATEWAYS = "gateways";
 
@@ -32,7 +31,7 @@ const GATEWAYS = "gateways";
 export class NodeEmbeddingSpaces {
   readonly settings: EmbeddingSpaceSettings;
   readonly #spaces = new Map<string, NodeEmbeddingSpace>();
-  readonly #anchors: Float64Array[] = [];
+  #baseAnchors: Float64Array = new Float64Array(0);
 
   constructor(settings: EmbeddingSpaceSettings) {
     this.settings = settings;
@@ -49,14 +48,12 @@ export class NodeEmbeddingSpaces {
     return this.#getOrCreate(spaceId, `${spaceId}/${generation}`);
   }
 
-  /** Anchor `row` before any rotation, equal for all nodes. */
-  baseAnchor(row: number): Float64Array {
+  /** The first `count` anchors before any rotation, equal for all nodes. */
+  baseAnchors(count: number): Float64Array {
     const { networkKey, encoder } = this.settings;
-    const cached = this.#anchors[row];
-    if (cached !== undefined) return cached;
-    const generated = anchor(networkKey, row, encoder.dimensions);
-    if (row < CACHED_ANCHORS) this.#anchors[row] = generated;
-    return generated;
+    const length = count * encoder.dimensions;
+    if (this.#baseAnchors.length < length) this.#baseAnchors = normals(anchorKey(networkKey), 0, length);
+    return this.#baseAnchors.subarray(0, length);
   }
 
   #getOrCreate(spaceId: string, name: string): NodeEmbeddingSpace {
@@ -77,6 +74,7 @@ export class NodeEmbeddingSpace {
   readonly #network: NodeEmbeddingSpaces;
   readonly #rotation: Float64Array;
   readonly #noiseKey: RngKey;
+  #anchorSet: Float64Array | undefined;
 
   /** @param name identifies this generation of the space */
   constructor(network: NodeEmbeddingSpaces, spaceId: string, name: string) {
@@ -87,7 +85,7 @@ export class NodeEmbeddingSpace {
     this.#network = network;
     this.#rotation =
       isGatewayUnrotated === true && spaceId === GATEWAYS
-        ? Float64Array.from({ length: dimensions * dimensions }, (_, i) => (i % (dimensions + 1) === 0 ? 1 : 0))
+        ? identity(dimensions)
         : randomRotation(deriveKey(networkKey, `dialect/${name}`), dimensions);
     this.#noiseKey = deriveKey(networkKey, `noise/${name}`);
   }
@@ -105,11 +103,9 @@ export class NodeEmbeddingSpace {
   /** True error of an estimated rotation into another space: the mean cosine distance over all directions. */
   trueError(rotation: Float64Array, other: NodeEmbeddingSpace): number {
     const { dimensions } = this.#network.settings.encoder;
+    const axes = multiply(this.#rotation, rotation, dimensions);
     let trace = 0;
-    for (let at = 0; at < dimensions * dimensions; at += dimensions) {
-      const axis = rotateVector(this.#rotation.subarray(at, at + dimensions), rotation);
-      for (let i = 0; i < dimensions; i++) trace += axis[i] * other.#rotation[at + i];
-    }
+    for (let i = 0; i < axes.length; i++) trace += axes[i] * other.#rotation[i];
     return Math.max(0, 1 - trace / dimensions);
   }
 
@@ -122,11 +118,30 @@ export class NodeEmbeddingSpace {
 
   /** Anchor number `row`, passed through this encoder. */
   anchor(row: number): Float64Array {
-    const { noise, encoder } = this.#network.settings;
-    const rotated = rotateVector(this.#network.baseAnchor(row), this.#rotation);
-    if (noise === 0) return rotated;
-    const error = normals(this.#noiseKey, row * encoder.dimensions, encoder.dimensions);
-    return rotated.map((component, i) => component + noise * error[i]);
+    const { networkKey, encoder } = this.#network.settings;
+    return this.#addNoise(this.rotate(anchor(networkKey, row, encoder.dimensions)), row * encoder.dimensions);
+  }
+
+  /** The first `count` anchors, passed through this encoder. They stay cached until {@link releaseAnchorSet}. */
+  anchorSet(count: number): Float64Array {
+    const { dimensions } = this.#network.settings.encoder;
+    if (this.#anchorSet?.length !== count * dimensions)
+      this.#anchorSet = this.#addNoise(multiply(this.#network.baseAnchors(count), this.#rotation, dimensions), 0);
+    return this.#anchorSet;
+  }
+
+  /** Frees the cache of {@link anchorSet}. */
+  releaseAnchorSet(): void {
+    this.#anchorSet = undefined;
+  }
+
+  /** @param first index of the first component among those of all anchors */
+  #addNoise(components: Float64Array, first: number): Float64Array {
+    const { noise } = this.#network.settings;
+    if (noise === 0) return components;
+    const errors = normals(this.#noiseKey, first, components.length);
+    for (let i = 0; i < components.length; i++) components[i] += noise * errors[i];
+    return components;
   }
 }
 
@@ -135,5 +150,9 @@ export class NodeEmbeddingSpace {
  * @param key shared by the network, so that all nodes get the same
  */
 export function anchor(key: RngKey, row: number, dimensions: number): Float64Array {
-  return normals(deriveKey(key, "anchors"), row * dimensions, dimensions);
+  return normals(anchorKey(key), row * dimensions, dimensions);
+}
+
+function anchorKey(networkKey: RngKey): RngKey {
+  return deriveKey(networkKey, "anchors");
 }

@@ -26,8 +26,8 @@ import { ask, think } from "../vframe/message.ts";
 import { byteSlice } from "../vframe/tensor.ts";
 import type { AlignmentNetwork, Solution } from "./alignment-network.ts";
 import { BACKGROUND_WORK, encodingWork, REPLACED_TIMER, rotationWork, solvingWork } from "./alignment-network.ts";
-import type { AnchorCollectionState } from "./anchor-chunks.ts";
-import { AnchorCollection, chunkBytes } from "./anchor-chunks.ts";
+import type { AnchorCollection, AnchorCollectionState } from "./anchor-chunks.ts";
+import { chunkBytes } from "./anchor-chunks.ts";
 import type { Alignment } from "./procrustes.ts";
 import { applyAlignment } from "./procrustes.ts";
 import { rotateVectorBack } from "./rotation.ts";
@@ -143,7 +143,9 @@ class CommonSpaceCodec implements StateCodec {
 function quantiseLike(vector: Float64Array, original: Int8Array | Float32Array): Int8Array {
   let largest = 0;
   for (const component of original) largest = Math.max(largest, Math.round(Math.abs(component)));
-  return Int8Array.from(vector, (component) => Math.max(-largest, Math.min(largest, Math.round(component))));
+  const rounded = new Int8Array(vector.length);
+  for (let i = 0; i < vector.length; i++) rounded[i] = Math.max(-largest, Math.min(largest, Math.round(vector[i])));
+  return rounded;
 }
 
 const REQUEST_TIMER = 11;
@@ -228,7 +230,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     this.#queues = new Map(canRestore ? saved.queues.map(([to, chunks]) => [to, new Set(chunks)]) : []);
     this.#anchors = host.isGateway
       ? network.commonAnchors
-      : network.intern(new AnchorCollection(plan, canRestore ? saved.anchors : undefined));
+      : network.collectAnchors(canRestore ? saved.anchors : undefined);
     const vectors = new CommonSpaceCodec(host, resonance, network, () => this.#solution?.alignment);
     this.inner = new ResonanceNode(
       host,
@@ -339,9 +341,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
    * A random page of missing chunks. Short lists stay current while overhearing, and random pages make neighbours send different chunks.
    */
   #pickMissingChunks(): readonly number[] {
-    const missing = this.#anchors
-      .missing()
-      .flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
+    const missing = this.#anchors.missingChunks();
     const pages = Math.ceil(missing.length / PAGE_CHUNKS);
     const first = Math.floor(this.#host.random() * pages) * PAGE_CHUNKS;
     return missing.slice(first, first + PAGE_CHUNKS);
@@ -454,10 +454,16 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     this.#queues.delete(to);
     if (chunks.size > 0) this.#queues.set(to, chunks);
     this.#progress.isSending = true;
-    const bytes = chunkBytes(this.#network.settings.plan, this.#anchors.bytes, chunk);
-    const frame = chunkFrame(chunk, bytes, to !== BROADCAST, this.#network.anchorSpace);
-    if (to === BROADCAST) this.#host.broadcast(frame, CHUNK_TOKEN);
-    else this.#host.send(to, frame, CHUNK_TOKEN);
+    const { settings, anchorSpace, commonAnchors, commonChunkFrames } = this.#network;
+    const frames = to === BROADCAST && this.#anchors === commonAnchors ? commonChunkFrames : [];
+    frames[chunk] ??= chunkFrame(
+      chunk,
+      chunkBytes(settings.plan, this.#anchors.bytes, chunk),
+      to !== BROADCAST,
+      anchorSpace,
+    );
+    if (to === BROADCAST) this.#host.broadcast(frames[chunk], CHUNK_TOKEN);
+    else this.#host.send(to, frames[chunk], CHUNK_TOKEN);
   }
 }
 

@@ -3,12 +3,11 @@
  * where U Σ Vᵀ is the singular value decomposition of Aᵀ B.
  *
  * Source: P. Schönemann, "A generalized solution of the orthogonal Procrustes problem", Psychometrika 31(1), 1966; with
- * scale: J. Gower, "Generalized Procrustes analysis", Psychometrika 40(1), 1975. The library's decomposition uses
- * additions, products, divisions and square roots only, so that its bits are the same on every machine.
+ * scale: J. Gower, "Generalized Procrustes analysis", Psychometrika 40(1), 1975.
  */
-import { Matrix, SingularValueDecomposition } from "ml-matrix";
 import { CodedError } from "../../../../models/base/codec-errors.ts";
 import { xxh3Hex } from "../../../../models/base/hashes.ts";
+import { multiply, singularValueDecomposition, transpose } from "./linear-algebra.ts";
 import { rotateVector } from "./rotation.ts";
 
 export type AlignmentErrorCode =
@@ -104,11 +103,9 @@ export function procrustes(source: PointSet, target: PointSet, options: Procrust
   const { scaling = false, precision = DOUBLE_PRECISION } = options;
   const { dimensions } = source;
   requireMatchingSets(source, target, dimensions);
-  const decomposition = new SingularValueDecomposition(crossProduct(source, target), { autoTranspose: true });
-  const { diagonal } = decomposition;
+  const crossProduct = multiply(transpose(source.values, dimensions), asFloat64(target.values), dimensions);
+  const { u, values: diagonal, vTransposed } = singularValueDecomposition(crossProduct, dimensions);
   requireFullRank(diagonal, Math.max(source.count, dimensions) * 2 * DOUBLE_PRECISION + precision * precision);
-  const { leftSingularVectors: u, rightSingularVectors: v } = decomposition;
-  const rotation = u.mmul(v.transpose());
   const trace = diagonal.reduce((sum, value) => sum + value, 0);
   const [sourceSquares, targetSquares] = [sumOfSquares(source), sumOfSquares(target)];
   const scale = scaling ? trace / sourceSquares : 1;
@@ -116,7 +113,7 @@ export function procrustes(source: PointSet, target: PointSet, options: Procrust
   const squaredError = Math.max(0, scale * scale * sourceSquares - 2 * scale * trace + targetSquares);
   return {
     dimensions,
-    rotation: Float64Array.from(rotation.to1DArray()),
+    rotation: multiply(u, vTransposed, dimensions),
     scale,
     residual: Math.sqrt(squaredError / targetSquares),
   };
@@ -126,7 +123,7 @@ export function procrustes(source: PointSet, target: PointSet, options: Procrust
 export function applyAlignment({ dimensions, rotation, scale }: Alignment, vector: ArrayLike<number>): Float64Array {
   if (vector.length !== dimensions)
     throw new AlignmentError("wrong-shape", `A vector of ${vector.length} components in a space of ${dimensions}.`);
-  const scaled = Float64Array.from(vector, (component) => component * scale);
+  const scaled = scale === 1 ? vector : Float64Array.from(vector, (component) => component * scale);
   return rotateVector(scaled, rotation);
 }
 
@@ -153,18 +150,8 @@ export function alignmentResidual(alignment: Alignment, source: PointSet, target
   return Math.sqrt(squaredError / size);
 }
 
-/** Aᵀ B. */
-function crossProduct(source: PointSet, target: PointSet): Matrix {
-  const { count, dimensions } = source;
-  const product = new Float64Array(dimensions * dimensions);
-  for (let row = 0; row < count; row++) {
-    const at = row * dimensions;
-    for (let i = 0; i < dimensions; i++) {
-      const component = source.values[at + i];
-      for (let j = 0; j < dimensions; j++) product[i * dimensions + j] += component * target.values[at + j];
-    }
-  }
-  return Matrix.from1DArray(dimensions, dimensions, product);
+function asFloat64(values: ArrayLike<number>): Float64Array {
+  return values instanceof Float64Array ? values : new Float64Array(values);
 }
 
 /** @param values the singular values, the largest first */
@@ -198,6 +185,6 @@ export function cachedProcrustes(source: PointSet, target: PointSet, options: Pr
 }
 
 function cacheKey(source: PointSet, target: PointSet, { scaling, precision }: ProcrustesOptions): string {
-  const hashes = [source, target].map(({ values }) => xxh3Hex([new Uint8Array(Float64Array.from(values).buffer)]));
+  const hashes = [source, target].map(({ values }) => xxh3Hex([new Uint8Array(new Float64Array(values).buffer)]));
   return `${source.count}x${source.dimensions}/${target.count}x${target.dimensions}/${hashes}/${scaling}/${precision}`;
 }

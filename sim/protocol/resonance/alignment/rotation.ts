@@ -3,19 +3,15 @@
  * matrix, with column signs chosen to make R's diagonal positive.
  * Source: F. Mezzadri, "How to generate random matrices from the classical compact groups", Notices of the AMS 54(5), 2007.
  */
-import { Matrix, QrDecomposition } from "ml-matrix";
 import { normals, type RngKey } from "../../../../models/base/random.ts";
+import { qrDecomposition } from "./linear-algebra.ts";
 
 /** The rotation derived from a key, row-major. */
 export function randomRotation(key: RngKey, dimensions: number): Float64Array {
-  const gaussian = Matrix.from1DArray(dimensions, dimensions, normals(key, 0, dimensions * dimensions));
-  const decomposition = new QrDecomposition(gaussian);
-  const q = decomposition.orthogonalMatrix;
-  const r = decomposition.upperTriangularMatrix;
-  const rotation = new Float64Array(dimensions * dimensions);
-  for (let i = 0; i < dimensions; i++)
-    for (let j = 0; j < dimensions; j++) rotation[i * dimensions + j] = q.get(i, j) * (r.get(j, j) < 0 ? -1 : 1);
-  return rotation;
+  const { q, diagonal } = qrDecomposition(normals(key, 0, dimensions * dimensions), dimensions);
+  for (let j = 0; j < dimensions; j++)
+    if (diagonal[j] < 0) for (let at = j; at < q.length; at += dimensions) q[at] = -q[at];
+  return q;
 }
 
 /** v R for a row vector v. */

@@ -235,13 +235,8 @@ export class SensorSession {
   #sendChunk(number: number): boolean {
     const { plan, chunk, firstRow, id } = this.#locateChunk(number);
     const space = this.#network.spaceOf(this.#host);
-    const rows = chunkRows(plan, chunk);
     const { first, end } = chunkSpan(plan, chunk);
-    const components = new Float64Array((rows.end - rows.first) * plan.dimensions);
-    for (let row = rows.first; row < rows.end; row++)
-      components.set(space.anchor(firstRow + row), (row - rows.first) * plan.dimensions);
-    const offset = rows.first * plan.dimensions;
-    const part = components.subarray(first - offset, end - offset);
+    const part = (id.kind === "set" ? space.anchorSet(plan.count) : space.anchor(firstRow)).subarray(first, end);
     return this.#routes.sendUp(anchorFrame(id, part, space.spaceHash32), CHUNK_TOKEN);
   }
 

@@ -2,7 +2,6 @@
 
 import { streamKey } from "../../../../models/base/random.ts";
 import { MINI_LM, transformerWork } from "../../../../models/encoder/text/transformer-cost.ts";
-import { buildPointSet } from "../../../../sim/protocol/resonance/alignment/anchor-chunks.ts";
 import { anchor } from "../../../../sim/protocol/resonance/alignment/embedding-space.ts";
 import { applyAlignment, procrustes } from "../../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/rotation.ts";
@@ -40,7 +39,12 @@ function distanceAligned(): number {
   const key = streamKey("claims", "node");
   const plain = (row: number) => Float32Array.from(anchor(key, row, DIMENSIONS));
   const turned = (row: number) => Float32Array.from(rotateVector(plain(row), rotation));
-  const alignment = procrustes(buildPointSet(ANCHORS, DIMENSIONS, turned), buildPointSet(ANCHORS, DIMENSIONS, plain));
+  const pointSet = (row: (row: number) => Float64Array) => {
+    const values = new Float64Array(ANCHORS * DIMENSIONS);
+    for (let i = 0; i < ANCHORS; i++) values.set(row(i), i * DIMENSIONS);
+    return { count: ANCHORS, dimensions: DIMENSIONS, values };
+  };
+  const alignment = procrustes(pointSet(turned), pointSet(plain));
   const [one, other] = [plain(ANCHORS), Float32Array.from(applyAlignment(alignment, turned(ANCHORS)))];
   const dot = (a: Float32Array, b: Float32Array) => a.reduce((sum, value, i) => sum + value * b[i]!, 0);
   // Rounding takes the cosine of equal vectors beyond 1.

@@ -76,6 +76,20 @@ describe("a plan of anchors", () => {
     );
   });
 
+  it("shares the expected set until a chunk differs, and saves only what it received", () => {
+    const plan = anchorPlan(3, 4, 51);
+    const expected = new Uint8Array(24).fill(7);
+    const chunk = (byte: number) => new Array(8).fill(byte);
+    const collection = new AnchorCollection(plan, undefined, expected);
+    collection.addChunk(0, Uint8Array.from(chunk(7)));
+    expect(collection.bytes).toBe(expected);
+    expect(new AnchorCollection(plan, collection.state, expected).bytes).toBe(expected);
+    collection.addChunk(2, Uint8Array.from(chunk(9)));
+    expect([...collection.state.bytes]).toEqual([7, 0, 9].flatMap(chunk));
+    expect(collection.missingChunks()).toEqual([1]);
+    expect(expected).toEqual(new Uint8Array(24).fill(7));
+  });
+
   it("refuses chunks that are none of it", () => {
     const collection = new AnchorCollection(anchorPlan(3, 4, 64));
     for (const chunk of [-1, 0.5, 2, Number.NaN]) expect(collection.addChunk(chunk, new Uint8Array(16))).toBe(false);

@@ -1,0 +1,13 @@
+/** The broken twin of `work-per-frame.test.ts`. It is a module of its own so that it is compiled after coverage starts. */
+import type { Observer } from "../../sim/observer.ts";
+
+/** An observer that visits every node on every tenth frame. */
+export function createScanningObserver(nodes: number): Observer {
+  const visits = new Int32Array(nodes);
+  let frames = 0;
+  return {
+    frameOnAir() {
+      if (frames++ % 10 === 0) for (let node = 0; node < nodes; node++) visits[node]++;
+    },
+  };
+}

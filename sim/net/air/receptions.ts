@@ -141,6 +141,24 @@ export class Receptions {
     return missedCount;
   }
 
+  /** Like `lockAll`, if the receivers of the first `count` links are the only idle listeners. Lists all that do not lock. */
+  lockAmong(
+    transmitter: number,
+    frameBytes: number,
+    to: number,
+    links: Int32Array,
+    count: number,
+    missedLinks: Int32Array,
+  ): number {
+    const candidateLinks = this.spareLists.pop() ?? new Int32Array(this.jammedLinks.length);
+    this.candidatesOf[transmitter] = candidateLinks;
+    for (let i = 0; i < count; i++) candidateLinks[i] = links[i];
+    this.interference.sumInterference(transmitter, links, count, this.interferenceUnits);
+    const missedCount = count - this.lock(transmitter, frameBytes, to, links, count);
+    for (let i = 0; i < missedCount; i++) missedLinks[i] = this.jammedLinks[i];
+    return missedCount;
+  }
+
   /** Like `lockAll` for one receiver. Returns whether it locks. */
   lockOne(transmitter: number, frameBytes: number, link: number): boolean {
     const node = this.rows.receiver[link];

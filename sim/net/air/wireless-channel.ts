@@ -162,6 +162,23 @@ export class WirelessChannel {
     }
   }
 
+  /**
+   * Like {@link begin} for a MAC that knows which receivers listen: those of the first `count` links. No others are visited, so the MAC
+   * reports their misses.
+   */
+  beginAmong(transmitter: number, frameBytes: number, destination: number, links: Int32Array, count: number): void {
+    const { missedLinks } = this;
+    const { receiver, power } = this.rows;
+    this.startInterfering(transmitter, frameBytes, destination);
+    const missedCount = this.receptions.lockAmong(transmitter, frameBytes, destination, links, count, missedLinks);
+    for (let i = 0; i < missedCount; i++) {
+      const link = missedLinks[i];
+      if (!this.isMeantFor(receiver[link], transmitter, link)) continue;
+      const isInRange = power[link] >= this.thresholds.inRangeUnits(frameBytes);
+      this.listener.missed(receiver[link], transmitter, isInRange ? "collision" : "below-sensitivity");
+    }
+  }
+
   /** Fast path for a frame that ends before any other event. Returns false, without effect, if it might still be lost. */
   tryFastPath(transmitter: number, frameBytes: number, destination: number): boolean {
     if (this.onAirCount > 0 || !this.fastPath.reaches(transmitter, destination, frameBytes)) return false;

@@ -5,18 +5,37 @@ import { uniformBelow } from "../../../models/base/random.ts";
 import {
   RADIO_MODE,
   type RadioMode,
+  TO_ALL,
   type WirelessChannelListener,
   type WirelessChannelOptions,
 } from "../../net/air/channel-types.ts";
+import { findLink, longestRow } from "../../net/air/power-rows.ts";
 import { WirelessChannel } from "../../net/air/wireless-channel.ts";
-import type { FrameOutcome } from "../../net/frame-outcome.ts";
+import { type FrameOutcome, frameOutcomeIndex } from "../../net/frame-outcome.ts";
 import { layer } from "./phy.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
 import { CHANNELS } from "./standard.ts";
 
-const NO_LOCK = -1;
-/** A scanner's mode on a channel. Index: 1 if tuned to it, plus 2 if locked on any channel. */
-const SCANNING = Uint8Array.of(RADIO_MODE.asleep, RADIO_MODE.listening, RADIO_MODE.receiving, RADIO_MODE.receiving);
+/** A scanner's mode on a channel. Index: 4 × its own mode, plus 2 if locked on any channel, plus 1 if tuned to this one. */
+const SCANNING = Uint8Array.from(
+  Object.values(RADIO_MODE).flatMap((mode) =>
+    mode === RADIO_MODE.listening
+      ? [RADIO_MODE.asleep, mode, RADIO_MODE.receiving, RADIO_MODE.receiving]
+      : [mode, mode, mode, mode],
+  ),
+);
+const LAST_CHANNEL = CHANNELS - 1;
+const BELOW_SENSITIVITY = frameOutcomeIndex("below-sensitivity");
+/** Why a scanner in range misses a packet, by its {@link RADIO_MODE}. */
+const MISS_REASONS = Uint8Array.from(
+  ["receiver-down", "not-listening", "collision", "receiver-busy", "half-duplex", "half-duplex"] as const,
+  frameOutcomeIndex,
+);
+
+export interface ScannerListener extends Pick<WirelessChannelListener, "ended"> {
+  /** A link's receiver missed a packet on the last channel, which determines the loss reason. */
+  missed(link: number, outcome: number): void;
+}
 
 export interface AdvertisingChannelOptions
   extends Pick<WirelessChannelOptions, "clock" | "frameErrorKeys" | "isTaken"> {
@@ -38,23 +57,26 @@ export class AdvertisingChannels {
   private readonly mode: Uint8Array;
   /** Current scan window per node; 0 if not scanning. */
   private readonly windowUs: Float64Array;
+  /** Results of {@link tune}: the mode of each node in range, and the links to those that listen. */
+  private readonly tunedModes: Uint8Array;
+  private readonly idleLinks: Int32Array;
+  private readonly listener: ScannerListener;
 
-  /** @param listener gets misses on the last channel only: the last packet determines the loss reason */
-  constructor(
-    { spec, phaseKeys, clockDriftPpm, ...air }: AdvertisingChannelOptions,
-    listener: WirelessChannelListener,
-  ) {
+  constructor({ spec, phaseKeys, clockDriftPpm, ...air }: AdvertisingChannelOptions, listener: ScannerListener) {
     const { rows, scanIntervalUs } = spec;
     const options = { ...air, rows, layer, errorRule: "physical" } as const;
     const thresholds = { lockThresholdDb: layer.captureDb, ccaAboveNoiseDb: layer.captureDb };
     this.spec = spec;
     this.clock = air.clock;
-    const ignoringMisses = { ...listener, missed: () => {} };
-    this.channels = Array.from(
-      { length: CHANNELS },
-      (_, channel) =>
-        new WirelessChannel({ ...options, ...thresholds }, channel === CHANNELS - 1 ? listener : ignoringMisses),
-    );
+    this.listener = listener;
+    this.channels = Array.from({ length: CHANNELS }, (_, channel) => {
+      const missed: WirelessChannelListener["missed"] = (node, from, why) => {
+        if (channel === LAST_CHANNEL) listener.missed(findLink(rows, from, node), frameOutcomeIndex(why));
+      };
+      return new WirelessChannel({ ...options, ...thresholds }, { ended: listener.ended, missed });
+    });
+    this.tunedModes = new Uint8Array(rows.nodes);
+    this.idleLinks = new Int32Array(longestRow(rows));
     this.phaseUs = Float64Array.from({ length: rows.nodes }, (_, node) =>
       uniformBelow(phaseKeys.at(node), 0, CHANNELS * scanIntervalUs),
     );
@@ -93,8 +115,9 @@ export class AdvertisingChannels {
    * @param to the destination, or −1 for broadcast
    */
   begin(node: number, channel: number, bytes: number, to: number): void {
-    this.tune(node, channel);
-    this.channels[channel].begin(node, bytes, to);
+    const idleCount = this.tune(node, channel);
+    if (channel === LAST_CHANNEL) this.reportMisses(node, bytes, to);
+    this.channels[channel].beginAmong(node, bytes, to, this.idleLinks, idleCount);
   }
 
   /** @param isWhole false if the packet was truncated */
@@ -112,28 +135,44 @@ export class AdvertisingChannels {
   }
 
   /**
-   * Updates the mode on this channel of every node in range. A scanner hops on schedule, but first finishes a reception in progress. The
-   * loop avoids branches, which would be unpredictable.
+   * Finds the mode on this channel of every node in range, lists the listening ones in {@link idleLinks} and returns their number. A scanner
+   * hops on schedule, but first finishes a reception in progress. The loop avoids branches, which would be unpredictable.
    */
-  private tune(transmitter: number, channel: number): void {
-    const { channels, mode, clockRate, phaseUs, windowUs } = this;
+  private tune(transmitter: number, channel: number): number {
+    const { channels, mode, clockRate, phaseUs, windowUs, idleLinks, tunedModes } = this;
     const { scanIntervalUs, rows } = this.spec;
     const { start, split, receiver } = rows;
     const { nowUs } = this.clock;
-    const [air, second, third] = [
-      channels[channel],
-      channels[(channel + 1) % CHANNELS],
-      channels[(channel + 2) % CHANNELS],
-    ];
+    const { listening, receiving } = RADIO_MODE;
+    const first = channels[0].mode;
+    const second = channels[1].mode;
+    const third = channels[2].mode;
     const roundUs = CHANNELS * scanIntervalUs;
+    let count = 0;
     for (let link = start[transmitter], end = split[transmitter]; link < end; link++) {
       const node = receiver[link];
       const clockUs = nowUs * clockRate[node] + phaseUs[node];
       // Avoids `%`, which is a function call for non-integers.
       const sinceUs = clockUs - Math.floor(clockUs / roundUs) * roundUs - channel * scanIntervalUs;
-      const isTuned = Number(sinceUs >= 0) & Number(sinceUs < windowUs[node]);
-      const isBusy = Number((air.lockOf(node) & second.lockOf(node) & third.lockOf(node)) !== NO_LOCK);
-      air.mode[node] = mode[node] === RADIO_MODE.listening ? SCANNING[2 * isBusy + isTuned] : mode[node];
+      const isTuned = +(sinceUs >= 0) & +(sinceUs < windowUs[node]);
+      const isBusy = +(first[node] === receiving) | +(second[node] === receiving) | +(third[node] === receiving);
+      const tunedMode = SCANNING[4 * mode[node] + 2 * isBusy + isTuned];
+      tunedModes[node] = tunedMode;
+      idleLinks[count] = link;
+      count += +(tunedMode === listening);
+    }
+    return count;
+  }
+
+  /** Reports the intended receivers that are not listening. Call it after {@link tune}. */
+  private reportMisses(transmitter: number, bytes: number, to: number): void {
+    const { start, split, receiver, power } = this.spec.rows;
+    const inRangeUnits = this.channels[LAST_CHANNEL].thresholds.inRangeUnits(bytes);
+    for (let link = start[transmitter], end = split[transmitter]; link < end; link++) {
+      const mode = this.tunedModes[receiver[link]];
+      const isInRange = power[link] >= inRangeUnits;
+      if (mode === RADIO_MODE.listening || !(to === TO_ALL ? isInRange : receiver[link] === to)) continue;
+      this.listener.missed(link, isInRange || mode === RADIO_MODE.down ? MISS_REASONS[mode] : BELOW_SENSITIVITY);
     }
   }
 }

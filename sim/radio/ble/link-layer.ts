@@ -5,9 +5,9 @@ import type { Address } from "../../host.ts";
 import type { EndedReceptions } from "../../net/air/channel-types.ts";
 import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
-import { findLink, longestRow } from "../../net/air/power-rows.ts";
+import { longestRow } from "../../net/air/power-rows.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
-import { frameOutcomeIndex, RECEIVED } from "../../net/frame-outcome.ts";
+import { RECEIVED } from "../../net/frame-outcome.ts";
 import type { StochasticLinkLayer } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
@@ -53,7 +53,7 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
       },
       {
         ended: (from, finished, at, to) => this.onPacketsDecoded(from, finished, at, to),
-        missed: (node, from, why) => this.note(findLink(rows, from, node), frameOutcomeIndex(why)),
+        missed: (link, outcome) => this.note(link, outcome),
       },
     );
     const eventParts = { kernel, channels: this.channels, delayKeys: keysFor("mac-backoff"), queueFrames };
@@ -96,7 +96,7 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
     this.advertiser.clear(node);
     this.channels.setMode(node, RADIO_MODE.down, "receiver-down");
     this.setRadioState(node, POWER_STATE.off);
-    this.clearOutcomes(node);
+    this.outcomes.fill(NO_OUTCOME, this.scannerLinks.start[node], this.scannerLinks.split[node]);
   }
 
   /** Switches the receiver of a node that scans on demand; no effect on other nodes. */
@@ -134,17 +134,12 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
     let count = 0;
     for (let link = start[node]; link < split[node]; link++) {
       const outcome = this.outcomes[link];
+      this.outcomes[link] = NO_OUTCOME;
       if (outcome === NO_OUTCOME || outcome === RECEIVED || !this.accepts(receiver[link], to)) continue;
       lostReceivers[count] = receiver[link];
       lossReasons[count++] = outcome;
     }
     this.parts.listener.frameOutcomes(lostReceivers, node, lossReasons, count);
-    this.clearOutcomes(node);
-  }
-
-  private clearOutcomes(node: number): void {
-    const { start, split } = this.scannerLinks;
-    this.outcomes.fill(NO_OUTCOME, start[node], split[node]);
   }
 
   private onPacketsDecoded(from: number, { nodes, links, outcomes }: EndedReceptions, at: number, to: number): void {

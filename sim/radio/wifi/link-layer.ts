@@ -141,7 +141,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     this.serial[node]++;
     this.mac.clear(node);
     this.stage[node] = STAGE.down;
-    this.mac.air.mode[node] = RADIO_MODE.down;
+    this.mac.switchOff(node, RADIO_MODE.down);
     this.setRadioState(node, POWER_STATE.off);
   }
 
@@ -239,23 +239,21 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   }
 
   private startListening(node: number, stage: number): void {
-    const { mode } = this.mac.air;
     this.serial[node]++;
     this.stage[node] = stage;
-    if (mode[node] === RADIO_MODE.asleep || mode[node] === RADIO_MODE.down) mode[node] = RADIO_MODE.listening;
+    this.mac.switchOn(node);
     if (this.parts.ledger.radio(node) !== POWER_STATE.transmit) this.setRadioState(node, POWER_STATE.listen);
   }
 
   private sleep(node: number): void {
-    const { air } = this.mac;
-    const isReceiving = air.mode[node] === RADIO_MODE.receiving;
+    const isReceiving = this.mac.air.mode[node] === RADIO_MODE.receiving;
     if (this.expectsReply[node] === 1 || this.mac.isActive(node) || isReceiving) {
       this.scheduleStage(node, STAGE.lingering, this.sleepKind, this.spec.lingerUs);
       return;
     }
     this.serial[node]++;
     this.stage[node] = STAGE.asleep;
-    air.mode[node] = RADIO_MODE.asleep;
+    this.mac.switchOff(node, RADIO_MODE.asleep);
     if (this.spec.sleep === "deep") this.isAssociated[node] = 0;
     this.setRadioState(node, this.spec.sleep === "light" ? POWER_STATE.sample : POWER_STATE.off);
   }

@@ -10,6 +10,7 @@ import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import type { EndedReceptions } from "../../net/air/channel-types.ts";
 import { NOT_REPORTED, RADIO_MODE, TO_ALL, type WirelessChannelOptions } from "../../net/air/channel-types.ts";
+import { findLink } from "../../net/air/power-rows.ts";
 import { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import { FRAME_OUTCOMES, type FrameOutcome, RECEIVED } from "../../net/frame-outcome.ts";
 import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../net/transmission-pool.ts";
@@ -48,6 +49,8 @@ export interface WifiMacListener {
 }
 
 const NO_NODE = -1;
+/** Our estimate: searching for a node's link takes as long as visiting this many receivers. */
+const SEARCH_COST = 16;
 
 export class WifiMac {
   readonly air: WirelessChannel;
@@ -57,12 +60,17 @@ export class WifiMac {
   private readonly listener: WifiMacListener;
   /** Per node: whether its first frame is in progress. */
   private readonly isBusy: Uint8Array;
+  /** Per node: the parameters of that frame. */
+  private readonly txParameters: WifiTxParameters[];
   /** Per node: generation counter that invalidates stale events. */
   private readonly serial: Int32Array;
   private readonly missedAcks: Uint8Array;
   private readonly draws: Uint32Array;
   /** Per node: destination of its pending ACK, or {@link NO_NODE}. */
   private readonly ackDestination: Int32Array;
+  /** The nodes whose radio is on, and a scratch buffer for the links to those that listen. */
+  private readonly awake = new Set<number>();
+  private readonly listeningLinks: Int32Array;
   private backoffKeys: RngKeyArray;
   private readonly difsUs: number;
   private readonly ackAirtimeUs: number;
@@ -86,10 +94,12 @@ export class WifiMac {
     );
     this.queues = new TransmissionQueues(nodes, this.pool);
     this.isBusy = new Uint8Array(nodes);
+    this.txParameters = new Array(nodes);
     this.serial = new Int32Array(nodes);
     this.missedAcks = new Uint8Array(nodes);
     this.draws = new Uint32Array(nodes);
     this.ackDestination = new Int32Array(nodes).fill(NO_NODE);
+    this.listeningLinks = new Int32Array(nodes);
     this.backoffKeys = parts.backoffKeys;
     this.difsUs = SIFS_US + 2 * rate.slotUs;
     this.ackAirtimeUs = rate.layer.airtimeUs(ACKNOWLEDGEMENT_BYTES);
@@ -112,6 +122,17 @@ export class WifiMac {
     return this.pool.buffer(bytes);
   }
 
+  /** Turns a node's radio on, unless it is on already. */
+  switchOn(node: number): void {
+    if (!this.awake.has(node)) this.air.mode[node] = RADIO_MODE.listening;
+    this.awake.add(node);
+  }
+
+  switchOff(node: number, mode: typeof RADIO_MODE.asleep | typeof RADIO_MODE.down): void {
+    this.air.mode[node] = mode;
+    this.awake.delete(node);
+  }
+
   /** The node's next frame, if any. */
   first(node: number): { readonly to: number; readonly frame: Uint8Array } | undefined {
     const index = this.queues.first(node);
@@ -125,13 +146,14 @@ export class WifiMac {
       this.listener.sendEnded(node, token, "dropped");
       return;
     }
-    const retries = to === TO_ALL ? 0 : this.parts.txParametersOf(to, frame).retries;
-    this.queues.push(node, this.pool.allocate(node, to, frame, token, retries));
+    this.queues.push(node, this.pool.allocate(node, to, frame, token, 0));
   }
 
   /** Starts on the first frame, if the node is idle and has one. The radio must be on. */
   proceed(node: number): void {
     if (this.isBusy[node] === 1 || this.queues.first(node) === NO_TRANSMISSION) return;
+    const { to, frame } = this.pool.at(this.queues.first(node));
+    this.txParameters[node] = this.parts.txParametersOf(to, frame);
     this.missedAcks[node] = 0;
     this.isBusy[node] = 1;
     this.backOff(node);
@@ -160,7 +182,7 @@ export class WifiMac {
 
   private backOff(node: number): void {
     const { kernel, rate } = this.parts;
-    const doublings = this.txParametersOf(node).backsOff ? this.missedAcks[node] : 0;
+    const doublings = this.txParameters[node].backsOff ? this.missedAcks[node] : 0;
     const window = Math.min(CW_MAX, ((rate.window + 1) << doublings) - 1);
     const waitUs = rate.slotUs * uniformBelow(this.backoffKeys.at(node), this.draws[node]++, window + 1);
     this.air.beginCca(node, waitUs);
@@ -175,20 +197,32 @@ export class WifiMac {
 
   private transmit(node: number): void {
     const { to, frame } = this.pool.at(this.queues.first(node));
-    const { bytes } = this.txParametersOf(node);
+    const { bytes } = this.txParameters[node];
     const airtimeUs = this.parts.rate.layer.airtimeUs(bytes);
     const serial = this.serial[node];
     this.listener.setTransmitting(node, true);
     // The battery may have run out.
     if (serial !== this.serial[node]) return;
     this.listener.frameOnAir(node, airtimeUs, bytes, to, frame);
-    this.air.begin(node, bytes, to);
+    this.beginFrame(node, bytes, to);
     this.parts.kernel.after(airtimeUs, node, this.endKind, ++this.serial[node]);
   }
 
-  private txParametersOf(node: number): WifiTxParameters {
-    const { to, frame } = this.pool.at(this.queues.first(node));
-    return this.parts.txParametersOf(to, frame);
+  /** Most devices sleep, so a frame for a listening node visits only the radios that are on, instead of all in range. */
+  private beginFrame(node: number, bytes: number, to: number): void {
+    const { air, awake, listeningLinks } = this;
+    const { rows, mode } = air;
+    const areFewAwake = awake.size * SEARCH_COST < rows.split[node] - rows.start[node];
+    if (!areFewAwake || to === TO_ALL || mode[to] !== RADIO_MODE.listening) {
+      air.begin(node, bytes, to);
+      return;
+    }
+    let count = 0;
+    for (const other of awake) {
+      const link = other !== node && mode[other] === RADIO_MODE.listening ? findLink(rows, node, other) : -1;
+      if (link >= 0) listeningLinks[count++] = link;
+    }
+    air.beginAmong(node, bytes, to, listeningLinks, count);
   }
 
   private end(node: number): void {
@@ -242,7 +276,7 @@ export class WifiMac {
     this.listener.setTransmitting(node, true);
     if (this.ackDestination[node] === NO_NODE) return;
     this.listener.frameOnAir(node, this.ackAirtimeUs, ACKNOWLEDGEMENT_BYTES, to, NO_BYTES);
-    this.air.begin(node, ACKNOWLEDGEMENT_BYTES, to);
+    this.beginFrame(node, ACKNOWLEDGEMENT_BYTES, to);
     this.parts.kernel.after(this.ackAirtimeUs, node, this.ackSentKind);
   }
 
@@ -262,8 +296,7 @@ export class WifiMac {
   }
 
   private onAckTimeout(node: number): void {
-    const { retriesLeft } = this.pool.at(this.queues.first(node));
-    if (this.missedAcks[node] >= retriesLeft) {
+    if (this.missedAcks[node] >= this.txParameters[node].retries) {
       this.drop(node, "no-acknowledgement");
       this.listener.onReady(node);
       return;

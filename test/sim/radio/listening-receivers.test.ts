@@ -1,0 +1,49 @@
+/** Bluetooth LE and Wi-Fi visit only the receivers that listen, which must give the same results as visiting all in range. */
+import { readFileSync } from "node:fs";
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { WirelessChannel } from "../../../sim/net/air/wireless-channel.ts";
+import { runText } from "../../support/scenarios.ts";
+
+const OUTAGE = "faults=[{ who: gateways, at: 8 s, for: 3 s }]";
+const { begin, beginAmong } = WirelessChannel.prototype;
+
+function runBench(name: string, set: readonly string[]) {
+  return runText(readFileSync(new URL(`../../bench/${name}.yaml`, import.meta.url), "utf8"), set).protocols;
+}
+
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+describe("Wi-Fi", () => {
+  const set = ["nodes.count=100", "duration=20s", "sensor.every=2s", "radio.sleep=light", OUTAGE];
+
+  it("gives the same result as a channel that visits the sleeping devices too", () => {
+    const spy = vi.spyOn(WirelessChannel.prototype, "beginAmong");
+    const { mqtt } = runBench("wifi", set);
+    expect(spy.mock.calls.length).toBeGreaterThan(mqtt.metrics.framesOnAir / 2);
+    spy.mockImplementation(begin);
+    expect(runBench("wifi", set).mqtt).toEqual(mqtt);
+    // Broken twin: one listener is left out.
+    spy.mockImplementation(function (this: WirelessChannel, from, bytes, to, links, count) {
+      beginAmong.call(this, from, bytes, to, links, Math.max(0, count - 1));
+    });
+    expect(runBench("wifi", set).mqtt.digest).not.toBe(mqtt.digest);
+  });
+});
+
+// The digests are those of e3ed044f, whose channel visits every scanner. They cover each frame's outcome at each receiver.
+describe("Bluetooth LE", () => {
+  const small = ["nodes.count=40", "nodes.placement.columns=8", "duration=20s"];
+
+  it.each([
+    ["an outage", ["sensor.every=5s", OUTAGE], "a69521713b772129"],
+    [
+      "scan gaps and link loss",
+      ["nodes.placement.spacing=8m", "radio.scanWindow=20ms", "channel.loss=0.1"],
+      "ed29adc2547fa025",
+    ],
+  ])("keeps the digest of a mesh with %s", (_, set, digest) => {
+    expect(runBench("bluetooth-mesh", [...small, ...set])["bluetooth-mesh"].digest).toBe(digest);
+  });
+});

@@ -31,9 +31,9 @@ interface QueuedMessage {
   readonly to?: Address;
   readonly isRelayed: boolean;
   readonly intervalUs: number;
-  readonly left: number;
+  left: number;
   /** Remaining advertiser occupancy after the timer expires, µs. */
-  readonly heldUs: number;
+  heldUs: number;
 }
 
 export class AdvertisingBearer {
@@ -46,7 +46,7 @@ export class AdvertisingBearer {
     this.#host = host;
     this.#buffers = buffers;
     this.#processingUs = processing;
-    this.#queue = [...((state as unknown as readonly QueuedMessage[] | undefined) ?? [])];
+    this.#queue = ((state as unknown as readonly QueuedMessage[] | undefined) ?? []).map((message) => ({ ...message }));
   }
 
   start(): void {
@@ -61,14 +61,15 @@ export class AdvertisingBearer {
     if (this.#queue.length >= this.#buffers) return false;
     const intervalUs = Math.max(MIN_INTERVAL_US, interval);
     const heldUs = this.#processingUs + intervalUs + times * (intervalUs + ADV_DELAY_MAX_US);
-    this.#queue.push({ frame, ...(to !== undefined && { to }), isRelayed, intervalUs, left: times, heldUs });
+    const message = { frame, isRelayed, intervalUs, left: times, heldUs };
+    this.#queue.push(to === undefined ? message : { ...message, to });
     if (this.#queue.length === 1) this.#begin(this.#queue[0]!);
     return true;
   }
 
   /** Runs the next advertising event or starts the next message. Returns the frame sent, if any. */
   onTimer(): Uint8Array | undefined {
-    const [head] = this.#queue;
+    const head = this.#queue[0];
     if (head === undefined) return undefined;
     if (head.left > 0) {
       if (head.to === undefined) this.#host.broadcast(head.frame, 0);
@@ -84,7 +85,7 @@ export class AdvertisingBearer {
   }
 
   snapshot(): PlainData {
-    return [...this.#queue] as unknown as PlainData;
+    return this.#queue.map((message) => ({ ...message })) as unknown as PlainData;
   }
 
   #begin(head: QueuedMessage): void {
@@ -92,7 +93,8 @@ export class AdvertisingBearer {
   }
 
   #wait(head: QueuedMessage, remaining: number, delayUs: number): void {
-    this.#queue[0] = { ...head, left: remaining, heldUs: head.heldUs - Math.floor(delayUs) };
+    head.left = remaining;
+    head.heldUs -= Math.floor(delayUs);
     this.#host.setTimer(BEARER_TIMER, Math.floor(delayUs));
   }
 }

@@ -19,7 +19,7 @@ import {
   type TransmitSettings,
 } from "./advertising-bearer.ts";
 import { Friend, LowPowerNode, POLL_TIMER, RESPONSE_TIMER } from "./friendship.ts";
-import { decodePacket, decodePoll, encodePacket, isUpdate, type MeshPacket } from "./packet.ts";
+import { decodePacket, decodePoll, encodePacket, encodeRelayed, isUpdate, type MeshPacket } from "./packet.ts";
 
 /** Configuration shared by all nodes. */
 export interface BluetoothMeshConfig extends AdvertiserSettings {
@@ -181,7 +181,7 @@ export class BluetoothMeshNode extends BaseNode {
   #relay(packet: MeshPacket): void {
     // Messages with TTL 1 are delivered but not relayed.
     if (packet.ttl < 2) this.#host.note("ttl-expired");
-    else if (!this.#bearer.add(encodePacket({ ...packet, ttl: packet.ttl - 1 }), this.#network.relayTransmit, true))
+    else if (!this.#bearer.add(encodeRelayed(packet), this.#network.relayTransmit, true))
       this.#host.note("crowded-out");
   }
 }

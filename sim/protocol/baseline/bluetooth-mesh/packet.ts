@@ -46,14 +46,16 @@ export interface MeshPacket extends MeshReading {
   readonly identity: string;
 }
 
+/** A view of each new frame's own buffer would cost more than the copy from here. */
+const scratch = new Uint8Array(PACKET_BYTES);
+const scratchView = new DataView(scratch.buffer);
+
 export function encodePacket({ from, sequence, ttl, timeS, value }: MeshReading): Uint8Array {
-  const bytes = new Uint8Array(PACKET_BYTES);
-  const view = new DataView(bytes.buffer);
-  view.setUint32(1, ((ttl << 24) | (sequence % SEQUENCE_MODULUS)) >>> 0);
-  view.setUint16(5, from);
-  view.setUint32(PAYLOAD_OFFSET, timeS);
-  view.setFloat32(PAYLOAD_OFFSET + 4, value);
-  return bytes;
+  scratchView.setUint32(1, ((ttl << 24) | (sequence % SEQUENCE_MODULUS)) >>> 0);
+  scratchView.setUint16(5, from);
+  scratchView.setUint32(PAYLOAD_OFFSET, timeS);
+  scratchView.setFloat32(PAYLOAD_OFFSET + 4, value);
+  return scratch.slice();
 }
 
 function decode(frame: Uint8Array): MeshPacket {
@@ -72,6 +74,14 @@ const memo = new DecodeCache(decode, EventError);
 /** Decodes a frame; `undefined` if malformed. Cached per frame, whose bytes must not change. */
 export function decodePacket(frame: Uint8Array): MeshPacket | undefined {
   return memo.tryDecode(frame);
+}
+
+/** Encodes a relay's copy of a packet, whose TTL is one less. Its receivers need not decode it. */
+export function encodeRelayed({ from, sequence, ttl, timeS, value, identity }: MeshPacket): Uint8Array {
+  const packet = { from, sequence, ttl: ttl - 1, timeS, value, identity };
+  const frame = encodePacket(packet);
+  memo.prime(frame, packet);
+  return frame;
 }
 
 /**

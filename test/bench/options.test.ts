@@ -40,6 +40,8 @@ const WRONG: readonly (readonly [bench: string, words: readonly string[], senten
   ["ieee802154", ["400"], "Unexpected argument '400'"],
   ["scale", ["--medium", "radios"], "--medium: found radios, expected radio or links."],
   ["scale", ["--minutes", "ten"], "--minutes: found ten, expected a number of at least 1."],
+  ["campus", ["--nodes", "100,many"], "--nodes: found many, expected a whole number of at least 1."],
+  ["campus", ["--protocol", "ftp"], "--protocol: found ftp, expected mqtt or "],
   ["lora-town", ["--protocol", "lorawan"], "--protocol: found lorawan, expected meshtastic or meshcore."],
   ["memory", ["--nodes", "many"], "--nodes: found many, expected a whole number of at least 1."],
   ["memory", ["--protocol", "coap"], "--protocol: found coap, expected mqtt or mqtt-deadband or "],

@@ -1,4 +1,5 @@
 /** `resonance sweep`: runs protocols over many settings and seeds, and prints the conclusion with its uncertainty. */
+import { availableParallelism } from "node:os";
 import { basename, extname, join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
@@ -7,6 +8,7 @@ import { count } from "../../reports/number-format.ts";
 import { displayWidth, truncate } from "../../reports/terminal-text.ts";
 import type { FolderSweepOptions } from "../features/sweep/index.ts";
 import type { SweepProgress } from "../study/progress.ts";
+import { beginSweepThread } from "./early-thread.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
 import { backend, changesOf, file, intFlag, json, listFlag, optional, switchFlag, textFlag, withLog } from "./flags.ts";
@@ -70,6 +72,7 @@ export const sweep = Command.make(
       return yield* wrongInput(
         `--metric, --format and --full do not apply with ${flags.json ? "--json" : "--shard"}: run \`resonance report\` on the finished folder.`,
       );
+    if ((flags.seeds ?? 1) > 1 && (flags.workers ?? availableParallelism()) > 1) beginSweepThread();
     const folder = flags.out ?? join("out", `sweep-${basename(flags.file, extname(flags.file))}`);
     const set = yield* changesOf(flags, "sweep");
     const request = { file: flags.file, seed: flags.seed, set, seeds: flags.seeds, flip: flags.flip };

@@ -113,7 +113,7 @@ export class JobQueue {
   }
 
   #readBacklog(seedIndex: number): Backlog {
-    const { missing, shard = { part: 1, of: 1 } } = this.#options;
+    const { missing, workers, shard = { part: 1, of: 1 } } = this.#options;
     const backlog: Backlog = { waiting: [], pending: new Set(), otherShards: 0 };
     if (this.#options.doneBySeed[seedIndex] === this.#options.arms) return backlog;
     for (const job of missing(this.#seeds[seedIndex]!)) {
@@ -122,6 +122,29 @@ export class JobQueue {
         for (const { key } of job.arms) backlog.pending.add(key);
       } else backlog.otherShards += job.arms.length;
     }
+    if (this.#maySplit(seedIndex)) return { ...backlog, waiting: splitJobs(backlog.waiting, workers) };
     return backlog;
   }
+
+  /**
+   * The last jobs are split, so that no worker idles while another finishes. The seed that provides a World's warnings and assumptions
+   * stays whole, as these depend on a job's arms.
+   */
+  #maySplit(seedIndex: number): boolean {
+    const { eliminates, shard } = this.#options;
+    if (eliminates || shard !== undefined || seedIndex < this.#seeds.length - 1) return false;
+    const [first, last] = [this.#seeds[0]!, this.#seeds[seedIndex]!];
+    return first.length === last.length ? first < last : first.length < last.length;
+  }
+}
+
+/** Splits jobs until there are enough for all workers. Arms are dealt out in turn, since neighbours tend to cost the same. */
+function splitJobs(jobs: readonly Job[], workers: number): Job[] {
+  return jobs.flatMap((job) => {
+    const parts = Math.min(job.arms.length, Math.ceil(workers / jobs.length));
+    return Array.from({ length: parts }, (_, part) => ({
+      ...job,
+      arms: job.arms.filter((_, i) => i % parts === part),
+    }));
+  });
 }

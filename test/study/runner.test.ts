@@ -87,3 +87,22 @@ it("passes on the error of a callback and cancels the running jobs", async () =>
   await expect(run(fakeExecutor(2, [0, 5]), { isEnough }, cache)).rejects.toThrow("broken rule");
   expect(cache.size).toBe(ARMS.length);
 });
+
+it.each([
+  [["1", "1/2", "1/3"], 3, ["abcd", "abcd", "ad", "b", "c"]],
+  [["1", "1/2"], 1, ["abcd", "abcd"]],
+  // These last seeds provide the warnings and assumptions.
+  [["1"], 2, ["abcd"]],
+  [["yard", "hall"], 2, ["abcd", "abcd"]],
+])("splits the last of the seeds %j among %i workers", async (seeds, workers, expected) => {
+  const { run } = fakeExecutor(workers);
+  const jobs = [];
+  const record = (job, signal) => {
+    jobs.push(job.arms.map(({ key }) => key).join(""));
+    return run(job, signal);
+  };
+  const few = { ...plan, seeds };
+  const outcome = await runStudy(few, { store: new MemoryStore(few), executor: { workers, run: record } });
+  expect(jobs).toEqual(expected);
+  expect(outcome).toMatchObject({ isWhole: true, simulated: seeds.length * ARMS.length });
+});

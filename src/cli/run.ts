@@ -73,12 +73,14 @@ const saveAt = textFlag(
   'With --out: also save a checkpoint at this simulated time, e.g. "2 h", to resume or fork it from',
 );
 
+const workers = intFlag("workers", "number", "Most protocols to simulate in parallel (default: one per core)");
+
 const outputs = { out, withLog, saveAt, full, json, markdown };
 const changes = { seed, set };
 
 export const run = Command.make(
   "run",
-  { file, cell, only, ...changes, backend, faults, ...outputs, ...diagnosticFlags },
+  { file, cell, only, ...changes, backend, faults, workers, ...outputs, ...diagnosticFlags },
   (options) => runScenario(options),
 ).pipe(Command.withDescription("Run a scenario once: every protocol on the same network, data and seed"));
 
@@ -105,6 +107,7 @@ interface RunFlagValues extends FlagValues<typeof changes & typeof outputs & typ
   readonly only?: string | undefined;
   readonly backend?: Backend | undefined;
   readonly faults?: boolean;
+  readonly workers?: number | undefined;
 }
 
 /** The first contradiction among the flags, if any. */
@@ -115,6 +118,7 @@ function findFlagError(flags: RunFlagValues): string | undefined {
   if (trace && out === undefined) return "--trace needs --out FOLDER for the trace.";
   if (!(traceLimit >= 1 && traceLimit <= TRACE_ROWS_MAX))
     return `--trace-limit: found ${traceLimit}, expected a whole number from 1 to ${TRACE_ROWS_MAX}.`;
+  if ((flags.workers ?? 1) < 1) return "--workers must be at least 1.";
   if (flags.json && flags.markdown) return "--json and --markdown cannot be combined.";
   if (flags.saveAt !== undefined && out === undefined) return "--save-at needs --out.";
   return flags.withLog && out === undefined ? "--with-log needs --out." : undefined;
@@ -137,6 +141,7 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
     trace: flags.trace ? { rows: flags.traceLimit ?? TRACE_ROWS, fromUs } : undefined,
     isChecked: flags.check,
     isProfiled: flags.profile,
+    workers: flags.workers,
   };
   const form = flags.json ? "json" : flags.markdown ? "markdown" : flags.full ? "full" : "short";
   // Loaded before simulating: by the end of a long run the program on disk may have changed or gone.

@@ -133,7 +133,8 @@ export function* runProtocol(
   const outages = (node: number) => depletion.outages.of(node);
   const input = { ...audience, nodes, durationUs, warmupUs, signsOfLife: one.heartbeats, diedUs, outages };
   const evaluation = evaluateEstimates(estimates, input);
-  if (collector !== undefined) tabulation?.add(one.name, world, { record, collector, evaluation, coherence });
+  if (collector !== undefined)
+    tabulation?.add(one.name, world, { record, collector, evaluation, estimates, coherence });
   const firstBattery = built.roles && findFirstDepleted(world, built.roles, record.baseline);
   return {
     result: {

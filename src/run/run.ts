@@ -13,7 +13,7 @@ import { describeFaults } from "./common-faults/fault-descriptions.ts";
 import { checkExpectations } from "./expect/check.ts";
 import { parseExpectations } from "./expect/parse-expectation.ts";
 import { idleListeningWarnings } from "./metrics/idle-listening-warning.ts";
-import type { ProtocolRunOptions } from "./protocol-run.ts";
+import type { ProtocolOutcome, ProtocolRunOptions } from "./protocol-run.ts";
 import { runProtocol } from "./protocol-run.ts";
 import { referenceValues } from "./reference-values.ts";
 import type { ProtocolResult, RunResult } from "./result.ts";
@@ -23,7 +23,7 @@ import { decisiveSettings } from "./setup/decisive-settings.ts";
 import type { FileTexts } from "./setup/file-texts.ts";
 import { SetupError } from "./setup/setup-error.ts";
 import { mapYields, SLICES } from "./slices.ts";
-import { Tabulation } from "./tables/run-tables.ts";
+import { type TabulatedProtocol, Tabulation } from "./tables/run-tables.ts";
 import type { RunTables } from "./tables/table-schemas.ts";
 import { VERSION } from "./version.ts";
 
@@ -104,12 +104,20 @@ export interface Progress {
   readonly done: number;
 }
 
+/** The outcome of a protocol that ran in another thread. */
+export interface DelegatedOutcome extends ProtocolOutcome {
+  /** Present if tables are collected. */
+  readonly tabulated?: TabulatedProtocol | undefined;
+}
+
 /** Optional outputs and checks. None affects the run. */
 export interface RunOptions extends Pick<ProtocolRunOptions, "instruments" | "marks" | "isChecked"> {
   /** Creates additional observers for each protocol. */
   readonly observers?: (protocol: string, built: BuiltScenario) => readonly Observer[];
   /** Whether to collect tables. */
   readonly tables?: boolean;
+  /** Waits for a protocol that runs in another thread, yielding its fraction done. Returns `undefined` if it is to run here. */
+  readonly delegated?: (protocol: string) => Generator<number, DelegatedOutcome | undefined>;
 }
 
 interface ForkedRunOptions extends RunOptions {
@@ -156,7 +164,7 @@ export function* runStepwise(
  * @throws SetupError if a mark lies outside the run
  */
 export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Generator<Progress, RunOutput> {
-  const { observers, tables, instruments, marks = [], isChecked } = options;
+  const { observers, tables, delegated, instruments, marks = [], isChecked } = options;
   yield { protocol: built.protocols[0].name, done: 0 };
   for (const { atUs } of marks) checkInstant(atUs, built.world.durationUs);
   const tabulation = tables === true ? new Tabulation(built, SLICES) : undefined;
@@ -164,12 +172,16 @@ export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Gener
   const warnings: string[] = [];
   for (const one of built.protocols) {
     const doneBefore = results.length / built.protocols.length;
-    const extraObservers = observers?.(one.name, built) ?? [];
-    const steps = runProtocol(built, one, { observers: extraObservers, tabulation, instruments, marks, isChecked });
-    const outcome = yield* mapYields(steps, (fraction) => ({
+    const toProgress = (fraction: number) => ({
       protocol: one.name,
       done: doneBefore + fraction / built.protocols.length,
-    }));
+    });
+    let outcome = delegated && (yield* mapYields(delegated(one.name), toProgress));
+    if (outcome === undefined) {
+      const extraObservers = observers?.(one.name, built) ?? [];
+      const steps = runProtocol(built, one, { observers: extraObservers, tabulation, instruments, marks, isChecked });
+      outcome = yield* mapYields(steps, toProgress);
+    } else if (outcome.tabulated) tabulation?.append(one.name, outcome.tabulated);
     results.push([one.name, outcome.result]);
     warnings.push(...outcome.warnings);
   }

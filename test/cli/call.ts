@@ -70,7 +70,9 @@ const threadFor = (): Thread =>
       import("../../src/features/run/page-job.ts"),
       import("../../src/features/run/run-job.ts"),
     ]);
-    await doJob(Object.assign({}, ...features), job, post);
+    const jobs = Object.assign({}, ...features);
+    const runScenarioJob = (input: object, onStage: unknown) => jobs.runScenarioJob({ ...input, workers: 1 }, onStage);
+    await doJob({ ...jobs, runScenarioJob }, job, post);
   });
 
 function codeOf(exit: Exit.Exit<void, Failure>): number {

@@ -60,7 +60,10 @@ export async function checkSweepBackend(source: Source): Promise<void> {
   if (encoders.some(({ backend }) => backend === "native")) await onBackend("native", async () => {});
 }
 
-function neuralEncoders({ settings }: Scenario): readonly { readonly path: string; readonly backend: Backend }[] {
+/** The neural encoders that a scenario names. */
+export function neuralEncoders({
+  settings,
+}: Scenario): readonly { readonly path: string; readonly backend: Backend }[] {
   const perProtocol = Object.entries(settings.protocols).map(([name, { encoder }]) => ({
     path: `protocols.${name}.encoder`,
     encoder,

@@ -5,6 +5,7 @@ import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts"
 import type { RunResult } from "../../run/result.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
 import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
+import type { Study } from "../../study/study.ts";
 import { faultVariation, impactsOn, planFaults } from "../../study/variations/faults.ts";
 import { type OpenedRun, scenarioRun } from "./opened-run.ts";
 
@@ -13,17 +14,19 @@ import { type OpenedRun, scenarioRun } from "./opened-run.ts";
  * @param result the baseline without these faults
  * @param simulate runs a simulation to completion
  */
-export function runWithFaults(
+export async function runWithFaults(
   { parts: [{ opened, request }] }: OpenedRun,
   result: RunResult,
-  simulate: (run: OpenedRun) => RunResult,
-): FaultImpactReport {
+  simulate: (run: OpenedRun) => RunResult | Promise<RunResult>,
+): Promise<FaultImpactReport> {
   const study = runAsStudy(result);
   const { faults, network } = planFaults(study, opened.scenario, opened.text);
-  const results = faults.map((fault) => {
+  const results: Study[] = [];
+  for (const fault of faults) {
     const { path, value } = faultVariation(fault, opened.scenario);
-    return runAsStudy(simulate(scenarioRun({ ...request, set: [...request.set, formatAssignment(path, value)] })));
-  });
+    const run = scenarioRun({ ...request, set: [...request.set, formatAssignment(path, value)] });
+    results.push(runAsStudy(await simulate(run)));
+  }
   const names = namedProtocols(study.arms);
   const protocols = study.arms.map((arm) => ({
     id: arm.id,

@@ -13,9 +13,10 @@ import { formatMessageSummary } from "../draft/text-log-summary.ts";
 import { runWithFaults } from "./fault-runs.ts";
 import { ignoredSectionNotes, type OpenedRun, scenarioRun } from "./opened-run.ts";
 import type { PageOptions } from "./page-files.ts";
+import { simulateInParallel } from "./parallel-run.ts";
 import { profileText } from "./profile-text.ts";
 import { resumeRun } from "./resumed-run.ts";
-import { type SimulationOutput, simulateWithProgress, withRunErrors } from "./simulation.ts";
+import { type SimulationOutput, throwRunError } from "./simulation.ts";
 
 export interface RunJob {
   readonly request: Request;
@@ -34,6 +35,8 @@ export interface RunJob {
   /** Whether to check invariants. */
   readonly isChecked?: boolean;
   readonly isProfiled?: boolean;
+  /** Most protocols to simulate at a time. Default: one per core. */
+  readonly workers?: number | undefined;
 }
 
 export interface RunOutcome {
@@ -57,16 +60,17 @@ export async function runScenarioJob(job: RunJob, onStage: OnStage): Promise<Run
   const buildFiles = folder === undefined ? undefined : await loadFolderWriter(folder, { withLog }, onStage);
   const instruments = await createInstruments(job);
   const run = resume === undefined ? scenarioRun(request) : resumeRun(request, resume.isFresh);
-  const simulated = withRunErrors(run, () => {
-    const output = simulateWithProgress(
-      run,
-      { tables: folder !== undefined, instruments, saveAtUs, isChecked },
-      onStage,
-    );
+  // Traces, profiles and checkpoints are collected in this thread.
+  const isInstrumented = job.trace !== undefined || job.isProfiled || saveAtUs !== undefined || resume !== undefined;
+  const threads = { workers: isInstrumented ? 1 : job.workers };
+  const simulate = async () => {
+    const options = { tables: folder !== undefined, instruments, saveAtUs, isChecked };
+    const output = await simulateInParallel(run, options, onStage, threads);
     if (!job.withFaults) return output;
-    const broken = runWithFaults(run, output.result, (other) => simulateWithProgress(other, {}, onStage).result);
-    return { ...output, result: { ...output.result, broken } };
-  });
+    const repeat = async (other: OpenedRun) => (await simulateInParallel(other, {}, onStage, threads)).result;
+    return { ...output, result: { ...output.result, broken: await runWithFaults(run, output.result, repeat) } };
+  };
+  const simulated = await simulate().catch((error) => throwRunError(run, error));
   const files = await buildFiles?.(run, simulated);
   return {
     result: simulated.result,

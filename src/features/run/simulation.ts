@@ -6,7 +6,7 @@ import { type Checkpoint, CheckpointError, verifyCheckpoint } from "../../run/ch
 import { buildForked } from "../../run/checkpoint/fork.ts";
 import { InputError } from "../../run/input-error.ts";
 import type { DigestMark } from "../../run/protocol-run.ts";
-import { type Progress, type RunOutput, runStepwise } from "../../run/run.ts";
+import { type Progress, type RunOptions, type RunOutput, runStepwise } from "../../run/run.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { Instruments } from "../../run/trace/instruments.ts";
 import { VERSION } from "../../run/version.ts";
@@ -14,7 +14,7 @@ import type { OnStage } from "../command-result.ts";
 import { type OpenedRun, openRun, runFileTexts, runForks } from "./opened-run.ts";
 
 /** Optional outputs and checks. None affects the run. */
-export interface SimulationOptions {
+export interface SimulationOptions extends Pick<RunOptions, "delegated"> {
   readonly tables?: boolean;
   /** Trace and profile. */
   readonly instruments?: Instruments;
@@ -85,25 +85,33 @@ export function simulateWithProgress(run: OpenedRun, options: SimulationOptions,
   const { nodes, protocols } = run.parts[0].opened.scenario.settings;
   onStage({ name: "building", nodes: nodes.count });
   const names = Object.keys(protocols);
-  return runToEnd(simulation(run, options), ({ protocol: name, done }) => {
-    const protocol = {
-      name,
-      done: Math.min(1, done * names.length - names.indexOf(name)),
-      isLast: name === names.at(-1),
-    };
-    onStage({ name: "simulating", done, protocol });
-  });
+  return runToEnd(simulation(run, options), (progress) => onStage(toStage(names, progress)));
 }
 
-/** Runs work on a run, and locates set-up errors and errors of user code in its scenario. */
-export function withRunErrors<A>({ parts }: OpenedRun, work: () => A): A {
+/** @param names of all the run's protocols */
+export function toStage(names: readonly string[], { protocol: name, done }: Progress) {
+  const protocol = {
+    name,
+    done: Math.min(1, done * names.length - names.indexOf(name)),
+    isLast: name === names.at(-1),
+  };
+  return { name: "simulating", done, protocol } as const;
+}
+
+/** Runs work on a run, and locates its errors with {@link throwRunError}. */
+export function withRunErrors<A>(run: OpenedRun, work: () => A): A {
   try {
     return work();
   } catch (error) {
-    if (error instanceof InputError || error instanceof CheckpointError) throw error;
-    const { request, opened } = parts.at(-1)!;
-    throw new ScenarioError([setupProblem(request, opened.scenario, error)]);
+    return throwRunError(run, error);
   }
+}
+
+/** Rethrows an error; set-up errors and errors of user code are located in the run's scenario. */
+export function throwRunError({ parts }: OpenedRun, error: unknown): never {
+  if (error instanceof InputError || error instanceof CheckpointError) throw error;
+  const { request, opened } = parts.at(-1)!;
+  throw new ScenarioError([setupProblem(request, opened.scenario, error)]);
 }
 
 /**

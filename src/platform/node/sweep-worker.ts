@@ -1,14 +1,15 @@
-/** Worker thread of a sweep: answers each job with its results. */
+/** Worker thread of the pool: answers each job with its results. */
 import { parentPort } from "node:worker_threads";
 import { codeIdentity } from "../../bundle/code-identity.ts";
 import type { SweepJob } from "../../study/job.ts";
+import { type ProtocolJob, simulateProtocol } from "./protocol-job.ts";
 import { simulateJob } from "./simulate-job.ts";
 import { setLoading } from "./thread.ts";
 
 const code = await codeIdentity();
 setLoading(false);
 
-parentPort?.on("message", (job: SweepJob) => {
+parentPort?.on("message", (job: SweepJob | ProtocolJob) => {
   if (job.code !== code) throw new Error("the program has changed since the sweep began: restart the sweep");
-  parentPort?.postMessage(simulateJob(job));
+  parentPort?.postMessage("arms" in job ? simulateJob(job) : simulateProtocol(job));
 });

@@ -1,7 +1,8 @@
-/** Runs a study's jobs in worker threads, which are reused so that each loads the code only once. */
+/** Runs a study's jobs or a run's protocols in worker threads, which are reused so that each loads the code only once. */
 import type { Worker } from "node:worker_threads";
 import { MS_PER_S } from "../../../models/base/units.ts";
 import { failedJob, type JobResult, type SweepJob } from "../../study/job.ts";
+import type { ProtocolJob } from "./protocol-job.ts";
 import { SWEEP_WORKER, startThread } from "./thread.ts";
 
 export type PoolThread = Pick<Worker, "on" | "off" | "postMessage" | "terminate">;
@@ -12,27 +13,32 @@ export const poolThreads = { begin: (): PoolThread => startThread(SWEEP_WORKER) 
 export class ThreadPool {
   readonly #idle: PoolThread[] = [];
 
-  /** Runs a job in an idle or new thread. If the thread dies, the job's simulations fail; an abort terminates it. */
-  run(job: SweepJob, signal: AbortSignal): Promise<readonly JobResult[]> {
-    const thread = this.#idle.pop() ?? poolThreads.begin();
+  /** Runs a study's job. If its thread dies, its simulations fail; if it is aborted, it has no results. */
+  async run(job: SweepJob, signal: AbortSignal): Promise<readonly JobResult[]> {
     const startMs = performance.now();
+    const answer = await this.call<readonly JobResult[]>(job, signal);
+    if (!(answer instanceof Error)) return answer;
+    const tookS = (performance.now() - startMs) / MS_PER_S;
+    return signal.aborted ? [] : [failedJob(job, tookS, `the worker could not finish: ${answer.message}`)];
+  }
+
+  /** Runs a job in an idle or new thread. Resolves to an error if the thread dies; an abort terminates it. */
+  call<Answer>(job: SweepJob | ProtocolJob, signal: AbortSignal): Promise<Answer | Error> {
+    const thread = this.#idle.pop() ?? poolThreads.begin();
     return new Promise((resolve) => {
       const terminate = (): void => void thread.terminate();
-      const settle = (results: readonly JobResult[]): void => {
+      const settle = (answer: Answer | Error): void => {
         thread.off("message", onMessage).off("error", onDeath).off("exit", onDeath);
         signal.removeEventListener("abort", terminate);
-        resolve(results);
+        resolve(answer);
       };
-      const onMessage = (results: readonly JobResult[]): void => {
+      const onMessage = (answer: Answer): void => {
         if (signal.aborted) return; // the thread is about to exit
         this.#idle.push(thread);
-        settle(results);
+        settle(answer);
       };
-      const onDeath = (cause: Error | number): void => {
-        const reason = cause instanceof Error ? cause.message : `it ended early (${cause})`;
-        const tookS = (performance.now() - startMs) / MS_PER_S;
-        settle(signal.aborted ? [] : [failedJob(job, tookS, `the worker could not finish: ${reason}`)]);
-      };
+      const onDeath = (cause: Error | number): void =>
+        settle(cause instanceof Error ? cause : new Error(`it ended early (${cause})`));
       thread.on("message", onMessage).on("error", onDeath).on("exit", onDeath);
       signal.addEventListener("abort", terminate);
       thread.postMessage(job);

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Worker, workerData } from "node:worker_threads";
 import { bundledOrSource } from "../../bundle/bundled.mjs";
 
-/** The program of a sweep's threads. Like this file, it is TypeScript in a clone and JavaScript in a bundle. */
+/** The program of the pool's threads. Like this file, it is TypeScript in a clone and JavaScript in a bundle. */
 export const SWEEP_WORKER = import.meta.url.endsWith(".ts")
   ? bundledOrSource("src/platform/node/sweep-worker.ts")
   : new URL("./sweep-worker.js", import.meta.url);
@@ -14,9 +14,13 @@ export const SWEEP_WORKER = import.meta.url.endsWith(".ts")
 /** Polling interval, and the time after which a thread is terminated regardless. Our choices. */
 const POLL_MS = 5;
 const TIMEOUT_MS = 10_000;
-/** Thread states, in shared memory. */
-const LOADING = 0;
-const READY = 1;
+/** A thread's shared memory: whether it is ready, and how many of the threads that it started are not. */
+const IS_READY = 0;
+const CHILDREN_LOADING = 1;
+const STATE_BYTES = 2 * Int32Array.BYTES_PER_ELEMENT;
+
+/** Of this thread and of its parent; the main thread has none. */
+const shared = (workerData ?? {}) as { readonly state?: Int32Array; readonly parentState?: Int32Array };
 
 const running = new Set<Worker>();
 /** Prestarted, unclaimed threads by program. */
@@ -45,15 +49,21 @@ export function startThread(program: URL): Worker {
 }
 
 function spawnThread(program: URL): Worker {
-  const state = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-  const worker = new Worker(program, { workerData: { state } });
+  const state = new Int32Array(new SharedArrayBuffer(STATE_BYTES));
+  const parentState = shared.state;
+  if (parentState !== undefined) Atomics.add(parentState, CHILDREN_LOADING, 1);
+  const worker = new Worker(program, { workerData: { state, parentState } });
   const end = worker.terminate.bind(worker);
   running.add(worker);
-  worker.once("exit", () => running.delete(worker));
+  worker.once("exit", () => {
+    running.delete(worker);
+    setReady(state, parentState, 1);
+  });
+  // Terminating a thread also terminates those that it started.
+  const isLoading = () => Atomics.load(state, IS_READY) === 0 || Atomics.load(state, CHILDREN_LOADING) > 0;
   worker.terminate = async () => {
     const deadlineMs = performance.now() + TIMEOUT_MS;
-    while (running.has(worker) && Atomics.load(state, 0) === LOADING && performance.now() < deadlineMs)
-      await sleep(POLL_MS);
+    while (running.has(worker) && isLoading() && performance.now() < deadlineMs) await sleep(POLL_MS);
     return await end();
   };
   return worker;
@@ -61,8 +71,12 @@ function spawnThread(program: URL): Worker {
 
 /** Called in a worker thread to signal whether it is loading code. */
 export function setLoading(isLoading: boolean): void {
-  const { state } = (workerData ?? {}) as { readonly state?: Int32Array };
-  if (state !== undefined) Atomics.store(state, 0, isLoading ? LOADING : READY);
+  if (shared.state !== undefined) setReady(shared.state, shared.parentState, isLoading ? 0 : 1);
+}
+
+function setReady(state: Int32Array, parentState: Int32Array | undefined, isReady: 0 | 1): void {
+  const wasReady = Atomics.exchange(state, IS_READY, isReady);
+  if (parentState !== undefined) Atomics.add(parentState, CHILDREN_LOADING, wasReady - isReady);
 }
 
 /** Terminates all threads, so that the process can exit. */

@@ -69,6 +69,12 @@ export interface ConnectionStatus {
   readonly isConnected: boolean;
 }
 
+/** A record's updates as plain data, which threads can send. */
+export interface RecordedUpdates {
+  readonly columns: readonly Float64Array[];
+  readonly trends: ReadonlyMap<number, Trend>;
+}
+
 /** One origin's messages, by ascending timestamp. */
 interface PublishedMessages {
   readonly stampMs: NumberColumn;
@@ -176,6 +182,20 @@ export class EstimateRecord implements Observer {
     const { start, order } = this.#sorted();
     const first = start[slot * this.#nodes + node];
     return extrapolateTrends(updates, (i) => this.#trends.get(order[first + i]), samplePeriodUs, durationUs);
+  }
+
+  exportUpdates(): RecordedUpdates {
+    return { columns: this.#columns().map((column) => column.values()), trends: this.#trends };
+  }
+
+  /** Fills an empty record with another's updates. */
+  importUpdates({ columns, trends }: RecordedUpdates): void {
+    for (const [i, column] of this.#columns().entries()) for (const value of columns[i]) column.push(value);
+    for (const [update, trend] of trends) this.#trends.set(update, trend);
+  }
+
+  #columns(): readonly NumberColumn[] {
+    return [this.#pair, this.#atUs, this.#takenUs, this.#value];
   }
 
   /** Groups updates by pair with a stable counting sort, cached until more arrive. */

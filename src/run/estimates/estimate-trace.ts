@@ -4,7 +4,7 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
 import type { EstimateRecord, UpdateSeries } from "./estimate-record.ts";
 import type { EstimateRow, EstimateTrace, EventRow, StepRow } from "./evaluation-result.ts";
-import type { EvaluationInput } from "./evaluation-rules.ts";
+import type { TruthInput } from "./evaluation-rules.ts";
 import { rulesFor } from "./evaluation-rules.ts";
 import { matchEvents, type SubscriberView, subscriberView } from "./event-matching.ts";
 import { EventFinder, GroundTruth } from "./ground-truth.ts";
@@ -16,7 +16,7 @@ import { EventFinder, GroundTruth } from "./ground-truth.ts";
  */
 export function buildEstimateTrace(
   record: EstimateRecord,
-  input: EvaluationInput,
+  input: TruthInput,
   slot: number,
   nodes: readonly number[],
   maximumEvents: number,
@@ -47,7 +47,7 @@ function thinEvenly<Row>(rows: readonly Row[], maxRows: number): readonly Row[] 
  * Appends a row for each change of the ground truth.
  * @returns the node's events
  */
-function appendTruth({ nodes, durationUs, samplePeriodUs, rules }: EvaluationInput, node: number, rows: StepRow[]) {
+function appendTruth({ nodes, durationUs, samplePeriodUs, rules }: TruthInput, node: number, rows: StepRow[]) {
   const truth = new GroundTruth(nodes[node], durationUs, samplePeriodUs);
   const finder = new EventFinder(truth, rulesFor(rules, node).alarm);
   let last: number | undefined;
@@ -75,7 +75,7 @@ function eventRows(
   node: number,
   events: EventIntervals | undefined,
   view: SubscriberView,
-  { nodes, rules, durationUs, warmupUs }: EvaluationInput,
+  { nodes, rules, durationUs, warmupUs }: TruthInput,
 ): EventRow[] {
   const delayUs = new Map<number, number>();
   const onDetected = (event: number, delay: number) => void delayUs.set(event, delay);

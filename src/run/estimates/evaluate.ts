@@ -42,7 +42,7 @@ export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput
 }
 
 /** Slots are in node order, so this is the sink or the first subscriber. */
-const SHOWN_SLOT = 0;
+export const SHOWN_SLOT = 0;
 
 function evaluateNode(
   record: EstimateRecord,

@@ -37,6 +37,9 @@ export interface EvaluationInput {
   outages?(node: number): readonly Outage[];
 }
 
+/** The part of it that is the same for every protocol. */
+export type TruthInput = Omit<EvaluationInput, "signsOfLife" | "diedUs" | "outages">;
+
 /** Maximum nodes listed with their limits. */
 const MAX_LISTED = 5;
 

@@ -7,7 +7,7 @@ import type { AlarmIntervals } from "./alarm-intervals.ts";
 import { estimateAlarms } from "./alarm-intervals.ts";
 import { detectEvents, type EventIntervals, lastStartedIndex } from "./detection.ts";
 import type { EstimateRecord, UpdateSeries } from "./estimate-record.ts";
-import type { EvaluationInput, EvaluationRules } from "./evaluation-rules.ts";
+import type { EvaluationRules, TruthInput } from "./evaluation-rules.ts";
 import { detectSubjectEvents, isSubjectEvents, subjectEstimates } from "./subject-events.ts";
 
 /** A subscriber's updates from a node, and the resulting estimate over time. */
@@ -24,12 +24,7 @@ export interface SubscriberView {
 export type DetectionCallback = (event: number, delayUs: number, staleUs: number) => void;
 
 /** The view that the subscriber in a slot has of a node. */
-export function subscriberView(
-  record: EstimateRecord,
-  input: EvaluationInput,
-  slot: number,
-  node: number,
-): SubscriberView {
+export function subscriberView(record: EstimateRecord, input: TruthInput, slot: number, node: number): SubscriberView {
   const { sensor } = input.nodes[node];
   const updates = record.updates(slot, node);
   const isOfSubjects = sensor !== undefined && isSymbolic(sensor);

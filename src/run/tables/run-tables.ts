@@ -3,6 +3,9 @@ import { formatSampleValue } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
+import { EstimateRecord, type RecordedUpdates } from "../estimates/estimate-record.ts";
+import { buildEstimateTrace } from "../estimates/estimate-trace.ts";
+import { SHOWN_SLOT } from "../estimates/evaluate.ts";
 import type { Evaluation } from "../estimates/evaluation-result.ts";
 import { nodeLifetimeDays } from "../metrics/battery-lifetime.ts";
 import { samplesTaken } from "../metrics/missed-anomalies.ts";
@@ -31,7 +34,18 @@ interface RunObservations {
   readonly record: RunRecord;
   readonly collector: RunCollector;
   readonly evaluation: Evaluation;
+  readonly estimates: EstimateRecord;
   readonly coherence: CoherenceRecord;
+}
+
+/** The tables in which a protocol's rows do not depend on the other protocols. */
+const INDEPENDENT_TABLES = ["nodes", "timeline", "latencies", "losses", "coherence", "phases"] as const;
+
+/** One protocol's part of the tables as plain data, which threads can send. */
+export interface TabulatedProtocol {
+  readonly tables: readonly Table<(typeof INDEPENDENT_TABLES)[number]>[];
+  readonly missedEvents: Float64Array;
+  readonly updates: RecordedUpdates;
 }
 
 export class Tabulation {
@@ -45,7 +59,7 @@ export class Tabulation {
   private readonly coherence = new TableBuilder("coherence");
   private readonly phases = new TableBuilder("phases");
   /** Kept to the end, since the plotted nodes depend on all protocols' misses. */
-  private readonly evaluations: ProtocolEvaluation[] = [];
+  private readonly evaluations: (ProtocolEvaluation & Pick<RunObservations, "estimates">)[] = [];
   private links: Table<"links"> | undefined;
 
   /** @param slices number of slices per protocol run */
@@ -62,14 +76,34 @@ export class Tabulation {
 
   /** Adds a finished run. */
   add(protocol: string, world: World, observations: RunObservations): void {
-    const { record, collector, evaluation, coherence } = observations;
+    const { record, collector, evaluation, estimates, coherence } = observations;
     this.links ??= buildLinksTable(world);
-    this.evaluations.push({ protocol, evaluation });
+    this.evaluations.push({ protocol, evaluation, estimates });
     this.addNodes(protocol, world, observations);
     this.addCoherence(protocol, coherence);
     this.addTimeline(protocol, collector);
     this.addLatencies(protocol, record.latencyS.values());
     for (const [cause, frames] of record.traffic.losses) this.losses.push({ protocol, cause, frames });
+  }
+
+  /** Exports the only protocol added, for {@link append} in another thread. */
+  export(): TabulatedProtocol {
+    const [{ evaluation, estimates }] = this.evaluations;
+    const tables = INDEPENDENT_TABLES.map((name) => this[name].table());
+    return { tables, missedEvents: evaluation.missedEvents, updates: estimates.exportUpdates() };
+  }
+
+  /** Like {@link add}, for a protocol that ran in another thread. It must not be the first, which provides the links. */
+  append(protocol: string, { tables, missedEvents, updates }: TabulatedProtocol): void {
+    for (const [i, name] of INDEPENDENT_TABLES.entries()) this[name].append(tables[i] as never);
+    const { world, audience } = this.built;
+    const { nodes, durationUs, warmupUs } = world;
+    const names = nodes.map(({ name }) => name);
+    const estimates = new EstimateRecord(names, audience.evaluated);
+    estimates.importUpdates(updates);
+    const input = { ...audience, nodes, durationUs, warmupUs };
+    const trace: Evaluation["trace"] = (...selection) => buildEstimateTrace(estimates, input, SHOWN_SLOT, ...selection);
+    this.evaluations.push({ protocol, evaluation: { missedEvents, trace }, estimates });
   }
 
   /** Returns the tables for the protocols added so far. */

@@ -29,6 +29,12 @@ export class TableBuilder<Name extends TableName> {
     }
   }
 
+  /** Appends all rows of a table. */
+  append(table: Table<Name>): void {
+    for (const [name, column] of this.columns)
+      for (const value of table[name as keyof Table<Name>]) column.push(value as never);
+  }
+
   /** Returns a copy of the table so far. */
   table(): Table<Name> {
     const columns = this.columns.map(([name, column]) => [

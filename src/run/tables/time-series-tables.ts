@@ -108,7 +108,7 @@ const EVENTS_MAX = 4000;
 
 export interface ProtocolEvaluation {
   readonly protocol: string;
-  readonly evaluation: Evaluation;
+  readonly evaluation: Pick<Evaluation, "missedEvents" | "trace">;
 }
 
 /** Builds the tables, with the same nodes for every protocol. */

@@ -59,10 +59,10 @@ it("tells it on the page of a run, and of one that is opened again", async () =>
   expect((await filesWith(false))["report.html"]).not.toContain('data-table="faults"');
 });
 
-describe("a run with common faults", () => {
+describe("a run with common faults", async () => {
   const opened = scenarioRun({ file: written("line.yaml", SCENARIO), set: [], seed: undefined });
   const seen = [];
-  const told = runWithFaults(opened, resultOf(opened), (other) => {
+  const told = await runWithFaults(opened, resultOf(opened), (other) => {
     const result = resultOf(other);
     seen.push(result);
     return result;

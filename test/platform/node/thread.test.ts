@@ -43,3 +43,25 @@ describe("a thread", () => {
     expect(await Promise.all(codes)).toEqual([1, 1]);
   });
 });
+
+it("a thread ends once the threads that it started are loaded", async () => {
+  const thread = JSON.stringify(new URL("../../../src/platform/node/thread.ts", import.meta.url));
+  const [parent, child, loaded] = ["parent.mjs", "child.mjs", "child.loaded"].map((name) => join(folder, name));
+  writeFileSync(
+    child,
+    `import { writeFileSync } from "node:fs";
+import { setLoading } from ${thread};
+await new Promise((resolve) => setTimeout(resolve, 300));
+writeFileSync(${JSON.stringify(loaded)}, "");
+setLoading(false);
+setInterval(() => {}, 60_000);`,
+  );
+  writeFileSync(
+    parent,
+    `import { setLoading, startThread } from ${thread};
+startThread(new URL("child.mjs", import.meta.url));
+setLoading(false);`,
+  );
+  await startThread(pathToFileURL(parent)).terminate();
+  expect(existsSync(loaded)).toBe(true);
+});

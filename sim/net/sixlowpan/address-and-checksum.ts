@@ -28,8 +28,9 @@ export function pseudoHeaderSum(source: number, destination: number, length: num
 /** Returns the unfolded sum of big-endian 16-bit words, padding an odd last byte with zero. */
 export function wordSum(bytes: Uint8Array, from: number, to: number): number {
   let sum = 0;
-  for (let i = from; i < to; i += 2) sum += (bytes[i] << 8) | (i + 1 < to ? bytes[i + 1] : 0);
-  return sum;
+  let i = from;
+  for (; i + 1 < to; i += 2) sum += (bytes[i] << 8) | bytes[i + 1];
+  return i < to ? sum + (bytes[i] << 8) : sum;
 }
 
 /** Folds and complements a sum into the Internet checksum (RFC 1071). */

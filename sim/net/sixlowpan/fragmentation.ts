@@ -102,8 +102,9 @@ export function floorToOffsetUnit(bytes: number): number {
 
 function join(header: readonly number[], packet: Uint8Array, from: number, to: number): Uint8Array {
   const frame = arenaBytes(header.length + to - from);
-  frame.set(header);
-  frame.set(packet.subarray(from, to), header.length);
+  // For so few bytes, loops are faster than `set` and `subarray`.
+  for (let i = 0; i < header.length; i++) frame[i] = header[i];
+  for (let i = from; i < to; i++) frame[header.length + i - from] = packet[i];
   return frame;
 }
 
@@ -201,7 +202,8 @@ export class Reassembler {
   }
 
   #remove(partial: PartialPacket): void {
-    this.#partials.splice(this.#partials.indexOf(partial), 1);
+    const last = this.#partials.pop()!;
+    if (last !== partial) this.#partials[this.#partials.indexOf(partial)] = last;
   }
 }
 

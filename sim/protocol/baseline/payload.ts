@@ -238,12 +238,9 @@ function toJsonFields({ origin, timestampMs, value }: Reading, format: PayloadFo
   const { form, unit, samples } = format;
   if (form !== "json")
     return { t: timestampMs, v: samples?.json(value, true) ?? roundForText(value, format.decimals) + 0 };
-  const sample = samples && { [samples.member]: samples.json(value, false) };
-  return {
-    sensor_id: origin,
-    timestamp: timestampMs,
-    ...(sample ?? { value: roundForText(value, format.decimals) + 0, unit }),
-  };
+  if (samples !== undefined)
+    return { sensor_id: origin, timestamp: timestampMs, [samples.member]: samples.json(value, false) };
+  return { sensor_id: origin, timestamp: timestampMs, value: roundForText(value, format.decimals) + 0, unit };
 }
 
 /** Looks up the timestamp of a sender's bare value, ms. */

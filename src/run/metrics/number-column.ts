@@ -42,7 +42,7 @@ export class NumberColumn {
 export function computeQuantiles(values: Float64Array): Quantiles | null {
   const count = values.length;
   if (count === 0) return null;
-  const sorted = Float64Array.from(values).sort();
+  const sorted = values.toSorted();
   let sum = 0;
   for (let i = 0; i < count; i++) sum += sorted[i];
   const rank = (share: number) => sorted[Math.max(0, Math.ceil(share * count) - 1)];

@@ -237,13 +237,25 @@ const CACHED_PACKET = Symbol("packet");
 
 type BytesWithPacket = Uint8Array & { [CACHED_PACKET]?: MqttPacket };
 
-/** Like {@link encodePacket}, but caches a PUBLISH on the result. The packet must not be modified afterwards. */
+/** Like {@link encodePacket}, but caches common packets on the result. The packet must not be modified afterwards. */
 export function encodeAndCache(packet: MqttPacket): Uint8Array {
   const bytes: BytesWithPacket = encodePacket(packet);
-  // Only if decoding would give the same packet: it rejects wildcards, and UTF-8 cannot encode lone surrogates.
-  if (packet.cmd === "publish" && isTopicName(packet.topic) && packet.topic.isWellFormed())
-    bytes[CACHED_PACKET] = packet;
+  if (isCacheable(packet)) bytes[CACHED_PACKET] = packet;
   return bytes;
+}
+
+/** Only if decoding would give the same packet: it rejects wildcards, and UTF-8 cannot encode lone surrogates. */
+function isCacheable(packet: MqttPacket): boolean {
+  switch (packet.cmd) {
+    case "publish":
+      return isTopicName(packet.topic) && packet.topic.isWellFormed();
+    case "connect":
+      return packet.protocolLevel === PROTOCOL_LEVEL && packet.will === undefined && packet.clientId.isWellFormed();
+    case "puback":
+      return packet.messageId >= 1;
+    default:
+      return packet.cmd === "connack" || packet.cmd === "pingreq" || packet.cmd === "pingresp";
+  }
 }
 
 // Stream decoder: splits a byte stream into packets, however it is chunked.

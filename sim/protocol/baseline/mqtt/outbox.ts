@@ -125,6 +125,7 @@ export class Outbox {
   }
 }
 
-function toPublishPacket(message: Message, messageId: number, dup: boolean): PublishPacket {
-  return { cmd: "publish", ...message, dup, messageId };
+function toPublishPacket({ topic, payload, qos, retain }: Message, messageId: number, dup: boolean): PublishPacket {
+  const packet: PublishPacket = { cmd: "publish", topic, payload, qos, dup, messageId };
+  return retain ? { ...packet, retain } : packet;
 }

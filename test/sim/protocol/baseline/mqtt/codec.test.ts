@@ -1,6 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { decodePacket, encodePacket, PacketDecoder } from "../../../../../sim/protocol/baseline/mqtt/codec.ts";
+import {
+  decodePacket,
+  encodeAndCache,
+  encodePacket,
+  PacketDecoder,
+} from "../../../../../sim/protocol/baseline/mqtt/codec.ts";
 import { MqttError, type MqttPacket, PACKET_LIMIT } from "../../../../../sim/protocol/baseline/mqtt/packet.ts";
 
 const connect = (clientId: string): MqttPacket => ({
@@ -230,4 +235,13 @@ describe("MQTT 3.1.1 packets", () => {
   it("are not made longer than the limit", () => {
     expect(() => encodePacket(publish(2, PACKET_LIMIT, 0))).toThrow(MqttError);
   });
+});
+
+it("a cached packet equals the decoding of its bytes", () => {
+  fc.assert(
+    fc.property(packets, (packet) => {
+      const encoded = encodeAndCache(packet);
+      expect(new PacketDecoder().push(encoded).packets).toEqual([decodePacket(encoded)]);
+    }),
+  );
 });

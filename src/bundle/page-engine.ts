@@ -25,6 +25,9 @@ const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
   [here("../run/tables/run-tables.ts")]: here("../platform/browser/substitutes/run-tables.ts"),
   [here("../run/invariants/invariants.ts")]: here("../platform/browser/substitutes/invariants.ts"),
   [here("../../models/base/hashes.ts")]: here("../platform/browser/substitutes/hashes.ts"),
+  [here("../../sim/protocol/resonance/alignment/simd-kernels.ts")]: here(
+    "../platform/browser/substitutes/simd-kernels.ts",
+  ),
 };
 
 /** Result pages cover only their own scenario, so they omit the log adviser. */

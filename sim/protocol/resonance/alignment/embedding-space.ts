@@ -31,6 +31,8 @@ const GATEWAYS = "gateways";
 export class NodeEmbeddingSpaces {
   readonly settings: EmbeddingSpaceSettings;
   readonly #spaces = new Map<string, NodeEmbeddingSpace>();
+  /** By generation, then by node; saves building a name for every frame. */
+  readonly #sensorSpaces: Map<string, NodeEmbeddingSpace>[] = [];
   #baseAnchors: Float64Array = new Float64Array(0);
 
   constructor(settings: EmbeddingSpaceSettings) {
@@ -43,9 +45,13 @@ export class NodeEmbeddingSpaces {
 
   /** @param generation number of encoder replacements; the space ID stays the same */
   sensorSpace(node: string, generation: number): NodeEmbeddingSpace {
+    this.#sensorSpaces[generation] ??= new Map();
+    const byNode = this.#sensorSpaces[generation];
+    const known = byNode.get(node);
+    if (known !== undefined) return known;
     const { encoders } = this.settings;
     const spaceId = encoders === undefined ? `sensor/${node}` : `encoder/${encoderIndex(node, encoders)}`;
-    return this.#getOrCreate(spaceId, `${spaceId}/${generation}`);
+    return setAndReturn(byNode, node, this.#getOrCreate(spaceId, `${spaceId}/${generation}`));
   }
 
   /** The first `count` anchors before any rotation, equal for all nodes. */

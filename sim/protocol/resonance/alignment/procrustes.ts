@@ -103,7 +103,7 @@ export function procrustes(source: PointSet, target: PointSet, options: Procrust
   const { scaling = false, precision = DOUBLE_PRECISION } = options;
   const { dimensions } = source;
   requireMatchingSets(source, target, dimensions);
-  const crossProduct = multiply(transpose(source.values, dimensions), asFloat64(target.values), dimensions);
+  const crossProduct = multiply(transpose(source.values, dimensions), target.values, dimensions);
   const { u, values: diagonal, vTransposed } = singularValueDecomposition(crossProduct, dimensions);
   requireFullRank(diagonal, Math.max(source.count, dimensions) * 2 * DOUBLE_PRECISION + precision * precision);
   const trace = diagonal.reduce((sum, value) => sum + value, 0);
@@ -148,10 +148,6 @@ export function alignmentResidual(alignment: Alignment, source: PointSet, target
     }
   }
   return Math.sqrt(squaredError / size);
-}
-
-function asFloat64(values: ArrayLike<number>): Float64Array {
-  return values instanceof Float64Array ? values : new Float64Array(values);
 }
 
 /** @param values the singular values, the largest first */

@@ -9,8 +9,8 @@ import { qrDecomposition } from "./linear-algebra.ts";
 /** The rotation derived from a key, row-major. */
 export function randomRotation(key: RngKey, dimensions: number): Float64Array {
   const { q, diagonal } = qrDecomposition(normals(key, 0, dimensions * dimensions), dimensions);
-  for (let j = 0; j < dimensions; j++)
-    if (diagonal[j] < 0) for (let at = j; at < q.length; at += dimensions) q[at] = -q[at];
+  const signs = diagonal.map((element) => (element < 0 ? -1 : 1));
+  for (let i = 0; i < dimensions; i++) for (let j = 0; j < dimensions; j++) q[i * dimensions + j] *= signs[j];
   return q;
 }
 

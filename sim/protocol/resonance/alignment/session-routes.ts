@@ -28,6 +28,13 @@ interface Envelope {
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 const toUtf8 = new TextEncoder();
 
+/** A copy with one hop fewer. */
+function forwardedEnvelope(bytes: Uint8Array): Uint8Array {
+  const copy = new Uint8Array(bytes);
+  copy[1]--;
+  return copy;
+}
+
 /** Whether bytes start with the envelope marker. */
 export function isEnvelope(bytes: Uint8Array): boolean {
   return bytes[0] === ENVELOPE_MARKER;
@@ -109,7 +116,7 @@ export class SessionRoutes {
     if (isToGateway) this.#learn(name, from);
     if (isToGateway ? this.#host.isGateway : name === this.#host.name) return envelope;
     if (hops === 0) this.#host.note("ttl-expired");
-    else this.#send({ ...envelope, hops: hops - 1 });
+    else this.#send(envelope, NO_TOKEN, forwardedEnvelope(bytes));
     return undefined;
   }
 
@@ -119,10 +126,10 @@ export class SessionRoutes {
     if (this.#nextHops.size > ROUTES_MAX) this.#nextHops.delete(this.#nextHops.keys().next().value!);
   }
 
-  #send(envelope: Envelope, token = NO_TOKEN): boolean {
+  #send(envelope: Envelope, token = NO_TOKEN, bytes = encodeEnvelope(envelope)): boolean {
     const next = envelope.isToGateway ? this.#host.nextHopToGateway() : this.#nextHops.get(envelope.name);
     if (next === undefined) this.#host.note("not-routed");
-    else this.#host.send(next, encodeEnvelope(envelope), token);
+    else this.#host.send(next, bytes, token);
     return next !== undefined;
   }
 }

@@ -3,7 +3,8 @@
  * The runtime's own conversion (`Float16Array`) is missing from some of the supported Node versions.
  */
 
-const word = new DataView(new ArrayBuffer(4));
+const single = new Float32Array(1);
+const word = new Int32Array(single.buffer);
 const FRACTION_BITS = 10;
 const BIAS_DIFFERENCE = 127 - 15;
 /** Half-precision bits of +∞: all exponent bits. */
@@ -16,11 +17,11 @@ const SMALLEST_NORMAL = 1 / 16_384;
 /** Converts to float16 bits via float32, ties to even. NaN becomes the quiet NaN 7e00. */
 export function toFloat16Bits(value: number): number {
   if (Number.isNaN(value)) return 0x7e00;
-  word.setFloat32(0, value);
-  const bits = word.getUint32(0);
+  single[0] = value;
+  const bits = word[0];
   const sign = (bits >>> 16) & 0x8000;
   const magnitude = bits & 0x7fffffff;
-  const absolute = Math.abs(Math.fround(value));
+  const absolute = Math.abs(single[0]);
   if (absolute < SMALLEST_NORMAL) return sign | roundHalfEven(absolute / SUBNORMAL_UNIT);
   const rebased = magnitude - (BIAS_DIFFERENCE << 23);
   const lastKept = (rebased >>> 13) & 1;
@@ -36,8 +37,8 @@ export function fromFloat16Bits(bits: number): number {
   const fraction = bits & 0x3ff;
   if (exponent === 0) return sign * fraction * SUBNORMAL_UNIT;
   if (exponent === 0x1f) return fraction === 0 ? sign * Number.POSITIVE_INFINITY : Number.NaN;
-  word.setUint32(0, ((exponent + BIAS_DIFFERENCE) << 23) | (fraction << 13));
-  return sign * word.getFloat32(0);
+  word[0] = ((exponent + BIAS_DIFFERENCE) << 23) | (fraction << 13);
+  return sign * single[0];
 }
 
 function roundHalfEven(value: number): number {

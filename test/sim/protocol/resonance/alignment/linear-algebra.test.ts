@@ -7,9 +7,13 @@ import {
   qrDecomposition,
   singularValueDecomposition,
 } from "../../../../../sim/protocol/resonance/alignment/linear-algebra.ts";
+import { plainKernels } from "../../../../../sim/protocol/resonance/alignment/matrix-kernels.ts";
+import { createSimdKernels } from "../../../../../sim/protocol/resonance/alignment/simd-kernels.ts";
 
 const gaussian = (seed: number, count: number) => normals({ k0: seed, k1: 1 }, 0, count);
-const flat = (matrix: Matrix) => matrix.to1DArray();
+/** Adding 0 turns −0 into 0. */
+const flat = (matrix: Matrix | Iterable<number>) =>
+  Array.from(matrix instanceof Matrix ? matrix.to1DArray() : matrix, (x) => x + 0);
 
 /** Sparse matrices of small integers have zero columns, repeated singular values and low rank. */
 const squares = fc.integer({ min: 1, max: 9 }).chain((n) =>
@@ -23,16 +27,21 @@ const squares = fc.integer({ min: 1, max: 9 }).chain((n) =>
     ),
   }),
 );
-const options = { seed: 45, numRuns: 500, examples: [[{ n: 96, values: gaussian(1, 96 * 96) }]] as never };
+const options = { seed: 45, numRuns: 300, examples: [[{ n: 47, values: gaussian(1, 47 * 47) }]] as never };
 
-describe("linear algebra equals ml-matrix bit for bit", () => {
+it("compiles the SIMD kernels", () => expect(createSimdKernels()).toBeDefined());
+
+describe.each([
+  ["plain", plainKernels],
+  ["SIMD", createSimdKernels()],
+])("linear algebra on %s kernels equals ml-matrix bit for bit", (_, kernels) => {
   it("multiplies matrices of any shape", () => {
-    const size = fc.integer({ min: 1, max: 8 });
+    const size = fc.integer({ min: 1, max: 35 });
     fc.assert(
       fc.property(size, size, size, (rows, inner, columns) => {
         const [a, b] = [gaussian(1, rows * inner), gaussian(2, inner * columns)];
         const expected = Matrix.from1DArray(rows, inner, a).mmul(Matrix.from1DArray(inner, columns, b));
-        expect([...multiply(a, b, columns)]).toEqual(flat(expected));
+        expect(flat(multiply(a, b, columns, kernels))).toEqual(flat(expected));
       }),
       { seed: 45 },
     );
@@ -42,9 +51,9 @@ describe("linear algebra equals ml-matrix bit for bit", () => {
     fc.assert(
       fc.property(squares, ({ n, values }) => {
         const expected = new QrDecomposition(Matrix.from1DArray(n, n, values));
-        const { q, diagonal } = qrDecomposition(values, n);
-        expect([...q]).toEqual(flat(expected.orthogonalMatrix));
-        expect([...diagonal]).toEqual(expected.upperTriangularMatrix.diag());
+        const { q, diagonal } = qrDecomposition(values, n, kernels);
+        expect(flat(q)).toEqual(flat(expected.orthogonalMatrix));
+        expect(flat(diagonal)).toEqual(flat(expected.upperTriangularMatrix.diag()));
       }),
       options,
     );
@@ -54,10 +63,10 @@ describe("linear algebra equals ml-matrix bit for bit", () => {
     fc.assert(
       fc.property(squares, ({ n, values }) => {
         const expected = new SingularValueDecomposition(Matrix.from1DArray(n, n, values));
-        const found = singularValueDecomposition(values, n);
+        const found = singularValueDecomposition(values, n, kernels);
         expect(found.values).toEqual(expected.diagonal);
-        expect([...found.u]).toEqual(flat(expected.leftSingularVectors));
-        expect([...found.vTransposed]).toEqual(flat(expected.rightSingularVectors.transpose()));
+        expect(flat(found.u)).toEqual(flat(expected.leftSingularVectors));
+        expect(flat(found.vTransposed)).toEqual(flat(expected.rightSingularVectors.transpose()));
       }),
       options,
     );

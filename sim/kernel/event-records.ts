@@ -134,7 +134,7 @@ export class EventRecords {
   }
 
   slotOf(handle: EventHandle): number {
-    return handle % SLOT_LIMIT;
+    return handle & (SLOT_LIMIT - 1); // `%` on a double is a slow library call
   }
 
   /** Marks an event as cancelled; its container frees the slot later. Returns whether it was still pending. */

@@ -167,6 +167,7 @@ export class EventRing extends EventRecords {
       bits &= bits - 1;
       let slot = heads[bucket];
       heads[bucket] = -1;
+      let low = end;
       do {
         const next = links[slot];
         this.inRing--;
@@ -174,6 +175,12 @@ export class EventRing extends EventRecords {
         else this.heap.add(slot);
         slot = next;
       } while (slot >= 0);
+      // A list has its newest event first, the worst case for sorting simultaneous events that were scheduled in node order.
+      for (let high = end - 1; low < high; low++, high--) {
+        slot = run[low];
+        run[low] = run[high];
+        run[high] = slot;
+      }
     }
     run[end] = -1;
     this.runEnd = end;

@@ -176,7 +176,7 @@ describe("EventQueue", () => {
   });
 
   it("is told from a queue that fires a bucket as it was filled", () => {
-    const commands: Command[] = [(pair) => pair.push(5, 0), (pair) => pair.push(200, 0)];
+    const commands: Command[] = [(pair) => pair.push(200, 0), (pair) => pair.push(5, 0)];
     expect(firstDifference(commands, new EventQueue())).toBeUndefined();
     class Unsorted extends EventQueue {
       override sink(): void {}

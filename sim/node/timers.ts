@@ -2,13 +2,21 @@
 import { type Kernel, NO_EVENT } from "../kernel/kernel.ts";
 import type { Clocks } from "./clocks.ts";
 
+/** Our choice: the built-in protocols seldom run more timers at once. */
+const MAX_COLUMNS = 4;
+
+/** The event and ID of one timer per node. */
+interface TimerColumn {
+  readonly events: Float64Array;
+  readonly timerIds: Int32Array;
+}
+
 export class Timers {
   private readonly kernel: Kernel;
   private readonly clocks: Clocks;
   private readonly nodes: number;
-  /** Event and ID of one inline timer per node, since most nodes set one at a time. Allocated on first use: many protocols set none. */
-  private events = new Float64Array(0);
-  private timerIds = new Int32Array(0);
+  /** Allocated on first use: many protocols set no timer, or one at a time. */
+  private readonly columns: TimerColumn[] = [];
   /** Events of any further timers. */
   private readonly overflow: (Map<number, number> | undefined)[] = [];
   private readonly kind: number;
@@ -19,7 +27,8 @@ export class Timers {
     this.clocks = clocks;
     this.nodes = nodes;
     this.kind = kernel.register("timer", (node, timer) => {
-      if (this.isInlineTimer(node, timer)) this.events[node] = NO_EVENT;
+      const column = this.columnOf(node, timer);
+      if (column !== undefined) column.events[node] = NO_EVENT;
       else this.overflow[node]?.delete(timer);
       onExpire(node, timer);
     });
@@ -32,13 +41,10 @@ export class Timers {
   set(node: number, timer: number, delayUs: number): void {
     this.cancel(node, timer);
     const afterUs = Math.ceil(delayUs / this.clocks.rate(node));
-    if (this.events.length === 0) {
-      this.events = new Float64Array(this.nodes).fill(NO_EVENT);
-      this.timerIds = new Int32Array(this.nodes);
-    }
-    if (this.events[node] === NO_EVENT) {
-      this.timerIds[node] = timer;
-      this.kernel.afterInto(this.events, node, afterUs, node, this.kind, timer);
+    const column = this.freeColumn(node);
+    if (column !== undefined) {
+      column.timerIds[node] = timer;
+      this.kernel.afterInto(column.events, node, afterUs, node, this.kind, timer);
       return;
     }
     this.overflow[node] ??= new Map();
@@ -46,7 +52,8 @@ export class Timers {
   }
 
   cancel(node: number, timer: number): void {
-    if (this.isInlineTimer(node, timer)) this.kernel.cancelIn(this.events, node);
+    const column = this.columnOf(node, timer);
+    if (column !== undefined) this.kernel.cancelIn(column.events, node);
     else {
       const others = this.overflow[node];
       this.kernel.cancel(others?.get(timer) ?? NO_EVENT);
@@ -56,13 +63,22 @@ export class Timers {
 
   /** Cancels all timers of a node that goes down. */
   cancelAll(node: number): void {
-    if (this.events.length === 0) return;
-    this.kernel.cancelIn(this.events, node);
+    for (const { events } of this.columns) this.kernel.cancelIn(events, node);
     for (const event of this.overflow[node]?.values() ?? []) this.kernel.cancel(event);
-    this.overflow[node] = undefined;
+    this.overflow[node]?.clear();
   }
 
-  private isInlineTimer(node: number, timer: number): boolean {
-    return this.timerIds[node] === timer && this.events[node] !== NO_EVENT;
+  private columnOf(node: number, timer: number): TimerColumn | undefined {
+    for (const column of this.columns)
+      if (column.timerIds[node] === timer && column.events[node] !== NO_EVENT) return column;
+    return undefined;
+  }
+
+  private freeColumn(node: number): TimerColumn | undefined {
+    const { columns, nodes } = this;
+    for (const column of columns) if (column.events[node] === NO_EVENT) return column;
+    if (columns.length === MAX_COLUMNS) return undefined;
+    columns.push({ events: new Float64Array(nodes).fill(NO_EVENT), timerIds: new Int32Array(nodes) });
+    return columns.at(-1);
   }
 }

@@ -51,8 +51,7 @@ const CHANGED = 2;
 const CHANGED_C = 3;
 /** Handle of the next check event. */
 const EVENT = 4;
-/** Tracking phase. */
-const PHASE = 5;
+/** After one number of padding. */
 const BATTERY = 6;
 
 export class BatteryDepletion {
@@ -62,6 +61,8 @@ export class BatteryDepletion {
   /** `stride` numbers per node: the fields above, then the battery state. */
   private readonly lines: Float64Array;
   private readonly stride: number;
+  /** Tracking phases, apart from the records: every load change reads one, and most need nothing else. */
+  private readonly phases: Int8Array;
   private readonly checkKind: number;
   private readonly reading = new ChargeReading();
   private readonly load: Load = { currentA: 0.5, durationS: 0.5 }; // fractional, so that V8 stores doubles
@@ -84,6 +85,7 @@ export class BatteryDepletion {
     this.lowestOffset = stateLength + 1;
     this.stride = BATTERY + stateLength + (hasSolar ? 2 : 0);
     this.lines = allocateCacheLines(nodes.length, this.stride);
+    this.phases = new Int8Array(nodes.length);
     for (let node = 0; node < nodes.length; node++) this.lines[node * this.stride + EVENT] = NO_EVENT;
     this.scratch = new Float64Array(this.stride - BATTERY);
     this.checkKind = kernel.register("battery check", (node) => this.check(node));
@@ -94,11 +96,11 @@ export class BatteryDepletion {
     const battery = this.nodes[node].battery;
     if (battery === undefined) return;
     const at = node * this.stride;
-    if (this.lines[at + PHASE] === UNPOWERED) {
+    if (this.phases[node] === UNPOWERED) {
       battery.fill(this.lines, at + BATTERY);
       if (this.chargers !== undefined) this.lines[at + BATTERY + this.lowestOffset] = battery.capacityC;
     }
-    this.lines[at + PHASE] = FAR;
+    this.phases[node] = FAR;
     this.lines[at + SETTLED] = this.kernel.nowUs;
     this.lines[at + CHANGED] = this.kernel.nowUs;
     this.settle(node);
@@ -108,18 +110,22 @@ export class BatteryDepletion {
   /** Suspends tracking while a fault keeps the node down. */
   powerDown(node: number): void {
     const at = node * this.stride;
-    if (this.nodes[node].battery === undefined || this.lines[at + PHASE] === UNPOWERED) return;
+    if (this.nodes[node].battery === undefined || this.phases[node] === UNPOWERED) return;
     this.settle(node);
     this.kernel.cancelIn(this.lines, at + EVENT);
-    this.lines[at + PHASE] = OFF;
+    this.phases[node] = OFF;
   }
 
   /** Called before a load change: settles the battery, or extends the stretch of changing loads. */
   beforeLoadChange(node: number): void {
+    const phase = this.phases[node];
+    if (phase > UNPOWERED && phase !== SAFE) this.trackLoadChange(node, phase);
+  }
+
+  /** Separate, so that V8 inlines the common case above. */
+  private trackLoadChange(node: number, phase: number): void {
     const { lines } = this;
     const at = node * this.stride;
-    const phase = lines[at + PHASE];
-    if (phase <= UNPOWERED || phase === SAFE) return;
     const { nowUs } = this.kernel;
     if (phase === NEAR || nowUs - lines[at + SETTLED] >= STRETCH_US) this.settle(node);
     else {
@@ -132,7 +138,7 @@ export class BatteryDepletion {
 
   /** Called after a load change or booking. Near depletion, predicts the time of death again. */
   afterLoadChange(node: number): void {
-    if (this.lines[node * this.stride + PHASE] !== NEAR) return;
+    if (this.phases[node] !== NEAR) return;
     this.settle(node);
     this.scheduleDeath(node, this.nodes[node].battery!);
   }
@@ -140,8 +146,7 @@ export class BatteryDepletion {
   /** Remaining charge, or `undefined` if mains-powered. Pure. */
   remainingC(node: number): number | undefined {
     const battery = this.nodes[node].battery;
-    const at = node * this.stride;
-    if (battery === undefined || this.lines[at + PHASE] === UNPOWERED) return battery?.capacityC;
+    if (battery === undefined || this.phases[node] === UNPOWERED) return battery?.capacityC;
     this.projectToNow(node, battery);
     return battery.remainingC(this.scratch, 0);
   }
@@ -149,7 +154,7 @@ export class BatteryDepletion {
   /** Charge that a node's panel has supplied so far, to the node or its battery. Pure. */
   harvestedC(node: number): number {
     const battery = this.nodes[node].battery;
-    if (this.chargerOf(node) === undefined || this.lines[node * this.stride + PHASE] === UNPOWERED) return 0;
+    if (this.chargerOf(node) === undefined || this.phases[node] === UNPOWERED) return 0;
     this.projectToNow(node, battery!);
     return this.scratch[this.harvestedOffset];
   }
@@ -157,7 +162,7 @@ export class BatteryDepletion {
   /** Lowest charge so far of a battery with a panel. Pure. */
   lowestC(node: number): number {
     const battery = this.nodes[node].battery!;
-    if (this.lines[node * this.stride + PHASE] === UNPOWERED) return battery.capacityC;
+    if (this.phases[node] === UNPOWERED) return battery.capacityC;
     this.projectToNow(node, battery);
     return this.scratch[this.lowestOffset];
   }
@@ -166,7 +171,7 @@ export class BatteryDepletion {
   private projectToNow(node: number, battery: BatteryModel): void {
     const at = node * this.stride;
     this.scratch.set(this.lines.subarray(at + BATTERY, at + this.stride));
-    if (this.lines[at + PHASE] === OFF) return;
+    if (this.phases[node] === OFF) return;
     this.read(node);
     this.advance(node, battery, this.scratch, 0);
   }
@@ -176,10 +181,10 @@ export class BatteryDepletion {
     const at = node * this.stride;
     this.lines[at + EVENT] = NO_EVENT;
     this.settle(node);
-    if (this.lines[at + PHASE] === DOWN) this.restartIfCharged(node);
-    else if (this.lines[at + PHASE] !== NEAR || !this.isEmpty(node, battery)) this.scheduleNextCheck(node, battery);
+    if (this.phases[node] === DOWN) this.restartIfCharged(node);
+    else if (this.phases[node] !== NEAR || !this.isEmpty(node, battery)) this.scheduleNextCheck(node, battery);
     else if (this.chargerOf(node) === undefined) {
-      this.lines[at + PHASE] = FAR;
+      this.phases[node] = FAR;
       this.loads.die(node);
     } else this.goDown(node);
   }
@@ -190,7 +195,7 @@ export class BatteryDepletion {
     this.outages.begin(node, nowUs, true);
     this.loads.die(node);
     this.settle(node);
-    this.lines[node * this.stride + PHASE] = DOWN;
+    this.phases[node] = DOWN;
     // Wait at least one full step, so that all activity from before the shutdown has ended.
     const steadyUs = charger.steadyUs(nowUs);
     this.schedule(node, steadyUs + charger.steadyUs(nowUs + steadyUs));
@@ -223,14 +228,14 @@ export class BatteryDepletion {
 
   private scheduleNextCheck(node: number, battery: BatteryModel): void {
     const at = node * this.stride;
-    const wasNear = this.lines[at + PHASE] === NEAR;
+    const wasNear = this.phases[node] === NEAR;
     if (!wasNear || this.chargerOf(node) !== undefined) {
       const minLifeS = battery.secondsToEmpty(this.lines, at + BATTERY, this.loads.largestCurrentA(node));
-      this.lines[at + PHASE] = minLifeS > NEAR_S ? FAR : NEAR;
+      this.phases[node] = minLifeS > NEAR_S ? FAR : NEAR;
       if (minLifeS > NEAR_S) {
         const isScheduled = this.schedule(node, Math.floor(minLifeS * US_PER_S));
         // With a panel, the timing of loads matters, so they stay tracked.
-        if (!isScheduled && this.chargerOf(node) === undefined) this.lines[at + PHASE] = SAFE;
+        if (!isScheduled && this.chargerOf(node) === undefined) this.phases[node] = SAFE;
         return;
       }
       if (!wasNear) this.loads.trackEveryChange(node);

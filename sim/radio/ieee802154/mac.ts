@@ -651,7 +651,7 @@ export class Mac implements WirelessChannelListener {
 
   /** Called when a reception ends, whatever its outcome. */
   private releaseReceiver(node: number): void {
-    this.strobing.resume(node);
+    if (this.phase[node] === PHASE.sending) this.strobing.resume(node);
     this.sleepIfIdle(node);
   }
 

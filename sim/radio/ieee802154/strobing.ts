@@ -8,10 +8,10 @@
 import { allocateCacheLines } from "../../cache-lines.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
-import { findLink } from "../../net/air/power-rows.ts";
+import { findLink, longestRow } from "../../net/air/power-rows.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
 import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
-import type { FrameOutcome } from "../../net/frame-outcome.ts";
+import { type FrameOutcome, frameOutcomeIndex } from "../../net/frame-outcome.ts";
 import type { ListenTimeAccount } from "./listen-time-account.ts";
 import * as lpl from "./lpl-timing.ts";
 import { COPY_GAP_US } from "./lpl-timing.ts";
@@ -160,6 +160,8 @@ const SERIAL_BITS = 12;
 const SERIAL_MASK = (1 << SERIAL_BITS) - 1;
 /** From the end of a sender's backoff to its first copy. */
 const PREPARATION_US = lpl.SENDER_CHECK_US + phy.TURNAROUND_US;
+const NOT_LISTENING = frameOutcomeIndex("not-listening");
+const RECEIVER_DOWN = frameOutcomeIndex("receiver-down");
 
 export interface StrobingOptions {
   readonly kernel: Kernel;
@@ -177,6 +179,9 @@ export class Strobing {
   private readonly parts: StrobingOptions;
   private readonly strobes: StrobeTable;
   private readonly predictor: WakePredictor;
+  /** Scratch buffers: the receivers that miss a whole broadcast, and why. */
+  private readonly missedNodes: Int32Array;
+  private readonly missedOutcomes: Int32Array;
   private readonly catchKind: number;
   private readonly caughtKind: number;
   private readonly enterGapKind: number;
@@ -188,6 +193,8 @@ export class Strobing {
     this.parts = parts;
     this.predictor = new WakePredictor(kernel, rows, listening, parts.air.ccaUnits);
     this.strobes = new StrobeTable(rows.nodes, kernel);
+    this.missedNodes = new Int32Array(longestRow(rows));
+    this.missedOutcomes = new Int32Array(this.missedNodes.length);
     this.catchKind = kernel.register("strobe caught", (node, from, copy) => this.catchCopy(node, from, copy));
     this.caughtKind = kernel.register("strobe ends", (node, from, copy) => this.endCopy(node, from, copy));
     this.enterGapKind = kernel.register("gap: listen", (node, serial) => this.enterGap(node, serial));
@@ -222,16 +229,15 @@ export class Strobing {
   /** Starts a strobe and schedules each receiver's copy. Returns its maximum duration. */
   begin(node: number, to: number, mpduBytes: number): number {
     const { air } = this.parts;
-    const { rows } = air;
     const copyUs = phy.airtimeUs(mpduBytes);
     const periodUs = copyUs + lpl.COPY_GAP_US;
-    const edge = to === TO_ALL ? NO_EDGE : findLink(rows, node, to);
+    const edge = to === TO_ALL ? NO_EDGE : findLink(air.rows, node, to);
     const copies = Math.ceil((this.strobeUs(node, to, copyUs) + lpl.COPY_GAP_US) / periodUs);
     const lastsUs = copies * periodUs - lpl.COPY_GAP_US;
     this.strobes.begin(node, copyUs, lastsUs, edge);
     air.beginTrain(node, mpduBytes, to);
     if (edge !== NO_EDGE) this.scheduleReception(node, edge);
-    if (to === TO_ALL) for (let e = rows.start[node]; e < rows.split[node]; e++) this.scheduleReception(node, e);
+    if (to === TO_ALL) this.scheduleReceptions(node);
     return lastsUs;
   }
 
@@ -305,10 +311,36 @@ export class Strobing {
   private scheduleReception(transmitter: number, edge: number): void {
     const { air } = this.parts;
     const node = air.rows.receiver[edge];
+    if (air.mode[node] === RADIO_MODE.down) this.report(node, transmitter, edge, "receiver-down");
+    else if (!this.scheduleFirstCopy(transmitter, edge)) this.report(node, transmitter, edge, "not-listening");
+  }
+
+  /** Returns false if the receiver catches no copy. */
+  private scheduleFirstCopy(transmitter: number, edge: number): boolean {
     const afterUs = this.untilCaughtUs(transmitter, edge, 0);
-    if (this.strobes.fitsCopy(transmitter, afterUs) && air.mode[node] !== RADIO_MODE.down)
-      this.scheduleCopy(afterUs, node, transmitter, edge);
-    else this.report(node, transmitter, edge, air.mode[node] === RADIO_MODE.down ? "receiver-down" : "not-listening");
+    const isCaught = this.strobes.fitsCopy(transmitter, afterUs);
+    if (isCaught) this.scheduleCopy(afterUs, this.parts.air.rows.receiver[edge], transmitter, edge);
+    return isCaught;
+  }
+
+  /** Like {@link scheduleReception} for all receivers of a broadcast. */
+  private scheduleReceptions(transmitter: number): void {
+    const { missedNodes, missedOutcomes } = this;
+    const { air, listener } = this.parts;
+    const { mode, ccaUnits } = air;
+    const { receiver, power, start, split } = air.rows;
+    const inRangeUnits = air.thresholds.inRangeUnits(air.frameBytes[transmitter]);
+    let count = 0;
+    for (let edge = start[transmitter], end = split[transmitter]; edge < end; edge++) {
+      const node = receiver[edge];
+      const isDown = mode[node] === RADIO_MODE.down;
+      const staysAsleep = power[edge] < ccaUnits && mode[node] === RADIO_MODE.asleep;
+      if (!isDown && !staysAsleep && this.scheduleFirstCopy(transmitter, edge)) continue;
+      missedNodes[count] = node;
+      missedOutcomes[count] = isDown ? RECEIVER_DOWN : NOT_LISTENING;
+      if (power[edge] >= inRangeUnits) count++;
+    }
+    listener.outcomesAt(missedNodes, transmitter, missedOutcomes, count);
   }
 
   /**
@@ -327,7 +359,8 @@ export class Strobing {
       if (!this.predictor.canWake(edge)) return Number.POSITIVE_INFINITY;
       // A check's second CCA detects a strobe that began after the first.
       const wakeUs = listening.nextWakeUs(node, fromUs - lpl.CHECK_US + lpl.CCA_ON_US);
-      const intoPeriodUs = (wakeUs - startUs) % periodUs;
+      // `%` on doubles is a slow library call.
+      const intoPeriodUs = wakeUs - startUs - Math.floor((wakeUs - startUs) / periodUs) * periodUs;
       const isFirstInGap = wakeUs < startUs || (intoPeriodUs >= copyUs && intoPeriodUs + lpl.CCA_ON_US <= periodUs);
       detectedUs = wakeUs + (isFirstInGap ? lpl.CHECK_US : lpl.CCA_ON_US);
     } else if (listening.isDutyCycled(node) && !listening.isLpl(node)) return Number.POSITIVE_INFINITY;
@@ -401,9 +434,14 @@ export class Strobing {
     const sinceStartUs = kernel.nowUs - air.startUs[transmitter];
     const copyUs = this.strobes.copyUs(transmitter);
     const targetEdge = this.strobes.targetEdge(transmitter);
-    for (let edge = rows.start[transmitter]; edge < rows.split[transmitter]; edge++) {
+    const firstCheckUs = air.startUs[transmitter] - lpl.CHECK_US + lpl.CCA_ON_US;
+    const lastCheckUs = kernel.nowUs - copyUs;
+    for (let edge = rows.start[transmitter], end = rows.split[transmitter]; edge < end; edge++) {
+      if (!this.predictor.canWake(edge) || edge === targetEdge) continue;
       const node = rows.receiver[edge];
-      if (edge === targetEdge || !listening.isLpl(node) || air.mode[node] !== RADIO_MODE.asleep) continue;
+      if (!listening.isLpl(node) || air.mode[node] !== RADIO_MODE.asleep) continue;
+      // Most neighbours made no check during the strobe.
+      if (listening.nextWakeUs(node, firstCheckUs) > lastCheckUs) continue;
       const caughtAgoUs = -copyUs - this.untilCaughtUs(transmitter, edge, -sinceStartUs);
       if (caughtAgoUs < 0) continue;
       account.book(node, copyUs + this.sinceWakeUs(node, -caughtAgoUs - copyUs), caughtAgoUs);

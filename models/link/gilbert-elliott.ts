@@ -51,11 +51,11 @@ export function createGilbertElliott(rate: number, burstUs: number): LossModel {
   const levels = bridges.length;
   /** Four Threefry words per draw: one draw for each level's midpoint, then two for the epoch's borders. */
   const words = new Int32Array((levels + 2) * 4);
-  const setDraw = (draw: number, { k0, k1 }: RngKey, atUs: number) => {
+  const setDraw = (draw: number, { k0, k1 }: RngKey, timeLow: number, timeHigh: number) => {
     words[draw * 4] = k0;
     words[draw * 4 + 1] = k1;
-    words[draw * 4 + 2] = atUs;
-    words[draw * 4 + 3] = atUs / TWO_POW_32;
+    words[draw * 4 + 2] = timeLow;
+    words[draw * 4 + 3] = timeHigh;
   };
   const uniformOf = (draw: number) => wordsToUniform(words[draw * 4], words[draw * 4 + 1]);
 
@@ -63,24 +63,25 @@ export function createGilbertElliott(rate: number, burstUs: number): LossModel {
     meanLoss: rate,
     isLost({ state }, startUs) {
       // The midpoints depend only on the instant, so all draws are made in one batch, which the CPU can pipeline.
-      let halfUs = 1;
-      let halves = Math.floor(startUs);
+      const low = startUs | 0;
+      const high = (startUs / TWO_POW_32) | 0;
+      // A level's midpoint is the instant with that bit set and the lower ones cleared. Shifts are modulo 32.
       for (let level = 0; level < levels; level++) {
-        halves = Math.floor(halves / 2);
-        setDraw(level, state, (2 * halves + 1) * halfUs);
-        halfUs *= 2;
+        if (level < 32) setDraw(level, state, ((low >> level) | 1) << level, high);
+        else setDraw(level, state, 0, ((high >> level) | 1) << level);
       }
-      setDraw(levels, state, halves * halfUs);
-      setDraw(levels + 1, state, (halves + 1) * halfUs);
+      for (let border = 0; border < 2; border++) {
+        const borderUs = (Math.floor(startUs / epochUs) + border) * epochUs;
+        setDraw(levels + border, state, borderUs | 0, (borderUs / TWO_POW_32) | 0);
+      }
       threefryEach(words, levels + 2);
       let badAtStart = uniformOf(levels) < rate;
       let badAtEnd = uniformOf(levels + 1) < rate;
       for (let level = levels - 1; level >= 0; level--) {
-        halfUs /= 2;
         const bad = uniformOf(level) < midpointBadProbability(bridges[level], badAtStart, badAtEnd);
         // Usually nothing changes, which avoids an unpredictable branch.
         if (bad === badAtStart && bad === badAtEnd) continue;
-        if ((Math.floor(startUs / halfUs) & 1) === 0) badAtEnd = bad;
+        if ((((level < 32 ? low : high) >> level) & 1) === 0) badAtEnd = bad;
         else badAtStart = bad;
       }
       return badAtStart;

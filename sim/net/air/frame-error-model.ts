@@ -61,6 +61,7 @@ export class FrameErrorModel {
       undecided[count] = i;
       if (log < CERTAIN_LOG && log > HOPELESS_LOG) count++;
     }
+    if (count === 0) return;
     this.draw(transmitter, finished, count);
     const pendingCount = this.decideByTable(finished, count);
     for (let i = 0; i < pendingCount; i++) {

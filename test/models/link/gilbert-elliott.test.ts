@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { streamKey, uniform } from "../../../models/base/random.ts";
+import { type RngKey, streamKey, uniform } from "../../../models/base/random.ts";
 import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
 import type { LossModel } from "../../../models/link/loss-model.ts";
 import { linkNamed } from "../../support/laws/loss.ts";
@@ -127,3 +127,35 @@ describe("the memory law catches", () => {
     expect(() => checkMemory(createGilbertElliott(0.2, 25_000), 20_000, 16_000)).toThrow("correlation");
   });
 });
+
+/** The oracle: halves the epoch's interval with one draw after another. */
+function isBadByHalving(rate: number, burstUs: number, state: RngKey, atUs: number): boolean {
+  const timeConstantUs = burstUs * (1 - rate);
+  let spanUs = 1;
+  while (spanUs < 37 * timeConstantUs) spanUs *= 2;
+  let fromUs = atUs - (atUs % spanUs);
+  let [first, last] = [fromUs, fromUs + spanUs].map((borderUs) => uniform(state, borderUs) < rate);
+  while (fromUs !== atUs) {
+    spanUs /= 2;
+    const e = Math.exp(-spanUs / timeConstantUs);
+    const stay = rate + (1 - rate) * e;
+    const bothBad = stay ** 2 / (rate + (1 - rate) * e * e);
+    const bothGood = (rate * (1 - rate) * (1 - e) ** 2) / (1 - rate + rate * e * e);
+    const middle = uniform(state, fromUs + spanUs) < (first !== last ? stay / (1 + e) : first ? bothBad : bothGood);
+    if (atUs < fromUs + spanUs) last = middle;
+    else [fromUs, first] = [fromUs + spanUs, middle];
+  }
+  return first;
+}
+
+it.each([1, 200_000, 86_400_000_000])(
+  "batched draws give the states of plain halving, with bursts of %i µs",
+  (burstUs) => {
+    const model = createGilbertElliott(0.4, burstUs);
+    const keys = linkNamed("halving");
+    const instantsUs = Array.from({ length: 2000 }, (_, i) => Math.floor(uniform(keys.frame, i) * 2 ** (i % 50)));
+    expect(instantsUs.map((atUs) => model.isLost(keys, atUs, 0))).toEqual(
+      instantsUs.map((atUs) => isBadByHalving(0.4, burstUs, keys.state, atUs)),
+    );
+  },
+);

@@ -6,7 +6,7 @@
  * Records, ring and queue are one object, layered as three classes.
  */
 import type { EventHandle } from "./event-records.ts";
-import { EventRing, MAX_RUN_LENGTH } from "./event-ring.ts";
+import { EventRing, MAX_SORTED } from "./event-ring.ts";
 
 export type { EventHandle } from "./event-records.ts";
 
@@ -152,7 +152,7 @@ export class EventQueue extends EventRing {
     let { widthUs } = this;
     if (perRun > 64 && this.overflowCount * 4 < events)
       widthUs = Math.max(1, widthUs / (1 << (31 - Math.clz32(perRun / 16))));
-    else if (this.overflowCount * 16 > events && perRun < MAX_RUN_LENGTH) widthUs = Math.min(widthUs * 4, MAX_WIDTH_US);
+    else if (this.overflowCount * 16 > events && perRun < MAX_SORTED) widthUs = Math.min(widthUs * 4, MAX_WIDTH_US);
     else if (this.scanned > EMPTY_PER_EVENT * events) widthUs = Math.min(widthUs * 8, MAX_WIDTH_US);
     if (widthUs === this.widthUs) {
       this.tuneBackoff = Math.max(1, this.tuneBackoff / 2);

@@ -92,7 +92,10 @@ class EventHeap {
   }
 }
 
-export const MAX_RUN_LENGTH = 128;
+/** The most events that insertion sort moves one event past. */
+export const MAX_SORTED = 128;
+/** Larger, since only events of the same bucket need sorting. */
+const MAX_RUN_LENGTH = 1024;
 
 export class EventRing extends EventRecords {
   /** Overflow of the run, and events beyond the ring. */
@@ -168,10 +171,11 @@ export class EventRing extends EventRecords {
       let slot = heads[bucket];
       heads[bucket] = -1;
       let low = end;
+      const limit = Math.min(end + MAX_SORTED, MAX_RUN_LENGTH);
       do {
         const next = links[slot];
         this.inRing--;
-        if (end < MAX_RUN_LENGTH) run[end++] = slot;
+        if (end < limit) run[end++] = slot;
         else this.heap.add(slot);
         slot = next;
       } while (slot >= 0);
@@ -224,10 +228,10 @@ export class EventRing extends EventRecords {
     this.runEnd = 0;
   }
 
-  /** Adds an event to the run, or to the heap if the run is full. */
+  /** Adds an event to the run, or to the heap if the run is full or long. */
   protected insert(slot: number): void {
     const end = this.runEnd;
-    if (end === MAX_RUN_LENGTH) {
+    if (end === MAX_RUN_LENGTH || end - this.runAt >= MAX_SORTED) {
       this.heap.add(slot);
       return;
     }

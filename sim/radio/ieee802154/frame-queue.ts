@@ -20,6 +20,7 @@ export class FrameQueue {
   private readonly first: Int32Array;
   private readonly last: Int32Array;
   private readonly length: Uint16Array;
+  private readonly headCount: Int32Array;
   /** Per node: count of frames queued so far, used to detect duplicates. */
   private readonly lastSequence: Int32Array;
   /** The pool, indexed by slot; `next` links to the node's next frame or the next free slot. */
@@ -49,6 +50,7 @@ export class FrameQueue {
     this.first = new Int32Array(nodes).fill(NO_FRAME);
     this.last = new Int32Array(nodes).fill(NO_FRAME);
     this.length = new Uint16Array(nodes);
+    this.headCount = new Int32Array(nodes);
     this.lastSequence = new Int32Array(nodes);
   }
 
@@ -73,6 +75,7 @@ export class FrameQueue {
     this.frame[slot] = frame;
     this.isPooled[slot] = this.frameBuffers.isGiven(frame);
     this.isHead[slot] = this.findFrom(this.first[node], to) === NO_FRAME;
+    if (this.isHead[slot]) this.headCount[node]++;
     this.sequence[slot] = ++this.lastSequence[node];
     this.isDelivered[slot] = false;
     this.missedAcks[slot] = 0;
@@ -97,7 +100,8 @@ export class FrameQueue {
   }
 
   /** The next head after a frame, or {@link NO_FRAME}. */
-  nextHead(slot: number): number {
+  nextHead(node: number, slot: number): number {
+    if (this.headCount[node] === 1) return NO_FRAME;
     let next = this.next[slot];
     while (next !== NO_FRAME && !this.isHead[next]) next = this.next[next];
     return next;
@@ -165,6 +169,7 @@ export class FrameQueue {
   private drop(node: number, slot: number): void {
     const successor = this.successor(slot);
     if (successor !== NO_FRAME) this.isHead[successor] = true;
+    else if (this.isHead[slot]) this.headCount[node]--;
     const previous = this.previous[slot];
     const next = this.next[slot];
     if (previous === NO_FRAME) this.first[node] = next;

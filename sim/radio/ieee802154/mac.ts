@@ -318,7 +318,7 @@ export class Mac implements WirelessChannelListener {
   private selectFrame(node: number): number {
     const { kernel, queue, strobing } = this;
     let best = NO_FRAME;
-    for (let slot = queue.firstHead(node); slot !== NO_FRAME; slot = queue.nextHead(slot)) {
+    for (let slot = queue.firstHead(node); slot !== NO_FRAME; slot = queue.nextHead(node, slot)) {
       if (!this.hasToWait(node, slot)) return slot;
       if (queue.attemptUs[slot] < kernel.nowUs) this.planAttempt(node, slot, 0);
       const isStrobe = !this.isForWindow(node, slot) && strobing.isNeeded(node, queue.destination(slot));

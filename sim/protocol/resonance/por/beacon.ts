@@ -17,6 +17,9 @@ import { byteSlice } from "../vframe/tensor.ts";
 const FRACTION_STEPS = UINT32_MAX + 1;
 /** Two words, a byte, and the time stamp. */
 const PAYLOAD_BYTES = 13;
+const scratchBuffer = new ArrayBuffer(PAYLOAD_BYTES);
+/** Shared, since encoding copies the payload and a new buffer is slow to allocate. */
+const scratch = { payload: new Uint8Array(scratchBuffer), view: new DataView(scratchBuffer) };
 
 export interface Beacon {
   /** The sender's fractional cycle count when it queued the beacon. */
@@ -37,8 +40,7 @@ export function beaconSpaceHash(periodUs: number): number {
  * @param space from {@link beaconSpaceHash}
  */
 export function encodeBeacon({ cycles, wantsReply, ordinal: sequence }: Beacon, space: number): Uint8Array {
-  const payload = new Uint8Array(PAYLOAD_BYTES);
-  const view = new DataView(payload.buffer);
+  const { payload, view } = scratch;
   const whole = Math.floor(cycles);
   view.setUint32(0, Math.floor((cycles - whole) * FRACTION_STEPS), true);
   view.setUint32(4, whole, true);

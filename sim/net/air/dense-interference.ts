@@ -17,6 +17,9 @@ import type { RadioRows } from "./power-rows.ts";
 // Matrix of the received power between all pairs, for fields of up to a few thousand nodes. Sums over active transmitters are computed on
 // demand, since most are never needed.
 
+/** Channels over the same links share one table, which then stays in the processor's cache. */
+const tables = new WeakMap<RadioRows, Float32Array>();
+
 export class PowerMatrix {
   /** In units, one row per transmitter; the diagonal is zero. */
   readonly table: Float32Array;
@@ -25,10 +28,14 @@ export class PowerMatrix {
   private readonly onAir: Int32Array;
   private onAirCount = 0;
 
-  private constructor({ nodes, start, receiver, power }: RadioRows) {
+  private constructor(rows: RadioRows) {
+    const { nodes, start, receiver, power } = rows;
+    const shared = tables.get(rows);
     this.nodes = nodes;
     this.onAir = new Int32Array(nodes);
-    this.table = new Float32Array(nodes * nodes);
+    this.table = shared ?? new Float32Array(nodes * nodes);
+    if (shared !== undefined) return;
+    tables.set(rows, this.table);
     for (let node = 0; node < nodes; node++)
       for (let edge = start[node]; edge < start[node + 1]; edge++)
         this.table[node * nodes + receiver[edge]] = power[edge];
@@ -56,6 +63,14 @@ export class PowerMatrix {
     interferenceUnits: Float64Array,
   ): void {
     const { table, nodes, onAir, onAirCount } = this;
+    // With few receivers, the longer loop goes inside.
+    if (count <= 2 * onAirCount) {
+      for (let i = 0; i < count; i++) {
+        const node = receiver[links[i]];
+        interferenceUnits[i] = this.at(node) - table[transmitter * nodes + node];
+      }
+      return;
+    }
     for (let i = 0; i < count; i++) interferenceUnits[i] = 0;
     for (let index = 0; index < onAirCount; index++) {
       if (onAir[index] !== transmitter) addRow(table, onAir[index] * nodes, receiver, links, count, interferenceUnits);
@@ -142,11 +157,14 @@ class DenseCcaTracker {
 export class DenseInterference extends Interference {
   private readonly matrix: PowerMatrix;
   private readonly ccaTracker: DenseCcaTracker;
+  /** One transmitter's power at each open reception. */
+  private readonly changeUnits: Float32Array;
 
   constructor(options: WirelessChannelOptions, matrix: PowerMatrix) {
     const { nodes } = options.rows;
     super(options, nodes);
     this.matrix = matrix;
+    this.changeUnits = new Float32Array(nodes);
     this.ccaTracker = new DenseCcaTracker(matrix, nodes, options.clock);
   }
 
@@ -196,16 +214,18 @@ export class DenseInterference extends Interference {
   }
 
   private change(transmitter: number, sign: 1 | -1): void {
-    const { state, received, open, openCount, successes, steps } = this;
+    const { state, received, open, openCount, successes, steps, changeUnits } = this;
     const { table } = this.matrix;
     const { noise } = this.rows;
     const { nowUs } = this.clock;
     const row = transmitter * open.length;
+    // A short loop of its own lets the cache misses overlap.
+    for (let i = 0; i < openCount; i++) changeUnits[i] = table[row + open[i]];
     for (let i = 0; i < openCount; i++) {
       const node = open[i];
       const at = node << STATE_SHIFT;
       const units = received[node];
-      const newUnits = units + sign * table[row + node];
+      const newUnits = units + sign * changeUnits[i];
       const noiseUnits = noise[node];
       const isDisturbed = units > state[at | ERROR_FREE_LIMIT];
       if (node === transmitter) continue;

@@ -139,7 +139,7 @@ describe("what runs", () => {
 describe("the bundle of the program", () => {
   it("is made of everything that a bundle depends on", () => {
     const text = readFileSync(join(root, "src/bundle/bundled.mjs"), "utf8");
-    const madeOf = JSON.parse(/MADE_OF = (\[.*\])/.exec(text)![1]!) as readonly string[];
+    const madeOf = JSON.parse(/INPUTS = (\[.*\])/.exec(text)![1]!) as readonly string[];
     const code = readdirSync(root, { withFileTypes: true }).filter((entry) => entry.isDirectory());
     const others = [".ci", ".git", "dist", "docs", "node_modules", "out", "scenarios", "test"];
     expect(code.map(({ name }) => name).filter((name) => !others.includes(name) && !madeOf.includes(name))).toEqual([]);

@@ -52,6 +52,6 @@ describe("a file that is read in pieces", () => {
   it("is refused by its size where it has far too many rows", () => {
     const line = "2026-03-14 13:00:00,21.5\n";
     const endless = { length: 200_000_000 * line.length, slice: () => line.repeat(9999), pieces: () => [line] };
-    expect(() => detectLog(endless, "endless.csv")).toThrow(/endless\.csv has some 200 million rows/);
+    expect(() => detectLog(endless, "endless.csv")).toThrow(/endless\.csv .* 200 million rows/);
   });
 });

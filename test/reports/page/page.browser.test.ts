@@ -189,14 +189,14 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
   });
 
   it("prints everything on request", async () => {
-    await page.getByLabel("Print").selectOption("all");
+    await page.getByRole("combobox", { name: "Print" }).selectOption("all");
     await page.emulateMedia({ media: "print" });
     await page.evaluate('dispatchEvent(new Event("beforeprint"))');
     expect(await page.locator("details:not([open])").count()).toBe(0);
     expect(await page.locator(".rest").filter({ visible: true }).count()).toBeGreaterThan(2);
     await page.evaluate('dispatchEvent(new Event("afterprint"))');
     await page.emulateMedia({ media: "screen" });
-    await page.getByLabel("Print").selectOption("answer");
+    await page.getByRole("combobox", { name: "Print" }).selectOption("answer");
     expect(await page.locator("details[open]").count()).toBe(0);
   });
 

@@ -31,11 +31,16 @@ const streams = textFlag(
   "address",
   "Where the gateway accepts TCP streams (MQTT; default: on this machine, at the protocol's port), e.g. tcp://127.0.0.1:1883",
 );
+const username = textFlag(
+  "username",
+  "name",
+  "User name at the MQTT broker; the password is read from the environment variable RESONANCE_MQTT_PASSWORD",
+);
 const stepped = switchFlag("stepped", "Read the clock from stdin, step by step, so that runs repeat exactly");
 
 const json = switchFlag("json", "Print one JSON document per event (JSON Lines)");
 
-const flags = { file, set, backend, json, name, protocol, peers, listen, streams, stepped };
+const flags = { file, set, backend, json, name, protocol, peers, listen, streams, username, stepped };
 
 export const node = Command.make("node", flags, (options) =>
   Effect.acquireUseRelease(

@@ -3,6 +3,7 @@
  * from a {@link Clock}.
  */
 import type { Address, Fact, ProtocolNode, StreamId, Work } from "../../sim/host.ts";
+import type { MqttHost } from "../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import type { ReportingHost } from "../../sim/protocol/resonance/handshake/handshake-port.ts";
 import type { Clock, ClockTimer } from "./clock/clock.ts";
 import type { Links, SendResult } from "./links.ts";
@@ -27,7 +28,7 @@ export interface Neighbourhood {
   readonly nextHopToGateway: Address | undefined;
 }
 
-export interface SocketHostOptions {
+export interface SocketHostOptions extends Pick<MqttHost, "mqtt"> {
   readonly name: string;
   readonly isGateway?: boolean;
   readonly isLeaf?: boolean;
@@ -54,13 +55,14 @@ export class NoStreamsError extends Error {
   }
 }
 
-export class SocketHost implements ReportingHost {
+export class SocketHost implements ReportingHost, MqttHost {
   readonly name: string;
   readonly isGateway: boolean;
   readonly isLeaf: boolean;
   /** Socket links are point-to-point. */
   readonly sharedMedium = false;
   readonly streams: TcpStreams;
+  readonly mqtt: MqttHost["mqtt"];
   readonly #options: SocketHostOptions;
   readonly #timers = new Map<number, ClockTimer>();
   #node: ProtocolNode | undefined;
@@ -70,6 +72,7 @@ export class SocketHost implements ReportingHost {
     this.name = options.name;
     this.isGateway = options.isGateway ?? false;
     this.isLeaf = options.isLeaf ?? false;
+    this.mqtt = options.mqtt;
     this.streams = new TcpStreams(
       {
         onStreamOpen: (stream, incoming) => this.dispatch((node) => node.onStreamOpen(stream, incoming)),

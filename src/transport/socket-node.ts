@@ -42,7 +42,8 @@ export interface NodePlan extends Pick<SocketHostOptions, "name" | "random"> {
   readonly samples: SampleSource | undefined;
 }
 
-export interface SocketNodeOptions extends Pick<SocketHostOptions, "clock" | "gateway" | "workUs" | "observer"> {
+export interface SocketNodeOptions
+  extends Pick<SocketHostOptions, "clock" | "gateway" | "workUs" | "observer" | "mqtt"> {
   readonly endpoint: Endpoint;
   /** Intercepts incoming frames. Default: deliver at once. */
   readonly arrived?: (frame: Uint8Array, from: Address, deliver: (frame: Uint8Array, from: Address) => void) => void;

@@ -250,7 +250,7 @@ describe("what a node says", () => {
       `node-2 ${"x".repeat(393)}…\n`,
     ]);
     expect(aside.lines.join("")).toBe(
-      "node-1: messages sent 1, states received 2, frames out 3 (4 B), frames in 5 (6 B), duplicate 7, stranger 8.\n",
+      "node-1: messages originated 1, states received 2, frames out 3 (4 B), frames in 5 (6 B), duplicate 7, stranger 8.\n",
     );
   });
 

@@ -49,6 +49,11 @@ export function createNodeOutput({ isJson, stdout, stderr, name, unit, symbols }
   return {
     emit,
     status,
+    /** @param settings the paths of the settings concerned */
+    warning(kind: string, message: string, settings: readonly string[] = []): void {
+      emit({ event: "warning", kind, settings, message });
+      status(`Warning: ${message}`);
+    },
     published(ordinal: number, timestampMs: number): void {
       emit(
         { event: "published", ordinal, timestampMs },
@@ -81,7 +86,7 @@ export function createNodeOutput({ isJson, stdout, stderr, name, unit, symbols }
       const { published, delivered, framesSent, bytesSent, framesReceived, bytesReceived } = counts;
       const counters = [...facts, ...refused].map(([what, times]) => `, ${what} ${times}`).join("");
       status(
-        `${name}: messages sent ${published}, states received ${delivered}, frames out ${framesSent} (${bytesSent} B), frames in ${framesReceived} (${bytesReceived} B)${counters}.`,
+        `${name}: messages originated ${published}, states received ${delivered}, frames out ${framesSent} (${bytesSent} B), frames in ${framesReceived} (${bytesReceived} B)${counters}.`,
       );
       if (leftOut > 0) status(`${leftOut} lines were dropped: they were not read in time.`);
     },

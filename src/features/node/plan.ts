@@ -6,6 +6,7 @@ import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { Work } from "../../../sim/host.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import { buildRoutes } from "../../../sim/net/routes.ts";
+import { MQTT_PROTOCOLS } from "../../../sim/protocol/baseline/mqtt/catalogue.ts";
 import { latentCapabilities } from "../../../sim/protocol/resonance/latent/session.ts";
 import { packings } from "../../../sim/protocol/resonance/vector/packings.ts";
 import { spaceHash32 } from "../../../sim/protocol/resonance/vframe/space-hash.ts";
@@ -21,6 +22,7 @@ import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import type { InteropAdapter } from "../../transport/published/interop.ts";
 import type { NodePlan } from "../../transport/socket-node.ts";
+import { ignoredSettings } from "./ignored-settings.ts";
 
 /** Source of a node's random numbers. */
 export type RandomSource = "simulated" | "fresh";
@@ -46,12 +48,15 @@ export interface PlannedNode {
   readonly symbols: SampleSymbols;
   /** All node names. */
   readonly names: readonly string[];
+  readonly isMqttClient: boolean;
+  /** Paths of written settings that have no effect here. */
+  readonly ignored: readonly string[];
 }
 
 /**
  * Builds the plan for a named node.
- * @param randomness `simulated` draws as in the simulation. Real nodes need `fresh`: repeating a session's salt after a restart would reuse a
- * nonce
+ * @param randomness `simulated` draws as in the simulation, for a stepped clock. Real nodes need `fresh`: repeating a session's salt after
+ * a restart would reuse a nonce
  * @throws ScenarioError, or InputError for an unknown node or protocol
  */
 export function planNode(
@@ -95,6 +100,8 @@ export function planNode(
     unit: scenario.sensorUnit,
     symbols: built.context,
     names,
+    isMqttClient: Object.hasOwn(MQTT_PROTOCOLS, selected.kind) && !spec.isGateway,
+    ignored: ignoredSettings(request, scenario, randomness === "simulated"),
   };
 }
 

@@ -1,5 +1,6 @@
 /** Life cycle of a node on real sockets: its clock, peers, stdin commands and output. */
 import { createInterface } from "node:readline";
+import type { Login } from "../../../sim/protocol/baseline/mqtt/packet.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { InputError } from "../../run/input-error.ts";
 import type { Clock, ClockTimer } from "../../transport/clock/clock.ts";
@@ -8,6 +9,7 @@ import { WallClock } from "../../transport/clock/wall-clock.ts";
 import { type Endpoint, formatEndpoint, isLoopback } from "../../transport/endpoint.ts";
 import { Lockstep } from "../../transport/lockstep.ts";
 import { SocketNode, type SocketNodeOptions } from "../../transport/socket-node.ts";
+import { refusalError } from "./login.ts";
 import type { NodeOutput } from "./output.ts";
 import { type PeerMap, parsePeers, resolveNeighbours } from "./peers.ts";
 import type { PlannedNode } from "./plan.ts";
@@ -19,6 +21,7 @@ export interface NodeSessionOptions {
   readonly peers: PeerMap | undefined;
   /** Where the gateway accepts byte streams. */
   readonly streams: Endpoint | undefined;
+  readonly login: Login | undefined;
   /** Whether stdin drives the clock. */
   readonly isStepped: boolean;
   readonly output: NodeOutput;
@@ -42,6 +45,8 @@ export class NodeSession {
   #isStarted = false;
   #wasReady = false;
   #hasWarned = false;
+  /** Whether an MQTT broker ever accepted this node. */
+  #wasAccepted = false;
 
   constructor(options: NodeSessionOptions) {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
@@ -64,7 +69,7 @@ export class NodeSession {
    * @throws InputError or ListenError
    */
   async open(): Promise<void> {
-    const { planned, endpoint, peers, streams, isStepped, output } = this.#options;
+    const { planned, endpoint, peers, streams, login, isStepped, output } = this.#options;
     const { published, delivered, told } = output;
     const { plan } = planned;
     const { streamPort } = plan.protocol;
@@ -76,6 +81,7 @@ export class NodeSession {
       ...this.#steppedOptions(),
       ...(streams !== undefined && !plan.isGateway && { gateway: { hostname: streams.ip, port: streams.port } }),
       observer: { published, delivered, told, unanswered: (at) => this.#warnOfNoGateway(at) },
+      mqtt: { login, onConnack: (returnCode) => this.#onConnack(returnCode) },
       linksChanged: () => this.#reportIfReady(),
       failed: this.#fail,
     });
@@ -87,6 +93,7 @@ export class NodeSession {
     output.status(`${plan.name} listens at ${at}.`);
     if (!isLoopback(endpoint))
       output.status("Other machines can reach it; frames are neither encrypted nor authenticated.");
+    this.#warnOfSettings();
     if (peers !== undefined) this.#start(peers);
     if (peers === undefined || isStepped) this.#readCommands();
   }
@@ -98,7 +105,32 @@ export class NodeSession {
     this.#endTimer?.cancel();
     if (this.#node === undefined) return;
     await this.#node.stop();
-    this.#options.output.ended(this.#node.counts);
+    const { planned, output } = this.#options;
+    const { counts } = this.#node;
+    if (planned.isMqttClient && !this.#wasAccepted && counts.published > 0)
+      output.warning("never-connected", `No broker accepted ${planned.plan.name}, so none of its messages was sent.`);
+    output.ended(counts);
+  }
+
+  #warnOfSettings(): void {
+    const { planned, streams, login, output } = this.#options;
+    const others = planned.ignored.filter((path) => path !== "security");
+    if (others.length < planned.ignored.length)
+      output.warning(
+        "unencrypted",
+        "security is only simulated: this node uses neither TLS nor link encryption. For MQTT, point --streams at a TLS tunnel on this machine.",
+        ["security"],
+      );
+    if (login?.password !== undefined && streams !== undefined && !isLoopback(streams))
+      output.warning("unencrypted", `The password travels to ${formatEndpoint(streams)} in plain text.`);
+    if (others.length > 0)
+      output.warning("ignored", `These settings have no effect on real sockets: ${others.join(", ")}.`, others);
+  }
+
+  #onConnack(returnCode: number): void {
+    this.#wasAccepted ||= returnCode === 0;
+    const error = refusalError(this.#options.planned.plan.name, returnCode);
+    if (error !== undefined) this.#fail(error);
   }
 
   /** With a stepped clock, frames wait in the lockstep buffer and work takes the simulated time. */

@@ -18,11 +18,12 @@ export interface RunningBroker {
   stop(): Promise<void>;
 }
 
-export async function startMosquitto(program: string): Promise<RunningBroker> {
+/** @param access lines of configuration that say who may connect */
+export async function startMosquitto(program: string, access = "allow_anonymous true"): Promise<RunningBroker> {
   const port = await freePort();
   const folder = mkdtempSync(join(tmpdir(), "resonance-mosquitto-"));
   const config = join(folder, "mosquitto.conf");
-  writeFileSync(config, `listener ${port} 127.0.0.1\nallow_anonymous true\npersistence false\nlog_dest none\n`);
+  writeFileSync(config, `listener ${port} 127.0.0.1\n${access}\npersistence false\nlog_dest none\n`);
   const child = spawn(program, ["-c", config], { stdio: "ignore" });
   const stop = async (): Promise<void> => {
     await ended(child);
@@ -36,7 +37,7 @@ export async function startMosquitto(program: string): Promise<RunningBroker> {
   throw new Error("Mosquitto does not accept connections.");
 }
 
-function freePort(): Promise<number> {
+export function freePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer();
     server.once("error", reject);

@@ -14,7 +14,7 @@ import { Broker } from "./broker.ts";
 import type { ClientPort, ClientSettings, ClientTimer } from "./client.ts";
 import { CLIENT_TIMERS, ClientSession } from "./client.ts";
 import { connectsPerMessage, planKeepAlive } from "./keep-alive.ts";
-import type { Message } from "./packet.ts";
+import type { Login, Message } from "./packet.ts";
 import { ReadingReceiver } from "./reading-receiver.ts";
 import type { MqttReporterSettings } from "./report-message.ts";
 import { buildReportMessage } from "./report-message.ts";
@@ -24,6 +24,11 @@ import { checkGateways, subscriberPredicate } from "./subscribers.ts";
 import { TopicTemplate } from "./topic.ts";
 
 // An MQTT sensor node: publishes its samples and, if it is a subscriber, subscribes to all nodes' topics.
+
+/** A host whose clients connect to real brokers. The login is the host's, so that no setting or snapshot holds it. */
+export interface MqttHost extends Host {
+  readonly mqtt?: Pick<ClientPort, "login" | "onConnack"> | undefined;
+}
 
 export interface ClientNodeSettings extends MqttReporterSettings {
   readonly port: number;
@@ -106,7 +111,7 @@ export class MqttClientNode extends ReportingNode {
 /** Adapts the node's host to the session's I/O interface. */
 class HostClientPort implements ClientPort {
   readonly receiver: ReadingReceiver;
-  readonly #host: Host;
+  readonly #host: MqttHost;
   readonly #brokerPort: number;
   readonly #status: StatusMessages | undefined;
   stream: StreamId | undefined;
@@ -128,6 +133,14 @@ class HostClientPort implements ClientPort {
 
   get clientId(): string {
     return this.#host.name;
+  }
+
+  get login(): Login | undefined {
+    return this.#host.mqtt?.login;
+  }
+
+  onConnack(returnCode: number): void {
+    this.#host.mqtt?.onConnack?.(returnCode);
   }
 
   clockUs(): number {

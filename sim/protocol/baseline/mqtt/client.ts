@@ -12,7 +12,7 @@ import { backoffUs } from "../reconnect-backoff.ts";
 import { encodeAndCache, PacketDecoder } from "./codec.ts";
 import type { OutboxLimits } from "./outbox.ts";
 import { Outbox } from "./outbox.ts";
-import type { Message, MqttPacket, Subscription } from "./packet.ts";
+import type { Login, Message, MqttPacket, Subscription } from "./packet.ts";
 import { PROTOCOL_LEVEL } from "./packet.ts";
 import type { StatusMessages } from "./status-messages.ts";
 import { WriteBacklog } from "./write-backlog.ts";
@@ -24,6 +24,7 @@ export type ClientTimer = (typeof CLIENT_TIMERS)[keyof typeof CLIENT_TIMERS];
 /** The session's I/O interface. */
 export interface ClientPort {
   readonly clientId: string;
+  readonly login?: Login | undefined;
   clockUs(): number;
   /** A draw in [0, 1). */
   random(): number;
@@ -41,6 +42,8 @@ export interface ClientPort {
   onReconnected(): void;
   /** Reports invalid bytes or a protocol violation. */
   malformed(): void;
+  /** Reports the return code of each CONNACK. */
+  onConnack?(returnCode: number): void;
 }
 
 export interface ClientSettings extends OutboxLimits {
@@ -150,11 +153,11 @@ export class ClientSession {
   onOpen(): void {
     if (this.#phase !== "opening") return;
     this.#phase = "connecting";
-    const { clientId } = this.#port;
+    const { clientId, login } = this.#port;
     const { cleanSession, keepAliveUs, responseTimeoutUs, status } = this.#settings;
     const keepAliveS = Math.ceil(keepAliveUs / US_PER_S);
-    const will = status && { will: status.willMessage(clientId) };
-    this.#send({ cmd: "connect", clientId, cleanSession, keepAliveS, protocolLevel: PROTOCOL_LEVEL, ...will });
+    const optional = { ...(status && { will: status.willMessage(clientId) }), ...(login && { login }) };
+    this.#send({ cmd: "connect", clientId, cleanSession, keepAliveS, protocolLevel: PROTOCOL_LEVEL, ...optional });
     this.#port.startTimer(CLIENT_TIMERS.response, responseTimeoutUs);
   }
 
@@ -229,6 +232,7 @@ export class ClientSession {
 
   #connack(returnCode: number): boolean {
     this.#port.stopTimer(CLIENT_TIMERS.response);
+    this.#port.onConnack?.(returnCode);
     if (returnCode !== 0) {
       this.#abortConnection();
       return true;

@@ -119,6 +119,8 @@ function asLibraryPacket(packet: Exclude<MqttPacket, PublishPacket>): Packet {
         clean: packet.cleanSession,
         keepalive: packet.keepAliveS,
         ...(packet.will !== undefined && { will: asLibraryMessage(packet.will) }),
+        ...(packet.login !== undefined && { username: packet.login.username }),
+        ...(packet.login?.password !== undefined && { password: Buffer.from(packet.login.password) }),
       };
     case "subscribe":
       return {

@@ -1,4 +1,4 @@
-/** MQTT 3.1.1 control packets (OASIS Standard "MQTT Version 3.1.1", 2014-10-29, clause 3). User names and passwords are ignored. */
+/** MQTT 3.1.1 control packets (OASIS Standard "MQTT Version 3.1.1", 2014-10-29, clause 3). */
 import { CodedError } from "../../../../models/base/codec-errors.ts";
 
 /** Quality of service: 0 at most once, 1 at least once, 2 exactly once. */
@@ -13,6 +13,12 @@ export interface Message {
   readonly retain?: true;
 }
 
+/** User name and password (clauses 3.1.3.4 and 3.1.3.5). */
+export interface Login {
+  readonly username: string;
+  readonly password?: string;
+}
+
 export interface ConnectPacket {
   readonly cmd: "connect";
   readonly clientId: string;
@@ -23,6 +29,8 @@ export interface ConnectPacket {
   readonly protocolLevel: number;
   /** What the broker publishes when the client is lost (clause 3.1.2.5). */
   readonly will?: Message;
+  /** Encoded only: the broker authenticates nobody. */
+  readonly login?: Login;
 }
 
 export interface ConnackPacket {

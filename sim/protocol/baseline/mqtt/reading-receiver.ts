@@ -2,7 +2,7 @@
 import type { Host, PlainData } from "../../../host.ts";
 import { decodeReadings, type PayloadFormat, type Reading } from "../payload.ts";
 import { isNewerReading, recoverTimestamp } from "../reading-timestamps.ts";
-import type { TopicTemplate } from "./topic.ts";
+import { type TopicTemplate, topicMatches } from "./topic.ts";
 
 /** Updated in place: a number stored directly in the map would allocate on each update. */
 interface LatestTimestamp {
@@ -29,8 +29,9 @@ export class ReadingReceiver {
     const readings = decodeReadings(payload, this.#format, this.#topic.parseSender(topic), (origin, value) =>
       recoverTimestamp(this.#host, origin, value, this.#newest.get(origin)?.timestampMs ?? 0),
     );
-    if (readings === undefined) this.#host.note("malformed");
-    else for (const reading of readings) this.#deliverIfNew(reading);
+    if (readings !== undefined) for (const reading of readings) this.#deliverIfNew(reading);
+    // A broker also carries other applications' topics, with any payload.
+    else if (topicMatches(this.#topic.filter, topic)) this.#host.note("malformed");
   }
 
   snapshot(): PlainData {

@@ -1,6 +1,7 @@
 /**
  * Wi-Fi MAC (DCF): back-off, CCA, transmission and ACK, one frame at a time per node (IEEE Std 802.11-2016, 10.3).
- * Simplification: a busy channel causes a new back-off, whereas the standard resumes the remaining one.
+ * Simplifications: a busy channel causes a new back-off, whereas the standard resumes the remaining one. Slots are not aligned and CCA is
+ * instantaneous, so only hidden stations collide.
  */
 
 import { NO_BYTES } from "../../../models/base/bytes.ts";

@@ -22,6 +22,8 @@ export interface NodeSpec {
   readonly accelerator?: Processor | undefined;
   /** Peripherals that draw from the battery. */
   readonly parts?: readonly PeripheralDraw[] | undefined;
+  /** The boot from deep sleep at each sample. */
+  readonly boot?: SampleDraw | undefined;
   /** Extra processor draw around each message that the node originates, beyond the modelled work. */
   readonly awake?: SampleDraw | undefined;
   /** `undefined`: mains-powered. */

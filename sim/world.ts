@@ -300,7 +300,12 @@ export class World implements HostDependencies {
     return this.chargeMeter.stateC(node, state, atUs);
   }
 
-  /** Charge drawn by peripherals. Pure. */
+  /** The part of {@link partsChargeC} for boots from deep sleep. Pure. */
+  bootsChargeC(node: number): number {
+    return this.parts?.bootsC(node, this.kernel.nowUs) ?? 0;
+  }
+
+  /** Charge drawn by peripherals and boots. Pure. */
   partsChargeC(node: number): number {
     return this.parts?.drawnC(node, this.kernel.nowUs) ?? 0;
   }

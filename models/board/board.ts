@@ -16,6 +16,8 @@ export interface Board {
   readonly cpuA: number;
   /** Cost of booting from deep sleep, above the sleep current. Omitted if the board retains memory in sleep. */
   readonly boot?: SampleDraw;
+  /** The same with other than the manufacturer's default firmware, where measured. */
+  readonly otherBoots?: { readonly tuned?: SampleDraw; readonly micropython?: SampleDraw };
   readonly radios: BoardRadios;
   /** Operations per second of the processor (a multiply-accumulate is two). */
   readonly operationsPerS: number;
@@ -79,8 +81,12 @@ export interface WifiFigures extends RadioFigures {
   readonly startUs: number;
   /** Further time to join the network: with DHCP, with a static address, and with channel and access point cached too (if known). */
   readonly joinUs: { readonly dhcp: number; readonly fixed: number; readonly cached?: number };
-  /** Mean current while associated in power-save mode, receiving beacons. */
+  /** Mean current while associated in power-save mode, receiving every third beacon. */
   readonly associatedA: number;
+  /** Charge per beacon received. */
+  readonly beaconC: number;
+  /** Duration of a client's TLS handshake with certificates. */
+  readonly tlsHandshakeUs: number;
 }
 
 export interface BleFigures extends RadioFigures {

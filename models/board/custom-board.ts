@@ -26,7 +26,7 @@ export function withCurrents(board: Board, custom: CustomCurrents): Board {
   return { ...board, sleepA, cpuA, radios };
 }
 
-/** Intermediate states (crystal, standby, CAD) are capped at the receive current. */
+/** Intermediate states (crystal, light sleep, standby, CAD) are capped at the receive current. */
 function withRadioCurrents<R extends NonNullable<BoardRadios[keyof BoardRadios]>>(
   radio: R,
   { receive, transmit }: CustomCurrents,
@@ -36,6 +36,7 @@ function withRadioCurrents<R extends NonNullable<BoardRadios[keyof BoardRadios]>
   const capped = (currentA: number) => Math.min(shift(currentA), receiveA);
   const transmitA = radio.transmitA.map(([powerDbm, currentA]) => [powerDbm, transmit ?? shift(currentA)] as const);
   if ("crystalA" in radio) return { ...radio, receiveA, transmitA, crystalA: capped(radio.crystalA) };
+  if ("associatedA" in radio) return { ...radio, receiveA, transmitA, associatedA: capped(radio.associatedA) };
   if (!("standbyA" in radio)) return { ...radio, receiveA, transmitA };
   const { standbyA, detectA, firmwares } = radio;
   const custom = { ...radio, receiveA, transmitA, standbyA: capped(standbyA), detectA: capped(detectA) };

@@ -1,9 +1,10 @@
 /** Wi-Fi boards: Espressif ESP32 (WROOM-32E module) and ESP8266 (ESP-12F module). */
+import type { SampleDraw } from "../part/peripheral.ts";
 import type { Board } from "./board.ts";
 
 /**
- * Measured on one ESP32 waking from deep sleep with a fast-booting MicroPython (the stock build takes 350 ms longer). It boots for 70 ms at
- * a mean of 47 mA, then starts the radio. It has joined after 734 ms in total with a static address, or 1,626 ms with DHCP.
+ * Measured on one ESP32 waking from deep sleep with firmware tuned to boot fast. It boots for 70 ms at a mean of 47 mA, then starts the
+ * radio. It has joined after 734 ms in total with a static address, or 1,626 ms with DHCP.
  */
 const ESP32_MEASURED = { bootUs: 70_000, bootC: 3.32e-3, espNowUs: 119_000, fixedUs: 734_000, dhcpUs: 1_626_000 };
 const ESP32_BOOT_A = ESP32_MEASURED.bootC / (ESP32_MEASURED.bootUs / 1e6);
@@ -12,17 +13,34 @@ const START_US = ESP32_MEASURED.espNowUs - ESP32_MEASURED.bootUs - 1000;
 const joinUs = (untilUs: number) => untilUs - ESP32_MEASURED.bootUs - START_US;
 const ESP32_SLEEP_A = 10e-6;
 
+/**
+ * The steps that the tuned firmware skips, measured on an ESP32-S3 (glenn20/upy-esp32-experiments, OptimisingMicropythonBootTime). The
+ * verification was that of a MicroPython image; a smaller image takes less.
+ */
+const IMAGE_VERIFICATION = { bootUs: 217_000, bootC: 14.2e-3 };
+const MICROPYTHON_START = { bootUs: 350_000, bootC: 23.6e-3 };
+
+function esp32Boot(...steps: readonly (typeof IMAGE_VERIFICATION)[]): SampleDraw {
+  const lastsUs = steps.reduce((sum, { bootUs }) => sum + bootUs, ESP32_MEASURED.bootUs);
+  const chargeC = steps.reduce((sum, { bootC }) => sum + bootC, ESP32_MEASURED.bootC);
+  return { currentA: chargeC / (lastsUs / 1e6) - ESP32_SLEEP_A, lastsUs };
+}
+
+/** Beacons per second that a station receives at DTIM 1 but not at DTIM 3. */
+const MORE_BEACONS_PER_S = 1 / 0.1024 - 1 / 0.3072;
+
 export const esp32 = {
   name: "Espressif ESP32",
   summary: "Espressif ESP32 with Wi-Fi. Bare module; excludes regulator and LED sleep current.",
   source:
     "ESP32-WROOM-32E data sheet v2.0, tables 16, 20 and 21; ESP32 series data sheet, deep sleep; glenn20/upy-esp32-experiments, " +
-    "ESPNowvsWifiEnergyUsage; ESP-IDF Programming Guide, Low Power Mode in Wi-Fi Scenarios: automatic light sleep at DTIM 3",
+    "ESPNowvsWifiEnergyUsage; ESP-IDF Programming Guide, Low Power Mode in Wi-Fi Scenarios: automatic light sleep at DTIM 1 and 3",
   supplyV: 3.3,
   minimumV: 3,
   sleepA: ESP32_SLEEP_A,
   cpuA: ESP32_BOOT_A,
-  boot: { currentA: ESP32_BOOT_A - ESP32_SLEEP_A, lastsUs: ESP32_MEASURED.bootUs },
+  boot: esp32Boot(IMAGE_VERIFICATION),
+  otherBoots: { tuned: esp32Boot(), micropython: esp32Boot(IMAGE_VERIFICATION, MICROPYTHON_START) },
   radios: {
     wifi: {
       receiveA: 0.112,
@@ -36,6 +54,9 @@ export const esp32 = {
       startUs: START_US,
       joinUs: { fixed: joinUs(ESP32_MEASURED.fixedUs), dhcp: joinUs(ESP32_MEASURED.dhcpUs) },
       associatedA: 2.33e-3,
+      beaconC: (3.34e-3 - 2.33e-3) / MORE_BEACONS_PER_S,
+      // 1.18 to 1.28 s (micropython/micropython-esp32, issue 131).
+      tlsHandshakeUs: 1_200_000,
     },
   },
   operationsPerS: 240e6,
@@ -81,6 +102,10 @@ export const esp8266 = {
       startUs: 0,
       joinUs: JOIN_US,
       associatedA: 0.9e-3,
+      // It wakes for 3 ms (data sheet, notes on power consumption).
+      beaconC: RECEIVE_A * 3e-3,
+      // An HTTPS request takes 1,564 ms, or 386 ms with a resumed session (esp8266/Arduino, pull request 5160).
+      tlsHandshakeUs: 1_200_000,
     },
   },
   operationsPerS: 80e6,

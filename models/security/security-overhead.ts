@@ -1,6 +1,6 @@
 /**
  * Security modes, modelled by their on-air overhead. Keys are pre-shared. Cipher computation is ignored, since radios and microcontrollers
- * have AES in hardware.
+ * have AES in hardware. Wi-Fi boards add the time of a handshake with certificates.
  */
 
 export type Security = "none" | "link" | "tls";

@@ -1,4 +1,4 @@
-/** Charge drawn by peripherals. It is a closed form of a node's uptime and sample count, so it needs no events. */
+/** Charge drawn by peripherals and by boots from deep sleep. It is a closed form of a node's uptime and sample count, so it needs no events. */
 
 import { US_PER_S } from "../../models/base/units.ts";
 import type { PeripheralDraw, SampleDraw } from "../../models/part/peripheral.ts";
@@ -6,6 +6,7 @@ import type { SensorSeries } from "../../models/sensor/sensor.ts";
 
 export interface NodePeripherals {
   readonly parts?: readonly PeripheralDraw[] | undefined;
+  readonly boot?: SampleDraw | undefined;
   readonly sensor: SensorSeries | undefined;
 }
 
@@ -13,17 +14,21 @@ export class PeripheralLoads {
   private readonly nodes: readonly NodePeripherals[];
   private readonly upUs: (node: number, atUs: number) => number;
   private readonly steadyA: Float64Array;
-  /** Charge of the samples before the last boot. */
+  /** Charge of the samples before the last power-up, and the part of it for boots from deep sleep. */
   private readonly earlierC: Float64Array;
+  private readonly earlierBootsC: Float64Array;
   /** Index of the first sample since the last boot; `Infinity` while the node is down. */
   private readonly firstOrdinal: Float64Array;
 
   /** @param upUs a node's total uptime at a given time */
   constructor(nodes: readonly NodePeripherals[], upUs: (node: number, atUs: number) => number) {
-    this.nodes = nodes;
+    this.nodes = nodes.map((node) =>
+      node.boot === undefined ? node : { ...node, parts: [...(node.parts ?? []), { steadyA: 0, sample: node.boot }] },
+    );
     this.upUs = upUs;
     this.steadyA = Float64Array.from(nodes, ({ parts = [] }) => parts.reduce((sum, part) => sum + part.steadyA, 0));
     this.earlierC = new Float64Array(nodes.length);
+    this.earlierBootsC = new Float64Array(nodes.length);
     this.firstOrdinal = new Float64Array(nodes.length).fill(Number.POSITIVE_INFINITY);
   }
 
@@ -32,7 +37,8 @@ export class PeripheralLoads {
     nodes: readonly NodePeripherals[],
     upUs: (node: number, atUs: number) => number,
   ): PeripheralLoads | undefined {
-    return nodes.some(({ parts = [] }) => parts.length > 0) ? new PeripheralLoads(nodes, upUs) : undefined;
+    const hasLoads = nodes.some(({ parts = [], boot }) => parts.length > 0 || boot !== undefined);
+    return hasLoads ? new PeripheralLoads(nodes, upUs) : undefined;
   }
 
   powerUp(node: number, atUs: number): void {
@@ -41,12 +47,22 @@ export class PeripheralLoads {
 
   powerDown(node: number, atUs: number): void {
     this.earlierC[node] = this.samplesC(node, atUs);
+    this.earlierBootsC[node] = this.bootsC(node, atUs);
     this.firstOrdinal[node] = Number.POSITIVE_INFINITY;
   }
 
   /** Charge drawn up to `atUs`, which must not be in the future. Pure. */
   drawnC(node: number, atUs: number): number {
     return (this.upUs(node, atUs) * this.steadyA[node]) / US_PER_S + this.samplesC(node, atUs);
+  }
+
+  /** The part of {@link drawnC} for boots from deep sleep. Pure. */
+  bootsC(node: number, atUs: number): number {
+    const { boot, sensor } = this.nodes[node];
+    const sampleCount = boot === undefined ? 0 : (sensor?.countBefore(atUs) ?? 0) - this.firstOrdinal[node];
+    return (
+      this.earlierBootsC[node] + (sampleCount > 0 ? pulsesC(boot!, sampleCount, this.sinceSampleUs(node, atUs)) : 0)
+    );
   }
 
   /** The current at `atUs`, including a sample taken then. Pure. */
@@ -72,16 +88,14 @@ export class PeripheralLoads {
     return steadyUs;
   }
 
-  /** Charge of all samples so far, minus the part of the last pulse still to come. */
+  /** Charge of all samples so far. */
   private samplesC(node: number, atUs: number): number {
     const { sensor } = this.nodes[node];
     if (sensor === undefined) return 0;
     const sampleCount = sensor.countBefore(atUs) - this.firstOrdinal[node];
     if (!(sampleCount > 0)) return this.earlierC[node];
     const sinceUs = this.sinceSampleUs(node, atUs);
-    return this.sum(node, this.earlierC[node], ({ currentA, lastsUs }) => {
-      return (currentA * (sampleCount * lastsUs - Math.max(0, lastsUs - sinceUs))) / US_PER_S;
-    });
+    return this.sum(node, this.earlierC[node], (sample) => pulsesC(sample, sampleCount, sinceUs));
   }
 
   /** Time since the last sample after the boot; `Infinity` if there is none. */
@@ -95,4 +109,9 @@ export class PeripheralLoads {
     const { parts = [] } = this.nodes[node];
     return parts.reduce((sum, { sample }) => (sample === undefined ? sum : sum + term(sample)), initial);
   }
+}
+
+/** Charge of `count` pulses, the last of which began `sinceUs` ago and may be unfinished. */
+function pulsesC({ currentA, lastsUs }: SampleDraw, count: number, sinceUs: number): number {
+  return (currentA * (count * lastsUs - Math.max(0, lastsUs - sinceUs))) / US_PER_S;
 }

@@ -86,6 +86,8 @@ export interface StochasticLinkLayer extends LinkLayer {
    * A node awaits an end-to-end response or, with `isExpected` false, has received it. Polling radios poll their parent faster meanwhile.
    */
   expectAnswer?(node: number, isExpected: boolean): void;
+  /** Keeps a client awake while it computes a TLS handshake, and returns how long that takes. Default: no time. */
+  startTlsHandshake?(node: number): number;
   /** Turns a node's radio on or off, if protocols can drive it. */
   listen?(node: number, isOn: boolean): void;
   /** Called when a sleepy leaf stays awake to find another parent because its own does not respond. */

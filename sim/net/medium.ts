@@ -2,6 +2,7 @@
 
 import type { RngKeyArray } from "../../models/base/random.ts";
 import type { Board } from "../../models/board/board.ts";
+import type { Security } from "../../models/security/security-overhead.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { DuplicateFilter } from "./duplicate-filter.ts";
@@ -48,7 +49,7 @@ export interface Medium {
   /** Mean current above sleep of a duty-cycled radio's channel checks. */
   checksA(node: number, board: Board): number;
   /** Modelling assumptions common to all protocols, as sentences. */
-  assumptions(): readonly string[];
+  assumptions(security?: Security): readonly string[];
   carrier(parts: LinkLayerParts): StochasticLinkLayer;
 }
 

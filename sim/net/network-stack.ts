@@ -74,7 +74,7 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   const traced = frameTrace?.wrapLinkLayer(linkLayer) ?? linkLayer;
   const replaying = createReplayLayer(traced, spec.faults, parts);
   const recorded = replaying?.linkLayer ?? traced;
-  const tls = security === "tls" ? new TlsNetwork(parts.kernel, parts.networkListener) : undefined;
+  const tls = security === "tls" ? new TlsNetwork(parts.kernel, parts.networkListener, linkLayer) : undefined;
   const ip = new IpNetwork({
     kernel: parts.kernel,
     linkLayer: isSecured ? new SecureLinkLayer(recorded) : recorded,

@@ -28,10 +28,11 @@ export interface RadioField {
 /**
  * Computes the radios' connectivity.
  * @param loss frame loss in addition to noise
+ * @param frameBytes the frame size that mean losses refer to. Default: the longest
  */
-export function radioReachability(field: RadioField, loss: LossModel): Reachability {
+export function radioReachability(field: RadioField, loss: LossModel, frameBytes?: number): Reachability {
   const { rows } = field;
-  const noiseLoss: LinkLoss = (from, to) => 1 - noiseOnlyPrr(field, findLink(rows, from, to), to);
+  const noiseLoss: LinkLoss = (from, to) => 1 - noiseOnlyPrr(field, findLink(rows, from, to), to, frameBytes);
   const meanLoss: LinkLoss = (from, to) => 1 - (1 - noiseLoss(from, to)) * (1 - loss.meanLoss);
   return { graph: radioGraph(field), meanLoss };
 }
@@ -45,11 +46,16 @@ export function radioNeighbours(field: RadioField, node: number): number[] {
   return neighbours;
 }
 
-/** Reception probability of the longest frame without interference. */
-function noiseOnlyPrr({ layer, rows }: RadioField, edge: number, receiver: number): number {
+/** Reception probability of a frame without interference. */
+function noiseOnlyPrr(
+  { layer, rows }: RadioField,
+  edge: number,
+  receiver: number,
+  bytes = layer.longestFrameBytes,
+): number {
   if (edge < 0) return 0;
   const ratio = rows.power[edge] / rows.noise[receiver];
-  return exp(layer.airtimeUs(layer.longestFrameBytes) * layer.success.logPerUs(ratio));
+  return exp(layer.airtimeUs(bytes) * layer.success.logPerUs(ratio));
 }
 
 /** Each pair is tested once, from its lower node, which keeps the adjacency lists sorted. */

@@ -2,6 +2,7 @@
 
 import type { Parameters, Values } from "../../models/base/parameters.ts";
 import type { Board } from "../../models/board/board.ts";
+import type { SampleDraw } from "../../models/part/peripheral.ts";
 import type { Protocol } from "../host.ts";
 import type { PhysicalLayer } from "../net/air/physical-layer.ts";
 import type { Medium } from "../net/medium.ts";
@@ -57,8 +58,8 @@ export interface RadioModel<
   besideMeshes?(raw: RawRadioSettings): RawRadioSettings;
   /** Radio-specific hint for reconnecting unreachable nodes: "take a slower radio.preset". */
   moreReach?(values: Settings): string;
-  /** Whether nodes wake from deep sleep, and so may boot, for each sample. Default: they sleep with RAM retained. */
-  bootsForSamples?(values: Settings): boolean;
+  /** The boot of a battery-powered node that wakes from deep sleep for each sample. Default: it sleeps with RAM retained. */
+  bootBeforeSample?(values: Settings, board: Board): SampleDraw | undefined;
   /**
    * Radio properties exposed to protocols at build time.
    * @throws RadioError

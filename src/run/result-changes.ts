@@ -67,7 +67,15 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "Meshtastic routers and bases do not decrement the hop limit of packets relayed by a favourite router or base (`favourites`).",
     "MeshCore nodes where users write messages keep Bluetooth on for phones, which draws more current where it was measured.",
   ],
-  "0.5.0": ["Link loss (`topology.link.loss`) applies to radios over a topology from a file too."],
+  "0.5.0": [
+    "A node whose TCP connection fails stops waiting for an answer, so a Wi-Fi device sleeps again; so does one that loses its access point.",
+    "Joining a Wi-Fi network fails over a jammed link, and a device searches for 1.56 s instead of 60 s (`radio.joinTimeout`).",
+    "On Wi-Fi, IP packets need a direct link to a gateway, and mains-powered nodes never sleep.",
+    "An ESP32 boots from deep sleep in 287 ms, not in the 70 ms of tuned firmware (`radio.boot`); boots count as processor energy, not as parts.",
+    "A TLS handshake keeps a Wi-Fi device awake for 1.2 s (`radio.tlsHandshake`), and `security: link` lengthens ESP-NOW frames.",
+    "The light-sleep current of a Wi-Fi device depends on `radio.beacons` and `nodes.currents.sleep`.",
+    "Link loss (`topology.link.loss`) applies to radios over a topology from a file too.",
+  ],
 };
 
 const order = new Intl.Collator("en", { numeric: true });

@@ -71,7 +71,8 @@ function createRplPacket(source: number, destination: number, payload: Uint8Arra
   return { kind: "udp", source, destination, hopLimit: INITIAL_HOP_LIMIT, ...ports, payload };
 }
 
-function isRplPacket(packet: Packet): boolean {
+/** Whether a packet is one of RPL's control messages. */
+export function isRplPacket(packet: Packet): boolean {
   return packet.kind === "udp" && packet.destinationPort === RPL_PORT;
 }
 

@@ -5,6 +5,7 @@
 import { DTLS } from "../../../models/security/security-overhead.ts";
 import type { Address, SendOutcome, StreamClosure, StreamId } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
+import type { StochasticLinkLayer } from "../link-layer.ts";
 import type { Network, NetworkListener } from "../network.ts";
 import { TlsStream } from "./tls-stream.ts";
 
@@ -16,8 +17,8 @@ const DATA = 4;
 /** Datagrams queued during the handshake; the oldest is dropped. Our choice. */
 const QUEUE_MAX = 8;
 
-/** `greeting` awaits flight 2, `finishing` the ACK of flight 3. */
-type Phase = "idle" | "greeting" | "finishing" | "done";
+/** `greeting` awaits flight 2, `computing` derives the keys, `finishing` awaits the ACK of flight 3. */
+type Phase = "idle" | "greeting" | "computing" | "finishing" | "done";
 
 interface Association {
   phase: Phase;
@@ -52,14 +53,23 @@ export class TlsNetwork implements Network, NetworkListener {
   private readonly associations: (Association | undefined)[] = [];
   private readonly authenticatedNodes = new Set<number>();
   private readonly timerKind: number;
+  private readonly computedKind: number;
+  /** Each node's latest event of that kind. */
+  private readonly computations = new Map<number, number>();
+  private readonly radio: Pick<StochasticLinkLayer, "startTlsHandshake">;
   private readonly streams: (Map<StreamId, TlsStream> | undefined)[] = [];
   /** The plaintext of each sealed frame, so that all receivers share what protocols cache on it. */
   private readonly plaintexts = new WeakMap<Uint8Array, Uint8Array>();
 
-  constructor(kernel: Kernel, listener: NetworkListener) {
+  constructor(kernel: Kernel, listener: NetworkListener, radio: TlsNetwork["radio"]) {
     this.listener = listener;
     this.kernel = kernel;
-    this.timerKind = kernel.register("datagram handshake", (node) => this.retransmit(node));
+    this.radio = radio;
+    this.timerKind = kernel.register("datagram handshake", (node) => this.onTimer(node));
+    this.computedKind = kernel.register("stream handshake", (node, stream) => {
+      this.computations.delete(node);
+      this.streams[node]?.get(stream)?.finishHandshake();
+    });
   }
 
   nextHopToGateway(node: number): Address | undefined {
@@ -95,6 +105,9 @@ export class TlsNetwork implements Network, NetworkListener {
   }
   nodeDown(node: number): void {
     this.streams[node] = undefined;
+    const computation = this.computations.get(node);
+    if (computation !== undefined) this.kernel.cancel(computation);
+    this.computations.delete(node);
     const timer = this.associations[node]?.timer;
     if (timer !== undefined) this.kernel.cancel(timer);
     this.associations[node] = undefined;
@@ -122,6 +135,15 @@ export class TlsNetwork implements Network, NetworkListener {
   streamOpened(node: number, stream: StreamId, incoming: boolean): void {
     const port = {
       write: (bytes: Uint8Array) => this.inner.writeStream(node, stream, bytes),
+      startComputing: () => {
+        const workUs = this.radio.startTlsHandshake?.(node) ?? 0;
+        if (workUs > 0)
+          this.computations.set(
+            node,
+            this.kernel.schedule(this.kernel.nowUs + workUs, node, this.computedKind, stream),
+          );
+        return workUs > 0;
+      },
       opened: () => this.listener.streamOpened(node, stream, incoming),
       data: (bytes: Uint8Array) => this.listener.streamData(node, stream, bytes),
       writable: () => this.listener.streamWritable(node, stream),
@@ -173,7 +195,7 @@ export class TlsNetwork implements Network, NetworkListener {
         this.inner.sendDatagram(node, from, createFlight(1));
         break;
       case 1:
-        this.sendFinished(node);
+        this.onServerFlight(node);
         break;
       case 2:
         this.authenticatedNodes.add(from);
@@ -198,11 +220,18 @@ export class TlsNetwork implements Network, NetworkListener {
     this.startTimer(node, association);
   }
 
-  private sendFinished(node: number): void {
+  private onServerFlight(node: number): void {
     const association = this.associations[node];
-    if (association === undefined || association.phase === "idle" || association.phase === "done") return;
+    if (association?.phase === "finishing") this.inner.sendDatagram(node, undefined, createFlight(2));
+    if (association?.phase !== "greeting") return;
+    const workUs = this.radio.startTlsHandshake?.(node) ?? 0;
+    association.phase = "computing";
+    if (workUs > 0) this.startTimer(node, association, workUs);
+    else this.sendFinished(node, association);
+  }
+
+  private sendFinished(node: number, association: Association): void {
     this.inner.sendDatagram(node, undefined, createFlight(2));
-    if (association.phase === "finishing") return;
     association.phase = "finishing";
     association.rtoUs = DTLS.firstWaitUs;
     this.startTimer(node, association);
@@ -229,18 +258,22 @@ export class TlsNetwork implements Network, NetworkListener {
     }
   }
 
-  private startTimer(node: number, association: Association): void {
+  private startTimer(node: number, association: Association, delayUs = association.rtoUs): void {
     const { kernel } = this;
     this.inner.expectAnswer(node, true);
     if (association.timer !== undefined) kernel.cancel(association.timer);
-    association.timer = kernel.schedule(kernel.nowUs + association.rtoUs, node, this.timerKind);
+    association.timer = kernel.schedule(kernel.nowUs + delayUs, node, this.timerKind);
   }
 
-  private retransmit(node: number): void {
+  private onTimer(node: number): void {
     const association = this.associations[node];
     if (association === undefined) return;
     association.timer = undefined;
-    if (association.phase !== "greeting" && association.phase !== "finishing") return;
+    if (association.phase === "computing") this.sendFinished(node, association);
+    else if (association.phase === "greeting" || association.phase === "finishing") this.retransmit(node, association);
+  }
+
+  private retransmit(node: number, association: Association): void {
     association.rtoUs = Math.min(2 * association.rtoUs, DTLS.lastWaitUs);
     this.inner.sendDatagram(node, undefined, createFlight(association.phase === "greeting" ? 0 : 2));
     this.startTimer(node, association);

@@ -13,6 +13,8 @@ const RECORD_MAX = 16_384;
 export interface TlsPort {
   /** Queues bytes and returns how many were accepted. */
   write(bytes: Uint8Array): number;
+  /** Starts the client's key computation. If it takes time, returns true and calls {@link TlsStream.finishHandshake} later. */
+  startComputing?(): boolean;
   opened(): void;
   data(bytes: Uint8Array): void;
   writable(): void;
@@ -67,6 +69,10 @@ export class TlsStream {
       this.sendFlight(1);
       return;
     }
+    if (this.isIncoming || this.port.startComputing?.() !== true) this.finishHandshake();
+  }
+
+  finishHandshake(): void {
     if (!this.isIncoming) this.sendFlight(2);
     this.isOpen = true;
     this.port.opened();

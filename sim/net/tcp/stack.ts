@@ -156,7 +156,7 @@ export class TcpStack implements ConnectionPort {
     const entry = this.#connections.byId(id);
     if (entry === undefined) return;
     entry.connection.close();
-    this.#removeIfClosed(entry);
+    this.#removeIfAbandoned(entry);
   }
 
   /** Handles a received segment. */
@@ -181,7 +181,7 @@ export class TcpStack implements ConnectionPort {
     if (entry === undefined) return;
     entry.peer.timer = NO_TIMER;
     entry.connection.onTimer();
-    this.#removeIfClosed(entry);
+    this.#removeIfAbandoned(entry);
   }
 
   /** Cancels all connection timers when the node goes down. */
@@ -263,6 +263,16 @@ export class TcpStack implements ConnectionPort {
     const bytes: BytesWithSegment = encodeSegment(segment, this.#options.address, to);
     bytes[SEGMENT] = segment;
     this.#environment.sendDatagram(this.#options.node, to, bytes);
+  }
+
+  /** No answer will follow if a connection is abandoned or times out, so the radio may sleep unless another one awaits an ACK. */
+  #removeIfAbandoned(entry: ConnectionEntry): void {
+    const { phase, finAcknowledged } = entry.connection.state;
+    if (phase !== "closed") return;
+    this.#remove(entry);
+    if (finAcknowledged || entry.peer.isIncoming) return;
+    const isWaiting = this.#connections.entries.some(({ connection }) => connection.state.inFlight !== undefined);
+    if (!isWaiting) this.#environment.expectAnswer(this.#options.node, false);
   }
 
   #removeIfClosed(entry: ConnectionEntry): void {

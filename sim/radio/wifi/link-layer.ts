@@ -1,10 +1,11 @@
 /**
  * Wi-Fi link layer: the sleep, start-up and association state machine of devices.
  * Messages to a neighbour use ESP-NOW and need only a radio start. IP packets go through the access point: the device associates first if
- * necessary, and stays awake briefly afterwards for replies.
+ * necessary, and stays awake briefly afterwards for replies. Stations never forward IP.
  */
 
 import type { RngKeyArray, RngPurpose } from "../../../models/base/random.ts";
+import { LINK_SECURITY_BYTES } from "../../../models/security/security-overhead.ts";
 import { POWER_STATE } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
 import { RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
@@ -12,10 +13,11 @@ import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
 import type { FrameOutcome } from "../../net/frame-outcome.ts";
 import type { StochasticLinkLayer } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
-import { cachedDatagram, copyFrame } from "../../net/packet-cache.ts";
+import { cachedDatagram, cachedPacket, copyFrame } from "../../net/packet-cache.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
 import type { RadioField } from "../../net/reachability.ts";
 import { radioNeighbours } from "../../net/reachability.ts";
+import { isRplPacket } from "../../net/rpl/rpl.ts";
 import { uncompressedBytes } from "../../net/sixlowpan/iphc.ts";
 import type { WifiMacListener, WifiTxParameters } from "./mac.ts";
 import { WifiMac } from "./mac.ts";
@@ -28,6 +30,8 @@ import {
   IPV6_EXTRA_BYTES,
   MTU_BYTES,
   RETRIES,
+  SCAN_CHANNEL_US,
+  SCAN_US,
 } from "./standard.ts";
 
 /** A packet buffered at the access point until a light-sleeping device's next beacon. */
@@ -40,12 +44,17 @@ interface BufferedPacket {
 
 /** `lingering`: awake and idle. */
 const STAGE = { down: 0, asleep: 1, starting: 2, joining: 3, awake: 4, lingering: 5 } as const;
+const NO_ACCESS_POINT = -1;
 
 export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements StochasticLinkLayer, WifiMacListener {
   readonly mtuBytes = MTU_BYTES;
   private readonly mac: WifiMac;
   private readonly stage: Uint8Array;
-  private readonly isAssociated: Uint8Array;
+  /** Per device: the access point that it is associated with. */
+  private readonly accessPoint: Int32Array;
+  /** Per device: when its search for an access point times out, and when its TLS handshake is computed. */
+  private readonly searchEndUs: Float64Array;
+  private readonly handshakeEndUs: Float64Array;
   /** Per device: whether a reply is expected. */
   private readonly expectsReply: Uint8Array;
   /** Per device: generation counter that invalidates stale events. */
@@ -54,6 +63,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   private readonly buffered = new Map<number, BufferedPacket[]>();
   private readonly beaconKind: number;
   private readonly startedKind: number;
+  private readonly scannedKind: number;
   private readonly joinedKind: number;
   private readonly sleepKind: number;
 
@@ -64,7 +74,10 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     const keysFor = (purpose: RngPurpose) => deriveNodeKeys(parts, parts.seed, purpose);
     const rate = wifiRates[spec.rate];
     this.stage = new Uint8Array(nodes);
-    this.isAssociated = new Uint8Array(nodes);
+    const securityBytes = parts.isSecured === true ? LINK_SECURITY_BYTES : 0;
+    this.accessPoint = new Int32Array(nodes).fill(NO_ACCESS_POINT);
+    this.searchEndUs = new Float64Array(nodes);
+    this.handshakeEndUs = new Float64Array(nodes);
     this.expectsReply = new Uint8Array(nodes);
     this.serial = new Int32Array(nodes);
     this.mac = new WifiMac(
@@ -80,11 +93,12 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
         },
         backoffKeys: keysFor("mac-backoff"),
         queueFrames: spec.queueFrames,
-        txParametersOf: (_, frame) => txParameters(frame, spec.espNowRetries),
+        txParametersOf: (to, frame) => txParameters(to, frame, spec.espNowRetries, securityBytes),
       },
       this,
     );
     this.startedKind = kernel.registerTimer("radio has started", this.serial, (node) => this.onRadioStarted(node));
+    this.scannedKind = kernel.registerTimer("scanned all channels", this.serial, (node) => this.search(node));
     this.joinedKind = kernel.registerTimer("joined the access point", this.serial, (node) => this.onAssociated(node));
     this.sleepKind = kernel.registerTimer("goes to sleep", this.serial, (node) => this.sleep(node));
     this.beaconKind = kernel.register("beacon", (device) => this.onBeacon(device));
@@ -130,10 +144,17 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     if (!isExpected && this.stage[node] === STAGE.lingering) this.linger(node);
   }
 
+  startTlsHandshake(node: number): number {
+    const { tlsHandshakeUs } = this.spec.waking[node];
+    this.handshakeEndUs[node] = this.parts.kernel.nowUs + tlsHandshakeUs;
+    return tlsHandshakeUs;
+  }
+
   nodeUp(node: number): void {
-    this.isAssociated[node] = 0;
+    this.accessPoint[node] = NO_ACCESS_POINT;
+    this.handshakeEndUs[node] = 0;
     this.expectsReply[node] = 0;
-    if (this.staysAwake(node)) this.startListening(node, STAGE.awake);
+    if (this.spec.isAlwaysOn[node]) this.startListening(node, STAGE.awake);
     else this.sleep(node);
   }
 
@@ -155,6 +176,15 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
 
   outcome(receiver: number, transmitter: number, outcome: FrameOutcome): void {
     this.parts.listener.frameOutcome(receiver, transmitter, outcome);
+    if (outcome === "no-acknowledgement") this.checkAssociation(transmitter);
+  }
+
+  /** A device whose access point has gone stops waiting for replies, and must join again. */
+  private checkAssociation(node: number): void {
+    const accessPoint = this.accessPoint[node];
+    if (accessPoint === NO_ACCESS_POINT || this.joinObstacle(node, accessPoint) === undefined) return;
+    this.accessPoint[node] = NO_ACCESS_POINT;
+    this.expectsReply[node] = 0;
   }
 
   setTransmitting(node: number, isOn: boolean): void {
@@ -164,13 +194,9 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   /** An idle device sleeps at once after ESP-NOW, and after the linger time after IP. */
   onReady(node: number): void {
     if (this.mac.first(node) !== undefined) this.wakeToSend(node);
-    else if (this.staysAwake(node) || this.stage[node] === STAGE.down) return;
-    else if (this.isAssociated[node] === 1) this.linger(node);
+    else if (this.spec.isAlwaysOn[node] || this.stage[node] === STAGE.down) return;
+    else if (this.accessPoint[node] !== NO_ACCESS_POINT) this.linger(node);
     else this.sleep(node);
-  }
-
-  private staysAwake(node: number): boolean {
-    return this.spec.isAccessPoint[node] || this.spec.sleep === "off";
   }
 
   /** Starts the radio, if necessary, for a queued frame. */
@@ -190,34 +216,63 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
       this.sleep(node);
       return;
     }
-    if (!isIpPacket(first) || spec.isAccessPoint[node] || this.isAssociated[node] === 1) {
+    if (spec.isAccessPoint[node] || this.accessPoint[node] === first.to || !isIpPacket(first.to, first.frame)) {
       this.proceed(node);
       return;
     }
-    const isApUp = parts.ledger.isUp(first.to);
-    this.scheduleStage(node, STAGE.joining, this.joinedKind, isApUp ? spec.waking[node].joinUs : spec.joinTimeoutUs);
+    this.searchEndUs[node] = parts.kernel.nowUs + spec.joinTimeoutUs;
+    this.search(node);
+  }
+
+  /** Joins the next hop of the first packet if it answers; otherwise scans again, until the timeout. */
+  private search(node: number): void {
+    const { to } = this.mac.first(node)!;
+    const obstacle = this.joinObstacle(node, to);
+    const leftUs = this.searchEndUs[node] - this.parts.kernel.nowUs;
+    if (obstacle === undefined) this.scheduleStage(node, STAGE.joining, this.joinedKind, this.spec.waking[node].joinUs);
+    else if (leftUs > 0) this.scheduleStage(node, STAGE.joining, this.scannedKind, Math.min(SCAN_US, leftUs));
+    else this.onJoinFailed(node, to, obstacle);
+  }
+
+  /** Why a device cannot associate with a neighbour now; `undefined` if it can. */
+  private joinObstacle(node: number, to: number): FrameOutcome | undefined {
+    // Routes lead through a station only if no access point is in range.
+    if (!this.spec.isAccessPoint[to]) return "below-sensitivity";
+    if (!this.parts.ledger.isUp(to)) return "receiver-down";
+    return this.getsThrough(node, to) && this.getsThrough(to, node) ? undefined : "no-acknowledgement";
+  }
+
+  /** Whether a management frame survives link loss and faults, with its retries spread over a scan's time on one channel. */
+  private getsThrough(from: number, to: number): boolean {
+    const { nowUs } = this.parts.kernel;
+    for (let attempt = 0; attempt <= RETRIES; attempt++)
+      if (this.isFrameLost?.(from, to, nowUs + (attempt * SCAN_CHANNEL_US) / (RETRIES + 1)) !== true) return true;
+    return false;
   }
 
   private onAssociated(node: number): void {
     const { ledger, listener } = this.parts;
-    const first = this.mac.first(node)!;
-    const isApUp = ledger.isUp(first.to);
+    const { to } = this.mac.first(node)!;
+    const obstacle = this.joinObstacle(node, to);
+    if (obstacle !== undefined) {
+      this.onJoinFailed(node, to, obstacle);
+      return;
+    }
     listener.beforeLoadChange(node);
-    if (isApUp) ledger.book(node, POWER_STATE.cpu, this.spec.waking[node].workUs);
+    ledger.book(node, POWER_STATE.cpu, this.spec.waking[node].workUs);
     listener.afterLoadChange(node);
-    this.isAssociated[node] = isApUp ? 1 : 0;
-    if (isApUp) this.proceed(node);
-    else this.onJoinFailed(node);
+    this.accessPoint[node] = to;
+    this.proceed(node);
   }
 
-  /** The access point is down: drops the waiting IP packets. */
-  private onJoinFailed(node: number): void {
+  /** Drops the IP packets that wait for this next hop. */
+  private onJoinFailed(node: number, to: number, why: FrameOutcome): void {
     this.expectsReply[node] = 0;
-    this.startListening(node, STAGE.awake);
     for (let first = this.mac.first(node); first !== undefined; first = this.mac.first(node)) {
-      if (!isIpPacket(first)) break;
-      this.mac.drop(node, "receiver-down");
+      if (first.to !== to || !isIpPacket(to, first.frame)) break;
+      this.mac.drop(node, why);
     }
+    this.startListening(node, STAGE.awake);
     this.onReady(node);
   }
 
@@ -247,28 +302,35 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
 
   private sleep(node: number): void {
     const isReceiving = this.mac.air.mode[node] === RADIO_MODE.receiving;
-    if (this.expectsReply[node] === 1 || this.mac.isActive(node) || isReceiving) {
+    const isComputing = this.parts.kernel.nowUs < this.handshakeEndUs[node];
+    if (this.expectsReply[node] === 1 || this.mac.isActive(node) || isReceiving || isComputing) {
       this.scheduleStage(node, STAGE.lingering, this.sleepKind, this.spec.lingerUs);
       return;
     }
     this.serial[node]++;
     this.stage[node] = STAGE.asleep;
     this.mac.switchOff(node, RADIO_MODE.asleep);
-    if (this.spec.sleep === "deep") this.isAssociated[node] = 0;
+    if (this.spec.sleep === "deep") this.accessPoint[node] = NO_ACCESS_POINT;
     this.setRadioState(node, this.spec.sleep === "light" ? POWER_STATE.sample : POWER_STATE.off);
   }
 }
 
-/** Whether a frame is an IP packet, which goes through the access point. */
-function isIpPacket({ to, frame }: { readonly to: number; readonly frame: Uint8Array }): boolean {
-  return to !== TO_ALL && cachedDatagram(frame) === undefined;
+/** Whether a frame is an IP packet, which goes through the access point. RPL's messages maintain the routes of ESP-NOW relays. */
+function isIpPacket(to: number, frame: Uint8Array): boolean {
+  if (to === TO_ALL || cachedDatagram(frame) !== undefined) return false;
+  const packet = cachedPacket(frame);
+  return packet === undefined || !isRplPacket(packet);
 }
 
-/** Messages to a neighbour are one or more ESP-NOW frames; everything else is IP. */
-function txParameters(frame: Uint8Array, espNowRetries: number): WifiTxParameters {
-  const message = cachedDatagram(frame);
-  if (message === undefined)
+/** Everything but IP is sent as one or more ESP-NOW frames. */
+function txParameters(to: number, frame: Uint8Array, espNowRetries: number, securityBytes: number): WifiTxParameters {
+  if (isIpPacket(to, frame))
     return { bytes: IP_FRAME_BYTES + uncompressedBytes(frame) - IPV6_EXTRA_BYTES, retries: RETRIES, backsOff: true };
-  const frameCount = Math.max(1, Math.ceil(message.length / ESP_NOW_BYTES));
-  return { bytes: frameCount * ESP_NOW_HEADER_BYTES + message.length, retries: espNowRetries, backsOff: false };
+  const { length } = cachedDatagram(frame) ?? cachedPacket(frame)?.payload ?? frame;
+  const frameCount = Math.max(1, Math.ceil(length / ESP_NOW_BYTES));
+  return {
+    bytes: frameCount * (ESP_NOW_HEADER_BYTES + securityBytes) + length,
+    retries: espNowRetries,
+    backsOff: false,
+  };
 }

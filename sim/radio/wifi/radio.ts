@@ -2,12 +2,15 @@
 
 import type { Values } from "../../../models/base/parameters.ts";
 import { describe } from "../../../models/base/parameters.ts";
-import { boardRadio } from "../../../models/board/board.ts";
+import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
+import { type Board, boardRadio } from "../../../models/board/board.ts";
+import type { SampleDraw } from "../../../models/part/peripheral.ts";
+import type { Security } from "../../../models/security/security-overhead.ts";
 import type { Protocol } from "../../host.ts";
 import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import { receiverQueries } from "../../net/air/power-rows.ts";
 import type { Medium } from "../../net/medium.ts";
-import type { RadioField } from "../../net/reachability.ts";
+import type { RadioField, Reachability } from "../../net/reachability.ts";
 import { radioReachability } from "../../net/reachability.ts";
 import type { DeviceSetting } from "../radio-model.ts";
 import { defineRadio, FEWER_FRAMES } from "../radio-model.ts";
@@ -17,7 +20,7 @@ import { WifiLinkLayer } from "./link-layer.ts";
 import type { WifiRateName } from "./rates.ts";
 import { wifiRates } from "./rates.ts";
 import type { WifiSpec } from "./spec.ts";
-import { MTU_BYTES } from "./standard.ts";
+import { ESP_NOW_BYTES, ESP_NOW_HEADER_BYTES, MTU_BYTES } from "./standard.ts";
 
 // Modelling assumptions by sleep mode.
 
@@ -28,11 +31,28 @@ const SLEEP_ASSUMPTIONS = {
   off: "Device receivers are always on.",
 } as const;
 
-function describeWifiAssumptions({ rate, sleep, transmitPowerDbm, loss }: WifiSpec): string[] {
+function listMs(timesUs: readonly number[]): string {
+  return `${[...new Set(timesUs)].map((timeUs) => timeUs / US_PER_MS).join(" or ")} ms`;
+}
+
+function describeWifiAssumptions(spec: WifiSpec, security: Security | undefined): string[] {
+  const { rate, sleep, transmitPowerDbm, loss, bootsUs, waking, isAccessPoint, isAlwaysOn } = spec;
+  const handshakesUs = waking.flatMap(({ tlsHandshakeUs }, node) => (isAccessPoint[node] ? [] : [tlsHandshakeUs]));
   return [
-    `Wi-Fi at 2.4 GHz, ${transmitPowerDbm} dBm, all frames at ${rate}, on one channel. Messages between neighbours use ESP-NOW, in several frames if over 250 bytes; IP packets go through the gateways, which act as access points.`,
+    `Wi-Fi at 2.4 GHz, ${transmitPowerDbm} dBm, all frames at ${rate}, on one channel. Messages between neighbours use ESP-NOW, in several frames if over 250 bytes; IP packets go through the gateways, which act as access points, and need a direct link to one.`,
     SLEEP_ASSUMPTIONS[sleep],
-    "To join takes its time and the receiver's and processor's current; the frames that it takes are left out of the channel.",
+    ...(sleep !== "off" && isAlwaysOn.some((is, node) => is && !isAccessPoint[node])
+      ? ["Mains-powered devices never sleep; they relay ESP-NOW messages, but no IP packets."]
+      : []),
+    ...(bootsUs.length > 0
+      ? [`Each boot takes ${listMs(bootsUs)} and counts as processor energy; it depends on the firmware (radio.boot).`]
+      : []),
+    "Association draws receiver and processor current, but its frames do not occupy the channel. Only hidden stations collide, so a saturated channel carries too much.",
+    ...(security === "tls"
+      ? [
+          `A TLS or DTLS handshake keeps a device awake for ${listMs(handshakesUs)} (radio.tlsHandshake; by default the time with certificates). Each TCP connection needs one, whereas a DTLS session survives sleep, which favours datagram protocols.`,
+        ]
+      : []),
     ...(loss.meanLoss > 0
       ? ["In addition to noise and interference, frames are lost in transit (channel.loss or topology.link.loss)."]
       : []),
@@ -41,26 +61,46 @@ function describeWifiAssumptions({ rate, sleep, transmitPowerDbm, loss }: WifiSp
 
 // Creates the Wi-Fi medium: reachability, listening costs and link layer.
 
+function radioField({ rate, rows }: Pick<WifiSpec, "rate" | "rows">): RadioField {
+  return { layer: wifiRates[rate].layer, rows, canWake: () => true };
+}
+
+/**
+ * A link must carry the longest frame, but routes weigh it by the loss of an ESP-NOW frame. A usable link to an access point then always
+ * costs less than two hops, so no station in range is routed through another.
+ */
+function wifiReachability(spec: Pick<WifiSpec, "rate" | "rows" | "loss">): Reachability {
+  return radioReachability(radioField(spec), spec.loss, ESP_NOW_HEADER_BYTES + ESP_NOW_BYTES);
+}
+
+/** The listen interval at which boards' light-sleep currents were measured (DTIM 3). */
+const MEASURED_BEACON_US = 307_200;
+
+/** Mean current in light sleep, above the sleep current. */
+function lightSleepA(board: Board, beaconUs: number): number {
+  const { associatedA, beaconC, receiveA } = boardRadio(board, "wifi");
+  const moreBeaconsPerS = US_PER_S / beaconUs - US_PER_S / MEASURED_BEACON_US;
+  return Math.max(0, Math.min(receiveA, associatedA + beaconC * moreBeaconsPerS) - board.sleepA);
+}
+
 function wifiMedium(spec: WifiSpec): Medium {
-  const { rows, isAccessPoint, sleep } = spec;
-  const field: RadioField = { layer: wifiRates[spec.rate].layer, rows, canWake: () => true };
-  const isAlwaysOn = (node: number) => isAccessPoint[node] || sleep === "off";
+  const { rows, sleep } = spec;
+  const isAlwaysOn = (node: number) => spec.isAlwaysOn[node];
   return {
     isShared: true,
     takesTime: true,
     isInstant: false,
     payloadBytes: MTU_BYTES,
     queueFrames: spec.queueFrames,
-    reachability: () => radioReachability(field, spec.loss),
+    reachability: () => wifiReachability(spec),
     ...receiverQueries(rows),
     isAlwaysOn,
     hearsBroadcasts: isAlwaysOn,
     sleepsUnasked: (node) => !isAlwaysOn(node),
     wakeC: () => 0,
-    checksA: (node, board) =>
-      isAlwaysOn(node) || sleep === "deep" ? 0 : boardRadio(board, "wifi").associatedA - board.sleepA,
-    assumptions: () => describeWifiAssumptions(spec),
-    carrier: (parts) => new WifiLinkLayer(spec, field, parts),
+    checksA: (node, board) => (isAlwaysOn(node) || sleep === "deep" ? 0 : lightSleepA(board, spec.beaconUs)),
+    assumptions: (security) => describeWifiAssumptions(spec, security),
+    carrier: (parts) => new WifiLinkLayer(spec, radioField(spec), parts),
   };
 }
 
@@ -86,9 +126,16 @@ const parameters = describe({
   sleep: {
     type: "choice",
     options: ["deep", "light", "off"],
-    doc: "sleep mode between messages. deep: only a clock runs, so a device boots for each sample and reassociates before sending an IP packet; light: it stays associated and wakes for the access point's beacons; off: its receiver stays on",
+    doc: "sleep mode of battery-powered devices between messages. deep: only a clock runs, so a device boots for each sample and reassociates before sending an IP packet; light: it stays associated and wakes for the access point's beacons; off: its receiver stays on",
     default: "deep",
     source: "own choice: usual for battery-powered devices",
+  },
+  boot: {
+    type: "choice",
+    options: ["standard", "tuned", "micropython"],
+    doc: "firmware that an ESP32 boots from deep sleep. standard: verifies its image, 287 ms; tuned: skips that, 70 ms; micropython: the stock build, 637 ms",
+    default: "standard",
+    source: "ESP-IDF, Kconfig: BOOTLOADER_SKIP_VALIDATE_IN_DEEP_SLEEP is off",
   },
   address: {
     type: "choice",
@@ -100,10 +147,17 @@ const parameters = describe({
   joinTimeout: {
     type: "quantity",
     dimension: "time",
-    doc: "association timeout when the access point is down; the device then drops its packets and sleeps",
-    default: "60 s",
+    doc: "how long a device searches for an access point that is down, jammed or out of range; it then drops its packets and sleeps",
+    default: "1.56 s",
     exclusiveMinimum: 0,
-    source: "Arduino core for the ESP32, WiFiSTA.h: waitForConnectResult",
+    source: "one scan of 13 channels at ESP-IDF's 120 ms, after which waitForConnectResult of the Arduino core returns",
+  },
+  tlsHandshake: {
+    type: "quantity",
+    dimension: "time",
+    doc: "how long a device computes in a handshake of security: tls, with its receiver on; 0 s for a pre-shared key. Default: the board's time with certificates, 1.2 s",
+    optional: true,
+    minimum: 0,
   },
   linger: {
     type: "quantity",
@@ -125,7 +179,7 @@ const parameters = describe({
   beacons: {
     type: "quantity",
     dimension: "time",
-    doc: "beacon listen interval in light sleep; the access point buffers packets until the next wake-up",
+    doc: "beacon listen interval in light sleep; the access point buffers packets until the next wake-up, and each wake-up draws charge",
     default: "307.2 ms",
     exclusiveMinimum: 0,
     source: "beacons come every 102.4 ms, and devices wake for each third (DTIM 3)",
@@ -143,6 +197,18 @@ const parameters = describe({
 /** Devices transmit for a few ms per minute, so links 10 dB below the noise floor count as noise. */
 const PRUNING = { belowNoiseDb: 10, activity: 0.001 } as const;
 
+/**
+ * The boot before each sample, if devices sleep deeply.
+ * @throws RadioError if this firmware was not measured on the board
+ */
+function bootBeforeSample(radio: Values<typeof parameters>, board: Board): SampleDraw | undefined {
+  if (radio.sleep !== "deep") return undefined;
+  if (radio.boot === "standard") return board.boot;
+  const boot = board.otherBoots?.[radio.boot];
+  if (boot !== undefined) return boot;
+  throw new RadioError(["boot"], `${radio.boot}, with ${board.name}`, "one with a measured boot time", "omit it");
+}
+
 function planWifi(radio: Values<typeof parameters>, site: RadioSite): WifiSpec {
   const { vertices, boards, loss } = site;
   const figures = boards.map((board) => boardRadio(board, "wifi"));
@@ -157,22 +223,31 @@ function planWifi(radio: Values<typeof parameters>, site: RadioSite): WifiSpec {
   const { layer } = wifiRates[radio.rate];
   const transmitPowerDbm =
     radio.txPower ?? Math.min(...figures.map(({ transmitA }) => transmitA[transmitA.length - 1][0]));
-  const spec: WifiSpec = {
+  const rows = site.rowsOf({
+    transmitPowerDbm,
+    // Data sheets state the sensitivity at 1 Mbit/s.
+    noiseDbm: (vertex) => noiseFloorDbm(wifiRates["1 Mbit/s"].layer, figures[vertex].sensitivityDbm),
+    lockThresholdDb: layer.captureDb,
+    faint: { ...PRUNING, belowNoiseDb: Math.max(PRUNING.belowNoiseDb, -layer.captureDb) },
+  });
+  const reachability = wifiReachability({ rate: radio.rate, rows, loss });
+  site.checkReach(reachability);
+  const isOnMains = site.rolesIn(reachability)?.isOnMains;
+  const isAlwaysOn = vertices.map(({ isGateway }, at) => isGateway || isOnMains?.[at] === 1 || radio.sleep === "off");
+  const sleepingBoards = new Set(boards.filter((_, vertex) => !isAlwaysOn[vertex]));
+  return {
     kind: "wifi",
-    rows: site.rowsOf({
-      transmitPowerDbm,
-      // Data sheets state the sensitivity at 1 Mbit/s.
-      noiseDbm: (vertex) => noiseFloorDbm(wifiRates["1 Mbit/s"].layer, figures[vertex].sensitivityDbm),
-      lockThresholdDb: layer.captureDb,
-      faint: { ...PRUNING, belowNoiseDb: Math.max(PRUNING.belowNoiseDb, -layer.captureDb) },
-    }),
+    rows,
     rate: radio.rate,
     isAccessPoint: vertices.map(({ isGateway }) => isGateway),
+    isAlwaysOn,
     sleep: radio.sleep,
-    waking: figures.map(({ startUs, joinUs }) => ({
+    bootsUs: [...sleepingBoards].flatMap((board) => bootBeforeSample(radio, board)?.lastsUs ?? []),
+    waking: figures.map(({ startUs, joinUs, tlsHandshakeUs }) => ({
       startUs,
       joinUs: joinUs[radio.address]!,
       workUs: Math.min(joinUs.fixed, joinUs[radio.address]!),
+      tlsHandshakeUs: radio.tlsHandshake ?? tlsHandshakeUs,
     })),
     joinTimeoutUs: radio.joinTimeout,
     lingerUs: radio.linger,
@@ -182,8 +257,6 @@ function planWifi(radio: Values<typeof parameters>, site: RadioSite): WifiSpec {
     loss,
     queueFrames: radio.queue,
   };
-  site.checkReach(wifiMedium(spec).reachability());
-  return spec;
 }
 
 const DEVICES: DeviceSetting = { path: "radio.sleep", value: "deep", words: "sleep deeply in between" };
@@ -202,8 +275,11 @@ export const wifi = defineRadio({
   plan: planWifi,
   medium: wifiMedium,
   carriesStreams: true,
-  bootsForSamples: ({ sleep }) => sleep === "deep",
-  toldProtocols: ({ sleep }) => ({ forgetsConnections: sleep === "deep", missesDatagrams: sleep !== "off" }),
+  bootBeforeSample,
+  toldProtocols: ({ sleep, isAlwaysOn }) => {
+    const hasSleepers = isAlwaysOn.includes(false);
+    return { forgetsConnections: hasSleepers && sleep === "deep", missesDatagrams: hasSleepers };
+  },
   decisive: [
     {
       path: "radio.sleep",

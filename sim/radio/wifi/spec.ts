@@ -17,6 +17,8 @@ export interface WakeUpTimes {
   readonly joinUs: number;
   /** CPU time within that, for key derivation. */
   readonly workUs: number;
+  /** A TLS client's computation in a handshake. */
+  readonly tlsHandshakeUs: number;
 }
 
 /** Connectivity follows from received powers, computed from positions and path loss. */
@@ -24,10 +26,16 @@ export interface WifiSpec {
   readonly kind: "wifi";
   readonly rows: RadioRows;
   readonly rate: WifiRateName;
-  /** Per node; access points are always on. */
+  /** Per node. */
   readonly isAccessPoint: readonly boolean[];
+  /** Per node: whether it never sleeps, as access points and other mains-powered nodes. */
+  readonly isAlwaysOn: readonly boolean[];
+  /** The mode of the other nodes. */
   readonly sleep: SleepMode;
+  /** The distinct boot times of devices in deep sleep. */
+  readonly bootsUs: readonly number[];
   readonly waking: readonly WakeUpTimes[];
+  /** How long a device searches for its access point. */
   readonly joinTimeoutUs: number;
   /** How long a device stays awake after its last IP packet. */
   readonly lingerUs: number;

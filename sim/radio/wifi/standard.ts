@@ -19,6 +19,10 @@ export const RETRIES = 7;
 /** Maximum contention window, CWmax (table 15-4). */
 export const CW_MAX = 1023;
 
+/** An active scan stays this long on each of the band's 13 channels (ESP-IDF, esp_wifi_scan_start: scan_time.active.max). */
+export const SCAN_CHANNEL_US = 120_000;
+export const SCAN_US: number = 13 * SCAN_CHANNEL_US;
+
 /**
  * Overhead of ESP-NOW's action frames: header and FCS, category, organisation, random value and element header (ESP-IDF Programming Guide,
  * ESP-NOW, Frame Format).

@@ -70,7 +70,7 @@ export function boardName(board: string): string {
  */
 const ESP32 = [
   "The ESP32 is a bare module. A DevKitC draws 4 to 11 mA asleep: 2,000 mAh lasts one to three weeks.",
-  "Its firmware boots in 70 ms for each reading; ordinary MicroPython takes six times as long.",
+  "It boots for 287 ms at each reading; tuned firmware takes 70 ms, stock MicroPython 637 ms (radio.boot).",
 ];
 
 /** Caveats for the boards of the simulated scenarios, most important first. */

@@ -57,13 +57,14 @@ function energySinceStart(world: World, node: number): EnergyByState {
   const stateJ = (state: PowerState) => world.stateChargeC(node, state, nowUs) * supplyV;
   const idleC = idleListeningC(world, node);
   const { parts = [] } = world.spec.nodes[node];
+  const bootsC = world.bootsChargeC(node);
   return {
     sleep: stateJ(POWER_STATE.sleep),
-    cpu: stateJ(POWER_STATE.cpu),
+    cpu: stateJ(POWER_STATE.cpu) + bootsC * supplyV,
     transmit: stateJ(POWER_STATE.transmit),
     receive: (listeningC(world, node) - idleC) * supplyV,
     idleListening: idleC * supplyV,
-    ...(parts.length > 0 && { parts: world.partsChargeC(node) * supplyV }),
+    ...(parts.length > 0 && { parts: (world.partsChargeC(node) - bootsC) * supplyV }),
   };
 }
 

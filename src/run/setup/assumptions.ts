@@ -24,7 +24,7 @@ export function describeAssumptions(
     ...(tieShuffle === undefined
       ? []
       : [`Simultaneous events of different nodes are ordered randomly by tieShuffle ${tieShuffle}, not by node.`]),
-    ...network.assumptions(),
+    ...network.assumptions(security),
     ...[...new Set(nodes.map(({ accelerator }) => accelerator))].flatMap(describeAccelerator),
     ...(usesNetwork && network.carriesPackets !== false
       ? [findRadio(medium.kind)?.carriesStreams === false ? DATAGRAM_NOTE : STREAM_NOTE]
@@ -73,7 +73,7 @@ const ROUTING_NOTES = {
 const SECURITY_NOTES = {
   none: "Nothing is encrypted or authenticated (security), unless a protocol's own settings enable it (seal of latent-stream): security overhead in bytes and handshakes is not counted.",
   link: `Each frame is encrypted and authenticated on each hop, which adds ${LINK_SECURITY_BYTES} bytes; keys are pre-installed.`,
-  tls: `Streams use TLS 1.3 (${TLS.recordBytes} bytes a record), datagrams to and from the gateway use DTLS 1.3 (${DTLS.recordBytes} bytes), each after a handshake with a pre-shared key. Messages between neighbours are sealed with a network-wide key (${DTLS.recordBytes} bytes) and need no handshake, which favours neighbour-to-neighbour protocols.`,
+  tls: `Streams use TLS 1.3 (${TLS.recordBytes} bytes a record), datagrams to and from the gateway use DTLS 1.3 (${DTLS.recordBytes} bytes), each after a handshake with the message sizes of a pre-shared key. Messages between neighbours are sealed with a network-wide key (${DTLS.recordBytes} bytes) and need no handshake, which favours neighbour-to-neighbour protocols.`,
 } as const satisfies { readonly [security in Security]: string };
 
 function describeAccelerator(accelerator: Processor | undefined): string[] {

@@ -16,7 +16,7 @@ import { createBoardLookup } from "./board.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 
 /** A sensing node's hardware. Mains-powered nodes have it too, but do not use the battery. */
-export interface Equipment extends Pick<NodeSpec, "board" | "accelerator" | "parts" | "awake" | "panel"> {
+export interface Equipment extends Pick<NodeSpec, "board" | "accelerator" | "parts" | "boot" | "awake" | "panel"> {
   readonly battery: BatteryModel;
 }
 
@@ -28,7 +28,6 @@ export interface Equipment extends Pick<NodeSpec, "board" | "accelerator" | "par
 export function createEquipmentLookup(settings: Settings, periodUs: number): (groups: readonly number[]) => Equipment {
   const { seed, epochMs, nodes, radio } = settings;
   const boardOf = createBoardLookup({ ...nodes, radio });
-  const bootsForEachSample = findRadio(radio.kind)?.bootsForSamples?.(radio) === true;
   const common = {
     battery: { choice: settings.battery, path: ["battery"] as readonly (string | number)[] },
     accelerator: nodes.accelerator,
@@ -57,12 +56,13 @@ export function createEquipmentLookup(settings: Settings, periodUs: number): (gr
     const board = boardOf(groups);
     const solar = "solar" in battery.choice ? battery.choice.solar : undefined;
     const charging = { epochMs, key: streamKey(seed, "clouds") };
-    const boot = bootsForEachSample ? board.boot : undefined;
+    const boot = withSetupErrors(["radio"], () => findRadio(radio.kind)?.bootBeforeSample?.(radio, board));
     const equipment = {
       board,
       // The settings were decoded with this kind's description.
       accelerator: acceleratorCatalogue[accelerator.kind].build(accelerator as never, { board }),
-      parts: boot === undefined ? parts : [...(parts ?? []), { steadyA: 0, sample: boot }],
+      parts,
+      boot: boot && { ...boot, lastsUs: Math.min(boot.lastsUs, periodUs) },
       awake: awakeUs === undefined ? undefined : { currentA: board.cpuA - board.sleepA, lastsUs: awakeUs },
       battery: withSetupErrors(battery.path, () =>
         batteryCatalogue[battery.choice.kind].build(battery.choice as never, board),

@@ -35,6 +35,10 @@ const DHCP = ["radio.address=dhcp"];
 /** Its access point is gone from the first minute on. */
 const UNHEARD = ["faults=[{ who: gateways, at: 1 min }]"];
 const CELL = (mah: number) => [`battery={ kind: linear, capacity: ${mah} mAh }`];
+const { tuned } = esp32.otherBoots;
+/** The device whose charges were measured, with its tuned firmware. */
+const readingMc = (protocol: string, set: readonly string[] = []) =>
+  device(protocol, ["radio.boot=tuned", ...set]).readingMc;
 const floater = once(() => device("coap", ["nodes.board=esp8266", "radio.address=cached", ...CELL(1200)]));
 
 const charge = cited("glenn20/upy-esp32-experiments, ESPNowvsWifiEnergyUsage: MicroPython, measured at 5 V", "mC");
@@ -43,19 +47,14 @@ export const wifi: PublishedModel = {
   name: "wifi",
   title: "Wi-Fi and ESP-NOW: a message from deep sleep",
   about:
-    "Charges of one ESP32 above what it draws in deep sleep. Rows marked as fitted gave the times: for how long it boots, starts its radio and joins, and how often ESP-NOW repeats a message. Currents are those of the data sheet; that the processor works while it joins is assumed, and without it a message of MQTT would take a quarter less. A post over HTTP took 137 mC more: no protocol here speaks HTTP.",
+    "Charges of one ESP32 with tuned firmware (radio.boot) above what it draws in deep sleep. Rows marked as fitted gave the times: for how long it boots, starts its radio and joins, and how often ESP-NOW repeats a message. Currents are those of the data sheet; that the processor works while it joins is assumed, and without it a message of MQTT would take a quarter less. A post over HTTP took 137 mC more: no protocol here speaks HTTP.",
   rows: [
-    charge("boot", "3.32", "fitted", () => (MILLI * esp32.boot.currentA * esp32.boot.lastsUs) / 1e6),
-    charge("a message of ESP-NOW that is heard", "7.68", "fitted", () => device("send-all").readingMc),
-    charge("a message of ESP-NOW that nobody hears", "15.4", "fitted", () => device("send-all", UNHEARD).readingMc),
-    charge(
-      "to join with the address of before; ours sends a packet, too",
-      "100.2",
-      "fitted",
-      () => device("coap").readingMc,
-    ),
-    charge("the same, and a message of MQTT", "108.6", "measured", () => device("mqtt").readingMc),
-    charge("to join with DHCP; ours sends a packet, too", "204.3", "fitted", () => device("coap", DHCP).readingMc),
+    charge("boot", "3.32", "fitted", () => (MILLI * tuned.currentA * tuned.lastsUs) / 1e6),
+    charge("a message of ESP-NOW that is heard", "7.68", "fitted", () => readingMc("send-all")),
+    charge("a message of ESP-NOW that nobody hears", "15.4", "fitted", () => readingMc("send-all", UNHEARD)),
+    charge("to join with the address of before; ours sends a packet, too", "100.2", "fitted", () => readingMc("coap")),
+    charge("the same, and a message of MQTT", "108.6", "measured", () => readingMc("mqtt")),
+    charge("to join with DHCP; ours sends a packet, too", "204.3", "fitted", () => readingMc("coap", DHCP)),
     {
       ...{ row: "ESP8266 with a packet of UDP every 5 min, on 1.2 Ah", published: "239", unit: "d", kind: "measured" },
       source: "pokewithastick.net, Floater: 7 months, 3 weeks and 5 days",
@@ -67,7 +66,7 @@ export const wifi: PublishedModel = {
       ...{ row: "a node with ESP-NOW every minute, on 2.5 Ah", published: "13", unit: "months", kind: "calculated" },
       source: "cctweaker/espsensor, issue 1: its type is not stated",
       ours: () => device("send-all", ["sensor.every=1 min", ...CELL(2500)]).lifeDays / (365.25 / 12),
-      reason: "its boot is not known: 70 ms here",
+      reason: "its boot is not known: 287 ms here",
     },
     {
       ...{ row: "Wemos D1 with MQTT every hour: a day's charge", published: "10", unit: "mAh", kind: "measured" },

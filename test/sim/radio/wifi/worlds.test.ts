@@ -38,8 +38,9 @@ function readingC(metrics: { readonly energyJ: number; readonly samples: number 
 
 describe("a device in deep sleep", () => {
   const protocols = "{ mqtt: , send-all: , coap: }";
-  const asking = world({ protocols });
-  const fixed = world({ protocols, radio: "{ kind: wifi, address: fixed }" });
+  // The measurements were made with tuned firmware.
+  const asking = world({ protocols, radio: "{ kind: wifi, boot: tuned }" });
+  const fixed = world({ protocols, radio: "{ kind: wifi, boot: tuned, address: fixed }" });
 
   it("takes as much for a message as an ESP32 was measured to, within 20 %", () => {
     const measured = [
@@ -70,7 +71,11 @@ describe("a device in deep sleep", () => {
 
 it("an access point that is down costs a whole waking, and the message", () => {
   const more = "faults: [{ who: gateways, at: 1 h, for: 2 h }]";
-  const { mqtt, "send-all": plain } = world({ protocols: "{ mqtt: , send-all: }", more });
+  const { mqtt, "send-all": plain } = world({
+    protocols: "{ mqtt: , send-all: }",
+    radio: "{ kind: wifi, joinTimeout: 60 s }",
+    more,
+  });
   const whole = world({ protocols: "{ mqtt: , send-all: }" });
   // Half of the readings fall into the two hours, each with a minute of the receiver's 112 mA.
   expect(2 * readingC(mqtt!.metrics)).toBeGreaterThan(60 * 112 * 0.9);

@@ -8,7 +8,7 @@ import { lorawan } from "./lorawan.ts";
 import { LORAWAN_PARAMETERS, type LorawanValues } from "./settings.ts";
 
 const LORAWAN_NOTE =
-  "On LoRa, MQTT starts at the LoRaWAN network server: nodes send bare values without TCP, and the server publishes them. Of MQTT's settings, qos: 1 selects confirmed messages; topic, payload (except code), keepAlive and other client connection settings have no effect on the air.";
+  "On LoRa, MQTT starts at the LoRaWAN network server: nodes send bare values without TCP, and the server publishes them. Of MQTT's settings, qos: 1 or 2 selects confirmed messages; topic, payload (except code), keepAlive and other client connection settings have no effect on the air.";
 
 /**
  * Wraps an MQTT variant so that it runs as LoRaWAN on LoRa.
@@ -56,7 +56,7 @@ function lorawanSettings(
   const payload = requested === "code" ? requested : batch === "off" ? "float" : "binary";
   const { networkServer, deviceStack, queueMessages } = LORAWAN_PARAMETERS;
   return {
-    confirmed: qos === 1,
+    confirmed: qos > 0,
     transmissions: undefined,
     networkServer: networkServer.default,
     joins: undefined,

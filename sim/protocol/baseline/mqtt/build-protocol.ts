@@ -14,7 +14,7 @@ import { Broker } from "./broker.ts";
 import type { ClientPort, ClientSettings, ClientTimer } from "./client.ts";
 import { CLIENT_TIMERS, ClientSession } from "./client.ts";
 import { connectsPerMessage, planKeepAlive } from "./keep-alive.ts";
-import type { Login, Message } from "./packet.ts";
+import type { Login, Message, Qos } from "./packet.ts";
 import { ReadingReceiver } from "./reading-receiver.ts";
 import type { MqttReporterSettings } from "./report-message.ts";
 import { buildReportMessage } from "./report-message.ts";
@@ -280,7 +280,7 @@ export function buildMqttProtocol(
   if (typeof topic === "string") throw new ProtocolSettingError(topic, ["topic"], "write sensors/{node}");
   checkGateways("MQTT", context);
   const isSubscriber = subscriberPredicate("MQTT", context);
-  const qos = values.qos === 0 ? 0 : 1;
+  const qos = values.qos as Qos;
   const retain = values.retain ? { retain: true as const } : {};
   const status = createStatusMessages(values, topic, { qos, ...retain });
   const { queueMessages, inflightMessages, port, cleanSession } = values;

@@ -153,5 +153,9 @@ function commonNotes(values: MqttValues, context: ProtocolContext): string[] {
     );
   if (values.retain) notes.push("The broker keeps each node's last message for later subscribers.");
   if (values.qos === 1) notes.push("QoS 1: every message is acknowledged by the broker with a PUBACK of 4 bytes.");
+  if (values.qos === 2)
+    notes.push(
+      `QoS 2: every message is followed by PUBREC, PUBREL and PUBCOMP, of 4 bytes each.${values.cleanSession ? " Exactly-once delivery across reconnects needs cleanSession: false." : ""}`,
+    );
   return notes;
 }

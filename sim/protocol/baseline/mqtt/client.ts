@@ -12,7 +12,7 @@ import { backoffUs } from "../reconnect-backoff.ts";
 import { encodeAndCache, PacketDecoder } from "./codec.ts";
 import type { OutboxLimits } from "./outbox.ts";
 import { Outbox } from "./outbox.ts";
-import type { Login, Message, MqttPacket, Subscription } from "./packet.ts";
+import type { ConnackPacket, Login, Message, MqttPacket, PublishPacket, Subscription } from "./packet.ts";
 import { PROTOCOL_LEVEL } from "./packet.ts";
 import type { StatusMessages } from "./status-messages.ts";
 import { WriteBacklog } from "./write-backlog.ts";
@@ -73,6 +73,7 @@ type ClientState = {
   readonly pending: Uint8Array;
   readonly backlog: Uint8Array;
   readonly outbox: PlainData;
+  readonly received: readonly number[];
 };
 
 /**
@@ -93,6 +94,8 @@ export class ClientSession {
   #lastSentUs = 0;
   #lastHeardUs = 0;
   #awaitsPingresp = false;
+  /** IDs of incoming QoS 2 messages awaiting PUBREL. Created on demand, since most clients only publish. */
+  #received: Set<number> | undefined;
 
   constructor(settings: ClientSettings, port: ClientPort, state?: PlainData) {
     this.#settings = settings;
@@ -105,6 +108,7 @@ export class ClientSession {
     this.#lastSentUs = saved.lastSentUs;
     this.#lastHeardUs = saved.lastHeardUs;
     this.#awaitsPingresp = saved.awaitsPingresp;
+    if (saved.received.length > 0) this.#received = new Set(saved.received);
     this.#decoder = PacketDecoder.resume(saved.pending);
     this.#backlog = new WriteBacklog(saved.backlog);
   }
@@ -205,19 +209,28 @@ export class ClientSession {
       pending: this.#decoder.pending,
       backlog: this.#backlog.bytes,
       outbox: this.#outbox.snapshot(),
+      received: [...(this.#received ?? [])],
     } satisfies ClientState;
   }
 
   /** Returns false on a protocol violation. */
   #handlePacket(packet: MqttPacket): boolean {
-    if (this.#phase === "connecting") return packet.cmd === "connack" && this.#connack(packet.returnCode);
+    if (this.#phase === "connecting") return packet.cmd === "connack" && this.#connack(packet);
     switch (packet.cmd) {
       case "publish":
-        if (packet.qos === 1) this.#send({ cmd: "puback", messageId: packet.messageId });
-        this.#port.message(packet.topic, packet.payload);
+        this.#handlePublish(packet);
+        return true;
+      case "pubrel":
+        this.#received?.delete(packet.messageId);
+        this.#send({ cmd: "pubcomp", messageId: packet.messageId });
+        return true;
+      case "pubrec":
+        this.#outbox.onPubrec(packet.messageId);
+        this.#send({ cmd: "pubrel", messageId: packet.messageId });
         return true;
       case "puback":
-        // A stray PUBACK, e.g. from an earlier connection, is harmless.
+      case "pubcomp":
+        // A stray acknowledgement, e.g. from an earlier connection, is harmless.
         if (this.#outbox.acknowledge(packet.messageId)) this.#flush();
         return true;
       case "pingresp":
@@ -230,7 +243,18 @@ export class ClientSession {
     }
   }
 
-  #connack(returnCode: number): boolean {
+  /** Clause 4.3.3: a QoS 2 message is delivered once, however often it arrives before its PUBREL. */
+  #handlePublish({ topic, payload, qos, messageId }: PublishPacket): void {
+    if (qos > 0) this.#send({ cmd: qos === 1 ? "puback" : "pubrec", messageId });
+    if (qos === 2) {
+      this.#received ??= new Set();
+      if (this.#received.has(messageId)) return;
+      this.#received.add(messageId);
+    }
+    this.#port.message(topic, payload);
+  }
+
+  #connack({ returnCode, sessionPresent }: ConnackPacket): boolean {
     this.#port.stopTimer(CLIENT_TIMERS.response);
     this.#port.onConnack?.(returnCode);
     if (returnCode !== 0) {
@@ -238,6 +262,8 @@ export class ClientSession {
       return true;
     }
     this.#phase = "connected";
+    // A new session reuses packet identifiers.
+    if (!sessionPresent) this.#received = undefined;
     const shouldRepublish = this.#attempts > 0 && this.#outbox.size === 0;
     this.#attempts = 0;
     const { subscriptions, keepAliveUs, status } = this.#settings;

@@ -254,6 +254,9 @@ function isCacheable(packet: MqttPacket): boolean {
     case "connect":
       return packet.protocolLevel === PROTOCOL_LEVEL && packet.will === undefined && packet.clientId.isWellFormed();
     case "puback":
+    case "pubrec":
+    case "pubrel":
+    case "pubcomp":
       return packet.messageId >= 1;
     default:
       return packet.cmd === "connack" || packet.cmd === "pingreq" || packet.cmd === "pingresp";

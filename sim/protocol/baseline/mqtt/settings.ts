@@ -6,9 +6,9 @@ export const MQTT_PARAMETERS = describe({
   qos: {
     type: "integer",
     minimum: 0,
-    maximum: 1,
+    maximum: 2,
     default: 0,
-    doc: "Quality of service: 0 at most once, 1 at least once (acknowledged by PUBACK).",
+    doc: "Quality of service: 0 at most once, 1 at least once (PUBACK), 2 exactly once (PUBREC, PUBREL, PUBCOMP; across reconnects only with cleanSession: false).",
     source: "default of mosquitto_pub(1) and Eclipse Paho",
   },
   keepAlive: {
@@ -106,7 +106,7 @@ export const MQTT_PARAMETERS = describe({
     minimum: 1,
     maximum: 65_000,
     default: 20,
-    doc: "Maximum QoS 1 messages in flight (awaiting PUBACK).",
+    doc: "Maximum QoS 1 or 2 messages in flight (awaiting PUBACK or PUBCOMP).",
     source: "default of max_inflight_messages in mosquitto.conf(5)",
   },
   responseTimeout: {

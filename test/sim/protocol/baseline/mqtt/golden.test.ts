@@ -5,7 +5,7 @@ import { Network, protocol, samples } from "./support.ts";
 const GOLDEN = { topic: "sensors/{node}/val", payload: "compact", decimals: 5, keepAlive: 60_000_000 } as const;
 
 /** Connects, publishes 100 messages, waits for what is outstanding, and takes leave. */
-function exchange(qos: 0 | 1): Network {
+function exchange(qos: 0 | 1 | 2): Network {
   const network = new Network(protocol({ ...GOLDEN, qos }));
   const member = network.add("n1");
   network.connect(member);
@@ -37,5 +37,11 @@ describe("one hundred messages", () => {
   it("of QoS 1 cost 5,218 bytes there and 404 back", () => {
     const network = exchange(1);
     expect([network.sentBytes, network.receivedBytes]).toEqual([5218, 404]);
+  });
+
+  // 16 + 100 · (52 + 4) + 2 bytes there, 4 + 100 · (4 + 4) back.
+  it("of QoS 2 cost 5,618 bytes there and 804 back", () => {
+    const network = exchange(2);
+    expect([network.sentBytes, network.receivedBytes]).toEqual([5618, 804]);
   });
 });

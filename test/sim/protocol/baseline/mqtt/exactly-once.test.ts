@@ -1,0 +1,145 @@
+/** QoS 2 from a publisher through the broker to a subscriber. The model: each receives the list of published messages. */
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { Broker } from "../../../../../sim/protocol/baseline/mqtt/broker.ts";
+import { CLIENT_TIMERS, ClientSession } from "../../../../../sim/protocol/baseline/mqtt/client.ts";
+import { runText } from "../../../../support/scenarios.ts";
+
+const LIMITS = { queueMessages: 100, inflightMessages: 3 };
+const TIMES = { keepAliveUs: 0, responseTimeoutUs: 1, reconnectMinUs: 1, reconnectMaxUs: 1, connectTimeoutUs: 1 };
+const nothing = () => {};
+const IDLE_PORT = { clockUs: () => 0, random: () => 0, startTimer: nothing, stopTimer: nothing, open: nothing };
+const fail = () => expect.unreachable();
+
+/** A publisher (0) and a subscriber (1), whose packets travel one at a time. */
+class Bench {
+  published = [];
+  atBroker = [];
+  atSubscriber = [];
+  lastStream = 0;
+
+  constructor(qos, cleanSession) {
+    this.qos = qos;
+    this.links = [[], [{ filter: "a", qos }]].map((subscriptions, index) => {
+      const link = { settings: { ...LIMITS, ...TIMES, cleanSession, subscriptions } };
+      link.port = {
+        ...IDLE_PORT,
+        clientId: `client-${index}`,
+        write: (bytes) => link.up.push(bytes) && bytes.length,
+        message: (_, payload) => this.atSubscriber.push(payload[0]),
+        onReconnected: nothing,
+        close: fail,
+        malformed: fail,
+      };
+      link.client = new ClientSession(link.settings, link.port);
+      return link;
+    });
+    this.startBroker();
+    for (const link of this.links) {
+      link.client.start();
+      this.open(link);
+    }
+    this.settle();
+  }
+
+  startBroker(state) {
+    const write = (stream, bytes) => this.links.find((link) => link.stream === stream).down.push(bytes) && bytes.length;
+    const message = (_, payload) => this.atBroker.push(payload[0]);
+    const port = { ...IDLE_PORT, write, message, close: fail, malformed: fail, overflow: fail };
+    this.broker = new Broker({ ...LIMITS, ...TIMES }, port, state);
+  }
+
+  open(link) {
+    Object.assign(link, { stream: ++this.lastStream, up: [], down: [] });
+    this.broker.onOpen(link.stream);
+    link.client.onOpen();
+  }
+
+  publish() {
+    const payload = Uint8Array.of(this.published.length);
+    this.published.push(payload[0]);
+    this.links[0].client.publish({ topic: "a", payload, qos: this.qos });
+  }
+
+  up(link) {
+    if (link.up.length > 0) this.broker.onData(link.stream, link.up.shift());
+  }
+
+  down(link) {
+    if (link.down.length > 0) link.client.onData(link.down.shift());
+  }
+
+  /** Loses the packets in transit, and reconnects. */
+  cut(link) {
+    this.broker.onClose(link.stream);
+    link.client.onClose();
+    link.client.onTimer(CLIENT_TIMERS.reconnect);
+    this.open(link);
+  }
+
+  restore(link) {
+    link.client = new ClientSession(link.settings, link.port, structuredClone(link.client.snapshot()));
+    this.startBroker(structuredClone(this.broker.snapshot()));
+  }
+
+  settle() {
+    while (this.links.some(({ up, down }) => up.length + down.length > 0))
+      for (const link of this.links) {
+        this.up(link);
+        this.down(link);
+      }
+  }
+}
+
+const step = fc.tuple(
+  fc.constantFrom("publish", "up", "up", "up", "down", "down", "down", "cut", "restore"),
+  fc.nat(1),
+);
+
+function deliversExactlyOnce(qos, cleanSession) {
+  const property = fc.property(fc.array(step, { minLength: 40, maxLength: 90 }), (steps) => {
+    const bench = new Bench(qos, cleanSession);
+    for (const [action, link] of steps) bench[action](bench.links[link]);
+    bench.settle();
+    expect([bench.atBroker, bench.atSubscriber]).toEqual([bench.published, bench.published]);
+    expect(bench.links[0].client.outstanding).toBe(0);
+  });
+  return !fc.check(property, { seed: 1, numRuns: 200, endOnFailure: true }).failed;
+}
+
+it("delivers each message once and in order, wherever connections break", () => {
+  expect(deliversExactlyOnce(2, false)).toBe(true);
+});
+
+it("does not with QoS 1, or with clean sessions", () => {
+  expect([deliversExactlyOnce(1, false), deliversExactlyOnce(2, true)]).toEqual([false, false]);
+});
+
+it("accepts a packet identifier again in a new session", () => {
+  const bench = new Bench(2, true);
+  const [publisher, subscriber] = bench.links;
+  bench.publish();
+  bench.up(publisher);
+  bench.down(subscriber);
+  bench.cut(subscriber);
+  bench.settle();
+  bench.publish();
+  bench.settle();
+  expect(bench.atSubscriber).toEqual([0, 1]);
+});
+
+it.each(["kept", "brief"])("runs in a scenario with %s connections, with more frames than QoS 1", (connection) => {
+  const { one, two } = runText(`
+title: The cost of exactly once
+duration: 10 min
+nodes: { count: 2, bootSpread: 0 s }
+topology: { kind: line }
+sensor: { kind: vibration, every: 1 min }
+audience: sink
+protocols:
+  one: { kind: mqtt, qos: 1, connection: ${connection} }
+  two: { kind: mqtt, qos: 2, connection: ${connection} }
+`).protocols;
+  expect([two.metrics.deliveryRatio, two.metrics.facts.malformed]).toEqual([1, undefined]);
+  expect(two.metrics.framesOnAir).toBeGreaterThan(one.metrics.framesOnAir);
+});

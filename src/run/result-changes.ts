@@ -75,6 +75,8 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "A TLS handshake keeps a Wi-Fi device awake for 1.2 s (`radio.tlsHandshake`), and `security: link` lengthens ESP-NOW frames.",
     "The light-sleep current of a Wi-Fi device depends on `radio.beacons` and `nodes.currents.sleep`.",
     "Link loss (`topology.link.loss`) applies to radios over a topology from a file too.",
+    "CoAP nodes with a backlog confirm a notification to measure the round trip, instead of keeping a 3 s pause after a retransmitted registration.",
+    "`droppedAtSource` includes readings that CoAP, Bluetooth mesh and `latent-stream` nodes drop from their own full queue.",
   ],
 };
 

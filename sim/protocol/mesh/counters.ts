@@ -14,7 +14,10 @@ export const FORWARDING_COUNTERS = {
 /** For bounded queues. */
 export const OVERFLOW_COUNTER = { overflow: "a message was dropped because a queue was full" } as const satisfies Facts;
 
-/** For messages already counted as published, which `overflow` would count as due a second time. */
+/**
+ * For messages already counted as published, which `overflow` would count as due a second time. Its amount is the number of the node's own
+ * readings that were lost, for `droppedAtSource`.
+ */
 export const CROWDED_OUT_COUNTER = {
   "crowded-out": "a message waiting at its node was dropped because the queue was full",
 } as const satisfies Facts;

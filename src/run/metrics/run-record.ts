@@ -36,8 +36,10 @@ export class RunRecord implements Observer {
   /** Number of leading messages published during the warm-up. */
   warmupMessages = 0;
   transmissions = 0;
-  /** Per node, messages dropped because its queue was full. */
+  /** Per node, messages that were never published because its queue was full. */
   readonly droppedAtSource: number[];
+  /** Published messages dropped from their origin's full queue. They are part of `transmissions`. */
+  crowdedOutAtSource = 0;
   /** Deliveries to subscribers other than the origin, once per (message, subscriber). */
   deliveries = 0;
   readonly counters = new Map<Fact, number>();
@@ -216,6 +218,7 @@ export class RunRecord implements Observer {
     if (fact === "message-arrived") this.messageDelayS.push(amount!);
     if (fact === "rounded") this.roundingError.push(amount!);
     if (fact === "overflow" && !this.gateways.has(node)) this.droppedAtSource[node]++;
+    if (fact === "crowded-out") this.crowdedOutAtSource += amount ?? 0;
     this.counters.set(fact, (this.counters.get(fact) ?? 0) + 1);
   }
 

@@ -9,6 +9,7 @@
 import { US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
 import type { Host, PlainData } from "../../../host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
+import { decodeReadings } from "../payload.ts";
 import type { PayloadSink, SampleReporterSettings } from "../sample-reporter.ts";
 import { ReportingNode } from "../sample-reporter.ts";
 import { ConfirmableExchange, MAX_TRANSMIT_WAIT_US } from "./confirmable-exchange.ts";
@@ -41,6 +42,8 @@ export interface ServerSettings extends SampleReporterSettings, ContentSettings 
 const CONFIRM_EARLY_US = 3_600_000_000;
 /** Spacing of non-confirmable notifications until an RTT is measured (RFC 7641 §4.5.1). */
 const INITIAL_RTT_US = 3_000_000;
+/** Round trips between two measurements under a backlog. Our choice, after libcoap, which confirms every 5th notification. */
+const MEASURE_EVERY_RTTS = 5;
 
 interface ServerState {
   nextId: number;
@@ -68,6 +71,8 @@ interface ServerState {
   /** When the observation began or a notification was last acknowledged. */
   confirmedUs: number;
   rttUs: number;
+  /** No notification is made confirmable to measure the RTT before this instant. */
+  measureFromUs: number;
   /** No further non-confirmable notification before this instant. */
   pausedUntilUs: number;
 }
@@ -87,6 +92,7 @@ const INITIAL_SERVER_STATE: ServerState = {
   holdOffUntilUs: 0,
   confirmedUs: 0,
   rttUs: INITIAL_RTT_US,
+  measureFromUs: 0,
   pausedUntilUs: 0,
 };
 
@@ -203,8 +209,9 @@ export class CoapServerNode extends ReportingNode {
   }
 
   #notify(nowUs: number): void {
-    const isConfirmable = this.#needsConfirmable(nowUs);
-    if (!isConfirmable && nowUs < this.#state.pausedUntilUs) {
+    const isPaused = nowUs < this.#state.pausedUntilUs;
+    const isConfirmable = this.#needsConfirmable(nowUs) || (isPaused && this.#shouldMeasureRtt(nowUs));
+    if (!isConfirmable && isPaused) {
       this.host.setTimer(SERVER_TIMERS.pacing, this.#state.pausedUntilUs - nowUs);
       return;
     }
@@ -218,6 +225,15 @@ export class CoapServerNode extends ReportingNode {
     this.#state.pausedUntilUs = nowUs + this.#state.rttUs;
     this.#send(this.#notification("non", id, reading));
     this.#sendNext();
+  }
+
+  /**
+   * Whether a notification that pacing would delay is confirmed instead, to measure the RTT. There is no estimate if the registration was
+   * retransmitted, and a backlog may be due to an estimate from a congested moment.
+   */
+  #shouldMeasureRtt(nowUs: number): boolean {
+    const { rttUs, measureFromUs } = this.#state;
+    return nowUs >= measureFromUs && (rttUs === INITIAL_RTT_US || this.#queue.length > 1);
   }
 
   #needsConfirmable(nowUs: number): boolean {
@@ -266,9 +282,14 @@ export class CoapServerNode extends ReportingNode {
     }
     if (!this.#exchange.matches(id)) return;
     const nowUs = this.host.clockUs();
-    if (this.#exchange.isFirstTry) this.#state.rttUs = nowUs - this.#state.sentUs;
+    const { inFlight, sentUs } = this.#state;
+    if (this.#exchange.isFirstTry) {
+      this.#state.rttUs = nowUs - sentUs;
+      this.#state.pausedUntilUs = Math.min(this.#state.pausedUntilUs, nowUs + this.#state.rttUs);
+    }
+    if (this.#exchange.isFirstTry || inFlight !== null)
+      this.#state.measureFromUs = nowUs + MEASURE_EVERY_RTTS * this.#state.rttUs;
     this.#exchange.end();
-    const { inFlight } = this.#state;
     this.#state.inFlight = null;
     if (inFlight === null) this.#registrationEnded(isSuccess(code));
     else if (isRejected) {
@@ -309,15 +330,18 @@ export class CoapServerNode extends ReportingNode {
   #requeue(reading: Uint8Array): void {
     // A full queue drops its oldest reading, which is this one.
     if (this.#queue.length < this.#settings.queueReadings) this.#queue.unshift(reading);
-    else this.host.note("crowded-out");
+    else this.#noteDropped(reading);
   }
 
   /** Drops the oldest reading on overflow, since observers want the newest state. */
   #enqueue(reading: Uint8Array): void {
     this.#state.latest = reading;
-    if (this.#queue.push(reading) <= this.#settings.queueReadings) return;
-    this.#queue.shift();
-    this.host.note("crowded-out");
+    if (this.#queue.push(reading) > this.#settings.queueReadings) this.#noteDropped(this.#queue.shift()!);
+  }
+
+  /** A payload may be a batch of readings. */
+  #noteDropped(payload: Uint8Array): void {
+    this.host.note("crowded-out", decodeReadings(payload, this.#settings.format, this.host.name, () => 0)?.length ?? 1);
   }
 
   #dropObserver(): void {

@@ -145,7 +145,7 @@ export class SessionSender {
   /** Queues a state, or drops it if the queue is full. */
   offer(latent: LatentState): void {
     this.#adaptive = recordOffer(this.#adaptive, this.#host.clockUs());
-    if (this.#queue.length >= QUEUE_MAX) this.#host.note("crowded-out");
+    if (this.#queue.length >= QUEUE_MAX) this.#host.note("crowded-out", latent.origin === this.#host.name ? 1 : 0);
     else this.#queue.push(latent);
     this.#pump();
   }

@@ -19,8 +19,8 @@ export const TRAFFIC_METRICS = {
   },
   droppedAtSource: {
     type: "number",
-    doc: "messages that were due but dropped, because their node's queue was full",
-    compute: ({ record }) => record.droppedAtSource.reduce((sum, one) => sum + one, 0),
+    doc: "messages that were due but dropped, because their node's queue was full; those counted as `crowded-out` are also in `transmissions`",
+    compute: ({ record }) => record.droppedAtSource.reduce((sum, one) => sum + one, record.crowdedOutAtSource),
     rows: [{ label: "dropped at their source", as: "count" }],
   },
   forwards: {

@@ -76,7 +76,38 @@ protocols: { coap: { queueMessages: 2, maxAge: 1 d } }
 `);
     const { metrics } = protocols.coap;
     expect(metrics.facts["crowded-out"]).toBeGreaterThan(0);
+    expect(metrics.droppedAtSource).toBe(metrics.facts["crowded-out"]);
     expect(metrics.expectedDeliveries).toBe(metrics.transmissions);
+  });
+
+  const EVERY_SECOND = `
+title: A reading every second
+duration: 3 min
+nodes: { count: 1, bootSpread: 0 s, placement: { kind: line, spacing: 10 m } }
+radio: { kind: ieee802154, listening: always-on }
+sensor: { kind: vibration, every: 1 s }
+audience: sink
+protocols: { coap: }
+`;
+
+  it("measures the round trip again if the registration was retransmitted", () => {
+    const { metrics } = runText(EVERY_SECOND, ["faults=[{ who: gateways, at: 0 s, for: 5 s }]"]).protocols.coap;
+    expect([metrics.deliveryRatio, metrics.droppedAtSource]).toEqual([1, 0]);
+    expect(metrics.latencyS.p50).toBeLessThan(0.02);
+  });
+
+  it("measures the round trip again if the first one was longer than the sampling period", () => {
+    const slowStart = "faults=[{ kind: delayed, who: gateways, by: 1800 ms, at: 0 s, for: 3 s }]";
+    const { metrics } = runText(EVERY_SECOND, [slowStart]).protocols.coap;
+    // The fault reorders one notification.
+    expect([metrics.deliveries + metrics.facts.outdated, metrics.droppedAtSource]).toEqual([metrics.transmissions, 0]);
+    expect(metrics.latencyS.p50).toBeLessThan(0.02);
+  });
+
+  it("counts each reading of a dropped batch", () => {
+    const set = ["faults=[{ who: gateways, at: 0 s }]", "protocols.coap={ batch: 2500 ms, queueMessages: 1 }"];
+    const { metrics } = runText(EVERY_SECOND, set).protocols.coap;
+    expect(metrics.droppedAtSource).toBe(metrics.transmissions - 3);
   });
 
   it("takes fewer bytes than MQTT for the same readings", () => {

@@ -77,6 +77,7 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "Link loss (`topology.link.loss`) applies to radios over a topology from a file too.",
     "CoAP nodes with a backlog confirm a notification to measure the round trip, instead of keeping a 3 s pause after a retransmitted registration.",
     "`droppedAtSource` includes readings that CoAP, Bluetooth mesh and `latent-stream` nodes drop from their own full queue.",
+    "Bluetooth mesh nodes cache 32 messages and have 32 relay buffers beside 6 for their own messages, which go first, as in Zephyr today.",
   ],
 };
 

@@ -34,7 +34,8 @@ describe("Wi-Fi", () => {
 
 // The digests are those of e3ed044f, whose channel visits every scanner. They cover each frame's outcome at each receiver.
 describe("Bluetooth LE", () => {
-  const small = ["nodes.count=40", "nodes.placement.columns=8", "duration=20s"];
+  const limitsOfThatVersion = ["protocols.bluetooth-mesh.seenCache=10", "protocols.bluetooth-mesh.buffers=6"];
+  const small = ["nodes.count=40", "nodes.placement.columns=8", "duration=20s", ...limitsOfThatVersion];
 
   it.each([
     ["an outage", ["sensor.every=5s", OUTAGE], "a69521713b772129"],

@@ -1,5 +1,5 @@
 /**
- * Bluetooth mesh advertising bearer: a FIFO queue that advertises each message several times.
+ * Bluetooth mesh advertising bearer: a queue that advertises each message several times.
  * Source: zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/adv_legacy.c (commit 02c0dae). Since Bluetooth 5.0, events are at least 20 ms
  * apart, and the first may be delayed by one interval. A message occupies the advertiser for its worst-case duration. The initial delay
  * also models the "small random delay" that the Mesh Profile recommends for relays (3.4.6.3); Zephyr adds none.
@@ -14,13 +14,16 @@ export interface TransmitSettings {
 }
 
 export interface AdvertiserSettings {
-  /** Queue capacity, including the message being sent. */
-  readonly buffers: number;
+  /** Capacity of a single FIFO queue, including the message being sent. Default: separate pools for local and relayed messages. */
+  readonly buffers?: number | undefined;
   /** Processing delay before each message, µs. */
   readonly processing?: number | undefined;
 }
 
 export const BEARER_TIMER = 1;
+/** Zephyr's BT_MESH_ADV_BUF_COUNT and BT_MESH_RELAY_BUF_COUNT. Local messages are sent first (adv.c, `bt_mesh_adv_get`). */
+export const LOCAL_BUFFERS = 6;
+export const RELAY_BUFFERS = 32;
 const MIN_INTERVAL_US = 20_000;
 /** Bluetooth Core Specification, volume 6, part B, 4.4.2.2: advDelay. */
 const ADV_DELAY_MAX_US = 10_000;
@@ -38,7 +41,7 @@ interface QueuedMessage {
 
 export class AdvertisingBearer {
   readonly #host: Host;
-  readonly #buffers: number;
+  readonly #buffers: number | undefined;
   readonly #processingUs: number;
   readonly #queue: QueuedMessage[];
 
@@ -58,11 +61,13 @@ export class AdvertisingBearer {
    * @param to omit to broadcast
    */
   add(frame: Uint8Array, { times, interval }: TransmitSettings, isRelayed: boolean, to?: Address): boolean {
-    if (this.#queue.length >= this.#buffers) return false;
+    if (!this.#hasBuffer(isRelayed)) return false;
     const intervalUs = Math.max(MIN_INTERVAL_US, interval);
     const heldUs = this.#processingUs + intervalUs + times * (intervalUs + ADV_DELAY_MAX_US);
     const message = { frame, isRelayed, intervalUs, left: times, heldUs };
-    this.#queue.push(to === undefined ? message : { ...message, to });
+    const overtakes = !isRelayed && this.#buffers === undefined;
+    const at = overtakes ? this.#queue.findIndex((waiting, index) => index > 0 && waiting.isRelayed) : -1;
+    this.#queue.splice(at < 0 ? this.#queue.length : at, 0, to === undefined ? message : { ...message, to });
     if (this.#queue.length === 1) this.#begin(this.#queue[0]!);
     return true;
   }
@@ -86,6 +91,13 @@ export class AdvertisingBearer {
 
   snapshot(): PlainData {
     return this.#queue.map((message) => ({ ...message })) as unknown as PlainData;
+  }
+
+  #hasBuffer(isRelayed: boolean): boolean {
+    if (this.#buffers !== undefined) return this.#queue.length < this.#buffers;
+    let used = 0;
+    for (const message of this.#queue) if (message.isRelayed === isRelayed) used++;
+    return used < (isRelayed ? RELAY_BUFFERS : LOCAL_BUFFERS);
   }
 
   #begin(head: QueuedMessage): void {

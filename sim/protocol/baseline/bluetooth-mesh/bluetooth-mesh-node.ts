@@ -116,7 +116,7 @@ export class BluetoothMeshNode extends BaseNode {
     const reading = { from: this.#address, sequence: this.#sequence++, ttl, timeS };
     const frame = encodePacket({ ...reading, value: block.values[index] });
     this.#seen.add(decodePacket(frame)!.identity);
-    if (!this.#bearer.add(frame, transmit, false)) this.#host.note("crowded-out");
+    if (!this.#bearer.add(frame, transmit, false)) this.#host.note("crowded-out", 1);
     if (!this.#network.isForGateway) this.#friend.enqueue({ ...reading, value: block.values[index] });
   }
 

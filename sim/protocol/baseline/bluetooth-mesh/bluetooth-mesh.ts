@@ -7,6 +7,7 @@ import { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { reportCatalogue, reportHeartbeats, reportNotes, resolveReportingPolicy } from "../mesh-reporting.ts";
 import { createRoleAssigner, nodeSelectionSetting } from "../node-selection.ts";
 import { NumericIds } from "../numeric-ids.ts";
+import { LOCAL_BUFFERS, RELAY_BUFFERS } from "./advertising-bearer.ts";
 import { BluetoothMeshNode, persistentState } from "./bluetooth-mesh-node.ts";
 import { ADDRESS_MAX, PACKET_BYTES, TTL_MAX } from "./packet.ts";
 
@@ -66,7 +67,7 @@ const parameters = describe({
     type: "integer",
     minimum: 2,
     maximum: 65_535,
-    default: 10,
+    default: 32,
     doc: "Size of the network message cache (LRU), which drops duplicates. An evicted message is relayed again.",
     source: `${ZEPHYR}, BT_MESH_MSG_CACHE_SIZE`,
   },
@@ -89,9 +90,8 @@ const parameters = describe({
     type: "integer",
     minimum: 1,
     maximum: 256,
-    default: 6,
-    doc: "Advertising queue capacity; further messages are dropped.",
-    source: `${ZEPHYR}, BT_MESH_ADV_BUF_COUNT`,
+    doc: `Capacity of one advertising queue for all messages, as in older Zephyr; further ones are dropped. Default: as in Zephyr today, ${LOCAL_BUFFERS} buffers for a node's own messages, which go first, and ${RELAY_BUFFERS} for relayed ones (BT_MESH_ADV_BUF_COUNT, BT_MESH_RELAY_BUF_COUNT).`,
+    optional: true,
   },
   processing: {
     type: "quantity",

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { AdvertisingBearer } from "../../../../../sim/protocol/baseline/bluetooth-mesh/advertising-bearer.ts";
 import { bluetoothMesh } from "../../../../../sim/protocol/baseline/bluetooth-mesh/bluetooth-mesh.ts";
 import {
   decodePacket,
@@ -7,6 +8,7 @@ import {
 } from "../../../../../sim/protocol/baseline/bluetooth-mesh/packet.ts";
 import { Instruments } from "../../../../../src/run/trace/instruments.ts";
 import { defaultsOf } from "../../../../support/defaults.ts";
+import { FakeHost } from "../../../../support/fake-host.ts";
 import { FakeNetwork, lineOf } from "../../../../support/fake-network.ts";
 import { runText } from "../../../../support/scenarios.ts";
 
@@ -79,6 +81,39 @@ describe("a message", () => {
     network.sample(0, 20);
     network.sample(0, 30);
     expect(network.hosts[0]!.notes).toContain("crowded-out");
+  });
+});
+
+describe("the advertiser", () => {
+  /** Offers 40 relayed messages and then 10 local ones; returns the numbers of those sent, in order. */
+  function sentOf(buffers: number | undefined): number[] {
+    const bearer = new AdvertisingBearer(new FakeHost(), { buffers });
+    for (let i = 0; i < 50; i++) bearer.add(Uint8Array.of(i), { times: 1, interval: 20_000 }, i < 40);
+    return Array.from({ length: 100 }, () => [...(bearer.onTimer() ?? [])]).flat();
+  }
+  const range = (from: number, to: number) => Array.from({ length: to - from }, (_, i) => from + i);
+
+  it("holds 32 relayed messages and 6 local ones, which overtake those that wait", () => {
+    expect(sentOf(undefined)).toEqual([0, ...range(40, 46), ...range(1, 32)]);
+  });
+
+  it("is one FIFO queue if `buffers` is set", () => {
+    expect(sentOf(42)).toEqual(range(0, 42));
+  });
+
+  it("counts only a node's own readings as dropped at their source", () => {
+    const { metrics } = runText(`
+title: An overloaded relay
+duration: 5 s
+nodes: { count: 3, bootSpread: 0 s, placement: { kind: line, spacing: 10 m } }
+radio: ble
+sensor: { kind: vibration, every: 200 ms }
+audience: sink
+protocols: { bluetooth-mesh: { report: { kind: change, delta: 0 Hz }, buffers: 1 } }
+`).protocols["bluetooth-mesh"];
+    expect(metrics.droppedAtSource).toBeGreaterThan(0);
+    expect(metrics.droppedAtSource).toBeLessThan(metrics.facts["crowded-out"]);
+    expect(metrics.droppedAtSource).toBeLessThanOrEqual(metrics.transmissions - metrics.deliveries);
   });
 });
 

@@ -78,6 +78,7 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "CoAP nodes with a backlog confirm a notification to measure the round trip, instead of keeping a 3 s pause after a retransmitted registration.",
     "`droppedAtSource` includes readings that CoAP, Bluetooth mesh and `latent-stream` nodes drop from their own full queue.",
     "Bluetooth mesh nodes cache 32 messages and have 32 relay buffers beside 6 for their own messages, which go first, as in Zephyr today.",
+    "LoRaWAN class A devices keep their gateway with `routing: rpl`, also after a reboot, and send no RPL messages.",
   ],
 };
 

@@ -263,12 +263,16 @@ export function routeWarnings(
   { route, forward }: { readonly route: RouteSetting; readonly forward: { readonly kind: string } },
   context: ProtocolContext,
 ): string[] {
-  const { sleepingMembers = 0, nodes } = context;
+  const { sleepingMembers = 0, nodes, hearsAfterSending } = context;
+  const remedy =
+    hearsAfterSending === true
+      ? "`listening: always-on` under radio"
+      : "`leaves: lpl` under radio (`leaves: listen` for a custom radio)";
   if (resolveRoute(route, context) === "flood")
     return sleepingMembers === 0
       ? []
       : [
-          `${sleepingMembers}${nodes === undefined ? "" : ` of ${nodes}`} nodes subscribe to other nodes but sleep through floods: write \`leaves: lpl\` under radio (\`leaves: listen\` for a custom radio), or audience: sink.`,
+          `${sleepingMembers}${nodes === undefined ? "" : ` of ${nodes}`} nodes subscribe to other nodes but sleep through floods: write ${remedy}, or audience: sink.`,
         ];
   if (forward.kind === "flood") return [];
   return [`forward: ${forward.kind} has no effect on a tree. To flood messages, write route: flood.`];

@@ -86,6 +86,7 @@ function captureRuleName(capture: LoraSpec["capture"]): string {
 
 export function loraMedium(spec: LoraSpec): Medium {
   const { rows } = spec;
+  const isClassADevice = (node: number) => spec.isDevice?.[node] === 1 && spec.downlink?.deviceClass === "A";
   return {
     isShared: true,
     takesTime: true,
@@ -98,7 +99,8 @@ export function loraMedium(spec: LoraSpec): Medium {
     ...receiverQueries(rows),
     // Empty receive windows count as idle listening too.
     isAlwaysOn: () => true,
-    sleepsUnasked: (node) => spec.isDevice?.[node] === 1 && spec.downlink?.deviceClass === "A",
+    hearsBroadcasts: (node) => !isClassADevice(node),
+    sleepsUnasked: isClassADevice,
     wakeC: (_, board) => wakeC(board),
     checksA: () => 0,
     assumptions: () => describeLoraAssumptions(spec),

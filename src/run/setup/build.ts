@@ -48,10 +48,15 @@ function routingLoadWarnings(
   const medium = createMedium(spec);
   if (routing !== "rpl" || medium.slow === undefined) return [];
   if (protocols.every(({ protocol }) => protocol.drivesRadio === true)) return [];
-  const proberCounts = nodes.map(({ isGateway }, node) => {
-    let count = isGateway ? 0 : 1;
+  const probes = (node: number) => !nodes[node].isGateway && medium.hearsBroadcasts?.(node) !== false;
+  if (!nodes.some((_, node) => probes(node)))
+    return [
+      "routing: rpl has no effect: these devices sleep through RPL's broadcasts, and keep their gateway. Set routing: known.",
+    ];
+  const proberCounts = nodes.map((_, node) => {
+    let count = probes(node) ? 1 : 0;
     medium.eachHearer(node, (other) => {
-      if (!nodes[other].isGateway) count++;
+      if (probes(other)) count++;
     });
     return count;
   });

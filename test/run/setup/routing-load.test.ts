@@ -27,3 +27,15 @@ it("tells how much of the air RPL takes on LoRa, about as much as a run measures
 it.each(["routing=known", "radio.preset=ShortFast", "protocols={ meshtastic: }"])("says nothing with %s", (change) => {
   expect(shareIn(run([change]).warnings)).toBe(0);
 });
+
+it.each([
+  ["windows", "{ who: node-1, at: 2 min, for: 5 s }"],
+  ["windows", "{ who: gateways, at: 2 min, for: 10 min }"],
+  ["always-on", "{ who: node-1, at: 2 min, for: 5 s }"],
+])("a LoRaWAN device with listening: %s is heard again after %s", (listening, fault) => {
+  const set = ["nodes={ count: 1, placement: line }", `radio={ kind: lora, preset: DR5, listening: ${listening} }`];
+  const { protocols, warnings } = run([...set, "sensor.every=1 min", "protocols={ send-all: }", `faults=[${fault}]`]);
+  expect(protocols["send-all"].metrics.deliveries).toBeGreaterThanOrEqual(48);
+  // Class A takes no part in RPL, which the user is told.
+  expect(warnings.some((warning) => warning.includes("routing: rpl"))).toBe(listening === "windows");
+});

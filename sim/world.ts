@@ -72,8 +72,8 @@ class LinkEventDispatcher implements LinkLayerListener {
     this.hub.noted(node, "duplicate");
   }
 
-  sendEnded(node: number, token: number, outcome: SendOutcome): void {
-    this.network!.sendEnded(node, token, outcome);
+  sendEnded(node: number, token: number, outcome: SendOutcome, transmissions?: number): void {
+    this.network!.sendEnded(node, token, outcome, transmissions);
   }
 
   frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void {

@@ -62,8 +62,8 @@ class FaultyReceiver implements FrameReceiver {
     this.delayedKind = parts.kernel.register("late frame", (node, id) => this.deliverDelayed(node, id));
   }
 
-  sendEnded(node: number, token: number, outcome: SendOutcome): void {
-    this.upper.sendEnded(node, token, outcome);
+  sendEnded(node: number, token: number, outcome: SendOutcome, transmissions?: number): void {
+    this.upper.sendEnded(node, token, outcome, transmissions);
   }
 
   frameArrived(node: number, frame: Uint8Array, from: Address): void {

@@ -37,8 +37,8 @@ export function startBabbling(
     for (const node of nodes) kernel.schedule(atUs, node, kind, which);
   return {
     frameArrived: (node, frame, from) => upper.frameArrived(node, frame, from),
-    sendEnded: (node, token, outcome) => {
-      if (token !== UNTRACKED_TOKEN) upper.sendEnded(node, token, outcome);
+    sendEnded: (node, token, outcome, transmissions) => {
+      if (token !== UNTRACKED_TOKEN) upper.sendEnded(node, token, outcome, transmissions);
     },
   };
 }

@@ -72,8 +72,8 @@ export abstract class BaseRadioLinkLayer<Spec extends { readonly rows: RadioRows
     this.parts.listener.frameOnAir(node, airtimeUs, onAirBytes, to, frame);
   }
 
-  sendEnded(node: number, token: number, outcome: SendOutcome): void {
-    this.parts.listener.sendEnded(node, token, outcome);
+  sendEnded(node: number, token: number, outcome: SendOutcome, transmissions?: number): void {
+    this.parts.listener.sendEnded(node, token, outcome, transmissions);
   }
 
   /** @param hasToWake whether to charge a radio wake-up */

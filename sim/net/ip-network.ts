@@ -219,8 +219,8 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     this.parts.rpl?.nodeDown(node);
   }
 
-  sendEnded(node: number, handle: number, outcome: SendOutcome): void {
-    this.parts.rpl?.sendEnded(node, handle, outcome);
+  sendEnded(node: number, handle: number, outcome: SendOutcome, transmissions?: number): void {
+    this.parts.rpl?.sendEnded(node, handle, outcome, transmissions);
     this.datagrams.frameEnded(handle, outcome);
   }
 

@@ -107,7 +107,8 @@ export interface StochasticLinkLayer extends LinkLayer {
 /** Callbacks from the link layer to the network layer. */
 export interface FrameReceiver {
   frameArrived(node: number, frame: Uint8Array, from: Address): void;
-  sendEnded(node: number, token: number, outcome: SendOutcome): void;
+  /** @param transmissions attempts of a frame that awaited an ACK, including the first; RPL estimates links from them */
+  sendEnded(node: number, token: number, outcome: SendOutcome, transmissions?: number): void;
 }
 
 /** All callbacks of a link layer. */

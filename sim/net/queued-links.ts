@@ -246,11 +246,11 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
 
   /** Dequeues the frame, starts the next one and reports the outcome. */
   private finish(node: number, index: number, outcome: "sent" | "acknowledged" | "lost"): void {
-    const { token } = this.pool.at(index);
+    const { token, retriesLeft } = this.pool.at(index);
     this.queues.drop(node, index);
     this.busy[node] = 0;
     const next = this.queues.first(node);
     if (next !== NO_TRANSMISSION && !this.hasZeroAirtime) this.beginTransmission(node, next, 0);
-    this.parts.listener.sendEnded(node, token, outcome);
+    this.parts.listener.sendEnded(node, token, outcome, 1 + this.spec.retries - retriesLeft);
   }
 }

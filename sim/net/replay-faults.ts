@@ -152,8 +152,8 @@ function recordingReceiver(
       if (repeatedBy === undefined) upper.frameArrived(node, frame, from);
       else copies.deliverCopy(repeatedBy, () => upper.frameArrived(node, frame, from));
     },
-    sendEnded(node, token, outcome) {
-      if (token !== UNTRACKED_TOKEN) upper.sendEnded(node, token, outcome);
+    sendEnded(node, token, outcome, transmissions) {
+      if (token !== UNTRACKED_TOKEN) upper.sendEnded(node, token, outcome, transmissions);
     },
   };
 }

@@ -67,8 +67,8 @@ export class FrameTrace {
       echoArrived: (node) => {
         this.withCause(this.receivedRows[node], () => inner.echoArrived(node));
       },
-      sendEnded: (node, token, outcome) => {
-        this.withCause(trace.currentEvent, () => inner.sendEnded(node, token, outcome));
+      sendEnded: (node, token, outcome, transmissions) => {
+        this.withCause(trace.currentEvent, () => inner.sendEnded(node, token, outcome, transmissions));
       },
       frameOnAir: (node, airtimeUs, bytes, to, frame) => {
         this.recordOnAir(node, airtimeUs, bytes, to, frame);

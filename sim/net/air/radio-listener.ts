@@ -13,7 +13,7 @@ export interface RadioListener {
   /** A frame reached an intended receiver. The bytes are shared and must not be modified. */
   deliver(receiver: number, frame: Uint8Array, from: number): void;
   /** Outcome of a frame given to the MAC's `send`. May be called from within `send` (`dropped`). */
-  sendEnded(node: number, token: number, outcome: SendOutcome): void;
+  sendEnded(node: number, token: number, outcome: SendOutcome, transmissions?: number): void;
   /**
    * The radio changes state now.
    * @param hasWoken whether the wake-up is already included in the sampling current

@@ -15,9 +15,10 @@ const RANK_INCREASE_MAX = 8 * ETX_UNIT;
 /** A new parent is chosen at once if it is better by this much, or else after being better for this long. */
 const HYSTERESIS = 192;
 const HYSTERESIS_US = 600_000_000;
-/** A failed frame counts as eight transmissions (CSMA_CONF_MAX_FRAME_RETRIES) plus a penalty of twelve. */
+/** Transmissions added for a frame that is never acknowledged (ETX_NOACK_PENALTY). */
+const NO_ACK_PENALTY = 12;
+/** Transmissions of a failed frame if the link layer counts none (CSMA_CONF_MAX_FRAME_RETRIES + 1). */
 const LOST_TRANSMISSIONS = 8;
-const LOST_COST = (LOST_TRANSMISSIONS + 12) * ETX_UNIT;
 /** Weight of the latest frame in a link's cost, for fresh and stale statistics. */
 const EWMA_WEIGHT_PERCENT = { fresh: 10, stale: 25 };
 /** Statistics are fresh with a count of four transmissions (halved every 15 minutes), the last within 10 minutes. */
@@ -54,14 +55,21 @@ export class ParentCandidates {
     }
   }
 
-  /** Updates a link's cost after an acknowledged or failed frame. Returns whether it changed. */
-  frameEnded(neighbour: number, isAcknowledged: boolean, nowUs: number): boolean {
+  /**
+   * Updates a link's cost after an acknowledged or failed frame (`link_stats_packet_sent`). Returns whether it changed.
+   * @param transmissions of the frame, including retries
+   */
+  frameEnded(
+    neighbour: number,
+    isAcknowledged: boolean,
+    nowUs: number,
+    transmissions: number = isAcknowledged ? 1 : LOST_TRANSMISSIONS,
+  ): boolean {
     const entry = this.all.get(neighbour);
     if (entry === undefined) return false;
     const oldCost = entry.linkCost;
-    const latest = isAcknowledged ? ETX_UNIT : LOST_COST;
-    const transmissions = freshnessCount(entry, nowUs) + (isAcknowledged ? 1 : LOST_TRANSMISSIONS);
-    entry.transmissions = Math.min(FRESH_MAX, transmissions);
+    const latest = (transmissions + (isAcknowledged ? 0 : NO_ACK_PENALTY)) * ETX_UNIT;
+    entry.transmissions = Math.min(FRESH_MAX, freshnessCount(entry, nowUs) + transmissions);
     entry.lastTxUs = nowUs;
     const weight = EWMA_WEIGHT_PERCENT[isFresh(entry, nowUs) ? "fresh" : "stale"];
     entry.linkCost = Math.floor((oldCost * (100 - weight) + latest * weight) / 100);

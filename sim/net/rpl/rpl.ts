@@ -288,16 +288,17 @@ export class Rpl {
   }
 
   /** Handles the outcome of one frame of a datagram. */
-  sendEnded(node: number, handle: number, outcome: SendOutcome): void {
-    this.frameEnded(node, this.nextHops[handle], outcome);
+  sendEnded(node: number, handle: number, outcome: SendOutcome, transmissions?: number): void {
+    this.frameEnded(node, this.nextHops[handle], outcome, transmissions);
   }
 
   /** Updates the link estimate. On links without ACKs, a frame to a neighbour that is down counts as lost. */
-  private frameEnded(node: number, to: number | undefined, outcome: SendOutcome): void {
+  private frameEnded(node: number, to: number | undefined, outcome: SendOutcome, transmissions?: number): void {
     const state = this.states[node];
     if (state === undefined || to === undefined || outcome === "dropped") return;
     const isDelivered = outcome === "acknowledged" || (outcome === "sent" && this.states[to] !== undefined);
-    if (state.candidates.frameEnded(to, isDelivered, this.parts.kernel.nowUs)) this.updateParent(node, state);
+    const attempts = outcome === "sent" ? undefined : transmissions;
+    if (state.candidates.frameEnded(to, isDelivered, this.parts.kernel.nowUs, attempts)) this.updateParent(node, state);
   }
 
   /** Handles a packet if it is an RPL message for this node, and returns whether it was. */

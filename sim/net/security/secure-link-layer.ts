@@ -64,7 +64,7 @@ export class SecureReceiver implements FrameReceiver {
     copyCachedPacket(frame, plain);
     this.upper.frameArrived(node, plain, from);
   }
-  sendEnded(node: number, token: number, outcome: SendOutcome): void {
-    this.upper.sendEnded(node, token, outcome);
+  sendEnded(node: number, token: number, outcome: SendOutcome, transmissions?: number): void {
+    this.upper.sendEnded(node, token, outcome, transmissions);
   }
 }

@@ -239,11 +239,11 @@ export class CslWindows implements DataListener {
     this.parts.upper.deliver(receiver, frame, from);
   }
 
-  sendEnded(node: number, token: number, outcome: SendOutcome): void {
+  sendEnded(node: number, token: number, outcome: SendOutcome, transmissions?: number): void {
     if (token === POLL_TOKEN) this.onPollEnded(node, outcome);
     else {
       if (this.isLeaf(node) && this.search.recordOutcome(node, outcome)) this.scheduleNextPoll(node, outcome);
-      this.parts.upper.sendEnded(node, token, outcome);
+      this.parts.upper.sendEnded(node, token, outcome, transmissions);
     }
   }
 

@@ -593,6 +593,7 @@ export class Mac implements WirelessChannelListener {
     this.cancelTimers(node);
     const slot = this.slot[node];
     const token = queue.tokenOf(slot);
+    const transmissions = queue.missedAcks[slot] + (outcome === "acknowledged" ? 1 : 0);
     const nextInBurst = outcome === "acknowledged" && this.framePending[node] === 1 ? queue.successor(slot) : NO_FRAME;
     queue.remove(node, slot);
     this.setIdle(node);
@@ -603,7 +604,7 @@ export class Mac implements WirelessChannelListener {
       this.burstEndUs[node] = this.kernel.nowUs + afterUs + lpl.LOCKED_STROBE_US;
       this.scheduleTransmit(node, afterUs, false);
     }
-    this.upper.sendEnded(node, token, outcome);
+    this.upper.sendEnded(node, token, outcome, transmissions);
     if (this.phase[node] !== PHASE.idle) return;
     this.sleepIfIdle(node);
     this.startNextFrame(node);

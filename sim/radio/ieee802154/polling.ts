@@ -192,13 +192,13 @@ export class Polling implements DataListener {
     this.parts.listener.deliver(receiver, frame, from);
   }
 
-  sendEnded(node: number, token: number, outcome: SendOutcome): void {
+  sendEnded(node: number, token: number, outcome: SendOutcome, transmissions?: number): void {
     if (isIndirectToken(token)) this.indirect.onSendEnded(node, token, outcome);
     else if (token === POLL_TOKEN) this.onPollEnded(node, outcome);
     else {
       if (this.parentOf[node] !== NO_PARENT && this.search.recordOutcome(node, outcome)) this.schedulePoll(node);
       if (outcome === "acknowledged" && this.framePending[node] === 1) this.sendPoll(node);
-      this.parts.listener.sendEnded(node, token, outcome);
+      this.parts.listener.sendEnded(node, token, outcome, transmissions);
     }
   }
 

@@ -95,7 +95,7 @@ export interface LoraMacListener {
   transmit(node: number, index: number, params: LoraTxParameters, airtimeUs: number): void;
   /** A frame is dropped before transmission. */
   onDropped(node: number, why: "queue-full" | "duty-cycle"): void;
-  sendEnded(node: number, token: number, outcome: SendOutcome): void;
+  sendEnded(node: number, token: number, outcome: SendOutcome, transmissions?: number): void;
 }
 
 /** One payload byte, because some chips hang on an empty frame (RadioHead, `acknowledge`). */
@@ -210,11 +210,11 @@ export class LoraMac {
    */
   finish(node: number, isHeld: boolean, outcome: SendOutcome = "sent"): void {
     const index = this.queues.first(node);
-    const { token } = this.pool.at(index);
+    const { token, retriesLeft } = this.pool.at(index);
     this.queues.drop(node, index);
     if (isHeld) this.phase[node] = PHASE.held;
     else this.startNext(node);
-    this.listener.sendEnded(node, token, outcome);
+    this.listener.sendEnded(node, token, outcome, 1 + this.options.retries - Math.max(0, retriesLeft));
   }
 
   resume(node: number): void {

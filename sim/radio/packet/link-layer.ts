@@ -219,10 +219,10 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
   }
 
   private finish(node: number, outcome: SendOutcome, why?: FrameOutcome): void {
-    const { token } = this.stations[node].queue.shift()!;
+    const { token, transmissions } = this.stations[node].queue.shift()!;
     this.cancelStep(node);
     if (why !== undefined) this.parts.listener.frameOutcome(node, node, why);
-    this.parts.listener.sendEnded(node, token, outcome);
+    this.parts.listener.sendEnded(node, token, outcome, transmissions);
     this.serveQueue(node);
   }
 

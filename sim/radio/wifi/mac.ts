@@ -40,7 +40,7 @@ export interface WifiMacOptions {
 
 export interface WifiMacListener {
   deliver(node: number, frame: Uint8Array, from: number): void;
-  sendEnded(node: number, token: number, outcome: SendOutcome): void;
+  sendEnded(node: number, token: number, outcome: SendOutcome, transmissions?: number): void;
   outcome(receiver: number, transmitter: number, outcome: FrameOutcome): void;
   /** A node starts or stops transmitting. */
   setTransmitting(node: number, isOn: boolean): void;
@@ -309,9 +309,10 @@ export class WifiMac {
   private finish(node: number, outcome: SendOutcome): void {
     const index = this.queues.first(node);
     const { token } = this.pool.at(index);
+    const transmissions = this.isBusy[node] === 1 ? this.missedAcks[node] + 1 : undefined;
     this.serial[node]++;
     this.isBusy[node] = 0;
     this.queues.drop(node, index);
-    this.listener.sendEnded(node, token, outcome);
+    this.listener.sendEnded(node, token, outcome, transmissions);
   }
 }

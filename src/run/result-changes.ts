@@ -68,6 +68,8 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "MeshCore nodes where users write messages keep Bluetooth on for phones, which draws more current where it was measured.",
   ],
   "0.5.0": [
+    "The advertising interval of Bluetooth LE beacons runs from the start of an event, not from its end, about 1 ms later.",
+
     "A node whose TCP connection fails stops waiting for an answer, so a Wi-Fi device sleeps again; so does one that loses its access point.",
     "Joining a Wi-Fi network fails over a jammed link, and a device searches for 1.56 s instead of 60 s (`radio.joinTimeout`).",
     "On Wi-Fi, IP packets need a direct link to a gateway, and mains-powered nodes never sleep.",

@@ -129,11 +129,8 @@ export class Advertiser {
     const channel = count % CHANNELS;
     const serial = ++this.serial[node];
     const isLast = channel === CHANNELS - 1;
-    this.listener.packetEnded(
-      node,
-      airtimeUs(frameBytes(this.currentMessage(node).frame.length, this.isDriven)),
-      count,
-    );
+    const packetUs = airtimeUs(frameBytes(this.currentMessage(node).frame.length, this.isDriven));
+    this.listener.packetEnded(node, packetUs, count);
     this.listener.setTransmitting(node, false);
     if (serial !== this.serial[node]) return;
     this.isOnAir[node] = 0;
@@ -141,19 +138,23 @@ export class Advertiser {
     channels.end(node, channel, true);
     if (serial !== this.serial[node]) return;
     this.packetsSent[node]++;
-    if (isLast) this.scheduleNextEvent(node);
+    if (isLast) this.scheduleNextEvent(node, CHANNELS * packetUs + (CHANNELS - 1) * INTER_FRAME_SPACE_US);
     else kernel.after(INTER_FRAME_SPACE_US, node, this.beginKind, serial);
   }
 
-  /** After an event: repeats the message up to the limit, unless a newer one is waiting. */
-  private scheduleNextEvent(node: number): void {
+  /**
+   * After an event: repeats the message up to the limit, unless a newer one is waiting.
+   * @param eventUs its duration, which is part of the interval (Core Specification, volume 6, part B, 4.4.2.2.1)
+   */
+  private scheduleNextEvent(node: number, eventUs: number): void {
     const { events, intervalUs } = this.repetition;
     const isDone = this.isDriven || this.packetsSent[node] >= CHANNELS * events || this.queues.length(node) > 1;
     const serial = this.serial[node];
     if (isDone) this.finish(node);
     if (serial !== this.serial[node] || this.queues.length(node) === 0) return;
     const delayUs = uniformBelow(this.delayKeys.at(node), this.draws[node]++, LONGEST_DELAY_US + 1);
-    this.parts.kernel.after(this.isDriven ? INTER_FRAME_SPACE_US : intervalUs + delayUs, node, this.beginKind, serial);
+    const afterUs = this.isDriven ? INTER_FRAME_SPACE_US : intervalUs + delayUs - eventUs;
+    this.parts.kernel.after(afterUs, node, this.beginKind, serial);
   }
 
   private finish(node: number): void {

@@ -1,0 +1,175 @@
+/** Bugs that a behavioural test must catch. `npm run test:planted` plants each in turn. Pinned digests do not count: they catch any change. */
+
+export interface PlantedBug {
+  readonly name: string;
+  readonly file: string;
+  /** Occurs exactly once in the file. */
+  readonly text: string;
+  readonly replacement: string;
+  /** The test file that must fail. */
+  readonly test: string;
+}
+
+type Edit = readonly [name: string, text: string, replacement: string];
+
+function bugsIn(file: string, test: string, ...edits: Edit[]): PlantedBug[] {
+  return edits.map(([name, text, replacement]) => ({ name, file, text, replacement, test: `test/${test}.test.ts` }));
+}
+
+const BASELINE = "sim/protocol/baseline";
+
+export const PLANTED_BUGS: readonly PlantedBug[] = [
+  bugsIn(
+    "sim/radio/ieee802154/mac.ts",
+    "sim/radio/ieee802154/backoff",
+    ["802.15.4: the window never grows", "MIN_BACKOFF_EXPONENT + busyAttempts", "MIN_BACKOFF_EXPONENT"],
+    ["802.15.4: no macMaxBE", "phy.MAX_BACKOFF_EXPONENT", "8"],
+    ["802.15.4: one back-off too few", "<= phy.MAX_CSMA_BACKOFFS", "< phy.MAX_CSMA_BACKOFFS"],
+    ["802.15.4: a retransmission keeps its BE", "queue.busyAttempts[slot] = 0;", ""],
+    ["LPL: the window never grows", "Math.min(this.queue.missedAcks[slot], MAX_STROBE_EXPONENT)", "0"],
+    ["LPL: the window has no limit", "MAX_STROBE_EXPONENT = 3", "MAX_STROBE_EXPONENT = 8"],
+    ["LPL: no jitter", "uniform(this.backoffKey(node), this.backoffDraws[node]++)", "0.5"],
+  ),
+  bugsIn(
+    "sim/radio/ieee802154/parent-search.ts",
+    "sim/radio/ieee802154/parent-search",
+    ["802.15.4: the attach pause never grows", "this.attempts[leaf]++", "this.attempts[leaf] = 1"],
+    ["802.15.4: a leaf detaches after one loss", "FAILED_FRAMES = 4", "FAILED_FRAMES = 1"],
+  ),
+  bugsIn(
+    "sim/radio/ble/advertiser.ts",
+    "sim/radio/ble/advertising-delay",
+    ["BLE: no advDelay", "LONGEST_DELAY_US + 1", "1"],
+    ["BLE: the same advDelay each time", "this.draws[node]++", "0"],
+    ["BLE: the interval runs from an event's end", " - eventUs", ""],
+  ),
+  bugsIn(
+    "sim/radio/lora/mac.ts",
+    "sim/radio/lora/backoff",
+    ["LoRa: no back-off", "this.draw(node, this.contentionSlots(node))", "0"],
+    ["LoRa: the window ignores utilisation", "Math.min(1, channelUtilisation)", "0"],
+    ["LoRa: the window ignores neighbours", "Math.ceil(log2(nodes))", "0"],
+    ["LoRa: no jitter in the ACK timeout", "this.draw(node, minUs)", "0"],
+  ),
+  bugsIn(
+    "sim/radio/packet/link-layer.ts",
+    "platform/node/user-modules/packet-radio-backoff",
+    ["packet radio: no jitter before a CCA", "this.drawUs(node, backoffUs)", "backoffUs[1]"],
+    ["packet radio: no back-off before a retry", "this.drawUs(node, acknowledgements.backoffUs)", "0"],
+  ),
+  bugsIn(
+    `${BASELINE}/bluetooth-mesh/advertising-bearer.ts`,
+    `${BASELINE}/bluetooth-mesh/jitter`,
+    ["Bluetooth mesh: no relay jitter", "this.#host.random() * head.intervalUs", "0"],
+    ["Bluetooth mesh: no advDelay", "this.#host.random() * ADV_DELAY_MAX_US", "0"],
+  ),
+  bugsIn(
+    `${BASELINE}/meshtastic/contention-window.ts`,
+    `${BASELINE}/meshtastic/contention-window`,
+    ["Meshtastic: the window ignores utilisation", "utilisation * (CW_MAX - CW_MIN)", "0"],
+    ["Meshtastic: the window ignores SNR", "fraction * (CW_MAX - CW_MIN)", "0"],
+    ["Meshtastic: no jitter for routers", "draw * 2 * window", "window"],
+    ["Meshtastic: clients do not wait for routers", "2 * CW_MAX + Math.floor(draw", "Math.floor(draw"],
+  ),
+  bugsIn(`${BASELINE}/meshtastic/transmit-queue.ts`, `${BASELINE}/meshtastic/contention-window`, [
+    "Meshtastic: no new back-off after a reception",
+    "if (this.#packets.length > 0) this.#startBackoff();",
+    "",
+  ]),
+  bugsIn(
+    `${BASELINE}/meshcore/meshcore-node.ts`,
+    `${BASELINE}/meshcore/backoff`,
+    ["MeshCore: no relay jitter", "this.#host.random() * maxDelayUs", "maxDelayUs / 2"],
+    ["MeshCore: one window for floods and paths", "TX_DELAY_FACTOR[route]", "TX_DELAY_FACTOR.flood"],
+  ),
+  bugsIn(`${BASELINE}/meshcore/send-queue.ts`, `${BASELINE}/meshcore/backoff`, [
+    "MeshCore: no jitter on a busy channel",
+    "this.#host.random() * CAD_RETRY_SLOTS_MAX",
+    "1",
+  ]),
+  bugsIn(`${BASELINE}/lorawan/class-a-mac.ts`, `${BASELINE}/lorawan/class-a`, [
+    "LoRaWAN: no retransmission jitter",
+    "RETRY.spreadUs * this.#host.random()",
+    "RETRY.spreadUs / 2",
+  ]),
+  bugsIn(
+    `${BASELINE}/lorawan/class-a-mac.ts`,
+    `${BASELINE}/lorawan/backoff`,
+    ["LoRaWAN: no ADR back-off", "this.#backOff();", ""],
+    ["LoRaWAN: ADR backs off despite downlinks", "this.#adrAckCount = 0;", ""],
+  ),
+  bugsIn(
+    `${BASELINE}/lorawan/adr-algorithms.ts`,
+    `${BASELINE}/lorawan/adr-algorithms`,
+    ["LoRaWAN: no ADR margin in The Things Stack", "rates) - 15", "rates)"],
+    ["LoRaWAN: no ADR margin in ChirpStack", "rates) - 10", "rates)"],
+    ["LoRaWAN: no hysteresis in power", "increaseDb <= SHORT_HISTORY_MARGIN_DB", "false"],
+  ),
+  bugsIn(`${BASELINE}/lorawan/adr-algorithms.ts`, `${BASELINE}/lorawan/backoff`, [
+    "LoRaWAN: no hysteresis in NbTrans",
+    "if (lossRatio < 0.1) return previous;",
+    "",
+  ]),
+  bugsIn(
+    `${BASELINE}/lorawan/join-strategies.ts`,
+    `${BASELINE}/lorawan/backoff`,
+    ["LoRaWAN: no join jitter in LoRaMac-node", "2 * US_PER_S * random", "US_PER_S"],
+    ["LoRaWAN: no join jitter in LoRa Basics Modem", "5 * US_PER_S * random", "0"],
+    ["LoRaWAN: the join pause never grows", "? 1200 : 12_000", "? 100 : 100"],
+  ),
+  bugsIn(`${BASELINE}/lorawan/join-procedure.ts`, `${BASELINE}/lorawan/join-procedure`, [
+    "LoRaWAN: the join budget never shrinks",
+    "8.7 * S",
+    "36 * S",
+  ]),
+  bugsIn(
+    "sim/net/tcp/connection.ts",
+    "sim/net/tcp/tcp",
+    ["TCP: the RTO never doubles", "state.timeoutUs * 2", "state.timeoutUs"],
+    ["TCP: the RTO has no limit", "RTO_MAX_US, state.timeoutUs * 2", "state.timeoutUs * 2"],
+    ["TCP: no Karn's algorithm", "if (pending.retries === 0) s.rto", "if (true) s.rto"],
+  ),
+  bugsIn(
+    `${BASELINE}/coap/confirmable-exchange.ts`,
+    `${BASELINE}/coap/backoff`,
+    ["CoAP: the timeout never doubles", "2 * outstanding.timeoutUs", "outstanding.timeoutUs"],
+    ["CoAP: no jitter", "this.#port.random()", "0.5"],
+  ),
+  bugsIn(
+    `${BASELINE}/reconnect-backoff.ts`,
+    `${BASELINE}/reconnect-backoff`,
+    ["MQTT: the pause never doubles", "delayUs *= 2", "delayUs *= 1"],
+    ["MQTT: no jitter", "0.5 * draw", "0"],
+  ),
+  bugsIn(`${BASELINE}/mqtt/client.ts`, `${BASELINE}/reconnect-backoff`, [
+    "MQTT: the pause is never reset",
+    "this.#attempts = 0;",
+    "",
+  ]),
+  bugsIn(
+    `${BASELINE}/mqtt-sn/client.ts`,
+    `${BASELINE}/reconnect-backoff`,
+    ["MQTT-SN: the pause never doubles", "this.#attempts++", "0"],
+    ["MQTT-SN: the pause is never reset", "this.#attempts = 0;", ""],
+  ),
+  bugsIn(
+    "sim/protocol/mesh/gossip.ts",
+    "sim/protocol/mesh/jitter",
+    ["gossip: no jitter", "this.host.random() * this.settings.jitter", "this.settings.jitter / 2"],
+    ["gossip: no jitter when counting", "this.host.random() * this.#settings.backoff", "this.#settings.backoff / 2"],
+  ),
+  bugsIn("sim/protocol/mesh/plumtree.ts", "sim/protocol/mesh/jitter", [
+    "Plumtree: no jitter",
+    "this.host.random() * jitter",
+    "jitter / 2",
+  ]),
+  bugsIn(
+    "src/run/statistics/confidence-sequence.ts",
+    "run/statistics/median-ranks",
+    ["median: the upper rank is one too low", "observed - 1 - rank", "observed - 2 - rank"],
+    ["median: the upper rank is one too high", "observed - 1 - rank", "Math.min(observed - 1, observed - rank)"],
+    ["median: the lower rank is one too high", "sample.sorted[rank]", "sample.sorted[rank + 1]"],
+    ["median: the lower rank is one too low", "sample.sorted[rank]", "sample.sorted[Math.max(0, rank - 1)]"],
+    ["median: each side spends the whole α", ">= 2 / alpha", ">= 1 / alpha"],
+  ),
+].flat();

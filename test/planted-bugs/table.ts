@@ -43,6 +43,12 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     ["BLE: the same advDelay each time", "this.draws[node]++", "0"],
     ["BLE: the interval runs from an event's end", " - eventUs", ""],
   ),
+  bugsIn("sim/radio/wifi/mac.ts", "sim/radio/wifi/backoff", ["Wi-Fi: the window never grows", " << doublings", ""]),
+  bugsIn("sim/net/rpl/parent-candidates.ts", "sim/net/rpl/theory", [
+    "RPL: no hysteresis",
+    "HYSTERESIS = 192",
+    "HYSTERESIS = 0",
+  ]),
   bugsIn(
     "sim/radio/lora/mac.ts",
     "sim/radio/lora/backoff",

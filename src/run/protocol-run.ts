@@ -88,7 +88,7 @@ export function* runProtocol(
   const recovery = built.faults && new RecoveryRecord(built.faults, spec, members);
 
   const isSubscriber = (node: number) => members[node] !== NOT_A_SUBSCRIBER;
-  const invariants = isChecked === true ? new Invariants(spec, one.protocol, isSubscriber) : undefined;
+  const invariants = isChecked === true ? new Invariants(spec, one.protocol, isSubscriber, one.changes) : undefined;
   const recorders = [record, estimates, coherence, setUp, alignment, startup, collector, recovery];
   const allObservers = [
     ...recorders.filter((one) => one !== undefined),
@@ -156,7 +156,11 @@ export function* runProtocol(
       ...(invariants && { violations: invariants.end(world) }),
       notes: one.notes,
     },
-    warnings: [...startupWarnings(one.name, startup, spec), ...collectRunWarnings(one.name, world, record)],
+    warnings: [
+      ...startupWarnings(one.name, startup, spec),
+      ...collectRunWarnings(one.name, world, record),
+      ...(invariants?.warnings(one.name, spec) ?? []),
+    ],
   };
 }
 

@@ -1,5 +1,6 @@
 /** Checks the invariants of a run (messages, energy, duty cycle, memory, recovery) without affecting it. */
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
+import { createFullState } from "../../../models/battery/battery.ts";
 import type { PowerState } from "../../../sim/energy/ledger.ts";
 import { nodeCurrents, POWER_STATE, transmitCurrentA } from "../../../sim/energy/ledger.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
@@ -7,12 +8,16 @@ import { faultsOfKind, isPowerFault } from "../../../sim/faults/fault.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { selectProcessors } from "../../../sim/node/processor.ts";
 import type { Observer } from "../../../sim/observer.ts";
-import type { World } from "../../../sim/world.ts";
+import { World } from "../../../sim/world.ts";
+import type { WorldChange } from "../../../sim/world-change.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { runInSlices } from "../slices.ts";
+import { formatClock } from "../text/time-format.ts";
 import type { Violation } from "./violation.ts";
 import { Violations } from "./violation.ts";
 
-// Duty-cycle invariant: no node exceeds its band's airtime limit in any hour, however the radio enforces it.
+// Duty-cycle invariant: no node exceeds its band's airtime limit in any hour, however the radio enforces it. Firmware loses its record of
+// airtime at a reboot, so an excess that spans one is real but no defect: it gets a warning.
 
 /** One minute short of an hour: firmware counts per minute and may expire the oldest early (sim/radio/lora/duty-cycle.ts). */
 const WINDOW_US = 59 * 60 * US_PER_S;
@@ -21,9 +26,14 @@ const WINDOW_US = 59 * 60 * US_PER_S;
 interface AirtimeWindow {
   readonly frames: { readonly atUs: number; readonly airtimeUs: number }[];
   sumUs: number;
+  bootUs: number;
+  /** The part of the sum from before the last boot. */
+  forgottenUs: number;
 }
 
 export class DutyCycleChecker implements Observer {
+  /** The largest excess that a reboot explains. */
+  rebootExcess: { readonly node: number; readonly bootUs: number; readonly excessUs: number } | undefined;
   readonly #violations: Violations;
   #limitUs = Number.POSITIVE_INFINITY;
   #windows: readonly AirtimeWindow[] = [];
@@ -35,27 +45,38 @@ export class DutyCycleChecker implements Observer {
   /** Call before the first event. */
   begin({ spec, medium }: World): void {
     this.#limitUs = medium.hourlyAirtimeUs ?? Number.POSITIVE_INFINITY;
-    this.#windows = spec.nodes.map(() => ({ frames: [], sumUs: 0 }));
+    this.#windows = spec.nodes.map(() => ({ frames: [], sumUs: 0, bootUs: 0, forgottenUs: 0 }));
+  }
+
+  booted(node: number, atUs: number): void {
+    const sent = this.#windows[node];
+    sent.bootUs = atUs;
+    sent.forgottenUs = sent.sumUs;
   }
 
   frameOnAir(node: number, startUs: number, airtimeUs: number): void {
     if (this.#limitUs === Number.POSITIVE_INFINITY) return;
     const sent = this.#windows[node];
-    while (sent.frames.length > 0 && sent.frames[0].atUs <= startUs - WINDOW_US)
-      sent.sumUs -= sent.frames.shift()!.airtimeUs;
-    // Checked before adding this frame: with per-frame off-times, its off-time is still to come.
-    if (sent.sumUs > this.#limitUs) {
-      const [s, limitS] = [sent.sumUs, this.#limitUs].map((us) => Number((us / US_PER_S).toPrecision(3)));
-      this.#violations.add(
-        "duty-cycle",
-        node,
-        startUs,
-        () => `transmitted for ${s} s in an hour; the limit is ${limitS} s`,
-      );
+    while (sent.frames.length > 0 && sent.frames[0].atUs <= startUs - WINDOW_US) {
+      const expiredUs = sent.frames.shift()!.airtimeUs;
+      sent.sumUs -= expiredUs;
+      sent.forgottenUs = Math.max(0, sent.forgottenUs - expiredUs);
     }
+    // Checked before adding this frame: with per-frame off-times, its off-time is still to come.
+    const excessUs = sent.sumUs - this.#limitUs;
+    if (excessUs > sent.forgottenUs) {
+      const describe = () =>
+        `transmitted for ${formatSeconds(excessUs)} more than the limit of ${formatSeconds(this.#limitUs)} an hour`;
+      this.#violations.add("duty-cycle", node, startUs, describe);
+    } else if (excessUs > (this.rebootExcess?.excessUs ?? 0))
+      this.rebootExcess = { node, bootUs: sent.bootUs, excessUs };
     sent.frames.push({ atUs: startUs, airtimeUs });
     sent.sumUs += airtimeUs;
   }
+}
+
+function formatSeconds(us: number): string {
+  return `${Number((us / US_PER_S).toPrecision(3))} s`;
 }
 
 // Energy invariant: the charge a battery lost equals the charge its node drew. The latter is recomputed from observed uptime and airtime,
@@ -181,6 +202,7 @@ class EnergyChecker implements Observer {
     const differenceC = Math.abs(lostC - drawnC);
     const roundingC = ROUNDING_C + ROUNDING * (battery?.capacityC ?? drawnC);
     if (differenceC <= roundingC + this.#activity[node].owedC) return;
+    if (lostC > drawnC && differenceC <= maxStrandedC(world, node)) return;
     const [lost, drew] = [lostC, drawnC].map((chargeC) => `${Number((chargeC * 1000).toPrecision(9))} mC`);
     this.#violations.add("energy", node, atUs, () =>
       battery === undefined ? `was billed ${lost} but drew ${drew}` : `drew ${drew}, but its battery lost ${lost}`,
@@ -228,17 +250,26 @@ class EnergyChecker implements Observer {
   }
 }
 
+/** The charge that can be left in an empty battery: KiBaM's bound well. */
+function maxStrandedC({ spec, depletion }: World, node: number): number {
+  const { battery } = spec.nodes[node];
+  if (battery === undefined || depletion.remainingC(node)! > ROUNDING_C) return 0;
+  return battery.capacityC * (1 - battery.readyShare(createFullState(battery), 0));
+}
+
 // Memory invariant: a node's state levels off in the second half of a run.
 
 /** Smaller states (as JSON) may be caches still filling: one of 4,096 messages takes 100,000 characters. Our choice. */
 const SMALL_STATE_CHARS = 262_144;
+/** Nor is a state large if a queue of this many of its longest buffer explains it. Our choice: four times the queue of `latent-stream`. */
+const QUEUED_BUFFERS = 64;
 /** Allowed ratio of final to midpoint state size. A state that never evicts doubles. */
 const MAX_STATE_GROWTH = 1.5;
 
 export class MemoryChecker {
   readonly #violations: Violations;
   readonly #smallChars: number;
-  #midpointSizes: readonly number[] = [];
+  #midpointSizes: readonly StateSize[] = [];
 
   /** @param smallChars size up to which states may grow freely */
   constructor(violations: Violations, smallChars = SMALL_STATE_CHARS) {
@@ -251,22 +282,42 @@ export class MemoryChecker {
   }
 
   end(world: World): void {
-    stateSizes(world).forEach((length, node) => {
+    stateSizes(world).forEach(({ chars, bufferChars }, node) => {
       const before = this.#midpointSizes[node];
       // Size 0 means that the node was down at the midpoint.
-      if (length <= this.#smallChars || before === 0 || length <= MAX_STATE_GROWTH * before) return;
+      if (before.chars === 0 || chars <= MAX_STATE_GROWTH * before.chars) return;
+      const hasManyEntries = chars > this.#smallChars + QUEUED_BUFFERS * bufferChars;
+      const hasGrowingBuffer =
+        before.bufferChars > this.#smallChars / 2 && bufferChars > MAX_STATE_GROWTH * before.bufferChars;
+      if (!hasManyEntries && !hasGrowingBuffer) return;
       this.#violations.add("memory", node, world.kernel.nowUs, () => {
-        return `stores ${length} characters (its state as JSON), up from ${before} halfway through the run`;
+        return `stores ${chars} characters (its state as JSON), up from ${before.chars} halfway through the run`;
       });
     });
   }
 }
 
-/** JSON length of each node's protocol state; 0 while the node is down. */
-function stateSizes(world: World): readonly number[] {
-  return world.spec.nodes.map((_, node) =>
-    world.ledger.isUp(node) ? JSON.stringify(world.protocolNode(node)!.snapshot()).length : 0,
-  );
+/** JSON length of a protocol state, and of its longest string or typed array. */
+interface StateSize {
+  readonly chars: number;
+  readonly bufferChars: number;
+}
+
+/** Sizes are 0 while a node is down. */
+function stateSizes(world: World): readonly StateSize[] {
+  return world.spec.nodes.map((_, node) => {
+    const size = { chars: 0, bufferChars: 0 };
+    if (!world.ledger.isUp(node)) return size;
+    const outline = JSON.stringify(world.protocolNode(node)!.snapshot(), (_key, value) => {
+      if (typeof value !== "string" && !ArrayBuffer.isView(value)) return value;
+      const { length } = JSON.stringify(value);
+      size.chars += length - 1;
+      size.bufferChars = Math.max(size.bufferChars, length);
+      return 0;
+    });
+    size.chars += outline.length;
+    return size;
+  });
 }
 
 // Message invariants: only sent messages are delivered, none twice, and nodes that are down neither send nor receive. Deliveries are no
@@ -343,21 +394,21 @@ function formatTimestamp(timestampMs: number): string {
   return Number.isNaN(date.getTime()) ? `${timestampMs} ms` : date.toISOString();
 }
 
-// Recovery invariant: nodes reach the subscribers again after the last fault. Exempt are nodes that send nothing and nodes never received
-// before, which may be out of range or not reported by the protocol.
+// Recovery invariant: nodes reach the subscribers again after the last fault. A silent node may also be out of range, filtered by its
+// gateway or drowned in congestion, so it counts only if it is heard in a control run without the faults.
 
 /** Deadline after a node's first message. Our choice: five times MQTT's longest reconnect delay (reconnectMax). */
 const RECOVERY_DEADLINE_US = 10 * US_PER_MIN;
+/** Added under a duty-cycle limit: retries during a fault may have spent the hour's airtime. */
+const AIRTIME_RENEWAL_US = 60 * US_PER_MIN;
 /** This many messages are unlikely to all be lost at random. Our choice. */
 const MIN_MESSAGES = 10;
 
 interface RecoveryState {
-  /** Whether a subscriber received from it before the first fault. */
-  wasHeard: boolean;
-  /** Since the last fault ended: messages sent, time of the first, and whether any arrived. */
+  /** Since the last fault ended: messages sent, time of the first, and the timestamps of the first few that arrived. */
   messages: number;
   sinceUs: number;
-  isHeard: boolean;
+  readonly arrivedMs: Set<number>;
 }
 
 class RecoveryChecker implements Observer {
@@ -365,7 +416,6 @@ class RecoveryChecker implements Observer {
   readonly #isSubscriber: (node: number) => boolean;
   readonly #indexByName: ReadonlyMap<string, number>;
   readonly #states: readonly RecoveryState[];
-  readonly #firstFaultUs: number;
   /** End of the last fault, µs; `undefined` without faults or with a permanent one, which may partition the network. */
   readonly #lastFaultEndUs: number | undefined;
 
@@ -374,8 +424,7 @@ class RecoveryChecker implements Observer {
     this.#violations = violations;
     this.#isSubscriber = isSubscriber;
     this.#indexByName = new Map(nodes.map(({ name }, node) => [name, node]));
-    this.#states = nodes.map(() => ({ wasHeard: false, messages: 0, sinceUs: 0, isHeard: false }));
-    this.#firstFaultUs = faults[0]?.atUs ?? Number.POSITIVE_INFINITY;
+    this.#states = nodes.map(() => ({ messages: 0, sinceUs: 0, arrivedMs: new Set() }));
     const overUs = Math.max(...faults.map(faultEndUs));
     this.#lastFaultEndUs = Number.isFinite(overUs) ? overUs : undefined;
   }
@@ -386,25 +435,39 @@ class RecoveryChecker implements Observer {
     if (state.messages++ === 0) state.sinceUs = atUs;
   }
 
-  delivered(node: number, origin: string, _ms: number, _value: number, _hops: number, atUs: number): void {
+  delivered(node: number, origin: string, timestampMs: number, _value: number, _hops: number, atUs: number): void {
     const from = this.#indexByName.get(origin);
     if (this.#lastFaultEndUs === undefined || from === undefined || from === node || !this.#isSubscriber(node)) return;
-    if (atUs < this.#firstFaultUs) this.#states[from].wasHeard = true;
-    else if (atUs >= this.#lastFaultEndUs) this.#states[from].isHeard = true;
+    const { arrivedMs } = this.#states[from];
+    if (atUs >= this.#lastFaultEndUs && arrivedMs.size < MIN_MESSAGES) arrivedMs.add(timestampMs);
   }
 
-  end({ ledger, kernel }: World): void {
+  /** Whether too many of a node's messages arrived for none to arrive by chance. */
+  isOftenHeard(node: number): boolean {
+    return this.#states[node].arrivedMs.size === MIN_MESSAGES;
+  }
+
+  /** @param heardInControl returns those of the given nodes that are often heard without the faults */
+  end({ ledger, kernel, medium }: World, heardInControl: (nodes: readonly number[]) => readonly number[]): void {
     const atUs = kernel.nowUs;
-    this.#states.forEach(({ wasHeard, messages, sinceUs, isHeard }, node) => {
-      if (!wasHeard || isHeard || messages < MIN_MESSAGES || !ledger.isUp(node)) return;
-      if (atUs - sinceUs < RECOVERY_DEADLINE_US) return;
-      const minutes = Math.round((atUs - this.#lastFaultEndUs!) / US_PER_MIN);
+    const deadlineUs = RECOVERY_DEADLINE_US + (medium.hourlyAirtimeUs === undefined ? 0 : AIRTIME_RENEWAL_US);
+    const silent = this.#states.flatMap(({ messages, sinceUs, arrivedMs }, node) =>
+      arrivedMs.size === 0 && messages >= MIN_MESSAGES && ledger.isUp(node) && atUs - sinceUs >= deadlineUs
+        ? [node]
+        : [],
+    );
+    if (silent.length === 0) return;
+    const minutes = Math.round((atUs - this.#lastFaultEndUs!) / US_PER_MIN);
+    for (const node of heardInControl(silent)) {
       const describe = () =>
-        `published ${messages} messages since the last fault ended ${minutes} min ago, but none arrived`;
+        `published ${this.#states[node].messages} messages since the last fault ended ${minutes} min ago; none arrived, although they do without the faults`;
       this.#violations.add("recovery", node, atUs, describe);
-    });
+    }
   }
 }
+
+/** The control run keeps these faults: they decide which nodes exist and what they report. */
+const CONTROL_FAULTS: readonly WorldFault["kind"][] = ["sensor", "join"];
 
 /** Sensor, clock and late-join faults disconnect no node. */
 const NON_DISCONNECTING_FAULTS: readonly WorldFault["kind"][] = ["sensor", "clock", "join"];
@@ -422,9 +485,18 @@ export class Invariants {
   readonly #dutyCycle: DutyCycleChecker;
   readonly #memory: MemoryChecker;
   readonly #recovery: RecoveryChecker;
+  readonly #heardInControl: (nodes: readonly number[]) => readonly number[];
 
-  /** @param isSubscriber whether a node is a subscriber */
-  constructor(spec: WorldSpec, protocol: Protocol, isSubscriber: (node: number) => boolean = () => true) {
+  /**
+   * @param isSubscriber whether a node is a subscriber
+   * @param changes those of the checked world
+   */
+  constructor(
+    spec: WorldSpec,
+    protocol: Protocol,
+    isSubscriber: (node: number) => boolean = () => true,
+    changes: readonly WorldChange[] = [],
+  ) {
     const violations = new Violations(spec.nodes.map(({ name }) => name));
     this.#violations = violations;
     this.#energy = new EnergyChecker(protocol, violations);
@@ -432,6 +504,14 @@ export class Invariants {
     this.#memory = new MemoryChecker(violations);
     this.#recovery = new RecoveryChecker(spec, isSubscriber, violations);
     this.observers = [new MessageChecker(spec, violations), this.#energy, this.#dutyCycle, this.#recovery];
+    this.#heardInControl = (nodes) => {
+      const control = new RecoveryChecker(spec, isSubscriber, violations);
+      const faults = (spec.faults ?? []).filter(({ kind }) => CONTROL_FAULTS.includes(kind));
+      const world = new World({ ...spec, faults }, protocol, [control], changes);
+      const heard = () => nodes.filter((node) => control.isOftenHeard(node));
+      for (const _ of runInSlices(world, spec.durationUs)) if (heard().length === nodes.length) break;
+      return heard();
+    };
   }
 
   /** Call before the first event. */
@@ -449,7 +529,16 @@ export class Invariants {
   end(world: World): readonly Violation[] {
     this.#energy.checkAll(world);
     this.#memory.end(world);
-    this.#recovery.end(world);
+    this.#recovery.end(world, this.#heardInControl);
     return this.#violations.all();
+  }
+
+  /** Findings that are no defect of the protocol. */
+  warnings(protocol: string, { nodes }: WorldSpec): readonly string[] {
+    if (this.#dutyCycle.rebootExcess === undefined) return [];
+    const { node, bootUs, excessUs } = this.#dutyCycle.rebootExcess;
+    return [
+      `${protocol}: ${nodes[node].name} exceeded its hourly airtime limit by ${formatSeconds(excessUs)}, because its reboot at ${formatClock(bootUs)} erased its record of used airtime, as in real firmware.`,
+    ];
   }
 }

@@ -1,5 +1,6 @@
 /** Each invariant with a world or a protocol that breaks it. That none does otherwise is tested in `test/sim/faults/`. */
 import { describe, expect, it } from "vitest";
+import { createKibam } from "../../../models/battery/kibam.ts";
 import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { World } from "../../../sim/world.ts";
 import { DutyCycleChecker, MemoryChecker, MessageChecker } from "../../../src/run/invariants/invariants.ts";
@@ -8,6 +9,7 @@ import { withOutages } from "../../support/drawn-faults.ts";
 import { broken, violationsOf } from "../../support/invariants.ts";
 import { loraWorld } from "../../support/lora-worlds.ts";
 import { PROTOCOLS } from "../../support/protocols.ts";
+import { runText } from "../../support/scenarios.ts";
 import { flooder, hoarder, toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
@@ -16,6 +18,13 @@ const spec = withOutages(worldOf({ ...PLAIN, nodes: 3, samples: 20, bitRate: 250
   { node: 1, from: 0.3, lasts: 0.2, keepsMemory: true },
 ]);
 const talker = flooder(50);
+
+/** The invariants that a scenario with one protocol violates, and the rest of its result. */
+function check(text: string) {
+  const result = runText(`title: checked\nsensor: { kind: vibration, every: 1 min }\n${text}`, [], { isChecked: true });
+  const [{ violations, metrics }] = Object.values(result.protocols);
+  return { violated: violations!.map(({ invariant }) => invariant), metrics, warnings: result.warnings };
+}
 
 it("sees nothing where all is well", () => {
   expect(violationsOf(spec, talker)).toEqual([]);
@@ -65,6 +74,26 @@ describe("energy", () => {
     expect(violationsOf({ ...spec, nodes }, talker).join()).toMatch(/^energy: node-\d drew .* mC.* lost .* mC/);
   });
 
+  it("may be stranded in an empty KiBaM battery, but no more than its bound well holds", () => {
+    const battery = createKibam({ capacityC: 0.05, availableFraction: 0.6, recoveryPerS: 1e-4 });
+    const found = (draw: typeof battery.draw) => {
+      let world: World | undefined;
+      const nodes = spec.nodes.map((node) => ({ ...node, battery: node.battery && { ...battery, draw } }));
+      const violations = violationsOf({ ...spec, nodes, faults: [] }, talker, (one) => {
+        world = one;
+      });
+      expect(world!.diedUs[2]).toBeLessThan(spec.durationUs);
+      return violations;
+    };
+    expect(found(battery.draw)).toEqual([]);
+    /** Correct until it suddenly empties, with nine tenths of its charge left. */
+    const collapsing: typeof battery.draw = (states, at, load) => {
+      battery.draw(states, at, load);
+      if (battery.remainingC(states, at) < 0.9 * battery.capacityC) states.fill(0, at, at + battery.stateNumbers);
+    };
+    expect(found(collapsing).join()).toMatch(/^energy/);
+  });
+
   it("is missed where a node pays for a radio that is off", () => {
     const found = violationsOf(spec, talker, ({ ledger }) => ledger.book(1, POWER_STATE.listen, 1));
     expect(found.join()).toContain("energy: node-1 was up for");
@@ -92,11 +121,44 @@ it("a node that sends for too long is seen", () => {
   expect(found(false)).toEqual(["duty-cycle"]);
 });
 
-it("a node that forgets nothing is seen", () => {
-  const found = (protocol: typeof hoarder) => {
+describe("airtime across a reboot", () => {
+  const found = (secondsAfterBoot: number) => {
+    const violations = new Violations(NAMES);
+    const watch = new DutyCycleChecker(violations);
+    // The limit is 36 s an hour.
+    const world = loraWorld(3, () => 10, { dutyRule: "hour", shares: [0.01] });
+    watch.begin(new World(world, talker));
+    for (let second = 0; second <= 30 + secondsAfterBoot; second++) {
+      if (second === 30) watch.booted(1, second * 1e6);
+      watch.frameOnAir(1, second * 1e6, 1e6);
+    }
+    return [violations.all().map(({ invariant }) => invariant), watch.rebootExcess];
+  };
+
+  it("is no violation while the node keeps the limit since it booted", () => {
+    expect(found(5)).toEqual([[], undefined]);
+    expect(found(35)).toEqual([[], { node: 1, bootUs: 30e6, excessUs: expect.closeTo(29e6) }]);
+    expect(found(37)[0]).toEqual(["duty-cycle"]);
+  });
+});
+
+it("a node that forgets nothing is seen, but not a queue of large messages that is still filling", () => {
+  /** Appends a buffer for each sample and keeps the newest, as a list or as one buffer. */
+  const keeper = (capacity: number, isJoined: boolean) =>
+    toyProtocol(() => {
+      let count = 0;
+      return {
+        scanSamples: (_block, from) => from,
+        onSample(block, index) {
+          count = Math.min(capacity, Math.floor((block.firstOrdinal + index) / 4));
+        },
+        snapshot: () => (isJoined ? new Uint8Array(100 * count) : Array(count).fill(new Uint8Array(100))),
+      };
+    });
+  const found = (protocol: typeof hoarder, samples = 400) => {
     const violations = new Violations(NAMES);
     const watch = new MemoryChecker(violations, 40);
-    const world = new World(worldOf({ ...PLAIN, nodes: 3, samples: 400 }), protocol);
+    const world = new World(worldOf({ ...PLAIN, nodes: 3, samples }), protocol);
     world.runUntil(world.spec.durationUs / 2);
     watch.atMidpoint(world);
     world.run();
@@ -105,6 +167,9 @@ it("a node that forgets nothing is seen", () => {
   };
   expect(found(PROTOCOLS.deadband)).toEqual([]);
   expect(found(hoarder)).toEqual(["memory"]);
+  expect(found(keeper(16, false), 60)).toEqual([]);
+  expect(found(keeper(Number.POSITIVE_INFINITY, false))).toEqual(["memory"]);
+  expect(found(keeper(Number.POSITIVE_INFINITY, true))).toEqual(["memory"]);
 });
 
 describe("recovery", () => {
@@ -132,6 +197,19 @@ describe("recovery", () => {
       };
     });
     expect(violationsOf(long, shy).join()).toMatch(/^recovery: node-\d published \d+ messages since the last fault/);
+  });
+
+  it("is not missed where a gateway filters the same messages without the fault", () => {
+    const { violated, metrics } = check(`duration: 1 h
+nodes: { count: 3 }
+topology: complete
+encoder: { kind: level-hdc, dimensions: 64, range: [-1000, 1000] }
+reporting: { silence: 3 min }
+protocols: { resonance: { semanticDedup: 8 } }
+faults: [{ kind: jammed, who: node-1, at: 10 min, for: 1 s }]`);
+    expect(metrics.transmissions).toBeGreaterThan(45);
+    expect(metrics.deliveries).toBeLessThanOrEqual(3);
+    expect(violated).toEqual([]);
   });
 
   it("is not missed where all are heard again", () => {

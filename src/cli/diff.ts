@@ -1,4 +1,4 @@
-/** `resonance diff`: the first difference between two runs. */
+/** `resonance diff`: compares the events and metrics of two runs. */
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
@@ -36,4 +36,8 @@ export const diff = Command.make(
       yield* inThread("diffRuns", { runs: [a, b], set: [setA, setB], protocol, context, fromUs }),
     );
   }),
-).pipe(Command.withDescription("Find the first difference between two runs; exit code 0 if there is none"));
+).pipe(
+  Command.withDescription(
+    "Find the first event and the metrics in which two runs differ; exit code 0 if there are none",
+  ),
+);

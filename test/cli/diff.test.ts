@@ -29,6 +29,21 @@ describe("diff", () => {
     expect(stdout).toMatch(/^A is older, B is newer\.\n\nsend-all: identical /);
   });
 
+  it("fails and names the metrics where only they differ", async () => {
+    const diff = (...flags: string[]) =>
+      inFolder("diff", "./three.yaml", "./three.yaml", "--protocol", "send-all", ...flags);
+    const drawing = ["--set-b", "nodes.draws=[1 mA]"];
+    const { code, stdout } = await diff(...drawing, "--json");
+    const { same, comparisons } = JSON.parse(stdout);
+    expect([code, same, comparisons[0].first]).toEqual([1, false, null]);
+    const { values } = comparisons[0].metrics.find(({ metric }: { metric: string }) => metric === "energyJ");
+    // 3 nodes × 1 mA × 3 V × 600 s, less the time before they boot.
+    expect(values[1] - values[0]).toBeCloseTo(5.4, 0);
+    expect((await diff(...drawing)).stdout).toMatch(/^ +energyJ +A [\d.]+ J +B [\d.]+ J$/m);
+    const partial = await diff(...drawing, "--from", "1 min", "--json");
+    expect([partial.code, JSON.parse(partial.stdout).comparisons[0].metrics]).toEqual([0, null]);
+  });
+
   it("says first that versions differ, and what has changed, and then compares the runs as this one does them", async () => {
     writtenBy("older", "0.1.0");
     const { code, stdout } = await inFolder("diff", "./older", "./newer");

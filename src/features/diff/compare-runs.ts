@@ -1,5 +1,5 @@
 /**
- * Finds the first observable in which two runs differ.
+ * Finds the first observable in which two runs differ, and the metrics that differ.
  * Both are run once with a checksum per time window. The first differing window is subdivided and re-run until it is small enough to
  * compare directly, so memory is bounded for any run length. Only nodes common to both runs are compared: an added node is not itself a
  * difference.
@@ -13,9 +13,12 @@ import { Digest } from "../../../sim/digest.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { ObserverHub } from "../../../sim/observer-hub.ts";
 import { World } from "../../../sim/world.ts";
+import { runProtocol } from "../../run/protocol-run.ts";
+import type { ProtocolResult } from "../../run/result.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { mapYields, runInSlices, SLICES } from "../../run/slices.ts";
+import { compareMetrics, type MetricDifference } from "./compare-metrics.ts";
 import type { Observable } from "./observable.ts";
 import { observablesEqual } from "./observable.ts";
 
@@ -42,17 +45,21 @@ export class ComparedRun {
     this.symbols = built.context;
   }
 
+  /** Runs to the end, yielding the fraction done. */
+  *measure(observer: Observer): Generator<number, ProtocolResult> {
+    return (yield* runProtocol(this.built, this.protocol, { observers: [observer] })).result;
+  }
+
   /**
-   * Runs from the start to `toUs` or the end, yielding the fraction done and returning the digest.
+   * Runs from the start to `toUs` or the end, yielding the fraction done.
    * @param isEnough stops the run early
    */
-  *run(observer: Observer, toUs: number, isEnough?: () => boolean): Generator<number, string> {
+  *run(observer: Observer, toUs: number, isEnough?: () => boolean): Generator<number, void> {
     const world = new World(this.built.world, this.protocol.protocol, [observer], this.protocol.changes);
     for (const slice of runInSlices(world, Math.min(toUs, this.durationUs))) {
       yield slice / SLICES;
       if (isEnough?.() === true) break;
     }
-    return world.digest.total();
   }
 }
 
@@ -152,6 +159,8 @@ export interface RunComparison {
   readonly nodes: readonly string[];
   /** `undefined` if all common nodes behaved alike. */
   readonly first: FirstDifference | undefined;
+  /** The metrics that differ; `null` if only part of the runs is compared, since metrics cover the whole. */
+  readonly metrics: readonly MetricDifference[] | null;
 }
 
 /** A value for the first run and one for the second. */
@@ -198,15 +207,15 @@ export function* compareRuns(
   let span: TimeSpan = { fromUs, toUs: Math.max(a.durationUs, b.durationUs) };
   const checksums = (i: 0 | 1) => checksumWindows(sides[i].names, isIncluded[i], span, windows);
   let pair: Pair<WindowChecksums> = [checksums(0), checksums(1)];
-  const digests: Pair<string> = [
-    yield* scaleProgress(a.run(pair[0].observer, span.toUs), 0, 0.3),
-    yield* scaleProgress(b.run(pair[1].observer, span.toUs), 0.3, 0.6),
-  ];
+  const resultA = yield* scaleProgress(a.measure(pair[0].observer), 0, 0.3);
+  const resultB = yield* scaleProgress(b.measure(pair[1].observer), 0.3, 0.6);
+  const digests: Pair<string> = [resultA.digest, resultB.digest];
+  const metrics = fromUs > 0 ? null : compareMetrics(resultA.metrics, resultB.metrics);
   const only = sides.map(({ names }, i) =>
     names.filter((_, node) => !isIncluded[i][node]),
   ) as unknown as RunComparison["only"];
   const nodes = differingNodes(sides, pair);
-  const common = { digests, only, nodes };
+  const common = { digests, only, nodes, metrics };
   for (let done = 0.6; ; done += (1 - done) / 2) {
     const window = firstDifferingWindow(pair);
     if (window === undefined) return { ...common, first: undefined };

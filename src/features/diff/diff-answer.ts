@@ -2,7 +2,9 @@
 
 import { US_PER_S } from "../../../models/base/units.ts";
 import { type Answer, createAnswer, listing } from "../../../reports/answer/answer.ts";
+import { metricColumn } from "../../run/metrics/metric-columns.ts";
 import { VERSION } from "../../run/version.ts";
+import { type MetricDifference, relativeDifference } from "./compare-metrics.ts";
 import type { FirstDifference, Pair, RunComparison } from "./compare-runs.ts";
 import { type Observable, observableDocument } from "./observable.ts";
 import { formatObservable } from "./observable-text.ts";
@@ -52,7 +54,10 @@ export function diffDocument({ comparisons, ...diffed }: DiffResult, isSame: boo
 }
 
 /** The comparison as an answer, with a section for each protocol. */
-export function diffAnswer({ runs, storedBy, changes, drifts, only, comparisons }: DiffResult): Answer {
+export function diffAnswer(
+  { runs, storedBy, changes, drifts, only, comparisons }: DiffResult,
+  notes: readonly string[],
+): Answer {
   const overview = [
     ...versionLines(runs, storedBy, changes),
     ...drifts.map(
@@ -61,16 +66,18 @@ export function diffAnswer({ runs, storedBy, changes, drifts, only, comparisons 
     ),
     ...onlyLines(runs, only, "protocol"),
     `A is ${runs[0]}, B is ${runs[1]}.`,
+    ...notes,
   ];
-  const protocols = comparisons.map(({ protocol, digests, first, nodes, only }) => {
+  const protocols = comparisons.map(({ protocol, digests, first, nodes, only, metrics }) => {
+    const sameness = metrics?.length === 0 ? "identical" : "the same events";
     const lines =
       first === undefined
-        ? [`${protocol}: identical (${formatDigests(digests)}).`]
+        ? [`${protocol}: ${sameness} (${formatDigests(digests)}).`]
         : [
             `${protocol}: differs (${formatDigests(digests)}), affecting ${formatNodes(nodes)}.`,
             ...differenceLines(first),
           ];
-    return listing(protocol, "", [...onlyLines(["A", "B"], only, "node"), ...lines]);
+    return listing(protocol, "", [...onlyLines(["A", "B"], only, "node"), ...lines, ...metricLines(metrics)]);
   });
   return createAnswer({ sections: [listing("runs", "", overview), ...protocols] });
 }
@@ -125,6 +132,32 @@ function differenceLines({ atUs, node, here, next, before }: FirstDifference): r
     ...next.flatMap((events, i) =>
       events.length === 0 ? [] : [`Then ${node} in ${"AB"[i]}:`, ...events.map((one) => line(" ", one))],
     ),
+  ];
+}
+
+/** Lists the largest differences, one component of each metric. */
+function metricLines(metrics: RunComparison["metrics"]): readonly string[] {
+  if (metrics === null) return ["Metrics cover the whole run, and are not compared with --from."];
+  if (metrics.length === 0) return [];
+  const isComplete = ({ values }: MetricDifference) => Number(!values.includes(null));
+  const sorted = [...metrics].sort(
+    (x, y) => isComplete(y) - isComplete(x) || relativeDifference(y) - relativeDifference(x),
+  );
+  const groups = sorted.map(({ metric }) => metric.split(".")[0]);
+  const shown = sorted.filter((_, i) => groups.indexOf(groups[i]) === i).slice(0, SHOWN_NAMES);
+  const width = Math.max(...shown.map(({ metric }) => metric.length));
+  return [
+    shown.length === metrics.length
+      ? "Metrics that differ:"
+      : `The largest of ${metrics.length} differences in metrics (--json lists all):`,
+    ...shown.map((one) => {
+      const digits = Math.max(4, 2 - Math.floor(Math.log10(relativeDifference(one))));
+      const unit = metricColumn(one.metric)?.unit ?? "";
+      const [a, b] = one.values.map((value) =>
+        value === null ? "none" : `${Number(value.toPrecision(digits))} ${unit}`.trim(),
+      );
+      return `  ${one.metric.padEnd(width)}  A ${a.padEnd(12)}  B ${b}`;
+    }),
   ];
 }
 

@@ -1,7 +1,8 @@
-/** Finds the first difference between two runs. */
+/** Compares the events and metrics of two runs. */
 import { checkInstant } from "../../run/checkpoint/fork.ts";
 import { InputError } from "../../run/input-error.ts";
 import { changesSince } from "../../run/result-changes.ts";
+import { TIE_SHUFFLE_NOTE } from "../../run/setup/assumptions.ts";
 import { VERSION } from "../../run/version.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
 import { storedVersion } from "../run/opened-run.ts";
@@ -21,7 +22,7 @@ interface DiffOptions {
   readonly fromUs?: number | undefined;
 }
 
-/** Compares two runs; fails unless they have the same nodes, protocols and behaviour. */
+/** Compares two runs; fails unless they have the same nodes, protocols, events and metrics. */
 export function diffRuns({ runs, set, protocol, context, fromUs }: DiffOptions, onStage: OnStage): CommandResult {
   const check = (durationUs: number) => fromUs === undefined || checkInstant(fromUs, durationUs);
   const sides = [prepareRun(runs[0], set[0], onStage, check), prepareRun(runs[1], set[1], onStage, check)] as const;
@@ -46,8 +47,12 @@ export function diffRuns({ runs, set, protocol, context, fromUs }: DiffOptions, 
   const changes = storedBy.map((version) => changesSince(version ?? VERSION)).sort((a, b) => b.length - a.length)[0];
   const result = { runs, storedBy, changes, drifts, only, comparisons };
   const unmatched = [...only, ...comparisons.flatMap((one) => one.only)].flat();
-  const isSame = unmatched.length === 0 && comparisons.every(({ first }) => first === undefined);
-  return { data: diffDocument(result, isSame), answer: diffAnswer(result), failure: isSame ? undefined : [] };
+  const isSame =
+    unmatched.length === 0 &&
+    comparisons.every(({ first, metrics }) => first === undefined && (metrics ?? []).length === 0);
+  const isShuffled = sides[0].built.world.tieShuffle !== sides[1].built.world.tieShuffle;
+  const notes = isShuffled && !isSame ? [TIE_SHUFFLE_NOTE] : [];
+  return { data: diffDocument(result, isSame), answer: diffAnswer(result, notes), failure: isSame ? undefined : [] };
 }
 
 /** Protocols whose stored digests this version does not reproduce. */

@@ -9,6 +9,10 @@ import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { RunResult } from "../result.ts";
 
+/** The bound is tested in test/run/tie-shuffle.test.ts. */
+export const TIE_SHUFFLE_NOTE =
+  "Where nodes contend, tieShuffle changes single runs as another seed does, but should not shift the mean over seeds.";
+
 /**
  * The assumptions that affect all protocols.
  * @param protocols those compared; network-layer assumptions are listed only if one uses that layer
@@ -23,7 +27,10 @@ export function describeAssumptions(
   return [
     ...(tieShuffle === undefined
       ? []
-      : [`Simultaneous events of different nodes are ordered randomly by tieShuffle ${tieShuffle}, not by node.`]),
+      : [
+          `Simultaneous events of different nodes are ordered randomly by tieShuffle ${tieShuffle}, not by node.`,
+          TIE_SHUFFLE_NOTE,
+        ]),
     ...network.assumptions(security),
     ...[...new Set(nodes.map(({ accelerator }) => accelerator))].flatMap(describeAccelerator),
     ...(usesNetwork && network.carriesPackets !== false

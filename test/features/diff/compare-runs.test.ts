@@ -76,9 +76,19 @@ function everything(set: readonly string[], protocol: string): Observable[] {
 
 describe("two runs", () => {
   it.each(["mqtt", "deadband", "resonance"])("that are the same do not differ (%s)", (protocol) => {
-    const { digests, first, nodes, only } = outcome(sideOf(protocol), sideOf(protocol));
+    const { digests, first, nodes, only, metrics } = outcome(sideOf(protocol), sideOf(protocol));
     expect(digests[0]).toBe(digests[1]);
-    expect([first, nodes, only]).toEqual([undefined, [], [[], []]]);
+    expect([first, nodes, only, metrics]).toEqual([undefined, [], [[], []], []]);
+  });
+
+  it("with other alarm limits differ in their metrics alone", () => {
+    const [a, b] = ["[40 Hz, 60 Hz]", "[49 Hz, 51 Hz]"].map((limits) =>
+      sideOf("mqtt", [`audience.alarm.outside=${limits}`]),
+    );
+    const { first, metrics } = outcome(a, b);
+    expect(first).toBeUndefined();
+    expect(metrics!.map(({ metric }) => metric)).toContain("falseAlarms");
+    expect(metrics!.map(({ metric }) => metric)).not.toContain("energyJ");
   });
 
   it("differ first where a slow look at everything finds it, however fine the windows", () => {

@@ -24,8 +24,7 @@ export class Kernel {
   protected readonly handlers: EventHandler[] = [];
 
   /**
-   * @param tieKey if given, simultaneous events of different nodes fire in a shuffled order instead of by node; results must not depend on
-   * that order
+   * @param tieKey if given, simultaneous events of different nodes fire in a shuffled order instead of by node
    */
   constructor(tieKey?: number) {
     this.nowUs = 0;

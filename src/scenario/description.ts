@@ -334,7 +334,7 @@ const settings = describe({
   },
   tieShuffle: {
     type: "integer",
-    doc: "Shuffles the order of simultaneous events of different nodes, to find results that depend on it. Left out: by node.",
+    doc: "Shuffles the order of simultaneous events of different nodes, which changes single runs under contention but should not shift means over seeds. Left out: by node.",
     minimum: 0,
     optional: true,
   },

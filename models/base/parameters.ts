@@ -82,6 +82,8 @@ export interface Choice<W extends string = string> extends ParameterBase {
   readonly options: readonly W[];
   /** Catalogue of further valid names that are not listed. */
   readonly among?: object;
+  /** Real alternatives that the model lacks, in lower case; they are not taken for typing errors. */
+  readonly notModelled?: readonly string[];
   /** Category of each option, such as "CO2", shown in messages and searchable. */
   readonly kinds?: { readonly [option: string]: string };
   readonly default?: NoInfer<W>;

@@ -1,6 +1,7 @@
 /** The interface that every radio in `catalogue.ts` implements. */
 
 import type { Parameters, Values } from "../../models/base/parameters.ts";
+import type { RadioRemedies } from "../../models/base/radio-remedies.ts";
 import type { Board } from "../../models/board/board.ts";
 import type { SampleDraw } from "../../models/part/peripheral.ts";
 import type { Protocol } from "../host.ts";
@@ -45,6 +46,10 @@ export interface RadioModel<
   medium(spec: Spec): Medium;
   /** Whether nodes can run TCP. If not, MQTT clients sit behind the gateways. */
   readonly carriesStreams: boolean;
+  /** Set if IP packets need a direct link to a gateway. */
+  readonly needsAccessPoint?: true;
+  /** Set if sleeping nodes attach to a parent, which real stacks limit. */
+  readonly hasChildren?: true;
   /** Settings that can reverse a close comparison. */
   readonly decisive: readonly DecisiveSetting[];
   /** How readings reach a gateway. Default: `routes`. */
@@ -56,8 +61,13 @@ export interface RadioModel<
   besideLeaves?(raw: RawRadioSettings, onBatteries: boolean): RawRadioSettings;
   /** Adjusts the settings for a flooding mesh, in which all relays must listen. Default: unchanged. */
   besideMeshes?(raw: RawRadioSettings): RawRadioSettings;
-  /** Radio-specific hint for reconnecting unreachable nodes: "take a slower radio.preset". */
-  moreReach?(values: Settings): string;
+  /** Radio-specific hint for reconnecting unreachable nodes, if any is left: "take a slower radio.preset". */
+  moreReach?(values: Settings): string | undefined;
+  /**
+   * The changes to these settings that hints may offer. Default: those of a custom radio.
+   * @throws RadioError
+   */
+  remedies?(values: Settings): RadioRemedies;
   /** The boot of a battery-powered node that wakes from deep sleep for each sample. Default: it sleeps with RAM retained. */
   bootBeforeSample?(values: Settings, board: Board): SampleDraw | undefined;
   /**

@@ -1,6 +1,8 @@
 /** Runs one protocol in a built `World` and computes its result. Every command, program and sweep uses this path. */
 import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
+import { diagnoseRun } from "./diagnoses/after-run.ts";
+import { diagnosisWarnings } from "./diagnoses/diagnosis.ts";
 import { EstimateRecord } from "./estimates/estimate-record.ts";
 import { evaluateEstimates } from "./estimates/evaluate.ts";
 import { Invariants } from "./invariants/invariants.ts";
@@ -136,6 +138,8 @@ export function* runProtocol(
   if (collector !== undefined)
     tabulation?.add(one.name, world, { record, collector, evaluation, estimates, coherence });
   const firstBattery = built.roles && findFirstDepleted(world, built.roles, record.baseline);
+  const found = diagnoseRun(built, one, world, record);
+  const diagnoses = [...one.diagnoses, ...found];
   return {
     result: {
       kind: one.kind,
@@ -154,12 +158,14 @@ export function* runProtocol(
       ...(evaluation.alarms && { alarms: evaluation.alarms }),
       ...(firstBattery && { firstBattery }),
       ...(invariants && { violations: invariants.end(world) }),
+      ...(diagnoses.length > 0 && { diagnoses }),
       notes: one.notes,
     },
     warnings: [
       ...startupWarnings(one.name, startup, spec),
       ...collectRunWarnings(one.name, world, record),
       ...(invariants?.warnings(one.name, spec) ?? []),
+      ...diagnosisWarnings(one.name, found),
     ],
   };
 }

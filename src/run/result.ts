@@ -1,6 +1,8 @@
 /** The result of a run as plain data, for tables, JSON and pages. Undefined quantities are `null`, never zero. */
+
 import type { UnspecifiedInput } from "../scenario/unspecified.ts";
 import type { FaultImpactReport } from "./common-faults/fault-impact.ts";
+import type { Diagnosis } from "./diagnoses/diagnosis.ts";
 import type { DrawnFault } from "./drawn-fault.ts";
 import type { Violation } from "./invariants/violation.ts";
 import type { DECLARED_METRICS, OBSERVED_METRICS } from "./metrics/catalogue.ts";
@@ -63,6 +65,8 @@ export interface ProtocolResult {
   readonly firstBattery?: FirstBattery;
   /** The first violation of each invariant; omitted unless checked. */
   readonly violations?: readonly Violation[];
+  /** Silent nodes, and defaults or limits that decide the result; each is also a warning. Omitted if there are none. */
+  readonly diagnoses?: readonly Diagnosis[];
   /** Notes on what the settings mean here ("θ = 0.35 is 21 Hz here"). */
   readonly notes: readonly string[];
 }

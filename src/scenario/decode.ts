@@ -73,6 +73,8 @@ export class SettingsDecoder {
         return typeof input === "boolean" ? input : this.#mismatch(parameter, path);
       case "choice":
         if (typeof input !== "string") return this.#mismatch(parameter, path);
+        if (parameter.notModelled?.includes(input.toLowerCase()) === true)
+          return this.#mismatch(parameter, path, "it is not modelled, and none of the others is equivalent");
         return isOption(parameter, input)
           ? input
           : this.#mismatch(parameter, path, didYouMean(input, parameter.options));

@@ -54,6 +54,8 @@ export interface RunMetadata {
   readonly warmupS?: number | undefined;
   readonly warnings: readonly string[];
   readonly assumptions: readonly string[];
+  /** The diagnoses among the warnings; omitted if there are none. */
+  readonly diagnoses?: readonly { readonly protocol: string; readonly kind: string; readonly text: string }[];
 }
 
 /** The outcomes of arms that ran together. A job has several if its arms were retried one by one. */

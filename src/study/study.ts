@@ -164,7 +164,7 @@ export interface Study {
   readonly missing?: string;
   /** One message per failed run. */
   readonly failures: readonly string[];
-  /** Warnings from the first World. */
+  /** Warnings from the first World, and diagnoses of the others. */
   readonly warnings: readonly string[];
   /** Unspecified parameters that affect lifetime; absent in older studies. */
   readonly leavesOpen?: readonly UnspecifiedInput[];

@@ -13,6 +13,7 @@ import {
   ROUTE_PARAMETER,
   resolveRoute,
   routeNote,
+  routeTraits,
   routeWarnings,
 } from "../mesh/forwarding-settings.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";
@@ -109,6 +110,7 @@ export const deadband = defineProtocol({
     ...scalarNotes(settings, context),
   ],
   warnings: routeWarnings,
+  diagnosticTraits: routeTraits,
   signsOfLife: meshHeartbeats,
   facts: FORWARDING_COUNTERS,
 });
@@ -129,6 +131,7 @@ export const sendAll = defineProtocol({
     ...scalarNotes(settings, context),
   ],
   warnings: routeWarnings,
+  diagnosticTraits: routeTraits,
   signsOfLife: (settings, context) => [everySampleHeartbeat(settings.batch), ...meshHeartbeats(settings, context)],
   facts: FORWARDING_COUNTERS,
 });

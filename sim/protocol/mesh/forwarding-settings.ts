@@ -9,6 +9,7 @@ import type { PlumtreeState } from "./plumtree.ts";
 import { Plumtree } from "./plumtree.ts";
 import type { ProtocolContext, SignOfLife } from "./protocol-model.ts";
 import { ProtocolSettingError } from "./protocol-model.ts";
+import type { ProtocolTraits } from "./protocol-traits.ts";
 import type { Message, MessageCodec, PendingForward, Relay } from "./relay.ts";
 import { defaultHeartbeatUs } from "./report-rate-limit.ts";
 import { TreeRoute } from "./tree-route.ts";
@@ -258,21 +259,26 @@ export function routeNote(
   return `${what} ${routeText}, since ${isTree ? "it alone listens" : "nodes besides the gateway subscribe"} (route).`;
 }
 
+/** The hop limit of floods; a tree's is fixed. */
+export function routeTraits(
+  { route, ttl }: { readonly route: RouteSetting; readonly ttl: number },
+  context: ProtocolContext,
+): ProtocolTraits {
+  return resolveRoute(route, context) === "flood" ? { hopLimit: { hops: ttl, setting: "ttl" } } : {};
+}
+
 /** Warns if `forward` has no effect, or if subscribers sleep through floods. */
 export function routeWarnings(
   { route, forward }: { readonly route: RouteSetting; readonly forward: { readonly kind: string } },
   context: ProtocolContext,
 ): string[] {
-  const { sleepingMembers = 0, nodes, hearsAfterSending } = context;
-  const remedy =
-    hearsAfterSending === true
-      ? "`listening: always-on` under radio"
-      : "`leaves: lpl` under radio (`leaves: listen` for a custom radio)";
+  const { sleepingMembers = 0, nodes, remedies } = context;
+  const wake = remedies === undefined ? "" : `${remedies.receiversOn.setting}: ${remedies.receiversOn.value}, or `;
   if (resolveRoute(route, context) === "flood")
     return sleepingMembers === 0
       ? []
       : [
-          `${sleepingMembers}${nodes === undefined ? "" : ` of ${nodes}`} nodes subscribe to other nodes but sleep through floods: write ${remedy}, or audience: sink.`,
+          `${sleepingMembers}${nodes === undefined ? "" : ` of ${nodes}`} nodes subscribe to other nodes but sleep through floods: write ${wake}audience: sink.`,
         ];
   if (forward.kind === "flood") return [];
   return [`forward: ${forward.kind} has no effect on a tree. To flood messages, write route: flood.`];

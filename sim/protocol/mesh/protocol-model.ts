@@ -2,12 +2,14 @@
 
 import type { Encoder } from "../../../models/base/encoder.ts";
 import type { Model, Parameters, Values } from "../../../models/base/parameters.ts";
+import type { RadioRemedies } from "../../../models/base/radio-remedies.ts";
 import type { RngKey } from "../../../models/base/random.ts";
 import { ModelError } from "../../../models/base/setting-error.ts";
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { Protocol } from "../../host.ts";
 import { type Facts, NETWORK_COUNTERS } from "./counters.ts";
 import type { Machine } from "./machine.ts";
+import type { ProtocolTraits } from "./protocol-traits.ts";
 import type { AlarmLimits, ReportTimes } from "./report-rate-limit.ts";
 
 /** Scenario information available while building a protocol. */
@@ -44,6 +46,8 @@ export interface ProtocolContext extends SampleSymbols {
   readonly missesDatagrams?: boolean;
   /** Whether some radios check the channel at times that a protocol cannot steer. */
   readonly hasUnsteeredChecks?: boolean;
+  /** Changes to the radio that hints may offer, if known. */
+  readonly remedies?: RadioRemedies;
   /** Compute capabilities in node order, if known. */
   readonly machines?: () => readonly Machine[];
   /** Node count including gateways, if known; for notes only. */
@@ -82,6 +86,8 @@ export interface ProtocolModel<G extends Parameters> extends Model<G, ProtocolCo
   notes(values: Values<G>, context: ProtocolContext): string[];
   /** Warnings about surprising effects of the settings, shown before the run and with the results. */
   warnings?(values: Values<G>, context: ProtocolContext): string[];
+  /** Its needs and limits, which explain silent nodes. */
+  diagnosticTraits?(values: Values<G>, context: ProtocolContext): ProtocolTraits;
   /** Heartbeat guarantees; empty if there are none. */
   signsOfLife(values: Values<G>, context: ProtocolContext): readonly SignOfLife[];
   /** The workload, for language-model protocols. */

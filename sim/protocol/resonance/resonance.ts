@@ -17,6 +17,7 @@ import {
   ROUTE_PARAMETER,
   resolveRoute,
   routeNote,
+  routeTraits,
   routeWarnings,
 } from "../mesh/forwarding-settings.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
@@ -215,7 +216,7 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
 }
 
 function warnings(settings: Settings, context: ProtocolContext): string[] {
-  const { alignment, phase, vector } = settings;
+  const { phase, vector } = settings;
   const messages = routeWarnings(settings, context);
   if (effectivePacking(settings) !== vector)
     messages.push(
@@ -225,10 +226,8 @@ function warnings(settings: Settings, context: ProtocolContext): string[] {
     messages.push(
       "phase locking costs beacons and shortens no strobe, because the radios' channel checks do not follow it. Write `radio.listening.phase: steered`.",
     );
-  if ((alignment !== "off" || phase !== "off") && context.missesDatagrams === true)
-    messages.push(
-      "sleeping nodes miss anchors and beacons, so alignment and phase locking may never finish. Write `radio.sleep: off`.",
-    );
+  if (phase !== "off" && context.missesDatagrams === true)
+    messages.push("sleeping nodes miss beacons, so phase locking may never finish. Write `radio.sleep: off`.");
   return messages;
 }
 
@@ -242,6 +241,10 @@ const stack = {
   build,
   notes,
   warnings,
+  diagnosticTraits: (settings: Settings, context: ProtocolContext) => ({
+    ...routeTraits(settings, context),
+    needsHandshake: settings.alignment !== "off",
+  }),
   signsOfLife: meshHeartbeats,
   carriesTexts: true,
   facts: {

@@ -191,8 +191,11 @@ export const ble = defineRadio({
     { path: "radio.events", change: "fewer use less energy but increase loss", favours: FEWER_FRAMES },
     { path: "radio.scanWindow", change: "a shorter one loses more messages", favours: "protocols that repeat them" },
   ],
-  moreReach: ({ scan }) =>
-    scan === "relays" ? "send with more radio.txPower" : "let nodes relay (radio.scan: relays)",
+  moreReach: ({ scan }) => (scan === "relays" ? undefined : "let nodes relay (radio.scan: relays)"),
+  remedies: ({ scan }) => ({
+    receiversOn:
+      scan === "relays" ? { setting: "nodes.relays", value: "all" } : { setting: "radio.scan", value: "relays" },
+  }),
   ways: [
     {
       name: "Bluetooth LE",

@@ -51,6 +51,7 @@ export const ieee802154 = defineRadio({
   build: () => layer,
   nameOf: () => "802.15.4",
   usualHz: () => layer.frequencyHz,
+  remedies: () => ({ receiversOn: { setting: "radio.leaves", value: "lpl" }, dutyCycling: "radio.listening: lpl" }),
   besideLeaves: ({ leaves, ...raw }, onBatteries) => ({
     ...(!onBatteries && { listening: "always-on" }),
     ...raw,
@@ -62,6 +63,7 @@ export const ieee802154 = defineRadio({
   }),
   medium: ieee802154Medium,
   carriesStreams: true,
+  hasChildren: true,
   decisive,
   ways: [{ name: "IEEE 802.15.4", board: "nrf52840", carries: () => true }],
 });

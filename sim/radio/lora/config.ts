@@ -64,7 +64,7 @@ export function resolveLoraConfig(settings: Settings): LoraConfig {
   const modulation = resolveModulation(settings, preset);
   const isMesh = preset.network === "mesh";
   if (isMesh && settings.listening === "windows") {
-    const hint = "use a LoRaWAN preset, such as DR5";
+    const hint = "use a LoRaWAN preset, such as DR3";
     throw new RadioError(["listening"], "windows in a mesh", "always-on, since nodes relay for others", hint);
   }
   if (!isMesh && settings.retries > 0) {

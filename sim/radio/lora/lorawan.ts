@@ -10,7 +10,7 @@ import type { LoraSpec } from "./spec.ts";
 type Settings = Values<typeof parameters>;
 
 /** The fastest data rate that devices take on channels of 125 kHz (LoRaMac-node, RegionEU868.h and RegionUS915.h). */
-const FASTEST = { eu868: "DR5", us915: "DR3" } as const satisfies {
+export const FASTEST = { eu868: "DR5", us915: "DR3" } as const satisfies {
   readonly [region in RegionName]: PresetName;
 };
 

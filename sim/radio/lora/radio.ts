@@ -12,7 +12,7 @@ import { airtimeUs } from "./airtime.ts";
 import type { CaptureRule } from "./capture.ts";
 import { captureRatioDb, captureRules } from "./capture.ts";
 import type { LoraConfig } from "./config.ts";
-import { defaultPowerDbm, resolveLoraConfig } from "./config.ts";
+import { defaultPowerDbm, LORAWAN_DBM, resolveLoraConfig } from "./config.ts";
 import {
   DEMODULATION_WIDTH_DB,
   demodulationThresholdDb,
@@ -20,7 +20,7 @@ import {
   sensitivityDbm,
   successProbability,
 } from "./demodulation.ts";
-import { isLorawan, lorawanServer, payloadsByFactor, toLorawanSettings } from "./lorawan.ts";
+import { FASTEST, isLorawan, lorawanServer, payloadsByFactor, toLorawanSettings } from "./lorawan.ts";
 import { loraMedium } from "./medium.ts";
 import { symbolUs } from "./modulation.ts";
 import type { Region } from "./regions.ts";
@@ -184,10 +184,28 @@ export const lora = defineRadio({
   decisive: [],
   wayToGateway: ({ preset }) => (isLorawan(preset) ? "server" : "flood"),
   // A LoRaWAN deployment could also switch to a mesh.
-  moreReach: ({ preset }) =>
-    isLorawan(preset)
-      ? "take a slower radio.preset (DR0) or a mesh's (LongFast)"
-      : "take a slower radio.preset (LongSlow)",
+  moreReach: ({ preset, adaptive }) => {
+    if (!isLorawan(preset)) return preset === "LongSlow" ? undefined : "take a slower radio.preset (LongSlow)";
+    const isSlowest = adaptive || preset === "DR0";
+    return isSlowest
+      ? "use a mesh (radio.preset: LongFast)"
+      : "take a slower radio.preset (DR0) or a mesh's (LongFast)";
+  },
+  remedies: (values) => {
+    const { network, maxDbm } = resolveLoraConfig(values);
+    const isMesh = network === "mesh";
+    const lorawanPreset = FASTEST[values.region === "us915" ? "us915" : "eu868"];
+    // ShortTurbo is too wide for Europe's band. In us915, DR4 is above the fastest rate of the narrow channels.
+    const faster = isMesh ? "ShortFast" : lorawanPreset;
+    const isFastest = isMesh ? ["ShortFast", "ShortTurbo"].includes(values.preset) : values.preset >= lorawanPreset;
+    return {
+      receiversOn: { setting: "radio.listening", value: "always-on" },
+      isAtFullPower: (values.txPower ?? (isMesh ? maxDbm : LORAWAN_DBM)) >= maxDbm,
+      fasterPreset: isFastest ? undefined : faster,
+      lorawanPreset,
+      isAdaptive: isMesh || values.adaptive,
+    };
+  },
   toldProtocols: (spec) => ({
     symbolUs: symbolUs(spec.modulation),
     hearsAfterSending: spec.downlink?.deviceClass === "A",

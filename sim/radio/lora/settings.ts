@@ -22,6 +22,8 @@ export const parameters = describe({
   region: {
     type: "choice",
     options: ["eu868", "us915", "none"],
+    // The other plans of LoRaMac-node, src/mac/region. Their data rates and limits differ.
+    notModelled: ["as923", "au915", "cn470", "cn779", "eu433", "in865", "kr920", "ru864"],
     doc: "regulatory region, which limits power and duty cycle: Europe at 868 MHz, the United States at 915 MHz, or none at 868 MHz",
     default: "eu868",
     source: "own choice: the stricter one",

@@ -275,6 +275,7 @@ export const wifi = defineRadio({
   plan: planWifi,
   medium: wifiMedium,
   carriesStreams: true,
+  needsAccessPoint: true,
   bootBeforeSample,
   toldProtocols: ({ sleep, isAlwaysOn }) => {
     const hasSleepers = isAlwaysOn.includes(false);
@@ -293,7 +294,11 @@ export const wifi = defineRadio({
     },
     { path: "radio.linger", change: "a shorter one makes each IP packet cheaper", favours: FEWER_FRAMES },
   ],
-  moreReach: () => "take a slower radio.rate",
+  moreReach: ({ rate }) => (rate === "1 Mbit/s" ? undefined : "take a slower radio.rate"),
+  remedies: ({ txPower }) => ({
+    receiversOn: { setting: "radio.sleep", value: "off" },
+    isAtFullPower: txPower === undefined || txPower >= parameters.txPower.maximum,
+  }),
   ways: [
     {
       name: "Wi-Fi",

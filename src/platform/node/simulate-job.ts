@@ -67,7 +67,11 @@ export function* simulateJobStepwise(
     // The study derives idle-listening warnings from all its results instead.
     const idle = idleListeningWarnings([Object.values(result.protocols).map(({ metrics }) => metrics)]);
     const warnings = result.warnings.filter((one) => !idle.includes(one));
-    return [{ outcomes, metadata: { nodes, durationS, warmupS, warnings, assumptions } }];
+    const diagnoses = arms.flatMap(({ protocol }, i) =>
+      (result.protocols[names[i]!]!.diagnoses ?? []).map(({ kind, text }) => ({ protocol, kind, text })),
+    );
+    const metadata = { nodes, durationS, warmupS, warnings, assumptions, ...(diagnoses.length > 0 && { diagnoses }) };
+    return [{ outcomes, metadata }];
   } catch (error) {
     if (arms.length > 1) {
       const results: JobResult[] = [];

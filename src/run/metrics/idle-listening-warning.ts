@@ -23,6 +23,6 @@ export function idleListeningWarnings(groups: readonly (readonly Energy[])[]): r
   const percent = Math.floor(100 * shares.reduce((min, share) => Math.min(min, share)));
   const where = shares.length < groups.length ? ` in ${shares.length} of ${groups.length} combinations of factors` : "";
   return [
-    `Idle listening takes at least ${percent} % of every protocol's energy${where}, so traffic barely affects lifetime. Duty-cycle the receivers: add radio: { kind: ieee802154 } to a topology, or make the radio listen less often (radio.listening).`,
+    `Idle listening takes at least ${percent} % of every protocol's energy${where}, so traffic barely affects lifetime. Compare airtime instead, or duty-cycle the receivers if the radio can (802.15.4: radio.listening; Wi-Fi: radio.sleep).`,
   ];
 }

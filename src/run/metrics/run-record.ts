@@ -36,6 +36,8 @@ export class RunRecord implements Observer {
   /** Number of leading messages published during the warm-up. */
   warmupMessages = 0;
   transmissions = 0;
+  /** Those that repeat a sample: heartbeats. */
+  repeats = 0;
   /** Per node, messages that were never published because its queue was full. */
   readonly droppedAtSource: number[];
   /** Published messages dropped from their origin's full queue. They are part of `transmissions`. */
@@ -147,7 +149,9 @@ export class RunRecord implements Observer {
     this.origin.push(node);
     this.ordinal.push(ordinal);
     this.publishedUs.push(atUs);
-    const sinceUs = this.isRepeated(node, ordinal) ? atUs : takenAtUs;
+    const isRepeated = this.isRepeated(node, ordinal);
+    if (isRepeated && atUs >= this.warmupUs) this.repeats++;
+    const sinceUs = isRepeated ? atUs : takenAtUs;
     const workUs = Math.min(this.processors?.encodingUs(node) ?? 0, atUs - sinceUs);
     this.sinceUs.push(sinceUs);
     this.workUs.push(workUs);
@@ -220,6 +224,30 @@ export class RunRecord implements Observer {
     if (fact === "overflow" && !this.gateways.has(node)) this.droppedAtSource[node]++;
     if (fact === "crowded-out") this.crowdedOutAtSource += amount ?? 0;
     this.counters.set(fact, (this.counters.get(fact) ?? 0) + 1);
+  }
+
+  /** Per node, the messages that were due if none of them arrived; otherwise 0. */
+  undeliveredCounts(): number[] {
+    return this.droppedAtSource.map((dropped, node) => {
+      let count = dropped;
+      for (let message = this.latest[node]; message !== NONE; message = this.before.at(message)) {
+        if (message < this.warmupMessages) break;
+        if (this.firstReceiver.at(message) !== NONE) return 0;
+        count++;
+      }
+      return count;
+    });
+  }
+
+  /** Counts the whole intervals between consecutive messages of a node; a keep-alive ping ends each. */
+  idleIntervals(intervalUs: number): number {
+    let count = 0;
+    for (let message = this.warmupMessages; message < this.origin.length; message++) {
+      const before = this.before.at(message);
+      if (before >= this.warmupMessages)
+        count += Math.floor((this.publishedUs.at(message) - this.publishedUs.at(before)) / intervalUs);
+    }
+    return count;
   }
 
   /** Seconds from publication to the last subscriber reached, over all delivered messages. */

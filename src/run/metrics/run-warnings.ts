@@ -140,6 +140,6 @@ function dutyCycleWarning(protocol: string, { traffic }: RunRecord): string[] {
   const dropped = traffic.losses.get("duty-cycle") ?? 0;
   if (dropped < DUTY_CYCLE_DROP_SHARE * traffic.frames || dropped === 0) return [];
   return [
-    `${protocol}: ${dropped} frames were not sent (${traffic.frames} were) because of the duty-cycle limit (radio.region). Ask for fewer acknowledgements, send less, use a faster data rate, or add gateways.`,
+    `${protocol}: ${dropped} frames were not sent (${traffic.frames} were) because of the duty-cycle limit (radio.region). Send fewer or shorter frames, including acknowledgements.`,
   ];
 }

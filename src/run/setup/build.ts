@@ -3,10 +3,10 @@
 import type { Protocol } from "../../../sim/host.ts";
 import { rplProbingDutyCycle } from "../../../sim/net/rpl/rpl.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
-import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { FileTexts } from "./file-texts.ts";
 import { mixedNetworkWarnings } from "./lorawan-checks.ts";
+import { orFasterPreset } from "./message-fit.ts";
 import { type BuiltProtocol, buildProtocol } from "./protocol.ts";
 import { type BuiltWorld, buildWorld } from "./world.ts";
 
@@ -30,8 +30,8 @@ export function build(scenario: Scenario, text: FileTexts, dataSeed?: string): B
   const protocols = Object.keys(settings.protocols).map((name) => buildProtocol(world, name, settings));
   const warnings = new Set([
     ...world.warnings,
-    ...mixedNetworkWarnings(world.world, protocols),
-    ...routingLoadWarnings(world.world, protocols),
+    ...mixedNetworkWarnings(world, protocols),
+    ...routingLoadWarnings(world, protocols),
     ...protocols.flatMap((one) => one.warnings),
   ]);
   return { ...world, protocols, warnings: [...warnings], scenario };
@@ -42,7 +42,7 @@ const ROUTING_LOAD_LIMIT = 0.05;
 
 /** Warns if RPL's link probing loads the channel, unless all protocols drive the radio and so do their own routing. */
 function routingLoadWarnings(
-  { routing, medium: spec, nodes }: WorldSpec,
+  { world: { routing, medium: spec, nodes }, context }: BuiltWorld,
   protocols: readonly { readonly protocol: Protocol }[],
 ): readonly string[] {
   const medium = createMedium(spec);
@@ -65,6 +65,6 @@ function routingLoadWarnings(
   if (share < ROUTING_LOAD_LIMIT) return [];
   const { name } = nodes[proberCounts.indexOf(maxProbers)];
   return [
-    `With routing: rpl, link probing alone uses ${Math.round(100 * share)} % of the channel around ${name}, regardless of the protocol. Set routing: known, or use a faster radio.preset.`,
+    `With routing: rpl, link probing alone uses ${Math.round(100 * share)} % of the channel around ${name}, regardless of the protocol. Set routing: known${orFasterPreset(context)}.`,
   ];
 }

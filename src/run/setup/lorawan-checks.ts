@@ -3,8 +3,7 @@
 import type { Protocol } from "../../../sim/host.ts";
 import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
 import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
-import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { checkReachability, PLACEMENT_ADVICE, TOPOLOGY_ADVICE } from "./node-placement.ts";
+import { checkReachability, placementAdvice, TOPOLOGY_ADVICE } from "./node-placement.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 import type { BuiltWorld } from "./world.ts";
 
@@ -22,7 +21,7 @@ export function checkLorawan(
   const adapted = withSetupErrors(["radio"], () => adaptWorldToProtocol(world, protocol));
   if (protocol.usesLorawan !== true || adapted.medium === world.medium) return { notes: [], warnings: [] };
   const medium = createMedium(adapted.medium);
-  const advice = positions === undefined ? TOPOLOGY_ADVICE : PLACEMENT_ADVICE;
+  const advice = positions === undefined ? TOPOLOGY_ADVICE : placementAdvice();
   return {
     notes: medium.assumptions(),
     warnings: checkReachability(medium.reachability().graph, adapted.nodes, advice).map(
@@ -33,7 +32,7 @@ export function checkLorawan(
 
 /** Warns if LoRaWAN is compared with a mesh, where listening dominates the energy. */
 export function mixedNetworkWarnings(
-  world: WorldSpec,
+  { world, context }: Pick<BuiltWorld, "world" | "context">,
   protocols: readonly { readonly name: string; readonly protocol: Protocol }[],
 ): readonly string[] {
   const lorawanNames = protocols
@@ -43,6 +42,6 @@ export function mixedNetworkWarnings(
     .map(({ name }) => name);
   if (lorawanNames.length === 0 || lorawanNames.length === protocols.length) return [];
   return [
-    `LoRaWAN devices sleep (${lorawanNames.join(", ")}), while mesh nodes always listen (all others): this, not their traffic, determines the energy. To compare them in one network, write radio: { kind: lora, preset: DR5 }.`,
+    `LoRaWAN devices sleep (${lorawanNames.join(", ")}), while mesh nodes always listen (all others): this, not their traffic, determines the energy. To compare them in one network, write radio.preset: ${context.remedies.lorawanPreset}.`,
   ];
 }

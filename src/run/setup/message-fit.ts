@@ -50,7 +50,9 @@ export function messageAirtimeNotes(
       ["protocols", name],
       `datagrams on a radio whose frames carry ${payloadBytes} bytes, too few even for a fragment`,
       "a protocol that sends its own frames, such as lorawan or mqtt",
-      "Or use a faster radio.preset, or place nodes closer to gateways",
+      context.remedies.fasterPreset === undefined
+        ? "Or place nodes closer to gateways"
+        : `Or set radio.preset: ${context.remedies.fasterPreset}`,
     );
   const airtime = messageAirtime(protocol, { world, context });
   if (airtime === undefined) return { notes: [], warnings: [] };
@@ -60,9 +62,14 @@ export function messageAirtimeNotes(
   const notes = [`A message of ${messageBytes} bytes is on the air for about ${timeText(airtimeUs)} per hop${limit}.`];
   if (frames === 1) return { notes, warnings: [] };
   const warnings = [
-    `${name}: a message needs ${frames} frames on this radio, and is lost if any of them is: use a faster radio.preset, or shorter messages.`,
+    `${name}: a message needs ${frames} frames on this radio, and is lost if any of them is: send shorter messages${orFasterPreset(context)}.`,
   ];
   return { notes, warnings };
+}
+
+/** Appends a faster data rate to a hint, if the radio has one. */
+export function orFasterPreset({ remedies: { fasterPreset } }: BuiltWorld["context"]): string {
+  return fasterPreset === undefined ? "" : `, or use a faster radio.preset (${fasterPreset})`;
 }
 
 function timeText(us: number): string {

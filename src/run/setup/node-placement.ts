@@ -1,5 +1,6 @@
 /** Places the nodes of a radio network, builds its path loss model, and checks for unreachable nodes. */
 
+import type { RadioRemedies } from "../../../models/base/radio-remedies.ts";
 import { deriveKey, setupStream, streamKey } from "../../../models/base/random.ts";
 import { pathLosses } from "../../../models/channel/path-loss.ts";
 import { placements } from "../../../models/placement/placements.ts";
@@ -34,15 +35,21 @@ export interface UnreachableAdvice {
   readonly advice: string;
 }
 
-export const PLACEMENT_ADVICE: UnreachableAdvice = {
-  path: ["nodes", "placement"],
-  advice: "place them closer, raise radio.txPower, lower channel.pathLoss.exponent, or add gateways",
-};
+/** The changes that hints may offer for a radio. Abstract links never sleep, so theirs are not used. */
+export function radioRemedies(radio: Settings["radio"]): RadioRemedies {
+  const own = withSetupErrors(["radio"], () => findRadio(radio.kind)?.remedies?.(radio));
+  return own ?? { receiversOn: { setting: "radio.leaves", value: "listen" } };
+}
 
-/** Placement advice with the radio's own hint added. */
-export function placementAdvice(radio: RadioChoice): UnreachableAdvice {
-  const hint = findRadio(radio.kind)?.moreReach?.(radio);
-  return hint === undefined ? PLACEMENT_ADVICE : { ...PLACEMENT_ADVICE, advice: `${hint}, ${PLACEMENT_ADVICE.advice}` };
+/** Advice for placed nodes, with the remedies that their radio has left, if it is given. */
+export function placementAdvice(radio?: RadioChoice): UnreachableAdvice {
+  const remedies = [
+    radio && findRadio(radio.kind)?.moreReach?.(radio),
+    "place them closer",
+    radio === undefined || radioRemedies(radio).isAtFullPower === true ? undefined : "raise radio.txPower",
+    "lower channel.pathLoss.exponent, or add gateways",
+  ];
+  return { path: ["nodes", "placement"], advice: remedies.filter((one) => one !== undefined).join(", ") };
 }
 
 /** For connectivity given by a topology. */

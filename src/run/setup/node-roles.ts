@@ -110,7 +110,10 @@ export function withRolesOverLinks(plan: NetworkPlan, settings: RoleSettings): N
 }
 
 /** Warns about always-on relays on batteries, which real deployments usually put on mains power. */
-export function mainsWarnings({ nodes, medium }: Pick<WorldSpec, "nodes" | "medium">): readonly string[] {
+export function mainsWarnings(
+  { nodes, medium }: Pick<WorldSpec, "nodes" | "medium">,
+  dutyCycling?: string,
+): readonly string[] {
   const { isAlwaysOn } = createMedium(medium);
   const onBattery = nodes.flatMap(({ battery, isLeaf }, node) =>
     battery === undefined ? [] : [{ mayRelay: isLeaf !== true, isListening: isAlwaysOn(node) }],
@@ -120,8 +123,9 @@ export function mainsWarnings({ nodes, medium }: Pick<WorldSpec, "nodes" | "medi
   const isMixed = nodes.some(
     ({ battery, isGateway, isLeaf }) => isLeaf === true || (!isGateway && battery === undefined),
   );
+  const lpl = dutyCycling === undefined ? "" : `write ${dutyCycling}, or `;
   const remedy = isMixed
-    ? "write `listening: lpl` under radio, or make them mains-powered (nodes.mains)"
+    ? `${lpl}make them mains-powered (nodes.mains)`
     : "write `mains: relays` under nodes if they are mains-powered";
   return [
     `Relays always listen here (${listening} of ${onBattery.length}), which quickly drains their batteries: ${remedy}.`,

@@ -6,11 +6,14 @@ import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
 import type { Work } from "../../../sim/host.ts";
 import type { InferenceWorkload, SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { ProtocolTraits } from "../../../sim/protocol/mesh/protocol-traits.ts";
 import { type EquippedProtocol, withAccelerator } from "../../../sim/protocol-world-spec.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { findCustomKind, redefinesAccelerator } from "../../scenario/custom-kinds.ts";
 import type { Settings } from "../../scenario/resolved.ts";
+import { diagnoseBeforeRun } from "../diagnoses/before-run.ts";
+import { type Diagnosis, diagnosisWarnings } from "../diagnoses/diagnosis.ts";
 import { checkProcessorKeepsUp } from "./checks.ts";
 import { rangeWarnings } from "./encoder-range.ts";
 import { checkLorawan } from "./lorawan-checks.ts";
@@ -27,6 +30,9 @@ export interface BuiltProtocol {
   readonly notes: readonly string[];
   /** Protocols that share an encoder produce identical warnings about it. */
   readonly warnings: readonly string[];
+  /** The data behind some of the warnings. */
+  readonly diagnoses: readonly Diagnosis[];
+  readonly traits: ProtocolTraits;
   readonly heartbeats: readonly SignOfLife[];
   /** `undefined` unless a language model runs. */
   readonly answers?: InferenceWorkload | undefined;
@@ -92,17 +98,22 @@ export function buildProtocol(
       ? []
       : [languageNotes(usedEncoder.encoder, texts), backendNotes(usedEncoder.encoder)]),
   ];
+  const traits = model.diagnosticTraits?.(entry as never, context) ?? {};
+  const diagnoses = diagnoseBeforeRun(built, name, protocol, traits);
   return {
     name,
     kind: entry.kind,
     protocol: acceleratorOn === undefined ? protocol : { ...protocol, acceleratorOn },
     notes: [...notes, ...remarks.flatMap((one) => one.notes)],
     warnings: [
+      ...diagnosisWarnings(name, diagnoses),
       ...warnings,
       ...encoderWarnings(built, usedEncoder),
       ...thresholdWarning,
       ...remarks.flatMap((one) => one.warnings),
     ],
+    diagnoses,
+    traits,
     heartbeats,
     answers: model.answers?.(entry as never),
     encoder: usedEncoder,

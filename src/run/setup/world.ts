@@ -41,7 +41,7 @@ import { buildLinkNetwork } from "./link-network.ts";
 import { describeMachines, machineAssumptions } from "./machines.ts";
 import { checkGroups, groupAssumptions, rolesInGroups } from "./node-groups.ts";
 import { checkNodeNames } from "./node-names.ts";
-import { terrainWarnings } from "./node-placement.ts";
+import { radioRemedies, terrainWarnings } from "./node-placement.ts";
 import { mainsAssumptions, mainsWarnings, withRolesOverLinks } from "./node-roles.ts";
 import type { SensingNodes } from "./nodes.ts";
 import { buildNodes, copyAssumptions, durationForSeries, nameSensingNodes } from "./nodes.ts";
@@ -90,7 +90,7 @@ export interface BuiltWorld {
   /** Modelling assumptions of the sensor and nodes. */
   readonly assumptions: readonly string[];
   /** The protocol build context; each protocol adds its encoder. */
-  readonly context: Omit<ProtocolContext, "encoder">;
+  readonly context: Omit<ProtocolContext, "encoder"> & Required<Pick<ProtocolContext, "remedies">>;
   /** The encoder build context. */
   readonly encoding: EncoderContext;
   /** The sampled values, or a subset; computed on first use. */
@@ -160,7 +160,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       ...plan.warnings,
       ...terrainWarnings(settings),
       ...groupWarnings,
-      ...mainsWarnings(world),
+      ...mainsWarnings(world, radioRemedies(settings.radio).dutyCycling),
       ...faultWarnings,
       ...faultLifetimeWarnings(settings, durationUs),
       ...silentLogWarnings(drawn, { nodes, durationUs }, samplePeriodUs),
@@ -220,6 +220,7 @@ function buildProtocolContext(
     gateways: settings.nodes.gateways,
     sharedMedium: medium.isShared,
     ...radioHints(world.medium),
+    remedies: radioRemedies(settings.radio),
     ...(sleepingMembers > 0 && { sleepingMembers }),
     ...(relays.length < nodes.length && { relays: new Set(relays) }),
     audience: settings.audience.who,

@@ -2,7 +2,7 @@
 import { type Job, type JobResult, MAX_ARMS_PER_JOB, type RunMetadata, type SimulationOutcome } from "../job.ts";
 import type { StudyStore } from "../runner.ts";
 import type { Study } from "../study.ts";
-import { withStudyWarnings } from "../warnings.ts";
+import { mergeMetadata, withStudyWarnings } from "../warnings.ts";
 import { buildArms, type CellArm, createMeasuresReader } from "./arms.ts";
 import { visitNumbers } from "./flat-metrics.ts";
 import { type ArmRow, groupIntoJobs } from "./missing-jobs.ts";
@@ -60,7 +60,8 @@ export class MemoryStore implements StudyStore {
   }
 
   metadata(): RunMetadata | undefined {
-    return this.#arms.map(({ id }) => this.#get(id, this.#firstSeed)?.metadata).find((one) => one !== undefined);
+    const [first, ...others] = this.#arms.flatMap(({ id }) => this.#get(id, this.#firstSeed)?.metadata ?? []);
+    return first && mergeMetadata(first, others);
   }
 
   /** The digests of the first cell and seed, by protocol. */

@@ -1,6 +1,7 @@
 /** Descriptive data per World (node count, warnings). That of the first seed and arm is kept, so it does not depend on worker timing. */
 
 import type { RunMetadata } from "../job.ts";
+import { mergeMetadata } from "../warnings.ts";
 import { addJsonChecksum, verifyJsonChecksum } from "./checksums.ts";
 import type { StoreConnection } from "./store-connection.ts";
 
@@ -19,11 +20,17 @@ export function saveWorldInfo(store: StoreConnection, json: string, { seed, arm 
     .run({ facts: addJsonChecksum(json), seed, arm });
 }
 
-/** Returns the data of the first planned World that has any. */
+/** Returns the data of the first planned World that has any, with the diagnoses of the others. */
 export function readWorldInfo(store: StoreConnection): RunMetadata | undefined {
   const row = store
     .statement(`SELECT w.facts FROM cell_arms c CROSS JOIN arms a ON a.id = c.arm CROSS JOIN worlds w ON w.id = a.world
       WHERE w.facts IS NOT NULL ORDER BY c.cell, c.place LIMIT 1`)
     .get();
-  return row === undefined ? undefined : JSON.parse(verifyJsonChecksum(String(row.facts), store.path));
+  if (row === undefined) return undefined;
+  const parse = ({ facts }: typeof row): RunMetadata => JSON.parse(verifyJsonChecksum(String(facts), store.path));
+  const diagnosed = store
+    .statement(`SELECT w.facts FROM cell_arms c CROSS JOIN arms a ON a.id = c.arm CROSS JOIN worlds w ON w.id = a.world
+      WHERE instr(w.facts, '"diagnoses":') GROUP BY w.id ORDER BY min(c.cell)`)
+    .iterate();
+  return mergeMetadata(parse(row), Array.from(diagnosed, parse));
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -30,4 +30,24 @@ it.each([
   expect(study.failures).toEqual([]);
   expect(study.arms.length).toBeGreaterThan(1);
   expect(await inMemory(request)).toEqual({ ...study, code: "" });
+});
+
+it("both stores warn once of nodes that are silent only with later swept values", async () => {
+  const file = join(folder, "chain.yaml");
+  writeFileSync(
+    file,
+    `
+title: A chain
+duration: 1 min
+nodes: { count: 3 }
+topology: { kind: line, gateway: first }
+sensor: { kind: vibration, every: 10 s }
+audience: sink
+protocols: { send-all: { route: flood, ttl: 3 } }
+`,
+  );
+  const request = { file, set: ["nodes.count=3,4,5"], seed: undefined, seeds: 1 };
+  const { study } = await sweep(request, join(folder, "chain"), await codeIdentity(), { workers: 1 });
+  expect(study.warnings.filter((one) => one.includes("node-4"))).toHaveLength(1);
+  expect((await inMemory(request)).warnings).toEqual(study.warnings);
 });

@@ -165,6 +165,14 @@ export const bluetoothMesh = defineProtocol({
     ...reportNotes(report, context),
     ...(report.kind === "clock" ? ["Readings are sent periodically: alarms between readings are missed."] : []),
   ],
+  diagnosticTraits: (settings, context) => {
+    const roleOf = createRoleAssigner({ relay: settings.relays }, context.networkKey);
+    return {
+      hopLimit: { hops: settings.ttl, setting: "ttl" },
+      relays: { includes: (node) => roleOf(node) === "relay", setting: "relays" },
+      zephyrMesh: { hasFriends: pollIntervalUs(settings, context) !== undefined },
+    };
+  },
   signsOfLife: ({ report }, context) => reportHeartbeats(report, context),
   facts: {
     duplicate,

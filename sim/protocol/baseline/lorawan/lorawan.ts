@@ -234,10 +234,20 @@ function payloadLimit(values: LorawanValues, context: ProtocolContext): number |
   const [neededBytes, maxBytes] = [Math.max(...lengths), frameBytes - OVERHEAD_BYTES];
   if (neededBytes <= maxBytes) return maxBytes;
   const isText = context.texts !== undefined;
+  const { fasterPreset, isAdaptive } = context.remedies ?? {};
+  const remedies = [
+    isText
+      ? values.payload === "code"
+        ? "shorten texts"
+        : "write payload: code, or shorten texts"
+      : "write payload: float",
+    ...(fasterPreset === undefined ? [] : [`set radio.preset: ${fasterPreset}`]),
+    ...(isAdaptive === true ? ["place nodes closer to gateways, for a faster data rate"] : []),
+  ];
   throw new ProtocolSettingError(
     `${isText ? "the longest text" : "a reading"} takes ${neededBytes} bytes, and LoRaWAN allows ${maxBytes} at the slowest data rate in use`,
     ["payload"],
-    `${isText ? "write payload: code, shorten texts" : "write payload: float"}, or use a faster data rate: place nodes closer to gateways, or set radio.preset: DR5`,
+    remedies.join(", or "),
   );
 }
 
@@ -309,6 +319,7 @@ export const lorawan = defineProtocol({
   parameters: LORAWAN_PARAMETERS,
   build,
   notes,
+  diagnosticTraits: ({ networkServer }) => ({ usesThingsStack: networkServer === "the-things-stack" }),
   signsOfLife: heartbeats,
   carriesTexts: true,
   facts: {

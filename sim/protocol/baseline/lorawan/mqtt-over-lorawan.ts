@@ -25,6 +25,10 @@ export function withLorawanFallback<G extends Parameters>(
       isLora(context) ? lorawan.build(settingsOf(values), context) : model.build(values, context),
     notes: (values, context) =>
       isLora(context) ? [LORAWAN_NOTE, ...lorawan.notes(settingsOf(values), context)] : model.notes(values, context),
+    diagnosticTraits: (values, context) =>
+      (isLora(context)
+        ? lorawan.diagnosticTraits?.(settingsOf(values), context)
+        : model.diagnosticTraits?.(values, context)) ?? {},
     signsOfLife: (values, context) =>
       isLora(context) ? lorawan.signsOfLife(settingsOf(values), context) : model.signsOfLife(values, context),
     facts: { ...lorawan.facts, ...model.facts },

@@ -227,6 +227,13 @@ export const meshcore = defineProtocol({
   build,
   notes,
   warnings,
+  diagnosticTraits: (settings, context) => {
+    const roleOf = createRoleAssigner({ repeater: effectiveRepeaters(settings, context) }, context.networkKey);
+    return {
+      hopLimit: { hops: settings.floodMax + 1, setting: "floodMax" },
+      relays: { includes: (node) => roleOf(node) === "repeater", setting: "repeaters" },
+    };
+  },
   signsOfLife: ({ report }, context) => reportHeartbeats(report, context),
   facts: {
     duplicate,

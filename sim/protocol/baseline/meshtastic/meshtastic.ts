@@ -207,6 +207,13 @@ export const meshtastic = defineProtocol({
   build,
   notes,
   warnings,
+  diagnosticTraits: ({ hopLimit, roles }, { networkKey }) => {
+    const roleOf = assignRoles(roles, networkKey);
+    return {
+      hopLimit: { hops: hopLimit + 1, setting: "hopLimit" },
+      relays: { includes: (node) => roleOf(node).relays, setting: "roles" },
+    };
+  },
   signsOfLife: ({ report }, context) => reportHeartbeats(report, context),
   facts: {
     duplicate,

@@ -7,7 +7,7 @@ import { describe } from "../../../../models/base/parameters.ts";
 import { shortestFloat32Decimal } from "../../../../models/base/reading-precision.ts";
 import type { PlainData, SampleBlock } from "../../../host.ts";
 import { FORWARDING_COUNTERS } from "../../mesh/counters.ts";
-import { meshHeartbeats, routeWarnings } from "../../mesh/forwarding-settings.ts";
+import { meshHeartbeats, routeTraits, routeWarnings } from "../../mesh/forwarding-settings.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import type { ScalarReport, ScalarRule } from "../report-rule.ts";
 import { unitSuffix } from "../report-rule.ts";
@@ -154,6 +154,7 @@ export const prediction = defineProtocol({
     ...scalarNotes(settings, context),
   ],
   warnings: routeWarnings,
+  diagnosticTraits: routeTraits,
   signsOfLife: meshHeartbeats,
   facts: FORWARDING_COUNTERS,
 });

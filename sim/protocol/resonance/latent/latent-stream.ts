@@ -233,6 +233,13 @@ export const latentStream = defineProtocol({
   parameters,
   build,
   notes,
+  diagnosticTraits: (settings) => ({
+    needsHandshake: true,
+    stream:
+      settings.transport === "udp" || settings.precision === "adaptive"
+        ? undefined
+        : { sampleBytes: planFrames(settings).stateBytes, packetBytes: settings.frame },
+  }),
   signsOfLife: () => [{ everyUs: "sample", carriedBy: "messages" }],
   facts: { ...FORWARDING_COUNTERS, ...CROWDED_OUT_COUNTER, ...STREAM_COUNTERS },
 });

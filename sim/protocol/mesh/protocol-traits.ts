@@ -1,0 +1,15 @@
+/** What a protocol needs of a network, and its limits. Only diagnoses read these; they do not affect a run. */
+export interface ProtocolTraits {
+  /** The most links that a flooded message crosses, and the setting that limits them. Omitted for routed messages. */
+  readonly hopLimit?: { readonly hops: number; readonly setting: string };
+  /** The nodes that forward, and the setting that selects them. Default: all but leaves. */
+  readonly relays?: { includes(node: string): boolean; readonly setting: string };
+  /** Nodes deliver nothing before a handshake with a neighbour, in frames longer than an advertisement. */
+  readonly needsHandshake?: boolean;
+  /** The load per sample on a transport that has a congestion window in reality, but none here. */
+  readonly stream?: { readonly sampleBytes: number; readonly packetBytes: number } | undefined;
+  /** Set for Bluetooth mesh. */
+  readonly zephyrMesh?: { readonly hasFriends: boolean };
+  /** Whether its network server is that of The Things Network. */
+  readonly usesThingsStack?: boolean;
+}

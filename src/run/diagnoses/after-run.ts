@@ -1,0 +1,60 @@
+/** Diagnoses of a finished run: silent nodes, and defaults or limits that decide its result. */
+import { US_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
+import { defaultHeartbeatUs } from "../../../sim/protocol/mesh/report-rate-limit.ts";
+import type { World } from "../../../sim/world.ts";
+import type { RunRecord } from "../metrics/run-record.ts";
+import type { BuiltProtocol } from "../setup/protocol.ts";
+import type { BuiltWorld } from "../setup/world.ts";
+import { formatNameList } from "../text/text-format.ts";
+import type { Diagnosis } from "./diagnosis.ts";
+import { diagnoseSilentNodes } from "./silent-nodes.ts";
+
+/** Diagnoses one protocol's run. */
+export function diagnoseRun(built: BuiltWorld, one: BuiltProtocol, world: World, record: RunRecord): Diagnosis[] {
+  return [
+    ...diagnoseSilentNodes(built, one, world, record),
+    ...dominantHeartbeats(built, one, record),
+    ...(one.traits.usesThingsStack === true && world.medium.slow !== undefined ? fairUse(world, record) : []),
+  ];
+}
+
+/** Fewer messages do not show a node's long-run rate. Our choice. */
+const MESSAGES_MIN = 10;
+/** From this share on, the heartbeat interval sets the traffic, and the data hardly do. Our choice. */
+const HEARTBEAT_SHARE = 0.8;
+
+/** A protocol's own heartbeat setting is the user's choice; `reporting.silence` applies even if it is not written. */
+function dominantHeartbeats({ context }: BuiltWorld, { heartbeats }: BuiltProtocol, record: RunRecord): Diagnosis[] {
+  const everyUs = defaultHeartbeatUs(context);
+  const carriers = heartbeats.filter((one) => one.everyUs === everyUs).map(({ carriedBy }) => carriedBy);
+  if (everyUs === undefined || carriers.length === 0) return [];
+  const pings = carriers.includes("messages") ? 0 : record.idleIntervals(everyUs);
+  const count = carriers.includes("messages") ? record.repeats : pings;
+  const share = count / (record.transmissions + pings);
+  if (count < MESSAGES_MIN || share < HEARTBEAT_SHARE) return [];
+  const text = `at least ${Math.min(9, Math.floor(10 * share))} in 10 messages are heartbeats, so reporting.silence sets the traffic. Lengthen it, or write off if the firmware sends none.`;
+  return [{ kind: "heartbeats", setting: "reporting.silence", nodes: [], text }];
+}
+
+/** Per device and day, including ACKs: The Things Network forum, "Fair Use Policy explained". */
+const FAIR_USE = { uplinkS: 30, downlinks: 10 } as const;
+
+function fairUse({ spec }: World, { traffic }: RunRecord): Diagnosis[] {
+  const days = (spec.durationUs - (spec.warmupUs ?? 0)) / US_PER_DAY;
+  const devices = [...spec.nodes.keys()].filter((node) => !spec.nodes[node].isGateway);
+  const uplinkS = (node: number) =>
+    traffic.framesStarted[node] < MESSAGES_MIN ? 0 : traffic.occupiedUs[node] / US_PER_S / days;
+  const sent = spec.nodes.reduce((sum, { isGateway }, node) => sum + (isGateway ? traffic.framesStarted[node] : 0), 0);
+  // Joins and ADR need a few downlinks at the start, so a short run's are not extrapolated unless they exceed a day's allowance.
+  const hasManyDownlinks = sent / devices.length > FAIR_USE.downlinks * Math.max(1, days);
+  const talkative = devices.filter((node) => uplinkS(node) > FAIR_USE.uplinkS);
+  const nodes = (hasManyDownlinks ? devices : talkative).map((node) => spec.nodes[node].name);
+  if (nodes.length === 0) return [];
+  const mostS = talkative.reduce((most, node) => Math.max(most, uplinkS(node)), 0);
+  const uses = [
+    ...(mostS > 0 ? [`up to ${Math.round(mostS)} s of airtime`] : []),
+    ...(hasManyDownlinks ? [`on average ${Math.round(sent / devices.length / days)} downlinks`] : []),
+  ];
+  const text = `the fair use policy of The Things Network allows a device ${FAIR_USE.uplinkS} s of airtime and ${FAIR_USE.downlinks} downlinks a day, but here it takes ${uses.join(" and ")} (${formatNameList(nodes)}). Private networks have no such limit.`;
+  return [{ kind: "fair-use", setting: "sensor.every", nodes, text }];
+}

@@ -1,0 +1,130 @@
+/** Diagnoses that need no simulation: protocols that cannot work on the radio, and limits of real stacks that the models lack. */
+import { US_PER_S } from "../../../models/base/units.ts";
+import type { Protocol } from "../../../sim/host.ts";
+import type { Medium } from "../../../sim/net/medium.ts";
+import { buildRoutes } from "../../../sim/net/routes.ts";
+import type { ProtocolTraits } from "../../../sim/protocol/mesh/protocol-traits.ts";
+import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
+import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+import type { BuiltWorld } from "../setup/world.ts";
+import { formatNameList } from "../text/text-format.ts";
+import { type Diagnosis, silenceDiagnosis } from "./diagnosis.ts";
+
+interface Subject extends Pick<BuiltWorld, "context" | "members"> {
+  readonly spec: WorldSpec;
+  readonly medium: Medium;
+  readonly name: string;
+  readonly traits: ProtocolTraits;
+}
+
+/** Diagnoses one protocol in a built network. */
+export function diagnoseBeforeRun(
+  { world, context, members }: BuiltWorld,
+  name: string,
+  protocol: Protocol,
+  traits: ProtocolTraits,
+): Diagnosis[] {
+  const spec = adaptWorldToProtocol(world, protocol);
+  const subject = { spec, medium: createMedium(spec.medium), context, members, name, traits };
+  return [impossibleHandshake, tooManyChildren, tooManyFriends, fullReplayList, congestionWindow].flatMap((check) =>
+    check(subject),
+  );
+}
+
+function impossibleHandshake({ spec, medium, context, traits }: Subject): Diagnosis[] {
+  if (traits.needsHandshake !== true) return [];
+  const silent = (setting: string, isAffected: (node: number) => boolean, reason: string) => {
+    const nodes = spec.nodes.flatMap(({ name, isGateway }, node) => (!isGateway && isAffected(node) ? [name] : []));
+    return silenceDiagnosis({ kind: "no-handshake", setting }, nodes, reason, "can arrive");
+  };
+  if (medium.carriesPackets === false)
+    return silent("radio", () => true, "the handshake does not fit into an advertisement. Use another radio");
+  // LoRaWAN gateways hold a reply until the device's next receive window.
+  if (context.hearsAfterSending === true) return [];
+  const { setting, value } = context.remedies.receiversOn;
+  const reason = `sleeping nodes miss the reply to their handshake. Write ${setting}: ${value}`;
+  return silent(setting, (node) => medium.sleepsUnasked?.(node) === true, reason);
+}
+
+/** The nodes that have more than `limit` children, and the largest number, from each child's parent. */
+function crowdedParents(spec: WorldSpec, parents: readonly (number | undefined)[], limit: number) {
+  const counts = new Int32Array(spec.nodes.length);
+  for (const parent of parents) if (parent !== undefined) counts[parent]++;
+  const nodes = spec.nodes.filter((_, node) => counts[node] > limit).map(({ name }) => name);
+  return { nodes, most: counts.reduce((a, b) => Math.max(a, b), 0) };
+}
+
+/** The most of any build in Koenkk/Z-Stack-firmware, coordinator/README.md. OpenThread's default is 10 (config/mle.h). */
+const CHILDREN_MAX = 50;
+
+function tooManyChildren({ spec, medium }: Subject): Diagnosis[] {
+  if (findRadio(spec.medium.kind)?.hasChildren !== true) return [];
+  const sleeping = [...spec.nodes.keys()].filter((node) => medium.hearsBroadcasts?.(node) === false);
+  if (sleeping.length <= CHILDREN_MAX) return [];
+  const routes = buildRoutes(spec.nodes, medium.reachability());
+  const parents = sleeping.map((node) => routes.nextHopToGateway(node));
+  const { nodes, most } = crowdedParents(spec, parents, CHILDREN_MAX);
+  if (nodes.length === 0) return [];
+  const text = `up to ${most} sleeping children share a parent (${formatNameList(nodes)}). The model has no limit, but Z-Stack accepts ${CHILDREN_MAX}, and OpenThread 10 by default: plan for more parents (nodes.gateways).`;
+  return [{ kind: "children", setting: "nodes.gateways", nodes, text }];
+}
+
+/** Defaults in zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/Kconfig: BT_MESH_FRIEND_LPN_COUNT and BT_MESH_CRPL. */
+const ZEPHYR = { lowPowerNodes: 2, replayList: 10 } as const;
+
+function tooManyFriends({ spec, medium, traits }: Subject): Diagnosis[] {
+  if (traits.zephyrMesh?.hasFriends !== true) return [];
+  const { neighbours } = medium.reachability().graph;
+  // A Low Power node polls its strongest neighbour.
+  const friends = spec.nodes.map(({ isLeaf }, node) => {
+    if (isLeaf !== true) return undefined;
+    const dbm = new Map<number, number>();
+    medium.eachHearer(node, (other, link) => dbm.set(other, Math.round(medium.receivedDbm(link)) || 0));
+    return neighbours[node].toSorted((a, b) => dbm.get(b)! - dbm.get(a)!).at(0);
+  });
+  const { nodes, most } = crowdedParents(spec, friends, ZEPHYR.lowPowerNodes);
+  if (nodes.length === 0) return [];
+  const text = `up to ${most} Low Power nodes share a Friend (${formatNameList(nodes)}). The model has no limit, but Zephyr accepts ${ZEPHYR.lowPowerNodes} by default: raise BT_MESH_FRIEND_LPN_COUNT in the firmware, or add Friends (nodes.mains).`;
+  return [{ kind: "friends", setting: "nodes.mains", nodes, text }];
+}
+
+function fullReplayList({ spec, members, traits }: Subject): Diagnosis[] {
+  if (traits.zephyrMesh === undefined) return [];
+  const senders = spec.nodes.filter(({ sensor }) => sensor !== undefined).length;
+  const nodes = spec.nodes.flatMap(({ name, sensor }, node) =>
+    members[node] !== NOT_A_SUBSCRIBER && senders - (sensor === undefined ? 0 : 1) > ZEPHYR.replayList ? [name] : [],
+  );
+  if (nodes.length === 0) return [];
+  const text = `${senders} nodes publish. The model has no limit, but Zephyr's replay list holds ${ZEPHYR.replayList} sources by default, and a subscriber drops all others: raise BT_MESH_CRPL in the firmware.`;
+  return [{ kind: "replay-list", setting: "nodes.count", nodes, text }];
+}
+
+/**
+ * Compares each link's load with the square-root law, packet / RTT × √(3 / 2p) (M. Mathis et al., The macroscopic behavior of the TCP
+ * congestion avoidance algorithm, 1997). Only abstract links state their round trip.
+ */
+function congestionWindow({ spec, medium, context, name, traits: { stream } }: Subject): Diagnosis[] {
+  const links = spec.medium;
+  if (stream === undefined || links.kind !== "links" || context.samplePeriodUs === undefined) return [];
+  const reachability = medium.reachability();
+  const routes = buildRoutes(spec.nodes, reachability);
+  const roundTripS = (links.latencyUs[0] + links.latencyUs[1]) / US_PER_S + (8 * stream.packetBytes) / links.bitRate;
+  const loadBps = new Float64Array(spec.nodes.length);
+  for (const [node, { sensor }] of spec.nodes.entries())
+    for (let at: number | undefined = node; sensor !== undefined && at !== undefined; at = routes.nextHopToGateway(at))
+      loadBps[at] += (stream.sampleBytes * US_PER_S) / context.samplePeriodUs;
+  const overloaded = spec.nodes.flatMap((one, node) => {
+    const parent = routes.nextHopToGateway(node);
+    const loss = parent === undefined ? 0 : reachability.meanLoss(node, parent) ** (links.retries + 1);
+    const limitBps = (stream.packetBytes / roundTripS) * Math.sqrt(1.5 / loss);
+    return loadBps[node] > limitBps ? [{ name: one.name, node, limitBps }] : [];
+  });
+  if (overloaded.length === 0) return [];
+  const [first] = overloaded;
+  const rate = (bytesPerS: number) => `${Number((bytesPerS / 1000).toPrecision(3))} kB/s`;
+  const text = `${first.name} sends ${rate(loadBps[first.node])}, but NewReno's congestion window allows about ${rate(first.limitBps)} at this loss and round trip. The model has no window, so delivery and latency are too good: send fewer dimensions or tokens, or sample less often.`;
+  const nodes = overloaded.map((one) => one.name);
+  return [{ kind: "congestion-window", setting: `protocols.${name}.transport`, nodes, text }];
+}

@@ -1,0 +1,42 @@
+/** A warning about one protocol, with its cause as data. */
+import { formatNameList } from "../text/text-format.ts";
+
+/** Why nodes deliver nothing. */
+export type SilenceCause =
+  | "out-of-range"
+  | "beyond-access-point"
+  | "relays-asleep"
+  | "no-relay"
+  | "hop-limit"
+  | "no-route"
+  | "no-handshake"
+  | "lost";
+
+/** A default, or a limit of real systems, that decides a result. */
+export type DecisiveLimit = "heartbeats" | "children" | "fair-use" | "friends" | "replay-list" | "congestion-window";
+
+export interface Diagnosis {
+  readonly kind: SilenceCause | DecisiveLimit;
+  /** Dotted path of the setting responsible; omitted if it is not known. */
+  readonly setting?: string;
+  /** The nodes affected. */
+  readonly nodes: readonly string[];
+  /** The warning, without the protocol's name. */
+  readonly text: string;
+}
+
+/** Formats diagnoses as warnings. */
+export function diagnosisWarnings(protocol: string, diagnoses: readonly Diagnosis[]): string[] {
+  return diagnoses.map(({ text }) => `${protocol}: ${text}`);
+}
+
+/** Diagnoses silent nodes; none if there are none. */
+export function silenceDiagnosis(
+  cause: Pick<Diagnosis, "kind" | "setting">,
+  nodes: readonly string[],
+  reason: string,
+  verb = "arrived",
+): Diagnosis[] {
+  if (nodes.length === 0) return [];
+  return [{ ...cause, nodes, text: `nothing ${verb} from ${formatNameList(nodes, 5)}: ${reason}.` }];
+}

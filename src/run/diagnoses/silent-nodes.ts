@@ -1,0 +1,149 @@
+/** Finds the nodes that had messages to send of which none arrived, and the cause for each. */
+import { TREE_HOPS_MAX } from "../../../sim/protocol/mesh/tree-route.ts";
+import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import type { World } from "../../../sim/world.ts";
+import type { RunRecord } from "../metrics/run-record.ts";
+import type { BuiltProtocol } from "../setup/protocol.ts";
+import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+import type { BuiltWorld } from "../setup/world.ts";
+import { type Diagnosis, silenceDiagnosis } from "./diagnosis.ts";
+
+/** Fewer messages may all be lost by chance, or still be under way. Our choice: at 50 % loss, 3 % of the nodes lose 5 in a row. */
+const LOST_MESSAGES_MIN = 5;
+
+interface Cause extends Pick<Diagnosis, "kind" | "setting"> {
+  readonly applies: (node: number) => boolean;
+  readonly reason: string;
+}
+
+/** Returns one diagnosis per cause. Nodes that were predicted to be silent are not named again. */
+export function diagnoseSilentNodes(
+  built: BuiltWorld,
+  one: BuiltProtocol,
+  world: World,
+  record: RunRecord,
+): Diagnosis[] {
+  const { nodes } = world.spec;
+  const due = record.undeliveredCounts();
+  const predicted = new Set(one.diagnoses.flatMap(({ kind, nodes }) => (kind === "no-handshake" ? nodes : [])));
+  const subscribers = [...nodes.keys()].filter((node) => built.members[node] !== NOT_A_SUBSCRIBER);
+  const hasAudience = (node: number) => subscribers.some((other) => other !== node);
+  let silent = [...nodes.keys()].filter(
+    (node) => due[node] > 0 && !nodes[node].isGateway && hasAudience(node) && !predicted.has(nodes[node].name),
+  );
+  if (silent.length === 0) return [];
+  // A total loss to full queues has its own warning.
+  const isQueueFull = record.deliveries === 0 && record.transmissions > 0 && record.traffic.losses.has("queue-full");
+  const lost: Cause = {
+    kind: "lost",
+    ...(built.faults && { setting: "faults" }),
+    applies: (node) => !isQueueFull && due[node] >= LOST_MESSAGES_MIN,
+    reason: `a path exists, but every message was lost${built.faults ? ", possibly to faults" : ""}. resonance explain --node shows where`,
+  };
+  return [...structuralCauses(built, one, world, subscribers), lost].flatMap(({ applies, reason, ...cause }) => {
+    const names = silent.filter(applies).map((node) => nodes[node].name);
+    silent = silent.filter((node) => !applies(node));
+    return silenceDiagnosis(cause, names, reason);
+  });
+}
+
+/** The causes that follow from the network's structure, most basic first. */
+function structuralCauses(
+  { positions, context }: BuiltWorld,
+  { name, protocol, traits: { hopLimit, relays } }: BuiltProtocol,
+  { spec, medium, network }: World,
+  subscribers: readonly number[],
+): Cause[] {
+  const { nodes } = spec;
+  const { neighbours } = medium.reachability().graph;
+  const usesIp = protocol.usesDatagrams === true || protocol.streamPort !== undefined;
+  const targets = usesIp ? [...nodes.keys()].filter((node) => nodes[node].isGateway) : subscribers;
+  const hopsVia = (...tests: ((node: number) => boolean)[]) =>
+    hopsToTargets(neighbours, targets, (node) => tests.every((test) => test(node)));
+  const isCutOff = (hops: Float64Array) => (node: number) => hops[node] === Number.POSITIVE_INFINITY;
+  const isNoLeaf = (node: number) => nodes[node].isLeaf !== true;
+  const isAwake = (node: number) => medium.sleepsUnasked?.(node) !== true && medium.hearsBroadcasts?.(node) !== false;
+  const isRelay = (node: number) => relays?.includes(nodes[node].name) !== false;
+  const [shortest, relayed] = [hopsVia(), hopsVia(isNoLeaf, isAwake, isRelay)];
+  const site = positions === undefined ? "topology" : "nodes.placement";
+  const { receiversOn } = context.remedies;
+  const routeHops = (node: number) => {
+    let [hops, at]: [number, number | undefined] = [0, node];
+    for (; at !== undefined && !nodes[at].isGateway && hops <= TREE_HOPS_MAX; hops++) at = network.nextHopToGateway(at);
+    return at === undefined ? undefined : hops;
+  };
+  // Users' protocols may flood without declaring it.
+  const isRouted = hopLimit === undefined && (usesIp || context.audience === "sink");
+  return [
+    {
+      kind: "out-of-range",
+      setting: site,
+      applies: isCutOff(shortest),
+      reason: `out of range (${site})`,
+    },
+    {
+      kind: "beyond-access-point",
+      setting: "nodes.gateways",
+      applies: (node) => usesIp && findRadio(spec.medium.kind)?.needsAccessPoint === true && shortest[node] > 1,
+      reason: "out of range of every access point, and Wi-Fi stations do not forward IP. Add some (nodes.gateways)",
+    },
+    {
+      kind: "no-relay",
+      setting: "nodes.relays",
+      applies: isCutOff(hopsVia(isNoLeaf)),
+      reason: "every path leads through a leaf, which does not forward (nodes.mains, nodes.relays)",
+    },
+    {
+      kind: "relays-asleep",
+      setting: receiversOn.setting,
+      applies: isCutOff(hopsVia(isNoLeaf, isAwake)),
+      reason: `every path leads through a sleeping node. Write ${receiversOn.setting}: ${receiversOn.value}`,
+    },
+    {
+      kind: "no-relay",
+      setting: `protocols.${name}.${relays?.setting}`,
+      applies: isCutOff(relayed),
+      reason: `every path leads through a node that does not forward (${relays?.setting})`,
+    },
+    {
+      kind: "hop-limit",
+      setting: `protocols.${name}.${hopLimit?.setting}`,
+      applies: (node) => hopLimit !== undefined && relayed[node] > hopLimit.hops,
+      reason: `beyond the hop limit (${hopLimit?.setting}), which lets a message cross ${hopLimit?.hops} links`,
+    },
+    {
+      kind: "no-route",
+      setting: "routing",
+      applies: (node) => isRouted && spec.routing === "rpl" && routeHops(node) === undefined,
+      reason: "RPL had no route to a gateway at the end of the run (routing)",
+    },
+    {
+      kind: "hop-limit",
+      setting: "nodes.gateways",
+      applies: (node) => isRouted && (routeHops(node) ?? 0) > TREE_HOPS_MAX,
+      reason: `beyond the fixed limit of ${TREE_HOPS_MAX} hops. Add gateways (nodes.gateways)`,
+    },
+  ];
+}
+
+/** Links from each node to the nearest target other than itself. The search passes a node twice at most, for two different targets. */
+function hopsToTargets(
+  neighbours: readonly (readonly number[])[],
+  targets: readonly number[],
+  forwards: (node: number) => boolean,
+): Float64Array {
+  const hops = new Float64Array(neighbours.length).fill(Number.POSITIVE_INFINITY);
+  const reachedBy = neighbours.map((): number[] => []);
+  for (const target of targets) reachedBy[target].push(target);
+  const queue = targets.map((target) => ({ node: target, target, distance: 0 }));
+  for (const { node, target, distance } of queue) {
+    if (distance > 0 && !forwards(node)) continue;
+    for (const next of neighbours[node]) {
+      if (reachedBy[next].length === 2 || reachedBy[next].includes(target)) continue;
+      reachedBy[next].push(target);
+      hops[next] = Math.min(hops[next], distance + 1);
+      queue.push({ node: next, target, distance: distance + 1 });
+    }
+  }
+  return hops;
+}

@@ -1,0 +1,229 @@
+import { describe, expect, it } from "vitest";
+import { build } from "../../src/run/setup/build.ts";
+import { SetupError } from "../../src/run/setup/setup-error.ts";
+import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
+import { runText, scenarioOf } from "../support/scenarios.ts";
+
+const SCENE = `
+title: Diagnoses
+duration: 8 min
+nodes: { count: 2 }
+sensor: { kind: episodes, every: 60 s, episode: { every: 5 min, lasts: 2 min } }
+encoder: { kind: level-hdc, dimensions: 16, range: [20, 80] }
+audience: sink
+protocols: { p: { kind: send-all } }
+`;
+
+const protocol = (kind: string, settings = "") => `protocols={ p: { kind: ${kind}, ${settings} } }`;
+const line = (count: number) => [`nodes.count=${count}`, "topology={ kind: line, gateway: first }"];
+const placed = (metres: number, kind = "line") => `nodes.placement={ kind: ${kind}, spacing: ${metres} m }`;
+const built = (set: readonly string[]) => build(scenarioOf(SCENE, set), () => "");
+const beforeRun = (...set: string[]) => built(set).protocols[0].diagnoses.map(({ text: _, ...data }) => data);
+
+/** Also checks that each diagnosis is a warning. */
+function afterRun(...set: string[]) {
+  const { protocols, warnings } = runText(SCENE, set);
+  return (protocols.p!.diagnoses ?? []).map(({ text, ...data }) => {
+    expect(warnings).toContain(`p: ${text}`);
+    return data;
+  });
+}
+
+describe("every pair of radio and protocol", () => {
+  const RADIOS = [
+    "{ listening: always-on }",
+    "{ listening: lpl }",
+    "{ listening: sleepy-leaf }",
+    "{ listening: csl }",
+    "{ kind: lora, preset: ShortFast }",
+    "{ kind: lora, preset: DR5 }",
+    "{ kind: wifi }",
+    "{ kind: wifi, sleep: light }",
+    "{ kind: wifi, sleep: off }",
+    "{ kind: ble }",
+    "{ kind: ble, scan: relays }",
+  ];
+  const SETTINGS: Record<string, string> = {
+    "resonance-aligned": "alignment: { anchors: 32 }",
+    "latent-stream": "dimensions: 16, tokens: 1",
+    deadband: "delta: 1",
+    "mqtt-deadband": "delta: 1",
+    prediction: "delta: 1",
+    asking: "who: gateway, weights: 64",
+  };
+  const QUESTIONS = [
+    "sensor={ kind: text, questions: { every: 1 min } }",
+    "encoder={ kind: letter-grams, form: steps }",
+  ];
+  // These two send no readings.
+  const kinds = Object.keys(builtInCatalogues.protocols).filter((kind) => kind !== "por" && kind !== "inference");
+
+  it.each(kinds)("%s is refused, delivers, or is warned of before the run", (kind) => {
+    const outcomes = RADIOS.flatMap((radio) => {
+      const set = [
+        placed(3),
+        `radio=${radio}`,
+        protocol(kind, SETTINGS[kind]),
+        ...(kind === "asking" ? QUESTIONS : []),
+      ];
+      try {
+        const { diagnoses = [], metrics } = runText(SCENE, set).protocols.p!;
+        // Only the set-up finds this kind.
+        const isWarned = diagnoses.some((one) => one.kind === "no-handshake");
+        return [{ radio, isWarned, isSilent: !(metrics.deliveryRatio! > 0) }];
+      } catch (error) {
+        if (error instanceof SetupError) return [];
+        throw error;
+      }
+    });
+    expect(outcomes.length).toBeGreaterThan(0);
+    expect(outcomes.filter(({ isWarned, isSilent }) => isWarned !== isSilent)).toEqual([]);
+  });
+});
+
+describe("silent nodes", () => {
+  it.each([
+    ["send-all", "route: flood, ttl: 3", "ttl", "route: flood, ttl: 4"],
+    ["resonance", "route: flood, ttl: 3", "ttl", "route: flood, ttl: 4"],
+    ["bluetooth-mesh", "ttl: 3", "ttl", "ttl: 4"],
+    ["meshtastic", "hopLimit: 2", "hopLimit", "hopLimit: 3"],
+    ["meshcore", "repeaters: 100 %, floodMax: 2", "floodMax", "repeaters: 100 %, floodMax: 3"],
+  ])("beyond the hop limit of %s", (kind, short, setting, enough) => {
+    const set = [...line(4), "duration=1 h"];
+    expect(afterRun(...set, protocol(kind, short))).toEqual([
+      { kind: "hop-limit", setting: `protocols.p.${setting}`, nodes: ["node-4"] },
+    ]);
+    expect(afterRun(...set, protocol(kind, enough))).toEqual([]);
+  });
+
+  it.each(["send-all", "mqtt", "coap", "mqtt-sn"])("beyond 64 hops of %s", (kind) => {
+    expect(afterRun(...line(65), "duration=4 min", protocol(kind))).toEqual([
+      { kind: "hop-limit", setting: "nodes.gateways", nodes: ["node-65"] },
+    ]);
+  });
+
+  it("behind a node that does not forward", () => {
+    expect(afterRun(...line(3), protocol("bluetooth-mesh", "relays: [node-1]"))).toEqual([
+      { kind: "no-relay", setting: "protocols.p.relays", nodes: ["node-3"] },
+    ]);
+  });
+
+  it("behind sleeping Wi-Fi stations, until they listen", () => {
+    const set = [...line(3), "radio=wifi"];
+    expect(afterRun(...set)).toEqual([{ kind: "relays-asleep", setting: "radio.sleep", nodes: ["node-2", "node-3"] }]);
+    expect(afterRun(...set, "radio={ kind: wifi, sleep: off }")).toEqual([]);
+  });
+
+  it.each(["mqtt", "coap", "mqtt-sn"])("beyond the access point with %s", (kind) => {
+    expect(afterRun(...line(3), "radio=wifi", protocol(kind))).toEqual([
+      { kind: "beyond-access-point", setting: "nodes.gateways", nodes: ["node-2", "node-3"] },
+    ]);
+  });
+
+  it("out of range", () => {
+    const set = ["nodes.count=5", placed(3000), "radio={ kind: lora, preset: DR5 }"];
+    expect(afterRun(...set)).toEqual([
+      { kind: "out-of-range", setting: "nodes.placement", nodes: ["node-1", "node-5"] },
+    ]);
+  });
+
+  it("whose gateway is down, but not those that sent too little to tell", () => {
+    const set = [...line(1), "faults=[{ who: gateways, at: 11 s }]", "nodes.bootSpread=1 s", "sensor.every=60 s"];
+    expect(afterRun(...set, "warmup=1 min")).toEqual([{ kind: "lost", setting: "faults", nodes: ["node-1"] }]);
+    expect(afterRun(...set, "warmup=6 min")).toEqual([]);
+  });
+
+  it("do not include those that had nothing to report", () => {
+    expect(afterRun(...line(4), "warmup=2 min", protocol("deadband", "delta: 1000, route: flood, ttl: 1"))).toEqual([]);
+  });
+});
+
+describe("defaults and limits", () => {
+  it.each(["send-all", "mqtt"])("heartbeats that dominate %s", (kind) => {
+    const set = [...line(1), "duration=4 d", protocol(kind)];
+    expect(afterRun(...set, "sensor.every=12 h")).toMatchObject([{ kind: "heartbeats", setting: "reporting.silence" }]);
+    expect(afterRun(...set, "sensor.every=2 h")).toEqual([]);
+    expect(afterRun(...set, "sensor.every=12 h", "reporting.silence=off")).toEqual([]);
+  });
+
+  it("children of one parent", () => {
+    const crowd = (count: number) => beforeRun(`nodes.count=${count}`, "nodes.mains=relays", placed(1, "grid"));
+    expect(crowd(51)).toMatchObject([{ kind: "children", nodes: ["gateway"] }]);
+    expect(crowd(50)).toEqual([]);
+  });
+
+  it("The Things Network's airtime and downlinks", () => {
+    const device = (preset: string, settings = "") =>
+      afterRun(
+        "nodes.count=1",
+        placed(100),
+        "duration=2 h",
+        "sensor.every=5 min",
+        `radio={ kind: lora, preset: ${preset} }`,
+        protocol("lorawan", settings),
+      );
+    const exceeded = [{ kind: "fair-use", nodes: ["node-1"] }];
+    expect(device("DR5")).toEqual([]);
+    expect(device("DR0")).toMatchObject(exceeded);
+    expect(device("DR5", "confirmed: true")).toMatchObject(exceeded);
+    expect(device("DR0", "networkServer: chirpstack")).toEqual([]);
+  });
+
+  it("Zephyr's friends and replay list", () => {
+    const kinds = (count: number) =>
+      beforeRun(
+        `nodes.count=${count}`,
+        "nodes.mains=relays",
+        placed(1, "grid"),
+        "radio=ble",
+        protocol("bluetooth-mesh", "poll: 30 s"),
+      ).map(({ kind }) => kind);
+    expect([2, 3, 10, 11].map(kinds)).toEqual([[], ["friends"], ["friends"], ["friends", "replay-list"]]);
+  });
+
+  it("a stream above the square-root law, which allows 87 kB/s here", () => {
+    const stream = (count: number, settings: string) =>
+      beforeRun(
+        ...line(count),
+        "topology.link={ kind: lossy, latency: 50 ms, bitRate: 10 Mbit/s, retries: 0, loss: 3 % }",
+        "sensor.every=20 ms",
+        protocol("latent-stream", `tokens: 1, ${settings}`),
+      );
+    const exceeded = [{ kind: "congestion-window", setting: "protocols.p.transport", nodes: ["node-1"] }];
+    expect(stream(1, "transport: quic, dimensions: 1024")).toEqual(exceeded);
+    expect(stream(1, "transport: quic, dimensions: 512")).toEqual([]);
+    expect(stream(2, "transport: tcp, dimensions: 512")).toEqual(exceeded);
+    expect(stream(1, "transport: udp, dimensions: 1024")).toEqual([]);
+  });
+});
+
+describe("hints", () => {
+  const lora = (region: string, preset: string) => [
+    placed(100),
+    `radio={ kind: lora, region: ${region}, preset: ${preset} }`,
+  ];
+
+  it.each([
+    ["eu868", "DR0", "DR5"],
+    ["eu868", "DR5", undefined],
+    ["eu868", "LongFast", "ShortFast"],
+    ["us915", "DR0", "DR3"],
+    ["us915", "DR3", undefined],
+    ["us915", "DR4", undefined],
+  ])("in %s, offer a valid preset faster than %s", (region, preset, faster) => {
+    const remedies = (name: string) => built([...lora(region, name), protocol("lorawan")]).context.remedies;
+    expect(remedies(preset).fasterPreset).toBe(faster);
+    expect(remedies(faster ?? preset).fasterPreset).toBeUndefined();
+  });
+
+  it("name the region's data rate for a reading that is too long", () => {
+    expect(() => built([...lora("us915", "DR0"), protocol("lorawan", "payload: compact")])).toThrow(
+      expect.objectContaining({ hint: expect.stringContaining("DR3") }),
+    );
+  });
+
+  it("take no region that is not modelled for a typing error", () => {
+    expect(() => built(lora("au915", "DR2"))).toThrow(/not modelled/);
+    expect(() => built(lora("us951", "DR2"))).toThrow(/mean us915/);
+  });
+});

@@ -5,7 +5,7 @@ import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { StudyAdvice } from "../../views/study/advice.ts";
 import { sweepAgain } from "../sweep/sweep-again.ts";
-import { accuracyText } from "./accuracy.ts";
+import { accuracyText, speedRange } from "./accuracy.ts";
 import type { ClusterFindings } from "./index.ts";
 import { tooLargeSentences } from "./memory-shortfall.ts";
 import { formatMachines, formatRecommendation, formatTokenRate } from "./recommendation-text.ts";
@@ -59,6 +59,7 @@ export function clusterJson(findings: ClusterFindings, folder: string) {
       way: formatStrategy(question, result),
       kind: result.kind,
       tokensPerS: result.tokensPerS,
+      tokensPerSRange: speedRange(result, results),
       firstTokenS: result.firstTokenS,
       tokenJ: result.tokenJ,
       limit: result.limit,

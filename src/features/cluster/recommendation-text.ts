@@ -2,6 +2,7 @@
 import { count, formatTwoDigits } from "../../../reports/number-format.ts";
 import { compare, POLICIES } from "../../study/comparison-policies.ts";
 import { capital, joinList } from "../../views/protocols/metric-text.ts";
+import { speedRange } from "./accuracy.ts";
 import type { ClusterResult } from "./results.ts";
 import type { ClusterQuestion, Machine, StrategyKind } from "./strategies.ts";
 import { neededBytes } from "./strategies.ts";
@@ -9,6 +10,11 @@ import { neededBytes } from "./strategies.ts";
 /** Formats a speed: "21 tokens a second". */
 export function formatTokenRate(tokensPerS: number): string {
   return `${formatTwoDigits(tokensPerS)} tokens a second`;
+}
+
+/** Formats a result's range of tokens/s: "31 to 69", or "21". */
+export function formatSpeed(result: ClusterResult, results: readonly ClusterResult[]): string {
+  return [...new Set(speedRange(result, results).map(formatTwoDigits))].join(" to ");
 }
 
 /** Formats a size: "39.7 GB". */
@@ -44,17 +50,39 @@ export function chooseStrategy(results: readonly ClusterResult[]): ClusterResult
   return candidates.toSorted((one, other) => SIMPLEST_FIRST.indexOf(one.kind) - SIMPLEST_FIRST.indexOf(other.kind))[0]!;
 }
 
+/** Variants of a pipeline share its error, so they are not alternatives to it. */
+const MAIN_KINDS: readonly StrategyKind[] = ["copies", "alone", "pipeline", "tensor"];
+
+/**
+ * The chosen strategy, then the fastest of each other kind whose range overlaps its range. These are not ranked.
+ * @param results fastest first
+ */
+export function unrankedStrategies(results: readonly ClusterResult[]): readonly ClusterResult[] {
+  const best = chooseStrategy(results);
+  const bestKind = MAIN_KINDS.includes(best.kind) ? best.kind : "pipeline";
+  const [low, high] = speedRange(best, results);
+  const others = MAIN_KINDS.filter((kind) => kind !== bestKind)
+    .flatMap((kind) => results.find((one) => one.kind === kind) ?? [])
+    .filter((one) => {
+      const [otherLow, otherHigh] = speedRange(one, results);
+      return otherLow < high && otherHigh > low;
+    });
+  return [best, ...others];
+}
+
 /**
  * Formats the recommendation as sentences.
  * @param results fastest first
  */
 export function formatRecommendation(question: ClusterQuestion, results: readonly ClusterResult[]): readonly string[] {
-  const { machines, tokenCounts } = question;
-  const best = chooseStrategy(results);
+  const { tokenCounts } = question;
+  const unranked = unrankedStrategies(results);
+  const best = unranked[0]!;
   const isSlow = best.firstTokenS > SLOW_FIRST_TOKEN_S;
   return [
-    headline(question, best),
-    ...(machines.length === 1 ? [] : describeAlternatives(question, results, best)),
+    ...(unranked.length > 1
+      ? describeUnranked(question, results, unranked)
+      : [headline(question, results, best), ...describeAlternatives(question, results, best)]),
     ...(isSlow
       ? [
           `With a prompt of ${tokenCounts.prompt} tokens, the time to first token is ${formatTwoDigits(best.firstTokenS)} s.`,
@@ -63,9 +91,13 @@ export function formatRecommendation(question: ClusterQuestion, results: readonl
   ];
 }
 
-function headline({ machines, network, users, model }: ClusterQuestion, best: ClusterResult): string {
+function headline(
+  { machines, network, users, model }: ClusterQuestion,
+  results: readonly ClusterResult[],
+  best: ClusterResult,
+): string {
   const machinesText = formatMachines(machinesUsed(best), machines);
-  const speed = `${isOptimistic(best) ? "up to " : ""}${formatTokenRate(best.tokensPerS)}${users > 1 ? ` for ${users} users together` : ""}`;
+  const speed = `${formatSpeed(best, results)} ${formatSpeedUnit(users)}`;
   if (machines.length === 1) return `${model.name} on ${machinesText}: ${speed}.`;
   if (best.kind === "alone") return `Use ${machinesText} alone: ${speed}.`;
   if (best.kind === "copies") return `Run a copy of the model on each machine, and distribute the users: ${speed}.`;
@@ -73,9 +105,37 @@ function headline({ machines, network, users, model }: ClusterQuestion, best: Cl
   return `${how} ${machinesText}: ${speed} over ${network.name}.`;
 }
 
-/** Whether published implementations mostly fall short of the prediction: tensor parallelism and batching. */
-function isOptimistic({ kind, strategy }: ClusterResult): boolean {
-  return kind === "tensor" || strategy.parts.some(({ split }) => split.batch > 1);
+function formatSpeedUnit(users: number): string {
+  return `tokens a second${users > 1 ? ` for ${users} users together` : ""}`;
+}
+
+function describeUnranked(
+  question: ClusterQuestion,
+  results: readonly ClusterResult[],
+  unranked: readonly ClusterResult[],
+): readonly string[] {
+  const { machines, network, users } = question;
+  const speeds = unranked
+    .toSorted((one, other) => SIMPLEST_FIRST.indexOf(one.kind) - SIMPLEST_FIRST.indexOf(other.kind))
+    .map((one) => {
+      const used = formatMachines(machinesUsed(one), machines);
+      const across = `${one.kind === "tensor" ? "tensor parallelism" : "a pipeline"} across ${used} over ${network.name}`;
+      const how = one.kind === "alone" ? `${used} alone` : one.kind === "copies" ? "a copy on each machine" : across;
+      return `${formatSpeed(one, results)} with ${how}`;
+    });
+  const distributed = findDistributedResult(question, results);
+  const isSlower = unranked[0]!.kind === "alone" && !unranked.some(({ kind }) => kind === distributed?.kind);
+  return [
+    "Which strategy is fastest is not known: their ranges overlap.",
+    `In ${formatSpeedUnit(users)}, simplest first: ${speeds.join("; ")}.`,
+    ...(isSlower ? describeDistributed(question, results, unranked[0]!) : []),
+    ...(results.some(({ kind }) => kind === "alone") ? [] : [describeMisfit(question)]),
+  ];
+}
+
+function describeMisfit(question: ClusterQuestion): string {
+  const maxBytes = Math.max(...question.machines.map(({ memoryBytes }) => memoryBytes));
+  return `${question.model.name} does not fit on any one machine: it needs ${formatGigabytes(neededBytes(question))}, and the largest has ${formatGigabytes(maxBytes)}.`;
 }
 
 function describeAlternatives(
@@ -83,17 +143,18 @@ function describeAlternatives(
   results: readonly ClusterResult[],
   best: ClusterResult,
 ): readonly string[] {
-  const { machines, network, model } = question;
+  const { machines, network } = question;
+  if (machines.length === 1) return [];
   const alone = results.find(({ kind }) => kind === "alone");
   const aloneText =
-    alone && `${capital(formatMachines(machinesUsed(alone), machines))} alone: ${formatTwoDigits(alone.tokensPerS)}.`;
+    alone && `${capital(formatMachines(machinesUsed(alone), machines))} alone: ${formatSpeed(alone, results)}.`;
   const copies = results.find(({ kind }) => kind === "copies");
   if (best.kind === "alone")
     return [
       ...(copies === undefined
         ? []
         : [
-            `With a copy on each machine: ${formatTwoDigits(copies.tokensPerS)}, and answers begin after ${formatTwoDigits(copies.firstTokenS)} instead of ${formatTwoDigits(best.firstTokenS)} s.`,
+            `With a copy on each machine: ${formatSpeed(copies, results)}, and answers begin after ${formatTwoDigits(copies.firstTokenS)} instead of ${formatTwoDigits(best.firstTokenS)} s.`,
           ]),
       ...describeDistributed(question, results, best),
     ];
@@ -102,18 +163,12 @@ function describeAlternatives(
     const over =
       distributed &&
       `One copy distributed across ${formatMachines(machinesUsed(distributed), machines)} over ${network.name}`;
-    return [aloneText, over && `${over}: ${formatTwoDigits(distributed.tokensPerS)}.`].filter(
-      (one) => one !== undefined,
-    );
+    return [aloneText, over && `${over}: ${formatSpeed(distributed, results)}.`].filter((one) => one !== undefined);
   }
   if (aloneText !== undefined) return [aloneText];
-  const maxBytes = Math.max(...machines.map(({ memoryBytes }) => memoryBytes));
   const other = results.find(({ kind }) => kind !== best.kind && (kind === "tensor" || kind === "pipeline"));
   const how = other?.kind === "tensor" ? "With tensor parallelism" : "With a pipeline";
-  return [
-    `${model.name} does not fit on any one machine: it needs ${formatGigabytes(neededBytes(question))}, and the largest has ${formatGigabytes(maxBytes)}.`,
-    ...(other === undefined ? [] : [`${how}: ${formatTwoDigits(other.tokensPerS)}.`]),
-  ];
+  return [describeMisfit(question), ...(other === undefined ? [] : [`${how}: ${formatSpeed(other, results)}.`])];
 }
 
 /** Describes distribution when it gains little or nothing, and when it would help. */
@@ -132,9 +187,8 @@ function describeDistributed(
     ? `with ${formatOtherMachines(rest, machines)}`
     : `among ${formatMachines(machinesUsed(distributed), machines)}`;
   const isForMany = users === 1 && machines.filter(({ kind }) => kind === bestMachines[0]!.kind).length > 1;
-  const isFaster = distributed.tokensPerS > best.tokensPerS;
   return [
-    `Shared ${machinesText} over ${network.name}: ${formatTwoDigits(distributed.tokensPerS)}${isFaster ? ", a gain within the model's error" : ""}.`,
+    `Shared ${machinesText} over ${network.name}: ${formatSpeed(distributed, results)}.`,
     `More machines help with models that do not fit ${formatMachines(bestMachines, machines)}${isForMany ? ", and with several users at a time" : ""}.`,
   ];
 }
@@ -163,7 +217,7 @@ export function machinesUsed({ strategy }: ClusterResult): readonly Machine[] {
 
 /** Measured on an M1 Pro: 24 tokens a second for one, 71 for eight. */
 const BATCHING_ASSUMPTION =
-  "ideal batching across users (llama.cpp on a Mac generates three times as many tokens for eight users as for one: its pull request 10581)";
+  "ideal batching across users at the top of a range, and at its bottom that of llama.cpp on a Mac (three times as many tokens for eight users as for one: its pull request 10581)";
 
 /** Lists the defaults assumed for options that were not given. */
 export function formatClusterAssumptions(

@@ -79,12 +79,15 @@ function singleMachinePart(question: ClusterQuestion, machine: Machine, users: n
     ...{ kind: "one-machine", machines: [machine], users, batch: users },
     shares: [{ layers: model.layers, part: 1, output: 1 }],
   };
-  return createPart(question, `${machineSlug(machine)}-alone`, split, [machine]);
+  return createPart(question, `${machineSlug(question, machine)}-alone`, split, [machine]);
 }
 
-/** "mac-mini-m4". */
-function machineSlug({ kind }: Machine): string {
-  return kind.name.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, "-");
+/** "mac-mini-m4"; or "machine-1" if that is not unique, or cannot begin a protocol's name. */
+function machineSlug({ machines }: ClusterQuestion, { kind, name }: Machine): string {
+  const slugOf = (one: MachineKind) => one.name.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, "-");
+  const slug = slugOf(kind);
+  const isUnique = machines.every((other) => other.kind === kind || slugOf(other.kind) !== slug);
+  return isUnique && /^(?!machine-\d+$)[a-z][a-z0-9-]{0,45}$/.test(slug) ? slug : name;
 }
 
 function createPart(
@@ -122,7 +125,11 @@ function copyStrategies(question: ClusterQuestion): readonly Strategy[] {
   const parts = [...groups.values()].map((same) => {
     const { machine, users } = same[0]!;
     const part = singleMachinePart(question, machine, users)!;
-    return { ...part, protocol: `${machineSlug(machine)}-for-${users}-of-${question.users}`, times: same.length };
+    return {
+      ...part,
+      protocol: `${machineSlug(question, machine)}-for-${users}-of-${question.users}`,
+      times: same.length,
+    };
   });
   return [{ kind: "copies", parts }];
 }

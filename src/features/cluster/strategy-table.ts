@@ -2,25 +2,27 @@
 
 import { simpleTable, type Table, textColumn } from "../../../reports/answer/answer.ts";
 import { formatTwoDigits } from "../../../reports/number-format.ts";
-import { formatMachines, machinesUsed } from "./recommendation-text.ts";
+import { formatMachines, formatSpeed, machinesUsed } from "./recommendation-text.ts";
 import type { ClusterResult } from "./results.ts";
 import type { ClusterQuestion } from "./strategies.ts";
 
 /** The results with two digits, as on the page; then how the distributed strategies assign layers. */
 export function strategyTables(question: ClusterQuestion, results: readonly ClusterResult[]): readonly Table[] {
   const head = [
-    "fastest answer first",
+    "strategy",
     "tokens/s",
     "first token",
     "whole answer",
     "J/token",
+    "range, tokens/s",
     textColumn("limited by"),
   ] as const;
   const rows = results.map((result) => {
     const [rate, first, whole, energy] = [result.tokensPerS, result.firstTokenS, result.answerS, result.tokenJ].map(
       formatTwoDigits,
     );
-    return [formatStrategy(question, result), rate, `${first} s`, `${whole} s`, energy, result.limit] as const;
+    const range = formatSpeed(result, results);
+    return [formatStrategy(question, result), rate, `${first} s`, `${whole} s`, energy, range, result.limit] as const;
   });
   const layers = results
     .filter(({ kind }) => kind !== "alone" && kind !== "copies")

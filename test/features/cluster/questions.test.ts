@@ -4,9 +4,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { speedRange } from "../../../src/features/cluster/accuracy.ts";
 import { conclusionSentences } from "../../../src/features/cluster/answer.ts";
 import { type ClusterInput, parseCluster, simulateCluster } from "../../../src/features/cluster/index.ts";
-import { chooseStrategy, machinesUsed } from "../../../src/features/cluster/recommendation-text.ts";
+import { chooseStrategy, machinesUsed, unrankedStrategies } from "../../../src/features/cluster/recommendation-text.ts";
 import type { ClusterResult } from "../../../src/features/cluster/results.ts";
 import type { StrategyKind } from "../../../src/features/cluster/strategies.ts";
 import { sweepHere } from "../../support/threads-here.ts";
@@ -58,14 +59,14 @@ describe("people ask", () => {
     const { text, best, speed } = await answerTo({ model: "Llama 3 8B", machines: "10 mac mini m4" });
     expect(best).toBe("alone");
     expectNear(speed("pipeline", 10), 15);
-    expect(text).toMatch(/^Use one Mac mini M4 alone: 2\d tokens a second\. Shared with the 9 others .*: 1\d\./);
+    expect(text).toMatch(/ 2\d with one Mac mini M4 alone; .* Shared with the 9 others .*: [\d.]+ to 1\d\./);
     expect(text).toContain("several users at a time");
   });
 
   it("and with ten users? They profit, each from a copy", async () => {
     const { text, speed } = await answerTo({ model: "Llama 3.2 3B", machines: "2 mac mini m4", users: 2 });
     expect(speed("copies")).toBeGreaterThan(1.9 * 40);
-    expect(text).toMatch(/^Run a copy of the model on each machine.*: \d\d tokens a second for 2 users together/);
+    expect(text).toMatch(/for 2 users together, simplest first: \d\d with a copy on each machine/);
   });
 
   it("do machines help to read long questions? Not if their answers come later as a whole", () => {
@@ -131,6 +132,28 @@ describe("people ask", () => {
 });
 
 describe("an answer", () => {
+  it("does not rank strategies whose ranges overlap (measured on two Sparks: 69 tokens/s, 57.5 alone)", async () => {
+    const { results } = await answerTo({ model: "gpt-oss-120b", machines: "2 dgx spark", network: "200 gigabit" });
+    const unranked = unrankedStrategies(results);
+    expect(unranked.map(({ kind }) => kind)).toEqual(["alone", "tensor"]);
+    const [low, high] = speedRange(unranked[1]!, results);
+    expect(low).toBeLessThan(57.5);
+    expect(Math.round(high)).toBeGreaterThanOrEqual(69);
+    const slowTensor = results.map((one) => (one.kind === "tensor" ? { ...one, tokensPerS: 30 } : one));
+    expect(unrankedStrategies(slowTensor).map(({ kind }) => kind)).toEqual(["alone"]);
+  });
+
+  it("takes any names of machines, and keeps their results apart", async () => {
+    const names = ["3090-box", "Büro", "x".repeat(80), "box!", "box?"];
+    const machines = names.map((name, i) => `${name}: 24 GB, ${900 - 100 * i} GB/s, 350 W`).join(", ");
+    const { results } = await answerTo({ model: "llama-3-8b", machines });
+    const alone = results.filter(({ kind }) => kind === "alone");
+    expect(alone.map((one) => machinesUsed(one)[0]!.kind.name).sort()).toEqual(names.toSorted());
+    for (const { tokensPerS, strategy } of alone)
+      expect(tokensPerS / strategy.parts[0]!.expected.tokensPerS).toBeCloseTo(1, 1);
+    expect(new Set(alone.map(({ tokensPerS }) => tokensPerS)).size).toBe(names.length);
+  });
+
   it("says what to use, what sharing would bring, and when it helps", async () => {
     const said = { model: "llama-3-8b", machines: "mac-mini-m4, 2 raspberry-pi-5", network: "wifi" };
     const { text } = await answerTo(said);

@@ -34,6 +34,7 @@ const petals = (servers: number, layers: readonly number[], near: number, publis
 const llama8 = { ...languageModels["llama-3-70b"], weightBits: 8, outputBits: 8 };
 const llama16 = { ...languageModels["llama-3-70b"], weightBits: 16, outputBits: 16 };
 const qwen = { ...languageModels["qwen-3-32b"], weightBits: 8, outputBits: 8 };
+const gptOss = languageModels["gpt-oss-120b"];
 const gb10 = fitMachine([
   { model: languageModels["llama-3.2-3b"], ms: MS_PER_S / 97.93 },
   { model: languageModels["llama-3-70b"], ms: MS_PER_S / 4.71 },
@@ -71,5 +72,11 @@ export const otherRuns: readonly PublishedRun[] = [
     row: "vLLM: Llama 3 70B in 16 bits on 2 GB10",
     ...{ published: "3", unit, source: "mark-ramsey-ri/vllm-dgx-spark, issue 1: about 3", board: "nvidia-dgx-spark" },
     cluster: pair(llama16, gb10),
+  },
+  {
+    row: "vLLM: gpt-oss 120B on 2 GB10",
+    source: "kubis.ai, GPT-OSS-120B: Topology Benchmark on DGX Spark (March 2026)",
+    ...{ published: "69.0", unit, board: "nvidia-dgx-spark" },
+    cluster: pair(gptOss, fitBandwidth({ model: gptOss, ms: MS_PER_S / 57.5 })),
   },
 ];

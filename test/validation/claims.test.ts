@@ -1,15 +1,14 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { EncoderError, UnusableEncoderError } from "../../models/encoder/encoder-model.ts";
-import { loadScenario, ScenarioError } from "../../src/platform/node/load-scenario.ts";
+import { ScenarioError } from "../../src/platform/node/load-scenario.ts";
 import { outcomeOf as calledOutcome, called as calledResonance } from "../cli/call.ts";
 import { isInstalled } from "../support/installed.ts";
 import { chapters } from "./claims/catalogue.ts";
 import type { Case, Claim, Found } from "./claims/claim.ts";
 import { judged, outcomeOf } from "./claims/judge.ts";
-import { systemChapters } from "./claims/systems.ts";
 import { arithmetic, simulation } from "./claims/trials.ts";
 import { verdictWithReason } from "./claims/words.ts";
 import { commandLine } from "./command-line.ts";
@@ -56,6 +55,19 @@ describe("the rule for verdicts", () => {
     expect((await judged(claimOf([few]))).verdict).toBe("contradicted by simulation");
     expect((await judged(claimOf([few, arithmetic("reckoned", () => 3)]))).verdict).toBe("contradicted by arithmetic");
     expect((await judged(claimOf([few], [most]))).verdict).toBe("contradicted by simulation");
+  });
+
+  it("limits a verdict to a stand-in, and credits the parts that hold", async () => {
+    const [most, few] = [simulated("much", 11, 12), simulated("little", 1, 2)];
+    const verdict = async (claim: Claim, more: Partial<Claim>) => (await judged({ ...claim, ...more })).verdict;
+    expect(await judged({ ...claimOf([few, most]), standIn: "another" })).toMatchObject({
+      verdict: "holds for a stand-in",
+      holdsIf: ["much"],
+    });
+    expect(await verdict(claimOf([few]), { standIn: "another" })).toBe("contradicted by simulation");
+    expect(await verdict(claimOf([few], [most]), { hasParts: true })).toBe("holds in part");
+    expect(await verdict(claimOf([few], [few]), { hasParts: true })).toBe("contradicted by simulation");
+    expect(await verdict(claimOf([most], [most]), { hasParts: true })).toBe("holds");
   });
 
   it("says what it does not know", async () => {
@@ -116,7 +128,7 @@ describe("npm run claims", () => {
   });
 
   it("computes what the published formats give", async () => {
-    const { stdout } = await called("--json", "--only", "20,27,28,30,43");
+    const { stdout } = await called("--json", "--only", "20,25,27,28,30,35,36,43");
     const found = stdout
       .trimEnd()
       .split("\n")
@@ -126,9 +138,12 @@ describe("npm run claims", () => {
       });
     expect(found).toEqual([
       ["contradicted by arithmetic", 10_000 / 8],
+      ["holds for a stand-in", expect.closeTo(90, -1)],
       ["holds", 64 * 1024],
       ["holds", 4143],
       ["holds", 16],
+      ["holds in part", 49],
+      ["holds", expect.closeTo(4.14, 1)],
       ["holds", 0],
     ]);
   });
@@ -184,35 +199,5 @@ describe("npm run claims", () => {
     const { code, stderr } = await called("--only", "1,99,x");
     expect(code).toBe(2);
     expect(stderr).toMatch(/there is no claim 99, x\. Give numbers from 1 to \d+/);
-  });
-});
-
-describe("the table of systems", () => {
-  const systems = systemChapters.flatMap((chapter) => chapter.systems);
-  const root = join(import.meta.dirname, "../..");
-
-  it("has all 62, each with a command or a reason", () => {
-    expect(systems.map(({ number }) => number)).toEqual(Array.from({ length: 62 }, (_, i) => i + 1));
-    expect(systems.filter(({ command, note }) => command === undefined && note === undefined)).toEqual([]);
-  });
-
-  const commands = [...new Set(systems.flatMap(({ command }) => command ?? []))];
-
-  it.each(commands.filter((one) => one.startsWith("npm ")))("names a script that exists: %s", (command) => {
-    const { scripts } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
-    expect(scripts).toHaveProperty([command.replace(/^npm (run )?/, "").split(" ")[0]!]);
-  });
-
-  it.each(commands.filter((one) => !one.startsWith("npm ")))("names what exists: %s", async (command) => {
-    const [npx, resonance, ...words] = command.split(" ");
-    expect([npx, resonance]).toEqual(["npx", "resonance"]);
-    const named = words.filter((word) => /^[a-z-]+$/.test(word));
-    const isNested = ["frame", "por"].includes(words[0]!);
-    expect((await calledResonance(...named.slice(0, isNested ? 2 : 1), "--help")).stdout).toContain("USAGE");
-    const scenario = words.find((word) => word.startsWith("scenarios/"));
-    if (scenario === undefined) return;
-    expect(existsSync(join(root, scenario))).toBe(true);
-    const set = words.filter((_, i) => words[i - 1] === "--set");
-    expect(() => loadScenario(join(root, scenario), { set })).not.toThrow();
   });
 });

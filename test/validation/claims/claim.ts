@@ -59,6 +59,10 @@ export interface Claim {
   readonly conditions: string;
   /** What later versions of the document say instead. */
   readonly later?: string;
+  /** What was tried in place of the claim's subject, as a noun phrase. The verdict is about that alone. */
+  readonly standIn?: string;
+  /** Set where its trials are separate statements, so that it can hold in part. */
+  readonly hasParts?: boolean;
   /** All of them must hold. */
   readonly trials?: readonly Trial[];
   readonly untried?: Untried;

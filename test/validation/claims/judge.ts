@@ -7,6 +7,8 @@ import type { Case, Claim, Figure, Found, Trial } from "./claim.ts";
 export const VERDICTS = [
   "holds",
   "holds if",
+  "holds for a stand-in",
+  "holds in part",
   "contradicted by arithmetic",
   "contradicted by simulation",
   "cannot be tested here",
@@ -67,9 +69,18 @@ export async function judged(claim: Claim): Promise<JudgedClaim> {
   }
   const decisive = trials.filter(({ claimed }) => claimed !== undefined);
   const verdicts = decisive.map(verdictOf);
-  const verdict = claim.untried?.because ?? GRAVEST_FIRST.find((one) => verdicts.includes(one)) ?? "not known";
-  const holdsIf = verdict === "holds if" ? [...new Set(decisive.flatMap((trial) => clauseOf(trial) ?? []))] : [];
+  const gravest = claim.untried?.because ?? GRAVEST_FIRST.find((one) => verdicts.includes(one)) ?? "not known";
+  const holdsIf = gravest === "holds if" ? [...new Set(decisive.flatMap((trial) => clauseOf(trial) ?? []))] : [];
+  const verdict = qualified(gravest, claim, verdicts);
   return { ...claim, trials, verdict, holdsIf, turns: decisive.flatMap(turnsOf) };
+}
+
+const holds = (verdict: Verdict): boolean => verdict === "holds" || verdict === "holds if";
+
+/** Limits a verdict to what was tried, and credits the parts that hold. */
+function qualified(gravest: Verdict, { standIn, hasParts }: Claim, verdicts: readonly Verdict[]): Verdict {
+  if (holds(gravest)) return standIn === undefined ? gravest : "holds for a stand-in";
+  return hasParts === true && verdicts.some(holds) ? "holds in part" : gravest;
 }
 
 /** A claim holds if all of its trials do, so the gravest verdict on one is that on the claim. */
@@ -107,7 +118,8 @@ export function verdictOf({ cases }: Pick<TriedTrial, "cases">): Verdict {
   return by("simulation") ? "contradicted by simulation" : "not known";
 }
 
-function clauseOf(trial: TriedTrial): string | undefined {
+/** The circumstances in which a trial holds, if it depends on them. */
+export function clauseOf(trial: TriedTrial): string | undefined {
   if (verdictOf(trial) !== "holds if") return undefined;
   const met = trial.cases.filter(({ isBeside, outcome }) => !isBeside && outcome === "met");
   return met.map(({ when }) => when).join(", or ");

@@ -3,7 +3,7 @@
 export interface System {
   readonly number: number;
   readonly name: string;
-  /** The command that shows it; left out where there is none. */
+  /** The POSIX shell command that shows it, run in the repository; left out where there is none. */
   readonly command?: string;
   /** What differs from the document, or why there is no command. */
   readonly note?: string;
@@ -16,8 +16,15 @@ export interface SystemChapter {
 
 const LINE = "npx resonance run scenarios/line-of-ten.yaml";
 const STREAMS = "npx resonance run scenarios/burst-parity.yaml";
-const NODE = "npx resonance node scenarios/line-of-ten.yaml --name node-1 --peers peers.yaml";
-const STREAMING_NODE = "npx resonance node scenarios/burst-parity.yaml --name node-1 --peers peers.yaml";
+const EXAMPLES = "test/validation/claims/examples";
+const compare = (protocols: string) => `npx resonance run ${EXAMPLES}/streams.yaml --only ${protocols}`;
+
+/** A node and its gateway, as two processes. */
+function pair(transport: "udp" | "tcp", protocol: string, gatewayFlags = ""): string {
+  const node = `npx resonance node ${EXAMPLES}/pair.yaml --peers ${EXAMPLES}/${transport}.yaml --protocol ${protocol}`;
+  return `${node} --name node-1 & ${node} --name gateway${gatewayFlags}`;
+}
+
 const CLUSTER = "npx resonance sweep scenarios/studies/cluster.yaml";
 
 const semanticEvents: readonly System[] = [
@@ -39,8 +46,8 @@ const semanticEvents: readonly System[] = [
   {
     number: 6,
     name: "Different models understand each other",
-    command: "npx resonance encoders --pairs pairs.tsv",
-    note: "This command measures two real encoders on pairs of texts. In simulated networks, encoders are turned copies of one. The rivals, which are to send the text itself or its number, are not measured.",
+    command: "npx resonance encoders",
+    note: "This command measures two real encoders on pairs of texts (yours with `--pairs FILE`). In simulated networks, encoders are turned copies of one. The rivals, which are to send the text itself or its number, are not measured.",
   },
   { number: 7, name: "Gossip mesh with a hop limit", command: "npx resonance sweep scenarios/studies/gossip.yaml" },
   {
@@ -48,7 +55,12 @@ const semanticEvents: readonly System[] = [
     name: "Received events are filtered by meaning, too",
     command: `${LINE} --set protocols.resonance.filter.scope=mesh`,
   },
-  { number: 9, name: "Protobuf events over TCP", command: NODE, note: "Published programs are understood as well." },
+  {
+    number: 9,
+    name: "Protobuf events over TCP",
+    command: pair("tcp", "resonance"),
+    note: "Published programs are understood as well.",
+  },
   { number: 10, name: "One command that shows all", command: "npm start" },
   {
     number: 11,
@@ -115,20 +127,29 @@ const vectorsAndHardware: readonly System[] = [
 ];
 
 const frames: readonly System[] = [
-  { number: 24, name: "V-Frames of at most 64 KiB", command: "npx resonance frame inspect frame.vf" },
-  { number: 25, name: "Think: hidden states", command: STREAMS },
+  {
+    number: 24,
+    name: "V-Frames of at most 64 KiB",
+    command: `npx resonance frame inspect ${EXAMPLES}/think.hex --hex`,
+    note: "The limit: `npm run claims -- --only 27`.",
+  },
+  {
+    number: 25,
+    name: "Think: hidden states",
+    command: `npx resonance frame decode ${EXAMPLES}/think.hex --hex && ${compare("plain")}`,
+  },
   {
     number: 26,
     name: "Cache: a shared KV cache",
-    command: `${STREAMS} --set protocols.retransmission.state=cache`,
-    note: "It travels, and nobody uses it.",
+    command: `npx resonance frame decode ${EXAMPLES}/cache.hex --hex`,
+    note: "`latent-stream` carries such frames with `state: cache`; no model uses them.",
   },
   { number: 27, name: "Ask: a request to another model", command: "npx resonance run scenarios/studies/router.yaml" },
   {
     number: 28,
     name: "Sync: a handshake of capabilities",
-    command: STREAMS,
-    note: "With published programs: `resonance node`.",
+    command: `${compare("plain")} --full`,
+    note: "The counter `agreed` counts handshakes. With published programs: `resonance node`.",
   },
   {
     number: 29,
@@ -139,11 +160,11 @@ const frames: readonly System[] = [
   {
     number: 30,
     name: "Rejection of another embedding space",
-    command: STREAMING_NODE,
-    note: "Both sides say which spaces differ.",
+    command: pair("tcp", "latent-stream", " --set protocols.latent-stream.dimensions=4096"),
+    note: "The mismatch is reported, and no state is delivered.",
   },
-  { number: 31, name: "zstd", command: `${STREAMS} --set protocols.retransmission.compress=true` },
-  { number: 32, name: "XChaCha20-Poly1305", command: `${STREAMS} --set protocols.retransmission.seal=true` },
+  { number: 31, name: "zstd", command: compare("plain,zstd") },
+  { number: 32, name: "XChaCha20-Poly1305", command: compare("plain,sealed") },
   {
     number: 33,
     name: "Data types F16, I8, Q4 and sparse",
@@ -153,16 +174,15 @@ const frames: readonly System[] = [
   {
     number: 34,
     name: "Modality: text, image, audio, graph, mixed",
-    command: "npx resonance frame encode state.json",
+    command: `npx resonance frame inspect ${EXAMPLES}/think.hex --hex`,
     note: "A field of the frame, which nothing depends on.",
   },
-  { number: 35, name: "V-Streams with HEAD, HEART and TAIL", command: STREAMS },
-  { number: 36, name: "V-Frames over UDP", command: STREAMING_NODE },
+  { number: 35, name: "V-Streams with HEAD, HEART and TAIL", command: `${compare("plain")} --full` },
+  { number: 36, name: "V-Frames over UDP", command: pair("udp", "latent-stream") },
   {
     number: 37,
     name: "V-Frames over TCP",
-    command: STREAMING_NODE,
-    note: "With addresses such as tcp://127.0.0.1:4711.",
+    command: pair("tcp", "latent-stream"),
   },
   {
     number: 38,
@@ -172,7 +192,11 @@ const frames: readonly System[] = [
   },
   { number: 39, name: "WebRTC data channels", note: "Nodes run outside of browsers, where UDP does the same." },
   { number: 40, name: "Forward error correction (Reed–Solomon)", command: STREAMS },
-  { number: 41, name: "Several streams at a time", command: `${STREAMS} --set protocols.retransmission.streams=4` },
+  {
+    number: 41,
+    name: "Several streams at a time",
+    command: `${compare("one-stream,four-streams")} --set topology.link.latency=300ms`,
+  },
   {
     number: 42,
     name: "Quantisation that adapts on the way",
@@ -215,7 +239,7 @@ const models: readonly System[] = [
   {
     number: 51,
     name: "Hybrid of edge and cloud",
-    command: `${CLUSTER} --set topology.link.network=internet`,
+    command: `npx resonance run ${EXAMPLES}/edge-cloud.yaml`,
     note: "Layers are shared out before the run, and stay where they are.",
   },
   {
@@ -251,14 +275,19 @@ const proofOfResonance: readonly System[] = [
     name: "CLIP as encoder of images and texts",
     note: "No encoder of images is shipped; `resonance por vectors` takes vectors from a file.",
   },
-  { number: 60, name: "PoR-Gain", command: "npx resonance por gain solo.jsonl turns.jsonl" },
+  { number: 60, name: "PoR-Gain", command: `npx resonance por gain ${EXAMPLES}/solo.jsonl ${EXAMPLES}/turns.jsonl` },
   {
     number: 61,
     name: "Dashboard",
     command: "npx resonance run scenarios/por-locking.yaml --out out/por-locking",
     note: "The page of a finished run; nothing steers one that is under way.",
   },
-  { number: 62, name: "Plots", command: "npx resonance report out/por-locking --png" },
+  {
+    number: 62,
+    name: "Plots",
+    command: "npx resonance report out/por-locking --png",
+    note: "After the command of row 61.",
+  },
 ];
 
 export const systemChapters: readonly SystemChapter[] = [

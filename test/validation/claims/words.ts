@@ -3,11 +3,21 @@ import { count } from "../../../reports/number-format.ts";
 import { joinList } from "../../../src/views/protocols/metric-text.ts";
 import { printedText } from "../words.ts";
 import type { Figure, Trial } from "./claim.ts";
-import { type JudgedClaim, type TriedCase, type TriedTrial, VERDICTS, type Verdict, verdictOf } from "./judge.ts";
+import {
+  clauseOf,
+  type JudgedClaim,
+  type TriedCase,
+  type TriedTrial,
+  VERDICTS,
+  type Verdict,
+  verdictOf,
+} from "./judge.ts";
 
 export const VERDICT_MEANS: { readonly [V in Verdict]: string } = {
   holds: "the figure is met in all circumstances that were tried",
   "holds if": "it is met in some of the circumstances that the document leaves open, but not in all",
+  "holds for a stand-in": "it is met by what was tried in place of its subject; for the subject itself it is not known",
+  "holds in part": "some of its statements hold, and others do not",
   "contradicted by arithmetic": "it does not follow from the document's own numbers, or from what they imply",
   "contradicted by simulation": "it is not met where the stated circumstances are simulated",
   "cannot be tested here": "neither arithmetic nor a simulation answers it",
@@ -16,12 +26,19 @@ export const VERDICT_MEANS: { readonly [V in Verdict]: string } = {
 };
 
 /** The verdict with its circumstances: "holds if receivers are always on". */
-export function verdictText({ verdict, holdsIf }: Pick<JudgedClaim, "verdict" | "holdsIf">): string {
-  return verdict === "holds if" ? `holds if ${holdsIf.join("; and if ")}` : verdict;
+export function verdictText({ verdict, holdsIf, standIn, trials }: JudgedClaim): string {
+  const condition = holdsIf.length === 0 ? "" : ` if ${holdsIf.join("; and if ")}`;
+  if (verdict === "holds for a stand-in") return `${verdict} (${standIn})${condition}`;
+  if (verdict !== "holds in part") return verdict === "holds if" ? `holds${condition}` : verdict;
+  const parts = trials.flatMap((trial) => {
+    const clause = clauseOf(trial);
+    return trial.claimed ? `${trial.what}: ${clause === undefined ? verdictOf(trial) : `holds if ${clause}`}` : [];
+  });
+  return `${verdict} (${parts.join("; ")})`;
 }
 
 /** The same with the reason why nothing was computed, where nothing was: "not known: It takes …". */
-export function verdictWithReason(claim: Pick<JudgedClaim, "verdict" | "holdsIf" | "untried">): string {
+export function verdictWithReason(claim: JudgedClaim): string {
   const { untried } = claim;
   return `${verdictText(claim)}${untried === undefined ? "" : `: ${untried.reason}`}`;
 }
@@ -38,6 +55,8 @@ export function countsText(claims: readonly JudgedClaim[]): string {
 const COUNTED: { readonly [V in Verdict]: readonly [one: string, several: string] } = {
   holds: ["holds", "hold"],
   "holds if": ["holds under a condition", "hold under a condition"],
+  "holds for a stand-in": ["holds for a stand-in", "hold for a stand-in"],
+  "holds in part": ["holds in part", "hold in part"],
   "contradicted by arithmetic": ["is contradicted by arithmetic", "are contradicted by arithmetic"],
   "contradicted by simulation": ["is contradicted by simulation", "are contradicted by simulation"],
   "cannot be tested here": ["cannot be tested here", "cannot be tested here"],
@@ -59,7 +78,8 @@ export function foundText({ found }: Pick<TriedCase, "found">, { unit }: Pick<Tr
 
 /** Our value of a claim: of the first quantity that decides over it, in each of the stated circumstances. */
 export function oursText({ trials, verdict }: Pick<JudgedClaim, "trials" | "verdict">): string {
-  const trial = trials.find((one) => one.claimed !== undefined && verdictOf(one) === verdict);
+  const isQualified = verdict === "holds for a stand-in" || verdict === "holds in part";
+  const trial = trials.find((one) => one.claimed !== undefined && (isQualified || verdictOf(one) === verdict));
   if (trial === undefined) return "–";
   const stated = trial.cases.filter(({ isBeside }) => isBeside !== true);
   return `${trial.what}: ${withUnit(

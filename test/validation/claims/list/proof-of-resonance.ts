@@ -144,6 +144,7 @@ const claims: readonly Claim[] = [
     says: "Phases synchronise.",
     source: SOURCES.por,
     conditions: "a chain; nodes with clocks and radios are our addition",
+    standIn: "our phase-locking nodes, not the published chain",
     trials: [
       {
         what: "order parameter after 3 minutes, 1 being all in step",

@@ -1,7 +1,9 @@
 /** Claims about models that are split over several machines, and about the forms in which states travel between them. */
 import { streamKey } from "../../../../models/base/random.ts";
 import { MS_PER_S } from "../../../../models/base/units.ts";
+import { languageModels } from "../../../../sim/protocol/resonance/inference/model-catalogue.ts";
 import { createStateSizer, type Format } from "../../../../sim/protocol/resonance/inference/state-message-size.ts";
+import { shareBytes } from "../../../../sim/protocol/resonance/inference/step-work.ts";
 import { publishedRuns } from "../../../../src/features/cluster/published/published-runs.ts";
 import type { Metrics } from "../../../../src/run/result.ts";
 import { simulatedTokensPerS } from "../../models/computing/clusters/simulate-cluster.ts";
@@ -22,6 +24,12 @@ function safetensorsBytes(numbers: number): number {
   const bytes = HALF_BYTES * numbers;
   const header = JSON.stringify({ state: { dtype: "F16", shape: [1, numbers], data_offsets: [0, bytes] } });
   return 8 + header.length + bytes;
+}
+
+/** The weights of a model whose states have {@link ELEMENTS} numbers. */
+function tinyLlamaBytes(): number {
+  const model = { ...languageModels["tinyllama-1.1b"], weightBits: 16, outputBits: 16 };
+  return shareBytes(model, { layers: model.layers, part: 1, output: 1 }, 0);
 }
 
 const FILE = "studies/cluster.yaml";
@@ -124,15 +132,21 @@ export const besideOthers: readonly Claim[] = [
     says: "Latency is 1 to 5 ms, instead of 50 to 100 ms with REST.",
     source: SOURCES.pitch,
     conditions: "none",
+    hasParts: true,
     trials: [
       {
-        what: "time of a state there and back as JSON over HTTP, divided by that as a frame",
+        what: "round trip of a state as a frame",
+        unit: "ms",
+        claimed: { is: "at most", printed: "5" },
+        cases: overNetworks((found) => thereAndBackMs(found, "frames")),
+      },
+      {
+        what: "round trip as JSON over HTTP, divided by that as a frame",
         unit: "×",
         claimed: { is: "at least", printed: "10", isReading: true },
         cases: overNetworks(quotient),
       },
-      { what: "that time as a frame", unit: "ms", cases: overNetworks((found) => thereAndBackMs(found, "frames")) },
-      { what: "that time as JSON", unit: "ms", cases: overNetworks((found) => thereAndBackMs(found, "json")) },
+      { what: "round trip as JSON", unit: "ms", cases: overNetworks((found) => thereAndBackMs(found, "json")) },
     ],
     remark: "The network decides, and it is the same for both.",
   },
@@ -141,44 +155,51 @@ export const besideOthers: readonly Claim[] = [
     says: "A message has some 50 bytes, instead of 500 with REST.",
     source: SOURCES.pitch,
     conditions: "none",
+    hasParts: true,
     trials: [
       {
-        what: "bytes of a request with JSON over HTTP, where a frame has some 50",
+        what: "bytes of a frame",
         unit: "",
-        claimed: { is: "at least", printed: "500" },
-        cases: [arithmetic("three numbers travel", () => messageBytes("json", 3))],
-      },
-      {
-        what: "bytes of the frame",
-        unit: "",
+        claimed: { is: "about", printed: "50" },
         cases: [
           arithmetic("three numbers travel", () => messageBytes("v-frame", 3)),
           arithmetic("a state of 2,048 numbers travels", () => messageBytes("v-frame", ELEMENTS)),
         ],
+      },
+      {
+        what: "bytes of the same three numbers as JSON over HTTP",
+        unit: "",
+        claimed: { is: "at least", printed: "500" },
+        cases: [arithmetic("three numbers travel", () => messageBytes("json", 3))],
       },
     ],
     remark: "Programs send few headers. Browsers add some hundred bytes of their own.",
   },
   {
     number: 36,
-    says: "KB for a state travel, instead of GB for weights as safetensors.",
+    says: "A model's weights as safetensors take GB, and one state as a frame takes KB.",
     source: SOURCES.pitch,
     conditions: "none",
     trials: [
       {
-        what: "bytes as safetensors, divided by those as a frame",
-        unit: "×",
-        claimed: { is: "at least", printed: "1000", isReading: true },
-        cases: [
-          arithmetic(
-            "the same state travels as either",
-            () => safetensorsBytes(ELEMENTS) / messageBytes("v-frame", ELEMENTS),
-          ),
-        ],
+        what: "size of one state as a frame",
+        unit: "kB",
+        claimed: { is: "at most", printed: "1000", isReading: true },
+        cases: [arithmetic("it has 2,048 numbers", () => messageBytes("v-frame", ELEMENTS) / 1e3)],
+      },
+      {
+        what: "size of the weights",
+        unit: "GB",
+        claimed: { is: "at least", printed: "1", isReading: true },
+        cases: [arithmetic("the model is TinyLlama 1.1B in 16 bits", () => tinyLlamaBytes() / 1e9)],
+      },
+      {
+        what: "size of one state as safetensors",
+        unit: "kB",
+        cases: [arithmetic("it has 2,048 numbers", () => safetensorsBytes(ELEMENTS) / 1e3)],
       },
     ],
-    remark:
-      "The document compares a state with the weights of a model. Weights travel once, whatever states travel in.",
+    remark: "The difference is between weights and a state, not between the formats.",
   },
   {
     number: 37,

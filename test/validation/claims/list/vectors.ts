@@ -81,6 +81,7 @@ const alignmentAndPacking: readonly Claim[] = [
     says: "Models of different makers understand each other after alignment.",
     source: SOURCES.resonance,
     conditions: "none; the program that goes with it turns the vectors of one model",
+    standIn: "the two shipped encoders, not models of different makers",
     trials: [
       {
         what: "texts that are recognised after alignment",
@@ -191,6 +192,7 @@ const hardware: readonly Claim[] = [
     source: SOURCES.earlyReference,
     conditions: "memristors, 90 nm, event sensors",
     later: "Versions from 2 December 2025 on leave this out.",
+    standIn: "an nRF52840 without memristors or event sensors",
     trials: [
       {
         what: "mean power of a node with an nRF52840, without memristors",
@@ -232,6 +234,7 @@ const hardware: readonly Claim[] = [
     source: SOURCES.earlyReference,
     conditions: "all-MiniLM-L6-v2 on a PC",
     later: "Versions from 2 December 2025 on leave this out.",
+    standIn: "the weights alone, not a running program",
     trials: [
       {
         what: "size of the encoder's weights",

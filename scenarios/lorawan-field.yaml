@@ -9,7 +9,6 @@ radio: { kind: lora, preset: DR5, adaptive: true, region: eu868 }
 channel: { pathLoss: { kind: log-distance, exponent: 3.3, shadowing: 4 dB } }
 battery: { kind: linear, capacity: 2400 mAh }
 sensor: { kind: episodes, every: 15 min, baseline: 35 °C, noise: 0.5 °C, episode: { every: 48 h, lasts: 2 h, magnitude: [30 °C, 50 °C] } }
-encoder: { kind: level-hdc, range: [0 °C, 100 °C] }
 audience: { who: sink, tolerance: 3 °C, alarm: { outside: [10 °C, 55 °C] }, grace: 30 min }
 protocols:
   lorawan:

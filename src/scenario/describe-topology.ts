@@ -1,15 +1,8 @@
 /** The `topology` section: graph kinds and link models. */
 
-import {
-  describe,
-  type Parameter,
-  type Parameters,
-  setting,
-  type VariantCatalogue,
-} from "../../models/base/parameters.ts";
+import { describe, setting, type VariantCatalogue } from "../../models/base/parameters.ts";
 import { localNetworks } from "../../models/link/local-networks.ts";
 import { withSharedSettings } from "./catalogues.ts";
-import { parseQuantity } from "./quantity.ts";
 
 const LATENCY_SOURCE =
   "own definition: the longest IEEE 802.15.4 frame (133 bytes at 250 kbit/s take 4.26 ms) and its turnarounds, rounded up";
@@ -141,21 +134,6 @@ export function describeLink<L extends VariantCatalogue>(losses: L) {
       parameters: switchedLinkSettings,
     },
   } as const;
-}
-
-/** The names of a resolved link's settings, other than its loss, that differ from their defaults. */
-export function changedLinkSettings({ kind, ...values }: { readonly kind: "ideal" | "lossy" }): string[] {
-  const { loss: _, ...parameters }: Parameters = describeLink({})[kind].parameters;
-  const isDefault = (value: unknown, parameter: Parameter) => {
-    const form: Parameter = parameter.type === "one-of" ? parameter.options[0] : parameter;
-    const written = "default" in parameter ? parameter.default : undefined;
-    const parsed = form.type === "quantity" ? parseQuantity(form.dimension, String(written)) : undefined;
-    // A fixed latency resolves to a pair.
-    return [value].flat().every((one) => one === (parsed?.ok ? parsed.value : written));
-  };
-  return Object.entries(values).flatMap(([name, value]) =>
-    name in parameters && !isDefault(value, parameters[name]!) ? [name] : [],
-  );
 }
 
 /** Describes the settings shared by all topologies. */

@@ -95,6 +95,7 @@ export class ScenarioLoader {
     const moduleErrors = loadCustomModules(root, directoryOf);
     if (moduleErrors.length > 0)
       return failure(moduleErrors.map((error) => toProblem(error, { root, file, locator, overrides })));
+    const written = { ...root };
     expandScenario(root);
     const decoder = new SettingsDecoder();
     const decoded = decoder.decodeScenario(root);
@@ -106,7 +107,7 @@ export class ScenarioLoader {
     if (all.length > 0) return failure(all);
 
     rebaseFiles(decoded, overrides, { workingDirectory, directory });
-    return { ok: true, scenario: buildScenario({ text, sha256 }, decoded, decoder.sensorUnit) };
+    return { ok: true, scenario: buildScenario({ text, sha256, written }, decoded, decoder.sensorUnit) };
   }
 
   /** Returns an unvalidated top-level section, with overrides applied. */
@@ -218,7 +219,7 @@ function toProblem(
 }
 
 function buildScenario(
-  source: Pick<Scenario, "text" | "sha256">,
+  source: Pick<Scenario, "text" | "sha256" | "written">,
   decoded: DecodedScenario,
   sensorUnit: string | undefined,
 ): Scenario {

@@ -46,6 +46,8 @@ export interface Scenario {
   readonly text: string;
   /** SHA-256 of the text's UTF-8 bytes, hexadecimal. */
   readonly sha256: string;
+  /** The settings as the user wrote them, with overrides but without defaults. */
+  readonly written: FreeSettings;
   /** The settings in file form, with overrides and all defaults: itself a valid scenario. */
   readonly readable: FreeSettings;
   readonly settings: Settings;

@@ -6,11 +6,14 @@ import { completedRuns } from "./conclusion/quartiles.ts";
 import type { RunMetadata } from "./job.ts";
 import type { Study } from "./study.ts";
 
-/** Merges a study's repeated warnings, and adds the idle-listening warning if it applies. */
-export function withStudyWarnings(study: Study): Study {
+/** Merges a study's repeated warnings, and adds those about unused settings and idle listening. */
+export function withStudyWarnings({
+  settingWarnings = [],
+  ...study
+}: Study & { readonly settingWarnings?: readonly string[] }): Study {
   const results = groupByFactors(study.arms).map((arms) => arms.flatMap(completedRuns));
   const idle = idleListeningWarnings(results.filter(({ length }) => length > 0));
-  return { ...study, warnings: [...mergeWarnings(study), ...idle] };
+  return { ...study, warnings: [...settingWarnings, ...mergeWarnings(study), ...idle] };
 }
 
 /** Returns the first World's metadata. Its warnings gain one example of each diagnosis that only other Worlds have. */

@@ -267,19 +267,12 @@ export function routeTraits(
   return resolveRoute(route, context) === "flood" ? { hopLimit: { hops: ttl, setting: "ttl" } } : {};
 }
 
-/** Warns if `forward` has no effect, or if subscribers sleep through floods. */
-export function routeWarnings(
-  { route, forward }: { readonly route: RouteSetting; readonly forward: { readonly kind: string } },
-  context: ProtocolContext,
-): string[] {
+/** Warns if subscribers sleep through floods. */
+export function routeWarnings({ route }: { readonly route: RouteSetting }, context: ProtocolContext): string[] {
   const { sleepingMembers = 0, nodes, remedies } = context;
+  if (resolveRoute(route, context) === "tree" || sleepingMembers === 0) return [];
   const wake = remedies === undefined ? "" : `${remedies.receiversOn.setting}: ${remedies.receiversOn.value}, or `;
-  if (resolveRoute(route, context) === "flood")
-    return sleepingMembers === 0
-      ? []
-      : [
-          `${sleepingMembers}${nodes === undefined ? "" : ` of ${nodes}`} nodes subscribe to other nodes but sleep through floods: write ${wake}audience: sink.`,
-        ];
-  if (forward.kind === "flood") return [];
-  return [`forward: ${forward.kind} has no effect on a tree. To flood messages, write route: flood.`];
+  return [
+    `${sleepingMembers}${nodes === undefined ? "" : ` of ${nodes}`} nodes subscribe to other nodes but sleep through floods: write ${wake}audience: sink.`,
+  ];
 }

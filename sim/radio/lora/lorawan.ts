@@ -2,7 +2,7 @@
 import type { Values } from "../../../models/base/parameters.ts";
 import type { NetworkServer } from "../radio-model.ts";
 import { LORAWAN_DBM } from "./config.ts";
-import { type Preset, type PresetName, presetsByRegion } from "./presets.ts";
+import { findPreset, type Preset, type PresetName, presetsByRegion } from "./presets.ts";
 import { findBand, type RegionName, regions } from "./regions.ts";
 import type { parameters } from "./settings.ts";
 import type { LoraSpec } from "./spec.ts";
@@ -44,28 +44,41 @@ export function payloadsByFactor(region: RegionName, bandwidthHz: number): Reado
   );
 }
 
-/** Converts mesh settings to LoRaWAN with ADR. Region, receivers and transmit power are kept, the last up to the legal limit. */
-export function toLorawanSettings(settings: Settings): Settings {
+/** The region's data rate with this spreading factor, preferably at this bandwidth. */
+function findDataRate(region: RegionName, { spreadingFactor, bandwidth }: Settings): PresetName | undefined {
+  const presets = Object.entries(presetsByRegion[region]) as [PresetName, Preset][];
+  const rates = presets.filter(([name, preset]) => isLorawan(name) && preset.spreadingFactor === spreadingFactor);
+  return (rates.find(([, { bandwidthHz }]) => bandwidthHz === bandwidth) ?? rates.at(0))?.[0];
+}
+
+/**
+ * Converts mesh settings to LoRaWAN: at the data rate of `spreadingFactor` if the region has one, otherwise with ADR. Region, receivers and
+ * transmit power are kept, the last up to the legal limit.
+ */
+export function toLorawanSettings(settings: Settings & { readonly isFactorForMeshOnly?: boolean }): Settings {
   const name = settings.region === "none" ? "eu868" : settings.region;
   const { bandwidthHz } = presetsByRegion[name].DR0;
   const allowedDbm =
     settings.region === "none"
       ? Number.POSITIVE_INFINITY
       : findBand(regions[name], regions[name].lorawanHz[0], bandwidthHz)!.maxDbm;
+  const fixed = settings.isFactorForMeshOnly === true ? undefined : findDataRate(name, settings);
+  const preset = fixed ?? FASTEST[name];
+  const rate = findPreset(name, preset)!;
   return {
     ...settings,
-    preset: FASTEST[name],
-    adaptive: true,
+    preset,
+    adaptive: fixed === undefined || settings.adaptive,
     retries: 0,
     txPower: Math.min(settings.txPower ?? LORAWAN_DBM, allowedDbm),
-    spreadingFactor: undefined,
-    bandwidth: undefined,
-    codingRate: undefined,
-    preamble: undefined,
+    spreadingFactor: rate.spreadingFactor,
+    bandwidth: rate.bandwidthHz,
+    codingRate: rate.codingRate,
+    preamble: rate.preambleSymbols,
     frequency: undefined,
-    access: undefined,
-    overLimit: undefined,
-    listening: undefined,
-    dutyCycle: settings.dutyCycle === "none" ? "none" : undefined,
+    access: "aloha",
+    overLimit: "wait",
+    listening: "windows",
+    dutyCycle: settings.dutyCycle === "none" ? "none" : "allowance",
   };
 }

@@ -82,7 +82,8 @@ function buildSpec(radio: Settings, config: LoraConfig, site: RadioSite): LoraSp
   const { modulation } = config;
   const isLorawan = config.network === "lorawan";
   const payloads = payloadsByFactor(radio.region === "none" ? "eu868" : radio.region, modulation.bandwidthHz);
-  const slowest = isLorawan && radio.adaptive ? Math.max(...payloads.keys()) : modulation.spreadingFactor;
+  const slowest =
+    isLorawan && radio.adaptive ? Math.max(modulation.spreadingFactor, ...payloads.keys()) : modulation.spreadingFactor;
   const lockThresholdDb = demodulationThresholdDb(slowest) - DEMODULATION_WIDTH_DB;
   const noiseDbm = noiseFloorDbm(modulation.bandwidthHz, radio.noiseFigure);
   const transmitPowerDbm = radio.txPower ?? defaultPowerDbm(config, site.boards);

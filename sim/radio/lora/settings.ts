@@ -38,7 +38,7 @@ export const parameters = describe({
   },
   spreadingFactor: {
     type: "integer",
-    doc: "spreading factor (bits per symbol); default: the preset's",
+    doc: "spreading factor (bits per symbol); in LoRaWAN it fixes the data rate, or with adaptive the fastest one; default: the preset's",
     optional: true,
     minimum: SPREADING_FACTORS.least,
     maximum: SPREADING_FACTORS.most,
@@ -52,7 +52,7 @@ export const parameters = describe({
   },
   codingRate: {
     type: "integer",
-    doc: "coding rate denominator: 5 means 4/5; default: the preset's",
+    doc: "coding rate denominator: 5 means 4/5. It changes airtime, not sensitivity; default: the preset's",
     optional: true,
     minimum: 5,
     maximum: 8,

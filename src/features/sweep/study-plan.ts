@@ -12,11 +12,13 @@ import {
 import { build } from "../../run/setup/build.ts";
 import { nodeNameSettings } from "../../run/setup/node-names.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
+import { unusedSettingWarnings } from "../../run/setup/unused-settings.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { problemAt } from "../../scenario/problem.ts";
+import type { Scenario } from "../../scenario/resolved.ts";
 import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
-import { countCells, enumerateCells } from "../../scenario/sweep/cells.ts";
-import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
+import { countCells, enumerateCells, sampleCells } from "../../scenario/sweep/cells.ts";
+import { type LoadedSweep, loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import type { SweepDefinition } from "../../scenario/sweep/read-sweep.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import type { RunnablePlan } from "../../study/runner.ts";
@@ -88,6 +90,7 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const hashes = files.map(({ sha256 }) => sha256);
   const fingerprintInputs: unknown[] = [scenario.sha256, scenario.readable, axes, except, hashes];
   if (flip !== undefined) fingerprintInputs.push(flip.planned);
+  let settingWarnings: readonly string[] | undefined;
   return {
     request,
     opened,
@@ -98,7 +101,9 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
     files: inputFiles,
     fingerprint: createHash("sha256").update(JSON.stringify(fingerprintInputs)).digest("hex"),
     header(seeds, code, metadata) {
-      return buildStudyHeader(this, seeds, code, metadata);
+      settingWarnings ??= findSettingWarnings(study);
+      const header = buildStudyHeader(this, seeds, code, metadata);
+      return settingWarnings.length === 0 ? header : { ...header, settingWarnings };
     },
     *cells() {
       for (const [step, { changes, listed }] of (flip?.steps ?? [{ changes: {}, listed: {} }]).entries()) {
@@ -115,6 +120,19 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
     },
   };
 }
+
+/** Warns of the written settings that have no effect with any swept value. */
+function findSettingWarnings({ axes, except, scenario }: LoadedSweep): readonly string[] {
+  const scenarios: Scenario[] = [];
+  for (const { parameters } of sampleCells(axes, except)) {
+    const loaded = scenario(parameters);
+    if (loaded.ok && scenarios.push(loaded.scenario) === MAX_CELLS_FOR_WARNINGS) break;
+  }
+  return unusedSettingWarnings(scenarios);
+}
+
+/** More than the values of all but long numeric ranges, and loaded in a fraction of a second. Our choice. */
+const MAX_CELLS_FOR_WARNINGS = 200;
 
 /** Further values are checked only when simulated, so that large sweeps start promptly. Our choice. */
 const MAX_CHECKED_VALUES = 50;

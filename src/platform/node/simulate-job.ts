@@ -4,6 +4,7 @@ import { MS_PER_S } from "../../../models/base/units.ts";
 import { idleListeningWarnings } from "../../run/metrics/idle-listening-warning.ts";
 import { runStepwise } from "../../run/run.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
+import { unusedSettingWarnings } from "../../run/setup/unused-settings.ts";
 import { BoundedCache } from "../../scenario/bounded-cache.ts";
 import { findCustomKindUses } from "../../scenario/custom-modules.ts";
 import { ScenarioLoader } from "../../scenario/load.ts";
@@ -64,9 +65,10 @@ export function* simulateJobStepwise(
       return { arm: id, seed: job.seed, tookS, digest, metrics, notes, readsTruth, ...(alarms && { alarms }) };
     });
     const { nodes, durationS, warmupS, assumptions } = result;
-    // The study derives idle-listening warnings from all its results instead.
+    // The study derives these warnings from all its results and cells instead.
     const idle = idleListeningWarnings([Object.values(result.protocols).map(({ metrics }) => metrics)]);
-    const warnings = result.warnings.filter((one) => !idle.includes(one));
+    const derived = [...idle, ...unusedSettingWarnings([opened.scenario])];
+    const warnings = result.warnings.filter((one) => !derived.includes(one));
     const diagnoses = arms.flatMap(({ protocol }, i) =>
       (result.protocols[names[i]!]!.diagnoses ?? []).map(({ kind, text }) => ({ protocol, kind, text })),
     );

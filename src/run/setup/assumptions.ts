@@ -19,11 +19,13 @@ export const TIE_SHUFFLE_NOTE =
  */
 export function describeAssumptions(
   { medium, nodes, tieShuffle, security, routing }: WorldSpec,
-  protocols: readonly Pick<Protocol, "drivesRadio">[],
+  protocols: readonly Pick<Protocol, "drivesRadio" | "usesLorawan">[],
 ): string[] {
   const usesNetwork = protocols.some(({ drivesRadio }) => drivesRadio !== true);
   const hasGateway = nodes.some(({ isGateway }) => isGateway);
-  const network = createMedium(medium);
+  const server = protocols.every(({ usesLorawan }) => usesLorawan) ? findRadio(medium.kind)?.server : undefined;
+  // A radio's server always returns one of that radio's media.
+  const network = createMedium((server?.mediumOf(medium) ?? medium) as WorldSpec["medium"]);
   return [
     ...(tieShuffle === undefined
       ? []

@@ -6,8 +6,10 @@ import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { FileTexts } from "./file-texts.ts";
 import { mixedNetworkWarnings } from "./lorawan-checks.ts";
+import { withAdrFallback } from "./lorawan-fallback.ts";
 import { orFasterPreset } from "./message-fit.ts";
 import { type BuiltProtocol, buildProtocol } from "./protocol.ts";
+import { unusedSettingWarnings } from "./unused-settings.ts";
 import { type BuiltWorld, buildWorld } from "./world.ts";
 
 /** A scenario's network and protocols; `warnings` covers both. */
@@ -25,6 +27,11 @@ export interface BuiltScenario extends BuiltWorld {
  * @throws SetupError for inconsistent settings
  */
 export function build(scenario: Scenario, text: FileTexts, dataSeed?: string): BuiltScenario {
+  const built = withAdrFallback(scenario, (one) => buildExactly(one, text, dataSeed));
+  return { ...built, warnings: [...unusedSettingWarnings([scenario]), ...built.warnings] };
+}
+
+function buildExactly(scenario: Scenario, text: FileTexts, dataSeed: string | undefined): BuiltScenario {
   const { settings } = scenario;
   const world = buildWorld(scenario, text, dataSeed);
   const protocols = Object.keys(settings.protocols).map((name) => buildProtocol(world, name, settings));

@@ -8,12 +8,10 @@ import { buildRowsFromLinks } from "../../../sim/net/air/power-rows.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { createMedium, findRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
 import type { RadioSite } from "../../../sim/radio/radio-site.ts";
-import { changedLinkSettings } from "../../scenario/describe-topology.ts";
 import {
   buildGraph,
   buildLinkLoss,
   checkConnected,
-  type LinkChoice,
   type LinkNetworkOptions,
   type NetworkPlan,
 } from "./link-network.ts";
@@ -74,7 +72,7 @@ export function buildRadioTopology(options: RadioTopologyOptions): NetworkPlan {
   const plan = planSite(options, { vertices, positions, loss, unreachable: TOPOLOGY_ADVICE, rowsOfSite });
   return {
     ...plan,
-    warnings: [...plan.warnings, ...sleepingRelayWarnings(plan), ...unusedLinkWarnings(topology.link, radio)],
+    warnings: [...plan.warnings, ...sleepingRelayWarnings(plan)],
     assumptions: [...powers.assumptions, ONLY_LOSS, ...assumptions],
   };
 }
@@ -109,16 +107,6 @@ function sleepingRelayWarnings({ medium: spec, vertices }: NetworkPlan): string[
   if (cutOff.length === 0) return [];
   return [
     `${cutOff.length} of ${sensing.length} nodes have only neighbours that sleep and do not relay, so their messages are lost: give them an edge to a gateway, or keep receivers on.`,
-  ];
-}
-
-/** Warns of link settings that the radio overrides. An explicit default cannot be distinguished from an omitted setting. */
-function unusedLinkWarnings(link: LinkChoice, radio: RadioChoice): string[] {
-  const unused = link.kind === "switched" ? ["kind: switched"] : changedLinkSettings(link);
-  if (unused.length === 0) return [];
-  const paths = unused.map((key) => `topology.link.${key}`).join(", ");
-  return [
-    `Ignored with radio ${radio.kind}: ${paths}. The radio determines timing, headers, retries and queues (resonance list ${radio.kind}); of topology.link only loss applies.`,
   ];
 }
 

@@ -14,6 +14,8 @@ import type { SweepStore } from "./sweep-store.ts";
 /** A study's metadata, without its results. */
 export type StudyHeader = Omit<Study, "arms" | "failures" | "flip"> & {
   readonly flip?: PlannedFlip;
+  /** Warnings about written settings that have no effect in any cell. */
+  readonly settingWarnings?: readonly string[];
   /** Seeds run by each eliminated arm, by arm id. */
   readonly dropped?: EliminatedArms;
 };

@@ -71,7 +71,8 @@ describe("a transmit power", () => {
     expect(() => power(above)).toThrow(
       `radio.txPower: found ${above} dBm, expected at most ${most} dBm, the highest transmit power of the board ${board}`,
     );
-    expect(power(most).warnings).toEqual([]);
+    // Ideal links draw no transmit current.
+    expect(power(most).warnings).toEqual([expect.stringMatching(/^radio\.txPower /)]);
   });
 });
 

@@ -98,7 +98,7 @@ protocols: ${protocols}
     expect(() => runText(scenario("[60 Hz, 80 Hz]", two))).toThrow(/^encoder\.range: found the range 60 … 80 Hz/);
     const own = `{ send-all: , r: { kind: resonance, threshold: 0.1, encoder: { kind: level-hdc, range: [1 Hz, 2 Hz] } } }`;
     expect(() => runText(scenario("[60 Hz, 80 Hz]", own))).toThrow(/^protocols\.r\.encoder\.range: found/);
-    expect(runText(scenario("[60 Hz, 80 Hz]", "{ send-all: }")).warnings).toEqual([]);
+    expect(runText(scenario("[60 Hz, 80 Hz]", "{ send-all: }")).warnings).toEqual([expect.stringMatching(/^encoder /)]);
     expect(runText(scenario("[20 Hz, 80 Hz]", two)).warnings).toEqual([]);
   });
 });

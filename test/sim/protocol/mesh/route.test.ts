@@ -45,7 +45,7 @@ describe("the way messages take where a scenario leaves it open", () => {
   it("makes settings of a flood idle along a tree, which is said", () => {
     const said = (audience: string) =>
       digestsOf("resonance", "threshold: 0.2, forward: { kind: counter }", audience).warnings.join("\n");
-    expect(said("sink")).toContain("open: forward: counter has no effect on a tree. To flood messages, write");
-    expect(said("all")).not.toContain("changes nothing");
+    expect(said("sink")).toContain("protocols.open.forward");
+    expect(said("all")).not.toContain("protocols.open.forward");
   });
 });

@@ -1,0 +1,210 @@
+/** Rules that say which settings have no effect beside which others. */
+
+import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
+import { TREE_HOPS_MAX } from "../../../sim/protocol/mesh/tree-route.ts";
+import { resonanceProtocols } from "../../../sim/protocol/resonance/catalogue.ts";
+import { isLorawan, toLorawanSettings } from "../../../sim/radio/lora/lorawan.ts";
+import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import type { Settings } from "../../scenario/resolved.ts";
+
+/** A setting that cannot affect the run. */
+export interface InactiveSetting {
+  /** Dotted, from the scenario root. */
+  readonly path: string;
+  /** The cause and, where there is one, the remedy. */
+  readonly reason: string;
+}
+
+/** A protocol's settings, of any kind. */
+interface Entry {
+  readonly kind: string;
+  readonly report?: { readonly kind: string; readonly heartbeat?: unknown };
+  readonly forward?: { readonly kind: string };
+  readonly [name: string]: unknown;
+}
+
+type Rule = readonly [applies: boolean, paths: readonly string[], reason: string];
+
+/** Lists the settings that these settings make inactive, whether or not the scenario has them. */
+export function findInactiveSettings(settings: Settings): InactiveSetting[] {
+  const entries = Object.entries(settings.protocols) as [string, Entry][];
+  const protocols = entries.map(([, entry]) => entry);
+  const apply = (prefix: string, rules: readonly Rule[]) =>
+    rules.flatMap(([applies, paths, reason]) =>
+      applies ? paths.map((path) => ({ path: prefix + path, reason })) : [],
+    );
+  return [
+    ...apply("", sharedRules(settings, protocols)),
+    ...apply("", topologyRules(settings)),
+    ...apply("radio.", radioRules(settings, protocols)),
+    ...entries.flatMap(([name, entry]) => apply(`protocols.${name}.`, protocolRules(entry, settings))),
+  ];
+}
+
+// A user's protocol is assumed to use every shared setting.
+
+const isCustom = ({ kind }: Entry) =>
+  !Object.hasOwn(baselineProtocols, kind) && !Object.hasOwn(resonanceProtocols, kind);
+const isMqtt = ({ kind }: Entry) => kind === "mqtt" || kind === "mqtt-deadband";
+const isMeshFirmware = ({ kind }: Entry) => ["meshtastic", "meshcore", "bluetooth-mesh"].includes(kind);
+const isFilteredByMeaning = ({ kind }: Entry) => kind.startsWith("resonance");
+const usesLorawan = (one: Entry, { radio }: Settings) =>
+  one.kind === "lorawan" || (isMqtt(one) && radio.kind === "lora");
+const drivesRadio = (one: Entry, settings: Settings) => isMeshFirmware(one) || usesLorawan(one, settings);
+const encodes = (one: Entry) =>
+  isCustom(one) || isFilteredByMeaning(one) || one.kind === "asking" || one.report?.kind === "semantic";
+const reportsChanges = (one: Entry) =>
+  isCustom(one) || isFilteredByMeaning(one) || one.kind === "prediction" || one.delta !== undefined;
+const hasOwnHeartbeat = ({ heartbeat, report }: Entry) =>
+  report?.kind === "clock" || (heartbeat ?? report?.heartbeat) !== undefined;
+
+function sharedRules(settings: Settings, protocols: readonly Entry[]): Rule[] {
+  const { radio, nodes, security, routing } = settings;
+  const bypassesIp = findRadio(radio.kind)?.isDrivable === true && protocols.every((one) => drivesRadio(one, settings));
+  return [
+    [
+      !protocols.some((one) => encodes(one) && one.encoder === undefined),
+      ["encoder"],
+      "no protocol encodes its samples with it",
+    ],
+    [
+      !protocols.some((one) => isCustom(one) || (isMqtt(one) && radio.kind !== "lora")),
+      ["nodes.segmentSize"],
+      "no protocol uses TCP over 6LoWPAN",
+    ],
+    [bypassesIp && security !== "none", ["security"], "these protocols always use their own encryption"],
+    [bypassesIp && routing === "rpl", ["routing"], "these protocols do not use IP routes"],
+    [routing === "rpl" && nodes.gateways === 0, ["routing"], "RPL needs a gateway as its root (nodes.gateways)"],
+    [
+      !protocols.some(reportsChanges),
+      ["reporting.apart"],
+      "these protocols send every sample, or keep the timing of their firmware",
+    ],
+    [protocols.every(hasOwnHeartbeat), ["reporting.silence"], "each protocol has its own heartbeat or report interval"],
+  ];
+}
+
+function topologyRules({ topology, radio, nodes }: Settings): Rule[] {
+  if (topology === undefined) return [];
+  const { link, kind, medium } = topology;
+  const hasRadio = radio.kind !== "link";
+  const linkKeys = Object.keys(link).filter((key) => (key === "kind" ? link.kind === "switched" : key !== "loss"));
+  return [
+    [
+      hasRadio,
+      linkKeys.map((key) => `topology.link.${key}`),
+      `the radio determines timing, headers, retries and queues (resonance list ${radio.kind}); of a link, only the loss applies`,
+    ],
+    [hasRadio && medium !== "broadcast", ["topology.medium"], "every neighbour hears a radio's transmission"],
+    [
+      hasRadio && kind !== "file",
+      ["radio.sensitivity", "radio.noiseFigure"],
+      "the edges of a topology determine who hears whom; use nodes.placement to model range",
+    ],
+    [kind === "file", ["topology.gateway"], "the file determines the gateways' links"],
+    [nodes.gateways === 0, ["topology.gateway"], "there is no gateway (nodes.gateways)"],
+    [
+      !hasRadio && (link.kind !== "lossy" || link.bitRate === "unlimited"),
+      ["radio.txPower"],
+      "transmit current depends on it only over lossy links with a bit rate",
+    ],
+  ];
+}
+
+function radioRules(settings: Settings, protocols: readonly Entry[]): Rule[] {
+  const { radio } = settings;
+  const areAllDriving = protocols.every((one) => drivesRadio(one, settings));
+  switch (radio.kind) {
+    case "ieee802154":
+      return (["listening", "leaves"] as const).map((role) => {
+        const mode = radio[role];
+        return [mode?.kind === "lpl" && mode.phase !== "locked", [`${role}.spread`], "it applies with phase: locked"];
+      });
+    case "ble":
+      return [[areAllDriving, ["events", "interval"], "Bluetooth mesh repeats messages by its own rules"]];
+    case "wifi": {
+      const isOnlyEspNow = settings.routing === "known" && protocols.every((one) => !isCustom(one) && "forward" in one);
+      const isOnlyIp =
+        settings.routing === "known" && protocols.every((one) => isMqtt(one) || ["mqtt-sn", "coap"].includes(one.kind));
+      return [
+        [radio.sleep !== "light", ["beacons"], "it applies with radio.sleep: light"],
+        [radio.sleep !== "deep", ["boot"], "it applies with radio.sleep: deep"],
+        [settings.security !== "tls", ["tlsHandshake"], "it applies with security: tls"],
+        [radio.sleep === "off", ["linger"], "devices never sleep (radio.sleep: off)"],
+        [isOnlyEspNow, ["address", "joinTimeout"], "these protocols use ESP-NOW, which needs no association"],
+        [isOnlyIp, ["retries"], "it applies to ESP-NOW, and these protocols use IP"],
+      ];
+    }
+    case "lora": {
+      const isMesh = !isLorawan(radio.preset);
+      const lorawanCount = protocols.filter((one) => usesLorawan(one, settings)).length;
+      const replaced = Object.entries(toLorawanSettings(radio)).flatMap(([key, value]) =>
+        value === radio[key as keyof typeof radio] ? [] : [key],
+      );
+      return [
+        [
+          isMesh && lorawanCount === protocols.length,
+          replaced,
+          "without a LoRaWAN data rate as radio.preset (DR0 to DR5), LoRaWAN uses the region's own values",
+        ],
+        [
+          isMesh && lorawanCount === 0 && radio.adaptive,
+          ["adaptive"],
+          "a mesh has one data rate; ADR needs a LoRaWAN preset",
+        ],
+        [areAllDriving && radio.retries > 0, ["retries"], "these protocols have their own acknowledgements"],
+        [radio.region === "none" && radio.dutyCycle !== "none", ["dutyCycle"], "there is no duty-cycle limit"],
+        [radio.region === "none" || radio.dutyCycle === "none", ["overLimit"], "there is no duty-cycle limit"],
+      ];
+    }
+    default:
+      return [];
+  }
+}
+
+/** The MQTT settings that have a counterpart in LoRaWAN. */
+const MQTT_OVER_LORAWAN = ["kind", "qos", "will", "batch", "unit", "decimals", "only", "delta", "accelerator"];
+
+function protocolRules(entry: Entry, settings: Settings): Rule[] {
+  if (isCustom(entry)) return [];
+  const { radio, audience, sensor, nodes } = settings;
+  const { forward, route = audience.who === "sink" ? "tree" : "flood" } = entry;
+  return [
+    [!encodes(entry), ["encoder"], "this protocol does not encode its samples"],
+    [
+      forward !== undefined && route === "tree",
+      ["ttl", "forward", "jitter"],
+      `a tree route forwards at once, over up to ${TREE_HOPS_MAX} hops; to flood messages, write route: flood`,
+    ],
+    [forward?.kind === "counter", ["jitter"], "forward.backoff replaces it"],
+    [
+      isMqtt(entry) && usesLorawan(entry, settings),
+      Object.keys(entry).filter((key) => !MQTT_OVER_LORAWAN.includes(key) && entry[key] !== "code"),
+      "on LoRa, nodes send bare values over LoRaWAN, and MQTT starts at the network server",
+    ],
+    [entry.joins === false, ["deviceStack"], "devices never join (joins: false)"],
+    [
+      isMqtt(entry) &&
+        (entry.connection ??
+          (radio.kind === "wifi" && radio.sleep === "deep" && nodes.mains === undefined ? "brief" : "kept")) ===
+          "brief",
+      ["keepAlive"],
+      "each message has its own connection (connection: brief, the default in Wi-Fi deep sleep)",
+    ],
+    [
+      entry.qos === -1 && audience.who === "sink",
+      ["sleep", "keepAlive", "retryAfter", "retries", "reconnectMin", "reconnectMax"],
+      "with qos: -1, publishers never connect",
+    ],
+    [
+      entry.payload === "float" && sensor.kind !== "quantities",
+      ["unit", "decimals"],
+      "payload: float is a bare 4-byte value",
+    ],
+    [
+      entry.retransmit === false && entry.transport === "udp",
+      ["answerAfter", "retryAfter", "attempts"],
+      "nothing is retransmitted (retransmit: false)",
+    ],
+  ];
+}

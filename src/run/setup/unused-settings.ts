@@ -1,0 +1,51 @@
+/** Finds the settings that a user wrote and that have no effect. It builds nothing, so a sweep can check many cells. */
+
+import { SettingsDecoder, settingDefault } from "../../scenario/decode.ts";
+import { scenarioDescription } from "../../scenario/description.ts";
+import { encodeSetting } from "../../scenario/encode.ts";
+import type { Scenario } from "../../scenario/resolved.ts";
+import { isSettings } from "../../scenario/shape.ts";
+import { findSetting } from "./find-setting.ts";
+import { findInactiveSettings, type InactiveSetting } from "./inactive-settings.ts";
+
+/** Lists the written settings that have no effect in any of the scenarios: those of a run, or the cells of a sweep. */
+export function findUnusedSettings(scenarios: readonly Scenario[]): InactiveSetting[] {
+  const inactive = scenarios.map(({ settings }) => findInactiveSettings(settings));
+  const written = inactive.flatMap((found, i) => found.filter(({ path }) => isWritten(scenarios[i], path.split("."))));
+  return [...Map.groupBy(written, ({ path }) => path)].flatMap(([path, [first]]) => {
+    const isActive = ({ readable }: Scenario, i: number) =>
+      valueAt(readable, path.split(".")) !== undefined && !inactive[i].some((one) => one.path === path);
+    return scenarios.some(isActive) ? [] : [first];
+  });
+}
+
+/** Formats {@link findUnusedSettings} as one warning per cause. */
+export function unusedSettingWarnings(scenarios: readonly Scenario[]): string[] {
+  return Array.from(
+    Map.groupBy(findUnusedSettings(scenarios), ({ reason }) => reason),
+    ([reason, group]) =>
+      `${group.map(({ path }) => path).join(", ")} ${group.length === 1 ? "has" : "have"} no effect: ${reason}.`,
+  );
+}
+
+/** Resolved scenarios (`resolved.yaml`, checkpoints, `--only`) list every default, so in a complete mapping only changed values count. */
+function isWritten({ written, readable, sensorUnit }: Scenario, path: readonly string[]): boolean {
+  const [owner, resolved] = [written, readable].map((root) => valueAt(root, path.slice(0, -1)));
+  const key = path.at(-1)!;
+  if (!isSettings(owner)) return key === "kind" && owner !== undefined;
+  if (owner[key] === undefined || !isSettings(resolved)) return false;
+  if (Object.keys(resolved).some((name) => owner[name] === undefined)) return true;
+  const { settings, protocol } = scenarioDescription;
+  const found =
+    path[0] === "protocols"
+      ? findSetting(path.slice(1), { [path[1]]: protocol }, readable.protocols)
+      : findSetting(path, settings, readable);
+  const usual = found && settingDefault(found.parameter);
+  if (found === undefined || usual === undefined) return true;
+  const normalised = encodeSetting(found.parameter, new SettingsDecoder().decode(found.parameter, usual), sensorUnit);
+  return JSON.stringify(normalised) !== JSON.stringify(found.value);
+}
+
+function valueAt(root: unknown, path: readonly string[]): unknown {
+  return path.reduce((at, key) => (isSettings(at) ? at[key] : undefined), root);
+}

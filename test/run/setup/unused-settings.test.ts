@@ -1,0 +1,140 @@
+import { describe, expect, it } from "vitest";
+import { planStudyFromText } from "../../../src/features/sweep/study-plan.ts";
+import { simulateJob } from "../../../src/platform/node/simulate-job.ts";
+import { build } from "../../../src/run/setup/build.ts";
+import { findUnusedSettings } from "../../../src/run/setup/unused-settings.ts";
+import { withStudyWarnings } from "../../../src/study/warnings.ts";
+import { runText, scenarioOf } from "../../support/scenarios.ts";
+
+const TEXT = `
+title: three sensors
+duration: 1 min
+nodes: { count: 3, placement: { kind: line, spacing: 10 m } }
+sensor: { kind: vibration, every: 5 s }
+protocols: { p: { kind: send-all } }
+`;
+const TOPOLOGY = ["nodes.placement=", "topology=line"];
+const ENCODER = "encoder={ kind: level-hdc, range: [0 Hz, 200 Hz] }";
+
+const unused = (set: readonly string[], text = TEXT) =>
+  findUnusedSettings([scenarioOf(text, set)]).map(({ path }) => path);
+const outcome = (set: readonly string[]) => {
+  const { digest, metrics } = runText(TEXT, set).protocols.p;
+  return { digest, metrics };
+};
+
+describe("a written setting", () => {
+  // The setting, settings that make it inactive, and further ones under which it applies.
+  it.each<[string, string[], string[]]>([
+    ["protocols.p.ttl=1", [...TOPOLOGY, "topology.gateway=first"], ["protocols.p.route=flood"]],
+    ["protocols.p.jitter=1 s", [], ["protocols.p.route=flood"]],
+    ["protocols.p.jitter=1 s", ["protocols.p.route=flood", "protocols.p.forward=counter"], ["protocols.p.forward="]],
+    ["protocols.p.topic=a/long/topic/{node}", ["protocols.p=mqtt", "radio=lora"], ["radio=ieee802154"]],
+    ["protocols.p.keepAlive=3 s", ["protocols.p=mqtt", "protocols.p.connection=brief"], ["protocols.p.connection="]],
+    [
+      "protocols.p.deviceStack=loramac-node",
+      ["radio=lora", "protocols.p={ kind: lorawan, joins: false }"],
+      ["protocols.p.joins=true"],
+    ],
+    ["topology.link.latency=1 s", [...TOPOLOGY, "radio=ieee802154"], ["radio=link"]],
+    ["radio.txPower=8 dBm", TOPOLOGY, ["topology.link=lossy"]],
+    [
+      "radio.sensitivity=-83 dBm",
+      [...TOPOLOGY, "radio=ieee802154"],
+      ["topology=", "nodes.placement={ kind: line, spacing: 10 m }", "nodes.count=8"],
+    ],
+    ["radio.listening.spread=5 ms", [], ["radio.listening.phase=locked", "protocols.p.route=flood"]],
+    ["radio.events=1", ["radio=ble", "protocols.p=bluetooth-mesh"], ["protocols.p=send-all"]],
+    [
+      "radio.beacons=1 s",
+      ["radio=wifi", "protocols.p=mqtt", "audience=all", "nodes.gateways=1", "radio.sleep=off"],
+      ["radio.sleep=light"],
+    ],
+    ["radio.address=fixed", ["radio=wifi"], ["protocols.p=mqtt"]],
+    ["protocols.p.sleep=20 s", ["protocols.p={ kind: mqtt-sn, qos: -1 }"], ["protocols.p.qos=0"]],
+    ["protocols.p.decimals=0", ["radio=lora", "protocols.p=lorawan"], ["protocols.p.payload=value"]],
+    ["radio.codingRate=8", ["radio={ kind: lora, spreadingFactor: 9 }", "protocols.p=lorawan"], ["radio.preset=DR3"]],
+    ["radio.adaptive=true", ["radio=lora"], ["radio.preset=DR5", "protocols.p=lorawan"]],
+    ["radio.retries=2", ["radio=lora", "protocols.p=meshtastic"], ["protocols.p=send-all"]],
+    ["radio.dutyCycle=silence", ["radio={ kind: lora, region: none, preset: LongSlow }"], ["radio.region=eu868"]],
+    ["nodes.segmentSize=20 B", [], ["protocols.p=mqtt"]],
+    ["security=link", ["radio=lora", "protocols.p=lorawan"], ["protocols.p=send-all"]],
+    ["reporting.apart=1 min", [], ["protocols.p={ kind: deadband, delta: 0 Hz }"]],
+    [
+      "reporting.silence=20 s",
+      ["protocols.p={ kind: deadband, delta: 1000 Hz, heartbeat: off }"],
+      ["protocols.p.heartbeat="],
+    ],
+  ])("is reported only where it changes nothing: %s with %s", (setting, inactive, active) => {
+    const [path] = setting.split("=");
+    expect(unused([...inactive, setting])).toEqual([path]);
+    expect(outcome([...inactive, setting])).toEqual(outcome(inactive));
+    expect(unused([...inactive, ...active, setting])).toEqual([]);
+    expect(outcome([...inactive, ...active, setting])).not.toEqual(outcome([...inactive, ...active]));
+  });
+
+  it("is reported even if it equals the default, except in a resolved scenario", () => {
+    const set = ["protocols.p.ttl=3", "protocols.p.jitter=1 s"];
+    expect(unused(set)).toEqual(["protocols.p.ttl", "protocols.p.jitter"]);
+    expect(unused([], JSON.stringify(scenarioOf(TEXT, set).readable))).toEqual(["protocols.p.jitter"]);
+  });
+
+  it("is not reported if any protocol uses it", () => {
+    expect(unused([ENCODER])).toEqual(["encoder"]);
+    expect(unused([ENCODER, "protocols.resonance="])).toEqual([]);
+  });
+
+  it("is named in the warnings before the run", () => {
+    const { warnings } = build(scenarioOf(TEXT, ["protocols.p.ttl=9"]), () => "");
+    expect(warnings).toEqual([expect.stringContaining("protocols.p.ttl")]);
+  });
+});
+
+describe("a sweep", () => {
+  const warningsOf = (...set: string[]) => {
+    const plan = planStudyFromText(TEXT, { file: "test.yaml", seed: undefined, set, seeds: 1 });
+    return withStudyWarnings({ ...plan.header(plan.seeds, "code", undefined), arms: [], failures: [] }).warnings;
+  };
+
+  it("warns of a setting that no cell uses", () => {
+    expect(warningsOf("protocols.p.ttl=3,5")).toEqual([expect.stringContaining("protocols.p.ttl")]);
+    expect(warningsOf("protocols.p.ttl=3,5", "protocols.p.route=tree,flood")).toEqual([]);
+  });
+
+  it("takes no such warning from a single cell", () => {
+    const { protocols, ...world } = scenarioOf(TEXT, ["protocols.p.ttl=9"]).readable;
+    const arms = [{ id: 1, protocol: "p", entry: JSON.stringify(protocols.p) }];
+    const [{ metadata }] = simulateJob({ world: JSON.stringify(world), arms, seed: "1", directory: ".", hashes: {} });
+    expect(metadata.warnings).toEqual([]);
+  });
+});
+
+describe("a spreading factor with LoRaWAN", () => {
+  const LORAWAN = ["nodes.count=1", "duration=1 h", "sensor.every=5 min", "radio=lora", "protocols.p=lorawan"];
+
+  it.each([
+    ["eu868", 12, "DR0"],
+    ["eu868", 9, "DR3"],
+    ["us915", 10, "DR0"],
+  ])("gives the data rate that has it: %s, %d, %s", (region, factor, preset) => {
+    const set = [...LORAWAN, `radio.region=${region}`];
+    const fixed = runText(TEXT, [...set, `radio.spreadingFactor=${factor}`]);
+    const expected = runText(TEXT, [...set, `radio.preset=${preset}`]);
+    expect(fixed.protocols.p.metrics).toEqual(expected.protocols.p.metrics);
+    expect(fixed.warnings).toEqual(expected.warnings);
+    expect(fixed.assumptions).toEqual(expected.assumptions);
+  });
+
+  it.each([
+    ["the region lacks it", ["radio.region=us915", "radio.spreadingFactor=12"]],
+    ["a reading does not fit", ["radio.spreadingFactor=12", "protocols.p.payload=json"]],
+    [
+      "it reaches no gateway",
+      ["radio.spreadingFactor=7", "nodes.placement.spacing=1000 m", "channel.pathLoss.exponent=3.7"],
+    ],
+  ])("gives way to ADR with a warning if %s", (_, set) => {
+    const { warnings, protocols } = runText(TEXT, [...LORAWAN, ...set]);
+    expect(warnings.filter((one) => one.startsWith("radio.spreadingFactor"))).toHaveLength(1);
+    expect(protocols.p.metrics.deliveries).toBeGreaterThan(0);
+  });
+});

@@ -21,7 +21,14 @@ import type { Board } from "./board.ts";
  */
 const transmitA = [
   [-40, 3.83e-3],
+  // The other levels: the radio's own current (product specification 1.11, 6.20.15.2) plus the 1.6 mA that the chip adds at 0 and +8 dBm.
+  // −8 dBm is left out, since it is listed as drawing more than −4 dBm.
+  [-20, 4.3e-3],
+  [-16, 4.4e-3],
+  [-12, 4.6e-3],
+  [-4, 4.7e-3],
   [0, 6.4e-3],
+  [4, 11.2e-3],
   [8, 16.4e-3],
 ] as const;
 const crystal = { crystalStartUs: 300, crystalA: 646e-6, rampUpUs: 40 };

@@ -103,6 +103,8 @@ describe("files", () => {
     ...code.filter((path) => path.endsWith(".d.ts")), // the compiler finds these by itself
     ...code.filter((path) => path.startsWith("scenarios/own/")), // `resonance new` copies these
     "test/answers/check.ts",
+    "test/planted-bugs/main.ts",
+    "test/planted-bugs/plant.ts",
     "test/determinism/run.ts",
     "test/determinism/digests-of.ts",
     "test/page/animation/moving-picture.ts",

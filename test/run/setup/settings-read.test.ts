@@ -125,7 +125,7 @@ const SCENARIOS: readonly string[][] = [
   ...[
     ["lora", "meshtastic, background: { position: 1 h, deviceMetrics: 1 h }"],
     ["lora", "meshcore"],
-    ["ble", "bluetooth-mesh, processing: 1 ms"],
+    ["ble", "bluetooth-mesh, processing: 1 ms, buffers: 8"],
   ].flatMap(([radio, kind]) =>
     each(
       "protocols.p.report",

@@ -65,7 +65,7 @@ export interface ProtocolResult {
   readonly firstBattery?: FirstBattery;
   /** The first violation of each invariant; omitted unless checked. */
   readonly violations?: readonly Violation[];
-  /** Silent nodes, and defaults or limits that decide the result; each is also a warning. Omitted if there are none. */
+  /** Silent nodes, and defaults or limits that decide the result, as in the warnings. Omitted if there are none. */
   readonly diagnoses?: readonly Diagnosis[];
   /** Notes on what the settings mean here ("θ = 0.35 is 21 Hz here"). */
   readonly notes: readonly string[];

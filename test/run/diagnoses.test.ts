@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { PREDICTED_CAUSES } from "../../src/run/diagnoses/diagnosis.ts";
 import { build } from "../../src/run/setup/build.ts";
 import { SetupError } from "../../src/run/setup/setup-error.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
@@ -20,11 +21,11 @@ const placed = (metres: number, kind = "line") => `nodes.placement={ kind: ${kin
 const built = (set: readonly string[]) => build(scenarioOf(SCENE, set), () => "");
 const beforeRun = (...set: string[]) => built(set).protocols[0].diagnoses.map(({ text: _, ...data }) => data);
 
-/** Also checks that each diagnosis is a warning. */
+/** Also checks that each diagnosis is a warning, unless the set-up has warned of it for all protocols. */
 function afterRun(...set: string[]) {
   const { protocols, warnings } = runText(SCENE, set);
   return (protocols.p!.diagnoses ?? []).map(({ text, ...data }) => {
-    expect(warnings).toContain(`p: ${text}`);
+    expect(warnings.includes(`p: ${text}`)).toBe(data.kind !== "out-of-range");
     return data;
   });
 }
@@ -58,19 +59,17 @@ describe("every pair of radio and protocol", () => {
   // These two send no readings.
   const kinds = Object.keys(builtInCatalogues.protocols).filter((kind) => kind !== "por" && kind !== "inference");
 
-  it.each(kinds)("%s is refused, delivers, or is warned of before the run", (kind) => {
+  const protocols = [...kinds.map((kind) => [kind, SETTINGS[kind] ?? ""]), ["latent-stream", "dimensions: 2048"]];
+
+  it.each(protocols)("%s { %s } is refused, delivers, or is warned of before the run", (kind, settings) => {
     const outcomes = RADIOS.flatMap((radio) => {
-      const set = [
-        placed(3),
-        `radio=${radio}`,
-        protocol(kind, SETTINGS[kind]),
-        ...(kind === "asking" ? QUESTIONS : []),
-      ];
+      const set = [placed(3), `radio=${radio}`, protocol(kind, settings), ...(kind === "asking" ? QUESTIONS : [])];
       try {
         const { diagnoses = [], metrics } = runText(SCENE, set).protocols.p!;
-        // Only the set-up finds this kind.
-        const isWarned = diagnoses.some((one) => one.kind === "no-handshake");
-        return [{ radio, isWarned, isSilent: !(metrics.deliveryRatio! > 0) }];
+        const isWarned = diagnoses.some((one) => PREDICTED_CAUSES.has(one.kind));
+        // The first hour's airtime allowance lets a few messages through.
+        const few = diagnoses.some((one) => one.kind === "duty-cycle") ? 0.25 : 0;
+        return [{ radio, isWarned, isSilent: !(metrics.deliveryRatio! > few) }];
       } catch (error) {
         if (error instanceof SetupError) return [];
         throw error;

@@ -6,8 +6,10 @@ export interface ProtocolTraits {
   readonly relays?: { includes(node: string): boolean; readonly setting: string };
   /** Nodes deliver nothing before a handshake with a neighbour, in frames longer than an advertisement. */
   readonly needsHandshake?: boolean;
-  /** The load per sample on a transport that has a congestion window in reality, but none here. */
-  readonly stream?: { readonly sampleBytes: number; readonly packetBytes: number } | undefined;
+  /** The fixed load per sample, the longest packet, and whether the real transport has a congestion window. */
+  readonly stream?:
+    | { readonly sampleBytes: number; readonly packetBytes: number; readonly hasWindow: boolean }
+    | undefined;
   /** Set for Bluetooth mesh. */
   readonly zephyrMesh?: { readonly hasFriends: boolean };
   /** Whether its network server is that of The Things Network. */

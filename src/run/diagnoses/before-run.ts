@@ -28,9 +28,14 @@ export function diagnoseBeforeRun(
 ): Diagnosis[] {
   const spec = adaptWorldToProtocol(world, protocol);
   const subject = { spec, medium: createMedium(spec.medium), context, members, name, traits };
-  return [impossibleHandshake, tooManyChildren, tooManyFriends, fullReplayList, congestionWindow].flatMap((check) =>
-    check(subject),
-  );
+  return [
+    impossibleHandshake,
+    oversizedStream,
+    tooManyChildren,
+    tooManyFriends,
+    fullReplayList,
+    congestionWindow,
+  ].flatMap((check) => check(subject));
 }
 
 function impossibleHandshake({ spec, medium, context, traits }: Subject): Diagnosis[] {
@@ -46,6 +51,24 @@ function impossibleHandshake({ spec, medium, context, traits }: Subject): Diagno
   const { setting, value } = context.remedies.receiversOn;
   const reason = `sleeping nodes miss the reply to their handshake. Write ${setting}: ${value}`;
   return silent(setting, (node) => medium.sleepsUnasked?.(node) === true, reason);
+}
+
+function oversizedStream({ spec, medium, context, traits: { stream } }: Subject): Diagnosis[] {
+  if (stream === undefined || medium.carriesPackets === false) return [];
+  const nodes = spec.nodes.flatMap(({ name, isGateway }) => (isGateway ? [] : [name]));
+  const frames = context.datagramFrames?.(Math.min(stream.sampleBytes, stream.packetBytes)) ?? 1;
+  // One fragment may already be on the air.
+  if (frames > medium.queueFrames + 1) {
+    const reason = `a packet needs ${frames} fragments, and a queue holds ${medium.queueFrames}. Raise radio.queue, or send smaller states`;
+    return silenceDiagnosis({ kind: "queue-too-short", setting: "radio.queue" }, nodes, reason, "can arrive");
+  }
+  const { slow, payloadBytes } = medium;
+  if (slow === undefined || context.samplePeriodUs === undefined) return [];
+  const airtimeUs = (stream.sampleBytes / payloadBytes) * slow.airtimeUs(slow.headerBytes + payloadBytes);
+  const share = airtimeUs / context.samplePeriodUs;
+  if (share <= slow.share) return [];
+  const text = `states need ${Math.ceil(100 * share)} % of each node's time on the air, and ${100 * slow.share} % is allowed, so few or none will arrive. Send smaller states, or sample less often (sensor.every).`;
+  return [{ kind: "duty-cycle", setting: "sensor.every", nodes, text }];
 }
 
 /** The nodes that have more than `limit` children, and the largest number, from each child's parent. */
@@ -107,7 +130,7 @@ function fullReplayList({ spec, members, traits }: Subject): Diagnosis[] {
  */
 function congestionWindow({ spec, medium, context, name, traits: { stream } }: Subject): Diagnosis[] {
   const links = spec.medium;
-  if (stream === undefined || links.kind !== "links" || context.samplePeriodUs === undefined) return [];
+  if (stream?.hasWindow !== true || links.kind !== "links" || context.samplePeriodUs === undefined) return [];
   const reachability = medium.reachability();
   const routes = buildRoutes(spec.nodes, reachability);
   const roundTripS = (links.latencyUs[0] + links.latencyUs[1]) / US_PER_S + (8 * stream.packetBytes) / links.bitRate;

@@ -10,6 +10,8 @@ export type SilenceCause =
   | "hop-limit"
   | "no-route"
   | "no-handshake"
+  | "queue-too-short"
+  | "duty-cycle"
   | "lost";
 
 /** A default, or a limit of real systems, that decides a result. */
@@ -25,9 +27,16 @@ export interface Diagnosis {
   readonly text: string;
 }
 
-/** Formats diagnoses as warnings. */
+/** The causes that the set-up finds. */
+export const PREDICTED_CAUSES: ReadonlySet<string> = new Set<SilenceCause>([
+  "no-handshake",
+  "queue-too-short",
+  "duty-cycle",
+]);
+
+/** Formats diagnoses as warnings. Nodes out of range have one from the set-up, common to all protocols. */
 export function diagnosisWarnings(protocol: string, diagnoses: readonly Diagnosis[]): string[] {
-  return diagnoses.map(({ text }) => `${protocol}: ${text}`);
+  return diagnoses.filter(({ kind }) => kind !== "out-of-range").map(({ text }) => `${protocol}: ${text}`);
 }
 
 /** Diagnoses silent nodes; none if there are none. */

@@ -6,7 +6,7 @@ import type { RunRecord } from "../metrics/run-record.ts";
 import type { BuiltProtocol } from "../setup/protocol.ts";
 import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
 import type { BuiltWorld } from "../setup/world.ts";
-import { type Diagnosis, silenceDiagnosis } from "./diagnosis.ts";
+import { type Diagnosis, PREDICTED_CAUSES, silenceDiagnosis } from "./diagnosis.ts";
 
 /** Fewer messages may all be lost by chance, or still be under way. Our choice: at 50 % loss, 3 % of the nodes lose 5 in a row. */
 const LOST_MESSAGES_MIN = 5;
@@ -25,7 +25,7 @@ export function diagnoseSilentNodes(
 ): Diagnosis[] {
   const { nodes } = world.spec;
   const due = record.undeliveredCounts();
-  const predicted = new Set(one.diagnoses.flatMap(({ kind, nodes }) => (kind === "no-handshake" ? nodes : [])));
+  const predicted = new Set(one.diagnoses.flatMap(({ kind, nodes }) => (PREDICTED_CAUSES.has(kind) ? nodes : [])));
   const subscribers = [...nodes.keys()].filter((node) => built.members[node] !== NOT_A_SUBSCRIBER);
   const hasAudience = (node: number) => subscribers.some((other) => other !== node);
   let silent = [...nodes.keys()].filter(

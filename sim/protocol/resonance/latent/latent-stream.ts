@@ -236,9 +236,13 @@ export const latentStream = defineProtocol({
   diagnosticTraits: (settings) => ({
     needsHandshake: true,
     stream:
-      settings.transport === "udp" || settings.precision === "adaptive"
+      settings.precision === "adaptive"
         ? undefined
-        : { sampleBytes: planFrames(settings).stateBytes, packetBytes: settings.frame },
+        : {
+            sampleBytes: planFrames(settings).stateBytes,
+            packetBytes: settings.frame,
+            hasWindow: settings.transport !== "udp",
+          },
   }),
   signsOfLife: () => [{ everyUs: "sample", carriedBy: "messages" }],
   facts: { ...FORWARDING_COUNTERS, ...CROWDED_OUT_COUNTER, ...STREAM_COUNTERS },

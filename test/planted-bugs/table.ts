@@ -44,11 +44,19 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     ["BLE: the interval runs from an event's end", " - eventUs", ""],
   ),
   bugsIn("sim/radio/wifi/mac.ts", "sim/radio/wifi/backoff", ["Wi-Fi: the window never grows", " << doublings", ""]),
-  bugsIn("sim/net/rpl/parent-candidates.ts", "sim/net/rpl/theory", [
-    "RPL: no hysteresis",
-    "HYSTERESIS = 192",
-    "HYSTERESIS = 0",
-  ]),
+  bugsIn(
+    "sim/net/rpl/parent-candidates.ts",
+    "sim/net/rpl/theory",
+    ["RPL: no hysteresis", "HYSTERESIS = 192", "HYSTERESIS = 0"],
+    ["RPL: no hysteresis in time", "HYSTERESIS_US = 600_000_000", "HYSTERESIS_US = 0"],
+  ),
+  bugsIn(
+    "sim/net/rpl/trickle.ts",
+    "sim/net/rpl/theory",
+    ["RPL: Trickle has no jitter", "1 + this.random(node)", "1.5"],
+    ["RPL: Trickle's interval never grows", "2 * this.intervalUs[node]", "this.intervalUs[node]"],
+  ),
+  bugsIn("sim/net/rpl/rpl.ts", "sim/net/rpl/theory", ["RPL: retries are not counted", ", attempts))", "))"]),
   bugsIn(
     "sim/radio/lora/mac.ts",
     "sim/radio/lora/backoff",

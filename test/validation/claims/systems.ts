@@ -46,8 +46,8 @@ const semanticEvents: readonly System[] = [
   {
     number: 6,
     name: "Different models understand each other",
-    command: "npx resonance encoders",
-    note: "This command measures two real encoders on pairs of texts (yours with `--pairs FILE`). In simulated networks, encoders are turned copies of one. The rivals, which are to send the text itself or its number, are not measured.",
+    command: "npm run claims -- --only 18",
+    note: "This command aligns two real encoders; `resonance encoders --pairs FILE` does so on many texts of your own. In simulated networks, encoders are turned copies of one. The rivals, which are to send the text itself or its number, are not measured.",
   },
   { number: 7, name: "Gossip mesh with a hop limit", command: "npx resonance sweep scenarios/studies/gossip.yaml" },
   {

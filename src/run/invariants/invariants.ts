@@ -6,6 +6,7 @@ import { nodeCurrents, POWER_STATE, transmitCurrentA } from "../../../sim/energy
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import { faultsOfKind, isPowerFault } from "../../../sim/faults/fault.ts";
 import type { Protocol } from "../../../sim/host.ts";
+import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import { selectProcessors } from "../../../sim/node/processor.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
@@ -84,9 +85,7 @@ function formatSeconds(us: number): string {
 // whenever it is not transmitting.
 
 const RADIO_STATES = [POWER_STATE.listen, POWER_STATE.sample, POWER_STATE.transmit] as const;
-/**
- * Rounding tolerance (depletion is rounded to 1 µs): relative to battery capacity, and absolute in C. One frame draws 100 times as much.
- */
+/** Rounding tolerance: relative to battery capacity, and absolute in C. One frame draws 100 times as much. */
 const ROUNDING = 1e-10;
 const ROUNDING_C = 1e-7;
 
@@ -200,7 +199,9 @@ class EnergyChecker implements Observer {
     const drawnC = this.#drawnC(world, node, atUs);
     const lostC = battery === undefined ? world.chargeC(node, atUs) : this.#lostC(world, node, atUs);
     const differenceC = Math.abs(lostC - drawnC);
-    const roundingC = ROUNDING_C + ROUNDING * (battery?.capacityC ?? drawnC);
+    // Depletion is rounded up to 1 µs, which matters on boards that draw 100 mA.
+    const depletionC = world.ledger.largestCurrentA(node) / US_PER_S;
+    const roundingC = ROUNDING_C + ROUNDING * (battery?.capacityC ?? drawnC) + depletionC;
     if (differenceC <= roundingC + this.#activity[node].owedC) return;
     if (lostC > drawnC && differenceC <= maxStrandedC(world, node)) return;
     const [lost, drew] = [lostC, drawnC].map((chargeC) => `${Number((chargeC * 1000).toPrecision(9))} mC`);
@@ -399,7 +400,7 @@ function formatTimestamp(timestampMs: number): string {
 
 /** Deadline after a node's first message. Our choice: five times MQTT's longest reconnect delay (reconnectMax). */
 const RECOVERY_DEADLINE_US = 10 * US_PER_MIN;
-/** Added under a duty-cycle limit: retries during a fault may have spent the hour's airtime. */
+/** Added if a duty-cycle limit held frames back: retries during a fault may have spent the hour's airtime. */
 const AIRTIME_RENEWAL_US = 60 * US_PER_MIN;
 /** This many messages are unlikely to all be lost at random. Our choice. */
 const MIN_MESSAGES = 10;
@@ -418,6 +419,7 @@ class RecoveryChecker implements Observer {
   readonly #states: readonly RecoveryState[];
   /** End of the last fault, µs; `undefined` without faults or with a permanent one, which may partition the network. */
   readonly #lastFaultEndUs: number | undefined;
+  #hasDroppedFrames = false;
 
   /** @param isSubscriber whether a node is a subscriber */
   constructor({ nodes, faults = [] }: WorldSpec, isSubscriber: (node: number) => boolean, violations: Violations) {
@@ -442,6 +444,10 @@ class RecoveryChecker implements Observer {
     if (atUs >= this.#lastFaultEndUs && arrivedMs.size < MIN_MESSAGES) arrivedMs.add(timestampMs);
   }
 
+  frameOutcome(_receiver: number, _transmitter: number, _atUs: number, outcome: FrameOutcome): void {
+    if (outcome === "duty-cycle" || outcome === "queue-full") this.#hasDroppedFrames = true;
+  }
+
   /** Whether too many of a node's messages arrived for none to arrive by chance. */
   isOftenHeard(node: number): boolean {
     return this.#states[node].arrivedMs.size === MIN_MESSAGES;
@@ -450,7 +456,8 @@ class RecoveryChecker implements Observer {
   /** @param heardInControl returns those of the given nodes that are often heard without the faults */
   end({ ledger, kernel, medium }: World, heardInControl: (nodes: readonly number[]) => readonly number[]): void {
     const atUs = kernel.nowUs;
-    const deadlineUs = RECOVERY_DEADLINE_US + (medium.hourlyAirtimeUs === undefined ? 0 : AIRTIME_RENEWAL_US);
+    const isThrottled = medium.hourlyAirtimeUs !== undefined && this.#hasDroppedFrames;
+    const deadlineUs = RECOVERY_DEADLINE_US + (isThrottled ? AIRTIME_RENEWAL_US : 0);
     const silent = this.#states.flatMap(({ messages, sinceUs, arrivedMs }, node) =>
       arrivedMs.size === 0 && messages >= MIN_MESSAGES && ledger.isUp(node) && atUs - sinceUs >= deadlineUs
         ? [node]

@@ -94,6 +94,16 @@ describe("energy", () => {
     expect(found(collapsing).join()).toMatch(/^energy/);
   });
 
+  it("is not missed where depletion is rounded to a microsecond on a board that draws much", () => {
+    const { violated, metrics } = check(`duration: 2 min
+nodes: { count: 4, board: raspberry-pi-4 }
+topology: line
+battery: { kind: linear, capacity: 1.2345678 mAh }
+protocols: { send-all: }`);
+    expect(metrics.lifeDays!.projected).toBe(false);
+    expect(violated).toEqual([]);
+  });
+
   it("is missed where a node pays for a radio that is off", () => {
     const found = violationsOf(spec, talker, ({ ledger }) => ledger.book(1, POWER_STATE.listen, 1));
     expect(found.join()).toContain("energy: node-1 was up for");

@@ -52,6 +52,10 @@ export interface RadioModel<
   readonly hasChildren?: true;
   /** Settings that can reverse a close comparison. */
   readonly decisive: readonly DecisiveSetting[];
+  /** Rules for its settings that have no effect beside others, or with these protocols. Paths are relative to `radio`. */
+  inactiveSettings?(values: Settings, use: RadioUse): readonly InactiveRule[];
+  /** The settings with which its server's separate network adapts the data rate; `undefined` unless they fix that rate. */
+  withAdaptiveRate?(values: Settings): Settings | undefined;
   /** How readings reach a gateway. Default: `routes`. */
   wayToGateway?(values: Settings): UplinkMode;
   /**
@@ -90,6 +94,19 @@ export interface RadioModel<
   readonly priced?: PricedDevice;
   /** Use cases with off-the-shelf boards. If omitted, the radio is not compared with others. */
   readonly ways?: readonly RadioUseCase[];
+}
+
+/** If it applies, the settings at these paths have no effect, for this reason. */
+export type InactiveRule = readonly [applies: boolean, paths: readonly string[], reason: string];
+
+/** How a scenario's protocols use the radio. */
+export interface RadioUse {
+  readonly areAllDriving: boolean;
+  /** How many of them use the network server. */
+  readonly viaServer: "all" | "some" | "none";
+  /** Whether all traffic goes to neighbours, or all of it is routed IP. */
+  readonly traffic: "neighbours" | "ip" | "mixed";
+  readonly usesTls: boolean;
 }
 
 /** One way to send readings from an off-the-shelf board. A radio has several if protocols use it differently. */

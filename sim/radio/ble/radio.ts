@@ -182,6 +182,9 @@ export const ble = defineRadio({
   besideLeaves: (raw) => ({ scan: "relays", ...raw }),
   besideMeshes: (raw) => ({ scan: "relays", ...raw }),
   plan: planBle,
+  inactiveSettings: (_, { areAllDriving }) => [
+    [areAllDriving, ["events", "interval"], "Bluetooth mesh repeats messages by its own rules"],
+  ],
   medium: bleMedium,
   carriesStreams: false,
   isDrivable: true,

@@ -58,6 +58,11 @@ export const ieee802154 = defineRadio({
     leaves: leafSettings(leaves),
   }),
   plan: planIeee802154,
+  inactiveSettings: (radio) =>
+    (["listening", "leaves"] as const).map((role) => {
+      const mode = radio[role];
+      return [mode?.kind === "lpl" && mode.phase !== "locked", [`${role}.spread`], "it applies with phase: locked"];
+    }),
   toldProtocols: ({ listening }) => ({
     hasUnsteeredChecks: listening.some((policy) => policy.kind === "lpl" && policy.phase !== "steered"),
   }),

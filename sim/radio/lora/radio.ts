@@ -5,7 +5,7 @@ import type { Values } from "../../../models/base/parameters.ts";
 import { DEFAULT_MESH_FIRMWARE } from "../../../models/board/mesh-firmware.ts";
 import type { PhysicalLayer } from "../../net/air/physical-layer.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
-import { defineRadio } from "../radio-model.ts";
+import { defineRadio, type InactiveRule, type RadioUse } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
 import type { RateRange } from "./adaptive-data-rate.ts";
 import { airtimeUs } from "./airtime.ts";
@@ -169,6 +169,33 @@ function nodeRoles(
   };
 }
 
+function inactiveSettings(radio: Settings, { viaServer, areAllDriving }: RadioUse): InactiveRule[] {
+  const isMesh = !isLorawan(radio.preset);
+  const replaced = Object.entries(toLorawanSettings(radio)).flatMap(([key, value]) =>
+    value === radio[key as keyof Settings] ? [] : [key],
+  );
+  return [
+    [
+      isMesh && viaServer === "all",
+      replaced,
+      "unless radio.preset is a LoRaWAN data rate, such as DR3, LoRaWAN uses the region's own values",
+    ],
+    [
+      isMesh && viaServer === "none" && radio.adaptive,
+      ["adaptive"],
+      "a mesh has one data rate; ADR needs a LoRaWAN preset",
+    ],
+    [areAllDriving && radio.retries > 0, ["retries"], "these protocols have their own acknowledgements"],
+    [radio.region === "none" && radio.dutyCycle !== "none", ["dutyCycle"], "there is no duty-cycle limit"],
+    [radio.region === "none" || radio.dutyCycle === "none", ["overLimit"], "there is no duty-cycle limit"],
+  ];
+}
+
+function withAdaptiveRate(radio: Settings): Settings | undefined {
+  const adaptive = { ...radio, isFactorForMeshOnly: true };
+  return isLorawan(radio.preset) || radio.spreadingFactor === undefined ? undefined : adaptive;
+}
+
 export const lora = defineRadio({
   summary:
     "LoRa at 868 or 915 MHz (SX1262 and similar), for meshes or as LoRaWAN: positions and path loss, or a topology, determine connectivity.",
@@ -179,6 +206,8 @@ export const lora = defineRadio({
   nameOf: ({ preset }) => `LoRa ${preset}`,
   usualHz: ({ region }) => regions[region === "us915" ? "us915" : "eu868"].meshHz,
   plan: planLora,
+  inactiveSettings,
+  withAdaptiveRate,
   medium: loraMedium,
   carriesStreams: false,
   // Senders never wait for a neighbour to wake up.

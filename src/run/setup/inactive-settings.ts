@@ -3,8 +3,8 @@
 import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
 import { TREE_HOPS_MAX } from "../../../sim/protocol/mesh/tree-route.ts";
 import { resonanceProtocols } from "../../../sim/protocol/resonance/catalogue.ts";
-import { isLorawan, toLorawanSettings } from "../../../sim/radio/lora/lorawan.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import type { InactiveRule } from "../../../sim/radio/radio-model.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 
 /** A setting that cannot affect the run. */
@@ -23,13 +23,11 @@ interface Entry {
   readonly [name: string]: unknown;
 }
 
-type Rule = readonly [applies: boolean, paths: readonly string[], reason: string];
-
 /** Lists the settings that these settings make inactive, whether or not the scenario has them. */
 export function findInactiveSettings(settings: Settings): InactiveSetting[] {
   const entries = Object.entries(settings.protocols) as [string, Entry][];
   const protocols = entries.map(([, entry]) => entry);
-  const apply = (prefix: string, rules: readonly Rule[]) =>
+  const apply = (prefix: string, rules: readonly InactiveRule[]) =>
     rules.flatMap(([applies, paths, reason]) =>
       applies ? paths.map((path) => ({ path: prefix + path, reason })) : [],
     );
@@ -49,7 +47,7 @@ const isMqtt = ({ kind }: Entry) => kind === "mqtt" || kind === "mqtt-deadband";
 const isMeshFirmware = ({ kind }: Entry) => ["meshtastic", "meshcore", "bluetooth-mesh"].includes(kind);
 const isFilteredByMeaning = ({ kind }: Entry) => kind.startsWith("resonance");
 const usesLorawan = (one: Entry, { radio }: Settings) =>
-  one.kind === "lorawan" || (isMqtt(one) && radio.kind === "lora");
+  one.kind === "lorawan" || (isMqtt(one) && findRadio(radio.kind)?.server !== undefined);
 const drivesRadio = (one: Entry, settings: Settings) => isMeshFirmware(one) || usesLorawan(one, settings);
 const encodes = (one: Entry) =>
   isCustom(one) || isFilteredByMeaning(one) || one.kind === "asking" || one.report?.kind === "semantic";
@@ -58,7 +56,7 @@ const reportsChanges = (one: Entry) =>
 const hasOwnHeartbeat = ({ heartbeat, report }: Entry) =>
   report?.kind === "clock" || (heartbeat ?? report?.heartbeat) !== undefined;
 
-function sharedRules(settings: Settings, protocols: readonly Entry[]): Rule[] {
+function sharedRules(settings: Settings, protocols: readonly Entry[]): InactiveRule[] {
   const { radio, nodes, security, routing } = settings;
   const bypassesIp = findRadio(radio.kind)?.isDrivable === true && protocols.every((one) => drivesRadio(one, settings));
   return [
@@ -68,7 +66,7 @@ function sharedRules(settings: Settings, protocols: readonly Entry[]): Rule[] {
       "no protocol encodes its samples with it",
     ],
     [
-      !protocols.some((one) => isCustom(one) || (isMqtt(one) && radio.kind !== "lora")),
+      !protocols.some((one) => isCustom(one) || (isMqtt(one) && !usesLorawan(one, settings))),
       ["nodes.segmentSize"],
       "no protocol uses TCP over 6LoWPAN",
     ],
@@ -84,7 +82,7 @@ function sharedRules(settings: Settings, protocols: readonly Entry[]): Rule[] {
   ];
 }
 
-function topologyRules({ topology, radio, nodes }: Settings): Rule[] {
+function topologyRules({ topology, radio, nodes }: Settings): InactiveRule[] {
   if (topology === undefined) return [];
   const { link, kind, medium } = topology;
   const hasRadio = radio.kind !== "link";
@@ -111,61 +109,25 @@ function topologyRules({ topology, radio, nodes }: Settings): Rule[] {
   ];
 }
 
-function radioRules(settings: Settings, protocols: readonly Entry[]): Rule[] {
-  const { radio } = settings;
-  const areAllDriving = protocols.every((one) => drivesRadio(one, settings));
-  switch (radio.kind) {
-    case "ieee802154":
-      return (["listening", "leaves"] as const).map((role) => {
-        const mode = radio[role];
-        return [mode?.kind === "lpl" && mode.phase !== "locked", [`${role}.spread`], "it applies with phase: locked"];
-      });
-    case "ble":
-      return [[areAllDriving, ["events", "interval"], "Bluetooth mesh repeats messages by its own rules"]];
-    case "wifi": {
-      const isOnlyEspNow = settings.routing === "known" && protocols.every((one) => !isCustom(one) && "forward" in one);
-      const isOnlyIp =
-        settings.routing === "known" && protocols.every((one) => isMqtt(one) || ["mqtt-sn", "coap"].includes(one.kind));
-      return [
-        [radio.sleep !== "light", ["beacons"], "it applies with radio.sleep: light"],
-        [radio.sleep !== "deep", ["boot"], "it applies with radio.sleep: deep"],
-        [settings.security !== "tls", ["tlsHandshake"], "it applies with security: tls"],
-        [radio.sleep === "off", ["linger"], "devices never sleep (radio.sleep: off)"],
-        [isOnlyEspNow, ["address", "joinTimeout"], "these protocols use ESP-NOW, which needs no association"],
-        [isOnlyIp, ["retries"], "it applies to ESP-NOW, and these protocols use IP"],
-      ];
-    }
-    case "lora": {
-      const isMesh = !isLorawan(radio.preset);
-      const lorawanCount = protocols.filter((one) => usesLorawan(one, settings)).length;
-      const replaced = Object.entries(toLorawanSettings(radio)).flatMap(([key, value]) =>
-        value === radio[key as keyof typeof radio] ? [] : [key],
-      );
-      return [
-        [
-          isMesh && lorawanCount === protocols.length,
-          replaced,
-          "without a LoRaWAN data rate as radio.preset (DR0 to DR5), LoRaWAN uses the region's own values",
-        ],
-        [
-          isMesh && lorawanCount === 0 && radio.adaptive,
-          ["adaptive"],
-          "a mesh has one data rate; ADR needs a LoRaWAN preset",
-        ],
-        [areAllDriving && radio.retries > 0, ["retries"], "these protocols have their own acknowledgements"],
-        [radio.region === "none" && radio.dutyCycle !== "none", ["dutyCycle"], "there is no duty-cycle limit"],
-        [radio.region === "none" || radio.dutyCycle === "none", ["overLimit"], "there is no duty-cycle limit"],
-      ];
-    }
-    default:
-      return [];
-  }
+function radioRules(settings: Settings, protocols: readonly Entry[]): readonly InactiveRule[] {
+  const { radio, routing, security } = settings;
+  const serverUsers = protocols.filter((one) => usesLorawan(one, settings)).length;
+  const areAll = (test: (one: Entry) => boolean) => routing === "known" && protocols.every(test);
+  const isIp = (one: Entry) => isMqtt(one) || one.kind === "mqtt-sn" || one.kind === "coap";
+  const isRelayed = (one: Entry) => !isCustom(one) && "forward" in one;
+  const rules = findRadio(radio.kind)?.inactiveSettings?.(radio, {
+    areAllDriving: protocols.every((one) => drivesRadio(one, settings)),
+    viaServer: serverUsers === 0 ? "none" : serverUsers === protocols.length ? "all" : "some",
+    traffic: areAll(isIp) ? "ip" : areAll(isRelayed) ? "neighbours" : "mixed",
+    usesTls: security === "tls",
+  });
+  return rules ?? [];
 }
 
 /** The MQTT settings that have a counterpart in LoRaWAN. */
 const MQTT_OVER_LORAWAN = ["kind", "qos", "will", "batch", "unit", "decimals", "only", "delta", "accelerator"];
 
-function protocolRules(entry: Entry, settings: Settings): Rule[] {
+function protocolRules(entry: Entry, settings: Settings): InactiveRule[] {
   if (isCustom(entry)) return [];
   const { radio, audience, sensor, nodes } = settings;
   const { forward, route = audience.who === "sink" ? "tree" : "flood" } = entry;
@@ -186,8 +148,7 @@ function protocolRules(entry: Entry, settings: Settings): Rule[] {
     [
       isMqtt(entry) &&
         (entry.connection ??
-          (radio.kind === "wifi" && radio.sleep === "deep" && nodes.mains === undefined ? "brief" : "kept")) ===
-          "brief",
+          ("sleep" in radio && radio.sleep === "deep" && nodes.mains === undefined ? "brief" : "kept")) === "brief",
       ["keepAlive"],
       "each message has its own connection (connection: brief, the default in Wi-Fi deep sleep)",
     ],

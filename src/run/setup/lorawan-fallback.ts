@@ -1,25 +1,25 @@
 /** Keeps a scenario running if its LoRaWAN devices cannot use the spreading factor of its mesh. */
 
-import { isLorawan } from "../../../sim/radio/lora/lorawan.ts";
-import type { Scenario } from "../../scenario/resolved.ts";
-import type { BuiltScenario } from "./build.ts";
+import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { SetupError } from "./setup-error.ts";
 
 /**
  * Builds a scenario. If a separate LoRaWAN network fails at a fixed spreading factor (range, payload limit), it uses ADR with a warning.
  * @throws SetupError if that fails too
  */
-export function withAdrFallback(scenario: Scenario, build: (scenario: Scenario) => BuiltScenario): BuiltScenario {
+export function withAdrFallback<Built extends { readonly warnings: readonly string[] }>(
+  scenario: Scenario,
+  build: (scenario: Scenario) => Built,
+): Built {
   const { settings } = scenario;
   try {
     return build(scenario);
   } catch (error) {
-    const { radio } = settings;
-    const isFixed = radio.kind === "lora" && !isLorawan(radio.preset) && radio.spreadingFactor !== undefined;
-    if (!isFixed || !(error instanceof SetupError)) throw error;
-    const adaptiveRadio = { ...radio, isFactorForMeshOnly: true };
-    const built = build({ ...scenario, settings: { ...settings, radio: adaptiveRadio } });
-    const warning = `radio.spreadingFactor has no effect on LoRaWAN, which uses ADR instead. At spreading factor ${radio.spreadingFactor}: ${error.found}.`;
+    const radio = findRadio(settings.radio.kind)?.withAdaptiveRate?.(settings.radio) as Settings["radio"] | undefined;
+    if (radio === undefined || !(error instanceof SetupError)) throw error;
+    const built = build({ ...scenario, settings: { ...settings, radio } });
+    const warning = `radio.spreadingFactor has no effect on LoRaWAN, which uses ADR instead. At that factor: ${error.found}.`;
     return { ...built, scenario, warnings: [warning, ...built.warnings] };
   }
 }

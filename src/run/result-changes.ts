@@ -68,6 +68,7 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "MeshCore nodes where users write messages keep Bluetooth on for phones, which draws more current where it was measured.",
   ],
   "0.5.0": [
+    "MQTT nodes count an undecodable payload as `malformed` only on the readings' topics.",
     "The advertising interval of Bluetooth LE beacons runs from the start of an event, not from its end, about 1 ms later.",
     "An nRF52840 draws the transmit current of its `radio.txPower`, not that of the next of −40, 0 and +8 dBm.",
     "`radio.spreadingFactor` fixes the data rate of LoRaWAN devices without a LoRaWAN preset too.",

@@ -62,12 +62,12 @@ type JoiningState = {
   readonly ratesLeft: readonly number[];
 };
 
-const BOOT_STATE = {
-  isAsking: false,
-  allowance: null,
+const BOOT_STATE: Omit<JoiningState, "isJoined" | "requests"> = {
+  isPending: false,
+  budget: null,
   dataRate: DEFAULT_LINK_SETTINGS.dataRate,
   ratesLeft: [],
-} as const;
+};
 
 /** Join state at first boot, with or without a session. */
 export function initialJoinState(isJoined: boolean): PlainData {

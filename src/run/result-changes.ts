@@ -72,7 +72,6 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "The advertising interval of Bluetooth LE beacons runs from the start of an event, not from its end, about 1 ms later.",
     "An nRF52840 draws the transmit current of its `radio.txPower`, not that of the next of −40, 0 and +8 dBm.",
     "`radio.spreadingFactor` fixes the data rate of LoRaWAN devices without a LoRaWAN preset too.",
-
     "A node whose TCP connection fails stops waiting for an answer, so a Wi-Fi device sleeps again; so does one that loses its access point.",
     "Joining a Wi-Fi network fails over a jammed link, and a device searches for 1.56 s instead of 60 s (`radio.joinTimeout`).",
     "On Wi-Fi, IP packets need a direct link to a gateway, and mains-powered nodes never sleep.",

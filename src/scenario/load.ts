@@ -107,7 +107,9 @@ export class ScenarioLoader {
     if (all.length > 0) return failure(all);
 
     rebaseFiles(decoded, overrides, { workingDirectory, directory });
-    return { ok: true, scenario: buildScenario({ text, sha256, written }, decoded, decoder.sensorUnit) };
+    const replacesProtocols = overrides.some(({ path }) => path.length === 1 && path[0] === "protocols");
+    const source = { text, sha256, written, replacesProtocols };
+    return { ok: true, scenario: buildScenario(source, decoded, decoder.sensorUnit) };
   }
 
   /** Returns an unvalidated top-level section, with overrides applied. */
@@ -219,7 +221,7 @@ function toProblem(
 }
 
 function buildScenario(
-  source: Pick<Scenario, "text" | "sha256" | "written">,
+  source: Pick<Scenario, "text" | "sha256" | "written" | "replacesProtocols">,
   decoded: DecodedScenario,
   sensorUnit: string | undefined,
 ): Scenario {

@@ -48,6 +48,8 @@ export interface Scenario {
   readonly sha256: string;
   /** The settings as the user wrote them, with overrides but without defaults. */
   readonly written: FreeSettings;
+  /** Whether an override such as `--only` replaced the file's list of protocols. */
+  readonly replacesProtocols: boolean;
   /** The settings in file form, with overrides and all defaults: itself a valid scenario. */
   readonly readable: FreeSettings;
   readonly settings: Settings;

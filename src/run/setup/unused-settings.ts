@@ -3,14 +3,14 @@
 import { SettingsDecoder, settingDefault } from "../../scenario/decode.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
 import { encodeSetting } from "../../scenario/encode.ts";
-import type { Scenario } from "../../scenario/resolved.ts";
+import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { isSettings } from "../../scenario/shape.ts";
 import { findSetting } from "./find-setting.ts";
 import { findInactiveSettings, type InactiveSetting } from "./inactive-settings.ts";
 
 /** Lists the written settings that have no effect in any of the scenarios: those of a run, or the cells of a sweep. */
 export function findUnusedSettings(scenarios: readonly Scenario[]): InactiveSetting[] {
-  const inactive = scenarios.map(({ settings }) => findInactiveSettings(settings));
+  const inactive = scenarios.map((scenario) => findInactiveSettings(withOmittedProtocols(scenario)));
   const written = inactive.flatMap((found, i) => found.filter(({ path }) => isWritten(scenarios[i], path.split("."))));
   return [...Map.groupBy(written, ({ path }) => path)].flatMap(([path, [first]]) => {
     const isActive = ({ readable }: Scenario, i: number) =>
@@ -26,6 +26,13 @@ export function unusedSettingWarnings(scenarios: readonly Scenario[]): string[] 
     ([reason, group]) =>
       `${group.map(({ path }) => path).join(", ")} ${group.length === 1 ? "has" : "have"} no effect: ${reason}.`,
   );
+}
+
+/** Shared settings may be meant for protocols that `--only` left out. One of an unknown kind, which may use any setting, stands for them. */
+function withOmittedProtocols({ settings, replacesProtocols }: Scenario): Settings {
+  return replacesProtocols
+    ? ({ ...settings, protocols: { ...settings.protocols, "": { kind: "" } } } as Settings)
+    : settings;
 }
 
 /** Resolved scenarios (`resolved.yaml`, checkpoints, `--only`) list every default, so in a complete mapping only changed values count. */

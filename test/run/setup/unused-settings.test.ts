@@ -84,6 +84,12 @@ describe("a written setting", () => {
     expect(unused([ENCODER, "protocols.resonance="])).toEqual([]);
   });
 
+  it("is not reported if the protocols that would use it may have been left out", () => {
+    const text = `${TEXT}encoder: { kind: level-hdc, range: [0 Hz, 200 Hz] }\n`;
+    expect(unused([], text)).toEqual(["encoder"]);
+    expect(unused(["protocols={ mqtt: }"], text)).toEqual([]);
+  });
+
   it("is named in the warnings before the run", () => {
     const { warnings } = build(scenarioOf(TEXT, ["protocols.p.ttl=9"]), () => "");
     expect(warnings).toEqual([expect.stringContaining("protocols.p.ttl")]);

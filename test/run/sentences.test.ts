@@ -56,9 +56,9 @@ describe("sentences beside a result", () => {
       const { warnings, assumptions } = runText(RADIO(audience, "{ mqtt: {} }"));
       return [...warnings, ...assumptions].join();
     };
-    expect(said("sink")).not.toMatch(/An event is|has no effect/);
+    expect(said("sink")).not.toMatch(/An event is|grace has no effect/);
     // Windows are labelled, and something may be heard of them in time.
-    expect(said("{ who: sink, grace: 5 s }")).not.toContain("has no effect");
+    expect(said("{ who: sink, grace: 5 s }")).not.toContain("grace has no effect");
     const log = RADIO("{ who: sink, grace: 5 s }", "{ mqtt: {} }").replace(
       /sensor: .*/,
       "sensor: { kind: csv, file: a }",
@@ -68,7 +68,7 @@ describe("sentences beside a result", () => {
     const alarmed = said("{ who: sink, alarm: { above: 60 Hz }, grace: 5 s }");
     expect(alarmed).toContain("An event is a labelled window");
     expect(alarmed).toContain("and 5 s after its end");
-    expect(alarmed).not.toContain("has no effect");
+    expect(alarmed).not.toContain("grace has no effect");
   });
 
   it("name the settings on which a close verdict can turn, with the source of each default", () => {

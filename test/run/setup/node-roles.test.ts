@@ -27,7 +27,7 @@ nodes: { count: 4, ${nodes} }
 ${network}
 battery: { kind: linear, capacity: 2000 mAh }
 sensor: { kind: vibration, every: 1 min }
-encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
+${protocols.includes("resonance") ? "encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }" : ""}
 audience: ${audience}
 protocols: ${protocols}
 `);

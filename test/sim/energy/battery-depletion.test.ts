@@ -9,7 +9,8 @@ import { silent, toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, type WorldRecipe, worldOf } from "../../support/worlds.ts";
 
 const { cpuA, sleepA, operationsPerS, radios } = boardCatalogue.nrf52840;
-const { receiveA, transmitA } = radios.ieee802154;
+const { receiveA } = radios.ieee802154;
+const transmitA = new Map(radios.ieee802154.transmitA).get(0)!;
 
 /** A world of the recipe with this charge in node-1's battery and this long a run. */
 function world(recipe: Partial<WorldRecipe>, capacityC: number, durationUs: number): WorldSpec {
@@ -81,8 +82,8 @@ describe("death of a node", () => {
       start: () => host.setTimer(1, 1_000_000),
     }));
     const airtimeUs = ((100 + 7 + 17) * 8 * 1e6) / 250_000; // with IPv6 and UDP headers to all, and the link's
-    const enough = receiveA * 1 + (transmitA[1][1] * airtimeUs * 1.01) / 1e6;
-    const tooLittle = receiveA * 1 + (transmitA[1][1] * airtimeUs * 0.99) / 1e6;
+    const enough = receiveA * 1 + (transmitA * airtimeUs * 1.01) / 1e6;
+    const tooLittle = receiveA * 1 + (transmitA * airtimeUs * 0.99) / 1e6;
     for (const [capacityC, outcome] of [
       [enough, "received"],
       [tooLittle, "sender-died"],

@@ -327,7 +327,8 @@ describe("the whole stack", () => {
       radio: { kind: "wifi", sleep },
     });
     expect([LPL, "ieee802154"].map((radio) => warnings(ALL_PARTS, { radio }))).toEqual([0, 1]);
-    expect(["off", "light", "deep"].map((sleep) => warnings(ALL_PARTS, wifi(sleep)))).toEqual([0, 1, 1]);
+    // Sleep defeats both phase locking and the handshake of alignment.
+    expect(["off", "light", "deep"].map((sleep) => warnings(ALL_PARTS, wifi(sleep)))).toEqual([0, 2, 2]);
     expect(warnings({ threshold: 0.15 }, wifi("deep"))).toBe(0);
   });
 

@@ -29,7 +29,7 @@ describe("a beacon", () => {
   it("draws what the board's data sheet says", () => {
     const { transmissions, energyByStateJ } = metricsOf(beacons("events: 1, txPower: 0 dBm"));
     const { supplyV, sleepA, radios } = boardCatalogue.nrf52840;
-    const [, [, transmitA]] = radios.ble.transmitA;
+    const transmitA = new Map(radios.ble.transmitA).get(0)!;
     const packetsJ = 3 * 304e-6 * (transmitA - sleepA) * supplyV;
     expect(energyByStateJ.transmit / transmissions).toBeCloseTo(packetsJ, 9);
   });

@@ -83,6 +83,7 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "Readings that CoAP, Bluetooth mesh and `latent-stream` nodes drop from their own full queue count as `droppedAtSource`.",
     "Bluetooth mesh nodes cache 32 messages and have 32 relay buffers beside 6 for their own messages, which go first, as in Zephyr today.",
     "LoRaWAN class A devices keep their gateway with `routing: rpl`, also after a reboot, and send no RPL messages.",
+    "Zip archives and workbooks with a wrong checksum or size, or with missing parts, are refused instead of being read.",
     "RPL's link estimates count every transmission of a frame, as Contiki-NG's do.",
   ],
 };

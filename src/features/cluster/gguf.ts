@@ -11,7 +11,7 @@ const ARRAY = 9;
 /** Size in bytes by value type; strings and arrays are length-prefixed. */
 const SIZES = [1, 1, 2, 2, 4, 4, 4, 1, 0, 0, 8, 8, 8];
 /** Our choices: several times the largest published models. */
-const LIMITS = { pairs: 10_000, tensors: 200_000, elements: 10_000_000, keyBytes: 65_535, dimensions: 4 };
+const LIMITS = { pairs: 10_000, tensors: 200_000, elements: 10_000_000, keyBytes: 65_535, dimensions: 4, depth: 16 };
 
 /**
  * Parses the header of a GGUF file.
@@ -112,25 +112,30 @@ class Reader {
   value(type: number): unknown {
     if (type === STRING) return this.take(this.count("bytes in a text", LIMITS.elements)).toString("utf8");
     if (type === ARRAY) return this.array();
-    const size = SIZES[type];
-    if (size === undefined) throw new ModelFileError(`its header has a value of unknown type ${type}`);
-    return decodeScalar(this.take(size), type);
+    return decodeScalar(this.take(sizeOf(type)), type);
   }
 
-  private array(): unknown {
+  private array(depth = 1): unknown {
+    if (depth > LIMITS.depth) throw new ModelFileError(`its header has lists nested more than ${LIMITS.depth} deep`);
     const type = this.uint32();
     const length = this.count("elements in a list", LIMITS.elements);
     if (type !== STRING && type !== ARRAY && length <= LIMITS.pairs)
       return Array.from({ length }, () => this.value(type));
-    if (type !== STRING && type !== ARRAY) this.offset += length * (SIZES[type] ?? 0);
-    else for (let one = 0; one < length; one++) type === STRING ? this.skipText() : this.array();
+    if (type !== STRING && type !== ARRAY) this.offset += length * sizeOf(type);
+    else for (let one = 0; one < length; one++) type === STRING ? this.skipText() : this.array(depth + 1);
     return { skippedElements: length };
   }
 
   private skipText(): void {
-    const length = this.uint64();
+    const length = this.count("bytes in a text", LIMITS.elements);
     this.offset += length;
   }
+}
+
+function sizeOf(type: number): number {
+  const size = SIZES[type];
+  if (size === undefined) throw new ModelFileError(`its header has a value of unknown type ${type}`);
+  return size;
 }
 
 function decodeScalar(bytes: Buffer, type: number): number | boolean {

@@ -1,5 +1,7 @@
 /** Converts a Parquet file to CSV. */
 import { type Compressors, type FileMetaData, type ParquetParsers, parquetMetadata, parquetScan } from "hyparquet";
+import { parquetHeader } from "hyparquet/src/column.js";
+import { MAX_COLUMNS, MAX_ROWS } from "../../../models/data/recording/rows.ts";
 import { wrapAsLogError } from "../log/log-error.ts";
 import { CsvWriter } from "./csv-writer.ts";
 import { isoClock, isoDate, isoTime } from "./iso-time.ts";
@@ -8,8 +10,12 @@ import type { SizeLimit } from "./size-limit.ts";
 type Element = FileMetaData["schema"][number];
 type CellFormatter = (cell: unknown) => string;
 
-/** Rows decoded at a time. */
+/** Rows and cells decoded at a time. */
 const BATCH_ROWS = 131_072;
+const BATCH_CELLS = 2 ** 24;
+/** Our choice: a page is decoded whole, and run-length encoding declares any number of values in a few bytes. */
+const MAX_RUN_VALUES = 10_000_000;
+const MAX_VALUES_PER_BYTE = 1000;
 
 /** Timestamps keep full precision; the zone is added per column. */
 const PARSERS: Partial<ParquetParsers> = {
@@ -35,14 +41,23 @@ export async function parquetToCsv(
         bytes.buffer.slice(bytes.byteOffset + from, bytes.byteOffset + Math.min(to, bytes.length)),
     };
     const metadata = parquetMetadata(file.slice(0));
-    const { ranges, readColumn } = await parquetScan({ file, metadata, compressors, parsers: PARSERS });
     const columns = topLevelColumns(metadata);
+    checkDeclaredSizes(bytes, metadata, columns.length, limit);
+    const { ranges, readColumn } = await parquetScan({ file, metadata, compressors, parsers: PARSERS });
+    const batchRows = Math.min(BATCH_ROWS, Math.floor(BATCH_CELLS / columns.length));
+    const texts = limit.fresh();
     csv.row(columns.map((column) => column.name));
     for (const range of ranges)
-      for (let rowStart = range.rowStart; rowStart < range.rowEnd; rowStart += BATCH_ROWS) {
-        const rowEnd = Math.min(range.rowEnd, rowStart + BATCH_ROWS);
+      for (let rowStart = range.rowStart; rowStart < range.rowEnd; rowStart += batchRows) {
+        const rowEnd = Math.min(range.rowEnd, rowStart + batchRows);
         const cells: ArrayLike<unknown>[] = [];
-        for (const column of columns) cells.push(await readColumn({ column: column.name, rowStart, rowEnd }));
+        for (const column of columns) {
+          const values = await readColumn({ column: column.name, rowStart, rowEnd });
+          if (values.length < rowEnd - rowStart) throw new Error(`column ${column.name} has fewer rows than declared`);
+          // Repeats of a dictionary's text take memory only when they are written.
+          for (const value of values) if (typeof value === "string") texts.add(value.length);
+          cells.push(values);
+        }
         for (let row = 0; row < rowEnd - rowStart; row++) {
           csv.row(columns.map(({ write }, at) => formatCell(cells[at]![row], write)));
         }
@@ -53,6 +68,38 @@ export async function parquetToCsv(
     throw wrapAsLogError(error, `${name} is an unreadable Parquet file`, remedy);
   }
   return csv.pieces;
+}
+
+/** Checks the footer and all page headers, because the decoder allocates whatever they declare. */
+function checkDeclaredSizes(
+  bytes: Uint8Array,
+  { row_groups: groups }: FileMetaData,
+  columns: number,
+  limit: SizeLimit,
+): void {
+  const rows = groups.reduce((sum, group) => sum + Math.abs(Number(group.num_rows)), 0);
+  if (rows > MAX_ROWS) throw limit.error(`it declares ${rows} rows, and the limit is ${MAX_ROWS / 1e6} million`);
+  if (columns > MAX_COLUMNS) throw limit.error(`it declares ${columns} columns, and the limit is ${MAX_COLUMNS}`);
+  limit.fresh().add(rows * columns);
+  for (const { meta_data: meta } of groups.flatMap((group) => group.columns)) {
+    if (meta === undefined) continue;
+    const from = Number(meta.dictionary_page_offset || meta.data_page_offset);
+    const chunk = bytes.subarray(from, from + Number(meta.total_compressed_size));
+    const reader = { view: new DataView(chunk.buffer, chunk.byteOffset, chunk.length), offset: 0 };
+    const unpacked = limit.fresh();
+    for (let total = 0; reader.offset < chunk.length - 1; ) {
+      const page = parquetHeader(reader);
+      const values =
+        (page.data_page_header ?? page.data_page_header_v2 ?? page.dictionary_page_header)?.num_values ?? 0;
+      const size = page.uncompressed_page_size;
+      if (!(Math.min(values, size, page.compressed_page_size) >= 0)) throw new Error("a page has no valid size");
+      unpacked.add(size);
+      if (page.type !== "DICTIONARY_PAGE") total += values;
+      if (total > MAX_ROWS || values > Math.max(MAX_RUN_VALUES, page.compressed_page_size * MAX_VALUES_PER_BYTE))
+        throw limit.error(`a column declares ${Math.max(total, values)} values in ${chunk.length} bytes`);
+      reader.offset += page.compressed_page_size;
+    }
+  }
 }
 
 interface Column {

@@ -19,11 +19,16 @@ export class SizeLimit {
   /** @throws LogError if the total exceeds the limit */
   add(bytes: number): void {
     this.#bytes += bytes;
-    if (this.#bytes <= this.#maxBytes) return;
-    throw new LogError({
+    if (this.#bytes > this.#maxBytes) throw this.error(`it holds more than ${this.#maxBytes / 1e9} GB, unpacked`);
+  }
+
+  /** The error for this file if it exceeds any limit. */
+  error(reason: string): LogError {
+    const cause = `${this.#name} is too large: ${reason}`;
+    return new LogError({
       path: "file",
-      cause: `${this.#name} holds more than ${this.#maxBytes / 1e9} GB, unpacked`,
-      cure: "Keep only part of it, or every tenth row",
+      cause,
+      cure: "Keep only part of it, or every tenth row, and save that as CSV",
     });
   }
 

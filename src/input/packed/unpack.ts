@@ -65,13 +65,14 @@ async function unpackLayer({ bytes, name, part }: PackedFile, limit: SizeLimit, 
     return { pieces: await parquetToCsv(bytes, { name, limit, compressors: await unpackers.compressors() }), part };
   }
   const { extractZip, listZip } = await import("./zip.ts");
-  const names = listZip(bytes, name, limit.fresh());
+  const entries = listZip(bytes, name, limit.fresh());
+  const names = entries.map(({ path }) => path);
   if (names.includes("xl/workbook.xml")) {
     const { workbookToCsv } = await import("./workbook.ts");
-    return { pieces: workbookToCsv(bytes, { name, part, limit }), part: undefined };
+    return { pieces: workbookToCsv(entries, { name, part, limit }), part: undefined };
   }
   if (names.includes("[Content_Types].xml") || names.includes("mimetype")) throw documentError(name);
-  const { name: memberName, content } = selectPart(extractZip(bytes, name), { name, part, kind: "file" });
+  const { name: memberName, content } = selectPart(extractZip(entries), { name, part, kind: "file" });
   return { pieces: [content], part: part?.slice(memberName.length + 1) || undefined };
 }
 

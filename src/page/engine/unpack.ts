@@ -39,12 +39,16 @@ export async function* gunzip(bytes: Bytes): AsyncGenerator<Bytes> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   let pending: Bytes[] = [];
   let crc = 0;
+  let size = 0;
   const check = (end: number): void => {
     if (view.getUint32(end - TRAILER_BYTES, true) !== crc) throw new Error("its checksum does not match");
+    if (view.getUint32(end - TRAILER_BYTES / 2, true) !== size >>> 0) throw new Error("its size does not match");
     crc = 0;
+    size = 0;
   };
   const stream = new Gunzip((piece) => {
     crc = crc32(piece, crc);
+    size += piece.length;
     pending.push(piece);
   });
   stream.onmember = check;

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { languageModels } from "../../../sim/protocol/resonance/inference/model-catalogue.ts";
 import { resolveModel } from "../../../src/features/cluster/model-option.ts";
+import { gguf, nestedGguf, u64 } from "./gguf-example.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-models-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -14,31 +15,6 @@ const file = (name: string, content: string | Uint8Array) => {
   writeFileSync(path, content);
   return path;
 };
-
-const u32 = (value: number) => Buffer.from(Uint32Array.of(value).buffer);
-const u64 = (value: number) => Buffer.from(BigUint64Array.of(BigInt(value)).buffer);
-const text = (value: string) => Buffer.concat([u64(value.length), Buffer.from(value)]);
-const pair = (key: string, type: number, value: Uint8Array) => Buffer.concat([text(key), u32(type), value]);
-
-/** Llama 3 8B with two tensors, the first of them in 4.5 bits. */
-const SETTINGS = [
-  pair("general.architecture", 8, text("llama")),
-  ...Object.entries({ block_count: 32, embedding_length: 4096, feed_forward_length: 14_336 }).map(([key, value]) =>
-    pair(`llama.${key}`, 4, u32(value)),
-  ),
-  pair("llama.attention.head_count", 4, u32(32)),
-  pair("llama.attention.head_count_kv", 4, u32(8)),
-  pair("tokenizer.ggml.scores", 9, Buffer.concat([u32(6), u64(20_000), Buffer.alloc(80_000)])),
-  pair(
-    "tokenizer.ggml.tokens",
-    9,
-    Buffer.concat([u32(8), u64(128_256), ...Array.from({ length: 128_256 }, () => text("ab"))]),
-  ),
-];
-const tensor = (name: string, at: number) => Buffer.concat([text(name), u32(2), u64(4096), u64(1024), u32(2), u64(at)]);
-const TENSORS = [tensor("a", 0), tensor("b", (4096 * 1024 * 4.5) / 8)];
-const gguf = (version = 3, pairs = SETTINGS.length) =>
-  Buffer.concat([Buffer.from("GGUF"), u32(version), u64(TENSORS.length), u64(pairs), ...SETTINGS, ...TENSORS]);
 
 const { layers, width, keyWidth, keyHeads, hidden, vocabulary } = languageModels["llama-3-8b"];
 const LLAMA = { layers, width, keyWidth, keyHeads, hidden, vocabulary };
@@ -86,8 +62,9 @@ describe("a model's file", () => {
 
   it.each([
     ["cut.gguf", gguf().subarray(0, 1000), "truncated after 1000 bytes"],
-    ["old.gguf", gguf(1), "GGUF version 1;"],
-    ["many.gguf", gguf(3, 1e9), "1000000000 settings"],
+    ["old.gguf", gguf({ version: 1 }), "GGUF version 1;"],
+    ["many.gguf", gguf({ pairs: 1e9 }), "1000000000 settings"],
+    ["nested.gguf", nestedGguf(50_000), "nested more than 16 deep"],
     ["some.gguf", "no model at all, but a text", "no safetensors header"],
     ["empty.gguf", "", "truncated after 0 bytes"],
     ["a/config.json", "{", "not a JSON document"],

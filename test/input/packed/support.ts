@@ -20,6 +20,11 @@ const EPOCH_DAY = 25_569;
 
 /** A workbook as spreadsheet programs save it: dates are numbers with a style, with 15 digits. */
 export function workbook(sheets: Sheets): Uint8Array {
+  return archive(workbookFiles(sheets));
+}
+
+/** The parts of a workbook, by path. */
+export function workbookFiles(sheets: Sheets): { readonly [path: string]: string } {
   const names = Object.keys(sheets);
   const relations = names.map(
     (_, at) => `<Relationship Id="r${at}" Type="${OFFICE}/worksheet" Target="worksheets/sheet${at}.xml"/>`,
@@ -28,7 +33,7 @@ export function workbook(sheets: Sheets): Uint8Array {
     `xl/worksheets/sheet${at}.xml`,
     `${XML}<worksheet ${MAIN}><sheetData>${rows.map(rowXml).join("")}</sheetData></worksheet>`,
   ]);
-  const texts = Object.fromEntries([
+  return Object.fromEntries([
     ["[Content_Types].xml", `${XML}<Types/>`],
     [
       "xl/workbook.xml",
@@ -44,7 +49,6 @@ export function workbook(sheets: Sheets): Uint8Array {
     ],
     ...files,
   ]);
-  return zipSync(Object.fromEntries(Object.entries(texts).map(([path, text]) => [path, strToU8(text)])));
 }
 
 function rowXml(cells: readonly Cell[], row: number): string {

@@ -10,11 +10,11 @@ const RANGES: { readonly [kind in QualityKind]: readonly [least: number, most: n
   snr: [-40, 60],
   rssi: [-160, 20],
 };
-const UNITS: { readonly [unit: string]: readonly [kind: QualityKind, factor: number] } = {
-  "%": ["loss", 0.01],
-  db: ["snr", 1],
-  dbm: ["rssi", 1],
-};
+const UNITS = new Map<string, readonly [kind: QualityKind, factor: number]>([
+  ["%", ["loss", 0.01]],
+  ["db", ["snr", 1]],
+  ["dbm", ["rssi", 1]],
+]);
 
 export interface Quality {
   readonly kind: QualityKind;
@@ -28,7 +28,7 @@ export interface Quality {
  */
 export function parseQuality(text: string, column?: QualityKind): Quality | undefined {
   const withUnit = Number.isNaN(parseDecimal(text, true)) ? splitUnit(text) : undefined;
-  const [kind, factor] = withUnit === undefined ? [column, 1] : (UNITS[withUnit.unit.trim().toLowerCase()] ?? []);
+  const [kind, factor] = withUnit === undefined ? [column, 1] : (UNITS.get(withUnit.unit.trim().toLowerCase()) ?? []);
   if (kind === undefined || factor === undefined || (column !== undefined && kind !== column)) return undefined;
   const number = (withUnit?.number ?? text).replace("\u2212", "-");
   const value = parseDecimal(number, true) * factor;

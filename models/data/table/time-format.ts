@@ -182,7 +182,7 @@ const SNAP_US = 50_000;
 function numericTimeUs(cell: string, { unitUs, originUs }: TimeScale): number {
   if (!NUMBER.test(cell)) return Number.NaN;
   // A double cannot hold ns since 1970: truncate to µs.
-  if (unitUs < 1 && /^\d{13,}$/.test(cell)) return Number(cell.slice(0, -3));
+  if (unitUs < 1 && /^\d{13,19}$/.test(cell)) return Number(cell.slice(0, -3));
   const us = originUs + Number(cell.replace(",", ".")) * unitUs;
   const second = Math.round(us / 1e6) * 1e6;
   const isDays = originUs !== 0;

@@ -1,0 +1,33 @@
+import { randomInt } from "node:crypto";
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { parseQuality } from "../../models/data/site/link-quality.ts";
+import { timeReader } from "../../models/data/table/time-format.ts";
+import { fuzz } from "./fuzz.ts";
+
+const urlOf = (file: string) => new URL(file, import.meta.url).href;
+
+it("gets a result or a typed error from each parser, in bounded time and memory", async () => {
+  const seed = fc.readConfigureGlobal().seed ?? randomInt(1e9);
+  const cases = 40;
+  const { counts, findings } = await fuzz({ module: urlOf("targets.ts"), cases, seed });
+  expect(findings, `npm run fuzz -- ${cases} ${seed}`).toEqual([]);
+  for (const { read, refused } of Object.values(counts)) expect(read + refused).toBe(cases);
+  // The mutations must neither spare nor destroy all examples.
+  expect(Object.values(counts).filter(({ read, refused }) => read > 0 && refused > 0).length).toBeGreaterThan(4);
+});
+
+it("finds each defect of the broken parsers", async () => {
+  const outcomes = async (only: readonly string[], limits = {}) => {
+    const { findings } = await fuzz({ module: urlOf("broken-targets.ts"), only, cases: 1, seed: 1, ...limits });
+    return findings.map(({ outcome }) => outcome);
+  };
+  expect(await outcomes(["throws", "allocates", "dies"])).toEqual(["untyped error", "too much memory", "crash"]);
+  expect(await outcomes(["slow"], { maxCpuMs: 10 })).toEqual(["too slow"]);
+  expect(await outcomes(["hangs"], { hangMs: 50 })).toEqual(["hang"]);
+});
+
+it("keeps fixed what the fuzzer found", () => {
+  expect(timeReader({ time: "unix-ns", decimal: "point", order: "oldest-first" })("9".repeat(400))).toBeNaN();
+  expect(parseQuality("3 constructor")).toBeUndefined();
+});

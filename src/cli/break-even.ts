@@ -1,7 +1,9 @@
 /** `resonance break-even`: the message cost above which encoding and comparing each sample saves energy. */
+
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
+import { approveCode, codeFlags } from "./code-gate.ts";
 import { attempt, wrongInput } from "./failure.ts";
 import { backend, changesOf, file, json, seed, set, textFlag } from "./flags.ts";
 import { printResult, printToStderr } from "./terminal.ts";
@@ -20,7 +22,7 @@ const batch = Flag.Int("batch").pipe(
 
 export const breakEven = Command.make(
   "break-even",
-  { file, set, backend, seed, batch, out, json },
+  { file, set, backend, seed, batch, out, json, ...codeFlags },
   Effect.fnUntraced(function* (options) {
     if (options.batch < 1) return yield* wrongInput("--batch must be at least 1.");
     const { file, seed, out: path } = options;
@@ -30,6 +32,7 @@ export const breakEven = Command.make(
         `--out ${path} is not an HTML file.`,
         "Use a name ending in .html, such as break-even.html.",
       );
+    yield* approveCode(options, [file]);
     const request = { file, set: yield* changesOf(options), seed };
     const result = yield* inThread("findBreakEven", { request, batch: options.batch });
     yield* printResult(options.json, result);

@@ -1,7 +1,9 @@
 /** `resonance diff`: compares the events and metrics of two runs. */
+
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
+import { approveCode, codeFlags } from "./code-gate.ts";
 import { wrongInput } from "./failure.ts";
 import { argument, json, listFlag, parseTimeFlag, textFlag } from "./flags.ts";
 import { printResult } from "./terminal.ts";
@@ -25,12 +27,13 @@ const CONTEXT_MAX = 1000;
 
 export const diff = Command.make(
   "diff",
-  { a: run("run-a"), b: run("run-b"), setA: set("a"), setB: set("b"), protocol, from, context, json },
-  Effect.fnUntraced(function* ({ a, b, setA, setB, protocol, from, context, json }) {
+  { a: run("run-a"), b: run("run-b"), setA: set("a"), setB: set("b"), protocol, from, context, json, ...codeFlags },
+  Effect.fnUntraced(function* ({ a, b, setA, setB, protocol, from, context, json, ...trust }) {
     if (!(context >= 0 && context <= CONTEXT_MAX)) {
       return yield* wrongInput(`--context ${context}: expected a number from 0 to ${CONTEXT_MAX}.`);
     }
     const fromUs = yield* parseTimeFlag("--from", from);
+    yield* approveCode(trust, [a, b]);
     yield* printResult(
       json,
       yield* inThread("diffRuns", { runs: [a, b], set: [setA, setB], protocol, context, fromUs }),

@@ -1,7 +1,9 @@
 /** `resonance explain`: what went wrong in a run, and why. */
+
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { parseTime } from "../run/text/time-parser.ts";
+import { approveCode, codeFlags } from "./code-gate.ts";
 import { attempt } from "./failure.ts";
 import { argument, backend, changesOf, json, parseTimeFlag, set, textFlag } from "./flags.ts";
 import { printResult, printToStderr } from "./terminal.ts";
@@ -21,14 +23,15 @@ const flags = {
 
 export const explain = Command.make(
   "explain",
-  { run, ...flags, set, backend, json },
-  Effect.fnUntraced(function* ({ run, event, node, protocol, set, backend, json }) {
+  { run, ...flags, set, backend, json, ...codeFlags },
+  Effect.fnUntraced(function* ({ run, event, node, protocol, set, backend, json, ...trust }) {
     const atUs = (event !== undefined ? parseTime(event) : undefined) ?? (yield* parseTimeFlag("--event", event));
     const scenario = yield* attempt(async () =>
       (await import("../features/explain/study-scenario.ts")).findStudyScenario(run),
     );
     if (scenario !== undefined)
       yield* printToStderr(`${run} contains a sweep; explaining a single run of its scenario, ${scenario}.`);
+    yield* approveCode(trust, [run], scenario === undefined ? [] : [{ file: scenario }]);
     const path = scenario ?? run;
     const changes = yield* changesOf({ file: path, set, backend }, "run");
     yield* printResult(json, yield* inThread("explainPath", { path, set: changes, protocol, atUs, node }));

@@ -1,7 +1,9 @@
 /** `resonance node`: one node of a scenario's network, on real sockets. */
+
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
+import { approveCode, codeFlags } from "./code-gate.ts";
 import { attempt } from "./failure.ts";
 import { backend, changesOf, file, set, switchFlag, textFlag } from "./flags.ts";
 import { printToStderr } from "./terminal.ts";
@@ -40,12 +42,13 @@ const stepped = switchFlag("stepped", "Read the clock from stdin, step by step, 
 
 const json = switchFlag("json", "Print one JSON document per event (JSON Lines)");
 
-const flags = { file, set, backend, json, name, protocol, peers, listen, streams, username, stepped };
+const flags = { file, set, backend, json, name, protocol, peers, listen, streams, username, stepped, ...codeFlags };
 
 export const node = Command.make("node", flags, (options) =>
   Effect.acquireUseRelease(
-    Effect.flatMap(changesOf(options), (set) =>
-      attempt(async () => (await import("../features/node/index.ts")).createNodeSession({ ...options, set })),
+    Effect.flatMap(
+      Effect.andThen(approveCode(options, [options.file]), () => changesOf(options)),
+      (set) => attempt(async () => (await import("../features/node/index.ts")).createNodeSession({ ...options, set })),
     ),
     (session) =>
       attempt(() => session.open().then(() => session.ended)).pipe(

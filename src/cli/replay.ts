@@ -1,6 +1,8 @@
 /** `resonance replay`: repeats a run and compares its digests. */
+
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
+import { approveCode, codeFlags } from "./code-gate.ts";
 import { argument, json, parseTimeFlag, switchFlag, textFlag } from "./flags.ts";
 import { printResult } from "./terminal.ts";
 import { inThread } from "./worker-client.ts";
@@ -11,9 +13,10 @@ const verify = switchFlag("verify", "Compare with the stored digests; a scenario
 
 export const replay = Command.make(
   "replay",
-  { run, until, verify, json },
-  Effect.fnUntraced(function* ({ run: path, until, verify, json }) {
+  { run, until, verify, json, ...codeFlags },
+  Effect.fnUntraced(function* ({ run: path, until, verify, json, ...trust }) {
     const untilUs = yield* parseTimeFlag("--until", until);
+    yield* approveCode(trust, [path]);
     yield* printResult(json, yield* inThread("replayRun", { path, untilUs, verify }));
   }),
 ).pipe(Command.withDescription("Repeat a run, and print or verify its digests"));

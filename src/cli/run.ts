@@ -11,6 +11,7 @@ import type { Request } from "../platform/node/command.ts";
 import type { RunResult } from "../run/result.ts";
 import { REPORT_FILE } from "../run/store/result-folder.ts";
 import { RESULTS_FILE } from "../study/store/store-file.ts";
+import { approveCode, codeFlags } from "./code-gate.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, attemptSync, type Failure, toFailure, wrongInput } from "./failure.ts";
 import type { FlagValues } from "./flags.ts";
@@ -80,7 +81,7 @@ const changes = { seed, set };
 
 export const run = Command.make(
   "run",
-  { file, cell, only, ...changes, backend, faults, workers, ...outputs, ...diagnosticFlags },
+  { file, cell, only, ...changes, backend, faults, workers, ...outputs, ...diagnosticFlags, ...codeFlags },
   (options) => runScenario(options),
 ).pipe(Command.withDescription("Run a scenario once: every protocol on the same network, data and seed"));
 
@@ -93,7 +94,7 @@ const fresh = switchFlag(
 
 export const resume = Command.make(
   "resume",
-  { file: checkpoint, ...changes, fresh, ...outputs, ...diagnosticFlags },
+  { file: checkpoint, ...changes, fresh, ...outputs, ...diagnosticFlags, ...codeFlags },
   (options) => runScenario(options, { isFresh: options.fresh }),
 ).pipe(
   Command.withDescription(
@@ -101,7 +102,8 @@ export const resume = Command.make(
   ),
 );
 
-interface RunFlagValues extends FlagValues<typeof changes & typeof outputs & typeof diagnosticFlags> {
+interface RunFlagValues
+  extends FlagValues<typeof changes & typeof outputs & typeof diagnosticFlags & typeof codeFlags> {
   readonly file: string;
   readonly cell?: string | undefined;
   readonly only?: string | undefined;
@@ -129,6 +131,12 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
   if (error !== undefined) return yield* wrongInput(error);
   const fromUs = yield* parseTimeFlag("--trace-from", flags.traceFrom);
   const isCell = resume === undefined && (flags.cell !== undefined || existsSync(join(flags.file, RESULTS_FILE)));
+  const stored = yield* attempt(async () => {
+    if (isCell)
+      return (await import("../features/sweep/stored-cell.ts")).cellSources(flags.file, flags.cell, flags.seed);
+    return resume?.isFresh ? (await import("../features/run/resumed-run.ts")).restartSources(flags.file) : [];
+  });
+  yield* approveCode(flags, [flags.file], stored);
   const cell = isCell
     ? yield* attempt(async () => (await import("../features/run/sweep-cell.ts")).openCell(flags))
     : undefined;

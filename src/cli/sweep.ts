@@ -1,4 +1,5 @@
 /** `resonance sweep`: runs protocols over many settings and seeds, and prints the conclusion with its uncertainty. */
+import { approveCode, codeFlags } from "./code-gate.ts";
 import { availableParallelism } from "node:os";
 import { basename, extname, join } from "node:path";
 import * as Command from "effect/cli/Command";
@@ -58,7 +59,7 @@ const full = switchFlag("full", "Print all tables and details");
 
 export const sweep = Command.make(
   "sweep",
-  { file, set, backend, seed, seeds, workers, out, until, shard, flip, faults, withLog, json, full, ...outputFlags },
+  { file, set, backend, seed, seeds, workers, out, until, shard, flip, faults, withLog, json, full, ...outputFlags, ...codeFlags },
   Effect.fnUntraced(function* (flags) {
     const part = yield* parseShard(flags.shard);
     for (const name of ["seeds", "workers"] as const)
@@ -72,6 +73,7 @@ export const sweep = Command.make(
       return yield* wrongInput(
         `--metric, --format and --full do not apply with ${flags.json ? "--json" : "--shard"}: run \`resonance report\` on the finished folder.`,
       );
+    yield* approveCode(flags, [flags.file]);
     if ((flags.seeds ?? 1) > 1 && (flags.workers ?? availableParallelism()) > 1) beginSweepThread();
     const folder = flags.out ?? join("out", `sweep-${basename(flags.file, extname(flags.file))}`);
     const set = yield* changesOf(flags, "sweep");

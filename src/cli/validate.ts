@@ -1,6 +1,8 @@
 /** `resonance validate`: checks a scenario without running it. */
+
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
+import { approveCode, codeFlags } from "./code-gate.ts";
 import { wrongInput } from "./failure.ts";
 import { backend, changesOf, file, json, set, switchFlag } from "./flags.ts";
 import { runBlocking } from "./interruption.ts";
@@ -10,10 +12,11 @@ const resolved = switchFlag("resolved", "Print the scenario with all defaults fi
 
 export const validate = Command.make(
   "validate",
-  { file, set, backend, json, resolved },
+  { file, set, backend, json, resolved, ...codeFlags },
   Effect.fnUntraced(function* (options) {
     const { file, json, resolved } = options;
     if (json && resolved) return yield* wrongInput("--json and --resolved cannot be combined.");
+    yield* approveCode(options, [file]);
     const set = yield* changesOf(options);
     const { validateScenario } = yield* Effect.promise(() => import("../features/validate/index.ts"));
     const { scenario, notes = [], ...result } = runBlocking(() => validateScenario(file, set));

@@ -1,9 +1,11 @@
 /** Resumes a run from a checkpoint, or restarts it if another version wrote the checkpoint. */
+
 import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { stringify } from "yaml";
 import type { Request } from "../../platform/node/command.ts";
 import { type OpenResult, openScenarioText, problemLines } from "../../platform/node/scenario-file.ts";
+import { tryRead } from "../../platform/node/try-read.ts";
 import type { Checkpoint } from "../../run/checkpoint/checkpoint.ts";
 import { InputError } from "../../run/input-error.ts";
 import { changesSince, isNewer, versionSentence } from "../../run/result-changes.ts";
@@ -14,6 +16,7 @@ import { sha256Hex } from "../../run/store/sha256.ts";
 import { StoreError } from "../../run/store/store-error.ts";
 import { VERSION } from "../../run/version.ts";
 import { type OpenedRun, openPart, openRun } from "./opened-run.ts";
+import type { CodeSource } from "./stored-code.ts";
 
 type ResumedRun = OpenedRun & { readonly checkpoint: Checkpoint };
 
@@ -79,15 +82,26 @@ function restartRun(file: string, run: ResumedRun): ResumedRun {
  * @throws {StoreError} if the folder's copy of the scenario was modified
  */
 function originalScenario(path: string, { history }: Checkpoint): OpenResult | undefined {
+  const original = history.length > 1 ? undefined : readOriginal(path);
+  return original && openScenarioText(original.text, original.request);
+}
+
+/** The settings that `--fresh` loads in addition to the checkpoint's. Opening the run reports any error. */
+export function restartSources(path: string): readonly CodeSource[] {
+  const original = tryRead(() => readOriginal(path));
+  return original === undefined ? [] : [{ ...original.request, text: original.text }];
+}
+
+function readOriginal(path: string): { readonly text: Uint8Array; readonly request: Request } | undefined {
   const folder = statSync(path).isDirectory() ? path : dirname(path);
   const manifest = findManifest(path, folder);
-  if (manifest === undefined || history.length > 1 || !manifest.command.startsWith("resonance run ")) return undefined;
+  if (manifest === undefined || !manifest.command.startsWith("resonance run ")) return undefined;
   const text = readVerifiedFile(folder, SCENARIO_FILE, manifest);
   const inputs = manifest.files.map(({ setting, path, copy }) => {
     return `${setting}=${JSON.stringify(resolve(folder, copy ?? path))}`;
   });
   const set = [...manifest.overrides, ...inputs];
-  return openScenarioText(text, { file: join(folder, SCENARIO_FILE), seed: manifest.seed, set });
+  return { text, request: { file: join(folder, SCENARIO_FILE), seed: manifest.seed, set } };
 }
 
 /** The manifest that lists this checkpoint's hash, if any. */

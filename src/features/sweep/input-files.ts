@@ -65,7 +65,7 @@ export class InputFiles {
 
   /**
    * Yields the cells after updating the file paths in their stored worlds and arms.
-   * @param rewriteAll rewrite the settings even without input files, to repair corruption
+   * @param rewriteAll rewrite the settings even without input files
    */
   *updateStoredPaths(store: SweepStore, cells: Iterable<PlannedCell>, rewriteAll: boolean): Generator<PlannedCell> {
     const updateWorld = store.statement("UPDATE worlds SET settings = ? WHERE id = ?");

@@ -134,6 +134,12 @@ const CODE_CHANGED_NOTE =
 
 const PLAN_REPAIRED_NOTE = "The sweep's stored settings were damaged and have been rewritten.";
 
+/** Whether a stored string ends like a module's path, or has escapes that could hide that. */
+function mayNameModules(store: SweepStore): boolean {
+  const rows = store.statement("SELECT entry text FROM arms UNION ALL SELECT settings FROM worlds").all();
+  return rows.some(({ text }) => /\.[cm]?[jt]s"|\\u/i.test(String(text)));
+}
+
 /** Stores the plan if it is new. Returns notes on how that affects existing results. */
 function storePlan(store: SweepStore, plan: StudyPlan, code: string): readonly string[] {
   const { fingerprint, files } = plan;
@@ -141,13 +147,15 @@ function storePlan(store: SweepStore, plan: StudyPlan, code: string): readonly s
   const isSame = previous?.fingerprint === fingerprint && previous.code === code;
   const isDamaged = !isPlanIntact(store);
   const fileStatus = isSame && !isDamaged ? files.compareWith(store) : "moved";
-  if (fileStatus === "same") return [];
+  // Threads load the stored settings, and the folder may be someone else's: only the scenario decides which modules run.
+  const rewriteAll = isDamaged || mayNameModules(store);
+  if (fileStatus === "same" && !rewriteAll) return [];
   store.transaction(() => {
-    store.plan(files.updateStoredPaths(store, plan.cells(), isDamaged), { fingerprint, code });
+    store.plan(files.updateStoredPaths(store, plan.cells(), rewriteAll), { fingerprint, code });
     files.saveTo(store);
   });
   if (isSame && isDamaged) return [PLAN_REPAIRED_NOTE];
-  if (previous === undefined || (isSame && fileStatus === "moved")) return [];
+  if (previous === undefined || (isSame && fileStatus !== "changed")) return [];
   const { arms, done } = store.counts(code, plan.seeds);
   const total = arms * plan.seeds.length;
   const effect =

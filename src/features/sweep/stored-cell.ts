@@ -1,4 +1,5 @@
 /** One cell and seed of a stored sweep, as a request that `run` can execute. */
+import type { CodeSource } from "../run/stored-code.ts";
 import { dirname, join, relative, resolve } from "node:path";
 import { type Request, shellQuote } from "../../platform/node/command.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
@@ -40,11 +41,24 @@ const SEEDS_SHOWN = 5;
  * Reads a cell and seed, given as command-line text, from a sweep's folder.
  * @throws {SweepStoreError | ScenarioError} if either is missing or unknown, or the input files have changed
  */
-export function readStoredCell(
-  folder: string,
-  cell: string | undefined,
-  seed: string | undefined,
-): Promise<StoredCell> {
+export async function readStoredCell(folder: string, cell?: string, seed?: string): Promise<StoredCell> {
+  const { arms, shortRequest, storedScenario, parameters, code } = await readCellRows(folder, cell, seed);
+  // Prefer the user's own file with a few overrides; fall back on the stored settings if that gives another run.
+  const request = matchesStoredArms(shortRequest, arms)
+    ? shortRequest
+    : { file: storedScenario, seed, set: overridesFromStoredArms(arms, shortRequest.file) };
+  const intact = arms.filter((arm) => arm.digest !== null && isResultIntact(arm));
+  return { request, parameters, code, digests: new Map(intact.map(({ protocol, digest }) => [protocol, digest])) };
+}
+
+/** All settings that {@link readStoredCell} may load. Loads none, and throws as it does. */
+export async function cellSources(folder: string, cell?: string, seed?: string): Promise<readonly CodeSource[]> {
+  const { arms, shortRequest, storedScenario } = await readCellRows(folder, cell, seed);
+  const settings = [arms[0].world, ...arms.map(({ entry }) => entry)].map((json) => JSON.parse(json));
+  return [shortRequest, { file: storedScenario }, { file: shortRequest.file, settings }];
+}
+
+function readCellRows(folder: string, cell: string | undefined, seed: string | undefined) {
   return withStoredSweep(folder, async (store, header) => {
     const code = readPlanIdentity(store)?.code ?? header.code;
     checkSelection(store, header, folder, cell, seed);
@@ -66,13 +80,7 @@ export function readStoredCell(
     const swept = Object.entries(JSON.parse(arms[0].parameters) as SweptValues);
     const parameters = swept.map(([path, value]) => formatAssignment(path, value));
     const set = [...(header.set ?? []), ...parameters];
-    // Prefer the user's own file with a few overrides; fall back on the stored settings if that gives another run.
-    const shortRequest = { file: original, seed, set };
-    const request = matchesStoredArms(shortRequest, arms)
-      ? shortRequest
-      : { file: storedScenario, seed, set: overridesFromStoredArms(arms, original) };
-    const intact = arms.filter((arm) => arm.digest !== null && isResultIntact(arm));
-    return { request, parameters, code, digests: new Map(intact.map(({ protocol, digest }) => [protocol, digest])) };
+    return { arms, shortRequest: { file: original, seed, set }, storedScenario, parameters, code };
   });
 }
 

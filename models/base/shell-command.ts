@@ -1,0 +1,21 @@
+/** Builds the commands and options that are printed for users to copy. */
+
+/**
+ * A command line, or part of one, for a POSIX shell.
+ * @param start fixed text, such as "npx resonance run" or "--node"
+ * @param words each is quoted if necessary, so that a shell reads it as one literal word
+ */
+export function shellCommand(start: string, ...words: readonly (string | number)[]): string {
+  return [start, ...words.map((word) => shellQuote(String(word)))].join(" ");
+}
+
+/** Quotes a word, if necessary. */
+export function shellQuote(word: string): string {
+  // zsh expands a leading "=".
+  if (/^(?!=)[\w./:=,@%+-]+$/.test(word)) return word;
+  if (!/\p{Cc}/u.test(word)) return `'${word.replaceAll("'", `'\\''`)}'`;
+  // Terminals would act on control characters, so their UTF-8 bytes are written in octal.
+  const octal = (byte: number) => `\\${byte.toString(8).padStart(3, "0")}`;
+  const bytesOf = (code: number) => (code < 0x80 ? [code] : [0xc2, code]);
+  return `$'${word.replace(/[\p{Cc}'\\]/gu, (one) => bytesOf(one.charCodeAt(0)).map(octal).join(""))}'`;
+}

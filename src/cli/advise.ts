@@ -1,12 +1,13 @@
 /** `resonance advise`: recommends a protocol and settings for a log of readings, or answers questions about a mesh. */
+
 import { basename, extname, join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
+import { shellCommand } from "../../models/base/shell-command.ts";
 import type { Stage } from "../features/advise/stages.ts";
 import type { ParsedMesh } from "../input/mesh/parse-mesh.ts";
-import { shellQuote } from "../platform/node/command.ts";
 import type { SweepProgress } from "../study/progress.ts";
 import { beginSweepThread } from "./early-thread.ts";
 import { attempt, wrongInput } from "./failure.ts";
@@ -118,7 +119,7 @@ const adviseOnMesh = Effect.fnUntraced(function* (file: string, mesh: ParsedMesh
     openMesh(file, mesh, folder, { places, gateway, battery: deployment.battery }),
   );
   // The graph's answers are known at once, so they are printed before the simulation.
-  const withLinks = `${programName()} advise NEIGHBOURS --places ${shellQuote(places ?? file)}`;
+  const withLinks = shellCommand(programName(), "advise", "NEIGHBOURS", "--places", places ?? file);
   if (!args.json) yield* printResult(false, { data: analysis, answer: topologyAnswer(analysis, withLinks) });
   const limitS = args.time === undefined ? MESH_TIME_S : timeS;
   const study = yield* withProgress(limitS, (signal, onProgress) =>
@@ -169,7 +170,7 @@ export function longerCommand(program: string, log: string, args: Flags, timeS: 
   const options = Object.entries({ ...args, time: `${Math.ceil((TIME_FACTOR * timeS) / 60)} min` });
   const argv = options.flatMap(([name, value]) => {
     if (value === undefined || value === false) return [];
-    return value === true ? [flagName(name)] : [flagName(name), shellQuote(String(value))];
+    return value === true ? [flagName(name)] : [flagName(name), String(value)];
   });
-  return [program, "advise", shellQuote(log), ...argv].join(" ");
+  return shellCommand(program, "advise", log, ...argv);
 }

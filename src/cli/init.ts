@@ -1,6 +1,8 @@
 /** `resonance init`: drafts a scenario for a user's log. */
+
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
+import { shellCommand } from "../../models/base/shell-command.ts";
 import { wrongInput } from "./failure.ts";
 import { argument, json, textFlag } from "./flags.ts";
 import { attemptRead } from "./interruption.ts";
@@ -27,7 +29,7 @@ export const init = Command.make(
     const mesh = yield* attemptRead(() => readMeshFile(file));
     if (mesh !== undefined) {
       const cause = `${file} contains no readings: it is ${mesh.kind}, with ${mesh.nodes.length} nodes.`;
-      return yield* wrongInput(cause, `${programName()} advise ${file} answers questions about a mesh.`);
+      return yield* wrongInput(cause, `${shellCommand(programName(), "advise", file)} answers questions about a mesh.`);
     }
     const hints = toLogReadOptions(logFlags);
     const draft = yield* attemptRead(() => draftForLog(file, out, { alarm: parseAlarmOption(alarm), hints, unit }));
@@ -35,6 +37,8 @@ export const init = Command.make(
     if (json) return yield* print(jsonText(draft));
     yield* printToStderr(...draft.notes);
     if (out === undefined) return yield* print(draft.scenario);
-    yield* printToStderr(`Wrote ${out}. Review its comments, then: ${programName()} run ${out} --out FOLDER`);
+    yield* printToStderr(
+      `Wrote ${out}. Review its comments, then: ${shellCommand(programName(), "run", out, "--out", "FOLDER")}`,
+    );
   }),
 ).pipe(Command.withDescription("Write a first scenario for a log of readings: columns, range, alarm, protocols"));

@@ -1,8 +1,10 @@
 /** `resonance merge`: merges the shards of a sweep into one folder. */
+
 import { join } from "node:path";
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
+import { shellCommand } from "../../models/base/shell-command.ts";
 import type { MergeResult } from "../features/sweep/merge-shards.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, wrongResult } from "./failure.ts";
@@ -27,8 +29,8 @@ export const merge = Command.make(
     yield* json ? printStudyJson(report, study) : printConclusion(report);
     yield* writeReportPage(out, report);
     yield* printToStderr(
-      `The page is ${join(out, "report.html")}; all results: npx resonance results ${out}`,
-      ...missingSentences(merged, `${study.command} --out ${out}`),
+      `The page is ${join(out, "report.html")}; all results: ${shellCommand("npx resonance results", out)}`,
+      ...missingSentences(merged, shellCommand(study.command, "--out", out)),
     );
     if (merged.differences.length > 0) return yield* wrongResult(...differenceSentences(merged));
     yield* requireExpectationsMet(report.view.expectations.map(({ outcome }) => outcome));

@@ -1,8 +1,9 @@
 /** `resonance new`: creates a working project for a custom protocol, board or other model. */
+
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
+import { shellCommand } from "../../models/base/shell-command.ts";
 import { CUSTOM_FAMILIES } from "../../sim/protocol/custom/custom-kind.ts";
-import { shellQuote } from "../platform/node/command.ts";
 import { argument, json } from "./flags.ts";
 import { runFeature } from "./terminal.ts";
 
@@ -17,7 +18,7 @@ export const create = Command.make("new", { what, folder, json }, ({ what, folde
     const [module, ...others] = scaffoldProject(what, folder);
     const notes = [
       `${folder} contains the ${what} in ${module}, and ${others.join(", ")}. Next:`,
-      `  cd ${shellQuote(folder)} && npm install`,
+      `  ${shellCommand("cd", folder)} && npm install`,
       "  npm start    # results and a page",
       "  npm test     # types and tests",
     ];

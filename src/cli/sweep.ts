@@ -1,14 +1,16 @@
 /** `resonance sweep`: runs protocols over many settings and seeds, and prints the conclusion with its uncertainty. */
-import { approveCode, codeFlags } from "./code-gate.ts";
+
 import { availableParallelism } from "node:os";
 import { basename, extname, join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
+import { shellCommand } from "../../models/base/shell-command.ts";
 import { count } from "../../reports/number-format.ts";
 import { displayWidth, truncate } from "../../reports/terminal-text.ts";
 import type { FolderSweepOptions } from "../features/sweep/index.ts";
 import type { SweepProgress } from "../study/progress.ts";
+import { approveCode, codeFlags } from "./code-gate.ts";
 import { beginSweepThread } from "./early-thread.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
@@ -59,7 +61,24 @@ const full = switchFlag("full", "Print all tables and details");
 
 export const sweep = Command.make(
   "sweep",
-  { file, set, backend, seed, seeds, workers, out, until, shard, flip, faults, withLog, json, full, ...outputFlags, ...codeFlags },
+  {
+    file,
+    set,
+    backend,
+    seed,
+    seeds,
+    workers,
+    out,
+    until,
+    shard,
+    flip,
+    faults,
+    withLog,
+    json,
+    full,
+    ...outputFlags,
+    ...codeFlags,
+  },
   Effect.fnUntraced(function* (flags) {
     const part = yield* parseShard(flags.shard);
     for (const name of ["seeds", "workers"] as const)
@@ -98,7 +117,7 @@ export const sweep = Command.make(
     yield* printToStderr(...study.warnings.map((warning) => `Warning: ${warning}`));
     if (part !== undefined) {
       yield* print(
-        `Part ${part.part} of ${part.of} is in ${folder}. When all are done: npx resonance merge FOLDER ${folder} …\n`,
+        `Part ${part.part} of ${part.of} is in ${folder}. When all are done: ${shellCommand("npx resonance merge FOLDER", folder)} …\n`,
       );
     }
     if (report !== undefined) {
@@ -108,7 +127,9 @@ export const sweep = Command.make(
         logsOf: flags.withLog ? flags.file : undefined,
         hasNewFaults: flags.faults,
       });
-      yield* printToStderr(`The page is ${join(folder, "report.html")}; all results: npx resonance results ${folder}`);
+      yield* printToStderr(
+        `The page is ${join(folder, "report.html")}; all results: ${shellCommand("npx resonance results", folder)}`,
+      );
       if (output !== undefined) yield* printOutput(folder, output);
       if (failed === 0) yield* requireExpectationsMet(report.view.expectations.map(({ outcome }) => outcome));
     }

@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { dirname, resolve } from "node:path";
 import type { Parameter } from "../../models/base/parameters.ts";
+import { shellCommand } from "../../models/base/shell-command.ts";
 import { BoundedCache } from "./bounded-cache.ts";
 import { checkSettings, checkStructure, parseEpochMs, reportIncompatibleEncoders } from "./cross-checks.ts";
 import { loadCustomModules } from "./custom-modules.ts";
@@ -168,7 +169,9 @@ function parseText(input: string | Uint8Array, file: string): ParsedText {
   const locator = new YamlLocator(yaml);
   if (!isSettings(root)) {
     const { line, column } = locator.locate([]);
-    const hint = LOG_EXTENSION.test(file) ? { hint: `For a log of readings, resonance init ${file} writes one.` } : {};
+    const hint = LOG_EXTENSION.test(file)
+      ? { hint: `For a log of readings, ${shellCommand("resonance init", file)} writes one.` }
+      : {};
     const error = { expected: "a scenario: settings such as title, nodes, protocols", ...hint };
     return { ok: false, problems: [problemAt({ file, line, column }, [], error, describeValue(root))] };
   }

@@ -29,8 +29,8 @@ it("lists the worst, each with the options that tell why", async () => {
   const { code, stdout, stderr } = await explained("explain", "./down.yaml");
   expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
   expect(stdout).toMatch(/^deadband +([1-9]\d*) +\1 /m);
-  const [, options] = /missed\. +(--protocol deadband --node \S+ --event "[^"]+")\n/.exec(stdout)!;
-  const words = Array.from(options!.matchAll(/"([^"]+)"|\S+/g), ([word, quoted]) => quoted ?? word);
+  const [, options] = /missed\. +(--protocol deadband --node \S+ --event '[^']+')\n/.exec(stdout)!;
+  const words = Array.from(options!.matchAll(/'([^']+)'|\S+/g), ([word, quoted]) => quoted ?? word);
   const story = await explained("explain", "./out", ...words);
   expect(story.stdout).toContain("\n    gateway was down from 1 s on: a fault.\n");
   expect(story.stdout).toContain(": gateway was down.");

@@ -1,8 +1,8 @@
 /** Finds outlier runs, and builds the commands that repeat them. */
 
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import type { NextCommand } from "../../../reports/answer/answer.ts";
 import { significant } from "../../../reports/answer/cell-text.ts";
-import { shellQuote } from "../../platform/node/command.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
 import { OUTLIER_MIN_SEEDS, splitOutliers } from "../../run/statistics/outliers.ts";
 import { valuesBySeed } from "../../study/estimate.ts";
@@ -65,6 +65,6 @@ export function outlierCommands(study: Study, metrics: readonly string[], runs: 
     .slice(0, OUTLIERS_MAX)
     .map(({ arm, seed, metric, ratio }) => ({
       purpose: `${arm.protocol}, ${metricLabel(metric)} ${significant(ratio)} × median`,
-      command: `npx resonance run ${shellQuote(runs.folder)} --cell ${runs.cells.get(arm.id)} --seed ${shellQuote(seed)}`,
+      command: shellCommand("npx resonance run", runs.folder, "--cell", runs.cells.get(arm.id)!, "--seed", seed),
     }));
 }

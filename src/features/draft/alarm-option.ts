@@ -1,4 +1,5 @@
 /** Parses `--alarm` (">62 °C", "<5 °C or >30 °C", "10 °C in 15 min") and checks the rule against a log. */
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import { LogError } from "../../input/log/log-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
@@ -62,6 +63,6 @@ export function checkAlarmFits(
     throw new LogError({
       path: "alarm",
       cause: `--alarm is in ${alarm.unit}, the log in ${unit}`,
-      cure: `Give the alarm in ${unit}; or, if the log is in ${alarm.unit}, --unit "${alarm.unit}"`,
+      cure: `Give the alarm in ${unit}; or, if the log is in ${alarm.unit}, ${shellCommand("--unit", alarm.unit)}`,
     });
 }

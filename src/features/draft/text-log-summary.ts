@@ -1,5 +1,6 @@
 /** Summary of a parsed text log, as a JSON object and as text. */
 
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import { quotedText } from "../../../models/base/text-table.ts";
 import { isSeverity } from "../../../models/data/recording/event-column.ts";
 import { count } from "../../../reports/number-format.ts";
@@ -40,8 +41,8 @@ export function inspectTextLog(detected: DetectedTextLog): TextLogInspection {
 export function formatPriorityPrompt({ column, values }: PriorityColumn): string {
   const named = values.map((value) => quotedText(value));
   const listed = `${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
-  const example = JSON.stringify(`${column}=${values.find(isSeverity) ?? values[0]}`);
-  return `${quotedText(column)} has the values ${listed}: which of these must not be missed? Specify it with --event ${example}; until then missed events are not known`;
+  const example = shellCommand("--event", `${column}=${values.find(isSeverity) ?? values[0]}`);
+  return `${quotedText(column)} has the values ${listed}: which of these must not be missed? Specify it with ${example}; until then missed events are not known`;
 }
 
 /** Formats the summary as one sentence. */

@@ -1,4 +1,5 @@
 /** Presents explanations: a table of incident counts, then each protocol's worst incidents and their causes. */
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import { type Answer, createAnswer, listing, simpleTable } from "../../../reports/answer/answer.ts";
 import { alignedLines } from "../../../reports/terminal-text.ts";
 import type { Explained } from "./explain-run.ts";
@@ -35,7 +36,7 @@ function protocolLines(
   const worst = FINDINGS.flatMap((kind) => survey?.findings.filter((one) => one.kind === kind).slice(0, SHOWN) ?? []);
   const findings = worst.map(({ sentence, event, node }) => [
     sentence,
-    `--protocol ${protocol}${node === undefined ? "" : ` --node ${names[node]}`} --event "${event}"`,
+    shellCommand("--protocol", protocol, ...(node === undefined ? [] : ["--node", names[node]]), "--event", event),
   ]);
   const paragraphs = [
     findings.length === 0 ? [] : alignedLines(findings),

@@ -1,8 +1,9 @@
 /** Presents the findings about a mesh: as `Answer`s, as JSON, and for the report page. */
+
 import { join } from "node:path";
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import { type Answer, createAnswer, type Section, simpleTable } from "../../../reports/answer/answer.ts";
 import { count } from "../../../reports/number-format.ts";
-import { shellQuote } from "../../platform/node/command.ts";
 import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
@@ -71,7 +72,7 @@ export function simulationAnswer(
   });
   const head = ["configuration", "PDR", "channel load", "alarms missed", "seeds"] as const;
   const unanswered = unansweredQuestions(analysis, findings);
-  const report = `${program} report ${shellQuote(folder)}`;
+  const report = shellCommand(program, "report", folder);
   return createAnswer({
     title: "Simulation",
     tables: rows.length === 0 ? [] : [simpleTable("configurations", head, rows)],

@@ -1,5 +1,6 @@
 /** The data of a sweep page's explorer: estimates for each metric and arm, and layouts that place the arms. */
 
+import { shellQuote } from "../../../models/base/shell-command.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import {
   cdfSpec,
@@ -17,7 +18,6 @@ import {
   METRIC_TITLE,
   PANELS_SHOWN,
 } from "../../../reports/page/explorer.ts";
-import { shellQuote } from "../../platform/node/command.ts";
 import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import { estimateMetric, intervalMethod, MISSED_ALARMS, statisticOf, valuesBySeed } from "../../study/estimate.ts";

@@ -1,4 +1,5 @@
 /** Assigns swept parameters to the x axis, panels and lines of a plot. */
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import { METRIC_COLUMNS, metricColumn } from "../../run/metrics/metric-columns.ts";
 import { UNITS } from "../../scenario/units.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
@@ -71,7 +72,7 @@ function findAxis(axes: readonly SweptAxis[], flag: string, path: string): Swept
   if (axis !== undefined) return axis;
   const sweptPaths = axes.flatMap(({ paths }) => paths);
   const suffixMatch = sweptPaths.find((one) => one.endsWith(`.${path}`));
-  const hint = didYouMean(suffixMatch ?? path, sweptPaths) ?? `sweep it with --set ${path}=A,B.`;
+  const hint = didYouMean(suffixMatch ?? path, sweptPaths) ?? `sweep it with ${shellCommand("--set", `${path}=A,B`)}.`;
   const list = sweptPaths.length === 0 ? "" : ` Swept: ${sweptPaths.join(", ")}.`;
   throw new PlotError(`${flag} ${path} is not a swept parameter: ${hint}${list}`);
 }

@@ -1,5 +1,6 @@
 /** Repeats a run and compares its digests with the stored ones. */
 
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { type Answer, createAnswer, simpleTable, textColumn } from "../../../reports/answer/answer.ts";
 import { checkInstant } from "../../run/checkpoint/fork.ts";
@@ -87,7 +88,7 @@ function driftCauses(path: string, storedBy: string | undefined): readonly strin
   const version = versionSentence(path, storedBy);
   if (version === undefined) {
     const bug = `${path} was stored by the same version, ${VERSION}: please report it, unless you changed the program.`;
-    return [bug, `\`resonance diff ${path} OTHER\` shows where two runs first differ.`];
+    return [bug, `\`${shellCommand("resonance diff", path, "OTHER")}\` shows where two runs first differ.`];
   }
   const changes = changesSince(storedBy).map((change) => `- ${change}`);
   const settings = `The settings come from the folder, including the defaults of ${storedBy}.`;

@@ -1,6 +1,7 @@
 /** Reports the invariant violations that `--check` found, with commands to investigate them. */
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
-import { formatCommand, type Request, shellQuote } from "../../platform/node/command.ts";
+import { formatCommand, type Request } from "../../platform/node/command.ts";
 import { INVARIANTS, type Violation } from "../../run/invariants/violation.ts";
 import type { RunResult } from "../../run/result.ts";
 import { formatClock } from "../../run/text/time-format.ts";
@@ -46,12 +47,12 @@ function debugCommands(
   isResumed: boolean,
 ): readonly string[] {
   const { file, seed, set } = request;
-  const from = shellQuote(`${Math.max(0, Math.floor(atS - TRACE_LEAD_S))} s`);
+  const from = `${Math.max(0, Math.floor(atS - TRACE_LEAD_S))} s`;
   const changes = seed === undefined ? set : [...set, `seed=${seed}`];
   const explain = formatCommand({ file, seed: undefined, set: changes }, "explain");
-  const run = isResumed ? formatCommand(request, "resume") : `${formatCommand(request)} --only ${shellQuote(protocol)}`;
+  const run = isResumed ? formatCommand(request, "resume") : shellCommand(formatCommand(request), "--only", protocol);
   return [
-    `What happened there: ${explain} --protocol ${shellQuote(protocol)} --node ${shellQuote(node)} --event ${shellQuote(formatClock(atS * US_PER_S))}`,
-    `Trace from that time: ${run} --trace --trace-from ${from} --out traced`,
+    `What happened there: ${shellCommand(explain, "--protocol", protocol, "--node", node, "--event", formatClock(atS * US_PER_S))}`,
+    `Trace from that time: ${shellCommand(run, "--trace", "--trace-from", from, "--out", "traced")}`,
   ];
 }

@@ -1,7 +1,8 @@
 /** One cell and seed of a stored sweep, as a request that `run` can execute. */
-import type { CodeSource } from "../run/stored-code.ts";
+
 import { dirname, join, relative, resolve } from "node:path";
-import { type Request, shellQuote } from "../../platform/node/command.ts";
+import { shellCommand } from "../../../models/base/shell-command.ts";
+import type { Request } from "../../platform/node/command.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { openScenario } from "../../platform/node/scenario-file.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
@@ -15,6 +16,7 @@ import { readPlanIdentity } from "../../study/store/plan-identity.ts";
 import type { StudyHeader } from "../../study/store/read-study.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
+import type { CodeSource } from "../run/stored-code.ts";
 import { loadFileHashes } from "./input-files.ts";
 import { locateOriginalScenario, withStoredSweep } from "./stored-study.ts";
 
@@ -86,9 +88,9 @@ function readCellRows(folder: string, cell: string | undefined, seed: string | u
 
 function checkSelection(store: SweepStore, { seeds }: StudyHeader, folder: string, cell?: string, seed?: string): void {
   const fail = (flag: string, found: string | undefined, expected: string): never => {
-    const what = found === undefined ? `${flag} is missing` : `${flag} ${shellQuote(found)} is not in this sweep`;
+    const what = found === undefined ? `${flag} is missing` : `${shellCommand(flag, found)} is not in this sweep`;
     throw new SweepStoreError(
-      `${what}: expected ${expected}. \`resonance results ${shellQuote(folder)}\` lists the cell and seed of every run.`,
+      `${what}: expected ${expected}. \`${shellCommand("resonance results", folder)}\` lists the cell and seed of every run.`,
     );
   };
   const cells = Number(store.statement("SELECT count(*) n FROM cells").get()!.n);

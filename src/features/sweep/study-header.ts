@@ -1,5 +1,6 @@
 /** Builds and stores a study's metadata: title, axes, seeds and the command that reproduces it. */
 
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { displayPath, withDisplayPaths } from "../../platform/node/display-path.ts";
@@ -97,11 +98,9 @@ export function pickRunMetadata({
   return { nodes, durationS, ...(warmupS !== undefined && { warmupS }), warnings, assumptions };
 }
 
-const quoted = (text: string): string => (/^[\w./=:,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
-
 /** The command that sweeps a scenario as it is written, for a shell. */
 export function sweepCommand(file: string): string {
-  return `npx resonance sweep ${quoted(displayPath(file))}`;
+  return shellCommand("npx resonance sweep", displayPath(file));
 }
 
 /** The shell command that reproduces a study. */
@@ -109,7 +108,7 @@ function formatSweepCommand({ file, text, seed, set, flip }: HeaderSource["reque
   // A scenario in memory has no file but the folder's copy.
   const command = sweepCommand(text === undefined ? file : SCENARIO_FILE);
   const options = [...(seed === undefined ? [] : ["--seed", seed]), ...set.flatMap((one) => ["--set", one])];
-  return [command, ...options.map(quoted), "--seeds", seeds, ...(flip ? ["--flip"] : [])].join(" ");
+  return shellCommand(command, ...options, "--seeds", seeds, ...(flip ? ["--flip"] : []));
 }
 
 /** Maps each report-on-change kind to its counterpart that sends every reading. */

@@ -1,5 +1,7 @@
 /** Expands a scenario with `sweep` and `repeat` into the plan of a study. */
+
 import { createHash } from "node:crypto";
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { requireOpened, ScenarioError, withSetupErrors } from "../../platform/node/load-scenario.ts";
 import {
@@ -171,7 +173,7 @@ function planFlip(file: string, axes: readonly SweptAxis[], cells: number, open:
   if (factor !== undefined) {
     const found = `several values of ${factor.paths.join(" with ")}`;
     const expected = "a single combination of factors, whose conclusion --flip tests";
-    const hint = `give it one value, as in --set ${factor.paths[0]}=${factor.steps[0]![0]}; --flip varies the factors itself`;
+    const hint = `give it one value, as in ${shellCommand("--set", `${factor.paths[0]}=${factor.steps[0]![0]}`)}; --flip varies the factors itself`;
     throw new ScenarioError([problemAt(place, ["sweep"], { found, expected, hint }, "")]);
   }
   const ranges = findSensitivityRanges(requireOpened(open({})).scenario, new Set(axes.flatMap(({ paths }) => paths)));

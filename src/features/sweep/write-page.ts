@@ -1,6 +1,8 @@
 /** Writes a study's report page into its folder. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import type { PageScenario } from "../../../reports/page/embedded-simulator.ts";
 import { writeManaged } from "../../platform/node/managed-files.ts";
 import { FolderError } from "../../platform/node/result-folder.ts";
@@ -83,7 +85,7 @@ export async function writeStudyPage(
   } catch (error) {
     if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
     throw new FolderError(
-      `The page could not be written to ${folder}: ${systemReason(error)}. All results are there; once this is fixed, rebuild it with: npx resonance report ${folder}`,
+      `The page could not be written to ${folder}: ${systemReason(error)}. All results are there; once this is fixed, rebuild it with: ${shellCommand("npx resonance report", folder)}`,
     );
   }
 }

@@ -3,6 +3,7 @@
  * simulation's reader never guesses.
  */
 
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import { isGoodQuality } from "../../../models/data/recording/rows.ts";
 import { type ColumnNames, splitNames } from "../../../models/data/table/columns.ts";
 import { readTextPrefix } from "../../../models/data/table/default-format.ts";
@@ -154,7 +155,7 @@ function selectQuantity(
   throw new LogError({
     path: "format.metric",
     cause: `${fileName} holds ${multiValued.names.length} quantities in one column: ${shortList(multiValued.names)}`,
-    cure: `Choose one with --metric, such as --metric ${JSON.stringify(multiValued.names[0])}; if they are sensors, use --node ${JSON.stringify(multiValued.column.name)}`,
+    cure: `Choose one with --metric, such as ${shellCommand("--metric", multiValued.names[0])}; if they are sensors, use ${shellCommand("--node", multiValued.column.name)}`,
   });
 }
 

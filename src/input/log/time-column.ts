@@ -1,5 +1,6 @@
 /** Detects a log's time column and its format. */
 
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import { US_PER_DAY } from "../../../models/base/units.ts";
 import { type DateOrder, isBeyondDay, parseTimeOfDay, splitDate } from "../../../models/data/table/calendar.ts";
 import { splitNames } from "../../../models/data/table/columns.ts";
@@ -117,7 +118,7 @@ function resolveNamed(columns: readonly Column[], requested: string, hints: LogH
     column.kind === "date" ? fromDate(column, undefined, hints, fileName) : fromNumbers({ ...column, name: date });
   if (choice !== undefined) return { ...choice, name: bare };
   if (column.kind === "number") {
-    const note = `${quotedCells([bare])} has no plausible date and no unit, so it is read as seconds; use --timestamp "${bare} (ms)" for milliseconds`;
+    const note = `${quotedCells([bare])} has no plausible date and no unit, so it is read as seconds; use ${shellCommand("--timestamp", `${bare} (ms)`)} for milliseconds`;
     return { name: bare, columns: [column], form: "any", isZoned: true, notes: [note] };
   }
   const cells = column.cells.filter((cell) => cell !== "");
@@ -187,7 +188,7 @@ function fromClock(column: Column): TimeColumn {
   if (MINUTES.test(column.name)) return { ...choice, form: "elapsed-min-s" };
   const overflowCell = column.cells.find(isBeyondDay);
   if (overflowCell !== undefined) {
-    const note = `${quotedCells([overflowCell])} is read as hours and minutes; use --timestamp "${column.name} (mm:ss)" for minutes and seconds`;
+    const note = `${quotedCells([overflowCell])} is read as hours and minutes; use ${shellCommand("--timestamp", `${column.name} (mm:ss)`)} for minutes and seconds`;
     return { ...choice, form: "elapsed-clock", notes: /^\d+:\d+$/.test(overflowCell) ? [note] : [] };
   }
   const note = "the times have no date and count from midnight on the first day";

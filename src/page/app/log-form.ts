@@ -102,7 +102,8 @@ const FIELDS_BY_NAME = new Map(
 /** Field values for command-line abbreviations. */
 const VALUE_ALIASES: { readonly [match: string]: string } = { dmy: "day-month-year", mdy: "month-day-year" };
 /** An option with its value, if any: "all" is a value, but "changes" in "--timezone changes nothing" is not. */
-const OPTION_PATTERN = /--([a-z]+(?:-[a-z]+)*)(?: ("[^"]+"|all|dmy|mdy|point|comma|[A-Z]+\b(?!\/)|[A-Z]\w+\/\w+))?/g;
+const OPTION_PATTERN =
+  /--([a-z]+(?:-[a-z]+)*)(?: ("[^"]+"|(?:'[^']*'|\\')+|all|dmy|mdy|point|comma|[A-Z]+\b(?!\/)|[A-Z]\w+\/\w+))?/g;
 
 /** Replaces command-line options in a message with the labels of their fields. */
 export function optionsToFieldNames(sentence: string): string {
@@ -112,6 +113,8 @@ export function optionsToFieldNames(sentence: string): string {
     // A word such as COLUMN is a placeholder.
     if (value === undefined || /^[A-Z]+$/.test(value)) return `“${field.label}”`;
     const choice = field.options?.[VALUE_ALIASES[value] ?? value];
-    return choice === undefined ? `“${value.replaceAll('"', "")}” in “${field.label}”` : `“${field.label} ${choice}”`;
+    return choice === undefined
+      ? `“${value.replace(/\\(')|["']/g, "$1")}” in “${field.label}”`
+      : `“${field.label} ${choice}”`;
   });
 }

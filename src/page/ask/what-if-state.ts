@@ -1,4 +1,5 @@
 /** State of the what-if panel, and its conversion to scenario overrides. */
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import type { AdjustableSetting, AdjustableSettings, FaultEntry, RunSpec, SiteNode } from "../messages.ts";
 
 /** A scenario with the user's changes. */
@@ -138,10 +139,7 @@ export function toRunSpec(state: WhatIfState): RunSpec {
 /** Returns the shell command that gives the same digests. */
 export function toShellCommand(state: WhatIfState): string {
   const stepArgs = activeSteps(state).map(({ setting, step }) => setting.steps[step]!.typed);
-  // Overrides from a link are untrusted, so quote them.
-  const extraArgs = [...positionOverrides(state), ...faultOverrides(state)].map(
-    (one) => ` --set '${one.replaceAll("'", "'\\''")}'`,
-  );
+  const extraArgs = [...positionOverrides(state), ...faultOverrides(state)].map((one) => shellCommand(" --set", one));
   return [state.adjustable.command, ...stepArgs, ...extraArgs].join("");
 }
 

@@ -1,14 +1,10 @@
 /** Formats command lines that reproduce a run. */
+import { shellCommand } from "../../../models/base/shell-command.ts";
 
 /** The POSIX shell command that applies `verb` to a request. */
 export function formatCommand({ file, seed, set }: Request, verb = "run"): string {
   const options = [...(seed === undefined ? [] : ["--seed", seed]), ...set.flatMap((change) => ["--set", change])];
-  return ["resonance", verb, file, ...options].map(shellQuote).join(" ");
-}
-
-/** Quotes a word for a POSIX shell, if necessary. */
-export function shellQuote(word: string): string {
-  return /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+  return shellCommand("resonance", verb, file, ...options);
 }
 
 /** A scenario file with overrides. */

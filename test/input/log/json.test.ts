@@ -50,9 +50,7 @@ describe("a log of JSON", () => {
     const listOf = (value: "value" | "other") =>
       READINGS.map((r) => ({ ts: r.date.getTime(), value: String(r[value]) }));
     const text = JSON.stringify({ temperature: listOf("value"), humidity: listOf("other") });
-    expect(() => understood(text)).toThrow(
-      /2 quantities in one column: temperature, humidity.*--metric.*--node "list"/s,
-    );
+    expect(() => understood(text)).toThrow(/2 quantities in one column: temperature, humidity.*--metric.*--node list/s);
     expect(understood(text, { metric: "humidity" })).toMatchObject({ rows: 12, min: 40, max: 44 });
     expect(understood(text, { node: "list" }).nodes).toEqual(["temperature", "humidity"]);
   });

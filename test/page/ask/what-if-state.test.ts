@@ -124,7 +124,7 @@ describe("what is moved", () => {
     const state = withPositions(withStep(own, 1, 0), placed);
     const placement = "nodes.placement={kind: points,nodes: [[0m,0m],[10m,20m]],gateways: [[12.5m,0m]]}";
     expect(toRunSpec(state).set?.slice(2)).toEqual(["nodes.gateways=1", placement]);
-    expect(toShellCommand(state)).toMatch(`10s --set 'nodes.gateways=1' --set '${placement}'`);
+    expect(toShellCommand(state)).toMatch(`10s --set nodes.gateways=1 --set '${placement}'`);
     const byFile = withPositions(baselineState({ scenario: "" }, { ...shown, nodes: null }), placed);
     expect(toRunSpec(byFile).set).toEqual(["nodes.count=2", "nodes.gateways=1", placement]);
     expect(listChanges(state).at(-1)).toEqual({ doing: "nodes", label: "as placed on the map" });

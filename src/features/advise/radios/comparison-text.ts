@@ -1,4 +1,5 @@
 /** Formats a radio comparison for the terminal and as JSON: conclusion, tables and caveats. */
+import { shellCommand } from "../../../../models/base/shell-command.ts";
 import {
   type Answer,
   createAnswer,
@@ -9,7 +10,6 @@ import {
 } from "../../../../reports/answer/answer.ts";
 import { count, duration } from "../../../../reports/number-format.ts";
 import { glossaryEntries } from "../../../../reports/protocol-names.ts";
-import { shellQuote } from "../../../platform/node/command.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { compare, POLICIES } from "../../../study/comparison-policies.ts";
 import { LIFE_HORIZON_YEARS } from "../../../study/conclusion/cost-metric.ts";
@@ -63,7 +63,7 @@ export function comparisonAnswer(ranking: RadioRanking, program: string): Answer
 function nextCommands({ technology, scenario }: RadioTrial, program: string): readonly NextCommand[] {
   const results = scenario.replace(/\.yaml$/u, "");
   return [
-    { purpose: `For a report on ${technology.name}`, command: `${program} report ${shellQuote(results)}` },
+    { purpose: `For a report on ${technology.name}`, command: shellCommand(program, "report", results) },
     sweepAgain(program, results, scenario),
   ];
 }

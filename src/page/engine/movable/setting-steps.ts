@@ -1,7 +1,8 @@
 /** Helpers that build the steps of what-if settings from round values. */
+
 import type { Parameter } from "../../../../models/base/parameters.ts";
+import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { US_PER_MIN, US_PER_MS, US_PER_S } from "../../../../models/base/units.ts";
-import { shellQuote } from "../../../platform/node/command.ts";
 import { type FoundSetting, findSetting } from "../../../run/setup/find-setting.ts";
 import { scenarioDescription } from "../../../scenario/description.ts";
 import { printQuantity } from "../../../scenario/quantity.ts";
@@ -26,7 +27,7 @@ export function locateSetting(path: string, readable: ReadableSettings): Located
 /** Creates a step. Units follow their numbers without a space, to avoid shell quoting. */
 export function createStep(label: string, changes: SettingOverrides): SettingStep {
   const set = changes.map(([path, value]) => `${path}=${String(value).replace(/^([\d.]+) (?=\S+$)/u, "$1")}`);
-  return { label, set, typed: set.map((one) => ` --set ${shellQuote(one)}`).join("") };
+  return { label, set, typed: set.map((one) => shellCommand(" --set", one)).join("") };
 }
 
 /** Creates a setting with ascending steps around the scenario's own; `undefined` if there is no other step. */

@@ -1,0 +1,43 @@
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { shellCommand, shellQuote } from "../../../models/base/shell-command.ts";
+import { printable } from "../../../reports/terminal-text.ts";
+import { root } from "../../house/project.ts";
+
+const PRINT = "printf '%s\\0'";
+const readBy = (shell: string, command: string) =>
+  execFileSync(shell, ["-c", command], { encoding: "utf8" }).split("\0").slice(0, -1);
+const wordsOf = (units: readonly string[]) =>
+  fc.sample(fc.string({ unit: fc.constantFrom(...units), maxLength: 6 }), { seed: 1, numRuns: 500 });
+
+const SPECIAL = [..."a7 '\"`$\\(){}[]<>|&;*?~#!=%-,°€"];
+const NAMES = ["", "$(echo x)", "my log.csv", "</script>", "=ls", ...wordsOf(SPECIAL)];
+
+it("is read back by a shell as the same words", () => {
+  expect(readBy("sh", shellCommand(PRINT, ...NAMES))).toEqual(NAMES);
+});
+
+it("keeps control characters through terminal output", () => {
+  const words = wordsOf([...SPECIAL, ..."\n\t\r\u001b\u007f\u009b"]);
+  expect(readBy("bash", printable(shellCommand(PRINT, ...words)))).toEqual(words);
+});
+
+it("would notice double quotes, which do not stop a substitution", () => {
+  expect(readBy("sh", `${PRINT} ${JSON.stringify("$(echo x)")}`)).toEqual(["x"]);
+});
+
+it("quotes only where necessary", () => {
+  expect(shellCommand("resonance run", "out/a.yaml", "--seed", 1, "a b")).toBe(
+    "resonance run out/a.yaml --seed 1 'a b'",
+  );
+});
+
+it("agrees with the script of pages, which cannot import it", () => {
+  const script = readFileSync(join(root, "reports/page/client/commands.mjs"), "utf8");
+  const quote = new Function("path", `return ${/file\.textContent = (.*);/.exec(script)![1]}`);
+  const paths = NAMES.map((name) => `/${name}`);
+  expect(paths.map((path) => quote(path))).toEqual(paths.map(shellQuote));
+});

@@ -19,13 +19,20 @@ export const BUNDLE = join(PACKAGE_ROOT, "dist", "program");
 /** The file in the bundle that records the state of its sources. */
 export const STATE = "made-of.txt";
 
+/** The code of the error for an installed package that has no bundle. */
+export const NOT_BUILT = "ERR_RESONANCE_NOT_BUILT";
+
 /**
  * The URL of a program or of the library.
  * @param source its source's path from the root, such as `src/cli/main.ts`
+ * @throws if there are neither usable sources nor a bundle
  */
 export function bundledOrSource(source) {
   const name = source.slice(source.lastIndexOf("/") + 1).replace(/\.ts$/, ".js");
-  return new URL(isToRun(BUNDLE) ? `../../dist/program/${name}` : `../../${source}`, import.meta.url);
+  if (!isToRun(BUNDLE)) return new URL(`../../${source}`, import.meta.url);
+  if (existsSync(BUNDLE)) return new URL(`../../dist/program/${name}`, import.meta.url);
+  const remedy = "Install it from git without --ignore-scripts, or install the tarball that npm pack makes in a clone.";
+  throw Object.assign(new Error(`resonance-sim was installed without being built. ${remedy}`), { code: NOT_BUILT });
 }
 
 /** Loads a program or the library synchronously; it must not use top-level await. */

@@ -1,15 +1,15 @@
 #!/usr/bin/env node
 /**
  * Starts the CLI from the bundle, or from source if the bundle is stale. Uses only syntax that old versions of Node parse, so that
- * they print a clear message instead of a syntax error.
+ * they can hand over to the Node installed with the package, or print a clear message.
  */
-// biome-ignore-start lint/style/useNodejsImportProtocol: old versions of Node do not know the protocol
-import { readFileSync } from "fs";
+// biome-ignore-all lint/style/useNodejsImportProtocol: old versions of Node do not know the protocol
+import { readFileSync, realpathSync } from "fs";
 import module from "module";
+import { join } from "path";
 import { fileURLToPath } from "url";
 
-// biome-ignore-end lint/style/useNodejsImportProtocol: old versions of Node do not know the protocol
-import { bundledOrSource } from "../bundle/bundled.mjs";
+import { bundledOrSource, NOT_BUILT } from "../bundle/bundled.mjs";
 import { complaintOfOldNode } from "../bundle/old-node.mjs";
 
 /** From sysexits.h. */
@@ -17,13 +17,46 @@ const EX_SOFTWARE = 70;
 
 const versionError = complaintOfOldNode("resonance");
 
-if (versionError !== undefined) {
-  console.error(versionError);
+const readManifest = (path) => JSON.parse(readFileSync(path, "utf8"));
+const MANIFEST = new URL("../../package.json", import.meta.url);
+
+function fail(message) {
+  console.error(message);
   process.exitCode = EX_SOFTWARE;
+}
+
+/** The Node that npm installed with this package; it skips the optional dependencies of other platforms. */
+function findOwnNode() {
+  for (const name of Object.keys(readManifest(MANIFEST).optionalDependencies || {})) {
+    try {
+      const file = module.createRequire(import.meta.url).resolve(`${name}/package.json`);
+      return realpathSync(join(file, "..", readManifest(file).bin.node));
+    } catch (_) {}
+  }
+}
+
+/** Repeats the command line with that Node, and ends as it does. */
+async function restartWithOwnNode() {
+  const node = findOwnNode();
+  if (node === undefined || node === realpathSync(process.execPath)) return fail(versionError);
+  const [{ spawn }, { isatty }] = [await import("child_process"), await import("tty")];
+  // A terminal sends Ctrl-C to both processes.
+  const isTerminal = [0, 1, 2].some(isatty);
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
+    process.on(signal, () => (signal === "SIGINT" && isTerminal) || child.kill(signal));
+  const child = spawn(node, [...process.execArgv, ...process.argv.slice(1)], { stdio: "inherit" });
+  child.on("error", (error) => fail(`${versionError} The Node installed with it did not start: ${error.message}.`));
+  child.on("exit", (code, signal) => {
+    if (signal === null) process.exit(code);
+    process.removeAllListeners(signal).kill(process.pid, signal);
+  });
+}
+
+if (versionError !== undefined) {
+  restartWithOwnNode();
 } else if (process.argv.length === 3 && process.argv[2] === "--version") {
   // A shortcut: the full CLI takes ten times as long to load. It handles --version in any other position.
-  const { version } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
-  console.log(`resonance ${version}`);
+  console.log(`resonance ${readManifest(MANIFEST).version}`);
 } else {
   // The compile cache cuts start-up time by a third. It stays off if its folder is not writable.
   const isInstalled = /[\\/]node_modules[\\/]/.test(fileURLToPath(import.meta.url));
@@ -36,8 +69,9 @@ if (versionError !== undefined) {
     await load("main");
   };
   start().catch((error) => {
+    if (error.code === NOT_BUILT) return fail(error.message);
+    const remedy = isInstalled ? "install it again" : "in a clone, run npm ci";
     const what = error.code === "ERR_MODULE_NOT_FOUND" ? "is not completely installed" : "could not start";
-    console.error(`resonance ${what}: ${error.message.split("\n")[0]} (in a clone, run npm ci).`);
-    process.exitCode = EX_SOFTWARE;
+    fail(`resonance ${what}: ${error.message.split("\n")[0]} (${remedy}).`);
   });
 }

@@ -84,6 +84,8 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "Bluetooth mesh nodes cache 32 messages and have 32 relay buffers beside 6 for their own messages, which go first, as in Zephyr today.",
     "LoRaWAN class A devices keep their gateway with `routing: rpl`, also after a reboot, and send no RPL messages.",
     "Zip archives and workbooks with a wrong checksum or size, or with missing parts, are refused instead of being read.",
+    "A log's times are in the unit of their heading even if they resemble dates, and WinCC's records such as `$RT_OFF$` are not readings.",
+    "`inspect`, `init` and `advise` never take a time, counter, id or receiver's field for the reading, nor a time, counter or receiver for the node.",
     "RPL's link estimates count every transmission of a frame, as Contiki-NG's do.",
   ],
 };

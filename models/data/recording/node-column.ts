@@ -44,6 +44,9 @@ const USUAL_NAMES = new Set(
       "messstelle",
     ),
 );
+/** Times, counters and fields of a transmission, spelt likewise. Their values may alternate, but name no node. */
+const NEVER_NODE =
+  /^(?:year|month|(?:week)?day|hour|minute|second|ms|millis|date|.*time(?:stamp)?|seq.*|.*(?:(?<!ac)count|counter|cnt)(?:up)?|(?:msg|message|packet|frame)(?:id|no)|f?port|to|hop(?:s|limit|start)|.*rssi|.*snr|lqi|sf|dr|spreading(?:factor)?|datarate|freq(?:uency)?)$/;
 /** A column with more distinct values is ruled out. Our choice; bounds the search's memory. */
 const MAX_NAMES = 1000;
 /** A file is out of order if over 1 in this many rows is late. A column explains that if at most 1 in this many of them stays late. */
@@ -81,15 +84,17 @@ export class NodeColumnSearch {
   #unevenSteps = 0;
 
   constructor(columns: readonly Column[]) {
-    this.#candidates = columns.map((column) => ({
-      ...column,
-      newestUs: new Map(),
-      stepUs: new Map(),
-      even: 0,
-      last: undefined,
-      returns: 0,
-      late: 0,
-    }));
+    this.#candidates = columns
+      .filter(({ name }) => !NEVER_NODE.test(plainName(name)))
+      .map((column) => ({
+        ...column,
+        newestUs: new Map(),
+        stepUs: new Map(),
+        even: 0,
+        last: undefined,
+        returns: 0,
+        late: 0,
+      }));
   }
 
   /** @param cells of one readable row */
@@ -139,7 +144,11 @@ function updateCandidate(candidate: Candidate, text: string, timeUs: number): vo
 }
 
 function isUsual(name: string): boolean {
-  return USUAL_NAMES.has(name.toLowerCase().replace(/[^\p{L}0-9]/gu, ""));
+  return USUAL_NAMES.has(plainName(name));
+}
+
+function plainName(name: string): string {
+  return name.toLowerCase().replace(/[^\p{L}0-9]/gu, "");
 }
 
 function isEven(stepUs: number, previousUs: number): boolean {

@@ -1,14 +1,20 @@
 /** Reads a table into numeric columns in one pass, with no object per row, in linear time and memory. */
 import { SettingError } from "../../base/setting-error.ts";
 import { US_PER_DAY } from "../../base/units.ts";
-import { type ColumnLayout, type ColumnNames, columnNames, locateColumns } from "../table/columns.ts";
+import {
+  type ColumnLayout,
+  type ColumnNames,
+  columnNames,
+  locateColumns,
+  markReceiverFields,
+} from "../table/columns.ts";
 import { defaultFormat } from "../table/default-format.ts";
 import { SEPARATORS, type TableFormat } from "../table/format.ts";
 import { GrowingArray } from "../table/growing-array.ts";
 import { LineTally } from "../table/line-tally.ts";
 import { quoted } from "../table/name-text.ts";
 import { isGap, numberReader } from "../table/number.ts";
-import { forEachRecord, type TextChunks } from "../table/records.ts";
+import { forEachRecord, isLoggerRecord, type TextChunks } from "../table/records.ts";
 import { joinedTimeReader, timeReader } from "../table/time-format.ts";
 import { TIMESTAMP_FORMS } from "../table/timestamp.ts";
 import { type NodeColumn, NodeColumnSearch } from "./node-column.ts";
@@ -73,12 +79,16 @@ export function readRows(
   const tableFormat = format ?? defaultFormat(pieces, fileName, requested);
   let reader: RowReader | undefined;
   let header: readonly string[] = [];
+  let keyPaths: readonly string[] | undefined;
   const readerFor = (first: readonly string[]) => {
     const names = columnNames(header, first);
-    return new RowReader(locateColumns(names, requested, fileName), tableFormat, names, readCell);
+    const layout = locateColumns(names, requested, fileName);
+    const receiverFields = markReceiverFields(keyPaths ?? names);
+    const others = layout.others.filter(({ index }) => !receiverFields[index]);
+    return new RowReader({ ...layout, others }, tableFormat, names, readCell);
   };
-  forEachRecord(pieces, SEPARATORS[tableFormat.separator], fileName, (cells, line) => {
-    if (line === tableFormat.names) header = cells;
+  forEachRecord(pieces, SEPARATORS[tableFormat.separator], fileName, (cells, line, paths) => {
+    if (line === tableFormat.names) [header, keyPaths] = [cells, paths];
     if (line < tableFormat.data) return;
     if (cells.length > MAX_COLUMNS) throw tooLargeError(`${cells.length} columns`, fileName);
     reader ??= readerFor(cells);
@@ -143,7 +153,8 @@ class RowReader {
   addRow(cells: readonly string[], line: number): void {
     const { times, values, node } = this.#layout;
     if (this.#metricIndex >= 0 && cells[this.#metricIndex]?.trim() !== this.#metric) return;
-    if (this.#qualityIndex >= 0 && isGoodQuality((cells[this.#qualityIndex] ?? "").trim()) === false) {
+    const isBad = this.#qualityIndex >= 0 && isGoodQuality((cells[this.#qualityIndex] ?? "").trim()) === false;
+    if (isBad || isLoggerRecord(cells)) {
       this.#emptyCount++;
       this.#skipped.add(line);
       return;

@@ -18,8 +18,9 @@ export interface DateParts {
 }
 
 const NUMBERS = /^(\d{1,4})([-/.])\s?(\d{1,2})\2\s?(\d{1,4})\.?(?:[T\s,;_-]+(.*))?$/i;
-const WEEKDAY = /^\p{L}{2,9}\.?,?\s+(?=.*\d)/u;
-const DAY_MONTH_YEAR = /^(\d{1,2})\.?[-/\s](\p{L}{3,10})\.?[-/\s,]+(\d{4}|\d{2})(?:[\s,:T-]+(.*))?$/u;
+const WEEKDAY = /^\(?(\p{L}{2,10})(?:-feira)?[.)]?,?\s+(?=.*\d)/u;
+const DAY_MONTH_YEAR =
+  /^(\d{1,2})(?:\.|st|nd|rd|th|er|º)?[-/\s](?:de\s)?(\p{L}{3,10})\.?[-/\s,]+(?:de\s)?(\d{4}|\d{2})(?:[\s,:T-]+(?:(?:at|um|om|às?|a las|alle)\s)?(.*))?$/u;
 const MONTH_DAY_YEAR = /^(\p{L}{3,10})\.?[-\s]+(\d{1,2})(?:st|nd|rd|th)?[-,\s]+(\d{4})(?:[\s,:T-]+(?:at\s)?(.*))?$/u;
 const YEAR_MONTH_DAY = /^(\d{4})[-/\s](\p{L}{3,10})\.?[-/\s](\d{1,2})(?:[\s,:T-]+(.*))?$/u;
 /** The format of C's `ctime` and of `date`. */
@@ -41,17 +42,30 @@ const MONTHS = [
   ["dec", "dez", "déc", "dic"],
 ];
 
+/** Weekdays in the same languages, each after a space. */
+const WEEKDAYS =
+  " monday tuesday wednesday thursday friday saturday sunday montag dienstag mittwoch donnerstag freitag samstag sonnabend sonntag" +
+  " lundi mardi mercredi jeudi vendredi samedi dimanche lunes martes miércoles jueves viernes sábado domingo" +
+  " lunedì martedì mercoledì giovedì venerdì sabato domenica segunda terça quarta quinta sexta" +
+  " maandag dinsdag woensdag donderdag vrijdag zaterdag zondag";
+
+/** Removes a leading weekday, whole or abbreviated. */
+function dropWeekday(text: string): string {
+  const match = WEEKDAY.exec(text);
+  return match !== null && WEEKDAYS.includes(` ${match[1]!.toLowerCase()}`) ? text.slice(match[0].length) : text;
+}
+
 /** Splits a date into its parts; `undefined` if the text is not a date. */
 export function splitDate(text: string): DateParts | undefined {
-  const numbers = NUMBERS.exec(text);
+  const numbers = NUMBERS.exec(text) ?? NUMBERS.exec(dropWeekday(text));
   if (numbers !== null) {
     const [, first, separator, second, third, clock = ""] = numbers;
     const isDate = first!.length === 4 ? third!.length < 3 : first!.length < 3 && third!.length % 2 === 0;
     if (!isDate) return undefined;
     const order = first!.length === 4 ? "year-month-day" : undefined;
-    return { numbers: [first!, second!, third!], order, isDotted: separator === ".", clock };
+    return { numbers: [first!, second!, third!], order, isDotted: separator === ".", clock: dropWeekday(clock) };
   }
-  return /^\p{L}|^\d{1,4}.?[\s/-]\p{L}/u.test(text) ? splitNamedMonth(text) : undefined;
+  return /^\p{L}|^\d{1,4}.{0,2}[\s/-]\p{L}/u.test(text) ? splitNamedMonth(text) : undefined;
 }
 
 function splitNamedMonth(text: string): DateParts | undefined {

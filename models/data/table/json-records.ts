@@ -87,7 +87,8 @@ function* listItems(
 const PREFIX_LENGTH = 200_000;
 const MAX_OBJECT_LENGTH = 1_000_000;
 
-type RecordHandler = (cells: string[], line: number) => unknown;
+/** @param paths with the column names of JSON: the full path of each key */
+export type RecordHandler = (cells: string[], line: number, paths?: readonly string[]) => unknown;
 
 /** Column with the key of a reading's list, if one object holds the lists. */
 export const LIST_COLUMN = "list";
@@ -113,7 +114,10 @@ export function forEachObject(pieces: Iterable<string>, fileName: string, onReco
     buffered = undefined;
     const columns = inferColumns(parsed);
     cellsOf = columns.cellsOf;
-    return onRecord(columns.names, 0) !== false && parsed.every((one) => onRecord(cellsOf(one), one.line) !== false);
+    return (
+      onRecord(columns.names, 0, columns.paths) !== false &&
+      parsed.every((one) => onRecord(cellsOf(one), one.line) !== false)
+    );
   };
   for (const { text, words, list, line } of scanReadings(pieces, fileName)) {
     const values = flatten(text);
@@ -237,6 +241,7 @@ export function tryParseJson(text: string): unknown {
 /** A column is named by its last key, or by its full path if that is ambiguous. */
 function inferColumns(objects: readonly ParsedObject[]): {
   readonly names: string[];
+  readonly paths: readonly string[];
   readonly cellsOf: (one: ParsedObject) => string[];
 } {
   const paths = [...new Set(objects.flatMap(({ values }) => [...values.keys()]))];
@@ -244,11 +249,10 @@ function inferColumns(objects: readonly ParsedObject[]): {
   const counts = new Map<string, number>();
   for (const path of paths) counts.set(lastKey(path), (counts.get(lastKey(path)) ?? 0) + 1);
   const words = objects.reduce((most, one) => Math.max(most, one.words.length), 0);
+  const wordNames = Array.from({ length: words }, (_, at) => `column ${at + 1}`);
   return {
-    names: [
-      ...Array.from({ length: words }, (_, at) => `column ${at + 1}`),
-      ...paths.map((path) => (counts.get(lastKey(path)) === 1 ? lastKey(path) : path)),
-    ],
+    names: [...wordNames, ...paths.map((path) => (counts.get(lastKey(path)) === 1 ? lastKey(path) : path))],
+    paths: [...wordNames, ...paths],
     cellsOf: (one) => [
       ...Array.from({ length: words }, (_, at) => one.words[at] ?? ""),
       ...paths.map((path) => one.values.get(path) ?? ""),

@@ -105,11 +105,13 @@ export function isUnit(text: string): boolean {
   return UNIT.test(text) || UNIT_ROW_WORDS.test(text);
 }
 
-/** Extracts the unit from a column name: "Temp (°C)", "Temp [°C]", "Temp, °C (S/N 42)", "energy_wh". */
+/** Extracts the unit from a column name: "Temp (°C)", "Temp [°C]", "Temp, °C (S/N 42)", "Temp °C", "Druck in hPa", "energy_wh". */
 export function unitInName(name: string): string | undefined {
   for (const [, unit] of name.matchAll(/[([]([^()[\]]+)[)\]]/g)) if (UNIT.test(unit!.trim())) return unit!.trim();
   const trailing = /[,/]\s*([^,/()[\]]+?)\s*(?:\(.*)?$/.exec(name)?.[1];
   if (trailing !== undefined && UNIT.test(trailing)) return trailing;
+  const spelt = /(?<=\sin\s)\S+$|(?:°[CF]|%)$/.exec(name)?.[0];
+  if (spelt !== undefined && UNIT.test(spelt)) return spelt;
   const suffix = /_([a-z0-9]+)$/i.exec(name)?.[1]?.toLowerCase();
   return suffix !== undefined && Object.hasOwn(SUFFIXES, suffix) ? SUFFIXES[suffix] : undefined;
 }

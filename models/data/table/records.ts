@@ -1,6 +1,6 @@
 /** Streaming tokenizer that splits a table's text into lines and cells. */
 import { SettingError } from "../../base/setting-error.ts";
-import { forEachObject } from "./json-records.ts";
+import { forEachObject, type RecordHandler } from "./json-records.ts";
 import { LOG_COLUMNS, logLineReader } from "./log-lines.ts";
 
 /** Text in arbitrary chunks, since a file may exceed the longest string. */
@@ -23,7 +23,7 @@ export function forEachRecord(
   pieces: TextChunks,
   separator: Separator,
   fileName: string,
-  onRecord: (cells: string[], line: number) => unknown,
+  onRecord: RecordHandler,
 ): void {
   if (separator === "{") {
     forEachObject(pieces, fileName, onRecord);
@@ -48,6 +48,11 @@ export function forEachRecord(
     return cells === undefined || onRecord(unwrapLine(cells, separator), line) !== false;
   };
   if (forEachLine(pieces, fileName, handleLine) && partialRecord !== undefined) throw unclosedError(line, fileName);
+}
+
+/** Whether a row is a logger's own record, not a reading: WinCC writes $RT_OFF$, $RT_COUNT$ and others in place of a tag. */
+export function isLoggerRecord(cells: readonly string[]): boolean {
+  return cells[0]?.startsWith("$RT_") === true;
 }
 
 /** Some programs put quotes around whole lines. */

@@ -1,10 +1,10 @@
 /** Detects a table's layout in a file: separator, column names, units and first data row. */
 
 import { epochDays, isBeyondDay, parseTimeOfDay, splitDate } from "./calendar.ts";
-import { columnNames, distinctNames } from "./columns.ts";
+import { columnNames, distinctNames, markReceiverFields } from "./columns.ts";
 import { SEPARATORS, type SeparatorName } from "./format.ts";
 import { isGap, isUnit, splitUnit } from "./number.ts";
-import { forEachRecord } from "./records.ts";
+import { forEachRecord, isLoggerRecord } from "./records.ts";
 import type { LogSample } from "./sample.ts";
 
 /** A column with its sampled cells, in file order. */
@@ -18,6 +18,8 @@ export interface Column {
   readonly cells: readonly string[];
   /** The predominant kind of its non-empty cells. */
   readonly kind: CellKind;
+  /** Whether it describes the reception of a message, such as a gateway's id or position. */
+  readonly isReceiverField: boolean;
 }
 
 export interface Table {
@@ -36,6 +38,7 @@ export interface Table {
 interface Row {
   readonly cells: readonly string[];
   readonly line: number;
+  readonly paths?: readonly string[] | undefined;
 }
 
 /** Rows used to infer column kinds when locating the first data row. */
@@ -45,7 +48,7 @@ const MAJORITY = 0.8;
 
 /** Interprets a sample as a table with this separator; `undefined` if it is not one. */
 export function detectTable(sample: LogSample, separator: SeparatorName): Table | undefined {
-  const head = dropRepeatedHeaders(parseRows(sample.head, separator));
+  const head = dropFooter(dropRepeatedHeaders(parseRows(sample.head, separator)));
   // JSON columns can only be determined from the start of the file.
   const later =
     separator === "json" ? [] : dropRepeatedHeaders(sample.chunks.flatMap((text) => parseRows(text, separator)));
@@ -55,15 +58,32 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
   // Use the second half, since headers and preambles come first.
   const sampleRows = fullRows.slice(Math.max(fullRows.length >> 1, fullRows.length - SAMPLE_ROWS));
   const kinds = Array.from({ length: width }, (_, at) => columnKind(sampleRows.map(({ cells }) => cells[at]!)));
-  const start = head.findIndex(({ cells }) => isDataRow(cells, kinds));
-  if (start < 0) return undefined;
-  const header = findHeader(head.slice(0, start), kinds);
+  // The keys of JSON are its header, whichever of them the first objects lack.
+  const isJson = separator === "json";
+  const start = isJson ? 1 : head.findIndex(({ cells }) => isDataRow(cells, kinds));
+  if (head[start] === undefined) return undefined;
+  const header: Header = isJson
+    ? { names: head[0], units: [], top: undefined }
+    : findHeader(head.slice(0, start), kinds);
   const first = header.top ?? head[start]!;
   const names = distinctNames(columnNames(header.names?.cells ?? [], first.cells));
-  const rows = [...head.slice(start), ...later].filter(({ cells }) => cells.length >= Math.min(2, width));
+  const partlyTimed = head
+    .slice(head.indexOf(first), start)
+    .filter(({ cells }) => keyCellKinds(cells, kinds).includes("gap"));
+  const rows = [...partlyTimed, ...head.slice(start), ...later].filter(
+    ({ cells }) => cells.length >= Math.min(2, width),
+  );
+  const receiverFields = markReceiverFields(header.names?.paths ?? names);
   const columns = names.map((name, index) => {
     const cells = rows.map((row) => row.cells[index] ?? "");
-    return { name, index, unit: header.units[index], cells, kind: columnKind(cells) };
+    return {
+      name,
+      index,
+      unit: header.units[index],
+      cells,
+      kind: columnKind(cells),
+      isReceiverField: receiverFields[index]!,
+    };
   });
   const last = columns.at(-1)!;
   const isNameless = last.name === `column ${columns.length}` && columns.length > (header.names?.cells.length ?? 0);
@@ -83,11 +103,17 @@ function dropRepeatedHeaders(records: readonly Row[]): readonly Row[] {
   });
 }
 
+/** Drops the lines after the last time or number, which would outvote the rows of a short table. */
+function dropFooter(records: readonly Row[]): readonly Row[] {
+  const isData = (cell: string) => !["text", "gap"].includes(cellKind(cell));
+  return records.slice(0, records.findLastIndex(({ cells }) => cells.some(isData)) + 1);
+}
+
 function parseRows(text: string, separator: SeparatorName): readonly Row[] {
   const records: Row[] = [];
   try {
-    forEachRecord([text], SEPARATORS[separator], "", (cells, line) => {
-      records.push({ cells: cells.map((cell) => cell.trim()), line });
+    forEachRecord([text], SEPARATORS[separator], "", (cells, line, paths) => {
+      if (!isLoggerRecord(cells)) records.push({ cells: cells.map((cell) => cell.trim()), line, paths });
     });
   } catch {
     // The rows so far suffice for detection; the full read reports the error.
@@ -154,9 +180,9 @@ function keyCellKinds(cells: readonly string[], kinds: readonly CellKind[]): rea
   return first < 0 ? [] : [cellKind(cells[first]!)];
 }
 
-/** Whether a row has a time, even if other cells are malformed. */
+/** Whether a row has a time, even if other cells are malformed or further dates are missing. */
 function hasTime(cells: readonly string[], kinds: readonly CellKind[]): boolean {
-  const keyKinds = keyCellKinds(cells, kinds);
+  const keyKinds = keyCellKinds(cells, kinds).filter((kind) => kind !== "gap");
   return (
     cells.length >= kinds.length &&
     keyKinds.length > 0 &&

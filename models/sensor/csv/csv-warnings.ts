@@ -5,6 +5,7 @@ import type { Recordings } from "../../data/recording/recording.ts";
 import type { Rows } from "../../data/recording/rows.ts";
 import { LineTally } from "../../data/table/line-tally.ts";
 import { quoted, quotedList } from "../../data/table/name-text.ts";
+import { unitInName } from "../../data/table/number.ts";
 import { timestampText } from "../../data/table/timestamp.ts";
 import { firstNotBefore, type Trace } from "./trace.ts";
 
@@ -53,6 +54,28 @@ export interface TraceWarningInput {
 /** Returns one warning per kind of irregularity, with its count and first line numbers. */
 export function traceWarnings(input: TraceWarningInput): string[] {
   return [...rowWarnings(input), ...(input.noun === "reading" ? readingWarnings(input) : [])];
+}
+
+/**
+ * Warns of a column whose heading names another unit than the scenario's, since readings are not converted.
+ * @param value column names, joined by " + "
+ */
+export function headingUnitWarnings(value: string, sensorUnit: string | undefined): string[] {
+  const plain = (unit: string) =>
+    unit
+      .normalize("NFKC")
+      .toLowerCase()
+      .replace(/°|\s|deg(?:rees?)?|elsius|ahrenheit|(?<=%\s?)rh/g, "")
+      .replace("μ", "u")
+      .replace("lux", "lx");
+  for (const name of value.split(" + ")) {
+    const unit = /_[agmlvw]$/i.test(name) ? undefined : unitInName(name); // tank_a is not in amperes
+    if (unit !== undefined && sensorUnit !== undefined && plain(unit) !== plain(sensorUnit))
+      return [
+        `The column ${quoted(name)} is in ${unit}, but the scenario's values are in ${sensorUnit}; readings are not converted.`,
+      ];
+  }
+  return [];
 }
 
 function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceWarningInput): string[] {

@@ -22,7 +22,9 @@ import { isNewestFirst, parseRowTimes, type TimeColumn } from "./time-column.ts"
 import { rejectUnsupportedFormat } from "./unsupported-formats.ts";
 import {
   findBinaryStates,
+  findRivals,
   findStateColumn,
+  isMetadata,
   isNamedReading,
   mayBeReading,
   rankValueColumns,
@@ -95,19 +97,33 @@ export function detectLog(text: LogText, fileName: string, hints: LogHints = {})
     },
     ...{ metricColumn: metric?.column.name, metric: metric?.name, quality: qualityColumn(columns, columnNames)?.name },
   };
+  const alikeValues = node === undefined && value.columns.length === 1 && value.peers.length > 1 ? value.peers : [];
+  // The note on alike columns lists them already.
+  const guessNotes = value.rivals.every((name) => alikeValues.includes(name))
+    ? []
+    : [
+        `the reading ${quotedCells([first.name])} is a guess; choose with --value among ${shortList([first.name, ...value.rivals])}`,
+      ];
   return {
     fileName,
     columns: columnNames,
     unit: detectUnit(first, number, columns),
     otherValues: value.others,
-    alikeValues: node === undefined && value.columns.length === 1 && value.peers.length > 1 ? value.peers : [],
+    alikeValues,
     ...readFullLog(text, {
       fileName,
       columnNames,
       format,
       time,
       hints,
-      notes: [...codePageNotes(rawTable), ...time.notes, ...resolved.notes, ...number.notes, ...stateNotes],
+      notes: [
+        ...guessNotes,
+        ...codePageNotes(rawTable),
+        ...time.notes,
+        ...resolved.notes,
+        ...number.notes,
+        ...stateNotes,
+      ],
     }),
   };
 }
@@ -201,6 +217,8 @@ interface ValueColumns {
   readonly others: readonly string[];
   /** Columns that seem to hold the same quantity for other nodes, including the chosen one. */
   readonly peers: readonly string[];
+  /** Other candidates, if the choice is a guess. */
+  readonly rivals: readonly string[];
 }
 
 /** Value of `--value` for one column per node. */
@@ -215,7 +233,7 @@ function selectValueColumns(
   const names = columns.map(({ name }) => name);
   const isAll = requested === ALL && !names.includes(ALL);
   const isNamed = numbers[0] !== undefined && isNamedReading(numbers[0]);
-  const state = isNamed ? undefined : findStateColumn(columns, numbers.length === 0);
+  const state = isNamed ? undefined : findStateColumn(columns, numbers.every(isMetadata));
   const readings = state === undefined ? numbers : [state, ...numbers];
   const [first] = readings;
   if (first === undefined && (requested === undefined || isAll)) {
@@ -223,6 +241,13 @@ function selectValueColumns(
       path: "value",
       cause: `${fileName} has no column of readings besides the time (${quotedCells(table.first)})`,
       cure: "Name a column of numbers with --value, or save the readings as CSV in a column of their own, such as time,value",
+    });
+  }
+  if (requested === undefined && state === undefined && isMetadata(first!)) {
+    throw new LogError({
+      path: "value",
+      cause: `No column of ${fileName} is clearly the reading: its numbers seem to be times, counters, ids or fields of receivers`,
+      cure: `Choose one with --value: ${shortList(numbers.map(({ name }) => name))}`,
     });
   }
   const chosen = isAll
@@ -235,6 +260,7 @@ function selectValueColumns(
     columns: chosen,
     others: others.map(({ name }) => name),
     peers: sameQuantityColumns(readings, chosen[0]!).map(({ name }) => name),
+    rivals: requested === undefined && state === undefined ? findRivals(numbers).map(({ name }) => name) : [],
   };
 }
 

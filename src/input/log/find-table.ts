@@ -2,12 +2,14 @@
 
 import { MAX_ROWS } from "../../../models/data/recording/rows.ts";
 import { SEPARATORS, type SeparatorName } from "../../../models/data/table/format.ts";
+import { quotedList } from "../../../models/data/table/name-text.ts";
 import { forEachRecord } from "../../../models/data/table/records.ts";
 import { type LogSample, type LogText, sampleLog, shrinkSample } from "../../../models/data/table/sample.ts";
 import { type Column, detectTable, type Table } from "../../../models/data/table/table-layout.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import type { LogHints } from "./log-hints.ts";
-import { findTimeColumn, type TimeColumn } from "./time-column.ts";
+import { findTimeColumn, findUnitlessTime, type TimeColumn } from "./time-column.ts";
+import { ACCEPTED_FORMS, describeText } from "./unsupported-formats.ts";
 import { rankValueColumns } from "./value-column.ts";
 
 /** Separators usable if cells contain spaces. */
@@ -40,7 +42,7 @@ export function findTimedTable(text: LogText, fileName: string, hints: LogHints,
   const table = best && detectTable(sample, best.separator);
   const time = table && findTimeColumn(table, hints, fileName);
   if (table === undefined) forEachRecord([sample.head], ",", fileName, () => undefined); // throws if the lines are malformed
-  if (table === undefined || time === undefined) throw noTimeColumnError(tables, fileName, isJson);
+  if (table === undefined || time === undefined) throw unrecognisedError(table, sample.head, fileName, isJson);
   if (table.isOverfull) throw tooManyCellsError(table, fileName);
   return { table: withHeadings(table, sample.head), time };
 }
@@ -82,29 +84,31 @@ function scoreTable(table: Table, hints: LogHints, fileName: string): number {
   }
 }
 
-function noTimeColumnError(tables: readonly Table[], fileName: string, isJson: boolean): LogError {
-  const table = tables.reduce<Table | undefined>(
-    (widest, one) => (one.columns.length > (widest?.columns.length ?? 0) ? one : widest),
-    undefined,
-  );
-  if (table === undefined && isJson) {
+/** Says what was recognised in a file without times. */
+function unrecognisedError(table: Table | undefined, head: string, fileName: string, isJson: boolean): LogError {
+  const unitless = table && findUnitlessTime(table);
+  if (unitless !== undefined) {
     return new LogError({
-      path: "file",
-      cause: `${fileName} is JSON, but not a list of objects that each have a time and a number`,
-      cure: "Save only the list of readings, or save it as CSV with a header row such as time,value",
+      path: "timestamp",
+      cause: `The column ${quotedCells([unitless.name])} of ${fileName} holds times without a unit (${quotedCells(unitless.cells.slice(0, 2))})`,
+      cure: "Add the unit (s), (ms), (us), (min), (h) or (d) to its name, in the header or with --timestamp, as in --timestamp 'time (s)'",
     });
   }
-  if (table === undefined) {
-    return new LogError({
-      path: "file",
-      cause: `${fileName} contains no table: no line has both a time and a number`,
-      cure: "Save it as CSV, one reading per line, with a header row such as time,value",
-    });
+  const neither = `${fileName} is neither a log nor a known mesh file`;
+  const kind = describeText(head);
+  if (table === undefined || kind !== undefined) {
+    const what = isJson ? "JSON without a list of readings" : (kind ?? "text without a table of numbers");
+    return new LogError({ path: "file", cause: `${neither}: it is ${what}`, cure: ACCEPTED_FORMS });
   }
+  const { columns, names, first } = table;
+  const content =
+    isJson || names > 0
+      ? `the columns ${quotedList(columns.map(({ name }) => name))}`
+      : `${columns.length} unnamed columns (${quotedCells(first)})`;
   return new LogError({
     path: "timestamp",
-    cause: `${fileName} has no time column (${quotedCells(table.first)})`,
-    cure: "Select the column with --timestamp; write times as 2026-03-14 13:00:00, or put the unit in the header, such as time (s)",
+    cause: `${neither}: it is ${isJson ? "JSON" : "a table"} with ${content}, in which no times, links or positions were recognised`,
+    cure: `${ACCEPTED_FORMS}; if a column does hold times, name it with --timestamp`,
   });
 }
 

@@ -10,7 +10,7 @@ const QUANTITY =
   /^_?(?:metric|quantity|parameter|param|variable|field|characteristic|measurand|property|observed_?property|sensor_?type|measurement|list|messgr(?:ö|oe)(?:ß|ss)e|units?|einheit|unit_of_measurement)$/i;
 const MAX_QUANTITIES = 200;
 /** Names of sensor-id columns, accepted even with a single value. */
-const SENSOR = /^(?:sensor|node|device|mote|tag|var_?name)(?:[ _-]?(?:name|id))?$/i;
+const SENSOR = /^(?:sensor|node|device|mote|tag|var_?name)(?:[ _-]?(?:name|id))?$|^dev(?:ice)?[ _-]?eui$/i;
 
 /** A quantity column and its distinct values. */
 export interface QuantityColumn {
@@ -78,10 +78,11 @@ const TAG = /^([A-Z]{1,4})[-_ ]?\d+(?:[._-]\w+)*$/;
  * @param timesUs row times; NaN if missing
  */
 export function findNodeColumn(
-  candidates: readonly Column[],
+  columns: readonly Column[],
   timesUs: readonly number[],
   hasHeader: boolean,
 ): Column | undefined {
+  const candidates = columns.filter(({ isReceiverField }) => !isReceiverField);
   const search = new NodeColumnSearch(candidates.map(({ name }, index) => ({ name, index })));
   for (const [row, timeUs] of timesUs.entries()) {
     if (!Number.isNaN(timeUs))

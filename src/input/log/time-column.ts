@@ -6,8 +6,8 @@ import { type DateOrder, isBeyondDay, parseTimeOfDay, splitDate } from "../../..
 import { splitNames } from "../../../models/data/table/columns.ts";
 import { shortList } from "../../../models/data/table/name-text.ts";
 import type { Column, Table } from "../../../models/data/table/table-layout.ts";
-import type { Fraction, TimeForm, TimeFormat } from "../../../models/data/table/time-format.ts";
-import { FRACTIONS, joinedTimeReader, timeReader } from "../../../models/data/table/time-format.ts";
+import type { Fraction, NumericTimeForm, TimeForm, TimeFormat } from "../../../models/data/table/time-format.ts";
+import { FRACTIONS, joinedTimeReader, TIME_SCALES, timeReader } from "../../../models/data/table/time-format.ts";
 import { detectDateOrders } from "./date-order.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import type { LogHints } from "./log-hints.ts";
@@ -65,12 +65,25 @@ const PLAUSIBLE_US = [(1990 - 1970) * YEAR_US, (2100 - 1970) * YEAR_US] as const
  */
 export function findTimeColumn({ columns }: Table, hints: LogHints, fileName: string): TimeColumn | undefined {
   if (hints.timestamp !== undefined) return resolveNamed(columns, hints.timestamp, hints, fileName);
-  const candidates = columns.flatMap((column) => rankColumn(column, columns, hints, fileName) ?? []);
+  const candidates = columns.flatMap((column): Candidate[] => {
+    const candidate = rankColumn(column, columns, hints, fileName);
+    // Prefer a time that every row has, and the message's own to that of one of its receivers.
+    const penalty = 20 * (1 - nonEmptyCells(column).length / column.cells.length) + (column.isReceiverField ? 10 : 0);
+    return candidate === undefined ? [] : [{ ...candidate, rank: candidate.rank - penalty }];
+  });
   const parts = findDateParts(columns);
   if (parts !== undefined) candidates.push({ make: () => fromDateParts(parts), rank: 158 });
-  const best = candidates.reduce<Candidate | undefined>((a, b) => (b.rank > (a?.rank ?? 0) ? b : a), undefined);
+  const best = candidates.reduce<Candidate | undefined>(
+    (a, b) => (a === undefined || b.rank > a.rank ? b : a),
+    undefined,
+  );
   const choice = best?.make();
   return choice && withFraction(choice, columns, hints);
+}
+
+/** Finds a column of numbers that is named as a time and behaves like one; for use when no column has a known time format. */
+export function findUnitlessTime({ columns }: Table): Column | undefined {
+  return columns.find((one) => one.kind === "number" && TIME_NAME.test(one.name) && isMonotonic(nonEmptyCells(one)));
 }
 
 /** Adds a fractional-seconds column, unless it is the only numeric column left. */
@@ -254,6 +267,12 @@ function inferOrder(
 
 const nonEmptyCells = ({ cells }: Column) => cells.filter((cell) => cell !== "");
 
+/** Whether a format's unit is coarser than a heading's, which then decides: 45000 under "Time (ms)" is not a spreadsheet's day. */
+function contradicts(form: TimeForm, unit: ElapsedUnit | undefined): boolean {
+  if (unit === undefined || form === "compact" || form === "spreadsheet-microdays") return false;
+  return TIME_SCALES[form as NumericTimeForm].unitUs > TIME_SCALES[`elapsed-${unit}`].unitUs;
+}
+
 /** Interprets a numeric column as compact dates, epoch times or, given a suitable name, elapsed times. */
 function fromNumbers(column: Column): TimeColumn | undefined {
   if (column.kind !== "number") return undefined;
@@ -263,7 +282,8 @@ function fromNumbers(column: Column): TimeColumn | undefined {
   const forms: TimeForm[] = /^time_ms$/i.test(name) ? ["spreadsheet-microdays"] : [];
   if (isMonotonic(cells)) forms.push("compact", "unix-s", "unix-ms", "unix-us", "unix-ns");
   if (hasTimeName) forms.push("spreadsheet-days");
-  const detected = forms.find((form) => isPlausible(form, cells));
+  const unit = elapsedUnit(name) ?? (column.unit === undefined || !hasTimeName ? undefined : unitOf(column.unit));
+  const detected = forms.find((form) => !contradicts(form, unit) && isPlausible(form, cells));
   const make = (form: TimeForm): TimeColumn => ({
     name,
     columns: [column],
@@ -272,12 +292,11 @@ function fromNumbers(column: Column): TimeColumn | undefined {
     notes: [],
   });
   if (detected !== undefined) return make(detected);
-  const unit = elapsedUnit(name) ?? (column.unit === undefined || !hasTimeName ? undefined : unitOf(column.unit));
   return unit === undefined ? undefined : make(`elapsed-${unit}`);
 }
 
 /** Whether values mostly move in one direction. A byte counter may too, but its name identifies it. */
-function isMonotonic(cells: readonly string[]): boolean {
+export function isMonotonic(cells: readonly string[]): boolean {
   const values = cells.map((cell) => Number(cell.replace(/[TZ]/g, "").replace(",", ".")));
   const up = values.filter((value, at) => at > 0 && value > values[at - 1]!).length;
   const down = values.filter((value, at) => at > 0 && value < values[at - 1]!).length;

@@ -2,6 +2,7 @@
 import { isGap, splitUnit, unitInName } from "../../../models/data/table/number.ts";
 import { type Column, columnKind } from "../../../models/data/table/table-layout.ts";
 import { LogError, quotedCells } from "./log-error.ts";
+import { isMonotonic } from "./time-column.ts";
 
 /** Generic names of a value column. */
 const READING = /^_?(?:value|val|payload|state|varvalue|measurement_?value|messwert|wert|valeur|valor|data)$/i;
@@ -10,12 +11,19 @@ const MEASURED =
   /(?:^|[^a-z])(?:temp(?:erature?)?|temperatur|humidity|hum|feuchte|feuchtigkeit|moisture|pressure|druck|power|leistung|energy|energie|co2|pm ?\d+|lux|illuminance|noise|vibration|level|fuellstand|flow|durchfluss|weight|gewicht|speed|distance|rain|wind)(?:[^a-z]|\d|$)/i;
 /** Names of ids, counters and transport metadata; never readings. */
 const ID_NAMES =
-  /^(?:#|no\.?|nr\.?|index|idx|row|rownum|record|rn|seq(?:uence)?|counter|count|entry_?id|id|table|reading|sample|epoch|(?:time|tiempo|zeit|tijd|temps|tempo)_?(?:ms|us|s)|timestamp|unix.*|.*[ _-]id|.*(?<=[a-z])I[dD]|.*serial.*|sn|s\/n|f_?cnt|frame_?(?:counter|count|no)|f_?port|port|from|to|.*[ _-]name|uptime|qos|retain|hops?.*|payload_?(?:bytes|size|length)|year|month|day|hour|minute|second)$/i;
+  /^(?:#|no\.?|nr\.?|index|idx|row|rownum|record|rn|seq(?:uence)?(?:[ _-]?(?:no|nr|num|number))?|counter|id|table|epoch|(?:time|tiempo|zeit|tijd|temps|tempo)_?(?:ms|us|s)|timestamp|unix.*|.*[ _-]id|.*[a-z](?<!hum|liqu|flu|gr|ac|sol)id|.*eui|.*addr(?:ess)?|mac|imei|.*serial.*|sn|s\/n|f_?cnt(?:_?(?:up|down))?|nonce|frame_?(?:counter|count|no)|f_?port|port|from|to|.*[ _-]name|uptime|qos|retain|hop(?!per).*|spreading.*|.*airtime|payload_?(?:bytes|size|length)|year|month|day|hour|minute|second)$/i;
+/** Names of a row number or of a reading. */
+const VAGUE_NAMES = /^(?:count|reading|sample)$/i;
+/** Words for a time or counter, if the values keep rising; a "response time" or "particle count" does not. */
+const RISING_NAMES =
+  /(?:^|[^a-z])(?:(?:up|run|date)?time(?:stamp)?|date|epoch|unix|utc|ts|elapsed|millis|micros|ticks?|zeit(?:stempel)?|seq|count(?:er)?|cnt)(?:[^a-z]|$)|[ _]at$/;
+/** Unix times from 2001 to 2039, in s, ms, µs or ns. */
+const UNIX_TIME = /^(?:1\d|2[01])\d{8}(?:\d{3}){0,3}(?:[.,]\d+)?$/;
 /** Names of device, radio and battery diagnostics; lower case, without accents. */
 const DIAGNOSTIC_NAMES = new RegExp(
   `^(?:${[
-    "rssi|snr|lqi|link_?quality|dr|sf|freq(?:uency)?|channel|canal|signaa?l[ _-]?(?:starke|sterkte|strength|quality|level).*|senal|[tr]x[ _-].*|crc.*",
-    "lat(?:itude)?|lon(?:gitude)?|lng|alt(?:itude)?|elevation",
+    ".*rssi|.*snr|lqi|link_?quality|dr|sf|freq(?:uency)?|channel|canal|signaa?l[ _-]?(?:starke|sterkte|strength|quality|level).*|senal|[tr]x[ _-].*|crc.*",
+    "(?:.*[ _-])?(?:lat(?:itude)?|lon(?:g|gitude)?|lng)|alt(?:itude)?|elevation",
     "qn.*|quality|validity|valid|status|flags?|qc",
     "errors?|errores|erreurs|fehler|fouten|retries|reintentos|versuche|loop[ _-]?(?:ms|us|time|count)|(?:free|used|max)[ _-]?(?:mem|heap|ram|disk).*|heap.*|device_temperature|power_outage_count",
     "pa(?:ck|qu)ets?.*|pakete?.*|.*(?:paket|packet)[ _-]?(?:zahler|counter|count)|zahler(?:[ _-]pakete)?|contador",
@@ -42,7 +50,25 @@ export function rankValueColumns(columns: readonly Column[], taken: readonly Col
 
 /** Whether a column may hold readings; counters and ids are read only on request. */
 export function mayBeReading(column: Column): boolean {
-  return rankColumn(column) > 0;
+  return rankColumn(column) >= 1;
+}
+
+/** Whether a column holds times, counters, ids or a receiver's fields, and so is never chosen as the reading. */
+export function isMetadata(column: Column): boolean {
+  return rankColumn(column) === 0;
+}
+
+/**
+ * Returns the columns that may as well be the reading as the first; none if its name or unit, or a lack of alternatives, settles it.
+ * @param ranked the result of {@link rankValueColumns}
+ */
+export function findRivals([first, ...others]: readonly Column[]): readonly Column[] {
+  if (first === undefined) return [];
+  if (rankColumn(first) < 3) return others.filter((one) => mayBeReading(one) || one.isReceiverField);
+  const { name: ownName, heading: name = ownName, unit, cells } = first;
+  const hasUnit = Boolean(unit || unitInName(name) || splitUnit(cells[0]!));
+  if (isNamedReading(first) || hasUnit || QUANTITIES.test(name)) return [];
+  return others.filter((one) => rankColumn(one) >= 3);
 }
 
 /** Whether a column is named after a quantity, or as the reading itself. */
@@ -69,23 +95,40 @@ export function sameQuantityColumns(readings: readonly Column[], first: Column):
     return QUANTITIES.test(name) ? name.toLowerCase().replace(/[\d\s_#.-]+/g, "") : "";
   };
   const isSensor = ({ name: ownName, heading: name = ownName }: Column) =>
-    !ID_NAMES.test(name) && !DERIVED.test(name) && !DIAGNOSTIC_NAMES.test(normalizeName(name));
+    ![ID_NAMES, VAGUE_NAMES, DERIVED].some((names) => names.test(name)) && !DIAGNOSTIC_NAMES.test(normalizeName(name));
   return readings
-    .filter((column) => column === first || (isSensor(column) && quantity(column) === quantity(first)))
+    .filter(
+      (column) =>
+        column === first ||
+        (isSensor(column) && !column.isReceiverField && !isTimeOrCount(column) && quantity(column) === quantity(first)),
+    )
     .sort((a, b) => a.index - b.index);
 }
 
-function rankColumn({ name: ownName, heading: name = ownName, cells }: Column): number {
+function rankColumn(column: Column): number {
+  const { name: ownName, heading: name = ownName, cells } = column;
   const values = cells.filter((cell) => cell !== "");
   const isConstant = values.every((cell) => cell === values[0]);
   const normalized = normalizeName(name);
+  if (column.isReceiverField || ID_NAMES.test(name)) return 0;
   if (READING.test(name)) return 5;
-  if (ID_NAMES.test(name)) return 0; // unless there is nothing else
+  if (VAGUE_NAMES.test(name)) return isCounter(values) ? 0 : 0.5;
+  if (isTimeOrCount(column)) return 0;
   if (DIAGNOSTIC_NAMES.test(normalized)) return isConstant ? 1 : 2;
   if (isMeasured(normalized) && !DERIVED.test(name)) return isConstant ? 3 : 4.5;
-  if (isCounter(values)) return 0;
+  // A quantity, too, may rise by one per row.
+  if (isCounter(values)) return unitInName(name) || (QUANTITIES.test(name) && !/^[ikn]$/i.test(name)) ? 0.5 : 0;
   if (isConstant) return 1;
   return ELECTRIC.test(normalized) ? 4.2 : 4;
+}
+
+/** Whether a column is a further time or a running count, by its name and values. */
+function isTimeOrCount({ name: ownName, heading: name = ownName, cells }: Column): boolean {
+  const normalized = normalizeName(name);
+  const values = cells.filter((cell) => cell !== "");
+  const [isNamed, isUnix] = [RISING_NAMES.test(normalized), values.every((cell) => UNIX_TIME.test(cell))];
+  if (!(isNamed || isUnix) || isMeasured(normalized) || unitInName(name)?.endsWith("Wh")) return false;
+  return (isNamed && isUnix) || isMonotonic(values);
 }
 
 function isMeasured(normalized: string): boolean {
@@ -195,7 +238,7 @@ export function findBinaryStates({ kind, cells }: Column): readonly string[] | u
  * @param isAlone no column is numeric, so any binary column that changes is accepted
  */
 export function findStateColumn(columns: readonly Column[], isAlone: boolean): Column | undefined {
-  const found = columns.filter((column) => findBinaryStates(column) !== undefined);
+  const found = columns.filter((column) => !column.isReceiverField && findBinaryStates(column) !== undefined);
   return (
     found.find(({ name }) => BINARY_SENSOR_NAMES.test(name)) ??
     (isAlone ? found.find(({ cells }) => cells.some((cell) => !isGap(cell) && cell !== cells[0])) : undefined)

@@ -4,6 +4,7 @@ import { streamKey } from "../../../models/base/random.ts";
 import type { EncoderContext } from "../../../models/encoder/encoder-model.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import { DTLS, TLS } from "../../../models/security/security-overhead.ts";
+import { headingUnitWarnings } from "../../../models/sensor/csv/csv-warnings.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import { countDatagramFrames } from "../../../sim/net/fragment-count.ts";
 import { computeSegmentSizes, tcpWriteCost } from "../../../sim/net/tcp/segment-sizes.ts";
@@ -167,6 +168,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       ...evaluationWarnings(rules, nodes),
       ...undetectableEventWarnings(rules, { nodes, durationUs, samplePeriodUs }),
       ...sensor.warnings,
+      ...(settings.sensor.kind === "csv" ? headingUnitWarnings(settings.sensor.value, sensorUnit) : []),
       ...(settings.duration === undefined ? [] : logEndWarnings(sensor, nodes, durationUs)),
     ],
     assumptions: [

@@ -42,7 +42,7 @@ describe("a table with a column for each sensor", () => {
 
   it("differs from one with different quantities", () => {
     for (const names of ["Temperature;Humidity;CO2", "T (°C);p (hPa);RH (%)", "field1;field2;field3", "x;y;z"])
-      expect(understood(text.replace("Loft;Cellar;Hall", names)).warnings).toEqual([]);
+      expect(understood(text.replace("Loft;Cellar;Hall", names)).alikeValues).toEqual([]);
     for (const names of ["temp1;temp2;hum", "A (°C);B (°C);C (%)"])
       expect(understood(text.replace("Loft;Cellar;Hall", names), { value: "all" }).nodes).toHaveLength(2);
   });

@@ -33,9 +33,14 @@ describe("a log", () => {
       `Time,T\n${lines((r) => `"3/14/2026, ${r.pm.replace(" ", "\u202f")}",${r.value}`)}`,
     ],
     ["with French hours", `Date;T\n${lines((r) => `14/03/2026 ${r.clock.slice(0, 5).replace(":", "h")};${r.comma}`)}`],
+    ["with a weekday", `Zeit;T\n${lines((r) => `Sa, 14.03.2026 ${r.clock};${r.comma}`)}`],
+    ["with a weekday in full", `Data;T\n${lines((r) => `sábado, 14/03/2026 ${r.clock};${r.comma}`)}`],
+    ["with a weekday after the date", `Time,T\n${lines((r) => `2026-03-14 (Sat) ${r.clock},${r.value}`)}`],
+    ["with a German date in words", `Zeit;T\n${lines((r) => `Samstag, 14. März 2026 um ${r.clock};${r.comma}`)}`],
+    ["with a Spanish date in words", `Fecha;T\n${lines((r) => `14 de marzo de 2026, ${r.clock};${r.comma}`)}`],
     [
-      "of a network server",
-      `time,dev_eui,f_cnt,f_port,rssi,temperature\n${lines((r) => `${r.iso}Z,a84041000181,${r.i + 5},2,-101,${r.value}`)}`,
+      "with a second time that its first row lacks",
+      `gps time,time,T\n${lines((r) => `${r.i === 0 ? "" : r.iso},${r.iso},${r.value}`)}`,
     ],
     ["with an index without a name", `,time,temp\n${lines((r) => `${r.i},${r.iso},${r.value}`)}`],
     ["with Unix seconds and a point", `ts,temp\n${lines((r) => `${r.date.getTime() / 1000}.0,${r.value}`)}`],
@@ -103,9 +108,15 @@ describe("a log", () => {
     expect([log.first.value, log.last.value]).toEqual([21.4, 21.1]);
   });
 
+  it("of a network server is of the device that it names", () => {
+    const rows = lines((r) => `${r.iso}Z,a84041000181,${r.i + 5},2,-101,${r.value}`);
+    const log = understood(`time,dev_eui,f_cnt,f_port,rssi,temperature\n${rows}`);
+    expect(log).toMatchObject({ rows: 12, periodS: 600, value: "temperature", nodes: ["a84041000181"], warnings: [] });
+  });
+
   it("takes a number for a time only if it gives a date, or is said to count", () => {
     const text = `time,temp\n${lines((r) => `${r.i},${r.value}`)}`;
-    expect(() => understood(text)).toThrow(/^my\.csv has no time column .* --timestamp/);
+    expect(() => understood(text)).toThrow(/column "time" of my\.csv .* unit .* --timestamp/);
     expect(understood(text, { timestamp: "time (min)" }).spanS).toBe(660);
     const seconds = understood(text, { timestamp: "time" });
     expect([seconds.spanS, seconds.warnings.join()]).toEqual([11, expect.stringContaining("time (ms)")]);

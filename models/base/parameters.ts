@@ -8,7 +8,7 @@
 
 /**
  * What a quantity measures, and the unit in which a model receives it:
- * time µs (integer) · age d · frequency Hz · length m · power dBm · decibel dB · current A · charge C · voltage V ·
+ * time µs (integer) · age d · frequency Hz · length, coordinate (signed) m · power dBm · decibel dB · current A · charge C · voltage V ·
  * fraction 0…1 · data-rate bit/s · size bytes · drift ppm · watts W · temperature °C · sensor the unit of the scenario's sensor.
  */
 export type Dimension =
@@ -16,6 +16,7 @@ export type Dimension =
   | "age"
   | "frequency"
   | "length"
+  | "coordinate"
   | "power"
   | "decibel"
   | "current"

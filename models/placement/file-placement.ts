@@ -4,6 +4,7 @@ import { cos, PI } from "../base/maths.ts";
 import { highMedianOf } from "../base/median.ts";
 import { defineModel, describe } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
+import type { MeshPosition } from "../data/site/mesh.ts";
 import { type NamedPosition, parsePositions } from "../data/site/position-table.ts";
 import { quoted } from "../data/table/name-text.ts";
 import { centredGateways, distanceM, type Placement, type PlacementContext, type Position } from "./placement.ts";
@@ -15,12 +16,12 @@ export const file = defineModel({
   parameters: describe({
     path: {
       type: "file",
-      doc: "A CSV table whose first line names its columns: name, latitude, longitude and (if known) altitude in m, or name, x and y in m; or GeoJSON with a point for each node. If nodes.count is omitted, the nodes are those of the file.",
+      doc: "A CSV table whose first line names its columns: name, latitude, longitude and (if known) altitude in m, or name, x and y in m, unless a heading has another unit, as in x (km); or GeoJSON with a point for each node. If nodes.count is omitted, the nodes are those of the file.",
     },
     gatewayNodes: {
       type: "list",
       of: { type: "text", names: "node", doc: "A name in the file." },
-      doc: "Gateway nodes. Default: those named gateway, or else one at the centre.",
+      doc: "Gateway nodes. Default: those that the file marks as such or names gateway, or else one at the centre.",
       optional: true,
     },
   }),
@@ -96,7 +97,7 @@ const OUTLIER_DISTANCE_M = 100_000;
 const OUTLIER_FACTOR = 10;
 
 /** Equirectangular projection around the median position, with x pointing east. The distance error over 100 km is below 1 %. */
-function projectToPlane(places: readonly NamedPosition[]): readonly Position[] {
+export function projectToPlane(places: readonly MeshPosition[]): readonly Position[] {
   if (places.some(({ isGeographic }) => !isGeographic)) return places.map(({ x, y }) => ({ x, y }));
   const [x0, y0] = [highMedianOf(places.map(({ x }) => x)), highMedianOf(places.map(({ y }) => y))];
   const eastM = EARTH_RADIUS_M * RADIANS * cos(y0 * RADIANS);

@@ -69,8 +69,11 @@ export const line = defineModel({
   },
 });
 
-const coordinate = { type: "quantity", dimension: "length", doc: "Along x, then along y." } as const satisfies Quantity;
-/** Lengths are non-negative, so the field's corner is at 0 m, 0 m. */
+const coordinate = {
+  type: "quantity",
+  dimension: "coordinate",
+  doc: "Along x, then along y.",
+} as const satisfies Quantity;
 const point = { type: "list", of: coordinate, doc: "A point, [x, y].", minimumLength: 2, maximumLength: 2 } as const;
 
 /** Positions listed explicitly in the scenario. */

@@ -9,7 +9,8 @@ import { medianOf } from "../base/median.ts";
 import { defineModel, describe } from "../base/parameters.ts";
 import { setAndReturn } from "../base/set-and-return.ts";
 import { parseQuality, type QualityKind } from "../data/site/link-quality.ts";
-import type { MeasuredLink } from "../data/site/mesh.ts";
+import type { MeshLink } from "../data/site/mesh.ts";
+import { parseMeshHeader, usableLinks } from "../data/site/mesh-table.ts";
 import { neighbourTable } from "../data/site/neighbour-table.ts";
 import { shortList } from "../data/table/name-text.ts";
 import { EdgeCollection } from "./graph.ts";
@@ -37,7 +38,7 @@ export const file = defineModel({
     gatewayNodes: {
       type: "list",
       of: { type: "text", names: "node", doc: "A name in the file." },
-      doc: "Gateway nodes. Default: those named gateway, or as chosen by the setting gateway.",
+      doc: "Gateway nodes. Default: those that the file marks as such or names gateway, or as chosen by the setting gateway.",
       optional: true,
     },
   }),
@@ -52,19 +53,23 @@ export const file = defineModel({
         `there is no node "${name}"`,
         `the nodes are ${shortList(context.names, NAMES_SHOWN)}; omit nodes.count to use those in the file`,
       );
-    const measured = neighbourTable(text, path);
-    return measured === undefined
+    const links = tableLinks(text, path);
+    return links === undefined
       ? parseLinkList(text, path, context.order, vertexOf)
-      : graphFromMeasuredLinks(measured, context.order, vertexOf);
+      : graphFromTable(links, context.order, vertexOf, parseMeshHeader(text)?.frameBytes);
   },
 });
 
 /** Returns the node names in order of appearance. */
 export function readTopologyNodeNames(text: string, path: string): readonly string[] {
-  const measured = neighbourTable(text, path);
-  if (measured !== undefined)
-    return [...new Set(measured.flatMap(({ hearer: receiver, heard: sender }) => [receiver, sender]))];
+  const links = tableLinks(text, path);
+  if (links !== undefined) return [...new Set(links.flatMap(({ hearer, heard }) => [hearer, heard]))];
   return [...new Set(linesOf(text).flatMap((line) => tokenise(line).slice(0, 2)))];
+}
+
+function tableLinks(text: string, path: string): readonly MeshLink[] | undefined {
+  const links = neighbourTable(text, path);
+  return links && usableLinks(links);
 }
 
 type VertexLookup = (name: string, where: string) => number;
@@ -139,7 +144,7 @@ class LinkQualities {
   }
 
   /** Uses each link's median quality. A missing direction takes the quality of the reverse one. */
-  toGraph(): MeasuredGraph {
+  toGraph(frameBytes?: number): MeasuredGraph {
     const edges = new EdgeCollection(this.order);
     for (const key of this.values.keys()) edges.add(Math.floor(key / this.order), key % this.order);
     const graph = edges.toGraph();
@@ -147,16 +152,23 @@ class LinkQualities {
     const qualities = graph.neighbours.map((neighbours, from) =>
       neighbours.map((to) => medianOf(valuesOf(to, from) ?? valuesOf(from, to)!)),
     );
-    return { ...graph, measured: { kind: this.kind!, qualities } };
+    return { ...graph, measured: { kind: this.kind!, qualities, ...(frameBytes !== undefined && { frameBytes }) } };
   }
 }
 
 /** @param vertexOf throws for an unknown node */
-function graphFromMeasuredLinks(links: readonly MeasuredLink[], order: number, vertexOf: VertexLookup): MeasuredGraph {
-  const qualities = new LinkQualities(order);
-  for (const { where, hearer: receiver, heard: sender, quality } of links) {
-    qualities.kind = quality.kind;
-    qualities.add(vertexOf(receiver, where), vertexOf(sender, where), quality.value);
+function graphFromTable(
+  links: readonly MeshLink[],
+  order: number,
+  vertexOf: VertexLookup,
+  frameBytes?: number,
+): MeasuredGraph {
+  const [edges, qualities] = [new EdgeCollection(order), new LinkQualities(order)];
+  for (const { where, hearer, heard, quality } of links) {
+    const [receiver, sender] = [vertexOf(hearer, where), vertexOf(heard, where)];
+    qualities.kind = quality?.kind;
+    if (quality === undefined) edges.add(receiver, sender);
+    else qualities.add(receiver, sender, quality.value);
   }
-  return qualities.toGraph();
+  return qualities.kind === undefined ? edges.toGraph() : qualities.toGraph(frameBytes);
 }

@@ -12,6 +12,8 @@ export interface Graph {
 export interface MeasuredGraph extends Graph {
   readonly measured?: {
     readonly kind: QualityKind;
+    /** The frame length that losses refer to, if the file states it. */
+    readonly frameBytes?: number;
     /** Parallel to `neighbours`: link quality from the vertex to each neighbour. */
     readonly qualities: readonly (readonly number[])[];
   };

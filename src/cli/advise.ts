@@ -107,10 +107,13 @@ const LOG_ONLY_FLAGS = "alarm nodes area board radio mains sockets mayMiss batte
 const MESH_TIME_S = 45;
 
 const adviseOnMesh = Effect.fnUntraced(function* (file: string, mesh: ParsedMesh, folder: string, args: Flags) {
+  const startMs = performance.now();
   const { deployment, timeS } = yield* parseFlags(args);
   const ignored = LOG_ONLY_FLAGS.filter((name) => args[name as keyof Flags] !== undefined).map(flagName);
   if (ignored.length > 0) yield* printToStderr(`${ignored.join(", ")}: for logs only; ignored for a mesh.`);
-  const { concludeMesh, openMesh, sweepMesh } = yield* Effect.promise(() => import("../features/mesh/in-folder.ts"));
+  const { concludeMesh, openMesh, overrunCheck, sweepMesh } = yield* Effect.promise(
+    () => import("../features/mesh/in-folder.ts"),
+  );
   const { meshJson, simulationAnswer, topologyAnswer } = yield* Effect.promise(
     () => import("../features/mesh/answer.ts"),
   );
@@ -122,10 +125,11 @@ const adviseOnMesh = Effect.fnUntraced(function* (file: string, mesh: ParsedMesh
   const withLinks = shellCommand(programName(), "advise", "NEIGHBOURS", "--places", places ?? file);
   if (!args.json) yield* printResult(false, { data: analysis, answer: topologyAnswer(analysis, withLinks) });
   const limitS = args.time === undefined ? MESH_TIME_S : timeS;
-  const study = yield* withProgress(limitS, (signal, onProgress) =>
+  const remainingS = () => Math.max(0, limitS - (performance.now() - startMs) / 1000);
+  const study = yield* withProgress(remainingS(), (signal, onProgress) =>
     sweepMesh(analysis, { folder, signal, onProgress: (progress) => onProgress("look", progress) }),
   );
-  const findings = yield* attemptRead(() => concludeMesh(analysis, study, folder));
+  const findings = yield* attemptRead(() => concludeMesh(analysis, study, folder, overrunCheck(limitS, remainingS())));
   if (!args.json) yield* print("\n");
   const longer = longerCommand(programName(), file, args, limitS);
   if (args.json && findings?.isSettled === false)

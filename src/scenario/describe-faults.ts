@@ -5,7 +5,7 @@ import { withSharedSettings } from "./catalogues.ts";
 // Target and timing settings, shared by all kinds of fault.
 
 const nodeName = { type: "text", names: "node", doc: "A node's name." } as const;
-const coordinate = { type: "quantity", dimension: "length", doc: "Along x, then along y." } as const;
+const coordinate = { type: "quantity", dimension: "coordinate", doc: "Along x, then along y." } as const;
 
 const nodeListSetting = { type: "list", doc: "These nodes.", of: nodeName, minimumLength: 1 } as const;
 

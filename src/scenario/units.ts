@@ -29,6 +29,14 @@ const MAXIMUM = Number.MAX_SAFE_INTEGER;
 
 const DEFAULTS = { bare: false, whole: false, minimum: 0, maximum: MAXIMUM } as const;
 
+const LENGTH: DimensionUnits = {
+  ...DEFAULTS,
+  noun: "a length",
+  example: "35 m",
+  factors: { mm: "0.001", cm: "0.01", m: "1", km: "1000" },
+  printed: ["km", "m", "cm", "mm"],
+};
+
 /** All dimensions except `sensor`, whose unit the scenario defines. */
 export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUnits } = {
   time: {
@@ -79,13 +87,8 @@ export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUni
     factors: { mHz: "0.001", Hz: "1", kHz: "1000", MHz: "1000000", GHz: "1000000000" },
     printed: ["GHz", "MHz", "kHz", "Hz"],
   },
-  length: {
-    ...DEFAULTS,
-    noun: "a length",
-    example: "35 m",
-    factors: { mm: "0.001", cm: "0.01", m: "1", km: "1000" },
-    printed: ["km", "m", "cm", "mm"],
-  },
+  length: LENGTH,
+  coordinate: { ...LENGTH, noun: "a coordinate", example: "-35 m", minimum: -MAXIMUM },
   power: { ...DEFAULTS, noun: "a power", example: "0 dBm", factors: { dBm: "1" }, printed: ["dBm"], minimum: -MAXIMUM },
   decibel: { ...DEFAULTS, noun: "a ratio", example: "4 dB", factors: { dB: "1" }, printed: ["dB"], minimum: -MAXIMUM },
   current: {

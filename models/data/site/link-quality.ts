@@ -75,6 +75,13 @@ export function lossFromEtx(etx: number): Quality | undefined {
  */
 const [MIN_DBM, MAX_DBM, MAX_LQI] = [-87, -10, 255];
 
+export const LQI_NOTE = `LQI is converted to ${MIN_DBM} … ${MAX_DBM} dBm as in Z-Stack; other chips differ by up to 13 dB.`;
+
+/** Meshtastic reports an unknown SNR as −128 quarters of a dB, scaled or not. LoRa receives nothing below about −20 dB. */
+export function isUnknownSnr(value: number): boolean {
+  return value === -32 || value === -128;
+}
+
 /** Converts LQI to RSSI; `undefined` for 0 (no signal) or out of range. */
 export function rssiFromLqi(lqi: number): Quality | undefined {
   if (!(lqi > 0 && lqi <= MAX_LQI)) return undefined;

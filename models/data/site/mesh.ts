@@ -44,4 +44,9 @@ export interface Mesh {
   readonly links: readonly MeshLink[];
   /** Set if the file lists the neighbours of this node only. */
   readonly linksOf?: string | undefined;
+  /** The frame length at which loss was measured, if the file states it. */
+  readonly frameBytes?: number | undefined;
+  /** What reading dropped, assumed or converted. Every command reports these. */
+  readonly linkNotes?: readonly string[] | undefined;
+  readonly positionNotes?: readonly string[] | undefined;
 }

@@ -11,6 +11,8 @@ export type ColumnAliases<Column extends string> = { readonly [column in Column]
 export interface NamedRow<Column extends string> {
   /** 1-based line number. */
   readonly line: number;
+  /** Number of cells, recognised or not. */
+  readonly width: number;
   readonly cells: { readonly [column in Column]: string };
 }
 
@@ -19,6 +21,8 @@ export interface NamedTable<Column extends string> {
   readonly columns: ReadonlyMap<Column, string>;
   /** Number of header columns, recognised or not. */
   readonly width: number;
+  /** Whether other records precede the header. */
+  readonly hasPreamble: boolean;
   readonly rows: readonly NamedRow<Column>[];
 }
 
@@ -32,6 +36,7 @@ interface Header<Column extends string> {
   readonly line: number;
   readonly columns: readonly (Column | undefined)[];
   readonly headings: readonly string[];
+  readonly hasPreamble: boolean;
 }
 
 /**
@@ -66,10 +71,11 @@ export function readNamedTable<Column extends string>(
     header.columns.forEach((column, i) => {
       if (column !== undefined) row[column] = (cells[i] ?? "").trim();
     });
-    rows.push({ line, cells: row });
+    rows.push({ line, width: cells.length, cells: row });
   });
   return {
     width: header.headings.length,
+    hasPreamble: header.hasPreamble,
     columns: new Map(
       header.columns.flatMap((column, i) => (column === undefined ? [] : [[column, header.headings[i]!]])),
     ),
@@ -101,7 +107,8 @@ function findHeader<Column extends string>(
     let linesSeen = 0;
     forEachRecord([text], separator, file, (headings, line) => {
       const matched = matchColumns(headings, aliases);
-      if (count(matched) > count(best?.columns ?? [])) best = { separator, line, columns: matched, headings };
+      if (count(matched) > count(best?.columns ?? []))
+        best = { separator, line, columns: matched, headings, hasPreamble: linesSeen > 0 };
       return ++linesSeen <= MAX_PREAMBLE;
     });
   }

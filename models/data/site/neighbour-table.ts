@@ -1,9 +1,9 @@
 /** Reads a neighbour table: the links and link qualities reported by mesh nodes. */
 
 import { SettingError } from "../../base/setting-error.ts";
-import { isGap } from "../table/number.ts";
-import { MEASURE_HINTS, type Measure, parseMeasure } from "./link-quality.ts";
-import type { MeasuredLink } from "./mesh.ts";
+import { isGap, parseDecimal } from "../table/number.ts";
+import { isUnknownSnr, LQI_NOTE, MEASURE_HINTS, type Measure, parseMeasure } from "./link-quality.ts";
+import type { MeshLink } from "./mesh.ts";
 import { type ColumnAliases, type NamedRow, type NamedTable, namedColumns, readNamedTable } from "./named-columns.ts";
 
 type Column = "hearer" | "heard" | "time" | "hopsAtStart" | "hopsLeft" | Measure;
@@ -34,18 +34,18 @@ const MEASURES: readonly Measure[] = ["snr", "rssi", "loss", "delivered", "etx",
 const BROADCAST = /^(?:\^all|!ffffffff|4294967295|0xffff(?:ffff)?|broadcast|all)$/iu;
 
 /**
- * Parses a neighbour table.
- * @returns `undefined` if the text is not one
+ * Parses a neighbour table, or an edge list with a header.
+ * @param notes receives what is dropped or converted
+ * @returns `undefined` if the text is neither
  * @throws SettingError for missing columns or invalid cells
  */
-export function neighbourTable(text: string, path: string): readonly MeasuredLink[] | undefined {
+export function neighbourTable(text: string, path: string, notes: string[] = []): readonly MeshLink[] | undefined {
   const table = readNamedTable(text, path, ALIASES);
   if (table === undefined) return undefined;
   const { columns, rows, width } = table;
   const measure = MEASURES.find((one) => columns.has(one));
   if (!columns.has("hearer") || !columns.has("heard") || measure === undefined) {
-    // One or two matching words may just be node names.
-    if (width <= 2) return undefined;
+    if (width <= 2) return edgeList(table);
     throw new SettingError({
       path: "path",
       found: `a table with ${[...columns.keys()].map((column) => ALIASES[column][0]).join(" and ")} alone (${path})`,
@@ -58,18 +58,26 @@ export function neighbourTable(text: string, path: string): readonly MeasuredLin
   const spelling = nameNormalizer(rows);
   // For a relayed message, the quality describes only the last hop.
   const hasHops = columns.has("hopsAtStart") && columns.has("hopsLeft");
-  const links = rows.flatMap(({ line, cells }) => {
-    if (isGap(cells[measure]) || (hasHops && cells.hopsAtStart !== cells.hopsLeft)) return [];
-    const quality = parseMeasure(cells[measure], measure, heading);
+  const direct = rows.filter(({ cells }) => !hasHops || cells.hopsAtStart === cells.hopsLeft);
+  if (direct.length < rows.length)
+    notes.push(`Rows of relayed messages are left out (${rows.length - direct.length}).`);
+  if (measure === "lqi") notes.push(LQI_NOTE);
+  if (measure === "etx") notes.push("ETX is converted to the same loss in both directions.");
+  const links = direct.flatMap(({ line, cells }): MeshLink[] => {
     const [receiver, sender] = [spelling(cells.hearer), spelling(cells.heard)];
+    const link = { where: `line ${line}`, hearer: receiver, heard: sender };
+    const isPair = receiver !== sender && receiver !== "" && sender !== "";
+    const quality = parseMeasure(cells[measure], measure, heading);
+    const isUnknown = measure === "snr" && isUnknownSnr(quality?.value ?? parseDecimal(cells.snr, true));
+    if (isUnknown || isGap(cells[measure])) return isPair ? [link] : [];
     const expected = quality === undefined ? MEASURE_HINTS[measure] : "two different nodes";
-    if (quality === undefined || receiver === sender || receiver === "" || sender === "") {
+    if (quality === undefined || !isPair) {
       const found = quality === undefined ? cells[measure] : `${receiver || "nobody"} and ${sender || "nobody"}`;
       throw new SettingError({ path: "path", found: `${found} (${path}, line ${line})`, expected });
     }
-    return [{ where: `line ${line}`, hearer: receiver, heard: sender, quality }];
+    return [{ ...link, quality }];
   });
-  if (links.length > 0) return links;
+  if (links.some(({ quality }) => quality !== undefined)) return links;
   throw new SettingError({
     path: "path",
     found: `a table with no link quality in any row (${path})`,
@@ -78,6 +86,16 @@ export function neighbourTable(text: string, path: string): readonly MeasuredLin
 }
 
 type Row = NamedRow<Column>;
+
+/** Two headings such as `source,target` may also be node names, but then they occur again. */
+function edgeList({ columns, rows, hasPreamble }: NamedTable<Column>): readonly MeshLink[] | undefined {
+  if (hasPreamble || rows.some(({ width }) => width !== 2)) return undefined;
+  const headings = [...columns.values()].map((heading) => heading.trim());
+  const links = rows.map(({ line, cells: { hearer, heard } }) => ({ where: `line ${line}`, hearer, heard }));
+  const isNode = (name: string) => name !== "" && !headings.includes(name);
+  const isEdge = ({ hearer, heard }: MeshLink) => hearer !== heard && isNode(hearer) && isNode(heard);
+  return links.length > 0 && links.every(isEdge) ? links : undefined;
+}
 
 /** Headings of a destination column. */
 const ADDRESSEE = /^(?:to|dest|dst)/iu;
@@ -108,9 +126,10 @@ function nameNormalizer(rows: readonly Row[]): (name: string) => string {
   return (name) => first.get(normalize(name)) ?? name;
 }
 
-/** Whether a text is a neighbour table, as opposed to a message log. */
+/** Whether a text is a neighbour table or an edge list, as opposed to a message log. */
 export function isNeighbourTable(text: string): boolean {
   const columns = namedColumns(text, ALIASES);
   const isMeasured = MEASURES.some((one) => columns.has(one));
-  return columns.has("hearer") && columns.has("heard") && isMeasured && !columns.has("time");
+  if (!columns.has("hearer") || !columns.has("heard") || columns.has("time")) return false;
+  return isMeasured || (columns.size === 2 && neighbourTable(text, "") !== undefined);
 }

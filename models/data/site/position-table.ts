@@ -1,6 +1,7 @@
 /** Reads named node positions from CSV and GeoJSON. */
 
 import { SettingError } from "../../base/setting-error.ts";
+import { shortList } from "../table/name-text.ts";
 import { isGap, parseDecimal } from "../table/number.ts";
 import type { MeshPosition } from "./mesh.ts";
 import { type ColumnAliases, namedColumns, readNamedTable } from "./named-columns.ts";
@@ -13,6 +14,21 @@ export interface NamedPosition extends MeshPosition {
 
 type Column = "name" | "latitude" | "longitude" | "height" | "x" | "y";
 
+/** Metres per unit. */
+const LENGTH_UNITS: { readonly [unit: string]: number } = {
+  m: 1,
+  km: 1000,
+  cm: 0.01,
+  mm: 0.001,
+  ft: 0.3048,
+  feet: 0.3048,
+};
+/** "x (km)", "alt_ft", "X [°]". */
+const UNIT_IN_HEADING = /(?:[([]\s*|[_ ])(m|km|cm|mm|ft|feet|deg|°)(?:rees?)?\s*(?:[)\]]|$)/iu;
+
+const withUnits = (...names: readonly string[]) =>
+  ["", "deg", ...Object.keys(LENGTH_UNITS)].flatMap((unit) => names.map((name) => name + unit));
+
 /** Headings used by mesh maps, Meshtastic tools and spreadsheets. Our collection. */
 const ALIASES: ColumnAliases<Column> = {
   name: [
@@ -21,18 +37,19 @@ const ALIASES: ColumnAliases<Column> = {
   ],
   latitude: ["latitude", "lat", "breite", "breitengrad", "latitud"],
   longitude: ["longitude", "lon", "lng", "long", "länge", "längengrad", "longitud"],
-  height: ["altitude", "alt", "elevation", "height", "z", "höhe"],
-  x: ["x"],
-  y: ["y"],
+  height: withUnits("altitude", "alt", "elevation", "height", "z", "höhe"),
+  x: withUnits("x"),
+  y: withUnits("y"),
 };
 const EXPECTED = "columns named name, latitude and longitude (or name, x and y in m), or GeoJSON with named points";
 
 /**
  * Parses positions from CSV or GeoJSON.
+ * @param notes receives what is dropped, assumed or converted
  * @throws SettingError if there are none, or they are malformed
  */
-export function parsePositions(text: string, path: string): readonly NamedPosition[] {
-  const positions = /^\uFEFF?\s*\{/u.test(text) ? fromGeoJson(text, path) : fromTable(text, path);
+export function parsePositions(text: string, path: string, notes: string[] = []): readonly NamedPosition[] {
+  const positions = /^\uFEFF?\s*\{/u.test(text) ? fromGeoJson(text, path, notes) : fromTable(text, path, notes);
   if (positions.length > 0) return positions;
   throw new SettingError({ path: "path", found: `no position in ${path}`, expected: "a position for each node" });
 }
@@ -44,7 +61,7 @@ export function hasPositions(text: string): boolean {
   return has("name", "latitude", "longitude") || has("name", "x", "y");
 }
 
-function fromTable(text: string, path: string): readonly NamedPosition[] {
+function fromTable(text: string, path: string, notes: string[]): readonly NamedPosition[] {
   const table = readNamedTable(text, path, ALIASES);
   const columns = table?.columns ?? new Map<Column, string>();
   const isGeographic = columns.has("latitude") && columns.has("longitude");
@@ -59,13 +76,21 @@ function fromTable(text: string, path: string): readonly NamedPosition[] {
     });
   }
   const [xColumn, yColumn] = isGeographic ? (["longitude", "latitude"] as const) : (["x", "y"] as const);
-  return table.rows.flatMap(({ line, cells }) => {
+  const unitOf = (column: Column) => UNIT_IN_HEADING.exec(columns.get(column)?.trim() ?? "")?.[1]?.toLowerCase();
+  const factorOf = (column: Column) => LENGTH_UNITS[unitOf(column) ?? "m"] ?? 1;
+  const converted = [xColumn, yColumn, "height" as const].filter((column) => factorOf(column) !== 1);
+  if (converted.length > 0) notes.push(`Converted to metres: ${converted.map((one) => columns.get(one)).join(", ")}.`);
+  const unplaced: string[] = [];
+  const positions = table.rows.flatMap(({ line, cells }) => {
     const where = `line ${line}`;
     // Many lists include nodes without a GPS fix.
-    if (isGap(cells[xColumn]) && isGap(cells[yColumn])) return [];
+    if (isGap(cells[xColumn]) && isGap(cells[yColumn])) {
+      if (cells.name !== "") unplaced.push(cells.name);
+      return [];
+    }
     const read = (column: Column) => {
       const value = parseDecimal(cells[column].replace(/\s*[°m]$/u, "").replace("\u2212", "-"), true);
-      if (!Number.isNaN(value)) return value;
+      if (!Number.isNaN(value)) return cells[column].endsWith("m") ? value : value * factorOf(column);
       throw new SettingError({
         path: "path",
         found: `${column} "${cells[column]}" (${path}, ${where})`,
@@ -77,14 +102,35 @@ function fromTable(text: string, path: string): readonly NamedPosition[] {
     const heightM = isGap(cells.height) ? undefined : read("height");
     return [{ name: cells.name, where, x: read(xColumn), y: read(yColumn), isGeographic, heightM }];
   });
+  notes.push(...unplacedNotes(unplaced));
+  const unit = unitOf("x") ?? unitOf("y") ?? /[°m]$/u.exec(table.rows[0]?.cells.x ?? "")?.[0];
+  if (isGeographic || (unit === undefined ? !looksLikeDegrees(positions) : unit in LENGTH_UNITS)) return positions;
+  if (unit === undefined)
+    notes.push(
+      'x and y are read as longitude and latitude: as metres, all nodes would lie within 1 m. For metres, write the heading "x (m)".',
+    );
+  return positions.map((position) => ({ ...position, isGeographic: true }));
+}
+
+/** GIS programs write degrees under X and Y. A layout on a desk is as small, but starts near the origin. */
+function looksLikeDegrees([first, ...others]: readonly MeshPosition[]): boolean {
+  if (first === undefined || Math.abs(first.x) > 180 || Math.abs(first.y) > 90) return false;
+  const spread = others.reduce((max, { x, y }) => Math.max(max, Math.abs(x - first.x), Math.abs(y - first.y)), 0);
+  return spread > 0 && spread < 1 && Math.abs(first.x) + Math.abs(first.y) > 2;
+}
+
+export function unplacedNotes(names: readonly string[]): readonly string[] {
+  return names.length === 0
+    ? []
+    : [`Left out for lack of a position, unless a topology has them: ${shortList(names)}.`];
 }
 
 /** Properties that may hold a feature's name. */
 const NAME_KEYS = ["name", "id", "node", "node_id", "title", "short_name", "shortName", "long_name", "longName"];
 
-function fromGeoJson(text: string, path: string): readonly NamedPosition[] {
+function fromGeoJson(text: string, path: string, notes: string[]): readonly NamedPosition[] {
   const features = parseFeatures(text, path);
-  return features.flatMap((feature, i) => {
+  const points = features.flatMap((feature, i) => {
     const where = `feature ${i + 1}`;
     const { geometry, properties, id } = feature as { readonly [key: string]: Record<string, unknown> | undefined };
     if (geometry?.type !== "Point") return [];
@@ -97,6 +143,9 @@ function fromGeoJson(text: string, path: string): readonly NamedPosition[] {
     }
     return [{ name: String(name), where, x, y, isGeographic: true, heightM: typeof z === "number" ? z : undefined }];
   });
+  const others = features.length - points.length;
+  if (others > 0) notes.push(`Features that are not points are left out (${others}).`);
+  return points;
 }
 
 function parseFeatures(text: string, path: string): readonly unknown[] {

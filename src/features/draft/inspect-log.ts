@@ -11,6 +11,7 @@ import { detectLog } from "../../input/log/detect-log.ts";
 import { detectTextLog } from "../../input/log/detect-text-log.ts";
 import type { LogHints } from "../../input/log/log-hints.ts";
 import { openLog } from "../../platform/node/open-log.ts";
+import { formatFigure } from "../../run/text/text-format.ts";
 import { type MeshSummary, readMeshFile, summarizeMesh } from "../mesh/mesh-file.ts";
 import {
   formatLogSummary,
@@ -60,7 +61,7 @@ export function inspectFile(file: string, hints: LogHints): Inspection<unknown> 
   const mesh = readMeshFile(file);
   if (mesh === undefined) return inspectLogText(openLog(file), baseName(file), hints);
   const data = summarizeMesh(mesh, baseName(file));
-  return { data, answer: meshAnswer(data), warnings: [] };
+  return { data, answer: meshAnswer(data), warnings: data.warnings.map(printable) };
 }
 
 /** A one-sentence summary, followed by a labelled line for each detail that is not empty. */
@@ -116,6 +117,7 @@ function meshAnswer(mesh: MeshSummary): Answer {
   return inspectionAnswer(`${file}: ${kind}, with ${formatCountWithNoun(nodes.length, "node")}.`, {
     nodes: formatNames(nodes),
     position: placed === nodes.length ? "known for all" : placed === 0 ? "not known" : `known for ${count(placed)}`,
+    extent: mesh.extentM?.map((spanM) => `${formatFigure(spanM)} m`).join(" × ") ?? "",
     links: links === 0 ? "not known" : `${count(links)}, by ${QUALITY_LABELS[quality ?? ""] ?? "no quality"}${scope}`,
     gateway: formatNames(roles.gateway) || "not named (gatewayNodes names one)",
     relays: formatNames(roles.relay),

@@ -162,6 +162,7 @@ function preliminaryNote({ isSettled }: MeshFindings): string {
 }
 
 const PRESET_QUESTION = "Which preset?";
+const LOW_PDR_QUESTION = `Which nodes have a PDR below ${percent(LOW_PDR)}?`;
 
 function changeQuestions({ router }: MeshAnalysis): { readonly [change in Change]: string } {
   const lessOften = "Does reporting less often help?";
@@ -181,7 +182,8 @@ function unansweredQuestions(analysis: MeshAnalysis, findings: MeshFindings): re
   const answered = simulationQuestions(analysis, findings).map(({ question }) => question);
   const isPresetOpen = preset !== undefined && preset.chosen === undefined && preset.untried.length > 0;
   const open = untried.map((change) => titles[change]).filter((question) => !answered.includes(question));
-  return [...(isPresetOpen ? [PRESET_QUESTION] : []), ...new Set(open)];
+  const lacksNodes = !findings.isSettled && findings.nodes.length === 0;
+  return [...(isPresetOpen ? [PRESET_QUESTION] : []), ...new Set(open), ...(lacksNodes ? [LOW_PDR_QUESTION] : [])];
 }
 
 function describe({ protocol }: Configuration, { plan, router }: MeshAnalysis): string {
@@ -251,8 +253,7 @@ function simulationQuestions(
       ]),
     [`Which nodes are single points of failure with ${preset?.chosen?.preset}?`]:
       presetTopology && criticalText(presetTopology, maxNames),
-    [`Which nodes have a PDR below ${percent(LOW_PDR)}?`]:
-      weak.length > 0 && `In one run: ${formatNameList(weak, maxNames)}.`,
+    [LOW_PDR_QUESTION]: weak.length > 0 && `In one run: ${formatNameList(weak, maxNames)}.`,
   };
   return [
     ...Object.entries(questions).flatMap(([question, answer]) => (answer ? [{ question, answer }] : [])),

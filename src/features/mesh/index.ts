@@ -36,6 +36,8 @@ export interface MeshAnalysis {
   readonly basis: LinkBasis;
   /** Best candidate for Meshtastic's ROUTER role, if one is tried. */
   readonly router?: string | undefined;
+  /** Whether IEEE 802.15.4 leaves are simulated with their receivers on. */
+  readonly leavesListen?: boolean;
   /** Scenario text; `undefined` if the mesh cannot be simulated. */
   readonly scenario: string | undefined;
 }
@@ -57,14 +59,17 @@ export function analyzeMesh(
   const title = `The mesh of ${main.name}`;
   for (const basis of candidateLinkBases(plan)) {
     const draft = { paths: { mesh: main.path, places: positions?.path }, title, isOpen: basis === "open" };
-    const connectivity = simulateConnectivity(renderMeshScenario(plan, draft), file);
+    const connectivity = simulateConnectivity(renderMeshScenario(plan, { ...draft, leavesListen: true }), file);
     if (connectivity === undefined) continue;
     const topology = analyzeTopology(buildTopology(plan, connectivity));
     // Estimated links are too uncertain for choosing relays, but MeshCore needs some.
     const relays = plan.hasLinks || plan.system === "meshcore" ? topology.relays : [];
     const router = plan.system === "meshtastic" && plan.hasLinks ? chooseRouter(plan, topology) : undefined;
-    const scenario = renderMeshScenario(plan, { ...draft, relays, router });
-    return { title, plan, topology: plan.hasLinks ? topology : undefined, basis, router, scenario };
+    // A sleepy leaf cannot be simulated without a parent.
+    const leavesListen =
+      plan.system === "thread" && topology.connected < connectivity.names.length - plan.gateways.length;
+    const scenario = renderMeshScenario(plan, { ...draft, relays, router, leavesListen });
+    return { title, plan, topology: plan.hasLinks ? topology : undefined, basis, router, scenario, leavesListen };
   }
   if (!plan.hasLinks)
     throw new OptionError(

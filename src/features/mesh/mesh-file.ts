@@ -2,6 +2,7 @@
 
 import { baseName } from "../../../models/data/recording/windows-file.ts";
 import type { Mesh, MeshRole } from "../../../models/data/site/mesh.ts";
+import { projectToPlane } from "../../../models/placement/file-placement.ts";
 import { hopDistances, largestComponent } from "../../../models/topology/graph.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
@@ -17,6 +18,8 @@ export interface MeshSummary {
   readonly roles: { readonly [role in MeshRole]: readonly string[] };
   /** Number of nodes with a position. */
   readonly placed: number;
+  /** Width and height of the field; `null` without positions. */
+  readonly extentM: readonly [x: number, y: number] | null;
   /** Number of node pairs with a link in either direction. */
   readonly links: number;
   /** Set if only this node's neighbours are known. */
@@ -30,6 +33,8 @@ export interface MeshSummary {
   /** Node count by hardware name. */
   readonly hardware: { readonly [name: string]: number };
   readonly onMains: readonly string[];
+  /** What reading dropped, assumed or converted. */
+  readonly warnings: readonly string[];
 }
 
 export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): MeshSummary {
@@ -41,8 +46,15 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
   const hardware: Record<string, number> = {};
   for (const { hardware: board } of nodes) if (board !== undefined) hardware[board] = (hardware[board] ?? 0) + 1;
   const withRole = (role: MeshRole) => nodes.filter((node) => node.role === role).map(({ name }) => name);
+  const places = nodes.flatMap(({ place }) => place ?? []);
+  const positions = places.length === 0 ? [] : projectToPlane(places);
+  const span = (axis: "x" | "y") => {
+    const sorted = Float64Array.from(positions, (position) => position[axis]).sort();
+    return sorted.at(-1)! - sorted[0]!;
+  };
   return {
-    ...{ file, kind, nodes: names, placed: nodes.filter(({ place }) => place !== undefined).length },
+    ...{ file, kind, nodes: names, placed: places.length },
+    extentM: places.length === 0 ? null : [span("x"), span("y")],
     roles: { gateway: withRole("gateway"), relay: withRole("relay"), leaf: withRole("leaf") },
     links: graph.neighbours.reduce((sum, adjacent) => sum + adjacent.length, 0) / 2,
     quality: links.find(({ quality }) => quality !== undefined)?.quality?.kind ?? null,
@@ -53,6 +65,7 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
       hardware,
     },
     onMains: nodes.filter(({ isOnMains }) => isOnMains === true).map(({ name }) => name),
+    warnings: [...((hasAllLinks && mesh.linkNotes) || []), ...(mesh.positionNotes ?? [])],
   };
 }
 

@@ -64,9 +64,8 @@ export function planMesh(
 ): MeshPlan {
   // One node's neighbour table does not describe the whole mesh.
   const hasLinks = mesh.linksOf === undefined && mesh.links.length > 0;
-  const measured = mesh.links.filter(({ quality }) => quality !== undefined);
-  const isMeasured = hasLinks && measured.length > 0;
-  const linked = new Set((isMeasured ? measured : mesh.links).flatMap(({ hearer, heard }) => [hearer, heard]));
+  const isMeasured = hasLinks && mesh.links[0]!.quality !== undefined;
+  const linked = new Set(mesh.links.flatMap(({ hearer, heard }) => [hearer, heard]));
   const nodes = mesh.nodes.filter(({ name, place }) => (hasLinks ? linked.has(name) : place !== undefined));
   if (nodes.length < 2) {
     const what = mesh.linksOf === undefined ? "neither links nor" : `only the neighbours of ${mesh.linksOf}, and no`;
@@ -101,7 +100,7 @@ function chooseGateways(
       `--gateway ${JSON.stringify(requested)}: expected one of the nodes, such as ${names.join(", ")}.`,
     );
   }
-  const named = nodes.filter(({ name, role }) => role === "gateway" || /^gateway$/iu.test(name));
+  const named = nodes.filter(({ role }) => role === "gateway");
   if (named.length > 0) return { gateways: named.map(({ name }) => name), why: "named" };
   const exporterNode = nodes.find(({ name }) => name === exporter);
   if (exporterNode !== undefined) return { gateways: [exporterNode.name], why: "own" };

@@ -54,12 +54,14 @@ export interface MeshScenarioOptions {
   readonly relays?: readonly string[];
   /** Adds an arm with this node in Meshtastic's ROUTER role. */
   readonly router?: string | undefined;
+  /** Keeps the receivers of IEEE 802.15.4 leaves on. */
+  readonly leavesListen?: boolean;
 }
 
 /** Renders a scenario that can be run and swept. */
 export function renderMeshScenario(
   plan: MeshPlan,
-  { paths, title, isOpen, relays = [], router }: MeshScenarioOptions,
+  { paths, title, isOpen, relays = [], router, leavesListen }: MeshScenarioOptions,
 ): string {
   const { system, hasLinks, gateways, nodes } = plan;
   const isPlaced = nodes.every(({ place }) => place !== undefined);
@@ -78,7 +80,7 @@ export function renderMeshScenario(
     })}`,
     `battery: ${toSweptValue(plan.battery)}`,
     ...(hasLinks ? [`topology: ${toSweptValue({ kind: "file", path: paths.mesh, ...gatewayNodes })}`] : []),
-    `radio: ${toSweptValue(RADIOS[system])}`,
+    `radio: ${toSweptValue({ ...RADIOS[system], ...(leavesListen && system === "thread" && { leaves: "always-on" }) })}`,
     ...(hasLinks || isOpen || system === "thread"
       ? []
       : [

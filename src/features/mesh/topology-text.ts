@@ -28,13 +28,13 @@ const LINK_BASIS_TEXTS: { readonly [basis in LinkBasis]: string } = {
 };
 
 /** Describes the mesh, its gateway and which links count. */
-export function formatMeshAssumptions({ plan, topology, basis }: MeshAnalysis): string {
+export function formatMeshAssumptions({ plan, topology, basis, leavesListen }: MeshAnalysis): string {
   const { mesh, system, hasLinks, gateways, why } = plan;
-  const unplaced = hasLinks ? 0 : mesh.nodes.length - plan.nodes.length;
   const preset = system === "meshtastic" ? " at the default preset, LongFast" : "";
   const links = basis === "good" ? `: ${formatCountOf(topology!.links, "link")}${preset}.` : "";
-  const omitted = unplaced === 0 ? "" : ` Omitted for lack of a position: ${formatCountOf(unplaced, "node")}.`;
-  return `${capital(mesh.kind)}, with ${count(mesh.nodes.length)} nodes. Gateway: ${formatNameList(gateways)}${GATEWAY_REASONS[why]}. ${LINK_BASIS_TEXTS[basis]}${links}${omitted}`;
+  const leaves = leavesListen ? " Some leaves have no parent, so all leaves listen, which shortens lifetimes." : "";
+  const notes = ["", ...((hasLinks && mesh.linkNotes) || []), ...(mesh.positionNotes ?? [])].join(" ");
+  return `${capital(mesh.kind)}, with ${count(mesh.nodes.length)} nodes. Gateway: ${formatNameList(gateways)}${GATEWAY_REASONS[why]}. ${LINK_BASIS_TEXTS[basis]}${links}${notes}${leaves}`;
 }
 
 /** Explains why a mesh has no scenario. */

@@ -1,39 +1,32 @@
-/** Writes a mesh as the CSV read by file topologies and placements: link rows, then position rows. */
+/** Writes a mesh as the CSV read by file topologies and placements: a header comment, link rows, then position rows. */
 
-import type { QualityKind } from "../../../models/data/site/link-quality.ts";
 import type { Mesh, MeshLink, MeshNode } from "../../../models/data/site/mesh.ts";
+import { formatMeshHeader } from "../../../models/data/site/mesh-table.ts";
 
 /** Headings recognised by `neighbour-table.ts` and `position-table.ts`. */
 const LINK_COLUMNS = ["node", "neighbour"] as const;
-const POSITION_COLUMNS = { geographic: ["latitude", "longitude", "altitude"], plane: ["y", "x", "z"] } as const;
+const POSITION_COLUMNS = { geographic: ["latitude", "longitude", "altitude"], plane: ["y (m)", "x (m)", "z"] } as const;
 
-export function meshToCsv({ nodes, links }: Mesh): string {
-  const measured = links.filter(({ quality }) => quality !== undefined);
-  const kind = commonKind(measured);
+/** @param mesh its links have one metric, or none */
+export function meshToCsv(mesh: Mesh): string {
+  const { nodes, links } = mesh;
+  const kind = links[0]?.quality?.kind;
   const placed = nodes.filter(({ place }) => place !== undefined);
   const positionColumns = placed.some(({ place }) => place!.isGeographic)
     ? POSITION_COLUMNS.geographic
     : POSITION_COLUMNS.plane;
-  const columns = [
-    ...(measured.length > 0 ? [...LINK_COLUMNS, kind] : []),
-    ...(placed.length > 0 ? ["name", ...positionColumns] : []),
-  ];
+  // Links without a quality fit only a table of two columns.
+  const linkColumns = kind !== undefined ? [...LINK_COLUMNS, kind] : placed.length === 0 ? LINK_COLUMNS : [];
   const rows = [
-    ...measured.filter(({ quality }) => quality!.kind === kind).map(linkRow),
-    ...placed.map((node) => [...(measured.length > 0 ? ["", "", ""] : []), ...positionRow(node)]),
+    [...linkColumns, ...(placed.length > 0 ? ["name", ...positionColumns] : [])],
+    ...(linkColumns.length > 0 ? links.map(linkRow) : []),
+    ...placed.map((node) => [...linkColumns.map(() => ""), ...positionRow(node)]),
   ];
-  return [columns, ...rows].map((cells) => cells.map(quoteCell).join(",")).join("\n");
-}
-
-/** The most frequent link metric. */
-function commonKind(links: readonly MeshLink[]): QualityKind {
-  const counts = { snr: 0, rssi: 0, loss: 0 };
-  for (const { quality } of links) counts[quality!.kind]++;
-  return (Object.keys(counts) as QualityKind[]).reduce((a, b) => (counts[b] > counts[a] ? b : a));
+  return [formatMeshHeader(mesh), ...rows.map((cells) => cells.map(quoteCell).join(","))].join("\n");
 }
 
 function linkRow({ hearer, heard, quality }: MeshLink): readonly string[] {
-  return [hearer, heard, String(quality!.value)];
+  return quality === undefined ? [hearer, heard] : [hearer, heard, String(quality.value)];
 }
 
 function positionRow({ name, place }: MeshNode): readonly string[] {

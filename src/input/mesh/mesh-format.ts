@@ -1,5 +1,5 @@
 /** The interface and helpers of mesh file readers. `MeshText` caches the parsed JSON or XML for all of them. */
-import type { Mesh, MeshPosition } from "../../../models/data/site/mesh.ts";
+import type { MeasuredLink, Mesh, MeshPosition } from "../../../models/data/site/mesh.ts";
 import { tryParseJson } from "../../../models/data/table/json-records.ts";
 import { parseXml, type XmlElement } from "./xml.ts";
 
@@ -83,6 +83,23 @@ export function geoPosition(
   if (typeof latitude !== "number" || typeof longitude !== "number") return undefined;
   const heightM = typeof altitude === "number" ? altitude : undefined;
   return { x: longitude / unitsPerDegree, y: latitude / unitsPerDegree, isGeographic: true, heightM };
+}
+
+/** For formats that list every working link: a missing direction loses all frames. Pairs that are dead both ways have no link. */
+export function directedLinks(links: readonly MeasuredLink[]): readonly MeasuredLink[] {
+  const working = links.filter(({ quality }) => quality.value < 1);
+  const pairs = new Set(working.map(({ hearer, heard }) => `${hearer}\n${heard}`));
+  const dead = working
+    .filter(({ hearer, heard }) => !pairs.has(`${heard}\n${hearer}`))
+    .map(
+      ({ where, hearer, heard }): MeasuredLink => ({
+        where,
+        hearer: heard,
+        heard: hearer,
+        quality: { kind: "loss", value: 1 },
+      }),
+    );
+  return [...working, ...dead];
 }
 
 // A reader for one mesh file format.

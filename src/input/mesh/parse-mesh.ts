@@ -2,6 +2,7 @@
 
 import { SettingError } from "../../../models/base/setting-error.ts";
 import type { Mesh, MeshLink, MeshNode } from "../../../models/data/site/mesh.ts";
+import { completeMesh } from "../../../models/data/site/mesh-table.ts";
 import { cooja } from "./kinds/cooja.ts";
 import { k7 } from "./kinds/k7.ts";
 import { gpx, kml } from "./kinds/map-points.ts";
@@ -45,7 +46,7 @@ export function parseMesh(text: string): ParsedMesh | undefined {
   const file = new MeshText(text);
   const format = MESH_FORMATS.find((one) => one.matches(file));
   if (format === undefined) return undefined;
-  const mesh = resolveNames(format.read(file));
+  const mesh = completeMesh(resolveNames(format.read(file)));
   if (mesh.nodes.length > 0) return { kind: format.name, ...mesh };
   throw new SettingError({
     path: "path",
@@ -55,7 +56,7 @@ export function parseMesh(text: string): ParsedMesh | undefined {
   });
 }
 
-function resolveNames({ nodes, links, linksOf }: Mesh): Mesh {
+function resolveNames({ nodes, links, linksOf, ...rest }: Mesh): Mesh {
   const uniqueNodes = withUniqueNames(nodes);
   const names = namesById(uniqueNodes);
   const nameOf = (id: string) => names.get(id) ?? id;
@@ -65,6 +66,7 @@ function resolveNames({ nodes, links, linksOf }: Mesh): Mesh {
     return { ...link, hearer: nameOf(link.hearer), heard: nameOf(link.heard) };
   });
   return {
+    ...rest,
     nodes: [...uniqueNodes, ...unlisted.values()],
     links: resolvedLinks.filter(({ hearer, heard }) => hearer !== heard),
     linksOf: linksOf && nameOf(linksOf),
@@ -93,6 +95,7 @@ export function applyNodeNames({ nodes }: Mesh, mesh: Mesh): Mesh {
   const nameOf = (name: string, ids: readonly string[] = []) =>
     [name, ...ids].map((id) => names.get(id)).find((known) => known !== undefined) ?? name;
   return {
+    ...mesh,
     nodes: mesh.nodes.map((node) => ({ ...node, name: nameOf(node.name, node.ids) })),
     links: mesh.links.map((link) => ({ ...link, hearer: nameOf(link.hearer), heard: nameOf(link.heard) })),
   };

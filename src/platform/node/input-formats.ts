@@ -3,7 +3,7 @@ import { SettingError } from "../../../models/base/setting-error.ts";
 import { readRows } from "../../../models/data/recording/rows.ts";
 import { baseName } from "../../../models/data/recording/windows-file.ts";
 import type { Mesh } from "../../../models/data/site/mesh.ts";
-import { neighbourTable } from "../../../models/data/site/neighbour-table.ts";
+import { parseMeshTable } from "../../../models/data/site/mesh-table.ts";
 import type { TableFormat } from "../../../models/data/table/format.ts";
 import type { LogText } from "../../../models/data/table/sample.ts";
 import { detectLog } from "../../input/log/detect-log.ts";
@@ -104,6 +104,6 @@ export function normalizeMeshes(
 }
 
 function parseLinkTable(text: string | undefined, path: string): Mesh | undefined {
-  const links = text === undefined ? undefined : neighbourTable(text, path);
-  return links && { nodes: [], links };
+  const mesh = text === undefined ? undefined : parseMeshTable(text, path, { links: true });
+  return mesh?.links.length ? mesh : undefined;
 }

@@ -33,6 +33,8 @@ export interface PlacementOptions {
 export interface UnreachableAdvice {
   readonly path: readonly string[];
   readonly advice: string;
+  /** The input states that links are dead, so any number of unreachable nodes is only a warning. */
+  readonly isIntended?: boolean;
 }
 
 /** The changes that hints may offer for a radio. Abstract links never sleep, so theirs are not used. */
@@ -94,7 +96,7 @@ export function placeNodes({ seed, names, gateways, placement, text, ...options 
 export function checkReachability(
   graph: Graph,
   vertices: NetworkPlan["vertices"],
-  { path, advice }: UnreachableAdvice,
+  { path, advice, isIntended }: UnreachableAdvice,
   leaves?: Uint8Array,
 ): string[] {
   const hasGateway = vertices.some(({ isGateway }) => isGateway);
@@ -106,7 +108,7 @@ export function checkReachability(
   if (unreachable.length === 0) return [];
   const target = hasGateway ? "a gateway" : vertices[0].name;
   const sensing = vertices.filter(({ isGateway }) => !isGateway).length;
-  if (unreachable.length * 2 >= sensing) {
+  if (unreachable.length * 2 >= sensing && !isIntended) {
     throw new PartitionError(
       path,
       `${unreachable.length} of ${sensing} nodes out of reach (${unreachable[0]} first)`,

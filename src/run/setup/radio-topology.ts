@@ -20,7 +20,7 @@ import { TOPOLOGY_ADVICE } from "./node-placement.ts";
 import { planSite, type RadioSettings } from "./radio-network.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 
-/** Frame size that loss rates refer to, as for sensitivity. */
+/** Frame size that loss rates refer to unless the file states one, as for sensitivity. */
 const FRAME_BYTES = 20;
 /** Every radio goes from total loss to none within this SNR range. */
 const SNR_RANGE_DB = [-60, 60] as const;
@@ -69,7 +69,9 @@ export function buildRadioTopology(options: RadioTopologyOptions): NetworkPlan {
   };
   const { positions, assumptions } = mapPositions(options, graph, vertices);
   const loss = buildLinkLoss(topology.link);
-  const plan = planSite(options, { vertices, positions, loss, unreachable: TOPOLOGY_ADVICE, rowsOfSite });
+  const hasDeadLinks = graph.measured?.kind === "loss" && graph.measured.qualities.some((row) => row.includes(1));
+  const unreachable = { ...TOPOLOGY_ADVICE, isIntended: hasDeadLinks };
+  const plan = planSite(options, { vertices, positions, loss, unreachable, rowsOfSite });
   return {
     ...plan,
     warnings: [...plan.warnings, ...sleepingRelayWarnings(plan)],
@@ -83,7 +85,7 @@ function uniformPowers(layer: PhysicalLayer): EdgePowers {
 }
 
 function measuredPowers(
-  { kind, qualities }: NonNullable<MeasuredGraph["measured"]>,
+  { kind, qualities, frameBytes = FRAME_BYTES }: NonNullable<MeasuredGraph["measured"]>,
   { radio, topology }: RadioTopologyOptions,
   layer: PhysicalLayer,
 ): EdgePowers {
@@ -92,8 +94,15 @@ function measuredPowers(
   const correction = kind === "snr" ? bandwidthCorrection(radio, layer, snrBandwidth) : undefined;
   const addedDb = correction?.addedDb ?? 0;
   return {
-    receivedDbm: (vertex, i, noiseDbm) => addedDb + receivedDbm(kind, qualities[vertex]![i]!, noiseDbm, layer),
-    assumptions: [AS_MEASURED, ...(correction === undefined ? [] : [correction.assumption])],
+    receivedDbm: (vertex, i, noiseDbm) =>
+      addedDb + receivedDbm(kind, qualities[vertex]![i]!, noiseDbm, layer, frameBytes),
+    assumptions: [
+      AS_MEASURED,
+      ...(correction === undefined ? [] : [correction.assumption]),
+      ...(kind === "loss"
+        ? [`The file's losses are taken as those of ${frameBytes}-byte frames: longer frames are lost more often.`]
+        : []),
+    ],
   };
 }
 
@@ -110,18 +119,24 @@ function sleepingRelayWarnings({ medium: spec, vertices }: NetworkPlan): string[
   ];
 }
 
-function receivedDbm(kind: QualityKind, value: number, noiseDbm: number, layer: PhysicalLayer): number {
+function receivedDbm(
+  kind: QualityKind,
+  value: number,
+  noiseDbm: number,
+  layer: PhysicalLayer,
+  frameBytes: number,
+): number {
   if (kind === "rssi") return value;
-  return noiseDbm + (kind === "snr" ? value : snrForLoss(layer, value));
+  return noiseDbm + (kind === "snr" ? value : snrForLoss(layer, value, frameBytes));
 }
 
 /** The SNR at which a radio has this frame loss; −∞ for total loss. */
-function snrForLoss(layer: PhysicalLayer, loss: number): number {
+function snrForLoss(layer: PhysicalLayer, loss: number, frameBytes: number): number {
   if (loss >= 1) return Number.NEGATIVE_INFINITY;
   let [low, high]: [number, number] = [...SNR_RANGE_DB];
   for (let halving = 0; halving < BISECTION_STEPS; halving++) {
     const middle = (low + high) / 2;
-    if (1 - layer.chanceInNoise(FRAME_BYTES, middle) > loss) low = middle;
+    if (1 - layer.chanceInNoise(frameBytes, middle) > loss) low = middle;
     else high = middle;
   }
   return high;

@@ -1,4 +1,7 @@
 /** Reads node names from a placement or topology file, and determines which are gateways. */
+import { type MeshHeader, meshHeader, parseMeshHeader, parseMeshTable } from "../../../models/data/site/mesh-table.ts";
+import { isNeighbourTable } from "../../../models/data/site/neighbour-table.ts";
+import { shortList } from "../../../models/data/table/name-text.ts";
 import { readPlacedNodeNames } from "../../../models/placement/file-placement.ts";
 import { file, readTopologyNodeNames } from "../../../models/topology/file-topology.ts";
 import { largestComponent } from "../../../models/topology/graph.ts";
@@ -12,6 +15,8 @@ export interface SiteNames {
   readonly names: readonly string[] | undefined;
   /** `undefined`: the default names. */
   readonly gatewayNames: readonly string[] | undefined;
+  /** What the files' readers dropped, assumed or converted. */
+  readonly warnings?: readonly string[];
 }
 
 const NO_NAMES: SiteNames = { names: undefined, gatewayNames: undefined };
@@ -30,17 +35,60 @@ export function siteAssumptions({ gatewayNames = [] }: SiteNames): readonly stri
  * @param isNamed whether the nodes already have names, which the file must then match
  * @throws SetupError if the file is unusable
  */
-export function readSiteNames(
+export function readSiteNames(settings: Settings, text: (path: string) => string, isNamed: boolean): SiteNames {
+  const { nodes, topology } = settings;
+  const [linksPath, placesPath] = [topology, nodes.placement].map((one) =>
+    one?.kind === "file" ? one.path : undefined,
+  );
+  const read = (path: string | undefined, part: "links" | "positions"): MeshHeader =>
+    path === undefined
+      ? {}
+      : (parseMeshHeader(text(path)) ?? meshHeader(parseMeshTable(text(path), path, { [part]: true })));
+  const links = withSetupErrors(["topology"], () => read(linksPath, "links"));
+  const places = withSetupErrors(["nodes", "placement"], () => read(placesPath, "positions"));
+  const marked = [...new Set([...(links.gateways ?? []), ...(places.gateways ?? [])])];
+  const site = chooseNames(settings, text, isNamed, marked);
+  const warnings = [
+    ...(links.linkNotes ?? []).map((note) => `${linksPath}: ${note}`),
+    ...(places.positionNotes ?? []).map((note) => `${placesPath}: ${note}`),
+  ];
+  const demoted = marked.filter((name) => site.names?.includes(name));
+  if (demoted.length > 0)
+    warnings.push(
+      `Gateways in the file, but ordinary nodes here (nodes.gateways, gatewayNodes): ${shortList(demoted)}.`,
+    );
+  if (placesPath === undefined) return { ...site, warnings };
+  const isGeoJson = /^\s*\{/u.test(text(placesPath));
+  if (topology === undefined && places.linksOf === undefined && !isGeoJson && isNeighbourTable(text(placesPath)))
+    warnings.push(
+      `${placesPath}: Its links and radio range are not used, only its positions. To use them, add topology: { kind: file, path: ${placesPath} }.`,
+    );
+  if (site.names !== undefined && linksPath !== undefined && linksPath !== placesPath) {
+    const simulated = new Set([...site.names, ...(site.gatewayNames ?? [])]);
+    const placed = withSetupErrors(["nodes", "placement"], () => readPlacedNodeNames(text(placesPath), placesPath));
+    const unlinked = placed.filter((name) => !simulated.has(name));
+    if (unlinked.length > 0) warnings.push(`${placesPath}: Left out for lack of a link: ${shortList(unlinked)}.`);
+  }
+  return { ...site, warnings };
+}
+
+/** @param marked the nodes that the files mark as gateways */
+function chooseNames(
   { nodes, topology }: Settings,
   text: (path: string) => string,
   isNamed: boolean,
+  marked: readonly string[],
 ): SiteNames {
   const { placement, gateways } = nodes;
   if (topology?.kind === "file") {
     const { path, gatewayNodes, gateway } = topology;
     const names = withSetupErrors(["topology"], () => readTopologyNodeNames(text(path), path));
-    const listed = findGateways(names, gatewayNodes, { gateways, path: ["topology"] });
-    if (isNamed) return { names: undefined, gatewayNames: gatewayNodes };
+    const listed = findGateways(names, gatewayNodes, gateway === "first" ? [] : marked, {
+      gateways,
+      path: ["topology"],
+    });
+    const isMarked = listed?.some((name) => name !== "gateway" && marked.includes(name));
+    if (isNamed) return { names: undefined, gatewayNames: isMarked ? listed : gatewayNodes };
     if (listed !== undefined || gateways === 0) return withoutGateways(names, listed);
     const context = { order: names.length, names, text, random: () => 0 };
     const component = largestComponent(withSetupErrors(["topology"], () => file.build(topology, context)));
@@ -53,7 +101,7 @@ export function readSiteNames(
   if (placement?.kind !== "file") return NO_NAMES;
   const { path, gatewayNodes } = placement;
   const names = withSetupErrors(["nodes", "placement"], () => readPlacedNodeNames(text(path), path));
-  const known = findGateways(names, gatewayNodes, { gateways, path: ["nodes", "placement"] });
+  const known = findGateways(names, gatewayNodes, marked, { gateways, path: ["nodes", "placement"] });
   return isNamed ? { names: undefined, gatewayNames: gatewayNodes } : withoutGateways(names, known);
 }
 
@@ -62,15 +110,17 @@ function withoutGateways(names: readonly string[], gatewayNames: readonly string
   return { names: names.filter((name) => !chosen.has(name)), gatewayNames };
 }
 
-/** The gateways that the scenario lists, or nodes with default gateway names; `undefined` if neither. */
+/** The gateways that the scenario lists, or nodes with default gateway names, or the marked ones; else `undefined`. */
 function findGateways(
   names: readonly string[],
   requested: readonly string[] | undefined,
+  marked: readonly string[],
   { gateways, path }: { readonly gateways: number; readonly path: readonly string[] },
 ): readonly string[] | undefined {
   if (requested === undefined) {
     const defaults = defaultGatewayNames(gateways);
-    return gateways > 0 && defaults.every((name) => names.includes(name)) ? defaults : undefined;
+    const present = [defaults, marked].map((some) => some.filter((name) => names.includes(name)));
+    return present.find(({ length }) => gateways > 0 && length >= gateways)?.slice(0, gateways);
   }
   const nameSet = new Set(names);
   for (const [index, name] of requested.entries()) requireNode(name, [...path, "gatewayNodes", index], nameSet);

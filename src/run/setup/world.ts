@@ -158,6 +158,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     roles: rolesInGroups(settings.nodes, plan.vertices),
     positions: plan.positions,
     warnings: [
+      ...(site.warnings ?? []),
       ...plan.warnings,
       ...terrainWarnings(settings),
       ...groupWarnings,

@@ -167,7 +167,7 @@ export const EXAMPLES: { readonly [kind: string]: Example } = {
        <interface_config>…ContikiMoteID<id>8</id></interface_config></mote></motetype></simulation></simconf>`,
     ),
     nodes: ["mote-7", "mote-8"],
-    links: ["mote-7 < mote-8: loss 0.25"],
+    links: ["mote-7 < mote-8: loss 0.25", "mote-8 < mote-7: loss 1"],
     place: [33.2, 12.5, undefined],
   },
   "a K7 trace of links": {
@@ -178,6 +178,6 @@ export const EXAMPLES: { readonly [kind: string]: Example } = {
       "2026-01-11 16:33:07,18,19,12,-60.1,0.5,100",
     ].join("\n"),
     nodes: ["19", "18"],
-    links: ["19 < 18: loss 0.25"],
+    links: ["19 < 18: loss 0.25", "18 < 19: loss 1"],
   },
 };

@@ -1,7 +1,8 @@
 /** Reads K7 link traces from IEEE 802.15.4 testbeds (K. Brun-Laguna et al.): a JSON line followed by a table. */
 import { SettingError } from "../../../../models/base/setting-error.ts";
-import type { MeshLink } from "../../../../models/data/site/mesh.ts";
-import type { MeshFormat } from "../mesh-format.ts";
+import type { MeasuredLink } from "../../../../models/data/site/mesh.ts";
+import { tryParseJson } from "../../../../models/data/table/json-records.ts";
+import { directedLinks, type JsonObject, type MeshFormat } from "../mesh-format.ts";
 
 const COLUMNS = /^datetime,src,dst,channels?,mean_rssi,pdr\b/u;
 
@@ -9,26 +10,66 @@ export const k7: MeshFormat = {
   name: "a K7 trace of links",
   matches: ({ text }) => text.startsWith("{") && COLUMNS.test(secondLine(text)),
   read({ text }) {
-    const sums = new Map<string, { sum: number; count: number }>();
-    const [, , ...rows] = text.split(/\r\n|\r|\n/u);
-    for (const row of rows) {
-      // Newer traces have a list of channels, which may hold commas.
-      const [, heard, hearer, , , pdr] = row.replace(/\[[^\]]*\]/u, "all").split(",");
-      if (pdr === undefined) continue;
-      const ratio = Number(pdr);
-      if (pdr === "" || !(ratio >= 0 && ratio <= 1)) throw pdrError(row);
-      const key = `${hearer},${heard}`;
-      const previous = sums.get(key) ?? { sum: 0, count: 0 };
-      sums.set(key, { sum: previous.sum + ratio, count: previous.count + 1 });
-    }
+    const [header, , ...lines] = text.split(/\r\n|\r|\n/u);
+    const rows = lines.flatMap(parseRow);
+    const channels = new Set(rows.map(({ channel }) => channel)).size;
+    const sent = new Map(
+      Array.from(
+        Map.groupBy(rows, ({ heard }) => heard),
+        ([name, own]) => [name, countBursts(own, channels)],
+      ),
+    );
     // The mean PDR over all channels and times equals the PDR with channel hopping.
-    const links = Array.from(sums, ([key, { sum, count }]): MeshLink => {
-      const [hearer, heard] = key.split(",") as [string, string];
-      return { where: `${heard} to ${hearer}`, hearer, heard, quality: { kind: "loss", value: 1 - sum / count } };
-    });
-    return { nodes: [], links: links.filter(({ quality }) => quality!.value < 1) };
+    const links = Array.from(
+      Map.groupBy(rows, ({ hearer, heard }) => `${hearer},${heard}`).values(),
+      (own): MeasuredLink => {
+        const { hearer, heard } = own[0]!;
+        const pdr = own.reduce((sum, { ratio }) => sum + ratio, 0) / sent.get(heard)!;
+        return { where: `${heard} to ${hearer}`, hearer, heard, quality: { kind: "loss", value: 1 - pdr } };
+      },
+    );
+    const names = new Set(links.flatMap(({ hearer, heard }) => [hearer, heard]));
+    const length = Number((tryParseJson(header!) as JsonObject | undefined)?.tx_length);
+    const frameBytes = Number.isInteger(length) && length > 0 ? length : undefined;
+    const frames = frameBytes === undefined ? "" : ` of ${frameBytes}-byte frames`;
+    return {
+      nodes: Array.from(names, (name) => ({ name, where: `node ${name}` })),
+      links: directedLinks(links),
+      frameBytes,
+      linkNotes: [
+        `Each link has its mean loss${frames} over all times and channels; a burst without a row counts as lost.`,
+      ],
+    };
   },
 };
+
+/** One burst at one receiver. */
+interface Row {
+  readonly heard: string;
+  readonly hearer: string;
+  readonly channel: string;
+  readonly ratio: number;
+}
+
+function parseRow(line: string): readonly Row[] {
+  // Newer traces have a list of channels, which may hold commas.
+  const [, heard, hearer, channel, , pdr] = line.replace(/\[[^\]]*\]/u, "all").split(",");
+  if (pdr === undefined) return [];
+  const ratio = Number(pdr);
+  if (pdr === "" || !(ratio >= 0 && ratio <= 1)) throw pdrError(line);
+  return [{ heard: heard!, hearer: hearer!, channel: channel!, ratio }];
+}
+
+/**
+ * The bursts of one transmitter. A receiver that heard nothing has no row, so the best receiver on each channel gives the count. A channel
+ * without any row counts like the one with the fewest bursts.
+ */
+function countBursts(rows: readonly Row[], channels: number): number {
+  const counts = Array.from(Map.groupBy(rows, ({ channel }) => channel).values(), (own) =>
+    [...Map.groupBy(own, ({ hearer }) => hearer).values()].reduce((max, { length }) => Math.max(max, length), 0),
+  );
+  return counts.reduce((a, b) => a + b) + (channels - counts.length) * counts.reduce((a, b) => Math.min(a, b));
+}
 
 function secondLine(text: string): string {
   const start = text.indexOf("\n") + 1;

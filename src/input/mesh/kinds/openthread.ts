@@ -33,7 +33,12 @@ export const threadNeighbours: MeshFormat = {
         ? [inLink]
         : [inLink, { where: heard, hearer: heard, heard: self, quality: outQuality }];
     });
-    return { nodes: [{ name: self, where: "the table", role: "gateway" }, ...nodes], links, linksOf: self };
+    return {
+      nodes: [{ name: self, where: "the table", role: "gateway" }, ...nodes],
+      links,
+      linksOf: self,
+      linkNotes: links.some(({ quality }) => quality?.kind === "snr") ? [MARGIN_NOTE] : [],
+    };
   },
 };
 
@@ -44,6 +49,7 @@ function findRows({ text }: MeshText): readonly { readonly [column: string]: str
 
 /** Minimum SNR in dB for OpenThread link qualities 1, 2 and 3 (link margins in OPENTHREAD_CONFIG_LINK_QUALITY…). */
 const MARGINS_DB = [undefined, 2, 10, 20] as const;
+const MARGIN_NOTE = "Link qualities 1, 2 and 3 are read as their lowest SNR: 2, 10 and 20 dB.";
 
 function linkMargin(quality: unknown): Quality | undefined {
   const value = MARGINS_DB[Number(quality)];
@@ -74,6 +80,6 @@ export const threadTopology: MeshFormat = {
         }
       }
     }
-    return { nodes, links };
+    return { nodes, links, linkNotes: [MARGIN_NOTE] };
   },
 };

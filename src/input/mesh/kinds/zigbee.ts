@@ -1,6 +1,6 @@
 /** Readers for Zigbee networks exported by ZHA and Zigbee2MQTT. */
 
-import { rssiFromLqi } from "../../../../models/data/site/link-quality.ts";
+import { LQI_NOTE, rssiFromLqi } from "../../../../models/data/site/link-quality.ts";
 import type { MeshLink, MeshNode, MeshRole } from "../../../../models/data/site/mesh.ts";
 import { isObject, type JsonObject, type MeshFormat, type MeshText } from "../mesh-format.ts";
 
@@ -22,7 +22,7 @@ export const zha: MeshFormat = {
   matches: (file) => findDevices(file).length > 0,
   read(file) {
     const devices = findDevices(file);
-    return { nodes: devices.map(zhaNode), links: devices.flatMap(zhaLinks) };
+    return { nodes: devices.map(zhaNode), links: devices.flatMap(zhaLinks), linkNotes: [LQI_NOTE] };
   },
 };
 
@@ -65,7 +65,7 @@ export const zigbee2mqtt: MeshFormat = {
   matches: (file) => findMap(file) !== undefined,
   read(file) {
     const { nodes, links } = findMap(file)!;
-    return { nodes: nodes.map(mapNode), links: links.flatMap(mapLink) };
+    return { nodes: nodes.map(mapNode), links: links.flatMap(mapLink), linkNotes: [LQI_NOTE] };
   },
 };
 

@@ -1,0 +1,110 @@
+/** The description of a mesh that all commands share, and its plain table, which runs read and result folders keep. */
+import { tryParseJson } from "../table/json-records.ts";
+import { shortList } from "../table/name-text.ts";
+import { isUnknownSnr } from "./link-quality.ts";
+import type { Mesh, MeshLink, MeshNode } from "./mesh.ts";
+import { neighbourTable } from "./neighbour-table.ts";
+import { parsePositions, unplacedNotes } from "./position-table.ts";
+
+/** What a mesh file states beyond links and positions. */
+export interface MeshHeader extends Pick<Mesh, "linksOf" | "frameBytes" | "linkNotes" | "positionNotes"> {
+  readonly gateways?: readonly string[];
+}
+
+/** Starts the comment with the header, in a table converted from another format. */
+const HEADER_START = "# resonance mesh: ";
+
+export function meshHeader({ nodes, linksOf, frameBytes, linkNotes, positionNotes }: Mesh): MeshHeader {
+  const gateways = nodes.filter(({ role }) => role === "gateway").map(({ name }) => name);
+  return { gateways, linksOf, frameBytes, linkNotes, positionNotes };
+}
+
+export function formatMeshHeader(mesh: Mesh): string {
+  // JSON keeps these two line breaks, which would end the comment.
+  return HEADER_START + JSON.stringify(meshHeader(mesh)).replace(/[\u2028\u2029]/gu, " ");
+}
+
+/** `undefined` unless the table was converted. */
+export function parseMeshHeader(text: string): MeshHeader | undefined {
+  if (!text.startsWith(HEADER_START)) return undefined;
+  const header = tryParseJson(text.slice(HEADER_START.length, text.indexOf("\n"))) as MeshHeader | undefined;
+  const { gateways, linkNotes = [], positionNotes = [], frameBytes = 1 } = header ?? {};
+  return [gateways, linkNotes, positionNotes].every(Array.isArray) && frameBytes > 0 ? header : undefined;
+}
+
+/**
+ * Parses the links or the positions of a table, or both. Repeated positions are kept.
+ * @throws SettingError if they are invalid
+ */
+export function parseMeshTable(text: string, path: string, parts: { links?: boolean; positions?: boolean }): Mesh {
+  const [linkNotes, positionNotes]: [string[], string[]] = [[], []];
+  const places = parts.positions ? parsePositions(text, path, positionNotes) : [];
+  const links = (parts.links && neighbourTable(text, path, linkNotes)) || [];
+  const nodes: MeshNode[] = places.map(({ name, where, ...place }) => ({ name, where, place }));
+  const known = new Set(nodes.map(({ name }) => name));
+  for (const { where, hearer, heard } of links)
+    for (const name of [hearer, heard]) if (!known.has(name) && known.add(name)) nodes.push({ name, where });
+  const header = parseMeshHeader(text);
+  if (header === undefined) return completeMesh({ nodes, links, linkNotes, positionNotes });
+  const { gateways = [], ...stated } = header;
+  return {
+    ...stated,
+    links,
+    nodes: nodes.map((one) => (gateways.includes(one.name) ? { ...one, role: "gateway" } : one)),
+  };
+}
+
+/** Drops the links that cannot be simulated, and notes what a simulation will lack or assume. Links must refer to names. */
+export function completeMesh(mesh: Mesh): Mesh {
+  const links = usableLinks(mesh.links);
+  const heardBy = Map.groupBy(links, ({ hearer }) => hearer);
+  const pairs = new Set(links.map(({ hearer, heard }) => `${hearer}\n${heard}`));
+  const oneWay = links.filter(({ hearer, heard, quality }) => quality && !pairs.has(`${heard}\n${hearer}`));
+  const linked = new Set(links.flatMap(({ hearer, heard }) => [hearer, heard]));
+  const names = (test: (node: MeshNode) => boolean) => mesh.nodes.filter(test).map(({ name }) => name);
+  const note = (text: string, items: readonly string[]) =>
+    items.length === 0 ? [] : [`${text}: ${shortList([...new Set(items)], 5)}.`];
+  const ends = (some: readonly MeshLink[]) => some.map(({ hearer, heard }) => `${heard} → ${hearer}`);
+  const usable = new Set(links);
+  const hasPlaces = mesh.nodes.some(({ place }) => place !== undefined);
+  const hasHeights = mesh.nodes.some(({ place }) => place?.heightM !== undefined);
+  const isBranchingLeaf = ({ name, role }: MeshNode) =>
+    role === "leaf" && new Set(heardBy.get(name)?.map(({ heard }) => heard)).size > 1;
+  return {
+    ...mesh,
+    nodes: mesh.nodes.map((node) => (/^gateway$/iu.test(node.name) ? { ...node, role: "gateway" } : node)),
+    links,
+    linkNotes: [
+      ...(mesh.linkNotes ?? []),
+      ...note(
+        "Left out for lack of a usable quality (an SNR of -32 or -128 dB means not known)",
+        ends(mesh.links.filter((link) => !usable.has(link))),
+      ),
+      ...note(
+        "Left out for lack of a link",
+        names(({ name }) => links.length > 0 && !linked.has(name)),
+      ),
+      ...note("Measured in one direction, and assumed symmetric", ends(oneWay)),
+      ...note("Leaves that relay unless the scenario's roles forbid it", names(isBranchingLeaf)),
+    ],
+    positionNotes: [
+      ...(mesh.positionNotes ?? []),
+      ...unplacedNotes(names(({ place }) => hasPlaces && place === undefined)),
+      ...note(
+        "Placed at the median altitude",
+        names(({ place }) => hasHeights && place !== undefined && place.heightM === undefined),
+      ),
+    ],
+  };
+}
+
+/** The links with the most frequent metric, or all if none has a quality. */
+export function usableLinks(links: readonly MeshLink[]): readonly MeshLink[] {
+  const byKind = Map.groupBy(links, ({ quality }) =>
+    quality?.kind === "snr" && isUnknownSnr(quality.value) ? undefined : quality?.kind,
+  );
+  const largest = (["snr", "rssi", "loss"] as const)
+    .map((kind) => byKind.get(kind) ?? [])
+    .reduce((a, b) => (b.length > a.length ? b : a));
+  return largest.length > 0 ? largest : links.filter(({ quality }) => quality === undefined);
+}

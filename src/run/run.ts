@@ -215,7 +215,7 @@ function assembleResult(built: BuiltScenario, protocols: RunResult["protocols"],
       ...built.warnings,
       ...userCodeWarnings(built, protocols),
       ...found,
-      ...idleListeningWarnings([Object.values(protocols).map(({ metrics }) => metrics)]),
+      ...idleListeningWarnings([Object.values(protocols).map(({ metrics }) => metrics)], radio.kind),
     ],
     assumptions: [
       ...describeParts(world, protocols),

@@ -12,7 +12,10 @@ export function withStudyWarnings({
   ...study
 }: Study & { readonly settingWarnings?: readonly string[] }): Study {
   const results = groupByFactors(study.arms).map((arms) => arms.flatMap(completedRuns));
-  const idle = idleListeningWarnings(results.filter(({ length }) => length > 0));
+  const idle = idleListeningWarnings(
+    results.filter(({ length }) => length > 0),
+    study.radio,
+  );
   return { ...study, warnings: [...settingWarnings, ...mergeWarnings(study), ...idle] };
 }
 

@@ -66,7 +66,7 @@ export function* simulateJobStepwise(
     });
     const { nodes, durationS, warmupS, assumptions } = result;
     // The study derives these warnings from all its results and cells instead.
-    const idle = idleListeningWarnings([Object.values(result.protocols).map(({ metrics }) => metrics)]);
+    const idle = idleListeningWarnings([Object.values(result.protocols).map(({ metrics }) => metrics)], result.radio);
     const derived = [...idle, ...unusedSettingWarnings([opened.scenario])];
     const warnings = result.warnings.filter((one) => !derived.includes(one));
     const diagnoses = arms.flatMap(({ protocol }, i) =>

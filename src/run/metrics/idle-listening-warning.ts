@@ -4,6 +4,14 @@ import type { Metrics } from "../result.ts";
 /** Above this share of the energy, the rest is within the 5 % equivalence margin (`src/study/conclusion/cost-metric.ts`). */
 const IDLE_SHARE_MAX = 0.95;
 
+/** By radio: how its nodes listen less. */
+const REMEDIES: Readonly<Record<string, string>> = {
+  link: "use a radio that can sleep (radio)",
+  ieee802154: "duty-cycle the receivers (radio.listening)",
+  wifi: "let the devices sleep (radio.sleep)",
+  ble: "let fewer nodes scan (radio.scan, nodes.relays)",
+};
+
 type Energy = Pick<Metrics, "energyJ" | "energyWithoutIdleListeningJ" | "airtimeS">;
 
 /** Smallest idle-listening share among the results; 0 for zero-airtime links, where bytes are compared instead. */
@@ -16,13 +24,15 @@ function minIdleShare(results: readonly Energy[]): number {
 /**
  * Returns a warning if idle listening takes nearly all the energy of every compared protocol.
  * @param groups results compared with each other: one run, or each factor combination of a sweep
+ * @param radio the radio's kind, if known
  */
-export function idleListeningWarnings(groups: readonly (readonly Energy[])[]): readonly string[] {
+export function idleListeningWarnings(groups: readonly (readonly Energy[])[], radio = ""): readonly string[] {
   const shares = groups.map(minIdleShare).filter((share) => share > IDLE_SHARE_MAX);
   if (shares.length === 0) return [];
   const percent = Math.floor(100 * shares.reduce((min, share) => Math.min(min, share)));
   const where = shares.length < groups.length ? ` in ${shares.length} of ${groups.length} combinations of factors` : "";
+  const remedy = Object.hasOwn(REMEDIES, radio) ? `, or ${REMEDIES[radio]}` : "";
   return [
-    `Idle listening takes at least ${percent} % of every protocol's energy${where}, so traffic barely affects lifetime. Compare airtime instead, or duty-cycle the receivers if the radio can (802.15.4: radio.listening; Wi-Fi: radio.sleep).`,
+    `Idle listening takes at least ${percent} % of every protocol's energy${where}, so traffic barely affects lifetime. Compare airtime instead${remedy}.`,
   ];
 }

@@ -19,6 +19,15 @@ describe("the warning of idle listening", () => {
     expect(groups.map((group) => idleListeningWarnings([group]).length)).toEqual([1, 0, 0, 0]);
   });
 
+  it("offers only the settings of the radio in use", () => {
+    const settingsOf = (radio: string) => idleListeningWarnings([[idle(1)]], radio)[0]!.match(/radio\.\w+/g);
+    expect(["ieee802154", "wifi", "ble"].map(settingsOf)).toEqual([
+      ["radio.listening"],
+      ["radio.sleep"],
+      ["radio.scan"],
+    ]);
+  });
+
   it("is in a run over a topology, and gone with its remedy", () => {
     const count = (...set: string[]) => runText(RING, set).warnings.filter((one) => /^Idle listening/.test(one)).length;
     expect([count(), count("topology.link=ideal", "radio={ kind: ieee802154 }")]).toEqual([1, 0]);

@@ -38,11 +38,18 @@ export function adaptWorldToProtocol(
     drivesRadio,
     firmware,
     acceleratorOn,
-  }: Pick<EquippedProtocol, "usesLorawan" | "drivesRadio" | "firmware" | "acceleratorOn">,
+    streamPort,
+    usesDatagrams,
+  }: Pick<
+    EquippedProtocol,
+    "usesLorawan" | "drivesRadio" | "firmware" | "acceleratorOn" | "streamPort" | "usesDatagrams"
+  >,
 ): WorldSpec {
   const spec =
     acceleratorOn === undefined ? baseSpec : { ...baseSpec, nodes: withAccelerator(baseSpec.nodes, acceleratorOn) };
   const radio = findRadio(spec.medium.kind);
+  if (radio?.needsAccessPoint === true && (streamPort !== undefined || usesDatagrams === true))
+    return { ...spec, usesAccessPoints: true };
   if (drivesRadio !== true || radio?.isDrivable !== true) {
     const defaultFirmware = radio?.usualFirmware?.(spec.medium);
     return defaultFirmware === undefined ? spec : { ...spec, nodes: withFirmware(spec.nodes, defaultFirmware) };

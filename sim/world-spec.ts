@@ -53,6 +53,8 @@ export interface WorldSpec {
   readonly security?: Security;
   /** Static precomputed routes (the default), or RPL. */
   readonly routing?: "known" | "rpl";
+  /** Set if all routes lead straight to a gateway as access point. */
+  readonly usesAccessPoints?: true;
   /** Schedules an event per sample instead of evaluating suppression in bulk. Slower, with identical results. */
   readonly everySampleIsAnEvent?: boolean;
   /** Seed for shuffling simultaneous events of different nodes, to detect order dependence. Default: node order. */

@@ -74,6 +74,8 @@ export interface LinkLayerParts {
   readonly routes: Routes;
   /** Each node's clock drift; positive if fast. */
   readonly clockDriftPpm: (node: number) => number;
+  /** When a node takes its next sample, if it does. */
+  readonly nextSampleUs?: (node: number) => number | undefined;
   /** End of the run. */
   readonly endUs: number;
   readonly faults?: LinkFaults | undefined;

@@ -5,7 +5,8 @@ import type { DuplicateMonitor } from "../faults/duplicate-monitor.ts";
 import { faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import { FrameTrace } from "../trace/frame-trace.ts";
-import type { WorldSpec } from "../world-spec.ts";
+import type { NodeSpec, WorldSpec } from "../world-spec.ts";
+import { accessPointLinks } from "./access-point-links.ts";
 import { withArrivalFaults } from "./arrival-faults.ts";
 import { startBabbling } from "./babble-faults.ts";
 import { withCorruptionFaults } from "./corruption-faults.ts";
@@ -58,16 +59,27 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   const faults = LinkFaults.of(spec.faults, { ...baseParts, seed });
   const networkListener = withCorruptionFaults(baseParts.networkListener, spec.faults, faults?.links, baseParts);
   const parts = { ...baseParts, networkListener };
-  const reachability = medium.reachability();
+  const reachability = spec.usesAccessPoints ? accessPointLinks(nodes, medium.reachability()) : medium.reachability();
   const usesRpl = spec.routing === "rpl" && nodes.some(({ isGateway }) => isGateway);
   const hasJoins = faultsOfKind(spec.faults, "join").length > 0;
   const routes = buildRoutes(nodes, reachability, usesRpl || hasJoins);
-  const joining = JoiningRoutes.of(spec.faults, { nodes, medium, routes });
+  const joining = spec.usesAccessPoints ? undefined : JoiningRoutes.of(spec.faults, { nodes, medium, routes });
   const clockDriftPpm = (node: number) => nodes[node].clockDriftPpm;
+  const nextSampleUs = (node: number) => firstSampleAfterUs(nodes[node].sensor, parts.kernel.nowUs);
   const frameTrace = spec.trace === undefined ? undefined : new FrameTrace(spec.trace, parts.kernel, nodes.length);
   const listener = frameTrace?.listener(parts.linkListener) ?? parts.linkListener;
   const isSecured = security === "link";
-  const linkLayer = medium.carrier({ ...parts, listener, seed, routes, clockDriftPpm, endUs, isSecured, faults });
+  const linkLayer = medium.carrier({
+    ...parts,
+    listener,
+    seed,
+    routes,
+    clockDriftPpm,
+    nextSampleUs,
+    endUs,
+    isSecured,
+    faults,
+  });
   const rpl = usesRpl
     ? createRpl(spec, medium, reachability.meanLoss, { ...parts, routes, carrier: linkLayer })
     : undefined;
@@ -101,8 +113,20 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   return { network: tls ?? ip, linkLayer, receiver, joined };
 }
 
+/** The time of a series' first sample after `nowUs`, if there is one. */
+function firstSampleAfterUs(series: NodeSpec["sensor"], nowUs: number): number | undefined {
+  if (series === undefined) return undefined;
+  let [low, high] = [0, series.count];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (series.timeUs(middle) > nowUs) high = middle;
+    else low = middle + 1;
+  }
+  return low < series.count ? series.timeUs(low) : undefined;
+}
+
 function createRpl(
-  { nodes, seed }: WorldSpec,
+  { nodes, seed, usesAccessPoints }: WorldSpec,
   medium: Medium,
   meanLoss: LinkLoss,
   parts: NetworkParts & { readonly routes: Routes; readonly carrier: StochasticLinkLayer },
@@ -114,7 +138,7 @@ function createRpl(
     keys: deriveNodeKeys(parts, seed, "routing"),
     linkEtx: (from, to) => expectedTransmissions(from, to, meanLoss),
     isGateway: (node) => nodes[node].isGateway,
-    isLeaf: (node) => nodes[node].isLeaf === true,
+    isLeaf: (node) => nodes[node].isLeaf === true || (usesAccessPoints === true && !nodes[node].isGateway),
     hearsBroadcasts: (node) => medium.hearsBroadcasts?.(node) !== false,
     radio: linkLayer,
   });

@@ -75,6 +75,8 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "A node whose TCP connection fails stops waiting for an answer, so a Wi-Fi device sleeps again; so does one that loses its access point.",
     "Joining a Wi-Fi network fails over a jammed link, and a device searches for 1.56 s instead of 60 s (`radio.joinTimeout`).",
     "On Wi-Fi, IP packets need a direct link to a gateway, and mains-powered nodes never sleep.",
+    "A Wi-Fi station out of everyone's range searches for an access point too, and in deep sleep at most once per sample.",
+    "With `routing: rpl`, IP protocols on Wi-Fi choose only access points as parents.",
     "An ESP32 boots from deep sleep in 287 ms, not in the 70 ms of tuned firmware (`radio.boot`); boots count as processor energy, not as parts.",
     "A TLS handshake keeps a Wi-Fi device awake for 1.2 s (`radio.tlsHandshake`), and `security: link` lengthens ESP-NOW frames.",
     "The light-sleep current of a Wi-Fi device depends on `radio.beacons` and `nodes.currents.sleep`.",

@@ -114,9 +114,16 @@ describe("silent nodes", () => {
   });
 
   it.each(["mqtt", "coap", "mqtt-sn"])("beyond the access point with %s", (kind) => {
-    expect(afterRun(...line(3), "radio=wifi", protocol(kind))).toEqual([
-      { kind: "beyond-access-point", setting: "nodes.gateways", nodes: ["node-2", "node-3"] },
-    ]);
+    const set = [...line(3), "radio=wifi", protocol(kind)];
+    const expected = [{ kind: "beyond-access-point", setting: "nodes.gateways", nodes: ["node-2", "node-3"] }];
+    expect(beforeRun(...set)).toEqual(expected);
+    expect(afterRun(...set)).toEqual(expected);
+  });
+
+  it("beyond the access point in one warning, unless another protocol could use relays", () => {
+    const set = [...line(5), "radio=wifi", "nodes.mains=[node-1, node-2]"];
+    const count = (protocols: string) => built([...set, protocols]).warnings.filter((one) => /node-5/.test(one)).length;
+    expect([count("protocols={ mqtt: }"), count("protocols={ mqtt: , send-all: }")]).toEqual([1, 2]);
   });
 
   it("out of range", () => {

@@ -55,6 +55,8 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   /** Per device: when its search for an access point times out, and when its TLS handshake is computed. */
   private readonly searchEndUs: Float64Array;
   private readonly handshakeEndUs: Float64Array;
+  /** By device in deep sleep: why its last search failed. It does not search again before its next sample wakes it. */
+  private readonly failedSearches = new Map<number, { readonly why: FrameOutcome; readonly untilUs: number }>();
   /** Per device: whether a reply is expected. */
   private readonly expectsReply: Uint8Array;
   /** Per device: generation counter that invalidates stale events. */
@@ -153,6 +155,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   nodeUp(node: number): void {
     this.accessPoint[node] = NO_ACCESS_POINT;
     this.handshakeEndUs[node] = 0;
+    this.failedSearches.delete(node);
     this.expectsReply[node] = 0;
     if (this.spec.isAlwaysOn[node]) this.startListening(node, STAGE.awake);
     else this.sleep(node);
@@ -205,8 +208,17 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     if (stage === STAGE.down || stage === STAGE.starting || stage === STAGE.joining) return;
     if (stage === STAGE.asleep) {
       this.setRadioState(node, POWER_STATE.listen);
-      this.scheduleStage(node, STAGE.starting, this.startedKind, this.spec.waking[node].startUs);
+      const startUs = this.recentFailure(node) === undefined ? this.spec.waking[node].startUs : 0;
+      this.scheduleStage(node, STAGE.starting, this.startedKind, startUs);
     } else this.onRadioStarted(node);
+  }
+
+  /** If a device's first frame is a retry between a failed search and the next sample, why that search failed. */
+  private recentFailure(node: number): FrameOutcome | undefined {
+    const failure = this.failedSearches.get(node);
+    if (failure === undefined || this.parts.kernel.nowUs >= failure.untilUs) return undefined;
+    const first = this.mac.first(node);
+    return first !== undefined && isIpPacket(first.to, first.frame) ? failure.why : undefined;
   }
 
   private onRadioStarted(node: number): void {
@@ -221,7 +233,9 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
       return;
     }
     this.searchEndUs[node] = parts.kernel.nowUs + spec.joinTimeoutUs;
-    this.search(node);
+    const failure = this.recentFailure(node);
+    if (failure === undefined) this.search(node);
+    else this.onJoinFailed(node, first.to, failure);
   }
 
   /** Joins the next hop of the first packet if it answers; otherwise scans again, until the timeout. */
@@ -236,8 +250,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
 
   /** Why a device cannot associate with a neighbour now; `undefined` if it can. */
   private joinObstacle(node: number, to: number): FrameOutcome | undefined {
-    // Routes lead through a station only if no access point is in range.
-    if (!this.spec.isAccessPoint[to]) return "below-sensitivity";
+    if (!this.spec.isAccessPoint[to] || !this.neighbours(node).includes(to)) return "below-sensitivity";
     if (!this.parts.ledger.isUp(to)) return "receiver-down";
     return this.getsThrough(node, to) && this.getsThrough(to, node) ? undefined : "no-acknowledgement";
   }
@@ -267,6 +280,8 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
 
   /** Drops the IP packets that wait for this next hop. */
   private onJoinFailed(node: number, to: number, why: FrameOutcome): void {
+    if (this.spec.sleep === "deep" && !this.spec.isAlwaysOn[node])
+      this.failedSearches.set(node, { why, untilUs: this.parts.nextSampleUs?.(node) ?? this.parts.endUs });
     this.expectsReply[node] = 0;
     for (let first = this.mac.first(node); first !== undefined; first = this.mac.first(node)) {
       if (first.to !== to || !isIpPacket(to, first.frame)) break;

@@ -147,7 +147,7 @@ const parameters = describe({
   joinTimeout: {
     type: "quantity",
     dimension: "time",
-    doc: "how long a device searches for an access point that is down, jammed or out of range; it then drops its packets and sleeps",
+    doc: "how long a device searches for an access point that is down, jammed or out of range; it then drops its packets and sleeps, in deep sleep until its next sample",
     default: "1.56 s",
     exclusiveMinimum: 0,
     source: "one scan of 13 channels at ESP-IDF's 120 ms, after which waitForConnectResult of the Arduino core returns",

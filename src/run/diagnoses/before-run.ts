@@ -29,6 +29,7 @@ export function diagnoseBeforeRun(
   const spec = adaptWorldToProtocol(world, protocol);
   const subject = { spec, medium: createMedium(spec.medium), context, members, name, traits };
   return [
+    beyondAccessPoints,
     impossibleHandshake,
     oversizedStream,
     tooManyChildren,
@@ -36,6 +37,17 @@ export function diagnoseBeforeRun(
     fullReplayList,
     congestionWindow,
   ].flatMap((check) => check(subject));
+}
+
+function beyondAccessPoints({ spec, medium }: Subject): Diagnosis[] {
+  if (spec.usesAccessPoints !== true) return [];
+  const { neighbours } = medium.reachability().graph;
+  const nodes = spec.nodes.flatMap(({ name, isGateway }, node) =>
+    isGateway || neighbours[node].some((other) => spec.nodes[other].isGateway) ? [] : [name],
+  );
+  const reason =
+    "out of range of every access point, and Wi-Fi stations do not forward IP. Move them closer, or add access points (nodes.gateways)";
+  return silenceDiagnosis({ kind: "beyond-access-point", setting: "nodes.gateways" }, nodes, reason, "can arrive");
 }
 
 function impossibleHandshake({ spec, medium, context, traits }: Subject): Diagnosis[] {

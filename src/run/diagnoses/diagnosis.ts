@@ -29,6 +29,7 @@ export interface Diagnosis {
 
 /** The causes that the set-up finds. */
 export const PREDICTED_CAUSES: ReadonlySet<string> = new Set<SilenceCause>([
+  "beyond-access-point",
   "no-handshake",
   "queue-too-short",
   "duty-cycle",

@@ -8,6 +8,7 @@ import type { FileTexts } from "./file-texts.ts";
 import { mixedNetworkWarnings } from "./lorawan-checks.ts";
 import { withAdrFallback } from "./lorawan-fallback.ts";
 import { orFasterPreset } from "./message-fit.ts";
+import { isReachWarning } from "./node-placement.ts";
 import { type BuiltProtocol, buildProtocol } from "./protocol.ts";
 import { unusedSettingWarnings } from "./unused-settings.ts";
 import { type BuiltWorld, buildWorld } from "./world.ts";
@@ -35,8 +36,10 @@ function buildExactly(scenario: Scenario, text: FileTexts, dataSeed: string | un
   const { settings } = scenario;
   const world = buildWorld(scenario, text, dataSeed);
   const protocols = Object.keys(settings.protocols).map((name) => buildProtocol(world, name, settings));
+  // The network's own warning counts on relays, and names fewer nodes.
+  const isReachDiagnosed = protocols.every((one) => one.diagnoses.some(({ kind }) => kind === "beyond-access-point"));
   const warnings = new Set([
-    ...world.warnings,
+    ...world.warnings.filter((one) => !(isReachDiagnosed && isReachWarning(one))),
     ...mixedNetworkWarnings(world, protocols),
     ...routingLoadWarnings(world, protocols),
     ...protocols.flatMap((one) => one.warnings),

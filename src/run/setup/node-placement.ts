@@ -123,6 +123,11 @@ export function checkReachability(
   ];
 }
 
+/** Whether a warning is that of {@link checkReachability}. */
+export function isReachWarning(warning: string): boolean {
+  return /^\d+ of \d+ nodes cannot reach /.test(warning);
+}
+
 const { exponent: usualExponent } = pathLosses["log-distance"].parameters;
 
 /** Warns that terrain is not modelled, if real positions from a file are used with the default path loss. */

@@ -2,6 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { buildRoutes } from "../../../../sim/net/routes.ts";
 import { createMedium } from "../../../../sim/radio/medium-factory.ts";
+import { World } from "../../../../sim/world.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { buildWorld } from "../../../../src/run/setup/world.ts";
 import { runText, scenarioOf } from "../../../support/scenarios.ts";
 
@@ -49,6 +51,24 @@ describe("the search for an access point", () => {
     expect(jammed("100 s") - jammed("40 s")).toBeCloseTo(60, 0);
   });
 
+  it.each(["mqtt", "coap", "mqtt-sn"])(
+    "happens once per sample in deep sleep, however often %s retries",
+    (protocol) => {
+      const down = (timeout: string) => chargeC(protocol, outage("", "25 min"), `radio.joinTimeout=${timeout}`);
+      expect((down("0.6 s") - down("0.1 s")) / RECEIVE_A / 0.5).toBeCloseTo(3, 1);
+    },
+  );
+
+  it("costs the same whether or not a station hears other stations", () => {
+    const chargeAt = (metres: number) =>
+      chargeC(
+        "mqtt",
+        "nodes.count=3",
+        `nodes.placement={ kind: points, nodes: [[10 m, 0 m], [300 m, 0 m], [${metres} m, 0 m]], gateways: [[0 m, 0 m]] }`,
+      );
+    expect(chargeAt(9000) / chargeAt(550)).toBeCloseTo(1, 3);
+  });
+
   it("ends within a scan of the access point's return", () => {
     const set = [outage("", "9 s"), "radio.joinTimeout=60 s"];
     expect(extraS("mqtt", ...set)).toBeGreaterThan(8);
@@ -80,6 +100,18 @@ describe("a line whose second node is beyond the access point", () => {
     expect(pdr("send-all", "nodes.mains=relays")).toBe(1);
     expect(pdr("send-all", "radio.sleep=off", "routing=rpl")).toBe(1);
   });
+});
+
+it("does not let RPL route IP through a station while the access point is down", () => {
+  const scenario = scenarioOf(SCENARIO, ["nodes.count=3", "radio.sleep=off", "routing=rpl", outage("", "50 min")]);
+  const { world: spec, protocols } = build(scenario, () => "");
+  const world = new World(spec, protocols[0]!.protocol);
+  const parents = new Set<number | undefined>();
+  for (let minute = 1; minute < 60; minute++) {
+    world.runUntil(minute * 60e6);
+    for (const node of [0, 1, 2]) parents.add(world.network.nextHopToGateway(node));
+  }
+  expect([...parents].filter((parent) => parent !== undefined)).toEqual([3]);
 });
 
 it("routes every station in range directly, however weak its link", () => {

@@ -1,0 +1,26 @@
+/** The links that IP uses where gateways are access points, and stations do not forward. */
+import type { Reachability } from "./reachability.ts";
+import type { RoutingRole } from "./routes.ts";
+
+/**
+ * Keeps only the links between stations and access points. A station with none in range gets a nominal link to one, so that its packets
+ * reach its radio, which then searches in vain.
+ */
+export function accessPointLinks(nodes: readonly RoutingRole[], { graph, meanLoss }: Reachability): Reachability {
+  const accessPoints = [...nodes.keys()].filter((node) => nodes[node].isGateway);
+  const neighbours = graph.neighbours.map((all, node) =>
+    all.filter((other) => nodes[other].isGateway !== nodes[node].isGateway),
+  );
+  const beyond = new Set<number>();
+  for (const [node, { isGateway }] of nodes.entries()) {
+    if (isGateway || neighbours[node].length > 0 || accessPoints.length === 0) continue;
+    const accessPoint = accessPoints[node % accessPoints.length];
+    beyond.add(node);
+    neighbours[node].push(accessPoint);
+    neighbours[accessPoint].push(node);
+  }
+  return {
+    graph: { order: graph.order, neighbours },
+    meanLoss: (from, to) => (beyond.has(from) || beyond.has(to) ? 0 : meanLoss(from, to)),
+  };
+}

@@ -51,6 +51,8 @@ export function adaptWorldToProtocol(
   if (radio?.needsAccessPoint === true && (streamPort !== undefined || usesDatagrams === true))
     return { ...spec, usesAccessPoints: true };
   if (drivesRadio !== true || radio?.isDrivable !== true) {
+    const ownMedium = radio?.withoutFirmware?.(spec.medium) as MediumSpec | undefined;
+    if (ownMedium !== undefined) return { ...spec, medium: ownMedium };
     const defaultFirmware = radio?.usualFirmware?.(spec.medium);
     return defaultFirmware === undefined ? spec : { ...spec, nodes: withFirmware(spec.nodes, defaultFirmware) };
   }

@@ -86,6 +86,8 @@ export interface RadioModel<
   readonly isDrivable?: true;
   /** Applies a firmware's radio configuration, except where the scenario overrides it. Default: unchanged. */
   underFirmware?(spec: Spec, firmware: NonNullable<Protocol["firmware"]>): Spec;
+  /** The configuration for protocols that do not drive the radio, if it differs. */
+  withoutFirmware?(spec: Spec): Spec | undefined;
   /** Firmware assumed for protocols that name none. Omitted or `undefined`: none was measured. */
   usualFirmware?(spec: Spec): Protocol["firmware"];
   /** The network server, if any. Default: gateways connect to an ordinary network. */

@@ -70,6 +70,7 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
   "0.5.0": [
     "MQTT nodes count an undecodable payload as `malformed` only on the readings' topics.",
     "The advertising interval of Bluetooth LE beacons runs from the start of an event, not from its end, about 1 ms later.",
+    "Listing `bluetooth-mesh` no longer makes the nodes of other protocols scan (`radio.scan`).",
     "An nRF52840 draws the transmit current of its `radio.txPower`, not that of the next of −40, 0 and +8 dBm.",
     "The data rate of LoRaWAN devices follows `radio.spreadingFactor` without a LoRaWAN preset too.",
     "A node whose TCP connection fails stops waiting for an answer, so a Wi-Fi device sleeps again; so does one that loses its access point.",

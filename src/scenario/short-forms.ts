@@ -58,8 +58,8 @@ export function expandScenario(root: MutableSettings): void {
   inferGateways(root);
   inferRadio(root);
   inferBoard(root);
-  inferNetworkMode(root);
   inferListening(root);
+  inferNetworkMode(root);
   if (isSettings(root.channel)) inferReferenceLoss(root.channel, root.radio);
 }
 

@@ -126,6 +126,20 @@ describe("silent nodes", () => {
     expect([count("protocols={ mqtt: }"), count("protocols={ mqtt: , send-all: }")]).toEqual([1, 2]);
   });
 
+  it("that only a Bluetooth mesh relays for, whose presence changes no other protocol's run", () => {
+    const both = "protocols={ p: { kind: send-all }, bluetooth-mesh: }";
+    const digest = (...set: string[]) => runText(SCENE, ["radio=ble", placed(5), ...set]).protocols.p!.digest;
+    expect(digest(both)).toBe(digest());
+    expect(digest(both, "nodes.mains=[node-1]")).toBe(digest("nodes.mains=[node-1]"));
+    expect(afterRun(...line(3), "radio=ble", both)).toEqual([
+      { kind: "no-scanner", setting: "radio.scan", nodes: ["node-2", "node-3"] },
+    ]);
+    expect(beforeRun(placed(5), "radio=ble", both, "audience=all", "nodes.gateways=1").map(({ kind }) => kind)).toEqual(
+      ["deaf-subscribers"],
+    );
+    expect(afterRun(...line(3), "radio={ kind: ble, scan: relays }", both)).toEqual([]);
+  });
+
   it("out of range", () => {
     const set = ["nodes.count=5", placed(3000), "radio={ kind: lora, preset: DR5 }"];
     expect(afterRun(...set)).toEqual([

@@ -29,6 +29,7 @@ function describeBleAssumptions(spec: BleSpec): string[] {
   return [
     `Bluetooth LE, advertisements at 1 Mbit/s and ${transmitPowerDbm} dBm: a message of up to ${BEACON_BYTES} bytes goes out ${events} times, every ${intervalUs / US_PER_MS} ms, on all three channels. There are no acknowledgements and no carrier sensing.`,
     `${scanning} of ${scans.length} nodes, including gateways, scan ${share} % of the time, one channel at a time. All others only transmit.`,
+    ...(spec.beaconScans ? ["Under protocols other than Bluetooth mesh, only gateways scan (radio.scan: mesh)."] : []),
     "Wi-Fi and other networks in the band are not modelled, except through channel.loss or topology.link.loss.",
     ...(loss.meanLoss > 0
       ? ["In addition to noise and interference, packets are lost in transit (channel.loss or topology.link.loss)."]
@@ -99,8 +100,8 @@ const parameters = describe({
   },
   scan: {
     type: "choice",
-    options: ["gateways", "relays"],
-    doc: "which nodes scan. gateways: only gateways, as for beacons; relays: every node that may forward messages, as in a mesh. Left out: gateways; relays where some nodes are mains-powered",
+    options: ["gateways", "relays", "mesh"],
+    doc: "which nodes scan. gateways: only gateways, as for beacons; relays: every node that may forward messages, as in a mesh; mesh: relays for bluetooth-mesh, gateways for other protocols. Left out: relays where some nodes are mains-powered, otherwise mesh with bluetooth-mesh",
     default: "gateways",
     source: "own choice: as thermometers and other beacons do",
   },
@@ -152,13 +153,16 @@ function planBle(radio: Values<typeof parameters>, site: RadioSite): BleSpec {
     faint: PRUNING,
   });
   const isLeaf = radio.scan === "gateways" ? undefined : site.rolesIn(bleReachability({ rows, loss }))?.isLeaf;
-  const mayRelay = (vertex: number) => radio.scan === "relays" && isLeaf?.[vertex] !== 1;
+  const mayRelay = (vertex: number) => radio.scan !== "gateways" && isLeaf?.[vertex] !== 1;
   const spec: BleSpec = {
     kind: "ble",
     rows,
     scans: Uint8Array.from(vertices, ({ isGateway }, vertex) =>
       isGateway || mayRelay(vertex) ? SCAN.always : SCAN.never,
     ),
+    ...(radio.scan === "mesh" && {
+      beaconScans: Uint8Array.from(vertices, ({ isGateway }) => (isGateway ? SCAN.always : SCAN.never)),
+    }),
     scanWindowUs: scanWindow,
     scanIntervalUs: scanInterval,
     events: radio.events,
@@ -180,7 +184,7 @@ export const ble = defineRadio({
   nameOf: () => "Bluetooth LE",
   usualHz: () => layer.frequencyHz,
   besideLeaves: (raw) => ({ scan: "relays", ...raw }),
-  besideMeshes: (raw) => ({ scan: "relays", ...raw }),
+  besideMeshes: (raw) => ({ scan: "mesh", ...raw }),
   plan: planBle,
   inactiveSettings: (_, { areAllDriving }) => [
     [areAllDriving, ["events", "interval"], "Bluetooth mesh repeats messages by its own rules"],
@@ -190,11 +194,12 @@ export const ble = defineRadio({
   isDrivable: true,
   // Under the only firmware modelled, sleeping nodes scan on demand.
   underFirmware: (spec) => ({ ...spec, scans: spec.scans.map((scan) => (scan === SCAN.never ? SCAN.told : scan)) }),
+  withoutFirmware: (spec) => spec.beaconScans && { ...spec, scans: spec.beaconScans },
   decisive: [
     { path: "radio.events", change: "fewer use less energy but increase loss", favours: FEWER_FRAMES },
     { path: "radio.scanWindow", change: "a shorter one loses more messages", favours: "protocols that repeat them" },
   ],
-  moreReach: ({ scan }) => (scan === "relays" ? undefined : "let nodes relay (radio.scan: relays)"),
+  moreReach: ({ scan }) => (scan === "gateways" ? "let nodes relay (radio.scan: relays)" : undefined),
   remedies: ({ scan }) => ({
     receiversOn:
       scan === "relays" ? { setting: "nodes.relays", value: "all" } : { setting: "radio.scan", value: "relays" },

@@ -11,6 +11,8 @@ export interface BleSpec {
   readonly rows: RadioRows;
   /** Per node: a {@link SCAN} value. */
   readonly scans: Uint8Array;
+  /** Per node: the values under protocols other than Bluetooth mesh, if they differ. */
+  readonly beaconScans?: Uint8Array;
   /** A scanner listens on one channel for the window, once per interval. */
   readonly scanWindowUs: number;
   readonly scanIntervalUs: number;

@@ -30,6 +30,7 @@ export function diagnoseBeforeRun(
   const subject = { spec, medium: createMedium(spec.medium), context, members, name, traits };
   return [
     beyondAccessPoints,
+    missingScanners,
     impossibleHandshake,
     oversizedStream,
     tooManyChildren,
@@ -48,6 +49,23 @@ function beyondAccessPoints({ spec, medium }: Subject): Diagnosis[] {
   const reason =
     "out of range of every access point, and Wi-Fi stations do not forward IP. Move them closer, or add access points (nodes.gateways)";
   return silenceDiagnosis({ kind: "beyond-access-point", setting: "nodes.gateways" }, nodes, reason, "can arrive");
+}
+
+/** The network's own warnings are those of the mesh, in which more nodes scan. */
+function missingScanners({ spec, medium, members }: Subject): Diagnosis[] {
+  if (spec.medium.kind !== "ble" || spec.medium.scans !== spec.medium.beaconScans) return [];
+  const { neighbours } = medium.reachability().graph;
+  const namesOf = (test: (node: number) => boolean) =>
+    spec.nodes.flatMap(({ name, isGateway }, node) => (!isGateway && test(node) ? [name] : []));
+  const setting = "radio.scan";
+  const reason = "only gateways scan under this protocol, unlike in the mesh. Write radio.scan: relays";
+  const unheard = namesOf((node) => neighbours[node].length === 0);
+  const nodes = namesOf((node) => members[node] !== NOT_A_SUBSCRIBER);
+  const text = `${nodes.length} subscribers receive nothing: ${reason}.`;
+  return [
+    ...silenceDiagnosis({ kind: "no-scanner", setting }, unheard, reason, "can arrive"),
+    ...(nodes.length > 0 ? [{ kind: "deaf-subscribers" as const, setting, nodes, text }] : []),
+  ];
 }
 
 function impossibleHandshake({ spec, medium, context, traits }: Subject): Diagnosis[] {

@@ -5,6 +5,7 @@ import { formatNameList } from "../text/text-format.ts";
 export type SilenceCause =
   | "out-of-range"
   | "beyond-access-point"
+  | "no-scanner"
   | "relays-asleep"
   | "no-relay"
   | "hop-limit"
@@ -15,7 +16,14 @@ export type SilenceCause =
   | "lost";
 
 /** A default, or a limit of real systems, that decides a result. */
-export type DecisiveLimit = "heartbeats" | "children" | "fair-use" | "friends" | "replay-list" | "congestion-window";
+export type DecisiveLimit =
+  | "heartbeats"
+  | "deaf-subscribers"
+  | "children"
+  | "fair-use"
+  | "friends"
+  | "replay-list"
+  | "congestion-window";
 
 export interface Diagnosis {
   readonly kind: SilenceCause | DecisiveLimit;
@@ -30,6 +38,7 @@ export interface Diagnosis {
 /** The causes that the set-up finds. */
 export const PREDICTED_CAUSES: ReadonlySet<string> = new Set<SilenceCause>([
   "beyond-access-point",
+  "no-scanner",
   "no-handshake",
   "queue-too-short",
   "duty-cycle",

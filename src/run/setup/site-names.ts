@@ -8,7 +8,7 @@ import { largestComponent } from "../../../models/topology/graph.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { defaultGatewayNames, placeGateways } from "./gateways.ts";
 import { requireNode } from "./node-names.ts";
-import { SetupError, withSetupErrors } from "./setup-error.ts";
+import { PartitionError, SetupError, withSetupErrors } from "./setup-error.ts";
 
 export interface SiteNames {
   /** Sensing nodes; `undefined` if they are named elsewhere. */
@@ -28,6 +28,17 @@ export function siteAssumptions({ gatewayNames = [] }: SiteNames): readonly stri
   return [
     `${gatewayNames.join(", ")} ${verb} ${what}: mains-powered, and without a sensor (gatewayNodes names others).`,
   ];
+}
+
+/** Adds the readers' notes to the error for a partitioned network, since they may explain it. */
+export function withSiteNotes<T>({ warnings = [] }: SiteNames, build: () => T): T {
+  try {
+    return build();
+  } catch (error) {
+    if (!(error instanceof PartitionError) || warnings.length === 0) throw error;
+    const hint = `${error.hint}. ${warnings.join(" ").slice(0, -1)}`;
+    throw new PartitionError(error.path, error.found, error.expected, hint);
+  }
 }
 
 /**

@@ -51,7 +51,7 @@ import { buildRadioTopology } from "./radio-topology.ts";
 import { buildSensor } from "./sensor.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 import type { SiteNames } from "./site-names.ts";
-import { readSiteNames, siteAssumptions } from "./site-names.ts";
+import { readSiteNames, siteAssumptions, withSiteNotes } from "./site-names.ts";
 import { assignSubscribers, NOT_A_SUBSCRIBER } from "./subscribers.ts";
 
 /** The requirements passed to protocols: reporting intervals, and the alarms that must not wait. */
@@ -115,7 +115,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   checkBoards(settings);
   checkAddressCount(names.length, settings.nodes.gateways, settings.routing);
   checkNodeNames(settings, () => [...names, ...(site.gatewayNames ?? defaultGatewayNames(settings.nodes.gateways))]);
-  const plan = planNetwork(settings, { ...site, ...sensing }, text);
+  const plan = withSiteNotes(site, () => planNetwork(settings, { ...site, ...sensing }, text));
   const groupWarnings = checkGroups(settings.nodes, plan.vertices);
   checkAddresses(plan.medium, plan.vertices);
   const initialNodes = buildNodes(plan.vertices, sensor, createEquipmentLookup(settings, sensor.periodUs), {

@@ -87,6 +87,11 @@ describe("the notes of a reader", () => {
       for (const note of warnings) expect(report).toContain(note);
   });
 
+  it("explain a network that is out of reach", () => {
+    const hint = expect.stringContaining("x (m)");
+    expect(() => simulated(DEGREES.replaceAll("8.1002", "8.2"), PLACEMENT)).toThrow(expect.objectContaining({ hint }));
+  });
+
   it("are absent if the file is simulated as written", () => {
     const text = "node,neighbour,snr\ngateway,a,14\na,gateway,12\n";
     expect([inspected(text).warnings, simulated(text).warnings]).toEqual([[], []]);

@@ -55,7 +55,13 @@ export interface RunMetadata {
   readonly warnings: readonly string[];
   readonly assumptions: readonly string[];
   /** The diagnoses among the warnings; omitted if there are none. */
-  readonly diagnoses?: readonly { readonly protocol: string; readonly kind: string; readonly text: string }[];
+  readonly diagnoses?: readonly {
+    /** The key of the arm. */
+    readonly arm: string;
+    readonly protocol: string;
+    readonly kind: string;
+    readonly text: string;
+  }[];
 }
 
 /** The outcomes of arms that ran together. A job has several if its arms were retried one by one. */

@@ -3,6 +3,7 @@ import { PREDICTED_CAUSES } from "../../src/run/diagnoses/diagnosis.ts";
 import { build } from "../../src/run/setup/build.ts";
 import { SetupError } from "../../src/run/setup/setup-error.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
+import { formatRunWarnings } from "../../src/views/run/run-notes.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 
 const SCENE = `
@@ -153,6 +154,19 @@ describe("silent nodes", () => {
     expect(afterRun(...set, "warmup=6 min")).toEqual([]);
   });
 
+  it("behind a relay that is down, which is named first", () => {
+    const set = [...line(4), "protocols.p.ttl=9", "faults=[{ who: [node-2], at: 0 s }]"];
+    const result = runText(SCENE, set);
+    expect(result.protocols.p!.diagnoses).toMatchObject([{ kind: "relay-down", nodes: ["node-3", "node-4"] }]);
+    expect(formatRunWarnings(result)[0]).toContain("node-2");
+    expect(afterRun(...set, "faults=[{ who: [node-2], at: 4 min }]")).toEqual([]);
+  });
+
+  it("on a link that loses every frame, with the cause", () => {
+    const { diagnoses } = runText(SCENE, [...line(1), "topology.link={ kind: lossy, loss: 99.99 % }"]).protocols.p!;
+    expect(diagnoses).toMatchObject([{ kind: "lost", text: expect.stringContaining("link-loss") }]);
+  });
+
   it("do not include those that had nothing to report", () => {
     expect(afterRun(...line(4), "warmup=2 min", protocol("deadband", "delta: 1000, route: flood, ttl: 1"))).toEqual([]);
   });
@@ -187,6 +201,13 @@ describe("defaults and limits", () => {
     expect(device("DR0")).toMatchObject(exceeded);
     expect(device("DR5", "confirmed: true")).toMatchObject(exceeded);
     expect(device("DR0", "networkServer: chirpstack")).toEqual([]);
+  });
+
+  it("fair use is stated once for protocols with different figures", () => {
+    const protocols = "protocols={ a: { kind: lorawan }, b: { kind: lorawan, confirmed: true } }";
+    const result = runText(SCENE, [placed(100), "duration=30 min", "radio={ kind: lora, preset: DR3 }", protocols]);
+    const count = (warnings: readonly string[]) => warnings.filter((one) => one.includes("fair use")).length;
+    expect([result.warnings, formatRunWarnings(result)].map(count)).toEqual([2, 1]);
   });
 
   it("Zephyr's friends and replay list", () => {

@@ -1,6 +1,6 @@
 /** The tables of a comparison. */
 import type { Row, RowGroup, Table } from "../../../reports/answer/answer.ts";
-import { count, wholePercent } from "../../../reports/number-format.ts";
+import { count } from "../../../reports/number-format.ts";
 import type { Reference } from "../../run/result.ts";
 import {
   type ComparedArm,
@@ -11,9 +11,9 @@ import {
 } from "../../study/comparison.ts";
 import { eventNoun } from "../../study/conclusion/contestants.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
-import { MAX_EXTRA_MISS_RATE, MAX_MISS_RATE, MIN_RELATIVE_PDR } from "../../study/conclusion/reliability-target.ts";
 import { estimateMetric, estimateRatio, MISSED_ALARMS } from "../../study/estimate.ts";
 import type { Arm, Measures, Study } from "../../study/study.ts";
+import { targetText } from "../../views/conclusion/target-text.ts";
 import type { ArmNames } from "../../views/protocols/arm-names.ts";
 import { formatSeeds, joinList, lifeAssumptions } from "../../views/protocols/metric-text.ts";
 import { columnFor, estimateCell, type MetricColumn } from "./metric-column.ts";
@@ -111,19 +111,6 @@ export function comparisonTable(context: ComparisonContext): Table {
 /** All batteries reach their shelf life together, so the first death was there if it equals the median. */
 function endsAtShelfLife({ lifeDays }: Measures): boolean {
   return lifeDays?.atShelfLife === true && lifeDays.firstDead === lifeDays.median;
-}
-
-function targetText({ verdict, arms }: Study): string {
-  const { mayMiss } = verdict ?? {};
-  const events = eventNoun(arms[0].kind);
-  const aboveBest = `${100 * MAX_EXTRA_MISS_RATE} percentage points more than the best row`;
-  const limit =
-    typeof mayMiss === "number"
-      ? `over ${Number((100 * mayMiss).toPrecision(3))} % of the ${events}`
-      : mayMiss === "as-the-best"
-        ? `${events} by ${aboveBest}`
-        : `over ${wholePercent(MAX_MISS_RATE)} of the ${events} (or ${aboveBest})`;
-  return `its PDR is below ${wholePercent(MIN_RELATIVE_PDR)} of the best, or it misses ${limit}`;
 }
 
 /** A table of further metrics, with the arms that have any of them; none where no arm has. */

@@ -23,8 +23,13 @@ export function compareMetrics(a: Metrics, b: Metrics): readonly MetricDifferenc
     });
   });
   return Array.from(byPath, ([metric, values]) => ({ metric, values })).filter(
-    (difference) => relativeDifference(difference) > ROUNDING,
+    (difference) => relativeDifference(difference) > ROUNDING && !isUnusedAccelerator(difference),
   );
+}
+
+/** An accelerator that uses no energy equals none. Elsewhere 0 differs from undefined: a PDR of 0 is not an absence of messages. */
+function isUnusedAccelerator({ metric, values }: MetricDifference): boolean {
+  return metric.startsWith("accelerator") && values.every((value) => (value ?? 0) === 0);
 }
 
 /** The difference as a fraction of the larger magnitude; 1 if only one value is defined or finite. */

@@ -152,9 +152,9 @@ function metricLines(metrics: RunComparison["metrics"]): readonly string[] {
       : `The largest of ${metrics.length} differences in metrics (--json lists all):`,
     ...shown.map((one) => {
       const digits = Math.max(4, 2 - Math.floor(Math.log10(relativeDifference(one))));
-      const unit = metricColumn(one.metric)?.unit ?? "";
+      const { unit = "", isFlag = false } = metricColumn(one.metric) ?? {};
       const [a, b] = one.values.map((value) =>
-        value === null ? "none" : `${Number(value.toPrecision(digits))} ${unit}`.trim(),
+        value === null ? "none" : isFlag ? String(value === 1) : `${Number(value.toPrecision(digits))} ${unit}`.trim(),
       );
       return `  ${one.metric.padEnd(width)}  A ${a.padEnd(12)}  B ${b}`;
     }),

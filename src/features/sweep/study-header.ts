@@ -94,8 +94,16 @@ export function pickRunMetadata({
   warmupS,
   warnings = [],
   assumptions = [],
+  diagnoses,
 }: Partial<RunMetadata> = {}) {
-  return { nodes, durationS, ...(warmupS !== undefined && { warmupS }), warnings, assumptions };
+  return {
+    nodes,
+    durationS,
+    ...(warmupS !== undefined && { warmupS }),
+    warnings,
+    assumptions,
+    ...(diagnoses && { diagnoses }),
+  };
 }
 
 /** The command that sweeps a scenario as it is written, for a shell. */

@@ -69,8 +69,8 @@ export function* simulateJobStepwise(
     const idle = idleListeningWarnings([Object.values(result.protocols).map(({ metrics }) => metrics)], result.radio);
     const derived = [...idle, ...unusedSettingWarnings([opened.scenario])];
     const warnings = result.warnings.filter((one) => !derived.includes(one));
-    const diagnoses = arms.flatMap(({ protocol }, i) =>
-      (result.protocols[names[i]!]!.diagnoses ?? []).map(({ kind, text }) => ({ protocol, kind, text })),
+    const diagnoses = arms.flatMap(({ key, protocol }, i) =>
+      (result.protocols[names[i]!]!.diagnoses ?? []).map(({ kind, text }) => ({ arm: key, protocol, kind, text })),
     );
     const metadata = { nodes, durationS, warmupS, warnings, assumptions, ...(diagnoses.length > 0 && { diagnoses }) };
     return [{ outcomes, metadata }];

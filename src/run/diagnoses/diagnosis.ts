@@ -8,6 +8,7 @@ export type SilenceCause =
   | "no-scanner"
   | "relays-asleep"
   | "no-relay"
+  | "relay-down"
   | "hop-limit"
   | "no-route"
   | "no-handshake"

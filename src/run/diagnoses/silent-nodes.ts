@@ -6,10 +6,15 @@ import type { RunRecord } from "../metrics/run-record.ts";
 import type { BuiltProtocol } from "../setup/protocol.ts";
 import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
 import type { BuiltWorld } from "../setup/world.ts";
+import { formatNameList } from "../text/text-format.ts";
 import { type Diagnosis, PREDICTED_CAUSES, silenceDiagnosis } from "./diagnosis.ts";
 
 /** Fewer messages may all be lost by chance, or still be under way. Our choice: at 50 % loss, 3 % of the nodes lose 5 in a row. */
 const LOST_MESSAGES_MIN = 5;
+/** A node that is down for this share of the run explains the silence of those behind it. Our choice. */
+const DOWN_SHARE = 0.9;
+/** The most frequent causes of loss are named until they make up this share. Our choice. */
+const NAMED_LOSS_SHARE = 0.75;
 
 interface Cause extends Pick<Diagnosis, "kind" | "setting"> {
   readonly applies: (node: number) => boolean;
@@ -38,13 +43,34 @@ export function diagnoseSilentNodes(
     kind: "lost",
     ...(built.faults && { setting: "faults" }),
     applies: (node) => !isQueueFull && due[node] >= LOST_MESSAGES_MIN,
-    reason: `a path exists, but every message was lost${built.faults ? ", possibly to faults" : ""}. resonance explain --node shows where`,
+    reason: `a path exists, but every message was lost${built.faults ? ", possibly to faults" : ""}. ${describeLosses(record)}resonance explain --node shows where`,
   };
   return [...structuralCauses(built, one, world, subscribers), lost].flatMap(({ applies, reason, ...cause }) => {
     const names = silent.filter(applies).map((node) => nodes[node].name);
     silent = silent.filter((node) => !applies(node));
     return silenceDiagnosis(cause, names, reason);
   });
+}
+
+/** Losses are counted for the whole network, so the most frequent cause alone may be another node's. */
+function describeLosses({ traffic: { losses } }: RunRecord): string {
+  let unnamed = NAMED_LOSS_SHARE * [...losses.values()].reduce((sum, frames) => sum + frames, 0);
+  const causes: string[] = [];
+  for (const [cause, frames] of [...losses].sort((a, b) => b[1] - a[1])) {
+    if (unnamed > 0) causes.push(cause);
+    unnamed -= frames;
+  }
+  return causes.length === 0 ? "" : `Most frame losses in the network: ${causes.join(", ")}. `;
+}
+
+/** The nodes that one fault keeps down for nearly all of the run after the warm-up. */
+function findDownNodes({ faults = [], durationUs, warmupUs = 0 }: World["spec"]): Set<number> {
+  const leastUs = DOWN_SHARE * (durationUs - warmupUs);
+  return new Set(
+    faults.flatMap((one) =>
+      one.kind === "down" && (one.untilUs ?? durationUs) - Math.max(one.atUs, warmupUs) >= leastUs ? [one.node] : [],
+    ),
+  );
 }
 
 /** The causes that follow from the network's structure, most basic first. */
@@ -65,6 +91,10 @@ function structuralCauses(
   const isAwake = (node: number) => medium.sleepsUnasked?.(node) !== true && medium.hearsBroadcasts?.(node) !== false;
   const isRelay = (node: number) => relays?.includes(nodes[node].name) !== false;
   const [shortest, relayed] = [hopsVia(), hopsVia(isNoLeaf, isAwake, isRelay)];
+  const down = findDownNodes(spec);
+  const surviving = down.size === 0 ? relayed : hopsVia(isNoLeaf, isAwake, isRelay, (node) => !down.has(node));
+  const isBehindDown = (node: number) => isCutOff(surviving)(node) && !isCutOff(relayed)(node);
+  const downRelays = [...down].filter((node) => neighbours[node].some(isBehindDown)).map((node) => nodes[node].name);
   const site = positions === undefined ? "topology" : "nodes.placement";
   const { receiversOn } = context.remedies;
   const routeHops = (node: number) => {
@@ -85,7 +115,8 @@ function structuralCauses(
       kind: "beyond-access-point",
       setting: "nodes.gateways",
       applies: (node) => usesIp && findRadio(spec.medium.kind)?.needsAccessPoint === true && shortest[node] > 1,
-      reason: "out of range of every access point, and Wi-Fi stations do not forward IP. Add some (nodes.gateways)",
+      reason:
+        "out of range of every access point, and Wi-Fi stations do not forward IP. Add access points (nodes.gateways)",
     },
     {
       kind: "no-relay",
@@ -104,6 +135,12 @@ function structuralCauses(
       setting: `protocols.${name}.${relays?.setting}`,
       applies: isCutOff(relayed),
       reason: `every path leads through a node that does not forward (${relays?.setting})`,
+    },
+    {
+      kind: "relay-down",
+      setting: "faults",
+      applies: isBehindDown,
+      reason: `every path leads through a relay that was down for all or most of the run: ${formatNameList(downRelays, 5)} (faults)`,
     },
     {
       kind: "hop-limit",

@@ -51,6 +51,8 @@ const usesLorawan = (one: Entry, { radio }: Settings) =>
 const drivesRadio = (one: Entry, settings: Settings) => isMeshFirmware(one) || usesLorawan(one, settings);
 const encodes = (one: Entry) =>
   isCustom(one) || isFilteredByMeaning(one) || one.kind === "asking" || one.report?.kind === "semantic";
+const usesAccelerator = (one: Entry) =>
+  isCustom(one) || ((encodes(one) || one.kind === "inference") && one.accelerator === undefined);
 const reportsChanges = (one: Entry) =>
   isCustom(one) || isFilteredByMeaning(one) || one.kind === "prediction" || one.delta !== undefined;
 const hasOwnHeartbeat = ({ heartbeat, report }: Entry) =>
@@ -69,6 +71,11 @@ function sharedRules(settings: Settings, protocols: readonly Entry[]): InactiveR
       !protocols.some((one) => isCustom(one) || (isMqtt(one) && !usesLorawan(one, settings))),
       ["nodes.segmentSize"],
       "no protocol uses TCP over 6LoWPAN",
+    ],
+    [
+      nodes.accelerator.kind !== "cpu" && !protocols.some(usesAccelerator),
+      ["nodes.accelerator"],
+      "no protocol runs an encoder or a model on it; only its sleep current, if any, is counted",
     ],
     [bypassesIp && security !== "none", ["security"], "these protocols always use their own encryption"],
     [bypassesIp && routing === "rpl", ["routing"], "these protocols do not use IP routes"],
@@ -125,7 +132,7 @@ function radioRules(settings: Settings, protocols: readonly Entry[]): readonly I
 }
 
 /** The MQTT settings that have a counterpart in LoRaWAN. */
-const MQTT_OVER_LORAWAN = ["kind", "qos", "will", "batch", "unit", "decimals", "only", "delta", "accelerator"];
+const MQTT_OVER_LORAWAN = ["kind", "qos", "will", "batch", "only", "delta", "accelerator"];
 
 function protocolRules(entry: Entry, settings: Settings): InactiveRule[] {
   if (isCustom(entry)) return [];
@@ -144,6 +151,12 @@ function protocolRules(entry: Entry, settings: Settings): InactiveRule[] {
       Object.keys(entry).filter((key) => !MQTT_OVER_LORAWAN.includes(key) && entry[key] !== "code"),
       "on LoRa, nodes send bare values over LoRaWAN, and MQTT starts at the network server",
     ],
+    [
+      isMqtt(entry) && usesLorawan(entry, settings) && entry.qos === 2,
+      ["qos"],
+      "on LoRa, qos: 2 runs as qos: 1, since LoRaWAN only has confirmed and unconfirmed uplinks",
+    ],
+    [isMqtt(entry) && entry.qos === 0, ["inflightMessages"], "with qos: 0, no message awaits an acknowledgement"],
     [entry.joins === false, ["deviceStack"], "devices never join (joins: false)"],
     [
       isMqtt(entry) &&
@@ -158,9 +171,9 @@ function protocolRules(entry: Entry, settings: Settings): InactiveRule[] {
       "with qos: -1, publishers never connect",
     ],
     [
-      entry.payload === "float" && sensor.kind !== "quantities",
+      (entry.payload === "float" || entry.payload === "binary") && sensor.kind !== "quantities",
       ["unit", "decimals"],
-      "payload: float is a bare 4-byte value",
+      `payload: ${entry.payload} has no text`,
     ],
     [
       entry.retransmit === false && entry.transport === "udp",

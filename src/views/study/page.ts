@@ -43,11 +43,18 @@ export function renderStudyPage(
     (picture) =>
       html`<section class="picture-part" aria-label="${picture.chart.title}">${dataFigure(picture, view.charts[rendered.indexOf(picture)])}</section>`,
   );
+  const warnings = study.warnings.slice(0, SENTENCES_MAX);
+  if (study.warnings.length > SENTENCES_MAX)
+    warnings.push(`… and ${count(study.warnings.length - SENTENCES_MAX)} more.`);
+  const result =
+    comparison === undefined
+      ? resultSection(answer, study.failures.length, warnings)
+      : answerHtml({ ...comparison, warnings: [...comparison.warnings, ...warnings] });
   return renderInteractivePage({
     title: study.title,
     facts: studySubtitle(study),
     about: study.description ?? "",
-    main: html`${comparison === undefined ? resultSection(answer, study.failures.length) : answerHtml(comparison)}
+    main: html`${result}
 ${view.explorer === undefined ? "" : explorerSection(view.explorer, dataLink(SETTINGS_FILE, view.settings))}
 ${listSection("expected", "Expectations", view.expected)}
 ${figures}
@@ -64,7 +71,11 @@ ${repeatSection(study)}`,
   });
 }
 
-function resultSection({ headline, sentences, asked = [] }: StudyAnswer, failures: number): Html {
+function resultSection(
+  { headline, sentences, asked = [] }: StudyAnswer,
+  failures: number,
+  warnings: readonly string[],
+): Html {
   const list = sentences.map((sentence) => html`<li>${keepUnitsTogether(sentence)}</li>`);
   if (failures > 0) {
     list.push(
@@ -75,6 +86,7 @@ function resultSection({ headline, sentences, asked = [] }: StudyAnswer, failure
 <p class="headline">${keepUnitsTogether(headline)}</p>
 ${list.length === 0 ? "" : html`<ul>${list}</ul>`}
 ${asked.length === 0 ? "" : html`<dl class="asked">${asked.map(questionMarkup)}</dl>`}
+${renderBulletList(warnings.map((one) => `Warning: ${one}`))}
 </section>`;
 }
 
@@ -121,7 +133,7 @@ function missedAlarmList({ sites: factorGroups }: StudyView): Html {
   return html`<section aria-labelledby="missed"><h2 id="missed">Runs with missed alarms</h2><ul>${items.slice(0, SENTENCES_MAX)}</ul></section>`;
 }
 
-function methodSection({ arms, failures, warnings, assumptions }: Study, confidence: readonly string[]): Html {
+function methodSection({ arms, failures, assumptions }: Study, confidence: readonly string[]): Html {
   const failed =
     failures.length === 0
       ? ""
@@ -130,7 +142,6 @@ function methodSection({ arms, failures, warnings, assumptions }: Study, confide
   return html`<section class="rules" aria-labelledby="rules"><h2 id="rules">Method and assumptions</h2>${failed}
 ${confidence.length === 0 ? "" : html`<h3>Confidence</h3>${sentenceList(confidence)}`}
 <div class="rest">${terms.markup === "" ? "" : html`<h3>Protocols</h3>${terms}`}
-${warnings.length === 0 ? "" : html`<h3>Warnings</h3>${sentenceList(warnings)}`}
 ${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${count(assumptions.length)})</summary>${sentenceList(assumptions)}</details>`}</div>
 </section>`;
 }

@@ -53,6 +53,15 @@ describe("a written setting", () => {
     ["radio.address=fixed", ["radio=wifi"], ["protocols.p=mqtt"]],
     ["protocols.p.sleep=20 s", ["protocols.p={ kind: mqtt-sn, qos: -1 }"], ["protocols.p.qos=0"]],
     ["protocols.p.decimals=0", ["radio=lora", "protocols.p=lorawan"], ["protocols.p.payload=value"]],
+    ["protocols.p.decimals=0", ["protocols.p=mqtt", "protocols.p.payload=binary"], ["protocols.p.payload=json"]],
+    ["protocols.p.unit=furlongs", ["protocols.p=coap", "protocols.p.payload=binary"], ["protocols.p.payload=json"]],
+    ["protocols.p.unit=furlongs", ["protocols.p=mqtt", "radio=lora"], ["radio=ieee802154"]],
+    ["protocols.p.qos=2", ["protocols.p={ kind: mqtt, qos: 1 }", "radio=lora"], ["radio=ieee802154"]],
+    [
+      "protocols.p.inflightMessages=1",
+      [...TOPOLOGY, "topology.link={ kind: lossy, latency: 300 ms }", "protocols.p={ kind: mqtt, qos: 0 }"],
+      ["protocols.p.qos=2", "sensor.every=1 s"],
+    ],
     ["radio.codingRate=8", ["radio={ kind: lora, spreadingFactor: 9 }", "protocols.p=lorawan"], ["radio.preset=DR3"]],
     ["radio.adaptive=true", ["radio=lora"], ["radio.preset=DR5", "protocols.p=lorawan"]],
     ["radio.retries=2", ["radio=lora", "protocols.p=meshtastic"], ["protocols.p=send-all"]],
@@ -88,6 +97,12 @@ describe("a written setting", () => {
     const text = `${TEXT}encoder: { kind: level-hdc, range: [0 Hz, 200 Hz] }\n`;
     expect(unused([], text)).toEqual(["encoder"]);
     expect(unused(["protocols={ mqtt: }"], text)).toEqual([]);
+  });
+
+  it("is reported for an accelerator that no protocol uses", () => {
+    const set = ["nodes.accelerator=cortex-m4"];
+    expect(unused(set)).toEqual(["nodes.accelerator"]);
+    expect(unused([...set, ENCODER, "protocols.resonance="])).toEqual([]);
   });
 
   it("is named in the warnings before the run", () => {

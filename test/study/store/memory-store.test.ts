@@ -48,6 +48,6 @@ protocols: { send-all: { route: flood, ttl: 3 } }
   );
   const request = { file, set: ["nodes.count=3,4,5"], seed: undefined, seeds: 1 };
   const { study } = await sweep(request, join(folder, "chain"), await codeIdentity(), { workers: 1 });
-  expect(study.warnings.filter((one) => one.includes("node-4"))).toHaveLength(1);
+  expect(study.warnings.filter((one) => one.includes("node-4"))).toEqual([expect.stringContaining("nodes.count=4")]);
   expect((await inMemory(request)).warnings).toEqual(study.warnings);
 });

@@ -53,6 +53,11 @@ describe("the page of a study", () => {
     for (const failure of study.failures) expect(markup).toContain(escapeHtml(keepUnitsTogether(failure)));
   });
 
+  it("shows warnings with the result", () => {
+    const page = renderStudyPage(exploredView({ ...Object.values(CASES)[0], warnings: ["node-4 is silent"] }), []);
+    expect(markupOf(page).split('id="verdict"')[1].split("</section>")[0]).toContain("node-4 is silent");
+  });
+
   it("would be caught with a tag left open", () => {
     expect(unbalanced("<p><b>x</p></b><br><i/>")).toEqual(["</p>", "</b>"]);
     expect(unbalanced("<p>")).toEqual(["p"]);

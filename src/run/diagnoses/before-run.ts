@@ -16,6 +16,7 @@ interface Subject extends Pick<BuiltWorld, "context" | "members"> {
   readonly spec: WorldSpec;
   readonly medium: Medium;
   readonly name: string;
+  readonly protocol: Protocol;
   readonly traits: ProtocolTraits;
 }
 
@@ -27,7 +28,7 @@ export function diagnoseBeforeRun(
   traits: ProtocolTraits,
 ): Diagnosis[] {
   const spec = adaptWorldToProtocol(world, protocol);
-  const subject = { spec, medium: createMedium(spec.medium), context, members, name, traits };
+  const subject = { spec, medium: createMedium(spec.medium), context, members, name, protocol, traits };
   return [
     beyondAccessPoints,
     missingScanners,
@@ -52,13 +53,14 @@ function beyondAccessPoints({ spec, medium }: Subject): Diagnosis[] {
 }
 
 /** The network's own warnings are those of the mesh, in which more nodes scan. */
-function missingScanners({ spec, medium, members }: Subject): Diagnosis[] {
-  if (spec.medium.kind !== "ble" || spec.medium.scans !== spec.medium.beaconScans) return [];
+function missingScanners({ spec, medium, context, members, protocol }: Subject): Diagnosis[] {
+  if (protocol.drivesRadio === true || findRadio(spec.medium.kind)?.withoutFirmware?.(spec.medium) === undefined)
+    return [];
   const { neighbours } = medium.reachability().graph;
   const namesOf = (test: (node: number) => boolean) =>
     spec.nodes.flatMap(({ name, isGateway }, node) => (!isGateway && test(node) ? [name] : []));
-  const setting = "radio.scan";
-  const reason = "only gateways scan under this protocol, unlike in the mesh. Write radio.scan: relays";
+  const { setting, value } = context.remedies.receiversOn;
+  const reason = `only gateways scan under this protocol, unlike in the mesh. Write ${setting}: ${value}`;
   const unheard = namesOf((node) => neighbours[node].length === 0);
   const nodes = namesOf((node) => members[node] !== NOT_A_SUBSCRIBER);
   const text = `${nodes.length} subscribers receive nothing: ${reason}.`;

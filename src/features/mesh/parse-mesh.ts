@@ -5,6 +5,7 @@ import { parseMeshTable } from "../../../models/data/site/mesh-table.ts";
 import { isNeighbourTable } from "../../../models/data/site/neighbour-table.ts";
 import { hasPositions } from "../../../models/data/site/position-table.ts";
 import { hasStationHeader } from "../../input/log/station-header.ts";
+import { parseLinkList } from "../../input/mesh/link-list.ts";
 import { applyNodeNames, type ParsedMesh, parseMesh } from "../../input/mesh/parse-mesh.ts";
 
 /**
@@ -18,6 +19,7 @@ export function parseMeshFile(text: string, fileName: string): ParsedMesh | unde
   if (hasStationHeader(text)) return undefined;
   const isGeoJson = /^\uFEFF?\s*\{[^{}]*"type"\s*:\s*"Feature/u.test(text);
   const parts = { positions: isGeoJson || hasPositions(text), links: !isGeoJson && isNeighbourTable(text) };
+  if (!parts.positions && !parts.links) return parseLinkList(text);
   const mesh = parseMeshTable(text, fileName, parts);
   const nodes = [...new Map(mesh.nodes.map((node) => [node.name, node])).values()];
   // Repeated node names indicate a sensor log with position columns.

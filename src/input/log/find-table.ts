@@ -1,5 +1,6 @@
 /** Detects a log file's table layout and its time columns. */
 
+import { shellCommand } from "../../../models/base/shell-command.ts";
 import { MAX_ROWS } from "../../../models/data/recording/rows.ts";
 import { SEPARATORS, type SeparatorName } from "../../../models/data/table/format.ts";
 import { quotedList } from "../../../models/data/table/name-text.ts";
@@ -91,7 +92,7 @@ function unrecognisedError(table: Table | undefined, head: string, fileName: str
     return new LogError({
       path: "timestamp",
       cause: `The column ${quotedCells([unitless.name])} of ${fileName} holds times without a unit (${quotedCells(unitless.cells.slice(0, 2))})`,
-      cure: "Add the unit (s), (ms), (us), (min), (h) or (d) to its name, in the header or with --timestamp, as in --timestamp 'time (s)'",
+      cure: `Give the unit (s, ms, us, min, h or d) in the header, or as in ${shellCommand("--timestamp", `${unitless.name} (s)`)}`,
     });
   }
   const neither = `${fileName} is neither a log nor a known mesh file`;

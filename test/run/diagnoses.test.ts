@@ -91,7 +91,7 @@ describe("silent nodes", () => {
   ])("beyond the hop limit of %s", (kind, short, setting, enough) => {
     const set = [...line(4), "duration=1 h"];
     expect(afterRun(...set, protocol(kind, short))).toEqual([
-      { kind: "hop-limit", setting: `protocols.p.${setting}`, nodes: ["node-4"] },
+      { kind: "hop-limit", setting: `protocols.*.${setting}`, nodes: ["node-4"] },
     ]);
     expect(afterRun(...set, protocol(kind, enough))).toEqual([]);
   });
@@ -104,7 +104,7 @@ describe("silent nodes", () => {
 
   it("behind a node that does not forward", () => {
     expect(afterRun(...line(3), protocol("bluetooth-mesh", "relays: [node-1]"))).toEqual([
-      { kind: "no-relay", setting: "protocols.p.relays", nodes: ["node-3"] },
+      { kind: "no-relay", setting: "protocols.*.relays", nodes: ["node-3"] },
     ]);
   });
 
@@ -230,7 +230,7 @@ describe("defaults and limits", () => {
         "sensor.every=20 ms",
         protocol("latent-stream", `tokens: 1, ${settings}`),
       );
-    const exceeded = [{ kind: "congestion-window", setting: "protocols.p.transport", nodes: ["node-1"] }];
+    const exceeded = [{ kind: "congestion-window", setting: "protocols.*.transport", nodes: ["node-1"] }];
     expect(stream(1, "transport: quic, dimensions: 1024")).toEqual(exceeded);
     expect(stream(1, "transport: quic, dimensions: 512")).toEqual([]);
     expect(stream(2, "transport: tcp, dimensions: 512")).toEqual(exceeded);

@@ -15,7 +15,6 @@ import { type Diagnosis, silenceDiagnosis } from "./diagnosis.ts";
 interface Subject extends Pick<BuiltWorld, "context" | "members"> {
   readonly spec: WorldSpec;
   readonly medium: Medium;
-  readonly name: string;
   readonly protocol: Protocol;
   readonly traits: ProtocolTraits;
 }
@@ -23,12 +22,11 @@ interface Subject extends Pick<BuiltWorld, "context" | "members"> {
 /** Diagnoses one protocol in a built network. */
 export function diagnoseBeforeRun(
   { world, context, members }: BuiltWorld,
-  name: string,
   protocol: Protocol,
   traits: ProtocolTraits,
 ): Diagnosis[] {
   const spec = adaptWorldToProtocol(world, protocol);
-  const subject = { spec, medium: createMedium(spec.medium), context, members, name, protocol, traits };
+  const subject = { spec, medium: createMedium(spec.medium), context, members, protocol, traits };
   return [
     beyondAccessPoints,
     missingScanners,
@@ -160,7 +158,7 @@ function fullReplayList({ spec, members, traits }: Subject): Diagnosis[] {
  * Compares each link's load with the square-root law, packet / RTT × √(3 / 2p) (M. Mathis et al., The macroscopic behavior of the TCP
  * congestion avoidance algorithm, 1997). Only abstract links state their round trip.
  */
-function congestionWindow({ spec, medium, context, name, traits: { stream } }: Subject): Diagnosis[] {
+function congestionWindow({ spec, medium, context, traits: { stream } }: Subject): Diagnosis[] {
   const links = spec.medium;
   if (stream?.hasWindow !== true || links.kind !== "links" || context.samplePeriodUs === undefined) return [];
   const reachability = medium.reachability();
@@ -181,5 +179,5 @@ function congestionWindow({ spec, medium, context, name, traits: { stream } }: S
   const rate = (bytesPerS: number) => `${Number((bytesPerS / 1000).toPrecision(3))} kB/s`;
   const text = `${first.name} sends ${rate(loadBps[first.node])}, but NewReno's congestion window allows about ${rate(first.limitBps)} at this loss and round trip. The model has no window, so delivery and latency are too good: send fewer dimensions or tokens, or sample less often.`;
   const nodes = overloaded.map((one) => one.name);
-  return [{ kind: "congestion-window", setting: `protocols.${name}.transport`, nodes, text }];
+  return [{ kind: "congestion-window", setting: "protocols.*.transport", nodes, text }];
 }

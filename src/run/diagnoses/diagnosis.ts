@@ -28,7 +28,7 @@ export type DecisiveLimit =
 
 export interface Diagnosis {
   readonly kind: SilenceCause | DecisiveLimit;
-  /** Dotted path of the setting responsible; omitted if it is not known. */
+  /** Dotted path of the setting responsible, if known. `*` stands for the protocol's name, on which no result depends. */
   readonly setting?: string;
   /** The nodes affected. */
   readonly nodes: readonly string[];

@@ -1,6 +1,5 @@
 /** Finds the nodes that had messages to send of which none arrived, and the cause for each. */
 import { TREE_HOPS_MAX } from "../../../sim/protocol/mesh/tree-route.ts";
-import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { World } from "../../../sim/world.ts";
 import type { RunRecord } from "../metrics/run-record.ts";
 import type { BuiltProtocol } from "../setup/protocol.ts";
@@ -76,7 +75,7 @@ function findDownNodes({ faults = [], durationUs, warmupUs = 0 }: World["spec"])
 /** The causes that follow from the network's structure, most basic first. */
 function structuralCauses(
   { positions, context }: BuiltWorld,
-  { name, protocol, traits: { hopLimit, relays } }: BuiltProtocol,
+  { protocol, traits: { hopLimit, relays } }: BuiltProtocol,
   { spec, medium, network }: World,
   subscribers: readonly number[],
 ): Cause[] {
@@ -112,13 +111,6 @@ function structuralCauses(
       reason: `out of range (${site})`,
     },
     {
-      kind: "beyond-access-point",
-      setting: "nodes.gateways",
-      applies: (node) => usesIp && findRadio(spec.medium.kind)?.needsAccessPoint === true && shortest[node] > 1,
-      reason:
-        "out of range of every access point, and Wi-Fi stations do not forward IP. Add access points (nodes.gateways)",
-    },
-    {
       kind: "no-relay",
       setting: "nodes.relays",
       applies: isCutOff(hopsVia(isNoLeaf)),
@@ -132,7 +124,7 @@ function structuralCauses(
     },
     {
       kind: "no-relay",
-      setting: `protocols.${name}.${relays?.setting}`,
+      setting: `protocols.*.${relays?.setting}`,
       applies: isCutOff(relayed),
       reason: `every path leads through a node that does not forward (${relays?.setting})`,
     },
@@ -144,7 +136,7 @@ function structuralCauses(
     },
     {
       kind: "hop-limit",
-      setting: `protocols.${name}.${hopLimit?.setting}`,
+      setting: `protocols.*.${hopLimit?.setting}`,
       applies: (node) => hopLimit !== undefined && relayed[node] > hopLimit.hops,
       reason: `beyond the hop limit (${hopLimit?.setting}), which lets a message cross ${hopLimit?.hops} links`,
     },

@@ -99,7 +99,7 @@ export function buildProtocol(
       : [languageNotes(usedEncoder.encoder, texts), backendNotes(usedEncoder.encoder)]),
   ];
   const traits = model.diagnosticTraits?.(entry as never, context) ?? {};
-  const diagnoses = diagnoseBeforeRun(built, name, protocol, traits);
+  const diagnoses = diagnoseBeforeRun(built, protocol, traits);
   return {
     name,
     kind: entry.kind,

@@ -31,7 +31,7 @@ export function unusedSettingWarnings(scenarios: readonly Scenario[]): string[] 
 /** Shared settings may be meant for protocols that `--only` left out. One of an unknown kind, which may use any setting, stands for them. */
 function withOmittedProtocols({ settings, replacesProtocols }: Scenario): Settings {
   return replacesProtocols
-    ? ({ ...settings, protocols: { ...settings.protocols, "": { kind: "" } } } as Settings)
+    ? ({ ...settings, protocols: { ...settings.protocols, "": { kind: "" } } } as unknown as Settings)
     : settings;
 }
 
@@ -41,7 +41,7 @@ function isWritten({ written, readable, sensorUnit }: Scenario, path: readonly s
   const key = path.at(-1)!;
   if (!isSettings(owner)) return key === "kind" && owner !== undefined;
   if (owner[key] === undefined || !isSettings(resolved)) return false;
-  if (Object.keys(resolved).some((name) => owner[name] === undefined)) return true;
+  if (!isComplete(owner, resolved)) return true;
   const { settings, protocol } = scenarioDescription;
   const found =
     path[0] === "protocols"
@@ -51,6 +51,12 @@ function isWritten({ written, readable, sensorUnit }: Scenario, path: readonly s
   if (found === undefined || usual === undefined) return true;
   const normalised = encodeSetting(found.parameter, new SettingsDecoder().decode(found.parameter, usual), sensorUnit);
   return JSON.stringify(normalised) !== JSON.stringify(found.value);
+}
+
+/** Whether every key of a resolved value is written, at any depth. */
+function isComplete(written: unknown, resolved: unknown): boolean {
+  if (!isSettings(resolved)) return written !== undefined;
+  return isSettings(written) && Object.entries(resolved).every(([key, value]) => isComplete(written[key], value));
 }
 
 function valueAt(root: unknown, path: readonly string[]): unknown {

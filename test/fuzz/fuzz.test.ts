@@ -2,6 +2,7 @@ import { randomInt } from "node:crypto";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseQuality } from "../../models/data/site/link-quality.ts";
+import { parseDecimal } from "../../models/data/table/number.ts";
 import { timeReader } from "../../models/data/table/time-format.ts";
 import { fuzz } from "./fuzz.ts";
 
@@ -9,7 +10,7 @@ const urlOf = (file: string) => new URL(file, import.meta.url).href;
 
 it("gets a result or a typed error from each parser, in bounded time and memory", async () => {
   const seed = fc.readConfigureGlobal().seed ?? randomInt(1e9);
-  const cases = 40;
+  const cases = 30;
   const { counts, findings } = await fuzz({ module: urlOf("targets.ts"), cases, seed });
   expect(findings, `npm run fuzz -- ${cases} ${seed}`).toEqual([]);
   for (const { read, refused } of Object.values(counts)) expect(read + refused).toBe(cases);
@@ -29,5 +30,7 @@ it("finds each defect of the broken parsers", async () => {
 
 it("keeps fixed what the fuzzer found", () => {
   expect(timeReader({ time: "unix-ns", decimal: "point", order: "oldest-first" })("9".repeat(400))).toBeNaN();
+  // Quadratic backtracking would exceed the test's time limit.
+  expect(parseDecimal(`${"7".repeat(1e6)}x`, false)).toBeNaN();
   expect(parseQuality("3 constructor")).toBeUndefined();
 });

@@ -135,6 +135,6 @@ function count(matched: readonly unknown[]): number {
 function normalizeName(name: string): string {
   return name
     .toLowerCase()
-    .replace(/[([].*$/u, "")
+    .replace(/[([].*$/su, "")
     .replace(/[^\p{L}\p{N}]/gu, "");
 }

@@ -89,7 +89,7 @@ function fromTable(text: string, path: string, notes: string[]): readonly NamedP
       return [];
     }
     const read = (column: Column) => {
-      const value = parseDecimal(cells[column].replace(/\s*[°m]$/u, "").replace("\u2212", "-"), true);
+      const value = parseDecimal(cells[column].replace(/(?<!\s)\s*[°m]$/u, "").replace("\u2212", "-"), true);
       if (!Number.isNaN(value)) return cells[column].endsWith("m") ? value : value * factorOf(column);
       throw new SettingError({
         path: "path",

@@ -17,12 +17,12 @@ export interface DateParts {
   readonly clock: string;
 }
 
-const NUMBERS = /^(\d{1,4})([-/.])\s?(\d{1,2})\2\s?(\d{1,4})\.?(?:[T\s,;_-]+(.*))?$/i;
+const NUMBERS = /^(\d{1,4})([-/.])\s?(\d{1,2})\2\s?(\d{1,4})\.?(?:[T\s,;_-]+(.*))?$/is;
 const WEEKDAY = /^\(?(\p{L}{2,10})(?:-feira)?[.)]?,?\s+(?=.*\d)/u;
 const DAY_MONTH_YEAR =
-  /^(\d{1,2})(?:\.|st|nd|rd|th|er|º)?[-/\s](?:de\s)?(\p{L}{3,10})\.?[-/\s,]+(?:de\s)?(\d{4}|\d{2})(?:[\s,:T-]+(?:(?:at|um|om|às?|a las|alle)\s)?(.*))?$/u;
-const MONTH_DAY_YEAR = /^(\p{L}{3,10})\.?[-\s]+(\d{1,2})(?:st|nd|rd|th)?[-,\s]+(\d{4})(?:[\s,:T-]+(?:at\s)?(.*))?$/u;
-const YEAR_MONTH_DAY = /^(\d{4})[-/\s](\p{L}{3,10})\.?[-/\s](\d{1,2})(?:[\s,:T-]+(.*))?$/u;
+  /^(\d{1,2})(?:\.|st|nd|rd|th|er|º)?[-/\s](?:de\s)?(\p{L}{3,10})\.?[-/\s,]+(?:de\s)?(\d{4}|\d{2})(?:[\s,:T-]+(?:(?:at|um|om|às?|a las|alle)\s)?(.*))?$/su;
+const MONTH_DAY_YEAR = /^(\p{L}{3,10})\.?[-\s]+(\d{1,2})(?:st|nd|rd|th)?[-,\s]+(\d{4})(?:[\s,:T-]+(?:at\s)?(.*))?$/su;
+const YEAR_MONTH_DAY = /^(\d{4})[-/\s](\p{L}{3,10})\.?[-/\s](\d{1,2})(?:[\s,:T-]+(.*))?$/su;
 /** The format of C's `ctime` and of `date`. */
 const MONTH_DAY_CLOCK_YEAR = /^(\p{L}{3,10})\.?\s+(\d{1,2})\s+(\d{1,2}:.*)\s(\d{4})$/u;
 

@@ -1,6 +1,6 @@
 /** Parses numbers and units in table cells. */
 
-const DECIMAL = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/;
+const DECIMAL = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?$/;
 
 /**
  * Parses a decimal number, or returns NaN. Strict: `NaN`, `inf`, `-` and grouped thousands are rejected.

@@ -47,7 +47,7 @@ function findEventColumn(free: readonly Column[], hints: LogHints, fileName: str
   }
   const exactMatch = free.find(({ name }) => name === requested);
   if (exactMatch !== undefined) return { column: exactMatch, values: undefined };
-  const [, name = requested, list] = /^(.*?)\s*=\s*(.*)$/s.exec(requested) ?? [];
+  const [, name = requested, list] = /^(.*?)(?<!\s)\s*=\s*(.*)$/s.exec(requested) ?? [];
   const column = free.find((one) => one.name === name);
   const values = list?.split(",").flatMap((one) => one.trim() || []);
   if (column !== undefined && values?.length !== 0) return { column, values };

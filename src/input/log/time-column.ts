@@ -113,7 +113,7 @@ function resolveNamed(columns: readonly Column[], requested: string, hints: LogH
   const names = columns.map(({ name }) => name);
   const parts = splitNames(requested, names);
   const [date] = parts as readonly [string];
-  const bare = names.includes(date) ? date : date.replace(/\s*\([^()]+\)$/, "");
+  const bare = names.includes(date) ? date : date.replace(/(?<!\s)\s*\([^()]+\)$/, "");
   const matches = [bare, ...parts.slice(1)].map((name) => columns.find((one) => one.name === name));
   const column = matches[0];
   if (column === undefined || matches.includes(undefined)) {

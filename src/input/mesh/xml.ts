@@ -60,7 +60,7 @@ export function findElements(element: XmlElement | undefined, name: string): rea
   const stack = element === undefined ? [] : [element];
   for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     if (next.name === name) matches.push(next);
-    stack.push(...next.children.toReversed());
+    for (const child of next.children.toReversed()) stack.push(child);
   }
   return matches;
 }

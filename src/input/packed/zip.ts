@@ -27,8 +27,8 @@ const STORED = 0;
 const DEFLATED = 8;
 /** Deflate's highest ratio: 258 bytes from two bits. */
 const MAX_RATIO = 1032;
-/** Inflates to at most 17 MB, so that a wrong size is noticed early. */
-const CHUNK_BYTES = 16_384;
+/** Inflates to at most 2 MB, so that a wrong size is noticed early. */
+const CHUNK_BYTES = 2048;
 
 /** A file in an archive. */
 export interface ZipEntry {

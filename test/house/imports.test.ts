@@ -103,6 +103,9 @@ describe("files", () => {
     ...code.filter((path) => path.endsWith(".d.ts")), // the compiler finds these by itself
     ...code.filter((path) => path.startsWith("scenarios/own/")), // `resonance new` copies these
     "test/answers/check.ts",
+    "test/fuzz/main.ts",
+    "test/fuzz/child.ts",
+    "test/fuzz/broken-targets.ts",
     "test/planted-bugs/main.ts",
     "test/planted-bugs/plant.ts",
     "test/determinism/run.ts",

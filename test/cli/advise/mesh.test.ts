@@ -37,7 +37,9 @@ function timeIsOverAfter(worlds: number): void {
     const thread = threadHere();
     const { postMessage } = thread;
     const post = (job: SweepJob) =>
-      job.seed < worlds ? postMessage(job) : timers.mock.calls.find(([, ms]) => ms === HOUR_MS)![0]();
+      job.seed < worlds
+        ? postMessage(job)
+        : timers.mock.calls.find(([, ms]) => ms! > HOUR_MS / 2 && ms! <= HOUR_MS)![0]();
     return Object.assign(thread, { postMessage: post });
   });
   onTestFinished(() => {

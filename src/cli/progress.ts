@@ -113,7 +113,14 @@ export function createProgress(stream: Stream, now: () => number) {
   const line = progressLine(stream, now);
   let eta = new EtaEstimator(now());
   let protocol: string | undefined;
+  // A job may build its scenario several times.
+  const logged = new Set<string>();
+  const logOnce = (text: string): void => {
+    if (!logged.has(text)) line.log(text);
+    logged.add(text);
+  };
   const show = (stage: JobStage): void => {
+    if (stage.name === "building") for (const warning of stage.warnings ?? []) logOnce(`Warning: ${warning}`);
     if (stage.name === "simulating") {
       // Neither the build time nor one protocol's rate predicts the next protocol's rate.
       if (stage.done === 0 || stage.protocol?.name !== protocol) eta = new EtaEstimator(now());

@@ -3,8 +3,10 @@ import { once } from "node:events";
 import { parentPort } from "node:worker_threads";
 import type { JobStage, OnStage } from "../features/command-result.ts";
 import { setLoading } from "../platform/node/thread.ts";
+import { userCodeProblem } from "../platform/node/user-modules/error-location.ts";
 import { CheckpointError } from "../run/checkpoint/checkpoint.ts";
 import { inputErrorLines } from "../run/input-error.ts";
+import { formatProblem } from "../scenario/problem.ts";
 
 type Jobs = { readonly [name: string]: (input: never, onStage: OnStage) => unknown };
 
@@ -25,7 +27,8 @@ export async function doJob(jobs: Jobs, { name, input }: JobMessage, post: (mess
   try {
     post({ kind: "done", result: await jobs[name](input as never, (stage) => post({ kind: "progress", stage })) });
   } catch (error) {
-    const sentences = inputErrorLines(error);
+    const problem = userCodeProblem(error);
+    const sentences = inputErrorLines(error) ?? (problem && [formatProblem(problem)]);
     if (sentences === undefined) throw error;
     post({ kind: error instanceof CheckpointError && error.isDrift ? "drifted" : "rejected", sentences });
   }

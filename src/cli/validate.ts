@@ -19,7 +19,8 @@ export const validate = Command.make(
     yield* approveCode(options, [file]);
     const set = yield* changesOf(options);
     const { validateScenario } = yield* Effect.promise(() => import("../features/validate/index.ts"));
-    const { scenario, notes = [], ...result } = runBlocking(() => validateScenario(file, set));
+    const warnEarly = json ? undefined : (warning: string) => void process.stderr.write(`Warning: ${warning}\n`);
+    const { scenario, notes = [], ...result } = runBlocking(() => validateScenario(file, set, warnEarly));
     if (!json) yield* printToStderr(...notes);
     if (resolved && scenario !== undefined) {
       const { stringify } = yield* Effect.promise(() => import("yaml"));

@@ -12,9 +12,9 @@ export interface CommandResult<Data = unknown> {
   readonly failure?: readonly string[] | undefined;
 }
 
-/** Progress of a job: building the network (with its size, if known), simulating, or rendering, which takes about a second. */
+/** Progress of a job: building the network (with its size, if known, and warnings that cannot wait), simulating, or rendering, which takes about a second. */
 export type JobStage =
-  | { readonly name: "building"; readonly nodes: number | undefined }
+  | { readonly name: "building"; readonly nodes: number | undefined; readonly warnings?: readonly string[] }
   | { readonly name: "simulating"; readonly done: number; readonly protocol?: ProtocolProgress }
   | { readonly name: "drawing" };
 

@@ -11,6 +11,16 @@ import type { CustomKind } from "./custom-kind.ts";
 /** Our choice: timers that a node may set without time advancing; far more than any protocol needs. */
 const SAME_INSTANT_TIMERS_MAX = 100_000;
 
+/**
+ * Our choice: frames and computations that a node may start without time advancing, plus an allowance for each node whose frames it may
+ * relay over links without delay.
+ */
+const SAME_INSTANT_ACTIONS = { base: 100_000, perNode: 100 } as const;
+/** Our choice: 256 times the largest IPv6 packet. */
+const FRAME_BYTES_MAX = 1 << 24;
+/** Our choice: a stack overflow inside this many nested calls of `onSendOutcome` is blamed on them. */
+const DEEP_OUTCOME_NESTING = 50;
+
 /** Valid ranges of arguments. */
 interface HostBounds {
   /** Addresses are below this. */
@@ -21,22 +31,53 @@ interface HostBounds {
 
 /** Wraps a host with argument checks. Frames are copied, so the caller may reuse its buffers. */
 function createCheckedHost(host: Host, bounds: HostBounds): Host {
-  const calls: { [name: PropertyKey]: unknown } = {
-    ...checkedSendCalls(host, bounds),
-    ...checkedTimerCalls(host),
-    ...checkedRecordCalls(host, bounds),
+  const { base, perNode } = SAME_INSTANT_ACTIONS;
+  const actionsMax = base + (Number.isFinite(bounds.nodes) ? perNode * bounds.nodes : 0);
+  const countAction = createInstantCounter(host);
+  const checkAction = (call: string): void => {
+    if (countAction() <= actionsMax) return;
+    throw new Error(
+      `host.${call}() is in a loop that never lets time pass: ${host.name} made over ${actionsMax} such calls at one instant. Wait with host.setTimer()`,
+    );
   };
-  return new Proxy(host, {
+  return withOverrides(host, {
+    ...checkedSendCalls(host, bounds, checkAction),
+    ...checkedTimerCalls(host, checkAction),
+    ...checkedRecordCalls(host, bounds),
+  });
+}
+
+/** Returns a function that counts its calls at the current instant. */
+function createInstantCounter(host: Host): () => number {
+  let lastUs = -1;
+  let count = 0;
+  return () => {
+    const nowUs = host.clockUs();
+    count = nowUs === lastUs ? count + 1 : 1;
+    lastUs = nowUs;
+    return count;
+  };
+}
+
+function withOverrides<T extends object>(target: T, overrides: Partial<T>): T {
+  const calls: { [name: PropertyKey]: unknown } = overrides;
+  return new Proxy(target, {
     get(_, name) {
-      const value: unknown = calls[name] ?? host[name as keyof Host];
+      const value: unknown = calls[name] ?? target[name as keyof T];
       if (typeof value !== "function") return value;
-      calls[name] ??= value.bind(host);
+      calls[name] ??= value.bind(target);
       return calls[name];
     },
   });
 }
 
-function checkedSendCalls(host: Host, { nodes }: HostBounds): Pick<Host, "send" | "broadcast" | "neighbours"> {
+function checkedSendCalls(host: Host, { nodes }: HostBounds, checkAction: (call: string) => void): Partial<Host> {
+  const checked = (call: string, frame: Uint8Array) => {
+    if (frame?.length > FRAME_BYTES_MAX)
+      throw new Error(`host.${call}() takes at most ${FRAME_BYTES_MAX} bytes, not ${frame.length}. Split the data`);
+    checkAction(call);
+    return frame;
+  };
   const copyOf = (call: string, frame: Uint8Array) => {
     requireArgument(
       frame instanceof Uint8Array && frame.length > 0,
@@ -44,9 +85,16 @@ function checkedSendCalls(host: Host, { nodes }: HostBounds): Pick<Host, "send" 
       "a frame of one or more bytes in a Uint8Array",
       frame,
     );
-    return new Uint8Array(frame);
+    return new Uint8Array(checked(call, frame));
   };
+  const { timing, sendDatagram } = host;
   return {
+    ...(sendDatagram && { sendDatagram: (datagram, to) => host.sendDatagram!(checked("sendDatagram", datagram), to) }),
+    ...(timing && {
+      timing: withOverrides(timing, {
+        broadcastTimed: (frame, token) => timing.broadcastTimed(checked("timing.broadcastTimed", frame), token),
+      }),
+    }),
     neighbours: () => [...host.neighbours()], // copied, since the list is shared
     send(to, frame, token = 0) {
       requireArgument(isCount(to) && to < nodes, "send", "the address of a neighbour", to);
@@ -56,9 +104,8 @@ function checkedSendCalls(host: Host, { nodes }: HostBounds): Pick<Host, "send" 
   };
 }
 
-function checkedTimerCalls(host: Host): Pick<Host, "setTimer" | "work"> {
-  let lastUs = -1;
-  let sameInstantCount = 0;
+function checkedTimerCalls(host: Host, checkAction: (call: string) => void): Pick<Host, "setTimer" | "work"> {
+  const countTimer = createInstantCounter(host);
   return {
     setTimer(timer, delayUs) {
       requireArgument(
@@ -68,11 +115,8 @@ function checkedTimerCalls(host: Host): Pick<Host, "setTimer" | "work"> {
         timer,
       );
       requireArgument(Number.isFinite(delayUs) && delayUs >= 0, "setTimer", "a delay in µs, 0 or more", delayUs);
-      const nowUs = host.clockUs();
-      sameInstantCount = nowUs === lastUs ? sameInstantCount + 1 : 1;
-      lastUs = nowUs;
       requireArgument(
-        sameInstantCount <= SAME_INSTANT_TIMERS_MAX,
+        countTimer() <= SAME_INSTANT_TIMERS_MAX,
         "setTimer",
         "a delay that advances time in a timer loop",
         delayUs,
@@ -81,6 +125,7 @@ function checkedTimerCalls(host: Host): Pick<Host, "setTimer" | "work"> {
     },
     work(work, token = 0) {
       requireArgument(isWork(work), "work", "{ operations, bytes }, each 0 or more", work);
+      checkAction("work");
       host.work(work, token);
     },
   };
@@ -223,6 +268,28 @@ function definitionError(message: string, definedAt: string): Error {
   return Object.assign(new Error(message), { stack: definedAt });
 }
 
+/** A full queue reports `dropped` from within `send`, so a node that then sends again recurses without knowing it. */
+function explainOverflow(onSendOutcome: ProtocolNode["onSendOutcome"]): ProtocolNode["onSendOutcome"] {
+  let depth = 0;
+  let overflow: unknown;
+  return (token, outcome) => {
+    depth++;
+    try {
+      onSendOutcome(token, outcome);
+    } catch (error) {
+      // Only the outermost call has the stack space to inspect the error.
+      if (depth > DEEP_OUTCOME_NESTING) overflow = error;
+      if (depth > 1 || error !== overflow || !(error instanceof RangeError && /call stack/.test(error.message)))
+        throw error;
+      const message =
+        "sending in onSendOutcome() of a dropped frame never lets time pass, so the queue stays full. Retry after host.setTimer()";
+      throw Object.assign(new Error(message), { stack: error.stack });
+    } finally {
+      depth--;
+    }
+  };
+}
+
 /** Fills in missing handlers. Frames are copied, since the engine reuses its buffers. */
 function withDefaultHandlers(node: NodeReactions, bounds: HostBounds, definedAt: string): ProtocolNode {
   const handlers = Object.fromEntries(
@@ -231,6 +298,7 @@ function withDefaultHandlers(node: NodeReactions, bounds: HostBounds, definedAt:
   return {
     ...handlers,
     ...(node.compare && { compare: node.compare.bind(node) }),
+    onSendOutcome: explainOverflow(handlers.onSendOutcome),
     onStreamData: (stream, bytes) => handlers.onStreamData(stream, new Uint8Array(bytes)),
     onFrame: (frame, from, ageUs) => handlers.onFrame(new Uint8Array(frame), from, ageUs),
     onDatagram: (datagram, from) => handlers.onDatagram(new Uint8Array(datagram), from),

@@ -16,6 +16,7 @@ import type { OnStage } from "../command-result.ts";
 import { neuralEncoders } from "./backend.ts";
 import type { OpenedRun, RunPart } from "./opened-run.ts";
 import {
+  buildingStage,
   type SimulationOptions,
   type SimulationOutput,
   simulateWithProgress,
@@ -46,9 +47,8 @@ export async function simulateInParallel(
 ): Promise<SimulationOutput> {
   const [part] = run.parts;
   if (workers === 1 || !canDelegate(part.opened)) return simulateWithProgress(run, options, onStage);
-  const { nodes, protocols } = part.opened.scenario.settings;
-  onStage({ name: "building", nodes: nodes.count });
-  const names = Object.keys(protocols);
+  onStage(buildingStage(run));
+  const names = Object.keys(part.opened.scenario.settings.protocols);
   const others = new DelegatedProtocols(part, options);
   const steps = simulation(run, { ...options, delegated: (name) => others.take(name) });
   let startS: number | undefined;

@@ -4,13 +4,14 @@ import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { setupProblem } from "../../platform/node/scenario-file.ts";
 import { type Checkpoint, CheckpointError, verifyCheckpoint } from "../../run/checkpoint/checkpoint.ts";
 import { buildForked } from "../../run/checkpoint/fork.ts";
+import { workloadWarnings } from "../../run/diagnoses/workload.ts";
 import { InputError } from "../../run/input-error.ts";
 import type { DigestMark } from "../../run/protocol-run.ts";
 import { type Progress, type RunOptions, type RunOutput, runStepwise } from "../../run/run.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { Instruments } from "../../run/trace/instruments.ts";
 import { VERSION } from "../../run/version.ts";
-import type { OnStage } from "../command-result.ts";
+import type { JobStage, OnStage } from "../command-result.ts";
 import { type OpenedRun, openRun, runFileTexts, runForks } from "./opened-run.ts";
 
 /** Optional outputs and checks. None affects the run. */
@@ -82,10 +83,15 @@ export function runToEnd<Step, End>(steps: Generator<Step, End>, onStep: (step: 
 
 /** Builds and simulates a run, and reports its progress. */
 export function simulateWithProgress(run: OpenedRun, options: SimulationOptions, onStage: OnStage): SimulationOutput {
-  const { nodes, protocols } = run.parts[0].opened.scenario.settings;
-  onStage({ name: "building", nodes: nodes.count });
-  const names = Object.keys(protocols);
+  onStage(buildingStage(run));
+  const names = Object.keys(run.parts[0].opened.scenario.settings.protocols);
   return runToEnd(simulation(run, options), (progress) => onStage(toStage(names, progress)));
+}
+
+/** The first stage of a run. */
+export function buildingStage({ parts: [{ opened }] }: OpenedRun): JobStage {
+  const warnings = workloadWarnings(opened.scenario);
+  return { name: "building", nodes: opened.scenario.settings.nodes.count, ...(warnings.length > 0 && { warnings }) };
 }
 
 /** @param names of all the run's protocols */
@@ -125,7 +131,7 @@ export function prepareRun(
   check?: (durationUs: number) => void,
 ) {
   const run = openRun(path, set);
-  onStage({ name: "building", nodes: run.parts[0].opened.scenario.settings.nodes.count });
+  onStage(buildingStage(run));
   return withRunErrors(run, () => {
     const built = buildRun(run);
     check?.(built.world.durationUs);

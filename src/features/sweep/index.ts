@@ -118,6 +118,7 @@ export async function sweepInFolder(
     ...(isSequential && { ...UNTIL_CERTAIN, onFirst }),
     shard,
     leaderOf: leaderText,
+    survivesThreads: true,
     onNote,
   });
   signal?.throwIfAborted();

@@ -30,6 +30,8 @@ export interface SweepOptions extends Omit<RunStudyOptions, "store" | "executor"
   readonly workers?: number | undefined;
   /** Reuses threads across sweeps. Default: threads end with the sweep. */
   readonly threads?: ThreadPool;
+  /** For callers that report the count of failures: a thread that dies fails only its simulations. By default it ends the sweep. */
+  readonly survivesThreads?: boolean;
   /** Receives notes on duplicate values, changes since the folder was last used, and damage. */
   readonly onNote?: ((sentence: string) => void) | undefined;
 }
@@ -50,17 +52,19 @@ export async function sweep(
   request: StudyRequest,
   folder: string,
   code: string,
-  { workers = availableParallelism(), threads, ...options }: SweepOptions = {},
+  { workers = availableParallelism(), threads, survivesThreads, ...options }: SweepOptions = {},
 ): Promise<SweepOutcome> {
   const plan = planStudy(request);
   const pool = threads ?? new ThreadPool();
-  const executor: Executor = { workers, graceMs: threads ? FINISH_GRACE_MS : 0, run: pool.run.bind(pool) };
+  const run: Executor["run"] = (job, signal) => pool.run(job, signal, !survivesThreads);
+  const executor: Executor = { workers, graceMs: threads ? FINISH_GRACE_MS : 0, run };
   let file: SweepStore | undefined;
   try {
     claimFiles(folder, STUDY_FILES, request.file);
     file = await SweepStore.open(join(folder, RESULTS_FILE));
     const notes = [...plan.varied.notes, ...(plan.flip?.notes ?? []), ...storePlan(file, plan, code)];
-    for (const note of notes) options.onNote?.(note);
+    for (const note of [...notes, ...plan.workloadWarnings().map((warning) => `Warning: ${warning}`)])
+      options.onNote?.(note);
     writeManaged(folder, { [SCENARIO_FILE]: plan.opened.scenario.text }, request.file);
     for (;;) {
       try {

@@ -11,6 +11,7 @@ import {
   type ReadFile,
   readScenario,
 } from "../../platform/node/scenario-file.ts";
+import { workloadWarnings } from "../../run/diagnoses/workload.ts";
 import { build } from "../../run/setup/build.ts";
 import { nodeNameSettings } from "../../run/setup/node-names.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
@@ -56,6 +57,8 @@ export interface StudyPlan extends RunnablePlan {
    * @throws {ScenarioError}
    */
   cells(): Iterable<PlannedCell>;
+  /** Warns if a cell needs very much work. */
+  workloadWarnings(): readonly string[];
 }
 
 /**
@@ -92,7 +95,8 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const hashes = files.map(({ sha256 }) => sha256);
   const fingerprintInputs: unknown[] = [scenario.sha256, scenario.readable, axes, except, hashes];
   if (flip !== undefined) fingerprintInputs.push(flip.planned);
-  let settingWarnings: readonly string[] | undefined;
+  let found: ReturnType<typeof findSettingWarnings> | undefined;
+  const warnings = () => (found ??= findSettingWarnings(study));
   return {
     request,
     opened,
@@ -102,8 +106,9 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
     flip,
     files: inputFiles,
     fingerprint: createHash("sha256").update(JSON.stringify(fingerprintInputs)).digest("hex"),
+    workloadWarnings: () => warnings().workload,
     header(seeds, code, metadata) {
-      settingWarnings ??= findSettingWarnings(study);
+      const settingWarnings = warnings().unused;
       const header = buildStudyHeader(this, seeds, code, metadata);
       return settingWarnings.length === 0 ? header : { ...header, settingWarnings };
     },
@@ -123,14 +128,14 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   };
 }
 
-/** Warns of the written settings that have no effect with any swept value. */
-function findSettingWarnings({ axes, except, scenario }: LoadedSweep): readonly string[] {
+/** Warns of the written settings that have no effect with any swept value, and of the largest workload. */
+function findSettingWarnings({ axes, except, scenario }: LoadedSweep) {
   const scenarios: Scenario[] = [];
   for (const { parameters } of sampleCells(axes, except)) {
     const loaded = scenario(parameters);
     if (loaded.ok && scenarios.push(loaded.scenario) === MAX_CELLS_FOR_WARNINGS) break;
   }
-  return unusedSettingWarnings(scenarios);
+  return { unused: unusedSettingWarnings(scenarios), workload: workloadWarnings(...scenarios) };
 }
 
 /** More than the values of all but long numeric ranges, and loaded in a fraction of a second. Our choice. */

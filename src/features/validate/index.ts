@@ -17,8 +17,9 @@ import { ignoredSectionNotes } from "../run/opened-run.ts";
 export function validateScenario(
   file: string,
   set: readonly string[],
+  warnEarly?: (warning: string) => void,
 ): CommandResult & { readonly scenario?: Scenario } {
-  const checked = checkScenario({ file, set, seed: undefined });
+  const checked = checkScenario({ file, set, seed: undefined }, warnEarly);
   if (!checked.ok) {
     const { problems } = checked;
     return { data: { file, valid: false, problems, warnings: [], leftAside: [] }, notes: problemLines(problems) };

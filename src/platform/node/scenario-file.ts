@@ -7,6 +7,7 @@ import { type LogText, toLogText } from "../../../models/data/table/sample.ts";
 import type { EncodeTexts } from "../../../models/encoder/encoder-model.ts";
 import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import { LogError } from "../../input/log/log-error.ts";
+import { workloadWarnings } from "../../run/diagnoses/workload.ts";
 import { expectationErrors } from "../../run/expect/parse-expectation.ts";
 import { build } from "../../run/setup/build.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
@@ -21,7 +22,6 @@ import { formatProblem, problemAt, type ScenarioProblem } from "../../scenario/p
 import type { Scenario } from "../../scenario/resolved.ts";
 import { YamlLocator } from "../../scenario/yaml-locator.ts";
 import type { Request } from "./command.ts";
-import { displayPath } from "./display-path.ts";
 import { encodeTextsSync } from "./encoder/encode-sync.ts";
 import { hashTfjsModel } from "./encoder/tfjs-model-files.ts";
 import { decodeText } from "./file-text.ts";
@@ -29,7 +29,7 @@ import { normalizeMeshes, resolveLogFormat } from "./input-formats.ts";
 import { readPackedTextSync } from "./packed/unpack-sync.ts";
 import { systemReason } from "./system-reason.ts";
 import { chunkedFileText, hashFile, LONGEST_TEXT } from "./text-file.ts";
-import { locateUserError } from "./user-modules/error-location.ts";
+import { describeUserError, userCodeProblem } from "./user-modules/error-location.ts";
 import { codeOf, loadModule } from "./user-modules/load-module.ts";
 
 setModuleLoader(loadModule);
@@ -178,13 +178,19 @@ export function sweepOnlyKeys(scenario: Scenario): readonly string[] {
   return (["sweep", "repeat"] as const).filter((part) => scenario[part] !== undefined);
 }
 
-/** Like {@link openScenario}, but also builds the world and reports its problems. */
-export function checkScenario(request: Request): CheckResult {
+/**
+ * Like {@link openScenario}, but also builds the world and reports its problems.
+ * @param warnEarly takes the warning of a large workload out of the result, since the build may then be slow too
+ */
+export function checkScenario(request: Request, warnEarly?: (warning: string) => void): CheckResult {
   const opened = openScenario(request);
   if (!opened.ok) return opened;
+  const workload = workloadWarnings(opened.scenario);
+  for (const warning of workload) warnEarly?.(warning);
   try {
     const built = build(opened.scenario, opened.text);
-    return { ...opened, warnings: built.warnings, site: summariseSite(opened.scenario.settings, built) };
+    const warnings = [...(warnEarly ? [] : workload), ...built.warnings];
+    return { ...opened, warnings, site: summariseSite(opened.scenario.settings, built) };
   } catch (error) {
     return failure(setupProblem(request, opened.scenario, error));
   }
@@ -196,15 +202,12 @@ export function setupProblem(request: Request, scenario: Scenario, error: unknow
   const uses = findCustomKindUses(scenario.settings);
   const [first] = uses;
   if (first === undefined) throw error;
-  const found = `an error (${error instanceof Error ? error.message.replace(/\.$/, "") : String(error)})`;
-  const expected = "code that runs without an error";
-  const location = locateUserError(error);
-  if (location !== undefined)
-    return problemAt({ ...location, file: displayPath(location.file) }, [], { expected }, found);
+  const located = userCodeProblem(error);
+  if (located !== undefined) return located;
   // For example, an invalid return value.
   const names = [...new Set(uses.map(({ name }) => name))].join(", ");
   const hint = `it points to no line in your code (${names}); if the scenario also fails without that code, please report it`;
-  return locateProblem(request, scenario, first.path, { found, expected, hint });
+  return locateProblem(request, scenario, first.path, { ...describeUserError(error), hint });
 }
 
 /** Formats each problem as a line of text. */

@@ -4,6 +4,8 @@ import { MS_PER_S } from "../../../models/base/units.ts";
 import { failedJob, type JobResult, type SweepJob } from "../../study/job.ts";
 import type { ProtocolJob } from "./protocol-job.ts";
 import { SWEEP_WORKER, startThread } from "./thread.ts";
+import { threadDeathError } from "./thread-death.ts";
+import { EndlessLoopError } from "./user-modules/watchdog.ts";
 
 export type PoolThread = Pick<Worker, "on" | "off" | "postMessage" | "terminate">;
 
@@ -11,20 +13,25 @@ export type PoolThread = Pick<Worker, "on" | "off" | "postMessage" | "terminate"
 export const poolThreads = { begin: (): PoolThread => startThread(SWEEP_WORKER) };
 
 export class ThreadPool {
-  readonly #idle: PoolThread[] = [];
+  #idle: PoolThread[] = [];
 
-  /** Runs a study's job. If its thread dies, its simulations fail; if it is aborted, it has no results. */
-  async run(job: SweepJob, signal: AbortSignal): Promise<readonly JobResult[]> {
+  /**
+   * Runs a study's job. If its thread dies, its simulations fail; if it is aborted, it has no results.
+   * @param isDeathFatal whether to throw if the thread dies. An endless loop always throws, since every seed would wait for it again.
+   */
+  async run(job: SweepJob, signal: AbortSignal, isDeathFatal = false): Promise<readonly JobResult[]> {
     const startMs = performance.now();
     const answer = await this.call<readonly JobResult[]>(job, signal);
     if (!(answer instanceof Error)) return answer;
+    if (signal.aborted) return [];
+    if (isDeathFatal || answer instanceof EndlessLoopError) throw answer;
     const tookS = (performance.now() - startMs) / MS_PER_S;
-    return signal.aborted ? [] : [failedJob(job, tookS, `the worker could not finish: ${answer.message}`)];
+    return [failedJob(job, tookS, `the worker could not finish: ${answer.message}`)];
   }
 
   /** Runs a job in an idle or new thread. Resolves to an error if the thread dies; an abort terminates it. */
   call<Answer>(job: SweepJob | ProtocolJob, signal: AbortSignal): Promise<Answer | Error> {
-    const thread = this.#idle.pop() ?? poolThreads.begin();
+    const thread = this.#idle.pop() ?? this.#begin();
     return new Promise((resolve) => {
       const terminate = (): void => void thread.terminate();
       const settle = (answer: Answer | Error): void => {
@@ -37,12 +44,21 @@ export class ThreadPool {
         this.#idle.push(thread);
         settle(answer);
       };
-      const onDeath = (cause: Error | number): void =>
-        settle(cause instanceof Error ? cause : new Error(`it ended early (${cause})`));
+      const onDeath = (cause: Error | number): void => settle(threadDeathError(cause));
       thread.on("message", onMessage).on("error", onDeath).on("exit", onDeath);
       signal.addEventListener("abort", terminate);
       thread.postMessage(job);
     });
+  }
+
+  /** A thread that dies while idle is dropped, since it would never answer its next job. */
+  #begin(): PoolThread {
+    const thread = poolThreads.begin();
+    const drop = (): void => {
+      this.#idle = this.#idle.filter((other) => other !== thread);
+    };
+    thread.on("error", drop).on("exit", drop);
+    return thread;
   }
 
   /** Terminates the idle threads. */

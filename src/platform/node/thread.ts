@@ -1,10 +1,12 @@
 /**
  * Worker threads that are safe to terminate. Node can crash if a thread or the process ends while the thread is loading code, so
- * termination waits for that.
+ * termination waits for that. A thread that runs out of memory, or that user code ends or blocks, emits an error that says so.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { Worker, workerData } from "node:worker_threads";
 import { bundledOrSource } from "../../bundle/bundled.mjs";
+import { threadDeathError } from "./thread-death.ts";
+import { createCallRecord, describeCall, watchThread } from "./user-modules/watchdog.ts";
 
 /** The program of the pool's threads. Like this file, it is TypeScript in a clone and JavaScript in a bundle. */
 export const SWEEP_WORKER = import.meta.url.endsWith(".ts")
@@ -36,7 +38,7 @@ export function prestartThread(program: URL): void {
   prestarted.set(program.href, waiting.add(worker));
   worker.unref();
   // A thread that could not begin is started again when it is needed, and its error is reported then.
-  worker.once("error", () => waiting.delete(worker));
+  for (const event of ["error", "exit"]) worker.once(event, () => waiting.delete(worker));
 }
 
 /** Returns a prestarted or new thread. Its program must call {@link setLoading} once loaded. */
@@ -52,7 +54,8 @@ function spawnThread(program: URL): Worker {
   const state = new Int32Array(new SharedArrayBuffer(STATE_BYTES));
   const parentState = shared.state;
   if (parentState !== undefined) Atomics.add(parentState, CHILDREN_LOADING, 1);
-  const worker = new Worker(program, { workerData: { state, parentState } });
+  const userCall = createCallRecord();
+  const worker = new Worker(program, { workerData: { state, parentState, userCall } });
   const end = worker.terminate.bind(worker);
   running.add(worker);
   worker.once("exit", () => {
@@ -61,11 +64,28 @@ function spawnThread(program: URL): Worker {
   });
   // Terminating a thread also terminates those that it started.
   const isLoading = () => Atomics.load(state, IS_READY) === 0 || Atomics.load(state, CHILDREN_LOADING) > 0;
+  let isEnding = false;
   worker.terminate = async () => {
+    isEnding = true;
     const deadlineMs = performance.now() + TIMEOUT_MS;
     while (running.has(worker) && isLoading() && performance.now() < deadlineMs) await sleep(POLL_MS);
     return await end();
   };
+  const emit = worker.emit.bind(worker) as (event: string | symbol, ...args: unknown[]) => boolean;
+  const fail = (cause: unknown): boolean => {
+    if (isEnding) return false;
+    isEnding = true;
+    return emit("error", threadDeathError(cause, describeCall(userCall)));
+  };
+  worker.emit = (event: string | symbol, ...args: unknown[]) => {
+    if (event === "error") return fail(args[0]);
+    if (event === "exit" && describeCall(userCall) !== undefined) fail(args[0]);
+    return emit(event, ...args);
+  };
+  watchThread(worker, userCall).catch((error) => {
+    fail(error);
+    return end();
+  });
   return worker;
 }
 

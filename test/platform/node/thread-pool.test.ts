@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { afterEach, expect, it, vi } from "vitest";
 import { poolThreads, ThreadPool } from "../../../src/platform/node/thread-pool.ts";
 import { threadHere } from "../../support/threads-here.ts";
@@ -39,6 +40,20 @@ it("terminates the thread of an aborted job, without a failure", async () => {
   expect(await aborted).toEqual([]);
   expect(await run(pool, "answer")).toHaveLength(1);
   expect(terminated()).toEqual([true, false]);
+});
+
+it("does not reuse a thread that has died while idle", async () => {
+  fakeThreads();
+  const pool = new ThreadPool();
+  await run(pool, "answer");
+  const thread = vi.mocked(poolThreads.begin).mock.results[0].value;
+  await Promise.all([once(thread, "exit"), thread.terminate()]);
+  expect(await run(pool, "answer")).toEqual([{ outcomes: [] }]);
+});
+
+it("throws if a thread dies and the caller reports no failures", async () => {
+  fakeThreads();
+  await expect(new ThreadPool().run({ does: "crash" }, new AbortController().signal, true)).rejects.toThrow("memory");
 });
 
 it("fails the simulations of a thread that dies, and replaces it", async () => {

@@ -11,7 +11,9 @@ export function codeOf(): never {
   throw new Error("Pages cannot run custom code.");
 }
 
-export function locateUserError(): undefined {
+export const describeUserError = codeOf;
+
+export function userCodeProblem(): undefined {
   return undefined;
 }
 

@@ -1,5 +1,7 @@
 /** Locates errors in user code from their stack traces. */
 import { fileURLToPath } from "node:url";
+import { problemAt, type ScenarioProblem } from "../../../scenario/problem.ts";
+import { displayPath } from "../display-path.ts";
 
 /** Real paths of the user files loaded in this thread. */
 export const loadedUserFiles = new Set<string>();
@@ -26,4 +28,23 @@ export function parseStackLocations(stack: string): readonly SourceLocation[] {
 /** Returns the innermost frame in user code, if any. */
 export function locateUserError(error: unknown): SourceLocation | undefined {
   return parseStackLocations((error as Error | undefined)?.stack ?? "").find(({ file }) => loadedUserFiles.has(file));
+}
+
+/** The remedy for a file that user code cannot find, as happens when a result folder is replayed. */
+export const MISSING_FILE_HINT =
+  'a result folder holds only the files that a module imports or names as new URL("./file", import.meta.url); restore the file, or name it that way and run again';
+
+/** Describes an exception of user code. */
+export function describeUserError(error: unknown) {
+  return {
+    found: `an error (${error instanceof Error ? error.message.replace(/\.$/, "") : String(error)})`,
+    expected: "code that runs without an error",
+    ...((error as NodeJS.ErrnoException | undefined)?.code === "ENOENT" && { hint: MISSING_FILE_HINT }),
+  };
+}
+
+/** The problem for an error with user code on its stack; `undefined` for any other. */
+export function userCodeProblem(error: unknown): ScenarioProblem | undefined {
+  const location = locateUserError(error);
+  return location && problemAt({ ...location, file: displayPath(location.file) }, [], describeUserError(error), "");
 }

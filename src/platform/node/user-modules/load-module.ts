@@ -11,7 +11,8 @@ import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
 import type { InvalidValue } from "../../../scenario/value-error.ts";
 import { displayPath } from "../display-path.ts";
 import { systemReason } from "../system-reason.ts";
-import { loadedUserFiles, locateUserError, type SourceLocation } from "./error-location.ts";
+import { loadedUserFiles, locateUserError, MISSING_FILE_HINT, type SourceLocation } from "./error-location.ts";
+import { callbackLimitS, watchCall, watchMethods } from "./watchdog.ts";
 
 // Static scan of a user module: its files and the versions of the packages it imports.
 
@@ -122,6 +123,7 @@ const LOAD_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   [/REQUIRE_ASYNC_MODULE/, "it and its imports must not use top-level await, as the main entry of resonance-sim does"],
   [/does not provide an export named/, "import types with import type { … }"],
   [/REQUIRE_CYCLE_MODULE/, "move the definition to a file that does not run a simulation"],
+  [/^ENOENT/, MISSING_FILE_HINT],
 ];
 
 interface CachedModule {
@@ -174,7 +176,8 @@ function importModule(path: string, { files, unsteady }: ModuleCode): CustomKind
   for (const file of files.keys()) if (!isSimulatorSource(file)) loadedUserFiles.add(file);
   let model: unknown;
   try {
-    const exported = createRequire(path)(path);
+    callbackLimitS(); // refuses an invalid limit before it is needed
+    const exported = watchCall(displayPath(path), "its top-level code", "", () => createRequire(path)(path));
     model = exported?.default ?? exported;
   } catch (error) {
     return describeLoadError(path, files, error);
@@ -184,6 +187,7 @@ function importModule(path: string, { files, unsteady }: ModuleCode): CustomKind
     return { found: `${basename(path)} without such a default export`, expected };
   }
   const name = parse(path).name.replace(/[^\w-]+/g, "-");
+  watchMethods(model, displayPath(path));
   return checkKindDescription(model, basename(path)) ?? { model, name, unsteady };
 }
 

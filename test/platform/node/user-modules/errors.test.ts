@@ -25,6 +25,10 @@ describe("an error in a module of one's own", () => {
     ["encodeReading(reading), 0", '"hello", 0', "host.send() takes a frame"],
     ["host.send(neighbour", "host.send(5", "the address of a neighbour, not 5"],
     ["block.firstOrdinal + index", "99999", "the sample's ordinal"],
+    ["lastSent = value;", "host.broadcast(new Uint8Array(2 ** 24 + 1), 0);", "at most 16777216 bytes"],
+    ["lastSent = value;", "host.sendDatagram(new Uint8Array(2 ** 24 + 1));", "at most 16777216 bytes"],
+    ["lastSent = value;", "host.timing.broadcastTimed(new Uint8Array(2 ** 24 + 1), 0);", "at most 16777216 bytes"],
+    ["lastSent = value;", "for (;;) host.work({ operations: 0, bytes: 0 }, 0);", "never lets time pass"],
     ["lastSent = value;", "host.setTimer(1, NaN);", "a delay in µs, 0 or more, not NaN"],
     [
       "snapshot: ()",

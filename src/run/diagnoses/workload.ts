@@ -1,0 +1,42 @@
+/** Estimates a scenario's work from its settings alone, so that a mistyped interval shows before anything is built or run. */
+import type { Settings } from "../../scenario/resolved.ts";
+
+/** Samples are the cheapest work, at some ten million a second, so this many take minutes. Our choice. */
+const MANY_EVENTS = 1e9;
+
+/** The paths of the intervals at which every node acts. */
+const INTERVAL_PATH =
+  /^sensor\.(.+\.)?every$|^reporting\.silence$|\.(pollInterval|poll|heartbeat|keepAlive|beacon|report\.interval|messages\.every)$/;
+
+/** The most frequent activity of a scenario's nodes. */
+export interface Workload {
+  /** Dotted path of its interval. */
+  readonly setting: string;
+  /** Occurrences in one protocol's run. Nodes that only a file names count as one. */
+  readonly events: number;
+}
+
+/** Returns `undefined` if nothing is periodic, or if a log determines the duration and so bounds the work. */
+export function estimateWorkload({ duration, nodes, sensor, reporting, radio, protocols }: Settings) {
+  let most: Workload | undefined;
+  const visit = (value: unknown, setting: string): void => {
+    if (typeof value === "object" && value !== null)
+      for (const [key, inner] of Object.entries(value)) visit(inner, setting === "" ? key : `${setting}.${key}`);
+    if (typeof value !== "number" || value <= 0 || !INTERVAL_PATH.test(setting)) return;
+    const events = ((nodes.count ?? 1) * (duration ?? 0)) / value;
+    if (events > (most?.events ?? 0)) most = { setting, events };
+  };
+  visit({ sensor, reporting, radio, protocols }, "");
+  return most;
+}
+
+/** Warns of the largest workload among scenarios, if it is very large. */
+export function workloadWarnings(...scenarios: readonly { readonly settings: Settings }[]): string[] {
+  const workloads = scenarios.flatMap(({ settings }) => estimateWorkload(settings) ?? []);
+  const [most] = workloads.sort((a, b) => b.events - a.events);
+  if (most === undefined || most.events < MANY_EVENTS) return [];
+  const amount = `${most.events.toExponential(1).replace("+", "")} ${most.setting.startsWith("sensor") ? "samples" : "events"}`;
+  return [
+    `${most.setting} asks for about ${amount} per protocol and seed, which can take from minutes to days. Check its unit, or reduce duration or nodes.count.`,
+  ];
+}

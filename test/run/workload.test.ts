@@ -1,0 +1,45 @@
+import { expect, it } from "vitest";
+import { createProgress } from "../../src/cli/progress.ts";
+import { toOpenedRun } from "../../src/features/run/opened-run.ts";
+import { buildingStage } from "../../src/features/run/simulation.ts";
+import { planStudy } from "../../src/features/sweep/study-plan.ts";
+import { loadScenario } from "../../src/platform/node/load-scenario.ts";
+import { checkScenario } from "../../src/platform/node/scenario-file.ts";
+import { estimateWorkload } from "../../src/run/diagnoses/workload.ts";
+
+const text = `title: Eight
+seed: s
+duration: 1 h
+nodes: { count: 8 }
+topology: { kind: line }
+sensor: { kind: episodes, every: 1 min, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+protocols: { deadband: { delta: 6 Hz } }
+`;
+
+it.each([
+  ["sensor.every=1 min", "sensor.every", 480],
+  ["sensor.every=1 µs", "sensor.every", 2.88e10],
+  ["reporting.silence=1 s", "reporting.silence", 28_800],
+])("estimates the work of %s", (change, setting, events) => {
+  expect(estimateWorkload(loadScenario({ text }, { set: [change] }).scenario.settings)).toEqual({ setting, events });
+});
+
+it.each([
+  ["1 µs", 1],
+  ["1 s", 0],
+])("with a sample every %s, gives %i warnings in validate, before a run and before a sweep", (every, warnings) => {
+  const count = (lines: readonly string[]) => lines.filter((line) => line.includes("sensor.every asks")).length;
+  const loaded = loadScenario({ text }, { set: [`sensor.every=${every}`] });
+  expect(count(checkScenario(loaded.request).warnings)).toBe(warnings);
+  const early: string[] = [];
+  checkScenario(loaded.request, (warning) => early.push(warning));
+  expect(count(early)).toBe(warnings);
+
+  const lines: string[] = [];
+  const progress = createProgress({ isTTY: false, write: (line) => lines.push(line) }, () => 0);
+  for (const _ of [1, 2]) progress.show(buildingStage(toOpenedRun(loaded.request, loaded)));
+  expect(count(lines)).toBe(warnings);
+
+  const plan = planStudy({ ...loaded.request, set: [`sensor.every=1 min,${every}`], seeds: 1 });
+  expect(count(plan.workloadWarnings())).toBe(warnings);
+});

@@ -148,7 +148,7 @@ const FAULTS_PREFIX = "faults=";
 /** Centimetres are precise enough and keep the command short. */
 const CM_PER_M = 100;
 
-/** Lengths cannot be negative, so the layout is shifted to start at (0, 0). */
+/** Overrides for the dragged layout, shifted to start at (0, 0). */
 function positionOverrides({ placed, adjustable, brought = [] }: WhatIfState): readonly string[] {
   if (placed === undefined) return brought;
   const [left, low] = [Math.min(...placed.map(({ x }) => x)), Math.min(...placed.map(({ y }) => y))];

@@ -4,6 +4,7 @@ import { expect, it } from "vitest";
 import { parseQuality } from "../../models/data/site/link-quality.ts";
 import { parseDecimal } from "../../models/data/table/number.ts";
 import { timeReader } from "../../models/data/table/time-format.ts";
+import { offsetsBetween } from "../../src/input/log/time-zone.ts";
 import { fuzz } from "./fuzz.ts";
 
 const urlOf = (file: string) => new URL(file, import.meta.url).href;
@@ -32,5 +33,11 @@ it("keeps fixed what the fuzzer found", () => {
   expect(timeReader({ time: "unix-ns", decimal: "point", order: "oldest-first" })("9".repeat(400))).toBeNaN();
   // Quadratic backtracking would exceed the test's time limit.
   expect(parseDecimal(`${"7".repeat(1e6)}x`, false)).toBeNaN();
+  const offsetsAround = (year: number) => {
+    const us = Date.UTC(year, 0) * 1000;
+    return offsetsBetween("Europe/Berlin", us, us + 1e14);
+  };
+  expect(offsetsAround(9999)).toHaveLength(1);
+  expect(offsetsAround(1800)).toEqual(["+00:53"]);
   expect(parseQuality("3 constructor")).toBeUndefined();
 });

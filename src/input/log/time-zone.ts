@@ -4,6 +4,11 @@ import { US_PER_DAY } from "../../../models/base/units.ts";
 import { timestampText, twoDigits, zoneOffsetS } from "../../../models/data/table/timestamp.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 
+/** Offsets are listed only for the years that a timestamp can express (1685 to 2254), however wrong a row's year is. */
+const MAX_US = Number.MAX_SAFE_INTEGER - 3 * US_PER_DAY;
+/** Our choice: clock changes are assumed to be further apart. */
+const STEP_US = 4 * US_PER_DAY;
+
 /**
  * Lists a zone's offsets between two instants (µs since 1970), one entry per clock change.
  * @param zone "+01:00", or an IANA name such as "Europe/Berlin"
@@ -13,16 +18,21 @@ export function offsetsBetween(zone: string, fromUs: number, toUs: number): read
   const fixed = /^(?:utc|gmt)?\s*[+\u2212-]|^(?:z|utc|gmt)$/i.test(zone) ? zoneOffsetS(zone) : undefined;
   if (fixed !== undefined && !Number.isNaN(fixed)) return [offsetText(fixed)];
   const offsetAt = offsetReader(zone);
-  const entries = [offsetText(offsetAt(fromUs - US_PER_DAY))];
-  for (let us = fromUs - US_PER_DAY; us < toUs + US_PER_DAY; us += US_PER_DAY) {
-    if (offsetAt(us) === offsetAt(us + US_PER_DAY)) continue;
-    let [before, after] = [us, us + US_PER_DAY];
+  const clamp = (us: number) => Math.max(-MAX_US, Math.min(MAX_US, us));
+  const startUs = clamp(fromUs) - US_PER_DAY;
+  const endUs = startUs + Math.ceil((clamp(toUs) - startUs) / US_PER_DAY + 1) * US_PER_DAY;
+  let offsetS = offsetAt(startUs);
+  const entries = [offsetText(offsetS)];
+  for (let us = startUs; us < endUs; us += STEP_US) {
+    let [before, after] = [us, Math.min(us + STEP_US, endUs)];
+    if (offsetAt(after) === offsetS) continue;
     while (after - before > 1e6) {
       const middle = Math.round((before + after) / 2e6) * 1e6;
-      if (offsetAt(middle) === offsetAt(us)) before = middle;
+      if (offsetAt(middle) === offsetS) before = middle;
       else after = middle;
     }
-    entries.push(`${offsetText(offsetAt(after))} from ${timestampText(after)}`);
+    offsetS = offsetAt(after);
+    entries.push(`${offsetText(offsetS)} from ${timestampText(after)}`);
   }
   return entries;
 }
@@ -38,7 +48,8 @@ function offsetReader(zone: string): (us: number) => number {
   }
   return (us) => {
     const name = format.formatToParts(us / 1e3).find(({ type }) => type === "timeZoneName")!.value;
-    return name === "GMT" ? 0 : zoneOffsetS(name);
+    // Local mean times before the zones have seconds, which are dropped.
+    return name === "GMT" ? 0 : zoneOffsetS(name.slice(0, "GMT+00:00".length));
   };
 }
 

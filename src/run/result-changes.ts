@@ -88,7 +88,7 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "LoRaWAN class A devices keep their gateway with `routing: rpl`, also after a reboot, and send no RPL messages.",
     "Zip archives and workbooks with a wrong checksum or size, or with missing parts, are refused instead of being read.",
     "A log's times are in the unit of their heading even if they resemble dates, and WinCC's records such as `$RT_OFF$` are not readings.",
-    "`inspect`, `init` and `advise` never take a time, counter, id or receiver's field for the reading, nor a time, counter or receiver for the node.",
+    "Log detection never takes a time, counter, id or receiver's field for the reading, nor a time, counter or receiver for the node.",
     "RPL's link estimates count every transmission of a frame, as Contiki-NG's do.",
     "The gateway that a mesh file marks, such as a Zigbee coordinator, is the gateway of a run.",
     "Cooja's edges and K7 links are directed, and Cooja's unit disk gives links. K7 bursts without a row count as lost, and losses refer to the trace's frame length.",

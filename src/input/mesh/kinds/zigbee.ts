@@ -4,7 +4,11 @@ import { LQI_NOTE, rssiFromLqi } from "../../../../models/data/site/link-quality
 import type { MeshLink, MeshNode, MeshRole } from "../../../../models/data/site/mesh.ts";
 import { isObject, type JsonObject, type MeshFormat, type MeshText } from "../mesh-format.ts";
 
-const ROLES: { readonly [type: string]: MeshRole } = { coordinator: "gateway", router: "relay", enddevice: "leaf" };
+const ROLES = new Map<string, MeshRole>([
+  ["coordinator", "gateway"],
+  ["router", "relay"],
+  ["enddevice", "leaf"],
+]);
 
 /**
  * Maps a Zigbee device type to a mesh role.
@@ -12,7 +16,7 @@ const ROLES: { readonly [type: string]: MeshRole } = { coordinator: "gateway", r
  */
 function deviceRole(type: unknown): MeshRole | undefined {
   const letters = String(type).toLowerCase();
-  return ROLES[letters.replace(/[^a-z]/gu, "")];
+  return ROLES.get(letters.replace(/[^a-z]/gu, ""));
 }
 
 // Home Assistant ZHA devices and their neighbours, from its diagnostics or WebSocket API.

@@ -52,20 +52,20 @@ export function columnNames(header: readonly string[], first: readonly string[] 
 const RECEPTION_PATH =
   /(?:^|\.)(?:hotspots|gateways|gws|receivers|base_?stations|lrrs|[rt]x_?info|rx_?metadata|uplink_message\.settings)(?:\.|[_[]\d)/i;
 const RECEIVER_NAME =
-  /^(?:gateway|gw|hotspot|receiver|rx(?!$)|(?:heard|received)[ _-]?by)[ _.-]?(?:id|eui|name|node|mac|(lat)(?:itude)?|lon(?:g|gitude)?|lng|alt(?:itude)?|elevation|distance)?$/i;
+  /^(?:gateway|gw|hotspot|receiver|rx(?!$)|(?:heard|received)[ _-]?by)[ _.-]?(?:id|eui|name|node|mac|lat(?:itude)?|lon(?:g|gitude)?|lng|alt(?:itude)?|elevation|distance)?$/i;
 
 /**
- * Marks the columns that describe a message's reception, not its sender. Beside a receiver's position, a distance is that of the link.
+ * Marks the columns that describe a message's reception, not its sender. Beside a receiver's name or position, a distance is that of the link.
  * @param paths column names, or the full paths of JSON keys
  */
 export function markReceiverFields(paths: readonly string[]): readonly boolean[] {
-  const hasPosition = paths.some((path) => RECEIVER_NAME.exec(path)?.[1] !== undefined);
+  const hasReceiver = paths.some((path) => RECEIVER_NAME.test(path));
   return paths.map(
     (path) =>
       RECEPTION_PATH.test(path) ||
       RECEIVER_NAME.test(path) ||
       RECEIVER_NAME.test(path.slice(path.lastIndexOf(".") + 1)) ||
-      (hasPosition && /^distance/i.test(path)),
+      (hasReceiver && /^distance/i.test(path)),
   );
 }
 

@@ -26,6 +26,7 @@ import {
   findStateColumn,
   isMetadata,
   isNamedReading,
+  isReceivedSignal,
   mayBeReading,
   rankValueColumns,
   resolveMixedColumn,
@@ -41,6 +42,9 @@ export interface DetectedLog extends ParsedLog {
   /** Columns that may each be a separate sensor, if only one is read. */
   readonly alikeValues: readonly string[];
 }
+
+/** Marks the note on a guessed reading. */
+export const GUESS = "is a guess";
 
 /**
  * Detects a log's format and reads it.
@@ -99,11 +103,13 @@ export function detectLog(text: LogText, fileName: string, hints: LogHints = {})
   };
   const alikeValues = node === undefined && value.columns.length === 1 && value.peers.length > 1 ? value.peers : [];
   // The note on alike columns lists them already.
-  const guessNotes = value.rivals.every((name) => alikeValues.includes(name))
-    ? []
-    : [
-        `the reading ${quotedCells([first.name])} is a guess; choose with --value among ${shortList([first.name, ...value.rivals])}`,
-      ];
+  const hasRivals = value.rivals.some((name) => !alikeValues.includes(name));
+  const guess = `the reading ${quotedCells([first.name])} ${GUESS}`;
+  const guessNotes = hasRivals
+    ? [`${guess}; choose with --value among ${shortList([first.name, ...value.rivals])}`]
+    : hints.value === undefined && isReceivedSignal(first, columns)
+      ? [`${guess}, and may describe the reception; confirm it or name another column with --value`]
+      : [];
   return {
     fileName,
     columns: columnNames,

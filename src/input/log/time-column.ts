@@ -167,7 +167,9 @@ function rankColumn(
     return { make, rank: 54 + bonus };
   }
   // An epoch time is in UTC and outranks a local time, but only if its name suggests a time.
-  const isEpoch = numeric.form.startsWith("unix") && bonus > 100;
+  // A time of reception yields to a date with a zone.
+  const yields = /^rx[ _-]?time/i.test(column.name) && columns.some((one) => one.kind === "date" && hasZone(one));
+  const isEpoch = numeric.form.startsWith("unix") && bonus > 100 && !yields;
   return { make: () => numeric, rank: (numeric.form.startsWith("elapsed") ? 20 : isEpoch ? 65 : 50) + bonus };
 }
 
@@ -234,13 +236,15 @@ function joinColumns(...columns: readonly Column[]): Pick<TimeColumn, "name" | "
   return { name: columns.map(({ name }) => name).join(" + "), columns };
 }
 
+function hasZone({ cells }: Column): boolean {
+  const zoned = cells.filter((cell) => parseTimeOfDay(splitDate(cell)?.clock ?? "")?.offsetUs !== undefined);
+  return zoned.length * 2 > cells.length;
+}
+
 function fromDate(date: Column, clock: Column | undefined, hints: LogHints, fileName: string): TimeColumn {
-  const zonedCount = date.cells.filter(
-    (cell) => parseTimeOfDay(splitDate(cell)?.clock ?? "")?.offsetUs !== undefined,
-  ).length;
   const { order, notes } = inferOrder(date, hints.dateOrder, fileName);
   const where = clock === undefined ? { name: date.name, columns: [date] } : joinColumns(date, clock);
-  return { ...where, form: order, isZoned: zonedCount * 2 > date.cells.length, notes };
+  return { ...where, form: order, isZoned: hasZone(date), notes };
 }
 
 function inferOrder(

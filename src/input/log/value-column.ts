@@ -71,6 +71,11 @@ export function findRivals([first, ...others]: readonly Column[]): readonly Colu
   return others.filter((one) => rankColumn(one) >= 3);
 }
 
+/** Whether a column is a signal level in a log that names receivers, and so probably describes the reception. */
+export function isReceivedSignal({ name }: Column, columns: readonly Column[]): boolean {
+  return /rssi|snr/i.test(name) && columns.some((one) => one.isReceiverField);
+}
+
 /** Whether a column is named after a quantity, or as the reading itself. */
 export function isNamedReading(column: Column): boolean {
   return rankColumn(column) > 4.2;
@@ -116,8 +121,11 @@ function rankColumn(column: Column): number {
   if (isTimeOrCount(column)) return 0;
   if (DIAGNOSTIC_NAMES.test(normalized)) return isConstant ? 1 : 2;
   if (isMeasured(normalized) && !DERIVED.test(name)) return isConstant ? 3 : 4.5;
-  // A quantity, too, may rise by one per row.
-  if (isCounter(values)) return unitInName(name) || (QUANTITIES.test(name) && !/^[ikn]$/i.test(name)) ? 0.5 : 0;
+  if (isCounter(values)) {
+    // A quantity, too, may rise by one per row; row numbers start at 0 or 1.
+    const mayBeQuantity = unitInName(name) || QUANTITIES.test(name) || Number(values[0]) > 1;
+    return mayBeQuantity && !/^[ikn]$/i.test(name) ? 0.5 : 0;
+  }
   if (isConstant) return 1;
   return ELECTRIC.test(normalized) ? 4.2 : 4;
 }

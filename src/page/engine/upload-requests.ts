@@ -15,6 +15,7 @@ import type { LogSummary } from "../../features/draft/log-summary.ts";
 import type { TextLogInspection } from "../../features/draft/text-log-summary.ts";
 import { pageScenario } from "../../features/page/page-scenario.ts";
 import { bestSettingOverrides } from "../../features/sweep/best-settings.ts";
+import { GUESS } from "../../input/log/detect-log.ts";
 import { logErrorSentences } from "../../input/log/log-error.ts";
 import { setFiles } from "../../platform/browser/node/fs.ts";
 import { Refusal } from "../../platform/browser/refusal.ts";
@@ -81,18 +82,22 @@ function inspect({ name, text, hints }: UploadedLog): LogDescription {
   return {
     text: answerText(answer),
     notes,
-    ...("texts" in summary ? summarizeTexts(summary) : summarizeReadings(summary)),
+    ...("texts" in summary ? summarizeTexts(summary) : summarizeReadings(summary, notes)),
   };
 }
 
-function summarizeReadings(log: LogSummary): Omit<LogDescription, "text" | "notes"> {
+function summarizeReadings(log: LogSummary, notes: readonly string[]): Omit<LogDescription, "text" | "notes"> {
   const { rows, nodes, value, unit, metric, spanS, periodS, min, max } = log;
   const sensors = nodes.length;
   const subject = sensors > 1 ? `${count(sensors)} sensors` : (metric ?? value);
   const inUnit = unit === null ? "" : ` ${unit}`;
   const span = duration(spanS < 3600 ? spanS : Math.round(spanS / 60) * 60);
+  const isGuess = notes.some((note) => note.includes(GUESS));
+  // The column is named already if it is the subject; several columns are one sensor each.
+  const isShown = isGuess || (sensors > 1 && log.node !== null);
+  const column = isShown ? ` The column read is “${value}”${isGuess ? ", which is a guess" : ""}.` : "";
   return {
-    gist: `${count(rows)} readings of ${subject} over ${span}, one every ${duration(periodS)}, from ${min} to ${max}${inUnit}.`,
+    gist: `${count(rows)} readings of ${subject} over ${span}, one every ${duration(periodS)}, from ${min} to ${max}${inUnit}.${column}`,
     ...(sensors > 0 && { sensors }),
     hasUnreadColumns: log.alikeValues.length > 1,
   };

@@ -90,6 +90,19 @@ describe("a guessed reading", () => {
     expect(understood(text, { value: "field1" }).warnings).toEqual([]);
   });
 
+  it("is not a distance beside a receiver's name", () => {
+    const rows = lines((r) => `${r.iso},gw${r.i % 3},${1000 + r.other},${r.value}`);
+    expect(understood(`time,gateway_id,distance,ch A\n${rows}`).value).toBe("ch A");
+  });
+
+  it("includes a signal level beside a receiver, timed by the log's own timestamp", () => {
+    const rows = lines((r) => `${r.iso}Z,${r.date.getTime() / 1000 + 1},gw${r.i % 3},${-r.other}`);
+    const text = `timestamp,rx_time,gateway,rssi\n${rows}`;
+    const warnings = [expect.stringContaining("--value")];
+    expect(understood(text)).toMatchObject({ time: "timestamp", value: "rssi", warnings });
+    expect(understood(text, { value: "rssi" }).warnings).toEqual([]);
+  });
+
   it("is not the distance to the receiver", () => {
     const rows = lines((r) => `${r.iso},${48 + r.i / 1e3},${r.value},${45 * r.i}`);
     const log = understood(`time,rx lat,rx snr,distance(m)\n${rows}`);

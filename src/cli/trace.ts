@@ -1,5 +1,7 @@
 /** `resonance trace`: shows the causes of an event from the trace of a stored run. */
 import * as Command from "effect/cli/Command";
+import * as Effect from "effect/Effect";
+import { approveCode, codeFlags } from "./code-gate.ts";
 import { argument, json, textFlag } from "./flags.ts";
 import { runFeature } from "./terminal.ts";
 
@@ -12,6 +14,13 @@ const flags = {
   message: textFlag("message", "origin:timestamp", "Explain how this message reached the node, or all nodes"),
 };
 
-export const trace = Command.make("trace", { folder, ...flags, json }, ({ folder, protocol, json, ...question }) =>
-  runFeature(json, async () => (await import("../features/trace/index.ts")).traceCauses(folder, protocol, question)),
+export const trace = Command.make(
+  "trace",
+  { folder, ...flags, json, ...codeFlags },
+  Effect.fnUntraced(function* ({ folder, protocol, json, trustCode, noCode, ...question }) {
+    yield* approveCode({ trustCode, noCode }, [folder]);
+    yield* runFeature(json, async () =>
+      (await import("../features/trace/index.ts")).traceCauses(folder, protocol, question),
+    );
+  }),
 ).pipe(Command.withDescription("Trace the causes of a node's event or of a message in a traced run"));

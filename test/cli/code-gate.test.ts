@@ -35,7 +35,7 @@ beforeAll(async () => {
   temporary.write("mine.ts", MODULE);
   temporary.write("own.yaml", SCENARIO.replace("send-all:", "mine: { from: ./mine.ts }"));
   temporary.write("plain.yaml", SCENARIO);
-  await called("run", at("own.yaml"), "--save-at", "1 min", "--out", at("run"));
+  await called("run", at("own.yaml"), "--save-at", "1 min", "--trace", "--out", at("run"));
   await called("run", at("own.yaml"), "--out", at("ended"));
   await called("sweep", at("own.yaml"), "--workers", "1", "--out", at("sweep"));
 });
@@ -54,6 +54,7 @@ describe.each([
   "explain DIR/checkpoint.json",
   "replay DIR --verify",
   "diff DIR DIR",
+  "trace DIR --protocol mine --node node-1",
   "resume DIR",
   "resume DIR --fresh",
   "run DIR/resolved.yaml --only mine",

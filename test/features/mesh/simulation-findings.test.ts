@@ -154,7 +154,10 @@ describe("a mesh whose time ran out", () => {
   const all = Array(8).fill(0.9);
   const failed = { ...baseline("ShortFast", []), hasFailed: true };
   function present(...arms) {
-    const findings = { ...analyze(...arms), nodes: [], solar: [] };
+    const sweep = analyze(...arms);
+    // The run for each node's PDR follows only a sweep with results.
+    const nodes = sweep.configurations.length === 0 ? [] : [{ node: "tower", pdr: 0.9 }];
+    const findings = { ...sweep, nodes, solar: [] };
     const { next } = simulationAnswer(analysis, findings, "out", "resonance", "longer");
     return { ...meshJson(analysis, findings, "out"), offersLonger: next.some(({ command }) => command === "longer") };
   }
@@ -163,7 +166,7 @@ describe("a mesh whose time ran out", () => {
     const result = present(baseline("LongFast", []), failed, arm("one-router", "LongFast", []));
     expect(result).toMatchObject({
       answer: { isSettled: false },
-      unanswered: [expect.stringContaining("preset"), expect.stringContaining("tower")],
+      unanswered: ["preset", "tower", "PDR below"].map((part) => expect.stringContaining(part)),
       offersLonger: true,
     });
     expect(result.asked.at(-1).answer).toMatch(/ShortFast.*reach.*time.*LongFast/);

@@ -1,7 +1,7 @@
 /** The description of a mesh that all commands share, and its plain table, which runs read and result folders keep. */
 import { tryParseJson } from "../table/json-records.ts";
 import { shortList } from "../table/name-text.ts";
-import { isUnknownSnr } from "./link-quality.ts";
+import { isUnknownSnr, LQI_NOTE } from "./link-quality.ts";
 import type { Mesh, MeshLink, MeshNode } from "./mesh.ts";
 import { neighbourTable } from "./neighbour-table.ts";
 import { parsePositions, unplacedNotes } from "./position-table.ts";
@@ -68,6 +68,7 @@ export function completeMesh(mesh: Mesh): Mesh {
   const usable = new Set(links);
   const hasPlaces = mesh.nodes.some(({ place }) => place !== undefined);
   const hasHeights = mesh.nodes.some(({ place }) => place?.heightM !== undefined);
+  const isAwayFromOrigin = mesh.nodes.some(({ place }) => place && Math.abs(place.x) + Math.abs(place.y) > 1);
   const isBranchingLeaf = ({ name, role }: MeshNode) =>
     role === "leaf" && new Set(heardBy.get(name)?.map(({ heard }) => heard)).size > 1;
   return {
@@ -77,7 +78,7 @@ export function completeMesh(mesh: Mesh): Mesh {
     linkNotes: [
       ...(mesh.linkNotes ?? []),
       ...note(
-        "Left out for lack of a usable quality (an SNR of -32 or -128 dB means not known)",
+        `Left out for lack of a usable quality${unknownQualityHint(mesh)}`,
         ends(mesh.links.filter((link) => !usable.has(link))),
       ),
       ...note(
@@ -91,11 +92,21 @@ export function completeMesh(mesh: Mesh): Mesh {
       ...(mesh.positionNotes ?? []),
       ...unplacedNotes(names(({ place }) => hasPlaces && place === undefined)),
       ...note(
+        "At 0, 0, which stands for no GPS fix (correct or remove the position)",
+        names(({ place }) => isAwayFromOrigin && place?.isGeographic === true && place.x === 0 && place.y === 0),
+      ),
+      ...note(
         "Placed at the median altitude",
         names(({ place }) => hasHeights && place !== undefined && place.heightM === undefined),
       ),
     ],
   };
+}
+
+/** The values that mean "not known" in the mesh's own metric. */
+function unknownQualityHint({ links, linkNotes = [] }: Mesh): string {
+  if (linkNotes.includes(LQI_NOTE)) return " (none given, or an LQI of 0)";
+  return links.some(({ quality }) => quality?.kind === "snr") ? " (none given, or an SNR of -32 or -128 dB)" : "";
 }
 
 /** The links with the most frequent metric, or all if none has a quality. */

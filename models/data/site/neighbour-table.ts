@@ -1,6 +1,7 @@
 /** Reads a neighbour table: the links and link qualities reported by mesh nodes. */
 
 import { SettingError } from "../../base/setting-error.ts";
+import { shortList } from "../table/name-text.ts";
 import { isGap, parseDecimal } from "../table/number.ts";
 import { isUnknownSnr, LQI_NOTE, MEASURE_HINTS, type Measure, parseMeasure } from "./link-quality.ts";
 import type { MeshLink } from "./mesh.ts";
@@ -63,7 +64,14 @@ export function neighbourTable(text: string, path: string, notes: string[] = [])
     notes.push(`Rows of relayed messages are left out (${rows.length - direct.length}).`);
   if (measure === "lqi") notes.push(LQI_NOTE);
   if (measure === "etx") notes.push("ETX is converted to the same loss in both directions.");
-  const links = direct.flatMap(({ line, cells }): MeshLink[] => {
+  const isLoop = ({ cells }: Row) => cells.hearer !== "" && cells.hearer === cells.heard;
+  // A table of nothing but loops is refused below.
+  const loops = new Set(direct.every(isLoop) ? [] : direct.filter(isLoop));
+  const looped = [...new Set([...loops].map(({ cells }) => cells.hearer))];
+  if (looped.length > 0) notes.push(`Links from a node to itself are left out: ${shortList(looped, 5)}.`);
+  const links = direct.flatMap((row): MeshLink[] => {
+    if (loops.has(row)) return [];
+    const { line, cells } = row;
     const [receiver, sender] = [spelling(cells.hearer), spelling(cells.heard)];
     const link = { where: `line ${line}`, hearer: receiver, heard: sender };
     const isPair = receiver !== sender && receiver !== "" && sender !== "";

@@ -61,6 +61,12 @@ export function hasPositions(text: string): boolean {
   return has("name", "latitude", "longitude") || has("name", "x", "y");
 }
 
+/** Whether a table has no columns besides names and positions. */
+export function hasOnlyPositions(text: string, path: string): boolean {
+  const table = readNamedTable(text, path, ALIASES);
+  return table !== undefined && table.width === table.columns.size;
+}
+
 function fromTable(text: string, path: string, notes: string[]): readonly NamedPosition[] {
   const table = readNamedTable(text, path, ALIASES);
   const columns = table?.columns ?? new Map<Column, string>();

@@ -141,20 +141,28 @@ const percent = (share: number | undefined) =>
   share === undefined ? "not known" : `${short(Math.round(share * 1000) / 10)} %`;
 const lowPdrNodes = ({ nodes }: MeshFindings) => nodes.filter(({ pdr }) => pdr < LOW_PDR);
 
-function headline({ topology, router }: MeshAnalysis, findings: MeshFindings): string | undefined {
+function headline({ plan, topology, router }: MeshAnalysis, findings: MeshFindings): string | undefined {
   const baseline = findings.configurations.find(({ protocol }) => protocol === ARMS.baseline);
   if (baseline === undefined) return undefined;
   const { outcome, changed } = findings.effects.router ?? {};
   const weak = lowPdrNodes(findings).length;
+  const unlinked = topology === undefined ? 0 : countUnlinked(plan.mesh);
   return [
     baseline.preset === undefined ? "The" : `With the preset ${baseline.preset}, the`,
     ` PDR is ${percent(baseline.pdr)}`,
     outcome === "better" ? `, or ${percent(changed!.pdr)} if ${router} is a ROUTER.` : ".",
     weak === 0 ? "" : ` It is below ${percent(LOW_PDR)} for ${formatCountOf(weak, "node")}.`,
+    unlinked === 0 ? "" : ` This leaves out ${formatCountOf(unlinked, "node")} without a usable link.`,
     topology === undefined ? " This is based on links estimated without terrain or buildings." : "",
     baseline.seeds === 1 ? " Only one seed was simulated: others may differ." : "",
     preliminaryNote(findings),
   ].join("");
+}
+
+/** Nodes without a link are not simulated. */
+function countUnlinked({ nodes, links }: MeshAnalysis["plan"]["mesh"]): number {
+  const linked = new Set(links.flatMap(({ hearer, heard }) => [hearer, heard]));
+  return linked.size === 0 ? 0 : nodes.filter(({ name }) => !linked.has(name)).length;
 }
 
 function preliminaryNote({ isSettled }: MeshFindings): string {
@@ -299,7 +307,10 @@ function effectText(
 }
 
 function clause({ changed, baseline }: Effect, metric: Effect["by"] | "load"): string {
-  const both = (format: (one: Configuration) => string) => `${format(changed)} instead of ${format(baseline)}`;
+  const both = (format: (one: Configuration) => string) => {
+    const [after, before] = [format(changed), format(baseline)];
+    return after === before ? `still ${after}` : `${after} instead of ${before}`;
+  };
   if (metric === "pdr") return `the PDR is ${both(({ pdr }) => percent(pdr))}`;
   if (metric === "load") return `the channel load is ${both(({ channelLoad }) => percent(channelLoad))}`;
   if (metric === "missed")

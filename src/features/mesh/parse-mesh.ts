@@ -3,7 +3,8 @@
 import type { MeshNode } from "../../../models/data/site/mesh.ts";
 import { parseMeshTable } from "../../../models/data/site/mesh-table.ts";
 import { isNeighbourTable } from "../../../models/data/site/neighbour-table.ts";
-import { hasPositions } from "../../../models/data/site/position-table.ts";
+import { hasOnlyPositions, hasPositions } from "../../../models/data/site/position-table.ts";
+import { readPlacedNodeNames } from "../../../models/placement/file-placement.ts";
 import { hasStationHeader } from "../../input/log/station-header.ts";
 import { parseLinkList } from "../../input/mesh/link-list.ts";
 import { applyNodeNames, type ParsedMesh, parseMesh } from "../../input/mesh/parse-mesh.ts";
@@ -22,8 +23,12 @@ export function parseMeshFile(text: string, fileName: string): ParsedMesh | unde
   if (!parts.positions && !parts.links) return parseLinkList(text);
   const mesh = parseMeshTable(text, fileName, parts);
   const nodes = [...new Map(mesh.nodes.map((node) => [node.name, node])).values()];
-  // Repeated node names indicate a sensor log with position columns.
-  if (nodes.length === 0 || (nodes.length < mesh.nodes.length && !parts.links)) return undefined;
+  const hasRepeats = nodes.length < mesh.nodes.length && !parts.links;
+  // A few repeats in a plain list of positions are a mistake, which the placement's reader reports.
+  if (hasRepeats && !isGeoJson && 2 * nodes.length > mesh.nodes.length && hasOnlyPositions(text, fileName))
+    readPlacedNodeNames(text, fileName);
+  // Otherwise they indicate a sensor log with position columns.
+  if (nodes.length === 0 || hasRepeats) return undefined;
   return { ...mesh, kind: isGeoJson ? "GeoJSON" : parts.links ? "a neighbour table" : "a list of positions", nodes };
 }
 

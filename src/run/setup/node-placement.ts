@@ -3,6 +3,7 @@
 import type { RadioRemedies } from "../../../models/base/radio-remedies.ts";
 import { deriveKey, setupStream, streamKey } from "../../../models/base/random.ts";
 import { pathLosses } from "../../../models/channel/path-loss.ts";
+import type { QualityKind } from "../../../models/data/site/link-quality.ts";
 import { placements } from "../../../models/placement/placements.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 import { findRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
@@ -60,6 +61,19 @@ export const TOPOLOGY_ADVICE: UnreachableAdvice = {
   advice:
     "add gateways (nodes.gateways) or links, which a measured topology may have missed; LoRaWAN devices and BLE beacons need a link to a gateway",
 };
+
+/** For links of measured quality, which may be listed and still be too weak for the radio's routes. */
+export function measuredTopologyAdvice(radio: RadioChoice, kind: QualityKind): UnreachableAdvice {
+  const { listening } = radio as { readonly listening?: { readonly kind: string } };
+  const remedies = [
+    listening?.kind === "lpl" &&
+      "set radio.listening: always-on or nodes.mains: relays, since a link below the CCA threshold cannot wake a node in low-power listening",
+    kind === "loss" &&
+      "omit radio and set topology.link: lossy to use the file's losses as they are, since radios do not route over weak links (IEEE 802.15.4: below about 88 % of 20-byte frames)",
+    TOPOLOGY_ADVICE.advice,
+  ];
+  return { ...TOPOLOGY_ADVICE, advice: remedies.filter(Boolean).join("; or ") };
+}
 
 /**
  * Places nodes and gateways.

@@ -16,7 +16,7 @@ import {
   type NetworkPlan,
 } from "./link-network.ts";
 import { mapPositions } from "./map-positions.ts";
-import { TOPOLOGY_ADVICE } from "./node-placement.ts";
+import { measuredTopologyAdvice, TOPOLOGY_ADVICE } from "./node-placement.ts";
 import { planSite, type RadioSettings } from "./radio-network.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 
@@ -70,7 +70,8 @@ export function buildRadioTopology(options: RadioTopologyOptions): NetworkPlan {
   const { positions, assumptions } = mapPositions(options, graph, vertices);
   const loss = buildLinkLoss(topology.link);
   const hasDeadLinks = graph.measured?.kind === "loss" && graph.measured.qualities.some((row) => row.includes(1));
-  const unreachable = { ...TOPOLOGY_ADVICE, isIntended: hasDeadLinks };
+  const advice = graph.measured === undefined ? TOPOLOGY_ADVICE : measuredTopologyAdvice(radio, graph.measured.kind);
+  const unreachable = { ...advice, isIntended: hasDeadLinks };
   const plan = planSite(options, { vertices, positions, loss, unreachable, rowsOfSite });
   return {
     ...plan,

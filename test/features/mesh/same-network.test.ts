@@ -42,6 +42,30 @@ const advised = (text: string) =>
 const losses = (text: string) =>
   Object.fromEntries(parseMeshFile(text, "").links.map((one) => [`${one.heard}>${one.hearer}`, one.quality.value]));
 
+describe("a flaw in a table", () => {
+  it("is named if it is a repeated node, unless the table may be a log", () => {
+    expect(() => inspected("name,lat,lon\na,48,11\nb,48.1,11\nb,48.2,11")).toThrow('"b" twice');
+    expect(parseMeshFile("name,lat,lon,time\na,48,11,1\nb,48.1,11,1\nb,48.2,11,2", "log.csv")).toBeUndefined();
+  });
+
+  it.each([
+    ["name,lat,lon\na,48,11\nb,48.1,11\nlost,0,0", /0, 0.*lost/],
+    ["node,neighbour,snr\na,barn,1\nbarn,barn,3", /itself.*barn/],
+    ["node,neighbour,pdr\na,b,0.9\nb,c,", /usable quality: c → b/],
+    ["node,neighbour,lqi\na,b,90\nb,c,", /LQI of 0.*c → b/],
+  ])("is noted: %j", (text, note) => {
+    expect(inspected(text).warnings).toContainEqual(expect.stringMatching(note));
+  });
+});
+
+it("names the settings that make lossy links unusable", () => {
+  const table = (pdr: number) => `node,neighbour,pdr\ngateway,a,${pdr}\na,b,${pdr}\ngateway,c,${pdr}`;
+  const hint = (part: string) => expect.objectContaining({ hint: expect.stringContaining(part) });
+  expect(() => simulated(table(0.89), TOPOLOGY, ["radio.listening=lpl"])).toThrow(hint("radio.listening"));
+  expect(() => simulated(table(0.87))).toThrow(hint("omit radio"));
+  expect(simulated(table(0.89)).links).toHaveLength(3);
+});
+
 const ZIGBEE = JSON.stringify({
   nodes: Object.entries({
     hub: "Coordinator",

@@ -5,7 +5,6 @@ import { groupByFactors } from "./conclusion/factor-groups.ts";
 import { completedRuns } from "./conclusion/quartiles.ts";
 import type { RunMetadata } from "./job.ts";
 import { type Arm, parametersOf, type Study } from "./study.ts";
-import { silenceFirst } from "./warning-order.ts";
 
 type Diagnoses = NonNullable<RunMetadata["diagnoses"]>;
 
@@ -20,8 +19,8 @@ export function withStudyWarnings({
     results.filter(({ length }) => length > 0),
     study.radio,
   );
-  const merged = mergeWarnings({ ...study, warnings: [...study.warnings, ...describeDiagnoses(diagnoses, study)] });
-  return { ...study, warnings: silenceFirst([...settingWarnings, ...merged, ...idle]) };
+  const merged = mergeWarnings({ ...study, warnings: [...describeDiagnoses(diagnoses, study), ...study.warnings] });
+  return { ...study, warnings: [...merged, ...settingWarnings, ...idle] };
 }
 
 /** Returns the first World's metadata, with the diagnoses of all Worlds. These are taken out of its warnings. */

@@ -3,7 +3,6 @@
 import { count, duration } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import type { RunResult } from "../../run/result.ts";
-import { silenceFirst } from "../../study/warning-order.ts";
 
 /** Returns each distinct note once, prefixed by the protocols it applies to. */
 export function formatRunNotes({ protocols }: RunResult): readonly string[] {
@@ -14,14 +13,17 @@ export function formatRunNotes({ protocols }: RunResult): readonly string[] {
   return [...namesByNote].map(([note, names]) => `${names.join(", ")}: ${note}`);
 }
 
-/** Returns the warnings, silent nodes first. Those that several protocols share are merged; fair use keeps the first one's figures. */
+/** Returns the warnings, diagnoses first, since they decide the result. Those that several protocols share are merged; fair use keeps the first one's figures. */
 export function formatRunWarnings({ protocols, warnings }: RunResult): readonly string[] {
   const fairUse = Object.entries(protocols).flatMap(([name, { diagnoses = [] }]) =>
     diagnoses.flatMap(({ kind, text }) => (kind === "fair-use" ? [{ name, text }] : [])),
   );
   const fairUseTexts = new Set(fairUse.map(({ text }) => text));
   const namesByRest = new Map<string, string[]>();
-  for (const warning of silenceFirst(warnings)) {
+  const diagnosed = new Set(
+    Object.entries(protocols).flatMap(([name, { diagnoses = [] }]) => diagnoses.map(({ text }) => `${name}: ${text}`)),
+  );
+  for (const warning of warnings.toSorted((a, b) => Number(diagnosed.has(b)) - Number(diagnosed.has(a)))) {
     const name = Object.keys(protocols).find((one) => warning.startsWith(`${one}: `));
     const own = name === undefined ? warning : warning.slice(name.length + 2);
     const isMerged = fairUseTexts.size > 1 && fairUseTexts.has(own);

@@ -36,6 +36,6 @@ it.each([
   const set = ["nodes={ count: 1, placement: line }", `radio={ kind: lora, preset: DR5, listening: ${listening} }`];
   const { protocols, warnings } = run([...set, "sensor.every=1 min", "protocols={ send-all: }", `faults=[${fault}]`]);
   expect(protocols["send-all"].metrics.deliveries).toBeGreaterThanOrEqual(48);
-  // Class A takes no part in RPL, which the user is told.
+  // Class A devices do not run RPL, so a warning is expected.
   expect(warnings.some((warning) => warning.includes("routing: rpl"))).toBe(listening === "windows");
 });

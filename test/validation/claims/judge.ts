@@ -118,7 +118,7 @@ export function verdictOf({ cases }: Pick<TriedTrial, "cases">): Verdict {
   return by("simulation") ? "contradicted by simulation" : "not known";
 }
 
-/** The circumstances in which a trial holds, if it depends on them. */
+/** The conditions under which a trial holds, if it depends on them. */
 export function clauseOf(trial: TriedTrial): string | undefined {
   if (verdictOf(trial) !== "holds if") return undefined;
   const met = trial.cases.filter(({ isBeside, outcome }) => !isBeside && outcome === "met");

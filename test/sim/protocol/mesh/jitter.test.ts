@@ -1,4 +1,4 @@
-/** Forwarding jitter is uniform from 0 to its maximum (RFC 5148 §5.3), and drawn anew for each message. */
+/** Forwarding jitter is uniform from 0 to its maximum (RFC 5148 §5.3), and independent for each message. */
 import { it } from "vitest";
 import { CounterGossip, flooding, Gossip } from "../../../../sim/protocol/mesh/gossip.ts";
 import { Plumtree } from "../../../../sim/protocol/mesh/plumtree.ts";

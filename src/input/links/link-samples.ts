@@ -1,0 +1,40 @@
+/** What link tests and uplink logs measure: frames sent and heard on directed links. */
+
+/** Frames sent with the same settings at about the same time: a table's row, a K7 burst, or one LoRaWAN uplink. */
+export interface LinkSample {
+  readonly sent: number;
+  /** From 0 to `sent`; fractional if it comes from a rounded ratio. */
+  readonly heard: number;
+  /** Mean of the frames that were heard, in the unit of `LinkLog.signal`. */
+  readonly signalDb?: number | undefined;
+  /** Since 1970; interpolated for lost uplinks. */
+  readonly timeUs?: number | undefined;
+  readonly txPowerDbm?: number | undefined;
+  readonly spreadingFactor?: number | undefined;
+  readonly bandwidthHz?: number | undefined;
+}
+
+export interface SampledLink {
+  readonly from: string;
+  readonly to: string;
+  /** In order of time, where known. Frames that were not heard are included. */
+  readonly samples: readonly LinkSample[];
+}
+
+export interface LinkWarning {
+  /** The first two mean that the log's losses cannot be trusted; the others state how it was read. */
+  readonly code: "regular-gaps" | "ghost-copies" | "counter-resets" | "left-out" | "assumed";
+  readonly text: string;
+}
+
+export interface LinkLog<Link extends SampledLink = SampledLink> {
+  readonly kind: "link-table" | "k7" | "lorawan";
+  /** SNR in dB or received power in dBm; `undefined` if the file has neither. */
+  readonly signal: "snr" | "rssi" | undefined;
+  /** False for a table of signal levels alone, whose rows count as one frame sent and heard. */
+  readonly hasLosses: boolean;
+  readonly frameBytes?: number | undefined;
+  /** Includes links on which nothing was heard. */
+  readonly links: readonly Link[];
+  readonly warnings: readonly LinkWarning[];
+}

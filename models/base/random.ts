@@ -14,6 +14,7 @@ export type RngPurpose =
   | "topology"
   | "placement"
   | "shadowing"
+  | "fading"
   | "boot"
   | "clock"
   | "sensor"

@@ -5,6 +5,7 @@
  */
 
 import { fromDecibel, toDecibel } from "../../../models/base/maths.ts";
+import type { Fading } from "../../../models/channel/fading.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 
 /** Received power between radios, as a sparse matrix (CSR) with one row per transmitter. */
@@ -21,6 +22,8 @@ export interface RadioRows {
   readonly noise: Float64Array;
   /** Each receiver's noise floor. */
   readonly noiseDbm: Float64Array;
+  /** If set, `power` is the mean, and receivers that can lock only on a frame that fades up are also listed before `split`. */
+  readonly fading?: Fading | undefined;
 }
 
 /**
@@ -120,7 +123,7 @@ const MAX_LINK_UNITS = 140737488355328;
 export type AddPair = (other: number, forwardDbm: number, reverseDbm: number) => void;
 
 /** Input of {@link buildRows}. */
-export interface RowSource {
+export interface RowSource extends Pick<RadioRows, "fading"> {
   readonly nodes: number;
   /** Enumerates a node's pairs with higher nodes, ascending. Called once per node, in order. */
   pairsOf(node: number, add: AddPair): void;
@@ -134,9 +137,9 @@ export interface RowSource {
 
 /** Builds the rows, with receivers ascending in each part. Links below half a unit (72 dB below noise) are dropped. */
 export function buildRows(source: RowSource): RadioRows {
-  const { nodes } = source;
+  const { nodes, fading } = source;
   const noiseDbm = Float64Array.from({ length: nodes }, (_, node) => source.noiseDbm(node));
-  const lockUnits = fromDecibel(source.lockThresholdDb) * NOISE_UNITS;
+  const lockUnits = fromDecibel(source.lockThresholdDb - (fading?.marginDb ?? 0)) * NOISE_UNITS;
   const assembler = new RowAssembler(nodes, lockUnits);
   for (let node = 0; node < nodes; node++) {
     source.pairsOf(node, (other, forwardDbm, reverseDbm) => {
@@ -152,7 +155,7 @@ export function buildRows(source: RowSource): RadioRows {
     const farMw = source.farFieldMw?.(node) ?? 0;
     noise[node] = NOISE_UNITS + (farMw > 0 ? toPowerUnits(toDecibel(farMw) - noiseDbm[node]) : 0);
   }
-  return { nodes, noise, noiseDbm, ...assembler.rows() };
+  return { nodes, noise, noiseDbm, fading, ...assembler.rows() };
 }
 
 /** Converts an SNR in dB to the nearest integer number of units that a float32 can hold. */
@@ -205,7 +208,7 @@ export function longestRow({ start, split }: RadioRows): number {
 }
 
 /** A graph with the received power of each link. Nodes that are not neighbours do not interfere. */
-export interface MeasuredField {
+export interface MeasuredField extends Pick<RadioRows, "fading"> {
   readonly graph: Graph;
   /** Parallel to the graph's `neighbours`: power received at each neighbour; −∞ for none. */
   readonly receivedDbm: readonly (readonly number[])[];
@@ -215,13 +218,12 @@ export interface MeasuredField {
   readonly lockThresholdDb: number;
 }
 
-export function buildRowsFromLinks({ graph, receivedDbm, noiseDbm, lockThresholdDb }: MeasuredField): RadioRows {
+export function buildRowsFromLinks({ graph, receivedDbm, ...receivers }: MeasuredField): RadioRows {
   // Nodes are visited in order and neighbour lists ascend, so a counter finds the reverse edge without a search.
   const reverse = new Int32Array(graph.order);
   return buildRows({
+    ...receivers,
     nodes: graph.order,
-    noiseDbm,
-    lockThresholdDb,
     pairsOf(node, add) {
       graph.neighbours[node].forEach((other, i) => {
         if (other > node) add(other, receivedDbm[node][i], receivedDbm[other][reverse[other]++]);

@@ -94,7 +94,7 @@ export type Culling =
       readonly activity: number;
     };
 
-export interface PositionedField {
+export interface PositionedField extends Pick<RadioRows, "fading"> {
   readonly positions: readonly Position[];
   readonly pathLoss: PathLoss;
   readonly transmitPowerDbm: number;
@@ -115,18 +115,19 @@ const NO_LINK = Number.NEGATIVE_INFINITY;
 
 /** Builds the rows of a field. */
 export function buildRowsFromPositions(field: PositionedField): RadioRows {
-  const { positions, noiseDbm, lockThresholdDb, culling } = field;
-  const common = { nodes: positions.length, noiseDbm: (node: number) => noiseDbm[node], lockThresholdDb };
+  const { positions, noiseDbm, lockThresholdDb, culling, fading } = field;
+  const common = { nodes: positions.length, noiseDbm: (node: number) => noiseDbm[node], lockThresholdDb, fading };
   if (culling.kind === "none") return buildRows({ ...common, pairsOf: everyPair(field) });
   const { pathLoss, transmitPowerDbm } = field;
   const minNoiseDbm = noiseDbm.reduce((least, value) => Math.min(least, value), Number.POSITIVE_INFINITY);
-  const budgetDb = transmitPowerDbm - (minNoiseDbm - culling.belowNoiseDb) + FADE_DEVIATIONS * pathLoss.fadeDb;
+  const belowNoiseDb = Math.max(culling.belowNoiseDb, fading ? fading.marginDb - lockThresholdDb : -Infinity);
+  const budgetDb = transmitPowerDbm - (minNoiseDbm - belowNoiseDb) + FADE_DEVIATIONS * pathLoss.fadeDb;
   const cells = new SpatialGrid(positions, distanceAtLoss(pathLoss, budgetDb));
   const farMw = new Float64Array(positions.length);
   const meanMw = memoiseByDistance((distance) => fromDecibel(transmitPowerDbm - pathLoss.meanLossDb(distance)));
   return buildRows({
     ...common,
-    pairsOf: pairsNearby(field, culling.belowNoiseDb, { cells, meanMw, farMw }),
+    pairsOf: pairsNearby(field, belowNoiseDb, { cells, meanMw, farMw }),
     farFieldMw: (node) => culling.activity * (farMw[node] + cells.farFieldMw(node, meanMw)),
   });
 }

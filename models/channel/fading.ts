@@ -1,0 +1,258 @@
+/**
+ * Fading: the gain of a link for one frame, relative to its mean. It is the product of a draw per frame and direction, and of a slow
+ * process that both directions share. Both are pure functions of the two nodes' RNG keys and the time, so links have no state.
+ *
+ * The slow process, in dB, blends independent normal draws at regular knots with the weights cos and sin of a quarter turn, at a random
+ * phase per link. It is exactly Gaussian at every instant. At a lag of s ≤ 2 knots its correlation is (1 − s/2) cos(πs/2) + sin(πs/2)/π.
+ */
+
+import { cos, exp, fromDecibel, ln, PI, TWO_PI } from "../base/maths.ts";
+import { defineModel, describe } from "../base/parameters.ts";
+import type { RngKeyArray } from "../base/random.ts";
+import { threefryEach } from "../base/threefry.ts";
+import { TWO_POW_32 } from "../base/units.ts";
+
+/** Fading per frame: Rician with a linear K factor, or else log-normal. */
+export interface FrameFading {
+  readonly kFactor?: number;
+  readonly deviationDb: number;
+}
+
+export interface SlowFading {
+  readonly deviationDb: number;
+  readonly correlationUs: number;
+}
+
+export interface FadingOptions {
+  /** Each node's key for the "fading" RNG stream. */
+  readonly nodeKeys: RngKeyArray;
+  readonly frame: FrameFading;
+  readonly slow?: SlowFading | undefined;
+  /** Log-normal deviations that replace `frame` on single links, by `from * nodes + to`. */
+  readonly linkDeviationsDb?: ReadonlyMap<number, number> | undefined;
+}
+
+/** The fades of all links. `from` and `to` are node indices. */
+export interface Fading {
+  /** Linear power gain of the frame that starts at this time. */
+  gain(from: number, to: number, startUs: number): number;
+  /** Averages a function of the SNR, such as a delivery ratio, over a link's fades. Keep the result: it caches, in steps of 0.1 dB. */
+  average(curve: (snrDb: number) => number): (from: number, to: number, meanSnrDb: number) => number;
+  /** The gain that at most 1 % of any link's frames exceed. Links this far below a threshold must be kept. */
+  readonly marginDb: number;
+}
+
+/** Own choice: over twice the deviation of the worst measured link that we know (8.5 dB). It bounds the tables. */
+export const MAX_DEVIATION_DB = 20;
+const deviation = { type: "quantity", dimension: "decibel", minimum: 0, maximum: MAX_DEVIATION_DB } as const;
+
+/** Models of fading per frame available to a scenario. */
+export const fadings = {
+  none: defineModel({
+    summary: "Every frame has the link's mean power.",
+    source: "own definition",
+    parameters: describe({}),
+    build: (): FrameFading => ({ deviationDb: 0 }),
+  }),
+  rician: defineModel({
+    summary: "A steady path plus scattered ones, drawn for each frame. The mean power is unchanged.",
+    source: "own implementation of the Rice distribution: the power of a constant plus a complex Gaussian",
+    parameters: describe({
+      kFactor: {
+        type: "quantity",
+        dimension: "decibel",
+        minimum: -40,
+        maximum: 30,
+        doc: "Power of the steady path over that of the scattered ones; -40 dB is Rayleigh fading.",
+      },
+    }),
+    build: ({ kFactor }): FrameFading => ({ kFactor: fromDecibel(kFactor), deviationDb: 0 }),
+  }),
+  "log-normal": defineModel({
+    summary: "Gaussian in dB, drawn for each frame. The mean in dB is unchanged.",
+    source: "own definition: the form in which logs of signal strength give it",
+    parameters: describe({ deviation: { ...deviation, doc: "Standard deviation from frame to frame." } }),
+    build: (values): FrameFading => ({ deviationDb: values.deviation }),
+  }),
+} as const;
+
+/** The model of `channel.slowFading`. */
+export const slowFading = defineModel({
+  summary: "Slow changes of each link: Gaussian in dB, correlated in time, equal in both directions.",
+  source: "own definition (a stationary Gaussian process)",
+  parameters: describe({
+    deviation: { ...deviation, doc: "Standard deviation of a link's level over time." },
+    correlationTime: {
+      type: "quantity",
+      dimension: "time",
+      minimum: 1000,
+      doc: "Lag at which the correlation is 1/e.",
+    },
+  }),
+  build: (values): SlowFading => ({ deviationDb: values.deviation, correlationUs: values.correlationTime }),
+});
+
+/** Creates the fades of a site; `undefined` if nothing fades. */
+export function createFading(options: FadingOptions): Fading | undefined {
+  const { frame, slow, linkDeviationsDb } = options;
+  let mostDb = 0;
+  for (const ownDb of linkDeviationsDb?.values() ?? []) mostDb = Math.max(mostDb, ownDb);
+  const isSteady = frame.kFactor === undefined && frame.deviationDb + (slow?.deviationDb ?? 0) + mostDb === 0;
+  return isSteady ? undefined : new KeyedFading(options, mostDb);
+}
+
+/** The lag, in knots, at which the slow process has a correlation of 1/e. */
+const CORRELATION_KNOTS = 0.938;
+/** Angles are looked up in a table of 2¹² cosines, since a cosine costs as much as two draws. */
+const ANGLE_BITS = 12;
+const QUARTER_TURN = 1 << (ANGLE_BITS - 2);
+const NEPER_PER_DB = ln(10) / 10;
+/** Tags in a counter's high word, above that of any time. */
+const REVERSE_TAG = 1 << 29;
+const KNOT_TAG = 1 << 30;
+/** Own choice: the step of averages, a twentieth of the steepest radio's transition from loss to reception. */
+const STEPS_PER_DB = 10;
+/** Averaged curves are constant beyond ±200 dB. */
+const MAX_STEP = 200 * STEPS_PER_DB;
+/** Own choice: each further dB of margin adds links to every transmission. */
+const MARGIN_TAIL = 0.01;
+
+class KeyedFading implements Fading {
+  readonly marginDb: number;
+  private readonly options: FadingOptions;
+  private readonly slowDb: number;
+  private readonly knotsPerUs: number;
+  private readonly cosines = Float64Array.from({ length: 4 * QUARTER_TURN }, (_, i) =>
+    cos((TWO_PI * i) / (4 * QUARTER_TURN)),
+  );
+  /** Four Threefry words each for the frame and the two knots. */
+  private readonly words = new Int32Array(12);
+  /** The time and then the gain of a draw; as an argument or result, a double would be boxed. */
+  private readonly slot = new Float64Array(1);
+
+  constructor(options: FadingOptions, mostLinkDb: number) {
+    const { frame, slow } = options;
+    this.options = options;
+    this.slowDb = slow?.deviationDb ?? 0;
+    this.knotsPerUs = slow === undefined ? 0 : CORRELATION_KNOTS / slow.correlationUs;
+    const widest = [frame, { deviationDb: mostLinkDb }];
+    this.marginDb = Math.max(...widest.map((each) => upperTailDb(distributionOf(each, this.slowDb))));
+  }
+
+  gain(from: number, to: number, startUs: number): number {
+    this.slot[0] = startUs;
+    this.draw(from, to);
+    return this.slot[0];
+  }
+
+  average(curve: (snrDb: number) => number): ReturnType<Fading["average"]> {
+    const { frame, linkDeviationsDb, nodeKeys } = this.options;
+    const valueAt = tabulate((step) => curve(step / STEPS_PER_DB));
+    /** By a link's own deviation in steps, or −1. */
+    const means = new Map<number, (step: number) => number>();
+    const meansFor = (own: number) => {
+      const { first, weights } = distributionOf(own < 0 ? frame : { deviationDb: own / STEPS_PER_DB }, this.slowDb);
+      return tabulate((step) => weights.reduce((sum, weight, i) => sum + weight * valueAt(step + first + i), 0));
+    };
+    return (from, to, meanSnrDb) => {
+      const ownDb = linkDeviationsDb?.get(from * nodeKeys.length + to);
+      const own = ownDb === undefined ? -1 : Math.round(ownDb * STEPS_PER_DB);
+      if (!means.has(own)) means.set(own, meansFor(own));
+      const meanAt = means.get(own)!;
+      const position = clampStep(meanSnrDb * STEPS_PER_DB);
+      const step = Math.floor(position);
+      return Math.min(1, meanAt(step) + (meanAt(step + 1) - meanAt(step)) * (position - step));
+    };
+  }
+
+  private draw(from: number, to: number): void {
+    const { words, cosines, slot, slowDb } = this;
+    const { frame, linkDeviationsDb, nodeKeys } = this.options;
+    const keys = nodeKeys.words;
+    const isForward = (keys[2 * from] - keys[2 * to] || keys[2 * from + 1] - keys[2 * to + 1]) < 0;
+    const first = 2 * (isForward ? from : to);
+    const second = 2 * (isForward ? to : from);
+    words[0] = keys[first];
+    words[1] = keys[first + 1];
+    words[2] = keys[second];
+    words[3] = keys[second + 1];
+    threefryEach(words, 1);
+    // The pair's key gives the phase, and keys the three draws.
+    const knots = slot[0] * this.knotsPerUs + (words[0] >>> 0) / TWO_POW_32;
+    words[2] = slot[0];
+    words[3] = (slot[0] / TWO_POW_32) | (isForward ? 0 : REVERSE_TAG);
+    for (let at = 4, knot = Math.floor(knots); at < 12; at += 4, knot++) {
+      words[at] = words[0];
+      words[at + 1] = words[1];
+      words[at + 2] = knot;
+      words[at + 3] = (knot / TWO_POW_32) | KNOT_TAG;
+    }
+    threefryEach(words, slowDb > 0 ? 3 : 1);
+    const ownDb = linkDeviationsDb?.get(from * nodeKeys.length + to);
+    const angle = ((knots - Math.floor(knots)) * QUARTER_TURN) | 0;
+    let levelDb = 0;
+    let gain = 1;
+    // Box and Muller's method: a radius from a draw's first word, and an angle from its second.
+    for (let at = 0; at < (slowDb > 0 ? 12 : 4); at += 4) {
+      const radius = Math.sqrt(-2 * ln(((words[at] >>> 0) + 0.5) / TWO_POW_32));
+      const normal = radius * cosines[words[at + 1] >>> (32 - ANGLE_BITS)];
+      if (at > 0) levelDb += slowDb * normal * cosines[at === 4 ? angle : QUARTER_TURN - angle];
+      else if (ownDb !== undefined || frame.kFactor === undefined) levelDb = (ownDb ?? frame.deviationDb) * normal;
+      else gain = (frame.kFactor + Math.sqrt(2 * frame.kFactor) * normal + (radius * radius) / 2) / (frame.kFactor + 1);
+    }
+    slot[0] = levelDb === 0 ? gain : gain * exp(levelDb * NEPER_PER_DB);
+  }
+}
+
+/** Probabilities of gains, in steps from `first`. */
+interface Distribution {
+  readonly first: number;
+  readonly weights: Float64Array;
+}
+
+/** The distribution of a frame's fade and the slow one together. Tails below 10⁻⁶ are cut. */
+function distributionOf({ kFactor, deviationDb }: FrameFading, slowDb: number): Distribution {
+  const steps = Math.sqrt(deviationDb * deviationDb + slowDb * slowDb) * STEPS_PER_DB;
+  const reach = Math.ceil(5 * steps);
+  const normal = sampled(-reach, reach, (step) => (step === 0 ? 1 : exp(-(step * step) / (2 * steps * steps))));
+  if (kFactor === undefined) return normal;
+  const rician = sampled(-60 * STEPS_PER_DB, 12 * STEPS_PER_DB, (step) => ricianDensity(kFactor, step / STEPS_PER_DB));
+  const weights = new Float64Array(rician.weights.length + 2 * reach);
+  for (let i = 0; i < rician.weights.length; i++)
+    for (let j = 0; j <= 2 * reach; j++) weights[i + j] += rician.weights[i] * normal.weights[j];
+  return { first: rician.first - reach, weights };
+}
+
+/** Density per dB, up to a factor: the complex Gaussian summed over half a circle of constant power. */
+function ricianDensity(kFactor: number, gainDb: number): number {
+  const points = 64;
+  const power = fromDecibel(gainDb) * (kFactor + 1);
+  let sum = 0;
+  for (let i = 0.5; i < points; i++)
+    sum += exp(2 * Math.sqrt(power * kFactor) * cos((PI * i) / points) - power - kFactor);
+  return sum * power;
+}
+
+function sampled(first: number, last: number, density: (step: number) => number): Distribution {
+  const values = Float64Array.from({ length: last - first + 1 }, (_, i) => density(first + i));
+  const total = values.reduce((sum, value) => sum + value);
+  return { first, weights: values.map((value) => value / total) };
+}
+
+function upperTailDb({ first, weights }: Distribution): number {
+  let index = weights.length - 1;
+  for (let tail = weights[index]; tail < MARGIN_TAIL; tail += weights[index]) index--;
+  return (first + index) / STEPS_PER_DB;
+}
+
+const clampStep = (step: number) => Math.max(-MAX_STEP, Math.min(MAX_STEP, step));
+
+/** Caches a function of a whole number of steps. */
+function tabulate(compute: (step: number) => number): (step: number) => number {
+  const values = new Float64Array(2 * MAX_STEP + 1).fill(Number.NaN);
+  return (step) => {
+    const at = clampStep(step) + MAX_STEP;
+    if (Number.isNaN(values[at])) values[at] = compute(at - MAX_STEP);
+    return values[at];
+  };
+}

@@ -93,7 +93,9 @@ export class FrameErrorModel {
   /** Whether the same draw would have received a lost frame without interference. Call it after {@link decideAll}. */
   survivesNoiseAlone(transmitter: number, finished: EndedReceptions, index: number, frameBytes: number): boolean {
     const { words, undecided, draws, rows } = this;
-    const ratio = rows.power[finished.links[index]] / rows.noise[finished.nodes[index]];
+    const node = finished.nodes[index];
+    const gain = rows.fading === undefined ? 1 : rows.fading.gain(transmitter, node, finished.sinceUs[index]);
+    const ratio = (rows.power[finished.links[index]] * gain) / rows.noise[node];
     const log = this.layer.airtimeUs(frameBytes) * this.layer.success.logPerUs(ratio);
     if (log >= CERTAIN_LOG || log <= HOPELESS_LOG) return log >= CERTAIN_LOG;
     if (draws[index] === NOT_DRAWN) {

@@ -3,6 +3,8 @@
  * Each period of constant interference ("chunk") adds duration · ln(success probability per µs) to the frame's log probability. At a high
  * enough SINR a chunk adds nothing, so each receiver has a power limit below which a change of interference only updates the chunk's start
  * time.
+ * Only the frame being received fades. Interference and CCA energy have their mean power: a draw for each of their terms would cost more
+ * than the rest of a run.
  * CCAs need no events: while one is pending, the peak power at its node is updated whenever a transmission begins or ends.
  */
 import type { EndedReceptions, WirelessChannelOptions } from "./channel-types.ts";
@@ -44,6 +46,8 @@ export abstract class Interference {
   readonly locks: Int32Array;
   /** Total received power at each node with an open reception (one that can still succeed), in units. */
   readonly received: Float64Array;
+  /** The fade of the frame that each node last tried to lock on, as a linear gain; 1 without fading. */
+  readonly gains: Float64Array;
   /** Nodes with open receptions, if the subclass tracks them, followed by space for new ones. */
   readonly open: Int32Array;
   openCount = 0;
@@ -63,6 +67,7 @@ export abstract class Interference {
     this.locks = new Int32Array(nodes << LOCK_SHIFT);
     this.state = new Float64Array(nodes << STATE_SHIFT);
     this.received = new Float64Array(nodes);
+    this.gains = new Float64Array(nodes).fill(1);
     this.open = new Int32Array(capacity);
     for (let node = 0; node < nodes; node++) {
       this.locks[node << LOCK_SHIFT] = NO_NODE;
@@ -99,6 +104,7 @@ export abstract class Interference {
 
 /**
  * Returns a chunk's contribution to the log success probability. Kept small so that V8 inlines it.
+ * @param steps the table's entries per unit of SINR, times the frame's fade
  * @param units total received power, including the frame's own
  */
 export function chunkLogSuccess(

@@ -4,6 +4,7 @@
  */
 
 import { fromDecibel } from "../../../models/base/maths.ts";
+import type { Fading } from "../../../models/channel/fading.ts";
 import type { EndedReceptions } from "./channel-types.ts";
 import { RADIO_MODE, TO_ALL, type WirelessChannelOptions } from "./channel-types.ts";
 import type { PowerThresholds } from "./frame-error-model.ts";
@@ -180,9 +181,11 @@ export class Receptions {
     count: number,
   ): number {
     const { interference, mode, interferenceUnits, jammedLinks, lockRatio, inverseCertainRatio } = this;
-    const { state, received, locks, open } = interference;
-    const { receiver, power, noise } = this.rows;
+    const { state, received, locks, open, gains } = interference;
+    const { receiver, power, noise, fading } = this.rows;
     const { nowUs } = this.clock;
+    for (let i = 0; fading !== undefined && i < count; i++)
+      gains[receiver[candidateLinks[i]]] = fading.gain(transmitter, receiver[candidateLinks[i]], nowUs);
     const hopelessUnits = this.thresholds.hopelessUnits(frameBytes);
     const isBroadcast = destination === TO_ALL;
     let end = interference.openCount;
@@ -191,11 +194,12 @@ export class Receptions {
       const link = candidateLinks[i];
       const node = receiver[link];
       const signal = power[link];
+      const faded = signal * gains[node];
       const othersUnits = interferenceUnits[i];
       const noiseUnits = noise[node];
       const at = node << STATE_SHIFT;
-      const isAudible = signal > lockRatio * (noiseUnits + othersUnits);
-      const canArrive = isAudible && signal >= hopelessUnits && (isBroadcast || node === destination);
+      const isAudible = faded > lockRatio * (noiseUnits + othersUnits);
+      const canArrive = isAudible && faded >= hopelessUnits && (isBroadcast || node === destination);
       locks[node << LOCK_SHIFT] = isAudible ? transmitter : NO_NODE;
       locks[(node << LOCK_SHIFT) | LINK] = link;
       mode[node] = isAudible ? RADIO_MODE.receiving : RADIO_MODE.listening;
@@ -203,8 +207,8 @@ export class Receptions {
       state[at | CHUNK_START] = nowUs;
       state[at | SIGNAL_POWER] = signal;
       state[at | LOG_SUCCESS] = canArrive ? 0 : IMPOSSIBLE;
-      // Solves signal / (noise + power − signal) = certainRatio; exact, since powers have 24 significant bits.
-      state[at | ERROR_FREE_LIMIT] = canArrive ? signal + signal * inverseCertainRatio - noiseUnits : NO_LIMIT;
+      // Solves faded / (noise + power − signal) = certainRatio; exact without fading, since powers have 24 significant bits.
+      state[at | ERROR_FREE_LIMIT] = canArrive ? signal + faded * inverseCertainRatio - noiseUnits : NO_LIMIT;
       received[node] = othersUnits + signal;
       open[end] = node;
       jammedLinks[jammedCount] = link;
@@ -216,24 +220,41 @@ export class Receptions {
     return count - jammedCount;
   }
 
-  /** Log success probability of a frame over a link, without interference. */
-  noiseOnlyLogSuccess(link: number, frameBytes: number): number {
+  /** Log success probability of a frame that starts after `afterUs`, without interference. */
+  noiseOnlyLogSuccess(transmitter: number, link: number, afterUs: number, frameBytes: number): number {
     const { successes, steps } = this.interference;
-    const signal = this.rows.power[link];
-    const noise = this.rows.noise[this.rows.receiver[link]];
-    if (signal <= this.lockRatio * noise || signal < this.thresholds.hopelessUnits(frameBytes)) return IMPOSSIBLE;
-    if (signal * this.inverseCertainRatio >= noise) return 0;
-    return chunkLogSuccess(successes, steps, signal, noise, signal, this.airtimeUs(frameBytes));
+    const { power, receiver, fading } = this.rows;
+    const signal = power[link];
+    const gain = fading === undefined ? 1 : fading.gain(transmitter, receiver[link], this.clock.nowUs + afterUs);
+    const faded = signal * gain;
+    const noise = this.rows.noise[receiver[link]];
+    if (faded <= this.lockRatio * noise || faded < this.thresholds.hopelessUnits(frameBytes)) return IMPOSSIBLE;
+    if (faded * this.inverseCertainRatio >= noise) return 0;
+    return chunkLogSuccess(successes, steps * gain, signal, noise, signal, this.airtimeUs(frameBytes));
   }
 
-  /** Adds an interference-free transmission's duration to all listeners in range. */
+  /** Adds the duration of an interference-free transmission that ends now to all listeners in range. */
   addLockedTime(transmitter: number, durationUs: number): void {
+    if (this.rows.fading !== undefined) {
+      this.addFadedLockedTime(transmitter, durationUs, this.rows.fading);
+      return;
+    }
     const { mode, totalLockedUs } = this;
     const audible = this.audible[transmitter] ?? this.audibleFrom(transmitter);
     const count = audible.length;
     for (let i = 0; i < count; i++) {
       const node = audible[i];
       totalLockedUs[node] += mode[node] === RADIO_MODE.listening ? durationUs : 0;
+    }
+  }
+
+  private addFadedLockedTime(transmitter: number, durationUs: number, fading: Fading): void {
+    const { receiver, power, noise, start, split } = this.rows;
+    for (let link = start[transmitter]; link < split[transmitter]; link++) {
+      const node = receiver[link];
+      if (this.mode[node] !== RADIO_MODE.listening) continue;
+      const faded = power[link] * fading.gain(transmitter, node, this.clock.nowUs - durationUs);
+      if (faded > this.lockRatio * noise[node]) this.totalLockedUs[node] += durationUs;
     }
   }
 
@@ -277,7 +298,7 @@ export class Receptions {
   release(transmitter: number, finished: EndedReceptions, from: number, to: number): void {
     const { nodes, sinceUs, logSuccess } = finished;
     const { interference, totalLockedUs, mode } = this;
-    const { state, received, locks, successes, steps } = interference;
+    const { state, received, locks, successes, steps, gains } = interference;
     const { noise } = this.rows;
     const { nowUs } = this.clock;
     for (let i = from; i < to; i++) {
@@ -299,7 +320,7 @@ export class Receptions {
           log +
           chunkLogSuccess(
             successes,
-            steps,
+            steps * gains[node],
             state[at | SIGNAL_POWER],
             noiseUnits,
             units,

@@ -57,7 +57,7 @@ class InterferenceFreePath {
     finished.nodes[0] = receiver;
     finished.links[0] = link;
     finished.sinceUs[0] = startUs;
-    finished.logSuccess[0] = receptions.noiseOnlyLogSuccess(link, frameBytes);
+    finished.logSuccess[0] = receptions.noiseOnlyLogSuccess(transmitter, link, afterUs, frameBytes);
     errorModel.decideAll(transmitter, finished, 0, 1);
     return finished.isClear[0] === 1 && isTaken?.(transmitter, receiver, startUs) !== true;
   }
@@ -152,13 +152,12 @@ export class WirelessChannel {
   /** Starts a frame. Receivers lock on it if they can; intended receivers that cannot are reported as having missed it. */
   begin(transmitter: number, frameBytes: number, destination: number): void {
     const { receptions, listener, missedLinks } = this;
-    const { receiver, power } = this.rows;
+    const { receiver } = this.rows;
     this.startInterfering(transmitter, frameBytes, destination);
-    const inRangeUnits = this.thresholds.inRangeUnits(frameBytes);
     const missedCount = receptions.lockAll(transmitter, frameBytes, destination, missedLinks);
     for (let i = 0; i < missedCount; i++) {
       const node = receiver[missedLinks[i]];
-      listener.missed(node, transmitter, this.missReason(node, power[missedLinks[i]] >= inRangeUnits));
+      listener.missed(node, transmitter, this.missReason(node, this.isInRange(transmitter, missedLinks[i])));
     }
   }
 
@@ -168,13 +167,13 @@ export class WirelessChannel {
    */
   beginAmong(transmitter: number, frameBytes: number, destination: number, links: Int32Array, count: number): void {
     const { missedLinks } = this;
-    const { receiver, power } = this.rows;
+    const { receiver } = this.rows;
     this.startInterfering(transmitter, frameBytes, destination);
     const missedCount = this.receptions.lockAmong(transmitter, frameBytes, destination, links, count, missedLinks);
     for (let i = 0; i < missedCount; i++) {
       const link = missedLinks[i];
       if (!this.isMeantFor(receiver[link], transmitter, link)) continue;
-      const isInRange = power[link] >= this.thresholds.inRangeUnits(frameBytes);
+      const isInRange = this.isInRange(transmitter, link);
       this.listener.missed(receiver[link], transmitter, isInRange ? "collision" : "below-sensitivity");
     }
   }
@@ -289,6 +288,14 @@ export class WirelessChannel {
     this.frameBytes[transmitter] = frameBytes;
     this.destination[transmitter] = destination;
     this.startUs[transmitter] = this.clock.nowUs;
+  }
+
+  /** Whether a transmitter's frame that begins now is strong enough on a link. Its fade matters only to a radio that listens. */
+  isInRange(transmitter: number, link: number): boolean {
+    const { receiver, power, fading } = this.rows;
+    const isFaded = fading !== undefined && this.mode[receiver[link]] === RADIO_MODE.listening;
+    const gain = isFaded ? fading.gain(transmitter, receiver[link], this.clock.nowUs) : 1;
+    return power[link] * gain >= this.thresholds.inRangeUnits(this.frameBytes[transmitter]);
   }
 
   /** Why a node cannot lock on a frame that begins now. */

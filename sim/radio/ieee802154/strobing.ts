@@ -5,6 +5,7 @@
  * each receiver catches, the first to start after its check, is computed, and only that copy has events. Overhearing nodes are charged the
  * time to read one copy, without an event.
  */
+import { fromDecibel } from "../../../models/base/maths.ts";
 import { allocateCacheLines } from "../../cache-lines.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
@@ -179,6 +180,8 @@ export class Strobing {
   private readonly parts: StrobingOptions;
   private readonly strobes: StrobeTable;
   private readonly predictor: WakePredictor;
+  /** The mean power from which a link may wake a receiver, if it fades up. */
+  private readonly wakeUnits: number;
   /** Scratch buffers: the receivers that miss a whole broadcast, and why. */
   private readonly missedNodes: Int32Array;
   private readonly missedOutcomes: Int32Array;
@@ -191,7 +194,8 @@ export class Strobing {
     const { rows } = parts.air;
     const { listening, kernel } = parts;
     this.parts = parts;
-    this.predictor = new WakePredictor(kernel, rows, listening, parts.air.ccaUnits);
+    this.wakeUnits = parts.air.ccaUnits / fromDecibel(rows.fading?.marginDb ?? 0);
+    this.predictor = new WakePredictor(kernel, rows, listening, this.wakeUnits);
     this.strobes = new StrobeTable(rows.nodes, kernel);
     this.missedNodes = new Int32Array(longestRow(rows));
     this.missedOutcomes = new Int32Array(this.missedNodes.length);
@@ -325,16 +329,16 @@ export class Strobing {
 
   /** Like {@link scheduleReception} for all receivers of a broadcast. */
   private scheduleReceptions(transmitter: number): void {
-    const { missedNodes, missedOutcomes } = this;
+    const { missedNodes, missedOutcomes, wakeUnits } = this;
     const { air, listener } = this.parts;
-    const { mode, ccaUnits } = air;
+    const { mode } = air;
     const { receiver, power, start, split } = air.rows;
     const inRangeUnits = air.thresholds.inRangeUnits(air.frameBytes[transmitter]);
     let count = 0;
     for (let edge = start[transmitter], end = split[transmitter]; edge < end; edge++) {
       const node = receiver[edge];
       const isDown = mode[node] === RADIO_MODE.down;
-      const staysAsleep = power[edge] < ccaUnits && mode[node] === RADIO_MODE.asleep;
+      const staysAsleep = power[edge] < wakeUnits && mode[node] === RADIO_MODE.asleep;
       if (!isDown && !staysAsleep && this.scheduleFirstCopy(transmitter, edge)) continue;
       missedNodes[count] = node;
       missedOutcomes[count] = isDown ? RECEIVER_DOWN : NOT_LISTENING;
@@ -355,7 +359,8 @@ export class Strobing {
     const copyUs = this.strobes.copyUs(transmitter);
     const periodUs = copyUs + lpl.COPY_GAP_US;
     let detectedUs = fromUs;
-    if (listening.isLpl(node) && !this.parts.isHeld(node)) {
+    const hasToWake = listening.isLpl(node) && !this.parts.isHeld(node);
+    if (hasToWake) {
       if (!this.predictor.canWake(edge)) return Number.POSITIVE_INFINITY;
       // A check's second CCA detects a strobe that began after the first.
       const wakeUs = listening.nextWakeUs(node, fromUs - lpl.CHECK_US + lpl.CCA_ON_US);
@@ -364,7 +369,12 @@ export class Strobing {
       const isFirstInGap = wakeUs < startUs || (intoPeriodUs >= copyUs && intoPeriodUs + lpl.CCA_ON_US <= periodUs);
       detectedUs = wakeUs + (isFirstInGap ? lpl.CHECK_US : lpl.CCA_ON_US);
     } else if (listening.isDutyCycled(node) && !listening.isLpl(node)) return Number.POSITIVE_INFINITY;
-    return startUs + Math.ceil((detectedUs - startUs) / periodUs) * periodUs - kernel.nowUs;
+    const caughtUs = startUs + Math.ceil((detectedUs - startUs) / periodUs) * periodUs;
+    const { fading, power } = air.rows;
+    // The check comes just before the copy, so it meets the same fade.
+    if (hasToWake && fading !== undefined && power[edge] * fading.gain(transmitter, node, caughtUs) < air.ccaUnits)
+      return Number.POSITIVE_INFINITY;
+    return caughtUs - kernel.nowUs;
   }
 
   /** Wakes a receiver at the start of its scheduled copy and tries to lock on. */
@@ -391,7 +401,12 @@ export class Strobing {
       kernel.after(retryUs, node, this.catchKind, transmitter, copy);
       return;
     }
-    this.report(node, transmitter, edge, air.missReason(node, true));
+    this.report(
+      node,
+      transmitter,
+      edge,
+      air.missReason(node, air.rows.fading === undefined || air.isInRange(transmitter, edge)),
+    );
     this.parts.sleepIfIdle(node);
   }
 

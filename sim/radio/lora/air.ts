@@ -2,7 +2,7 @@
  * The shared LoRa channel: preamble locking and frame reception.
  * Receivers lock on at the last moment that leaves them enough preamble, if they are listening, free and in range, and stay locked to the
  * end of the frame. Noise and interference from overlapping frames are evaluated at the end. A transmission therefore takes three events,
- * however many nodes receive it.
+ * however many nodes receive it. With fading, each frame has its own power at each receiver, as a signal and as interference.
  */
 
 import { fromDecibel, toDecibel } from "../../../models/base/maths.ts";
@@ -41,8 +41,14 @@ class LinkPowers {
     this.table = table;
   }
 
-  /** Linear power units; 0 if there is no link. */
-  at(transmitter: number, receiver: number): number {
+  /** A frame's power at a receiver, at full transmit power, in linear units; 0 if there is no link. */
+  at({ transmitter, startUs }: LoraTransmission, receiver: number): number {
+    const { fading } = this.rows;
+    const mean = this.meanAt(transmitter, receiver);
+    return fading === undefined || mean === 0 ? mean : mean * fading.gain(transmitter, receiver, startUs);
+  }
+
+  private meanAt(transmitter: number, receiver: number): number {
     const { table, rows } = this;
     if (table !== undefined) return table[transmitter * rows.nodes + receiver];
     const { start, split, power } = rows;
@@ -51,10 +57,10 @@ class LinkPowers {
     return other < 0 ? 0 : power[other];
   }
 
-  /** Accumulates a transmitter's weighted power at the receivers of the first `count` links: the sum, or the maximum if `isLargest`. */
+  /** Accumulates a frame's weighted power at the receivers of the first `count` links: the sum, or the maximum if `isLargest`. */
   addTo(
     sums: Float64Array,
-    transmitter: number,
+    tx: LoraTransmission,
     weight: number,
     isLargest: boolean,
     links: Int32Array,
@@ -62,14 +68,14 @@ class LinkPowers {
   ): void {
     const { table, rows } = this;
     const { receiver } = rows;
-    if (table === undefined || isLargest) {
+    if (table === undefined || isLargest || rows.fading !== undefined) {
       for (let i = 0; i < count; i++) {
-        const units = weight * this.at(transmitter, receiver[links[i]]);
+        const units = weight * this.at(tx, receiver[links[i]]);
         sums[i] = isLargest ? Math.max(sums[i], units) : sums[i] + units;
       }
       return;
     }
-    const row = transmitter * rows.nodes;
+    const row = tx.transmitter * rows.nodes;
     for (let i = 0; i < count; i++) sums[i] += weight * table[row + receiver[links[i]]];
   }
 }
@@ -80,7 +86,6 @@ const { least: FIRST, most: LAST } = SPREADING_FACTORS;
 const FACTORS = LAST - FIRST + 1;
 
 class Interference {
-  private readonly rows: RadioRows;
   private readonly powers: LinkPowers;
   private readonly usesPeakPower: boolean;
   private readonly sparesPreamble: boolean;
@@ -94,8 +99,7 @@ class Interference {
   /** 1 where the frame is lost. */
   readonly isLost: Uint8Array;
 
-  constructor(rows: RadioRows, powers: LinkPowers, rule: CaptureRule, longestRow: number) {
-    this.rows = rows;
+  constructor(powers: LinkPowers, rule: CaptureRule, longestRow: number) {
     this.powers = powers;
     this.usesPeakPower = rule.weighs !== "energy";
     this.sparesPreamble = rule.weighs === "overlap";
@@ -126,17 +130,16 @@ class Interference {
   /** Interference of one spreading factor, from the first `count` of {@link others}. */
   private evaluateFactor(tx: LoraTransmission, factor: number, count: number): void {
     const { sums, isLost, others, weights, powers, usesPeakPower } = this;
-    const { power } = this.rows;
-    const { links, lockedCount: locked } = tx;
+    const { links, powers: signals, lockedCount: locked } = tx;
     const ratio = this.ratios[(tx.spreadingFactor - FIRST) * FACTORS + factor - FIRST] / tx.strength;
     if (ratio === 0) return;
     sums.fill(0, 0, locked);
     for (let i = 0; i < count; i++) {
-      const { spreadingFactor, transmitter, strength } = others[i];
-      if (spreadingFactor === factor)
-        powers.addTo(sums, transmitter, weights[i] * strength, usesPeakPower, links, locked);
+      const other = others[i];
+      if (other.spreadingFactor === factor)
+        powers.addTo(sums, other, weights[i] * other.strength, usesPeakPower, links, locked);
     }
-    for (let i = 0; i < locked; i++) if (power[links[i]] < ratio * sums[i]) isLost[i] = 1;
+    for (let i = 0; i < locked; i++) if (signals[i] < ratio * sums[i]) isLost[i] = 1;
   }
 
   /** The fraction of another frame's power that counts as interference. */
@@ -157,7 +160,7 @@ const SENDER_DIED = frameOutcomeIndex("sender-died");
 const BELOW_SENSITIVITY = frameOutcomeIndex("below-sensitivity");
 const COLLISION = frameOutcomeIndex("collision");
 
-/** A receiver is in range if its success probability exceeds this. */
+/** A receiver is in range if its success probability at the link's mean power exceeds this. */
 const IN_RANGE_PROBABILITY = 0.5;
 
 export interface LoraAirOptions
@@ -216,7 +219,7 @@ export class LoraAir {
     this.receivers = new LoraReceivers(nodes, kernel, options.modulation.spreadingFactor);
     this.maxLinks = longestRow(rows);
     this.powers = new LinkPowers(rows);
-    this.interference = new Interference(rows, this.powers, options.capture, this.maxLinks);
+    this.interference = new Interference(this.powers, options.capture, this.maxLinks);
     this.transmitting = new Array<LoraTransmission | undefined>(nodes).fill(undefined);
     this.minSnr = snrThresholds(-DEMODULATION_WIDTH_DB);
     this.halfSuccessSnr = snrThresholds(-DEMODULATION_WIDTH_DB * (1 - IN_RANGE_PROBABILITY));
@@ -286,7 +289,7 @@ export class LoraAir {
       const tx = active[i];
       if (tx.isOver || tx.spreadingFactor !== factor || tx.channel !== channel) continue;
       if (isPreambleOnly && tx.lockUs < nowUs) continue;
-      const power = this.powers.at(tx.transmitter, node) * tx.strength;
+      const power = this.powers.at(tx, node) * tx.strength;
       if (tx.startUs + detectionUs <= nowUs && power >= minPower) return true;
     }
     return false;
@@ -296,9 +299,9 @@ export class LoraAir {
   private lock(tx: LoraTransmission): void {
     const { receivers, reportNodes, reportOutcomes } = this;
     const { mode, lockCount, epoch } = receivers;
-    const { receiver, power, start, split, noise } = this.rows;
+    const { receiver, power, start, split, noise, fading } = this.rows;
     const { demodulators } = this.options;
-    const { transmitter, to, spreadingFactor, links, epochs } = tx;
+    const { transmitter, to, spreadingFactor, links, epochs, powers, startUs } = tx;
     const noiseRatio = this.noiseFactor(tx);
     const minSnr = this.minSnr[spreadingFactor] * noiseRatio;
     const rangeSnr = this.halfSuccessSnr[spreadingFactor] * noiseRatio;
@@ -306,8 +309,9 @@ export class LoraAir {
     let reportCount = 0;
     for (let link = start[transmitter]; link < split[transmitter]; link++) {
       const node = receiver[link];
-      const isAudible = power[link] >= minSnr * noise[node];
-      if ((!isAudible && node !== to) || !this.canHear(node, tx)) continue;
+      if (!this.canHear(node, tx)) continue;
+      const signal = fading === undefined ? power[link] : power[link] * fading.gain(transmitter, node, startUs);
+      const isAudible = signal >= minSnr * noise[node];
       if (
         isAudible &&
         mode[node] === MODE.listening &&
@@ -316,6 +320,7 @@ export class LoraAir {
       ) {
         receivers.lock(node);
         links[locked] = link;
+        powers[locked] = signal;
         epochs[locked++] = epoch[node];
       } else if (to < 0 ? power[link] >= rangeSnr * noise[node] : node === to) {
         reportNodes[reportCount] = node;
@@ -386,10 +391,10 @@ export class LoraAir {
 
   private outcomeAt(tx: LoraTransmission, index: number, isWhole: boolean): number {
     if (!isWhole) return SENDER_DIED;
-    const { transmitter, spreadingFactor, links, startUs } = tx;
-    const { receiver, power, noise } = this.rows;
+    const { transmitter, spreadingFactor, links, powers, startUs } = tx;
+    const { receiver, noise } = this.rows;
     const node = receiver[links[index]];
-    const ratio = power[links[index]] / (noise[node] * this.noiseFactor(tx));
+    const ratio = powers[index] / (noise[node] * this.noiseFactor(tx));
     if (ratio < this.certainSnr[spreadingFactor]) {
       const key = deriveKeyFrom(this.frameErrorKeys.at(transmitter), this.frameErrorKeys.at(node));
       if (uniform(key, startUs) >= successProbability(toDecibel(ratio), spreadingFactor)) return BELOW_SENSITIVITY;

@@ -1,6 +1,6 @@
 /**
  * Schedules downlinks to class A devices. A frame waits for an uplink and is sent in one of the following receive windows, at most one per
- * uplink. If several gateways have a frame, the one with the best link sends it, as a network server would choose.
+ * uplink. If several gateways have a frame, the one that received the uplink best sends it, as a network server would choose.
  */
 
 import { setAndReturn } from "../../../models/base/set-and-return.ts";
@@ -21,6 +21,7 @@ interface DownlinkQueue {
   uplinkEndUs: number;
   spreadingFactor: number;
   channel: number;
+  quality: number;
   /** Whether a frame is scheduled for, or was sent in, this uplink's windows. */
   isScheduled: boolean;
 }
@@ -32,7 +33,7 @@ export interface DownlinkSchedulerOptions {
   readonly windows: Pick<ReceiveWindows, "laterUs" | "secondFactorOf">;
   /** Whether a frame is dropped if it misses the next windows. */
   dropsIfMissed(): boolean;
-  /** Link quality, in any unit. */
+  /** Quality of the uplink that a gateway has just received, in any unit. */
   quality(gateway: number, device: number): number;
   /**
    * Sends a frame as a window opens. Returns false if the gateway is transmitting or duty-cycle limited.
@@ -73,6 +74,7 @@ export class DownlinkScheduler {
     queue.uplinkEndUs = endUs + this.parts.windows.laterUs(transmitter);
     queue.spreadingFactor = spreadingFactor;
     queue.channel = channel;
+    queue.quality = this.parts.quality(gateway, transmitter);
     queue.isScheduled = false;
     this.schedule(queue);
   }
@@ -119,12 +121,10 @@ export class DownlinkScheduler {
   }
 
   /** Whether a gateway with a better link answers the same uplink. */
-  private isRedundant({ gateway, device, uplinkEndUs }: DownlinkQueue): boolean {
-    const { quality } = this.parts;
-    const ownQuality = quality(gateway, device);
+  private isRedundant({ gateway, device, uplinkEndUs, quality }: DownlinkQueue): boolean {
     for (const other of this.queues.get(device)!.values()) {
       if (other.gateway === gateway || other.uplinkEndUs !== uplinkEndUs || !other.isScheduled) continue;
-      const better = quality(other.gateway, device) - ownQuality || gateway - other.gateway;
+      const better = other.quality - quality || gateway - other.gateway;
       if (better > 0) return true;
     }
     return false;
@@ -134,8 +134,8 @@ export class DownlinkScheduler {
     const byGateway = this.queues.get(device) ?? setAndReturn(this.queues, device, new Map());
     let queue = byGateway.get(gateway);
     if (queue === undefined) {
-      const never = Number.NEGATIVE_INFINITY;
-      queue = { gateway, device, waiting: [], uplinkEndUs: never, spreadingFactor: 0, channel: 0, isScheduled: false };
+      const noUplink = { uplinkEndUs: Number.NEGATIVE_INFINITY, spreadingFactor: 0, channel: 0, quality: 0 };
+      queue = { gateway, device, waiting: [], ...noUplink, isScheduled: false };
       byGateway.set(gateway, queue);
     }
     return queue;

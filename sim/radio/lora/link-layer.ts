@@ -1,12 +1,13 @@
 /** LoRa link layer: adapts the channel and the MAC to the network layer and the energy ledger. */
 
+import { toDecibel } from "../../../models/base/maths.ts";
 import type { RngKeyArray } from "../../../models/base/random.ts";
 import type { PowerState } from "../../energy/ledger.ts";
 import { POWER_STATE } from "../../energy/ledger.ts";
 import type { Address, SendOutcome } from "../../host.ts";
 import type { LorawanRadio } from "../../lorawan-host.ts";
 import { TO_ALL } from "../../net/air/channel-types.ts";
-import { findLink } from "../../net/air/power-rows.ts";
+import { findLink, receivedDbm } from "../../net/air/power-rows.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
 import type { StochasticLinkLayer } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
@@ -84,10 +85,15 @@ export class LoraLinkLayer
   private readonly downlinks: DownlinkScheduler | undefined;
   /** Only with adaptive data rate (ADR). */
   private readonly adr: AdrState | undefined;
+  /** Per node: the sender and start of the last frame received, whose strength the chip reports. */
+  private readonly heardFrom: Int32Array;
+  private readonly heardUs: Float64Array;
 
   constructor(spec: LoraSpec, parts: LinkLayerParts) {
     super(spec, parts, (node) => loraNeighbours(spec, node));
     const { kernel } = parts;
+    this.heardFrom = new Int32Array(spec.rows.nodes).fill(-1);
+    this.heardUs = new Float64Array(spec.rows.nodes);
     this.air = new LoraAir(
       {
         kernel,
@@ -125,7 +131,8 @@ export class LoraLinkLayer
     this.downlinks = new DownlinkScheduler({
       ...{ kernel, queueFrames, windows: this.windows },
       dropsIfMissed: () => this.isDriven,
-      quality: (gateway, device) => spec.rows.power[findLink(spec.rows, device, gateway)],
+      quality: (gateway, device) =>
+        spec.rows.power[findLink(spec.rows, device, gateway)] * this.lastGain(gateway, device),
       drop: (gateway, index, isRedundant) => {
         if (!isRedundant) this.onDropped(gateway, "duty-cycle");
         this.finishDownlink(index, "dropped");
@@ -143,7 +150,20 @@ export class LoraLinkLayer
   }
 
   signalToNoiseDb(node: number, from: Address): number | undefined {
-    return reportedSnrDb(this.spec, node, from, this.adr?.powerReductionDb(from));
+    const reductionDb = this.adr?.powerReductionDb(from) ?? 0;
+    return reportedSnrDb(this.spec, node, from, reductionDb - toDecibel(this.lastGain(node, from)));
+  }
+
+  override signalStrengthDbm(node: number, from: Address): number | undefined {
+    const { rows } = this.spec;
+    const link = findLink(rows, from, node);
+    return link < 0 ? undefined : Math.round(receivedDbm(rows, link) + toDecibel(this.lastGain(node, from)));
+  }
+
+  /** The fade of the last frame that a node received, if it came from this sender; otherwise 1. */
+  private lastGain(node: number, from: Address): number {
+    const { fading } = this.spec.rows;
+    return fading === undefined || this.heardFrom[node] !== from ? 1 : fading.gain(from, node, this.heardUs[node]);
   }
 
   lorawan(node: number): LorawanRadio | undefined {
@@ -238,6 +258,8 @@ export class LoraLinkLayer
   }
 
   arrived(receiver: number, tx: LoraTransmission): void {
+    this.heardFrom[receiver] = tx.transmitter;
+    this.heardUs[receiver] = tx.startUs;
     if (this.isClassADevice(receiver)) this.windows!.onFrameReceived(receiver);
     else if (this.isClassADevice(tx.transmitter)) this.downlinks!.onUplink(receiver, tx);
     else if (this.isAcknowledged(tx) && !this.mac.receiveUnicast(receiver, tx)) return;

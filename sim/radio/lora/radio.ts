@@ -23,6 +23,7 @@ import {
 import { FASTEST, isLorawan, lorawanServer, payloadsByFactor, toLorawanSettings } from "./lorawan.ts";
 import { loraMedium } from "./medium.ts";
 import { symbolUs } from "./modulation.ts";
+import { withWeakLinks } from "./reachability.ts";
 import type { Region } from "./regions.ts";
 import { regions } from "./regions.ts";
 import { parameters } from "./settings.ts";
@@ -96,7 +97,7 @@ function buildSpec(radio: Settings, config: LoraConfig, site: RadioSite): LoraSp
   const spreadingFactors = adaptedFactors(rows, vertices, modulation.spreadingFactor, slowest);
   // All devices send the same messages, so the slowest sets the payload limit.
   const payloadBytes = isLorawan ? payloads.get(Math.max(...spreadingFactors)) : undefined;
-  return {
+  const spec: LoraSpec = {
     kind: "lora",
     rows,
     ...nodeRoles(config, vertices),
@@ -118,6 +119,8 @@ function buildSpec(radio: Settings, config: LoraConfig, site: RadioSite): LoraSp
     transmitPowerDbm,
     queueFrames: radio.queue,
   };
+  const isGateway = vertices.map((vertex) => vertex.isGateway);
+  return withWeakLinks(spec, isGateway);
 }
 
 /** From the slowest data rate that devices may use to the preset's. */

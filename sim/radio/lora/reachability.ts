@@ -1,13 +1,33 @@
-/** LoRa connectivity and link quality without interference. */
+/** LoRa connectivity and link quality without interference, averaged over any fades. */
 
 import { toDecibel } from "../../../models/base/maths.ts";
+import { setAndReturn } from "../../../models/base/set-and-return.ts";
+import type { Fading } from "../../../models/channel/fading.ts";
 import { findLink, receivedDbm } from "../../net/air/power-rows.ts";
 import type { Reachability } from "../../net/reachability.ts";
-import { successProbability } from "./demodulation.ts";
+import { demodulationThresholdDb, successProbability } from "./demodulation.ts";
+import { SPREADING_FACTORS } from "./modulation.ts";
 import type { LoraSpec } from "./spec.ts";
 
 /** Minimum success probability, in both directions, for a link to count. */
 const MIN_LINK_SUCCESS = 0.5;
+/** The same for nodes that have no better path. Our choice: below it, even retries deliver almost nothing. */
+const MIN_WEAK_SUCCESS = 0.05;
+
+/**
+ * Lets nodes that have no path of good links to a gateway (or, without one, to the first node) use weak links. Without fading, few links are
+ * weak, and this applies only where half of the nodes would be out of reach, so that the site could not be simulated.
+ */
+export function withWeakLinks(spec: LoraSpec, isGateway: readonly boolean[]): LoraSpec {
+  const { nodes, fading } = spec.rows;
+  const gateways = isGateway.flatMap((is, node) => (is ? [node] : []));
+  const reached = new Set(gateways.length > 0 ? gateways : [0]);
+  for (const node of reached)
+    if (reached.size < nodes) for (const next of loraNeighbours(spec, node)) reached.add(next);
+  const stranded = nodes - reached.size;
+  if (stranded === 0 || (fading === undefined && 2 * stranded < nodes - gateways.length)) return spec;
+  return { ...spec, usesWeakLinks: Uint8Array.from(isGateway, (_, node) => (reached.has(node) ? 0 : 1)) };
+}
 
 /** Computes the connectivity graph and mean link losses. */
 export function loraReachability(spec: LoraSpec): Reachability {
@@ -21,12 +41,14 @@ export function loraReachability(spec: LoraSpec): Reachability {
 /** A node's bidirectional neighbours, ascending. */
 export function loraNeighbours(spec: LoraSpec, node: number): number[] {
   const { start, split, receiver } = spec.rows;
+  const { usesWeakLinks } = spec;
   const neighbours: number[] = [];
   for (let link = start[node]; link < split[node]; link++) {
     const other = receiver[link];
+    const least = usesWeakLinks?.[node] || usesWeakLinks?.[other] ? MIN_WEAK_SUCCESS : MIN_LINK_SUCCESS;
     if (
-      successWithoutInterference(spec, node, other) >= MIN_LINK_SUCCESS &&
-      successWithoutInterference(spec, other, node) >= MIN_LINK_SUCCESS
+      successWithoutInterference(spec, node, other) >= least &&
+      successWithoutInterference(spec, other, node) >= least
     )
       neighbours.push(other);
   }
@@ -38,7 +60,18 @@ function successWithoutInterference(spec: LoraSpec, from: number, to: number): n
   const link = findLink(rows, from, to);
   const spreadingFactor = commonFactor(spec, from, to);
   if (link < 0 || spreadingFactor === undefined) return 0;
-  return successProbability(toDecibel(rows.power[link] / rows.noise[to]), spreadingFactor);
+  const snrDb = toDecibel(rows.power[link] / rows.noise[to]);
+  if (rows.fading === undefined) return successProbability(snrDb, spreadingFactor);
+  return meanSuccess(rows.fading)(from, to, snrDb - demodulationThresholdDb(spreadingFactor));
+}
+
+const averages = new WeakMap<Fading, ReturnType<Fading["average"]>>();
+
+/** Mean success by the SNR above the demodulation threshold: the curve has the same shape at every spreading factor. */
+function meanSuccess(fading: Fading): ReturnType<Fading["average"]> {
+  const { least } = SPREADING_FACTORS;
+  const curve = (aboveDb: number) => successProbability(aboveDb + demodulationThresholdDb(least), least);
+  return averages.get(fading) ?? setAndReturn(averages, fading, fading.average(curve));
 }
 
 /**
@@ -55,7 +88,7 @@ function commonFactor(spec: LoraSpec, from: number, to: number): number | undefi
 
 /**
  * SNR in steps of 0.25 dB, as chips report it (SX1261/2 data sheet, GetPacketStatus: SnrPkt); `undefined` if there is no link.
- * @param belowFullDb the sender's power reduction
+ * @param belowFullDb the sender's power reduction, plus the depth of the frame's fade
  */
 export function reportedSnrDb({ rows }: LoraSpec, node: number, from: number, belowFullDb = 0): number | undefined {
   const link = findLink(rows, from, node);

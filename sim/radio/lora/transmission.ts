@@ -12,6 +12,7 @@ export interface LoraTxParameters {
 }
 
 const NONE: Int32Array = new Int32Array(0);
+const NO_POWERS: Float64Array = new Float64Array(0);
 
 export class LoraTransmission implements LoraTxParameters {
   transmitter = -1;
@@ -32,6 +33,8 @@ export class LoraTransmission implements LoraTxParameters {
   /** Links to the locked receivers, and each receiver's epoch at lock time. */
   links: Int32Array = NONE;
   epochs: Int32Array = NONE;
+  /** This frame's power at each of them, at full transmit power. */
+  powers: Float64Array = NO_POWERS;
   lockedCount = 0;
 }
 
@@ -50,6 +53,7 @@ export class LoraTransmissionPool {
     if (tx.links.length < receivers) {
       tx.links = new Int32Array(receivers);
       tx.epochs = new Int32Array(receivers);
+      tx.powers = new Float64Array(receivers);
     }
     tx.lockedCount = 0;
     tx.isOver = false;

@@ -76,7 +76,7 @@ describe("a mesh that a neighbour table describes", () => {
 
   it("is not refused at a narrower preset for ratios that a wider one had", () => {
     // At LongModerate, with half the noise, −20 dB are −17 dB: more than the −17.5 dB that its spreading factor needs.
-    const faint = "node,neighbour,snr\nroof,hill,-20\nroof,farm,-20\n";
+    const faint = "node,neighbour,snr\nroof,hill,-21\nroof,farm,-21\n";
     expect(built(LORA, faint, ["radio.preset=LongModerate"]).warnings.join()).not.toContain("cannot reach");
     expect(() => built(LORA, faint)).toThrow("out of reach");
     const ieee802154 = "topology: { kind: file, path: x, snrBandwidth: 250 kHz }\nradio: ieee802154";

@@ -107,6 +107,13 @@ export interface List<P extends Parameter = Parameter> extends ParameterBase {
   readonly default?: readonly unknown[];
 }
 
+/** A quantity for some nodes, as a mapping from their names. */
+export interface ByNode extends ParameterBase {
+  readonly type: "by-node";
+  readonly of: Quantity;
+  readonly default?: never;
+}
+
 /** A union: the first option that matches the value's shape applies. */
 export interface OneOf<P extends readonly Parameter[] = readonly Parameter[]> extends ParameterBase {
   readonly type: "one-of";
@@ -137,6 +144,7 @@ export type Parameter =
   | Choice
   | Interval
   | List<any>
+  | ByNode
   | OneOf<any>
   | Group<any>
   | Variant<any>;
@@ -146,10 +154,10 @@ export type VariantCatalogue = {
   readonly [kind: string]: { readonly summary: string; readonly parameters: Parameters };
 };
 
-type Base<P> = P extends Quantity
+type Base<P> = P extends Quantity | Numeric
   ? number
-  : P extends Numeric
-    ? number
+  : P extends ByNode
+    ? { readonly [node: string]: number }
     : P extends Flag
       ? boolean
       : P extends Text

@@ -26,7 +26,7 @@ export const file = defineModel({
   parameters: describe({
     path: {
       type: "file",
-      doc: "A text file with two node names a line, and a quality if known (12 %, -7.5 dB or -101 dBm); # begins a comment. Or a CSV table whose first line names its columns: node, neighbour (the node it hears), and snr, rssi or loss. If nodes.count is omitted, the nodes are those of the file.",
+      doc: "A text file with two node names a line, and a quality if known (12 %, -7.5 dB or -101 dBm); # begins a comment. Or a CSV table whose first line names its columns: node, neighbour (the node it hears), and snr, rssi, loss or pathLoss; a column deviation (dB) gives a link its own log-normal fading. If nodes.count is omitted, the nodes are those of the file.",
     },
     snrBandwidth: {
       type: "quantity",
@@ -132,15 +132,18 @@ class LinkQualities {
   private readonly order: number;
   /** All values in the file, by receiver and transmitter. */
   private readonly values = new Map<number, number[]>();
+  private readonly deviationsDb = new Map<number, number[]>();
   kind: QualityKind | undefined;
 
   constructor(order: number) {
     this.order = order;
   }
 
-  add(receiver: number, sender: number, value: number): void {
+  add(receiver: number, sender: number, value: number, deviationDb?: number): void {
     const key = receiver * this.order + sender;
     (this.values.get(key) ?? setAndReturn(this.values, key, [])).push(value);
+    if (deviationDb !== undefined)
+      (this.deviationsDb.get(key) ?? setAndReturn(this.deviationsDb, key, [])).push(deviationDb);
   }
 
   /** Uses each link's median quality. A missing direction takes the quality of the reverse one. */
@@ -148,27 +151,35 @@ class LinkQualities {
     const edges = new EdgeCollection(this.order);
     for (const key of this.values.keys()) edges.add(Math.floor(key / this.order), key % this.order);
     const graph = edges.toGraph();
-    const valuesOf = (receiver: number, sender: number) => this.values.get(receiver * this.order + sender);
+    const deviationsDb = new Map<number, number>();
     const qualities = graph.neighbours.map((neighbours, from) =>
-      neighbours.map((to) => medianOf(valuesOf(to, from) ?? valuesOf(from, to)!)),
+      neighbours.map((to) => {
+        const key = this.values.has(to * this.order + from) ? to * this.order + from : from * this.order + to;
+        if (this.deviationsDb.has(key)) deviationsDb.set(from * this.order + to, medianOf(this.deviationsDb.get(key)!));
+        return medianOf(this.values.get(key)!);
+      }),
     );
-    return { ...graph, measured: { kind: this.kind!, qualities, ...(frameBytes !== undefined && { frameBytes }) } };
+    const stated = { ...(frameBytes !== undefined && { frameBytes }), ...(deviationsDb.size > 0 && { deviationsDb }) };
+    return { ...graph, measured: { kind: this.kind!, qualities, ...stated } };
   }
 }
 
-/** @param vertexOf throws for an unknown node */
-function graphFromTable(
+/**
+ * Builds the graph of a table's links.
+ * @param vertexOf throws for an unknown node
+ */
+export function graphFromTable(
   links: readonly MeshLink[],
   order: number,
   vertexOf: VertexLookup,
   frameBytes?: number,
 ): MeasuredGraph {
   const [edges, qualities] = [new EdgeCollection(order), new LinkQualities(order)];
-  for (const { where, hearer, heard, quality } of links) {
+  for (const { where, hearer, heard, quality, deviationDb } of links) {
     const [receiver, sender] = [vertexOf(hearer, where), vertexOf(heard, where)];
     qualities.kind = quality?.kind;
     if (quality === undefined) edges.add(receiver, sender);
-    else qualities.add(receiver, sender, quality.value);
+    else qualities.add(receiver, sender, quality.value, deviationDb);
   }
   return qualities.kind === undefined ? edges.toGraph() : qualities.toGraph(frameBytes);
 }

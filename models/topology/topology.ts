@@ -16,6 +16,8 @@ export interface MeasuredGraph extends Graph {
     readonly frameBytes?: number;
     /** Parallel to `neighbours`: link quality from the vertex to each neighbour. */
     readonly qualities: readonly (readonly number[])[];
+    /** Standard deviation of the power from frame to frame, by `from * order + to`, if any link has one. */
+    readonly deviationsDb?: ReadonlyMap<number, number>;
   };
 }
 

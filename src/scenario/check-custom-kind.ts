@@ -19,6 +19,7 @@ const REQUIRED_MEMBER: { readonly [type in Parameter["type"]]: string } = {
   file: "type",
   interval: "of",
   list: "of",
+  "by-node": "of",
   "one-of": "options",
   group: "members",
   variant: "catalogue",

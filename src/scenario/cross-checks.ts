@@ -88,7 +88,7 @@ function checkTopologyOrPlacement(root: FreeSettings): InvalidSetting[] {
     const hint = "for example topology: { kind: line }";
     return [{ path: [], about: "value", found: describeValue(topology), expected, hint }];
   }
-  return hasPlacement ? checkPlacedRadio(root) : checkNoChannel(root);
+  return hasPlacement ? checkPlacedRadio(root) : checkTopologyChannel(root);
 }
 
 function checkPlacedRadio({ radio }: FreeSettings): InvalidSetting[] {
@@ -98,11 +98,18 @@ function checkPlacedRadio({ radio }: FreeSettings): InvalidSetting[] {
   return [{ path, about: "value", found: describeValue("link"), expected }];
 }
 
-function checkNoChannel(root: FreeSettings): InvalidSetting[] {
-  if (!Object.hasOwn(root, "channel")) return [];
-  const expected = "no channel, since the links of a topology carry the frames";
-  const hint = "for frame loss write topology.link: { kind: lossy, loss: 5 % }";
-  return [{ path: ["channel"], about: "key", found: "a channel", expected, hint }];
+/** A topology's edges replace propagation, and only a radio has a signal that can fade. */
+function checkTopologyChannel({ channel, radio }: FreeSettings): InvalidSetting[] {
+  if (channel === undefined) return [];
+  if ((kindOf(radio) ?? "link") === "link") {
+    const expected = "no channel, since the links of a topology carry the frames";
+    const hint = "add a radio, or for frame loss write topology.link: { kind: lossy, loss: 5 % }";
+    return [{ path: ["channel"], about: "key", found: "a channel", expected, hint }];
+  }
+  const expected = "nodes.placement with it, since a topology determines the links itself";
+  return ["pathLoss", "links"]
+    .filter((key) => isSettings(channel) && Object.hasOwn(channel, key))
+    .map((key) => ({ path: ["channel", key], about: "key", found: "a topology", expected, hint: "leave it out" }));
 }
 
 function checkProtocolNames({ protocols }: FreeSettings): InvalidSetting[] {
@@ -150,8 +157,10 @@ function checkAudience({ nodes, audience }: DecodedScenario): InvalidSetting[] {
   return [{ path: ["audience", "who"], about: "value", expected, hint: "all stands for every node" }];
 }
 
-function checkTexts({ nodes, epoch, seed }: DecodedScenario): InvalidSetting[] {
+function checkTexts({ nodes, epoch, seed, include }: DecodedScenario): InvalidSetting[] {
   const errors: InvalidSetting[] = [];
+  // Reading a scenario replaces this key, so it comes from an override or a page.
+  if (include !== undefined) errors.push({ path: ["include"], about: "value", expected: "it in the scenario file" });
   if (seed === "") errors.push({ path: ["seed"], about: "value", expected: "a seed of at least one character" });
   if (!NODE_PREFIX.test(nodes.prefix)) {
     const expected = "at most 32 letters, digits, dots, hyphens and underscores";

@@ -93,6 +93,11 @@ export class SettingsDecoder {
         return this.#interval(parameter, input, path);
       case "list":
         return this.#list(parameter, input, path);
+      case "by-node":
+        if (!isSettings(input)) return this.#mismatch(parameter, path);
+        return Object.fromEntries(
+          Object.entries(input).map(([node, one]) => [node, this.decode(parameter.of, one, [...path, node])]),
+        );
       case "one-of":
         return this.#oneOf(parameter, input, path);
       case "variant":

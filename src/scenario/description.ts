@@ -1,11 +1,10 @@
 /** Declarative description of a scenario file, from which validation, defaults, error messages and the JSON Schema are derived. */
 
 import { describe, setting, type Value, type Values, type Variant } from "../../models/base/parameters.ts";
-import { pathLosses } from "../../models/channel/path-loss.ts";
-import { lossCatalogue } from "../../models/link/loss-catalogue.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
 import { withSharedSettings } from "./catalogues.ts";
+import { channelSetting } from "./describe-channel.ts";
 import { expectSetting } from "./describe-expect.ts";
 import { faultsSetting } from "./describe-faults.ts";
 import { describeNodes } from "./describe-nodes.ts";
@@ -104,7 +103,7 @@ const audienceSetting = setting({
   source: "own definition: the case that MQTT is made for",
 });
 
-// The `radio` and `channel` sections.
+// The `radio` section.
 
 const radios = {
   link: {
@@ -131,27 +130,6 @@ const radioSetting = setting({
   doc: "PHY and MAC between nodes in range, or between neighbours in a topology.",
   catalogue: radios,
   default: "link",
-});
-
-/** Propagation and loss; requires a placement. */
-const channelSetting = setting({
-  type: "group",
-  doc: "The radio channel between nodes; needs a placement.",
-  optional: true,
-  members: {
-    pathLoss: {
-      type: "variant",
-      doc: "Path loss model.",
-      catalogue: pathLosses,
-      default: "log-distance",
-    },
-    loss: {
-      type: "variant",
-      doc: "Frame loss in addition to noise and interference (foreign networks, machines); a bare fraction loses each frame with that probability.",
-      catalogue: lossCatalogue,
-      default: "none",
-    },
-  },
 });
 
 // `references`: published or measured values that reports show beside the simulated ones.
@@ -347,6 +325,11 @@ const settings = describe({
   topology: describeTopology(builtInCatalogues.topologies, builtInCatalogues.losses),
   radio: radioSetting,
   channel: channelSetting,
+  include: {
+    type: "text",
+    doc: "A YAML file with the section channel, topology or both, as calibrate writes it. Its paths are relative to it.",
+    optional: true,
+  },
   security: {
     type: "choice",
     doc: "What is encrypted and authenticated, for all protocols alike. link: each frame, on each hop; tls: from end to end, with a handshake before the first message.",

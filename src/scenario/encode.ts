@@ -29,6 +29,10 @@ export function encodeSetting(parameter: Parameter, value: unknown, sensorUnit: 
     case "interval":
     case "list":
       return (value as unknown[]).map((entry) => encodeSetting(parameter.of, entry, sensorUnit));
+    case "by-node":
+      return Object.fromEntries(
+        Object.entries(value as object).map(([node, one]) => [node, encodeSetting(parameter.of, one, sensorUnit)]),
+      );
     case "one-of": {
       const option = parameter.options.find((one: Parameter) => acceptsDecoded(one, value));
       return encodeSetting(option, value, sensorUnit);

@@ -24,6 +24,8 @@ export function formatExpected(parameter: Parameter): string {
       return `a pair [low, high], each ${formatExpected(parameter.of)}`;
     case "list":
       return `a list, each entry ${formatExpected(parameter.of)}`;
+    case "by-node":
+      return `a mapping of node names, each to ${formatExpected(parameter.of)}`;
     case "one-of":
       return parameter.options.map(formatExpected).join(", or ");
     case "group":

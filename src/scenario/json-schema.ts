@@ -135,6 +135,8 @@ function typeSchema(parameter: Parameter): JsonSchema {
         ...(parameter.minimumLength !== undefined && { minItems: parameter.minimumLength }),
         ...(parameter.maximumLength !== undefined && { maxItems: parameter.maximumLength }),
       };
+    case "by-node":
+      return { type: "object", additionalProperties: settingSchema(parameter.of) };
     case "one-of":
       return { anyOf: parameter.options.map(settingSchema) };
     case "group":

@@ -229,6 +229,8 @@ function buildScenario(
   sensorUnit: string | undefined,
 ): Scenario {
   const readable = encodeScenario(decoded, sensorUnit);
+  // The default path loss would be invalid beside a topology.
+  if (decoded.topology !== undefined) delete (readable.channel as MutableSettings | undefined)?.pathLoss;
   const { epoch, sweep, repeat, ...rest } = decoded;
   const settings = { ...rest, epochMs: parseEpochMs(epoch), topology: withLatencyPair(decoded.topology) } as Settings;
   return deepFreeze({ ...source, readable, settings, sensorUnit, sweep, repeat });

@@ -20,7 +20,7 @@ export function expandShortForm(path: SettingPath, value: unknown): unknown {
   if (typeof value !== "string" && typeof value !== "number") return value;
   if (path.length === 1 && path[0] === "audience") return { who: value };
   const holder = { loss: value };
-  if (path.join(".") === "topology.link.loss") expandLoss(holder);
+  if (["topology.link.loss", "channel.loss"].includes(path.join("."))) expandLoss(holder);
   if (holder.loss !== value) return holder.loss;
   return typeof value === "string" && isVariantPath(path) ? { kind: value } : value;
 }
@@ -60,7 +60,7 @@ export function expandScenario(root: MutableSettings): void {
   inferBoard(root);
   inferListening(root);
   inferNetworkMode(root);
-  if (isSettings(root.channel)) inferReferenceLoss(root.channel, root.radio);
+  if (isSettings(root.channel) && topology === undefined) inferReferenceLoss(root.channel, root.radio);
 }
 
 /** A placement implies a radio and a channel. */

@@ -1,14 +1,15 @@
-/** Parses link quality (loss, SNR or RSSI), identified by its unit or column. */
+/** Parses link quality (loss, SNR, RSSI or path loss), identified by its unit or column. */
 import { parseDecimal, splitUnit } from "../table/number.ts";
 
-/** Frame loss ratio, SNR in dB, or received power in dBm. */
-export type QualityKind = "loss" | "snr" | "rssi";
+/** Frame loss ratio, SNR in dB, received power in dBm, or path loss in dB. */
+export type QualityKind = "loss" | "snr" | "rssi" | "pathLoss";
 
 /** Valid range of each kind, in the graph's units. */
 const RANGES: { readonly [kind in QualityKind]: readonly [least: number, most: number] } = {
   loss: [0, 1],
   snr: [-40, 60],
   rssi: [-160, 20],
+  pathLoss: [0, 300],
 };
 const UNITS = new Map<string, readonly [kind: QualityKind, factor: number]>([
   ["%", ["loss", 0.01]],
@@ -44,6 +45,7 @@ export const MEASURE_HINTS: { readonly [measure in Measure]: string } = {
   loss: "the frame loss rate, such as 12 % or 0.12 (or 12 in a column named loss_percent)",
   snr: "a signal-to-noise ratio in dB from -40 to 60, such as -7.5",
   rssi: "a received power in dBm from -160 to 20, such as -101",
+  pathLoss: "a path loss in dB from 0 to 300, such as 92",
   delivered: "the packet delivery ratio, such as 88 % or 0.88 (or 88 in a column named pdr_percent)",
   etx: "expected transmissions, 1 or more",
   lqi: "a link quality from 0 to 255",
@@ -59,6 +61,8 @@ export function parseMeasure(text: string, measure: Measure, heading: string): Q
     const delivered = parseQuality(percent, "loss");
     return delivered && { kind: "loss", value: 1 - delivered.value };
   }
+  // Elsewhere the unit dB marks an SNR.
+  if (measure === "pathLoss") return parseQuality(text.replace(/\s*dB$/iu, ""), measure);
   if (measure === "etx") return lossFromEtx(parseDecimal(text, true));
   if (measure === "lqi") return rssiFromLqi(parseDecimal(text, true));
   return parseQuality(measure === "loss" ? percent : text, measure);

@@ -114,7 +114,7 @@ export function usableLinks(links: readonly MeshLink[]): readonly MeshLink[] {
   const byKind = Map.groupBy(links, ({ quality }) =>
     quality?.kind === "snr" && isUnknownSnr(quality.value) ? undefined : quality?.kind,
   );
-  const largest = (["snr", "rssi", "loss"] as const)
+  const largest = (["snr", "rssi", "loss", "pathLoss"] as const)
     .map((kind) => byKind.get(kind) ?? [])
     .reduce((a, b) => (b.length > a.length ? b : a));
   return largest.length > 0 ? largest : links.filter(({ quality }) => quality === undefined);

@@ -33,6 +33,8 @@ export interface MeshLink {
   readonly heard: string;
   /** Absent if unknown. */
   readonly quality?: Quality | undefined;
+  /** Standard deviation of the received power from frame to frame, if known. */
+  readonly deviationDb?: number | undefined;
 }
 
 export interface MeasuredLink extends MeshLink {

@@ -1,13 +1,14 @@
 /** Reads a neighbour table: the links and link qualities reported by mesh nodes. */
 
 import { SettingError } from "../../base/setting-error.ts";
+import { MAX_DEVIATION_DB } from "../../channel/fading.ts";
 import { shortList } from "../table/name-text.ts";
 import { isGap, parseDecimal } from "../table/number.ts";
 import { isUnknownSnr, LQI_NOTE, MEASURE_HINTS, type Measure, parseMeasure } from "./link-quality.ts";
 import type { MeshLink } from "./mesh.ts";
 import { type ColumnAliases, type NamedRow, type NamedTable, namedColumns, readNamedTable } from "./named-columns.ts";
 
-type Column = "hearer" | "heard" | "time" | "hopsAtStart" | "hopsLeft" | Measure;
+type Column = "hearer" | "heard" | "time" | "hopsAtStart" | "hopsLeft" | "deviation" | Measure;
 
 /** Meshtastic's NeighborInfo uses node/neighbour; other tools use from/to. Our collection. */
 const ALIASES: ColumnAliases<Column> = {
@@ -28,9 +29,11 @@ const ALIASES: ColumnAliases<Column> = {
   delivered: ["pdr", "prr", "pdrpercent", "prrpercent", "deliveryratio", "packetdeliveryratio", "packetreceptionratio"],
   etx: ["etx"],
   lqi: ["lqi", "linkquality"],
+  pathLoss: ["pathloss", "pathlossdb"],
+  deviation: ["deviation", "deviationdb"],
 };
 /** In order of preference. SNR is first because a radio cannot report power below the noise floor. */
-const MEASURES: readonly Measure[] = ["snr", "rssi", "loss", "delivered", "etx", "lqi"];
+const MEASURES: readonly Measure[] = ["snr", "rssi", "loss", "delivered", "etx", "lqi", "pathLoss"];
 /** Spellings of the broadcast address. */
 const BROADCAST = /^(?:\^all|!ffffffff|4294967295|0xffff(?:ffff)?|broadcast|all)$/iu;
 
@@ -50,7 +53,7 @@ export function neighbourTable(text: string, path: string, notes: string[] = [])
     throw new SettingError({
       path: "path",
       found: `a table with ${[...columns.keys()].map((column) => ALIASES[column][0]).join(" and ")} alone (${path})`,
-      expected: "columns named node, neighbour (the transmitter), and snr, rssi, loss, pdr, etx or lqi",
+      expected: "columns named node, neighbour (the transmitter), and snr, rssi, loss, pdr, etx, lqi or pathLoss",
       hint: "name them in the file's first line",
     });
   }
@@ -83,7 +86,7 @@ export function neighbourTable(text: string, path: string, notes: string[] = [])
       const found = quality === undefined ? cells[measure] : `${receiver || "nobody"} and ${sender || "nobody"}`;
       throw new SettingError({ path: "path", found: `${found} (${path}, line ${line})`, expected });
     }
-    return [{ ...link, quality }];
+    return [{ ...link, quality, ...(!isGap(cells.deviation) && { deviationDb: parseDeviationDb(row, path) }) }];
   });
   if (links.some(({ quality }) => quality !== undefined)) return links;
   throw new SettingError({
@@ -94,6 +97,13 @@ export function neighbourTable(text: string, path: string, notes: string[] = [])
 }
 
 type Row = NamedRow<Column>;
+
+function parseDeviationDb({ line, cells: { deviation } }: Row, path: string): number {
+  const deviationDb = parseDecimal(deviation.replace(/\s*dB$/iu, ""), true);
+  if (deviationDb >= 0 && deviationDb <= MAX_DEVIATION_DB) return deviationDb;
+  const expected = `a standard deviation in dB from 0 to ${MAX_DEVIATION_DB}, or an empty cell`;
+  throw new SettingError({ path: "path", found: `${deviation} (${path}, line ${line})`, expected });
+}
 
 /** Two headings such as `source,target` may also be node names, but then they occur again. */
 function edgeList({ columns, rows, hasPreamble }: NamedTable<Column>): readonly MeshLink[] | undefined {

@@ -82,10 +82,10 @@ function detectFormat({ file, timestamp, value, node }: CsvSettings, log: LogTex
  * @throws SettingError if a known program's export is unusable
  */
 export function normalizeMeshes(
-  { nodes, topology }: Settings,
+  { nodes, topology, channel }: Settings,
   textOf: (path: string) => string | undefined,
 ): ReadonlyMap<string, string> {
-  const [linksPath, positionsPath] = [topology, nodes.placement].map((one) =>
+  const [linksPath = channel?.links?.file, positionsPath] = [topology, nodes.placement].map((one) =>
     one?.kind === "file" ? one.path : undefined,
   );
   const read = (path: string | undefined): ParsedMesh | undefined => {

@@ -15,6 +15,7 @@ import { SetupError } from "../../run/setup/setup-error.ts";
 import { summariseSite } from "../../run/setup/site-summary.ts";
 import { findCustomKindUses, setModuleLoader } from "../../scenario/custom-modules.ts";
 import { collectFiles, type FileReference } from "../../scenario/file-references.ts";
+import { inlineFragment } from "../../scenario/fragment.ts";
 import { type LoadResult, parseScenario } from "../../scenario/load.ts";
 import { findOverrideOf, readOverrides } from "../../scenario/overrides.ts";
 import { parseYaml } from "../../scenario/parse-yaml.ts";
@@ -54,15 +55,23 @@ type Failure = { readonly ok: false; readonly problems: readonly ScenarioProblem
 
 /** Reads and validates a scenario file and its referenced files. */
 export function openScenario(request: Request): OpenResult {
-  if (request.text !== undefined) return openScenarioText(request.text, request);
-  const read = readScenario(request.file);
+  const { file, text } = request;
+  const read = text === undefined ? readScenario(file) : withFragment(Buffer.from(text), file);
   return read.ok ? openScenarioText(read.bytes, request) : read;
 }
 
-/** Reads the bytes of a scenario file. */
-export function readScenario(file: string): { readonly ok: true; readonly bytes: Buffer } | Failure {
+type ReadResult = { readonly ok: true; readonly bytes: Buffer } | Failure;
+
+function withFragment(bytes: Buffer, file: string): ReadResult {
+  const inlined = inlineFragment(bytes, file, readBytes);
+  if (Array.isArray(inlined)) return { ok: false, problems: inlined };
+  return { ok: true, bytes: inlined === undefined ? bytes : Buffer.from(inlined) };
+}
+
+/** Reads the bytes of a scenario file, with the fragment that it includes written out. */
+export function readScenario(file: string): ReadResult {
   const read = readBytes(file);
-  if ("bytes" in read) return { ok: true, bytes: read.bytes };
+  if ("bytes" in read) return withFragment(read.bytes, file);
   const location = { file, line: undefined, column: undefined };
   const absolute = resolve(file);
   const hint = absolute === file ? {} : { hint: `looked for ${absolute}` };

@@ -89,7 +89,7 @@ function sharedRules(settings: Settings, protocols: readonly Entry[]): InactiveR
   ];
 }
 
-function topologyRules({ topology, radio, nodes }: Settings): InactiveRule[] {
+function topologyRules({ topology, radio, nodes, channel }: Settings): InactiveRule[] {
   if (topology === undefined) return [];
   const { link, kind, medium } = topology;
   const hasRadio = radio.kind !== "link";
@@ -100,6 +100,7 @@ function topologyRules({ topology, radio, nodes }: Settings): InactiveRule[] {
       linkKeys.map((key) => `topology.link.${key}`),
       `the radio determines timing, headers, retries and queues (resonance list ${radio.kind}); of a link, only the loss applies`,
     ],
+    [(channel?.loss.kind ?? "none") !== "none", ["topology.link.loss"], "channel.loss replaces it"],
     [hasRadio && medium !== "broadcast", ["topology.medium"], "every neighbour hears a radio's transmission"],
     [
       hasRadio && kind !== "file",

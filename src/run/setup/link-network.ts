@@ -189,8 +189,13 @@ function switchedMediumSpec(
 /** @throws SetupError if the file's link qualities do not apply to these links */
 function measuredLinkLoss({ measured }: MeasuredGraph, { kind }: LinkChoice): LinkMediumSpec["linkLoss"] {
   if (measured === undefined) return undefined;
-  if (measured.kind !== "loss") {
-    const names = { snr: "signal-to-noise ratios", rssi: "received powers" };
+  if (measured.kind !== "loss" || measured.deviationsDb !== undefined) {
+    const names = {
+      snr: "signal-to-noise ratios",
+      rssi: "received powers",
+      pathLoss: "path losses",
+      loss: "deviations",
+    };
     throw new SetupError(
       ["radio"],
       `link, and ${names[measured.kind]} in the topology's file`,

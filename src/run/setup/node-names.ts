@@ -1,9 +1,12 @@
 /** Validates the node names that appear in settings. */
 
+import type { Parameter } from "../../../models/base/parameters.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { didYouMean, formatAlternatives, type SettingPath } from "../../scenario/value-error.ts";
 import { visitSettings } from "../../scenario/visit-settings.ts";
 import { SetupError } from "./setup-error.ts";
+
+const namesNodes = (one: Parameter) => one.type === "by-node" || (one.type === "text" && one.names === "node");
 
 /**
  * Checks every setting that names a node.
@@ -13,9 +16,11 @@ import { SetupError } from "./setup-error.ts";
 export function checkNodeNames(settings: Settings, nodes: () => readonly string[]): void {
   let names: ReadonlySet<string> | undefined;
   visitSettings(settings, (parameter, path, owner) => {
-    if (parameter.type !== "text" || parameter.names !== "node") return;
+    if (!namesNodes(parameter)) return;
     names ??= new Set(nodes());
-    requireNode(String(owner[path.at(-1)!]), path, names, parameter.beside);
+    const value = owner[path.at(-1)!];
+    if (parameter.type === "text") requireNode(String(value), path, names, parameter.beside);
+    else for (const name of Object.keys(value as object)) requireNode(name, [...path, name], names);
   });
 }
 
@@ -23,7 +28,7 @@ export function checkNodeNames(settings: Settings, nodes: () => readonly string[
 export function nodeNameSettings(settings: Settings): readonly string[] {
   const paths: string[] = [];
   visitSettings(settings, (parameter, path) => {
-    if (parameter.type === "text" && parameter.names === "node") paths.push(path.join("."));
+    if (namesNodes(parameter)) paths.push(path.join("."));
   });
   return paths;
 }

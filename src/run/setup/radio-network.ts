@@ -3,22 +3,22 @@ import { buildRowsFromPositions } from "../../../sim/net/air/rows-from-positions
 import { createMedium, planRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
 import type { RadioSite, SiteRoles } from "../../../sim/radio/radio-site.ts";
 import { type BoardSettings, createBoardLookup } from "./board.ts";
-import { buildLoss, type LossChoice, type NetworkPlan } from "./link-network.ts";
+import { buildLoss, type NetworkPlan } from "./link-network.ts";
+import { measuredPowers, powersAtSite } from "./measured-powers.ts";
 import { assignGroups, findRelays, hasRoleGroups } from "./node-groups.ts";
 import type { UnreachableAdvice } from "./node-placement.ts";
 import { checkReachability, type PlacementOptions, placementAdvice, placeNodes } from "./node-placement.ts";
 import { assignRoles, type RoleSettings, withRelayAdvice, withRoles } from "./node-roles.ts";
 import { withSetupErrors } from "./setup-error.ts";
+import { adjustPathLoss, buildFading, type ChannelOptions, nodeGainsDb, readChannelLinks } from "./site-channel.ts";
 
 /** Above this many nodes, links far below the noise floor are pruned and counted as mean noise. */
 const EVERY_LINK_NODES = 2000;
 
 /** Radio settings that do not depend on positions. */
-export interface RadioSettings extends BoardSettings, RoleSettings {
+export interface RadioSettings extends BoardSettings, RoleSettings, ChannelOptions {
   /** A radio's kind together with its settings. */
   readonly radio: RadioChoice;
-  /** `channel.loss`; over a topology, `topology.link.loss` takes its place. */
-  readonly loss: LossChoice;
   readonly clockTolerancePpm: number;
 }
 
@@ -37,17 +37,32 @@ interface SiteLinks extends Pick<NetworkPlan, "vertices" | "positions"> {
  */
 export function buildRadioNetwork(settings: PlacementOptions & RadioSettings): NetworkPlan {
   const { vertices, positions, pathLoss } = placeNodes(settings);
-  const rowsOf: RadioSite["rowsOf"] = ({ noiseDbm, faint, ...powers }) =>
-    buildRowsFromPositions({
-      ...powers,
-      positions,
-      pathLoss,
-      noiseDbm: vertices.map((_, vertex) => noiseDbm(vertex)),
-      culling: vertices.length <= EVERY_LINK_NODES ? { kind: "none" } : { kind: "cut-off", ...faint },
-    });
-  const loss = buildLoss(settings.loss, ["channel", "loss"]);
-  const unreachable = placementAdvice(settings.radio);
-  return planSite(settings, { vertices, positions, loss, unreachable, rowsOfSite: () => rowsOf });
+  const { radio, channel, text } = settings;
+  const links = channel?.links && { ...channel.links, ...readChannelLinks(channel.links.file, text, vertices) };
+  const fading = buildFading(settings, vertices, links?.graph);
+  const gainsDb = nodeGainsDb(settings, vertices);
+  const powers = links && measuredPowers(links.graph, radio, fading, { ...links, path: ["channel", "links"] });
+  const rowsOfSite = (): RadioSite["rowsOf"] => {
+    const powersOf = powers && powersAtSite(powers);
+    return (radios) => {
+      const { noiseDbm, faint, transmitPowerDbm, lockThresholdDb } = radios;
+      const measuredDb = new Map<number, number>();
+      for (const [from, row] of powersOf?.(radios).entries() ?? [])
+        for (const [i, to] of links!.graph.neighbours[from].entries())
+          measuredDb.set(from * vertices.length + to, transmitPowerDbm - row[i]);
+      return buildRowsFromPositions({
+        ...{ positions, transmitPowerDbm, lockThresholdDb, fading },
+        pathLoss: adjustPathLoss(pathLoss, positions, gainsDb, measuredDb),
+        noiseDbm: vertices.map((_, vertex) => noiseDbm(vertex)),
+        culling: vertices.length <= EVERY_LINK_NODES ? { kind: "none" } : { kind: "cut-off", ...faint },
+      });
+    };
+  };
+  const loss = buildLoss(channel?.loss ?? { kind: "none" }, ["channel", "loss"]);
+  const plan = planSite(settings, { vertices, positions, loss, unreachable: placementAdvice(radio), rowsOfSite });
+  if (links === undefined || powers === undefined) return plan;
+  const asMeasured = `The links in channel.links have their measured strength${powers.followsPower ? "" : ", regardless of radio.txPower"}; path loss serves the others.`;
+  return { ...plan, warnings: [...links.warnings, ...plan.warnings], assumptions: [asMeasured, ...powers.assumptions] };
 }
 
 /**

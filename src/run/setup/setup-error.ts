@@ -25,13 +25,13 @@ interface ModelError extends Error {
   readonly expected?: string;
 }
 
-/** Runs `build`, converting model errors to a {@link SetupError} under `prefix`. Other errors pass through. */
-export function withSetupErrors<T>(prefix: readonly (string | number)[], build: () => T): T {
+/** Runs `build`, converting model errors to a {@link SetupError} under `prefix`, or at it if it is a leaf. Other errors pass through. */
+export function withSetupErrors<T>(prefix: readonly (string | number)[], build: () => T, { isLeaf = false } = {}): T {
   try {
     return build();
   } catch (error) {
     if (!isModelError(error)) throw error;
-    const below = typeof error.path === "string" ? error.path.split(".") : error.path;
+    const below = isLeaf ? [] : typeof error.path === "string" ? error.path.split(".") : error.path;
     const found = error.found ?? `incompatible settings (${error.message.replace(/\.$/u, "")})`;
     throw new SetupError([...prefix, ...below], found, error.expected ?? "settings that can be satisfied", error.hint);
   }

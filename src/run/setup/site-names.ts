@@ -70,7 +70,8 @@ export function readSiteNames(settings: Settings, text: (path: string) => string
     );
   if (placesPath === undefined) return { ...site, warnings };
   const isGeoJson = /^\s*\{/u.test(text(placesPath));
-  if (topology === undefined && places.linksOf === undefined && !isGeoJson && isNeighbourTable(text(placesPath)))
+  const usesLinks = (topology ?? settings.channel?.links) !== undefined;
+  if (!usesLinks && places.linksOf === undefined && !isGeoJson && isNeighbourTable(text(placesPath)))
     warnings.push(
       `${placesPath}: Its links and radio range are not used, only its positions. To use them, add topology: { kind: file, path: ${placesPath} }.`,
     );

@@ -253,20 +253,19 @@ function planNetwork(settings: Settings, site: SiteNames & SensingNodes, text: F
   const { gateways, mains, relays, placement, board, currents, groups, clockDrift: clockTolerancePpm } = settings.nodes;
   const common = { seed, ...site, gateways, text };
   const roles = { mains, relays, groups, originals: site.originals };
-  const radioNodes = { ...roles, board, currents, clockTolerancePpm };
+  const radioNodes = { ...roles, board, currents, clockTolerancePpm, channel };
   if (topology !== undefined) {
     if (radio.kind === "link")
       return withRolesOverLinks(
         buildLinkNetwork({ ...common, topology, placement, transmitPowerDbm: radio.txPower }),
         roles,
       );
-    return buildRadioTopology({ ...common, topology, placement, loss: { kind: "none" }, radio, ...radioNodes });
+    return buildRadioTopology({ ...common, topology, placement, radio, ...radioNodes });
   }
   if (placement === undefined || channel === undefined || radio.kind === "link") {
     throw new Error("A scenario without a topology has a placement, a channel and radios: the loader ensures this.");
   }
-  const { pathLoss, loss } = channel;
-  return buildRadioNetwork({ ...common, placement, pathLoss, loss, radio, ...radioNodes });
+  return buildRadioNetwork({ ...common, placement, pathLoss: channel.pathLoss, radio, ...radioNodes });
 }
 
 /** @throws SetupError if the warm-up leaves nothing to measure */

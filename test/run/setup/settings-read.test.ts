@@ -16,6 +16,7 @@ protocols: { p: { kind: send-all } }
 `;
 const FILES: { readonly [name: string]: string } = {
   "links.txt": "a b 5 dB\nb gateway 5 dB\n",
+  "links.csv": "from,to,snr\nnode-1,gateway,9\n",
   "places.csv": "name,x,y\na,0,10\nb,0,20\ngateway,0,0\n",
   "log.csv": "timestamp,value,a,text,event\n2026-01-01T00:00:00Z,1,1,on,no\n2026-01-01T00:00:05Z,2,2,off,stop\n",
 };
@@ -70,6 +71,8 @@ const SCENARIOS: readonly string[][] = [
   ),
   ["nodes={ placement: { kind: points, nodes: [[0 m, 9 m]] }, count: 1 }", "sensor=published-vibration"],
   ["nodes={ placement: { kind: file, path: places.csv } }", "references=[{ protocol: p, source: a paper }]"],
+  ["channel={ fading: { kind: rician, kFactor: 6 dB }, slowFading: { deviation: 1 dB, correlationTime: 1 h } }"],
+  ["channel={ fading: { kind: log-normal, deviation: 1 dB }, gains: { node-1: 1 dB }, links: { file: links.csv } }"],
   ["nodes={}", "topology={ kind: file, path: links.txt }", "radio=lora"],
   ...zip(
     each(
@@ -149,6 +152,7 @@ const READ_ELSEWHERE = [
   "description",
   "epoch",
   "nodes.boardFrom",
+  "include",
   "encoder.use-lite.projection",
   "encoder.use-lite.backend",
   "encoder.network.model",

@@ -1,0 +1,137 @@
+/** Converts the qualities of measured links to received powers. */
+
+import { fromDecibel, toDecibel } from "../../../models/base/maths.ts";
+import type { Fading } from "../../../models/channel/fading.ts";
+import type { MeasuredGraph } from "../../../models/topology/topology.ts";
+import type { PhysicalLayer } from "../../../sim/net/air/physical-layer.ts";
+import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
+import { findRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
+import type { RadioPowers } from "../../../sim/radio/radio-site.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
+
+/** Frame size that loss rates refer to unless the file states one, as for sensitivity. */
+const FRAME_BYTES = 20;
+/** Every radio goes from total loss to none within this SNR range. */
+const SNR_RANGE_DB = [-60, 60] as const;
+const BISECTION_STEPS = 50;
+/** No finite power is free of loss under fading. Own choice: what a test of 1,000 frames cannot tell from none. */
+const LEAST_FADED_LOSS = 0.001;
+
+/** Received power on the edges of a graph. */
+export interface EdgePowers {
+  /** The power at each neighbour of each vertex, parallel to the graph's `neighbours`. */
+  receivedDbm(radios: RadioPowers): readonly (readonly number[])[];
+  /** Whether the powers follow the transmit power. Otherwise the scenario's radio fixes them for other radios at the site. */
+  readonly followsPower?: boolean;
+  readonly assumptions: readonly string[];
+}
+
+/** The radio's PHY. Each kind takes its own settings. */
+export function buildLayer(radio: RadioChoice): PhysicalLayer {
+  return withSetupErrors(["radio"], () => radioCatalogue[radio.kind].build(radio as never));
+}
+
+/** Returns {@link EdgePowers.receivedDbm} for the radios of one site. */
+export function powersAtSite({ receivedDbm, followsPower }: EdgePowers): EdgePowers["receivedDbm"] {
+  let first: ReturnType<typeof receivedDbm> | undefined;
+  return followsPower ? receivedDbm : (radios) => (first ??= receivedDbm(radios));
+}
+
+/**
+ * Interprets the qualities of a graph that has them. A loss stays the link's mean loss under fading.
+ * @param source the section that names the file, and its path
+ * @throws SetupError if its `snrBandwidth` does not apply to the radio
+ */
+export function measuredPowers(
+  { neighbours, measured }: MeasuredGraph,
+  radio: RadioChoice,
+  fading: Fading | undefined,
+  source: { readonly path: readonly string[]; readonly snrBandwidth: number | undefined },
+): EdgePowers {
+  const { kind, qualities, frameBytes = FRAME_BYTES } = measured!;
+  const layer = buildLayer(radio);
+  const path = [...source.path, "snrBandwidth"];
+  const correction = kind === "snr" ? bandwidthCorrection(radio, layer, source.snrBandwidth, path) : undefined;
+  const chance = (snrDb: number) => layer.chanceInNoise(frameBytes, snrDb);
+  const meanChance = fading?.average(chance) ?? ((_from: number, _to: number, snrDb: number) => chance(snrDb));
+  const powerDbm = (value: number, from: number, to: number, radios: RadioPowers) => {
+    if (kind === "rssi") return value;
+    if (kind === "pathLoss") return radios.transmitPowerDbm - value;
+    if (kind === "snr") return (correction?.addedDb ?? 0) + (radios.noiseDbm(to) + value);
+    const loss = fading === undefined ? value : Math.max(value, LEAST_FADED_LOSS);
+    return radios.noiseDbm(to) + snrForLoss((snrDb) => meanChance(from, to, snrDb), loss);
+  };
+  const underFading =
+    fading === undefined ? "" : ` They are means over the fades, of ${100 * LEAST_FADED_LOSS} % or more.`;
+  return {
+    receivedDbm: (radios) =>
+      qualities.map((row, from) => row.map((value, i) => powerDbm(value, from, neighbours[from][i], radios))),
+    followsPower: kind === "pathLoss",
+    assumptions: [
+      ...(correction === undefined ? [] : [correction.assumption]),
+      ...(kind === "loss"
+        ? [
+            `The file's losses are taken as those of ${frameBytes}-byte frames: longer frames are lost more often.${underFading}`,
+          ]
+        : []),
+    ],
+  };
+}
+
+/** The SNR at which a link has this frame loss; −∞ for total loss. */
+function snrForLoss(chance: (snrDb: number) => number, loss: number): number {
+  if (loss >= 1) return Number.NEGATIVE_INFINITY;
+  let [low, high]: [number, number] = [...SNR_RANGE_DB];
+  for (let halving = 0; halving < BISECTION_STEPS; halving++) {
+    const middle = (low + high) / 2;
+    if (1 - chance(middle) > loss) low = middle;
+    else high = middle;
+  }
+  return high;
+}
+
+/** Thermal noise at 290 K in 1 Hz, dBm (Semtech AN1200.22, 3.4). */
+const THERMAL_DBM_PER_HZ = -174;
+/** Most of Meshtastic's presets have 250 kHz, and none less than 125 kHz (MeshRadio.h). */
+const MESHTASTIC = { usualHz: 250e3, leastHz: 125e3 };
+const KHZ = 1000;
+
+interface BandwidthCorrection {
+  /** Converts the file's SNR to the radio's bandwidth at equal signal power. */
+  readonly addedDb: number;
+  readonly assumption: string;
+}
+
+/**
+ * Corrects for the bandwidth at which SNRs were measured: a wider channel has more noise but the same signal.
+ * @param configuredHz the scenario's `snrBandwidth`, if set
+ * @returns `undefined` if the radio has a fixed bandwidth
+ * @throws SetupError if it is set for such a radio
+ */
+function bandwidthCorrection(
+  radio: RadioChoice,
+  layer: PhysicalLayer,
+  configuredHz: number | undefined,
+  path: readonly string[],
+): BandwidthCorrection | undefined {
+  const model = findRadio(radio.kind)!;
+  if (!("bandwidth" in model.parameters)) {
+    if (configuredHz === undefined) return undefined;
+    throw new SetupError(
+      path,
+      `${configuredHz / KHZ} kHz, and radios whose channels are all alike`,
+      "nothing",
+      "leave it out",
+    );
+  }
+  const radioHz = Math.round(fromDecibel(layer.thermalNoiseDbm - THERMAL_DBM_PER_HZ));
+  const usesRadioHz =
+    ("bandwidth" in radio && radio.bandwidth !== undefined) ||
+    model.wayToGateway?.(radio) === "server" ||
+    radioHz < MESHTASTIC.leastHz;
+  const bandwidthHz = configuredHz ?? (usesRadioHz ? radioHz : MESHTASTIC.usualHz);
+  return {
+    addedDb: toDecibel(bandwidthHz / radioHz),
+    assumption: `The file's signal-to-noise ratios are taken as measured at ${bandwidthHz / KHZ} kHz (${path.join(".")}): in a channel twice as wide they are 3 dB lower.`,
+  };
+}

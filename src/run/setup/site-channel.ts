@@ -1,0 +1,103 @@
+/** Applies the `channel` section to a site's nodes: fading, gains, and measured links between placed nodes. */
+
+import { deriveKey, RngKeyArray, streamKey } from "../../../models/base/random.ts";
+import { createFading, type Fading, fadings, slowFading } from "../../../models/channel/fading.ts";
+import type { PathLoss } from "../../../models/channel/path-loss.ts";
+import { parseMeshTable } from "../../../models/data/site/mesh-table.ts";
+import { shortList } from "../../../models/data/table/name-text.ts";
+import { distanceM, type Position } from "../../../models/placement/placement.ts";
+import { graphFromTable } from "../../../models/topology/file-topology.ts";
+import type { MeasuredGraph } from "../../../models/topology/topology.ts";
+import type { Settings } from "../../scenario/resolved.ts";
+import type { Vertex } from "./nodes.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
+
+export interface ChannelOptions {
+  readonly seed: string;
+  readonly channel: Settings["channel"];
+}
+
+/**
+ * Builds the fades, keyed by node names; `undefined` if nothing fades.
+ * @param links those with a deviation of their own keep it
+ */
+export function buildFading(
+  { seed, channel }: ChannelOptions,
+  vertices: readonly Vertex[],
+  links: MeasuredGraph | undefined,
+): Fading | undefined {
+  const [frame, slow, linkDeviationsDb] = [channel?.fading, channel?.slowFading, links?.measured?.deviationsDb];
+  if ((frame ?? slow ?? linkDeviationsDb) === undefined) return undefined;
+  const key = streamKey(seed, "fading");
+  return createFading({
+    nodeKeys: new RngKeyArray(vertices.length, (vertex) => deriveKey(key, vertices[vertex].name)),
+    frame: fadings[frame?.kind ?? "none"].build(frame as never, undefined),
+    slow: slow && slowFading.build(slow, undefined),
+    linkDeviationsDb,
+  });
+}
+
+/** Each vertex's gain. */
+export function nodeGainsDb({ channel }: ChannelOptions, vertices: readonly Vertex[]): readonly number[] {
+  const gains = new Map(Object.entries(channel?.gains ?? {}));
+  return vertices.map(({ name }) => gains.get(name) ?? 0);
+}
+
+/**
+ * Reads `channel.links`. Links of other nodes only get a warning, so that one table serves any part of a site.
+ * @throws SetupError if the table is invalid, or has no link between these nodes
+ */
+export function readChannelLinks(
+  path: string,
+  text: (path: string) => string,
+  vertices: readonly Vertex[],
+): { readonly graph: MeasuredGraph; readonly warnings: readonly string[] } {
+  const setting = ["channel", "links", "file"];
+  const mesh = withSetupErrors(setting, () => parseMeshTable(text(path), path, { links: true }), { isLeaf: true });
+  const indices = new Map(vertices.map(({ name }, vertex) => [name, vertex]));
+  const links = mesh.links.filter(({ hearer, heard, quality }) => quality && indices.has(hearer) && indices.has(heard));
+  if (links.length === 0)
+    throw new SetupError(
+      setting,
+      `no measured link between the scenario's nodes in ${path}`,
+      "a table with the columns from, to, and pathLoss, rssi, snr, loss or pdr",
+      `the nodes are ${shortList([...indices.keys()])}`,
+    );
+  const others = new Set(mesh.links.flatMap(({ hearer, heard }) => [hearer, heard]).filter((one) => !indices.has(one)));
+  const unused = others.size === 0 ? [] : [`Not nodes here, so their links are left out: ${shortList([...others])}.`];
+  return {
+    graph: graphFromTable(links, vertices.length, (name) => indices.get(name)!, mesh.frameBytes),
+    warnings: [...(mesh.linkNotes ?? []), ...unused].map((note) => `${path}: ${note}`),
+  };
+}
+
+/** Pruning looks this many deviations of shadowing beyond the mean range (`rows-from-positions.ts`). */
+const PRUNING_DEVIATIONS = 3;
+
+/**
+ * Replaces a model's loss on measured links, and subtracts the gains of both ends.
+ * @param measuredDb by `from * nodes + to`
+ */
+export function adjustPathLoss(
+  model: PathLoss,
+  positions: readonly Position[],
+  gainsDb: readonly number[],
+  measuredDb: ReadonlyMap<number, number>,
+): PathLoss {
+  if (measuredDb.size === 0 && gainsDb.every((gainDb) => gainDb === 0)) return model;
+  const nodes = positions.length;
+  // Pruning must also find the links that are much stronger than their distance suggests.
+  let excessDb = PRUNING_DEVIATIONS * model.fadeDb;
+  for (const [link, lossDb] of measuredDb) {
+    const distance = distanceM(positions[Math.floor(link / nodes)], positions[link % nodes]);
+    excessDb = Math.max(excessDb, model.meanLossDb(distance) - lossDb);
+  }
+  const [best = 0, second = 0] = gainsDb.filter((gainDb) => gainDb > 0).sort((a, b) => b - a);
+  return {
+    meanLossDb: model.meanLossDb,
+    fadeDb: (excessDb + best + second) / PRUNING_DEVIATIONS,
+    isSymmetric: model.isSymmetric && measuredDb.size === 0,
+    lossDb: (from, to, distance) =>
+      (measuredDb.get(from * nodes + to) ?? model.lossDb(from, to, distance)) - (gainsDb[from] + gainsDb[to]),
+  };
+}

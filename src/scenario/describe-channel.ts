@@ -1,0 +1,51 @@
+/** The `channel` section: propagation, fading and loss between radios. */
+
+import { setting } from "../../models/base/parameters.ts";
+import { fadings, slowFading } from "../../models/channel/fading.ts";
+import { pathLosses } from "../../models/channel/path-loss.ts";
+import { lossCatalogue } from "../../models/link/loss-catalogue.ts";
+import { file } from "../../models/topology/file-topology.ts";
+
+/** Own choice: more than any wall or antenna, so that a power in place of a gain is noticed. */
+const MAX_GAIN_DB = 100;
+
+/** Members without a default are absent from the resolved scenario, and so from its cache key. */
+export const channelSetting = setting({
+  type: "group",
+  doc: "The radio channel between nodes. With a topology it needs a radio, and has no pathLoss or links.",
+  optional: true,
+  members: {
+    pathLoss: { type: "variant", doc: "Path loss model.", catalogue: pathLosses, default: "log-distance" },
+    fading: {
+      type: "variant",
+      doc: "Fading, drawn for each frame and direction. Left out: none.",
+      catalogue: fadings,
+      optional: true,
+    },
+    slowFading: { type: "group", doc: slowFading.summary, members: slowFading.parameters, optional: true },
+    gains: {
+      type: "by-node",
+      doc: "Gain of single nodes (antenna, mast), or their loss if negative (indoors), on sending and receiving. It adds to measured links too.",
+      of: { type: "quantity", dimension: "decibel", doc: "A gain.", minimum: -MAX_GAIN_DB, maximum: MAX_GAIN_DB },
+      optional: true,
+    },
+    links: {
+      type: "group",
+      doc: "Measured links between placed nodes; path loss serves the other pairs.",
+      optional: true,
+      members: {
+        file: {
+          type: "file",
+          doc: "A table of measured links, which replace path loss: columns from, to, and pathLoss (dB), rssi, snr, loss or pdr. A column deviation (dB) replaces channel.fading on a link.",
+        },
+        snrBandwidth: file.parameters.snrBandwidth,
+      },
+    },
+    loss: {
+      type: "variant",
+      doc: "Frame loss in addition to noise and interference (foreign networks, machines); a bare fraction loses each frame with that probability.",
+      catalogue: lossCatalogue,
+      default: "none",
+    },
+  },
+});

@@ -1,0 +1,93 @@
+/**
+ * Resolves `include: FILE` by writing the fragment's sections into the scenario's text. Overrides, cache keys, result folders and pages
+ * then see one self-contained scenario.
+ */
+
+import { dirname, isAbsolute, join, posix } from "node:path";
+import { isMap, isScalar, type ParsedNode } from "yaml";
+import { SettingsDecoder } from "./decode.ts";
+import { type FreeSettings, scenarioDescription } from "./description.ts";
+import { collectFiles, withFilePaths } from "./file-references.ts";
+import { parseYaml } from "./parse-yaml.ts";
+import { problemAt, type ScenarioProblem } from "./problem.ts";
+import type { Settings } from "./resolved.ts";
+import { isSettings } from "./shape.ts";
+import { expandScenario } from "./short-forms.ts";
+import { YamlLocator } from "./yaml-locator.ts";
+
+const SECTIONS = ["channel", "topology"] as const;
+
+/**
+ * Returns the scenario with its fragment written out, or the problems. Its own lines keep their numbers.
+ * @returns `undefined` if it includes nothing; the loader reports invalid YAML
+ */
+export function inlineFragment(
+  input: string | Uint8Array,
+  file: string,
+  read: (path: string) => { readonly bytes: Uint8Array } | { readonly reason: string },
+): string | ScenarioProblem[] | undefined {
+  const yaml = parseYaml(input, file);
+  if (!yaml.ok || !isSettings(yaml.value) || typeof yaml.value.include !== "string") return undefined;
+  const [root, include, map] = [yaml.value, yaml.value.include, yaml.document.contents];
+  const problem = (key: string, found: string, expected: string, hint?: string) => [
+    problemAt(
+      { file, ...new YamlLocator(yaml).locate([key], "key") },
+      [key],
+      { expected, ...(hint && { hint }) },
+      found,
+    ),
+  ];
+  const path = isAbsolute(include) ? include : join(dirname(file), include);
+  const content = read(path);
+  if ("reason" in content) return problem("include", `${path} (${content.reason})`, "a readable file");
+  const sections = parseFragment(content.bytes, path, dirname(include).replaceAll("\\", "/"));
+  if (Array.isArray(sections)) return sections;
+  const twice = Object.keys(sections).find((name) => Object.hasOwn(root, name));
+  if (twice !== undefined)
+    return problem(
+      twice,
+      `a section that ${include} has too`,
+      "it in one file",
+      "move these settings there, or use --set",
+    );
+  const pair =
+    isMap<ParsedNode, ParsedNode>(map) && map.items.find(({ key }) => isScalar(key) && key.value === "include");
+  if (!pair) return undefined;
+  const [before, after] = [yaml.text.slice(0, pair.key.range[0]), yaml.text.slice(pair.value!.range[1])];
+  const [first, second] = Object.entries(sections).map(([name, one]) => `${name}: ${JSON.stringify(one)}`);
+  if (second === undefined) return `${before}${first}${after}`;
+  if (map.flow) return `${before}${first}, ${second}${after}`;
+  const indent = before.slice(before.lastIndexOf("\n") + 1);
+  return `${before}${first}${after.replace(/\n\.\.\.\s*$/u, "")}\n${indent}${second}\n`;
+}
+
+/** Validates a fragment, so that problems name its own lines, and makes its paths relative to the scenario. */
+function parseFragment(bytes: Uint8Array, file: string, directory: string): FreeSettings | ScenarioProblem[] {
+  const yaml = parseYaml(bytes, file);
+  if (!yaml.ok) return yaml.problems;
+  const written = isSettings(yaml.value) ? yaml.value : {};
+  const names = SECTIONS.filter((name) => Object.hasOwn(written, name));
+  if (names.length === 0 || names.length < Object.keys(written).length) {
+    const expected = "a fragment with the sections channel, topology or both";
+    return [
+      problemAt({ file, line: 1, column: 1 }, [], { expected }, Object.keys(written).join(", ") || "no settings"),
+    ];
+  }
+  const [expanded, decoder, locator] = [structuredClone(written), new SettingsDecoder(), new YamlLocator(yaml)];
+  expandScenario(expanded);
+  const decoded = names.map((name) => [
+    name,
+    decoder.decode(scenarioDescription.settings[name], expanded[name], [name]),
+  ]);
+  if (decoder.errors.length > 0)
+    return decoder.errors.map((error) => {
+      const { line, column, source } = locator.locate(error.path, error.about);
+      return problemAt({ file, line, column }, error.path, error, source ?? "other settings");
+    });
+  const files = collectFiles({ ...Object.fromEntries(decoded), protocols: {} } as Settings, directory);
+  const relative = files.filter((one) => !isAbsolute(one.written));
+  return withFilePaths(
+    written,
+    relative.map(({ path, written }) => ({ path, place: posix.join(directory, written) })),
+  );
+}

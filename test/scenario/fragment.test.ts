@@ -1,0 +1,83 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { copyInputs } from "../../src/features/run/input-copies.ts";
+import { openScenario } from "../../src/platform/node/scenario-file.ts";
+import { parseScenario } from "../../src/scenario/load.ts";
+import { computeCacheKeys } from "../../src/study/store/cache-keys.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "fragment-"));
+mkdirSync(join(folder, "site"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const REST = "title: t\nduration: 1 min\nradio: ieee802154\nsensor: vibration\nprotocols: { mqtt: }\n";
+const PLACED = `include: site/channel.yaml # measured\n${REST}nodes: { count: 2, placement: { kind: line, spacing: 9 m } }\n`;
+const CHANNEL = "channel:\n  pathLoss: { exponent: 4 }\n  links: { file: links.csv }\n";
+const BOTH = "topology: { kind: file, path: links.csv }\nchannel: { loss: 5 % }\n";
+
+function open(text, fragment, { set = [], links = "from,to,pathLoss\nnode-1,gateway,80\n" } = {}) {
+  const file = join(folder, "scenario.yaml");
+  writeFileSync(file, text);
+  writeFileSync(join(folder, "site/channel.yaml"), fragment);
+  writeFileSync(join(folder, "site/links.csv"), links);
+  return openScenario({ file, set, seed: undefined });
+}
+const placesOf = ({ problems }) => problems.map(({ file, line, path }) => [basename(file), line, path]);
+
+describe("include", () => {
+  it("gives a self-contained text, with paths relative to the fragment and overrides on top", () => {
+    const { scenario } = open(PLACED, CHANNEL, { set: ["channel.pathLoss.shadowing=3 dB"] });
+    expect(scenario.settings.channel).toMatchObject({
+      pathLoss: { exponent: 4, shadowing: 3 },
+      links: { file: "site/links.csv" },
+    });
+    expect(parseScenario(scenario.text, { file: "a.yaml" }).scenario.settings.channel.pathLoss.exponent).toBe(4);
+  });
+
+  it.each([
+    `include: site/channel.yaml\n${REST}`,
+    `${REST}include: "site/channel.yaml"`,
+    `---\n${REST}include:\n  site/channel.yaml\n...\n`,
+    `include: site/channel.yaml\n${REST}`.replace(/^/gmu, "  "),
+    `include: site/channel.yaml\n${REST}`.replaceAll("\n", "\r\n"),
+    `{ "include": "site/channel.yaml", ${REST.trim().replaceAll("\n", ", ")} }`,
+  ])("takes a topology and a channel into %j", (text) => {
+    const { topology, channel } = open(text, BOTH).scenario.settings;
+    expect([topology.path, channel.loss.rate]).toEqual(["site/links.csv", 0.05]);
+  });
+
+  it("works in a scenario given as text", () => {
+    open(PLACED, CHANNEL);
+    expect(openScenario({ file: join(folder, "<scenario>"), text: PLACED, set: [] }).files).toHaveLength(1);
+  });
+
+  it("counts the fragment and its table in the cache key, and copies the table", () => {
+    const keyOf = ({ scenario, files }) =>
+      computeCacheKeys(
+        scenario,
+        files.map((one) => ({ ...one, place: "" })),
+      ).world.key;
+    const opened = open(PLACED, CHANNEL);
+    expect(keyOf(open(PLACED, `# a comment\n${CHANNEL}`))).toBe(keyOf(opened));
+    expect(keyOf(open(PLACED, CHANNEL.replace("4", "5")))).not.toBe(keyOf(opened));
+    expect(keyOf(open(PLACED, CHANNEL, { links: "from,to,pathLoss\nnode-1,gateway,81\n" }))).not.toBe(keyOf(opened));
+    expect(Object.keys(copyInputs(opened.files, opened.text).copies)).toEqual(["inputs/links.csv"]);
+  });
+
+  it.each([
+    [PLACED, CHANNEL.replace("links:", "lnks:"), ["channel.yaml", 3, "channel.lnks"]],
+    [PLACED, "channel: { gains: { board: ./code.ts } }", ["channel.yaml", 1, "channel.gains.board"]],
+    [PLACED, `${CHANNEL}radio: lora\n`, ["channel.yaml", 1, ""]],
+    [PLACED, "", ["channel.yaml", 1, ""]],
+    [PLACED.replace("channel.yaml", "none.yaml"), CHANNEL, ["scenario.yaml", 1, "include"]],
+    [`${PLACED}channel: {}`, CHANNEL, ["scenario.yaml", 8, "channel"]],
+    [PLACED.replace("1 min", "1 m"), CHANNEL, ["scenario.yaml", 3, "duration"]],
+  ])("names the file and line of problem %#", (text, fragment, place) => {
+    expect(placesOf(open(text, fragment))).toEqual([place]);
+  });
+
+  it("is refused where no file can be read for it", () => {
+    expect(parseScenario(PLACED, { file: "a.yaml" }).problems.map(({ path }) => path)).toEqual(["include"]);
+  });
+});

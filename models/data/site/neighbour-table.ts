@@ -1,7 +1,6 @@
 /** Reads a neighbour table: the links and link qualities reported by mesh nodes. */
 
 import { SettingError } from "../../base/setting-error.ts";
-import { MAX_DEVIATION_DB } from "../../channel/fading.ts";
 import { shortList } from "../table/name-text.ts";
 import { isGap, parseDecimal } from "../table/number.ts";
 import { isUnknownSnr, LQI_NOTE, MEASURE_HINTS, type Measure, parseMeasure } from "./link-quality.ts";
@@ -11,7 +10,7 @@ import { type ColumnAliases, type NamedRow, type NamedTable, namedColumns, readN
 type Column = "hearer" | "heard" | "time" | "hopsAtStart" | "hopsLeft" | "deviation" | Measure;
 
 /** Meshtastic's NeighborInfo uses node/neighbour; other tools use from/to. Our collection. */
-const ALIASES: ColumnAliases<Column> = {
+export const ALIASES: ColumnAliases<Column> = {
   hearer: [
     ...["node", "nodeid", "nodename", "hearer", "heardby", "receivedby", "gateway", "gatewayid"],
     ...["to", "receiver", "rx", "target", "destination", "dst"],
@@ -34,6 +33,8 @@ const ALIASES: ColumnAliases<Column> = {
 };
 /** In order of preference. SNR is first because a radio cannot report power below the noise floor. */
 const MEASURES: readonly Measure[] = ["snr", "rssi", "loss", "delivered", "etx", "lqi", "pathLoss"];
+/** The most that the fading models accept. */
+const MAX_DEVIATION_DB = 20;
 /** Spellings of the broadcast address. */
 const BROADCAST = /^(?:\^all|!ffffffff|4294967295|0xffff(?:ffff)?|broadcast|all)$/iu;
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { stringify } from "yaml";
+import { MAX_DEVIATION_DB } from "../../../models/channel/fading.ts";
 import { receivedDbm } from "../../../sim/net/air/power-rows.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { run } from "../../../src/run/run.ts";
@@ -31,7 +32,7 @@ const filesOf =
   (path) =>
     path === "places.csv" ? places : links;
 const worldOf = (text, set, links = "", places) => buildWorld(scenarioOf(text, set), filesOf(links, places));
-const digestOf = (text, set, links) => run(scenarioOf(text, set), filesOf(links)).result.protocols.p.digest.final;
+const digestOf = (text, set, links) => run(scenarioOf(text, set), filesOf(links)).result.protocols.p.digest;
 
 /** The mean power of a link, and the fades of many of its frames. */
 function linkOf({ world: { nodes, medium } }, sender, hearer) {
@@ -106,7 +107,7 @@ describe.each(SITES)("measured links with %s", (_, text, set) => {
     expect(digestOf(text, [...set, `channel.loss=${BURSTS}`], steady)).not.toEqual(digestOf(text, set, steady));
   });
 
-  it.each(["21", "-1", "wide"])("refuse a deviation of %s", (cell) => {
+  it.each([MAX_DEVIATION_DB + 0.1, "-1", "wide"])("refuse a deviation of %s", (cell) => {
     const { path } = errorOf(() => worldOf(text, set, `from,to,rssi,deviation\na,gateway,-70,${cell}\n`));
     expect(path).toEqual(set.length > 0 ? ["channel", "links", "file"] : ["topology", "path"]);
   });

@@ -1,15 +1,21 @@
 /** Connectivity graph and link loss rates, from which routes and neighbour lists are derived. */
 
-import { exp } from "../../models/base/maths.ts";
+import { exp, fromDecibel, toDecibel } from "../../models/base/maths.ts";
+import { setAndReturn } from "../../models/base/set-and-return.ts";
+import type { Fading } from "../../models/channel/fading.ts";
 import type { LossModel } from "../../models/link/loss-model.ts";
 import type { Graph } from "../../models/topology/topology.ts";
 import type { SinrPhy } from "./air/physical-layer.ts";
 import type { RadioRows } from "./air/power-rows.ts";
-import { findLink } from "./air/power-rows.ts";
+import { findLink, NOISE_UNITS } from "./air/power-rows.ts";
 import type { LinkLoss } from "./etx-tree.ts";
 
 /** A radio link is usable if the longest frame has at least this reception ratio in both directions, without interference. */
 const MIN_LINK_PRR = 0.5;
+/** The same for a weak link and a short frame. Own choice: below it, even retries deliver almost nothing. */
+export const MIN_WEAK_PRR = 0.05;
+/** The frame size of the sensitivity in IEEE 802.15.4. */
+const SHORT_FRAME_BYTES = 20;
 
 /** The graph of usable links and the mean loss on each. */
 export interface Reachability {
@@ -21,8 +27,37 @@ export interface Reachability {
 export interface RadioField {
   readonly layer: SinrPhy;
   readonly rows: RadioRows;
-  /** Whether a signal over this link would wake a duty-cycled receiver. */
-  canWake(edge: number, to: number): boolean;
+  /** The power, in units, that a signal needs to wake a receiver; 0 if it is awake. */
+  wakeUnits?(to: number): number;
+}
+
+/** The part of a site that decides which nodes are stranded. */
+export interface Destinations {
+  readonly vertices: readonly { readonly isGateway: boolean }[];
+  /** Whether the site is simulated even if most nodes are out of reach. */
+  readonly mayBePartitioned?: boolean | undefined;
+}
+
+/**
+ * Computes a radio's connectivity, and lets nodes without a path of good links to a gateway (or, if there is none, to the first node) use
+ * weak links. Without fading few links are weak, and this applies only to a site that would be refused.
+ * @returns the spec with those nodes marked in its rows, and its connectivity
+ */
+export function withWeakLinks<Spec extends { readonly rows: RadioRows }>(
+  spec: Spec,
+  { vertices, mayBePartitioned }: Destinations,
+  reachabilityOf: (spec: Spec) => Reachability,
+): readonly [Spec, Reachability] {
+  const good = reachabilityOf(spec);
+  const gateways = vertices.flatMap(({ isGateway }, node) => (isGateway ? [node] : []));
+  const reached = new Set(gateways.length > 0 ? gateways : [0]);
+  for (const node of reached) for (const next of good.graph.neighbours[node]) reached.add(next);
+  const stranded = vertices.length - reached.size;
+  const isRefused = !mayBePartitioned && 2 * stranded >= vertices.length - gateways.length;
+  if (stranded === 0 || (spec.rows.fading === undefined && !isRefused)) return [spec, good];
+  const usesWeakLinks = Uint8Array.from(vertices, (_, node) => (reached.has(node) ? 0 : 1));
+  const weak = { ...spec, rows: { ...spec.rows, usesWeakLinks } };
+  return [weak, reachabilityOf(weak)];
 }
 
 /**
@@ -32,7 +67,7 @@ export interface RadioField {
  */
 export function radioReachability(field: RadioField, loss: LossModel, frameBytes?: number): Reachability {
   const { rows } = field;
-  const noiseLoss: LinkLoss = (from, to) => 1 - noiseOnlyPrr(field, findLink(rows, from, to), to, frameBytes);
+  const noiseLoss: LinkLoss = (from, to) => 1 - noiseOnlyPrr(field, from, findLink(rows, from, to), frameBytes);
   const meanLoss: LinkLoss = (from, to) => 1 - (1 - noiseLoss(from, to)) * (1 - loss.meanLoss);
   return { graph: radioGraph(field), meanLoss };
 }
@@ -46,15 +81,26 @@ export function radioNeighbours(field: RadioField, node: number): number[] {
   return neighbours;
 }
 
-/** Reception probability of a frame without interference. */
-function noiseOnlyPrr(
-  { layer, rows }: RadioField,
-  edge: number,
-  receiver: number,
-  bytes = layer.longestFrameBytes,
-): number {
+/** Reception probability of a frame without interference, averaged over any fades. */
+function noiseOnlyPrr(field: RadioField, from: number, edge: number, bytes = field.layer.longestFrameBytes): number {
   if (edge < 0) return 0;
-  const ratio = rows.power[edge] / rows.noise[receiver];
+  const { layer, rows } = field;
+  const to = rows.receiver[edge];
+  const ratio = rows.power[edge] / rows.noise[to];
+  if (rows.fading === undefined) return steadyPrr(layer, bytes, ratio);
+  const leastRatio = Math.max(rows.lockRatio, (field.wakeUnits?.(to) ?? 0) / NOISE_UNITS);
+  const curves = fadedCurves.get(rows) ?? setAndReturn(fadedCurves, rows, new Map());
+  const byBytes = curves.get(leastRatio) ?? setAndReturn(curves, leastRatio, []);
+  byBytes[bytes] ??= rows.fading.average((snrDb) =>
+    fromDecibel(snrDb) > leastRatio ? steadyPrr(layer, bytes, fromDecibel(snrDb)) : 0,
+  );
+  return byBytes[bytes](from, to, toDecibel(ratio));
+}
+
+/** Mean reception ratios, by the linear SNR that locks or wakes a receiver, and by frame size. */
+const fadedCurves = new WeakMap<RadioRows, Map<number, ReturnType<Fading["average"]>[]>>();
+
+function steadyPrr(layer: SinrPhy, bytes: number, ratio: number): number {
   return exp(layer.airtimeUs(bytes) * layer.success.logPerUs(ratio));
 }
 
@@ -76,9 +122,14 @@ function radioGraph(field: RadioField): Graph {
 /** Whether a link is usable in both directions. */
 function isUsable(field: RadioField, from: number, edge: number): boolean {
   const to = field.rows.receiver[edge];
-  return reaches(field, edge, to) && reaches(field, findLink(field.rows, to, from), from);
+  return reaches(field, from, edge) && reaches(field, to, findLink(field.rows, to, from));
 }
 
-function reaches(field: RadioField, edge: number, to: number): boolean {
-  return edge >= 0 && field.canWake(edge, to) && noiseOnlyPrr(field, edge, to) >= MIN_LINK_PRR;
+function reaches(field: RadioField, from: number, edge: number): boolean {
+  if (edge < 0) return false;
+  const { receiver, power, fading, usesWeakLinks } = field.rows;
+  const to = receiver[edge];
+  if (fading === undefined && power[edge] < (field.wakeUnits?.(to) ?? 0)) return false;
+  if (!usesWeakLinks?.[from] && !usesWeakLinks?.[to]) return noiseOnlyPrr(field, from, edge) >= MIN_LINK_PRR;
+  return noiseOnlyPrr(field, from, edge, Math.min(SHORT_FRAME_BYTES, field.layer.longestFrameBytes)) >= MIN_WEAK_PRR;
 }

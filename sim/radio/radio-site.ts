@@ -10,6 +10,8 @@ export interface RadioSite {
   /** Indexed by vertex. */
   readonly boards: readonly Board[];
   readonly clockTolerancePpm: number;
+  /** Whether {@link checkReach} accepts that most nodes are out of reach. */
+  readonly mayBePartitioned?: boolean | undefined;
   /** Frame loss in addition to noise and interference. */
   readonly loss: LossModel;
   /** Computes the received power of every link. */

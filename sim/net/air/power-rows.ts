@@ -24,6 +24,10 @@ export interface RadioRows {
   readonly noiseDbm: Float64Array;
   /** If set, `power` is the mean, and receivers that can lock only on a frame that fades up are also listed before `split`. */
   readonly fading?: Fading | undefined;
+  /** Linear SINR above which a receiver locks. */
+  readonly lockRatio: number;
+  /** 1 for each node whose routes may use weak links, since it has no path of good ones. */
+  readonly usesWeakLinks?: Uint8Array;
 }
 
 /**
@@ -155,7 +159,7 @@ export function buildRows(source: RowSource): RadioRows {
     const farMw = source.farFieldMw?.(node) ?? 0;
     noise[node] = NOISE_UNITS + (farMw > 0 ? toPowerUnits(toDecibel(farMw) - noiseDbm[node]) : 0);
   }
-  return { nodes, noise, noiseDbm, fading, ...assembler.rows() };
+  return { nodes, noise, noiseDbm, fading, lockRatio: fromDecibel(source.lockThresholdDb), ...assembler.rows() };
 }
 
 /** Converts an SNR in dB to the nearest integer number of units that a float32 can hold. */
@@ -170,11 +174,20 @@ export function receivedDbm(rows: RadioRows, edge: number): number {
 
 /** Implements a medium's receiver queries on the rows. */
 export function receiverQueries(rows: RadioRows) {
-  const { start, split, receiver } = rows;
+  const { start, split, receiver, power, lockRatio, usesWeakLinks } = rows;
+  const eachHearer = (node: number, visit: (hearer: number, link: number) => void) => {
+    for (let link = start[node]; link < split[node]; link++) {
+      // Receivers that lock only in a favourable fade would inflate the channel load.
+      const isHeard = power[link] > lockRatio * NOISE_UNITS || usesWeakLinks?.[node] || usesWeakLinks?.[receiver[link]];
+      if (isHeard) visit(receiver[link], link);
+    }
+  };
   return {
-    hearerCount: (node: number) => split[node] - start[node],
-    eachHearer(node: number, visit: (hearer: number, link: number) => void): void {
-      for (let link = start[node]; link < split[node]; link++) visit(receiver[link], link);
+    eachHearer,
+    hearerCount(node: number): number {
+      let count = 0;
+      eachHearer(node, () => count++);
+      return count;
     },
     receivedDbm: (link: number) => receivedDbm(rows, link),
   };

@@ -9,6 +9,7 @@ import { transmitCurrentA } from "../../energy/ledger.ts";
 import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import { receiverQueries } from "../../net/air/power-rows.ts";
 import type { Medium } from "../../net/medium.ts";
+import { withWeakLinks } from "../../net/reachability.ts";
 import { defineRadio, FEWER_FRAMES } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
 import { RadioError } from "../radio-site.ts";
@@ -146,13 +147,16 @@ function planBle(radio: Values<typeof parameters>, site: RadioSite): BleSpec {
     const expected = `at most radio.scanInterval, ${scanInterval / 1000} ms`;
     throw new RadioError(["scanWindow"], `${scanWindow / 1000} ms`, expected, "omit it to listen continuously");
   }
-  const rows = site.rowsOf({
+  const links = site.rowsOf({
     transmitPowerDbm: radio.txPower,
     noiseDbm: (vertex) => noiseFloorDbm(layer, boardRadio(boards[vertex], "ble").sensitivityDbm),
     lockThresholdDb: layer.captureDb,
     faint: PRUNING,
   });
-  const isLeaf = radio.scan === "gateways" ? undefined : site.rolesIn(bleReachability({ rows, loss }))?.isLeaf;
+  const gatewayScans = Uint8Array.from(vertices, ({ isGateway }) => (isGateway ? SCAN.always : SCAN.never));
+  const draft = { rows: links, loss, ...(radio.scan === "gateways" && { scans: gatewayScans }) };
+  const [{ rows }, reachability] = withWeakLinks(draft, site, bleReachability);
+  const isLeaf = radio.scan === "gateways" ? undefined : site.rolesIn(reachability)?.isLeaf;
   const mayRelay = (vertex: number) => radio.scan !== "gateways" && isLeaf?.[vertex] !== 1;
   const spec: BleSpec = {
     kind: "ble",
@@ -160,9 +164,7 @@ function planBle(radio: Values<typeof parameters>, site: RadioSite): BleSpec {
     scans: Uint8Array.from(vertices, ({ isGateway }, vertex) =>
       isGateway || mayRelay(vertex) ? SCAN.always : SCAN.never,
     ),
-    ...(radio.scan === "mesh" && {
-      beaconScans: Uint8Array.from(vertices, ({ isGateway }) => (isGateway ? SCAN.always : SCAN.never)),
-    }),
+    ...(radio.scan === "mesh" && { beaconScans: gatewayScans }),
     scanWindowUs: scanWindow,
     scanIntervalUs: scanInterval,
     events: radio.events,
@@ -171,7 +173,7 @@ function planBle(radio: Values<typeof parameters>, site: RadioSite): BleSpec {
     loss,
     queueFrames: radio.queue,
   };
-  site.checkReach(bleReachability(spec));
+  site.checkReach(radio.scan === "gateways" ? reachability : bleReachability(spec));
   return spec;
 }
 

@@ -1,9 +1,7 @@
 /** Bluetooth LE connectivity: two nodes in range are neighbours if at least one scans. */
-import { type RadioField, type Reachability, radioNeighbours, radioReachability } from "../../net/reachability.ts";
+import { type Reachability, radioNeighbours, radioReachability } from "../../net/reachability.ts";
 import { layer } from "./phy.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
-
-const radioField = ({ rows }: Pick<BleSpec, "rows">): RadioField => ({ layer, rows, canWake: () => true });
 
 /**
  * Computes the connectivity graph.
@@ -14,7 +12,7 @@ export function bleReachability({
   loss,
   scans,
 }: Pick<BleSpec, "rows" | "loss"> & Partial<BleSpec>): Reachability {
-  const { graph, meanLoss } = radioReachability(radioField({ rows }), loss);
+  const { graph, meanLoss } = radioReachability({ layer, rows }, loss);
   if (scans === undefined) return { graph, meanLoss };
   const neighbours = graph.neighbours.map((others, node) => withScanningEnd(scans, node, others));
   return { graph: { ...graph, neighbours }, meanLoss };
@@ -22,7 +20,7 @@ export function bleReachability({
 
 /** A node's neighbours in either direction, ascending. */
 export function bleNeighbours(spec: BleSpec, node: number): readonly number[] {
-  return withScanningEnd(spec.scans, node, radioNeighbours(radioField(spec), node));
+  return withScanningEnd(spec.scans, node, radioNeighbours({ layer, rows: spec.rows }, node));
 }
 
 function withScanningEnd(scans: Uint8Array, node: number, others: readonly number[]): number[] {

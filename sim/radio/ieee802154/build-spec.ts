@@ -4,7 +4,7 @@ import type { Values } from "../../../models/base/parameters.ts";
 import { type Board, boardRadio } from "../../../models/board/board.ts";
 import { aboveNoiseDb, noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import { etxTree, NO_PARENT } from "../../net/etx-tree.ts";
-import type { Reachability } from "../../net/reachability.ts";
+import { type Reachability, withWeakLinks } from "../../net/reachability.ts";
 import { RadioError, type RadioSite } from "../radio-site.ts";
 import { driftUs, SHORTEST_WINDOW_US } from "./csl-timing.ts";
 import { ieee802154Medium } from "./medium.ts";
@@ -45,7 +45,7 @@ export function planIeee802154(radio: RadioSettings, site: RadioSite): Ieee80215
   });
   const dutyCycled = radio.listening.kind === "lpl" ? radio.listening : radio.leaves;
   const provisional = dutyCycled?.kind === "lpl" ? lplSpec(dutyCycled, site, boards[0]) : ALWAYS_ON;
-  const spec: Ieee802154Spec = {
+  const draft: Ieee802154Spec = {
     kind: "ieee802154",
     rows,
     listening: vertices.map(({ isGateway }) => (isGateway ? ALWAYS_ON : provisional)),
@@ -61,7 +61,7 @@ export function planIeee802154(radio: RadioSettings, site: RadioSite): Ieee80215
       isGateway ? Math.max(GATEWAY_QUEUE_FRAMES, radio.queue) : radio.queue,
     ),
   };
-  const reachability = ieee802154Medium(spec).reachability();
+  const [spec, reachability] = withWeakLinks(draft, site, (each) => ieee802154Medium(each).reachability());
   site.checkReach(reachability);
   return { ...spec, listening: listeningByRole(radio, site, reachability) };
 }

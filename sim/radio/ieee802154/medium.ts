@@ -109,9 +109,7 @@ export function ieee802154Medium(spec: Ieee802154Spec): Medium {
 function radioField({ rows, listening, ccaAboveNoiseDb }: Ieee802154Spec): RadioField {
   const ccaUnits = fromDecibel(ccaAboveNoiseDb) * NOISE_UNITS;
   const hasLplNodes = listening.some(({ kind }) => kind === "lpl");
-  const canWake = (edge: number, to: number) =>
-    !hasLplNodes || rows.power[edge] >= ccaUnits || listening[to].kind === "always-on";
-  return { layer, rows, canWake };
+  return { layer, rows, wakeUnits: (to) => (hasLplNodes && listening[to].kind !== "always-on" ? ccaUnits : 0) };
 }
 
 /** A sleepy leaf wakes to send, so its crystal runs through the back-off. LPL nodes mostly wake after a channel check. */

@@ -10,7 +10,7 @@ import type { SinrPhy } from "../../net/air/physical-layer.ts";
 import { receiverQueries } from "../../net/air/power-rows.ts";
 import { SuccessTable } from "../../net/air/success-table.ts";
 import type { Medium } from "../../net/medium.ts";
-import { radioReachability } from "../../net/reachability.ts";
+import { radioReachability, withWeakLinks } from "../../net/reachability.ts";
 import type { RadioModel } from "../radio-model.ts";
 import { FEWER_FRAMES } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
@@ -20,7 +20,7 @@ import { PacketLinkLayer } from "./link-layer.ts";
 
 function packetMedium(spec: PacketSpec): Medium {
   const { rows, layer, sleeps, wakeUs, wakeA, sleepA } = spec;
-  const field = { layer, rows, canWake: () => true };
+  const field = { layer, rows };
   const isAlwaysOn = (node: number) => sleeps?.[node] !== 1;
   return {
     isShared: true,
@@ -179,8 +179,8 @@ function buildSpec(
   const pruning = { belowNoiseDb: Math.max(10, -captureDb), activity: 0.001 };
   const noiseDbm = () => layer.thermalNoiseDbm;
   const rows = site.rowsOf({ transmitPowerDbm, noiseDbm, lockThresholdDb: captureDb, faint: pruning });
-  const spec = { ...radio, kind: settings.kind, settings, rows, loss: site.loss, sleeps: undefined };
-  const reachability = packetMedium(spec).reachability();
+  const draft = { ...radio, kind: settings.kind, settings, rows, loss: site.loss, sleeps: undefined };
+  const [spec, reachability] = withWeakLinks(draft, site, (each) => packetMedium(each).reachability());
   site.checkReach(reachability);
   return settings.leaves === "sleep" ? { ...spec, sleeps: site.rolesIn(reachability)?.isLeaf } : spec;
 }

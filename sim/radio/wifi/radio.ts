@@ -11,7 +11,7 @@ import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import { receiverQueries } from "../../net/air/power-rows.ts";
 import type { Medium } from "../../net/medium.ts";
 import type { RadioField, Reachability } from "../../net/reachability.ts";
-import { radioReachability } from "../../net/reachability.ts";
+import { radioReachability, withWeakLinks } from "../../net/reachability.ts";
 import type { DeviceSetting } from "../radio-model.ts";
 import { defineRadio, FEWER_FRAMES } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
@@ -62,7 +62,7 @@ function describeWifiAssumptions(spec: WifiSpec, security: Security | undefined)
 // Creates the Wi-Fi medium: reachability, listening costs and link layer.
 
 function radioField({ rate, rows }: Pick<WifiSpec, "rate" | "rows">): RadioField {
-  return { layer: wifiRates[rate].layer, rows, canWake: () => true };
+  return { layer: wifiRates[rate].layer, rows };
 }
 
 /**
@@ -223,14 +223,14 @@ function planWifi(radio: Values<typeof parameters>, site: RadioSite): WifiSpec {
   const { layer } = wifiRates[radio.rate];
   const transmitPowerDbm =
     radio.txPower ?? Math.min(...figures.map(({ transmitA }) => transmitA[transmitA.length - 1][0]));
-  const rows = site.rowsOf({
+  const links = site.rowsOf({
     transmitPowerDbm,
     // Data sheets state the sensitivity at 1 Mbit/s.
     noiseDbm: (vertex) => noiseFloorDbm(wifiRates["1 Mbit/s"].layer, figures[vertex].sensitivityDbm),
     lockThresholdDb: layer.captureDb,
     faint: { ...PRUNING, belowNoiseDb: Math.max(PRUNING.belowNoiseDb, -layer.captureDb) },
   });
-  const reachability = wifiReachability({ rate: radio.rate, rows, loss });
+  const [{ rows }, reachability] = withWeakLinks({ rate: radio.rate, rows: links, loss }, site, wifiReachability);
   site.checkReach(reachability);
   const isOnMains = site.rolesIn(reachability)?.isOnMains;
   const isAlwaysOn = vertices.map(({ isGateway }, at) => isGateway || isOnMains?.[at] === 1 || radio.sleep === "off");

@@ -38,7 +38,7 @@ interface TrialSpec {
   readonly rows: RadioRows;
 }
 
-const fieldOf = ({ rows }: TrialSpec) => ({ layer, rows, canWake: () => true });
+const fieldOf = ({ rows }: TrialSpec) => ({ layer, rows });
 const NO_LOSS = { meanLoss: 0, isLost: () => false };
 
 class TrialCarrier implements StochasticLinkLayer {

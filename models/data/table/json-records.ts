@@ -155,7 +155,8 @@ interface Reading {
   readonly line: number;
 }
 
-function* scanReadings(pieces: Iterable<string>, fileName: string): Generator<Reading> {
+/** Streams the text of each object, whether they are on separate lines or in a list. */
+export function* scanReadings(pieces: Iterable<string>, fileName: string): Generator<Reading> {
   const rest = pieces[Symbol.iterator]();
   const prefix: string[] = [];
   for (let length = 0; length < PREFIX_LENGTH; length += prefix.at(-1)!.length) {
@@ -214,7 +215,7 @@ function splitWords(text: string): readonly string[] {
 }
 
 /** Flattens JSON to a map from path to text; `undefined` if invalid. */
-function flatten(text: string): Map<string, string> | undefined {
+export function flatten(text: string): Map<string, string> | undefined {
   const values = new Map<string, string>();
   const walk = (value: unknown, path: string): void => {
     const inner = typeof value === "string" && /^\s*\{/.test(value) ? tryParseJson(value) : undefined;

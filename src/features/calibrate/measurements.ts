@@ -1,7 +1,11 @@
 /** Reads the measurements that a channel is calibrated from. */
 
-import type { Position } from "../../../models/placement/placement.ts";
-import type { LinkLog, SampledLink } from "../../input/links/link-samples.ts";
+import { readNodePositions } from "../../../models/placement/file-placement.ts";
+import { distanceM, type Position } from "../../../models/placement/placement.ts";
+import { type LinkLog, type SampledLink, warningAbout } from "../../input/links/link-samples.ts";
+import { parseLinkLog } from "../../input/links/link-tests.ts";
+import { LogError } from "../../input/log/log-error.ts";
+import { openLog } from "../../platform/node/open-log.ts";
 
 export interface MeasuredLink extends SampledLink {
   /** `undefined` unless both ends have a position. */
@@ -11,4 +15,33 @@ export interface MeasuredLink extends SampledLink {
 export interface Measurements extends LinkLog<MeasuredLink> {
   /** In metres, by node name; empty without a file of positions. */
   readonly positions: ReadonlyMap<string, Position>;
+}
+
+/**
+ * Reads a link table, a K7 trace or a LoRaWAN uplink log, packed or not.
+ * @throws SettingError if a file is unreadable or invalid, or no link has both ends among the positions
+ */
+export function readMeasurements(file: string, placesFile?: string): Measurements {
+  const log = parseLinkLog(readText(file, "measurements"), file);
+  const positions: Measurements["positions"] =
+    placesFile === undefined ? new Map() : readNodePositions(readText(placesFile, "positions"), placesFile);
+  const links = log.links.map((link) => {
+    const [from, to] = [positions.get(link.from), positions.get(link.to)];
+    return { ...link, distanceM: from && to && distanceM(from, to) };
+  });
+  const unplaced = links.flatMap(({ from, to }) => [from, to]).filter((name) => placesFile && !positions.has(name));
+  const warnings = warningAbout("left-out", "Without a position, and so not used for path loss", unplaced);
+  if (warnings.length === 0 || links.some((link) => link.distanceM !== undefined))
+    return { ...log, links, positions, warnings: [...log.warnings, ...warnings] };
+  const cause = `No link of ${file} has both ends in ${placesFile}, which lacks ${JSON.stringify(unplaced[0])}`;
+  throw new LogError({ path: "places", cause, cure: "Use the same node names in both files, gateways included" });
+}
+
+/** Our choice: half of the longest string. */
+const MAX_CHARS = 2 ** 28;
+
+function readText(file: string, what: string): string {
+  const text = openLog(file, `a file of ${what}`);
+  if (text.length <= MAX_CHARS) return text.slice(0, text.length).replace(/^\uFEFF/u, "");
+  throw new LogError({ path: "file", cause: `${file} is longer than 256 MiB`, cure: "Use a shorter period" });
 }

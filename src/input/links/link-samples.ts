@@ -1,5 +1,8 @@
 /** What link tests and uplink logs measure: frames sent and heard on directed links. */
 
+import { shortList } from "../../../models/data/table/name-text.ts";
+import { LogError } from "../log/log-error.ts";
+
 /** Frames sent with the same settings at about the same time: a table's row, a K7 burst, or one LoRaWAN uplink. */
 export interface LinkSample {
   readonly sent: number;
@@ -37,4 +40,19 @@ export interface LinkLog<Link extends SampledLink = SampledLink> {
   /** Includes links on which nothing was heard. */
   readonly links: readonly Link[];
   readonly warnings: readonly LinkWarning[];
+}
+
+/** The most samples that are read, lost frames included. Our choice: about 1 GB of memory. */
+const MAX_SAMPLES = 10_000_000;
+
+/** @throws LogError if there would be too many samples */
+export function checkSampleCount(count: number): void {
+  if (count <= MAX_SAMPLES) return;
+  const cause = `The measurements have more than ${MAX_SAMPLES} samples, counting those that were not heard`;
+  throw new LogError({ path: "file", cause, cure: "Use a shorter period or fewer nodes" });
+}
+
+/** A warning that lists the first of its cases; empty without any. */
+export function warningAbout(code: LinkWarning["code"], text: string, cases: readonly string[]): LinkWarning[] {
+  return cases.length === 0 ? [] : [{ code, text: `${text}: ${shortList([...new Set(cases)], 5)}.` }];
 }

@@ -10,15 +10,7 @@ export const k7: MeshFormat = {
   name: "a K7 trace of links",
   matches: ({ text }) => text.startsWith("{") && COLUMNS.test(secondLine(text)),
   read({ text }) {
-    const [header, , ...lines] = text.split(/\r\n|\r|\n/u);
-    const rows = lines.flatMap(parseRow);
-    const channels = new Set(rows.map(({ channel }) => channel)).size;
-    const sent = new Map(
-      Array.from(
-        Map.groupBy(rows, ({ heard }) => heard),
-        ([name, own]) => [name, countBursts(own, channels)],
-      ),
-    );
+    const { rows, sent, frameBytes } = readK7(text);
     // The mean PDR over all channels and times equals the PDR with channel hopping.
     const links = Array.from(
       Map.groupBy(rows, ({ hearer, heard }) => `${hearer},${heard}`).values(),
@@ -29,8 +21,6 @@ export const k7: MeshFormat = {
       },
     );
     const names = new Set(links.flatMap(({ hearer, heard }) => [hearer, heard]));
-    const length = Number((tryParseJson(header!) as JsonObject | undefined)?.tx_length);
-    const frameBytes = Number.isInteger(length) && length > 0 ? length : undefined;
     const frames = frameBytes === undefined ? "" : ` of ${frameBytes}-byte frames`;
     return {
       nodes: Array.from(names, (name) => ({ name, where: `node ${name}` })),
@@ -43,21 +33,34 @@ export const k7: MeshFormat = {
   },
 };
 
+/** Reads a trace's rows, and the number of bursts that each transmitter sent. */
+export function readK7(text: string): { rows: readonly Row[]; sent: ReadonlyMap<string, number>; frameBytes?: number } {
+  const [header, , ...lines] = text.split(/\r\n|\r|\n/u);
+  const rows = lines.flatMap(parseRow);
+  const channels = new Set(rows.map(({ channel }) => channel)).size;
+  const bySender = Map.groupBy(rows, ({ heard }) => heard);
+  const sent = new Map(Array.from(bySender, ([name, own]) => [name, countBursts(own, channels)]));
+  const length = Number((tryParseJson(header!) as JsonObject | undefined)?.tx_length);
+  return { rows, sent, ...(Number.isInteger(length) && length > 0 && { frameBytes: length }) };
+}
+
 /** One burst at one receiver. */
 interface Row {
   readonly heard: string;
   readonly hearer: string;
   readonly channel: string;
   readonly ratio: number;
+  /** Unparsed, since only calibration needs them. */
+  readonly cells: readonly [time: string, rssi: string, frames: string];
 }
 
 function parseRow(line: string): readonly Row[] {
   // Newer traces have a list of channels, which may hold commas.
-  const [, heard, hearer, channel, , pdr] = line.replace(/\[[^\]]*\]/u, "all").split(",");
+  const [time, heard, hearer, channel, rssi, pdr, frames = ""] = line.replace(/\[[^\]]*\]/u, "all").split(",");
   if (pdr === undefined) return [];
   const ratio = Number(pdr);
   if (pdr === "" || !(ratio >= 0 && ratio <= 1)) throw pdrError(line);
-  return [{ heard: heard!, hearer: hearer!, channel: channel!, ratio }];
+  return [{ heard: heard!, hearer: hearer!, channel: channel!, ratio, cells: [time!, rssi!, frames] }];
 }
 
 /**

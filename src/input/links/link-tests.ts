@@ -1,0 +1,126 @@
+/** Turns link tables and K7 traces into samples, and recognises the kind of a file of measurements. */
+
+import { parseMeasure } from "../../../models/data/site/link-quality.ts";
+import { namedColumns, readNamedTable } from "../../../models/data/site/named-columns.ts";
+import { neighbourTable } from "../../../models/data/site/neighbour-table.ts";
+import { isGap, parseDecimal } from "../../../models/data/table/number.ts";
+import { parseTimestampUs } from "../../../models/data/table/timestamp.ts";
+import { LogError } from "../log/log-error.ts";
+import { k7, readK7 } from "../mesh/kinds/k7.ts";
+import { MeshText } from "../mesh/mesh-format.ts";
+import { checkSampleCount, type LinkLog, type LinkSample, type SampledLink, warningAbout } from "./link-samples.ts";
+import { uplinkLog } from "./uplink-losses.ts";
+import { readReceptions } from "./uplink-rows.ts";
+
+const ALIASES = {
+  hearer: ["node", "receiver", "to"],
+  time: ["time"],
+  snr: ["snr"],
+  rssi: ["rssi"],
+  loss: ["loss"],
+  delivered: ["pdr"],
+  etx: ["etx"],
+};
+/** Frames of a burst or row whose file does not state them: the bursts of the K7 data sets, and a ratio in whole per cent. */
+const DEFAULT_FRAMES = 100;
+
+/** @throws SettingError if the text is none of the three kinds, or invalid */
+export function parseLinkLog(text: string, file: string): LinkLog {
+  const receptions = k7.matches(new MeshText(text)) ? undefined : readReceptions(text, file);
+  const log =
+    receptions === undefined ? k7Log(text) : receptions.length > 0 ? uplinkLog(receptions) : tableLog(text, file);
+  if (log?.links.some(({ samples }) => samples.some(({ heard }) => heard > 0))) return log;
+  throw new LogError({
+    path: "file",
+    cause: `${file} has no measurement of a link on which frames were heard`,
+    cure: "Give a link table (node, neighbour, and pdr, rssi or snr), a K7 trace, or a LoRaWAN uplink log with frame counters (fcnt)",
+  });
+}
+
+const finite = (value: number) => (Number.isFinite(value) ? value : undefined);
+const byTime = (a: LinkSample, b: LinkSample) => (a.timeUs ?? 0) - (b.timeUs ?? 0);
+
+function k7Log(text: string): LinkLog {
+  const { rows, sent: bursts, frameBytes } = readK7(text);
+  const names = [...new Set(rows.flatMap(({ heard, hearer }) => [heard, hearer]))];
+  checkSampleCount(names.length * [...bursts.values()].reduce((a, b) => a + b, 0));
+  const samples = rows.map(({ heard: from, hearer: to, channel, ratio, cells: [time, rssi, frames] }) => {
+    const sent = Number(frames) > 0 ? Number(frames) : DEFAULT_FRAMES;
+    const signalDb = ratio > 0 ? parseMeasure(rssi, "rssi", "")?.value : undefined;
+    const timeUs = finite(parseTimestampUs(time.replace("_", " "), false));
+    return { from, to, burst: `${time},${channel}`, sample: { sent, heard: ratio * sent, signalDb, timeUs } };
+  });
+  const links = [...Map.groupBy(samples, ({ from }) => from)].flatMap(([from, own]) => {
+    const silent = new Map(own.map(({ burst, sample: { sent, timeUs } }) => [burst, { sent, heard: 0, timeUs }]));
+    const byReceiver = Map.groupBy(own, ({ to }) => to);
+    return names.flatMap((to) => {
+      const heard = byReceiver.get(to) ?? [];
+      const known = new Set(heard.map(({ burst }) => burst));
+      // A burst without a row was lost. It takes the time of one that only others heard.
+      const missed = [...silent].filter(([burst]) => known.size === silent.size || !known.has(burst));
+      const length = bursts.get(from)! - heard.length;
+      const lost = Array.from({ length }, (_, i) => missed[Math.floor((i * missed.length) / length)]![1]);
+      return to === from ? [] : { from, to, samples: [...heard.map(({ sample }) => sample), ...lost].sort(byTime) };
+    });
+  });
+  return { kind: "k7", signal: "rssi", hasLosses: true, frameBytes, links, warnings: [] };
+}
+
+const COLUMNS = { ...ALIASES, sent: ["sent", "framessent", "txcount", "frames"] };
+
+/** The neighbour table gives the links and their preferred measure; a delivery column beside a signal column is read here. */
+function tableLog(text: string, file: string): LinkLog | undefined {
+  if (!namedColumns(text, COLUMNS).has("hearer")) return undefined;
+  const notes: string[] = [];
+  const listed = neighbourTable(text, file, notes) ?? [];
+  const { columns, rows } = readNamedTable(text, file, COLUMNS)!;
+  const cellsAt = new Map(rows.map(({ line, cells }) => [`line ${line}`, cells]));
+  const measure = (["loss", "delivered", "etx"] as const).find((one) => columns.has(one));
+  const signal = (["snr", "rssi"] as const).find((kind) => listed.some(({ quality }) => quality?.kind === kind));
+  const measured = listed.flatMap(({ where, heard: from, hearer: to, quality }) => {
+    const cells = cellsAt.get(where)!;
+    if (measure === undefined ? quality?.kind !== signal || !signal : isGap(cells[measure])) return [];
+    const loss = measure === undefined ? 0 : parseMeasure(cells[measure], measure, columns.get(measure)!)?.value;
+    const sent = measure === undefined ? 1 : isGap(cells.sent) ? undefined : parseDecimal(cells.sent, true);
+    const signalDb = signal && quality?.kind === signal && loss !== 1 ? quality.value : undefined;
+    const timeUs = finite(parseTimestampUs(cells.time, true));
+    if (loss !== undefined && (sent ?? 1) >= 1) return { from, to, ratio: 1 - loss, sent, signalDb, timeUs };
+    const cause = `The delivery ratio or the number of frames is not valid (${file}, ${where})`;
+    throw new LogError({ path: "file", cause, cure: "Write a ratio as 0.88 or 88 %, and 1 frame or more" });
+  });
+  const frames = framesOf(measured.flatMap(({ sent, ratio }) => (sent === undefined ? ratio : [])));
+  const byPair = Map.groupBy(measured, ({ from, to }) => `${from}\n${to}`);
+  const links = Array.from(byPair.values(), (own): SampledLink => {
+    const samples = own.map(({ from, to, ratio, sent = frames, ...rest }) => ({ sent, heard: ratio * sent, ...rest }));
+    return { from: own[0]!.from, to: own[0]!.to, samples: samples.sort(byTime) };
+  });
+  // A table that lists silent pairs omits only what was not measured; any other omits what was not heard.
+  const isHeard = (from: string, to: string) => byPair.get(`${from}\n${to}`)?.some(({ ratio }) => ratio > 0);
+  const listsDead = links.some(({ from, to }) => !isHeard(from, to) && !isHeard(to, from));
+  const [senders, receivers] = [new Set(links.map(({ from }) => from)), new Set(links.map(({ to }) => to))];
+  if (!listsDead) checkSampleCount(senders.size * receivers.size);
+  const samples = [{ sent: measure === undefined ? 1 : frames, heard: 0 }];
+  const pairs = listsDead ? [] : [...senders].flatMap((from) => [...receivers].map((to) => ({ from, to, samples })));
+  const unheard = pairs.filter(({ from, to }) => from !== to && !isHeard(from, to) && !isHeard(to, from));
+  const warnings = [
+    ...notes.map((text) => ({ code: "assumed" as const, text })),
+    ...warningAbout(
+      "left-out",
+      "Rows without a measurement",
+      measured.length < listed.length ? [`${listed.length - measured.length}`] : [],
+    ),
+    ...warningAbout(
+      "assumed",
+      "Pairs without a row count as not heard",
+      unheard.map(({ from, to }) => `${from} → ${to}`),
+    ),
+  ];
+  return { kind: "link-table", signal, hasLosses: measure !== undefined, links: [...links, ...unheard], warnings };
+}
+
+/** The fewest frames, from 10 on, that give all these ratios exactly. */
+function framesOf(ratios: readonly number[]): number {
+  for (let frames = 10; frames < DEFAULT_FRAMES; frames++)
+    if (ratios.every((ratio) => Math.abs(ratio * frames - Math.round(ratio * frames)) < 1e-6)) return frames;
+  return DEFAULT_FRAMES;
+}

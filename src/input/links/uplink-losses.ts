@@ -1,0 +1,139 @@
+/** Finds the lost uplinks of a LoRaWAN log from its frame counters, and the signs that they cannot be trusted. */
+
+import { medianOf } from "../../../models/base/median.ts";
+import { checkSampleCount, type LinkLog, type LinkSample, warningAbout } from "./link-samples.ts";
+import type { Reception } from "./uplink-rows.ts";
+
+/** One transmission's receptions, the strongest first. */
+type Frame = Reception[];
+/** The devices or links that each finding concerns. */
+type Findings = Record<keyof typeof WARNINGS, string[]>;
+
+const WARNINGS = {
+  regular: ["regular-gaps", "The log seems to hold only every second (or n-th) frame, so its losses are too high"],
+  copies: ["ghost-copies", "Ghost copies of frames on other channels are left out"],
+  ghosts: ["ghost-copies", "Channels far noisier than their neighbours seem to hold ghost copies, and are left out"],
+  resets: ["counter-resets", "Frame counters restart or jump, and no loss is counted there"],
+  repeats: ["left-out", "Of an uplink that was sent several times, only the first one heard counts"],
+  rates: ["left-out", "Uplinks without a LoRa data rate (spreading factor, or DR0 to DR5) are left out"],
+  changes: ["assumed", "Where the data rate or power changes during a gap, lost frames count for the earlier one"],
+} as const;
+
+// Our choices.
+/** Rows of one transmission lie within this time; a repetition follows after both receive windows. */
+const SAME_FRAME_US = 2e6;
+/** After this time, the same counter means a restart. */
+const REPEAT_US = 300e6;
+/** A larger step of a counter is a jump: a quarter of the 16 bits that are sent. */
+const MAX_STEP = 2 ** 14;
+/** Four times the noise. The ghost channels of the Lyon data set are 8 to 28 dB noisier than their neighbours. */
+const GHOST_NOISE_DB = 6;
+/** The usual spacing of uplink channels. */
+const CHANNEL_SPACING_HZ = 200e3;
+/** Fewer frames show no pattern. */
+const MIN_FRAMES = 10;
+
+/** Every device has a link to every gateway, with a sample for each uplink from the first to the last that any gateway heard. */
+export function uplinkLog(receptions: readonly Reception[]): LinkLog {
+  const found = Object.fromEntries(Object.keys(WARNINGS).map((key) => [key, [] as string[]])) as Findings;
+  const signal = (["snr", "rssi"] as const).find((kind) => receptions.some((one) => levelOf(one, kind) !== undefined));
+  const gateways = [...new Set(receptions.map(({ gateway }) => gateway))];
+  const hasRates = receptions.some(({ spreadingFactor }) => spreadingFactor !== undefined);
+  let count = 0;
+  const reserve = (frames: number) => {
+    count += frames * gateways.length;
+    checkSampleCount(count);
+  };
+  const links = [...Map.groupBy(receptions.toSorted(byTime), ({ device }) => device)].flatMap(([from, own]) => {
+    const all = counterSeries(own, found).flatMap((series) => withLosses(toFrames(series, found), found, reserve));
+    const uplinks = all.filter(({ lost }) => !hasRates || lost.spreadingFactor !== undefined);
+    if (uplinks.length < all.length) found.rates.push(from);
+    uplinks.sort((a, b) => byTime(a.lost, b.lost));
+    return (uplinks.length === 0 ? [] : gateways).map((to) => {
+      const samples = uplinks.map(({ lost, frame }) => {
+        const reception = frame.find(({ gateway }) => gateway === to);
+        return reception === undefined ? lost : { ...lost, heard: 1, signalDb: levelOf(reception, signal) };
+      });
+      return { from, to, samples };
+    });
+  });
+  const warnings = Object.entries(WARNINGS).flatMap(([key, [code, text]]) =>
+    warningAbout(code, text, found[key as keyof Findings]),
+  );
+  return { kind: "lorawan", signal, hasLosses: true, links, warnings };
+}
+
+const levelOf = (one: Reception, kind: LinkLog["signal"]) => (kind === "snr" ? one.snrDb : one.rssiDbm);
+const byTime = (a: Pick<LinkSample, "timeUs">, b: typeof a) => (a.timeUs ?? 0) - (b.timeUs ?? 0);
+const settingOf = (one: Reception) => `${one.rate},${one.bandwidthHz},${one.txPowerDbm}`;
+
+/** Splits a device's rows by counter. LoRaWAN has one; test firmware may keep one per setting, or per setting and channel. */
+function counterSeries(own: readonly Reception[], found: Findings): readonly (readonly Reception[])[] {
+  const keys = [() => "", settingOf, (one: Reception) => `${settingOf(one)},${one.frequencyHz}`];
+  const splits = keys.map((key) => [...Map.groupBy(own, key).values()]);
+  const falls = splits.map(
+    (split) => split.flatMap((rows) => rows.filter((one, i) => one.counter < rows[i - 1]?.counter)).length,
+  );
+  // A finer split has to explain most falls, which a few restarts do not give it.
+  const index = falls.findIndex((one) => one < MIN_FRAMES + 2 * Math.min(...falls));
+  if (index < 2) return splits[index]!;
+  // Only a channel with its own counter can fake losses.
+  const ghosts = ghostChannelsHz(own);
+  found.ghosts.push(...ghosts.map((frequencyHz) => `${frequencyHz / 1e6} MHz`));
+  return splits[index]!.filter(([one]) => !ghosts.includes(one.frequencyHz!));
+}
+
+/** A frame that leaks into the next channel keeps its power but loses SNR, so the noise (RSSI − SNR) seems higher there. */
+function ghostChannelsHz(own: readonly Reception[]): readonly number[] {
+  const complete = own.filter((one) => ![one.spreadingFactor, one.rssiDbm, one.snrDb].includes(undefined));
+  const channels = [...Map.groupBy(complete, ({ frequencyHz }) => frequencyHz!)]
+    .filter(([, rows]) => rows.length >= MIN_FRAMES)
+    .map(([hz, rows]) => ({ hz, noiseDbm: medianOf(rows.map((one) => one.rssiDbm! - one.snrDb!)) }));
+  const isGhost = ({ hz, noiseDbm }: (typeof channels)[0]) =>
+    channels.some((next) => Math.abs(next.hz - hz) <= CHANNEL_SPACING_HZ && noiseDbm - next.noiseDbm > GHOST_NOISE_DB);
+  return channels.filter(isGhost).map(({ hz }) => hz);
+}
+
+/** Joins the rows of each transmission. */
+function toFrames(series: readonly Reception[], found: Findings): readonly Frame[] {
+  const frames: Frame[] = [];
+  for (const one of series) {
+    const last = frames.at(-1);
+    if (!last || last[0].counter !== one.counter || byTime(one, last[0]) > REPEAT_US) frames.push([one]);
+    else if (byTime(one, last[0]!) >= SAME_FRAME_US) found.repeats.push(one.device);
+    else last.push(one);
+  }
+  for (const frame of frames) {
+    frame.sort((a, b) => (b.snrDb ?? b.rssiDbm ?? 0) - (a.snrDb ?? a.rssiDbm ?? 0));
+    if (frame.some(({ frequencyHz }) => frequencyHz !== frame[0]!.frequencyHz)) found.copies.push(frame[0]!.device);
+  }
+  // A gateway that only has a ghost copy did not hear the frame.
+  return frames.map((frame) => frame.filter(({ frequencyHz }) => frequencyHz === frame[0]!.frequencyHz));
+}
+
+/** Adds an empty frame for each missing counter. `lost` is the sample of a gateway that did not hear the frame. */
+function withLosses(frames: readonly Frame[], found: Findings, reserve: (frames: number) => void) {
+  const gaps = frames.map(([one], i) => {
+    const next = frames[i + 1]?.[0] ?? { ...one, counter: one.counter + 1 };
+    const wrap = next.counter > one.counter ? 0 : one.counter < 2 ** 16 ? 2 ** 16 : 2 ** 32;
+    return { one, next, step: next.counter + wrap - one.counter, elapsedUs: byTime(next, one) };
+  });
+  const periodUs = medianOf(gaps.map(({ step, elapsedUs }) => elapsedUs / step));
+  const steps = Map.groupBy(gaps.slice(0, -1), ({ step }) => step);
+  // With random losses, in bursts or not, 1 is the most frequent step.
+  const tooMany = MIN_FRAMES + 2 * (steps.get(1)?.length ?? 0);
+  if ([...steps.values()].some(({ length }) => length > tooMany)) found.regular.push(gaps[0]!.one.device);
+  return gaps.flatMap(({ one, next, step, elapsedUs }, i) => {
+    // A restart can resemble a wrap, but leaves no time for the frames between.
+    const isJump = step > MAX_STEP || (step > MIN_FRAMES && 4 * elapsedUs < step * periodUs);
+    if (isJump) found.resets.push(one.device);
+    else if (step > 1 && settingOf(one) !== settingOf(next)) found.changes.push(one.device);
+    const { timeUs: startUs, spreadingFactor, bandwidthHz, txPowerDbm } = one;
+    reserve(isJump ? 1 : step);
+    return Array.from({ length: isJump ? 1 : step }, (_, k) => {
+      const timeUs = startUs && Math.round(startUs + (k * elapsedUs) / step);
+      const lost: LinkSample = { sent: 1, heard: 0, timeUs, spreadingFactor, bandwidthHz, txPowerDbm };
+      return { lost, frame: k === 0 ? frames[i]! : [] };
+    });
+  });
+}

@@ -216,7 +216,7 @@ export function describeNodes<
       },
       gateways: {
         type: "integer",
-        doc: "Mains-powered extra nodes; their energy is not counted, their airtime is. Left out: one where the audience is the sink, else none.",
+        doc: "Mains-powered extra nodes; their energy is not counted, their airtime is. Left out: as many as gatewayNodes names, else one where the audience is the sink, else none.",
         minimum: 0,
         maximum: 10_000,
         optional: true,

@@ -97,6 +97,7 @@ export class ScenarioLoader {
     if (moduleErrors.length > 0)
       return failure(moduleErrors.map((error) => toProblem(error, { root, file, locator, overrides })));
     const written = { ...root };
+    countNamedGateways(root);
     expandScenario(root);
     const decoder = new SettingsDecoder();
     const decoded = decoder.decodeScenario(root);
@@ -141,6 +142,14 @@ export class ScenarioLoader {
     const read = [...base, ...extra, readOverrides([], seed)];
     return { overrides: read.flatMap((one) => one.overrides), problems: read.flatMap((one) => one.problems) };
   }
+}
+
+/** A list of gateways implies their number. */
+function countNamedGateways(root: MutableSettings): void {
+  const nodes = root.nodes ?? {};
+  if (!isSettings(nodes)) return;
+  const named = [root.topology, nodes.placement].map((one) => isSettings(one) && one.gatewayNodes).find(Array.isArray);
+  if (named !== undefined) root.nodes = { ...nodes, gateways: nodes.gateways ?? named.length };
 }
 
 /** Applies overrides to a copy, and returns those that failed as errors. */

@@ -26,6 +26,8 @@ export function written(parameter: Parameter): fc.Arbitrary<unknown> {
       return pair(parameter.of, parameter.strict === true);
     case "list":
       return fc.array(written(parameter.of), lengthsOf(parameter));
+    case "by-node":
+      return fc.dictionary(fc.stringMatching(/^[a-z][a-z0-9-]{0,9}$/), written(parameter.of), { maxKeys: 3 });
     case "one-of":
       return fc.oneof(...parameter.options.map(written));
     case "group":
@@ -44,8 +46,8 @@ function variant({ catalogue }: Variant): fc.Arbitrary<object> {
 
 /** Members that must be there, and some of those that need not. */
 function members(parameters: Parameters): fc.Arbitrary<{ [name: string]: unknown }> {
-  // Modules would have to be on the disk.
-  const { boardFrom: _, ...others } = parameters;
+  // Modules and fragments would have to be on the disk.
+  const { boardFrom: _, include: _include, ...others } = parameters;
   const entries = Object.entries(others).map(([name, parameter]) => {
     const value = written(parameter).map((one) => ({ [name]: one }));
     return mayBeLeftOut(parameter) ? fc.oneof({ weight: 2, arbitrary: fc.constant({}) }, value) : value;

@@ -68,6 +68,7 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "MeshCore nodes where users write messages keep Bluetooth on for phones, which draws more current where it was measured.",
   ],
   "0.5.0": [
+    "A column `deviation` in a link table makes that link fade; it was ignored.",
     "A site where half of the nodes have only weak links is simulated over those links instead of refused.",
     "MQTT nodes count an undecodable payload as `malformed` only on the readings' topics.",
     "The advertising interval of Bluetooth LE beacons runs from the start of an event, not from its end, about 1 ms later.",

@@ -51,7 +51,7 @@ function keywordAccepts(keyword: string, bound: unknown, value: unknown, rule: J
       );
     case "additionalProperties":
       return Object.keys(settings).every(
-        (key) => Object.hasOwn(rule.properties as object, key) || accepts(bound, settings[key]),
+        (key) => Object.hasOwn(rule.properties ?? {}, key) || accepts(bound, settings[key]),
       );
     case "required":
       return !isObject || (bound as string[]).every((key) => Object.hasOwn(settings, key));

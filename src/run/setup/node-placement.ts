@@ -69,7 +69,7 @@ export function measuredTopologyAdvice(radio: RadioChoice, kind: QualityKind): U
     listening?.kind === "lpl" &&
       "set radio.listening: always-on or nodes.mains: relays, since a link below the CCA threshold cannot wake a node in low-power listening",
     kind === "loss" &&
-      "omit radio and set topology.link: lossy to use the file's losses as they are, since radios do not route over weak links (IEEE 802.15.4: below about 88 % of 20-byte frames)",
+      "omit radio and set topology.link: lossy to use the file's losses as they are, since radios avoid weak links",
     TOPOLOGY_ADVICE.advice,
   ];
   return { ...TOPOLOGY_ADVICE, advice: remedies.filter(Boolean).join("; or ") };

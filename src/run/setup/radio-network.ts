@@ -107,6 +107,7 @@ function planWithBoards(
     clockTolerancePpm: settings.clockTolerancePpm,
     loss,
     rowsOf: rowsOfSite(),
+    mayBePartitioned: unreachable.isIntended,
     rolesIn,
     checkReach: (reachability) => {
       const advice = withRelayAdvice(settings, unreachable);

@@ -118,7 +118,9 @@ describe("a mesh that a neighbour table describes", () => {
     const named = built("topology: { kind: file, path: x, gatewayNodes: [farm] }\nradio: lora", NEIGHBOURS);
     expect(named.world.nodes.find(({ isGateway }) => isGateway)!.name).toBe("farm");
     const two = "topology: { kind: file, path: x, gatewayNodes: [farm, base] }\nradio: lora";
-    expect(built(two, NEIGHBOURS).world.nodes.filter(({ isGateway }) => isGateway)).toHaveLength(2);
+    expect(built(two, "farm base 5 dB\nbase hut 5 dB\n").world.nodes.filter(({ isGateway }) => isGateway)).toHaveLength(
+      2,
+    );
     expect(() => built(`${two}\nnodes: { gateways: 1 }`, NEIGHBOURS)).toThrow("found 2 of them, expected 1");
     expect(() => built(two.replace("base", "bass"), NEIGHBOURS)).toThrow('found no node "bass"');
   });

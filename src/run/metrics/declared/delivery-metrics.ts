@@ -91,7 +91,7 @@ export const DELIVERY_METRICS = {
   },
   losses: {
     type: "counts",
-    doc: "frame losses, by cause",
+    doc: "frame losses at receivers, by cause; a broadcast with no receiver in range is not counted",
     compute: ({ traffic }) => Object.fromEntries(traffic.losses),
     rows: [{ label: "lost", as: "events" }],
   },

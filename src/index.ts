@@ -7,6 +7,7 @@
 export type { TableOptions } from "../reports/terminal-text.ts";
 export { type AdviceOn, type AdviseOptions, type AdviseProgress, advise } from "./features/advise/library.ts";
 export type { RadioComparison } from "./features/advise/radios/comparison-text.ts";
+export { type CalibrateOptions, type Calibration, calibrate } from "./features/calibrate/index.ts";
 export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/index.ts";
 export { type Explained, type ExplainOptions, explain, type Finding, type Survey } from "./features/explain/index.ts";
 export {

@@ -13,6 +13,7 @@ import * as Layer from "effect/Layer";
 import { VERSION } from "../run/version.ts";
 import { advise } from "./advise.ts";
 import { breakEven } from "./break-even.ts";
+import { calibrate } from "./calibrate.ts";
 import { cluster } from "./cluster.ts";
 import { diff } from "./diff.ts";
 import { encoders } from "./encoders.ts";
@@ -44,6 +45,7 @@ const app = Command.make("resonance").pipe(
   Command.withSubcommands([
     inspect,
     advise,
+    calibrate,
     cluster,
     init,
     create,

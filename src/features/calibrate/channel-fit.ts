@@ -1,0 +1,69 @@
+/** Fits a channel to measured links: the shared parameters, then each link, then path loss. */
+import { setAndReturn } from "../../../models/base/set-and-return.ts";
+import { MAX_DEVIATION_DB } from "../../../models/channel/fading.ts";
+import type { LinkSample } from "../../input/links/link-samples.ts";
+import { sumOf } from "../../run/statistics/averages.ts";
+import { type FrameTotals, fitLink, fitShared, type LinkEstimate, type SharedFit } from "./link-fit.ts";
+import type { MeasuredLink } from "./measurements.ts";
+import { expectedLossDb, fitPathLoss, type PathLossFit } from "./path-loss-fit.ts";
+import type { TestRadio, TestSite } from "./test-radio.ts";
+
+/** A measured link's own parameters. */
+export interface FittedLink {
+  readonly from: string;
+  readonly to: string;
+  readonly pathLossDb: number;
+  /** `undefined`: the channel's fading applies. */
+  readonly deviationDb?: number | undefined;
+}
+
+export interface FittedChannel extends SharedFit {
+  /** `undefined` without positions, or if too few links determine it. */
+  readonly pathLoss?: PathLossFit | undefined;
+  readonly links: readonly FittedLink[];
+}
+
+/** Sums a link's samples by radio setting. */
+export function totalsOf({ samples }: MeasuredLink, site: TestSite): Map<TestRadio, FrameTotals> {
+  const totals = new Map<TestRadio, FrameTotals>();
+  for (const [radio, group] of Map.groupBy(samples, site.radioOf)) {
+    const reported = group.filter(({ signalDb, heard }) => signalDb !== undefined && heard > 0);
+    // A burst's mean level counts as one draw, weighted by its share of heard frames.
+    const total = (term: (lossDb: number) => number) =>
+      sumOf(reported.map(({ heard, sent, signalDb }) => (heard / sent) * term(radio.losslessDb - signalDb!)));
+    const levels = total(() => 1);
+    const meanDb = levels === 0 ? 0 : total((lossDb) => lossDb) / levels;
+    const [sent, heard] = (["sent", "heard"] as const).map((key) => sumOf(group.map((one: LinkSample) => one[key])));
+    const squares = total((lossDb) => (lossDb - meanDb) ** 2);
+    totals.set(radio, { budgetDb: radio.budgetDb, widthDb: radio.widthDb, sent, heard, levels, meanDb, squares });
+  }
+  return totals;
+}
+
+/** Fits a channel to these links, each of which has samples. */
+export function fitChannel(links: readonly MeasuredLink[], site: TestSite): FittedChannel {
+  const totals = links.map((link) => [...totalsOf(link, site).values()]);
+  const keys = totals.map((link) => link.map((one) => Object.values(one)).join());
+  const { freeSpaceDb, budgetDb, widthDb } = site.radioOf(links[0].samples[0]);
+  const fitWith = (shared: SharedFit): FittedChannel => {
+    // In large tables most links have the same few counts and levels.
+    const known = new Map<string, LinkEstimate>();
+    const estimates = links.map(({ distanceM }, i) => {
+      const { pathLossDb, deviationDb, censored } =
+        known.get(keys[i]) ?? setAndReturn(known, keys[i], fitLink(totals[i], shared));
+      return { pathLossDb, deviationDb, censored, distanceM };
+    });
+    const pathLoss = fitPathLoss(estimates, freeSpaceDb + shared.offsetDb);
+    const fitted = estimates.map((one, i) => {
+      const { from, to } = links[i];
+      return { from, to, pathLossDb: expectedLossDb(one, pathLoss), deviationDb: one.deviationDb };
+    });
+    return { ...shared, pathLoss, links: fitted };
+  };
+  const channel = fitWith(fitShared(totals, site.measurements.hasLosses));
+  if (site.measurements.signal !== undefined || channel.fadingDb > 0 || channel.pathLoss === undefined) return channel;
+  // Counts at one setting fix all distances from the threshold only up to a factor. Free space at 1 m supplies it, and so the fading.
+  const factor = (budgetDb - freeSpaceDb) / (budgetDb - channel.pathLoss.referenceLossDb);
+  if (!(factor > 1)) return channel;
+  return fitWith({ offsetDb: 0, loss: 0, fadingDb: Math.min(MAX_DEVIATION_DB, widthDb * Math.sqrt(factor ** 2 - 1)) });
+}

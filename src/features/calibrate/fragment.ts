@@ -1,0 +1,38 @@
+/** A fitted channel as scenario settings and a link table. */
+import { formatCsv } from "../../../reports/csv.ts";
+import type { FittedChannel, FittedLink } from "./channel-fit.ts";
+import { MAX_PATH_LOSS_DB } from "./link-fit.ts";
+
+const rounded = (value: number): number => Number(value.toFixed(2));
+
+/** The link table, in the format of `channel.links` and of a topology file. */
+export function linkTable(links: readonly FittedLink[]): string {
+  const rows = links.map(({ from, to, pathLossDb, deviationDb }) => [
+    from,
+    to,
+    rounded(Math.min(MAX_PATH_LOSS_DB, Math.max(0, pathLossDb))),
+    deviationDb && rounded(deviationDb),
+  ]);
+  return formatCsv({ columns: ["from", "to", "pathLoss", "deviation"], rows });
+}
+
+/**
+ * The scenario sections that describe a channel.
+ * @param isPlaced whether nodes have positions; if not, the table is the topology
+ */
+export function channelSections({ pathLoss, fadingDb, loss }: FittedChannel, tableFile: string, isPlaced: boolean) {
+  const channel = {
+    ...(pathLoss && {
+      pathLoss: {
+        kind: "log-distance",
+        referenceLoss: `${rounded(pathLoss.referenceLossDb)} dB`,
+        exponent: rounded(pathLoss.exponent),
+        shadowing: `${rounded(pathLoss.shadowingDb)} dB`,
+      },
+    }),
+    fading: rounded(fadingDb) > 0 ? { kind: "log-normal", deviation: `${rounded(fadingDb)} dB` } : "none",
+    ...(rounded(100 * loss) > 0 && { loss: `${rounded(100 * loss)} %` }),
+    ...(isPlaced && { links: { file: tableFile } }),
+  };
+  return isPlaced ? { channel } : { topology: { kind: "file", path: tableFile }, channel };
+}

@@ -1,0 +1,81 @@
+/** Calibrates a channel from measured links, and states its error on held-back data. */
+import { stringify } from "yaml";
+import { InputError } from "../../run/input-error.ts";
+import { type FittedChannel, fitChannel } from "./channel-fit.ts";
+import { channelSections, linkTable } from "./fragment.ts";
+import { type CalibrationCheck, checkCalibration } from "./held-back.ts";
+import { type Measurements, readMeasurements } from "./measurements.ts";
+import { createTestSite } from "./test-radio.ts";
+
+export interface CalibrateOptions {
+  /** A file of node positions. Without it, only the measured links are described. */
+  readonly places?: string | undefined;
+  /** The radio that measured, as overrides of `radio.*` and `nodes.board`: "radio.txPower=3 dBm". */
+  readonly set?: readonly string[] | undefined;
+  /** The path by which the fragment refers to its link table. Default: channel-links.csv. */
+  readonly linksFile?: string | undefined;
+}
+
+export interface Calibration {
+  /** The radio that the path losses refer to. */
+  readonly radio: string;
+  /** Fitted to all measurements. */
+  readonly channel: FittedChannel;
+  /** Empty if the file has no losses to compare with. */
+  readonly checks: readonly CalibrationCheck[];
+  /** Those of the reader, and `no-losses`, `no-path-loss` or `few-links`. */
+  readonly warnings: readonly { readonly code: string; readonly text: string }[];
+  /** YAML for a scenario's `include`, and the CSV file that it refers to. */
+  readonly fragment: string;
+  readonly linkTable: string;
+}
+
+/** Own choice: with fewer links, shadowing is uncertain by more than a sixth. */
+const FEW_LINKS = 20;
+
+/**
+ * Fits path loss, shadowing and fading to a link table, a K7 trace or a LoRaWAN uplink log. Writes nothing.
+ * @throws an error with cause and remedy if the files or options are unusable
+ */
+export function calibrate(file: string, options: CalibrateOptions = {}): Calibration {
+  return calibrateMeasurements(readMeasurements(file, options.places), options);
+}
+
+/** {@link calibrate} for measurements that have been read. */
+export function calibrateMeasurements(
+  measurements: Measurements,
+  { set = [], linksFile = "channel-links.csv" }: CalibrateOptions = {},
+): Calibration {
+  const links = measurements.links.filter(({ samples }) => samples.length > 0);
+  const heard = links.filter(({ samples }) => samples.some((sample) => sample.heard > 0));
+  if (heard.length === 0) throw new InputError("No frame was heard on any link, so there is nothing to fit.");
+  const site = createTestSite({ ...measurements, links }, set);
+  const channel = fitChannel(links, site);
+  const isPlaced = measurements.positions.size > 0;
+  const radio = site.radioOf(heard[0].samples[0]).description;
+  const doubts = [
+    !measurements.hasLosses && {
+      code: "no-losses",
+      text: "The file has signal levels but no losses: the error is not known, and without the unheard links the fit is optimistic.",
+    },
+    isPlaced &&
+      !channel.pathLoss && {
+        code: "no-path-loss",
+        text: "Too few placed links have a level or a loss to fit path loss: links that were not measured keep the default.",
+      },
+    channel.pathLoss &&
+      heard.length < FEW_LINKS && {
+        code: "few-links",
+        text: `Path loss rests on ${heard.length} links: do not rely on it for other positions.`,
+      },
+  ];
+  const heading = `# Fitted by resonance calibrate for ${radio}.\n`;
+  return {
+    radio,
+    channel,
+    checks: checkCalibration(site, channel),
+    warnings: [...measurements.warnings, ...doubts.flatMap((doubt) => doubt || [])],
+    fragment: heading + stringify(channelSections(channel, linksFile, isPlaced)),
+    linkTable: linkTable(channel.links),
+  };
+}

@@ -1,0 +1,131 @@
+/**
+ * Likelihood of one link. Each frame's path loss is Gaussian in dB, and the receiver's curve is taken as a probit, so that the delivery
+ * ratio and the moments of the heard frames' levels have closed forms.
+ */
+import { MAX_DEVIATION_DB } from "../../../models/channel/fading.ts";
+import { bisectFirst } from "../../run/statistics/bisect.ts";
+import { minimise } from "./minimise.ts";
+import { logBelow, millsRatio } from "./normal.ts";
+
+/** The frames of a link at one radio setting. */
+export interface FrameTotals {
+  /** The path loss at which half of the frames arrive, and the width of that transition. */
+  readonly budgetDb: number;
+  readonly widthDb: number;
+  readonly sent: number;
+  readonly heard: number;
+  /** Number, mean and summed squared deviations of the path losses that reported levels imply. */
+  readonly levels: number;
+  readonly meanDb: number;
+  readonly squares: number;
+}
+
+/** Parameters that all links share. */
+export interface SharedFit {
+  /** The path loss that explains the lost frames, less the one that reported levels imply. */
+  readonly offsetDb: number;
+  /** Typical deviation from frame to frame. */
+  readonly fadingDb: number;
+  /** Fraction of frames lost at any level. */
+  readonly loss: number;
+}
+
+export interface LinkEstimate {
+  readonly pathLossDb: number;
+  /** Set if the link has the data for a deviation of its own. */
+  readonly deviationDb?: number | undefined;
+  /** Set if the data only bound the path loss: 1 from below (nothing heard), −1 from above (nothing lost, no level). */
+  readonly censored?: 1 | -1;
+}
+
+/** Own choice: receivers differ by this much in calibration and local noise, so counts outweigh levels where they disagree. */
+const LINK_OFFSET_DB = 2;
+/** Own choice: a link's deviation is usually within a factor of two of the typical one. */
+const LOG_DEVIATION_SPREAD = 0.7;
+/** Variance of rounding to whole dB. */
+const ROUNDING = 1 / 12;
+/** The largest path loss of a link table. */
+export const MAX_PATH_LOSS_DB = 300;
+
+/** Negative log-likelihood of a link's counts, including the frames that were not heard, and of its levels. */
+function linkCost(link: readonly FrameTotals[], shared: SharedFit, pathLossDb: number, deviationDb: number): number {
+  let [cost, spread, count, weight, sum] = [0, 0, 0, 0, 0];
+  for (const { budgetDb, widthDb, sent, heard, levels, meanDb, squares } of link) {
+    const scaleDb = Math.sqrt(deviationDb ** 2 + widthDb ** 2);
+    const z = (budgetDb - pathLossDb) / scaleDb;
+    const logAbove = logBelow(z);
+    cost -= heard * (logAbove + Math.log1p(-shared.loss));
+    if (heard < sent)
+      cost -= (sent - heard) * (shared.loss > 0 ? Math.log1p((shared.loss - 1) * Math.exp(logAbove)) : logBelow(-z));
+    if (levels === 0) continue;
+    // Only the stronger frames report a level.
+    const [ratio, shiftDb] = [millsRatio(z, logAbove), deviationDb ** 2 / scaleDb];
+    const variance = ROUNDING + Math.max(0, deviationDb ** 2 - shiftDb ** 2 * ratio * (ratio + z));
+    const residualDb = meanDb + shared.offsetDb - (pathLossDb - shiftDb * ratio);
+    spread += (squares + levels * residualDb ** 2) / variance + levels * Math.log(variance);
+    count += levels;
+    weight += levels / variance;
+    sum += (levels * residualDb) / variance;
+  }
+  if (count === 0) return cost;
+  // The link's own offset takes up the mean residual, which leaves the restricted likelihood for the spread.
+  if (count >= 2) cost += (spread - sum ** 2 / weight + Math.log(weight)) / 2;
+  return cost + (sum / weight / LINK_OFFSET_DB) ** 2 / 2;
+}
+
+/** Whether a link's own data show how much it varies. */
+export function showsDeviation(link: readonly FrameTotals[]): boolean {
+  return link.length > 1 || link[0].levels >= 2;
+}
+
+/** Whether the data only bound a link's path loss, and from which side. */
+export function censoringOf(link: readonly FrameTotals[]): LinkEstimate["censored"] {
+  if (link.every(({ heard }) => heard === 0)) return 1;
+  return link.every(({ sent, heard, levels }) => heard === sent && levels === 0) ? -1 : undefined;
+}
+
+const limitDeviation = (deviationDb: number): number => Math.min(MAX_DEVIATION_DB, deviationDb);
+
+/** Estimates a link. The bound of a censored one is where its likelihood has fallen to half. */
+export function fitLink(link: readonly FrameTotals[], shared: SharedFit): LinkEstimate & { readonly cost: number } {
+  const censored = censoringOf(link);
+  if (censored !== undefined) {
+    const costAt = (tenthsDb: number) => linkCost(link, shared, tenthsDb / 10, shared.fadingDb);
+    const cost = costAt(censored * 10 * MAX_PATH_LOSS_DB);
+    const bound = bisectFirst(0, 10 * MAX_PATH_LOSS_DB, (at) => censored * (costAt(at) - cost - Math.LN2) < 0);
+    return { pathLossDb: bound / 10, censored, cost };
+  }
+  const deviationAt = (logRatio: number) => limitDeviation(shared.fadingDb * Math.exp(logRatio));
+  const costOf = ([pathLossDb, logRatio]: readonly number[]) =>
+    linkCost(link, shared, pathLossDb, deviationAt(logRatio)) + (logRatio / LOG_DEVIATION_SPREAD) ** 2 / 2;
+  // A strong link that loses frames has two minima: near its level, and near the threshold.
+  const start = link
+    .flatMap(({ budgetDb, levels, meanDb }) => (levels > 0 ? [budgetDb, meanDb + shared.offsetDb] : [budgetDb]))
+    .map((pathLossDb) => ({ point: [pathLossDb, 0], cost: costOf([pathLossDb, 0]) }))
+    .reduce((a, b) => (b.cost < a.cost ? b : a));
+  const isOwn = showsDeviation(link);
+  const { point, cost } = minimise(costOf, start.point, [2, isOwn ? 0.4 : 0], 6);
+  return { pathLossDb: point[0], deviationDb: isOwn ? deviationAt(point[1]) : undefined, cost };
+}
+
+/** Own choices: enough links for three parameters; a weak prior that keeps the offset near 0 where no link is near the threshold. */
+const [SHARED_LINKS, OFFSET_PRIOR_DB] = [300, 6];
+
+/**
+ * Fits the shared parameters to an even sample of the links, with each link's own parameters profiled out.
+ * @param hasLosses whether lost frames were counted; if not, only the fading is fitted
+ */
+export function fitShared(links: readonly (readonly FrameTotals[])[], hasLosses: boolean): SharedFit {
+  const usable = links.filter((link) => !censoringOf(link) && (link.length > 1 || link[0].levels > 0));
+  if (!(hasLosses ? usable.length > 0 : usable.some(showsDeviation))) return { offsetDb: 0, fadingDb: 0, loss: 0 };
+  const sample = usable.filter((_, i) => i % Math.ceil(usable.length / SHARED_LINKS) === 0);
+  // Squaring keeps the loss positive and lets it reach 0.
+  const sharedAt = ([offsetDb, logFading, rootLoss]: readonly number[]): SharedFit => ({
+    offsetDb,
+    fadingDb: limitDeviation(Math.exp(logFading)),
+    loss: Math.min(0.5, rootLoss ** 2),
+  });
+  const costOf = (point: readonly number[]) =>
+    sample.reduce((sum, link) => sum + fitLink(link, sharedAt(point)).cost, (point[0] / OFFSET_PRIOR_DB) ** 2 / 2);
+  return sharedAt(minimise(costOf, [0, 1, 0], hasLosses ? [4, 0.4, 0.08] : [0, 0.4, 0], 3).point);
+}

@@ -10,6 +10,8 @@ export interface LinkSample {
   readonly heard: number;
   /** Mean of the frames that were heard, in the unit of `LinkLog.signal`. */
   readonly signalDb?: number | undefined;
+  /** The standard deviation of that signal, if a table states it. */
+  readonly deviationDb?: number | undefined;
   /** Since 1970; interpolated for lost uplinks. */
   readonly timeUs?: number | undefined;
   readonly txPowerDbm?: number | undefined;

@@ -2,7 +2,7 @@
 
 import { parseMeasure } from "../../../models/data/site/link-quality.ts";
 import { namedColumns, readNamedTable } from "../../../models/data/site/named-columns.ts";
-import { neighbourTable } from "../../../models/data/site/neighbour-table.ts";
+import { ALIASES, neighbourTable } from "../../../models/data/site/neighbour-table.ts";
 import { isGap, parseDecimal } from "../../../models/data/table/number.ts";
 import { parseTimestampUs } from "../../../models/data/table/timestamp.ts";
 import { LogError } from "../log/log-error.ts";
@@ -12,15 +12,6 @@ import { checkSampleCount, type LinkLog, type LinkSample, type SampledLink, warn
 import { uplinkLog } from "./uplink-losses.ts";
 import { readReceptions } from "./uplink-rows.ts";
 
-const ALIASES = {
-  hearer: ["node", "receiver", "to"],
-  time: ["time"],
-  snr: ["snr"],
-  rssi: ["rssi"],
-  loss: ["loss"],
-  delivered: ["pdr"],
-  etx: ["etx"],
-};
 /** Frames of a burst or row whose file does not state them: the bursts of the K7 data sets, and a ratio in whole per cent. */
 const DEFAULT_FRAMES = 100;
 
@@ -77,14 +68,15 @@ function tableLog(text: string, file: string): LinkLog | undefined {
   const cellsAt = new Map(rows.map(({ line, cells }) => [`line ${line}`, cells]));
   const measure = (["loss", "delivered", "etx"] as const).find((one) => columns.has(one));
   const signal = (["snr", "rssi"] as const).find((kind) => listed.some(({ quality }) => quality?.kind === kind));
-  const measured = listed.flatMap(({ where, heard: from, hearer: to, quality }) => {
+  const measured = listed.flatMap(({ where, heard: from, hearer: to, quality, deviationDb }) => {
     const cells = cellsAt.get(where)!;
     if (measure === undefined ? quality?.kind !== signal || !signal : isGap(cells[measure])) return [];
     const loss = measure === undefined ? 0 : parseMeasure(cells[measure], measure, columns.get(measure)!)?.value;
     const sent = measure === undefined ? 1 : isGap(cells.sent) ? undefined : parseDecimal(cells.sent, true);
     const signalDb = signal && quality?.kind === signal && loss !== 1 ? quality.value : undefined;
     const timeUs = finite(parseTimestampUs(cells.time, true));
-    if (loss !== undefined && (sent ?? 1) >= 1) return { from, to, ratio: 1 - loss, sent, signalDb, timeUs };
+    if (loss !== undefined && (sent ?? 1) >= 1)
+      return { from, to, ratio: 1 - loss, sent, signalDb, deviationDb, timeUs };
     const cause = `The delivery ratio or the number of frames is not valid (${file}, ${where})`;
     throw new LogError({ path: "file", cause, cure: "Write a ratio as 0.88 or 88 %, and 1 frame or more" });
   });

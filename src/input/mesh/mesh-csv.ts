@@ -15,18 +15,19 @@ export function meshToCsv(mesh: Mesh): string {
   const positionColumns = placed.some(({ place }) => place!.isGeographic)
     ? POSITION_COLUMNS.geographic
     : POSITION_COLUMNS.plane;
+  const measures = links.some(({ deviationDb }) => deviationDb !== undefined) ? [kind!, "deviation"] : [kind!];
   // Links without a quality fit only a table of two columns.
-  const linkColumns = kind !== undefined ? [...LINK_COLUMNS, kind] : placed.length === 0 ? LINK_COLUMNS : [];
+  const linkColumns = kind !== undefined ? [...LINK_COLUMNS, ...measures] : placed.length === 0 ? LINK_COLUMNS : [];
   const rows = [
     [...linkColumns, ...(placed.length > 0 ? ["name", ...positionColumns] : [])],
-    ...(linkColumns.length > 0 ? links.map(linkRow) : []),
+    ...(linkColumns.length > 0 ? links.map((link) => linkRow(link).slice(0, linkColumns.length)) : []),
     ...placed.map((node) => [...linkColumns.map(() => ""), ...positionRow(node)]),
   ];
   return [formatMeshHeader(mesh), ...rows.map((cells) => cells.map(quoteCell).join(","))].join("\n");
 }
 
-function linkRow({ hearer, heard, quality }: MeshLink): readonly string[] {
-  return quality === undefined ? [hearer, heard] : [hearer, heard, String(quality.value)];
+function linkRow({ hearer, heard, quality, deviationDb }: MeshLink): readonly string[] {
+  return quality === undefined ? [hearer, heard] : [hearer, heard, String(quality.value), String(deviationDb ?? "")];
 }
 
 function positionRow({ name, place }: MeshNode): readonly string[] {

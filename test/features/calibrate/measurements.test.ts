@@ -1,0 +1,29 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import { afterAll, expect, it } from "vitest";
+import { SettingError } from "../../../models/base/setting-error.ts";
+import { readMeasurements } from "../../../src/features/calibrate/measurements.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "measurements-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function file(name, content) {
+  writeFileSync(join(folder, name), content);
+  return join(folder, name);
+}
+
+const links = file("links.csv.gz", gzipSync("from,to,pdr\na,b,1\na,c,0\n"));
+
+it("gives links their length, and warns of nodes without a position", () => {
+  const measured = readMeasurements(links, file("places.csv", "name,x,y,z\na,0,0,0\nb,3,4,12\n"));
+  expect(measured.links.map(({ distanceM }) => distanceM)).toEqual([13, undefined]);
+  expect(measured.warnings.map(({ code }) => code)).toEqual(["left-out"]);
+  expect(readMeasurements(links).warnings).toEqual([]);
+});
+
+it("refuses positions of other nodes, and missing files", () => {
+  expect(() => readMeasurements(links, file("others.csv", "name,x,y\np,0,0\nq,1,1\n"))).toThrow(SettingError);
+  expect(() => readMeasurements(join(folder, "none.csv"))).toThrow(SettingError);
+});

@@ -1,0 +1,243 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { SettingError } from "../../../models/base/setting-error.ts";
+import { parseLinkLog } from "../../../src/input/links/link-tests.ts";
+import { parseMesh } from "../../../src/input/mesh/parse-mesh.ts";
+
+const START_S = 1_700_000_000;
+const range = (length, from = 0) => Array.from({ length }, (_, i) => from + i);
+const sum = (samples, key) => samples.reduce((total, one) => total + one[key], 0);
+const totals = ({ links }) =>
+  Object.fromEntries(
+    links.map(({ from, to, samples }) => [`${from}>${to}`, [sum(samples, "sent"), sum(samples, "heard")]]),
+  );
+const codes = ({ warnings }) => warnings.map(({ code }) => code);
+const read = (text) => parseLinkLog(text, "test");
+
+/** Rows of an uplink log; `at` is in minutes. */
+function uplinks(rows) {
+  const line = ({ at, fcnt, device = "d", gateway = "g", dr = "DR5", power = 14, mhz = 868.1, rssi = -100, snr = 5 }) =>
+    [START_S + at * 60, device, gateway, fcnt, dr, power, mhz, rssi, snr].join(",");
+  return read(["time,device,gateway,fcnt,dr,tx_power,frequency,rssi,snr", ...rows.map(line)].join("\n"));
+}
+const counted = (counters) => uplinks(counters.map((fcnt) => ({ at: fcnt, fcnt })));
+
+describe("an uplink log", () => {
+  it("gives back which frames were lost, in any order of rows and across a wrap", () => {
+    const patterns = fc.array(fc.boolean(), { maxLength: 60 });
+    const property = fc.property(patterns, fc.constantFrom(0, 2 ** 16, 2 ** 32), fc.boolean(), (middle, wrap, flip) => {
+      const pattern = [true, ...middle, true];
+      const rows = pattern.flatMap((isHeard, at) => (isHeard ? { at, fcnt: wrap ? (wrap - 9 + at) % wrap : at } : []));
+      const { samples } = uplinks(flip ? rows.toReversed() : rows).links[0];
+      expect(samples.map(({ heard }) => heard === 1)).toEqual(pattern);
+      expect(samples.map(({ timeUs }) => timeUs)).toEqual(pattern.map((_, at) => (START_S + at * 60) * 1e6));
+    });
+    fc.assert(property, { seed: 1, numRuns: 60 });
+  });
+
+  it.each([
+    ["a restart", 500, 0],
+    ["a restart that resembles a wrap", 60_000, 0],
+    ["a jump", 500, 5000],
+  ])("counts no loss at %s", (_, before, after) => {
+    const log = uplinks([...range(5, before), ...range(5, after)].map((fcnt, at) => ({ at, fcnt })));
+    expect([totals(log), codes(log)]).toEqual([{ "d>g": [10, 10] }, ["counter-resets"]]);
+  });
+
+  it("counts the same step as an outage if the time for it has passed", () => {
+    const log = counted([...range(5, 500), ...range(5, 5000)]);
+    expect([totals(log), codes(log)]).toEqual([{ "d>g": [4505, 10] }, []]);
+  });
+
+  it("has a link from every device to every gateway", () => {
+    const log = uplinks([
+      { at: 0, fcnt: 0 },
+      { at: 0, fcnt: 0, gateway: "h", snr: -3 },
+      { at: 3, fcnt: 3, gateway: "h" },
+      { at: 1, fcnt: 70, device: "e" },
+    ]);
+    expect(totals(log)).toEqual({ "d>g": [4, 1], "d>h": [4, 2], "e>g": [1, 1], "e>h": [1, 0] });
+    expect(log.links[1].samples.map(({ signalDb }) => signalDb)).toEqual([-3, undefined, undefined, 5]);
+  });
+
+  it("counts a repeated uplink once", () => {
+    const log = uplinks([0, 0.1, 1].map((at) => ({ at, fcnt: Math.floor(at) })));
+    expect([totals(log), codes(log)]).toEqual([{ "d>g": [2, 2] }, ["left-out"]]);
+  });
+
+  it("does not take an uplink at another modulation for a loss", () => {
+    const log = uplinks(["DR5", "DR8", "DR5"].map((dr, at) => ({ at, fcnt: at, dr })));
+    expect([totals(log), codes(log)]).toEqual([{ "d>g": [2, 2] }, ["left-out"]]);
+  });
+
+  it("gives lost frames the settings before them, and warns if those changed", () => {
+    const log = uplinks([
+      { at: 0, fcnt: 0, dr: "DR0" },
+      { at: 2, fcnt: 2, power: 8 },
+    ]);
+    expect(log.links[0].samples.map((one) => [one.spreadingFactor, one.txPowerDbm])).toEqual([
+      [12, 14],
+      [12, 14],
+      [7, 8],
+    ]);
+    expect(codes(log)).toEqual(["assumed"]);
+  });
+
+  it.each([
+    ["DR3", 868.1, 9, 125e3],
+    ["3", 903.9, 7, 125e3],
+    ["DR4", 903, 8, 500e3],
+    ["SF10BW250", 868.1, 10, 250e3],
+  ])("reads the rate %s at %d MHz", (dr, mhz, spreadingFactor, bandwidthHz) => {
+    expect(uplinks([{ at: 0, fcnt: 1, dr, mhz }]).links[0].samples[0]).toMatchObject({ spreadingFactor, bandwidthHz });
+  });
+
+  it("needs nothing but counters", () => {
+    expect(totals(read("fcnt\n1\n2\n5\n"))).toEqual({ "device>gateway": [5, 3] });
+  });
+
+  const time = (i) => new Date((START_S + 60 * i) * 1000).toISOString();
+  const servers = {
+    "ChirpStack 3": (i, gateways) => ({
+      ...{ devEUI: "d", fCnt: i, publishedAt: time(i), txInfo: { frequency: 868_100_000, dr: 3 }, object: { sf: 1 } },
+      rxInfo: gateways.map((gatewayID) => ({ gatewayID, rssi: -110, loRaSNR: -4 })),
+    }),
+    "ChirpStack 4": (i, gateways) => ({
+      ...{ time: time(i), deviceInfo: { deviceName: "x", devEui: "d" }, fCnt: i, dr: 3 },
+      rxInfo: gateways.map((gatewayId) => ({ gatewayId, rssi: -110, snr: -4 })),
+      txInfo: { frequency: 868_100_000, modulation: { lora: { bandwidth: 125_000, spreadingFactor: 9 } } },
+    }),
+    "The Things Stack": (i, gateways) => ({
+      ...{ end_device_ids: { device_id: "d" }, received_at: time(i) },
+      uplink_message: {
+        ...{ f_cnt: i, decoded_payload: { snr: 99 } },
+        rx_metadata: gateways.map((id) => ({ gateway_ids: { gateway_id: id }, timestamp: 7, rssi: -110, snr: -4 })),
+        settings: { data_rate: { lora: { bandwidth: 125_000, spreading_factor: 9 } }, frequency: "868100000" },
+      },
+    }),
+    Helium: (i, gateways) => ({
+      ...{ dev_eui: "d", fcnt: i, name: "x", reported_at: Date.parse(time(i)) },
+      hotspots: gateways.map((name) => ({ name, rssi: -110, snr: -4, spreading: "SF9BW125", frequency: 868.1 })),
+    }),
+  };
+  it.each(Object.entries(servers))("is read from %s, as lines or as a list", (_, message) => {
+    const messages = [message(1, ["g", "h"]), { status: "no uplink" }, message(3, ["h"])];
+    for (const text of [messages.map((one) => JSON.stringify(one)).join("\n"), JSON.stringify(messages, null, 2)]) {
+      const log = read(text);
+      expect(totals(log)).toEqual({ "d>g": [3, 1], "d>h": [3, 2] });
+      const timeUs = (START_S + 60) * 1e6;
+      expect(log.links[0].samples[0]).toMatchObject({ signalDb: -4, spreadingFactor: 9, bandwidthHz: 125e3, timeUs });
+    }
+  });
+
+  it("is refused before its lost frames fill the memory", () => {
+    const rows = range(40).map((i) => ({ at: i * 16_000, fcnt: i * 16_000, gateway: `g${i}` }));
+    expect(() => uplinks([...rows, ...range(700).map((i) => ({ at: 0, fcnt: 0, gateway: `h${i}` }))])).toThrow(
+      SettingError,
+    );
+  });
+});
+
+describe("a log is not trusted", () => {
+  it("if every second frame is missing, also among other losses", () => {
+    expect(codes(counted(range(80).flatMap((i) => (i % 7 === 3 ? [] : 2 * i))))).toEqual(["regular-gaps"]);
+  });
+
+  it("but is with random losses of any rate", () => {
+    for (const percent of [10, 50, 90]) {
+      const draws = fc.sample(fc.noBias(fc.nat(99)), { seed: percent, numRuns: 1000 });
+      expect(codes(counted(draws.flatMap((draw, i) => (draw < percent ? [] : i))))).toEqual([]);
+    }
+  });
+
+  it("if frames have copies on another channel, which do not count", () => {
+    const copies = [{ mhz: 868.3, snr: -12 }, {}, { mhz: 868.3, snr: -9, gateway: "h" }];
+    const log = uplinks(range(3).flatMap((at) => copies.map((copy) => ({ at, fcnt: at, ...copy }))));
+    expect([totals(log), codes(log)]).toEqual([{ "d>g": [3, 3], "d>h": [3, 0] }, ["ghost-copies"]]);
+    expect(log.links[0].samples.map(({ signalDb }) => signalDb)).toEqual([5, 5, 5]);
+  });
+
+  const twoCounters = (snr) =>
+    uplinks(
+      range(60).flatMap((i) => [
+        { at: 2 * i, fcnt: 100 + i },
+        ...(i % 3 === 1 ? [] : [{ at: 2 * i + 1, fcnt: i, mhz: 868.3, snr }]),
+      ]),
+    );
+
+  it("if a channel with its own counter is far noisier than its neighbour", () => {
+    expect([totals(twoCounters(-10)), codes(twoCounters(-10))]).toEqual([{ "d>g": [60, 60] }, ["ghost-copies"]]);
+  });
+
+  it("but is if that channel is as quiet", () => {
+    expect([totals(twoCounters(4)), codes(twoCounters(4))]).toEqual([{ "d>g": [120, 100] }, []]);
+  });
+});
+
+describe("a K7 trace", () => {
+  const trace = `{"tx_length": 100}
+datetime,src,dst,channel,mean_rssi,pdr,tx_count
+2018-01-11 10:00:00,a,b,11,-70,1.0,50
+2018-01-11 10:00:00,a,c,11,-90,0.5,50
+2018-01-11 11:00:00,a,b,11,-72,0.8,50
+2018-01-11 12:00:00,b,a,11,-71,1.0,50
+`;
+
+  it("has its silent bursts and pairs", () => {
+    const log = read(trace);
+    expect(totals(log)).toEqual({ "a>b": [100, 90], "a>c": [100, 25], "b>a": [50, 50], "b>c": [50, 0] });
+    expect(log).toMatchObject({ kind: "k7", signal: "rssi", frameBytes: 100 });
+    expect(log.links[1].samples).toEqual([
+      { sent: 50, heard: 25, signalDb: -90, timeUs: Date.UTC(2018, 0, 11, 10) * 1000 },
+      { sent: 50, heard: 0, timeUs: Date.UTC(2018, 0, 11, 11) * 1000 },
+    ]);
+  });
+
+  it("has the losses that a scenario reads from it", () => {
+    const counts = totals(read(trace));
+    for (const { heard, hearer, quality } of parseMesh(trace).links) {
+      const [sent, received] = counts[`${heard}>${hearer}`] ?? [1, 0];
+      expect(1 - received / sent).toBeCloseTo(quality.value);
+    }
+  });
+});
+
+describe("a link table", () => {
+  it("gives delivery and signal together, and infers the number of frames", () => {
+    const log = read("sender,receiver,pdr,rssi\na,b,0.85,-80\nb,a,1,-70\na,c,0,\n");
+    expect(totals(log)).toEqual({ "a>b": [20, 17], "b>a": [20, 20], "a>c": [20, 0] });
+    expect(log.links.map(({ samples }) => samples[0].signalDb)).toEqual([-80, -70, undefined]);
+  });
+
+  it("takes the headings of a scenario's table, and a count of frames", () => {
+    expect(totals(read("tx;rx;prr_percent;mean_rssi;sent\na;b;50;-80;8\n"))).toEqual({ "a>b": [8, 4] });
+  });
+
+  it("counts pairs without a row as not heard, unless it lists silent pairs itself", () => {
+    const table = "from,to,pdr\na,b,1\nb,a,0\nb,c,1\n";
+    expect([totals(read(table))["a>c"], codes(read(table))]).toEqual([[10, 0], ["assumed"]]);
+    expect(totals(read(`${table}c,d,0\n`))["a>c"]).toBeUndefined();
+  });
+
+  it("may have signal levels alone", () => {
+    expect(read("node,neighbour,snr\ng,a,-7\ng,a,-9\n")).toMatchObject({
+      ...{ signal: "snr", hasLosses: false },
+      links: [{ from: "a", to: "g", samples: [{ signalDb: -7 }, { signalDb: -9 }] }],
+    });
+  });
+});
+
+it.each([
+  ["an empty file", ""],
+  ["a sensor log", "time,value\n1,2\n"],
+  ["other JSON", '{"a": 1}'],
+  ["a list of edges", "from,to\na,b\n"],
+  ["dead links alone", "from,to,pdr\na,b,0\n"],
+  ["a ratio above 1", "from,to,pdr,rssi\na,b,7,-80\n"],
+  ["no frames", "from,to,pdr,sent\na,b,1,0\n"],
+  ["a negative counter", "fcnt,snr\n-1,3\n"],
+  ["an unreadable time", "fcnt,time\n1,noon\n"],
+  ["an impossible SNR", "fcnt,snr\n1,300\n"],
+])("%s is refused", (_, text) => {
+  expect(() => read(text)).toThrow(SettingError);
+});

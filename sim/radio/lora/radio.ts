@@ -5,6 +5,7 @@ import type { Values } from "../../../models/base/parameters.ts";
 import { DEFAULT_MESH_FIRMWARE } from "../../../models/board/mesh-firmware.ts";
 import type { PhysicalLayer } from "../../net/air/physical-layer.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
+import { withWeakLinks } from "../../net/reachability.ts";
 import { defineRadio, type InactiveRule, type RadioUse } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
 import type { RateRange } from "./adaptive-data-rate.ts";
@@ -23,7 +24,7 @@ import {
 import { FASTEST, isLorawan, lorawanServer, payloadsByFactor, toLorawanSettings } from "./lorawan.ts";
 import { loraMedium } from "./medium.ts";
 import { symbolUs } from "./modulation.ts";
-import { withWeakLinks } from "./reachability.ts";
+import { loraReachability } from "./reachability.ts";
 import type { Region } from "./regions.ts";
 import { regions } from "./regions.ts";
 import { parameters } from "./settings.ts";
@@ -64,15 +65,15 @@ const ADR_MARGIN_DB = 15;
  */
 function planLora(radio: Settings, site: RadioSite): LoraSpec {
   const config = resolveLoraConfig(radio);
-  const spec = buildSpec(radio, config, site);
-  site.checkReach(loraMedium(spec).reachability());
+  const [spec, reachability] = withWeakLinks(buildSpec(radio, config, site), site, loraReachability);
+  site.checkReach(reachability);
   if (config.network === "lorawan") return spec;
   let lorawanSpec: LoraSpec | undefined;
   return {
     ...spec,
     lorawan: () => {
       const settings = toLorawanSettings(radio);
-      lorawanSpec ??= buildSpec(settings, resolveLoraConfig(settings), site);
+      lorawanSpec ??= withWeakLinks(buildSpec(settings, resolveLoraConfig(settings), site), site, loraReachability)[0];
       return lorawanSpec;
     },
   };
@@ -97,7 +98,7 @@ function buildSpec(radio: Settings, config: LoraConfig, site: RadioSite): LoraSp
   const spreadingFactors = adaptedFactors(rows, vertices, modulation.spreadingFactor, slowest);
   // All devices send the same messages, so the slowest sets the payload limit.
   const payloadBytes = isLorawan ? payloads.get(Math.max(...spreadingFactors)) : undefined;
-  const spec: LoraSpec = {
+  return {
     kind: "lora",
     rows,
     ...nodeRoles(config, vertices),
@@ -119,8 +120,6 @@ function buildSpec(radio: Settings, config: LoraConfig, site: RadioSite): LoraSp
     transmitPowerDbm,
     queueFrames: radio.queue,
   };
-  const isGateway = vertices.map((vertex) => vertex.isGateway);
-  return withWeakLinks(spec, isGateway);
 }
 
 /** From the slowest data rate that devices may use to the preset's. */

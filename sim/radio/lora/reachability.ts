@@ -4,30 +4,13 @@ import { toDecibel } from "../../../models/base/maths.ts";
 import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { Fading } from "../../../models/channel/fading.ts";
 import { findLink, receivedDbm } from "../../net/air/power-rows.ts";
-import type { Reachability } from "../../net/reachability.ts";
+import { MIN_WEAK_PRR, type Reachability } from "../../net/reachability.ts";
 import { demodulationThresholdDb, successProbability } from "./demodulation.ts";
 import { SPREADING_FACTORS } from "./modulation.ts";
 import type { LoraSpec } from "./spec.ts";
 
 /** Minimum success probability, in both directions, for a link to count. */
 const MIN_LINK_SUCCESS = 0.5;
-/** The same for nodes that have no better path. Our choice: below it, even retries deliver almost nothing. */
-const MIN_WEAK_SUCCESS = 0.05;
-
-/**
- * Lets nodes that have no path of good links to a gateway (or, without one, to the first node) use weak links. Without fading, few links are
- * weak, and this applies only where half of the nodes would be out of reach, so that the site could not be simulated.
- */
-export function withWeakLinks(spec: LoraSpec, isGateway: readonly boolean[]): LoraSpec {
-  const { nodes, fading } = spec.rows;
-  const gateways = isGateway.flatMap((is, node) => (is ? [node] : []));
-  const reached = new Set(gateways.length > 0 ? gateways : [0]);
-  for (const node of reached)
-    if (reached.size < nodes) for (const next of loraNeighbours(spec, node)) reached.add(next);
-  const stranded = nodes - reached.size;
-  if (stranded === 0 || (fading === undefined && 2 * stranded < nodes - gateways.length)) return spec;
-  return { ...spec, usesWeakLinks: Uint8Array.from(isGateway, (_, node) => (reached.has(node) ? 0 : 1)) };
-}
 
 /** Computes the connectivity graph and mean link losses. */
 export function loraReachability(spec: LoraSpec): Reachability {
@@ -40,12 +23,11 @@ export function loraReachability(spec: LoraSpec): Reachability {
 
 /** A node's bidirectional neighbours, ascending. */
 export function loraNeighbours(spec: LoraSpec, node: number): number[] {
-  const { start, split, receiver } = spec.rows;
-  const { usesWeakLinks } = spec;
+  const { start, split, receiver, usesWeakLinks } = spec.rows;
   const neighbours: number[] = [];
   for (let link = start[node]; link < split[node]; link++) {
     const other = receiver[link];
-    const least = usesWeakLinks?.[node] || usesWeakLinks?.[other] ? MIN_WEAK_SUCCESS : MIN_LINK_SUCCESS;
+    const least = usesWeakLinks?.[node] || usesWeakLinks?.[other] ? MIN_WEAK_PRR : MIN_LINK_SUCCESS;
     if (
       successWithoutInterference(spec, node, other) >= least &&
       successWithoutInterference(spec, other, node) >= least

@@ -17,8 +17,6 @@ export type AccessMode = "aloha" | "cad" | "receiving";
 export interface LoraSpec {
   readonly kind: "lora";
   readonly rows: RadioRows;
-  /** 1 per node whose neighbours include those over weak links. Default: none. */
-  readonly usesWeakLinks?: Uint8Array;
   /** Common parameters; the spreading factor is the default. */
   readonly modulation: Modulation;
   /** Per node: for sending and, with one demodulator, for receiving. */

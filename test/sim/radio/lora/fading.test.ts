@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { deriveKey, RngKeyArray, streamKey } from "../../../../models/base/random.ts";
 import { createFading } from "../../../../models/channel/fading.ts";
+import { withWeakLinks } from "../../../../sim/net/reachability.ts";
 import { DownlinkScheduler } from "../../../../sim/radio/lora/downlink-scheduler.ts";
-import { loraReachability, withWeakLinks } from "../../../../sim/radio/lora/reachability.ts";
+import { loraReachability } from "../../../../sim/radio/lora/reachability.ts";
 import { World } from "../../../../sim/world.ts";
 import { loraWorld } from "../../../support/lora-worlds.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
@@ -145,8 +146,7 @@ it("the gateway that received an uplink best answers it", () => {
 describe("links that lose most frames", () => {
   const neighboursOfGateway = (levels, fading) => {
     const star = loraWorld(levels.length + 1, (from, to) => (from * to === 0 ? levels[from + to - 1] : undefined));
-    const isGateway = star.nodes.map((node) => node.isGateway);
-    return loraReachability(withWeakLinks(faded(star, fading).medium, isGateway)).graph.neighbours[0];
+    return withWeakLinks(faded(star, fading).medium, { vertices: star.nodes }, loraReachability)[1].graph.neighbours[0];
   };
 
   it("count where half of the nodes would be out of reach, unless they are dead", () => {
@@ -157,7 +157,7 @@ describe("links that lose most frames", () => {
   it("count with fading for every node that has nothing better", () => {
     expect(neighboursOfGateway([9, 9, 9, -11, -20], rayleigh(6))).toEqual([1, 2, 3, 4]);
     const line = loraWorld(3, (from, to) => (Math.abs(from - to) === 1 ? 9 : -11));
-    const spec = withWeakLinks(faded(line, rayleigh(3)).medium, [true, false, false]);
+    const [spec] = withWeakLinks(faded(line, rayleigh(3)).medium, { vertices: line.nodes }, loraReachability);
     expect(loraReachability(spec).graph.neighbours[0]).toEqual([1]);
   });
 });

@@ -11,7 +11,7 @@ seed: hall-1
 duration: 12 h
 nodes: { count: 6, board: nrf52840, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 30 m, columns: 3 } }
 radio: { kind: ieee802154, txPower: 0 dBm, listening: { kind: lpl, interval: 125 ms } }
-channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
+channel: { environment: factory }
 battery: { kind: kibam, capacity: 2000 mAh }
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }

@@ -9,7 +9,7 @@ seed: hall-1
 duration: 2 h
 nodes: { count: 50, board: nrf52840, gateways: 1, mains: relays, draws: [adxl362], placement: { kind: grid, spacing: 25 m, columns: 10 } }
 radio: { kind: ieee802154, txPower: 0 dBm, listening: always-on, leaves: { kind: sleepy-leaf, pollInterval: 20 s } }
-channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
+channel: { environment: factory }
 battery: { kind: cr2032, temperature: 20 °C }
 sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 384, range: [20 Hz, 80 Hz] }

@@ -6,7 +6,7 @@ seed: valley-1
 duration: 24 h
 nodes: { count: 400, board: rak4631, gateways: 1, placement: { kind: random, width: 3 km, height: 3 km } }
 radio: { kind: lora, preset: DR5, adaptive: true, region: eu868 }
-channel: { pathLoss: { kind: log-distance, exponent: 3.3, shadowing: 4 dB } }
+channel: { environment: open-field }
 battery: { kind: linear, capacity: 2400 mAh }
 sensor: { kind: episodes, every: 15 min, baseline: 35 °C, noise: 0.5 °C, episode: { every: 48 h, lasts: 2 h, magnitude: [30 °C, 50 °C] } }
 audience: { who: sink, tolerance: 3 °C, alarm: { outside: [10 °C, 55 °C] }, grace: 30 min }

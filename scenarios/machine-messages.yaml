@@ -7,7 +7,7 @@ seed: messages
 duration: 7 d
 nodes: { count: 40, board: nrf52840, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 8 } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
-channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
+channel: { environment: factory }
 battery: { kind: kibam, capacity: 2000 mAh }
 sensor: { kind: text, machine: { every: 1 h, matter: 8 h, fault: { every: 7 d, lasts: 4 h } } }
 encoder: { kind: letter-grams }

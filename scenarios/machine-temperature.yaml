@@ -5,7 +5,7 @@ description: >
 seed: machine-temperature
 nodes: { count: 8, board: nrf52840, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 3 } }
 radio: { kind: ieee802154, txPower: 0 dBm, listening: { kind: lpl, interval: 125 ms } }
-channel: { pathLoss: { kind: log-distance, exponent: 3.3, shadowing: 4 dB } }
+channel: { environment: factory }
 battery: { kind: linear, capacity: 2000 mAh }
 sensor:
   kind: csv

@@ -3,6 +3,7 @@ description: Twelve vibration sensors in a cold hall, with a battery of your own
 seed: first
 duration: 1 h
 nodes: { count: 12, mains: relays, placement: { kind: grid, spacing: 20 m, columns: 4 } }
+channel: { environment: factory }
 battery: { from: ./my-battery.ts, temperature: 5 °C }
 sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }

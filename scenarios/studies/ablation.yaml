@@ -7,7 +7,7 @@ duration: 140 min
 warmup: 20 min
 nodes: { count: 49, gateways: 1, board: nrf52840, accelerator: slim-llama, clockDrift: 20 ppm, placement: { kind: grid, spacing: 25 m } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms, phase: steered } }
-channel: { pathLoss: { kind: log-distance, exponent: 3, shadowing: 4 dB }, loss: { kind: gilbert-elliott, rate: 5 %, burst: 200 ms } }
+channel: { environment: office, loss: { kind: gilbert-elliott, rate: 5 %, burst: 200 ms } }
 battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }

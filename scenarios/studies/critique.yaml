@@ -8,7 +8,7 @@ seed: critique
 duration: 12 h # in the first 5 h, the gateway answers thirty questions of each node
 nodes: { count: 20, mains: relays, placement: { kind: grid, spacing: 25 m, columns: 5 } }
 radio: { kind: ieee802154, listening: always-on, leaves: csl, queue: 64 }
-channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
+channel: { environment: factory }
 sensor: { kind: text, questions: { every: 10 min } }
 encoder: { kind: letter-grams, form: steps }
 audience: { who: sink, grace: 60 s }

@@ -5,7 +5,7 @@ seed: discovery
 duration: 30 min
 nodes: { count: 30, board: nrf52840, gateways: 1, placement: { kind: grid, spacing: 40 m, columns: 6 } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
-channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
+channel: { environment: factory }
 sensor: { kind: vibration, every: 10 s }
 audience: sink
 protocols:

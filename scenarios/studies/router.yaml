@@ -7,7 +7,7 @@ seed: router
 duration: 6 h
 nodes: { count: 20, mains: [node-1, node-5, node-16, node-20], placement: { kind: grid, spacing: 25 m, columns: 5 } }
 radio: { kind: ieee802154, listening: always-on, leaves: csl, queue: 64 }
-channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
+channel: { environment: factory }
 sensor: { kind: text, questions: { every: 15 min } }
 encoder: { kind: letter-grams, form: steps }
 audience: { who: sink, grace: 60 s }

@@ -7,7 +7,7 @@ seed: several
 duration: 1 d
 nodes: { count: 20, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 5 } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
-channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
+channel: { environment: factory }
 sensor:
   kind: quantities
   quantities:

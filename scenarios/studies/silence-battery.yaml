@@ -7,7 +7,7 @@ seed: silence
 duration: 6 h
 nodes: { count: 15, board: nrf52840, draws: [adxl362], placement: { kind: grid, spacing: 40 m, columns: 5 } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
-channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
+channel: { environment: factory }
 battery: { kind: 2-aa-alkaline, temperature: 20 °C }
 sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }

@@ -8,7 +8,7 @@ seed: silence
 duration: 2 d
 nodes: { count: 20, board: rak4631, draws: [sht4x], placement: { kind: random, width: 2 km, height: 2 km } }
 radio: { kind: lora, preset: DR5, region: eu868 }
-channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
+channel: { environment: urban }
 battery: { kind: ls14500, temperature: 20 °C }
 sensor: { kind: episodes, every: 15 min, baseline: 15 °C, noise: 0.3 °C, episode: { every: 12 h, lasts: 1 h, magnitude: [5 °C, 10 °C] } }
 audience: { who: sink, tolerance: 2 °C, alarm: { outside: [11 °C, 19 °C] }, grace: 30 min }

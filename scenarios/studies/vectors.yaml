@@ -5,7 +5,7 @@ seed: vectors
 duration: 6 h
 nodes: { count: 20, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 5 } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
-channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
+channel: { environment: factory }
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 384, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }

@@ -1,6 +1,7 @@
 /** The `channel` section: propagation, fading and loss between radios. */
 
 import { setting } from "../../models/base/parameters.ts";
+import { type EnvironmentName, environments } from "../../models/channel/environments.ts";
 import { fadings, slowFading } from "../../models/channel/fading.ts";
 import { pathLosses } from "../../models/channel/path-loss.ts";
 import { lossCatalogue } from "../../models/link/loss-catalogue.ts";
@@ -15,6 +16,12 @@ export const channelSetting = setting({
   doc: "The radio channel between nodes. With a topology it needs a radio, and has no pathLoss or links.",
   optional: true,
   members: {
+    environment: {
+      type: "choice",
+      doc: "Sets exponent, shadowing, fading and slowFading from published measurements, unless they are given. With a topology, only the fading. Left out: an idealised channel.",
+      options: Object.keys(environments) as EnvironmentName[],
+      optional: true,
+    },
     pathLoss: { type: "variant", doc: "Path loss model.", catalogue: pathLosses, default: "log-distance" },
     fading: {
       type: "variant",

@@ -3,6 +3,7 @@
 import type { Parameter, Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
 import type { Board } from "../../models/board/board.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
+import { findEnvironment } from "../../models/channel/environments.ts";
 import { BAND_HZ, defaultReferenceLoss } from "../../models/channel/path-loss.ts";
 import { DEFAULT_RADIO } from "../../sim/radio/catalogue.ts";
 import { findRadio } from "../../sim/radio/medium-factory.ts";
@@ -54,6 +55,7 @@ export function expandScenario(root: MutableSettings): void {
     if (topology.link.loss !== undefined) (topology.link as MutableSettings).kind ??= "lossy";
   }
   if (isSettings(root.channel)) expandLoss(root.channel);
+  if (isSettings(root.channel)) root.channel = withEnvironment(root.channel, topology !== undefined);
   if (root.expect !== undefined) root.expect = expandExpect(root.expect);
   inferGateways(root);
   inferRadio(root);
@@ -61,6 +63,20 @@ export function expandScenario(root: MutableSettings): void {
   inferListening(root);
   inferNetworkMode(root);
   if (isSettings(root.channel) && topology === undefined) inferReferenceLoss(root.channel, root.radio);
+}
+
+/** Fills in the settings that the channel's environment defines and the scenario omits. A model of another kind stays as written. */
+function withEnvironment(channel: MutableSettings, hasTopology: boolean): MutableSettings {
+  const environment = findEnvironment(channel.environment);
+  if (environment === undefined) return channel;
+  const { pathLoss, fading, slowFading } = environment;
+  const defaults = { ...(!hasTopology && { pathLoss: { kind: "log-distance", ...pathLoss } }), fading, slowFading };
+  const merged = Object.entries<MutableSettings>(defaults).map(([key, usual]) => {
+    const written = expandShortForm(["channel", key], channel[key]) ?? {};
+    const isSameKind = isSettings(written) && (written.kind ?? usual.kind) === usual.kind;
+    return [key, isSameKind ? { ...usual, ...written } : written];
+  });
+  return { ...channel, ...Object.fromEntries(merged) };
 }
 
 /** A placement implies a radio and a channel. */

@@ -28,6 +28,8 @@ export function listAssumptions(
     assumed.push([`all nodes replay the column ${printable(alike[0]!)}`, "--value all: each column is a node"]);
   if (deployment.sockets === undefined && power.kind === "mains") assumed.push(["mains-powered relays", "--sockets"]);
   if (deployment.areaM === undefined) assumed.push([`${spacing} apart`, "--area"]);
+  const { environment } = (world.channel ?? {}) as FreeSettings;
+  if (environment !== undefined) assumed.push([`the ${environment} channel`, "channel.environment"]);
   if (deployment.board === undefined) assumed.push([`${boardName(String(board))} boards`, "--board"]);
   if (deployment.battery === undefined) assumed.push([`batteries of ${capacity}`, "--battery"]);
   return assumed;

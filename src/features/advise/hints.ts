@@ -44,6 +44,7 @@ export function adviceHints(advice: AdviceResult): readonly string[] {
     ...(lossy ? [lossyThresholdText(lossy, question.sensorUnit)] : []),
     ...seedNotes(advice),
     ...relayNotes(question),
+    ...reachNotes(advice),
     ...delayNotes(readings),
     ...filteringNotes(advice),
     ...coverageNotes(advice),
@@ -149,9 +150,14 @@ function relayNotes({ power, relays, nodes }: Question): readonly string[] {
 
 /** @param holds list the variations under which the advice holds, or those under which it fails */
 function sensitivityNotes({ variations }: AdviceResult, holds: boolean): readonly string[] {
-  const words = variations.filter((one) => one.holds === holds).map((one) => one.words);
+  const words = variations.filter((one) => one.holds === holds && !one.isOutOfReach).map((one) => one.words);
   if (words.length === 0) return [];
   return [`${holds ? "The advice also holds" : "Another protocol may be better"} ${joinList(words, "or")}.`];
+}
+
+function reachNotes({ variations }: AdviceResult): readonly string[] {
+  const words = variations.filter((one) => one.isOutOfReach).map((one) => one.words);
+  return words.length === 0 ? [] : [`Most nodes would be out of reach ${joinList(words, "or")}.`];
 }
 
 function seedNotes({ finding, missing, armCount, answer: { isSettled } }: AdviceResult): readonly string[] {

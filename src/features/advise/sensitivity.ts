@@ -7,7 +7,13 @@ import { runCost } from "../../study/conclusion/cost-metric.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import { findIneligibleArms } from "../../study/conclusion/ranking.ts";
 import type { Arm } from "../../study/study.ts";
-import { armsUnder, type DescribedVariation, doubleSpacing, oneAtATime } from "../../study/variations/variation.ts";
+import {
+  armsUnder,
+  type DescribedVariation,
+  doubleSpacing,
+  oneAtATime,
+  siteExponents,
+} from "../../study/variations/variation.ts";
 import type { Deployment } from "./deployment.ts";
 import type { Evaluation } from "./evaluation.ts";
 import { selectParts } from "./log-parts.ts";
@@ -20,12 +26,14 @@ import type { StageRunner } from "./stages.ts";
 export interface Variation {
   readonly words: string;
   readonly holds: boolean;
+  /** Set if no protocol can work then. */
+  readonly isOutOfReach?: true;
 }
 
 /** Samples of all nodes in each simulation. */
 const SAMPLES = 10_000;
 
-/** Tries each change separately with one seed. Skips changes that put nodes out of reach. */
+/** Tries each change separately with one seed. Skips boards that cannot be simulated. */
 export async function testSensitivity(
   { answer, best, question, plan }: Evaluation,
   deployment: Deployment,
@@ -45,8 +53,10 @@ export async function testSensitivity(
   const { study, isWhole } = await runner.run("vary", scenario);
   if (!isWhole) return [];
   const cost = ({ worlds }: Arm) => runCost(worlds[0]!, "firstBattery");
-  return variations.flatMap((variation) => {
+  return variations.flatMap((variation): Variation | Variation[] => {
     const arms = armsUnder(study, variations, variation).filter((arm) => completedRuns(arm).length > 0);
+    if (arms.length === 0 && variation.changesRange)
+      return { words: variation.words, holds: false, isOutOfReach: true };
     const leaderArm = arms.find(({ protocol }) => protocol === leader.arm.protocol);
     if (leaderArm === undefined) return [];
     const failures = findIneligibleArms(arms, question.mayMiss);
@@ -63,6 +73,7 @@ function listVariations({ world }: Question, { areaM, board }: Deployment): read
   const words = `with another board (${builtInCatalogues.boards[value].name})`;
   return [
     ...(areaM === undefined ? doubleSpacing(world) : []),
+    ...siteExponents(world),
     ...(board === undefined ? [{ path: "nodes.board", usual, value, words }] : []),
   ];
 }

@@ -84,7 +84,7 @@ ${count === undefined ? "" : `  count: ${count}\n`}  board: nrf52840
   mains: relays # relays are mains-powered, as with Thread and Zigbee. If all run on batteries: none
 radio: { kind: ieee802154, txPower: 0 dBm, leaves: { kind: sleepy-leaf, pollInterval: 236 s } } # the others sleep, and poll as often as OpenThread does
 reporting: zigbee2mqtt # reports at least 10 s apart, but alarms at once; a heartbeat every hour
-channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
+channel: { environment: office } # or factory, urban, open-field: path loss and fading. For your own site: resonance calibrate
 battery: { kind: linear, capacity: 2000 mAh }`;
 }
 

@@ -33,6 +33,7 @@ export function describeAssumptions(
           `Simultaneous events of different nodes are ordered randomly by tieShuffle ${tieShuffle}, not by node.`,
           TIE_SHUFFLE_NOTE,
         ]),
+    ...("rows" in medium && medium.rows.fading === undefined ? [IDEALISED_NOTE] : []),
     ...network.assumptions(security),
     ...[...new Set(nodes.map(({ accelerator }) => accelerator))].flatMap(describeAccelerator),
     ...(usesNetwork && network.carriesPackets !== false
@@ -47,6 +48,9 @@ export function describeAssumptions(
     "Messages in flight when the run ends count as not delivered.",
   ];
 }
+
+const IDEALISED_NOTE =
+  "The channel is idealised: links never fade, so most are perfect or dead. Set channel.environment, or fit the channel to measurements with resonance calibrate.";
 
 const UDP_BYTES = `${COMPRESSED_BYTES.udp} bytes of IPv6 and UDP headers (${COMPRESSED_BYTES.udpToAll} to all)`;
 const DATAGRAM_NOTE = `Datagrams travel in 6LoWPAN packets, unless a protocol has frames of its own: ${UDP_BYTES}.`;

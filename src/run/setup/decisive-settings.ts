@@ -2,6 +2,7 @@
 
 import type { Parameter } from "../../../models/base/parameters.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
+import { findEnvironment } from "../../../models/channel/environments.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { type DecisiveSetting, FEWER_FRAMES, type RawRadioSettings } from "../../../sim/radio/radio-model.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
@@ -21,9 +22,12 @@ const HEARTBEAT_INTERVAL: DecisiveSetting = {
   change: "shorter ones send more heartbeats",
   favours: "protocols that need few bytes for one",
 };
-const CHANNEL: readonly DecisiveSetting[] = ["channel.pathLoss.exponent", "channel.pathLoss.referenceLoss"].map(
-  (path) => ({ path, change: "more loss needs more hops", favours: FEWER_FRAMES }),
-);
+const EXPONENT = "channel.pathLoss.exponent";
+const CHANNEL: readonly DecisiveSetting[] = [EXPONENT, "channel.pathLoss.referenceLoss"].map((path) => ({
+  path,
+  change: "more loss needs more hops",
+  favours: FEWER_FRAMES,
+}));
 
 /** Describes each decisive setting of the scenario. */
 export function decisiveSettings({ readable }: Pick<Scenario, "readable">): readonly string[] {
@@ -39,7 +43,9 @@ export function decisiveSettings({ readable }: Pick<Scenario, "readable">): read
   const names = new Set([nodes.board, ...(nodes.groups ?? []).flatMap(({ board }) => board ?? [])]);
   return [
     ...resolved.flatMap(({ setting, value }) =>
-      value === undefined ? [] : [formatSetting(setting, formatValue(value))],
+      value === undefined
+        ? []
+        : [formatSetting(setting, fromEnvironment(setting, value, sections) ?? formatValue(value))],
     ),
     ...resolved.flatMap(({ setting, value }) => {
       if (value !== undefined) return [];
@@ -48,6 +54,17 @@ export function decisiveSettings({ readable }: Pick<Scenario, "readable">): read
     }),
     ...describeKeepAlives(connectedProtocols(sections, carriesStreams)),
   ];
+}
+
+/** The exponent with its source, if it is that of the scenario's environment. */
+function fromEnvironment(
+  { path }: DecisiveSetting,
+  { value }: FoundSetting,
+  { channel }: Readable,
+): string | undefined {
+  const environment = path === EXPONENT ? findEnvironment(channel?.environment) : undefined;
+  if (environment === undefined || environment.pathLoss.exponent !== value) return undefined;
+  return `${value} (channel.environment ${channel?.environment}: ${environment.source})`;
 }
 
 function formatSetting({ path, change, favours }: DecisiveSetting, value: string): string {
@@ -63,6 +80,7 @@ interface BoardName {
 /** The parts of a scenario file that are read here. */
 interface Readable {
   readonly audience: unknown;
+  readonly channel?: { readonly environment?: string };
   readonly protocols: Entries;
   readonly nodes: BoardName & { readonly groups?: readonly Partial<BoardName>[] };
   readonly radio: RawRadioSettings & { readonly kind: string };

@@ -150,6 +150,6 @@ export function terrainWarnings({ nodes, channel, topology }: Settings): readonl
   const { exponent, shadowing } = channel.pathLoss;
   if (exponent !== usualExponent.default || shadowing !== 0) return [];
   return [
-    "Hills and buildings are not modelled: connectivity follows from distance alone and may be overestimated. Give the signal-to-noise ratios that nodes measured (topology: { kind: file, path: neighbours.csv }), or a path loss exponent for the site (channel.pathLoss.exponent, 3 to 4 among buildings).",
+    "Hills and buildings are not modelled: connectivity follows from distance alone and may be overestimated. Give the signal-to-noise ratios that nodes measured (topology: { kind: file, path: neighbours.csv }), or the kind of site (channel.environment) or its path loss exponent (channel.pathLoss.exponent).",
   ];
 }

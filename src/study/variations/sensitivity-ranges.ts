@@ -1,5 +1,6 @@
 /** The settings that `resonance sweep --flip` varies one at a time, and their plausible values. */
 
+import { SITE_EXPONENTS } from "../../../models/channel/environments.ts";
 import type { FoundSetting } from "../../run/setup/find-setting.ts";
 import { findSetting } from "../../run/setup/find-setting.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
@@ -67,6 +68,12 @@ export const PLAUSIBLE_RANGES: readonly PlausibleRange[] = [
     paths: ["channel.loss", "topology.link.loss"],
     values: ["0 %", "10 %", "20 %", "30 %"],
     source: "our choice: from an undisturbed channel to one that loses almost every third frame",
+  },
+  {
+    name: "path-loss exponent",
+    paths: ["channel.pathLoss.exponent"],
+    values: SITE_EXPONENTS,
+    source: "from IoT-LAB Lille to IoT-LAB Grenoble, as fitted to OpenWSN's Mercator data",
   },
   {
     name: "payload",

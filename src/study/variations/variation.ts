@@ -1,5 +1,6 @@
 /** Variations: changes to one setting each, which are simulated one at a time on the same seeds. */
 
+import { findEnvironment, SITE_EXPONENTS } from "../../../models/channel/environments.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import type { Arm, Study, SweptValue } from "../study.ts";
@@ -15,6 +16,8 @@ export interface Variation {
 /** A variation with a clause that describes it: "with nodes 50 m apart". */
 export interface DescribedVariation extends Variation {
   readonly words: string;
+  /** Set if it changes only the range, so that it fails only where nodes are out of reach. */
+  readonly changesRange?: true;
 }
 
 /** One axis per varied setting, with its usual value first. */
@@ -57,5 +60,15 @@ export function doubleSpacing(scenario: FreeSettings): readonly DescribedVariati
   const spacing = parseQuantity("length", usual);
   if (!spacing.ok) return [];
   const value = `${2 * spacing.value} m`;
-  return [{ path: "nodes.placement.spacing", usual, value, words: `with nodes ${value} apart` }];
+  return [{ path: "nodes.placement.spacing", usual, value, words: `with nodes ${value} apart`, changesRange: true }];
+}
+
+/** The path-loss exponents of real sites; empty if the scenario names neither an exponent nor an environment. */
+export function siteExponents({ channel }: FreeSettings): readonly DescribedVariation[] {
+  const { environment, pathLoss } = (channel ?? {}) as { environment?: string; pathLoss?: { exponent?: number } };
+  const usual = pathLoss?.exponent ?? findEnvironment(environment)?.pathLoss.exponent;
+  if (usual === undefined) return [];
+  const common = { path: "channel.pathLoss.exponent", usual, changesRange: true } as const;
+  const others = SITE_EXPONENTS.filter((value) => value !== usual);
+  return others.map((value) => ({ ...common, value, words: `at path-loss exponent ${value}` }));
 }

@@ -172,14 +172,13 @@ const STEP = 1.02;
 
 /** Range from this board to a gateway at mean path loss (no shadowing), in m; 0 if it reaches none. */
 export function reachM(world: FreeSettings, request: Request): number {
-  const { pathLoss } = (world.channel ?? {}) as FreeSettings;
-  const { shadowing: _shadowing, ...mean } = (pathLoss ?? {}) as FreeSettings;
+  const channel = (world.channel ?? {}) as FreeSettings;
   const { board } = world.nodes as FreeSettings;
   const reaches = (distanceM: number): boolean => {
     const layout = {
       nodes: { board, gateways: 1, placement: { kind: "line", spacing: `${distanceM} m` } },
       radio: world.radio,
-      channel: { pathLoss: { ...mean, shadowing: "0 dB" } },
+      channel: { ...channel, pathLoss: { ...(channel.pathLoss as FreeSettings), shadowing: "0 dB" } },
     };
     return countOutOfReach(layout, 1, request, 1) === 0;
   };

@@ -5,7 +5,13 @@ import type { FreeSettings } from "../../../scenario/description.ts";
 import type { RadioOption } from "../../../scenario/radio-options.ts";
 import type { Parameters } from "../../../scenario/sweep/axis.ts";
 import type { Arm } from "../../../study/study.ts";
-import { armsUnder, type DescribedVariation, doubleSpacing, oneAtATime } from "../../../study/variations/variation.ts";
+import {
+  armsUnder,
+  type DescribedVariation,
+  doubleSpacing,
+  oneAtATime,
+  siteExponents,
+} from "../../../study/variations/variation.ts";
 import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
 import { boardName } from "../assumptions.ts";
 import { bestPerProtocol } from "../best-settings.ts";
@@ -27,7 +33,7 @@ interface RadioVariation extends DescribedVariation {
   readonly proviso?: string;
 }
 
-/** Lists the variations: another board, the next duty cycle, other device settings, and twice the distance. */
+/** Lists the variations: another board, the next duty cycle, other device settings, twice the distance, and other path losses. */
 function listVariations(technology: RadioOption, question: Question, fixed: Parameters): readonly RadioVariation[] {
   const { world, power } = question;
   const board = questionBoard(question);
@@ -43,7 +49,7 @@ function listVariations(technology: RadioOption, question: Question, fixed: Para
     ...otherBoards.slice(0, 1),
     ...dutyCycles.filter(({ usual }) => usual === fixed[path]),
     ...(technology.others ?? []),
-    ...doubleSpacing(world).map((spacing) => ({ ...spacing, isCommon: true as const, proviso })),
+    ...[...doubleSpacing(world), ...siteExponents(world)].map((one) => ({ ...one, isCommon: true as const, proviso })),
   ];
 }
 

@@ -1,10 +1,10 @@
 title: Hay that heats up in the barns of a valley
 description: >
-  Four hundred temperature sensors in barns over 3 km by 3 km, and one central LoRaWAN gateway. Each samples every
+  Four hundred temperature sensors in barns over 12 km by 12 km, and one central LoRaWAN gateway. Each samples every
   15 min; overheating hay must be detected within 30 min. The network server chooses each device's data rate and power.
 seed: valley-1
 duration: 24 h
-nodes: { count: 400, board: rak4631, gateways: 1, placement: { kind: random, width: 3 km, height: 3 km } }
+nodes: { count: 400, board: rak4631, gateways: 1, placement: { kind: random, width: 12 km, height: 12 km } }
 radio: { kind: lora, preset: DR5, adaptive: true, region: eu868 }
 channel: { environment: open-field }
 battery: { kind: linear, capacity: 2400 mAh }

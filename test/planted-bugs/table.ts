@@ -110,7 +110,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     `${BASELINE}/lorawan/class-a-mac.ts`,
     `${BASELINE}/lorawan/backoff`,
     ["LoRaWAN: no ADR back-off", "this.#backOff();", ""],
-    ["LoRaWAN: ADR backs off despite downlinks", "this.#adrAckCount = 0;", ""],
+    ["LoRaWAN: ADR backs off despite downlinks", "this.#state.adrAckCount = 0;", ""],
   ),
   bugsIn(
     `${BASELINE}/lorawan/adr-algorithms.ts`,
@@ -163,8 +163,8 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   bugsIn(
     `${BASELINE}/mqtt-sn/client.ts`,
     `${BASELINE}/reconnect-backoff`,
-    ["MQTT-SN: the pause never doubles", "this.#attempts++", "0"],
-    ["MQTT-SN: the pause is never reset", "this.#attempts = 0;", ""],
+    ["MQTT-SN: the pause never doubles", "this.#state.attempts++", "0"],
+    ["MQTT-SN: the pause is never reset", "this.#state.attempts = 0;", ""],
   ),
   bugsIn(
     "sim/protocol/mesh/gossip.ts",

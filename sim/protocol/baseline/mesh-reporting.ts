@@ -53,55 +53,6 @@ class SemanticChangeFilter implements ChangeFilter {
   }
 }
 
-type SelectorState = {
-  readonly isForced: boolean;
-  readonly filter: PlainData;
-};
-
-class ReadingSelector {
-  readonly #filter: ChangeFilter | undefined;
-  /** Whether the next reading is due regardless of value. */
-  #isForced: boolean;
-
-  /** @param filter builds the filter from its snapshot; without one, only {@link forceNext} makes a reading due */
-  constructor(filter: ((state?: PlainData) => ChangeFilter) | undefined, state?: PlainData) {
-    const saved = state as SelectorState | undefined;
-    this.#filter = filter?.(saved?.filter);
-    this.#isForced = saved?.isForced ?? true;
-  }
-
-  /** See {@link ProtocolNode.scanSamples}. */
-  scan({ values, labels }: SampleBlock, from: number, to: number): number {
-    if (!this.#isForced && this.#filter === undefined) return to;
-    for (let i = from; i < to; i++)
-      if (this.#isForced ? Number.isFinite(values[i]) : this.#filter!.isDue(values[i], labels[i])) return i;
-    return to;
-  }
-
-  /** See {@link Comparing.compare}. */
-  compare(value: number, label: number): Comparison | undefined {
-    return this.#isForced ? undefined : this.#filter?.compare(value, label);
-  }
-
-  isDue(block: SampleBlock, index: number): boolean {
-    return this.scan(block, index, index + 1) === index;
-  }
-
-  markReported({ values, labels }: SampleBlock, index: number): void {
-    this.#isForced = false;
-    this.#filter?.published(values[index], labels[index]);
-  }
-
-  /** Makes the next reading due regardless of value. The caller must rescan the samples. */
-  forceNext(): void {
-    this.#isForced = true;
-  }
-
-  snapshot(): PlainData {
-    return { isForced: this.#isForced, filter: this.#filter?.snapshot() ?? null } satisfies SelectorState;
-  }
-}
-
 const US_PER_HOUR = 60 * US_PER_MIN;
 /** Longer intervals are shown in hours. */
 const HOURS_FROM_US = 10 * US_PER_HOUR;
@@ -204,7 +155,7 @@ export function reportHeartbeats(report: ReportSetting, context: ProtocolContext
   return report.kind === "clock" ? [] : meshHeartbeats(report, context);
 }
 
-// Periodic reporting timer and whole-second timestamps of a mesh node.
+// Selection of readings, periodic reporting timer and whole-second timestamps of a mesh node.
 
 /** ID of the node timer reserved for reporting. */
 export const REPORT_TIMER = 2;
@@ -214,14 +165,16 @@ export type MeshReporterState = {
   readonly lastStampS: number;
   /** Last timestamp before a memory loss, so that timestamps stay unique. */
   readonly usedStampS?: number;
-  readonly choice: PlainData;
+  readonly choice: { readonly isForced: boolean; readonly filter: PlainData };
   readonly clock: PlainData;
 };
 
 export class MeshReporter {
-  readonly selector: ReadingSelector;
   readonly #host: Host;
-  readonly #isPeriodic: boolean;
+  /** Without one, only the timer makes a reading due. */
+  readonly #filter: ChangeFilter | undefined;
+  /** Whether the next reading is due regardless of value. */
+  #isForced: boolean;
   /** Forces the next report regardless of value. */
   readonly #timer: PeriodicTimer | undefined;
   readonly #usedStampS: number;
@@ -234,9 +187,9 @@ export class MeshReporter {
     saved?: MeshReporterState,
     scaledUs = (us: number) => us,
   ) {
-    this.selector = new ReadingSelector(filter, saved?.choice);
     this.#host = host;
-    this.#isPeriodic = filter === undefined;
+    this.#filter = filter?.(saved?.choice?.filter);
+    this.#isForced = saved?.choice?.isForced ?? true;
     if (maxIntervalUs !== undefined)
       this.#timer = new PeriodicTimer(host, REPORT_TIMER, () => scaledUs(maxIntervalUs), saved?.clock ?? undefined);
     this.#usedStampS = saved?.usedStampS ?? 0;
@@ -247,12 +200,30 @@ export class MeshReporter {
     if (this.#lastStampS > 0) this.#timer?.start();
   }
 
+  /** See {@link ProtocolNode.scanSamples}. */
+  scan({ values, labels }: SampleBlock, from: number, to: number): number {
+    if (!this.#isForced && this.#filter === undefined) return to;
+    for (let i = from; i < to; i++)
+      if (this.#isForced ? Number.isFinite(values[i]) : this.#filter!.isDue(values[i], labels[i])) return i;
+    return to;
+  }
+
+  /** See {@link Comparing.compare}. */
+  compare(value: number, label: number): Comparison | undefined {
+    return this.#isForced ? undefined : this.#filter?.compare(value, label);
+  }
+
+  isDue(block: SampleBlock, index: number): boolean {
+    return this.scan(block, index, index + 1) === index;
+  }
+
   /** Marks a due reading as reported and returns its timestamp, Unix seconds. */
-  report(block: SampleBlock, index: number, takenAtUs: number): number {
-    this.selector.markReported(block, index);
+  report({ values, labels }: SampleBlock, index: number, takenAtUs: number): number {
+    this.#isForced = false;
+    this.#filter?.published(values[index], labels[index]);
     // Desynchronise nodes that boot together after their first report.
     if (this.#lastStampS === 0) this.#timer?.restart(this.#host.random());
-    else if (this.#isPeriodic) this.#timer?.restartInPhase();
+    else if (this.#filter === undefined) this.#timer?.restartInPhase();
     else this.#timer?.restart();
     const takenS = Math.floor(timeOfDayUs(this.#host, takenAtUs) / US_PER_S);
     this.#lastStampS = Math.max(this.#lastStampS + 1, this.#usedStampS + 1, takenS);
@@ -262,12 +233,13 @@ export class MeshReporter {
   /** {@link REPORT_TIMER} has fired. */
   onTimer(): void {
     if (this.#timer?.isDue() !== true) return;
-    this.selector.forceNext();
+    this.#isForced = true;
     this.#host.rescanSamples();
   }
 
   snapshot(): MeshReporterState {
     const clock = this.#timer?.snapshot() ?? null;
-    return { lastStampS: this.#lastStampS, usedStampS: this.#usedStampS, choice: this.selector.snapshot(), clock };
+    const choice = { isForced: this.#isForced, filter: this.#filter?.snapshot() ?? null };
+    return { lastStampS: this.#lastStampS, usedStampS: this.#usedStampS, choice, clock };
   }
 }

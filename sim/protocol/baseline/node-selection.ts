@@ -40,7 +40,7 @@ export function createRoleAssigner<N extends string>(
   const key = deriveKey(networkKey, "mesh/roles");
   const names = Object.keys(choices) as N[];
   return (node) => {
-    const namedRole = names.find((name) => isNamed(choices[name], node));
+    const namedRole = names.find((name) => typeof choices[name] !== "number" && choices[name].includes(node));
     if (namedRole !== undefined) return namedRole;
     let draw = uniform(deriveKey(key, node), 0);
     return names.find((name) => {
@@ -51,8 +51,4 @@ export function createRoleAssigner<N extends string>(
       return isHit;
     });
   };
-}
-
-function isNamed(nodes: NodeSelection, node: string): boolean {
-  return typeof nodes !== "number" && nodes.includes(node);
 }

@@ -1,6 +1,7 @@
 /** Payload codec for sensor samples (numbers, texts or several quantities) in five forms. */
 
 import { utf8Bytes } from "../../../models/base/bytes.ts";
+import { catchExpected } from "../../../models/base/codec-errors.ts";
 import type { PackedQuantities } from "../../../models/base/packed-quantities.ts";
 import { roundForText } from "../../../models/base/reading-precision.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
@@ -297,13 +298,9 @@ function encodeFloat(value: number): Uint8Array {
 const NUMBER = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
 
 function parseNumber(payload: Uint8Array, isText: boolean): number | undefined {
-  if (!isText) return payload.length === FLOAT32_BYTES ? floatAt(payload, 0) : undefined;
+  if (!isText) return payload.length === FLOAT32_BYTES ? parseLeadingFloat(payload)?.value : undefined;
   const text = fromUtf8.decode(payload);
   return NUMBER.test(text) ? Number(text) : undefined;
-}
-
-function floatAt(bytes: Uint8Array, at: number): number {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getFloat32(at);
 }
 
 function parseBinaryReadings(
@@ -324,7 +321,8 @@ function parseBinaryReadings(
 }
 
 function parseLeadingFloat(bytes: Uint8Array) {
-  return bytes.length < FLOAT32_BYTES ? undefined : { value: floatAt(bytes, 0), length: FLOAT32_BYTES };
+  if (bytes.length < FLOAT32_BYTES) return undefined;
+  return { value: new DataView(bytes.buffer, bytes.byteOffset).getFloat32(0), length: FLOAT32_BYTES };
 }
 
 function parseJsonReadings(
@@ -333,23 +331,14 @@ function parseJsonReadings(
   sender: string | undefined,
   samples: SampleCodec | undefined,
 ): readonly (Reading | undefined)[] {
-  const parsed = parse(payload);
+  const parsed =
+    (payload as BytesWithJson)[JSON_SOURCE] ?? catchExpected([SyntaxError], () => JSON.parse(fromUtf8.decode(payload)));
   const parseSample = (encoded: unknown) => (samples === undefined ? encoded : samples.fromJson(encoded));
   return (Array.isArray(parsed) ? parsed : [parsed]).map((one) => {
     if (!isObject(one)) return undefined;
     if (form !== "json") return reading(sender, one.t, parseSample(one.v));
     return reading(one.sensor_id, one.timestamp, parseSample(one[samples?.member ?? "value"]));
   });
-}
-
-function parse(payload: BytesWithJson): unknown {
-  const source = payload[JSON_SOURCE];
-  if (source !== undefined) return source;
-  try {
-    return JSON.parse(fromUtf8.decode(payload));
-  } catch {
-    return undefined;
-  }
 }
 
 function isObject(parsed: unknown): parsed is { readonly [key: string]: unknown } {
@@ -407,6 +396,13 @@ export function typicalReading({ epochMs, texts, quantities, usualValue }: Proto
   const middle = quantities?.numberOf(quantities.all.map(({ range }) => range[0] + 0.5023 * (range[1] - range[0])));
   const value = texts === undefined ? (middle ?? usualValue?.() ?? 50.23) : medianLengthIndex(texts.texts);
   return { origin: "node-10", timestampMs: epochMs, value };
+}
+
+/** Describes the size and frame count of a report that travels as one datagram. */
+export function datagramNote(what: string, bytes: number, context: ProtocolContext): string {
+  const frames = context.datagramFrames?.(bytes);
+  const framesText = frames === undefined ? "" : `, in ${frames === 1 ? "one frame" : `${frames} frames`}`;
+  return `A report is a ${what} of about ${bytes} bytes in a UDP datagram${framesText}.`;
 }
 
 function medianLengthIndex(texts: readonly string[]): number {

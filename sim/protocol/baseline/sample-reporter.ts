@@ -52,10 +52,6 @@ type SampleReporterState = {
 /** Sink for a sensor on the gateway itself, which needs no transmission. */
 export const NULL_SINK: PayloadSink = { hasRoom: () => true, publish: () => {} };
 
-function sampleDistance({ samples }: PayloadFormat): ((a: number, b: number) => number) | undefined {
-  return samples && ((a, b) => samples.change(a, b));
-}
-
 type PendingReading = Reading & {
   readonly ordinal: number;
 };
@@ -73,7 +69,8 @@ export class SampleReporter {
     this.#host = host;
     this.#settings = settings;
     const saved = state as SampleReporterState | undefined;
-    this.#rule = new ReportRule(settings.delta, saved?.last, sampleDistance(settings.format));
+    const { samples } = settings.format;
+    this.#rule = new ReportRule(settings.delta, saved?.last, samples && ((a, b) => samples.change(a, b)));
     this.#rateLimiter = new ReportRateLimiter(settings.rateLimit ?? { apartUs: 0 }, host.name, saved?.rateLimit);
     this.#lastOrdinal = saved?.lastOrdinal ?? 0;
     // Wall-clock errors are irrelevant if payloads carry no timestamp.

@@ -12,7 +12,7 @@
  *
  * Batched readings follow, oldest first, each as a 4-byte age in ms and a value.
  */
-import { CodedError } from "../../../models/base/codec-errors.ts";
+import { CodedError, catchExpected } from "../../../models/base/codec-errors.ts";
 import { TWO_POW_32 } from "../../../models/base/units.ts";
 import { DecodeCache } from "../mesh/decode-cache.ts";
 import { type Message, type MessageCodec, messageIdentity } from "../mesh/relay.ts";
@@ -111,7 +111,8 @@ export function decodeScalar(frame: Uint8Array): ScalarMessage {
   if (nameBytes === 0) throw new ScalarMessageError("bad-name", "The message has no node name.");
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   const timeAt = 1 + nameBytes;
-  const nodeId = decodeName(frame.subarray(1, timeAt));
+  const nodeId = catchExpected([TypeError], () => fromUtf8.decode(frame.subarray(1, timeAt)));
+  if (nodeId === undefined) throw new ScalarMessageError("bad-name", "The name is not UTF-8.");
   const timestampMs = view.getUint16(timeAt) * TWO_POW_32 + view.getUint32(timeAt + 2);
   const value = view.getFloat32(timeAt + 7);
   const perSample = hasSlope ? view.getFloat32(timeAt + 11) : 0;
@@ -133,14 +134,6 @@ function decodeBatchedReadings(view: DataView, from: number): readonly BatchedRe
   if (!(isInOrder && earlier.every(({ value }) => Number.isFinite(value))))
     throw new ScalarMessageError("out-of-range", "Earlier readings must be numbers, oldest first.");
   return earlier;
-}
-
-function decodeName(bytes: Uint8Array): string {
-  try {
-    return fromUtf8.decode(bytes);
-  } catch {
-    throw new ScalarMessageError("bad-name", "The name is not UTF-8.");
-  }
 }
 
 const memo = new DecodeCache(decodeScalar, ScalarMessageError);

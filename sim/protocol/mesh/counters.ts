@@ -11,6 +11,10 @@ export const FORWARDING_COUNTERS = {
   withheld: "the forwarding strategy suppressed a message that still had hops left",
 } as const satisfies Facts;
 
+const { "not-routed": _, withheld: __, ...relayCounters } = FORWARDING_COUNTERS;
+/** Those of a mesh whose relays forward everything, without routes. */
+export const RELAY_COUNTERS = relayCounters;
+
 /** For bounded queues. */
 export const OVERFLOW_COUNTER = { overflow: "a message was dropped because a queue was full" } as const satisfies Facts;
 

@@ -7,6 +7,16 @@ const CACHED_RESULT = Symbol("answer");
 type CachingBytes = Uint8Array & { [CACHE_OWNER]?: object; [CACHED_RESULT]?: unknown };
 type ErrorKind<E> = new (...values: never[]) => E;
 
+/** Calls `read` and returns an error of this kind in place of its result. Other errors propagate. */
+export function resultOrError<I, R, E>(kind: ErrorKind<E>, read: (input: I) => R, input: I): R | E {
+  try {
+    return read(input);
+  } catch (error) {
+    if (error instanceof kind) return error;
+    throw error;
+  }
+}
+
 /**
  * Stores the decoder's result as a property of the immutable frame. That is several times faster than a WeakMap and adds no GC work.
  * Results are the same as without the cache.
@@ -25,7 +35,7 @@ export class DecodeCache<M extends object, E extends Error> {
   decodeOrError(frame: Uint8Array): M | E {
     const bytes: CachingBytes = frame;
     if (bytes[CACHE_OWNER] === this) return bytes[CACHED_RESULT] as M | E;
-    const result = this.#decodeOnce(frame);
+    const result = resultOrError(this.#errorKind, this.#decode, frame);
     this.prime(frame, result);
     return result;
   }
@@ -40,14 +50,5 @@ export class DecodeCache<M extends object, E extends Error> {
   prime(frame: CachingBytes, result: M | E): void {
     frame[CACHE_OWNER] = this;
     frame[CACHED_RESULT] = result;
-  }
-
-  #decodeOnce(frame: Uint8Array): M | E {
-    try {
-      return this.#decode(frame);
-    } catch (error) {
-      if (!(error instanceof this.#errorKind)) throw error;
-      return error;
-    }
   }
 }

@@ -100,10 +100,6 @@ export class Gossip<M extends Message> implements Relay<M>, Forwarder<ReusableFo
     return true;
   }
 
-  get overhears(): undefined {
-    return undefined;
-  }
-
   start(): void {
     this.queue?.start(this);
   }
@@ -171,6 +167,7 @@ export type CountedForward = PendingForward & { readonly identity: string; copie
 export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<CountedForward>, OverhearingHooks<M> {
   readonly initialTtl: number;
   readonly deliversLocally = true;
+  readonly overhears = this;
   readonly host: Host;
   readonly #codec: MessageCodec<M>;
   readonly #settings: CounterGossipSettings;
@@ -188,10 +185,6 @@ export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<Cou
     this.#codec = codec;
     this.#settings = settings;
     this.#queue = new ForwardQueue(pending);
-  }
-
-  get overhears(): OverhearingHooks<M> {
-    return this;
   }
 
   start(): void {

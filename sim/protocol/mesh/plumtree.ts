@@ -7,6 +7,7 @@
  */
 
 import type { Address, Host } from "../../host.ts";
+import { armForEarliest } from "./deadline-timer.ts";
 import { DecodeCache } from "./decode-cache.ts";
 import { EventError } from "./event-error.ts";
 import type { Forwarder } from "./forward-queue.ts";
@@ -106,78 +107,7 @@ type MissingMessage = {
   readonly announcers: readonly Address[];
 };
 
-interface GraftRequest {
-  readonly message: MessageId;
-  readonly announcer: Address;
-}
-
-class MissingMessages {
-  /** In the order of their first announcements. */
-  #missing: MissingMessage[];
-
-  /** @param missing a saved {@link all} to restore */
-  constructor(missing: readonly MissingMessage[] = []) {
-    this.#missing = [...missing];
-  }
-
-  get all(): readonly MissingMessage[] {
-    return this.#missing;
-  }
-
-  /** Local time of the next GRAFT, µs, if any. */
-  get dueUs(): number | undefined {
-    return this.#missing.length === 0 ? undefined : Math.min(...this.#missing.map(({ dueUs }) => dueUs));
-  }
-
-  /**
-   * Records an IHAVE for an unseen message.
-   * @param dueUs when to request it, unless already scheduled
-   * @returns a request to send at once if the list overflowed
-   */
-  onAnnounced(message: MessageId, announcer: Address, dueUs: number): GraftRequest | undefined {
-    const index = this.#indexOf(message);
-    if (index >= 0) {
-      const { announcers } = this.#missing[index];
-      if (!announcers.includes(announcer))
-        this.#missing[index] = { ...this.#missing[index], announcers: [...announcers, announcer] };
-      return undefined;
-    }
-    const { nodeId, timestampMs } = message;
-    this.#missing.push({ message: { nodeId, timestampMs }, dueUs, announcers: [announcer] });
-    if (this.#missing.length <= MISSING_MAX) return undefined;
-    const first = this.#missing.shift() as MissingMessage;
-    return { message: first.message, announcer: first.announcers[0] };
-  }
-
-  onReceived(message: MessageId): void {
-    const index = this.#indexOf(message);
-    if (index >= 0) this.#missing.splice(index, 1);
-  }
-
-  /**
-   * Returns the due requests. A message is forgotten once its last announcer is asked.
-   * @param retryUs delay before asking the next announcer
-   */
-  takeDue(nowUs: number, retryUs: number): readonly GraftRequest[] {
-    const requests: GraftRequest[] = [];
-    const remaining: MissingMessage[] = [];
-    for (const entry of this.#missing) {
-      if (entry.dueUs > nowUs) {
-        remaining.push(entry);
-        continue;
-      }
-      const [announcer, ...announcers] = entry.announcers;
-      requests.push({ message: entry.message, announcer });
-      if (announcers.length > 0) remaining.push({ message: entry.message, dueUs: nowUs + retryUs, announcers });
-    }
-    this.#missing = remaining;
-    return requests;
-  }
-
-  #indexOf({ nodeId, timestampMs }: MessageId): number {
-    return this.#missing.findIndex(({ message }) => message.nodeId === nodeId && message.timestampMs === timestampMs);
-  }
-}
+const isSameMessage = (a: MessageId, b: MessageId) => a.nodeId === b.nodeId && a.timestampMs === b.timestampMs;
 
 export interface PlumtreeSettings {
   /** Hop limit of originated messages, at least 1. */
@@ -208,11 +138,13 @@ export type PlumtreeState = {
 export class Plumtree<M extends Message> implements Relay<M>, Forwarder<PlumtreeForward>, OverhearingHooks<M> {
   readonly initialTtl: number;
   readonly deliversLocally = true;
+  readonly overhears = this;
   readonly host: Host;
   readonly #codec: MessageCodec<M>;
   readonly #settings: PlumtreeSettings;
   readonly #queue: ForwardQueue<PlumtreeForward>;
-  readonly #missing: MissingMessages;
+  /** In the order of their first announcements. */
+  #missing: MissingMessage[];
   /** Neighbours that get announcements; all others get messages. */
   readonly #lazy: Set<Address>;
   /** Oldest first. */
@@ -225,18 +157,14 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
     this.#codec = codec;
     this.#settings = settings;
     this.#queue = new ForwardQueue(state?.pending);
-    this.#missing = new MissingMessages(state?.missing);
+    this.#missing = [...(state?.missing ?? [])];
     this.#lazy = new Set(state?.lazy);
     this.#cache = [...(state?.kept ?? [])];
   }
 
-  get overhears(): OverhearingHooks<M> {
-    return this;
-  }
-
   start(): void {
     this.#queue.start(this);
-    this.#setTimer();
+    armForEarliest(this.host, GRAFT_TIMER, this.#missing);
   }
 
   originate(frame: Uint8Array, timestampMs: number): void {
@@ -267,7 +195,8 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
   }
 
   onFirstCopy(message: M): void {
-    this.#missing.onReceived(message);
+    const index = this.#missing.findIndex((one) => isSameMessage(one.message, message));
+    if (index >= 0) this.#missing.splice(index, 1);
   }
 
   handleControl(frame: Uint8Array, from: Address, seen: SeenMessages): boolean {
@@ -283,9 +212,15 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
   onTimer(timer: number): void {
     if (timer === FORWARD_TIMER) this.#queue.onTimer(this);
     if (timer !== GRAFT_TIMER) return;
-    for (const request of this.#missing.takeDue(this.host.clockUs(), this.#settings.graftRetry))
-      this.#sendGraft(request);
-    this.#setTimer();
+    const nowUs = this.host.clockUs();
+    // A message is forgotten once its last announcer is asked.
+    this.#missing = this.#missing.flatMap((entry) => {
+      if (entry.dueUs > nowUs) return entry;
+      this.#sendGraft(entry);
+      const announcers = entry.announcers.slice(1);
+      return announcers.length === 0 ? [] : { ...entry, dueUs: nowUs + this.#settings.graftRetry, announcers };
+    });
+    armForEarliest(this.host, GRAFT_TIMER, this.#missing);
   }
 
   forward({ nodeId, timestampMs, from }: PlumtreeForward, frame: Uint8Array): void {
@@ -296,7 +231,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
     return {
       lazy: [...this.#lazy].sort((a, b) => a - b),
       kept: [...this.#cache],
-      missing: [...this.#missing.all],
+      missing: [...this.#missing],
       pending: this.#queue.pending,
     };
   }
@@ -313,19 +248,24 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
   }
 
   #onIhave(message: MessageId, from: Address): void {
-    const request = this.#missing.onAnnounced(message, from, this.host.clockUs() + this.#settings.graftAfter);
-    if (request !== undefined) this.#sendGraft(request);
-    this.#setTimer();
+    const index = this.#missing.findIndex((one) => isSameMessage(one.message, message));
+    const known = this.#missing[index];
+    if (index < 0)
+      this.#missing.push({ message, dueUs: this.host.clockUs() + this.#settings.graftAfter, announcers: [from] });
+    else if (!known.announcers.includes(from))
+      this.#missing[index] = { ...known, announcers: [...known.announcers, from] };
+    if (this.#missing.length > MISSING_MAX) this.#sendGraft(this.#missing.shift()!);
+    armForEarliest(this.host, GRAFT_TIMER, this.#missing);
   }
 
-  #sendGraft({ message, announcer }: GraftRequest): void {
+  #sendGraft({ message, announcers: [announcer] }: MissingMessage): void {
     this.#lazy.delete(announcer);
     this.host.send(announcer, encodeControl({ kind: "graft", message }), 0);
   }
 
-  #onGraft({ nodeId, timestampMs }: MessageId, from: Address): void {
+  #onGraft(message: MessageId, from: Address): void {
     this.#lazy.delete(from);
-    const cached = this.#cache.find((one) => one.nodeId === nodeId && one.timestampMs === timestampMs);
+    const cached = this.#cache.find((one) => isSameMessage(one, message));
     if (cached !== undefined) this.host.send(from, cached.frame, 0);
   }
 
@@ -337,10 +277,5 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
   #store({ nodeId, timestampMs, frame }: CachedMessage): void {
     if (this.#cache.length === this.#settings.keep) this.#cache.shift();
     this.#cache.push({ nodeId, timestampMs, frame });
-  }
-
-  #setTimer(): void {
-    const { dueUs } = this.#missing;
-    if (dueUs !== undefined) this.host.setTimer(GRAFT_TIMER, Math.max(0, dueUs - this.host.clockUs()));
   }
 }

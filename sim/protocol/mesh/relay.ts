@@ -27,7 +27,7 @@ export interface Relay<M extends Message> {
   /** Whether received messages go to this node's application. */
   readonly deliversLocally: boolean;
   /** Set if the relay also needs duplicates or control frames. */
-  readonly overhears: OverhearingHooks<M> | undefined;
+  readonly overhears?: OverhearingHooks<M>;
   /** Restarts pending timers at boot. */
   start(): void;
   /** Sends a locally originated message. */

@@ -23,10 +23,6 @@ export class TreeRoute<M extends Message> implements Relay<M> {
     return this.host.isGateway;
   }
 
-  get overhears(): undefined {
-    return undefined;
-  }
-
   start(): void {}
 
   originate(frame: Uint8Array): void {

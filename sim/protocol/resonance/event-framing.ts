@@ -4,11 +4,10 @@ import { DecodeCache } from "../mesh/decode-cache.ts";
 import { EventError } from "../mesh/event-error.ts";
 import type { MessageCodec } from "../mesh/relay.ts";
 import { decodeEventOrError, forwardedCopy, type SemanticEvent } from "./semantic-event.ts";
-import { STREAM } from "./stream-ids.ts";
+import { encodeOnStream, STREAM } from "./stream-ids.ts";
 import { decodeFrame } from "./vframe/decode.ts";
-import { encodeFrame } from "./vframe/encode.ts";
 import { FrameError } from "./vframe/frame-error.ts";
-import { DTYPE, MODALITY, TYPE } from "./vframe/frame-format.ts";
+import { DTYPE, TYPE } from "./vframe/frame-format.ts";
 import { think } from "./vframe/message.ts";
 import { byteSlice } from "./vframe/tensor.ts";
 
@@ -34,8 +33,7 @@ const protobuf: EventFraming = {
 
 /** The event has its own identity, so the frame's sequence number stays 0. */
 function wrap(event: Uint8Array, spaceHash32: number): Uint8Array {
-  const header = { streamId: STREAM.events, frameSeq: 0n, spaceHash32, modality: MODALITY.mixed };
-  return encodeFrame({ ...think(byteSlice(event)), ...header });
+  return encodeOnStream(think(byteSlice(event)), STREAM.events, 0, spaceHash32);
 }
 
 /** Also caches the forwarded copy, shared by all receivers of the frame. */

@@ -1,5 +1,7 @@
 /** Converts between codewords and the packed vectors in events. */
 import type { Codeword, Encoder } from "../../../models/base/encoder.ts";
+import { setAndReturn } from "../../../models/base/set-and-return.ts";
+import { resultOrError } from "../mesh/decode-cache.ts";
 import type { SemanticEvent } from "./semantic-event.ts";
 import { type Packing, VectorError } from "./vector/packing.ts";
 
@@ -51,11 +53,7 @@ export class SharedSpaceCodec implements StateCodec {
 
   /** @throws VectorError where the packing cannot carry the codeword */
   pack(state: Codeword): Uint8Array {
-    const cached = this.#packed.get(state);
-    if (cached !== undefined) return cached;
-    const packed = this.#packing.encode(state.components);
-    this.#packed.set(state, packed);
-    return packed;
+    return this.#packed.get(state) ?? setAndReturn(this.#packed, state, this.#packing.encode(state.components));
   }
 
   unpack(event: SemanticEvent): DecodedState | VectorError {
@@ -71,13 +69,10 @@ export class SharedSpaceCodec implements StateCodec {
     const { dimensions } = this.#encoder;
     if (event.dimensions !== dimensions)
       return new VectorError("wrong-length", `The network uses ${dimensions} dimensions, not ${event.dimensions}.`);
-    try {
-      const components = roundToInt8(this.#packing.decode(event.vector, dimensions));
-      return { state: this.#encoder.recognise(components), value: this.#encoder.decode(components) };
-    } catch (error) {
-      if (error instanceof VectorError) return error;
-      throw error;
-    }
+    const unpack = (bytes: Uint8Array) => roundToInt8(this.#packing.decode(bytes, dimensions));
+    const components = resultOrError(VectorError, unpack, event.vector);
+    if (components instanceof VectorError) return components;
+    return { state: this.#encoder.recognise(components), value: this.#encoder.decode(components) };
   }
 }
 

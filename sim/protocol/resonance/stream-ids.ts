@@ -1,5 +1,8 @@
 /** V-Frame stream IDs, by which a node dispatches frames to its layers. */
-import { HEADER_OFFSET, VERSION } from "./vframe/frame-format.ts";
+
+import { encodeFrame } from "./vframe/encode.ts";
+import { HEADER_OFFSET, MODALITY, VERSION } from "./vframe/frame-format.ts";
+import type { Message } from "./vframe/message.ts";
 
 export const STREAM = {
   /** Phase beacons and, in an envelope, gateway alignment control. */
@@ -13,6 +16,11 @@ export const STREAM = {
   broadcastAnchors: 4,
   unicastAnchors: 5,
 } as const;
+
+/** Encodes a message of mixed modality as one frame of a stream. */
+export function encodeOnStream(message: Message, streamId: number, sequence: number, spaceHash32: number): Uint8Array {
+  return encodeFrame({ ...message, streamId, frameSeq: BigInt(sequence), spaceHash32, modality: MODALITY.mixed });
+}
 
 /** A V-Frame's stream ID, without validation; −1 for other bytes. No protobuf message starts with the version byte. */
 export function peekStreamId(frame: Uint8Array): number {

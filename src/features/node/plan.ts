@@ -7,6 +7,7 @@ import type { Work } from "../../../sim/host.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import { buildRoutes } from "../../../sim/net/routes.ts";
 import { MQTT_PROTOCOLS } from "../../../sim/protocol/baseline/mqtt/catalogue.ts";
+import { PLAIN_CAPABILITIES } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
 import { latentCapabilities } from "../../../sim/protocol/resonance/latent/session.ts";
 import { packings } from "../../../sim/protocol/resonance/vector/packings.ts";
 import { spaceHash32 } from "../../../sim/protocol/resonance/vframe/space-hash.ts";
@@ -153,10 +154,7 @@ function createInteropAdapter({ name, encoder: built }: BuiltProtocol, settings:
   const space = { spaceId: encoder.kind, arch: `${dimensions}`, dataSig: JSON.stringify(encoder) };
   return {
     kind: "events",
-    space: {
-      ...{ protocols: [1], dModel: dimensions, spaceId: space.spaceId, spaceHash32: spaceHash32(space) },
-      ...{ compress: [], crypto: [], critique: false, dtypes: ["f16"], align: false },
-    },
+    space: { ...PLAIN_CAPABILITIES, dModel: dimensions, spaceId: space.spaceId, spaceHash32: spaceHash32(space) },
     vectorOf: (event) => packing.decode(event.vector, dimensions),
   };
 }

@@ -81,13 +81,7 @@ export class BluetoothMeshNode extends BaseNode {
     this.#bearer = new AdvertisingBearer(host, network, saved?.bearer);
     this.#friend = new Friend(host, this.#bearer, saved?.friend);
     if (host.isLeaf === true && network.pollUs !== undefined)
-      this.#lowPower = new LowPowerNode(
-        host,
-        this.#bearer,
-        this.#address,
-        network.pollUs,
-        saved?.lowPower ?? undefined,
-      );
+      this.#lowPower = new LowPowerNode(host, this.#bearer, this.#address, network.pollUs, saved?.lowPower);
     this.#sequence = saved?.sequence ?? 0;
   }
 
@@ -99,15 +93,15 @@ export class BluetoothMeshNode extends BaseNode {
   }
 
   override scanSamples(block: SampleBlock, from: number, to: number): number {
-    return this.#reporter.selector.scan(block, from, to);
+    return this.#reporter.scan(block, from, to);
   }
 
   compare(value: number, label: number): Comparison | undefined {
-    return this.#reporter.selector.compare(value, label);
+    return this.#reporter.compare(value, label);
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    if (!this.#reporter.selector.isDue(block, index)) return;
+    if (!this.#reporter.isDue(block, index)) return;
     const timeS = this.#reporter.report(block, index, takenAtUs);
     this.#host.published(block.firstOrdinal + index, timeS * MS_PER_S);
     // A sensor on the gateway needs no transmission.

@@ -1,7 +1,7 @@
 /** Bluetooth mesh protocol definition and settings: managed flooding over advertisements. */
 import { describe, setting, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
-import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
+import { CROWDED_OUT_COUNTER, RELAY_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";
 import { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { reportCatalogue, reportHeartbeats, reportNotes, resolveReportingPolicy } from "../mesh-reporting.ts";
@@ -151,8 +151,6 @@ function friendNotes(settings: Pick<Settings, "poll">, context: ProtocolContext)
   ];
 }
 
-const { duplicate, forwarded, malformed } = FORWARDING_COUNTERS;
-
 export const bluetoothMesh = defineProtocol({
   summary:
     "Bluetooth mesh: messages are short advertisements, and relays forward each that they have not heard before.",
@@ -174,11 +172,5 @@ export const bluetoothMesh = defineProtocol({
     };
   },
   signsOfLife: ({ report }, context) => reportHeartbeats(report, context),
-  facts: {
-    duplicate,
-    forwarded,
-    malformed,
-    "ttl-expired": FORWARDING_COUNTERS["ttl-expired"],
-    ...CROWDED_OUT_COUNTER,
-  },
+  facts: { ...RELAY_COUNTERS, ...CROWDED_OUT_COUNTER },
 });

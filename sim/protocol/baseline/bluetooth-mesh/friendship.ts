@@ -110,11 +110,11 @@ const POLL_ATTEMPTS_MAX = 6;
 type Phase = "asleep" | "asking" | "waiting" | "listening";
 
 type LowPowerState = {
-  readonly phase: Phase;
-  readonly fsn: number;
-  readonly attempts: number;
+  phase: Phase;
+  fsn: number;
+  attempts: number;
   /** Number of Friends abandoned. */
-  readonly abandonedCount: number;
+  abandonedCount: number;
 };
 
 export class LowPowerNode {
@@ -122,7 +122,7 @@ export class LowPowerNode {
   readonly #bearer: AdvertisingBearer;
   readonly #address: number;
   readonly #intervalUs: number;
-  #state: LowPowerState;
+  readonly #state: LowPowerState;
 
   /** @param intervalUs poll interval */
   constructor(host: Host, bearer: AdvertisingBearer, address: number, intervalUs: number, state?: PlainData) {
@@ -130,7 +130,7 @@ export class LowPowerNode {
     this.#bearer = bearer;
     this.#address = address;
     this.#intervalUs = intervalUs;
-    this.#state = (state as LowPowerState | undefined) ?? { phase: "asleep", fsn: 0, attempts: 0, abandonedCount: 0 };
+    this.#state = { phase: "asleep", fsn: 0, attempts: 0, abandonedCount: 0, ...(state as LowPowerState | undefined) };
   }
 
   /** Starts with a random offset, to desynchronise nodes. */
@@ -148,7 +148,7 @@ export class LowPowerNode {
   /** The receive delay starts at a poll's first transmission. */
   onSent(frame: Uint8Array): void {
     if (this.#state.phase !== "asking" || decodePoll(frame) === undefined) return;
-    this.#state = { ...this.#state, phase: "waiting" };
+    this.#state.phase = "waiting";
     this.#host.setTimer(POLL_TIMER, RECEIVE_DELAY_US - SCAN_LATENCY_US);
   }
 
@@ -158,12 +158,13 @@ export class LowPowerNode {
 
   /** @param isMessage more may be queued, so poll again at once */
   onResponse(isMessage: boolean): void {
-    this.#state = { ...this.#state, attempts: 0, fsn: 1 - this.#state.fsn };
+    this.#state.attempts = 0;
+    this.#state.fsn = 1 - this.#state.fsn;
     this.#sleep(isMessage ? 0 : this.#intervalUs);
   }
 
   snapshot(): PlainData {
-    return this.#state;
+    return { ...this.#state };
   }
 
   #friend(): Address | undefined {
@@ -176,30 +177,25 @@ export class LowPowerNode {
     const friend = this.#friend();
     if (friend === undefined) return;
     const poll = encodePoll({ from: this.#address, fsn: this.#state.fsn });
-    if (this.#bearer.add(poll, POLL_TRANSMIT, false, friend)) this.#state = { ...this.#state, phase: "asking" };
+    if (this.#bearer.add(poll, POLL_TRANSMIT, false, friend)) this.#state.phase = "asking";
     else this.#sleep(POLL_RETRY_US);
   }
 
   #listen(): void {
-    this.#state = { ...this.#state, phase: "listening" };
+    this.#state.phase = "listening";
     this.#host.restRadio?.(false);
     this.#host.setTimer(POLL_TIMER, POLL_DURATION_US + SCAN_LATENCY_US + RECEIVE_WINDOW_US);
   }
 
   #onTimeout(): void {
-    const attempts = this.#state.attempts + 1;
-    const isExhausted = attempts === POLL_ATTEMPTS_MAX;
-    const { abandonedCount } = this.#state;
-    this.#state = {
-      ...this.#state,
-      attempts: isExhausted ? 0 : attempts,
-      abandonedCount: abandonedCount + (isExhausted ? 1 : 0),
-    };
+    this.#state.attempts = (this.#state.attempts + 1) % POLL_ATTEMPTS_MAX;
+    const isExhausted = this.#state.attempts === 0;
+    if (isExhausted) this.#state.abandonedCount++;
     this.#sleep(isExhausted ? this.#intervalUs : POLL_RETRY_US);
   }
 
   #sleep(durationUs: number): void {
-    this.#state = { ...this.#state, phase: "asleep" };
+    this.#state.phase = "asleep";
     this.#host.restRadio?.(true);
     this.#host.setTimer(POLL_TIMER, Math.floor(durationUs));
   }

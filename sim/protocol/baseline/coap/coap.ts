@@ -10,7 +10,7 @@ import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.
 import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
-import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
+import { datagramNote, encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { recoverTimestamp } from "../reading-timestamps.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
 import { NULL_SINK, ReportingNode } from "../sample-reporter.ts";
@@ -57,10 +57,7 @@ class CoapGatewayNode extends ReportingNode {
     this.#resource = settings;
     this.#nextId = saved?.nextId ?? 0;
     this.#observations = new Map(
-      saved?.observations.map(([node, observation]) => [
-        node,
-        Observation.restore(observation, this.#resource, this.#createPort(node)),
-      ]),
+      saved?.observations.map(([node, one]) => [node, new Observation(settings, this.#createPort(node), one)]),
     );
   }
 
@@ -120,7 +117,7 @@ class CoapGatewayNode extends ReportingNode {
     const existing = this.#observations.get(node);
     if (existing?.endpoint === endpoint) return existing;
     const token = Uint8Array.from({ length: TOKEN_BYTES }, () => this.host.random() * BYTE_VALUES);
-    const observation = Observation.create(endpoint, token, this.#resource, this.#createPort(node));
+    const observation = new Observation(this.#resource, this.#createPort(node), { endpoint, token });
     this.#observations.set(node, observation);
     return observation;
   }
@@ -199,12 +196,7 @@ function build(values: CoapValues, context: ProtocolContext): Protocol {
   const settings = resolveServerSettings(values, context);
   const createNode = (host: Host, state?: PlainData): ProtocolNode =>
     host.isGateway ? new CoapGatewayNode(host, settings, state) : new CoapServerNode(host, settings, state);
-  return {
-    sampleWork: reportingWork(values, context),
-    usesDatagrams: true,
-    create: (host) => createNode(host),
-    restore: createNode,
-  };
+  return { sampleWork: reportingWork(values, context), usesDatagrams: true, create: createNode, restore: createNode };
 }
 
 /** @throws ProtocolSettingError unless a gateway exists and is the only subscriber */
@@ -224,7 +216,7 @@ function requireGatewaySink({ audience, gateways }: ProtocolContext): void {
 }
 
 function resolveServerSettings(values: CoapValues, context: ProtocolContext): ServerSettings {
-  const { path, confirmable, delta, queueMessages } = values;
+  const { path, confirmable, delta, queueMessages: queueReadings } = values;
   if (!PATH.test(path))
     throw new ProtocolSettingError(
       `the path "${path}" must consist of letters, digits and . _ ~ - separated by single slashes`,
@@ -234,16 +226,7 @@ function resolveServerSettings(values: CoapValues, context: ProtocolContext): Se
   const format = resolvePayloadFormat(values, context);
   const maxAgeS = Math.floor(maxSilenceUs(values, context) / US_PER_S);
   const rateLimit = rateLimitSettings(context, delta === undefined ? "samples" : "changes");
-  return {
-    rateLimit,
-    path,
-    confirmable,
-    delta,
-    format,
-    batchUs: batchUs(values),
-    maxAgeS,
-    queueReadings: queueMessages,
-  };
+  return { rateLimit, path, confirmable, delta, format, batchUs: batchUs(values), maxAgeS, queueReadings };
 }
 
 function notes(values: CoapValues, context: ProtocolContext): string[] {
@@ -272,12 +255,8 @@ function reportNote(values: CoapValues, context: ProtocolContext): string {
   const settings = resolveServerSettings(values, context);
   const payload = encodeReadings([typicalReading(context)], settings.format);
   const token = new Uint8Array(TOKEN_BYTES);
-  const bytes = encodeMessage(
-    buildNotification(settings, { type: "non", id: 1, token, sequence: TYPICAL_SEQUENCE, payload }),
-  ).length;
-  const frames = context.datagramFrames?.(bytes);
-  const framesText = frames === undefined ? "" : `, in ${frames === 1 ? "one frame" : `${frames} frames`}`;
-  return `A report is a notification of about ${bytes} bytes in a UDP datagram${framesText}.`;
+  const message = buildNotification(settings, { type: "non", id: 1, token, sequence: TYPICAL_SEQUENCE, payload });
+  return datagramNote("notification", encodeMessage(message).length, context);
 }
 
 function heartbeats(values: CoapValues, context: ProtocolContext): SignOfLife[] {

@@ -68,34 +68,20 @@ export class Observation {
   readonly #exchange: ConfirmableExchange;
   readonly #state: ObservationState;
 
-  private constructor(
-    resource: ObservedResource,
-    port: ObservationPort,
-    state: ObservationState,
-    exchange?: PlainData,
-  ) {
+  /** @param state a {@link snapshot}, or for a new observation its endpoint and the token that identifies it */
+  constructor(resource: ObservedResource, port: ObservationPort, state: PlainData) {
+    const { exchange, ...saved } = state as Pick<ObservationState, "endpoint" | "token"> & { exchange?: PlainData };
     this.#resource = resource;
     this.#port = port;
-    this.#state = state;
-    this.#exchange = new ConfirmableExchange(port, exchange);
-  }
-
-  /** @param token identifies this observation */
-  static create(endpoint: string, token: Uint8Array, resource: ObservedResource, port: ObservationPort): Observation {
-    return new Observation(resource, port, {
-      endpoint,
-      token,
+    this.#state = {
       registeredUs: 0,
       registrationId: -1,
       newestMs: Number.MIN_SAFE_INTEGER,
       maxAgeUs: DEFAULT_MAX_AGE_S * US_PER_S,
       backoffFactor: 1,
-    });
-  }
-
-  static restore(state: PlainData, resource: ObservedResource, port: ObservationPort): Observation {
-    const { exchange, ...saved } = state as unknown as ObservationState & { readonly exchange: PlainData };
-    return new Observation(resource, port, saved, exchange);
+      ...saved,
+    };
+    this.#exchange = new ConfirmableExchange(port, exchange);
   }
 
   get endpoint(): string {

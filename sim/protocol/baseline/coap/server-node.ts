@@ -258,14 +258,9 @@ export class CoapServerNode extends ReportingNode {
     const maxAgeUs = this.#settings.maxAgeS * US_PER_S;
     const untilDueUs = type === "con" ? maxAgeUs : this.#state.confirmedUs + US_PER_DAY - this.host.clockUs();
     this.host.setTimer(SERVER_TIMERS.silence, Math.max(0, Math.min(maxAgeUs, untilDueUs)));
-    this.#state.sequence = (this.#state.sequence + 1) % SEQUENCE_LIMIT;
-    return buildNotification(this.#settings, {
-      type,
-      id,
-      token: this.#state.observer!,
-      sequence: this.#state.sequence,
-      payload,
-    });
+    const sequence = (this.#state.sequence + 1) % SEQUENCE_LIMIT;
+    this.#state.sequence = sequence;
+    return buildNotification(this.#settings, { type, id, token: this.#state.observer!, sequence, payload });
   }
 
   #sendConfirmable(message: CoapMessage, reading: Uint8Array | null): void {

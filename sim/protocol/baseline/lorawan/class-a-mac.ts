@@ -18,37 +18,33 @@ import { DEFAULT_LINK_SETTINGS, decodeLinkAdrReq, LINK_ADR_ANS_OK } from "./link
 const ADR_ACK = { limit: 64, delay: 32 } as const;
 
 type DeviceAdrState = {
-  readonly settings: LinkSettings;
+  settings: LinkSettings;
   /** Uplinks since the last downlink (ADR_ACK_CNT). */
-  readonly adrAckCount: number;
-  readonly isAdrAnsDue: boolean;
+  adrAckCount: number;
+  isAdrAnsDue: boolean;
 };
 
 class DeviceAdr {
   /** `undefined` if ADR is off. */
   readonly #radio: LorawanRadio | undefined;
-  #settings: LinkSettings;
-  #adrAckCount: number;
-  #isAdrAnsDue: boolean;
+  readonly #state: DeviceAdrState;
 
   constructor({ lorawan }: LorawanHost, saved?: DeviceAdrState) {
     this.#radio = lorawan;
-    this.#settings = saved?.settings ?? DEFAULT_LINK_SETTINGS;
-    this.#adrAckCount = saved?.adrAckCount ?? 0;
-    this.#isAdrAnsDue = saved?.isAdrAnsDue ?? false;
+    this.#state = { settings: DEFAULT_LINK_SETTINGS, adrAckCount: 0, isAdrAnsDue: false, ...saved };
   }
 
   /** NbTrans as set by the server. */
   get transmissions(): number {
-    return this.#settings.transmissions;
+    return this.#state.settings.transmissions;
   }
 
   /**
    * Applies the settings at boot or after joining.
    * @param dataRate defaults to the previous one
    */
-  start(dataRate = this.#settings.dataRate): void {
-    this.#apply({ ...this.#settings, dataRate });
+  start(dataRate = this.#state.settings.dataRate): void {
+    this.#apply({ ...this.#state.settings, dataRate });
   }
 
   /**
@@ -58,29 +54,29 @@ class DeviceAdr {
   nextUplinkFields(hasRoom: boolean): Pick<DataFrame, "isAdaptive" | "asksForAnswer" | "options"> {
     if (this.#radio === undefined) return {};
     this.#backOff();
-    const asksForAnswer = this.#adrAckCount >= ADR_ACK.limit || undefined;
-    this.#adrAckCount++;
-    if (!this.#isAdrAnsDue || !hasRoom) return { isAdaptive: true, asksForAnswer };
-    this.#isAdrAnsDue = false;
+    const asksForAnswer = this.#state.adrAckCount >= ADR_ACK.limit || undefined;
+    this.#state.adrAckCount++;
+    if (!this.#state.isAdrAnsDue || !hasRoom) return { isAdaptive: true, asksForAnswer };
+    this.#state.isAdrAnsDue = false;
     return { isAdaptive: true, asksForAnswer, options: LINK_ADR_ANS_OK };
   }
 
   onDownlink({ options }: DataFrame): void {
-    this.#adrAckCount = 0;
+    this.#state.adrAckCount = 0;
     const requested = decodeLinkAdrReq(options);
     if (requested === undefined || this.#radio === undefined) return;
-    this.#isAdrAnsDue = true;
+    this.#state.isAdrAnsDue = true;
     this.#apply(requested);
   }
 
   snapshot(): DeviceAdrState {
-    return { settings: this.#settings, adrAckCount: this.#adrAckCount, isAdrAnsDue: this.#isAdrAnsDue };
+    return { ...this.#state };
   }
 
   #backOff(): void {
-    const overLimit = this.#adrAckCount - ADR_ACK.limit;
+    const overLimit = this.#state.adrAckCount - ADR_ACK.limit;
     if (overLimit < ADR_ACK.delay || overLimit % ADR_ACK.delay !== 0) return;
-    const { dataRate, transmissions } = this.#settings;
+    const { dataRate, transmissions } = this.#state.settings;
     const lowersRate = overLimit >= 2 * ADR_ACK.delay;
     this.#apply({
       dataRate: lowersRate ? Math.max(0, dataRate - 1) : dataRate,
@@ -90,7 +86,7 @@ class DeviceAdr {
   }
 
   #apply(settings: LinkSettings): void {
-    this.#settings = settings;
+    this.#state.settings = settings;
     this.#radio?.set(settings.dataRate, settings.power);
   }
 }
@@ -119,11 +115,14 @@ const RETRY = { leastUs: US_PER_S, spreadUs: 2 * US_PER_S } as const;
 const PORT = 1;
 
 type UplinkState = {
-  readonly waiting: readonly Uint8Array[];
-  readonly current: Uint8Array | null;
-  readonly sent: number;
-  readonly counter: number;
-  readonly token: number;
+  readonly waiting: Uint8Array[];
+  /** The frame being sent, until acknowledged or out of transmissions. */
+  current: Uint8Array | null;
+  sent: number;
+  /** FCnt of the next uplink. */
+  counter: number;
+  /** Identifies the current transmission. */
+  token: number;
   readonly link: DeviceAdrState;
 };
 
@@ -138,14 +137,7 @@ export class ClassAMac {
   readonly #settings: UplinkSettings;
   readonly #devAddr: number;
   readonly #adr: DeviceAdr;
-  readonly #queue: Uint8Array[];
-  /** The frame being sent, until acknowledged or out of transmissions. */
-  #current: Uint8Array | undefined;
-  #txCount: number;
-  /** FCnt of the next uplink. */
-  #fCnt: number;
-  /** Identifies the current transmission. */
-  #token: number;
+  readonly #state: Omit<UplinkState, "link">;
 
   constructor(host: LorawanHost, settings: UplinkSettings, device: number, state?: PlainData) {
     const saved = state as UplinkState | undefined;
@@ -153,15 +145,11 @@ export class ClassAMac {
     this.#settings = settings;
     this.#devAddr = device;
     this.#adr = new DeviceAdr(host, saved?.link);
-    this.#queue = [...(saved?.waiting ?? [])];
-    this.#current = saved?.current ?? undefined;
-    this.#txCount = saved?.sent ?? 0;
-    this.#fCnt = saved?.counter ?? 0;
-    this.#token = saved?.token ?? 0;
+    this.#state = { current: null, sent: 0, counter: 0, token: 0, ...saved, waiting: [...(saved?.waiting ?? [])] };
   }
 
   get hasRoom(): boolean {
-    return this.#queue.length < this.#settings.queueMessages;
+    return this.#state.waiting.length < this.#settings.queueMessages;
   }
 
   /**
@@ -170,18 +158,18 @@ export class ClassAMac {
    */
   start(dataRate?: number): void {
     this.#adr.start(dataRate);
-    if (this.#current === undefined) this.#sendNext();
+    if (this.#state.current === null) this.#sendNext();
     else this.#transmit();
   }
 
   publish(payload: Uint8Array): void {
-    this.#queue.push(payload);
-    if (this.#current === undefined) this.#sendNext();
+    this.#state.waiting.push(payload);
+    if (this.#state.current === null) this.#sendNext();
   }
 
   /** Waits out the receive windows. A frame that the radio refused counts as sent. */
   onTransmitted(token: number): void {
-    if (token !== this.#token) return;
+    if (token !== this.#state.token) return;
     const { isConfirmed } = this.#settings;
     const retryUs = Math.max(ACK_AIRTIME_US, RETRY.leastUs + Math.floor(RETRY.spreadUs * this.#host.random()));
     this.#host.setTimer(UPLINK_TIMER, RECEIVE_DELAY2_US + (isConfirmed ? retryUs : RX_WINDOW_US));
@@ -190,15 +178,15 @@ export class ClassAMac {
   onDownlink(frame: DataFrame): void {
     this.#adr.onDownlink(frame);
     const { acknowledges } = frame;
-    if (this.#current === undefined || (this.#settings.isConfirmed && !acknowledges)) return;
+    if (this.#state.current === null || (this.#settings.isConfirmed && !acknowledges)) return;
     this.#host.cancelTimer(UPLINK_TIMER);
     this.#finish();
   }
 
   /** The receive windows have closed. */
   onTimer(): void {
-    if (this.#current === undefined) return;
-    if (this.#txCount < (this.#settings.transmissions ?? this.#adr.transmissions)) {
+    if (this.#state.current === null) return;
+    if (this.#state.sent < (this.#settings.transmissions ?? this.#adr.transmissions)) {
       this.#host.note("repeated");
       this.#transmit();
       return;
@@ -208,42 +196,35 @@ export class ClassAMac {
   }
 
   snapshot(): PlainData {
-    return {
-      waiting: [...this.#queue],
-      current: this.#current ?? null,
-      sent: this.#txCount,
-      counter: this.#fCnt,
-      token: this.#token,
-      link: this.#adr.snapshot(),
-    } satisfies UplinkState;
+    return { ...this.#state, waiting: [...this.#state.waiting], link: this.#adr.snapshot() } satisfies UplinkState;
   }
 
   #finish(): void {
-    this.#current = undefined;
+    this.#state.current = null;
     this.#sendNext();
   }
 
   #sendNext(): void {
-    const payload = this.#queue.shift();
+    const payload = this.#state.waiting.shift();
     if (payload === undefined) return;
     const { isConfirmed, payloadBytes = Number.POSITIVE_INFINITY } = this.#settings;
-    this.#current = encodeFrame({
+    this.#state.current = encodeFrame({
       ...this.#adr.nextUplinkFields(payload.length + LINK_ADR_ANS_OK.length <= payloadBytes),
       direction: "up",
       isConfirmed,
       device: this.#devAddr,
       acknowledges: false,
-      counter: this.#fCnt,
+      counter: this.#state.counter,
       port: PORT,
       payload,
     });
-    this.#fCnt = (this.#fCnt + 1) % FCNT_MODULUS;
-    this.#txCount = 0;
+    this.#state.counter = (this.#state.counter + 1) % FCNT_MODULUS;
+    this.#state.sent = 0;
     this.#transmit();
   }
 
   #transmit(): void {
-    this.#txCount++;
-    this.#host.broadcast(this.#current!, ++this.#token);
+    this.#state.sent++;
+    this.#host.broadcast(this.#state.current!, ++this.#state.token);
   }
 }

@@ -14,6 +14,7 @@
  *
  * Encryption does not change the length, so the payload stays plain and the MIC is zero.
  */
+import { NO_BYTES } from "../../../../models/base/bytes.ts";
 
 export interface DataFrame {
   readonly direction: "up" | "down";
@@ -55,32 +56,22 @@ const MESSAGE_TYPES: readonly (Pick<DataFrame, "direction" | "isConfirmed"> | un
   { direction: "down", isConfirmed: true },
 ];
 const MTYPE_SHIFT = 5;
-const EMPTY_BYTES = new Uint8Array(0);
 
 export function encodeFrame(frame: DataFrame): Uint8Array {
-  const {
-    direction,
-    isConfirmed,
-    device: devAddr,
-    acknowledges: isAck,
-    counter: fCnt,
-    port,
-    payload,
-    options = EMPTY_BYTES,
-  } = frame;
+  const { direction, isConfirmed, device, acknowledges, counter, port, payload, options = NO_BYTES } = frame;
   const portAt = FOPTS_OFFSET + options.length;
   const payloadAt = portAt + (port === undefined ? 0 : 1);
   const bytes = new Uint8Array(payloadAt + payload.length + MIC_BYTES);
   const view = new DataView(bytes.buffer);
   const kind = MESSAGE_TYPES.findIndex((one) => one?.direction === direction && one.isConfirmed === isConfirmed);
   bytes[0] = kind << MTYPE_SHIFT;
-  view.setUint32(1, devAddr, true);
+  view.setUint32(1, device, true);
   bytes[5] =
     (frame.isAdaptive ? FCTRL_ADR : 0) |
     (frame.asksForAnswer ? FCTRL_ADR_ACK_REQ : 0) |
-    (isAck ? FCTRL_ACK : 0) |
+    (acknowledges ? FCTRL_ACK : 0) |
     options.length;
-  view.setUint16(6, fCnt, true);
+  view.setUint16(6, counter, true);
   bytes.set(options, FOPTS_OFFSET);
   if (port !== undefined) bytes[portAt] = port;
   bytes.set(payload, payloadAt);
@@ -155,11 +146,7 @@ export function decodeJoin(bytes: Uint8Array): JoinFrame | undefined {
     (one) => JOIN_LAYOUTS[one].header === bytes[0] && JOIN_LAYOUTS[one].bytes === bytes.length,
   );
   if (kind === undefined) return undefined;
-  const devAddr = new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(
-    JOIN_LAYOUTS[kind].deviceAt,
-    true,
-  );
-  return { kind, device: devAddr };
+  return { kind, device: new DataView(bytes.buffer, bytes.byteOffset).getUint32(JOIN_LAYOUTS[kind].deviceAt, true) };
 }
 
 function encodeJoin(kind: JoinFrame["kind"], devAddr: number): Uint8Array {

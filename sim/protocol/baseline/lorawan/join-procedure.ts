@@ -3,7 +3,7 @@
  * budget, and after that whenever it has data to send.
  */
 
-import { US_PER_S } from "../../../../models/base/units.ts";
+import { US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
 import type { LorawanHost } from "../../../lorawan-host.ts";
 import { UPLINK_TIMER } from "./class-a-mac.ts";
@@ -15,14 +15,12 @@ import { DEFAULT_LINK_SETTINGS } from "./link-adr-commands.ts";
 // Airtime budget for Join-Requests, which protects a network when all devices reboot (LoRaWAN 1.0.3, clause 7). As in LoRaMac-node v4.7
 // (RegionCommon.c: `UpdateTimeCredits`), a period's budget may be spent at once.
 
-const S = 1_000_000;
-const HOUR_US = 3600 * S;
-const DAY_US = 24 * HOUR_US;
+const HOUR_US = 3600 * US_PER_S;
 /** Start after boot and budget of each period; the latest repeats daily. */
 const JOIN_BUDGET_PERIODS = [
-  { fromUs: 11 * HOUR_US, budgetUs: 8.7 * S },
-  { fromUs: HOUR_US, budgetUs: 36 * S },
-  { fromUs: 0, budgetUs: 36 * S },
+  { fromUs: 11 * HOUR_US, budgetUs: 8.7 * US_PER_S },
+  { fromUs: HOUR_US, budgetUs: 36 * US_PER_S },
+  { fromUs: 0, budgetUs: 36 * US_PER_S },
 ] as const;
 
 type JoinBudget = {
@@ -41,7 +39,7 @@ export function spendJoinBudget(budget: JoinBudget, airtimeUs: number, nowUs: nu
   const { bootedUs } = budget;
   const uptimeUs = nowUs - bootedUs;
   const { fromUs, budgetUs } = JOIN_BUDGET_PERIODS.find((one) => one.fromUs <= uptimeUs)!;
-  const periodUs = fromUs === JOIN_BUDGET_PERIODS[0].fromUs ? uptimeUs - ((uptimeUs - fromUs) % DAY_US) : fromUs;
+  const periodUs = fromUs === JOIN_BUDGET_PERIODS[0].fromUs ? uptimeUs - ((uptimeUs - fromUs) % US_PER_DAY) : fromUs;
   const spentUs = (periodUs === budget.periodUs ? budget.spentUs : 0) + airtimeUs;
   return spentUs > budgetUs ? undefined : { bootedUs, periodUs, spentUs };
 }
@@ -51,15 +49,15 @@ const JOIN_ACCEPT_DELAY2_US = 6 * US_PER_S;
 const TOKEN = 0;
 
 type JoiningState = {
-  readonly isJoined: boolean;
-  readonly requests: number;
+  isJoined: boolean;
+  requests: number;
   /** Whether a Join-Accept is awaited. */
-  readonly isPending: boolean;
+  isPending: boolean;
   /** `null` until joining starts after a boot. */
-  readonly budget: JoinBudget | null;
+  budget: JoinBudget | null;
   /** Data rate of the last request, and remaining quota per data rate. */
-  readonly dataRate: number;
-  readonly ratesLeft: readonly number[];
+  dataRate: number;
+  ratesLeft: readonly number[];
 };
 
 const BOOT_STATE: Omit<JoiningState, "isJoined" | "requests"> = {
@@ -84,33 +82,22 @@ export class JoinProcedure {
   readonly #host: LorawanHost;
   readonly #devAddr: number;
   readonly #stack: DeviceStackName;
-  #isJoined: boolean;
-  #requests: number;
-  #isPending: boolean;
-  #budget: JoinBudget | null;
-  #dataRate: number;
-  #ratesLeft: readonly number[];
+  readonly #state: JoiningState;
 
   constructor(host: LorawanHost, device: number, stack: DeviceStackName, state: PlainData) {
-    const { isJoined, requests, isPending, budget, dataRate, ratesLeft } = state as JoiningState;
     this.#host = host;
     this.#devAddr = device;
     this.#stack = stack;
-    this.#isJoined = isJoined;
-    this.#requests = requests;
-    this.#isPending = isPending;
-    this.#budget = budget;
-    this.#dataRate = dataRate;
-    this.#ratesLeft = ratesLeft;
+    this.#state = { ...(state as JoiningState) };
   }
 
   get isJoined(): boolean {
-    return this.#isJoined;
+    return this.#state.isJoined;
   }
 
   /** Data rate of the last request, which the device keeps after joining. */
   get dataRate(): number {
-    return this.#dataRate;
+    return this.#state.dataRate;
   }
 
   /** Starts joining after a boot without a session. */
@@ -118,21 +105,21 @@ export class JoinProcedure {
     const { firstWithinUs } = deviceStacks[this.#stack];
     this.#host.setServer?.(undefined);
     this.#host.note("joining");
-    this.#budget = createJoinBudget(this.#host.clockUs());
-    this.#isPending = firstWithinUs > 0;
-    if (this.#isPending) this.#host.setTimer(UPLINK_TIMER, Math.floor(firstWithinUs * this.#host.random()));
+    this.#state.budget = createJoinBudget(this.#host.clockUs());
+    this.#state.isPending = firstWithinUs > 0;
+    if (this.#state.isPending) this.#host.setTimer(UPLINK_TIMER, Math.floor(firstWithinUs * this.#host.random()));
     else this.requestJoin();
   }
 
   /** Sends a Join-Request unless one is pending or the budget is spent. */
   requestJoin(): void {
-    if (this.#isPending || this.#budget === null) return;
+    if (this.#state.isPending || this.#state.budget === null) return;
     this.#chooseRate();
-    const budget = spendJoinBudget(this.#budget, this.#requestAirtimeUs, this.#host.clockUs());
+    const budget = spendJoinBudget(this.#state.budget, this.#requestAirtimeUs, this.#host.clockUs());
     if (budget === undefined) return;
-    this.#budget = budget;
-    this.#isPending = true;
-    this.#host.broadcast(encodeJoinRequest(this.#devAddr, this.#requests++), TOKEN);
+    this.#state.budget = budget;
+    this.#state.isPending = true;
+    this.#host.broadcast(encodeJoinRequest(this.#devAddr, this.#state.requests++), TOKEN);
   }
 
   /** Schedules the retry after a request's receive windows. */
@@ -144,26 +131,19 @@ export class JoinProcedure {
 
   /** No Join-Accept arrived. */
   onTimer(): void {
-    this.#isPending = false;
+    this.#state.isPending = false;
     this.requestJoin();
   }
 
   onAccepted(): void {
     this.#host.cancelTimer(UPLINK_TIMER);
     this.#host.note("joined");
-    this.#isJoined = true;
-    this.#isPending = false;
+    this.#state.isJoined = true;
+    this.#state.isPending = false;
   }
 
   snapshot(): PlainData {
-    return {
-      isJoined: this.#isJoined,
-      requests: this.#requests,
-      isPending: this.#isPending,
-      budget: this.#budget,
-      dataRate: this.#dataRate,
-      ratesLeft: this.#ratesLeft,
-    } satisfies JoiningState;
+    return { ...this.#state };
   }
 
   get #requestAirtimeUs(): number {
@@ -171,19 +151,18 @@ export class JoinProcedure {
   }
 
   get #uptimeUs(): number {
-    return this.#host.clockUs() - this.#budget!.bootedUs;
+    return this.#host.clockUs() - this.#state.budget!.bootedUs;
   }
 
   #chooseRate(): void {
     const { lorawan } = this.#host;
     const quotas = lorawan?.dataRates.joinShares;
-    this.#dataRate = DEFAULT_LINK_SETTINGS.dataRate;
-    if (quotas !== undefined && this.#uptimeUs < deviceStacks[this.#stack].variesRateUs)
-      ({ dataRate: this.#dataRate, left: this.#ratesLeft } = drawDataRate(
-        quotas,
-        this.#ratesLeft,
-        this.#host.random(),
-      ));
-    lorawan?.set(this.#dataRate, DEFAULT_LINK_SETTINGS.power, true);
+    this.#state.dataRate = DEFAULT_LINK_SETTINGS.dataRate;
+    if (quotas !== undefined && this.#uptimeUs < deviceStacks[this.#stack].variesRateUs) {
+      const { dataRate, left } = drawDataRate(quotas, this.#state.ratesLeft, this.#host.random());
+      this.#state.dataRate = dataRate;
+      this.#state.ratesLeft = left;
+    }
+    lorawan?.set(this.#state.dataRate, DEFAULT_LINK_SETTINGS.power, true);
   }
 }

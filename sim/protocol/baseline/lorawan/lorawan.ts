@@ -193,6 +193,8 @@ class LorawanGatewayNode extends ReportingNode<LorawanHost> {
 function build(values: LorawanValues, context: ProtocolContext): Protocol {
   requireGatewaySink(context);
   const network = buildNetworkConfig(values, context);
+  const createNode = (host: LorawanHost, state?: PlainData) =>
+    new (host.isGateway ? LorawanGatewayNode : LorawanDeviceNode)(host, network, state);
   return {
     sampleWork: reportingWork(values, context),
     drivesRadio: true,
@@ -201,11 +203,10 @@ function build(values: LorawanValues, context: ProtocolContext): Protocol {
     payloadBytesIn: (frame) => decodeFrame(frame)?.payload.length ?? 0,
     isSetUp: (frame) => decodeJoin(frame) !== undefined,
     messageBytes: OVERHEAD_BYTES + payloadBytes(values, context),
-    create: (host) => (host.isGateway ? new LorawanGatewayNode(host, network) : new LorawanDeviceNode(host, network)),
+    create: createNode,
     storedOf: (state) =>
       "server" in (state as object) ? persistentGatewayState(state) : persistentDeviceState(state, network),
-    restore: (host, state) =>
-      host.isGateway ? new LorawanGatewayNode(host, network, state) : new LorawanDeviceNode(host, network, state),
+    restore: createNode,
   };
 }
 

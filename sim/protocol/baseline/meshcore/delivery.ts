@@ -6,6 +6,7 @@
 
 import { MS_PER_S } from "../../../../models/base/units.ts";
 import type { Host, PlainData } from "../../../host.ts";
+import { armForEarliest } from "../../mesh/deadline-timer.ts";
 import type { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
 import type { DirectMessageSource } from "../direct-messages.ts";
@@ -39,12 +40,12 @@ const FLOOD_AIRTIMES = 16;
 const HOP_AIRTIMES = 6;
 const HOP_US = 250_000;
 
-interface PendingAck {
+type PendingAck = {
   readonly reading: MeshCoreReading;
   /** ACK codes of all attempts: the first may be answered after the second was sent. */
   readonly acks: readonly number[];
   readonly dueUs: number;
-}
+};
 
 /**
  * ACK timeout.
@@ -53,65 +54,6 @@ interface PendingAck {
 function ackTimeoutUs(airtimeUs: number, hops: number | undefined): number {
   if (hops === undefined) return TIMEOUT_BASE_US + FLOOD_AIRTIMES * airtimeUs;
   return TIMEOUT_BASE_US + (HOP_AIRTIMES * airtimeUs + HOP_US) * (hops + 1);
-}
-
-/** Whether this is the last attempt, which drops the known path and floods. */
-function isLastAttempt({ attempt }: MeshCoreReading): boolean {
-  return attempt === ATTEMPTS_MAX - 1;
-}
-
-class PendingAcks {
-  readonly #host: Host;
-  readonly #timer: number;
-  #pending: readonly PendingAck[];
-
-  /** @param timer ID of the node timer to use */
-  constructor(host: Host, timer: number, state?: PlainData) {
-    this.#host = host;
-    this.#timer = timer;
-    this.#pending = (state as unknown as readonly PendingAck[] | undefined) ?? [];
-  }
-
-  start(): void {
-    this.#armTimer();
-  }
-
-  /** Records a transmission or retransmission. */
-  onSent(reading: MeshCoreReading, ack: number, timeoutUs: number): void {
-    const isSame = (one: PendingAck) => one.reading.timeS === reading.timeS;
-    const acks = [...(this.#pending.find(isSame)?.acks ?? []), ack];
-    const others = this.#pending.filter((one) => !isSame(one));
-    this.#pending = [...others, { reading, acks, dueUs: this.#host.clockUs() + timeoutUs }].slice(-PENDING_ACKS_MAX);
-    this.#armTimer();
-  }
-
-  /** Returns the acknowledged reading, if it is this node's. */
-  onAck(ack: number): MeshCoreReading | undefined {
-    const match = this.#pending.find((one) => one.acks.includes(ack));
-    this.#pending = this.#pending.filter((one) => one !== match);
-    return match?.reading;
-  }
-
-  /** Returns the next attempts of overdue readings. Those out of attempts are dropped and counted. */
-  onTimer(): readonly MeshCoreReading[] {
-    const nowUs = this.#host.clockUs();
-    const overdue = this.#pending.filter(({ dueUs }) => dueUs <= nowUs);
-    const retries = overdue.filter(({ reading }) => reading.attempt + 1 < ATTEMPTS_MAX);
-    this.#pending = this.#pending.filter((one) => !overdue.includes(one) || retries.includes(one));
-    for (let i = retries.length; i < overdue.length; i++) this.#host.note("given-up");
-    if (retries.length === 0) this.#armTimer();
-    return retries.map(({ reading }) => ({ ...reading, attempt: reading.attempt + 1 }));
-  }
-
-  snapshot(): PlainData {
-    return this.#pending as unknown as PlainData;
-  }
-
-  #armTimer(): void {
-    if (this.#pending.length === 0) return;
-    const dueUs = Math.min(...this.#pending.map((one) => one.dueUs));
-    this.#host.setTimer(this.#timer, Math.max(0, dueUs - this.#host.clockUs()));
-  }
 }
 
 export interface DeliveryNetwork {
@@ -140,7 +82,7 @@ interface Flow {
 
 type DeliveryState = {
   readonly taken: readonly string[];
-  readonly awaited: PlainData;
+  readonly awaited: readonly PendingAck[];
   readonly path: readonly number[] | null;
   readonly paths: readonly (readonly [number, readonly number[]])[];
 };
@@ -151,11 +93,12 @@ const PATH_RETURN_DELAY_US = 500_000;
 
 /** The part of the state kept in flash: the paths. */
 export function persistentPaths(state: PlainData): PlainData {
-  const { path, paths } = state as DeliveryState;
+  const { path, paths } = state as unknown as DeliveryState;
   return { path, paths };
 }
 
 export class Delivery {
+  readonly #host: Host;
   readonly #network: DeliveryNetwork;
   readonly #flow: Flow;
   readonly #nodeId: number;
@@ -163,7 +106,7 @@ export class Delivery {
   readonly #airtimeUs: (bytes: number) => number;
   /** Deduplicates readings, since each attempt is a distinct packet. */
   readonly #delivered: SeenCache;
-  readonly #pendingAcks: PendingAcks;
+  #pending: readonly PendingAck[];
   /** Repeaters on the path to the destination, once known. */
   #path: readonly number[] | undefined;
   /** At the destination: the return path to each node. */
@@ -176,14 +119,15 @@ export class Delivery {
     node: { readonly number: number; readonly send: SendPacket; airtimeUs(bytes: number): number },
     state?: PlainData,
   ) {
-    const saved = state as DeliveryState | undefined;
+    const saved = state as unknown as DeliveryState | undefined;
+    this.#host = host;
     this.#network = network;
     this.#flow = flow;
     this.#nodeId = node.number;
     this.#send = node.send;
     this.#airtimeUs = node.airtimeUs;
     this.#delivered = new SeenCache(network, saved?.taken);
-    this.#pendingAcks = new PendingAcks(host, flow.timer, saved?.awaited);
+    this.#pending = saved?.awaited ?? [];
     this.#path = saved?.path ?? undefined;
     this.#paths = new Map(saved?.paths);
   }
@@ -192,8 +136,9 @@ export class Delivery {
     return this.#flow.timer;
   }
 
+  /** Arms the timer for the earliest ACK timeout. */
   start(): void {
-    this.#pendingAcks.start();
+    armForEarliest(this.#host, this.timer, this.#pending);
   }
 
   send(reading: MeshCoreReading): void {
@@ -205,15 +150,27 @@ export class Delivery {
     const path = this.#path;
     const content = { type: TYPE.text, payload: encodeReading(reading, this.#flow.to) };
     const sent = this.#send({ content, path, priority: path === undefined ? PRIORITY.flood : PRIORITY.direct });
-    this.#pendingAcks.onSent(reading, ackCode(sent.identity), ackTimeoutUs(this.#airtimeUs(sent.bytes), path?.length));
+    const isSame = (one: PendingAck) => one.reading.timeS === reading.timeS;
+    const acks = [...(this.#pending.find(isSame)?.acks ?? []), ackCode(sent.identity)];
+    const dueUs = this.#host.clockUs() + ackTimeoutUs(this.#airtimeUs(sent.bytes), path?.length);
+    this.#pending = [...this.#pending.filter((one) => !isSame(one)), { reading, acks, dueUs }].slice(-PENDING_ACKS_MAX);
+    this.start();
   }
 
-  /** Retransmits overdue messages. */
+  /** Retransmits overdue messages. Those out of attempts are dropped and counted. */
   onTimer(): void {
-    for (const reading of this.#pendingAcks.onTimer()) {
+    const nowUs = this.#host.clockUs();
+    const overdue = this.#pending.filter(({ dueUs }) => dueUs <= nowUs);
+    const retries = overdue.filter(({ reading }) => reading.attempt + 1 < ATTEMPTS_MAX);
+    this.#pending = this.#pending.filter((one) => !overdue.includes(one) || retries.includes(one));
+    for (let i = retries.length; i < overdue.length; i++) this.#host.note("given-up");
+    if (retries.length === 0) this.start();
+    for (const { reading } of retries) {
+      const attempt = reading.attempt + 1;
       this.#flow.onRetransmit();
-      if (isLastAttempt(reading)) this.#path = undefined;
-      this.send(reading);
+      // The last attempt drops the known path and floods.
+      if (attempt === ATTEMPTS_MAX - 1) this.#path = undefined;
+      this.send({ ...reading, attempt });
     }
   }
 
@@ -237,16 +194,17 @@ export class Delivery {
   snapshot(): PlainData {
     return {
       taken: this.#delivered.identities,
-      awaited: this.#pendingAcks.snapshot(),
+      awaited: this.#pending,
       path: this.#path ?? null,
       paths: [...this.#paths],
-    } satisfies DeliveryState;
+    } satisfies DeliveryState as unknown as PlainData;
   }
 
   #processAck(ack: number): boolean {
-    const reading = this.#pendingAcks.onAck(ack);
-    if (reading !== undefined) this.#flow.onAcknowledged(reading);
-    return reading !== undefined;
+    const match = this.#pending.find((one) => one.acks.includes(ack));
+    this.#pending = this.#pending.filter((one) => one !== match);
+    if (match !== undefined) this.#flow.onAcknowledged(match.reading);
+    return match !== undefined;
   }
 
   #receiveReading(packet: MeshCorePacket, reading: MeshCoreReading): boolean {
@@ -272,12 +230,8 @@ export class Delivery {
     }
     const returnPath = this.#paths.get(from);
     const priority = returnPath === undefined ? PRIORITY.flood : PRIORITY.direct;
-    this.#send({
-      content: { type: TYPE.ack, payload: encodeAck(ack) },
-      path: returnPath,
-      priority,
-      delayUs: ACK_DELAY_US,
-    });
+    const content = { type: TYPE.ack, payload: encodeAck(ack) };
+    this.#send({ content, path: returnPath, priority, delayUs: ACK_DELAY_US });
   }
 
   #receivePath({ route, path: returnPath }: MeshCorePacket, { path, extra }: PathReturn): boolean {
@@ -289,12 +243,8 @@ export class Delivery {
     this.#path = path;
     if (route === "flood") {
       const payload = encodePathReturn({ path: returnPath, extra: { from: this.#nodeId } }, this.#flow.to);
-      this.#send({
-        content: { type: TYPE.path, payload },
-        path,
-        priority: PRIORITY.flood,
-        delayUs: PATH_RETURN_DELAY_US,
-      });
+      const content = { type: TYPE.path, payload };
+      this.#send({ content, path, priority: PRIORITY.flood, delayUs: PATH_RETURN_DELAY_US });
     }
     return true;
   }

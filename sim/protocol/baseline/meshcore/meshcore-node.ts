@@ -18,7 +18,7 @@ import { createReadingFlow, createTextFlow, Delivery, persistentPaths } from "./
 import type { MeshCorePacket, Route } from "./packet.ts";
 import { decodePacket, encodeAdvert, encodePacket, encodeText, nodeHash, TYPE, withPath } from "./packet.ts";
 import type { OutgoingPacket } from "./send-queue.ts";
-import { PRIORITY, SEND_TIMER, SendQueue } from "./send-queue.ts";
+import { PRIORITY, SEND_TIMER, type SendPacket, SendQueue } from "./send-queue.ts";
 
 // MeshCore background traffic: adverts (name, position, key) and users' channel texts.
 // Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), examples/simple_repeater/MyMesh.cpp.
@@ -37,33 +37,30 @@ interface BackgroundTrafficState {
   readonly recurrences: readonly PlainData[];
 }
 
-const TIMERS = { advert: 4, localAdvert: 5, text: 6 } as const;
+/** Timers of the flooded advert, the zero-hop advert and the text. */
+const TIMERS = [4, 5, 6];
 
 class BackgroundTraffic {
   readonly #host: Host;
   readonly #nodeId: number;
   readonly #textBytes: number;
-  readonly #timers: { readonly [name in keyof typeof TIMERS]: PeriodicTimer | undefined };
+  /** In the order of {@link TIMERS}. */
+  readonly #timers: readonly (PeriodicTimer | undefined)[];
   #serial: number;
 
   constructor(host: Host, number: number, settings: BackgroundTrafficSettings, state?: PlainData) {
     const saved = state as unknown as BackgroundTrafficState | undefined;
-    const createTimer = (timer: number, us: number | undefined, savedTimer: PlainData | undefined) =>
-      us === undefined ? undefined : new PeriodicTimer(host, timer, () => us, savedTimer ?? undefined);
-    const [advert, localAdvert, text] = saved?.recurrences ?? [];
     this.#host = host;
     this.#nodeId = number;
     this.#textBytes = settings.textBytes;
-    this.#timers = {
-      advert: createTimer(TIMERS.advert, settings.advertUs, advert),
-      localAdvert: createTimer(TIMERS.localAdvert, settings.localAdvertUs, localAdvert),
-      text: createTimer(TIMERS.text, settings.textUs, text),
-    };
+    this.#timers = [settings.advertUs, settings.localAdvertUs, settings.textUs].map((us, i) =>
+      us === undefined ? undefined : new PeriodicTimer(host, TIMERS[i], () => us, saved?.recurrences[i]),
+    );
     this.#serial = saved?.serial ?? 0;
   }
 
   start(): void {
-    const { advert, localAdvert, text } = this.#timers;
+    const [advert, localAdvert, text] = this.#timers;
     advert?.start();
     localAdvert?.start();
     text?.start(exponentialGap);
@@ -71,31 +68,22 @@ class BackgroundTraffic {
 
   /** Returns the packet due on this timer, if any. */
   onTimer(timer: number): OutgoingPacket | undefined {
-    const { advert, localAdvert, text } = this.#timers;
-    if (timer === TIMERS.text && text?.isDue() === true) {
-      text.restart(exponentialGap(this.#host.random()));
+    const periodic = this.#timers[TIMERS.indexOf(timer)];
+    if (periodic?.isDue() !== true) return undefined;
+    const [advert, , text] = this.#timers;
+    periodic.restart(periodic === text ? exponentialGap(this.#host.random()) : 1);
+    if (periodic === text) {
       const payload = encodeText(this.#nodeId, ++this.#serial, this.#textBytes);
       return { content: { type: TYPE.groupText, payload }, priority: PRIORITY.flood };
     }
-    if (timer === TIMERS.advert && advert?.isDue() === true) {
-      advert.restart();
-      return { content: this.#advert(), priority: PRIORITY.advert };
-    }
-    if (timer === TIMERS.localAdvert && localAdvert?.isDue() === true) {
-      localAdvert.restart();
-      return { content: this.#advert(), path: [], priority: PRIORITY.direct };
-    }
-    return undefined;
+    const content = { type: TYPE.advert, payload: encodeAdvert(this.#nodeId, this.#host.name, ++this.#serial) };
+    return periodic === advert
+      ? { content, priority: PRIORITY.advert }
+      : { content, path: [], priority: PRIORITY.direct };
   }
 
   snapshot(): PlainData {
-    const { advert, localAdvert, text } = this.#timers;
-    const recurrences = [advert, localAdvert, text].map((one) => one?.snapshot() ?? null);
-    return { serial: this.#serial, recurrences };
-  }
-
-  #advert(): OutgoingPacket["content"] {
-    return { type: TYPE.advert, payload: encodeAdvert(this.#nodeId, this.#host.name, ++this.#serial) };
+    return { serial: this.#serial, recurrences: this.#timers.map((one) => one?.snapshot() ?? null) };
   }
 }
 
@@ -184,15 +172,15 @@ export class MeshCoreNode extends BaseNode {
   }
 
   override scanSamples(block: SampleBlock, from: number, to: number): number {
-    return this.#reporter.selector.scan(block, from, to);
+    return this.#reporter.scan(block, from, to);
   }
 
   compare(value: number, label: number): Comparison | undefined {
-    return this.#reporter.selector.compare(value, label);
+    return this.#reporter.compare(value, label);
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    if (!this.#reporter.selector.isDue(block, index)) return;
+    if (!this.#reporter.isDue(block, index)) return;
     const timeS = this.#reporter.report(block, index, takenAtUs);
     this.#host.published(block.firstOrdinal + index, timeS * MS_PER_S);
     // A sensor on the gateway needs no transmission.
@@ -259,10 +247,7 @@ export class MeshCoreNode extends BaseNode {
     return true;
   }
 
-  #send({ content, path, priority, delayUs = 0 }: OutgoingPacket): {
-    readonly identity: string;
-    readonly bytes: number;
-  } {
+  #send({ content, path, priority, delayUs = 0 }: OutgoingPacket): ReturnType<SendPacket> {
     const route: Route = path === undefined ? "flood" : "direct";
     const frame = encodePacket({ ...content, route, path: path ?? [] });
     const { identity } = decodePacket(frame)!;

@@ -1,7 +1,7 @@
 /** MeshCore protocol definition and settings: a LoRa mesh in which only repeaters forward. */
 import { describe, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
-import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
+import { CROWDED_OUT_COUNTER, RELAY_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS, resolveDirectMessageTraffic } from "../direct-messages.ts";
@@ -192,8 +192,6 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
   ];
 }
 
-const { duplicate, forwarded, malformed } = FORWARDING_COUNTERS;
-
 /** Repeater placement dominates the results, and random placement is unrealistic. */
 function repeaterWarnings(settings: Settings, context: ProtocolContext): string[] {
   const { repeaters } = settings;
@@ -236,10 +234,7 @@ export const meshcore = defineProtocol({
   },
   signsOfLife: ({ report }, context) => reportHeartbeats(report, context),
   facts: {
-    duplicate,
-    forwarded,
-    malformed,
-    "ttl-expired": FORWARDING_COUNTERS["ttl-expired"],
+    ...RELAY_COUNTERS,
     ...CROWDED_OUT_COUNTER,
     repeated: "a node retransmitted a reading after an acknowledgement timeout",
     ...DIRECT_MESSAGE_COUNTERS,

@@ -3,6 +3,7 @@
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), src/Dispatcher.cpp and src/helpers/StaticPoolPacketManager.cpp.
  */
 import type { Host, PlainData } from "../../../host.ts";
+import { armForEarliest } from "../../mesh/deadline-timer.ts";
 import type { MeshCorePacket } from "./packet.ts";
 
 /** Queue capacity of repeaters and sensors. */
@@ -58,17 +59,14 @@ export class SendQueue {
     let next: QueuedPacket | undefined;
     for (const one of this.#packets)
       if (one.dueUs <= nowUs && (next === undefined || one.priority < next.priority)) next = one;
-    if (next === undefined) {
-      this.#armTimer();
-      return;
-    }
-    if (this.#host.isChannelBusy?.() === true) {
+    if (next === undefined) this.#armTimer();
+    else if (this.#host.isChannelBusy?.() === true)
       this.#host.setTimer(SEND_TIMER, (1 + Math.floor(this.#host.random() * CAD_RETRY_SLOTS_MAX)) * CAD_RETRY_SLOT_US);
-      return;
+    else {
+      this.#packets.splice(this.#packets.indexOf(next), 1);
+      this.#inFlight = next;
+      this.#host.broadcast(next.frame, 0);
     }
-    this.#packets.splice(this.#packets.indexOf(next), 1);
-    this.#inFlight = next;
-    this.#host.broadcast(next.frame, 0);
   }
 
   /** Called when the radio is free; returns whether the packet sent was relayed. */
@@ -84,10 +82,7 @@ export class SendQueue {
   }
 
   #armTimer(): void {
-    if (this.#inFlight !== undefined || this.#packets.length === 0) return;
-    let dueUs = Number.POSITIVE_INFINITY;
-    for (const one of this.#packets) dueUs = Math.min(dueUs, one.dueUs);
-    this.#host.setTimer(SEND_TIMER, Math.max(0, dueUs - this.#host.clockUs()));
+    if (this.#inFlight === undefined) armForEarliest(this.#host, SEND_TIMER, this.#packets);
   }
 }
 

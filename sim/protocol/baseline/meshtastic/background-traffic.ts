@@ -125,13 +125,7 @@ export class BackgroundTraffic {
       if (every === "off" || every === undefined) return undefined;
       const everyUs = every === "once" ? ONCE_US : every;
       const intervalUs = isScaled && every !== "once" ? () => scaledUs(everyUs) : () => everyUs;
-      const savedTimer = saved?.[i];
-      return new PeriodicTimer(
-        host,
-        timer,
-        intervalUs,
-        savedTimer === "over" || savedTimer === null ? undefined : savedTimer,
-      );
+      return new PeriodicTimer(host, timer, intervalUs, this.#isDone[i] ? undefined : saved?.[i]);
     });
   }
 

@@ -66,12 +66,6 @@ export interface IntervalSettings {
   readonly background: BackgroundSettings;
 }
 
-export interface RaisedInterval {
-  readonly what: string;
-  readonly setUs: number;
-  readonly leastUs: number;
-}
-
 function defaultIntervals({ isInfrastructure, isLate, isSensor }: Role): BroadcastIntervals {
   if (isSensor) return SENSOR_INTERVALS;
   if (!isInfrastructure) return CLIENT_INTERVALS;
@@ -97,19 +91,6 @@ export function effectiveIntervals(settings: IntervalSettings, role: Role): Broa
     return typeof every === "number" && settings.publicChannel ? Math.max(every, minimums[kind]) : every;
   };
   return Object.fromEntries(KINDS.map((kind) => [kind, intervalFor(kind)])) as unknown as BroadcastIntervals;
-}
-
-/** The configured intervals that are below the public channel's minimum for this role. */
-function raisedIntervals(settings: IntervalSettings, role: Role): readonly RaisedInterval[] {
-  if (!settings.publicChannel) return [];
-  const configured = configuredIntervals(settings);
-  const minimums = minimumIntervals(role);
-  return KINDS.flatMap((kind) => {
-    const configuredUs = configured[kind];
-    return typeof configuredUs === "number" && configuredUs < minimums[kind]
-      ? [{ what: LABELS[kind], setUs: configuredUs, leastUs: minimums[kind] }]
-      : [];
-  });
 }
 
 // Notes and warnings for when effective intervals differ from those configured.
@@ -143,10 +124,12 @@ export function defaultIntervalNotes(settings: IntervalNoteSettings): string[] {
 /** Warns of intervals that the public channel raises. */
 export function raisedIntervalWarnings(settings: IntervalNoteSettings): string[] {
   const describeRole = (subject: string, role: RoleName) => {
-    const raised = raisedIntervals(settings, ROLES[role]).map(
-      ({ what: label, setUs: configuredUs, leastUs: minUs }) =>
-        `${label} every ${formatInterval(minUs)}, not every ${formatInterval(configuredUs)}`,
-    );
+    const minimums = minimumIntervals(ROLES[role]);
+    const raised = KINDS.flatMap((kind) => {
+      const everyUs = configuredIntervals(settings)[kind];
+      if (!settings.publicChannel || typeof everyUs !== "number" || everyUs >= minimums[kind]) return [];
+      return `${LABELS[kind]} every ${formatInterval(minimums[kind])}, not every ${formatInterval(everyUs)}`;
+    });
     return raised.length === 0 ? [] : [`${subject} send ${raised.join(", ")}`];
   };
   const all = [

@@ -38,46 +38,6 @@ const SLEEP_RETRY_US = US_PER_S;
 /** Node info is sent at each wake-up unless sent within this time (`NodeInfoModule::allocReply`). */
 const NODE_INFO_MIN_GAP_US = 600 * US_PER_S;
 
-class SensorSleep {
-  readonly #host: Host;
-  #isAsleep: boolean;
-
-  constructor(host: Host, state?: PlainData) {
-    this.#host = host;
-    this.#isAsleep = state === true;
-  }
-
-  get isAsleep(): boolean {
-    return this.#isAsleep;
-  }
-
-  /** The radio is on at boot. */
-  start(): void {
-    this.#isAsleep = false;
-    this.#host.setTimer(SLEEP_TIMER, AWAKE_US);
-  }
-
-  /** Wakes the node to send; returns whether it was asleep. */
-  wake(): boolean {
-    const wasAsleep = this.#isAsleep;
-    this.start();
-    if (wasAsleep) this.#host.restRadio?.(false);
-    return wasAsleep;
-  }
-
-  /** Ends the awake period; returns whether the node is now asleep. */
-  onTimer(isSending: boolean): boolean {
-    if (isSending) this.#host.setTimer(SLEEP_TIMER, SLEEP_RETRY_US);
-    else this.#host.restRadio?.(true);
-    this.#isAsleep = !isSending;
-    return this.#isAsleep;
-  }
-
-  snapshot(): PlainData {
-    return this.#isAsleep;
-  }
-}
-
 /** Configuration shared by all nodes. */
 export interface MeshtasticNetwork extends RoutingNetwork {
   readonly numbers: NumericIds;
@@ -97,7 +57,7 @@ type State = MeshReporterState &
     readonly number: number;
     readonly online: PlainData;
     readonly background: PlainData;
-    readonly naps?: PlainData;
+    readonly naps?: boolean;
     readonly messages?: PlainData;
   };
 
@@ -118,8 +78,8 @@ export class MeshtasticNode extends BaseNode {
   readonly #router: Router;
   readonly #online: OnlineNodes;
   readonly #background: BackgroundTraffic | undefined;
-  /** Set only on sensors that sleep between readings. */
-  readonly #sleep: SensorSleep | undefined;
+  /** `undefined` except on sensors that sleep between readings. */
+  #isAsleep: boolean | undefined;
   /** Set only on nodes that send direct texts. */
   readonly #messages: DirectMessageSource | undefined;
 
@@ -141,11 +101,11 @@ export class MeshtasticNode extends BaseNode {
       (packet) => this.#onPacket(packet),
       saved,
     );
-    if (this.#role.isSensor && network.powerSaving && !host.isGateway) this.#sleep = new SensorSleep(host, saved?.naps);
+    if (this.#role.isSensor && network.powerSaving && !host.isGateway) this.#isAsleep = saved?.naps === true;
     if (this.#role.originates) {
       const scaledUs = (intervalUs: number) => this.#scaledUs(intervalUs);
       const configured = { ...network.intervals.background, ...intervals };
-      const settings = this.#sleep === undefined ? configured : withNodeInfoAtWake(configured);
+      const settings = this.#isAsleep === undefined ? configured : withNodeInfoAtWake(configured);
       this.#background = new BackgroundTraffic(host, settings, scaledUs, saved?.background ?? undefined);
     }
     const { directMessages } = network;
@@ -159,20 +119,20 @@ export class MeshtasticNode extends BaseNode {
     this.#reporter.start();
     this.#router.start();
     this.#background?.start();
-    this.#sleep?.start();
+    this.#stayAwake();
     this.#messages?.start();
   }
 
   override scanSamples(block: SampleBlock, from: number, to: number): number {
-    return this.#role.originates ? this.#reporter.selector.scan(block, from, to) : to;
+    return this.#role.originates ? this.#reporter.scan(block, from, to) : to;
   }
 
   compare(value: number, label: number): Comparison | undefined {
-    return this.#reporter.selector.compare(value, label);
+    return this.#reporter.compare(value, label);
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    if (!this.#role.originates || !this.#reporter.selector.isDue(block, index)) return;
+    if (!this.#role.originates || !this.#reporter.isDue(block, index)) return;
     if (this.#deferIfBusy()) return;
     const timeS = this.#reporter.report(block, index, takenAtUs);
     this.#wake();
@@ -185,7 +145,7 @@ export class MeshtasticNode extends BaseNode {
   }
 
   override onFrame(frame: Uint8Array, from: Address): void {
-    if (this.#sleep?.isAsleep === true) return;
+    if (this.#isAsleep === true) return;
     this.#router.onFrame(frame, from);
   }
 
@@ -198,7 +158,7 @@ export class MeshtasticNode extends BaseNode {
     if (timer === REPORT_TIMER) this.#reporter.onTimer();
     else if (timer === SLEEP_TIMER) this.#onSleepTimer();
     else if (timer === MESSAGE_TIMER) this.#sendUserText();
-    else if (this.#sleep?.isAsleep !== true) {
+    else if (this.#isAsleep !== true) {
       const due = this.#background?.onTimer(timer);
       if (due !== undefined) this.#router.originate(due, due.priority, due.isReliable);
     }
@@ -211,13 +171,26 @@ export class MeshtasticNode extends BaseNode {
       ...this.#reporter.snapshot(),
       online: this.#online.snapshot(),
       background: this.#background?.snapshot() ?? null,
-      ...(this.#sleep && { naps: this.#sleep.snapshot() }),
+      ...(this.#isAsleep !== undefined && { naps: this.#isAsleep }),
       ...(this.#messages && { messages: this.#messages.snapshot() }),
     } satisfies State;
   }
 
+  /** Ends the awake period. */
   #onSleepTimer(): void {
-    if (this.#sleep?.onTimer(this.#router.isSending) === true) this.#router.clear();
+    if (this.#isAsleep === undefined) return;
+    this.#isAsleep = !this.#router.isSending;
+    if (this.#isAsleep) {
+      this.#host.restRadio?.(true);
+      this.#router.clear();
+    } else this.#host.setTimer(SLEEP_TIMER, SLEEP_RETRY_US);
+  }
+
+  /** Starts an awake period; the radio is on at boot. */
+  #stayAwake(): void {
+    if (this.#isAsleep === undefined) return;
+    this.#isAsleep = false;
+    this.#host.setTimer(SLEEP_TIMER, AWAKE_US);
   }
 
   /** Sends a direct text if one is due, waking the node. */
@@ -230,7 +203,11 @@ export class MeshtasticNode extends BaseNode {
   }
 
   #wake(): void {
-    if (this.#sleep?.wake() === true) this.#background?.start();
+    const wasAsleep = this.#isAsleep;
+    this.#stayAwake();
+    if (!wasAsleep) return;
+    this.#host.restRadio?.(false);
+    this.#background?.start();
   }
 
   #onPacket({ from, to, port, payload, requestId, reading, hopStart, hopLimit }: Packet): void {

@@ -15,6 +15,7 @@
  * telemetry.proto.
  */
 
+import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import { DecodeCache } from "../../mesh/decode-cache.ts";
 import { EventError } from "../../mesh/event-error.ts";
 import { FIXED_32, fieldTag, LENGTH_DELIMITED, readFields, VARINT } from "../../mesh/protobuf-fields.ts";
@@ -49,19 +50,16 @@ export function encodeReading({ timeS, value }: TelemetryReading): Uint8Array {
 /** Decodes a reading; `undefined` for other telemetry or malformed input. */
 export function decodeReading(payload: Uint8Array): TelemetryReading | undefined {
   let timeS = 0;
-  let value: number | undefined;
-  try {
+  let value = Number.NaN;
+  return catchExpected([EventError], () => {
     readFields(payload, (tag, reader) => {
       if (tag === TIME) timeS = reader.fixed32();
-      else if (tag === ENVIRONMENT) value = decodeFirstValue(reader.bytes());
+      else if (tag === ENVIRONMENT) value = decodeFirstValue(reader.bytes()) ?? Number.NaN;
       else return false;
       return true;
     });
-  } catch (error) {
-    if (error instanceof EventError) return undefined;
-    throw error;
-  }
-  return value === undefined || !Number.isFinite(value) ? undefined : { timeS, value };
+    return Number.isFinite(value) ? { timeS, value } : undefined;
+  });
 }
 
 function decodeFirstValue(metrics: Uint8Array): number | undefined {

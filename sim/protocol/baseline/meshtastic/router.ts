@@ -4,6 +4,7 @@
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/FloodingRouter.cpp, NextHopRouter.cpp and ReliableRouter.cpp.
  */
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
+import { armForEarliest } from "../../mesh/deadline-timer.ts";
 import type { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
 import { retransmissionTimeoutUs } from "./contention-window.ts";
@@ -43,13 +44,13 @@ class Retransmissions {
   }
 
   start(): void {
-    this.#armTimer();
+    armForEarliest(this.#host, RETRANSMIT_TIMER, this.#pending);
   }
 
   add({ frame, identity, priority }: OutgoingPacket, left: number = RETRANSMISSIONS.own): void {
     this.cancel(identity);
     this.#pending.push({ frame, identity, priority, left, dueUs: this.#nextUs(frame) });
-    this.#armTimer();
+    armForEarliest(this.#host, RETRANSMIT_TIMER, this.#pending);
   }
 
   /** Drops all pending retransmissions when the node sleeps. */
@@ -79,7 +80,7 @@ class Retransmissions {
       one.dueUs = this.#nextUs(one.frame);
       if (one.left === 0) this.cancel(one.identity);
     }
-    this.#armTimer();
+    armForEarliest(this.#host, RETRANSMIT_TIMER, this.#pending);
     return due;
   }
 
@@ -91,12 +92,6 @@ class Retransmissions {
     const host = this.#host;
     const utilisation = host.channelUtilisation?.() ?? 0;
     return host.clockUs() + retransmissionTimeoutUs(host.airtimeUs?.(frame.length) ?? 0, this.#slotUs, utilisation);
-  }
-
-  #armTimer(): void {
-    if (this.#pending.length === 0) return;
-    const dueUs = Math.min(...this.#pending.map((one) => one.dueUs));
-    this.#host.setTimer(RETRANSMIT_TIMER, Math.max(0, dueUs - this.#host.clockUs()));
   }
 }
 
@@ -340,13 +335,8 @@ export class Router {
         ? this.#floodCopy(packet, hopLimit)
         : this.#nextHops.encodeAndRecord({ ...packet, hopLimit }, nextHop);
     if (nextHop !== 0) this.#retransmissions.add({ frame, identity, priority }, RETRANSMISSIONS.relayed);
-    const relayed = {
-      ...{ frame, identity, priority },
-      hopLimit,
-      signalToNoiseDb: this.#host.signalToNoiseDb?.(from),
-      isOwn: false,
-      lateUs: 0,
-    };
+    const signalToNoiseDb = this.#host.signalToNoiseDb?.(from);
+    const relayed = { frame, identity, priority, hopLimit, signalToNoiseDb, isOwn: false, lateUs: 0 };
     if (!this.#queue.add(relayed)) this.#host.note("crowded-out");
   }
 

@@ -115,17 +115,12 @@ export class TransmitQueue {
     const head = this.#packets[0];
     if (head === undefined || this.#inFlight !== undefined) return;
     const remainingUs = head.lateUs - this.#host.clockUs();
-    if (remainingUs > 0) {
-      this.#armTimer(remainingUs);
-      return;
+    if (remainingUs > 0) this.#armTimer(remainingUs);
+    else if (this.#host.isChannelBusy?.() === true) this.#startBackoff();
+    else {
+      this.#inFlight = this.#packets.shift();
+      this.#host.broadcast(head.frame, ++this.#token);
     }
-    if (this.#host.isChannelBusy?.() === true) {
-      this.#startBackoff();
-      return;
-    }
-    this.#packets.shift();
-    this.#inFlight = head;
-    this.#host.broadcast(head.frame, ++this.#token);
   }
 
   /** Called when the radio is free; returns the packet sent. */
@@ -137,12 +132,8 @@ export class TransmitQueue {
   }
 
   snapshot(): PlainData {
-    const state: QueueState = {
-      packets: [...this.#packets],
-      dueUs: this.#dueUs ?? null,
-      inFlight: this.#inFlight ?? null,
-      token: this.#token,
-    };
+    const [dueUs, inFlight] = [this.#dueUs ?? null, this.#inFlight ?? null];
+    const state: QueueState = { packets: [...this.#packets], dueUs, inFlight, token: this.#token };
     return state as unknown as PlainData;
   }
 

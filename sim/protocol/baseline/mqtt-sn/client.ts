@@ -49,19 +49,30 @@ interface PendingRequest {
   readonly retriesLeft: number;
 }
 
-type SnClientState = {
-  readonly phase: Phase;
+interface SessionState {
+  phase: Phase;
   /** Connection attempts since the last session was lost. */
-  readonly attempts: number;
-  readonly request: PendingRequest | null;
-  readonly queue: readonly Uint8Array[];
-  readonly topicId: number | null;
-  readonly isSubscribed: boolean;
-  readonly topics: readonly (readonly [number, string])[];
-  readonly messageId: number;
-  readonly lastSentUs: number;
+  attempts: number;
+  request: PendingRequest | null;
+  queue: Uint8Array[];
+  topicId: number | null;
+  isSubscribed: boolean;
+  messageId: number;
+  lastSentUs: number;
   /** When it last polled for buffered messages. */
-  readonly lastPollUs: number;
+  lastPollUs: number;
+}
+
+const INITIAL_STATE: SessionState = {
+  phase: "off",
+  attempts: 0,
+  request: null,
+  queue: [],
+  topicId: null,
+  isSubscribed: false,
+  messageId: 0,
+  lastSentUs: 0,
+  lastPollUs: 0,
 };
 
 const MESSAGE_ID_MAX = 65_535;
@@ -73,54 +84,32 @@ export class SnClient {
   readonly #topic: string;
   readonly #predefinedId: number;
   readonly #topics: Map<number, string>;
-  #phase: Phase;
-  #attempts: number;
-  #request: PendingRequest | undefined;
-  #queue: Uint8Array[];
-  #topicId: number | undefined;
-  #isSubscribed: boolean;
-  #messageId: number;
-  #lastSentUs: number;
-  #lastPollUs: number;
+  readonly #state: SessionState;
 
-  constructor(
-    settings: SnClientSettings,
-    port: SnClientPort,
-    topic: string,
-    predefinedId: number,
-    state: PlainData | undefined,
-  ) {
+  constructor(settings: SnClientSettings, port: SnClientPort, topic: string, predefinedId: number, state?: PlainData) {
     this.#settings = settings;
     this.#port = port;
     this.#topic = topic;
     this.#predefinedId = predefinedId;
-    const saved = state as unknown as SnClientState | undefined;
-    this.#phase = saved?.phase ?? "off";
-    this.#attempts = saved?.attempts ?? 0;
-    this.#request = saved?.request ?? undefined;
-    this.#queue = [...(saved?.queue ?? [])];
-    this.#topicId = saved?.topicId ?? undefined;
-    this.#isSubscribed = saved?.isSubscribed ?? false;
-    this.#topics = new Map(saved?.topics);
-    this.#messageId = saved?.messageId ?? 0;
-    this.#lastSentUs = saved?.lastSentUs ?? 0;
-    this.#lastPollUs = saved?.lastPollUs ?? 0;
+    const { topics, ...saved } = (state ?? INITIAL_STATE) as SessionState & { topics?: [number, string][] };
+    this.#state = { ...saved, queue: [...saved.queue] };
+    this.#topics = new Map(topics);
   }
 
   get hasRoom(): boolean {
-    return this.#queue.length < this.#settings.queueMessages;
+    return this.#state.queue.length < this.#settings.queueMessages;
   }
 
   /** Connects, at boot or after a crash. A client that only publishes with QoS −1 never does. */
   start(): void {
-    this.#attempts = this.#phase === "off" ? 0 : 1;
+    this.#state.attempts = this.#state.phase === "off" ? 0 : 1;
     this.#resetSession();
     if (this.#needsConnection) this.#connect();
   }
 
   /** Queues a message's payload, and sends it as soon as that is possible. */
   publish(payload: Uint8Array): void {
-    this.#queue.push(payload);
+    this.#state.queue.push(payload);
     this.#advance();
   }
 
@@ -138,12 +127,12 @@ export class SnClient {
         break;
       case "regack":
         if (!this.#completeRequest("register", packet.messageId)) break;
-        if (packet.returnCode === RETURN_CODE.accepted) this.#topicId = packet.topicId;
+        if (packet.returnCode === RETURN_CODE.accepted) this.#state.topicId = packet.topicId;
         else this.#onSessionLost();
         break;
       case "suback":
         if (!this.#completeRequest("subscribe", packet.messageId)) break;
-        if (packet.returnCode === RETURN_CODE.accepted) this.#isSubscribed = true;
+        if (packet.returnCode === RETURN_CODE.accepted) this.#state.isSubscribed = true;
         else this.#onSessionLost();
         break;
       case "puback":
@@ -167,19 +156,7 @@ export class SnClient {
   }
 
   snapshot(): PlainData {
-    const state: SnClientState = {
-      phase: this.#phase,
-      attempts: this.#attempts,
-      request: this.#request ?? null,
-      queue: [...this.#queue],
-      topicId: this.#topicId ?? null,
-      isSubscribed: this.#isSubscribed,
-      topics: [...this.#topics],
-      messageId: this.#messageId,
-      lastSentUs: this.#lastSentUs,
-      lastPollUs: this.#lastPollUs,
-    };
-    return state as unknown as PlainData;
+    return { ...this.#state, queue: [...this.#state.queue], topics: [...this.#topics] } as unknown as PlainData;
   }
 
   get #needsConnection(): boolean {
@@ -190,16 +167,17 @@ export class SnClient {
   #advance(): void {
     const { qos, filter, sleepUs } = this.#settings;
     if (qos === -1) this.#sendAll();
-    if (this.#request !== undefined) return;
+    if (this.#state.request !== null) return;
     // "off": it has published without a connection so far, but a forked run may change the QoS.
-    if ((this.#phase === "asleep" || this.#phase === "off") && this.#queue.length > 0) this.#connect();
-    if (this.#phase !== "active" || this.#request !== undefined) return;
-    if (filter !== undefined && !this.#isSubscribed) {
+    if ((this.#state.phase === "asleep" || this.#state.phase === "off") && this.#state.queue.length > 0)
+      this.#connect();
+    if (this.#state.phase !== "active" || this.#state.request !== null) return;
+    if (filter !== undefined && !this.#state.isSubscribed) {
       this.#sendRequest({ cmd: "subscribe", messageId: this.#nextId(), qos: qos === 1 ? 1 : 0, topic: filter });
-    } else if (qos >= 0 && this.#queue.length > 0 && this.#topicId === undefined) {
+    } else if (qos >= 0 && this.#state.queue.length > 0 && this.#state.topicId === null) {
       this.#sendRequest({ cmd: "register", topicId: 0, messageId: this.#nextId(), topic: this.#topic });
-    } else if (qos === 1 && this.#queue.length > 0)
-      this.#sendRequest(this.#buildPublish(this.#queue[0], this.#nextId()));
+    } else if (qos === 1 && this.#state.queue.length > 0)
+      this.#sendRequest(this.#buildPublish(this.#state.queue[0], this.#nextId()));
     else {
       this.#sendAll();
       if (sleepUs !== undefined) this.#sendRequest({ cmd: "disconnect", durationS: Math.ceil(sleepUs / US_PER_S) });
@@ -207,14 +185,14 @@ export class SnClient {
   }
 
   #sendAll(): void {
-    for (const payload of this.#queue) this.#send(this.#buildPublish(payload, 0));
-    this.#queue = [];
+    for (const payload of this.#state.queue) this.#send(this.#buildPublish(payload, 0));
+    this.#state.queue = [];
   }
 
   #buildPublish(payload: Uint8Array, messageId: number): PublishPacket {
     const { qos } = this.#settings;
     const topicKind = qos === -1 ? "predefined" : "registered";
-    const topicId = qos === -1 ? this.#predefinedId : this.#topicId!;
+    const topicId = qos === -1 ? this.#predefinedId : this.#state.topicId!;
     return { cmd: "publish", topicKind, topicId, messageId, qos, dup: false, payload };
   }
 
@@ -222,12 +200,12 @@ export class SnClient {
     const { keepAliveUs } = this.#settings;
     this.#port.stopTimer(SN_TIMERS.keepAlive);
     // A waking client resumes its session; after a loss it starts a clean one.
-    const cleanSession = this.#phase !== "asleep";
+    const cleanSession = this.#state.phase !== "asleep";
     if (cleanSession) {
       this.#resetSession();
-      this.#lastPollUs = this.#port.clockUs();
+      this.#state.lastPollUs = this.#port.clockUs();
     }
-    this.#phase = "connecting";
+    this.#state.phase = "connecting";
     const { clientId } = this.#port;
     this.#sendRequest({ cmd: "connect", clientId, durationS: Math.ceil(keepAliveUs / US_PER_S), cleanSession });
   }
@@ -237,20 +215,20 @@ export class SnClient {
       this.#onSessionLost();
       return;
     }
-    this.#phase = "active";
-    const shouldRepublish = this.#attempts > 0 && this.#queue.length === 0;
-    this.#attempts = 0;
+    this.#state.phase = "active";
+    const shouldRepublish = this.#state.attempts > 0 && this.#state.queue.length === 0;
+    this.#state.attempts = 0;
     if (this.#settings.keepAliveUs > 0) this.#port.startTimer(SN_TIMERS.keepAlive, this.#settings.keepAliveUs);
     if (shouldRepublish) this.#port.onReconnected();
   }
 
   #onPuback(messageId: number, returnCode: number): void {
-    const { packet } = this.#request ?? {};
+    const { packet } = this.#state.request ?? {};
     if (returnCode === RETURN_CODE.congestion) return; // retransmitted on timeout
-    if (returnCode === RETURN_CODE.unknownTopic) this.#topicId = undefined;
+    if (returnCode === RETURN_CODE.unknownTopic) this.#state.topicId = null;
     if (packet?.cmd !== "publish" || packet.messageId !== messageId) return;
     this.#clearRequest();
-    if (returnCode !== RETURN_CODE.unknownTopic) this.#queue.shift();
+    if (returnCode !== RETURN_CODE.unknownTopic) this.#state.queue.shift();
   }
 
   #onPublish({ topicId, qos, messageId, payload }: PublishPacket): void {
@@ -263,50 +241,50 @@ export class SnClient {
   /** A subscriber polls on time, however often it wakes to publish. */
   #fallAsleep(): void {
     const { filter, sleepUs } = this.#settings;
-    this.#phase = "asleep";
-    const elapsedUs = filter === undefined ? 0 : this.#port.clockUs() - this.#lastPollUs;
+    this.#state.phase = "asleep";
+    const elapsedUs = filter === undefined ? 0 : this.#port.clockUs() - this.#state.lastPollUs;
     this.#port.startTimer(SN_TIMERS.keepAlive, Math.max(1, sleepUs! - elapsedUs));
   }
 
   /** Sends PINGREQ: a keep-alive if active and idle, a poll if asleep. */
   #onKeepAliveTimer(): void {
     const { keepAliveUs, sleepUs } = this.#settings;
-    const periodUs = this.#phase === "asleep" ? sleepUs! : keepAliveUs;
-    const idleUs = this.#phase === "asleep" ? periodUs : this.#port.clockUs() - this.#lastSentUs;
+    const periodUs = this.#state.phase === "asleep" ? sleepUs! : keepAliveUs;
+    const idleUs = this.#state.phase === "asleep" ? periodUs : this.#port.clockUs() - this.#state.lastSentUs;
     this.#port.startTimer(SN_TIMERS.keepAlive, idleUs < periodUs ? periodUs - idleUs : periodUs);
-    if (idleUs < periodUs || this.#request !== undefined) return;
-    if (this.#phase === "asleep") this.#lastPollUs = this.#port.clockUs();
-    this.#sendRequest({ cmd: "pingreq", clientId: this.#phase === "asleep" ? this.#port.clientId : "" });
+    if (idleUs < periodUs || this.#state.request !== null) return;
+    if (this.#state.phase === "asleep") this.#state.lastPollUs = this.#port.clockUs();
+    this.#sendRequest({ cmd: "pingreq", clientId: this.#state.phase === "asleep" ? this.#port.clientId : "" });
   }
 
   #sendRequest(packet: SnPacket): void {
-    this.#request = { packet, retriesLeft: this.#settings.retries };
+    this.#state.request = { packet, retriesLeft: this.#settings.retries };
     this.#send(packet);
     this.#port.startTimer(SN_TIMERS.response, this.#settings.retryAfterUs);
   }
 
   /** Restarts the PINGRESP timeout while buffered messages are arriving. */
   #extendPollTimeout({ cmd }: SnPacket): void {
-    if (this.#request?.packet.cmd !== "pingreq" || (cmd !== "publish" && cmd !== "register")) return;
-    this.#request = { ...this.#request, retriesLeft: this.#settings.retries };
+    if (this.#state.request?.packet.cmd !== "pingreq" || (cmd !== "publish" && cmd !== "register")) return;
+    this.#state.request = { ...this.#state.request, retriesLeft: this.#settings.retries };
     this.#port.startTimer(SN_TIMERS.response, this.#settings.retryAfterUs);
   }
 
   #retransmit(): void {
-    if (this.#request === undefined) return;
-    const { packet, retriesLeft } = this.#request;
+    if (this.#state.request === null) return;
+    const { packet, retriesLeft } = this.#state.request;
     if (retriesLeft === 0) {
       this.#onSessionLost();
       return;
     }
-    this.#request = { packet, retriesLeft: retriesLeft - 1 };
+    this.#state.request = { packet, retriesLeft: retriesLeft - 1 };
     this.#send(packet.cmd === "publish" ? { ...packet, dup: true } : packet);
     this.#port.startTimer(SN_TIMERS.response, this.#settings.retryAfterUs);
   }
 
   /** Clears the outstanding request if it matches; returns whether it did. */
   #completeRequest(cmd: SnPacket["cmd"], messageId?: number): boolean {
-    const packet = this.#request?.packet;
+    const packet = this.#state.request?.packet;
     if (packet?.cmd !== cmd || (messageId !== undefined && (packet as { messageId?: number }).messageId !== messageId))
       return false;
     this.#clearRequest();
@@ -314,16 +292,16 @@ export class SnClient {
   }
 
   #clearRequest(): void {
-    this.#request = undefined;
+    this.#state.request = null;
     this.#port.stopTimer(SN_TIMERS.response);
   }
 
   #onSessionLost(): void {
-    if (!this.#needsConnection || this.#phase === "waiting") return;
+    if (!this.#needsConnection || this.#state.phase === "waiting") return;
     const { reconnectMinUs, reconnectMaxUs } = this.#settings;
     this.#resetSession();
-    this.#phase = "waiting";
-    const delayUs = backoffUs(this.#attempts++, reconnectMinUs, reconnectMaxUs, this.#port.random());
+    this.#state.phase = "waiting";
+    const delayUs = backoffUs(this.#state.attempts++, reconnectMinUs, reconnectMaxUs, this.#port.random());
     this.#port.startTimer(SN_TIMERS.reconnect, delayUs);
   }
 
@@ -332,20 +310,20 @@ export class SnClient {
     this.#clearRequest();
     this.#port.stopTimer(SN_TIMERS.keepAlive);
     this.#port.stopTimer(SN_TIMERS.reconnect);
-    this.#phase = "off";
-    this.#topicId = undefined;
-    this.#isSubscribed = false;
+    this.#state.phase = "off";
+    this.#state.topicId = null;
+    this.#state.isSubscribed = false;
     this.#topics.clear();
   }
 
   #nextId(): number {
-    this.#messageId = (this.#messageId % MESSAGE_ID_MAX) + 1;
-    return this.#messageId;
+    this.#state.messageId = (this.#state.messageId % MESSAGE_ID_MAX) + 1;
+    return this.#state.messageId;
   }
 
   #send(packet: SnPacket): void {
     // QoS −1 does not count as keep-alive: it would not reveal a lost session.
-    if (packet.cmd !== "publish" || packet.qos >= 0) this.#lastSentUs = this.#port.clockUs();
+    if (packet.cmd !== "publish" || packet.qos >= 0) this.#state.lastSentUs = this.#port.clockUs();
     this.#port.send(packet);
   }
 }

@@ -17,7 +17,7 @@ import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import { checkGateways, subscriberPredicate } from "../mqtt/subscribers.ts";
 import { TopicTemplate } from "../mqtt/topic.ts";
 import { NumericIds } from "../numeric-ids.ts";
-import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
+import { datagramNote, encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
 import type { PayloadSink } from "../sample-reporter.ts";
 import { ReportingNode } from "../sample-reporter.ts";
@@ -238,12 +238,7 @@ function build(values: MqttSnValues, context: ProtocolContext): Protocol {
     host.isGateway
       ? new SnGatewayNode(host, network, state)
       : new SnClientNode(host, network, isSubscriber(host.name) ? subscriber : publisher, state);
-  return {
-    sampleWork: reportingWork(values, context),
-    usesDatagrams: true,
-    create: (host) => createNode(host),
-    restore: createNode,
-  };
+  return { sampleWork: reportingWork(values, context), usesDatagrams: true, create: createNode, restore: createNode };
 }
 
 function buildNetworkConfig(values: MqttSnValues, context: ProtocolContext): SnNetwork {
@@ -291,18 +286,8 @@ function notes(values: MqttSnValues, context: ProtocolContext): string[] {
   const { reporter } = buildNetworkConfig(values, context);
   const payload = encodeReadings([typicalReading(context)], reporter.format);
   const qos = values.qos as SnQos;
-  const packet = encodeSn({
-    cmd: "publish",
-    topicKind: "registered",
-    topicId: 1,
-    messageId: 1,
-    qos,
-    dup: false,
-    payload,
-  });
-  const frames = context.datagramFrames?.(packet.length);
-  const framesText = frames === undefined ? "" : `, in ${frames === 1 ? "one frame" : `${frames} frames`}`;
-  const lines = [`A report is a PUBLISH of about ${packet.length} bytes in a UDP datagram${framesText}.`];
+  const header = { cmd: "publish", topicKind: "registered", topicId: 1, messageId: 1, qos, dup: false } as const;
+  const lines = [datagramNote("PUBLISH", encodeSn({ ...header, payload }).length, context)];
   lines.push(...deadbandNotes(values.delta, context), ...batchNotes(values.batch, context));
   if (qos === 1) lines.push("QoS 1: every message is acknowledged by the gateway with a PUBACK of 7 bytes.");
   if (values.sleep !== "off" && qos >= 0)

@@ -1,5 +1,6 @@
 /** MQTT-SN 1.2 packet codec (A. Stanford-Clark, H. L. Truong, 2013). */
 import { NO_BYTES } from "../../../../models/base/bytes.ts";
+import { catchExpected } from "../../../../models/base/codec-errors.ts";
 
 /** −1: published without a connection; 0 at most once; 1 at least once. */
 export type SnQos = -1 | 0 | 1;
@@ -158,11 +159,7 @@ class FieldReader {
   }
   /** `undefined` for invalid UTF-8. */
   text(): string | undefined {
-    try {
-      return fromUtf8.decode(this.rest());
-    } catch {
-      return undefined;
-    }
+    return catchExpected([TypeError], () => fromUtf8.decode(this.rest()));
   }
 }
 

@@ -20,60 +20,35 @@ import { WriteBacklog } from "./write-backlog.ts";
 
 // One client's connection to the broker.
 
-interface ConnectionState {
-  readonly clientId: string | null;
-  readonly lastHeardUs: number;
-  readonly timeoutUs: number;
-  readonly pending: Uint8Array;
-  readonly backlog: Uint8Array;
-  readonly will: Message | null;
-}
-
-class BrokerConnection {
+interface BrokerConnection {
   readonly decoder: PacketDecoder;
   readonly backlog: WriteBacklog;
-  /** `undefined` until CONNECT was accepted. */
-  clientId: string | undefined;
+  /** `null` until CONNECT was accepted. */
+  clientId: string | null;
   lastHeardUs: number;
   /** Idle timeout; `Infinity` for none. */
   timeoutUs: number;
-  /** Last will; `undefined` if there is none or after DISCONNECT. */
-  will: Message | undefined;
-
-  constructor(nowUs: number, timeoutUs: number, pending?: Uint8Array, backlog?: Uint8Array) {
-    this.decoder = pending === undefined ? new PacketDecoder() : PacketDecoder.resume(pending);
-    this.backlog = new WriteBacklog(backlog);
-    this.lastHeardUs = nowUs;
-    this.timeoutUs = timeoutUs;
-  }
-
-  static restore(state: PlainData): BrokerConnection {
-    const saved = state as unknown as ConnectionState;
-    // JSON has no Infinity, so it is stored as −1.
-    const timeoutUs = saved.timeoutUs < 0 ? Number.POSITIVE_INFINITY : saved.timeoutUs;
-    const connection = new BrokerConnection(saved.lastHeardUs, timeoutUs, saved.pending, saved.backlog);
-    connection.clientId = saved.clientId ?? undefined;
-    connection.will = saved.will ?? undefined;
-    return connection;
-  }
-
-  /** When the idle timeout expires. */
-  get deadlineUs(): number {
-    return this.lastHeardUs + this.timeoutUs;
-  }
-
-  snapshot(): PlainData {
-    const state: ConnectionState = {
-      clientId: this.clientId ?? null,
-      lastHeardUs: this.lastHeardUs,
-      timeoutUs: this.timeoutUs === Number.POSITIVE_INFINITY ? -1 : this.timeoutUs,
-      pending: this.decoder.pending,
-      backlog: this.backlog.bytes,
-      will: this.will ?? null,
-    };
-    return state as unknown as PlainData;
-  }
+  /** Last will; `null` if there is none or after DISCONNECT. */
+  will: Message | null;
 }
+
+type ConnectionState = Omit<BrokerConnection, "decoder" | "backlog"> & { pending?: Uint8Array; backlog?: Uint8Array };
+
+function createConnection({ clientId, lastHeardUs, timeoutUs, will, ...saved }: ConnectionState): BrokerConnection {
+  const [decoder, backlog] = [new PacketDecoder(saved.pending), new WriteBacklog(saved.backlog)];
+  return { decoder, backlog, clientId, lastHeardUs, timeoutUs: fromSavedUs(timeoutUs), will };
+}
+
+function saveConnection({ decoder, backlog, timeoutUs, ...rest }: BrokerConnection): ConnectionState {
+  return { ...rest, timeoutUs: toSavedUs(timeoutUs), pending: decoder.pending, backlog: backlog.bytes };
+}
+
+/** When the idle timeout expires. */
+const deadlineUs = ({ lastHeardUs, timeoutUs }: BrokerConnection) => lastHeardUs + timeoutUs;
+
+// JSON has no Infinity, so it is stored as −1.
+const toSavedUs = (us: number) => (us === Number.POSITIVE_INFINITY ? -1 : us);
+const fromSavedUs = (us: number) => (us < 0 ? Number.POSITIVE_INFINITY : us);
 
 /** The broker's I/O interface. */
 interface BrokerPort {
@@ -217,7 +192,7 @@ function connackReturnCode(packet: ConnectPacket): number {
 }
 
 type BrokerState = {
-  readonly connections: readonly { readonly stream: number; readonly connection: PlainData }[];
+  readonly connections: readonly { readonly stream: number; readonly connection: ConnectionState }[];
   readonly sessions: readonly PlainData[];
   readonly retained: PlainData;
   /** −1: the timer is off. */
@@ -242,38 +217,36 @@ export class Broker {
   constructor(settings: BrokerSettings, port: BrokerPort, state?: PlainData) {
     this.#settings = settings;
     this.#port = port;
-    const saved = state as BrokerState | undefined;
+    const saved = state as unknown as BrokerState | undefined;
     this.#retained = new RetainedMessages(saved?.retained);
     if (saved === undefined) return;
-    for (const { stream, connection } of saved.connections)
-      this.#connections.set(stream, BrokerConnection.restore(connection));
+    for (const { stream, connection } of saved.connections) this.#connections.set(stream, createConnection(connection));
     for (const session of saved.sessions) {
       const restored = BrokerSession.restore(session, settings);
       this.#sessions.set(restored.clientId, restored);
     }
-    this.#timerAtUs = saved.timerAtUs < 0 ? Number.POSITIVE_INFINITY : saved.timerAtUs;
+    this.#timerAtUs = fromSavedUs(saved.timerAtUs);
   }
 
   /** Number of connected clients. */
   get clientCount(): number {
-    let connected = 0;
-    for (const connection of this.#connections.values()) if (connection.clientId !== undefined) connected += 1;
-    return connected;
+    return [...this.#connections.values()].filter(({ clientId }) => clientId !== null).length;
   }
 
   /** At boot, drops old connections but keeps persistent sessions. Wills are discarded, since the clients did not fail. */
   start(): void {
     for (const [stream, connection] of [...this.#connections]) {
-      connection.will = undefined;
+      connection.will = null;
       this.onClose(stream);
     }
     this.#timerAtUs = Number.POSITIVE_INFINITY;
   }
 
   onOpen(stream: number): void {
-    const connection = new BrokerConnection(this.#port.clockUs(), this.#settings.connectTimeoutUs);
+    const timeoutUs = this.#settings.connectTimeoutUs;
+    const connection = createConnection({ clientId: null, lastHeardUs: this.#port.clockUs(), timeoutUs, will: null });
     this.#connections.set(stream, connection);
-    this.#armTimer(connection.deadlineUs);
+    this.#armTimer(deadlineUs(connection));
   }
 
   onData(stream: number, bytes: Uint8Array): void {
@@ -283,11 +256,7 @@ export class Broker {
     // Clause 3.1.2.10 counts only whole packets: with a corrupt length, a packet may never end.
     if (packets.length > 0) connection.lastHeardUs = this.#port.clockUs();
     for (const packet of packets) {
-      if (!this.#connections.has(stream)) return;
-      if (!this.#handlePacket(stream, connection, packet)) {
-        this.#dropMalformed(stream);
-        return;
-      }
+      if (this.#connections.has(stream) && !this.#handlePacket(stream, connection, packet)) this.#dropMalformed(stream);
     }
     if (failure !== undefined && this.#connections.has(stream)) this.#dropMalformed(stream);
   }
@@ -311,16 +280,16 @@ export class Broker {
       session.outbox.connectionLost();
       if (session.cleanSession) this.#sessions.delete(session.clientId);
     }
-    if (connection.will !== undefined) this.#dispatch(connection.will);
+    if (connection.will !== null) this.#dispatch(connection.will);
   }
 
   /** Disconnects clients whose idle timeout has expired. */
   onTimer(): void {
     this.#timerAtUs = Number.POSITIVE_INFINITY;
     const nowUs = this.#port.clockUs();
-    for (const [stream, connection] of [...this.#connections]) if (connection.deadlineUs <= nowUs) this.#drop(stream);
+    for (const [stream, connection] of [...this.#connections]) if (deadlineUs(connection) <= nowUs) this.#drop(stream);
     let earliestUs = Number.POSITIVE_INFINITY;
-    for (const { deadlineUs } of this.#connections.values()) earliestUs = Math.min(earliestUs, deadlineUs);
+    for (const connection of this.#connections.values()) earliestUs = Math.min(earliestUs, deadlineUs(connection));
     this.#armTimer(earliestUs);
   }
 
@@ -331,20 +300,17 @@ export class Broker {
     for (const session of this.#subscribers) {
       if (this.#sessions.get(session.clientId) !== session) continue;
       const maxQos = session.subscribedQos(topic);
-      if (maxQos !== undefined) this.#enqueue(session, { topic, payload, qos: minQos(maxQos, qos) });
+      if (maxQos !== undefined) this.#enqueue(session, { topic, payload, qos: Math.min(maxQos, qos) as Qos });
     }
   }
 
   snapshot(): PlainData {
     return {
-      connections: Array.from(this.#connections, ([stream, connection]) => ({
-        stream,
-        connection: connection.snapshot(),
-      })),
+      connections: Array.from(this.#connections, ([stream, one]) => ({ stream, connection: saveConnection(one) })),
       sessions: Array.from(this.#sessions.values(), (session) => session.snapshot()),
       retained: this.#retained.snapshot(),
-      timerAtUs: this.#timerAtUs === Number.POSITIVE_INFINITY ? -1 : this.#timerAtUs,
-    } satisfies BrokerState;
+      timerAtUs: toSavedUs(this.#timerAtUs),
+    } satisfies BrokerState as unknown as PlainData;
   }
 
   /** Returns false on a protocol violation. */
@@ -379,7 +345,7 @@ export class Broker {
         this.#send(stream, { cmd: "pingresp" });
         return true;
       case "disconnect":
-        connection.will = undefined;
+        connection.will = null;
         this.#drop(stream);
         return true;
       default:
@@ -406,10 +372,10 @@ export class Broker {
     this.#sessions.set(clientId, session);
     evictExcessSession(this.#sessions);
     connection.clientId = clientId;
-    connection.will = packet.will;
+    connection.will = packet.will ?? null;
     connection.timeoutUs =
       packet.keepAliveS === 0 ? Number.POSITIVE_INFINITY : packet.keepAliveS * US_PER_S * KEEP_ALIVE_GRACE;
-    this.#armTimer(connection.deadlineUs);
+    this.#armTimer(deadlineUs(connection));
     this.#send(stream, { cmd: "connack", sessionPresent: stored !== undefined, returnCode });
     this.#flush(session, connection);
     return true;
@@ -438,7 +404,7 @@ export class Broker {
     this.#send(stream, { cmd: "suback", messageId, granted });
     for (const { filter, qos } of valid)
       for (const stored of this.#retained.matching(filter))
-        this.#enqueue(session, { ...stored, qos: minQos(qos as Qos, stored.qos) });
+        this.#enqueue(session, { ...stored, qos: Math.min(qos, stored.qos) as Qos });
   }
 
   #enqueue(session: BrokerSession, message: Message): void {
@@ -466,7 +432,7 @@ export class Broker {
   }
 
   #sessionOf(connection: BrokerConnection): BrokerSession | undefined {
-    return connection.clientId === undefined ? undefined : this.#sessions.get(connection.clientId);
+    return connection.clientId === null ? undefined : this.#sessions.get(connection.clientId);
   }
 
   #dropMalformed(stream: number): void {
@@ -480,13 +446,9 @@ export class Broker {
   }
 
   /** One timer serves all connections; it is only ever moved earlier. */
-  #armTimer(deadlineUs: number): void {
-    if (deadlineUs >= this.#timerAtUs) return;
-    this.#timerAtUs = deadlineUs;
-    this.#port.startTimer(deadlineUs - this.#port.clockUs());
+  #armTimer(atUs: number): void {
+    if (atUs >= this.#timerAtUs) return;
+    this.#timerAtUs = atUs;
+    this.#port.startTimer(atUs - this.#port.clockUs());
   }
-}
-
-function minQos(a: Qos, b: Qos): Qos {
-  return a < b ? a : b;
 }

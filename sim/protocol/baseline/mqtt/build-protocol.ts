@@ -327,12 +327,8 @@ export function buildMqttProtocol(
     if (host.isGateway) return new MqttGatewayNode(host, gateway, state);
     return new MqttClientNode(host, isSubscriber(host.name) ? subscriber : publisher, state);
   };
-  return {
-    sampleWork: reportingWork({ ...values, delta }, context),
-    streamPort: port,
-    create: (host) => createNode(host),
-    restore: createNode,
-  };
+  const sampleWork = reportingWork({ ...values, delta }, context);
+  return { sampleWork, streamPort: port, create: createNode, restore: createNode };
 }
 
 /** @throws ProtocolSettingError if deep-sleeping nodes would need a persistent connection */

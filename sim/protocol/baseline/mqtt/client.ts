@@ -109,7 +109,7 @@ export class ClientSession {
     this.#lastHeardUs = saved.lastHeardUs;
     this.#awaitsPingresp = saved.awaitsPingresp;
     if (saved.received.length > 0) this.#received = new Set(saved.received);
-    this.#decoder = PacketDecoder.resume(saved.pending);
+    this.#decoder = new PacketDecoder(saved.pending);
     this.#backlog = new WriteBacklog(saved.backlog);
   }
 
@@ -190,7 +190,12 @@ export class ClientSession {
   onClose(): void {
     if (this.#phase === "off" || this.#phase === "waiting") return;
     this.#resetConnection();
-    this.#waitToReconnect();
+    // A brief client tries again with its next message.
+    if (this.#settings.isBrief === true) return;
+    const { reconnectMinUs, reconnectMaxUs } = this.#settings;
+    const delayUs = backoffUs(this.#attempts++, reconnectMinUs, reconnectMaxUs, this.#port.random());
+    this.#phase = "waiting";
+    this.#port.startTimer(CLIENT_TIMERS.reconnect, delayUs);
   }
 
   onTimer(timer: ClientTimer): void {
@@ -285,22 +290,15 @@ export class ClientSession {
     const { keepAliveUs, responseTimeoutUs } = this.#settings;
     const nowUs = this.#port.clockUs();
     const idleUs = nowUs - this.#lastSentUs;
-    if (this.#outbox.awaitsAck && nowUs - this.#lastHeardUs >= DEAD_AFTER_KEEP_ALIVES * keepAliveUs) {
-      this.#abortConnection();
-      return;
+    const isDead = this.#outbox.awaitsAck && nowUs - this.#lastHeardUs >= DEAD_AFTER_KEEP_ALIVES * keepAliveUs;
+    if (isDead || (this.#awaitsPingresp && idleUs >= Math.max(keepAliveUs, responseTimeoutUs))) this.#abortConnection();
+    else if (idleUs < keepAliveUs) this.#port.startTimer(CLIENT_TIMERS.keepAlive, keepAliveUs - idleUs);
+    else {
+      this.#port.startTimer(CLIENT_TIMERS.keepAlive, keepAliveUs);
+      if (this.#awaitsPingresp) return;
+      this.#awaitsPingresp = true;
+      this.#send({ cmd: "pingreq" });
     }
-    if (idleUs < keepAliveUs) {
-      this.#port.startTimer(CLIENT_TIMERS.keepAlive, keepAliveUs - idleUs);
-      return;
-    }
-    if (this.#awaitsPingresp && idleUs >= responseTimeoutUs) {
-      this.#abortConnection();
-      return;
-    }
-    this.#port.startTimer(CLIENT_TIMERS.keepAlive, keepAliveUs);
-    if (this.#awaitsPingresp) return;
-    this.#awaitsPingresp = true;
-    this.#send({ cmd: "pingreq" });
   }
 
   /** Sends only while the backlog is empty, so that messages wait in the bounded outbox. */
@@ -330,8 +328,7 @@ export class ClientSession {
   #abortConnection(): void {
     if (this.#phase === "off" || this.#phase === "waiting") return;
     this.#port.close();
-    this.#resetConnection();
-    this.#waitToReconnect();
+    this.onClose();
   }
 
   #resetConnection(): void {
@@ -343,15 +340,5 @@ export class ClientSession {
     this.#port.stopTimer(CLIENT_TIMERS.keepAlive);
     this.#port.stopTimer(CLIENT_TIMERS.response);
     this.#port.stopTimer(CLIENT_TIMERS.reconnect);
-  }
-
-  /** A brief client tries again with its next message. */
-  #waitToReconnect(): void {
-    if (this.#settings.isBrief === true) return;
-    const { reconnectMinUs, reconnectMaxUs } = this.#settings;
-    const delayUs = backoffUs(this.#attempts, reconnectMinUs, reconnectMaxUs, this.#port.random());
-    this.#attempts += 1;
-    this.#phase = "waiting";
-    this.#port.startTimer(CLIENT_TIMERS.reconnect, delayUs);
   }
 }

@@ -276,19 +276,17 @@ export interface DecodeResult {
 
 /** Holds at most one unfinished packet (≤ {@link PACKET_LIMIT} bytes). */
 export class PacketDecoder {
-  #pending: Uint8Array = NO_BYTES;
+  #pending: Uint8Array;
   #failure: MqttError | undefined;
+
+  /** @param pending an incomplete packet to resume with */
+  constructor(pending = NO_BYTES) {
+    this.#pending = pending;
+  }
 
   /** The incomplete packet: the whole state of a decoder that has not failed. */
   get pending(): Uint8Array {
     return this.#pending;
-  }
-
-  /** Restores a decoder with an incomplete packet. */
-  static resume(pending: Uint8Array): PacketDecoder {
-    const decoder = new PacketDecoder();
-    decoder.#pending = pending;
-    return decoder;
   }
 
   /** Decodes the next chunk; never throws. */

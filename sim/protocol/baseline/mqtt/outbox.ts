@@ -7,14 +7,14 @@ import type { AckPacket, Message, PublishPacket } from "./packet.ts";
 
 const MESSAGE_ID_MAX = 65_535;
 
-interface InFlightMessage {
+type InFlightMessage = {
   readonly message: Message;
   readonly messageId: number;
   /** Sent on the current connection. */
   readonly sentNow: boolean;
   /** QoS 2: PUBREC has arrived, so only PUBREL remains. */
   readonly isReceived?: true;
-}
+};
 
 export interface OutboxLimits {
   /** Capacity, including unacknowledged messages. */
@@ -23,11 +23,11 @@ export interface OutboxLimits {
   readonly inflightMessages: number;
 }
 
-interface OutboxState {
+type OutboxState = {
   readonly queue: readonly Message[];
   readonly unacknowledged: readonly InFlightMessage[];
   readonly lastMessageId: number;
-}
+};
 
 export class Outbox {
   readonly #limits: OutboxLimits;
@@ -116,12 +116,8 @@ export class Outbox {
   }
 
   snapshot(): PlainData {
-    const state: OutboxState = {
-      queue: [...this.#queue],
-      unacknowledged: [...this.#unacknowledged],
-      lastMessageId: this.#lastMessageId,
-    };
-    return state as unknown as PlainData;
+    const [queue, unacknowledged] = [[...this.#queue], [...this.#unacknowledged]];
+    return { queue, unacknowledged, lastMessageId: this.#lastMessageId } satisfies OutboxState as unknown as PlainData;
   }
 }
 

@@ -3,6 +3,7 @@ import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import type { Host, Work } from "../../../host.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
+import { PLAIN_CAPABILITIES } from "../handshake/capabilities.ts";
 import type { Packing } from "../vector/packing.ts";
 import { decodeFloat16, encodeFloat16 } from "../vframe/float16-array.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
@@ -174,19 +175,15 @@ export class AlignmentNetwork {
     return alignment !== undefined && alignment.residual <= this.settings.residualMax ? alignment : undefined;
   }
 
+  /** Cost of encoding anchors; by default the whole set. */
+  encodingWork(anchors = this.settings.plan.count): Work {
+    const { work } = this.settings.spaces.settings.encoder;
+    return { ...work, operations: anchors * work.operations, bytes: anchors * work.bytes };
+  }
+
   /** A node's handshake capabilities. */
   capabilitiesOf({ spaceId, spaceHash32 }: NodeEmbeddingSpace): Capabilities {
-    return {
-      protocols: [1],
-      dModel: this.settings.plan.dimensions,
-      spaceId,
-      spaceHash32,
-      compress: [],
-      crypto: [],
-      critique: false,
-      dtypes: ["f16"],
-      align: true,
-    };
+    return { ...PLAIN_CAPABILITIES, dModel: this.settings.plan.dimensions, spaceId, spaceHash32, align: true };
   }
 }
 
@@ -211,13 +208,8 @@ export function solvingMemoryBytes(dimensions: number): number {
   return 3 * dimensions * dimensions * DOUBLE_BYTES;
 }
 
-/** Cost of rotating vectors; the matrix is read once per vector. */
-export function rotationWork(vectors: number, dimensions: number): Work {
+/** Cost of rotating a vector, for which the matrix is read once. */
+export function rotationWork(dimensions: number): Work {
   const square = dimensions * dimensions;
-  return { operations: 2 * vectors * square, bytes: vectors * (square + 2 * dimensions) * SINGLE_BYTES };
-}
-
-/** Cost of encoding anchors, given the cost per anchor. */
-export function encodingWork(anchors: number, perAnchor: Work): Work {
-  return { ...perAnchor, operations: anchors * perAnchor.operations, bytes: anchors * perAnchor.bytes };
+  return { operations: 2 * square, bytes: (square + 2 * dimensions) * SINGLE_BYTES };
 }

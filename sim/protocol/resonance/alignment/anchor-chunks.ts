@@ -136,9 +136,10 @@ export class AnchorCollection {
   }
 
   missing(): readonly Range[] {
-    const held: number[] = [];
-    for (let chunk = 0; chunk < this.#received.length; chunk++) if (this.#received[chunk] === 1) held.push(chunk);
-    return missingRanges(held, this.#plan.chunks);
+    return missingRanges(
+      [...this.#received.keys()].filter((chunk) => this.#received[chunk] === 1),
+      this.#plan.chunks,
+    );
   }
 
   /** The chunks of {@link missing}, one by one. */

@@ -122,7 +122,7 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
   }
 
   #scheduleRotation(): void {
-    this.#host.work(rotationWork(1, this.#resonance.encoder.dimensions), ROTATE_WORK);
+    this.#host.work(rotationWork(this.#resonance.encoder.dimensions), ROTATE_WORK);
   }
 
   #onRotated(): void {

@@ -3,6 +3,7 @@
  * for that sensor's rotation. If a later probe no longer fits, it collects again.
  */
 
+import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import type { Host } from "../../../host.ts";
 import type { FramedEvent } from "../event-framing.ts";
 import type { Agreement } from "../handshake/agreement.ts";
@@ -13,7 +14,7 @@ import { decodeFloat16 } from "../vframe/float16-array.ts";
 import { TYPE } from "../vframe/frame-format.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import type { AlignmentNetwork } from "./alignment-network.ts";
-import { BACKGROUND_WORK, encodingWork, rotationWork, solvingWork } from "./alignment-network.ts";
+import { BACKGROUND_WORK, rotationWork, solvingWork } from "./alignment-network.ts";
 import type { AnchorCollectionState } from "./anchor-chunks.ts";
 import { AnchorCollection } from "./anchor-chunks.ts";
 import type { Alignment } from "./procrustes.ts";
@@ -204,8 +205,7 @@ export class GatewaySessions {
   }
 
   start(): void {
-    const { plan, spaces } = this.#network.settings;
-    this.#host.work(encodingWork(plan.count, spaces.settings.encoder.work), BACKGROUND_WORK);
+    this.#host.work(this.#network.encodingWork(), BACKGROUND_WORK);
     if (this.#active?.isSolving) this.#startSolving();
     else if (this.#active !== undefined) this.#request();
     else this.#collectNext();
@@ -263,24 +263,18 @@ export class GatewaySessions {
   /** Gets or creates a sensor's session and marks it most recently heard. */
   #touchSession(name: string): GatewaySession {
     const existing = this.#sessions.get(name);
-    if (existing === undefined) {
-      if (this.#sessions.size >= SESSIONS_MAX) this.#evictSession();
-      return this.#add(name);
+    if (existing !== undefined) {
+      this.#sessions.delete(name);
+      return setAndReturn(this.#sessions, name, existing);
     }
-    this.#sessions.delete(name);
-    this.#sessions.set(name, existing);
-    return existing;
-  }
-
-  #evictSession(): void {
-    let victim: string | undefined;
-    for (const [name, { alignment }] of this.#sessions) {
-      victim ??= name;
-      if (alignment !== undefined || name === this.#active?.name) continue;
-      victim = name;
-      break;
+    if (this.#sessions.size >= SESSIONS_MAX) {
+      const sessions = [...this.#sessions];
+      const unaligned = sessions.find(
+        ([other, { alignment }]) => alignment === undefined && other !== this.#active?.name,
+      );
+      this.#sessions.delete((unaligned ?? sessions[0])[0]);
     }
-    if (victim !== undefined) this.#sessions.delete(victim);
+    return this.#add(name);
   }
 
   #add(name: string, state?: GatewaySessionState): GatewaySession {
@@ -289,9 +283,7 @@ export class GatewaySessions {
       random: () => this.#host.random(),
       send: (document: JsonObject) => this.#sendControl(name, document),
     };
-    const session = new GatewaySession(this.#network, port, state);
-    this.#sessions.set(name, session);
-    return session;
+    return setAndReturn(this.#sessions, name, new GatewaySession(this.#network, port, state));
   }
 
   #onControl(name: string, session: GatewaySession, control: ReturnType<typeof readControl>): void {
@@ -333,14 +325,9 @@ export class GatewaySessions {
       this.#collectNext();
       return;
     }
-    const { plan } = this.#network.settings;
+    const { count, chunkComponents } = this.#network.settings.plan;
     const missing = session.anchors.missing();
-    const request = requestDocument({
-      session: collection.session,
-      count: plan.count,
-      chunkComponents: plan.chunkComponents,
-      missing,
-    });
+    const request = requestDocument({ session: collection.session, count, chunkComponents, missing });
     const ranges = request.missing as readonly (readonly [number, number])[];
     this.#active = { ...collection, requests: collection.requests + 1, last: ranges[ranges.length - 1]?.[1] ?? 0 };
     this.#host.setTimer(COLLECT_TIMER, CHUNK_TIMEOUT_US * (1 << collection.requests));
@@ -370,9 +357,9 @@ export class GatewaySessions {
   #onProbe(name: string, session: GatewaySession, { number, f16Bytes }: AnchorChunk): void {
     const residual = session.addProbeChunk(number, f16Bytes);
     if (residual === undefined || session.session === undefined) return;
-    const { plan, spaces, residualMax } = this.#network.settings;
-    this.#host.work(encodingWork(1, spaces.settings.encoder.work), BACKGROUND_WORK);
-    this.#host.work(rotationWork(1, plan.dimensions), BACKGROUND_WORK);
+    const { plan, residualMax } = this.#network.settings;
+    this.#host.work(this.#network.encodingWork(1), BACKGROUND_WORK);
+    this.#host.work(rotationWork(plan.dimensions), BACKGROUND_WORK);
     if (residual <= residualMax) return;
     this.#host.note("drifted", residual);
     session.resetAlignment();

@@ -15,17 +15,15 @@ import type { ResonanceNetwork, ResonanceState } from "../resonance-node.ts";
 import { ResonanceNode } from "../resonance-node.ts";
 import type { SemanticEvent } from "../semantic-event.ts";
 import type { DecodedState, StateCodec } from "../state-codec.ts";
-import { isAnchorExchange, peekStreamId, STREAM } from "../stream-ids.ts";
+import { encodeOnStream, isAnchorExchange, peekStreamId, STREAM } from "../stream-ids.ts";
 import { VectorError } from "../vector/packing.ts";
 import { decodeFrame } from "../vframe/decode.ts";
-import { encodeFrame } from "../vframe/encode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
-import { DTYPE, MODALITY, TYPE } from "../vframe/frame-format.ts";
-import type { Message } from "../vframe/message.ts";
+import { DTYPE, TYPE } from "../vframe/frame-format.ts";
 import { ask, think } from "../vframe/message.ts";
 import { byteSlice } from "../vframe/tensor.ts";
 import type { AlignmentNetwork, Solution } from "./alignment-network.ts";
-import { BACKGROUND_WORK, encodingWork, REPLACED_TIMER, rotationWork, solvingWork } from "./alignment-network.ts";
+import { BACKGROUND_WORK, REPLACED_TIMER, rotationWork, solvingWork } from "./alignment-network.ts";
 import type { AnchorCollection, AnchorCollectionState } from "./anchor-chunks.ts";
 import { chunkBytes } from "./anchor-chunks.ts";
 import type { Alignment } from "./procrustes.ts";
@@ -43,15 +41,7 @@ type AnchorMessage = { readonly isUnicast: boolean; readonly spaceHash32: number
   | { readonly kind: "request"; readonly chunks: readonly number[] }
 );
 
-function encodeAnchorFrame(message: Message, sequence: number, isUnicast: boolean, spaceHash32: number): Uint8Array {
-  const streamId = isUnicast ? STREAM.unicastAnchors : STREAM.broadcastAnchors;
-  return encodeFrame({ ...message, streamId, frameSeq: BigInt(sequence), spaceHash32, modality: MODALITY.mixed });
-}
-
-/** Encodes one chunk of anchors. */
-function chunkFrame(chunk: number, bytes: Uint8Array, isUnicast: boolean, spaceHash32: number): Uint8Array {
-  return encodeAnchorFrame(think(byteSlice(bytes)), chunk, isUnicast, spaceHash32);
-}
+const anchorStream = (isUnicast: boolean) => (isUnicast ? STREAM.unicastAnchors : STREAM.broadcastAnchors);
 
 /**
  * Encodes a request for the chunks that fit one bitmap.
@@ -62,7 +52,7 @@ function requestFrame(chunks: readonly number[], isUnicast: boolean, spaceHash32
   const bits = chunks.map((chunk) => chunk - first).filter((bit) => bit < REQUEST_CHUNKS);
   const bitmap = new Uint8Array((bits.at(-1)! >>> 3) + 1);
   for (const bit of bits) bitmap[bit >>> 3] |= 1 << (bit & 7);
-  return encodeAnchorFrame(ask(byteSlice(bitmap)), first, isUnicast, spaceHash32);
+  return encodeOnStream(ask(byteSlice(bitmap)), anchorStream(isUnicast), first, spaceHash32);
 }
 
 /** @throws FrameError */
@@ -117,7 +107,7 @@ class CommonSpaceCodec implements StateCodec {
   /** Quantises after rotating, so that the densest packings can carry the vector. */
   pack({ components }: Codeword): Uint8Array {
     const common = applyAlignment(this.#alignment()!, this.#network.spaceOf(this.#host).rotate(components));
-    this.#host.work(rotationWork(1, components.length), BACKGROUND_WORK);
+    this.#host.work(rotationWork(components.length), BACKGROUND_WORK);
     return this.#resonance.vectors.pack({ components: quantiseLike(common, components) });
   }
 
@@ -131,7 +121,7 @@ class CommonSpaceCodec implements StateCodec {
       this.#host.note("not-aligned");
       return undefined;
     }
-    this.#host.work(rotationWork(1, encoder.dimensions), BACKGROUND_WORK);
+    this.#host.work(rotationWork(encoder.dimensions), BACKGROUND_WORK);
     const received = this.#network.settings.packing.decode(event.vector, encoder.dimensions);
     const local = this.#network.spaceOf(this.#host).rotateBack(rotateVectorBack(received, alignment.rotation));
     const components = quantiseLike(local, received);
@@ -240,13 +230,12 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   }
 
   override start(): void {
-    const { plan, spaces } = this.#network.settings;
     this.inner.start();
     this.#progress.isSending = false;
     this.#progress.isExpecting = false;
     this.#scheduleSend(GAP_US);
     if (this.#host.isGateway) {
-      this.#host.work(encodingWork(plan.count, spaces.settings.encoder.work), BACKGROUND_WORK);
+      this.#host.work(this.#network.encodingWork(), BACKGROUND_WORK);
       return;
     }
     this.#host.note("aligning");
@@ -389,9 +378,8 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   // Solving and drift checks.
 
   #solve(): void {
-    const { plan, spaces } = this.#network.settings;
     this.#progress.isSolving = true;
-    this.#host.work(encodingWork(plan.count, spaces.settings.encoder.work), ENCODE_WORK);
+    this.#host.work(this.#network.encodingWork(), ENCODE_WORK);
   }
 
   #monitor(): void {
@@ -402,11 +390,11 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
 
   /** Encodes one anchor again and compares it with the stored one. */
   #probe(): void {
-    const { plan, spaces, residualMax, probeEveryUs } = this.#network.settings;
+    const { plan, residualMax, probeEveryUs } = this.#network.settings;
     const host = this.#host;
     const solution = this.#solution;
-    host.work(encodingWork(1, spaces.settings.encoder.work), BACKGROUND_WORK);
-    host.work(rotationWork(1, plan.dimensions), BACKGROUND_WORK);
+    host.work(this.#network.encodingWork(1), BACKGROUND_WORK);
+    host.work(rotationWork(plan.dimensions), BACKGROUND_WORK);
     const residual = solution && this.#network.probeResidual(host, solution, this.#anchors);
     if (residual !== undefined && residual <= residualMax) {
       if (probeEveryUs !== undefined) host.setTimer(PROBE_TIMER, probeEveryUs);
@@ -456,12 +444,8 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     this.#progress.isSending = true;
     const { settings, anchorSpace, commonAnchors, commonChunkFrames } = this.#network;
     const frames = to === BROADCAST && this.#anchors === commonAnchors ? commonChunkFrames : [];
-    frames[chunk] ??= chunkFrame(
-      chunk,
-      chunkBytes(settings.plan, this.#anchors.bytes, chunk),
-      to !== BROADCAST,
-      anchorSpace,
-    );
+    const bytes = chunkBytes(settings.plan, this.#anchors.bytes, chunk);
+    frames[chunk] ??= encodeOnStream(think(byteSlice(bytes)), anchorStream(to !== BROADCAST), chunk, anchorSpace);
     if (to === BROADCAST) this.#host.broadcast(frames[chunk], CHUNK_TOKEN);
     else this.#host.send(to, frames[chunk], CHUNK_TOKEN);
   }

@@ -7,7 +7,7 @@ import { HandshakeInitiator, type InitiatorState } from "../handshake/initiator.
 import { readyDocument } from "../handshake/messages.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import type { Range } from "../vstream/ranges.ts";
-import { type AlignmentNetwork, encodingWork, REPLACED_TIMER } from "./alignment-network.ts";
+import { type AlignmentNetwork, REPLACED_TIMER } from "./alignment-network.ts";
 import { type AnchorPlan, chunkRows, chunkSpan } from "./anchor-chunks.ts";
 import {
   type AlignedNotice,
@@ -229,7 +229,7 @@ export class SensorSession {
     const { plan, chunk } = this.#locateChunk(range[0]);
     const { first, end } = chunkRows(plan, chunk);
     this.#update({ isBusy: true });
-    this.#host.work(encodingWork(end - first, this.#network.settings.spaces.settings.encoder.work), ENCODE_WORK);
+    this.#host.work(this.#network.encodingWork(end - first), ENCODE_WORK);
   }
 
   #sendChunk(number: number): boolean {

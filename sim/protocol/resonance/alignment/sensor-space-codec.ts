@@ -1,6 +1,7 @@
 /** State codec for gateway alignment: sensors send vectors in their own spaces, and the gateway rotates them into its own. */
 import type { Codeword, Encoder } from "../../../../models/base/encoder.ts";
 import type { Host } from "../../../host.ts";
+import { resultOrError } from "../../mesh/decode-cache.ts";
 import type { SemanticEvent } from "../semantic-event.ts";
 import type { DecodedState, StateCodec } from "../state-codec.ts";
 import { type Packing, VectorError } from "../vector/packing.ts";
@@ -50,13 +51,9 @@ export class SensorSpaceCodec implements StateCodec {
       return new VectorError("wrong-length", `The network uses ${dimensions} dimensions, not ${event.dimensions}.`);
     const alignment = this.#alignmentFor?.(event);
     if (alignment === undefined) return undefined;
-    try {
-      const aligned = applyAlignment(alignment, this.#packing.decode(event.vector, dimensions));
-      const components = this.#space().toCodewordComponents(aligned);
-      return { state: this.#encoder.recognise(components), value: this.#encoder.decode(components) };
-    } catch (error) {
-      if (error instanceof VectorError) return error;
-      throw error;
-    }
+    const vector = resultOrError(VectorError, (bytes) => this.#packing.decode(bytes, dimensions), event.vector);
+    if (vector instanceof VectorError) return vector;
+    const components = this.#space().toCodewordComponents(applyAlignment(alignment, vector));
+    return { state: this.#encoder.recognise(components), value: this.#encoder.decode(components) };
   }
 }

@@ -3,16 +3,16 @@
 import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import type { HandshakeDocument } from "../handshake/messages.ts";
 import { HandshakeError, readHandshake } from "../handshake/messages.ts";
-import { STREAM } from "../stream-ids.ts";
+import { encodeOnStream, STREAM } from "../stream-ids.ts";
 import { decodeFrame } from "../vframe/decode.ts";
-import { encodeFrame } from "../vframe/encode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
 import type { Frame } from "../vframe/frame-format.ts";
-import { DTYPE, MODALITY, TYPE } from "../vframe/frame-format.ts";
-import type { Json, JsonObject } from "../vframe/json-slice.ts";
+import { DTYPE, TYPE } from "../vframe/frame-format.ts";
+import type { JsonObject } from "../vframe/json-slice.ts";
 import { readMessage, sync, think } from "../vframe/message.ts";
 import { f16Slice } from "../vframe/tensor.ts";
 import type { Range } from "../vstream/ranges.ts";
+import { isRange } from "../vstream/ranges.ts";
 
 /** Ranges per request, which keeps it below 400 bytes; the rest is requested later. */
 const RANGES_MAX = 16;
@@ -22,7 +22,7 @@ const RANGES_MAX = 16;
  * @param spaceHash32 the sender's space
  */
 export function controlFrame(document: JsonObject, spaceHash32: number): Uint8Array {
-  return encodeFrame({ ...sync(document), ...headerFields(STREAM.control, 0, spaceHash32) });
+  return encodeOnStream(sync(document), STREAM.control, 0, spaceHash32);
 }
 
 /** Identifies a chunk of the anchor set or of a drift probe. */
@@ -34,7 +34,7 @@ export interface ChunkId {
 /** Encodes a chunk of anchors, whose components are in the given space. */
 export function anchorFrame({ kind, number }: ChunkId, components: ArrayLike<number>, spaceHash32: number): Uint8Array {
   const stream = kind === "set" ? STREAM.anchors : STREAM.probes;
-  return encodeFrame({ ...think(f16Slice(components)), ...headerFields(stream, number, spaceHash32) });
+  return encodeOnStream(think(f16Slice(components)), stream, number, spaceHash32);
 }
 
 /** A received chunk, in float16. */
@@ -48,10 +48,6 @@ export function readAnchors({ type, streamId, frameSeq, slices }: Frame): Anchor
   if (type !== TYPE.think || !isAnchorStream || slices.length !== 1 || slices[0].dtype !== DTYPE.f16) return undefined;
   const kind = streamId === STREAM.anchors ? "set" : "probe";
   return { kind, number: Number(frameSeq), f16Bytes: slices[0].payload };
-}
-
-function headerFields(streamId: number, frameSeq: number, spaceHash32: number) {
-  return { streamId, frameSeq: BigInt(frameSeq), spaceHash32, modality: MODALITY.mixed };
 }
 
 /** A request for chunks of the anchor set. */
@@ -73,11 +69,6 @@ export function readRequest({ method, session, count, chunk, missing }: JsonObje
   if (!Number.isSafeInteger(count) || !Number.isSafeInteger(chunk) || missing.length > RANGES_MAX) return undefined;
   if (!missing.every(isRange)) return undefined;
   return { session, count: count as number, chunkComponents: chunk as number, missing: missing as unknown as Range[] };
-}
-
-function isRange(range: Json): boolean {
-  if (!Array.isArray(range) || range.length !== 2 || !range.every(Number.isSafeInteger)) return false;
-  return range[0] >= 0 && range[1] >= range[0];
 }
 
 /** Confirms a session's alignment, with its residual. */

@@ -2,6 +2,9 @@
  * Routing of alignment session frames: upward along the tree, and downward along the reverse path of the sensor's last frame, so that
  * routes heal with each upward frame.
  */
+
+import { concatBytes } from "../../../../models/base/bytes.ts";
+import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import type { Address, Host } from "../../../host.ts";
 import { TREE_HOPS_MAX } from "../../mesh/tree-route.ts";
 
@@ -28,13 +31,6 @@ interface Envelope {
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 const toUtf8 = new TextEncoder();
 
-/** A copy with one hop fewer. */
-function forwardedEnvelope(bytes: Uint8Array): Uint8Array {
-  const copy = new Uint8Array(bytes);
-  copy[1]--;
-  return copy;
-}
-
 /** Whether bytes start with the envelope marker. */
 export function isEnvelope(bytes: Uint8Array): boolean {
   return bytes[0] === ENVELOPE_MARKER;
@@ -42,14 +38,8 @@ export function isEnvelope(bytes: Uint8Array): boolean {
 
 export function encodeEnvelope({ isToGateway, hops, name, frame }: Envelope): Uint8Array {
   const text = toUtf8.encode(name);
-  const bytes = new Uint8Array(HEADER_BYTES + text.length + frame.length);
-  bytes[0] = ENVELOPE_MARKER;
-  bytes[1] = (isToGateway ? TO_GATEWAY : 0) | hops;
-  bytes[2] = text.length >>> 8;
-  bytes[3] = text.length & 0xff;
-  bytes.set(text, HEADER_BYTES);
-  bytes.set(frame, HEADER_BYTES + text.length);
-  return bytes;
+  const header = Uint8Array.of(ENVELOPE_MARKER, (isToGateway ? TO_GATEWAY : 0) | hops, text.length >>> 8, text.length);
+  return concatBytes([header, text, frame]);
 }
 
 /** Decodes an envelope; `undefined` if malformed. The frame is a view of `bytes`. */
@@ -58,16 +48,9 @@ export function decodeEnvelope(bytes: Uint8Array): Envelope | undefined {
   const nameBytes = (bytes[2] << 8) | bytes[3];
   const end = HEADER_BYTES + nameBytes;
   if (nameBytes > NAME_BYTES_MAX || end > bytes.length) return undefined;
-  try {
-    return {
-      isToGateway: (bytes[1] & TO_GATEWAY) !== 0,
-      hops: bytes[1] & HOPS_MASK,
-      name: fromUtf8.decode(bytes.subarray(HEADER_BYTES, end)),
-      frame: bytes.subarray(end),
-    };
-  } catch {
-    return undefined;
-  }
+  const name = catchExpected([TypeError], () => fromUtf8.decode(bytes.subarray(HEADER_BYTES, end)));
+  if (name === undefined) return undefined;
+  return { isToGateway: (bytes[1] & TO_GATEWAY) !== 0, hops: bytes[1] & HOPS_MASK, name, frame: bytes.subarray(end) };
 }
 
 /** Our choice: downward routes per relay, evicted LRU. */
@@ -116,7 +99,7 @@ export class SessionRoutes {
     if (isToGateway) this.#learn(name, from);
     if (isToGateway ? this.#host.isGateway : name === this.#host.name) return envelope;
     if (hops === 0) this.#host.note("ttl-expired");
-    else this.#send(envelope, NO_TOKEN, forwardedEnvelope(bytes));
+    else this.#send(envelope, NO_TOKEN, bytes.with(1, bytes[1] - 1));
     return undefined;
   }
 

@@ -23,7 +23,8 @@ export class CentroidClassifier {
   readonly work: Work;
   /** Indices of the components used. */
   readonly #components: readonly number[];
-  readonly #centroids: readonly (readonly [name: number, middle: Float64Array])[];
+  /** Each class with its centroid, a unit vector over the components used. */
+  readonly centroids: readonly (readonly [name: number, middle: Float64Array])[];
 
   /** @throws RangeError where there are no examples, or no room for one component of each class */
   constructor(examples: readonly Example[], { weights, subsetIndex }: ModelCapacity) {
@@ -35,7 +36,7 @@ export class CentroidClassifier {
       { length: componentCount },
       (_, i) => (subsetIndex * componentCount + i) % dimensions,
     );
-    this.#centroids = classes.map((label) => [
+    this.centroids = classes.map((label) => [
       label,
       normalise(sumVectors(examples.filter((one) => one.class === label).map(({ vector }) => this.#project(vector)))),
     ]);
@@ -43,16 +44,11 @@ export class CentroidClassifier {
     this.work = { operations: 2 * weightCount, bytes: WEIGHT_BYTES * weightCount };
   }
 
-  /** Each class with its centroid, a unit vector over the components used. */
-  get centroids(): readonly (readonly [name: number, middle: Float64Array])[] {
-    return this.#centroids;
-  }
-
   /** The class with the most similar centroid; the first learned on a tie. */
   classify(vector: ArrayLike<number>): number {
     const projected = this.#project(vector);
-    let [best, bestSimilarity] = [this.#centroids[0][0], Number.NEGATIVE_INFINITY];
-    for (const [label, centroid] of this.#centroids) {
+    let [best, bestSimilarity] = [this.centroids[0][0], Number.NEGATIVE_INFINITY];
+    for (const [label, centroid] of this.centroids) {
       const similarity = dot(centroid, projected);
       if (similarity > bestSimilarity) [best, bestSimilarity] = [label, similarity];
     }

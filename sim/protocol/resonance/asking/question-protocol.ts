@@ -272,7 +272,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   return {
     sampleWork: settings.who === "keywords" ? NO_WORK : requireEncoder("Asking", context).work,
     usesDatagrams: true,
-    create: (host) => make(host),
+    create: make,
     restore: make,
     // Keep all state: specialists do not re-announce after a gateway restart.
     storedOf: (state) => state,

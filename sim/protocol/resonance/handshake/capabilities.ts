@@ -29,6 +29,16 @@ export type Capabilities = {
   readonly supportExtensions?: JsonObject;
 };
 
+/** The first protocol version with float16 vectors, and none of the options. */
+export const PLAIN_CAPABILITIES = {
+  protocols: [1],
+  compress: [],
+  crypto: [],
+  critique: false,
+  dtypes: ["f16"],
+  align: false,
+};
+
 /** Space hash of a peer that names none, and so accepts the proposed space. */
 export const UNSPECIFIED_SPACE = -1;
 

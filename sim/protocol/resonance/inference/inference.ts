@@ -57,9 +57,7 @@ class PipelineNode extends BaseNode {
     this.#computing.clear();
     this.#handovers.clear();
     if (this.#stage !== 0) return;
-    this.#network.groups.forEach((_, group) => {
-      this.#begin(this.#conversations.startPrompt(group));
-    });
+    for (const group of this.#network.groups.keys()) this.#begin(this.#conversations.startPrompt(group));
   }
 
   override onFrame(frame: Uint8Array, _from: Address): void {
@@ -113,12 +111,8 @@ class PipelineNode extends BaseNode {
     const network = this.#network;
     const step = { group, question, written };
     this.#computing.set(this.#nextJobId, step);
-    const work = stepWork(
-      network.model,
-      network.shares[this.#stage]!,
-      batchForStep(network, step),
-      contextTokens(network),
-    );
+    const share = network.shares[this.#stage]!;
+    const work = stepWork(network.model, share, batchForStep(network, step), contextTokens(network));
     this.#host.work(work, this.#nextJobId++);
   }
 
@@ -159,7 +153,7 @@ function build(settings: InferenceSettings, context: ProtocolContext): Protocol 
       : new PipelineNode(host, network, state as unknown as PipelineState);
   return {
     sampleWork: { operations: 0, bytes: 0, ...(network.model.isTernary && { forAccelerator: true }) },
-    create: (host) => make(host),
+    create: make,
     restore: make,
   };
 }

@@ -62,9 +62,7 @@ export class TensorNode extends BaseNode {
   override start(): void {
     this.#progress.fill(INITIAL_PROGRESS);
     if (this.#rank !== 0) return;
-    this.#network.groups.forEach((_, group) => {
-      this.#begin(this.#conversations.startPrompt(group));
-    });
+    for (const group of this.#network.groups.keys()) this.#begin(this.#conversations.startPrompt(group));
   }
 
   override onFrame(frame: Uint8Array, _from: Address): void {
@@ -80,7 +78,7 @@ export class TensorNode extends BaseNode {
     if (token !== this.#workToken(group)) return;
     this.#progress[group] = { ...progress, isComputed: true };
     const isOutput = progress.sum === this.#allReduceCount;
-    if (this.#rank > 0 && (isOutput || this.#network.sums.through === "first")) this.#sendPart(group, 0);
+    if (this.#rank > 0 && (isOutput || this.#network.sums.through === "first")) this.#sendPartToFirst(group);
     else if (!isOutput && this.#network.sums.through === "all")
       this.#sendToAll({ ...this.#currentStep(group), kind: "part" }, this.#partBytes(group));
     this.#advanceIfComplete(group);
@@ -141,13 +139,8 @@ export class TensorNode extends BaseNode {
   }
 
   #next(group: number): void {
-    const progress = this.#progress[group]!;
-    this.#progress[group] = {
-      ...progress,
-      sum: progress.sum + 1,
-      isComputed: false,
-      received: [progress.received[1], 0],
-    };
+    const { sum, received, ...position } = this.#progress[group]!;
+    this.#progress[group] = { ...position, sum: sum + 1, isComputed: false, received: [received[1], 0] };
     this.#compute(group);
   }
 
@@ -171,8 +164,9 @@ export class TensorNode extends BaseNode {
     return (this.#jobs[group]! % JOB_ID_MODULUS) * this.#jobs.length + group;
   }
 
-  #sendPart(group: number, rank: number): void {
-    this.#send(rank, { ...this.#currentStep(group), kind: "part" }, this.#partBytes(group));
+  #sendPartToFirst(group: number): void {
+    const frame = writeMessage({ ...this.#currentStep(group), kind: "part" }, this.#partBytes(group));
+    this.#host.send(this.#network.machines[0]!.address, frame, 0);
   }
 
   #currentStep(group: number): Omit<InferenceMessage, "kind"> {
@@ -194,10 +188,6 @@ export class TensorNode extends BaseNode {
     const frame = writeMessage(message, bytes);
     if (hasAllNodes) this.#host.broadcast(frame, 0);
     else for (const { name, address } of machines) if (name !== this.#host.name) this.#host.send(address, frame, 0);
-  }
-
-  #send(rank: number, message: InferenceMessage, bytes: number): void {
-    this.#host.send(this.#network.machines[rank]!.address, writeMessage(message, bytes), 0);
   }
 }
 

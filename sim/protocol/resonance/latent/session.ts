@@ -2,10 +2,10 @@
 import { bits32, deriveKey, type RngKey } from "../../../../models/base/random.ts";
 import { type Agreement, sessionSalt } from "../handshake/agreement.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
-import { encodeFrame } from "../vframe/encode.ts";
+import { encodeOnStream, peekStreamId } from "../stream-ids.ts";
 import { type Direction, KEY_BYTES, Opener, Sealer, type SealerState } from "../vframe/encryption.ts";
 import type { FrameHeader } from "../vframe/frame-format.ts";
-import { FLAG, HEADER_OFFSET, MODALITY, TYPE, VERSION } from "../vframe/frame-format.ts";
+import { FLAG, HEADER_OFFSET, TYPE } from "../vframe/frame-format.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import { sync } from "../vframe/message.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
@@ -72,24 +72,13 @@ export function latentCapabilities(
  * @param ordinal the sender's sequence number
  */
 export function handshakeFrame(document: JsonObject, ordinal: number, { capabilities }: LatentNetwork): Uint8Array {
-  return encodeFrame({
-    ...sync(document),
-    streamId: HANDSHAKE_STREAM,
-    frameSeq: BigInt(ordinal),
-    spaceHash32: capabilities.spaceHash32,
-    modality: MODALITY.mixed,
-  });
+  return encodeOnStream(sync(document), HANDSHAKE_STREAM, ordinal, capabilities.spaceHash32);
 }
 
 /** Whether a frame, or its first fragment, belongs to a handshake. */
 export function looksLikeHandshake(bytes: Uint8Array): boolean {
-  const isSync =
-    bytes[HEADER_OFFSET.version] === VERSION &&
-    bytes[HEADER_OFFSET.type] === TYPE.sync &&
-    bytes.length >= HEADER_OFFSET.frameSeq;
-  return (
-    isSync && new DataView(bytes.buffer, bytes.byteOffset).getUint32(HEADER_OFFSET.streamId, true) === HANDSHAKE_STREAM
-  );
+  const isSync = bytes[HEADER_OFFSET.type] === TYPE.sync && bytes.length >= HEADER_OFFSET.frameSeq;
+  return isSync && peekStreamId(bytes) === HANDSHAKE_STREAM;
 }
 
 /** The encryptor for one direction; `undefined` in a plaintext session. */

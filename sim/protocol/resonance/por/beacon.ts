@@ -5,11 +5,10 @@
  */
 import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import { DecodeCache } from "../../mesh/decode-cache.ts";
-import { isAnchorExchange, peekStreamId, STREAM } from "../stream-ids.ts";
+import { encodeOnStream, isAnchorExchange, peekStreamId, STREAM } from "../stream-ids.ts";
 import { decodeFrame } from "../vframe/decode.ts";
-import { encodeFrame } from "../vframe/encode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
-import { MODALITY, UINT32_MAX } from "../vframe/frame-format.ts";
+import { UINT32_MAX } from "../vframe/frame-format.ts";
 import { readMessage, think } from "../vframe/message.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
 import { byteSlice } from "../vframe/tensor.ts";
@@ -45,13 +44,7 @@ export function encodeBeacon({ cycles, wantsReply, ordinal: sequence }: Beacon, 
   view.setUint32(0, Math.floor((cycles - whole) * FRACTION_STEPS), true);
   view.setUint32(4, whole, true);
   view.setUint8(8, wantsReply ? 1 : 0);
-  return encodeFrame({
-    ...think(byteSlice(payload)),
-    streamId: STREAM.control,
-    frameSeq: BigInt(sequence),
-    spaceHash32: space,
-    modality: MODALITY.mixed,
-  });
+  return encodeOnStream(think(byteSlice(payload)), STREAM.control, sequence, space);
 }
 
 /** Whether bytes are a V-Frame that belongs to no other layer. */

@@ -20,11 +20,15 @@ const CYCLES_MAX = 4_294_967_296;
 type SyncPoint = { readonly atUs: number; readonly originUs: number };
 
 export type FtspState = {
-  readonly points: readonly SyncPoint[];
-  readonly ordinal: number;
-  readonly beaconUs: number;
-  readonly isSending: boolean;
-  readonly floods: number;
+  /** Oldest first. */
+  points: readonly SyncPoint[];
+  /** Sequence number of the latest flood. */
+  ordinal: number;
+  /** When its next beacon is due. */
+  beaconUs: number;
+  isSending: boolean;
+  /** Floods started, as the root. */
+  floods: number;
 };
 
 export class FtspLock {
@@ -32,15 +36,7 @@ export class FtspLock {
   readonly #network: PhaseNetwork;
   readonly #codec: BeaconCodec;
   readonly #periodUs: number;
-  /** Oldest first. */
-  #points: readonly SyncPoint[];
-  /** Sequence number of the latest flood. */
-  #sequence: number;
-  /** When its next beacon is due. */
-  #nextBeaconUs: number;
-  #isSending: boolean;
-  /** Floods started, as the root. */
-  #floods: number;
+  readonly #state: FtspState;
 
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: PhaseNetwork, state?: FtspState) {
@@ -48,11 +44,8 @@ export class FtspLock {
     this.#host = host;
     this.#network = network;
     this.#codec = network.codecs.of(this.#periodUs);
-    this.#points = state?.points ?? [];
-    this.#sequence = state?.ordinal ?? -1;
-    this.#nextBeaconUs = state?.beaconUs ?? host.clockUs() + host.random() * network.beaconUs;
-    this.#isSending = state?.isSending ?? false;
-    this.#floods = state?.floods ?? 0;
+    const beaconUs = state?.beaconUs ?? host.clockUs() + host.random() * network.beaconUs;
+    this.#state = { points: [], ordinal: -1, beaconUs, isSending: false, floods: 0, ...state };
   }
 
   start(): void {
@@ -65,11 +58,13 @@ export class FtspLock {
       this.#host.note("malformed");
       return;
     }
-    if (this.#host.isGateway || beacon.ordinal <= this.#sequence) return;
+    if (this.#host.isGateway || beacon.ordinal <= this.#state.ordinal) return;
     const wasLocked = this.#isLocked;
     const atUs = this.#host.clockUs() - ageUs;
-    this.#sequence = beacon.ordinal;
-    this.#points = [...this.#points, { atUs, originUs: atUs - beacon.cycles * this.#periodUs }].slice(-POINTS_MAX);
+    this.#state.ordinal = beacon.ordinal;
+    this.#state.points = [...this.#state.points, { atUs, originUs: atUs - beacon.cycles * this.#periodUs }].slice(
+      -POINTS_MAX,
+    );
     if (!wasLocked && this.#isLocked) this.#host.note("in-step");
     this.#updateWakeSchedule();
   }
@@ -78,45 +73,39 @@ export class FtspLock {
   onTimer(): void {
     const nowUs = this.#host.clockUs();
     const { beaconUs } = this.#network;
-    if (nowUs >= this.#nextBeaconUs) {
-      this.#nextBeaconUs += beaconUs * Math.ceil((nowUs - this.#nextBeaconUs + 1) / beaconUs);
-      if (this.#host.isGateway || this.#points.length >= POINTS_TO_SEND) this.#sendBeacon(nowUs);
+    if (nowUs >= this.#state.beaconUs) {
+      this.#state.beaconUs += beaconUs * Math.ceil((nowUs - this.#state.beaconUs + 1) / beaconUs);
+      if (this.#host.isGateway || this.#state.points.length >= POINTS_TO_SEND) this.#sendBeacon(nowUs);
     }
     this.#updateWakeSchedule();
-    this.#host.setTimer(BEACON_TIMER, Math.min(CORRECTION_US, Math.ceil(this.#nextBeaconUs - nowUs)));
+    this.#host.setTimer(BEACON_TIMER, Math.min(CORRECTION_US, Math.ceil(this.#state.beaconUs - nowUs)));
   }
 
   onSent(): void {
-    this.#isSending = false;
+    this.#state.isSending = false;
     this.#updateWakeSchedule();
   }
 
   snapshot(): FtspState {
-    return {
-      points: this.#points,
-      ordinal: this.#sequence,
-      beaconUs: this.#nextBeaconUs,
-      isSending: this.#isSending,
-      floods: this.#floods,
-    };
+    return { ...this.#state };
   }
 
   get #isLocked(): boolean {
-    return (this.#host.isGateway ? this.#floods : this.#points.length) >= POINTS_TO_LOCK;
+    return (this.#host.isGateway ? this.#state.floods : this.#state.points.length) >= POINTS_TO_LOCK;
   }
 
   /** Estimated local time of the root's cycle zero. Non-root nodes need at least one point. */
   #originUs(nowUs: number): number {
     const cycle = CYCLES_MAX * this.#periodUs;
     if (this.#host.isGateway) return Math.floor(nowUs / cycle) * cycle;
-    const count = this.#points.length;
-    const [first] = this.#points;
+    const count = this.#state.points.length;
+    const [first] = this.#state.points;
     // Centre first: squares of epoch times would lose precision.
-    const meanAtUs = this.#points.reduce((sum, { atUs }) => sum + (atUs - first.atUs), 0) / count;
-    const meanOriginUs = this.#points.reduce((sum, { originUs }) => sum + (originUs - first.originUs), 0) / count;
+    const meanAtUs = this.#state.points.reduce((sum, { atUs }) => sum + (atUs - first.atUs), 0) / count;
+    const meanOriginUs = this.#state.points.reduce((sum, { originUs }) => sum + (originUs - first.originUs), 0) / count;
     let squares = 0;
     let products = 0;
-    for (const { atUs, originUs } of this.#points) {
+    for (const { atUs, originUs } of this.#state.points) {
       const x = atUs - first.atUs - meanAtUs;
       squares += x * x;
       products += x * (originUs - first.originUs - meanOriginUs);
@@ -127,20 +116,20 @@ export class FtspLock {
 
   /** No guard while sending, so that beacons also reach nodes that wake at another phase. */
   #updateWakeSchedule(): void {
-    if (!this.#host.isGateway && this.#points.length === 0) return;
-    const guardUs = this.#isSending || !this.#isLocked ? undefined : this.#network.guardUs;
+    if (!this.#host.isGateway && this.#state.points.length === 0) return;
+    const guardUs = this.#state.isSending || !this.#isLocked ? undefined : this.#network.guardUs;
     this.#host.timing?.keepRhythm(this.#originUs(this.#host.clockUs()), this.#periodUs, guardUs);
   }
 
   #sendBeacon(nowUs: number): void {
     // Sequence numbers come from the root's clock, so they survive a restart.
     if (this.#host.isGateway) {
-      this.#sequence = Math.floor(nowUs / this.#network.beaconUs);
-      this.#floods++;
+      this.#state.ordinal = Math.floor(nowUs / this.#network.beaconUs);
+      this.#state.floods++;
     }
     const cycles = (nowUs - this.#originUs(nowUs)) / this.#periodUs;
-    const frame = encodeBeacon({ cycles, wantsReply: false, ordinal: this.#sequence }, this.#codec.hash);
-    this.#isSending = true;
+    const frame = encodeBeacon({ cycles, wantsReply: false, ordinal: this.#state.ordinal }, this.#codec.hash);
+    this.#state.isSending = true;
     this.#updateWakeSchedule();
     this.#host.note("beacon");
     if (this.#host.timing === undefined) this.#host.broadcast(frame, BEACON_TOKEN);

@@ -122,13 +122,8 @@ const LEADS_MAX = 256;
 /** A new node begins at a random phase. */
 function initialState(host: Host, periodUs: number): PhaseState {
   const nowUs = host.clockUs();
-  const times = {
-    originUs: nowUs - host.random() * periodUs,
-    asOfUs: nowUs,
-    rate: 0,
-    roundUs: nowUs,
-    roundEndUs: nowUs,
-  };
+  const originUs = nowUs - host.random() * periodUs;
+  const times = { originUs, asOfUs: nowUs, rate: 0, roundUs: nowUs, roundEndUs: nowUs };
   return { ...times, aheadUs: [], agreeing: 0, owesReply: false, steadyRounds: 0, silentRounds: 0, beacons: 0 };
 }
 

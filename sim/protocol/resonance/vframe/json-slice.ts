@@ -1,5 +1,6 @@
 /** JSON documents as I8 slices, used in Sync frames and Critique explanations. */
 import { utf8ToBytes } from "@noble/hashes/utils.js";
+import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import { FrameError } from "./frame-error.ts";
 import type { Slice } from "./frame-format.ts";
 import { DTYPE } from "./frame-format.ts";
@@ -47,13 +48,9 @@ const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 /** Parses a slice as a JSON object; `undefined` if it is not one or is deeper than {@link JSON_DEPTH_MAX}. */
 export function tryReadJson({ dtype, payload }: Slice): JsonObject | undefined {
   if (dtype !== DTYPE.i8 || !isShallow(payload)) return undefined;
-  try {
-    const document: unknown = JSON.parse(utf8.decode(payload));
-    const isObject = typeof document === "object" && document !== null && !Array.isArray(document);
-    return isObject ? (document as JsonObject) : undefined;
-  } catch {
-    return undefined;
-  }
+  const document: unknown = catchExpected([SyntaxError, TypeError], () => JSON.parse(utf8.decode(payload)));
+  const isObject = typeof document === "object" && document !== null && !Array.isArray(document);
+  return isObject ? (document as JsonObject) : undefined;
 }
 
 /**

@@ -61,19 +61,14 @@ export function requirePayload(
   const elements = elementCount(shape, location);
   const expected = denseBytes(dtype, elements);
   if (expected === undefined) requireSparse(elements, shape, payload, location);
-  else if (payload.length !== expected) throw lengthMismatch(dtype, shape, payload.length, expected, location);
+  else requireBytes({ dtype, shape, payload }, expected, location);
 }
 
-function lengthMismatch(
-  dtype: Dtype,
-  shape: readonly number[],
-  found: number,
-  expected: number,
-  location: ErrorLocation,
-): FrameError {
-  return new FrameError("slice-length-mismatch", {
+function requireBytes({ dtype, shape, payload }: Slice, expected: number, location: ErrorLocation): void {
+  if (payload.length === expected) return;
+  throw new FrameError("slice-length-mismatch", {
     ...location,
-    found: `${found} bytes`,
+    found: `${payload.length} bytes`,
     expected: `${expected} bytes of ${DTYPE_NAMES[dtype]} [${shape.join(", ")}]`,
   });
 }
@@ -86,11 +81,8 @@ function requireSparse(elements: number, shape: readonly number[], payload: Uint
       expected: "at most 2^32, the limit of 32-bit indices",
     });
   const view = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
-  if (payload.length < SPARSE_COUNT_BYTES)
-    throw lengthMismatch(DTYPE.sparseCoo, shape, payload.length, SPARSE_COUNT_BYTES, location);
-  const nonZeros = view.getUint32(0, true);
-  if (payload.length !== sparseBytes(nonZeros))
-    throw lengthMismatch(DTYPE.sparseCoo, shape, payload.length, sparseBytes(nonZeros), location);
+  const nonZeros = payload.length < SPARSE_COUNT_BYTES ? 0 : view.getUint32(0, true);
+  requireBytes({ dtype: DTYPE.sparseCoo, shape, payload }, sparseBytes(nonZeros), location);
   let previous = -1;
   for (let n = 0; n < nonZeros; n++) {
     const index = view.getUint32(SPARSE_COUNT_BYTES + n * SPARSE_INDEX_BYTES, true);
@@ -187,9 +179,7 @@ export function sparseSlice(values: ArrayLike<number>, shape: readonly number[] 
   const payload = new Uint8Array(sparseBytes(indices.length));
   const view = new DataView(payload.buffer);
   view.setUint32(0, indices.length, true);
-  indices.forEach((index, n) => {
-    view.setUint32(SPARSE_COUNT_BYTES + n * SPARSE_INDEX_BYTES, index, true);
-  });
+  for (const [n, index] of indices.entries()) view.setUint32(SPARSE_COUNT_BYTES + n * SPARSE_INDEX_BYTES, index, true);
   const f16Bytes = encodeFloat16(indices.map((index) => values[index]));
   payload.set(f16Bytes, SPARSE_COUNT_BYTES + indices.length * SPARSE_INDEX_BYTES);
   return { dtype: DTYPE.sparseCoo, shape, payload };

@@ -7,6 +7,7 @@ import type { Direction } from "../vframe/encryption.ts";
 import type { Slice } from "../vframe/frame-format.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import type { Range } from "./ranges.ts";
+import { isRange } from "./ranges.ts";
 import { StreamError } from "./stream-error.ts";
 
 export interface Head {
@@ -76,25 +77,16 @@ export function readControl(document: JsonObject, attachments: readonly Slice[])
   switch (document.method) {
     case "head":
       return { kind: "head", head: readHead(document) };
-    case "tail":
-      return {
-        kind: "tail",
-        tail: {
-          frames: count(document, "frames"),
-          ...(document.xxh3_64 !== undefined && { xxh3: readHash(document, "xxh3_64", 16) }),
-        },
-      };
-    case "fec":
+    case "tail": {
+      const frames = count(document, "frames");
+      const hash = document.xxh3_64 !== undefined && { xxh3: readHash(document, "xxh3_64", 16) };
+      return { kind: "tail", tail: { frames, ...hash } };
+    }
+    case "fec": {
       if (attachments.length !== 1) throw controlError("shard", attachments.length);
-      return {
-        kind: "parity",
-        parity: {
-          first: count(document, "first"),
-          count: count(document, "count"),
-          index: count(document, "index"),
-          shard: attachments[0].payload,
-        },
-      };
+      const [first, frames, index] = ["first", "count", "index"].map((name) => count(document, name));
+      return { kind: "parity", parity: { first, count: frames, index, shard: attachments[0].payload } };
+    }
     case "nack":
       return { kind: "nack", missing: readRanges(document.missing) };
     case "ack":
@@ -132,11 +124,8 @@ function readHash(document: JsonObject, name: string, digits: number): string {
 
 function readRanges(value: unknown): readonly Range[] {
   if (!Array.isArray(value)) throw controlError("missing", value);
-  return value.map((range) => {
-    const isRange = Array.isArray(range) && range.length === 2 && range.every(Number.isSafeInteger);
-    if (!isRange || range[0] < 0 || range[1] < range[0]) throw controlError("missing", range);
-    return [range[0], range[1]];
-  });
+  for (const range of value) if (!isRange(range)) throw controlError("missing", range);
+  return value;
 }
 
 function controlError(name: string, value: unknown): StreamError {

@@ -61,9 +61,7 @@ export function parityShards(data: readonly Uint8Array[], parity: number): reado
   const length = data.reduce((longest, shard) => Math.max(longest, shard.length), 0);
   return Array.from({ length: parity }, (_, j) => {
     const shard = new Uint8Array(length);
-    data.forEach((bytes, i) => {
-      addScaled(shard, coefficient(j, i), bytes);
-    });
+    for (const [i, bytes] of data.entries()) addScaled(shard, coefficient(j, i), bytes);
     return shard;
   });
 }
@@ -85,9 +83,7 @@ export function recoverShards(
   // Subtract the known data shards from the parity.
   const sums = used.map(([j, shard]) => {
     const sum = shard.slice();
-    data.forEach((bytes, i) => {
-      if (bytes !== undefined) addScaled(sum, coefficient(j, i), bytes);
-    });
+    for (const [i, bytes] of data.entries()) if (bytes !== undefined) addScaled(sum, coefficient(j, i), bytes);
     return sum;
   });
   const matrix = used.map(([j]) => Uint8Array.from(missing, (i) => coefficient(j, i)));

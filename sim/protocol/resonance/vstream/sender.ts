@@ -29,49 +29,37 @@ export type SenderState = {
   /** In send order: sequence number (null for parity) and encoded frame. */
   readonly frames: readonly (readonly [seq: number | null, wire: Uint8Array])[];
   /** Index of the first unsent frame. */
-  readonly next: number;
-  /** Sequence numbers to retransmit. */
+  next: number;
+  /** Sequence numbers to retransmit, in request order. */
   readonly retransmits: readonly number[];
-  readonly isAcknowledged: boolean;
+  isAcknowledged: boolean;
 };
 
 export class StreamSender {
-  readonly #options: StreamOptions;
-  #frames: SenderState["frames"];
-  #next = 0;
-  /** In request order. */
-  #retransmits = new Set<number>();
-  #isAcknowledged = false;
+  readonly streamId: number;
+  readonly #state: Omit<SenderState, "retransmits">;
+  readonly #retransmits: Set<number>;
 
   /**
    * Encodes all frames up front, so that retransmissions are byte-identical.
    * @throws FrameError if a message does not fit in a frame
    */
   constructor(content: readonly Message[] | SenderState, options: StreamOptions) {
-    this.#options = options;
-    if ("frames" in content) {
-      this.#frames = content.frames;
-      this.#next = content.next;
-      this.#retransmits = new Set(content.retransmits);
-      this.#isAcknowledged = content.isAcknowledged;
-    } else this.#frames = encodeStream(content, options);
+    const { retransmits, ...state } =
+      "frames" in content
+        ? content
+        : { frames: encodeStream(content, options), next: 0, retransmits: [], isAcknowledged: false };
+    this.streamId = options.streamId;
+    this.#state = state;
+    this.#retransmits = new Set(retransmits);
   }
 
   get state(): SenderState {
-    return {
-      frames: this.#frames,
-      next: this.#next,
-      retransmits: [...this.#retransmits],
-      isAcknowledged: this.#isAcknowledged,
-    };
-  }
-
-  get streamId(): number {
-    return this.#options.streamId;
+    return { ...this.#state, retransmits: [...this.#retransmits] };
   }
 
   get isAcknowledged(): boolean {
-    return this.#isAcknowledged;
+    return this.#state.isAcknowledged;
   }
 
   get retransmitCount(): number {
@@ -80,33 +68,33 @@ export class StreamSender {
 
   /** Whether {@link next} has a frame. */
   get hasMore(): boolean {
-    return this.#retransmits.size > 0 || this.#next < this.#frames.length;
+    return this.#retransmits.size > 0 || this.#state.next < this.#state.frames.length;
   }
 
   /** Queues the last frame again to elicit an ACK or NACK. */
   probe(): void {
-    const last = this.#frames.reduce((highest, [seq]) => Math.max(highest, seq ?? 0), 0);
-    if (!this.#isAcknowledged) this.#retransmits.add(last);
+    const last = this.#state.frames.reduce((highest, [seq]) => Math.max(highest, seq ?? 0), 0);
+    if (!this.#state.isAcknowledged) this.#retransmits.add(last);
   }
 
   /** The next frame to send; retransmissions come first. */
   next(): Uint8Array | undefined {
     for (const seq of this.#retransmits) {
       this.#retransmits.delete(seq);
-      return this.#frames.find(([number]) => number === seq)?.[1];
+      return this.#state.frames.find(([number]) => number === seq)?.[1];
     }
-    return this.#next < this.#frames.length ? this.#frames[this.#next++][1] : undefined;
+    return this.#state.next < this.#state.frames.length ? this.#state.frames[this.#state.next++][1] : undefined;
   }
 
   /** Handles an ACK or NACK. NACKed frames that have not been sent yet are ignored. */
   onFeedback(control: StreamControl): void {
     if (control.kind === "ack") {
-      this.#isAcknowledged = true;
-      this.#next = this.#frames.length;
+      this.#state.isAcknowledged = true;
+      this.#state.next = this.#state.frames.length;
       this.#retransmits.clear();
     }
-    if (control.kind !== "nack" || this.#isAcknowledged) return;
-    for (const [seq] of this.#frames.slice(0, this.#next))
+    if (control.kind !== "nack" || this.#state.isAcknowledged) return;
+    for (const [seq] of this.#state.frames.slice(0, this.#state.next))
       if (seq !== null && control.missing.some(([first, last]) => first <= seq && seq <= last))
         this.#retransmits.add(seq);
   }
@@ -135,9 +123,7 @@ function withParity(wires: readonly Uint8Array[], plan: ParityPlan, options: Str
   let number = PARITY_BASE;
   for (let first = 0; first < wires.length; first += plan.data) {
     const block = wires.slice(first, first + plan.data);
-    block.forEach((wire, i) => {
-      frames.push([first + i, wire]);
-    });
+    for (const [i, wire] of block.entries()) frames.push([first + i, wire]);
     for (const { shard, ...parity } of computeParity(first, block, plan.parity))
       frames.push([
         null,

@@ -12,7 +12,8 @@ export interface ReceiverLimits {
 
 export class StreamManifest {
   readonly #limits: ReceiverLimits;
-  #head: Head | undefined;
+  /** Set by {@link applyControl}. */
+  head: Head | undefined;
   #tail: Tail | undefined;
 
   constructor(limits: ReceiverLimits) {
@@ -21,12 +22,8 @@ export class StreamManifest {
 
   /** One past TAIL's sequence number; `undefined` until HEAD or TAIL arrives. */
   get end(): number | undefined {
-    const frames = this.#head?.frames ?? this.#tail?.frames;
+    const frames = this.head?.frames ?? this.#tail?.frames;
     return frames === undefined ? undefined : frames + 2;
-  }
-
-  get head(): Head | undefined {
-    return this.#head;
   }
 
   /**
@@ -55,7 +52,7 @@ export class StreamManifest {
       const { totalBytes } = control.head;
       if (totalBytes > this.#limits.bytesMax)
         throw new StreamError("too-long", `${totalBytes} bytes; at most ${this.#limits.bytesMax} are accepted.`);
-      this.#head = control.head;
+      this.head = control.head;
     } else if (control?.kind === "tail") {
       const { frames } = control.tail;
       if (seq !== frames + 1)
@@ -68,15 +65,14 @@ export class StreamManifest {
   #requireFrames(frames: number, held: Iterable<number>): void {
     if (frames + 2 > this.#limits.framesMax)
       throw new StreamError("too-long", `${frames} frames; at most ${this.#limits.framesMax} are accepted.`);
-    let isBeyond = false;
-    for (const seq of held) isBeyond ||= seq >= frames + 2;
+    const isBeyond = [...held].some((seq) => seq >= frames + 2);
     if (isBeyond || (this.end !== undefined && this.end !== frames + 2))
       throw new StreamError("conflict", `The ${frames} frames announced do not match those received.`);
   }
 
   /** Whether the payloads, in order, match the announced length and hashes. */
   matches(pieces: readonly Uint8Array[]): boolean {
-    const head = this.#head;
+    const head = this.head;
     const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
     if (head === undefined || length !== head.totalBytes) return false;
     const xxh3 = xxh3Hex(pieces);

@@ -75,49 +75,45 @@ function initialInboundState(connection: number): InboundState {
 class Inbound {
   readonly #isOrdered: boolean;
   readonly #acknowledge: (packet: Uint8Array) => void;
-  #state: InboundState;
+  state: InboundState;
 
   /** @param isOrdered deliver in order, as TCP does */
   constructor(isOrdered: boolean, acknowledge: (packet: Uint8Array) => void, state = initialInboundState(0)) {
     this.#isOrdered = isOrdered;
     this.#acknowledge = acknowledge;
-    this.#state = state;
-  }
-
-  get state(): InboundState {
-    return this.#state;
+    this.state = state;
   }
 
   /** Returns the frames that can now be delivered. */
   receive(packet: FramePacket, nowUs: number): readonly Uint8Array[] {
-    if (packet.connection !== this.#state.connection) this.#state = initialInboundState(packet.connection);
+    if (packet.connection !== this.state.connection) this.state = initialInboundState(packet.connection);
     this.#recordPacket(packet.number, nowUs);
     return this.#reorder(packet);
   }
 
   /** Sends the delayed acknowledgement if due. */
   onTimer(nowUs: number): void {
-    const { dueUs, connection, numbers } = this.#state;
+    const { dueUs, connection, numbers } = this.state;
     if (dueUs === null || dueUs > nowUs) return;
-    this.#state = { ...this.#state, unacked: 0, dueUs: null };
+    this.state = { ...this.state, unacked: 0, dueUs: null };
     this.#acknowledge(encodeAcknowledgement(connection, numbers));
   }
 
   /** Out-of-order packets are acknowledged at once to speed up loss detection (RFC 9000, 13.2.1). */
   #recordPacket(number: number, nowUs: number): void {
-    const { numbers: previous, dueUs } = this.#state;
+    const { numbers: previous, dueUs } = this.state;
     const isNext = number === (previous[0] ?? -1) + 1;
     const numbers = [...new Set([number, ...previous])].sort((a, b) => b - a).slice(0, WINDOW);
-    const unacked = this.#state.unacked + 1;
+    const unacked = this.state.unacked + 1;
     const isDue = !isNext || unacked >= PACKETS_TO_ACKNOWLEDGE;
-    this.#state = { ...this.#state, numbers, unacked, dueUs: isDue ? nowUs : (dueUs ?? nowUs + MAX_ACK_DELAY_US) };
+    this.state = { ...this.state, numbers, unacked, dueUs: isDue ? nowUs : (dueUs ?? nowUs + MAX_ACK_DELAY_US) };
     this.onTimer(nowUs);
   }
 
   #reorder({ ordinal, oldest, frame }: FramePacket): readonly Uint8Array[] {
-    const outOfOrder = new Map(this.#state.outOfOrder);
+    const outOfOrder = new Map(this.state.outOfOrder);
     const ready: Uint8Array[] = [];
-    let { next } = this.#state;
+    let { next } = this.state;
     if (ordinal >= next && !outOfOrder.has(ordinal)) {
       if (!this.#isOrdered) ready.push(frame);
       outOfOrder.set(ordinal, this.#isOrdered ? frame.slice() : null);
@@ -131,7 +127,7 @@ class Inbound {
     for (const skipped of [...outOfOrder.keys()].sort((a, b) => a - b)) if (skipped < oldest) deliver(skipped);
     next = Math.max(next, oldest);
     while (outOfOrder.has(next)) deliver(next++);
-    this.#state = { ...this.#state, next, outOfOrder: [...outOfOrder] };
+    this.state = { ...this.state, next, outOfOrder: [...outOfOrder] };
     return ready;
   }
 }
@@ -175,21 +171,18 @@ export function initialOutboundState(connection: number): OutboundState {
 
 export class Outbound {
   readonly #send: (packet: Uint8Array, token: number | undefined) => void;
-  #state: OutboundState;
+  /** Replaced, never modified, so that snapshots can share it. */
+  state: OutboundState;
 
   /** @param send transmits a packet with its frame's token; retransmissions have no token */
   constructor(state: OutboundState, send: (packet: Uint8Array, token: number | undefined) => void) {
-    this.#state = state;
+    this.state = state;
     this.#send = send;
-  }
-
-  get state(): OutboundState {
-    return this.#state;
   }
 
   /** The next timer deadline in local time, if any. */
   get dueUs(): number | undefined {
-    const { inFlight, largestAcked, roundTrip, timeouts } = this.#state;
+    const { inFlight, largestAcked, roundTrip, timeouts } = this.state;
     const overtaken = inFlight.find(({ number }) => number < largestAcked);
     if (overtaken !== undefined) return overtaken.sentAtUs + lossDelayUs(roundTrip);
     const last = inFlight.at(-1);
@@ -197,19 +190,19 @@ export class Outbound {
   }
 
   offer(frame: Uint8Array, token: number, nowUs: number): void {
-    this.#state = { ...this.#state, waiting: [...this.#state.waiting, [frame, token]] };
+    this.state = { ...this.state, waiting: [...this.state.waiting, [frame, token]] };
     this.#fillWindow(nowUs);
   }
 
   onAcknowledgement({ connection, numbers }: Acknowledgement, nowUs: number): void {
-    const { inFlight, frames, largestAcked, roundTrip } = this.#state;
+    const { inFlight, frames, largestAcked, roundTrip } = this.state;
     const newlyAcked =
-      connection === this.#state.connection ? inFlight.filter(({ number }) => numbers.includes(number)) : [];
+      connection === this.state.connection ? inFlight.filter(({ number }) => numbers.includes(number)) : [];
     if (newlyAcked.length === 0) return;
     const last = newlyAcked.at(-1)!;
     const arrived = new Set(newlyAcked.map(({ ordinal }) => ordinal));
-    this.#state = {
-      ...this.#state,
+    this.state = {
+      ...this.state,
       frames: frames.filter(({ ordinal }) => !arrived.has(ordinal)),
       inFlight: inFlight.filter(({ ordinal }) => !arrived.has(ordinal)),
       largestAcked: Math.max(largestAcked, last.number),
@@ -225,13 +218,13 @@ export class Outbound {
     const { dueUs } = this;
     if (dueUs === undefined || dueUs > nowUs) return;
     if (this.#retransmitLost(nowUs)) return;
-    this.#state = { ...this.#state, timeouts: this.#state.timeouts + 1 };
-    this.#transmit(this.#state.frames[0], undefined, nowUs);
+    this.state = { ...this.state, timeouts: this.state.timeouts + 1 };
+    this.#transmit(this.state.frames[0], undefined, nowUs);
   }
 
   /** Retransmits lost packets; returns whether there were any. */
   #retransmitLost(nowUs: number): boolean {
-    const { inFlight, frames, largestAcked, roundTrip } = this.#state;
+    const { inFlight, frames, largestAcked, roundTrip } = this.state;
     const sentBeforeUs = nowUs - lossDelayUs(roundTrip);
     const lost = inFlight.filter(
       ({ number, sentAtUs }) =>
@@ -245,11 +238,11 @@ export class Outbound {
   /** Sends waiting frames while the window has room. */
   #fillWindow(nowUs: number): void {
     for (;;) {
-      const { waiting, nextOrdinal: ordinal, frames } = this.#state;
+      const { waiting, nextOrdinal: ordinal, frames } = this.state;
       if (waiting.length === 0 || ordinal - (frames[0]?.ordinal ?? ordinal) >= WINDOW) return;
       const [frame, token] = waiting[0];
-      this.#state = {
-        ...this.#state,
+      this.state = {
+        ...this.state,
         waiting: waiting.slice(1),
         nextOrdinal: ordinal + 1,
         frames: [...frames, { ordinal, frame }],
@@ -259,13 +252,9 @@ export class Outbound {
   }
 
   #transmit({ ordinal, frame }: NumberedFrame, token: number | undefined, nowUs: number): void {
-    const { connection, nextNumber: number, frames, inFlight } = this.#state;
+    const { connection, nextNumber: number, frames, inFlight } = this.state;
     const others = inFlight.filter((packet) => packet.ordinal !== ordinal);
-    this.#state = {
-      ...this.#state,
-      nextNumber: number + 1,
-      inFlight: [...others, { number, ordinal, sentAtUs: nowUs }],
-    };
+    this.state = { ...this.state, nextNumber: number + 1, inFlight: [...others, { number, ordinal, sentAtUs: nowUs }] };
     this.#send(encodePacket({ connection, number, ordinal, oldest: frames[0].ordinal, frame }), token);
   }
 }
@@ -306,11 +295,11 @@ export class ReliableTransport {
 
   /** Like the host's `send`; the outcome is reported once the window has room. */
   send(to: Address, frame: Uint8Array, token: number): void {
-    const existing = this.#outbound.get(to);
-    const outbound =
-      existing ?? this.#outboundTo(to, initialOutboundState(Math.floor(this.#host.random() * CONNECTION_IDS)));
-    if (existing === undefined) this.#outbound.set(to, outbound);
-    outbound.offer(frame, token, this.#host.clockUs());
+    if (!this.#outbound.has(to)) {
+      const connection = Math.floor(this.#host.random() * CONNECTION_IDS);
+      this.#outbound.set(to, this.#outboundTo(to, initialOutboundState(connection)));
+    }
+    this.#outbound.get(to)!.offer(frame, token, this.#host.clockUs());
     this.setTimer();
   }
 

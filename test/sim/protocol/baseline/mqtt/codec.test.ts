@@ -146,7 +146,7 @@ describe("MQTT 3.1.1 packets", () => {
           const { packets: some, failure } = decoder.push(stream.subarray(at, end));
           expect(failure).toBeUndefined();
           got.push(...some);
-          decoder = PacketDecoder.resume(decoder.pending);
+          decoder = new PacketDecoder(decoder.pending);
           at = end;
         }
         expect(got).toEqual(sent);

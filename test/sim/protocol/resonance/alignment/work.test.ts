@@ -1,15 +1,13 @@
 /** What aligning costs the processors of those who do it. */
 import { expect, it } from "vitest";
-import {
-  encodingWork,
-  rotationWork,
-  solvingWork,
-} from "../../../../../sim/protocol/resonance/alignment/alignment-network.ts";
+import { rotationWork, solvingWork } from "../../../../../sim/protocol/resonance/alignment/alignment-network.ts";
 import { Exchange, encoder, GATEWAY, SENSOR, settings } from "./exchange.ts";
 
 const { anchors } = settings.alignment;
 const DIMENSIONS = 16;
 const each = (work: object) => JSON.stringify(work);
+const { work } = encoder;
+const encodingWork = (count) => ({ ...work, operations: count * work.operations, bytes: count * work.bytes });
 
 it("is booked: anchors encoded by both, one solution a sensor, each event and each probe read", () => {
   const exchange = new Exchange({ frame: 96 });
@@ -18,16 +16,16 @@ it("is booked: anchors encoded by both, one solution a sensor, each event and ea
   const worked = (node: number) => exchange.hosts[node].worked.map(({ work }) => each(work));
   expect(encoder.work.operations).toBeGreaterThan(0);
   // A frame holds one anchor.
-  expect(worked(SENSOR)).toEqual(new Array(anchors).fill(each(encodingWork(1, encoder.work))));
-  const aligning = [encodingWork(anchors, encoder.work), solvingWork(anchors, DIMENSIONS)].map(each);
+  expect(worked(SENSOR)).toEqual(new Array(anchors).fill(each(encodingWork(1))));
+  const aligning = [encodingWork(anchors), solvingWork(anchors, DIMENSIONS)].map(each);
   // The relay is a sensor too.
   expect(worked(GATEWAY)).toEqual([...aligning, aligning[1]]);
   exchange.sample(20);
   exchange.settle(30_000_000);
-  const reading = each(rotationWork(1, DIMENSIONS));
+  const reading = each(rotationWork(DIMENSIONS));
   expect(worked(GATEWAY).slice(3)).toEqual([reading]);
   exchange.settle(3_700_000_000, 60_000_000);
-  const probing = [each(encodingWork(1, encoder.work)), reading];
+  const probing = [each(encodingWork(1)), reading];
   expect(worked(GATEWAY).slice(4)).toEqual([...probing, ...probing]);
   expect(worked(SENSOR).length).toBe(anchors + 1);
 });

@@ -12,6 +12,8 @@ export interface Board {
   readonly minimumV?: number;
   /** Processor and radios asleep, memory retained. */
   readonly sleepA: number;
+  /** For a bare module: the same with the regulator that it needs, for the worst-case lifetime. */
+  readonly worstSleepA?: number;
   /** Processor active, radios asleep. */
   readonly cpuA: number;
   /** Cost of booting from deep sleep, above the sleep current. Omitted if the board retains memory in sleep. */

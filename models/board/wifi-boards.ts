@@ -1,4 +1,5 @@
 /** Wi-Fi boards: Espressif ESP32 (WROOM-32E module) and ESP8266 (ESP-12F module). */
+import { partCatalogue } from "../part/catalogue.ts";
 import type { SampleDraw } from "../part/peripheral.ts";
 import type { Board } from "./board.ts";
 
@@ -12,6 +13,7 @@ const ESP32_BOOT_A = ESP32_MEASURED.bootC / (ESP32_MEASURED.bootUs / 1e6);
 const START_US = ESP32_MEASURED.espNowUs - ESP32_MEASURED.bootUs - 1000;
 const joinUs = (untilUs: number) => untilUs - ESP32_MEASURED.bootUs - START_US;
 const ESP32_SLEEP_A = 10e-6;
+const REGULATOR_A = partCatalogue["cheap-regulator"].steadyA;
 
 /**
  * The steps that the tuned firmware skips, measured on an ESP32-S3 (glenn20/upy-esp32-experiments, OptimisingMicropythonBootTime). The
@@ -38,6 +40,7 @@ export const esp32 = {
   supplyV: 3.3,
   minimumV: 3,
   sleepA: ESP32_SLEEP_A,
+  worstSleepA: ESP32_SLEEP_A + REGULATOR_A,
   cpuA: ESP32_BOOT_A,
   boot: esp32Boot(IMAGE_VERIFICATION),
   otherBoots: { tuned: esp32Boot(), micropython: esp32Boot(IMAGE_VERIFICATION, MICROPYTHON_START) },
@@ -88,6 +91,7 @@ export const esp8266 = {
   supplyV: 3.3,
   minimumV: 2.5,
   sleepA: ESP8266_SLEEP_A,
+  worstSleepA: ESP8266_SLEEP_A + REGULATOR_A,
   cpuA: CPU_A,
   boot: { currentA: ESP8266_BOOT_A - ESP8266_SLEEP_A, lastsUs: BOOT_US },
   radios: {

@@ -231,7 +231,7 @@ const LONG_AWAKE_S: { readonly [radio in BoardRadio]?: number } = { lora: 2 };
 export interface WorstCaseAssumptions {
   /** Usable share of the battery's charge. */
   readonly share: number;
-  /** Extra quiescent current, A. */
+  /** Extra mean current that does not depend on messages, A. */
   readonly restA: number;
   /** Extra current while awake, A, and awake time per message, s. */
   readonly awakeA: number;
@@ -239,17 +239,27 @@ export interface WorstCaseAssumptions {
 }
 
 /** Returns worst-case values for what a node's spec leaves unspecified. */
-export function worstCaseAssumptions(
-  { battery, board, parts, awake }: NodeSpec,
-  medium: BoardRadio | "links",
-): WorstCaseAssumptions {
+export function worstCaseAssumptions(node: NodeSpec, medium: BoardRadio | "links"): WorstCaseAssumptions {
+  const { battery, board, parts, awake } = node;
+  const quiescentA = parts === undefined ? Math.max(0, (board.worstSleepA ?? QUIESCENT_A) - board.sleepA) : 0;
   const awakeS = (medium === "links" ? undefined : LONG_AWAKE_S[medium]) ?? AWAKE_S;
   return {
     share: battery?.leastShare ?? 1,
-    restA: parts === undefined ? Math.max(0, QUIESCENT_A - board.sleepA) : 0,
+    restA: quiescentA + (awake === undefined ? slowBootA(node) : 0),
     awakeA: board.cpuA - board.sleepA,
     awakeS: awake === undefined ? awakeS : 0,
   };
+}
+
+/** The mean current that the slowest measured firmware adds to a node that boots the default one for each sample, A. */
+function slowBootA({ board, boot, sensor }: NodeSpec): number {
+  const slowest = board.otherBoots?.micropython;
+  if (slowest === undefined || boot === undefined || sensor === undefined || sensor.count < 2) return 0;
+  // A scenario that names another firmware has settled the question.
+  if (boot.currentA !== board.boot?.currentA) return 0;
+  const periodUs = (sensor.timeUs(sensor.count - 1) - sensor.timeUs(0)) / (sensor.count - 1);
+  const meanA = ({ currentA, lastsUs }: typeof boot) => currentA * Math.min(1, lastsUs / periodUs);
+  return Math.max(0, meanA(slowest) - meanA(boot));
 }
 
 /** Applies the assumptions to a node. Its lifetime is then projected even if it died in the run. */

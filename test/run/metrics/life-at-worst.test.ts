@@ -42,6 +42,33 @@ describe("a life at its worst", () => {
     );
   });
 
+  const wifi = (nodes: string, radio = "") => {
+    const { lifeDays, lifeAtWorstDays } = runText(`
+title: Boots
+duration: 2 h
+nodes: { count: 1, board: esp32, bootSpread: 0 s, placement: { kind: line, spacing: 5 m }, ${nodes} }
+radio: { kind: wifi, ${radio} }
+battery: { kind: cr2477, temperature: 20 °C, cutOff: 2 V }
+sensor: { kind: vibration, every: 1 min }
+audience: sink
+protocols: { deadband: { delta: 1000 Hz } }
+`).protocols.deadband!.metrics;
+    return { life: lifeDays!.firstDead, worst: lifeAtWorstDays!.firstDead };
+  };
+
+  it("boots the slowest firmware, unless the scenario names another or the awake time", () => {
+    const slowest = wifi("draws: []", "boot: micropython");
+    expect(wifi("draws: []").worst / slowest.worst).toBeCloseTo(1, 1);
+    for (const { life, worst } of [slowest, wifi("draws: []", "boot: tuned"), wifi("draws: [], awake: 0 s")])
+      expect(worst / life).toBeCloseTo(1, 1);
+  });
+
+  it("gives a bare module a regulator, unless the scenario lists its parts", () => {
+    const withRegulator = wifi("awake: 0 s, draws: [cheap-regulator]");
+    expect(wifi("awake: 0 s").worst / withRegulator.life).toBeCloseTo(1, 2);
+    expect(withRegulator.worst / withRegulator.life).toBeCloseTo(1, 6);
+  });
+
   it("narrows with what a scenario says, and protocols stay as they are", () => {
     const run = (nodes: string, battery: string) => {
       const result = runText(`

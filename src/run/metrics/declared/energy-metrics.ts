@@ -67,7 +67,7 @@ export const ENERGY_METRICS = {
     type: "life",
     unit: "d",
     isOptional: true,
-    doc: "the same if the unspecified parameters were as unfavourable as in published nodes: the cell and its temperature, the quiescent current of parts, and how long processors stay awake around messages",
+    doc: "the same if the unspecified parameters were as unfavourable as in published nodes: the cell and its temperature, the quiescent current of parts and regulators, and how long processors boot and stay awake around messages",
     compute: ({ lifeAtWorstDays }) => lifeAtWorstDays,
   },
   deaths: {

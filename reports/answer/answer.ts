@@ -87,6 +87,8 @@ export interface Answer {
   readonly figures: readonly FigureFile[];
   readonly warnings: readonly string[];
   readonly next: readonly NextCommand[];
+  /** The closing line of a simulated result: how far its models are from published measurements. */
+  readonly validation?: string | undefined;
 }
 
 /** "Factory hall: 50 nodes, 2 h, 10 seeds". */
@@ -98,6 +100,11 @@ export function titleLine({ title, facts }: Pick<Answer, "title" | "facts">): st
 export function createAnswer(parts: Partial<Answer>): Answer {
   const lists = { facts: [], tables: [], headline: [], sections: [], figures: [], warnings: [], next: [] };
   return { title: "", method: "", ...lists, ...parts };
+}
+
+/** An answer without its closing line, and that line as an answer, so that other output can go between them. */
+export function splitClosing({ validation, ...body }: Answer): readonly [body: Answer, closing: Answer] {
+  return [body, createAnswer({ validation })];
 }
 
 /**

@@ -4,12 +4,17 @@ import type { Answer, Cell, Column, Section, Table } from "./answer.ts";
 import { cellText, formatMeasured } from "./cell-text.ts";
 
 /** The top of a page: the main table, the conclusion and the method. */
-export function answerHtml({ tables: [main], headline, method, warnings }: Answer): Html {
+export function answerHtml({ tables: [main], headline, method, warnings, validation }: Answer): Html {
   return html`<section class="answer" aria-labelledby="verdict"><h2 id="verdict">Result</h2>
 ${main === undefined ? "" : tableHtml(main)}
 <div class="verdict"><p class="headline">${keepUnitsTogether(headline.join(" "))}</p>
-<p class="confidence">${keepUnitsTogether(method)}</p>${renderBulletList(warnings.map((one) => `Warning: ${one}`))}</div>
+<p class="confidence">${keepUnitsTogether(method)}</p>${renderBulletList(warnings.map((one) => `Warning: ${one}`))}${validationHtml(validation)}</div>
 </section>`;
+}
+
+/** The line that closes a page's result. */
+export function validationHtml(validation: Answer["validation"]): Html {
+  return validation === undefined ? html`` : html`<p class="confidence validation">${validation}</p>`;
 }
 
 /** The other tables and sections; details are folded. */

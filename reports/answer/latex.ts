@@ -35,7 +35,7 @@ function latexText(text: string): string {
   );
 }
 
-/** One float for each table, ending with a newline. The first caption has the title and the method. */
+/** One float for each table, ending with a newline. The first caption has the title, the method and the validation. */
 export function answerLatex(answer: Answer): string {
   const tables = answer.tables.map((table, i) => {
     const head = i === 0 ? [`${titleLine(answer)}.`] : [];
@@ -43,7 +43,7 @@ export function answerLatex(answer: Answer): string {
       ...head,
       table.caption === "" ? "" : `${table.caption}.`,
       ...table.notes,
-      i === 0 ? answer.method : "",
+      ...(i === 0 ? [answer.method, answer.validation ?? ""] : []),
     ];
     return tableLatex(table, caption.filter((part) => part !== "").join(" "));
   });

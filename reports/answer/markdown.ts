@@ -30,6 +30,7 @@ export function answerMarkdown(answer: Answer): string {
     }),
     answer.warnings.length === 0 ? "" : `## Warnings\n\n${list(answer.warnings)}`,
     ...answer.next.map(({ purpose, command }) => `${markdownText(purpose)}:\n\n    ${printable(command)}`),
+    markdownText(answer.validation ?? ""),
   ];
   return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
 }

@@ -39,6 +39,7 @@ export function answerText(answer: Answer, { isFull = false, ...options }: Termi
     ...answer.figures.map(({ title, path }) => printable(`${title}: ${path}`)),
     // Commands are not wrapped, so that they can be copied.
     ...answer.next.map(({ purpose, command }) => printable(`${purpose}: ${command}`)),
+    ...prose(answer.validation ?? "").map(style.dim),
   ];
   return lines.map((line) => `${line}\n`).join("");
 }

@@ -220,12 +220,12 @@ async function loadResultPrinter(form: keyof typeof HINTS) {
     return (result: RunResult) => print(formatJsonDocument(withComparison(result)));
   }
   const { renderFaultTable } = await import("../views/faults/fault-table.ts");
+  const { resultMarkdown, resultText } = await import("../features/compare/index.ts");
   if (form === "markdown") {
-    const { renderMarkdown } = await import("../features/compare/index.ts");
-    return (result: RunResult) => print(renderMarkdown(result) + renderFaultTable(result.broken));
+    return (result: RunResult) => print(resultMarkdown(result, renderFaultTable(result.broken)));
   }
-  const { renderSummary, renderTable } = await import("../features/compare/index.ts");
-  const render = form === "full" ? renderTable : renderSummary;
   return (result: RunResult) =>
-    Effect.flatMap(terminalStyle, (terminal) => print(render(result, terminal) + renderFaultTable(result.broken)));
+    Effect.flatMap(terminalStyle, (terminal) =>
+      print(resultText(result, { ...terminal, isFull: form === "full" }, renderFaultTable(result.broken))),
+    );
 }

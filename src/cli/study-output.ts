@@ -1,5 +1,6 @@
 /** Prints a study's conclusion and writes its page, for `sweep`, `merge` and `report`. */
 import * as Effect from "effect/Effect";
+import { splitClosing } from "../../reports/answer/answer.ts";
 import type { StudyReport } from "../features/sweep/study-report.ts";
 import type { StudyPageOptions } from "../features/sweep/write-page.ts";
 import type { Study } from "../study/study.ts";
@@ -31,7 +32,9 @@ export const printConclusion = ({ answer, view }: StudyReport, { isFull = false 
   Effect.gen(function* () {
     const { answerText } = yield* Effect.promise(() => import("../../reports/answer/terminal.ts"));
     const { renderFaultTable } = yield* Effect.promise(() => import("../views/faults/fault-table.ts"));
-    yield* print(answerText(answer, { ...(yield* terminalStyle), isFull }) + renderFaultTable(view.broken));
+    const [body, closing] = splitClosing(answer);
+    const style = yield* terminalStyle;
+    yield* print(answerText(body, { ...style, isFull }) + renderFaultTable(view.broken) + answerText(closing, style));
   });
 
 /** Prints a study's result as JSON. */

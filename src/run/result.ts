@@ -9,6 +9,7 @@ import type { DECLARED_METRICS, OBSERVED_METRICS } from "./metrics/catalogue.ts"
 import type { ESTIMATION_METRICS } from "./metrics/declared/estimation-metrics.ts";
 import type { FirstBattery } from "./metrics/first-depleted-node.ts";
 import type { MetricsOf } from "./metrics/metric-types.ts";
+import type { Validation } from "./validation/statement.ts";
 
 /**
  * The outcome of one logged alarm at one node in one run, as seen by the sink or the first subscriber.
@@ -124,6 +125,8 @@ export interface RunResult {
   readonly hasExampleAlarms?: boolean;
   /** Settings that determine lifetime but that the scenario omits; absent in older results. */
   readonly leavesOpen?: readonly UnspecifiedInput[];
+  /** How far the models are from published measurements; absent in older results. */
+  readonly validation?: Validation;
   readonly warnings: readonly string[];
   /** The injected faults, as `faults` entries; omitted if there were none. */
   readonly faults?: readonly DrawnFault[];

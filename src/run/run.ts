@@ -25,6 +25,7 @@ import { SetupError } from "./setup/setup-error.ts";
 import { mapYields, SLICES } from "./slices.ts";
 import { type TabulatedProtocol, Tabulation } from "./tables/run-tables.ts";
 import type { RunTables } from "./tables/table-schemas.ts";
+import { validationOf } from "./validation/statement.ts";
 import { VERSION } from "./version.ts";
 
 /**
@@ -211,6 +212,7 @@ function assembleResult(built: BuiltScenario, protocols: RunResult["protocols"],
     ...(expect && { expectations: checkExpectations(parseExpectations(expect), protocols) }),
     ...referenceValues((lastFork ?? scenario).settings),
     leavesOpen: findUnspecifiedInputs(scenario.settings),
+    validation: validationOf([scenario.settings]),
     warnings: [
       ...built.warnings,
       ...userCodeWarnings(built, protocols),

@@ -4,6 +4,7 @@
  */
 
 import type { AlarmFate, Metrics, Reference } from "../run/result.ts";
+import type { Validation } from "../run/validation/statement.ts";
 import type { Parameters, SweptAxis, SweptValue } from "../scenario/sweep/axis.ts";
 import type { UnspecifiedInput } from "../scenario/unspecified.ts";
 
@@ -168,6 +169,8 @@ export interface Study {
   readonly warnings: readonly string[];
   /** Unspecified parameters that affect lifetime; absent in older studies. */
   readonly leavesOpen?: readonly UnspecifiedInput[];
+  /** How far the models are from published measurements; absent in older studies. */
+  readonly validation?: Validation;
   /** Present if the alarm limits are unedited examples. */
   readonly hasExampleAlarms?: boolean;
   readonly assumptions: readonly string[];

@@ -5,13 +5,14 @@ import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import * as Option from "effect/Option";
 import { wrongInput } from "../../src/cli/failure.ts";
-import { print } from "../../src/cli/terminal.ts";
+import { print, printToStderr } from "../../src/cli/terminal.ts";
 import { publishedModels } from "./catalogue.ts";
 import { claims } from "./claims/command.ts";
 import { compare, jsonLine, missesOf, summaries } from "./compare.ts";
 import { type ComparedModel, renderValidation } from "./page.ts";
 import { pageFlags, prepared, written } from "./page-folder.ts";
-import { kindText, missText, openingOf } from "./words.ts";
+import { checkRanges, coverageText } from "./ranges.ts";
+import { kindText, missText, openingOf, predictionsText } from "./words.ts";
 
 const FOLDER = "out/validation";
 
@@ -35,7 +36,9 @@ export const validation = Command.make(
     const done: ComparedModel[] = [];
     for (const one of models) {
       yield* Effect.promise(async () => one.prepare?.());
+      if (one.skipped !== undefined) yield* printToStderr(one.skipped);
       const compared = compare(one);
+      if (compared.length === 0) continue;
       done.push({ model: one, compared });
       if (options.json) yield* print(compared.map((row) => `${jsonLine(row)}\n`).join(""));
     }
@@ -53,5 +56,7 @@ function summaryOf(models: readonly ComparedModel[]): string {
   const compared = models.flatMap((one) => one.compared);
   const misses = missesOf(compared).map((one) => `  ${one.model}: ${missText(one)}\n`);
   const kinds = summaries(compared).map((kind) => `  ${kindText(kind)}\n`);
-  return `${openingOf(compared)}\n${kinds.join("")}${misses.length > 0 ? "Missed, the worst first:\n" : ""}${misses.join("")}`;
+  const ranges = checkRanges(models.map(({ model }) => model));
+  const coverage = ranges.length === 0 ? "" : `${coverageText(ranges)}\n`;
+  return `${openingOf(compared)} ${predictionsText(compared)}\n${kinds.join("")}${coverage}${misses.length > 0 ? "Missed, the worst first:\n" : ""}${misses.join("")}`;
 }

@@ -1,6 +1,6 @@
 /** Published values beside ours: how far off, and whether that is a miss. */
 import { medianOf } from "../../src/run/statistics/averages.ts";
-import type { Kind, PublishedModel, PublishedRow } from "./published.ts";
+import type { Kind, PublishedModel, PublishedRow, Tags } from "./published.ts";
 
 /** Values that are not exact count as missed from this relative error on. Own choice. */
 export const MISSED_FROM = 0.15;
@@ -8,6 +8,7 @@ export const MISSED_FROM = 0.15;
 /** One row, compared. */
 export interface Comparison extends Pick<PublishedRow, "row" | "kind" | "unit" | "source"> {
   readonly model: string;
+  readonly tags: Tags;
   readonly published: number;
   /** The same as printed in the source. */
   readonly printed: string;
@@ -20,14 +21,15 @@ export interface Comparison extends Pick<PublishedRow, "row" | "kind" | "unit" |
 }
 
 /** Computes every row of a model. */
-export function compare({ name, rows }: PublishedModel): readonly Comparison[] {
+export function compare({ name, rows, tags: common }: PublishedModel): readonly Comparison[] {
   return rows.map((row) => {
     const published = Number(row.published);
     const ours = row.ours();
     const relativeError = ours / published - 1;
     const { kind, unit, source, reason, published: printed } = row;
     const isMissed = !isMet(row, ours, relativeError);
-    return { model: name, row: row.row, published, printed, ours, relativeError, kind, unit, source, isMissed, reason };
+    const identity = { model: name, row: row.row, tags: { ...common, ...row.tags } };
+    return { ...identity, published, printed, ours, relativeError, kind, unit, source, isMissed, reason };
   });
 }
 
@@ -35,7 +37,7 @@ export function compare({ name, rows }: PublishedModel): readonly Comparison[] {
 const SLACK = 1 + 1e-9;
 
 function isMet({ kind, published, within }: PublishedRow, ours: number, relativeError: number): boolean {
-  if (kind !== "exact") return Math.abs(relativeError) < MISSED_FROM;
+  if (kind !== "exact" && within === undefined) return Math.abs(relativeError) < MISSED_FROM;
   return Math.abs(ours - Number(published)) <= (within ?? lastDigit(published) / 2) * SLACK;
 }
 
@@ -57,7 +59,7 @@ export interface KindSummary {
 
 /** The kinds that there are rows of, exact ones first. */
 export function summaries(compared: readonly Comparison[]): readonly KindSummary[] {
-  return (["exact", "fitted", "measured", "calculated"] as const).flatMap((kind) => {
+  return (["exact", "fitted", "restated", "measured", "calculated"] as const).flatMap((kind) => {
     const rows = byError(compared.filter((one) => one.kind === kind));
     if (rows.length === 0) return [];
     const medianError = medianOf(rows.map(errorSize));
@@ -81,6 +83,6 @@ function errorSize({ relativeError }: Comparison): number {
 
 /** One line of JSON; `null` where ours is not finite. */
 export function jsonLine(one: Comparison): string {
-  const { model, row, published, ours, relativeError, kind, unit, source } = one;
-  return JSON.stringify({ model, row, published, ours, relativeError, kind, unit, source });
+  const { model, row, published, ours, relativeError, kind, unit, source, tags } = one;
+  return JSON.stringify({ model, row, published, ours, relativeError, kind, unit, source, ...tags });
 }

@@ -1,11 +1,22 @@
 /** The validation page. */
+import { tableHtml } from "../../reports/answer/html.ts";
 import { type Html, html, keepUnitsTogether } from "../../reports/page/html.ts";
 import { renderStaticPage } from "../../reports/page/static-page.ts";
 import { PICTURE_STYLE, renderStaticChart } from "../../reports/render/static-chart.ts";
 import { errorChart, phoneChart } from "./chart.ts";
 import { type Comparison, type KindSummary, MISSED_FROM, missesOf, summaries } from "./compare.ts";
-import type { PublishedModel } from "./published.ts";
-import { errorText, KIND_MEANS, missText, openingOf, printedText, sizeText, valueText } from "./words.ts";
+import type { Kind, PublishedModel } from "./published.ts";
+import { checkRanges, coverageText, rangeTable } from "./ranges.ts";
+import {
+  errorText,
+  KIND_MEANS,
+  missText,
+  openingOf,
+  predictionsText,
+  printedText,
+  sizeText,
+  valueText,
+} from "./words.ts";
 
 /** What the validation page adds to the style of all pages. */
 const VALIDATION_STYLE = `
@@ -15,6 +26,8 @@ nav ul{columns:2;column-gap:3rem}
 thead th{min-width:0}
 section>h3{margin-top:1.5rem}
 .picture{background:var(--background);border:1px solid var(--grid);border-radius:.75rem;padding:.6rem;max-width:44rem}
+td.tags{white-space:normal}
+tr.group th{text-align:left;font-weight:700;padding-top:1rem}
 .missed{font-weight:600}
 td.meaning{text-align:left;white-space:normal;min-width:16rem}
 .kinds{margin:0 0 1.6rem}
@@ -39,6 +52,7 @@ export async function renderValidation(models: readonly ComparedModel[]): Promis
     html`resonance-sim · validation`,
     PICTURE_STYLE + VALIDATION_STYLE,
     html`${overview(models)}
+${rangeSection(models)}
 <nav aria-label="Models"><ul>${models.map(({ model }) => html`<li><a href="#${model.name}">${model.title}</a></li>`)}</ul></nav>
 ${sections}`,
   );
@@ -48,9 +62,18 @@ function overview(models: readonly ComparedModel[]): Html {
   const compared = models.flatMap((one) => one.compared);
   const misses = missesOf(compared);
   return html`<section class="verdict" aria-labelledby="overview"><h2 id="overview">In short</h2>
-<p class="headline">${keepUnitsTogether(openingOf(compared))}</p>
+<p class="headline">${keepUnitsTogether(openingOf(compared))} ${predictionsText(compared)}</p>
 ${kindTable(summaries(compared))}
 ${misses.length === 0 ? "" : html`<h3>The worst miss of each model</h3><ul>${worstOfEach(models, misses)}</ul>`}
+</section>`;
+}
+
+function rangeSection(models: readonly ComparedModel[]): Html {
+  const ranges = checkRanges(models.map(({ model }) => model));
+  if (ranges.length === 0) return html``;
+  return html`<section aria-labelledby="ranges"><h2 id="ranges">Do the printed lifetime ranges hold?</h2>
+<p>${coverageText(ranges)}</p>
+${tableHtml(rangeTable(ranges))}
 </section>`;
 }
 
@@ -82,21 +105,37 @@ async function sectionOf({ model, compared }: ComparedModel): Promise<Html> {
 <p>${keepUnitsTogether(about)}</p>
 ${await renderStaticChart(errorChart(title, compared), phoneChart(title, compared))}
 <div class="scroll" tabindex="0" role="region" aria-label="${title}"><table>
-<thead><tr><th scope="col">Value</th><th scope="col">Published</th><th scope="col">Ours</th><th scope="col">Error</th><td>Kind</td><td>Source</td></tr></thead>
-<tbody>${compared.map((one) => rowOf(one, sources))}</tbody></table></div>
+<thead><tr><th scope="col">Value</th><th scope="col">Published</th><th scope="col">Ours</th><th scope="col">Error</th><td>Kind</td><td>Simulated with</td><td>Source</td></tr></thead>
+${groupsOf(compared, sources)}</table></div>
 <ol class="sources">${sources.map((source, i) => html`<li id="${name}-${String(i + 1)}">${source}</li>`)}</ol>
 ${reasonsOf(compared)}
 </section>`;
 }
 
+/** The headings of a model's rows, with the kinds under each. */
+const GROUPS: readonly (readonly [heading: string, kinds: readonly Kind[]])[] = [
+  ["Predictions", ["measured"]],
+  ["Fitted, or restating an input", ["fitted", "restated"]],
+  ["Formulas and calculations", ["exact", "calculated"]],
+];
+
+function groupsOf(compared: readonly Comparison[], sources: readonly string[]): readonly Html[] {
+  return GROUPS.flatMap(([heading, kinds]) => {
+    const rows = compared.filter(({ kind }) => kinds.includes(kind)).map((one) => rowOf(one, sources));
+    if (rows.length === 0) return [];
+    return [html`<tbody><tr class="group"><th scope="rowgroup" colspan="7">${heading}</th></tr>${rows}</tbody>`];
+  });
+}
+
 function rowOf(one: Comparison, sources: readonly string[]): Html {
-  const { model, row, unit, printed, ours, relativeError, kind, source, isMissed } = one;
+  const { model, row, unit, printed, ours, relativeError, kind, source, isMissed, tags } = one;
+  const simulatedWith = [tags.radio, tags.board, tags.protocol].flatMap((tag) => tag ?? []).join(", ");
   const ordinal = String(sources.indexOf(source) + 1);
   const label = unit === "" ? html`${row}` : html`${row} <small>${unit}</small>`;
   const error = isMissed
     ? html`<td class="missed">${errorText(relativeError)}<small>missed</small></td>`
     : html`<td>${errorText(relativeError)}</td>`;
-  return html`<tr><th scope="row">${label}</th><td>${printedText(printed)}</td><td>${valueText(ours)}</td>${error}<td>${kind}</td><td><a href="#${model}-${ordinal}" aria-label="Source ${ordinal}">${ordinal}</a></td></tr>`;
+  return html`<tr><th scope="row">${label}</th><td>${printedText(printed)}</td><td>${valueText(ours)}</td>${error}<td>${kind}</td><td class="tags">${simulatedWith}</td><td><a href="#${model}-${ordinal}" aria-label="Source ${ordinal}">${ordinal}</a></td></tr>`;
 }
 
 function reasonsOf(compared: readonly Comparison[]): Html {

@@ -33,8 +33,8 @@ export function watched(
 }
 
 /** The world of a scenario that names no files, with every default. @throws Error where the text is no scenario */
-export function worldOf(text: string): WorldSpec {
-  return build(builtInScenario(text), noFiles).world;
+export function worldOf(text: string, set: readonly string[] = []): WorldSpec {
+  return build(builtInScenario(text, set), noFiles).world;
 }
 
 /** All nodes but gateways broadcast so many bytes again and again, and look at no sample. @param waitUs before each time */

@@ -36,7 +36,8 @@ export const KIND_MEANS: { readonly [K in Kind]: string } = {
   exact:
     "follow from a formula, a format or a program: ours should agree to the last printed digit, or within the sampling error of a simulation",
   fitted: "have set constants of the model, so that they test its form only",
-  measured: "were measured, or simulated in more detail, and have set nothing",
+  restated: "were measured, but ours only reads a constant back or mostly repeats a fitted row",
+  measured: "were measured, or simulated in more detail, and have set nothing: only these are predictions",
   calculated: "were reckoned by hand by who sells or built the node: agreement shows the same arithmetic",
 };
 
@@ -44,6 +45,15 @@ export const KIND_MEANS: { readonly [K in Kind]: string } = {
 export function openingOf(compared: readonly Comparison[]): string {
   const missed = compared.filter(({ isMissed }) => isMissed).length;
   return `${compared.length} values that others published, computed again with today's models: ${compared.length - missed} met, ${missed} missed.`;
+}
+
+/** How the predictions do, without the rows that flatter the models. */
+export function predictionsText(compared: readonly Comparison[]): string {
+  const predictions = compared.filter(({ kind }) => kind === "measured");
+  const missed = predictions.filter(({ isMissed }) => isMissed).length;
+  return predictions.length === 0
+    ? "None is a prediction."
+    : `Predictions: ${predictions.length}, of which ${missed} missed.`;
 }
 
 /** How far off the values of a kind are. */

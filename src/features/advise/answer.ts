@@ -59,6 +59,7 @@ export function adviceAnswer(
         ...(missing === undefined ? [] : [{ purpose: "For a final answer", command: longerCommand }]),
         sweepAgain(program, folder),
       ],
+      validation: study.validation?.text,
     });
   const hints: string[] = [];
   for (const hint of adviceHints(advice)) {
@@ -124,6 +125,7 @@ export function buildPageAdvice(advice: AdviceResult): StudyAdvice {
     }),
     answer: { ...answer, isSettled: answer.isSettled && missing === undefined },
     alarms,
+    validation: advice.study.validation,
     ...(advice.broken && { broken: advice.broken }),
   };
 }

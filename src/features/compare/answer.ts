@@ -90,6 +90,7 @@ export function comparisonAnswer(study: Study, comparison: StudyComparison = com
       ),
     ],
     next: [],
+    validation: study.validation?.text,
   };
 }
 

@@ -1,6 +1,7 @@
 /** Compares protocols: the answer of a run or sweep, and a run's result as text, Markdown or data. */
-import { answerMarkdown } from "../../../reports/answer/markdown.ts";
-import { answerText } from "../../../reports/answer/terminal.ts";
+import { splitClosing } from "../../../reports/answer/answer.ts";
+import { answerMarkdown, markdownText } from "../../../reports/answer/markdown.ts";
+import { answerText, type TerminalOptions } from "../../../reports/answer/terminal.ts";
 import type { TableOptions } from "../../../reports/terminal-text.ts";
 import type { RunResult } from "../../run/result.ts";
 import { attributeSavings } from "../../study/conclusion/attribution.ts";
@@ -18,19 +19,33 @@ export { columnFor, estimateCell, type MetricColumn, metricLabel } from "./metri
 export { outlierCommands, type RunCommands } from "./outliers.ts";
 export { interimHeadline, pageAnswer, sweepAnswer } from "./sweep-answer.ts";
 
+/** A run's result as text, in full with all metrics. @param appendix goes before the closing line */
+export function resultText(result: RunResult, options: TerminalOptions, appendix = ""): string {
+  const [body, closing] = splitClosing(runAnswer(result));
+  const metrics = options.isFull ? metricsText(result, options) : "";
+  return answerText(body, options) + metrics + appendix + answerText(closing, options);
+}
+
+/** A run's whole result as Markdown. @param appendix goes before the closing line */
+export function resultMarkdown(result: RunResult, appendix = ""): string {
+  const { validation, ...body } = runAnswer(result);
+  const closing = validation === undefined ? "" : `\n${markdownText(validation)}\n`;
+  return `${answerMarkdown(body)}\n${metricsMarkdown(result)}${appendix}${closing}`;
+}
+
 /** The comparison table and its conclusion, ending with a newline. */
-export function renderSummary(result: RunResult, options?: TableOptions): string {
-  return answerText(runAnswer(result), options);
+export function renderSummary(result: RunResult, options: TableOptions = {}): string {
+  return resultText(result, options);
 }
 
 /** The whole result as text, ending with a newline. */
 export function renderTable(result: RunResult, options: TableOptions = {}): string {
-  return answerText(runAnswer(result), { ...options, isFull: true }) + metricsText(result, options);
+  return resultText(result, { ...options, isFull: true });
 }
 
 /** The whole result as Markdown (GitHub's tables), ending with a newline. */
 export function renderMarkdown(result: RunResult): string {
-  return `${answerMarkdown(runAnswer(result))}\n${metricsMarkdown(result)}`;
+  return resultMarkdown(result);
 }
 
 /** The result of a run, for programs. */
@@ -59,7 +74,7 @@ export function verdictOf(result: RunResult): Verdict {
   const hasBoth = mqtt?.cost !== undefined && resonance?.cost !== undefined;
   const isClose = hasBoth && isEquivalent(mqtt.cost.median, resonance.cost.median, metric);
   const first = eligible.find((one) => one === mqtt || one === resonance);
-  const { headline, method, sections, warnings } = runAnswer(result);
+  const { headline, method, sections, warnings, validation } = runAnswer(result);
   const linesOf = (...ids: string[]) => sections.flatMap(({ id, lines }) => (ids.includes(id) ? lines : []));
   const study = runAsStudy(result);
   return {
@@ -77,6 +92,7 @@ export function verdictOf(result: RunResult): Verdict {
       ),
       ...linesOf("caveats"),
       ...warnings,
+      ...(validation === undefined ? [] : [validation]),
     ],
   };
 }

@@ -17,6 +17,7 @@ import { nodeNameSettings } from "../../run/setup/node-names.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { unusedSettingWarnings } from "../../run/setup/unused-settings.ts";
 import { buildWorld } from "../../run/setup/world.ts";
+import { validationOf } from "../../run/validation/statement.ts";
 import { problemAt } from "../../scenario/problem.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
@@ -95,8 +96,8 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   const hashes = files.map(({ sha256 }) => sha256);
   const fingerprintInputs: unknown[] = [scenario.sha256, scenario.readable, axes, except, hashes];
   if (flip !== undefined) fingerprintInputs.push(flip.planned);
-  let found: ReturnType<typeof findSettingWarnings> | undefined;
-  const warnings = () => (found ??= findSettingWarnings(study));
+  let found: ReturnType<typeof surveyCells> | undefined;
+  const survey = () => (found ??= surveyCells(study));
   return {
     request,
     opened,
@@ -106,10 +107,10 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
     flip,
     files: inputFiles,
     fingerprint: createHash("sha256").update(JSON.stringify(fingerprintInputs)).digest("hex"),
-    workloadWarnings: () => warnings().workload,
+    workloadWarnings: () => survey().workload,
     header(seeds, code, metadata) {
-      const settingWarnings = warnings().unused;
-      const header = buildStudyHeader(this, seeds, code, metadata);
+      const { unused: settingWarnings, validation } = survey();
+      const header = { ...buildStudyHeader(this, seeds, code, metadata), validation };
       return settingWarnings.length === 0 ? header : { ...header, settingWarnings };
     },
     *cells() {
@@ -128,14 +129,15 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
   };
 }
 
-/** Warns of the written settings that have no effect with any swept value, and of the largest workload. */
-function findSettingWarnings({ axes, except, scenario }: LoadedSweep) {
+/** Finds the written settings that have no effect with any swept value, the largest workload, and the validation of the swept models. */
+function surveyCells({ axes, except, scenario }: LoadedSweep) {
   const scenarios: Scenario[] = [];
   for (const { parameters } of sampleCells(axes, except)) {
     const loaded = scenario(parameters);
     if (loaded.ok && scenarios.push(loaded.scenario) === MAX_CELLS_FOR_WARNINGS) break;
   }
-  return { unused: unusedSettingWarnings(scenarios), workload: workloadWarnings(...scenarios) };
+  const validation = validationOf(scenarios.map(({ settings }) => settings));
+  return { unused: unusedSettingWarnings(scenarios), workload: workloadWarnings(...scenarios), validation };
 }
 
 /** More than the values of all but long numeric ranges, and loaded in a fraction of a second. Our choice. */

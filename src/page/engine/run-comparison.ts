@@ -136,6 +136,7 @@ function buildUpdate(study: Study, isSpent: boolean, spec: RunSpec): Omit<Compar
       ...[rangeNote ?? []].flat().map((range) => `Lifetimes in the table are ${range}.`),
       ...confidence,
       ...studyExpectationLines(evaluateExpectations(study), new SettingNames(study)),
+      ...(study.validation === undefined ? [] : [study.validation.text]),
     ],
     metricLabel: rangeNote === undefined ? metric.name : `${metric.name} (worst case to nominal)`,
     metric: metric.kind,

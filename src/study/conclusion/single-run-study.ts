@@ -6,7 +6,7 @@ import { eventNoun } from "./contestants.ts";
 /** Returns a one-seed study whose arm ids are the protocol names. */
 export function runAsStudy(result: RunResult): Study {
   const { scenario, seed, version, sensorUnit, nodes, durationS, warnings, assumptions } = result;
-  const { hasExampleAlarms, leavesOpen, warmupS, references, radio } = result;
+  const { hasExampleAlarms, leavesOpen, warmupS, references, radio, validation } = result;
   const isQuestionAnswering = Object.values(result.protocols).every(({ kind }) => eventNoun(kind) === "questions");
   return {
     title: scenario,
@@ -38,6 +38,7 @@ export function runAsStudy(result: RunResult): Study {
     warnings,
     ...(hasExampleAlarms === true && { hasExampleAlarms }),
     ...(leavesOpen !== undefined && { leavesOpen }),
+    ...(validation !== undefined && { validation }),
     ...(references !== undefined && { references }),
     assumptions,
     command: "",

@@ -1,6 +1,7 @@
 /** A recommendation for a study's page, as plain data that is stored beside the results. */
 
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
+import type { Validation } from "../../run/validation/statement.ts";
 import type { Answer } from "../../study/conclusion/claims.ts";
 import type { LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";
 import type { Study } from "../../study/study.ts";
@@ -23,6 +24,8 @@ export interface StudyAdvice {
   readonly alarms?: readonly LoggedAlarm[];
   /** The effect of common faults; left out where none was simulated. */
   readonly broken?: FaultImpactReport;
+  /** How far the models are from published measurements; absent in older files. */
+  readonly validation?: Validation | undefined;
 }
 
 /** The opening of a page that has no comparison table. */

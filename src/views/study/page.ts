@@ -1,6 +1,6 @@
 /** Renders a study's HTML page (comparison, explorer, charts, assumptions) and the files beside it. */
 
-import { answerDetailsHtml, answerHtml } from "../../../reports/answer/html.ts";
+import { answerDetailsHtml, answerHtml, validationHtml } from "../../../reports/answer/html.ts";
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import { formatCsv } from "../../../reports/csv.ts";
 import { count } from "../../../reports/number-format.ts";
@@ -48,7 +48,7 @@ export function renderStudyPage(
     warnings.push(`… and ${count(study.warnings.length - SENTENCES_MAX)} more.`);
   const result =
     comparison === undefined
-      ? resultSection(answer, study.failures.length, warnings)
+      ? resultSection(answer, study, warnings)
       : answerHtml({ ...comparison, warnings: [...comparison.warnings, ...warnings] });
   return renderInteractivePage({
     title: study.title,
@@ -73,9 +73,10 @@ ${repeatSection(study)}`,
 
 function resultSection(
   { headline, sentences, asked = [] }: StudyAnswer,
-  failures: number,
+  study: Study,
   warnings: readonly string[],
 ): Html {
+  const failures = study.failures.length;
   const list = sentences.map((sentence) => html`<li>${keepUnitsTogether(sentence)}</li>`);
   if (failures > 0) {
     list.push(
@@ -86,7 +87,7 @@ function resultSection(
 <p class="headline">${keepUnitsTogether(headline)}</p>
 ${list.length === 0 ? "" : html`<ul>${list}</ul>`}
 ${asked.length === 0 ? "" : html`<dl class="asked">${asked.map(questionMarkup)}</dl>`}
-${renderBulletList(warnings.map((one) => `Warning: ${one}`))}
+${renderBulletList(warnings.map((one) => `Warning: ${one}`))}${validationHtml(study.validation?.text)}
 </section>`;
 }
 

@@ -12,6 +12,7 @@ const LOSS_AT_100_M_DB = 46.6777 + 30 * 2;
 
 export const bitErrors: PublishedModel = {
   name: "bit-errors",
+  tags: { radio: "ieee802154" },
   title: "Radio: bit errors in noise",
   about:
     "The error model of O-QPSK at 2.4 GHz, and a receiver without noise of its own. ns-3's 977 of 1,000 is one draw, which chance alone moves by 5.",

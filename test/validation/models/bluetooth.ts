@@ -1,13 +1,18 @@
 /** Bluetooth LE: what beacons draw, and how late and how surely a mesh delivers. */
 
-import { S_PER_DAY, US_PER_MS } from "../../../models/base/units.ts";
+import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
-import { cited, once, type PublishedModel, type PublishedRow } from "../published.ts";
+import { nodeLifetimeDays } from "../../../src/run/metrics/battery-lifetime.ts";
+import { lifetimeInput, worstCaseLifetimeInput } from "../../../src/run/metrics/node-energy.ts";
+import { cited, citedNode, once, type PublishedModel, type PublishedRow } from "../published.ts";
 import { broadcaster, watched, worldOf } from "../simulated.ts";
+import { currentRow, tagsOf, type WholeNode } from "../whole-node.ts";
 
 const MICRO = 1e6;
 const PER_CENT = 100;
+/** Simulated for each beacon: one more or less changes its mean current by at most 0.2 %. */
+const ADVERTISEMENTS = 500;
 
 interface Tag {
   /** In the element of its manufacturer. */
@@ -16,30 +21,41 @@ interface Tag {
   /** Between two readings of its sensors, ms. */
   readonly sampledMs: number;
   readonly draws: string;
+  readonly battery: string;
   /** Left out: those of the RuuviTag. */
   readonly currents?: string;
 }
 
-/** What a beacon draws on average over a day, µA. */
-function meanMicroA({ messageBytes, everyMs, sampledMs, draws, currents = "{}" }: Tag): number {
-  const world = worldOf(`
+/** A beacon, which advertises at an interval of its own, whatever its sensors measure. */
+function beacon({ messageBytes, everyMs, sampledMs, draws, battery, currents = "{}" }: Tag): WholeNode {
+  const text = `
 title: A beacon
 seed: validation
-duration: 1 d
-nodes: { count: 1, board: ruuvitag, currents: ${currents}, draws: ${draws}, placement: { kind: line, spacing: 3 m } }
+duration: ${ADVERTISEMENTS * everyMs} ms
+nodes: { count: 1, board: ruuvitag, bootSpread: 0 s, currents: ${currents}, draws: ${draws}, placement: { kind: line, spacing: 3 m } }
 radio: { kind: ble, txPower: 4 dBm, events: 1 }
+battery: ${battery}
 sensor: { kind: vibration, every: ${sampledMs} ms }
 audience: sink
 protocols: { send-all: }
-`);
-  const beacons = new World(
-    world,
-    broadcaster(messageBytes, () => everyMs * US_PER_MS),
-    [],
-  );
-  beacons.run();
-  const node = world.nodes.findIndex(({ isGateway }) => !isGateway);
-  return (MICRO * beacons.chargeC(node, beacons.kernel.nowUs)) / S_PER_DAY;
+`;
+  const simulate = once(() => {
+    const spec = worldOf(text);
+    const world = new World(
+      spec,
+      broadcaster(messageBytes, () => everyMs * US_PER_MS),
+      [],
+    );
+    world.run();
+    const node = spec.nodes.findIndex(({ isGateway }) => !isGateway);
+    return {
+      spec: spec.nodes[node],
+      meanA: (world.chargeC(node, world.kernel.nowUs) * US_PER_S) / spec.durationUs,
+      nominalDays: nodeLifetimeDays(lifetimeInput(world, node, true)!),
+      worstDays: nodeLifetimeDays(worstCaseLifetimeInput(world, node, ADVERTISEMENTS, [])!),
+    };
+  });
+  return { tags: tagsOf(text), simulate };
 }
 
 const NODES = 12;
@@ -71,7 +87,7 @@ function lineWith(set: readonly string[]): Hops {
   const text = `
 title: Hops
 seed: validation
-duration: 3 d
+duration: 12 h
 nodes: { count: ${NODES}, placement: { kind: line, spacing: 6.5 m } }
 radio: { kind: ble, scanInterval: 20 ms }
 channel: { pathLoss: { kind: log-distance, exponent: 6, shadowing: 0 dB } }
@@ -105,7 +121,7 @@ function delays(published: string, index: number): PublishedRow[] {
   const delay = cited(TI, "ms");
   const withProcessing = `${row}, with a fitted processing time of ${FITTED_PROCESSING}`;
   return [
-    delay(row, published, "measured", () => meanMs(line()), SOFTWARE),
+    { ...delay(row, published, "measured", () => meanMs(line()), SOFTWARE), outcome: "latency" },
     delay(withProcessing, published, "fitted", () => meanMs(fittedLine()), SECOND_HOP),
   ];
 }
@@ -122,43 +138,44 @@ const arrival = (hops: number, published: string): PublishedRow => ({
 /** Its sensors measure by themselves once a second, whatever it sends (ruuvi.com, Power optimizing your application). */
 const SENSORS = "[bme280, 0.002 mA]";
 const raw = (messageBytes: number, everyMs: number) =>
-  once(() => meanMicroA({ messageBytes, everyMs, sampledMs: 1000, draws: SENSORS }));
+  beacon({ messageBytes, everyMs, sampledMs: 1000, draws: SENSORS, battery: "cr2477" });
 /** With three bytes of flags beside the data of 14 and 24 bytes; delays up to 10 ms are in the interval. */
 const [rawV1, rawV2, slow] = [raw(17, 1285), raw(27, 1285), raw(27, 6425)];
 
-const release = cited("ruuvi/ruuvitag_fw, release notes of 2.5.9, at 3 V", "µA");
-const wiki = cited("ruuvi/ruuvitag_fw, wiki, FAQ: battery, firmware 2.4.2", "µA");
+const release = citedNode("ruuvi/ruuvitag_fw, release notes of 2.5.9, at 3 V", "µA");
+const wiki = citedNode("ruuvi/ruuvitag_fw, wiki, FAQ: battery, firmware 2.4.2", "µA");
 const current = { unit: "µA", kind: "measured" } as const;
 const READING = "what its processor takes to read sensors is not stated: here it is nothing";
 
+const xiaomi = beacon({
+  ...{ messageBytes: 20, everyMs: 2505, sampledMs: 10_000, draws: "[sht4x]", battery: "cr2032" },
+  currents: "{ sleep: 0.001 mA, transmit: 4.8 mA, receive: 5.3 mA }",
+});
+const meshTag = beacon({ messageBytes: 27, everyMs: 30_000, sampledMs: 30_000, draws: "[bme280]", battery: "cr2032" });
+
 export const bluetooth: PublishedModel = {
   name: "bluetooth",
+  tags: { radio: "ble", board: "nrf52840", protocol: "bluetooth-mesh" },
   title: "Bluetooth LE: beacons and mesh",
   about:
     "Currents of beacons follow from data sheets alone: chip, sensors and three packets for each advertisement. In the mesh, relays send each message four times and its origin twice, and receivers change their channel every 20 ms, as in the source. Each delay is shown twice: as scenarios get it, and with one time for processing at each hop that was fitted to these six delays.",
   rows: [
-    release("RuuviTag, RAWv1", "20", "measured", rawV1, READING),
-    release("RuuviTag, RAWv2", "20", "measured", rawV2, READING),
-    release("RuuviTag, RAWv2 slow", "14", "measured", slow, READING),
-    wiki("RuuviTag, RAWv1, earlier firmware", "15", "measured", rawV1),
-    wiki("RuuviTag, RAWv2, earlier firmware", "18", "measured", rawV2),
-    wiki("RuuviTag, RAWv2 slow, earlier firmware", "13", "measured", slow, READING),
-    {
+    currentRow(rawV1, MICRO, release("RuuviTag, RAWv1", "20", "measured", READING)),
+    currentRow(rawV2, MICRO, release("RuuviTag, RAWv2", "20", "measured", READING)),
+    currentRow(slow, MICRO, release("RuuviTag, RAWv2 slow", "14", "measured", READING)),
+    currentRow(rawV1, MICRO, wiki("RuuviTag, RAWv1, earlier firmware", "15", "measured")),
+    currentRow(rawV2, MICRO, wiki("RuuviTag, RAWv2, earlier firmware", "18", "measured")),
+    currentRow(slow, MICRO, wiki("RuuviTag, RAWv2 slow, earlier firmware", "13", "measured", READING)),
+    currentRow(xiaomi, MICRO, {
       ...{ row: "Xiaomi LYWSD03MMC: advertises every 2.5 s, measures every 10 s", published: "14.8", ...current },
       source: "pvvx.github.io/ATC_MiThermometer, CustPower: firmware 2.1 at 3.3 V",
-      ours: () =>
-        meanMicroA({
-          ...{ messageBytes: 20, everyMs: 2505, sampledMs: 10_000, draws: "[sht4x]" },
-          currents: "{ sleep: 0.001 mA, transmit: 4.8 mA, receive: 5.3 mA }",
-        }),
       reason: "its display, which changes every 2.5 s, and the receiver after each packet are left out here",
-    },
-    {
+    }),
+    currentRow(meshTag, MICRO, {
       ...{ row: "SimpleMesh tag, a broadcast every 30 s", published: "50", ...current },
       source: "HomeSmartMesh/website, content/protocols/simple_mesh: about, on an nRF52832 with a protocol of its own",
-      ours: () => meanMicroA({ messageBytes: 27, everyMs: 30_000, sampledMs: 30_000, draws: "[bme280]" }),
       reason: "the source does not say what draws so much between broadcasts",
-    },
+    }),
     ...TI_DELAYS.flatMap(delays),
     ...[arrival(1, "90"), arrival(2, "97"), arrival(3, "95"), arrival(4, "97"), arrival(5, "95"), arrival(6, "90")],
   ],

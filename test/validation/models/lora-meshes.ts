@@ -207,6 +207,7 @@ function linkQuality(row: string, published: string, share: number): PublishedRo
 
 export const loraMeshes: PublishedModel = {
   name: "lora-meshes",
+  tags: { radio: "lora", board: "rak4631", protocol: "meshtastic" },
   title: "LoRa meshes: how busy, how far, how often",
   about: `Meshtastic's managed flood, three hops. Meshtasticator is the simulator of its developers: ${SIMULATED.nodes} nodes that say something every 100 s, far more than the channel takes. Burning Man is a mesh of ${EVENT.nodes} nodes at its fastest preset, of which one gateway heard 643 packets an hour; ours send as many. So does the shipped scenario, from 92 nodes whose links are as good as a town's. The other town is a plain with log-distance path loss, 3.5 the exponent, and 8 dB of shadowing.`,
   rows: [
@@ -241,6 +242,8 @@ export const loraMeshes: PublishedModel = {
       unit: "%",
       source: "ncwn/xMESH, protocol1/4node_linear_20251111_161918/ANALYSIS.md: 51 of 60, from two sensors by one relay",
       kind: "measured",
+      tags: { protocol: "meshcore" },
+      outcome: "delivery",
       ours: () => 100 * (simulated(BENCH).protocols.meshcore!.metrics.deliveryRatio ?? Number.NaN),
       reason:
         "two messages a minute hardly collide; receivers a metre apart are overdriven, which is not modelled, and 60 messages leave 74 to 92 % open",

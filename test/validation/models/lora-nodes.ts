@@ -1,18 +1,16 @@
 /** Whole LoRa nodes against what others measured on theirs: currents, lives and delays, under the firmware that they ran. */
 
 import { heltecV3 } from "../../../models/board/lora-boards.ts";
-import { cited, once, type PublishedModel, type PublishedRow } from "../published.ts";
+import { citedNode, once, type PublishedModel, type PublishedRow } from "../published.ts";
 import { simulated } from "../simulated.ts";
+import { currentRow, lifetimeRow, type WholeNode, wholeNode } from "../whole-node.ts";
 
-const SUPPLY_V = 3.3;
 const MILLI = 1e3;
 const SIMULATED_S = 3600;
 
-type Metrics = ReturnType<typeof simulated>["protocols"][string]["metrics"];
-
 /** One node beside its gateway, with hardly anything to say. @param protocol with its settings, as a scenario has them */
-const node = (board: string, preset: string, protocol: string): Metrics => {
-  const { protocols } = simulated(`
+const node = (board: string, preset: string, protocol: string): WholeNode =>
+  wholeNode(`
 title: One node
 seed: validation
 duration: ${SIMULATED_S} s
@@ -23,61 +21,71 @@ sensor: { kind: vibration, every: 1 h }
 audience: sink
 protocols: { ${protocol} }
 `);
-  return Object.values(protocols)[0]!.metrics;
-};
 const meshcore = (board: string, settings: string) => node(board, "MeshCore", `meshcore: { ${settings} }`);
 const meshtastic = (board: string, settings: string) => node(board, "LongFast", `meshtastic: { ${settings} }`);
 
-const meanMa = ({ energyJ }: Metrics) => (energyJ / SUPPLY_V / SIMULATED_S) * MILLI;
+const meanMa = ({ simulate }: WholeNode) => simulate().meanA * MILLI;
 
 const SAVING = "repeaters: [node-1], powerSaving: true";
-const sleepingHeltec = once(() => meshcore("heltec-v3", SAVING));
-const sleepingRak = once(() => meanMa(meshcore("rak4631", SAVING)));
-const awakeRak = once(() => meanMa(meshcore("rak4631", "")));
-const awakeHeltec = once(() => meanMa(meshcore("heltec-v3", "")));
-const awakeMeshtastic = once(() => meanMa(meshtastic("heltec-v3", "")));
+const sleepingHeltec = meshcore("heltec-v3", SAVING);
+const sleepingRak = meshcore("rak4631", SAVING);
+const awakeRak = meshcore("rak4631", "");
+const awakeHeltec = meshcore("heltec-v3", "");
+const awakeMeshtastic = meshtastic("heltec-v3", "");
 
-const profile = cited(
+const profile = citedNode(
   "dt267/MeshCore-Low-Power-Firmware-For-Heltec-V3-V4, Power Profiles of the Original MeshCore Firmware for Heltec V3 (2026-01-23)",
   "mA",
 );
-const lowPower = cited("dt267/MeshCore-Low-Power-Firmware-For-Heltec-V3-V4, README, v1.17_0816: for 2,000 mAh", "days");
-const pull = (which: string) => cited(`meshcore-dev/MeshCore, pull request ${which}`, "mA");
-const router = cited("meshcore-dev/MeshCore, issue 950: SaschaKt", "mA");
-const release = cited("IoTThinks/EasySkyMesh, release PowerSaving17, test results", "mA");
-const amplified = cited("IoTThinks/EasySkyMesh, issue 115: MissMusic, with a Fluke 83V at USB, 5.04 V", "mA");
-const firmware = cited("meshtastic/firmware, issue 702: IZ1IVA", "mA");
+const lowPower = citedNode(
+  "dt267/MeshCore-Low-Power-Firmware-For-Heltec-V3-V4, README, v1.17_0816: for 2,000 mAh",
+  "days",
+);
+const pull = (which: string) => citedNode(`meshcore-dev/MeshCore, pull request ${which}`, "mA");
+const router = citedNode("meshcore-dev/MeshCore, issue 950: SaschaKt", "mA");
+const release = citedNode("IoTThinks/EasySkyMesh, release PowerSaving17, test results", "mA");
+const amplified = citedNode("IoTThinks/EasySkyMesh, issue 115: MissMusic, with a Fluke 83V at USB, 5.04 V", "mA");
+const firmware = citedNode("meshtastic/firmware, issue 702: IZ1IVA", "mA");
 
 const OTHER_NRF52 = "the RAK4631 was measured by somebody else, who found more";
 const AMPLIFIER = "this board has an amplifier for its receiver, and a converter from 5 V; ours is a RAK4631";
 const RECEIVER_SLEEPS = "here receivers of a mesh listen all the time";
 
+const current = (node: WholeNode, row: Omit<PublishedRow, "ours">) => currentRow(node, MILLI, row);
+
 const currents: readonly PublishedRow[] = [
-  pull("1238")("RAK4631, MeshCore", "12", "fitted", awakeRak),
-  pull("1238")("RAK4631, MeshCore, saving power", "7.5", "fitted", sleepingRak),
-  pull("1562: 6 to 7 mA at 3.6 V")("another nRF52840, MeshCore", "7", "measured", awakeRak, OTHER_NRF52),
-  pull("1562: at 3.6 V")("another nRF52840, MeshCore, saving power", "5", "measured", sleepingRak, OTHER_NRF52),
-  release("Heltec T114, MeshCore, saving power", "7.9", "measured", sleepingRak),
-  amplified("Heltec T096, MeshCore", "26.4", "measured", awakeRak, AMPLIFIER),
-  amplified("Heltec T096, MeshCore, saving power", "21.5", "measured", sleepingRak, AMPLIFIER),
-  pull("1080")("Heltec V3, MeshCore", "47", "fitted", awakeHeltec),
-  profile("Heltec V3, MeshCore, saving power", "9.93", "fitted", () => meanMa(sleepingHeltec())),
-  pull("1107")("Heltec V3, MeshCore, saving power: another owner's", "9", "measured", () => meanMa(sleepingHeltec())),
-  profile(
-    "Heltec V3, MeshCore, saving power: 6 messages in 30 s",
-    "67.29",
-    "measured",
-    () => meanMa(meshcore("heltec-v3", `${SAVING}, to: channel, text: 5 s`)),
-    "its firmware, 1.11, stays awake for 5 s after a message; ours, 1.17, falls asleep at once (pull request 1687)",
+  current(awakeRak, pull("1238")("RAK4631, MeshCore", "12", "fitted")),
+  current(sleepingRak, pull("1238")("RAK4631, MeshCore, saving power", "7.5", "fitted")),
+  current(awakeRak, pull("1562: 6 to 7 mA at 3.6 V")("another nRF52840, MeshCore", "7", "measured", OTHER_NRF52)),
+  current(
+    sleepingRak,
+    pull("1562: at 3.6 V")("another nRF52840, MeshCore, saving power", "5", "measured", OTHER_NRF52),
   ),
-  profile("Heltec V3, MeshCore, Bluetooth on", "112.82", "fitted", () =>
-    meanMa(meshcore("heltec-v3", "repeaters: 0 %, text: 100 d")),
+  current(sleepingRak, release("Heltec T114, MeshCore, saving power", "7.9", "measured")),
+  current(awakeRak, amplified("Heltec T096, MeshCore", "26.4", "measured", AMPLIFIER)),
+  current(sleepingRak, amplified("Heltec T096, MeshCore, saving power", "21.5", "measured", AMPLIFIER)),
+  current(awakeHeltec, pull("1080")("Heltec V3, MeshCore", "47", "fitted")),
+  current(sleepingHeltec, profile("Heltec V3, MeshCore, saving power", "9.93", "fitted")),
+  current(sleepingHeltec, pull("1107")("Heltec V3, MeshCore, saving power: another owner's", "9", "measured")),
+  current(
+    meshcore("heltec-v3", `${SAVING}, to: channel, text: 5 s`),
+    profile(
+      "Heltec V3, MeshCore, saving power: 6 messages in 30 s",
+      "67.29",
+      "measured",
+      "its firmware, 1.11, stays awake for 5 s after a message; ours, 1.17, falls asleep at once (pull request 1687)",
+    ),
   ),
-  router("Heltec V3, Meshtastic's router, asleep", "10", "fitted", () =>
-    meanMa(meshtastic("heltec-v3", "roles: { router: [node-1] }")),
+  current(
+    meshcore("heltec-v3", "repeaters: 0 %, text: 100 d"),
+    profile("Heltec V3, MeshCore, Bluetooth on", "112.82", "fitted"),
   ),
-  router("Heltec V3, Meshtastic's router, awake", "30", "measured", () => heltecV3.cpuA * MILLI),
-  firmware("TLORA32 v1, Meshtastic", "65", "measured", () => meanMa(meshtastic("t-beam", ""))),
+  current(
+    meshtastic("heltec-v3", "roles: { router: [node-1] }"),
+    router("Heltec V3, Meshtastic's router, asleep", "10", "fitted"),
+  ),
+  { ...router("Heltec V3, Meshtastic's router, awake", "30", "restated"), ours: () => heltecV3.cpuA * MILLI },
+  current(meshtastic("t-beam", ""), firmware("TLORA32 v1, Meshtastic", "65", "measured")),
 ];
 
 /** A thermometer with two AA cells. */
@@ -92,25 +100,27 @@ sensor: { kind: vibration, every: 525 s }
 audience: sink
 protocols: { lorawan: }
 `;
-const lifeDays = (metrics: Metrics) => metrics.lifeDays?.firstDead ?? Number.NaN;
-const loraNow = (row: string, set: readonly string[]): PublishedRow => ({
-  row: `LoRaNow, LoRaWAN${row}: life`,
-  published: "543",
-  unit: "days",
-  source: "ricaun/LoRaNow-18-months, data-days.json: from 6 April 2019 to 29 September 2020 on two AA cells",
-  kind: "measured",
-  ours: () => lifeDays(simulated(LORA_NOW, set).protocols.lorawan!.metrics),
-  reason:
-    "another processor, which stays awake through receive windows that are set for clocks 10 % off; which cells and data rate it had is not known",
-});
-
-const sleepingDays = () => lifeDays(sleepingHeltec());
+const loraNow = (row: string, set: readonly string[]): PublishedRow =>
+  lifetimeRow(wholeNode(LORA_NOW, set), 1, {
+    row: `LoRaNow, LoRaWAN${row}: life`,
+    published: "543",
+    unit: "days",
+    source: "ricaun/LoRaNow-18-months, data-days.json: from 6 April 2019 to 29 September 2020 on two AA cells",
+    kind: "measured",
+    reason:
+      "another processor, which stays awake through receive windows that are set for clocks 10 % off; which cells and data rate it had is not known",
+  });
 
 const lives: readonly PublishedRow[] = [
-  lowPower("Heltec V3, MeshCore, saving power: life", "9.1", "calculated", sleepingDays),
-  lowPower("Heltec V3, MeshCore, its receiver saving, too: life", "14.5", "calculated", sleepingDays, RECEIVER_SLEEPS),
+  lifetimeRow(sleepingHeltec, 1, lowPower("Heltec V3, MeshCore, saving power: life", "9.1", "calculated")),
+  lifetimeRow(
+    sleepingHeltec,
+    1,
+    lowPower("Heltec V3, MeshCore, its receiver saving, too: life", "14.5", "calculated", RECEIVER_SLEEPS),
+  ),
   loraNow("", []),
-  loraNow(", 15 µA at rest, 2 s awake", ["nodes.awake=2 s", "nodes.draws=[15 uA]"]),
+  // The same measurement again, which results and ranges count once.
+  { ...loraNow(", 15 µA at rest, 2 s awake", ["nodes.awake=2 s", "nodes.draws=[15 uA]"]), outcome: undefined },
 ];
 
 const LOGS =
@@ -151,7 +161,7 @@ const thesis: readonly PublishedRow[] = [
     unit: "×",
     source: `${BATTERY_LOGS}: 19 % of the charge in 2.52 h (battery_log_2min), and 5 % in 2.15 h (T3-S3_sleep)`,
     kind: "measured",
-    ours: () => awakeMeshtastic() / meanMa(meshtastic("heltec-v3", `powerSaving: true, ${OFTEN}`)),
+    ours: () => meanMa(awakeMeshtastic) / meanMa(meshtastic("heltec-v3", `powerSaving: true, ${OFTEN}`)),
     reason: "it reports every 2 min, and wakes for some seconds each time, while ours falls asleep at once",
   },
   {
@@ -168,6 +178,7 @@ const thesis: readonly PublishedRow[] = [
     unit: "s",
     source: `${LOGS}, Raspberry-Pi/congenstion_test/no_congestion.csv: 21 messages`,
     kind: "measured",
+    outcome: "latency",
     ours: () => delays().p50,
     reason: "they were stamped in whole seconds, so that up to 1 s of it is none",
   },
@@ -184,6 +195,7 @@ const thesis: readonly PublishedRow[] = [
 
 export const loraNodes: PublishedModel = {
   name: "lora-nodes",
+  tags: { radio: "lora", board: "heltec-v3", protocol: "meshtastic" },
   title: "Whole LoRa nodes: currents, lives and delays",
   about:
     "One node in a simulation, as its firmware has it, beside what owners measured on theirs. Lives are those of 2,000 mAh, or for LoRaNow of two AA cells with a reading every 525 s; of the T3-S3, whose battery is not known, how many times as long it lasts. Boards that are not in the catalogue stand beside one with the same chips (another nRF52840, T114 and T096: RAK4631; T3-S3: Heltec V3) or the same processor (TLORA32: T-Beam); LoRaNow, an ATmega328P with an RFM95, stands beside a RAK4631. Fitted rows have set what the catalogue says; all others tell how far another copy, board or firmware may be off.",

@@ -90,6 +90,7 @@ const lorasim = (nodes: number, codingRate: number, capture: "none" | "lorasim",
 
 export const lora: PublishedModel = {
   name: "lora",
+  tags: { radio: "lora" },
   title: "LoRa: collisions",
   about:
     "Nodes around a gateway send at random on one channel, without listening for each other: which part of the time brings something, and which part of the frames arrives. In pure ALOHA, whatever overlaps is lost; in LoRaSim, a frame may survive others that are 6 dB weaker. LoRaSim's path loss goes with the natural logarithm of distance, which we follow here.",

@@ -40,7 +40,7 @@ const transmitting = (
     unit: "mA",
     source:
       "Seeed Studio forum, LoRa-E5 FW bug, TX EU868 => 85mA (2021), table: ST firmware; an STM32WLE5, which holds an SX126x and its amplifier for 22 dBm",
-    kind: "measured",
+    kind: "restated",
     ours: () => transmittingMa(powerDbm),
   }),
 );
@@ -67,6 +67,7 @@ const windows = (
 
 export const lorawanDevices: PublishedModel = {
   name: "lorawan",
+  tags: { radio: "lora", board: "rak4631", protocol: "lorawan" },
   title: "Devices of LoRaWAN",
   about:
     "What a RAK4631 draws while it sends by LoRaWAN, in a simulation, beside another module with the same radio; and how long a device listens after it.",

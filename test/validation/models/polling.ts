@@ -1,7 +1,8 @@
 /** What a sleeping node with an nRF52840 draws. */
 import { S_PER_MIN } from "../../../models/base/units.ts";
-import { cited, once, type PublishedModel, type PublishedRow } from "../published.ts";
+import { cited, citedNode, once, type PublishedModel, type PublishedRow } from "../published.ts";
 import { simulated } from "../simulated.ts";
+import { currentRow, wholeNode } from "../whole-node.ts";
 
 const MINUTES = 60;
 const POLLS_A_MINUTE = 60;
@@ -22,12 +23,14 @@ audience: sink
 protocols: { send-all: }
 `;
 
+/** Own choice of cell: a larger one would last its shelf life, whatever the error. */
+const sleepy = wholeNode(SLEEPY, ["battery=cr2032"]);
 const drawn = once(() => {
   const { transmissions, energyJ, energyByStateJ } = simulated(SLEEPY).protocols["send-all"]!.metrics;
   if (transmissions > 0) throw new Error("The sleepy end device was to send nothing.");
   const perMinuteC = energyJ / SUPPLY_V / MINUTES;
   const sleepA = energyByStateJ.sleep / SUPPLY_V / (MINUTES * S_PER_MIN);
-  return { perMinuteC, sleepA, pollC: (perMinuteC - sleepA * S_PER_MIN) / POLLS_A_MINUTE };
+  return { sleepA, pollC: (perMinuteC - sleepA * S_PER_MIN) / POLLS_A_MINUTE };
 });
 
 const NORDIC = "Nordic, nRF Connect SDK, OpenThread power consumption, nRF52840 DK at 3.0 V and 0 dBm";
@@ -36,9 +39,13 @@ const NORDIC = "Nordic, nRF Connect SDK, OpenThread power consumption, nRF52840 
 const sleepyDevice = (version: string, minute: string, poll: string, asleep: string): readonly PublishedRow[] => {
   const [charge, current] = ["µC", "µA"].map((unit) => cited(`${NORDIC}, ${version} SED`, unit));
   return [
-    charge(`${version}: charge a minute`, minute, "measured", () => drawn().perMinuteC * MICRO),
+    currentRow(
+      sleepy,
+      S_PER_MIN * MICRO,
+      citedNode(`${NORDIC}, ${version} SED`, "µC")(`${version}: charge a minute`, minute, "measured"),
+    ),
     charge(`${version}: one data poll`, poll, "measured", () => drawn().pollC * MICRO),
-    current(`${version}: current asleep`, asleep, "measured", () => drawn().sleepA * MICRO),
+    current(`${version}: current asleep`, asleep, "restated", () => drawn().sleepA * MICRO),
   ];
 };
 
@@ -71,14 +78,15 @@ const SSED = "Thread 1.3, synchronised";
 const [charge, current] = ["µC", "µA"].map((unit) => cited(`${NORDIC}, Thread 1.3 SSED`, unit));
 
 const SYNCHRONISED_ROWS: readonly PublishedRow[] = [
-  charge(`${SSED}: charge a minute`, "1112.50", "measured", () => synchronised().perMinuteC * MICRO, FEWER),
+  charge(`${SSED}: charge a minute`, "1112.50", "restated", () => synchronised().perMinuteC * MICRO, FEWER),
   charge(`${SSED}: reception without a frame`, "14.22", "fitted", () => synchronised().windowC * MICRO),
   charge(`${SSED}: one data poll`, "24.90", "measured", () => synchronised().pollC * MICRO, LONGER_POLLS),
-  current(`${SSED}: current asleep`, "3.20", "measured", () => synchronised().sleepA * MICRO),
+  current(`${SSED}: current asleep`, "3.20", "restated", () => synchronised().sleepA * MICRO),
 ];
 
 export const polling: PublishedModel = {
   name: "polling",
+  tags: { radio: "ieee802154", board: "nrf52840", protocol: "send-all" },
   title: "Board: an nRF52840 that sleeps and polls",
   about:
     "A node that asks its parent each second whether there is anything for it; Nordic measured that twice, with different versions of its software. And one that listens for its parent each second without asking (synchronised, CSL): what a reception takes there in which nothing comes has set the board's work for a frame.",

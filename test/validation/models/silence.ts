@@ -43,6 +43,7 @@ const tuned = (interval: string): PublishedRow => ({
 
 export const silence: PublishedModel = {
   name: "silence",
+  tags: { radio: "ieee802154", board: "telosb", protocol: "send-all" },
   title: "Silence: 99 % fewer reports, and how much longer a network lives",
   about: `In a real road tunnel, nodes that kept 99 % of their reports to themselves lived three times as long, and seven times once the MAC was tuned. Ours are 40 TelosB-like nodes under low-power listening that report every ${REPORTED}, against every ${SILENT}; a network lives until its first battery is empty.`,
   rows: [

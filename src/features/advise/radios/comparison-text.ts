@@ -57,7 +57,14 @@ export function comparisonAnswer(ranking: RadioRanking, program: string): Answer
     headline: [radioHeadline(ranking)],
     sections: [{ id: "notes", title: "Notes", lines: notes }],
     next: first === undefined ? [] : nextCommands(first, program),
+    validation: first && radioValidation(first),
   });
+}
+
+/** Radios differ in their errors, so the closing line names the one that it is about. */
+function radioValidation({ technology, recommendation }: RadioTrial): string | undefined {
+  const { validation } = recommendation.study;
+  return validation && `${technology.name}: ${validation.text}`;
 }
 
 function nextCommands({ technology, scenario }: RadioTrial, program: string): readonly NextCommand[] {
@@ -225,6 +232,7 @@ export function comparisonJson(ranking: RadioRanking) {
         lifeYears: { typical: rounded(life.years), poorConditions: rounded(life.worstYears) },
         alarms:
           summary.missed === undefined ? null : { simulated: summary.missed.alarms, missedShare: summary.missed.share },
+        validation: recommendation.study.validation,
         reachM,
         relays: question.relays ?? null,
         gateway: technology.gateway ?? "another such board",

@@ -1,0 +1,103 @@
+/** States how far the models behind a result are from published measurements. */
+import type { Settings } from "../../scenario/resolved.ts";
+import { MEASURED_ERRORS, type MeasuredError } from "./measured-errors.ts";
+
+/** How far the models behind a result are validated. */
+export interface Validation {
+  /** The line that ends the result. */
+  readonly text: string;
+  /** The published measurements that it sums up; empty if there are none. */
+  readonly errors: readonly MeasuredError[];
+  /** The result's boards and protocol kinds that have no measurement of their own. */
+  readonly unmeasured: readonly string[];
+}
+
+/** One combination that was simulated. */
+interface Use {
+  readonly radio: string;
+  readonly board: string;
+  readonly protocol: string;
+}
+
+/** For each quantity: its plural, and the words for too little and too much of it. */
+const WORDS = {
+  lifetime: ["lifetimes", "short", "long"],
+  latency: ["latencies", "short", "long"],
+  delivery: ["delivery ratios", "low", "high"],
+  tokenRate: ["token rates", "low", "high"],
+} as const;
+
+/** More names than this are counted instead of listed, so that the line stays short. */
+const NAMES_MAX = 3;
+
+/**
+ * Finds the published measurements that are closest to what was simulated.
+ * @param scenarios the settings of a run, or of a sweep's cells
+ */
+export function validationOf(
+  scenarios: readonly Pick<Settings, "radio" | "nodes" | "protocols">[],
+  table: readonly MeasuredError[] = MEASURED_ERRORS,
+): Validation {
+  const uses = scenarios.flatMap(({ radio, nodes, protocols }) =>
+    unique([nodes.board, ...(nodes.groups ?? []).flatMap(({ board }) => board ?? [])]).flatMap((board) =>
+      Object.values(protocols).map(({ kind }): Use => ({ radio: radio.kind, board, protocol: kind })),
+    ),
+  );
+  const closest = new Set(uses.flatMap((use) => closestErrors(use, table)));
+  const errors = table.filter((one) => closest.has(one));
+  const unmeasured = unique(
+    uses.flatMap((use) => {
+      if (table.some((one) => appliesTo(one, use, "radio", "board", "protocol"))) return [];
+      const hasBoard = table.some((one) => one.board === use.board && one.radio === use.radio);
+      return [hasBoard ? use.protocol : use.board];
+    }),
+  );
+  return { text: validationText(errors, unmeasured), errors, unmeasured };
+}
+
+/** Whether the tags agree; a measurement without a tag applies to every value of it. */
+function appliesTo(error: MeasuredError, use: Use, ...tags: (keyof Use)[]): boolean {
+  return tags.every((tag) => error[tag] === undefined || error[tag] === use[tag]);
+}
+
+/** Lifetimes fall back on other protocols, then on other boards with the radio. Other quantities hold for their own protocol only. */
+function closestErrors(use: Use, table: readonly MeasuredError[]): readonly MeasuredError[] {
+  const ofRadio = table.filter((one) => appliesTo(one, use, "radio"));
+  const lifetimes = ofRadio.filter(({ quantity }) => quantity === "lifetime");
+  const ofBoard = lifetimes.filter((one) => appliesTo(one, use, "board"));
+  const ofProtocol = ofBoard.filter((one) => appliesTo(one, use, "protocol"));
+  return [
+    ...([ofProtocol, ofBoard].find((some) => some.length > 0) ?? lifetimes),
+    ...ofRadio.filter((one) => one.quantity !== "lifetime" && appliesTo(one, use, "board", "protocol")),
+  ];
+}
+
+function validationText(errors: readonly MeasuredError[], unmeasured: readonly string[]): string {
+  if (errors.length === 0)
+    return "No published measurements validate this radio and these protocols, so the models' error is not known.";
+  const clauses = [...Map.groupBy(errors, ({ quantity }) => quantity)].map(([quantity, group], i) => {
+    const count = group.reduce((sum, one) => sum + one.count, 0);
+    const boards = unique(group.flatMap(({ board }) => board ?? []));
+    const protocols = unique(group.flatMap(({ protocol }) => protocol ?? []));
+    const subject = boards.length > 0 ? `${boards.join(", ")} or similar nodes` : protocols.join(", ");
+    const opening = i === 0 ? `Against ${count} published measurement${count === 1 ? "" : "s"}` : `against ${count}`;
+    return `${opening} of ${subject}, ${i === 0 ? "simulated " : ""}${WORDS[quantity][0]} were ${rangeText(group)}`;
+  });
+  const names =
+    unmeasured.length > NAMES_MAX ? `${unmeasured.length} of the protocols and boards` : unmeasured.join(", ");
+  return `${[...clauses, ...(unmeasured.length > 0 ? [`there are none for ${names}`] : [])].join("; ")}.`;
+}
+
+/** "1.1 to 2.8 times too long", or "1.7 times too short to 2.9 times too long". */
+function rangeText(group: readonly MeasuredError[]): string {
+  const [, less, more] = WORDS[group[0].quantity];
+  const [low, high] = [Math.min(...group.map((one) => one.lowRatio)), Math.max(...group.map((one) => one.highRatio))];
+  const factor = (ratio: number) => Math.max(ratio, 1 / ratio).toFixed(1);
+  if (low < 1 && high > 1) return `${factor(low)} times too ${less} to ${factor(high)} times too ${more}`;
+  const ends = low < 1 ? [high, low] : [low, high];
+  return `${unique(ends.map(factor)).join(" to ")} times too ${low < 1 ? less : more}`;
+}
+
+function unique(names: readonly string[]): readonly string[] {
+  return [...new Set(names)];
+}

@@ -1,0 +1,75 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { boardCatalogue } from "../../models/board/catalogue.ts";
+import { radioCatalogue } from "../../sim/radio/catalogue.ts";
+import { publishedModels } from "./catalogue.ts";
+import { errorTable } from "./error-table.ts";
+import { checkRanges, coverageOf, coverageText } from "./ranges.ts";
+
+const row = (kind, outcome, published, ours, more = {}) => ({
+  ...{ row: "", unit: "", source: "", kind, outcome, published, ours: () => ours },
+  ...more,
+});
+const modelOf = (...rows) => [
+  { name: "m", title: "", about: "", tags: { radio: "r", board: "b", protocol: "p" }, rows },
+];
+
+describe("the errors that results quote", () => {
+  it("are today's: if not, run `npm run validation:table`", { timeout: 120_000 }, async () => {
+    const lines = errorTable(publishedModels).map((one) => `  ${JSON.stringify(one)}`);
+    await expect(`[\n${lines.join(",\n")}\n]\n`).toMatchFileSnapshot("../../src/run/validation/measured-errors.json");
+  });
+
+  it("are those of predictions only, with currents turned into lifetimes", () => {
+    const table = errorTable(
+      modelOf(
+        row("measured", "lifetime", "100", 150),
+        row("measured", "current", "10", 4),
+        row("measured", "latency", "10", 5, { tags: { protocol: "q" } }),
+        row("measured", undefined, "1", 99),
+        ...["fitted", "restated", "calculated", "exact"].map((kind) => row(kind, "lifetime", "1", 99)),
+      ),
+    );
+    expect(table).toEqual([
+      { quantity: "lifetime", radio: "r", board: "b", protocol: "p", count: 2, lowRatio: 1.5, highRatio: 2.5 },
+      { quantity: "latency", radio: "r", protocol: "q", count: 1, lowRatio: 0.5, highRatio: 0.5 },
+    ]);
+  });
+
+  it("change with a model", () => {
+    const [before, after] = [150, 152].map((ours) => errorTable(modelOf(row("measured", "lifetime", "100", ours))));
+    expect(after).not.toEqual(before);
+  });
+
+  it("have tags that scenarios know", () => {
+    for (const { radio, board } of publishedModels.flatMap(({ tags, rows }) =>
+      rows.map((one) => ({ ...tags, ...one.tags })),
+    )) {
+      if (radio !== undefined) expect(radioCatalogue).toHaveProperty([radio]);
+      if (board !== undefined) expect(boardCatalogue).toHaveProperty([board]);
+    }
+  });
+});
+
+describe("lifetime ranges", () => {
+  it("are counted by where the measurement lies, without fitted nodes", () => {
+    const node = (measuredDays, more = {}, kind = "measured") =>
+      row(kind, "current", "1", 1, {
+        range: () => ({ worstDays: 100, nominalDays: 300, measuredDays, measuredOnWorstCellDays: measuredDays / 2 }),
+        ...more,
+      });
+    const rows = [node(99), node(150), node(250), node(301), node(150, { setsRange: true }), node(150, {}, "fitted")];
+    expect(coverageOf(checkRanges(modelOf(...rows)))).toMatchObject({
+      ...{ nodes: 4, below: 1, inside: 2, above: 1, insideOnWorstCell: 1, medianWidth: 3 },
+    });
+  });
+
+  it("are not tested on a measured current that outlasts the shelf life, which any range would contain", () => {
+    expect(checkRanges(publishedModels).filter(({ measuredDays }) => measuredDays >= 3650)).toEqual([]);
+  });
+
+  it("hold as often as the manual states", () => {
+    const manual = readFileSync(new URL("../../docs/models/validation.md", import.meta.url), "utf8");
+    expect(manual.replace(/\s+/g, " ")).toContain(coverageText(checkRanges(publishedModels)));
+  });
+});

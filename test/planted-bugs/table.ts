@@ -133,8 +133,8 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   ),
   bugsIn(`${BASELINE}/lorawan/join-procedure.ts`, `${BASELINE}/lorawan/join-procedure`, [
     "LoRaWAN: the join budget never shrinks",
-    "8.7 * S",
-    "36 * S",
+    "8.7 * US_PER_S",
+    "36 * US_PER_S",
   ]),
   bugsIn(
     "sim/net/tcp/connection.ts",

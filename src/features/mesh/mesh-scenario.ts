@@ -58,6 +58,18 @@ export interface MeshScenarioOptions {
   readonly leavesListen?: boolean;
 }
 
+/** For a mesh without measured links. Shadowing is off, since it would give the real, named nodes random links. */
+function channelLines(system: MeshSystem, isOpen: boolean): readonly string[] {
+  const shadowing = "0 dB";
+  // Thread meshes are indoors. Elsewhere, open means that the town's path loss left most nodes out of reach.
+  const environment = system === "thread" ? "office" : "open-field";
+  if (isOpen) return [`channel: ${toSweptValue({ environment, pathLoss: { shadowing } })}`];
+  return [
+    "# No links were measured: this is a flat town, with antennas 1 m above the ground (Meshtasticator, model 5).",
+    `channel: ${toSweptValue({ environment: "urban", pathLoss: { ...TOWN_PATH_LOSS, shadowing } })}`,
+  ];
+}
+
 /** Renders a scenario that can be run and swept. */
 export function renderMeshScenario(
   plan: MeshPlan,
@@ -81,12 +93,7 @@ export function renderMeshScenario(
     `battery: ${toSweptValue(plan.battery)}`,
     ...(hasLinks ? [`topology: ${toSweptValue({ kind: "file", path: paths.mesh, ...gatewayNodes })}`] : []),
     `radio: ${toSweptValue({ ...RADIOS[system], ...(leavesListen && system === "thread" && { leaves: "always-on" }) })}`,
-    ...(hasLinks || isOpen || system === "thread"
-      ? []
-      : [
-          "# No links were measured: this is a flat town, with antennas 1 m above the ground (Meshtasticator, model 5).",
-          `channel: { pathLoss: ${toSweptValue(TOWN_PATH_LOSS)} }`,
-        ]),
+    ...(hasLinks ? [] : channelLines(system, isOpen)),
     "",
     "# The file has no sensor data. As an example: outdoor temperature, with alarms for heat and frost.",
     `sensor: { kind: episodes, every: 5 min, baseline: 15 °C, noise: 0.3 °C, episode: { every: 12 h, lasts: ${EXAMPLE_ALARM.lasts}, magnitude: [5 °C, 10 °C] } }`,

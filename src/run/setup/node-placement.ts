@@ -148,7 +148,7 @@ const { exponent: usualExponent } = pathLosses["log-distance"].parameters;
 export function terrainWarnings({ nodes, channel, topology }: Settings): readonly string[] {
   if (topology !== undefined || nodes.placement?.kind !== "file" || channel === undefined) return [];
   const { exponent, shadowing } = channel.pathLoss;
-  if (exponent !== usualExponent.default || shadowing !== 0) return [];
+  if (exponent !== usualExponent.default || shadowing !== 0 || channel.links !== undefined) return [];
   return [
     "Hills and buildings are not modelled: connectivity follows from distance alone and may be overestimated. Give the signal-to-noise ratios that nodes measured (topology: { kind: file, path: neighbours.csv }), or the kind of site (channel.environment) or its path loss exponent (channel.pathLoss.exponent).",
   ];

@@ -152,6 +152,7 @@ const READ_ELSEWHERE = [
   "description",
   "epoch",
   "nodes.boardFrom",
+  "channel.environment",
   "include",
   "encoder.use-lite.projection",
   "encoder.use-lite.backend",

@@ -28,6 +28,7 @@ describe("settings that are varied alone", () => {
       "longest silence",
       "encoder range",
       "frame loss",
+      "path-loss exponent",
       "payload",
       "board",
     ]);

@@ -37,7 +37,7 @@ describe("the example", () => {
     ["sensor", "0.1 * normal()", "2 * normal()", "transmissions", "rises"],
     ["encoder", "sign : -sign", "sign : sign", "transmissions", "falls"],
     ["topology", "node < children ?", "true ?", "framesOnAir", "falls"],
-    ["placement", "z: 10", "z: 400", "", "is out of reach"],
+    ["placement", "z: 10", "z: 4000", "", "is out of reach"],
     ["radio", "wakeUs: 1500", "wakeUs: 4500", "energyJ", "rises"],
   ])("%s runs, and with %s → %s its %s %s", (family, passage, instead, metric, way) => {
     // Episodes begin within the run.

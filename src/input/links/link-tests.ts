@@ -32,26 +32,36 @@ const finite = (value: number) => (Number.isFinite(value) ? value : undefined);
 const byTime = (a: LinkSample, b: LinkSample) => (a.timeUs ?? 0) - (b.timeUs ?? 0);
 
 function k7Log(text: string): LinkLog {
-  const { rows, sent: bursts, frameBytes } = readK7(text);
+  const { rows, sent: bursts, frameBytes, header } = readK7(text);
+  // SmartMesh's neighbour reports count unicasts on the links in use: a missing row was not measured.
+  const isUnicast = header.type === "SOL_TYPE_DUST_NOTIF_HRNEIGHBORS";
+  const txPowerDbm = finite(header.txpower as number);
   const names = [...new Set(rows.flatMap(({ heard, hearer }) => [heard, hearer]))];
   checkSampleCount(names.length * [...bursts.values()].reduce((a, b) => a + b, 0));
   const samples = rows.map(({ heard: from, hearer: to, channel, ratio, cells: [time, rssi, frames] }) => {
     const sent = Number(frames) > 0 ? Number(frames) : DEFAULT_FRAMES;
     const signalDb = ratio > 0 ? parseMeasure(rssi, "rssi", "")?.value : undefined;
     const timeUs = finite(parseTimestampUs(time.replace("_", " "), false));
-    return { from, to, burst: `${time},${channel}`, sample: { sent, heard: ratio * sent, signalDb, timeUs } };
+    return {
+      from,
+      to,
+      burst: `${time},${channel}`,
+      sample: { sent, heard: ratio * sent, signalDb, timeUs, txPowerDbm },
+    };
   });
   const links = [...Map.groupBy(samples, ({ from }) => from)].flatMap(([from, own]) => {
-    const silent = new Map(own.map(({ burst, sample: { sent, timeUs } }) => [burst, { sent, heard: 0, timeUs }]));
+    const silent = new Map(own.map(({ burst, sample }) => [burst, { ...sample, heard: 0, signalDb: undefined }]));
     const byReceiver = Map.groupBy(own, ({ to }) => to);
     return names.flatMap((to) => {
       const heard = byReceiver.get(to) ?? [];
       const known = new Set(heard.map(({ burst }) => burst));
       // A burst without a row was lost. It takes the time of one that only others heard.
       const missed = [...silent].filter(([burst]) => known.size === silent.size || !known.has(burst));
-      const length = bursts.get(from)! - heard.length;
+      const length = isUnicast ? 0 : bursts.get(from)! - heard.length;
       const lost = Array.from({ length }, (_, i) => missed[Math.floor((i * missed.length) / length)]![1]);
-      return to === from ? [] : { from, to, samples: [...heard.map(({ sample }) => sample), ...lost].sort(byTime) };
+      return to === from || heard.length + length === 0
+        ? []
+        : { from, to, samples: [...heard.map(({ sample }) => sample), ...lost].sort(byTime) };
     });
   });
   return { kind: "k7", signal: "rssi", hasLosses: true, frameBytes, links, warnings: [] };

@@ -193,6 +193,16 @@ datetime,src,dst,channel,mean_rssi,pdr,tx_count
     ]);
   });
 
+  it("of neighbour reports has only the rows that it lists", () => {
+    const log = read(trace.replace('"tx_length": 100', '"type": "SOL_TYPE_DUST_NOTIF_HRNEIGHBORS"'));
+    expect(totals(log)).toEqual({ "a>b": [100, 90], "a>c": [50, 25], "b>a": [50, 50] });
+  });
+
+  it("gives all bursts the power that its header states", () => {
+    const { links } = read(trace.replace("{", '{"txpower": -17, '));
+    expect(new Set(links.flatMap(({ samples }) => samples.map((one) => one.txPowerDbm)))).toEqual(new Set([-17]));
+  });
+
   it("has the losses that a scenario reads from it", () => {
     const counts = totals(read(trace));
     for (const { heard, hearer, quality } of parseMesh(trace).links) {

@@ -34,14 +34,15 @@ export const k7: MeshFormat = {
 };
 
 /** Reads a trace's rows, and the number of bursts that each transmitter sent. */
-export function readK7(text: string): { rows: readonly Row[]; sent: ReadonlyMap<string, number>; frameBytes?: number } {
-  const [header, , ...lines] = text.split(/\r\n|\r|\n/u);
+export function readK7(text: string) {
+  const [first, , ...lines] = text.split(/\r\n|\r|\n/u);
   const rows = lines.flatMap(parseRow);
   const channels = new Set(rows.map(({ channel }) => channel)).size;
   const bySender = Map.groupBy(rows, ({ heard }) => heard);
   const sent = new Map(Array.from(bySender, ([name, own]) => [name, countBursts(own, channels)]));
-  const length = Number((tryParseJson(header!) as JsonObject | undefined)?.tx_length);
-  return { rows, sent, ...(Number.isInteger(length) && length > 0 && { frameBytes: length }) };
+  const header = (tryParseJson(first!) ?? {}) as JsonObject;
+  const length = Number(header.tx_length);
+  return { header, rows, sent, frameBytes: Number.isInteger(length) && length > 0 ? length : undefined };
 }
 
 /** One burst at one receiver. */

@@ -9,6 +9,7 @@ import { clusters } from "./models/computing/clusters/clusters.ts";
 import { computers } from "./models/computing/clusters/computers.ts";
 import { languageModels } from "./models/computing/language-models.ts";
 import { microcontrollers } from "./models/computing/microcontrollers.ts";
+import { deployments } from "./models/deployments.ts";
 import { gossip } from "./models/gossip.ts";
 import { leaves } from "./models/leaves.ts";
 import { lora } from "./models/lora.ts";
@@ -30,6 +31,7 @@ export const publishedModels: readonly PublishedModel[] = [
   batteries,
   bitErrors,
   packets,
+  deployments,
   gossip,
   lora,
   loraMeshes,

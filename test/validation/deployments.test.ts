@@ -18,6 +18,7 @@ it.skipIf(quick.length === 0)(
 
 it("without data there are no rows, and a message", async () => {
   vi.stubEnv("RESONANCE_DEPLOYMENTS", undefined);
-  const { deployments: bare } = await import("./models/deployments.ts?without-data");
+  vi.resetModules();
+  const { deployments: bare } = await import("./models/deployments.ts");
   expect(bare).toMatchObject({ rows: [], skipped: expect.stringContaining("RESONANCE_DEPLOYMENTS") });
 });

@@ -44,13 +44,16 @@ export interface LinkLog<Link extends SampledLink = SampledLink> {
   readonly warnings: readonly LinkWarning[];
 }
 
-/** The most samples that are read, lost frames included. Our choice: about 1 GB of memory. */
-const MAX_SAMPLES = 10_000_000;
+/** The time from `b` to `a` in µs, for sorting. */
+export const byTime = (a: Pick<LinkSample, "timeUs">, b: typeof a): number => (a.timeUs ?? 0) - (b.timeUs ?? 0);
 
-/** @throws LogError if there would be too many samples */
-export function checkSampleCount(count: number): void {
-  if (count <= MAX_SAMPLES) return;
-  const cause = `The measurements have more than ${MAX_SAMPLES} samples, counting those that were not heard`;
+/** Our choice, to stay within Node's default heap. */
+const [MAX_SAMPLES, MAX_LINKS] = [10_000_000, 1_000_000];
+
+/** @throws LogError if there would be too many samples or links */
+export function checkSize(samples: number, links: number): void {
+  if (samples <= MAX_SAMPLES && links <= MAX_LINKS) return;
+  const cause = `The measurements exceed ${MAX_SAMPLES} samples or ${MAX_LINKS} links, counting those that were not heard`;
   throw new LogError({ path: "file", cause, cure: "Use a shorter period or fewer nodes" });
 }
 

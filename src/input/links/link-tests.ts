@@ -1,6 +1,6 @@
 /** Turns link tables and K7 traces into samples, and recognises the kind of a file of measurements. */
 
-import { parseMeasure } from "../../../models/data/site/link-quality.ts";
+import { type Measure, parseMeasure } from "../../../models/data/site/link-quality.ts";
 import { namedColumns, readNamedTable } from "../../../models/data/site/named-columns.ts";
 import { ALIASES, neighbourTable } from "../../../models/data/site/neighbour-table.ts";
 import { isGap, parseDecimal } from "../../../models/data/table/number.ts";
@@ -8,7 +8,7 @@ import { parseTimestampUs } from "../../../models/data/table/timestamp.ts";
 import { LogError } from "../log/log-error.ts";
 import { k7, readK7 } from "../mesh/kinds/k7.ts";
 import { MeshText } from "../mesh/mesh-format.ts";
-import { checkSampleCount, type LinkLog, type LinkSample, type SampledLink, warningAbout } from "./link-samples.ts";
+import { byTime, checkSize, type LinkLog, type SampledLink, warningAbout } from "./link-samples.ts";
 import { uplinkLog } from "./uplink-losses.ts";
 import { readReceptions } from "./uplink-rows.ts";
 
@@ -29,7 +29,6 @@ export function parseLinkLog(text: string, file: string): LinkLog {
 }
 
 const finite = (value: number) => (Number.isFinite(value) ? value : undefined);
-const byTime = (a: LinkSample, b: LinkSample) => (a.timeUs ?? 0) - (b.timeUs ?? 0);
 
 function k7Log(text: string): LinkLog {
   const { rows, sent: bursts, frameBytes, header } = readK7(text);
@@ -37,17 +36,13 @@ function k7Log(text: string): LinkLog {
   const isUnicast = header.type === "SOL_TYPE_DUST_NOTIF_HRNEIGHBORS";
   const txPowerDbm = finite(header.txpower as number);
   const names = [...new Set(rows.flatMap(({ heard, hearer }) => [heard, hearer]))];
-  checkSampleCount(names.length * [...bursts.values()].reduce((a, b) => a + b, 0));
+  checkSize(isUnicast ? 0 : names.length * [...bursts.values()].reduce((a, b) => a + b, 0), names.length ** 2);
   const samples = rows.map(({ heard: from, hearer: to, channel, ratio, cells: [time, rssi, frames] }) => {
     const sent = Number(frames) > 0 ? Number(frames) : DEFAULT_FRAMES;
     const signalDb = ratio > 0 ? parseMeasure(rssi, "rssi", "")?.value : undefined;
     const timeUs = finite(parseTimestampUs(time.replace("_", " "), false));
-    return {
-      from,
-      to,
-      burst: `${time},${channel}`,
-      sample: { sent, heard: ratio * sent, signalDb, timeUs, txPowerDbm },
-    };
+    const sample = { sent, heard: ratio * sent, signalDb, timeUs, txPowerDbm };
+    return { from, to, burst: `${time},${channel}`, sample };
   });
   const links = [...Map.groupBy(samples, ({ from }) => from)].flatMap(([from, own]) => {
     const silent = new Map(own.map(({ burst, sample }) => [burst, { ...sample, heard: 0, signalDb: undefined }]));
@@ -59,15 +54,14 @@ function k7Log(text: string): LinkLog {
       const missed = [...silent].filter(([burst]) => known.size === silent.size || !known.has(burst));
       const length = isUnicast ? 0 : bursts.get(from)! - heard.length;
       const lost = Array.from({ length }, (_, i) => missed[Math.floor((i * missed.length) / length)]![1]);
-      return to === from || heard.length + length === 0
-        ? []
-        : { from, to, samples: [...heard.map(({ sample }) => sample), ...lost].sort(byTime) };
+      const all = [...heard.map(({ sample }) => sample), ...lost].sort(byTime);
+      return to === from || all.length === 0 ? [] : { from, to, samples: all };
     });
   });
   return { kind: "k7", signal: "rssi", hasLosses: true, frameBytes, links, warnings: [] };
 }
 
-const COLUMNS = { ...ALIASES, sent: ["sent", "framessent", "txcount", "frames"] };
+const COLUMNS = { ...ALIASES, sent: ["sent", "framessent", "txcount", "frames"], received: ["received", "rxcount"] };
 
 /** The neighbour table gives the links and their preferred measure; a delivery column beside a signal column is read here. */
 function tableLog(text: string, file: string): LinkLog | undefined {
@@ -76,19 +70,25 @@ function tableLog(text: string, file: string): LinkLog | undefined {
   const listed = neighbourTable(text, file, notes) ?? [];
   const { columns, rows } = readNamedTable(text, file, COLUMNS)!;
   const cellsAt = new Map(rows.map(({ line, cells }) => [`line ${line}`, cells]));
-  const measure = (["loss", "delivered", "etx"] as const).find((one) => columns.has(one));
+  const measure = (["loss", "delivered", "etx", "received"] as const).find((one) => columns.has(one));
   const signal = (["snr", "rssi"] as const).find((kind) => listed.some(({ quality }) => quality?.kind === kind));
   const measured = listed.flatMap(({ where, heard: from, hearer: to, quality, deviationDb }) => {
     const cells = cellsAt.get(where)!;
     if (measure === undefined ? quality?.kind !== signal || !signal : isGap(cells[measure])) return [];
-    const loss = measure === undefined ? 0 : parseMeasure(cells[measure], measure, columns.get(measure)!)?.value;
+    const share = measure === "received" && `${parseDecimal(cells.received, true) / parseDecimal(cells.sent, true)}`;
+    const [cell, kind] = share ? [share, "delivered" as const] : [cells[measure!], measure as Measure];
+    const loss = measure === undefined ? 0 : parseMeasure(cell, kind, columns.get(measure)!)?.value;
     const sent = measure === undefined ? 1 : isGap(cells.sent) ? undefined : parseDecimal(cells.sent, true);
     const signalDb = signal && quality?.kind === signal && loss !== 1 ? quality.value : undefined;
     const timeUs = finite(parseTimestampUs(cells.time, true));
     if (loss !== undefined && (sent ?? 1) >= 1)
       return { from, to, ratio: 1 - loss, sent, signalDb, deviationDb, timeUs };
     const cause = `The delivery ratio or the number of frames is not valid (${file}, ${where})`;
-    throw new LogError({ path: "file", cause, cure: "Write a ratio as 0.88 or 88 %, and 1 frame or more" });
+    throw new LogError({
+      path: "file",
+      cause,
+      cure: "Write a ratio as 0.88 or 88 %, or the frames sent (1 or more) and received",
+    });
   });
   const frames = framesOf(measured.flatMap(({ sent, ratio }) => (sent === undefined ? ratio : [])));
   const byPair = Map.groupBy(measured, ({ from, to }) => `${from}\n${to}`);
@@ -100,23 +100,15 @@ function tableLog(text: string, file: string): LinkLog | undefined {
   const isHeard = (from: string, to: string) => byPair.get(`${from}\n${to}`)?.some(({ ratio }) => ratio > 0);
   const listsDead = links.some(({ from, to }) => !isHeard(from, to) && !isHeard(to, from));
   const [senders, receivers] = [new Set(links.map(({ from }) => from)), new Set(links.map(({ to }) => to))];
-  if (!listsDead) checkSampleCount(senders.size * receivers.size);
+  if (!listsDead) checkSize(0, senders.size * receivers.size);
   const samples = [{ sent: measure === undefined ? 1 : frames, heard: 0 }];
   const pairs = listsDead ? [] : [...senders].flatMap((from) => [...receivers].map((to) => ({ from, to, samples })));
   const unheard = pairs.filter(({ from, to }) => from !== to && !isHeard(from, to) && !isHeard(to, from));
-  const warnings = [
-    ...notes.map((text) => ({ code: "assumed" as const, text })),
-    ...warningAbout(
-      "left-out",
-      "Rows without a measurement",
-      measured.length < listed.length ? [`${listed.length - measured.length}`] : [],
-    ),
-    ...warningAbout(
-      "assumed",
-      "Pairs without a row count as not heard",
-      unheard.map(({ from, to }) => `${from} → ${to}`),
-    ),
-  ];
+  if (measured.length < listed.length)
+    notes.push(`Rows without a value are left out (${listed.length - measured.length}).`);
+  const arrows = unheard.map(({ from, to }) => `${from} → ${to}`);
+  const warnings = warningAbout("assumed", "Pairs without a row count as not heard", arrows);
+  warnings.push(...notes.map((text) => ({ code: "left-out" as const, text })));
   return { kind: "link-table", signal, hasLosses: measure !== undefined, links: [...links, ...unheard], warnings };
 }
 

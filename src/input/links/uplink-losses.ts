@@ -1,7 +1,7 @@
 /** Finds the lost uplinks of a LoRaWAN log from its frame counters, and the signs that they cannot be trusted. */
 
 import { medianOf } from "../../../models/base/median.ts";
-import { checkSampleCount, type LinkLog, type LinkSample, warningAbout } from "./link-samples.ts";
+import { byTime, checkSize, type LinkLog, type LinkSample, warningAbout } from "./link-samples.ts";
 import type { Reception } from "./uplink-rows.ts";
 
 /** One transmission's receptions, the strongest first. */
@@ -39,12 +39,13 @@ export function uplinkLog(receptions: readonly Reception[]): LinkLog {
   const signal = (["snr", "rssi"] as const).find((kind) => receptions.some((one) => levelOf(one, kind) !== undefined));
   const gateways = [...new Set(receptions.map(({ gateway }) => gateway))];
   const hasRates = receptions.some(({ spreadingFactor }) => spreadingFactor !== undefined);
+  const devices = Map.groupBy(receptions.toSorted(byTime), ({ device }) => device);
   let count = 0;
   const reserve = (frames: number) => {
     count += frames * gateways.length;
-    checkSampleCount(count);
+    checkSize(count, devices.size * gateways.length);
   };
-  const links = [...Map.groupBy(receptions.toSorted(byTime), ({ device }) => device)].flatMap(([from, own]) => {
+  const links = [...devices].flatMap(([from, own]) => {
     const all = counterSeries(own, found).flatMap((series) => withLosses(toFrames(series, found), found, reserve));
     const uplinks = all.filter(({ lost }) => !hasRates || lost.spreadingFactor !== undefined);
     if (uplinks.length < all.length) found.rates.push(from);
@@ -64,7 +65,6 @@ export function uplinkLog(receptions: readonly Reception[]): LinkLog {
 }
 
 const levelOf = (one: Reception, kind: LinkLog["signal"]) => (kind === "snr" ? one.snrDb : one.rssiDbm);
-const byTime = (a: Pick<LinkSample, "timeUs">, b: typeof a) => (a.timeUs ?? 0) - (b.timeUs ?? 0);
 const settingOf = (one: Reception) => `${one.rate},${one.bandwidthHz},${one.txPowerDbm}`;
 
 /** Splits a device's rows by counter. LoRaWAN has one; test firmware may keep one per setting, or per setting and channel. */

@@ -223,6 +223,13 @@ describe("a link table", () => {
     expect(totals(read("tx;rx;prr_percent;mean_rssi;sent\na;b;50;-80;8\n"))).toEqual({ "a>b": [8, 4] });
   });
 
+  it("takes counts of frames beside a signal", () => {
+    expect(totals(read("from,to,sent,received,snr\na,b,80,20,-3\nc,b,7,0,\n"))).toEqual({
+      "a>b": [80, 20],
+      "c>b": [7, 0],
+    });
+  });
+
   it("counts pairs without a row as not heard, unless it lists silent pairs itself", () => {
     const table = "from,to,pdr\na,b,1\nb,a,0\nb,c,1\n";
     expect([totals(read(table))["a>c"], codes(read(table))]).toEqual([[10, 0], ["assumed"]]);
@@ -244,6 +251,14 @@ it.each([
   ["a list of edges", "from,to\na,b\n"],
   ["dead links alone", "from,to,pdr\na,b,0\n"],
   ["a ratio above 1", "from,to,pdr,rssi\na,b,7,-80\n"],
+  ["more received than sent", "from,to,sent,received,snr\na,b,8,9,1\n"],
+  ["received without sent", "from,to,received,snr\na,b,9,1\n"],
+  [
+    "a table that implies too many links",
+    `from,to,pdr\n${range(1100)
+      .map((i) => `a${i},b${i},1`)
+      .join("\n")}`,
+  ],
   ["no frames", "from,to,pdr,sent\na,b,1,0\n"],
   ["a negative counter", "fcnt,snr\n-1,3\n"],
   ["an unreadable time", "fcnt,time\n1,noon\n"],

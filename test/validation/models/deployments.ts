@@ -124,12 +124,14 @@ const ROJAS =
 function agreement(name: string, source: string, within: number, points: () => Points): PublishedRow {
   const ours = () => 100 - 100 * meanOf(points().map(({ measured, after }) => Math.abs(after - measured)));
   const row = `${name}: 100 less the mean error of delivery (target: ${within} points)`;
-  return { row, published: "100", unit: "points", source, kind: "measured", within, ours };
+  const tags = { radio: source === ROJAS ? "lora" : "ieee802154" };
+  return { row, published: "100", unit: "points", source, kind: "measured", within, ours, tags };
 }
 
 const goodNeighbours: PublishedRow = {
   row: "Grenoble, held-back nodes: neighbours with 90 % delivery or more (target: within 25 %)",
   ...{ published: "24.9", unit: "", source: MERCATOR, kind: "measured", within: 0.25 * 24.9 },
+  tags: { radio: "ieee802154" },
   ours: () => grenoble().filter(({ after }) => after >= 0.9).length / HELD_BACK_NODES,
 };
 
@@ -142,7 +144,11 @@ const cases: readonly (readonly [files: readonly string[], ...rows: PublishedRow
 
 const isThere = (file: string) => FOLDER !== undefined && existsSync(pathOf(file));
 const missing = cases.flatMap(([files]) => files.find((file) => !isThere(file)) ?? []);
-const skipped = `Rows of real deployments are skipped: the folder that RESONANCE_DEPLOYMENTS names lacks ${missing.join(", ")}.`;
+const cause =
+  FOLDER === undefined
+    ? "RESONANCE_DEPLOYMENTS is not set; it should name a folder with"
+    : "the folder that RESONANCE_DEPLOYMENTS names lacks";
+const skipped = `Rows of real deployments are skipped: ${cause} ${missing.join(", ")}.`;
 
 export const deployments: PublishedModel = {
   name: "deployments",

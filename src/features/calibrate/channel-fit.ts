@@ -1,9 +1,8 @@
 /** Fits a channel to measured links: the shared parameters, then each link, then path loss. */
 import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import { MAX_DEVIATION_DB } from "../../../models/channel/fading.ts";
-import type { LinkSample } from "../../input/links/link-samples.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
-import { type FrameTotals, fitLink, fitShared, type LinkEstimate, type SharedFit } from "./link-fit.ts";
+import { type FrameTotals, fitLink, fitShared, type SharedFit } from "./link-fit.ts";
 import type { MeasuredLink } from "./measurements.ts";
 import { expectedLossDb, fitPathLoss, type PathLossFit } from "./path-loss-fit.ts";
 import type { TestRadio, TestSite } from "./test-radio.ts";
@@ -33,7 +32,7 @@ export function totalsOf({ samples }: MeasuredLink, site: TestSite): Map<TestRad
       sumOf(reported.map(({ heard, sent, signalDb }) => (heard / sent) * term(radio.losslessDb - signalDb!)));
     const levels = total(() => 1);
     const meanDb = levels === 0 ? 0 : total((lossDb) => lossDb) / levels;
-    const [sent, heard] = (["sent", "heard"] as const).map((key) => sumOf(group.map((one: LinkSample) => one[key])));
+    const [sent, heard] = (["sent", "heard"] as const).map((key) => sumOf(group.map((one) => one[key])));
     const squares = total((lossDb) => (lossDb - meanDb) ** 2);
     totals.set(radio, { budgetDb: radio.budgetDb, widthDb: radio.widthDb, sent, heard, levels, meanDb, squares });
   }
@@ -42,17 +41,17 @@ export function totalsOf({ samples }: MeasuredLink, site: TestSite): Map<TestRad
 
 /** Fits a channel to these links, each of which has samples. */
 export function fitChannel(links: readonly MeasuredLink[], site: TestSite): FittedChannel {
-  const totals = links.map((link) => [...totalsOf(link, site).values()]);
-  const keys = totals.map((link) => link.map((one) => Object.values(one)).join());
+  // In large tables most links have the same few counts and levels. Those share one array, and are fitted once.
+  const distinct = new Map<string, FrameTotals[]>();
+  const totals = links.map((link) => {
+    const own = [...totalsOf(link, site).values()];
+    const key = own.map((one) => Object.values(one)).join();
+    return distinct.get(key) ?? setAndReturn(distinct, key, own);
+  });
   const { freeSpaceDb, budgetDb, widthDb } = site.radioOf(links[0].samples[0]);
   const fitWith = (shared: SharedFit): FittedChannel => {
-    // In large tables most links have the same few counts and levels.
-    const known = new Map<string, LinkEstimate>();
-    const estimates = links.map(({ distanceM }, i) => {
-      const { pathLossDb, deviationDb, censored } =
-        known.get(keys[i]) ?? setAndReturn(known, keys[i], fitLink(totals[i], shared));
-      return { pathLossDb, deviationDb, censored, distanceM };
-    });
+    const known = new Map(Array.from(distinct.values(), (link) => [link, fitLink(link, shared)]));
+    const estimates = links.map(({ distanceM }, i) => ({ distanceM, ...known.get(totals[i])! }));
     const pathLoss = fitPathLoss(estimates, freeSpaceDb + shared.offsetDb);
     const fitted = estimates.map((one, i) => {
       const { from, to } = links[i];

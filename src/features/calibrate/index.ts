@@ -1,6 +1,6 @@
 /** Calibrates a channel from measured links, and states its error on held-back data. */
 import { stringify } from "yaml";
-import { InputError } from "../../run/input-error.ts";
+import { InputError, inputErrorLines, QuestionError } from "../../run/input-error.ts";
 import { type FittedChannel, fitChannel } from "./channel-fit.ts";
 import { channelSections, linkTable } from "./fragment.ts";
 import { type CalibrationCheck, checkCalibration } from "./held-back.ts";
@@ -35,10 +35,15 @@ const FEW_LINKS = 20;
 
 /**
  * Fits path loss, shadowing and fading to a link table, a K7 trace or a LoRaWAN uplink log. Writes nothing.
- * @throws an error with cause and remedy if the files or options are unusable
+ * @throws {QuestionError} if the files or options are unusable
  */
 export function calibrate(file: string, options: CalibrateOptions = {}): Calibration {
-  return calibrateMeasurements(readMeasurements(file, options.places), options);
+  try {
+    return calibrateMeasurements(readMeasurements(file, options.places), options);
+  } catch (error) {
+    const lines = inputErrorLines(error);
+    throw lines === undefined ? error : new QuestionError(lines.join("\n"), { cause: error });
+  }
 }
 
 /** {@link calibrate} for measurements that have been read. */

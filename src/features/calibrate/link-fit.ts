@@ -3,6 +3,7 @@
  * ratio and the moments of the heard frames' levels have closed forms.
  */
 import { MAX_DEVIATION_DB } from "../../../models/channel/fading.ts";
+import { sumOf } from "../../run/statistics/averages.ts";
 import { bisectFirst } from "../../run/statistics/bisect.ts";
 import { minimise } from "./minimise.ts";
 import { logBelow, millsRatio } from "./normal.ts";
@@ -74,12 +75,12 @@ function linkCost(link: readonly FrameTotals[], shared: SharedFit, pathLossDb: n
 }
 
 /** Whether a link's own data show how much it varies. */
-export function showsDeviation(link: readonly FrameTotals[]): boolean {
+function showsDeviation(link: readonly FrameTotals[]): boolean {
   return link.length > 1 || link[0].levels >= 2;
 }
 
 /** Whether the data only bound a link's path loss, and from which side. */
-export function censoringOf(link: readonly FrameTotals[]): LinkEstimate["censored"] {
+function censoringOf(link: readonly FrameTotals[]): LinkEstimate["censored"] {
   if (link.every(({ heard }) => heard === 0)) return 1;
   return link.every(({ sent, heard, levels }) => heard === sent && levels === 0) ? -1 : undefined;
 }
@@ -118,7 +119,13 @@ const [SHARED_LINKS, OFFSET_PRIOR_DB] = [300, 6];
 export function fitShared(links: readonly (readonly FrameTotals[])[], hasLosses: boolean): SharedFit {
   const usable = links.filter((link) => !censoringOf(link) && (link.length > 1 || link[0].levels > 0));
   if (!(hasLosses ? usable.length > 0 : usable.some(showsDeviation))) return { offsetDb: 0, fadingDb: 0, loss: 0 };
-  const sample = usable.filter((_, i) => i % Math.ceil(usable.length / SHARED_LINKS) === 0);
+  const stride = Math.ceil(new Set(usable).size / SHARED_LINKS);
+  const sample = [
+    ...Map.groupBy(
+      usable.filter((_, i) => i % stride === 0),
+      (link) => link,
+    ).values(),
+  ];
   // Squaring keeps the loss positive and lets it reach 0.
   const sharedAt = ([offsetDb, logFading, rootLoss]: readonly number[]): SharedFit => ({
     offsetDb,
@@ -126,6 +133,7 @@ export function fitShared(links: readonly (readonly FrameTotals[])[], hasLosses:
     loss: Math.min(0.5, rootLoss ** 2),
   });
   const costOf = (point: readonly number[]) =>
-    sample.reduce((sum, link) => sum + fitLink(link, sharedAt(point)).cost, (point[0] / OFFSET_PRIOR_DB) ** 2 / 2);
-  return sharedAt(minimise(costOf, [0, 1, 0], hasLosses ? [4, 0.4, 0.08] : [0, 0.4, 0], 3).point);
+    sumOf(sample.map((same) => same.length * fitLink(same[0], sharedAt(point)).cost)) +
+    (point[0] / OFFSET_PRIOR_DB) ** 2 / 2;
+  return sharedAt(minimise(costOf, [0, 1, hasLosses ? 0.08 : 0], hasLosses ? [4, 0.4, 0.04] : [0, 0.4, 0], 3).point);
 }

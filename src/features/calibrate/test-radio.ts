@@ -3,7 +3,7 @@ import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import { freeSpaceLossDb } from "../../../models/channel/path-loss.ts";
 import type { PhysicalLayer } from "../../../sim/net/air/physical-layer.ts";
 import type { RadioRows } from "../../../sim/net/air/power-rows.ts";
-import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { LinkSample } from "../../input/links/link-samples.ts";
 import { InputError } from "../../run/input-error.ts";
 import { buildTestWorld, type RadioSetup } from "./link-test.ts";
@@ -75,6 +75,11 @@ export function createTestSite(measurements: Measurements, set: readonly string[
 
 function describeRadio(setup: RadioSetup, setting: string, signal: Measurements["signal"]): TestRadio {
   const { world, settings } = buildTestWorld(setup, { fadingDb: 0, loss: 0, offsetDb: 0, links: [] }, ["node"]);
+  if (!createMedium(world.medium).isAlwaysOn(0))
+    throw new InputError(
+      "A link test needs receivers that are always on.",
+      "Omit radio.listening and LoRaWAN presets.",
+    );
   const { rows, transmitPowerDbm } = world.medium as { rows: RadioRows; transmitPowerDbm: number };
   const layer = findRadio(settings.radio.kind)!.build(settings.radio);
   const { meanDb, widthDb } = transitionOf(layer, setup.frameBytes);

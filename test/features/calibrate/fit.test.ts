@@ -1,0 +1,109 @@
+import { describe, expect, it } from "vitest";
+import { fitChannel } from "../../../src/features/calibrate/channel-fit.ts";
+import { calibrateMeasurements } from "../../../src/features/calibrate/index.ts";
+import type { Measurements } from "../../../src/features/calibrate/measurements.ts";
+import { minimise } from "../../../src/features/calibrate/minimise.ts";
+import { logBelow } from "../../../src/features/calibrate/normal.ts";
+import { createTestSite } from "../../../src/features/calibrate/test-radio.ts";
+import { DEVICES, linkTest, SITE, uplinkLog } from "./synthetic.ts";
+
+const fit = (measurements: Measurements, set: string[] = []) =>
+  fitChannel(measurements.links, createTestSite(measurements, set));
+const near = (found: number | undefined, expected: number, within: number) =>
+  expect(Math.abs(found! - expected), `${found} for ${expected}`).toBeLessThan(within);
+
+it("follows a curved valley to its minimum", () => {
+  const { point } = minimise(([x, y]) => 1e4 * (y - x * x) ** 2 + 100 * (1 - x) ** 2, [-1, 2], [0.5, 0.5], 12);
+  near(point[0], 1, 0.05);
+});
+
+it("continues the normal tail beyond underflow", () => {
+  near(logBelow(-30.0001), logBelow(-30), 0.01);
+  near(logBelow(-100), -5005.524, 0.01);
+});
+
+describe("a link table with positions", () => {
+  const table = linkTest();
+
+  it("gives back path loss, shadowing and fading", () => {
+    const { pathLoss, fadingDb, offsetDb, loss } = fit(table);
+    near(pathLoss?.exponent, SITE.exponent, 0.25);
+    near(pathLoss?.referenceLossDb, SITE.referenceLossDb, 4);
+    near(pathLoss?.shadowingDb, SITE.shadowingDb, 0.7);
+    near(fadingDb, SITE.fadingDb, 0.7);
+    near(offsetDb, 0, 1);
+    near(loss, 0, 0.002);
+  });
+
+  it("is biased without the links that were not heard", () => {
+    const links = table.links.filter(({ samples }) => samples[0].heard > 0);
+    expect(fit({ ...table, links }).pathLoss!.exponent).toBeLessThan(SITE.exponent - 0.7);
+  });
+
+  it("finds receivers that report too much, or are less sensitive than stated", () => {
+    const biased = fit(linkTest({ offsetDb: 6 }));
+    near(biased.offsetDb, 6, 1);
+    near(biased.pathLoss?.referenceLossDb, fit(table).pathLoss!.referenceLossDb, 1);
+    near(fit(table, ["radio.sensitivity=-106 dBm"]).offsetDb, 6, 1);
+  });
+
+  it("takes the scale from free space if there are no levels", () => {
+    const { pathLoss, fadingDb } = fit(linkTest({ hasLevels: false }));
+    near(pathLoss?.exponent, SITE.exponent, 0.4);
+    near(pathLoss?.shadowingDb, SITE.shadowingDb, 1.2);
+    near(fadingDb, SITE.fadingDb, 1);
+  });
+
+  it("predicts the nodes that it was not fitted on", () => {
+    const [check, ...others] = calibrateMeasurements(table).checks;
+    expect([check.split, check.points.length, others]).toEqual(["nodes", 25 * 24, []]);
+    expect(check.after.errorPoints).toBeLessThan(check.before.errorPoints / 2);
+    near(check.after.goodNeighbours / check.measuredGoodNeighbours, 1, 0.25);
+  });
+
+  it("fits no path loss to links that are all perfect and have no level", () => {
+    const { channel, warnings } = calibrateMeasurements(linkTest({ nodes: 4, sideM: 2, hasLevels: false }));
+    expect([channel.pathLoss, warnings.map(({ code }) => code)]).toEqual([undefined, ["no-path-loss"]]);
+  });
+});
+
+it("reproduces a table that cannot be halved, and marks the check as no prediction", () => {
+  const [check] = calibrateMeasurements({ ...linkTest({ nodes: 10, sideM: 80 }), positions: new Map() }).checks;
+  expect(check.split).toBe("none");
+  expect(check.after.errorPoints).toBeLessThan(3);
+});
+
+it("states no error for levels without losses", () => {
+  const table = linkTest({ nodes: 10, sideM: 10 });
+  const { checks, warnings, channel } = calibrateMeasurements({ ...table, hasLosses: false });
+  expect([checks, warnings.map(({ code }) => code), channel.offsetDb]).toEqual([[], ["no-losses"], 0]);
+});
+
+describe("an uplink log", () => {
+  it("gives back each link's mean and deviation, and the loss at any level", () => {
+    const { links, loss } = fit(uplinkLog({ loss: 0.05 }));
+    near(loss, 0.05, 0.015);
+    for (const [i, { pathLossDb, deviationDb }] of DEVICES.entries()) {
+      near(links[i].pathLossDb, pathLossDb, 0.7);
+      near(links[i].deviationDb! / deviationDb, 1, 0.1);
+    }
+  });
+
+  it("predicts its later half at each setting", () => {
+    const [{ split, points, before, after }] = calibrateMeasurements(uplinkLog()).checks;
+    expect([split, points.map(({ frames }) => frames)]).toEqual(["time", Array(6).fill(500)]);
+    expect(after.errorPoints).toBeLessThan(3);
+    expect(before.errorPoints).toBeGreaterThan(10);
+  });
+
+  it("does not see its later half: a change there shows as error", () => {
+    const [{ points, after }] = calibrateMeasurements(uplinkLog({ laterDb: 10 })).checks;
+    expect(after.errorPoints).toBeGreaterThan(15);
+    const [steady] = calibrateMeasurements(uplinkLog()).checks;
+    expect(points.map((one) => one.after)).toEqual(steady.points.map((one) => one.after));
+  });
+
+  it("refuses a setting that it states itself", () => {
+    expect(() => fit(uplinkLog(), ["radio.txPower=10 dBm"])).toThrow(expect.objectContaining({ name: "InputError" }));
+  });
+});

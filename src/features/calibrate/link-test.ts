@@ -5,6 +5,7 @@ import { BaseNode } from "../../../sim/protocol/mesh/base-node.ts";
 import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
 import { World } from "../../../sim/world.ts";
 import { InputError } from "../../run/input-error.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import { formatProblem } from "../../scenario/problem.ts";
@@ -58,7 +59,11 @@ export function buildTestWorld(
   if (!loaded.ok) throw new InputError(...loaded.problems.map(formatProblem));
   const table = linkTable(links);
   const text = (path: string) => (path.endsWith("links.csv") ? table : `name,x,y,z\n${places.join("")}${HUB},0,0,0\n`);
-  return { world: buildWorld(loaded.scenario, text).world, settings: loaded.scenario.settings };
+  try {
+    return { world: buildWorld(loaded.scenario, text).world, settings: loaded.scenario.settings };
+  } catch (error) {
+    throw error instanceof SetupError ? new InputError(`${error.message}.`) : error;
+  }
 }
 
 class TestNode extends BaseNode {

@@ -1,6 +1,6 @@
 /** A calibration as tables and sentences. */
 import { type Answer, createAnswer, simpleTable, textColumn } from "../../../reports/answer/answer.ts";
-import { formatCountWithNoun } from "../../../reports/number-format.ts";
+import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
 import type { Calibration } from "./index.ts";
 
 /** What each check held back. */
@@ -15,7 +15,7 @@ export function calibrationAnswer({ radio, channel, checks, warnings }: Calibrat
   ];
   const parameters = simpleTable(
     "parameters",
-    ["Parameter", textColumn("Fitted to all data")],
+    ["Parameter", textColumn("Fitted")],
     [
       row("Path loss at 1 m", pathLoss?.referenceLossDb, " dB"),
       row("Exponent", pathLoss?.exponent, ""),
@@ -28,16 +28,16 @@ export function calibrationAnswer({ radio, channel, checks, warnings }: Calibrat
   );
   const errors = simpleTable(
     "errors",
-    ["Held back", "Ratios", "Error before", "Error after", "Good links measured", "before", "after"],
+    ["Held back", "Ratios", "Error before", "Error after", "Good links", "Good before", "Good after"],
     checks.map(({ split, points, before, after, measuredGoodNeighbours }) => [
       HELD_BACK[split],
-      String(points.length),
+      count(points.length),
       ...[before.errorPoints, after.errorPoints].map((error) => `${error.toFixed(1)} points`),
-      ...[measuredGoodNeighbours, before.goodNeighbours, after.goodNeighbours].map((count) => count.toFixed(1)),
+      ...[measuredGoodNeighbours, before.goodNeighbours, after.goodNeighbours].map((good) => good.toFixed(1)),
     ]),
     {
       notes: [
-        "Error: mean absolute difference between measured and simulated delivery, in percentage points. Good links: those of at least 90 %, per receiver.",
+        "Error: mean absolute difference between measured and simulated delivery, in percentage points. Good links: those of at least 90 %, per receiver, as measured and as simulated.",
         "Before: the default channel at the positions or, without positions, each link constant at its mean level.",
       ],
     },

@@ -106,6 +106,8 @@ describe("an uplink log", () => {
   });
 
   it("refuses a setting that it states itself", () => {
-    expect(() => fitted(uplinkLog(), ["radio.txPower=10 dBm"])).toThrow(expect.objectContaining({ name: "InputError" }));
+    expect(() => fitted(uplinkLog(), ["radio.txPower=10 dBm"])).toThrow(
+      expect.objectContaining({ name: "InputError" }),
+    );
   });
 });

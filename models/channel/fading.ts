@@ -106,6 +106,10 @@ const CORRELATION_KNOTS = 0.938;
 /** Angles are looked up in a table of 2¹² cosines, since a cosine costs as much as two draws. */
 const ANGLE_BITS = 12;
 const QUARTER_TURN = 1 << (ANGLE_BITS - 2);
+/** Logarithms of a word are interpolated in cells of 2²⁰, to within 10⁻⁴, except in the first few. */
+const CELL_BITS = 20;
+const CELLS = 1 << (32 - CELL_BITS);
+const STEEP_CELLS = 36;
 const NEPER_PER_DB = ln(10) / 10;
 /** Tags in a counter's high word, above that of any time. */
 const REVERSE_TAG = 1 << 29;
@@ -125,6 +129,7 @@ class KeyedFading implements Fading {
   private readonly cosines = Float64Array.from({ length: 4 * QUARTER_TURN }, (_, i) =>
     cos((TWO_PI * i) / (4 * QUARTER_TURN)),
   );
+  private readonly logs = Float64Array.from({ length: CELLS + 1 }, (_, cell) => ln(cell / CELLS));
   /** Four Threefry words each for the frame and the two knots. */
   private readonly words = new Int32Array(12);
   /** The time and then the gain of a draw; as an argument or result, a double would be boxed. */
@@ -166,7 +171,7 @@ class KeyedFading implements Fading {
   }
 
   private draw(from: number, to: number): void {
-    const { words, cosines, slot, slowDb } = this;
+    const { words, cosines, logs, slot, slowDb } = this;
     const { frame, linkDeviationsDb, nodeKeys } = this.options;
     const keys = nodeKeys.words;
     const isForward = (keys[2 * from] - keys[2 * to] || keys[2 * from + 1] - keys[2 * to + 1]) < 0;
@@ -194,7 +199,13 @@ class KeyedFading implements Fading {
     let gain = 1;
     // Box and Muller's method: a radius from a draw's first word, and an angle from its second.
     for (let at = 0; at < (slowDb > 0 ? 12 : 4); at += 4) {
-      const radius = Math.sqrt(-2 * ln(((words[at] >>> 0) + 0.5) / TWO_POW_32));
+      const cell = words[at] >>> CELL_BITS;
+      const within = (words[at] & ((1 << CELL_BITS) - 1)) / (1 << CELL_BITS);
+      const isSteep = cell < STEEP_CELLS;
+      const log = isSteep
+        ? ln(((words[at] >>> 0) + 0.5) / TWO_POW_32)
+        : logs[cell] + (logs[cell + 1] - logs[cell]) * within;
+      const radius = Math.sqrt(-2 * log);
       const normal = radius * cosines[words[at + 1] >>> (32 - ANGLE_BITS)];
       if (at > 0) levelDb += slowDb * normal * cosines[at === 4 ? angle : QUARTER_TURN - angle];
       else if (ownDb !== undefined || frame.kFactor === undefined) levelDb = (ownDb ?? frame.deviationDb) * normal;

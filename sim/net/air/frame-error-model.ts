@@ -90,12 +90,20 @@ export class FrameErrorModel {
     return pendingCount;
   }
 
-  /** Whether the same draw would have received a lost frame without interference. Call it after {@link decideAll}. */
-  survivesNoiseAlone(transmitter: number, finished: EndedReceptions, index: number, frameBytes: number): boolean {
+  /**
+   * Whether the same draw would have received a lost frame without interference. Call it after {@link decideAll}.
+   * @param gains the frame's fade at each node
+   */
+  survivesNoiseAlone(
+    transmitter: number,
+    finished: EndedReceptions,
+    index: number,
+    frameBytes: number,
+    gains?: Float64Array,
+  ): boolean {
     const { words, undecided, draws, rows } = this;
     const node = finished.nodes[index];
-    const gain = rows.fading === undefined ? 1 : rows.fading.gain(transmitter, node, finished.sinceUs[index]);
-    const ratio = (rows.power[finished.links[index]] * gain) / rows.noise[node];
+    const ratio = (rows.power[finished.links[index]] * (gains?.[node] ?? 1)) / rows.noise[node];
     const log = this.layer.airtimeUs(frameBytes) * this.layer.success.logPerUs(ratio);
     if (log >= CERTAIN_LOG || log <= HOPELESS_LOG) return log >= CERTAIN_LOG;
     if (draws[index] === NOT_DRAWN) {

@@ -3,8 +3,8 @@
  * Each period of constant interference ("chunk") adds duration · ln(success probability per µs) to the frame's log probability. At a high
  * enough SINR a chunk adds nothing, so each receiver has a power limit below which a change of interference only updates the chunk's start
  * time.
- * Only the frame being received fades. Interference and CCA energy have their mean power: a draw for each of their terms would cost more
- * than the rest of a run.
+ * Only the frame being received fades. Interference and CCA energy have their mean power: each term of their sums is one addition,
+ * and a draw for it would cost about a hundred.
  * CCAs need no events: while one is pending, the peak power at its node is updated whenever a transmission begins or ends.
  */
 import type { EndedReceptions, WirelessChannelOptions } from "./channel-types.ts";

@@ -4,7 +4,6 @@
  */
 
 import { fromDecibel } from "../../../models/base/maths.ts";
-import type { Fading } from "../../../models/channel/fading.ts";
 import type { EndedReceptions } from "./channel-types.ts";
 import { RADIO_MODE, TO_ALL, type WirelessChannelOptions } from "./channel-types.ts";
 import type { PowerThresholds } from "./frame-error-model.ts";
@@ -31,6 +30,8 @@ const IMPOSSIBLE = Number.NEGATIVE_INFINITY;
 
 export class Receptions {
   readonly mode: Uint8Array;
+  /** Start of each node's transmission, which keys its fades. The copies of a train follow too closely to fade apart. */
+  readonly startUs: Float64Array;
   private readonly interference: Interference;
   private readonly rows: RadioRows;
   private readonly clock: { readonly nowUs: number };
@@ -68,6 +69,7 @@ export class Receptions {
     this.interference = interference;
     this.thresholds = reach;
     this.mode = new Uint8Array(rows.nodes);
+    this.startUs = new Float64Array(rows.nodes);
     this.totalLockedUs = new Float64Array(rows.nodes);
     this.lockRatio = fromDecibel(lockThresholdDb);
     this.inverseCertainRatio = 1 / layer.success.certainRatio;
@@ -171,7 +173,7 @@ export class Receptions {
 
   /**
    * Locks the receivers of the first `count` candidate links if the SINR suffices, lists the rest in {@link jammedLinks}, and returns the
-   * number locked. A node that overhears a unicast frame is busy, but its reception is not evaluated.
+   * number locked. A node that overhears a unicast frame is busy, but its reception and its fade are not evaluated.
    */
   private lock(
     transmitter: number,
@@ -184,8 +186,11 @@ export class Receptions {
     const { state, received, locks, open, gains } = interference;
     const { receiver, power, noise, fading } = this.rows;
     const { nowUs } = this.clock;
-    for (let i = 0; fading !== undefined && i < count; i++)
-      gains[receiver[candidateLinks[i]]] = fading.gain(transmitter, receiver[candidateLinks[i]], nowUs);
+    for (let i = 0; fading !== undefined && i < count; i++) {
+      const node = receiver[candidateLinks[i]];
+      const isMeant = destination === TO_ALL || node === destination;
+      gains[node] = isMeant ? fading.gain(transmitter, node, this.startUs[transmitter]) : 1;
+    }
     const hopelessUnits = this.thresholds.hopelessUnits(frameBytes);
     const isBroadcast = destination === TO_ALL;
     let end = interference.openCount;
@@ -228,33 +233,21 @@ export class Receptions {
     const gain = fading === undefined ? 1 : fading.gain(transmitter, receiver[link], this.clock.nowUs + afterUs);
     const faded = signal * gain;
     const noise = this.rows.noise[receiver[link]];
-    if (faded <= this.lockRatio * noise || faded < this.thresholds.hopelessUnits(frameBytes)) return IMPOSSIBLE;
+    // The fast path books locks by mean power, so a frame that needs its fade to lock must take the full path.
+    if (Math.min(signal, faded) <= this.lockRatio * noise || faded < this.thresholds.hopelessUnits(frameBytes))
+      return IMPOSSIBLE;
     if (faded * this.inverseCertainRatio >= noise) return 0;
     return chunkLogSuccess(successes, steps * gain, signal, noise, signal, this.airtimeUs(frameBytes));
   }
 
-  /** Adds the duration of an interference-free transmission that ends now to all listeners in range. */
+  /** Adds an interference-free transmission's duration to all listeners in range. */
   addLockedTime(transmitter: number, durationUs: number): void {
-    if (this.rows.fading !== undefined) {
-      this.addFadedLockedTime(transmitter, durationUs, this.rows.fading);
-      return;
-    }
     const { mode, totalLockedUs } = this;
     const audible = this.audible[transmitter] ?? this.audibleFrom(transmitter);
     const count = audible.length;
     for (let i = 0; i < count; i++) {
       const node = audible[i];
       totalLockedUs[node] += mode[node] === RADIO_MODE.listening ? durationUs : 0;
-    }
-  }
-
-  private addFadedLockedTime(transmitter: number, durationUs: number, fading: Fading): void {
-    const { receiver, power, noise, start, split } = this.rows;
-    for (let link = start[transmitter]; link < split[transmitter]; link++) {
-      const node = receiver[link];
-      if (this.mode[node] !== RADIO_MODE.listening) continue;
-      const faded = power[link] * fading.gain(transmitter, node, this.clock.nowUs - durationUs);
-      if (faded > this.lockRatio * noise[node]) this.totalLockedUs[node] += durationUs;
     }
   }
 

@@ -130,13 +130,13 @@ export class WirelessChannel {
     this.ccaUnits = fromDecibel(options.ccaAboveNoiseDb) * NOISE_UNITS;
     this.creditsEnds = options.errorRule === "physical";
     this.destination = new Int32Array(nodes).fill(TO_ALL);
-    this.startUs = new Float64Array(nodes);
     this.frameBytes = new Uint16Array(nodes);
     this.thresholds = new PowerThresholds(options.layer);
     this.interference = createInterference(options);
     this.receptions = new Receptions(options, this.interference, this.thresholds);
     this.fastPath = new InterferenceFreePath(options, this.errorModel, this.receptions);
     this.mode = this.receptions.mode;
+    this.startUs = this.receptions.startUs;
     this.clock = options.clock;
     this.maxReceivers = longestRow(options.rows);
     this.missedLinks = new Int32Array(this.maxReceivers);
@@ -290,11 +290,11 @@ export class WirelessChannel {
     this.startUs[transmitter] = this.clock.nowUs;
   }
 
-  /** Whether a transmitter's frame that begins now is strong enough on a link. Its fade matters only to a radio that listens. */
+  /** Whether a transmitter's current frame is strong enough on a link. Its fade matters only to a radio that listens. */
   isInRange(transmitter: number, link: number): boolean {
     const { receiver, power, fading } = this.rows;
     const isFaded = fading !== undefined && this.mode[receiver[link]] === RADIO_MODE.listening;
-    const gain = isFaded ? fading.gain(transmitter, receiver[link], this.clock.nowUs) : 1;
+    const gain = isFaded ? fading.gain(transmitter, receiver[link], this.startUs[transmitter]) : 1;
     return power[link] * gain >= this.thresholds.inRangeUnits(this.frameBytes[transmitter]);
   }
 
@@ -354,7 +354,7 @@ export class WirelessChannel {
     const { lostIndices, errorModel } = this;
     const frameBytes = this.frameBytes[transmitter];
     for (let i = 0; i < count; i++) {
-      if (!errorModel.survivesNoiseAlone(transmitter, finished, lostIndices[i], frameBytes))
+      if (!errorModel.survivesNoiseAlone(transmitter, finished, lostIndices[i], frameBytes, this.interference.gains))
         finished.outcomes[lostIndices[i]] = BELOW_SENSITIVITY;
     }
   }

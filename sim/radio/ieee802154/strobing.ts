@@ -9,7 +9,7 @@ import { fromDecibel } from "../../../models/base/maths.ts";
 import { allocateCacheLines } from "../../cache-lines.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
-import { findLink, longestRow } from "../../net/air/power-rows.ts";
+import { findLink, longestRow, NOISE_UNITS } from "../../net/air/power-rows.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
 import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import { type FrameOutcome, frameOutcomeIndex } from "../../net/frame-outcome.ts";
@@ -162,6 +162,7 @@ const SERIAL_MASK = (1 << SERIAL_BITS) - 1;
 /** From the end of a sender's backoff to its first copy. */
 const PREPARATION_US = lpl.SENDER_CHECK_US + phy.TURNAROUND_US;
 const NOT_LISTENING = frameOutcomeIndex("not-listening");
+const BELOW_SENSITIVITY = frameOutcomeIndex("below-sensitivity");
 const RECEIVER_DOWN = frameOutcomeIndex("receiver-down");
 
 export interface StrobingOptions {
@@ -182,6 +183,8 @@ export class Strobing {
   private readonly predictor: WakePredictor;
   /** The mean power from which a link may wake a receiver, if it fades up. */
   private readonly wakeUnits: number;
+  /** By transmitter: the few links of its row whose mean power wakes a receiver; computed lazily. */
+  private readonly wakingEdges: (Int32Array | undefined)[];
   /** Scratch buffers: the receivers that miss a whole broadcast, and why. */
   private readonly missedNodes: Int32Array;
   private readonly missedOutcomes: Int32Array;
@@ -196,6 +199,7 @@ export class Strobing {
     this.parts = parts;
     this.wakeUnits = parts.air.ccaUnits / fromDecibel(rows.fading?.marginDb ?? 0);
     this.predictor = new WakePredictor(kernel, rows, listening, this.wakeUnits);
+    this.wakingEdges = new Array(rows.nodes).fill(undefined);
     this.strobes = new StrobeTable(rows.nodes, kernel);
     this.missedNodes = new Int32Array(longestRow(rows));
     this.missedOutcomes = new Int32Array(this.missedNodes.length);
@@ -316,6 +320,7 @@ export class Strobing {
     const { air } = this.parts;
     const node = air.rows.receiver[edge];
     if (air.mode[node] === RADIO_MODE.down) this.report(node, transmitter, edge, "receiver-down");
+    else if (this.isFadedOut(transmitter, edge)) this.report(node, transmitter, edge, "below-sensitivity");
     else if (!this.scheduleFirstCopy(transmitter, edge)) this.report(node, transmitter, edge, "not-listening");
   }
 
@@ -339,9 +344,10 @@ export class Strobing {
       const node = receiver[edge];
       const isDown = mode[node] === RADIO_MODE.down;
       const staysAsleep = power[edge] < wakeUnits && mode[node] === RADIO_MODE.asleep;
-      if (!isDown && !staysAsleep && this.scheduleFirstCopy(transmitter, edge)) continue;
+      const isFaded = !staysAsleep && this.isFadedOut(transmitter, edge);
+      if (!isDown && !staysAsleep && !isFaded && this.scheduleFirstCopy(transmitter, edge)) continue;
       missedNodes[count] = node;
-      missedOutcomes[count] = isDown ? RECEIVER_DOWN : NOT_LISTENING;
+      missedOutcomes[count] = isDown ? RECEIVER_DOWN : isFaded ? BELOW_SENSITIVITY : NOT_LISTENING;
       if (power[edge] >= inRangeUnits) count++;
     }
     listener.outcomesAt(missedNodes, transmitter, missedOutcomes, count);
@@ -359,8 +365,7 @@ export class Strobing {
     const copyUs = this.strobes.copyUs(transmitter);
     const periodUs = copyUs + lpl.COPY_GAP_US;
     let detectedUs = fromUs;
-    const hasToWake = listening.isLpl(node) && !this.parts.isHeld(node);
-    if (hasToWake) {
+    if (listening.isLpl(node) && !this.parts.isHeld(node)) {
       if (!this.predictor.canWake(edge)) return Number.POSITIVE_INFINITY;
       // A check's second CCA detects a strobe that began after the first.
       const wakeUs = listening.nextWakeUs(node, fromUs - lpl.CHECK_US + lpl.CCA_ON_US);
@@ -369,12 +374,19 @@ export class Strobing {
       const isFirstInGap = wakeUs < startUs || (intoPeriodUs >= copyUs && intoPeriodUs + lpl.CCA_ON_US <= periodUs);
       detectedUs = wakeUs + (isFirstInGap ? lpl.CHECK_US : lpl.CCA_ON_US);
     } else if (listening.isDutyCycled(node) && !listening.isLpl(node)) return Number.POSITIVE_INFINITY;
-    const caughtUs = startUs + Math.ceil((detectedUs - startUs) / periodUs) * periodUs;
-    const { fading, power } = air.rows;
-    // The check comes just before the copy, so it meets the same fade.
-    if (hasToWake && fading !== undefined && power[edge] * fading.gain(transmitter, node, caughtUs) < air.ccaUnits)
-      return Number.POSITIVE_INFINITY;
-    return caughtUs - kernel.nowUs;
+    return startUs + Math.ceil((detectedUs - startUs) / periodUs) * periodUs - kernel.nowUs;
+  }
+
+  /** Whether a strobe's fade hides it from a sleeping receiver's check, or from a receiver that is awake. */
+  private isFadedOut(transmitter: number, edge: number): boolean {
+    const { air, listening } = this.parts;
+    const { fading, power, receiver, lockRatio } = air.rows;
+    if (fading === undefined) return false;
+    const node = receiver[edge];
+    const isAsleep = listening.isLpl(node) && !this.parts.isHeld(node);
+    if (isAsleep && power[edge] < this.wakeUnits) return true;
+    const faded = power[edge] * fading.gain(transmitter, node, air.startUs[transmitter]);
+    return faded < (isAsleep ? air.ccaUnits : lockRatio * NOISE_UNITS);
   }
 
   /** Wakes a receiver at the start of its scheduled copy and tries to lock on. */
@@ -442,7 +454,7 @@ export class Strobing {
     if (isAddressed || isInReach) listener.outcomeAt(node, transmitter, outcome);
   }
 
-  /** Charges neighbours that woke for another node's strobe with the time to read one copy. */
+  /** Charges neighbours that woke for another node's strobe with the time to read one copy. Ignores fades. */
   private chargeOverhearing(transmitter: number): void {
     const { air, listening, account, kernel } = this.parts;
     const { rows } = air;
@@ -451,8 +463,10 @@ export class Strobing {
     const targetEdge = this.strobes.targetEdge(transmitter);
     const firstCheckUs = air.startUs[transmitter] - lpl.CHECK_US + lpl.CCA_ON_US;
     const lastCheckUs = kernel.nowUs - copyUs;
-    for (let edge = rows.start[transmitter], end = rows.split[transmitter]; edge < end; edge++) {
-      if (!this.predictor.canWake(edge) || edge === targetEdge) continue;
+    const edges = this.wakingEdges[transmitter] ?? this.findWakingEdges(transmitter);
+    for (let i = 0; i < edges.length; i++) {
+      const edge = edges[i];
+      if (edge === targetEdge) continue;
       const node = rows.receiver[edge];
       if (!listening.isLpl(node) || air.mode[node] !== RADIO_MODE.asleep) continue;
       // Most neighbours made no check during the strobe.
@@ -461,6 +475,15 @@ export class Strobing {
       if (caughtAgoUs < 0) continue;
       account.book(node, copyUs + this.sinceWakeUs(node, -caughtAgoUs - copyUs), caughtAgoUs);
     }
+  }
+
+  private findWakingEdges(transmitter: number): Int32Array {
+    const { rows, ccaUnits } = this.parts.air;
+    const edges: number[] = [];
+    for (let edge = rows.start[transmitter]; edge < rows.split[transmitter]; edge++)
+      if (rows.power[edge] >= ccaUnits) edges.push(edge);
+    this.wakingEdges[transmitter] = Int32Array.from(edges);
+    return this.wakingEdges[transmitter];
   }
 
   // The gaps between a strobe's copies, in which the sender listens for the ACK. Only gaps after a copy that the destination locked on to are

@@ -1,4 +1,5 @@
 /** A small radio network with every report written down, for tests. */
+import type { Fading } from "../../../../models/channel/fading.ts";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
 import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import { buildRows } from "../../../../sim/net/air/power-rows.ts";
@@ -57,6 +58,7 @@ export class Harness {
     > & {
       seed?: string;
       kernel?: Kernel;
+      fading?: Fading | undefined;
     } = {},
   ) {
     const nodes = policies.length;
@@ -71,6 +73,7 @@ export class Harness {
           add(other, NOISE_DBM + snrDb(node, other), NOISE_DBM + snrDb(other, node));
       },
       noiseDbm: () => NOISE_DBM,
+      fading: options.fading,
       lockThresholdDb: LOCK_THRESHOLD_DB,
     });
     const note = (what: string, node: number, other: number, detail: string): void => {

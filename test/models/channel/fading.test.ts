@@ -1,0 +1,109 @@
+import { describe, expect, it } from "vitest";
+import { erfc } from "../../../models/base/maths.ts";
+import { deriveKey, RngKeyArray, streamKey } from "../../../models/base/random.ts";
+import { createFading } from "../../../models/channel/fading.ts";
+
+const STEADY = { deviationDb: 0 };
+const HOUR_US = 3.6e9;
+const SLOW = { deviationDb: 4, correlationUs: HOUR_US };
+const N = 60_000;
+
+function fadingOf(options, names = ["a", "b", "c"]) {
+  const key = streamKey("test", "fading");
+  const nodeKeys = new RngKeyArray(names.length, (node) => deriveKey(key, names[node]));
+  return createFading({ nodeKeys, frame: STEADY, ...options });
+}
+const levelsDb = (fading, stepUs, from = 0, to = 1, length = N) =>
+  Array.from({ length }, (_, i) => 10 * Math.log10(fading.gain(from, to, i * stepUs)));
+const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
+const below = (levels, db) => mean(levels.map((level) => +(level < db)));
+const normalBelow = (z) => erfc(-z / Math.SQRT2) / 2;
+const correlation = (a, b) => mean(a.map((x, i) => x * b[i])) / mean(a.map((x) => x * x));
+/** Within four standard errors. */
+const agrees = (share, p) => Math.abs(share - p) < 4 * Math.sqrt((p * (1 - p)) / N);
+
+/** 1 − Q₁(√(2K), √(2(K + 1)g)), as a Poisson mixture of gamma distributions. */
+function ricianBelow(k, db) {
+  const x = (k + 1) * 10 ** (db / 10);
+  let [sum, weight, term, gammaAbove] = [0, Math.exp(-k), Math.exp(-x), 0];
+  for (let n = 0; n < 200; n++) {
+    gammaAbove += term;
+    sum += weight * (1 - gammaAbove);
+    weight *= k / (n + 1);
+    term *= x / (n + 1);
+  }
+  return sum;
+}
+
+describe("outage probability", () => {
+  it.each([
+    ["Rayleigh", { frame: { ...STEADY, kFactor: 0 } }, (db) => 1 - Math.exp(-(10 ** (db / 10)))],
+    ["Rician", { frame: { ...STEADY, kFactor: 4 } }, (db) => ricianBelow(4, db)],
+    ["log-normal", { frame: { deviationDb: 8 } }, (db) => normalBelow(db / 8)],
+    ["log-normal and slow", { frame: { deviationDb: 3 }, slow: SLOW }, (db) => normalBelow(db / 5)],
+    [
+      "a link's own",
+      { frame: { ...STEADY, kFactor: 4 }, linkDeviationsDb: new Map([[1, 6]]) },
+      (db) => normalBelow(db / 6),
+    ],
+  ])("of %s fading follows the closed form, drawn and averaged", (_, options, outage) => {
+    const fading = fadingOf(options);
+    const levels = levelsDb(fading, 3 * HOUR_US);
+    const averaged = fading.average((snrDb) => (snrDb === 0 ? 0.5 : +(snrDb < 0)));
+    for (const db of [-15, -10, -3, 0, 3]) {
+      expect(agrees(below(levels, db), outage(db)), `${db} dB`).toBe(true);
+      expect(averaged(0, 1, -db)).toBeCloseTo(outage(db), 3);
+    }
+    expect(1 - outage(fading.marginDb)).toBeCloseTo(0.01, 2);
+    // The broken twin: half a decibel is noticed.
+    expect(agrees(below(levels, 0.5), outage(0))).toBe(false);
+  });
+
+  it("of Rician and slow fading together is the same drawn and averaged", () => {
+    const fading = fadingOf({ frame: { ...STEADY, kFactor: 4 }, slow: SLOW });
+    const averaged = fading.average((snrDb) => (snrDb === 0 ? 0.5 : +(snrDb < 0)));
+    expect(agrees(below(levelsDb(fading, 3 * HOUR_US), -6), averaged(0, 1, 6))).toBe(true);
+  });
+});
+
+describe("slow fading", () => {
+  const STEPS = 20;
+  const levels = levelsDb(fadingOf({ slow: SLOW }), HOUR_US / STEPS, 0, 1, 200_000);
+
+  it("has a correlation of 1/e at the correlation time, and none after three", () => {
+    const at = (lag) => correlation(levels.slice(lag), levels);
+    expect(Math.abs(at(STEPS) - 1 / Math.E)).toBeLessThan(0.03);
+    expect(Math.abs(at(3 * STEPS))).toBeLessThan(0.04);
+    expect(at(1)).toBeGreaterThan(0.99);
+  });
+
+  // Rice's formula: a level of z deviations is crossed downwards at the rate √(−ρ″(0)) e^(−z²/2) / 2π.
+  it.each([0, -1, -1.5])("stays below %d deviations as long as Rice's formula says", (z) => {
+    const db = z * SLOW.deviationDb;
+    const fades = levels.filter((level, i) => level < db && levels[i - 1] >= db).length;
+    const hours = (below(levels, db) * levels.length) / STEPS / fades;
+    const ratio = hours / (normalBelow(z) / ((0.938 / 4) * Math.exp((-z * z) / 2)));
+    expect(Math.abs(ratio - 1)).toBeLessThan(0.07);
+  });
+});
+
+describe("keys", () => {
+  const both = { frame: { deviationDb: 3 }, slow: SLOW };
+  const few = (fading, from, to) => levelsDb(fading, 3 * HOUR_US, from, to, 5000);
+
+  it("share the slow part between directions, and nothing between links", () => {
+    const fading = fadingOf(both);
+    expect(correlation(few(fading, 0, 1), few(fading, 1, 0))).toBeCloseTo(16 / 25, 1);
+    expect(correlation(few(fading, 0, 1), few(fading, 0, 2))).toBeCloseTo(0, 1);
+  });
+
+  it("give a link the same fades whatever the other nodes and earlier draws", () => {
+    const other = fadingOf(both, ["x", "b", "y", "a"]);
+    few(other, 0, 1);
+    expect(few(other, 3, 1)).toEqual(few(fadingOf(both), 0, 1));
+  });
+
+  it("are not made if nothing fades", () => {
+    expect(fadingOf({ slow: { ...SLOW, deviationDb: 0 }, linkDeviationsDb: new Map([[1, 0]]) })).toBeUndefined();
+  });
+});

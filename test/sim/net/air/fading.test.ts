@@ -105,9 +105,9 @@ describe("weak links", () => {
 });
 
 describe.each([
-  ["ieee802154", "nrf52840", "mqtt", 170],
-  ["ble", "nrf52840", "resonance", 75],
-  ["wifi", "esp32", "resonance", 400],
+  ["ieee802154", "nrf52840", "mqtt", 70],
+  ["ble", "nrf52840", "bluetooth-mesh", 60],
+  ["wifi", "esp32", "mqtt", 250],
 ])("a scenario with %s", (radio, board, kind, spacing) => {
   const text = `
 title: One link
@@ -115,6 +115,7 @@ duration: 5 min
 nodes: { count: 1, gateways: 1, board: ${board}, placement: { kind: grid, spacing: ${spacing} m } }
 radio: { kind: ${radio} }
 sensor: { kind: episodes, every: 5 s, baseline: 50 Hz, noise: 20 Hz, episode: { every: 1 h, lasts: 1 min } }
+encoder: { kind: level-hdc, dimensions: 16, range: [20 Hz, 80 Hz] }
 protocols: { one: { kind: ${kind} }, two: { kind: ${kind} } }
 `;
 

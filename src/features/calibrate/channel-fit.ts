@@ -2,25 +2,11 @@
 import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import { MAX_DEVIATION_DB } from "../../../models/channel/fading.ts";
 import { sumOf } from "../../run/statistics/averages.ts";
+import type { FittedChannel } from "./fragment.ts";
 import { type FrameTotals, fitLink, fitShared, type SharedFit } from "./link-fit.ts";
 import type { MeasuredLink } from "./measurements.ts";
-import { expectedLossDb, fitPathLoss, type PathLossFit } from "./path-loss-fit.ts";
+import { expectedLossDb, fitPathLoss } from "./path-loss-fit.ts";
 import type { TestRadio, TestSite } from "./test-radio.ts";
-
-/** A measured link's own parameters. */
-export interface FittedLink {
-  readonly from: string;
-  readonly to: string;
-  readonly pathLossDb: number;
-  /** `undefined`: the channel's fading applies. */
-  readonly deviationDb?: number | undefined;
-}
-
-export interface FittedChannel extends SharedFit {
-  /** `undefined` without positions, or if too few links determine it. */
-  readonly pathLoss?: PathLossFit | undefined;
-  readonly links: readonly FittedLink[];
-}
 
 /** Sums a link's samples by radio setting. */
 export function totalsOf({ samples }: MeasuredLink, site: TestSite): Map<TestRadio, FrameTotals> {

@@ -10,14 +10,14 @@ const percentOf = (ratio: number): number => 2 * Math.round(50 * ratio);
 /** One row of panels per check. Perfect predictions lie on the diagonal. */
 export function calibrationChart(checks: readonly CalibrationCheck[]): TopLevelSpec {
   const axis = (field: string) =>
-    ({ field, type: "quantitative", title: `${field} delivery (%)`, scale: { domain: [0, 100] } }) as const;
+    ({ field, type: "quantitative", title: `${field} delivery (%)`, scale: { domainMin: 0, domainMax: 100 } }) as const;
   const encoding = { x: axis("measured"), y: axis("simulated") };
   const diagonal = [0, 100].map((value) => ({ measured: value, simulated: value }));
   const panel = (check: CalibrationCheck, stage: "before" | "after") => {
     const pairs = check.points.map((one) => ({ measured: percentOf(one.measured), simulated: percentOf(one[stage]) }));
     const groups = Map.groupBy(pairs, ({ measured, simulated }) => `${measured} ${simulated}`);
     const values = Array.from(groups.values(), (group) => ({ ...group[0], links: group.length }));
-    const size = { field: "links", type: "quantitative", scale: { type: "log", range: [20, 400] } } as const;
+    const size = { field: "links", type: "quantitative", scale: { type: "log", rangeMin: 20, rangeMax: 400 } } as const;
     return {
       title: {
         text: `Error ${stage} calibration: ${check[stage].errorPoints.toFixed(1)} points`,

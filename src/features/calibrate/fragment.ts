@@ -1,7 +1,22 @@
-/** A fitted channel as scenario settings and a link table. */
+/** A fitted channel, and its form as scenario settings and a link table. */
 import { formatCsv } from "../../../reports/csv.ts";
-import type { FittedChannel, FittedLink } from "./channel-fit.ts";
-import { MAX_PATH_LOSS_DB } from "./link-fit.ts";
+import { MAX_PATH_LOSS_DB, type SharedFit } from "./link-fit.ts";
+import type { PathLossFit } from "./path-loss-fit.ts";
+
+/** A measured link's own parameters. */
+export interface FittedLink {
+  readonly from: string;
+  readonly to: string;
+  readonly pathLossDb: number;
+  /** `undefined`: the channel's fading applies. */
+  readonly deviationDb?: number | undefined;
+}
+
+export interface FittedChannel extends SharedFit {
+  /** `undefined` without positions, or if too few links determine it. */
+  readonly pathLoss?: PathLossFit | undefined;
+  readonly links: readonly FittedLink[];
+}
 
 const rounded = (value: number): number => Number(value.toFixed(2));
 

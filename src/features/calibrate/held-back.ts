@@ -1,6 +1,7 @@
 /** Checks a calibration: fits one half of the measurements, and simulates the other. */
 import { meanOf, medianOf, sumOf } from "../../run/statistics/averages.ts";
-import { type FittedChannel, fitChannel, totalsOf } from "./channel-fit.ts";
+import { fitChannel, totalsOf } from "./channel-fit.ts";
+import type { FittedChannel } from "./fragment.ts";
 import { simulateLinkTest } from "./link-test.ts";
 import type { MeasuredLink } from "./measurements.ts";
 import type { TestSite } from "./test-radio.ts";

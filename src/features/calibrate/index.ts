@@ -1,8 +1,8 @@
 /** Calibrates a channel from measured links, and states its error on held-back data. */
 import { stringify } from "yaml";
 import { InputError, inputErrorLines, QuestionError } from "../../run/input-error.ts";
-import { type FittedChannel, fitChannel } from "./channel-fit.ts";
-import { channelSections, linkTable } from "./fragment.ts";
+import { fitChannel, totalsOf } from "./channel-fit.ts";
+import { channelSections, type FittedChannel, linkTable } from "./fragment.ts";
 import { type CalibrationCheck, checkCalibration } from "./held-back.ts";
 import { type Measurements, readMeasurements } from "./measurements.ts";
 import { createTestSite } from "./test-radio.ts";
@@ -23,7 +23,7 @@ export interface Calibration {
   readonly channel: FittedChannel;
   /** Empty if the file has no losses to compare with. */
   readonly checks: readonly CalibrationCheck[];
-  /** Those of the reader, and `no-losses`, `no-path-loss` or `few-links`. */
+  /** Those of the reader, and `no-losses`, `no-weak-links`, `no-path-loss` or `few-links`. */
   readonly warnings: readonly { readonly code: string; readonly text: string }[];
   /** YAML for a scenario's `include`, and the CSV file that it refers to. */
   readonly fragment: string;
@@ -32,6 +32,8 @@ export interface Calibration {
 
 /** Own choice: with fewer links, shadowing is uncertain by more than a sixth. */
 const FEW_LINKS = 20;
+/** Own choice: a smaller share of weak links may be stray faults, which do not show the threshold. */
+const WEAK_SHARE = 0.01;
 
 /**
  * Fits path loss, shadowing and fading to a link table, a K7 trace or a LoRaWAN uplink log. Writes nothing.
@@ -58,11 +60,17 @@ export function calibrateMeasurements(
   const channel = fitChannel(links, site);
   const isPlaced = measurements.positions.size > 0;
   const radio = site.radioOf(heard[0].samples[0]).description;
+  const weak = links.filter((link) => [...totalsOf(link, site).values()].some((one) => one.heard < one.sent / 2));
   const doubts = [
     !measurements.hasLosses && {
       code: "no-losses",
       text: "The file has signal levels but no losses: the error is not known, and without the unheard links the fit is optimistic.",
     },
+    channel.offsetDb !== 0 &&
+      weak.length < WEAK_SHARE * links.length && {
+        code: "no-weak-links",
+        text: "Hardly any link loses most of its frames: the level offset, and so the range, is an extrapolation.",
+      },
     isPlaced &&
       !channel.pathLoss && {
         code: "no-path-loss",

@@ -9,8 +9,7 @@ import { SetupError } from "../../run/setup/setup-error.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import { formatProblem } from "../../scenario/problem.ts";
-import type { FittedChannel } from "./channel-fit.ts";
-import { channelSections, linkTable } from "./fragment.ts";
+import { channelSections, type FittedChannel, linkTable } from "./fragment.ts";
 
 export interface RadioSetup {
   readonly settings: { readonly radio: object; readonly board: string };

@@ -31,8 +31,8 @@ export function fitPathLoss(links: readonly PlacedEstimate[], usualReferenceDb: 
   const placed = links.filter(({ distanceM }) => distanceM !== undefined);
   if ([1, -1].some((side) => placed.filter(({ censored }) => censored !== side).length < 3)) return undefined;
   // Merging links that agree within 0.1 dB in distance and 0.25 dB in loss makes the cost independent of their number.
-  const keyOf = ({ distanceM, pathLossDb, censored = 0 as number }: PlacedEstimate) =>
-    (Math.round(10 * distanceDb(distanceM!)) * 10_000 + Math.round(4 * pathLossDb)) * 3 + censored;
+  const keyOf = ({ distanceM, pathLossDb, censored }: PlacedEstimate) =>
+    (Math.round(10 * distanceDb(distanceM!)) * 10_000 + Math.round(4 * pathLossDb)) * 3 + (censored ?? 0);
   const groups = Array.from(Map.groupBy(placed, keyOf).values(), (group) => ({
     x: meanOf(group.map(({ distanceM }) => distanceDb(distanceM!))),
     y: meanOf(group.map(({ pathLossDb }) => pathLossDb)),

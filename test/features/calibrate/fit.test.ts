@@ -75,6 +75,13 @@ it("reproduces a table that cannot be halved, and marks the check as no predicti
   expect(check.after.errorPoints).toBeLessThan(3);
 });
 
+it("warns if the offset rests on strong links alone", () => {
+  const codes = (sideM: number) =>
+    calibrateMeasurements(linkTest({ nodes: 5, sideM, offsetDb: 6 })).warnings.map(({ code }) => code);
+  expect(codes(15)).toContain("no-weak-links");
+  expect(codes(60)).not.toContain("no-weak-links");
+});
+
 it("states no error for levels without losses", () => {
   const table = linkTest({ nodes: 10, sideM: 10 });
   const { checks, warnings, channel } = calibrateMeasurements({ ...table, hasLosses: false });

@@ -5,6 +5,7 @@ import { renderMarkdown, renderSummary, renderTable, runAnswer } from "../../src
 import { planStudyFromText } from "../../src/features/sweep/study-plan.ts";
 import { MEASURED_ERRORS } from "../../src/run/validation/measured-errors.ts";
 import { validationOf } from "../../src/run/validation/statement.ts";
+import { builtInScenario } from "../../src/scenario/load.ts";
 import { runText } from "../support/scenarios.ts";
 
 const lifetime = (board, protocol, lowRatio, highRatio = lowRatio) => ({
@@ -67,6 +68,15 @@ protocols: { mqtt: }
       expect(squeezed(render(result))).toBe(`${squeezed(render(older))} ${validation!.text}`);
     expect(answerLatex(runAnswer(result))).toContain(validation!.text);
     expect(answerHtml(runAnswer(result)).markup).toContain(validation!.text);
+  });
+
+  it.each([
+    ["", true],
+    ["channel: { fading: none }", true],
+    ["channel: { environment: office }", false],
+    ["channel: { slowFading: { deviation: 3 dB, correlationTime: 1 h } }", false],
+  ])("knows an idealised channel: %s", (channel, isChannelIdealised) => {
+    expect(validationOf([builtInScenario(SCENARIO + channel).settings])).toMatchObject({ isChannelIdealised });
   });
 
   it("covers every swept board", () => {

@@ -26,6 +26,8 @@ nav ul{columns:2;column-gap:3rem}
 thead th{min-width:0}
 section>h3{margin-top:1.5rem}
 .picture{background:var(--background);border:1px solid var(--grid);border-radius:.75rem;padding:.6rem;max-width:44rem}
+.scroll tbody th{white-space:normal}
+.scroll td.text{min-width:0}
 td.tags{white-space:normal}
 tr.group th{text-align:left;font-weight:700;padding-top:1rem}
 .missed{font-weight:600}

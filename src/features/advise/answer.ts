@@ -59,7 +59,6 @@ export function adviceAnswer(
         ...(missing === undefined ? [] : [{ purpose: "For a final answer", command: longerCommand }]),
         sweepAgain(program, folder),
       ],
-      validation: study.validation?.text,
     });
   const hints: string[] = [];
   for (const hint of adviceHints(advice)) {
@@ -68,7 +67,8 @@ export function adviceAnswer(
       .split("\n");
     if (lines.length <= TERMINAL.lines) hints.push(hint);
   }
-  return answerWith(hints);
+  // The closing line displaces no hint.
+  return { ...answerWith(hints), validation: study.validation?.text };
 }
 
 /** One column per protocol, best first. */

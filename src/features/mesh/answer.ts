@@ -91,6 +91,7 @@ export function simulationAnswer(
       { purpose: "For a report that embeds the input files and can simulate", command: `${report} --with-log` },
       sweepAgain(program, folder),
     ],
+    validation: findings.validation?.text,
   });
 }
 

@@ -56,12 +56,13 @@ export interface SweepFindings {
   readonly untried: readonly Change[];
   /** Few relays with another preset, if that beats both configurations of the chosen preset. */
   readonly fewRelaysElsewhere: Configuration | undefined;
+  readonly validation?: Study["validation"];
 }
 
 /** Above this channel load, Meshtastic's firmware sends no telemetry (`isTxAllowedChannelUtil` in src/airtime.cpp). */
 export const MAX_CHANNEL_LOAD = 0.25;
 
-export function analyzeSweep({ arms: all }: Pick<Study, "arms">): SweepFindings {
+export function analyzeSweep({ arms: all, validation }: Pick<Study, "arms" | "validation">): SweepFindings {
   const preset = choosePreset(all);
   const arms = all.filter((arm) => presetOf(arm) === preset?.chosen?.preset);
   const find = (name: string) => arms.find(({ protocol }) => protocol === name);
@@ -81,6 +82,7 @@ export function analyzeSweep({ arms: all }: Pick<Study, "arms">): SweepFindings 
   const changes = Object.keys(ARMS).filter((change) => change !== "baseline") as Change[];
   return {
     isSettled,
+    validation,
     untried: isSettled ? [] : changes.filter((change) => isUntried(ARMS[change])),
     preset,
     configurations: arms.map((arm) => summarize(arm)).filter(({ seeds }) => seeds > 0),

@@ -134,6 +134,7 @@ export function plotAnswer(plot: Plot): Answer {
     figures: [],
     warnings: plotWarnings(plot),
     next: [],
+    validation: study.validation?.text,
   };
 }
 

@@ -165,7 +165,8 @@ function createStepReporter(report: (words: string) => void): RoundsOptions["onP
 function toAdviceView(advice: AdviceResult, log: UploadedLog, runner: MemoryStageRunner): AdviceView {
   // For a preview, the number of pending simulations would not describe its basis.
   const missing = advice.isUnconfirmed && advice.missing ? "it is not yet confirmed" : advice.missing;
-  const { headline, sentences } = buildPageAdvice({ ...advice, missing });
+  const { headline, sentences: notes, validation } = buildPageAdvice({ ...advice, missing });
+  const sentences = validation === undefined ? notes : [...notes, validation.text];
   const text = runner.scenarioOf(advice.isUnconfirmed ? "look" : "judge")!;
   const request = { file: "scenario.yaml", seed: advice.study.seeds[0], set: bestSettingOverrides(advice.best) };
   const { scenario, files } = pageScenario(text, request, () => log.text)!;

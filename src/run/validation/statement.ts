@@ -10,6 +10,8 @@ export interface Validation {
   readonly errors: readonly MeasuredError[];
   /** The result's boards and protocol kinds that have no measurement of their own. */
   readonly unmeasured: readonly string[];
+  /** Whether radio links are neither measured nor fading, in any cell of a sweep. */
+  readonly isChannelIdealised: boolean;
 }
 
 /** One combination that was simulated. */
@@ -35,7 +37,7 @@ const NAMES_MAX = 3;
  * @param scenarios the settings of a run, or of a sweep's cells
  */
 export function validationOf(
-  scenarios: readonly Pick<Settings, "radio" | "nodes" | "protocols">[],
+  scenarios: readonly Settings[],
   table: readonly MeasuredError[] = MEASURED_ERRORS,
 ): Validation {
   const uses = scenarios.flatMap(({ radio, nodes, protocols }) =>
@@ -52,7 +54,15 @@ export function validationOf(
       return [hasBoard ? use.protocol : use.board];
     }),
   );
-  return { text: validationText(errors, unmeasured), errors, unmeasured };
+  const isChannelIdealised = scenarios.some(hasIdealisedChannel);
+  const caveat = isChannelIdealised ? "The channel is idealised (see channel.environment). " : "";
+  return { text: caveat + validationText(errors, unmeasured), errors, unmeasured, isChannelIdealised };
+}
+
+function hasIdealisedChannel({ radio, topology, channel }: Settings): boolean {
+  const isMeasured = topology?.kind === "file" || channel?.links !== undefined;
+  const fades = (channel?.fading?.kind ?? "none") !== "none" || channel?.slowFading !== undefined;
+  return radio.kind !== "link" && !isMeasured && !fades;
 }
 
 /** Whether the tags agree; a measurement without a tag applies to every value of it. */
@@ -84,7 +94,7 @@ function validationText(errors: readonly MeasuredError[], unmeasured: readonly s
     return `${opening} of ${subject}, ${i === 0 ? "simulated " : ""}${WORDS[quantity][0]} were ${rangeText(group)}`;
   });
   const names =
-    unmeasured.length > NAMES_MAX ? `${unmeasured.length} of the protocols and boards` : unmeasured.join(", ");
+    unmeasured.length > NAMES_MAX ? `${unmeasured.length} of the protocols or boards` : unmeasured.join(", ");
   return `${[...clauses, ...(unmeasured.length > 0 ? [`there are none for ${names}`] : [])].join("; ")}.`;
 }
 

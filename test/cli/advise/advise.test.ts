@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { proseLines } from "../../../reports/terminal-text.ts";
 import { checkScenario } from "../../../src/platform/node/scenario-file.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 import { called, calledInTerminal } from "../call.ts";
@@ -35,7 +36,11 @@ it("leads from a log to a recommendation and a scenario that runs", async () => 
     ...["advise", log, "--alarm", ">60 °C", "--nodes", "3", "--battery-cost", "3 €", "--out", out],
   );
   expect([code, code === 0 ? "" : stderr]).toEqual([0, ""]);
-  expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(25);
+  // One screen, then the closing line, wrapped.
+  const { text } = JSON.parse(readFileSync(join(out, "advice.json"), "utf8")).validation;
+  const closing = `${proseLines(text).join("\n")}\n`;
+  expect(stdout.slice(-closing.length)).toBe(closing);
+  expect(stdout.slice(0, -closing.length).trimEnd().split("\n").length).toBeLessThanOrEqual(25);
   expect(stdout).toMatch(/alarms missed +none of \d+ \(at most/);
   expect(stdout).toContain("€ a year");
   expect(stdout).not.toContain("--nodes");

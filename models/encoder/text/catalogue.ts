@@ -7,7 +7,7 @@ import type { Work } from "../../base/work.ts";
 import { type EncoderContext, EncoderError, requireTexts } from "../encoder-model.ts";
 import { comparisonWork } from "../kernels/counted-kernels.ts";
 import { LetterGrams } from "./letter-grams.ts";
-import { type Quantisation, quantise } from "./quantise.ts";
+import { quantiseByDeviation, quantiseByQuantile, quantiseToBinary, quantiseToInt8 } from "./quantise.ts";
 import { BACKENDS, type Backend } from "./text-encoder.ts";
 
 // Codebook of a scenario's texts: one precomputed codeword per text index.
@@ -98,11 +98,11 @@ function meanWork(works: readonly Work[], comparison: Work): Work {
 
 /** Quantisation for each value of the `form` setting. */
 const FORMS = {
-  ternary: { kind: "ternary-deviation", k: 0.3 },
-  sparse: { kind: "ternary-quantile", sparsity: 0.7 },
-  binary: { kind: "binary" },
-  steps: { kind: "steps" },
-} as const satisfies { readonly [form: string]: Quantisation };
+  ternary: (vector: ArrayLike<number>) => quantiseByDeviation(vector, 0.3),
+  sparse: (vector: ArrayLike<number>) => quantiseByQuantile(vector, 0.7),
+  binary: quantiseToBinary,
+  steps: quantiseToInt8,
+};
 
 const form = setting({
   type: "choice",
@@ -166,7 +166,7 @@ export const letterGrams = defineModel({
       );
     const letters = new LetterGrams(dimensions);
     return new TextCodebook(
-      texts.map((text) => quantise(letters.vectorOf(text), FORMS[form])),
+      texts.map((text) => FORMS[form](letters.vectorOf(text))),
       texts.map((text) => letters.workOf(text)),
     );
   },
@@ -205,7 +205,7 @@ function buildNeuralCodebook(
   if (context.encoded === undefined) throw new Error("Neural encoders must be loaded before the world is built.");
   const encoded = context.encoded(projection === undefined ? model : `${model}:${projection}`, texts, backend);
   return new TextCodebook(
-    encoded.map(({ vector }) => quantise(vector, FORMS[form])),
+    encoded.map(({ vector }) => FORMS[form](vector)),
     encoded.map(({ work }) => work),
     language,
     backend,

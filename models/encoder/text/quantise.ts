@@ -8,7 +8,8 @@
  * zeros for Gaussian components.
  */
 export function quantiseByDeviation(components: ArrayLike<number>, k: number): Int8Array {
-  return signsAbove(components, k * deviation(components));
+  const threshold = k * deviation(components);
+  return Int8Array.from(components, (x) => (Math.abs(x) > threshold ? Math.sign(x) : 0));
 }
 
 /**
@@ -24,10 +25,6 @@ export function quantiseByQuantile(components: ArrayLike<number>, sparsity: numb
   return Int8Array.from(components, (x) => (Math.abs(x) < smallestKept ? 0 : Math.sign(x)));
 }
 
-function signsAbove(components: ArrayLike<number>, threshold: number): Int8Array {
-  return Int8Array.from(components, (x) => (Math.abs(x) > threshold ? Math.sign(x) : 0));
-}
-
 function deviation(components: ArrayLike<number>): number {
   let sum = 0;
   for (let i = 0; i < components.length; i++) sum += components[i];
@@ -37,34 +34,15 @@ function deviation(components: ArrayLike<number>): number {
   return Math.sqrt(squares / components.length);
 }
 
-/** Quantisation schemes, each with the packings that carry it losslessly. */
-export type Quantisation =
-  /** 255 uniform steps, with the largest magnitude scaled to 127. For `i8`, `f16` and `float32`. */
-  | { readonly kind: "steps" }
-  /** Ternary as in the specification: 0 within k standard deviations. For `trit5`, `ternary2` and `sparse`. */
-  | { readonly kind: "ternary-deviation"; readonly k: number }
-  /** Ternary as in the reference encoder: 0 for the `sparsity` fraction of smallest magnitude. Same packings. */
-  | { readonly kind: "ternary-quantile"; readonly sparsity: number }
-  /** 1 if positive, otherwise −1. For `binary`. */
-  | { readonly kind: "binary" };
+/** Quantises to 1 if positive, otherwise −1. */
+export function quantiseToBinary(vector: ArrayLike<number>): Int8Array {
+  return Int8Array.from(vector, (component) => (component > 0 ? 1 : -1));
+}
 
 const INT8_MAX = 127;
 
-/** Quantises a vector to codeword components. */
-export function quantise(vector: ArrayLike<number>, quantisation: Quantisation): Int8Array {
-  switch (quantisation.kind) {
-    case "steps":
-      return quantiseToInt8(vector);
-    case "ternary-deviation":
-      return quantiseByDeviation(vector, quantisation.k);
-    case "ternary-quantile":
-      return quantiseByQuantile(vector, quantisation.sparsity);
-    case "binary":
-      return Int8Array.from(vector, (component) => (component > 0 ? 1 : -1));
-  }
-}
-
-function quantiseToInt8(vector: ArrayLike<number>): Int8Array {
+/** Quantises to 255 uniform steps, with the largest magnitude scaled to 127. */
+export function quantiseToInt8(vector: ArrayLike<number>): Int8Array {
   let largest = 0;
   for (let i = 0; i < vector.length; i++) largest = Math.max(largest, Math.abs(vector[i]));
   if (largest === 0) return new Int8Array(vector.length);

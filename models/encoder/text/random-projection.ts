@@ -8,7 +8,7 @@ import { bits32, type RngKey, streamKey } from "../../base/random.ts";
 import type { Work } from "../../base/work.ts";
 import { WorkCounter } from "../kernels/counted-kernels.ts";
 import { multiplyTernary, TernaryMatrix } from "../kernels/ternary-matrix.ts";
-import { quantise } from "./quantise.ts";
+import { quantiseToInt8 } from "./quantise.ts";
 import type { Backend, MeaningEncoder } from "./text-encoder.ts";
 
 /** All nodes of all networks share one projection. */
@@ -51,7 +51,7 @@ export class ProjectedEncoder implements MeaningEncoder {
   /** Quantises first, because integer sums are exact in any order. */
   #project(vector: Float32Array, counter: WorkCounter): Float32Array {
     const output = new Int32Array(this.dimensions);
-    multiplyTernary(this.#matrix, quantise(vector, { kind: "steps" }), output, counter);
+    multiplyTernary(this.#matrix, quantiseToInt8(vector), output, counter);
     return Float32Array.from(output);
   }
 }

@@ -6,7 +6,7 @@ import { boardProcessor, workDurationUs } from "../../../models/accelerator/proc
 import { bits32, streamKey } from "../../../models/base/random.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Board } from "../../../models/board/board.ts";
-import { dotProduct, WorkCounter } from "../../../models/encoder/kernels/counted-kernels.ts";
+import { comparisonWork, WorkCounter } from "../../../models/encoder/kernels/counted-kernels.ts";
 import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
 import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
@@ -108,9 +108,8 @@ function projectionWork(draw: (at: number) => number): Work {
 
 /** Adds the comparison with the last vector sent, at one byte per component. */
 function withComparison(work: Work, dimensions: number): Work {
-  const counter = new WorkCounter();
-  dotProduct(new Int8Array(dimensions), new Int8Array(dimensions), counter);
-  return { ...work, operations: work.operations + counter.operations, bytes: work.bytes + counter.bytes };
+  const { operations, bytes } = comparisonWork(dimensions);
+  return { ...work, operations: work.operations + operations, bytes: work.bytes + bytes };
 }
 
 // The processors that a node can encode with, and their energy per decision.

@@ -1,6 +1,7 @@
 /** Formats the comparison of two runs as an answer or as JSON. */
 
 import { US_PER_S } from "../../../models/base/units.ts";
+import { shortList } from "../../../models/data/table/name-text.ts";
 import { type Answer, createAnswer, listing } from "../../../reports/answer/answer.ts";
 import { metricColumn } from "../../run/metrics/metric-columns.ts";
 import { VERSION } from "../../run/version.ts";
@@ -113,9 +114,7 @@ function formatNodes(nodes: readonly string[]): string {
 function onlyLines(runs: Pair<string>, only: Pair<readonly string[]>, what: string): readonly string[] {
   return only.flatMap((names, i) => {
     if (names.length === 0) return [];
-    const more = names.length > SHOWN_NAMES ? ` and ${names.length - SHOWN_NAMES} more` : "";
-    const list = names.slice(0, SHOWN_NAMES).join(", ");
-    return [`Only ${runs[i]} has the ${what}${names.length === 1 ? "" : "s"} ${list}${more}.`];
+    return [`Only ${runs[i]} has the ${what}${names.length === 1 ? "" : "s"} ${shortList(names, SHOWN_NAMES)}.`];
   });
 }
 

@@ -7,7 +7,7 @@
 
 import { vectorAngle } from "../../../models/base/maths.ts";
 import { deriveKey, normals, streamKey } from "../../../models/base/random.ts";
-import { quantise } from "../../../models/encoder/text/quantise.ts";
+import { quantiseToBinary } from "../../../models/encoder/text/quantise.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/rotation.ts";
 import { wilsonInterval } from "../../run/statistics/wilson-interval.ts";
 import { type EmbeddingSpace, shuffleByKey, toUnitVector } from "./embedding-alignment.ts";
@@ -33,7 +33,7 @@ const OBFUSCATIONS: readonly Obfuscation[] = [
   { name: "the whole vector", apply: (rotated) => rotated, expectedCosine: (cosine) => cosine },
   {
     name: "its signs",
-    apply: (rotated) => quantise(rotated, { kind: "binary" }),
+    apply: quantiseToBinary,
     // Signs differ with the probability that a random plane separates the vectors: M. Goemans, D. Williamson, Journal of the ACM 42(6),
     // 1995.
     expectedCosine: (cosine) => 1 - (2 / Math.PI) * vectorAngle(cosine, Math.sqrt(Math.max(0, 1 - cosine * cosine))),

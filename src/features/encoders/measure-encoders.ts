@@ -11,13 +11,7 @@ import {
 } from "./filter-error-rates.ts";
 import { measureRotationLeakage } from "./known-plaintext-attack.ts";
 import { hasDifferentMeaning, hasSameMeaning, type TextPair, uniqueTexts } from "./text-pair.ts";
-import {
-  applyVectorFormat,
-  embeddingDistance,
-  VECTOR_FORMATS,
-  type VectorFormat,
-  vectorByteLength,
-} from "./vector-formats.ts";
+import { embeddingDistance, VECTOR_FORMATS, type VectorFormat, vectorByteLength } from "./vector-formats.ts";
 
 export interface EncoderBenchmarkOptions {
   readonly pairs: readonly TextPair[];
@@ -79,7 +73,7 @@ function evaluateEncoder(
   { pairs, mayMiss }: EncoderBenchmarkOptions,
   operations: number,
 ): EncoderResult {
-  const received = new Map([...vectors].map(([text, vector]) => [text, applyVectorFormat(vector, format)]));
+  const received = new Map([...vectors].map(([text, vector]) => [text, format.apply(vector)]));
   const distances = pairs.map(({ first, second }) => embeddingDistance(received.get(first)!, received.get(second)!));
   const classes = splitDistances(pairs, distances);
   const r = correlation(

@@ -1,32 +1,27 @@
 /** Wire formats and distances of text embeddings. */
 
 import { cosineDistance } from "../../../models/base/cosine-distance.ts";
-import { type Quantisation, quantise } from "../../../models/encoder/text/quantise.ts";
+import { quantiseByDeviation, quantiseByQuantile, quantiseToBinary } from "../../../models/encoder/text/quantise.ts";
 import { type PackingName, packings } from "../../../sim/protocol/resonance/vector/packings.ts";
 
 export interface VectorFormat {
   readonly name: string;
-  /** Absent: no quantisation. */
-  readonly quantisation?: Quantisation;
+  /** Returns the vector as the receiver decodes it. */
+  readonly apply: (vector: Float32Array) => Float32Array | Int8Array;
   readonly packing: PackingName;
 }
 
 export const VECTOR_FORMATS: readonly VectorFormat[] = [
-  { name: "float32", packing: "float32" },
+  { name: "float32", apply: (vector) => vector, packing: "float32" },
   // The specification's rule (drops small components) and the reference encoder's (70 % zeros).
-  { name: "ternary k=0.3", quantisation: { kind: "ternary-deviation", k: 0.3 }, packing: "trit5" },
-  { name: "ternary 70 %", quantisation: { kind: "ternary-quantile", sparsity: 0.7 }, packing: "trit5" },
-  { name: "binary", quantisation: { kind: "binary" }, packing: "binary" },
+  { name: "ternary k=0.3", apply: (vector) => quantiseByDeviation(vector, 0.3), packing: "trit5" },
+  { name: "ternary 70 %", apply: (vector) => quantiseByQuantile(vector, 0.7), packing: "trit5" },
+  { name: "binary", apply: quantiseToBinary, packing: "binary" },
 ];
 
 /** Size of a vector in a message. */
 export function vectorByteLength({ packing }: VectorFormat, dimensions: number): number {
   return packings[packing].byteLength(dimensions, dimensions);
-}
-
-/** Returns the vector as the receiver decodes it. */
-export function applyVectorFormat(vector: Float32Array, { quantisation }: VectorFormat): Float32Array | Int8Array {
-  return quantisation === undefined ? vector : quantise(vector, quantisation);
 }
 
 /** Cosine distance; a zero vector is 1 from any other, and 0 from another zero vector. */

@@ -3,6 +3,7 @@ import { randomInt } from "node:crypto";
 import { selectProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
 import { deriveKey, deriveKeyFrom, streamKey, uniform } from "../../../models/base/random.ts";
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
+import { shortList } from "../../../models/data/table/name-text.ts";
 import type { Work } from "../../../sim/host.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import { buildRoutes } from "../../../sim/net/routes.ts";
@@ -74,7 +75,7 @@ export function planNode(
     throw new InputError("Sockets act as links: the scenario needs a topology without a radio.");
   const address = world.nodes.findIndex((node) => node.name === name);
   const names = world.nodes.map((node) => node.name);
-  if (address < 0) throw new InputError(`The scenario has no node ${name}. Its nodes are ${formatNames(names)}.`);
+  if (address < 0) throw new InputError(`The scenario has no node ${name}. Its nodes are ${shortList(names, 10)}.`);
   const selected = selectProtocol(built.protocols, protocolName);
   if (selected.protocol.usesDatagrams)
     throw new InputError(
@@ -176,10 +177,4 @@ function selectProtocol(protocols: readonly BuiltProtocol[], name: string | unde
   if (found !== undefined) return found;
   const names = protocols.map((protocol) => protocol.name);
   throw new InputError(`The scenario has no protocol ${name}. Its protocols are ${names.join(", ")}.`);
-}
-
-/** Lists at most ten names. */
-function formatNames(names: readonly string[]): string {
-  const shown = names.slice(0, 10).join(", ");
-  return names.length > 10 ? `${shown} and ${names.length - 10} more` : shown;
 }

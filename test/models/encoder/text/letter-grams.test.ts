@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { cosineDistance } from "../../../../models/base/cosine-distance.ts";
 import { LetterGrams } from "../../../../models/encoder/text/letter-grams.ts";
-import { quantise } from "../../../../models/encoder/text/quantise.ts";
+import { quantiseToInt8 } from "../../../../models/encoder/text/quantise.ts";
 
 const encoder = new LetterGrams();
 const distance = (a: string, b: string) =>
-  cosineDistance(quantise(encoder.vectorOf(a), { kind: "steps" }), quantise(encoder.vectorOf(b), { kind: "steps" }));
+  cosineDistance(quantiseToInt8(encoder.vectorOf(a)), quantiseToInt8(encoder.vectorOf(b)));
 
 describe("vectors of letters", () => {
   it("are near where texts share letters, and far where they do not", () => {

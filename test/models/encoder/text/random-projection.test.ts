@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { cosineDistance } from "../../../../models/base/cosine-distance.ts";
 import { LetterGrams } from "../../../../models/encoder/text/letter-grams.ts";
-import { quantise } from "../../../../models/encoder/text/quantise.ts";
+import { quantiseByDeviation, quantiseByQuantile, quantiseToInt8 } from "../../../../models/encoder/text/quantise.ts";
 import { ProjectedEncoder } from "../../../../models/encoder/text/random-projection.ts";
 
 describe("a projection", () => {
@@ -19,16 +19,15 @@ describe("a projection", () => {
       [0, 2],
     ] as const) {
       const pairOf = (vectors: readonly Float32Array[]) => [vectors[one]!, vectors[other]!];
-      const steps = (vectors: readonly Float32Array[]) =>
-        pairOf(vectors).map((vector) => quantise(vector, { kind: "steps" }));
+      const steps = (vectors: readonly Float32Array[]) => pairOf(vectors).map(quantiseToInt8);
       // Two standard deviations of a cosine are √(2 · 2 / 2000).
       expect(Math.abs(distance(steps(after)) - distance(steps(before)))).toBeLessThan(0.045);
     }
-    for (const kind of [
-      { kind: "ternary-deviation", k: 0.612 },
-      { kind: "ternary-quantile", sparsity: 0.459 },
-    ] as const) {
-      const [a, b, c] = after.map((vector) => quantise(vector, kind));
+    for (const quantise of [
+      (vector: Float32Array) => quantiseByDeviation(vector, 0.612),
+      (vector: Float32Array) => quantiseByQuantile(vector, 0.459),
+    ]) {
+      const [a, b, c] = after.map(quantise);
       expect(distance([a!, b!])).toBeLessThan(distance([a!, c!]));
       const zeros = a!.filter((trit) => trit === 0).length / 2000;
       expect(zeros).toBeCloseTo(0.459, 1); // erf(0.612 / √2)

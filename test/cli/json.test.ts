@@ -13,6 +13,7 @@ const call = (line: string) => calledIn(temporary.folder, ...line.split(" "));
 
 beforeAll(() => {
   temporary.write("a.yaml", SCENARIO.replace("10 min", "1 min"));
+  temporary.write("links.csv", "from,to,pdr\na,b,0.9\nb,a,0.4\n");
   temporary.write("frame.json", '{"slices": [{"values": [1]}]}');
   temporary.write("solo.jsonl", '{"task_id": "t", "task_score": 1}');
   temporary.write("turns.jsonl", '{"task_id": "t", "turns": [{"input": "a", "a_output": "b", "b_output": "c"}]}');
@@ -38,6 +39,7 @@ const LINES = [
   "results ./sweep",
   "merge ./merged ./sweep",
   "break-even ./a.yaml --set sensor.every=1s",
+  "calibrate ./links.csv",
   "page ./page.html",
   "list",
   "schema",

@@ -66,10 +66,10 @@ export function calibrateMeasurements(
       code: "no-losses",
       text: "The file has signal levels but no losses: the error is not known, and without the unheard links the fit is optimistic.",
     },
-    channel.offsetDb !== 0 &&
+    measurements.hasLosses &&
       weak.length < WEAK_SHARE * links.length && {
         code: "no-weak-links",
-        text: "Hardly any link loses most of its frames: the level offset, and so the range, is an extrapolation.",
+        text: "Hardly any link loses most of its frames: the level offset and the range are extrapolations.",
       },
     isPlaced &&
       !channel.pathLoss && {

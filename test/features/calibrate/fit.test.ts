@@ -63,7 +63,10 @@ describe("a link table with positions", () => {
 
   it("fits no path loss to links that are all perfect and have no level", () => {
     const { channel, warnings } = calibrateMeasurements(linkTest({ nodes: 4, sideM: 2, hasLevels: false }));
-    expect([channel.pathLoss, warnings.map(({ code }) => code)]).toEqual([undefined, ["no-path-loss"]]);
+    expect([channel.pathLoss, warnings.map(({ code }) => code)]).toEqual([
+      undefined,
+      ["no-weak-links", "no-path-loss"],
+    ]);
   });
 });
 
@@ -75,7 +78,7 @@ it("reproduces a table that cannot be halved, and marks the check as no predicti
   expect(check.after.errorPoints).toBeLessThan(3);
 });
 
-it("warns if the offset rests on strong links alone", () => {
+it("warns if no link shows the threshold", () => {
   const codes = (sideM: number) =>
     calibrateMeasurements(linkTest({ nodes: 5, sideM, offsetDb: 6 })).warnings.map(({ code }) => code);
   expect(codes(15)).toContain("no-weak-links");

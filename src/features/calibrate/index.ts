@@ -64,7 +64,7 @@ export function calibrateMeasurements(
   const doubts = [
     !measurements.hasLosses && {
       code: "no-losses",
-      text: "The file has signal levels but no losses: the error is not known, and without the unheard links the fit is optimistic.",
+      text: "The file has signal levels but no losses: levels are taken as reported, and the error is not known.",
     },
     measurements.hasLosses &&
       weak.length < WEAK_SHARE * links.length && {

@@ -1,7 +1,5 @@
-import { afterEach, expect, it, vi } from "vitest";
-import { deployments } from "./models/deployments.ts";
-
-afterEach(() => vi.unstubAllEnvs());
+import { expect, it } from "vitest";
+import { deployments, deploymentsWith } from "./models/deployments.ts";
 
 // The other rows take several seconds, and are left to `npm run validation`.
 const quick = deployments.rows.filter(({ source }) => source.includes("mercator"));
@@ -16,9 +14,9 @@ it.skipIf(quick.length === 0)(
   },
 );
 
-it("without data there are no rows, and a message", async () => {
-  vi.stubEnv("RESONANCE_DEPLOYMENTS", undefined);
-  vi.resetModules();
-  const { deployments: bare } = await import("./models/deployments.ts");
-  expect(bare).toMatchObject({ rows: [], skipped: expect.stringContaining("RESONANCE_DEPLOYMENTS") });
+it("rows without their data are skipped with a message", () => {
+  expect(deploymentsWith(() => false)).toMatchObject({ rows: [], skipped: expect.any(String) });
+  const [all, most] = [deploymentsWith(() => true), deploymentsWith((file) => !file.endsWith("3.csv"))];
+  expect(all.skipped).toBeUndefined();
+  expect([most.rows.length, most.skipped]).toEqual([all.rows.length - 1, expect.stringContaining("3.csv")]);
 });

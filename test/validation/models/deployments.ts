@@ -142,18 +142,22 @@ const cases: readonly (readonly [files: readonly string[], ...rows: PublishedRow
   [[LYON_TOTALS], agreement("Lyon, later half, fitted to totals without SNR", ROJAS, 8, lyonTotals)],
 ];
 
-const isThere = (file: string) => FOLDER !== undefined && existsSync(pathOf(file));
-const missing = cases.flatMap(([files]) => files.find((file) => !isThere(file)) ?? []);
-const cause =
-  FOLDER === undefined
-    ? "RESONANCE_DEPLOYMENTS is not set; it should name a folder with"
-    : "the folder that RESONANCE_DEPLOYMENTS names lacks";
-const skipped = `Rows of real deployments are skipped: ${cause} ${missing.join(", ")}.`;
+/** The rows whose files are there. */
+export function deploymentsWith(isThere: (file: string) => boolean): PublishedModel {
+  const missing = cases.flatMap(([files]) => files.find((file) => !isThere(file)) ?? []);
+  const cause =
+    FOLDER === undefined
+      ? "RESONANCE_DEPLOYMENTS is not set; it should name a folder with"
+      : "the folder that RESONANCE_DEPLOYMENTS names lacks";
+  const skipped = `Rows of real deployments are skipped: ${cause} ${missing.join(", ")}.`;
 
-export const deployments: PublishedModel = {
-  name: "deployments",
-  title: "Calibrated links: held-back halves of real deployments",
-  about: `A channel is calibrated on one half of the measurements, and the link test of the other half is repeated in the simulator. Grenoble holds back 172 nodes, which tests path loss and shadowing. The K7 trace and Lyon hold back the later half, which tests the links' own parameters. The error is the mean absolute difference of the delivery ratio over links, and in Lyon over devices, data rates and powers.${missing.length > 0 ? ` ${skipped}` : ""}`,
-  ...(missing.length > 0 && { skipped }),
-  rows: cases.flatMap(([files, ...rows]) => (files.every(isThere) ? rows : [])),
-};
+  return {
+    name: "deployments",
+    title: "Calibrated links: held-back halves of real deployments",
+    about: `A channel is calibrated on one half of the measurements, and the link test of the other half is repeated in the simulator. Grenoble holds back 172 nodes, which tests path loss and shadowing. The K7 trace and Lyon hold back the later half, which tests the links' own parameters. The error is the mean absolute difference of the delivery ratio over links, and in Lyon over devices, data rates and powers.${missing.length > 0 ? ` ${skipped}` : ""}`,
+    ...(missing.length > 0 && { skipped }),
+    rows: cases.flatMap(([files, ...rows]) => (files.every(isThere) ? rows : [])),
+  };
+}
+
+export const deployments = deploymentsWith((file) => FOLDER !== undefined && existsSync(pathOf(file)));

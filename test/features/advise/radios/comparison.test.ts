@@ -105,7 +105,8 @@ it("compares all radios, and excludes those that the board lacks", async () => {
     Math.max(
       ...text
         .split("\n")
-        .slice(0, -3)
+        // Commands are not wrapped.
+        .filter((line) => !line.includes(temporary.folder))
         .map((line) => line.length),
     ),
   ).toBeLessThanOrEqual(100);

@@ -3,7 +3,7 @@
  * a delivery, and which functions they come from. The first half of each run compiles and fills pools; the second is measured.
  * Usage: node test/bench/start.ts allocation [--world gossip|ieee802154|mqtt|resonance|resonance-tree] [--functions 8]
  * `gossip` and `ieee802154` are the worlds of the benches of these names; the others are protocols of
- * `scenarios/battery-hall.yaml`. Prints one line of JSON.
+ * `scenarios/battery-hall.yaml`, without fading. Prints one line of JSON.
  */
 import { readFileSync } from "node:fs";
 import type { HeapProfiler } from "node:inspector";
@@ -85,7 +85,10 @@ function worldNamed(name: string, observer: Observer): World {
     });
     return new World(spec, chatter(400).protocol, [observer]);
   }
-  const loaded = parseScenario(readFileSync(HALL, "utf8"), { file: HALL });
+  const loaded = parseScenario(readFileSync(HALL, "utf8"), {
+    file: HALL,
+    set: ["channel={ pathLoss: { shadowing: 4 dB } }"],
+  });
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
   const { world: spec, protocols } = build(loaded.scenario, () => "");
   const chosen = choiceOf("world", name, ["gossip", "ieee802154", ...protocols.map((one) => one.name)]);

@@ -14,11 +14,14 @@ type Quantity = "energyJ" | "bytesOnAir";
 const SOURCES: readonly {
   readonly scenario: string;
   readonly duration: string;
+  /** Of the channel without fading, on which the stored pairs were measured. */
+  readonly exponent: number;
   readonly pairs: readonly (readonly [first: string, second: string, of: Quantity])[];
 }[] = [
   {
     scenario: "battery-hall",
     duration: "1 h",
+    exponent: 3,
     pairs: [
       ["resonance-tree", "mqtt-deadband", "energyJ"],
       ["resonance", "mqtt", "energyJ"],
@@ -28,6 +31,7 @@ const SOURCES: readonly {
   {
     scenario: "machine-temperature",
     duration: "1 d",
+    exponent: 3.3,
     pairs: [
       ["resonance-tree", "mqtt-deadband", "energyJ"],
       ["resonance", "mqtt-deadband", "bytesOnAir"],
@@ -40,10 +44,11 @@ const seeds = numberOf("seeds", optionsOf({ seeds: { type: "string", default: "4
   least: 1,
   isWhole: true,
 });
-const found = SOURCES.flatMap(({ scenario, duration, pairs }) => {
+const found = SOURCES.flatMap(({ scenario, duration, exponent, pairs }) => {
+  const set = [`duration=${duration}`, `channel={ pathLoss: { exponent: ${exponent}, shadowing: 4 dB } }`];
   const file = resolve(import.meta.dirname, "../../scenarios", `${scenario}.yaml`);
   const worlds = Array.from({ length: seeds }, (_, i) => {
-    const { protocols } = run(loadScenario(file, { seed: `world-${i + 1}`, set: [`duration=${duration}`] })).result;
+    const { protocols } = run(loadScenario(file, { seed: `world-${i + 1}`, set })).result;
     return (name: string): Metrics => protocols[name]!.metrics;
   });
   return pairs.map(([first, second, of]) => ({

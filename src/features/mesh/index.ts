@@ -22,7 +22,7 @@ export interface MeshFile {
 }
 
 /**
- * Source of the links. `good`: the file's links that deliver most frames; `all`: all the file's links, as the good ones leave most nodes
+ * Source of the links. `good`: the file's links that the radio would use; `all`: all the file's links, as the usable ones leave most nodes
  * unreachable; `unrated`: all links of a file without link quality; `town`, `open`: estimated from distances, in a flat town or with line
  * of sight.
  */

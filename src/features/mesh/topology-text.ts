@@ -20,7 +20,7 @@ const GATEWAY_REASONS: { readonly [why in GatewayReason]: string } = {
 
 const NO_TERRAIN = "Terrain and buildings are not modelled; neighbour tables would be more reliable.";
 const LINK_BASIS_TEXTS: { readonly [basis in LinkBasis]: string } = {
-  good: "Only links that deliver most frames count",
+  good: "Links count if they deliver most frames, and weaker ones only if half of the nodes need them",
   all: "All links in the file count, however weak, since the good ones alone leave most nodes unreachable.",
   unrated: "All links in the file count, since it gives no link quality.",
   town: `Links are estimated from distances, for a flat town. ${NO_TERRAIN}`,

@@ -24,7 +24,7 @@ import {
   STATE_SHIFT,
 } from "./interference.ts";
 import type { RadioRows } from "./power-rows.ts";
-import { longestRow } from "./power-rows.ts";
+import { longestRow, NOISE_UNITS } from "./power-rows.ts";
 
 const IMPOSSIBLE = Number.NEGATIVE_INFINITY;
 
@@ -125,14 +125,17 @@ export class Receptions {
     const { receiver, power, start, split } = this.rows;
     const { nowUs } = this.clock;
     const inRangeUnits = destination === TO_ALL ? this.thresholds.inRangeUnits(frameBytes) : Number.POSITIVE_INFINITY;
+    // A bystander cannot lock over a link that is listed only for its fades.
+    const bystanderUnits = destination === TO_ALL ? 0 : this.lockRatio * NOISE_UNITS;
+    const isFading = this.rows.fading !== undefined;
     const to = split[transmitter];
     let count = 0;
     let missedCount = 0;
     for (let link = start[transmitter]; link < to; link++) {
       const node = receiver[link];
-      if (mode[node] === RADIO_MODE.listening && state[(node << STATE_SHIFT) | DEAF_UNTIL] <= nowUs)
-        candidateLinks[count++] = link;
-      else if (destination === TO_ALL ? power[link] >= inRangeUnits : node === destination)
+      if (mode[node] === RADIO_MODE.listening && state[(node << STATE_SHIFT) | DEAF_UNTIL] <= nowUs) {
+        if (!isFading || power[link] > bystanderUnits || node === destination) candidateLinks[count++] = link;
+      } else if (destination === TO_ALL ? power[link] >= inRangeUnits : node === destination)
         missedLinks[missedCount++] = link;
     }
     this.interference.sumInterference(transmitter, candidateLinks, count, this.interferenceUnits);

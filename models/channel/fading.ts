@@ -110,7 +110,8 @@ const QUARTER_TURN = 1 << (ANGLE_BITS - 2);
 const CELL_BITS = 20;
 const CELLS = 1 << (32 - CELL_BITS);
 const STEEP_CELLS = 36;
-const NEPER_PER_DB = ln(10) / 10;
+/** The slope of a linear gain at 0 dB. */
+const GAIN_PER_DB = ln(10) / 10;
 /** Tags in a counter's high word, above that of any time. */
 const REVERSE_TAG = 1 << 29;
 const KNOT_TAG = 1 << 30;
@@ -130,6 +131,9 @@ class KeyedFading implements Fading {
     cos((TWO_PI * i) / (4 * QUARTER_TURN)),
   );
   private readonly logs = Float64Array.from({ length: CELLS + 1 }, (_, cell) => ln(cell / CELLS));
+  private readonly gains = Float64Array.from({ length: 2 * MAX_STEP + 1 }, (_, step) =>
+    fromDecibel((step - MAX_STEP) / STEPS_PER_DB),
+  );
   /** Four Threefry words each for the frame and the two knots. */
   private readonly words = new Int32Array(12);
   /** The time and then the gain of a draw; as an argument or result, a double would be boxed. */
@@ -211,7 +215,10 @@ class KeyedFading implements Fading {
       else if (ownDb !== undefined || frame.kFactor === undefined) levelDb = (ownDb ?? frame.deviationDb) * normal;
       else gain = (frame.kFactor + Math.sqrt(2 * frame.kFactor) * normal + (radius * radius) / 2) / (frame.kFactor + 1);
     }
-    slot[0] = levelDb === 0 ? gain : gain * exp(levelDb * NEPER_PER_DB);
+    // The nearest tabulated gain times the first two terms of the series for the rest, to within 10⁻⁴.
+    const step = (levelDb * STEPS_PER_DB + MAX_STEP + 0.5) | 0;
+    const restDb = levelDb - (step - MAX_STEP) / STEPS_PER_DB;
+    slot[0] = gain * (this.gains[step] ?? fromDecibel((step - MAX_STEP) / STEPS_PER_DB)) * (1 + restDb * GAIN_PER_DB);
   }
 }
 

@@ -3,7 +3,7 @@
  * then see one self-contained scenario.
  */
 
-import { dirname, isAbsolute, join, posix } from "node:path";
+import { dirname, isAbsolute, join, sep } from "node:path";
 import { isMap, isScalar, type ParsedNode } from "yaml";
 import { SettingsDecoder } from "./decode.ts";
 import { type FreeSettings, scenarioDescription } from "./description.ts";
@@ -88,6 +88,6 @@ function parseFragment(bytes: Uint8Array, file: string, directory: string): Free
   const relative = files.filter((one) => !isAbsolute(one.written));
   return withFilePaths(
     written,
-    relative.map(({ path, written }) => ({ path, place: posix.join(directory, written) })),
+    relative.map(({ path, written }) => ({ path, place: join(directory, written).split(sep).join("/") })),
   );
 }

@@ -110,7 +110,7 @@ describe("the columns of metrics", () => {
     });
     expect(metricColumn("latencyS.count")!.unit).toBe("");
     expect(metricColumn("setUp.bytes")!.unit).toBe("B");
-    expect(metricColumn("losses.no-acknowledgement")!.doc).toBe("frame losses, by cause: no-acknowledgement");
+    expect(metricColumn("losses.no-acknowledgement")!.doc).toBe(`${METRICS.losses.doc}: no-acknowledgement`);
     for (const path of ["latencyS", "latencyS.p95", "losses", "nothing", "nothing.mean"]) {
       expect(metricColumn(path)).toBeUndefined();
     }

@@ -310,19 +310,18 @@ export class LoraAir {
     for (let link = start[transmitter]; link < split[transmitter]; link++) {
       const node = receiver[link];
       if (!this.canHear(node, tx)) continue;
+      const isFree = mode[node] === MODE.listening && lockCount[node] < demodulators[node] && this.isTuned(node, tx);
+      const isIntended = to < 0 ? power[link] >= rangeSnr * noise[node] : node === to;
+      // A downlink passes hundreds of sleeping devices, which need no draw.
+      if (!isFree && !isIntended) continue;
       const signal = fading === undefined ? power[link] : power[link] * fading.gain(transmitter, node, startUs);
       const isAudible = signal >= minSnr * noise[node];
-      if (
-        isAudible &&
-        mode[node] === MODE.listening &&
-        lockCount[node] < demodulators[node] &&
-        this.isTuned(node, tx)
-      ) {
+      if (isAudible && isFree) {
         receivers.lock(node);
         links[locked] = link;
         powers[locked] = signal;
         epochs[locked++] = epoch[node];
-      } else if (to < 0 ? power[link] >= rangeSnr * noise[node] : node === to) {
+      } else if (isIntended) {
         reportNodes[reportCount] = node;
         reportOutcomes[reportCount++] = isAudible ? receivers.missReason(node) : BELOW_SENSITIVITY;
       }

@@ -23,7 +23,7 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
     "resonance-tree": "ef153a67dd17cd1d",
   },
   "factory-hall": {
-    mqtt: "084709b318b9b19a",
+    mqtt: "e11b7af49b5d2e07",
     "mqtt-compact": "480e6ec8a211f160",
     "mqtt-deadband-compact": "e075bf4a963268d4",
     "mqtt-deadband": "91c9dfef082ed415",
@@ -35,18 +35,18 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "battery-hall": {
     mqtt: "255257bebd93c4b6",
-    "mqtt-compact": "edc1ef7bf944297c",
+    "mqtt-compact": "442595897bb0d6b1",
     "mqtt-deadband-compact": "83ddbe4d39bd9f0a",
     "mqtt-deadband": "8a273f5d34af9e4b",
     "mqtt-sn": "2433734fbbffccd6",
     coap: "aeb4e08b146b97f8",
     deadband: "5feb62695b762fde",
-    resonance: "da141e54e6eac52c",
+    resonance: "32875a9dcc5132c6",
     "resonance-tree": "843088e81dca19ff",
   },
   "por-locking": {
-    resonance: "499e935e352b385c",
-    "resonance-por": "28caf073c110483a",
+    resonance: "40271ace5fce91c0",
+    "resonance-por": "8b40fdffb8bf8efa",
     "beacons-only": "d3f9cfd4b7d92883",
   },
   "burst-parity": {
@@ -65,7 +65,7 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   "machine-messages": {
     mqtt: "e473224998e04d5e",
     "mqtt-without-duplicates": "279396fc3254903b",
-    resonance: "7a8d64cd9643c10c",
+    resonance: "efc2f907892302d3",
     "resonance-tree": "b904668b99d0a9f7",
   },
   "town-mesh": {
@@ -78,7 +78,7 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   "lorawan-field": {
     lorawan: "059d48cd9ba19a8a",
     "lorawan-chirpstack": "73f4d701b0f6c9d9",
-    "lorawan-confirmed": "4590747ed94b84ff",
+    "lorawan-confirmed": "992efcabd90c3463",
     "lorawan-changes": "54e45d0a6170bf51",
   },
 };

@@ -62,7 +62,8 @@ it("names the settings that make lossy links unusable", () => {
   const table = (pdr: number) => `node,neighbour,pdr\ngateway,a,${pdr}\na,b,${pdr}\ngateway,c,${pdr}`;
   const hint = (part: string) => expect.objectContaining({ hint: expect.stringContaining(part) });
   expect(() => simulated(table(0.89), TOPOLOGY, ["radio.listening=lpl"])).toThrow(hint("radio.listening"));
-  expect(() => simulated(table(0.87))).toThrow(hint("omit radio"));
+  expect(simulated(table(0.87)).links).toHaveLength(3);
+  expect(() => simulated(table(0.03))).toThrow(hint("omit radio"));
   expect(simulated(table(0.89)).links).toHaveLength(3);
 });
 

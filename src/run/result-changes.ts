@@ -72,6 +72,7 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "A column `deviation` in a link table makes that link fade; it was ignored.",
     "The example scenarios with positions, `init` and `advise` use a named environment, with more shadowing and with fading.",
     "A site where half of the nodes have only weak links is simulated over those links instead of refused.",
+    "Missing rows in a K7 trace of SmartMesh's neighbour reports no longer count as losses.",
     "MQTT nodes count an undecodable payload as `malformed` only on the readings' topics.",
     "The advertising interval of Bluetooth LE beacons runs from the start of an event, not from its end, about 1 ms later.",
     "Listing `bluetooth-mesh` no longer makes the nodes of other protocols scan (`radio.scan`).",

@@ -4,8 +4,8 @@ import { SettingError } from "../../base/setting-error.ts";
 import { quoted } from "../table/name-text.ts";
 import { forEachRecord, type Separator } from "../table/records.ts";
 
-/** Accepted headings per column, most likely first: lower-case letters and digits, without a bracketed unit. */
-export type ColumnAliases<Column extends string> = { readonly [column in Column]: readonly string[] };
+/** Accepted headings per column, most likely first: lower-case letters and digits, without a bracketed unit, or a pattern for those. */
+export type ColumnAliases<Column extends string> = { readonly [column in Column]: readonly (string | RegExp)[] };
 
 /** A row's cells by column; "" if missing. */
 export interface NamedRow<Column extends string> {
@@ -120,9 +120,11 @@ function matchColumns<Column extends string>(
   aliases: ColumnAliases<Column>,
 ): readonly (Column | undefined)[] {
   const normalized = headings.map(normalizeName);
-  const columns = (Object.entries(aliases) as [Column, readonly string[]][]).map(([column, candidates]) => {
+  const columns = (Object.entries(aliases) as [Column, ColumnAliases<Column>[Column]][]).map(([column, candidates]) => {
     // If several aliases occur (a node's number and its name), the earliest alias wins.
-    return [column, candidates.find((word) => normalized.includes(word))] as const;
+    const matches = (alias: string | RegExp) =>
+      normalized.filter((name) => (typeof alias === "string" ? alias === name : alias.test(name)));
+    return [column, candidates.flatMap(matches)[0]] as const;
   });
   return normalized.map((name) => columns.find(([, word]) => word === name)?.[0]);
 }

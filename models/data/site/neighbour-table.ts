@@ -46,16 +46,24 @@ const BROADCAST = /^(?:\^all|!ffffffff|4294967295|0xffff(?:ffff)?|broadcast|all)
  */
 export function neighbourTable(text: string, path: string, notes: string[] = []): readonly MeshLink[] | undefined {
   const table = readNamedTable(text, path, ALIASES);
-  if (table === undefined) return undefined;
+  return table && linksOfTable(table, path, notes);
+}
+
+/** Like {@link neighbourTable}, for a table that is already read. */
+export function linksOfTable(
+  table: NamedTable<Column>,
+  path: string,
+  notes: string[],
+): readonly MeshLink[] | undefined {
   const { columns, rows, width } = table;
   const measure = MEASURES.find((one) => columns.has(one));
   if (!columns.has("hearer") || !columns.has("heard") || measure === undefined) {
     if (width <= 2) return edgeList(table);
     throw new SettingError({
       path: "path",
-      found: `a table with ${[...columns.keys()].map((column) => ALIASES[column][0]).join(" and ")} alone (${path})`,
-      expected: "columns named node, neighbour (the transmitter), and snr, rssi, loss, pdr, etx, lqi or pathLoss",
-      hint: "name them in the file's first line",
+      found: `a table whose only known columns are ${shortList([...columns.values()], 5)} (${path})`,
+      expected:
+        "columns named node, neighbour (the transmitter), and snr, rssi, loss, pdr, etx, lqi or pathLoss in the first line",
     });
   }
   rejectMessageLog(table, path);
@@ -121,7 +129,9 @@ const ADDRESSEE = /^(?:to|dest|dst)/iu;
 
 /** @throws SettingError for a message log, which lists destinations instead of receivers */
 function rejectMessageLog({ columns, rows }: NamedTable<Column>, path: string): void {
-  const isDated = columns.has("time") && ADDRESSEE.test(columns.get("hearer")!.trim());
+  // A single message has no delivery ratio.
+  const hasRatios = columns.has("delivered") || columns.has("loss");
+  const isDated = columns.has("time") && !hasRatios && ADDRESSEE.test(columns.get("hearer")!.trim());
   const row = rows.find(({ cells }) => isDated || BROADCAST.test(cells.hearer));
   if (row === undefined) return;
   throw new SettingError({

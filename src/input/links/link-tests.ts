@@ -1,8 +1,8 @@
 /** Turns link tables and K7 traces into samples, and recognises the kind of a file of measurements. */
 
-import { type Measure, parseMeasure } from "../../../models/data/site/link-quality.ts";
+import { parseMeasure } from "../../../models/data/site/link-quality.ts";
 import { namedColumns, readNamedTable } from "../../../models/data/site/named-columns.ts";
-import { ALIASES, neighbourTable } from "../../../models/data/site/neighbour-table.ts";
+import { ALIASES, linksOfTable } from "../../../models/data/site/neighbour-table.ts";
 import { isGap, parseDecimal } from "../../../models/data/table/number.ts";
 import { parseTimestampUs } from "../../../models/data/table/timestamp.ts";
 import { LogError } from "../log/log-error.ts";
@@ -31,9 +31,7 @@ export function parseLinkLog(text: string, file: string): LinkLog {
 const finite = (value: number) => (Number.isFinite(value) ? value : undefined);
 
 function k7Log(text: string): LinkLog {
-  const { rows, sent: bursts, frameBytes, header } = readK7(text);
-  // SmartMesh's neighbour reports count unicasts on the links in use: a missing row was not measured.
-  const isUnicast = header.type === "SOL_TYPE_DUST_NOTIF_HRNEIGHBORS";
+  const { rows, sent: bursts, frameBytes, header, isUnicast } = readK7(text);
   const txPowerDbm = finite(header.txpower as number);
   const names = [...new Set(rows.flatMap(({ heard, hearer }) => [heard, hearer]))];
   checkSize(isUnicast ? 0 : names.length * [...bursts.values()].reduce((a, b) => a + b, 0), names.length ** 2);
@@ -61,34 +59,63 @@ function k7Log(text: string): LinkLog {
   return { kind: "k7", signal: "rssi", hasLosses: true, frameBytes, links, warnings: [] };
 }
 
-const COLUMNS = { ...ALIASES, sent: ["sent", "framessent", "txcount", "frames"], received: ["received", "rxcount"] };
+/** A mean, or one of a series: `mean_snr_db`, `rssi_avg`, `pdr_channel26`. Not `rssi_std` or `pdr_min`. */
+const qualified = (name: string) =>
+  new RegExp(`^(?:mean|avg|median)?${name}(?:dbm?)?(?:mean|avg|median|(?:ch|channel|day)?\\d+)?$`, "u");
+
+const COLUMNS = {
+  ...ALIASES,
+  heard: [...ALIASES.heard, "device"],
+  snr: [...ALIASES.snr, qualified("snr")],
+  rssi: [...ALIASES.rssi, qualified("rssi")],
+  delivered: [...ALIASES.delivered, qualified("p[dr]r")],
+  sent: ["sent", "framessent", "txcount", "frames"],
+  received: ["received", "rxcount"],
+};
+
+/** Reads a link table. Without a ratio, the counts of frames give the delivery. */
+function readLinkTable(text: string, file: string) {
+  const table = readNamedTable(text, file, COLUMNS)!;
+  const { columns } = table;
+  if (!columns.has("received") || RATIOS.some((one) => columns.has(one))) return table;
+  const rows = table.rows.map(({ cells, ...row }) => {
+    const share = parseDecimal(cells.received, true) / parseDecimal(cells.sent, true);
+    if (!isGap(cells.received) && !(share >= 0 && share <= 1)) throw ratioError(file, `line ${row.line}`);
+    return { ...row, cells: { ...cells, delivered: isGap(cells.received) ? "" : `${share}` } };
+  });
+  return { ...table, rows, columns: new Map(columns).set("delivered", "received") };
+}
+
+const RATIOS = ["loss", "delivered", "etx"] as const;
+
+function ratioError(file: string, where: string): LogError {
+  return new LogError({
+    path: "file",
+    cause: `The delivery ratio or the number of frames is not valid (${file}, ${where})`,
+    cure: "Write a ratio as 0.88 or 88 % (or 88 in a column named pdr_percent), or the frames sent (1 or more) and received",
+  });
+}
 
 /** The neighbour table gives the links and their preferred measure; a delivery column beside a signal column is read here. */
 function tableLog(text: string, file: string): LinkLog | undefined {
   if (!namedColumns(text, COLUMNS).has("hearer")) return undefined;
   const notes: string[] = [];
-  const listed = neighbourTable(text, file, notes) ?? [];
-  const { columns, rows } = readNamedTable(text, file, COLUMNS)!;
+  const table = readLinkTable(text, file);
+  const { columns, rows } = table;
+  const listed = linksOfTable(table as Parameters<typeof linksOfTable>[0], file, notes) ?? [];
   const cellsAt = new Map(rows.map(({ line, cells }) => [`line ${line}`, cells]));
-  const measure = (["loss", "delivered", "etx", "received"] as const).find((one) => columns.has(one));
+  const measure = RATIOS.find((one) => columns.has(one));
   const signal = (["snr", "rssi"] as const).find((kind) => listed.some(({ quality }) => quality?.kind === kind));
   const measured = listed.flatMap(({ where, heard: from, hearer: to, quality, deviationDb }) => {
     const cells = cellsAt.get(where)!;
     if (measure === undefined ? quality?.kind !== signal || !signal : isGap(cells[measure])) return [];
-    const share = measure === "received" && `${parseDecimal(cells.received, true) / parseDecimal(cells.sent, true)}`;
-    const [cell, kind] = share ? [share, "delivered" as const] : [cells[measure!], measure as Measure];
-    const loss = measure === undefined ? 0 : parseMeasure(cell, kind, columns.get(measure)!)?.value;
+    const loss = measure === undefined ? 0 : parseMeasure(cells[measure], measure, columns.get(measure)!)?.value;
     const sent = measure === undefined ? 1 : isGap(cells.sent) ? undefined : parseDecimal(cells.sent, true);
     const signalDb = signal && quality?.kind === signal && loss !== 1 ? quality.value : undefined;
     const timeUs = finite(parseTimestampUs(cells.time, true));
     if (loss !== undefined && (sent ?? 1) >= 1)
       return { from, to, ratio: 1 - loss, sent, signalDb, deviationDb, timeUs };
-    const cause = `The delivery ratio or the number of frames is not valid (${file}, ${where})`;
-    throw new LogError({
-      path: "file",
-      cause,
-      cure: "Write a ratio as 0.88 or 88 %, or the frames sent (1 or more) and received",
-    });
+    throw ratioError(file, where);
   });
   const frames = framesOf(measured.flatMap(({ sent, ratio }) => (sent === undefined ? ratio : [])));
   const byPair = Map.groupBy(measured, ({ from, to }) => `${from}\n${to}`);
@@ -106,6 +133,8 @@ function tableLog(text: string, file: string): LinkLog | undefined {
   const unheard = pairs.filter(({ from, to }) => from !== to && !isHeard(from, to) && !isHeard(to, from));
   if (measured.length < listed.length)
     notes.push(`Rows without a value are left out (${listed.length - measured.length}).`);
+  const numbered = [measure, signal].flatMap((one) => (one && columns.get(one)?.match(/^[^([]*\d.*/u)) ?? []);
+  if (numbered.length > 0) notes.push(`Of numbered columns, only the first is read: ${numbered.join(", ")}.`);
   const arrows = unheard.map(({ from, to }) => `${from} → ${to}`);
   const warnings = warningAbout("assumed", "Pairs without a row count as not heard", arrows);
   warnings.push(...notes.map((text) => ({ code: "left-out" as const, text })));

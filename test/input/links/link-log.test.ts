@@ -203,9 +203,10 @@ datetime,src,dst,channel,mean_rssi,pdr,tx_count
     expect(new Set(links.flatMap(({ samples }) => samples.map((one) => one.txPowerDbm)))).toEqual(new Set([-17]));
   });
 
-  it("has the losses that a scenario reads from it", () => {
-    const counts = totals(read(trace));
-    for (const { heard, hearer, quality } of parseMesh(trace).links) {
+  it.each(["broadcasts", "SOL_TYPE_DUST_NOTIF_HRNEIGHBORS"])("has the losses that a scenario reads: %s", (type) => {
+    const text = trace.replace("{", `{"type": "${type}", `);
+    const counts = totals(read(text));
+    for (const { heard, hearer, quality } of parseMesh(text).links) {
       const [sent, received] = counts[`${heard}>${hearer}`] ?? [1, 0];
       expect(1 - received / sent).toBeCloseTo(quality.value);
     }
@@ -228,6 +229,18 @@ describe("a link table", () => {
       "a>b": [80, 20],
       "c>b": [7, 0],
     });
+  });
+
+  it.each([
+    ["counts alone", "tx,rx,sent,received\na,b,10,5\n", undefined, []],
+    ["a series", "from,to,pdr_channel26,rssi_channel26,pdr_channel11\na,b,0.5,-80,1\n", -80, ["left-out"]],
+    ["means, but no spreads", "from,to,pdr_min,pdr_avg,rssi_std,rssi_mean\na,b,0,0.5,3,-80\n", -80, []],
+    ["devices and gateways", "device,gateway,sent,received,sd_snr_db,mean_snr_db\na,b,10,5,2,-7\n", -7, []],
+    ["times beside destinations", "time,src,dst,pdr\n2024-01-01 10:00,a,b,0.5\n", undefined, []],
+  ])("takes %s", (_, text, signalDb, warnings) => {
+    const log = read(text);
+    expect([totals(log), log.links[0].samples[0].signalDb]).toEqual([{ "a>b": [10, 5] }, signalDb]);
+    expect(codes(log)).toEqual(warnings);
   });
 
   it("counts pairs without a row as not heard, unless it lists silent pairs itself", () => {

@@ -10,13 +10,13 @@ export const k7: MeshFormat = {
   name: "a K7 trace of links",
   matches: ({ text }) => text.startsWith("{") && COLUMNS.test(secondLine(text)),
   read({ text }) {
-    const { rows, sent, frameBytes } = readK7(text);
+    const { rows, sent, frameBytes, isUnicast } = readK7(text);
     // The mean PDR over all channels and times equals the PDR with channel hopping.
     const links = Array.from(
       Map.groupBy(rows, ({ hearer, heard }) => `${hearer},${heard}`).values(),
       (own): MeasuredLink => {
         const { hearer, heard } = own[0]!;
-        const pdr = own.reduce((sum, { ratio }) => sum + ratio, 0) / sent.get(heard)!;
+        const pdr = own.reduce((sum, { ratio }) => sum + ratio, 0) / (isUnicast ? own.length : sent.get(heard)!);
         return { where: `${heard} to ${hearer}`, hearer, heard, quality: { kind: "loss", value: 1 - pdr } };
       },
     );
@@ -27,7 +27,7 @@ export const k7: MeshFormat = {
       links: directedLinks(links),
       frameBytes,
       linkNotes: [
-        `Each link has its mean loss${frames} over all times and channels; a burst without a row counts as lost.`,
+        `Each link has its mean loss${frames} over all times and channels${isUnicast ? "" : "; a burst without a row counts as lost"}.`,
       ],
     };
   },
@@ -42,7 +42,9 @@ export function readK7(text: string) {
   const sent = new Map(Array.from(bySender, ([name, own]) => [name, countBursts(own, channels)]));
   const header = (tryParseJson(first!) ?? {}) as JsonObject;
   const length = Number(header.tx_length);
-  return { header, rows, sent, frameBytes: Number.isInteger(length) && length > 0 ? length : undefined };
+  // SmartMesh's neighbour reports count unicasts on the links in use: a missing row was not measured.
+  const isUnicast = header.type === "SOL_TYPE_DUST_NOTIF_HRNEIGHBORS";
+  return { header, rows, sent, isUnicast, frameBytes: Number.isInteger(length) && length > 0 ? length : undefined };
 }
 
 /** One burst at one receiver. */

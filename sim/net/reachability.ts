@@ -36,6 +36,8 @@ export interface Destinations {
   readonly vertices: readonly { readonly isGateway: boolean }[];
   /** Whether the site is simulated even if most nodes are out of reach. */
   readonly mayBePartitioned?: boolean | undefined;
+  /** Is told which nodes reach their destination only over weak links, if any do. */
+  warnOfWeakLinks?(nodes: readonly number[]): void;
 }
 
 /**
@@ -45,7 +47,7 @@ export interface Destinations {
  */
 export function withWeakLinks<Spec extends { readonly rows: RadioRows }>(
   spec: Spec,
-  { vertices, mayBePartitioned }: Destinations,
+  { vertices, mayBePartitioned, warnOfWeakLinks }: Destinations,
   reachabilityOf: (spec: Spec) => Reachability,
 ): readonly [Spec, Reachability] {
   const good = reachabilityOf(spec);
@@ -57,7 +59,11 @@ export function withWeakLinks<Spec extends { readonly rows: RadioRows }>(
   if (stranded === 0 || (spec.rows.fading === undefined && !isRefused)) return [spec, good];
   const usesWeakLinks = Uint8Array.from(vertices, (_, node) => (reached.has(node) ? 0 : 1));
   const weak = { ...spec, rows: { ...spec.rows, usesWeakLinks } };
-  return [weak, reachabilityOf(weak)];
+  const all = reachabilityOf(weak);
+  for (const node of reached) for (const next of all.graph.neighbours[node]) reached.add(next);
+  const rescued = [...vertices.keys()].filter((node) => usesWeakLinks[node] === 1 && reached.has(node));
+  if (rescued.length > 0) warnOfWeakLinks?.(rescued);
+  return [weak, all];
 }
 
 /**

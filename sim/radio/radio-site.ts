@@ -2,16 +2,14 @@
 import type { Board } from "../../models/board/board.ts";
 import type { LossModel } from "../../models/link/loss-model.ts";
 import type { RadioRows } from "../net/air/power-rows.ts";
-import type { Reachability } from "../net/reachability.ts";
+import type { Destinations, Reachability } from "../net/reachability.ts";
 
-export interface RadioSite {
+export interface RadioSite extends Destinations {
   /** All nodes, including gateways. */
   readonly vertices: readonly { readonly name: string; readonly isGateway: boolean }[];
   /** Indexed by vertex. */
   readonly boards: readonly Board[];
   readonly clockTolerancePpm: number;
-  /** Whether {@link checkReach} accepts that most nodes are out of reach. */
-  readonly mayBePartitioned?: boolean | undefined;
   /** Frame loss in addition to noise and interference. */
   readonly loss: LossModel;
   /** Computes the received power of every link. */

@@ -73,7 +73,9 @@ function planLora(radio: Settings, site: RadioSite): LoraSpec {
     ...spec,
     lorawan: () => {
       const settings = toLorawanSettings(radio);
-      lorawanSpec ??= withWeakLinks(buildSpec(settings, resolveLoraConfig(settings), site), site, loraReachability)[0];
+      // The site's warnings are complete by now.
+      const ends = { vertices: site.vertices, mayBePartitioned: site.mayBePartitioned };
+      lorawanSpec ??= withWeakLinks(buildSpec(settings, resolveLoraConfig(settings), site), ends, loraReachability)[0];
       return lorawanSpec;
     },
   };

@@ -2,6 +2,7 @@ import type { LossModel } from "../../../models/link/loss-model.ts";
 import { buildRowsFromPositions } from "../../../sim/net/air/rows-from-positions.ts";
 import { createMedium, planRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
 import type { RadioSite, SiteRoles } from "../../../sim/radio/radio-site.ts";
+import { formatNameList } from "../text/text-format.ts";
 import { type BoardSettings, createBoardLookup } from "./board.ts";
 import { buildLoss, type NetworkPlan } from "./link-network.ts";
 import { measuredPowers, powersAtSite } from "./measured-powers.ts";
@@ -108,6 +109,10 @@ function planWithBoards(
     loss,
     rowsOf: rowsOfSite(),
     mayBePartitioned: unreachable.isIntended,
+    warnOfWeakLinks: (nodes) => {
+      const names = formatNameList(nodes.map((node) => vertices[node].name));
+      warnings.push(`Every path from ${names} has a weak link, which loses more than half of the longest frames.`);
+    },
     rolesIn,
     checkReach: (reachability) => {
       const advice = withRelayAdvice(settings, unreachable);

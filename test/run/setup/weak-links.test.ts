@@ -1,0 +1,18 @@
+import { expect, it } from "vitest";
+import { runText } from "../../support/scenarios.ts";
+
+/** The nodes that each warning names, where the second node has this gain. */
+const named = (gainDb) =>
+  runText(`
+title: Weak links
+duration: 10 s
+nodes: { count: 3, placement: { kind: line, spacing: 1 m } }
+radio: { kind: ieee802154, listening: always-on }
+channel: { fading: { kind: log-normal, deviation: 8 dB }, gains: { node-2: ${gainDb} dB } }
+sensor: { kind: vibration, every: 1 h }
+protocols: { send-all: }
+`).warnings.flatMap((warning) => (warning.includes("weak link") ? warning.match(/node-\d/g) : []));
+
+it("names the nodes that depend on weak links, but none with good or dead ones", () => {
+  expect([0, -65, -100].map(named)).toEqual([[], ["node-2"], []]);
+});

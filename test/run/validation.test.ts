@@ -46,6 +46,11 @@ describe("the validation of a result", () => {
     expect([text.match(/\d+(\.\d)?/g), text.match(/short|long/g)]).toEqual([numbers, directions]);
   });
 
+  it("names boards as products, and lists what was not measured", () => {
+    const { text } = find("r", ["a", "esp32"], ["k1", "k2", "k3"]);
+    for (const name of ["Espressif ESP32", "k1", "k2", "k3"]) expect(text).toContain(name);
+  });
+
   const SCENARIO = `
 title: One device
 duration: 10 min

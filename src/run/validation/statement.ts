@@ -1,5 +1,7 @@
 /** States how far the models behind a result are from published measurements. */
+import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Settings } from "../../scenario/resolved.ts";
+import { formatNameList } from "../text/text-format.ts";
 import { MEASURED_ERRORS, type MeasuredError } from "./measured-errors.ts";
 
 /** How far the models behind a result are validated. */
@@ -29,8 +31,9 @@ const WORDS = {
   tokenRate: ["token rates", "low", "high"],
 } as const;
 
-/** More names than this are counted instead of listed, so that the line stays short. */
-const NAMES_MAX = 3;
+/** A built-in board's product name; other boards and protocols keep their key. */
+const displayName = (key: string) =>
+  Object.hasOwn(boardCatalogue, key) ? boardCatalogue[key as keyof typeof boardCatalogue].name : key;
 
 /**
  * Finds the published measurements that are closest to what was simulated.
@@ -89,13 +92,13 @@ function validationText(errors: readonly MeasuredError[], unmeasured: readonly s
     const count = group.reduce((sum, one) => sum + one.count, 0);
     const boards = unique(group.flatMap(({ board }) => board ?? []));
     const protocols = unique(group.flatMap(({ protocol }) => protocol ?? []));
-    const subject = boards.length > 0 ? `${boards.join(", ")} or similar nodes` : protocols.join(", ");
+    const subject = boards.length > 0 ? `${boards.map(displayName).join(", ")} or similar nodes` : protocols.join(", ");
     const opening = i === 0 ? `Against ${count} published measurement${count === 1 ? "" : "s"}` : `against ${count}`;
     return `${opening} of ${subject}, ${i === 0 ? "simulated " : ""}${WORDS[quantity][0]} were ${rangeText(group)}`;
   });
-  const names =
-    unmeasured.length > NAMES_MAX ? `${unmeasured.length} of the protocols or boards` : unmeasured.join(", ");
-  return `${[...clauses, ...(unmeasured.length > 0 ? [`there are none for ${names}`] : [])].join("; ")}.`;
+  const names = formatNameList(unmeasured.map(displayName));
+  if (names !== "") clauses.push(`${names} ${unmeasured.length === 1 ? "itself was" : "themselves were"} not measured`);
+  return `${clauses.join("; ")}.`;
 }
 
 /** "1.1 to 2.8 times too long", or "1.7 times too short to 2.9 times too long". */

@@ -1,8 +1,8 @@
+import { shortList } from "../../../models/data/table/name-text.ts";
 import type { LossModel } from "../../../models/link/loss-model.ts";
 import { buildRowsFromPositions } from "../../../sim/net/air/rows-from-positions.ts";
 import { createMedium, planRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
 import type { RadioSite, SiteRoles } from "../../../sim/radio/radio-site.ts";
-import { formatNameList } from "../text/text-format.ts";
 import { type BoardSettings, createBoardLookup } from "./board.ts";
 import { buildLoss, type NetworkPlan } from "./link-network.ts";
 import { measuredPowers, powersAtSite } from "./measured-powers.ts";
@@ -110,8 +110,8 @@ function planWithBoards(
     rowsOf: rowsOfSite(),
     mayBePartitioned: unreachable.isIntended,
     warnOfWeakLinks: (nodes) => {
-      const names = formatNameList(nodes.map((node) => vertices[node].name));
-      warnings.push(`Every path from ${names} has a weak link, which loses more than half of the longest frames.`);
+      const names = nodes.map((node) => vertices[node].name);
+      warnings.push(`Only weak links, which lose most long frames, connect ${shortList(names, 5)} to the network.`);
     },
     rolesIn,
     checkReach: (reachability) => {

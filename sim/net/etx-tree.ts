@@ -5,7 +5,14 @@
 import type { Graph } from "../../models/topology/topology.ts";
 
 /** Probability in [0, 1] that a frame from `from` to its neighbour `to` is lost. */
-export type LinkLoss = (from: number, to: number) => number;
+export interface LinkLoss {
+  (from: number, to: number): number;
+  /** Whether the losses are means over fades. */
+  readonly isFaded?: boolean;
+}
+
+/** Links within this ETX of a leaf's best link count as equally good. Own choice: a smaller gain does not repay another hop. */
+const LEAF_ETX_MARGIN = 0.05;
 
 /** Parent of roots and unreachable vertices. */
 export const NO_PARENT = -1;
@@ -13,7 +20,8 @@ export const NO_PARENT = -1;
 /**
  * Computes each vertex's next hop towards its nearest root by Dijkstra's algorithm, in O(E log V). The link cost is ETX = 1/((1 − pf)(1 −
  * pr)), covering frame and ACK. Ties go to fewer hops, then to the lower parent index. Links with total loss in either direction are not
- * used.
+ * used. With fading, many links are marginal, so a leaf takes the cheapest path among its best links: it pays only for its own hop, and
+ * Thread's children also rank parents by link quality first (OpenThread, mle.cpp, Mle::IsBetterParent).
  * @param isLeaf 1 for each vertex that never forwards
  * @returns each vertex's parent, or {@link NO_PARENT}
  * @throws RangeError if a loss is not a probability or a root is not a vertex
@@ -37,7 +45,22 @@ export function etxTree(
       if (cost < Number.POSITIVE_INFINITY) paths.relax(vertex, cost, paths.hops[from] + 1, from);
     }
   }
+  if (linkLoss.isFaded && isLeaf !== undefined) attachLeaves(graph, linkLoss, isLeaf, paths);
   return paths.parent;
+}
+
+/** Moves each leaf with a marginal link to a parent with a good one. No other path changes, since leaves do not forward. */
+function attachLeaves(graph: Graph, linkLoss: LinkLoss, isLeaf: ArrayLike<number>, { cost, parent }: ShortestPaths) {
+  for (let leaf = 0; leaf < graph.order; leaf++) {
+    if (isLeaf[leaf] !== 1 || parent[leaf] === NO_PARENT) continue;
+    const offers = graph.neighbours[leaf]
+      .filter((relay) => isLeaf[relay] !== 1 && cost[relay] < Number.POSITIVE_INFINITY)
+      .map((relay) => ({ relay, etx: expectedTransmissions(leaf, relay, linkLoss) }));
+    const limit = offers.reduce((least, { etx }) => Math.min(least, etx), Number.POSITIVE_INFINITY) + LEAF_ETX_MARGIN;
+    if (expectedTransmissions(leaf, parent[leaf], linkLoss) <= limit) continue;
+    const good = offers.filter(({ etx }) => etx <= limit);
+    parent[leaf] = good.reduce((a, b) => (cost[b.relay] + b.etx < cost[a.relay] + a.etx ? b : a)).relay;
+  }
 }
 
 /**

@@ -23,9 +23,16 @@ export function findRadio(kind: unknown): RadioModel | undefined {
   return typeof kind === "string" && Object.hasOwn(radios, kind) ? radios[kind] : undefined;
 }
 
-/** Creates the medium from its spec. */
+/** Creates the medium from its spec. Its link losses say whether they fade, which changes the parents of leaves. */
 export function createMedium(spec: MediumSpec): Medium {
-  return spec.kind === "links" ? linkMedium(spec) : radios[spec.kind].medium(spec);
+  if (spec.kind === "links") return linkMedium(spec);
+  const medium = radios[spec.kind].medium(spec);
+  if (spec.rows.fading === undefined) return medium;
+  const reachability = () => {
+    const { graph, meanLoss } = medium.reachability();
+    return { graph, meanLoss: Object.assign(meanLoss, { isFaded: true }) };
+  };
+  return { ...medium, reachability };
 }
 
 /**

@@ -71,6 +71,7 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "The worst-case lifetime of ESP32 and ESP8266 modules includes a regulator, and for the ESP32 the slowest measured boot.",
     "A column `deviation` in a link table makes that link fade; it was ignored.",
     "The example scenarios with positions, `init` and `advise` use a named environment, with more shadowing and with fading.",
+    "With fading, a leaf chooses its parent by the quality of its own link first.",
     "A site where half of the nodes have only weak links is simulated over those links instead of refused.",
     "Missing rows in a K7 trace of SmartMesh's neighbour reports no longer count as losses.",
     "MQTT nodes count an undecodable payload as `malformed` only on the readings' topics.",

@@ -136,3 +136,37 @@ describe("the ETX tree", () => {
     expect(parents[7]).toBe(-1);
   });
 });
+
+describe("a leaf on a channel that fades", () => {
+  // Root 0, relay 1, leaf 2, and relay 3 behind relay 1. All links are perfect but the leaf's to the root.
+  const graph = {
+    order: 4,
+    neighbours: [
+      [1, 2],
+      [0, 2, 3],
+      [0, 1, 3],
+      [1, 2],
+    ],
+  };
+  const parentOfLeaf = (lossToRoot, isFaded, isLeaf = [0, 0, 1, 0]) => {
+    const loss = (a, b) => (a * b === 0 && a + b === 2 ? lossToRoot : 0);
+    return etxTree(graph, [0], Object.assign(loss, { isFaded }), isLeaf)[2];
+  };
+
+  it("prefers the nearest relay with a good link to a marginal link to the root", () => {
+    expect(parentOfLeaf(0.2, true)).toBe(1);
+  });
+
+  it("keeps a link that is almost as good as its best", () => {
+    expect(parentOfLeaf(0.01, true)).toBe(0);
+  });
+
+  it("never attaches to another leaf", () => {
+    expect(parentOfLeaf(0.2, true, [0, 1, 1, 0])).toBe(0);
+  });
+
+  it("takes the path of least ETX without fading, or as a relay", () => {
+    expect(parentOfLeaf(0.2, false)).toBe(0);
+    expect(parentOfLeaf(0.2, true, [0, 0, 0, 0])).toBe(0);
+  });
+});

@@ -10,6 +10,7 @@ if (complaint !== undefined) throw new Error(complaint);
 
 export const {
   advise,
+  calibrate,
   explain,
   FolderError,
   loadScenario,

@@ -162,6 +162,7 @@ describe("a word", () => {
     const settings = ["title", "description", "seed", "duration", "warmup", "epoch", "digestWindow", "tieShuffle"];
     expect(names("scenario").filter((path) => !path.startsWith("references."))).toEqual([
       ...settings,
+      "include",
       "security",
       "routing",
       "faults",

@@ -104,7 +104,7 @@ describe("a place that does not hold together is refused", () => {
     ],
     [
       ["topology: ring", "channel: { pathLoss: log-distance }"],
-      "a.yaml:3:1 channel: found a channel, expected no channel, since the links of a topology carry the frames. For frame loss write topology.link: { kind: lossy, loss: 5 % }.",
+      "a.yaml:3:1 channel: found a channel, expected no channel, since the links of a topology carry the frames. Add a radio, or for frame loss write topology.link: { kind: lossy, loss: 5 % }.",
     ],
     [
       ["topology: ring", FIELD],

@@ -135,7 +135,7 @@ describe("nodes restored from their own snapshots", () => {
     const scenario = scenarioOf(fc.sample(small, { seed: 1, numRuns: 1 })[0].text);
     const { world, protocols } = buildForked(scenario, () => "", []);
     const forgetful = protocols.map((one) => {
-      const protocol = { ...one.protocol, restore: one.protocol.create };
+      const protocol = { ...one.protocol, restore: (host) => one.protocol.create(host) };
       return { ...one, changes: [{ atUs: 50_000_000, protocol }] };
     });
     const built = (these: typeof protocols) => ({ world, protocols: these }) as never;

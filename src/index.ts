@@ -44,6 +44,7 @@ export {
 export { FolderError } from "./platform/node/result-folder.ts";
 export type { GivenProtocols } from "./platform/node/user-modules/protocol-objects.ts";
 export { QuestionError } from "./run/input-error.ts";
+export type * from "./run/observer-events.ts";
 export type {
   BeliefMetrics,
   ByLayer,

@@ -2,14 +2,17 @@
 
 import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
+import type { FrameDetails } from "./frame-details.ts";
 import { LinkSampler } from "./link-sampler.ts";
 import type { LinkMediumSpec } from "./link-spec.ts";
 import type { LinkLayerParts } from "./medium.ts";
 
 export abstract class BaseLinks {
   readonly mtuBytes = Number.POSITIVE_INFINITY;
+  reportedSlot = 0;
+  protected reportedAttempt = 1;
   protected readonly spec: LinkMediumSpec;
-  protected readonly parts: LinkLayerParts;
+  readonly parts: LinkLayerParts;
   protected readonly random: LinkSampler;
 
   constructor(spec: LinkMediumSpec, parts: LinkLayerParts) {
@@ -25,6 +28,10 @@ export abstract class BaseLinks {
   /** 0 where frames take no time, or where a network card's power is included in its machine's. */
   receivingUs(_node: number): number {
     return 0;
+  }
+
+  describeFrame(): FrameDetails {
+    return { encapsulation: "ip", attempt: this.reportedAttempt };
   }
 
   reseed(seed: string): void {

@@ -1,12 +1,14 @@
 /** Base class of the radios' link layers: neighbours, frame loss and radio state in the energy ledger. */
 
+import { toDecibel } from "../../models/base/maths.ts";
 import type { RngKeyArray } from "../../models/base/random.ts";
 import type { LossModel } from "../../models/link/loss-model.ts";
 import type { PowerState } from "../energy/ledger.ts";
 import type { Address, SendOutcome } from "../host.ts";
 import { TO_ALL } from "./air/channel-types.ts";
 import type { RadioRows } from "./air/power-rows.ts";
-import { findLink, reportedDbm } from "./air/power-rows.ts";
+import { findLink, findLinkInRange, receivedDbm, reportedDbm } from "./air/power-rows.ts";
+import type { FrameDetails, Signal } from "./frame-details.ts";
 import { LinkKeys } from "./link-keys.ts";
 import { combineFrameLoss, type FrameLossTest } from "./loss-faults.ts";
 import type { LinkLayerParts } from "./medium.ts";
@@ -16,7 +18,7 @@ export abstract class BaseRadioLinkLayer<Spec extends { readonly rows: RadioRows
   readonly sharedMedium = true;
   readonly isInstant = false;
   protected readonly spec: Spec;
-  protected readonly parts: LinkLayerParts;
+  readonly parts: LinkLayerParts;
   /** Combines the loss model and faults. */
   protected readonly isFrameLost: FrameLossTest;
   private readonly links: LinkKeys;
@@ -39,6 +41,8 @@ export abstract class BaseRadioLinkLayer<Spec extends { readonly rows: RadioRows
 
   abstract send(node: number, to: Address, frame: Uint8Array, token: number): void;
 
+  abstract describeFrame(node: number, to: number, frame: Uint8Array): FrameDetails;
+
   /** Switches the frame-error and back-off RNG streams to new keys. */
   protected abstract rekey(frameError: RngKeyArray, backoff: RngKeyArray): void;
 
@@ -52,6 +56,16 @@ export abstract class BaseRadioLinkLayer<Spec extends { readonly rows: RadioRows
     const { rows } = this.spec;
     const edge = findLink(rows, from, node);
     return edge < 0 ? undefined : reportedDbm(rows, edge);
+  }
+
+  signalAt(receiver: number, sender: number, startUs: number): Signal | undefined {
+    const { rows } = this.spec;
+    const weakLink = findLinkInRange(rows, receiver, rows.split[sender], rows.start[sender + 1]);
+    const link = Math.max(findLink(rows, sender, receiver), weakLink);
+    if (link < 0) return undefined;
+    const gain = rows.fading?.gain(sender, receiver, startUs) ?? 1;
+    const snrDb = toDecibel((rows.power[link] * gain) / rows.noise[receiver]);
+    return { rssiDbm: receivedDbm(rows, link) + toDecibel(gain), snrDb };
   }
 
   broadcast(node: number, frame: Uint8Array, token: number): void {

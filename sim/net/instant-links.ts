@@ -110,7 +110,7 @@ export class InstantLinks extends BaseLinks implements StochasticLinkLayer {
     if (edge === NO_EDGE) throw new RangeError(`no link from ${node} to ${to}`);
     this.random.drawForFrame(node, edge, 1, this.random.nextRepeat(node));
     const flight = this.flights.allocate(node, frame, this.parts.echoes.messageIn(frame), 1);
-    this.reportOnAir(node, to, frame);
+    this.reportOnAir(node, to, frame, flight);
     this.launch(edge, flight);
   }
 
@@ -121,25 +121,26 @@ export class InstantLinks extends BaseLinks implements StochasticLinkLayer {
     const end = start[node + 1];
     if (first === end) {
       // No receivers, so no flight: its buffer would be reused at once, while frame hashes are cached per instant.
-      if (this.sharedMedium) this.reportOnAir(node, TO_ALL, frame);
+      if (this.sharedMedium) this.reportOnAir(node, TO_ALL, frame, NONE);
       return;
     }
     random.drawForFrame(node, first, end - first, random.nextRepeat(node));
     const flight = this.flights.allocate(node, frame, this.parts.echoes.messageIn(frame), end - first);
-    if (this.sharedMedium) this.reportOnAir(node, TO_ALL, frame);
+    if (this.sharedMedium) this.reportOnAir(node, TO_ALL, frame, flight);
     for (let edge = first; edge < end; edge++) {
       if (!this.sharedMedium) {
         if (target[edge] === except) {
           this.flights.release(flight);
           continue;
         }
-        this.reportOnAir(node, target[edge], frame);
+        this.reportOnAir(node, target[edge], frame, flight);
       }
       this.launch(edge, flight);
     }
   }
 
-  private reportOnAir(node: number, to: number, frame: Uint8Array): void {
+  private reportOnAir(node: number, to: number, frame: Uint8Array, flight: number): void {
+    this.reportedSlot = flight;
     this.parts.listener.frameOnAir(node, 0, frame.length + this.spec.headerBytes, to, frame);
   }
 
@@ -157,6 +158,7 @@ export class InstantLinks extends BaseLinks implements StochasticLinkLayer {
     const sender = flights.senderOf(flight);
     const isUp = this.parts.ledger.isUp(node);
     const isReceived = isUp && !isLost;
+    this.reportedSlot = flight;
     listener.frameOutcome(node, sender, isReceived ? "received" : isUp ? "link-loss" : "receiver-down");
     if (isReceived) {
       if (echoes.isEcho(node, flights.messageOf(flight))) listener.echoArrived(node);

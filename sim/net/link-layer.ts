@@ -3,6 +3,7 @@
 import type { Address, Protocol, SendOutcome } from "../host.ts";
 import type { LorawanRadio } from "../lorawan-host.ts";
 import type { DuplicateFilter } from "./duplicate-filter.ts";
+import type { FrameQueries } from "./frame-details.ts";
 import type { FrameOutcome } from "./frame-outcome.ts";
 
 /** Control of radios whose channel checks follow their node's schedule. Times are simulation time and may be fractional. */
@@ -59,7 +60,7 @@ export function decorateLinkLayer(inner: LinkLayer, overrides: LinkLayerOverride
 }
 
 /** A world's underlying link layer, with randomness and optional radio features. */
-export interface StochasticLinkLayer extends LinkLayer {
+export interface StochasticLinkLayer extends LinkLayer, FrameQueries {
   /** Total time spent receiving frames; the rest of the listening time is idle. */
   receivingUs(node: number): number;
   /** RSSI of a neighbour in whole dBm; `undefined` if out of range. Absent for abstract links. */

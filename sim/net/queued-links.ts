@@ -125,6 +125,7 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
     const transmission = this.pool.at(index);
     const onAirBytes = transmission.frame.length + this.spec.headerBytes;
     const airtimeUs = Math.ceil((onAirBytes * 8 * US_PER_S) / this.spec.bitRate);
+    const attempt = transmission.startUs < 0 ? 1 : 1 + this.spec.retries - transmission.retriesLeft;
     transmission.startUs = kernel.nowUs;
     transmission.endUs = kernel.nowUs + airtimeUs;
     transmission.repeat = repeat;
@@ -134,6 +135,8 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
       ledger.setRadio(node, POWER_STATE.transmit, kernel.nowUs);
       listener.afterLoadChange(node);
     }
+    this.reportedSlot = index;
+    this.reportedAttempt = attempt;
     listener.frameOnAir(node, airtimeUs, onAirBytes, transmission.to, transmission.frame);
     this.launchAll(node, index, transmission);
     if (airtimeUs > 0) {
@@ -204,6 +207,7 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
     const isAborted = transmission.isAborted;
     const received = isUp && !isLost && !isAborted;
     if (isUp && !isAborted) this.bookReception(node, transmission.endUs - transmission.startUs);
+    this.reportedSlot = index;
     listener.frameOutcome(
       node,
       sender,

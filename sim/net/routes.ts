@@ -33,7 +33,7 @@ export class Routes {
   /** Each node's gateway; the node itself if it is one or has none. */
   private readonly rootOf: Int32Array;
   /** Each node's address space: the root of its tree, or 0 if all share one. */
-  private readonly networkOf: Int32Array;
+  readonly networkOf: Int32Array;
   private readonly address: Int32Array;
   /** Nodes grouped by network and sorted by address, and each network's offset. */
   private readonly members: Int32Array;

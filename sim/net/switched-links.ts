@@ -184,6 +184,8 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
     const { sender, to, frame } = message;
     const bytes = this.remainingBytes[index];
     message.endUs = this.ports.transmit(sender, bytes, kernel.nowUs);
+    this.reportedSlot = index;
+    this.reportedAttempt = 1 + MAX_TRIES - message.retriesLeft;
     listener.frameOnAir(sender, Math.ceil(this.ports.serialisationUs(bytes)), wireBytes(bytes), to, frame);
     this.pool.retain(index);
     kernel.after(Math.ceil(message.endUs) - kernel.nowUs, sender, this.departureKind, index);
@@ -194,6 +196,7 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
     const { kernel, listener } = this.parts;
     const message = this.pool.at(index);
     const { to, token, isAborted } = message;
+    this.reportedSlot = index;
     if (isAborted) listener.frameOutcome(to, node, this.abortOutcome(node));
     else {
       const edge = this.random.edgeOf(node, to);
@@ -289,6 +292,7 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
     const { ledger, listener } = this.parts;
     const { sender, to, isAborted } = this.pool.at(index);
     const outcome = isAborted ? this.abortOutcome(sender) : ledger.isUp(node) ? "received" : "receiver-down";
+    this.reportedSlot = index;
     listener.frameOutcome(node, sender, outcome);
     this.states[index] = ARRIVED;
     if (!isAborted) this.deliver(this.random.edgeOf(sender, to));

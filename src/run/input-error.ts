@@ -50,3 +50,11 @@ export function noNeuralEncoderError(backend: string): InputError {
     "Select use-lite or your own network, or omit --backend.",
   );
 }
+
+/** Carries an observer's exception out of a run, so that it is not blamed on the scenario's code. */
+export class ObserverError extends Error {
+  override readonly name = "ObserverError";
+  constructor(cause: unknown) {
+    super(`An observer failed: ${String(cause)}`, { cause });
+  }
+}

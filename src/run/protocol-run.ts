@@ -1,4 +1,5 @@
 /** Runs one protocol in a built `World` and computes its result. Every command, program and sweep uses this path. */
+
 import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
 import { diagnoseRun } from "./diagnoses/after-run.ts";
@@ -26,6 +27,7 @@ import { collectRunTotals } from "./metrics/run-totals.ts";
 import { collectRunWarnings } from "./metrics/run-warnings.ts";
 import { SetUpRecord } from "./metrics/setup-overhead.ts";
 import { StartupRecord, startupWarnings } from "./metrics/startup-cost.ts";
+import type { DeliveryEvent } from "./observer-events.ts";
 import type { ObservedMetrics, ProtocolResult } from "./result.ts";
 import type { BuiltProtocol } from "./setup/protocol.ts";
 import { NOT_A_SUBSCRIBER } from "./setup/subscribers.ts";
@@ -37,6 +39,8 @@ import type { Instruments } from "./trace/instruments.ts";
 /** Optional outputs and checks. None affects the run. */
 export interface ProtocolRunOptions {
   readonly observers?: readonly Observer[];
+  /** Attaches a library observer: see `observing` in observers.ts. */
+  readonly observe?: ((spec: BuiltWorld["world"], one: BuiltProtocol) => Observation | undefined) | undefined;
   /** Collects its table rows. */
   readonly tabulation?: Tabulation | undefined;
   /** Trace and profile. */
@@ -49,6 +53,15 @@ export interface ProtocolRunOptions {
   readonly instants?: readonly TimedCallback[];
   /** Read-only callback after each slice. */
   readonly sliceEnds?: (world: World) => void;
+}
+
+/** An observer that also reads the world, which is set before the first event. */
+export interface Observation extends Observer {
+  world: World;
+  firstDelivery(event: DeliveryEvent): void;
+  /** Called after each slice and after the warm-up. */
+  intervalEnds(): void;
+  end(): void;
 }
 
 /** A time at which to report a run's digest. */
@@ -71,8 +84,9 @@ export interface ProtocolOutcome {
 export function* runProtocol(
   built: BuiltWorld,
   one: BuiltProtocol,
-  { observers = [], tabulation, instruments, marks = [], isChecked, instants = [], sliceEnds }: ProtocolRunOptions = {},
+  options: ProtocolRunOptions = {},
 ): Generator<number, ProtocolOutcome> {
+  const { observers = [], observe, tabulation, instruments, marks = [], isChecked, instants = [], sliceEnds } = options;
   const { world: spec, members, audience } = built;
   const { nodes, durationUs, warmupUs } = spec;
   const collector = tabulation?.createCollector();
@@ -91,7 +105,8 @@ export function* runProtocol(
 
   const isSubscriber = (node: number) => members[node] !== NOT_A_SUBSCRIBER;
   const invariants = isChecked === true ? new Invariants(spec, one.protocol, isSubscriber, one.changes) : undefined;
-  const recorders = [record, estimates, coherence, setUp, alignment, startup, collector, recovery];
+  const observation = observe?.(spec, one);
+  const recorders = [record, estimates, coherence, setUp, alignment, startup, collector, recovery, observation];
   const allObservers = [
     ...recorders.filter((one) => one !== undefined),
     ...(invariants?.observers ?? []),
@@ -99,6 +114,8 @@ export function* runProtocol(
   ];
   const world = new World(instruments?.begin(spec) ?? spec, one.protocol, allObservers, one.changes);
   invariants?.begin(world);
+  if (observation !== undefined) observation.world = world;
+  record.listener = observation;
   if (world.linkLayer.isDriven)
     record.traffic.layers.payloadBytesIn =
       one.protocol.payloadBytesIn ?? (one.protocol.drivesRadio ? () => 0 : (frame) => frame.length);
@@ -110,6 +127,7 @@ export function* runProtocol(
   }));
   const endWarmup = () => {
     record.baseline = snapshotNodeTotals(world);
+    observation?.intervalEnds();
     // The residual jitter counts from here on.
     coherence.squaresUs2 = 0;
     coherence.offsetCount = 0;
@@ -127,9 +145,11 @@ export function* runProtocol(
       if (startup.isUsed) startup.firstHalf = { ...startup.costSoFar(), endUs: world.kernel.nowUs };
     }
     sliceEnds?.(world);
+    observation?.intervalEnds();
     yield slice / SLICES;
   }
   instruments?.end(one.name, world);
+  observation?.end();
 
   const { diedUs, depletion } = world;
   const outages = (node: number) => depletion.outages.of(node);

@@ -112,7 +112,7 @@ export interface DelegatedOutcome extends ProtocolOutcome {
 }
 
 /** Optional outputs and checks. None affects the run. */
-export interface RunOptions extends Pick<ProtocolRunOptions, "instruments" | "marks" | "isChecked"> {
+export interface RunOptions extends Pick<ProtocolRunOptions, "instruments" | "marks" | "isChecked" | "observe"> {
   /** Creates additional observers for each protocol. */
   readonly observers?: (protocol: string, built: BuiltScenario) => readonly Observer[];
   /** Whether to collect tables. */
@@ -165,7 +165,7 @@ export function* runStepwise(
  * @throws SetupError if a mark lies outside the run
  */
 export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Generator<Progress, RunOutput> {
-  const { observers, tables, delegated, instruments, marks = [], isChecked } = options;
+  const { observers, tables, delegated, instruments, marks = [], isChecked, observe } = options;
   yield { protocol: built.protocols[0].name, done: 0 };
   for (const { atUs } of marks) checkInstant(atUs, built.world.durationUs);
   const tabulation = tables === true ? new Tabulation(built, SLICES) : undefined;
@@ -180,8 +180,8 @@ export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Gener
     let outcome = delegated && (yield* mapYields(delegated(one.name), toProgress));
     if (outcome === undefined) {
       const extraObservers = observers?.(one.name, built) ?? [];
-      const steps = runProtocol(built, one, { observers: extraObservers, tabulation, instruments, marks, isChecked });
-      outcome = yield* mapYields(steps, toProgress);
+      const own = { observers: extraObservers, observe, tabulation, instruments, marks, isChecked };
+      outcome = yield* mapYields(runProtocol(built, one, own), toProgress);
     } else if (outcome.tabulated) tabulation?.append(one.name, outcome.tabulated);
     results.push([one.name, outcome.result]);
     warnings.push(...outcome.warnings);

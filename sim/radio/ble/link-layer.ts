@@ -1,4 +1,5 @@
 /** Bluetooth LE link layer: carries frames in advertisements and records radio states in the energy ledger. */
+
 import type { RngKeyArray, RngPurpose } from "../../../models/base/random.ts";
 import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
@@ -7,6 +8,7 @@ import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts
 import type { RadioRows } from "../../net/air/power-rows.ts";
 import { longestRow } from "../../net/air/power-rows.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
+import type { FrameDetails } from "../../net/frame-details.ts";
 import { RECEIVED } from "../../net/frame-outcome.ts";
 import type { StochasticLinkLayer } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
@@ -16,7 +18,7 @@ import { Advertiser, type AdvertiserListener } from "./advertiser.ts";
 import { AdvertisingChannels } from "./advertising-channels.ts";
 import { bleNeighbours } from "./reachability.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
-import { airtimeUs, BEACON_BYTES, ELEMENT_PAYLOAD_BYTES, frameBytes } from "./standard.ts";
+import { airtimeUs, BEACON_BYTES, ELEMENT_PAYLOAD_BYTES, frameBytes, LONGEST_FRAME_BYTES } from "./standard.ts";
 
 /** The receiver has seen no packet of the message. */
 const NO_OUTCOME = -1;
@@ -85,6 +87,15 @@ export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements Stochas
     if (this.advertiser.push(node, to, frame, token)) return;
     this.parts.listener.frameOutcome(node, node, "queue-full");
     this.sendEnded(node, token, "dropped");
+  }
+
+  describeFrame(): FrameDetails {
+    return { encapsulation: "le-advertising" };
+  }
+
+  /** A repetition is reported when it ends. */
+  unreportedSinceUs(): number {
+    return this.parts.kernel.nowUs - airtimeUs(LONGEST_FRAME_BYTES);
   }
 
   nodeUp(node: number): void {

@@ -76,7 +76,7 @@ export class FrameQueue {
     this.isPooled[slot] = this.frameBuffers.isGiven(frame);
     this.isHead[slot] = this.findFrom(this.first[node], to) === NO_FRAME;
     if (this.isHead[slot]) this.headCount[node]++;
-    this.sequence[slot] = ++this.lastSequence[node];
+    this.sequence[slot] = this.nextSequence(node);
     this.isDelivered[slot] = false;
     this.missedAcks[slot] = 0;
     this.busyAttempts[slot] = 0;
@@ -88,6 +88,10 @@ export class FrameQueue {
     this.last[node] = slot;
     if (!isSeparate) this.length[node]++;
     return true;
+  }
+
+  nextSequence(node: number): number {
+    return ++this.lastSequence[node];
   }
 
   size(node: number): number {

@@ -79,6 +79,11 @@ export class IndirectQueue {
     return (this.queues.get(leaf)?.waiting.length ?? 0) > 0;
   }
 
+  /** Earlier attempts of the frame that is being sent. */
+  failures(leaf: number): number | undefined {
+    return this.queues.get(leaf)?.sending?.failures;
+  }
+
   /** Whether a poll now would return nothing. */
   isEmptyFor(leaf: number): boolean {
     return !this.hasPending(leaf) && this.queues.get(leaf)?.sending === undefined;

@@ -5,6 +5,7 @@ import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
 import type { RadioListener, RadioState } from "../../net/air/radio-listener.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
+import type { FrameDetails } from "../../net/frame-details.ts";
 import type { FrameOutcome } from "../../net/frame-outcome.ts";
 import type { StochasticLinkLayer, WakeSchedule } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
@@ -59,6 +60,14 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
 
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
     this.mac.send(node, to, frame, token);
+  }
+
+  describeFrame(node: number, to: number, frame: Uint8Array): FrameDetails {
+    return this.mac.describeFrame(node, to, frame);
+  }
+
+  unreportedSinceUs(): number {
+    return this.mac.firstStrobeUs();
   }
 
   expectAnswer(node: number, isExpected: boolean): void {

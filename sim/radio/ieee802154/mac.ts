@@ -21,6 +21,7 @@ import {
 import { longestRow } from "../../net/air/power-rows.ts";
 import type { DataListener, RadioListener } from "../../net/air/radio-listener.ts";
 import { WirelessChannel } from "../../net/air/wireless-channel.ts";
+import type { FrameDetails } from "../../net/frame-details.ts";
 import { FRAME_OUTCOMES, type FrameOutcome, RECEIVED } from "../../net/frame-outcome.ts";
 import { WINDOW_RETRIES } from "./csl-timing.ts";
 import { CslWindows } from "./csl-windows.ts";
@@ -80,6 +81,10 @@ const MAX_STROBE_EXCHANGE_US = lpl.SENDER_CHECK_US + phy.TURNAROUND_US + lpl.LOC
 /** Longest single transmission, including CCA and ACK wait. */
 const MAX_SINGLE_EXCHANGE_US =
   phy.CCA_US + phy.TURNAROUND_US + phy.airtimeUs(phy.MAX_MPDU_BYTES) + phy.ACK_WAIT_US + phy.LONG_INTERFRAME_US;
+
+function mpduBytesOf(frame: Uint8Array, isToLpl: boolean): number {
+  return Math.max(frame.length + phy.MAC_OVERHEAD_BYTES, isToLpl ? lpl.SHORTEST_STROBED_MPDU_BYTES : 0);
+}
 
 /** The MACs of all nodes. Nodes are indices into its arrays. */
 export class Mac implements WirelessChannelListener {
@@ -221,6 +226,36 @@ export class Mac implements WirelessChannelListener {
       this.listener.outcomeAt(node, node, "queue-full");
       this.listener.sendEnded(node, token, "dropped");
     }
+  }
+
+  /** Describes the frame that a node starts to send. */
+  describeFrame(node: number, to: number, frame: Uint8Array): FrameDetails {
+    const slot = this.slot[node];
+    const isAck = frame.length === 0;
+    const indirect = this.polling?.isIndirect(node, to) === true ? this.polling.indirect : undefined;
+    const header = { encapsulation: "wpan", sequence: (isAck ? this.ackDsn : this.dsn)[node] & 0xff } as const;
+    if (isAck) return { ...header, isFramePending: indirect?.isEmptyFor(to) === false };
+    const isStrobe = this.strobing.isNeeded(node, to) && this.burstEndUs[node] === 0;
+    return {
+      ...header,
+      // No 6LoWPAN dispatch has this value (RFC 4944, 5.1).
+      type: frame[0] === phy.DATA_REQUEST_COMMAND ? "poll" : "data",
+      attempt: 1 + (indirect?.failures(to) ?? (slot === NO_FRAME ? 0 : this.queue.missedAcks[slot])),
+      isFramePending: indirect?.hasPending(to) ?? this.framePending[node] === 1,
+      ...(isStrobe && { copyPeriodUs: phy.airtimeUs(mpduBytesOf(frame, true)) + lpl.COPY_GAP_US }),
+    };
+  }
+
+  /** The start of the oldest strobe in progress, or `Infinity`. */
+  firstStrobeUs(): number {
+    const earlier = (us: number, startUs: number, node: number) =>
+      this.strobing.isStrobing(node) ? Math.min(us, startUs) : us;
+    return this.air.startUs.reduce(earlier, Number.POSITIVE_INFINITY);
+  }
+
+  /** Gives a frame that bypasses the queue, and its ACK, the sequence number that they would have had. */
+  numberExchange(node: number, to: number): void {
+    this.dsn[node] = this.ackDsn[to] = this.queue.nextSequence(node);
   }
 
   // Radio power.
@@ -495,7 +530,7 @@ export class Mac implements WirelessChannelListener {
     const to = queue.destination(slot);
     const frame = queue.bytesOf(slot);
     const isToLpl = strobing.isNeeded(node, to);
-    const mpduBytes = Math.max(frame.length + phy.MAC_OVERHEAD_BYTES, isToLpl ? lpl.SHORTEST_STROBED_MPDU_BYTES : 0);
+    const mpduBytes = mpduBytesOf(frame, isToLpl);
     this.framePending[node] = isToLpl && this.hasMoreFrames(slot) ? 1 : 0;
     this.air.dropLock(node, "half-duplex");
     this.phase[node] = PHASE.sending;

@@ -30,6 +30,7 @@ export interface PollFastPathOptions {
   readonly mac: {
     drawBackoffUs(node: number, busyAttempts: number): number;
     undoDraw(node: number): void;
+    numberExchange(node: number, to: number): void;
     ifsLeftUs(node: number): number;
     startIfs(node: number, frame: Uint8Array): void;
   };
@@ -56,6 +57,7 @@ export class PollFastPath {
       return false;
     }
     kernel.pass(ccaEndUs);
+    mac.numberExchange(leaf, to);
     this.send(leaf, to, frame, mpduBytes);
     this.acknowledge(leaf, to);
     mac.startIfs(leaf, frame);

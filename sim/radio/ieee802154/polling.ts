@@ -76,7 +76,7 @@ export interface PollingOptions extends LeafOptions {
 
 export class Polling implements DataListener {
   private readonly parts: PollingOptions;
-  private readonly indirect: IndirectQueue;
+  readonly indirect: IndirectQueue;
   private readonly search: ParentSearch;
   private readonly dataRequest: Uint8Array;
   /** Poll interval by each leaf's own clock, so that simultaneous polls drift apart. */

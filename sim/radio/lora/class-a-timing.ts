@@ -10,9 +10,12 @@ export interface DownlinkConfig {
   readonly deviceClass: "A" | "C";
   /** RX1 bandwidth; the spreading factor is that of the uplink. */
   readonly firstBandwidthHz: number;
+  /** RX1 frequency by uplink channel. Default: the uplink's. */
+  readonly firstHz?: readonly number[] | undefined;
   /** Channels that a device uses before joining. Default: all. */
   readonly joinChannels?: number;
   readonly second: {
+    readonly frequencyHz: number;
     readonly spreadingFactor: number;
     readonly bandwidthHz: number;
     readonly band: number;

@@ -101,6 +101,7 @@ export function resolveLoraConfig(settings: Settings): LoraConfig {
       : {
           deviceClass: settings.listening === "always-on" ? "C" : "A",
           firstBandwidthHz: region.rx1BandwidthHz,
+          firstHz: region.rx1Hz,
           joinChannels: region.joinChannels,
           second: { ...rx2, band: distinct.indexOf(rx2Band) },
         },

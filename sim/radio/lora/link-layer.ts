@@ -9,6 +9,7 @@ import type { LorawanRadio } from "../../lorawan-host.ts";
 import { TO_ALL } from "../../net/air/channel-types.ts";
 import { findLink, receivedDbm } from "../../net/air/power-rows.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
+import type { FrameDetails, Signal } from "../../net/frame-details.ts";
 import type { StochasticLinkLayer } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
@@ -21,7 +22,7 @@ import { DownlinkScheduler } from "./downlink-scheduler.ts";
 import type { LoraMacListener } from "./mac.ts";
 import { ACKNOWLEDGEMENT_BYTES, LoraMac } from "./mac.ts";
 import { loraNeighbours, reportedSnrDb } from "./reachability.ts";
-import { ReceiveWindows, RX2_CHANNEL, rx1Channel, tuneAll } from "./receive-windows.ts";
+import { frequencyHzOf, ReceiveWindows, RX2_CHANNEL, rx1Channel, tuneAll } from "./receive-windows.ts";
 import { MODE } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
 import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
@@ -88,12 +89,16 @@ export class LoraLinkLayer
   /** Per node: the sender and start of the last frame received, whose strength the chip reports. */
   private readonly heardFrom: Int32Array;
   private readonly heardUs: Float64Array;
+  /** Per node: the parameters of its latest frame. */
+  private readonly sent: LoraTxParameters[];
+  private reportedIndex = 0;
 
   constructor(spec: LoraSpec, parts: LinkLayerParts) {
     super(spec, parts, (node) => loraNeighbours(spec, node));
     const { kernel } = parts;
     this.heardFrom = new Int32Array(spec.rows.nodes).fill(-1);
     this.heardUs = new Float64Array(spec.rows.nodes);
+    this.sent = new Array(spec.rows.nodes);
     this.air = new LoraAir(
       {
         kernel,
@@ -158,6 +163,24 @@ export class LoraLinkLayer
     const { rows } = this.spec;
     const link = findLink(rows, from, node);
     return link < 0 ? undefined : Math.round(receivedDbm(rows, link) + toDecibel(this.lastGain(node, from)));
+  }
+
+  describeFrame(node: number): FrameDetails {
+    const { spec } = this;
+    const { spreadingFactor, bandwidthHz, isDownlink } = this.sent[node];
+    const frequencyHz = frequencyHzOf(spec, this.sent[node]);
+    return {
+      encapsulation: "lora-phy",
+      attempt: 1 + (spec.retries ?? 0) - this.mac.pool.at(this.reportedIndex).retriesLeft,
+      lora: { frequencyHz, spreadingFactor, bandwidthHz, codingRate: spec.modulation.codingRate, isDownlink },
+    };
+  }
+
+  override signalAt(receiver: number, sender: number, startUs: number): Signal | undefined {
+    const full = super.signalAt(receiver, sender, startUs);
+    const { strength = 1, bandwidthHz } = this.sent[sender];
+    const snrFactor = (strength * this.spec.modulation.bandwidthHz) / bandwidthHz;
+    return full && { rssiDbm: full.rssiDbm + toDecibel(strength), snrDb: full.snrDb + toDecibel(snrFactor) };
   }
 
   /** The fade of the last frame that a node received, if it came from this sender; otherwise 1. */
@@ -245,6 +268,8 @@ export class LoraLinkLayer
     this.radioState(node, POWER_STATE.transmit);
     if (!ledger.isUp(node)) return;
     pool.retain(index);
+    this.sent[node] = sending;
+    this.reportedIndex = index;
     listener.frameOnAir(node, airtimeUs, (frame.length || ACKNOWLEDGEMENT_BYTES) + this.headerBytes, to, frame);
     this.air.begin(node, to, index, airtimeUs, sending);
   }

@@ -108,7 +108,7 @@ function buildSpec(radio: Settings, config: LoraConfig, site: RadioSite): LoraSp
     downlink: config.downlink,
     spreadingFactors,
     rateRange: isLorawan && radio.adaptive ? rateRange(radio, config, payloads) : undefined,
-    channels: config.channelBands.map((band) => ({ band })),
+    channels: config.channelBands.map((band, channel) => ({ band, frequencyHz: config.channelsHz[channel] })),
     shares: config.dutyCycles,
     dutyRule: config.dutyRule,
     isPatient: config.waitsForBudget,

@@ -5,7 +5,7 @@ import { type DownlinkConfig, JOIN_ACCEPT_EXTRA_US, RECEIVE_DELAYS_US, receiveWi
 import { type Modulation, symbolUs } from "./modulation.ts";
 import type { LoraReceivers } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
-import type { LoraTransmission } from "./transmission.ts";
+import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
 
 /** Channel number of RX2. Dedicated RX1 channels are numbered above it. */
 export const RX2_CHANNEL = 64;
@@ -14,6 +14,13 @@ const RX1_CHANNEL_BASE = 65;
 /** The RX1 channel for an uplink channel. */
 export function rx1Channel(plan: DownlinkConfig, { bandwidthHz }: Modulation, channel: number): number {
   return plan.firstBandwidthHz === bandwidthHz ? channel : RX1_CHANNEL_BASE + channel;
+}
+
+/** The centre frequency of a transmission's channel. */
+export function frequencyHzOf({ channels, downlink }: LoraSpec, { channel, isDownlink }: LoraTxParameters): number {
+  if (channel === RX2_CHANNEL) return downlink!.second.frequencyHz;
+  const uplink = channel % RX1_CHANNEL_BASE;
+  return (isDownlink ? downlink!.firstHz?.[uplink] : undefined) ?? channels[uplink].frequencyHz;
 }
 
 /** Sets all nodes' initial tuning; class C devices listen with RX2 parameters. */

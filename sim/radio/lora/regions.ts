@@ -34,6 +34,8 @@ export interface Region {
   readonly weakestPower: number;
   /** RX1 bandwidth. */
   readonly rx1BandwidthHz: number;
+  /** RX1 frequency by uplink channel (LoRaMac-node, RegionUS915.h: FIRST_RX1_CHANNEL, STEPWIDTH_RX1_CHANNEL). Default: the uplink's. */
+  readonly rx1Hz?: readonly number[];
   /** RX2 parameters. */
   readonly secondWindow: {
     readonly frequencyHz: number;
@@ -93,6 +95,7 @@ export const regions = {
     joinChannels: 8,
     weakestPower: 14,
     rx1BandwidthHz: 500_000,
+    rx1Hz: Array.from({ length: 8 }, (_, channel) => 923_300_000 + channel * 600_000),
     secondWindow: { frequencyHz: 923.3 * MHZ, spreadingFactor: 12, bandwidthHz: 500_000 },
     meshHz: 906.875 * MHZ,
   },

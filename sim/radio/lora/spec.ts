@@ -29,8 +29,8 @@ export interface LoraSpec {
   readonly isDevice?: Uint8Array | undefined;
   /** LoRaWAN only. */
   readonly downlink?: DownlinkConfig | undefined;
-  /** Each channel's band. Nodes pick a random channel per frame. */
-  readonly channels: readonly { readonly band: number }[];
+  /** Each channel's band and centre. Nodes pick a random channel per frame. */
+  readonly channels: readonly { readonly band: number; readonly frequencyHz: number }[];
   /** Permitted duty cycle per band. */
   readonly shares: readonly number[];
   readonly dutyRule: DutyRule;

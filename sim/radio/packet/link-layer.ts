@@ -11,6 +11,7 @@ import type { EndedReceptions } from "../../net/air/channel-types.ts";
 import { NOT_REPORTED, RADIO_MODE, type RadioMode, TO_ALL } from "../../net/air/channel-types.ts";
 import { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
+import type { FrameDetails } from "../../net/frame-details.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "../../net/frame-outcome.ts";
 import type { StochasticLinkLayer } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
@@ -85,6 +86,10 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
       this.parts.listener.frameOutcome(node, node, "queue-full");
       this.parts.listener.sendEnded(node, token, "dropped");
     }
+  }
+
+  describeFrame(node: number): FrameDetails {
+    return { encapsulation: "opaque", attempt: this.stations[node].onAir!.transmissions };
   }
 
   expectAnswer(node: number, isExpected: boolean): void {

@@ -10,6 +10,7 @@ import { POWER_STATE } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
 import { RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
+import type { FrameDetails } from "../../net/frame-details.ts";
 import type { FrameOutcome } from "../../net/frame-outcome.ts";
 import type { StochasticLinkLayer } from "../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
@@ -117,6 +118,11 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     }
     this.mac.push(node, to, frame, token);
     this.wakeToSend(node);
+  }
+
+  describeFrame(node: number, to: number, frame: Uint8Array): FrameDetails {
+    const isIp = frame.length > 0 && isIpPacket(to, frame);
+    return { encapsulation: isIp ? "ip" : "wlan", attempt: 1 + this.mac.missedAcks[node] };
   }
 
   private holdUntilBeacon(device: number, packet: BufferedPacket): void {

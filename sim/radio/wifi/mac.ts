@@ -65,7 +65,7 @@ export class WifiMac {
   private readonly txParameters: WifiTxParameters[];
   /** Per node: generation counter that invalidates stale events. */
   private readonly serial: Int32Array;
-  private readonly missedAcks: Uint8Array;
+  readonly missedAcks: Uint8Array;
   private readonly draws: Uint32Array;
   /** Per node: destination of its pending ACK, or {@link NO_NODE}. */
   private readonly ackDestination: Int32Array;

@@ -3,6 +3,7 @@
 import { type LoadedScenario, requireOpened, withSetupErrors } from "../../platform/node/load-scenario.ts";
 import { openScenarioText } from "../../platform/node/scenario-file.ts";
 import { changesOf, type GivenProtocols } from "../../platform/node/user-modules/protocol-objects.ts";
+import { type ObserverFactory, observing } from "../../run/observers.ts";
 import type { RunArtifacts } from "../../run/store/serialize-run.ts";
 import { toOpenedRun } from "./opened-run.ts";
 import { recordRun } from "./run-record.ts";
@@ -17,6 +18,8 @@ export interface RunOptions {
   readonly onProgress?: (done: number) => void;
   /** Whether to check protocol invariants; see `violations` in each protocol's result. */
   readonly isChecked?: boolean;
+  /** Creates each protocol's observer of frames, deliveries and energy. Results stay the same. */
+  readonly observers?: ObserverFactory;
   /** Custom protocols to run alongside the scenario's, with their defaults. To give them settings, use `loadScenario`. */
   readonly protocols?: GivenProtocols;
 }
@@ -26,10 +29,10 @@ export interface RunOptions {
  * blocks; use a worker thread to stay responsive.
  * @throws {ScenarioError} if individually valid settings cannot be combined into a world
  */
-export function run(scenario: LoadedScenario, { onProgress, isChecked, protocols }: RunOptions = {}): Run {
+export function run(scenario: LoadedScenario, { onProgress, isChecked, protocols, observers }: RunOptions = {}): Run {
   const loaded = protocols === undefined ? scenario : withProtocols(scenario, protocols);
   const opened = toOpenedRun(loaded.request, loaded);
-  const steps = simulation(opened, { tables: true, isChecked });
+  const steps = simulation(opened, { tables: true, isChecked, observe: observers && observing(observers) });
   return withSetupErrors(loaded.request, loaded.scenario, () =>
     recordRun(
       opened,

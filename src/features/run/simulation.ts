@@ -15,7 +15,7 @@ import type { JobStage, OnStage } from "../command-result.ts";
 import { type OpenedRun, openRun, runFileTexts, runForks } from "./opened-run.ts";
 
 /** Optional outputs and checks. None affects the run. */
-export interface SimulationOptions extends Pick<RunOptions, "delegated"> {
+export interface SimulationOptions extends Pick<RunOptions, "delegated" | "observe"> {
   readonly tables?: boolean;
   /** Trace and profile. */
   readonly instruments?: Instruments;

@@ -1,4 +1,5 @@
 /** Reads and validates scenario files and the files that they reference. */
+
 import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
@@ -9,6 +10,7 @@ import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import { LogError } from "../../input/log/log-error.ts";
 import { workloadWarnings } from "../../run/diagnoses/workload.ts";
 import { expectationErrors } from "../../run/expect/parse-expectation.ts";
+import { ObserverError } from "../../run/input-error.ts";
 import { build } from "../../run/setup/build.ts";
 import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
@@ -208,6 +210,7 @@ export function checkScenario(request: Request, warnEarly?: (warning: string) =>
 /** Converts a setup error, or an error in user code, to a problem with a source location. Rethrows other errors. */
 export function setupProblem(request: Request, scenario: Scenario, error: unknown): ScenarioProblem {
   if (error instanceof SetupError) return locateProblem(request, scenario, error.path, error);
+  if (error instanceof ObserverError) throw error.cause;
   const uses = findCustomKindUses(scenario.settings);
   const [first] = uses;
   if (first === undefined) throw error;

@@ -8,6 +8,7 @@ import type { Fact } from "../../../sim/host.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Processors } from "../../../sim/node/processor.ts";
 import type { Observer } from "../../../sim/observer.ts";
+import type { DeliveryEvent } from "../observer-events.ts";
 import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
 import { EnergyTimeline } from "./energy-timeline.ts";
 import type { Quantiles } from "./metric-types.ts";
@@ -52,6 +53,8 @@ export class RunRecord implements Observer {
   readonly stagesUs = { wakeUp: 0, compute: 0, queueing: 0 };
   /** If unset, all time before publication counts as queueing. */
   processors: Pick<Processors, "encodingUs" | "wakingUs"> | undefined;
+  /** Told of each first delivery, including the warm-up. */
+  listener: { firstDelivery(event: DeliveryEvent): void } | undefined;
   readonly hops = new NumberColumn();
   /** Per quantised hidden state received. */
   readonly roundingError = new NumberColumn();
@@ -159,19 +162,23 @@ export class RunRecord implements Observer {
     this.spreadUs.push(-1);
   }
 
-  delivered(node: number, origin: string, timestampMs: number, _value: number, hops: number, atUs: number): void {
+  delivered(node: number, origin: string, timestampMs: number, value: number, hops: number, atUs: number): void {
     const subscriber = this.subscribers[node];
     if (subscriber === NOT_A_SUBSCRIBER || this.names[node] === origin) return;
     const message = this.findMessage(origin, timestampMs);
     if (message === NONE || !this.markReceived(subscriber, message)) return;
-    this.onDelivery?.(this.origin.at(message), atUs, this.publishedUs.at(message));
+    const publishedUs = this.publishedUs.at(message);
+    const latencyUs = atUs - this.sinceUs.at(message);
+    const receiver = this.names[node];
+    this.onDelivery?.(this.origin.at(message), atUs, publishedUs);
+    this.listener?.firstDelivery({ atUs, receiver, origin, timestampMs, value, hops, publishedUs, latencyUs });
     if (message < this.warmupMessages) return;
     this.deliveries++;
     this.reached.add(subscriber);
-    this.latencyS.push((atUs - this.sinceUs.at(message)) / US_PER_S);
+    this.latencyS.push(latencyUs / US_PER_S);
     this.splitLatency(message, atUs);
     if (hops > 0) this.hops.push(hops);
-    this.spreadUs.set(message, atUs - this.publishedUs.at(message));
+    this.spreadUs.set(message, atUs - publishedUs);
   }
 
   private splitLatency(message: number, deliveredUs: number): void {

@@ -1,4 +1,5 @@
 /** The result of a command as plain data (tables, conclusion, warnings), which each renderer in this folder can print. */
+import type { SequenceDiagram } from "../sequence/diagram.ts";
 
 /** A number in its column's unit, with its confidence interval where it has one. */
 export interface Measured {
@@ -59,6 +60,8 @@ export interface Section {
   readonly lines: readonly string[];
   /** Its lines are a listing: they keep their spacing and are not wrapped. */
   readonly isPreformatted?: true;
+  /** Drawn instead of the lines. */
+  readonly diagram?: SequenceDiagram;
   readonly isDetail?: true;
 }
 
@@ -136,4 +139,9 @@ export function textColumn(title: string): Column {
 /** A section whose lines keep their spacing. */
 export function listing(id: string, title: string, lines: readonly string[]): Section {
   return { id, title, lines, isPreformatted: true };
+}
+
+/** A section that shows a sequence diagram. */
+export function diagramSection(id: string, diagram: SequenceDiagram): Section {
+  return { ...listing(id, diagram.title, []), diagram };
 }

@@ -1,5 +1,6 @@
 /** Renders an answer as HTML sections. */
 import { type Html, html, keepUnitsTogether, renderBulletList } from "../page/html.ts";
+import { sequenceHtml } from "../sequence/html.ts";
 import type { Answer, Cell, Column, Section, Table } from "./answer.ts";
 import { cellText, formatMeasured } from "./cell-text.ts";
 
@@ -31,7 +32,8 @@ export function answerDetailsHtml({ tables, sections }: Answer): Html {
   return parts.length === 0 ? html`` : html`<section class="answer">${parts.map(({ markup }) => markup)}</section>`;
 }
 
-function sectionHtml({ lines, isPreformatted }: Section): Html {
+function sectionHtml({ lines, isPreformatted, diagram }: Section): Html {
+  if (diagram) return sequenceHtml(diagram);
   return isPreformatted ? html`<pre>${lines.join("\n")}</pre>` : renderBulletList(lines);
 }
 

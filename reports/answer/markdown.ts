@@ -1,4 +1,5 @@
 /** An answer as Markdown, with GitHub's tables. */
+import { sequenceMermaid } from "../sequence/mermaid.ts";
 import { printable } from "../terminal-text.ts";
 import type { Answer, Table } from "./answer.ts";
 import { cellText, columnTitle } from "./cell-text.ts";
@@ -22,7 +23,8 @@ export function answerMarkdown(answer: Answer): string {
     ...answer.figures.map(
       ({ title, path }) => `![${markdownText(title)}](${encodeURI(path).replace(/[()]/g, "\\$&")})`,
     ),
-    ...answer.sections.map(({ title, lines, isPreformatted }) => {
+    ...answer.sections.map(({ title, lines, isPreformatted, diagram }) => {
+      if (diagram) return ["```mermaid", ...sequenceMermaid(diagram), "```"].join("\n");
       const body = isPreformatted
         ? lines.map((line) => `    ${line.replace(/\p{Cc}+/gu, " ")}`).join("\n")
         : list(lines);

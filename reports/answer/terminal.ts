@@ -1,4 +1,5 @@
 /** An answer as text for a terminal. */
+import { sequenceText } from "../sequence/text.ts";
 import {
   displayWidth,
   padEnd,
@@ -45,8 +46,9 @@ export function answerText(answer: Answer, { isFull = false, ...options }: Termi
 }
 
 /** Lines are indented below a title. */
-function sectionLines({ title, lines, isPreformatted }: Section, width: number, style: Style): readonly string[] {
-  const body = lines.flatMap((line) =>
+function sectionLines(section: Section, width: number, style: Style): readonly string[] {
+  const { title, lines, isPreformatted, diagram } = section;
+  const body = (diagram ? sequenceText(diagram, width - 2) : lines).flatMap((line) =>
     isPreformatted ? line.replace(/\p{Cc}+/gu, " ") : proseLines(line, "  ", Math.min(width, 100) - 2),
   );
   return title === "" ? body : [style.bold(printable(title)), ...body.map((line) => `  ${line}`.trimEnd())];

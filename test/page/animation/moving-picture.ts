@@ -31,6 +31,9 @@ async function open(page: Page, file: string): Promise<void> {
   await page.getByRole("button", { name: "Watch the network" }).click();
   await page.getByRole("button", { name: "Pause" }).click();
   await page.getByLabel("Speed").selectOption(SPEED);
+  // The progress line is empty also while the caption reports a seek, and before the first frame.
+  await page.evaluate("new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
+  await page.locator(".film-said", { hasNotText: "…" }).waitFor({ timeout: 120_000 });
   await page.locator(".film-progress span", { hasText: /^$/ }).waitFor({ state: "attached", timeout: 120_000 });
 }
 
@@ -46,6 +49,7 @@ async function* pictures(page: Page): AsyncGenerator<Uint8Array> {
     await time.fill(`${Math.round(atS * placesPerS)}`);
     // The film is drawn in the first frame of the browser, and shown in the second.
     await page.evaluate("new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
+    await page.locator(".film-said", { hasNotText: "…" }).waitFor({ timeout: 120_000 });
     yield await page.screenshot({ clip });
   }
 }

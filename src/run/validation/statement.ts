@@ -97,7 +97,7 @@ function validationText(errors: readonly MeasuredError[], unmeasured: readonly s
     return `${opening} of ${subject}, ${i === 0 ? "simulated " : ""}${WORDS[quantity][0]} were ${rangeText(group)}`;
   });
   const names = formatNameList(unmeasured.map(displayName));
-  if (names !== "") clauses.push(`${names} ${unmeasured.length === 1 ? "itself was" : "themselves were"} not measured`);
+  if (names !== "") clauses.push(`none covers ${names}`);
   return `${clauses.join("; ")}.`;
 }
 

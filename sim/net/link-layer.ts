@@ -117,9 +117,9 @@ export interface LinkLayerListener extends FrameReceiver {
   /** A duplicate arrived that need not be passed to the node; see {@link DuplicateFilter}. */
   echoArrived(node: number): void;
   /**
-   * A transmission begins now.
+   * A transmission, or the first copy of a strobe, begins now.
    * @param to the destination, or −1 for a broadcast
-   * @param frame empty for an ACK or a poll
+   * @param frame empty for an ACK
    */
   frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void;
   /** A transmission that began `durationUs` ago was repeated `copies` more times. */

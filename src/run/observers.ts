@@ -12,7 +12,7 @@ import type { Observation, ProtocolRunOptions } from "./protocol-run.ts";
 
 export type * from "./observer-events.ts";
 
-/** Events are passed on once this many wait. Own choice: it bounds memory, and sorting stays cheap. */
+/** Where copies are reported late, events are passed on once this many wait. Own choice: it bounds memory, and sorting stays cheap. */
 const BATCH_EVENTS = 1024;
 
 /** Returns the `observe` option of a run. */
@@ -47,8 +47,9 @@ class ObserverAdapter implements Observation {
   }
 
   frameOnAir(node: number, atUs: number, airtimeUs: number, onAirBytes: number, to: number, bytes: Uint8Array): void {
-    if (this.observer.frame === undefined && this.observer.reception === undefined) return;
     const { linkLayer, spec } = this.world;
+    if (linkLayer.unreportedSinceUs === undefined || this.pending.length >= this.flushAt) this.flush();
+    if (this.observer.frame === undefined && this.observer.reception === undefined) return;
     const { routes } = linkLayer.parts;
     const isAck = bytes.length === 0;
     const details = linkLayer.describeFrame(node, to, bytes);
@@ -72,7 +73,6 @@ class ObserverAdapter implements Observation {
     };
     this.onAir.set(this.keyOf(node, to), frame);
     this.queue(this.observer.frame, frame);
-    if (this.pending.length >= this.flushAt) this.flush();
   }
 
   copiesOnAir(node: number, startUs: number, copies: number, totalUs: number): void {
@@ -92,14 +92,14 @@ class ObserverAdapter implements Observation {
   frameOutcome(node: number, sender: number, atUs: number, outcome: FrameOutcome): void {
     const { linkLayer, spec } = this.world;
     const { name } = spec.nodes[node];
+    const key = this.keyOf(sender, node);
     if (node === sender) this.queue(this.observer.drop, { atUs, node: name, outcome });
     else if (this.observer.reception !== undefined) {
-      const key = this.keyOf(sender, node);
       const frame = this.onAir.get(key) ?? this.onAir.get(this.keyOf(sender, -1))!;
-      if (linkLayer.reportedSlot !== undefined) this.onAir.delete(key);
       const signal = linkLayer.signalAt?.(node, sender, frame.atUs);
       this.queue(this.observer.reception, { atUs, frame, receiver: name, outcome, ...signal });
     }
+    if (linkLayer.reportedSlot !== undefined && node !== sender) this.onAir.delete(key);
   }
 
   firstDelivery(event: DeliveryEvent): void {
@@ -149,10 +149,8 @@ class ObserverAdapter implements Observation {
 
   /** Passes on the events that no unreported copy can precede. An exception waits, since a protocol's code may be on the stack. */
   private flush(untilUs = this.world.linkLayer.unreportedSinceUs?.() ?? Number.POSITIVE_INFINITY): void {
-    const { pending } = this;
-    const due = pending
-      .sort((a, b) => a.atUs - b.atUs)
-      .splice(0, pending.findLastIndex(({ atUs }) => atUs <= untilUs) + 1);
+    const pending = this.pending.sort((a, b) => a.atUs - b.atUs);
+    const due = pending.splice(0, pending.findLastIndex(({ atUs }) => atUs <= untilUs) + 1);
     this.flushAt = 2 * pending.length + BATCH_EVENTS;
     try {
       if (this.failure === undefined) for (const { emit } of due) emit();

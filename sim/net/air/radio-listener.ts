@@ -1,6 +1,7 @@
 /** Events that a radio network reports to the world. */
 import type { SendOutcome } from "../../host.ts";
 import type { FrameOutcome } from "../frame-outcome.ts";
+import type { LinkLayerListener } from "../link-layer.ts";
 
 /**
  * Radio states with distinct currents. `sampling` is duty-cycled sleep including its periodic channel checks, listening for
@@ -9,7 +10,7 @@ import type { FrameOutcome } from "../frame-outcome.ts";
 export type RadioState = "off" | "sampling" | "listen" | "transmit";
 
 /** Callbacks of a radio network. Only `deliver` and `sendEnded` may call back into the medium. */
-export interface RadioListener {
+export interface RadioListener extends Pick<LinkLayerListener, "frameOnAir" | "isNearEnd"> {
   /** A frame reached an intended receiver. The bytes are shared and must not be modified. */
   deliver(receiver: number, frame: Uint8Array, from: number): void;
   /** Outcome of a frame given to the MAC's `send`. May be called from within `send` (`dropped`). */
@@ -21,16 +22,8 @@ export interface RadioListener {
   radioState(node: number, state: RadioState, hasWoken?: boolean): void;
   /** Adjusts the time that a radio spent in a state; `durationUs` may be negative. */
   book(node: number, state: Exclude<RadioState, "off">, durationUs: number): void;
-  /**
-   * A transmission, or the first copy of a train, begins now.
-   * @param to the destination, or −1 for a broadcast
-   * @param frame the payload; empty for an ACK or a poll
-   */
-  frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void;
   /** A train has ended after `lastedUs`, with `copies` repetitions after the first. */
   copiesOnAir?(node: number, lastedUs: number, copies: number, airtimeUs: number): void;
-  /** See {@link LinkLayerListener.isNearEnd}. */
-  isNearEnd?(node: number): boolean;
   /**
    * Outcome at an intended receiver, or at the sender if it got no ACK or no channel access. For a broadcast, intended receivers are those
    * with at least a 50 % success rate without interference, and any other that received it.

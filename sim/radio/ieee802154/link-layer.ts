@@ -66,8 +66,13 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
     return this.mac.describeFrame(node, to, frame);
   }
 
+  /** The start of the oldest strobe in progress. */
   unreportedSinceUs(): number {
-    return this.mac.firstStrobeUs();
+    const { air, strobing } = this.mac;
+    return air.startUs.reduce(
+      (us, startUs, node) => (strobing.isStrobing(node) ? Math.min(us, startUs) : us),
+      Infinity,
+    );
   }
 
   expectAnswer(node: number, isExpected: boolean): void {

@@ -95,7 +95,7 @@ export class Mac implements WirelessChannelListener {
   readonly polling: Polling | undefined;
   /** Only with CSL leaves. */
   readonly windows: CslWindows | undefined;
-  private readonly strobing: Strobing;
+  readonly strobing: Strobing;
   private readonly fastPath: PollFastPath | undefined;
   private readonly account: ListenTimeAccount;
   private readonly kernel: Kernel;
@@ -244,13 +244,6 @@ export class Mac implements WirelessChannelListener {
       isFramePending: indirect?.hasPending(to) ?? this.framePending[node] === 1,
       ...(isStrobe && { copyPeriodUs: phy.airtimeUs(mpduBytesOf(frame, true)) + lpl.COPY_GAP_US }),
     };
-  }
-
-  /** The start of the oldest strobe in progress, or `Infinity`. */
-  firstStrobeUs(): number {
-    const earlier = (us: number, startUs: number, node: number) =>
-      this.strobing.isStrobing(node) ? Math.min(us, startUs) : us;
-    return this.air.startUs.reduce(earlier, Number.POSITIVE_INFINITY);
   }
 
   /** Gives a frame that bypasses the queue, and its ACK, the sequence number that they would have had. */

@@ -122,8 +122,8 @@ export interface Host {
   writeStream(stream: StreamId, bytes: Uint8Array): number;
   closeStream(stream: StreamId): void;
 
-  /** (Re)starts a timer, with `delayUs` on the local clock. `timer` is a small integer chosen by the node. */
-  setTimer(timer: number, delayUs: number): void;
+  /** (Re)starts a timer, with `delayUs` on the local clock. `timer` is a small integer chosen by the node; traces show `name`. */
+  setTimer(timer: number, delayUs: number, name?: string): void;
   cancelTimer(timer: number): void;
   /** Schedules computation beyond the per-sample work; {@link ProtocolNode.onWorkDone} follows with the token. */
   work(work: Work, token: number): void;
@@ -258,6 +258,8 @@ export interface Protocol {
   identityIn?(frame: Uint8Array): string | undefined;
   /** Whether a datagram (or its first fragment) is set-up traffic, such as handshakes and anchors, which metrics count separately. Pure. */
   isSetUp?(datagram: Uint8Array): boolean;
+  /** Names a frame, datagram or stream write in traces ("MQTT PUBLISH 17"); `undefined` if unknown. Called only when tracing. Pure. */
+  frameName?(bytes: Uint8Array): string | undefined;
   create(host: Host): ProtocolNode;
   /** The part of a state that persists in flash, for {@link restore} after memory loss. Default: nothing. Pure. */
   storedOf?(state: PlainData): PlainData;

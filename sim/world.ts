@@ -199,6 +199,7 @@ export class World implements HostDependencies {
     const { network, linkLayer, receiver, joined } = buildNetworkStack(spec, this.medium, {
       effectiveFaults: this.failures.effectiveFaults,
       copies: this.copies,
+      frameName: (bytes) => this.protocol.frameName?.(bytes),
       detectsCorruption: () => this.protocol.hasIntegrityCode === true,
       kernel: this.kernel,
       ledger: this.ledger,

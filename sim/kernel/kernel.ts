@@ -49,6 +49,9 @@ export class Kernel {
     });
   }
 
+  /** Names the event that is scheduled next, for traces; does nothing in other runs. */
+  nameNextEvent(_name: string | undefined): void {}
+
   /** Number of pending events. */
   get pending(): number {
     return this.queue.size;

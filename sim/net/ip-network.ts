@@ -6,6 +6,7 @@
 import { NO_BYTES } from "../../models/base/bytes.ts";
 import type { Address, SendOutcome, StreamId } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
+import type { FrameTrace } from "../trace/frame-trace.ts";
 import type { LinkLayer, LinkLayerListener, StochasticLinkLayer } from "./link-layer.ts";
 import { UNTRACKED_TOKEN } from "./link-layer.ts";
 import type { Network, NetworkListener } from "./network.ts";
@@ -122,6 +123,7 @@ export interface IpNetworkParts {
   readonly medium?: Pick<StochasticLinkLayer, "isDriven" | "withdraw" | "expectAnswer">;
   /** Omitted for static routes. */
   readonly rpl?: Rpl | undefined;
+  readonly frameTrace?: FrameTrace | undefined;
 }
 
 export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener, "frameArrived" | "sendEnded"> {
@@ -150,6 +152,7 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
       segmentSizes: parts.segmentSizes,
       listener: parts.listener,
       isGateway: parts.isGateway,
+      labels: parts.frameTrace?.packets,
       send: (node, to, segment) => this.route(node, this.tcpPacket(node, to, segment)),
       expectAnswer: (node, isExpected) => this.expectAnswer(node, isExpected),
     });
@@ -311,7 +314,7 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     except?: Address,
     isTimed = false,
   ): void {
-    const { linkLayer, listener, routes, medium } = this.parts;
+    const { linkLayer, listener, routes, medium, frameTrace } = this.parts;
     const isRaw = medium?.isDriven === true && isSingleHop(packet);
     const bytes = isRaw
       ? this.copyToFrameBuffer(packet.payload)
@@ -321,18 +324,23 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
       if (token !== undefined) listener.sendEnded(node, token, "dropped");
       return;
     }
+    const label = frameTrace?.packets.labelOf(packet);
     let handle: number;
     if (bytes.length <= linkLayer.mtuBytes) {
       // Only unfragmented packets carry their age.
       cachePacket(bytes, packet, isTimed ? this.parts.kernel.nowUs : undefined);
       handle = this.trackDatagram(node, to, token, 1, except);
+      frameTrace?.nameNextFrame(label!);
       this.sendFrame(node, to, bytes, handle, except);
     } else {
       // TCP segments are immutable, but a datagram's buffer may be reused before all fragments arrive.
       cachePacket(bytes, packet.kind === "tcp" ? packet : { ...packet, payload: packet.payload.slice() });
       const frames = fragment(bytes, linkLayer.mtuBytes, this.nextTag(node));
       handle = this.trackDatagram(node, to, token, frames.length, except);
-      for (const frame of frames) this.sendFrame(node, to, frame, handle, except);
+      for (let i = 0; i < frames.length; i++) {
+        frameTrace?.nameNextFrame(label!, i, frames.length);
+        this.sendFrame(node, to, frames[i], handle, except);
+      }
     }
     // Untracked: the link is instant, or there are no neighbours.
     if (handle === UNTRACKED_TOKEN && token !== undefined) listener.sendEnded(node, token, "sent");

@@ -5,6 +5,7 @@ import type { DuplicateMonitor } from "../faults/duplicate-monitor.ts";
 import { faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import { FrameTrace } from "../trace/frame-trace.ts";
+import { PacketLabels } from "../trace/packet-labels.ts";
 import type { NodeSpec, WorldSpec } from "../world-spec.ts";
 import { accessPointLinks } from "./access-point-links.ts";
 import { withArrivalFaults } from "./arrival-faults.ts";
@@ -37,6 +38,8 @@ export interface NetworkParts {
   readonly packetArrived: IpNetworkParts["packetArrived"];
   /** Whether the protocol detects corruption with an integrity code. */
   readonly detectsCorruption: () => boolean;
+  /** The protocol's name for bytes that a node sends; for traces. */
+  readonly frameName: (bytes: Uint8Array) => string | undefined;
   /** Collects the faults that had an effect. */
   readonly effectiveFaults: Set<WorldFault>;
   /** Set if faults duplicate frames. */
@@ -66,7 +69,9 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   const joining = spec.usesAccessPoints ? undefined : JoiningRoutes.of(spec.faults, { nodes, medium, routes });
   const clockDriftPpm = (node: number) => nodes[node].clockDriftPpm;
   const nextSampleUs = (node: number) => firstSampleAfterUs(nodes[node].sensor, parts.kernel.nowUs);
-  const frameTrace = spec.trace === undefined ? undefined : new FrameTrace(spec.trace, parts.kernel, nodes.length);
+  const frameTrace =
+    spec.trace &&
+    new FrameTrace(spec.trace, parts.kernel, nodes.length, new PacketLabels(parts.frameName, security === "tls"));
   const listener = frameTrace?.listener(parts.linkListener) ?? parts.linkListener;
   const isSecured = security === "link";
   const linkLayer = medium.carrier({
@@ -97,6 +102,7 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
     segmentSizes: computeSegmentSizes(medium, spec.segmentBytes, security),
     medium: linkLayer,
     rpl,
+    frameTrace,
   });
   if (rpl !== undefined) rpl.transport = ip;
   if (tls !== undefined) tls.inner = ip;

@@ -1,6 +1,7 @@
 /** Byte streams of all nodes, over one lazily created TCP stack per node. */
 import type { StreamId } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
+import type { PacketLabels } from "../trace/packet-labels.ts";
 import type { NetworkListener } from "./network.ts";
 import type { Routes } from "./routes.ts";
 import { NO_TIMER } from "./tcp/connection.ts";
@@ -27,6 +28,7 @@ export interface TcpStreamsParts {
   readonly send: (node: number, to: number, segment: Uint8Array) => void;
   /** Signals whether a node is waiting for an ACK. */
   readonly expectAnswer: (node: number, isExpected: boolean) => void;
+  readonly labels?: PacketLabels | undefined;
 }
 
 export class TcpStreams {
@@ -64,7 +66,8 @@ export class TcpStreams {
   }
 
   write(node: number, stream: StreamId, bytes: Uint8Array): number {
-    return this.stackOf(node).write(stream, bytes);
+    const stack = this.stackOf(node);
+    return this.parts.labels?.write(node, stream, bytes, stack) ?? stack.write(stream, bytes);
   }
 
   close(node: number, stream: StreamId): void {
@@ -100,13 +103,17 @@ export class TcpStreams {
     return stack;
   }
 
-  private createEnvironment({ kernel, listener, send, expectAnswer }: TcpStreamsParts): TcpEnvironment {
+  private createEnvironment({ kernel, listener, send, expectAnswer, labels }: TcpStreamsParts): TcpEnvironment {
     return {
       clockUs: () => kernel.nowUs,
       random: (node) => listener.random(node),
-      sendDatagram: send,
+      sendDatagram: (node, to, bytes, id) => {
+        labels?.onSegment(node, id, bytes);
+        send(node, to, bytes);
+      },
       expectAnswer,
-      setTimer: (node, id, delayUs, timer) => {
+      setTimer: (node, id, delayUs, timer, name) => {
+        kernel.nameNextEvent(name);
         if (timer !== NO_TIMER) kernel.cancel(timer);
         return kernel.schedule(kernel.nowUs + Math.max(1, Math.round(delayUs)), node, this.timerKind, id);
       },

@@ -38,8 +38,9 @@ export class Timers {
    * (Re)starts a timer.
    * @param delayUs on the local clock
    */
-  set(node: number, timer: number, delayUs: number): void {
+  set(node: number, timer: number, delayUs: number, name?: string): void {
     this.cancel(node, timer);
+    this.kernel.nameNextEvent(name);
     const afterUs = Math.ceil(delayUs / this.clocks.rate(node));
     const column = this.freeColumn(node);
     if (column !== undefined) {

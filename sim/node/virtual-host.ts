@@ -128,8 +128,8 @@ export class VirtualHost implements LorawanHost, Timing {
   closeStream(stream: StreamId): void {
     this.deps.network.closeStream(this.node, stream);
   }
-  setTimer(timer: number, delayUs: number): void {
-    if (this.isUp) this.deps.timers.set(this.node, timer, delayUs);
+  setTimer(timer: number, delayUs: number, name?: string): void {
+    if (this.isUp) this.deps.timers.set(this.node, timer, delayUs, name);
   }
   cancelTimer(timer: number): void {
     this.deps.timers.cancel(this.node, timer);

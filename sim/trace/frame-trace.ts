@@ -9,26 +9,52 @@ import { setAndReturn } from "../../models/base/set-and-return.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import { TO_ALL } from "../net/air/channel-types.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "../net/frame-outcome.ts";
-import { decorateLinkLayer, type LinkLayer, type LinkLayerListener } from "../net/link-layer.ts";
-import { NO_ROW, type Trace } from "./trace.ts";
+import {
+  decorateLinkLayer,
+  type LinkLayer,
+  type LinkLayerListener,
+  type StochasticLinkLayer,
+  UNTRACKED_TOKEN,
+} from "../net/link-layer.ts";
+import type { PacketLabels } from "./packet-labels.ts";
+import { NO_ROW, type RowLabel, type Trace } from "./trace.ts";
 
 /** Row kinds for frames; each outcome is a further kind. */
 export const FRAME_KINDS = { queued: "frame queued", onAir: "frame on air", copies: "copies on air" } as const;
 
+const ACK: RowLabel = { text: "link ACK", isLinkControl: true };
+const POLL: RowLabel = { text: "link poll", isLinkControl: true };
+
+/** Labels of a frame's packet, and of the frame itself, which may be a fragment. */
+interface FrameLabels {
+  readonly packet?: RowLabel;
+  readonly label: RowLabel;
+}
+
+/** Only faults send frames past the network layer. */
+const INJECTED: FrameLabels = { label: { text: "injected frame" } };
+
 export class FrameTrace {
+  readonly packets: PacketLabels;
   private readonly trace: Trace;
   private readonly kernel: Kernel;
   private readonly queuedKind: number;
   private readonly onAirKind: number;
   private readonly copiesKind: number;
   private readonly outcomeKinds: ReadonlyMap<FrameOutcome, number>;
-  /** Per frame object and node: the row of its latest queuing. */
-  private readonly queuedRows = new WeakMap<Uint8Array, Map<number, number>>();
+  /** Per frame object and node: its latest queuing. */
+  private readonly queued = new WeakMap<Uint8Array, Map<number, FrameLabels & { readonly row: number }>>();
+  private readonly packetByToken = new Map<number, RowLabel | undefined>();
+  private next = INJECTED;
+  private linkLayer: StochasticLinkLayer | undefined;
+  /** The latest row of a frame that its sender dropped. */
+  private dropRow = NO_ROW;
   /** The last transmission of each node, and its last reception. */
   private readonly onAirRows: Int32Array;
   private readonly receivedRows: Int32Array;
 
-  constructor(trace: Trace, kernel: Kernel, nodes: number) {
+  constructor(trace: Trace, kernel: Kernel, nodes: number, packets: PacketLabels) {
+    this.packets = packets;
     this.trace = trace;
     this.kernel = kernel;
     this.queuedKind = trace.kind(FRAME_KINDS.queued, "frame");
@@ -39,20 +65,29 @@ export class FrameTrace {
     this.receivedRows = new Int32Array(nodes).fill(NO_ROW);
   }
 
+  /** Names the frame that is queued next: fragment `index`, from 0, of a packet's `count`. */
+  nameNextFrame(packet: RowLabel, index = 0, count = 1): void {
+    const label = count === 1 ? packet : { ...packet, text: `${packet.text}, fragment ${index + 1}/${count}` };
+    this.next = { packet, label };
+  }
+
   /** Wraps a link layer to record queued frames. */
-  wrapLinkLayer(inner: LinkLayer): LinkLayer {
+  wrapLinkLayer(inner: StochasticLinkLayer): LinkLayer {
+    this.linkLayer = inner;
     return decorateLinkLayer(inner, {
       buffer: (bytes) => {
         const buffer = inner.buffer(bytes);
         // The buffer's previous frame is finished.
-        this.queuedRows.delete(buffer);
+        this.queued.delete(buffer);
         return buffer;
       },
       send: (node, to, frame, token) => {
-        this.withCause(this.recordQueued(node, to, frame), () => inner.send(node, to, frame, token));
+        this.withCause(this.recordQueued(node, to, frame, token), () => inner.send(node, to, frame, token));
       },
       broadcast: (node, frame, token, except) => {
-        this.withCause(this.recordQueued(node, TO_ALL, frame), () => inner.broadcast(node, frame, token, except));
+        this.withCause(this.recordQueued(node, TO_ALL, frame, token), () =>
+          inner.broadcast(node, frame, token, except),
+        );
       },
     });
   }
@@ -62,12 +97,17 @@ export class FrameTrace {
     const { trace } = this;
     return {
       frameArrived: (node, frame, from) => {
+        this.packets.arriving = this.queued.get(frame)?.get(from)?.packet;
         this.withCause(this.receivedRows[node], () => inner.frameArrived(node, frame, from));
+        this.packets.arriving = undefined;
       },
       echoArrived: (node) => {
         this.withCause(this.receivedRows[node], () => inner.echoArrived(node));
       },
       sendEnded: (node, token, outcome, transmissions) => {
+        // Only this call tells which packet has just been dropped.
+        if (this.dropRow === trace.length - 1) trace.setLabel(this.dropRow, this.packetByToken.get(token));
+        this.dropRow = NO_ROW;
         this.withCause(trace.currentEvent, () => inner.sendEnded(node, token, outcome, transmissions));
       },
       frameOnAir: (node, airtimeUs, bytes, to, frame) => {
@@ -75,7 +115,8 @@ export class FrameTrace {
         inner.frameOnAir(node, airtimeUs, bytes, to, frame);
       },
       copiesOnAir: (node, durationUs, copies, airtimeUs) => {
-        this.add(node, this.copiesKind, this.onAirRows[node], TO_ALL, copies, airtimeUs);
+        const cause = this.onAirRows[node];
+        trace.setLabel(this.add(node, this.copiesKind, cause, TO_ALL, copies, airtimeUs), trace.labelOf(cause));
         inner.copiesOnAir(node, durationUs, copies, airtimeUs);
       },
       frameOutcome: (receiver, transmitter, outcome) => {
@@ -91,26 +132,38 @@ export class FrameTrace {
     };
   }
 
-  private recordQueued(node: number, to: number, frame: Uint8Array): number {
+  private recordQueued(node: number, to: number, frame: Uint8Array, token: number): number {
     const row = this.add(node, this.queuedKind, this.trace.current, to, frame.length, 0);
-    const rows = this.queuedRows.get(frame) ?? setAndReturn(this.queuedRows, frame, new Map());
-    rows.set(node, row);
+    const byNode = this.queued.get(frame) ?? setAndReturn(this.queued, frame, new Map());
+    byNode.set(node, { row, ...this.next });
+    this.trace.setLabel(row, this.next.label);
+    if (token !== UNTRACKED_TOKEN) this.packetByToken.set(token, this.next.packet);
+    this.next = INJECTED;
     return row;
   }
 
   private recordOnAir(node: number, airtimeUs: number, bytes: number, to: number, frame: Uint8Array): void {
     const { trace } = this;
     // ACKs and polls share one empty frame, so they are attributed to the current row.
-    const queuedRow = frame.length === 0 ? undefined : this.queuedRows.get(frame)?.get(node);
-    const row = this.add(node, this.onAirKind, queuedRow ?? trace.current, to, bytes, airtimeUs);
+    const queued = frame.length === 0 ? undefined : this.queued.get(frame)?.get(node);
+    const row = this.add(node, this.onAirKind, queued?.row ?? trace.current, to, bytes, airtimeUs);
+    trace.setLabel(row, frame.length === 0 ? ACK : this.attemptLabel(node, to, frame, (queued ?? INJECTED).label));
     this.onAirRows[node] = row;
     trace.current = row;
+  }
+
+  private attemptLabel(node: number, to: number, frame: Uint8Array, queued: RowLabel): RowLabel {
+    const { type, attempt = 1 } = this.linkLayer?.describeFrame?.(node, to, frame) ?? {};
+    const label = type === "poll" ? POLL : queued;
+    return attempt > 1 ? { ...label, text: `${label.text}, link retry ${attempt - 1}`, isRetry: true } : label;
   }
 
   private recordOutcome(receiver: number, transmitter: number, outcome: FrameOutcome): void {
     const kind = this.outcomeKinds.get(outcome) as number;
     const cause = receiver === transmitter ? this.trace.current : this.transmissionRow(transmitter);
     const row = this.add(receiver, kind, cause, transmitter, 0, 0);
+    if (receiver === transmitter) this.dropRow = row;
+    else this.trace.setLabel(row, this.trace.labelOf(cause));
     if (outcome === "received") this.receivedRows[receiver] = row;
   }
 

@@ -1,6 +1,6 @@
 /**
  * Causal trace of a run: one row per occurrence, in time order, each pointing to the row that caused it.
- * Rows take 30 bytes in typed columns, allocated in chunks. At the limit recording stops rather than wrapping, so every recorded row keeps
+ * Rows take 38 bytes in columns, allocated in chunks. At the limit recording stops rather than wrapping, so every recorded row keeps
  * its cause; counts by kind continue. If recording starts late, rows with earlier causes have none.
  */
 import { setAndReturn } from "../../models/base/set-and-return.ts";
@@ -41,6 +41,25 @@ export interface TraceRow {
   readonly b: number;
 }
 
+/** The name of a row's frame or timer. Rows of the same frame share one. */
+export interface RowLabel {
+  /** "MQTT PUBLISH 17, TCP retransmission 2", "TCP RTO". */
+  readonly text: string;
+  /** A TCP retransmission or a link-layer retry. */
+  readonly isRetry?: boolean | undefined;
+  /** The MAC's own frame: an ACK or a poll. */
+  readonly isLinkControl?: boolean;
+}
+
+/** Our choice: with its time and node, a row still fits two lines of a terminal. */
+const NAME_LENGTH_MAX = 80;
+
+/** Makes one short line of a name, which may hold a user's text. */
+export function labelText(name: string): string {
+  const line = name.replace(/\p{Cc}/gu, " ");
+  return line.length > NAME_LENGTH_MAX ? `${line.slice(0, NAME_LENGTH_MAX - 1).toWellFormed()}…` : line;
+}
+
 const CHUNK_BITS = 16;
 const CHUNK_ROWS = 65536; // 2^CHUNK_BITS
 const ROWS_MAX = 2147483647; // causes are 32-bit integers
@@ -52,6 +71,7 @@ class Chunk {
   /** Node, cause, about, a and b of each row, interleaved. */
   readonly words = new Int32Array(CHUNK_ROWS * 5);
   readonly kinds = new Uint16Array(CHUNK_ROWS);
+  readonly labels = new Array<RowLabel | undefined>(CHUNK_ROWS);
 }
 
 export class Trace {
@@ -151,6 +171,16 @@ export class Trace {
 
   causeOf(row: number): number {
     return this.chunks[row >> CHUNK_BITS].words[(row & (CHUNK_ROWS - 1)) * 5 + 1];
+  }
+
+  /** The name of a row's frame or timer; `undefined` for other rows and for {@link NO_ROW}. */
+  labelOf(row: number): RowLabel | undefined {
+    return this.chunks[row >> CHUNK_BITS]?.labels[row & (CHUNK_ROWS - 1)];
+  }
+
+  /** Names a row, unless it is {@link NO_ROW}. */
+  setLabel(row: number, label: RowLabel | undefined): void {
+    if (row !== NO_ROW) this.chunks[row >> CHUNK_BITS].labels[row & (CHUNK_ROWS - 1)] = label;
   }
 
   /** The first row at or after a time; {@link length} if there is none. */

@@ -71,6 +71,11 @@ function createRplPacket(source: number, destination: number, payload: Uint8Arra
   return { kind: "udp", source, destination, hopLimit: INITIAL_HOP_LIMIT, ...ports, payload };
 }
 
+/** The name of a control message; `undefined` for other packets. */
+export function rplMessageName(packet: Packet): string | undefined {
+  return isRplPacket(packet) ? `RPL ${["DIS", "DIO", "DAO", "DAO-ACK"][packet.payload[0]]}` : undefined;
+}
+
 /** Whether a packet is one of RPL's control messages. */
 export function isRplPacket(packet: Packet): boolean {
   return packet.kind === "udp" && packet.destinationPort === RPL_PORT;

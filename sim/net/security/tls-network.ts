@@ -27,6 +27,10 @@ interface Association {
   queue: Uint8Array[];
 }
 
+/** The name of a handshake datagram; `undefined` for data. */
+export const dtlsHandshakeName = (datagram: Uint8Array): string | undefined =>
+  ["DTLS ClientHello", "DTLS ServerHello", "DTLS Finished", "DTLS ACK"][datagram[0]];
+
 const createFlight = (flight: 0 | 1 | 2): Uint8Array => createTaggedDatagram(flight, DTLS.flights[flight]);
 
 function createTaggedDatagram(tag: number, bytes: number): Uint8Array {

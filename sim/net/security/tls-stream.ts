@@ -9,6 +9,9 @@ const VERSION = 3;
 /** Maximum record payload (RFC 8446 §5.1). */
 const RECORD_MAX = 16_384;
 
+/** Whether a record belongs to the handshake. */
+export const isTlsHandshake = (record: Uint8Array): boolean => record[0] === HANDSHAKE;
+
 /** The underlying byte stream, and callbacks to the application. */
 export interface TlsPort {
   /** Queues bytes and returns how many were accepted. */
@@ -57,7 +60,7 @@ export class TlsStream {
       if (this.rxBuffer.length < TLS.headBytes || this.rxBuffer.length < length) return;
       const record = this.rxBuffer.subarray(0, length);
       this.rxBuffer = this.rxBuffer.slice(length);
-      if (record[0] === HANDSHAKE) this.advanceHandshake();
+      if (isTlsHandshake(record)) this.advanceHandshake();
       else this.port.data(record.slice(TLS.headBytes, length - (TLS.recordBytes - TLS.headBytes)));
     }
   }

@@ -30,8 +30,8 @@ export interface TcpPeer {
 export interface ConnectionPort {
   clockUs(): number;
   emit(peer: TcpPeer, segment: Segment): void;
-  /** (Re)starts the connection's only timer. */
-  setTimer(peer: TcpPeer, delayUs: number): void;
+  /** (Re)starts the connection's only timer, with its name in traces. */
+  setTimer(peer: TcpPeer, delayUs: number, name: string): void;
   cancelTimer(peer: TcpPeer): void;
   opened(peer: TcpPeer): void;
   data(peer: TcpPeer, bytes: Uint8Array): void;
@@ -248,7 +248,7 @@ export class TcpConnection {
     s.rto = backOffRto(s.rto);
     s.inFlight = { ...pending, retries: pending.retries + 1 };
     this.#emit(pending.flags, pending.payload);
-    this.#port.setTimer(this.#peer, s.rto.timeoutUs);
+    this.#port.setTimer(this.#peer, s.rto.timeoutUs, "TCP RTO");
   }
 
   onSegment(segment: Segment): void {
@@ -383,7 +383,7 @@ export class TcpConnection {
     else if (s.finReceived || !s.isWaiting) {
       if (s.finReceived) s.phase = "time-wait";
       s.isWaiting = true;
-      this.#port.setTimer(this.#peer, TIME_WAIT_US);
+      this.#port.setTimer(this.#peer, TIME_WAIT_US, s.finReceived ? "TCP TIME-WAIT" : "TCP FIN-WAIT-2");
     }
   }
 
@@ -391,7 +391,7 @@ export class TcpConnection {
     const inFlight: InFlight = { flags, payload, sentAtUs: this.#port.clockUs(), retries: 0 };
     this.#s.inFlight = inFlight;
     this.#emit(flags, payload);
-    this.#port.setTimer(this.#peer, this.#s.rto.timeoutUs);
+    this.#port.setTimer(this.#peer, this.#s.rto.timeoutUs, "TCP RTO");
   }
 
   /** @param seq defaults to that of the segment in flight or, for a pure ACK, the next one */

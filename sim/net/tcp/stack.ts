@@ -76,15 +76,15 @@ export interface TcpEnvironment {
   clockUs(node: number): number;
   /** Uniform in [0, 1) from the node's RNG stream. */
   random(node: number): number;
-  /** Sends a TCP segment (header and data, checksum computed) as the payload of an IPv6 packet. */
-  sendDatagram(node: number, to: number, bytes: Uint8Array): void;
+  /** Sends a TCP segment (header and data, checksum computed) as the payload of an IPv6 packet; `id` is its connection, if any. */
+  sendDatagram(node: number, to: number, bytes: Uint8Array, id?: number): void;
   /** Signals whether the node is waiting for an ACK. */
   expectAnswer(node: number, isExpected: boolean): void;
   /**
    * (Re)starts the timer of connection `id`.
    * @param timer the previous handle, or −1
    */
-  setTimer(node: number, id: number, delayUs: number, timer: number): number;
+  setTimer(node: number, id: number, delayUs: number, timer: number, name: string): number;
   cancelTimer(node: number, id: number, timer: number): void;
   /** A connection is established; `incoming` for a passive open. */
   opened(node: number, id: number, incoming: boolean): void;
@@ -194,13 +194,13 @@ export class TcpStack implements ConnectionPort {
     return this.#environment.clockUs(this.#options.node);
   }
 
-  emit({ address }: TcpPeer, segment: Segment): void {
+  emit({ address, id }: TcpPeer, segment: Segment): void {
     if (sequenceLength(segment) > 0) this.#environment.expectAnswer(this.#options.node, true);
-    this.#send(address, segment);
+    this.#send(address, segment, id);
   }
 
-  setTimer(peer: TcpPeer, delayUs: number): void {
-    peer.timer = this.#environment.setTimer(this.#options.node, peer.id, delayUs, peer.timer);
+  setTimer(peer: TcpPeer, delayUs: number, name: string): void {
+    peer.timer = this.#environment.setTimer(this.#options.node, peer.id, delayUs, peer.timer, name);
   }
 
   cancelTimer(peer: TcpPeer): void {
@@ -259,10 +259,10 @@ export class TcpStack implements ConnectionPort {
     });
   }
 
-  #send(to: number, segment: Segment): void {
+  #send(to: number, segment: Segment, id?: number): void {
     const bytes: BytesWithSegment = encodeSegment(segment, this.#options.address, to);
     bytes[SEGMENT] = segment;
-    this.#environment.sendDatagram(this.#options.node, to, bytes);
+    this.#environment.sendDatagram(this.#options.node, to, bytes, id);
   }
 
   /** No answer will follow if a connection is abandoned or times out, so the radio may sleep unless another one awaits an ACK. */

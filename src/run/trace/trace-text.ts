@@ -5,6 +5,7 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import { isFaultRow } from "../../../sim/faults/fault-events.ts";
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
+import type { TracedMessage } from "../../../sim/trace/trace.ts";
 import type { StoredTrace } from "./read-trace.ts";
 
 /** Returns the text of a non-numeric sample. */
@@ -20,6 +21,12 @@ export function formatTraceRow(trace: StoredTrace, row: number, sampleText?: Sam
 /** A message's id: "node-7:1767225612000". */
 export function messageName(origin: string, timestampMs: number): string {
   return `${origin}:${timestampMs}`;
+}
+
+/** Reads a {@link messageName}; `undefined` for any other text. */
+export function parseMessageName(text: string): TracedMessage | undefined {
+  const [, origin, stamp] = /^(.+):(\d{1,16})$/.exec(text) ?? [];
+  return origin === undefined ? undefined : { origin, timestampMs: Number(stamp) };
 }
 
 function describeRow(trace: StoredTrace, row: number): string {

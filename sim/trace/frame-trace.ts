@@ -153,7 +153,7 @@ export class FrameTrace {
   }
 
   private attemptLabel(node: number, to: number, frame: Uint8Array, queued: RowLabel): RowLabel {
-    const { type, attempt = 1 } = this.linkLayer?.describeFrame?.(node, to, frame) ?? {};
+    const { type, attempt = 1 } = this.linkLayer?.describeFrame(node, to, frame) ?? {};
     const label = type === "poll" ? POLL : queued;
     return attempt > 1 ? { ...label, text: `${label.text}, link retry ${attempt - 1}`, isRetry: true } : label;
   }

@@ -94,15 +94,17 @@ export class PacketLabels {
 
 /** Names the writes in a new segment, and removes those that it completes. */
 function takeContentName({ writes }: SentStream, segment: Segment): string {
-  const names: string[] = [];
+  const counts = new Map<string, number>();
   for (let left = segment.payload.length; left > 0 && writes.length > 0; ) {
-    const taken = Math.min(left, writes[0].bytes);
-    if (taken > 0) names.push(writes[0].name ?? "TCP data");
+    const { name = "TCP data", bytes } = writes[0];
+    const taken = Math.min(left, bytes);
+    if (taken > 0) counts.set(name, (counts.get(name) ?? 0) + 1);
     left -= taken;
     writes[0].bytes -= taken;
     if (writes[0].bytes === 0) writes.shift();
   }
-  return names.join(" + ") || controlName(segment);
+  const names = [...counts].map(([name, count]) => (count > 1 ? `${count} × ${name}` : name));
+  return labelText(names.join(" + ")) || controlName(segment);
 }
 
 function controlName({ flags }: Segment): string {

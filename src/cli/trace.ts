@@ -2,7 +2,7 @@
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { approveCode, codeFlags } from "./code-gate.ts";
-import { argument, json, textFlag } from "./flags.ts";
+import { argument, json, switchFlag, textFlag } from "./flags.ts";
 import { runFeature } from "./terminal.ts";
 
 const folder = argument("folder", "A result folder, as `run --trace --out` writes it");
@@ -12,6 +12,7 @@ const flags = {
   node: textFlag("node", "name", "At this node"),
   at: textFlag("at", "time", 'The node\'s last event up to this simulated time, e.g. "90 s"'),
   message: textFlag("message", "origin:timestamp", "Explain how this message reached the node, or all nodes"),
+  all: switchFlag("all", "Show every cause of a long chain"),
 };
 
 export const trace = Command.make(

@@ -62,7 +62,7 @@ export class DirectMessageSource {
   constructor(host: Host, timer: number, intervalUs: number, bytes: number, state?: PlainData) {
     const saved = state as unknown as DirectMessageSourceState | undefined;
     this.#host = host;
-    this.#timer = new PeriodicTimer(host, timer, () => intervalUs, saved?.timer);
+    this.#timer = new PeriodicTimer(host, timer, "user message", () => intervalUs, saved?.timer);
     this.#bytes = bytes;
     this.#pendingAcks = new Map(saved?.pendingAcks);
   }

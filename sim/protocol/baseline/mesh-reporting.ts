@@ -191,7 +191,13 @@ export class MeshReporter {
     this.#filter = filter?.(saved?.choice?.filter);
     this.#isForced = saved?.choice?.isForced ?? true;
     if (maxIntervalUs !== undefined)
-      this.#timer = new PeriodicTimer(host, REPORT_TIMER, () => scaledUs(maxIntervalUs), saved?.clock ?? undefined);
+      this.#timer = new PeriodicTimer(
+        host,
+        REPORT_TIMER,
+        "report interval",
+        () => scaledUs(maxIntervalUs),
+        saved?.clock ?? undefined,
+      );
     this.#usedStampS = saved?.usedStampS ?? 0;
     this.#lastStampS = saved?.lastStampS ?? 0;
   }

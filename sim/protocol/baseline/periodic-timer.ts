@@ -18,16 +18,18 @@ export function exponentialGap(draw: number): number {
 export class PeriodicTimer {
   readonly #host: Host;
   readonly #timer: number;
+  readonly #name: string;
   readonly #intervalUs: () => number;
   #sinceUs: number;
   /** Length of the current wait as a fraction of the interval; random after boot. */
   #fraction: number;
 
-  /** @param timer ID of the node timer to use */
-  constructor(host: Host, timer: number, intervalUs: () => number, state?: PlainData) {
+  /** @param timer ID of the node timer to use, which traces show as `name` */
+  constructor(host: Host, timer: number, name: string, intervalUs: () => number, state?: PlainData) {
     const saved = state as PeriodicTimerState | undefined;
     this.#host = host;
     this.#timer = timer;
+    this.#name = name;
     this.#intervalUs = intervalUs;
     this.#sinceUs = saved?.sinceUs ?? 0;
     this.#fraction = saved?.fraction ?? 0;
@@ -69,7 +71,7 @@ export class PeriodicTimer {
 
   /** Fires again after a failed attempt. */
   retry(afterUs: number): void {
-    this.#host.setTimer(this.#timer, afterUs);
+    this.#host.setTimer(this.#timer, afterUs, this.#name);
   }
 
   snapshot(): PlainData {
@@ -81,6 +83,6 @@ export class PeriodicTimer {
   }
 
   #arm(): void {
-    this.#host.setTimer(this.#timer, Math.max(0, this.#remainingUs()));
+    this.#host.setTimer(this.#timer, Math.max(0, this.#remainingUs()), this.#name);
   }
 }

@@ -123,7 +123,7 @@ export class SampleReporter {
   /** Restarts the timers at boot. */
   start(): void {
     const { batchUs } = this.#settings;
-    if (this.#batch.length > 0 && batchUs !== undefined) this.#host.setTimer(BATCH_TIMER, batchUs);
+    if (this.#batch.length > 0 && batchUs !== undefined) this.#host.setTimer(BATCH_TIMER, batchUs, "batch delay");
     if (this.#rule.last !== undefined) this.#armHeartbeat();
   }
 
@@ -184,7 +184,7 @@ export class SampleReporter {
     if (this.#batch.length > 0 && encodeReadings([...this.#batch, reading], format).length > payloadBytes)
       this.#sendBatch(sink);
     this.#batch.push(reading);
-    if (this.#batch.length === 1) this.#host.setTimer(BATCH_TIMER, batchUs);
+    if (this.#batch.length === 1) this.#host.setTimer(BATCH_TIMER, batchUs, "batch delay");
     if (!isUrgent && encodeReadings(this.#batch, format).length < BATCH_BYTES_MAX) return;
     this.#host.cancelTimer(BATCH_TIMER);
     this.#sendBatch(sink);
@@ -200,7 +200,7 @@ export class SampleReporter {
 
   #armHeartbeat(): void {
     const { silenceUs } = this.#settings;
-    if (silenceUs !== undefined) this.#host.setTimer(HEARTBEAT_TIMER, silenceUs);
+    if (silenceUs !== undefined) this.#host.setTimer(HEARTBEAT_TIMER, silenceUs, "heartbeat");
   }
 }
 

@@ -75,7 +75,7 @@ export class ScalarNode extends BaseNode {
   override start(): void {
     this.#relay.start();
     const { batchUs } = this.#network;
-    if (this.#batch.length > 0 && batchUs !== undefined) this.#host.setTimer(BATCH_TIMER, batchUs);
+    if (this.#batch.length > 0 && batchUs !== undefined) this.#host.setTimer(BATCH_TIMER, batchUs, "batch delay");
     if (this.#sentOrdinal !== undefined) this.#setHeartbeat();
   }
 
@@ -145,7 +145,7 @@ export class ScalarNode extends BaseNode {
   #addToBatch(value: number, ordinal: number, timeUs: number, isUrgent: boolean): void {
     const timestampMs = this.#timestamps.next(timeUs);
     this.#batch.push({ value, ordinal, timestampMs });
-    if (this.#batch.length === 1) this.#host.setTimer(BATCH_TIMER, this.#network.batchUs!);
+    if (this.#batch.length === 1) this.#host.setTimer(BATCH_TIMER, this.#network.batchUs!, "batch delay");
     if (!isUrgent && this.#batch.length < BATCH_READINGS_MAX) return;
     this.#sendBatch();
   }
@@ -179,6 +179,6 @@ export class ScalarNode extends BaseNode {
 
   #setHeartbeat(): void {
     const { heartbeatUs } = this.#network;
-    if (heartbeatUs !== undefined) this.#host.setTimer(HEARTBEAT_TIMER, heartbeatUs);
+    if (heartbeatUs !== undefined) this.#host.setTimer(HEARTBEAT_TIMER, heartbeatUs, "heartbeat");
   }
 }

@@ -16,6 +16,7 @@ import {
   routeTraits,
   routeWarnings,
 } from "../mesh/forwarding-settings.ts";
+import { relayedName } from "../mesh/plumtree.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";
 import { defineProtocol } from "../mesh/protocol-model.ts";
 import { rateLimitSettings } from "../mesh/report-rate-limit.ts";
@@ -71,6 +72,7 @@ export function buildScalarProtocol(
   return {
     sampleWork: withAlarmCheckWork(sampleWork, batch !== "off" || rateLimit.apartUs > 0, context),
     ...identityReader(scalarCodec, route, settings),
+    frameName: (frame) => relayedName("reading", scalarCodec, frame),
     messageBytesOf: (node) => scalarBytes(node, hasSlope, batch === "off" ? 0 : BATCH_READINGS_MAX - 1),
     create: (host) => new ScalarNode(host, network),
     restore: (host, state) => new ScalarNode(host, network, state as ScalarState),

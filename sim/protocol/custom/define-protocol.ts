@@ -107,7 +107,8 @@ function checkedSendCalls(host: Host, { nodes }: HostBounds, checkAction: (call:
 function checkedTimerCalls(host: Host, checkAction: (call: string) => void): Pick<Host, "setTimer" | "work"> {
   const countTimer = createInstantCounter(host);
   return {
-    setTimer(timer, delayUs) {
+    setTimer(timer, delayUs, name) {
+      requireArgument(name === undefined || typeof name === "string", "setTimer", "a text as the name", name);
       requireArgument(
         isCount(timer) && timer === (timer | 0),
         "setTimer",
@@ -121,7 +122,7 @@ function checkedTimerCalls(host: Host, checkAction: (call: string) => void): Pic
         "a delay that advances time in a timer loop",
         delayUs,
       );
-      host.setTimer(timer, delayUs);
+      host.setTimer(timer, delayUs, name);
     },
     work(work, token = 0) {
       requireArgument(isWork(work), "work", "{ operations, bytes }, each 0 or more", work);
@@ -182,7 +183,7 @@ export interface ProtocolDefinition<G extends Parameters>
   readonly parameters?: G;
   /** Creates a node. Keep all state in here, since one process runs many nodes and runs. */
   node(host: Host, settings: Values<G>, context: ProtocolContext): NodeReactions;
-  /** Properties of all nodes: work per sample (none by default) and use of datagrams or streams. */
+  /** Properties of all nodes: work per sample (none by default), use of datagrams or streams, and names of frames. */
   traits?(settings: Values<G>, context: ProtocolContext): Partial<Omit<Protocol, "create" | "restore">>;
 }
 
@@ -219,7 +220,13 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
     const traits = { sampleWork: { operations: 0, bytes: 0 }, ...protocol.traits?.(settings, context) };
     if (!isWork(traits.sampleWork))
       throw definitionError("sampleWork is { operations, bytes }, each 0 or more", definedAt);
-    return { ...traits, create: (host) => createNode(host), restore: createNode };
+    const frameName = (bytes: Uint8Array) => {
+      // A copy, so that tracing cannot change the run.
+      const name = traits.frameName?.(new Uint8Array(bytes));
+      if (name === undefined || typeof name === "string") return name;
+      throw definitionError("frameName() has to return a text or undefined", definedAt);
+    };
+    return { ...traits, frameName, create: (host) => createNode(host), restore: createNode };
   };
   const parameters = protocol.parameters ?? ({} as G);
   return {

@@ -51,7 +51,8 @@ export class ForwardQueue<P extends PendingForward> {
 
   /** Arms the timer for the earliest entry. */
   start({ host }: Forwarder<P>): void {
-    if (this.#size > 0) host.setTimer(FORWARD_TIMER, Math.max(0, this.#entries[0].dueUs - host.clockUs()));
+    if (this.#size > 0)
+      host.setTimer(FORWARD_TIMER, Math.max(0, this.#entries[0].dueUs - host.clockUs()), "forwarding jitter");
   }
 
   enqueue(entry: P, forwarder: Forwarder<P>): void {

@@ -75,6 +75,15 @@ export function decodeControlOrError(frame: Uint8Array): GossipControl | EventEr
   return memo.decodeOrError(frame);
 }
 
+/** Names a relay's frame for traces: `noun` or the control message, and the message's origin and timestamp. */
+export function relayedName(noun: string, codec: MessageCodec<Message>, frame: Uint8Array): string | undefined {
+  const control = isControl(frame) ? memo.tryDecode(frame) : undefined;
+  if (control?.kind === "prune") return "Plumtree PRUNE";
+  const message = control?.message ?? codec.decode(frame);
+  const name = control === undefined ? noun : `Plumtree ${control.kind.toUpperCase()}`;
+  return message && `${name} ${message.nodeId}:${message.timestampMs}`;
+}
+
 function decodeControl(frame: Uint8Array): GossipControl {
   if (!isControl(frame)) throw new EventError("malformed", "A control frame must start with a zero byte.");
   let code = 0;
@@ -164,7 +173,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
 
   start(): void {
     this.#queue.start(this);
-    armForEarliest(this.host, GRAFT_TIMER, this.#missing);
+    armForEarliest(this.host, GRAFT_TIMER, this.#missing, "Plumtree GRAFT timer");
   }
 
   originate(frame: Uint8Array, timestampMs: number): void {
@@ -220,7 +229,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
       const announcers = entry.announcers.slice(1);
       return announcers.length === 0 ? [] : { ...entry, dueUs: nowUs + this.#settings.graftRetry, announcers };
     });
-    armForEarliest(this.host, GRAFT_TIMER, this.#missing);
+    armForEarliest(this.host, GRAFT_TIMER, this.#missing, "Plumtree GRAFT timer");
   }
 
   forward({ nodeId, timestampMs, from }: PlumtreeForward, frame: Uint8Array): void {
@@ -255,7 +264,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
     else if (!known.announcers.includes(from))
       this.#missing[index] = { ...known, announcers: [...known.announcers, from] };
     if (this.#missing.length > MISSING_MAX) this.#sendGraft(this.#missing.shift()!);
-    armForEarliest(this.host, GRAFT_TIMER, this.#missing);
+    armForEarliest(this.host, GRAFT_TIMER, this.#missing, "Plumtree GRAFT timer");
   }
 
   #sendGraft({ message, announcers: [announcer] }: MissingMessage): void {

@@ -219,7 +219,7 @@ export class ResonanceNode extends BaseNode {
 
   private setHeartbeat(): void {
     const { heartbeatUs } = this.network;
-    if (heartbeatUs !== undefined) this.host.setTimer(HEARTBEAT_TIMER, heartbeatUs);
+    if (heartbeatUs !== undefined) this.host.setTimer(HEARTBEAT_TIMER, heartbeatUs, "heartbeat");
   }
 }
 

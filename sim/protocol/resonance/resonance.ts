@@ -2,6 +2,7 @@
  * Resonance protocol definition and settings. The semantic filter and routing are always on; V-Frames, alignment and phase locking are
  * optional. `resonance-por` and `resonance-aligned` are presets with other defaults.
  */
+
 import type { Encoder } from "../../../models/base/encoder.ts";
 import { xxh3Hex } from "../../../models/base/hashes.ts";
 import { describe, type Values } from "../../../models/base/parameters.ts";
@@ -20,11 +21,13 @@ import {
   routeTraits,
   routeWarnings,
 } from "../mesh/forwarding-settings.ts";
+import { relayedName } from "../mesh/plumtree.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
 import { rateLimitSettings } from "../mesh/report-rate-limit.ts";
 import { MessageIdTable } from "../mesh/seen-cache.ts";
 import { requireEncoder, THRESHOLD_PARAMETER, thresholdNotes } from "../mesh/semantic-filter.ts";
 import { formatSpaceHash, SPACE_KEY } from "./alignment/sensor-space-codec.ts";
+import { decodeEnvelope } from "./alignment/session-routes.ts";
 import { ALIGNMENT_COUNTERS, alignedNodeFactory, alignmentNotes, alignmentParameters } from "./alignment/settings.ts";
 import { framings } from "./event-framing.ts";
 import { withPhaseLock } from "./por/phase-locked-node.ts";
@@ -34,6 +37,7 @@ import { encodeEvent } from "./semantic-event.ts";
 import { SharedSpaceCodec } from "./state-codec.ts";
 import { packings } from "./vector/packings.ts";
 import { UINT32_MAX } from "./vframe/frame-format.ts";
+import { vFrameName } from "./vframe/frame-name.ts";
 import { spaceHash32 } from "./vframe/space-hash.ts";
 
 const alignment = {
@@ -180,6 +184,8 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   const { alignment, phase } = settings;
   const common = {
     sampleWork: network.encoder.work,
+    frameName: (frame: Uint8Array) =>
+      relayedName("semantic event", network.framing, frame) ?? vFrameName(decodeEnvelope(frame)?.frame ?? frame),
     messageBytes: typicalEvent(settings, network.encoder.dimensions, context.epochMs).length,
   };
   const protocol: Protocol =

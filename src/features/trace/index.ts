@@ -9,12 +9,13 @@ import { formatElapsedTime } from "../../run/text/run-dates.ts";
 import {
   causeChain,
   findLastRow,
+  findLosses,
   findMessageRows,
   type OpenedTrace,
   openTrace,
   type StoredTrace,
 } from "../../run/trace/read-trace.ts";
-import { formatTraceRow, messageName } from "../../run/trace/trace-text.ts";
+import { formatTraceRow, messageName, parseMessageName } from "../../run/trace/trace-text.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import type { CommandResult } from "../command-result.ts";
 import { type OpenedRun, openRun, runFileTexts } from "../run/opened-run.ts";
@@ -26,18 +27,22 @@ export interface TraceQuestion {
   readonly at: string | undefined;
   /** ORIGIN:TIMESTAMP, ms since the Unix epoch. */
   readonly message: string | undefined;
+  /** Hide no row of a long chain. */
+  readonly all?: boolean;
 }
 
 /** Names suggested for an unknown node. */
 const NAMES_MAX = 12;
-/** Longer chains show only their last causes. */
-const CAUSES_MAX = 40;
+/** Longer chains show their first and last rows, then those around the longest waits. Our choice: one screen. */
+const ROWS_SHOWN = { most: 40, first: 4, last: 6 } as const;
 
 /** The row whose causes a query asks for, and the other deliveries of its message. */
 interface Selection {
   readonly title: string;
   readonly row: number;
   readonly others: readonly number[];
+  /** Not among the causes if the message waited behind an earlier one. */
+  readonly published?: number | undefined;
 }
 
 /**
@@ -52,7 +57,7 @@ export async function traceCauses(
 ): Promise<CommandResult> {
   const opened = await openTrace(folder, protocol);
   const { trace } = opened;
-  const { title, row, others } = selectRow(opened, question);
+  const { title, row, others, published = row } = selectRow(opened, question);
   const formatSample = loadSampleFormatter(folder);
   const chain = causeChain(trace, row);
   const line = (at: number) => formatTraceRow(trace, at, formatSample);
@@ -64,15 +69,40 @@ export async function traceCauses(
       text: line(at),
     };
   };
-  const earlier = chain.length > CAUSES_MAX ? [`(${chain.length - CAUSES_MAX} earlier causes)`] : [];
+  const losses = findLosses(trace, chain);
+  const rows = [...new Set([...chain, ...losses, published])].sort((one, other) => one - other);
   const sections = [
-    listing("causes", title, [...earlier, ...chain.slice(-CAUSES_MAX).map(line)]),
+    listing("causes", title, question.all ? rows.map(line) : abridge(trace, rows, line)),
     ...(others.length === 0 ? [] : [listing("others", "Other deliveries:", others.map(line))]),
   ];
   return {
-    data: { protocol: opened.protocol, causes: chain.map(event), otherDeliveries: others.map(event) },
+    data: {
+      protocol: opened.protocol,
+      causes: chain.map(event),
+      losses: losses.map(event),
+      otherDeliveries: others.map(event),
+    },
     answer: createAnswer({ sections }),
   };
+}
+
+/** Formats rows, with one line for each run of hidden ones. */
+function abridge({ timeUs }: StoredTrace, rows: readonly number[], line: (row: number) => string): string[] {
+  const { most, first, last } = ROWS_SHOWN;
+  const waitUs = (i: number) => timeUs[rows[i]] - timeUs[rows[i - 1]];
+  const rank = (i: number) =>
+    i < first || i >= rows.length - last ? Number.MAX_VALUE : Math.max(waitUs(i), waitUs(i + 1));
+  const shown = [...rows.keys()]
+    .sort((i, j) => rank(j) - rank(i))
+    .slice(0, most)
+    .sort((i, j) => i - j);
+  return shown.flatMap((i, at) => {
+    const hidden = rows.slice((shown[at - 1] ?? -1) + 1, i);
+    return [
+      ...(hidden.length > 1 ? [`(${hidden.length} rows hidden; --all shows them)`] : hidden.map(line)),
+      line(rows[i]),
+    ];
+  });
 }
 
 function selectRow(opened: OpenedTrace, { node, at, message }: TraceQuestion): Selection {
@@ -93,10 +123,10 @@ function selectRow(opened: OpenedTrace, { node, at, message }: TraceQuestion): S
 }
 
 function selectDelivery({ protocol, trace }: OpenedTrace, message: string, node: string | undefined): Selection {
-  const [, origin, stamp] = /^(.+):(\d{1,16})$/.exec(message) ?? [];
-  if (origin === undefined) throw new InputError(`--message: found ${message}, expected ORIGIN:TIMESTAMP.`);
-  const name = messageName(origin, Number(stamp));
-  const { published, delivered } = findMessageRows(trace, origin, Number(stamp));
+  const id = parseMessageName(message);
+  if (id === undefined) throw new InputError(`--message: found ${message}, expected ORIGIN:TIMESTAMP.`);
+  const name = messageName(id.origin, id.timestampMs);
+  const { published, delivered } = findMessageRows(trace, id.origin, id.timestampMs);
   const delivery = node === undefined ? delivered.at(-1) : delivered.find((row) => trace.node[row] === node);
   const row = delivery ?? published;
   if (row === undefined) throw new InputError(`The trace of ${protocol} has no message ${name}.`);
@@ -104,7 +134,7 @@ function selectDelivery({ protocol, trace }: OpenedTrace, message: string, node:
     delivery === undefined
       ? `${node === undefined ? "No node received" : `${node} did not receive`} ${name} within the trace of ${protocol}. It began like this:`
       : `How ${trace.node[row]} received ${name}, in ${protocol}:`;
-  return { title, row, others: delivered.filter((other) => other !== row) };
+  return { title, row, published, others: delivered.filter((other) => other !== row) };
 }
 
 function formatNodeNames(trace: StoredTrace): string {

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import type { DecodedArray, FileMetaData } from "hyparquet";
 import { parquetMetadata, parquetRead } from "hyparquet";
+import { FRAME_OUTCOMES } from "../../../sim/net/frame-outcome.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { readManifest, readVerifiedFile } from "../store/open-results.ts";
 import { describeColumns } from "../store/read-table.ts";
@@ -26,6 +27,7 @@ export interface StoredTrace {
   readonly timestampMs: Float64Array;
   readonly a: Float64Array;
   readonly b: Float64Array;
+  readonly label: readonly (string | null)[];
 }
 
 /**
@@ -48,7 +50,9 @@ export async function parseTrace(bytes: Uint8Array<ArrayBuffer>, file: string): 
 }
 
 function checkSchema({ schema, num_rows }: FileMetaData, file: string): void {
-  if (describeColumns(schema).join() !== describeColumns(TRACE_SCHEMA).join()) {
+  // Traces of earlier versions lack the last column, `label`.
+  const known = [TRACE_SCHEMA, TRACE_SCHEMA.slice(0, -1)].map((columns) => describeColumns(columns).join());
+  if (!known.includes(describeColumns(schema).join())) {
     throw new StoreError(file, "other columns", "a trace of this version", "run the folder's resolved.yaml again");
   }
   if (!(Number(num_rows) <= ROWS_MAX)) throw new StoreError(file, `${num_rows} rows`, `at most ${ROWS_MAX}`);
@@ -92,6 +96,7 @@ async function readColumns(file: ArrayBuffer, metadata: FileMetaData, path: stri
     timestampMs: numbers("timestampMs"),
     a: numbers("a"),
     b: numbers("b"),
+    label: metadata.schema.length < TRACE_SCHEMA.length ? new Array(length).fill(null) : texts("label"),
   };
 }
 
@@ -134,6 +139,29 @@ export function causeChain(trace: StoredTrace, row: number): readonly number[] {
   const chain: number[] = [];
   for (let at = row; at >= 0; at = trace.cause[at]) chain.push(at);
   return chain.reverse();
+}
+
+const LOSSES: ReadonlySet<string> = new Set(FRAME_OUTCOMES.filter((outcome) => outcome !== "received"));
+
+/**
+ * Finds the losses behind a chain's waits: unicast frames that followed from one of its rows, and were dropped or missed by their
+ * destination before its next row. A timeout is caused by the row that set it, so the chain itself has none of them.
+ */
+export function findLosses(
+  { cause, kind, group, node, peer }: StoredTrace,
+  chain: readonly number[],
+): readonly number[] {
+  const losses: number[] = [];
+  for (let i = 1; i < chain.length; i++) {
+    const effects = new Set([chain[i - 1]]);
+    for (let row = chain[i - 1] + 1; row < chain[i]; row++) {
+      if (!effects.has(cause[row])) continue;
+      effects.add(row);
+      const isAddressed = peer[row] === node[row] || peer[cause[row]] === node[row];
+      if (group[row] === "frame" && LOSSES.has(kind[row]) && isAddressed) losses.push(row);
+    }
+  }
+  return losses;
 }
 
 /** Returns a node's last row at or before `atUs`, if any. */

@@ -31,16 +31,17 @@ export function parseMessageName(text: string): TracedMessage | undefined {
 
 function describeRow(trace: StoredTrace, row: number): string {
   const { [row]: kind } = trace.kind;
+  const { [row]: label } = trace.label;
   switch (trace.group[row]) {
     case "frame":
-      return describeFrameRow(trace, row, kind);
+      return describeFrameRow(trace, row, kind) + (label === null ? "" : `: ${label}`);
     case "message":
       return describeMessageRow(trace, row, kind);
     case "node":
       if (isFaultRow(kind)) return `a ${kind}`;
       return kind === NODE_KINDS.booted || kind === NODE_KINDS.died ? kind : `notes "${kind}"`;
     default:
-      return `${kind} (event)`;
+      return label === null ? `${kind} (event)` : `${label} expires`;
   }
 }
 
@@ -48,11 +49,11 @@ function describeFrameRow(trace: StoredTrace, row: number, kind: string): string
   const bytes = `${trace.a[row]} B`;
   const peer = trace.peer[row];
   const to = peer === null ? "all in range" : peer;
-  if (kind === FRAME_KINDS.queued) return `has a frame of ${bytes} to send to ${to}`;
-  if (kind === FRAME_KINDS.onAir) return `begins to transmit ${bytes} to ${to}`;
+  if (kind === FRAME_KINDS.queued) return `queues ${bytes} for ${to}`;
+  if (kind === FRAME_KINDS.onAir) return `transmits ${bytes} to ${to}`;
   if (kind === FRAME_KINDS.copies) return `has repeated it ${trace.a[row]} times for sleeping receivers`;
   if (peer === trace.node[row]) return `drops a frame (${kind})`;
-  return kind === "received" ? `receives the frame from ${peer}` : `does not receive the frame from ${peer} (${kind})`;
+  return kind === "received" ? `receives a frame from ${peer}` : `misses a frame from ${peer} (${kind})`;
 }
 
 function describeMessageRow(trace: StoredTrace, row: number, kind: string): string {

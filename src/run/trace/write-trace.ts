@@ -65,6 +65,7 @@ function buildRowGroup(
   const group = new Array<string>(length);
   const peer = new Array<string | undefined>(length);
   const origin = new Array<string | undefined>(length);
+  const label = new Array<string | undefined>(length);
   const timestampMs = new Array<bigint | undefined>(length);
   for (let i = 0; i < length; i++) {
     const entry = trace.row(from + i);
@@ -77,6 +78,7 @@ function buildRowGroup(
     node[i] = names[entry.node];
     kind[i] = name;
     group[i] = groupName;
+    label[i] = trace.labelOf(from + i)?.text;
     if (entry.about === NOBODY) continue;
     if (groupName === "frame") peer[i] = names[entry.about];
     else {
@@ -84,7 +86,7 @@ function buildRowGroup(
       timestampMs[i] = stamps[entry.about];
     }
   }
-  return { row, timeUs, node, kind, group, cause, peer, origin, timestampMs, a, b };
+  return { row, timeUs, node, kind, group, cause, peer, origin, timestampMs, a, b, label };
 }
 
 function kindSummary({ kinds, counts, stoppedUs }: Trace) {

@@ -53,7 +53,7 @@ export class AdvertisingBearer {
   }
 
   start(): void {
-    if (this.#queue.length > 0) this.#host.setTimer(BEARER_TIMER, 0);
+    if (this.#queue.length > 0) this.#host.setTimer(BEARER_TIMER, 0, "advertising delay");
   }
 
   /**
@@ -107,6 +107,6 @@ export class AdvertisingBearer {
   #wait(head: QueuedMessage, remaining: number, delayUs: number): void {
     head.left = remaining;
     head.heldUs -= Math.floor(delayUs);
-    this.#host.setTimer(BEARER_TIMER, Math.floor(delayUs));
+    this.#host.setTimer(BEARER_TIMER, Math.floor(delayUs), "advertising delay");
   }
 }

@@ -89,7 +89,8 @@ export class Friend {
 
   #armTimer(): void {
     const due = [...this.#queues.values()].flatMap(({ dueUs }) => (dueUs > 0 ? [dueUs] : []));
-    if (due.length > 0) this.#host.setTimer(RESPONSE_TIMER, Math.max(0, Math.min(...due) - this.#host.clockUs()));
+    if (due.length > 0)
+      this.#host.setTimer(RESPONSE_TIMER, Math.max(0, Math.min(...due) - this.#host.clockUs()), "Friend receive delay");
   }
 }
 
@@ -149,7 +150,7 @@ export class LowPowerNode {
   onSent(frame: Uint8Array): void {
     if (this.#state.phase !== "asking" || decodePoll(frame) === undefined) return;
     this.#state.phase = "waiting";
-    this.#host.setTimer(POLL_TIMER, RECEIVE_DELAY_US - SCAN_LATENCY_US);
+    this.#host.setTimer(POLL_TIMER, RECEIVE_DELAY_US - SCAN_LATENCY_US, "Friend receive delay");
   }
 
   expectsResponseFrom(from: Address): boolean {
@@ -184,7 +185,7 @@ export class LowPowerNode {
   #listen(): void {
     this.#state.phase = "listening";
     this.#host.restRadio?.(false);
-    this.#host.setTimer(POLL_TIMER, POLL_DURATION_US + SCAN_LATENCY_US + RECEIVE_WINDOW_US);
+    this.#host.setTimer(POLL_TIMER, POLL_DURATION_US + SCAN_LATENCY_US + RECEIVE_WINDOW_US, "Friend receive window");
   }
 
   #onTimeout(): void {
@@ -197,6 +198,6 @@ export class LowPowerNode {
   #sleep(durationUs: number): void {
     this.#state.phase = "asleep";
     this.#host.restRadio?.(true);
-    this.#host.setTimer(POLL_TIMER, Math.floor(durationUs));
+    this.#host.setTimer(POLL_TIMER, Math.floor(durationUs), "Friend poll interval");
   }
 }

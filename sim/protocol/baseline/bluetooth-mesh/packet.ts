@@ -135,3 +135,10 @@ export function decodePoll(frame: Uint8Array): Poll | undefined {
 /** Encodes a Friend Update, which signals an empty queue. */
 export const encodeUpdate = (): Uint8Array => encodeControl(UPDATE_BYTES, UPDATE);
 export const isUpdate = (frame: Uint8Array): boolean => isControlMessage(frame, UPDATE_BYTES, UPDATE);
+
+/** Names a packet for traces: "Bluetooth mesh SRC 3 SEQ 17". */
+export function packetName(frame: Uint8Array): string | undefined {
+  if (decodePoll(frame) !== undefined || isUpdate(frame)) return isUpdate(frame) ? "Friend Update" : "Friend Poll";
+  const packet = decodePacket(frame);
+  return packet && `Bluetooth mesh SRC ${packet.from} SEQ ${packet.sequence}`;
+}

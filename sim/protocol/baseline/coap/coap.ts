@@ -21,6 +21,7 @@ import {
   emptyMessage,
   encodeMessage,
   isRequest,
+  messageName,
   OPTION,
   piggybackedResponse,
   readUriPath,
@@ -133,7 +134,7 @@ class CoapGatewayNode extends ReportingNode {
         return id;
       },
       send: (datagram) => host.sendDatagram!(datagram, node),
-      startTimer: (delayUs) => host.setTimer(node, delayUs),
+      startTimer: (delayUs, name = "CoAP ACK timeout") => host.setTimer(node, delayUs, name),
       stopTimer: () => host.cancelTimer(node),
       deliver: ({ origin, timestampMs, value }) => host.deliver(origin, timestampMs, value, 0),
       timestampFor: (origin, value, afterMs) => recoverTimestamp(host, origin, value, afterMs),
@@ -196,7 +197,13 @@ function build(values: CoapValues, context: ProtocolContext): Protocol {
   const settings = resolveServerSettings(values, context);
   const createNode = (host: Host, state?: PlainData): ProtocolNode =>
     host.isGateway ? new CoapGatewayNode(host, settings, state) : new CoapServerNode(host, settings, state);
-  return { sampleWork: reportingWork(values, context), usesDatagrams: true, create: createNode, restore: createNode };
+  return {
+    sampleWork: reportingWork(values, context),
+    usesDatagrams: true,
+    frameName: messageName,
+    create: createNode,
+    restore: createNode,
+  };
 }
 
 /** @throws ProtocolSettingError unless a gateway exists and is the only subscriber */

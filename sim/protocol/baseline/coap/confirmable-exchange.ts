@@ -17,7 +17,7 @@ export const MAX_TRANSMIT_WAIT_US = ACK_TIMEOUT_US * ((2 << MAX_RETRANSMIT) - 1)
 export interface ExchangePort {
   random(): number;
   send(datagram: Uint8Array): void;
-  startTimer(delayUs: number): void;
+  startTimer(delayUs: number, name?: string): void;
   stopTimer(): void;
 }
 

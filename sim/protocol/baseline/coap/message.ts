@@ -213,3 +213,12 @@ function extendedBytes(value: number): readonly number[] {
   if (value < TWO_BYTES.from) return [value - ONE_BYTE.from];
   return [(value - TWO_BYTES.from) >>> 8, (value - TWO_BYTES.from) & 0xff];
 }
+
+/** Names a message for traces by type, code and ID: "CoAP CON 2.05 MID 17". */
+export function messageName(datagram: Uint8Array): string | undefined {
+  const message = decodeMessage(datagram);
+  if (message === undefined) return undefined;
+  const { type, code, id } = message;
+  const what = ["", " GET", " POST"][code] ?? ` ${code >> 5}.${String(code & 31).padStart(2, "0")}`;
+  return `CoAP ${type.toUpperCase()}${what} MID ${id}`;
+}

@@ -148,7 +148,7 @@ export class Observation {
 
   /** Waits for Max-Age plus the retransmission time, doubled after each failed request. */
   #armTimeout(): void {
-    this.#port.startTimer((this.#state.maxAgeUs + MAX_TRANSMIT_WAIT_US) * this.#state.backoffFactor);
+    this.#port.startTimer((this.#state.maxAgeUs + MAX_TRANSMIT_WAIT_US) * this.#state.backoffFactor, "CoAP Max-Age");
   }
 
   #processResponse(message: CoapMessage): void {

@@ -133,7 +133,7 @@ export class CoapServerNode extends ReportingNode {
         random: () => host.random(),
         send: (datagram) => host.sendDatagram!(datagram),
         startTimer: (delayUs) => {
-          host.setTimer(SERVER_TIMERS.exchange, delayUs);
+          host.setTimer(SERVER_TIMERS.exchange, delayUs, "CoAP ACK timeout");
           host.expectAnswer?.(true);
         },
         stopTimer: () => {
@@ -212,7 +212,7 @@ export class CoapServerNode extends ReportingNode {
     const isPaused = nowUs < this.#state.pausedUntilUs;
     const isConfirmable = this.#needsConfirmable(nowUs) || (isPaused && this.#shouldMeasureRtt(nowUs));
     if (!isConfirmable && isPaused) {
-      this.host.setTimer(SERVER_TIMERS.pacing, this.#state.pausedUntilUs - nowUs);
+      this.host.setTimer(SERVER_TIMERS.pacing, this.#state.pausedUntilUs - nowUs, "CoAP pacing");
       return;
     }
     const reading = this.#takeReading();
@@ -257,7 +257,7 @@ export class CoapServerNode extends ReportingNode {
   #notification(type: "con" | "non" | "ack", id: number, payload: Uint8Array): CoapMessage {
     const maxAgeUs = this.#settings.maxAgeS * US_PER_S;
     const untilDueUs = type === "con" ? maxAgeUs : this.#state.confirmedUs + US_PER_DAY - this.host.clockUs();
-    this.host.setTimer(SERVER_TIMERS.silence, Math.max(0, Math.min(maxAgeUs, untilDueUs)));
+    this.host.setTimer(SERVER_TIMERS.silence, Math.max(0, Math.min(maxAgeUs, untilDueUs)), "CoAP Max-Age");
     const sequence = (this.#state.sequence + 1) % SEQUENCE_LIMIT;
     this.#state.sequence = sequence;
     return buildNotification(this.#settings, { type, id, token: this.#state.observer!, sequence, payload });
@@ -312,13 +312,13 @@ export class CoapServerNode extends ReportingNode {
     const nowUs = this.host.clockUs();
     if (isRegistered) this.#state.registeredUs = nowUs;
     this.#state.holdOffUntilUs = nowUs + MAX_TRANSMIT_WAIT_US;
-    this.host.setTimer(SERVER_TIMERS.silence, MAX_TRANSMIT_WAIT_US);
+    this.host.setTimer(SERVER_TIMERS.silence, MAX_TRANSMIT_WAIT_US, "CoAP hold-off");
   }
 
   /** Registers now, or when the hold-off after the last registration ends. */
   #registerSoon(): void {
     const waitUs = this.#state.holdOffUntilUs - this.host.clockUs();
-    if (waitUs > 0) this.host.setTimer(SERVER_TIMERS.silence, waitUs);
+    if (waitUs > 0) this.host.setTimer(SERVER_TIMERS.silence, waitUs, "CoAP hold-off");
     else this.#sendNext();
   }
 

@@ -156,3 +156,11 @@ function encodeJoin(kind: JoinFrame["kind"], devAddr: number): Uint8Array {
   new DataView(bytes.buffer).setUint32(deviceAt, devAddr, true);
   return bytes;
 }
+
+/** Names a frame for traces: "LoRaWAN confirmed uplink FCnt 17". */
+export function lorawanName(bytes: Uint8Array): string | undefined {
+  const [frame, join] = [decodeFrame(bytes), decodeJoin(bytes)];
+  if (frame === undefined) return join && `LoRaWAN join ${join.kind}`;
+  const { isConfirmed, direction, counter, acknowledges } = frame;
+  return `LoRaWAN ${isConfirmed ? "confirmed " : ""}${direction}link FCnt ${counter}${acknowledges ? " (ACK)" : ""}`;
+}

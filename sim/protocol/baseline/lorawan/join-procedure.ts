@@ -107,7 +107,8 @@ export class JoinProcedure {
     this.#host.note("joining");
     this.#state.budget = createJoinBudget(this.#host.clockUs());
     this.#state.isPending = firstWithinUs > 0;
-    if (this.#state.isPending) this.#host.setTimer(UPLINK_TIMER, Math.floor(firstWithinUs * this.#host.random()));
+    if (this.#state.isPending)
+      this.#host.setTimer(UPLINK_TIMER, Math.floor(firstWithinUs * this.#host.random()), "LoRaWAN join back-off");
     else this.requestJoin();
   }
 
@@ -126,7 +127,7 @@ export class JoinProcedure {
   onTransmitted(): void {
     const { againAfterUs: retryDelayUs } = deviceStacks[this.#stack];
     const retryUs = retryDelayUs(this.#host.random(), this.#requestAirtimeUs, this.#uptimeUs);
-    this.#host.setTimer(UPLINK_TIMER, JOIN_ACCEPT_DELAY2_US + retryUs);
+    this.#host.setTimer(UPLINK_TIMER, JOIN_ACCEPT_DELAY2_US + retryUs, "LoRaWAN join back-off");
   }
 
   /** No Join-Accept arrived. */

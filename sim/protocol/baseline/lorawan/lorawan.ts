@@ -16,7 +16,7 @@ import type { PayloadSink } from "../sample-reporter.ts";
 import { NULL_SINK, ReportingNode } from "../sample-reporter.ts";
 import { ClassAMac, persistentUplinkState, UPLINK_TIMER } from "./class-a-mac.ts";
 import type { JoinFrame } from "./frame.ts";
-import { decodeFrame, decodeJoin, OVERHEAD_BYTES } from "./frame.ts";
+import { decodeFrame, decodeJoin, lorawanName, OVERHEAD_BYTES } from "./frame.ts";
 import { initialJoinState, JoinProcedure, withoutSession } from "./join-procedure.ts";
 import { deviceStacks } from "./join-strategies.ts";
 import type { Reception } from "./network-server.ts";
@@ -200,6 +200,7 @@ function build(values: LorawanValues, context: ProtocolContext): Protocol {
     drivesRadio: true,
     usesLorawan: true,
     hasIntegrityCode: true,
+    frameName: lorawanName,
     payloadBytesIn: (frame) => decodeFrame(frame)?.payload.length ?? 0,
     isSetUp: (frame) => decodeJoin(frame) !== undefined,
     messageBytes: OVERHEAD_BYTES + payloadBytes(values, context),

@@ -95,7 +95,7 @@ export class NetworkServer {
     if (existing === undefined) {
       const dueUs = this.#host.clockUs() + DEDUPLICATION_US;
       this.#pending = [...this.#pending, { best: reception, from: from ?? null, dueUs }];
-      if (this.#pending.length === 1) this.#host.setTimer(SERVER_TIMER, DEDUPLICATION_US);
+      if (this.#pending.length === 1) this.#host.setTimer(SERVER_TIMER, DEDUPLICATION_US, "LoRaWAN deduplication");
       return;
     }
     const best = isBetter(reception, existing.best) ? reception : existing.best;
@@ -108,7 +108,8 @@ export class NetworkServer {
     const nowUs = this.#host.clockUs();
     const due = this.#pending.filter(({ dueUs }) => dueUs <= nowUs);
     this.#pending = this.#pending.slice(due.length);
-    if (this.#pending.length > 0) this.#host.setTimer(SERVER_TIMER, Math.max(1, this.#pending[0].dueUs - nowUs));
+    if (this.#pending.length > 0)
+      this.#host.setTimer(SERVER_TIMER, Math.max(1, this.#pending[0].dueUs - nowUs), "LoRaWAN deduplication");
     for (const one of due) this.#processUplink(one);
   }
 

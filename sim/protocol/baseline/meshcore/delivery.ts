@@ -138,7 +138,7 @@ export class Delivery {
 
   /** Arms the timer for the earliest ACK timeout. */
   start(): void {
-    armForEarliest(this.#host, this.timer, this.#pending);
+    armForEarliest(this.#host, this.timer, this.#pending, "MeshCore ACK timeout");
   }
 
   send(reading: MeshCoreReading): void {

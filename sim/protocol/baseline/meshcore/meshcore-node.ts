@@ -54,7 +54,9 @@ class BackgroundTraffic {
     this.#nodeId = number;
     this.#textBytes = settings.textBytes;
     this.#timers = [settings.advertUs, settings.localAdvertUs, settings.textUs].map((us, i) =>
-      us === undefined ? undefined : new PeriodicTimer(host, TIMERS[i], () => us, saved?.recurrences[i]),
+      us === undefined
+        ? undefined
+        : new PeriodicTimer(host, TIMERS[i], "MeshCore background traffic", () => us, saved?.recurrences[i]),
     );
     this.#serial = saved?.serial ?? 0;
   }

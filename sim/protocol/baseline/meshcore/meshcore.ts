@@ -15,7 +15,7 @@ import {
 import { createRoleAssigner, nodeSelectionSetting } from "../node-selection.ts";
 import { NumericIds } from "../numeric-ids.ts";
 import { MeshCoreNode, persistentState } from "./meshcore-node.ts";
-import { decodePacket, encodeReading, frameBytes, PATH_MAX } from "./packet.ts";
+import { decodePacket, encodeReading, frameBytes, PATH_MAX, packetName } from "./packet.ts";
 
 const FIRMWARE = "meshcore-dev/MeshCore v1.17.1 (commit d929643)";
 const NODE_NUMBER_MAX = 4_294_967_294;
@@ -164,6 +164,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
       detectsFrames: false,
     },
     hasIntegrityCode: true,
+    frameName: packetName,
     payloadBytesIn: (frame) => decodePacket(frame)?.payload.length ?? 0,
     create: (host) => new MeshCoreNode(host, network),
     storedOf: persistentState,

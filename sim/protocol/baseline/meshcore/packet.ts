@@ -237,3 +237,9 @@ export function encodeText(from: number, serial: number, textBytes: number): Uin
   view.setUint32(4, serial, true);
   return bytes;
 }
+
+/** Names a packet for traces by type and route: "MeshCore text (flood)". */
+export function packetName(frame: Uint8Array): string | undefined {
+  const packet = decodePacket(frame);
+  return packet && `MeshCore ${Object.entries(TYPE).find(([, type]) => type === packet.type)?.[0]} (${packet.route})`;
+}

@@ -61,7 +61,11 @@ export class SendQueue {
       if (one.dueUs <= nowUs && (next === undefined || one.priority < next.priority)) next = one;
     if (next === undefined) this.#armTimer();
     else if (this.#host.isChannelBusy?.() === true)
-      this.#host.setTimer(SEND_TIMER, (1 + Math.floor(this.#host.random() * CAD_RETRY_SLOTS_MAX)) * CAD_RETRY_SLOT_US);
+      this.#host.setTimer(
+        SEND_TIMER,
+        (1 + Math.floor(this.#host.random() * CAD_RETRY_SLOTS_MAX)) * CAD_RETRY_SLOT_US,
+        "MeshCore CAD retry",
+      );
     else {
       this.#packets.splice(this.#packets.indexOf(next), 1);
       this.#inFlight = next;
@@ -82,7 +86,7 @@ export class SendQueue {
   }
 
   #armTimer(): void {
-    if (this.#inFlight === undefined) armForEarliest(this.#host, SEND_TIMER, this.#packets);
+    if (this.#inFlight === undefined) armForEarliest(this.#host, SEND_TIMER, this.#packets, "MeshCore send delay");
   }
 }
 

@@ -183,14 +183,14 @@ export class MeshtasticNode extends BaseNode {
     if (this.#isAsleep) {
       this.#host.restRadio?.(true);
       this.#router.clear();
-    } else this.#host.setTimer(SLEEP_TIMER, SLEEP_RETRY_US);
+    } else this.#host.setTimer(SLEEP_TIMER, SLEEP_RETRY_US, "Meshtastic sleep");
   }
 
   /** Starts an awake period; the radio is on at boot. */
   #stayAwake(): void {
     if (this.#isAsleep === undefined) return;
     this.#isAsleep = false;
-    this.#host.setTimer(SLEEP_TIMER, AWAKE_US);
+    this.#host.setTimer(SLEEP_TIMER, AWAKE_US, "Meshtastic sleep");
   }
 
   /** Sends a direct text if one is due, waking the node. */

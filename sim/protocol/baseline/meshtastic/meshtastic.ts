@@ -18,7 +18,7 @@ import {
 import { slotUs } from "./contention-window.ts";
 import { MeshtasticNode, persistentState } from "./meshtastic-node.ts";
 import { lastByte } from "./next-hop-table.ts";
-import { decodePacket, encodePacket, encodeReading, HOPS_MAX, PORT } from "./packet.ts";
+import { decodePacket, encodePacket, encodeReading, HOPS_MAX, PORT, packetName } from "./packet.ts";
 import { assignRoles, ROLE_PARAMETERS } from "./roles.ts";
 
 const FIRMWARE = "meshtastic/firmware v2.7.26 (commit 54e0d8d)";
@@ -133,6 +133,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
     sampleWork: reporting.sampleWork,
     drivesRadio: true,
     firmware: { name: "meshtastic", sleepOf },
+    frameName: packetName,
     payloadBytesIn: (frame) => decodePacket(frame)?.payload.length ?? 0,
     create: (host) => new MeshtasticNode(host, network),
     storedOf: persistentState,

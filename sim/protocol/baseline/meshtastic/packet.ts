@@ -192,3 +192,9 @@ export function relayedCopy(packet: Packet): Uint8Array {
   memo.prime(copy, next);
   return copy;
 }
+
+/** Names a packet for traces by port and ID: "Meshtastic telemetry 17". */
+export function packetName(frame: Uint8Array): string | undefined {
+  const packet = decodePacket(frame);
+  return packet && `Meshtastic ${Object.entries(PORT).find(([, port]) => port === packet.port)?.[0]} ${packet.id}`;
+}

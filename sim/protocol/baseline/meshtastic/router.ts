@@ -44,13 +44,13 @@ class Retransmissions {
   }
 
   start(): void {
-    armForEarliest(this.#host, RETRANSMIT_TIMER, this.#pending);
+    armForEarliest(this.#host, RETRANSMIT_TIMER, this.#pending, "Meshtastic retransmission");
   }
 
   add({ frame, identity, priority }: OutgoingPacket, left: number = RETRANSMISSIONS.own): void {
     this.cancel(identity);
     this.#pending.push({ frame, identity, priority, left, dueUs: this.#nextUs(frame) });
-    armForEarliest(this.#host, RETRANSMIT_TIMER, this.#pending);
+    armForEarliest(this.#host, RETRANSMIT_TIMER, this.#pending, "Meshtastic retransmission");
   }
 
   /** Drops all pending retransmissions when the node sleeps. */
@@ -80,7 +80,7 @@ class Retransmissions {
       one.dueUs = this.#nextUs(one.frame);
       if (one.left === 0) this.cancel(one.identity);
     }
-    armForEarliest(this.#host, RETRANSMIT_TIMER, this.#pending);
+    armForEarliest(this.#host, RETRANSMIT_TIMER, this.#pending, "Meshtastic retransmission");
     return due;
   }
 

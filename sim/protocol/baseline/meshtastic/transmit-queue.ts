@@ -160,7 +160,7 @@ export class TransmitQueue {
 
   #armTimer(delayUs: number): void {
     this.#dueUs = this.#host.clockUs() + delayUs;
-    this.#host.setTimer(TRANSMIT_TIMER, delayUs);
+    this.#host.setTimer(TRANSMIT_TIMER, delayUs, "Meshtastic contention window");
   }
 
   /** Evicts the last lower-priority packet, or an overdue postponed one. */

@@ -12,6 +12,7 @@ import type { PublishPacket, SnPacket, SnQos } from "./packet.ts";
 import { RETURN_CODE } from "./packet.ts";
 
 export const SN_TIMERS = { response: 0, keepAlive: 1, reconnect: 2 } as const;
+export const TIMER_NAMES = ["MQTT-SN retry", "MQTT-SN keep-alive", "MQTT-SN reconnect back-off"] as const;
 type SnTimer = (typeof SN_TIMERS)[keyof typeof SN_TIMERS];
 
 interface SnClientPort {

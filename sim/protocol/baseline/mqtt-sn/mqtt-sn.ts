@@ -22,11 +22,11 @@ import { deadbandNotes, reportingWork } from "../report-rule.ts";
 import type { PayloadSink } from "../sample-reporter.ts";
 import { ReportingNode } from "../sample-reporter.ts";
 import type { SnClientSettings } from "./client.ts";
-import { SN_TIMERS, SnClient } from "./client.ts";
+import { SN_TIMERS, SnClient, TIMER_NAMES } from "./client.ts";
 import type { SnGatewaySettings } from "./gateway.ts";
 import { SnGateway } from "./gateway.ts";
 import type { SnPacket, SnQos } from "./packet.ts";
-import { decodeSn, encodeSn } from "./packet.ts";
+import { decodeSn, encodeSn, snName } from "./packet.ts";
 
 // MQTT-SN client and gateway nodes, which connect the state machines to the host.
 
@@ -82,7 +82,7 @@ class SnClientNode extends SnNode {
       random: () => host.random(),
       send: (packet: SnPacket) => host.sendDatagram!(encodeSn(packet)),
       startTimer: (timer: number, delayUs: number) => {
-        host.setTimer(timer, delayUs);
+        host.setTimer(timer, delayUs, TIMER_NAMES[timer]);
         if (timer === SN_TIMERS.response) host.expectAnswer?.(true);
       },
       stopTimer: (timer: number) => {
@@ -134,7 +134,7 @@ class SnGatewayNode extends SnNode {
     const port = {
       clockUs: () => host.clockUs(),
       send: (to: Address, packet: SnPacket) => host.sendDatagram!(encodeSn(packet), to),
-      startTimer: (delayUs: number) => host.setTimer(GATEWAY_TIMER, delayUs),
+      startTimer: (delayUs: number) => host.setTimer(GATEWAY_TIMER, delayUs, "MQTT-SN retry"),
       message: (topic: string, payload: Uint8Array) => this.receiver.receive(topic, payload),
       predefinedTopic: (id: number) => {
         const name = predefined.nameOf(id);
@@ -238,7 +238,13 @@ function build(values: MqttSnValues, context: ProtocolContext): Protocol {
     host.isGateway
       ? new SnGatewayNode(host, network, state)
       : new SnClientNode(host, network, isSubscriber(host.name) ? subscriber : publisher, state);
-  return { sampleWork: reportingWork(values, context), usesDatagrams: true, create: createNode, restore: createNode };
+  return {
+    sampleWork: reportingWork(values, context),
+    usesDatagrams: true,
+    frameName: snName,
+    create: createNode,
+    restore: createNode,
+  };
 }
 
 function buildNetworkConfig(values: MqttSnValues, context: ProtocolContext): SnNetwork {

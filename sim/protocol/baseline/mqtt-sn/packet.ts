@@ -237,3 +237,11 @@ function decodeQos(flags: number): SnQos | undefined {
   if (bits === 2) return undefined;
   return bits === 3 ? -1 : (bits as 0 | 1);
 }
+
+/** Names a packet for traces: "MQTT-SN PUBLISH 17". */
+export function snName(bytes: Uint8Array): string | undefined {
+  const packet = decodeSn(bytes);
+  if (packet === undefined) return undefined;
+  const id = "messageId" in packet && packet.messageId > 0 ? ` ${packet.messageId}` : "";
+  return `MQTT-SN ${packet.cmd.toUpperCase()}${id}${"dup" in packet && packet.dup ? " (DUP)" : ""}`;
+}

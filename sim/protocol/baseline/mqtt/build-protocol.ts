@@ -1,4 +1,5 @@
 /** Builds the MQTT protocol, a factory of client and gateway nodes, from its settings. */
+
 import type { Host, PlainData, Protocol, ProtocolNode, SampleBlock, StreamClosure, StreamId } from "../../../host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
 import type { ProtocolContext } from "../../mesh/protocol-model.ts";
@@ -12,7 +13,8 @@ import { ReportingNode } from "../sample-reporter.ts";
 import type { BrokerSettings } from "./broker.ts";
 import { Broker } from "./broker.ts";
 import type { ClientPort, ClientSettings, ClientTimer } from "./client.ts";
-import { CLIENT_TIMERS, ClientSession } from "./client.ts";
+import { CLIENT_TIMERS, ClientSession, TIMER_NAMES } from "./client.ts";
+import { packetName } from "./codec.ts";
 import { connectsPerMessage, planKeepAlive } from "./keep-alive.ts";
 import type { Login, Message, Qos } from "./packet.ts";
 import { ReadingReceiver } from "./reading-receiver.ts";
@@ -165,7 +167,7 @@ class HostClientPort implements ClientPort {
   }
 
   startTimer(timer: ClientTimer, delayUs: number): void {
-    this.#host.setTimer(timer, delayUs);
+    this.#host.setTimer(timer, delayUs, TIMER_NAMES[timer]);
   }
 
   stopTimer(timer: ClientTimer): void {
@@ -216,7 +218,7 @@ export class MqttGatewayNode extends ReportingNode {
       clockUs: () => host.clockUs(),
       write: (stream: StreamId, bytes: Uint8Array) => host.writeStream(stream, bytes),
       close: (stream: StreamId) => host.closeStream(stream),
-      startTimer: (delayUs: number) => host.setTimer(BROKER_TIMER, delayUs),
+      startTimer: (delayUs: number) => host.setTimer(BROKER_TIMER, delayUs, "MQTT keep-alive expiry"),
       message: (topic: string, payload: Uint8Array) => {
         if (!settings.status?.handleStatus(host, topic, payload)) this.#receiver.receive(topic, payload);
       },
@@ -328,7 +330,7 @@ export function buildMqttProtocol(
     return new MqttClientNode(host, isSubscriber(host.name) ? subscriber : publisher, state);
   };
   const sampleWork = reportingWork({ ...values, delta }, context);
-  return { sampleWork, streamPort: port, create: createNode, restore: createNode };
+  return { sampleWork, streamPort: port, frameName: packetName, create: createNode, restore: createNode };
 }
 
 /** @throws ProtocolSettingError if deep-sleeping nodes would need a persistent connection */

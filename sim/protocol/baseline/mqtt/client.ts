@@ -19,6 +19,7 @@ import { WriteBacklog } from "./write-backlog.ts";
 
 /** The client's timer IDs. */
 export const CLIENT_TIMERS = { keepAlive: 0, response: 1, reconnect: 2 } as const;
+export const TIMER_NAMES = ["MQTT keep-alive", "MQTT response timeout", "MQTT reconnect back-off"] as const;
 export type ClientTimer = (typeof CLIENT_TIMERS)[keyof typeof CLIENT_TIMERS];
 
 /** The session's I/O interface. */

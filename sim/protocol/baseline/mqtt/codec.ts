@@ -334,3 +334,12 @@ function packetEnd(bytes: Uint8Array, start: number): number | undefined {
   }
   throw new MqttError("malformed", "The remaining length of a packet has more than four bytes.");
 }
+
+/** Names a whole packet for traces: "MQTT PUBLISH 17", or with its topic at QoS 0, which has no identifier. */
+export function packetName(bytes: Uint8Array): string | undefined {
+  const [packet] = new PacketDecoder().push(bytes).packets;
+  if (packet === undefined) return undefined;
+  const name = `MQTT ${packet.cmd.toUpperCase()}`;
+  if (packet.cmd === "publish") return `${name} ${packet.messageId || packet.topic}${packet.dup ? " (DUP)" : ""}`;
+  return "messageId" in packet ? `${name} ${packet.messageId}` : name;
+}

@@ -152,7 +152,7 @@ export class AlignmentNetwork {
       errors.get(space) ?? setAndReturn(errors, space, space.trueError(alignment.rotation, spaces.gatewaySpace()));
     host.note("alignment-error", error, errorMax);
     if (replacedAtUs !== undefined && host.clockUs() < replacedAtUs)
-      host.setTimer(REPLACED_TIMER, replacedAtUs - host.clockUs());
+      host.setTimer(REPLACED_TIMER, replacedAtUs - host.clockUs(), "encoder replacement");
   }
 
   #solve(

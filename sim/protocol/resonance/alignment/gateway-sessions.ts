@@ -330,7 +330,7 @@ export class GatewaySessions {
     const request = requestDocument({ session: collection.session, count, chunkComponents, missing });
     const ranges = request.missing as readonly (readonly [number, number])[];
     this.#active = { ...collection, requests: collection.requests + 1, last: ranges[ranges.length - 1]?.[1] ?? 0 };
-    this.#host.setTimer(COLLECT_TIMER, CHUNK_TIMEOUT_US * (1 << collection.requests));
+    this.#host.setTimer(COLLECT_TIMER, CHUNK_TIMEOUT_US * (1 << collection.requests), "anchor chunk timeout");
     this.#sendControl(collection.name, request);
   }
 
@@ -340,7 +340,7 @@ export class GatewaySessions {
     const isNew = session.anchors.addChunk(number, f16Bytes);
     if (isNew) {
       this.#active = { ...this.#active, requests: 0 };
-      this.#host.setTimer(COLLECT_TIMER, CHUNK_TIMEOUT_US);
+      this.#host.setTimer(COLLECT_TIMER, CHUNK_TIMEOUT_US, "anchor chunk timeout");
     }
     if (session.anchors.isComplete) this.#startSolving();
     else if (isNew && number === this.#active.last) this.#request();

@@ -306,7 +306,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
 
   #waitForChunks(): void {
     const waitUs = CHUNK_TIMEOUT_US * (1 << Math.min(DOUBLINGS_MAX, this.#progress.unanswered));
-    this.#host.setTimer(REQUEST_TIMER, Math.floor(waitUs * (1 + this.#host.random())));
+    this.#host.setTimer(REQUEST_TIMER, Math.floor(waitUs * (1 + this.#host.random())), "anchor request");
   }
 
   #request(): void {
@@ -385,7 +385,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   #monitor(): void {
     const { probeEveryUs } = this.#network.settings;
     this.#network.recordTrueError(this.#host, this.#solution);
-    if (probeEveryUs !== undefined) this.#host.setTimer(PROBE_TIMER, probeEveryUs);
+    if (probeEveryUs !== undefined) this.#host.setTimer(PROBE_TIMER, probeEveryUs, "drift probe");
   }
 
   /** Encodes one anchor again and compares it with the stored one. */
@@ -397,7 +397,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     host.work(rotationWork(plan.dimensions), BACKGROUND_WORK);
     const residual = solution && this.#network.probeResidual(host, solution, this.#anchors);
     if (residual !== undefined && residual <= residualMax) {
-      if (probeEveryUs !== undefined) host.setTimer(PROBE_TIMER, probeEveryUs);
+      if (probeEveryUs !== undefined) host.setTimer(PROBE_TIMER, probeEveryUs, "drift probe");
       return;
     }
     if (residual !== undefined) host.note("drifted", residual);
@@ -429,7 +429,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
 
   #scheduleSend(withinUs: number): void {
     if (this.#progress.isSending || this.#queues.size === 0) return;
-    this.#host.setTimer(SEND_TIMER, Math.ceil(withinUs * (0.5 + this.#host.random() / 2)));
+    this.#host.setTimer(SEND_TIMER, Math.ceil(withinUs * (0.5 + this.#host.random() / 2)), "anchor jitter");
   }
 
   /** One chunk at a time, for each requester in turn. */

@@ -93,7 +93,7 @@ export class SensorSession {
       clockUs: () => host.clockUs(),
       random: () => host.random(),
       send: (document: JsonObject) => this.#sendControl(document),
-      setTimer: (delayUs: number) => host.setTimer(HANDSHAKE_TIMER, delayUs),
+      setTimer: (delayUs: number) => host.setTimer(HANDSHAKE_TIMER, delayUs, "handshake timeout"),
       cancelTimer: () => host.cancelTimer(HANDSHAKE_TIMER),
     };
     this.#initiator = new HandshakeInitiator(port, network.capabilitiesOf(network.spaceOf(host)), initiator);
@@ -144,7 +144,7 @@ export class SensorSession {
     if (!this.#state.isBusy) return;
     const [[first, last] = [0, -1], ...others] = this.#state.queue;
     this.#update({ queue: first < last ? [[first + 1, last], ...others] : others, isBusy: false });
-    if (outcome === "dropped") this.#host.setTimer(PAUSE_TIMER, PAUSE_US);
+    if (outcome === "dropped") this.#host.setTimer(PAUSE_TIMER, PAUSE_US, "full-queue pause");
     else this.#encodeNextChunk();
   }
 
@@ -169,13 +169,17 @@ export class SensorSession {
   #armSessionTimer(): void {
     const { probeEveryUs } = this.#network.settings;
     if (!this.#state.isAligned) this.#backOff();
-    else if (probeEveryUs !== undefined) this.#host.setTimer(SESSION_TIMER, probeEveryUs);
+    else if (probeEveryUs !== undefined) this.#host.setTimer(SESSION_TIMER, probeEveryUs, "drift probe");
     else this.#host.cancelTimer(SESSION_TIMER);
   }
 
   #backOff(): void {
     const { waits } = this.#state;
-    this.#host.setTimer(SESSION_TIMER, INITIAL_BACKOFF_US * (1 << Math.min(waits, DOUBLINGS_MAX)));
+    this.#host.setTimer(
+      SESSION_TIMER,
+      INITIAL_BACKOFF_US * (1 << Math.min(waits, DOUBLINGS_MAX)),
+      "alignment back-off",
+    );
     this.#update({ waits: waits + 1 });
   }
 

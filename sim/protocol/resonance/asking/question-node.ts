@@ -116,7 +116,7 @@ export class QuestionNode extends BaseNode {
   #announce(): void {
     if (this.#specialistIndex < 0 || this.#isRegistered) return;
     this.#send(encodeDatagram(sync({ specialist: this.#specialistIndex })));
-    this.#host.setTimer(ANNOUNCE_TIMER, ANNOUNCE_EVERY_US);
+    this.#host.setTimer(ANNOUNCE_TIMER, ANNOUNCE_EVERY_US, "announcement interval");
   }
 
   #send(datagram: Uint8Array): void {

@@ -14,6 +14,7 @@ import { requireEncoder } from "../../mesh/semantic-filter.ts";
 import { TimestampGenerator } from "../../mesh/timestamp-generator.ts";
 import { VectorError } from "../vector/packing.ts";
 import { packings } from "../vector/packings.ts";
+import { vFrameName } from "../vframe/frame-name.ts";
 import { sync } from "../vframe/message.ts";
 import type { LearnerState, LearningSettings } from "./online-learner.ts";
 import { OnlineLearner } from "./online-learner.ts";
@@ -272,6 +273,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   return {
     sampleWork: settings.who === "keywords" ? NO_WORK : requireEncoder("Asking", context).work,
     usesDatagrams: true,
+    frameName: vFrameName,
     create: make,
     restore: make,
     // Keep all state: specialists do not re-announce after a gateway restart.

@@ -10,7 +10,7 @@ import { batchForStep, buildInferenceNetwork, contextTokens, selectMachines } fr
 import type { ConversationState } from "./conversations.ts";
 import { ConversationTracker } from "./conversations.ts";
 import type { InferenceStep, MessageKind } from "./message.ts";
-import { readMessage, tokenMessageBytes, writeMessage } from "./message.ts";
+import { messageName, readMessage, tokenMessageBytes, writeMessage } from "./message.ts";
 import { effectiveSpeed } from "./pipeline-partition.ts";
 import type { InferenceSettings } from "./settings.ts";
 import { inferenceSettings } from "./settings.ts";
@@ -75,7 +75,7 @@ class PipelineNode extends BaseNode {
     else if (this.#network.handlingUs === 0) this.#sendState(step);
     else {
       this.#handovers.set(step.group, step);
-      this.#host.setTimer(handoverTimer(step.group), this.#network.handlingUs);
+      this.#host.setTimer(handoverTimer(step.group), this.#network.handlingUs, "stage handover");
     }
   }
 
@@ -103,7 +103,7 @@ class PipelineNode extends BaseNode {
   }
 
   #begin(step: InferenceStep): void {
-    this.#host.setTimer(timeoutTimer(step.group), this.#network.tokenTimeoutUs);
+    this.#host.setTimer(timeoutTimer(step.group), this.#network.tokenTimeoutUs, "token timeout");
     this.#compute(step);
   }
 
@@ -153,6 +153,7 @@ function build(settings: InferenceSettings, context: ProtocolContext): Protocol 
       : new PipelineNode(host, network, state as unknown as PipelineState);
   return {
     sampleWork: { operations: 0, bytes: 0, ...(network.model.isTernary && { forAccelerator: true }) },
+    frameName: messageName,
     create: make,
     restore: make,
   };

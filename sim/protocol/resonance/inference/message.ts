@@ -58,3 +58,9 @@ export function readMessage(frame: Uint8Array): InferenceMessage | undefined {
     sum: view.getUint32(12, true),
   };
 }
+
+/** Names a message for traces: "inference state (batch 0, token 17)". */
+export function messageName(frame: Uint8Array): string | undefined {
+  const message = readMessage(frame);
+  return message && `inference ${message.kind} (batch ${message.group}, token ${message.written})`;
+}

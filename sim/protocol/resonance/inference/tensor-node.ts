@@ -95,7 +95,7 @@ export class TensorNode extends BaseNode {
   /** The first machine announces the step and computes its own part. */
   #begin(step: InferenceStep): void {
     const { group } = step;
-    this.#host.setTimer(group, this.#network.tokenTimeoutUs);
+    this.#host.setTimer(group, this.#network.tokenTimeoutUs, "token timeout");
     const { users, tokens } = batchForStep(this.#network, step);
     this.#sendToAll({ ...step, kind: "begin", sum: 0 }, tokenMessageBytes(users * tokens));
     this.#progress[group] = { ...INITIAL_PROGRESS, ...stepPosition(step) };

@@ -189,7 +189,8 @@ export class LatentNode extends BaseNode {
   /** Arms the timer for the earliest NACK. */
   #setTimer(): void {
     const due = [...this.#downlinks.values()].flatMap(({ dueUs }) => dueUs ?? []);
-    if (due.length > 0) this.#host.setTimer(NACK_TIMER, Math.max(0, Math.min(...due) - this.#host.clockUs()));
+    if (due.length > 0)
+      this.#host.setTimer(NACK_TIMER, Math.max(0, Math.min(...due) - this.#host.clockUs()), "NACK delay");
     else this.#host.cancelTimer(NACK_TIMER);
   }
 }

@@ -11,7 +11,7 @@ import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { resolveRoute } from "../../mesh/forwarding-settings.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { PACKET_OVERHEAD_BYTES } from "../vstream/packets/packet-codec.ts";
+import { PACKET_OVERHEAD_BYTES, packetName } from "../vstream/packets/packet-codec.ts";
 import { SHARDS_MAX } from "../vstream/reed-solomon.ts";
 import { LINK_LIMITS } from "../vstream/stream-multiplexer.ts";
 import { LatentNode, type LatentNodeState } from "./latent-node.ts";
@@ -194,6 +194,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   };
   return {
     sampleWork: { operations: 0, bytes: 0 },
+    frameName: packetName,
     isSetUp: looksLikeHandshake,
     create: (host) => new LatentNode(host, network),
     restore: (host, state) => new LatentNode(host, network, state as unknown as LatentNodeState),

@@ -166,7 +166,7 @@ export class SessionSender {
 
   /** Sends the next frame; after a drop, which counts as a loss, pauses first. */
   onFrameSent(outcome: SendOutcome): void {
-    if (outcome === "dropped") this.#host.setTimer(PAUSE_TIMER, PAUSE_US);
+    if (outcome === "dropped") this.#host.setTimer(PAUSE_TIMER, PAUSE_US, "full-queue pause");
     else {
       this.#isBusy = false;
       this.#pump();
@@ -225,7 +225,7 @@ export class SessionSender {
     }
     const { dueUs } = this.#outgoing;
     if (dueUs === undefined) this.#host.cancelTimer(RETRY_TIMER);
-    else this.#host.setTimer(RETRY_TIMER, Math.max(0, dueUs - this.#host.clockUs()));
+    else this.#host.setTimer(RETRY_TIMER, Math.max(0, dueUs - this.#host.clockUs()), "stream retry");
   }
 
   #startHandshakeIfNeeded(): void {
@@ -235,7 +235,8 @@ export class SessionSender {
   }
 
   #scheduleHandshakeRetry(): void {
-    if (this.#initiator.state.phase === "failed") this.#host.setTimer(HANDSHAKE_TIMER, HANDSHAKE_RETRY_US);
+    if (this.#initiator.state.phase === "failed")
+      this.#host.setTimer(HANDSHAKE_TIMER, HANDSHAKE_RETRY_US, "handshake retry");
   }
 
   /** Restarts the active streams, whose frames are bound to the old session. */
@@ -275,7 +276,7 @@ export class SessionSender {
       },
       spacesDiffer: (peerSpace: string, localSpace: string) =>
         reportSpaceMismatch(this.#host, this.#host.nextHopToGateway(), peerSpace, localSpace),
-      setTimer: (delayUs: number) => this.#host.setTimer(HANDSHAKE_TIMER, delayUs),
+      setTimer: (delayUs: number) => this.#host.setTimer(HANDSHAKE_TIMER, delayUs, "handshake timeout"),
       cancelTimer: () => this.#host.cancelTimer(HANDSHAKE_TIMER),
     };
   }

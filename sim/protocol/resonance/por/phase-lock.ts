@@ -191,7 +191,11 @@ export class PhaseLock {
   }
 
   #setTimer(): void {
-    this.#host.setTimer(BEACON_TIMER, Math.min(CORRECTION_US, this.#state.roundEndUs - this.#host.clockUs()));
+    this.#host.setTimer(
+      BEACON_TIMER,
+      Math.min(CORRECTION_US, this.#state.roundEndUs - this.#host.clockUs()),
+      "PoR beacon timer",
+    );
   }
 
   onSent(): void {

@@ -50,6 +50,7 @@ export function withPhaseLock(protocol: Protocol, network: PhaseNetwork): Protoc
   const { identityIn, storedOf } = protocol;
   return {
     ...protocol,
+    frameName: (frame) => (looksLikeBeacon(frame) ? "PoR beacon" : protocol.frameName?.(frame)),
     ...(identityIn && { identityIn: (frame) => (looksLikeBeacon(frame) ? undefined : identityIn(frame)) }),
     ...(storedOf && {
       storedOf: (state) => ({ phase: null, protocol: storedOf((state as PhaseLockedState).protocol) }),

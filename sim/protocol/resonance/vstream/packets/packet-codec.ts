@@ -3,9 +3,11 @@
  * ordinal. The first byte distinguishes packets from V-Frames. Both end with a CRC: one corrupt number would break a connection
  * permanently.
  */
+
 import { crc32 } from "node:zlib";
 import { withCrc } from "../../vframe/encode.ts";
 import { CRC_BYTES, VERSION } from "../../vframe/frame-format.ts";
+import { vFrameName } from "../../vframe/frame-name.ts";
 import { StreamError } from "../stream-error.ts";
 
 const KIND = { frame: VERSION + 1, acknowledgement: VERSION + 2 } as const;
@@ -98,4 +100,13 @@ export function decodePacket(bytes: Uint8Array): FramePacket | Acknowledgement {
   if (oldest < 0 || ordinal - oldest >= WINDOW)
     throw new StreamError("bad-control", `Frame ${ordinal} after ${oldest}.`);
   return { kind: "frame", connection, number, ordinal, oldest, frame: bytes.subarray(HEADER_BYTES, end) };
+}
+
+/** Names a node's own packet or bare V-Frame for traces. */
+export function packetName(bytes: Uint8Array): string | undefined {
+  if (!isPacket(bytes)) return vFrameName(bytes);
+  const packet = decodePacket(bytes);
+  return packet.kind === "frame"
+    ? `${vFrameName(packet.frame)}, packet ${packet.number}`
+    : `ACK of packet ${packet.numbers[0]}`;
 }

@@ -335,7 +335,7 @@ export class ReliableTransport {
     ];
     const firstUs = Math.min(...due);
     if (firstUs === Number.POSITIVE_INFINITY) this.#host.cancelTimer(this.#timer);
-    else this.#host.setTimer(this.#timer, Math.max(0, firstUs - this.#host.clockUs()));
+    else this.#host.setTimer(this.#timer, Math.max(0, firstUs - this.#host.clockUs()), "packet ACK or loss timer");
   }
 
   snapshot(): ReliableTransportState {

@@ -6,7 +6,6 @@ import { concatBytes, NO_BYTES } from "../../../models/base/bytes.ts";
 import { catchExpected } from "../../../models/base/codec-errors.ts";
 import { ALL_NODES, NEXT_HEADER } from "../../../sim/net/sixlowpan/address-and-checksum.ts";
 import { decompress, headerLengths, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";
-import { MAC_OVERHEAD_BYTES, PHY_OVERHEAD_BYTES } from "../../../sim/radio/ieee802154/standard.ts";
 import type { Encapsulation, FrameEvent, ReceptionEvent } from "../../run/observers.ts";
 import type { PacketBytes } from "./pcapng.ts";
 import { plainPayload, type StandIn } from "./stand-ins.ts";
@@ -45,6 +44,9 @@ const FRAME_TYPE = { data: 1, ack: 2, poll: 3 } as const;
 const CONTROL = { secured: 0x1008, pending: 0x10, ackRequest: 0x20, addressing: 0x8840 } as const;
 /** Security level 5 (ENC-MIC-32) and a key index, whose overhead the simulator charges. */
 const SECURITY_CONTROL = 0x0d;
+/** Preamble, delimiter and length (6.3) are charged, but no part of a capture. */
+const PHY_OVERHEAD_BYTES = 6;
+const FCS_BYTES = 2;
 
 function macFrame(frame: FrameEvent, standIn: StandIn | undefined): PacketBytes {
   const { type, sequence = 0, payload, destinationAddress } = frame;
@@ -58,8 +60,8 @@ function macFrame(frame: FrameEvent, standIn: StandIn | undefined): PacketBytes 
   if (isSecured)
     return extended(packetOf(LINK_TYPE.wpan, [...header, SECURITY_CONTROL], NO_BYTES), mpduBytes, "link security");
   const packet = packetOf(LINK_TYPE.wpan, header, payload, standIn);
-  if (mpduBytes > payload.length + MAC_OVERHEAD_BYTES)
-    return extended(packet, mpduBytes, `the padding (${mpduBytes - payload.length - MAC_OVERHEAD_BYTES} B)`);
+  const paddingBytes = mpduBytes - packet.length - FCS_BYTES;
+  if (paddingBytes > 0) return extended(packet, mpduBytes, `the padding (${paddingBytes} B)`);
   const isWhole = packet.data.length === packet.length;
   const data = isWhole ? concatBytes([packet.data, Uint8Array.from(little16(fcs(packet.data)))]) : packet.data;
   return { ...packet, data, length: mpduBytes };
@@ -88,24 +90,26 @@ const wpan: Encoder = (frame, standIn, { rssiDbm }) => {
 // LoRaTap version 0 (eriknl/LoRaTap; alpov/LoRaTap for the value that means "not available").
 
 const LORATAP = { bytes: 15, stepHz: 125_000, floorDbm: -139, noRssi: 255, lorawanSyncWord: 0x34 } as const;
-const clamp = (value: number, low: number, high: number): number => Math.max(low, Math.min(high, Math.round(value)));
 
 const loraTap: Encoder = (frame, standIn, { rssiDbm, snrDb = 0 }) => {
   const { frequencyHz, bandwidthHz, spreadingFactor } = frame.lora!;
   const { payloadFormat } = frame;
   const steps = bandwidthHz / LORATAP.stepHz;
-  const rssi = rssiDbm === undefined ? LORATAP.noRssi : clamp(rssiDbm - LORATAP.floorDbm, 0, LORATAP.noRssi - 1);
+  const rssi = rssiDbm === undefined || rssiDbm < LORATAP.floorDbm ? LORATAP.noRssi : rssiDbm - LORATAP.floorDbm;
+  const snrQuarters = Math.max(-128, Math.min(127, 4 * snrDb));
   const header = [
     ...[0, 0, ...big16(LORATAP.bytes), ...big16(frequencyHz >>> 16), ...big16(frequencyHz)],
     ...[Number.isInteger(steps) ? steps : 0, spreadingFactor],
-    ...[rssi, LORATAP.noRssi, LORATAP.noRssi, clamp(4 * snrDb, -128, 127)],
+    ...[rssi, LORATAP.noRssi, LORATAP.noRssi, snrQuarters].map(Math.round),
     // Other sync words are not simulated.
     payloadFormat === "lorawan" ? LORATAP.lorawanSyncWord : 0,
   ];
-  const packet = packetOf(LINK_TYPE.loraTap, header, frame.securityBytes > 0 ? NO_BYTES : frame.payload, standIn);
+  const packet = packetOf(LINK_TYPE.loraTap, header, frame.payload, standIn);
+  const length = LORATAP.bytes + frame.onAirBytes;
+  if (frame.securityBytes > 0) return extended(packetOf(LINK_TYPE.loraTap, header, NO_BYTES), length, "link security");
+  // The MIC is not cut off, since Wireshark 4.0 would show the payload's last bytes in its place.
   if (payloadFormat !== "6lowpan") packet.comments.push("Not encrypted: integrity codes and keys are placeholders");
-  const omitted = frame.securityBytes > 0 ? "link security" : "the link header, which would precede these bytes,";
-  return extended(packet, LORATAP.bytes + frame.onAirBytes, omitted);
+  return extended(packet, length, "the link header, which would come first,");
 };
 
 // IPv6 (RFC 8200 §3) and UDP (RFC 768).

@@ -31,7 +31,7 @@ export class StandInFinder {
   /** Returns a frame's stand-in, if it has one. Must see a packet's first fragment before the others. */
   find(frame: FrameEvent): StandIn | undefined {
     if (frame.type !== "data" || frame.payloadFormat !== "6lowpan") return undefined;
-    // A babbling node's noise has no room for link security, and no dispatch.
+    // A babbling node sends zeros, the dispatch for "not a LoWPAN frame".
     if (frame.payload[0] === 0) return { what: "noise", bytes: frame.payload.length - frame.securityBytes };
     return catchExpected([SixlowpanError, TcpError], () => this.inFragment(frame.sender, plainPayload(frame)));
   }

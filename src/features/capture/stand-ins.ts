@@ -39,7 +39,8 @@ export class StandInFinder {
   private inFragment(sender: string, payload: Uint8Array): StandIn | undefined {
     const fragment = parseFragment(payload);
     if (fragment === undefined) return this.inPacket(payload);
-    const key = `${fragment.tag} ${sender}`;
+    // The tag's low byte suffices for the packets in a queue, and bounds memory.
+    const key = `${fragment.tag & 0xff} ${sender}`;
     if (!fragment.isFirst) {
       const what = this.fragmented.get(key);
       return what && { what, bytes: fragment.data.length };

@@ -1,4 +1,5 @@
 /** The trace that the engine streams to a page for animation, as numeric tables. */
+import type { SequenceDiagram } from "../../reports/sequence/diagram.ts";
 
 /** The trace from the previous chunk up to `untilUs`. Each table is one array in row-major order. */
 export interface TraceChunk {
@@ -26,6 +27,8 @@ export interface AlarmExplanation {
   readonly node: number;
   readonly beginUs: number;
   readonly sentences: readonly string[];
+  /** The node's frames from the onset until the alarm was detected or missed. */
+  readonly diagram?: SequenceDiagram;
 }
 
 /** Columns of `energyJ`: power states, as in the metric `energyOfNode`. */

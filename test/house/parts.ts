@@ -56,7 +56,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/cli/": ["src/cli/", "src/transport/", ...FEATURES],
   "src/page/": ["src/page/", "src/platform/browser/", ...FEATURES],
   // The page's user interface reaches the engine by messages only.
-  "src/page/animation/": ["src/page/animation/", "src/run/text/time-format.ts", ...PAGE_UI],
+  "src/page/animation/": ["src/page/animation/", "reports/sequence/", "src/run/text/time-format.ts", ...PAGE_UI],
   "src/page/ask/": ["src/page/ask/", "models/base/shell-command.ts", "src/study/comparison-policies.ts", ...PAGE_UI],
   "src/bundle/": ["src/", "reports/page/"],
   "src/index.ts": FEATURES,

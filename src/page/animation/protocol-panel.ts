@@ -1,4 +1,5 @@
 /** One protocol's panel in the animation: selector, counters, map and alarm outcomes. */
+import { sequenceHtml } from "../../../reports/sequence/html.ts";
 import { make, setText } from "../dom.ts";
 import type { SiteLayout } from "../messages.ts";
 import type { RecordedAlarm } from "./alarm-log.ts";
@@ -22,7 +23,7 @@ const EXPLANATION_TITLES = { heard: "How it was detected", missed: "Why it was m
 /** The engine's explanation of an alarm, or a placeholder until it arrives. */
 function explanationSentences(site: SiteLayout, recording: Recording, alarm: RecordedAlarm): readonly string[] {
   const { node, beginUs, missedUs, heardUs } = alarm;
-  const explanation = recording.explanationOf(alarm);
+  const explanation = recording.explanationOf(alarm)?.sentences;
   if (explanation !== undefined) {
     const outage = missedUs < Infinity ? explainRelayOutage(site, recording, alarm) : undefined;
     return outage === undefined ? explanation : explanation.toSpliced(1, 0, outage);
@@ -87,6 +88,8 @@ export class ProtocolPanel {
   readonly #explanation = make("div", { class: "film-story", hidden: "" });
   readonly #note = make("p", { class: "film-note" });
   #recording: Recording;
+  /** Identifies the explanation on display, which is rebuilt only when it changes. */
+  #shown: unknown;
   #nextMissed: RecordedAlarm | undefined;
 
   constructor(site: SiteLayout, protocol: string, recording: Recording, callbacks: PanelCallbacks) {
@@ -157,9 +160,15 @@ export class ProtocolPanel {
     const title = EXPLANATION_TITLES[status];
     const sentences = explanationSentences(this.#site, this.#recording, alarm);
     this.#explanation.dataset.now = status;
-    if (this.#explanation.textContent === title + sentences.join("")) return;
+    const diagram = this.#recording.explanationOf(alarm)?.diagram;
+    if (this.#shown === (diagram ?? title + sentences.join(""))) return;
+    this.#shown = diagram ?? title + sentences.join("");
     const list = make("ol", {}, ...sentences.map((sentence) => make("li", {}, sentence)));
     this.#explanation.replaceChildren(make("h4", {}, title), list);
+    if (diagram === undefined) return;
+    const details = this.#explanation.appendChild(make("details", {}, make("summary", {}, diagram.title)));
+    // The renderer escapes all text.
+    details.insertAdjacentHTML("beforeend", sequenceHtml(diagram).markup);
   }
 
   /** The button cycles through the missed alarms, starting after the focused one. */

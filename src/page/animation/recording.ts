@@ -1,6 +1,6 @@
 /** The recording of one protocol's run, assembled from the engine's trace chunks. */
 
-import type { TraceChunk } from "../messages.ts";
+import type { AlarmExplanation, TraceChunk } from "../messages.ts";
 import { EVENT_COLUMNS, EVENT_KINDS, FRAME_COLUMNS, OUTCOME_COLUMNS, OUTCOME_KINDS } from "../messages.ts";
 import { AlarmLog } from "./alarm-log.ts";
 import { Snapshots } from "./snapshots.ts";
@@ -87,7 +87,7 @@ export class Recording {
   readonly alarms = new AlarmLog();
   readonly snapshots: Snapshots;
   /** Alarm explanations by node and onset. */
-  readonly #explanations = new Map<string, readonly string[]>();
+  readonly #explanations = new Map<string, AlarmExplanation>();
   /** Transmissions. The outcome indexes {@link OUTCOME_KINDS}: the one at the addressee, or the best one for a broadcast. */
   readonly frames = new ColumnTable({
     atUs: new Float64Array(),
@@ -162,8 +162,7 @@ export class Recording {
     this.#addFrames(chunk, isRecorded);
     if (chunk.untilUs <= this.#keepFromUs) this.#sentBefore = this.#sent;
     this.#addEvents(chunk, isRecorded);
-    for (const { node, beginUs, sentences } of chunk.stories ?? [])
-      this.#explanations.set(`${node} ${beginUs}`, sentences);
+    for (const story of chunk.stories ?? []) this.#explanations.set(`${story.node} ${story.beginUs}`, story);
     this.snapshots.add(chunk, this.#sent);
     this.untilUs = chunk.untilUs;
     const rows = Math.max(this.frames.length, this.events.length, this.losses.length);
@@ -171,7 +170,7 @@ export class Recording {
   }
 
   /** Why an alarm was detected or missed, if known yet. */
-  explanationOf({ node, beginUs }: { readonly node: number; readonly beginUs: number }): readonly string[] | undefined {
+  explanationOf({ node, beginUs }: { readonly node: number; readonly beginUs: number }): AlarmExplanation | undefined {
     return this.#explanations.get(`${node} ${beginUs}`);
   }
 

@@ -6,15 +6,16 @@ import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
-import { type AlarmExplanation, explainAlarm } from "../../features/explain/alarm-explanation.ts";
+import { explainAlarm } from "../../features/explain/alarm-explanation.ts";
 import { RunRecorder } from "../../features/explain/run-recorder.ts";
+import { drawSequence } from "../../features/explain/sequence-steps.ts";
 import { nodeEnergyByState } from "../../run/metrics/node-energy.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { TimedCallback } from "../../run/slices.ts";
 import { batteryShareLeft } from "../../run/tables/run-collector.ts";
 import { buildLogTime, createTimePhrases } from "../../run/text/run-dates.ts";
 import { isInference } from "../../study/conclusion/contestants.ts";
-import { ENERGY_COLUMNS, EVENT_KINDS, OUTCOME_KINDS, type TraceChunk } from "../messages.ts";
+import { type AlarmExplanation, ENERGY_COLUMNS, EVENT_KINDS, OUTCOME_KINDS, type TraceChunk } from "../messages.ts";
 import { AlarmTracker } from "./alarm-tracker.ts";
 
 type EventKind = (typeof EVENT_KINDS)[number];
@@ -120,7 +121,12 @@ export class TraceRecorder implements Observer {
     const { nowUs } = world.kernel;
     const { nodes } = world.spec;
     const stories: AlarmExplanation[] = [];
-    this.#alarms.update(world, this.#event, (alarm) => stories.push(explainAlarm(this.#recorder, world, alarm, nowUs)));
+    this.#alarms.update(world, this.#event, (alarm) => {
+      const { trace, names, sinks, built } = this.#recorder;
+      const untilUs = Math.min(nowUs, alarm.heardUs + 1, alarm.endUs + built.audience.rules.grace + 1);
+      const scope = { title: "Sequence diagram", fromUs: alarm.beginUs, untilUs, source: alarm.node, sinks };
+      stories.push({ ...explainAlarm(this.#recorder, world, alarm, nowUs), diagram: drawSequence(trace, names, scope) });
+    });
     const chunk = {
       untilUs: nowUs,
       frames: Float64Array.from(this.#frames),

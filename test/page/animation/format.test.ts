@@ -54,7 +54,7 @@ describe("a film says", () => {
     expect(silent.explanationOf(alarm!)).toBeUndefined();
     const told = recordingWith({ events: [[80e6, 3, missed, 60e6, -1]] });
     told.add({ ...reelOf(site, { untilUs: 1.1e8 }), stories: [{ node: 3, beginUs: 60e6, sentences }] });
-    expect(told.explanationOf(alarm!)).toEqual(sentences);
+    expect(told.explanationOf(alarm!)?.sentences).toEqual(sentences);
     expect(told.explanationOf({ node: 4, beginUs: 60e6 })).toBeUndefined();
   });
 

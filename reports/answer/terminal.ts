@@ -48,7 +48,7 @@ export function answerText(answer: Answer, { isFull = false, ...options }: Termi
 /** Lines are indented below a title. */
 function sectionLines(section: Section, width: number, style: Style): readonly string[] {
   const { title, lines, isPreformatted, diagram } = section;
-  const body = (diagram ? sequenceText(diagram, width - 2) : lines).flatMap((line) =>
+  const body = (diagram ? sequenceText(diagram) : lines).flatMap((line) =>
     isPreformatted ? line.replace(/\p{Cc}+/gu, " ") : proseLines(line, "  ", Math.min(width, 100) - 2),
   );
   return title === "" ? body : [style.bold(printable(title)), ...body.map((line) => `  ${line}`.trimEnd())];

@@ -1,20 +1,16 @@
 /** A sequence diagram as plain data, which each renderer in this folder can draw. */
-import { US_PER_S } from "../../models/base/units.ts";
 import { printable } from "../terminal-text.ts";
 
-/** An arrow between two participants, or a note. */
+/** An arrow from one participant to another; without `to`, a note about `from`; without both, a note about all. */
 export interface SequenceStep {
   /** Simulation time; for an arrow, the start of the transmission. */
   readonly atUs: number;
-  /** Index of the sender, or of the participant that a note is about; absent for a note about all. */
-  readonly from?: number;
-  /** Index of the receiver; absent for a note. */
-  readonly to?: number;
+  readonly from?: string;
+  readonly to?: string | undefined;
   readonly label: string;
   /** Of an arrow: "received", or the cause of its loss, such as "collision"; absent if not known. */
   readonly outcome?: string;
-  /** The frame is a retransmission. */
-  readonly isRetry?: boolean;
+  readonly isRetry?: boolean | undefined;
 }
 
 export interface SequenceDiagram {
@@ -27,15 +23,13 @@ export interface SequenceDiagram {
   readonly notes: readonly string[];
 }
 
-/** Whether a step is an arrow that is known not to have arrived. */
-export function isLost({ outcome = "received" }: SequenceStep): boolean {
-  return outcome !== "received";
-}
-
-/** A step's time, as in traces, and its text: "12.345678 s", "TCP SYN: lost (collision)". */
-export function describeStep(step: SequenceStep): { readonly time: string; readonly text: string } {
-  const { atUs, to, label, outcome } = step;
-  const unknown = to !== undefined && outcome === undefined ? " (outcome not recorded)" : "";
-  const text = printable(isLost(step) ? `${label}: lost (${outcome})` : label + unknown);
-  return { time: `${(atUs / US_PER_S).toFixed(6)} s`, text };
+/** The steps as renderers need them: with their text, times of equal width, and participants by index (−1 for none). */
+export function layOutSteps({ participants, steps }: SequenceDiagram) {
+  const formatTime = (atUs: number) => `${(atUs / 1e6).toFixed(6)} s`;
+  return steps.map(({ atUs, from, to, label, outcome, isRetry }) => {
+    const [isUnknown, isLost] = [to !== undefined && outcome === undefined, (outcome ?? "received") !== "received"];
+    const text = printable(label + (isLost ? `: lost (${outcome})` : isUnknown ? " (outcome not recorded)" : ""));
+    const time = formatTime(atUs).padStart(formatTime(steps.at(-1)!.atUs).length);
+    return { time, text, from: participants.indexOf(from!), to: participants.indexOf(to!), isLost, isUnknown, isRetry };
+  });
 }

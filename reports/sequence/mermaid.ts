@@ -1,6 +1,6 @@
 /** Writes a sequence diagram in Mermaid's syntax. */
 import { printable } from "../terminal-text.ts";
-import { describeStep, isLost, type SequenceDiagram } from "./diagram.ts";
+import { layOutSteps, type SequenceDiagram } from "./diagram.ts";
 
 /** Writes all that Mermaid might read as syntax, markup or its `wrap:` option as entity codes. */
 function escapeMermaid(text: string): string {
@@ -8,22 +8,15 @@ function escapeMermaid(text: string): string {
 }
 
 /** The source, line by line. Lost frames end in a cross, and retransmissions are dotted. */
-export function sequenceMermaid({ title, participants, steps, notes }: SequenceDiagram): readonly string[] {
+export function sequenceMermaid(diagram: SequenceDiagram): readonly string[] {
   // Mermaid cannot draw a note without a participant.
-  const names = participants.length === 0 ? ["all nodes"] : participants;
-  const all = `p0,p${names.length - 1}`;
-  const lines = steps.map((step) => {
-    const { from, to, outcome, isRetry } = step;
-    const { time, text } = describeStep(step);
-    const arrow = `${isRetry ? "--" : "-"}${isLost(step) ? "x" : outcome === undefined ? ")" : ">>"}`;
-    const place = to === undefined ? `Note over ${from === undefined ? all : `p${from}`}` : `p${from}${arrow}p${to}`;
-    return `${place}: ${time} ${escapeMermaid(text)}`;
+  const names = diagram.participants.length === 0 ? ["all nodes"] : diagram.participants;
+  const noteOver = (one: number) => `  Note over ${one < 0 ? `p0,p${names.length - 1}` : `p${one}`}`;
+  const steps = layOutSteps(diagram).map(({ time, text, from, to, isLost, isUnknown, isRetry }) => {
+    const arrow = `  p${from}${isRetry ? "--" : "-"}${isLost ? "x" : isUnknown ? ")" : ">>"}p${to}`;
+    return `${to < 0 ? noteOver(from) : arrow}: ${escapeMermaid(`${time} ${text}`)}`;
   });
-  const body = [
-    `title ${escapeMermaid(title)}`,
-    ...names.map((name, i) => `participant p${i} as ${escapeMermaid(name)}`),
-    ...lines,
-    ...notes.map((note) => `Note over ${all}:wrap: ${escapeMermaid(note)}`),
-  ];
-  return ["sequenceDiagram", ...body.map((line) => `  ${line}`)];
+  const participants = names.map((name, i) => `  participant p${i} as ${escapeMermaid(name)}`);
+  const notes = diagram.notes.map((note) => `${noteOver(-1)}: ${escapeMermaid(note)}`);
+  return ["sequenceDiagram", `  title ${escapeMermaid(diagram.title)}`, ...participants, ...steps, ...notes];
 }

@@ -1,16 +1,14 @@
 /** Selects the steps of a sequence diagram from a trace, and shortens a diagram that would be too large to read. */
-import { isLost, type SequenceDiagram, type SequenceStep } from "../../../reports/sequence/diagram.ts";
+import type { SequenceDiagram, SequenceStep } from "../../../reports/sequence/diagram.ts";
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import type { Trace } from "../../../sim/trace/trace.ts";
 import { messageName } from "../../run/trace/trace-text.ts";
-import { BROADCAST } from "./message-journeys.ts";
 
 /** Causes are followed from this long before the window, so that frames under way are attributed. Our choice. */
 export const LEAD_US = 10e6;
 /** Our choices: what fits a terminal's width, and about two screens. */
-export const MAX_PARTICIPANTS = 12;
-export const MAX_STEPS = 80;
+export const [MAX_PARTICIPANTS, MAX_STEPS] = [12, 80];
 
 export interface SequenceScope {
   readonly title: string;
@@ -26,42 +24,26 @@ export interface SequenceScope {
   readonly hasRelayed?: boolean;
 }
 
-/** A step between nodes rather than participants. */
-interface Step extends SequenceStep {
-  readonly from: number;
-  readonly row: number;
-}
+type TracedStep = SequenceStep & { readonly from: string; readonly row: number };
 
 /** Draws the part of a trace within a scope. */
 export function drawSequence(trace: Trace, names: readonly string[], scope: SequenceScope): SequenceDiagram {
-  const { steps: all, path } = collectSteps(trace, names, scope);
-  const notes: string[] = [];
-  const nodesOf = (some: readonly Step[]) => new Set(some.flatMap(({ from, to }) => [from, to ?? from]));
-  const isLarge = all.length > MAX_STEPS || nodesOf(all).size > MAX_PARTICIPANTS;
-  const kept = isLarge ? mergeHops(trace, all) : all;
-  if (kept.length < all.length)
-    notes.push("Link ACKs and polls that were not lost are omitted, and hops without loss are merged.");
+  const { all, path } = collectSteps(trace, names, scope);
+  const nodesOf = (some: readonly TracedStep[]) => new Set(some.flatMap(({ from, to }) => [from, to ?? from]));
+  const kept = all.length > MAX_STEPS || nodesOf(all).size > MAX_PARTICIPANTS ? mergeHops(trace, all) : all;
   const nodes = nodesOf(kept);
   const shown = new Set([...new Set([...path, ...nodes])].filter((one) => nodes.has(one)).slice(0, MAX_PARTICIPANTS));
-  if (nodes.size > shown.size) notes.push(`${nodes.size - shown.size} more nodes and their frames are omitted.`);
-  const columns = [...nodesOf(all)].filter((node) => shown.has(node));
-  const steps: SequenceStep[] = kept
-    .filter(({ from, to }) => shown.has(from) && shown.has(to ?? from))
-    .map(({ row, from, to, ...step }) => ({
-      ...step,
-      from: columns.indexOf(from),
-      ...(to !== undefined && { to: columns.indexOf(to) }),
-    }));
-  const [gapAt, excess] = [MAX_STEPS / 2, steps.length - MAX_STEPS + 1];
-  if (excess > 1)
-    steps.splice(gapAt, excess, {
-      atUs: steps[gapAt]!.atUs,
-      label: `${excess} steps omitted: draw a shorter window to see them`,
-    });
-  if (!steps.some(({ to }) => to !== undefined)) notes.push("No frame was sent to another node.");
-  if ((trace.stoppedUs ?? Infinity) < scope.untilUs)
-    notes.push(`What happened after ${trace.stoppedUs! / 1e6} s is not known: the trace was full.`);
-  return { title: scope.title, participants: columns.map((node) => names[node]!), steps, notes };
+  const visible = kept.filter(({ from, to }) => shown.has(from) && shown.has(to ?? from));
+  const steps: SequenceStep[] = visible.map(({ row, ...step }) => step);
+  const [gap, excess] = [MAX_STEPS / 2, steps.length - MAX_STEPS + 1];
+  if (excess > 1) steps.splice(gap, excess, { atUs: steps[gap].atUs, label: `${excess} steps omitted` });
+  const notes = [
+    kept.length < all.length && "Hops without loss are merged; link ACKs and polls are shown only if lost.",
+    nodes.size > shown.size && `Omitted, with their frames: ${nodes.size - shown.size} of ${nodes.size} nodes.`,
+    all.every(({ to }) => to === undefined) && "No frame was sent to another node.",
+    (trace.stoppedUs ?? Infinity) < scope.untilUs && `The trace was full after ${trace.stoppedUs! / 1e6} s.`,
+  ].filter((note) => note !== false);
+  return { title: scope.title, participants: [...nodesOf(all)].filter((node) => shown.has(node)), steps, notes };
 }
 
 /** Whose traffic a row belongs to. It inherits that from its cause. */
@@ -71,92 +53,71 @@ const [UNCLAIMED, OWN, FOREIGN] = [0, 1, 2];
 function collectSteps(trace: Trace, names: readonly string[], scope: SequenceScope) {
   const { fromUs, source, sinks, timestampMs, hasRelayed } = scope;
   const [lead, first, end] = [fromUs - LEAD_US, fromUs, scope.untilUs].map((atUs) => trace.firstFrom(atUs));
-  const isWanted = (message: number) => {
-    const one = trace.messages[message]!;
-    return (
-      (source === undefined || one.origin === names[source]) && one.timestampMs === (timestampMs ?? one.timestampMs)
-    );
+  const groupOf = (row: number) => trace.kinds[trace.kindOf(row)].group;
+  const isWanted = (row: number) => {
+    const { origin, timestampMs: stampMs } = trace.messages[trace.row(row).about];
+    return (source === undefined || origin === names[source]) && stampMs === (timestampMs ?? stampMs);
   };
-  const isDelivery = (row: number) => trace.kinds[trace.kindOf(row)]!.name === NODE_KINDS.delivered;
-  // A stream or a broker may carry a message in frames that another one caused.
+  // The causes of a delivery count too: a stream or a broker may carry a message in frames that another one caused.
   const chain = new Set<number>();
   for (let row = end - 1; row >= first; row--)
-    if (chain.has(row) || (isDelivery(row) && sinks.has(trace.row(row).node) && isWanted(trace.row(row).about)))
+    if (chain.has(row) || (groupOf(row) === "message" && sinks.has(trace.row(row).node) && isWanted(row)))
       chain.add(row).add(trace.causeOf(row));
-  const path = new Set(source === undefined ? sinks : [source, ...sinks]);
-  const owners = new Uint8Array(end - lead);
-  const steps = new Map<string, Step>();
+  const path = new Set([source ?? [], ...sinks].flat().map((node) => names[node]));
+  const [owners, steps] = [new Uint8Array(end - lead), new Map<string, TracedStep>()];
   for (let row = lead; row < end; row++) {
     const { timeUs: atUs, node, kind, cause, about, a: bytes } = trace.row(row);
-    const { name, group } = trace.kinds[kind]!;
-    let owner = owners[cause - lead] ?? UNCLAIMED;
-    if (source === undefined || chain.has(row)) owner = OWN;
-    else if (name === NODE_KINDS.published)
-      owner =
-        node === source && (row < first || isWanted(about) || (owner === OWN && trace.kindOf(cause) === kind))
-          ? OWN
-          : FOREIGN;
+    const [{ name, group }, from, label] = [trace.kinds[kind], names[node], trace.labelOf(row)];
+    let owner = source === undefined || chain.has(row) ? OWN : (owners[cause - lead] ?? UNCLAIMED);
+    // A publication caused by another one is in its batch.
+    if (
+      name === NODE_KINDS.published &&
+      !(owner === OWN && (chain.has(row) || (cause >= 0 && groupOf(cause) === "message")))
+    )
+      owner = (row < first ? node === (source ?? node) : isWanted(row)) ? OWN : FOREIGN;
     else if (owner === UNCLAIMED && group === "frame") owner = node === source ? OWN : FOREIGN;
     owners[row - lead] = owner;
-    if (chain.has(row) && group === "frame") path.add(node);
-    if (row < first) continue;
-    const isShown = owner === OWN || (hasRelayed && (node === source || (group === "frame" && about === source)));
-    const note = (label: string, at = row) =>
-      steps.set(`${at}`, { row: at, atUs: trace.row(at).timeUs, from: node, label });
-    const { text = `frame of ${bytes} B`, isRetry = false } = trace.labelOf(row) ?? {};
-    if (group === "message") {
-      const { origin, timestampMs } = trace.messages[about]!;
-      if (isWanted(about)) note(`${name} ${messageName(origin, timestampMs)}`);
-    } else if (!isShown || group === "event" || name === FRAME_KINDS.copies) continue;
+    if (chain.has(row) && group === "frame") path.add(from);
+    const isRelayed = hasRelayed && (node === source || (group === "frame" && about === source));
+    if (row < first || !(group === "message" ? isWanted(row) : owner === OWN || isRelayed)) continue;
+    const note = (label: string, at = row) => steps.set(`${at}`, { row: at, atUs, from, label });
+    if (group === "message")
+      note(`${name} ${messageName(trace.messages[about].origin, trace.messages[about].timestampMs)}`);
     else if (group === "node") note(name);
     else if (name === FRAME_KINDS.queued) {
-      const timer =
-        cause >= first &&
-        trace.row(cause).node === node &&
-        trace.kinds[trace.kindOf(cause)]!.group === "event" &&
-        trace.labelOf(cause);
+      const timer = cause >= first && groupOf(cause) === "event" && trace.labelOf(cause);
       if (timer) note(`timer: ${timer.text}`, cause);
-    } else if (name === FRAME_KINDS.onAir)
-      steps.set(`${row} ${about}`, {
-        row,
-        atUs,
-        from: node,
-        ...(about !== BROADCAST && { to: about }),
-        label: text,
-        isRetry,
-      });
-    else if (about === node) note(`drops ${trace.labelOf(row)?.text ?? "a frame"} (${name})`);
-    else {
+    } else if (name === FRAME_KINDS.onAir) {
+      const step = { row, atUs, from, to: names[about], label: label?.text ?? `frame of ${bytes} B` };
+      steps.set(`${row} ${step.to === undefined ? "all" : about}`, { ...step, isRetry: label?.isRetry });
+    } else if (group === "frame" && about === node) note(`${label?.text ?? "frame"}: dropped (${name})`);
+    else if (group === "frame" && name !== FRAME_KINDS.copies) {
       // A broadcast becomes one arrow per receiver. Bystanders of a unicast frame get none.
-      const sent = steps.get(`${cause} ${node}`) ?? steps.get(`${cause} ${BROADCAST}`);
-      if (sent !== undefined && sent.outcome !== "received")
-        steps.set(`${cause} ${node}`, { ...sent, to: node, outcome: name });
+      const sent = steps.get(`${cause} ${node}`) ?? steps.get(`${cause} all`);
+      if (sent && sent.outcome !== "received") steps.set(`${cause} ${node}`, { ...sent, to: from, outcome: name });
     }
   }
-  const list = [...steps.values()].sort((a, b) => a.row - b.row);
-  return { path, steps: list.filter((step, i) => step.to !== undefined || list[i + 1]?.row !== step.row) };
+  // A broadcast remains a note only if it has no arrow.
+  const sorted = [...steps.values()].sort((a, b) => a.row - b.row);
+  return { path, all: sorted.filter(({ to, row }, i) => to !== undefined || sorted[i + 1]?.row !== row) };
 }
 
-/** Drops the link layer's own frames unless they were lost, and joins the hops that a frame passed at the first attempt. */
-function mergeHops(trace: Trace, steps: readonly Step[]): readonly Step[] {
-  const merged: Step[] = [];
+/** Drops the link layer's own frames unless they were lost, and joins the hops that a unicast frame passed at the first attempt. */
+function mergeHops(trace: Trace, steps: readonly TracedStep[]): readonly TracedStep[] {
+  const merged: TracedStep[] = [];
   /** Arrows that a later hop may extend, by their end and label. */
-  const open = new Map<string, { readonly index: number; readonly row: number; readonly via: number }>();
+  const open = new Map<string, { readonly index: number; readonly row: number; readonly hops: number }>();
   for (const step of steps) {
     const { row, from, to, label, outcome } = step;
-    if (to !== undefined && trace.labelOf(row)?.isLinkControl && !isLost(step)) continue;
-    const before = open.get(`${from} ${label}`);
+    if (to !== undefined && trace.labelOf(row)?.isLinkControl && (outcome ?? "received") === "received") continue;
+    const [before, isPassed] = [open.get(`${from} ${label}`), outcome === "received" && trace.row(row).about >= 0];
     open.delete(`${from} ${label}`);
-    if (outcome !== "received" || trace.row(row).about === BROADCAST) {
-      merged.push(step);
-      continue;
-    }
     let cause = row;
     while (before !== undefined && cause > before.row) cause = trace.causeOf(cause);
-    const isNextHop = cause === before?.row && merged[before.index]!.from !== to;
-    const [index, via] = isNextHop ? [before.index, before.via + 1] : [merged.length, 1];
-    merged[index] = isNextHop ? { ...merged[index]!, to: to!, label: `${label} (${via} hops)` } : step;
-    open.set(`${to} ${label}`, { index, row, via });
+    const isNextHop = isPassed && cause === before?.row && merged[before.index].from !== to;
+    const [index, hops] = isNextHop ? [before.index, before.hops + 1] : [merged.length, 1];
+    merged[index] = isNextHop ? { ...merged[index], to, label: `${label} (${hops} hops)` } : step;
+    if (isPassed) open.set(`${to} ${label}`, { index, row, hops });
   }
   return merged;
 }

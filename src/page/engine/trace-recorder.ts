@@ -125,7 +125,10 @@ export class TraceRecorder implements Observer {
       const { trace, names, sinks, built } = this.#recorder;
       const untilUs = Math.min(nowUs, alarm.heardUs + 1, alarm.endUs + built.audience.rules.grace + 1);
       const scope = { title: "Sequence diagram", fromUs: alarm.beginUs, untilUs, source: alarm.node, sinks };
-      stories.push({ ...explainAlarm(this.#recorder, world, alarm, nowUs), diagram: drawSequence(trace, names, scope) });
+      stories.push({
+        ...explainAlarm(this.#recorder, world, alarm, nowUs),
+        diagram: drawSequence(trace, names, scope),
+      });
     });
     const chunk = {
       untilUs: nowUs,

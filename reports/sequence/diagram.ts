@@ -9,7 +9,7 @@ export interface SequenceStep {
   readonly to?: string | undefined;
   readonly label: string;
   /** Of an arrow: "received", or the cause of its loss, such as "collision"; absent if not known. */
-  readonly outcome?: string;
+  readonly outcome?: string | undefined;
   readonly isRetry?: boolean | undefined;
 }
 

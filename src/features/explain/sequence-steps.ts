@@ -4,6 +4,7 @@ import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import type { Trace } from "../../../sim/trace/trace.ts";
 import { messageName } from "../../run/trace/trace-text.ts";
+import { BROADCAST } from "./message-journeys.ts";
 
 /** Causes are followed from this long before the window, so that frames under way are attributed. Our choice. */
 export const LEAD_US = 10e6;
@@ -29,21 +30,24 @@ type TracedStep = SequenceStep & { readonly from: string; readonly row: number }
 /** Draws the part of a trace within a scope. */
 export function drawSequence(trace: Trace, names: readonly string[], scope: SequenceScope): SequenceDiagram {
   const { all, path } = collectSteps(trace, names, scope);
-  const nodesOf = (some: readonly TracedStep[]) => new Set(some.flatMap(({ from, to }) => [from, to ?? from]));
-  const kept = all.length > MAX_STEPS || nodesOf(all).size > MAX_PARTICIPANTS ? mergeHops(trace, all) : all;
-  const nodes = nodesOf(kept);
-  const shown = new Set([...new Set([...path, ...nodes])].filter((one) => nodes.has(one)).slice(0, MAX_PARTICIPANTS));
+  const source = scope.source === undefined ? [] : [names[scope.source]];
+  const nodesOf = (some: readonly TracedStep[]) => [...source, ...some.flatMap(({ from, to }) => [from, to ?? from])];
+  const nodes = [...new Set(nodesOf(all))];
+  const kept = all.length > MAX_STEPS || nodes.length > MAX_PARTICIPANTS ? mergeHops(trace, all) : all;
+  const ends = new Set(nodesOf(kept.filter(({ to }) => to !== undefined || nodes.length <= MAX_PARTICIPANTS)));
+  const shown = new Set([...new Set([...path, ...ends])].filter((one) => ends.has(one)).slice(0, MAX_PARTICIPANTS));
   const visible = kept.filter(({ from, to }) => shown.has(from) && shown.has(to ?? from));
   const steps: SequenceStep[] = visible.map(({ row, ...step }) => step);
   const [gap, excess] = [MAX_STEPS / 2, steps.length - MAX_STEPS + 1];
   if (excess > 1) steps.splice(gap, excess, { atUs: steps[gap].atUs, label: `${excess} steps omitted` });
   const notes = [
     kept.length < all.length && "Hops without loss are merged; link ACKs and polls are shown only if lost.",
-    nodes.size > shown.size && `Omitted, with their frames: ${nodes.size - shown.size} of ${nodes.size} nodes.`,
-    all.every(({ to }) => to === undefined) && "No frame was sent to another node.",
-    (trace.stoppedUs ?? Infinity) < scope.untilUs && `The trace was full after ${trace.stoppedUs! / 1e6} s.`,
+    nodes.length > shown.size && `${nodes.length - shown.size} of ${nodes.length} nodes are omitted, with their steps.`,
+    (trace.stoppedUs ?? Infinity) < scope.untilUs
+      ? `What happened after ${trace.stoppedUs! / 1e6} s is not known: the trace was full.`
+      : all.every(({ to }) => to === undefined) && "No frame went to another node.",
   ].filter((note) => note !== false);
-  return { title: scope.title, participants: [...nodesOf(all)].filter((node) => shown.has(node)), steps, notes };
+  return { title: scope.title, participants: nodes.filter((node) => shown.has(node)), steps, notes };
 }
 
 /** Whose traffic a row belongs to. It inherits that from its cause. */
@@ -65,9 +69,16 @@ function collectSteps(trace: Trace, names: readonly string[], scope: SequenceSco
       chain.add(row).add(trace.causeOf(row));
   const path = new Set([source ?? [], ...sinks].flat().map((node) => names[node]));
   const [owners, steps] = [new Uint8Array(end - lead), new Map<string, TracedStep>()];
+  const addArrow = (row: number, to: number, outcome?: string) => {
+    const { timeUs: atUs, node, a: bytes } = trace.row(row);
+    const { text: label = `frame of ${bytes} B`, isRetry } = trace.labelOf(row) ?? {};
+    // One copy of a repeated frame is enough.
+    if (steps.get(`${row} ${to}`)?.outcome === "received") return;
+    steps.set(`${row} ${to}`, { row, atUs, from: names[node], to: names[to], label, outcome, isRetry });
+  };
   for (let row = lead; row < end; row++) {
-    const { timeUs: atUs, node, kind, cause, about, a: bytes } = trace.row(row);
-    const [{ name, group }, from, label] = [trace.kinds[kind], names[node], trace.labelOf(row)];
+    const { timeUs: atUs, node, kind, cause, about } = trace.row(row);
+    const [{ name, group }, from] = [trace.kinds[kind], names[node]];
     let owner = source === undefined || chain.has(row) ? OWN : (owners[cause - lead] ?? UNCLAIMED);
     // A publication caused by another one is in its batch.
     if (
@@ -87,15 +98,11 @@ function collectSteps(trace: Trace, names: readonly string[], scope: SequenceSco
     else if (name === FRAME_KINDS.queued) {
       const timer = cause >= first && groupOf(cause) === "event" && trace.labelOf(cause);
       if (timer) note(`timer: ${timer.text}`, cause);
-    } else if (name === FRAME_KINDS.onAir) {
-      const step = { row, atUs, from, to: names[about], label: label?.text ?? `frame of ${bytes} B` };
-      steps.set(`${row} ${step.to === undefined ? "all" : about}`, { ...step, isRetry: label?.isRetry });
-    } else if (group === "frame" && about === node) note(`${label?.text ?? "frame"}: dropped (${name})`);
-    else if (group === "frame" && name !== FRAME_KINDS.copies) {
-      // A broadcast becomes one arrow per receiver. Bystanders of a unicast frame get none.
-      const sent = steps.get(`${cause} ${node}`) ?? steps.get(`${cause} all`);
-      if (sent && sent.outcome !== "received") steps.set(`${cause} ${node}`, { ...sent, to: from, outcome: name });
-    }
+    } else if (name === FRAME_KINDS.onAir) addArrow(row, about);
+    else if (group === "frame" && about === node) note(`${trace.labelOf(row)?.text ?? "frame"}: dropped (${name})`);
+    // A broadcast becomes one arrow per receiver. Bystanders of a unicast frame get none.
+    else if (group === "frame" && name !== FRAME_KINDS.copies && cause >= first)
+      if ([node, BROADCAST].includes(trace.row(cause).about)) addArrow(cause, node, name);
   }
   // A broadcast remains a note only if it has no arrow.
   const sorted = [...steps.values()].sort((a, b) => a.row - b.row);
@@ -110,7 +117,10 @@ function mergeHops(trace: Trace, steps: readonly TracedStep[]): readonly TracedS
   for (const step of steps) {
     const { row, from, to, label, outcome } = step;
     if (to !== undefined && trace.labelOf(row)?.isLinkControl && (outcome ?? "received") === "received") continue;
-    const [before, isPassed] = [open.get(`${from} ${label}`), outcome === "received" && trace.row(row).about >= 0];
+    // Over point-to-point links, only the queued frame shows that it is a broadcast.
+    const queued = trace.causeOf(row);
+    const isPassed = outcome === "received" && queued >= 0 && trace.row(queued).about !== BROADCAST;
+    const before = open.get(`${from} ${label}`);
     open.delete(`${from} ${label}`);
     let cause = row;
     while (before !== undefined && cause > before.row) cause = trace.causeOf(cause);

@@ -7,6 +7,7 @@ import { QuestionError } from "../../run/input-error.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { runInSlices, SLICES } from "../../run/slices.ts";
+import { messageName } from "../../run/trace/trace-text.ts";
 import { findSinkNodes } from "./alarms.ts";
 import { MAX_TRACE_ROWS } from "./run-recorder.ts";
 import { drawSequence, LEAD_US } from "./sequence-steps.ts";
@@ -35,7 +36,8 @@ export function* buildSequenceDiagram(
   if (node === -1) throw new QuestionError(`found no node ${query.node}, expected one such as ${names[0]}.`);
   const message = "message" in query ? query.message : undefined;
   const source = message === undefined ? node : names.indexOf(message.origin);
-  const sinks = message === undefined || node === undefined ? findSinkNodes(built) : new Set([node]);
+  const receivers = message && node !== undefined ? [node] : [...findSinkNodes(built)].filter((one) => one !== source);
+  const sinks = new Set(receivers.length > 0 ? receivers : names.keys());
   let { fromUs, untilUs } = "message" in query ? { fromUs: Infinity, untilUs: Infinity } : query;
   if (message !== undefined) {
     // A timestamp comes from a drifting clock, so an untraced run finds the times. A lost message ends when a later one arrives.
@@ -66,7 +68,7 @@ export function* buildSequenceDiagram(
     yield message === undefined ? slice / SLICES : (1 + slice / SLICES) / 2;
   }
   const window = `${query.node ?? "all nodes"} from ${fromUs / 1e6} s to ${untilUs / 1e6} s`;
-  const title = `${name}: ${message === undefined ? window : `message ${message.origin}:${message.timestampMs}`}`;
-  const timestampMs = message?.timestampMs;
-  return drawSequence(trace, names, { title, fromUs, untilUs, source, sinks, timestampMs, hasRelayed: !message });
+  const title = `${name}, ${message ? `message ${messageName(message.origin, message.timestampMs)}` : window}`;
+  const scope = { title, fromUs, untilUs, source, sinks, timestampMs: message?.timestampMs, hasRelayed: !message };
+  return drawSequence(trace, names, scope);
 }

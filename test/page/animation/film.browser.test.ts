@@ -90,6 +90,8 @@ describe.skipIf(!found)(found ? "a film in Chromium" : "a film in Chromium (skip
     await eventually(() => became.textContent()).toMatch(/^node-\d+ at \d\d:\d\d: missed\.$/);
     expect(await story.textContent()).toMatch(/^Why it was missed.*Alarm of node.*a collision/s);
     expect(await became.getAttribute("data-now")).toBe("missed");
+    await story.locator("summary").click();
+    expect(await story.locator("svg text", { hasText: "<b>sink</b>" }).first().isVisible()).toBe(true);
     const alarm = (await became.textContent())!.replace(": missed.", "");
     await page.evaluate(`film.show({ scenario: "", set: ["${LOSSLESS}"] })`);
     await eventually(() => became.textContent()).toMatch(/Before: missed\. Now: detected after \d+ ms\.$/);

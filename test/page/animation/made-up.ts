@@ -162,7 +162,10 @@ export function* madeUpReels(
     };
 
     function tell(node: number, beginUs: number, why: string): void {
-      stories.push({ node, beginUs, sentences: [`Alarm of ${site.nodes[node]!.name}.`, why] });
+      const [from, to] = [site.nodes[node]!.name, "<b>sink</b>"];
+      const steps = [{ atUs: beginUs, from, to, label: "DATA", outcome: "collision" }];
+      const diagram = { title: "Sequence diagram", participants: [from, to], steps, notes: [] };
+      stories.push({ node, beginUs, sentences: [`Alarm of ${from}.`, why], diagram });
     }
 
     function send(node: number, atUs: number, isAlarm: boolean): void {

@@ -125,6 +125,8 @@ describe("a film", () => {
       const [explained] = explain(scenario, { protocol: "deadband", node: `node-${node + 1}`, atS: beginUs / 1e6 });
       expect(explained.stories).toEqual([{ node, beginUs, sentences }]);
     }
+    for (const { node, diagram } of missed) expect(diagram.participants[0]).toBe(`node-${node + 1}`);
+    expect(missed.some(({ diagram }) => diagram.steps.some(({ outcome }) => outcome === "link-loss"))).toBe(true);
   });
 
   it("says whose reading a frame carries, on its first hop and on later ones", () => {

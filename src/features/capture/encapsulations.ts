@@ -10,7 +10,7 @@ import type { Encapsulation, FrameEvent, ReceptionEvent } from "../../run/observ
 import type { PacketBytes } from "./pcapng.ts";
 import { plainPayload, type StandIn } from "./stand-ins.ts";
 
-/** LINKTYPE_ values (draft-ietf-opsawg-pcaplinktype). */
+/** LINKTYPE_ values. The tests check these, and the header fields below, against the dissectors of Wireshark. */
 const LINK_TYPE = { wlan: 105, user: 147, wpan: 195, ipv6: 229, bluetoothLe: 251, loraTap: 270, wpanTap: 283 } as const;
 
 type Signal = Pick<ReceptionEvent, "rssiDbm" | "snrDb">;
@@ -37,14 +37,14 @@ export function emptyPacket(length: number): PacketBytes {
   return extended(packetOf(LINK_TYPE.user, [], NO_BYTES), length, "this frame");
 }
 
-// IEEE Std 802.15.4-2006, 7.2.
+// IEEE 802.15.4, with the header that the radio model charges.
 
 const FRAME_TYPE = { data: 1, ack: 2, poll: 3 } as const;
 /** Bits of the frame control field. `addressing`: one PAN identifier and two short addresses. */
 const CONTROL = { secured: 0x1008, pending: 0x10, ackRequest: 0x20, addressing: 0x8840 } as const;
 /** Security level 5 (ENC-MIC-32) and a key index, whose overhead the simulator charges. */
 const SECURITY_CONTROL = 0x0d;
-/** Preamble, delimiter and length (6.3) are charged, but no part of a capture. */
+/** Preamble, delimiter and length are charged, but no part of a capture. */
 const PHY_OVERHEAD_BYTES = 6;
 const FCS_BYTES = 2;
 
@@ -67,7 +67,7 @@ function macFrame(frame: FrameEvent, standIn: StandIn | undefined): PacketBytes 
   return { ...packet, data, length: mpduBytes };
 }
 
-/** The ITU-T CRC-16 of 7.2.1.9, least significant bit first. */
+/** The ITU-T CRC-16, least significant bit first. */
 function fcs(bytes: Uint8Array): number {
   let crc = 0;
   for (const byte of bytes) {
@@ -112,7 +112,7 @@ const loraTap: Encoder = (frame, standIn, { rssiDbm, snrDb = 0 }) => {
   return extended(packet, length, "the link header, which would come first,");
 };
 
-// IPv6 (RFC 8200 §3) and UDP (RFC 768).
+// IPv6 and UDP.
 
 const MAX_IPV6_PAYLOAD_BYTES = 0xffff;
 const UDP_HEADER_BYTES = 8;
@@ -140,7 +140,7 @@ const ipv6: Encoder = (frame, standIn) => {
   return packetOf(LINK_TYPE.ipv6, header, packet.payload, standIn);
 };
 
-/** Frame control of an ACK and of an action frame, which ESP-NOW uses (IEEE Std 802.11-2016, 9.2.4.1). */
+/** Frame control of an ACK and of an action frame, which ESP-NOW uses. */
 const WLAN_CONTROL = { ack: [0xd4, 0], action: [0xd0, 0] } as const;
 
 const wlan: Encoder = ({ type, onAirBytes }) =>
@@ -150,7 +150,7 @@ const wlan: Encoder = ({ type, onAirBytes }) =>
     "this frame",
   );
 
-/** The access address of advertisements, and the type ADV_NONCONN_IND (Bluetooth Core Specification 5.4, volume 6, part B, 2.1.2, 2.3). */
+/** The access address of advertisements, and the type ADV_NONCONN_IND. */
 const ADVERTISING = { accessAddress: [0xd6, 0xbe, 0x89, 0x8e], type: 2, headerAndCrcBytes: 5 } as const;
 
 const advertisement: Encoder = ({ onAirBytes }) => {

@@ -82,7 +82,8 @@ const FIELDS =
   `frame.section_number frame.len frame.cap_len frame.time_epoch frame.interface_name frame.comment frame.protocols
   frame.packet_flags_direction _ws.malformed wpan.frame_type wpan.seq_no wpan.fcs wpan.fcs_ok wpan.security wpan.src16 wpan.ack_request wpan.cmd
   wpan-tap.rss 6lowpan.frag.size ipv6.plen udp.dstport udp.length udp.checksum.status tcp.len tcp.checksum.status mqtt.msgtype
-  loratap.channel.frequency loratap.channel.sf loratap.rssi.packet lorawan.mhdr.mtype lorawan.fhdr.fcnt`.split(/\s+/);
+  loratap.channel.frequency loratap.channel.sf loratap.rssi.packet lorawan.mhdr.mtype lorawan.fhdr.fcnt
+  wlan.fc.type_subtype btle.advertising_header.pdu_type btle.access_address`.split(/\s+/);
 const OPTIONS = [
   "6lowpan.context0:2001:db8::/64",
   "udp.check_checksum:TRUE",
@@ -225,6 +226,13 @@ describe.skipIf(!HAS_TSHARK)("tshark", () => {
     expect(["tls", "dtls", "graphTls", "secured", "loraSecured"].filter(showsText)).toEqual([]);
     for (const packet of packets.secured.filter((packet) => packet["frame.len"] > 5))
       expect(packet).toMatchObject({ "wpan.security": "1", "frame.cap_len": "10" });
+  });
+
+  it("names the frames of ESP-NOW and BLE, which have no other content", () => {
+    const values = (name, field) => new Set(packets[name].map((packet) => Number(packet[field])));
+    expect(values("espNow", "wlan.fc.type_subtype")).toEqual(new Set([0x0d, 0x1d]));
+    expect(values("ble", "btle.access_address")).toEqual(new Set([0x8e89bed6]));
+    expect(values("ble", "btle.advertising_header.pdu_type")).toEqual(new Set([2]));
   });
 
   it("selects a time window", () => {

@@ -46,6 +46,25 @@ it("takes the scenario in a folder that keeps many runs", async () => {
   expect(stderr).toBe("many contains a sweep; explaining a single run of its scenario, many/scenario.yaml.\n");
 });
 
+it("prints identifiers that trace and explain accept, and bare Mermaid", async () => {
+  expect((await explained("run", "./down.yaml", "--set", "faults=[]", "--trace", "--out", "./up")).code).toBe(0);
+  const [, message] = /--message (\S+)\n/.exec((await explained("explain", "./up")).stdout)!;
+  expect((await explained("trace", "./up", "--message", message!)).code).toBe(0);
+  const [{ stories, diagram }] = JSON.parse(
+    (await explained("explain", "./up", "--message", message!, "--json")).stdout,
+  ).protocols;
+  expect([stories[0].message, diagram.participants.includes("gateway")]).toEqual([message, true]);
+  const mermaid = await explained("explain", "./up", "--from", "0 s", "--until", "2 min", "--mermaid");
+  expect(mermaid.stdout).toMatch(/^sequenceDiagram\n/);
+  for (const words of [
+    ["--mermaid"],
+    ["--mermaid", "--from", "1 s", "--json"],
+    ["--message", "node-1:5"],
+    ["--until", "soon"],
+  ])
+    expect(await explained("explain", "./up", ...words)).toMatchObject({ code: 2, stdout: "" });
+});
+
 it("says what is wrong with a question", async () => {
   const refused = async (...words: string[]) => {
     const { code, stderr } = await explained("explain", "./down.yaml", ...words);

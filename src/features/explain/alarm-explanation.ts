@@ -1,25 +1,21 @@
 /** Explains why an alarm was missed or how it was detected, using only the causes in a trace. */
 
-import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
-import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
 import { type AlarmRule, alarmBounds } from "../../run/estimates/alarm-intervals.ts";
 import type { UpdateSeries } from "../../run/estimates/estimate-record.ts";
 import { rulesFor } from "../../run/estimates/evaluation-rules.ts";
-import { subscriberView } from "../../run/estimates/event-matching.ts";
 import type { TimePhrases } from "../../run/text/run-dates.ts";
 import { formatFigure, formatNameList, formatReading, formatTimes } from "../../run/text/text-format.ts";
 import { formatRoundedDuration } from "../../run/text/time-format.ts";
 import { describeSensorFaults } from "./active-faults.ts";
-import { type Alarm, buildEvaluationCase, SINK_SLOT } from "./alarms.ts";
-import { type Cause, embedCause, explainStall, type LossContext, type Queue } from "./frame-losses.ts";
-import { BROADCAST, type Journey, traceJourneys } from "./message-journeys.ts";
-import { describeOutage, findOutages, lastColdRestartUs, overlaps } from "./node-outages.ts";
-import type { RunRecorder } from "./run-recorder.ts";
-import { countDroppedReadings, explainDeliveryFailure } from "./undelivered-messages.ts";
+import type { Alarm } from "./alarms.ts";
+import { type Cause, embedCause, explainStall } from "./frame-losses.ts";
+import { type Journey, traceJourneys } from "./message-journeys.ts";
+import { findWaits } from "./message-waits.ts";
+import { describeOutagesIn, findOutages, overlaps } from "./node-outages.ts";
+import { lastBefore, type RunRecorder } from "./run-recorder.ts";
+import { countDroppedReadings, describeFailures } from "./undelivered-messages.ts";
 
-/** Maximum sentences about lost messages. Our choice. */
-const MAX_MESSAGE_OUTCOMES = 4;
 /** Shorter delays are not mentioned. Our choice. */
 const MIN_DELAY_US = 1e6;
 
@@ -29,11 +25,6 @@ const MIN_DELAY_SHARE = 0.1;
 /** An alarm's explanation, sentence by sentence. */
 export interface AlarmExplanation extends Pick<Alarm, "node" | "beginUs"> {
   readonly sentences: readonly string[];
-}
-
-/** An explanation with the queues whose overflow it reports. */
-export interface AlarmDiagnosis extends AlarmExplanation {
-  readonly fullQueues: readonly Queue[];
 }
 
 /** The run up to the alarm's detection or its deadline. */
@@ -49,7 +40,12 @@ interface AlarmContext {
  * Explains an alarm in chronological order.
  * @param untilUs how far the run has progressed
  */
-export function explainAlarm(recorder: RunRecorder, world: World, alarm: Alarm, untilUs: number): AlarmDiagnosis {
+export function explainAlarm(
+  recorder: RunRecorder,
+  world: World,
+  alarm: Alarm,
+  untilUs: number,
+): AlarmExplanation & Pick<Cause, "fullQueues"> {
   const { grace } = recorder.built.audience.rules;
   const decidedUs = Math.min(
     untilUs,
@@ -76,21 +72,12 @@ export function headline(name: string, { beginUs, endUs, heardUs }: Alarm, when:
 
 /** Outages and sensor faults of the node and the subscribers during the alarm. */
 function describeOutages({ recorder, world, alarm, untilUs, when }: AlarmContext): readonly string[] {
-  const nodes = [alarm.node, ...recorder.sinks];
-  const scope = { node: alarm.node, fromUs: alarm.beginUs, untilUs };
-  const outages = nodes.flatMap((node) =>
-    findOutages(world, node)
-      .filter((down) => overlaps(down, alarm.beginUs, untilUs))
-      .map((down) => describeOutage(recorder.names[node]!, down, untilUs, when)),
-  );
-  const sensors = describeSensorFaults(world.spec.faults, scope, when);
+  const outages = describeOutagesIn(world, [alarm.node, ...recorder.sinks], [alarm.beginUs, untilUs], when);
+  const sensors = describeSensorFaults(world.spec.faults, { node: alarm.node, fromUs: alarm.beginUs, untilUs }, when);
   const [reported, truth] = sensors.length === 0 ? [] : recorder.readingsOf(alarm);
   if (reported === undefined || reported === truth) return [...outages, ...sensors];
-  return [
-    ...outages,
-    ...sensors,
-    `It reported ${formatReading(reported, recorder.built)} when the true value was ${formatReading(truth!, recorder.built)}.`,
-  ];
+  const [measured, actual] = [reported, truth!].map((value) => formatReading(value, recorder.built));
+  return [...outages, ...sensors, `It reported ${measured} when the true value was ${actual}.`];
 }
 
 function describeMessages(context: AlarmContext): readonly Cause[] {
@@ -103,50 +90,12 @@ function describeMessages(context: AlarmContext): readonly Cause[] {
   if (journeys.length === 0) return [describeSuppression(context)];
   const arrivals = journeys.filter((one) => firstArrival(one, sinks) !== undefined);
   const lost = journeys.filter((one) => !arrivals.includes(one));
-  const lossContext = toLossContext(context);
-  const byOutcome = Map.groupBy(
-    lost.map((journey) => ({
-      sent: `sent ${when.at(journey.publishedUs)}`,
-      ...explainDeliveryFailure(journey, lossContext),
-    })),
-    ({ groupKey }) => groupKey,
-  );
-  const sentences = Array.from(byOutcome.values(), ([first, ...others]) => {
-    const othersText = others.length === 1 ? `the one ${others[0]!.sent}` : `${others.length} others`;
-    const also = others.length === 0 ? "" : ` The same happened to ${othersText}.`;
-    return embedCause(`Its message ${first!.sent} `, first!, `.${also}`);
-  });
-  const hiddenCount = sentences.length - MAX_MESSAGE_OUTCOMES;
-  const isTruncated = trace.stoppedUs !== undefined && trace.stoppedUs < untilUs;
   return [
     ...describeLateSending(context, journeys[0]!),
-    ...sentences.slice(0, MAX_MESSAGE_OUTCOMES),
-    ...(hiddenCount > 0 ? [{ text: `${hiddenCount} more had other outcomes.` }] : []),
+    ...describeFailures(lost, recorder.lossContext(context.world, alarm.node, untilUs), when),
     ...arrivals.slice(-1).map((one) => describeArrival(context, one)),
-    ...(isTruncated
-      ? [{ text: `What happened after ${when.text(trace.stoppedUs!)} is not known: the trace was full.` }]
-      : []),
+    ...recorder.describeGap(untilUs),
   ];
-}
-
-function toLossContext(context: AlarmContext): LossContext {
-  const { recorder, world, untilUs } = context;
-  const { trace, names, sinks } = recorder;
-  const hasLostState = (sink: number, atUs: number) => {
-    const restartedUs = lastColdRestartUs(world, sink, atUs);
-    if (restartedUs === undefined || recorder.built.audience.rules.bySubject === true) return false;
-    const { estimates } = sinkView(context);
-    const last = lastBefore(estimates, atUs);
-    return last < 0 || estimates.atUs(last) < restartedUs;
-  };
-  const { faults, nodes } = world.spec;
-  const bootUs = (node: number) => nodes[node]!.bootUs;
-  return { trace, names, sinks, medium: world.medium, faults, untilUs, hasLostState, bootUs };
-}
-
-/** The subscribers' updates and estimates of the alarm's node. */
-function sinkView({ recorder: { built, record }, alarm, untilUs }: AlarmContext) {
-  return subscriberView(record, buildEvaluationCase(built, untilUs), SINK_SLOT, alarm.node);
 }
 
 /** Whether a message has a reading from the alarm, rather than repeating an earlier one. */
@@ -176,7 +125,7 @@ function suppressionReason(context: AlarmContext, untilUs: number): Cause {
   const { node, beginUs } = alarm;
   const dropped = countDroppedReadings(recorder.trace, node, beginUs, untilUs);
   if (dropped !== undefined) {
-    const stall = explainStall(node, beginUs, { ...toLossContext(context), untilUs });
+    const stall = explainStall(node, beginUs, recorder.lossContext(context.world, node, untilUs));
     return {
       text: `: ${dropped.text} ${formatTimes(dropped.count)}${stall === undefined ? "" : `, since ${stall.text}`}`,
       fullQueues: [dropped, stall].flatMap((cause) => cause?.fullQueues ?? []),
@@ -225,53 +174,21 @@ function describeArrival(context: AlarmContext, journey: Journey): Cause {
 function describeDelay(context: AlarmContext, { publishedUs }: Journey, row: number): Cause {
   const { recorder, alarm } = context;
   const { trace, names, built } = recorder;
-  const { faultDelayUs, slowest } = analyzeDelays(trace, row, publishedUs);
-  const deliveredUs = trace.row(row).timeUs;
-  const latencyUs = deliveredUs - publishedUs;
+  const waits = findWaits(trace, row, publishedUs);
+  const faultDelayUs = waits.reduce((sum, { kind, waitedUs }) => (kind === "fault" ? sum + waitedUs : sum), 0);
+  const latencyUs = trace.row(row).timeUs - publishedUs;
   if (faultDelayUs * 2 >= latencyUs)
     return { text: `, since a fault delayed it for ${formatRoundedDuration(faultDelayUs)}` };
   // Several short waits are retransmission pauses.
-  const isSingleWait = slowest !== undefined && slowest.waitedUs * 2 >= latencyUs;
-  const { node, waitedUs, fromUs, to } = isSingleWait
-    ? slowest
-    : { node: alarm.node, waitedUs: latencyUs, fromUs: publishedUs, to: undefined };
+  const single = waits.findLast(({ waitedUs }) => waitedUs * 2 >= latencyUs);
+  const { node, waitedUs, fromUs, to } = single ?? { node: alarm.node, waitedUs: latencyUs, fromUs: publishedUs };
   if (to !== undefined && built.world.nodes[to]!.isLeaf === true)
     return {
       text: `, since a frame waited ${formatRoundedDuration(waitedUs)} at ${names[node]} until ${names[to]} polled for it`,
     };
-  const stall = explainStall(node, fromUs, { ...toLossContext(context), untilUs: fromUs + waitedUs });
+  const stall = explainStall(node, fromUs, recorder.lossContext(context.world, alarm.node, fromUs + waitedUs));
   if (stall !== undefined) return embedCause(", since ", stall);
-  return { text: isSingleWait ? `, ${formatRoundedDuration(waitedUs)} of which it spent at ${names[node]}` : "" };
-}
-
-/** Time that a message spent at one node. */
-interface Wait {
-  readonly node: number;
-  readonly fromUs: number;
-  readonly waitedUs: number;
-  /** Destination of the frame, if it waited in the transmit queue. */
-  readonly to: number | undefined;
-}
-
-/** Walks back from a delivery to its publication, and returns the longest wait and the total delay added by faults. */
-function analyzeDelays(trace: Trace, deliveryRow: number, publishedUs: number) {
-  let slowest: Wait | undefined;
-  let faultDelayUs = 0;
-  let effect = trace.row(deliveryRow);
-  while (effect.cause !== NO_ROW && effect.timeUs > publishedUs) {
-    const cause = trace.row(effect.cause);
-    const fromUs = Math.max(cause.timeUs, publishedUs);
-    const waitedUs = effect.timeUs - fromUs;
-    const [causeKind, effectKind] = [trace.kinds[cause.kind]!.name, trace.kinds[effect.kind]!.name];
-    if (effectKind === "late frame") faultDelayUs += waitedUs;
-    if (waitedUs > (slowest?.waitedUs ?? 0)) {
-      const wasQueued =
-        causeKind === FRAME_KINDS.queued && effectKind === FRAME_KINDS.onAir && cause.about !== BROADCAST;
-      slowest = { node: cause.node, fromUs, waitedUs, to: wasQueued ? cause.about : undefined };
-    }
-    effect = cause;
-  }
-  return { slowest, faultDelayUs };
+  return { text: single ? `, ${formatRoundedDuration(waitedUs)} of which it spent at ${names[node]}` : "" };
 }
 
 /** The subscribers' estimate, if it explains a late or missed detection. */
@@ -280,7 +197,7 @@ function describeEstimate(context: AlarmContext): readonly string[] {
   const { built, names } = recorder;
   if (built.audience.rules.bySubject === true) return [];
   const sinks = formatNameList([...recorder.sinks].map((node) => names[node]!));
-  const { estimates } = sinkView(context);
+  const estimates = recorder.sinkEstimates(alarm.node, untilUs);
   if (alarm.heardUs < Number.POSITIVE_INFINITY) return describeDetection(context, sinks, estimates);
   const before = lastBefore(estimates, alarm.beginUs);
   // Updates after the alarm are irrelevant.
@@ -311,13 +228,6 @@ function describeDetection(
   const which = takenUs < alarm.beginUs ? "an earlier" : "a later";
   const value = formatReading(estimates.value(last), recorder.built);
   return [`${sinks} detected it from ${which} reading, ${value}, received ${when.at(estimates.atUs(last))}.`];
-}
-
-/** Index of the last update before a time, or −1. */
-function lastBefore({ length, atUs }: UpdateSeries, untilUs: number): number {
-  let last = length - 1;
-  while (last >= 0 && atUs(last) >= untilUs) last--;
-  return last;
 }
 
 /** Whether a reading is alarming by itself. */

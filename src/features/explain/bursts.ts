@@ -8,7 +8,7 @@ const FACTOR = 5;
 const MIN_FRAMES = 100;
 
 /** Times are simulation time, µs. */
-export interface TrafficBurst {
+interface TrafficBurst {
   readonly fromUs: number;
   readonly toUs: number;
   readonly frames: number;

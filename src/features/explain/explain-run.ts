@@ -1,41 +1,44 @@
-/** Explains a run: lists its worst incidents, or traces one event or node. */
+/** Explains a run: lists its worst incidents, or traces one event, node, message or time window. */
 
 import { US_PER_S } from "../../../models/base/units.ts";
+import type { SequenceDiagram } from "../../../reports/sequence/diagram.ts";
 import type { IntervalFault, WorldFault } from "../../../sim/faults/fault.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";
 import { QuestionError } from "../../run/input-error.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
+import { NOT_A_SUBSCRIBER } from "../../run/setup/subscribers.ts";
 import { mapYields, runInSlices, SLICES } from "../../run/slices.ts";
-import { createTimePhrases, findRunDates, formatElapsedTime, type TimePhrases } from "../../run/text/run-dates.ts";
+import { createTimePhrases, findRunDates, formatElapsedTime } from "../../run/text/run-dates.ts";
 import { formatFigure, formatNameList } from "../../run/text/text-format.ts";
 import { formatRoundedDuration } from "../../run/text/time-format.ts";
 import { dateToInterval, type ParsedDate, type RunInterval } from "../../run/text/time-parser.ts";
+import { messageName, parseMessageName } from "../../run/trace/trace-text.ts";
 import { hasFault } from "./active-faults.ts";
-import { type AlarmDiagnosis, type AlarmExplanation, explainAlarm } from "./alarm-explanation.ts";
-import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
+import { explainAlarm } from "./alarm-explanation.ts";
+import { evaluateAlarms, findAlarmEvents } from "./alarms.ts";
 import { MINUTE_US } from "./bursts.ts";
-import type { Queue } from "./frame-losses.ts";
+import { explainFalseDeath, findFalseDeaths } from "./false-deaths.ts";
+import { type Cause, limitSentences, type Queue } from "./frame-losses.ts";
 import { type Finding, type Survey, surveyRun } from "./incident-survey.ts";
-import { describeMainEnergyUse, describeOutage, findOutages, overlaps } from "./node-outages.ts";
-import { MAX_TRACE_ROWS, RunRecorder } from "./run-recorder.ts";
+import { describeOutagesIn } from "./node-outages.ts";
+import { type Inquiry, MAX_TRACE_ROWS, RunRecorder, type Story } from "./run-recorder.ts";
+import { buildSequenceDiagram } from "./sequence.ts";
+import { messageInquiry, SlowestMessages } from "./slow-messages.ts";
 import { classifyTraffic, describeSendReasons, describeTraffic, listReadings } from "./traffic-causes.ts";
 
-/** The event or node to explain. */
+/** What to explain: at most one of an event, a message and a window. Times are simulation time (µs) or dates. */
 export interface Question {
-  /** Simulation time (µs) or date. Selects the alarm at that time, or else the following minute's traffic. */
+  /** Selects the alarm at that time, or else the following minute's traffic. */
   readonly atUs?: number | ParsedDate | undefined;
-  /** Node name. */
+  /** ORIGIN:TIMESTAMP. */
+  readonly message?: string | undefined;
+  /** A window; it lasts a minute if only one end is given. */
+  readonly fromUs?: number | ParsedDate | undefined;
+  readonly untilUs?: number | ParsedDate | undefined;
+  /** Node name; with a message, its receiver. */
   readonly node?: string | undefined;
-}
-
-/** Explanation of the traffic in an interval. */
-interface TrafficExplanation {
-  readonly beginUs: number;
-  /** Absent: all nodes. */
-  readonly node?: number;
-  readonly sentences: readonly string[];
 }
 
 export interface Explained {
@@ -43,45 +46,98 @@ export interface Explained {
   /** Covers the whole run; absent if only one event was requested. */
   readonly survey?: Survey;
   /** Explanations of the requested events. */
-  readonly stories: readonly (AlarmExplanation | TrafficExplanation)[];
+  readonly stories: readonly Story[];
+  /** Of the requested message or window. */
+  readonly diagram?: SequenceDiagram | undefined;
   /** Settings that may help, one sentence each. */
   readonly remedies: readonly string[];
 }
 
-/** Maximum number of alarms explained per instant or node. Our choice. */
+/** Maximum number of incidents explained per instant or node. Our choice. */
 const MAX_EXPLANATIONS = 5;
 /** Tracing starts this long before an alarm, to include frames already on the air, µs. Our choice. */
 const TRACE_LEAD_US = 10e6;
 
+/** Yields progress from 0 to 1. */
+type Steps = Generator<number, Explained>;
+
 /**
- * Explains a protocol's run; yields progress from 0 to 1.
+ * Explains a protocol's run.
  * @throws {QuestionError}
  */
-export function* explainRun(
-  built: BuiltScenario,
-  protocol: BuiltProtocol,
-  question: Question,
-): Generator<number, Explained> {
-  const { world: spec } = built;
-  const node = question.node === undefined ? undefined : spec.nodes.findIndex(({ name }) => name === question.node);
-  if (node === -1)
-    throw new QuestionError(`found no node ${question.node}, expected one such as ${spec.nodes[0]!.name}.`);
-  if (question.atUs === undefined) {
-    const survey = yield* mapYields(
-      surveyRun(built, protocol, node),
-      (share) => share * (node === undefined ? 1 : 0.5),
-    );
-    const requested = node === undefined ? [] : alarmsForFindings(built, survey.findings.slice(0, MAX_EXPLANATIONS));
-    return { protocol: protocol.name, survey, ...(yield* explainAlarms(built, protocol, requested, 0.5)) };
+export function* explainRun(built: BuiltScenario, protocol: BuiltProtocol, question: Question): Steps {
+  const { atUs, message, fromUs, untilUs } = question;
+  const node = question.node === undefined ? undefined : findNode(built, question.node);
+  if ([atUs, message, fromUs ?? untilUs].filter((one) => one !== undefined).length > 1)
+    throw new QuestionError("found more than one of an event, a message and a time window, expected one at a time.");
+  if (message !== undefined) return yield* explainMessage(built, protocol, message, node);
+  const answer = (inquiries: readonly Inquiry[]) => runInquiries(built, protocol, inquiries);
+  const inWindow = (ends: Question) => [windowInquiry(built, protocol, resolveWindow(built, ends), node)];
+  if (fromUs !== undefined || untilUs !== undefined) {
+    const query = { ...resolveWindow(built, question), node: question.node };
+    const explained = yield* part(answer(inWindow(question)), 0, 2);
+    return { ...explained, diagram: yield* part(buildSequenceDiagram(built, protocol, query), 1, 2) };
   }
-  const interval = resolveInterval(built, question.atUs);
-  const alarms = alarmsAt(built, interval, node).slice(0, MAX_EXPLANATIONS);
-  if (alarms.length > 0) return { protocol: protocol.name, ...(yield* explainAlarms(built, protocol, alarms, 0)) };
-  return {
-    protocol: protocol.name,
-    stories: [yield* explainMinute(built, protocol, interval.atUs, node)],
-    remedies: [],
-  };
+  if (atUs !== undefined) {
+    const alarms = alarmInquiries(built, resolveInterval(built, atUs), node).slice(0, MAX_EXPLANATIONS);
+    return yield* answer(alarms.length > 0 ? alarms : inWindow({ fromUs: atUs }));
+  }
+  const survey = yield* part(surveyRun(built, protocol, node), 0, node === undefined ? 1 : 2);
+  if (node === undefined) return { protocol: protocol.name, survey, stories: [], remedies: [] };
+  const inquiries = survey.findings.slice(0, MAX_EXPLANATIONS).flatMap(({ kind, atUs, window }) => {
+    if (window !== undefined) return inWindow(window);
+    return kind === "missed" || kind === "late" ? alarmInquiries(built, { atUs, untilUs: atUs + 1 }, node) : [];
+  });
+  const slowest = survey.slowest.slice(0, 1).map((one) => messageInquiry(built, one));
+  return { ...(yield* part(answer([...inquiries, ...slowest]), 1, 2)), survey };
+}
+
+/** Scales the progress of one of several equal parts. */
+function part<T>(steps: Generator<number, T>, index: number, parts: number): Generator<number, T> {
+  return mapYields(steps, (done) => (index + done) / parts);
+}
+
+function findNode({ world: { nodes } }: BuiltScenario, wanted: string): number {
+  const node = nodes.findIndex(({ name }) => name === wanted);
+  if (node === -1) throw new QuestionError(`found no node ${wanted}, expected one such as ${nodes[0]!.name}.`);
+  return node;
+}
+
+/** Finds a message in one run, then traces it. There is no story if the protocol never published it. */
+function* explainMessage(built: BuiltScenario, protocol: BuiltProtocol, name: string, node?: number): Steps {
+  const message = parseMessageName(name);
+  if (message === undefined) throw new QuestionError(`found the message ${name}, expected ORIGIN:TIMESTAMP.`);
+  const origin = findNode(built, message.origin);
+  const subscribers = [...built.members.keys()].filter(
+    (one) => one !== origin && built.members[one] !== NOT_A_SUBSCRIBER,
+  );
+  if (node !== undefined && !subscribers.includes(node))
+    throw new QuestionError(`the node is no subscriber of ${name}: name one of its receivers, or no node.`);
+  const found = new SlowestMessages(
+    built,
+    (from, ms, at = node) => messageName(from, ms) === name && at === (node ?? at),
+  );
+  const world = new World(built.world, protocol.protocol, [found], protocol.changes);
+  for (const slice of runInSlices(world, built.world.durationUs)) {
+    if (found.list.length > 0 && (node !== undefined || subscribers.length === 1)) break;
+    yield slice / SLICES / 3;
+  }
+  const one = found.list[0] ?? found.last;
+  const explained = yield* part(runInquiries(built, protocol, one ? [messageInquiry(built, one, node)] : []), 1, 3);
+  const receiver = built.world.nodes[one?.delivery?.node ?? node ?? -1]?.name;
+  const diagram = one && (yield* part(buildSequenceDiagram(built, protocol, { message, node: receiver }), 2, 3));
+  return { ...explained, diagram };
+}
+
+type Window = NonNullable<Finding["window"]>;
+
+/** A window ends with the run at the latest. */
+function resolveWindow(built: BuiltScenario, { fromUs: from, untilUs: until }: Question): Window {
+  const endUs = typeof until === "object" ? resolveInterval(built, until).atUs : until;
+  const fromUs = resolveInterval(built, from ?? Math.max(0, endUs! - MINUTE_US)).atUs;
+  const untilUs = Math.min(built.world.durationUs, endUs ?? fromUs + MINUTE_US);
+  if (fromUs >= 0 && untilUs > fromUs) return { fromUs, untilUs };
+  throw new QuestionError("the time window is empty, expected a start within the run and a later end.");
 }
 
 /** Maps a time to one second of the run, or a date to its interval. */
@@ -108,118 +164,81 @@ function resolveInterval(built: BuiltScenario, requested: number | ParsedDate): 
   );
 }
 
-type AlarmInterval = Pick<Alarm, "node" | "beginUs" | "endUs">;
-
-function alarmsForFindings(built: BuiltScenario, findings: readonly Finding[]): readonly AlarmInterval[] {
-  return findings.flatMap(({ kind, node, atUs }) =>
-    kind === "missed" || kind === "late" ? alarmsAt(built, { atUs, untilUs: atUs + 1 }, node) : [],
-  );
-}
-
 /** Alarms that begin in the interval; for a single node, falls back to the alarm active then. */
-function alarmsAt(
-  built: BuiltScenario,
-  { atUs, untilUs }: RunInterval,
-  node: number | undefined,
-): readonly AlarmInterval[] {
-  const nodes = node === undefined ? [...built.world.nodes.keys()] : [node];
-  const active: AlarmInterval[] = [];
-  const starting: AlarmInterval[] = [];
-  for (const one of nodes) {
-    const { startUs, endUs } = findAlarmEvents(built, one);
-    startUs.forEach((beginUs, i) => {
-      const event = { node: one, beginUs, endUs: endUs[i]! };
-      if (beginUs >= atUs && beginUs < untilUs) starting.push(event);
-      else if (beginUs <= atUs && endUs[i]! > atUs) active.push(event);
-    });
-  }
-  return starting.length > 0 || node === undefined ? starting : active;
+function alarmInquiries(built: BuiltScenario, interval: RunInterval, only?: number): readonly Inquiry[] {
+  const current = (only === undefined ? [...built.world.nodes.keys()] : [only]).flatMap((node) => {
+    const { startUs, endUs } = findAlarmEvents(built, node);
+    const all = Array.from(startUs, (beginUs, i) => ({ node, beginUs, endUs: endUs[i]! }));
+    return all.filter((one) => one.beginUs < interval.untilUs && one.endUs >= interval.atUs);
+  });
+  const starting = current.filter(({ beginUs }) => beginUs >= interval.atUs);
+  const active = only === undefined ? [] : current.filter(({ endUs }) => endUs > interval.atUs);
+  return (starting.length > 0 ? starting : active).map((event) => {
+    // The alarm's outcome is final by then.
+    const untilUs = Math.min(built.world.durationUs, event.endUs + built.audience.rules.grace + 1);
+    const explain = (recorder: RunRecorder, world: World) => {
+      const alarms = evaluateAlarms(built, recorder.record, event.node, findAlarmEvents(built, event.node), untilUs);
+      return explainAlarm(recorder, world, alarms.find(({ beginUs }) => beginUs === event.beginUs)!, untilUs);
+    };
+    return { fromUs: event.beginUs - TRACE_LEAD_US, untilUs, readings: [event], explain };
+  });
 }
 
-/** Simulates as far as needed to explain the alarms. If the trace fills up, the rest take another run. */
-function* explainAlarms(
-  built: BuiltScenario,
-  protocol: BuiltProtocol,
-  requested: readonly AlarmInterval[],
-  progressBefore: number,
-): Generator<number, Pick<Explained, "stories" | "remedies">> {
-  const { world: spec } = built;
-  const diagnoses: AlarmDiagnosis[] = [];
-  let pending = requested.toSorted((a, b) => a.beginUs - b.beginUs);
+/** Simulates as far as needed to answer the inquiries. If the trace fills up, the rest take another run. */
+function* runInquiries(built: BuiltScenario, protocol: BuiltProtocol, inquiries: readonly Inquiry[]): Steps {
+  const stories: Story[] = [];
+  const queues = new Set<Queue>();
+  let pending = inquiries.toSorted((a, b) => a.fromUs - b.fromUs);
   while (pending.length > 0) {
     const [first] = pending;
-    const recorder = new RunRecorder(built, new Trace(MAX_TRACE_ROWS, first!.beginUs - TRACE_LEAD_US));
-    const deferred: AlarmInterval[] = [];
-    const ends = pending.map((event) => {
-      const atUs = decidedUs(built, event);
-      const reached = (world: World) => {
-        const isCut = (recorder.trace.stoppedUs ?? atUs) < atUs;
-        if (isCut && event !== first) deferred.push(event);
-        else {
-          const alarms = evaluateAlarms(built, recorder.record, event.node, findAlarmEvents(built, event.node), atUs);
-          diagnoses.push(explainAlarm(recorder, world, alarms.find(({ beginUs }) => beginUs === event.beginUs)!, atUs));
-        }
-      };
-      return { atUs, reached };
-    });
-    const probes = recorder.probes(pending);
+    const trace = new Trace(MAX_TRACE_ROWS, first!.fromUs);
+    const recorder = new RunRecorder(built, trace);
+    const deferred: Inquiry[] = [];
+    const answer = (inquiry: Inquiry, world: World) => {
+      const isCut = (trace.stoppedUs ?? inquiry.untilUs) < inquiry.untilUs;
+      if (isCut && inquiry !== first) return void deferred.push(inquiry);
+      const { fullQueues = [], causes, ...story } = inquiry.explain(recorder, world);
+      // An alarm's story has the gap in its place.
+      const rest = causes === undefined ? [] : [...causes, ...recorder.describeGap(inquiry.untilUs)];
+      for (const queue of [...fullQueues, ...rest.flatMap((one) => one.fullQueues ?? [])]) queues.add(queue);
+      stories.push({ ...story, sentences: [...story.sentences, ...rest.map(({ text }) => text)] });
+    };
+    const ends = pending.map((one) => ({ atUs: one.untilUs, reached: (world: World) => answer(one, world) }));
+    const probes = recorder.probes(pending.flatMap(({ readings = [] }) => readings));
     const instants = [...probes, ...ends].sort((a, b) => a.atUs - b.atUs);
-    const world = new World({ ...spec, trace: recorder.trace }, protocol.protocol, [recorder.record], protocol.changes);
-    const done = progressBefore + ((1 - progressBefore) * diagnoses.length) / requested.length;
+    const world = new World({ ...built.world, trace }, protocol.protocol, [recorder.record], protocol.changes);
+    const done = stories.length / inquiries.length;
     for (const slice of runInSlices(world, instants.at(-1)!.atUs, instants)) yield done + ((1 - done) * slice) / SLICES;
-    pending = deferred;
+    pending = deferred.sort((a, b) => a.fromUs - b.fromUs);
   }
-  const fullQueues = new Set(diagnoses.flatMap(({ fullQueues }) => fullQueues));
-  return {
-    stories: diagnoses.map(({ node, beginUs, sentences }) => ({ node, beginUs, sentences })),
-    remedies: suggestRemedies(built, protocol, fullQueues),
+  return { protocol: protocol.name, stories, remedies: suggestRemedies(built, protocol.name, queues) };
+}
+
+/** Asks about the outages, faults, false reports of dead nodes and traffic in a window. */
+function windowInquiry(built: BuiltScenario, protocol: BuiltProtocol, window: Window, node?: number): Inquiry {
+  const { fromUs, untilUs } = window;
+  const { faults } = built.world;
+  const readings = node === undefined ? [] : listReadings(built, node, fromUs, untilUs);
+  const explain = (recorder: RunRecorder, world: World) => {
+    const { timePhrases: when, names, trace } = recorder;
+    const nodes = node === undefined ? [...names.keys()] : [node];
+    const deaths = nodes
+      .flatMap((each) => findFalseDeaths(recorder, world, protocol, each))
+      .filter((one) => one.fromUs >= fromUs);
+    const deathCauses = limitSentences(deaths, MAX_EXPLANATIONS, "more false reports followed").flatMap((one) =>
+      "silentUs" in one ? [one, ...explainFalseDeath(recorder, world, one)] : [one],
+    );
+    const length = untilUs - fromUs === MINUTE_US ? "minute" : formatRoundedDuration(untilUs - fromUs);
+    const babbles = (one: number, sentUs: number) => hasFault(faults, "babble", one, sentUs);
+    const traffic = describeTraffic(classifyTraffic(trace, fromUs, untilUs, babbles, node), names);
+    const title = `In the ${length} ${when.from(fromUs)}${node === undefined ? "" : `, at ${names[node]}`}:`;
+    const sentences = [title, ...describeOutagesIn(world, nodes, [fromUs, untilUs], when)];
+    const sent = [...describeSendReasons(recorder, readings), ...traffic].map((text) => ({ text }));
+    const causes = [...describeFaults(recorder, window, node), ...deathCauses, ...sent];
+    return { beginUs: fromUs, ...(node !== undefined && { node }), sentences, causes };
   };
+  return { fromUs: fromUs - MINUTE_US, untilUs, readings, explain };
 }
-
-/** Time at which an alarm's outcome is final. */
-function decidedUs({ world, audience }: BuiltScenario, { endUs }: AlarmInterval): number {
-  return Math.min(world.durationUs, endUs + audience.rules.grace + 1);
-}
-
-/** Explains the traffic of one minute. */
-function* explainMinute(
-  built: BuiltScenario,
-  protocol: BuiltProtocol,
-  atUs: number,
-  node?: number,
-): Generator<number, TrafficExplanation> {
-  const { world: spec } = built;
-  const untilUs = Math.min(spec.durationUs, atUs + MINUTE_US);
-  const trace = new Trace(MAX_TRACE_ROWS, atUs - MINUTE_US);
-  const recorder = new RunRecorder(built, trace);
-  const { timePhrases: when, names } = recorder;
-  const readings = node === undefined ? [] : listReadings(built, node, atUs, untilUs);
-  const world = new World({ ...spec, trace }, protocol.protocol, [], protocol.changes);
-  for (const slice of runInSlices(world, untilUs, recorder.probes(readings))) yield slice / SLICES;
-  const nodes = node === undefined ? [...names.keys()] : [node];
-  const outages = nodes.flatMap((each) =>
-    findOutages(world, each)
-      .filter((down) => overlaps(down, atUs, untilUs))
-      .map((down) => describeOutage(names[each]!, down, untilUs, when, describeMainEnergyUse(world, each))),
-  );
-  const whose = node === undefined ? "" : `, at ${names[node]}`;
-  const isTruncated = trace.stoppedUs !== undefined;
-  const sentences = [
-    `In the minute ${when.from(atUs)}${whose}:`,
-    ...outages,
-    ...describeFaults(spec.faults, { fromUs: atUs, untilUs, node }, names, when),
-    ...describeSendReasons(recorder, readings),
-    ...describeTraffic(
-      classifyTraffic(trace, atUs, untilUs, (one, sentUs) => hasFault(spec.faults, "babble", one, sentUs), node),
-      names,
-    ),
-    ...(isTruncated ? [`What happened after ${when.text(trace.stoppedUs!)} is not known: the trace was full.`] : []),
-  ];
-  return { beginUs: atUs, ...(node !== undefined && { node }), sentences };
-}
-
-/** Further faults are only counted. Our choice. */
-const MAX_FAULTS_SHOWN = 5;
 
 /** Description of each fault's effect. Node outages are described separately. */
 const EFFECTS: {
@@ -235,36 +254,22 @@ const EFFECTS: {
   corrupt: ({ share }, who) => `Corrupted bytes reached ${who} in ${formatFigure(100 * share)} % of all messages`,
 };
 
-/**
- * Describes the faults in an interval, one sentence each.
- * @param node restrict to this node
- */
-function describeFaults(
-  faults: readonly WorldFault[] | undefined,
-  { fromUs, untilUs, node }: { readonly fromUs: number; readonly untilUs: number; readonly node?: number | undefined },
-  names: readonly string[],
-  when: TimePhrases,
-): readonly string[] {
-  const sentences = (faults ?? []).flatMap((fault) => {
+/** Describes the faults in a window, at one node or all, one sentence each. */
+function describeFaults(recorder: RunRecorder, { fromUs, untilUs }: Window, node?: number): readonly Cause[] {
+  const { built, names, timePhrases: when } = recorder;
+  const sentences = (built.world.faults ?? []).flatMap((fault) => {
     const effect = EFFECTS[fault.kind] as ((fault: WorldFault, who: string) => string) | undefined;
     if (effect === undefined || !("nodes" in fault)) return [];
     const { atUs, untilUs: endUs, nodes } = fault as IntervalFault;
     if (atUs >= untilUs || endUs <= fromUs || (node !== undefined && !nodes.includes(node))) return [];
     const who = nodes.length === names.length ? "all nodes" : formatNameList(nodes.map((one) => names[one]!));
-    return [`${effect(fault, who)} ${when.from(atUs, endUs > untilUs ? undefined : endUs)}: a fault.`];
+    return [{ text: `${effect(fault, who)} ${when.from(atUs, endUs > untilUs ? undefined : endUs)}: a fault.` }];
   });
-  const hiddenCount = sentences.length - MAX_FAULTS_SHOWN;
-  return hiddenCount > 0
-    ? [...sentences.slice(0, MAX_FAULTS_SHOWN), `${hiddenCount} more faults were active then.`]
-    : sentences;
+  return limitSentences(sentences, MAX_EXPLANATIONS, "more faults were active then");
 }
 
 /** Names the settings that limit the full queues: "protocols.mqtt.queueMessages limits how many messages may wait at a node: 20 now." */
-function suggestRemedies(
-  { scenario }: BuiltScenario,
-  { name }: BuiltProtocol,
-  fullQueues: ReadonlySet<Queue>,
-): readonly string[] {
+function suggestRemedies({ scenario }: BuiltScenario, name: string, fullQueues: ReadonlySet<Queue>): string[] {
   const candidates = [
     ["messages", "at a node", ["protocols", name, "queueMessages"]],
     ["frames", "to be sent", ["radio", "queue"]],

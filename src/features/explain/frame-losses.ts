@@ -35,6 +35,11 @@ export function embedCause(prefix: string, { text, fullQueues = [] }: Cause, suf
   return { text: `${prefix}${text}${suffix}`, fullQueues };
 }
 
+/** Keeps the first sentences and counts the rest: "3 more had other outcomes." */
+export function limitSentences<T extends Cause>(all: readonly T[], most: number, rest: string): readonly (T | Cause)[] {
+  return all.length > most ? [...all.slice(0, most), { text: `${all.length - most} ${rest}.` }] : all;
+}
+
 /** Returns the most frequent cause with its count; ties go to the earliest. */
 export function mostFrequent(causes: readonly Cause[]): (Cause & { readonly count: number }) | undefined {
   const [largest] = [...Map.groupBy(causes, ({ text }) => text).values()].sort((a, b) => b.length - a.length);
@@ -146,28 +151,29 @@ function findInterferers(trace: Trace, row: number): readonly number[] {
 // Stalled senders: streams and acknowledged protocols retransmit lost data before sending more.
 
 /** Look-back window for unacknowledged frames, µs. Our choice: the longest pause of a stream. */
-const MAX_STALL_US = 60e6;
+export const MAX_STALL_US = 60e6;
 
-/** Returns the most frequent reason why the node's recent frames were lost or delayed, if any were. */
+/** Returns the most frequent reason why the node's recent frames, or the replies to them, were lost or delayed, if any were. */
 export function explainStall(node: number, atUs: number, context: LossContext): Cause | undefined {
-  const { trace, sinks, untilUs, names, faults } = context;
-  const fromUs = Math.max(0, atUs - MAX_STALL_US);
-  const causes = traceJourneys(trace, { node, fromUs, untilUs, sinks, startsAt: "frame" }).flatMap(
-    (journey): Cause[] => {
-      const lost = furthestLoss(journey);
-      if (lost !== undefined) {
-        const { from, to, outcomes } = lost;
-        const where = `earlier data from ${names[node]} was lost on the way from ${names[from]} to ${names[to]}`;
-        const reasons = outcomes.filter(isLoss).map((loss) => describeLossReasons([loss], from, context));
-        return reasons.map((reason) => embedCause(`${where}: `, reason));
-      }
-      const delayed = [...journey.receptions].find(
-        ([at, { atUs, hops }]) => hops > 0 && hasDelayFault(faults, at, atUs),
-      );
-      return delayed === undefined
-        ? []
-        : [{ text: `a fault delayed a message from ${names[node]} at ${names[delayed[0]]}` }];
-    },
-  );
-  return mostFrequent(causes);
+  return mostFrequent(findStalls(node, atUs, context, "earlier data"));
+}
+
+/** Lists those reasons, one for each transmission. `data` is the noun for the node's own frames. */
+export function findStalls(node: number, sinceUs: number, context: LossContext, data = "data") {
+  const { trace, names, faults } = context;
+  const query = { ...context, node, fromUs: Math.max(0, sinceUs - MAX_STALL_US), startsAt: "frame" } as const;
+  return traceJourneys(trace, query).flatMap((journey): (Cause & { readonly atUs: number })[] => {
+    const lost = furthestLoss(journey);
+    if (lost !== undefined) {
+      const { from, to, outcomes } = lost;
+      const what = journey.transfers[0]!.from === node ? `${data} from` : "a reply to";
+      const where = `${what} ${names[node]} was lost on the way from ${names[from]} to ${names[to]}: `;
+      return outcomes
+        .filter(isLoss)
+        .map((loss) => ({ ...embedCause(where, describeLossReasons([loss], from, context)), atUs: loss.atUs }));
+    }
+    const delayed = [...journey.receptions].find(([at, { atUs, hops }]) => hops > 0 && hasDelayFault(faults, at, atUs));
+    if (delayed === undefined) return [];
+    return [{ text: `a fault delayed a message from ${names[node]} at ${names[delayed[0]]}`, atUs: delayed[1].atUs }];
+  });
 }

@@ -7,12 +7,15 @@ import { routingTree } from "../../run/common-faults/relay-loss.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { runInSlices, SLICES } from "../../run/slices.ts";
-import { createTimePhrases, findRunDates, formatElapsedTime, type TimePhrases } from "../../run/text/run-dates.ts";
+import { formatElapsedTime, type TimePhrases } from "../../run/text/run-dates.ts";
 import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
 import { headline } from "./alarm-explanation.ts";
-import { type Alarm, createEstimateRecord, evaluateAlarms, findAlarmEvents, findSinkNodes } from "./alarms.ts";
-import { BurstDetector, type TrafficBurst } from "./bursts.ts";
-import { describeMainEnergyUse, describeOutage, findOutages } from "./node-outages.ts";
+import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
+import { BurstDetector } from "./bursts.ts";
+import { findFalseDeaths } from "./false-deaths.ts";
+import { describeOutage, findOutages } from "./node-outages.ts";
+import { RunRecorder } from "./run-recorder.ts";
+import { describeMessage, SlowestMessages, type TimedMessage } from "./slow-messages.ts";
 
 // Finds nodes that are disconnected because a node on their route to a gateway is permanently down.
 
@@ -121,7 +124,7 @@ function describeDisconnection(
 }
 
 /** Incident kinds, in reporting order. */
-export const FINDINGS = ["missed", "late", "died", "cut off", "storm"] as const;
+export const FINDINGS = ["missed", "late", "died", "cut off", "false death", "storm"] as const;
 
 /** One incident. */
 export interface Finding {
@@ -133,6 +136,8 @@ export interface Finding {
   readonly sentence: string;
   /** The time in the format of `resonance explain --event`. */
   readonly event: string;
+  /** If present, `--from` and `--until` select it instead. */
+  readonly window?: { readonly fromUs: number; readonly untilUs: number };
 }
 
 export interface Survey {
@@ -142,6 +147,8 @@ export interface Survey {
   readonly counts: { readonly [kind in Finding["kind"]]: number };
   /** Worst first; the number per kind is limited. */
   readonly findings: readonly Finding[];
+  /** The slowest messages delivered, slowest first. */
+  readonly slowest: readonly (Required<TimedMessage> & { readonly sentence: string })[];
 }
 
 /** Per kind. Our choice. */
@@ -153,97 +160,67 @@ const MAX_FINDINGS = 20;
  */
 export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: number): Generator<number, Survey> {
   const { world: spec, audience } = built;
-  const record = createEstimateRecord(built);
+  const recorder = new RunRecorder(built);
+  const { record, names, timePhrases: when } = recorder;
+  const messages = new SlowestMessages(built, (origin) => onlyNode === undefined || origin === names[onlyNode]);
   const traffic = new BurstDetector(spec.durationUs, onlyNode);
-  const contacts = new ContactObserver(spec, findSinkNodes(built));
-  const world = new World(spec, one.protocol, [record, traffic, contacts], one.changes);
+  const contacts = new ContactObserver(spec, recorder.sinks);
+  const world = new World(spec, one.protocol, [record, traffic, contacts, messages], one.changes);
   for (const slice of runInSlices(world, spec.durationUs)) yield slice / SLICES;
   const nodes = onlyNode === undefined ? [...spec.nodes.keys()] : [onlyNode];
-  const missed = new WorstItems<Alarm>(({ beginUs, endUs }) => endUs - beginUs);
-  const late = new WorstItems<Alarm>(({ beginUs, heardUs }) => heardUs - beginUs);
-  let alarms = 0;
-  for (const node of nodes) {
-    for (const alarm of evaluateAlarms(built, record, node, findAlarmEvents(built, node), spec.durationUs)) {
-      alarms++;
-      if (alarm.heardUs === Number.POSITIVE_INFINITY) missed.add(alarm);
-      // Late means delayed by more than one sample period.
-      else if (alarm.heardUs - alarm.beginUs > audience.samplePeriodUs) late.add(alarm);
-    }
-  }
-  const when = createTimePhrases(findRunDates(built));
-  const outages = nodes.flatMap((node) => outageFindings(world, node, when)).sort((a, b) => a.atUs - b.atUs);
-  const names = spec.nodes.map(({ name }) => name);
+  const alarms = nodes.flatMap((node) =>
+    evaluateAlarms(built, record, node, findAlarmEvents(built, node), spec.durationUs),
+  );
+  const missed = alarms.filter(({ heardUs }) => heardUs === Number.POSITIVE_INFINITY);
+  // Late means delayed by more than one sample period.
+  const late = alarms.filter(
+    ({ beginUs, heardUs }) => Number.isFinite(heardUs) && heardUs - beginUs > audience.samplePeriodUs,
+  );
+  const outages = nodes.flatMap((node) => findOutages(world, node).map((down) => ({ ...down, node })));
   const cutOff = findDisconnections(world, contacts).flatMap((one) => {
-    const nodes = one.nodes.filter(
-      (node) => onlyNode === undefined || node === onlyNode || one.failedNode === onlyNode,
-    );
+    const nodes = one.nodes.filter((node) => [undefined, node, one.failedNode].includes(onlyNode));
     return nodes.length === 0 ? [] : [{ ...one, nodes }];
   });
-  const bursts = traffic.findBursts().toSorted((a, b) => b.frames - a.frames);
-  const burstFinding = ({ fromUs, toUs, frames }: TrafficBurst): Finding => {
-    const whose = onlyNode === undefined ? "" : ` by ${names[onlyNode]}`;
-    const sentence = `Burst of messages ${when.from(fromUs, toUs)}: ${formatCountOf(frames, "frame")}${whose}, against a typical ${traffic.medianFrames.toLocaleString("en")} per minute.`;
-    return toFinding("storm", fromUs, onlyNode, sentence);
-  };
+  const deaths = nodes.flatMap((node) => findFalseDeaths(recorder, world, one, node));
+  const bursts = traffic.findBursts();
   const alarmFinding = (kind: "missed" | "late", alarm: Alarm) =>
     toFinding(kind, alarm.beginUs, alarm.node, headline(names[alarm.node]!, alarm, when), when.text(alarm.beginUs));
-  return {
-    digest: world.digest.total(),
-    alarms,
-    counts: {
-      missed: missed.count,
-      late: late.count,
-      died: outages.length,
-      "cut off": cutOff.reduce((sum, { nodes }) => sum + nodes.length, 0),
-      storm: bursts.length,
-    },
-    findings: [
-      ...missed.list.map((alarm) => alarmFinding("missed", alarm)),
-      ...late.list.map((alarm) => alarmFinding("late", alarm)),
-      ...outages.slice(0, MAX_FINDINGS),
-      ...cutOff
-        .slice(0, MAX_FINDINGS)
-        .map((one) => toFinding("cut off", one.fromUs, one.failedNode, describeDisconnection(one, names, when))),
-      ...bursts.slice(0, MAX_FINDINGS).map(burstFinding),
-    ],
+  const findings = [
+    ...worst(missed, (alarm) => alarm.endUs - alarm.beginUs).map((alarm) => alarmFinding("missed", alarm)),
+    ...worst(late, (alarm) => alarm.heardUs - alarm.beginUs).map((alarm) => alarmFinding("late", alarm)),
+    ...worst(outages, (down) => -down.fromUs).map((down) =>
+      toFinding("died", down.fromUs, down.node, describeOutage(world, down.node, down, when)),
+    ),
+    ...worst(cutOff, (cut) => -cut.fromUs).map((cut) =>
+      toFinding("cut off", cut.fromUs, cut.failedNode, describeDisconnection(cut, names, when)),
+    ),
+    ...worst(deaths, (death) => death.toUs - death.fromUs).map(({ node, silentUs, fromUs, toUs, text }) => ({
+      ...toFinding("false death", fromUs, node, text),
+      window: { fromUs: silentUs, untilUs: toUs + 1 },
+    })),
+    ...worst(bursts, ({ frames }) => frames).map(({ fromUs, toUs, frames }) => {
+      const whose = onlyNode === undefined ? "" : ` by ${names[onlyNode]}`;
+      const sentence = `Burst of messages ${when.from(fromUs, toUs)}: ${formatCountOf(frames, "frame")}${whose}, against a typical ${traffic.medianFrames.toLocaleString("en")} per minute.`;
+      return toFinding("storm", fromUs, onlyNode, sentence);
+    }),
+  ];
+  const counts = {
+    missed: missed.length,
+    late: late.length,
+    died: outages.length,
+    "cut off": cutOff.reduce((sum, { nodes }) => sum + nodes.length, 0),
+    "false death": deaths.length,
+    storm: bursts.length,
   };
+  const slowest = messages.list.map((message) => ({ ...message, sentence: describeMessage(message, names, when) }));
+  return { digest: world.digest.total(), alarms: alarms.length, counts, findings, slowest };
 }
 
-function toFinding(
-  kind: Finding["kind"],
-  atUs: number,
-  node: number | undefined,
-  sentence: string,
-  event = formatElapsedTime(atUs),
-): Finding {
-  return { kind, atUs, ...(node !== undefined && { node }), sentence, event };
+function toFinding(kind: Finding["kind"], atUs: number, node: number | undefined, sentence: string, event?: string) {
+  return { kind, atUs, ...(node !== undefined && { node }), sentence, event: event ?? formatElapsedTime(atUs) };
 }
 
-function outageFindings(world: World, node: number, when: TimePhrases): readonly Finding[] {
-  const { name } = world.spec.nodes[node]!;
-  return findOutages(world, node).map((down) => {
-    const sentence = describeOutage(name, down, world.spec.durationUs, when, describeMainEnergyUse(world, node));
-    return toFinding("died", down.fromUs, node, sentence);
-  });
-}
-
-/** Counts items and keeps the worst. */
-class WorstItems<Item> {
-  count = 0;
-  #items: Item[] = [];
-  readonly #severity: (item: Item) => number;
-
-  constructor(severity: (item: Item) => number) {
-    this.#severity = severity;
-  }
-
-  add(item: Item): void {
-    this.count++;
-    if (this.#items.push(item) >= 2 * MAX_FINDINGS) this.#items = [...this.list];
-  }
-
-  /** Worst first; ties in insertion order. */
-  get list(): readonly Item[] {
-    return this.#items.toSorted((a, b) => this.#severity(b) - this.#severity(a)).slice(0, MAX_FINDINGS);
-  }
+/** The worst items, worst first; ties keep their order. */
+function worst<Item>(items: readonly Item[], severity: (item: Item) => number): readonly Item[] {
+  return items.toSorted((a, b) => severity(b) - severity(a)).slice(0, MAX_FINDINGS);
 }

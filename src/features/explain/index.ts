@@ -1,5 +1,7 @@
 /** Explains what went wrong in a run, or why an event happened. */
 
+import { createAnswer, listing } from "../../../reports/answer/answer.ts";
+import { sequenceMermaid } from "../../../reports/sequence/mermaid.ts";
 import { type LoadedScenario, withSetupErrors } from "../../platform/node/load-scenario.ts";
 import { QuestionError } from "../../run/input-error.ts";
 import { versionSentence } from "../../run/result-changes.ts";
@@ -13,6 +15,7 @@ import { type Explained, explainRun, type Question } from "./explain-run.ts";
 
 export type { Explained } from "./explain-run.ts";
 export type { Finding, Survey } from "./incident-survey.ts";
+export { buildSequenceDiagram, type SequenceQuery } from "./sequence.ts";
 
 /** Selects what to explain. */
 export interface ExplainOptions extends Pick<RunOptions, "onProgress"> {
@@ -22,16 +25,22 @@ export interface ExplainOptions extends Pick<RunOptions, "onProgress"> {
   readonly node?: string;
   /** Explain the alarms that begin in this second of the run; default: the run's worst problems. */
   readonly atS?: number;
+  /** Explain and draw this message, ORIGIN:TIMESTAMP; `node` is then its receiver. */
+  readonly message?: string;
+  /** Explain and draw this window, s; it lasts a minute if only one end is given. */
+  readonly fromS?: number;
+  readonly untilS?: number;
 }
 
 /**
  * Simulates a scenario and explains what went wrong or why an event happened, as `resonance explain` does.
  * @throws {ScenarioError} if the world cannot be built
- * @throws {QuestionError} if the run has no such protocol, node or time
+ * @throws {QuestionError} if the run has no such protocol, node, message or time
  */
 export function explain(loaded: LoadedScenario, options: ExplainOptions = {}): readonly Explained[] {
-  const { protocol, node, atS, onProgress } = options;
-  const question: Question = { node, atUs: atS === undefined ? undefined : atS * 1e6 };
+  const { protocol, node, message, atS, fromS, untilS, onProgress } = options;
+  const [atUs, fromUs, untilUs] = [atS, fromS, untilS].map((s) => (s === undefined ? undefined : s * 1e6));
+  const question: Question = { node, message, atUs, fromUs, untilUs };
   const built = withSetupErrors(loaded.request, loaded.scenario, () => buildRun(toOpenedRun(loaded.request, loaded)));
   return explainProtocols(
     built,
@@ -48,12 +57,18 @@ interface ExplainPathOptions extends Question {
   readonly set: readonly string[];
   /** `undefined`: all protocols. */
   readonly protocol: string | undefined;
+  /** Answer with only the diagram, as Mermaid source. */
+  readonly isMermaid?: boolean;
 }
 
 /** Like {@link explain}, for any run on disk. Notes protocols that do not reproduce their stored digests. */
-export function explainPath({ path, set, protocol, ...question }: ExplainPathOptions, onStage: OnStage): CommandResult {
+export function explainPath(options: ExplainPathOptions, onStage: OnStage): CommandResult {
+  const { path, set, protocol, isMermaid, ...question } = options;
   const { run, built } = prepareRun(path, set, onStage);
+  if (isMermaid && protocol === undefined && built.protocols.length > 1)
+    throw new QuestionError(`--mermaid draws one protocol: add one such as --protocol ${built.protocols[0]!.name}.`);
   const protocols = explainProtocols(built, protocol, question, onStage);
+  const mermaid = isMermaid && listing("mermaid", "", sequenceMermaid(protocols[0]!.diagram!));
   const stored = set.length > 0 ? undefined : run.manifest?.digests;
   const drifted = protocols.flatMap(({ protocol: name, survey }) =>
     stored === undefined || survey === undefined || survey.digest === stored[name] ? [] : [name],
@@ -64,7 +79,7 @@ export function explainPath({ path, set, protocol, ...question }: ExplainPathOpt
   const drift = [`${drifted.join(", ")}: the digest differs from the stored run's.`, ...(version ? [version] : [])];
   return {
     data: { protocols, names, storedBy, drifted },
-    answer: explainAnswer(protocols, names),
+    answer: mermaid ? createAnswer({ sections: [mermaid] }) : explainAnswer(protocols, names),
     notes: drifted.length === 0 ? [] : drift,
   };
 }
@@ -75,5 +90,9 @@ function explainProtocols(built: BuiltScenario, protocol: string | undefined, qu
     const names = built.protocols.map(({ name }) => name).join(", ");
     throw new QuestionError(`found no protocol ${protocol}, expected one of ${names}.`);
   }
-  return selected.map((one, i) => runPart(explainRun(built, one, question), i, selected.length, onStage));
+  const all = selected.map((one, i) => runPart(explainRun(built, one, question), i, selected.length, onStage));
+  if (question.message === undefined || all.some(({ stories }) => stories.length > 0)) return all;
+  throw new QuestionError(
+    `found no message ${question.message} in this run; \`explain --node NAME\` lists some of a node's.`,
+  );
 }

@@ -63,7 +63,7 @@ interface JourneyQuery {
   readonly untilUs: number;
   /** The destinations of the messages. */
   readonly sinks: ReadonlySet<number>;
-  /** What starts a journey: a published message (the default), or a unicast frame that the node originated. */
+  /** What starts a journey: a published message (the default), or a unicast frame that the node originated and each reply. */
   readonly startsAt?: "message" | "frame";
 }
 
@@ -88,7 +88,7 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
       if (name === NODE_KINDS.published) return recordPublication(row, inherited);
       if (name === NODE_KINDS.delivered) recordDelivery(row);
     } else if (group === "frame" && name === FRAME_KINDS.queued) {
-      const journey = inherited ?? (startsAt === "frame" && isOriginatedUnicast(row) ? startJourney(row) : undefined);
+      const journey = startsAt === "frame" && startsExchange(row, inherited) ? startJourney(row) : inherited;
       return journey && recordQueuedFrame(row, journey);
     } else if (group === "frame") {
       return inherited && recordTransmission(row, name, inherited);
@@ -97,8 +97,8 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
   }
 
   function startJourney(row: number): Journey {
-    const publishedUs = trace.row(row).timeUs;
-    const receptions = new Map([[origin, { atUs: publishedUs, hops: 0 }]]);
+    const { timeUs: publishedUs, node } = trace.row(row);
+    const receptions = new Map([[node, { atUs: publishedUs, hops: 0 }]]);
     journeys.push({ publishedUs, samples: [], transfers: [], counterEvents: [], deliveries: new Map(), receptions });
     return journeys.at(-1)!;
   }
@@ -121,9 +121,10 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
     if (deliveries?.has(node) === false) deliveries.set(node, { atUs, row });
   }
 
-  /** A frame caused by another frame is a reply or is being forwarded. */
-  function isOriginatedUnicast(row: number): boolean {
+  /** Whether a frame is the node's own or answers one. Any other frame that a frame caused is being forwarded. */
+  function startsExchange(row: number, inherited: Journey | undefined): boolean {
     const { node, cause, about: to } = trace.row(row);
+    if (inherited !== undefined) return inherited.receptions.get(node)?.previousHop === to;
     if (node !== origin || to === BROADCAST) return false;
     return cause === NO_ROW || trace.kinds[trace.kindOf(cause)]!.group !== "frame";
   }
@@ -131,7 +132,8 @@ export function traceJourneys(trace: Trace, query: JourneyQuery): readonly Journ
   /** Starts a transfer; returns `undefined` if the frame does not carry the message. */
   function recordQueuedFrame(row: number, journey: Journey): Journey | undefined {
     const { node: from, timeUs, about: to, a: bytes } = trace.row(row);
-    const isReply = to !== BROADCAST && (sinks.has(from) || journey.receptions.get(from)?.previousHop === to);
+    const { previousHop, hops } = journey.receptions.get(from) ?? {};
+    const isReply = to !== BROADCAST && ((sinks.has(from) && hops !== 0) || previousHop === to);
     const isOld = timeUs - journey.publishedUs > MAX_MESSAGE_AGE_US;
     if (isReply || (isOld && !journey.transfers.some((earlier) => earlier.bytes === bytes))) return undefined;
     const transfer = { from, to, bytes, transmissions: 0, outcomes: [] };

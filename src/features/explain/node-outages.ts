@@ -27,20 +27,30 @@ export function findOutages(world: World, node: number): readonly Outage[] {
   return isListed ? outages : [...outages, { fromUs: diedUs, toUs: Number.POSITIVE_INFINITY, isEmpty: true }];
 }
 
-/**
- * "node-3 was down after 4 h, for 20 min: a fault."
- * @param untilUs end of the period explained
- * @param uses its main energy use, as text
- */
+/** "node-3 was down after 4 h, for 20 min: a fault." Its end is omitted if the world has not reached it. */
 export function describeOutage(
-  name: string,
+  world: World,
+  node: number,
   { fromUs, toUs, isEmpty }: Outage,
-  untilUs: number,
   when: TimePhrases,
-  uses = "",
 ): string {
-  const then = when.from(fromUs, toUs > untilUs ? undefined : toUs);
-  return `${name} was down ${then}: ${isEmpty ? `its battery was empty${uses}` : "a fault"}.`;
+  const then = when.from(fromUs, toUs > world.kernel.nowUs ? undefined : toUs);
+  const cause = isEmpty ? `its battery was empty${describeMainEnergyUse(world, node)}` : "a fault";
+  return `${world.spec.nodes[node]!.name} was down ${then}: ${cause}.`;
+}
+
+/** Describes the outages of these nodes that overlap an interval. */
+export function describeOutagesIn(
+  world: World,
+  nodes: readonly number[],
+  span: readonly [number, number],
+  when: TimePhrases,
+): readonly string[] {
+  return nodes.flatMap((node) =>
+    findOutages(world, node).flatMap((down) =>
+      overlaps(down, ...span) ? describeOutage(world, node, down, when) : [],
+    ),
+  );
 }
 
 /** Returns the time of the node's last restart with loss of memory up to `atUs`, if any. */
@@ -55,7 +65,7 @@ export function overlaps({ fromUs, toUs }: Outage, beginUs: number, endUs: numbe
 }
 
 /** "; 61 % of its energy went into sending" */
-export function describeMainEnergyUse(world: World, node: number): string {
+function describeMainEnergyUse(world: World, node: number): string {
   const uses = Object.entries(nodeEnergyByState(world, node)) as [keyof typeof ENERGY_USE_LABELS, number][];
   const total = uses.reduce((sum, [, joules]) => sum + joules, 0);
   const [use, joules] = uses.reduce((most, one) => (one[1] > most[1] ? one : most));

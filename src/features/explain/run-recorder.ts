@@ -5,17 +5,49 @@ import { applySensorFaults } from "../../../sim/faults/sensor-faults.ts";
 import type { Comparing, Comparison } from "../../../sim/protocol/mesh/change-comparison.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
-import type { EstimateRecord } from "../../run/estimates/estimate-record.ts";
+import type { EstimateRecord, UpdateSeries } from "../../run/estimates/estimate-record.ts";
+import { subscriberView } from "../../run/estimates/event-matching.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { TimedCallback } from "../../run/slices.ts";
 import { createTimePhrases, findRunDates, type TimePhrases } from "../../run/text/run-dates.ts";
-import { type Alarm, createEstimateRecord, findSinkNodes } from "./alarms.ts";
+import { type Alarm, buildEvaluationCase, createEstimateRecord, findSinkNodes, SINK_SLOT } from "./alarms.ts";
+import type { Cause, LossContext, Queue } from "./frame-losses.ts";
+import { lastColdRestartUs } from "./node-outages.ts";
 
-/** Trace rows (30 bytes each); bounds the extra memory of an explanation. Our choice. */
+/** Trace rows (38 bytes each); bounds the extra memory of an explanation. Our choice. */
 export const MAX_TRACE_ROWS = 2_000_000;
 
 /** The part of an alarm that is known before the run. */
 export type AlarmStart = Pick<Alarm, "node" | "beginUs">;
+
+/** The explanation of an alarm, a message, a false report of a dead node, or the traffic in an interval. */
+export interface Story {
+  /** Simulation time, µs. */
+  readonly beginUs: number;
+  /** Absent: all nodes. */
+  readonly node?: number;
+  readonly sentences: readonly string[];
+  /** The message explained, and the parts of its latency, longest first. */
+  readonly message?: string;
+  readonly stages?: readonly { readonly stage: string; readonly durationUs: number }[];
+}
+
+/** Something to explain from the trace of an interval, µs. */
+export interface Inquiry {
+  readonly fromUs: number;
+  readonly untilUs: number;
+  /** Samples to compare with the last value sent. */
+  readonly readings?: readonly AlarmStart[];
+  /** Called at `untilUs`. The causes continue the sentences. */
+  explain(recorder: RunRecorder, world: World): Story & { fullQueues?: readonly Queue[]; causes?: readonly Cause[] };
+}
+
+/** Index of the last update before a time, or −1. */
+export function lastBefore({ length, atUs }: UpdateSeries, untilUs: number): number {
+  let last = length - 1;
+  while (last >= 0 && atUs(last) >= untilUs) last--;
+  return last;
+}
 
 export class RunRecorder {
   readonly built: BuiltScenario;
@@ -78,6 +110,34 @@ export class RunRecorder {
       one.read(first, first + 1, values, labels);
       return values[0]!;
     });
+  }
+
+  /** Says so if the trace was full before `untilUs`. */
+  describeGap(untilUs: number): readonly Cause[] {
+    const { stoppedUs = untilUs } = this.trace;
+    const text = `What happened after ${this.timePhrases.text(stoppedUs)} is not known: the trace was full.`;
+    return stoppedUs < untilUs ? [{ text }] : [];
+  }
+
+  /** The sink's estimates of a node so far. */
+  sinkEstimates(node: number, untilUs: number): UpdateSeries {
+    return subscriberView(this.record, buildEvaluationCase(this.built, untilUs), SINK_SLOT, node).estimates;
+  }
+
+  /** What is needed to explain the losses of a node's messages on their way to `receiver`, by default the sink. */
+  lossContext(world: World, node: number, untilUs: number, receiver?: number): LossContext {
+    const hasLostState = (sink: number, atUs: number) => {
+      const restartedUs = lastColdRestartUs(world, sink, atUs);
+      if (restartedUs === undefined || !this.sinks.has(sink) || this.built.audience.rules.bySubject === true)
+        return false;
+      const estimates = this.sinkEstimates(node, untilUs);
+      const last = lastBefore(estimates, atUs);
+      return last < 0 || estimates.atUs(last) < restartedUs;
+    };
+    const sinks = receiver === undefined || this.sinks.has(receiver) ? this.sinks : new Set([receiver]);
+    const { faults, nodes } = world.spec;
+    const bootUs = (one: number) => nodes[one]!.bootUs;
+    return { trace: this.trace, names: this.names, sinks, medium: world.medium, faults, untilUs, hasLostState, bootUs };
   }
 
   #probe({ node, beginUs }: AlarmStart, world: World): void {

@@ -107,23 +107,19 @@ export function describeTraffic(traffic: TrafficBreakdown, names: readonly strin
   const rest = [...others]
     .sort((a, b) => b[1] - a[1])
     .map(([kind, count]) => `${CAUSE_LABELS[kind] ?? kind} (${count.toLocaleString("en")})`);
-  const restCount = frames - dataFrames - empty;
   const originsText =
     byOrigin.length > 3
       ? `${formatCountOf(byOrigin.length, "node")}, mostly ${formatNameList(top)}`
       : formatNameList(top);
   const forwardedText = forwarded === 0 ? "" : `; others forwarded ${forwarded.toLocaleString("en")} of them`;
-  return [
-    `${formatCountOf(frames, "frame")} went on the air.`,
-    ...(dataFrames === 0
-      ? []
-      : [`${dataFrames.toLocaleString("en")} were caused by readings of ${originsText}${forwardedText}.`]),
-    ...(retransmissions === 0 ? [] : [`${retransmissions.toLocaleString("en")} were retransmissions.`]),
-    ...(empty === 0 ? [] : [`${empty.toLocaleString("en")} carried no payload: acknowledgements and polls.`]),
-    ...(restCount === 0
-      ? []
-      : [`${restCount.toLocaleString("en")} were caused not by readings but by: ${formatNameList(rest)}.`]),
-  ];
+  const classes = [
+    [dataFrames, `were caused by readings of ${originsText}${forwardedText}`],
+    [retransmissions, "were retransmissions"],
+    [empty, "carried no payload: acknowledgements and polls"],
+    [frames - dataFrames - empty, `were caused not by readings but by: ${formatNameList(rest)}`],
+  ] as const;
+  const sentences = classes.flatMap(([count, what]) => (count === 0 ? [] : `${count.toLocaleString("en")} ${what}.`));
+  return [`${formatCountOf(frames, "frame")} went on the air.`, ...sentences];
 }
 
 // Why a node sent its readings.
@@ -134,12 +130,7 @@ const SAMPLES_MAX = 1000;
 const MAX_READINGS_SHOWN = 3;
 
 /** Lists a node's readings in an interval; empty if there are too many to explain individually. */
-export function listReadings(
-  { world }: BuiltWorld,
-  node: number,
-  fromUs: number,
-  untilUs: number,
-): readonly AlarmStart[] {
+export function listReadings({ world }: BuiltWorld, node: number, fromUs: number, untilUs: number): AlarmStart[] {
   const { sensor } = world.nodes[node]!;
   if (sensor === undefined) return [];
   const first = sensor.countBefore(fromUs);

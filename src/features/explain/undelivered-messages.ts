@@ -1,6 +1,7 @@
 /** Explains where and why an undelivered message was lost. */
 
 import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
+import type { TimePhrases } from "../../run/text/run-dates.ts";
 import { formatFigure, formatNameList, formatTimes } from "../../run/text/text-format.ts";
 import { formatRoundedDuration } from "../../run/text/time-format.ts";
 import { hasDelayFault, hasFault } from "./active-faults.ts";
@@ -11,6 +12,7 @@ import {
   explainStall,
   furthestLoss,
   type LossContext,
+  limitSentences,
   mostFrequent,
   nodesInRange,
 } from "./frame-losses.ts";
@@ -48,6 +50,23 @@ const DROP_REASONS: { readonly [counter: string]: (event: CounterEvent) => strin
 
 /** Events in which a node decides whether to send a sample. */
 const SAMPLE_EVENTS: ReadonlySet<string> = new Set(["sample", "decision", "work done"]);
+
+/** Maximum sentences about lost messages. Our choice. */
+const MAX_OUTCOMES = 4;
+
+/** One sentence for each way in which these messages failed. */
+export function describeFailures(lost: readonly Journey[], context: LossContext, when: TimePhrases): readonly Cause[] {
+  const failures = lost.map((one) => ({
+    sent: `sent ${when.at(one.publishedUs)}`,
+    ...explainDeliveryFailure(one, context),
+  }));
+  const sentences = Array.from(Map.groupBy(failures, ({ groupKey }) => groupKey).values(), ([first, ...others]) => {
+    const othersText = others.length === 1 ? `the one ${others[0]!.sent}` : `${others.length} others`;
+    const also = others.length === 0 ? "" : ` The same happened to ${othersText}.`;
+    return embedCause(`Its message ${first!.sent} `, first!, `.${also}`);
+  });
+  return limitSentences(sentences, MAX_OUTCOMES, "more had other outcomes");
+}
 
 export function explainDeliveryFailure(journey: Journey, context: LossContext): DeliveryFailure {
   const floods = journey.transfers.filter(({ to }) => to === BROADCAST);

@@ -9,7 +9,7 @@ import { NumberColumn } from "../metrics/number-column.ts";
 import type { ConnectionStatus, UpdateSeries } from "./estimate-record.ts";
 
 /** A node counts as dead after 1.5 heartbeat intervals, as MQTT 3.1.1 (3.1.2.10) prescribes for brokers. Applied to every protocol. */
-const TIMEOUT_FACTOR = 1.5;
+export const TIMEOUT_FACTOR = 1.5;
 
 /** The heartbeat that one subscriber can expect. */
 export interface HeartbeatGuarantee {
@@ -65,25 +65,15 @@ export class FailureDetections {
     untilUs: number,
     outages: readonly Outage[] = [],
   ): void {
-    const aliveUntilUs = Math.min(diedUs, untilUs);
-    const disconnects = disconnectedIntervals(statuses);
-    const timeouts =
-      heartbeat?.carriedBy === "messages"
-        ? timeoutIntervals(updates, TIMEOUT_FACTOR * heartbeat.everyUs, startUs, aliveUntilUs)
-        : [];
+    const suspicions = findFalseSuspicions(updates, statuses, heartbeat, [startUs, Math.min(diedUs, untilUs)], outages);
     this.hasGuarantee ||= heartbeat?.carriedBy === "messages" || statuses.length > 0;
-    const isDown = ([fromUs, toUs]: SuspectInterval) =>
-      outages.some((outage) => outage.fromUs < toUs && outage.toUs > fromUs);
-    const suspicions = [...timeouts, ...disconnects].filter(
-      (suspicion) => suspicion[0] < aliveUntilUs && !isDown(suspicion),
-    );
-    this.falsePositives += countDistinct(suspicions, this.#warmupUs);
+    this.falsePositives += suspicions.filter(([fromUs]) => fromUs >= this.#warmupUs).length;
     if (diedUs >= untilUs || diedUs < this.#warmupUs) return;
     const timeoutAtUs =
       heartbeat === undefined
         ? Infinity
         : lastHeardUs(updates, heartbeat, startUs, diedUs) + TIMEOUT_FACTOR * heartbeat.everyUs;
-    const [disconnectUs, reconnectUs] = disconnects.at(-1) ?? [Infinity, 0];
+    const [disconnectUs, reconnectUs] = disconnectedIntervals(statuses).at(-1) ?? [Infinity, 0];
     const detectedUs = Math.max(diedUs, Math.min(timeoutAtUs, reconnectUs === Infinity ? disconnectUs : Infinity));
     if (detectedUs <= untilUs) this.delaysUs.push(detectedUs - diedUs);
     else this.undetected++;
@@ -114,15 +104,26 @@ function timeoutIntervals(updates: UpdateSeries, timeoutUs: number, startUs: num
   return intervals;
 }
 
-/** Counts intervals that start after the warm-up, merging overlapping ones. */
-function countDistinct(suspicions: readonly SuspectInterval[], warmupUs: number): number {
-  let count = 0;
-  let untilUs = -1;
-  for (const [fromUs, toUs] of suspicions.toSorted((a, b) => a[0] - b[0])) {
-    if (fromUs > untilUs && fromUs >= warmupUs) count++;
-    untilUs = Math.max(untilUs, toUs);
+/** The intervals in which a subscriber took a live node for dead, in time order, with overlapping ones merged. */
+export function findFalseSuspicions(
+  updates: UpdateSeries,
+  statuses: readonly ConnectionStatus[],
+  heartbeat: HeartbeatGuarantee | undefined,
+  [startUs, endUs]: readonly [startUs: number, endUs: number],
+  outages: readonly Outage[],
+): readonly SuspectInterval[] {
+  const timeouts =
+    heartbeat?.carriedBy === "messages"
+      ? timeoutIntervals(updates, TIMEOUT_FACTOR * heartbeat.everyUs, startUs, endUs)
+      : [];
+  const merged: [fromUs: number, toUs: number][] = [];
+  for (const [fromUs, toUs] of [...timeouts, ...disconnectedIntervals(statuses)].sort((a, b) => a[0] - b[0])) {
+    if (fromUs >= endUs || outages.some((outage) => outage.fromUs < toUs && outage.toUs > fromUs)) continue;
+    const last = merged.at(-1);
+    if (last === undefined || fromUs > last[1]) merged.push([fromUs, toUs]);
+    else last[1] = Math.max(last[1], toUs);
   }
-  return count;
+  return merged;
 }
 
 /**

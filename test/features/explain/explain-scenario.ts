@@ -1,6 +1,8 @@
 /** A line of four nodes, with the gateway in the middle. node-1 measures 50 °C, and 70 °C in minutes 5 and 6: stories of its one alarm. */
 
 import { type Explained, explainRun, type Question } from "../../../src/features/explain/explain-run.ts";
+import { runToEnd } from "../../../src/features/run/simulation.ts";
+import { runProtocol } from "../../../src/run/protocol-run.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
@@ -31,12 +33,15 @@ protocols:
   coap: { delta: 5 °C }
 `;
 
-export function explained(set: readonly string[], protocol: string, question: Question): Explained {
+function prepare(set: readonly string[], protocol: string) {
   const built = build(scenarioOf(SCENARIO, set), () => LOG.join("\n"));
-  const one = built.protocols.find(({ name }) => name === protocol)!;
-  const steps = explainRun(built, one, question);
-  for (;;) {
-    const step = steps.next();
-    if (step.done) return step.value;
-  }
+  return [built, built.protocols.find(({ name }) => name === protocol)!] as const;
+}
+
+export function explained(set: readonly string[], protocol: string, question: Question): Explained {
+  return runToEnd(explainRun(...prepare(set, protocol), question), () => {});
+}
+
+export function metricsOf(set: readonly string[], protocol: string) {
+  return runToEnd(runProtocol(...prepare(set, protocol)), () => {}).result.metrics;
 }

@@ -8,9 +8,11 @@ import type { Backend } from "../../models/encoder/text/text-encoder.ts";
 import { reportInvariants } from "../features/run/invariant-text.ts";
 import type { RunJob, RunOutcome } from "../features/run/run-job.ts";
 import type { Request } from "../platform/node/command.ts";
+import type { StagingFolder } from "../platform/node/result-folder.ts";
 import type { RunResult } from "../run/result.ts";
-import { REPORT_FILE } from "../run/store/result-folder.ts";
+import { CAPTURE_FOLDER, REPORT_FILE } from "../run/store/result-folder.ts";
 import { RESULTS_FILE } from "../study/store/store-file.ts";
+import { captureFlags, parseCaptureFlags } from "./capture-flags.ts";
 import { approveCode, codeFlags } from "./code-gate.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, attemptSync, type Failure, toFailure, wrongInput } from "./failure.ts";
@@ -41,6 +43,7 @@ const diagnosticFlags = {
   trace: switchFlag("trace", "Also write every event and its cause to the folder, for `resonance trace`"),
   traceLimit: intFlag("trace-limit", "rows", `Maximum trace rows per protocol (default: ${TRACE_ROWS})`),
   traceFrom: textFlag("trace-from", "time", 'Begin the trace at this simulated time, e.g. "12 d"'),
+  ...captureFlags,
   check: switchFlag(
     "check",
     "Also check protocol-independent invariants: at-most-once delivery, energy conservation, bounded memory …",
@@ -118,6 +121,7 @@ function findFlagError(flags: RunFlagValues): string | undefined {
   if (flags.traceFrom !== undefined && !trace) return "--trace-from needs --trace.";
   if (flags.traceLimit !== undefined && !trace) return "--trace-limit needs --trace.";
   if (trace && out === undefined) return "--trace needs --out FOLDER for the trace.";
+  if (flags.pcap && out === undefined) return "--pcap needs --out FOLDER for the captures.";
   if (!(traceLimit >= 1 && traceLimit <= TRACE_ROWS_MAX))
     return `--trace-limit: found ${traceLimit}, expected a whole number from 1 to ${TRACE_ROWS_MAX}.`;
   if ((flags.workers ?? 1) < 1) return "--workers must be at least 1.";
@@ -130,6 +134,7 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
   const error = findFlagError(flags);
   if (error !== undefined) return yield* wrongInput(error);
   const fromUs = yield* parseTimeFlag("--trace-from", flags.traceFrom);
+  const selection = yield* parseCaptureFlags(flags);
   const isCell = resume === undefined && (flags.cell !== undefined || existsSync(join(flags.file, RESULTS_FILE)));
   const stored = yield* attempt(async () => {
     if (isCell)
@@ -154,10 +159,13 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
   const form = flags.json ? "json" : flags.markdown ? "markdown" : flags.full ? "full" : "short";
   // Loaded before simulating: by the end of a long run the program on disk may have changed or gone.
   const show = yield* Effect.promise(() => loadResultPrinter(form));
-  const simulate = (folder?: string) =>
-    Effect.tap(inThread("runScenarioJob", { ...job, folder }), ({ ignored, notes }) =>
+  const simulate = (staging?: StagingFolder) => {
+    const inside = (folder: string) => join(folder, CAPTURE_FOLDER);
+    const capture = selection && { ...selection, folder: inside(flags.out!), staging: inside(staging!.temporary) };
+    return Effect.tap(inThread("runScenarioJob", { ...job, capture, folder: staging?.target }), ({ ignored, notes }) =>
       printToStderr(...(isCell ? [] : ignored), ...notes),
     );
+  };
   const { result, diagnostics } = yield* flags.out === undefined
     ? Effect.tap(simulate(), ({ result }) => show(result))
     : runIntoFolder(flags.out, simulate, show);
@@ -188,7 +196,7 @@ const buildRequest = Effect.fnUntraced(function* (flags: RunFlagValues) {
 /** The folder is reserved before the run, and ends up complete or absent. */
 const runIntoFolder = Effect.fnUntraced(function* (
   folder: string,
-  simulate: (folder: string) => Effect.Effect<RunOutcome, Failure>,
+  simulate: (staging: StagingFolder) => Effect.Effect<RunOutcome, Failure>,
   show: Awaited<ReturnType<typeof loadResultPrinter>>,
 ) {
   const { discardStaging, publishFolder, reserveFolder } = yield* Effect.promise(
@@ -199,7 +207,7 @@ const runIntoFolder = Effect.fnUntraced(function* (
     Effect.fnUntraced(function* (staging) {
       if (staging.cleared.length > 0)
         yield* printToStderr(`Cleaned up after a killed run (${staging.cleared.join(", ")}).`);
-      const outcome = yield* simulate(staging.target);
+      const outcome = yield* simulate(staging);
       const { files, result } = outcome;
       const publish =
         files instanceof Error ? Effect.fail(toFailure(files)) : attemptSync(() => publishFolder(staging, files!));

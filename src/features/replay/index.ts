@@ -11,6 +11,7 @@ import type { Manifest } from "../../run/store/manifest.ts";
 import { readVerifiedFile } from "../../run/store/open-results.ts";
 import { StoreError } from "../../run/store/store-error.ts";
 import { VERSION } from "../../run/version.ts";
+import { type CaptureRequest, Captures } from "../capture/index.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
 import { type OpenedRun, storedVersion } from "../run/opened-run.ts";
 import { prepareRun, runPart } from "../run/simulation.ts";
@@ -25,20 +26,37 @@ interface ReplayOptions {
   readonly untilUs: number | undefined;
   /** Whether to compare with the stored digests or, for a scenario file, with a second run. */
   readonly verify: boolean;
+  readonly capture?: CaptureRequest;
 }
 
 /** Repeats a run; fails if a verified digest differs. */
-export function replayRun({ path, untilUs: stopUs, verify }: ReplayOptions, onStage: OnStage): CommandResult {
+export function replayRun(options: ReplayOptions, onStage: OnStage): CommandResult {
+  const captures = options.capture && new Captures(options.capture);
+  try {
+    const result = replay(options, captures, onStage);
+    if (captures === undefined) return result;
+    const refusal = "No capture was written: it would show another run. `resonance run --pcap` captures a new one.";
+    if (result.failure !== undefined) return { ...result, failure: [...result.failure, refusal] };
+    return { ...result, notes: [...result.notes!, ...captures.finish()] };
+  } catch (error) {
+    throw captures?.abort(error) ?? error;
+  }
+}
+
+function replay(options: ReplayOptions, captures: Captures | undefined, onStage: OnStage): CommandResult {
+  const { path, untilUs: stopUs } = options;
   const { run, built } = prepareRun(path, [], onStage, (durationUs) => {
     if (stopUs !== undefined && stopUs !== durationUs) checkInstant(stopUs, durationUs);
   });
   const untilUs = stopUs ?? built.world.durationUs;
   const storedBy = storedVersion(run);
+  // A capture must show the stored run.
+  const verify = options.verify || Boolean(captures && run.manifest && untilUs === built.world.durationUs);
   const isRunTwice = verify && storedBy === undefined;
   const stored = verify && !isRunTwice ? storedDigestsAt(path, run, untilUs, built.world.durationUs) : undefined;
   // Problems with files that the replay does not need.
   const damages = verify && run.manifest !== undefined ? verifyManifest(path, run.manifest) : [];
-  const first = runPart(replayDigests(built, untilUs), 0, isRunTwice ? 2 : 1, onStage);
+  const first = runPart(replayDigests(built, untilUs, captures?.observe), 0, isRunTwice ? 2 : 1, onStage);
   const expected = isRunTwice ? first : stored;
   const digests = isRunTwice
     ? runPart(replayDigests(prepareRun(path, [], onStage).built, untilUs), 1, 2, onStage)

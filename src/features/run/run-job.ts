@@ -6,6 +6,7 @@ import type { Request } from "../../platform/node/command.ts";
 import type { RunResult } from "../../run/result.ts";
 import type { FolderFiles } from "../../run/store/result-folder.ts";
 import { Instruments, type TraceFile } from "../../run/trace/instruments.ts";
+import type { CaptureRequest } from "../capture/index.ts";
 import type { OnStage } from "../command-result.ts";
 import { formatLogSummary } from "../draft/log-summary.ts";
 import { summariseCsvSensor, summariseMessageSensor } from "../draft/sensor-log-summary.ts";
@@ -32,6 +33,7 @@ export interface RunJob {
   readonly withFaults?: boolean | undefined;
   /** The row limit of each protocol's trace, and the simulation time at which it starts. */
   readonly trace?: { readonly rows: number; readonly fromUs: number | undefined } | undefined;
+  readonly capture?: CaptureRequest | undefined;
   /** Whether to check invariants. */
   readonly isChecked?: boolean;
   readonly isProfiled?: boolean;
@@ -45,7 +47,7 @@ export interface RunOutcome {
   readonly ignored: readonly string[];
   /** Notes on the checkpoint and the sensor log. */
   readonly notes: readonly string[];
-  /** Notes on truncated traces, and the profile. */
+  /** Notes on truncated traces, the profile, and how to open the captures. */
   readonly diagnostics: readonly string[];
   /** The files of the result folder, or the error that prevented them. */
   readonly files: FolderFiles | Error | undefined;
@@ -59,24 +61,26 @@ export async function runScenarioJob(job: RunJob, onStage: OnStage): Promise<Run
   // Load before simulating: by the end of a long run the program on disk may have changed or gone.
   const buildFiles = folder === undefined ? undefined : await loadFolderWriter(folder, { withLog }, onStage);
   const instruments = await createInstruments(job);
+  const captures = job.capture && new (await import("../capture/index.ts")).Captures(job.capture);
   const run = resume === undefined ? scenarioRun(request) : resumeRun(request, resume.isFresh);
-  // Traces, profiles and checkpoints are collected in this thread.
+  // Traces, captures, profiles and checkpoints are collected in this thread.
   const isInstrumented = job.trace !== undefined || job.isProfiled || saveAtUs !== undefined || resume !== undefined;
-  const threads = { workers: isInstrumented ? 1 : job.workers };
+  const threads = { workers: isInstrumented || captures ? 1 : job.workers };
   const simulate = async () => {
-    const options = { tables: folder !== undefined, instruments, saveAtUs, isChecked };
+    const options = { tables: folder !== undefined, instruments, saveAtUs, isChecked, observe: captures?.observe };
     const output = await simulateInParallel(run, options, onStage, threads);
     if (!job.withFaults) return output;
     const repeat = async (other: OpenedRun) => (await simulateInParallel(other, {}, onStage, threads)).result;
     return { ...output, result: { ...output.result, broken: await runWithFaults(run, output.result, repeat) } };
   };
-  const simulated = await simulate().catch((error) => throwRunError(run, error));
+  const simulated = await simulate().catch((error) => throwRunError(run, captures?.abort(error) ?? error));
+  const profile = job.isProfiled ? [profileText(instruments.profiles)] : [];
   const files = await buildFiles?.(run, simulated);
   return {
     result: simulated.result,
     ignored: ignoredSectionNotes(run.parts[0].opened.scenario),
     notes: [...(run.notes ?? []), ...logSummaries(run)],
-    diagnostics: [...traceNotes(simulated.traces), ...(job.isProfiled ? [profileText(instruments.profiles)] : [])],
+    diagnostics: [...traceNotes(simulated.traces), ...profile, ...(captures?.finish() ?? [])],
     files,
   };
 }

@@ -16,7 +16,10 @@ import { CHART_IDS } from "../../../reports/charts/chart.ts";
 import { readManifest } from "../../run/store/open-results.ts";
 import type { FolderFiles } from "../../run/store/result-folder.ts";
 import {
+  CAPTURE_FOLDER,
+  CAPTURE_INDEX_FILE,
   CHARTS_FOLDER,
+  DISSECTOR_FILE,
   INPUTS_FOLDER,
   MANIFEST_FILE,
   OPTIONAL_FILES,
@@ -115,9 +118,14 @@ export interface StagingFolder {
 export function reserveFolder(folder: string): StagingFolder {
   if (folder === "") throw new FolderError("The results folder name is empty.");
   return createStaging(folder, (target) => {
-    const obstacle = findObstacle(target);
-    if (obstacle !== undefined) throw new FolderError(`Results cannot go to ${folder}: ${obstacle}.`);
+    if (isRunFolder(target)) clearLeftovers(join(target, CAPTURE_FOLDER));
+    return findObstacle(target);
   });
+}
+
+/** Like {@link reserveFolder}, for a folder that may hold nothing but older captures. */
+export function reserveCaptureFolder(folder: string): StagingFolder {
+  return createStaging(folder, (target) => findObstacle(target, captureFiles));
 }
 
 /**
@@ -167,13 +175,14 @@ export function discardStaging({ temporary }: StagingFolder): void {
 
 /**
  * Removes leftovers and creates a staging folder.
- * @param check throws if the target is unusable
+ * @param check returns the reason why the target is unusable, if any
  */
-function createStaging(folder: string, check: (target: string) => void = () => {}): StagingFolder {
+function createStaging(folder: string, check?: (target: string) => string | undefined): StagingFolder {
   try {
     const target = resolveLinks(folder);
     const cleared = clearLeftovers(target);
-    check(target);
+    const obstacle = check?.(target);
+    if (obstacle !== undefined) throw new FolderError(`Results cannot go to ${folder}: ${obstacle}.`);
     makeFolder(dirname(target));
     const temporary = mkdtempSync(join(dirname(target), `.${basename(target)}-`));
     writeFileSync(join(temporary, OWNER_FILE), ownerMark());
@@ -193,18 +202,29 @@ function write(folder: string, files: FolderFiles): void {
 }
 
 /** The reason why the target must not be overwritten, if any. */
-function findObstacle(target: string): string | undefined {
+function findObstacle(target: string, managedFiles = runFiles): string | undefined {
   const stats = statSync(target, { throwIfNoEntry: false });
   if (stats === undefined) return undefined;
   if (!stats.isDirectory()) return "it is a file";
-  // Without a manifest, a scenario.yaml or report.html belongs to the user.
-  const written = [...REQUIRED_FILES, ...OPTIONAL_FILES, MANIFEST_FILE, REPORT_FILE, ...CHART_FILES];
-  const managed = new Set([OWNER_FILE, ...(isRunFolder(target) ? [...written, ...manifestFiles(target)] : [])]);
+  const managed = new Set([OWNER_FILE, ...managedFiles(target)]);
   const foreign = listFiles(target).filter((path) => !managed.has(path));
   if (foreign.length > 0) {
     return `it holds other files (${foreign.slice(0, 3).join(", ")}); name another folder, or move them away`;
   }
   return undefined;
+}
+
+/** The files that a run may have written. Without a manifest, a scenario.yaml or report.html belongs to the user. */
+function runFiles(target: string): readonly string[] {
+  const written = [...REQUIRED_FILES, ...OPTIONAL_FILES, MANIFEST_FILE, REPORT_FILE, ...CHART_FILES];
+  const captures = captureFiles(join(target, CAPTURE_FOLDER)).map((name) => `${CAPTURE_FOLDER}/${name}`);
+  return isRunFolder(target) ? [...written, ...manifestFiles(target), ...captures] : [];
+}
+
+/** The files of a capture folder, according to its index. */
+function captureFiles(folder: string): readonly string[] {
+  const listed = tryRead(() => Object.keys(JSON.parse(readFileSync(join(folder, CAPTURE_INDEX_FILE), "utf8"))));
+  return listed === undefined ? [] : [...listed, CAPTURE_INDEX_FILE, DISSECTOR_FILE];
 }
 
 /** Whether a folder has a run manifest of any version. */

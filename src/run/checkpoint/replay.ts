@@ -1,5 +1,6 @@
 /** Replays a run for its digests only, without metrics or tables. */
 import { World } from "../../../sim/world.ts";
+import type { ProtocolRunOptions } from "../protocol-run.ts";
 import type { BuiltScenario } from "../setup/build.ts";
 import { runInSlices, SLICES } from "../slices.ts";
 
@@ -10,12 +11,19 @@ import { runInSlices, SLICES } from "../slices.ts";
 export function* replayDigests(
   built: BuiltScenario,
   untilUs: number,
+  observe?: ProtocolRunOptions["observe"],
 ): Generator<number, { readonly [protocol: string]: string }> {
   const digests: [string, string][] = [];
-  for (const { name, protocol, changes } of built.protocols) {
-    const world = new World(built.world, protocol, [], changes);
-    for (const slice of runInSlices(world, untilUs)) yield (digests.length + slice / SLICES) / built.protocols.length;
-    digests.push([name, world.digest.total()]);
+  for (const one of built.protocols) {
+    const observation = observe?.(built.world, one);
+    const world = new World(built.world, one.protocol, observation ? [observation] : [], one.changes);
+    if (observation) observation.world = world;
+    for (const slice of runInSlices(world, untilUs)) {
+      observation?.intervalEnds();
+      yield (digests.length + slice / SLICES) / built.protocols.length;
+    }
+    observation?.end();
+    digests.push([one.name, world.digest.total()]);
   }
   return Object.fromEntries(digests);
 }

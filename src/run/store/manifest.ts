@@ -38,7 +38,7 @@ const manifestSchema = Schema.Struct({
   ),
   /** Protocol → digest. */
   digests: Schema.Record(Schema.String, Schema.String),
-  /** SHA-256 of every other file except the report. */
+  /** SHA-256 of every other file except the report, charts and captures. */
   contents: Schema.Record(Schema.String, Schema.String),
 });
 

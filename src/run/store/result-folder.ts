@@ -15,6 +15,11 @@ const TABLES_FOLDER = "tables";
 export const INPUTS_FOLDER = "inputs";
 /** Present only if traces were requested. */
 export const TRACE_FOLDER = "trace";
+/** Present only if captures were requested. A replay can add or replace them, so the manifest does not cover them. */
+export const CAPTURE_FOLDER = "capture";
+/** In the capture folder: the Wireshark options of each capture, by file name. */
+export const CAPTURE_INDEX_FILE = "wireshark.json";
+export const DISSECTOR_FILE = "resonance.lua";
 const TRACE_FILE = /^trace\/([A-Za-z][A-Za-z0-9-]{0,63})\.parquet$/;
 
 export const TABLE_NAMES = Object.keys(TABLES) as TableName[];

@@ -1,0 +1,158 @@
+-- Wireshark dissector of resonance-sim for semantic events, V-Frames and PoR beacons. Load it with -X lua_script:resonance.lua.
+-- The formats are those of semantic-event.ts, vframe/frame-format.ts and por/beacon.ts in sim/protocol/resonance/.
+local resonance = Proto("resonance", "Resonance")
+
+local TYPES = { [0] = "Think", "Cache", "Ask", "Sync", "Critique" }
+local MODALITIES = { [0] = "text", "image", "audio", "graph", "mixed" }
+local DTYPES = { "F16", "I8", "Q4", [16] = "SparseCoo" }
+local THINK, SYNC, I8, CONTROL_STREAM, EVENT_STREAM, BEACON_BYTES = 0, 3, 2, 0, 3, 13
+local NEIGHBOUR_PORT, SERVICE_PORT = 61616, 61617
+
+local fields = {}
+--- Declares the display filter field `resonance.NAME`.
+local function field(kind, name, ...)
+  fields[name] = ProtoField[kind]("resonance." .. name, ...)
+  return fields[name]
+end
+
+field("none", "event", "Semantic event")
+field("none", "vframe", "V-Frame")
+field("none", "por", "PoR beacon")
+field("uint8", "vframe.type", "Type", base.DEC, TYPES)
+field("uint16", "vframe.flags", "Flags (1 zstd, 2 encrypted, 4 strong tail)", base.HEX)
+field("uint32", "vframe.stream_id", "Stream")
+field("uint64", "vframe.frame_seq", "Sequence number")
+field("uint32", "vframe.space_hash", "Space hash", base.HEX)
+field("uint8", "vframe.modality", "Modality", base.DEC, MODALITIES)
+field("uint8", "vframe.dtype", "Slice", base.DEC, DTYPES)
+field("uint32", "vframe.shape", "Dimension")
+field("bytes", "vframe.payload", "Payload")
+field("string", "vframe.document", "Document")
+field("bytes", "vframe.body", "Compressed or encrypted body")
+field("uint32", "vframe.crc", "CRC-32", base.HEX)
+field("double", "por.cycles", "Cycles")
+field("bool", "por.wants_reply", "Reply requested")
+-- By protobuf tag: field number × 8 + wire type.
+local EVENT_FIELDS = {
+  [10] = field("string", "event.node_id", "Origin"),
+  [16] = field("int64", "event.timestamp", "Timestamp (ms)"),
+  [26] = field("bytes", "event.vector", "Packed vector"),
+  [32] = field("int64", "event.dimensions", "Dimensions"),
+  [40] = field("int64", "event.ttl", "TTL"),
+  [50] = field("string", "event.label", "Label"),
+  [58] = field("string", "event.meta", "Metadata"),
+}
+resonance.fields = fields
+local bad_crc = ProtoExpert.new("resonance.vframe.bad_crc", "Bad CRC-32", expert.group.CHECKSUM, expert.severity.ERROR)
+resonance.experts = { bad_crc }
+
+--- The CRC-32 of IEEE 802.3, in the number range of the `bit` library.
+local function crc32(bytes)
+  local crc = bit.bnot(0)
+  for i = 1, #bytes do
+    crc = bit.bxor(crc, bytes:byte(i))
+    for _ = 1, 8 do crc = bit.bxor(bit.rshift(crc, 1), bit.band(crc, 1) * 0xedb88320) end
+  end
+  return bit.bnot(crc)
+end
+
+--- Returns a varint and the offset behind it.
+local function read_varint(range, at)
+  local value = Int64(0)
+  for shift = 0, 63, 7 do
+    local byte = range:range(at, 1):uint()
+    value, at = value:bor(Int64(byte % 128):lshift(shift)), at + 1
+    if byte < 128 then return value, at end
+  end
+  error("varint too long")
+end
+
+--- Returns a protobuf message's fields as a list, and their values by tag. Throws on other bytes.
+local function read_message(range)
+  local list, values, at = {}, {}, 0
+  while at < range:len() do
+    local tag, value, start = range:range(at, 1):uint(), read_varint(range, at + 1)
+    assert(EVENT_FIELDS[tag] or tag == 18) -- 18 is the value of a map entry
+    if tag % 8 == 0 then
+      list[#list + 1], values[tag], at = { tag, range:range(at + 1, start - at - 1), value }, value, start
+    else
+      at = start + value:tonumber()
+      if at > start then
+        values[tag] = range:range(start, at - start):string(ENC_UTF_8)
+        list[#list + 1] = { tag, range:range(start, at - start), tag ~= 26 and values[tag] or nil }
+      end
+    end
+  end
+  return list, values
+end
+
+--- Each `add_` function returns a summary, or nil if the bytes are something else.
+local function add_event(range, tree)
+  local is_message, list, values = pcall(read_message, range)
+  if not is_message or not values[10] or values[18] then return nil end
+  tree = tree:add(fields.event, range)
+  for _, one in ipairs(list) do
+    local tag, bytes, value = one[1], one[2], one[3]
+    if tag == 58 then
+      local _, entry = read_message(bytes)
+      value = (entry[10] or "") .. "=" .. (entry[18] or "")
+    end
+    if value then tree:add(EVENT_FIELDS[tag], bytes, value) else tree:add(EVENT_FIELDS[tag], bytes) end
+  end
+  return ("Event %s@%s, TTL %s"):format(values[10], tostring(values[16] or 0), tostring(values[40] or 0))
+end
+
+local function add_beacon(range, tree)
+  local cycles = range:range(4, 4):le_uint() + range:range(0, 4):le_uint() / 2 ^ 32
+  tree = tree:add(fields.por, range)
+  tree:add(fields["por.cycles"], range:range(0, 8), cycles)
+  tree:add(fields["por.wants_reply"], range:range(8, 1))
+  return ("PoR beacon, cycle %.6f"):format(cycles)
+end
+
+local function add_vframe(tvb, pinfo, root)
+  if tvb:len() < 33 or tvb(0, 1):uint() ~= 1 or 33 + 4 * tvb(16, 8):le_uint64():tonumber() > tvb:len() then return nil end
+  local tree, slices, crc = root:add(fields.vframe, tvb()), tvb(16, 4):le_uint(), tvb(tvb:len() - 4)
+  local function add(name, at, bytes)
+    tree:add_le(fields["vframe." .. name], tvb(at, bytes))
+    return bytes <= 4 and tvb(at, bytes):le_uint()
+  end
+  local type, flags, stream, at = add("type", 1, 1), add("flags", 2, 2), add("stream_id", 4, 4), 29 + 4 * slices
+  add("frame_seq", 8, 8)
+  add("space_hash", at - 5, 4)
+  add("modality", at - 1, 1)
+  local summary, is_plain = ("V-Frame %s, stream %d"):format(TYPES[type] or type, stream), flags % 4 == 0
+  if not is_plain then add("body", at, crc:offset() - at) end
+  for slice = 0, is_plain and slices - 1 or -1 do
+    local dtype, rank, length = add("dtype", at, 1), tvb(at + 1, 1):uint(), tvb(24 + 4 * slice, 4):le_uint()
+    for dimension = 0, rank - 1 do add("shape", at + 2 + 4 * dimension, 4) end
+    at = at + 2 + 4 * rank + length
+    local payload, is_single = tvb(at - length, length), type == THINK and slices == 1 and dtype == I8
+    if length > 0 then tree:add(fields["vframe.payload"], payload) end
+    if type == SYNC and slice == 0 then tree:add(fields["vframe.document"], payload, payload:string(ENC_UTF_8)) end
+    if is_single and stream == EVENT_STREAM then summary = add_event(payload, root) or summary end
+    local is_beacon = is_single and stream == CONTROL_STREAM and length == BEACON_BYTES and pinfo.dst_port ~= SERVICE_PORT
+    if is_beacon then summary = add_beacon(payload, root) end
+  end
+  add("crc", crc:offset(), 4)
+  if crc32(tvb:raw(0, crc:offset())) ~= bit.bor(crc:le_int(), 0) then tree:add_proto_expert_info(bad_crc) end
+  return summary
+end
+
+function resonance.dissector(tvb, pinfo, root)
+  if tvb:len() == 0 then return 0 end
+  local tree = root:add(resonance, tvb())
+  -- A packet of V-Stream's reliable transport has 14 bytes before its V-Frame, and a CRC-32 behind it.
+  local frame = tvb(0, 1):uint() == 2 and tvb:len() > 18 and tvb(14, tvb:len() - 18):tvb() or tvb
+  local summary = add_vframe(frame, pinfo, tree) or add_event(tvb(), tree)
+  if not summary then return Dissector.get("data"):call(tvb, pinfo, tree) end
+  pinfo.cols.protocol, pinfo.cols.info = "Resonance", summary
+end
+DissectorTable.get("udp.port"):add(NEIGHBOUR_PORT .. "-" .. SERVICE_PORT, resonance)
+
+-- Outside LoRaWAN, captures have the LoRa sync word 0. Wireshark's own 6LoWPAN dissector reads IP packets there.
+local lora = Proto("resonance_lora", "6LoWPAN over LoRa")
+function lora.dissector(tvb, pinfo, root)
+  return tvb:len() > 0 and Dissector.get("6lowpan"):call(tvb, pinfo, root) or 0
+end
+DissectorTable.get("loratap.syncword"):add_for_decode_as(lora)

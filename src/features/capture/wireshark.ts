@@ -1,0 +1,26 @@
+/** The options with which Wireshark and tshark decode a protocol's capture. */
+import { SERVICE_PORT, UDP_PORT_BASE } from "../../../sim/net/sixlowpan/iphc.ts";
+import type { BuiltProtocol } from "../../run/setup/protocol.ts";
+
+/** Wireshark's dissector for the datagrams of a kind of protocol. All kinds use the same ports. */
+const UDP_DISSECTORS: { readonly [kind: string]: string } = {
+  coap: "coap",
+  "mqtt-sn": "mqttsn",
+  resonance: "resonance",
+  "resonance-aligned": "resonance",
+  "resonance-por": "resonance",
+  por: "resonance",
+  "latent-stream": "resonance",
+  asking: "resonance",
+};
+
+/** The options beside the file and the Lua dissector. */
+export function decodingOptions({ kind, protocol }: BuiltProtocol, usesTls: boolean): readonly string[] {
+  if (protocol.drivesRadio) return [];
+  const ip = ["-o", "6lowpan.context0:2001:db8::/64", "-d", "loratap.syncword==0,resonance_lora"];
+  if (protocol.streamPort === undefined)
+    return [...ip, "-d", `udp.port==${UDP_PORT_BASE}-${SERVICE_PORT},${UDP_DISSECTORS[kind] ?? "data"}`];
+  // Wireshark takes a forwarded segment for a retransmission, and would not decode it.
+  const tcp = ["-o", "tcp.analyze_sequence_numbers:FALSE", "-o", "tcp.desegment_tcp_streams:FALSE"];
+  return [...ip, ...tcp, "-d", `tcp.port==${protocol.streamPort},${usesTls ? "tls" : "mqtt"}`];
+}

@@ -37,10 +37,11 @@ export class Captures {
   readonly observe: ReturnType<typeof observing> = (spec, one) => {
     checkSelection(this.request, spec);
     return observing((context) => {
+      const usesTls = spec.security === "tls";
       const name = `${one.name}.pcapng`;
       makeFolder(this.request.staging);
-      const writer = new CaptureWriter(join(this.request.staging, name), context, this.request);
-      this.files.push({ name, writer, options: decodingOptions(one, spec.security === "tls") });
+      const writer = new CaptureWriter(join(this.request.staging, name), context, this.request, usesTls);
+      this.files.push({ name, writer, options: decodingOptions(one, usesTls) });
       return writer;
     })(spec, one);
   };

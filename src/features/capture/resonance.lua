@@ -110,8 +110,13 @@ local function add_beacon(range, tree)
   return ("PoR beacon, cycle %.6f"):format(cycles)
 end
 
+--- The V-Frame between two offsets, if the bytes there have its version and room for its slices.
+local function vframe_at(tvb, from, to)
+  local is_frame = to - from >= 33 and tvb(from, 1):uint() == 1 and 33 + 4 * tvb(from + 16, 8):le_uint64():tonumber() <= to - from
+  return is_frame and tvb(from, to - from):tvb()
+end
+
 local function add_vframe(tvb, pinfo, root)
-  if tvb:len() < 33 or tvb(0, 1):uint() ~= 1 or 33 + 4 * tvb(16, 8):le_uint64():tonumber() > tvb:len() then return nil end
   local tree, slices, crc = root:add(fields.vframe, tvb()), tvb(16, 4):le_uint(), tvb(tvb:len() - 4)
   local function add(name, at, bytes)
     tree:add_le(fields["vframe." .. name], tvb(at, bytes))
@@ -141,10 +146,12 @@ end
 
 function resonance.dissector(tvb, pinfo, root)
   if tvb:len() == 0 then return 0 end
-  local tree = root:add(resonance, tvb())
-  -- A packet of V-Stream's reliable transport has 14 bytes before its V-Frame, and a CRC-32 behind it.
-  local frame = tvb(0, 1):uint() == 2 and tvb:len() > 18 and tvb(14, tvb:len() - 18):tvb() or tvb
-  local summary = add_vframe(frame, pinfo, tree) or add_event(tvb(), tree)
+  local tree, length = root:add(resonance, tvb()), tvb:len()
+  -- Two wrappers begin with 2: the envelope of alignment sessions, and the packet of V-Stream's reliable transport.
+  local is_wrapped = length > 4 and tvb(0, 1):uint() == 2
+  local frame = vframe_at(tvb, 0, length)
+    or is_wrapped and (vframe_at(tvb, 4 + tvb(2, 2):uint(), length) or vframe_at(tvb, 14, length - 4))
+  local summary = frame and add_vframe(frame, pinfo, tree) or add_event(tvb(), tree)
   if not summary then return Dissector.get("data"):call(tvb, pinfo, tree) end
   pinfo.cols.protocol, pinfo.cols.info = "Resonance", summary
 end
@@ -153,6 +160,9 @@ DissectorTable.get("udp.port"):add(NEIGHBOUR_PORT .. "-" .. SERVICE_PORT, resona
 -- Outside LoRaWAN, captures have the LoRa sync word 0. Wireshark's own 6LoWPAN dissector reads IP packets there.
 local lora = Proto("resonance_lora", "6LoWPAN over LoRa")
 function lora.dissector(tvb, pinfo, root)
+  -- The link header of a mesh (4 bytes) or of LoRaWAN (13) is only a length, and must not count as part of the packet.
+  local missing = tvb:reported_len() - tvb:len()
+  if missing == 4 or missing == 13 then tvb = tvb(0, tvb:len()):tvb() end
   return tvb:len() > 0 and Dissector.get("6lowpan"):call(tvb, pinfo, root) or 0
 end
 DissectorTable.get("loratap.syncword"):add_for_decode_as(lora)

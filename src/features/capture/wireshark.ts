@@ -21,6 +21,6 @@ export function decodingOptions({ kind, protocol }: BuiltProtocol, usesTls: bool
   if (protocol.streamPort === undefined)
     return [...ip, "-d", `udp.port==${UDP_PORT_BASE}-${SERVICE_PORT},${UDP_DISSECTORS[kind] ?? "data"}`];
   // Wireshark takes a forwarded segment for a retransmission, and would not decode it.
-  const tcp = ["-o", "tcp.analyze_sequence_numbers:FALSE", "-o", "tcp.desegment_tcp_streams:FALSE"];
+  const tcp = ["-o", "tcp.analyze_sequence_numbers:FALSE"];
   return [...ip, ...tcp, "-d", `tcp.port==${protocol.streamPort},${usesTls ? "tls" : "mqtt"}`];
 }

@@ -15,7 +15,7 @@ seed: a
 duration: 1 min
 nodes: { count: 2 }
 topology: { kind: line }
-radio: { kind: ieee802154, listening: { kind: always-on } }
+radio: { kind: ieee802154 }
 sensor: { kind: vibration, every: 10 s }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 protocols:
@@ -55,12 +55,16 @@ describe("run --pcap", () => {
     const { protocols } = JSON.parse(readFileSync(at("run", "result.json"), "utf8"));
     for (const [i, { file, options }] of commandsIn(printed).entries()) {
       const fields = ["frame.protocols", "tcp.payload", "udp.payload", "ipv6.src", "ipv6.hlim", "_ws.malformed"];
-      const rows = readFields(file, fields, options);
+      const checksum = i === 0 ? "tcp.checksum.status" : "udp.checksum.status";
+      const checks = ["-o", "tcp.check_checksum:TRUE", "-o", "udp.check_checksum:TRUE"];
+      const rows = readFields(file, [...fields, checksum], [...options, ...checks]);
       expect(rows).toHaveLength(protocols["abcd"[i]].metrics.framesOnAir);
       const loaded = rows.filter((row) => row["tcp.payload"] || row["udp.payload"]);
-      const decoded = new Set(loaded.map((row) => row["frame.protocols"]!.split(":")[4]));
+      const decoded = new Set(loaded.map((row) => /:(?:tcp|udp):(\w+)/.exec(row["frame.protocols"]!)?.[1]));
       expect([...decoded]).toEqual([["mqtt", "coap", "mqttsn", "resonance"][i]]);
       expect(loaded.filter((row) => !row["ipv6.src"]!.startsWith("2001:db8:") || row["_ws.malformed"])).toEqual([]);
+      // Checksums verify only if the padding of low-power listening is left out.
+      expect(rows.filter((row) => row["ipv6.src"] && row[checksum] !== "1")).toEqual([]);
       if (i === 0) expect(loaded.some((row) => row["ipv6.hlim"] === "63")).toBe(true);
     }
   });

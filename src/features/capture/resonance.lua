@@ -157,12 +157,14 @@ function resonance.dissector(tvb, pinfo, root)
 end
 DissectorTable.get("udp.port"):add(NEIGHBOUR_PORT .. "-" .. SERVICE_PORT, resonance)
 
--- Outside LoRaWAN, captures have the LoRa sync word 0. Wireshark's own 6LoWPAN dissector reads IP packets there.
-local lora = Proto("resonance_lora", "6LoWPAN over LoRa")
-function lora.dissector(tvb, pinfo, root)
-  -- The link header of a mesh (4 bytes) or of LoRaWAN (13) is only a length, and must not count as part of the packet.
-  local missing = tvb:reported_len() - tvb:len()
-  if missing == 4 or missing == 13 then tvb = tvb(0, tvb:len()):tvb() end
-  return tvb:len() > 0 and Dissector.get("6lowpan"):call(tvb, pinfo, root) or 0
+-- Passes 6LoWPAN on to Wireshark without the link's bytes that are only a length, which would count as UDP or TCP payload.
+local link = Proto("resonance_link", "6LoWPAN in a simulated frame")
+function link.dissector(tvb, pinfo, root)
+  local length, missing = tvb:len(), tvb:reported_len() - tvb:len()
+  if length == 0 then return 0 end
+  -- A LoRa mesh's header has 4 bytes and LoRaWAN's 13; low-power listening pads to 34. RPL is cut after its UDP header (0xf3).
+  local is_whole = (missing == 4 or missing == 13 or length + missing == 34) and length > 4 and tvb(length - 4, 1):uint() ~= 0xf3
+  return Dissector.get("6lowpan"):call(is_whole and tvb(0, length):tvb() or tvb, pinfo, root)
 end
-DissectorTable.get("loratap.syncword"):add_for_decode_as(lora)
+DissectorTable.get("loratap.syncword"):add_for_decode_as(link)
+DissectorTable.get("wpan.panid"):add_for_decode_as(link)

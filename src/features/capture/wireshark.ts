@@ -17,7 +17,9 @@ const UDP_DISSECTORS: { readonly [kind: string]: string } = {
 /** The options beside the file and the Lua dissector. */
 export function decodingOptions({ kind, protocol }: BuiltProtocol, usesTls: boolean): readonly string[] {
   if (protocol.drivesRadio) return [];
-  const ip = ["-o", "6lowpan.context0:2001:db8::/64", "-d", "loratap.syncword==0,resonance_lora"];
+  const ip = ["-o", "6lowpan.context0:2001:db8::/64", "-d", "loratap.syncword==0,resonance_link"];
+  // A truncated TLS record cannot be told from padding.
+  if (!usesTls) ip.push("-d", "wpan.panid==0-65534,resonance_link");
   if (protocol.streamPort === undefined)
     return [...ip, "-d", `udp.port==${UDP_PORT_BASE}-${SERVICE_PORT},${UDP_DISSECTORS[kind] ?? "data"}`];
   // Wireshark takes a forwarded segment for a retransmission, and would not decode it.

@@ -10,10 +10,10 @@ import { called, calledIn } from "./call.ts";
 import { launcher } from "./launch.ts";
 import { temporaryFolder } from "./temporary.ts";
 
-const SCENARIO = `title: Two hops
+const SCENARIO = `title: Three nodes in a line
 seed: a
 duration: 1 min
-nodes: { count: 2 }
+nodes: { count: 3 }
 topology: { kind: line }
 radio: { kind: ieee802154 }
 sensor: { kind: vibration, every: 10 s }
@@ -140,7 +140,7 @@ describe("replay --pcap", () => {
 
   it.runIf(process.platform !== "win32")("keeps the earlier captures when it is interrupted", async () => {
     cpSync(at("run", "capture"), at("stopped", "capture"), { recursive: true });
-    const file = temporary.write("long.yaml", SCENARIO.replace("1 min", "300 d"));
+    const file = temporary.write("long.yaml", SCENARIO.replace("1 min", "20 d"));
     const child = spawn(process.execPath, [launcher, "replay", file, "--pcap", "--out", at("stopped")]);
     try {
       const isWriting = () => drafts("stopped").some((draft) => existsSync(at("stopped", draft, "a.pcapng")));

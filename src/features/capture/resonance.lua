@@ -28,7 +28,7 @@ field("uint8", "vframe.dtype", "Slice", base.DEC, DTYPES)
 field("uint32", "vframe.shape", "Dimension")
 field("bytes", "vframe.payload", "Payload")
 field("string", "vframe.document", "Document")
-field("bytes", "vframe.body", "Compressed or encrypted body")
+field("bytes", "vframe.body", "Compressed, encrypted or damaged body")
 field("uint32", "vframe.crc", "CRC-32", base.HEX)
 field("double", "por.cycles", "Cycles")
 field("bool", "por.wants_reply", "Reply requested")
@@ -127,7 +127,11 @@ local function add_vframe(tvb, pinfo, root)
   add("space_hash", at - 5, 4)
   add("modality", at - 1, 1)
   local summary, is_plain = ("V-Frame %s, stream %d"):format(TYPES[type] or type, stream), flags % 4 == 0
-  if not is_plain then add("body", at, crc:offset() - at) end
+  if crc32(tvb:raw(0, crc:offset())) ~= bit.bor(crc:le_int(), 0) then
+    tree:add_proto_expert_info(bad_crc)
+    is_plain = false -- its lengths cannot be trusted
+  end
+  if not is_plain and at < crc:offset() then add("body", at, crc:offset() - at) end
   for slice = 0, is_plain and slices - 1 or -1 do
     local dtype, rank, length = add("dtype", at, 1), tvb(at + 1, 1):uint(), tvb(24 + 4 * slice, 4):le_uint()
     for dimension = 0, rank - 1 do add("shape", at + 2 + 4 * dimension, 4) end
@@ -140,7 +144,6 @@ local function add_vframe(tvb, pinfo, root)
     if is_beacon then summary = add_beacon(payload, root) end
   end
   add("crc", crc:offset(), 4)
-  if crc32(tvb:raw(0, crc:offset())) ~= bit.bor(crc:le_int(), 0) then tree:add_proto_expert_info(bad_crc) end
   return summary
 end
 

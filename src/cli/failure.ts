@@ -42,14 +42,18 @@ export function notWritten(error: unknown): Failure {
 }
 
 /** File system errors that the user can fix: protected, full, or not a folder. */
-const FILE_ACCESS_CODES = ["EACCES", "EPERM", "EROFS", "ENOSPC", "EDQUOT", "ENOTDIR", "EEXIST", "EISDIR"];
+const FILE_ACCESS_CODES = ["EACCES", "EPERM", "EROFS", "ENOSPC", "EDQUOT", "EFBIG", "ENOTDIR", "EEXIST", "EISDIR"];
 
 /** Classifies an error as bad input, a file system problem, or otherwise a bug. */
 export function toFailure(error: unknown): Failure {
   if (error instanceof Failure) return error;
   const lines = inputErrorLines(error);
   if (lines !== undefined) return wrongInput(...lines);
-  const { code = "", path } = (error ?? {}) as NodeJS.ErrnoException;
+  const {
+    code = "",
+    syscall,
+    path = syscall === "write" ? "An output file" : undefined,
+  } = (error ?? {}) as NodeJS.ErrnoException;
   if (path !== undefined && FILE_ACCESS_CODES.includes(code)) {
     return wrongInput(`${path} could not be used: ${systemReason(error)}.`);
   }

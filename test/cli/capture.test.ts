@@ -1,10 +1,9 @@
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { replayRun } from "../../src/features/replay/index.ts";
 import { HAS_TSHARK, readFields } from "../features/capture/tshark.ts";
 import { called, calledIn } from "./call.ts";
 import { launcher } from "./launch.ts";
@@ -131,11 +130,10 @@ describe("replay --pcap", () => {
     expect([code, commandsIn(stderr), drafts("drifted"), captured("drifted")]).toEqual([1, [], [], captured("run")]);
   });
 
-  it("reports a file that cannot be written as bad input", () => {
-    mkdirSync(at("blocked", "b.pcapng"), { recursive: true });
-    const capture = { staging: at("blocked"), folder: "shown" };
-    const replay = () => replayRun({ path: at("run"), untilUs: undefined, verify: false, capture }, () => {});
-    expect(replay).toThrow(expect.objectContaining({ name: "InputError" }));
+  it.runIf(process.platform !== "win32")("reports a full disk as bad input, and keeps the earlier captures", () => {
+    copyOfRun("full");
+    const limited = ["-c", 'ulimit -f 8; exec "$@"', "sh", process.execPath, launcher, "replay", at("full"), "--pcap"];
+    expect([spawnSync("sh", limited).status, drafts("full"), captured("full")]).toEqual([2, [], captured("run")]);
   });
 
   it.runIf(process.platform !== "win32")("keeps the earlier captures when it is interrupted", async () => {

@@ -7,7 +7,6 @@ import { count } from "../../../reports/number-format.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { PACKAGE_ROOT } from "../../bundle/bundled.mjs";
 import { makeFolder } from "../../platform/node/fs-helpers.ts";
-import { systemReason } from "../../platform/node/system-reason.ts";
 import { InputError } from "../../run/input-error.ts";
 import { observing } from "../../run/observers.ts";
 import { CAPTURE_INDEX_FILE, DISSECTOR_FILE } from "../../run/store/result-folder.ts";
@@ -37,8 +36,7 @@ export class Captures {
   readonly observe: ReturnType<typeof observing> = (spec, one) => {
     checkSelection(this.request, spec);
     return observing((context) => {
-      const usesTls = spec.security === "tls";
-      const name = `${one.name}.pcapng`;
+      const [name, usesTls] = [`${one.name}.pcapng`, spec.security === "tls"];
       makeFolder(this.request.staging);
       const writer = new CaptureWriter(join(this.request.staging, name), context, this.request, usesTls);
       this.files.push({ name, writer, options: decodingOptions(one, usesTls) });
@@ -57,15 +55,6 @@ export class Captures {
       `Captured ${count(writer.packets)} packets in ${name}:`,
       `  ${shellCommand("wireshark -r", join(folder, name), ...script, ...options)}`,
     ]);
-  }
-
-  /** Closes the files after an error, and returns it, with an explanation if it is the file system's. */
-  abort(error: unknown): unknown {
-    for (const { writer } of this.files) writer.close();
-    const cause = (error as Error | undefined)?.cause ?? error;
-    if ((cause as NodeJS.ErrnoException | undefined)?.syscall === undefined) return error;
-    const remedy = "--pcap-nodes, --pcap-from and --pcap-until make them smaller.";
-    return new InputError(`Captures could not be written to ${this.request.folder}: ${systemReason(cause)}.`, remedy);
   }
 }
 

@@ -28,7 +28,6 @@ field("uint8", "vframe.dtype", "Slice", base.DEC, DTYPES)
 field("uint32", "vframe.shape", "Dimension")
 field("bytes", "vframe.payload", "Payload")
 field("string", "vframe.document", "Document")
-field("bytes", "vframe.body", "Compressed, encrypted or damaged body")
 field("uint32", "vframe.crc", "CRC-32", base.HEX)
 field("double", "por.cycles", "Cycles")
 field("bool", "por.wants_reply", "Reply requested")
@@ -40,21 +39,9 @@ local EVENT_FIELDS = {
   [32] = field("int64", "event.dimensions", "Dimensions"),
   [40] = field("int64", "event.ttl", "TTL"),
   [50] = field("string", "event.label", "Label"),
-  [58] = field("string", "event.meta", "Metadata"),
+  [58] = field("bytes", "event.meta", "Metadata entry"),
 }
 resonance.fields = fields
-local bad_crc = ProtoExpert.new("resonance.vframe.bad_crc", "Bad CRC-32", expert.group.CHECKSUM, expert.severity.ERROR)
-resonance.experts = { bad_crc }
-
---- The CRC-32 of IEEE 802.3, in the number range of the `bit` library.
-local function crc32(bytes)
-  local crc = bit.bnot(0)
-  for i = 1, #bytes do
-    crc = bit.bxor(crc, bytes:byte(i))
-    for _ = 1, 8 do crc = bit.bxor(bit.rshift(crc, 1), bit.band(crc, 1) * 0xedb88320) end
-  end
-  return bit.bnot(crc)
-end
 
 --- Returns a varint and the offset behind it.
 local function read_varint(range, at)
@@ -67,37 +54,28 @@ local function read_varint(range, at)
   error("varint too long")
 end
 
---- Returns a protobuf message's fields as a list, and their values by tag. Throws on other bytes.
-local function read_message(range)
+--- Returns an event's fields as a list of tag, bytes and number, and their values by tag. Throws on other bytes.
+local function read_event(range)
   local list, values, at = {}, {}, 0
   while at < range:len() do
-    local tag, value, start = range:range(at, 1):uint(), read_varint(range, at + 1)
-    assert(EVENT_FIELDS[tag] or tag == 18) -- 18 is the value of a map entry
-    if tag % 8 == 0 then
-      list[#list + 1], values[tag], at = { tag, range:range(at + 1, start - at - 1), value }, value, start
-    else
-      at = start + value:tonumber()
-      if at > start then
-        values[tag] = range:range(start, at - start):string(ENC_UTF_8)
-        list[#list + 1] = { tag, range:range(start, at - start), tag ~= 26 and values[tag] or nil }
-      end
-    end
+    local tag, number, from = range:range(at, 1):uint(), read_varint(range, at + 1)
+    local is_number = assert(EVENT_FIELDS[tag]) and tag % 8 == 0
+    local bytes = is_number and range:range(at + 1, from - at - 1) or range:range(from, number:tonumber())
+    values[tag] = is_number and number or bytes:string(ENC_UTF_8)
+    list[#list + 1] = { tag, bytes, is_number and number }
+    at = is_number and from or from + bytes:len()
   end
   return list, values
 end
 
 --- Each `add_` function returns a summary, or nil if the bytes are something else.
 local function add_event(range, tree)
-  local is_message, list, values = pcall(read_message, range)
-  if not is_message or not values[10] or values[18] then return nil end
+  local is_event, list, values = pcall(read_event, range)
+  if not is_event or not values[10] then return nil end
   tree = tree:add(fields.event, range)
   for _, one in ipairs(list) do
-    local tag, bytes, value = one[1], one[2], one[3]
-    if tag == 58 then
-      local _, entry = read_message(bytes)
-      value = (entry[10] or "") .. "=" .. (entry[18] or "")
-    end
-    if value then tree:add(EVENT_FIELDS[tag], bytes, value) else tree:add(EVENT_FIELDS[tag], bytes) end
+    local event_field, bytes, number = EVENT_FIELDS[one[1]], one[2], one[3]
+    if number then tree:add(event_field, bytes, number) else tree:add_packet_field(event_field, bytes, ENC_UTF_8) end
   end
   return ("Event %s@%s, TTL %s"):format(values[10], tostring(values[16] or 0), tostring(values[40] or 0))
 end
@@ -117,7 +95,7 @@ local function vframe_at(tvb, from, to)
 end
 
 local function add_vframe(tvb, pinfo, root)
-  local tree, slices, crc = root:add(fields.vframe, tvb()), tvb(16, 4):le_uint(), tvb(tvb:len() - 4)
+  local tree, slices, crc_at = root:add(fields.vframe, tvb()), tvb(16, 4):le_uint(), tvb:len() - 4
   local function add(name, at, bytes)
     tree:add_le(fields["vframe." .. name], tvb(at, bytes))
     return bytes <= 4 and tvb(at, bytes):le_uint()
@@ -127,23 +105,18 @@ local function add_vframe(tvb, pinfo, root)
   add("space_hash", at - 5, 4)
   add("modality", at - 1, 1)
   local summary, is_plain = ("V-Frame %s, stream %d"):format(TYPES[type] or type, stream), flags % 4 == 0
-  if crc32(tvb:raw(0, crc:offset())) ~= bit.bor(crc:le_int(), 0) then
-    tree:add_proto_expert_info(bad_crc)
-    is_plain = false -- its lengths cannot be trusted
-  end
-  if not is_plain and at < crc:offset() then add("body", at, crc:offset() - at) end
   for slice = 0, is_plain and slices - 1 or -1 do
     local dtype, rank, length = add("dtype", at, 1), tvb(at + 1, 1):uint(), tvb(24 + 4 * slice, 4):le_uint()
+    if at + 2 + 4 * rank + length > crc_at then return summary .. " [truncated]" end
     for dimension = 0, rank - 1 do add("shape", at + 2 + 4 * dimension, 4) end
     at = at + 2 + 4 * rank + length
-    local payload, is_single = tvb(at - length, length), type == THINK and slices == 1 and dtype == I8
+    local payload, is_single = tvb(at - length, length), type == THINK and slices == 1 and dtype == I8 and pinfo.dst_port ~= SERVICE_PORT
     if length > 0 then tree:add(fields["vframe.payload"], payload) end
     if type == SYNC and slice == 0 then tree:add(fields["vframe.document"], payload, payload:string(ENC_UTF_8)) end
     if is_single and stream == EVENT_STREAM then summary = add_event(payload, root) or summary end
-    local is_beacon = is_single and stream == CONTROL_STREAM and length == BEACON_BYTES and pinfo.dst_port ~= SERVICE_PORT
-    if is_beacon then summary = add_beacon(payload, root) end
+    if is_single and stream == CONTROL_STREAM and length == BEACON_BYTES then summary = add_beacon(payload, root) end
   end
-  add("crc", crc:offset(), 4)
+  add("crc", crc_at, 4)
   return summary
 end
 
@@ -155,8 +128,7 @@ function resonance.dissector(tvb, pinfo, root)
   local frame = vframe_at(tvb, 0, length)
     or is_wrapped and (vframe_at(tvb, 4 + tvb(2, 2):uint(), length) or vframe_at(tvb, 14, length - 4))
   local summary = frame and add_vframe(frame, pinfo, tree) or add_event(tvb(), tree)
-  if not summary then return Dissector.get("data"):call(tvb, pinfo, tree) end
-  pinfo.cols.protocol, pinfo.cols.info = "Resonance", summary
+  pinfo.cols.protocol, pinfo.cols.info = "Resonance", summary or "Other message"
 end
 DissectorTable.get("udp.port"):add(NEIGHBOUR_PORT .. "-" .. SERVICE_PORT, resonance)
 

@@ -1,18 +1,10 @@
 /** The options with which Wireshark and tshark decode a protocol's capture. */
 import { SERVICE_PORT, UDP_PORT_BASE } from "../../../sim/net/sixlowpan/iphc.ts";
+import { resonanceProtocols } from "../../../sim/protocol/resonance/catalogue.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 
 /** Wireshark's dissector for the datagrams of a kind of protocol. All kinds use the same ports. */
-const UDP_DISSECTORS: { readonly [kind: string]: string } = {
-  coap: "coap",
-  "mqtt-sn": "mqttsn",
-  resonance: "resonance",
-  "resonance-aligned": "resonance",
-  "resonance-por": "resonance",
-  por: "resonance",
-  "latent-stream": "resonance",
-  asking: "resonance",
-};
+const UDP_DISSECTORS: { readonly [kind: string]: string } = { coap: "coap", "mqtt-sn": "mqttsn" };
 
 /** The options beside the file and the Lua dissector. */
 export function decodingOptions({ kind, protocol }: BuiltProtocol, usesTls: boolean): readonly string[] {
@@ -20,8 +12,8 @@ export function decodingOptions({ kind, protocol }: BuiltProtocol, usesTls: bool
   const ip = ["-o", "6lowpan.context0:2001:db8::/64", "-d", "loratap.syncword==0,resonance_link"];
   // A truncated TLS record cannot be told from padding.
   if (!usesTls) ip.push("-d", "wpan.panid==0-65534,resonance_link");
-  if (protocol.streamPort === undefined)
-    return [...ip, "-d", `udp.port==${UDP_PORT_BASE}-${SERVICE_PORT},${UDP_DISSECTORS[kind] ?? "data"}`];
+  const udp = Object.hasOwn(resonanceProtocols, kind) ? "resonance" : (UDP_DISSECTORS[kind] ?? "data");
+  if (protocol.streamPort === undefined) return [...ip, "-d", `udp.port==${UDP_PORT_BASE}-${SERVICE_PORT},${udp}`];
   // Wireshark takes a forwarded segment for a retransmission, and would not decode it.
   const tcp = ["-o", "tcp.analyze_sequence_numbers:FALSE"];
   return [...ip, ...tcp, "-d", `tcp.port==${protocol.streamPort},${usesTls ? "tls" : "mqtt"}`];

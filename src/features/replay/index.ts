@@ -14,7 +14,7 @@ import { VERSION } from "../../run/version.ts";
 import { type CaptureRequest, Captures } from "../capture/index.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
 import { type OpenedRun, storedVersion } from "../run/opened-run.ts";
-import { prepareRun, runPart } from "../run/simulation.ts";
+import { prepareRun, runPart, withRunErrors } from "../run/simulation.ts";
 
 /** Digests by protocol. */
 type Digests = { readonly [protocol: string]: string };
@@ -31,20 +31,8 @@ interface ReplayOptions {
 
 /** Repeats a run; fails if a verified digest differs. */
 export function replayRun(options: ReplayOptions, onStage: OnStage): CommandResult {
-  const captures = options.capture && new Captures(options.capture);
-  try {
-    const result = replay(options, captures, onStage);
-    if (captures === undefined) return result;
-    const refusal = "No capture was written: it would show another run. `resonance run --pcap` captures a new one.";
-    if (result.failure !== undefined) return { ...result, failure: [...result.failure, refusal] };
-    return { ...result, notes: [...result.notes!, ...captures.finish()] };
-  } catch (error) {
-    throw captures?.abort(error) ?? error;
-  }
-}
-
-function replay(options: ReplayOptions, captures: Captures | undefined, onStage: OnStage): CommandResult {
   const { path, untilUs: stopUs } = options;
+  const captures = options.capture && new Captures(options.capture);
   const { run, built } = prepareRun(path, [], onStage, (durationUs) => {
     if (stopUs !== undefined && stopUs !== durationUs) checkInstant(stopUs, durationUs);
   });
@@ -56,7 +44,8 @@ function replay(options: ReplayOptions, captures: Captures | undefined, onStage:
   const stored = verify && !isRunTwice ? storedDigestsAt(path, run, untilUs, built.world.durationUs) : undefined;
   // Problems with files that the replay does not need.
   const damages = verify && run.manifest !== undefined ? verifyManifest(path, run.manifest) : [];
-  const first = runPart(replayDigests(built, untilUs, captures?.observe), 0, isRunTwice ? 2 : 1, onStage);
+  const steps = replayDigests(built, untilUs, captures?.observe);
+  const first = withRunErrors(run, () => runPart(steps, 0, isRunTwice ? 2 : 1, onStage));
   const expected = isRunTwice ? first : stored;
   const digests = isRunTwice
     ? runPart(replayDigests(prepareRun(path, [], onStage).built, untilUs), 1, 2, onStage)
@@ -64,14 +53,16 @@ function replay(options: ReplayOptions, captures: Captures | undefined, onStage:
   const protocols = expected === undefined ? [] : Object.keys({ ...expected, ...digests });
   const differing = protocols.filter((protocol) => expected![protocol] !== digests[protocol]);
   const changes = changesSince(storedBy ?? VERSION);
+  const notes = () => [...versionNotes(path, storedBy, verify), ...(captures?.finish() ?? [])];
+  const noCapture = captures ? ["No capture was written, since it would show another run."] : [];
   return {
     data: { run: path, version: VERSION, untilUs, digests, expected, storedBy, changes, damages, differing },
     answer: replayAnswer(untilUs, digests, expected),
-    notes: [...damages, ...(differing.length > 0 ? [] : versionNotes(path, storedBy, verify))],
+    notes: [...damages, ...(differing.length > 0 ? [] : notes())],
     failure:
       differing.length === 0
         ? undefined
-        : [`${differing.join(", ")} gave a different digest.`, ...driftCauses(path, storedBy)],
+        : [`${differing.join(", ")} gave a different digest.`, ...driftCauses(path, storedBy), ...noCapture],
   };
 }
 

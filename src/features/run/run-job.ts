@@ -73,7 +73,7 @@ export async function runScenarioJob(job: RunJob, onStage: OnStage): Promise<Run
     const repeat = async (other: OpenedRun) => (await simulateInParallel(other, {}, onStage, threads)).result;
     return { ...output, result: { ...output.result, broken: await runWithFaults(run, output.result, repeat) } };
   };
-  const simulated = await simulate().catch((error) => throwRunError(run, captures?.abort(error) ?? error));
+  const simulated = await simulate().catch((error) => throwRunError(run, error));
   const profile = job.isProfiled ? [profileText(instruments.profiles)] : [];
   const files = await buildFiles?.(run, simulated);
   return {

@@ -57,18 +57,8 @@ export class DatagramTracker {
 
   /** Registers a datagram and returns the handle that its frames carry as their token. */
   begin(node: number, token: number | undefined, frames: number): number {
-    let handle = this.freeHandles.pop();
-    if (handle === undefined) {
-      handle = this.datagrams.length;
-      this.datagrams.push({
-        node,
-        token,
-        framesLeft: frames,
-        outcome: "acknowledged",
-        incarnation: this.incarnationOf(node),
-      });
-      return handle;
-    }
+    const handle = this.freeHandles.pop() ?? this.datagrams.length;
+    this.datagrams[handle] ??= { node, token, framesLeft: 0, outcome: "acknowledged", incarnation: 0 };
     const datagram = this.datagrams[handle];
     datagram.node = node;
     datagram.token = token;

@@ -9,13 +9,8 @@ import { setAndReturn } from "../../models/base/set-and-return.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import { TO_ALL } from "../net/air/channel-types.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "../net/frame-outcome.ts";
-import {
-  decorateLinkLayer,
-  type LinkLayer,
-  type LinkLayerListener,
-  type StochasticLinkLayer,
-  UNTRACKED_TOKEN,
-} from "../net/link-layer.ts";
+import type { LinkLayer, LinkLayerListener, StochasticLinkLayer } from "../net/link-layer.ts";
+import { decorateLinkLayer, UNTRACKED_TOKEN } from "../net/link-layer.ts";
 import type { PacketLabels } from "./packet-labels.ts";
 import { NO_ROW, type RowLabel, type Trace } from "./trace.ts";
 
@@ -24,15 +19,8 @@ export const FRAME_KINDS = { queued: "frame queued", onAir: "frame on air", copi
 
 const ACK: RowLabel = { text: "link ACK", isLinkControl: true };
 const POLL: RowLabel = { text: "link poll", isLinkControl: true };
-
-/** Labels of a frame's packet, and of the frame itself, which may be a fragment. */
-interface FrameLabels {
-  readonly packet?: RowLabel;
-  readonly label: RowLabel;
-}
-
-/** Only faults send frames past the network layer. */
-const INJECTED: FrameLabels = { label: { text: "injected frame" } };
+/** A frame's label and its packet's. Only faults send frames that belong to no packet. */
+const INJECTED: { readonly packet?: RowLabel; readonly label: RowLabel } = { label: { text: "injected frame" } };
 
 export class FrameTrace {
   readonly packets: PacketLabels;
@@ -43,7 +31,7 @@ export class FrameTrace {
   private readonly copiesKind: number;
   private readonly outcomeKinds: ReadonlyMap<FrameOutcome, number>;
   /** Per frame object and node: its latest queuing. */
-  private readonly queued = new WeakMap<Uint8Array, Map<number, FrameLabels & { readonly row: number }>>();
+  private readonly queued = new WeakMap<Uint8Array, Map<number, typeof INJECTED & { readonly row: number }>>();
   private readonly packetByToken = new Map<number, RowLabel | undefined>();
   private next = INJECTED;
   private linkLayer: StochasticLinkLayer | undefined;
@@ -81,14 +69,12 @@ export class FrameTrace {
         this.queued.delete(buffer);
         return buffer;
       },
-      send: (node, to, frame, token) => {
-        this.withCause(this.recordQueued(node, to, frame, token), () => inner.send(node, to, frame, token));
-      },
-      broadcast: (node, frame, token, except) => {
+      send: (node, to, frame, token) =>
+        this.withCause(this.recordQueued(node, to, frame, token), () => inner.send(node, to, frame, token)),
+      broadcast: (node, frame, token, except) =>
         this.withCause(this.recordQueued(node, TO_ALL, frame, token), () =>
           inner.broadcast(node, frame, token, except),
-        );
-      },
+        ),
     });
   }
 
@@ -101,9 +87,7 @@ export class FrameTrace {
         this.withCause(this.receivedRows[node], () => inner.frameArrived(node, frame, from));
         this.packets.arriving = undefined;
       },
-      echoArrived: (node) => {
-        this.withCause(this.receivedRows[node], () => inner.echoArrived(node));
-      },
+      echoArrived: (node) => this.withCause(this.receivedRows[node], () => inner.echoArrived(node)),
       sendEnded: (node, token, outcome, transmissions) => {
         // Only this call tells which packet has just been dropped.
         if (this.dropRow === trace.length - 1) trace.setLabel(this.dropRow, this.packetByToken.get(token));

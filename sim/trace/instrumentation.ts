@@ -10,46 +10,34 @@ import type { WorldSpec } from "../world-spec.ts";
 import { MessageTrace } from "./message-trace.ts";
 import { labelText, NO_ROW, NOBODY, type RowLabel, type Trace } from "./trace.ts";
 
-// A kernel that records each event in a trace, caused by the row that was current when it was scheduled. A separate class, so that untraced
-// runs have no overhead. It also profiles.
-
-const STOPPED_CLOCK = (): number => 0;
-const INITIAL_CAPACITY = 1024;
 /** Sensor-driven events, which have no cause in the network. */
 const SPONTANEOUS_EVENTS: ReadonlySet<string> = new Set(["sample", "scan"]);
 /** Names of the engine's timers by event kind. Kinds are stored in traces and profiles, so they stay as they are. */
-export const ENGINE_TIMERS: { readonly [kind: string]: string } = {
+const ENGINE_TIMERS: { readonly [kind: string]: string } = {
   "acknowledgement missing": "MAC ACK timeout",
   "acknowledgement missed": "MAC ACK timeout",
   poll: "MAC poll interval",
   "poll: wait ends": "MAC frame wait",
-  "sampled listening: poll": "CSL synchronisation",
   "leaf given up": "MAC indirect transmission timeout",
   "datagram handshake": "DTLS handshake timer",
-  "sent again": "TCP RTO",
   "rpl information": "RPL Trickle timer",
   "rpl solicitation": "RPL DIS timer",
   "rpl advertisement": "RPL DAO timer",
-  "rpl probe": "RPL probing timer",
 };
 
+/** Records each event, caused by the row that was current when it was scheduled. It also profiles. */
 class TracingKernel extends ProfilingKernel {
   private readonly trace: Trace;
   /** Row kind per event kind; kinds with the same name share one. */
   private readonly rowKinds: number[] = [];
-  private readonly isSpontaneous: boolean[] = [];
-  /** Cause of the pending event in each slot. */
-  private causes = new Int32Array(INITIAL_CAPACITY).fill(NO_ROW);
-  /** Name of the pending event in each slot, and of the next one. */
+  /** Cause and name of the pending event in each slot. */
+  private readonly causes: number[] = [];
   private readonly names: (string | undefined)[] = [];
   private nextName: string | undefined;
   private readonly labels = new Map<string, RowLabel>();
 
-  /**
-   * @param clockNs as in {@link ProfilingKernel}; if omitted, wall time is not measured
-   * @param tieKey as in {@link ProfilingKernel}
-   */
-  constructor(trace: Trace, clockNs: () => number = STOPPED_CLOCK, tieKey?: number) {
+  /** See {@link ProfilingKernel}; without `clockNs`, wall time is not measured. */
+  constructor(trace: Trace, clockNs: () => number = () => 0, tieKey?: number) {
     super(clockNs, tieKey);
     this.trace = trace;
   }
@@ -57,8 +45,15 @@ class TracingKernel extends ProfilingKernel {
   override register(name: string, handler: EventHandler): number {
     const kind = super.register(name, handler);
     this.rowKinds[kind] = this.trace.kind(name, "event");
-    this.isSpontaneous[kind] = SPONTANEOUS_EVENTS.has(name);
     return kind;
+  }
+
+  /** Such a timer also fires after it was stopped; it has not expired then, and loses its name. */
+  override registerTimer(name: string, serials: Int32Array, handler: (node: number) => void): number {
+    return this.register(name, (node, serial) => {
+      if (serial === serials[node]) handler(node);
+      else this.trace.setLabel(this.trace.currentEvent, undefined);
+    });
   }
 
   override nameNextEvent(name: string | undefined): void {
@@ -68,8 +63,7 @@ class TracingKernel extends ProfilingKernel {
   override schedule(timeUs: number, node: number, kind: number, a = 0, b = 0): EventHandle {
     const handle = super.schedule(timeUs, node, kind, a, b);
     const slot = this.queue.slotOf(handle);
-    if (slot >= this.causes.length) this.grow();
-    this.causes[slot] = this.isSpontaneous[kind] ? NO_ROW : this.trace.current;
+    this.causes[slot] = SPONTANEOUS_EVENTS.has(this.kindNames[kind]) ? NO_ROW : this.trace.current;
     this.names[slot] = this.nextName ?? ENGINE_TIMERS[this.kindNames[kind]];
     this.nextName = undefined;
     return handle;
@@ -79,30 +73,15 @@ class TracingKernel extends ProfilingKernel {
     this.schedule(this.nowUs + delayUs, node, kind, a, b);
   }
 
-  override afterInto(
-    handles: Float64Array,
-    at: number,
-    delayUs: number,
-    node: number,
-    kind: number,
-    a = 0,
-    b = 0,
-  ): void {
-    handles[at] = this.schedule(this.nowUs + delayUs, node, kind, a, b);
+  override afterInto(into: Float64Array, at: number, delayUs: number, node: number, kind: number, a = 0, b = 0): void {
+    into[at] = this.schedule(this.nowUs + delayUs, node, kind, a, b);
   }
 
   protected override fire(slot: number): void {
     const { trace, queue } = this;
     const kind = this.rowKinds[queue.kindOf(slot)];
-    const row = trace.add(
-      queue.timeOf(slot),
-      queue.nodeOf(slot),
-      kind,
-      this.causes[slot],
-      NOBODY,
-      queue.aOf(slot),
-      queue.bOf(slot),
-    );
+    const [timeUs, node] = [queue.timeOf(slot), queue.nodeOf(slot)];
+    const row = trace.add(timeUs, node, kind, this.causes[slot], NOBODY, queue.aOf(slot), queue.bOf(slot));
     const name = this.names[slot];
     if (name) trace.setLabel(row, this.labels.get(name) ?? setAndReturn(this.labels, name, { text: labelText(name) }));
     trace.current = row;
@@ -110,12 +89,6 @@ class TracingKernel extends ProfilingKernel {
     super.fire(slot);
     trace.current = NO_ROW;
     trace.currentEvent = NO_ROW;
-  }
-
-  private grow(): void {
-    const causes = new Int32Array(this.queue.capacity).fill(NO_ROW);
-    causes.set(this.causes);
-    this.causes = causes;
   }
 }
 
@@ -132,7 +105,6 @@ export function collectObservers(
   observers: readonly Observer[],
   builtIn: Observer | undefined,
 ): readonly Observer[] {
-  const names = nodes.map(({ name }) => name);
-  const first = trace === undefined ? [] : [new MessageTrace(trace, names)];
+  const first = trace === undefined ? [] : [new MessageTrace(trace, nodes)];
   return [...first, ...(builtIn === undefined ? [] : [builtIn]), ...observers];
 }

@@ -11,15 +11,15 @@ export const MILLIONTHS = 1e6;
 
 export class MessageTrace implements Observer {
   private readonly trace: Trace;
-  private readonly names: readonly string[];
+  private readonly nodes: readonly { readonly name: string }[];
   private readonly bootedKind: number;
   private readonly diedKind: number;
   private readonly publishedKind: number;
   private readonly deliveredKind: number;
 
-  constructor(trace: Trace, names: readonly string[]) {
+  constructor(trace: Trace, nodes: MessageTrace["nodes"]) {
     this.trace = trace;
-    this.names = names;
+    this.nodes = nodes;
     this.bootedKind = trace.kind(NODE_KINDS.booted, "node");
     this.diedKind = trace.kind(NODE_KINDS.died, "node");
     this.publishedKind = trace.kind(NODE_KINDS.published, "message");
@@ -37,7 +37,7 @@ export class MessageTrace implements Observer {
   /** The rest of this event, in particular sending, is attributed to the publication. */
   published(node: number, ordinal: number, timestampMs: number, _takenAtUs: number, atUs: number): void {
     const { trace } = this;
-    const message = trace.message(this.names[node], timestampMs);
+    const message = trace.message(this.nodes[node].name, timestampMs);
     trace.current = trace.add(atUs, node, this.publishedKind, trace.current, message, ordinal, 0);
   }
 

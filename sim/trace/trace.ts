@@ -113,7 +113,9 @@ export class Trace {
     const key = `${group} ${name}`;
     const existing = this.kindByName.get(key);
     if (existing !== undefined) return existing;
-    return this.addKind(key, name, group);
+    if (this.kinds.length === KINDS_MAX) throw new RangeError(`more than ${KINDS_MAX} kinds of row`);
+    this.counts.push(0);
+    return setAndReturn(this.kindByName, key, this.kinds.push({ name, group }) - 1);
   }
 
   /** The index of a message, registered if new. */
@@ -193,13 +195,5 @@ export class Trace {
       else high = middle;
     }
     return low;
-  }
-
-  private addKind(key: string, name: string, group: TraceGroup): number {
-    if (this.kinds.length === KINDS_MAX) throw new RangeError(`more than ${KINDS_MAX} kinds of row`);
-    const kind = this.kinds.push({ name, group }) - 1;
-    this.counts.push(0);
-    this.kindByName.set(key, kind);
-    return kind;
   }
 }

@@ -190,14 +190,9 @@ export class MeshReporter {
     this.#host = host;
     this.#filter = filter?.(saved?.choice?.filter);
     this.#isForced = saved?.choice?.isForced ?? true;
+    const clock = saved?.clock ?? undefined;
     if (maxIntervalUs !== undefined)
-      this.#timer = new PeriodicTimer(
-        host,
-        REPORT_TIMER,
-        "report interval",
-        () => scaledUs(maxIntervalUs),
-        saved?.clock ?? undefined,
-      );
+      this.#timer = new PeriodicTimer(host, REPORT_TIMER, "report interval", () => scaledUs(maxIntervalUs), clock);
     this.#usedStampS = saved?.usedStampS ?? 0;
     this.#lastStampS = saved?.lastStampS ?? 0;
   }

@@ -6,15 +6,8 @@ import { InputError } from "../../run/input-error.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { StoreError } from "../../run/store/store-error.ts";
 import { formatElapsedTime } from "../../run/text/run-dates.ts";
-import {
-  causeChain,
-  findLastRow,
-  findLosses,
-  findMessageRows,
-  type OpenedTrace,
-  openTrace,
-  type StoredTrace,
-} from "../../run/trace/read-trace.ts";
+import type { OpenedTrace, StoredTrace } from "../../run/trace/read-trace.ts";
+import { causeChain, findLastRow, findLosses, findMessageRows, openTrace } from "../../run/trace/read-trace.ts";
 import { formatTraceRow, messageName, parseMessageName } from "../../run/trace/trace-text.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import type { CommandResult } from "../command-result.ts";
@@ -33,8 +26,8 @@ export interface TraceQuestion {
 
 /** Names suggested for an unknown node. */
 const NAMES_MAX = 12;
-/** Longer chains show their first and last rows, then those around the longest waits. Our choice: one screen. */
-const ROWS_SHOWN = { most: 40, first: 4, last: 6 } as const;
+/** Rows shown of a long chain, and of each of its ends. Our choice: one screen. */
+const [ROWS_MAX, END_ROWS] = [40, 5];
 
 /** The row whose causes a query asks for, and the other deliveries of its message. */
 interface Selection {
@@ -61,47 +54,30 @@ export async function traceCauses(
   const formatSample = loadSampleFormatter(folder);
   const chain = causeChain(trace, row);
   const line = (at: number) => formatTraceRow(trace, at, formatSample);
-  const event = (at: number) => {
-    const { length, ...columns } = trace;
-    return {
-      row: at,
-      ...Object.fromEntries(Object.entries(columns).map(([name, values]) => [name, values[at]])),
-      text: line(at),
-    };
-  };
+  const { length, ...columns } = trace;
+  const fields = (at: number) => Object.entries(columns).map(([name, values]) => [name, values[at]]);
+  const event = (at: number) => ({ row: at, ...Object.fromEntries(fields(at)), text: line(at) });
   const losses = findLosses(trace, chain);
   const rows = [...new Set([...chain, ...losses, published])].sort((one, other) => one - other);
   const sections = [
     listing("causes", title, question.all ? rows.map(line) : abridge(trace, rows, line)),
     ...(others.length === 0 ? [] : [listing("others", "Other deliveries:", others.map(line))]),
   ];
-  return {
-    data: {
-      protocol: opened.protocol,
-      causes: chain.map(event),
-      losses: losses.map(event),
-      otherDeliveries: others.map(event),
-    },
-    answer: createAnswer({ sections }),
-  };
+  const data = { causes: chain.map(event), losses: losses.map(event), otherDeliveries: others.map(event) };
+  return { data: { protocol: opened.protocol, ...data }, answer: createAnswer({ sections }) };
 }
 
-/** Formats rows, with one line for each run of hidden ones. */
+/** Formats the ends of a long chain and the rows around its longest waits, with one line for each run of hidden rows. */
 function abridge({ timeUs }: StoredTrace, rows: readonly number[], line: (row: number) => string): string[] {
-  const { most, first, last } = ROWS_SHOWN;
+  const isAtEnd = (i: number) => i < END_ROWS || i >= rows.length - END_ROWS;
   const waitUs = (i: number) => timeUs[rows[i]] - timeUs[rows[i - 1]];
-  const rank = (i: number) =>
-    i < first || i >= rows.length - last ? Number.MAX_VALUE : Math.max(waitUs(i), waitUs(i + 1));
-  const shown = [...rows.keys()]
-    .sort((i, j) => rank(j) - rank(i))
-    .slice(0, most)
-    .sort((i, j) => i - j);
-  return shown.flatMap((i, at) => {
-    const hidden = rows.slice((shown[at - 1] ?? -1) + 1, i);
-    return [
-      ...(hidden.length > 1 ? [`(${hidden.length} rows hidden; --all shows them)`] : hidden.map(line)),
-      line(rows[i]),
-    ];
+  const ranks = rows.map((_, i) => (isAtEnd(i) ? Number.MAX_VALUE : Math.max(waitUs(i), waitUs(i + 1))));
+  const kept = [...rows.keys()].sort((i, j) => ranks[j] - ranks[i]).slice(0, ROWS_MAX);
+  kept.sort((i, j) => i - j);
+  return kept.flatMap((i, at) => {
+    const skipped = rows.slice((kept[at - 1] ?? -1) + 1, i);
+    const gap = skipped.length > 1 ? [`(${skipped.length} rows hidden; --all shows them)`] : skipped.map(line);
+    return [...gap, line(rows[i])];
   });
 }
 

@@ -2,14 +2,12 @@
 import { join } from "node:path";
 import type { DecodedArray, FileMetaData } from "hyparquet";
 import { parquetMetadata, parquetRead } from "hyparquet";
-import { FRAME_OUTCOMES } from "../../../sim/net/frame-outcome.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { readManifest, readVerifiedFile } from "../store/open-results.ts";
 import { describeColumns } from "../store/read-table.ts";
 import { tracedProtocol, traceFile } from "../store/result-folder.ts";
 import { StoreError } from "../store/store-error.ts";
-import type { TraceColumnName } from "./trace-schema.ts";
-import { TRACE_COLUMNS } from "./trace-schema.ts";
+import { TRACE_COLUMNS, TRACE_DETAILS, type TraceColumnName } from "./trace-schema.ts";
 import { TRACE_SCHEMA } from "./write-trace.ts";
 
 const ROWS_MAX = 2147483647;
@@ -141,24 +139,21 @@ export function causeChain(trace: StoredTrace, row: number): readonly number[] {
   return chain.reverse();
 }
 
-const LOSSES: ReadonlySet<string> = new Set(FRAME_OUTCOMES.filter((outcome) => outcome !== "received"));
-
 /**
  * Finds the losses behind a chain's waits: unicast frames that followed from one of its rows, and were dropped or missed by their
  * destination before its next row. A timeout is caused by the row that set it, so the chain itself has none of them.
  */
-export function findLosses(
-  { cause, kind, group, node, peer }: StoredTrace,
-  chain: readonly number[],
-): readonly number[] {
+export function findLosses({ cause, kind, group, node, peer }: StoredTrace, chain: readonly number[]): number[] {
   const losses: number[] = [];
   for (let i = 1; i < chain.length; i++) {
     const effects = new Set([chain[i - 1]]);
     for (let row = chain[i - 1] + 1; row < chain[i]; row++) {
       if (!effects.has(cause[row])) continue;
       effects.add(row);
+      // An outcome's peer is the sender, and that of its cause the destination.
+      const isOutcome = group[row] === "frame" && !Object.hasOwn(TRACE_DETAILS, kind[row]);
       const isAddressed = peer[row] === node[row] || peer[cause[row]] === node[row];
-      if (group[row] === "frame" && LOSSES.has(kind[row]) && isAddressed) losses.push(row);
+      if (isOutcome && kind[row] !== "received" && isAddressed) losses.push(row);
     }
   }
   return losses;

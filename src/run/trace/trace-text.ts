@@ -41,7 +41,7 @@ function describeRow(trace: StoredTrace, row: number): string {
       if (isFaultRow(kind)) return `a ${kind}`;
       return kind === NODE_KINDS.booted || kind === NODE_KINDS.died ? kind : `notes "${kind}"`;
     default:
-      return label === null ? `${kind} (event)` : `${label} expires`;
+      return label === null ? `${kind} (event)` : `${label} (timer)`;
   }
 }
 

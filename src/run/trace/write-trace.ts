@@ -35,9 +35,8 @@ export function encodeParquetTrace(trace: Trace, names: readonly string[]): Uint
     ],
     createdBy: `resonance-sim version ${VERSION}`,
   });
-  const stamps = trace.messages.map(({ timestampMs }) => BigInt(timestampMs));
   for (let from = 0; from < trace.length; from += ROW_GROUP_ROWS) {
-    const columns = buildRowGroup(trace, from, Math.min(ROW_GROUP_ROWS, trace.length - from), names, stamps);
+    const columns = buildRowGroup(trace, from, Math.min(ROW_GROUP_ROWS, trace.length - from), names);
     const columnData = Object.entries(columns).map(([name, data]) => ({ name, data, encoding: ENCODINGS[name] }));
     file.write({ columnData: columnData as ColumnSource[], rowGroupSize: ROW_GROUP_ROWS });
   }
@@ -47,54 +46,27 @@ export function encodeParquetTrace(trace: Trace, names: readonly string[]): Uint
 
 type Columns = { readonly [C in TraceColumnName]: ColumnSource["data"] };
 
-function buildRowGroup(
-  trace: Trace,
-  from: number,
-  length: number,
-  names: readonly string[],
-  stamps: readonly bigint[],
-): Columns {
-  const { kinds, messages } = trace;
-  const row = new Int32Array(length);
-  const timeUs = new BigInt64Array(length);
-  const cause = new Int32Array(length);
-  const a = new Int32Array(length);
-  const b = new Int32Array(length);
-  const node = new Array<string>(length);
-  const kind = new Array<string>(length);
-  const group = new Array<string>(length);
-  const peer = new Array<string | undefined>(length);
-  const origin = new Array<string | undefined>(length);
-  const label = new Array<string | undefined>(length);
-  const timestampMs = new Array<bigint | undefined>(length);
-  for (let i = 0; i < length; i++) {
-    const entry = trace.row(from + i);
-    const { name, group: groupName } = kinds[entry.kind];
-    row[i] = from + i;
-    timeUs[i] = BigInt(entry.timeUs);
-    cause[i] = entry.cause;
-    a[i] = entry.a;
-    b[i] = entry.b;
-    node[i] = names[entry.node];
-    kind[i] = name;
-    group[i] = groupName;
-    label[i] = trace.labelOf(from + i)?.text;
-    if (entry.about === NOBODY) continue;
-    if (groupName === "frame") peer[i] = names[entry.about];
-    else {
-      origin[i] = messages[entry.about].origin;
-      timestampMs[i] = stamps[entry.about];
-    }
-  }
-  return { row, timeUs, node, kind, group, cause, peer, origin, timestampMs, a, b, label };
+function buildRowGroup(trace: Trace, from: number, length: number, names: readonly string[]): Columns {
+  const rows = Array.from({ length }, (_, i) => trace.row(from + i));
+  const kinds = rows.map(({ kind }) => trace.kinds[kind]);
+  const messages = rows.map(({ about }, i) => (kinds[i].group === "message" ? trace.messages[about] : undefined));
+  return {
+    row: Int32Array.from(rows, (_, i) => from + i),
+    timeUs: BigInt64Array.from(rows, ({ timeUs }) => BigInt(timeUs)),
+    node: rows.map(({ node }) => names[node]),
+    kind: kinds.map(({ name }) => name),
+    group: kinds.map(({ group }) => group),
+    cause: Int32Array.from(rows, ({ cause }) => cause),
+    peer: rows.map(({ about }, i) => (kinds[i].group === "frame" && about !== NOBODY ? names[about] : undefined)),
+    origin: messages.map((message) => message?.origin),
+    timestampMs: messages.map((message) => message && BigInt(message.timestampMs)),
+    a: Int32Array.from(rows, ({ a }) => a),
+    b: Int32Array.from(rows, ({ b }) => b),
+    label: rows.map((_, i) => trace.labelOf(from + i)?.text),
+  };
 }
 
 function kindSummary({ kinds, counts, stoppedUs }: Trace) {
-  const rows = kinds.map(({ name, group }, kind) => ({
-    kind: name,
-    group,
-    count: counts[kind],
-    ...TRACE_DETAILS[name],
-  }));
+  const rows = kinds.map(({ name, group }, i) => ({ kind: name, group, count: counts[i], ...TRACE_DETAILS[name] }));
   return { stoppedUs: stoppedUs ?? null, kinds: rows };
 }

@@ -197,13 +197,8 @@ function build(values: CoapValues, context: ProtocolContext): Protocol {
   const settings = resolveServerSettings(values, context);
   const createNode = (host: Host, state?: PlainData): ProtocolNode =>
     host.isGateway ? new CoapGatewayNode(host, settings, state) : new CoapServerNode(host, settings, state);
-  return {
-    sampleWork: reportingWork(values, context),
-    usesDatagrams: true,
-    frameName: messageName,
-    create: createNode,
-    restore: createNode,
-  };
+  const sampleWork = reportingWork(values, context);
+  return { sampleWork, usesDatagrams: true, frameName: messageName, create: createNode, restore: createNode };
 }
 
 /** @throws ProtocolSettingError unless a gateway exists and is the only subscriber */

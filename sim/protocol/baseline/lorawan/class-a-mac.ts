@@ -172,11 +172,8 @@ export class ClassAMac {
     if (token !== this.#state.token) return;
     const { isConfirmed } = this.#settings;
     const retryUs = Math.max(ACK_AIRTIME_US, RETRY.leastUs + Math.floor(RETRY.spreadUs * this.#host.random()));
-    this.#host.setTimer(
-      UPLINK_TIMER,
-      RECEIVE_DELAY2_US + (isConfirmed ? retryUs : RX_WINDOW_US),
-      "LoRaWAN receive windows",
-    );
+    const delayUs = RECEIVE_DELAY2_US + (isConfirmed ? retryUs : RX_WINDOW_US);
+    this.#host.setTimer(UPLINK_TIMER, delayUs, "LoRaWAN receive windows");
   }
 
   onDownlink(frame: DataFrame): void {

@@ -60,13 +60,10 @@ export class SendQueue {
     for (const one of this.#packets)
       if (one.dueUs <= nowUs && (next === undefined || one.priority < next.priority)) next = one;
     if (next === undefined) this.#armTimer();
-    else if (this.#host.isChannelBusy?.() === true)
-      this.#host.setTimer(
-        SEND_TIMER,
-        (1 + Math.floor(this.#host.random() * CAD_RETRY_SLOTS_MAX)) * CAD_RETRY_SLOT_US,
-        "MeshCore CAD retry",
-      );
-    else {
+    else if (this.#host.isChannelBusy?.() === true) {
+      const slots = 1 + Math.floor(this.#host.random() * CAD_RETRY_SLOTS_MAX);
+      this.#host.setTimer(SEND_TIMER, slots * CAD_RETRY_SLOT_US, "MeshCore CAD retry");
+    } else {
       this.#packets.splice(this.#packets.indexOf(next), 1);
       this.#inFlight = next;
       this.#host.broadcast(next.frame, 0);

@@ -125,13 +125,7 @@ export class BackgroundTraffic {
       if (every === "off" || every === undefined) return undefined;
       const everyUs = every === "once" ? ONCE_US : every;
       const intervalUs = isScaled && every !== "once" ? () => scaledUs(everyUs) : () => everyUs;
-      return new PeriodicTimer(
-        host,
-        timer,
-        "Meshtastic background traffic",
-        intervalUs,
-        this.#isDone[i] ? undefined : saved?.[i],
-      );
+      return new PeriodicTimer(host, timer, `${name} interval`, intervalUs, this.#isDone[i] ? undefined : saved?.[i]);
     });
   }
 

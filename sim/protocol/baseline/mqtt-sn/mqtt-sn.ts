@@ -238,13 +238,8 @@ function build(values: MqttSnValues, context: ProtocolContext): Protocol {
     host.isGateway
       ? new SnGatewayNode(host, network, state)
       : new SnClientNode(host, network, isSubscriber(host.name) ? subscriber : publisher, state);
-  return {
-    sampleWork: reportingWork(values, context),
-    usesDatagrams: true,
-    frameName: snName,
-    create: createNode,
-    restore: createNode,
-  };
+  const sampleWork = reportingWork(values, context);
+  return { sampleWork, usesDatagrams: true, frameName: snName, create: createNode, restore: createNode };
 }
 
 function buildNetworkConfig(values: MqttSnValues, context: ProtocolContext): SnNetwork {

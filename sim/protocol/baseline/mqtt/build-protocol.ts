@@ -218,7 +218,7 @@ export class MqttGatewayNode extends ReportingNode {
       clockUs: () => host.clockUs(),
       write: (stream: StreamId, bytes: Uint8Array) => host.writeStream(stream, bytes),
       close: (stream: StreamId) => host.closeStream(stream),
-      startTimer: (delayUs: number) => host.setTimer(BROKER_TIMER, delayUs, "MQTT keep-alive expiry"),
+      startTimer: (delayUs: number) => host.setTimer(BROKER_TIMER, delayUs, "MQTT keep-alive check"),
       message: (topic: string, payload: Uint8Array) => {
         if (!settings.status?.handleStatus(host, topic, payload)) this.#receiver.receive(topic, payload);
       },

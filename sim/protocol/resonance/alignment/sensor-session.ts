@@ -175,11 +175,8 @@ export class SensorSession {
 
   #backOff(): void {
     const { waits } = this.#state;
-    this.#host.setTimer(
-      SESSION_TIMER,
-      INITIAL_BACKOFF_US * (1 << Math.min(waits, DOUBLINGS_MAX)),
-      "alignment back-off",
-    );
+    const delayUs = INITIAL_BACKOFF_US * (1 << Math.min(waits, DOUBLINGS_MAX));
+    this.#host.setTimer(SESSION_TIMER, delayUs, "alignment back-off");
     this.#update({ waits: waits + 1 });
   }
 

@@ -78,11 +78,8 @@ export class FtspLock {
       if (this.#host.isGateway || this.#state.points.length >= POINTS_TO_SEND) this.#sendBeacon(nowUs);
     }
     this.#updateWakeSchedule();
-    this.#host.setTimer(
-      BEACON_TIMER,
-      Math.min(CORRECTION_US, Math.ceil(this.#state.beaconUs - nowUs)),
-      "PoR beacon timer",
-    );
+    const delayUs = Math.min(CORRECTION_US, Math.ceil(this.#state.beaconUs - nowUs));
+    this.#host.setTimer(BEACON_TIMER, delayUs, "PoR beacon timer");
   }
 
   onSent(): void {

@@ -191,11 +191,8 @@ export class PhaseLock {
   }
 
   #setTimer(): void {
-    this.#host.setTimer(
-      BEACON_TIMER,
-      Math.min(CORRECTION_US, this.#state.roundEndUs - this.#host.clockUs()),
-      "PoR beacon timer",
-    );
+    const delayUs = Math.min(CORRECTION_US, this.#state.roundEndUs - this.#host.clockUs());
+    this.#host.setTimer(BEACON_TIMER, delayUs, "PoR beacon timer");
   }
 
   onSent(): void {

@@ -9,8 +9,8 @@ import { readMessage } from "./message.ts";
 export function vFrameName(bytes: Uint8Array): string | undefined {
   const header = catchExpected([FrameError], () => readHeader(bytes));
   if (header === undefined) return undefined;
-  const sync =
-    header.type === TYPE.sync ? catchExpected([FrameError], () => readMessage(decodeFrame(bytes))) : undefined;
+  const read = () => readMessage(decodeFrame(bytes));
+  const sync = header.type === TYPE.sync ? catchExpected([FrameError], read) : undefined;
   const method = sync?.kind === "sync" ? sync.document.method : undefined;
   return `V-Frame ${TYPE_NAMES[header.type]} ${method ?? header.frameSeq} on stream ${header.streamId}`;
 }

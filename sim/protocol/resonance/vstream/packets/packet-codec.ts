@@ -106,7 +106,6 @@ export function decodePacket(bytes: Uint8Array): FramePacket | Acknowledgement {
 export function packetName(bytes: Uint8Array): string | undefined {
   if (!isPacket(bytes)) return vFrameName(bytes);
   const packet = decodePacket(bytes);
-  return packet.kind === "frame"
-    ? `${vFrameName(packet.frame)}, packet ${packet.number}`
-    : `ACK of packet ${packet.numbers[0]}`;
+  if (packet.kind !== "frame") return `ACK of packet ${packet.numbers[0]}`;
+  return `${vFrameName(packet.frame)}, packet ${packet.number}`;
 }

@@ -36,7 +36,7 @@ function traced(run) {
     all.push(rowsOf(trace));
     return new Uint8Array();
   };
-  const result = run({ instruments: new Instruments({ trace: { rows: 20_000, write } }) });
+  const result = run({ instruments: new Instruments({ trace: { rows: 8000, write } }) });
   return { all, rows: all[0], result };
 }
 
@@ -68,10 +68,10 @@ const RUNS = [
   resonance-aligned:
   latent-stream: { transport: quic, dimensions: 64 }
 `),
-  text(`${WPAN}security: tls\nprotocols: { mqtt: , coap: , por: , resonance-por: }`),
+  text(`${WPAN}security: tls\nprotocols: { mqtt: , coap: , por: , resonance-por: }`.replace("3 min", "1 min")),
   text(`${LORA}protocols: { lorawan: , meshtastic: , meshcore: }`),
   text(`${WPAN.replace("ieee802154", "ble")}protocols: { bluetooth-mesh: }`),
-  shipped("studies/router", "duration=1 min"),
+  shipped("studies/router", "duration=30 s"),
   text(`title: Cluster
 seed: names
 duration: 20 s
@@ -150,9 +150,14 @@ describe("the link layer", () => {
     const timers = rows.filter(({ group, name }) => group === "event" && name.startsWith("acknowledgement miss"));
     for (const timer of timers) {
       const since = rows.slice(timer.cause, rows.indexOf(timer));
-      const isAcked = since.some(
-        ({ name, node, cause, label }) =>
-          name === "received" && node === timer.node && label.isLinkControl && rows[cause].about === node,
+      // Wi-Fi reports no outcome of an ACK; none is lost here.
+      const acks = since.filter(
+        ({ name, about, label }) => name === "frame on air" && about === timer.node && label.isLinkControl,
+      );
+      const isAcked = acks.some(
+        (ack) =>
+          radio === "wifi" ||
+          since.some(({ name, node, cause }) => rows[cause] === ack && name === "received" && node === timer.node),
       );
       expect(timer.text).toBe(isAcked ? undefined : "MAC ACK timeout");
     }

@@ -2,10 +2,9 @@
 import { printable } from "../terminal-text.ts";
 import { layOutSteps, type SequenceDiagram } from "./diagram.ts";
 
-/** Writes all that Mermaid might read as syntax, markup or its `wrap:` option as entity codes. */
-function escapeMermaid(text: string): string {
-  return printable(text).replace(/[^\p{L}\p{N} ,.()/:-]|(?<=wrap):/giu, (one) => `#${one.codePointAt(0)};`);
-}
+/** All that Mermaid might read as syntax, markup or `wrap:`; and two words after which it drops a line's last semicolon. */
+const SPECIAL = /[^\p{L}\p{N} ,.()/:-]|(?<=wrap):|s(?=tyle)|c(?=lassDef)/giu;
+const escapeMermaid = (text: string) => printable(text).replace(SPECIAL, (one) => `#${one.codePointAt(0)};`);
 
 /** The source, line by line. Lost frames end in a cross, and retransmissions are dotted. */
 export function sequenceMermaid(diagram: SequenceDiagram): readonly string[] {

@@ -59,7 +59,7 @@ describe("a sequence diagram", () => {
   });
 
   it("keeps names and labels as text", () => {
-    const parts = fc.constantFrom("<b>", '"', ";", "#", "%%", "\n", "\u001b", "```", "wrap:", "$$", "&", "end", " ");
+    const parts = fc.constantFrom("<b>", '"', ";", "#", "%%", "\n", "\u001b", "```", "wrap:", "$$", "&", "style");
     const tags = (diagram) =>
       sequenceHtml(diagram)
         .markup.replace(/"[^"]*"/g, "")
@@ -69,7 +69,7 @@ describe("a sequence diagram", () => {
       expect(tags(diagram)).toEqual(tags(DIAGRAM));
       expect(sequenceText(diagram).slice(0, -1).join("")).not.toMatch(/\p{Cc}/u);
       const source = sequenceMermaid(diagram).join("").replace(/#\d+;/g, ".");
-      expect(source).not.toMatch(/[<";#%`$&\p{Cc}]|wrap:/u);
+      expect(source).not.toMatch(/[<";#%`$&\p{Cc}]|wrap:|style/u);
     });
     fc.assert(property, { numRuns: 50, seed: 1 });
   });

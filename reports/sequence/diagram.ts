@@ -28,7 +28,9 @@ export function layOutSteps({ participants, steps }: SequenceDiagram) {
   const formatTime = (atUs: number) => `${(atUs / 1e6).toFixed(6)} s`;
   return steps.map(({ atUs, from, to, label, outcome, isRetry }) => {
     const [isUnknown, isLost] = [to !== undefined && outcome === undefined, (outcome ?? "received") !== "received"];
-    const text = printable(label + (isLost ? `: lost (${outcome})` : isUnknown ? " (outcome not recorded)" : ""));
+    const text = printable(
+      isLost ? `lost (${outcome}): ${label}` : label + (isUnknown ? " (outcome not recorded)" : ""),
+    );
     const time = formatTime(atUs).padStart(formatTime(steps.at(-1)!.atUs).length);
     return { time, text, from: participants.indexOf(from!), to: participants.indexOf(to!), isLost, isUnknown, isRetry };
   });

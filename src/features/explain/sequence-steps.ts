@@ -99,7 +99,7 @@ function collectSteps(trace: Trace, names: readonly string[], scope: SequenceSco
       const timer = cause >= first && groupOf(cause) === "event" && trace.labelOf(cause);
       if (timer) note(`timer: ${timer.text}`, cause);
     } else if (name === FRAME_KINDS.onAir) addArrow(row, about);
-    else if (group === "frame" && about === node) note(`${trace.labelOf(row)?.text ?? "frame"}: dropped (${name})`);
+    else if (group === "frame" && about === node) note(`dropped (${name}): ${trace.labelOf(row)?.text ?? "a frame"}`);
     // A broadcast becomes one arrow per receiver. Bystanders of a unicast frame get none.
     else if (group === "frame" && name !== FRAME_KINDS.copies && cause >= first)
       if ([node, BROADCAST].includes(trace.row(cause).about)) addArrow(cause, node, name);

@@ -27,7 +27,7 @@ describe("a sequence diagram", () => {
     expect(sequenceText(DIAGRAM)).toEqual([
       "             a   b",
       " 9.000000 s  *   │  DATA",
-      " 9.000000 s  │──x│  DATA: lost (collision)",
+      " 9.000000 s  │──x│  lost (collision): DATA",
       " 9.500000 s  :   :  gap",
       "10.000000 s  │══>│  DATA",
       "11.000000 s  │?──│  ACK (outcome not recorded)",

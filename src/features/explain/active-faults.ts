@@ -46,11 +46,7 @@ export function describeSensorFaults(
   { node, fromUs, untilUs }: { readonly node: number; readonly fromUs: number; readonly untilUs: number },
   when: TimePhrases,
 ): readonly string[] {
-  const active = faultsOfKind(faults, "sensor").filter(
-    (one) => one.nodes.includes(node) && one.atUs < untilUs && one.untilUs > fromUs,
-  );
-  return active.map(({ atUs, isStuck }) => {
-    const what = isStuck ? "was stuck" : "was faulty";
-    return `Its sensor ${what} ${when.from(atUs)}: a fault.`;
-  });
+  return faultsOfKind(faults, "sensor")
+    .filter((one) => one.nodes.includes(node) && one.atUs < untilUs && one.untilUs > fromUs)
+    .map(({ atUs, isStuck }) => `Its sensor was ${isStuck ? "stuck" : "faulty"} ${when.from(atUs)}: a fault.`);
 }

@@ -47,10 +47,7 @@ export function explainAlarm(
   untilUs: number,
 ): AlarmExplanation & Pick<Cause, "fullQueues"> {
   const { grace } = recorder.built.audience.rules;
-  const decidedUs = Math.min(
-    untilUs,
-    alarm.heardUs < Number.POSITIVE_INFINITY ? alarm.heardUs + 1 : alarm.endUs + grace,
-  );
+  const decidedUs = Math.min(untilUs, Number.isFinite(alarm.heardUs) ? alarm.heardUs + 1 : alarm.endUs + grace);
   const context = { recorder, world, alarm, untilUs: decidedUs, when: recorder.timePhrases.near(alarm.beginUs) };
   const causes = describeMessages(context);
   const sentences = [
@@ -216,11 +213,7 @@ function describeEstimate(context: AlarmContext): readonly string[] {
 }
 
 /** The reading that triggered detection, if it was taken outside the alarm. */
-function describeDetection(
-  { recorder, alarm, when }: AlarmContext,
-  sinks: string,
-  estimates: UpdateSeries,
-): readonly string[] {
+function describeDetection({ recorder, alarm, when }: AlarmContext, sinks: string, estimates: UpdateSeries): string[] {
   const last = lastBefore(estimates, alarm.heardUs + 1);
   if (last < 0 || Number.isNaN(estimates.value(last))) return [];
   const takenUs = estimates.takenUs(last);

@@ -15,7 +15,6 @@ import { formatFigure, formatNameList } from "../../run/text/text-format.ts";
 import { formatRoundedDuration } from "../../run/text/time-format.ts";
 import { dateToInterval, type ParsedDate, type RunInterval } from "../../run/text/time-parser.ts";
 import { messageName, parseMessageName } from "../../run/trace/trace-text.ts";
-import { hasFault } from "./active-faults.ts";
 import { explainAlarm } from "./alarm-explanation.ts";
 import { evaluateAlarms, findAlarmEvents } from "./alarms.ts";
 import { MINUTE_US } from "./bursts.ts";
@@ -26,7 +25,7 @@ import { describeOutagesIn } from "./node-outages.ts";
 import { type Inquiry, MAX_TRACE_ROWS, RunRecorder, type Story } from "./run-recorder.ts";
 import { buildSequenceDiagram } from "./sequence.ts";
 import { messageInquiry, SlowestMessages } from "./slow-messages.ts";
-import { classifyTraffic, describeSendReasons, describeTraffic, listReadings } from "./traffic-causes.ts";
+import { describeSendReasons, describeTraffic, listReadings } from "./traffic-causes.ts";
 
 /** What to explain: at most one of an event, a message and a window. Times are simulation time (µs) or dates. */
 export interface Question {
@@ -217,10 +216,9 @@ function* runInquiries(built: BuiltScenario, protocol: BuiltProtocol, inquiries:
 /** Asks about the outages, faults, false reports of dead nodes and traffic in a window. */
 function windowInquiry(built: BuiltScenario, protocol: BuiltProtocol, window: Window, node?: number): Inquiry {
   const { fromUs, untilUs } = window;
-  const { faults } = built.world;
   const readings = node === undefined ? [] : listReadings(built, node, fromUs, untilUs);
   const explain = (recorder: RunRecorder, world: World) => {
-    const { timePhrases: when, names, trace } = recorder;
+    const { timePhrases: when, names } = recorder;
     const nodes = node === undefined ? [...names.keys()] : [node];
     const deaths = nodes
       .flatMap((each) => findFalseDeaths(recorder, world, protocol, each))
@@ -229,8 +227,7 @@ function windowInquiry(built: BuiltScenario, protocol: BuiltProtocol, window: Wi
       "silentUs" in one ? [one, ...explainFalseDeath(recorder, world, one)] : [one],
     );
     const length = untilUs - fromUs === MINUTE_US ? "minute" : formatRoundedDuration(untilUs - fromUs);
-    const babbles = (one: number, sentUs: number) => hasFault(faults, "babble", one, sentUs);
-    const traffic = describeTraffic(classifyTraffic(trace, fromUs, untilUs, babbles, node), names);
+    const traffic = describeTraffic(recorder, fromUs, untilUs, node);
     const title = `In the ${length} ${when.from(fromUs)}${node === undefined ? "" : `, at ${names[node]}`}:`;
     const sentences = [title, ...describeOutagesIn(world, nodes, [fromUs, untilUs], when)];
     const sent = [...describeSendReasons(recorder, readings), ...traffic].map((text) => ({ text }));

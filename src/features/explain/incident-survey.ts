@@ -7,7 +7,7 @@ import { routingTree } from "../../run/common-faults/relay-loss.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import type { BuiltProtocol } from "../../run/setup/protocol.ts";
 import { runInSlices, SLICES } from "../../run/slices.ts";
-import { formatElapsedTime, type TimePhrases } from "../../run/text/run-dates.ts";
+import { formatElapsedTime } from "../../run/text/run-dates.ts";
 import { formatCountOf, formatNameList } from "../../run/text/text-format.ts";
 import { headline } from "./alarm-explanation.ts";
 import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
@@ -17,18 +17,8 @@ import { describeOutage, findOutages } from "./node-outages.ts";
 import { RunRecorder } from "./run-recorder.ts";
 import { describeMessage, SlowestMessages, type TimedMessage } from "./slow-messages.ts";
 
-// Finds nodes that are disconnected because a node on their route to a gateway is permanently down.
-
 /** Messages in flight may arrive this long after the failure, µs. Our choice. */
 const IN_FLIGHT_US = 60e6;
-
-/** Nodes that are up but no longer reach the sink. */
-interface Disconnection {
-  readonly failedNode: number;
-  /** Simulation time, µs. */
-  readonly fromUs: number;
-  readonly nodes: readonly number[];
-}
 
 /** Records each node's last publication, its last delivery to a sink, and the destinations of its frames. */
 class ContactObserver implements Observer {
@@ -65,11 +55,8 @@ class ContactObserver implements Observer {
   }
 }
 
-/** Finds the nodes disconnected at the end of a run, earliest first. */
-function findDisconnections(
-  world: World,
-  { publishedUs, deliveredUs, destinations }: ContactObserver,
-): readonly Disconnection[] {
+/** Finds the nodes that are up at the end of a run but disconnected, because a node on their route is down for good. Earliest first. */
+function findDisconnections(world: World, { publishedUs, deliveredUs, destinations }: ContactObserver) {
   const { spec, ledger } = world;
   const failures = spec.nodes.flatMap((_, failedNode) => {
     const last = findOutages(world, failedNode).at(-1);
@@ -87,13 +74,8 @@ function findDisconnections(
     .map(({ failedNode, fromUs }) => {
       const others = without(failedNode);
       const nodes = spec.nodes.flatMap(({ sensor }, node) => {
-        if (
-          sensor === undefined ||
-          !ledger.isUp(node) ||
-          reported.has(node) ||
-          !leadsThrough(parents, node, failedNode)
-        )
-          return [];
+        if (sensor === undefined || !ledger.isUp(node) || reported.has(node)) return [];
+        if (!leadsThrough(parents, node, failedNode)) return [];
         if (deliveredUs[node]! > fromUs + IN_FLIGHT_US) return [];
         // A node that has not sent since may still be connected, if it has an alternative route.
         const hasSent = publishedUs[node]! > fromUs;
@@ -102,25 +84,13 @@ function findDisconnections(
       });
       for (const node of nodes) reported.add(node);
       return { failedNode, fromUs, nodes };
-    })
-    .filter(({ nodes }) => nodes.length > 0);
+    });
 }
 
 function leadsThrough(parents: Int32Array, node: number, failedNode: number): boolean {
   let at = parents[node]!;
   while (at !== NO_PARENT && at !== failedNode) at = parents[at]!;
   return at === failedNode;
-}
-
-/** "motor30 is cut off from 04:35 on, since motor12 is down: its alarms would be missed." */
-function describeDisconnection(
-  { failedNode, fromUs, nodes }: Disconnection,
-  names: readonly string[],
-  when: TimePhrases,
-): string {
-  const [are, their] = nodes.length === 1 ? ["is", "its"] : ["are", "their"];
-  const who = formatNameList(nodes.map((node) => names[node]!));
-  return `${who} ${are} cut off ${when.from(fromUs)}, since ${names[failedNode]} is down: ${their} alarms would be missed.`;
 }
 
 /** Incident kinds, in reporting order. */
@@ -191,9 +161,12 @@ export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, onlyNode?: 
     ...worst(outages, (down) => -down.fromUs).map((down) =>
       toFinding("died", down.fromUs, down.node, describeOutage(world, down.node, down, when)),
     ),
-    ...worst(cutOff, (cut) => -cut.fromUs).map((cut) =>
-      toFinding("cut off", cut.fromUs, cut.failedNode, describeDisconnection(cut, names, when)),
-    ),
+    ...worst(cutOff, (cut) => -cut.fromUs).map(({ failedNode, fromUs, nodes }) => {
+      const [are, their] = nodes.length === 1 ? ["is", "its"] : ["are", "their"];
+      const who = formatNameList(nodes.map((node) => names[node]!));
+      const sentence = `${who} ${are} cut off ${when.from(fromUs)}, since ${names[failedNode]} is down: ${their} alarms would be missed.`;
+      return toFinding("cut off", fromUs, failedNode, sentence);
+    }),
     ...worst(deaths, (death) => death.toUs - death.fromUs).map(({ node, silentUs, fromUs, toUs, text }) => ({
       ...toFinding("false death", fromUs, node, text),
       window: { fromUs: silentUs, untilUs: toUs + 1 },

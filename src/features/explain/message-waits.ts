@@ -5,7 +5,7 @@ import { BROADCAST } from "./message-journeys.ts";
 
 /** The time between a trace row and its cause. */
 export interface Wait {
-  /** `queue` includes channel access and link retries; `event` is a timer, a sample or computation. */
+  /** `queue` includes waking the radio or receiver, channel access and link retries; `event` is a timer, a sample or computation. */
   readonly kind: "fault" | "queue" | "air" | "event";
   readonly node: number;
   /** When its cause happened, and when the message began to wait for it. */

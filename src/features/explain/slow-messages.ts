@@ -116,7 +116,11 @@ export function messageInquiry(built: BuiltScenario, one: TimedMessage, receiver
   return { fromUs: publishedUs - MAX_STALL_US, untilUs, explain };
 }
 
-const STAGES = { fault: "delayed by a fault", queue: "queuing, channel access and link retries", air: "on the air" };
+const STAGES = {
+  fault: "delayed by a fault",
+  queue: "link layer (queue, wake-up, access, retries)",
+  air: "on the air",
+};
 
 /** Adds up the waits of each stage, longest first, and names its nodes in the same order. */
 function sumStages({ trace, names }: RunRecorder, waits: readonly Wait[], unpublishedUs: number) {

@@ -4,22 +4,9 @@ import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace, type TraceRow } from "../../../sim/trace/trace.ts";
 import type { BuiltWorld } from "../../run/setup/world.ts";
 import { formatCountOf, formatFigure, formatNameList, formatReading } from "../../run/text/text-format.ts";
+import { hasFault } from "./active-faults.ts";
 import { MAX_MESSAGE_AGE_US } from "./message-journeys.ts";
 import type { AlarmStart, RunRecorder } from "./run-recorder.ts";
-
-/** Frame counts by cause. */
-interface TrafficBreakdown {
-  readonly frames: number;
-  /** Frames without payload: acknowledgements and polls. */
-  readonly empty: number;
-  readonly retransmissions: number;
-  /** Frames carrying readings, by origin node. */
-  readonly readings: ReadonlyMap<number, number>;
-  /** How many of these were forwarded for other nodes. */
-  readonly forwarded: number;
-  /** All other frames, by root event: "timer", "boot" … */
-  readonly others: ReadonlyMap<string, number>;
-}
 
 /** Cause name for frames from a babbling node. */
 const BABBLE = "babble";
@@ -39,18 +26,8 @@ const CAUSE_LABELS: { readonly [event: string]: string } = {
   timer: "protocol timers",
 };
 
-/**
- * Counts the frames in an interval by cause.
- * @param babbles whether a node has a babble fault at that time
- * @param node restrict to this sender
- */
-export function classifyTraffic(
-  trace: Trace,
-  fromUs: number,
-  untilUs: number,
-  babbles: (node: number, atUs: number) => boolean,
-  node?: number,
-): TrafficBreakdown {
+/** Counts the frames in an interval, of one sender or all: readings by origin, empty ones (ACKs, polls), and others by root event. */
+function classifyTraffic({ trace, built }: RunRecorder, fromUs: number, untilUs: number, node?: number) {
   const kindOf = ({ kind }: TraceRow) => trace.kinds[kind]!.name;
   const [readings, others, queuedRows] = [new Map<number, number>(), new Map<string, number>(), new Set<number>()];
   let [frames, empty, retransmissions, forwarded] = [0, 0, 0, 0];
@@ -64,7 +41,7 @@ export function classifyTraffic(
       continue;
     }
     if (kindOf(trace.row(sent.cause)) !== FRAME_KINDS.queued) {
-      if (sent.a >= BABBLE_BYTES && babbles(sent.node, sent.timeUs)) add(others, BABBLE);
+      if (sent.a >= BABBLE_BYTES && hasFault(built.world.faults, "babble", sent.node, sent.timeUs)) add(others, BABBLE);
       else empty++;
       continue;
     }
@@ -97,13 +74,14 @@ function add<Key>(counts: Map<Key, number>, key: Key): void {
   counts.set(key, (counts.get(key) ?? 0) + 1);
 }
 
-/** Describes the frame counts, one sentence per class of cause. */
-export function describeTraffic(traffic: TrafficBreakdown, names: readonly string[]): readonly string[] {
+/** Describes the frames in an interval, of one sender or all, one sentence per class of cause. */
+export function describeTraffic(recorder: RunRecorder, fromUs: number, untilUs: number, sender?: number): string[] {
+  const traffic = classifyTraffic(recorder, fromUs, untilUs, sender);
   const { frames, empty, retransmissions, readings, forwarded, others } = traffic;
   if (frames === 0) return ["Nothing was sent."];
   const byOrigin = [...readings].sort((a, b) => b[1] - a[1]);
   const dataFrames = byOrigin.reduce((sum, [, count]) => sum + count, 0);
-  const top = byOrigin.slice(0, 3).map(([node, count]) => `${names[node]} (${count.toLocaleString("en")})`);
+  const top = byOrigin.slice(0, 3).map(([node, count]) => `${recorder.names[node]} (${count.toLocaleString("en")})`);
   const rest = [...others]
     .sort((a, b) => b[1] - a[1])
     .map(([kind, count]) => `${CAUSE_LABELS[kind] ?? kind} (${count.toLocaleString("en")})`);

@@ -79,13 +79,11 @@ function collectSteps(trace: Trace, names: readonly string[], scope: SequenceSco
   for (let row = lead; row < end; row++) {
     const { timeUs: atUs, node, kind, cause, about } = trace.row(row);
     const [{ name, group }, from] = [trace.kinds[kind], names[node]];
-    let owner = source === undefined || chain.has(row) ? OWN : (owners[cause - lead] ?? UNCLAIMED);
-    // A publication caused by another one is in its batch.
-    if (
-      name === NODE_KINDS.published &&
-      !(owner === OWN && (chain.has(row) || (cause >= 0 && groupOf(cause) === "message")))
-    )
-      owner = (row < first ? node === (source ?? node) : isWanted(row)) ? OWN : FOREIGN;
+    let owner = owners[cause - lead] ?? UNCLAIMED;
+    const isBatched = owner === OWN && groupOf(cause) === "message";
+    if (source === undefined || chain.has(row)) owner = OWN;
+    else if (group === "message" && name === NODE_KINDS.published && !isBatched)
+      owner = (row < first ? node === source : isWanted(row)) ? OWN : FOREIGN;
     else if (owner === UNCLAIMED && group === "frame") owner = node === source ? OWN : FOREIGN;
     owners[row - lead] = owner;
     if (chain.has(row) && group === "frame") path.add(from);

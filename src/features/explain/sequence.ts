@@ -39,9 +39,9 @@ export function* buildSequenceDiagram(
   const receivers = message && node !== undefined ? [node] : [...findSinkNodes(built)].filter((one) => one !== source);
   const sinks = new Set(receivers.length > 0 ? receivers : names.keys());
   let { fromUs, untilUs } = "message" in query ? { fromUs: Infinity, untilUs: Infinity } : query;
+  let supersededUs = Infinity;
   if (message !== undefined) {
     // A timestamp comes from a drifting clock, so an untraced run finds the times. A lost message ends when a later one arrives.
-    let endUs = Infinity;
     const finder: Observer = {
       published: (at, _ordinal, stampMs, _takenUs, atUs) => {
         if (at === source && stampMs === message.timestampMs) fromUs = Math.min(fromUs, atUs);
@@ -49,7 +49,7 @@ export function* buildSequenceDiagram(
       delivered: (at, origin, stampMs, _value, _hops, atUs) => {
         if (origin !== message.origin || !sinks.has(at)) return;
         if (stampMs === message.timestampMs) untilUs = Math.min(untilUs, atUs + REPLY_US);
-        else if (stampMs > message.timestampMs && atUs > fromUs) endUs = Math.min(endUs, atUs + 1);
+        else if (stampMs > message.timestampMs && atUs > fromUs) supersededUs = Math.min(supersededUs, atUs + 1);
       },
     };
     for (const slice of runInSlices(new World(spec, protocol, [finder], changes), spec.durationUs)) {
@@ -57,9 +57,8 @@ export function* buildSequenceDiagram(
       yield slice / SLICES / 2;
     }
     if (fromUs === Infinity) return undefined;
-    if (untilUs === Infinity) untilUs = endUs;
   }
-  untilUs = Math.min(untilUs, spec.durationUs);
+  untilUs = Math.min(untilUs < Infinity ? untilUs : supersededUs, spec.durationUs);
   if (!(fromUs >= 0 && fromUs < untilUs))
     throw new QuestionError(`found an empty time window, expected one within the run's ${spec.durationUs / 1e6} s.`);
   const trace = new Trace(MAX_TRACE_ROWS, fromUs - LEAD_US);

@@ -89,6 +89,13 @@ describe("the sequence diagram of a message", () => {
     expect(cut.notes.length).toBe(1);
   });
 
+  it("does not take a counter named like a publication for one", () => {
+    const trace = new Trace(10);
+    trace.add(1, 0, trace.kind("published", "node"), -1, -1, 0, 0);
+    const scope = { title: "", fromUs: 0, untilUs: 2, source: 0, sinks: new Set<number>(), hasRelayed: true };
+    expect(drawSequence(trace, ["a"], scope).steps).toMatchObject([{ atUs: 1, from: "a" }]);
+  });
+
   it("is undefined for one that was never published", () => {
     const { draw } = simulate("udp");
     expect(draw({ message: { origin: "node-1", timestampMs: 5 } })).toBeUndefined();

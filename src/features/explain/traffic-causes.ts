@@ -21,6 +21,7 @@ const CAUSE_LABELS: { readonly [event: string]: string } = {
   boot: "booting nodes",
   "late frame": "frames that a fault delayed",
   [RPL_PREFIX]: "route discovery and maintenance",
+  received: "frames received earlier",
   replay: "a fault that makes nodes replay old messages",
   "stream timer": "TCP retransmissions",
   timer: "protocol timers",

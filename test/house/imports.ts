@@ -100,7 +100,7 @@ export function forbiddenImports(path: string, source: string): readonly string[
     }
     if (isShut(path, target))
       return [`${where} a radio answers by its object in sim/radio/catalogue.ts, not by ${target}`];
-    if (path.startsWith(DECLARED) && !typeOnly && target !== "models/base/units.ts") {
+    if (path.startsWith(DECLARED) && !typeOnly && target !== "models/base/units.ts" && !target.startsWith(DECLARED)) {
       return [`${where} metrics are declared as data, which reports read: import type`];
     }
     const isKnown =

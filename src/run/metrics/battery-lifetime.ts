@@ -189,14 +189,8 @@ function timeToEmptyS(source: LifetimeInput): number {
   return warmupS + battery.secondsToEmpty(state, 0, steadyA);
 }
 
-interface NodeLifetime {
-  readonly days: number;
-  readonly isMeasured: boolean;
-  /** The charge would outlast the battery. */
-  readonly isAtShelfLife: boolean;
-}
-
-function nodeLifetime(source: LifetimeInput): NodeLifetime {
+/** `isAtShelfLife`: the charge would outlast the battery. */
+function nodeLifetime(source: LifetimeInput): { days: number; isMeasured: boolean; isAtShelfLife: boolean } {
   const { battery, diedUs, bootUs } = source;
   if (diedUs !== Number.POSITIVE_INFINITY) {
     return { days: (diedUs - bootUs) / US_PER_S / S_PER_DAY, isMeasured: true, isAtShelfLife: false };

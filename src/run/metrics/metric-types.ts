@@ -57,19 +57,6 @@ export interface Life {
   readonly atShelfLife?: boolean;
 }
 
-/** Offered load as a share of the run: mean over nodes, and maximum. */
-interface ChannelLoadShares {
-  readonly mean: number;
-  readonly max: number;
-}
-
-/** Totals of all transmissions. */
-interface OnAir {
-  readonly frames: number;
-  readonly bytes: number;
-  readonly airtimeS: number;
-}
-
 // Types for declaring a metric once; its type, value, table rows, columns and documentation are derived from that.
 
 export interface MetricValueTypes {
@@ -81,8 +68,9 @@ export interface MetricValueTypes {
   readonly byLayer: ByLayer;
   readonly energyByState: EnergyByState;
   readonly life: Life;
-  readonly load: ChannelLoadShares;
-  readonly onAir: OnAir;
+  /** Offered load as a share of the run: mean over nodes, and maximum. */
+  readonly load: Pick<Quantiles, "mean" | "max">;
+  readonly onAir: { readonly frames: number; readonly bytes: number; readonly airtimeS: number };
 }
 
 /** A metric's metadata, without its computation. */
@@ -117,12 +105,12 @@ export interface MetricRow {
 export type MetricFormat = "count" | "size" | "events" | "percent" | "number" | "time" | "energy";
 
 /** A metric's metadata and the function that computes its value. */
-export type MetricDeclaration<Input> = {
-  [type in keyof MetricValueTypes]: Omit<MetricDescription, "type" | "isOptional"> & { readonly type: type } & (
-      | { readonly isOptional?: never; readonly compute: (input: Input) => MetricValueTypes[type] }
-      | { readonly isOptional: true; readonly compute: (input: Input) => MetricValueTypes[type] | null }
-    );
-}[keyof MetricValueTypes];
+export interface MetricDeclaration<Input, Type extends MetricType = MetricType, None = null> extends MetricDescription {
+  readonly type: Type;
+  readonly compute: (input: Input) => MetricValueTypes[Type] | None;
+}
+
+export type MetricType = keyof MetricValueTypes;
 
 /** A group of related metrics, in result order. */
 export interface MetricDeclarations<Input> {

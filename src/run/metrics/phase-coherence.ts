@@ -89,10 +89,7 @@ export class CoherenceRecord implements Observer {
   }
 
   private takeSnapshot(nowUs: number, isPeriodic: boolean): void {
-    const oscillating: number[] = [];
-    this.periodUs.forEach((period, node) => {
-      if (period > 0) oscillating.push(node);
-    });
+    const oscillating = [...this.periodUs.keys()].filter((node) => this.periodUs[node] > 0);
     if (oscillating.length === 0) return;
     const phases = Float64Array.from(oscillating, (node) => this.phase(node, nowUs));
     const { orderParameter, meanPhase } = phaseCoherence(phases);

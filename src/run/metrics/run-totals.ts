@@ -5,9 +5,9 @@ import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { NOT_A_SUBSCRIBER, subscriberCount } from "../setup/subscribers.ts";
 import { sumOf } from "../statistics/averages.ts";
 import { type LifetimeInput, networkLifetimeDays } from "./battery-lifetime.ts";
-import { type ChannelLoad, computeChannelLoad } from "./channel-load.ts";
-import type { EnergyByState, Life } from "./metric-types.ts";
-import { type Anomalies, countMissedAnomalies, samplesTaken } from "./missed-anomalies.ts";
+import { computeChannelLoad } from "./channel-load.ts";
+import type { EnergyByState } from "./metric-types.ts";
+import { countMissedAnomalies, samplesTaken } from "./missed-anomalies.ts";
 import {
   acceleratorJ,
   lifetimeInput,
@@ -16,51 +16,17 @@ import {
   worstCaseLifetimeInput,
 } from "./node-energy.ts";
 import type { RunRecord } from "./run-record.ts";
-import type { TrafficCounters } from "./traffic-counters.ts";
 
 const STATES = ["sleep", "cpu", "transmit", "receive", "idleListening"] as const satisfies (keyof EnergyByState)[];
 
-/** Measurements after the warm-up, summed over nodes. */
-export interface RunTotals {
-  readonly world: World;
-  readonly record: RunRecord;
-  readonly traffic: TrafficCounters;
-  /** Taken by all nodes. */
-  readonly samples: number;
-  /** `undefined` if transmissions take no time. */
-  readonly load: ChannelLoad | undefined;
-  /** Number of subscribers. */
-  readonly subscribers: number;
-  readonly expectedDeliveries: number;
-  /** Of all battery-powered nodes, J at each board's supply voltage. */
-  readonly energyByStateJ: EnergyByState;
-  readonly energyJ: number;
-  /** Accelerators' part of energyJ; `null` if no battery-powered node has one. */
-  readonly acceleratorJ: number | null;
-  /** Energy of all nodes that computed, including mains-powered ones. */
-  readonly computingJ: number;
-  readonly lifeDays: Life | null;
-  readonly lifeWithoutIdleListeningDays: Life | null;
-  /** With worst-case values for unspecified parameters. */
-  readonly lifeAtWorstDays: Life | null;
-  /** Total uptime of battery-powered nodes. */
-  readonly aliveUs: number;
-  /** Energy harvested, J, and total downtime of solar nodes; `null` without panels. */
-  readonly harvestedJ: number | null;
-  readonly downUs: number | null;
-  /** The lowest charge of any battery with a panel, as a share of its capacity; `null` without panels. */
-  readonly lowestCharge: number | null;
-  /** `undefined` without ground truth. */
-  readonly anomalies: Anomalies | undefined;
-  /** `undefined` unless samples are texts with labelled subjects. */
-  readonly repeats: number | undefined;
-}
+/** Measurements after the warm-up, summed over nodes. The metrics of the same names define them. */
+export type RunTotals = Readonly<ReturnType<typeof collectRunTotals>>;
 
 /**
  * Collects the totals of a finished run.
  * @param members subscriber index of each node, or −1
  */
-export function collectRunTotals(world: World, record: RunRecord, members: Int32Array): RunTotals {
+export function collectRunTotals(world: World, record: RunRecord, members: Int32Array) {
   const { traffic, baseline } = record;
   const { nodes, durationUs, warmupUs = 0 } = world.spec;
   const { depletion } = world;
@@ -79,6 +45,7 @@ export function collectRunTotals(world: World, record: RunRecord, members: Int32
     energyByStateJ: energy,
     energyJ: totalJ(energy),
     acceleratorJ: sumOver(accelerated, (node) => acceleratorJ(world, node, baseline)),
+    // Of all nodes that computed, including mains-powered ones.
     computingJ: sumOf(
       nodes
         .map((_, node) => nodeEnergyByState(world, node, baseline))

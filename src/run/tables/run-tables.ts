@@ -9,7 +9,7 @@ import { SHOWN_SLOT } from "../estimates/evaluate.ts";
 import type { Evaluation } from "../estimates/evaluation-result.ts";
 import { nodeLifetimeDays } from "../metrics/battery-lifetime.ts";
 import { samplesTaken } from "../metrics/missed-anomalies.ts";
-import { lifetimeInput, nodeEnergyByState, type WarmupTotals } from "../metrics/node-energy.ts";
+import { lifetimeInput, nodeEnergyByState } from "../metrics/node-energy.ts";
 import type { CoherenceRecord } from "../metrics/phase-coherence.ts";
 import type { RunRecord } from "../metrics/run-record.ts";
 import type { BuiltScenario } from "../setup/build.ts";
@@ -139,7 +139,9 @@ export class Tabulation {
     const { byNode } = collector;
     world.spec.nodes.forEach(({ name, isGateway }, node) => {
       const dueMessages = byNode.transmissions[node] + record.droppedAtSource[node];
-      const diedUs = world.diedUs[node];
+      const { battery } = world.spec.nodes[node];
+      const energy = battery && nodeEnergyByState(world, node, record.baseline);
+      const source = lifetimeInput(world, node, true, record.baseline);
       this.nodes.push({
         protocol,
         node: name,
@@ -154,10 +156,15 @@ export class Tabulation {
         framesOnAir: byNode.frames[node],
         bytesOnAir: byNode.bytes[node],
         airtimeS: byNode.airtimeUs[node] / US_PER_S,
-        ...energyColumns(world, node, record.baseline),
-        lifeDays: lifeColumn(world, node, record.baseline),
+        sleepJ: energy?.sleep ?? Number.NaN,
+        cpuJ: energy?.cpu ?? Number.NaN,
+        transmitJ: energy?.transmit ?? Number.NaN,
+        receiveJ: energy?.receive ?? Number.NaN,
+        idleListeningJ: energy?.idleListening ?? Number.NaN,
+        partsJ: energy?.parts ?? Number.NaN,
+        lifeDays: source === undefined ? Number.NaN : nanIfNever(nodeLifetimeDays(source)),
         batteryLeft: batteryShareLeft(world, node),
-        diedS: diedUs === Number.POSITIVE_INFINITY ? Number.NaN : diedUs / US_PER_S,
+        diedS: nanIfNever(world.diedUs[node]) / US_PER_S,
         events: evaluation.events[node],
         missedEvents: evaluation.missedEvents[node],
         falseAlarms: evaluation.falseAlarms[node],
@@ -206,23 +213,8 @@ export function intervalsFor(nodes: number, slices: number): number {
   return intervals;
 }
 
-function energyColumns(world: World, node: number, baseline: WarmupTotals) {
-  const hasBattery = world.spec.nodes[node].battery !== undefined;
-  const energy = hasBattery ? nodeEnergyByState(world, node, baseline) : undefined;
-  return {
-    sleepJ: energy?.sleep ?? Number.NaN,
-    cpuJ: energy?.cpu ?? Number.NaN,
-    transmitJ: energy?.transmit ?? Number.NaN,
-    receiveJ: energy?.receive ?? Number.NaN,
-    idleListeningJ: energy?.idleListening ?? Number.NaN,
-    partsJ: energy?.parts ?? Number.NaN,
-  };
-}
-
-function lifeColumn(world: World, node: number, baseline: WarmupTotals): number {
-  const source = lifetimeInput(world, node, true, baseline);
-  const days = source === undefined ? Number.NaN : nodeLifetimeDays(source);
-  return days === Number.POSITIVE_INFINITY ? Number.NaN : days;
+function nanIfNever(time: number): number {
+  return time === Number.POSITIVE_INFINITY ? Number.NaN : time;
 }
 
 /** Hops along the routing tree: 0 at gateways, NaN where there is no route. */

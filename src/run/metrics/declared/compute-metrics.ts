@@ -6,6 +6,7 @@
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { MetricDeclarations } from "../metric-types.ts";
 import type { RunTotals } from "../run-totals.ts";
+import { optionalMetric, quantileRows } from "./constructors.ts";
 
 const meanS =
   (stage: keyof RunTotals["record"]["stagesUs"]) =>
@@ -13,111 +14,66 @@ const meanS =
     deliveries === 0 ? null : stagesUs[stage] / deliveries / US_PER_S;
 
 export const ENCODING_METRICS = {
-  encodingLatencyS: {
-    type: "quantiles",
-    unit: "s",
-    isOptional: true,
+  encodingLatencyS: optionalMetric("quantiles", "s", {
     doc: "the part of each `latencyS` before the message is published: wake-up, compute and queueing at its source; 0 for a heartbeat",
     compute: ({ record }) => record.encodingLatencyS.quantiles(),
-    rows: [
-      { at: "mean", label: "encoding latency mean", as: "time" },
-      { at: "p50", label: "encoding latency median", as: "time" },
-      { at: "p99", label: "encoding latency p99", as: "time" },
-    ],
-  },
-  encodingWakeUpS: {
-    type: "number",
-    unit: "s",
-    isOptional: true,
+    rows: quantileRows("encoding latency", "time", ["mean", "p50", "p99"]),
+  }),
+  encodingWakeUpS: optionalMetric("number", "s", {
     doc: "part of the mean encoding latency: accelerator wake-up",
     compute: meanS("wakeUp"),
     rows: [{ label: "wake-up mean", as: "time" }],
-  },
-  encodingComputeS: {
-    type: "number",
-    unit: "s",
-    isOptional: true,
+  }),
+  encodingComputeS: optionalMetric("number", "s", {
     doc: "part of the mean encoding latency: model loading and computation, on the accelerator or the board's processor",
     compute: meanS("compute"),
     rows: [{ label: "compute mean", as: "time" }],
-  },
-  encodingQueueingS: {
-    type: "number",
-    unit: "s",
-    isOptional: true,
+  }),
+  encodingQueueingS: optionalMetric("number", "s", {
     doc: "rest of the mean encoding latency: queueing for the processor or for the protocol (a batch, a connection, an alignment)",
     compute: meanS("queueing"),
     rows: [{ label: "queueing mean", as: "time" }],
-  },
-  networkLatencyS: {
-    type: "quantiles",
-    unit: "s",
-    isOptional: true,
+  }),
+  networkLatencyS: optionalMetric("quantiles", "s", {
     doc: "the other part of each `latencyS`: from publication to delivery, with transmit queues, medium access, relays and any work at the receiver",
     compute: ({ record }) => record.networkLatencyS.quantiles(),
-    rows: [
-      { at: "mean", label: "network latency mean", as: "time" },
-      { at: "p50", label: "network latency median", as: "time" },
-      { at: "p99", label: "network latency p99", as: "time" },
-    ],
-  },
-  acceleratorJ: {
-    type: "number",
-    unit: "J",
-    isOptional: true,
+    rows: quantileRows("network latency", "time", ["mean", "p50", "p99"]),
+  }),
+  acceleratorJ: optionalMetric("number", "J", {
     doc: "of `energyJ`, active and sleep energy of accelerators; `energyByStateJ` has it in `cpu` and `sleep`; `null` where no battery-powered node has one, as the next",
     compute: ({ acceleratorJ }) => acceleratorJ,
     rows: [{ label: "accelerator, within processor and sleep", as: "energy" }],
-  },
-  acceleratorShare: {
-    type: "number",
-    isOptional: true,
+  }),
+  acceleratorShare: optionalMetric("number", "", {
     doc: "`acceleratorJ` / `energyJ`",
     compute: ({ acceleratorJ, energyJ }) => (acceleratorJ === null || energyJ === 0 ? null : acceleratorJ / energyJ),
     rows: [{ label: "accelerator's share", as: "percent" }],
-  },
-} as const satisfies MetricDeclarations<RunTotals>;
+  }),
+} satisfies MetricDeclarations<RunTotals>;
 
 // Language-model token rate, latency and energy.
 
 export const INFERENCE_METRICS = {
-  tokensPerS: {
-    type: "number",
-    isOptional: true,
+  tokensPerS: optionalMetric("number", "", {
     doc: "tokens per second during generation, of all users together; the wait for a machine that was lost counts; `null` without a language model, as the next",
     compute: ({ record, world }) => record.inference.tokensPerS(world.kernel.nowUs),
     rows: [{ label: "tokens per second", as: "number" }],
-  },
-  firstTokenS: {
-    type: "quantiles",
-    unit: "s",
-    isOptional: true,
+  }),
+  firstTokenS: optionalMetric("quantiles", "s", {
     doc: "time to first token: from a question to the first token of its answer",
     compute: ({ record }) => record.inference.firstTokenS.quantiles(),
-    rows: [
-      { at: "p50", label: "first token median", as: "time" },
-      { at: "max", label: "first token max", as: "time" },
-    ],
-  },
-  answerS: {
-    type: "number",
-    unit: "s",
-    isOptional: true,
+    rows: quantileRows("first token", "time", ["p50", "max"]),
+  }),
+  answerS: optionalMetric("number", "s", {
     doc: "from a question to the last token of its answer, also where the run ends before; `null` where no answer gets beyond its first token",
     compute: ({ record, world }) => record.inference.responseS(world.kernel.nowUs),
     rows: [{ label: "whole answer", as: "time" }],
-  },
-  tokenJ: {
-    type: "number",
-    unit: "J",
-    isOptional: true,
+  }),
+  tokenJ: optionalMetric("number", "J", {
     doc: "energy of all machines that computed, idle power included, per generated token",
     compute: ({ record, computingJ }) => (record.inference.tokens === 0 ? null : computingJ / record.inference.tokens),
-  },
-  answerTokenJ: {
-    type: "number",
-    unit: "J",
-    isOptional: true,
+  }),
+  answerTokenJ: optionalMetric("number", "J", {
     doc: "the same for each token of a whole answer, its share of the question included, wherever the run ends; `null` where no answer gets beyond its first token",
     compute: ({ record, computingJ, world }) => {
       const { nowUs } = world.kernel;
@@ -125,5 +81,5 @@ export const INFERENCE_METRICS = {
       return perTokenS === null ? null : (computingJ * perTokenS * US_PER_S) / (nowUs - (world.spec.warmupUs ?? 0));
     },
     rows: [{ label: "energy per token", as: "energy" }],
-  },
-} as const satisfies MetricDeclarations<RunTotals>;
+  }),
+} satisfies MetricDeclarations<RunTotals>;

@@ -3,18 +3,15 @@
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { MetricDeclarations } from "../metric-types.ts";
 import type { RunTotals } from "../run-totals.ts";
+import { metric, optionalMetric } from "./constructors.ts";
 
 export const ENERGY_METRICS = {
-  energyJ: {
-    type: "number",
-    unit: "J",
+  energyJ: metric("number", "J", {
     doc: "energy drawn by all battery-powered nodes together, without self-discharge",
     compute: ({ energyJ }) => energyJ,
     rows: [{ label: "total", as: "energy" }],
-  },
-  energyByStateJ: {
-    type: "energyByState",
-    unit: "J",
+  }),
+  energyByStateJ: metric("energyByState", "J", {
     doc: "the same by state: `sleep`, `cpu`, `transmit`, `receive` (the receiver on because of traffic, and woken for it), `idleListening` (the receiver on without traffic: channel checks, or always on), `parts` (sensors and other parts: `nodes.draws`; left out where there are none)",
     compute: ({ energyByStateJ }) => energyByStateJ,
     rows: [
@@ -25,24 +22,17 @@ export const ENERGY_METRICS = {
       { at: "idleListening", label: "idle listening", as: "energy" },
       { at: "parts", label: "sensors and other parts", as: "energy" },
     ],
-  },
-  energyWithoutIdleListeningJ: {
-    type: "number",
-    unit: "J",
+  }),
+  energyWithoutIdleListeningJ: metric("number", "J", {
     doc: "`energyJ` less idle listening",
     compute: ({ energyJ, energyByStateJ }) => energyJ - energyByStateJ.idleListening,
     rows: [{ label: "without idle listening", as: "energy" }],
-  },
-  busiestTenthJ: {
-    type: "number",
-    unit: "J",
+  }),
+  busiestTenthJ: metric("number", "J", {
     doc: "of `energyJ`, what was drawn in the busiest tenth of the run: of 50 parts of equal length, the five that took most",
     compute: ({ record }) => record.energyTimeline.busiestTenthJ,
-  },
-  lifeDays: {
-    type: "life",
-    unit: "d",
-    isOptional: true,
+  }),
+  lifeDays: optionalMetric("life", "d", {
     doc: "network lifetime: time until the first node is dead or, with a solar panel, down for the first time (`firstDead`), a tenth of them (`tenthDead`), half of them (`median`); `projected` says whether any of the three is projected from the mean current rather than observed, `atShelfLife` whether any is the shelf life of a battery whose charge would last longer",
     compute: ({ lifeDays }) => lifeDays,
     rows: [
@@ -50,11 +40,8 @@ export const ENERGY_METRICS = {
       { at: "tenthDead", label: "10 % dead", as: "number" },
       { at: "median", label: "half dead", as: "number" },
     ],
-  },
-  lifeWithoutIdleListeningDays: {
-    type: "life",
-    unit: "d",
-    isOptional: true,
+  }),
+  lifeWithoutIdleListeningDays: optionalMetric("life", "d", {
     doc: "the same if idle listening cost nothing",
     compute: ({ lifeWithoutIdleListeningDays }) => lifeWithoutIdleListeningDays,
     rows: [
@@ -62,47 +49,33 @@ export const ENERGY_METRICS = {
       { at: "tenthDead", label: "10 % dead *", as: "number" },
       { at: "median", label: "half dead *", as: "number" },
     ],
-  },
-  lifeAtWorstDays: {
-    type: "life",
-    unit: "d",
-    isOptional: true,
+  }),
+  lifeAtWorstDays: optionalMetric("life", "d", {
     doc: "the same if the unspecified parameters were as unfavourable as in published nodes: the cell and its temperature, the quiescent current of parts and regulators, and how long processors boot and stay awake around messages",
     compute: ({ lifeAtWorstDays }) => lifeAtWorstDays,
-  },
-  deaths: {
-    type: "number",
+  }),
+  deaths: metric("number", "", {
     doc: "nodes that died in the run, warm-up included",
     compute: ({ world }) => world.diedUs.reduce((sum, at) => sum + (at === Number.POSITIVE_INFINITY ? 0 : 1), 0),
     rows: [{ label: "deaths in the run", as: "events" }],
-  },
-  aliveS: {
-    type: "number",
-    unit: "s",
+  }),
+  aliveS: metric("number", "s", {
     doc: "total uptime of battery-powered nodes: the time in which `energyJ` was drawn",
     compute: ({ aliveUs }) => aliveUs / US_PER_S,
-  },
-  harvestedJ: {
-    type: "number",
-    unit: "J",
-    isOptional: true,
+  }),
+  harvestedJ: optionalMetric("number", "J", {
     doc: "energy that solar panels supplied to nodes and their batteries, excluding the surplus when batteries were full",
     compute: ({ harvestedJ }) => harvestedJ,
     rows: [{ label: "solar energy", as: "energy" }],
-  },
-  lowestCharge: {
-    type: "number",
-    isOptional: true,
+  }),
+  lowestCharge: optionalMetric("number", "", {
     doc: "the minimum state of charge of any battery with a solar panel in the run, warm-up included, as a share of its capacity; batteries are full at first",
     compute: ({ lowestCharge }) => lowestCharge,
     rows: [{ label: "lowest charge of a battery", as: "percent" }],
-  },
-  downS: {
-    type: "number",
-    unit: "s",
-    isOptional: true,
+  }),
+  downS: optionalMetric("number", "s", {
     doc: "total time for which nodes with a solar panel were down, because their batteries were empty and not yet recharged",
     compute: ({ downUs }) => (downUs === null ? null : downUs / US_PER_S),
     rows: [{ label: "down, all nodes", as: "time" }],
-  },
-} as const satisfies MetricDeclarations<RunTotals>;
+  }),
+} satisfies MetricDeclarations<RunTotals>;

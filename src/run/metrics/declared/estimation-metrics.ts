@@ -7,34 +7,27 @@ import { US_PER_S } from "../../../../models/base/units.ts";
 import type { EvaluationTotals } from "../../estimates/evaluation-totals.ts";
 import type { MetricDeclarations } from "../metric-types.ts";
 import type { RunTotals } from "../run-totals.ts";
+import { optionalMetric, quantileRows } from "./constructors.ts";
 
 export const ESTIMATION_METRICS = {
-  events: {
-    type: "number",
-    isOptional: true,
+  events: optionalMetric("number", "", {
     doc: "ground-truth events, counted once for each subscriber that should detect them",
     compute: (totals) => sumDefined(totals.events),
     rows: [{ label: "events × subscribers", as: "size" }],
-  },
-  trueEvents: {
-    type: "number",
-    isOptional: true,
+  }),
+  trueEvents: optionalMetric("number", "", {
     doc: "the same, each counted once, however many subscribers should detect it",
     compute: (totals) => (sumDefined(totals.events) === null ? null : totals.trueEvents),
-  },
-  missedEvents: {
-    type: "number",
-    isOptional: true,
+  }),
+  missedEvents: optionalMetric("number", "", {
     doc: "of `events`, those that the subscriber did not detect",
     compute: (totals) => sumDefined(totals.missedEvents),
     rows: [
       { label: "missed events", as: "events" },
       { label: "share of events", as: "percent", per: "events" },
     ],
-  },
-  unheardEvents: {
-    type: "number",
-    isOptional: true,
+  }),
+  unheardEvents: optionalMetric("number", "", {
     doc: "where windows are labelled and there is no `audience.alarm`: of `events`, those from which the subscriber received no reading taken during them, by their end plus `audience.grace`; `null` elsewhere",
     compute: (totals) => {
       const events = sumDefined(totals.events);
@@ -44,124 +37,74 @@ export const ESTIMATION_METRICS = {
       { label: "events unheard", as: "events" },
       { label: "unheard, share of events", as: "percent", per: "events" },
     ],
-  },
-  falseAlarms: {
-    type: "number",
-    isOptional: true,
+  }),
+  falseAlarms: optionalMetric("number", "", {
     doc: "how often a subscriber's estimate entered alarm outside every event",
     compute: (totals) => sumDefined(totals.falseAlarms),
     rows: [{ label: "false alarms", as: "events" }],
-  },
-  detectionDelayS: {
-    type: "quantiles",
-    unit: "s",
-    isOptional: true,
+  }),
+  detectionDelayS: optionalMetric("quantiles", "s", {
     doc: "from the start of each detected event to its detection, the wait for a sample included",
     compute: (totals) => (sumDefined(totals.missedEvents) === null ? null : totals.detectionsUs.quantiles(US_PER_S)),
-    rows: [
-      { at: "p50", label: "detection delay median", as: "time" },
-      { at: "p99", label: "detection delay p99", as: "time" },
-    ],
-  },
-  staleAlarmS: {
-    type: "quantiles",
-    unit: "s",
-    isOptional: true,
+    rows: quantileRows("detection delay", "time", ["p50", "p99"]),
+  }),
+  staleAlarmS: optionalMetric("quantiles", "s", {
     doc: "from the end of each detected event until the subscriber cleared the alarm, the next event began or the run ended; for texts and several quantities, until it received anything taken after that end",
     compute: (totals) => (sumDefined(totals.missedEvents) === null ? null : totals.staleUs.quantiles(US_PER_S)),
-    rows: [
-      { at: "p50", label: "clearing delay median", as: "time" },
-      { at: "max", label: "clearing delay max", as: "time" },
-    ],
-  },
-  aoiS: {
-    type: "timeQuantiles",
-    unit: "s",
-    isOptional: true,
+    rows: quantileRows("clearing delay", "time", ["p50", "max"]),
+  }),
+  aoiS: optionalMetric("timeQuantiles", "s", {
     doc: "age of information: time since the newest sample known to the subscriber was taken (before the first message: since the first sample)",
     compute: ({ errors }) => errors.aoiUs.quantiles(US_PER_S),
-    rows: [
-      { at: "mean", label: "age of information mean", as: "time" },
-      { at: "p99", label: "age of information p99", as: "time" },
-    ],
-  },
-  aoiiS: {
-    type: "timeQuantiles",
-    unit: "s",
-    isOptional: true,
+    rows: quantileRows("age of information", "time", ["mean", "p99"]),
+  }),
+  aoiiS: optionalMetric("timeQuantiles", "s", {
     doc: "age of incorrect information (AoII): time since the estimate was last within `audience.tolerance` of the ground truth; 0 while it is",
     compute: ({ isCompared, errors }) => (isCompared ? errors.aoiiUs.quantiles(US_PER_S) : null),
-    rows: [
-      { at: "mean", label: "AoII mean", as: "time" },
-      { at: "p99", label: "AoII p99", as: "time" },
-    ],
-  },
-  nrmse: {
-    type: "number",
-    isOptional: true,
+    rows: quantileRows("AoII", "time", ["mean", "p99"]),
+  }),
+  nrmse: optionalMetric("number", "", {
     doc: "time-weighted RMS error of the estimate against the ground truth, normalised by the range of all nodes' true readings",
     compute: ({ errors: { estimatedUs, squareUs }, high, low }) =>
       estimatedUs > 0 && high - low > 0 ? Math.sqrt(squareUs / estimatedUs) / (high - low) : null,
     rows: [{ label: "RMS error", as: "percent", unit: "% of data range" }],
-  },
-  unknownShare: {
-    type: "number",
-    isOptional: true,
+  }),
+  unknownShare: optionalMetric("number", "", {
     doc: "share of the evaluated time before the first estimate: `nrmse` leaves it out, `aoiS` and `aoiiS` do not",
     compute: ({ errors: { evaluatedUs, estimatedUs } }) => (evaluatedUs > 0 ? 1 - estimatedUs / evaluatedUs : null),
     rows: [{ label: "time without estimate", as: "percent" }],
-  },
-  changes: {
-    type: "number",
-    isOptional: true,
+  }),
+  changes: optionalMetric("number", "", {
     doc: "times at which an estimate left the tolerance",
     compute: ({ isCompared, errors }) => (isCompared ? errors.changes : null),
     rows: [{ label: "estimates out of tolerance", as: "events" }],
-  },
-  unfollowedChanges: {
-    type: "number",
-    isOptional: true,
+  }),
+  unfollowedChanges: optionalMetric("number", "", {
     doc: "of these, those that no message corrected: the true value returned by itself, or the run ended",
     compute: ({ isCompared, errors }) => (isCompared ? errors.changes - errors.correctionsUs.length : null),
     rows: [{ label: "not corrected by a message", as: "events" }],
-  },
-  changeLatencyS: {
-    type: "quantiles",
-    unit: "s",
-    isOptional: true,
+  }),
+  changeLatencyS: optionalMetric("quantiles", "s", {
     doc: "of the others, from the true change to the message that corrected the estimate",
     compute: ({ isCompared, errors }) => (isCompared ? errors.correctionsUs.quantiles(US_PER_S) : null),
-    rows: [
-      { at: "p50", label: "corrected after median", as: "time" },
-      { at: "p99", label: "corrected after p99", as: "time" },
-    ],
-  },
-  deathNoticeS: {
-    type: "quantiles",
-    unit: "s",
-    isOptional: true,
+    rows: quantileRows("corrected after", "time", ["p50", "p99"]),
+  }),
+  deathNoticeS: optionalMetric("quantiles", "s", {
     doc: "failure detection delay: from the death of a node until a subscriber detects it",
     compute: ({ failures }) => failures.delaysUs.quantiles(US_PER_S),
-    rows: [
-      { at: "p50", label: "failure detection median", as: "time" },
-      { at: "max", label: "failure detection max", as: "time" },
-    ],
-  },
-  unnoticedDeaths: {
-    type: "number",
-    isOptional: true,
+    rows: quantileRows("failure detection", "time", ["p50", "max"]),
+  }),
+  unnoticedDeaths: optionalMetric("number", "", {
     doc: "pairs of a dead node and a subscriber that did not detect its death; `null` where no node died",
     compute: ({ failures }) => (failures.delaysUs.length + failures.undetected === 0 ? null : failures.undetected),
     rows: [{ label: "deaths undetected", as: "events" }],
-  },
-  falseDeathNotices: {
-    type: "number",
-    isOptional: true,
+  }),
+  falseDeathNotices: optionalMetric("number", "", {
     doc: "how often a subscriber declared a live node dead; `null` where the protocol guarantees no heartbeat and no broker reports lost nodes",
     compute: ({ failures }) => (failures.hasGuarantee ? failures.falsePositives : null),
     rows: [{ label: "falsely declared dead", as: "events" }],
-  },
-} as const satisfies MetricDeclarations<EvaluationTotals>;
+  }),
+} satisfies MetricDeclarations<EvaluationTotals>;
 
 /** Sum of the values other than NaN; `null` if there are none. */
 function sumDefined(values: Float64Array): number | null {
@@ -172,48 +115,38 @@ function sumDefined(values: Float64Array): number | null {
 // Metrics of suppression at the source, against ground truth.
 
 export const SUPPRESSION_METRICS = {
-  anomalousSamples: {
-    type: "number",
-    isOptional: true,
+  anomalousSamples: optionalMetric("number", "", {
     doc: "samples labelled anomalous in the ground truth",
     compute: ({ anomalies }) => anomalies?.samples ?? null,
     rows: [{ label: "anomalous samples", as: "size" }],
-  },
-  missedAnomalousSamples: {
-    type: "number",
-    isOptional: true,
+  }),
+  missedAnomalousSamples: optionalMetric("number", "", {
     doc: "of these, those that their node did not send (where only changes are reported, also those that changed nothing)",
     compute: ({ anomalies }) => anomalies?.missedSamples ?? null,
     rows: [
       { label: "anomalous samples not sent", as: "events" },
       { label: "share of samples", as: "percent", per: "anomalousSamples" },
     ],
-  },
-  anomalousWindows: {
-    type: "number",
-    isOptional: true,
+  }),
+  anomalousWindows: optionalMetric("number", "", {
     doc: "ground-truth alarm windows with at least one sample",
     compute: ({ anomalies }) => anomalies?.windows ?? null,
     rows: [{ label: "alarm windows", as: "size" }],
-  },
-  missedAnomalousWindows: {
-    type: "number",
-    isOptional: true,
+  }),
+  missedAnomalousWindows: optionalMetric("number", "", {
     doc: "of these, those during which their node sent nothing",
     compute: ({ anomalies }) => anomalies?.missedWindows ?? null,
     rows: [
       { label: "windows without a message", as: "events" },
       { label: "share of windows", as: "percent", per: "anomalousWindows" },
     ],
-  },
-  repeats: {
-    type: "number",
-    isOptional: true,
+  }),
+  repeats: optionalMetric("number", "", {
     doc: "texts sent on the same topic as their node's previous one, in any wording; `null` for readings, and where texts have no topic labels",
     compute: ({ repeats }) => repeats ?? null,
     rows: [
       { label: "repeats sent", as: "count" },
       { label: "share of messages", as: "percent", per: "transmissions" },
     ],
-  },
-} as const satisfies MetricDeclarations<RunTotals>;
+  }),
+} satisfies MetricDeclarations<RunTotals>;

@@ -1,0 +1,27 @@
+/** Constructors for the declarations of metrics. */
+import type { MetricDeclaration, MetricFormat, MetricRow, MetricType, TimeQuantiles } from "../metric-types.ts";
+
+type Unit = NonNullable<MetricDeclaration<never>["unit"]> | "";
+
+/** Declares a metric that always has a value. The unit of counts and shares is "". */
+export function metric<Input, Type extends MetricType>(
+  type: Type,
+  unit: Unit,
+  details: Pick<MetricDeclaration<Input, NoInfer<Type>, never>, "doc" | "compute" | "rows">,
+): MetricDeclaration<Input, Type, never> {
+  return { type, ...(unit && { unit }), ...details };
+}
+
+/** Declares a metric that may be `null`. */
+export function optionalMetric<Input, Type extends MetricType>(
+  type: Type,
+  unit: Unit,
+  details: Pick<MetricDeclaration<Input, NoInfer<Type>>, "doc" | "compute" | "rows">,
+): MetricDeclaration<Input, Type> & { readonly isOptional: true } {
+  return { type, ...(unit && { unit }), isOptional: true, ...details };
+}
+
+/** A row for each quantile, labelled like "latency median". */
+export function quantileRows(label: string, as: MetricFormat, quantiles: (keyof TimeQuantiles)[]): MetricRow[] {
+  return quantiles.map((at) => ({ at, label: `${label} ${at === "p50" ? "median" : at}`, as }));
+}

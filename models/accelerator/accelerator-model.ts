@@ -2,6 +2,7 @@
 
 import { defineModel, describe } from "../base/parameters.ts";
 import { BITS_PER_BYTE } from "../base/units.ts";
+import { quantity } from "../setting-constructors.ts";
 import type { AcceleratorContext, Processor } from "./processor.ts";
 
 /**
@@ -42,27 +43,17 @@ export function defineBuiltInAccelerator(sheet: AcceleratorDataSheet) {
       source,
       parameters: describe({
         ...describeRoofline(figures, `${POWER_SCOPES[scope]}, on top of what the sleeping node draws`),
-        sleepCurrent: {
-          type: "quantity",
-          dimension: "current",
+        sleepCurrent: quantity("current", {
           minimum: 0,
           doc: "Baseline current at 3 V, in addition to that of the node.",
           ...sleepCurrent,
-        },
-        keeps: {
-          type: "quantity",
-          dimension: "size",
+        }),
+        keeps: quantity("size", {
           minimum: 0,
           doc: "Encoders' models up to this size are retained between calls; larger ones are reloaded on each call.",
           ...keeps,
-        },
-        load: {
-          type: "quantity",
-          dimension: "data-rate",
-          minimum: 8,
-          doc: "Data rate at which a model is loaded.",
-          ...load,
-        },
+        }),
+        load: quantity("data-rate", { minimum: 8, doc: "Data rate at which a model is loaded.", ...load }),
       }),
       build: (values, { board }: AcceleratorContext): Processor | undefined => ({
         wakeUs: values.wakeUp,
@@ -99,33 +90,18 @@ interface Roofline {
  */
 export function describeRoofline(figures: Roofline, scope: string) {
   return describe({
-    wakeUp: {
-      type: "quantity",
-      dimension: "time",
-      minimum: 0,
-      maximum: 60_000_000,
-      doc: "Wake-up latency per call.",
-      ...figures.wakeUp,
-    },
+    wakeUp: quantity("time", { minimum: 0, maximum: 60_000_000, doc: "Wake-up latency per call.", ...figures.wakeUp }),
     operationsPerSecond: {
       type: "number",
       minimum: 1,
       doc: "Sustained operations per second; a multiply-accumulate is two.",
       ...figures.operationsPerSecond,
     },
-    memory: {
-      type: "quantity",
-      dimension: "data-rate",
-      minimum: 8,
-      doc: "Memory bandwidth.",
-      ...figures.memory,
-    },
-    current: {
-      type: "quantity",
-      dimension: "current",
+    memory: quantity("data-rate", { minimum: 8, doc: "Memory bandwidth.", ...figures.memory }),
+    current: quantity("current", {
       exclusiveMinimum: 0,
       doc: `Active current at 3 V (wake-up and computation): ${scope}. To convert from watts: power ÷ 3 V.`,
       ...figures.current,
-    },
+    }),
   });
 }

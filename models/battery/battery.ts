@@ -5,6 +5,7 @@
 
 import { describe, type Values } from "../base/parameters.ts";
 import { S_PER_DAY } from "../base/units.ts";
+import { quantity } from "../setting-constructors.ts";
 
 const S_PER_YEAR = 365 * S_PER_DAY;
 
@@ -27,22 +28,18 @@ export interface SourcedValue {
 /** Declares the self-discharge and shelf-life settings with a cell's defaults. */
 export function describeAgeing(selfDischarge: SourcedValue, shelfLife: SourcedValue) {
   return describe({
-    selfDischarge: {
-      type: "quantity",
-      dimension: "fraction",
+    selfDischarge: quantity("fraction", {
       default: selfDischarge.value,
       minimum: 0,
       doc: "Self-discharge per year, as a fraction of the capacity.",
       source: selfDischarge.source,
-    },
-    shelfLife: {
-      type: "quantity",
-      dimension: "age",
+    }),
+    shelfLife: quantity("age", {
       default: shelfLife.value,
       exclusiveMinimum: 0,
       doc: "Rated shelf life; caps the projected lifetime.",
       source: shelfLife.source,
-    },
+    }),
   });
 }
 

@@ -6,6 +6,7 @@
 
 import { defineModel, describe, type Values } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
+import { quantity } from "../setting-constructors.ts";
 import { solar } from "../solar/panel.ts";
 import { type BatteryModel, computeAgeing, describeAgeing, type SourcedValue } from "./battery.ts";
 import { createLinearBattery } from "./linear.ts";
@@ -123,9 +124,7 @@ function buildCell(
 function describeConditions({ byTemperature, byVoltage }: CellDataSheet) {
   const [lowestC, highestC] = [byTemperature?.[0]?.[0], byTemperature?.at(-1)?.[0]];
   return describe({
-    temperature: {
-      type: "quantity",
-      dimension: "temperature",
+    temperature: quantity("temperature", {
       minimum: lowestC ?? ROOM_TEMPERATURE,
       maximum: highestC ?? ROOM_TEMPERATURE,
       doc:
@@ -133,13 +132,11 @@ function describeConditions({ byTemperature, byVoltage }: CellDataSheet) {
           ? `Battery temperature. Capacity is specified at ${ROOM_TEMPERATURE} °C only.`
           : `Battery temperature, within the range of the capacity data. Default: ${ROOM_TEMPERATURE} °C.`,
       optional: true,
-    },
-    cutOff: {
-      type: "quantity",
-      dimension: "voltage",
+    }),
+    cutOff: quantity("voltage", {
       exclusiveMinimum: 0,
       doc: `Cut-off (brown-out) voltage of the node. Default: minimumV of the board, if known. Below ${byVoltage[0]![0]} V the battery is fully discharged.`,
       optional: true,
-    },
+    }),
   });
 }

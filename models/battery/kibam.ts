@@ -8,8 +8,10 @@
  * has the closed form γ(t) = γ₀ − It, δ(t) = δ₀ + (I/(ck') − δ₀)(1 − e^(−k't)) with k' = k/(c(1 − c)), and
  * y₁ = c(γ − (1 − c)δ). Both are exact over any time: steps need not be short.
  */
+
 import { exp, expm1, ln } from "../base/maths.ts";
 import { defineModel, describe } from "../base/parameters.ts";
+import { quantity } from "../setting-constructors.ts";
 import { solar } from "../solar/panel.ts";
 import {
   type Ageing,
@@ -186,31 +188,25 @@ export const kibam = defineModel({
   summary: "Kinetic battery model (KiBaM): two wells model the rate-capacity and recovery effects.",
   source: "J. Manwell, J. McGowan, Lead acid battery storage model for hybrid energy systems, Solar Energy 50, 1993",
   parameters: describe({
-    capacity: {
-      type: "quantity",
-      dimension: "charge",
+    capacity: quantity("charge", {
       default: "2000 mAh",
       exclusiveMinimum: 0,
       doc: "Nominal capacity, summed over both wells.",
       source: CELL_SOURCE,
-    },
-    availableFraction: {
-      type: "quantity",
-      dimension: "fraction",
+    }),
+    availableFraction: quantity("fraction", {
       default: "62.5 %",
       exclusiveMinimum: 0,
       maximum: 1,
       doc: "Fraction of the capacity in the available well (c).",
       source: CELL_SOURCE,
-    },
-    recoveryTime: {
-      type: "quantity",
-      dimension: "time",
+    }),
+    recoveryTime: quantity("time", {
       default: "5208.333333 s",
       exclusiveMinimum: 0,
       doc: "Recovery time constant, 1/k' = c(1 − c)/k.",
       source: `${CELL_SOURCE}; hence c(1 − c)/k = 5208.33 s`,
-    },
+    }),
     ...ageingSettings,
     solar,
   }),

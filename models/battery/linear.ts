@@ -1,5 +1,7 @@
 /** Ideal battery: its capacity is independent of the load. */
+
 import { defineModel, describe } from "../base/parameters.ts";
+import { quantity } from "../setting-constructors.ts";
 import { solar } from "../solar/panel.ts";
 import {
   type Ageing,
@@ -61,15 +63,13 @@ export const linear = defineModel({
   summary: "Ideal battery: the full capacity is usable at any current.",
   source: "own definition (charge = current × time)",
   parameters: describe({
-    capacity: {
-      type: "quantity",
-      dimension: "charge",
+    capacity: quantity("charge", {
       default: "2000 mAh",
       exclusiveMinimum: 0,
       doc: "Nominal capacity.",
       source:
         "V. Rao, G. Singhal, A. Kumar, N. Navet, Battery model for embedded systems, VLSI Design 2005 (2 A h cell)",
-    },
+    }),
     ...ageingSettings,
     solar,
   }),

@@ -91,13 +91,9 @@ export interface WifiFigures extends RadioFigures {
   readonly tlsHandshakeUs: number;
 }
 
-export interface BleFigures extends RadioFigures {
+export interface BleFigures extends RadioFigures, Pick<Ieee802154Figures, "crystalStartUs" | "crystalA"> {
   /** Received power at a bit error rate of 0.1 %, at 1 Mbit/s. */
   readonly sensitivityDbm: number;
-  /** Start-up time of the radio's crystal oscillator. */
-  readonly crystalStartUs: number;
-  /** Oscillator on, radio and processor asleep. */
-  readonly crystalA: number;
   /** Time from a stable oscillator to transmission. */
   readonly rampUpUs: number;
 }

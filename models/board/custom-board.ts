@@ -47,10 +47,8 @@ function withRadioCurrents<R extends NonNullable<BoardRadios[keyof BoardRadios]>
     // A custom sleep current also replaces the deep-sleep current.
     const keepsDeepSleep = deepSleepA !== undefined && shift(0) === 0;
     const withPhone = phoneA !== undefined && { phoneA: shift(phoneA) };
-    return [
-      name,
-      { awakeA: shift(awakeA), ...withPhone, savingA: shift(savingA), ...(keepsDeepSleep && { deepSleepA }) },
-    ];
+    const shifted = { awakeA: shift(awakeA), ...withPhone, savingA: shift(savingA) };
+    return [name, keepsDeepSleep ? { ...shifted, deepSleepA } : shifted];
   });
   return { ...custom, firmwares: Object.fromEntries(shiftedFirmwares) };
 }

@@ -38,16 +38,12 @@ export function withComputerFigures(board: Board, { memory, bandwidth, power }: 
   const memoryBytesPerS = bandwidth === undefined ? board.memoryBytesPerS : effectiveBytesPerS(bandwidth);
   const speedRatio = memoryBytesPerS / board.memoryBytesPerS;
   const powerRatio = power === undefined ? 1 : power / board.supplyV / board.cpuA;
-  const wired = board.radios.wired;
-  const radios: BoardRadios = {
-    ...board.radios,
-    ...(wired && {
-      wired: {
-        receiveA: powerRatio * wired.receiveA,
-        transmitA: wired.transmitA.map(([powerDbm, currentA]) => [powerDbm, powerRatio * currentA] as const),
-      },
-    }),
+  const { wired } = board.radios;
+  const scaled = wired && {
+    receiveA: powerRatio * wired.receiveA,
+    transmitA: wired.transmitA.map(([powerDbm, currentA]) => [powerDbm, powerRatio * currentA] as const),
   };
+  const radios: BoardRadios = { ...board.radios, ...(scaled && { wired: scaled }) };
   return {
     ...board,
     ...{ memoryBytesPerS, radios },

@@ -11,6 +11,7 @@ import { defineModel, describe } from "../base/parameters.ts";
 import type { RngKeyArray } from "../base/random.ts";
 import { threefryEach } from "../base/threefry.ts";
 import { TWO_POW_32 } from "../base/units.ts";
+import { quantity } from "../setting-constructors.ts";
 
 /** Fading per frame: Rician with a linear K factor, or else log-normal. */
 export interface FrameFading {
@@ -58,13 +59,11 @@ export const fadings = {
     summary: "A steady path plus scattered ones, drawn for each frame. The mean power is unchanged.",
     source: "own implementation of the Rice distribution: the power of a constant plus a complex Gaussian",
     parameters: describe({
-      kFactor: {
-        type: "quantity",
-        dimension: "decibel",
+      kFactor: quantity("decibel", {
         minimum: -40,
         maximum: 30,
         doc: "Power of the steady path over that of the scattered ones; -40 dB is Rayleigh fading.",
-      },
+      }),
     }),
     build: ({ kFactor }): FrameFading => ({ kFactor: fromDecibel(kFactor), deviationDb: 0 }),
   }),
@@ -82,12 +81,7 @@ export const slowFading = defineModel({
   source: "own definition (a stationary Gaussian process)",
   parameters: describe({
     deviation: { ...deviation, doc: "Standard deviation of a link's level over time." },
-    correlationTime: {
-      type: "quantity",
-      dimension: "time",
-      minimum: 1000,
-      doc: "Lag at which the correlation is 1/e.",
-    },
+    correlationTime: quantity("time", { minimum: 1000, doc: "Lag at which the correlation is 1/e." }),
   }),
   build: (values): SlowFading => ({ deviationDb: values.deviation, correlationUs: values.correlationTime }),
 });

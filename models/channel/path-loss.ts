@@ -8,6 +8,7 @@
 import { log10, PI } from "../base/maths.ts";
 import { defineModel } from "../base/parameters.ts";
 import { deriveKeyFrom, keyPrecedes, normal, type RngKey } from "../base/random.ts";
+import { quantity } from "../setting-constructors.ts";
 import { memoiseByDistance } from "./distance-cache.ts";
 
 /** Each node's RNG key for the "shadowing" stream. */
@@ -61,37 +62,29 @@ export const logDistance = defineModel({
       exclusiveMinimum: 0,
       source: "ns-3 3.37, LogDistancePropagationLossModel",
     },
-    referenceLoss: {
-      type: "quantity",
-      dimension: "decibel",
+    referenceLoss: quantity("decibel", {
       doc: "loss at the reference distance; default: free-space loss over that distance, at the radio's frequency",
       default: defaultReferenceLoss(1),
       source: "H. T. Friis, Proc. IRE 34, 1946: free space at 2400 MHz over 1 m (ns-3's 46.68 dB are 5.15 GHz)",
-    },
-    referenceDistance: {
-      type: "quantity",
-      dimension: "length",
+    }),
+    referenceDistance: quantity("length", {
       doc: "reference distance d0; the loss is constant below it",
       default: "1 m",
       exclusiveMinimum: 0,
       source: "ns-3 3.37, LogDistancePropagationLossModel",
-    },
-    shadowing: {
-      type: "quantity",
-      dimension: "decibel",
+    }),
+    shadowing: quantity("decibel", {
       doc: "standard deviation of the per-link shadowing, equal in both directions",
       default: "0 dB",
       minimum: 0,
       source: "none, as in ns-3; Castalia's default for sensor networks is 4 dB",
-    },
-    asymmetry: {
-      type: "quantity",
-      dimension: "decibel",
+    }),
+    asymmetry: quantity("decibel", {
       doc: "standard deviation of the difference between a link's two directions",
       default: "0 dB",
       minimum: 0,
       source: "none, as in ns-3; Castalia's default for sensor networks is 1 dB",
-    },
+    }),
   },
   build(values, context: PathLossContext): PathLoss {
     const { exponent, referenceLoss, referenceDistance, shadowing, asymmetry } = values;

@@ -6,19 +6,19 @@
 import type { Codeword, Encoder } from "../base/encoder.ts";
 import { defineModel, describe, type Values } from "../base/parameters.ts";
 import type { Work } from "../base/work.ts";
+import { choice, integer, quantity } from "../setting-constructors.ts";
 import { type EncoderContext, EncoderError, requireReadings } from "./encoder-model.ts";
 import { encodeAndCompare, WorkCounter } from "./kernels/counted-kernels.ts";
 import { LevelCodebook } from "./level-codebook.ts";
 
 const parameters = describe({
-  dimensions: {
-    type: "integer",
+  dimensions: integer({
     doc: "Codeword dimension; must be even.",
     minimum: 2,
     maximum: 65_536,
     default: 384,
     source: "SEP Level 1, size of the MiniLM embeddings that it carries",
-  },
+  }),
   range: {
     type: "one-of",
     doc: "Range of values that the codebook covers, or `auto`: the range of the first tenth of the samples, widened by 50 %.",
@@ -26,22 +26,17 @@ const parameters = describe({
       {
         type: "interval",
         doc: "Lowest and highest value.",
-        of: { type: "quantity", dimension: "sensor", doc: "A value." },
+        of: quantity("sensor", { doc: "A value." }),
         strict: true,
       },
-      {
-        type: "choice",
-        doc: "Taken from the first tenth of the samples, which are then not scored.",
-        options: ["auto"],
-      },
+      choice(["auto"], { doc: "Taken from the first tenth of the samples, which are then not scored." }),
     ],
   },
-  levels: {
-    type: "integer",
+  levels: integer({
     doc: "Number of levels; levels − 1 must divide half the dimensions. Default: the maximum.",
     minimum: 2,
     optional: true,
-  },
+  }),
 });
 
 /** `range: auto` widens the range of the early samples by this fraction, half on each side. */

@@ -21,6 +21,7 @@ import { defineModel, describe } from "../base/parameters.ts";
 import { type RngKey, wordsToUniform } from "../base/random.ts";
 import { threefryEach } from "../base/threefry.ts";
 import { TWO_POW_32 } from "../base/units.ts";
+import { quantity } from "../setting-constructors.ts";
 import type { LossModel } from "./loss-model.ts";
 
 /** e^-37 < 2^-53: a state's remaining influence is below double precision. */
@@ -111,20 +112,16 @@ export const gilbertElliott = defineModel({
   summary: "Two-state burst loss: in the bad state a link loses every frame, in both directions.",
   source: "E. Gilbert 1960, E. Elliott 1963 (Bell System Technical Journal 39, 42), in continuous time",
   parameters: describe({
-    rate: {
-      type: "quantity",
-      dimension: "fraction",
+    rate: quantity("fraction", {
       minimum: 0,
       maximum: 1,
       doc: "Long-run fraction of time in the bad state, which equals the frame loss rate.",
-    },
-    burst: {
-      type: "quantity",
-      dimension: "time",
+    }),
+    burst: quantity("time", {
       exclusiveMinimum: 0,
       maximum: MAX_BURST_US,
       doc: "Mean burst duration (dwell time in the bad state).",
-    },
+    }),
   }),
   build: ({ rate, burst }) => createGilbertElliott(rate, burst),
 });

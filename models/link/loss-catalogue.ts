@@ -2,6 +2,7 @@
 
 import { defineModel, describe } from "../base/parameters.ts";
 import { uniformAt } from "../base/random.ts";
+import { quantity } from "../setting-constructors.ts";
 import { gilbertElliott } from "./gilbert-elliott.ts";
 import type { LossModel } from "./loss-model.ts";
 
@@ -22,13 +23,7 @@ export const bernoulli = defineModel({
   summary: "Each frame is lost with the same probability, independently of all others.",
   source: "own definition (Bernoulli trials)",
   parameters: describe({
-    rate: {
-      type: "quantity",
-      dimension: "fraction",
-      minimum: 0,
-      maximum: 1,
-      doc: "Probability that a frame is lost.",
-    },
+    rate: quantity("fraction", { minimum: 0, maximum: 1, doc: "Probability that a frame is lost." }),
   }),
   build: ({ rate }) => createBernoulli(rate),
 });

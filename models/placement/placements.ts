@@ -2,6 +2,7 @@
 
 import { defineModel, describe, type Quantity } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
+import { choice, integer, quantity } from "../setting-constructors.ts";
 import { file } from "./file-placement.ts";
 import type { Placement, PlacementContext, Position } from "./placement.ts";
 import { centredGateways, gatewaysForLattice } from "./placement.ts";
@@ -12,20 +13,17 @@ export const grid = defineModel({
   summary: "a square grid, filled row by row",
   source: "own definition; as ns-3's GridPositionAllocator, RowFirst",
   parameters: {
-    spacing: {
-      type: "quantity",
-      dimension: "length",
+    spacing: quantity("length", {
       doc: "distance of neighbours in a row and in a column",
       default: "30 m",
       exclusiveMinimum: 0,
       source: "own choice: three rings within range of an ideal receiver at 0 dBm and exponent 3",
-    },
-    columns: {
-      type: "integer",
+    }),
+    columns: integer({
       doc: "nodes in a row; by default the grid is as square as it can be",
       minimum: 1,
       optional: true,
-    },
+    }),
   },
   build(values, context: PlacementContext): Placement {
     const columns = values.columns ?? Math.ceil(Math.sqrt(context.count));
@@ -42,21 +40,17 @@ export const line = defineModel({
   summary: "a straight line at equal distances",
   source: "own definition",
   parameters: {
-    spacing: {
-      type: "quantity",
-      dimension: "length",
+    spacing: quantity("length", {
       doc: "distance of neighbours",
       default: "30 m",
       exclusiveMinimum: 0,
       source: "own choice, as for the grid",
-    },
-    gateway: {
-      type: "choice",
+    }),
+    gateway: choice(["end", "middle"], {
       doc: "position of a single gateway: one spacing before the first node, or in the middle; a single node is always one spacing away",
-      options: ["end", "middle"],
       default: "middle",
       source: "own choice: a gateway stands at the centre, as in the other placements",
-    },
+    }),
   },
   build(values, context: PlacementContext): Placement {
     const nodes: Position[] = [];
@@ -69,11 +63,7 @@ export const line = defineModel({
   },
 });
 
-const coordinate = {
-  type: "quantity",
-  dimension: "coordinate",
-  doc: "Along x, then along y.",
-} as const satisfies Quantity;
+const coordinate = quantity("coordinate", { doc: "Along x, then along y." }) satisfies Quantity;
 const point = { type: "list", of: coordinate, doc: "A point, [x, y].", minimumLength: 2, maximumLength: 2 } as const;
 
 /** Positions listed explicitly in the scenario. */
@@ -121,22 +111,18 @@ export const random = defineModel({
   summary: "uniformly at random in a rectangle, gateways at its centre",
   source: "own definition (binomial point process)",
   parameters: {
-    width: {
-      type: "quantity",
-      dimension: "length",
+    width: quantity("length", {
       doc: "width of the rectangle",
       default: "200 m",
       exclusiveMinimum: 0,
       source: "own choice",
-    },
-    height: {
-      type: "quantity",
-      dimension: "length",
+    }),
+    height: quantity("length", {
       doc: "height of the rectangle",
       default: "200 m",
       exclusiveMinimum: 0,
       source: "own choice",
-    },
+    }),
   },
   build(values, context: PlacementContext): Placement {
     const { width, height } = values;

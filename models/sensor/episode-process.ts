@@ -5,6 +5,7 @@ import { describe } from "../base/parameters.ts";
 import { deriveKey, type RngKey, uniform } from "../base/random.ts";
 import { SettingError } from "../base/setting-error.ts";
 import type { TimeWindow } from "../base/time-window.ts";
+import { quantity } from "../setting-constructors.ts";
 
 /** Means in µs, magnitudes in sensor units. */
 export interface EpisodeProcess {
@@ -16,13 +17,11 @@ export interface EpisodeProcess {
 
 /** Settings for the timing of a synthetic machine's anomalies. */
 export const episodeTimingSettings = describe({
-  every: {
-    type: "quantity",
-    dimension: "time",
+  every: quantity("time", {
     minimum: 1,
     doc: "Mean gap between anomalies, or before the first (exponential, end to start).",
-  },
-  lasts: { type: "quantity", dimension: "time", minimum: 1, doc: "Mean anomaly duration (exponential)." },
+  }),
+  lasts: quantity("time", { minimum: 1, doc: "Mean anomaly duration (exponential)." }),
 });
 
 /** The episodes of one node in time order: disjoint, at least 1 µs apart and 1 µs long. */

@@ -3,6 +3,7 @@
 import { defineModel, describe } from "../base/parameters.ts";
 import { deriveKey, normal, type RngKey } from "../base/random.ts";
 import type { TimeWindow } from "../base/time-window.ts";
+import { quantity } from "../setting-constructors.ts";
 import { clipWindows } from "./alarm-windows.ts";
 import type { EpisodeProcess, Episodes } from "./episode-process.ts";
 import { drawEpisodes, firstEndingAfter, missedEpisodeWarnings } from "./episode-process.ts";
@@ -60,30 +61,26 @@ class SampleCache {
 }
 
 export const episodesParameters = describe({
-  every: { type: "quantity", dimension: "time", minimum: 1, doc: "Interval between samples." },
+  every: quantity("time", { minimum: 1, doc: "Interval between samples." }),
   baseline: { ...vibrationParameters.baseline, doc: "Mean value of the healthy machine." },
-  noise: {
-    type: "quantity",
-    dimension: "sensor",
+  noise: quantity("sensor", {
     minimum: 0,
     default: "2",
     doc: "Standard deviation of the Gaussian noise on every sample.",
     source: `${PUBLISHED_PROCESS}; its ± 2 Hz taken as a standard deviation`,
-  },
+  }),
   episode: {
     type: "group",
     doc: "When episodes begin, how long they last and how far they shift the value.",
     members: {
-      every: {
-        type: "quantity",
-        dimension: "time",
+      every: quantity("time", {
         minimum: 1,
         doc: "Mean of the exponential time from the end of an episode (or the start of the run) to the next one's start.",
-      },
-      lasts: { type: "quantity", dimension: "time", minimum: 1, doc: "Mean of an episode's exponential duration." },
+      }),
+      lasts: quantity("time", { minimum: 1, doc: "Mean of an episode's exponential duration." }),
       magnitude: {
         type: "interval",
-        of: { type: "quantity", dimension: "sensor", minimum: 0, doc: "Distance from the baseline." },
+        of: quantity("sensor", { minimum: 0, doc: "Distance from the baseline." }),
         default: ["15", "30"],
         doc: "Each episode shifts the value by one uniform draw from this interval, with random sign.",
         source: PUBLISHED_PROCESS,

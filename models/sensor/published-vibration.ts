@@ -2,6 +2,7 @@
 
 import { defineModel } from "../base/parameters.ts";
 import { SettingError } from "../base/setting-error.ts";
+import { integer, quantity } from "../setting-constructors.ts";
 import { labelledSeries } from "./alarm-windows.ts";
 import { Mt19937 } from "./mt19937.ts";
 import { periodicTimes } from "./periodic-times.ts";
@@ -41,23 +42,19 @@ export const publishedVibration = defineModel({
   summary: "The published benchmark's 12,000 vibration samples, exactly, for one node",
   source: `${PUBLISHED_PROCESS}, drawn from MT19937 seeded with 42`,
   parameters: {
-    every: {
-      type: "quantity",
-      dimension: "time",
+    every: quantity("time", {
       minimum: 1,
       default: "300 ms",
       doc: "Interval between samples.",
       source: PUBLISHED_HOUR,
-    },
-    samples: {
-      type: "integer",
-      minimum: 1,
-      // 9 bytes a sample are held in memory.
+    }),
+    samples: integer({
+      minimum: 1, // 9 bytes a sample are held in memory.
       maximum: 10_000_000,
       default: 12_000,
       doc: "Length of the series; it ends there even if the run goes on.",
       source: PUBLISHED_PROCESS,
-    },
+    }),
   },
   build({ every, samples }, _context: SensorContext): Sensor {
     const published = publishedSamples(samples);

@@ -2,6 +2,7 @@
 
 import { defineModel, describe } from "../base/parameters.ts";
 import { deriveKey, uniform } from "../base/random.ts";
+import { quantity } from "../setting-constructors.ts";
 import { labelledSeries } from "./alarm-windows.ts";
 import { periodicTimes } from "./periodic-times.ts";
 import type { Sensor, SensorContext } from "./sensor.ts";
@@ -11,41 +12,24 @@ export const PUBLISHED_PROCESS =
   "the published Resonance benchmark's synthetic vibration (baseline 50 Hz ± 2 Hz, 5 % anomalies of ± 15 to 30 Hz)";
 
 export const vibrationParameters = describe({
-  every: {
-    type: "quantity",
-    dimension: "time",
-    minimum: 1,
-    default: "1 s",
-    doc: "Interval between samples.",
-    source: "own choice",
-  },
-  baseline: {
-    type: "quantity",
-    dimension: "sensor",
-    default: "50",
-    doc: "Value of the healthy machine.",
-    source: PUBLISHED_PROCESS,
-  },
-  noise: {
-    type: "quantity",
-    dimension: "sensor",
+  every: quantity("time", { minimum: 1, default: "1 s", doc: "Interval between samples.", source: "own choice" }),
+  baseline: quantity("sensor", { default: "50", doc: "Value of the healthy machine.", source: PUBLISHED_PROCESS }),
+  noise: quantity("sensor", {
     minimum: 0,
     default: "2",
     doc: "Healthy samples are uniform within ± this around the baseline.",
     source: PUBLISHED_PROCESS,
-  },
-  probability: {
-    type: "quantity",
-    dimension: "fraction",
+  }),
+  probability: quantity("fraction", {
     minimum: 0,
     maximum: 1,
     default: "5 %",
     doc: "Probability that a sample is anomalous, independently of others.",
     source: PUBLISHED_PROCESS,
-  },
+  }),
   spike: {
     type: "interval",
-    of: { type: "quantity", dimension: "sensor", minimum: 0, doc: "Distance from the baseline." },
+    of: quantity("sensor", { minimum: 0, doc: "Distance from the baseline." }),
     default: ["15", "30"],
     doc: "An anomalous sample is off the baseline by a uniform draw from this interval, with random sign.",
     source: PUBLISHED_PROCESS,

@@ -4,6 +4,7 @@ import { cos, erfc, exp, expm1, ln, PI, sin } from "../base/maths.ts";
 import { describe, setting, type Values } from "../base/parameters.ts";
 import { normal, type RngKey } from "../base/random.ts";
 import { MS_PER_DAY, US_PER_MIN } from "../base/units.ts";
+import { quantity } from "../setting-constructors.ts";
 
 // Daily clearness index: the fraction of extraterrestrial irradiation that reaches the ground, common to all nodes.
 // Its distribution depends only on its mean (B. Liu, R. Jordan, Solar Energy 4, 1960) and is exponential between an overcast and a clear
@@ -162,12 +163,10 @@ export const DEFAULT_CLEARNESS_NOTE = `The default clearness, ${DEFAULT_CLEARNES
 
 /** The settings of `battery.solar`. */
 export const solarSettings = describe({
-  panel: {
-    type: "quantity",
-    dimension: "watts",
+  panel: quantity("watts", {
     doc: "Rated peak power of the panel; about 2 W per square decimetre.",
     exclusiveMinimum: 0,
-  },
+  }),
   latitude: {
     type: "number",
     doc: "Degrees north of the equator; south is negative. Day and hour are those of the scenario's epoch, taken as solar time.",
@@ -186,11 +185,11 @@ export const solarSettings = describe({
     type: "one-of",
     doc: `Mean clearness index: the fraction of extraterrestrial irradiation that reaches the ground (as in NASA POWER); or a list of twelve, one a month. ${DEFAULT_CLEARNESS_NOTE}`,
     options: [
-      { type: "quantity", dimension: "fraction", doc: "The same all year.", minimum: 0.05 },
+      quantity("fraction", { doc: "The same all year.", minimum: 0.05 }),
       {
         type: "list",
         doc: "From January to December.",
-        of: { type: "quantity", dimension: "fraction", doc: "Of one month.", minimum: 0.05 },
+        of: quantity("fraction", { doc: "Of one month.", minimum: 0.05 }),
         minimumLength: 12,
         maximumLength: 12,
       },
@@ -198,23 +197,19 @@ export const solarSettings = describe({
     default: `${DEFAULT_CLEARNESS_PERCENT} %`,
     source: "HOMER Pro, Clearness Index: the middle of that range",
   },
-  efficiency: {
-    type: "quantity",
-    dimension: "fraction",
+  efficiency: quantity("fraction", {
     doc: "Charging efficiency, from panel to battery.",
     default: "67 %",
     exclusiveMinimum: 0,
     source:
       "own choice: a panel of 5.5 V at a linear charger, which passes its current on to a cell of 3.7 V, as on most boards; MPPT chargers reach 90 %",
-  },
-  restart: {
-    type: "quantity",
-    dimension: "fraction",
+  }),
+  restart: quantity("fraction", {
     doc: "State of charge at which a depleted node reboots.",
     default: "5 %",
     exclusiveMinimum: 0,
     source: "own choice: enough for hours, so that nodes do not reboot every few minutes",
-  },
+  }),
 });
 
 /** The `solar` setting, common to battery models. */

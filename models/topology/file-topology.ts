@@ -13,6 +13,7 @@ import type { MeshLink } from "../data/site/mesh.ts";
 import { parseMeshHeader, usableLinks } from "../data/site/mesh-table.ts";
 import { neighbourTable } from "../data/site/neighbour-table.ts";
 import { shortList } from "../data/table/name-text.ts";
+import { quantity } from "../setting-constructors.ts";
 import { EdgeCollection } from "./graph.ts";
 import { type MeasuredGraph, type TopologyContext, TopologyError } from "./topology.ts";
 
@@ -28,13 +29,11 @@ export const file = defineModel({
       type: "file",
       doc: "A text file with two node names a line, and a quality if known (12 %, -7.5 dB or -101 dBm); # begins a comment. Or a CSV table whose first line names its columns: node, neighbour (the node it hears), and snr, rssi, loss or pathLoss; a column deviation (dB) gives a link its own log-normal fading. If nodes.count is omitted, the nodes are those of the file.",
     },
-    snrBandwidth: {
-      type: "quantity",
-      dimension: "frequency",
+    snrBandwidth: quantity("frequency", {
       doc: "the bandwidth at which LoRa radios measured the file's signal-to-noise ratios, which are converted to the channel in use; default: radio.bandwidth if set, else 250 kHz with Meshtastic's presets, and the preset's own with those of MeshCore and LoRaWAN",
       optional: true,
       exclusiveMinimum: 0,
-    },
+    }),
     gatewayNodes: {
       type: "list",
       of: { type: "text", names: "node", doc: "A name in the file." },

@@ -4,7 +4,9 @@
  * In successive laps, each node's link to its 1st, 2nd … neighbour is rewired with some probability to a uniformly drawn non-neighbour. The
  * edge count stays n·k/2; the result may be disconnected.
  */
+
 import { defineModel, describe } from "../base/parameters.ts";
+import { integer, quantity } from "../setting-constructors.ts";
 import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
@@ -16,18 +18,11 @@ export const smallWorld = defineModel({
   summary: "A ring lattice with some links rewired at random (Watts–Strogatz).",
   source: "D. Watts, S. Strogatz, Collective dynamics of 'small-world' networks, Nature 393, 1998",
   parameters: describe({
-    neighbours: {
-      type: "integer",
+    neighbours: integer({
       minimum: 2,
       doc: "Degree of the ring lattice before rewiring, half on either side; even (k).",
-    },
-    rewire: {
-      type: "quantity",
-      dimension: "fraction",
-      minimum: 0,
-      maximum: 1,
-      doc: "Probability that a link is rewired (p).",
-    },
+    }),
+    rewire: quantity("fraction", { minimum: 0, maximum: 1, doc: "Probability that a link is rewired (p)." }),
   }),
   build({ neighbours, rewire }, { order, random }: TopologyContext): Graph {
     checkNeighbours(order, neighbours);

@@ -56,11 +56,8 @@ export function defineCatalogueComputer(
   computer: Omit<ComputerFigures, "memoryBytes"> & Pick<CatalogueComputer, "memoryGib" | "memoryOf">,
 ): CatalogueComputer {
   const { memoryGib, memoryOf } = computer;
-  return {
-    ...defineComputer({ ...computer, memoryBytes: usableMemoryBytes(memoryOf, memoryGib) }),
-    memoryGib,
-    memoryOf,
-  };
+  const memoryBytes = usableMemoryBytes(memoryOf, memoryGib);
+  return { ...defineComputer({ ...computer, memoryBytes }), memoryGib, memoryOf };
 }
 
 /** Creates a board from a computer's figures. */

@@ -4,6 +4,7 @@ import { cosineDistance } from "../../base/cosine-distance.ts";
 import type { Codeword, Encoder } from "../../base/encoder.ts";
 import { defineModel, setting, type Values } from "../../base/parameters.ts";
 import type { Work } from "../../base/work.ts";
+import { choice, integer } from "../../setting-constructors.ts";
 import { type EncoderContext, EncoderError, requireTexts } from "../encoder-model.ts";
 import { comparisonWork } from "../kernels/counted-kernels.ts";
 import { LetterGrams } from "./letter-grams.ts";
@@ -104,16 +105,13 @@ const FORMS = {
   steps: quantiseToInt8,
 };
 
-const form = setting({
-  type: "choice",
-  options: Object.keys(FORMS) as (keyof typeof FORMS)[],
+const form = choice(Object.keys(FORMS) as (keyof typeof FORMS)[], {
   default: "ternary",
   doc: "Quantisation of components: −1, 0 and 1 (ternary; sparse has 70 % zeros), −1 and 1 (binary), or 255 steps. The protocol's vector must carry it: trit5, binary or i8.",
   source: "SEP Level 1: ternary, 0 within 0.3 standard deviations",
 });
 
-const projection = setting({
-  type: "integer",
+const projection = integer({
   minimum: 1,
   maximum: 65_536,
   optional: true,
@@ -126,9 +124,7 @@ const numbers = setting({
   doc: "Whether numbers in a text are encoded. false: texts that differ in numbers alone are the same, so that neither a new reading nor the number of a machine counts as a change; codes such as E218 are kept. Default: true.",
 });
 
-const backend = setting({
-  type: "choice",
-  options: BACKENDS,
+const backend = choice(BACKENDS, {
   default: "wasm",
   doc: "The TensorFlow.js back end that computes the vectors: wasm gives the same bits on every machine; native is faster, needs @tensorflow/tfjs-node, and its last bits differ between machines.",
   source: "own choice: reproducible results",
@@ -145,14 +141,13 @@ export const letterGrams = defineModel({
   summary: "Encodes texts by letter trigrams: cheap, but does not capture synonyms",
   source: "P. Kanerva, J. Kristoferson, A. Holst, CogSci 2000; A. Joshi, J. Halseth, P. Kanerva, QI 2016",
   parameters: {
-    dimensions: {
-      type: "integer",
+    dimensions: integer({
       minimum: 1,
       maximum: 32_768,
       default: 384,
       doc: "Vector dimension.",
       source: "SEP Level 1, size of the MiniLM embeddings that it carries",
-    },
+    }),
     form,
     numbers,
   },

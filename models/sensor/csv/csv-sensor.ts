@@ -1,15 +1,15 @@
 /** Sensor that replays a CSV file. Ground truth comes from labelled windows or a state-change rule. */
 
-import { defineModel, describe, type Values } from "../../base/parameters.ts";
+import { defineModel, describe } from "../../base/parameters.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import type { TimeWindow } from "../../base/time-window.ts";
-import { type Recording, type Recordings, toRecordings } from "../../data/recording/recording.ts";
+import { type Recording, toRecordings } from "../../data/recording/recording.ts";
 import { readRows } from "../../data/recording/rows.ts";
 import { baseName, readWindows } from "../../data/recording/windows-file.ts";
 import { formatParameters } from "../../data/table/format.ts";
+import { quantity } from "../../setting-constructors.ts";
 import { mergeWindows } from "../alarm-windows.ts";
 import type { Sensor, SensorContext } from "../sensor.ts";
-import type { ListedWindows } from "./csv-warnings.ts";
 import { partsParameter } from "./log-excerpts.ts";
 import { ABSENT_PERIODS, logSensor } from "./log-sensor.ts";
 
@@ -96,18 +96,11 @@ export const csvParameters = describe({
     optional: true,
     doc: "Ground-truth rule for a series without windows: an event is a deviation from the held state that keeps its sign for the hold time.",
     members: {
-      change: {
-        type: "quantity",
-        dimension: "sensor",
-        minimum: 0,
-        doc: "Threshold on the deviation from the last held value.",
-      },
-      hold: {
-        type: "quantity",
-        dimension: "time",
+      change: quantity("sensor", { minimum: 0, doc: "Threshold on the deviation from the last held value." }),
+      hold: quantity("time", {
         minimum: 0,
         doc: "Hold time, in log time, after which a deviation counts as a state change.",
-      },
+      }),
     },
   },
   speedup: {
@@ -120,62 +113,34 @@ export const csvParameters = describe({
   parts: partsParameter,
 });
 
-type CsvSettings = Values<typeof csvParameters>;
-
 /** The catalogue entry `csv`. See {@link logSensor}. */
 export const csv = defineModel({
   summary: "Replays recorded readings from a CSV file",
   source: "own definition; time order, gaps and truth as documented with its settings",
   parameters: csvParameters,
   build(settings, context: SensorContext): Sensor {
-    const fileName = baseName(settings.file);
-    const { timestamp, value, node, speedup, parts, format } = settings;
-    const rows = readRows(
-      context.long?.(settings.file) ?? [context.text(settings.file)],
-      fileName,
-      { timestamp, value, node },
-      format,
-    );
+    const { file, timestamp, value, node, speedup, parts, format, windows, truth } = settings;
+    const fileName = baseName(file);
+    const rows = readRows(context.long?.(file) ?? [context.text(file)], fileName, { timestamp, value, node }, format);
     const recordings = toRecordings(rows, fileName, format);
-    const listed = readListedWindows(settings, context, recordings);
-    const windowsOf = groundTruthWindows(settings, listed, recordings, ABSENT_PERIODS * recordings.periodUs);
-    const annotate = (_recording: Recording, n: number) => ({ windows: windowsOf(n) });
+    const { originUs, periodUs } = recordings;
+    const readListed = (path: string) => {
+      const dated = readWindows(context.text(path), baseName(path), fileName, format);
+      const inLogTime = dated.map(([start, end]): TimeWindow => [start - originUs, end - originUs + 1]);
+      return { fileName: baseName(path), windows: mergeWindows(inLogTime) };
+    };
+    const listed = windows === undefined ? undefined : readListed(windows);
+    if (listed !== undefined && truth !== undefined) {
+      throw new SettingError({
+        path: "truth",
+        found: "both a state-change rule and a windows file",
+        expected: "one ground truth: windows or truth, not both",
+      });
+    }
+    const rule = truth && { change: truth.change, holdUs: truth.hold, absentAfterUs: ABSENT_PERIODS * periodUs };
+    const annotate = ({ timesUs, values }: Recording) => ({
+      windows: rule === undefined ? listed?.windows : detectStateChanges(timesUs, values, rule),
+    });
     return logSensor({ fileName, rows, recordings, annotate, speedup, parts, listed, noun: "reading" });
   },
 });
-
-/** Returns a function from node index to its windows [start, end) in log time, or to `undefined` without ground truth. */
-function groundTruthWindows(
-  { truth }: CsvSettings,
-  listed: ListedWindows | undefined,
-  { nodes }: Recordings,
-  absentAfterUs: number,
-): (n: number) => readonly TimeWindow[] | undefined {
-  if (listed !== undefined && truth !== undefined) {
-    throw new SettingError({
-      path: "truth",
-      found: "both a state-change rule and a windows file",
-      expected: "one ground truth: windows or truth, not both",
-    });
-  }
-  if (truth !== undefined) {
-    const rule = { change: truth.change, holdUs: truth.hold, absentAfterUs };
-    return (n) => detectStateChanges(nodes[n]!.timesUs, nodes[n]!.values, rule);
-  }
-  return () => listed?.windows;
-}
-
-/** Reads the windows file, if any, and converts it to log time. */
-function readListedWindows(
-  { file, windows, format }: CsvSettings,
-  context: SensorContext,
-  { originUs }: Recordings,
-): ListedWindows | undefined {
-  if (windows === undefined) return undefined;
-  const fileName = baseName(windows);
-  const listed = readWindows(context.text(windows), fileName, baseName(file), format);
-  return {
-    fileName,
-    windows: mergeWindows(listed.map(([start, end]): TimeWindow => [start - originUs, end - originUs + 1])),
-  };
-}

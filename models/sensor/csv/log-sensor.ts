@@ -61,18 +61,12 @@ export function logSensor(log: ReplayLog): Sensor {
     assumptions: (sensingNodes) =>
       rows.nodeNames === undefined && sensingNodes > 1 ? [sharedLogAssumption(sensingNodes)] : [],
     series(nodeName, nodeIndex, _key, phaseUs, durationUs): SensorSeries {
-      const { trace, offsetUs } = traceAndOffset(nodeName, nodeIndex);
+      const trace = traces[rows.nodeNames?.indexOf(nodeName) ?? 0];
+      if (trace === undefined) throw unknownNodeError(nodeName, rows.nodeNames!, fileName);
+      const offsetUs = rows.nodeNames === undefined ? Math.floor(lengthUs * vanDerCorput(nodeIndex)) : 0;
       return traceSeries(trace, { lengthUs, shiftUs: (phaseUs + lengthUs - offsetUs) % lengthUs, durationUs });
     },
   };
-
-  function traceAndOffset(nodeName: string, nodeIndex: number): { readonly trace: Trace; readonly offsetUs: number } {
-    if (rows.nodeNames === undefined)
-      return { trace: traces[0]!, offsetUs: Math.floor(lengthUs * vanDerCorput(nodeIndex)) };
-    const index = rows.nodeNames.indexOf(nodeName);
-    if (index < 0) throw unknownNodeError(nodeName, rows.nodeNames, fileName);
-    return { trace: traces[index]!, offsetUs: 0 };
-  }
 }
 
 function createLogMapping(

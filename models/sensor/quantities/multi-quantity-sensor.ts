@@ -14,7 +14,7 @@ import { csvParameters } from "../csv/csv-sensor.ts";
 import { logSensor } from "../csv/log-sensor.ts";
 import type { Sensor, SensorContext } from "../sensor.ts";
 import { ReadingRange } from "./quantisation-steps.ts";
-import { createSyntheticReadingSensor, type QuantitySpec, syntheticReadingParameters } from "./synthetic-readings.ts";
+import { createSyntheticReadingSensor, syntheticReadingParameters } from "./synthetic-readings.ts";
 
 /** With this many quantities packed into one number, each has 90 steps, about 1 % of its range. */
 const MAX_QUANTITIES = 8;
@@ -85,59 +85,37 @@ function createLogSensor(file: string, settings: LogSettings, context: SensorCon
   const [first, ...others] = settings.quantities.map(({ name }) => name);
   const columns = { timestamp, value: first!, valueSetting: "quantities", quantities: others, node, event } as const;
   const format = settings.format ?? defaultFormat(pieces, fileName, columns);
-  const collector = new RowCollector(settings.quantities, numberReader({ ...format, isGrouped: format.grouped }));
-  const rows = readRows(pieces, fileName, columns, format, collector.readRow);
+  const parseNumber = numberReader({ ...format, isGrouped: format.grouped });
+  const events = new EventColumn();
+  const extents = settings.quantities.map(() => new ReadingRange());
+  const collected = new GrowingArray((length) => new Float64Array(length));
+  // A row's value is its index until all ranges are known; NaN if any quantity is missing.
+  const readRow: CellReader = (cell, label, line, otherCells) => {
+    const row = [cell, ...otherCells].map(parseNumber);
+    if (row.some(Number.isNaN)) return Number.NaN;
+    row.forEach((reading, i) => {
+      extents[i]!.add(reading);
+      collected.push(reading);
+    });
+    events.addCell(label, line);
+    return collected.length / row.length - 1;
+  };
+  const rows = readRows(pieces, fileName, columns, format, readRow);
   const unpacked = toRecordings(rows, fileName, format);
-  const quantities = collector.quantities();
-  const readings = collector.readings();
+  const maxSteps = maxStepsPerQuantity(extents.length);
+  const quantities = new PackedQuantities(
+    settings.quantities.map(({ name, unit = "", range }, i) => ({ name, unit, range, ...extents[i]!.steps(maxSteps) })),
+  );
+  const readings = collected.values();
   const count = settings.quantities.length;
   const packRow = (row: number) => quantities.numberOf(readings.subarray(row * count, (row + 1) * count));
   const packedNodes = unpacked.nodes.map((recording) => ({ ...recording, values: recording.values.map(packRow) }));
   const recordings = { ...unpacked, nodes: packedNodes };
-  const meanings = { nameOf: collector.events.nameOf, isAbout: () => true };
+  const meanings = { nameOf: events.nameOf, isAbout: () => true };
   const annotate = (recording: Recording) => {
-    const subjects = event === undefined ? undefined : collector.events.subjectsOf(recording);
+    const subjects = event === undefined ? undefined : events.subjectsOf(recording);
     const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
     return { windows, messages: { quantities, subjects, meanings } };
   };
   return { ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, noun: "message" }), quantities };
-}
-
-/** Collects each row's readings. A row's value is its index until all ranges are known. */
-class RowCollector {
-  readonly events = new EventColumn();
-  readonly #specs: readonly QuantitySpec[];
-  readonly #extents: readonly ReadingRange[];
-  readonly #readings = new GrowingArray((length) => new Float64Array(length));
-  readonly #parseNumber: (cell: string) => number;
-
-  constructor(specs: readonly QuantitySpec[], numberOf: (cell: string) => number) {
-    this.#specs = specs;
-    this.#extents = specs.map(() => new ReadingRange());
-    this.#parseNumber = numberOf;
-  }
-
-  /** Returns NaN if any quantity is missing. */
-  readonly readRow: CellReader = (cell, event, line, others) => {
-    const readings = [cell, ...others].map(this.#parseNumber);
-    if (readings.some(Number.isNaN)) return Number.NaN;
-    readings.forEach((reading, i) => {
-      this.#extents[i]!.add(reading);
-      this.#readings.push(reading);
-    });
-    this.events.addCell(event, line);
-    return this.#readings.length / readings.length - 1;
-  };
-
-  /** All readings, row by row. */
-  readings(): Float64Array {
-    return this.#readings.values();
-  }
-
-  quantities(): PackedQuantities {
-    const maxSteps = maxStepsPerQuantity(this.#specs.length);
-    return new PackedQuantities(
-      this.#specs.map(({ name, unit = "", range }, i) => ({ name, unit, range, ...this.#extents[i]!.steps(maxSteps) })),
-    );
-  }
 }

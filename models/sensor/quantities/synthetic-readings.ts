@@ -4,13 +4,7 @@ import { PackedQuantities } from "../../base/packed-quantities.ts";
 import { describe, type Values } from "../../base/parameters.ts";
 import { deriveKey, normal, type RngKey, uniform, uniformBelow } from "../../base/random.ts";
 import { clipWindows } from "../alarm-windows.ts";
-import {
-  drawEpisodes,
-  type Episodes,
-  episodeAt,
-  episodeTimingSettings,
-  missedEpisodeWarnings,
-} from "../episode-process.ts";
+import { drawEpisodes, episodeAt, episodeTimingSettings, missedEpisodeWarnings } from "../episode-process.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorSeries, Subjects } from "../sensor.ts";
 import { finestSteps } from "./quantisation-steps.ts";
@@ -87,9 +81,12 @@ function createSeries(
   const times = periodicTimes({ periodUs: every, phaseUs, durationUs });
   const episodeProcess = { gapUs: fault.every, lastsUs: fault.lasts, magnitude: fault.shift };
   const episodes = drawEpisodes(deriveKey(key, "faults"), episodeProcess, durationUs);
-  const machine = createSampleGenerator(settings, quantities, key, episodes);
+  const keysOf = (purpose: string) => quantities.all.map(({ name }) => deriveKey(deriveKey(key, purpose), name));
+  const [noiseKeys, signKeys] = [keysOf("noise"), keysOf("sign")];
+  const [togetherKey, whichKey] = [deriveKey(key, "together"), deriveKey(key, "which")];
+  const readings = new Float64Array(quantities.all.length);
   const subjects: Subjects = {
-    at: (ordinal) => machine.subjectOf(episodeAt(episodes, times.timeUs(ordinal))),
+    at: (ordinal) => subjectOf(episodeAt(episodes, times.timeUs(ordinal))),
     nameOf: (subject) => (subject === 1 ? "all together" : (quantities.all[subject - 2]?.name ?? "")),
     isAbout: () => true,
   };
@@ -102,23 +99,10 @@ function createSeries(
       for (let k = from; k < to; k++) {
         const episode = episodeAt(episodes, times.timeUs(k));
         labels[k - from] = episode < 0 ? 0 : 1;
-        values[k - from] = machine.sample(k, episode);
+        values[k - from] = sample(k, episode);
       }
     },
   };
-}
-
-function createSampleGenerator(
-  settings: MachineSettings,
-  quantities: PackedQuantities,
-  key: RngKey,
-  episodes: Episodes,
-) {
-  const keysOf = (purpose: string) => quantities.all.map(({ name }) => deriveKey(deriveKey(key, purpose), name));
-  const [noiseKeys, signKeys] = [keysOf("noise"), keysOf("sign")];
-  const [togetherKey, whichKey] = [deriveKey(key, "together"), deriveKey(key, "which")];
-  const readings = new Float64Array(quantities.all.length);
-  return { subjectOf, sample };
 
   /** 0: no anomaly; 1: all quantities shift; 2 + i: quantity i shifts. */
   function subjectOf(episode: number): number {

@@ -3,6 +3,7 @@
 import { describe, type Values } from "../../base/parameters.ts";
 import { deriveKey, type RngKey, uniform, uniformBelow } from "../../base/random.ts";
 import { TextTable } from "../../base/text-table.ts";
+import { quantity } from "../../setting-constructors.ts";
 import { clipWindows } from "../alarm-windows.ts";
 import { drawEpisodes, episodeAt, episodeTimingSettings, missedEpisodeWarnings } from "../episode-process.ts";
 import { periodicTimes } from "../periodic-times.ts";
@@ -82,20 +83,18 @@ function parseWordings(line: string): readonly (readonly string[])[] {
 }
 
 export const machineMessageParameters = describe({
-  every: { type: "quantity", dimension: "time", minimum: 1, doc: "Interval between messages of a machine." },
+  every: quantity("time", { minimum: 1, doc: "Interval between messages of a machine." }),
   fault: {
     type: "group",
     doc: "When faults begin and how long they last. All messages during a fault refer to it.",
     members: episodeTimingSettings,
   },
-  matter: {
-    type: "quantity",
-    dimension: "time",
+  matter: quantity("time", {
     minimum: 1,
     default: "1 h",
     doc: "Time that a healthy machine stays on one routine topic, such as its coolant.",
     source: "own choice",
-  },
+  }),
   reworded: {
     type: "number",
     minimum: 0,

@@ -5,6 +5,7 @@ import { deriveKey, type RngKey, uniformBelow } from "../../base/random.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import { TextTable } from "../../base/text-table.ts";
 import { type ColumnAliases, readNamedTable } from "../../data/site/named-columns.ts";
+import { choice, quantity } from "../../setting-constructors.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorContext, SensorSeries, Subjects } from "../sensor.ts";
 
@@ -111,19 +112,17 @@ function readIntents(content: string, path: string): readonly QuestionIntent[] {
 }
 
 export const questionParameters = describe({
-  every: { type: "quantity", dimension: "time", minimum: 1, doc: "Interval between questions of a node." },
+  every: quantity("time", { minimum: 1, doc: "Interval between questions of a node." }),
   file: {
     type: "file",
     optional: true,
     doc: "Custom questions: a table with the columns text and topic, and optionally answer. The texts of each answer alternate between training and test set. Default: built-in requests to a building service desk.",
   },
-  right: {
-    type: "choice",
-    options: ["topic", "answer"],
+  right: choice(["topic", "answer"], {
     default: "topic",
     doc: "Correctness criterion: topic requires the right specialist to answer; answer also requires the right answer.",
     source: "own choice: routing to the right specialist comes first",
-  },
+  }),
 });
 
 type QuestionSettings = Values<typeof questionParameters>;

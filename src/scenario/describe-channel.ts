@@ -5,6 +5,7 @@ import { type EnvironmentName, environments } from "../../models/channel/environ
 import { fadings, slowFading } from "../../models/channel/fading.ts";
 import { pathLosses } from "../../models/channel/path-loss.ts";
 import { lossCatalogue } from "../../models/link/loss-catalogue.ts";
+import { choice, quantity, variant } from "../../models/setting-constructors.ts";
 import { file } from "../../models/topology/file-topology.ts";
 
 /** Own choice: more than any wall or antenna, so that a power in place of a gain is noticed. */
@@ -16,24 +17,17 @@ export const channelSetting = setting({
   doc: "The radio channel between nodes. With a topology it needs a radio, and has no pathLoss or links.",
   optional: true,
   members: {
-    environment: {
-      type: "choice",
+    environment: choice(Object.keys(environments) as EnvironmentName[], {
       doc: "Sets exponent, shadowing, fading and slowFading from published measurements, unless they are given. With a topology, only the fading. Left out: an idealised channel.",
-      options: Object.keys(environments) as EnvironmentName[],
       optional: true,
-    },
-    pathLoss: { type: "variant", doc: "Path loss model.", catalogue: pathLosses, default: "log-distance" },
-    fading: {
-      type: "variant",
-      doc: "Fading, drawn for each frame and direction. Left out: none.",
-      catalogue: fadings,
-      optional: true,
-    },
+    }),
+    pathLoss: variant(pathLosses, { doc: "Path loss model.", default: "log-distance" }),
+    fading: variant(fadings, { doc: "Fading, drawn for each frame and direction. Left out: none.", optional: true }),
     slowFading: { type: "group", doc: slowFading.summary, members: slowFading.parameters, optional: true },
     gains: {
       type: "by-node",
       doc: "Gain of single nodes (antenna, mast), or their loss if negative (indoors), on sending and receiving. It adds to measured links too.",
-      of: { type: "quantity", dimension: "decibel", doc: "A gain.", minimum: -MAX_GAIN_DB, maximum: MAX_GAIN_DB },
+      of: quantity("decibel", { doc: "A gain.", minimum: -MAX_GAIN_DB, maximum: MAX_GAIN_DB }),
       optional: true,
     },
     links: {
@@ -48,11 +42,9 @@ export const channelSetting = setting({
         snrBandwidth: file.parameters.snrBandwidth,
       },
     },
-    loss: {
-      type: "variant",
+    loss: variant(lossCatalogue, {
       doc: "Frame loss in addition to noise and interference (foreign networks, machines); a bare fraction loses each frame with that probability.",
-      catalogue: lossCatalogue,
       default: "none",
-    },
+    }),
   },
 });

@@ -1,11 +1,13 @@
 /** The `faults` section: kinds of injected fault, their targets and timing. They apply to all protocols alike. */
+
 import { describe, setting } from "../../models/base/parameters.ts";
+import { choice, integer, quantity, variant } from "../../models/setting-constructors.ts";
 import { withSharedSettings } from "./catalogues.ts";
 
 // Target and timing settings, shared by all kinds of fault.
 
 const nodeName = { type: "text", names: "node", doc: "A node's name." } as const;
-const coordinate = { type: "quantity", dimension: "coordinate", doc: "Along x, then along y." } as const;
+const coordinate = quantity("coordinate", { doc: "Along x, then along y." });
 
 const nodeListSetting = { type: "list", doc: "These nodes.", of: nodeName, minimumLength: 1 } as const;
 
@@ -24,7 +26,7 @@ const region = {
       ],
       optional: true,
     },
-    within: { type: "quantity", dimension: "length", doc: "Its radius.", optional: true },
+    within: quantity("length", { doc: "Its radius.", optional: true }),
     x: { type: "interval", of: coordinate, doc: "From the left to the right side of a rectangle.", optional: true },
     y: { type: "interval", of: coordinate, doc: "From its lower to its upper side.", optional: true },
   }),
@@ -35,7 +37,7 @@ export const faultTargetSettings = describe({
     type: "one-of",
     doc: "The nodes it may affect: all sensing nodes, relays, the relay on which most nodes depend, leaves, gateways, a list of nodes, one node by name, or all in a region.",
     options: [
-      { type: "choice", doc: "A part of the network.", options: NODE_SELECTORS },
+      choice(NODE_SELECTORS, { doc: "A part of the network." }),
       nodeListSetting,
       { ...nodeName, doc: "This node, by its name.", beside: NODE_SELECTORS },
       region,
@@ -47,8 +49,8 @@ export const faultTargetSettings = describe({
     type: "one-of",
     doc: "How many of them it affects each time, chosen at random: a number, or a share such as 5 %. Left out: all of them.",
     options: [
-      { type: "integer", doc: "This many.", minimum: 1 },
-      { type: "quantity", dimension: "fraction", doc: "This share of them.", exclusiveMinimum: 0, maximum: 0.99 },
+      integer({ doc: "This many.", minimum: 1 }),
+      quantity("fraction", { doc: "This share of them.", exclusiveMinimum: 0, maximum: 0.99 }),
     ],
     optional: true,
   },
@@ -56,7 +58,7 @@ export const faultTargetSettings = describe({
     type: "one-of",
     doc: "When it happens. Left out: at random times, see `every`.",
     options: [
-      { type: "quantity", dimension: "time", doc: "This long after the start of the run.", minimum: 0 },
+      quantity("time", { doc: "This long after the start of the run.", minimum: 0 }),
       {
         type: "text",
         doc: "At this date and time, 2026-12-14 22:00, of the replayed log; without one, of the scenario (`epoch`).",
@@ -64,19 +66,15 @@ export const faultTargetSettings = describe({
     ],
     optional: true,
   },
-  every: {
-    type: "quantity",
-    dimension: "time",
+  every: quantity("time", {
     doc: "Mean time between random occurrences: `pick: 1, every: 30 d` is one node a month.",
     exclusiveMinimum: 0,
     optional: true,
-  },
-  recovery: {
-    type: "choice",
+  }),
+  recovery: choice(["ignored"], {
     doc: "`ignored`: recovery time is not measured for this fault. Left out: it is.",
-    options: ["ignored"],
     optional: true,
-  },
+  }),
 });
 
 /** Our choice: one fault an hour for a year. */
@@ -85,13 +83,11 @@ const MAX_FAULTS = 10_000;
 const MIN_DOWNTIME_US = 1_000_000;
 
 /** Shared by all kinds except `down` and `added`. */
-const faultDuration = {
-  type: "quantity",
-  dimension: "time",
+const faultDuration = quantity("time", {
   doc: "Duration. Left out: until the end of the run.",
   exclusiveMinimum: 0,
   optional: true,
-} as const;
+});
 
 const share = {
   type: "quantity",
@@ -108,20 +104,16 @@ const faultKinds = {
   down: {
     summary: "Nodes go down: their firmware crashes, their power fails, or their battery is removed.",
     parameters: describe({
-      for: {
-        type: "quantity",
-        dimension: "time",
+      for: quantity("time", {
         doc: "They reboot after this time. Left out: never.",
         minimum: MIN_DOWNTIME_US,
         optional: true,
-      },
-      memory: {
-        type: "choice",
+      }),
+      memory: choice(["lost", "kept"], {
         doc: "Whether protocols keep their state across the outage, or restart as after their first boot.",
-        options: ["lost", "kept"],
         default: "lost",
         source: "own choice: microcontrollers lose their RAM with their power, and few protocols write to flash",
-      },
+      }),
     }),
   },
   added: {
@@ -144,17 +136,15 @@ const faultKinds = {
       from: {
         type: "one-of",
         doc: "The nodes from which they are cut off: all others, or these.",
-        options: [{ type: "choice", doc: "All unaffected nodes.", options: ["others"] }, nodeListSetting],
+        options: [choice(["others"], { doc: "All unaffected nodes." }), nodeListSetting],
         default: "others",
         source: "own definition",
       },
-      way: {
-        type: "choice",
+      way: choice(["both", "in", "out"], {
         doc: "Direction of the loss: inbound, outbound or both.",
-        options: ["both", "in", "out"],
         default: "both",
         source: "own choice: attenuation is symmetric",
-      },
+      }),
       share: { ...share, doc: "The share of these frames that is lost." },
     }),
   },
@@ -169,14 +159,12 @@ const faultKinds = {
     summary: "Frames are delayed, and so reordered.",
     parameters: describe({
       for: faultDuration,
-      by: {
-        type: "quantity",
-        dimension: "time",
+      by: quantity("time", {
         doc: "The added delay.",
         exclusiveMinimum: 0,
         default: "1 s",
         source: "own choice: longer than most protocols wait for an answer",
-      },
+      }),
       share: { ...share, doc: "The share of frames to them that is late." },
     }),
   },
@@ -196,69 +184,50 @@ const faultKinds = {
     summary: "Sensors are noisier than usual: a loose contact, a failing supply.",
     parameters: describe({
       for: faultDuration,
-      noise: {
-        type: "quantity",
-        dimension: "sensor",
-        doc: "Standard deviation of the noise added to each reading.",
-        exclusiveMinimum: 0,
-      },
+      noise: quantity("sensor", { doc: "Standard deviation of the noise added to each reading.", exclusiveMinimum: 0 }),
     }),
   },
   "sensor-drift": {
     summary: "Sensors have an offset or gain error: dirt, ageing, miscalibration.",
     parameters: describe({
       for: faultDuration,
-      offset: {
-        type: "quantity",
-        dimension: "sensor",
-        doc: "Offset added to their readings.",
-        default: "0",
-        source: "own choice: none",
-      },
+      offset: quantity("sensor", { doc: "Offset added to their readings.", default: "0", source: "own choice: none" }),
       gain: { type: "number", doc: "Gain applied to their readings.", default: 1, source: "own choice: none" },
-      within: {
-        type: "quantity",
-        dimension: "time",
+      within: quantity("time", {
         doc: "Both ramp up linearly over this time; 0 s: at once.",
         default: "0 s",
         source: "own choice: the simplest case",
-      },
+      }),
     }),
   },
   babbling: {
     summary: "Nodes continuously transmit invalid frames, which fill the channel and their own queues.",
     parameters: describe({
       for: faultDuration,
-      interval: {
-        type: "quantity",
-        dimension: "time",
+      interval: quantity("time", {
         doc: "Time between two such frames of 64 bytes.",
         minimum: 1000,
         default: "10 ms",
         source: "own choice: about the maximum frame rate of IEEE 802.15.4, including back-off",
-      },
+      }),
     }),
   },
   replaying: {
     summary: "Nodes replay frames that they sent or received earlier: a stuck queue, a faulty relay.",
     parameters: describe({
       for: faultDuration,
-      interval: {
-        type: "quantity",
-        dimension: "time",
+      interval: quantity("time", {
         doc: "Time between two such frames.",
         minimum: 1000,
         default: "10 s",
         source: "own choice: frequent enough to hit every protocol state, without flooding",
-      },
-      age: {
-        type: "quantity",
-        dimension: "time",
+      }),
+      age: quantity("time", {
         doc: "Age of the replayed frames: each time, the newest frame at least this old is sent, so one may be sent several times.",
         minimum: 0,
         default: "10 min",
         source: "own choice: longer than protocols wait for an answer (4 min with CoAP: RFC 7252, EXCHANGE_LIFETIME)",
-      },
+      }),
     }),
   },
   clock: {
@@ -267,13 +236,11 @@ const faultKinds = {
       for: faultDuration,
       ahead: { ...jump, doc: "They jump ahead by this much." },
       behind: { ...jump, doc: "They jump back by this much." },
-      drift: {
-        type: "quantity",
-        dimension: "drift",
+      drift: quantity("drift", {
         doc: "Added clock drift, which also affects timers.",
         default: "0 ppm",
         source: "own choice: none",
-      },
+      }),
     }),
   },
 } as const;
@@ -281,12 +248,7 @@ const faultKinds = {
 export const faultsSetting = setting({
   type: "list",
   doc: "Injected faults, the same for all protocols: [{ kind: down, who: gateways, at: 1 h, for: 1 h }].",
-  of: {
-    type: "variant",
-    doc: "A fault.",
-    catalogue: withSharedSettings(faultKinds, faultTargetSettings),
-    default: "down",
-  },
+  of: variant(withSharedSettings(faultKinds, faultTargetSettings), { doc: "A fault.", default: "down" }),
   maximumLength: MAX_FAULTS,
   optional: true,
 });

@@ -2,6 +2,7 @@
 
 import { describe, setting, type VariantCatalogue } from "../../models/base/parameters.ts";
 import { localNetworks } from "../../models/link/local-networks.ts";
+import { choice, integer, quantity, variant } from "../../models/setting-constructors.ts";
 import { withSharedSettings } from "./catalogues.ts";
 
 const LATENCY_SOURCE =
@@ -13,70 +14,56 @@ const latency = setting({
   type: "one-of",
   doc: "Delay from the end of a transmission to its arrival: fixed, or uniform in [shortest, longest] per frame and link.",
   options: [
-    { type: "quantity", dimension: "time", doc: "The same for every frame.", minimum: 0 },
+    quantity("time", { doc: "The same for every frame.", minimum: 0 }),
     {
       type: "interval",
       doc: "Shortest and longest delay.",
-      of: { type: "quantity", dimension: "time", doc: "A delay.", minimum: 0 },
+      of: quantity("time", { doc: "A delay.", minimum: 0 }),
     },
   ],
   default: "5 ms",
   source: LATENCY_SOURCE,
 });
 
-const header = setting({
-  type: "quantity",
-  dimension: "size",
-  doc: "Link-layer overhead per frame.",
-  default: "17 B",
-  source: HEADER_SOURCE,
-});
+const header = quantity("size", { doc: "Link-layer overhead per frame.", default: "17 B", source: HEADER_SOURCE });
 
 const NETWORKS = Object.keys(localNetworks) as (keyof typeof localNetworks)[];
 
 const switchedLinkSettings = describe({
-  network: {
-    type: "choice",
+  network: choice(NETWORKS, {
     doc: "Network preset; sets round-trip time, bit rate and buffer.",
-    options: NETWORKS,
     default: "gigabit",
     source: "own choice: what most small clusters have",
-  },
+  }),
   roundTrip: {
     type: "one-of",
     doc: "Round-trip time of a short message: fixed, or between [shortest, longest], where long ones are rare. Left out: the network's.",
     options: [
-      { type: "quantity", dimension: "time", doc: "The same for every message.", minimum: 0 },
+      quantity("time", { doc: "The same for every message.", minimum: 0 }),
       {
         type: "interval",
         doc: "Shortest and longest.",
-        of: { type: "quantity", dimension: "time", doc: "A round trip.", exclusiveMinimum: 0 },
+        of: quantity("time", { doc: "A round trip.", exclusiveMinimum: 0 }),
       },
     ],
     optional: true,
   },
-  bitRate: {
-    type: "quantity",
-    dimension: "data-rate",
+  bitRate: quantity("data-rate", {
     doc: "Bit rate of each machine's port, or of the shared channel. Left out: the network's.",
     exclusiveMinimum: 0,
     optional: true,
-  },
-  buffer: {
-    type: "quantity",
-    dimension: "size",
+  }),
+  buffer: quantity("size", {
     doc: "Switch buffer per machine; excess packets are dropped. Left out: the network's.",
     minimum: 1538,
     optional: true,
-  },
-  timeout: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  timeout: quantity("time", {
     doc: "TCP retransmission timeout (RTO).",
     default: "200 ms",
     exclusiveMinimum: 0,
     source: "Linux, TCP_RTO_MIN; RFC 6298 (2.4) asks for 1 s",
-  },
+  }),
 });
 
 /** Describes the link kinds. */
@@ -94,8 +81,8 @@ export function describeLink<L extends VariantCatalogue>(losses: L) {
           type: "one-of",
           doc: "Which frames are lost; a bare fraction loses each frame with that probability.",
           options: [
-            { type: "quantity", dimension: "fraction", doc: "Probability of loss per frame." },
-            { type: "variant", catalogue: losses, doc: "A loss model." },
+            quantity("fraction", { doc: "Probability of loss per frame." }),
+            variant(losses, { doc: "A loss model." }),
           ],
           default: "none",
           source: "own choice: no loss unless the scenario says so",
@@ -104,29 +91,27 @@ export function describeLink<L extends VariantCatalogue>(losses: L) {
           type: "one-of",
           doc: "Link bit rate; `unlimited`: it takes no time and no transmit energy.",
           options: [
-            { type: "quantity", dimension: "data-rate", doc: "Bits per second.", exclusiveMinimum: 0 },
-            { type: "choice", doc: "No time at all.", options: ["unlimited"] },
+            quantity("data-rate", { doc: "Bits per second.", exclusiveMinimum: 0 }),
+            choice(["unlimited"], { doc: "No time at all." }),
           ],
           default: "250 kbit/s",
           source: "IEEE 802.15.4-2020, O-QPSK PHY at 2.4 GHz",
         },
         header,
-        retries: {
-          type: "integer",
+        retries: integer({
           doc: "Retransmissions of a unicast frame before it is dropped.",
           default: 3,
           minimum: 0,
           maximum: 255,
           source: "IEEE 802.15.4-2020, macMaxFrameRetries",
-        },
-        queue: {
-          type: "integer",
+        }),
+        queue: integer({
           doc: "Frames that a node can queue; more are dropped.",
           default: 8,
           minimum: 1,
           maximum: 65_536,
           source: "Contiki, QUEUEBUF_NUM = 8",
-        },
+        }),
       }),
     },
     switched: {
@@ -139,26 +124,20 @@ export function describeLink<L extends VariantCatalogue>(losses: L) {
 /** Describes the settings shared by all topologies. */
 export function describeTopologyShared<L extends VariantCatalogue>(losses: L) {
   return describe({
-    medium: {
-      type: "choice",
+    medium: choice(["point-to-point", "broadcast"], {
       doc: "Whether a node sends to one neighbour at a time, or one transmission reaches all of them. With a radio it always reaches all.",
-      options: ["point-to-point", "broadcast"],
       default: "point-to-point",
       source: "own definition: edges of a graph are links",
-    },
-    gateway: {
-      type: "choice",
+    }),
+    gateway: choice(["centre", "first"], {
       doc: "Which vertex is the gateway: the graph centre (minimum eccentricity), or the first.",
-      options: ["centre", "first"],
       default: "centre",
       source: "own definition: where one would install it",
-    },
-    link: {
-      type: "variant",
+    }),
+    link: variant(describeLink(losses), {
       doc: "Link model. With a radio only the loss of a lossy link applies.",
-      catalogue: describeLink(losses),
       default: "ideal",
-    },
+    }),
   });
 }
 

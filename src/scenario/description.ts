@@ -1,25 +1,24 @@
 /** Declarative description of a scenario file, from which validation, defaults, error messages and the JSON Schema are derived. */
 
 import { describe, setting, type Value, type Values, type Variant } from "../../models/base/parameters.ts";
+import { choice, integer, quantity, variant } from "../../models/setting-constructors.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
 import { withSharedSettings } from "./catalogues.ts";
 import { channelSetting } from "./describe-channel.ts";
 import { expectSetting } from "./describe-expect.ts";
 import { faultsSetting } from "./describe-faults.ts";
-import { describeNodes } from "./describe-nodes.ts";
-import { type describeLink, describeTopology, type describeTopologyShared } from "./describe-topology.ts";
+import { nodesSetting } from "./describe-nodes.ts";
+import { describeTopology, type describeTopologyShared } from "./describe-topology.ts";
 
 // The `audience` section: the subscribers, their tolerance and the alarm rules.
 
 const WHO_DOC = "The subscribers: the gateway (sink), every node (all), or this many nodes.";
 
-const everyoneOrSink = setting({ type: "choice", doc: "The gateway, or every node.", options: ["sink", "all"] });
-const someNodes = setting({ type: "integer", doc: "This many nodes.", minimum: 1, maximum: 1_000_000 });
+const everyoneOrSink = choice(["sink", "all"], { doc: "The gateway, or every node." });
+const someNodes = integer({ doc: "This many nodes.", minimum: 1, maximum: 1_000_000 });
 
-const tolerance = setting({
-  type: "quantity",
-  dimension: "sensor",
+const tolerance = quantity("sensor", {
   doc: "An estimate this close to the ground truth counts as correct.",
   minimum: 0,
   optional: true,
@@ -33,18 +32,18 @@ const alarm = setting({
     outside: {
       type: "interval",
       doc: "Below the first or above the second value.",
-      of: { type: "quantity", dimension: "sensor", doc: "A limit." },
+      of: quantity("sensor", { doc: "A limit." }),
       optional: true,
     },
-    above: { type: "quantity", dimension: "sensor", doc: "Above this value.", optional: true },
-    below: { type: "quantity", dimension: "sensor", doc: "Below this value.", optional: true },
+    above: quantity("sensor", { doc: "Above this value.", optional: true }),
+    below: quantity("sensor", { doc: "Below this value.", optional: true }),
     rate: {
       type: "group",
       doc: "Rate of change: at least `change`, up or down, within `within`.",
       optional: true,
       members: {
-        change: { type: "quantity", dimension: "sensor", doc: "Size of the change.", exclusiveMinimum: 0 },
-        within: { type: "quantity", dimension: "time", doc: "Time in which it happens.", exclusiveMinimum: 0 },
+        change: quantity("sensor", { doc: "Size of the change.", exclusiveMinimum: 0 }),
+        within: quantity("time", { doc: "Time in which it happens.", exclusiveMinimum: 0 }),
       },
     },
     example: {
@@ -75,13 +74,11 @@ const audienceSetting = setting({
         },
         tolerance,
         alarm,
-        grace: {
-          type: "quantity",
-          dimension: "time",
+        grace: quantity("time", {
           doc: "An alarm raised this long after its event has ended still counts as detected.",
           default: "0 s",
           source: "own choice: no grace unless the scenario gives it",
-        },
+        }),
         perNode: {
           type: "list",
           doc: "Per-node limits that override the common ones: { node: freezer, tolerance: 0.5 °C, alarm: { above: -15 °C } }.",
@@ -110,25 +107,21 @@ const radios = {
     summary:
       "No radio of its own: the links of the topology carry the frames, without collisions; receivers are always on.",
     parameters: describe({
-      txPower: {
-        type: "quantity",
-        dimension: "power",
+      txPower: quantity("power", {
         doc: "Transmit power; determines the transmit current.",
         default: "0 dBm",
         minimum: -40,
         maximum: 30,
         source: "nRF52840 product specification: the level at which its currents are given",
-      },
+      }),
     }),
   },
   ...radioCatalogue,
 } as const;
 
 /** Defaults to `ieee802154` with a placement, otherwise to `link`. */
-const radioSetting = setting({
-  type: "variant",
+const radioSetting = variant(radios, {
   doc: "PHY and MAC between nodes in range, or between neighbours in a topology.",
-  catalogue: radios,
   default: "link",
 });
 
@@ -147,17 +140,15 @@ const referencesSetting = setting({
       protocol: { type: "text", doc: "Its name under `protocols`." },
       source: { type: "text", doc: "Where the values come from." },
       messages: { type: "number", doc: "Messages sent by all nodes.", minimum: 0, optional: true },
-      bytes: { type: "quantity", dimension: "size", doc: "Bytes on air.", minimum: 0, optional: true },
-      pdr: { type: "quantity", dimension: "fraction", doc: "Packet delivery ratio.", optional: true },
-      latency: { type: "quantity", dimension: "time", doc: "Median latency.", minimum: 0, optional: true },
-      charge: {
-        type: "quantity",
-        dimension: "charge",
+      bytes: quantity("size", { doc: "Bytes on air.", minimum: 0, optional: true }),
+      pdr: quantity("fraction", { doc: "Packet delivery ratio.", optional: true }),
+      latency: quantity("time", { doc: "Median latency.", minimum: 0, optional: true }),
+      charge: quantity("charge", {
         doc: "Charge drawn by all nodes, such as 75 mAh, at the supply voltage of `nodes.board`.",
         minimum: 0,
         optional: true,
-      },
-      lifetime: { type: "quantity", dimension: "age", doc: "Network lifetime.", minimum: 0, optional: true },
+      }),
+      lifetime: quantity("age", { doc: "Network lifetime.", minimum: 0, optional: true }),
     },
   },
   maximumLength: MAX_REFERENCES,
@@ -169,20 +160,18 @@ const referencesSetting = setting({
 /** The two settings with one preset's defaults. */
 function describeIntervals<const A extends string, const S extends string>(apart: A, silence: S, source: string) {
   return describe({
-    apart: {
-      type: "quantity",
-      dimension: "time",
+    apart: quantity("time", {
       doc: "Minimum interval between reports; a reading that enters or leaves an alarm (audience.alarm) is sent at once. meshtastic and meshcore keep the timing of their firmware.",
       minimum: 0,
       default: apart,
       source,
-    },
+    }),
     silence: {
       type: "one-of",
       doc: "Heartbeat interval: the longest time without a report. A protocol's own keepAlive, maxAge or heartbeat takes precedence.",
       options: [
-        { type: "choice", doc: "No heartbeat.", options: ["off"] },
-        { type: "quantity", dimension: "time", doc: "The heartbeat interval.", minimum: 1_000_000 },
+        choice(["off"], { doc: "No heartbeat." }),
+        quantity("time", { doc: "The heartbeat interval.", minimum: 1_000_000 }),
       ],
       default: silence,
       source,
@@ -218,10 +207,8 @@ const reportingPresets = {
 } as const;
 
 /** Shared by all protocols. */
-const reportingSetting = setting({
-  type: "variant",
+const reportingSetting = variant(reportingPresets, {
   doc: "Reporting intervals for all protocols: zigbee2mqtt, matter, or { apart: 10 s, silence: 1 h }.",
-  catalogue: reportingPresets,
   default: "own",
 });
 
@@ -231,46 +218,27 @@ const verdictSetting = setting({
   doc: "The criteria by which a sweep compares protocols. They change no simulation, and a single run ignores them.",
   optional: true,
   members: {
-    by: {
-      type: "choice",
+    by: choice(["energy", "battery-life"], {
       doc: "Total energy of all nodes, or network lifetime: time to first node death, with ties broken by the median node.",
-      options: ["energy", "battery-life"],
       default: "battery-life",
       source: "own choice: what owners of sensors notice",
-    },
+    }),
     mayMiss: {
       type: "one-of",
       doc: "Reliability target: the share of alarms that a protocol may miss. Left out: 2 % more than the best protocol misses, and no more than 10 %.",
       options: [
-        { type: "quantity", dimension: "fraction", doc: "This share.", minimum: 0 },
-        {
-          type: "choice",
-          doc: "2 % more than the best protocol misses, however much that is.",
-          options: ["as-the-best"],
-        },
+        quantity("fraction", { doc: "This share.", minimum: 0 }),
+        choice(["as-the-best"], { doc: "2 % more than the best protocol misses, however much that is." }),
       ],
       optional: true,
     },
   },
 });
 
-const routingSetting = setting({
-  type: "choice",
-  doc: "Routing to the gateway. known: static routes, at no cost; rpl: nodes choose another parent when theirs fails, and RPL's control traffic is counted.",
-  options: ["known", "rpl"],
-  default: "known",
-  source: "own choice: as in the published comparisons; every result lists it as an assumption",
-});
-
-const encoderSetting = setting({
-  type: "variant",
+const encoderSetting = variant(builtInCatalogues.encoders, {
   doc: "Encodes samples as vectors whose distance is semantic; required by protocols that compare semantic distance.",
-  catalogue: builtInCatalogues.encoders,
   optional: true,
 });
-
-/** Typed so that any name is allowed, since users can register boards. */
-const boards: { readonly [name: string]: object; readonly nrf52840: object } = builtInCatalogues.boards;
 
 /** The top-level settings, except those with free keys (`protocols`, `sweep`, `repeat`). */
 const settings = describe({
@@ -282,46 +250,34 @@ const settings = describe({
     default: "1",
     source: "own definition",
   },
-  duration: {
-    type: "quantity",
-    dimension: "time",
+  duration: quantity("time", {
     doc: "Simulated time. Left out: as long as the sensor's series, where it has an end.",
     exclusiveMinimum: 0,
     optional: true,
-  },
-  warmup: {
-    type: "quantity",
-    dimension: "time",
+  }),
+  warmup: quantity("time", {
     doc: "Warm-up period at the start of the run, part of `duration`. Metrics count only what follows it, and lifetime charges its energy once. It changes no digest. Left out: none.",
     minimum: 0,
     optional: true,
-  },
+  }),
   epoch: {
     type: "text",
     doc: "Date and time at the start of the run (ISO 8601; without a time zone: UTC).",
     default: "2026-01-01T00:00:00Z",
     source: "own definition",
   },
-  digestWindow: {
-    type: "quantity",
-    dimension: "time",
+  digestWindow: quantity("time", {
     doc: "Width of the time windows in which two runs can be compared.",
     default: "1 min",
     exclusiveMinimum: 0,
     source: "own definition",
-  },
-  tieShuffle: {
-    type: "integer",
+  }),
+  tieShuffle: integer({
     doc: "Shuffles the order of simultaneous events of different nodes, which changes single runs under contention but should not shift means over seeds. Left out: by node.",
     minimum: 0,
     optional: true,
-  },
-  nodes: describeNodes(
-    boards,
-    builtInCatalogues.accelerators,
-    builtInCatalogues.batteries,
-    builtInCatalogues.placements,
-  ),
+  }),
+  nodes: nodesSetting,
   topology: describeTopology(builtInCatalogues.topologies, builtInCatalogues.losses),
   radio: radioSetting,
   channel: channelSetting,
@@ -330,26 +286,24 @@ const settings = describe({
     doc: "A YAML file with the section channel, topology or both, as calibrate writes it. Its paths are relative to it.",
     optional: true,
   },
-  security: {
-    type: "choice",
+  security: choice(["none", "link", "tls"], {
     doc: "What is encrypted and authenticated, for all protocols alike. link: each frame, on each hop; tls: from end to end, with a handshake before the first message.",
-    options: ["none", "link", "tls"],
     default: "none",
     source: "own choice: as in the published comparisons; every result lists it as an assumption",
-  },
-  routing: routingSetting,
-  battery: {
-    type: "variant",
+  }),
+  routing: choice(["known", "rpl"], {
+    doc: "Routing to the gateway. known: static routes, at no cost; rpl: nodes choose another parent when theirs fails, and RPL's control traffic is counted.",
+    default: "known",
+    source: "own choice: as in the published comparisons; every result lists it as an assumption",
+  }),
+  battery: variant(builtInCatalogues.batteries, {
     doc: "The battery of each node, unless nodes.groups overrides it; gateways run on mains power.",
-    catalogue: builtInCatalogues.batteries,
     default: "linear",
-  },
-  sensor: {
-    type: "variant",
+  }),
+  sensor: variant(builtInCatalogues.sensors, {
     doc: "What the nodes measure. Left out: nothing, where protocols only compute.",
-    catalogue: builtInCatalogues.sensors,
     default: "none",
-  },
+  }),
   encoder: encoderSetting,
   audience: audienceSetting,
   reporting: reportingSetting,
@@ -359,10 +313,8 @@ const settings = describe({
   references: referencesSetting,
 });
 
-const protocolAccelerator = setting({
-  type: "variant",
+const protocolAccelerator = variant(builtInCatalogues.accelerators, {
   doc: "The accelerator of all sensing nodes while this protocol runs, in place of nodes.accelerator and those of nodes.groups; cpu: none.",
-  catalogue: builtInCatalogues.accelerators,
   optional: true,
 });
 
@@ -378,21 +330,15 @@ const protocol = setting({
 
 export const scenarioDescription = { settings, protocol } as const;
 
-type BuiltInCatalogues = typeof builtInCatalogues;
 type Described = Values<(typeof scenarioDescription)["settings"]>;
 
-/** A decoded link; its latency may still be a single time and its loss a bare fraction. */
-export type DecodedLink = Value<Variant<ReturnType<typeof describeLink<BuiltInCatalogues["losses"]>>>>;
+export type DecodedTopologyShared = Values<ReturnType<typeof describeTopologyShared<typeof builtInCatalogues.losses>>>;
 
-export type DecodedTopologyShared = Omit<
-  Values<ReturnType<typeof describeTopologyShared<BuiltInCatalogues["losses"]>>>,
-  "link"
-> & {
-  readonly link: DecodedLink;
-};
+/** A decoded link; its latency may still be a single time and its loss a bare fraction. */
+export type DecodedLink = DecodedTopologyShared["link"];
 
 /** The settings of each kind of topology, discriminated by `kind`. */
-export type GraphSettings = Value<Variant<BuiltInCatalogues["topologies"]>>;
+export type GraphSettings = Value<Variant<typeof builtInCatalogues.topologies>>;
 
 /** One entry of `protocols`, discriminated by `kind`. */
 export type ProtocolSettings = Value<(typeof scenarioDescription)["protocol"]>;

@@ -39,12 +39,10 @@ export function encodeSetting(parameter: Parameter, value: unknown, sensorUnit: 
     }
     case "group":
       return encodeMembers(parameter.members, value as object, sensorUnit);
-    case "variant":
-      return encodeMembers(
-        parameter.catalogue[(value as { kind: string }).kind].parameters,
-        value as object,
-        sensorUnit,
-      );
+    case "variant": {
+      const { parameters } = parameter.catalogue[(value as { kind: string }).kind];
+      return encodeMembers(parameters, value as object, sensorUnit);
+    }
     default:
       return value;
   }

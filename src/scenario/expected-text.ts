@@ -56,22 +56,13 @@ export function checkBounds(parameter: Quantity | Numeric, value: number): strin
 }
 
 function formatLimits(parameter: Quantity | Numeric): string {
-  const noun =
-    parameter.type === "quantity"
-      ? unitsOf(parameter.dimension).noun
-      : parameter.type === "integer"
-        ? "a whole number"
-        : "a number";
-  return [noun, ...formatBounds(parameter)].join(" ");
-}
-
-function formatBounds(parameter: Quantity | Numeric): string[] {
   const { minimum, exclusiveMinimum, maximum } = parameter;
-  const print = (value: number): string | number =>
-    parameter.type === "quantity" ? printQuantity(parameter.dimension, value) : value;
-  if (minimum !== undefined && maximum !== undefined) return [`from ${print(minimum)} to ${print(maximum)}`];
-  const lower = minimum !== undefined ? `of at least ${print(minimum)}` : undefined;
-  const above = exclusiveMinimum !== undefined ? `above ${print(exclusiveMinimum)}` : undefined;
-  const upper = maximum === undefined ? undefined : above === undefined ? `of at most` : `and at most`;
-  return [lower, above, upper === undefined ? undefined : `${upper} ${print(maximum!)}`].filter((w) => w !== undefined);
+  const number = parameter.type === "integer" ? "a whole number" : "a number";
+  const noun = parameter.type === "quantity" ? unitsOf(parameter.dimension).noun : number;
+  const print = (value: number) => (parameter.type === "quantity" ? printQuantity(parameter.dimension, value) : value);
+  if (minimum !== undefined && maximum !== undefined) return `${noun} from ${print(minimum)} to ${print(maximum)}`;
+  const lower = minimum === undefined ? "" : ` of at least ${print(minimum)}`;
+  const above = exclusiveMinimum === undefined ? "" : ` above ${print(exclusiveMinimum)}`;
+  const upper = maximum === undefined ? "" : ` ${above === "" ? "of" : "and"} at most ${print(maximum)}`;
+  return noun + lower + above + upper;
 }

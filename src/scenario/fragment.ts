@@ -29,14 +29,10 @@ export function inlineFragment(
   const yaml = parseYaml(input, file);
   if (!yaml.ok || !isSettings(yaml.value) || typeof yaml.value.include !== "string") return undefined;
   const [root, include, map] = [yaml.value, yaml.value.include, yaml.document.contents];
-  const problem = (key: string, found: string, expected: string, hint?: string) => [
-    problemAt(
-      { file, ...new YamlLocator(yaml).locate([key], "key") },
-      [key],
-      { expected, ...(hint && { hint }) },
-      found,
-    ),
-  ];
+  const problem = (key: string, found: string, expected: string, hint?: string) => {
+    const location = { file, ...new YamlLocator(yaml).locate([key], "key") };
+    return [problemAt(location, [key], { expected, ...(hint && { hint }) }, found)];
+  };
   const path = isAbsolute(include) ? include : join(dirname(file), include);
   const content = read(path);
   if ("reason" in content) return problem("include", `${path} (${content.reason})`, "a readable file");

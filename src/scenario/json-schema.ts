@@ -17,12 +17,6 @@ import { unitsOf } from "./units.ts";
 
 export type JsonSchema = { readonly [keyword: string]: unknown };
 
-/** The top-level settings, and the description of an entry of `protocols`. */
-interface ScenarioDescription {
-  readonly settings: Parameters;
-  readonly protocol: Variant;
-}
-
 const DIALECT = "https://json-schema.org/draft/2020-12/schema";
 const NUMBER = String.raw`[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?`;
 const MODULE_PATH = { type: "string", pattern: String.raw`\.[cm]?[jt]s$` };
@@ -33,7 +27,7 @@ const MODULE_PATH = { type: "string", pattern: String.raw`\.[cm]?[jt]s$` };
  * @param modules user modules whose settings are included; other modules may have any settings
  */
 export function scenarioJsonSchema(
-  { settings, protocol }: ScenarioDescription,
+  { settings, protocol }: { readonly settings: Parameters; readonly protocol: Variant },
   modules: readonly CustomKindEntry[] = [],
 ): JsonSchema {
   const kinds = Object.keys(protocol.catalogue);
@@ -175,16 +169,10 @@ function variantSchema(
   const { catalogue } = parameter;
   const kinds = Object.keys(catalogue);
   const words = kinds.map((kind) => ({ const: kind, description: catalogue[kind]!.summary }));
-  const chosen = kinds.map((kind) =>
-    ifThen(
-      {
-        type: "object",
-        properties: { kind: { const: kind } },
-        ...(kind !== parameter.default && { required: ["kind"] }),
-      },
-      ofKind(kind),
-    ),
-  );
+  const chosen = kinds.map((kind) => {
+    const required = kind !== parameter.default && { required: ["kind"] };
+    return ifThen({ type: "object", properties: { kind: { const: kind } }, ...required }, ofKind(kind));
+  });
   const form = {
     type: ["object", "string"],
     anyOf: [

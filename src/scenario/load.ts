@@ -68,7 +68,7 @@ export function builtInScenario(text: string, set: readonly string[] = []): Scen
 /** Parses scenario text once, so that it can be loaded quickly with many different overrides. */
 export class ScenarioLoader {
   readonly #options: LoadOptions;
-  readonly #parsed: ParsedText;
+  readonly #parsed: ReturnType<typeof parseText>;
   readonly #overrides = new BoundedCache<ParsedOverrides>(MAX_CACHED_OVERRIDES);
 
   constructor(input: string | Uint8Array, options: LoadOptions) {
@@ -93,9 +93,9 @@ export class ScenarioLoader {
       const override = findOverrideOf(overrides, path);
       return override === undefined || override.isInFile ? directory : workingDirectory;
     };
+    const locate = (error: InvalidSetting) => toProblem(error, root, { file, locator, overrides });
     const moduleErrors = loadCustomModules(root, directoryOf);
-    if (moduleErrors.length > 0)
-      return failure(moduleErrors.map((error) => toProblem(error, { root, file, locator, overrides })));
+    if (moduleErrors.length > 0) return failure(moduleErrors.map(locate));
     const written = { ...root };
     countNamedGateways(root);
     expandScenario(root);
@@ -105,13 +105,19 @@ export class ScenarioLoader {
       decoder.errors.length > 0 ? reportIncompatibleEncoders(root, decoder.errors) : checkSettings(decoded);
     const errors = [...blocked, ...checkStructure(root), ...invalid];
     const shown = errors.slice(0, MAXIMUM_PROBLEMS); // locating errors is slow, so cap their number
-    const all = problems.concat(shown.map((error) => toProblem(error, { root, file, locator, overrides })));
+    const all = problems.concat(shown.map(locate));
     if (all.length > 0) return failure(all);
 
     rebaseFiles(decoded, overrides, { workingDirectory, directory });
     const replacesProtocols = overrides.some(({ path }) => path.length === 1 && path[0] === "protocols");
-    const source = { text, sha256, written, replacesProtocols };
-    return { ok: true, scenario: buildScenario(source, decoded, decoder.sensorUnit) };
+    const { sensorUnit } = decoder;
+    const readable = encodeScenario(decoded, sensorUnit);
+    // The default path loss would be invalid beside a topology.
+    if (decoded.topology !== undefined) delete (readable.channel as MutableSettings | undefined)?.pathLoss;
+    const { epoch, sweep, repeat, ...rest } = decoded;
+    const settings = { ...rest, epochMs: parseEpochMs(epoch), topology: withLatencyPair(decoded.topology) } as Settings;
+    const scenario = { text, sha256, written, replacesProtocols, readable, settings, sensorUnit, sweep, repeat };
+    return { ok: true, scenario: deepFreeze(scenario) };
   }
 
   /** Returns an unvalidated top-level section, with overrides applied. */
@@ -153,25 +159,12 @@ function countNamedGateways(root: MutableSettings): void {
 }
 
 /** Applies overrides to a copy, and returns those that failed as errors. */
-function applyOverrides(
-  root: object,
-  overrides: readonly Override[],
-): { root: MutableSettings; blocked: InvalidSetting[] } {
+function applyOverrides(root: object, overrides: readonly Override[]) {
   const copy = structuredClone(root) as MutableSettings;
   return { root: copy, blocked: overrides.flatMap((override) => applyOverride(copy, structuredClone(override)) ?? []) };
 }
 
-type ParsedText =
-  | {
-      readonly ok: true;
-      readonly text: string;
-      readonly sha256: string;
-      readonly root: object;
-      readonly locator: YamlLocator;
-    }
-  | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
-
-function parseText(input: string | Uint8Array, file: string): ParsedText {
+function parseText(input: string | Uint8Array, file: string) {
   const yaml = parseYaml(input, file);
   if (!yaml.ok) return yaml;
   const { text, value: root } = yaml;
@@ -182,19 +175,16 @@ function parseText(input: string | Uint8Array, file: string): ParsedText {
       ? { hint: `For a log of readings, ${shellCommand("resonance init", file)} writes one.` }
       : {};
     const error = { expected: "a scenario: settings such as title, nodes, protocols", ...hint };
-    return { ok: false, problems: [problemAt({ file, line, column }, [], error, describeValue(root))] };
+    return { ok: false as const, problems: [problemAt({ file, line, column }, [], error, describeValue(root))] };
   }
-  keepSeedLiteral(root, locator);
-  return { ok: true, text, sha256: createHash("sha256").update(text, "utf8").digest("hex"), root, locator };
+  // A numeric seed is taken as written: 1e3 is not 1000, and no digit is lost.
+  if (typeof root.seed === "number")
+    (root as MutableSettings).seed = locator.locate(["seed"]).source ?? String(root.seed);
+  return { ok: true as const, text, sha256: createHash("sha256").update(text, "utf8").digest("hex"), root, locator };
 }
 
 function failure(problems: readonly ScenarioProblem[]): LoadResult {
   return { ok: false, problems: sortProblems(problems).slice(0, MAXIMUM_PROBLEMS) };
-}
-
-/** A numeric seed is taken as written: 1e3 is not 1000, and no digit is lost. */
-function keepSeedLiteral(root: { [key: string]: unknown }, locator: YamlLocator): void {
-  if (typeof root.seed === "number") root.seed = locator.locate(["seed"]).source ?? String(root.seed);
 }
 
 interface OriginContext {
@@ -218,10 +208,7 @@ function findOrigin(
   return { file: override.place, line: undefined, column: undefined, source: undefined };
 }
 
-function toProblem(
-  error: InvalidSetting,
-  { root, ...sources }: OriginContext & { readonly root: object },
-): ScenarioProblem {
+function toProblem(error: InvalidSetting, root: object, sources: OriginContext): ScenarioProblem {
   const { source, ...location } = findOrigin(error, sources);
   const value = error.path.reduce<unknown>((at, key) => (at as { [key: string]: unknown } | null)?.[key], root);
   const found = typeof value === "number" && source !== undefined ? source : describeValue(value);
@@ -230,19 +217,6 @@ function toProblem(
     error.hint ??
     (error.about === "key" ? misplacedKeyHint(error.path) : undefined);
   return problemAt(location, error.path, { ...error, ...(hint !== undefined && { hint }) }, found);
-}
-
-function buildScenario(
-  source: Pick<Scenario, "text" | "sha256" | "written" | "replacesProtocols">,
-  decoded: DecodedScenario,
-  sensorUnit: string | undefined,
-): Scenario {
-  const readable = encodeScenario(decoded, sensorUnit);
-  // The default path loss would be invalid beside a topology.
-  if (decoded.topology !== undefined) delete (readable.channel as MutableSettings | undefined)?.pathLoss;
-  const { epoch, sweep, repeat, ...rest } = decoded;
-  const settings = { ...rest, epochMs: parseEpochMs(epoch), topology: withLatencyPair(decoded.topology) } as Settings;
-  return deepFreeze({ ...source, readable, settings, sensorUnit, sweep, repeat });
 }
 
 function withLatencyPair(topology: DecodedScenario["topology"]): TopologySettings | undefined {

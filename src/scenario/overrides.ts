@@ -54,13 +54,8 @@ export function applyOverride(root: object, { path, value }: Override): InvalidS
     } else if (!isSettings(target)) {
       const parent = path.slice(0, index);
       const hint = `set ${parent.join(".")} as a whole: --set "${parent.join(".")}={…}"`;
-      return {
-        path: parent,
-        about: "value",
-        found: describeValue(target),
-        expected: "settings, to set one of them",
-        hint,
-      };
+      const expected = "settings, to set one of them";
+      return { path: parent, about: "value", found: describeValue(target), expected, hint };
     }
     const container = target as { [key: string]: unknown };
     const isProtocol = path.length === 2 && path[0] === "protocols";

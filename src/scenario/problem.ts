@@ -1,24 +1,21 @@
 /** Scenario errors with their location in a file or an override. */
 import type { InvalidValue, SettingPath } from "./value-error.ts";
 
-/** An error in a scenario, as shown to the user. */
-export interface ScenarioProblem {
+export interface ProblemLocation {
   /** The file name or the override ("--set nodes.count=0"). */
   readonly file: string;
   /** 1-based; `undefined` for an override. */
   readonly line: number | undefined;
   readonly column: number | undefined;
+}
+
+/** An error in a scenario, as shown to the user. */
+export interface ScenarioProblem extends ProblemLocation {
   /** The setting: "nodes.count", "sensor.episode.magnitude[0]"; empty for the scenario as a whole. */
   readonly path: string;
   readonly found: string;
   readonly expected: string;
   readonly hint: string | undefined;
-}
-
-export interface ProblemLocation {
-  readonly file: string;
-  readonly line: number | undefined;
-  readonly column: number | undefined;
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Enumerates a sweep's parameter combinations lazily, in constant memory. */
 import type { Parameters, SweptAxis } from "./axis.ts";
-import { type AxisColumns, compileComparison, type Exclusion, type StepPredicate } from "./exclusion.ts";
+import { type AxisColumns, compileComparison, type Exclusion } from "./exclusion.ts";
 import { formatAssignment } from "./format-value.ts";
 
 /** One combination of swept values. */
@@ -60,14 +60,9 @@ export function indexAxisColumns(axes: readonly SweptAxis[]): AxisColumns {
 }
 
 /** Yields the step index on each axis, reusing one array. */
-function* combinations(
-  axes: readonly SweptAxis[],
-  except: readonly Exclusion[],
-): Generator<readonly number[], void, void> {
+function* combinations(axes: readonly SweptAxis[], except: readonly Exclusion[]): Generator<readonly number[]> {
   const columns = indexAxisColumns(axes);
-  const exclusions: readonly (readonly StepPredicate[])[] = except.map((all) =>
-    all.map((one) => compileComparison(one, columns)),
-  );
+  const exclusions = except.map((all) => all.map((one) => compileComparison(one, columns)));
   if (axes.some(({ steps }) => steps.length === 0)) return;
   const steps: number[] = axes.map(() => 0);
   do {

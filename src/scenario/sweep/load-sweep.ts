@@ -43,7 +43,9 @@ export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions)
   const seeds = expandSeeds(repeat, baseSeed, options.seeds);
   const scenario = (parameters: Parameters, seed = seeds[0]): LoadResult => {
     const all = { ...sweep.fixed, ...parameters };
-    const locations = locationsByOverride(all, sweep);
+    const locations = new Map(
+      Object.entries(all).map(([path, value]) => [formatAssignment(path, value), sweep.locations[path]!]),
+    );
     const loaded = loader.load(cellOverrides(all), seed, (text) => locations.get(text)?.line !== undefined);
     return loaded.ok
       ? loaded
@@ -72,13 +74,6 @@ function repeatProblems(
   if (seeds === undefined || (Number.isInteger(seeds) && seeds >= 1 && seeds <= MAXIMUM_SEEDS)) return [];
   const location = { file: `--seeds ${seeds}`, line: undefined, column: undefined };
   return [problemAt(location, [], { expected: `a whole number from 1 to ${MAXIMUM_SEEDS}` }, String(seeds))];
-}
-
-function locationsByOverride(
-  parameters: Parameters,
-  { locations }: SweepDefinition,
-): ReadonlyMap<string, ProblemLocation> {
-  return new Map(Object.entries(parameters).map(([path, value]) => [formatAssignment(path, value), locations[path]!]));
 }
 
 /** Moves a problem from a generated override to the swept value's own location. */

@@ -109,10 +109,7 @@ export function readSweep(
   return { ok: true, axes, except, fixed, locations, notes };
 }
 
-function buildAxes(
-  groups: readonly ZippedSettings[],
-  report: ProblemCollector,
-): Pick<SweepDefinition, "axes" | "fixed" | "notes"> {
+function buildAxes(groups: readonly ZippedSettings[], report: ProblemCollector) {
   const axes: SweptAxis[] = [];
   const fixed: { [path: string]: Parameters[string] } = {};
   const notes: string[] = [];

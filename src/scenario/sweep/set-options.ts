@@ -1,31 +1,21 @@
 /** Applies a sweep's command-line options `--set path=v1,v2`, `--set path=1..5` and `--set path=value`. */
 import { type Override, readOverrides } from "../overrides.ts";
-import { formatSettingPath } from "../problem.ts";
+import { formatSettingPath, type ProblemLocation } from "../problem.ts";
 import type { Parameters } from "./axis.ts";
 import { toSweptValue } from "./format-value.ts";
 import { readRange } from "./range.ts";
 import type { ProblemCollector } from "./swept-settings.ts";
 import { checkSweptPath, isStudyLevelPath, readSweptValues, type ZippedSettings } from "./swept-settings.ts";
 
-/** The swept settings after applying the command line. */
-export interface SweepAssignments {
-  readonly groups: readonly ZippedSettings[];
-  /** Settings with a single value. */
-  readonly fixed: Parameters;
-}
-
 /** Several values replace a setting's swept values, even within a zipped group; a single value fixes the setting. */
-export function applySetOptions(
-  groups: readonly ZippedSettings[],
-  set: readonly string[],
-  report: ProblemCollector,
-): SweepAssignments {
+export function applySetOptions(groups: readonly ZippedSettings[], set: readonly string[], report: ProblemCollector) {
   let swept = groups;
   const fixed = new Map<string, Parameters[string]>();
   for (const text of set) {
     const multi = parseMultiValue(text);
+    const location = { file: `--set ${text}`, line: undefined, column: undefined };
     if (multi !== undefined) {
-      swept = addSweptSetting(swept, text, multi, report);
+      swept = addSweptSetting(swept, location, multi, report);
       fixed.delete(formatSettingPath(multi.path));
       continue;
     }
@@ -34,7 +24,14 @@ export function applySetOptions(
     const path = formatSettingPath(override.path);
     swept = swept.map((group) => group.filter((one) => one.path !== path)).filter(({ length }) => length > 0);
     if (!isStudyLevelPath(path)) fixed.set(path, toSweptValue(override.value));
-    rejectNestedOverride(swept, path, text, report);
+    // A fixed value inside a swept setting would be overwritten.
+    const outer = swept.flat().find((one) => path.startsWith(`${one.path}.`) || path.startsWith(`${one.path}[`));
+    if (outer === undefined) continue;
+    report.add(location, path, {
+      found: "one of its settings",
+      expected: `a setting outside of ${outer.path}, which is varied as a whole`,
+      hint: `write it into each value of ${outer.path}`,
+    });
   }
   return { groups: swept, fixed: Object.fromEntries(fixed) };
 }
@@ -57,12 +54,11 @@ function parseMultiValue(text: string): Override | undefined {
 
 function addSweptSetting(
   groups: readonly ZippedSettings[],
-  text: string,
+  location: ProblemLocation,
   { path: steps, value }: Override,
   report: ProblemCollector,
 ): readonly ZippedSettings[] {
   const path = formatSettingPath(steps);
-  const location = { file: `--set ${text}`, line: undefined, column: undefined };
   const values = readSweptValues(value);
   const error = checkSweptPath(path) ?? ("expected" in values ? values : undefined);
   if (error !== undefined) report.add(location, path, error);
@@ -70,22 +66,4 @@ function addSweptSetting(
   const swept = { path, values, location };
   if (!groups.some((group) => group.some((one) => one.path === path))) return [...groups, [swept]];
   return groups.map((group) => group.map((one) => (one.path === path ? swept : one)));
-}
-
-/** A fixed value inside a swept setting would be overwritten. */
-function rejectNestedOverride(
-  groups: readonly ZippedSettings[],
-  path: string,
-  text: string,
-  report: ProblemCollector,
-): void {
-  const outer = groups.flat().find((one) => path.startsWith(`${one.path}.`) || path.startsWith(`${one.path}[`));
-  if (outer === undefined) return;
-  const expected = `a setting outside of ${outer.path}, which is varied as a whole`;
-  const location = { file: `--set ${text}`, line: undefined, column: undefined };
-  report.add(location, path, {
-    found: "one of its settings",
-    expected,
-    hint: `write it into each value of ${outer.path}`,
-  });
 }

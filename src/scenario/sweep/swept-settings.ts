@@ -38,14 +38,9 @@ export function readSweptValues(input: unknown): readonly SweptValue[] | Invalid
 export function checkSweptPath(path: string): InvalidValue | undefined {
   const [problem] = readOverrides([`${path}=0`], undefined).problems;
   if (problem !== undefined) return { found: problem.found, expected: problem.expected };
-  if (path === "seed") {
-    return {
-      found: "seeds",
-      expected: "network or protocol settings",
-      hint: "name seeds by repeat: { seeds: [hall-1, hall-2] }",
-    };
-  }
-  return isStudyLevelPath(path) ? { found: path, expected: "network or protocol settings" } : undefined;
+  const expected = "network or protocol settings";
+  if (path === "seed") return { found: "seeds", expected, hint: "name seeds by repeat: { seeds: [hall-1, hall-2] }" };
+  return isStudyLevelPath(path) ? { found: path, expected } : undefined;
 }
 
 /** Whether a path belongs to the study as a whole, and so cannot differ between runs. */

@@ -41,19 +41,13 @@ const MAX_OCCURRENCES = 40;
 /** Time after the last fault for every node to be heard: twice the longest heartbeat interval of `reporting`. */
 const RECOVERY_MARGIN_S = 7200;
 
-/** The parts of a network that can fail. */
-export interface FaultableNetwork {
-  readonly gateways: number;
-  readonly hasRelays: boolean;
-}
-
 /**
  * The faults that fit into a run. Their times depend only on its length, not on any alarm.
  * @param warmupS no fault occurs before this
  */
 export function commonFaults(
   durationS: number,
-  { gateways, hasRelays }: FaultableNetwork,
+  { gateways, hasRelays }: { readonly gateways: number; readonly hasRelays: boolean },
   warmupS = 0,
 ): readonly CommonFault[] {
   return TEMPLATES.flatMap(({ name, lastsS, everyS: intervalS, entries }): readonly CommonFault[] => {

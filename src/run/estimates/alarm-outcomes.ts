@@ -9,22 +9,15 @@ import type { EventIntervals } from "./detection.ts";
 import { lastStartedIndex } from "./detection.ts";
 import { EventFinder, GroundTruth } from "./ground-truth.ts";
 
-/** An alarm in log time. */
-export interface LogAlarm {
-  /** µs since the log's time 0. */
-  readonly startUs: number;
-  readonly endUs: number;
-}
-
 /** Cached per log and rule, since successive runs share them. */
 const logAlarmCache = new WeakMap<SensorSeries, Map<string, EventIntervals>>();
 
 /**
- * The log's alarm at one of its samples.
+ * The log's alarm at one of its samples, in µs since the log's time 0.
  * @param ordinal the sample's index in the whole log
  * @returns `undefined` if there is none: the alarm came from a wrap-around or a seam between excerpts
  */
-function alarmAt(log: LogMapping, ordinal: number, rule: AlarmRule | undefined): LogAlarm | undefined {
+function alarmAt(log: LogMapping, ordinal: number, rule: AlarmRule | undefined) {
   const { startUs, endUs } = cachedLogAlarms(log, rule);
   const atUs = log.whole().timeUs(ordinal);
   const alarm = lastStartedIndex(startUs, atUs);

@@ -75,13 +75,6 @@ export interface RecordedUpdates {
   readonly trends: ReadonlyMap<number, Trend>;
 }
 
-/** One origin's messages, by ascending timestamp. */
-interface PublishedMessages {
-  readonly stampMs: NumberColumn;
-  readonly takenUs: NumberColumn;
-  readonly atUs: NumberColumn;
-}
-
 /**
  * Keeps only fresh updates: a message older than one already received changes no estimate. Takes 32 bytes per update and about a dozen per
  * message.
@@ -90,7 +83,8 @@ export class EstimateRecord implements Observer {
   readonly evaluated: EvaluatedSubscribers;
   readonly #nodes: number;
   readonly #indexByName: ReadonlyMap<string, number>;
-  readonly #published: (PublishedMessages | undefined)[] = [];
+  /** Each origin's messages, by ascending timestamp. */
+  readonly #published: (Record<"stampMs" | "takenUs" | "atUs", NumberColumn> | undefined)[] = [];
   /** Per pair: index of the newest message received, or −1. */
   readonly #newest: Int32Array;
   readonly #pair = new NumberColumn();

@@ -7,11 +7,6 @@ import { NOT_A_SUBSCRIBER, shuffleByName } from "../setup/subscribers.ts";
  */
 const COMPARISONS_MAX = 2_000_000;
 
-export interface SampledNode {
-  readonly name: string;
-  readonly samples: number;
-}
-
 /** The subscribers selected for evaluation. */
 export interface EvaluatedSubscribers {
   /** Each node's slot, or −1. Gateways that form one sink share a slot. */
@@ -24,7 +19,7 @@ export interface EvaluatedSubscribers {
 /** Selects as many subscribers as the `budget` of comparisons allows, at least one, drawn by seed and name. Slots are in node order. */
 export function selectSubscribers(
   members: Int32Array,
-  nodes: readonly SampledNode[],
+  nodes: readonly { readonly name: string; readonly samples: number }[],
   seed: string,
   budget = COMPARISONS_MAX,
 ): EvaluatedSubscribers {

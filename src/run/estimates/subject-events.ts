@@ -75,9 +75,7 @@ export function detectSubjectEvents(
 export function subjectEstimates(updates: UpdateSeries, sensor: SensorSeries): UpdateSeries {
   const { subjects } = sensor;
   return {
-    length: updates.length,
-    atUs: (i) => updates.atUs(i),
-    takenUs: (i) => updates.takenUs(i),
+    ...updates,
     value(i) {
       if (subjects === undefined || Number.isNaN(updates.value(i))) return updates.value(i) * 0;
       const subject = subjects.at(ordinalAt(sensor, updates.takenUs(i)));

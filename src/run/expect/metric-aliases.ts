@@ -1,7 +1,6 @@
 /** Resolves metric names in expectations: JSON paths, table labels and everyday aliases. */
-import { METRICS, type MetricName } from "../metrics/catalogue.ts";
+import { METRICS } from "../metrics/catalogue.ts";
 import { METRIC_COLUMNS } from "../metrics/metric-columns.ts";
-import type { MetricRow } from "../metrics/metric-types.ts";
 
 /** A metric's unit: `share` for fractions from 0 to 1, "" for counts and plain numbers. */
 export type MetricUnit = "B" | "J" | "s" | "d" | "µs" | "share" | "";
@@ -90,8 +89,7 @@ function withoutUnit(path: string): string {
 function metricAt(path: string): NamedMetric {
   const column = METRIC_COLUMNS.find((one) => one.path === path)!;
   const part = path.split(".")[1];
-  const rows: readonly MetricRow[] = METRICS[column.metric].rows ?? [];
-  const partRows = rows.filter(({ at }) => at === part);
+  const partRows = METRICS[column.metric].rows?.filter(({ at }) => at === part) ?? [];
   const among = partRows.find(({ per }) => per !== undefined)?.per;
   const isShare = partRows.some(({ as, per }) => as === "percent" && per === undefined);
   const unit = isShare ? "share" : (column.unit as MetricUnit);
@@ -101,25 +99,24 @@ function metricAt(path: string): NamedMetric {
 
 const METRICS_BY_NAME = new Map<string, { readonly name: string; readonly meant: NamedMetric | MetricGroup }>();
 
-function register(name: string, meant: () => NamedMetric | MetricGroup): void {
-  if (!METRICS_BY_NAME.has(normaliseName(name))) METRICS_BY_NAME.set(normaliseName(name), { name, meant: meant() });
+function register(name: string, meant: string | NamedMetric | MetricGroup): void {
+  if (METRICS_BY_NAME.has(normaliseName(name))) return;
+  METRICS_BY_NAME.set(normaliseName(name), { name, meant: typeof meant === "string" ? metricAt(meant) : meant });
 }
 
-for (const [name, one] of Object.entries(ALIASES))
-  register(name, () => (typeof one === "string" ? metricAt(one) : one));
+for (const [name, one] of Object.entries(ALIASES)) register(name, one);
 const numbers = METRIC_COLUMNS.filter(({ isFlag }) => !isFlag);
-for (const { path } of numbers) register(path, () => metricAt(path));
-for (const { path } of numbers) register(withoutUnit(path), () => metricAt(path));
-for (const metric of Object.keys(METRICS) as MetricName[]) {
-  const rows: readonly MetricRow[] = METRICS[metric].rows ?? [];
+for (const { path } of numbers) register(path, path);
+for (const { path } of numbers) register(withoutUnit(path), path);
+for (const [metric, { rows = [] }] of Object.entries(METRICS)) {
   const own = numbers.filter((one) => one.metric === metric).map(({ path }) => path);
   for (const { label, at } of rows) {
     const path = at === undefined ? metric : `${metric}.${at}`;
-    if (own.includes(path)) register(label, () => metricAt(path));
+    if (own.includes(path)) register(label, path);
   }
-  if (own.length > 1) for (const name of [metric, withoutUnit(metric)]) register(name, () => ({ members: own }));
+  if (own.length > 1) for (const name of [metric, withoutUnit(metric)]) register(name, { members: own });
 }
-for (const [label, path] of Object.entries(FORMER_LABELS)) register(label, () => metricAt(path));
+for (const [label, path] of Object.entries(FORMER_LABELS)) register(label, path);
 
 /** Looks up a metric by any of its names. */
 export function findMetric(name: string): NamedMetric | MetricGroup | undefined {

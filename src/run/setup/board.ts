@@ -9,6 +9,7 @@ import {
 } from "../../../models/board/custom-computer.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { Settings } from "../../scenario/resolved.ts";
+import type { SettingPath } from "../../scenario/value-error.ts";
 import { SetupError } from "./setup-error.ts";
 
 /** The `nodes` settings that determine a board. */
@@ -30,7 +31,7 @@ export interface BoardSettings {
  */
 export function buildBoard(
   { board: name, currents, machine, radio }: BoardSettings,
-  path: readonly (string | number)[] = ["nodes"],
+  path: SettingPath = ["nodes"],
 ): Board {
   const catalogued: Board = boardCatalogue[name as keyof typeof boardCatalogue];
   if (machine !== undefined && catalogued.radios.wired === undefined)
@@ -57,15 +58,11 @@ export function createBoardLookup(
 ): (groups: readonly number[]) => Board {
   const { radio } = nodes;
   const common = buildBoard(nodes);
-  const groupBoards = (nodes.groups ?? []).map(({ board, currents, machine }, group) =>
-    board === undefined && currents === undefined && machine === undefined
-      ? undefined
-      : buildBoard({ board: board ?? similarComputer(machine) ?? nodes.board, currents, machine, radio }, [
-          "nodes",
-          "groups",
-          group,
-        ]),
-  );
+  const groupBoards = (nodes.groups ?? []).map(({ board, currents, machine }, group) => {
+    if ((board ?? currents ?? machine) === undefined) return undefined;
+    const name = board ?? similarComputer(machine) ?? nodes.board;
+    return buildBoard({ board: name, currents, machine, radio }, ["nodes", "groups", group]);
+  });
   return (groups) => groups.reduce((board, group) => groupBoards[group] ?? board, common);
 }
 

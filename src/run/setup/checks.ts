@@ -10,7 +10,7 @@ import { ADDRESS_MAX } from "../../../sim/net/sixlowpan/address-and-checksum.ts"
 import { createMedium, type MediumSpec } from "../../../sim/radio/medium-factory.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { formatAlternatives } from "../../scenario/value-error.ts";
+import { formatAlternatives, type SettingPath } from "../../scenario/value-error.ts";
 import { buildBoard } from "./board.ts";
 import { SetupError } from "./setup-error.ts";
 import type { SubscriberChoice } from "./subscribers.ts";
@@ -32,8 +32,6 @@ export function checkBoards({ radio, nodes }: Pick<Settings, "radio" | "nodes">)
     if (board !== undefined) checkBoard(radio, board, ["nodes", "groups", group, "board"]);
   });
 }
-
-type SettingPath = readonly (string | number)[];
 
 function checkBoard(radio: Settings["radio"], name: string, path: SettingPath): void {
   const { kind, txPower } = radio;

@@ -36,22 +36,19 @@ export function decisiveSettings({ readable }: Pick<Scenario, "readable">): read
   const model = findRadio(radio.kind);
   const carriesStreams = model?.carriesStreams ?? true;
   const decisive = [...(model?.decisive ?? []), ...(carriesStreams ? [SEGMENTS] : []), ...CHANNEL, HEARTBEAT_INTERVAL];
-  const resolved = decisive.map((setting) => ({
-    setting,
-    value: findSetting(setting.path.split("."), scenarioDescription.settings, readable),
-  }));
+  const described = decisive.flatMap((setting) => {
+    const found = findSetting(setting.path.split("."), scenarioDescription.settings, readable);
+    return found === undefined
+      ? []
+      : [{ setting, text: fromEnvironment(setting, found, sections) ?? formatValue(found) }];
+  });
   const names = new Set([nodes.board, ...(nodes.groups ?? []).flatMap(({ board }) => board ?? [])]);
+  for (const setting of decisive.filter((one) => !described.some(({ setting }) => setting === one))) {
+    const values = new Set([...names].flatMap((name) => setting.boardsValue?.(boardCatalogue[name], radio) ?? []));
+    if (values.size > 0) described.push({ setting, text: [...values].join(" and ") });
+  }
   return [
-    ...resolved.flatMap(({ setting, value }) =>
-      value === undefined
-        ? []
-        : [formatSetting(setting, fromEnvironment(setting, value, sections) ?? formatValue(value))],
-    ),
-    ...resolved.flatMap(({ setting, value }) => {
-      if (value !== undefined) return [];
-      const values = [...names].flatMap((name) => setting.boardsValue?.(boardCatalogue[name], radio) ?? []);
-      return values.length === 0 ? [] : [formatSetting(setting, [...new Set(values)].join(" and "))];
-    }),
+    ...described.map(({ setting, text }) => formatSetting(setting, text)),
     ...describeKeepAlives(connectedProtocols(sections, carriesStreams)),
   ];
 }

@@ -34,17 +34,12 @@ export function createEquipmentLookup(settings: Settings, periodUs: number): (gr
     parts: nodes.draws && buildParts(nodes.draws, periodUs, ["nodes"]),
     awakeUs: nodes.awake,
   };
-  const overrides = (nodes.groups ?? []).map(
-    ({ battery, accelerator, draws, awake }, group): Partial<typeof common> => {
-      const path = ["nodes", "groups", group];
-      return {
-        ...(battery && { battery: { choice: battery, path: [...path, "battery"] } }),
-        ...(accelerator && { accelerator }),
-        ...(draws && { parts: buildParts(draws, periodUs, path) }),
-        ...(awake !== undefined && { awakeUs: awake }),
-      };
-    },
-  );
+  const overrides = (nodes.groups ?? []).map(({ battery, accelerator, draws, awake }, group) => ({
+    ...(battery && { battery: { choice: battery, path: ["nodes", "groups", group, "battery"] } }),
+    ...(accelerator && { accelerator }),
+    ...(draws && { parts: buildParts(draws, periodUs, ["nodes", "groups", group]) }),
+    ...(awake !== undefined && { awakeUs: awake }),
+  }));
   const cache = new Map<string, Equipment>();
   return (groups) => {
     const key = groups.join();

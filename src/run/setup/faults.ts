@@ -176,30 +176,22 @@ function requireReadings({ entry, world }: FaultOccurrence): void {
   throw new SetupError(["faults", entry, "kind"], "a fault of single readings", "one that fits the sensor", hint);
 }
 
-export interface BuiltFaults {
-  /** In time order. */
-  readonly faults: readonly WorldFault[];
-  readonly drawn: readonly DrawnFault[];
-  readonly warnings: readonly string[];
-}
-
 /** Limit per entry. Our choice: one a minute for half a year. */
 const MAX_OCCURRENCES = 250_000;
 /** Index of the draw for an occurrence's time. */
 const TIME_DRAW = 0;
 
 /**
- * Draws all faults of a scenario.
+ * Draws all faults of a scenario, in time order.
  * @throws SetupError if an entry has no time, occurs too often, or names an invalid region
  */
-export function buildFaults(scenario: Scenario, world: FaultTargetWorld): BuiltFaults {
+export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
   const { settings, readable } = scenario;
-  if (settings.faults === undefined || settings.faults.length === 0) return { faults: [], drawn: [], warnings: [] };
   const key = streamKey(world.seed, "faults");
   const faults: WorldFault[] = [];
   const drawn: DrawnFault[] = [];
   const warnings: string[] = [];
-  for (const [entry, fault] of settings.faults.entries()) {
+  for (const [entry, fault] of (settings.faults ?? []).entries()) {
     const candidates = candidateNodes(fault.who, world, entry);
     const occurrences = scheduleFaults(fault, deriveKey(key, `${entry}`), entry, { scenario, world });
     const drawnBefore = drawn.length;
@@ -270,10 +262,7 @@ function scheduleFaults(
 }
 
 /** Keeps only each node's first join, which becomes its boot time and the start of its ground truth. */
-export function applyJoins(
-  nodes: WorldSpec["nodes"],
-  faults: readonly WorldFault[],
-): { readonly nodes: WorldSpec["nodes"]; readonly faults: readonly WorldFault[] } {
+export function applyJoins(nodes: WorldSpec["nodes"], faults: readonly WorldFault[]) {
   const joinedUs = new Map<number, number>();
   const deduplicated = faults.flatMap((fault): readonly WorldFault[] => {
     if (fault.kind !== "join") return [fault];

@@ -11,6 +11,7 @@ import type { MeasuredGraph } from "../../../models/topology/topology.ts";
 import { PACKET_HEADER_BYTES } from "../../../sim/net/ethernet-overhead.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import type { MediumSpec } from "../../../sim/radio/medium-factory.ts";
+import type { LinkSettings, TopologySettings } from "../../scenario/resolved.ts";
 import { checkedGatewayNames, placeGateways } from "./gateways.ts";
 import { mapPositions } from "./map-positions.ts";
 import type { Vertex } from "./nodes.ts";
@@ -27,40 +28,13 @@ export interface NetworkPlan {
   readonly assumptions?: readonly string[];
 }
 
+type SwitchedLink = Extract<LinkSettings, { readonly kind: "switched" }>;
 /** A switched local network; omitted values come from its preset. */
-export interface SwitchedChoice {
-  readonly kind: "switched";
-  readonly network: keyof typeof localNetworks;
-  readonly roundTrip?: number | readonly [number, number] | undefined;
-  readonly bitRate?: number | undefined;
-  readonly buffer?: number | undefined;
-  readonly timeout: number;
-}
-
-/** Link properties; an ideal link uses only latency and header. */
-export interface FrameLinkChoice {
-  readonly kind: "ideal" | "lossy";
-  readonly latency: readonly [number, number];
-  readonly header: number;
-  readonly loss?: LossChoice;
-  readonly bitRate?: number | "unlimited";
-  readonly retries?: number;
-  readonly queue?: number;
-}
-
-export type LinkChoice = FrameLinkChoice | SwitchedChoice;
-
-/** Settings shared by all topologies, plus the kind, whose own settings are in the same object. */
-export interface TopologyChoice {
-  readonly kind: keyof typeof topologyCatalogue;
-  readonly medium: "point-to-point" | "broadcast";
-  readonly gateway: "centre" | "first";
-  readonly link: LinkChoice;
-}
+export type SwitchedChoice = Pick<SwitchedLink, "network" | "timeout"> & Partial<SwitchedLink>;
 
 export interface LinkNetworkOptions {
   readonly seed: string;
-  readonly topology: TopologyChoice;
+  readonly topology: TopologySettings;
   /** Only from a file, for positions on maps. */
   readonly placement?: { readonly kind: string } | undefined;
   /** Names of the sensing nodes. */
@@ -117,7 +91,7 @@ export function buildGraph(options: Omit<LinkNetworkOptions, "transmitPowerDbm">
 }
 
 /** @throws SetupError if the graph is not connected */
-export function checkConnected({ graph, vertices }: PopulatedGraph, { kind }: TopologyChoice): void {
+export function checkConnected({ graph, vertices }: PopulatedGraph, { kind }: TopologySettings): void {
   const names = vertices.map(({ name }) => name);
   const unreachable = unreachableName(graph, names);
   if (unreachable === undefined) return;
@@ -133,12 +107,12 @@ export function checkConnected({ graph, vertices }: PopulatedGraph, { kind }: To
 
 function linkMediumSpec(
   graph: MeasuredGraph,
-  { medium, link }: TopologyChoice,
+  { medium, link }: TopologySettings,
   transmitPowerDbm: number,
 ): LinkMediumSpec {
   const linkLoss = measuredLinkLoss(graph, link);
   if (link.kind === "switched") return { ...switchedMediumSpec(link, medium), graph, transmitPowerDbm };
-  const { bitRate = "unlimited", retries = 0, queue = Number.POSITIVE_INFINITY } = link;
+  const { bitRate = "unlimited", retries = 0, queue = Number.POSITIVE_INFINITY } = link.kind === "lossy" ? link : {};
   return {
     kind: "links",
     graph,
@@ -157,7 +131,7 @@ function linkMediumSpec(
 /** @throws SetupError for a broadcast medium, which TCP cannot use */
 function switchedMediumSpec(
   { network, roundTrip, bitRate, buffer, timeout }: SwitchedChoice,
-  medium: TopologyChoice["medium"],
+  medium: TopologySettings["medium"],
 ): Omit<LinkMediumSpec, "graph" | "transmitPowerDbm"> {
   if (medium === "broadcast") {
     throw new SetupError(
@@ -187,7 +161,7 @@ function switchedMediumSpec(
 }
 
 /** @throws SetupError if the file's link qualities do not apply to these links */
-function measuredLinkLoss({ measured }: MeasuredGraph, { kind }: LinkChoice): LinkMediumSpec["linkLoss"] {
+function measuredLinkLoss({ measured }: MeasuredGraph, { kind }: LinkSettings): LinkMediumSpec["linkLoss"] {
   if (measured === undefined) return undefined;
   if (measured.kind !== "loss" || measured.deviationsDb !== undefined) {
     const names = {
@@ -211,7 +185,7 @@ function measuredLinkLoss({ measured }: MeasuredGraph, { kind }: LinkChoice): Li
 export type LossChoice = { readonly kind: keyof typeof lossCatalogue };
 
 /** The loss model of `topology.link`; only lossy links have one. */
-export function buildLinkLoss(link: LinkChoice): LossModel {
+export function buildLinkLoss(link: LinkSettings): LossModel {
   return buildLoss((link.kind === "lossy" && link.loss) || { kind: "none" }, ["topology", "link", "loss"]);
 }
 

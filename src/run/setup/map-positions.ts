@@ -13,19 +13,14 @@ export interface SiteFiles {
   readonly text: (path: string) => string;
 }
 
-export interface MapPositions {
-  readonly positions: readonly Position[] | undefined;
-  readonly assumptions: readonly string[];
-}
-
-const NO_POSITIONS: MapPositions = { positions: undefined, assumptions: [] };
+const NO_POSITIONS = { positions: undefined, assumptions: [] };
 
 /** Reads positions from the placement's file, or else the topology's. */
 export function mapPositions(
   { topology, placement, text }: SiteFiles,
   graph: Graph,
-  vertices: readonly { readonly name: string }[],
-): MapPositions {
+  vertices: readonly { name: string }[],
+) {
   const file = [placement, topology].find((one) => one?.kind === "file") as { readonly path: string } | undefined;
   if (file === undefined || (placement === undefined && !hasPositions(text(file.path)))) return NO_POSITIONS;
   const byName = withSetupErrors(["nodes", "placement"], () => readNodePositions(text(file.path), file.path));

@@ -96,16 +96,10 @@ const THERMAL_DBM_PER_HZ = -174;
 const MESHTASTIC = { usualHz: 250e3, leastHz: 125e3 };
 const KHZ = 1000;
 
-interface BandwidthCorrection {
-  /** Converts the file's SNR to the radio's bandwidth at equal signal power. */
-  readonly addedDb: number;
-  readonly assumption: string;
-}
-
 /**
  * Corrects for the bandwidth at which SNRs were measured: a wider channel has more noise but the same signal.
  * @param configuredHz the scenario's `snrBandwidth`, if set
- * @returns `undefined` if the radio has a fixed bandwidth
+ * @returns `addedDb`, which converts the file's SNR to the radio's bandwidth; `undefined` if that is fixed
  * @throws SetupError if it is set for such a radio
  */
 function bandwidthCorrection(
@@ -113,7 +107,7 @@ function bandwidthCorrection(
   layer: PhysicalLayer,
   configuredHz: number | undefined,
   path: readonly string[],
-): BandwidthCorrection | undefined {
+): { readonly addedDb: number; readonly assumption: string } | undefined {
   const model = findRadio(radio.kind)!;
   if (!("bandwidth" in model.parameters)) {
     if (configuredHz === undefined) return undefined;

@@ -95,7 +95,11 @@ export function checkMessagesFit(name: string, protocol: Protocol, world: WorldS
   if (drivesRadio === true && messageBytes !== undefined) return;
   if (drivesRadio === true)
     throw new SetupError(path, "LoRa frames", expected, "use send-all, deadband, prediction or bluetooth-mesh");
-  checkNoNetworkOverhead(world);
+  const { security = "none", routing = "known" } = world;
+  // Both need IP packets or longer frames.
+  const reason = "an advertisement on this radio only has room for the message";
+  if (security !== "none") throw new SetupError(["security"], security, "none", reason);
+  if (routing !== "known") throw new SetupError(["routing"], routing, "known", reason);
   const longest = world.nodes.reduce((max, node) => Math.max(max, messageBytesOf?.(node.name) ?? 0), messageBytes ?? 0);
   if (longest <= payloadBytes) return;
   const remedy =
@@ -103,11 +107,4 @@ export function checkMessagesFit(name: string, protocol: Protocol, world: WorldS
       ? "use send-all, deadband or bluetooth-mesh, which send single values"
       : "give nodes shorter names, and send each reading separately (batch: off)";
   throw new SetupError(path, `messages of ${longest} bytes`, expected, remedy);
-}
-
-/** @throws SetupError for security or routing, which need IP packets or longer frames */
-function checkNoNetworkOverhead({ security = "none", routing = "known" }: WorldSpec): void {
-  const reason = "an advertisement on this radio only has room for the message";
-  if (security !== "none") throw new SetupError(["security"], security, "none", reason);
-  if (routing !== "known") throw new SetupError(["routing"], routing, "known", reason);
 }

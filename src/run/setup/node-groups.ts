@@ -14,8 +14,6 @@ export interface GroupSettings {
   readonly originals?: ReadonlyMap<string, string> | undefined;
 }
 
-const NO_GROUPS: readonly number[] = [];
-
 /**
  * Each node's group indices, ascending.
  * @param relays 1 per relay; if omitted, groups of relays or leaves are empty
@@ -25,7 +23,7 @@ export function assignGroups(
   vertices: readonly Vertex[],
   relays?: Uint8Array,
 ): readonly (readonly number[])[] {
-  if (groups.length === 0) return vertices.map(() => NO_GROUPS);
+  if (groups.length === 0) return new Array(vertices.length).fill([]);
   const nameSets = groups.map(({ who }) => (typeof who === "string" ? undefined : new Set(who)));
   return vertices.map(({ name, isGateway }, vertex) =>
     groups.flatMap(({ who }, group) => {

@@ -85,15 +85,9 @@ export function placeNodes({ seed, names, gateways, placement, text, ...options 
     ...names.map((name) => ({ name, isGateway: false })),
     ...gatewayNames.map((name) => ({ name, isGateway: true })),
   ];
+  const context = { count: names.length, gateways, names, gatewayNames, text, random: setupStream(seed, "placement") };
   const placed = withSetupErrors(["nodes", "placement"], () =>
-    placements[placement.kind].build(placement as never, {
-      count: names.length,
-      gateways,
-      names,
-      gatewayNames,
-      text,
-      random: setupStream(seed, "placement"),
-    }),
+    placements[placement.kind].build(placement as never, context),
   );
   const shadowingKey = streamKey(seed, "shadowing");
   const pathLoss = pathLosses[options.pathLoss.kind].build(options.pathLoss as never, {

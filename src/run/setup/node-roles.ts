@@ -32,28 +32,24 @@ export function assignRoles(
 ): SiteRoles | undefined {
   if (mains === "none" && (relays === undefined || relays === "all")) return undefined;
   const onBattery = new Set(typeof relays === "object" ? relays : []);
-  const onMains = typeof mains === "object" ? namedOnMains(mains, onBattery) : undefined;
+  const onMains = new Set(typeof mains === "object" ? mains : []);
+  const both = [...onMains].find((name) => onBattery.has(name));
+  if (both !== undefined)
+    throw new SetupError(
+      ["nodes", "relays"],
+      `${both}, which is mains-powered (nodes.mains)`,
+      "battery-powered relay nodes",
+      "omit it: mains-powered nodes always relay",
+    );
   const inTree = mains === "relays" ? relaysInTree(vertices, reachability) : undefined;
   const isOnMains = Uint8Array.from(vertices, ({ name, isGateway }, vertex) => {
-    const isChosen =
-      onMains?.has(name) === true || (inTree !== undefined && (inTree.has(vertex) || knownRelays?.[vertex] === 1));
+    const isChosen = onMains.has(name) || (inTree !== undefined && (inTree.has(vertex) || knownRelays?.[vertex] === 1));
     return isGateway || (isChosen && !onBattery.has(name)) ? 1 : 0;
   });
   const isLeaf = isOnMains.map((is, vertex) =>
     is === 1 || relays === "all" || onBattery.has(vertices[vertex].name) ? 0 : 1,
   );
   return { isOnMains, isLeaf };
-}
-
-function namedOnMains(mains: readonly string[], onBattery: ReadonlySet<string>): ReadonlySet<string> {
-  const both = mains.find((name) => onBattery.has(name));
-  if (both === undefined) return new Set(mains);
-  throw new SetupError(
-    ["nodes", "relays"],
-    `${both}, which is mains-powered (nodes.mains)`,
-    "battery-powered relay nodes",
-    "omit it: mains-powered nodes always relay",
-  );
 }
 
 function relaysInTree(vertices: readonly Vertex[], { graph, meanLoss }: Reachability): ReadonlySet<number> {

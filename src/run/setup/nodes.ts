@@ -52,7 +52,8 @@ export function buildNodes(
   // Relays boot first: leaves would otherwise spend years of lifetime calling parents that are still down.
   const hasLeaves = vertices.some(({ isLeaf }) => isLeaf);
   return vertices.map(({ name, isGateway, isOnMains = isGateway, isLeaf = false, groups = [] }) => {
-    const { board, accelerator, parts, boot, awake, battery, panel } = equipmentOf(groups);
+    const { battery, panel, boot, ...hardware } = equipmentOf(groups);
+    const { board } = hardware;
     const bootUs = hasLeaves && !isLeaf ? 0 : Math.floor(uniform(deriveKey(bootKey, name), 0) * settings.bootSpreadUs);
     const clockDriftPpm = (2 * uniform(deriveKey(clockKey, name), 0) - 1) * settings.clockDriftPpm;
     if (isGateway) return { name, isGateway, board, battery: undefined, sensor: undefined, bootUs, clockDriftPpm };
@@ -66,19 +67,7 @@ export function buildNodes(
       sensor.series(original ?? name, sensing++, key, startUs, settings.durationUs),
     );
     const power = isOnMains ? { battery: undefined } : { battery, panel, ...(boot && { boot }) };
-    return {
-      name,
-      isGateway,
-      isLeaf,
-      board,
-      accelerator,
-      parts,
-      awake,
-      ...power,
-      sensor: series,
-      bootUs,
-      clockDriftPpm,
-    };
+    return { name, isGateway, isLeaf, ...hardware, ...power, sensor: series, bootUs, clockDriftPpm };
   });
 }
 

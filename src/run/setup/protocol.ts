@@ -36,16 +36,10 @@ export interface BuiltProtocol {
   readonly heartbeats: readonly SignOfLife[];
   /** `undefined` unless a language model runs. */
   readonly answers?: InferenceWorkload | undefined;
-  /** `undefined` if samples are sent unencoded. */
-  readonly encoder: BuiltEncoder | undefined;
+  /** With the path of its settings; `undefined` if samples are sent unencoded. */
+  readonly encoder: { readonly encoder: Encoder; readonly path: readonly string[] } | undefined;
   /** Mid-run changes, in time order. */
   readonly changes: readonly WorldChange[];
-}
-
-/** An encoder and the path of its settings. */
-interface BuiltEncoder {
-  readonly encoder: Encoder;
-  readonly path: readonly string[];
 }
 
 /**
@@ -63,7 +57,10 @@ export function buildProtocol(
   const model = builtInCatalogues.protocols[entry.kind];
   if (isSymbolic(built.context) && model.carriesTexts !== true) throw textsUnsupportedError(name, entry.kind);
   const path = entry.encoder === undefined ? ["encoder"] : ["protocols", name, "encoder"];
-  const encoder = buildEncoder(entry.encoder ?? settings.encoder, built, path);
+  const encoding = entry.encoder ?? settings.encoder;
+  const encoder: Encoder | undefined =
+    encoding &&
+    withSetupErrors(path, () => builtInCatalogues.encoders[encoding.kind].build(encoding as never, built.encoding));
   const accelerator = redefinesAccelerator(findCustomKind("protocol", entry.kind)?.model)
     ? undefined
     : entry.accelerator;
@@ -84,20 +81,17 @@ export function buildProtocol(
   checkMessagesFit(name, protocol, built.world);
   // A protocol that does not encode does not do the encoder's work.
   const usedEncoder = encoder !== undefined && protocol.sampleWork === encoder.work ? { encoder, path } : undefined;
-  const { texts } = built.context;
+  const { texts, sensorUnit: unit } = built.context;
+  const textEncoder = texts && usedEncoder?.encoder;
   const threshold = "threshold" in entry ? entry.threshold : undefined;
-  const thresholdWarning =
-    usedEncoder === undefined || texts === undefined
-      ? []
-      : thresholdWarnings(name, { ...(entry.encoder ?? settings.encoder)!, threshold }, usedEncoder.encoder, texts);
+  const thresholdWarning = textEncoder ? thresholdWarnings(name, { ...encoding!, threshold }, textEncoder, texts) : [];
   const remarks = [
     checkLorawan(built, protocol),
     messageAirtimeNotes(name, protocol, built),
     ...(accelerator === undefined ? [] : [acceleratorNotes(accelerator.kind, protocol.sampleWork)]),
-    ...(usedEncoder === undefined || texts === undefined
-      ? []
-      : [languageNotes(usedEncoder.encoder, texts), backendNotes(usedEncoder.encoder)]),
+    ...(textEncoder ? [languageNotes(textEncoder, texts), backendNotes(textEncoder)] : []),
   ];
+  const range = usedEncoder?.encoder.range;
   const traits = model.diagnosticTraits?.(entry as never, context) ?? {};
   const diagnoses = diagnoseBeforeRun(built, protocol, traits);
   return {
@@ -108,7 +102,7 @@ export function buildProtocol(
     warnings: [
       ...diagnosisWarnings(name, diagnoses),
       ...warnings,
-      ...encoderWarnings(built, usedEncoder),
+      ...(range === undefined ? [] : rangeWarnings(built.sampled(), { range, path: [...path, "range"], unit })),
       ...thresholdWarning,
       ...remarks.flatMap((one) => one.warnings),
     ],
@@ -135,25 +129,6 @@ function textsUnsupportedError(name: string, kind: string): SetupError {
     `${kind}, whose messages carry single readings, with a sensor that produces texts or several quantities`,
     `a protocol that carries these: ${capable.join(", ")}`,
   );
-}
-
-/**
- * Warns about samples outside the encoder's range.
- * @throws SetupError if all are
- */
-function encoderWarnings({ sampled, context }: BuiltWorld, built: BuiltEncoder | undefined): readonly string[] {
-  const range = built?.encoder.range;
-  if (built === undefined || range === undefined) return [];
-  return rangeWarnings(sampled(), { range, path: [...built.path, "range"], unit: context.sensorUnit });
-}
-
-function buildEncoder(
-  settings: Settings["encoder"],
-  { encoding }: BuiltWorld,
-  path: readonly string[],
-): Encoder | undefined {
-  if (settings === undefined) return undefined;
-  return withSetupErrors(path, () => builtInCatalogues.encoders[settings.kind].build(settings as never, encoding));
 }
 
 /** Names the back end of a neural encoder, and warns where its results depend on the machine. */

@@ -72,13 +72,36 @@ export function buildRadioNetwork(settings: PlacementOptions & RadioSettings): N
  * @throws SetupError as {@link buildRadioNetwork}
  */
 export function planSite(settings: RadioSettings, links: SiteLinks): NetworkPlan {
-  const { vertices, positions } = links;
+  const { vertices, positions, rowsOfSite, loss, unreachable } = links;
   const boardOf = createBoardLookup(settings);
   let relays: Uint8Array | undefined;
   let groups = assignGroups(settings, vertices);
   for (;;) {
     const boards = groups.map(boardOf);
-    const { roles, medium, warnings } = planWithBoards(settings, links, boards, relays);
+    const warnings: string[] = [];
+    let roles: SiteRoles | undefined;
+    const rolesIn: RadioSite["rolesIn"] = (reachability) => {
+      roles ??= assignRoles(settings, vertices, reachability, relays);
+      return roles;
+    };
+    const site: RadioSite = {
+      vertices,
+      boards,
+      clockTolerancePpm: settings.clockTolerancePpm,
+      loss,
+      rowsOf: rowsOfSite(),
+      mayBePartitioned: unreachable.isIntended,
+      warnOfWeakLinks: (nodes) => {
+        const names = nodes.map((node) => vertices[node].name);
+        warnings.push(`Only weak links, which lose most long frames, connect ${shortList(names, 5)} to the network.`);
+      },
+      rolesIn,
+      checkReach: (reachability) => {
+        const advice = withRelayAdvice(settings, unreachable);
+        warnings.push(...checkReachability(reachability.graph, vertices, advice, rolesIn(reachability)?.isLeaf));
+      },
+    };
+    const medium = withSetupErrors(["radio"], () => planRadio(settings.radio, site));
     if (hasRoleGroups(settings)) {
       const now = findRelays(roles?.isLeaf, vertices, createMedium(medium).reachability());
       relays = now.map((is, vertex) => is | (relays?.[vertex] ?? 0));
@@ -87,38 +110,4 @@ export function planSite(settings: RadioSettings, links: SiteLinks): NetworkPlan
     if (groups.every((own, vertex) => boardOf(own) === boards[vertex]))
       return { vertices: withRoles(vertices, roles, groups), positions, warnings, medium };
   }
-}
-
-/** @param relays 1 per node already known to relay */
-function planWithBoards(
-  settings: RadioSettings,
-  { vertices, rowsOfSite, loss, unreachable }: SiteLinks,
-  boards: RadioSite["boards"],
-  relays: Uint8Array | undefined,
-): Pick<NetworkPlan, "medium" | "warnings"> & { readonly roles: SiteRoles | undefined } {
-  const warnings: string[] = [];
-  let roles: SiteRoles | undefined;
-  const rolesIn: RadioSite["rolesIn"] = (reachability) => {
-    roles ??= assignRoles(settings, vertices, reachability, relays);
-    return roles;
-  };
-  const site: RadioSite = {
-    vertices,
-    boards,
-    clockTolerancePpm: settings.clockTolerancePpm,
-    loss,
-    rowsOf: rowsOfSite(),
-    mayBePartitioned: unreachable.isIntended,
-    warnOfWeakLinks: (nodes) => {
-      const names = nodes.map((node) => vertices[node].name);
-      warnings.push(`Only weak links, which lose most long frames, connect ${shortList(names, 5)} to the network.`);
-    },
-    rolesIn,
-    checkReach: (reachability) => {
-      const advice = withRelayAdvice(settings, unreachable);
-      warnings.push(...checkReachability(reachability.graph, vertices, advice, rolesIn(reachability)?.isLeaf));
-    },
-  };
-  const medium = withSetupErrors(["radio"], () => planRadio(settings.radio, site));
-  return { medium, warnings, roles };
 }

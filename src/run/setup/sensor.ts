@@ -6,16 +6,8 @@ import type { Settings } from "../../scenario/resolved.ts";
 import type { FileTexts } from "./file-texts.ts";
 import { withSetupErrors } from "./setup-error.ts";
 
-/** A sensor built from files. */
-interface CachedSensor {
-  /** JSON of its settings. */
-  readonly settings: string;
-  readonly texts: ReadonlyMap<string, string>;
-  readonly sensor: Sensor;
-}
-
-/** One-entry cache: parsing a long log takes longer than simulating a protocol on it. */
-let cached: CachedSensor | undefined;
+/** One-entry cache, by the JSON of the settings: parsing a long log takes longer than simulating a protocol on it. */
+let cached: { readonly settings: string; readonly texts: Map<string, string>; readonly sensor: Sensor } | undefined;
 
 /**
  * Builds the sensor, or reuses the last one.

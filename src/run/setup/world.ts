@@ -13,14 +13,13 @@ import type { AlarmLimits } from "../../../sim/protocol/mesh/report-rate-limit.t
 import type { MediumSpec } from "../../../sim/radio/medium-factory.ts";
 import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { RadioProtocolHints } from "../../../sim/radio/radio-model.ts";
-import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { faultLifetimeWarnings, silentLogWarnings } from "../common-faults/fault-warnings.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
 import type { AlarmRule } from "../estimates/alarm-intervals.ts";
 import { alarmBounds } from "../estimates/alarm-intervals.ts";
-import type { EvaluationRules } from "../estimates/evaluation-rules.ts";
 import { buildEvaluationRules, hasLimit, rulesFor } from "../estimates/evaluation-rules.ts";
 import type { EvaluationSetup } from "../estimates/evaluation-setup.ts";
 import {
@@ -53,18 +52,6 @@ import { SetupError, withSetupErrors } from "./setup-error.ts";
 import type { SiteNames } from "./site-names.ts";
 import { readSiteNames, siteAssumptions, withSiteNotes } from "./site-names.ts";
 import { assignSubscribers, NOT_A_SUBSCRIBER } from "./subscribers.ts";
-
-/** The requirements passed to protocols: reporting intervals, and the alarms that must not wait. */
-function reportingRequirements(
-  { reporting: { apart, silence } }: Pick<Settings, "reporting">,
-  rules: EvaluationRules,
-  nodes: readonly NodeSpec[],
-): Pick<ProtocolContext, "reportTimes" | "alarmOf"> {
-  const reportTimes = { apartUs: apart, silenceUs: silence === "off" ? undefined : silence };
-  if (!hasLimit(rules, "alarm")) return { reportTimes };
-  const limits = new Map(nodes.map(({ name }, node) => [name, toAlarmLimits(rulesFor(rules, node).alarm)]));
-  return { reportTimes, alarmOf: (node) => limits.get(node) };
-}
 
 function toAlarmLimits(alarm: AlarmRule | undefined): AlarmLimits | undefined {
   if (alarm === undefined) return undefined;
@@ -149,6 +136,10 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     ...(settings.tieShuffle !== undefined && { tieShuffle: String(settings.tieShuffle) }),
   };
   const world: WorldSpec = faults.length === 0 ? faultFree : { ...faultFree, faults };
+  const { apart: apartUs, silence } = settings.reporting;
+  const limits = hasLimit(rules, "alarm")
+    ? new Map(nodes.map(({ name }, node) => [name, toAlarmLimits(rulesFor(rules, node).alarm)]))
+    : undefined;
   let sampled: SampledValues | undefined;
   return {
     world,
@@ -185,7 +176,8 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     context: {
       ...buildProtocolContext(scenario, world, members, sensor),
       samplePeriodUs,
-      ...reportingRequirements(settings, rules, nodes),
+      reportTimes: { apartUs, silenceUs: silence === "off" ? undefined : silence },
+      ...(limits && { alarmOf: (node: string) => limits.get(node) }),
     },
     encoding: {
       key: streamKey(seed, "encoder"),

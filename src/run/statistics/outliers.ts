@@ -9,16 +9,14 @@ const NORMAL_MAD = 0.6745;
 /** Smaller samples have no outliers. */
 export const OUTLIER_MIN_SEEDS = 5;
 
-export interface OutlierSplit {
-  readonly ordinary: readonly number[];
-  readonly outliers: readonly number[];
-}
-
 /**
  * Separates outliers from ordinary values. If they exceed a quarter of the sample, they are a second mode and none is returned.
  * @param minDistance values closer to the median are ordinary, whatever their z-score
  */
-export function splitOutliers(values: readonly number[], minDistance = 0): OutlierSplit {
+export function splitOutliers(
+  values: readonly number[],
+  minDistance = 0,
+): Record<"ordinary" | "outliers", readonly number[]> {
   const all = { ordinary: values, outliers: [] };
   if (values.length < OUTLIER_MIN_SEEDS) return all;
   const centre = medianOf(values);

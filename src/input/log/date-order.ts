@@ -1,18 +1,15 @@
 /** Detects the order of day, month and year in a date column. */
 import { type DateOrder, epochDays, splitDate } from "../../../models/data/table/calendar.ts";
 
-export interface DateOrderCandidates {
-  /** Orders that parse the most cells, most likely first. */
-  readonly orders: readonly DateOrder[];
-  /** All rows are from one day, so the order does not affect the steps between them. */
-  readonly isOneDay: boolean;
-}
-
 const ORDERS: readonly DateOrder[] = ["day-month-year", "month-day-year", "year-month-day"];
 /** A larger step between rows counts as a jump. */
 const JUMP_DAYS = 20;
 
-export function detectDateOrders(cells: readonly string[], name: string): DateOrderCandidates {
+/**
+ * Returns the orders that parse the most cells, most likely first. With `isOneDay`, all rows are from one day, so the order does not affect
+ * the steps between them.
+ */
+export function detectDateOrders(cells: readonly string[], name: string): { orders: DateOrder[]; isOneDay: boolean } {
   const dates = cells.flatMap((cell) => splitDate(cell) ?? []);
   const [first] = dates;
   if (first?.order !== undefined && dates.every(({ order }) => order === first.order)) {

@@ -7,12 +7,6 @@ import { offsetText } from "./time-zone.ts";
 
 const HOUR_US = 3600e6;
 
-/** A clock change, at the local time shown before it. */
-interface ClockChange {
-  readonly localUs: number;
-  readonly shiftUs: number;
-}
-
 /**
  * Infers UTC offsets (the first taken as 0) if the log repeats an hour in autumn; otherwise `undefined`. Clocks change early on a Sunday
  * (Directive 2000/84/EC; US Energy Policy Act of 2005).
@@ -20,7 +14,7 @@ interface ClockChange {
  */
 export function inferDstOffsets(rows: Rows, isReversed: boolean, periodUs: number): readonly string[] | undefined {
   if (periodUs > HOUR_US) return undefined;
-  const changes = new Map<number, ClockChange>();
+  const changes = new Map<number, { localUs: number; shiftUs: number }>();
   const lastUs = new Map<number, number>();
   const { timesUs, nodes } = rows;
   for (let k = 0; k < timesUs.length; k++) {
@@ -44,7 +38,8 @@ export function inferDstOffsets(rows: Rows, isReversed: boolean, periodUs: numbe
   ];
 }
 
-function changeBetween(beforeUs: number, us: number, periodUs: number): ClockChange | undefined {
+/** A clock change between two rows, at the local time shown before it. */
+function changeBetween(beforeUs: number, us: number, periodUs: number) {
   const stepUs = us - beforeUs;
   if (stepUs > 0 && stepUs <= HOUR_US) return undefined;
   const hourUs = Math.floor(us / HOUR_US) * HOUR_US;

@@ -64,11 +64,8 @@ export function detectLog(text: LogText, fileName: string, hints: LogHints = {})
   const timesUs = parseRowTimes(columns, time);
   const assigned = metric === undefined ? timeColumns : [...timeColumns, filtered(metric.column)];
   const nodeColumn = selectNodeColumn(columns, assigned, timesUs, context);
-  const value = selectValueColumns(
-    columns,
-    nodeColumn === undefined ? timeColumns : [...timeColumns, nodeColumn],
-    context,
-  );
+  const taken = nodeColumn === undefined ? timeColumns : [...timeColumns, nodeColumn];
+  const value = selectValueColumns(columns, taken, context);
   // With one value column per node, a node column is used only on request.
   const node = value.columns.length > 1 && hints.node === undefined ? undefined : nodeColumn;
   const [first] = value.columns as readonly [Column];
@@ -76,29 +73,18 @@ export function detectLog(text: LogText, fileName: string, hints: LogHints = {})
   const states = findBinaryStates(first);
   const stateNotes =
     states === undefined ? [] : [`${quotedCells([first.name])} is read as 0 for ${states[0]} and 1 for ${states[1]}`];
-  const number = detectNumberFormat(
-    { ...first, cells },
-    {
-      hasCommas: table.separator === "comma",
-      hasDecimalCommas: columns.some(hasDecimalComma),
-      decimal: hints.decimal,
-      fileName,
-    },
-  );
+  const commas = { hasCommas: table.separator === "comma", hasDecimalCommas: columns.some(hasDecimalComma) };
+  const number = detectNumberFormat({ ...first, cells }, { ...commas, decimal: hints.decimal, fileName });
   const columnNames: ColumnNames = {
     timestamp: time.name,
     value: value.columns.map(({ name }) => name).join(" + "),
     node: node?.name,
   };
+  const order = isNewestFirst(timesUs, node, time.form) ? "newest-first" : "oldest-first";
   const format: TableFormat = {
     ...{ separator: table.separator, names: table.names, data: table.data, time: time.form, fraction: time.fraction },
     ...{ decimal: number.decimal, grouped: number.isGrouped, unit: number.unit },
-    ...{
-      order: isNewestFirst(timesUs, node, time.form) ? "newest-first" : "oldest-first",
-      zone: undefined,
-      gaps: undefined,
-      states,
-    },
+    ...{ order, zone: undefined, gaps: undefined, states },
     ...{ metricColumn: metric?.column.name, metric: metric?.name, quality: qualityColumn(columns, columnNames)?.name },
   };
   const alikeValues = node === undefined && value.columns.length === 1 && value.peers.length > 1 ? value.peers : [];
@@ -110,27 +96,14 @@ export function detectLog(text: LogText, fileName: string, hints: LogHints = {})
     : hints.value === undefined && isReceivedSignal(first, columns)
       ? [`${guess}, and may describe the reception; confirm it or name another column with --value`]
       : [];
+  const notes = [guessNotes, codePageNotes(rawTable), time.notes, resolved.notes, number.notes, stateNotes].flat();
   return {
     fileName,
     columns: columnNames,
     unit: detectUnit(first, number, columns),
     otherValues: value.others,
     alikeValues,
-    ...readFullLog(text, {
-      fileName,
-      columnNames,
-      format,
-      time,
-      hints,
-      notes: [
-        ...guessNotes,
-        ...codePageNotes(rawTable),
-        ...time.notes,
-        ...resolved.notes,
-        ...number.notes,
-        ...stateNotes,
-      ],
-    }),
+    ...readFullLog(text, { fileName, columnNames, format, time, hints, notes }),
   };
 }
 

@@ -63,15 +63,8 @@ export function detectTextLog(text: LogText, fileName: string, hints: LogHints =
     ...{ decimal: "point", grouped: false, unit: undefined, gaps: undefined, zone: undefined, order },
     ...{ metricColumn: undefined, metric: undefined, quality: undefined, states: undefined },
   };
-  const parsed = readFullLog(text, {
-    fileName,
-    columnNames,
-    format,
-    time,
-    hints,
-    notes: time.notes,
-    readCell: collector.read,
-  });
+  const { notes } = time;
+  const parsed = readFullLog(text, { fileName, columnNames, format, time, hints, notes, readCell: collector.read });
   const eventRowCount = parsed.recordings.nodes.reduce(
     (sum, recording) => sum + collector.events.subjectsOf(recording).filter((subject) => subject > 0).length,
     0,

@@ -85,11 +85,9 @@ export function findNodeColumn(
   const candidates = columns.filter(({ isReceiverField }) => !isReceiverField);
   const search = new NodeColumnSearch(candidates.map(({ name }, index) => ({ name, index })));
   for (const [row, timeUs] of timesUs.entries()) {
-    if (!Number.isNaN(timeUs))
-      search.addRow(
-        candidates.map(({ cells }) => cells[row]!),
-        timeUs,
-      );
+    if (Number.isNaN(timeUs)) continue;
+    const cells = candidates.map(({ cells }) => cells[row]!);
+    search.addRow(cells, timeUs);
   }
   const found = search.bestColumn();
   if (found !== undefined) return candidates.find(({ name }) => name === found.name);

@@ -24,29 +24,14 @@ export interface DetectedNumberFormat extends NumberForm {
   readonly notes: readonly string[];
 }
 
-/** Evidence on the role of one separator character. */
-interface SeparatorEvidence {
-  /** Numbers that contain it. */
-  count: number;
-  /** It occurs where it cannot group thousands. */
-  isDecimal: boolean;
-  /** It occurs where it cannot be a decimal separator. */
-  isGrouping: boolean;
-}
-
 export function detectNumberFormat(column: Column, hints: NumberHints): DetectedNumberFormat {
   const { numbers, unit } = stripUnits(column.cells);
   const comma = collectEvidence(numbers, ",", ".");
   const point = collectEvidence(numbers, ".", ",");
   const isSpaced = numbers.some((number) => /\d[\s'’\u202F]\d{3}/.test(number));
-  const form = (
-    decimal: "point" | "comma",
-    isGrouped: boolean,
-    notes: readonly string[] = [],
-  ): DetectedNumberFormat => ({
-    ...{ decimal, unit, notes },
-    isGrouped: isGrouped || isSpaced,
-  });
+  const form = (decimal: "point" | "comma", isGrouped: boolean, notes: string[] = []): DetectedNumberFormat => {
+    return { decimal, unit, notes, isGrouped: isGrouped || isSpaced };
+  };
   if (hints.decimal !== undefined) {
     const requested = form(hints.decimal, (hints.decimal === "comma" ? point : comma).count > 0);
     checkDecimalOption(column, requested, hints.fileName);
@@ -84,10 +69,7 @@ function checkDecimalOption({ cells }: Column, form: NumberForm, fileName: strin
 const MIN_UNIT_SHARE = 0.8;
 
 /** Returns the bare numbers and the most common unit; of W and kW, the one without a prefix. */
-function stripUnits(cells: readonly string[]): {
-  readonly numbers: readonly string[];
-  readonly unit: string | undefined;
-} {
+function stripUnits(cells: readonly string[]): { numbers: string[]; unit: string | undefined } {
   const units = new Map<string, number>();
   const numbers: string[] = [];
   for (const cell of cells) {
@@ -106,8 +88,9 @@ function stripUnits(cells: readonly string[]): {
   return { numbers, unit: base ?? commonest?.[0] };
 }
 
-function collectEvidence(numbers: readonly string[], separator: string, other: string): SeparatorEvidence {
-  const evidence: SeparatorEvidence = { count: 0, isDecimal: false, isGrouping: false };
+/** Counts the numbers that contain a separator, and finds whether it occurs where it can only be decimal, or only group thousands. */
+function collectEvidence(numbers: readonly string[], separator: string, other: string) {
+  const evidence = { count: 0, isDecimal: false, isGrouping: false };
   for (const number of numbers) {
     const first = number.indexOf(separator);
     if (first < 0) continue;

@@ -54,12 +54,7 @@ export function readFullLog(
   return { rows, format: resolved, notes: allNotes, recordings };
 }
 
-function resolveZone(
-  rows: Rows,
-  { columns }: TimeColumn,
-  { order }: TableFormat,
-  { timezone }: LogHints,
-): { readonly offsets: readonly string[]; readonly notes: readonly string[] } | undefined {
+function resolveZone(rows: Rows, { columns }: TimeColumn, { order }: TableFormat, { timezone }: LogHints) {
   let [fromUs, toUs] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
   for (const us of rows.timesUs) {
     fromUs = Math.min(fromUs, us);

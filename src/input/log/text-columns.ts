@@ -76,14 +76,6 @@ function findPriorityColumn(free: readonly Column[]): PriorityColumn | undefined
   return undefined;
 }
 
-export interface TextColumns {
-  readonly message: Column;
-  readonly node: Column | undefined;
-  readonly event: EventColumn | undefined;
-  /** Set only if there is no event column. */
-  readonly priority: PriorityColumn | undefined;
-}
-
 /** Names of message columns. */
 const MESSAGE =
   /^(?:log|event|alarm|error|fault|status)?[ _-]?(?:message|msg|text|description)$|^(?:alarm|fehler|stör(?:ungs)?|ereignis|status)?(?:meldung|text|nachricht|beschreibung)(?:stext)?$|^(?:mensaje|messaggio|mensagem|melding)$/i;
@@ -101,7 +93,7 @@ const MIN_MEAN_WORDS = 1.5;
 /**
  * Assigns the columns by name, or else by content.
  * @param free the non-time columns
- * @returns `undefined` if the log holds readings, or no texts
+ * @returns `undefined` if the log holds readings, or no texts; a priority column only if there is no event column
  */
 export function findTextColumns(
   { columns, names }: Table,
@@ -109,7 +101,7 @@ export function findTextColumns(
   timesUs: readonly number[],
   hints: LogHints,
   fileName: string,
-): TextColumns | undefined {
+) {
   const eventColumn = findEventColumn(free, hints, fileName);
   const others = free.filter((column) => column !== eventColumn?.column && column.name !== hints.node);
   const message = findMessageColumn(others, hints) ?? eventAsMessage(eventColumn, others);

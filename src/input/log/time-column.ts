@@ -247,11 +247,7 @@ function fromDate(date: Column, clock: Column | undefined, hints: LogHints, file
   return { ...where, form: order, isZoned: hasZone(date), notes };
 }
 
-function inferOrder(
-  { name, cells }: Column,
-  requested: DateOrder | undefined,
-  fileName: string,
-): { readonly order: DateOrder; readonly notes: readonly string[] } {
+function inferOrder({ name, cells }: Column, requested: DateOrder | undefined, fileName: string) {
   if (requested !== undefined) return { order: requested, notes: [] };
   const { orders: possible, isOneDay } = detectDateOrders(cells, name);
   const [order] = possible;
@@ -288,15 +284,8 @@ function fromNumbers(column: Column): TimeColumn | undefined {
   if (hasTimeName) forms.push("spreadsheet-days");
   const unit = elapsedUnit(name) ?? (column.unit === undefined || !hasTimeName ? undefined : unitOf(column.unit));
   const detected = forms.find((form) => !contradicts(form, unit) && isPlausible(form, cells));
-  const make = (form: TimeForm): TimeColumn => ({
-    name,
-    columns: [column],
-    form,
-    isZoned: form.startsWith("unix") || form.startsWith("elapsed"),
-    notes: [],
-  });
-  if (detected !== undefined) return make(detected);
-  return unit === undefined ? undefined : make(`elapsed-${unit}`);
+  const form = detected ?? (unit && (`elapsed-${unit}` as const));
+  return form && { name, columns: [column], form, isZoned: /^(?:unix|elapsed)/.test(form), notes: [] };
 }
 
 /** Whether values mostly move in one direction. A byte counter may too, but its name identifies it. */

@@ -161,11 +161,6 @@ function isCounter(cells: readonly string[]): boolean {
 
 const MIXED_COLUMN_NAME = /^_?(?:state|value|val|payload|wert|data)$/i;
 
-interface ResolvedColumns {
-  readonly columns: readonly Column[];
-  readonly notes: readonly string[];
-}
-
 /**
  * Treats a mixed column as numeric if another column separates its numeric from its textual entities.
  * @param value the requested column
@@ -175,7 +170,7 @@ export function resolveMixedColumn(
   columns: readonly Column[],
   value: string | undefined,
   fileName: string,
-): ResolvedColumns {
+): { readonly columns: readonly Column[]; readonly notes: readonly string[] } {
   const readings = columns.find(({ name, kind }) => kind === "text" && MIXED_COLUMN_NAME.test(name));
   const isOther = value === undefined ? columns.some(isNumericReading) : value !== readings?.name;
   if (readings === undefined || isOther) return { columns, notes: [] };

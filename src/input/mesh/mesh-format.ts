@@ -89,17 +89,9 @@ export function geoPosition(
 export function directedLinks(links: readonly MeasuredLink[]): readonly MeasuredLink[] {
   const working = links.filter(({ quality }) => quality.value < 1);
   const pairs = new Set(working.map(({ hearer, heard }) => `${hearer}\n${heard}`));
-  const dead = working
-    .filter(({ hearer, heard }) => !pairs.has(`${heard}\n${hearer}`))
-    .map(
-      ({ where, hearer, heard }): MeasuredLink => ({
-        where,
-        hearer: heard,
-        heard: hearer,
-        quality: { kind: "loss", value: 1 },
-      }),
-    );
-  return [...working, ...dead];
+  const oneWay = working.filter(({ hearer, heard }) => !pairs.has(`${heard}\n${hearer}`));
+  const quality = { kind: "loss", value: 1 } as const;
+  return [...working, ...oneWay.map(({ where, hearer, heard }) => ({ where, hearer: heard, heard: hearer, quality }))];
 }
 
 // A reader for one mesh file format.

@@ -102,14 +102,9 @@ function checkDeclaredSizes(
   }
 }
 
-interface Column {
-  readonly name: string;
-  readonly write: CellFormatter;
-}
-
 /** Nested values are written as JSON. */
-function topLevelColumns({ schema }: FileMetaData): readonly Column[] {
-  const columns: Column[] = [];
+function topLevelColumns({ schema }: FileMetaData) {
+  const columns: { readonly name: string; readonly write: CellFormatter }[] = [];
   let at = 1;
   const skip = (): void => {
     const children = schema[at++]!.num_children ?? 0;

@@ -24,12 +24,8 @@ export class SizeLimit {
 
   /** The error for this file if it exceeds any limit. */
   error(reason: string): LogError {
-    const cause = `${this.#name} is too large: ${reason}`;
-    return new LogError({
-      path: "file",
-      cause,
-      cure: "Keep only part of it, or every tenth row, and save that as CSV",
-    });
+    const cure = "Keep only part of it, or every tenth row, and save that as CSV";
+    return new LogError({ path: "file", cause: `${this.#name} is too large: ${reason}`, cure });
   }
 
   /** Returns a new counter with the same limit, for nested files. */

@@ -51,13 +51,8 @@ export async function unpackFile(file: PackedFile, unpackers: Unpackers): Promis
   throw new LogError({ path: "file", cause: `${file.name} has no part "${part}"`, cure: "Omit the part after #" });
 }
 
-interface Layer {
-  readonly pieces: readonly Bytes[];
-  /** The part selector for the next layer. */
-  readonly part: string | undefined;
-}
-
-async function unpackLayer({ bytes, name, part }: PackedFile, limit: SizeLimit, unpackers: Unpackers): Promise<Layer> {
+/** Returns the pieces, and the part selector for the next layer. */
+async function unpackLayer({ bytes, name, part }: PackedFile, limit: SizeLimit, unpackers: Unpackers) {
   const kind = packedKind(bytes);
   if (kind === "gzip") return { pieces: await gunzipAll(bytes, name, limit, unpackers), part };
   if (kind === "parquet") {
@@ -71,7 +66,12 @@ async function unpackLayer({ bytes, name, part }: PackedFile, limit: SizeLimit, 
     const { workbookToCsv } = await import("./workbook.ts");
     return { pieces: workbookToCsv(entries, { name, part, limit }), part: undefined };
   }
-  if (names.includes("[Content_Types].xml") || names.includes("mimetype")) throw documentError(name);
+  if (names.includes("[Content_Types].xml") || names.includes("mimetype"))
+    throw new LogError({
+      path: "file",
+      cause: `${name} is an office document, but not an .xlsx workbook`,
+      cure: "Open it in the program that created it, and save the table as .xlsx or CSV",
+    });
   const { name: memberName, content } = selectPart(extractZip(entries), { name, part, kind: "file" });
   return { pieces: [content], part: part?.slice(memberName.length + 1) || undefined };
 }
@@ -88,12 +88,4 @@ async function gunzipAll(bytes: Bytes, name: string, limit: SizeLimit, { gunzip 
     throw wrapAsLogError(error, `${name} cannot be unpacked: it is truncated or corrupt`, remedy);
   }
   return pieces;
-}
-
-function documentError(name: string): LogError {
-  return new LogError({
-    path: "file",
-    cause: `${name} is an office document, but not an .xlsx workbook`,
-    cure: "Open it in the program that created it, and save the table as .xlsx or CSV",
-  });
 }

@@ -24,20 +24,7 @@ const ALWAYS_ALLOWED_BYTES = 50e6;
 
 // Workbook metadata: sheets, styles and shared strings (ECMA-376, part 1, chapter 18).
 
-/** A sheet's name and its path inside the workbook. */
-export interface SheetEntry {
-  readonly name: string;
-  readonly path: string;
-}
-
-interface WorkbookParts {
-  readonly sheets: readonly SheetEntry[];
-  readonly sharedStrings: readonly string[];
-  /** By style index. */
-  readonly isDateStyle: readonly boolean[];
-  /** Whether days count from 1904, as in old Macintosh programs. */
-  readonly isFrom1904: boolean;
-}
+type WorkbookParts = ReturnType<typeof workbookParts>;
 
 /** IDs of built-in date and time formats: 18.8.30, plus the East Asian ones. */
 const DATE_FORMATS: readonly (readonly [from: number, to: number])[] = [
@@ -51,7 +38,7 @@ const DATE_FORMATS: readonly (readonly [from: number, to: number])[] = [
  * Parses the workbook metadata.
  * @param textOf returns a file of the workbook, or "" if missing
  */
-function workbookParts(textOf: (path: string) => string, limit: SizeLimit): WorkbookParts {
+function workbookParts(textOf: (path: string) => string, limit: SizeLimit) {
   const read = (path: string) => {
     const xml = textOf(path);
     const tags = /<[^/]/g;
@@ -77,7 +64,9 @@ function workbookParts(textOf: (path: string) => string, limit: SizeLimit): Work
   return {
     sheets,
     sharedStrings: readSharedStrings(textOf("xl/sharedStrings.xml")),
+    /** By style index. */
     isDateStyle: dateStyles(read("xl/styles.xml")),
+    /** Whether days count from 1904, as in old Macintosh programs. */
     isFrom1904: /^(?:1|true)$/.test(properties?.attributes.date1904 ?? ""),
   };
 }

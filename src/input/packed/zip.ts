@@ -64,28 +64,17 @@ export function listZip(bytes: Uint8Array, name: string, limit: SizeLimit): read
       let wide = 0;
       const [size = 0, packed = 0, header = 0] = numbers.map((n) => (n === IN_ZIP64 ? u64(extra + 4 + 8 * wide++) : n));
       const from = header + 30 + u16(header + 26) + u16(header + 28);
-      const declared = { path, size, method: u16(at + 10), crc: u32(at + 16) };
+      const [method, crc] = [u16(at + 10), u32(at + 16)];
       limit.add(size);
-      entries.push({
-        path,
-        size,
-        extract: () => orRefuse(name, () => inflate(bytes.subarray(from, from + packed), declared)),
-      });
+      const extract = () => orRefuse(name, () => inflate(bytes.subarray(from, from + packed), path, size, method, crc));
+      entries.push({ path, size, extract });
     }
     if (entries.length < count) throw new Error("its directory is incomplete");
     return entries;
   });
 }
 
-function inflate(
-  packed: Uint8Array,
-  {
-    path,
-    size,
-    method,
-    crc,
-  }: { readonly path: string; readonly size: number; readonly method: number; readonly crc: number },
-): Uint8Array<ArrayBuffer> {
+function inflate(packed: Uint8Array, path: string, size: number, method: number, crc: number): Uint8Array<ArrayBuffer> {
   const content = new Uint8Array(Math.min(size, packed.length * MAX_RATIO));
   let length = 0;
   const append = (piece: Uint8Array): void => {

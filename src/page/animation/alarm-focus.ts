@@ -24,46 +24,6 @@ interface FollowedAlarm {
 /** The alarm to jump to; "missed" is the first one that the first protocol missed. */
 export type AlarmGoal = "missed" | FollowedAlarm;
 
-/** Finds the goal's alarm; `undefined` if not yet simulated, `null` if there is none. */
-function findGoalAlarm(
-  goal: AlarmGoal,
-  site: SiteLayout,
-  [first]: readonly DisplayedProtocol[],
-): RecordedAlarm | undefined | null {
-  const { alarms, untilUs } = first!.recording;
-  const isOver = untilUs >= site.durationUs;
-  if (goal === "missed") return alarms.list.find(({ missedUs }) => missedUs < Infinity) ?? (isOver ? null : undefined);
-  const alarm = alarms.list.find(
-    ({ node, beginUs }) => beginUs === goal.beginUs && site.nodes[node]!.name === goal.node,
-  );
-  return untilUs > goal.measuredUs ? (alarm ?? null) : undefined;
-}
-
-/**
- * Describes an alarm so that the next animation can find it.
- * @param before the alarm followed so far
- */
-function followAlarm(
-  alarm: RecordedAlarm,
-  site: SiteLayout,
-  protocols: readonly DisplayedProtocol[],
-  before?: FollowedAlarm,
-): FollowedAlarm {
-  const node = site.nodes[alarm.node]!.name;
-  const isSame = before?.node === node && before.beginUs === alarm.beginUs;
-  const now = protocols.flatMap(({ protocol, recording }): readonly (readonly [string, string])[] => {
-    const outcome = formatAlarmOutcome(recording.alarms.findSame(alarm), recording.untilUs);
-    return outcome === undefined ? [] : [[protocol, outcome]];
-  });
-  return {
-    node,
-    beginUs: alarm.beginUs,
-    measuredUs: measuredUs(protocols[0]!.recording, alarm),
-    keepFromUs: protocols[0]!.recording.window.fromUs,
-    before: new Map([...now, ...(isSame ? before.before : [])]),
-  };
-}
-
 /** Real time for which an alarm stays in the caption after it ends. Our choice: enough to read it. */
 const LINGER_MS = 3000;
 
@@ -116,7 +76,7 @@ export class AlarmFocus {
   /** The alarm to show after a change of settings. */
   get goal(): AlarmGoal | undefined {
     if (this.#focused === undefined) return this.#goal;
-    return followAlarm(this.#focused.alarm, this.#site, this.#protocols, this.#focused.followed);
+    return this.#follow(this.#focused.alarm, this.#focused.followed);
   }
 
   /**
@@ -125,7 +85,7 @@ export class AlarmFocus {
    */
   resolveGoal(): boolean {
     const goal = this.#goal;
-    const alarm = goal && findGoalAlarm(goal, this.#site, this.#protocols);
+    const alarm = goal && this.#find(goal);
     if (goal === undefined || alarm === undefined) return false;
     if (alarm !== null) this.focusOn(alarm, goal === "missed" ? undefined : goal);
     else if (goal === "missed") this.#notFoundText = `${this.#protocols[0]!.label} missed no alarm in this run.`;
@@ -136,7 +96,38 @@ export class AlarmFocus {
 
   /** @param before its outcome under earlier settings */
   focusOn(alarm: RecordedAlarm, before?: FollowedAlarm): void {
-    this.#focused = { alarm, before, followed: followAlarm(alarm, this.#site, this.#protocols, before) };
+    this.#focused = { alarm, before, followed: this.#follow(alarm, before) };
+  }
+
+  /** Finds the goal's alarm; `undefined` if not yet simulated, `null` if there is none. */
+  #find(goal: AlarmGoal): RecordedAlarm | undefined | null {
+    const { alarms, untilUs } = this.#protocols[0]!.recording;
+    const { durationUs, nodes } = this.#site;
+    if (goal === "missed")
+      return alarms.list.find(({ missedUs }) => missedUs < Infinity) ?? (untilUs >= durationUs ? null : undefined);
+    const alarm = alarms.list.find(({ node, beginUs }) => beginUs === goal.beginUs && nodes[node]!.name === goal.node);
+    return untilUs > goal.measuredUs ? (alarm ?? null) : undefined;
+  }
+
+  /**
+   * Describes an alarm so that the next animation can find it.
+   * @param before the alarm followed so far
+   */
+  #follow(alarm: RecordedAlarm, before?: FollowedAlarm): FollowedAlarm {
+    const node = this.#site.nodes[alarm.node]!.name;
+    const isSame = before?.node === node && before.beginUs === alarm.beginUs;
+    const now = this.#protocols.flatMap(({ protocol, recording }): readonly (readonly [string, string])[] => {
+      const outcome = formatAlarmOutcome(recording.alarms.findSame(alarm), recording.untilUs);
+      return outcome === undefined ? [] : [[protocol, outcome]];
+    });
+    const { recording } = this.#protocols[0]!;
+    return {
+      node,
+      beginUs: alarm.beginUs,
+      measuredUs: measuredUs(recording, alarm),
+      keepFromUs: recording.window.fromUs,
+      before: new Map([...now, ...(isSame ? before.before : [])]),
+    };
   }
 
   stopWaiting(): void {

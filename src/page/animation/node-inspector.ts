@@ -114,31 +114,22 @@ export class NodeInspector {
     this.#tools.hidden = node === undefined;
     if (node === undefined) return;
     const { name, role, listens = "always" } = this.#site.nodes[node]!;
-    const table = renderTable(this.#site, protocols, node, atUs);
+    const statuses = protocols.map(({ recording }) => nodeStatusAt(recording, this.#site, node, atUs));
+    const heads = protocols.map(({ label }) => make("th", { scope: "col" }, label));
+    const rows = ROWS.map(([title, format]) => {
+      const cells = statuses.map((one) => make("td", {}, format(one, this.#site.nodes[node]!)));
+      return make("tr", {}, make("th", { scope: "row" }, title), ...cells);
+    });
+    const table = make(
+      "table",
+      {},
+      make("thead", {}, make("tr", {}, make("td"), ...heads)),
+      make("tbody", {}, ...rows),
+    );
     const title = `${name}: ${ROLE_LABELS[role]}, ${LISTENING_LABELS[listens]}${formatNodeFaults(this.#site, node, atUs)}`;
     const key = `${title}${table.textContent}`;
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;
     this.#content.replaceChildren(make("h4", {}, title), table);
   }
-}
-
-/** One column per protocol. */
-function renderTable(
-  site: SiteLayout,
-  protocols: readonly DisplayedProtocol[],
-  node: number,
-  atUs: number,
-): HTMLElement {
-  const statuses = protocols.map(({ recording }) => nodeStatusAt(recording, site, node, atUs));
-  const heads = protocols.map(({ label }) => make("th", { scope: "col" }, label));
-  const rows = ROWS.map(([title, format]) =>
-    make(
-      "tr",
-      {},
-      make("th", { scope: "row" }, title),
-      ...statuses.map((one) => make("td", {}, format(one, site.nodes[node]!))),
-    ),
-  );
-  return make("table", {}, make("thead", {}, make("tr", {}, make("td"), ...heads)), make("tbody", {}, ...rows));
 }

@@ -125,8 +125,7 @@ interface PlayerOptions {
 }
 
 export class AnimationPlayer {
-  readonly #engine: Engine;
-  readonly #spec: RunSpec;
+  readonly #options: PlayerOptions;
   readonly #site: SiteLayout;
   readonly #editor: LayoutEditor;
   readonly #panels: readonly ProtocolPanel[];
@@ -140,8 +139,6 @@ export class AnimationPlayer {
   readonly #reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
   readonly #abort = new AbortController();
   readonly #focus: AlarmFocus;
-  /** Playhead position before the settings changed. */
-  readonly #previousUs: number | undefined;
   #speed: number | undefined;
   /** Set while waiting for a rerun with new faults: whether that should play. */
   #wasPlaying: boolean | undefined;
@@ -149,13 +146,10 @@ export class AnimationPlayer {
   #lastMs = 0;
   #lastTextMs = 0;
 
-  constructor(
-    container: HTMLElement,
-    { engine, spec, site: initialSite, state, onPlaced, onFaultsChanged, goal }: PlayerOptions,
-  ) {
-    this.#engine = engine;
-    this.#spec = spec;
-    this.#editor = new LayoutEditor(initialSite, onPlaced);
+  constructor(container: HTMLElement, options: PlayerOptions) {
+    const { state, onPlaced, onFaultsChanged, goal } = options;
+    this.#options = options;
+    this.#editor = new LayoutEditor(options.site, onPlaced);
     const { site } = this.#editor;
     this.#site = site;
     setTimeBase(site.log);
@@ -186,7 +180,6 @@ export class AnimationPlayer {
       this.#invalidate();
     };
     onResizeOrThemeChange(container, fit, this.#abort.signal);
-    this.#previousUs = state?.atUs;
     this.#inspector.select(state?.node);
     if (state?.speed !== undefined) this.#setSpeed(state.speed);
     if (goal === undefined) this.#begin(state?.isPlaying);
@@ -243,7 +236,8 @@ export class AnimationPlayer {
   #record(panel: ProtocolPanel, keepFromUs: number): void {
     this.#sessions.get(panel)?.stop();
     panel.recording = this.#newRecording(keepFromUs);
-    this.#sessions.set(panel, startRecording(this.#engine, this.#spec, panel.protocol, panel.recording));
+    const { engine, spec } = this.#options;
+    this.#sessions.set(panel, startRecording(engine, spec, panel.protocol, panel.recording));
     this.#invalidate();
   }
 
@@ -256,8 +250,9 @@ export class AnimationPlayer {
 
   /** Starts at the previous position, or else just before the first alarm. */
   #begin(isPlaying = !this.#reducedMotion.matches): void {
-    if (this.#previousUs === undefined) this.#playhead.seekBefore(this.#site.firstAlarmUs ?? 0);
-    else this.#playhead.atUs = Math.min(this.#previousUs, this.#site.durationUs);
+    const previousUs = this.#options.state?.atUs;
+    if (previousUs === undefined) this.#playhead.seekBefore(this.#site.firstAlarmUs ?? 0);
+    else this.#playhead.atUs = Math.min(previousUs, this.#site.durationUs);
     this.#playhead.isPlaying = isPlaying;
     this.#invalidate();
   }

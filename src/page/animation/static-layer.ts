@@ -27,9 +27,18 @@ export function drawStaticLayer(
   colours: AnimationColours,
   snapshot: Snapshot | undefined,
 ): void {
-  drawLinks(context, site.links ?? [], projection, colours);
+  const { links = [] } = site;
+  const { x, y, radius } = projection;
+  context.strokeStyle = colours.faint;
+  context.lineWidth = 1;
+  context.beginPath();
+  for (let i = 0; i < Math.min(links.length, 2 * MAX_LINKS); i += 2) {
+    context.moveTo(x[links[i]!]!, y[links[i]!]!);
+    context.lineTo(x[links[i + 1]!]!, y[links[i + 1]!]!);
+  }
+  context.stroke();
   site.nodes.forEach((node, i) => {
-    const circle = { x: projection.x[i]!, y: projection.y[i]!, radius: projection.radius };
+    const circle = { x: x[i]!, y: y[i]!, radius };
     if (node.role === "gateway") drawGateway(context, circle, colours);
     else drawNode(context, circle, colours, node, nodeState(snapshot, i, node));
   });
@@ -53,14 +62,8 @@ interface Circle {
   readonly radius: number;
 }
 
-interface NodeState {
-  /** 0 … 1; 1 if mains-powered. */
-  readonly charge: number;
-  /** NaN if the protocol has none. */
-  readonly phase: number;
-}
-
-function nodeState(snapshot: Snapshot | undefined, i: number, { isOnMains }: SiteNode): NodeState {
+/** The charge is 0 … 1, and 1 if mains-powered; the phase is NaN if the protocol has none. */
+function nodeState(snapshot: Snapshot | undefined, i: number, { isOnMains }: SiteNode) {
   return { charge: isOnMains ? 1 : (snapshot?.charge[i] ?? 1), phase: snapshot?.phase?.[i] ?? Number.NaN };
 }
 
@@ -69,7 +72,7 @@ function drawNode(
   { x, y, radius }: Circle,
   colours: AnimationColours,
   node: SiteNode,
-  { charge, phase }: NodeState,
+  { charge, phase }: ReturnType<typeof nodeState>,
 ): void {
   const line = Math.max(1, radius / 4);
   context.lineWidth = line;
@@ -94,22 +97,6 @@ function drawNode(
   else {
     context.moveTo(x - radius, y - radius);
     context.lineTo(x + radius, y + radius);
-  }
-  context.stroke();
-}
-
-function drawLinks(
-  context: CanvasRenderingContext2D,
-  links: readonly number[],
-  { x, y }: MapProjection,
-  colours: AnimationColours,
-) {
-  context.strokeStyle = colours.faint;
-  context.lineWidth = 1;
-  context.beginPath();
-  for (let i = 0; i < Math.min(links.length, 2 * MAX_LINKS); i += 2) {
-    context.moveTo(x[links[i]!]!, y[links[i]!]!);
-    context.lineTo(x[links[i + 1]!]!, y[links[i + 1]!]!);
   }
   context.stroke();
 }

@@ -26,13 +26,11 @@ export class ProgressLine {
     const isOutside = atUs < fromUs || (atUs > untilUs && sessions.some(({ recording }) => recording.isFull));
     const needsRerun = problems.length === 0 && isOutside;
     this.#rerunButton.hidden = !needsRerun;
-    if (needsRerun)
+    if (needsRerun) {
       setText(this.#rerunButton, `Show frames from ${formatClock(atUs)} on${formatRerunTime(sessions, atUs)}`);
-    setText(
-      this.#text,
-      problems.join(" ") ||
-        (needsRerun ? formatWindowNote(fromUs, untilUs) : isShownElsewhere ? "" : this.#progressText(sessions)),
-    );
+      const kept = `Frames are kept from ${formatClock(fromUs)} to ${formatClock(untilUs)} only`;
+      setText(this.#text, `${kept}: a longer animation takes too much memory.`);
+    } else setText(this.#text, problems.join(" ") || (isShownElsewhere ? "" : this.#progressText(sessions)));
   }
 
   #progressText(sessions: readonly RecordingSession[]): string {
@@ -42,10 +40,6 @@ export class ProgressLine {
     if (remainingMs === Infinity) return "The simulation begins …";
     return `Simulated up to ${formatClock(untilUs)}; finishing in ${formatRoundedDuration(remainingMs * US_PER_MS)}.`;
   }
-}
-
-function formatWindowNote(fromUs: number, untilUs: number): string {
-  return `Frames are kept from ${formatClock(fromUs)} to ${formatClock(untilUs)} only: a longer animation takes too much memory.`;
 }
 
 /** Extrapolated from the time taken so far. */

@@ -47,30 +47,21 @@ export function readK7(text: string) {
   return { header, rows, sent, isUnicast, frameBytes: Number.isInteger(length) && length > 0 ? length : undefined };
 }
 
-/** One burst at one receiver. */
-interface Row {
-  readonly heard: string;
-  readonly hearer: string;
-  readonly channel: string;
-  readonly ratio: number;
-  /** Unparsed, since only calibration needs them. */
-  readonly cells: readonly [time: string, rssi: string, frames: string];
-}
-
-function parseRow(line: string): readonly Row[] {
+/** Parses one burst at one receiver. `cells` stay unparsed, since only calibration needs them. */
+function parseRow(line: string) {
   // Newer traces have a list of channels, which may hold commas.
   const [time, heard, hearer, channel, rssi, pdr, frames = ""] = line.replace(/\[[^\]]*\]/u, "all").split(",");
   if (pdr === undefined) return [];
   const ratio = Number(pdr);
   if (pdr === "" || !(ratio >= 0 && ratio <= 1)) throw pdrError(line);
-  return [{ heard: heard!, hearer: hearer!, channel: channel!, ratio, cells: [time!, rssi!, frames] }];
+  return [{ heard, hearer, channel, ratio, cells: [time, rssi, frames] as const }];
 }
 
 /**
  * The bursts of one transmitter. A receiver that heard nothing has no row, so the best receiver on each channel gives the count. A channel
  * without any row counts like the one with the fewest bursts.
  */
-function countBursts(rows: readonly Row[], channels: number): number {
+function countBursts(rows: ReturnType<typeof parseRow>, channels: number): number {
   const counts = Array.from(Map.groupBy(rows, ({ channel }) => channel).values(), (own) =>
     [...Map.groupBy(own, ({ hearer }) => hearer).values()].reduce((max, { length }) => Math.max(max, length), 0),
   );

@@ -169,14 +169,6 @@ function rowPosition({ latitude = "", longitude = "", altitude = "" }: Row): Mes
 
 // NeighborInfo as published by an MQTT gateway: one JSON object per node, as lines or a list.
 
-interface Report {
-  readonly where: string;
-  readonly hearer: string;
-  readonly neighbours: readonly JsonObject[];
-  /** The publishing gateway, if known. */
-  readonly sender: unknown;
-}
-
 export const neighbourInfo: MeshFormat = {
   name: "Meshtastic's NeighborInfo",
   matches: (file) => findReports(file).length > 0,
@@ -197,19 +189,14 @@ export const neighbourInfo: MeshFormat = {
   },
 };
 
-function findReports({ objects }: MeshText): readonly Report[] {
+/** `sender` is the publishing gateway, if known. */
+function findReports({ objects }: MeshText) {
   return objects.flatMap((object, i) => {
     const payload = isObject(object.payload) ? object.payload : object;
     const { neighbors } = payload;
     const hearer = payload.node_id ?? payload.nodeId ?? object.from;
     if (!Array.isArray(neighbors) || hearer === undefined) return [];
-    return [
-      {
-        where: `report ${i + 1}`,
-        hearer: nodeId(hearer),
-        neighbours: neighbors.filter(isObject),
-        sender: object.sender,
-      },
-    ];
+    const neighbours = neighbors.filter(isObject);
+    return { where: `report ${i + 1}`, hearer: nodeId(hearer), neighbours, sender: object.sender };
   });
 }

@@ -59,11 +59,6 @@ function zhaLinks({ ieee, neighbors }: JsonObject): readonly MeshLink[] {
 
 // Zigbee2MQTT's "raw" network map, bare or inside its MQTT response.
 
-interface NetworkMap {
-  readonly nodes: readonly JsonObject[];
-  readonly links: readonly JsonObject[];
-}
-
 export const zigbee2mqtt: MeshFormat = {
   name: "Zigbee2MQTT's network map",
   matches: (file) => findMap(file) !== undefined,
@@ -73,7 +68,7 @@ export const zigbee2mqtt: MeshFormat = {
   },
 };
 
-function findMap({ json }: MeshText): NetworkMap | undefined {
+function findMap({ json }: MeshText) {
   const data = isObject(json) && isObject(json.data) ? json.data : json;
   const map = isObject(data) && isObject(data.value) ? data.value : data;
   if (!isObject(map) || !Array.isArray(map.nodes) || !Array.isArray(map.links)) return undefined;

@@ -49,13 +49,9 @@ export function toFailure(error: unknown): Failure {
   if (error instanceof Failure) return error;
   const lines = inputErrorLines(error);
   if (lines !== undefined) return wrongInput(...lines);
-  const {
-    code = "",
-    syscall,
-    path = syscall === "write" ? "An output file" : undefined,
-  } = (error ?? {}) as NodeJS.ErrnoException;
-  if (path !== undefined && FILE_ACCESS_CODES.includes(code)) {
-    return wrongInput(`${path} could not be used: ${systemReason(error)}.`);
+  const { code = "", path, syscall } = (error ?? {}) as NodeJS.ErrnoException;
+  if ((path !== undefined || syscall === "write") && FILE_ACCESS_CODES.includes(code)) {
+    return wrongInput(`${path ?? "An output file"} could not be used: ${systemReason(error)}.`);
   }
   const message = error instanceof Error ? error.message : String(error);
   return new Failure({ sentences: [`Internal error, please report it: ${message}`], exitCode: EXIT.fault });

@@ -2,7 +2,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { shellCommand } from "../../../models/base/shell-command.ts";
-import { US_PER_S } from "../../../models/base/units.ts";
 import { count } from "../../../reports/number-format.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { PACKAGE_ROOT } from "../../bundle/bundled.mjs";
@@ -66,6 +65,5 @@ function checkSelection({ nodes: selected = [], fromUs = 0 }: CaptureSelection, 
     const hint = didYouMean(unknown, names) ?? `expected one such as ${names[0]}.`;
     throw new InputError(`--pcap-nodes: found no node ${JSON.stringify(unknown)}; ${hint}`);
   }
-  if (fromUs >= durationUs)
-    throw new InputError(`--pcap-from: expected a time before the run's end at ${durationUs / US_PER_S} s.`);
+  if (fromUs >= durationUs) throw new InputError("--pcap-from must be before the end of the run.");
 }

@@ -90,8 +90,8 @@ end
 
 --- The V-Frame between two offsets, if the bytes there have its version and room for its slices.
 local function vframe_at(tvb, from, to)
-  local is_frame = to - from >= 33 and tvb(from, 1):uint() == 1 and 33 + 4 * tvb(from + 16, 8):le_uint64():tonumber() <= to - from
-  return is_frame and tvb(from, to - from):tvb()
+  local range = to - from >= 33 and tvb(from, to - from)
+  return range and range(0, 1):uint() == 1 and 33 + 4 * range(16, 8):le_uint64():tonumber() <= to - from and range:tvb()
 end
 
 local function add_vframe(tvb, pinfo, root)
@@ -136,10 +136,9 @@ DissectorTable.get("udp.port"):add(NEIGHBOUR_PORT .. "-" .. SERVICE_PORT, resona
 local link = Proto("resonance_link", "6LoWPAN in a simulated frame")
 function link.dissector(tvb, pinfo, root)
   local length, missing = tvb:len(), tvb:reported_len() - tvb:len()
-  if length == 0 then return 0 end
   -- A LoRa mesh's header has 4 bytes and LoRaWAN's 13; low-power listening pads to 34. RPL is cut after its UDP header (0xf3).
   local is_whole = (missing == 4 or missing == 13 or length + missing == 34) and length > 4 and tvb(length - 4, 1):uint() ~= 0xf3
-  return Dissector.get("6lowpan"):call(is_whole and tvb(0, length):tvb() or tvb, pinfo, root)
+  return length > 0 and Dissector.get("6lowpan"):call(is_whole and tvb(0, length):tvb() or tvb, pinfo, root) or 0
 end
 DissectorTable.get("loratap.syncword"):add_for_decode_as(link)
 DissectorTable.get("wpan.panid"):add_for_decode_as(link)

@@ -43,6 +43,9 @@ export interface AdviceInput {
   readonly time?: string | undefined;
 }
 
+/** Cost of changing one battery, if given; the currency ("€") may be empty. */
+export type Prices = ReturnType<typeof parsePrices>;
+
 export interface ParsedOptions {
   readonly deployment: Deployment;
   readonly alarm: ParsedAlarm | undefined;
@@ -50,7 +53,7 @@ export interface ParsedOptions {
   readonly mayMiss: number;
   /** Time limit for the search. */
   readonly timeS: number;
-  readonly prices: Prices | undefined;
+  readonly prices: Prices;
   /** Whether all radios are to be compared. */
   readonly isAnyRadio: boolean;
 }
@@ -131,7 +134,7 @@ export function parseAdviceInput(input: AdviceInput): ParsedOptions {
   };
 }
 
-function parsePrices({ batteryCost, visitCost }: AdviceInput): Prices | undefined {
+function parsePrices({ batteryCost, visitCost }: AdviceInput) {
   const expected = "an amount such as 3 €";
   const battery = parseOption("--battery-cost", batteryCost, parseMoney, expected);
   const visit = parseOption("--visit-cost", visitCost, parseMoney, expected);
@@ -177,12 +180,4 @@ export function problemSentences(problems: readonly ScenarioProblem[]): readonly
   });
   // Several radios may have the same problem.
   return [...new Set(sentences)];
-}
-
-/** Cost of changing one battery. */
-export interface Prices {
-  readonly battery: number;
-  readonly visit: number;
-  /** "€"; may be empty. */
-  readonly currency: string;
 }

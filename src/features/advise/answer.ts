@@ -1,7 +1,7 @@
 /** Presents a recommendation: as an `Answer`, and as the data that is stored for its page. */
 
 import { join } from "node:path";
-import { type Answer, createAnswer, type Row, type Table, textColumn } from "../../../reports/answer/answer.ts";
+import { type Answer, createAnswer, type Table, textColumn } from "../../../reports/answer/answer.ts";
 import { answerText } from "../../../reports/answer/terminal.ts";
 import { count, duration } from "../../../reports/number-format.ts";
 import { halfLifeYears } from "../../study/conclusion/cost-metric.ts";
@@ -26,7 +26,7 @@ const TERMINAL = { alarms: 4, lines: 25 };
 const PAGE_ALARMS = 10;
 
 export interface AnswerOptions {
-  readonly prices: Prices | undefined;
+  readonly prices: Prices;
   /** Command prefix: "npx resonance". */
   readonly program: string;
   /** Shell command that repeats the question with more time. */
@@ -34,11 +34,8 @@ export interface AnswerOptions {
 }
 
 /** The recommendation for the results in `folder`. */
-export function adviceAnswer(
-  advice: AdviceResult,
-  folder: string,
-  { prices, program, longerCommand }: AnswerOptions,
-): Answer {
+export function adviceAnswer(advice: AdviceResult, folder: string, options: AnswerOptions): Answer {
+  const { prices, program, longerCommand } = options;
   const { question, alarms, study, selected, missing, assumed } = advice;
   const notes = (hints: readonly string[]): readonly string[] => [
     ...alarmLines(alarms, TERMINAL.alarms, study.clock, selected?.label),
@@ -62,10 +59,8 @@ export function adviceAnswer(
     });
   const hints: string[] = [];
   for (const hint of adviceHints(advice)) {
-    const lines = answerText(answerWith([...hints, hint]))
-      .trimEnd()
-      .split("\n");
-    if (lines.length <= TERMINAL.lines) hints.push(hint);
+    const text = answerText(answerWith([...hints, hint])).trimEnd();
+    if (text.split("\n").length <= TERMINAL.lines) hints.push(hint);
   }
   // The closing line displaces no hint.
   return { ...answerWith(hints), validation: study.validation?.text };
@@ -75,7 +70,7 @@ export function adviceAnswer(
 export function adviceTable(advice: AdviceResult, prices?: Prices): Table {
   const { question, metric, adviceFor } = advice;
   const summaries = tableColumns(advice);
-  const row = (id: string, label: string, cell: (one: ArmSummary) => string): Row => ({
+  const row = (id: string, label: string, cell: (one: ArmSummary) => string) => ({
     id,
     label,
     cells: summaries.map(cell),

@@ -25,8 +25,7 @@ export function bestPerProtocol(arms: readonly Arm[], question: Question): reado
 
 /** The best arm of each protocol, longest lifetime first. */
 export function rankProtocols(arms: readonly Arm[], question: Question): readonly Arm[] {
-  const chosen = chooseBest(arms, question);
-  return chosen
+  return chooseBest(arms, question)
     .toSorted((a, b) => Number(b.meetsTarget) - Number(a.meetsTarget) || a.cost - b.cost)
     .map(({ arm }) => arm);
 }

@@ -27,18 +27,17 @@ export interface Deployment {
 export function applyDeployment(drafted: FreeSettings, deployment: Deployment, count: number): FreeSettings {
   const { nodes, areaM, battery, gateways, alarm, technologies } = deployment;
   const board = deployment.board ?? technologies?.[0].board;
+  const radio = technologies?.[0].radio;
   return {
     ...drafted,
     // Settings drafted for another radio do not apply.
-    ...(technologies &&
-      (drafted.radio as FreeSettings | undefined)?.kind !== technologies[0].radio && {
-        radio: { kind: technologies[0].radio },
-      }),
+    ...(radio !== undefined &&
+      (drafted.radio as FreeSettings | undefined)?.kind !== radio && { radio: { kind: radio } }),
     nodes: {
       ...(drafted.nodes as FreeSettings),
-      ...Object.fromEntries(
-        Object.entries({ count: nodes, board, gateways }).filter(([, value]) => value !== undefined),
-      ),
+      ...(nodes !== undefined && { count: nodes }),
+      ...(board !== undefined && { board }),
+      ...(gateways !== undefined && { gateways }),
       ...(areaM && { placement: gridPlacement(areaM, count) }),
     },
     ...(battery && {

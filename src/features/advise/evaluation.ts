@@ -86,10 +86,8 @@ function preliminary(searched: SearchResult, question: Question, runner: StageRu
   const chosen = bestPerProtocol(searched.arms, question);
   if (chosen.length === 0) return undefined;
   // To continue, the user sweeps the confirmation scenario.
-  const first = recommend(
-    { ...study, command: sweepCommand(runner.scenarioPath("judge")), arms: chosen },
-    { question, fixed: {}, isSpent: false },
-  );
+  const command = sweepCommand(runner.scenarioPath("judge"));
+  const first = recommend({ ...study, command, arms: chosen }, { question, fixed: {}, isSpent: false });
   const plan =
     unbeatable === undefined
       ? planConfirmation(question, chosen)
@@ -120,7 +118,7 @@ async function confirm(
     const last = recommend(study, { question, fixed: plan.fixed, isSpent });
     return { ...last, question, plan, armCount, searchDurationS, parts: plan.parts, missing };
   };
-  const stageResult = await runner.run("judge", renderScenario(question, plan), {
+  const { study: sequential, isWhole } = await runner.run("judge", renderScenario(question, plan), {
     seeds: MAX_SEEDS,
     isEnough: (study) => {
       const { isSettled } = concludeStudy(study, { isSpent: false });
@@ -128,14 +126,12 @@ async function confirm(
       return isSettled;
     },
   });
-  const seedCount = stageResult.isWhole
-    ? stageResult.study.seeds.length
-    : Math.max(MIN_SEEDS, startedSeeds(stageResult.study));
+  const seedCount = isWhole ? sequential.seeds.length : Math.max(MIN_SEEDS, startedSeeds(sequential));
   const { study } = await runner.run("judge", renderScenario(question, { ...plan, seeds: seedCount }));
   const done = completedSeeds(study);
-  const missing = stageResult.isWhole ? undefined : progressText(done, seedCount);
+  const missing = isWhole ? undefined : progressText(done, seedCount);
   if (missing !== undefined && done === 0) return { ...first, missing };
-  return evaluateStudy(study, stageResult.isWhole, missing);
+  return evaluateStudy(study, isWhole, missing);
 }
 
 function progressText(done: number, seedCount: number): string {
@@ -165,11 +161,9 @@ export function planConfirmation(question: Question, chosen: readonly Chosen[], 
   const { path } = power.radio;
   const radios = power.radio.values.filter((value) => chosen.some(({ choices }) => choices[path] === value));
   const finer = chosen.flatMap(({ protocol, choices }) => {
-    const threshold = thresholdParameter(question, protocol);
-    const index = threshold?.values.indexOf(choices[threshold.path]!) ?? 0;
-    return index > 0
-      ? [{ path: threshold!.path, values: [threshold!.values[index]!, threshold!.values[index - 1]!] }]
-      : [];
+    const { path, values = [] } = thresholdParameter(question, protocol) ?? {};
+    const index = values.indexOf(choices[path!]!);
+    return index > 0 ? [{ path: path!, values: [values[index]!, values[index - 1]!] }] : [];
   });
   const within = holdoutFromUs === undefined ? undefined : ([holdoutFromUs, readings.durationUs] as const);
   return {

@@ -75,9 +75,7 @@ export function planFaultRuns<Protocol>(
 function faultPlan(plan: StagePlan, arms: readonly Arm[], faults: readonly CommonFault[]): StagePlan {
   const protocols = arms.map(({ protocol }) => protocol);
   const settings: StagePlan["fixed"] = Object.assign({}, plan.fixed, ...arms.map(({ choices }) => choices));
-  const applicable = Object.entries(settings).filter(([path]) =>
-    protocols.some((protocol) => appliesTo(path, protocol)),
-  );
+  const applicable = Object.entries(settings).filter(([path]) => protocols.some((name) => appliesTo(path, name)));
   const variations = faults.map((fault) => faultVariation(fault));
   // A single fault makes no axis.
   const fixed = { ...Object.fromEntries(applicable), faults: variations[0]!.value };

@@ -35,35 +35,28 @@ const PAGE_S = 3;
 /** A longer timeout would fire at once. */
 const TIMER_MAX_MS = 2 ** 31 - 1;
 
-/** Another question about the same log, with its own file names. */
-interface SubQuestion {
-  readonly name: string;
-  /** Shared with the main question, and so is the time limit. */
-  readonly controller: AbortController;
-  readonly threads: ThreadPool;
-}
-
 export class FolderRunner implements StageRunner {
   private readonly options: FolderRunnerOptions;
-  private readonly subQuestion: SubQuestion | undefined;
+  /** Set for another question about the same log, which has its own files but shares its parent's threads and time limit. */
+  private readonly name: string | undefined;
   /** Aborted at the time limit or by the options' signal. */
   private readonly controller: AbortController;
   private readonly threads: ThreadPool;
 
   /** @throws {SweepStoreError} before writing anything, if unrelated files in the folder have the needed names */
-  constructor(options: FolderRunnerOptions, subQuestion?: SubQuestion) {
+  constructor(options: FolderRunnerOptions, parent?: FolderRunner, name?: string) {
     const { folder, timeS, signal } = options;
     this.options = options;
-    this.subQuestion = subQuestion;
-    this.controller = subQuestion?.controller ?? new AbortController();
-    this.threads = subQuestion?.threads ?? new ThreadPool();
+    this.name = name;
+    this.controller = parent?.controller ?? new AbortController();
+    this.threads = parent?.threads ?? new ThreadPool();
     try {
       const scenarioFiles = STAGES.map((stage) => this.stagePaths(stage)[0]);
-      claimFiles(folder, subQuestion === undefined ? [...scenarioFiles, ADVICE_FILE, ...STUDY_FILES] : scenarioFiles);
+      claimFiles(folder, parent === undefined ? [...scenarioFiles, ADVICE_FILE, ...STUDY_FILES] : scenarioFiles);
     } catch (error) {
       throw toWriteError(error, folder);
     }
-    if (subQuestion !== undefined) return;
+    if (parent !== undefined) return;
     // Node garbage-collects the timer of AbortSignal.any([AbortSignal.timeout(…)]) while it has no listener, so it would never fire.
     const stop = (): void => this.controller.abort();
     setTimeout(stop, Math.min(Math.max(1, timeS - PAGE_S) * 1000, TIMER_MAX_MS)).unref();
@@ -72,7 +65,7 @@ export class FolderRunner implements StageRunner {
   }
 
   subRunner(name: string): FolderRunner {
-    return new FolderRunner(this.options, { name, controller: this.controller, threads: this.threads });
+    return new FolderRunner(this.options, this, name);
   }
 
   /** Stops the worker threads. */
@@ -90,9 +83,8 @@ export class FolderRunner implements StageRunner {
 
   private stagePaths(stage: Stage): readonly [file: string, results: string] {
     const [file, results] = STAGE_PATHS[stage];
-    if (this.subQuestion === undefined) return [file, results];
-    const { name } = this.subQuestion;
-    return [stage === "judge" ? `${name}.yaml` : `${name}-${file}`, join(name, results)];
+    if (this.name === undefined) return [file, results];
+    return [stage === "judge" ? `${this.name}.yaml` : `${this.name}-${file}`, join(this.name, results)];
   }
 
   /** Writes the scenario of a stage. @returns its path */
@@ -102,20 +94,14 @@ export class FolderRunner implements StageRunner {
   }
 
   /** Runs a scenario with its sweep, reusing stored results. */
-  async run(
-    stage: Stage,
-    scenario: string,
-    { seeds, isEnough, isNeeded = false }: StageRequest = {},
-  ): Promise<StageResult> {
+  async run(stage: Stage, scenario: string, { seeds, isEnough, isNeeded }: StageRequest = {}): Promise<StageResult> {
     const { folder, code, onProgress, signal } = this.options;
-    const file = this.write(stage, scenario);
-    const request = { file, seed: undefined, set: [], seeds };
+    const request = { file: this.write(stage, scenario), seed: undefined, set: [], seeds };
+    const deadline = this.controller.signal;
     return await sweep(request, join(folder, this.stagePaths(stage)[1]), code, {
       threads: this.threads,
       isEnough,
-      ...(isNeeded && this.subQuestion === undefined
-        ? { signal, deadline: this.controller.signal }
-        : { signal: this.controller.signal }),
+      ...(isNeeded && this.name === undefined ? { signal, deadline } : { signal: deadline }),
       onProgress: (progress) => onProgress?.(stage, progress),
     });
   }

@@ -65,12 +65,10 @@ function filteringNotes({ study }: AdviceResult): readonly string[] {
 function validationNotes({ question, best, adviceFor, isUnconfirmed }: AdviceResult): readonly string[] {
   const { holdoutFromUs, readings, signal, mayMiss, isWithoutEvents } = question;
   if (isWithoutEvents) return [];
-  if (holdoutFromUs !== undefined)
-    return [
-      isUnconfirmed
-        ? "Settings were tuned on the first half of the log and are not yet validated on the second."
-        : "Settings were tuned on the first half of the log and validated on the second.",
-    ];
+  if (holdoutFromUs !== undefined) {
+    const validated = isUnconfirmed ? "are not yet validated" : "validated";
+    return [`Settings were tuned on the first half of the log and ${validated} on the second.`];
+  }
   const alarms = readings.alarms.length;
   if (alarms === 0) return ["The log has no alarm, so the miss rate is not known."];
   if (alarms === 1) return ["The log has a single alarm, so the miss rate may not generalise."];
@@ -92,11 +90,9 @@ function validationNotes({ question, best, adviceFor, isUnconfirmed }: AdviceRes
 export function noFaultsNote({ broken, missing, isInterim, study }: AdviceResult): readonly string[] {
   if (missing !== undefined || isInterim || (broken !== undefined && faultSentences(broken).length > 0)) return [];
   const isLong = commonFaults(study.durationS, { gateways: 1, hasRelays: false }, study.warmupS).length > 0;
-  return [
-    isLong
-      ? `Faults: ${broken === undefined ? "no time was left to simulate any" : "none was simulated"}. \`resonance sweep scenario.yaml --faults\` simulates them.`
-      : "Faults: none was simulated; that needs a log of more than two hours.",
-  ];
+  if (!isLong) return ["Faults: none was simulated; that needs a log of more than two hours."];
+  const why = broken === undefined ? "no time was left to simulate any" : "none was simulated";
+  return [`Faults: ${why}. \`resonance sweep scenario.yaml --faults\` simulates them.`];
 }
 
 /** Above this sampling period, the period dominates the detection delay. Our choice. */
@@ -117,28 +113,18 @@ const MAX_ACTIVITY_RATIO = 1.1;
 function coverageNotes({ parts, question }: AdviceResult): readonly string[] {
   const { readings, holdoutFromUs, signal } = question;
   const { durationUs, series, alarms } = readings;
-  if (
-    parts === undefined ||
-    (holdoutFromUs !== undefined && parts.length === 1 && parts[0]![0] === holdoutFromUs && parts[0]![1] >= durationUs)
-  )
-    return [];
-  const alarmsIncluded = alarms.filter(({ startUs }) => isWithin(parts, startUs)).length;
-  const alarmsText =
-    alarms.length === 0
-      ? ""
-      : alarmsIncluded === alarms.length
-        ? ", with all of its alarms"
-        : `, with ${count(alarmsIncluded)} of its ${count(alarms.length)} alarms`;
+  if (parts === undefined) return [];
+  if (parts.length === 1 && parts[0]![0] === holdoutFromUs && parts[0]![1] >= durationUs) return [];
+  const included = alarms.filter(({ startUs }) => isWithin(parts, startUs)).length;
+  const which = included === alarms.length ? "all of its" : `${count(included)} of its ${count(alarms.length)}`;
+  const [simulated, whole] = [partsLengthUs(parts), durationUs].map((us) => formatRoundedDuration(us / 1e6));
+  const note = `Simulated ${simulated} of the log’s ${whole}${alarms.length === 0 ? "" : `, with ${which} alarms`}.`;
   const factor = series.length === 0 ? 1 : relativeActivity(parts, readings, signal.noise);
-  const biasText =
-    factor > MAX_ACTIVITY_RATIO
-      ? " These parts are busier than the rest, so lifetimes are underestimated."
-      : factor < 1 / MAX_ACTIVITY_RATIO
-        ? " These parts are quieter than the rest, so lifetimes are overestimated."
-        : "";
-  return [
-    `Simulated ${formatRoundedDuration(partsLengthUs(parts) / 1e6)} of the log’s ${formatRoundedDuration(durationUs / 1e6)}${alarmsText}.${biasText}`,
-  ];
+  if (factor > MAX_ACTIVITY_RATIO)
+    return [`${note} These parts are busier than the rest, so lifetimes are underestimated.`];
+  if (factor < 1 / MAX_ACTIVITY_RATIO)
+    return [`${note} These parts are quieter than the rest, so lifetimes are overestimated.`];
+  return [note];
 }
 
 /** How many nodes need mains power. */
@@ -164,9 +150,6 @@ function seedNotes({ finding, missing, armCount, answer: { isSettled } }: Advice
   const settings = `${count(armCount)} combinations of protocol and settings were tried`;
   if (missing !== undefined) return [`${settings}.`];
   const seeds = formatSeeds(finding.judging.length);
-  return [
-    isSettled
-      ? `${settings}, and the best compared over ${seeds}, at 95 % confidence.`
-      : `${settings}. After ${seeds}, the best do not differ significantly.`,
-  ];
+  if (isSettled) return [`${settings}, and the best compared over ${seeds}, at 95 % confidence.`];
+  return [`${settings}. After ${seeds}, the best do not differ significantly.`];
 }

@@ -12,7 +12,8 @@ import { writePageOrWarn } from "../sweep/write-page.ts";
 import { saveAdvice } from "./advice-file.ts";
 import { type AnswerOptions, adviceAnswer, buildPageAdvice } from "./answer.ts";
 import { FolderRunner, type FolderRunnerOptions } from "./folder-runner.ts";
-import { type LogQuestion, type Notify, rankRadios, recommendProtocol } from "./index.ts";
+import { type Notify, rankRadios, recommendProtocol } from "./index.ts";
+import type { LogQuestion } from "./question.ts";
 import { comparisonAnswer, comparisonJson, exclusionLines, type RadioComparison } from "./radios/comparison-text.ts";
 import { previewText } from "./recommendation-text.ts";
 

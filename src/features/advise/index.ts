@@ -8,7 +8,6 @@ import { printable } from "../../../reports/terminal-text.ts";
 import type { LogHints } from "../../input/log/log-hints.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
-import type { FreeSettings } from "../../scenario/description.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import { constantAlarmWarning, substituteAlarmNote } from "../draft/alarm-coverage.ts";
 import { checkAlarmFits } from "../draft/alarm-option.ts";
@@ -19,8 +18,8 @@ import type { InterimListeners } from "./evaluation.ts";
 import { type Evaluation, evaluateQuestion, NothingKnownError } from "./evaluation.ts";
 import { runFaultStage } from "./fault-stage.ts";
 import { BATTERIES } from "./power-plan.ts";
-import { buildQuestion, withPowerPlan } from "./question.ts";
-import { compareRadios, type ExcludedRadio, type RadioRanking } from "./radios/comparison.ts";
+import { buildQuestion, type LogQuestion, withPowerPlan } from "./question.ts";
+import { compareRadios, type RadioListeners, type RadioRanking } from "./radios/comparison.ts";
 import { testSensitivity, type Variation } from "./sensitivity.ts";
 import type { StageRunner } from "./stages.ts";
 
@@ -35,12 +34,6 @@ export interface LogSource {
   readonly unit: string | undefined;
   /** The folder of the scenarios, to which their paths are relative. */
   readonly folder: string;
-}
-
-/** The user's options, reconciled with the log. */
-export interface LogQuestion extends Pick<ParsedOptions, "deployment" | "mayMiss">, Pick<ScenarioDraft, "alike"> {
-  /** A scenario for the log, as written. */
-  readonly drafted: FreeSettings;
 }
 
 /** Fewer columns could be several sensors of one node. Our choice. */
@@ -93,12 +86,8 @@ export function openLogQuestion(
  * Compares all radios.
  * @throws {OptionError}, and errors of the runner
  */
-export function rankRadios(
-  { drafted, deployment, mayMiss, alike }: LogQuestion,
-  runner: StageRunner,
-  { onLeftOut }: { readonly onLeftOut?: (leftOut: readonly ExcludedRadio[]) => void } = {},
-): Promise<RadioRanking> {
-  return compareRadios(drafted, { deployment, mayMiss, alike, onLeftOut }, runner).catch(blameOptions);
+export function rankRadios(log: LogQuestion, runner: StageRunner, listeners?: RadioListeners): Promise<RadioRanking> {
+  return compareRadios(log, runner, listeners).catch(blameOptions);
 }
 
 /** The user has not seen the generated scenario, so errors in it refer to options. */
@@ -148,15 +137,8 @@ async function computeAdvice(
   const assumed = listAssumptions(question, deployment, alike);
   // A planned network often leaves the relays' power supply open, so both cases are covered.
   const isPowerOpen = deployment.sockets === undefined && question.power.kind === "mains";
-  const toInterim = (evaluation: Evaluation): AdviceResult => {
-    return {
-      ...evaluation,
-      assumed,
-      onBatteries: isPowerOpen ? "unknown" : undefined,
-      variations: [],
-      isInterim: true,
-    };
-  };
+  const pending = { onBatteries: isPowerOpen ? "unknown" : undefined, variations: [], isInterim: true } as const;
+  const toInterim = (evaluation: Evaluation): AdviceResult => ({ ...evaluation, assumed, ...pending });
   const first = await evaluateQuestion(question, runner, {
     onFirst: (evaluation) => onFirst?.(toInterim(evaluation)),
     ...(onSoFar && { onSoFar: (evaluation) => onSoFar(toInterim(evaluation)) }),

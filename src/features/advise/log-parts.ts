@@ -30,10 +30,8 @@ export interface PartsOptions {
  * Selects parts that fit the sample budget.
  * @returns `undefined` for the whole log
  */
-export function selectParts(
-  readings: Readings,
-  { samples, nodes, within, keepAliveUs = Number.POSITIVE_INFINITY }: PartsOptions,
-): LogParts | undefined {
+export function selectParts(readings: Readings, options: PartsOptions): LogParts | undefined {
+  const { samples, nodes, within, keepAliveUs = Number.POSITIVE_INFINITY } = options;
   const { durationUs, alarms } = readings;
   const periodUs = (durationUs * nodes) / readings.samples;
   const [fromUs, toUs] = within ?? [0, durationUs];

@@ -19,10 +19,8 @@ export interface LossyThreshold {
 export const SUPPRESSION_PROTOCOL = "resonance";
 
 /** Finds the finest threshold at which Resonance misses a simulated alarm; `undefined` if there is none, or no such protocol. */
-export function findLossyThreshold({
-  question,
-  parts,
-}: Pick<Evaluation, "question" | "parts">): LossyThreshold | undefined {
+export function findLossyThreshold(evaluation: Pick<Evaluation, "question" | "parts">): LossyThreshold | undefined {
+  const { question, parts } = evaluation;
   const { alarms } = question.readings;
   const isSimulated = alarms.map(({ startUs }) => isWithin(parts, startUs));
   const { trials = [], toValue, path = "" } = thresholdParameter(question, SUPPRESSION_PROTOCOL) ?? {};

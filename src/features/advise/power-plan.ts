@@ -2,13 +2,10 @@
 
 import type { Request } from "../../platform/node/command.ts";
 import { openScenarioText } from "../../platform/node/scenario-file.ts";
-import { countMultiHopNodes } from "../../run/setup/connectivity.ts";
-import type { FileTexts } from "../../run/setup/file-texts.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { type BuiltWorld, buildWorld } from "../../run/setup/world.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { DeviceSetting } from "../../scenario/radio-options.ts";
-import type { Scenario } from "../../scenario/resolved.ts";
 import type { SweptValue } from "../../scenario/sweep/axis.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
 import type { TunedParameter } from "./search-space.ts";
@@ -108,34 +105,26 @@ export const SEARCH_SEEDS = ["look 1", "look 2", "look 3", "look 4"];
  */
 export function countRelays(world: FreeSettings, count: number, request: Request): number | undefined {
   const countIn = ({ world: { nodes } }: BuiltWorld) => nodes.filter((node) => !node.isGateway && !node.isLeaf).length;
-  return maxOverSeeds(applyPowerPlan(MAINS, world), count, request, countIn);
+  return countInWorstSeed(countIn, topologyScenario(applyPowerPlan(MAINS, world), count), request);
 }
 
-/** Nodes without a direct link to a gateway, in the worst of a few seeds; `undefined` if that is most of them. */
-export function countOutOfReach(
-  world: FreeSettings,
-  count: number,
-  request: Request,
-  seedCount?: number,
-): number | undefined {
-  return maxOverSeeds(world, count, request, countMultiHopNodes, seedCount);
-}
-
-function maxOverSeeds(
-  world: FreeSettings,
-  count: number,
-  request: Request,
+/** The largest count in a scenario's network over a few seeds; `undefined` if most nodes reach no gateway. */
+export function countInWorstSeed(
   countIn: (built: BuiltWorld) => number,
-  seedCount = SEARCH_SEEDS.length,
+  topology: string,
+  request: Request,
+  seeds = SEARCH_SEEDS,
 ): number | undefined {
-  const opened = openScenarioText(topologyScenario(world, count), request);
+  const opened = openScenarioText(topology, request);
   if (!opened.ok) return undefined;
   const { scenario, text } = opened;
-  const counts = SEARCH_SEEDS.slice(0, seedCount).map((seed) => {
-    const built = tryBuild({ ...scenario, settings: { ...scenario.settings, seed } }, text);
-    return built && countIn(built);
-  });
-  return counts.includes(undefined) ? undefined : Math.max(...(counts as readonly number[]));
+  const build = (seed: string) => buildWorld({ ...scenario, settings: { ...scenario.settings, seed } }, text);
+  try {
+    return Math.max(...seeds.map((seed) => countIn(build(seed))));
+  } catch (error) {
+    if (error instanceof SetupError) return undefined;
+    throw error;
+  }
 }
 
 /** A minimal scenario with the same network and no log to load. */
@@ -144,14 +133,4 @@ export function topologyScenario({ nodes, radio, channel }: FreeSettings, count:
     ...{ title: "relays", duration: "1 min", sensor: { kind: "vibration", every: "1 min" }, protocols: { mqtt: {} } },
     ...{ nodes: { ...(nodes as FreeSettings), count }, radio, channel },
   });
-}
-
-/** `undefined` if most nodes reach no gateway. */
-function tryBuild(scenario: Scenario, text: FileTexts): BuiltWorld | undefined {
-  try {
-    return buildWorld(scenario, text);
-  } catch (error) {
-    if (error instanceof SetupError) return undefined;
-    throw error;
-  }
 }

@@ -3,27 +3,36 @@
 import type { Request } from "../../platform/node/command.ts";
 import { requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
 import { type OpenedScenario, openScenarioText, setupProblem } from "../../platform/node/scenario-file.ts";
+import { countMultiHopNodes } from "../../run/setup/connectivity.ts";
 import { buildSensor } from "../../run/setup/sensor.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import type { RadioOption } from "../../scenario/radio-options.ts";
 import type { SweptValue } from "../../scenario/sweep/axis.ts";
+import type { ScenarioDraft } from "../draft/draft-scenario.ts";
 import { findValueRange } from "../draft/suggest-settings.ts";
 import { boardName } from "./assumptions.ts";
 import { applyDeployment, type Deployment, rankingSettings } from "./deployment.ts";
 import {
   applyPowerPlan,
   choosePowerPlan,
-  countOutOfReach,
+  countInWorstSeed,
   countRelays,
   type PowerPlan,
   starPowerPlan,
+  topologyScenario,
 } from "./power-plan.ts";
 import { keepFeasible } from "./radios/feasibility.ts";
 import { loadReadings, type Readings } from "./readings.ts";
 import { buildSearchSpace } from "./search-space.ts";
-import { analyzeTexts, type LogAnalysis, textSettings } from "./text-question.ts";
+import { analyzeTexts, type LogAnalysis, TEXT_ENCODER } from "./text-question.ts";
 import { holdoutStartUs, signalStats } from "./thresholds.ts";
+
+/** The user's options, reconciled with the log. */
+export interface LogQuestion extends Pick<ScenarioDraft, "alike">, Pick<Question, "mayMiss"> {
+  /** A scenario for the log, as written. */
+  readonly drafted: FreeSettings;
+  readonly deployment: Deployment;
+}
 
 export interface Question extends LogAnalysis {
   /** The scenario without protocols. */
@@ -60,9 +69,8 @@ const DIMENSIONS = 384;
 export function buildQuestion(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): Question {
   const question = analyzeDraft(drafted, deployment, file, mayMiss);
   const { technologies } = deployment;
-  return technologies === undefined
-    ? question
-    : keepFeasible(technologies, question, { file, seed: SEARCH_SEED, set: [] });
+  if (technologies === undefined) return question;
+  return keepFeasible(technologies, question, { file, seed: SEARCH_SEED, set: [] });
 }
 
 function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): Question {
@@ -70,24 +78,19 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
   const request = { file, seed: SEARCH_SEED, set: [] };
   const count = deployment.nodes ?? nodeCount(openDraft(draft, request));
   const deployed = applyDeployment(draft, deployment, count);
-  const { sockets, technologies } = deployment;
-  const devices = technologies?.[0].devices;
+  const { sockets, technologies = [] } = deployment;
+  const devices = technologies[0]?.devices;
   const relays = devices === undefined ? countRelays(deployed, count, request) : 0;
-  const power =
-    devices === undefined
-      ? choosePowerPlan(sockets, relays)
-      : starPowerPlan(devices, hardwareText(deployed, technologies!));
+  const board = boardName(String((deployed.nodes as FreeSettings).board));
+  const hardware = `${board} boards with ${technologies.map(({ name }) => name).join(" or ")}`;
+  const power = devices === undefined ? choosePowerPlan(sockets, relays) : starPowerPlan(devices, hardware);
   const world = applyPowerPlan(power, deployed);
   const opened = openDraft(world, request);
   // If most devices of a star network are out of reach, building the world reports it.
-  const unreachable = devices && countOutOfReach(world, count, request);
+  const unreachable = devices && countInWorstSeed(countMultiHopNodes, topologyScenario(world, count), request);
   if (unreachable) {
-    const found = `${unreachable} of ${count} nodes out of reach`;
-    const error = new SetupError(
-      ["nodes", "placement"],
-      found,
-      "a gateway in range of each, since no node relays here",
-    );
+    const expected = "a gateway in range of each, since no node relays here";
+    const error = new SetupError(["nodes", "placement"], `${unreachable} of ${count} nodes out of reach`, expected);
     throw new ScenarioError([setupProblem(request, opened.scenario, error)]);
   }
   const { sensorUnit } = opened.scenario;
@@ -98,7 +101,7 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
       ...common,
       ...texts,
       choices: [power.radio, ...choices],
-      world: textSettings(world, mayMiss),
+      world: { ...world, encoder: { kind: TEXT_ENCODER.kind }, verdict: rankingSettings(mayMiss) },
       holdoutFromUs: undefined,
       isTextLog: true,
     };
@@ -122,13 +125,6 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
     },
     ...{ protocols, choices: [power.radio, ...choices], readings, signal, holdoutFromUs },
   };
-}
-
-/** "Espressif ESP32 boards with Wi-Fi or ESP-NOW". */
-function hardwareText({ nodes }: FreeSettings, technologies: readonly RadioOption[]): string {
-  const { board } = nodes as FreeSettings;
-  const names = technologies.map(({ name }) => name);
-  return `${boardName(String(board))} boards with ${names.join(" or ")}`;
 }
 
 /** The same question with another power plan. */

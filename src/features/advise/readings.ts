@@ -1,5 +1,3 @@
-/** A log's readings and alarms, as the scenario's nodes sense them. */
-import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { withSetupErrors } from "../../platform/node/load-scenario.ts";
 import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
@@ -63,41 +61,23 @@ export function loadReadings(
     const distinct = sensing.slice(0, nodeNames?.length ?? 1);
     const series = distinct.map(({ sensor, node }, number): Series => {
       const { alarm, tolerance } = rulesFor(audience.rules, node);
-      return { name: nodeNames?.[number], ...readSamples(sensor), alarm, tolerance };
+      const values = new Float64Array(sensor.count);
+      sensor.read(0, sensor.count, values, new Uint8Array(sensor.count));
+      const timesUs = values.map((_, ordinal) => sensor.timeUs(ordinal));
+      return { name: nodeNames?.[number], timesUs, values, alarm, tolerance };
     });
     const samples = sensing.reduce((sum, { sensor }) => sum + sensor.count, 0);
     const alarms = distinct.flatMap(({ sensor }, number) =>
-      findAlarms(sensor, number, series[number]!.alarm, { durationUs, periodUs }),
+      findAlarms(new GroundTruth({ sensor, bootUs: 0 }, durationUs, periodUs), series[number]!.alarm, number),
     );
     return { series, alarms, samples, durationUs, periodUs, graceUs: audience.rules.grace, encoding };
   });
 }
 
-/**
- * A sensor's events, as in a run's ground truth.
- * @param number index of the sensor
- */
-function findAlarms(
-  sensor: SensorSeries,
-  number: number,
-  rule: AlarmRule | undefined,
-  { durationUs, periodUs }: { readonly durationUs: number; readonly periodUs: number },
-): readonly LogAlarm[] {
-  const truth = new GroundTruth({ sensor, bootUs: 0 }, durationUs, periodUs);
+/** The events in the ground truth of the sensor with index `series`. */
+function findAlarms(truth: GroundTruth, rule: AlarmRule | undefined, series: number): readonly LogAlarm[] {
   const finder = new EventFinder(truth, rule);
   truth.eachStep((atUs, value) => finder.step(atUs, value));
   const { startUs = [], endUs = [], before } = finder.events() ?? {};
-  return Array.from(startUs, (us, event) => ({
-    series: number,
-    startUs: us,
-    endUs: endUs[event]!,
-    before: before?.[event] ?? Number.NaN,
-  }));
-}
-
-/** All samples of a sensor, with their times. */
-function readSamples(sensor: SensorSeries): Pick<Series, "timesUs" | "values"> {
-  const values = new Float64Array(sensor.count);
-  sensor.read(0, sensor.count, values, new Uint8Array(sensor.count));
-  return { timesUs: values.map((_, ordinal) => sensor.timeUs(ordinal)), values };
+  return Array.from(startUs, (us, i) => ({ series, startUs: us, endUs: endUs[i]!, before: before?.[i] ?? Number.NaN }));
 }

@@ -53,13 +53,10 @@ export function formatHeadline(recommendation: Recommendation, question: Questio
   if (recommendedSummaries(recommendation).length === 0)
     return [start + comparison, `With ${selected.label}, ${results}.`, ...end].join(" ");
   const others = finding.rivals.flatMap(({ arm }) => (arm.id === selected.arm.id ? [] : [summaryOf(arm.id)]));
+  const describeOther = (one: ArmSummary) =>
+    `With ${one.label} it is ${formatCostRange(one, metric)}${unable.has(one) ? `, and ${missedClause(one)}` : ""}.`;
   const comparisons =
-    finding.outcome === "alone" || finding.kind === "batteries"
-      ? [comparison]
-      : others.map(
-          (one) =>
-            `With ${one.label} it is ${formatCostRange(one, metric)}${unable.has(one) ? `, and ${missedClause(one)}` : ""}.`,
-        );
+    finding.outcome === "alone" || finding.kind === "batteries" ? [comparison] : others.map(describeOther);
   const use = `${start}Use ${selected.label}${setupText(selected, recommendation, question)}: ${results}.`;
   return [use, ...comparisons, ...end].join(" ");
 }
@@ -103,13 +100,9 @@ function listWarnings({ arm, staleS = 0, delivered }: ArmSummary): readonly stri
 
 /** The headline, preceded by a warning if the log is short. If mains power is unspecified, it covers both cases. */
 export function fullHeadline(advice: AdviceResult): string {
-  return `${shortLogNote(advice.question)}${headlineForAll(advice)}`;
-}
-
-function headlineForAll(advice: AdviceResult): string {
   const { question, missing, onBatteries, study } = advice;
-  if (onBatteries === undefined) return formatHeadline(advice, question, missing);
-  const start = interimPrefix(missing, study);
+  if (onBatteries === undefined) return shortLogNote(question) + formatHeadline(advice, question, missing);
+  const start = shortLogNote(question) + interimPrefix(missing, study);
   const choice = choiceText(advice);
   if (onBatteries === "unknown")
     return `${start}With mains-powered relays, ${choice}. The best choice without them is not known yet.`;
@@ -173,9 +166,7 @@ function setupText(one: ArmSummary, { adviceFor }: Recommendation, question: Que
 }
 
 /** The preliminary result, shown while further runs confirm it. */
-export function previewText({ best, metric }: Recommendation): string {
-  const [first] = best;
-  return first === undefined
-    ? ""
-    : `Preliminary: with ${first.label}, ${costClause(first, metric)}. Confirming on fresh seeds.`;
+export function previewText({ best: [first], metric }: Recommendation): string {
+  if (first === undefined) return "";
+  return `Preliminary: with ${first.label}, ${costClause(first, metric)}. Confirming on fresh seeds.`;
 }

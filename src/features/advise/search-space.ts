@@ -4,7 +4,6 @@ import type { SweptValue } from "../../scenario/sweep/axis.ts";
 import type { Readings } from "./readings.ts";
 import {
   type AlarmFilter,
-  type Quantizer,
   type SignalStats,
   safeThresholds,
   type ThresholdTrial,
@@ -84,25 +83,19 @@ const DEADBANDS = {
 
 export function buildSearchSpace(readings: Readings, options: SpaceOptions): SearchSpace {
   const { signal, mayMiss, isForTuning, sensorUnit, range, dimensions } = options;
-  const parameterOf = (
-    path: string,
-    trials: readonly ThresholdTrial[],
-    toValue: (delta: number) => SweptValue,
-  ): TunedParameter => {
+  const parameterOf = (path: string, trials: readonly ThresholdTrial[], toValue: (delta: number) => SweptValue) => {
     const deltas = safeThresholds(trials, signal, mayMiss, isForTuning).map(({ delta }) => delta);
     return { path, values: deltas.map(toValue), deltas, toValue, trials };
   };
   const exactTrials = tryThresholds(readings, signal);
-  const deadbands = Object.keys(DEADBANDS).map((name) =>
-    parameterOf(`protocols.${name}.delta`, exactTrials, (delta) =>
-      sensorUnit === undefined ? delta : `${delta} ${sensorUnit}`,
-    ),
-  );
-  // The encoder quantises, so the same threshold detects less than a deadband does.
-  const quantizedTrials = tryThresholds(readings, signal, levelQuantizer(range, dimensions));
-  const resonanceThreshold = parameterOf("protocols.resonance.threshold", quantizedTrials, (delta) =>
-    Number((delta / (range[1] - range[0])).toPrecision(3)),
-  );
+  const inUnit = (delta: number) => (sensorUnit === undefined ? delta : `${delta} ${sensorUnit}`);
+  const deadbands = Object.keys(DEADBANDS).map((name) => parameterOf(`protocols.${name}.delta`, exactTrials, inUnit));
+  // Resonance reports the nearest encoder level (`models/encoder/level-hdc.ts`), so the same threshold detects less than a deadband does.
+  const [low, high] = range;
+  const step = (high - low) / (dimensions / 2);
+  const quantizedTrials = tryThresholds(readings, signal, (reading) => low + Math.round((reading - low) / step) * step);
+  const toShare = (delta: number) => Number((delta / (high - low)).toPrecision(3));
+  const resonanceThreshold = parameterOf("protocols.resonance.threshold", quantizedTrials, toShare);
   const [delta] = deadbands[0]!.values;
   const protocols = {
     mqtt: { payload: "compact" },
@@ -113,10 +106,4 @@ export function buildSearchSpace(readings: Readings, options: SpaceOptions): Sea
     protocols,
     choices: [...deadbands, resonanceThreshold, ...otherParameters(Object.keys(protocols), readings.periodUs)],
   };
-}
-
-/** Resonance reports the nearest encoder level (`models/encoder/level-hdc.ts`). */
-function levelQuantizer([low, high]: readonly [number, number], dimensions: number): Quantizer {
-  const step = (high - low) / (dimensions / 2);
-  return (reading) => low + Math.round((reading - low) / step) * step;
 }

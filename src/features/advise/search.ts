@@ -13,7 +13,7 @@ import { minKeepAliveUs, SEARCH_SEEDS } from "./power-plan.ts";
 import { type Question, SEARCH_SEED } from "./question.ts";
 import { renderScenario } from "./scenario.ts";
 import { appliesTo, type TunedParameter } from "./search-space.ts";
-import type { StageResult, StageRunner } from "./stages.ts";
+import type { StageRunner } from "./stages.ts";
 
 /** Sample budget of a round: about 5 s on a typical machine. */
 const SAMPLES = 200_000;
@@ -66,10 +66,8 @@ export async function searchSettings(
   const all = Object.keys(question.protocols);
   const rounds: SearchResult[] = [];
   const searchRound = async (round: Round): Promise<SearchResult> => {
-    const result = await runRound(question, round, samples, (text) =>
-      // Any answer needs the first round.
-      runner.run("look", text, { isNeeded: rounds.length === 0 }),
-    );
+    // Any answer needs the first round.
+    const result = await runRound(question, round, samples, runner, rounds.length === 0);
     rounds.push(result);
     const armCount = new Set(rounds.flatMap(({ arms }) => arms.map(keyOf))).size;
     // A round includes the previous round's best, unless it was stopped before reaching them.
@@ -79,11 +77,9 @@ export async function searchSettings(
     onRound?.(completed);
     return completed;
   };
-  const coarsest = choices.map((choice): TunedParameter => {
-    return choice === power.radio || choice.deltas === undefined
-      ? choice
-      : { ...choice, values: choice.values.slice(-1) };
-  });
+  const coarsest = choices.map((choice) =>
+    choice === power.radio || choice.deltas === undefined ? choice : { ...choice, values: choice.values.slice(-1) },
+  );
   // Rarely polling radios reach the shelf life most easily; low-power listening never does.
   if (!isThorough && power.kind !== "batteries" && MAIN_PROTOCOLS.every((name) => all.includes(name))) {
     const plain = await searchRound({
@@ -119,10 +115,7 @@ export async function searchSettings(
   const best = pickContenders(coarse.arms, question);
   const refined = choices.map((choice): TunedParameter => {
     if (choice === power.radio) return withNeighbours(choice, best);
-    return {
-      ...choice,
-      values: choice.deltas === undefined ? bestValues(choice, best) : endsAndMiddle(choice.values),
-    };
+    return { ...choice, values: choice.deltas === undefined ? bestValues(choice, best) : endsAndMiddle(choice.values) };
   });
   return await searchRound({ protocols: best.map(({ protocol }) => protocol), choices: refined, seedCount });
 }
@@ -155,7 +148,8 @@ async function runRound(
   question: Question,
   { protocols, choices, seedCount, ...round }: Round,
   samples: number,
-  run: (scenario: string) => Promise<StageResult>,
+  runner: StageRunner,
+  isNeeded: boolean,
 ): Promise<SearchResult> {
   const applicable = choices.filter(({ path }) => protocols.some((name) => appliesTo(path, name)));
   const fixed = Object.fromEntries(
@@ -168,15 +162,9 @@ async function runRound(
     within: holdoutFromUs === undefined ? undefined : [0, holdoutFromUs],
     keepAliveUs: minKeepAliveUs(power, applicable.find(({ path }) => path === power.radio.path)!.values),
   });
-  const plan = {
-    protocols,
-    fixed,
-    varied: applicable,
-    parts,
-    seed: SEARCH_SEED,
-    seeds: SEARCH_SEEDS.slice(0, seedCount),
-  };
-  const { study, isWhole } = await run(renderScenario(question, plan));
+  const seeds = SEARCH_SEEDS.slice(0, seedCount);
+  const scenario = renderScenario(question, { protocols, fixed, varied: applicable, parts, seed: SEARCH_SEED, seeds });
+  const { study, isWhole } = await runner.run("look", scenario, { isNeeded });
   const completed = study.arms
     .map((arm) => ({ ...arm, choices: { ...fixedFor(fixed, arm), ...arm.choices } }))
     .filter(({ worlds }) => worlds.some((world) => world !== undefined));

@@ -44,11 +44,8 @@ export async function testSensitivity(
   if (variations.length === 0 || leader === undefined || answer.recommended.length === 0) return [];
   const { readings, nodes, power } = question;
   const fixed = { ...plan.fixed, ...Object.assign({}, ...best.map(({ arm }) => arm.choices), leader.arm.choices) };
-  const parts = selectParts(readings, {
-    samples: SAMPLES,
-    nodes,
-    keepAliveUs: minKeepAliveUs(power, [fixed[power.radio.path]]),
-  });
+  const keepAliveUs = minKeepAliveUs(power, [fixed[power.radio.path]]);
+  const parts = selectParts(readings, { samples: SAMPLES, nodes, keepAliveUs });
   const scenario = renderScenario(question, { ...plan, fixed, parts, ...oneAtATime(variations) });
   const { study, isWhole } = await runner.run("vary", scenario);
   if (!isWhole) return [];

@@ -1,4 +1,5 @@
 /** Interface for running the simulation stages of a recommendation, in a folder or in memory. */
+import type { StudyOutcome } from "../../study/runner.ts";
 import type { Study } from "../../study/study.ts";
 
 /** `look`: search many settings with one seed. `judge`: confirm the best with many. `vary`: change assumptions. `break`: inject faults. */
@@ -12,11 +13,8 @@ export interface StageRequest {
   readonly isNeeded?: boolean;
 }
 
-export interface StageResult {
-  readonly study: Study;
-  /** Whether all requested runs finished. */
-  readonly isWhole: boolean;
-}
+/** The results, and whether all requested runs finished. */
+export type StageResult = Pick<StudyOutcome, "study" | "isWhole">;
 
 export interface StageRunner {
   /** Whether the time limit has passed. */

@@ -5,12 +5,10 @@ import type { Request } from "../../platform/node/command.ts";
 import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
 import type { BuiltWorld } from "../../run/setup/world.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
-import type { FreeSettings } from "../../scenario/description.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
-import { rankingSettings } from "./deployment.ts";
 import type { Readings, Series } from "./readings.ts";
 import { loadReadings } from "./readings.ts";
-import type { SearchSpace, TunedParameter } from "./search-space.ts";
+import type { SearchSpace } from "./search-space.ts";
 import { otherParameters } from "./search-space.ts";
 import type { SignalStats, ThresholdTrial } from "./thresholds.ts";
 import { safeThresholds } from "./thresholds.ts";
@@ -98,9 +96,9 @@ export function trafficLines(texts: TextTable, log: Log, resonance: TextTrial | 
     ...(urgent === undefined ? [] : [applyFilter("by priority", (text) => urgent.has(text))]),
     { ...resonance, how: `with Resonance at ${resonance.delta}`, messages: resonance.reports },
   ];
-  const remaining = filters.map(({ how, messages, bytes }) => {
-    return `${count(messages)} ${how}${bytes === undefined ? "" : ` (${count(bytes)} bytes)`}`;
-  });
+  const remaining = filters.map(
+    ({ how, messages, bytes }) => `${count(messages)} ${how}${bytes === undefined ? "" : ` (${count(bytes)} bytes)`}`,
+  );
   return [`Of the log’s ${totalText}, ${joinList(remaining)} are left to send.`, ...lossLines(filters, all), ...codes];
 }
 
@@ -108,16 +106,12 @@ export function trafficLines(texts: TextTable, log: Log, resonance: TextTrial | 
 function lossLines(filters: readonly Filter[], all: Filter): readonly string[] {
   const costs = filters.flatMap(({ how, detected, staleUs }) => {
     const missed = detected.filter((isDetected) => !isDetected).length;
+    const losses: string[] = [];
+    if (missed > 0)
+      losses.push(`${count(missed)} of ${count(detected.length)} alarms ${missed === 1 ? "is" : "are"} missed`);
     // Even unfiltered, an alarm's end is only seen with the next log entry.
-    const late =
-      staleUs > all.staleUs
-        ? [`an alarm stays raised for up to ${formatCoarseDuration(staleUs / 1e6)} after its end`]
-        : [];
-    const lost =
-      missed === 0
-        ? []
-        : [`${count(missed)} of ${count(detected.length)} alarms ${missed === 1 ? "is" : "are"} missed`];
-    const losses = [...lost, ...late];
+    if (staleUs > all.staleUs)
+      losses.push(`an alarm stays raised for up to ${formatCoarseDuration(staleUs / 1e6)} after its end`);
     return losses.length === 0 ? [] : [`${how}, ${joinList(losses)}`];
   });
   return costs.length === 0 ? [] : [`The cost of filtering: ${costs.join("; ")}.`];
@@ -126,7 +120,7 @@ function lossLines(filters: readonly Filter[], all: Filter): readonly string[] {
 /** Thresholds to try, finest first. Our choice: nine steps of 0.1. */
 const THRESHOLDS = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 /** The scenario default; it needs no package. */
-const ENCODER = { kind: "letter-grams", dimensions: 384, form: "ternary", numbers: undefined } as const;
+export const TEXT_ENCODER = { kind: "letter-grams", dimensions: 384, form: "ternary", numbers: undefined } as const;
 /** Texts are sent verbatim. */
 const VERBATIM = { payload: "compact" };
 /** One number per text, as in a hand-made codebook. */
@@ -159,7 +153,11 @@ export function analyzeTexts(opened: OpenedScenario, request: Request, mayMiss: 
   const readings = { ...log, series };
   const texts = encoding.texts!;
   const coded = isCodable(texts, series) ? CODED : VERBATIM;
-  const codes = coded === CODED ? CODING.map(codeParameter) : [];
+  const codes = (coded === CODED ? CODING : []).map((name) => ({
+    path: `protocols.${name}.payload`,
+    values: [CODED.payload],
+    labels: ["(codes of 1 byte)"],
+  }));
   if (log.alarms.length === 0) {
     const protocols = { mqtt: VERBATIM, "mqtt-sn": coded, coap: coded };
     return {
@@ -199,13 +197,9 @@ export function analyzeTexts(opened: OpenedScenario, request: Request, mayMiss: 
   };
 }
 
-function codeParameter(protocol: string): TunedParameter {
-  return { path: `protocols.${protocol}.payload`, values: [CODED.payload], labels: ["(codes of 1 byte)"] };
-}
-
 /** Finds the events reported at each threshold, assuming instant, lossless delivery. */
 function tryTextThresholds(encoding: BuiltWorld["encoding"], readings: Readings): readonly TextTrial[] {
-  const encoder = builtInCatalogues.encoders[ENCODER.kind].build(ENCODER, encoding);
+  const encoder = builtInCatalogues.encoders[TEXT_ENCODER.kind].build(TEXT_ENCODER, encoding);
   const distance = (a: number, b: number) => encoder.distance(encoder.encode(a), encoder.encode(b));
   return THRESHOLDS.map((delta) => {
     const isChanged = (text: number, last: number | undefined) =>
@@ -219,10 +213,4 @@ function tryTextThresholds(encoding: BuiltWorld["encoding"], readings: Readings)
 function coarsestSafe(trials: readonly TextTrial[], mayMiss: number): TextTrial {
   const missed = ({ detected }: TextTrial) => detected.filter((isDetected) => !isDetected).length;
   return trials.findLast((one) => missed(one) <= mayMiss * one.detected.length) ?? trials[0]!;
-}
-
-/** Adds the text encoder and ranking criteria to a drafted scenario. */
-export function textSettings(world: FreeSettings, mayMiss: number): FreeSettings {
-  const { kind } = ENCODER;
-  return { ...world, encoder: { kind }, verdict: rankingSettings(mayMiss) };
 }

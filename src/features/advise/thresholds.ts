@@ -18,7 +18,7 @@ export interface ThresholdTrial {
 }
 
 /** Maps a reading to the value reported: itself, or the nearest encoder level. */
-export type Quantizer = (reading: number) => number;
+type Quantizer = (reading: number) => number;
 
 /** Selects alarms of the log by index. */
 export type AlarmFilter = (alarm: number) => boolean;
@@ -49,11 +49,14 @@ export function tryThresholds(
 ): readonly ThresholdTrial[] {
   const { min: low, max: high } = findValueRange(readings.series.map(({ values }) => values));
   const trials: ThresholdTrial[] = [];
-  for (const delta of stepsFrom(resolution / 4)) {
-    if (trials.length > 0 && delta >= high - low) return trials;
-    trials.push(tryThreshold(readings, delta, quantize));
+  for (let power = Math.floor(Math.log10(resolution / 4)); ; power++) {
+    for (const step of STEPS) {
+      const delta = Number(`${step}e${power}`);
+      if (!(delta >= resolution / 4)) continue;
+      if (trials.length > 0 && delta >= high - low) return trials;
+      trials.push(tryThreshold(readings, delta, quantize));
+    }
   }
-  return trials;
 }
 
 /**
@@ -112,20 +115,11 @@ function stepStats(series: readonly Series[]): Pick<SignalStats, "resolution" | 
   return count === 0 ? { resolution: 1, noise: 1 } : { resolution: at(Math.floor(count / 100)), noise: at(count >> 1) };
 }
 
-function* stepsFrom(min: number): Generator<number> {
-  for (let power = Math.floor(Math.log10(min)); ; power++) {
-    for (const step of STEPS) {
-      const delta = Number(`${step}e${power}`);
-      if (delta >= min) yield delta;
-    }
-  }
-}
-
 function tryThreshold({ series, graceUs, alarms }: Readings, delta: number, quantize: Quantizer): ThresholdTrial {
   let reports = 0;
   const detected: boolean[] = [];
   series.forEach((sensor, index) => {
-    const { timesUs, values, alarm } = sensor;
+    const { timesUs, values, alarm, tolerance } = sensor;
     const estimate = alarm && new EstimateAlarms(alarm);
     for (const i of reportedIndices(sensor, delta, quantize)) {
       reports++;
@@ -138,11 +132,9 @@ function tryThreshold({ series, graceUs, alarms }: Readings, delta: number, quan
       endUs: Float64Array.from(seriesAlarms, ({ endUs }) => endUs),
       before: Float64Array.from(seriesAlarms, ({ before }) => before),
     };
-    const detectedEvents = new Set<number>();
-    detectEvents(events, estimate.updates, { grace: graceUs, tolerance: sensor.tolerance }, (event) =>
-      detectedEvents.add(event),
-    );
-    detected.push(...seriesAlarms.map((_, event) => detectedEvents.has(event)));
+    const found = new Set<number>();
+    detectEvents(events, estimate.updates, { grace: graceUs, tolerance }, (event) => found.add(event));
+    detected.push(...seriesAlarms.map((_, event) => found.has(event)));
   });
   return { delta, reports, detected };
 }

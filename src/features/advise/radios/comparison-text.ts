@@ -1,13 +1,6 @@
 /** Formats a radio comparison for the terminal and as JSON: conclusion, tables and caveats. */
 import { shellCommand } from "../../../../models/base/shell-command.ts";
-import {
-  type Answer,
-  createAnswer,
-  type NextCommand,
-  simpleTable,
-  type Table,
-  textColumn,
-} from "../../../../reports/answer/answer.ts";
+import { type Answer, createAnswer, simpleTable, type Table, textColumn } from "../../../../reports/answer/answer.ts";
 import { count, duration } from "../../../../reports/number-format.ts";
 import { glossaryEntries } from "../../../../reports/protocol-names.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
@@ -36,14 +29,14 @@ export function comparisonAnswer(ranking: RadioRanking, program: string): Answer
   const { trials, leftOut, assumed } = ranking;
   const [first] = trials;
   const range = first && worstCaseNote([first.summary], first.recommendation.study.leavesOpen);
+  const validation = first?.recommendation.study.validation;
+  const glossary = glossaryEntries(trials.map(({ summary }) => summary.named.kind));
   const notes = [
     ...reversalLines(ranking),
     ...exclusionLines(leftOut),
     ...radioCaveats(ranking),
     ...trials.map(settingLine),
-    ...glossaryEntries(trials.map(({ summary }) => summary.named.kind)).map(
-      ({ name, meaning }) => `${name}: ${meaning}`,
-    ),
+    ...glossary.map(({ name, meaning }) => `${name}: ${meaning}`),
     ...relayLines(trials),
     ...priceLines(trials),
     ...basisLines(trials),
@@ -57,17 +50,12 @@ export function comparisonAnswer(ranking: RadioRanking, program: string): Answer
     headline: [radioHeadline(ranking)],
     sections: [{ id: "notes", title: "Notes", lines: notes }],
     next: first === undefined ? [] : nextCommands(first, program),
-    validation: first && radioValidation(first),
+    // Radios differ in their errors, so the closing line names the one that it is about.
+    validation: validation && `${first.technology.name}: ${validation.text}`,
   });
 }
 
-/** Radios differ in their errors, so the closing line names the one that it is about. */
-function radioValidation({ technology, recommendation }: RadioTrial): string | undefined {
-  const { validation } = recommendation.study;
-  return validation && `${technology.name}: ${validation.text}`;
-}
-
-function nextCommands({ technology, scenario }: RadioTrial, program: string): readonly NextCommand[] {
+function nextCommands({ technology, scenario }: RadioTrial, program: string): Answer["next"] {
   const results = scenario.replace(/\.yaml$/u, "");
   return [
     { purpose: `For a report on ${technology.name}`, command: shellCommand(program, "report", results) },
@@ -92,10 +80,8 @@ function radioHeadline({ trials, selected }: RadioRanking): string {
     compare(second.life.years, first.life.years, POLICIES.radio) >= 0;
   const equal = `. Their lifetimes differ by at most ${100 * POLICIES.radio.margin} %, which is within the noise: choose by price and range`;
   const why = selected.length > 1 ? equal : isClose ? ", which lasts longest in poor conditions" : "";
-  return `${capital(lifetimes.join(", "))}: take ${joinList(
-    selected.map(({ technology }) => technology.name),
-    "or",
-  )}${why}.${caveat}`;
+  const names = selected.map(({ technology }) => technology.name);
+  return `${capital(lifetimes.join(", "))}: take ${joinList(names, "or")}${why}.${caveat}`;
 }
 
 /** "Wi-Fi and ESP-NOW are left out: 4 of 8 nodes out of reach …", a sentence for each reason. */
@@ -121,18 +107,15 @@ function reversalLines({ trials, selected, reversals }: RadioRanking): readonly 
     return selected.includes(trial) ? [] : trial.variations.filter(({ variation }) => !variation.isCommon);
   });
   const labels = new Set(relevant.map(({ variation }) => variation.words));
-  return [
-    `The choice of radio also holds ${joinList([`in each of ${trials[0]!.lives.length} simulations`, ...labels])}.`,
-  ];
+  const conditions = joinList([`in each of ${trials[0]!.lives.length} simulations`, ...labels]);
+  return [`The choice of radio also holds ${conditions}.`];
 }
 
 function relayLines(trials: readonly RadioTrial[]): readonly string[] {
   return trials.flatMap(({ technology, question: { relays, nodes, power } }) => {
     if (relays === undefined || relays === 0) return [];
     const how = power.kind === "batteries" ? "on their batteries" : "which need mains power";
-    return [
-      `Over ${technology.name} up to ${count(relays)} of ${count(nodes)} nodes have to relay for others, ${how}.`,
-    ];
+    return `Over ${technology.name} up to ${count(relays)} of ${count(nodes)} nodes have to relay for others, ${how}.`;
   });
 }
 
@@ -188,7 +171,7 @@ const RESULTS: readonly Column[] = [
   ["protocol", ({ summary }) => summary.named.name],
   ["lifetime", ({ summary, recommendation }) => formatCostRange(summary, recommendation.metric)],
   ["alarms missed", ({ summary }) => formatMissedCi(summary.missed)],
-  ["range", (trial) => formatRange(trial.reachM)],
+  ["range", ({ reachM }) => (reachM < 1000 ? `${reachM} m` : `${reachM / 1000} km`)],
 ];
 const HARDWARE: readonly Column[] = [
   ["board", ({ question }) => boardName(questionBoard(question))],
@@ -196,10 +179,6 @@ const HARDWARE: readonly Column[] = [
   ["gateway", ({ technology }) => technology.gateway ?? "another such board"],
   ["price", (trial) => formatPrice(pricesOf(trial).gateway)],
 ];
-
-function formatRange(m: number): string {
-  return m < 1000 ? `${m} m` : `${m / 1000} km`;
-}
 
 function radioTable(id: string, columns: readonly Column[], trials: readonly RadioTrial[]): Table {
   const rows = trials.map((trial) => [trial.technology.name, ...columns.map(([, cell]) => cell(trial))] as const);
@@ -281,10 +260,7 @@ const GATEWAY_PRICES = new Map([
 ]);
 
 /** Unit prices; `null` if unknown. */
-function pricesOf({ technology, question }: RadioTrial): {
-  readonly board: Price | null;
-  readonly gateway: Price | null;
-} {
+function pricesOf({ technology, question }: RadioTrial): { readonly [part in "board" | "gateway"]: Price | null } {
   const board = BOARD_PRICES.get(questionBoard(question)) ?? null;
   return { board, gateway: technology.gateway === undefined ? board : (GATEWAY_PRICES.get(technology.name) ?? null) };
 }

@@ -2,15 +2,15 @@
 
 import type { Request } from "../../../platform/node/command.ts";
 import { ScenarioError } from "../../../platform/node/load-scenario.ts";
+import { countMultiHopNodes } from "../../../run/setup/connectivity.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { ScenarioProblem } from "../../../scenario/problem.ts";
 import type { RadioOption } from "../../../scenario/radio-options.ts";
 import { RADIO_OPTIONS } from "../../../scenario/radio-options.ts";
 import { POLICIES } from "../../../study/comparison-policies.ts";
 import { type Assumption, listAssumptions } from "../assumptions.ts";
-import type { Deployment } from "../deployment.ts";
-import { countOutOfReach } from "../power-plan.ts";
-import { buildQuestion } from "../question.ts";
+import { countInWorstSeed, SEARCH_SEEDS, topologyScenario } from "../power-plan.ts";
+import { buildQuestion, type LogQuestion } from "../question.ts";
 import type { StageRunner } from "../stages.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { compareLifetimes, NO_LIFETIME } from "./lifetime.ts";
@@ -37,9 +37,8 @@ export function findReversals(trials: readonly RadioTrial[], selected: readonly 
 function bySeed({ lives }: RadioTrial, rivals: readonly RadioTrial[]): readonly Reversal[] {
   return rivals.flatMap(({ technology, lives: others }) => {
     const better = lives.filter((life, world) => compareLifetimes(others[world] ?? NO_LIFETIME, life) < 0).length;
-    return better === 0
-      ? []
-      : [{ words: `in ${better} of ${lives.length} simulations`, radio: undefined, better: technology.name }];
+    const words = `in ${better} of ${lives.length} simulations`;
+    return better === 0 ? [] : [{ words, radio: undefined, better: technology.name }];
   });
 }
 
@@ -48,14 +47,10 @@ const isClearlyBetter = (a: Lifetime, b: Lifetime): boolean => compareLifetimes(
 /** Variations that drop the winner below another radio, or lift another above it. */
 function byRadioChange([first, ...tied]: readonly RadioTrial[], rivals: readonly RadioTrial[]): readonly Reversal[] {
   const [second] = [...tied, ...rivals];
-  const reversalsOf = (
-    { technology, variations }: RadioTrial,
-    winner: RadioTrial,
-    isReversed: (life: Lifetime) => boolean,
-  ) =>
-    variations
+  const reversalsOf = (varied: RadioTrial, winner: RadioTrial, isReversed: (life: Lifetime) => boolean) =>
+    varied.variations
       .filter(({ variation, life }) => !variation.isCommon && isReversed(life))
-      .map(({ variation }) => ({ words: variation.words, radio: technology.name, better: winner.technology.name }));
+      .map(({ variation: { words } }) => ({ words, radio: varied.technology.name, better: winner.technology.name }));
   return [
     ...(second === undefined ? [] : reversalsOf(first!, second, (life) => isClearlyBetter(second.baseline, life))),
     ...rivals.flatMap((rival) => reversalsOf(rival, rival, (life) => isClearlyBetter(life, first!.baseline))),
@@ -63,26 +58,14 @@ function byRadioChange([first, ...tied]: readonly RadioTrial[], rivals: readonly
 }
 
 function byCommonChange(trials: readonly RadioTrial[], [first]: readonly RadioTrial[]): readonly Reversal[] {
-  const words = [
-    ...new Set(
-      trials.flatMap(({ variations }) =>
-        variations.flatMap(({ variation }) => (variation.isCommon ? [variation.words] : [])),
-      ),
-    ),
-  ];
-  return words.flatMap((one) => {
+  const common = trials.flatMap(({ variations }) => variations.filter(({ variation }) => variation.isCommon));
+  return [...new Set(common.map(({ variation }) => variation.words))].flatMap((one) => {
     const changedIn = ({ variations }: RadioTrial) => variations.find(({ variation }) => variation.words === one);
     const lifeOf = (technology: RadioTrial): Lifetime => changedIn(technology)?.life ?? NO_LIFETIME;
     const [best] = trials.toSorted((a, b) => compareLifetimes(lifeOf(a), lifeOf(b), POLICIES.exact));
-    return best === undefined || !isClearlyBetter(lifeOf(best), lifeOf(first!))
-      ? []
-      : [
-          {
-            words: `${one}${changedIn(best)?.variation.proviso ?? ""}`,
-            radio: undefined,
-            better: best.technology.name,
-          },
-        ];
+    if (best === undefined || !isClearlyBetter(lifeOf(best), lifeOf(first!))) return [];
+    const words = `${one}${changedIn(best)?.variation.proviso ?? ""}`;
+    return [{ words, radio: undefined, better: best.technology.name }];
   });
 }
 
@@ -102,24 +85,19 @@ export interface RadioRanking {
   readonly assumed: readonly Assumption[];
 }
 
-interface ComparisonOptions {
-  /** Columns that may be separate sensors, of which only the first is read. */
-  readonly alike: readonly string[];
-  readonly deployment: Deployment;
-  readonly mayMiss: number;
+export interface RadioListeners {
   /** Called with the excluded radios before any simulation. */
-  readonly onLeftOut: ((leftOut: readonly ExcludedRadio[]) => void) | undefined;
+  readonly onLeftOut?: (leftOut: readonly ExcludedRadio[]) => void;
 }
 
 /**
- * Runs the comparison. The simulations depend only on the log and the deployment.
- * @param drafted scenario for the log; its paths are relative to the scenarios of `runner`
+ * Runs the comparison. The simulations depend only on the log and the deployment. Drafted paths are relative to the runner's scenarios.
  * @throws {ScenarioError} if no radio is usable
  */
 export async function compareRadios(
-  drafted: FreeSettings,
-  { deployment, mayMiss, alike, onLeftOut }: ComparisonOptions,
+  { drafted, deployment, mayMiss, alike }: LogQuestion,
   runner: StageRunner,
+  { onLeftOut }: RadioListeners = {},
 ): Promise<RadioRanking> {
   const file = runner.scenarioPath("judge");
   const problems: ScenarioProblem[] = [];
@@ -131,7 +109,8 @@ export async function compareRadios(
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       problems.push(...error.problems);
-      leftOut.push({ technology, reason: reasonOf(error) });
+      const [{ found, expected }] = error.problems;
+      leftOut.push({ technology, reason: `${found}; needed: ${expected}` });
       return [];
     }
   });
@@ -141,9 +120,10 @@ export async function compareRadios(
   // Multi-hop networks are slowest to simulate.
   const quickFirst = candidates.toSorted((a, b) => Number(!a.technology.devices) - Number(!b.technology.devices));
   for (const candidate of quickFirst) {
-    const trial = await runRadioTrial(candidate, mayMiss, runner.subRunner(fileName(candidate.technology)));
-    if (trial === undefined)
-      leftOut.push({ technology: candidate.technology, reason: "there was no time to simulate it (--time)" });
+    const { technology } = candidate;
+    const fileName = technology.name.toLowerCase().replace(/[^a-z0-9]+/gu, "-");
+    const trial = await runRadioTrial(candidate, runner.subRunner(fileName));
+    if (trial === undefined) leftOut.push({ technology, reason: "there was no time to simulate it (--time)" });
     else trials.push(trial);
   }
   trials.sort((a, b) => compareLifetimes(a.life, b.life, POLICIES.exact));
@@ -153,16 +133,6 @@ export async function compareRadios(
   // The table already lists the boards.
   const assumed = defaults.filter(([, flag]) => flag !== "--board");
   return { trials, selected, leftOut, reversals: findReversals(trials, selected), assumed };
-}
-
-/** "esp-now". */
-function fileName({ name }: RadioOption): string {
-  return name.toLowerCase().replace(/[^a-z0-9]+/gu, "-");
-}
-
-function reasonOf({ problems }: ScenarioError): string {
-  const [{ found, expected }] = problems as readonly [ScenarioProblem];
-  return `${found}; needed: ${expected}`;
 }
 
 /** Upper bound for all radios here. */
@@ -180,7 +150,7 @@ export function reachM(world: FreeSettings, request: Request): number {
       radio: world.radio,
       channel: { ...channel, pathLoss: { ...(channel.pathLoss as FreeSettings), shadowing: "0 dB" } },
     };
-    return countOutOfReach(layout, 1, request, 1) === 0;
+    return countInWorstSeed(countMultiHopNodes, topologyScenario(layout, 1), request, SEARCH_SEEDS.slice(0, 1)) === 0;
   };
   let [near, far] = [1, MAX_RANGE_M];
   if (!reaches(near)) return 0;

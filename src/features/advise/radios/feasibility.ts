@@ -7,7 +7,7 @@ import { openScenarioText, setupProblem } from "../../../platform/node/scenario-
 import { messageAirtime } from "../../../run/setup/message-fit.ts";
 import { buildProtocol } from "../../../run/setup/protocol.ts";
 import { SetupError } from "../../../run/setup/setup-error.ts";
-import { buildWorld } from "../../../run/setup/world.ts";
+import { type BuiltWorld, buildWorld } from "../../../run/setup/world.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { RadioOption } from "../../../scenario/radio-options.ts";
 import type { Readings } from "../readings.ts";
@@ -20,10 +20,10 @@ type LogQuestion = SearchSpace & { readonly world: FreeSettings; readonly readin
 interface ProtocolFit {
   readonly name: string;
   readonly technology: RadioOption;
-  /** Why the radio cannot carry its messages; `undefined` if it can. */
-  readonly error: SetupError | undefined;
+  /** Why the radio cannot carry its messages, if it cannot. */
+  readonly error?: SetupError;
   /** Readings must be batched: sent singly, they exceed the airtime limit. */
-  readonly mustBatch: boolean;
+  readonly mustBatch?: true;
 }
 
 /**
@@ -35,9 +35,8 @@ export function keepFeasible<Q extends LogQuestion>(
   question: Q,
   request: Request,
 ): Q {
-  const { scenario, text } = requireOpened(
-    openScenarioText(JSON.stringify({ ...question.world, protocols: question.protocols }), request),
-  );
+  const settings = JSON.stringify({ ...question.world, protocols: question.protocols });
+  const { scenario, text } = requireOpened(openScenarioText(settings, request));
   const built = buildWorld(scenario, text);
   const fits = Object.keys(question.protocols).flatMap((name): readonly ProtocolFit[] => {
     try {
@@ -46,7 +45,7 @@ export function keepFeasible<Q extends LogQuestion>(
       return technology === undefined ? [] : [{ name, technology, ...checkLoad(name, protocol, question, built) }];
     } catch (error) {
       if (!(error instanceof SetupError)) throw error;
-      return [{ name, technology: technologies[0]!, error, mustBatch: false }];
+      return [{ name, technology: technologies[0]!, error }];
     }
   });
   const feasible = fits.filter(({ error }) => error === undefined);
@@ -76,26 +75,17 @@ function batchPath(protocol: string): string {
 }
 
 /** Checks frame size and airtime at the protocol's lowest message rate. */
-function checkLoad(
-  name: string,
-  protocol: Protocol,
-  question: LogQuestion,
-  built: ReturnType<typeof buildWorld>,
-): Pick<ProtocolFit, "error" | "mustBatch"> {
+function checkLoad(name: string, protocol: Protocol, question: LogQuestion, built: BuiltWorld): Partial<ProtocolFit> {
   const airtime = messageAirtime(protocol, built);
-  if (airtime === undefined) return { error: undefined, mustBatch: false };
+  if (airtime === undefined) return {};
   const { frames, airtimeUs, share } = airtime;
-  const path = ["protocols", name];
-  if (frames > 1) {
-    const found = `messages that take ${frames} frames`;
-    return { error: new SetupError(path, found, "messages that fit one"), mustBatch: false };
-  }
+  const misfit = (found: string, expected: string) => ({ error: new SetupError(["protocols", name], found, expected) });
+  if (frames > 1) return misfit(`messages that take ${frames} frames`, "messages that fit one");
   const gapUs = messageGapUs(question, name);
-  if (airtimeUs <= share * gapUs) return { error: undefined, mustBatch: false };
-  if (question.choices.some((choice) => choice.path === batchPath(name))) return { error: undefined, mustBatch: true };
+  if (airtimeUs <= share * gapUs) return {};
+  if (question.choices.some((choice) => choice.path === batchPath(name))) return { mustBatch: true };
   const [every, allowed] = [gapUs, airtimeUs / share].map((us) => duration(Math.max(1, Math.round(us / 1e6))));
-  const found = `a message every ${every}`;
-  return { error: new SetupError(path, found, `at most one every ${allowed}, the legal limit`), mustBatch: false };
+  return misfit(`a message every ${every}`, `at most one every ${allowed}, the legal limit`);
 }
 
 /** Mean interval between a node's messages at the coarsest threshold. */

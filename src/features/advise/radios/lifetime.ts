@@ -33,11 +33,8 @@ export function armLifetime(arm: Arm, mayMiss: number, world?: number): Lifetime
     medianOverRuns({ worlds }, (one) => Math.min(LIFE_HORIZON_YEARS, metric(one) ?? LIFE_HORIZON_YEARS));
   const years = median(lifeYears);
   if (years === undefined) return NO_LIFETIME;
-  return {
-    meetsTarget: !findIneligibleArms([arm], mayMiss).has(arm),
-    years,
-    worstYears: Math.min(years, median(worstLifeYears)!),
-  };
+  const meetsTarget = !findIneligibleArms([arm], mayMiss).has(arm);
+  return { meetsTarget, years, worstYears: Math.min(years, median(worstLifeYears)!) };
 }
 
 /** Negative if `a` is better, 0 if within the margin. Ranks by reliability target, then lifetime, then worst-case lifetime. */

@@ -86,14 +86,10 @@ export interface RadioTrial extends RadioCandidate {
  * Runs the search, the confirmation and the variations for one radio.
  * @returns `undefined` if time ran out or nothing could be simulated
  */
-export async function runRadioTrial(
-  candidate: RadioCandidate,
-  mayMiss: number,
-  runner: StageRunner,
-): Promise<RadioTrial | undefined> {
+export async function runRadioTrial(candidate: RadioCandidate, runner: StageRunner): Promise<RadioTrial | undefined> {
   const { technology } = candidate;
-  const baseQuestion =
-    candidate.question.power.kind === "batteries" ? narrowSearch(candidate.question) : candidate.question;
+  const { power, mayMiss } = candidate.question;
+  const baseQuestion = power.kind === "batteries" ? narrowSearch(candidate.question) : candidate.question;
   let best = await findBest(technology, baseQuestion, runner);
   // Missed alarms may be due to the threshold, not the radio: retry with finer ones, then the finest.
   for (const isLast of [false, true]) {
@@ -164,9 +160,7 @@ function narrowSearch({ power, choices, protocols, ...question }: Question): Que
   return {
     ...question,
     power: { ...power, radio, keepAlivesUs: power.keepAlivesUs.filter(isKept) },
-    choices: choices.flatMap((choice) =>
-      choice === power.radio ? [radio] : choice.path.endsWith(".batch") ? [] : [choice],
-    ),
+    choices: choices.filter(({ path }) => !path.endsWith(".batch")).map((one) => (one === power.radio ? radio : one)),
     protocols: Object.fromEntries(Object.entries(protocols).filter(([name]) => RELAYING.protocols.includes(name))),
   };
 }

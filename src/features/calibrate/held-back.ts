@@ -107,12 +107,8 @@ function simulate(
   const positions = site.measurements.positions.size > 0 ? site.measurements.positions : undefined;
   const channels = [uncalibrated(site, fitted), channel];
   const countOf = (key: (cell: (typeof cells)[number]) => string) => new Set(cells.map(key)).size;
-  const receptions =
-    countOf(({ from, radio }) => `${from} ${radio.setting}`) *
-    Math.max(
-      10,
-      countOf(({ to }) => to),
-    );
+  const receiverCount = countOf(({ to }) => to);
+  const receptions = countOf(({ from, radio }) => `${from} ${radio.setting}`) * Math.max(10, receiverCount);
   const frames = Math.min(FRAMES.most, Math.max(FRAMES.least, Math.round(FRAMES.receptions / receptions)));
   const points = [...Map.groupBy(cells, ({ radio }) => radio)].flatMap(([radio, group]) => {
     const [before, after] = channels.map((one) => simulateLinkTest(radio, one, group, frames, positions));

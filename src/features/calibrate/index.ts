@@ -61,33 +61,32 @@ export function calibrateMeasurements(
   const isPlaced = measurements.positions.size > 0;
   const radio = site.radioOf(heard[0].samples[0]).description;
   const weak = links.filter((link) => [...totalsOf(link, site).values()].some((one) => one.heard < one.sent / 2));
-  const doubts = [
-    !measurements.hasLosses && {
-      code: "no-losses",
-      text: "The file has signal levels but no losses: levels are taken as reported, and the error is not known.",
-    },
-    measurements.hasLosses &&
-      weak.length < WEAK_SHARE * links.length && {
-        code: "no-weak-links",
-        text: "Hardly any link loses most of its frames: the level offset and the range are extrapolations.",
-      },
-    isPlaced &&
-      !channel.pathLoss && {
-        code: "no-path-loss",
-        text: "Too few placed links have a level or a loss to fit path loss: links that were not measured keep the default.",
-      },
-    channel.pathLoss &&
-      heard.length < FEW_LINKS && {
-        code: "few-links",
-        text: `Path loss rests on ${heard.length} links: do not rely on it for other positions.`,
-      },
-  ];
+  const { hasLosses } = measurements;
+  const warnings: Calibration["warnings"][number][] = [...measurements.warnings];
+  const warn = (code: string, text: string) => warnings.push({ code, text });
+  if (!hasLosses)
+    warn(
+      "no-losses",
+      "The file has signal levels but no losses: levels are taken as reported, and the error is not known.",
+    );
+  if (hasLosses && weak.length < WEAK_SHARE * links.length)
+    warn(
+      "no-weak-links",
+      "Hardly any link loses most of its frames: the level offset and the range are extrapolations.",
+    );
+  if (isPlaced && !channel.pathLoss)
+    warn(
+      "no-path-loss",
+      "Too few placed links have a level or a loss to fit path loss: links that were not measured keep the default.",
+    );
+  if (channel.pathLoss && heard.length < FEW_LINKS)
+    warn("few-links", `Path loss rests on ${heard.length} links: do not rely on it for other positions.`);
   const heading = `# Fitted by resonance calibrate for ${radio}.\n`;
   return {
     radio,
     channel,
     checks: checkCalibration(site, channel),
-    warnings: [...measurements.warnings, ...doubts.flatMap((doubt) => doubt || [])],
+    warnings,
     fragment: heading + stringify(channelSections(channel, linksFile, isPlaced)),
     linkTable: linkTable(channel.links),
   };

@@ -120,12 +120,8 @@ export function fitShared(links: readonly (readonly FrameTotals[])[], hasLosses:
   const usable = links.filter((link) => !censoringOf(link) && (link.length > 1 || link[0].levels > 0));
   if (!(hasLosses ? usable.length > 0 : usable.some(showsDeviation))) return { offsetDb: 0, fadingDb: 0, loss: 0 };
   const stride = Math.ceil(new Set(usable).size / SHARED_LINKS);
-  const sample = [
-    ...Map.groupBy(
-      usable.filter((_, i) => i % stride === 0),
-      (link) => link,
-    ).values(),
-  ];
+  const sampled = usable.filter((_, i) => i % stride === 0);
+  const sample = [...Map.groupBy(sampled, (link) => link).values()];
   // Squaring keeps the loss positive and lets it reach 0.
   const sharedAt = ([offsetDb, logFading, rootLoss]: readonly number[]): SharedFit => ({
     offsetDb,

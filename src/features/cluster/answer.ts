@@ -1,4 +1,5 @@
 /** Presents the findings about a cluster: as an `Answer`, as JSON, and for the report page. */
+
 import { join } from "node:path";
 import { type Answer, createAnswer } from "../../../reports/answer/answer.ts";
 import { completedRuns } from "../../study/conclusion/quartiles.ts";
@@ -6,6 +7,7 @@ import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { StudyAdvice } from "../../views/study/advice.ts";
 import { sweepAgain } from "../sweep/sweep-again.ts";
 import { accuracyText, speedRange } from "./accuracy.ts";
+import { maxBy } from "./estimate.ts";
 import type { ClusterFindings } from "./index.ts";
 import { tooLargeSentences } from "./memory-shortfall.ts";
 import { formatMachines, formatRecommendation, formatTokenRate } from "./recommendation-text.ts";
@@ -16,11 +18,10 @@ import { formatLayerAssignment, formatStrategy, strategyTables } from "./strateg
 export function conclusionSentences({ question, strategies, results }: ClusterFindings): readonly string[] {
   if (strategies.length === 0) return tooLargeSentences(question);
   if (results.length === 0) {
-    const best = strategies.reduce((best, next) => (expectedSpeed(next) > expectedSpeed(best) ? next : best));
+    const best = maxBy(strategies, expectedSpeed);
     const { machines } = best.parts[0]!;
-    return [
-      `No simulation finished within the time limit (--time). The analytical estimate for ${formatMachines(machines, machines)} is about ${formatTokenRate(expectedSpeed(best))}.`,
-    ];
+    const speed = `${formatMachines(machines, machines)} is about ${formatTokenRate(expectedSpeed(best))}`;
+    return [`No simulation finished within the time limit (--time). The analytical estimate for ${speed}.`];
   }
   const interim = `Interim answer: ${results.length} of ${strategies.length} strategies were simulated within the time limit (--time).`;
   return [...formatRecommendation(question, results), ...(results.length < strategies.length ? [interim] : [])];

@@ -50,42 +50,30 @@ const ALL_REDUCES_PER_LAYER = 2;
 type Costs = Readonly<Partial<Record<CostKind, number>>>;
 
 /** Estimates the speed of a split, and its bottleneck. */
-export function estimate(
-  model: LanguageModel,
-  split: Split,
-  network: ClusterNetwork,
-  tokenCounts: TokenCounts,
-): Estimate {
+export function estimate(model: LanguageModel, split: Split, network: ClusterNetwork, counts: TokenCounts): Estimate {
   const { users, batch, machines } = split;
   const decode = stepTime(model, split, network, {
     users: batch,
     tokens: 1,
-    before: tokenCounts.prompt + tokenCounts.answer / 2,
+    before: counts.prompt + counts.answer / 2,
   });
-  const prefill = stepTime(model, split, network, { users: batch, tokens: tokenCounts.prompt, before: 0 });
+  const prefill = stepTime(model, split, network, { users: batch, tokens: counts.prompt, before: 0 });
   const groups = Math.ceil(users / batch);
   // In a pipeline, machines work on different groups at once, so the slowest sets the rate.
   const cycleUs = Math.max(decode.totalUs, groups * decode.longestUs);
   return {
     tokensPerS: (users * US_PER_S) / cycleUs,
     firstUs: Math.max(prefill.totalUs, groups * prefill.longestUs),
-    limit: largest(cycleUs > decode.totalUs ? decode.longest : decode.all),
+    limit: maxBy(Object.entries(cycleUs > decode.totalUs ? decode.longest : decode.all), ([, us]) => us)[0] as CostKind,
     messages: split.kind === "tensor" ? 2 * model.layers * machines.length * (machines.length - 1) : machines.length,
   };
 }
 
-interface StepTime {
-  readonly all: Costs;
-  readonly totalUs: number;
-  /** Costs of the slowest machine. */
-  readonly longest: Costs;
-  readonly longestUs: number;
-}
-
-function stepTime(model: LanguageModel, split: Split, network: ClusterNetwork, batch: TokenBatch): StepTime {
+/** The costs of one step: of all machines and messages, and of the slowest machine. */
+function stepTime(model: LanguageModel, split: Split, network: ClusterNetwork, batch: TokenBatch) {
   const { kind, machines, shares } = split;
   const computing = machines.map((machine, index) => computingCosts(model, machine, shares[index]!, batch));
-  const longest = computing.reduce((best, next) => (sumOf(next) > sumOf(best) ? next : best));
+  const longest = maxBy(computing, sumOf);
   const sequential = kind === "tensor" ? [longest] : computing;
   const all = sequential.concat(messageCosts(model, split, network, batch)).reduce(addCosts);
   return { all, totalUs: sumOf(all), longest, longestUs: sumOf(longest) };
@@ -101,12 +89,8 @@ function computingCosts(model: LanguageModel, machine: MachineSpeed, share: Mode
   };
 }
 
-function messageCosts(
-  model: LanguageModel,
-  split: Split,
-  { oneWayUs, bitRate }: ClusterNetwork,
-  batch: TokenBatch,
-): Costs {
+function messageCosts(model: LanguageModel, split: Split, network: ClusterNetwork, batch: TokenBatch): Costs {
+  const { oneWayUs, bitRate } = network;
   const { kind, machines, format = "v-frame", states = "f16" } = split;
   const others = machines.length - 1;
   if (others === 0) return {};
@@ -142,7 +126,7 @@ function sumOf(costs: Costs): number {
   return Object.values(costs).reduce((sum, us) => sum + us, 0);
 }
 
-function largest(costs: Costs): CostKind {
-  const [[costKind]] = Object.entries(costs).toSorted(([, one], [, other]) => other - one) as [[CostKind, number]];
-  return costKind;
+/** The first of the items with the largest value. */
+export function maxBy<T>(items: readonly T[], value: (item: T) => number): T {
+  return items.reduce((best, next) => (value(next) > value(best) ? next : best));
 }

@@ -3,7 +3,7 @@
  * Source: ggml-org/ggml, docs/gguf.md, version 3 (which differs from 2 only in byte order).
  */
 import { BITS_PER_BYTE } from "../../../models/base/units.ts";
-import { type FileBytes, ModelFields, ModelFileError, type ModelInfo } from "./model-config.ts";
+import { type FileBytes, ModelFileError, type ModelInfo, modelFields } from "./model-config.ts";
 
 const VERSIONS = [2, 3];
 const STRING = 8;
@@ -34,7 +34,7 @@ export function readGguf(file: FileBytes): ModelInfo {
 
 function readShape(settings: ReadonlyMap<string, unknown>): ModelInfo {
   const kind = String(settings.get("general.architecture"));
-  const fields = new ModelFields("its header", (key) => settings.get(`${kind}.${key}`));
+  const fields = modelFields("its header", (key) => settings.get(`${kind}.${key}`));
   const width = fields.required("embedding_length");
   const heads = fields.required("attention.head_count");
   const keyHeads = fields.optional("attention.head_count_kv") ?? heads;

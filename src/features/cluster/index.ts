@@ -6,7 +6,7 @@ import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { Study } from "../../study/study.ts";
 import type { DraftSweepOptions } from "../sweep/drafted-sweep.ts";
 import { buildClusterScenario, groupIntoRounds, needsReplications } from "./cluster-scenario.ts";
-import { type MachineKind, parseMachines } from "./machines.ts";
+import { parseMachines } from "./machines.ts";
 import { type ResolvedModel, resolveModel } from "./model-option.ts";
 import { ClusterError } from "./name-matching.ts";
 import { parseClusterNetwork } from "./network-option.ts";
@@ -65,16 +65,11 @@ export function parseCluster(input: ClusterInput): ClusterQuery {
     tokenCounts: { prompt: input.prompt ?? DEFAULT_TOKENS, answer: input.answer ?? DEFAULT_TOKENS },
   };
   const areLengthsGiven = input.prompt !== undefined || input.answer !== undefined;
-  return {
-    ...{ question, model, strategies: listStrategies(question), title: titleOf(question, kinds) },
-    assumed: formatClusterAssumptions(question, areLengthsGiven, model.assumed),
-  };
-}
-
-function titleOf({ model, machines, network }: ClusterQuestion, kinds: readonly MachineKind[]): string {
-  const machinesText = formatMachines(machines, machines);
-  const over = machines.length > 1 ? `, over ${network.name}` : "";
-  return `${model.name} on ${kinds.length > 3 ? `${machines.length} machines` : machinesText}${over}`;
+  const { machines, network } = question;
+  const machinesText = kinds.length > 3 ? `${machines.length} machines` : formatMachines(machines, machines);
+  const title = `${model.model.name} on ${machinesText}${machines.length > 1 ? `, over ${network.name}` : ""}`;
+  const assumed = formatClusterAssumptions(question, areLengthsGiven, model.assumed);
+  return { question, model, strategies: listStrategies(question), title, assumed };
 }
 
 /**

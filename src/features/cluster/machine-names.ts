@@ -8,10 +8,7 @@ export interface NamedComputer {
   readonly board: CatalogueComputer;
 }
 
-const computers: readonly NamedComputer[] = Object.entries<CatalogueComputer>(catalogue).map(([id, board]) => ({
-  id,
-  board,
-}));
+const computers = Object.entries<CatalogueComputer>(catalogue).map(([id, board]): NamedComputer => ({ id, board }));
 /** Excludes variants that differ only in memory. */
 const kinds = computers.filter(({ board }) => !/ with \d+ GB$/u.test(board.name));
 
@@ -37,16 +34,11 @@ function chipOf(words: readonly string[]): string | undefined {
   return (/\bm \d( (?:pro|max|ultra))?\b/u.exec(text) ?? /\brtx \d.*$/u.exec(text))?.[0];
 }
 
-export interface FoundComputer extends NamedComputer {
-  /** The name was ambiguous, or matched only by chip. */
-  readonly isGuessed: boolean;
-}
-
 /**
- * Finds the best match for a name given without a memory size.
+ * Finds the best match for a name given without a memory size. `isGuessed`: the name was ambiguous, or matched only by chip.
  * @throws {ClusterError}
  */
-export function findComputer(name: string): FoundComputer {
+export function findComputer(name: string): NamedComputer & { readonly isGuessed: boolean } {
   const words = keywords(name);
   const chip = chipOf(words);
   const isSpecific = chip !== undefined || words.some((word) => word.length > 1);
@@ -72,11 +64,6 @@ function notFoundText(name: string, chip: string | undefined): string {
   const names = related.length > 0 ? related.map(({ id }) => id) : findNearMatches(name, entries);
   const hint = names.length > 0 ? `Near matches: ${names.join(", ")}.` : `Examples: ${EXAMPLES.join(", ")}.`;
   return `--machines: unknown machine ${JSON.stringify(name)}. ${hint} Or describe yours: ${CUSTOM_EXAMPLE}. All names: npx resonance list computers`;
-}
-
-/** Looks up a computer by its catalogue key. */
-export function computerById(id: keyof typeof catalogue): NamedComputer {
-  return { id, board: catalogue[id] };
 }
 
 /** The variant with this much memory, if the catalogue has one. */

@@ -1,5 +1,6 @@
 /** Parses `--machines "mac mini m4, 2x Raspberry Pi 5"`, including custom specifications. */
 
+import { computers } from "../../../models/board/computer/catalogue.ts";
 import { usableMemoryBytes } from "../../../models/board/computer/computer.ts";
 import {
   type CustomComputer,
@@ -9,7 +10,7 @@ import {
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import type { NamedComputer } from "./machine-names.ts";
-import { CUSTOM_EXAMPLE, computerById, findComputer, sizedName, withMemory } from "./machine-names.ts";
+import { CUSTOM_EXAMPLE, findComputer, sizedName, withMemory } from "./machine-names.ts";
 import { ClusterError } from "./name-matching.ts";
 
 // Hardware specifications as users write them: "64 GB, 200 GB/s, 100 W".
@@ -188,26 +189,22 @@ function parseCount(written: string): { readonly count: number; readonly name: s
   const text = written.replace(/^(?:an?|the|my)\s+/iu, "");
   // The X of "RTX 3090" is not a multiplication sign.
   const [, name, after] = /^(.+?)\s*(?:(?<!\p{L})x|[×*])\s*(\d{1,3})$/iu.exec(text) ?? [];
-  if (after !== undefined) return { count: checkCount(Number(after), text), name: name! };
   const [, before, rest] = /^(\d+)\s*(?:[x×*]\s*|\s)(?=\S)(.+)$/iu.exec(text) ?? [];
-  if (before !== undefined) return { count: checkCount(Number(before), text), name: rest! };
+  const count = Number(after ?? before);
+  if (count === 0) throw new ClusterError(`--machines ${JSON.stringify(text)}: expected one or more of them.`);
+  if (count > 0) return { count, name: name ?? rest! };
   const [first = "", ...others] = text.split(/\s+/u);
   const number = NUMBERS.indexOf(first.toLowerCase()) + 1;
   return number > 0 && others.length > 0 ? { count: number, name: others.join(" ") } : { count: 1, name: text };
-}
-
-function checkCount(count: number, text: string): number {
-  if (count >= 1) return count;
-  throw new ClusterError(`--machines ${JSON.stringify(text)}: expected one or more of them.`);
 }
 
 /** A user-defined machine. Missing values come from the computer with the closest memory bandwidth. */
 function customMachine(name: string, count: number, specs: MachineSpecs): MachineKind {
   if (specs.memory === undefined || specs.bandwidth === undefined)
     throw new ClusterError(`--machines: ${name} needs a memory size and bandwidth, as in ${CUSTOM_EXAMPLE}.`);
-  const nearest = computerById(nearestComputerByBandwidth(specsToMachine(specs).bandwidth!));
-  const assumed = [`that ${name} computes as fast as a ${nearest.board.name}, which has similar memory bandwidth`];
-  return { ...machineKind(nearest, count, specs, name), isNamed: true, assumed };
+  const id = nearestComputerByBandwidth(specsToMachine(specs).bandwidth!);
+  const assumed = [`that ${name} computes as fast as a ${computers[id].name}, which has similar memory bandwidth`];
+  return { ...machineKind({ id, board: computers[id] }, count, specs, name), isNamed: true, assumed };
 }
 
 function machineKind({ id, board }: NamedComputer, count: number, specs: MachineSpecs | undefined, name: string) {

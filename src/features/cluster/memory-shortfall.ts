@@ -1,8 +1,8 @@
 /** Suggests hardware for a model that does not fit the user's machines. */
 import { capital, joinList } from "../../views/protocols/metric-text.ts";
-import { estimate } from "./estimate.ts";
+import { estimate, maxBy } from "./estimate.ts";
 import { bySize, sizedName } from "./machine-names.ts";
-import { type MachineKind, parseMachines } from "./machines.ts";
+import { parseMachines } from "./machines.ts";
 import { formatGigabytes, formatMachines, formatTokenRate } from "./recommendation-text.ts";
 import { type ClusterQuestion, expandMachineKinds, listStrategies, neededBytes } from "./strategies.ts";
 
@@ -17,10 +17,9 @@ export function tooLargeSentences(question: ClusterQuestion): readonly string[] 
   const needed = neededBytes(question);
   const available = machines.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0);
   const machinesText = formatMachines(machines, machines);
+  const memory = `${formatGigabytes(available)} for models`;
   const capacityText =
-    machines.length === 1
-      ? `${machinesText} has ${formatGigabytes(available)} for models`
-      : `${machinesText} have ${formatGigabytes(available)} for models together`;
+    machines.length === 1 ? `${machinesText} has ${memory}` : `${machinesText} have ${memory} together`;
   const missing =
     needed > available
       ? `: ${formatGigabytes(needed - available)} are missing`
@@ -36,11 +35,9 @@ export function tooLargeSentences(question: ClusterQuestion): readonly string[] 
 /** "2 more Mac mini M4". */
 function suggestMore(question: ClusterQuestion): readonly string[] {
   const kinds = [...new Set(question.machines.map(({ kind }) => kind))];
-  const largest = kinds.reduce((best, next) => (next.speed.memoryBytes > best.speed.memoryBytes ? next : best));
+  const largest = maxBy(kinds, ({ speed }) => speed.memoryBytes);
   for (let more = 1; more <= MAX_EXTRA; more++) {
-    const all: readonly MachineKind[] = kinds.map((kind) =>
-      kind === largest ? { ...kind, count: kind.count + more } : kind,
-    );
+    const all = kinds.map((kind) => (kind === largest ? { ...kind, count: kind.count + more } : kind));
     if (listStrategies({ ...question, machines: expandMachineKinds(all) }).length > 0)
       return [`${more} more ${largest.isNamed ? `like ${largest.name}` : largest.name}`];
   }

@@ -21,38 +21,26 @@ type Json = { readonly [key: string]: unknown };
 /** Our choice: ten times the largest published vocabulary. */
 const FIELD_MAX = 10_000_000;
 
-/** Looks up integer fields under the alternative names that vendors use. */
-export class ModelFields {
-  private readonly lookup: (key: string) => unknown;
-  private readonly source: string;
-
-  constructor(where: string, lookup: (key: string) => unknown) {
-    this.source = where;
-    this.lookup = lookup;
-  }
-
-  /** @throws {ModelFileError} if the value is not a valid count */
-  optional(...keys: readonly string[]): number | undefined {
+/** Looks up integer fields under the alternative names that vendors use. Throws a {@link ModelFileError} for an invalid or missing one. */
+export function modelFields(source: string, lookup: (key: string) => unknown) {
+  const optional = (...keys: readonly string[]): number | undefined => {
     for (const key of keys) {
-      const value = this.lookup(key);
+      const value = lookup(key);
       if (value === undefined || value === null) continue;
       // Some models give one value per layer; the largest determines the memory needed.
       const figure = Array.isArray(value) ? value.reduce((max, one) => Math.max(max, Number(one)), 0) : value;
       if (typeof figure !== "number" || !Number.isInteger(figure) || figure < 0 || figure > FIELD_MAX)
-        throw new ModelFileError(
-          `${key} in ${this.source} is ${JSON.stringify(value)?.slice(0, 40)}, not a valid number`,
-        );
+        throw new ModelFileError(`${key} in ${source} is ${JSON.stringify(value)?.slice(0, 40)}, not a valid number`);
       if (figure > 0) return figure;
     }
     return undefined;
-  }
-
-  /** @throws {ModelFileError} if the field is missing */
-  required(...keys: readonly string[]): number {
-    const found = this.optional(...keys);
+  };
+  const required = (...keys: readonly string[]): number => {
+    const found = optional(...keys);
     if (found !== undefined) return found;
-    throw new ModelFileError(`${this.source} lacks ${keys[0]}, so it does not describe a language model`);
-  }
+    throw new ModelFileError(`${source} lacks ${keys[0]}, so it does not describe a language model`);
+  };
+  return { optional, required };
 }
 
 /**
@@ -63,7 +51,7 @@ export function readModelConfig(text: string): ModelInfo {
   const root = parseObject(text);
   // Multimodal models nest the language model's settings.
   const config = (root.text_config ?? root.llm_config ?? root) as Json;
-  const fields = new ModelFields("config.json", (key) => config[key]);
+  const fields = modelFields("config.json", (key) => config[key]);
   const width = fields.required("hidden_size", "n_embd", "d_model");
   const heads = fields.required("num_attention_heads", "n_head", "n_heads");
   const keyHeads = fields.optional("num_key_value_heads", "n_head_kv", "num_kv_heads") ?? heads;

@@ -62,13 +62,6 @@ function splitModelName(name: string): readonly string[] {
   return pieces.filter((piece) => !IGNORED_WORDS.test(piece));
 }
 
-export interface ModelMatch {
-  readonly id: ModelId;
-  readonly model: LanguageModel;
-  /** The name was not an exact match. */
-  readonly isGuessed: boolean;
-}
-
 const catalogue = Object.entries<LanguageModel>(languageModels).map(([id, { name }]) => ({
   id: id as ModelId,
   names: [id, name, ...(ALIASES[id as ModelId] ?? [])].map(splitModelName),
@@ -78,7 +71,7 @@ const catalogue = Object.entries<LanguageModel>(languageModels).map(([id, { name
  * Finds the model whose name has all the given words. Of several, prefers an exact match, then Ollama's default.
  * @throws {ClusterError} if the name is unknown or ambiguous
  */
-function findModelByName(name: string): ModelMatch {
+function findModelByName(name: string) {
   const words = splitModelName(name);
   const hasAll = (nameWords: readonly string[]) => words.every((word) => nameWords.includes(word));
   const directMatches = catalogue.filter(({ names }) => names.slice(0, 2).some(hasAll));
@@ -171,10 +164,8 @@ function readModelFile(file: string): ModelInfo {
   if (!existsSync(config))
     throw new ModelFileError(`safetensors do not describe the architecture, and there is no ${CONFIG} beside it`);
   const declared = readConfig(config);
-  return {
-    ...declared,
-    weightBits: declared.isQuantized ? (declared.weightBits ?? stored) : (stored ?? declared.weightBits),
-  };
+  const weightBits = declared.isQuantized ? (declared.weightBits ?? stored) : (stored ?? declared.weightBits);
+  return { ...declared, weightBits };
 }
 
 function readConfig(file: string): ModelInfo {

@@ -23,35 +23,25 @@ const BITS_PER_WEIGHT: { readonly [name: string]: number } = {
   q2: 3.16,
 };
 
-const ALIASES: { readonly [name: string]: string } = {
-  ...{ fp32: "f32", fp16: "f16", bf16: "f16", "16bit": "f16", "16": "f16", original: "f16", none: "f16" },
-  ...{ fp8: "f8", int8: "q8", "8bit": "q8", "8": "q8", "q8-0": "q8", q80: "q8" },
-  ...{ "q6-k": "q6", "6bit": "q6", "6": "q6", "q5-k-m": "q5", "5bit": "q5", "5": "q5" },
-  ...{
-    int4: "q4",
-    "4bit": "q4",
-    "4": "q4",
-    "q4-0": "q4",
-    q40: "q4",
-    awq: "q4",
-    gptq: "q4",
-    nf4: "q4",
-    "q4-k": "q4-k-m",
-  },
-  ...{ "q3-k-m": "q3", "3bit": "q3", "3": "q3", "q2-k": "q2", "2bit": "q2", "2": "q2" },
+/** Other names, by the name above. */
+const ALIASES: { readonly [name: string]: readonly string[] } = {
+  f32: ["fp32"],
+  f16: ["fp16", "bf16", "16bit", "16", "original", "none"],
+  f8: ["fp8"],
+  q8: ["int8", "8bit", "8", "q8-0", "q80"],
+  q6: ["q6-k", "6bit", "6"],
+  q5: ["q5-k-m", "5bit", "5"],
+  "q4-k-m": ["q4-k"],
+  q4: ["int4", "4bit", "4", "q4-0", "q40", "awq", "gptq", "nf4"],
+  q3: ["q3-k-m", "3bit", "3"],
+  q2: ["q2-k", "2bit", "2"],
 };
-
-const normalizeName = (name: string) =>
-  name
-    .trim()
-    .toLowerCase()
-    .replaceAll("_", "-")
-    .replace(/[-\s]?bits?$/u, "bit");
 
 /** Bits per weight; `undefined` for an unknown name. */
 function findWeightBits(name: string): number | undefined {
-  const canonical = ALIASES[normalizeName(name)] ?? normalizeName(name);
-  return Object.hasOwn(BITS_PER_WEIGHT, canonical) ? BITS_PER_WEIGHT[canonical] : undefined;
+  const lowerCase = name.trim().toLowerCase();
+  const key = lowerCase.replaceAll("_", "-").replace(/[-\s]?bits?$/u, "bit");
+  return Object.entries(BITS_PER_WEIGHT).find(([known]) => known === key || ALIASES[known]?.includes(key))?.[1];
 }
 
 /**
@@ -61,9 +51,8 @@ function findWeightBits(name: string): number | undefined {
 export function parseWeightBits(name: string): number {
   const bits = findWeightBits(name);
   if (bits !== undefined) return bits;
-  throw new ClusterError(
-    `--quantization ${JSON.stringify(name)}: expected one of ${Object.keys(BITS_PER_WEIGHT).join(", ")}.`,
-  );
+  const names = Object.keys(BITS_PER_WEIGHT).join(", ");
+  throw new ClusterError(`--quantization ${JSON.stringify(name)}: expected one of ${names}.`);
 }
 
 /** Splits a quantization suffix off a model name: "llama3:8b-q4_K_M", "Llama-3-8B-4bit". */

@@ -38,6 +38,8 @@ export function formatMachines(subset: readonly Machine[], all: readonly Machine
 
 /** Copies come first: they need little or no batching across users. */
 const SIMPLEST_FIRST: readonly StrategyKind[] = ["copies", "alone", "pipeline", "tensor", "8-bit", "json"];
+const simplestFirst = (a: ClusterResult, b: ClusterResult) =>
+  SIMPLEST_FIRST.indexOf(a.kind) - SIMPLEST_FIRST.indexOf(b.kind);
 /** A longer time to first token is mentioned. Our choice. */
 const SLOW_FIRST_TOKEN_S = 10;
 
@@ -47,7 +49,7 @@ const SLOW_FIRST_TOKEN_S = 10;
  */
 export function chooseStrategy(results: readonly ClusterResult[]): ClusterResult {
   const candidates = results.filter(({ answerS }) => compare(answerS, results[0]!.answerS, POLICIES.cluster) <= 0);
-  return candidates.toSorted((one, other) => SIMPLEST_FIRST.indexOf(one.kind) - SIMPLEST_FIRST.indexOf(other.kind))[0]!;
+  return candidates.toSorted(simplestFirst)[0]!;
 }
 
 /** Variants of a pipeline share its error, so they are not alternatives to it. */
@@ -78,24 +80,23 @@ export function formatRecommendation(question: ClusterQuestion, results: readonl
   const { tokenCounts } = question;
   const unranked = unrankedStrategies(results);
   const best = unranked[0]!;
-  const isSlow = best.firstTokenS > SLOW_FIRST_TOKEN_S;
-  return [
-    ...(unranked.length > 1
-      ? describeUnranked(question, results, unranked)
-      : [headline(question, results, best), ...describeAlternatives(question, results, best)]),
-    ...(isSlow
-      ? [
-          `With a prompt of ${tokenCounts.prompt} tokens, the time to first token is ${formatTwoDigits(best.firstTokenS)} s.`,
-        ]
-      : []),
-  ];
+  const findings = { question, results, best };
+  const sentences =
+    unranked.length > 1
+      ? describeUnranked(findings, unranked)
+      : [headline(findings), ...describeAlternatives(findings)];
+  const slow = `With a prompt of ${tokenCounts.prompt} tokens, the time to first token is ${formatTwoDigits(best.firstTokenS)} s.`;
+  return best.firstTokenS > SLOW_FIRST_TOKEN_S ? [...sentences, slow] : sentences;
 }
 
-function headline(
-  { machines, network, users, model }: ClusterQuestion,
-  results: readonly ClusterResult[],
-  best: ClusterResult,
-): string {
+/** The results, fastest first, and the chosen one. */
+interface Findings {
+  readonly question: ClusterQuestion;
+  readonly results: readonly ClusterResult[];
+  readonly best: ClusterResult;
+}
+
+function headline({ question: { machines, network, users, model }, results, best }: Findings): string {
   const machinesText = formatMachines(machinesUsed(best), machines);
   const speed = `${formatSpeed(best, results)} ${formatSpeedUnit(users)}`;
   if (machines.length === 1) return `${model.name} on ${machinesText}: ${speed}.`;
@@ -109,26 +110,20 @@ function formatSpeedUnit(users: number): string {
   return `tokens a second${users > 1 ? ` for ${users} users together` : ""}`;
 }
 
-function describeUnranked(
-  question: ClusterQuestion,
-  results: readonly ClusterResult[],
-  unranked: readonly ClusterResult[],
-): readonly string[] {
+function describeUnranked(findings: Findings, unranked: readonly ClusterResult[]): readonly string[] {
+  const { question, results, best } = findings;
   const { machines, network, users } = question;
-  const speeds = unranked
-    .toSorted((one, other) => SIMPLEST_FIRST.indexOf(one.kind) - SIMPLEST_FIRST.indexOf(other.kind))
-    .map((one) => {
-      const used = formatMachines(machinesUsed(one), machines);
-      const across = `${one.kind === "tensor" ? "tensor parallelism" : "a pipeline"} across ${used} over ${network.name}`;
-      const how = one.kind === "alone" ? `${used} alone` : one.kind === "copies" ? "a copy on each machine" : across;
-      return `${formatSpeed(one, results)} with ${how}`;
-    });
-  const distributed = findDistributedResult(question, results);
-  const isSlower = unranked[0]!.kind === "alone" && !unranked.some(({ kind }) => kind === distributed?.kind);
+  const speeds = unranked.toSorted(simplestFirst).map((one) => {
+    const used = formatMachines(machinesUsed(one), machines);
+    const across = `${one.kind === "tensor" ? "tensor parallelism" : "a pipeline"} across ${used} over ${network.name}`;
+    const how = one.kind === "alone" ? `${used} alone` : one.kind === "copies" ? "a copy on each machine" : across;
+    return `${formatSpeed(one, results)} with ${how}`;
+  });
+  const isSlower = best.kind === "alone" && !unranked.some(({ kind }) => kind === findDistributed(findings)?.kind);
   return [
     "Which strategy is fastest is not known: their ranges overlap.",
     `In ${formatSpeedUnit(users)}, simplest first: ${speeds.join("; ")}.`,
-    ...(isSlower ? describeDistributed(question, results, unranked[0]!) : []),
+    ...(isSlower ? describeDistributed(findings) : []),
     ...(results.some(({ kind }) => kind === "alone") ? [] : [describeMisfit(question)]),
   ];
 }
@@ -138,32 +133,26 @@ function describeMisfit(question: ClusterQuestion): string {
   return `${question.model.name} does not fit on any one machine: it needs ${formatGigabytes(neededBytes(question))}, and the largest has ${formatGigabytes(maxBytes)}.`;
 }
 
-function describeAlternatives(
-  question: ClusterQuestion,
-  results: readonly ClusterResult[],
-  best: ClusterResult,
-): readonly string[] {
+function describeAlternatives(findings: Findings): readonly string[] {
+  const { question, results, best } = findings;
   const { machines, network } = question;
   if (machines.length === 1) return [];
-  const alone = results.find(({ kind }) => kind === "alone");
+  const [alone, copies] = ["alone", "copies"].map((wanted) => results.find(({ kind }) => kind === wanted));
   const aloneText =
     alone && `${capital(formatMachines(machinesUsed(alone), machines))} alone: ${formatSpeed(alone, results)}.`;
-  const copies = results.find(({ kind }) => kind === "copies");
-  if (best.kind === "alone")
+  if (best.kind === "alone") {
+    if (copies === undefined) return describeDistributed(findings);
+    const begin = `answers begin after ${formatTwoDigits(copies.firstTokenS)} instead of ${formatTwoDigits(best.firstTokenS)} s`;
     return [
-      ...(copies === undefined
-        ? []
-        : [
-            `With a copy on each machine: ${formatSpeed(copies, results)}, and answers begin after ${formatTwoDigits(copies.firstTokenS)} instead of ${formatTwoDigits(best.firstTokenS)} s.`,
-          ]),
-      ...describeDistributed(question, results, best),
+      `With a copy on each machine: ${formatSpeed(copies, results)}, and ${begin}.`,
+      ...describeDistributed(findings),
     ];
+  }
   if (best.kind === "copies") {
-    const distributed = findDistributedResult(question, results);
+    const one = findDistributed(findings);
     const over =
-      distributed &&
-      `One copy distributed across ${formatMachines(machinesUsed(distributed), machines)} over ${network.name}`;
-    return [aloneText, over && `${over}: ${formatSpeed(distributed, results)}.`].filter((one) => one !== undefined);
+      one && `One copy distributed across ${formatMachines(machinesUsed(one), machines)} over ${network.name}`;
+    return [aloneText, over && `${over}: ${formatSpeed(one, results)}.`].filter((text) => text !== undefined);
   }
   if (aloneText !== undefined) return [aloneText];
   const other = results.find(({ kind }) => kind !== best.kind && (kind === "tensor" || kind === "pipeline"));
@@ -172,34 +161,27 @@ function describeAlternatives(
 }
 
 /** Describes distribution when it gains little or nothing, and when it would help. */
-function describeDistributed(
-  question: ClusterQuestion,
-  results: readonly ClusterResult[],
-  best: ClusterResult,
-): readonly string[] {
-  const { machines, network, users } = question;
-  const distributed = findDistributedResult(question, results);
+function describeDistributed(findings: Findings): readonly string[] {
+  const { machines, network, users } = findings.question;
+  const distributed = findDistributed(findings);
   if (distributed === undefined) return [];
-  const bestMachines = machinesUsed(best);
-  const rest = machinesUsed(distributed).filter((machine) => !bestMachines.includes(machine));
-  const isWithBest = rest.length < machinesUsed(distributed).length;
-  const machinesText = isWithBest
-    ? `with ${formatOtherMachines(rest, machines)}`
-    : `among ${formatMachines(machinesUsed(distributed), machines)}`;
+  const [bestMachines, used] = [findings.best, distributed].map(machinesUsed);
+  const rest = used.filter((machine) => !bestMachines.includes(machine));
+  const how =
+    rest.length < used.length
+      ? `with ${formatOtherMachines(rest, machines)}`
+      : `among ${formatMachines(used, machines)}`;
   const isForMany = users === 1 && machines.filter(({ kind }) => kind === bestMachines[0]!.kind).length > 1;
   return [
-    `Shared ${machinesText} over ${network.name}: ${formatSpeed(distributed, results)}.`,
+    `Shared ${how} over ${network.name}: ${formatSpeed(distributed, findings.results)}.`,
     `More machines help with models that do not fit ${formatMachines(bestMachines, machines)}${isForMany ? ", and with several users at a time" : ""}.`,
   ];
 }
 
 /** The fastest distributed strategy, preferring one that uses all machines. */
-function findDistributedResult(
-  { machines }: ClusterQuestion,
-  results: readonly ClusterResult[],
-): ClusterResult | undefined {
+function findDistributed({ question, results }: Findings): ClusterResult | undefined {
   const distributed = results.filter(({ kind }) => kind === "pipeline" || kind === "tensor");
-  return distributed.find((one) => machinesUsed(one).length === machines.length) ?? distributed[0];
+  return distributed.find((one) => machinesUsed(one).length === question.machines.length) ?? distributed[0];
 }
 
 /** "the 2 Raspberry Pi 5", "the 9 others". */

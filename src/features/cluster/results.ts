@@ -25,31 +25,21 @@ export function collectResults(
   strategies: readonly Strategy[],
   tokenCounts: TokenCounts,
 ): readonly ClusterResult[] {
-  return strategies
-    .flatMap((strategy) => strategyResult(studies, strategy, tokenCounts) ?? [])
-    .toSorted((one, other) => one.answerS - other.answerS);
-}
-
-function strategyResult(
-  studies: readonly Study[],
-  strategy: Strategy,
-  tokenCounts: TokenCounts,
-): ClusterResult | undefined {
-  const parts = strategy.parts.flatMap((part) =>
-    studies.flatMap(({ arms }) => {
+  const arms = studies.flatMap((study) => study.arms);
+  const results = strategies.flatMap((strategy): ClusterResult[] => {
+    const parts = strategy.parts.flatMap((part) => {
       const arm = arms.find(({ protocol }) => protocol === part.protocol);
-      return arm === undefined ? [] : (measurePart(arm, part, tokenCounts) ?? []);
-    }),
-  );
-  if (parts.length < strategy.parts.length) return undefined;
-  const tokensPerS = parts.reduce((sum, part) => sum + part.tokensPerS, 0);
-  const slowest = parts.reduce((best, next) => (next.firstTokenS > best.firstTokenS ? next : best));
-  return {
-    ...{ kind: strategy.kind, strategy, tokensPerS, limit: strategy.parts[0]!.expected.limit },
-    firstTokenS: slowest.firstTokenS,
-    answerS: Math.max(...parts.map(({ answerS }) => answerS)),
-    tokenJ: parts.reduce((sum, part) => sum + part.tokenJ * part.tokensPerS, 0) / tokensPerS,
-  };
+      return (arm && measurePart(arm, part, tokenCounts)) ?? [];
+    });
+    if (parts.length < strategy.parts.length) return [];
+    const tokensPerS = parts.reduce((sum, part) => sum + part.tokensPerS, 0);
+    const firstTokenS = Math.max(...parts.map((part) => part.firstTokenS));
+    const answerS = Math.max(...parts.map((part) => part.answerS));
+    const tokenJ = parts.reduce((sum, part) => sum + part.tokenJ * part.tokensPerS, 0) / tokensPerS;
+    const { limit } = strategy.parts[0]!.expected;
+    return [{ kind: strategy.kind, strategy, tokensPerS, limit, firstTokenS, answerS, tokenJ }];
+  });
+  return results.toSorted((one, other) => one.answerS - other.answerS);
 }
 
 /** Medians over the runs; `undefined` if no token was generated. */

@@ -7,7 +7,7 @@ import {
   partitionLayers,
 } from "../../../sim/protocol/resonance/inference/pipeline-partition.ts";
 import { shareBytes } from "../../../sim/protocol/resonance/inference/step-work.ts";
-import { type Estimate, estimate, type Split, type TokenCounts } from "./estimate.ts";
+import { type Estimate, estimate, maxBy, type Split, type TokenCounts } from "./estimate.ts";
 import type { MachineKind } from "./machines.ts";
 import type { ClusterNetwork } from "./network-option.ts";
 
@@ -29,7 +29,7 @@ export interface ClusterQuestion {
 export interface StrategyPart {
   /** The protocol's name in the scenario. */
   readonly protocol: string;
-  readonly split: Split;
+  readonly split: Omit<Split, "machines"> & Pick<StrategyPart, "machines">;
   readonly machines: readonly Machine[];
   readonly expected: Estimate;
   /** Number of identical machines or groups that this part represents. */
@@ -55,11 +55,8 @@ export function expandMachineKinds(kinds: readonly MachineKind[]): readonly Mach
 
 /** Memory needed on a single machine: the weights plus the context of all users. */
 export function neededBytes({ model, users, tokenCounts }: ClusterQuestion): number {
-  return shareBytes(
-    model,
-    { layers: model.layers, part: 1, output: 1 },
-    users * (tokenCounts.prompt + tokenCounts.answer),
-  );
+  const tokens = users * (tokenCounts.prompt + tokenCounts.answer);
+  return shareBytes(model, { layers: model.layers, part: 1, output: 1 }, tokens);
 }
 
 /** Lists the strategies worth simulating; none if the model does not fit in all machines together. */
@@ -75,11 +72,9 @@ export function listStrategies(question: ClusterQuestion): readonly Strategy[] {
 function singleMachinePart(question: ClusterQuestion, machine: Machine, users: number): StrategyPart | undefined {
   const { model } = question;
   if (users === 0 || neededBytes({ ...question, users }) > machine.memoryBytes) return undefined;
-  const split: Split = {
-    ...{ kind: "one-machine", machines: [machine], users, batch: users },
-    shares: [{ layers: model.layers, part: 1, output: 1 }],
-  };
-  return createPart(question, `${machineSlug(question, machine)}-alone`, split, [machine]);
+  const shares = [{ layers: model.layers, part: 1, output: 1 }];
+  const split = { kind: "one-machine", machines: [machine], users, batch: users, shares } as const;
+  return createPart(question, `${machineSlug(question, machine)}-alone`, split);
 }
 
 /** "mac-mini-m4"; or "machine-1" if that is not unique, or cannot begin a protocol's name. */
@@ -90,14 +85,10 @@ function machineSlug({ machines }: ClusterQuestion, { kind, name }: Machine): st
   return isUnique && /^(?!machine-\d+$)[a-z][a-z0-9-]{0,45}$/.test(slug) ? slug : name;
 }
 
-function createPart(
-  question: ClusterQuestion,
-  protocol: string,
-  split: Split,
-  machines: readonly Machine[],
-): StrategyPart {
+function createPart(question: ClusterQuestion, protocol: string, split: StrategyPart["split"]): StrategyPart {
   const { model, network, tokenCounts } = question;
-  return { protocol, split, machines, times: 1, expected: estimate(model, split, network, tokenCounts) };
+  const expected = estimate(model, split, network, tokenCounts);
+  return { protocol, split, machines: split.machines, times: 1, expected };
 }
 
 /** A copy on each machine that can hold the model. Users are assigned greedily, by gain in tokens/s. */
@@ -124,12 +115,8 @@ function copyStrategies(question: ClusterQuestion): readonly Strategy[] {
   const groups = Map.groupBy(busy, ({ machine, users }) => `${machine.kind.name} ${users}`);
   const parts = [...groups.values()].map((same) => {
     const { machine, users } = same[0]!;
-    const part = singleMachinePart(question, machine, users)!;
-    return {
-      ...part,
-      protocol: `${machineSlug(question, machine)}-for-${users}-of-${question.users}`,
-      times: same.length,
-    };
+    const protocol = `${machineSlug(question, machine)}-for-${users}-of-${question.users}`;
+    return { ...singleMachinePart(question, machine, users)!, protocol, times: same.length };
   });
   return [{ kind: "copies", parts }];
 }
@@ -145,7 +132,7 @@ function pipelineStrategies(question: ClusterQuestion): readonly Strategy[] {
     return participants.length < 2 ? [] : (pipelinePart(question, participants) ?? []);
   });
   if (candidates.length === 0) return [];
-  const best = candidates.reduce((best, next) => (next.expected.tokensPerS > best.expected.tokensPerS ? next : best));
+  const best = maxBy(candidates, ({ expected }) => expected.tokensPerS);
   const all = candidates[0]!.machines.length === machines.length ? candidates[0]! : best;
   const strategies: Strategy[] = [...new Set([all, best])].map((part) => ({ kind: "pipeline", parts: [part] }));
   const forms = [
@@ -153,7 +140,7 @@ function pipelineStrategies(question: ClusterQuestion): readonly Strategy[] {
     { kind: "8-bit", form: { states: "i8" } },
   ] as const;
   const variants = forms.flatMap(({ kind, form }): Strategy[] => {
-    const part = createPart(question, `${best.protocol}-${kind}`, { ...best.split, ...form }, best.machines);
+    const part = createPart(question, `${best.protocol}-${kind}`, { ...best.split, ...form });
     const differs = (metric: (expected: Estimate) => number) =>
       Math.abs(metric(part.expected) / metric(best.expected) - 1) > MIN_RELATIVE_DIFFERENCE;
     const isDistinct = differs(({ tokensPerS }) => tokensPerS) || differs(({ firstUs }) => firstUs);
@@ -171,15 +158,11 @@ function pipelinePart(question: ClusterQuestion, machines: readonly Machine[]): 
   if (machines.length > model.layers || machines.some(holdsNoLayer)) return undefined;
   const groups = Math.min(users, machines.length);
   const partition = partitionLayers(model, machines, conversations);
-  const shares = partition.map((layers, index) => ({
-    layers,
-    part: 1,
-    output: index === partition.length - 1 ? 1 : 0,
-  }));
+  const shares = partition.map((layers, i) => ({ layers, part: 1, output: i === partition.length - 1 ? 1 : 0 }));
   const fits = shares.every((share, index) => shareBytes(model, share, tokens) <= machines[index]!.memoryBytes);
   if (!fits) return undefined;
-  const split: Split = { kind: "pipeline", machines, shares, users, batch: Math.ceil(users / groups) };
-  return createPart(question, `pipeline-of-${machines.length}`, split, machines);
+  const split = { kind: "pipeline", machines, shares, users, batch: Math.ceil(users / groups) } as const;
+  return createPart(question, `pipeline-of-${machines.length}`, split);
 }
 
 /** Tensor parallelism over the best number of identical machines. */
@@ -192,16 +175,12 @@ function tensorStrategies(question: ClusterQuestion): readonly Strategy[] {
       const share = { layers: model.layers, part: 1 / participants.length, output: 1 / participants.length };
       const fits = shareBytes(model, share, tokens) <= participants[0]!.memoryBytes;
       if (participants.length < 2 || model.keyHeads % participants.length !== 0 || !fits) return [];
-      const split: Split = {
-        ...{ kind: "tensor", machines: participants, users, batch: users },
-        shares: participants.map(() => share),
-      };
-      return [createPart(question, `tensor-of-${participants.length}`, split, participants)];
+      const shares = participants.map(() => share);
+      const split = { kind: "tensor", machines: participants, users, batch: users, shares } as const;
+      return [createPart(question, `tensor-of-${participants.length}`, split)];
     }),
   );
-  if (parts.length === 0) return [];
-  const best = parts.reduce((best, next) => (next.expected.tokensPerS > best.expected.tokensPerS ? next : best));
-  return [{ kind: "tensor", parts: [best] }];
+  return parts.length === 0 ? [] : [{ kind: "tensor", parts: [maxBy(parts, ({ expected }) => expected.tokensPerS)] }];
 }
 
 /** Analytical estimate of tokens/s, summed over all parts. */

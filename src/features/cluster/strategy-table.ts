@@ -8,19 +8,11 @@ import type { ClusterQuestion } from "./strategies.ts";
 
 /** The results with two digits, as on the page; then how the distributed strategies assign layers. */
 export function strategyTables(question: ClusterQuestion, results: readonly ClusterResult[]): readonly Table[] {
-  const head = [
-    "strategy",
-    "tokens/s",
-    "first token",
-    "whole answer",
-    "J/token",
-    "range, tokens/s",
-    textColumn("limited by"),
-  ] as const;
+  const figures = ["tokens/s", "first token", "whole answer", "J/token", "range, tokens/s"];
+  const head = ["strategy", ...figures, textColumn("limited by")] as const;
   const rows = results.map((result) => {
-    const [rate, first, whole, energy] = [result.tokensPerS, result.firstTokenS, result.answerS, result.tokenJ].map(
-      formatTwoDigits,
-    );
+    const { tokensPerS, firstTokenS, answerS, tokenJ } = result;
+    const [rate, first, whole, energy] = [tokensPerS, firstTokenS, answerS, tokenJ].map(formatTwoDigits);
     const range = formatSpeed(result, results);
     return [formatStrategy(question, result), rate, `${first} s`, `${whole} s`, energy, range, result.limit] as const;
   });

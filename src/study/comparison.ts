@@ -5,14 +5,8 @@ import { protocolFamily } from "./conclusion/contestants.ts";
 import type { CostMetric } from "./conclusion/cost-metric.ts";
 import { chooseCostMetric } from "./conclusion/cost-metric.ts";
 import { completedRuns } from "./conclusion/quartiles.ts";
-import type { TargetFailure } from "./conclusion/reliability-target.ts";
-import {
-  bestReliability,
-  checkReliabilityTarget,
-  pooledMissRate,
-  pooledPdr,
-  sumReliability,
-} from "./conclusion/reliability-target.ts";
+import { findIneligibleArms } from "./conclusion/ranking.ts";
+import { pooledMissRate, pooledPdr, sumReliability, type TargetFailure } from "./conclusion/reliability-target.ts";
 import { runAsStudy } from "./conclusion/single-run-study.ts";
 import { factorBetween, trafficProfile } from "./conclusion/traffic.ts";
 import type { Estimate, IntervalMethod } from "./estimate.ts";
@@ -62,15 +56,12 @@ function attributionSteps(
   const first = (list: readonly Arm[], by: (bytes: number) => number) =>
     list.toSorted((a, b) => by(profiles.get(a)!.bytes) - by(profiles.get(b)!.bytes)).slice(0, 1);
   const deadbands = matching("mqtt-deadband");
-  const chain = [
-    ...new Set([
-      mqtt,
-      ...first(deadbands, (bytes) => factorBetween(bytes, start.bytes)),
-      ...first(deadbands, (bytes) => bytes),
-      ...first(matching("deadband"), (bytes) => bytes),
-      resonance,
-    ]),
+  const between = [
+    ...first(deadbands, (bytes) => factorBetween(bytes, start.bytes)),
+    ...first(deadbands, (bytes) => bytes),
+    ...first(matching("deadband"), (bytes) => bytes),
   ];
+  const chain = [...new Set([mqtt, ...between, resonance])];
   const onCommonSeeds = (arm: Arm): Arm => ({
     ...arm,
     worlds: arm.worlds.map((one, i) => (chain.every(({ worlds }) => worlds[i] !== undefined) ? one : undefined)),
@@ -176,43 +167,36 @@ export function compareStudy(study: Study): StudyComparison {
     );
 
   const groups = groupArms(study).map(({ factors, arms }): ComparedGroup => {
-    const reliability = new Map(arms.map((arm) => [arm, sumReliability(arm)]));
-    const best = bestReliability(arms.filter(({ readsTruth }) => !readsTruth).map((arm) => reliability.get(arm)!));
-    const compared = new Map(
-      arms.map((arm): [Arm, ComparedArm] => {
-        const failing = arm.readsTruth
-          ? "oracle"
-          : checkReliabilityTarget(reliability.get(arm)!, best, study.verdict?.mayMiss);
-        const settings = Object.fromEntries(Object.entries(parametersOf(arm)).filter(([path]) => !(path in factors)));
-        const { id, protocol, kind } = arm;
-        const measured = {
-          n: completedRuns(arm).length,
-          estimates: estimates((metric) => estimateMetric(arm, metric, method)),
-        };
-        return [arm, { arm: id, protocol, kind, settings, ...measured, ...(failing && { failing }) }];
-      }),
-    );
+    const failures = findIneligibleArms(arms, study.verdict?.mayMiss);
+    const compareArm = (arm: Arm): ComparedArm => {
+      const reason = failures.get(arm);
+      const failing = reason === "reads truth" ? "oracle" : reason;
+      const settings = Object.fromEntries(Object.entries(parametersOf(arm)).filter(([path]) => !(path in factors)));
+      const { id, protocol, kind } = arm;
+      const measured = estimates((metric) => estimateMetric(arm, metric, method));
+      const n = completedRuns(arm).length;
+      return { arm: id, protocol, kind, settings, n, estimates: measured, ...(failing && { failing }) };
+    };
+    const compared = new Map(arms.map((arm) => [arm, compareArm(arm)]));
     const rank = (arm: Arm) => {
       const { failing, estimates } = compared.get(arm)!;
       const value = estimates[primary]?.mean;
       const tier = failing === undefined ? 0 : failing === "oracle" || failing === "silent" ? 2 : 1;
       // An arm that delivers less also spends less, so cost must not rank those that miss the target.
-      const shortfall = tier === 1 ? 1 - pooledPdr(reliability.get(arm)!) + pooledMissRate(reliability.get(arm)!) : 0;
+      const totals = tier === 1 && sumReliability(arm);
+      const shortfall = totals ? 1 - pooledPdr(totals) + pooledMissRate(totals) : 0;
       const cost = value === undefined ? Number.POSITIVE_INFINITY : isMoreBetter ? -value : value;
-      return { tier, shortfall, cost };
+      return { arm, tier, shortfall, cost };
     };
-    const ranked = arms.toSorted((one, other) => {
-      const [a, b] = [rank(one), rank(other)];
-      return a.tier - b.tier || a.shortfall - b.shortfall || a.cost - b.cost || 0;
-    });
+    const ranked = arms
+      .map(rank)
+      .sort((a, b) => a.tier - b.tier || a.shortfall - b.shortfall || a.cost - b.cost || 0)
+      .map(({ arm }) => arm);
     const mqtt = findBaseline(arms, ranked);
     const resonances = ranked.filter(({ kind }) => protocolFamily(kind) === "Resonance");
     const isVersus = mqtt !== undefined && resonances.length > 0;
-    const pairs = isVersus
-      ? resonances.slice(0, resonances.length > PAIRS_MAX ? 1 : PAIRS_MAX).map((arm) => [arm, mqtt])
-      : ranked.length > 1
-        ? [[ranked[0], ranked[1]]]
-        : [];
+    const versus = resonances.slice(0, resonances.length > PAIRS_MAX ? 1 : PAIRS_MAX);
+    const pairs = isVersus ? versus.map((arm) => [arm, mqtt]) : ranked.slice(1, 2).map((second) => [ranked[0], second]);
     return {
       factors,
       arms: [...compared.values()],
@@ -247,13 +231,9 @@ function findBaseline(arms: readonly Arm[], ranked: readonly Arm[]): Arm | undef
 function groupArms({ arms: all, axes }: Study) {
   const arms = all.filter((arm) => completedRuns(arm).length > 0);
   const protocols = [...new Set(all.map(({ protocol }) => protocol))];
-  const paths = axes
-    .filter(({ steps }) => steps.length > 1)
-    .flatMap((axis) => axis.paths)
-    .filter(
-      (path) =>
-        protocols.length > 1 && !path.startsWith("protocols.") && arms.every((arm) => path in parametersOf(arm)),
-    );
+  const isFactor = (path: string) =>
+    protocols.length > 1 && !path.startsWith("protocols.") && arms.every((arm) => path in parametersOf(arm));
+  const paths = axes.flatMap(({ paths, steps }) => (steps.length > 1 ? paths.filter(isFactor) : []));
   const factorsOf = (arm: Arm) => Object.fromEntries(paths.map((path) => [path, parametersOf(arm)[path]]));
   return [...Map.groupBy(arms, (arm) => JSON.stringify(factorsOf(arm))).values()].map((group) => ({
     factors: factorsOf(group[0]),

@@ -34,9 +34,8 @@ export interface Estimate {
 /** The method that holds for a study. Older folders record their stopping rule only by the protocols that it eliminated. */
 export function intervalMethod({ seeds, arms, isUntilCertain }: Study): IntervalMethod {
   if (seeds.length < 2) return "none";
-  return isUntilCertain === true || arms.some(({ droppedAfter }) => droppedAfter !== undefined)
-    ? "anytime-valid"
-    : "student";
+  const isSequential = isUntilCertain === true || arms.some(({ droppedAfter }) => droppedAfter !== undefined);
+  return isSequential ? "anytime-valid" : "student";
 }
 
 /** The method's statistic of per-seed values; `undefined` if there are none. */

@@ -52,11 +52,9 @@ export function buildSeries(study: Study, metric: string): Series {
     const pathSets = [...new Map(arms.map(pathsOf).map((paths) => [paths.join(), paths])).values()];
     pathSets.sort((a, b) => b.length - a.length);
     return combinations.flatMap((parameters) => {
-      const entry = pathSets
-        .map((paths) =>
-          byKey.get(parameterKey(Object.fromEntries(paths.map((path) => [path, parameters[path]])), sweptPaths)),
-        )
-        .find((one) => one !== undefined);
+      const keyOf = (paths: string[]) =>
+        parameterKey(Object.fromEntries(paths.map((path) => [path, parameters[path]])), sweptPaths);
+      const entry = pathSets.map((paths) => byKey.get(keyOf(paths))).find((one) => one !== undefined);
       return entry === undefined ? [] : [{ protocol, parameters, ...entry }];
     });
   });

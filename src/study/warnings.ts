@@ -15,10 +15,8 @@ export function withStudyWarnings({
   ...study
 }: Study & { readonly settingWarnings?: readonly string[]; readonly diagnoses?: Diagnoses }): Study {
   const results = groupByFactors(study.arms).map((arms) => arms.flatMap(completedRuns));
-  const idle = idleListeningWarnings(
-    results.filter(({ length }) => length > 0),
-    study.radio,
-  );
+  const withResults = results.filter(({ length }) => length > 0);
+  const idle = idleListeningWarnings(withResults, study.radio);
   const merged = mergeWarnings({ ...study, warnings: [...describeDiagnoses(diagnoses, study), ...study.warnings] });
   return { ...study, warnings: [...merged, ...settingWarnings, ...idle] };
 }

@@ -55,10 +55,9 @@ export function attributeSavings(study: Study): readonly AttributedSaving[] {
   const hasSettings = byProtocol.some(({ length }) => length > 1);
   const testSeeds = hasSettings ? positions.filter((seedIndex) => !isTuningSeed(seedIndex)) : positions;
   const tuningSeeds = hasSettings ? positions.filter(isTuningSeed) : [];
+  const rule = { kind, mayMiss: study.verdict?.mayMiss };
   const chosen = byProtocol.map((arms) =>
-    arms.length === 1
-      ? arms
-      : choicesAfterEachSeed(arms, realisable, tuningSeeds, { kind, mayMiss: study.verdict?.mayMiss }),
+    arms.length === 1 ? arms : choicesAfterEachSeed(arms, realisable, tuningSeeds, rule),
   );
   const finalArms = chosen.flatMap((choices) => choices.at(-1) ?? []);
   const reliability = new Map(finalArms.map((arm) => [arm, sumReliability(arm, testSeeds)]));
@@ -73,19 +72,13 @@ export function attributeSavings(study: Study): readonly AttributedSaving[] {
   const pairs = findAblationPairs(profiles);
   const savings = pairs.map(([part, from, to]): AttributedSaving => {
     const share = hasSettings ? alphaShare(from.arm) * alphaShare(to.arm) : 1;
-    const rule = { alpha: (STUDY_ALPHA / pairs.length) * share, margin: EQUIVALENCE_MARGIN };
     const ratios = logCostRatios(to.arm, from.arm, testSeeds, kind);
-    const comparison = comparePaired(ratios, rule);
+    const paired = comparePaired(ratios, { alpha: (STUDY_ALPHA / pairs.length) * share, margin: EQUIVALENCE_MARGIN });
     // An eliminated arm has few seeds, but they were enough to show which is cheaper.
     const isDropped = !(isRunning(from.arm) && isRunning(to.arm));
     const isClearlyCheaper = isDropped && isClearlyWorse(ratios.map((ratio) => -ratio));
-    return {
-      part,
-      from: from.arm,
-      to: to.arm,
-      comparison: isClearlyCheaper ? { ...comparison, outcome: "first" } : comparison,
-      missedMore: extraMissRate(from.arm, to.arm, testSeeds),
-    };
+    const comparison: Comparison = isClearlyCheaper ? { ...paired, outcome: "first" } : paired;
+    return { part, from: from.arm, to: to.arm, comparison, missedMore: extraMissRate(from.arm, to.arm, testSeeds) };
   });
   // An open comparison with an eliminated arm can never be settled.
   const isReportable = ({ from, to, comparison: { mean, outcome } }: AttributedSaving) =>
@@ -128,13 +121,8 @@ type Profiles = readonly ArmTraffic[];
 function findAblationPairs(profiles: Profiles): readonly (readonly [SavingSource, ...Pair])[] {
   const ofKind = (kind: string) => profiles.filter(({ arm }) => arm.kind === kind);
   const overTcp = (some: Profiles) => some.filter(({ usesTcp }) => usesTcp);
-  const [mqtt, mqttDeadband, sendAll, deadband, resonance] = [
-    "mqtt",
-    "mqtt-deadband",
-    "send-all",
-    "deadband",
-    "resonance",
-  ].map(ofKind);
+  const kinds = ["mqtt", "mqtt-deadband", "send-all", "deadband", "resonance"];
+  const [mqtt, mqttDeadband, sendAll, deadband, resonance] = kinds.map(ofKind);
   const formatPair = (some: Profiles) => extremePair(some, "bytes", FORMAT_SIZE_FACTOR);
   const pairs: { readonly [source in SavingSource]: Pair | undefined } = {
     silence: closestPair(mqtt, mqttDeadband, sizeRatio) ?? closestPair(sendAll, deadband, sizeRatio),

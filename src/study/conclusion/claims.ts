@@ -74,13 +74,11 @@ export function buildAnswer(finding: Finding): Answer {
 /** Returns the best arm, or several equivalent ones; none while the comparison is open. */
 export function recommendedArms({ outcome, rivals, third }: Finding): readonly Arm[] {
   if (outcome === "open" || outcome === "undecided" || outcome === "none") return [];
-  const [cheaper, costlier] = rivals;
+  const arms = rivals.map(({ arm }) => arm);
   const best =
     outcome === "alone"
       ? [rivals.find(({ state }) => state !== "out")!.arm]
-      : outcome === "equal"
-        ? [cheaper!.arm, costlier!.arm]
-        : [cheaper!.arm];
+      : arms.slice(0, outcome === "equal" ? 2 : 1);
   if (third?.comparison.outcome === "first") return [third.arm];
   return third?.comparison.outcome === "equal" ? [...best, third.arm] : best;
 }
@@ -105,11 +103,7 @@ function armClaims(arm: Arm, seedIndices: readonly number[]): readonly Claim[] {
 /**
  * Confidence interval of the typical lifetime in years, unbounded above if it reaches the planning horizon; `undefined` with too few runs.
  */
-export function lifetimeInterval(
-  arm: Arm,
-  seedIndices: readonly number[],
-  getYears: typeof lifeYears = lifeYears,
-): Interval | undefined {
+export function lifetimeInterval(arm: Arm, seedIndices: readonly number[], getYears = lifeYears): Interval | undefined {
   const worlds = seedIndices.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
   const years = worlds.flatMap((world) => getYears(world) ?? []).map((life) => Math.min(life, LIFE_HORIZON_YEARS));
   const { low, high } = widenForLogs(anytimeValidInterval(summarizeSample(years), STUDY_ALPHA), arm);
@@ -119,7 +113,6 @@ export function lifetimeInterval(
 
 /** All runs replay the same log but future data will differ, so widen by the margin. */
 function widenForLogs({ low, high }: Interval, { fates }: Arm): Interval {
-  return fates === undefined
-    ? { low, high }
-    : { low: low * (1 - EQUIVALENCE_MARGIN), high: high * (1 + EQUIVALENCE_MARGIN) };
+  const margin = fates === undefined ? 0 : EQUIVALENCE_MARGIN;
+  return { low: low * (1 - margin), high: high * (1 + margin) };
 }

@@ -35,12 +35,8 @@ export function concludeStudy(study: Study, { isSpent }: ConclusionOptions = {})
   const circumstances = groups.map((group) =>
     computeFinding(group, { ...rule, isSpent: missing === undefined && (isSpent ?? hasLastSeed(group, seeds.length)) }),
   );
-  return {
-    kind,
-    circumstances,
-    ...(missing !== undefined && { missing }),
-    isSettled: missing === undefined && circumstances.every(isSettled),
-  };
+  const isFinal = missing === undefined && circumstances.every(isSettled);
+  return { kind, circumstances, ...(missing !== undefined && { missing }), isSettled: isFinal };
 }
 
 /** Whether more seeds are unlikely to change a finding. */

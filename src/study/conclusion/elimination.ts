@@ -9,9 +9,7 @@ import {
   type BestReliability,
   bestReliability,
   checkReliabilityTarget,
-  type MayMiss,
   pooledMissRate,
-  type ReliabilityTotals,
   sumReliability,
 } from "./reliability-target.ts";
 import { buildSuppressionMap } from "./suppression-map.ts";
@@ -38,7 +36,8 @@ export function findBeatenArms(study: Study, minSeeds: number): ReadonlySet<stri
 
 function beatenAmong(arms: readonly Arm[], { kind, mayMiss }: TuningRule, minSeeds: number): readonly string[] {
   const contest = defineContest(arms);
-  const eligible = arms.filter((arm) => checkReliabilityTarget(sumReliability(arm), PERFECT, mayMiss) === undefined);
+  const meetsTarget = (arm: Arm, best: BestReliability) => !checkReliabilityTarget(sumReliability(arm), best, mayMiss);
+  const eligible = arms.filter((arm) => meetsTarget(arm, PERFECT));
   const best = bestPerContestant(eligible, contest, kind);
   const isOutclassed = (arm: Arm): boolean => {
     const contestant = contest.contestantOf(arm);
@@ -51,17 +50,10 @@ function beatenAmong(arms: readonly Arm[], { kind, mayMiss }: TuningRule, minSee
   };
   const beaten = new Set(arms.filter(isOutclassed));
   const remaining = arms.filter((arm) => !beaten.has(arm));
-  if (!isEligibilityStable(remaining, mayMiss)) return [];
+  // The same arms must meet the target if a perfect arm were added.
+  const reference = bestReliability(remaining.map((arm) => sumReliability(arm)));
+  if (remaining.some((arm) => meetsTarget(arm, reference) !== eligible.includes(arm))) return [];
   return [...beaten].filter((arm) => remaining.some((other) => missesNoMore(other, arm))).map(({ id }) => id);
-}
-
-/** Whether the same arms would meet the target if a perfect arm were added. */
-function isEligibilityStable(arms: readonly Arm[], mayMiss: MayMiss): boolean {
-  const totals = arms.map((arm) => sumReliability(arm));
-  const best = bestReliability(totals);
-  const isEligible = (total: ReliabilityTotals, reference: BestReliability) =>
-    checkReliabilityTarget(total, reference, mayMiss) === undefined;
-  return totals.every((total) => isEligible(total, best) === isEligible(total, PERFECT));
 }
 
 /** Compared on the seeds of `other`. */

@@ -82,40 +82,25 @@ function testEligibility(arm: Arm, tuning: TuningResult, mayMiss: MayMiss, alpha
 }
 
 /** An arm's shortfall in each run, and the limit to test it against. */
-function excessPerRun(
-  arm: Arm,
-  { choices, judging }: TuningResult,
-  failing: TargetFailure,
-  allowed: number | undefined,
-) {
+function excessPerRun(arm: Arm, { choices, judging }: TuningResult, failing: TargetFailure, allowed?: number) {
   const { fewestMisses, bestDelivery } = choices.at(-1)!;
   const perRun = (other: Arm, getExcess: (own: Measures, best: Measures) => number | null) =>
     judging.flatMap((position) => {
       const [own, best] = [arm.worlds[position], other.worlds[position]];
       return own === undefined || best === undefined ? [] : (getExcess(own, best) ?? []);
     });
-  switch (failing) {
-    case "silent":
-      return { excesses: perRun(arm, (own) => (isSilentRun(arm, own) ? 1 : 0)), limit: 0.5 };
-    case "undelivered":
-      return {
-        excesses: perRun(
-          bestDelivery,
-          (own, best) => MIN_RELATIVE_PDR * (best.deliveryRatio ?? 0) - (own.deliveryRatio ?? 0),
-        ),
-        limit: 0,
-      };
-    case "missed":
-      return {
-        excesses: perRun(fewestMisses, (own, best) => {
-          const [armMisses, bestMisses] = [countRunMisses(own), countRunMisses(best)];
-          if (armMisses === null) return null;
-          if (allowed !== undefined) return armMisses.missed / armMisses.total;
-          return bestMisses === null ? null : armMisses.missed / armMisses.total - bestMisses.missed / bestMisses.total;
-        }),
-        limit: allowed ?? MAX_EXTRA_MISS_RATE,
-      };
+  if (failing === "silent") return { excesses: perRun(arm, (own) => (isSilentRun(arm, own) ? 1 : 0)), limit: 0.5 };
+  if (failing === "undelivered") {
+    const pdr = ({ deliveryRatio }: Measures) => deliveryRatio ?? 0;
+    return { excesses: perRun(bestDelivery, (own, best) => MIN_RELATIVE_PDR * pdr(best) - pdr(own)), limit: 0 };
   }
+  const excesses = perRun(fewestMisses, (own, best) => {
+    const [armMisses, bestMisses] = [countRunMisses(own), countRunMisses(best)];
+    if (armMisses === null) return null;
+    if (allowed !== undefined) return armMisses.missed / armMisses.total;
+    return bestMisses === null ? null : armMisses.missed / armMisses.total - bestMisses.missed / bestMisses.total;
+  });
+  return { excesses, limit: allowed ?? MAX_EXTRA_MISS_RATE };
 }
 
 /**
@@ -161,24 +146,14 @@ export interface FindingRule extends TuningRule {
   readonly isSpent: boolean;
 }
 
-/**
- * Computes the finding. If times to first node death are equal, median battery life decides.
- * @param contest default: from {@link defineContest}
- */
-export function computeFinding(
-  arms: readonly Arm[],
-  rule: FindingRule,
-  contest: Contest = defineContest(arms),
-): Finding {
-  const tuning = tuneContestants(arms, contest, rule);
+/** Computes the finding. If times to first node death are equal, median battery life decides. */
+export function computeFinding(arms: readonly Arm[], rule: FindingRule): Finding {
+  const tuning = tuneContestants(arms, defineContest(arms), rule);
   const { circumstances } = arms[0]!;
-  const find = (kind: CostMetric, share: number) => ({
-    circumstances,
-    ...compareChosen(tuning, { ...rule, kind }, share),
-  });
-  if (rule.kind !== "firstBattery") return find(rule.kind, 1);
-  const first = find("firstBattery", 1 / 2);
-  return first.outcome === "equal" ? find("batteries", 1 / 2) : first;
+  if (rule.kind !== "firstBattery") return { circumstances, ...compareChosen(tuning, rule, 1) };
+  const first = { circumstances, ...compareChosen(tuning, rule, 1 / 2) };
+  if (first.outcome !== "equal") return first;
+  return { circumstances, ...compareChosen(tuning, { ...rule, kind: "batteries" }, 1 / 2) };
 }
 
 /** @param share the cost comparison's share of the error probability */
@@ -202,10 +177,7 @@ function compareChosen(tuning: TuningResult, rule: FindingRule, share: number): 
     ratios: logCostRatios(first.arm, second.arm, judging, kind),
     quietRatios: logCostRatios(first.arm, second.arm, judging, kind, offPeakCost),
   });
-  const pairName = (choice: TuningChoice) =>
-    comparedPair(choice, contest)
-      .map((arm) => arm?.id)
-      .join(" ");
+  const pairName = (choice: TuningChoice) => Array.from(comparedPair(choice, contest), (arm) => arm?.id).join(" ");
   const pairRule = { ...POLICIES.conclusion, alpha: alpha * share * alphaShare(tuning, pairName) };
   const rivals = (summarizeSample(logCostRatios(a, b, judging, kind)).mean <= 0 ? [a, b] : [b, a]).map(toRival);
   const { ratios, quietRatios } = ratiosOf(rivals);
@@ -214,6 +186,9 @@ function compareChosen(tuning: TuningResult, rule: FindingRule, share: number): 
   const extraSeeds = outcome === unsettled ? forecastExtraSeeds(ratios, pairRule) : undefined;
   const best = rivals.find(({ state }) => state === "counts");
   const third = best && compareThird(best.arm, [a, b], tuning, rule);
+  const choosingWorlds = tuning.needsTuning ? choices.length : 0;
+  // With 0 missing, only the reliability target is open, which cannot be forecast.
+  const moreWorlds = extraSeeds ? seedsNeededFor(extraSeeds, tuning, [a, b]) : undefined;
   const finding = {
     kind,
     outcome,
@@ -222,23 +197,16 @@ function compareChosen(tuning: TuningResult, rule: FindingRule, share: number): 
     ratios,
     quietRatios,
     judging,
-    choosingWorlds: tuning.needsTuning ? choices.length : 0,
-    // With 0 missing, only the reliability target is open, which cannot be forecast.
-    moreWorlds: extraSeeds ? seedsNeededFor(extraSeeds, tuning, [a, b]) : undefined,
+    choosingWorlds,
+    moreWorlds,
     third,
   };
   const mayThirdWin = third?.comparison.outcome === "open" && third.comparison.mean < -EQUIVALENCE_MARGIN;
   if (outcome === unsettled || !mayThirdWin) return finding;
   // Recommend neither rival, and make the third arm the open question.
   const open = [toRival(third.arm), best!];
-  return {
-    ...finding,
-    outcome: unsettled,
-    rivals: open,
-    comparison: third.comparison,
-    ...ratiosOf(open),
-    third: undefined,
-  };
+  const reopened = { rivals: open, comparison: third.comparison, ...ratiosOf(open) };
+  return { ...finding, ...reopened, outcome: unsettled, third: undefined };
 }
 
 /** Compares the best arm that is neither MQTT nor Resonance with the best rival, if it meets the target and is no rival itself. */

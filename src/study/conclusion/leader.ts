@@ -8,23 +8,13 @@ import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
 import { comparedPair, logCostRatios } from "./finding.ts";
 import { tuneContestants } from "./tuning.ts";
 
-/** The cheaper and the costlier arm for one factor combination. */
-export interface Lead {
-  readonly less: Arm;
-  readonly more: Arm;
-  /** Mean of ln(cheaper / costlier). */
-  readonly mean: number;
-}
-
-/** Returns a lead for each factor combination with a complete seed. */
-export function currentLeads(study: Study): readonly Lead[] {
+/** For each factor combination with a complete seed: the cheaper and the costlier arm, and the mean of ln(cheaper / costlier). */
+export function currentLeads(study: Study): readonly { less: Arm; more: Arm; mean: number }[] {
   const kind = chooseCostMetric(study);
   return groupByFactors(toComparableStudy(study).arms).flatMap((arms) => {
     const contest = defineContest(arms);
-    const [a, b] = comparedPair(
-      tuneContestants(arms, contest, { kind, mayMiss: study.verdict?.mayMiss }).choices.at(-1),
-      contest,
-    );
+    const { choices } = tuneContestants(arms, contest, { kind, mayMiss: study.verdict?.mayMiss });
+    const [a, b] = comparedPair(choices.at(-1), contest);
     if (a === undefined || b === undefined || a === b) return [];
     const mean = meanOf(logCostRatios(a, b, [...study.seeds.keys()], kind));
     return [mean <= 0 ? { less: a, more: b, mean } : { less: b, more: a, mean: -mean }];

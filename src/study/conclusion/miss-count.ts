@@ -18,9 +18,6 @@ export type MissMetrics = Partial<Pick<Metrics, "missedEvents" | "unheardEvents"
 export function countRunMisses({ missedEvents, unheardEvents, events, trueEvents }: MissMetrics): RunMisses | null {
   const missed = missedEvents ?? unheardEvents;
   if (typeof missed !== "number" || typeof events !== "number" || events === 0) return null;
-  return {
-    missed,
-    total: events,
-    countsPerEvent: typeof trueEvents === "number" && trueEvents > 0 ? events / trueEvents : 1,
-  };
+  const countsPerEvent = typeof trueEvents === "number" && trueEvents > 0 ? events / trueEvents : 1;
+  return { missed, total: events, countsPerEvent };
 }

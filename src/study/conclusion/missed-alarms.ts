@@ -6,7 +6,7 @@ import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-inter
 import type { Arm } from "../study.ts";
 import { isInference } from "./contestants.ts";
 import { countRunMisses } from "./miss-count.ts";
-import { completedRuns, medianOverRuns, quartiles, type Spread } from "./quartiles.ts";
+import { completedRuns, quartiles, type Spread } from "./quartiles.ts";
 
 /** One alarm of a log, aggregated over nodes and runs. */
 export interface LoggedAlarm {
@@ -78,9 +78,4 @@ export function aggregateLoggedAlarms({ fates = [] }: Pick<Arm, "fates">): reado
       return { source, startMs, lastsS, times: outcomes.length, missed, delayS, staleS };
     })
     .toSorted((a, b) => a.startMs - b.startMs || (a.source < b.source ? -1 : 1));
-}
-
-/** Median over runs of the longest time that the sink's estimate stayed in alarm after one ended, if known. */
-export function typicalStaleS(arm: Arm): number | undefined {
-  return medianOverRuns(arm, ({ staleAlarmS }) => staleAlarmS?.max);
 }

@@ -13,16 +13,16 @@ import {
   type TargetFailure,
 } from "./reliability-target.ts";
 
-export interface RankingRule {
-  readonly finding: Finding | undefined;
-  readonly mayMiss: MayMiss;
-}
-
 /**
  * Ranks recommended arms first, then those that meet the reliability target by cost, then the rest by miss rate.
  * @param arms with results and the same factors
  */
-export function rankArms(arms: readonly Arm[], kind: CostMetric, { finding, mayMiss }: RankingRule): readonly Arm[] {
+export function rankArms(
+  arms: readonly Arm[],
+  kind: CostMetric,
+  finding: Finding | undefined,
+  mayMiss: MayMiss,
+): Arm[] {
   const recommended = new Set(finding === undefined ? [] : recommendedArms(finding));
   const failures = findIneligibleArms(arms, mayMiss);
   const kinds: readonly CostMetric[] = kind === "firstBattery" ? ["firstBattery", "batteries"] : [kind];

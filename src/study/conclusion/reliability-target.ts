@@ -102,17 +102,12 @@ export function checkReliabilityTarget(
 /**
  * Returns the absolute limit on the miss rate, if one applies: the scenario's, or {@link MAX_MISS_RATE} if the best misses about as much.
  */
-export function absoluteMissLimit(
-  totals: ReliabilityTotals,
-  best: BestReliability,
-  mayMiss: MayMiss,
-): number | undefined {
+export function absoluteMissLimit(totals: ReliabilityTotals, best: BestReliability, mayMiss: MayMiss) {
   if (mayMiss === "as-the-best") return undefined;
   if (mayMiss !== undefined) return mayMiss;
   const isFew = totals.missed <= FEW_EVENTS * countsPerEvent(totals) && totals.missed < totals.events / 2;
-  return pooledMissRate(totals) > MAX_MISS_RATE && !isFew && !missesMoreThanBest(totals, best)
-    ? MAX_MISS_RATE
-    : undefined;
+  const isOverLimit = pooledMissRate(totals) > MAX_MISS_RATE && !isFew;
+  return isOverLimit && !missesMoreThanBest(totals, best) ? MAX_MISS_RATE : undefined;
 }
 
 function missesMoreThanBest(totals: ReliabilityTotals, best: BestReliability): boolean {

@@ -4,13 +4,7 @@ import { compare, POLICIES } from "../comparison-policies.ts";
 import type { Arm, SilencePair, Study, SweptAxis, SweptValue } from "../study.ts";
 import { chooseCostMetric, lifeYears, runCost } from "./cost-metric.ts";
 import { quartiles } from "./quartiles.ts";
-import {
-  bestReliability,
-  checkReliabilityTarget,
-  type MayMiss,
-  sumReliability,
-  type TargetFailure,
-} from "./reliability-target.ts";
+import { bestReliability, checkReliabilityTarget, sumReliability, type TargetFailure } from "./reliability-target.ts";
 
 /** Lifetime is longer, equal within the margin, or shorter. */
 export type SuppressionEffect = "pays" | "same" | "costs";
@@ -49,15 +43,14 @@ export function buildSuppressionMap(study: Study): SilenceMap | undefined {
   if (pair === undefined || sweptAxes.length !== 2 || !sweptAxes.every(isNumeric)) return undefined;
   if (chooseCostMetric(study) !== "firstBattery") return undefined;
   const [across, up] = sweptAxes.toSorted((a, b) => rankOf(a) - rankOf(b)) as [SweptAxis, SweptAxis];
-  const mayMiss = study.verdict?.mayMiss;
   const cells = across.steps.flatMap(([x], i) =>
     up.steps.flatMap(([y], j) => {
       const findArm = (protocol: string) =>
         study.arms.find((arm) => arm.protocol === protocol && axisValue(arm, across) === x && axisValue(arm, up) === y);
       const [periodicArm, onChangeArm] = [findArm(pair.everyReading), findArm(pair.changes)];
-      return periodicArm === undefined || onChangeArm === undefined
-        ? []
-        : buildCell({ across: i, up: j }, periodicArm, onChangeArm, mayMiss);
+      if (periodicArm === undefined || onChangeArm === undefined) return [];
+      const cell = compareArms(periodicArm, onChangeArm, study);
+      return cell === undefined ? [] : [{ across: i, up: j, ...cell }];
     }),
   );
   return cells.length === 0 ? undefined : { pair, across, up, cells };
@@ -74,15 +67,10 @@ function isNumeric({ paths, steps }: SweptAxis): boolean {
   return paths.length === 1 && steps.every(([value]) => /^-?[\d.]+(e-?\d+)?( \S+)?$/.test(String(value)));
 }
 
-/** Empty if no seed has both arms. */
-function buildCell(
-  place: Pick<SilenceCell, "across" | "up">,
-  periodicArm: Arm,
-  onChangeArm: Arm,
-  mayMiss: MayMiss,
-): SilenceCell[] {
+/** `undefined` if no seed has both arms. */
+function compareArms(periodicArm: Arm, onChangeArm: Arm, { verdict }: Study) {
   const seeds = periodicArm.worlds.flatMap((world, i) => (world && onChangeArm.worlds[i] ? [i] : []));
-  if (seeds.length === 0) return [];
+  if (seeds.length === 0) return undefined;
   const factors = seeds.map(
     (i) => runCost(periodicArm.worlds[i]!, "firstBattery") / runCost(onChangeArm.worlds[i]!, "firstBattery"),
   );
@@ -90,21 +78,20 @@ function buildCell(
     quartiles(seeds.map((i) => lifeYears(worlds[i]!) ?? Number.POSITIVE_INFINITY))!.median;
   const factor = quartiles(factors)!.median;
   const totals = [periodicArm, onChangeArm].map((arm) => sumReliability(arm, seeds));
-  const [periodic, onChange] = totals.map((own) => checkReliabilityTarget(own, bestReliability(totals), mayMiss));
+  const [periodic, onChange] = totals.map((own) =>
+    checkReliabilityTarget(own, bestReliability(totals), verdict?.mayMiss),
+  );
   // A failure of the periodic arm takes precedence: suppression is then more than a saving.
   const why = periodic ?? onChange;
-  return [
-    {
-      ...place,
-      factor,
-      effect: classifyEffect(factor),
-      isAgreed: new Set(factors.map(classifyEffect)).size === 1,
-      worlds: seeds.length,
-      yearsWithAll: years(periodicArm),
-      yearsWithChanges: years(onChangeArm),
-      ...(why && { failing: { isQuiet: periodic === undefined, why } }),
-    },
-  ];
+  return {
+    factor,
+    effect: classifyEffect(factor),
+    isAgreed: new Set(factors.map(classifyEffect)).size === 1,
+    worlds: seeds.length,
+    yearsWithAll: years(periodicArm),
+    yearsWithChanges: years(onChangeArm),
+    ...(why && { failing: { isQuiet: periodic === undefined, why } }),
+  };
 }
 
 function classifyEffect(factor: number): SuppressionEffect {

@@ -105,11 +105,8 @@ export function alphaShare({ choices, needsTuning }: TuningResult, nameOf: (choi
 }
 
 /** Returns how many seeds must run to gain `judging` more evaluation seeds. */
-export function seedsNeededFor(
-  judging: number,
-  { judging: seedIndices, needsTuning }: TuningResult,
-  arms: readonly Arm[],
-): number {
+export function seedsNeededFor(judging: number, tuning: TuningResult, arms: readonly Arm[]): number {
+  const { judging: seedIndices, needsTuning } = tuning;
   if (!needsTuning) return judging;
   const last = seedIndices.findLast((seedIndex) => arms.every(({ worlds }) => worlds[seedIndex] !== undefined));
   let needed = 0;

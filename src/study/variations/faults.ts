@@ -24,11 +24,9 @@ export function planFaults({ durationS, warmupS, nodes }: Study, ...scenario: Pa
 
 /** The variation that adds a fault to a scenario's own. Recovery is measured only for the added one. */
 export function faultVariation({ faults }: CommonFault, scenario?: Scenario): Variation {
-  const existing = ((scenario?.readable.faults ?? []) as readonly object[]).map((one) => ({
-    ...one,
-    recovery: "ignored",
-  }));
-  return { path: "faults", value: toSweptValue([...existing, ...faults]) };
+  const existing = (scenario?.readable.faults ?? []) as readonly object[];
+  const ignored = existing.map((one) => ({ ...one, recovery: "ignored" }));
+  return { path: "faults", value: toSweptValue([...ignored, ...faults]) };
 }
 
 /** An arm of a study, and the faults to inject into it. */

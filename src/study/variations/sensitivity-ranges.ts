@@ -75,18 +75,8 @@ export const PLAUSIBLE_RANGES: readonly PlausibleRange[] = [
     values: SITE_EXPONENTS,
     source: "from IoT-LAB Lille to IoT-LAB Grenoble, as fitted to OpenWSN's Mercator data",
   },
-  {
-    name: "payload",
-    ofProtocols: "payload",
-    values: "options",
-    source: "all payload formats",
-  },
-  {
-    name: "board",
-    paths: ["nodes.board"],
-    values: "options",
-    source: "all built-in boards",
-  },
+  { name: "payload", ofProtocols: "payload", values: "options", source: "all payload formats" },
+  { name: "board", paths: ["nodes.board"], values: "options", source: "all built-in boards" },
 ];
 
 /** A setting that is varied while all others keep the scenario's values. Per-protocol settings change together. */
@@ -132,40 +122,31 @@ function findProtocolSettings(name: string, readable: Scenario["readable"]): rea
 function buildSteps(range: PlausibleRange, settings: readonly Located[]): SensitivityRange | undefined {
   const { name, source, values } = range;
   const paths = settings.map(([path]) => path);
-  const { parameter, value } = settings[0]![1];
   const baselines = settings.map(([, setting]) => normalizeValue(setting.value));
   const baseline = baselines.every((one) => one === baselines[0]) ? baselines[0]! : null;
   const isOrdered = values !== "options" && baseline !== null;
-  const candidates = candidateValues(range, parameter, value);
+  const candidates = candidateValues(range, settings[0]![1]);
   const keys = toComparisonKeys([baseline, ...candidates]);
   const others = candidates.filter((_, i) => baseline === null || keys[i + 1] !== keys[0]);
   if (others.length === 0) return undefined;
-  const baselineStep = {
-    value: baseline,
-    parameters: Object.fromEntries(paths.map((path, i) => [path, baselines[i]!])),
-  };
-  const steps = others.map((one) => ({
-    value: one,
-    parameters: Object.fromEntries(paths.map((path) => [path, one])),
-  }));
+  const step = (value: SweptValue, values = paths.map(() => value)) => ({
+    value,
+    parameters: Object.fromEntries(paths.map((path, i) => [path, values[i]!])),
+  });
+  const steps = others.map((one) => step(one));
   const index = isOrdered ? baselineIndex(range, keys, others.length) : 0;
-  return { name, source, isOrdered, steps: steps.toSpliced(index, 0, baselineStep), own: index };
+  return { name, source, isOrdered, steps: steps.toSpliced(index, 0, step(baseline, baselines)), own: index };
 }
 
 /** Number of values before the scenario's own. */
-function baselineIndex(
-  { values }: PlausibleRange,
-  [baseline, ...candidates]: readonly (number | string)[],
-  others: number,
-): number {
+function baselineIndex({ values }: PlausibleRange, [own, ...candidates]: readonly unknown[], others: number): number {
   if (typeof values === "object" && "widths" in values) return values.widths.filter((width) => width < 1).length;
-  return Math.min(others, candidates.filter((key) => typeof key === "number" && key < Number(baseline)).length);
+  return Math.min(others, candidates.filter((key) => typeof key === "number" && key < Number(own)).length);
 }
 
 function candidateValues(
   { values }: PlausibleRange,
-  parameter: FoundSetting["parameter"],
-  baseline: unknown,
+  { parameter, value: baseline }: FoundSetting,
 ): readonly SweptValue[] {
   if (values === "options") return parameter.type === "choice" ? parameter.options : [];
   if (!("widths" in values)) return values;

@@ -8,7 +8,7 @@ import { STUDY_ALPHA, type Verdict } from "../conclusion/conclusion.ts";
 import type { Side } from "../conclusion/contestants.ts";
 import { chooseCostMetric } from "../conclusion/cost-metric.ts";
 import { computeFinding, type Finding } from "../conclusion/finding.ts";
-import type { Arm, FlipRange, Study, SweptValue } from "../study.ts";
+import type { FlipRange, Study, SweptValue } from "../study.ts";
 
 /** The side with the lower cost; `equal` within the margin; `none` if neither meets the reliability target. */
 export type Winner = Side | "equal" | "none";
@@ -68,10 +68,8 @@ export function analyseSensitivity(study: Study, { circumstances }: Verdict): Se
     const stepResults = steps.map(({ value, arms: ids }, position): StepResult => {
       const isOwn = position === range.own;
       if (isOwn) return { value, isOwn, ...reference };
-      const finding = computeFinding(
-        ids.map((id): Arm => arms.get(id)!),
-        rule,
-      );
+      const stepArms = ids.map((id) => arms.get(id)!);
+      const finding = computeFinding(stepArms, rule);
       return { value, isOwn, finding, winner: certainWinner(finding), likely: likelyWinner(finding) };
     });
     return { ...range, steps: stepResults, turn: rangeEffect(stepResults, winner) };
@@ -96,11 +94,8 @@ export function isSensitivitySettled(study: Study, verdict: Verdict): boolean {
 }
 
 /** Whether a step's winner differs from the reference: certainly if `mustBeCertain`, otherwise at least probably. */
-export function changesResult(
-  { isOwn, winner, likely }: StepResult,
-  reference: Winner | undefined,
-  mustBeCertain: boolean,
-): boolean {
+export function changesResult(step: StepResult, reference: Winner | undefined, mustBeCertain: boolean): boolean {
+  const { isOwn, winner, likely } = step;
   const stepWinner = mustBeCertain ? winner : (winner ?? likely);
   return !isOwn && stepWinner !== undefined && stepWinner !== reference;
 }

@@ -1,7 +1,6 @@
 /** Charts of battery charge, projected lifetime and surviving nodes over time. */
 
 import type { Chart } from "../../../reports/charts/chart.ts";
-import type { TimeUnit } from "../../../reports/charts/chart-values.ts";
 import { chooseTimeUnit, groupRowIndices, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import type { Line } from "../../../reports/charts/time-series-chart.ts";
 import { timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
@@ -23,16 +22,14 @@ function batteryLivesChart(result: RunResult, { nodes }: RunTables): Chart | und
   const lives = Object.keys(result.protocols).map((protocol) => {
     const protocolRows = (rows.get(protocol) ?? []).filter((row) => nodes.isGateway[row] !== 1);
     const days = protocolRows.map((row) => nodes.lifeDays[row]!);
-    return {
-      protocol,
-      lives: days.map((one) => (Number.isNaN(one) ? Number.POSITIVE_INFINITY : one * DAY_S)).sort(byValue),
-    };
+    const livesS = days.map((one) => (Number.isNaN(one) ? Number.POSITIVE_INFINITY : one * DAY_S));
+    return { protocol, livesS: livesS.sort((a, b) => (a === b ? 0 : a - b)) };
   });
-  const ending = lives.flatMap((one) => one.lives).filter((life) => life <= LIFE_MAX_S);
+  const ending = lives.flatMap(({ livesS }) => livesS).filter((life) => life <= LIFE_MAX_S);
   if (ending.length === 0) return undefined;
   const end = Math.min(LIFE_MAX_S, 1.05 * ending.reduce((a, b) => Math.max(a, b)));
   const time = end >= 2 * YEAR_S ? { unit: "years", seconds: YEAR_S } : chooseTimeUnit(end);
-  const lines = lives.map((one) => survivalLine(one.protocol, one.lives, end, time.seconds));
+  const lines = lives.map(({ protocol, livesS }) => survivalLine(protocol, livesS, end, time.seconds));
   return timeSeriesChart(lines, {
     id: "battery",
     title: "Node lifetimes",
@@ -47,10 +44,6 @@ function batteryLivesChart(result: RunResult, { nodes }: RunTables): Chart | und
     domain: [0, 1],
     format: ".3~%",
   });
-}
-
-function byValue(a: number, b: number): number {
-  return a === b ? 0 : a - b;
 }
 
 function survivalLine(protocol: string, lives: readonly number[], end: number, unitS: number): Line {
@@ -70,9 +63,6 @@ function survivalLine(protocol: string, lives: readonly number[], end: number, u
   };
 }
 
-type Timeline = RunTables["timeline"];
-type Column = "batteryLeftMin" | "aliveNodes";
-
 /** Batteries last years and runs only hours, so the charge differs in late digits. */
 const SHARE_DIGITS = 7;
 const POINTS_MAX = 100;
@@ -83,9 +73,7 @@ const PROJECTION_THRESHOLD = 0.5;
 /** Charts battery depletion: as simulated if the run is long enough, otherwise projected. */
 export function batteryChart(result: RunResult, tables: RunTables): Chart | undefined {
   if (chooseCostMetric(runAsStudy(result)) === "bytes") return undefined;
-  const protocols = Object.keys(result.protocols);
-  const time = chooseTimeUnit(result.durationS);
-  const lines = timelineLines(tables.timeline, "batteryLeftMin", protocols, time, 1);
+  const { lines, time } = timelineLines(result, tables, "batteryLeftMin", 1);
   const charges = lines.flatMap(({ value }) => value.filter((one) => one !== null));
   if (charges.length === 0) return undefined;
   if (Math.min(...charges) > PROJECTION_THRESHOLD) return batteryLivesChart(result, tables);
@@ -104,10 +92,8 @@ export function batteryChart(result: RunResult, tables: RunTables): Chart | unde
 }
 
 /** Charts the number of live nodes per protocol, if any node died. */
-export function aliveChart(result: RunResult, { timeline }: RunTables): Chart | undefined {
-  const protocols = Object.keys(result.protocols);
-  const time = chooseTimeUnit(result.durationS);
-  const lines = timelineLines(timeline, "aliveNodes", protocols, time, result.nodes);
+export function aliveChart(result: RunResult, tables: RunTables): Chart | undefined {
+  const { lines, time } = timelineLines(result, tables, "aliveNodes", result.nodes);
   if (lines.every(({ value }) => (value.at(-1) ?? result.nodes) >= result.nodes)) return undefined;
   return timeSeriesChart(lines, {
     id: "alive",
@@ -124,24 +110,21 @@ export function aliveChart(result: RunResult, { timeline }: RunTables): Chart | 
 
 /** Samples a timeline column at interval ends, downsampled and starting from `atBegin`. */
 function timelineLines(
-  timeline: Timeline,
-  column: Column,
-  protocols: readonly string[],
-  time: TimeUnit,
+  result: RunResult,
+  { timeline }: RunTables,
+  column: "batteryLeftMin" | "aliveNodes",
   atBegin: number,
 ) {
+  const time = chooseTimeUnit(result.durationS);
   const rows = groupRowIndices(timeline.protocol);
-  return protocols.map((protocol): Line => {
+  const lines = Object.keys(result.protocols).map((protocol): Line => {
     const protocolRows = rows.get(protocol) ?? [];
     const stride = Math.max(1, Math.ceil(protocolRows.length / POINTS_MAX));
     const sampled = protocolRows.filter((_, i) => (protocolRows.length - 1 - i) % stride === 0);
     if (sampled.length === 0 || !Number.isFinite(timeline[column][sampled[0]!])) return { protocol, t: [], value: [] };
-    return {
-      protocol,
-      t: [timeline.startS[protocolRows[0]!]!, ...sampled.map((row) => timeline.endS[row]!)].map(
-        (at) => at / time.seconds,
-      ),
-      value: [atBegin, ...sampled.map((row) => roundSignificant(timeline[column][row], SHARE_DIGITS))],
-    };
+    const timesS = [timeline.startS[protocolRows[0]!]!, ...sampled.map((row) => timeline.endS[row]!)];
+    const value = [atBegin, ...sampled.map((row) => roundSignificant(timeline[column][row], SHARE_DIGITS))];
+    return { protocol, t: timesS.map((at) => at / time.seconds), value };
   });
+  return { lines, time };
 }

@@ -42,13 +42,8 @@ const ROW_PX = 44;
 function stackedBarChart(bars: readonly Bar[], options: StackedBarsOptions): Chart {
   const { id, title, description, parts, partTitle, range, valueTitle, unit } = options;
   const protocols = bars.map(({ protocol }) => protocol);
-  const y = {
-    field: "protocol",
-    type: "nominal",
-    sort: null,
-    axis: null,
-    scale: { paddingInner: 0.6, paddingOuter: 0.3 },
-  };
+  const scale = { paddingInner: 0.6, paddingOuter: 0.3 };
+  const y = { field: "protocol", type: "nominal", sort: null, axis: null, scale };
   const values = bars.flatMap(({ protocol, values }) =>
     values.map((value, i) => ({ protocol, part: parts[i]!, order: i, value: roundSignificant(value) ?? 0 })),
   );

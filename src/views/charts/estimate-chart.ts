@@ -12,7 +12,6 @@ import {
 import {
   HOVER,
   HOVER_MARK,
-  type ProtocolStyles,
   protocolColourEncoding,
   protocolDashEncoding,
   protocolLegend,
@@ -35,38 +34,12 @@ const TIME_DIGITS = 5;
 /** Sorts node-2 before node-10. */
 const BY_NAME = new Intl.Collator("en", { numeric: true });
 
-/** A protocol's estimate, or the ground truth if `protocol` is omitted. */
-interface StepLine {
-  readonly protocol?: string;
-  readonly node: string;
-  readonly t: readonly (number | null)[];
-  readonly value: readonly (number | null)[];
-}
+/** Events of one node, as columns. */
+type EventSpans = EstimateData["events"][number];
+type EstimateData = ReturnType<typeof buildEstimateData>;
 
-/** Events of one node. */
-interface EventSpans {
-  readonly node: string;
-  readonly start: readonly (number | null)[];
-  readonly end: readonly (number | null)[];
-}
-
-/** Events of one node that one protocol missed. */
-interface MissedEventSpans extends EventSpans {
-  readonly protocol: string;
-}
-
-interface EstimateData {
-  readonly nodes: readonly string[];
-  readonly truth: readonly StepLine[];
-  readonly beliefs: readonly StepLine[];
-  readonly events: readonly EventSpans[];
-  readonly missed: readonly MissedEventSpans[];
-  /** Whether events were left out. */
-  readonly isCut: boolean;
-}
-
-/** Extracts ground truth and estimates from the tables, which are downsampled for long runs. */
-function buildEstimateData(tables: RunTables, durationS: number, time: TimeUnit): EstimateData {
+/** Extracts ground truth and estimates from the tables, which are downsampled for long runs. `isCut`: events were left out. */
+function buildEstimateData(tables: RunTables, durationS: number, time: TimeUnit) {
   const { truth, beliefs } = tables;
   const estimatedNodes = new Set(beliefs.node);
   const steps = (table: RunTables["truth"] | RunTables["beliefs"], rows: readonly number[]) => {
@@ -94,6 +67,7 @@ function buildEstimateData(tables: RunTables, durationS: number, time: TimeUnit)
 function groupEvents(events: RunTables["events"], time: TimeUnit) {
   const at = (column: Float64Array) => (row: number) => roundSignificant(column[row]! / time.seconds, TIME_DIGITS);
   const spans = (rows: readonly number[]) => ({
+    node: events.node[rows[0]!]!,
     start: rows.map(at(events.startS)),
     end: rows.map(at(events.endS)),
   });
@@ -101,19 +75,13 @@ function groupEvents(events: RunTables["events"], time: TimeUnit) {
   const byEvent = Map.groupBy(all, (row) => JSON.stringify([events.node[row], events.startS[row], events.endS[row]]));
   const unique = Array.from(byEvent.values(), (rows) => rows[0]!);
   const missed = all.filter((row) => orZero(events.detected[row]) === 0);
-  const grouped = (rows: readonly number[], key: (row: number) => string) => [
-    ...Map.groupBy(rows.slice(0, EVENTS_MAX), key).values(),
-  ];
+  const byNode = Map.groupBy(unique.slice(0, EVENTS_MAX), (row) => events.node[row]!);
+  const byProtocol = Map.groupBy(missed.slice(0, EVENTS_MAX), (row) =>
+    protocolNodeKey(events.protocol[row]!, events.node[row]!),
+  );
   return {
-    events: grouped(unique, (row) => events.node[row]!).map((rows) => ({
-      node: events.node[rows[0]!]!,
-      ...spans(rows),
-    })),
-    missed: grouped(missed, (row) => protocolNodeKey(events.protocol[row]!, events.node[row]!)).map((rows) => ({
-      protocol: events.protocol[rows[0]!]!,
-      node: events.node[rows[0]!]!,
-      ...spans(rows),
-    })),
+    events: Array.from(byNode.values(), spans),
+    missed: Array.from(byProtocol.values(), (rows) => ({ protocol: events.protocol[rows[0]!]!, ...spans(rows) })),
     isCut: unique.length > EVENTS_MAX || missed.length > EVENTS_MAX,
   };
 }
@@ -122,33 +90,26 @@ function protocolNodeKey(protocol: string, node: string): string {
   return JSON.stringify([protocol, node]);
 }
 
-// Inputs of the Vega-Lite specification that plots ground truth against estimates.
-
-interface EstimateView {
-  readonly title: string;
-  readonly protocols: ProtocolStyles;
-  readonly data: EstimateData;
-  /** The initially selected node. */
-  readonly node: string;
-  readonly time: TimeUnit;
-  /** Unit of the values, if known. */
-  readonly unit: string | null;
-  /** End of the run, and the initial time window, in `time` units. */
-  readonly end: number;
-  readonly from: number;
-  readonly span: number;
-  /** Selectable window lengths, in `time` units, and their labels. */
-  readonly spans: readonly number[];
-  readonly spanLabels: readonly string[];
-}
-
+const TITLE = "Ground truth and the sink’s estimate";
 const HEIGHT_PX = 300;
 /** Height of each protocol's row of missed-event markers. */
 const MISSED_ROW_PX = 10;
 const NODE_FILTER = { filter: "datum.node === node" } as const;
 
-function estimateChartSpec(view: EstimateView) {
-  const { title, protocols, data, time, unit } = view;
+/** @param node the initially selected node */
+function estimateChartSpec(result: RunResult, data: EstimateData, node: string, isDownsampled: boolean) {
+  const { protocols, durationS, sensorUnit } = result;
+  const time = chooseTimeUnit(durationS);
+  const end = durationS / time.seconds;
+  const last = `min(${end}, from + span)`;
+  const valueTitle = sensorUnit === null ? "value" : `value, ${printable(sensorUnit)}`;
+  // Keeps the spans that overlap the visible window, and clips them to it.
+  const clipToWindow = [
+    { flatten: ["start", "end"] },
+    { filter: `datum.end >= from && datum.start <= ${last}` },
+    { calculate: "max(datum.start, from)", as: "left" },
+    { calculate: `min(datum.end, ${last})`, as: "right" },
+  ];
   const names = Object.keys(protocols);
   const rows = data.missed.length > 0 ? names.length * MISSED_ROW_PX + 4 : 0;
   const missed = data.missed.map((one) => ({
@@ -159,17 +120,13 @@ function estimateChartSpec(view: EstimateView) {
     field: "t",
     type: "quantitative",
     title: `time, ${time.unit} (thick: ground truth; shaded: alarm; ×: missed)`,
-    scale: {
-      domain: [{ expr: "from" }, { expr: `min(${view.end}, from + span)` }],
-      nice: false,
-      zero: false,
-    },
+    scale: { domain: [{ expr: "from" }, { expr: last }], nice: false, zero: false },
     axis: { grid: false, format: "~r", tickCount: { expr: "max(2, floor(width / 80))" } },
   };
   const y = {
     field: "value",
     type: "quantitative",
-    title: unit === null ? "value" : `value, ${unit}`,
+    title: valueTitle,
     scale: { zero: false, range: [{ expr: "height" }, rows] },
     axis: { tickCount: 5, format: ",~r" },
   };
@@ -177,17 +134,29 @@ function estimateChartSpec(view: EstimateView) {
     data: { name: "beliefs" },
     transform: [NODE_FILTER, SELECTED_PROTOCOLS_FILTER, { flatten: ["t", "value"] }],
   };
-  const legend = protocolLegend(protocols, { symbolType: "stroke", symbolOpacity: 1 });
+  const color = protocolColourEncoding(
+    protocols,
+    protocolLegend(protocols, { symbolType: "stroke", symbolOpacity: 1 }),
+  );
   const line = { type: "line", interpolate: "step-after", clip: true };
+  const tooltip = [
+    { field: "protocol", type: "nominal", title: "estimate with" },
+    { field: "value", type: "quantitative", format: ".4~r", title: valueTitle },
+    { field: "t", type: "quantitative", format: ".5~r", title: `from, ${time.unit}` },
+  ];
   return vegaLiteSpec({
-    title,
+    title: TITLE,
     height: HEIGHT_PX,
-    params: controlParams(view),
+    params: [
+      protocolsParam(names),
+      { name: "node", value: node, bind: { input: "select", options: [...data.nodes], name: "node " } },
+      ...windowParams(data, node, durationS, time, isDownsampled),
+    ],
     datasets: { beliefs: [...data.beliefs] },
     layer: [
       {
         data: { values: [...data.events] },
-        transform: [NODE_FILTER, { flatten: ["start", "end"] }, ...clipToWindow(view)],
+        transform: [NODE_FILTER, ...clipToWindow],
         mark: { type: "rect", clip: true, color: SOFT_INK, fillOpacity: 0.2 },
         encoding: { x: { ...x, field: "left" }, x2: { field: "right" } },
       },
@@ -200,21 +169,16 @@ function estimateChartSpec(view: EstimateView) {
       {
         ...beliefs,
         mark: { ...line, strokeWidth: 1.5 },
-        encoding: {
-          x,
-          y,
-          color: protocolColourEncoding(protocols, legend),
-          strokeDash: protocolDashEncoding(protocols),
-        },
+        encoding: { x, y, color, strokeDash: protocolDashEncoding(protocols) },
       },
       {
         data: { values: missed },
-        transform: [NODE_FILTER, SELECTED_PROTOCOLS_FILTER, { flatten: ["start", "end"] }, ...clipToWindow(view)],
+        transform: [NODE_FILTER, SELECTED_PROTOCOLS_FILTER, ...clipToWindow],
         mark: { type: "text", text: "×", fontSize: 15, fontWeight: "bold", clip: true },
         encoding: {
           x: { ...x, field: "left" },
           y: { field: "row", type: "quantitative", scale: null, axis: null },
-          color: protocolColourEncoding(protocols, legend),
+          color,
           tooltip: [
             { field: "protocol", type: "nominal", title: "missed with" },
             ...tooltipEntries({ start: `start, ${time.unit}`, end: `end, ${time.unit}` }, "quantitative"),
@@ -225,44 +189,10 @@ function estimateChartSpec(view: EstimateView) {
         name: HOVER,
         ...beliefs,
         mark: { ...HOVER_MARK, clip: true },
-        encoding: { x, y, color: protocolColourEncoding(protocols, legend), tooltip: tooltipFields(view) },
+        encoding: { x, y, color, tooltip },
       },
     ],
   });
-}
-
-/** Keeps the spans that overlap the visible window, and clips them to it. */
-function clipToWindow({ end }: EstimateView) {
-  const last = `min(${end}, from + span)`;
-  return [
-    { filter: `datum.end >= from && datum.start <= ${last}` },
-    { calculate: "max(datum.start, from)", as: "left" },
-    { calculate: `min(datum.end, ${last})`, as: "right" },
-  ];
-}
-
-function tooltipFields({ time, unit }: EstimateView) {
-  return [
-    { field: "protocol", type: "nominal", title: "estimate with" },
-    { field: "value", type: "quantitative", format: ".4~r", title: unit === null ? "value" : `value, ${unit}` },
-    { field: "t", type: "quantitative", format: ".5~r", title: `from, ${time.unit}` },
-  ];
-}
-
-function controlParams({ protocols, data, node, end, from, span, spans, spanLabels }: EstimateView) {
-  // One significant digit keeps the slider's value readable.
-  const step = roundSignificant(end / 512, 1) ?? 1;
-  const begin = roundSignificant(Math.floor(from / step) * step) ?? 0;
-  return [
-    protocolsParam(Object.keys(protocols)),
-    { name: "node", value: node, bind: { input: "select", options: [...data.nodes], name: "node " } },
-    {
-      name: "span",
-      value: span,
-      bind: { input: "select", options: [...spans], labels: [...spanLabels], name: "window " },
-    },
-    { name: "from", value: begin, bind: { input: "range", min: 0, max: end, step, name: "from " } },
-  ];
 }
 
 /** Number of ground-truth changes that fit legibly in one window. */
@@ -281,18 +211,13 @@ const WINDOWS_PER_RUN_MAX = 150;
 
 /** Charts one node's ground truth, estimates and events over time, with selectors for node and window. */
 export function estimateChart(result: RunResult, tables: RunTables): Chart | undefined {
-  const protocols = Object.keys(result.protocols);
-  const time = chooseTimeUnit(result.durationS);
-  const data = buildEstimateData(tables, result.durationS, time);
+  const data = buildEstimateData(tables, result.durationS, chooseTimeUnit(result.durationS));
   if (data.nodes.length === 0 || data.truth.every(({ value }) => value.every((one) => one === null))) return undefined;
   const node = nodeWithMostMisses(data);
-  const end = result.durationS / time.seconds;
-  const unit = result.sensorUnit === null ? null : printable(result.sensorUnit);
-  const title = "Ground truth and the sink’s estimate";
   const isDownsampled = hasFewerThanSamples(data, tables.nodes, node);
   return {
     id: "belief",
-    title,
+    title: TITLE,
     description: joinSentences(
       "What one node measured (thick line), and the receiver's estimate with each protocol (thin steps). Shaded: an alarm. A cross above it: missed with the protocol of that colour.",
       data.nodes.length < result.nodes
@@ -301,17 +226,8 @@ export function estimateChart(result: RunResult, tables: RunTables): Chart | und
       isDownsampled ? "Lines are downsampled: peaks are kept, as is the estimate at the time of the next point." : "",
       data.isCut ? "Not all alarms are marked." : "",
     ),
-    spec: estimateChartSpec({
-      title,
-      protocols: result.protocols,
-      data,
-      node,
-      time,
-      unit,
-      end,
-      ...initialWindow(data, node, result.durationS, time, isDownsampled),
-    }),
-    signals: { protocols, node: data.nodes },
+    spec: estimateChartSpec(result, data, node, isDownsampled),
+    signals: { protocols: Object.keys(result.protocols), node: data.nodes },
     isWide: true,
   };
 }
@@ -332,14 +248,9 @@ function hasFewerThanSamples({ truth }: EstimateData, nodes: RunTables["nodes"],
   return points < DOWNSAMPLED_BELOW * samples;
 }
 
-/** Chooses a legible window that starts shortly before the first missed event. */
-function initialWindow(
-  { truth, events, missed }: EstimateData,
-  node: string,
-  durationS: number,
-  time: TimeUnit,
-  isDownsampled: boolean,
-) {
+/** The controls of the time window, which at first is legible and starts shortly before the first missed event. */
+function windowParams(data: EstimateData, node: string, durationS: number, time: TimeUnit, isDownsampled: boolean) {
+  const { truth, events, missed } = data;
   const changes = truth.find((line) => line.node === node)?.t.length ?? 0;
   const shorter = WINDOWS_S.filter((one) => 1.5 * one <= durationS && WINDOWS_PER_RUN_MAX * one >= durationS);
   const lengthsS = [durationS, ...shorter];
@@ -352,11 +263,16 @@ function initialWindow(
     Math.min(...list.flatMap(({ start }) => start.filter((at) => at !== null)));
   const firstMiss = firstOf(nodeEvents.filter((one) => "protocol" in one));
   const first = Number.isFinite(firstMiss) ? firstMiss : firstOf(nodeEvents);
-  const from = Number.isFinite(first) ? first - span / 4 : 0;
-  return {
-    span,
-    from: Math.max(0, Math.min(end - span, from)),
-    spans,
-    spanLabels: lengthsS.map(duration),
-  };
+  const from = Math.max(0, Math.min(end - span, Number.isFinite(first) ? first - span / 4 : 0));
+  // One significant digit keeps the slider's value readable.
+  const step = roundSignificant(end / 512, 1) ?? 1;
+  const begin = roundSignificant(Math.floor(from / step) * step) ?? 0;
+  return [
+    {
+      name: "span",
+      value: span,
+      bind: { input: "select", options: spans, labels: lengthsS.map(duration), name: "window " },
+    },
+    { name: "from", value: begin, bind: { input: "range", min: 0, max: end, step, name: "from " } },
+  ];
 }

@@ -29,9 +29,6 @@ const HEIGHT_PX = 260;
 const timeLabelExpr = (value: string, format: string) =>
   `${value} < 1 ? ${siWithUnit(value, format.replace("~", ""), "s")} : format(${value}, ',${format}r') + ' s'`;
 
-/** For tooltips. */
-const PERCENT_TRANSFORM = { calculate: percentOf("datum.share", ".4~%"), as: "percent" };
-
 /** Charts the latency CDF, one curve per protocol. */
 export function latencyChart(result: RunResult, { latencies }: RunTables): Chart | undefined {
   const protocols = Object.keys(result.protocols);
@@ -51,11 +48,7 @@ export function latencyChart(result: RunResult, { latencies }: RunTables): Chart
   };
 }
 
-interface Curve {
-  readonly protocol: string;
-  readonly t: readonly number[];
-  readonly share: readonly (number | null)[];
-}
+type Curve = ReturnType<typeof latencyCdf>[number];
 
 function latencySpec(title: string, protocols: ProtocolStyles, curves: readonly Curve[]) {
   const ticks = logTicks(curves.flatMap(({ t }) => t));
@@ -65,6 +58,7 @@ function latencySpec(title: string, protocols: ProtocolStyles, curves: readonly 
     labelOverlap: "greedy",
     labelSeparation: 8,
   };
+  const tooltip = tooltipEntries({ protocol: "protocol", percent: "share of deliveries", shown: "latency at most" });
   return vegaLiteSpec({
     title,
     height: HEIGHT_PX,
@@ -74,7 +68,7 @@ function latencySpec(title: string, protocols: ProtocolStyles, curves: readonly 
       SELECTED_PROTOCOLS_FILTER,
       { flatten: ["t", "share"] },
       { calculate: timeLabelExpr("datum.t", ".3~"), as: "shown" },
-      PERCENT_TRANSFORM,
+      { calculate: percentOf("datum.share", ".4~%"), as: "percent" },
     ],
     encoding: {
       x: {
@@ -98,23 +92,13 @@ function latencySpec(title: string, protocols: ProtocolStyles, curves: readonly 
         mark: { type: "line", interpolate: "step-after", strokeWidth: 1.75 },
         encoding: { strokeDash: protocolDashEncoding(protocols), order: { field: "share", type: "quantitative" } },
       },
-      {
-        name: HOVER,
-        mark: HOVER_MARK,
-        encoding: {
-          tooltip: tooltipEntries({
-            protocol: "protocol",
-            percent: "share of deliveries",
-            shown: "latency at most",
-          }),
-        },
-      },
+      { name: HOVER, mark: HOVER_MARK, encoding: { tooltip } },
     ],
   });
 }
 
 /** The curve starts at the minimum latency with a fraction of 0. */
-function latencyCdf(latencies: RunTables["latencies"], protocol: string, rows: readonly number[]): readonly Curve[] {
+function latencyCdf(latencies: RunTables["latencies"], protocol: string, rows: readonly number[]) {
   const stride = Math.max(1, Math.ceil(rows.length / POINTS_MAX));
   const sampled = rows.filter(
     (row, i) => (i % stride === 0 || i === rows.length - 1) && Number.isFinite(latencies.latencyS[row]),

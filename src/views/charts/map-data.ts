@@ -17,36 +17,18 @@ export interface ColourMetric {
   readonly unitDays?: 1;
 }
 
-export interface MapData {
-  /** Coordinates are in m, or in hops for the ring layout. */
-  readonly nodes: readonly MapNode[];
-  /** Links of the routing tree, as pairs of node indices. */
-  readonly routes: readonly (readonly [number, number])[];
-  readonly others: readonly (readonly [number, number])[];
-  readonly shade: ColourMetric | undefined;
-  readonly hasPositions: boolean;
-  readonly totalNodes: number;
-  readonly areLinksLeftOut: boolean;
-  /** Table rows by protocol and node index; `undefined` if a protocol lacks the node. */
-  readonly rows: ReadonlyMap<string, readonly (number | undefined)[]>;
-}
+export type MapData = NonNullable<ReturnType<typeof buildMapData>>;
+export type MapNode = MapData["nodes"][number];
 
-export interface MapNode {
-  readonly node: string;
-  readonly x: number;
-  readonly y: number;
-  readonly hops: number | null;
-  readonly isGateway: boolean;
-}
-
-export function buildMapData({ nodes, links }: RunTables): MapData | undefined {
+/** Coordinates are in m, or in hops for the ring layout. Links are pairs of node indices; `routes` are those of the routing tree. */
+export function buildMapData({ nodes, links }: RunTables) {
   const byProtocol = groupRowIndices(nodes.protocol);
   const first = [...byProtocol.values()][0];
   if (first === undefined) return undefined;
   const drawn = subsampleNodes(first, (row) => nodes.isGateway[row] === 1);
   const hasPositions = drawn.every((row) => Number.isFinite(nodes.xM[row]) && Number.isFinite(nodes.yM[row]));
   const positions = hasPositions ? undefined : ringPositions(nodes, links, drawn);
-  const mapNodes = drawn.map((row): MapNode => {
+  const mapNodes = drawn.map((row) => {
     const position = positions?.get(nodes.node[row]!) ?? { x: nodes.xM[row]!, y: nodes.yM[row]! };
     return {
       node: nodes.node[row]!,
@@ -67,6 +49,7 @@ export function buildMapData({ nodes, links }: RunTables): MapData | undefined {
     hasPositions,
     totalNodes: first.length,
     areLinksLeftOut: areLinksLeftOut && others.length > 0,
+    /** Table rows by protocol and node index; `undefined` if a protocol lacks the node. */
     rows: new Map([...byProtocol].map(([protocol, rows]) => [protocol, rowsInNodeOrder(nodes.node, rows, indices)])),
   };
 }
@@ -85,10 +68,8 @@ function ringPositions(nodes: RunTables["nodes"], links: RunTables["links"], row
   const routes = links.from.flatMap((from, row) =>
     links.isRoute[row] === 1 && drawn.has(from) && drawn.has(links.to[row]!) ? [[from, links.to[row]!] as const] : [],
   );
-  return ringLayout(
-    rows.map((row) => ({ name: nodes.node[row]!, hops: nodes.hopsToGateway[row]! })),
-    routes,
-  );
+  const placed = rows.map((row) => ({ name: nodes.node[row]!, hops: nodes.hopsToGateway[row]! }));
+  return ringLayout(placed, routes);
 }
 
 /** Each pair of neighbours once, regardless of direction. */

@@ -24,6 +24,20 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
   const nodes = data.nodes.map((node, index) => ({ index, ...node }));
   const protocols = shadings.map(({ protocol }) => protocol);
   const fields = ["node", "x", "y", "hops", "isGateway"];
+  const linkLayer = (links: MapData["routes"], mark: object) => {
+    const column = (end: 0 | 1, axis: "x" | "y") => links.map((ends) => nodes[ends[end]]![axis]);
+    return {
+      data: { values: [{ x: column(0, "x"), y: column(0, "y"), x2: column(1, "x"), y2: column(1, "y") }] },
+      transform: [{ flatten: ["x", "y", "x2", "y2"] }],
+      mark: { type: "rule", color: SOFT_INK, ...mark },
+      encoding: { x, y, x2: { field: "x2" }, y2: { field: "y2" } },
+    };
+  };
+  const hopCounts = {
+    data: { values: nodes.filter(({ hops, isGateway }) => hops !== null && !isGateway) },
+    mark: { type: "text", fontSize: 10, fontWeight: "bold", color: "#16181d", tooltip: null },
+    encoding: { x, y, text: { field: "hops", type: "quantitative" } },
+  };
   return vegaLiteSpec({
     title,
     height: Math.round(
@@ -31,8 +45,8 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
     ),
     params: [selectParam("protocol", "protocol ", protocols)],
     layer: [
-      linkLayer(data, data.others, { strokeWidth: 0.75, strokeOpacity: 0.2 }, x, y),
-      linkLayer(data, data.routes, { strokeWidth: 2, strokeOpacity: 0.75 }, x, y),
+      linkLayer(data.others, { strokeWidth: 0.75, strokeOpacity: 0.2 }),
+      linkLayer(data.routes, { strokeWidth: 2, strokeOpacity: 0.75 }),
       {
         data: { values: [...shadings] },
         transform: [
@@ -55,7 +69,7 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
           tooltip: tooltipFields(data),
         },
       },
-      ...(isMany ? [] : [hopCountLayer(nodes, x, y)]),
+      ...(isMany ? [] : [hopCounts]),
     ],
   });
 }
@@ -86,58 +100,19 @@ function fillEncoding({ shade }: MapData, shadings: readonly NodeValues[]) {
 }
 
 function tooltipFields({ shade }: MapData) {
-  return [
+  const fields = [
     { field: "node", type: "nominal", title: "node" },
     { field: "hops", type: "quantitative", title: "hops to gateway" },
     { field: "transmissions", type: "quantitative", format: ",", title: "messages originated" },
     { field: "energyJ", type: "quantitative", format: ".4~r", title: "energy, J" },
     { field: "missed", type: "quantitative", format: ",", title: "events missed" },
-    ...(shade === undefined || shade.column === "energyJ"
-      ? []
-      : [
-          {
-            field: "shade",
-            type: "quantitative",
-            format: shade.column === "batteryLeft" ? ".4~%" : ".4~r",
-            title: shade.title,
-          },
-        ]),
   ];
+  if (shade === undefined || shade.column === "energyJ") return fields;
+  const format = shade.column === "batteryLeft" ? ".4~%" : ".4~r";
+  return [...fields, { field: "shade", type: "quantitative", format, title: shade.title }];
 }
 
-function linkLayer(
-  { nodes }: MapData,
-  links: readonly (readonly [number, number])[],
-  mark: object,
-  x: object,
-  y: object,
-) {
-  const column = (end: 0 | 1, axis: "x" | "y") => links.map((ends) => nodes[ends[end]]![axis]);
-  const values = [{ x: column(0, "x"), y: column(0, "y"), x2: column(1, "x"), y2: column(1, "y") }];
-  return {
-    data: { values },
-    transform: [{ flatten: ["x", "y", "x2", "y2"] }],
-    mark: { type: "rule", color: SOFT_INK, ...mark },
-    encoding: { x, y, x2: { field: "x2" }, y2: { field: "y2" } },
-  };
-}
-
-function hopCountLayer(nodes: readonly MapNode[], x: object, y: object) {
-  return {
-    data: { values: nodes.filter(({ hops, isGateway }) => hops !== null && !isGateway) },
-    mark: { type: "text", fontSize: 10, fontWeight: "bold", color: "#16181d", tooltip: null },
-    encoding: { x, y, text: { field: "hops", type: "quantitative" } },
-  };
-}
-
-interface Box {
-  readonly centreX: number;
-  readonly centreY: number;
-  readonly width: number;
-  readonly height: number;
-}
-
-function boundingBox(nodes: readonly MapNode[]): Box {
+function boundingBox(nodes: readonly MapNode[]) {
   const range = (values: readonly number[]) => {
     const min = values.reduce((a, b) => Math.min(a, b));
     const max = values.reduce((a, b) => Math.max(a, b));
@@ -150,26 +125,22 @@ function boundingBox(nodes: readonly MapNode[]): Box {
 }
 
 /** Axes with equal scale at any chart width. */
-function squareAxes({ hasPositions }: MapData, { centreX, centreY, width, height }: Box) {
+function squareAxes({ hasPositions }: MapData, { centreX, centreY, width, height }: ReturnType<typeof boundingBox>) {
   const perPx = `max(${width} / max(1, width - ${2 * MARGIN_PX}), ${height} / max(1, height - ${2 * MARGIN_PX}))`;
-  const scale = (centre: number, length: string) => ({
-    zero: false,
-    nice: false,
-    domain: [{ expr: `${centre} - ${perPx} * ${length} / 2` }, { expr: `${centre} + ${perPx} * ${length} / 2` }],
-  });
-  const axis = (tickCount: string) =>
-    hasPositions ? { grid: false, tickCount: { expr: tickCount }, format: "~s" } : null;
-  const encoding = (field: string, title: string, axisScale: object, shown: object | null) => ({
+  const encoding = (field: string, centre: number, length: string, tickPx: number) => ({
     field,
     type: "quantitative",
-    title,
-    scale: axisScale,
-    axis: shown,
+    title: `${field}, m`,
+    scale: {
+      zero: false,
+      nice: false,
+      domain: ["-", "+"].map((sign) => ({ expr: `${centre} ${sign} ${perPx} * ${length} / 2` })),
+    },
+    axis: hasPositions
+      ? { grid: false, tickCount: { expr: `max(2, floor(${length} / ${tickPx}))` }, format: "~s" }
+      : null,
   });
-  return {
-    x: encoding("x", "x, m", scale(centreX, "width"), axis("max(2, floor(width / 80))")),
-    y: encoding("y", "y, m", scale(centreY, "height"), axis("max(2, floor(height / 60))")),
-  };
+  return { x: encoding("x", centreX, "width", 80), y: encoding("y", centreY, "height", 60) };
 }
 
 /** One protocol's per-node results, as columns; `index` refers to the map's nodes. */

@@ -10,7 +10,6 @@ import {
 } from "../../../reports/charts/chart-values.ts";
 import { selectParam, vegaLiteSpec, wrappingLegend } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE } from "../../../reports/charts/theme.ts";
-import type { Line } from "../../../reports/charts/time-series-chart.ts";
 import { LOG_TIME, timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
 import { count } from "../../../reports/number-format.ts";
 import type { RunResult } from "../../run/result.ts";
@@ -21,16 +20,6 @@ const ROW_PX = 9;
 const HEIGHT_MIN = 120;
 /** Smaller errors count as locked and share one colour. */
 const MIN_PHASE_ERROR_MS = 0.1;
-
-/** One protocol's heat map, as columns. */
-interface HeatMapCells {
-  readonly protocol: string;
-  readonly node: readonly string[];
-  readonly from: readonly number[];
-  readonly to: readonly number[];
-  /** Absolute offset from the mean phase, ms. */
-  readonly off: readonly (number | null)[];
-}
 
 /** Charts phase error by node and time, for one protocol at a time. */
 export function phasesChart(result: RunResult, { phases }: RunTables): Chart | undefined {
@@ -102,13 +91,8 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
   };
 }
 
-/** Each cell extends back to the previous retained instant. */
-function buildCells(
-  phases: RunTables["phases"],
-  protocol: string,
-  rows: readonly number[],
-  unitS: number,
-): HeatMapCells {
+/** One protocol's heat map as columns; `off` is the absolute offset from the mean phase, ms. Each cell extends back to the previous one. */
+function buildCells(phases: RunTables["phases"], protocol: string, rows: readonly number[], unitS: number) {
   const instants = [...new Set(rows.map((row) => phases.atS[row]!))];
   const kept = thinLogarithmically(instants);
   const previous = new Map(kept.map((atS, i) => [atS, kept[i - 1] ?? atS / 2]));
@@ -138,13 +122,11 @@ export function coherenceChart(result: RunResult, { coherence }: RunTables): Cha
   const locking = protocols.filter((protocol) => rows.has(protocol));
   if (locking.length === 0) return undefined;
   const time = chooseTimeUnit(result.durationS);
-  const lines = locking.map(
-    (protocol): Line => ({
-      protocol,
-      t: rows.get(protocol)!.map((row) => coherence.atS[row]! / time.seconds),
-      value: rows.get(protocol)!.map((row) => roundSignificant(coherence.orderParameter[row])),
-    }),
-  );
+  const lines = locking.map((protocol) => ({
+    protocol,
+    t: rows.get(protocol)!.map((row) => coherence.atS[row]! / time.seconds),
+    value: rows.get(protocol)!.map((row) => roundSignificant(coherence.orderParameter[row])),
+  }));
   return timeSeriesChart(lines, {
     id: "coherence",
     title: "Phase locking: order parameter",

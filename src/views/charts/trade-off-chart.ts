@@ -3,6 +3,7 @@
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { joinSentences, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { protocolBarsSpec } from "../../../reports/charts/protocol-bars.ts";
+import { tooltipEntries } from "../../../reports/charts/spec-helpers.ts";
 import { LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
 import type { RunRanking } from "../conclusion/run-ranking.ts";
 import { barsNote, capital, formatAnswered, missedLabel, shelfLifeNote } from "../protocols/metric-text.ts";
@@ -14,19 +15,17 @@ export function tradeOffChart({ rows: summaries, ineligible, metric }: RunRankin
     if (summary.cost === undefined) return [];
     const median = summary.cost.median;
     const cost = roundSignificant((isLife ? Math.min(median, LIFE_HORIZON_YEARS) : median) * metric.perBase)!;
-    return [
-      {
-        protocol: summary.named.name,
-        colour: String(summary.named.colour),
-        cost,
-        low: cost,
-        high: cost,
-        shownCost: metric.show(median),
-        shownMissed:
-          metric.events === "questions" ? `${formatAnswered(summary.missed)} right` : missedLabel(summary.missed),
-        isFit: !ineligible.has(summary),
-      },
-    ];
+    const { named, missed } = summary;
+    return {
+      protocol: named.name,
+      colour: String(named.colour),
+      cost,
+      low: cost,
+      high: cost,
+      shownCost: metric.show(median),
+      shownMissed: metric.events === "questions" ? `${formatAnswered(missed)} right` : missedLabel(missed),
+      isFit: !ineligible.has(summary),
+    };
   });
   if (rows.length === 0) return undefined;
   const isSpeed = metric.kind === "speed";
@@ -48,11 +47,11 @@ export function tradeOffChart({ rows: summaries, ineligible, metric }: RunRankin
       costTitle: metric.title,
       params: [],
       transform: [],
-      tooltip: [
-        { field: "protocol", type: "nominal", title: "protocol" },
-        { field: "shownCost", type: "nominal", title: metric.name },
-        ...(isSpeed ? [] : [{ field: "shownMissed", type: "nominal", title: metric.events }]),
-      ],
+      tooltip: tooltipEntries({
+        protocol: "protocol",
+        shownCost: metric.name,
+        ...(!isSpeed && { shownMissed: metric.events }),
+      }),
     }),
     signals: {},
     isWide: true,

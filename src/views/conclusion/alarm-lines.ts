@@ -36,11 +36,7 @@ export function alarmLines(
 
 /** "of KR04, 2026-06-06 02:10, 6 h long". */
 function alarmLabel({ source, startMs, lastsS }: LoggedAlarm, clock: Study["clock"]): string {
-  return [
-    ...(source === "" ? [] : [`of ${source}`]),
-    formatStart(startMs, clock),
-    `${formatRounded(lastsS)} long`,
-  ].join(", ");
+  return `${source === "" ? "" : `of ${source}, `}${formatStart(startMs, clock)}, ${formatRounded(lastsS)} long`;
 }
 
 function alarmOutcome({ times, missed, delayS, staleS }: LoggedAlarm): string {

@@ -24,12 +24,8 @@ export const QUANTITIES: { readonly [kind in CostMetric]: QuantityTerms } = {
 };
 
 /** "Resonance has 1.25 times the network lifetime of MQTT (95 % CI 1.21 to 1.29)". */
-export function ratioSentence(
-  subject: string,
-  baseline: string,
-  ratio: Measured,
-  { verb, noun }: QuantityTerms,
-): string {
+export function ratioSentence(subject: string, baseline: string, ratio: Measured, terms: QuantityTerms): string {
+  const { verb, noun } = terms;
   if (!Number.isFinite(ratio.value)) return `${subject} and ${baseline} have no finite ratio in ${noun}`;
   const { value, low, high } = formatMeasured(ratio);
   const includesOne = ratio.low! <= 1 && ratio.high! >= 1 ? ", which includes 1" : "";
@@ -49,13 +45,8 @@ export function quantityRatio({ mean, interval }: CostComparison, kind: CostMetr
 }
 
 /** {@link ratioSentence} for a comparison of the sequential test. */
-export function comparisonText(
-  subject: string,
-  baseline: string,
-  comparison: CostComparison,
-  kind: CostMetric,
-): string {
-  return ratioSentence(subject, baseline, quantityRatio(comparison, kind), QUANTITIES[kind]);
+export function comparisonText(subject: string, baseline: string, costs: CostComparison, kind: CostMetric): string {
+  return ratioSentence(subject, baseline, quantityRatio(costs, kind), QUANTITIES[kind]);
 }
 
 /** "1.25× network lifetime", for labels. @param mean the logarithm of the ratio of costs */

@@ -102,11 +102,8 @@ function findingRemarks(finding: Finding, nameOf: ArmNamer): readonly string[] {
   const remarks: string[] = [];
   const ratio = (logs: readonly number[]) => significant(quantityRatio({ mean: meanOf(logs) }, kind).value);
   const shift = (logs: readonly number[]) => Math.abs(comparison.mean - meanOf(logs));
-  if (
-    third !== undefined &&
-    isSettled(finding) &&
-    (third.comparison.outcome === "equal" || third.comparison.mean < 0)
-  ) {
+  const isThirdAsGood = third !== undefined && (third.comparison.outcome === "equal" || third.comparison.mean < 0);
+  if (isThirdAsGood && isSettled(finding)) {
     const best = rivals.find(({ state }) => state === "counts")!;
     remarks.push(`${comparisonText(nameOf(third.arm), nameOf(best.arm), third.comparison, kind)}.`);
   }

@@ -3,6 +3,7 @@
 import { count, duration, formatCountWithNoun } from "../../../reports/number-format.ts";
 import type { FaultName } from "../../run/common-faults/common-faults.ts";
 import type { FaultImpact, FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
+import type { RelayLoss } from "../../run/common-faults/relay-loss.ts";
 import { joinList } from "../protocols/metric-text.ts";
 
 /** In order of interest to users. */
@@ -29,11 +30,8 @@ export function faultSentences(report: FaultImpactReport): readonly string[] {
   const transient = (["gateway", "jam"] as const).flatMap((name) => {
     const impact = first?.harms[name];
     if (impact === undefined) return [];
-    const [alarms, recovery, battery] = [
-      formatMissedAlarms(first!.label, impact),
-      formatRecovery(impact),
-      formatBatteryCost(impact),
-    ];
+    const alarms = formatMissedAlarms(first!.label, impact);
+    const [recovery, battery] = [formatRecovery(impact), formatBatteryCost(impact)];
     const recoveryWithOthers = `${recovery}${formatOtherRecoveryTimes(impact, others, name)}`;
     const forms = [[alarms, recoveryWithOthers, battery], [alarms, recovery, battery], [alarms, recovery], [alarms]];
     const lines = forms.map((parts) => {
@@ -67,11 +65,7 @@ function formatBatteryCost({ energyS, strikes }: FaultImpact): string {
 }
 
 /** " (Resonance: 53 min)" for protocols with a different recovery time. */
-function formatOtherRecoveryTimes(
-  impact: FaultImpact,
-  others: readonly ProtocolFaultImpact[],
-  name: FaultName,
-): string {
+function formatOtherRecoveryTimes(impact: FaultImpact, others: ProtocolFaultImpact[], name: FaultName): string {
   const baseline = formatRecoveryTime(impact);
   const clauses = others.flatMap(({ label, harms }) => {
     const theirs = harms[name] && formatRecoveryTime(harms[name]);
@@ -133,15 +127,9 @@ function describeUntestedFaults({ protocols, gateways }: FaultImpactReport): rea
   });
 }
 
-function relayNote({
-  relays,
-  vital,
-  behind,
-  stranded,
-  isRepaired,
-}: NonNullable<FaultImpactReport["relayLoss"]>): string {
+function relayNote({ relays, vital, behind, stranded, isRepaired }: RelayLoss): string {
   const which = vital === 0 ? "none is" : vital === 1 ? "1 is" : `${count(vital)} are`;
-  const only = `Of ${count(relays)} ${relays === 1 ? "relay" : "relays"}, ${which} the only route for some node.`;
+  const only = `Of ${formatCountWithNoun(relays, "relay")}, ${which} the only route for some node.`;
   if (stranded === behind || isRepaired) return only;
   return `${only} Routes do not change in this simulation, so only flooding protocols bypass a failed relay; “routing: rpl” in the scenario enables route repair.`;
 }

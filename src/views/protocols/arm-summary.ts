@@ -3,8 +3,8 @@
 import { type NamedProtocol, namedProtocols } from "../../../reports/protocol-names.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { LIFE_HORIZON_YEARS, powerW, worstLifeYears } from "../../study/conclusion/cost-metric.ts";
-import { type MissStatistics, missStatistics, typicalStaleS } from "../../study/conclusion/missed-alarms.ts";
-import { completedRuns, quartiles, type Spread } from "../../study/conclusion/quartiles.ts";
+import { type MissStatistics, missStatistics } from "../../study/conclusion/missed-alarms.ts";
+import { completedRuns, medianOverRuns, quartiles, type Spread } from "../../study/conclusion/quartiles.ts";
 import { pooledPdr, sumReliability } from "../../study/conclusion/reliability-target.ts";
 import type { Arm, Measures, Study } from "../../study/study.ts";
 import type { SettingNames } from "../study/setting-names.ts";
@@ -66,12 +66,12 @@ export function summariseArms(
       range: undefined,
       worstYears: isOpen ? worstYears(runs, cost) : undefined,
       missed: missStatistics(arm),
-      staleS: typicalStaleS(arm),
+      staleS: medianOverRuns(arm, ({ staleAlarmS }) => staleAlarmS?.max),
       delivered: pooledPdr(sumReliability(arm)),
       energyJ: quartiles(runs.map(({ energyJ }) => energyJ)),
       powerW: quartiles(runs.map((world) => powerW(world, world.energyJ))),
       bytes: quartiles(runs.map(({ bytesOnAir }) => bytesOnAir)),
-      isAtShelfLife: 2 * runs.filter(isFirstAtShelfLife).length > runs.length,
+      isAtShelfLife: 2 * runs.filter(endsAtShelfLife).length > runs.length,
     };
   });
 }
@@ -87,6 +87,6 @@ function worstYears(runs: readonly Measures[], cost: Spread | undefined): number
 }
 
 /** All batteries reach their shelf life together, so the first death was there if it equals the median. */
-function isFirstAtShelfLife({ lifeDays }: Measures): boolean {
+export function endsAtShelfLife({ lifeDays }: Measures): boolean {
   return lifeDays?.atShelfLife === true && lifeDays.firstDead === lifeDays.median;
 }

@@ -46,13 +46,11 @@ function medianColumn(
   show: (value: number) => string,
   fallback = "none",
 ): TableColumn {
-  return {
-    title,
-    cell: ({ arm }) => {
-      const median = medianOverRuns(arm, metric);
-      return median === undefined ? fallback : show(median);
-    },
+  const cell = ({ arm }: ArmSummary) => {
+    const median = medianOverRuns(arm, metric);
+    return median === undefined ? fallback : show(median);
   };
+  return { title, cell };
 }
 
 /** The tuned parameters; omitted if the row labels show them, or for language models without any. */

@@ -32,8 +32,6 @@ export interface PrimaryMetric {
   readonly of: (measures: Measures) => number | undefined;
   /** Formats a value: "6.8 years"; token rates have no unit. */
   readonly show: (value: number) => string;
-  /** Whether `a` is better than `b`. */
-  readonly isBetter: (a: number, b: number) => boolean;
 }
 
 const YEARS: readonly UnitScale[] = [
@@ -58,10 +56,8 @@ export function primaryMetric(study: Pick<Study, "arms" | "verdict">): PrimaryMe
   const events = study.arms.every((arm) => eventNoun(arm.kind) === "questions") ? "questions" : "alarms";
   if (kind === "firstBattery" || kind === "batteries") return lifetimeMetric(measured, events);
   if (kind === "tokenTime") return SPEED;
-  const scale = fittingScale(
-    measured.map((world) => runCost(world, kind)),
-    SCALES[kind],
-  );
+  const costs = measured.map((world) => runCost(world, kind));
+  const scale = fittingScale(costs, SCALES[kind]);
   return {
     kind,
     events,
@@ -70,15 +66,12 @@ export function primaryMetric(study: Pick<Study, "arms" | "verdict">): PrimaryMe
     perBase: scale.perBase,
     of: (world) => runCost(world, kind),
     show: (value) => withUnit(value, SCALES[kind]),
-    isBetter: (a, b) => a < b,
   };
 }
 
 function lifetimeMetric(measured: readonly Measures[], events: PrimaryMetric["events"]): PrimaryMetric {
-  const scale = fittingScale(
-    measured.map((world) => lifeYears(world) ?? null),
-    YEARS,
-  );
+  const lifetimes = measured.map((world) => lifeYears(world) ?? null);
+  const scale = fittingScale(lifetimes, YEARS);
   return {
     kind: "life",
     events,
@@ -87,7 +80,6 @@ function lifetimeMetric(measured: readonly Measures[], events: PrimaryMetric["ev
     perBase: scale.perBase,
     of: lifeYears,
     show: formatYears,
-    isBetter: (a, b) => a > b,
   };
 }
 
@@ -99,7 +91,6 @@ const SPEED: PrimaryMetric = {
   perBase: 1,
   of: ({ tokensPerS }) => tokensPerS ?? 0,
   show: (speed) => (speed === 0 ? "none" : short(speed)),
-  isBetter: (a, b) => a > b,
 };
 
 /** Formats a time in a fitting unit: 6.8 years, 47 days, 5 hours. */

@@ -57,12 +57,8 @@ export function selectAdvisedArms(study: Study, { arms, asked }: StudyAdvice): S
   const last = Math.max(...matching.map((arm) => arm.worlds.findLastIndex((world) => world !== undefined)));
   // The answers themselves report failures of the other arms.
   const answersCoverFailures = asked !== undefined && !matching.some(({ hasFailed }) => hasFailed);
-  return {
-    ...study,
-    arms: matching,
-    seeds: study.seeds.slice(0, last + 1),
-    ...(answersCoverFailures && { failures: [] }),
-  };
+  const seeds = study.seeds.slice(0, last + 1);
+  return { ...study, arms: matching, seeds, ...(answersCoverFailures && { failures: [] }) };
 }
 
 /** Sorts a group's protocols in the order of the recommendation. */

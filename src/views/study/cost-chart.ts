@@ -22,10 +22,7 @@ interface ChartGroup {
 }
 
 /** Selects the groups and arms that fit in the chart, with notes on what was left out. */
-export function selectChartGroups(groups: readonly FactorGroup[]): {
-  readonly drawn: readonly ChartGroup[];
-  readonly leftOut: readonly string[];
-} {
+export function selectChartGroups(groups: readonly FactorGroup[]): { drawn: ChartGroup[]; leftOut: string[] } {
   const withResults = groups.filter(({ best }) => best.length > 0);
   const drawn = withResults.slice(0, GROUPS_MAX).map((group) => ({ group, best: group.best.slice(0, PROTOCOLS_MAX) }));
   const others = Math.max(0, ...withResults.map(({ best }) => best.length - PROTOCOLS_MAX));

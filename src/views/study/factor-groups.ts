@@ -36,10 +36,17 @@ export function factorGroups(study: Study, verdict: Verdict, metric: PrimaryMetr
     const finding = verdict.circumstances[i]!;
     const byArm = new Map(group.map((arm) => [arm, withLifeInterval(all.get(arm)!, verdict, finding)]));
     const withResults = group.filter(({ worlds }) => worlds.some((world) => world !== undefined));
-    const arms = rankArms(withResults, verdict.kind, { finding, mayMiss });
+    const arms = rankArms(withResults, verdict.kind, finding, mayMiss);
     const failures = findIneligibleArms(arms, mayMiss);
     const eligible = arms.filter((arm) => !failures.has(arm));
-    const best = bestArms(arms, finding, (settings) => bestSetting(settings, eligible, verdict.kind));
+    const chosen = [...finding.rivals.map(({ arm }) => arm), finding.third?.arm];
+    const byProtocol = Map.groupBy(arms, ({ protocol }) => protocol);
+    // The sequential test has already chosen the settings of the protocols that it compared.
+    const picked = Array.from(
+      byProtocol.values(),
+      (own) => own.find((arm) => chosen.includes(arm)) ?? bestSetting(own, eligible, verdict.kind),
+    );
+    const best = arms.filter((arm) => byProtocol.size === 1 || picked.includes(arm));
     return {
       label: settingNames.list(group[0]!.circumstances),
       circumstances: group[0]!.circumstances,
@@ -54,24 +61,6 @@ export function factorGroups(study: Study, verdict: Verdict, metric: PrimaryMetr
 /** Adds the lifetime interval, if lifetime is the primary metric. */
 function withLifeInterval(one: ArmSummary, { kind }: Verdict, { judging }: Finding): ArmSummary {
   return kind === "firstBattery" ? { ...one, range: lifetimeInterval(one.arm, judging) } : one;
-}
-
-/**
- * @param arms in ranked order
- * @param pickSetting picks the best setting of a protocol that the sequential test did not compare
- */
-function bestArms(
-  arms: Study["arms"],
-  { rivals, third }: Finding,
-  pickSetting: (settings: Study["arms"]) => Arm,
-): Study["arms"] {
-  if (new Set(arms.map(({ protocol }) => protocol)).size === 1) return arms;
-  const chosen = [...rivals.map(({ arm }) => arm), ...(third === undefined ? [] : [third.arm])];
-  const byProtocol = Map.groupBy(arms, ({ protocol }) => protocol);
-  const best = new Set(
-    [...byProtocol.values()].map((settings) => settings.find((one) => chosen.includes(one)) ?? pickSetting(settings)),
-  );
-  return arms.filter((arm) => best.has(arm));
 }
 
 /**

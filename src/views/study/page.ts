@@ -17,7 +17,7 @@ import type { ArmSummary } from "../protocols/arm-summary.ts";
 import { answerColumns, costColumns, primaryColumns, settingsColumns, type TableColumn } from "../protocols/columns.ts";
 import { formatMissedCi, joinList, missedLabel } from "../protocols/metric-text.ts";
 import { glossary, listSection, protocolTable } from "../run/tables-and-lists.ts";
-import type { QuestionAndAnswer, StudyAnswer } from "./advice.ts";
+import type { QuestionAndAnswer } from "./advice.ts";
 import { FACTORS_FILE } from "./factors-csv.ts";
 import { SENSITIVITY_FILE, sensitivitySection } from "./sensitivity.ts";
 import { SETTINGS_FILE } from "./settings-csv.ts";
@@ -36,7 +36,7 @@ export function renderStudyPage(
   rendered: readonly PageChart[],
   simulator?: PageSimulator | string,
 ): string {
-  const { study, answer, comparison } = view;
+  const { study, comparison } = view;
   // The comparison table and the explorer already show the primary metric.
   const shown = rendered.filter(({ chart }) => comparison === undefined || chart.id !== "battery");
   const figures = shown.map(
@@ -48,7 +48,7 @@ export function renderStudyPage(
     warnings.push(`… and ${count(study.warnings.length - SENTENCES_MAX)} more.`);
   const result =
     comparison === undefined
-      ? resultSection(answer, study, warnings)
+      ? resultSection(view, warnings)
       : answerHtml({ ...comparison, warnings: [...comparison.warnings, ...warnings] });
   return renderInteractivePage({
     title: study.title,
@@ -71,11 +71,8 @@ ${repeatSection(study)}`,
   });
 }
 
-function resultSection(
-  { headline, sentences, asked = [] }: StudyAnswer,
-  study: Study,
-  warnings: readonly string[],
-): Html {
+function resultSection({ answer, study }: StudyView, warnings: readonly string[]): Html {
+  const { headline, sentences, asked = [] } = answer;
   const failures = study.failures.length;
   const list = sentences.map((sentence) => html`<li>${keepUnitsTogether(sentence)}</li>`);
   if (failures > 0) {

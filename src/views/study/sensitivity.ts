@@ -39,12 +39,8 @@ function sensitivityText(verdict: Sensitivity, nameOf: ArmNamer): SensitivityTex
     return { headline, turning: [], others: [], confidence: "" };
   }
   const withEffect = (...turns: readonly RangeResult["turn"][]) => ranges.filter(({ turn }) => turns.includes(turn));
-  const [sure, likely, open, holding] = [
-    withEffect("turns", "ends"),
-    withEffect("may"),
-    withEffect("open"),
-    withEffect("holds"),
-  ];
+  const [sure, likely] = [withEffect("turns", "ends"), withEffect("may")];
+  const [open, holding] = [withEffect("open"), withEffect("holds")];
   const result = isCertain ? "the result" : "the result, which is itself still uncertain";
   const settle = `; ${moreSeedsText([...likely, ...open])} may settle it`;
   const headline = (): string => {
@@ -168,11 +164,8 @@ export function sensitivityView(study: Study, verdict: Verdict): SensitivityView
   const analysis = analyseSensitivity(study, verdict);
   if (analysis === undefined) return undefined;
   const arms = [...study.arms, ...(study.flip?.arms ?? [])];
-  return {
-    verdict: analysis,
-    words: sensitivityText(analysis, armNames({ arms, axes: study.axes })),
-    table: sensitivityCsv(analysis),
-  };
+  const words = sensitivityText(analysis, armNames({ arms, axes: study.axes }));
+  return { verdict: analysis, words, table: sensitivityCsv(analysis) };
 }
 
 /** The view as plain data, for JSON output. */

@@ -20,7 +20,10 @@ const QUARTILE_METRICS = [
 
 /** All arms, in the order of the study; settings that a protocol does not read are empty. */
 export function settingsCsv(study: Study, groups: readonly FactorGroup[]): CsvTable {
-  const paths = [...new Set([...study.axes.flatMap((axis) => axis.paths), ...study.arms.flatMap(settingPaths)])];
+  const settingPaths = study.arms.flatMap(({ choices, circumstances }) =>
+    Object.keys({ ...choices, ...circumstances }),
+  );
+  const paths = [...new Set([...study.axes.flatMap((axis) => axis.paths), ...settingPaths])];
   const best = new Set(groups.flatMap((group) => group.best));
   const summaries = groups.flatMap(({ arms }) => arms);
   return {
@@ -60,8 +63,4 @@ const DIGITS = 6;
 
 function roundDigits(value: number | undefined): number | undefined {
   return value === undefined || !Number.isFinite(value) ? value : Number(value.toPrecision(DIGITS));
-}
-
-function settingPaths({ choices, circumstances }: ArmSummary["arm"]): readonly string[] {
-  return [...Object.keys(choices), ...Object.keys(circumstances)];
 }

@@ -17,6 +17,9 @@ import { percentOf } from "../../conclusion/ratio-text.ts";
 import { formatYears, short } from "../../protocols/primary-metric.ts";
 import type { NamedAxis, SettingNames } from "../setting-names.ts";
 
+/** The names of the map's axes: across, then up. */
+type Axes = readonly [NamedAxis, NamedAxis];
+
 const TITLE = "How much longer batteries last when only changes are reported";
 
 /** Row height for two lines, px. */
@@ -28,7 +31,7 @@ const MIN_COLOUR_FACTOR = 2;
 /** Dark on every colour of the ramp, in both themes. */
 const TEXT_COLOUR = "#16181d";
 
-function gainChart({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis]): Chart {
+function gainChart({ cells }: SilenceMap, [x, y]: Axes): Chart {
   const logRange = Math.log(Math.max(MIN_COLOUR_FACTOR, ...cells.map(({ factor }) => Math.max(factor, 1 / factor))));
   const axisEncoding = (field: "across" | "up", { title, steps }: NamedAxis) => ({
     field,
@@ -95,7 +98,7 @@ function chartCell({ across, up, factor, effect, isAgreed, failing, worlds, ...y
     // Differences within the margin get the neutral colour.
     log: failing !== undefined ? null : effect === "same" ? 0 : roundSignificant(Math.log(factor)),
     factor: failing === undefined ? `${formatGain(factor)}${isAgreed ? "" : " ?"}` : "unfair",
-    lives: formatLifetimes(years),
+    lives: `${shortYears(years.yearsWithAll)} → ${shortYears(years.yearsWithChanges)} y`,
     worlds,
   };
 }
@@ -103,14 +106,6 @@ function chartCell({ across, up, factor, effect, isAgreed, failing, worlds, ...y
 /** "1.0 ×", "1.8 ×", "12 ×". */
 function formatGain(factor: number): string {
   return `${inTenths(factor)} ×`;
-}
-
-/** "3.2 → 5.8 y". */
-function formatLifetimes({
-  yearsWithAll,
-  yearsWithChanges,
-}: Pick<SilenceCell, "yearsWithAll" | "yearsWithChanges">): string {
-  return `${shortYears(yearsWithAll)} → ${shortYears(yearsWithChanges)} y`;
 }
 
 function shortYears(years: number): string {
@@ -141,52 +136,35 @@ interface SuppressionText {
 /** The method and its limits. */
 export const SUPPRESSION_METHOD = `Lifetimes are capped at ${LIFE_HORIZON_YEARS} years, and count as equal within ${percentOf(EQUIVALENCE_MARGIN)}. Both protocols see the same readings and losses.`;
 
-function suppressionText(map: SilenceMap, axes: readonly [NamedAxis, NamedAxis]): SuppressionText {
+function suppressionText(map: SilenceMap, axes: Axes): SuppressionText {
   const comparable = map.cells.filter(({ failing }) => failing === undefined);
   const withEffect = (effect: SuppressionEffect) => comparable.filter((cell) => cell.effect === effect);
   const [gains, losses] = [withEffect("pays"), withEffect("costs")];
-  const others = [
+  const sentences = [
     ...(losses.length === 0 ? [] : [lossSentence(losses, axes)]),
     ...failureSentences(map, axes),
     agreementSentence(map),
   ];
   if (comparable.length === 0)
-    return { headline: "In no case do both protocols meet the reliability target.", sentences: others };
-  if (gains.length === 0)
-    return {
-      headline: "Report by exception never extends the network lifetime.",
-      sentences: others,
-    };
+    return { headline: "In no case do both protocols meet the reliability target.", sentences };
+  if (gains.length === 0) return { headline: "Report by exception never extends the network lifetime.", sentences };
   const best = gains.reduce((a, b) => (b.factor > a.factor ? b : a));
   const [now, before] = [formatYears(best.yearsWithChanges), formatYears(best.yearsWithAll)];
   const maxGain = `by a factor of up to ${short(best.factor)}, from ${before} to ${now} (${cellSettings(best, axes)})`;
-  const noGain = noGainSentence(comparable, axes);
+  const ends = [...noGainEnds(axes[0], comparable, "across"), ...noGainEnds(axes[1], comparable, "up")];
+  const noGain = ends.length === 0 ? "" : ` It gains nothing where ${ends.join(", and where ")}.`;
   const where =
-    gains.length === comparable.length
-      ? "in every case"
-      : `in ${count(gains.length)} of ${count(comparable.length)} cases`;
-  return {
-    headline: `Report by exception extends the network lifetime ${where}, ${maxGain}.${noGain === "" ? "" : ` ${noGain}`}`,
-    sentences: others,
-  };
+    gains.length === comparable.length ? "every case" : `${count(gains.length)} of ${count(comparable.length)} cases`;
+  return { headline: `Report by exception extends the network lifetime in ${where}, ${maxGain}.${noGain}`, sentences };
 }
 
 /** "sampling interval 10 s, polling interval 20 s". */
-function cellSettings({ across, up }: SilenceCell, [x, y]: readonly [NamedAxis, NamedAxis]): string {
+function cellSettings({ across, up }: SilenceCell, [x, y]: Axes): string {
   return `${x.title} ${x.steps[across]!}, ${y.title} ${y.steps[up]!}`;
 }
 
-/** The ends of the axes without a gain: "It gains nothing where the sampling interval is 5 min or more." */
-function noGainSentence(cells: readonly SilenceCell[], [x, y]: readonly [NamedAxis, NamedAxis]): string {
-  const ends = [noGainEnds(x, cells, "across"), noGainEnds(y, cells, "up")].flat();
-  return ends.length === 0 ? "" : `It gains nothing where ${ends.join(", and where ")}.`;
-}
-
-function noGainEnds(
-  { title, steps }: NamedAxis,
-  cells: readonly SilenceCell[],
-  axis: "across" | "up",
-): readonly string[] {
+/** The ends of an axis without a gain: "the sampling interval is 5 min or more". */
+function noGainEnds({ title, steps }: NamedAxis, cells: readonly SilenceCell[], axis: "across" | "up"): string[] {
   const hasGain = steps.map((_, step) => cells.some((cell) => cell[axis] === step && cell.effect === "pays"));
   const [first, last] = [hasGain.indexOf(true), hasGain.lastIndexOf(true)];
   const describeEnd = (step: number, more: string, isEnd: boolean) =>
@@ -197,13 +175,13 @@ function noGainEnds(
   ];
 }
 
-function lossSentence(losses: readonly SilenceCell[], axes: readonly [NamedAxis, NamedAxis]): string {
+function lossSentence(losses: readonly SilenceCell[], axes: Axes): string {
   const worst = losses.reduce((a, b) => (b.factor < a.factor ? b : a));
   return `In ${count(losses.length)} ${losses.length === 1 ? "case" : "cases"} it shortens the lifetime, by a factor down to ${short(worst.factor)} (${cellSettings(worst, axes)}).`;
 }
 
 /** Lifetimes are not compared where one of the two misses the reliability target. */
-function failureSentences({ cells }: SilenceMap, axes: readonly [NamedAxis, NamedAxis]): readonly string[] {
+function failureSentences({ cells }: SilenceMap, axes: Axes): readonly string[] {
   return [false, true].flatMap((isQuiet) => {
     const matching = cells.filter(({ failing }) => failing?.isQuiet === isQuiet);
     if (matching.length === 0) return [];
@@ -235,17 +213,14 @@ export function suppressionView(study: Study, words: SettingNames): SuppressionV
   const map = buildSuppressionMap(study);
   if (map === undefined) return undefined;
   const axes = [words.axis(map.across), words.axis(map.up)] as const;
-  return {
-    map,
-    words: suppressionText(map, axes),
-    chart: {
-      chart: gainChart(map, axes),
-      file: "silence.csv",
-      table: gainCsv(map),
-      leftOut: [],
-      more: gainTable(map, axes),
-    },
+  const chart = {
+    chart: gainChart(map, axes),
+    file: "silence.csv",
+    table: gainCsv(map),
+    leftOut: [],
+    more: gainTable(map, axes),
   };
+  return { map, words: suppressionText(map, axes), chart };
 }
 
 function gainCsv({ across, up, cells }: SilenceMap): CsvTable {
@@ -262,7 +237,7 @@ function gainCsv({ across, up, cells }: SilenceMap): CsvTable {
 }
 
 /** The heat map as a table, for screen readers. */
-function gainTable({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis]): Html {
+function gainTable({ cells }: SilenceMap, [x, y]: Axes): Html {
   const caption = `Gain in network lifetime from send-on-delta, by ${x.title} and ${y.title}`;
   const rows = y.steps.map((step, up) => {
     const matching = x.steps.map((_, across) => cells.find((cell) => cell.across === across && cell.up === up));

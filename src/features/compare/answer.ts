@@ -66,28 +66,22 @@ export function comparisonAnswer(study: Study, comparison: StudyComparison = com
   const { groups, method, metrics } = comparison;
   const best = groups.length === 1 ? study.arms.find(({ id }) => id === groups[0].ranking[0]) : undefined;
   const alarms = alarmLines(aggregateLoggedAlarms(best ?? {}), ALARMS_MAX, study.clock);
-  const unknown = (study.references ?? []).filter(({ protocol }) =>
-    study.arms.every((arm) => arm.protocol !== protocol),
-  );
+  const simulated = new Set(study.arms.map(({ protocol }) => protocol));
+  const unknown = (study.references ?? []).map(({ protocol }) => protocol).filter((name) => !simulated.has(name));
+  const has = { ratios: groups.some(({ pairs }) => pairs.length > 0), missedAlarms: metrics.includes(MISSED_ALARMS) };
   return {
     title: study.title,
     facts: studyFacts(study),
     tables:
       groups.length === 0 ? [] : [comparisonTable(context), ...referenceTables(context), ...explainingTables(context)],
     headline: writeConclusion(context),
-    method:
-      methodText(method, {
-        ratios: groups.some(({ pairs }) => pairs.length > 0),
-        missedAlarms: metrics.includes(MISSED_ALARMS),
-      }) + (metrics.includes(LATENCY) ? " Latency is the median." : ""),
+    method: methodText(method, has) + (metrics.includes(LATENCY) ? " Latency is the median." : ""),
     sections: section("alarms", `Alarms in the log, with ${best?.protocol}`, alarms, true),
     figures: [],
     warnings: [
       ...gapWarnings(study),
       ...(study.hasExampleAlarms === true ? ["The alarm limits are examples: set your own in audience.alarm."] : []),
-      ...unknown.map(
-        ({ protocol }) => `The reference values for ${protocol} are not shown, because no such protocol was run.`,
-      ),
+      ...unknown.map((name) => `The reference values for ${name} are not shown, because no such protocol was run.`),
     ],
     next: [],
     validation: study.validation?.text,
@@ -139,14 +133,12 @@ const ROLE_LABELS = { relays: "a relay", leaves: "a leaf" } as const;
 
 /** Names the node whose battery empties first, if nodes differ. */
 function firstBatteries({ protocols }: RunResult): readonly string[] {
-  const entries = Object.entries(protocols).flatMap(([name, { firstBattery }]) =>
-    firstBattery === undefined
-      ? []
-      : [{ name, node: firstBattery.among === undefined ? firstBattery.node : ROLE_LABELS[firstBattery.among] }],
+  const entries = Object.entries(protocols).flatMap(([name, { firstBattery: first }]) =>
+    first === undefined ? [] : [{ name, node: first.among === undefined ? first.node : ROLE_LABELS[first.among] }],
   );
   return [...Map.groupBy(entries, ({ node }) => node)].map(([node, group]) => {
-    const where =
-      group.length === Object.keys(protocols).length ? "" : ` with ${group.map(({ name }) => name).join(", ")}`;
+    const names = group.map(({ name }) => name);
+    const where = names.length === Object.keys(protocols).length ? "" : ` with ${names.join(", ")}`;
     return `The battery of ${node} runs out first${where}.`;
   });
 }
@@ -159,9 +151,8 @@ function peripheralNotes({ protocols }: RunResult): readonly string[] {
     energyByStateJ.parts === undefined || energyJ === 0 ? [] : [energyByStateJ.parts / energyJ],
   );
   if (!(Math.max(...shares) >= PERIPHERAL_SHARE_MIN)) return [];
-  return [
-    `Sensors and other parts (nodes.draws) take ${shareRange(shares)} of the energy, which no protocol can save.`,
-  ];
+  const range = shareRange(shares);
+  return [`Sensors and other parts (nodes.draws) take ${range} of the energy, which no protocol can save.`];
 }
 
 function shareRange(shares: readonly number[]): string {

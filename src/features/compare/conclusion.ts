@@ -25,27 +25,20 @@ export function writeConclusion(context: ComparisonContext): readonly string[] {
   const { groups } = context.comparison;
   if (groups.length === 0) return ["No simulation results yet."];
   const first = groups.length === 1 ? pairSentence(context, groups[0]) : rangeSentence(context);
-  return [first, referenceSentence(context) ?? causesSentence(context), bestSentence(context)].filter(
-    (one) => one !== undefined,
-  );
+  const sentences = [first, referenceSentence(context) ?? causesSentence(context), bestSentence(context)];
+  return sentences.filter((one) => one !== undefined);
 }
 
 function primaryRatio({ pairs: [pair] }: ComparedGroup, { comparison }: ComparisonContext): Estimate | undefined {
   return pair?.ratios[comparison.primary];
 }
 
-const includesOne = ({ interval }: Estimate): boolean =>
-  interval !== undefined && interval.low <= 1 && interval.high >= 1;
-
 function pairSentence(context: ComparisonContext, group: ComparedGroup): string {
   const { names, comparison } = context;
   const [pair] = group.pairs;
   const ratio = primaryRatio(group, context);
   const arms = pair === undefined ? group.arms : [findArm(group, pair.arm), findArm(group, pair.baseline)];
-  const failures = arms.flatMap((arm) => {
-    const words = failureClause([arm]);
-    return words === undefined ? [] : [`${names.name(arm)} ${words}`];
-  });
+  const failures = arms.filter(({ failing }) => failing).map((arm) => `${names.name(arm)} ${failureClause([arm])}`);
   const caveat = failures.length === 0 ? "" : `, but ${joinList(failures)}`;
   if (ratio === undefined) return `${joinList(arms.map((arm) => valueClause(context, arm)))}${caveat}.`;
   const [subject, baseline] = arms.map((arm) => names.name(arm));
@@ -65,24 +58,16 @@ function valueClause({ names, comparison: { primary } }: ComparisonContext, arm:
 }
 
 /** The one figure by which arms miss the reliability target, all for the same reason. */
-function failureClause(arms: readonly ComparedArm[]): string | undefined {
+function failureClause(arms: readonly ComparedArm[]): string {
   const [{ failing, kind }] = arms;
   const percent = (metric: string) => {
     const values = arms.map(({ estimates }) => 100 * (estimates[metric]?.mean ?? 0));
     return `${[...new Set([Math.min(...values), Math.max(...values)].map(significant))].join(" to ")} %`;
   };
-  switch (failing) {
-    case "oracle":
-      return "reads the ground truth";
-    case "silent":
-      return kind === "inference" ? "generates no tokens in the simulated time" : "sends nothing";
-    case "undelivered":
-      return `has a PDR of ${percent("deliveryRatio")}`;
-    case "missed":
-      return `misses ${percent(MISSED_ALARMS)} of the ${eventNoun(kind)}`;
-    default:
-      return undefined;
-  }
+  if (failing === "oracle") return "reads the ground truth";
+  if (failing === "silent") return kind === "inference" ? "generates no tokens in the simulated time" : "sends nothing";
+  if (failing === "undelivered") return `has a PDR of ${percent("deliveryRatio")}`;
+  return `misses ${percent(MISSED_ALARMS)} of the ${eventNoun(kind)}`;
 }
 
 /** Over several combinations of factors: the lowest and the highest ratio of the same two protocols. */
@@ -90,9 +75,8 @@ function rangeSentence(context: ComparisonContext): string | undefined {
   const { names, comparison } = context;
   const ends = comparison.groups.flatMap((group) => {
     const ratio = primaryRatio(group, context);
-    return ratio === undefined
-      ? []
-      : [{ group, ratio, arms: [group.pairs[0].arm, group.pairs[0].baseline].map((id) => findArm(group, id)) }];
+    if (ratio === undefined) return [];
+    return [{ group, ratio, arms: [group.pairs[0].arm, group.pairs[0].baseline].map((id) => findArm(group, id)) }];
   });
   const named = (at: number) => [...new Set(ends.map(({ arms }) => names.name({ ...arms[at], settings: {} })))];
   const isVersus = ends.every(({ group }) => group.steps.length > 0);
@@ -113,7 +97,7 @@ function rangeSentence(context: ComparisonContext): string | undefined {
       ? `${significant(highest.ratio.mean)} ${times} ${where(ends)}`
       : `from ${at(lowest)} to ${at(highest)} ${times}`;
   const failed = ends.flatMap(({ group, arms }) =>
-    arms.flatMap((arm) => (arm.failing === undefined ? [] : [{ group, arm }])),
+    arms.filter(({ failing }) => failing).map((arm) => ({ group, arm })),
   );
   const failures = [...Map.groupBy(failed, ({ arm }) => `${arm.failing} ${arm.protocol}`).values()].map(
     (subset) =>
@@ -121,16 +105,11 @@ function rangeSentence(context: ComparisonContext): string | undefined {
   );
   const some = (what: string, subset: typeof ends) => (subset.length === 0 ? "" : `; ${what} ${where(subset)}`);
   const withoutInterval = ends.filter(({ ratio }) => ratio.interval === undefined && comparison.method !== "none");
-  return [
-    `${subject} ${verb} ${range}`,
-    failures.length === 0 ? "" : `, but ${joinList(failures)}`,
-    some(
-      "the interval includes 1",
-      ends.filter(({ ratio }) => includesOne(ratio)),
-    ),
-    some("there are too few seeds for an interval", withoutInterval),
-    ".",
-  ].join("");
+  const withOne = ends.filter(({ ratio: { interval } }) => interval && interval.low <= 1 && interval.high >= 1);
+  const but = failures.length === 0 ? "" : `, but ${joinList(failures)}`;
+  const doubts =
+    some("the interval includes 1", withOne) + some("there are too few seeds for an interval", withoutInterval);
+  return `${subject} ${verb} ${range}${but}${doubts}.`;
 }
 
 /** A simulated value within this fraction of a reference value reproduces it. Our choice. */
@@ -147,13 +126,9 @@ function referenceSentence({ study, comparison, names }: ComparisonContext): str
       const simulated = estimateMetric(byId.get(arm)!, metric, comparison.method)?.mean;
       return simulated !== undefined && Math.abs(simulated - value) <= REPRODUCED_WITHIN * value;
     }).length;
-  const matches = comparison.groups.map(({ arms }) =>
-    sumOf(
-      references.map(({ protocol, values }) =>
-        Math.max(0, ...arms.filter((arm) => arm.protocol === protocol).map((arm) => countMatches(arm, values))),
-      ),
-    ),
-  );
+  const matchesIn = ({ arms }: ComparedGroup, { protocol, values }: (typeof references)[number]) =>
+    Math.max(0, ...arms.filter((arm) => arm.protocol === protocol).map((arm) => countMatches(arm, values)));
+  const matches = comparison.groups.map((group) => sumOf(references.map((one) => matchesIn(group, one))));
   const highest = Math.max(...matches);
   const within = `within ${wholePercent(REPRODUCED_WITHIN)}`;
   if (highest < total) {
@@ -186,12 +161,10 @@ function causesSentence(context: ComparisonContext): string | undefined {
   if (groups.some((group) => group.steps.length === 0 || primaryRatio(group, context) === undefined)) return undefined;
   const logsByCause = groups.map(logRatioByCause);
   if (logsByCause.every(({ size }) => size < 2)) {
-    const missing = ["mqtt", "mqtt-deadband", "deadband"].filter((kind) =>
-      context.study.arms.every((arm) => arm.kind !== kind),
-    );
-    return missing.length === 0
-      ? undefined
-      : `To split this into filtering, transport and payload, add ${joinList(missing)} to the protocols.`;
+    const kinds = new Set(context.study.arms.map(({ kind }) => kind));
+    const missing = joinList(["mqtt", "mqtt-deadband", "deadband"].filter((kind) => !kinds.has(kind)));
+    if (missing === "") return undefined;
+    return `To split this into filtering, transport and payload, add ${missing} to the protocols.`;
   }
   const causes = [...logsByCause[0].keys()];
   if (logsByCause.some((logs) => logs.size !== causes.length || causes.some((cause) => !logs.has(cause))))
@@ -224,37 +197,24 @@ function bestSentence(context: ComparisonContext): string | undefined {
     const isClose = groups.length === 1 && (closest.failing === "undelivered" || closest.failing === "missed");
     return `No protocol meets the reliability target${isClose ? `; ${names.name(closest)} comes closest` : ""}.`;
   }
-  const qualifier = arms.some(({ failing }) => failing !== undefined)
-    ? "among those that meet the reliability target, "
-    : "";
+  const qualifier = arms.some(({ failing }) => failing) ? "among those that meet the reliability target, " : "";
   const { best } = TERMS[primary];
   if (groups.length > 1) {
     if (groups.every((group) => group.arms.length <= 2) && rangeSentence(context) !== undefined) return undefined;
-    const wins = [
-      ...Map.groupBy(
-        eligible.flatMap((subset) => subset.slice(0, 1)),
-        (arm) => names.name(arm),
-      ),
-    ].toSorted((a, b) => b[1].length - a[1].length);
-    const [[name, won]] = wins;
-    return capital(
-      `${qualifier}${name} has the ${best} in ${count(won.length)} of ${count(groups.length)} combinations.`,
-    );
+    const winners = eligible.flatMap((subset) => subset.slice(0, 1)).map((arm) => names.name(arm));
+    const [[name, won]] = [...Map.groupBy(winners, (one) => one)].toSorted((a, b) => b[1].length - a[1].length);
+    const share = `${count(won.length)} of ${count(groups.length)}`;
+    return capital(`${qualifier}${name} has the ${best} in ${share} combinations.`);
   }
   if (arms.length === 2) return undefined;
   const value = ({ estimates }: ComparedArm) => estimates[primary]?.mean ?? Number.NaN;
   const [[first, ...others]] = eligible;
-  const tied = others.filter(
-    (arm) =>
-      value(arm) === value(first) ||
-      Math.abs(value(arm) - value(first)) <= EQUIVALENCE_MARGIN * Math.max(value(arm), value(first)),
-  );
+  const isTied = (a: number, b: number) => a === b || Math.abs(a - b) <= EQUIVALENCE_MARGIN * Math.max(a, b);
+  const tied = others.filter((arm) => isTied(value(arm), value(first)));
   const named = tied.slice(0, tied.length > MAX_LISTED ? MAX_LISTED - 1 : MAX_LISTED).map((arm) => names.name(arm));
   const rest = tied.length > named.length ? [`${count(tied.length - named.length)} more`] : [];
-  const close =
-    tied.length === 0
-      ? ""
-      : `; ${joinList([...named, ...rest])} ${tied.length === 1 ? "is" : "are"} within ${wholePercent(EQUIVALENCE_MARGIN)}`;
+  const within = `${tied.length === 1 ? "is" : "are"} within ${wholePercent(EQUIVALENCE_MARGIN)}`;
+  const close = tied.length === 0 ? "" : `; ${joinList([...named, ...rest])} ${within}`;
   const sentence = `${names.name(first)} has the ${best}${close}.`;
   return qualifier === "" ? sentence : capital(qualifier + sentence);
 }

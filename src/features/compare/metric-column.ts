@@ -40,9 +40,8 @@ export function metricLabel(metric: string): string {
   const words = (text: string) => text.replace(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase();
   const baseLabel = words(name.replace(/(?<=[a-z])[SJW]$/, "").replace(/^life(.*)Days$/, "lifetime$1"));
   if (TITLES.has(metric) || part === undefined) return TITLES.get(metric) ?? baseLabel;
-  return /^(p\d+|mean|max)$/.test(part)
-    ? `${part === "p50" ? "median" : part} ${baseLabel}`
-    : `${baseLabel}: ${words(part)}`;
+  if (!/^(p\d+|mean|max)$/.test(part)) return `${baseLabel}: ${words(part)}`;
+  return `${part === "p50" ? "median" : part} ${baseLabel}`;
 }
 
 const SCALES: { readonly [unit: string]: readonly UnitScale[] } = {

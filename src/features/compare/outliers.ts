@@ -53,9 +53,8 @@ export function findOutliers({ arms, seeds }: Study, metrics: readonly string[])
     }),
   );
   allOutliers.sort((a, b) => distance(b) - distance(a) || 0);
-  return [...Map.groupBy(allOutliers, ({ arm, seed }) => JSON.stringify([arm.id, seed])).values()].map(
-    ([first]) => first,
-  );
+  const byRun = Map.groupBy(allOutliers, ({ arm, seed }) => JSON.stringify([arm.id, seed]));
+  return Array.from(byRun.values(), ([first]) => first);
 }
 
 /** The farthest outliers in these metrics, with their commands. */

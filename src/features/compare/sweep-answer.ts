@@ -15,38 +15,25 @@ import { outlierCommands, type RunCommands } from "./outliers.ts";
  * @param verdict of the sequential test, which chooses settings on some seeds and compares them on the others
  * @param runs left out where the results are in no folder: outliers are then not listed
  */
-export function sweepAnswer(
-  study: Study,
-  verdict: Verdict,
-  { silence, flip, expected, study: tunedStudy }: StudyView,
-  runs?: RunCommands,
-): Answer {
+export function sweepAnswer(study: Study, verdict: Verdict, view: StudyView, runs?: RunCommands): Answer {
+  const { silence, flip, expected, study: tunedStudy } = view;
   const comparison = compareStudy(study);
   const answer = comparisonAnswer(study, comparison);
   const checked = [comparison.primary, "transmissions", "deliveryRatio", LATENCY, "latencyS.max"];
   const outliers = runs === undefined ? [] : outlierCommands(study, checked, runs);
   const isOpen = study.isUntilCertain === true && !verdict.isSettled && study.missing === undefined;
   const filtering = silence?.words;
-  const sensitivity = flip
-    ? [flip.words.headline, ...flip.words.turning, ...flip.words.others, flip.words.confidence]
-    : [];
+  const { headline = "", turning = [], others = [], confidence = "" } = flip?.words ?? {};
+  const sensitivity = [headline, ...turning, ...others, confidence].filter((line) => line !== "");
+  const outlierLines = outliers.map(({ purpose, command }) => `${purpose}: ${command}`);
   return {
     ...answer,
     sections: [
       ...section("filtering", "Where filtering pays", filtering ? [filtering.headline, ...filtering.sentences] : []),
-      ...section(
-        "sensitivity",
-        "Sensitivity",
-        sensitivity.filter((line) => line !== ""),
-      ),
+      ...section("sensitivity", "Sensitivity", sensitivity),
       ...section("expectations", "Expectations", expected),
       ...answer.sections,
-      ...section(
-        "outliers",
-        "Outliers (modified z-score above 3.5, or 3 times the median)",
-        outliers.map(({ purpose, command }) => `${purpose}: ${command}`),
-        true,
-      ),
+      ...section("outliers", "Outliers (modified z-score above 3.5, or 3 times the median)", outlierLines, true),
       ...section("best", "Best settings, checked on held-out seeds", bestSettingLines(tunedStudy, verdict), true),
       ...section("assumptions", "Assumptions", study.assumptions, true),
     ],
@@ -70,8 +57,6 @@ export function interimHeadline(study: Study): string | undefined {
 
 /** The answer without sensitivity, expectations and assumptions, for which the page has its own sections. */
 export function pageAnswer(answer: Answer): Answer {
-  return {
-    ...answer,
-    sections: answer.sections.filter(({ id }) => !["sensitivity", "expectations", "assumptions"].includes(id)),
-  };
+  const sections = answer.sections.filter(({ id }) => !["sensitivity", "expectations", "assumptions"].includes(id));
+  return { ...answer, sections };
 }

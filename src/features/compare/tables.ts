@@ -1,4 +1,5 @@
 /** The tables of a comparison. */
+
 import type { Row, RowGroup, Table } from "../../../reports/answer/answer.ts";
 import { count } from "../../../reports/number-format.ts";
 import type { Reference } from "../../run/result.ts";
@@ -15,6 +16,7 @@ import { estimateMetric, estimateRatio, MISSED_ALARMS } from "../../study/estima
 import type { Arm, Measures, Study } from "../../study/study.ts";
 import { targetText } from "../../views/conclusion/target-text.ts";
 import type { ArmNames } from "../../views/protocols/arm-names.ts";
+import { endsAtShelfLife } from "../../views/protocols/arm-summary.ts";
 import { formatSeeds, joinList, lifeAssumptions } from "../../views/protocols/metric-text.ts";
 import { columnFor, estimateCell, type MetricColumn } from "./metric-column.ts";
 
@@ -58,10 +60,8 @@ export function comparisonTable(context: ComparisonContext): Table {
   const { metrics, groups } = comparison;
   const arms = groups.flatMap((group) => group.arms);
   const columns = metrics.map((metric) => {
-    const column = columnFor(
-      metric,
-      arms.flatMap(({ estimates }) => estimates[metric]?.mean ?? []),
-    );
+    const means = arms.flatMap(({ estimates }) => estimates[metric]?.mean ?? []);
+    const column = columnFor(metric, means);
     // Short, to fit a terminal; the method line names the statistic.
     if (metric === LATENCY) return { ...column, title: "latency" };
     return metric === MISSED_ALARMS ? { ...column, title: `missed ${eventNoun(arms[0].kind)}` } : column;
@@ -86,31 +86,21 @@ export function comparisonTable(context: ComparisonContext): Table {
     })),
   ];
   const isCapped = metrics.includes(LIFETIME) && study.arms.some((arm) => completedRuns(arm).some(endsAtShelfLife));
+  const notes = [...earlyStopNotes(context)];
+  if (arms.some(({ failing }) => failing !== undefined && failing !== "oracle")) {
+    if (comparison.primary !== "tokensPerS") notes.push(`† Fails the reliability target: ${targetText(study)}.`);
+    else notes.push("† Generates no token in the simulated time: set a longer duration.");
+  }
+  if (arms.some(({ failing }) => failing === "oracle"))
+    notes.push("* Its encoder reads the ground truth, which no real node can do.");
+  if (isCapped) notes.push("Some lifetimes are capped by the battery's shelf life.");
   return {
     id: "comparison",
     caption: "",
     columns: [...plain(columns), ...(hasCounts ? [{ title: "n", unit: "" }] : [])],
     groups: groups.map((group) => ({ heading: names.settings(group.factors), rows: rowsOf(group) })),
-    notes: [
-      ...earlyStopNotes(context),
-      ...(arms.some(({ failing }) => failing !== undefined && failing !== "oracle")
-        ? [
-            comparison.primary === "tokensPerS"
-              ? "† Generates no token in the simulated time: set a longer duration."
-              : `† Fails the reliability target: ${targetText(study)}.`,
-          ]
-        : []),
-      ...(arms.some(({ failing }) => failing === "oracle")
-        ? ["* Its encoder reads the ground truth, which no real node can do."]
-        : []),
-      ...(isCapped ? ["Some lifetimes are capped by the battery's shelf life."] : []),
-    ],
+    notes,
   };
-}
-
-/** All batteries reach their shelf life together, so the first death was there if it equals the median. */
-function endsAtShelfLife({ lifeDays }: Measures): boolean {
-  return lifeDays?.atShelfLife === true && lifeDays.firstDead === lifeDays.median;
 }
 
 /** A table of further metrics, with the arms that have any of them; none where no arm has. */
@@ -159,37 +149,24 @@ export function explainingTables(context: ComparisonContext): readonly Table[] {
     );
   const hasEnergy = comparison.metrics.includes("energyJ");
   const assumed = hasEnergy ? lifeAssumptions(study.leavesOpen ?? []) : undefined;
+  const startUp = ["startupS", "startupBytes", "startupEnergyJ", "alignedShare", "lockedShare"];
+  const startUpCaption = "Start-up until 95 % of the nodes are aligned and locked, and their shares at the end";
+  const stages = [
+    "encodingWakeUpS",
+    "encodingComputeS",
+    "encodingQueueingS",
+    "networkLatencyS.mean",
+    "acceleratorShare",
+  ];
+  const stagesCaption = "Mean latency by stage, and the accelerator's share of the energy";
+  const energy = hasEnergy ? ["lifeDays.median", "lifeAtWorstDays.firstDead", "energyWithoutIdleListeningJ"] : [];
+  const more = [...energy, "latencyS.p99", "detectionDelayS.p50", "staleAlarmS.max", "falseAlarms", "channelLoad.max"];
+  const notes = assumed === undefined ? [] : [assumed, "The worst case assumes the opposite."];
   return [
-    ...metricTable(
-      context,
-      ["startupS", "startupBytes", "startupEnergyJ", "alignedShare", "lockedShare"],
-      {
-        id: "start-up",
-        caption: "Start-up until 95 % of the nodes are aligned and locked, and their shares at the end",
-        notes: [],
-      },
-      startsUp,
-    ),
-    ...metricTable(
-      context,
-      ["encodingWakeUpS", "encodingComputeS", "encodingQueueingS", "networkLatencyS.mean", "acceleratorShare"],
-      { id: "latency", caption: "Mean latency by stage, and the accelerator's share of the energy", notes: [] },
-      () => isCostly,
-    ),
+    ...metricTable(context, startUp, { id: "start-up", caption: startUpCaption, notes: [] }, startsUp),
+    ...metricTable(context, stages, { id: "latency", caption: stagesCaption, notes: [] }, () => isCostly),
     ...attributionTable(context),
-    ...metricTable(
-      context,
-      [
-        ...(hasEnergy ? ["lifeDays.median", "lifeAtWorstDays.firstDead", "energyWithoutIdleListeningJ"] : []),
-        ...["latencyS.p99", "detectionDelayS.p50", "staleAlarmS.max", "falseAlarms", "channelLoad.max"],
-      ],
-      {
-        id: "more",
-        caption: "More metrics",
-        notes: assumed === undefined ? [] : [assumed, "The worst case assumes the opposite."],
-        isDetail: true,
-      },
-    ),
+    ...metricTable(context, more, { id: "more", caption: "More metrics", notes, isDetail: true }),
   ];
 }
 
@@ -225,10 +202,8 @@ export function referenceTables({ study, comparison, names }: ComparisonContext)
   const protocols = [...new Set(references.map(({ protocol }) => protocol))];
   const metrics = [...new Set(references.flatMap(({ values }) => Object.keys(values)))];
   const columns = metrics.map((metric) => {
-    const column = columnFor(
-      metric,
-      references.flatMap(({ values }) => values[metric] ?? []),
-    );
+    const given = references.flatMap(({ values }) => values[metric] ?? []);
+    const column = columnFor(metric, given);
     // References give a charge, and are shown as given.
     const asCharge = { unit: "mAh", perBase: 1 / (references[0].supplyV * COULOMBS_PER_MAH) };
     if (metric === "energyJ") return { ...column, ...asCharge };
@@ -253,7 +228,8 @@ export function referenceTables({ study, comparison, names }: ComparisonContext)
       })),
     ],
   }));
-  const byId = new Map(study.arms.map((arm) => [arm.id, arm]));
+  const runsOf = ({ arm }: ComparedArm) => study.arms.find(({ id }) => id === arm)!;
+  const { method } = comparison;
   const kinds = new Set(study.arms.filter(({ protocol }) => protocols.includes(protocol)).map(({ kind }) => kind));
   const simulated = comparison.groups.map(({ factors, arms }) => {
     const matching = arms.filter(({ kind }) => kinds.has(kind));
@@ -265,29 +241,23 @@ export function referenceTables({ study, comparison, names }: ComparisonContext)
         ...matching.map((arm) => ({
           label: names.label(arm) + footnoteMark(arm),
           cells: columns.map(({ metric, perBase }) =>
-            estimateCell(estimateMetric(byId.get(arm.arm)!, metric, comparison.method), perBase),
+            estimateCell(estimateMetric(runsOf(arm), metric, method), perBase),
           ),
         })),
         ...others.map((arm) => ({
           label: `${names.label(arm)} ÷ ${names.label(first!)}`,
           cells: metrics.map(
-            (metric) =>
-              estimateCell(estimateRatio(byId.get(arm.arm)!, byId.get(first!.arm)!, metric, comparison.method)) ?? "",
+            (metric) => estimateCell(estimateRatio(runsOf(arm), runsOf(first!), metric, method)) ?? "",
           ),
           isRatio: true as const,
         })),
       ],
     };
   });
-  return [
-    {
-      id: "references",
-      caption: "Reference values beside simulated ones",
-      columns: plain(columns),
-      groups: [...published, ...simulated],
-      notes: comparison.groups.some(({ arms }) => arms.some((arm) => kinds.has(arm.kind) && arm.failing !== undefined))
-        ? ["Marked rows fail the reliability target (†) or read the ground truth (*): see the first table."]
-        : [],
-    },
-  ];
+  const isMarked = comparison.groups.some(({ arms }) => arms.some(({ kind, failing }) => kinds.has(kind) && failing));
+  const notes = isMarked
+    ? ["Marked rows fail the reliability target (†) or read the ground truth (*): see the first table."]
+    : [];
+  const caption = "Reference values beside simulated ones";
+  return [{ id: "references", caption, columns: plain(columns), groups: [...published, ...simulated], notes }];
 }

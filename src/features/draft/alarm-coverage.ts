@@ -5,28 +5,19 @@ import type { ParsedAlarm } from "./alarm-option.ts";
 import type { NodeRange, ScenarioDraft } from "./draft-scenario.ts";
 import type { ValueRange } from "./suggest-settings.ts";
 
-export interface UnreachedAlarm {
-  /** The log's extreme: "the highest reading is 114.579". */
-  readonly words: string;
-  /** The gap to the limit exceeds the range of the readings, which suggests a typo. */
-  readonly isFar: boolean;
-}
-
-/** Describes an alarm that the log never reaches; `undefined` if it is reached or has no fixed limit. */
-export function checkAlarmReached(
-  rule: FreeSettings | undefined,
-  { min, max }: ValueRange,
-): UnreachedAlarm | undefined {
+/**
+ * Describes an alarm that the log never reaches; `undefined` if it is reached or has no fixed limit. `words` gives the log's extreme, and
+ * `isFar` means that the gap to the limit exceeds the range of the readings, which suggests a typo.
+ */
+export function checkAlarmReached(rule: FreeSettings | undefined, { min, max }: ValueRange) {
   const [low, high] = ruleLimits(rule);
   const sides = [
     { beyond: high - max, words: `the highest reading is ${max}` },
     { beyond: min - low, words: `the lowest reading is ${min}` },
   ].filter(({ beyond }) => !Number.isNaN(beyond));
   if (sides.length === 0 || sides.some(({ beyond }) => beyond < 0)) return undefined;
-  return {
-    words: sides.map(({ words }) => words).join(", "),
-    isFar: sides.every(({ beyond }) => beyond > max - min),
-  };
+  const isFar = sides.every(({ beyond }) => beyond > max - min);
+  return { words: sides.map(({ words }) => words).join(", "), isFar };
 }
 
 /** A note that a substitute limit is used because the log never reaches the user's; `undefined` if it does. */
@@ -46,12 +37,8 @@ const MAX_LISTED_NODES = 3;
 
 /** Warns of nodes whose readings are all in alarm: without an onset, detection cannot be measured. */
 export function constantAlarmWarning(rule: FreeSettings | undefined, ranges: readonly NodeRange[]): string | undefined {
-  const nodesInAlarm = ranges.filter((range) => isAlwaysInAlarm(rule, range)).map(({ node }) => node);
+  const [low, high] = ruleLimits(rule);
+  const nodesInAlarm = ranges.filter(({ min, max }) => min > high || max < low).map(({ node }) => node);
   if (nodesInAlarm.length === 0) return undefined;
   return `Warning: All readings of ${shortList(nodesInAlarm, MAX_LISTED_NODES)} are an alarm, so there is no onset to detect. Per-node limits need a scenario: see resonance init.`;
-}
-
-function isAlwaysInAlarm(rule: FreeSettings | undefined, { min, max }: NodeRange): boolean {
-  const [low, high] = ruleLimits(rule);
-  return min > high || max < low;
 }

@@ -1,6 +1,5 @@
 /** Drafts a runnable scenario from a sensor log. */
 import { relative, resolve, sep } from "node:path";
-import { US_PER_S } from "../../../models/base/units.ts";
 import { baseName } from "../../../models/data/recording/windows-file.ts";
 import { type LogText, toLogText } from "../../../models/data/table/sample.ts";
 import { detectLog } from "../../input/log/detect-log.ts";
@@ -10,7 +9,7 @@ import type { PriorityColumn } from "../../input/log/text-columns.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { checkAlarmFits, type ParsedAlarm } from "./alarm-option.ts";
 import { formatLogSummary, summarizeLog } from "./log-summary.ts";
-import { draftTextScenario, type LogProperties, renderNumericScenario, SHARED_LOG_NODES } from "./scenario-template.ts";
+import { draftTextScenario, renderNumericScenario } from "./scenario-template.ts";
 import { findValueRange, suggestSettings, type ValueRange } from "./suggest-settings.ts";
 
 export interface DraftOptions {
@@ -63,31 +62,15 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
     return { ...draftTextScenario(texts, path), isTextLog: true, ranges: [], alike: [] };
   }
   const detected = detectLog(content, fileName, options.hints);
-  const { columns, format, rows, otherValues } = detected;
-  const { nodes, periodUs } = detected.recordings;
-  // A single-sensor log is shared by all nodes, even if it names the sensor.
-  const node = nodes.length > 1 ? columns.node : undefined;
-  const lastUs = nodes.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1)!), 0);
+  const { rows } = detected;
+  const { nodes } = detected.recordings;
   const isOneColumn = options.readsAll?.(detected.alikeValues) !== true;
   const summary = summarizeLog(isOneColumn ? detected : { ...detected, alikeValues: [] });
-  const properties: LogProperties = {
-    fileName,
-    path,
-    columns: { ...columns, node },
-    format,
-    otherValues,
-    nodeNames: rows.nodeNames ?? [],
-    isShared: nodes.length === 1,
-    nodes: nodes.length === 1 ? SHARED_LOG_NODES : nodes.length,
-    rows: rows.values.length,
-    spanS: lastUs / US_PER_S,
-    periodS: periodUs / US_PER_S,
-  };
   const { alarm } = options;
   const unit = options.unit ?? usableUnit(detected.unit) ?? alarm?.unit;
   checkAlarmFits(alarm, { isTextLog: false, unit }, fileName);
   const suggestion = suggestSettings(nodes.map(({ values }) => values));
-  const text = renderNumericScenario(properties, suggestion, unit, alarm?.rule);
+  const text = renderNumericScenario(detected, path, suggestion, { unit, alarm: alarm?.rule });
   return {
     text,
     isTextLog: false,

@@ -53,60 +53,31 @@ export interface LogSummary {
 export function summarizeLog(detected: DetectedLog, warnings: readonly string[] = []): LogSummary {
   const { columns, format, rows, recordings, unit, fileName } = detected;
   const { first, last, min, max } = findBounds(detected);
+  const { otherValues, alikeValues } = detected;
+  const named = rows.nodeNames?.map((name, at) => ({ name, timesUs: recordings.nodes[at]!.timesUs })) ?? [];
+  const unread = `only ${columns.value} is read; if ${shortList(alikeValues)} are sensors of their own, --value all reads each as a node`;
+  const notes = [...detected.notes, ...(alikeValues.length < 2 ? [] : [unread]), ...describeSilentNodes(named)];
   return {
     ...{ file: fileName, time: columns.timestamp, timeForm: format.time, value: columns.value, unit: unit ?? null },
     ...{ node: columns.node ?? null, zone: format.zone ?? null, metric: format.metric ?? null },
-    ...{
-      otherValues: detected.otherValues,
-      alikeValues: detected.alikeValues,
-      rows: rows.values.length,
-      nodes: rows.nodeNames ?? [],
-    },
+    ...{ otherValues, alikeValues, rows: rows.values.length, nodes: rows.nodeNames ?? [] },
     ...{ leftOut: rows.skipped.count, empty: rows.emptyCount, periodS: recordings.periodUs / 1e6 },
     ...{ spanS: (last.us - first.us) / 1e6, first: first.reading, last: last.reading, min, max },
-    warnings: [
-      ...[...detected.notes, ...unreadColumnNotes(detected), ...silentNodeNotes(detected)].map(
-        (note) => `${capital(note)}.`,
-      ),
-      ...warnings,
-    ],
+    warnings: [...notes.map((note) => `${capital(note)}.`), ...warnings],
   };
-}
-
-function unreadColumnNotes({ alikeValues, columns: { value } }: DetectedLog): readonly string[] {
-  if (alikeValues.length < 2) return [];
-  return [
-    `only ${value} is read; if ${shortList(alikeValues)} are sensors of their own, --value all reads each as a node`,
-  ];
-}
-
-function silentNodeNotes({ rows: { nodeNames }, recordings: { nodes } }: DetectedLog): readonly string[] {
-  return nodeNames === undefined
-    ? []
-    : describeSilentNodes(nodes.map(({ timesUs }, at) => ({ name: nodeNames[at]!, timesUs })));
-}
-
-interface TimedReading {
-  readonly us: number;
-  readonly line: number;
-  readonly reading: LogReading;
 }
 
 /** The first and last reading (ties broken by line number) and the value range. */
 function findBounds({ rows: { nodeNames }, recordings: { nodes, originUs } }: DetectedLog) {
-  let first: TimedReading | undefined;
-  let last: TimedReading | undefined;
-  for (const [at, { timesUs, values, lines }] of nodes.entries()) {
-    const read = (k: number): TimedReading => ({
-      us: timesUs[k]!,
-      line: lines[k]!,
-      reading: { time: formatInstant(originUs + timesUs[k]!), value: values[k]!, node: nodeNames?.[at] ?? null },
+  const readingsAt = (index: number) =>
+    nodes.map(({ timesUs, values, lines }, at) => {
+      const us = timesUs.at(index)!;
+      const reading = { time: formatInstant(originUs + us), value: values.at(index)!, node: nodeNames?.[at] ?? null };
+      return { us, line: lines.at(index)!, reading };
     });
-    const [begin, end] = [read(0), read(values.length - 1)];
-    if (first === undefined || begin.us < first.us || (begin.us === first.us && begin.line < first.line)) first = begin;
-    if (last === undefined || end.us > last.us || (end.us === last.us && end.line > last.line)) last = end;
-  }
-  return { first: first!, last: last!, ...findValueRange(nodes.map(({ values }) => values)) };
+  const [first] = readingsAt(0).sort((a, b) => a.us - b.us || a.line - b.line);
+  const [last] = readingsAt(-1).sort((a, b) => b.us - a.us || b.line - a.line);
+  return { first, last, ...findValueRange(nodes.map(({ values }) => values)) };
 }
 
 /** Formats a time as ISO 8601, with decimals as needed. */
@@ -152,10 +123,8 @@ export function formatLogSummary(log: LogSummary): string {
     .join(" ");
   const nodesText =
     nodes.length === 0 ? "" : ` of ${formatCountWithNoun(nodes.length, "node")}${node === null ? "" : ` (${node})`}`;
-  const missingText =
-    leftOut === 0
-      ? ""
-      : ` ${formatCountWithNoun(leftOut, "reading")} ${empty === leftOut ? "missing" : "missing or unreadable"}.`;
+  const why = empty === leftOut ? "missing" : "missing or unreadable";
+  const missingText = leftOut === 0 ? "" : ` ${formatCountWithNoun(leftOut, "reading")} ${why}.`;
   const steps = `${duration(spanS)}, one every ${duration(periodS)}`;
   return printable(
     `${file}: ${formatCountWithNoun(rows, "reading")} of ${quantityText}${nodesText} over ${steps}; first ${formatReading(first)}, last ${formatReading(last)}; from ${min} to ${max}.${missingText}`,
@@ -165,14 +134,11 @@ export function formatLogSummary(log: LogSummary): string {
 /** A node counts as silent if it has no readings in this final fraction of the log. Our choice. */
 const SILENT_SHARE = 0.1;
 
-/** The times of one node's readings since the start of the log, ascending. */
-export interface NodeTimes {
-  readonly name: string;
-  readonly timesUs: Float64Array;
-}
-
-/** Returns a note, without full stop, on nodes whose readings end early; empty if there are none. */
-export function describeSilentNodes(nodes: readonly NodeTimes[]): readonly string[] {
+/**
+ * Returns a note, without full stop, on nodes whose readings end early; empty if there are none.
+ * @param nodes with ascending times since the start of the log
+ */
+export function describeSilentNodes(nodes: readonly { name: string; timesUs: Float64Array }[]): readonly string[] {
   const lasts = nodes.map(({ name, timesUs }) => ({ name, lastUs: timesUs.at(-1) ?? 0 }));
   const endUs = lasts.reduce((latest, { lastUs }) => Math.max(latest, lastUs), 0);
   const silent = lasts.filter(({ lastUs }) => endUs - lastUs > endUs * SILENT_SHARE);

@@ -16,14 +16,8 @@ export function parseArea(text: string): readonly [number, number] | undefined {
   return rest.length > 0 || a === undefined || b === undefined ? undefined : [a, b];
 }
 
-export interface Money {
-  readonly amount: number;
-  /** As typed: "€", "USD"; may be empty. */
-  readonly currency: string;
-}
-
-/** Parses "3 €", "$3.50" or "4"; `undefined` if invalid. */
-export function parseMoney(text: string): Money | undefined {
+/** Parses "3 €", "$3.50" or "4"; `undefined` if invalid. The currency is as typed, and may be empty. */
+export function parseMoney(text: string): { readonly amount: number; readonly currency: string } | undefined {
   const match = /^\s*([^\d\s.,-]{0,4})\s*(\d+(?:[.,]\d{1,2})?)\s*([^\d\s.,-]{0,4})\s*$/u.exec(text);
   if (match === null || (match[1] !== "" && match[3] !== "")) return undefined;
   return { amount: Number(match[2]!.replace(",", ".")), currency: match[1] || match[3]! };

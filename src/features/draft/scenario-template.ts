@@ -2,28 +2,11 @@
 
 import type { TableFormat } from "../../../models/data/table/format.ts";
 import { count, duration } from "../../../reports/number-format.ts";
+import type { DetectedLog } from "../../input/log/detect-log.ts";
 import type { DetectedTextLog } from "../../input/log/detect-text-log.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { SuggestedLimits, SuggestedSettings } from "./suggest-settings.ts";
 import { formatMessageSummary, formatPriorityPrompt, inspectTextLog } from "./text-log-summary.ts";
-
-export interface LogProperties {
-  readonly fileName: string;
-  /** Relative to the scenario's folder. */
-  readonly path: string;
-  readonly columns: { readonly timestamp: string; readonly value: string; readonly node: string | undefined };
-  readonly format: TableFormat;
-  /** Other numeric columns. */
-  readonly otherValues: readonly string[];
-  readonly nodeNames: readonly string[];
-  /** The log is of one sensor, so all nodes share its readings. */
-  readonly isShared: boolean;
-  /** Number of nodes in the scenario. */
-  readonly nodes: number;
-  readonly rows: number;
-  readonly spanS: number;
-  readonly periodS: number;
-}
 
 /** Total over all nodes: about half a minute of computing on a typical machine. */
 const MAX_FIRST_RUN_SAMPLES = 250_000;
@@ -32,28 +15,25 @@ const DAY_S = 24 * HOUR_S;
 
 /**
  * Renders the scenario for a numeric log.
- * @param alarm the rule in scenario form; `undefined` for example limits that the log reaches
+ * @param path the log's path relative to the scenario's folder
+ * @param given the unit, and the alarm rule in scenario form; without a rule, example limits that the log reaches are used
  */
 export function renderNumericScenario(
-  log: LogProperties,
+  log: DetectedLog,
+  path: string,
   suggestion: SuggestedSettings,
-  unit: string | undefined,
-  alarm: FreeSettings | undefined,
+  { unit, alarm }: { readonly unit: string | undefined; readonly alarm: FreeSettings | undefined },
 ): string {
-  const { fileName, rows, spanS, periodS } = log;
   const value = (one: number) => (unit === undefined ? String(one) : `${one} ${unit}`);
   const { range, tolerance, threshold, dimensions } = suggestion;
-  return `# A first scenario for ${printable(fileName)}: ${count(rows)} readings over ${duration(spanS)}, one every ${duration(periodS)}.
-# Comments say why a value was chosen. Adjust the values to your deployment; "resonance list" shows all settings.
-title: ${formatYamlString(`Is MQTT or Resonance better for ${printable(fileName)}?`)}
-seed: "1"
+  return `${openingLines(log, "readings")}
 ${durationLine(log)}
 
 # Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
 ${nodesComment(log)}
-${deploymentLines(log.isShared ? log.nodes : undefined)}
+${deploymentLines(log)}
 
-${sensorLines(log)}
+${sensorLines(log, path)}
 
 ${audienceLines(log, suggestion, value, alarm)}
 
@@ -72,13 +52,25 @@ protocols:
 `;
 }
 
-/**
- * Renders example settings for nodes, radio, channel and battery.
- * @param count number of nodes; `undefined` for as many as in the log
- */
-function deploymentLines(count: number | undefined): string {
+type Log = Pick<DetectedLog, "fileName" | "rows" | "recordings">;
+
+/** The log is of one sensor, so all nodes share its readings. */
+const isShared = ({ recordings }: Log): boolean => recordings.nodes.length === 1;
+const spanOf = ({ recordings }: Log) =>
+  recordings.nodes.reduce((us, { timesUs }) => Math.max(us, timesUs.at(-1)!), 0) / 1e6;
+
+function openingLines(log: Log, noun: string): string {
+  const { fileName, rows, recordings } = log;
+  return `# A first scenario for ${printable(fileName)}: ${count(rows.values.length)} ${noun} over ${duration(spanOf(log))}, one every ${duration(recordings.periodUs / 1e6)}.
+# Comments say why a value was chosen. Adjust the values to your deployment; "resonance list" shows all settings.
+title: ${formatYamlString(`Is MQTT or Resonance better for ${printable(fileName)}?`)}
+seed: "1"`;
+}
+
+/** Renders example settings for nodes, radio, channel and battery. */
+function deploymentLines(log: Log): string {
   return `nodes:
-${count === undefined ? "" : `  count: ${count}\n`}  board: nrf52840
+${isShared(log) ? `  count: ${SHARED_LOG_NODES}\n` : ""}  board: nrf52840
   gateways: 1
   placement: { kind: grid, spacing: 25 m }
   mains: relays # relays are mains-powered, as with Thread and Zigbee. If all run on batteries: none
@@ -89,8 +81,9 @@ battery: { kind: linear, capacity: 2000 mAh }`;
 }
 
 /** Runs the whole log unless that would take too long. */
-function durationLine({ nodes, rows, isShared, spanS, periodS }: LogProperties): string {
-  const samples = isShared ? rows * nodes : rows;
+function durationLine(log: Log): string {
+  const [spanS, periodS] = [spanOf(log), log.recordings.periodUs / 1e6];
+  const samples = log.rows.values.length * (isShared(log) ? SHARED_LOG_NODES : 1);
   if (samples <= MAX_FIRST_RUN_SAMPLES) {
     return `# The run is as long as the log.${spanS > 2 * DAY_S ? " For a first look at less of it: duration: 1 d" : ""}`;
   }
@@ -99,19 +92,19 @@ function durationLine({ nodes, rows, isShared, spanS, periodS }: LogProperties):
   return `duration: ${text} # of ${duration(spanS)}: the whole log is ${count(samples)} samples, which takes a while; without this line all of it is run`;
 }
 
-function nodesComment({ columns: { node }, isShared, nodes }: LogProperties): string {
-  return isShared
-    ? `# The log covers one sensor: ${nodes} nodes read it, each from a different offset.`
-    : `# The log has ${count(nodes)} nodes (${node === undefined ? "a column each" : `column ${printable(node)}`}). With a greater count, they are copied: count: ${10 * nodes}`;
+function nodesComment({ columns: { node }, recordings }: DetectedLog): string {
+  const nodes = recordings.nodes.length;
+  if (nodes === 1)
+    return `# The log covers one sensor: ${SHARED_LOG_NODES} nodes read it, each from a different offset.`;
+  return `# The log has ${count(nodes)} nodes (${node === undefined ? "a column each" : `column ${printable(node)}`}). With a greater count, they are copied: count: ${10 * nodes}`;
 }
 
 /** Formats a value as one-line YAML. */
 function formatYamlFlow(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(formatYamlFlow).join(", ")}]`;
   if (typeof value !== "object" || value === null) return String(value);
-  return `{ ${Object.entries(value)
-    .map(([name, inner]) => `${name}: ${formatYamlFlow(inner)}`)
-    .join(", ")} }`;
+  const entries = Object.entries(value).map(([name, inner]) => `${name}: ${formatYamlFlow(inner)}`);
+  return `{ ${entries.join(", ")} }`;
 }
 
 /**
@@ -119,14 +112,14 @@ function formatYamlFlow(value: unknown): string {
  * @param value formats a reading with its unit
  */
 function audienceLines(
-  { nodeNames, periodS }: LogProperties,
+  { rows, recordings }: Log,
   { common, perNode, tolerance }: SuggestedSettings,
   value: (reading: number) => string,
   alarm: FreeSettings | undefined,
 ): string {
   const example = ({ above }: SuggestedLimits) => `alarm: { above: ${value(above)}, example: true }`;
   const nodeLines = (perNode ?? []).map((limits, node) => {
-    const start = `    - { node: ${formatYamlString(nodeNames[node]!)}, tolerance: ${value(limits.tolerance)}`;
+    const start = `    - { node: ${formatYamlString(rows.nodeNames![node]!)}, tolerance: ${value(limits.tolerance)}`;
     return alarm ? `${start} }` : `${start}, ${example(limits)} } # ${describeEvents(limits)}`;
   });
   return [
@@ -139,7 +132,7 @@ function audienceLines(
     alarm
       ? `  alarm: ${formatYamlFlow(alarm)} # as given`
       : common && `  ${example(common)} # ${describeEvents(common)}`,
-    `  grace: ${formatPeriodSetting(periodS)} # an alarm still counts when it arrives up to one reading after the event`,
+    `  grace: ${formatPeriodSetting(recordings.periodUs / 1e6)} # an alarm still counts when it arrives up to one reading after the event`,
     perNode && `  perNode:${alarm ? "" : " # the nodes' readings lie too far apart for one alarm"}`,
     ...nodeLines,
   ]
@@ -156,19 +149,21 @@ function describeEvents({ share, events, detected }: SuggestedLimits): string {
   return `${percent} % of the readings are at or below it; the log goes above it ${timesText}${noiseText}`;
 }
 
-function sensorLines({ path, columns: { timestamp, value, node }, format, otherValues }: LogProperties): string {
+function sensorLines(log: DetectedLog, path: string): string {
+  const { columns, format, otherValues } = log;
   const others = otherValues.length === 0 ? "" : ` # or: ${otherValues.slice(0, 8).map(printable).join(", ")}`;
-  const lines = [
-    "sensor:",
-    "  kind: csv",
-    `  file: ${formatYamlString(path)}`,
-    `  timestamp: ${formatYamlString(timestamp)}`,
-    `  value: ${formatYamlString(value)}${others}`,
-    ...(node === undefined ? [] : [`  node: ${formatYamlString(node)}`]),
-    `  format: ${formatTableSettings(format)} # how the log is written: "resonance list csv"`,
-    "  # windows: failures.json # known failure periods, as a list of [start, end]; these are then the events",
-  ];
-  return lines.join("\n");
+  return `sensor:
+  kind: csv
+  file: ${formatYamlString(path)}
+  timestamp: ${formatYamlString(columns.timestamp)}
+  value: ${formatYamlString(columns.value)}${others}
+${nodeLine(log, columns.node)}  format: ${formatTableSettings(format)} # how the log is written: "resonance list csv"
+  # windows: failures.json # known failure periods, as a list of [start, end]; these are then the events`;
+}
+
+/** A single-sensor log is shared by all nodes, even if it names the sensor. */
+function nodeLine(log: Log, column: string | undefined): string {
+  return isShared(log) || column === undefined ? "" : `  node: ${formatYamlString(column)}\n`;
 }
 
 /** Formats the `format` setting, omitting defaults. */
@@ -198,7 +193,7 @@ function printable(text: string): string {
 }
 
 /** Number of nodes that replay a log without a node column. */
-export const SHARED_LOG_NODES = 8;
+const SHARED_LOG_NODES = 8;
 /** The largest threshold that missed only one fault in the shipped scenario of forty machines. */
 const LETTER_GRAM_THRESHOLD = 0.7;
 
@@ -207,17 +202,11 @@ const LETTER_GRAM_THRESHOLD = 0.7;
  * @param path the log's path relative to the scenario's folder
  */
 export function draftTextScenario(detected: DetectedTextLog, path: string) {
-  const { fileName, columns, format, rows, recordings, notes, priority, eventValues } = detected;
-  const { nodes, periodUs } = recordings;
-  const isShared = nodes.length === 1;
-  const spanS = nodes.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1)!), 0) / 1e6;
-  const text = `# A first scenario for ${printable(fileName)}: ${count(rows.values.length)} messages over ${duration(spanS)}, one every ${duration(periodUs / 1e6)}.
-# Comments say why a value was chosen. Adjust the values to your deployment; "resonance list" shows all settings.
-title: ${formatYamlString(`Is MQTT or Resonance better for ${printable(fileName)}?`)}
-seed: "1"
+  const { columns, format, recordings, notes, priority, eventValues } = detected;
+  const text = `${openingLines(detected, "messages")}
 
 # Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
-${isShared ? `# The log has no node column: ${SHARED_LOG_NODES} nodes read it, each from a different offset.\n` : ""}${deploymentLines(isShared ? SHARED_LOG_NODES : undefined)}
+${isShared(detected) ? `# The log has no node column: ${SHARED_LOG_NODES} nodes read it, each from a different offset.\n` : ""}${deploymentLines(detected)}
 
 sensor:
   kind: text
@@ -225,9 +214,9 @@ sensor:
   timestamp: ${formatYamlString(columns.timestamp)}
   text: ${formatYamlString(columns.text)}
 ${eventLine(detected)}
-${isShared || columns.node === undefined ? "" : `  node: ${formatYamlString(columns.node)}\n`}  format: ${formatTableSettings(format)} # how the log is written: "resonance list text"
+${nodeLine(detected, columns.node)}  format: ${formatTableSettings(format)} # how the log is written: "resonance list text"
 
-audience: { who: sink, grace: ${formatPeriodSetting(periodUs / 1e6)} } # a message still counts when it arrives up to this long after its event
+audience: { who: sink, grace: ${formatPeriodSetting(recordings.periodUs / 1e6)} } # a message still counts when it arrives up to this long after its event
 
 # Letter trigrams need no package. To compare English texts by meaning: { kind: use-lite }, with a threshold of 0.45
 encoder: { kind: letter-grams }

@@ -19,10 +19,8 @@ export interface CsvSummary extends LogSummary {
 }
 
 /** Summarises the readings as a run parses them; `undefined` unless the sensor is a CSV file. */
-export function summariseCsvSensor(
-  { settings: { sensor }, sensorUnit }: Scenario,
-  text: FileTexts,
-): CsvSummary | undefined {
+export function summariseCsvSensor({ settings, sensorUnit }: Scenario, text: FileTexts): CsvSummary | undefined {
+  const { sensor } = settings;
   if (sensor.kind !== "csv") return undefined;
   const fileName = baseName(sensor.file);
   const { timestamp, value, node } = sensor;
@@ -31,26 +29,14 @@ export function summariseCsvSensor(
   const format = sensor.format ?? defaultFormat(chunks, fileName, columns);
   const rows = readRows(chunks, fileName, columns, format);
   const recordings = toRecordings(rows, fileName, format);
-  const detected = {
-    fileName,
-    columns,
-    format,
-    rows,
-    recordings,
-    unit: sensorUnit,
-    otherValues: [],
-    alikeValues: [],
-    notes: [],
-  };
-  const summary = summarizeLog(detected);
+  const nothingElse = { otherValues: [], alikeValues: [], notes: [] };
+  const summary = summarizeLog({ fileName, columns, format, rows, recordings, unit: sensorUnit, ...nothingElse });
   return { ...summary, minimum: summary.min, maximum: summary.max };
 }
 
 /** Summarises a log of texts or quantities; `undefined` if the sensor reads none. */
-export function summariseMessageSensor(
-  { settings: { sensor } }: Scenario,
-  text: FileTexts,
-): MessageLogSummary | undefined {
+export function summariseMessageSensor(scenario: Scenario, text: FileTexts): MessageLogSummary | undefined {
+  const { sensor } = scenario.settings;
   if ((sensor.kind !== "text" && sensor.kind !== "quantities") || sensor.file === undefined) return undefined;
   const { nodeNames = [""], durationUs = 0, ...built } = buildSensor(sensor, text);
   const series = nodeNames.map((name) => built.series(name, 0, streamKey("", "sensor"), 0, durationUs));

@@ -90,25 +90,18 @@ function suggestLimits(recordings: readonly Float64Array[], sorted: Float64Array
   if (highest - sorted[0]! <= 2 * tolerance) {
     return { tolerance, above: trimFloatError(highest + tolerance), share: 1, events: 0, detected: 0 };
   }
-  const { above, events, detected } = chooseCandidate(
-    ALARM_QUANTILES.map((share) => {
-      const limit = roundLimit(sorted, share);
-      const counts = recordings.map((values) => countEventsAbove(values, limit, tolerance));
-      const sumOf = (name: "events" | "detected") => counts.reduce((sum, one) => sum + one[name], 0);
-      return { above: limit, events: sumOf("events"), detected: sumOf("detected") };
-    }),
-  );
-  const share = (sorted.findLastIndex((value) => value <= above) + 1) / sorted.length;
-  return { tolerance, above, share, events, detected };
-}
-
-type Candidate = Pick<SuggestedLimits, "above" | "events" | "detected">;
-
-function chooseCandidate(all: readonly Candidate[]): Candidate {
+  const all = ALARM_QUANTILES.map((share) => {
+    const above = roundLimit(sorted, share);
+    const counts = recordings.map((values) => countEventsAbove(values, above, tolerance));
+    const sumOf = (name: "events" | "detected") => counts.reduce((sum, one) => sum + one[name], 0);
+    return { above, events: sumOf("events"), detected: sumOf("detected") };
+  });
   const reliable = all.filter(({ events, detected }) => detected > 0 && detected >= MIN_DETECTED_SHARE * events);
   const candidates = reliable.length > 0 ? reliable : all; // the whole log may be noisy
   const best = candidates.reduce((a, b) => (b.detected > a.detected ? b : a));
-  return candidates.find(({ detected }) => detected >= MIN_EVENTS) ?? best;
+  const { above, events, detected } = candidates.find((one) => one.detected >= MIN_EVENTS) ?? best;
+  const share = (sorted.findLastIndex((value) => value <= above) + 1) / sorted.length;
+  return { tolerance, above, share, events, detected };
 }
 
 /** The shortest decimal at or slightly below the given quantile. */

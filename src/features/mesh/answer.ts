@@ -10,6 +10,7 @@ import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { formatSeeds, joinList } from "../../views/protocols/metric-text.ts";
 import { formatYears, short } from "../../views/protocols/primary-metric.ts";
 import type { QuestionAndAnswer, StudyAdvice } from "../../views/study/advice.ts";
+import { section } from "../compare/answer.ts";
 import { sweepAgain } from "../sweep/sweep-again.ts";
 import type { MeshAnalysis } from "./index.ts";
 import { ARMS, EXAMPLE_ALARM_NOTE } from "./mesh-scenario.ts";
@@ -18,7 +19,6 @@ import {
   type Configuration,
   type Effect,
   MAX_CHANNEL_LOAD,
-  type Outcome,
   type PresetChoice,
   type SweepFindings,
 } from "./simulation-findings.ts";
@@ -80,9 +80,7 @@ export function simulationAnswer(
     method: findings.solar.length === 0 ? "" : "--battery selects another battery.",
     sections: [
       ...simulationQuestions(analysis, findings).map(toSection),
-      ...(unanswered.length === 0
-        ? []
-        : [{ id: "unanswered", title: "Not answered within the time limit", lines: unanswered }]),
+      ...section("unanswered", "Not answered within the time limit", unanswered),
     ],
     figures,
     next: [
@@ -207,15 +205,9 @@ function describe({ protocol }: Configuration, { plan, router }: MeshAnalysis): 
   return descriptions[protocol] ?? "";
 }
 
-function allQuestions(
-  analysis: MeshAnalysis,
-  findings: MeshFindings | undefined,
-  maxNames: number,
-): readonly QuestionAndAnswer[] {
-  return [
-    ...topologyQuestions(analysis, maxNames),
-    ...(findings ? simulationQuestions(analysis, findings, maxNames) : []),
-  ];
+function allQuestions(analysis: MeshAnalysis, findings: MeshFindings | undefined, maxNames: number) {
+  const simulated = findings ? simulationQuestions(analysis, findings, maxNames) : [];
+  return [...topologyQuestions(analysis, maxNames), ...simulated];
 }
 
 /** The questions that have results. */
@@ -223,9 +215,9 @@ function simulationQuestions(
   analysis: MeshAnalysis,
   findings: MeshFindings,
   maxNames = MAX_NAMES,
-): readonly QuestionAndAnswer[] {
+): QuestionAndAnswer[] {
   const { preset, effects, fewRelaysElsewhere: elsewhere, presetTopology, solar } = findings;
-  const { hourly, frequent, onChange } = effects;
+  const { router, fewRelays, hourly, frequent, onChange } = effects;
   const isMeshtastic = analysis.plan.system === "meshtastic";
   const titles = changeQuestions(analysis);
   const weak = lowPdrNodes(findings).map(({ node, pdr }) => `${node} ${percent(pdr)}`);
@@ -239,18 +231,12 @@ function simulationQuestions(
       onDelta &&
         `send-on-delta misses ${count(onDelta.missed)}${isMeshtastic ? ", but Meshtastic's firmware does not offer it" : ""}`,
     ]);
+  const routerClause = router?.outcome === "better" && "a ROUTER never sleeps, so it needs permanent power";
+  const elsewhereClause = elsewhere && `it does help with ${elsewhere.preset}, at a PDR of ${percent(elsewhere.pdr)}`;
   const questions = {
     [PRESET_QUESTION]: preset && presetText(preset),
-    [titles.router]:
-      effects.router &&
-      effectText(effects.router, "with it", [
-        effects.router.outcome === "better" && "a ROUTER never sleeps, so it needs permanent power",
-      ]),
-    [titles.fewRelays]:
-      effects.fewRelays &&
-      effectText(effects.fewRelays, "with few relays", [
-        elsewhere && `it does help with ${elsewhere.preset}, at a PDR of ${percent(elsewhere.pdr)}`,
-      ]),
+    [titles.router]: router && effectText(router, "with it", [routerClause]),
+    [titles.fewRelays]: fewRelays && effectText(fewRelays, "with few relays", [elsewhereClause]),
     [titles.hourly]: hourlyText
       ? `${hourlyText} ${EXAMPLE_ALARM_NOTE}`
       : onChange && effectText(onChange, "with send-on-delta"),
@@ -285,7 +271,7 @@ function presetText({ chosen, tied, worse, partitioned, untried }: PresetChoice)
     .join(" ");
 }
 
-const OUTCOME_TEXTS: { readonly [outcome in Outcome]: string } = {
+const OUTCOME_TEXTS: { readonly [outcome in Effect["outcome"]]: string } = {
   better: "Yes",
   worse: "No",
   same: "Hardly",
@@ -294,11 +280,7 @@ const OUTCOME_TEXTS: { readonly [outcome in Outcome]: string } = {
 };
 
 /** The outcome, the metric that decided it, and further clauses. */
-function effectText(
-  effect: Effect,
-  condition: string,
-  extraClauses: readonly (string | false | undefined)[] = [],
-): string {
+function effectText(effect: Effect, condition: string, extraClauses: (string | false | undefined)[] = []): string {
   const { outcome, by, changed } = effect;
   const isUnanimous = by !== "missed" && (outcome === "better" || outcome === "worse");
   const seeds =

@@ -8,28 +8,21 @@ export interface MeshTopology {
   readonly isLeaf: (vertex: number) => boolean;
 }
 
-export interface RelayDependence {
-  /** Whether each vertex reaches a gateway. */
-  readonly isReached: readonly boolean[];
-  /** For each vertex, the vertices that reach no gateway without it, ascending. */
-  readonly cutOff: readonly (readonly number[])[];
-}
-
 const NONE = -1;
 
 /**
  * Computes dominators from the gateways: K. Cooper, T. Harvey, K. Kennedy, "A simple, fast dominance algorithm", Rice University, 2001,
  * here in breadth-first order.
+ * @returns for each vertex, whether it reaches a gateway, and the vertices that reach none without it, ascending
  */
-export function computeRelayDependence(topology: MeshTopology): RelayDependence {
+export function computeRelayDependence(topology: MeshTopology) {
   const { graph } = topology;
   const { order, bfsIndex } = breadthFirstOrder(topology);
   // A virtual root above all gateways: a node that reaches several depends on none of them.
   const root = graph.order;
   const dominator = new Int32Array(graph.order + 1).fill(NONE);
   dominator[root] = root;
-  const intersect = (one: number, other: number): number => {
-    let [a, b] = [one, other];
+  const intersect = (a: number, b: number): number => {
     while (a !== b) {
       if (bfsIndex[a]! > bfsIndex[b]!) a = dominator[a]!;
       else b = dominator[b]!;
@@ -39,9 +32,7 @@ export function computeRelayDependence(topology: MeshTopology): RelayDependence 
   const isGateway = new Set(topology.gateways);
   const findDominator = (vertex: number): number => {
     if (isGateway.has(vertex)) return root;
-    const predecessors = graph.neighbours[vertex]!.filter(
-      (other) => dominator[other] !== NONE && forwards(topology, other),
-    );
+    const predecessors = graph.neighbours[vertex]!.filter((one) => dominator[one] !== NONE && forwards(topology, one));
     return predecessors.reduce((idom, other) => (idom === NONE ? other : intersect(idom, other)), NONE);
   };
   for (let hasConverged = false; !hasConverged; ) {

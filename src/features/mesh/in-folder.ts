@@ -15,7 +15,7 @@ import { scenarioPath } from "../draft/draft-scenario.ts";
 import { type Run, run } from "../run/run.ts";
 import { type DraftSweepOptions, sweepDraft } from "../sweep/drafted-sweep.ts";
 import { ANSWERS_FILE, fullAnswer, type MeshFindings, meshPageAdvice } from "./answer.ts";
-import { analyzeMesh, type MeshAnalysis, type MeshFile, topologyWithPreset } from "./index.ts";
+import { analyzeMesh, type MeshAnalysis, topologyWithPreset } from "./index.ts";
 import { readMeshFile } from "./mesh-file.ts";
 import type { MeshOptions } from "./mesh-plan.ts";
 import { ARMS } from "./mesh-scenario.ts";
@@ -32,17 +32,16 @@ export function openMesh(
   folder: string,
   { places, ...options }: MeshOptions & { readonly places: string | undefined },
 ): MeshAnalysis {
-  const positions = places === undefined ? undefined : readPositions(places, folder);
-  const main = { name: basename(file), path: scenarioPath(folder, file), mesh };
-  return analyzeMesh(main, positions, join(folder, SCENARIO_FILE), options);
+  const toFile = (path: string, mesh: ParsedMesh) => ({ name: basename(path), path: scenarioPath(folder, path), mesh });
+  const positions = places === undefined ? undefined : toFile(places, readPositions(places));
+  return analyzeMesh(toFile(file, mesh), positions, join(folder, SCENARIO_FILE), options);
 }
 
-function readPositions(file: string, folder: string): MeshFile {
+function readPositions(file: string): ParsedMesh {
   const mesh = readMeshFile(file);
-  if (mesh !== undefined) return { name: basename(file), path: scenarioPath(folder, file), mesh };
-  throw new OptionError(
-    `--places ${file}: expected a file with the nodes' positions, such as the output of meshtastic --info.`,
-  );
+  if (mesh !== undefined) return mesh;
+  const expected = "a file with the nodes' positions, such as the output of meshtastic --info";
+  throw new OptionError(`--places ${file}: expected ${expected}.`);
 }
 
 /** Sweeps the mesh's scenario, if it has one. An abort leaves partial results. */
@@ -88,10 +87,8 @@ function analyzeResults(analysis: MeshAnalysis, study: Study, file: string, isLa
   const loaded = loadScenario(file, { set });
   const { settings } = loaded.scenario;
   const protocols = { [ARMS.baseline]: settings.protocols[ARMS.baseline]! };
-  const tables = runUnlessLate(
-    { ...loaded, scenario: { ...loaded.scenario, settings: { ...settings, protocols } } },
-    isLate,
-  );
+  const scenario = { ...loaded.scenario, settings: { ...settings, protocols } };
+  const tables = runUnlessLate({ ...loaded, scenario }, isLate);
   if (tables === undefined) return partial;
   const { node: names, lifeDays, deliveries, expectedDeliveries } = tables.nodes;
   // NaN marks nodes that send nothing, or have no battery.

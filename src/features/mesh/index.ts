@@ -75,7 +75,9 @@ export function analyzeMesh(
     throw new OptionError(
       "Most nodes are too far from each other for their radios: neighbour tables would give the actual links.",
     );
-  const topology = analyzeTopology(buildTopology(plan, connectivityFromLinks(plan)));
+  const names = mesh.nodes.map(({ name }) => name);
+  const gateways = plan.gateways.map((name) => names.indexOf(name));
+  const topology = analyzeTopology(buildTopology(plan, { names, gateways, graph: buildMeshGraph(mesh) }));
   return { title, plan, topology, basis: plan.isMeasured ? "all" : "unrated", scenario: undefined };
 }
 
@@ -89,11 +91,7 @@ function chooseRouter({ nodes }: MeshPlan, { critical, gateways, onBattery }: To
  * Recomputes the topology of measured links for another LoRa preset, which changes the range.
  * @param file path of the drafted scenario
  */
-export function topologyWithPreset(
-  { plan, scenario }: MeshAnalysis,
-  preset: string,
-  file: string,
-): TopologyFindings | undefined {
+export function topologyWithPreset({ plan, scenario }: MeshAnalysis, preset: string, file: string) {
   if (scenario === undefined || !plan.hasLinks) return undefined;
   const connectivity = simulateConnectivity(scenario, file, [`radio.preset=${preset}`]);
   return connectivity && analyzeTopology(buildTopology(plan, connectivity));
@@ -106,11 +104,7 @@ function candidateLinkBases({ system, hasLinks, isMeasured }: MeshPlan): readonl
 }
 
 /** Connectivity under the simulated radio; `undefined` if most nodes are out of range. */
-function simulateConnectivity(
-  text: string,
-  file: string,
-  set: readonly string[] = [],
-): NetworkConnectivity | undefined {
+function simulateConnectivity(text: string, file: string, set: string[] = []): NetworkConnectivity | undefined {
   const request = { file, seed: undefined, set };
   const opened = requireOpened(openScenarioText(text, request));
   try {
@@ -121,16 +115,9 @@ function simulateConnectivity(
   }
 }
 
-function connectivityFromLinks({ mesh, gateways }: MeshPlan): NetworkConnectivity {
-  const names = mesh.nodes.map(({ name }) => name);
-  return { names, gateways: gateways.map((name) => names.indexOf(name)), graph: buildMeshGraph(mesh) };
-}
-
 /** Adds isolated nodes, which belong to the mesh but are not simulated. */
-function buildTopology(
-  { mesh, system, hasLinks }: MeshPlan,
-  { names, gateways, graph }: NetworkConnectivity,
-): NamedTopology {
+function buildTopology({ mesh, system, hasLinks }: MeshPlan, connectivity: NetworkConnectivity): NamedTopology {
+  const { names, gateways, graph } = connectivity;
   const simulated = new Set(names);
   const isolated = hasLinks ? mesh.nodes.filter(({ name }) => !simulated.has(name)).map(({ name }) => name) : [];
   const all = [...names, ...isolated];

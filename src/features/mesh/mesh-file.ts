@@ -58,12 +58,10 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
     roles: { gateway: withRole("gateway"), relay: withRole("relay"), leaf: withRole("leaf") },
     links: graph.neighbours.reduce((sum, adjacent) => sum + adjacent.length, 0) / 2,
     quality: links.find(({ quality }) => quality !== undefined)?.quality?.kind ?? null,
-    ...{
-      linksOf: mesh.linksOf ?? null,
-      alone: isolated,
-      apart: hasAllLinks ? findDisconnected(graph, names, new Set(isolated)) : [],
-      hardware,
-    },
+    linksOf: mesh.linksOf ?? null,
+    alone: isolated,
+    apart: hasAllLinks ? findDisconnected(graph, names, new Set(isolated)) : [],
+    hardware,
     onMains: nodes.filter(({ isOnMains }) => isOnMains === true).map(({ name }) => name),
     warnings: [...((hasAllLinks && mesh.linkNotes) || []), ...(mesh.positionNotes ?? [])],
   };

@@ -57,11 +57,8 @@ const SYSTEMS = new Map<string, MeshSystem>([
  * Builds the plan. The exporter is the node that exported one of the files.
  * @throws OptionError for an unknown gateway, or if there are neither links nor positions
  */
-export function planMesh(
-  mesh: ParsedMesh,
-  { gateway, battery = DEFAULT_BATTERY }: MeshOptions,
-  exporter = mesh.linksOf,
-): MeshPlan {
+export function planMesh(mesh: ParsedMesh, options: MeshOptions, exporter = mesh.linksOf): MeshPlan {
+  const { gateway, battery = DEFAULT_BATTERY } = options;
   // One node's neighbour table does not describe the whole mesh.
   const hasLinks = mesh.linksOf === undefined && mesh.links.length > 0;
   const isMeasured = hasLinks && mesh.links[0]!.quality !== undefined;
@@ -96,14 +93,12 @@ function chooseGateways(
     const match = nodes.find(({ name, ids = [] }) => [name, ...ids].some((id) => id.toLowerCase() === key));
     if (match !== undefined) return { gateways: [match.name], why: "asked" };
     const names = nodes.slice(0, 8).map(({ name }) => name);
-    throw new OptionError(
-      `--gateway ${JSON.stringify(requested)}: expected one of the nodes, such as ${names.join(", ")}.`,
-    );
+    const expected = `one of the nodes, such as ${names.join(", ")}`;
+    throw new OptionError(`--gateway ${JSON.stringify(requested)}: expected ${expected}.`);
   }
   const named = nodes.filter(({ role }) => role === "gateway");
   if (named.length > 0) return { gateways: named.map(({ name }) => name), why: "named" };
-  const exporterNode = nodes.find(({ name }) => name === exporter);
-  if (exporterNode !== undefined) return { gateways: [exporterNode.name], why: "own" };
+  if (nodes.some(({ name }) => name === exporter)) return { gateways: [exporter!], why: "own" };
   return { gateways: [hasLinks ? graphCentreNode(mesh) : geometricCentreNode(nodes)], why: "middle" };
 }
 

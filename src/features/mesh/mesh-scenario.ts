@@ -71,10 +71,8 @@ function channelLines(system: MeshSystem, isOpen: boolean): readonly string[] {
 }
 
 /** Renders a scenario that can be run and swept. */
-export function renderMeshScenario(
-  plan: MeshPlan,
-  { paths, title, isOpen, relays = [], router, leavesListen }: MeshScenarioOptions,
-): string {
+export function renderMeshScenario(plan: MeshPlan, options: MeshScenarioOptions): string {
+  const { paths, title, isOpen, relays = [], router, leavesListen } = options;
   const { system, hasLinks, gateways, nodes } = plan;
   const isPlaced = nodes.every(({ place }) => place !== undefined);
   const places = { kind: "file", path: paths.places ?? paths.mesh };
@@ -130,11 +128,8 @@ export function meshNodeBoard(system: MeshSystem, { hardware = "" }: MeshNode): 
   return board ?? DEFAULT_BOARDS[system];
 }
 
-function protocolLines(
-  { system, nodes, gateways }: MeshPlan,
-  chosenRelays: readonly string[],
-  router: string | undefined,
-): readonly string[] {
+function protocolLines(plan: MeshPlan, chosenRelays: readonly string[], router?: string): readonly string[] {
+  const { system, nodes, gateways } = plan;
   if (system === "thread")
     return [`  ${ARMS.baseline}: { kind: send-all }`, `  ${ARMS.onChange}: { kind: deadband, delta: 2 °C }`];
   const sensing = nodes.filter(({ name }) => !gateways.includes(name));

@@ -36,14 +36,12 @@ export function parseMeshFile(text: string, fileName: string): ParsedMesh | unde
 export function mergeMeshPositions(mesh: ParsedMesh, places: ParsedMesh): ParsedMesh {
   const { nodes, links } = applyNodeNames(places, mesh);
   const byName = new Map<string, MeshNode>(places.nodes.map((node) => [node.name, node]));
-  for (const node of nodes) byName.set(node.name, mergeNode(node, byName.get(node.name)));
+  for (const node of nodes) {
+    const defined = Object.fromEntries(Object.entries(node).filter(([, value]) => value !== undefined));
+    const other = byName.get(node.name);
+    byName.set(node.name, other === undefined ? node : { ...other, ...defined });
+  }
   const exporterIndex = mesh.nodes.findIndex(({ name }) => name === mesh.linksOf);
   const { positionNotes } = places;
   return { ...mesh, nodes: [...byName.values()], links, linksOf: nodes[exporterIndex]?.name, positionNotes };
-}
-
-function mergeNode(node: MeshNode, other: MeshNode | undefined): MeshNode {
-  if (other === undefined) return node;
-  const defined = Object.fromEntries(Object.entries(node).filter(([, value]) => value !== undefined));
-  return { ...other, ...defined } as MeshNode;
 }

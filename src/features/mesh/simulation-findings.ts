@@ -174,9 +174,8 @@ function pdrEffect(changed: Arm, baseline: Arm): Effect | undefined {
 /** More missed alarms outweigh a higher PDR. */
 function lowerRateEffect(changed: Arm, baseline: Arm): Effect | undefined {
   const effect = pdrEffect(changed, baseline);
-  return effect && missesFewer(effect.baseline, effect.changed)
-    ? { ...effect, outcome: "worse", by: "missed" }
-    : effect;
+  const missesMore = effect && missesFewer(effect.baseline, effect.changed);
+  return missesMore ? { ...effect, outcome: "worse", by: "missed" } : effect;
 }
 
 function higherRateEffect(changedArm: Arm, baselineArm: Arm): Effect | undefined {

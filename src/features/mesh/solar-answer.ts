@@ -47,51 +47,35 @@ export function solarAnswers(plan: MeshPlan, lifetimes: ReadonlyMap<string, numb
       question: `Does solar power last through ${isSouth ? "June" : "December"}?`,
       answer: `${where}, with a battery of ${charge} that is full on 1 ${isSouth ? "May" : "November"}, it does in each of ${WEATHER_SEEDS} winters with these flat panels:`,
       lines: [...boards].map(([board, nodes]) => {
-        const lifeDays = Math.min(...nodes.map(({ name }) => lifetimes.get(name)!));
-        return formatBoardLine(board, nodes.length, winters, lifeDays, powerSavingCurrentA(board, system));
+        const lives = nodes.map(({ name }) => lifetimes.get(name)!);
+        return formatBoardLine(board, system, lives, winters);
       }),
     },
   ];
 }
 
-/** Current with the firmware's power saving, if known. */
-function powerSavingCurrentA(board: string, system: MeshPlan["system"]): number | undefined {
-  const { radios } = builtInCatalogues.boards[board as keyof typeof builtInCatalogues.boards];
+/** @param livesDays battery life of each node with this board, without solar power */
+function formatBoardLine(board: string, system: string, livesDays: number[], winters: readonly BuiltWorld[]): string {
+  const { name, radios } = builtInCatalogues.boards[board as keyof typeof builtInCatalogues.boards];
   const firmwares: { readonly [name: string]: { readonly savingA: number } } | undefined =
     "lora" in radios ? radios.lora?.firmwares : undefined;
-  return firmwares?.[system]?.savingA;
-}
-
-/** @param lifeDays battery life without solar power */
-function formatBoardLine(
-  board: string,
-  nodes: number,
-  winters: readonly BuiltWorld[],
-  lifeDays: number,
-  savingA?: number,
-): string {
-  const { name } = builtInCatalogues.boards[board as keyof typeof builtInCatalogues.boards];
+  const savingA = firmwares?.[system]?.savingA;
   const { capacityC } = winters[0]!.world.nodes.find(({ battery }) => battery !== undefined)!.battery!;
+  const lifeDays = Math.min(...livesDays);
   const currentA = capacityC / (lifeDays * S_PER_DAY);
   const savingText =
     savingA === undefined || savingA > SAVING_RATIO * currentA
       ? ""
-      : ` With power saving it draws ${formatCurrent(savingA)}: ${describeSmallestPanel(winters, capacityC / savingA / S_PER_DAY)}.`;
-  return `${name}, ${formatCountOf(nodes, "node")}: ${describeSmallestPanel(winters, lifeDays)}. It draws ${formatCurrent(currentA)}: without a panel, the battery lasts ${short(lifeDays)} days.${savingText}`;
+      : ` With power saving it draws ${short(savingA * 1000)} mA: ${describeSmallestPanel(winters, capacityC / savingA / S_PER_DAY)}.`;
+  return `${name}, ${formatCountOf(livesDays.length, "node")}: ${describeSmallestPanel(winters, lifeDays)}. It draws ${short(currentA * 1000)} mA: without a panel, the battery lasts ${short(lifeDays)} days.${savingText}`;
 }
 
 /** "3 W or more". */
 function describeSmallestPanel(winters: readonly BuiltWorld[], lifeDays: number): string {
   const isEnough = (panelW: number) =>
     winters.every((winter) => daysWithPanel(winter, panelW, { lifeDays, days: DAYS }) === Number.POSITIVE_INFINITY);
-  const minPanelW = PANELS_W.find(isEnough);
-  return minPanelW === undefined
-    ? `not even ${PANELS_W.at(-1)} W are enough with this battery`
-    : `${minPanelW} W or more`;
-}
-
-function formatCurrent(amperes: number): string {
-  return `${short(amperes * 1000)} mA`;
+  const panelW = PANELS_W.find(isEnough);
+  return panelW === undefined ? `not even ${PANELS_W.at(-1)} W are enough with this battery` : `${panelW} W or more`;
 }
 
 /** Builds single-node worlds with a 1 W panel, starting a month before the darkest. */

@@ -86,20 +86,16 @@ function selectRelays({ graph, gateways, isLeaf, isOnMains }: NamedTopology) {
   for (const gateway of gateways) isReached[gateway] = 1;
   gateways.forEach(reach);
   for (;;) {
-    let best: { readonly vertex: number; readonly gain: number } | undefined;
+    let [best, bestGain] = [-1, 0];
     for (const vertex of candidates) {
       const gain = newlyCovered(vertex);
       if (gain === 0) candidates.delete(vertex);
-      else if (
-        best === undefined ||
-        gain > best.gain ||
-        (gain === best.gain && isOnMains(vertex) && !isOnMains(best.vertex))
-      )
-        best = { vertex, gain };
+      else if (gain > bestGain || (gain === bestGain && isOnMains(vertex) && !isOnMains(best)))
+        [best, bestGain] = [vertex, gain];
     }
-    if (best === undefined) break;
-    relays.push(best.vertex);
-    reach(best.vertex);
+    if (bestGain === 0) break;
+    relays.push(best);
+    reach(best);
   }
   return { relays, reached: isReached.reduce((sum, is) => sum + is, 0) - gateways.length };
 }

@@ -96,18 +96,13 @@ export function criticalText({ critical, gateways, nodes }: TopologyFindings, ma
     return `without ${node}, ${formatCountOf(cutOff.length, "node")}${verb} (${formatNameList(cutOff, maxNames)})`;
   });
   const rest = critical.slice(shown.length);
-  const more =
-    rest.length === 0
-      ? ""
-      : ` Not listed: ${count(rest.length)} more, with at most ${formatCountOf(rest[0]!.cutOff.length, "dependent node")}.`;
-  return `${capital(clauses.join("; "))}.${more}`;
+  const text = `${capital(clauses.join("; "))}.`;
+  if (rest.length === 0) return text;
+  return `${text} Not listed: ${count(rest.length)} more, with at most ${formatCountOf(rest[0]!.cutOff.length, "dependent node")}.`;
 }
 
-function relayText(
-  { relays, gateways, onBattery, nodes, connected }: TopologyFindings,
-  system: MeshSystem,
-  maxNames: number,
-): string {
+function relayText(topology: TopologyFindings, system: MeshSystem, maxNames: number): string {
+  const { relays, gateways, onBattery, nodes, connected } = topology;
   const sinks = formatNameList(gateways);
   if (relays.length === 0) return `None: all nodes that reach ${sinks} do so directly.`;
   const batteryRelays = relays.filter((name) => onBattery.includes(name));

@@ -20,10 +20,8 @@ export function saveFaultSummary(folder: string, summary: StoredFaultSummary): v
 }
 
 /** Loads the summary; `undefined` if it is missing, or the best protocols or the code have changed. */
-export function loadFaultSummary(
-  folder: string,
-  { study, sites }: Pick<StudyView, "study" | "sites">,
-): FaultImpactReport | undefined {
+export function loadFaultSummary(folder: string, view: Pick<StudyView, "study" | "sites">) {
+  const { study, sites } = view;
   const file = join(folder, FAULTS_FOLDER, SUMMARY_FILE);
   if (!existsSync(file)) return undefined;
   const { code, broken } = JSON.parse(readFileSync(file, "utf8")) as StoredFaultSummary;

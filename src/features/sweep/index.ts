@@ -83,11 +83,8 @@ function isLoaded(scenario: ScenarioSource | LoadedScenario): scenario is Loaded
 /** Default seed limit for `--until certain`. */
 const SEEDS_UNTIL_CERTAIN = 100;
 
-export type FolderSweepOptions = Pick<
-  SweepOptions,
-  "until" | "faults" | "workers" | "onProgress" | "onNote" | "signal"
-> &
-  Pick<RunStudyOptions, "shard">;
+type SharedOption = "until" | "faults" | "workers" | "onProgress" | "onNote" | "signal";
+export type FolderSweepOptions = Pick<SweepOptions, SharedOption> & Pick<RunStudyOptions, "shard">;
 
 /**
  * Simulates the results that a folder lacks, and analyses them. Modules are loaded lazily, so that programs without sweeps start faster.

@@ -49,11 +49,10 @@ export class InputFiles {
 
   /** Compares the files with those of a store's plan; `moved` also if none were recorded. */
   compareWith(store: SweepStore): "same" | "moved" | "changed" {
-    const text = store.getMeta(FILES_KEY);
-    if (text === undefined) return "moved";
-    const { directory, hashes } = JSON.parse(text) as StoredFileList;
-    const files = Object.entries(hashes);
-    if (files.length > 0 && directory !== "") return "moved";
+    const stored = readFileList(store);
+    if (stored === undefined) return "moved";
+    const files = Object.entries(stored.hashes);
+    if (files.length > 0 && stored.directory !== "") return "moved";
     for (const [name] of files) this.read(resolve(this.directory, name));
     const currentHashes = this.hashes;
     return files.every(([name, sha256]) => currentHashes[name] === sha256) ? "same" : "changed";
@@ -87,10 +86,7 @@ export class InputFiles {
 export function differingFiles(a: SweepStore, b: SweepStore): readonly string[] {
   const [hashesA, hashesB] = [a, b].map(loadFileHashes);
   if (hashesA === undefined || hashesB === undefined) return [];
-  return Object.entries(hashesA).flatMap(([name, sha256]) => {
-    const other = hashesB[name];
-    return other === undefined || other === sha256 ? [] : [name];
-  });
+  return Object.keys(hashesA).filter((name) => (hashesB[name] ?? hashesA[name]) !== hashesA[name]);
 }
 
 /** Copies the record of input files to another store. */
@@ -101,13 +97,15 @@ export function copyFileHashes(into: SweepStore, from: SweepStore): void {
 
 /** The input files of a store's plan; `undefined` if they were not recorded. */
 export function loadFileHashes(store: SweepStore): FileHashes | undefined {
+  const stored = readFileList(store);
+  if (stored === undefined || stored.directory === "") return stored?.hashes;
+  const files = Object.entries(stored.hashes);
+  return Object.fromEntries(files.map(([path, sha256]) => [portableRelativePath(stored.directory, path), sha256]));
+}
+
+function readFileList(store: SweepStore): StoredFileList | undefined {
   const text = store.getMeta(FILES_KEY);
-  if (text === undefined) return undefined;
-  const { directory, hashes } = JSON.parse(text) as StoredFileList;
-  if (directory === "") return hashes;
-  return Object.fromEntries(
-    Object.entries(hashes).map(([path, sha256]) => [portableRelativePath(directory, path), sha256]),
-  );
+  return text === undefined ? undefined : JSON.parse(text);
 }
 
 /** Uses "/" on every system. A file on another Windows drive keeps its absolute path. */

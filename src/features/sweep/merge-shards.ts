@@ -41,8 +41,12 @@ export async function mergeShards(out: string, folders: readonly string[]): Prom
     for (const { store } of shards) checkPlan(store);
     for (const other of others) requireSameStudy(first, other);
     claimFiles(out, STUDY_FILES);
-    if (existsSync(join(out, RESULTS_FILE))) await checkTarget(out, first);
-    return await mergeInto(out, first, shards);
+    const target = await SweepStore.open(join(out, RESULTS_FILE));
+    try {
+      return mergeInto(out, target, shards);
+    } finally {
+      target.close();
+    }
   } catch (error) {
     throw toWriteError(error, out);
   } finally {
@@ -76,45 +80,28 @@ function requireSameStudy(one: ShardFolder, other: ShardFolder): void {
     );
 }
 
-/** Existing results must belong to the same study. */
-async function checkTarget(out: string, first: ShardFolder): Promise<void> {
-  const store = await SweepStore.open(join(out, RESULTS_FILE));
-  try {
-    const planned = readPlanIdentity(store);
-    if (planned !== undefined) requireSameStudy(first, { folder: out, store, planned });
-  } finally {
-    store.close();
-  }
-}
-
-async function mergeInto(out: string, first: ShardFolder, shards: readonly ShardFolder[]): Promise<MergeResult> {
-  const target = await SweepStore.open(join(out, RESULTS_FILE));
-  try {
-    const differences: MergeResult["differences"][number][] = [];
-    target.transaction(() => {
-      if (readPlanIdentity(target) === undefined) {
-        target.plan(readPlan(first.store), first.planned);
-        copyFileHashes(target, first.store);
-      }
-      const shardCounts = new Set(shards.flatMap(({ store }) => store.getMeta(SHARD_COUNT_KEY) ?? []));
-      if (shardCounts.size === 1) target.note(SHARD_COUNT_KEY, [...shardCounts][0]!);
-      for (const { folder, store } of shards) {
-        for (const one of mergeResults(target, store)) differences.push({ ...one, folder });
-        keepLargerHeader(target, store);
-      }
-    });
-    if (!existsSync(join(out, SCENARIO_FILE)))
-      writeManaged(out, { [SCENARIO_FILE]: readFileSync(join(first.folder, SCENARIO_FILE)) });
-    const { seeds, dropped } = loadStudyHeader(target)!;
-    const { code } = first.planned;
-    return { differences, counts: target.counts(code, seeds), gaps: findResultGaps(target, code, seeds, dropped) };
-  } finally {
-    target.close();
-  }
-}
-
-/** If shards have different seed counts, the header with the most seeds wins. */
-function keepLargerHeader(target: SweepStore, from: SweepStore): void {
-  const [old, other] = [target, from].map(loadStudyHeader);
-  if (other !== undefined && other.seeds.length > (old?.seeds.length ?? 0)) saveStudyHeader(target, other);
+function mergeInto(out: string, target: SweepStore, shards: readonly ShardFolder[]): MergeResult {
+  const [first] = shards;
+  const planned = readPlanIdentity(target);
+  if (planned !== undefined) requireSameStudy(first, { folder: out, store: target, planned });
+  const differences: MergeResult["differences"][number][] = [];
+  target.transaction(() => {
+    if (readPlanIdentity(target) === undefined) {
+      target.plan(readPlan(first.store), first.planned);
+      copyFileHashes(target, first.store);
+    }
+    const shardCounts = new Set(shards.flatMap(({ store }) => store.getMeta(SHARD_COUNT_KEY) ?? []));
+    if (shardCounts.size === 1) target.note(SHARD_COUNT_KEY, [...shardCounts][0]!);
+    for (const { folder, store } of shards) {
+      for (const one of mergeResults(target, store)) differences.push({ ...one, folder });
+      // If shards have different seed counts, the header with the most seeds wins.
+      const [old, header] = [target, store].map(loadStudyHeader);
+      if (header !== undefined && header.seeds.length > (old?.seeds.length ?? 0)) saveStudyHeader(target, header);
+    }
+  });
+  if (!existsSync(join(out, SCENARIO_FILE)))
+    writeManaged(out, { [SCENARIO_FILE]: readFileSync(join(first.folder, SCENARIO_FILE)) });
+  const { seeds, dropped } = loadStudyHeader(target)!;
+  const { code } = first.planned;
+  return { differences, counts: target.counts(code, seeds), gaps: findResultGaps(target, code, seeds, dropped) };
 }

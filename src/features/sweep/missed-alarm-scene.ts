@@ -20,12 +20,8 @@ export function findMissedAlarmScene(
   const factorKey = JSON.stringify(summary.arm.circumstances);
   const comparison = better.find(({ arm }) => JSON.stringify(arm.circumstances) === factorKey) ?? better[0];
   const shown = comparison === undefined ? [summary] : [summary, comparison];
-  return {
-    arm: summary.arm.id,
-    seed: seeds[seedIndex]!,
-    set: bestSettingOverrides(shown),
-    protocols: shown.map(({ arm }) => arm.protocol),
-  };
+  const protocols = shown.map(({ arm }) => arm.protocol);
+  return { arm: summary.arm.id, seed: seeds[seedIndex]!, set: bestSettingOverrides(shown), protocols };
 }
 
 /** 0 for a seed that was not simulated. */

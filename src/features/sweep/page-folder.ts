@@ -18,10 +18,9 @@ export function requirePageFolderFree(pageFiles: readonly string[], folder: stri
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)));
   const hasEarlierPage = pageFiles.every((path) => files.includes(join(path)));
   const foreign = hasEarlierPage ? files.filter((path) => !pageFiles.some((one) => join(one) === path)) : files;
-  if (foreign.length === 0) return;
-  throw new FolderError(
-    `Cannot write the page to ${folder}: it holds other files (${foreign.slice(0, 3).join(", ")}).`,
-  );
+  const examples = foreign.slice(0, 3).join(", ");
+  if (foreign.length > 0)
+    throw new FolderError(`Cannot write the page to ${folder}: it holds other files (${examples}).`);
 }
 
 /** Replaces each file atomically. */

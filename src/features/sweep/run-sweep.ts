@@ -5,14 +5,8 @@ import { setImmediate } from "node:timers/promises";
 import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
 import { ThreadPool } from "../../platform/node/thread-pool.ts";
 import { VERSION } from "../../run/version.ts";
-import { MAX_ARMS_PER_JOB } from "../../study/job.ts";
-import {
-  type Executor,
-  type RunStudyOptions,
-  runStudy,
-  type StudyOutcome,
-  type StudyStore,
-} from "../../study/runner.ts";
+import { MAX_ARMS_PER_JOB, type SweepJob } from "../../study/job.ts";
+import { type RunStudyOptions, runStudy, type StudyOutcome, type StudyStore } from "../../study/runner.ts";
 import { isPlanIntact } from "../../study/store/checksums.ts";
 import { SHARD_COUNT_KEY } from "../../study/store/completeness.ts";
 import { DamagedResultsError, deleteResults } from "../../study/store/damaged-results.ts";
@@ -56,8 +50,8 @@ export async function sweep(
 ): Promise<SweepOutcome> {
   const plan = planStudy(request);
   const pool = threads ?? new ThreadPool();
-  const run: Executor["run"] = (job, signal) => pool.run(job, signal, !survivesThreads);
-  const executor: Executor = { workers, graceMs: threads ? FINISH_GRACE_MS : 0, run };
+  const run = (job: SweepJob, signal: AbortSignal) => pool.run(job, signal, !survivesThreads);
+  const executor = { workers, graceMs: threads ? FINISH_GRACE_MS : 0, run };
   let file: SweepStore | undefined;
   try {
     claimFiles(folder, STUDY_FILES, request.file);
@@ -84,11 +78,7 @@ export async function sweep(
 }
 
 /** Runs the study and keeps the file's header up to date. */
-async function runInFile(
-  file: SweepStore,
-  plan: StudyPlan,
-  options: RunStudyOptions & SweepOptions,
-): Promise<SweepOutcome> {
+async function runInFile(file: SweepStore, plan: StudyPlan, options: RunStudyOptions & SweepOptions) {
   const { store, shard, isEnough, signal, onNote } = options;
   // Also saved up front, so that a killed sweep still has a page.
   const header = plan.header(plan.seeds, store.code, store.metadata());

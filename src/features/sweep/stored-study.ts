@@ -60,10 +60,7 @@ const SCENARIO_ARGUMENT = /^npx resonance sweep (?:'((?:[^']|'\\'')*)'|(\S+))/;
  * Finds a scenario path from which the study's input files, which are not copied into the results, resolve unchanged. Tries the original
  * path, the folder's parent, and the folder.
  */
-export async function locateOriginalScenario(
-  folder: string,
-  { command }: Pick<Study, "command">,
-): Promise<string | undefined> {
+export async function locateOriginalScenario(folder: string, { command }: Pick<Study, "command">) {
   const [, quoted, plain] = SCENARIO_ARGUMENT.exec(command) ?? [];
   const scenarioPath = quoted?.replaceAll("'\\''", "'") ?? plain;
   const originals = scenarioPath === undefined ? [] : [scenarioPath, join(folder, "..", basename(scenarioPath))];

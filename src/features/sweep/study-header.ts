@@ -88,22 +88,10 @@ function logClock(sensor: object): Pick<StudyHeader, "clock"> {
 }
 
 /** Picks the header's fields from one run's metadata. */
-export function pickRunMetadata({
-  nodes = 0,
-  durationS = 0,
-  warmupS,
-  warnings = [],
-  assumptions = [],
-  diagnoses,
-}: Partial<RunMetadata> = {}) {
-  return {
-    nodes,
-    durationS,
-    ...(warmupS !== undefined && { warmupS }),
-    warnings,
-    assumptions,
-    ...(diagnoses && { diagnoses }),
-  };
+export function pickRunMetadata(metadata: Partial<RunMetadata> = {}) {
+  const { nodes = 0, durationS = 0, warmupS, warnings = [], assumptions = [], diagnoses } = metadata;
+  const warmup = warmupS !== undefined && { warmupS };
+  return { nodes, durationS, ...warmup, warnings, assumptions, ...(diagnoses && { diagnoses }) };
 }
 
 /** The command that sweeps a scenario as it is written, for a shell. */
@@ -131,11 +119,8 @@ type Protocols = { readonly [name: string]: { readonly kind: string } };
 export function findSuppressionPairs(protocols: Protocols): readonly SilencePair[] {
   const all = Object.entries(protocols).map(([name, settings]) => {
     const { kind, delta, ...others } = settings as { readonly kind: string; readonly delta?: number };
-    return {
-      name,
-      hasDeadband: delta !== undefined,
-      rest: canonicalJson({ ...others, kind: UNSUPPRESSED_KINDS[kind] ?? kind }),
-    };
+    const rest = canonicalJson({ ...others, kind: UNSUPPRESSED_KINDS[kind] ?? kind });
+    return { name, hasDeadband: delta !== undefined, rest };
   });
   return all.flatMap((plain) =>
     all

@@ -118,11 +118,8 @@ export function planStudyFromText(input: string | Uint8Array, request: StudyRequ
         for (const { index, parameters } of enumerateCells(axes, except)) {
           const { scenario, files } = requireOpened(tryOpen({ ...parameters, ...changes }));
           const placed = files.map((file) => ({ ...file, place: inputFiles.relativeName(file.absolute) }));
-          yield {
-            index: step * cells + index,
-            parameters: { ...parameters, ...listed },
-            ...computeCacheKeys(scenario, placed),
-          };
+          const keys = computeCacheKeys(scenario, placed);
+          yield { index: step * cells + index, parameters: { ...parameters, ...listed }, ...keys };
         }
       }
     },

@@ -30,10 +30,9 @@ export function runCommandsIn(folder: string): RunCommands {
   const db = openDatabase(path);
   try {
     db.exec("PRAGMA busy_timeout = 10000");
-    const rows = db.prepare(
-      "SELECT a.key, min(c.cell) cell FROM cell_arms c JOIN arms a ON a.id = c.arm GROUP BY a.id",
-    );
-    return { folder, cells: new Map(rows.all().map(({ key, cell }) => [String(key), Number(cell)])) };
+    const query = "SELECT a.key, min(c.cell) cell FROM cell_arms c JOIN arms a ON a.id = c.arm GROUP BY a.id";
+    const rows = db.prepare(query).all();
+    return { folder, cells: new Map(rows.map(({ key, cell }) => [String(key), Number(cell)])) };
   } finally {
     db.close();
   }

@@ -3,7 +3,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { shellCommand } from "../../../models/base/shell-command.ts";
-import type { PageScenario } from "../../../reports/page/embedded-simulator.ts";
 import { writeManaged } from "../../platform/node/managed-files.ts";
 import { FolderError } from "../../platform/node/result-folder.ts";
 import { readInputFile } from "../../platform/node/scenario-file.ts";
@@ -28,11 +27,7 @@ const LOG_BYTES_MAX = 5_000_000;
  * Builds the page's scenario, with the first seed and best settings; `undefined` if the folder has none that this version can read.
  * @param logsOf the scenario file whose logs are embedded, if any
  */
-function studyPageScenario(
-  folder: string,
-  { study, sites }: Pick<StudyView, "study" | "sites">,
-  logsOf?: string,
-): PageScenario | string | undefined {
+function studyPageScenario(folder: string, { study, sites }: StudyView, logsOf?: string) {
   const file = logsOf ?? join(folder, SCENARIO_FILE);
   const set = [...(study.set ?? []), ...bestSettingOverrides(sites[0]?.best ?? [])];
   const text = tryRead(() => readFileSync(join(folder, SCENARIO_FILE), "utf8"));
@@ -70,11 +65,8 @@ export interface StudyPageOptions {
  * @throws {FolderError} if the folder is not writable
  * @throws {SweepStoreError} if user files are in the way
  */
-export async function writeStudyPage(
-  folder: string,
-  view: StudyView,
-  { logsOf, hasNewFaults = false }: StudyPageOptions = {},
-): Promise<void> {
+export async function writeStudyPage(folder: string, view: StudyView, options: StudyPageOptions = {}): Promise<void> {
+  const { logsOf, hasNewFaults } = options;
   const { study, broken } = view;
   const best = view.sites.flatMap((site) => site.best);
   const scenes = best.flatMap((one) => findMissedAlarmScene(one, best, study.seeds) ?? []);

@@ -20,13 +20,8 @@ const EXPORT_CHUNK_CHARS = 1 << 18;
 /** Yields the results as CSV (RFC 4180). */
 export function* exportCsv({ parameters, metrics, results }: ResultList): Generator<string> {
   const [settings, paths] = [parameters, metrics].map((columns) => columns.map(({ path }) => path));
-  const names = [
-    ...Object.keys(COLUMNS_BEFORE),
-    ...settings!,
-    ...Object.keys(COLUMNS_AFTER),
-    ...paths!,
-    ...Object.keys(COLUMNS_LAST),
-  ];
+  const [before, after, final] = [COLUMNS_BEFORE, COLUMNS_AFTER, COLUMNS_LAST].map((columns) => Object.keys(columns));
+  const names = [...before, ...settings, ...after, ...paths, ...final];
   let chunk = `${names.map(formatCsvCell).join(",")}\r\n`;
   let last: ListedResult | undefined;
   let rowPrefix = "";
@@ -69,17 +64,13 @@ function* exportJson({ metrics, results }: ResultList): Generator<string> {
 }
 
 /** Non-finite numbers become `null`. */
-function formatJsonRow(
-  { numbers, parameters, cell, ...fields }: ListedResult,
-  metrics: readonly ListedMetric[],
-  names: readonly string[],
-): string {
-  const { seed, protocol, kind, digest, failure } = fields;
+function formatJsonRow(result: ListedResult, metrics: readonly ListedMetric[], names: readonly string[]): string {
+  const { numbers, parameters, cell, seed, protocol, kind, digest, failure, simulation } = result;
   let line = JSON.stringify({ cell, ...parameters, seed, protocol, kind, digest, failure }).slice(0, -1);
   for (let i = 0; i < numbers.length; i++) {
     const number = numbers[i]!;
     const value = Number.isFinite(number) ? number : null;
     line += `${names[i]}${metrics[i]!.isFlag && value !== null ? value === 1 : value}`;
   }
-  return `${line},"simulation":"${fields.simulation}"}`;
+  return `${line},"simulation":"${simulation}"}`;
 }

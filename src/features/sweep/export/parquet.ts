@@ -48,11 +48,7 @@ export function* exportParquet(list: ResultList): Generator<Uint8Array<ArrayBuff
   };
   let rows: ListedResult[] = [];
   const write = (): void => {
-    const columnData = columns.map((column) => ({
-      name: column.name,
-      data: rows.map(column.getValue),
-      offsetIndex: false,
-    }));
+    const columnData = columns.map(({ name, getValue }) => ({ name, data: rows.map(getValue), offsetIndex: false }));
     file.write({ columnData: columnData as ColumnSource[], rowGroupSize: ROW_GROUP_SIZE });
     rows = [];
   };

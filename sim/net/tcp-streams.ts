@@ -4,7 +4,6 @@ import type { Kernel } from "../kernel/kernel.ts";
 import type { PacketLabels } from "../trace/packet-labels.ts";
 import type { NetworkListener } from "./network.ts";
 import type { Routes } from "./routes.ts";
-import { NO_TIMER } from "./tcp/connection.ts";
 import type { SegmentSizes } from "./tcp/send-buffer.ts";
 import { type TcpEnvironment, TcpStack } from "./tcp/stack.ts";
 
@@ -114,12 +113,10 @@ export class TcpStreams {
       expectAnswer,
       setTimer: (node, id, delayUs, timer, name) => {
         kernel.nameNextEvent(name);
-        if (timer !== NO_TIMER) kernel.cancel(timer);
+        kernel.cancel(timer);
         return kernel.schedule(kernel.nowUs + Math.max(1, Math.round(delayUs)), node, this.timerKind, id);
       },
-      cancelTimer: (_node, _id, timer) => {
-        if (timer !== NO_TIMER) kernel.cancel(timer);
-      },
+      cancelTimer: (_node, _id, timer) => kernel.cancel(timer),
       opened: (node, id, incoming) => listener.streamOpened(node, id, incoming),
       data: (node, id, bytes) => listener.streamData(node, id, bytes),
       writable: (node, id) => listener.streamWritable(node, id),

@@ -120,10 +120,8 @@ export class Trace {
 
   /** The index of a message, registered if new. */
   message(origin: string, timestampMs: number): number {
-    const numbers = this.messageNumbers.get(origin) ?? setAndReturn(this.messageNumbers, origin, new Map());
-    return (
-      numbers.get(timestampMs) ?? setAndReturn(numbers, timestampMs, this.messages.push({ origin, timestampMs }) - 1)
-    );
+    const known = this.messageNumbers.get(origin) ?? setAndReturn(this.messageNumbers, origin, new Map());
+    return known.get(timestampMs) ?? setAndReturn(known, timestampMs, this.messages.push({ origin, timestampMs }) - 1);
   }
 
   /** Appends a row and returns its index, or {@link NO_ROW} if it is not recorded. Times must not decrease. */

@@ -11,6 +11,7 @@ import { takeSegmentPayload, unsentBytes } from "./send-buffer.ts";
 /** Why the peer or the network ended a connection. */
 export type TcpCloseReason = "closed" | "reset" | "timed-out" | "refused";
 
+/** The kernel's `NO_EVENT`, which it is safe to cancel. */
 export const NO_TIMER = -1;
 
 /** A connection's identity in its stack. */

@@ -1,6 +1,6 @@
 /** Reads and queries stored traces. */
 import { join } from "node:path";
-import type { DecodedArray, FileMetaData } from "hyparquet";
+import type { ColumnData, DecodedArray, FileMetaData } from "hyparquet";
 import { parquetMetadata, parquetRead } from "hyparquet";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { readManifest, readVerifiedFile } from "../store/open-results.ts";
@@ -61,13 +61,9 @@ async function readColumns(file: ArrayBuffer, metadata: FileMetaData, path: stri
   const length = Number(metadata.num_rows);
   // Allocate by actual chunk content, not by the declared row count.
   const chunks = new Map<string, { at: number; data: DecodedArray }[]>(names.map((name) => [name, []]));
-  await parquetRead({
-    file,
-    metadata,
-    onChunk: ({ columnName, columnData, rowStart }) => {
-      chunks.get(columnName)?.push({ at: rowStart, data: columnData });
-    },
-  });
+  const onChunk = ({ columnName, columnData, rowStart }: ColumnData) =>
+    chunks.get(columnName)?.push({ at: rowStart, data: columnData });
+  await parquetRead({ file, metadata, onChunk });
   const column = (name: TraceColumnName) => {
     const parts = (chunks.get(name) ?? []).sort((one, other) => one.at - other.at);
     const rows = parts.reduce((sum, { data }) => sum + data.length, 0);

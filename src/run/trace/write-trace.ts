@@ -51,17 +51,17 @@ function buildRowGroup(trace: Trace, from: number, length: number, names: readon
   const kinds = rows.map(({ kind }) => trace.kinds[kind]);
   const messages = rows.map(({ about }, i) => (kinds[i].group === "message" ? trace.messages[about] : undefined));
   return {
-    row: Int32Array.from(rows, (_, i) => from + i),
-    timeUs: BigInt64Array.from(rows, ({ timeUs }) => BigInt(timeUs)),
+    row: new Int32Array(rows.map((_, i) => from + i)),
+    timeUs: new BigInt64Array(rows.map(({ timeUs }) => BigInt(timeUs))),
     node: rows.map(({ node }) => names[node]),
     kind: kinds.map(({ name }) => name),
     group: kinds.map(({ group }) => group),
-    cause: Int32Array.from(rows, ({ cause }) => cause),
+    cause: new Int32Array(rows.map(({ cause }) => cause)),
     peer: rows.map(({ about }, i) => (kinds[i].group === "frame" && about !== NOBODY ? names[about] : undefined)),
     origin: messages.map((message) => message?.origin),
     timestampMs: messages.map((message) => message && BigInt(message.timestampMs)),
-    a: Int32Array.from(rows, ({ a }) => a),
-    b: Int32Array.from(rows, ({ b }) => b),
+    a: new Int32Array(rows.map(({ a }) => a)),
+    b: new Int32Array(rows.map(({ b }) => b)),
     label: rows.map((_, i) => trace.labelOf(from + i)?.text),
   };
 }

@@ -2,8 +2,7 @@
 
 import type { RunResult } from "../run/result.ts";
 import { protocolFamily } from "./conclusion/contestants.ts";
-import type { CostMetric } from "./conclusion/cost-metric.ts";
-import { chooseCostMetric } from "./conclusion/cost-metric.ts";
+import { type CostMetric, chooseCostMetric } from "./conclusion/cost-metric.ts";
 import { completedRuns } from "./conclusion/quartiles.ts";
 import { findIneligibleArms } from "./conclusion/ranking.ts";
 import { pooledMissRate, pooledPdr, sumReliability, type TargetFailure } from "./conclusion/reliability-target.ts";
@@ -11,8 +10,7 @@ import { runAsStudy } from "./conclusion/single-run-study.ts";
 import { factorBetween, trafficProfile } from "./conclusion/traffic.ts";
 import type { Estimate, IntervalMethod } from "./estimate.ts";
 import { estimateMetric, estimateRatio, intervalMethod, MISSED_ALARMS, statisticOf } from "./estimate.ts";
-import type { Arm, Parameters, Study } from "./study.ts";
-import { parametersOf } from "./study.ts";
+import { type Arm, type Parameters, parametersOf, type Study } from "./study.ts";
 
 /** A cause of the difference between MQTT and Resonance, isolated by the intermediate protocols. */
 export type Cause = "filtering" | "transport" | "payload" | "routing";

@@ -2,8 +2,7 @@
 import tQuantile from "@stdlib/stats-base-dists-t-quantile";
 import { exp } from "../../models/base/maths.ts";
 import { medianOf } from "../run/statistics/averages.ts";
-import type { Interval } from "../run/statistics/confidence-sequence.ts";
-import { anytimeValidInterval, summarizeSample } from "../run/statistics/confidence-sequence.ts";
+import { anytimeValidInterval, type Interval, summarizeSample } from "../run/statistics/confidence-sequence.ts";
 import { logRatios } from "../run/statistics/paired-comparison.ts";
 import { countRunMisses } from "./conclusion/miss-count.ts";
 import { missStatistics } from "./conclusion/missed-alarms.ts";

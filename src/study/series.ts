@@ -2,8 +2,7 @@
 import { METRICS } from "../run/metrics/catalogue.ts";
 import { metricColumn } from "../run/metrics/metric-columns.ts";
 import { type Estimate, estimateMetric, type IntervalMethod, intervalMethod, valuesBySeed } from "./estimate.ts";
-import type { Arm, Parameters, Study, SweptAxis } from "./study.ts";
-import { parametersOf } from "./study.ts";
+import { type Arm, type Parameters, parametersOf, type Study, type SweptAxis } from "./study.ts";
 
 export interface SeriesPoint {
   readonly protocol: string;

@@ -116,15 +116,9 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
     dimensions: (encoder as { readonly dimensions?: number }).dimensions ?? DIMENSIONS,
   });
   const inUnit = (value: number): SweptValue => (sensorUnit === undefined ? value : `${value} ${sensorUnit}`);
-  return {
-    ...common,
-    world: {
-      ...world,
-      encoder: { ...(encoder as FreeSettings), range: range.map(inUnit) },
-      verdict: rankingSettings(mayMiss),
-    },
-    ...{ protocols, choices: [power.radio, ...choices], readings, signal, holdoutFromUs },
-  };
+  const ranged = { ...(encoder as FreeSettings), range: range.map(inUnit) };
+  const ranked = { ...world, encoder: ranged, verdict: rankingSettings(mayMiss) };
+  return { ...common, world: ranked, protocols, choices: [power.radio, ...choices], readings, signal, holdoutFromUs };
 }
 
 /** The same question with another power plan. */

@@ -28,11 +28,8 @@ export function thresholdText({ delta, further }: Advice, question: Question): s
 }
 
 function changeText(delta: number | undefined, { sensorUnit, isTextLog }: Question): string {
-  if (isTextLog) {
-    if (delta === undefined) return "every message";
-    return delta === 0 ? "messages that differ from the last" : `messages at a distance above ${delta}`;
-  }
-  if (delta === undefined) return "every reading";
+  if (delta === undefined) return isTextLog ? "every message" : "every reading";
+  if (isTextLog) return delta === 0 ? "messages that differ from the last" : `messages at a distance above ${delta}`;
   return `changes above ${delta}${sensorUnit === undefined ? "" : ` ${sensorUnit}`}`;
 }
 

@@ -1,8 +1,7 @@
 /** Derives a recommendation from a study, by the same criteria as a sweep of its scenario. */
 
 import type { Parameters } from "../../scenario/sweep/axis.ts";
-import type { Answer } from "../../study/conclusion/claims.ts";
-import { buildAnswer } from "../../study/conclusion/claims.ts";
+import { type Answer, buildAnswer } from "../../study/conclusion/claims.ts";
 import { concludeStudy } from "../../study/conclusion/conclusion.ts";
 import { sideOf } from "../../study/conclusion/contestants.ts";
 import { aggregateLoggedAlarms, type LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";

@@ -27,7 +27,7 @@ const COMMENT = ` Written by "resonance advise". Adjust it to your deployment, t
 /** Renders a stage's scenario as YAML. */
 export function renderScenario({ world, protocols }: Question, plan: StagePlan): string {
   const { title, description, seed: _seed, sensor, nodes, ...others } = world;
-  const settings: { [key: string]: unknown } = {
+  let settings: FreeSettings = {
     title,
     ...(description !== undefined && { description }),
     seed: plan.seed,
@@ -39,17 +39,15 @@ export function renderScenario({ world, protocols }: Question, plan: StagePlan):
     ...others,
     protocols: Object.fromEntries(plan.protocols.map((name) => [name, protocols[name]])),
   };
-  const fixed = Object.entries(plan.fixed).reduce(
-    (all, [path, value]) => withSetting(all, path.split("."), parseValue(value)),
-    settings,
-  );
+  for (const [path, value] of Object.entries(plan.fixed))
+    settings = withSetting(settings, path.split("."), parseValue(value));
   const varied = plan.varied.filter(({ values }) => values.length > 1);
   const sweep = {
     ...Object.fromEntries(varied.map(({ path, values }) => [path, values.map(parseValue)])),
     ...(plan.except !== undefined && plan.except.length > 0 && { except: plan.except }),
   };
   const document = {
-    ...fixed,
+    ...settings,
     ...(varied.length > 0 && { sweep }),
     ...(plan.seeds && { repeat: { seeds: plan.seeds } }),
   };

@@ -3,7 +3,6 @@
  * steps.
  */
 
-import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS, lifeYears } from "../../study/conclusion/cost-metric.ts";
 import { findIneligibleArms } from "../../study/conclusion/ranking.ts";
 import type { Arm, Measures, Study } from "../../study/study.ts";
@@ -166,18 +165,16 @@ async function runRound(
   const scenario = renderScenario(question, { protocols, fixed, varied: applicable, parts, seed: SEARCH_SEED, seeds });
   const { study, isWhole } = await runner.run("look", scenario, { isNeeded });
   const completed = study.arms
-    .map((arm) => ({ ...arm, choices: { ...fixedFor(fixed, arm), ...arm.choices } }))
-    .filter(({ worlds }) => worlds.some((world) => world !== undefined));
+    .filter(({ worlds }) => worlds.some((world) => world !== undefined))
+    .map((arm) => {
+      const own = Object.entries(fixed).filter(([path]) => appliesTo(path, arm.protocol));
+      return { ...arm, choices: { ...Object.fromEntries(own), ...arm.choices } };
+    });
   return { study, arms: completed, parts, isWhole, armCount: completed.length };
 }
 
 function keyOf({ protocol, choices }: Arm): string {
   return JSON.stringify([protocol, ...Object.entries(choices).toSorted(([a], [b]) => (a < b ? -1 : 1))]);
-}
-
-/** The fixed settings that apply to an arm. */
-function fixedFor(fixed: Parameters, { protocol }: Arm): Parameters {
-  return Object.fromEntries(Object.entries(fixed).filter(([path]) => appliesTo(path, protocol)));
 }
 
 function everyOther<T>(values: readonly T[]): readonly T[] {

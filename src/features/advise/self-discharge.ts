@@ -37,10 +37,9 @@ export function selfDischargeNotes(
 ): readonly string[] {
   const [loss, liIon] = [yearlyLoss(battery), yearlyLoss({ kind: LI_ION })];
   const percent = (share: number) => `${short(100 * share)} %`;
+  const drain = `${percent(loss)} a year, which limits its lifetime to ${formatYears(1 / loss)}`;
   if (lifetimes.some(({ years }) => years * loss > WARN_AT.maxChargeLost))
-    return [
-      `The cell self-discharges by ${percent(loss)} a year, which limits its lifetime to ${formatYears(1 / loss)}.`,
-    ];
+    return [`The cell self-discharges by ${drain}.`];
   // The user chose a specific cell.
   if (Object.hasOwn(cells, String(battery.kind))) return [];
   const shorter = lifetimes

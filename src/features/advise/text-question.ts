@@ -6,12 +6,9 @@ import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
 import type { BuiltWorld } from "../../run/setup/world.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
-import type { Readings, Series } from "./readings.ts";
-import { loadReadings } from "./readings.ts";
-import type { SearchSpace } from "./search-space.ts";
-import { otherParameters } from "./search-space.ts";
-import type { SignalStats, ThresholdTrial } from "./thresholds.ts";
-import { safeThresholds } from "./thresholds.ts";
+import { loadReadings, type Readings, type Series } from "./readings.ts";
+import { otherParameters, type SearchSpace } from "./search-space.ts";
+import { type SignalStats, safeThresholds, type ThresholdTrial } from "./thresholds.ts";
 
 type Log = Pick<Readings, "series" | "alarms" | "durationUs">;
 

@@ -78,17 +78,16 @@ export function clusterJson(findings: ClusterFindings, folder: string) {
 export function clusterAdvice(findings: ClusterFindings): StudyAdvice {
   const { question, assumed, results, study } = findings;
   const [headline, ...sentences] = conclusionSentences(findings);
-  const arms = results.flatMap((result) =>
-    result.strategy.parts.flatMap(({ protocol }) => {
-      const arm = study?.arms.find((one) => one.protocol === protocol);
-      const worlds = arm === undefined ? 0 : completedRuns(arm).length;
-      const settings =
-        result.kind === "alone"
-          ? "all layers"
-          : `${formatStrategy(question, result)}; layers: ${formatLayerAssignment(result)}`;
-      return arm === undefined || worlds === 0 ? [] : [{ id: arm.id, settings, worlds }];
-    }),
-  );
+  const arms = results.flatMap((result) => {
+    const assignment = `${formatStrategy(question, result)}; layers: ${formatLayerAssignment(result)}`;
+    const settings = result.kind === "alone" ? "all layers" : assignment;
+    const own = result.strategy.parts.flatMap(
+      (part) => study?.arms.find((arm) => arm.protocol === part.protocol) ?? [],
+    );
+    return own
+      .map((arm) => ({ id: arm.id, settings, worlds: completedRuns(arm).length }))
+      .filter(({ worlds }) => worlds > 0);
+  });
   const confidence = [accuracyText(results), assumed].filter((sentence) => sentence !== "");
   return { headline: headline!, sentences, confidence, arms };
 }

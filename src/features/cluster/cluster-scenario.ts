@@ -23,16 +23,14 @@ function durationS(strategies: readonly Strategy[]): number {
 
 /** Time until every strategy has generated `tokens` tokens for each user. */
 function timeForTokensS(strategies: readonly Strategy[], tokens: number): number {
-  const times = strategies
-    .flatMap(({ parts }) => parts)
-    .map(({ expected, split }) => (1.5 * expected.firstUs) / US_PER_S + (tokens * split.users) / expected.tokensPerS);
-  return Math.max(...times);
+  const timeS = ({ expected, split }: StrategyPart) =>
+    (1.5 * expected.firstUs) / US_PER_S + (tokens * split.users) / expected.tokensPerS;
+  return Math.max(...strategies.flatMap(({ parts }) => parts.map(timeS)));
 }
 
 function messagesPerS(strategies: readonly Strategy[]): number {
-  return strategies
-    .flatMap(({ parts }) => parts)
-    .reduce((sum, { expected, split }) => sum + (expected.messages * expected.tokensPerS) / split.batch, 0);
+  const parts = strategies.flatMap(({ parts }) => parts);
+  return parts.reduce((sum, { expected, split }) => sum + (expected.messages * expected.tokensPerS) / split.batch, 0);
 }
 
 /**

@@ -60,7 +60,7 @@ export function findComputer(name: string): NamedComputer & { readonly isGuessed
 
 function notFoundText(name: string, chip: string | undefined): string {
   const related = kinds.filter(({ board }) => chip && chipOf(keywords(board.name))?.startsWith(`${chip} `));
-  const entries = kinds.map(({ id, board }) => ({ id, names: [board.name] }));
+  const entries = kinds.map(({ id, board }) => ({ id, name: board.name }));
   const names = related.length > 0 ? related.map(({ id }) => id) : findNearMatches(name, entries);
   const hint = names.length > 0 ? `Near matches: ${names.join(", ")}.` : `Examples: ${EXAMPLES.join(", ")}.`;
   return `--machines: unknown machine ${JSON.stringify(name)}. ${hint} Or describe yours: ${CUSTOM_EXAMPLE}. All names: npx resonance list computers`;

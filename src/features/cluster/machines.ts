@@ -9,8 +9,7 @@ import {
 } from "../../../models/board/custom-computer.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
-import type { NamedComputer } from "./machine-names.ts";
-import { CUSTOM_EXAMPLE, findComputer, sizedName, withMemory } from "./machine-names.ts";
+import { CUSTOM_EXAMPLE, findComputer, type NamedComputer, sizedName, withMemory } from "./machine-names.ts";
 import { ClusterError } from "./name-matching.ts";
 
 // Hardware specifications as users write them: "64 GB, 200 GB/s, 100 W".

@@ -9,8 +9,7 @@ import { systemReason } from "../../platform/node/system-reason.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { joinList } from "../../views/protocols/metric-text.ts";
 import { readGguf } from "./gguf.ts";
-import type { FileBytes, ModelInfo } from "./model-config.ts";
-import { ModelFileError, readModelConfig, withBytes } from "./model-config.ts";
+import { type FileBytes, ModelFileError, type ModelInfo, readModelConfig, withBytes } from "./model-config.ts";
 import { ClusterError, findNearMatches } from "./name-matching.ts";
 import { parseWeightBits, splitQuantization } from "./quantization.ts";
 
@@ -88,7 +87,7 @@ function findModelByName(name: string) {
 }
 
 function unknownModelMessage(name: string): string {
-  const all = catalogue.map(({ id }) => ({ id, names: [languageModels[id].name] }));
+  const all = catalogue.map(({ id }) => ({ id, name: languageModels[id].name }));
   const near = findNearMatches(name, all);
   const names =
     near.length > 0 ? `Near matches: ${near.join(", ")}` : `Known models: ${all.map(({ id }) => id).join(", ")}`;

@@ -25,18 +25,13 @@ export function tokenizeName(name: string): readonly string[] {
   });
 }
 
-export interface NamedEntry {
-  readonly id: string;
-  readonly names: readonly string[];
-}
-
 const MAX_NEAR_MATCHES = 4;
 
-/** Finds the entries that share the most words with the input, or else one with a similar spelling. */
-export function findNearMatches(input: string, entries: readonly NamedEntry[]): readonly string[] {
+/** Finds the ids whose names share the most words with the input, or else one with a similar spelling. */
+export function findNearMatches(input: string, entries: readonly { id: string; name: string }[]): readonly string[] {
   const words = tokenizeName(input);
-  const shared = ({ id, names }: NamedEntry) => {
-    const entryWords = [id, ...names].flatMap(tokenizeName);
+  const shared = ({ id, name }: (typeof entries)[number]) => {
+    const entryWords = [id, name].flatMap(tokenizeName);
     return words.filter((word) => /\p{L}{2}/u.test(word) && entryWords.includes(word)).length;
   };
   const maxShared = Math.max(0, ...entries.map(shared));

@@ -2,10 +2,9 @@
 import { count, formatTwoDigits } from "../../../reports/number-format.ts";
 import { compare, POLICIES } from "../../study/comparison-policies.ts";
 import { capital, joinList } from "../../views/protocols/metric-text.ts";
-import { speedRange } from "./accuracy.ts";
+import { type SpeedRange, speedRange } from "./accuracy.ts";
 import type { ClusterResult } from "./results.ts";
-import type { ClusterQuestion, Machine, StrategyKind } from "./strategies.ts";
-import { neededBytes } from "./strategies.ts";
+import { type ClusterQuestion, type Machine, neededBytes, type StrategyKind } from "./strategies.ts";
 
 /** Formats a speed: "21 tokens a second". */
 export function formatTokenRate(tokensPerS: number): string {
@@ -63,13 +62,11 @@ export function unrankedStrategies(results: readonly ClusterResult[]): readonly 
   const best = chooseStrategy(results);
   const bestKind = MAIN_KINDS.includes(best.kind) ? best.kind : "pipeline";
   const [low, high] = speedRange(best, results);
-  const others = MAIN_KINDS.filter((kind) => kind !== bestKind)
-    .flatMap((kind) => results.find((one) => one.kind === kind) ?? [])
-    .filter((one) => {
-      const [otherLow, otherHigh] = speedRange(one, results);
-      return otherLow < high && otherHigh > low;
-    });
-  return [best, ...others];
+  const overlaps = ([otherLow, otherHigh]: SpeedRange) => otherLow < high && otherHigh > low;
+  const others = MAIN_KINDS.filter((kind) => kind !== bestKind).flatMap(
+    (kind) => results.find((one) => one.kind === kind) ?? [],
+  );
+  return [best, ...others.filter((one) => overlaps(speedRange(one, results)))];
 }
 
 /**

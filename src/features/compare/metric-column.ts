@@ -5,8 +5,7 @@ import { metricColumn } from "../../run/metrics/metric-columns.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
 import { LIFETIME } from "../../study/comparison.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
-import type { Estimate } from "../../study/estimate.ts";
-import { isShare } from "../../study/estimate.ts";
+import { type Estimate, isShare } from "../../study/estimate.ts";
 import { ENERGY_UNITS, TIME_UNITS } from "../../views/run/row-builder.ts";
 
 /** Titles that differ from the path's words. */

@@ -230,15 +230,9 @@ ${eventValues === undefined ? "" : "  mqtt-urgent: { kind: mqtt, only: urgent, p
   resonance: { threshold: ${LETTER_GRAM_THRESHOLD}, route: flood }
   resonance-tree: { kind: resonance, threshold: ${LETTER_GRAM_THRESHOLD}, route: tree }
 `;
-  return {
-    text,
-    sentences: [
-      formatMessageSummary(inspectTextLog(detected)),
-      ...(priority === undefined ? [] : [`${formatPriorityPrompt(priority)}.`]),
-      ...notes.map((note) => `Note: ${note}.`),
-    ],
-    priority,
-  };
+  const prompt = priority === undefined ? [] : [`${formatPriorityPrompt(priority)}.`];
+  const summary = formatMessageSummary(inspectTextLog(detected));
+  return { text, sentences: [summary, ...prompt, ...notes.map((note) => `Note: ${note}.`)], priority };
 }
 
 function eventLine({ columns: { event }, eventValues, priority }: DetectedTextLog): string {

@@ -152,10 +152,8 @@ function encoderRange(recordings: readonly Float64Array[], tolerance: number): r
   const { min: low, max: high } = findValueRange(recordings);
   const margin = Math.max((high - low) * RANGE_MARGIN, 2 * tolerance);
   const step = 10 ** Math.floor(Math.log10(margin));
-  return [
-    trimFloatError(Math.floor((low - margin) / step) * step),
-    trimFloatError(Math.ceil((high + margin) / step) * step),
-  ];
+  const [from, to] = [Math.floor((low - margin) / step), Math.ceil((high + margin) / step)];
+  return [trimFloatError(from * step), trimFloatError(to * step)];
 }
 
 function sortedSample(values: Float64Array): Float64Array {

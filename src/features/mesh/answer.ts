@@ -250,10 +250,8 @@ function simulationQuestions(
       presetTopology && criticalText(presetTopology, maxNames),
     [LOW_PDR_QUESTION]: weak.length > 0 && `In one run: ${formatNameList(weak, maxNames)}.`,
   };
-  return [
-    ...Object.entries(questions).flatMap(([question, answer]) => (answer ? [{ question, answer }] : [])),
-    ...solar,
-  ];
+  const answered = Object.entries(questions).flatMap(([question, answer]) => (answer ? [{ question, answer }] : []));
+  return [...answered, ...solar];
 }
 
 function presetText({ chosen, tied, worse, partitioned, untried }: PresetChoice): string {

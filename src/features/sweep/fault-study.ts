@@ -7,8 +7,7 @@ import { faultVariation, MAX_FAULT_SEEDS, measureFaults, planFaults } from "../.
 import type { StudyView } from "../../views/study/view.ts";
 import { bestSettingOverrides } from "./best-settings.ts";
 import { FAULTS_FOLDER } from "./fault-summary-file.ts";
-import type { SweepOptions } from "./run-sweep.ts";
-import { sweep } from "./run-sweep.ts";
+import { type SweepOptions, sweep } from "./run-sweep.ts";
 import { planStudy, type StudyRequest } from "./study-plan.ts";
 
 export interface FaultStudyOptions extends Pick<SweepOptions, "workers" | "onProgress" | "onFailure" | "signal"> {

@@ -3,13 +3,11 @@
  * check:answers` tests them on unseen seeds.
  */
 
-import type { Interval } from "../../run/statistics/confidence-sequence.ts";
-import { anytimeValidInterval, summarizeSample } from "../../run/statistics/confidence-sequence.ts";
+import { anytimeValidInterval, type Interval, summarizeSample } from "../../run/statistics/confidence-sequence.ts";
 import { type Comparison, toRatioInterval } from "../../run/statistics/paired-comparison.ts";
 import type { Arm } from "../study.ts";
 import { isSettled, STUDY_ALPHA } from "./conclusion.ts";
-import type { CostMetric } from "./cost-metric.ts";
-import { EQUIVALENCE_MARGIN, halfLifeYears, LIFE_HORIZON_YEARS, lifeYears } from "./cost-metric.ts";
+import { type CostMetric, EQUIVALENCE_MARGIN, halfLifeYears, LIFE_HORIZON_YEARS, lifeYears } from "./cost-metric.ts";
 import type { Finding } from "./finding.ts";
 import { missStatistics } from "./missed-alarms.ts";
 import { completedRuns, medianOverRuns } from "./quartiles.ts";

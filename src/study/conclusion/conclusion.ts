@@ -2,7 +2,7 @@
  * The conclusion of a study: for each factor combination, the cheapest contestant at its best setting, with confidence bounds. It remains
  * valid when evaluated after every seed.
  */
-import type { Arm, Study } from "../study.ts";
+import type { Study } from "../study.ts";
 import { type CostMetric, chooseCostMetric } from "./cost-metric.ts";
 import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
 import { computeFinding, type Finding } from "./finding.ts";
@@ -32,9 +32,10 @@ export function concludeStudy(study: Study, { isSpent }: ConclusionOptions = {})
   const kind = chooseCostMetric(study);
   const groups = groupByFactors(arms);
   const rule = { kind, mayMiss: verdict?.mayMiss, alpha: STUDY_ALPHA / groups.length };
-  const circumstances = groups.map((group) =>
-    computeFinding(group, { ...rule, isSpent: missing === undefined && (isSpent ?? hasLastSeed(group, seeds.length)) }),
-  );
+  const circumstances = groups.map((group) => {
+    const hasLastSeed = group.some(({ worlds }) => worlds[seeds.length - 1] !== undefined);
+    return computeFinding(group, { ...rule, isSpent: missing === undefined && (isSpent ?? hasLastSeed) });
+  });
   const isFinal = missing === undefined && circumstances.every(isSettled);
   return { kind, circumstances, ...(missing !== undefined && { missing }), isSettled: isFinal };
 }
@@ -42,8 +43,4 @@ export function concludeStudy(study: Study, { isSpent }: ConclusionOptions = {})
 /** Whether more seeds are unlikely to change a finding. */
 export function isSettled({ outcome }: Finding): boolean {
   return outcome !== "open" && outcome !== "undecided";
-}
-
-function hasLastSeed(arms: readonly Arm[], seeds: number): boolean {
-  return arms.some(({ worlds }) => seeds > 0 && worlds[seeds - 1] !== undefined);
 }

@@ -1,13 +1,11 @@
 /** Tests a scenario's `expect` assertions statistically over a study's runs. */
 
 import { evaluateExpectation } from "../../run/expect/check.ts";
-import type { Expectation } from "../../run/expect/parse-expectation.ts";
-import { parseExpectations } from "../../run/expect/parse-expectation.ts";
+import { type Expectation, parseExpectations } from "../../run/expect/parse-expectation.ts";
 import { bisectFirst } from "../../run/statistics/bisect.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
 import { type BoundErrors, proportionBounds } from "../../run/statistics/proportion-sequence.ts";
-import type { Arm, Parameters, Study } from "../study.ts";
-import { parametersOf } from "../study.ts";
+import { type Arm, type Parameters, parametersOf, type Study } from "../study.ts";
 import { STUDY_ALPHA } from "./conclusion.ts";
 import { completedRuns, quartiles } from "./quartiles.ts";
 
@@ -47,6 +45,8 @@ export interface StudyExpectation {
   readonly protocols: readonly ExpectedOfArm[];
 }
 
+const WORST_FIRST: readonly ExpectedOutcome[] = ["not met", "open", "met"];
+
 /** Evaluates each expectation. It is met only if met by every arm that it applies to. */
 export function evaluateExpectations({ expect, arms }: Pick<Study, "expect" | "arms">): readonly StudyExpectation[] {
   return parseExpectations(expect).flatMap((one) => {
@@ -56,7 +56,7 @@ export function evaluateExpectations({ expect, arms }: Pick<Study, "expect" | "a
     const errors = { low: STUDY_ALPHA, high: STUDY_ALPHA / matchingArms.length };
     const protocols = matchingArms.map((arm) => evaluateArm(one, arm, errors));
     const { text, worlds: wanted, limit, unit } = one;
-    const outcome = combineOutcomes(protocols);
+    const outcome = WORST_FIRST.find((worst) => protocols.some((arm) => arm.outcome === worst))!;
     return [{ text, outcome, wanted, limit, unit: unit.word, error: STUDY_ALPHA, protocols }];
   });
 }
@@ -82,11 +82,6 @@ export function seedsToDecide({ outcome, wanted, error, protocols }: StudyExpect
     if (upperBound > MAX_FORECAST_SEEDS) return undefined;
   }
   return bisectFirst(Math.floor(upperBound / 2), upperBound, isMet);
-}
-
-function combineOutcomes(arms: readonly ExpectedOfArm[]): ExpectedOutcome {
-  if (arms.some(({ outcome }) => outcome === "not met")) return "not met";
-  return arms.every(({ outcome }) => outcome === "met") ? "met" : "open";
 }
 
 function evaluateArm(expected: Expectation, arm: Arm, errors: BoundErrors): ExpectedOfArm {

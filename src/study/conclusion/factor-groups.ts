@@ -1,7 +1,6 @@
 /** Arms are compared only within the same combination of factors. */
 
-import type { Arm, Parameters, Study } from "../study.ts";
-import { parametersOf } from "../study.ts";
+import { type Arm, type Parameters, parametersOf, type Study } from "../study.ts";
 
 /** Groups arms by their factors, in order of first appearance. */
 export function groupByFactors(arms: readonly Arm[]): readonly (readonly Arm[])[] {

@@ -6,10 +6,8 @@ import type { Comparison } from "../../run/statistics/paired-comparison.ts";
 import { comparePaired, forecastExtraSeeds, logRatios } from "../../run/statistics/paired-comparison.ts";
 import { POLICIES } from "../comparison-policies.ts";
 import type { Arm, Measures, Parameters } from "../study.ts";
-import type { Contest, Side } from "./contestants.ts";
-import { defineContest, sideOf } from "./contestants.ts";
-import type { CostMetric } from "./cost-metric.ts";
-import { EQUIVALENCE_MARGIN, offPeakCost, runCost } from "./cost-metric.ts";
+import { type Contest, defineContest, type Side, sideOf } from "./contestants.ts";
+import { type CostMetric, EQUIVALENCE_MARGIN, offPeakCost, runCost } from "./cost-metric.ts";
 import { countRunMisses } from "./miss-count.ts";
 import type { MayMiss, TargetFailure } from "./reliability-target.ts";
 import {

@@ -54,9 +54,7 @@ export function missStatistics(arm: Arm): MissStatistics | undefined {
     const everMissed = logged.filter((one) => one.missed > 0).length;
     return { missed, events, share, spread, alarms: logged.length, everMissed, interval: wilsonInterval(cases) };
   }
-  const cases = counts.map(
-    ({ missed, total, countsPerEvent }): HitCount => ({ hits: missed / countsPerEvent, of: total / countsPerEvent }),
-  );
+  const cases = counts.map(({ missed, total, countsPerEvent: each }) => ({ hits: missed / each, of: total / each }));
   const alarms = Math.round(sumOf(cases.map(({ of }) => of)));
   const interval = counts.length < 2 ? undefined : wilsonInterval(cases);
   return { missed, events, share, spread, alarms, everMissed: undefined, interval };

@@ -34,11 +34,10 @@ export function rankArms(
   }));
   return entries
     .toSorted((a, b) => {
-      const byRecommended = Number(recommended.has(b.arm)) - Number(recommended.has(a.arm));
-      if (byRecommended !== 0 || a.isEligible !== b.isEligible)
-        return byRecommended || Number(b.isEligible) - Number(a.isEligible);
+      const byTier =
+        Number(recommended.has(b.arm)) - Number(recommended.has(a.arm)) || Number(b.isEligible) - Number(a.isEligible);
       const byCost = a.costs.reduce((found, cost, i) => found || cost - b.costs[i]!, 0);
-      return a.isEligible ? byCost || a.missed - b.missed : a.missed - b.missed || byCost;
+      return byTier || (a.isEligible ? byCost || a.missed - b.missed : a.missed - b.missed || byCost);
     })
     .map(({ arm }) => arm);
 }
@@ -52,10 +51,10 @@ export type IneligibleReason = TargetFailure | "reads truth";
 export function findIneligibleArms(arms: readonly Arm[], mayMiss: MayMiss): ReadonlyMap<Arm, IneligibleReason> {
   const all = arms.map((arm) => ({ arm, totals: sumReliability(arm) }));
   const best = bestReliability(all.flatMap(({ arm, totals }) => (arm.readsTruth ? [] : [totals])));
-  return new Map(
-    all.flatMap(({ arm, totals }) => {
-      const failure = arm.readsTruth ? "reads truth" : checkReliabilityTarget(totals, best, mayMiss);
-      return failure === undefined ? [] : [[arm, failure]];
-    }),
-  );
+  const failures = new Map<Arm, IneligibleReason>();
+  for (const { arm, totals } of all) {
+    const failure = arm.readsTruth ? "reads truth" : checkReliabilityTarget(totals, best, mayMiss);
+    if (failure !== undefined) failures.set(arm, failure);
+  }
+  return failures;
 }

@@ -1,8 +1,7 @@
 /** The settings that `resonance sweep --flip` varies one at a time, and their plausible values. */
 
 import { SITE_EXPONENTS } from "../../../models/channel/environments.ts";
-import type { FoundSetting } from "../../run/setup/find-setting.ts";
-import { findSetting } from "../../run/setup/find-setting.ts";
+import { type FoundSetting, findSetting } from "../../run/setup/find-setting.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { Parameters, SweptValue } from "../../scenario/sweep/axis.ts";
@@ -95,8 +94,7 @@ export function findSensitivityRanges(
   sweptPaths: ReadonlySet<string> = new Set(),
 ): readonly SensitivityRange[] {
   return PLAUSIBLE_RANGES.flatMap((range) => {
-    const found =
-      "paths" in range ? findWorldSettings(range.paths, readable) : findProtocolSettings(range.ofProtocols, readable);
+    const found = locate(range, readable);
     if (found.length === 0 || found.some(([path]) => sweptPaths.has(path))) return [];
     return buildSteps(range, found) ?? [];
   });
@@ -104,18 +102,15 @@ export function findSensitivityRanges(
 
 type Located = readonly [path: string, setting: FoundSetting];
 
-function findWorldSettings(paths: readonly string[], readable: Scenario["readable"]): readonly Located[] {
-  return paths.flatMap((path): readonly Located[] => {
-    const found = findSetting(path.split("."), scenarioDescription.settings, readable);
-    return found === undefined ? [] : [[path, found]];
-  });
-}
-
-function findProtocolSettings(name: string, readable: Scenario["readable"]): readonly Located[] {
-  const { catalogue } = scenarioDescription.protocol;
-  return Object.entries(readable.protocols as Entries).flatMap(([protocol, entry]): readonly Located[] => {
-    const found = findSetting([name], catalogue[entry.kind as keyof typeof catalogue].parameters, entry);
-    return found === undefined ? [] : [[`protocols.${protocol}.${name}`, found]];
+/** The settings of a range that the scenario has. */
+function locate(range: PlausibleRange, readable: Scenario["readable"]): readonly Located[] {
+  const { settings, protocol } = scenarioDescription;
+  const at = (path: string, found: FoundSetting | undefined): Located[] => (found ? [[path, found]] : []);
+  if ("paths" in range)
+    return range.paths.flatMap((path) => at(path, findSetting(path.split("."), settings, readable)));
+  return Object.entries(readable.protocols as Entries).flatMap(([name, entry]) => {
+    const { parameters } = protocol.catalogue[entry.kind as keyof typeof protocol.catalogue];
+    return at(`protocols.${name}.${range.ofProtocols}`, findSetting([range.ofProtocols], parameters, entry));
   });
 }
 

@@ -3,8 +3,7 @@
 import { findEnvironment, SITE_EXPONENTS } from "../../../models/channel/environments.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
-import type { Arm, Study, SweptValue } from "../study.ts";
-import { parametersOf } from "../study.ts";
+import { type Arm, parametersOf, type Study, type SweptValue } from "../study.ts";
 
 export interface Variation {
   readonly path: string;

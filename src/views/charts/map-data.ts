@@ -9,14 +9,6 @@ const NODES_MAX = 2_000;
 /** With more links, only the routing tree is drawn. */
 const LINKS_MAX = 1_500;
 
-/** The quantity that nodes are coloured by. */
-export interface ColourMetric {
-  readonly column: "batteryLeft" | "lifeDays" | "energyJ";
-  readonly title: string;
-  /** Set if lifetime is shown in days instead of years. */
-  readonly unitDays?: 1;
-}
-
 export type MapData = NonNullable<ReturnType<typeof buildMapData>>;
 export type MapNode = MapData["nodes"][number];
 
@@ -96,17 +88,16 @@ const VISIBLE_SHARE = 0.02;
 /** Longer lifetimes are shown in years. */
 const DAYS_MAX = 100;
 
-/** Remaining charge if it differs visibly, otherwise lifetime, otherwise energy used. */
-function chooseColourMetric(nodes: RunTables["nodes"]): ColourMetric | undefined {
+/** The quantity that nodes are coloured by: remaining charge if it differs visibly, otherwise lifetime, otherwise energy used. */
+function chooseColourMetric(nodes: RunTables["nodes"]) {
   const left = [...nodes.batteryLeft].filter(Number.isFinite);
   const max = left.reduce((a, b) => Math.max(a, b), 0);
   if (left.some((one) => max - one >= VISIBLE_SHARE))
-    return { column: "batteryLeft", title: "battery left at the end" };
+    return { column: "batteryLeft", title: "battery left at the end" } as const;
   const longestDays = nodes.lifeDays.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
-  if (longestDays >= DAYS_MAX) return { column: "lifeDays", title: "lifetime, years" };
-  if (longestDays > 0) return { column: "lifeDays", title: "lifetime, days", unitDays: 1 };
-  if (nodes.sleepJ.some(Number.isFinite)) return { column: "energyJ", title: "energy, J" };
-  return undefined;
+  if (longestDays >= DAYS_MAX) return { column: "lifeDays", title: "lifetime, years" } as const;
+  if (longestDays > 0) return { column: "lifeDays", title: "lifetime, days", unitDays: 1 } as const;
+  return nodes.sleepJ.some(Number.isFinite) ? ({ column: "energyJ", title: "energy, J" } as const) : undefined;
 }
 
 function rowsInNodeOrder(names: readonly string[], rows: readonly number[], indices: ReadonlyMap<string, number>) {

@@ -15,13 +15,15 @@ export function mapChart(result: RunResult, tables: RunTables): Chart | undefine
   if (data === undefined || data.nodes.length < 2) return undefined;
   const protocols = Object.keys(result.protocols).filter((protocol) => data.rows.has(protocol));
   if (protocols.length === 0) return undefined;
+  const hasRoutes = data.nodes.some(({ hops }) => hops !== null);
+  const unrouted = hasRoutes ? data.nodes.filter(({ hops }) => hops === null).length : 0;
   const title = "Network map";
   const shadings = protocols.map((protocol) => collectNodeValues(tables.nodes, data, protocol));
   return {
     id: "map",
     title,
     description: joinSentences(
-      hasRoutes(data)
+      hasRoutes
         ? "Routing tree: thick lines are routes to the gateway (the square), numbers are hop counts."
         : "Connectivity. There is no gateway to route to.",
       data.shade === undefined
@@ -31,7 +33,7 @@ export function mapChart(result: RunResult, tables: RunTables): Chart | undefine
         ? "Nodes without a colour are mains-powered, like the gateway."
         : "",
       data.hasPositions ? "" : "Without positions, nodes are placed on rings by hop count.",
-      describeUnroutedNodes(data),
+      unrouted === 0 ? "" : `${count(unrouted)} ${unrouted === 1 ? "node has" : "nodes have"} no route.`,
       data.nodes.length < data.totalNodes
         ? `Of ${count(data.totalNodes)} nodes, ${count(data.nodes.length)} are drawn, sampled evenly by index.`
         : "",
@@ -64,16 +66,7 @@ function collectNodeValues(nodes: RunTables["nodes"], { rows, shade }: MapData, 
   };
 }
 
-function hasRoutes({ nodes }: MapData): boolean {
-  return nodes.some(({ hops }) => hops !== null);
-}
-
 /** Mains-powered nodes have no charge value. */
 function hasNodesOnMains({ isGateway, batteryLeft }: RunTables["nodes"]): boolean {
   return batteryLeft.some((left, row) => Number.isNaN(left) && isGateway[row] !== 1);
-}
-
-function describeUnroutedNodes(data: MapData): string {
-  const unrouted = hasRoutes(data) ? data.nodes.filter(({ hops }) => hops === null).length : 0;
-  return unrouted === 0 ? "" : `${count(unrouted)} ${unrouted === 1 ? "node has" : "nodes have"} no route.`;
 }

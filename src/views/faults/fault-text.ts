@@ -119,11 +119,9 @@ const METHOD_NOTES = [
 /** Lists protocols that were not simulated with a fault although others were. */
 function describeUntestedFaults({ protocols, gateways }: FaultImpactReport): readonly string[] {
   return FAULTS.flatMap((name) => {
-    const [tested, untested] = [true, false].map((is) =>
-      protocols.filter(({ harms }) => (harms[name] !== undefined) === is),
-    );
-    if (tested!.length === 0 || untested!.length === 0) return [];
-    return [`Not simulated if ${describeFault(name, { gateways })}: ${joinList(untested!.map(({ label }) => label))}.`];
+    const untested = protocols.filter(({ harms }) => harms[name] === undefined).map(({ label }) => label);
+    if (untested.length === 0 || untested.length === protocols.length) return [];
+    return [`Not simulated if ${describeFault(name, { gateways })}: ${joinList(untested)}.`];
   });
 }
 

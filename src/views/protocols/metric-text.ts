@@ -7,8 +7,7 @@ import { LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
 import type { MissStatistics } from "../../study/conclusion/missed-alarms.ts";
 import type { UnspecifiedInput } from "../../study/study.ts";
 import type { ArmSummary } from "./arm-summary.ts";
-import type { PrimaryMetric } from "./primary-metric.ts";
-import { formatYears, short } from "./primary-metric.ts";
+import { formatYears, type PrimaryMetric, short } from "./primary-metric.ts";
 
 /** A fraction as a percentage, never rounded to 0 or 100: "0.3 %". */
 export function formatShare(share: number): string {

@@ -28,14 +28,12 @@ export function selectChartGroups(groups: readonly FactorGroup[]): { drawn: Char
   const others = Math.max(0, ...withResults.map(({ best }) => best.length - PROTOCOLS_MAX));
   const named = new Map(groups.flatMap(({ arms }) => arms).map(({ named }) => [named.protocol, named.name]));
   for (const { arm, cost } of groups.flatMap(({ arms }) => arms)) if (cost !== undefined) named.delete(arm.protocol);
-  const leftOut = [
-    named.size > 0 ? `No result yet: ${joinList([...named.values()])}.` : "",
-    others > 0 ? `The best ${PROTOCOLS_MAX} protocols are drawn; ${count(others)} more are in the data.` : "",
-    withResults.length > GROUPS_MAX
-      ? `The first ${GROUPS_MAX} of ${count(withResults.length)} factor combinations can be chosen here.`
-      : "",
-  ];
-  return { drawn, leftOut: leftOut.filter((sentence) => sentence !== "") };
+  const leftOut: string[] = [];
+  if (named.size > 0) leftOut.push(`No result yet: ${joinList([...named.values()])}.`);
+  if (others > 0) leftOut.push(`The best ${PROTOCOLS_MAX} protocols are drawn; ${count(others)} more are in the data.`);
+  if (withResults.length > GROUPS_MAX)
+    leftOut.push(`The first ${GROUPS_MAX} of ${count(withResults.length)} factor combinations can be chosen here.`);
+  return { drawn, leftOut };
 }
 
 const NONE_MISSED = "No alarm was missed in any run.";

@@ -13,8 +13,7 @@ import { renderInteractivePage } from "../../../reports/page/page-template.ts";
 import { renderSpec, renderSvg } from "../../../reports/render/svg.ts";
 import type { Study } from "../../study/study.ts";
 import { faultsSection } from "../faults/fault-table.ts";
-import type { ArmSummary } from "../protocols/arm-summary.ts";
-import { answerColumns, costColumns, primaryColumns, settingsColumns, type TableColumn } from "../protocols/columns.ts";
+import { answerColumns, costColumns, primaryColumns, settingsColumns } from "../protocols/columns.ts";
 import { formatMissedCi, joinList, missedLabel } from "../protocols/metric-text.ts";
 import { glossary, listSection, protocolTable } from "../run/tables-and-lists.ts";
 import type { QuestionAndAnswer } from "./advice.ts";
@@ -100,18 +99,11 @@ function advisedSection({ study, sites: factorGroups, metric, answer }: StudyVie
   // A page that answers several questions has no ranking.
   const caption = `${seeds === 1 ? "One seed" : "Medians over the seeds"}${answer.asked === undefined ? ", the best first" : ""}.`;
   const factors = new Map(factorGroups.flatMap(({ best, label }) => best.map((one) => [one, label])));
-  const columns: readonly TableColumn[] = [
-    ...primaryColumns(metric, formatMissedCi),
-    ...settingsColumns(rows),
-    ...(factorGroups[0].label === ""
-      ? []
-      : [{ title: "factors", isText: true as const, cell: (one: ArmSummary) => factors.get(one)! }]),
-    ...costColumns(metric),
-    ...answerColumns(metric, rows),
-    ...(rows.every(({ worlds }) => worlds === seeds)
-      ? []
-      : [{ title: "seeds", cell: ({ worlds }: ArmSummary) => `${worlds} of ${seeds}` }]),
-  ];
+  const columns = [...primaryColumns(metric, formatMissedCi), ...settingsColumns(rows)];
+  if (factorGroups[0].label !== "") columns.push({ title: "factors", isText: true, cell: (one) => factors.get(one)! });
+  columns.push(...costColumns(metric), ...answerColumns(metric, rows));
+  if (rows.some(({ worlds }) => worlds !== seeds))
+    columns.push({ title: "seeds", cell: ({ worlds }) => `${worlds} of ${seeds}` });
   return html`<section aria-labelledby="best"><h2 id="best">What was compared</h2>
 ${protocolTable({ caption, rows, emphasised: new Set(), columns })}
 </section>`;

@@ -1,20 +1,16 @@
 /** Presents the sensitivity analysis as sentences, an HTML section (no script or colour needed), CSV and JSON. */
 
-import type { CsvTable } from "../../../reports/csv.ts";
-import { csvTable } from "../../../reports/csv.ts";
+import { type CsvTable, csvTable } from "../../../reports/csv.ts";
 import { count, formatCountWithNoun } from "../../../reports/number-format.ts";
 import { dataLink } from "../../../reports/page/data-figure.ts";
-import type { Html } from "../../../reports/page/html.ts";
-import { html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
-import type { Verdict } from "../../study/conclusion/conclusion.ts";
-import { STUDY_ALPHA } from "../../study/conclusion/conclusion.ts";
+import { type Html, html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
+import { STUDY_ALPHA, type Verdict } from "../../study/conclusion/conclusion.ts";
 import type { Study, SweptValue } from "../../study/study.ts";
 import type { RangeResult, Sensitivity, StepResult, Winner } from "../../study/variations/sensitivity.ts";
 import { analyseSensitivity, changesResult } from "../../study/variations/sensitivity.ts";
 import { percentOf, ratioLabel } from "../conclusion/ratio-text.ts";
 import { findingSentence } from "../conclusion/result-text.ts";
-import type { ArmNamer } from "../protocols/arm-names.ts";
-import { armNames } from "../protocols/arm-names.ts";
+import { type ArmNamer, armNames } from "../protocols/arm-names.ts";
 import { capital, joinList } from "../protocols/metric-text.ts";
 import { settingText } from "./setting-names.ts";
 

@@ -132,10 +132,8 @@ function basisLines(trials: readonly RadioTrial[]): readonly string[] {
   if (trials.length === 0) return [];
   const minS = Math.min(...trials.map(({ recommendation }) => recommendation.study.durationS));
   const simulated = duration(minS < 36_000 ? Math.round(minS) : Math.floor(minS / 3600) * 3600);
-  const isCut = trials.some(({ life }) => isCapped(life.years));
-  const cut = isCut
-    ? ` They are cut off at ${LIFE_HORIZON_YEARS} years; where several get there, the lower end decides.`
-    : "";
+  const cutNote = ` They are cut off at ${LIFE_HORIZON_YEARS} years; where several get there, the lower end decides.`;
+  const cut = trials.some(({ life }) => isCapped(life.years)) ? cutNote : "";
   return [
     `Lifetimes are projected from at least ${simulated} of the log, with each radio’s best protocol, no faults and no other network on the air.${cut}`,
     ...alarmNotes(trials),
@@ -232,17 +230,10 @@ function rounded(years: number): number {
   return Number(years.toPrecision(3));
 }
 
-export interface Price {
-  readonly amount: number;
-  readonly currency: "USD" | "EUR";
-  readonly product: string;
-  /** A website or GitHub repository. */
-  readonly source: string;
-  readonly year: number;
-}
+type Price = Readonly<ReturnType<typeof price>>;
 
-/** A published price. Prices are never guessed or converted. */
-function price(amount: number, currency: Price["currency"], product: string, source: string, year: number): Price {
+/** A published price, from a website or GitHub repository. Prices are never guessed or converted. */
+function price(amount: number, currency: "USD" | "EUR", product: string, source: string, year: number) {
   return { amount, currency, product, source, year };
 }
 

@@ -5,17 +5,14 @@ import { ScenarioError } from "../../../platform/node/load-scenario.ts";
 import { countMultiHopNodes } from "../../../run/setup/connectivity.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { ScenarioProblem } from "../../../scenario/problem.ts";
-import type { RadioOption } from "../../../scenario/radio-options.ts";
-import { RADIO_OPTIONS } from "../../../scenario/radio-options.ts";
+import { RADIO_OPTIONS, type RadioOption } from "../../../scenario/radio-options.ts";
 import { POLICIES } from "../../../study/comparison-policies.ts";
 import { type Assumption, listAssumptions } from "../assumptions.ts";
 import { countInWorstSeed, SEARCH_SEEDS, topologyScenario } from "../power-plan.ts";
 import { buildQuestion, type LogQuestion } from "../question.ts";
 import type { StageRunner } from "../stages.ts";
-import type { Lifetime } from "./lifetime.ts";
-import { compareLifetimes, NO_LIFETIME } from "./lifetime.ts";
-import type { RadioCandidate, RadioTrial } from "./trial.ts";
-import { runRadioTrial } from "./trial.ts";
+import { compareLifetimes, type Lifetime, NO_LIFETIME } from "./lifetime.ts";
+import { type RadioCandidate, type RadioTrial, runRadioTrial } from "./trial.ts";
 
 /** A condition under which another radio wins: another seed, board or setting, or a longer distance. */
 export interface Reversal {

@@ -11,8 +11,7 @@ import { type BuiltWorld, buildWorld } from "../../../run/setup/world.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { RadioOption } from "../../../scenario/radio-options.ts";
 import type { Readings } from "../readings.ts";
-import type { SearchSpace } from "../search-space.ts";
-import { appliesTo, thresholdParameter } from "../search-space.ts";
+import { appliesTo, type SearchSpace, thresholdParameter } from "../search-space.ts";
 
 type LogQuestion = SearchSpace & { readonly world: FreeSettings; readonly readings: Readings };
 

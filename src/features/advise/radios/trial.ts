@@ -17,14 +17,12 @@ import { boardName } from "../assumptions.ts";
 import { bestPerProtocol } from "../best-settings.ts";
 import { planConfirmation } from "../evaluation.ts";
 import type { Question } from "../question.ts";
-import type { Recommendation } from "../recommendation.ts";
-import { recommend } from "../recommendation.ts";
+import { type Recommendation, recommend } from "../recommendation.ts";
 import { renderScenario } from "../scenario.ts";
 import { searchSettings } from "../search.ts";
 import type { StageRunner } from "../stages.ts";
 import { safeThresholds } from "../thresholds.ts";
-import type { Lifetime } from "./lifetime.ts";
-import { armLifetime, compareLifetimes, NO_LIFETIME } from "./lifetime.ts";
+import { armLifetime, compareLifetimes, type Lifetime, NO_LIFETIME } from "./lifetime.ts";
 
 interface RadioVariation extends DescribedVariation {
   /** Whether it applies to all radios alike. */

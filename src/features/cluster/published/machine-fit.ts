@@ -39,17 +39,15 @@ export function fitMachine(runs: readonly SingleMachineRun[]): MachineSpeed {
 export function fitMachineWithSlowOutput(
   runs: readonly SingleMachineRun[],
 ): readonly [MachineSpeed, outputBits: number] {
-  const [perByte, perWeight] = leastSquares(
-    runs.map(({ model, ms }) => [
-      (model.layers * layerCost(model).readBytes) / ms,
-      (model.width * model.vocabulary) / ms,
-    ]),
+  const rows = runs.map(({ model, ms }) =>
+    [model.layers * layerCost(model).readBytes, model.width * model.vocabulary].map((size) => size / ms),
   );
+  const [perByte, perWeight] = leastSquares(rows);
   return [{ ...UNLIMITED, bytesPerS: MS_PER_S / perByte, layerUs: 0 }, (BITS_PER_BYTE * perWeight) / perByte];
 }
 
 /** Non-negative least-squares solution of a · x + b · y = 1. */
-function leastSquares(rows: readonly (readonly [x: number, y: number])[]): readonly [number, number] {
+function leastSquares(rows: readonly (readonly number[])[]): readonly [number, number] {
   let [xx, xy, yy, x1, y1] = [0, 0, 0, 0, 0];
   for (const [x, y] of rows) {
     xx += x * x;

@@ -15,7 +15,7 @@ export const parseCaptureFlags = Effect.fnUntraced(function* (flags: FlagValues<
   const { pcap, pcapNodes, pcapFrom, pcapUntil } = flags;
   if (!pcap && (pcapNodes ?? pcapFrom ?? pcapUntil) !== undefined)
     return yield* wrongInput("--pcap-nodes, --pcap-from and --pcap-until need --pcap.");
-  const fromUs = yield* parseTimeFlag("--pcap-from", pcapFrom);
+  const fromUs = yield* parseTimeFlag("--pcap-from", pcapFrom, true);
   const untilUs = yield* parseTimeFlag("--pcap-until", pcapUntil);
   if ((fromUs ?? 0) >= (untilUs ?? Infinity)) return yield* wrongInput("--pcap-from must be before --pcap-until.");
   return pcap ? { nodes: pcapNodes?.split(",").map((name) => name.trim()), fromUs, untilUs } : undefined;

@@ -28,7 +28,7 @@ const flags = {
 /** Parses a time as `explain` prints it, or any quantity of time. */
 function parseInstant(flag: string, text: string | undefined) {
   const printed = text === undefined ? undefined : parseTime(text);
-  return printed === undefined ? parseTimeFlag(flag, text) : Effect.succeed(printed);
+  return printed === undefined ? parseTimeFlag(flag, text, true) : Effect.succeed(printed);
 }
 
 export const explain = Command.make(

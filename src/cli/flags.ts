@@ -79,12 +79,13 @@ export const seed = textFlag("seed", "seed", "Use this seed instead of the scena
 /**
  * Parses a time flag into µs; `undefined` if it is not given.
  * @param flag its name in error messages
+ * @param allowsZero for the start of a window, which may be the start of the run
  */
-export const parseTimeFlag = Effect.fnUntraced(function* (flag: string, text: string | undefined) {
+export const parseTimeFlag = Effect.fnUntraced(function* (flag: string, text: string | undefined, allowsZero = false) {
   if (text === undefined) return undefined;
   const { expectedQuantity, parseQuantity } = yield* Effect.promise(() => import("../scenario/quantity.ts"));
   const parsed = parseQuantity("time", text);
-  if (parsed.ok && parsed.value > 0) return parsed.value;
+  if (parsed.ok && (parsed.value > 0 || (allowsZero && parsed.value === 0))) return parsed.value;
   const expected = parsed.ok ? "a time above 0" : (parsed.fault.expected ?? expectedQuantity("time"));
   const hint = parsed.ok || parsed.fault.hint === undefined ? "" : ` (${parsed.fault.hint})`;
   return yield* wrongInput(`${flag} ${text}: expected ${expected}${hint}.`);

@@ -15,12 +15,19 @@ export type * from "./observer-events.ts";
 /** Where copies are reported late, events are passed on once this many wait. Own choice: it bounds memory, and sorting stays cheap. */
 const BATCH_EVENTS = 1024;
 
+const CALLBACKS = ["frame", "reception", "drop", "delivery", "energy", "end"] as const;
+const EXPECTED = `expected a function that returns an object with some of the callbacks ${CALLBACKS.join(", ")}.`;
+
 /** Returns the `observe` option of a run. */
 export function observing(create: ObserverFactory): NonNullable<ProtocolRunOptions["observe"]> {
+  if (typeof create !== "function") throw new TypeError(`observers: found no function, ${EXPECTED}`);
   return ({ nodes, warmupUs = 0 }, { name, kind, protocol }) => {
     const context = { protocol: name, kind, nodes: nodes.map((node) => node.name), warmupUs };
     try {
       const observer = create(context);
+      // A misspelt name, a list or a promise would otherwise observe nothing, silently.
+      if (observer && !CALLBACKS.some((callback) => typeof observer[callback] === "function"))
+        throw new TypeError(`observers: found no callback, ${EXPECTED}`);
       return observer && new ObserverAdapter(observer, protocol.usesLorawan ? "lorawan" : "protocol");
     } catch (cause) {
       throw new ObserverError(cause);

@@ -104,7 +104,7 @@ describe("replay --pcap", () => {
   it("writes what the run would have written", async () => {
     copyOfRun("later");
     rmSync(at("later", "capture"), { recursive: true });
-    expect((await call("replay", "./later", "--pcap")).code).toBe(0);
+    expect((await call("replay", "./later", "--pcap", "--pcap-from", "0s")).code).toBe(0);
     expect((await call("replay", "./a.yaml", "--verify", "--pcap", "--out", "./beside")).code).toBe(0);
     expect([captured("later"), captured("beside")]).toEqual([captured("run"), captured("run")]);
   });

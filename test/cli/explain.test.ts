@@ -54,7 +54,7 @@ it("prints identifiers that trace and explain accept, and bare Mermaid", async (
     (await explained("explain", "./up", "--message", message!, "--json")).stdout,
   ).protocols;
   expect([stories[0].message, diagram.participants.includes("gateway")]).toEqual([message, true]);
-  const mermaid = await explained("explain", "./up", "--from", "0 s", "--until", "2 min", "--mermaid");
+  const mermaid = await explained("explain", "./up", "--from", "0s", "--until", "2 min", "--mermaid");
   expect(mermaid.stdout).toMatch(/^sequenceDiagram\n/);
   for (const words of [
     ["--mermaid"],

@@ -51,7 +51,9 @@ describe("replay --verify", () => {
       `${out} was written by resonance-sim 0.1.0; this is ${VERSION}, which models some things differently: results may differ.\n`,
     );
     expect(stderr).toContain("\nWhat has changed since:\n- Channel check costs follow the board's data sheet.\n");
-    expect(stderr).not.toMatch(/damage|report/);
+    expect(stderr).not.toContain("please report it");
+    const { stdout } = await replayed({ version: "0.1.0", ...others() }, "--verify", "--json");
+    expect(JSON.parse(stdout)).toMatchObject({ storedBy: "0.1.0", damages: [], differing: ["deadband"] });
   });
 
   it("says so also where the digests agree", async () => {

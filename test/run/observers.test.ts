@@ -252,4 +252,10 @@ describe("the library's run", () => {
     for (const observers of [fail, () => ({ [callback]: fail })])
       expect(() => run(scenario, { observers })).toThrow(error);
   });
+
+  it("refuses observers that would observe nothing, and lists the callbacks", () => {
+    const frame = () => {};
+    for (const observers of [{ frame }, () => ({ frames: frame }), () => [{ frame }], async () => ({ frame })])
+      expect(() => run(own("my-protocol"), { observers })).toThrow(CALLBACKS.join(", "));
+  });
 });

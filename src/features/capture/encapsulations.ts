@@ -104,9 +104,17 @@ const loraTap: Encoder = (frame, standIn, { rssiDbm, snrDb = 0 }) => {
     // Other sync words are not simulated.
     payloadFormat === "lorawan" ? LORATAP.lorawanSyncWord : 0,
   ];
-  const packet = packetOf(LINK_TYPE.loraTap, header, frame.payload, standIn);
+  const isSecured = frame.securityBytes > 0;
+  const packet = packetOf(
+    LINK_TYPE.loraTap,
+    header,
+    isSecured ? NO_BYTES : frame.payload,
+    isSecured ? undefined : standIn,
+  );
   const length = LORATAP.bytes + frame.onAirBytes;
-  if (frame.securityBytes > 0) return extended(packetOf(LINK_TYPE.loraTap, header, NO_BYTES), length, "link security");
+  // Wireshark 4.0 shows "not available" as a figure, and the SNR field has no such value.
+  if (rssi === LORATAP.noRssi) packet.comments.push("No RSSI in LoRaTap: 116 dBm means not available");
+  if (isSecured) return extended(packet, length, "link security");
   // The MIC is not cut off, since Wireshark 4.0 would show the payload's last bytes in its place.
   if (payloadFormat !== "6lowpan") packet.comments.push("Not encrypted: integrity codes and keys are placeholders");
   return extended(packet, length, "the link header, which would come first,");

@@ -2,13 +2,13 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { shellCommand } from "../../../models/base/shell-command.ts";
-import { count } from "../../../reports/number-format.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { PACKAGE_ROOT } from "../../bundle/bundled.mjs";
 import { makeFolder } from "../../platform/node/fs-helpers.ts";
 import { InputError } from "../../run/input-error.ts";
 import { observing } from "../../run/observers.ts";
 import { CAPTURE_INDEX_FILE, DISSECTOR_FILE } from "../../run/store/result-folder.ts";
+import { formatCountOf } from "../../run/text/text-format.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import { type CaptureSelection, CaptureWriter } from "./capture-writer.ts";
 import { decodingOptions } from "./wireshark.ts";
@@ -51,7 +51,7 @@ export class Captures {
     writeFileSync(join(staging, DISSECTOR_FILE), this.dissector);
     const script = ["-X", `lua_script:${join(folder, DISSECTOR_FILE)}`];
     return this.files.flatMap(({ name, writer, options }) => [
-      `Captured ${count(writer.packets)} packets in ${name}:`,
+      `Captured ${formatCountOf(writer.packets, "packet")} in ${name}:`,
       `  ${shellCommand("wireshark -r", join(folder, name), ...script, ...options)}`,
     ]);
   }

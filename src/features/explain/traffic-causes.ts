@@ -90,12 +90,14 @@ export function describeTraffic(recorder: RunRecorder, fromUs: number, untilUs: 
     byOrigin.length > 3
       ? `${formatCountOf(byOrigin.length, "node")}, mostly ${formatNameList(top)}`
       : formatNameList(top);
-  const forwardedText = forwarded === 0 ? "" : `; others forwarded ${forwarded.toLocaleString("en")} of them`;
+  const forwardedText = forwarded === 0 ? "" : `; others sent ${forwarded.toLocaleString("en")} to forward or reply`;
+  const were = (count: number) => (count === 1 ? "was" : "were");
+  const otherFrames = frames - dataFrames - empty;
   const classes = [
-    [dataFrames, `were caused by readings of ${originsText}${forwardedText}`],
-    [retransmissions, "were retransmissions"],
+    [dataFrames, `${were(dataFrames)} caused by readings of ${originsText}${forwardedText}`],
+    [retransmissions, retransmissions === 1 ? "was a retransmission" : "were retransmissions"],
     [empty, "carried no payload: acknowledgements and polls"],
-    [frames - dataFrames - empty, `were caused not by readings but by: ${formatNameList(rest)}`],
+    [otherFrames, `${were(otherFrames)} caused not by readings but by: ${formatNameList(rest)}`],
   ] as const;
   const sentences = classes.flatMap(([count, what]) => (count === 0 ? [] : `${count.toLocaleString("en")} ${what}.`));
   return [`${formatCountOf(frames, "frame")} went on the air.`, ...sentences];

@@ -268,6 +268,11 @@ describe.skipIf(!HAS_TSHARK)("tshark", () => {
     expect(expected.length).toBeGreaterThan(0);
     expect(packets.loraView.map((packet) => Number(packet["loratap.rssi.packet"]))).toEqual(expected);
   });
+
+  it("comments on each LoRa packet whose RSSI Wireshark shows as 116 dBm", () => {
+    for (const packet of [...packets.lorawan, ...packets.loraSecured, ...packets.loraView])
+      expect(packet["frame.comment"].includes("116 dBm")).toBe(packet["loratap.rssi.packet"] === "255");
+  });
 });
 
 describe("stand-ins", () => {

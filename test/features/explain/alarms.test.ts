@@ -153,7 +153,7 @@ describe("where there is no alarm, tells", () => {
     expect(minute([])).toEqual([
       "In the minute from 2026-01-01 00:05 UTC on:",
       "2 frames went on the air.",
-      "2 were caused by readings of node-1 (2); others forwarded 1 of them.",
+      "2 were caused by readings of node-1 (2); others sent 1 to forward or reply.",
     ]);
   });
 
